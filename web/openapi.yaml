@@ -804,12 +804,13 @@ components:
                   properties: {index: {type: integer}, term: {type: integer}, text: {type: string}}
         cause:
           type: object
-          required: [kind, text]
+          required: [kind, text, summary]
           properties:
             kind: {enum: [rule, edit, forced-configuration, wipe, clock-drift, paused-clock, early-timeout, unknown]}
             event: {type: integer, description: "The event at which the cause made the difference. If the kind is unknown, it is the event at which a node departed from Raft, and is omitted if none was found."}
             node: {type: integer}
             text: {type: string}
+            summary: {type: string, description: The text without the sentences about the rule.}
             rule:
               type: object
               description: The setting that removes the cause. Omitted unless the kind is rule.
@@ -820,6 +821,7 @@ components:
                 section: {type: string}
                 description: {type: string, description: The behavior when the rule is on.}
                 overridden: {type: boolean, description: "True if the setting is an override on the node of the cause, so that changing the cluster-wide rule does not remove the cause."}
+                effect: {type: string, description: "What the node would have done after the change. Omitted unless this change alone would have altered its decision."}
         keyEvents: {type: array, minItems: 3, maxItems: 6, items: {$ref: "#/components/schemas/Statement"}, description: "The events that matter, in order. They include the cause and end with the violation."}
     Statement:
       type: object

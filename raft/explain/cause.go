@@ -34,6 +34,8 @@ type Cause struct {
 	Node  raft.NodeID `json:"node,omitempty"`
 	Rule  *RuleChange `json:"rule,omitempty"` // Rule is set only if Kind is RuleSetting.
 	Text  string      `json:"text"`           // Text says what happened, why it matters and what allowed it.
+	// Summary is Text without the sentences about the rule, for a display that shows Rule separately.
+	Summary string `json:"summary"`
 }
 
 // RuleChange is the change of setting that removes a root cause.
@@ -45,6 +47,9 @@ type RuleChange struct {
 	// Overridden is true if the setting is an override on the node of the cause, so that changing the
 	// cluster-wide rule does not remove the cause.
 	Overridden bool `json:"overridden,omitempty"`
+	// Effect says what the node would have done after the change. It is empty unless the journal proves
+	// that this change alone would have altered the node's decision.
+	Effect string `json:"effect,omitempty"`
 }
 
 // misstep is an event that Raft's safety argument does not allow.
@@ -110,14 +115,16 @@ func (a *analysis) causeOf(m *misstep) Cause {
 	}
 	enable := rule.Kind != raft.Dialect
 	overridden := slices.Contains(a.settingsAt(m.Node, m.Event).overrides, rule.Name+" "+onOff(!enable))
-	c.Kind, c.Rule = RuleSetting, &RuleChange{rule.Name, enable, rule.Section, rule.Description, overridden}
+	c.Kind, c.Rule = RuleSetting, &RuleChange{Name: rule.Name, Enable: enable, Section: rule.Section, Description: rule.Description, Overridden: overridden}
+	c.Summary = c.Text
 	if overridden {
 		c.Text += fmt.Sprintf(" An override turns the rule %s (%s) %s for %s.", rule.Name, rule.Section, onOff(!enable), m.Node)
 	} else {
 		c.Text += fmt.Sprintf(" The rule %s (%s) is %s.", rule.Name, rule.Section, onOff(!enable))
 	}
 	if a.changedOutcome(rule, m) {
-		c.Text += fmt.Sprintf(" With the rule %s, %s would have %s.", onOff(enable), m.Node, rule.CorrectAction)
+		c.Rule.Effect = fmt.Sprintf("With the rule %s, %s would have %s.", onOff(enable), m.Node, rule.CorrectAction)
+		c.Text += " " + c.Rule.Effect
 	}
 	return c
 }

@@ -115,6 +115,9 @@ func (a *analysis) explain(v, first check.Violation) Explanation {
 		}
 		cause.Text += fmt.Sprintf(" This may be a consequence of %s.", disturbance)
 	}
+	if cause.Rule == nil {
+		cause.Summary = cause.Text
+	}
 	found.evidence = slices.DeleteFunc(found.evidence, func(s Statement) bool { return s.Event == 0 })
 	if len(found.evidence) == 0 {
 		found.evidence = []Statement{a.say(v.Event, "%s.", capitalize(v.Text))}

@@ -70,24 +70,11 @@ export class Session {
     else if (frame.is === 'scenario') this.#store.set({ scenario: frame.scenario })
     else if (frame.is === 'viewers') this.#store.set({ viewers: frame.count })
     else if (frame.is === 'branch') {
-      this.#reportViolation(frame.branch)
       view.branches?.update(frame.branch)
       this.#updateStore()
     } else if (frame.is === 'events') {
       if (view.branches && !view.branches.append(frame.branch, frame.from, frame.events)) this.live.resync()
       this.#updateStoreThrottled(view.branches?.get(frame.branch))
-    }
-  }
-
-  /**
-   * Shows a toast when the current branch gets its first invariant violation.
-   * @param {import('../net/wire.js').BranchInfo} info
-   */
-  #reportViolation(info) {
-    const before = this.#store.view.branches?.get(info.id)?.info
-    const first = info.violations?.[0]
-    if (first && before && !before.violations?.length && info.id === this.#store.view.branch) {
-      this.#showToast(`${first.invariant} was violated at event ${first.event}: ${first.text}`, 'warn')
     }
   }
 

@@ -7,10 +7,12 @@
 /** @typedef {import('../net/wire.js').Scenario} Scenario */
 /** @typedef {import('../net/live.js').ConnectionState} ConnectionState */
 /** @typedef {{kind: 'node'|'message'|'event', id: number}} Selection */
+/** @typedef {{title: string, because: string, steps: {seq: number, text: string}[], events: Set<number>}} Explanation */
 /**
- * @typedef {{title: string, because: string, steps: {seq: number, text: string}[], events: Set<number>,
- *   violation?: import('../net/wire.js').ViolationExplanation}} Explanation
+ * @typedef {import('../net/wire.js').Violation & {explanation?: import('../net/wire.js').ViolationExplanation|null}} ShownViolation  The
+ *   violation on the violation card. `explanation` is undefined while it is loading, and null if loading failed.
  */
+/** @typedef {{seq: number, text: string, kind: 'step'|'cause'|'violation'}} KeyEvent */
 /** @typedef {{id: number, text: string, tone: 'plain'|'warn'}} Toast */
 /** @typedef {'cluster'|'inspector'|'settings'|'search'|'table'|'violation'|'why'} Panel */
 /** @typedef {'playground'|'player'} SessionScreen */
@@ -49,6 +51,8 @@
  * @property {boolean} followEnd  Whether the cursor moves to the end of the run as new events arrive.
  * @property {Selection|null} selection
  * @property {Explanation|null} explanation
+ * @property {ShownViolation|null} violation
+ * @property {KeyEvent[]|null} keyEvents  The events that the diagram is collapsed to, or null if it shows all events.
  * @property {KeyEvent[]|null} keyEvents  The events that the diagram and the timeline number, or null for none.
  * @property {ReadonlyMap<string, boolean>} answers  Maps the key of each answered lesson question to whether the
  *   answer was correct.
@@ -99,6 +103,8 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
   followEnd: true,
   selection: null,
   explanation: null,
+  violation: null,
+  keyEvents: null,
   keyEvents: null,
   panel: 'cluster',
   sessionScreen: 'player',

@@ -2,6 +2,7 @@
 // with actions.
 
 import { Playback } from './playback.js'
+import { listKeyEvents } from './violations.js'
 
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {import('./store.js').Selection} Selection */
@@ -101,28 +102,26 @@ export class Viewer {
     if (violation) return void this.explainViolation(violation.invariant)
     const { because, steps, events } = findCauses(branch.journal, target, { upTo: view.cursor })
     if (events.length === 0) this.showToast('No event caused this. It has been true since the start of the run.')
-    this.store.set({ explanation: events.length > 0 ? { title, because, steps, events: new Set(events) } : null })
-    if (events.length > 0) this.showPanel('why')
+    else this.store.set({ explanation: { title, because, steps, events: new Set(events) }, panel: 'why' })
   }
 
-  /** Explains the current branch's violation of `invariant` and highlights its key events. @param {string} invariant */
+  /**
+   * Pauses the run, opens the violation card and collapses the diagram to the violation's key events.
+   * @param {string} [invariant]  The default is the current branch's first violated invariant.
+   */
   async explainViolation(invariant) {
     const { branch, view } = this.store
-    if (!branch) return
-    const { explanation: shown } = view
-    const violation = (await this.loadExplanations(branch.info)).find(found => found.invariant === invariant)
-    if (!violation || this.store.branch !== branch || this.store.view.explanation !== shown) return
-    const steps = violation.keyEvents.map(({ event, text }) => ({ seq: event, text }))
+    const violation = branch?.info.violations?.find(found => !invariant || found.invariant === invariant)
+    if (!branch || !violation) return
+    if (view.cursor < violation.event) this.seek(violation.event)
+    else this.playback.pause({ keepCursor: true })
+    this.store.set({ violation, keyEvents: null, explanation: null, panel: 'violation' })
+    const explanation = (await this.loadExplanations(branch.info)).find(found => found.invariant === violation.invariant)
+    if (this.store.branch !== branch || view.violation !== violation) return
     this.store.set({
-      explanation: {
-        title: `${invariant} (${violation.section}) is violated at event ${violation.event}`,
-        because: violation.definition,
-        steps,
-        events: new Set(steps.map(step => step.seq)),
-        violation,
-      },
+      violation: { ...violation, explanation: explanation ?? null },
+      keyEvents: explanation ? listKeyEvents(explanation) : null,
     })
-    this.showPanel('why')
   }
 
   /**

@@ -1,10 +1,9 @@
-// The "Why?" button and the explanation that it opens below the side panel. An explanation is a one-sentence reason
+// The "Why?" button and the explanation that it opens in the side panel. An explanation is a one-sentence reason
 // and a list of links to the events that led to it.
 
 import { icon } from './icons.js'
 import { noWrapNames } from './nowrap.js'
 import { Component, defineComponent, stateKeys } from './component.js'
-import { replayButton } from './replay-button.js'
 import { h } from './vdom.js'
 import { deviationTexts } from '../model/format.js'
 
@@ -43,43 +42,40 @@ export function whyViolatedButton(app, invariant) {
 }
 
 /** Displays the store's current explanation, if there is one. */
-class ExplanationCard extends Component {
-  static watchedKeys = stateKeys('explanation', 'cursor', 'breakpoint', 'access', 'connection')
+class WhyPanel extends Component {
+  static watchedKeys = stateKeys('explanation', 'cursor')
 
   render() {
-    const { explanation, breakpoint } = this.state
+    const { explanation } = this.state
     if (!explanation) return []
-    const { title, violation } = explanation
-    const count = explanation.steps.length
+    const { title, because, steps } = explanation
     return [
       h(
         'section',
-        { 'aria-label': title, class: violation ? 'explains-violation' : null },
+        { class: 'finding', 'aria-label': title },
         h(
           'div',
-          { class: 'row' },
-          h('h3', { class: 'grow' }, title),
+          { class: 'finding-header' },
           h(
             'button',
             {
-              class: 'btn ghost icon',
+              class: 'btn ghost icon finding-close',
               'aria-label': 'Close the explanation',
               onclick: () => this.app.store.set({ explanation: null }),
             },
-            '✕',
+            icon('close'),
           ),
+          h('h2', null, noWrapNames(title)),
+          h('p', { role: 'status' }, noWrapNames(because)),
         ),
-        violation
-          ? renderViolation(this.app, violation)
-          : h('p', { class: 'explanation-summary', role: 'status' }, noWrapNames(explanation.because)),
         h(
-          'details',
-          { open: breakpoint !== 'phone' },
-          h('summary', null, violation ? 'Key events' : count === 1 ? 'Cause' : `Chain of causes: ${count} events`),
+          'div',
+          { class: 'finding-body' },
+          h('h3', null, steps.length === 1 ? 'Cause' : `Chain of causes: ${steps.length} events`),
           h(
             'ol',
             { class: 'explanation-steps' },
-            explanation.steps.map(step => this.#renderStep(step)),
+            steps.map(step => this.#renderStep(step)),
           ),
         ),
       ),
@@ -99,35 +95,10 @@ class ExplanationCard extends Component {
           'aria-current': seq === this.state.cursor ? 'true' : null,
           onclick: () => this.app.seek(seq),
         },
-        h('span', { class: 'tabular-nums muted' }, seq),
         h('span', null, event && deviationTexts(event).length > 0 && icon('deviation'), noWrapNames(text)),
+        h('span', { class: 'tabular-nums muted small' }, `Event ${seq}`),
       ),
     )
   }
 }
-defineComponent('rp-explanation', ExplanationCard)
-
-/**
- * Renders the explanation of a violation, except for its key events. The root cause comes first, because a small
- * screen shows only the top of the card.
- * @param {App} app
- * @param {import('../net/wire.js').ViolationExplanation} violation
- */
-function renderViolation(app, { cause, definition, evidence }) {
-  const { rule } = cause
-  return [
-    h(
-      'div',
-      { role: 'status' },
-      renderLabeled(cause.kind === 'unknown' ? 'Root cause unknown' : 'Root cause', cause.text),
-    ),
-    rule && !rule.overridden && replayButton(app, rule.name, rule.enable),
-    renderLabeled('Invariant', definition),
-    renderLabeled('Evidence', evidence.map(statement => statement.text).join(' ')),
-  ]
-}
-
-/** Renders a paragraph that starts with a bold label. @param {string} label @param {string} text */
-function renderLabeled(label, text) {
-  return h('p', { class: 'explanation-summary small' }, h('strong', null, `${label}: `), noWrapNames(text))
-}
+defineComponent('rp-explanation', WhyPanel)

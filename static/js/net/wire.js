@@ -119,6 +119,14 @@
 /** @typedef {Finding & {lemma: string}} Warning */
 /** @typedef {{event: number, node: number, text: string}} Statement  A description of one event. */
 /**
+ * @typedef {{node: number, event: number, index: number, entries: {index: number, term: number, text: string}[]}} LogExcerpt
+ *   The entries that led up to the disputed `index` in a node's log after `event`.
+ */
+/**
+ * @typedef {{name: string, enable: boolean, section: string, overridden?: boolean, effect?: string}} RuleChange  The
+ *   change of setting that removes the root cause of a violation.
+ */
+/**
  * The server's explanation of an invariant violation.
  * @typedef {object} ViolationExplanation
  * @property {string} invariant
@@ -126,8 +134,8 @@
  * @property {string} definition
  * @property {number} event
  * @property {Statement[]} evidence
- * @property {{kind: string, event?: number, text: string,
- *   rule?: {name: string, enable: boolean, overridden?: boolean}}} cause
+ * @property {LogExcerpt[]} [logs]
+ * @property {{kind: string, event?: number, node?: number, summary: string, rule?: RuleChange}} cause
  * @property {Statement[]} keyEvents
  */
 /**

@@ -1,0 +1,74 @@
+// Opens the violation card when the cursor reaches an invariant violation, and closes the card and the "Why?" panel
+// when they no longer apply.
+
+/** @typedef {import('./store.js').Store} Store */
+/** @typedef {import('./branches.js').Branch} Branch */
+/** @typedef {import('../net/wire.js').Violation} Violation */
+
+/**
+ * Returns the key events of a violation in the form that the diagram draws.
+ * @param {import('../net/wire.js').ViolationExplanation} explanation
+ * @returns {import('./store.js').KeyEvent[]}
+ */
+export const listKeyEvents = ({ keyEvents, event: violation, cause }) =>
+  keyEvents.map(({ event: seq, text }) => ({
+    seq,
+    text,
+    kind: seq === violation ? 'violation' : seq === cause.event ? 'cause' : 'step',
+  }))
+
+/**
+ * Opens the violation card whenever the cursor reaches a violation. Playback always stops at a violation, but a user
+ * who steps back and forth in the playground is interrupted only once.
+ * @param {import('./viewer.js').Viewer} viewer
+ */
+export function watchViolations(viewer) {
+  const { store } = viewer
+  /**
+   * The events whose violations the user has seen. A branch shares its event objects with its parent, so a fork
+   * after a violation does not report it again.
+   * @type {WeakSet<object>}
+   */
+  const reported = new WeakSet()
+  let previousCursor = 0
+  const update = () => {
+    closeStalePanels(store)
+    const { branch, view } = store
+    const { cursor, playing } = view
+    const passedFrom = playing || view.sessionScreen === 'player' ? previousCursor : cursor
+    previousCursor = cursor
+    if (playing) store.set({ keyEvents: null })
+    if (!branch) return
+    const reached = listViolationsThrough(branch, cursor)
+    const fresh = reached.find(({ event }) => event > passedFrom || !reported.has(branch.journal.event(event)))
+    for (const { event } of reached) reported.add(branch.journal.event(event))
+    if (fresh && (playing || !view.violation)) void viewer.explainViolation(fresh.invariant)
+  }
+  store.subscribe(update)
+  update()
+}
+
+/**
+ * Returns the violations of a branch that occur at or before event `seq`, earliest first.
+ * @param {Branch} branch
+ * @param {number} seq
+ */
+export const listViolationsThrough = ({ info, journal }, seq) =>
+  info.violations?.filter(({ event }) => event <= Math.min(seq, journal.length)) ?? []
+
+/**
+ * Keeps each explanation and its panel in step. Leaving the panel discards the explanation, and the panel closes when
+ * its explanation is gone.
+ * @param {Store} store
+ */
+function closeStalePanels(store) {
+  const { view } = store
+  const { violation, panel } = view
+  const applies = store.branch?.info.violations?.some(
+    ({ invariant, event }) => invariant === violation?.invariant && event === violation.event,
+  )
+  if (panel !== 'violation' || !applies) store.set({ violation: null, keyEvents: null })
+  if (panel !== 'why') store.set({ explanation: null })
+  if ((panel === 'violation' && !view.violation) || (panel === 'why' && !view.explanation))
+    store.set({ panel: 'cluster' })
+}
