@@ -128,6 +128,9 @@ func NextChallenge(name string) string {
 	return ""
 }
 
+// Lessons returns the names of the lessons in teaching order.
+func Lessons() []string { return slices.Clone(lessonOrder) }
+
 // LessonPosition returns the 1-based position of the named scenario among the lessons, or 0 if it
 // is not a lesson. It also returns the name of the next lesson, or "" if there is none.
 func LessonPosition(name string) (number int, next string) {

@@ -16,6 +16,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/check"
+	"raftplay/raft/explore"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
@@ -36,7 +37,7 @@ func main() {
 
 // generateModules returns the source of each generated module, keyed by file name.
 func generateModules() map[string][]byte {
-	return map[string][]byte{"schema.js": generateJournalSchema(), "schema-rules.js": generateRulesSchema(), "schema-steps.js": generateStepsSchema(), "schema-search.js": generateSearchSchema()}
+	return map[string][]byte{"schema.js": generateJournalSchema(), "schema-rules.js": generateRulesSchema(), "schema-steps.js": generateStepsSchema(), "schema-search.js": generateSearchSchema(), "schema-lessons.js": generateLessonsSchema()}
 }
 
 // moduleWriter accumulates the source of one JavaScript module.
@@ -334,6 +335,12 @@ func generateRulesSchema() []byte {
 	return m.Bytes()
 }
 
+func generateLessonsSchema() []byte {
+	m := newModuleWriter("The order of the lessons.")
+	m.writeTable("The scenario names of the lessons, in teaching order.", "LESSONS", "string[]", nil, toAnySlice(scenarios.Lessons()))
+	return m.Bytes()
+}
+
 func generateStepsSchema() []byte {
 	m := newModuleWriter("The step templates and constants for the scenario editor.")
 	m.writeObjectType("Offer", "A step template. `says` is its label and `text` is its YAML. Both contain the same placeholders, such as <node>. `words` holds extra search keywords.", []string{
@@ -356,6 +363,7 @@ func generateSearchSchema() []byte {
 		"{string} group", "{string} says", "{string} text", "{string} [about]",
 	})
 	m.writeTable("The goals that the model checker can search for.", "GOALS", "Goal[]", nil, toAnySlice(search.GoalOptions()))
+	m.writeConstant("The goal that looks for a cluster that is permanently stuck.", "LIVENESS_GOAL", explore.LivenessGoalName)
 	m.writeTable("The kinds of step that have a budget. `says` and `many` are the singular and plural labels. `more` is the approximate factor by which one more such step multiplies the number of states.", "BUDGETS", "{name: Budget, says: string, many: string, more: number}[]", nil, toAnySlice(search.BudgetKinds))
 	m.writeUnionType("Budget", mapToStrings(search.BudgetKinds, func(b search.BudgetKind) string { return b.Name }))
 	m.writeObjectType("Moves", "The step budget of a search: the maximum number of steps of each kind.", budgetProperties())

@@ -148,6 +148,9 @@ func verify(j *trace.Journal, v check.Violation, e explain.Explanation) (problem
 	if e.Cause.Event != 0 && !slices.Contains(events, e.Cause.Event) || malformed.MatchString(e.Cause.Text) {
 		fail("the cause is malformed or is not a key event")
 	}
+	if c := e.Cause; c.Summary == "" || !strings.HasPrefix(c.Text, c.Summary) || c.Rule != nil && (strings.Contains(c.Summary, "rule "+c.Rule.Name) || !strings.HasSuffix(c.Text, c.Rule.Effect)) {
+		fail("the summary %q and the rule's effect are not the parts of the cause %q", c.Summary, c.Text)
+	}
 	for _, s := range slices.Concat(e.Evidence, e.KeyEvents) {
 		m := moment{journal: j, event: j.Event(s.Event), before: j.StateAt(s.Event - 1), after: j.StateAt(s.Event)}
 		if s.Node != m.event.Node || malformed.MatchString(s.Text) {

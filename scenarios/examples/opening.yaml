@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../schema.json
-title: A five-node cluster elects a leader
-summary: Watch a cluster start in slow motion.
+title: A five-node cluster survives a crash
+summary: An election, a command and a failover.
 description: |
-  In the first quarter of a second after a cluster starts, one of its five nodes becomes the leader. The timers run
-  automatically here, in slow motion.
+  In the first quarter of a second after a cluster starts, one of its five nodes becomes the leader. It commits a
+  command and crashes, and another node takes over. The timers run automatically here, and the home page plays this run.
 tags: [basics, election]
 nodes: 5
-timers: {mode: running, electionTimeout: 150-300, heartbeatInterval: 50}
+timers: {mode: running, electionTimeout: 150-300, heartbeatInterval: 100}
 network: {latency: 12-30}
 seed: 3
 sections:
@@ -45,5 +45,21 @@ sections:
     text: |
       It keeps sending heartbeats. As long as they arrive, no follower times out.
     steps:
-      - wait: 34
+      - wait: 62
       - expect: {leaders: N-3, leaderId: N-3, term: 1, violations: none}
+  - title: N-3 commits a command.
+    text: |
+      N-3 sends the command to the other nodes. It is committed as soon as three of the five nodes have stored it.
+    steps:
+      - request: {node: N-3, command: set x 1}
+      - timed: {until: responded}
+      - wait: 10
+      - expect: {commit: {N-3: 2}}
+  - title: N-3 crashes, and another node takes over.
+    text: |
+      The heartbeats stop, so a follower times out and wins an election. Its log holds the committed command.
+    steps:
+      - crash: N-3
+      - timed: {until: elected}
+      - wait: 30
+      - expect: {leaders: one, violations: none}

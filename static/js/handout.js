@@ -5,6 +5,7 @@ import { branchesFromRecording } from './app/branches.js'
 import { listenForKeys } from './app/keys.js'
 import { Store } from './app/store.js'
 import { Viewer } from './app/viewer.js'
+import { watchViolations } from './app/violations.js'
 import { watchBreakpoint } from './app/breakpoints.js'
 import { setApp } from './components/component.js'
 import { explainCause } from './model/causes.js'
@@ -34,5 +35,6 @@ const viewer = new HandoutViewer(store)
 watchBreakpoint(store)
 store.set({ page: 'handout', hints: false, branches: branchesFromRecording(recording), config, scenario, revision: 1 })
 viewer.seek(cursor)
+watchViolations(viewer)
 setApp(/** @type {import('./app/app.js').App} */ (/** @type {unknown} */ (viewer)))
 listenForKeys(viewer)

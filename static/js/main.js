@@ -7,6 +7,7 @@ import { setPresenting } from './app/presentation.js'
 import { parseRoute, parseViewMode } from './app/route.js'
 import { watchLocalScenarios } from './app/local-scenarios.js'
 import { Store } from './app/store.js'
+import { watchViolations } from './app/violations.js'
 import { watchBreakpoint } from './app/breakpoints.js'
 import { setApp } from './components/component.js'
 import { openDialog, registerChunk } from './components/lazy.js'
@@ -18,7 +19,7 @@ import './components/presentation-bar.js'
 import './components/menu.js'
 import './components/message.js'
 import './components/node.js'
-import './components/intro.js'
+import './components/key-events-switch.js'
 import './components/section-text.js'
 import './components/quorum.js'
 import './components/scenario.js'
@@ -56,6 +57,7 @@ const TOOL_ELEMENTS = [
   'rp-share-dialog',
   'rp-solved',
   'rp-table',
+  'rp-violation',
 ]
 
 registerChunk(TOOL_ELEMENTS, { name: 'tools', label: 'this part of the page', load: () => import('./chunks/tools.js') })
@@ -70,6 +72,7 @@ const store = new Store()
 const app = new App(store)
 loadPrefs(store)
 watchBreakpoint(store)
+watchViolations(app)
 listenForKeys(app, () => openDialog('rp-help-dialog'))
 addEventListener('hashchange', applyRoute)
 addEventListener('online', () => app.reconnect())
@@ -89,7 +92,7 @@ function applyRoute() {
   const viewMode = parseViewMode(location.hash)
   if (viewMode) store.set({ viewMode })
   if (route.page !== 'session') setPresenting(app, false)
-  if (route.page === 'learn' || route.page === 'write' || route.page === 'class') {
+  if (route.page === 'home' || route.page === 'learn' || route.page === 'write' || route.page === 'class') {
     app.closeSession()
     store.set({ page: route.page })
   } else if (route.page === 'link') {
@@ -102,9 +105,7 @@ function applyRoute() {
     if (route.session !== store.view.session || route.key !== store.view.key || store.view.page !== 'session')
       app.openSession(route.session, route.key)
     if (history.state?.sessionScreen) store.set({ sessionScreen: history.state.sessionScreen })
-  } else if (route.page === 'playground') {
-    void app.startSession({}, true)
   } else {
-    void app.playIntro()
+    void app.startSession({}, true)
   }
 }

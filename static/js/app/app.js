@@ -4,12 +4,10 @@
 import * as api from '../net/api.js'
 import { ActionQueue } from './action-queue.js'
 import { getChallengeRestriction } from './challenge-status.js'
-import { branchesFromRecording } from './branches.js'
-import { saveItem } from './prefs.js'
 import { explainCause } from '../model/causes.js'
 import { toSentence } from '../model/format.js'
 import { Session } from './session.js'
-import { SESSION_DEFAULTS, DEFAULT_SPEED } from './store.js'
+import { SESSION_DEFAULTS } from './store.js'
 import { navigate } from './route.js'
 import { Viewer } from './viewer.js'
 
@@ -18,11 +16,6 @@ import { Viewer } from './viewer.js'
 /** @typedef {import('../net/wire.js').DoneFrame} DoneFrame */
 /** @typedef {import('../model/types.js').Action} Action */
 /** @typedef {import('../model/causes.js').WhyTarget} WhyTarget */
-
-/** The localStorage key that records that the user has seen the intro. */
-export const INTRO_SEEN_KEY = 'raftplay.opened'
-/** The playback speed of the intro, in simulated milliseconds per second. */
-const INTRO_SPEED = 30
 
 export class App extends Viewer {
   /** @type {Session|null} */
@@ -65,45 +58,9 @@ export class App extends Viewer {
     this.#session.live.start()
   }
 
-  /** Plays the intro, a recording of a leader election, without creating a session. */
-  async playIntro() {
-    this.closeSession()
-    this.store.set({
-      ...SESSION_DEFAULTS,
-      page: 'home',
-      session: '',
-      key: '',
-      revision: this.store.view.revision + 1,
-    })
-    try {
-      const recording = await api.fetchScenarioRun('opening')
-      if (this.store.view.page !== 'home') return
-      const { config, scenario, link: continueLink } = recording
-      this.store.set({
-        branches: branchesFromRecording(recording),
-        config,
-        scenario,
-        continueLink: continueLink,
-        speed: INTRO_SPEED,
-      })
-      this.seek(0)
-      if (!matchMedia('(prefers-reduced-motion: reduce)').matches) this.playback.play()
-    } catch {
-      if (this.store.view.page === 'home') await this.startSession({}, true) // Skip the intro if it fails to load.
-    }
-  }
-
-  /** Marks the intro as seen and starts an interactive session from its final state. */
-  async leaveIntro() {
-    const { continueLink } = this.store.view
-    saveItem(INTRO_SEEN_KEY, 'yes')
-    await this.startSession(continueLink ? { link: continueLink } : {}, true)
-  }
-
   /** Stops playback and disconnects from the current session, if there is one. */
   closeSession() {
     this.playback.pause()
-    if (this.store.view.page === 'home') this.store.set({ speed: DEFAULT_SPEED })
     this.#session?.stop()
     this.#session = null
   }
@@ -171,6 +128,7 @@ export class App extends Viewer {
    * @returns {Promise<DoneFrame|null>}
    */
   act(action) {
+    this.store.set({ keyEvents: null }) // The collapsed diagram would hide the action's result.
     const keepCursor = 'message' in action // The message may be gone at a later event.
     return this.playback.interrupt(() => this.#queueAction(action), { keepCursor })
   }

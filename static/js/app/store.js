@@ -12,7 +12,6 @@
  * @typedef {import('../net/wire.js').Violation & {explanation?: import('../net/wire.js').ViolationExplanation|null}} ShownViolation  The
  *   violation on the violation card. `explanation` is undefined while it is loading, and null if loading failed.
  */
-/** @typedef {{seq: number, text: string, kind: 'step'|'cause'|'violation'}} KeyEvent */
 /** @typedef {{id: number, text: string, tone: 'plain'|'warn'}} Toast */
 /** @typedef {'cluster'|'inspector'|'settings'|'search'|'table'|'violation'|'why'} Panel */
 /** @typedef {'playground'|'player'} SessionScreen */
@@ -26,7 +25,6 @@
  * @typedef {object} View
  * @property {'session'|'home'|'learn'|'write'|'class'|'link'|'embed'|'handout'} page
  * @property {SessionScreen} sessionScreen  The screen that shows an open session, unless `presenting` is set.
- * @property {string} continueLink  The encoded run from which a session starts when the user leaves the intro.
  * @property {import('../net/wire.js').LocalScenarioList|null} localScenarios  The scenarios that the server reads from local
  *   files, or null if there are none.
  * @property {string} linkError  The reason why a link or embed failed to open, or '' while it is loading.
@@ -52,7 +50,6 @@
  * @property {Selection|null} selection
  * @property {Explanation|null} explanation
  * @property {ShownViolation|null} violation
- * @property {KeyEvent[]|null} keyEvents  The events that the diagram is collapsed to, or null if it shows all events.
  * @property {KeyEvent[]|null} keyEvents  The events that the diagram and the timeline number, or null for none.
  * @property {ReadonlyMap<string, boolean>} answers  Maps the key of each answered lesson question to whether the
  *   answer was correct.
@@ -81,7 +78,7 @@
  */
 
 /** The default playback speed in simulated milliseconds per second. */
-export const DEFAULT_SPEED = 50
+const DEFAULT_SPEED = 50
 
 /**
  * The initial values of the store fields that belong to one session. They are reset whenever another session opens.
@@ -105,7 +102,6 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
   explanation: null,
   violation: null,
   keyEvents: null,
-  keyEvents: null,
   panel: 'cluster',
   sessionScreen: 'player',
   answers: new Map(),
@@ -123,7 +119,6 @@ export class Store {
   view = {
     ...SESSION_DEFAULTS,
     page: 'session',
-    continueLink: '',
     localScenarios: null,
     session: '',
     key: '',
@@ -211,7 +206,6 @@ export class Store {
 
   /** The reason why the user cannot act on the run right now, or '' if they can. */
   get disabledReason() {
-    if (this.view.page === 'home') return 'This is a demo. Choose “Skip the intro” to control the cluster yourself.'
     if (this.view.page === 'embed') return 'This is a recording. Open it in Raftplay to interact with it.'
     if (this.view.page === 'handout') return 'This is a recording, so it cannot be changed.'
     if (this.view.connection === 'ended') return this.view.connectionError

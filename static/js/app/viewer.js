@@ -79,12 +79,10 @@ export class Viewer {
   }
 
   /**
-   * Shows a panel in the side column, where 'cluster' closes the open panel. Leaving the "Why?" panel also removes the
-   * highlighting of its events.
+   * Shows a panel in the side column, where 'cluster' closes the open panel.
    * @param {import('./store.js').Panel} panel
    */
   showPanel(panel) {
-    if (this.store.view.panel === 'why' && panel !== 'why') this.store.set({ explanation: null })
     this.store.set({ panel })
   }
 

@@ -13,6 +13,8 @@ import { answerFromClick, getQuestionAtCursor } from '../app/questions.js'
 import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
 import './caption.js'
 import './presentation-bar.js'
+import './key-events-switch.js'
+import './violation-card.js'
 import './why.js'
 
 /** @typedef {import('../app/scenario-progress.js').SectionStatus} SectionStatus */
@@ -38,6 +40,8 @@ class HandoutView extends Component {
     'viewMode',
     'virtualNow',
     'explanation',
+    'violation',
+    'keyEvents',
   )
 
   connectedCallback() {
@@ -65,7 +69,7 @@ class HandoutView extends Component {
   render() {
     const { branch } = this.app.store
     if (!branch) return []
-    const { scenario, cursor, breakpoint, presenting, explanation } = this.state
+    const { scenario, cursor, breakpoint, presenting, explanation, violation } = this.state
     const phone = breakpoint === 'phone'
     const narrated = !presenting && scenario && hasText(scenario) ? scenario : null
     const sections = getSectionStatuses(this.app.store)
@@ -84,6 +88,7 @@ class HandoutView extends Component {
         'div',
         { class: 'center-pane', key: 'center' },
         phone && !presenting && renderViewSwitch(this.app),
+        h('rp-key-events-switch', { key: 'switch' }),
         renderViews(this.app, branch),
         renderDivergenceNotice(this.app, branch),
       ),
@@ -95,7 +100,7 @@ class HandoutView extends Component {
           this.#renderCompactScenario(narrated, sections, current),
         ),
       h('div', { class: 'question-area', key: 'question', 'aria-live': 'polite' }, h('rp-question')),
-      explanation && !presenting && h('div', { class: 'right-pane', key: 'why' }, h('rp-explanation')),
+      (explanation || violation) && !presenting && h('div', { class: 'right-pane', key: 'why' }, h(violation ? 'rp-violation' : 'rp-explanation')),
     ]
   }
 

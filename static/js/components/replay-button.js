@@ -1,21 +1,29 @@
-// The button that replays the current branch with one rule changed.
+// Replays the current branch with one rule changed.
 
 import { h } from './vdom.js'
 
+/** @typedef {import('../app/app.js').App} App */
+
+/** Replays the current branch on a new branch, and shows that branch. @param {App} app @param {string} rule @param {boolean} enable */
+export async function replayWithRule(app, rule, enable) {
+  app.playback.pause()
+  const response = await app.request({ do: 'replay', branch: app.store.view.branch, rules: { [rule]: enable } })
+  if (response?.branch) app.switchBranch(response.branch)
+}
+
 /**
- * Renders the button, or returns false if the user cannot change the session.
- * @param {import('../app/app.js').App} app
+ * Renders a button for `replayWithRule`, or returns false if the user cannot change the session.
+ * @param {App} app
  * @param {string} rule
  * @param {boolean} enable
  */
 export function replayButton(app, rule, enable) {
-  const replay = async () => {
-    app.playback.pause()
-    const response = await app.request({ do: 'replay', branch: app.store.view.branch, rules: { [rule]: enable } })
-    if (response?.branch) app.switchBranch(response.branch)
-  }
   return (
     !app.store.disabledReason &&
-    h('button', { class: 'btn', onclick: replay }, `Replay with ${rule} ${enable ? 'on' : 'off'}`)
+    h(
+      'button',
+      { class: 'btn', onclick: () => replayWithRule(app, rule, enable) },
+      `Replay with ${rule} ${enable ? 'on' : 'off'}`,
+    )
   )
 }

@@ -17,7 +17,7 @@ const PANELS = {
 
   table: ['rp-table', 'Trace table'],
 
-  violation: ['rp-explanation', 'Violation'],
+  violation: ['rp-violation', 'Violation'],
 
   why: ['rp-explanation', 'Why?'],
 }

@@ -51,7 +51,7 @@ class WhyPanel extends Component {
     const { title, because, steps } = explanation
     return [
       h(
-        'section',
+        'article',
         { class: 'finding', 'aria-label': title },
         h(
           'div',
@@ -61,7 +61,7 @@ class WhyPanel extends Component {
             {
               class: 'btn ghost icon finding-close',
               'aria-label': 'Close the explanation',
-              onclick: () => this.app.store.set({ explanation: null }),
+              onclick: () => this.app.showPanel('cluster'),
             },
             icon('close'),
           ),

@@ -1,16 +1,102 @@
-// The home page.
+// The home page, which says what Raft is for and leads to the lessons, the playground and classes.
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent } from '../components/component.js'
-import { renderSiteHeader } from '../components/site-header.js'
-import '../components/intro.js'
+import { icon } from '../components/icons.js'
+import { openDialog } from '../components/lazy.js'
+import { renderBrand } from '../components/site-header.js'
+import { readProgress } from '../app/progress.js'
+import { formatRoute } from '../app/route.js'
+import { LESSONS } from '../model/schema-lessons.js'
+import './home-cluster.js'
+
+/**
+ * The entries to the three parts of Raftplay. Phones show the `short` text instead of the `long` one.
+ * @type {{name: string, href: string, symbol: import('../components/icons.js').IconName, long: string, short: string}[]}
+ */
+const ENTRIES = [
+  {
+    name: 'Learn',
+    href: '#/learn',
+    symbol: 'book',
+    long: `Work through ${LESSONS.length} short lessons, from elections to the commit rule.`,
+    short: `Take ${LESSONS.length} short lessons.`,
+  },
+  {
+    name: 'Playground',
+    href: '#/playground',
+    symbol: 'diagram',
+    long: 'Deliver, delay, or drop any message, and see how the cluster reacts.',
+    short: 'Control every message.',
+  },
+  {
+    name: 'Teach',
+    href: '#/class/new',
+    symbol: 'people',
+    long: 'Present live, poll your students, and assign challenges.',
+    short: 'Run a live class.',
+  },
+]
 
 class Home extends Component {
   render() {
+    const { label, href, note } = chooseNextStep()
     return [
-      renderSiteHeader(),
-      h('main', null, h('h1', { class: 'visually-hidden' }, 'Raftplay'), h('rp-intro', { class: 'intro' })),
+      h(
+        'header',
+        { class: 'home-header' },
+        renderBrand(),
+        h('button', { class: 'btn ghost muted', onclick: () => openDialog('rp-help-dialog') }, 'Docs'),
+        h('a', { class: 'btn', href: '#/class' }, 'Join a class'),
+      ),
+      h(
+        'main',
+        null,
+        h(
+          'div',
+          { class: 'home-pitch' },
+          h('h1', null, h('span', null, 'See how Raft works,'), ' ', h('span', null, 'one message at a time.')),
+          h(
+            'p',
+            null,
+            'Raft is a consensus algorithm that keeps a cluster of nodes in agreement, so your service still works when some of them fail.',
+          ),
+        ),
+        h(
+          'div',
+          { class: 'home-start' },
+          h('a', { class: 'btn primary large', href }, label, icon('arrowRight')),
+          h('span', { class: 'muted' }, note),
+        ),
+        h('rp-home-cluster'),
+        h('nav', { class: 'home-entries', 'aria-label': 'Site' }, ENTRIES.map(renderEntry)),
+      ),
     ]
   }
 }
 defineComponent('rp-home', Home)
+
+/** Chooses the primary button, which opens the first lesson that the student has not finished. */
+function chooseNextStep() {
+  const { progress } = readProgress()
+  const next = LESSONS.findIndex(name => !progress[name]?.done)
+  if (next < 0)
+    return { label: 'Find a challenge', href: '#/learn', note: `You have finished all ${LESSONS.length} lessons.` }
+  const href = formatRoute({ page: 'scenario', name: LESSONS[next] })
+  if (!LESSONS.some(name => progress[name]))
+    return { label: 'Start the first lesson', href, note: 'It takes about five minutes.' }
+  const finished = LESSONS.filter(name => progress[name]?.done).length
+  return { label: `Continue with lesson ${next + 1}`, href, note: `${finished} of ${LESSONS.length} finished` }
+}
+
+/** @param {(typeof ENTRIES)[number]} entry */
+const renderEntry = ({ name, href, symbol, long, short }) =>
+  h(
+    'a',
+    { class: 'surface-card home-entry', href },
+    icon(symbol),
+    h('b', null, name),
+    icon('on'),
+    h('span', { class: 'home-entry-long' }, long),
+    h('span', { class: 'home-entry-short' }, short),
+  )

@@ -124,6 +124,7 @@ class Playground extends Component {
                     role: hasTabs && 'tabpanel',
                     'aria-labelledby': hasTabs && `tab-${this.#tab}`,
                   },
+                  this.#tab === 'diagram' && h('rp-key-events-switch', { key: 'switch' }),
                   this.#renderView(model, hasTabs),
                   isEmpty && this.#renderFirstAction(),
                 ),

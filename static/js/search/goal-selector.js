@@ -2,6 +2,8 @@
 // or a custom condition.
 
 import { h } from '../components/vdom.js'
+import { labeledField } from '../components/labeled-field.js'
+import { nodeName } from '../model/names.js'
 import { STATE_GOAL_GROUP } from './search-text.js'
 
 /** @typedef {import('../model/schema-search.js').Goal} Goal */
@@ -49,10 +51,44 @@ export function renderGoalSelector(searchState, goals, selected) {
     customGoal
       ? renderCustomGoalField(searchState)
       : goal.about && h('p', { class: 'small muted', key: 'about' }, goal.about),
-    customGoal || selected
-      ? renderGoalSuggestions(searchState, goals, selected)
-      : h('p', { class: 'small muted', key: 'pointing' }, 'Click a node or a log entry to check a condition about it.'),
+    (customGoal || selected) && renderGoalSuggestions(searchState, goals, selected),
   ]
+}
+
+/**
+ * Renders the fields that choose the node and the log entry that the suggested goals are about.
+ * @param {SearchState} searchState
+ * @param {import('../model/types.js').State} state
+ * @param {number} node
+ * @param {number} index  The index of the log entry, or 0 for none.
+ */
+export function renderSubjectFields(searchState, { nodes }, node, index) {
+  const choose = (/** @type {number} */ node, /** @type {number} */ index) => {
+    searchState.subject = { node, index }
+    searchState.notify()
+  }
+  return h(
+    'div',
+    { class: 'search-bound-fields' },
+    labeledField(
+      'Ask about node',
+      h(
+        'select',
+        { '.value': String(node), onchange: (/** @type {any} */ event) => choose(Number(event.currentTarget.value), 0) },
+        nodes.slice(1).map(({ id }) => h('option', { value: id }, nodeName(id))),
+      ),
+    ),
+    labeledField(
+      'and its log entry',
+      h('input', {
+        type: 'number',
+        min: 1,
+        placeholder: 'none',
+        '.value': index ? String(index) : '',
+        oninput: (/** @type {any} */ event) => choose(node, event.currentTarget.valueAsNumber || 0),
+      }),
+    ),
+  )
 }
 
 /**

@@ -4,10 +4,12 @@ import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { segmentedControl } from '../components/segmented-control.js'
+import { renderPanelHeading } from '../components/side-panel.js'
 import { BUDGETS, SIZES } from '../model/schema-search.js'
 import { nodeName } from '../model/names.js'
-import { toSentence } from '../model/format.js'
-import { renderGoalSelector } from './goal-selector.js'
+import { capitalize, toSentence } from '../model/format.js'
+import { renderInvariantStatus } from './invariant-status.js'
+import { renderGoalSelector, renderSubjectFields } from './goal-selector.js'
 import { ANY_VIOLATION, getSearchState } from './search-state.js'
 import { describeEstimate, estimateStates } from './estimate.js'
 import { renderSearchResult } from './search-result.js'
@@ -27,27 +29,9 @@ class ModelCheckerPanel extends Component {
 
   static watchedKeys = stateKeys('session', 'cursor', 'revision', 'branch', 'selection', 'access', 'autoStartSearch')
 
-  connectedCallback() {
-    super.connectedCallback()
-    document.addEventListener('rp-explain', this)
-    document.addEventListener('rp-select', this)
-  }
-
   disconnectedCallback() {
     super.disconnectedCallback()
     this.#subscribedState?.listeners.delete(this.#onSearchChange)
-    document.removeEventListener('rp-explain', this)
-    document.removeEventListener('rp-select', this)
-  }
-
-  /**
-   * Selects the log entry that the user clicked. A click on a node or message clears the selected entry.
-   * @param {CustomEvent} event
-   */
-  handleEvent({ detail }) {
-    const { entry, index } = detail.target ?? {}
-    this.#searchState.entry = entry ? { node: entry, index } : null
-    this.refresh()
   }
 
   get #searchState() {
@@ -61,10 +45,19 @@ class ModelCheckerPanel extends Component {
   render() {
     const { state } = this.app.store
     if (!state) return []
+    return [
+      renderPanelHeading(this.app, 'Model checker'),
+      renderInvariantStatus(this.app),
+      this.state.limits.search ? this.#renderSearch(state) : h('p', { class: 'muted' }, 'Searches are turned off on this server.'),
+    ]
+  }
+
+  /** @param {import('../model/types.js').State} state */
+  #renderSearch(state) {
     const searchState = this.#searchState
     const { selection, cursor } = this.state
     const selected = selection?.kind === 'node' && state.nodes[selection.id] ? selection.id : 0
-    const { node: targetNode, index } = searchState.entry ?? { node: selected, index: 0 }
+    const { node: targetNode, index } = searchState.subject ?? { node: selected, index: 0 }
     const { budgets, fromCursor, goal } = searchState
     const preset = SIZES.find(({ name }) => name === searchState.preset)?.about
     const states = estimateStates(budgets, {
@@ -73,6 +66,7 @@ class ModelCheckerPanel extends Component {
       midRun: fromCursor && cursor > 0,
     })
     return [
+      h('p', { key: 'about' }, 'The model checker tries every order of messages, timeouts and failures.'),
       h(
         'form',
         {
@@ -81,7 +75,6 @@ class ModelCheckerPanel extends Component {
           onsubmit: (/** @type {SubmitEvent} */ event) => {
             event.preventDefault()
             if (searchState.running) return
-            this.app.store.set({ explanation: null }) // Close the "Why?" explanation, which would cover the result.
             void searchState.search()
           },
         },
@@ -93,17 +86,10 @@ class ModelCheckerPanel extends Component {
         h(
           'div',
           { class: 'search-options' },
-          h('span', { class: 'small muted' }, 'Start from'),
-          segmentedControl(
-            'Start from',
-            { start: 'the beginning', here: 'this event' },
-            searchState.fromCursor ? 'here' : 'start',
-            choice => searchState.setOptions({ fromCursor: choice === 'here' }),
-          ),
           h('span', { class: 'small muted' }, 'Bounds'),
           segmentedControl(
             'Bounds',
-            Object.fromEntries(SIZES.map(({ name }) => [name, name])),
+            Object.fromEntries(SIZES.map(({ name }) => [name, capitalize(name)])),
             searchState.preset,
             name => searchState.selectPreset(name),
           ),
@@ -115,8 +101,8 @@ class ModelCheckerPanel extends Component {
           preset && `${toSentence(preset)} `,
           `${describeEstimate(states)}.`,
         ),
-        this.#renderBounds(),
-        h('div', { class: 'row' }, renderSearchButtons(searchState)),
+        this.#renderAdvancedOptions(state, targetNode || 1, index),
+        h('div', { class: 'row search-buttons' }, renderSearchButtons(searchState)),
       ),
       renderSearchResult(this.app, searchState),
     ]
@@ -146,7 +132,8 @@ class ModelCheckerPanel extends Component {
     this.#lastScrolledTo = latest
   }
 
-  #renderBounds() {
+  /** @param {import('../model/types.js').State} state @param {number} node @param {number} index */
+  #renderAdvancedOptions(state, node, index) {
     const searchState = this.#searchState
     const { moves, bounds } = searchState.budgets
     /** @param {string} label @param {Record<string, any>} target @param {string} name @param {number} [max] */
@@ -171,7 +158,19 @@ class ModelCheckerPanel extends Component {
     return h(
       'details',
       { key: 'bounds', class: 'search-bounds' },
-      h('summary', { class: 'small' }, 'Custom bounds'),
+      h('summary', null, 'Advanced options'),
+      h(
+        'div',
+        { class: 'search-options' },
+        h('span', { class: 'small muted' }, 'Start from'),
+        segmentedControl(
+          'Start from',
+          { start: 'The beginning', here: 'This event' },
+          searchState.fromCursor ? 'here' : 'start',
+          choice => searchState.setOptions({ fromCursor: choice === 'here' }),
+        ),
+      ),
+      renderSubjectFields(searchState, state, node, index),
       h(
         'div',
         { class: 'search-bound-fields' },

@@ -2,9 +2,12 @@
 
 import { copyToClipboard } from '../app/clipboard.js'
 import { runUrl } from '../app/share-urls.js'
+import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
+import { describeBounds } from './estimate.js'
 import {
   describeResult,
+  isViolationGoal,
   computeLogScaleBarWidths,
   describeCanceled,
   formatStats,
@@ -25,7 +28,7 @@ export function renderSearchResult(app, searchState) {
     h(
       'div',
       { key: 'answer', role: 'status', tabindex: -1 },
-      failure && h('p', { class: 'search-result no' }, failure),
+      failure && h('p', { class: 'search-result inconclusive' }, failure),
       result && renderResultCard(app, searchState, result),
       running && h('p', { class: 'small' }, describeProgress(progress), ' ', describeGoal(searchState.goal)),
       progress && !running && !result && !failure && h('p', { class: 'small' }, describeCanceled(progress)),
@@ -36,17 +39,22 @@ export function renderSearchResult(app, searchState) {
 
 /** @param {App} app @param {SearchState} searchState @param {SearchResult} answer */
 function renderResultCard(app, searchState, answer) {
-  const { yes, heading, text } = describeResult(answer)
+  const { outcome, heading, text } = describeResult(answer, searchState.goal)
   const { traces, traceIndex } = searchState
   const found = traces[traceIndex]
+  const violated = outcome === 'violated'
   return h(
     'section',
-    { class: `search-result ${yes ? 'yes' : 'no'}` },
-    h('h3', null, heading),
+    { class: `search-result ${outcome}` },
+    h('h3', null, violated && icon('deviation'), heading),
     h('p', null, text),
+    !found && h('p', { class: 'small' }, h('strong', null, 'Bounds: '), describeScope(app, searchState)),
     h(
       'div',
       { class: 'row' },
+      found?.moves === 0 &&
+        isViolationGoal(searchState.goal) &&
+        h('button', { class: 'btn primary', onclick: () => searchState.showStartViolation() }, 'Show the violation'),
       found &&
         found.moves > 0 &&
         h(
@@ -58,7 +66,7 @@ function renderResultCard(app, searchState, answer) {
               app.store.view.access === 'act' ? 'Replay the trace on a new branch' : 'Replay the trace in your own run',
             onclick: () => void searchState.playTrace(),
           },
-          'Replay trace',
+          violated ? 'Show the counterexample' : 'Replay trace',
         ),
       traces.length > 1 &&
         h(
@@ -76,6 +84,18 @@ function renderResultCard(app, searchState, answer) {
       found.moves > 0 &&
       renderStepExplanations(app, found, app.store.view.branch === searchState.traceBranches.get(traceIndex)),
   )
+}
+
+/** Lists every limit of the last search. @param {App} app @param {SearchState} searchState */
+function describeScope(app, { budgets, inOrder, from }) {
+  const nodes = (app.store.view.branches?.get(from.branch)?.journal.at(from.at).nodes.length ?? 1) - 1
+  const limits = [
+    `${nodes} ${nodes === 1 ? 'node' : 'nodes'}`,
+    describeBounds(budgets),
+    budgets.bounds.depth > 0 && `${budgets.bounds.depth} steps`,
+    inOrder ? 'messages in order' : 'messages in any order',
+  ]
+  return `${limits.filter(Boolean).join(', ')}, starting ${from.at > 0 ? `after event ${from.at}` : 'from the beginning'}.`
 }
 
 /**
@@ -105,7 +125,7 @@ function renderStepExplanations(app, { phases, needs, actions }, played) {
   return h(
     'details',
     null,
-    h('summary', { class: 'link' }, 'Why is each step needed?'),
+    h('summary', { class: 'small' }, 'Why is each step needed?'),
     h(
       'ol',
       { class: 'search-phases' },
@@ -130,12 +150,14 @@ function renderStepExplanations(app, { phases, needs, actions }, played) {
 /** @param {SearchProgress} progress @param {SearchResult|null} answer */
 function renderDepthHistogram(progress, answer) {
   const widths = computeLogScaleBarWidths(progress.new)
+  const [states, ...otherStats] = formatStats(progress)
   const last = answer?.found && !answer.ended ? progress.new.length - 1 : -1
   return h(
-    'div',
+    'details',
     { key: 'stats', class: 'search-stats' },
+    h('summary', { class: 'tabular-nums' }, `Statistics: ${states}`),
+    h('p', { class: 'small muted tabular-nums' }, otherStats.filter(Boolean).join(' · ')),
     h('h3', null, 'New states at each depth'),
-    h('p', { class: 'small muted tabular-nums' }, formatStats(progress).filter(Boolean).join(' · ')),
     h(
       'ol',
       { class: 'search-bars small tabular-nums' },

@@ -5,7 +5,7 @@ import { modelCheckerBranches } from '../app/branches.js'
 import { GOALS } from '../model/schema-search.js'
 import { errorMessage } from '../net/api.js'
 import { pauseSearch, streamSearch } from '../net/search.js'
-import { getPresetBudgets } from './search-text.js'
+import { getPresetBudgets, isViolationGoal } from './search-text.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../net/search.js').SearchProgress} SearchProgress */
@@ -33,8 +33,11 @@ export class SearchState {
   goal = ANY_VIOLATION
   /** Whether the goal was typed by the user instead of picked from the list. */
   customGoal = false
-  /** The log entry that the user clicked, if any. @type {{node: number, index: number}|null} */
-  entry = null
+  /**
+   * The node that the suggested goals are about, and the index of one of its log entries or 0.
+   * @type {{node: number, index: number}|null}
+   */
+  subject = null
   /** Whether the search starts at the current event instead of the start of the run. */
   fromCursor = false
   preset = 'small'
@@ -146,6 +149,12 @@ export class SearchState {
     if (id) await pauseSearch(id, !paused).catch(() => {}) // Ignore errors, because the search may have finished just before the request arrived.
   }
 
+  /** Opens the card of a violation that had already occurred where the search started. */
+  showStartViolation() {
+    this.#app.switchBranch(this.from.branch)
+    void this.#app.explainViolation(this.goal.text)
+  }
+
   /** Selects and replays the next trace of the same length. */
   playNextTrace() {
     if (this.playing) return
@@ -191,8 +200,8 @@ export class SearchState {
   }
 
   /**
-   * Shows a replayed trace at the event where it reaches the goal, side by side with the branch on which the search
-   * started.
+   * Shows a replayed trace at the event where it reaches the goal. A counterexample opens with the violation card, and
+   * any other trace appears side by side with the branch on which the search started.
    * @param {number} branch
    * @param {import('../net/search.js').Counterexample} found
    */
@@ -201,6 +210,13 @@ export class SearchState {
     const before = this.from.branch
     app.switchBranch(branch)
     app.seek(event)
+    const violations = app.store.branch?.info.violations ?? []
+    const violation = violations.find(({ invariant }) => invariant === this.goal.text) ?? violations.at(-1)
+    if (violation && isViolationGoal(this.goal)) {
+      app.compareWith(0)
+      void app.explainViolation(violation.invariant)
+      return
+    }
     if (app.store.view.breakpoint === 'phone') app.showPanel('cluster') // On a phone, the panel covers the run.
     const parent = app.store.view.branches?.get(before)
     const { at } = app.store.view.branches?.get(branch)?.info ?? { at: 0 }

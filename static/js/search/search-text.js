@@ -1,6 +1,6 @@
 // Builds the model checker's goals and bounds, and formats its progress and results as text.
 
-import { GOALS, SIZES } from '../model/schema-search.js'
+import { GOALS, LIVENESS_GOAL, SIZES } from '../model/schema-search.js'
 import { BLANKS } from '../model/schema-steps.js'
 import { nodeName } from '../model/names.js'
 
@@ -108,42 +108,52 @@ const STOP_REASONS = {
   memory: 'Out of memory. Start from a later state or lower the bounds.',
 }
 
+/** Reports whether a goal is the violation of an invariant. @param {Goal} goal */
+export const isViolationGoal = ({ text }) => GOALS.some(goal => goal.group === GOALS[0].group && goal.text === text)
+
 /**
- * Describes a search result for the user. It says whether the goal is reachable, and within which bounds the search
- * looked.
+ * Describes a search result for the user. `outcome` is 'violated' for a counterexample, 'reachable' for a trace to any
+ * other goal, 'exhausted' if every state within the bounds was checked, and 'inconclusive' if the search ended early.
  * @param {SearchResult} answer
- * @returns {{yes: boolean, heading: string, text: string}}
+ * @param {Goal} goal
+ * @returns {{outcome: 'violated'|'reachable'|'exhausted'|'inconclusive', heading: string, text: string}}
  */
-export function describeResult({ found, depth, states, ended, cut, chance }) {
-  if (found?.moves === 0) return { yes: true, heading: 'Yes, this is already true', text: 'No steps are needed.' }
+export function describeResult(answer, goal) {
+  const { found, depth, states, ended, cut, chance } = answer
   if (found) {
-    const moves = pluralize(found.moves, 'step')
-    if (ended)
-      return {
-        yes: true,
-        heading: `Yes, in ${moves}`,
-        text: `Random search found this trace, and ${found.spare ? 'time ran out before it was fully shrunk' : 'none of its steps can be removed'}. A shorter trace may exist, but not within ${pluralize(depth, 'step')}.`,
-      }
+    const invariant = GOALS.find(({ group, says }) => group === GOALS[0].group && says === found.goal)?.text
+    const violated = Boolean(invariant) || isViolationGoal(goal)
+    const subject = violated ? `${invariant || 'An invariant'} is` : 'This is'
     return {
-      yes: true,
-      heading: `Yes. Shortest trace: ${moves}`,
-      text:
-        found.moves === 1
-          ? 'One step is enough.'
-          : `No shorter trace exists within these bounds. Every trace of up to ${pluralize(found.moves - 1, 'step')} was checked.`,
+      outcome: violated || goal.text === LIVENESS_GOAL ? 'violated' : 'reachable',
+      heading:
+        found.moves === 0
+          ? `${subject} already ${violated ? 'violated' : 'true'}`
+          : `${violated ? `${subject} violated` : 'This can happen'} in ${pluralize(found.moves, 'step')}`,
+      text: describeTraceLength(found, answer),
     }
   }
+  const nothing = isViolationGoal(goal) ? 'No violation' : 'Not found'
   if (ended)
     return {
-      yes: false,
-      heading: `Not found within ${pluralize(depth, 'step')}${ended === 'depth' ? ` (all ${pluralize(states, 'state')} checked)` : ''}`,
+      outcome: 'inconclusive',
+      heading: `${nothing} within ${pluralize(depth, 'step')}`,
       text: `The model checker explored ${pluralize(states, 'state')}${chance ? ' exhaustively and sampled deeper states at random' : ''}. ${STOP_REASONS[ended]}`,
     }
   return {
-    yes: false,
-    heading: `No. Checked all ${pluralize(states, 'state')}`,
-    text: `This cannot happen within these bounds, in any number of steps.${cut ? ' States with higher terms or longer logs were not explored.' : ''}`,
+    outcome: 'exhausted',
+    heading: `${nothing} within these bounds`,
+    text: `The model checker explored all ${pluralize(states, 'state')}, in runs of any length.${cut ? ' States with higher terms or longer logs were not explored.' : ''}`,
   }
+}
+
+/** Says whether a trace is the shortest one. @param {import('../net/search.js').Counterexample} found @param {SearchResult} answer */
+function describeTraceLength({ moves, spare }, { ended, depth }) {
+  if (moves === 0) return 'No steps are needed.'
+  if (ended)
+    return `Random search found this trace, and ${spare ? 'time ran out before it was fully shrunk' : 'none of its steps can be removed'}. A shorter trace may exist, but not within ${pluralize(depth, 'step')}.`
+  if (moves === 1) return 'One step is enough.'
+  return `No shorter trace exists within these bounds. Every trace of up to ${pluralize(moves - 1, 'step')} was checked.`
 }
 
 /**

@@ -1,0 +1,96 @@
+// Paces and narrates the recording on the home page. Time passes slowly while votes and entries are in flight, and
+// quickly while the nodes only wait.
+
+import { commandOf } from '../model/entries.js'
+import { replicationTallies, tallyQuorums } from '../model/majorities.js'
+import { nodeName } from '../model/names.js'
+import { listPendingMessages } from '../model/pending.js'
+import { CANDIDATE, LEADER } from '../model/types.js'
+
+/** @typedef {import('../model/types.js').State} State */
+/**
+ * @typedef {{headline: string, detail: string, missingVotes?: number, settled?: boolean}} Narration  `settled` is true
+ *   for an outcome, such as a won election, which stays on the screen long enough to read.
+ */
+/**
+ * @typedef {Narration & {cursor: number, from: number, to: number, startMs: number, endMs: number}} Frame  The state
+ *   after event `cursor`. While the real time goes from `startMs` to `endMs`, the simulated time goes from `from` to `to`.
+ */
+
+/** The real milliseconds per simulated millisecond while the cluster works toward a majority. */
+const SLOW_SCALE = 55
+/** The real milliseconds per simulated millisecond while other messages are in flight. */
+const NORMAL_SCALE = 40
+/** The real milliseconds per simulated millisecond while no message is in flight. */
+const FAST_SCALE = 8
+/** The pause at each outcome and at the end of the recording, in real milliseconds. */
+const HOLD_MS = 1200
+
+/** Returns one frame for each simulated instant of a recording. @param {import('../model/journal.js').Journal} journal */
+export function planPlayback(journal) {
+  /** @type {Frame[]} */
+  const frames = []
+  for (let cursor = 1; cursor <= journal.length; cursor++) {
+    const isLast = cursor === journal.length
+    const from = journal.event(cursor).t ?? 0
+    const to = isLast ? from : (journal.event(cursor + 1).t ?? 0)
+    if (to === from && !isLast) continue
+    const state = journal.at(cursor)
+    const narration = narrate(state)
+    const scale = listPendingMessages(state).length === 0 ? FAST_SCALE : narration.settled ? NORMAL_SCALE : SLOW_SCALE
+    const add = (/** @type {number} */ to, /** @type {number} */ ms) => {
+      const startMs = frames.at(-1)?.endMs ?? 0
+      frames.push({ ...narration, cursor, from, to, startMs, endMs: startMs + ms })
+    }
+    if (isLast || (narration.settled && narration.headline !== frames.at(-1)?.headline)) add(from, HOLD_MS)
+    if (!isLast) add(to, (to - from) * scale)
+  }
+  return frames
+}
+
+/**
+ * Returns the frame and the simulated time to show after `elapsedMs` real milliseconds. The frames repeat forever.
+ * @param {Frame[]} frames
+ * @param {number} elapsedMs
+ */
+export function sampleFrames(frames, elapsedMs) {
+  const ms = elapsedMs % frames[frames.length - 1].endMs
+  const frame = frames.find(({ endMs }) => ms < endMs) ?? frames[0]
+  const { from, to, startMs, endMs } = frame
+  return { frame, virtualNow: from + ((to - from) * (ms - startMs)) / (endMs - startMs) }
+}
+
+const NUMBER_WORDS = ['no', 'one', 'two']
+
+/** Formats a count such as "one more vote". @param {number} n @param {string} one @param {string} many */
+const formatMissing = (n, one, many) => `${NUMBER_WORDS[n] ?? n} more ${n === 1 ? one : many}`
+
+/** Describes what the cluster is doing. @param {State} state @returns {Narration} */
+function narrate(state) {
+  const nodes = state.nodes.slice(1)
+  const crashed = nodes.find(node => !node.up)
+  const leader = nodes.find(node => node.up && node.role === LEADER)
+  const candidate = nodes.find(node => node.up && node.role === CANDIDATE)
+  if (leader) {
+    const name = nodeName(leader.id)
+    const last = leader.log.at(leader.log.lastIndex)
+    if (!last || !commandOf(last))
+      return crashed
+        ? { headline: `${name} is the new leader.`, detail: 'The committed command is safe.', settled: true }
+        : { headline: `${name} is the leader.`, detail: 'A majority voted for it.', settled: true }
+    if (leader.commit === leader.log.lastIndex)
+      return { headline: 'The command is committed.', detail: 'A majority has stored it.', settled: true }
+    const [{ needed, count }] = replicationTallies(leader, leader.log.lastIndex)
+    const detail = `It needs ${formatMissing(needed - count, 'copy', 'copies')} to commit.`
+    return { headline: `${name} received a command.`, detail }
+  }
+  if (candidate) {
+    const [{ needed, count }] = tallyQuorums(candidate, candidate.granted)
+    const missingVotes = needed - count
+    const detail = `It needs ${formatMissing(missingVotes, 'vote', 'votes')} to win.`
+    return { headline: `${nodeName(candidate.id)} started an election.`, detail, missingVotes }
+  }
+  return crashed
+    ? { headline: `${nodeName(crashed.id)} crashed.`, detail: 'The others stop hearing from it.', settled: true }
+    : { headline: 'There is no leader yet.', detail: 'Each node waits for its timer.' }
+}

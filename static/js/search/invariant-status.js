@@ -1,0 +1,61 @@
+// Renders the state of the invariants in the displayed run, at the top of the model checker's panel.
+
+import { listViolationsThrough } from '../app/violations.js'
+import { icon } from '../components/icons.js'
+import { noWrapNames } from '../components/nowrap.js'
+import { h } from '../components/vdom.js'
+import { toSentence } from '../model/format.js'
+import { INVARIANTS, LEMMAS } from '../model/schema-rules.js'
+
+/** @typedef {import('../app/app.js').App} App */
+
+/** Renders the violations and warnings up to the cursor, and the list of everything that is checked. @param {App} app */
+export function renderInvariantStatus(app) {
+  const { branch, view } = app.store
+  const violations = branch ? listViolationsThrough(branch, view.cursor) : []
+  const warnings = branch?.info.warnings?.filter(({ event }) => event <= view.cursor) ?? []
+  const eventLink = (/** @type {number} */ seq) =>
+    h('button', { class: 'link', onclick: () => app.seek(seq) }, `event ${seq}`)
+  return h(
+    'div',
+    { class: 'invariant-status', key: 'invariants' },
+    violations.map(({ invariant }) =>
+      h(
+        'button',
+        { class: 'link warn', key: invariant, onclick: () => app.explainViolation(invariant) },
+        icon('deviation'),
+        ` ${invariant} is violated in this run`,
+      ),
+    ),
+    h(
+      'details',
+      { key: 'list' },
+      violations.length > 0
+        ? h('summary', { class: 'muted' }, 'What Raftplay checks')
+        : h('summary', { class: 'success' }, `All ${INVARIANTS.length} invariants hold in this run`),
+      renderDefinitions(INVARIANTS),
+      h('p', null, 'The invariants depend on these lemmas. Raftplay warns you when one fails.'),
+      renderDefinitions(LEMMAS),
+    ),
+    warnings.map(({ lemma, event, text, edit }) =>
+      h(
+        'p',
+        { class: 'lemma-warning', key: lemma },
+        h('strong', null, `Warning: ${lemma}`),
+        ' fails at ',
+        eventLink(event),
+        '. ',
+        noWrapNames(toSentence(text)),
+        edit ? [' It follows a manual edit or disk wipe at ', eventLink(edit), '.'] : null,
+      ),
+    ),
+  )
+}
+
+/** @param {typeof INVARIANTS} properties */
+const renderDefinitions = properties =>
+  h(
+    'dl',
+    null,
+    properties.map(({ name, section, statement }) => [h('dt', null, `${name} (${section})`), h('dd', null, statement)]),
+  )
