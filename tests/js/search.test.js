@@ -111,7 +111,8 @@ test('a scenario with a bug provides the goal and budgets that reproduce it', ()
   assert.equal(getScenarioBugSearch(scenario), null)
 })
 
-test('a result has a yes or no heading followed by the bounds it covers', () => {
+test('a result has a heading followed by the bounds it covers', () => {
+  const goal = { group: 'Events', says: 'a leader is elected', text: 'a leader is elected' }
   const headings = [
     { ...progress, found: traceOfLength(9) },
     { ...progress, found: traceOfLength(1) },
@@ -119,22 +120,36 @@ test('a result has a yes or no heading followed by the bounds it covers', () => 
     progress,
     { ...progress, ended: /** @type {const} */ ('time') },
     { ...progress, ended: /** @type {const} */ ('memory'), found: traceOfLength(14), chance: true },
-  ].map(answer => describeResult({ cut: false, says: '', ...answer }))
+  ].map(answer => describeResult({ cut: false, says: '', ...answer }, goal))
   assert.deepEqual(
-    headings.map(({ heading }) => heading),
+    headings.map(({ outcome, heading }) => `${outcome}: ${heading}`),
     [
-      'Yes. Shortest trace: 9 steps',
-      'Yes. Shortest trace: 1 step',
-      'Yes, this is already true',
-      'No. Checked all 31,175 states',
-      'Not found within 8 steps',
-      'Yes, in 14 steps',
+      'reachable: This can happen in 9 steps',
+      'reachable: This can happen in 1 step',
+      'reachable: This is already true',
+      'exhausted: Not found within these bounds',
+      'inconclusive: Not found within 8 steps',
+      'reachable: This can happen in 14 steps',
     ],
   )
   assert.match(headings[0].text, /Every trace of up to 8 steps was checked/)
   assert.match(headings[4].text, /Time limit reached/)
   assert.match(headings[5].text, /Random search.* none of its steps can be removed.* not within 8 steps/)
   assert.equal(formatStats(progress).join(', '), '31,175 states, 90,408 transitions, 1.6 s, 19,484 new states/s, 70 MB')
+})
+
+test('a counterexample is a violation that names its invariant, whichever goal found it', () => {
+  for (const { name } of INVARIANTS) {
+    const goal = GOALS.find(({ text }) => text === name)
+    assert.ok(goal, name)
+    const answer = { ...progress, cut: false, says: '', found: { ...traceOfLength(6), goal: goal.says } }
+    for (const asked of [GOALS[0], goal]) {
+      const { outcome, heading } = describeResult(answer, asked)
+      assert.deepEqual([outcome, heading], ['violated', `${name} is violated in 6 steps`])
+    }
+  }
+  const stuck = { ...progress, cut: false, says: '', found: traceOfLength(3) }
+  assert.equal(describeResult(stuck, { group: '', says: '', text: LIVENESS_GOAL }).outcome, 'violated')
 })
 
 test('bar widths are logarithmic', () => {

@@ -78,7 +78,7 @@
  */
 
 /** The default playback speed in simulated milliseconds per second. */
-const DEFAULT_SPEED = 50
+export const DEFAULT_SPEED = 50
 
 /**
  * The initial values of the store fields that belong to one session. They are reset whenever another session opens.

@@ -114,7 +114,9 @@ export class Viewer {
     if (view.cursor < violation.event) this.seek(violation.event)
     else this.playback.pause({ keepCursor: true })
     this.store.set({ violation, keyEvents: null, explanation: null, panel: 'violation' })
-    const explanation = (await this.loadExplanations(branch.info)).find(found => found.invariant === violation.invariant)
+    const explanation = (await this.loadExplanations(branch.info)).find(
+      found => found.invariant === violation.invariant,
+    )
     if (this.store.branch !== branch || view.violation !== violation) return
     this.store.set({
       violation: { ...violation, explanation: explanation ?? null },

@@ -100,7 +100,9 @@ class HandoutView extends Component {
           this.#renderCompactScenario(narrated, sections, current),
         ),
       h('div', { class: 'question-area', key: 'question', 'aria-live': 'polite' }, h('rp-question')),
-      (explanation || violation) && !presenting && h('div', { class: 'right-pane', key: 'why' }, h(violation ? 'rp-violation' : 'rp-explanation')),
+      (explanation || violation) &&
+        !presenting &&
+        h('div', { class: 'right-pane', key: 'why' }, h(violation ? 'rp-violation' : 'rp-explanation')),
     ]
   }
 

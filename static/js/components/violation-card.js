@@ -69,7 +69,12 @@ class ViolationCard extends Component {
       h('h3', null, 'Evidence', renderNumber(keyEvents, event)),
       h('p', null, noWrapNames(evidence.map(statement => statement.text).join(' '))),
       logs && renderLogEvidence(logs),
-      h('h3', null, cause.kind === 'unknown' ? 'Root cause unknown' : 'Root cause', renderNumber(keyEvents, cause.event)),
+      h(
+        'h3',
+        null,
+        cause.kind === 'unknown' ? 'Root cause unknown' : 'Root cause',
+        renderNumber(keyEvents, cause.event),
+      ),
       h('p', null, noWrapNames(cause.summary)),
       renderRule(cause),
       h(
@@ -215,4 +220,7 @@ function renderRule({ rule, node = 0 }) {
 
 /** Spells out where a rule comes from, such as "Raft paper, §8, dissertation §6.4". @param {string} section */
 const formatSource = section =>
-  section.replace(/^(?=§|Figure)/, 'Raft paper, ').replace(/^diss\./, 'Raft dissertation,').replace('diss.', 'dissertation')
+  section
+    .replace(/^(?=§|Figure)/, 'Raft paper, ')
+    .replace(/^diss\./, 'Raft dissertation,')
+    .replace('diss.', 'dissertation')

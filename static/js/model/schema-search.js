@@ -55,6 +55,9 @@ export const GOALS = [
   {"group":"State conditions","says":"all nodes are in term <term>","text":"{term: <term>}"},
 ]
 
+/** The goal that looks for a cluster that is permanently stuck. */
+export const LIVENESS_GOAL = "no leader can ever be elected"
+
 /** The kinds of step that have a budget. `says` and `many` are the singular and plural labels. `more` is the approximate factor by which one more such step multiplies the number of states. @type {{name: Budget, says: string, many: string, more: number}[]} */
 export const BUDGETS = [
   {"name":"timeouts","says":"election timeout","many":"election timeouts","more":42},

@@ -74,7 +74,10 @@ export function renderSubjectFields(searchState, { nodes }, node, index) {
       'Ask about node',
       h(
         'select',
-        { '.value': String(node), onchange: (/** @type {any} */ event) => choose(Number(event.currentTarget.value), 0) },
+        {
+          '.value': String(node),
+          onchange: (/** @type {any} */ event) => choose(Number(event.currentTarget.value), 0),
+        },
         nodes.slice(1).map(({ id }) => h('option', { value: id }, nodeName(id))),
       ),
     ),

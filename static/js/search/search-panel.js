@@ -8,7 +8,7 @@ import { renderPanelHeading } from '../components/side-panel.js'
 import { BUDGETS, SIZES } from '../model/schema-search.js'
 import { nodeName } from '../model/names.js'
 import { capitalize, toSentence } from '../model/format.js'
-import { renderInvariantStatus } from './invariant-status.js'
+import { renderInvariantReport } from './invariant-report.js'
 import { renderGoalSelector, renderSubjectFields } from './goal-selector.js'
 import { ANY_VIOLATION, getSearchState } from './search-state.js'
 import { describeEstimate, estimateStates } from './estimate.js'
@@ -47,8 +47,10 @@ class ModelCheckerPanel extends Component {
     if (!state) return []
     return [
       renderPanelHeading(this.app, 'Model checker'),
-      renderInvariantStatus(this.app),
-      this.state.limits.search ? this.#renderSearch(state) : h('p', { class: 'muted' }, 'Searches are turned off on this server.'),
+      renderInvariantReport(this.app),
+      this.state.limits.search
+        ? this.#renderSearch(state)
+        : h('p', { class: 'muted' }, 'Searches are turned off on this server.'),
     ]
   }
 

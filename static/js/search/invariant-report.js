@@ -10,7 +10,7 @@ import { INVARIANTS, LEMMAS } from '../model/schema-rules.js'
 /** @typedef {import('../app/app.js').App} App */
 
 /** Renders the violations and warnings up to the cursor, and the list of everything that is checked. @param {App} app */
-export function renderInvariantStatus(app) {
+export function renderInvariantReport(app) {
   const { branch, view } = app.store
   const violations = branch ? listViolationsThrough(branch, view.cursor) : []
   const warnings = branch?.info.warnings?.filter(({ event }) => event <= view.cursor) ?? []
@@ -18,7 +18,7 @@ export function renderInvariantStatus(app) {
     h('button', { class: 'link', onclick: () => app.seek(seq) }, `event ${seq}`)
   return h(
     'div',
-    { class: 'invariant-status', key: 'invariants' },
+    { class: 'invariant-report', key: 'invariants' },
     violations.map(({ invariant }) =>
       h(
         'button',
