@@ -209,7 +209,7 @@ function renderRule({ rule, node = 0 }) {
       h(
         'p',
         { class: 'grow' },
-        h('b', null, RULES.find(known => known.name === name)?.title),
+        h('b', null, RULES.find(known => known.name === name)?.does),
         h('span', { class: 'small muted' }, formatSource(section)),
       ),
       h('strong', null, enable ? 'Off' : 'On', overridden && ` for ${nodeName(node)}`),
@@ -219,8 +219,9 @@ function renderRule({ rule, node = 0 }) {
 }
 
 /** Spells out where a rule comes from, such as "Raft paper, §8, dissertation §6.4". @param {string} section */
-const formatSource = section =>
-  section
+function formatSource(section) {
+  return section
     .replace(/^(?=§|Figure)/, 'Raft paper, ')
     .replace(/^diss\./, 'Raft dissertation,')
     .replace('diss.', 'dissertation')
+}
