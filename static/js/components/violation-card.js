@@ -56,6 +56,7 @@ class ViolationCard extends Component {
           explanation ? this.#renderExplanation(explanation) : this.#renderUnexplained(violation),
           this.#renderRelated(invariant),
         ),
+        explanation && renderRule(explanation.cause),
         this.#renderActions(violation),
       ),
     ]
@@ -76,7 +77,7 @@ class ViolationCard extends Component {
         renderNumber(keyEvents, cause.event),
       ),
       h('p', null, noWrapNames(cause.summary)),
-      renderRule(cause),
+      cause.rule?.effect && h('p', { class: 'violation-related' }, noWrapNames(cause.rule.effect)),
       h(
         'details',
         { key: 'key-events' },
@@ -200,8 +201,10 @@ function renderNumber(keyEvents, seq) {
 /** Renders the rule whose setting allowed the violation, if there is one. @param {ViolationExplanation['cause']} cause */
 function renderRule({ rule, node = 0 }) {
   if (!rule) return null
-  const { name, enable, section, overridden, effect } = rule
-  return [
+  const { name, enable, section, overridden } = rule
+  return h(
+    'div',
+    { class: 'violation-remedy' },
     h('h3', null, enable ? 'The rule that prevents this' : 'The rule that allows this'),
     h(
       'div',
@@ -214,8 +217,7 @@ function renderRule({ rule, node = 0 }) {
       ),
       h('strong', null, enable ? 'Off' : 'On', overridden && ` for ${nodeName(node)}`),
     ),
-    effect && h('p', { class: 'small muted' }, noWrapNames(effect)),
-  ]
+  )
 }
 
 /** Spells out where a rule comes from, such as "Raft paper, §8, dissertation §6.4". @param {string} section */

@@ -27,7 +27,7 @@ export function renderLogEvidence(logs) {
   const conflict = findConflictIndex(logs)
   return h(
     'table',
-    { class: 'violation-logs', 'aria-label': 'The logs involved' },
+    { class: 'violation-logs', 'aria-label': 'The logs involved', style: { '--columns': String(indexes.length) } },
     h(
       'tr',
       null,

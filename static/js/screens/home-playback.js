@@ -81,13 +81,13 @@ function narrate(state) {
     if (leader.commit === leader.log.lastIndex)
       return { headline: 'The command is committed.', detail: 'A majority has stored it.', settled: true }
     const [{ needed, count }] = replicationTallies(leader, leader.log.lastIndex)
-    const detail = `It needs ${formatMissing(needed - count, 'copy', 'copies')} to commit.`
+    const detail = `It needs ${formatMissing(needed - count, 'copy', 'copies')}.`
     return { headline: `${name} received a command.`, detail }
   }
   if (candidate) {
     const [{ needed, count }] = tallyQuorums(candidate, candidate.granted)
     const missingVotes = needed - count
-    const detail = `It needs ${formatMissing(missingVotes, 'vote', 'votes')} to win.`
+    const detail = `It needs ${formatMissing(missingVotes, 'vote', 'votes')}.`
     return { headline: `${nodeName(candidate.id)} started an election.`, detail, missingVotes }
   }
   return crashed

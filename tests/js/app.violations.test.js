@@ -1,0 +1,131 @@
+import assert from 'node:assert/strict'
+import { existsSync } from 'node:fs'
+import { test } from 'node:test'
+import { branchesFromRecording } from '../../static/js/app/branches.js'
+import { Store } from '../../static/js/app/store.js'
+import { Viewer } from '../../static/js/app/viewer.js'
+import { watchViolations } from '../../static/js/app/violations.js'
+import { findConflictIndex } from '../../static/js/components/violation-logs.js'
+import { INVARIANTS, RULES } from '../../static/js/model/schema-rules.js'
+import { TOPICS, findLessonForViolation } from '../../static/js/model/violation-lessons.js'
+
+/** @typedef {import('../../static/js/net/wire.js').ViolationExplanation} ViolationExplanation */
+
+/** Waits for the store's listeners and for the explanations to load. */
+const settle = () => new Promise(resolve => setImmediate(resolve))
+
+/** @param {string} invariant @param {number} event @returns {ViolationExplanation} */
+const explanationAt = (invariant, event) => ({
+  invariant,
+  event,
+  section: '',
+  definition: '',
+  evidence: [],
+  cause: { kind: 'edit', event: event - 1, summary: '' },
+  keyEvents: [event - 2, event - 1, event].map(event => ({ event, node: 1, text: `event ${event}` })),
+})
+
+/** Opens a run of 20 events that violates Log Matching at event 10 and Leader Completeness at event 15. */
+async function openRun(cursor = 5) {
+  const explanations = [explanationAt('Log Matching', 10), explanationAt('Leader Completeness', 15)]
+  const violations = explanations.map(({ invariant, event }) => ({ invariant, event, section: '', text: '' }))
+  const events = Array.from({ length: 20 }, (_, i) => ({ n: i + 1, k: 'section', a: i + 1 }))
+  const branches = branchesFromRecording(/** @type {any} */ ({ config: {}, events, violations, explanations }))
+  const store = new Store()
+  const viewer = new Viewer(store)
+  store.set({ branches, cursor, sessionScreen: 'playground' })
+  watchViolations(viewer)
+  /** @param {Partial<import('../../static/js/app/store.js').View>} values */
+  const set = async values => {
+    store.set(values)
+    await settle()
+  }
+  await settle()
+  return { viewer, view: store.view, branches, violations, set }
+}
+
+test('reaching a violation pauses playback, opens the card and numbers the key events', async () => {
+  const { view, set } = await openRun()
+  await set({ playing: true, cursor: 9 })
+  assert.deepEqual([view.panel, view.playing], ['cluster', true])
+  await set({ cursor: 10 })
+  assert.deepEqual([view.panel, view.playing, view.violation?.invariant], ['violation', false, 'Log Matching'])
+  assert.deepEqual(
+    view.keyEvents?.map(({ seq, kind }) => `${seq} ${kind}`),
+    ['8 step', '9 cause', '10 violation'],
+  )
+  await set({ playing: true, cursor: 11 })
+  assert.deepEqual([view.playing, view.keyEvents], [true, null], 'playback continues in the full diagram')
+  await set({ cursor: 15 })
+  assert.deepEqual([view.playing, view.violation?.invariant], [false, 'Leader Completeness'])
+})
+
+test('a run that opens after several violations shows the first one', async () => {
+  const { view } = await openRun(20)
+  assert.deepEqual([view.violation?.invariant, view.cursor], ['Log Matching', 20])
+})
+
+test('a closed card stays closed while stepping or forking, but playback stops at the violation again', async () => {
+  const { view, set, branches, violations } = await openRun(12)
+  await set({ panel: 'inspector' })
+  assert.deepEqual([view.violation, view.keyEvents], [null, null])
+  await set({ cursor: 9 })
+  await set({ cursor: 10 })
+  branches.update({ id: 2, name: '', parent: 1, at: 12, length: 12, violations: violations.slice(0, 1) })
+  await set({ branch: 2, cursor: 12 })
+  assert.equal(view.panel, 'inspector')
+  await set({ cursor: 9 })
+  await set({ playing: true, cursor: 10 })
+  assert.deepEqual([view.panel, view.playing], ['violation', false])
+})
+
+test('the card closes on a branch without its violation', async () => {
+  const { view, set, branches } = await openRun(12)
+  branches.update({ id: 2, name: '', parent: 1, at: 8, length: 8 })
+  await set({ branch: 2, cursor: 8 })
+  assert.deepEqual([view.panel, view.violation, view.keyEvents], ['cluster', null, null])
+})
+
+test('an explanation that arrives after the card was closed does not reopen it', async () => {
+  const { viewer, view, set } = await openRun()
+  let respond = () => {}
+  viewer.loadExplanations = info => new Promise(resolve => (respond = () => resolve(info.explanations ?? [])))
+  await set({ cursor: 10 })
+  assert.equal(view.violation?.invariant, 'Log Matching')
+  await set({ panel: 'cluster' })
+  respond()
+  await settle()
+  assert.deepEqual([view.panel, view.keyEvents], ['cluster', null])
+})
+
+test('the card opens even if its explanation fails to load', async () => {
+  const { viewer, view, set } = await openRun()
+  viewer.loadExplanations = async () => []
+  await set({ cursor: 10 })
+  assert.deepEqual([view.panel, view.violation?.explanation, view.keyEvents], ['violation', null, null])
+})
+
+test('every invariant and every safety or exactly-once rule has exactly one lesson, which exists', () => {
+  const rules = RULES.filter(({ kind }) => kind === 'safety' || kind === 'exactly-once')
+  assert.deepEqual(Object.values(TOPICS).flat().sort(), [...INVARIANTS, ...rules].map(({ name }) => name).sort())
+  for (const name of Object.keys(TOPICS))
+    assert.ok(
+      ['lessons', 'examples'].some(dir => existsSync(new URL(`../../scenarios/${dir}/${name}.yaml`, import.meta.url))),
+      `there is no scenario named ${name}`,
+    )
+  assert.equal(findLessonForViolation('Leader Completeness', 'commitsOwnTermOnly'), 'commit-rule')
+  assert.equal(findLessonForViolation('Leader Completeness', 'voteComparesCommitIndex'), 'who-may-win')
+})
+
+test('the log evidence marks the first entry that differs or is missing', () => {
+  /** @param {number[]} terms */
+  const log = (...terms) => ({
+    node: 1,
+    event: 1,
+    index: 3,
+    entries: terms.map((term, i) => ({ index: i + 1, term, text: 'no-op' })),
+  })
+  assert.equal(findConflictIndex([log(1, 1, 3), log(1, 2, 3)]), 2)
+  assert.equal(findConflictIndex([log(1, 1, 1), log(1)]), 2)
+  assert.equal(findConflictIndex([log(1, 1, 1)]), 3)
+})
