@@ -77,6 +77,54 @@ test('in presentation mode, playback stops at the start of a section', async () 
   assert.deepEqual([seen, past.view.playing], [[6], false])
 })
 
+/**
+ * Returns a Playback that is playing `state`, and the actions that it requests. Every action is rejected, which ends
+ * playback without any delay.
+ * @param {State} state
+ */
+function playingCluster(state) {
+  const store = fakeStore(state)
+  store.view.playing = true
+  store.set = (/** @type {object} */ values) => Object.assign(store.view, values)
+  /** @type {string[]} */
+  const actions = []
+  const act = async (/** @type {any} */ action) => (actions.push(`${action.do} ${action.node ?? ''}`.trim()), false)
+  return { store, actions, playback: new Playback(store, { seek: fail, script: fail, prefetch: fail, act }) }
+}
+
+test('playback waits for an action by the user and then continues', async () => {
+  const { store, actions, playback } = playingCluster(voteRequest(cluster()))
+  await playback.interrupt(async () => assert.deepEqual([store.view.playing, actions], [true, []]))
+  assert.deepEqual(actions, ['run'])
+})
+
+test('playback continues only once after overlapping actions', async () => {
+  const { actions, playback } = playingCluster(voteRequest(cluster()))
+  await Promise.all([playback.interrupt(async () => {}), playback.interrupt(async () => {})])
+  assert.deepEqual(actions, ['run'])
+})
+
+test('playback stays paused if it was paused before or during an action', async () => {
+  const { actions, playback } = playingCluster(voteRequest(cluster()))
+  await playback.interrupt(async () => playback.pause())
+  await playback.interrupt(async () => {})
+  assert.deepEqual(actions, [])
+})
+
+test('with manual timers, playback starts an election after the leader crashes, except in a challenge', async () => {
+  for (const [scenario, expected] of [
+    [null, ['timeout 2']],
+    [{ challenge: {} }, []],
+  ]) {
+    const state = cluster()
+    state.nodes[1].role = 3
+    const { store, actions, playback } = playingCluster(state)
+    store.view.scenario = scenario
+    await playback.interrupt(async () => (state.nodes[1].up = 0))
+    assert.deepEqual(actions, expected)
+  }
+})
+
 test('playback runs an unfinished script', () => {
   const scripted = fakeStore(voteRequest(cluster()), { followsScript: true })
   assert.deepEqual(nextTick(scripted, true), { do: 'script' })
