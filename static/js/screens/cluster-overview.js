@@ -10,14 +10,14 @@ import { describeNetwork, linkOverridesLabel, networkLabel } from '../model/netw
 /** @typedef {import('../app/app.js').App} App */
 
 /** Renders the branch's first violation, which opens its explanation, or else a button for the model checker. @param {App} app */
-export function renderInvariantStatus(app) {
+export function renderInvariantSummary(app) {
   const { branch, view } = app.store
   const { violations = [], warnings = [] } = branch?.info ?? {}
   if (violations.length > 0) {
     const { invariant } = violations[0]
     return h(
       'button',
-      { class: 'btn ghost invariant-status violated', key: 'status', onclick: () => app.explainViolation(invariant) },
+      { class: 'btn ghost invariant-summary violated', key: 'status', onclick: () => app.explainViolation(invariant) },
       icon('deviation'),
       h('span', null, violations.length > 1 ? `${violations.length} invariants violated` : `${invariant} violated`),
     )
@@ -28,11 +28,11 @@ export function renderInvariantStatus(app) {
     h('span', null, warnings.length > 0 ? `Invariants hold, ${warningCount}` : 'All invariants hold'),
   ]
   // The model checker would give away the solution of a challenge.
-  if (view.scenario?.challenge) return h('p', { class: 'invariant-status', key: 'status' }, content)
+  if (view.scenario?.challenge) return h('p', { class: 'invariant-summary', key: 'status' }, content)
   return h(
     'button',
     {
-      class: 'btn ghost invariant-status',
+      class: 'btn ghost invariant-summary',
       key: 'status',
       title: 'Open the model checker',
       onclick: () => app.showPanel('search'),

@@ -11,7 +11,7 @@ import { getVisiblePanel, renderPanel } from '../components/side-panel.js'
 import { handleStageEvents } from '../components/stage-events.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from '../components/view-model.js'
 import { isEmptyRun } from '../app/hints.js'
-import { renderClusterActions, renderInvariantStatus } from './cluster-overview.js'
+import { renderClusterActions, renderInvariantSummary } from './cluster-overview.js'
 import '../components/caption.js'
 import '../components/hint.js'
 import '../components/playback-bar.js'
@@ -188,7 +188,7 @@ class Playground extends Component {
       'div',
       { class: 'overview-heading', key: 'heading' },
       h('h2', null, 'Cluster'),
-      renderInvariantStatus(this.app),
+      renderInvariantSummary(this.app),
     )
   }
 
