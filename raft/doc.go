@@ -20,7 +20,8 @@
 //  1. Add a field to [Rules], and check it where the protocol makes the decision.
 //  2. Add a row to [RuleList] at the same position, with a number that has never been used. The
 //     row's enabled field lists the profiles in which the rule is on; a safety rule normally uses
-//     inAllProfiles. No other table needs to change.
+//     inAllProfiles. Its group, title and summary place it in Settings. No other table needs to
+//     change.
 //  3. If one setting of the rule violates Raft, set CorrectAction, and add a scenario that
 //     demonstrates the bug as scenarios/bugs/NAME.yaml.
 //  4. Add the new numbers to raft/trace/testdata/numbers.txt, and run go generate ./...

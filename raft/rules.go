@@ -126,6 +126,7 @@ type Rules struct {
 // Param describes a numeric protocol parameter. Min and Max are inclusive.
 type Param struct {
 	Name        string // Name identifies the parameter in scenarios and settings.
+	Title       string // Title is the parameter's name for users.
 	Min         int
 	Max         int
 	Description string
@@ -137,37 +138,37 @@ type Param struct {
 // Params describes every numeric parameter, in the order of the fields of [Rules].
 var Params = []Param{
 	{
-		Name: "maxEntries", Min: 1, Max: 1000,
+		Name: "maxEntries", Title: "Batch size", Min: 1, Max: 1000,
 		Description: "maximum number of entries in one AppendEntries",
 		defaults:    profileValues{paperProfile: 1, productionProfile: 64, raftengineProfile: 10},
 		field:       func(r *Rules) *int { return &r.MaxEntries },
 	},
 	{
-		Name: "snapshotAfter", Min: 0, Max: 10_000,
+		Name: "snapshotAfter", Title: "Snapshot threshold", Min: 0, Max: 10_000,
 		Description: "a node takes a snapshot when its log has more entries than this; 0 means only on request",
 		defaults:    profileValues{paperProfile: 0, productionProfile: 100, raftengineProfile: 0},
 		field:       func(r *Rules) *int { return &r.SnapshotAfter },
 	},
 	{
-		Name: "chunkSize", Min: 1, Max: 1000,
+		Name: "chunkSize", Title: "Snapshot chunk size", Min: 1, Max: 1000,
 		Description: "maximum number of keys in one snapshot chunk (used with the rule chunkedSnapshots)",
 		defaults:    profileValues{paperProfile: 3, productionProfile: 3, raftengineProfile: 3},
 		field:       func(r *Rules) *int { return &r.ChunkSize },
 	},
 	{
-		Name: "clockDrift", Min: 0, Max: 900,
+		Name: "clockDrift", Title: "Clock drift for leases", Min: 0, Max: 900,
 		Description: "maximum clock drift that a lease tolerates, in thousandths (100 means 10%)",
 		defaults:    profileValues{paperProfile: 100, productionProfile: 100, raftengineProfile: 100},
 		field:       func(r *Rules) *int { return &r.ClockDrift },
 	},
 	{
-		Name: "maxSessions", Min: 1, Max: 1000,
+		Name: "maxSessions", Title: "Session limit", Min: 1, Max: 1000,
 		Description: "maximum number of open client sessions (used with the rule sessions)",
 		defaults:    profileValues{paperProfile: 100, productionProfile: 100, raftengineProfile: 100},
 		field:       func(r *Rules) *int { return &r.MaxSessions },
 	},
 	{
-		Name: "retainEntries", Min: 0, Max: 10_000,
+		Name: "retainEntries", Title: "Entries retained behind a snapshot", Min: 0, Max: 10_000,
 		Description: "number of entries that a node retains behind its snapshot, so that a follower that lags slightly does not need the snapshot",
 		defaults:    profileValues{paperProfile: 0, productionProfile: 0, raftengineProfile: 0},
 		field:       func(r *Rules) *int { return &r.RetainEntries },
@@ -192,19 +193,30 @@ const (
 	Dialect      RuleKind = "dialect"      // turning the rule on selects raftengine's behavior
 )
 
-// RuleKindInfo describes a rule kind for users.
-type RuleKindInfo struct {
-	Kind        RuleKind
-	Description string // heading for the rules of this kind
-}
+// RuleKinds lists every rule kind.
+var RuleKinds = []RuleKind{Safety, Liveness, Optimization, ExactlyOnce, Dialect}
 
-// RuleKinds describes every rule kind, in display order.
-var RuleKinds = []RuleKindInfo{
-	{Safety, "Safety: turning one off can violate an invariant"},
-	{Liveness, "Liveness: turning one off can prevent progress"},
-	{Optimization, "Optimizations: turning one off costs messages or time"},
-	{ExactlyOnce, "Exactly-once: turning one off can apply a command twice"},
-	{Dialect, "Dialect: how the raftengine library differs from the paper"},
+// RuleGroup is the heading under which users find a rule. It names the part of Raft that the rule
+// belongs to.
+type RuleGroup string
+
+// These are the groups of rules.
+const (
+	GroupElection    RuleGroup = "Leader election"
+	GroupReplication RuleGroup = "Log replication"
+	GroupCommitment  RuleGroup = "Commitment"
+	GroupPersistence RuleGroup = "Persistence"
+	GroupSnapshots   RuleGroup = "Snapshots"
+	GroupMembership  RuleGroup = "Membership changes"
+	GroupClients     RuleGroup = "Clients and reads"
+	GroupExtensions  RuleGroup = "Extensions"
+	GroupRaftengine  RuleGroup = "Advanced: raftengine"
+)
+
+// RuleGroups lists every rule group, in display order.
+var RuleGroups = []RuleGroup{
+	GroupElection, GroupReplication, GroupCommitment, GroupPersistence, GroupSnapshots,
+	GroupMembership, GroupClients, GroupExtensions, GroupRaftengine,
 }
 
 // Rule describes one boolean field of [Rules].
@@ -212,6 +224,9 @@ type Rule struct {
 	Number      uint8  // Number identifies the rule in journals. It must never change or be reused.
 	Name        string // Name identifies the rule in scenarios, flags and links. If it is changed, add the old name to alias.Rules.
 	Kind        RuleKind
+	Group       RuleGroup
+	Title       string // name for users, as an imperative phrase such as "Vote once per term"
+	Summary     string // one short sentence that is shown below the title
 	Section     string // source of the rule, usually a section of the paper or dissertation
 	Description string // behavior when the rule is on
 	WhenOff     string // behavior when the rule is off, including the invariants that can break

@@ -2,6 +2,7 @@ package raft
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,6 +33,22 @@ func TestRuleListCoversEveryField(t *testing.T) {
 		expect(t, d.Name+" makes no difference to the digest", r.Digest() == off, false)
 		if d.Section == "" || d.Description == "" || d.WhenOff == "" {
 			t.Errorf("%s lacks a section or a description", d.Name)
+		}
+	}
+}
+
+func TestEveryRuleHasAGroupAUniqueTitleAndAOneLineSummary(t *testing.T) {
+	const maxLineLength = 60
+	titles := map[string]bool{}
+	for _, d := range RuleList {
+		expect(t, d.Name+" has a listed group", slices.Contains(RuleGroups, d.Group), true)
+		expect(t, d.Name+" is in the raftengine group", d.Group == GroupRaftengine, d.Kind == Dialect)
+		expect(t, d.Name+" repeats a title", titles[d.Title], false)
+		titles[d.Title] = true
+		for _, line := range []string{d.Title, d.Summary} {
+			if line == "" || len(line) > maxLineLength {
+				t.Errorf("%s: %q must have 1 to %d characters", d.Name, line, maxLineLength)
+			}
 		}
 	}
 }

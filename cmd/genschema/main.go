@@ -274,25 +274,27 @@ type safetyProperty struct {
 
 func generateRulesSchema() []byte {
 	m := newModuleWriter("The protocol rules, numeric parameters, profiles and safety invariants.")
-	m.writeUnionType("RuleKind", mapToStrings(raft.RuleKinds, func(k raft.RuleKindInfo) string { return string(k.Kind) }))
-	var keys []string
+	m.writeUnionType("RuleKind", mapToStrings(raft.RuleKinds, func(k raft.RuleKind) string { return string(k) }))
 	var rows []any
-	for _, k := range raft.RuleKinds {
-		keys, rows = append(keys, string(k.Kind)), append(rows, k.Description)
+	for _, group := range raft.RuleGroups {
+		rows = append(rows, group)
 	}
-	m.writeTable("A description of each kind of rule.", "RULE_KINDS", "Record<RuleKind, string>", keys, rows)
+	m.writeTable("The headings under which the rules are listed, in display order.", "RULE_GROUPS", "string[]", nil, rows)
 
 	rows = nil
 	for _, r := range raft.RuleList {
 		rows = append(rows, struct {
-			Name        string        `json:"name"`
-			Kind        raft.RuleKind `json:"kind"`
-			Section     string        `json:"section"`
-			Description string        `json:"does"`
-			WhenOff     string        `json:"without"`
-		}{r.Name, r.Kind, r.Section, r.Description, r.WhenOff})
+			Name        string         `json:"name"`
+			Kind        raft.RuleKind  `json:"kind"`
+			Group       raft.RuleGroup `json:"group"`
+			Title       string         `json:"title"`
+			Summary     string         `json:"summary"`
+			Section     string         `json:"section"`
+			Description string         `json:"does"`
+			WhenOff     string         `json:"without"`
+		}{r.Name, r.Kind, r.Group, r.Title, r.Summary, r.Section, r.Description, r.WhenOff})
 	}
-	m.writeTable("The rules that can be turned on or off. `does` describes the rule, and `without` describes the behavior when it is off.", "RULES", "{name: string, kind: RuleKind, section: string, does: string, without: string}[]", nil, rows)
+	m.writeTable("The rules that can be turned on or off. `does` describes the rule, and `without` describes the behavior when it is off.", "RULES", "{name: string, kind: RuleKind, group: string, title: string, summary: string, section: string, does: string, without: string}[]", nil, rows)
 
 	rows = nil
 	for _, p := range raft.Profiles {
@@ -314,12 +316,13 @@ func generateRulesSchema() []byte {
 	for _, size := range raft.Params {
 		rows = append(rows, struct {
 			Name        string `json:"name"`
+			Title       string `json:"title"`
 			Min         int    `json:"least"`
 			Max         int    `json:"most"`
 			Description string `json:"does"`
-		}{size.Name, size.Min, size.Max, size.Description})
+		}{size.Name, size.Title, size.Min, size.Max, size.Description})
 	}
-	m.writeTable("The numeric protocol parameters. `least` and `most` are the inclusive minimum and maximum.", "SIZES", "{name: import('./node-config.js').ParamName, least: number, most: number, does: string}[]", nil, rows)
+	m.writeTable("The numeric protocol parameters. `least` and `most` are the inclusive minimum and maximum.", "SIZES", "{name: import('./node-config.js').ParamName, title: string, least: number, most: number, does: string}[]", nil, rows)
 
 	rows = nil
 	for _, i := range check.Invariants {
