@@ -1,7 +1,7 @@
 // The entry point of the main page. It creates the store and the app, registers the components, and routes the URL.
 
 import { App } from './app/app.js'
-import { listenForKeys } from './app/keys.js'
+import { listShortcuts, listenForKeys } from './app/keys.js'
 import { loadPrefs } from './app/prefs.js'
 import { setPresenting } from './app/presentation.js'
 import { parseRoute, parseViewMode } from './app/route.js'
@@ -49,11 +49,11 @@ const TOOL_ELEMENTS = [
   'rp-network-dialog',
   'rp-new-cluster-dialog',
   'rp-node-config-dialog',
+  'rp-palette',
   'rp-rejoin-dialog',
   'rp-rename-dialog',
-  'rp-replay-dialog',
-  'rp-rules',
   'rp-search',
+  'rp-settings',
   'rp-share-dialog',
   'rp-solved',
   'rp-table',
@@ -73,7 +73,7 @@ const app = new App(store)
 loadPrefs(store)
 watchBreakpoint(store)
 watchViolations(app)
-listenForKeys(app, () => openDialog('rp-help-dialog'))
+listenForKeys(app, () => listShortcuts(app, openDialog))
 addEventListener('hashchange', applyRoute)
 addEventListener('online', () => app.reconnect())
 document.querySelector('.skip-link')?.addEventListener('click', event => {

@@ -120,6 +120,57 @@ export class AppPage {
     await this.dialog.waitFor({ state: 'detached' })
   }
 
+  /** Opens the command palette, searches for a command by its exact label and runs it. @param {string} label */
+  async runCommand(label) {
+    const palette = this.page.getByRole('dialog', { name: 'Command palette' })
+    await this.page.getByRole('main').waitFor()
+    await this.page.keyboard.press('Control+k')
+    await palette.getByRole('combobox').fill(label)
+    await palette.getByRole('option', { name: label, exact: true, disabled: false }).first().click()
+    await palette.waitFor({ state: 'detached' })
+  }
+
+  /** Opens the Settings drawer. @param {string} [tab] such as "Network" */
+  async openSettings(tab) {
+    await this.runCommand('Open Settings')
+    await this.dialog.getByRole('tab', { name: tab ?? 'Rules' }).click()
+  }
+
+  /**
+   * Changes settings in the open Settings or "New cluster" drawer, without applying them.
+   * @param {Record<string, boolean|string|number|[number, number]>} settings  the value for each setting's title: a
+   *   Boolean for a rule or another switch, the label of a choice, a number, or a range
+   */
+  async changeSettings(settings) {
+    for (const [title, value] of Object.entries(settings)) {
+      await this.dialog.getByRole('searchbox', { name: 'Search settings' }).fill(title)
+      const control = (suffix = '') => this.dialog.getByLabel(title + suffix, { exact: true })
+      if (typeof value === 'boolean') await control().setChecked(value)
+      else if (typeof value === 'string') await control().selectOption({ label: value })
+      else if (typeof value === 'number') await control().fill(String(value))
+      else for (const [i, suffix] of [', minimum', ', maximum'].entries()) await control(suffix).fill(String(value[i]))
+    }
+    await this.dialog.getByRole('searchbox', { name: 'Search settings' }).fill('')
+  }
+
+  /**
+   * Starts a new cluster and waits until its session is open.
+   * @param {Parameters<AppPage['changeSettings']>[0]} settings  such as {Nodes: 5, Preset: 'Production'}
+   */
+  async startCluster({ Preset: preset, ...settings }) {
+    await this.runCommand('New cluster…')
+    const before = this.page.url()
+    if (preset) {
+      await this.dialog.getByRole('tab', { name: 'Rules' }).click()
+      await this.dialog.getByLabel('Preset').selectOption({ label: String(preset) })
+    }
+    await this.changeSettings(settings)
+    await this.dialog.getByRole('button', { name: 'Start', exact: true }).click()
+    await this.dialog.waitFor({ state: 'detached' })
+    await this.eventually(async () => assert.notEqual(this.page.url(), before))
+    await this.page.locator('rp-playground').waitFor()
+  }
+
   /**
    * Shares the run with the given method and returns the text that is copied to the clipboard.
    * @param {'Link'|'Short link'|'Embed'|'Watch live'|'Collaborate (edit link)'} [method]
@@ -133,6 +184,7 @@ export class AppPage {
       await this.dialog.getByRole('button', { name: 'Create a short link' }).click()
       await this.dialog.getByText('Short link copied.').waitFor()
     } else if (method !== 'Link') {
+      await this.dialog.getByRole('tab', { name: method === 'Embed' ? 'Embed' : 'Live' }).click()
       await this.dialog.getByRole('button', { name: `Copy ${method}` }).click()
       await this.dialog.getByRole('button', { name: `Copied ${method}` }).waitFor()
     }

@@ -1,114 +1,121 @@
-// Handles the global keyboard shortcuts. It also lists every shortcut for the help dialog.
+// Defines the commands that have a global keyboard shortcut, and runs them when their keys are pressed. The command
+// palette and the help dialog list the same commands.
 
+import { toSentence } from '../model/format.js'
+import { getChallengeRestriction } from './challenge-status.js'
 import { advancePresentation, setPresenting } from './presentation.js'
+import { countDeliverable } from './store.js'
 
 /** @typedef {import('./viewer.js').Viewer} Viewer */
+/** @typedef {import('./commands.js').Command} Command */
+/** @typedef {import('./commands.js').OpenDialog} OpenDialog */
+/** @typedef {Command & {shortcut: string}} Shortcut */
 
-/** Matches elements that handle keys themselves. Global shortcuts are ignored while one of them has focus. */
+/** Matches elements that handle keys themselves. Only shortcuts with Ctrl work while one of them has focus. */
 const KEY_HANDLING_ELEMENTS = 'input, select, textarea, dialog, [role="menu"], [role="tablist"], [contenteditable]'
 
-/** @param {Viewer} app @param {() => void} [showHelp] Opens the help dialog. */
-export function listenForKeys(app, showHelp) {
-  document.addEventListener('keydown', event => {
-    const target = /** @type {Element} */ (event.target)
-    if (
-      event.defaultPrevented ||
-      event.ctrlKey ||
-      event.metaKey ||
-      event.altKey ||
-      target.closest(KEY_HANDLING_ELEMENTS)
-    )
-      return
-    if (event.key === 'Escape' && app.store.view.panel !== 'cluster') app.showPanel('cluster')
-    else if (event.key === '?' && showHelp) showHelp()
-    else if ((app.store.view.page !== 'session' && !app.store.isRecording) || !app.store.branch) return
-    else if (event.key === ' ' && !target.closest('button, a, summary')) app.togglePlay()
-    else if (event.key === 'ArrowLeft') event.shiftKey ? app.seekKeyEvent(-1) : app.step(-1)
-    else if (event.key === 'ArrowRight') event.shiftKey ? app.seekKeyEvent(1) : app.step(1)
-    else if (event.key === 'p') setPresenting(app, !app.store.view.presenting)
-    else if (event.key === 'Escape' && app.store.view.presenting) setPresenting(app, false)
-    else if (event.key === 'PageDown' && app.store.view.presenting) advancePresentation(app)
-    else if (event.key === 'PageUp' && app.store.view.presenting) app.seekKeyEvent(-1)
-    else if (event.key === 'Home') app.seek(0)
-    else if (event.key === 'End') app.seek(app.store.length)
-    else if (event.key === 'g') /** @type {HTMLElement|null} */ (document.querySelector('.deliver-all'))?.click()
-    else return
-    event.preventDefault()
-  })
+/** The names of keys in shortcuts, where they differ from KeyboardEvent.key. @type {Record<string, string>} */
+const KEY_NAMES = { ' ': 'Space', ArrowLeft: '←', ArrowRight: '→', Escape: 'Esc', PageDown: 'PgDn', PageUp: 'PgUp' }
+
+/**
+ * Returns the shortcuts that work wherever a run is shown, including embeds and handouts.
+ * @param {Viewer} app
+ * @returns {Shortcut[]}
+ */
+function listViewerShortcuts(app) {
+  const { store } = app
+  const { page, cursor, playing, presenting, panel } = store.view
+  const noRun = (page !== 'session' && !store.isRecording) || !store.branch
+  const atStart = cursor <= (store.branch?.landmarks.start ?? 0) ? 'this is the start of the run' : ''
+  const atEnd = store.atEnd ? 'this is the end of the run' : ''
+  /** @type {(label: string, shortcut: string, run: () => void, rest?: Partial<Command>) => Shortcut} */
+  const define = (label, shortcut, run, rest) => ({ group: 'Playback', label, shortcut, run, hidden: noRun, ...rest })
+  const inPresentation = /** @type {const} */ ({ group: 'View', hidden: noRun || !presenting })
+  return [
+    define('Play or pause', 'Space', () => app.togglePlay(), { detail: playing ? 'Playing' : '', keywords: 'stop' }),
+    define('Step back', '←', () => app.step(-1), { disabledReason: atStart, keywords: 'previous undo' }),
+    define('Step forward', '→', () => app.step(1), { disabledReason: atEnd, keywords: 'next redo' }),
+    define('Previous key event', 'Shift ←', () => app.seekKeyEvent(-1), { disabledReason: atStart }),
+    define('Next key event', 'Shift →', () => app.seekKeyEvent(1), { disabledReason: atEnd }),
+    define('Go to start', 'Home', () => app.seek(0), { disabledReason: atStart, keywords: 'first rewind' }),
+    define('Go to end', 'End', () => app.seek(store.length), { disabledReason: atEnd, keywords: 'last' }),
+    define('Close the panel', 'Esc', () => app.showPanel('cluster'), { group: 'View', hidden: panel === 'cluster' }),
+    define('Present', 'P', () => setPresenting(app, !presenting), {
+      group: 'View',
+      hidden: noRun,
+      keywords: 'presentation mode projector',
+    }),
+    define('Advance the presentation', 'PgDn', () => advancePresentation(app), inPresentation),
+    define('Go back in the presentation', 'PgUp', () => app.seekKeyEvent(-1), inPresentation),
+    define('Exit the presentation', 'Esc', () => setPresenting(app, false), inPresentation),
+  ]
 }
 
 /**
- * Every keyboard shortcut of the page, grouped as the help dialog lists them.
- * @type {{title: string, keys: [string, string][]}[]}
+ * Returns the command that delivers every pending message. If it is unavailable, running it shows the reason.
+ * @param {import('./app.js').App} app
+ * @returns {Shortcut}
  */
-export const SHORTCUTS = [
-  {
-    title: 'Anywhere',
-    keys: [
-      ['←', 'step back'],
-      ['→', 'step forward'],
-      ['Shift ←', 'previous key event'],
-      ['Shift →', 'next key event'],
-      ['Space', 'play or pause'],
-      ['Home', 'go to the start'],
-      ['End', 'go to the end'],
-      ['G', 'deliver all messages'],
-      ['P', 'presentation mode'],
-      ['Page ↓', 'next key event (presentation mode)'],
-      ['Page ↑', 'previous key event (presentation mode)'],
-      ['?', 'show this help'],
-    ],
-  },
-  {
-    title: 'In the cluster view',
-    keys: [
-      ['← →', 'previous or next node'],
-      ['Shift ← →', 'previous or next message'],
-      ['Enter', 'open the node’s menu, or deliver the message'],
-    ],
-  },
-  {
-    title: 'On a node’s header',
-    keys: [
-      ['Enter', 'open the menu'],
-      ['T', 'time out'],
-      ['N', 'start an election now'],
-      ['H', 'send heartbeat'],
-      ['C', 'client command'],
-      ['F', 'flush to disk'],
-      ['X', 'crash or restart'],
-      ['P', 'pause or resume'],
-      ['I', 'isolate or reconnect'],
-      ['M', 'more commands'],
-      ['O', 'transfer leadership'],
-      ['D', 'step down'],
-      ['K', 'take a snapshot'],
-      ['R', 'remove from the cluster'],
-      ['S', 'override settings'],
-      ['E', 'edit state'],
-    ],
-  },
-  {
-    title: 'On a client’s header',
-    keys: [
-      ['Enter', 'open the menu'],
-      ['C', 'send a command'],
-      ['R', 'retry the last request'],
-      ['S', 'change membership'],
-      ['X', 'abandon the last request'],
-    ],
-  },
-  {
-    title: 'On a message’s handle',
-    keys: [
-      ['Enter', 'deliver'],
-      ['D', 'deliver'],
-      ['L', 'delay'],
-      ['X', 'drop'],
-      ['U', 'duplicate'],
-      ['Alt ↓', 'move behind the next message'],
-      ['I', 'inspect'],
-      ['Shift F10', 'open the menu'],
-    ],
-  },
-]
+export function getDeliverAllCommand(app) {
+  const { store } = app
+  const count = store.state ? countDeliverable(store.state) : 0
+  const disabledReason =
+    store.disabledReason || (count === 0 ? 'no messages can be delivered' : getChallengeRestriction(store, 'run'))
+  // Running timers produce messages forever, so only the messages that are pending now are delivered.
+  const action = { do: 'run', policy: store.view.policy, ...(store.state?.run ? { count } : {}) }
+  return {
+    group: 'Playback',
+    label: 'Deliver all',
+    keywords: 'messages drain',
+    shortcut: 'G',
+    hidden: store.view.page !== 'session' || !store.branch,
+    disabledReason,
+    run: () => (disabledReason ? app.showToast(toSentence(disabledReason), 'warn') : void app.act(action)),
+  }
+}
+
+/**
+ * Returns every global shortcut of the main page.
+ * @param {import('./app.js').App} app
+ * @param {OpenDialog} openDialog
+ * @returns {Shortcut[]}
+ */
+export function listShortcuts(app, openDialog) {
+  return [
+    { group: 'View', label: 'Search actions and settings', shortcut: 'Ctrl K', run: () => openDialog('rp-palette') },
+    getDeliverAllCommand(app),
+    ...listViewerShortcuts(app),
+    {
+      group: 'Help',
+      label: 'Keyboard shortcuts',
+      keywords: 'keys',
+      shortcut: '?',
+      run: () => openDialog('rp-help-dialog', { tab: 'shortcuts' }),
+    },
+  ]
+}
+
+/** Returns a key press in the notation of `Command.shortcut`. The Command key counts as Ctrl. @param {KeyboardEvent} event */
+function formatKeyPress({ key = '', ctrlKey, metaKey, altKey, shiftKey }) {
+  const name = KEY_NAMES[key] ?? (key.length === 1 ? key.toUpperCase() : key)
+  const shift = shiftKey && key !== '?' // Most keyboard layouts need Shift to type a question mark.
+  return [(ctrlKey || metaKey) && 'Ctrl', altKey && 'Alt', shift && 'Shift', name].filter(Boolean).join(' ')
+}
+
+/**
+ * Runs a command whenever the user presses its shortcut.
+ * @param {Viewer} app
+ * @param {() => Shortcut[]} [list]  Returns the current shortcuts. The default is the shortcuts of a recording.
+ */
+export function listenForKeys(app, list = () => listViewerShortcuts(app)) {
+  document.addEventListener('keydown', event => {
+    const target = /** @type {Element} */ (event.target)
+    const pressed = formatKeyPress(event)
+    if (event.defaultPrevented || (!pressed.startsWith('Ctrl') && target.closest(KEY_HANDLING_ELEMENTS))) return
+    if (pressed === 'Space' && target.closest('button, a, summary')) return
+    const command = list().find(({ shortcut, hidden }) => shortcut === pressed && !hidden)
+    if (!command) return
+    event.preventDefault()
+    command.run()
+  })
+}

@@ -13,7 +13,7 @@
  *   violation on the violation card. `explanation` is undefined while it is loading, and null if loading failed.
  */
 /** @typedef {{id: number, text: string, tone: 'plain'|'warn'}} Toast */
-/** @typedef {'cluster'|'inspector'|'settings'|'search'|'table'|'violation'|'why'} Panel */
+/** @typedef {'cluster'|'inspector'|'search'|'table'|'violation'|'why'} Panel */
 /** @typedef {'playground'|'player'} SessionScreen */
 /** @typedef {{seq: number, text: string, kind: 'step'|'cause'|'violation'}} KeyEvent */
 /** @typedef {'wide'|'middle'|'phone'} Breakpoint  The size class of the window. */
@@ -68,6 +68,8 @@
  * @property {Panel} panel  The content of the side column. 'cluster' means that no panel is open.
  * @property {boolean} [autoStartSearch]  Whether the model checker starts looking for a violation as soon as its
  *   panel opens.
+ * @property {import('../model/schema-search.js').Goal} [requestedGoal]  The goal that the model checker searches for
+ *   as soon as its panel opens.
  * @property {ViewMode} viewMode
  * @property {Captions} captions
  * @property {boolean} presenting  Whether presentation mode is on.
@@ -79,6 +81,8 @@
 
 /** The default playback speed in simulated milliseconds per second. */
 export const DEFAULT_SPEED = 50
+/** The playback speeds that the user can choose, as multiples of the default speed. */
+export const SPEED_FACTORS = [0.2, 0.5, 1, 2, 4, 10, 20]
 
 /**
  * The initial values of the store fields that belong to one session. They are reset whenever another session opens.

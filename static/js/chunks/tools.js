@@ -1,5 +1,5 @@
 // The lazily loaded chunk with the less frequently used tools: the catalog, the model checker, challenges, branch
-// comparison, the table, rules and client panels, image export and most dialogs.
+// comparison, the table and client panels, the command palette, Settings, image export and most dialogs.
 
 import '../components/client.js'
 import '../components/comparison.js'
@@ -11,12 +11,11 @@ import '../components/dialogs/help.js'
 import '../components/dialogs/members.js'
 import '../components/dialogs/network.js'
 import '../components/dialogs/node-config-dialog.js'
+import '../components/dialogs/palette.js'
 import '../components/dialogs/picture-dialog.js'
-import '../components/dialogs/replay-dialog.js'
-import '../components/dialogs/sandbox.js'
+import '../components/dialogs/settings-drawer.js'
 import '../components/dialogs/share.js'
 import '../components/catalog.js'
-import '../components/rules.js'
 import '../components/table-panel.js'
 import '../components/violation-card.js'
 import '../lesson/challenge.js'

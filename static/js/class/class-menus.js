@@ -2,7 +2,7 @@
 
 import { openMenu } from '../components/menu.js'
 import { openDialog } from '../components/lazy.js'
-import { openBranchMenu, openExportMenu, openThemeMenu } from '../components/topbar-menus.js'
+import { openBranchMenu, openThemeMenu } from '../components/topbar-menus.js'
 import { deleteClassKeys } from '../app/class-keys.js'
 import { setPresenting } from '../app/presentation.js'
 import { JOIN_POLICIES } from './new-class.js'
@@ -19,7 +19,7 @@ export function openTeacherMenu(classroom, opener) {
     { label: 'Network…', run: () => openDialog('rp-network-dialog') },
     { label: 'Branches', run: () => openBranchMenu(app, opener) },
     { label: 'Share this run…', run: () => openDialog('rp-share-dialog') },
-    { label: 'Export', run: () => openExportMenu(app, opener) },
+    { label: 'Export…', run: () => openDialog('rp-share-dialog', { tab: 'export' }) },
     {
       label: 'Presentation mode',
       key: 'P',

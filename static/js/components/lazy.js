@@ -56,15 +56,26 @@ let dialogLoading = false
 /**
  * Opens a dialog, loading its chunk first if necessary.
  * @param {string} element  The name of the dialog's custom element.
- * @param {Record<string, any>} [args]  The arguments for the dialog, which it reads from its `args` property.
+ * @param {Record<string, any>} [args]  The arguments for the dialog, which it reads from its `args` property. The text
+ *   that the user typed while the chunk was loading is added as `typed`.
  */
 export async function openDialog(element, args = {}) {
   if (dialogLoading) return
   dialogLoading = true
+  let typed = ''
+  // These keys are meant for the dialog, so they must not trigger the page's shortcuts.
+  const capture = (/** @type {KeyboardEvent} */ event) => {
+    if (event.key?.length !== 1 || event.ctrlKey || event.metaKey) return
+    typed += event.key
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  addEventListener('keydown', capture, true)
   const loaded = await loadComponent(element)
+  removeEventListener('keydown', capture, true)
   dialogLoading = false
   if (!loaded) return
   const dialog = /** @type {import('./dialog.js').Dialog} */ (document.createElement(element))
-  dialog.args = args
+  dialog.args = { typed, ...args }
   document.body.append(dialog)
 }

@@ -3,13 +3,11 @@
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { icon } from './icons.js'
-import { getChallengeRestriction } from '../app/challenge-status.js'
+import { getDeliverAllCommand } from '../app/keys.js'
 import { formatTime, toSentence } from '../model/format.js'
-import { DEFAULT_SPEED, countDeliverable } from '../app/store.js'
+import { DEFAULT_SPEED, SPEED_FACTORS } from '../app/store.js'
 import './timeline.js'
 
-/** The playback speeds, as multiples of the default speed. */
-const SPEED_FACTORS = [0.2, 0.5, 1, 2, 4, 10, 20]
 const CAPTION_LABELS = { short: 'Short captions', full: 'Full captions', off: 'No captions' }
 
 class PlaybackBar extends Component {
@@ -90,12 +88,9 @@ class PlaybackBar extends Component {
   }
 
   #renderDeliverAllButton() {
-    const { store } = this.app
-    const count = store.state ? countDeliverable(store.state) : 0
-    const reason =
-      store.disabledReason ||
-      (count === 0 ? 'No messages can be delivered' : toSentence(getChallengeRestriction(store, 'run')))
-    const timed = store.state?.run
+    const { disabledReason, run } = getDeliverAllCommand(this.app)
+    const reason = disabledReason && toSentence(disabledReason)
+    const timed = this.app.store.state?.run
     return h(
       'button',
       {
@@ -106,10 +101,7 @@ class PlaybackBar extends Component {
           (timed
             ? 'Deliver the pending messages in order of arrival'
             : 'Deliver messages, including replies, until none are pending'),
-        onclick: () =>
-          reason
-            ? this.app.showToast(reason, 'warn')
-            : void this.app.act({ do: 'run', policy: this.state.policy, ...(timed ? { count } : {}) }),
+        onclick: run,
       },
       icon('forward'),
       h('span', { class: 'btn-label' }, 'Deliver all'),

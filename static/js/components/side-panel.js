@@ -11,8 +11,6 @@ import { icon } from './icons.js'
 const PANELS = {
   inspector: ['rp-node', 'Inspector'],
 
-  settings: ['rp-rules', 'Settings'],
-
   search: ['rp-search', 'Model checker'],
 
   table: ['rp-table', 'Trace table'],

@@ -1,10 +1,8 @@
-// The menus of the top bar: branches, export and theme.
+// The menus of the top bar: branches and theme.
 
 import { openMenu } from './menu.js'
 import { openDialog } from './lazy.js'
 import { setTheme } from '../app/prefs.js'
-import { EXPORT_FORMATS, downloadExport } from '../app/exports.js'
-import { saveAsScenario } from '../app/drafts.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('./menu.js').MenuItem} MenuItem */
@@ -52,7 +50,7 @@ export function openBranchMenu(app, opener) {
     label: 'Replay with other rules…',
     note: 'runs the same actions and compares the results',
     disabledReason: app.store.disabledReason,
-    run: () => openDialog('rp-replay-dialog'),
+    run: () => openDialog('rp-settings', { restoreSafetyRules: true }),
   })
   if (comparedBranch) items.push({ label: 'Close the comparison', run: () => app.compareWith(0) })
   else if (others.length === 1)
@@ -64,30 +62,6 @@ export function openBranchMenu(app, opener) {
       run: () => openDialog('rp-compare-dialog'),
     })
   openMenu({ title: 'Branches', anchor: opener.getBoundingClientRect(), opener, items })
-}
-
-/** Opens the menu of export formats for the current branch. @param {App} app @param {HTMLElement} opener */
-export function openExportMenu(app, opener) {
-  /** @type {MenuItem[]} */
-  const items = [
-    {
-      label: 'Image (SVG, PNG)…',
-      note: 'all or part of the diagram, static or animated',
-      run: () => openDialog('rp-image-export-dialog'),
-    },
-    {
-      label: 'Save as a scenario…',
-      note: 'opens this run in the editor, where you can add text and expectations',
-      run: () => void saveAsScenario(app),
-    },
-    ...EXPORT_FORMATS.map(({ format, label, note }, i) => ({
-      label,
-      note,
-      separatorBefore: i === 0,
-      run: () => void downloadExport(app, format),
-    })),
-  ]
-  openMenu({ title: 'Export this branch', anchor: opener.getBoundingClientRect(), opener, items })
 }
 
 /** @param {App} app @param {HTMLElement} opener */

@@ -66,7 +66,7 @@ class PlaygroundHeader extends Component {
         breakpoint !== 'wide' && this.#renderButton('search', PALETTE_LABEL, openPalette),
         scenario && this.#renderButton('book', returnLabel(scenario), () => this.app.showSessionScreen('player'), true),
         this.#renderButton('present', 'Present', () => setPresenting(this.app, true)),
-        this.#renderButton('settings', 'Settings', () => this.app.showPanel('settings')),
+        this.#renderButton('settings', 'Settings', () => openDialog('rp-settings')),
         h('button', { class: 'btn', key: 'share', onclick: () => openDialog('rp-share-dialog') }, 'Share'),
       ),
     ]
@@ -109,7 +109,7 @@ class PlaygroundHeader extends Component {
       { label: PALETTE_LABEL, run: openPalette },
       { label: 'Branches', note: app.store.branch?.info.name, run: () => openBranchMenu(app, opener) },
       { label: 'Present', run: () => setPresenting(app, true) },
-      { label: 'Settings', run: () => app.showPanel('settings') },
+      { label: 'Settings', run: () => openDialog('rp-settings') },
       { label: 'Share', run: () => openDialog('rp-share-dialog') },
     ]
     if (scenario) items.push({ label: returnLabel(scenario), run: () => app.showSessionScreen('player') })

@@ -27,7 +27,16 @@ class ModelCheckerPanel extends Component {
    */
   #lastScrolledTo = false
 
-  static watchedKeys = stateKeys('session', 'cursor', 'revision', 'branch', 'selection', 'access', 'autoStartSearch')
+  static watchedKeys = stateKeys(
+    'session',
+    'cursor',
+    'revision',
+    'branch',
+    'selection',
+    'access',
+    'autoStartSearch',
+    'requestedGoal',
+  )
 
   disconnectedCallback() {
     super.disconnectedCallback()
@@ -122,6 +131,12 @@ class ModelCheckerPanel extends Component {
         fromCursor: false,
         ...(bugSearch && { ...bugSearch, preset: '' }),
       })
+      void this.#searchState.search()
+    }
+    const { requestedGoal: goal } = this.state
+    if (goal) {
+      this.app.store.set({ requestedGoal: undefined })
+      this.#searchState.setOptions({ goal, customGoal: false })
       void this.#searchState.search()
     }
     const focused = this.contains(document.activeElement)

@@ -3,62 +3,118 @@
 import { h } from '../vdom.js'
 import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
-import { segmentedControl } from '../segmented-control.js'
-import { setHints } from '../../app/prefs.js'
+import { openDialog } from '../lazy.js'
+import { renderTabList } from '../tab-list.js'
 import { fullLegend } from '../legend-list.js'
-import { SHORTCUTS } from '../../app/keys.js'
+import { listShortcuts } from '../../app/keys.js'
 import { GLOSSARY } from '../../model/glossary.js'
 
-const TABS = { signs: 'Legend', keys: 'Shortcuts', words: 'Glossary' }
+const TABS = { legend: 'Legend', shortcuts: 'Shortcuts', glossary: 'Glossary' }
 
+/**
+ * The keys that work while an element has the focus. app/keys.js defines the global shortcuts.
+ * @type {{title: string, keys: [key: string, description: string][]}[]}
+ */
+const FOCUS_SHORTCUTS = [
+  {
+    title: 'In the cluster view',
+    keys: [
+      ['← →', 'previous or next node'],
+      ['Shift ← →', 'previous or next message'],
+      ['Enter', 'open the node’s menu, or deliver the message'],
+    ],
+  },
+  {
+    title: 'On a node’s header',
+    keys: [
+      ['Enter', 'open the menu'],
+      ['T', 'time out'],
+      ['N', 'start an election now'],
+      ['H', 'send heartbeat'],
+      ['C', 'client command'],
+      ['F', 'flush to disk'],
+      ['X', 'crash or restart'],
+      ['P', 'pause or resume'],
+      ['I', 'isolate or reconnect'],
+      ['M', 'more commands'],
+      ['O', 'transfer leadership'],
+      ['D', 'step down'],
+      ['K', 'take a snapshot'],
+      ['R', 'remove from the cluster'],
+      ['S', 'override settings'],
+      ['E', 'edit state'],
+    ],
+  },
+  {
+    title: 'On a client’s header',
+    keys: [
+      ['Enter', 'open the menu'],
+      ['C', 'send a command'],
+      ['R', 'retry the last request'],
+      ['S', 'change membership'],
+      ['X', 'abandon the last request'],
+    ],
+  },
+  {
+    title: 'On a message’s handle',
+    keys: [
+      ['Enter', 'deliver'],
+      ['D', 'deliver'],
+      ['L', 'delay'],
+      ['X', 'drop'],
+      ['U', 'duplicate'],
+      ['Alt ↓', 'move behind the next message'],
+      ['I', 'inspect'],
+      ['Shift F10', 'open the menu'],
+    ],
+  },
+]
+
+/** The dialog's optional argument `tab` selects the first tab to show. */
 class HelpDialog extends Dialog {
-  static watchedKeys = /** @type {(keyof import('../../app/store.js').View)[]} */ (['hints'])
-
-  /** The selected tab. @type {keyof typeof TABS} */
-  tab = 'signs'
-
   get heading() {
     return 'Help and shortcuts'
   }
 
   get sizeCssClass() {
-    return 'large'
+    return 'large tabbed'
   }
 
   renderBody() {
-    const { hints } = this.state
+    /** @type {keyof typeof TABS} */
+    const tab = this.args.tab ?? 'legend'
+    const render = { legend: renderLegend, shortcuts: () => renderShortcuts(this.app), glossary: renderGlossary }[tab]
     return [
-      h(
-        'p',
-        null,
-        'Time flows from top to bottom. Each node is a vertical line, and messages are arrows between the lines. Everything below the ',
-        h('strong', null, 'now'),
-        ' line is pending, and you choose what happens next. You can always step back, and any action in the past creates a branch.',
-      ),
-      segmentedControl('Help topic', TABS, this.tab, part => {
-        this.tab = part
+      renderTabList('Help topics', TABS, tab, selected => {
+        this.args.tab = selected
         this.refresh()
       }),
-      { signs: fullLegend, keys: renderShortcuts, words: renderGlossary }[this.tab](),
-      h(
-        'label',
-        { class: 'check' },
-        h('input', {
-          type: 'checkbox',
-          '.checked': hints,
-          onchange: (/** @type {any} */ event) => setHints(this.app.store, event.currentTarget.checked),
-        }),
-        'Show hints for beginners',
-      ),
+      h('div', { class: 'stack', key: tab, role: 'tabpanel', tabindex: 0, 'aria-label': TABS[tab] }, render()),
     ]
   }
 }
 
-const renderShortcuts = () =>
+const renderLegend = () => [
+  h(
+    'p',
+    null,
+    'Time flows from top to bottom. Each node is a vertical line, and messages are arrows between the lines. Messages below the blue line are in flight, and you choose what happens to them. You can always step back, and any action in the past creates a branch.',
+  ),
+  fullLegend(),
+]
+
+/** @param {import('../../app/app.js').App} app */
+const renderShortcuts = app =>
   h(
     'div',
     { class: 'shortcut-groups', key: 'keys' },
-    SHORTCUTS.map(group =>
+    [
+      {
+        title: 'Anywhere',
+        keys: listShortcuts(app, openDialog).map(({ shortcut, label }) => [shortcut, label.toLowerCase()]),
+      },
+      ...FOCUS_SHORTCUTS,
+    ].map(group =>
       h(
         'section',
         null,

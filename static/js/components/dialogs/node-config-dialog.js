@@ -29,6 +29,10 @@ class NodeConfigDialog extends Dialog {
     return 'Apply'
   }
 
+  get sizeCssClass() {
+    return 'large'
+  }
+
   get disabledReason() {
     return JSON.stringify(this.overrides) === JSON.stringify(this.initialOverrides) ? 'No changes yet' : ''
   }

@@ -3,17 +3,19 @@
 
 import { h } from '../vdom.js'
 import { labeledField } from '../labeled-field.js'
-import { isRuleEnabled, ruleLabel } from '../rules.js'
+import { icon } from '../icons.js'
+import { diffRules, findProfile, resolveRules } from '../../app/settings.js'
 import { nodeName } from '../../model/names.js'
-import { PROFILES, RULE_KINDS, RULES, SIZES } from '../../model/schema-rules.js'
+import { SIZES } from '../../model/schema-rules.js'
 import { percentInput } from './percent.js'
+import '../rule-list.js'
 
 /** @typedef {import('../../net/wire.js').Config} Config */
 /** @typedef {import('../../model/node-config.js').NodeOverrides} NodeOverrides */
 
 /** Returns the cluster-wide values that apply to a node without overrides. @param {Config} config */
 function clusterDefaults(config) {
-  const profile = PROFILES.find(candidate => candidate.name === config.profile) ?? PROFILES[0]
+  const profile = findProfile(config.profile)
   return {
     election: config.timers?.election ?? [150, 300],
     heartbeat: config.timers?.heartbeat ?? 50,
@@ -32,6 +34,9 @@ function clusterDefaults(config) {
  */
 export function renderNodeConfigForm(overrides, config, onChange) {
   const defaults = clusterDefaults(config)
+  const baseline = resolveRules(config)
+  /** @type {import('../rule-list.js').RuleListModel} */
+  const ruleList = { rules: { ...baseline, ...overrides.rules }, baseline, onChange: rules => set({ rules }) }
   /** @param {Partial<NodeOverrides>} values */
   const set = values => onChange(withoutDefaults({ ...overrides, ...values }, config))
   /**
@@ -114,7 +119,7 @@ export function renderNodeConfigForm(overrides, config, onChange) {
         set({ clockDrift }),
       ),
     ),
-    renderRuleOverrides(overrides.rules ?? {}, config, rules => set({ rules })),
+    h('rp-rule-list', { '.model': ruleList }),
   ]
 }
 
@@ -130,8 +135,14 @@ export function renderNodeOverridesSection(config, chosen, onChange) {
   const changed = names.filter(name => config.each?.[name])
   return h(
     'details',
-    null,
-    h('summary', null, `Per-node overrides${changed.length ? `: ${changed.join(', ')}` : ''}`),
+    { class: 'setting-group', key: 'overrides' },
+    h(
+      'summary',
+      null,
+      icon('on'),
+      h('span', { class: 'grow' }, 'Per-node overrides'),
+      h('span', { class: 'small muted' }, changed.join(', ') || 'None'),
+    ),
     h(
       'div',
       { class: 'stack' },
@@ -166,7 +177,8 @@ export function renderNodeOverridesSection(config, chosen, onChange) {
  */
 function withoutDefaults(overrides, config) {
   const defaults = clusterDefaults(config)
-  const rules = Object.entries(overrides.rules ?? {}).filter(([name, on]) => on !== isRuleEnabled(name, config))
+  const baseline = resolveRules(config)
+  const rules = Object.entries(diffRules(baseline, { ...baseline, ...overrides.rules }))
   const values = /** @type {const} */ ([
     'election',
     'heartbeat',
@@ -181,62 +193,4 @@ function withoutDefaults(overrides, config) {
     .filter(name => overrides[name] !== undefined && String(overrides[name]) !== String(defaults[name]))
     .map(name => [name, overrides[name]])
   return Object.fromEntries([...(rules.length ? [['rules', Object.fromEntries(rules)]] : []), ...values])
-}
-
-/**
- * Renders the node's rule overrides and a selector for adding another override.
- * @param {Record<string, boolean>} rules
- * @param {Config} config
- * @param {(rules: Record<string, boolean>) => void} onChange
- */
-function renderRuleOverrides(rules, config, onChange) {
-  const names = Object.keys(rules)
-  return [
-    names.length > 0 &&
-      h(
-        'ul',
-        { class: 'rule-overrides', 'aria-label': 'Rule overrides' },
-        names.map(name =>
-          h(
-            'li',
-            { class: 'row', key: name },
-            h('span', { class: `switch ${rules[name] ? 'on' : ''}` }, rules[name] ? 'on' : 'off'),
-            h('span', { class: 'grow' }, ruleLabel(name)),
-            h(
-              'button',
-              {
-                class: 'btn ghost',
-                onclick: () => onChange(Object.fromEntries(Object.entries(rules).filter(([other]) => other !== name))),
-              },
-              'Remove override',
-              h('span', { class: 'visually-hidden' }, `: ${ruleLabel(name)}`),
-            ),
-          ),
-        ),
-      ),
-    labeledField(
-      'Override a rule for this node',
-      h(
-        'select',
-        {
-          '.value': '',
-          onchange: (/** @type {any} */ event) => {
-            const name = event.currentTarget.value
-            event.currentTarget.value = ''
-            onChange({ ...rules, [name]: !isRuleEnabled(name, config) })
-          },
-        },
-        h('option', { value: '' }, 'choose…'),
-        Object.keys(RULE_KINDS).map(kind =>
-          h(
-            'optgroup',
-            { label: kind },
-            RULES.filter(rule => rule.kind === kind && !(rule.name in rules)).map(({ name }) =>
-              h('option', { value: name }, ruleLabel(name)),
-            ),
-          ),
-        ),
-      ),
-    ),
-  ]
 }

@@ -3,9 +3,12 @@
 
 import { loadAllClassKeys, saveClassKeys } from '../../app/class-keys.js'
 import { MAX_SAFE_URL_LENGTH } from '../../app/share-urls.js'
-import { downloadExport } from '../../app/exports.js'
+import { saveAsScenario } from '../../app/drafts.js'
+import { EXPORT_FORMATS, downloadExport } from '../../app/exports.js'
+import { capitalize } from '../../model/format.js'
 import { h } from '../vdom.js'
 import { labeledField } from '../labeled-field.js'
+import { openDialog } from '../lazy.js'
 import { qrCode, shortLinkText } from '../short-link.js'
 
 /** @typedef {import('./share.js').ShareDialog} ShareDialog */
@@ -18,8 +21,9 @@ const CAPTIONS = { short: 'Short', full: 'Full', off: 'Off' }
 /**
  * Renders the section for the self-contained link, which encodes the whole run in the URL.
  * @param {ShareDialog} dialog
+ * @param {Child} startPosition  The control that selects the event at which the link opens.
  */
-export function renderLinkSection(dialog) {
+export function renderLinkSection(dialog, startPosition) {
   const text = dialog.sharing.text('link')
   const { cursor } = dialog.sharing
   const where = cursor < dialog.length ? `at event ${cursor} of ${dialog.length}` : 'at the end'
@@ -27,28 +31,25 @@ export function renderLinkSection(dialog) {
   return h(
     'section',
     { class: 'share-section' },
-    h('h3', { id: 'share-link' }, 'Link'),
-    h(
-      'p',
-      { class: 'small muted' },
-      `Opens a copy of this run ${where}, ready to continue. The whole run is encoded in the link.`,
-    ),
-    text && h('div', { class: 'share-row' }, shareTextField(dialog, 'link'), copyButton(dialog, 'link')),
+    h('h3', { id: 'share-link', class: 'visually-hidden' }, 'Link'),
+    h('p', null, `Anyone with this link gets their own copy of the run ${where}, ready to continue.`),
+    !(dialog.sharing.error && !text) &&
+      h('div', { class: 'share-row' }, shareTextField(dialog, 'link'), copyButton(dialog, 'link')),
     dialog.sharing.error &&
       !text &&
       h('button', { class: 'btn primary', onclick: () => void dialog.retry() }, 'Try again'),
-    text.length > MAX_SAFE_URL_LENGTH
-      ? h(
-          'p',
-          { class: 'small' },
-          `${length}. `,
-          h(
-            'span',
-            { class: 'warn' },
-            'Some chat apps truncate links longer than 2,000 characters. Use the short link instead.',
-          ),
-        )
-      : text && h('p', { class: 'small muted' }, `${length}.`),
+    startPosition,
+    text.length > MAX_SAFE_URL_LENGTH &&
+      h(
+        'p',
+        { class: 'small' },
+        `${length}. `,
+        h(
+          'span',
+          { class: 'warn' },
+          'Some chat apps truncate links longer than 2,000 characters. Use the short link instead.',
+        ),
+      ),
     dialog.sharing.omittedFile &&
       h(
         'p',
@@ -68,46 +69,48 @@ export function renderShortLinkSection(dialog, text) {
   return h(
     'section',
     { class: 'share-section' },
-    h('h3', { id: 'share-short' }, 'Short link'),
-    h('p', { class: 'small muted' }, description),
-    text
-      ? h(
-          'div',
-          { class: 'short-link', key: 'created' },
-          qrCode(text),
-          h(
-            'div',
-            { class: 'short-link-details' },
-            dialog.manualCopy === 'short' ? shareTextField(dialog, 'short') : shortLinkText(text),
-            h(
-              'div',
-              { class: 'row' },
-              copyButton(dialog, 'short'),
-              h('button', { class: 'btn', onclick: () => dialog.setFullScreen(true) }, 'Show full screen'),
-            ),
-          ),
-        )
-      : h(
+    renderHeadingRow(
+      'short',
+      'Short link',
+      description,
+      !text &&
+        h(
           'button',
           {
-            class: 'btn create-short-link',
-            key: 'make',
+            class: 'btn',
             'aria-disabled': dialog.sharing.loading ? 'true' : null,
+            'aria-label': 'Create a short link',
             onclick: () => dialog.createShortLink(),
           },
-          'Create a short link',
+          'Create',
         ),
+    ),
+    text &&
+      h(
+        'div',
+        { class: 'short-link', key: 'created' },
+        qrCode(text),
+        h(
+          'div',
+          { class: 'short-link-details' },
+          dialog.manualCopy === 'short' ? shareTextField(dialog, 'short') : shortLinkText(text),
+          h(
+            'div',
+            { class: 'row' },
+            copyButton(dialog, 'short'),
+            h('button', { class: 'btn', onclick: () => dialog.setFullScreen(true) }, 'Show full screen'),
+          ),
+        ),
+      ),
   )
 }
 
 /** Renders the embed options (height, theme and captions) and the resulting iframe code. @param {ShareDialog} dialog */
 export function embedOptions(dialog) {
   const { embedOptions: frame, embed } = dialog.sharing
-  const open = dialog.manualCopy === 'embed' ? { open: true } : {}
   return h(
-    'details',
-    { class: 'embed-options', ...open },
-    h('summary', { class: 'small' }, 'Height, theme, captions, preview'),
+    'div',
+    { class: 'embed-options' },
     h(
       'div',
       { class: 'grid' },
@@ -177,51 +180,63 @@ export function renderCopySection(
   return h(
     'section',
     { class: 'share-section', key: method },
-    h(
-      'div',
-      { class: 'share-row' },
-      h(
-        'div',
-        { class: 'grow' },
-        h('h3', { id: `share-${method}` }, title),
-        h('p', { class: 'small muted' }, description),
-      ),
-      copyButton(dialog, method),
-    ),
+    renderHeadingRow(method, title, description, copyButton(dialog, method)),
     details,
   )
 }
 
-/** Renders the section for downloading the run as a standalone HTML page. @param {ShareDialog} dialog */
-export const renderFileSection = dialog =>
+/**
+ * Renders a section's title and description, with its main control beside them.
+ * @param {string} name @param {string} title @param {string} description @param {Child} control
+ */
+const renderHeadingRow = (name, title, description, control) =>
   h(
-    'section',
-    { class: 'share-section' },
+    'div',
+    { class: 'share-row' },
+    h('div', { class: 'grow' }, h('h3', { id: `share-${name}` }, title), h('p', { class: 'small muted' }, description)),
+    control,
+  )
+
+/** Renders a button for each format in which the run can be saved. @param {ShareDialog} dialog */
+export function renderExportFormats(dialog) {
+  const { app } = dialog
+  /** @param {string} label @param {string} note @param {() => void} onclick */
+  const button = (label, note, onclick) =>
     h(
-      'div',
-      { class: 'share-row' },
-      h(
-        'div',
-        { class: 'grow' },
-        h('h3', { id: 'share-file' }, 'File'),
-        h(
-          'p',
-          { class: 'small muted' },
-          'A single HTML file that plays this run without a server. Use it offline, email it or print it.',
-        ),
-      ),
-      h(
-        'button',
-        {
-          class: 'btn',
-          id: 'download-file',
-          'aria-labelledby': 'download-file share-file',
-          onclick: () => void downloadExport(dialog.app, 'html', dialog.sharing.cursor),
-        },
-        'Download',
+      'button',
+      { class: 'export-format', onclick },
+      h('strong', null, label),
+      ' ',
+      h('span', { class: 'small muted' }, capitalize(note)),
+    )
+  /** @param {() => void} next */
+  const closeAnd = next => () => {
+    dialog.close()
+    dialog.remove()
+    next()
+  }
+  return h(
+    'div',
+    { class: 'export-formats' },
+    button(
+      'Image (SVG, PNG)…',
+      'static or animated',
+      closeAnd(() => void openDialog('rp-image-export-dialog')),
+    ),
+    EXPORT_FORMATS.map(({ format, label, note }) =>
+      button(
+        label,
+        note,
+        () => void downloadExport(app, format, format === 'html' ? dialog.sharing.cursor : undefined),
       ),
     ),
+    button(
+      'Save as a scenario…',
+      'add text and expectations in the editor',
+      closeAnd(() => void saveAsScenario(app)),
+    ),
   )
+}
 
 /** @param {ShareDialog} dialog @param {ShareMethod} method */
 function shareTextField(dialog, method) {
@@ -270,19 +285,10 @@ export function renderClassSection(dialog) {
   return h(
     'section',
     { class: 'share-section' },
-    h(
-      'div',
-      { class: 'share-row' },
-      h(
-        'div',
-        { class: 'grow' },
-        h('h3', null, 'Class'),
-        h(
-          'p',
-          { class: 'small muted' },
-          'Students follow your run live, try their own copy from any point, and answer your questions.',
-        ),
-      ),
+    renderHeadingRow(
+      'class',
+      'Class',
+      'Students follow your run live, try their own copy from any point, and answer your questions.',
       h(
         'a',
         {

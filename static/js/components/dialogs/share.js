@@ -1,5 +1,5 @@
-// The share dialog. It copies a self-contained link to the run as soon as it opens, and lists the other ways to share
-// below the link.
+// The share dialog. It copies a self-contained link to the run as soon as it opens, and has the other ways to share
+// on further tabs.
 
 import { isLocalhost } from '../../app/share-urls.js'
 import { copyToClipboard } from '../../app/clipboard.js'
@@ -10,11 +10,12 @@ import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
 import { segmentedControl } from '../segmented-control.js'
 import { qrCode, shortLinkText } from '../short-link.js'
+import { renderTabList } from '../tab-list.js'
 import { toSentence } from '../../model/format.js'
 import {
   renderClassSection,
   embedOptions,
-  renderFileSection,
+  renderExportFormats,
   renderLinkSection,
   renderCopySection,
   renderShortLinkSection,
@@ -25,6 +26,8 @@ import {
 /** @type {Record<import('../../app/sharing.js').StartPosition, string>} */
 const START_POSITION_LABELS = { start: 'the start', here: 'this event', end: 'the end' }
 
+const TABS = { link: 'Link', live: 'Live', embed: 'Embed', export: 'Export' }
+
 const COPIED_MESSAGES = {
   link: 'Link copied.',
   short: 'Short link copied.',
@@ -33,7 +36,10 @@ const COPIED_MESSAGES = {
   act: 'Edit link copied.',
 }
 
+/** The dialog's optional argument `tab` selects the first tab to show. */
 export class ShareDialog extends Dialog {
+  /** @type {keyof typeof TABS} */
+  #tab = 'link'
   length = this.app.store.length
   sharing = new Sharing(
     this.state,
@@ -55,12 +61,15 @@ export class ShareDialog extends Dialog {
   }
 
   get sizeCssClass() {
-    return this.fullScreen ? 'fullscreen' : 'large'
+    return this.fullScreen ? 'fullscreen' : 'share tabbed'
   }
 
   connectedCallback() {
+    this.#tab = this.args.tab ?? 'link'
     super.connectedCallback()
-    void this.copy('link', this.#createLink(false))
+    const link = this.#createLink(false)
+    if (this.#tab === 'link') void this.copy('link', link)
+    else link.catch(() => {}) // The status line shows the error.
   }
 
   /** @param {boolean} short @returns {Promise<string>} the new link */
@@ -86,7 +95,6 @@ export class ShareDialog extends Dialog {
   }
 
   renderBody() {
-    const { access } = this.state
     const short = this.sharing.text('short')
     if (this.fullScreen)
       return [
@@ -98,57 +106,77 @@ export class ShareDialog extends Dialog {
           h('button', { class: 'btn', onclick: () => this.setFullScreen(false) }, 'Back'),
         ),
       ]
+    const tab = this.#tab
+    const select = (/** @type {keyof typeof TABS} */ selected) => {
+      this.#tab = selected
+      this.copied = this.manualCopy = ''
+      this.refresh()
+    }
     return [
-      h('p', { class: 'share-status', role: 'status' }, this.#renderStatus()),
-      isLocalhost(location.hostname) &&
+      renderTabList('Ways to share', TABS, tab, select),
+      h('div', { class: 'share-panel', key: tab, role: 'tabpanel', 'aria-label': TABS[tab] }, this.#renderTab()),
+      tab !== 'export' &&
+        isLocalhost(location.hostname) &&
         h(
           'p',
-          { class: 'note small' },
+          { class: 'share-note', key: 'localhost' },
           'You are on localhost. The link works only for people running their own Raftplay at the same address, and the other links work only on this machine.',
         ),
-      h(
-        'div',
-        { class: 'row' },
-        h('span', null, 'Open at'),
-        segmentedControl(
-          'Where the link opens',
-          START_POSITION_LABELS,
-          this.sharing.startPosition,
-          opens => void this.setStartPosition(opens),
-        ),
-      ),
-      renderLinkSection(this),
-      renderShortLinkSection(this, short),
-      renderCopySection(
-        this,
-        'embed',
-        'Embed',
-        'A read-only iframe with the diagram and playback controls, for example for a course page.',
-        embedOptions(this),
-      ),
-      renderClassSection(this),
-      renderFileSection(this),
-      renderCopySection(
-        this,
-        'watch',
-        'Watch live',
-        `Others can watch this run live but cannot change it. The session is stored ${describeRetention(this.state.limits.kept ?? 0)}.`,
-      ),
-      access === 'act' &&
-        renderCopySection(
-          this,
-          'act',
-          'Collaborate (edit link)',
-          'Anyone with this link can change this run and pass the link on. You cannot revoke it.',
-        ),
+      h('p', { class: 'share-status', key: 'status', role: 'status' }, this.#renderStatus()),
     ]
+  }
+
+  /** @returns {import('../vdom.js').Child} */
+  #renderTab() {
+    const startPosition = h(
+      'div',
+      { class: 'row small' },
+      h('span', { class: 'muted' }, 'Open at'),
+      segmentedControl(
+        'Where the link opens',
+        START_POSITION_LABELS,
+        this.sharing.startPosition,
+        opens => void this.setStartPosition(opens),
+      ),
+    )
+    switch (this.#tab) {
+      case 'link':
+        return [renderLinkSection(this, startPosition), renderShortLinkSection(this, this.sharing.text('short'))]
+      case 'live':
+        return [
+          renderCopySection(
+            this,
+            'watch',
+            'Watch live',
+            `Others can watch this run live but cannot change it. The session is stored ${describeRetention(this.state.limits.kept ?? 0)}.`,
+          ),
+          this.state.access === 'act' &&
+            renderCopySection(
+              this,
+              'act',
+              'Collaborate (edit link)',
+              'Anyone with this link can change this run and pass the link on. You cannot revoke it.',
+            ),
+          renderClassSection(this),
+        ]
+      case 'embed':
+        return renderCopySection(
+          this,
+          'embed',
+          'Embed',
+          'A read-only iframe with the diagram and playback controls, for example for a course page.',
+          [embedOptions(this), startPosition],
+        )
+      case 'export':
+        return renderExportFormats(this)
+    }
   }
 
   #renderStatus() {
     const { error, loading } = this.sharing
     if (error) return h('span', { class: 'warn' }, toSentence(error))
     if (this.manualCopy)
-      return 'The browser blocked clipboard access. The text is selected below, so press Ctrl+C or ⌘C to copy it.'
+      return 'The browser blocked clipboard access. The text is selected, so press Ctrl+C or ⌘C to copy it.'
     if (this.copied) return [h('span', { class: 'success', 'aria-hidden': 'true' }, '✓ '), COPIED_MESSAGES[this.copied]]
     return loading ? 'Creating the link…' : ''
   }
@@ -175,9 +203,10 @@ export class ShareDialog extends Dialog {
   async setStartPosition(opens) {
     const short = this.sharing.runId !== ''
     this.sharing.startPosition = opens
+    const method = this.#tab === 'embed' ? 'embed' : 'link'
     await this.copy(
-      'link',
-      this.#createLink(short).then(() => this.sharing.text('link')),
+      method,
+      this.#createLink(short).then(() => this.sharing.text(method)),
     )
   }
 

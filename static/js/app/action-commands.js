@@ -1,0 +1,147 @@
+// Turns the menus of nodes, clients and pending messages into commands for the palette, and adds the network faults.
+
+import { describeNodeState, describePendingMessage, messageName } from '../model/format.js'
+import { newestLeader } from '../model/membership.js'
+import { nodeName } from '../model/names.js'
+import { describeNetwork } from '../model/network-text.js'
+import { listPendingMessages } from '../model/pending.js'
+import { listClientRequests } from '../model/requests.js'
+import { CLIENT } from '../model/types.js'
+import { getChallengeRestriction } from './challenge-status.js'
+import { clientCommands, messageCommands, nodeCommands } from './menu-commands.js'
+
+/** @typedef {import('./app.js').App} App */
+/** @typedef {import('./commands.js').Command} Command */
+/** @typedef {import('./commands.js').OpenDialog} OpenDialog */
+/** @typedef {import('./menu-commands.js').MenuCommand} MenuCommand */
+
+/** Matches the label of a menu command that reads well with its target as the object, as in "Crash N-2". */
+const TRANSITIVE_LABEL = /^(\w+|Time out)(…?)$/
+
+/**
+ * Replaces each available submenu with its commands, whose labels then start with the submenu's label.
+ * @param {MenuCommand[]} menu
+ * @returns {MenuCommand[]}
+ */
+function flattenMenu(menu) {
+  return menu.flatMap(command => {
+    const { label, submenu, disabledReason } = command
+    if (!submenu || disabledReason) return [command]
+    const prefix = label === 'More' ? '' : `${label} `
+    return flattenMenu(submenu).map(item => ({ ...item, label: prefix + item.label }))
+  })
+}
+
+/** Adds the name of a command's target to its label. @param {string} label @param {string} target */
+const nameTarget = (label, target) =>
+  TRANSITIVE_LABEL.test(label) ? label.replace(TRANSITIVE_LABEL, `$1 ${target}$2`) : `${target}: ${label}`
+
+/**
+ * Lists the actions that change the run at the cursor.
+ * @param {App} app
+ * @param {OpenDialog} openDialog
+ * @returns {Command[]}
+ */
+export function listActionCommands(app, openDialog) {
+  const { store } = app
+  const { state, branch, config, view } = store
+  if (!state || !branch) return []
+  /**
+   * @param {Command['group']} group
+   * @param {MenuCommand} command
+   * @param {Record<string, number>} target
+   * @returns {Command}
+   */
+  const convert = (group, { label, note, action, dialog, opens, disabledReason }, target) => ({
+    group,
+    label,
+    detail: note,
+    keywords: action?.do ?? dialog,
+    disabledReason: opens
+      ? ''
+      : disabledReason || store.disabledReason || getChallengeRestriction(store, action?.do ?? dialog ?? ''),
+    run: () => {
+      if (action) void app.act(action)
+      else if (dialog) openDialog(`rp-${dialog}-dialog`, target)
+      else {
+        app.select(
+          'message' in target
+            ? { kind: 'message', id: target.message }
+            : { kind: 'node', id: target.node ?? target.client },
+        )
+        app.showPanel('inspector')
+      }
+    },
+  })
+
+  const leader = newestLeader(state)
+  const nodeActions = state.nodes.slice(1).flatMap(node => {
+    const commands = flattenMenu(nodeCommands(state, node.id, config.disk?.steps)).map(command =>
+      convert('Actions', command, { node: node.id }),
+    )
+    return commands.map(command => ({
+      ...command,
+      label: nameTarget(command.label, nodeName(node.id)),
+      detail: command.detail || describeNodeState(node),
+      searchOnly: Boolean(leader) || command.keywords !== 'timeout',
+    }))
+  })
+  const leaderActions = leader
+    ? flattenMenu(nodeCommands(state, leader.id))
+        .filter(({ label, disabledReason }) => TRANSITIVE_LABEL.test(label) && !disabledReason)
+        .map(command => ({
+          ...convert('Actions', command, { node: leader.id }),
+          label: nameTarget(command.label, 'the leader'),
+          detail: nodeName(leader.id),
+        }))
+    : []
+
+  const clientCount = config.clients?.count ?? 1
+  const clientActions = Array.from({ length: clientCount }, (_, i) => CLIENT + i).flatMap(client => {
+    const requests = listClientRequests(branch.journal, state.n, client, Boolean(config.clients?.patience))
+    return flattenMenu(clientCommands(state, requests, client, Math.min(15, view.limits.nodes || 15))).map(command => ({
+      ...convert('Actions', command, { client }),
+      label: `${client === CLIENT ? 'Client' : nodeName(client)}: ${command.label}`,
+      searchOnly: command.dialog !== 'command',
+    }))
+  })
+
+  const pending = listPendingMessages(state)
+  const messageActions = pending.flatMap(message => {
+    const [name, status] = describePendingMessage(message).split(', ')
+    return flattenMenu(messageCommands(message, pending)).map(command => ({
+      ...convert('Messages', command, { message: message.m.id }),
+      label: TRANSITIVE_LABEL.test(command.label) ? nameTarget(command.label, name) : `${command.label}: ${name}`,
+      id: String(message.m.id),
+      detail: status,
+      keywords: messageName(message.m),
+      searchOnly: command.action?.do !== 'deliver',
+    }))
+  })
+
+  const healReason = describeNetwork(state) ? '' : 'all links are already up'
+  /** @type {(label: string, keep: boolean) => Command} */
+  const heal = (label, keep) =>
+    convert(
+      'Network',
+      { label, key: '', disabledReason: healReason, action: { do: 'heal', ...(keep && { keep }) } },
+      {},
+    )
+  /** @type {(label: string, keywords: string) => Command} */
+  const editNetwork = (label, keywords) => ({
+    group: 'Network',
+    label,
+    keywords,
+    run: () => openDialog('rp-network-dialog'),
+  })
+  return [
+    ...leaderActions,
+    ...nodeActions,
+    ...clientActions,
+    ...messageActions,
+    editNetwork('Partition the network…', 'split'),
+    editNetwork('Cut, restore or slow a link…', 'mend latency loss'),
+    heal('Heal and deliver held messages', true),
+    heal('Heal and drop held messages', false),
+  ]
+}

@@ -1,0 +1,313 @@
+// The command registry. It lists everything that the user can do in the current state, for the command palette.
+//
+// Commands are derived from the table that defines them wherever there is one: keys.js for those with a keyboard
+// shortcut, menu-commands.js for the actions on nodes, clients and messages, settings.js for settings, and the
+// generated schema for rules and model checker goals. Add any other command to the list for its group below.
+
+import { RULES } from '../model/schema-rules.js'
+import { GOALS } from '../model/schema-search.js'
+import { scoreMatch, splitWords } from '../model/text-search.js'
+import { listActionCommands } from './action-commands.js'
+import { saveAsScenario } from './drafts.js'
+import { EXPORT_FORMATS, downloadExport } from './exports.js'
+import { listShortcuts } from './keys.js'
+import { navigate } from './route.js'
+import { CONFIG_SETTINGS, listPreferences, resolveRules } from './settings.js'
+import { DEFAULT_SPEED, SPEED_FACTORS } from './store.js'
+
+/** @typedef {import('./app.js').App} App */
+/** @typedef {import('../net/wire.js').ScenarioCard} ScenarioCard */
+/** @typedef {(element: string, args?: Record<string, any>) => void} OpenDialog */
+/** @typedef {(typeof GROUPS)[number]} CommandGroup */
+/**
+ * @typedef {object} Command
+ * @property {CommandGroup} group
+ * @property {string} label  It ends with "…" if the command asks for more input.
+ * @property {() => void} run
+ * @property {string} [id]  Distinguishes commands that have the same group and label.
+ * @property {string} [detail]  Secondary text, such as the current value of a setting.
+ * @property {string} [keywords]  Other words by which a search finds the command.
+ * @property {string} [shortcut]  The names of the keys, separated by spaces, such as "Shift ←".
+ * @property {string} [disabledReason]  The reason why the command is unavailable, or '' if it is available.
+ * @property {boolean} [hidden]  Whether the command makes no sense on the current screen.
+ * @property {boolean} [searchOnly]  Whether the command is omitted until the user types a query.
+ */
+
+/** The groups of commands, in the order in which equally good results appear. */
+const GROUPS = /** @type {const} */ ([
+  'Actions',
+  'Messages',
+  'Network',
+  'Playback',
+  'View',
+  'Branches',
+  'Model checker',
+  'Settings',
+  'Share',
+  'Go to',
+  'Help',
+  'Learn',
+])
+
+/**
+ * Lists the commands for the current state.
+ * @param {App} app
+ * @param {OpenDialog} openDialog
+ * @param {ScenarioCard[]} [scenarios]  The scenarios that the user can open.
+ * @param {string} [query]  The search query, from which "Go to event" takes its number.
+ * @returns {Command[]}
+ */
+export function listCommands(app, openDialog, scenarios = [], query = '') {
+  const hasRun = app.store.view.page === 'session' && Boolean(app.store.branch)
+  const runCommands = hasRun
+    ? [
+        ...listActionCommands(app, openDialog),
+        ...listPlaybackCommands(app, query),
+        ...listViewCommands(app),
+        ...listBranchCommands(app, openDialog),
+        ...listModelCheckerCommands(app),
+        ...listShareCommands(app, openDialog),
+      ]
+    : []
+  return [
+    ...listShortcuts(app, openDialog).filter(({ shortcut }) => shortcut !== 'Ctrl K'),
+    ...runCommands,
+    ...listSettingsCommands(app, openDialog, hasRun),
+    ...listNavigationCommands(openDialog, scenarios),
+  ].filter(({ hidden }) => !hidden)
+}
+
+/**
+ * Returns the commands that match a query, by group. The best match comes first, and so does its group. An unavailable
+ * command ranks below an available command that matches as well.
+ * @param {Command[]} commands
+ * @param {string} query
+ * @returns {{group: CommandGroup, commands: Command[]}[]}
+ */
+export function searchCommands(commands, query) {
+  const browsing = splitWords(query).length === 0
+  const ranked = commands
+    .filter(({ searchOnly }) => !(browsing && searchOnly))
+    .map(command => {
+      const { label, detail = '', keywords = '', group } = command
+      return { command, score: scoreMatch(query, label, `${detail} ${keywords} ${group}`) }
+    })
+    .filter(({ score }) => score > 0)
+    .map(({ command, score }) => ({ command, score: command.disabledReason ? 0.8 * score : score }))
+    .sort((a, b) => b.score - a.score || GROUPS.indexOf(a.command.group) - GROUPS.indexOf(b.command.group))
+    .map(({ command }) => command)
+  return [...new Set(ranked.map(({ group }) => group))].map(group => ({
+    group,
+    commands: ranked.filter(command => command.group === group),
+  }))
+}
+
+/**
+ * Assigns commands to a group.
+ * @param {CommandGroup} group
+ * @param {Omit<Command, 'group'>[]} commands
+ * @returns {Command[]}
+ */
+const inGroup = (group, commands) => commands.map(command => ({ ...command, group }))
+
+/** @param {App} app @param {string} query */
+function listPlaybackCommands(app, query) {
+  const { store } = app
+  const seq = Number(/^\s*(?:go\s*to\s*)?(?:event\s*)?(\d+)\s*$/i.exec(query)?.[1])
+  return inGroup('Playback', [
+    {
+      label: `Go to event ${seq}`,
+      hidden: Number.isNaN(seq),
+      disabledReason: seq > store.length ? `this branch has ${store.length} events` : '',
+      run: () => app.seek(seq),
+    },
+    ...SPEED_FACTORS.map(factor => ({
+      label: `Speed: ${factor}×`,
+      detail: store.view.speed === factor * DEFAULT_SPEED ? 'Current' : '',
+      keywords: factor < 1 ? 'slower' : 'faster',
+      searchOnly: true,
+      run: () => store.set({ speed: factor * DEFAULT_SPEED }),
+    })),
+  ])
+}
+
+/** @param {App} app */
+function listViewCommands(app) {
+  const { viewMode, scenario, sessionScreen } = app.store.view
+  const inPlayer = sessionScreen === 'player'
+  return inGroup('View', [
+    { label: 'Show the trace table', run: () => app.showPanel('table') },
+    {
+      label: viewMode === 'cluster' ? 'Show the sequence diagram' : 'Show the large cluster view',
+      keywords: 'switch ring',
+      hidden: inPlayer,
+      run: () => app.store.set({ viewMode: viewMode === 'cluster' ? 'both' : 'cluster' }),
+    },
+    {
+      label: inPlayer ? 'Open in playground' : 'Back to the scenario',
+      keywords: 'lesson player text',
+      hidden: !scenario,
+      run: () => app.showSessionScreen(inPlayer ? 'playground' : 'player'),
+    },
+  ])
+}
+
+/** @param {App} app @param {OpenDialog} openDialog */
+function listBranchCommands(app, openDialog) {
+  const { disabledReason, view } = app.store
+  const others = (view.branches?.list() ?? []).filter(({ info }) => info.id !== view.branch)
+  return inGroup('Branches', [
+    ...others.flatMap(({ info: { id, name }, journal }) => [
+      {
+        label: `Switch to “${name}”`,
+        id: String(id),
+        detail: `${journal.length} events`,
+        run: () => app.switchBranch(id),
+      },
+      {
+        label: `Compare with “${name}”`,
+        id: String(id),
+        keywords: 'side by side',
+        hidden: id === view.comparedBranch,
+        run: () => {
+          if (view.sessionScreen !== 'playground') app.showSessionScreen('playground')
+          app.compareWith(id)
+        },
+      },
+    ]),
+    {
+      label: 'Compare branches',
+      hidden: others.length > 0,
+      disabledReason: 'step back and act to create a second branch',
+      run: () => {},
+    },
+    { label: 'Close the comparison', hidden: !view.comparedBranch, run: () => app.compareWith(0) },
+    {
+      label: 'Rename this branch…',
+      disabledReason,
+      run: () => openDialog('rp-rename-dialog', { branch: view.branch }),
+    },
+    {
+      label: 'Replay with other rules…',
+      disabledReason,
+      run: () => openDialog('rp-settings', { restoreSafetyRules: true }),
+    },
+  ])
+}
+
+/** @param {App} app */
+function listModelCheckerCommands(app) {
+  const disabledReason = app.store.view.limits.search ? '' : 'the model checker is disabled on this server'
+  /** @param {Partial<import('./store.js').View>} request */
+  const open = request => {
+    app.store.set(request)
+    app.showPanel('search')
+  }
+  return inGroup('Model checker', [
+    { label: 'Open the model checker', keywords: 'search invariants lemmas', run: () => open({}) },
+    { label: 'Find a counterexample', keywords: 'bug', disabledReason, run: () => open({ autoStartSearch: true }) },
+    // A goal with a placeholder needs a node, which the user selects in the panel.
+    ...GOALS.filter(({ text }) => text && !text.includes('<')).map(goal => ({
+      label: `Check whether ${goal.says}`,
+      detail: goal.group === GOALS[0].group ? goal.text : '',
+      searchOnly: true,
+      disabledReason,
+      run: () => open({ requestedGoal: goal }),
+    })),
+  ])
+}
+
+/** @param {App} app @param {OpenDialog} openDialog */
+function listShareCommands(app, openDialog) {
+  /** @param {string} tab */
+  const share = tab => () => openDialog('rp-share-dialog', { tab })
+  return inGroup('Share', [
+    { label: 'Share a link…', keywords: 'copy short url QR code', run: share('link') },
+    { label: 'Share live…', keywords: 'watch collaborate edit link create class', run: share('live') },
+    { label: 'Embed this run…', keywords: 'iframe', run: share('embed') },
+    {
+      label: 'Export an image…',
+      keywords: 'SVG PNG animation picture',
+      run: () => openDialog('rp-image-export-dialog'),
+    },
+    { label: 'Save as a scenario…', keywords: 'export editor record', run: () => void saveAsScenario(app) },
+    ...EXPORT_FORMATS.map(({ format, label, extension }) => ({
+      label: `Export: ${label}`,
+      detail: `.${extension}`,
+      keywords: 'download save',
+      run: () => void downloadExport(app, format),
+    })),
+  ])
+}
+
+/** @param {App} app @param {OpenDialog} openDialog @param {boolean} hasRun */
+function listSettingsCommands(app, openDialog, hasRun) {
+  const preferences = listPreferences(app)
+  const rules = resolveRules(hasRun ? app.store.config : {})
+  return inGroup('Settings', [
+    { label: 'Open Settings', keywords: 'rules preset profile', run: () => openDialog('rp-settings') },
+    ...preferences.flatMap(
+      /** @returns {Omit<Command, 'group'>[]} */ ({ title, choices, value, set, disabledReason }) =>
+        choices
+          ? Object.entries(choices).map(([choice, label]) => ({
+              label: `${title}: ${label}`,
+              detail: choice === value ? 'Current' : '',
+              searchOnly: true,
+              run: () => void set(choice),
+            }))
+          : [
+              {
+                label: `Turn ${value ? 'off' : 'on'} ${title.toLowerCase()}`,
+                disabledReason,
+                run: () => void set(!value),
+              },
+            ],
+    ),
+    ...RULES.map(({ name, title, group }) => ({
+      label: title,
+      detail: rules[name] ? 'On' : 'Off',
+      keywords: `rule ${name} ${group}`,
+      searchOnly: true,
+      run: () => openDialog('rp-settings', { query: title }),
+    })),
+    ...CONFIG_SETTINGS.filter(({ title }) => !preferences.some(preference => preference.title === title)).map(
+      ({ title, path, tab }) => ({
+        label: `${title}…`,
+        keywords: `${path} ${tab}`,
+        searchOnly: true,
+        run: () => openDialog('rp-settings', { tab, query: title }),
+      }),
+    ),
+  ])
+}
+
+/** @param {OpenDialog} openDialog @param {ScenarioCard[]} scenarios */
+function listNavigationCommands(openDialog, scenarios) {
+  /** @param {string} tab */
+  const help = tab => () => openDialog('rp-help-dialog', { tab })
+  return [
+    ...inGroup('Go to', [
+      { label: 'New cluster…', keywords: 'start reset run', run: () => openDialog('rp-new-cluster-dialog') },
+      { label: 'Home', run: () => navigate({ page: 'home' }) },
+      { label: 'Learn', keywords: 'catalog gallery lessons challenges', run: () => navigate({ page: 'learn' }) },
+      { label: 'Playground', detail: 'A new default cluster', run: () => navigate({ page: 'playground' }) },
+      { label: 'Teach', keywords: 'join a class', run: () => navigate({ page: 'class' }) },
+      { label: 'Scenario editor', keywords: 'write', run: () => navigate({ page: 'write' }) },
+    ]),
+    ...inGroup('Help', [
+      { label: 'Legend', keywords: 'symbols', run: help('legend') },
+      { label: 'Glossary', keywords: 'terms definitions', run: help('glossary') },
+    ]),
+    ...inGroup(
+      'Learn',
+      scenarios.map(({ name, title, path, grade }) => ({
+        label: title,
+        id: name,
+        detail: path ? `Lesson ${path}` : grade ? 'Challenge' : '',
+        keywords: `scenario ${name}`,
+        searchOnly: true,
+        run: () => navigate({ page: 'scenario', name }),
+      })),
+    ),
+  ]
+}
