@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { FoldedRows } from '../../static/js/diagram/folded-rows.js'
 import { FoldState } from '../../static/js/diagram/fold-state.js'
+import { computeMetrics } from '../../static/js/diagram/metrics.js'
 import { planPendingRows } from '../../static/js/diagram/pending-rows.js'
 import { isIdleHeartbeatEvent } from '../../static/js/model/idle-heartbeats.js'
 import { listPendingMessages } from '../../static/js/model/pending.js'
@@ -30,6 +31,7 @@ steps:
 `)
 /** @param {string} kind @param {number} nth */
 const findEvent = (kind, nth) => journal.events().filter(e => e.k === kind)[nth].n
+const METRICS = computeMetrics({ width: 1000, nodes: 5 })
 const CUT = findEvent('network', 0)
 const HEALED = findEvent('network', 1)
 
@@ -83,7 +85,7 @@ test('the user can expand a fold and collapse it again', () => {
   const foldState = new FoldState(5)
   const model = { journal, cursor: journal.length }
   const refresh = () => {
-    foldState.update(model, journal.length, 0)
+    foldState.update(model, journal.length, 0, METRICS)
     return foldLabels(foldState.rows).slice(0, 2)
   }
   refresh()
@@ -107,9 +109,10 @@ test('the top row keeps its position when rows above it fold', () => {
     { journal, cursor: journal.length, explanation: new Set([findEvent('heartbeat', 1)]) },
     journal.length,
     0,
+    METRICS,
   )
   const row = foldState.rows.rowOf(at)
-  const anchorRow = foldState.update({ journal, cursor: journal.length }, journal.length, row + 0.25)
+  const anchorRow = foldState.update({ journal, cursor: journal.length }, journal.length, row + 0.25, METRICS)
   assert.equal(anchorRow, foldState.rows.rowOf(at) + 0.25)
   assert.ok(anchorRow < row)
 })

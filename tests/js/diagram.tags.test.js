@@ -1,7 +1,7 @@
 // Tests the tags that summarize each kind of event.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { buildEventTags } from '../../static/js/diagram/tags.js'
+import { buildEventTags, buildFindingTags } from '../../static/js/diagram/tags.js'
 import { CUT, HOLDING } from '../../static/js/model/types.js'
 import { randomJournals } from './journals.js'
 import { makeChanges } from './states.js'
@@ -11,7 +11,10 @@ import { makeChanges } from './states.js'
 /** @typedef {Partial<Event> & Pick<Event, 'k'>} PartialEvent */
 
 /** Returns the tags of an event at N-1 in term 2. @param {PartialEvent} e @param {string} [violated] */
-const tagsOf = (e, violated = '') => buildEventTags({ n: 9, at: 1, ...e }, { term: 2, role: 0 }, violated, '')
+const tagsOf = (e, violated = '') => [
+  ...buildFindingTags(false, violated, ''),
+  ...buildEventTags({ n: 9, at: 1, ...e }, { term: 2, lastIndex: 5 }),
+]
 /** Joins the longest text of each of an event's tags. @param {PartialEvent} e @param {string} [violated] */
 const tagText = (e, violated) =>
   tagsOf(e, violated)
@@ -19,45 +22,49 @@ const tagText = (e, violated) =>
     .join(' | ')
 test('a violation is tagged first, followed by the action and its state changes', () => {
   const c = makeChanges({ role: 2, term: 2, vote: 1 })
-  assert.equal(tagText({ k: 'timeout', c }, 'Log Matching'), 'violates Log Matching | times out | term 2 | candidate')
-  assert.equal(tagText({ k: 'timeout', c: makeChanges({ role: 1 }) }), 'times out | starts pre-vote')
+  assert.equal(tagText({ k: 'timeout', c }, 'Log Matching'), 'Violates Log Matching | Times out | Candidate in term 2')
+  assert.equal(tagText({ k: 'timeout', c: makeChanges({ role: 1 }) }), 'Times out | Starts a pre-vote')
 })
 
 test('granted and counted votes are tagged', () => {
-  assert.equal(tagText({ k: 'handle', c: makeChanges({ vote: 3 }) }), 'votes for N-3')
-  assert.equal(tagText({ k: 'handle', c: makeChanges({ vote: 1 }) }), 'votes for itself')
+  assert.equal(tagText({ k: 'handle', c: makeChanges({ vote: 3 }) }), 'Votes for N-3')
+  assert.equal(tagText({ k: 'handle', c: makeChanges({ vote: 1 }) }), 'Votes for itself')
   assert.equal(tagText({ k: 'handle', c: makeChanges({ vote: 0 }) }), '')
   const counted = tagText({ k: 'handle', why: [['vote-counted', 2, 3]], c: makeChanges({ role: 3 }) })
-  assert.equal(counted, 'leader of term 2 | 2 of 3 votes')
-  assert.equal(tagText({ k: 'handle', why: [['vote-late', 1]] }), 'no effect')
+  assert.equal(counted, 'Leader of term 2')
+  assert.equal(tagText({ k: 'handle', why: [['vote-counted', 2, 3]] }), '2 of 3 votes')
+  assert.equal(tagText({ k: 'handle', why: [['vote-late', 1]] }), 'No effect')
 })
 
 test('a read that bypasses the log is tagged with how it is served', () => {
-  assert.equal(tagText({ k: 'handle', why: [['read-round', 1]] }), 'read awaits a quorum')
-  assert.equal(tagText({ k: 'handle', why: [['read-lease', 1, 2, 150]] }), 'read served under lease')
+  assert.equal(tagText({ k: 'handle', why: [['read-round', 1]] }), 'Read awaits a quorum')
+  assert.equal(tagText({ k: 'handle', why: [['read-lease', 1, 2, 150]] }), 'Reads under its lease')
 })
 
 test('truncations, appends, commits and snapshots are tagged', () => {
   const c = makeChanges({ last: 3, commit: 4 })
-  assert.equal(tagText({ k: 'handle', c, log: [[1], [2]] }), 'log truncated to 3 | log +2 | commit 4')
-  assert.equal(tagText({ k: 'handle', c: makeChanges({ snapshot: 5 }) }), 'snapshot at index 5')
+  assert.equal(
+    tagText({ k: 'handle', c, log: [[1], [2]] }),
+    'Deletes entries after 3 | Appends entries 4–5 | Commits entry 4',
+  )
+  assert.equal(tagText({ k: 'handle', c: makeChanges({ snapshot: 5 }) }), 'Snapshot up to entry 5')
   const [added] = tagsOf({ k: 'handle', log: [[1], [3]] })
   assert.equal(added.term, 3)
 })
 
 test('a crash is not tagged with the role change or log truncation that it causes', () => {
-  assert.equal(tagText({ k: 'crash', c: makeChanges({ up: 0, role: 0, last: 1 }) }), 'crashes')
-  assert.equal(tagText({ k: 'wipe', c: makeChanges({ role: 0 }) }), 'disk wiped')
-  assert.equal(tagText({ k: 'handle', c: makeChanges({ role: 0 }) }), 'follower')
+  assert.equal(tagText({ k: 'crash', c: makeChanges({ up: 0, role: 0, last: 1 }) }), 'Crashes')
+  assert.equal(tagText({ k: 'wipe', c: makeChanges({ role: 0 }) }), 'Disk wiped')
+  assert.equal(tagText({ k: 'handle', c: makeChanges({ role: 0 }) }), 'Follower in term 2')
 })
 
 test('timeouts, quorum checks and timer changes have distinct tags', () => {
-  assert.equal(tagText({ k: 'timeout' }), 'times out')
-  assert.equal(tagText({ k: 'timeout', why: [['quorum-held', 2, 3]] }), 'quorum confirmed')
-  assert.equal(tagText({ k: 'clock', c: makeChanges({ electionDue: 5 }) }), 'timer set')
-  assert.equal(tagText({ k: 'clock', at: 0 }), 'time passes')
-  assert.equal(tagText({ k: 'clock', at: 0, c: makeChanges({ timers: 1 }) }), 'timers started')
-  assert.equal(tagText({ k: 'clock', at: 0, c: makeChanges({ timers: 0 }) }), 'timers stopped')
+  assert.equal(tagText({ k: 'timeout' }), 'Times out')
+  assert.equal(tagText({ k: 'timeout', why: [['quorum-held', 2, 3]] }), 'Confirms its quorum')
+  assert.equal(tagText({ k: 'clock', c: makeChanges({ electionDue: 5 }) }), 'Timer set')
+  assert.equal(tagText({ k: 'clock', at: 0 }), 'Time passes')
+  assert.equal(tagText({ k: 'clock', at: 0, c: makeChanges({ timers: 1 }) }), 'Timers start')
+  assert.equal(tagText({ k: 'clock', at: 0, c: makeChanges({ timers: 0 }) }), 'Timers stop')
 })
 
 test('a network change is tagged as a link change, an isolation or a partition', () => {
@@ -71,17 +78,17 @@ test('a network change is tagged as a link change, an isolation or a partition',
         [2, 1, from],
       ],
     })
-  assert.equal(tagText({ k: 'network', net: [[1, 2, CUT]] }), 'link N-1 → N-2 cut')
-  assert.equal(tagText({ k: 'network', net: [[1, 2, HOLDING]] }), 'link N-1 → N-2 cut · held')
-  assert.equal(tagText({ k: 'network', net: [[1, 2, 0]] }), 'link N-1 → N-2 restored')
-  assert.equal(tagForBothLinks(CUT, CUT), 'isolated')
-  assert.equal(tagForBothLinks(0, 0), 'reconnects')
-  assert.equal(tagForBothLinks(HOLDING, CUT, 0), 'partition · held')
-  assert.equal(tagForBothLinks(0, 0, 0), 'network healed')
+  assert.equal(tagText({ k: 'network', net: [[1, 2, CUT]] }), 'Link N-1 → N-2 cut')
+  assert.equal(tagText({ k: 'network', net: [[1, 2, HOLDING]] }), 'Link N-1 → N-2 cut (holds messages)')
+  assert.equal(tagText({ k: 'network', net: [[1, 2, 0]] }), 'Link N-1 → N-2 restored')
+  assert.equal(tagForBothLinks(CUT, CUT), 'Isolated')
+  assert.equal(tagForBothLinks(0, 0), 'Reconnects')
+  assert.equal(tagForBothLinks(HOLDING, CUT, 0), 'Partition (holds messages)')
+  assert.equal(tagForBothLinks(0, 0, 0), 'Network heals')
 })
 
 test('a start event has a single tag', () => {
-  assert.equal(tagText({ k: 'start', c: makeChanges({ up: 1, role: 0 }) }), 'cluster starts')
+  assert.equal(tagText({ k: 'start', c: makeChanges({ up: 1, role: 0 }) }), 'Cluster starts')
 })
 
 test('each kind of tag has the expected style', () => {
@@ -91,26 +98,18 @@ test('each kind of tag has the expected style', () => {
   assert.deepEqual(styles({ k: 'wipe' }), ['edit'])
   assert.deepEqual(styles({ k: 'restart' }), ['plain'])
   const c = makeChanges({ role: 3, term: 2, vote: 2, snapshot: 1, last: 1, commit: 1 })
-  assert.deepEqual(styles({ k: 'handle', c, log: [[1]] }), [
-    'leader',
-    'term',
-    'term',
-    'plain',
-    'warn',
-    'term',
-    'commit',
-  ])
+  assert.deepEqual(styles({ k: 'handle', c, log: [[1]] }), ['leader', 'term', 'plain', 'warn', 'term', 'commit'])
   assert.deepEqual(styles({ k: 'handle', c: makeChanges({ role: 2 }) }), ['candidate'])
   assert.deepEqual(styles({ k: 'handle', why: [['vote-counted', 2, 3]] }), ['candidate'])
 })
 
-test('a tag’s alternative texts are not empty and go from longest to shortest', async () => {
+test('a tag’s alternative texts are words and go from longest to shortest', async () => {
   for (const journal of await randomJournals('-runs', '40')) {
     for (const e of journal.events()) {
-      for (const { texts } of buildEventTags(e, { term: 2, role: 0 }, 'Log Matching', '')) {
+      for (const { texts } of buildEventTags(e, { term: 2, lastIndex: 5 })) {
         const lengths = texts.map(text => text.length)
         assert.ok(
-          lengths.every((length, i) => length > 0 && (i === 0 || length <= lengths[i - 1])),
+          lengths.every((length, i) => /[a-z]{3}/i.test(texts[i]) && (i === 0 || length <= lengths[i - 1])),
           texts.join(' | '),
         )
       }

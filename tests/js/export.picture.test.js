@@ -7,7 +7,8 @@ import { drawPicture, defaultWidth } from '../../static/js/export/picture.js'
 import { MAX_ROWS, resolveEventRange } from '../../static/js/export/excerpt.js'
 import { choosePngScale, parseSvgSize } from '../../static/js/export/png.js'
 import { FONT, THEMES } from '../../static/js/export/themes.js'
-import { estimateTextWidth, truncateText } from '../../static/js/export/text-width.js'
+import { truncateText } from '../../static/js/diagram/text-fit.js'
+import { estimateTextWidth } from '../../static/js/export/text-width.js'
 import { randomJournals } from './journals.js'
 import { textBoxes, assertNoOverlaps, loadScenarioRun, runRaftplay, root, parseAndValidate } from './pictures.js'
 
@@ -160,8 +161,8 @@ test('the theme colors and font match the style sheets', () => {
 })
 
 test('text is truncated only when it does not fit', () => {
-  assert.equal(truncateText('a short title', 300, 16, 600), 'a short title')
-  const truncated = truncateText('a title that is too long to fit', 120, 16, 600)
+  assert.equal(truncateText('a short title', 300, 16, estimateTextWidth, 600), 'a short title')
+  const truncated = truncateText('a title that is too long to fit', 120, 16, estimateTextWidth, 600)
   assert.match(truncated, /^a title.*…$/)
   assert.ok(estimateTextWidth(truncated, 16, 600) <= 120)
   assert.ok(estimateTextWidth('bold', 16, 600) > estimateTextWidth('bold', 16))

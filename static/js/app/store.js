@@ -50,6 +50,7 @@
  * @property {Selection|null} selection
  * @property {Explanation|null} explanation
  * @property {ShownViolation|null} violation
+ * @property {import('../model/run-filter.js').RunFilter|null} filter  Selects the events that the playground's diagram shows.
  * @property {KeyEvent[]|null} keyEvents  The events that the diagram and the timeline number, or null for none.
  * @property {ReadonlyMap<string, boolean>} answers  Maps the key of each answered lesson question to whether the
  *   answer was correct.
@@ -105,6 +106,7 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
   selection: null,
   explanation: null,
   violation: null,
+  filter: null,
   keyEvents: null,
   panel: 'cluster',
   sessionScreen: 'player',

@@ -39,6 +39,9 @@ export function handleStageEvents(element, app) {
     if (detail.kind === 'node') openNodeMenu(app, detail.id, detail.element, detail.anchor)
     else openMessageMenu(app, detail.id, detail.element, detail.anchor)
   })
+  element.addEventListener('rp-filter', event =>
+    app.store.set({ filter: /** @type {CustomEvent} */ (event).detail.filter }),
+  )
   element.addEventListener('keydown', event => handleKey(app, event))
 }
 

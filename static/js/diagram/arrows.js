@@ -13,7 +13,6 @@
 
 import { describeMessage, isReply, messageFamily } from '../model/format.js'
 import { unfoldedEvents } from './fold-layout.js'
-import { TOP_PADDING } from './scene.js'
 
 /**
  * @param {Scene} scene
@@ -51,11 +50,18 @@ export function layoutArrows(scene, view, stateBefore, from, to, yOf) {
  */
 function layoutArrow(scene, view, { message, created, sent, heldAt, ended, outcome }, marks, yOf) {
   const { m, cursor, rows, explanation } = view
-  /** @param {{x: number, y: number}} from @param {{x: number, y: number}} to @param {Arrow['head']} head */
-  const addArrow = (from, to, head) => {
-    if (from.y === to.y && rows.foldAt(Math.floor((to.y - TOP_PADDING) / m.rowHeight))) return
-    const d = arrowPath(from, to, m, message.id, view)
-    if (d) scene.arrows.push({ ...common, d, y: to.y, head })
+  /**
+   * Adds the part of the arrow between two events. If the first event is not drawn, the arrow is horizontal.
+   * @param {number} fromSeq @param {number} fromX @param {number} toSeq @param {number} toX @param {Arrow['head']} head
+   */
+  const addArrow = (fromSeq, fromX, toSeq, toX, head) => {
+    if (!rows.isDrawn(toSeq)) return
+    const y = yOf(toSeq)
+    const from = rows.isDrawn(fromSeq) ? { x: fromX, y: yOf(fromSeq) } : { x: m.x(message.f), y }
+    const d = arrowPath(from, { x: toX, y }, m, message.id, view)
+    if (!d) return
+    scene.arrows.push({ ...common, d, y, head, isLost: toSeq === ended && outcome !== 'handle' })
+    if (!rows.isDrawn(fromSeq)) scene.marks.push({ shape: 'dot', ...from, highlighted: common.highlighted })
   }
   const direction = messageDirection(m, message)
   const arrived = ended && ended <= cursor
@@ -69,21 +75,24 @@ function layoutArrow(scene, view, { message, created, sent, heldAt, ended, outco
       explanation && arrived && explanation.has(ended) && (explanation.has(sent) || explanation.has(created)),
     ),
   }
-  let start = { x: m.x(message.f), y: yOf(sent) }
+  let [startSeq, startX] = [sent, m.x(message.f)]
   if (heldAt && heldAt <= cursor) {
     const y = yOf(heldAt)
     const x =
       marks.get(y) ??
       findPartitionStop(m, rows.partitions, message, heldAt)?.x ??
       m.x(message.o) - direction * m.partitionHalfWidth
-    addArrow(start, { x: x - direction * 7, y }, null)
-    start = { x: x + direction * 7, y }
+    addArrow(startSeq, startX, heldAt, x - direction * 7, null)
+    startSeq = heldAt
+    startX = x + direction * 7
   }
   if (!arrived) return // Pending messages are laid out together with their handles.
   const y = yOf(ended)
   const lost = outcome !== 'handle'
-  const x = lost ? (marks.get(y) ?? m.x(message.o) - direction * m.partitionHalfWidth) : m.x(message.o) - direction * 3
-  addArrow(start, { x, y }, lost || y > view.bottom + m.rowHeight ? null : [x, y, direction])
+  const x = lost
+    ? (marks.get(y) ?? m.x(message.o) - direction * m.partitionHalfWidth)
+    : m.x(message.o) - direction * 5 * m.scale
+  addArrow(startSeq, startX, ended, x, lost || y > view.bottom + m.rowHeight ? null : [x, y, direction])
 }
 
 /**
@@ -115,19 +124,12 @@ export function arrowPath(from, to, m, id, visible) {
   const dx = Math.abs(to.x - from.x)
   if (to.y < visible.top - m.rowHeight || from.y > visible.bottom + m.rowHeight) return ''
   if (dy < 1) return `M${roundToTenth(from.x)} ${roundToTenth(from.y)}H${roundToTenth(to.x)}`
-  const bend = Math.min(Math.max(16, m.laneGap * 0.16), dx * 0.7, 40)
-  if (dy <= 2.5 * m.rowHeight) {
-    return (
-      `M${roundToTenth(from.x)} ${roundToTenth(from.y)}C${roundToTenth(from.x + direction * bend * 0.3)} ${roundToTenth(from.y + dy * 0.6)} ` +
-      `${roundToTenth(from.x + direction * bend * 0.45)} ${roundToTenth(to.y)} ${roundToTenth(from.x + direction * bend)} ${roundToTenth(to.y)}H${roundToTenth(to.x)}`
-    )
-  }
-  const verticalX = from.x + direction * Math.min(dx * 0.5, 5 + (id % 4) * Math.max(2.2, m.laneGap * 0.018))
-  const cornerRadius = Math.min(m.rowHeight * 0.8, 20)
+  const verticalX = from.x + direction * Math.min(dx * 0.4, (7 + (id % 3) * 3) * m.scale)
+  const cornerRadius = Math.min(dy / 2, 10 * m.scale)
   const start =
     from.y < visible.top - cornerRadius
       ? `M${roundToTenth(verticalX)} ${roundToTenth(visible.top - cornerRadius)}`
-      : `M${roundToTenth(from.x)} ${roundToTenth(from.y)}Q${roundToTenth(verticalX)} ${roundToTenth(from.y + cornerRadius * 0.3)} ${roundToTenth(verticalX)} ${roundToTenth(from.y + cornerRadius)}`
+      : `M${roundToTenth(from.x)} ${roundToTenth(from.y)}Q${roundToTenth(verticalX)} ${roundToTenth(from.y + cornerRadius * 0.1)} ${roundToTenth(verticalX)} ${roundToTenth(from.y + cornerRadius)}`
   if (to.y > visible.bottom + cornerRadius) return `${start}V${roundToTenth(visible.bottom + cornerRadius)}`
   const cornerWidth = Math.min(cornerRadius, Math.abs(to.x - verticalX) * 0.8)
   return `${start}V${roundToTenth(to.y - cornerRadius)}Q${roundToTenth(verticalX)} ${roundToTenth(to.y)} ${roundToTenth(verticalX + direction * cornerWidth)} ${roundToTenth(to.y)}H${roundToTenth(to.x)}`
@@ -138,8 +140,8 @@ export function arrowPath(from, to, m, id, visible) {
  * @param {PartitionIndex} partitions
  * @param {Message} message
  * @param {number} seq
- * @returns {{x: number, slot: [number, number], side: -1 | 1} | null} the point at which a partition blocks the
- *   message and the space for its label, or null if no partition blocks it
+ * @returns {{x: number, side: -1 | 1} | null} the point at which a partition blocks the
+ *   message and the side of that point that is outside the partition, or null if no partition blocks it
  */
 export function findPartitionStop(m, partitions, message, seq) {
   const partition = partitions.findBlockingBand(message, seq)
@@ -147,7 +149,5 @@ export function findPartitionStop(m, partitions, message, seq) {
   const direction = messageDirection(m, message)
   const side = /** @type {-1 | 1} */ (partition.inside ? direction : -direction)
   const node = side > 0 ? partition.last : partition.first
-  const x = m.x(node) + side * m.partitionHalfWidth
-  const [a, b] = m.slot(node, side)
-  return { x, slot: side > 0 ? [x + 12, b] : [a, x - 12], side }
+  return { x: m.x(node) + side * m.partitionHalfWidth, side }
 }

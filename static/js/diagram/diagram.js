@@ -1,6 +1,6 @@
 /**
  * Defines <rp-diagram>, the interactive sequence diagram of a run. It renders its `model` property and reports user
- * input through the rp-action, rp-seek, rp-select, rp-open-menu and rp-zoom events.
+ * input through the rp-action, rp-seek, rp-select, rp-open-menu and rp-filter events.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('./layout.js').View} View
@@ -23,9 +23,14 @@
  * @property {number | null} [clock]  The virtual time to display, in milliseconds.
  * @property {string} [name]  The name of the run. It is set only when two runs are shown side by side.
  * @property {number} [divergence]  The first event at which two compared runs differ.
+ * @property {import('./key-events.js').KeyEvent[] | null} [keyEvents]  The events to draw as numbered bands. All other
+ *   rows are folded.
+ * @property {import('../model/run-filter.js').RunFilter | null} [filter]  Selects the events to show. The diagram has a
+ *   Filter control unless this property is undefined. The key-events view ignores the filter.
  */
 import { listPendingMessages } from '../model/pending.js'
-import { createFrameScheduler, emit, html } from './elements.js'
+import { createFrameScheduler, html } from './elements.js'
+import { FilterBar } from './filter-bar.js'
 import { watchGestures, watchRovingFocus, watchRowClicks, watchZoom } from './gestures.js'
 import { MessageHandles } from './handles.js'
 import { FoldButtons } from './fold-buttons.js'
@@ -64,7 +69,10 @@ export class Diagram extends HTMLElement {
   #headers = new HeaderButtons(this.#headerRoot)
   #handles = new MessageHandles(this.#handleRoot, this.#scroller)
   #renderer = new DiagramRenderer(this.#body)
-  #overlay = new Overlay(this, this.#body)
+  #overlay = new Overlay(this.#body)
+  #filterBar = new FilterBar()
+  /** The ID of the pending message whose handle is hovered or focused, or 0. */
+  #activeMessage = 0
   #announcer = new Announcer()
   #viewport = new Viewport(this.#scroller, this.#headerRoot)
   #foldButtons = new FoldButtons()
@@ -88,10 +96,14 @@ export class Diagram extends HTMLElement {
   #buildDom() {
     this.#body.append(this.#foldButtons.root, this.#handleRoot)
     this.#scroller.append(this.#headerRoot, this.#body)
-    this.append(this.#scroller, this.#overlay.zoomButtons, this.#overlay.followButton, this.#announcer.root)
+    this.append(this.#scroller, this.#overlay.followButton, this.#filterBar.root, this.#announcer.root)
     this.#scroller.addEventListener('scroll', () => this.#onScroll(), { passive: true })
     watchRowClicks(this.#body, y => this.#findEventAtY(y))
     watchGestures(this.#scroller, this.#handles)
+    this.#handles.watchActiveMessage(id => {
+      this.#activeMessage = id
+      this.#scheduleDraw()
+    })
     watchZoom(this, steps => (this.zoom += steps))
     watchRovingFocus(
       this.#scroller,
@@ -115,12 +127,16 @@ export class Diagram extends HTMLElement {
 
   /** @param {DiagramModel | null} model */
   set model(model) {
-    if (!this.#foldState || this.#model?.journal !== model?.journal) {
-      this.#foldState = model && new FoldState(model.journal.initialNodeCount)
+    const isCollapsed = Boolean(model?.keyEvents?.length)
+    const filter = isCollapsed ? null : (model?.filter ?? null)
+    if (isCollapsed !== Boolean(this.#model?.keyEvents?.length)) this.#autoScroller.resume()
+    if (!this.#foldState || this.#model?.journal !== model?.journal || this.#foldState.rows.filter !== filter) {
+      this.#foldState = model && new FoldState(model.journal.initialNodeCount, filter)
       this.#autoScroller.resume()
       this.#showsAllPending = false
     }
     this.#model = model
+    if (model) this.#filterBar.update(model, model.filter !== undefined && !isCollapsed)
     this.#scroller.ariaLabel = model?.name ? `Sequence diagram of ${model.name}` : 'Sequence diagram'
     this.#scheduleDraw()
   }
@@ -144,7 +160,11 @@ export class Diagram extends HTMLElement {
     if (wasNear) this.#autoScroller.resume()
     this.#draw(true)
     if (!wasNear) this.#viewport.scrollTo((middle * this.#rowHeight) / oldRowHeight - this.#viewport.rowsHeight / 2)
-    emit(this, 'rp-zoom', { zoom, rowHeight: this.#rowHeight })
+  }
+
+  /** Opens the form that filters the diagram by node, message type and term. */
+  openFilter() {
+    this.#filterBar.open()
   }
 
   /**
@@ -195,12 +215,15 @@ export class Diagram extends HTMLElement {
       model,
       this.#autoScroller.suspended ? null : cursor,
       (viewport.top - TOP_PADDING) / this.#rowHeight,
+      m,
     )
+    const { keyBands } = foldState
     this.#rowHeight = m.rowHeight
     const state = journal.at(cursor)
     const now = model.virtualNow ?? null
     if (changed) this.#headers.update(state, m, buildHeaderContext(model, state, rows.partitions))
     const pendingOptions = {
+      rows,
       now,
       reducedMotion: this.#reducedMotion.matches,
       expanded: this.#showsAllPending,
@@ -208,34 +231,40 @@ export class Diagram extends HTMLElement {
     }
     const shouldScroll = this.#autoScroller.updateScrollPosition(viewport, rows, m, model, {
       followsCursor,
-      height: pendingRowsHeight(planPendingRows(listPendingMessages(state), pendingOptions), m),
-      minHeight: this.#coarsePointer.matches ? 62 : 46, // This minimum leaves space for the zoom buttons below the last event.
+      // The key events need the space more than the pending messages do.
+      height: keyBands.length ? 0 : pendingRowsHeight(planPendingRows(listPendingMessages(state), pendingOptions), m),
+      minHeight: keyBands.length ? 16 : this.#coarsePointer.matches ? 62 : 46, // The Filter button needs this space.
       anchorRow,
       revealRange: this.#revealRange,
     })
     this.#revealRange = null
     const top = Math.max(0, viewport.top - OVERSCAN)
     const bottom = viewport.top + viewport.rowsHeight + OVERSCAN
+    const selected = model.selection?.kind === 'message' ? model.selection.id : 0
     /** @type {View} */
     const view = {
       journal,
-      rows,
+      keyBands,
+      currentRow: rows.length > 1 ? rows.countUpTo(cursor) - 1 : -1,
+      activeMessage: this.#activeMessage || selected,
       cursor,
       top,
       bottom,
       m,
-      explanation: model.explanation?.size ? model.explanation : null,
+      explanation: model.explanation?.size && !keyBands.length ? model.explanation : null,
       ...pendingOptions,
       violationsByRow: rows.violationsByRow(model.violations),
-      warningsByRow: new Map((model.warnings ?? []).map(w => [rows.rowOf(w.event), w.lemma])),
+      warningsByRow: new Map(
+        (model.warnings ?? []).filter(w => rows.isDrawn(w.event)).map(w => [rows.rowOf(w.event), w.lemma]),
+      ),
     }
-    const selected = model.selection?.kind === 'message' ? model.selection.id : 0
-    const scene = this.#renderer.draw(view, { zoom: this.#zoom, selected })
+    const scene = this.#renderer.draw(view, { zoom: this.#zoom, selected: view.activeMessage ?? 0 })
     this.#foldButtons.update(m.showsText ? scene.folds : [], m.rowHeight)
     this.#scene = scene
     this.#renderedRange = { top, bottom }
     this.#body.style.height = `${Math.ceil(Math.max(scene.height, viewport.top + viewport.rowsHeight))}px`
     const readOnly = model.access !== undefined && model.access !== 'act'
+    if (!model.playing && !this.#reducedMotion.matches) this.#handles.animateEnded(view)
     this.#handles.update(scene.handles, m.handleRadius, readOnly, selected)
     this.#overlay.update(scene, view, {
       time: model.clock ?? state.t,

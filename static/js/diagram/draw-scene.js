@@ -11,13 +11,15 @@
  * @typedef {import('./draw-shapes.js').ElementFactory<T>} ElementFactory
  */
 import { drawArrow, drawLabel, drawVerticalLine, drawMark, drawTag, drawText, roundToTenth } from './draw-shapes.js'
+import { CAPTION_LINE_HEIGHT, CAPTION_X, captionsHeight } from './key-events.js'
 import {
   PENDING_LIFELINE_STYLE,
   EXPLANATION_HIGHLIGHT,
   CHEVRON,
   NOW_LINE_STYLE,
-  FOLD_LINE,
   FOLD_LABEL_STYLE,
+  keyBandColor,
+  keyNumberStyle,
   lifelineStyle,
   termColorVar,
   partitionStyle,
@@ -56,6 +58,17 @@ export function drawScene(make, scene, m, { cursorRow, selected, explaining }) {
  */
 export const drawBackground = (make, scene, m, cursorRow) => [
   make('g', { class: 'rows' }, ...scene.rows.map(r => drawRow(make, r, m, r.row === cursorRow))),
+  ...scene.keyBands.map(b =>
+    make('rect', {
+      class: 'key-band',
+      'data-seq': b.seq,
+      x: 0,
+      y: b.y + 1,
+      width: m.width,
+      height: b.h - 2,
+      fill: keyBandColor(b.captions),
+    }),
+  ),
   ...drawPendingArea(make, scene, m),
   make('g', { class: 'partitions' }, ...scene.partitions.map(w => drawPartition(make, w, m))),
   make(
@@ -85,12 +98,13 @@ export const drawAnnotations = (make, { marks, labels, tags }, m, selected) => [
 ]
 
 /**
- * Draws the collapsed-row summaries and the section headings, both of which span all lifelines.
+ * Draws the collapsed-row summaries, the text of key events and the section headings, which cover the lifelines.
  * @template T
  * @param {ElementFactory<T>} make @param {Scene} scene @param {Metrics} m @returns {T[]}
  */
 export const drawBands = (make, scene, m) => [
-  make('g', { class: 'folds' }, ...scene.folds.flatMap(f => drawFold(make, f, m))),
+  make('g', { class: 'folds' }, ...scene.folds.flatMap(f => drawFoldLabel(make, f, m))),
+  ...scene.keyBands.map(b => drawKeyCaptions(make, b, m)),
   make('g', { class: 'section-headers' }, ...scene.bands.map(b => drawSectionBand(make, b, m))),
 ]
 
@@ -128,18 +142,38 @@ function drawPartition(make, w, m) {
 }
 
 /**
- * Draws a fold (a summary of repetitive rows) as a faint line across the lifelines. While the fold is collapsed, its
- * label looks like a stack of cards.
+ * Draws the numbers and text of a band's key events.
  * @template T
- * @param {ElementFactory<T>} make @param {Scene['folds'][number]} f @param {Metrics} m @returns {T[]}
+ * @param {ElementFactory<T>} make @param {Scene['keyBands'][number]} band @param {Metrics} m @returns {T}
  */
-function drawFold(make, f, m) {
-  const rail = make('path', {
-    d: `M${roundToTenth(m.x(1))} ${roundToTenth(f.y)}H${roundToTenth(m.x(m.nodes))}`,
-    'stroke-width': roundToTenth(foldHeight(m) / 4),
-    ...FOLD_LINE,
-  })
-  return [...(f.open && m.showsText ? [] : [rail]), ...(m.showsText ? drawFoldLabel(make, f, m) : [])]
+function drawKeyCaptions(make, { captions, seq, y, h }, m) {
+  const textHeight = m.captionWidth ? h : h - m.rowHeight
+  const lineHeight = CAPTION_LINE_HEIGHT * m.scale
+  // Text above the event's row needs a background, because lifelines and arrows cross that area.
+  const parts = m.captionWidth
+    ? []
+    : [make('rect', { x: 0, y: y + 1, width: m.width, height: textHeight - 1, fill: keyBandColor(captions) })]
+  let top = y + (textHeight - captionsHeight(captions, m)) / 2
+  for (const caption of captions) {
+    const height = captionsHeight([caption], m)
+    const [cx, cy] = [22 * m.scale, roundToTenth(top + height / 2)]
+    const { circle, text } = keyNumberStyle(caption.kind)
+    parts.push(
+      make('circle', { cx, cy, r: 10 * m.scale, ...circle }),
+      drawText(make, String(caption.number), cx, cy, m.smallFontSize, {
+        'text-anchor': 'middle',
+        'font-weight': 700,
+        ...text,
+      }),
+      ...caption.lines.map((line, i) =>
+        drawText(make, line, CAPTION_X * m.scale, cy + (i - (caption.lines.length - 1) / 2) * lineHeight, m.fontSize, {
+          fill: '--text',
+        }),
+      ),
+    )
+    top += height
+  }
+  return make('g', { class: 'key-captions', 'data-seq': seq }, ...parts)
 }
 
 /** @param {Metrics} m */
@@ -154,26 +188,22 @@ const foldHeight = m => Math.min(m.rowHeight - 4, m.smallFontSize * 1.9)
  */
 export function drawFoldLabel(make, f, m) {
   const h = foldHeight(m)
-  const [x, y, r] = [roundToTenth(f.x), f.y - h / 2, m.smallFontSize * 0.36]
-  /** @param {number} left @param {number} top @param {number} width */
-  const card = (left, top, width) =>
-    make('rect', {
-      x: roundToTenth(left),
-      y: roundToTenth(top),
-      width: roundToTenth(width),
-      height: roundToTenth(h),
-      rx: 4,
-      ...FOLD_LABEL_STYLE,
-    })
+  const [x, y, r] = [roundToTenth(f.x), f.y - h / 2, m.smallFontSize * 0.32]
   const [chevronX, chevronY] = [roundToTenth(f.x + 1.05 * m.smallFontSize), roundToTenth(f.y)]
   const chevron = f.open
     ? `M${roundToTenth(chevronX - r)} ${roundToTenth(chevronY - r / 2)}l${roundToTenth(r)} ${roundToTenth(r)}l${roundToTenth(r)} ${roundToTenth(-r)}`
     : `M${roundToTenth(chevronX - r / 2)} ${roundToTenth(chevronY - r)}l${roundToTenth(r)} ${roundToTenth(r)}l${roundToTenth(-r)} ${roundToTenth(r)}`
   return [
-    ...(f.open ? [] : [card(x + 3, y + 3, f.w - 6)]),
-    card(x, y, f.w),
+    make('rect', {
+      x,
+      y: roundToTenth(y),
+      width: roundToTenth(f.w),
+      height: roundToTenth(h),
+      rx: 7,
+      ...FOLD_LABEL_STYLE,
+    }),
     make('path', { d: chevron, ...CHEVRON }),
-    drawText(make, f.text, f.x + 1.9 * m.smallFontSize, f.y, m.smallFontSize, { fill: '--text' }),
+    drawText(make, f.text, f.x + 1.9 * m.smallFontSize, f.y, m.smallFontSize, { fill: '--muted' }),
   ]
 }
 
@@ -196,8 +226,11 @@ function drawRow(make, r, m, current) {
       height: m.rowHeight,
       fill: r.hasViolation ? '--warn-soft' : 'none',
     }),
-    drawText(make, String(r.seq), m.seqX, r.y, m.smallFontSize, { class: 'seq', 'text-anchor': 'end', ...number }),
   ]
+  if (m.seqX)
+    parts.push(
+      drawText(make, String(r.seq), m.seqX, r.y, m.smallFontSize, { class: 'seq', 'text-anchor': 'end', ...number }),
+    )
   if (m.timeX && r.timeChanged)
     parts.push(drawText(make, `${r.time} ms`, m.timeX, r.y, m.smallFontSize, { class: 'time', fill: '--muted' }))
   return make('g', { class: name, 'data-seq': r.last }, ...parts)
@@ -228,7 +261,7 @@ function drawSectionBand(make, b, m) {
 /**
  * Draws the horizontal line that marks the present, and the background of the list of pending messages below it.
  * @template T
- * @param {ElementFactory<T>} make @param {Pick<Scene, 'nowY'|'bottom'|'nodes'>} scene @param {Metrics} m @returns {T[]}
+ * @param {ElementFactory<T>} make @param {Pick<Scene, 'nowY'|'bottom'|'nodes'> & {activeY?: number}} scene @param {Metrics} m @returns {T[]}
  */
 export function drawPendingArea(make, scene, m) {
   if (scene.nowY > scene.bottom) return []
@@ -237,6 +270,18 @@ export function drawPendingArea(make, scene, m) {
       'g',
       { class: 'future' },
       make('rect', { x: 0, y: scene.nowY, width: m.width, height: scene.bottom - scene.nowY, fill: '--pending-bg' }),
+      ...(scene.activeY
+        ? [
+            make('rect', {
+              class: 'active-row',
+              x: 0,
+              y: scene.activeY - m.pendingRowHeight / 2,
+              width: m.width,
+              height: m.pendingRowHeight,
+              fill: '--accent-soft',
+            }),
+          ]
+        : []),
       ...Array.from({ length: scene.nodes }, (_, i) =>
         drawVerticalLine(make, m.x(i + 1), scene.nowY, scene.bottom, PENDING_LIFELINE_STYLE),
       ),

@@ -12,7 +12,7 @@
  * @template T
  * @typedef {(name: string, attributes?: Style, ...children: (T | string)[]) => T} ElementFactory
  */
-import { TERM_CHIP_SCALE } from './labels.js'
+import { TERM_CHIP_SCALE, chipHeight } from './labels.js'
 import {
   CROSS_STYLE,
   DEVIATION_ICON_TRIANGLE_STYLE,
@@ -51,7 +51,7 @@ export const drawVerticalLine = (make, x, from, to, style) =>
  * @param {ElementFactory<T>} make @param {Arrow} a @param {boolean} selected @param {number} [scale] @returns {T[]}
  */
 export function drawArrow(make, a, selected, scale = 1) {
-  const style = arrowStyle(a.family, a.stroke, a.isPending)
+  const style = arrowStyle(a.family, a.stroke, Boolean(a.isLost))
   if (scale !== 1) style['stroke-width'] = roundToTenth(Number(style['stroke-width']) * scale)
   const name = `arrow${a.highlighted ? ' highlighted' : ''}${selected ? ' selected' : ''}`
   const parts = [
@@ -101,7 +101,7 @@ export function drawMark(make, k, scale = 1) {
   const [x, y] = [roundToTenth(k.x), roundToTenth(k.y)]
   switch (k.shape) {
     case 'dot':
-      return make('circle', { class: 'dot' + highlighted, cx: x, cy: y, r: 3.2, ...DOT_STYLE })
+      return make('circle', { class: 'dot' + highlighted, cx: x, cy: y, r: 3.6, ...DOT_STYLE })
     case 'cross':
       return make('path', { class: 'cross' + highlighted, d: `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`, ...CROSS_STYLE })
     case 'down':
@@ -135,7 +135,7 @@ export function drawMark(make, k, scale = 1) {
  * @param {{rect: Style, text: Style}} style @param {number} [size]  A scale factor relative to the default size. @returns {T[]}
  */
 export function drawChip(make, p, m, style, size = 1) {
-  const h = roundToTenth(chipHeight(m) * size ** 2)
+  const h = roundToTenth(chipHeight(m) * size)
   return [
     make('rect', {
       x: roundToTenth(p.x),
@@ -158,18 +158,17 @@ export function drawChip(make, p, m, style, size = 1) {
  */
 export function drawLabel(make, l, m, selected) {
   const name = `label${l.highlighted ? ' highlighted' : ''}${selected ? ' selected' : ''}`
-  const h = chipHeight(m)
   return make(
     'g',
     { class: name, 'data-message': l.id },
     make('title', {}, l.description),
     make('rect', {
       x: roundToTenth(l.x),
-      y: roundToTenth(l.y - h / 2),
+      y: roundToTenth(l.y - l.h / 2),
       width: roundToTenth(l.w),
-      height: h,
-      rx: h / 2,
-      fill: '--bg',
+      height: roundToTenth(l.h),
+      rx: 4,
+      fill: l.background,
     }),
     ...l.parts.flatMap(part =>
       part.term < 0
@@ -194,6 +193,3 @@ export function drawTag(make, t, m) {
     ...drawChip(make, t, m, tagStyle(t.style, t.term)),
   )
 }
-
-/** @internal @param {Metrics} m @returns {number} the height of labels and tags, in pixels */
-export const chipHeight = m => Math.min(m.smallFontSize + 8, Math.max(m.rowHeight - 2, m.smallFontSize + 4))

@@ -6,6 +6,7 @@
  * @typedef {import('./scene.js').PlacedFold} PlacedFold
  */
 import { FoldedRows } from './folded-rows.js'
+import { planKeyBands } from './key-events.js'
 
 export class FoldState {
   /** @type {Set<number>} */
@@ -22,12 +23,14 @@ export class FoldState {
   #refoldCacheKey = ''
   /** The sequence number of the last event whose row may be collapsed. */
   #lastFoldableEvent = 0
-  /** Whether heartbeats held by a partition are listed individually. */
+  /** Whether the pending messages that would be summarized in one row are listed individually. */
   showHeldHeartbeats = false
+  /** @type {import('./key-events.js').KeyBand[]} */
+  keyBands = []
 
-  /** @param {number} nodes */
-  constructor(nodes) {
-    this.rows = new FoldedRows(nodes)
+  /** @param {number} nodes @param {import('../model/run-filter.js').RunFilter | null} [filter] */
+  constructor(nodes, filter = null) {
+    this.rows = new FoldedRows(nodes, filter)
   }
 
   /** Expands a collapsed fold or collapses an expanded one. @param {PlacedFold} fold */
@@ -46,10 +49,11 @@ export class FoldState {
    * @param {DiagramModel} model @param {number | null} seq  The current event, or null to avoid collapsing more
    *   rows while the user is reading an earlier part of the diagram.
    * @param {number} top  The fractional row number at the top of the viewport.
+   * @param {import('./metrics.js').Metrics} m
    * @returns {number | null} the row number to which the content at the top of the viewport has moved, or null if
    *   it did not move
    */
-  update({ journal, cursor, explanation, selection, violations }, seq, top) {
+  update({ journal, cursor, explanation, selection, violations, keyEvents }, seq, top, m) {
     const { rows } = this
     const hasNewRows = rows.update(journal)
     const lifecycle = selection?.kind === 'message' ? journal.message(selection.id) : undefined
@@ -63,7 +67,9 @@ export class FoldState {
     if (requiredKey !== this.#requiredEventsKey) this.#collapsedUnits.clear()
     this.#requiredEventsKey = requiredKey
     this.#lastFoldableEvent = Math.min(seq ?? this.#lastFoldableEvent, cursor)
-    const key = `${this.#lastFoldableEvent} ${requiredKey}`
+    this.keyBands = planKeyBands(keyEvents ?? [], event => rows.baseRowOf(event), m)
+    const bandsKey = this.keyBands.map(band => `${band.seq}+${band.extraRows}`)
+    const key = `${this.#lastFoldableEvent} ${requiredKey} ${bandsKey}`
     if (key === this.#refoldCacheKey && !hasNewRows) return null
     this.#refoldCacheKey = key
     const row = Math.floor(top)
@@ -73,6 +79,7 @@ export class FoldState {
       opened: this.#expandedUnits,
       collapsed: this.#collapsedUnits,
       required,
+      keyBands: this.keyBands,
     })
     const newRow = rows.rowOf(event)
     return event && newRow !== row ? newRow + top - row : null

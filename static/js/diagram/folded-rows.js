@@ -1,6 +1,7 @@
 /**
  * Maps events to displayed rows. Repetitive rows are grouped into folds. A collapsed fold takes a single row, and an
- * expanded fold has an extra header row that the user can click to collapse it.
+ * expanded fold has an extra header row that the user can click to collapse it. In the key-events view, all rows
+ * between two key events form a fold.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('./fold-index.js').FoldUnit} FoldUnit
@@ -8,8 +9,8 @@
  * @typedef {object} Fold
  * @property {boolean} open  Whether the fold is expanded, in which case its rows follow it.
  * @property {number[]} units  The FoldUnits that make up the fold. Each is identified by the number that its first
- *   row has when nothing is collapsed.
- * @property {string[]} texts  Alternative labels, from longest to shortest.
+ *   row has when nothing is collapsed. A fold between key events has a single, negative unit.
+ * @property {string[]} texts  Alternative labels, from longest to shortest. The list is empty for a spacer row.
  *
  * @typedef {{row: number, base: number, fold: Fold | null}} Segment  A range of consecutive displayed rows. `row`
  *   is the number of its first row on screen, and `base` is that row's number when nothing is collapsed. A segment
@@ -21,8 +22,10 @@
  * @property {Set<number>} [collapsed]  The FoldUnits that the user collapsed even though they contain an event
  *   listed in `required`.
  * @property {number[]} [required]  The events that must stay visible.
+ * @property {{seq: number, extraRows: number}[]} [keyBands]  The key events, in ascending order.
  */
 import { foldLabels } from './fold-index.js'
+import { summarizeEvents } from './key-events.js'
 import { RowIndex } from './row-index.js'
 
 /**
@@ -36,14 +39,20 @@ const MIN_FOLD_ROWS = 3
 /** @type {Set<number>} */
 const EMPTY_SET = new Set()
 
+/** An empty row that makes space for the text of a key event. @type {Fold} */
+const SPACER = { open: true, units: [], texts: [] }
+
 export class FoldedRows {
   #index
+  /** @type {Journal | null} */
+  #journal = null
   /** @type {Segment[]} */
   #segments = [{ row: 0, base: 0, fold: null }]
 
-  /** @param {number} nodes */
-  constructor(nodes) {
-    this.#index = new RowIndex(nodes)
+  /** @param {number} nodes @param {import('../model/run-filter.js').RunFilter | null} [filter] */
+  constructor(nodes, filter = null) {
+    this.#index = new RowIndex(nodes, filter)
+    this.filter = filter
     this.partitions = this.#index.partitions
     this.milestones = this.#index.milestones
   }
@@ -55,12 +64,13 @@ export class FoldedRows {
    */
   update(journal) {
     const { length } = this.#index
+    this.#journal = journal
     this.#index.update(journal)
     return this.#index.length > length
   }
 
   /** Recomputes which rows are folded. @param {FoldOptions} options */
-  refold({ seq, opened = EMPTY_SET, collapsed = EMPTY_SET, required = [] }) {
+  refold({ seq, opened = EMPTY_SET, collapsed = EMPTY_SET, required = [], keyBands = [] }) {
     const { folds } = this.#index
     const { units } = folds
     const rowCount = this.#index.countUpTo(seq)
@@ -74,12 +84,40 @@ export class FoldedRows {
       return requiredUnits.has(unit.from) && !collapsed.has(unit.from) ? 'shown' : 'folded'
     }
     this.#segments = [{ row: 0, base: 0, fold: null }]
-    for (let i = 0; i < units.length && units[i].from < rowCount;) {
+    if (!keyBands.length) {
+      this.#foldUnits(0, rowCount, stateOf)
+      return
+    }
+    // The row of the current event stays visible so that the user can step through the folded events.
+    const shownRows = new Map([[rowCount - 1, 0]])
+    for (const band of keyBands) if (band.seq <= seq) shownRows.set(this.#index.rowOf(band.seq), band.extraRows)
+    let from = 0
+    for (const [row, extraRows] of [...shownRows].sort(([a], [b]) => a - b)) {
+      if (row - from > 1) {
+        const open = opened.has(-1 - from)
+        this.#addSummaryFold(from, row, open)
+        if (open) this.#foldUnits(from, row, stateOf)
+      }
+      for (let i = 0; i < extraRows; i++) this.#addFoldRow(SPACER, row, row)
+      from = row + 1
+    }
+  }
+
+  /**
+   * Folds the repetitive rows in a range.
+   * @param {number} start  The first row, numbered as if nothing were collapsed.
+   * @param {number} end  The row after the last row.
+   * @param {(unit: FoldUnit) => 'open' | 'shown' | 'folded'} stateOf
+   */
+  #foldUnits(start, end, stateOf) {
+    const { units } = this.#index.folds
+    for (let i = units.findIndex(unit => unit.from >= start); units[i]?.to <= end;) {
       const { kind, from } = units[i]
       const state = stateOf(units[i])
       let last = i
       while (
         units[last + 1]?.from === units[last].to &&
+        units[last + 1].to <= end &&
         units[last + 1].kind === kind &&
         stateOf(units[last + 1]) === state
       )
@@ -97,8 +135,6 @@ export class FoldedRows {
   #addFold(first, last, open) {
     const { folds } = this.#index
     const [{ from, kind }, { to }] = [folds.units[first], folds.units[last]]
-    const { row, base } = this.#segments[this.#segments.length - 1]
-    const at = row + from - base
     const fold = {
       open,
       get units() {
@@ -108,7 +144,26 @@ export class FoldedRows {
         return foldLabels(kind, folds.sumCounts(first, last))
       },
     }
-    this.#segments.push({ row: at, base: from, fold }, { row: at + 1, base: open ? from : to, fold: null })
+    this.#addFoldRow(fold, from, to)
+  }
+
+  /** Folds the rows between two key events. @param {number} from @param {number} to @param {boolean} open */
+  #addSummaryFold(from, to, open) {
+    const [first, last] = [this.#index.firstEvent(from), this.#index.lastEvent(to - 1)]
+    const changes = this.findChanges(first, last).flatMap(seq => this.#journal?.event(seq) ?? [])
+    const texts = summarizeEvents(changes, seq => this.nodeAt(seq).term, last - first + 1)
+    this.#addFoldRow({ open, units: [-1 - from], texts }, from, to)
+  }
+
+  /**
+   * @param {Fold} fold
+   * @param {number} from  The fold's first row, numbered as if nothing were collapsed.
+   * @param {number} to  The row after the fold's last row.
+   */
+  #addFoldRow(fold, from, to) {
+    const { row, base } = this.#segments[this.#segments.length - 1]
+    const at = row + from - base
+    this.#segments.push({ row: at, base: from, fold }, { row: at + 1, base: fold.open ? from : to, fold: null })
   }
 
   /**
@@ -139,6 +194,31 @@ export class FoldedRows {
     return row + this.#index.length - base
   }
 
+  /** Reports whether the filter hides the event. @param {number} seq */
+  isHidden(seq) {
+    return this.#index.isHidden(seq)
+  }
+
+  /** Reports whether the event is drawn, which it is unless it is hidden or in a collapsed fold. @param {number} seq */
+  isDrawn(seq) {
+    return !this.isHidden(seq) && !this.foldAt(this.rowOf(seq))
+  }
+
+  /** @type {RowIndex['nodeAt']} */
+  nodeAt(seq) {
+    return this.#index.nodeAt(seq)
+  }
+
+  /** @type {RowIndex['findChanges']} */
+  findChanges(from, to) {
+    return this.#index.findChanges(from, to)
+  }
+
+  /** @param {number} seq @returns {number} the row that the event has when nothing is collapsed */
+  baseRowOf(seq) {
+    return this.#index.rowOf(seq)
+  }
+
   /** @param {number} row @returns {Fold | null} the fold in that row, or null for an ordinary row */
   foldAt(row) {
     return this.#findSegment(row, 'row').fold
@@ -155,7 +235,7 @@ export class FoldedRows {
     return this.#index.firstEvent(base + row - from)
   }
 
-  /** @param {number} row @returns {number} the sequence number of the last event before the next row */
+  /** @param {number} row @returns {number} the sequence number of the last unhidden event before the next row */
   lastEvent(row) {
     const segment = this.#findSegment(row, 'row')
     if (!segment.fold) return this.#index.lastEvent(segment.base + row - segment.row)
@@ -196,6 +276,7 @@ export class FoldedRows {
     /** @type {Map<number, string>} */
     const violationsByRow = new Map()
     for (const { invariant, event } of violations) {
+      if (this.isHidden(event)) continue
       const row = this.rowOf(event)
       violationsByRow.set(row, violationsByRow.has(row) ? `${violationsByRow.get(row)} and ${invariant}` : invariant)
     }

@@ -6,7 +6,12 @@
  */
 import { describePendingMessage, messageFamily } from '../model/format.js'
 import { html, svg } from './elements.js'
+import { TOP_PADDING } from './scene.js'
 import { HANDLE_ICONS, handleIconName } from './symbols.js'
+
+/** The durations of the animations for a delivered and for a lost message, in milliseconds. */
+const DELIVERY_MS = 250
+const FADE_MS = 200
 
 export class MessageHandles {
   /** @type {Map<number, HTMLButtonElement>} */
@@ -33,6 +38,43 @@ export class MessageHandles {
     return this.#messages.get(id)
   }
 
+  /**
+   * Calls `onChange` with the ID of the message whose handle gets the pointer or the focus, and with 0 when the handle
+   * loses it.
+   * @param {(id: number) => void} onChange
+   */
+  watchActiveMessage(onChange) {
+    /** @param {EventTarget | null} target */
+    const idOf = target => Number(target instanceof Element && target.closest('button')?.dataset.message)
+    for (const type of ['pointerover', 'focusin']) this.root.addEventListener(type, e => onChange(idOf(e.target) || 0))
+    for (const type of ['pointerout', 'focusout']) this.root.addEventListener(type, () => onChange(0))
+  }
+
+  /**
+   * Animates the handles of the messages that have just ended. A delivered message moves to its receiver, and a lost
+   * message fades. The animated copies are decorative, so the next update can remove the handles at once.
+   * @param {import('./layout.js').View} view
+   */
+  animateEnded({ journal, cursor, rows, m }) {
+    for (const [id, button] of this.#buttons) {
+      const lifecycle = journal.message(id)
+      if (!lifecycle?.ended || lifecycle.ended > cursor || lifecycle.message !== this.#messages.get(id)?.m) continue
+      const copy = html('div', { class: `diagram-ghost ${messageFamily(lifecycle.message)}` })
+      copy.style.cssText = button.style.cssText
+      this.root.after(copy)
+      const x = m.x(lifecycle.message.o) - m.handleRadius
+      const y = TOP_PADDING + (rows.rowOf(lifecycle.ended) + 0.5) * m.rowHeight - m.handleRadius
+      const animation =
+        lifecycle.outcome === 'handle'
+          ? copy.animate(
+              { transform: `translate(${x}px, ${y}px) scale(0.3)` },
+              { duration: DELIVERY_MS, easing: 'ease-out' },
+            )
+          : copy.animate({ opacity: 0 }, FADE_MS)
+      animation.onfinish = animation.oncancel = () => copy.remove()
+    }
+  }
+
   /** @param {Handle[]} handles @param {number} radius @param {boolean} readOnly @param {number} selected */
   update(handles, radius, readOnly, selected) {
     const focused = document.activeElement
@@ -42,7 +84,9 @@ export class MessageHandles {
     this.#messages = new Map()
     for (const h of handles) {
       const { id } = h.message.m
-      const button = old.get(id) ?? html('button', { class: 'diagram-handle', type: 'button', 'data-message': id })
+      const button =
+        old.get(id) ??
+        html('button', { class: 'diagram-handle', type: 'button', 'data-message': id, 'data-pending-message': id })
       old.delete(id)
       this.#buttons.set(id, button)
       this.#messages.set(id, h.message)

@@ -26,6 +26,7 @@ import {
   clientLabel,
   headerName,
   headerSize,
+  headerTerm,
   headerWidth,
   displayRole,
   nodeIconName,
@@ -36,7 +37,7 @@ import {
 /** Font sizes and reserved widths, in pixels, that determine whether the role text fits in a header. */
 const NAME_FONT_SIZE = 14
 const ROLE_FONT_SIZE = 11.5
-const RESERVED_WIDTH_PX = 84
+const RESERVED_WIDTH_PX = 112
 const BADGE_WIDTH_PX = 18
 
 export class HeaderButtons {
@@ -177,7 +178,7 @@ function renderHeader(button, n, width, size, context) {
       ? [html('span', { class: 'role' }, statusText)]
       : []),
     ...(size === 'slim' ? [] : badges),
-    html('span', { class: `chip t${termColor(n.term)}` }, width < 34 ? `${n.term}` : `t${n.term}`),
+    html('span', { class: `chip t${termColor(n.term)}` }, headerTerm(n, width)),
     html('span', { class: 'timer' }),
   ]
   for (const part of parts) part.ariaHidden = 'true' // Screen readers skip these parts because a visually hidden label already describes the node.

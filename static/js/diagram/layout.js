@@ -23,7 +23,11 @@
  * @property {number | null} now  The virtual time in milliseconds while timed playback is running.
  * @property {boolean} [reducedMotion]  Whether the user prefers reduced motion.
  * @property {boolean} expanded  Whether to list every pending message instead of only the first few.
- * @property {boolean} showHeldHeartbeats  Whether to list heartbeats held by a partition individually.
+ * @property {boolean} showHeldHeartbeats  Whether to list the pending messages that would be summarized in one row:
+ *   those that the filter hides, or else the heartbeats held by a partition.
+ * @property {import('./key-events.js').KeyBand[]} [keyBands]  The key events, if the diagram is collapsed to them.
+ * @property {number} [currentRow]  The row that is shaded because it holds the current event.
+ * @property {number} [activeMessage]  The ID of the pending message whose row is highlighted.
  */
 import { listPendingMessages } from '../model/pending.js'
 import { layoutArrows } from './arrows.js'
@@ -62,16 +66,21 @@ export function layoutDiagram(view) {
   scene.nowY = nowLineY(rows, cursor, m)
   scene.nodes = state.nodes.length - 1
   /** @param {number} seq */
-  const yOf = seq => TOP_PADDING + (rows.rowOf(seq) + 0.5) * m.rowHeight
+  const yOf = seq => TOP_PADDING + (rows.rowOf(seq) + (rows.isHidden(seq) ? 1 : 0.5)) * m.rowHeight
   const from = Math.max(0, Math.min(rowCount - 1, Math.floor((view.top - TOP_PADDING) / m.rowHeight)))
   const to = Math.max(from, Math.min(rowCount, Math.ceil((view.bottom - TOP_PADDING) / m.rowHeight)))
   const before = journal.at(rowCount ? Math.min(cursor, rows.firstEvent(from) - 1) : 0)
   layoutLifelines(scene, view, before, from, to, yOf)
-  const nodeRoles = before.nodes.map(n => ({ term: n.term, role: n.role }))
+  for (const { seq, captions, extraRows } of view.keyBands ?? []) {
+    if (seq > cursor || !rows.isDrawn(seq)) continue
+    const row = rows.rowOf(seq)
+    const y = TOP_PADDING + (row - extraRows) * m.rowHeight
+    scene.keyBands.push({ row, seq: rows.lastEvent(row), captions, y, h: (extraRows + 1) * m.rowHeight })
+  }
   for (let row = from; row < to; row++) {
     const fold = rows.foldAt(row)
     if (fold) layoutFold(scene, view, row, fold)
-    else layoutRow(scene, view, row, nodeRoles)
+    else layoutRow(scene, view, row)
   }
   layoutArrows(scene, view, before, from, to, yOf)
   layoutPendingRows(scene, listPendingMessages(state), view, yOf)

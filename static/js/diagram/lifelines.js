@@ -8,7 +8,6 @@
  * @typedef {import('./scene.js').Lifeline} Lifeline
  */
 import { changedValue } from '../model/state.js'
-import { unfoldedEvents } from './fold-layout.js'
 import { TOP_PADDING } from './scene.js'
 
 const ROLES = /** @type {const} */ (['follower', 'candidate', 'candidate', 'leader'])
@@ -25,7 +24,7 @@ export function layoutLifelines(scene, view, stateBefore, from, to, yOf) {
   const { journal, rows, cursor, m } = view
   const top = from ? TOP_PADDING + from * m.rowHeight : 0
   const end = Math.max(top, Math.min(scene.nowY, view.bottom))
-  const last = to > from ? Math.min(cursor, rows.lastEvent(to - 1)) : 0
+  const last = to > from ? Math.min(cursor, to < rows.length ? rows.firstEvent(to) - 1 : cursor) : 0
   const [members, ...configChanges] = journal.membershipHistory(stateBefore.n, Math.max(stateBefore.n, last))
   /**
    * @type {(Lifeline & {up: number, raftRole: number, paused: number, isVoter: boolean})[]} The unfinished last
@@ -57,9 +56,11 @@ export function layoutLifelines(scene, view, stateBefore, from, to, yOf) {
       })
     n.from = y
   }
-  for (const e of unfoldedEvents(view, from, to)) {
-    const seq = e.n
-    if (e.k === 'arrive')
+  // Folded and hidden events change lifelines too, so that the rows after them show the right roles.
+  const changes = [...rows.findChanges(stateBefore.n + 1, last), ...configChanges.map(change => change.seq)]
+  for (const seq of changes.sort((a, b) => a - b)) {
+    const e = journal.event(seq)
+    if (e.k === 'arrive' && !openSegments[e.at ?? 0])
       openSegments.push({
         ...openSegments[0],
         node: e.at ?? 0,

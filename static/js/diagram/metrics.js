@@ -19,15 +19,14 @@
  * @property {number} fontSize  The regular font size.
  * @property {number} smallFontSize
  * @property {number} laneGap  The distance between adjacent node lanes.
+ * @property {boolean} narrowLanes  Whether the lanes are so close that labels go above their arrows.
+ * @property {number} gutter  The right edge of the columns to the left of the lanes.
+ * @property {number} captionWidth  The width of the column for the text of key events, or 0 if there is none.
  * @property {number} inset  The margin on each side of a lifeline.
  * @property {number} partitionHalfWidth  The distance from a lifeline to the edge of its partition band.
- * @property {number} seqX  The right edge of the event number column.
+ * @property {number} seqX  The right edge of the event number column, or 0 if the column is hidden.
  * @property {number} timeX  The left edge of the time column, or 0 if the column is hidden.
  * @property {(id: number) => number} x  Returns the x coordinate of a node's or client's lifeline.
- * @property {(id: number, side: -1 | 1) => [number, number]} slot  Returns the range of x coordinates between a
- *   lifeline and its neighbor on the given side.
- * @property {(id: number, side: -1 | 1) => [number, number]} tagSlot  Returns the range of x coordinates available
- *   for state-change tags beside a lifeline. Unlike message labels, tags may overlap the clients' lifelines.
  * @property {TextMeasurer} measure
  */
 import { clientIds, isClient } from '../model/types.js'
@@ -36,7 +35,7 @@ import { clientIds, isClient } from '../model/types.js'
  * The row height in pixels at each zoom step. Steps 0 and 1 show text, step 2 shows only arrows, and higher steps
  * show only message counts.
  */
-export const ROW_HEIGHTS = [30, 20, 10, 4, 1, 0.25]
+export const ROW_HEIGHTS = [32, 20, 10, 4, 1, 0.25]
 /** The scale factors for zooming in beyond 100%. Zoom step -n uses the factor at index n. */
 export const MAGNIFICATIONS = [1, 1.25, 1.5, 2, 2.5]
 /** The first zoom step at which the diagram is painted on a canvas without text. */
@@ -44,8 +43,12 @@ export const CANVAS_ZOOM_STEP = 2
 /** The first zoom step at which message-count bars replace individual arrows. */
 export const DENSITY_ZOOM_STEP = 3
 
-/** The distance between client lanes, as a fraction of the distance between node lanes. */
+/** The distance from a client lane to the next lane, as a fraction of the distance between node lanes. */
 const CLIENT_LANE_RATIO = 0.6
+/** The minimum distance between lanes at which labels interrupt their arrows, in pixels at scale 1. */
+const WIDE_LANE_GAP = 150
+/** The limits of the width of the column for the text of key events, in pixels at scale 1. */
+const CAPTION_WIDTH = { min: 190, max: 300 }
 
 /** Estimates an upper bound on text width, for use when no canvas is available to measure it. @type {TextMeasurer} */
 const estimateWidth = (text, size, weight = 400) => [...text].length * size * (weight > 500 ? 0.66 : 0.61)
@@ -60,6 +63,7 @@ const estimateWidth = (text, size, weight = 400) => [...text].length * size * (w
  * @param {boolean} [options.coarse]  Whether the primary pointer is a touch screen.
  * @param {boolean} [options.timed]  Whether virtual time has advanced, so that a time column is needed.
  * @param {number} [options.events]
+ * @param {boolean} [options.keyEvents]  Whether the diagram is collapsed to its key events.
  * @param {TextMeasurer} [options.measure]
  * @returns {Metrics}
  */
@@ -72,35 +76,32 @@ export function computeMetrics({
   coarse = false,
   timed = false,
   events = 0,
+  keyEvents = false,
   measure = estimateWidth,
 }) {
   const isNarrow = width < 600
-  const fontSize = 12 * scale
-  const smallFontSize = 11.5 * scale
+  const fontSize = 12.5 * scale
+  const smallFontSize = 12 * scale
   const digits = Math.max(2, String(events).length)
-  const seqX = 10 + Math.ceil(digits * smallFontSize * 0.62)
-  const timeX = timed && !isNarrow ? seqX + 10 : 0
-  const gutter = timeX ? timeX + Math.ceil(8 * smallFontSize * 0.6) : seqX
+  const seqX = keyEvents || width < 480 ? 0 : 14 + Math.ceil(digits * smallFontSize * 0.7)
+  const timeX = timed && seqX && !isNarrow ? seqX + 10 : 0
   const clients = clientIds(clientCount)
-  const clientX = gutter + (isNarrow ? 12 : 26 * scale)
-  const clientLanes = (clientCount - 1) * CLIENT_LANE_RATIO
-  const lanes = clientLanes + nodes - 1 + 0.8 + 0.7
-  const laneGap = Math.min((width - clientX - 6) / lanes, 300 * scale)
-  const left = clientX + Math.max(0, (width - clientX - 6 - laneGap * lanes) / 2)
+  /** The number of lane gaps from the first client to the last node. */
+  const span = clientCount * CLIENT_LANE_RATIO + nodes - 1
+  const spareWidth = width / scale - (span + 0.5) * WIDE_LANE_GAP - 16
+  const captionWidth =
+    keyEvents && width >= 700 * scale ? Math.max(CAPTION_WIDTH.min, Math.min(CAPTION_WIDTH.max, spareWidth)) * scale : 0
+  const gutter = captionWidth || (timeX ? timeX + Math.ceil(8 * smallFontSize * 0.6) : seqX)
+  const clientX = gutter + (isNarrow || captionWidth ? 12 : 30 * scale)
+  const available = width - clientX - 2
+  // The margin to the right of the last node holds that node's tags. It shrinks before the lanes become narrow.
+  const lanes = span + Math.max(0.5, Math.min(0.75, available / (WIDE_LANE_GAP * scale + 1) - span))
+  const laneGap = Math.min(available / lanes, 300 * scale)
+  const left = clientX + (available - laneGap * lanes) / 2
   /** @param {number} id */
-  const x = id => left + (isClient(id) ? (id - clients[0]) * CLIENT_LANE_RATIO : clientLanes + id - 0.2) * laneGap
-  /** The IDs of all lanes, from left to right. */
-  const laneOrder = [...clients, ...Array.from({ length: nodes }, (_, i) => i + 1)]
-  const inset = Math.min(9, laneGap * 0.1)
-  /** @param {number} id @param {-1 | 1} side @returns {[number, number]} */
-  const slot = (id, side) => {
-    const at = x(id)
-    const neighbor = laneOrder[laneOrder.indexOf(id) + side]
-    if (side < 0) return [(neighbor ? x(neighbor) : gutter) + inset, at - inset]
-    return [at + inset, neighbor ? x(neighbor) - inset : Math.min(width - 2, at + 0.9 * laneGap)]
-  }
-  /** @param {number} id @param {-1 | 1} side @returns {[number, number]} */
-  const tagSlot = (id, side) => (id === 1 && side < 0 ? [gutter + inset, x(1) - inset] : slot(id, side))
+  const x = id => left + (isClient(id) ? (id - clients[0]) * CLIENT_LANE_RATIO : span - nodes + id) * laneGap
+  const narrowLanes = laneGap < WIDE_LANE_GAP * scale
+  const inset = 10 * scale
   return {
     width,
     nodes,
@@ -109,15 +110,16 @@ export function computeMetrics({
     fontSize,
     smallFontSize,
     laneGap,
+    narrowLanes,
+    gutter,
+    captionWidth,
     seqX,
     timeX,
     x,
-    slot,
-    tagSlot,
     measure,
-    rowHeight: (isNarrow && !zoom ? 36 : ROW_HEIGHTS[zoom]) * (zoom < CANVAS_ZOOM_STEP ? scale : 1),
-    pendingRowHeight: coarse ? 46 : 36 * scale,
-    handleRadius: coarse ? 15 : 12 * scale,
+    rowHeight: ((narrowLanes || keyEvents) && !zoom ? 38 : ROW_HEIGHTS[zoom]) * (zoom < CANVAS_ZOOM_STEP ? scale : 1),
+    pendingRowHeight: Math.max(coarse ? 46 : 0, (narrowLanes ? 38 : 32) * scale),
+    handleRadius: Math.max(coarse ? 14 : 0, 12 * scale),
     showsText: zoom < CANVAS_ZOOM_STEP,
     inset,
     partitionHalfWidth: 0.42 * laneGap,

@@ -7,7 +7,7 @@
  */
 import { FOLLOWER, LEADER } from '../model/types.js'
 import { nodeName } from '../model/names.js'
-import { roleName } from '../model/format.js'
+import { capitalize, roleName } from '../model/format.js'
 
 /**
  * SVG paths of the role icons, centered on the origin. 'outside' is the icon of a non-voter.
@@ -82,14 +82,25 @@ export const headerSize = width => (width >= 94 ? 'wide' : width >= 50 ? 'mid' :
 export const headerName = (id, width) => (width >= 34 ? nodeName(id) : String(id))
 
 /**
+ * @param {NodeState} n
+ * @param {number} width  The header's width at scale 1, in pixels.
+ * @returns {string} the text of the header's term chip, which is "term 2" if there is space
+ */
+export function headerTerm({ term, own, writes }, width) {
+  const needed = 122 + 8 * String(term).length + 18 * (Number(Boolean(own)) + Number(writes > 0))
+  return width >= needed ? `term ${term}` : width >= 34 ? `t${term}` : String(term)
+}
+
+/**
  * @param {Metrics} m
  * @param {number} id  The client's ID.
  * @returns {string} the label above the client's lane, or '' if it does not fit
  */
 export function clientLabel(m, id) {
   const next = m.clients.includes(id + 1) ? (m.x(id) + m.x(id + 1)) / 2 : m.x(1) - headerWidth(m) / 2
-  return m.x(id) + 22 * m.scale > next ? '' : nodeName(id)
+  return m.x(id) + 22 * m.scale > next || m.x(id) < 22 * m.scale ? '' : capitalize(nodeName(id))
 }
 
 /** @param {Metrics} m @returns {number} the width of a node header, in pixels */
-export const headerWidth = m => Math.floor(Math.min(m.laneGap - (m.laneGap < 110 ? 4 : 14), 220 * m.scale))
+export const headerWidth = m =>
+  Math.floor(Math.min(m.laneGap - 4, Math.max(m.laneGap * 0.76, 112 * m.scale), 220 * m.scale))

@@ -1,12 +1,12 @@
 /**
- * Renders the HTML controls on top of the diagram: the now line's label, the current section title, the "show more"
- * button and the zoom buttons.
+ * Renders the HTML controls on top of the diagram: the now line's label, the current section title and the "show more"
+ * button.
  *
  * @typedef {import('./layout.js').View} View
  * @typedef {import('./scene.js').Scene} Scene
  */
-import { MAGNIFICATIONS, ROW_HEIGHTS } from './metrics.js'
 import { emit, html } from './elements.js'
+import { formatNowLabel } from './pending-rows.js'
 import { TOP_PADDING } from './scene.js'
 
 export class Overlay {
@@ -18,22 +18,12 @@ export class Overlay {
   #sectionTitle = html('div', { class: 'diagram-section', 'aria-hidden': 'true' })
   /** The button that scrolls back to the current event and resumes auto-scrolling. */
   followButton = html('button', { class: 'diagram-follow', type: 'button' }, '↓ Jump to latest')
-  #divergenceMarker = html('div', { class: 'diagram-divergence' }, html('span', {}, 'first difference'))
+  #divergenceMarker = html('div', { class: 'diagram-divergence' }, html('span', {}, 'First difference'))
   /** @type {View | null} */
   #view = null
 
-  /** @param {import('./diagram.js').Diagram} host @param {HTMLElement} body */
-  constructor(host, body) {
-    const zoomOut = html('button', { type: 'button', 'aria-label': 'Zoom out' }, '−')
-    const zoomIn = html('button', { type: 'button', 'aria-label': 'Zoom in' }, '+')
-    this.zoomButtons = html('div', { class: 'diagram-zoom', role: 'group', 'aria-label': 'Zoom' }, zoomIn, zoomOut)
-    zoomOut.addEventListener('click', () => host.zoom++)
-    zoomIn.addEventListener('click', () => host.zoom--)
-    host.addEventListener('rp-zoom', e => {
-      const { zoom } = /** @type {CustomEvent} */ (e).detail
-      zoomOut.disabled = zoom === ROW_HEIGHTS.length - 1
-      zoomIn.disabled = zoom === 1 - MAGNIFICATIONS.length
-    })
+  /** @param {HTMLElement} body */
+  constructor(body) {
     this.followButton.addEventListener('click', () => emit(this.followButton, 'rp-follow-latest', {}))
     this.#moreButton.addEventListener('click', () => emit(this.#moreButton, 'rp-expand-pending', {}))
     this.#jumpToEndButton.addEventListener('click', () =>
@@ -55,16 +45,15 @@ export class Overlay {
     const { journal, cursor, rows, m } = view
     const later = journal.length - cursor
     const narrow = m.width < 600
-    const clock = time && !(narrow && later) ? ` · ${Math.round(time)} ms` : ''
     const laterText = `${later} later ${later === 1 ? 'event' : 'events'}`
     this.#nowLine.hidden = false
     this.#nowLine.style.transform = `translateY(${scene.nowY}px)`
-    this.#nowLabel.textContent = later ? `event ${cursor}${clock}` : `now${clock}`
+    this.#nowLabel.textContent = formatNowLabel(scene.pendingCount, narrow && later ? 0 : time, m)
     const past = readOnly
-      ? 'earlier state'
+      ? 'Earlier state'
       : narrow
-        ? 'any action forks the run'
-        : 'earlier state · any action here creates a branch'
+        ? 'Actions create a branch'
+        : 'Earlier state. Any action here creates a branch.'
     this.#earlierStateHint.textContent = later ? past : ''
     this.#nowLine.classList.toggle('past', later > 0)
     this.#jumpToEndButton.hidden = !later

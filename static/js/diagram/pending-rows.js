@@ -9,41 +9,45 @@
  */
 import { flightProgress } from '../model/pending.js'
 import { isHeartbeatOrAck } from '../model/idle-heartbeats.js'
-import { FREE, HELD_AT_LINK } from '../model/types.js'
+import { matchesMessage } from '../model/run-filter.js'
+import { FREE, HELD, HELD_AT_LINK } from '../model/types.js'
 import { isReply, messageFamily, messageLabels, describeMessage } from '../model/format.js'
 import { messageDirection, arrowPath, findPartitionStop } from './arrows.js'
 import { placeFold } from './fold-layout.js'
-import { fitLabel } from './labels.js'
+import { labelWidth, placeLabel } from './labels.js'
 
 /** The maximum number of pending messages listed until the user asks to see all of them. */
 const MAX_PENDING_ROWS = 40
-/** The height reserved for the "now" label above the pending messages, in pixels. */
-const NOW_LABEL_HEIGHT = 26
+/** The height reserved for the label of the now line above the pending messages, in pixels. */
+const NOW_LABEL_HEIGHT = 18
 /** The minimum number of held heartbeats that are collapsed into one row. */
 const MIN_FOLDED_HEARTBEATS = 3
 
 /**
  * Describes the rows that list pending messages.
- * @typedef {{fold: number, open: boolean}} HeldHeartbeatsRow  A row that summarizes the heartbeats held by a
- *   partition. `fold` is the number of heartbeats.
- * @typedef {{rows: (PendingMessage | HeldHeartbeatsRow)[], more: number}} PendingRows  The rows to show. `more` counts the pending
+ * @typedef {{fold: number, open: boolean}} SummaryRow  A row that summarizes the messages that the filter hides or, if
+ *   there is no filter, the heartbeats held by a partition. `fold` is the number of those messages.
+ * @typedef {{rows: (PendingMessage | SummaryRow)[], more: number}} PendingRows  The rows to show. `more` counts the pending
  *   messages that are omitted.
  */
 
 /**
- * @param {PendingMessage[]} messages @param {Pick<View, 'now' | 'expanded' | 'showHeldHeartbeats'>} view
- * @returns {PendingRows} the rows in display order, with the heartbeats held by a partition grouped at the end
+ * @param {PendingMessage[]} messages @param {Pick<View, 'now' | 'expanded' | 'showHeldHeartbeats'> & {rows?: View['rows']}} view
+ * @returns {PendingRows} the rows in display order, with the summarized messages grouped at the end
  */
-export function planPendingRows(messages, { now, expanded, showHeldHeartbeats }) {
-  const held = messages.filter(w => w.hold === HELD_AT_LINK && isHeartbeatOrAck(w.m))
-  const foldsHeld = held.length >= MIN_FOLDED_HEARTBEATS
-  const others = foldsHeld ? messages.filter(w => !held.includes(w)) : messages
+export function planPendingRows(messages, { now, expanded, showHeldHeartbeats, rows }) {
+  const filter = rows?.filter
+  const summarized = messages.filter(w =>
+    filter ? !matchesMessage(filter, w.m, filter.term ?? 0) : w.hold === HELD_AT_LINK && isHeartbeatOrAck(w.m),
+  )
+  const hasSummary = summarized.length >= (filter ? 1 : MIN_FOLDED_HEARTBEATS)
+  const others = hasSummary ? messages.filter(w => !summarized.includes(w)) : messages
   const ordered =
     now === null ? others : [...others].sort((a, b) => arrivalSortKey(a) - arrivalSortKey(b) || a.m.id - b.m.id)
   const shown = expanded ? ordered : ordered.slice(0, MAX_PENDING_ROWS)
-  const summaryRows = foldsHeld ? [{ fold: held.length, open: showHeldHeartbeats }] : []
+  const summaryRows = hasSummary ? [{ fold: summarized.length, open: showHeldHeartbeats }] : []
   return {
-    rows: [...shown, ...summaryRows, ...(foldsHeld && showHeldHeartbeats ? held : [])],
+    rows: [...shown, ...summaryRows, ...(hasSummary && showHeldHeartbeats ? summarized : [])],
     more: ordered.length - shown.length,
   }
 }
@@ -57,27 +61,42 @@ export function planPendingRows(messages, { now, expanded, showHeldHeartbeats })
 export function layoutPendingRows(scene, messages, view, yOf) {
   const { m } = view
   const plan = planPendingRows(messages, view)
-  const start = scene.nowY + NOW_LABEL_HEIGHT
+  const start = scene.nowY + NOW_LABEL_HEIGHT * m.scale
   const first = plan.rows.find(row => 'm' in row && row.deliverable)
   plan.rows.forEach((row, i) => {
     const y = start + (i + 0.5) * m.pendingRowHeight
     if (y < view.top - m.pendingRowHeight) return
     if ('fold' in row) {
-      const texts = [`${row.fold} heartbeats held by the partition`, `${row.fold} heartbeats held`, `${row.fold} held`]
+      const texts = view.rows.filter
+        ? [`${countMessages(row.fold)} in flight outside the filter`, `${row.fold} outside the filter`]
+        : [`${row.fold} heartbeats held by the partition`, `${row.fold} heartbeats held`, `${row.fold} held`]
       scene.folds.push(placeFold(texts, row.open, [], y, m))
       return
     }
     if (y > view.bottom + m.pendingRowHeight && yOf(view.journal.message(row.m.id).created) > view.bottom) return
     layoutPendingMessage(scene, row, y, row === first, view, yOf)
   })
+  scene.pendingCount = messages.length
   scene.omittedCount = plan.more
   scene.omittedY = start + (plan.rows.length + 0.5) * m.pendingRowHeight
   scene.pendingEndY = scene.nowY + pendingRowsHeight(plan, m)
 }
 
+/** @param {number} count */
+const countMessages = count => `${count || 'No'} ${count === 1 ? 'message' : 'messages'}`
+
+/**
+ * @param {number} count  The number of pending messages.
+ * @param {number} time  The virtual time in milliseconds, which is omitted if it is 0.
+ * @param {Metrics} m
+ * @returns {string} the label of the now line, such as "4 messages in flight"
+ */
+export const formatNowLabel = (count, time, m) =>
+  `${m.width < 600 ? count : countMessages(count)} in flight${time ? ` · ${Math.round(time)} ms` : ''}`
+
 /** @param {PendingRows} plan @param {Metrics} m @returns {number} */
 export const pendingRowsHeight = ({ rows, more }, m) =>
-  NOW_LABEL_HEIGHT + (rows.length + Number(more > 0) + 0.5) * m.pendingRowHeight
+  NOW_LABEL_HEIGHT * m.scale + (rows.length + Number(more > 0) + 0.5) * m.pendingRowHeight
 
 /**
  * Limits the pending area to 60% of the viewport so that recent events stay visible.
@@ -110,8 +129,8 @@ function layoutPendingMessage(scene, w, y, hint, view, yOf) {
   const direction = messageDirection(m, w.m)
   const radius = m.handleRadius
   const [from, to] = [m.x(w.m.f), m.x(w.m.o)]
-  const stop = w.hold === 2 ? findPartitionStop(m, rows.partitions, w.m, cursor) : null
-  let x = to - direction * (radius + 7)
+  const stop = w.hold === HELD_AT_LINK ? findPartitionStop(m, rows.partitions, w.m, cursor) : null
+  let x = to - direction * (radius + 8) * Number(Math.abs(to - from) > 4 * radius + 16)
   if (stop) x = stop.x
   if (w.outbox) x = from + direction * (radius + 9)
   const inFlight = now !== null && w.hold === FREE && !w.outbox && w.due > 0
@@ -120,7 +139,7 @@ function layoutPendingMessage(scene, w, y, hint, view, yOf) {
   const d =
     stop && lifecycle.heldAt
       ? `M${x + ((w.m.id % 4) - 1.5) * 3} ${Math.max(view.top, yOf(lifecycle.heldAt) + 7)}V${y}`
-      : arrowPath({ x: from, y: yOf(startSeq) }, { x, y }, m, w.m.id, view)
+      : arrowPath({ x: from, y: rows.isHidden(startSeq) ? scene.nowY : yOf(startSeq) }, { x, y }, m, w.m.id, view)
   scene.arrows.push({
     id: w.m.id,
     d,
@@ -133,28 +152,25 @@ function layoutPendingMessage(scene, w, y, hint, view, yOf) {
     head: null,
   })
   scene.handles.push({ message: w, x, y, hint })
-  const labels = messageLabels(w.m)
-  const side = w.outbox ? direction : stop ? stop.side : /** @type {-1 | 1} */ (-direction)
-  const fit = fitLabel(labels, labelSlot(m, x, side), side, m, 130 * m.scale)
-  if (fit)
-    scene.labels.push({
-      id: w.m.id,
-      ...fit,
-      description: describeMessage(w.m),
-      y,
-      family: messageFamily(w.m),
-      highlighted: false,
-    })
-}
-
-/**
- * Returns the horizontal space for a pending message's label. The label may cross a lifeline because its row is
- * otherwise empty.
- * @param {Metrics} m @param {number} x  The x coordinate of the message's handle. @param {-1 | 1} side @returns {[number, number]}
- */
-function labelSlot(m, x, side) {
-  const [near, far] = [m.handleRadius + 5, Math.max(m.laneGap - m.handleRadius, 130)]
-  return side > 0 ? [x + near, Math.min(m.width - 4, x + far)] : [Math.max(m.seqX, x - far), x - near]
+  const status = w.hold === HELD ? ' (delayed)' : w.hold === HELD_AT_LINK ? ' (held)' : ''
+  const labels = messageLabels(w.m).map(label => ({ ...label, word: label.word + status }))
+  const gap = radius + 5
+  let side = w.outbox ? direction : stop ? stop.side : /** @type {-1 | 1} */ (-direction)
+  const [left, right] = [x - gap - m.gutter, m.width - x - gap]
+  const minWidth = labelWidth({ word: labels[labels.length - 1].word, term: -1 }, m)
+  if ((side > 0 ? right : left) < minWidth) side = right > left ? 1 : -1
+  // An in-flight message's label ignores the length of its arrow, so that it does not change while the message moves.
+  const tail = side === -direction && (m.narrowLanes || !inFlight) ? (inFlight ? x + side * m.width : from) : undefined
+  const isActive = w.m.id === view.activeMessage
+  if (isActive) scene.activeY = y
+  scene.labels.push({
+    id: w.m.id,
+    ...placeLabel(labels, { x: x + side * gap, y, side, tail, fixed: true }, m, m.pendingRowHeight),
+    description: describeMessage(w.m),
+    family: messageFamily(w.m),
+    background: isActive ? '--accent-soft' : '--pending-bg',
+    highlighted: false,
+  })
 }
 
 /**

@@ -40,7 +40,7 @@ export class DiagramRenderer {
     if (zoom < CANVAS_ZOOM_STEP) {
       this.#svg.replaceChildren(
         ...drawScene(svg, scene, m, {
-          cursorRow: rows.length > 1 ? rows.countUpTo(cursor) - 1 : -1,
+          cursorRow: view.currentRow ?? -1,
           selected,
           explaining: Boolean(view.explanation),
         }),

@@ -1,17 +1,35 @@
 /**
  * Assigns events to diagram rows. Each event gets its own row, with two exceptions: an immediate send shares the row
  * of the event that created the message, and the immediate delivery of a client request shares the row of that
- * request.
+ * request. Events that a filter hides have no row of their own.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').Event} Event
  */
 
+import { upperBound } from '../model/binary-search.js'
+import { matchesEvent } from '../model/run-filter.js'
+import { isClient } from '../model/types.js'
 import { FoldIndex } from './fold-index.js'
 import { MilestoneIndex } from './milestones.js'
 import { PartitionIndex } from './partitions.js'
 
+/** The fields that determine how a node's lifeline is drawn. @type {Set<string>} */
+const LIFELINE_FIELDS = new Set(['role', 'term', 'up', 'paused'])
+
 export class RowIndex {
+  #filter
+  /** Holds 1 for each event that the filter hides. */
+  #hiddenByEvent = new Int32Array(1024)
+  /** The term and the last log index of each event's node after the event. */
+  #termByEvent = new Int32Array(1024)
+  #lastIndexByEvent = new Int32Array(1024)
+  /** @type {{term: number, lastIndex: number, snapshot: number}[]} The latest state of each node, indexed by ID. */
+  #nodes = []
+  #maxTerm = 0
+  /** @type {number[]} The sequence numbers of the events that change a lifeline or the network. */
+  #changes = []
+  #lastEventByRow = new Int32Array(1024)
   #rowByEvent = new Int32Array(1024)
   #firstEventByRow = new Int32Array(1024)
   #rowCount = 0
@@ -21,8 +39,9 @@ export class RowIndex {
   folds = new FoldIndex()
   milestones = new MilestoneIndex()
 
-  /** @param {number} nodes */
-  constructor(nodes) {
+  /** @param {number} nodes @param {import('../model/run-filter.js').RunFilter | null} [filter] */
+  constructor(nodes, filter = null) {
+    this.#filter = filter
     this.partitions = new PartitionIndex(nodes)
   }
 
@@ -37,18 +56,76 @@ export class RowIndex {
 
   /** @param {Journal} journal @param {Event} e */
   #add(journal, e) {
+    if (e.n === this.#rowByEvent.length) this.#grow()
+    this.#trackNode(e)
     const shared = this.#findSharedRowEvent(journal, e)
-    if (!shared) {
-      if (this.#rowCount === this.#firstEventByRow.length) this.#firstEventByRow = doubleCapacity(this.#firstEventByRow)
+    const hidden = shared ? this.isHidden(shared) : !this.#passesFilter(journal, e)
+    if (!shared && !hidden) {
       this.folds.addRow(journal, e, this.#rowCount)
       this.#firstEventByRow[this.#rowCount++] = e.n
       if (e.k === 'section') this.#sections.push(e.n)
     }
-    if (e.n === this.#rowByEvent.length) this.#rowByEvent = doubleCapacity(this.#rowByEvent)
+    this.#hiddenByEvent[e.n] = Number(hidden)
     this.#rowByEvent[e.n] = shared ? this.#rowByEvent[shared] : this.#rowCount - 1
+    if (!hidden) this.#lastEventByRow[this.#rowCount - 1] = e.n
+    if (e.net || e.k === 'arrive' || e.c?.some(([field]) => LIFELINE_FIELDS.has(field))) this.#changes.push(e.n)
     this.#eventCount = e.n
     this.partitions.add(e)
     this.milestones.add(e)
+  }
+
+  #grow() {
+    this.#rowByEvent = doubleCapacity(this.#rowByEvent)
+    this.#hiddenByEvent = doubleCapacity(this.#hiddenByEvent)
+    this.#termByEvent = doubleCapacity(this.#termByEvent)
+    this.#lastIndexByEvent = doubleCapacity(this.#lastIndexByEvent)
+    this.#firstEventByRow = doubleCapacity(this.#firstEventByRow)
+    this.#lastEventByRow = doubleCapacity(this.#lastEventByRow)
+  }
+
+  /** Records the term and the last log index of the event's node. @param {Event} e */
+  #trackNode(e) {
+    const node = (this.#nodes[e.at ?? 0] ??= { term: 0, lastIndex: 0, snapshot: 0 })
+    for (const [field, value] of e.c ?? []) {
+      if (field === 'term') node.term = value
+      if (field === 'last') node.lastIndex = value
+      if (field !== 'snapshot') continue
+      if (value < node.snapshot || value > node.lastIndex) node.lastIndex = value // See Log.compact.
+      node.snapshot = value
+    }
+    node.lastIndex += e.log?.length ?? 0
+    this.#maxTerm = Math.max(this.#maxTerm, node.term)
+    this.#termByEvent[e.n] = e.at && !isClient(e.at) ? node.term : this.#maxTerm
+    this.#lastIndexByEvent[e.n] = node.lastIndex
+  }
+
+  /** The first row and the section headings always pass. @param {Journal} journal @param {Event} e */
+  #passesFilter(journal, e) {
+    if (!this.#filter || e.n === 1 || e.k === 'section') return true
+    return matchesEvent(this.#filter, e, journal, this.#termByEvent[e.n])
+  }
+
+  /** Reports whether the filter hides the event. @param {number} seq */
+  isHidden(seq) {
+    return this.#hiddenByEvent[seq] === 1
+  }
+
+  /**
+   * @param {number} seq
+   * @returns {{term: number, lastIndex: number}} the state of the event's node after the event. If the event has no
+   *   node, `term` is the highest term so far.
+   */
+  nodeAt(seq) {
+    return { term: this.#termByEvent[seq], lastIndex: this.#lastIndexByEvent[seq] }
+  }
+
+  /**
+   * @param {number} from
+   * @param {number} to
+   * @returns {number[]} the events `from` through `to` that change a lifeline or the network, including hidden ones
+   */
+  findChanges(from, to) {
+    return this.#changes.slice(upperBound(this.#changes, from - 1), upperBound(this.#changes, to))
   }
 
   /**
@@ -66,7 +143,11 @@ export class RowIndex {
     return from.k === 'ask' && created === e.n - 1 ? created : 0
   }
 
-  /** @param {number} seq @returns {number} the zero-based row of the event, or -1 if `seq` is 0 */
+  /**
+   * @param {number} seq
+   * @returns {number} the zero-based row of the event, or -1 if `seq` is 0. A hidden
+   *   event belongs to the preceding row.
+   */
   rowOf(seq) {
     return seq > 0 ? this.#rowByEvent[seq] : -1
   }
@@ -76,9 +157,9 @@ export class RowIndex {
     return this.#firstEventByRow[row]
   }
 
-  /** @param {number} row @returns {number} the sequence number of the last event before the next row */
+  /** @param {number} row @returns {number} the sequence number of the last unhidden event before the next row */
   lastEvent(row) {
-    return row + 1 < this.#rowCount ? this.#firstEventByRow[row + 1] - 1 : this.#eventCount
+    return this.#lastEventByRow[row] ?? 0
   }
 
   /** @param {number} cursor @returns {number} the number of rows that start at or before the event `cursor` */

@@ -7,8 +7,6 @@
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('./layout.js').View} View
  * @typedef {import('./scene.js').Scene} Scene
- * @typedef {{term: number, role: number}[]} NodeRoles  The term and role of each node, indexed by node ID. layoutRow
- *   updates them in place.
  */
 import { REGISTER_COMMAND } from '../model/entries.js'
 import { CLIENT } from '../model/types.js'
@@ -16,15 +14,18 @@ import { changedValue } from '../model/state.js'
 import { nodeName } from '../model/names.js'
 import { formatClientReason, deviationTexts, messageFamily, messageLabels, describeMessage } from '../model/format.js'
 import { messageDirection, findPartitionStop } from './arrows.js'
-import { fitLabel, arrowheadWidth } from './labels.js'
-import { placeTags, buildEventTags } from './tags.js'
+import { LABEL_LIFT, chipHeight, placeLabel } from './labels.js'
+import { keyBandColor } from './shape-styles.js'
+import { buildEventTags, buildFindingTags, placeTags } from './tags.js'
 import { TOP_PADDING } from './scene.js'
 
 /** The distance from a lifeline to the icon that marks a deviation from Raft, in pixels. */
-const DEVIATION_OFFSET = 13
+const DEVIATION_OFFSET = 14
+/** The distance from the center of a cross or pause mark to the adjacent label or tag, in pixels at scale 1. */
+const MARK_CLEARANCE = 9
 
-/** @param {Scene} scene @param {View} view @param {number} row @param {NodeRoles} nodeRoles */
-export function layoutRow(scene, view, row, nodeRoles) {
+/** @param {Scene} scene @param {View} view @param {number} row */
+export function layoutRow(scene, view, row) {
   const { journal, rows, cursor, m, explanation, violationsByRow, warningsByRow } = view
   const first = rows.firstEvent(row)
   const last = Math.min(cursor, rows.lastEvent(row))
@@ -32,7 +33,8 @@ export function layoutRow(scene, view, row, nodeRoles) {
   const e = findPrimaryEvent(view, first, last)
   const highlighted = Boolean(explanation?.has(first) || explanation?.has(e.n))
   const time = e.t ?? 0
-  const before = rows.foldAt(row - 1)?.open ? row - 2 : row - 1
+  let before = row - 1
+  while (before >= 0 && rows.foldAt(before)?.open) before--
   const timeChanged = before >= 0 && time !== (journal.event(rows.firstEvent(before)).t ?? 0)
   const violated = violationsByRow.get(row) ?? ''
   scene.rows.push({
@@ -55,23 +57,101 @@ export function layoutRow(scene, view, row, nodeRoles) {
     })
     return
   }
-  applyRoleChanges(nodeRoles, journal.events(first - 1, last))
   const message = e.m ? journal.message(e.m).message : undefined
   const node = findEventLane(e, message, view)
-  const state = nodeRoles[e.at ?? 0] ?? { term: 0, role: 0 }
-  const side = message ? layoutMessage(scene, view, e, message, y, highlighted) : 1
-  const list = m.showsText ? buildEventTags(e, state, violated, warningsByRow.get(row) ?? '') : []
-  if (m.showsText && message) addMessageTag(e, list)
+  const laneX = m.x(node)
   const seq = rows.lastEvent(row)
+  const captions = scene.keyBands.find(band => band.row === row)?.captions
+  const tags = m.showsText ? buildEventTags(e, rows.nodeAt(e.n)) : []
+  if (m.showsText && message) addMessageTag(e, tags)
+  /** @type {[from: number, to: number]} The range that the row's shapes occupy. Further tags go outside it. */
+  const used = [laneX - m.inset, laneX + m.inset]
+  /** @param {number} from @param {number} to */
+  const occupy = (from, to) => used.splice(0, 2, Math.min(used[0], from), Math.max(used[1], to))
+  /** @param {import('./tags.js').Tag[]} list @param {-1 | 1} side */
+  const fitTags = (list, side) => placeTags(list, side > 0 ? [used[1], m.width - 2] : [m.gutter + 2, used[0]], side, m)
+  /** @param {import('./tags.js').Tag[]} list @param {-1 | 1} preferred @returns {-1 | 1} the side that shows more text */
+  const chooseSide = (list, preferred) => {
+    /** @param {-1 | 1} side */
+    const length = side => fitTags(list, side).reduce((sum, tag) => sum + tag.text.length, 0)
+    return length(flip(preferred)) > length(preferred) ? flip(preferred) : preferred
+  }
+
+  let side = message ? 1 : chooseSide(tags, 1)
+  /** @type {import('./labels.js').PlacedLabel | null} */
+  let liftedLabel = null
+  if (message) {
+    const { space, mark, tagSide } = findMessagePosition(view, e, message, y)
+    side = tagSide
+    if (mark) {
+      scene.marks.push({ ...mark, y, highlighted })
+      occupy(mark.x - MARK_CLEARANCE * m.scale, mark.x + MARK_CLEARANCE * m.scale)
+    }
+    if (m.showsText) {
+      const label = placeLabel(buildMessageLabels(e, message, journal), space, m, m.rowHeight)
+      const isCurrent = row === view.currentRow
+      const background = captions
+        ? keyBandColor(captions)
+        : violated
+          ? '--warn-soft'
+          : isCurrent
+            ? '--surface-subtle'
+            : '--bg'
+      const description = describeMessage(message)
+      scene.labels.push({
+        id: message.id,
+        ...label,
+        description,
+        family: messageFamily(message),
+        background,
+        highlighted,
+      })
+      if (label.y < y) liftedLabel = label
+      else occupy(label.x - 2, label.x + label.w + 2)
+    }
+    if (space.tail !== undefined) occupy(space.tail - m.inset, space.tail + m.inset)
+  }
+
+  /**
+   * Returns the vertical center of shapes between `from` and `to`, which move down if a label is above them.
+   * @param {number} from @param {number} to
+   */
+  const centerY = (from, to) =>
+    liftedLabel && from < liftedLabel.x + liftedLabel.w && liftedLabel.x < to
+      ? y + chipHeight(m) / 2 - LABEL_LIFT * m.scale
+      : y
   const description = deviationTexts(e).join('; ')
-  if (description)
-    scene.marks.push({ shape: 'deviation', x: m.x(node) + side * DEVIATION_OFFSET, y, highlighted, description, seq })
-  const slot = trimSlot(m.tagSlot(node, side), side, description ? 2 * DEVIATION_OFFSET - 4 : 0)
-  for (const t of placeTags(list, slot, side, m)) scene.tags.push({ ...t, y, node, highlighted, seq })
+  if (description) {
+    const offset = DEVIATION_OFFSET * m.scale
+    const x = (side > 0 ? used[1] : used[0]) + side * (offset - m.inset + 2)
+    const [from, to] = [x - offset * 0.7, x + offset * 0.7]
+    scene.marks.push({ shape: 'deviation', x, y: centerY(from, to), highlighted, description, seq })
+    occupy(from, to)
+  }
+  /** @param {import('./tags.js').PlacedTag[]} placed */
+  const addTags = placed => {
+    if (!placed.length) return
+    const [from, to] = [Math.min(...placed.map(t => t.x)), Math.max(...placed.map(t => t.x + t.w))]
+    for (const tag of placed) scene.tags.push({ ...tag, y: centerY(from, to), node, highlighted, seq })
+    occupy(from - 4, to + 4)
+  }
+  // Findings describe the whole row, so they can go on either side. They take priority if only one side has space.
+  const isCause = Boolean(captions?.some(caption => caption.kind === 'cause'))
+  const findings = m.showsText ? buildFindingTags(isCause, violated, warningsByRow.get(row) ?? '') : []
+  const [tagSide, withoutTags, tagCount] = [/** @type {-1 | 1} */ (side), [...used], scene.tags.length]
+  addTags(fitTags(tags, tagSide))
+  if (findings.length && !fitTags(findings, chooseSide(findings, tagSide)).length) {
+    scene.tags.length = tagCount
+    used.splice(0, 2, ...withoutTags)
+  }
+  addTags(fitTags(findings, chooseSide(findings, tagSide)))
   if ((e.at || e.k === 'ask') && e.k !== 'lose' && e.k !== 'drop' && e.k !== 'park') {
-    scene.marks.push({ shape: e.k === 'crash' ? 'down' : 'dot', x: m.x(node), y, highlighted })
+    scene.marks.push({ shape: e.k === 'crash' ? 'down' : 'dot', x: laneX, y, highlighted })
   }
 }
+
+/** @param {-1 | 1} side @returns {-1 | 1} */
+const flip = side => (side > 0 ? -1 : 1)
 
 /**
  * @param {Event} e
@@ -97,17 +177,6 @@ function findPrimaryEvent({ journal, rows }, first, last) {
   return e.k === 'ask' && next.k === 'handle' && rows.rowOf(next.n) === rows.rowOf(first) ? next : e
 }
 
-/** @param {NodeRoles} nodeRoles @param {Event[]} events */
-function applyRoleChanges(nodeRoles, events) {
-  for (const e of events) {
-    if (e.k === 'arrive') nodeRoles.push({ term: 0, role: 0 })
-    const node = nodeRoles[e.at ?? 0]
-    if (!node) continue
-    node.term = changedValue(e, 'term') ?? node.term
-    node.role = changedValue(e, 'role') ?? node.role
-  }
-}
-
 /**
  * Prepends a tag to `list` if the event delays, releases, reorders or duplicates a pending message.
  * @param {Event} e
@@ -117,66 +186,43 @@ function addMessageTag(e, list) {
   const due = changedValue(e, 'due')
   /** @type {Record<string, string[]>} */
   const textsByKind = {
-    delay: due === undefined ? ['delayed', 'held', '‖'] : [`delayed until ${due} ms`, `until ${due}`, '‖'],
-    release: ['released', '▸'],
-    reorder: ['reordered', 'later', '↓'],
-    duplicate: ['duplicated', 'copy', '×2'],
+    delay: due === undefined ? ['Delayed'] : [`Delayed until ${due} ms`, 'Delayed'],
+    release: ['Released'],
+    reorder: ['Reordered'],
+    duplicate: ['Duplicated', 'Copied'],
   }
   if (textsByKind[e.k]) list.unshift({ texts: textsByKind[e.k], style: 'warn' })
 }
 
 /**
- * Adds the label of a row's message to the scene, along with a mark if the message is lost or held.
- * @param {Scene} scene @param {View} view @param {Event} e @param {Message} message @param {number} y @param {boolean} highlighted
- * @returns {-1 | 1} the side of the lifeline that remains free for tags
+ * Finds where a row's message is labeled, and where it is marked if it is lost or held.
+ * @param {View} view @param {Event} e @param {Message} message @param {number} y
+ * @returns {{space: import('./labels.js').LabelSpace, mark?: {shape: 'cross' | 'pause', x: number}, tagSide: -1 | 1}}
+ *   `tagSide` is the side of the lifeline that remains free for tags.
  */
-function layoutMessage(scene, view, e, message, y, highlighted) {
-  const { m, rows, journal } = view
+function findMessagePosition({ m, rows, journal }, e, message, y) {
   const direction = messageDirection(m, message)
-  const opposite = /** @type {-1 | 1} */ (-direction)
+  const back = flip(direction)
+  const [from, to] = [m.x(message.f), m.x(message.o)]
+  const clearance = MARK_CLEARANCE * m.scale
   const lost = e.k === 'lose' || e.k === 'drop'
-  const texts = buildMessageLabels(e, message, journal)
-  /** @param {[number, number]} slot @param {-1 | 1} side */
-  const label = (slot, side) => {
-    const fit = m.showsText ? fitLabel(texts, slot, side, m) : null
-    if (fit)
-      scene.labels.push({
-        id: message.id,
-        ...fit,
-        description: describeMessage(message),
-        y,
-        family: messageFamily(message),
-        highlighted,
-      })
-    return fit
-  }
-  if (e.k === 'handle') {
-    label(trimSlot(m.slot(message.o, opposite), opposite, arrowheadWidth(m)), opposite)
-    return direction
-  }
-  if (e.k === 'send' || (lost && !journal.message(message.id).sent)) {
-    if (lost) scene.marks.push({ shape: 'cross', x: m.x(message.f) + direction * 12, y, highlighted })
-    label(trimSlot(m.slot(message.f, direction), direction, lost ? 16 : 4), direction)
-    return opposite
+  if (e.k === 'handle') return { space: { x: to + back * 16 * m.scale, y, side: back, tail: from }, tagSide: direction }
+  if (lost && !journal.message(message.id).sent) {
+    const x = from + direction * 14 * m.scale
+    return { space: { x: x + direction * clearance, y, side: direction }, mark: { shape: 'cross', x }, tagSide: back }
   }
   if (lost || e.k === 'park') {
-    const shape = lost ? 'cross' : 'pause'
-    const stop = findPartitionStop(m, rows.partitions, message, e.n)
-    if (stop) {
-      scene.marks.push({ shape, x: stop.x, y, highlighted })
-      label(stop.slot, stop.side)
-    } else {
-      const slot = trimSlot(m.slot(message.o, opposite), opposite, 4)
-      const fit = label(trimSlot(slot, direction, 22), opposite)
-      const x = fit ? (opposite > 0 ? fit.x + fit.w + 10 : fit.x - 10) : (slot[0] + slot[1]) / 2
-      scene.marks.push({ shape, x, y, highlighted })
+    const { x, side } = findPartitionStop(m, rows.partitions, message, e.n) ?? {
+      x: to + back * Math.min(18 * m.scale, Math.abs(to - from) / 2),
+      side: back,
     }
-    return direction
+    const space = { x: x + side * clearance, y, side, tail: side === back ? from : undefined }
+    return { space, mark: { shape: lost ? 'cross' : 'pause', x }, tagSide: direction }
   }
-  const atSender = e.k === 'ask' || e.at === message.f // The message is a new client request or is still in the sender's outbox.
-  if (atSender) label(trimSlot(m.slot(message.f, direction), direction, 4), direction)
-  else label(trimSlot(m.slot(message.o, opposite), opposite, 4), opposite)
-  return atSender ? opposite : direction
+  // A new client request, or a message that is still in the sender's outbox, is labeled at its sender.
+  if (e.k === 'send' || e.k === 'ask' || e.at === message.f)
+    return { space: { x: from + direction * 14 * m.scale, y, side: direction }, tagSide: back }
+  return { space: { x: to + back * m.inset, y, side: back }, tagSide: direction }
 }
 
 /**
@@ -192,18 +238,9 @@ function buildMessageLabels(e, message, journal) {
   const [first] = labels
   const longest = e.k === 'ask' ? { ...first, word: `${first.word} → ${nodeName(message.o)}` } : first
   if (!retryReason) return [longest, ...labels]
-  const retryLabel = { ...first, word: `↻ ${first.word}` }
   return [
     { ...longest, word: `${longest.word} (${retryReason})` },
-    ...(message.x === REGISTER_COMMAND ? [] : [retryLabel]),
+    ...(message.x === REGISTER_COMMAND ? [] : [{ ...first, word: `${first.word} (retry)` }]),
     ...labels,
   ]
 }
-
-/**
- * @param {[number, number]} slot
- * @param {-1 | 1} side  The side of the lifeline that the slot is on. The end nearest the lifeline is trimmed.
- * @param {number} amount
- * @returns {[number, number]}
- */
-const trimSlot = ([a, b], side, amount) => (side > 0 ? [a + amount, b] : [a, b - amount])

@@ -24,6 +24,7 @@
  * @property {'sent'|'reply'|'copy'|'held'} stroke
  * @property {boolean} highlighted
  * @property {boolean} isPending
+ * @property {boolean} [isLost]
  * @property {string} description  The full description of the message, shown as a tooltip.
  * @property {[number, number, number] | null} head  The arrowhead's x, y and direction (1 for right, -1 for left),
  *   or null for no arrowhead.
@@ -38,6 +39,8 @@
  * @property {number} x
  * @property {number} y
  * @property {number} w
+ * @property {number} h
+ * @property {string} background  The color of the row behind the label.
  * @property {boolean} highlighted
  *
  * @typedef {object} Mark
@@ -79,6 +82,8 @@
  * @property {{seq: number, number: number, title: string, y: number, h: number}[]} bands
  * @property {(import('./partitions.js').PartitionBand & {from: number, to: number})[]} partitions
  * @property {PlacedFold[]} folds
+ * @property {{row: number, seq: number, captions: import('./key-events.js').KeyBand['captions'], y: number, h: number}[]} keyBands
+ *   The bands of the key events. `y` is a band's top edge.
  * @property {(import('./milestones.js').Milestone & {y: number})[]} milestones  The margin labels that are shown at
  *   zoom levels without text.
  * @property {Lifeline[]} lifelines
@@ -90,6 +95,8 @@
  * @property {(PlacedTag & {y: number, node: number, highlighted: boolean, seq: number})[]} tags
  * @property {Mark[]} marks
  * @property {Handle[]} handles
+ * @property {number} pendingCount  The number of pending messages, whether or not they are listed.
+ * @property {number} activeY  The vertical center of the highlighted pending row, or 0 if there is none.
  * @property {number} omittedCount  The number of pending messages that are not listed.
  * @property {number} omittedY
  * @property {number} nowY
@@ -107,6 +114,7 @@ export function emptyScene() {
     bands: [],
     partitions: [],
     folds: [],
+    keyBands: [],
     milestones: [],
     lifelines: [],
     highlights: [],
@@ -116,6 +124,8 @@ export function emptyScene() {
     tags: [],
     marks: [],
     handles: [],
+    pendingCount: 0,
+    activeY: 0,
     omittedCount: 0,
     omittedY: 0,
     nowY: 0,

@@ -49,25 +49,25 @@ function roleStyle(role, term) {
         'stroke-dasharray': '3 3',
       }
     case 'client':
-      return { ...NO_FILL, stroke: '--client', 'stroke-width': 2, 'stroke-opacity': 0.75, 'stroke-dasharray': '2 4' }
+      return { ...NO_FILL, stroke: '--client', 'stroke-width': 1.5, 'stroke-opacity': 0.7, 'stroke-dasharray': '2 4' }
     default:
       return { ...NO_FILL, stroke: '--border-strong', 'stroke-width': 2, 'stroke-opacity': 0.55 }
   }
 }
 
-const DASH_PATTERNS = { sent: '', reply: '6 4', copy: '2 4', held: '1 4' }
+const DASH_PATTERNS = { sent: '', reply: '5 4', copy: '2 4', held: '1 4' }
 
-/** @param {Arrow['family']} family @param {Arrow['stroke']} stroke @param {boolean} isPending @returns {Style} */
-export function arrowStyle(family, stroke, isPending) {
+/** @param {Arrow['family']} family @param {Arrow['stroke']} stroke @param {boolean} isLost @returns {Style} */
+export function arrowStyle(family, stroke, isLost) {
   /** @type {Style} */
   const style = {
     ...NO_FILL,
     stroke: `--${family}`,
-    'stroke-width': stroke === 'copy' ? 2 : 1.7,
+    'stroke-width': stroke === 'copy' ? 2 : 1.6,
     'stroke-linecap': 'round',
   }
   if (DASH_PATTERNS[stroke]) style['stroke-dasharray'] = DASH_PATTERNS[stroke]
-  if (isPending) style['stroke-opacity'] = 0.85
+  if (isLost) style['stroke-opacity'] = 0.55
   return style
 }
 
@@ -86,7 +86,7 @@ export const arrowheadStyle = family =>
  * @type {Record<TagStyle, {rect: Style, text: Style}>} The base style of each kind of tag. tagStyle adds the term color.
  */
 const TAG_STYLES = {
-  plain: { rect: { fill: '--surface', stroke: '--border' }, text: { fill: '--text' } },
+  plain: { rect: { fill: '--panel', stroke: '--border-strong' }, text: { fill: '--text' } },
   term: { rect: { fill: '--panel' }, text: { fill: '--text' } },
   leader: { rect: {}, text: { fill: '--on-term', 'font-weight': 600 } },
   candidate: { rect: { fill: '--panel', stroke: '--vote', 'stroke-dasharray': '4 2' }, text: { fill: '--text' } },
@@ -120,7 +120,7 @@ export const termStyle = term => ({
 
 export const CROSS_STYLE = { ...NO_FILL, stroke: '--warn', 'stroke-width': 2.4, 'stroke-linecap': 'round' }
 export const CRASH_CROSS_STYLE = { ...CROSS_STYLE, 'stroke-width': 3 }
-export const DOT_STYLE = { fill: '--bg', stroke: '--text', 'stroke-width': 1.5 }
+export const DOT_STYLE = { fill: '--panel', stroke: '--text', 'stroke-width': 1.5 }
 export const PAUSE_CIRCLE_STYLE = { fill: '--panel', stroke: '--muted', 'stroke-width': 1.5, 'stroke-dasharray': '3 2' }
 export const PAUSE_BARS = { ...NO_FILL, stroke: '--muted', 'stroke-width': 2 }
 /** The outline color of the deviation icon, which is the same in every theme. */
@@ -135,24 +135,33 @@ export const EXPLANATION_HIGHLIGHT = {
   'stroke-opacity': 0.55,
   'stroke-linecap': 'round',
 }
-/** The styles of the line, label and chevron that stand for a group of collapsed rows. */
-export const FOLD_LINE = { ...NO_FILL, stroke: '--append', 'stroke-opacity': 0.18, 'stroke-linecap': 'round' }
-export const FOLD_LABEL_STYLE = { fill: '--panel', stroke: '--border-strong', 'stroke-width': 1 }
+/** The styles of the label and chevron that stand for a group of collapsed rows. */
+export const FOLD_LABEL_STYLE = { fill: '--panel', stroke: '--border', 'stroke-width': 1.2 }
 export const CHEVRON = {
   ...NO_FILL,
-  stroke: '--accent',
-  'stroke-width': 2,
+  stroke: '--muted',
+  'stroke-width': 1.5,
   'stroke-linecap': 'round',
 }
 export const NOW_LINE_STYLE = { ...NO_FILL, stroke: '--accent', 'stroke-width': 1.6 }
 export const PENDING_LIFELINE_STYLE = {
   ...NO_FILL,
   stroke: '--border-strong',
-  'stroke-opacity': 0.3,
+  'stroke-opacity': 0.5,
   'stroke-width': 1.5,
   'stroke-dasharray': '1 5',
   'stroke-linecap': 'round',
 }
+
+/** @param {{kind: string}[]} captions @returns {string} the background color of a key event's band */
+export const keyBandColor = captions =>
+  captions.some(({ kind }) => kind === 'violation') ? '--warn-soft' : '--highlight-soft'
+
+/** @param {string} kind @returns {{circle: Style, text: Style}} the style of a key event's number */
+export const keyNumberStyle = kind =>
+  kind === 'violation'
+    ? { circle: { fill: '--warn' }, text: { fill: '--panel' } }
+    : { circle: { fill: '--highlight' }, text: { fill: BLACK } }
 
 /** @param {boolean} holds @returns {Style} */
 export const partitionStyle = holds => ({

@@ -18,43 +18,52 @@ import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
 import { throwUnknownKind } from '../model/event-kinds.js'
 import { changedValue } from '../model/state.js'
 import { nodeIdsInSet, nodeName } from '../model/names.js'
-import { hadNoEffect, isForcedElection, formatOverrides } from '../model/format.js'
-import { UNFLUSHED_SYMBOL } from './symbols.js'
+import { capitalize, hadNoEffect, isForcedElection, formatOverrides } from '../model/format.js'
+import { tagStyle } from './shape-styles.js'
+
+/**
+ * @param {boolean} isCause  Whether the row is the root cause of a violation.
+ * @param {string} violated  The name of the invariant that the row violates, or "".
+ * @param {string} failedLemma  The name of the lemma that fails in the row, or "".
+ * @returns {Tag[]} the tags for what the invariant checker found in a row, most important first
+ */
+export function buildFindingTags(isCause, violated, failedLemma) {
+  /** @type {Tag[]} */
+  const out = []
+  if (isCause) out.push({ texts: ['Root cause'], style: 'violation' })
+  if (violated) out.push({ texts: [`Violates ${violated}`, 'Violation'], style: 'violation' })
+  if (failedLemma) out.push({ texts: [`Warning: ${failedLemma}`, 'Warning'], style: 'lemma' })
+  return out
+}
 
 /**
  * @param {Event} e
- * @param {{term: number, role: number}} node  The node's term and role after the event.
- * @param {string} violated  The name of the invariant that the event violates, or "".
- * @param {string} failedLemma  The name of the lemma that fails at the event, or "".
+ * @param {{term: number, lastIndex: number}} node  The node's term and last log index after the event.
  * @returns {Tag[]} the event's tags, most important first
  */
-export function buildEventTags(e, node, violated, failedLemma) {
-  /** @type {Tag[]} */
-  const out = []
-  if (violated)
-    out.push({ texts: [`violates ${violated}`, 'invariant violated', 'violation', '✗'], style: 'violation' })
-  if (failedLemma) out.push({ texts: [`warning: ${failedLemma}`, 'warning', '!'], style: 'lemma' })
-  out.push(...buildActionTags(e))
+export function buildEventTags(e, node) {
+  const out = buildActionTags(e)
   if (e.k === 'start') return out
-  addRoleTags(e, node, out)
+  const roleTags = buildRoleTags(e, node.term)
+  out.push(...roleTags)
   const vote = changedValue(e, 'vote')
-  if (vote && changedValue(e, 'role') !== CANDIDATE)
+  if (vote && roleTags[0]?.style !== 'candidate')
     out.push({
-      texts:
-        vote === e.at
-          ? ['votes for itself', 'self-vote', '✓']
-          : [`votes for ${nodeName(vote)}`, `vote ${nodeName(vote)}`, '✓'],
+      texts: vote === e.at ? ['Votes for itself', 'Votes'] : [`Votes for ${nodeName(vote)}`, 'Votes'],
       style: 'term',
       term: node.term,
     })
   const voteCount = e.why?.find(n => n[0] === 'vote-counted')
-  if (voteCount)
+  if (voteCount && !roleTags.length)
     out.push({
-      texts: [`${voteCount[1]} of ${voteCount[2]} votes`, `votes ${voteCount[1]}/${voteCount[2]}`],
+      texts: [`${voteCount[1]} of ${voteCount[2]} votes`],
       style: 'candidate',
     })
-  out.push(...buildLogTags(e), ...buildReadRequestTags(e), ...buildMembershipTags(e))
-  if (hadNoEffect(e)) out.push({ texts: ['no effect', '∅'], style: 'plain' })
+  out.push(...buildLogTags(e, node.lastIndex), ...buildReadRequestTags(e), ...buildMembershipTags(e))
+  // A vote already implies the term, because the request's label shows it.
+  if (changedValue(e, 'term') !== undefined && !roleTags.length && !vote)
+    out.push({ texts: [`Now in term ${node.term}`, `Term ${node.term}`], style: 'term', term: node.term })
+  if (hadNoEffect(e)) out.push({ texts: ['No effect'], style: 'plain' })
   return out
 }
 
@@ -64,56 +73,60 @@ function buildActionTags(e) {
   const makeTag = (style, ...texts) => [{ texts, style }]
   switch (e.k) {
     case 'timeout':
-      if (e.why?.some(n => n[0] === 'quorum-held')) return makeTag('plain', 'quorum confirmed', 'quorum', '✓')
-      if (isForcedElection(e)) return makeTag('warn', 'forced election', 'forced', '◷')
-      return makeTag('warn', 'times out', 'timeout', '◷')
+      if (e.why?.some(n => n[0] === 'quorum-held')) return makeTag('plain', 'Confirms its quorum', 'Has a quorum')
+      if (isForcedElection(e)) return makeTag('warn', 'Forced election', 'Forced')
+      return makeTag('warn', 'Times out')
     case 'heartbeat':
-      return makeTag('plain', 'heartbeat', 'beat', 'hb')
+      return makeTag('plain', 'Sends heartbeats', 'Heartbeat')
     case 'crash':
-      return makeTag('warn', 'crashes', 'crash', '✕')
+      return makeTag('warn', 'Crashes')
     case 'restart':
-      return makeTag('plain', 'restarts', '↻')
+      return makeTag('plain', 'Restarts')
     case 'wipe':
-      return makeTag('edit', 'disk wiped', 'wiped', '×')
+      return makeTag('edit', 'Disk wiped')
     case 'edit':
       if (isForcedConfiguration(e))
-        return makeTag('edit', 'forced configuration (outside Raft)', 'forced (outside Raft)', 'forced', '✎')
-      return makeTag('edit', 'manual edit (outside Raft)', 'manual edit', 'edited', '✎')
+        return makeTag('edit', 'Forced configuration (outside Raft)', 'Forced (outside Raft)', 'Forced')
+      return makeTag('edit', 'Manual edit (outside Raft)', 'Manual edit', 'Edited')
     case 'start':
-      return makeTag('plain', 'cluster starts', 'start', '·')
+      return makeTag('plain', 'Cluster starts')
     case 'network':
       return buildNetworkTags(e)
     case 'clock': {
       const timers = changedValue(e, 'timers')
-      if (e.at) return makeTag('plain', 'timer set', 'timer', '◷')
+      if (e.at) return makeTag('plain', 'Timer set')
       return timers === undefined
-        ? makeTag('plain', 'time passes', '◷')
-        : makeTag('plain', timers ? 'timers started' : 'timers stopped', '◷')
+        ? makeTag('plain', 'Time passes')
+        : makeTag('plain', timers ? 'Timers start' : 'Timers stop')
     }
     case 'stepdown':
-      return makeTag('edit', 'forced to step down', 'steps down', '↓')
+      return makeTag('edit', 'Forced to step down', 'Steps down')
     case 'forget':
-      return makeTag('plain', 'client gives up', 'gives up', '∅')
+      return makeTag('plain', 'Client gives up', 'Gives up')
     case 'pause':
-      return makeTag('warn', 'paused', 'Ⅱ')
+      return makeTag('warn', 'Paused')
     case 'resume':
-      return makeTag('plain', 'resumed', '▸')
+      return makeTag('plain', 'Resumes')
     case 'configure-link': {
-      const link = `link to ${nodeName(changedValue(e, 'linkTo') ?? 0)}`
-      return makeTag('edit', `${link}: ${e.text ?? 'defaults'}`, link, '⚙')
+      const link = `Link to ${nodeName(changedValue(e, 'linkTo') ?? 0)}`
+      return makeTag('edit', `${link}: ${e.text ?? 'defaults'}`, link)
     }
     case 'configure':
-      return makeTag('edit', ...(e.text ? [formatOverrides(e.text)] : ['overrides cleared', 'defaults']), '⚙')
+      return makeTag(
+        'edit',
+        ...(e.text ? [capitalize(formatOverrides(e.text))] : ['Overrides cleared']),
+        'New settings',
+      )
     case 'arrive':
-      return makeTag('plain', 'new node', 'new', '+')
+      return makeTag('plain', 'New node')
     case 'compact':
       return [] // The snapshot tag already describes this event.
     case 'petition':
       return [] // The message label already describes this event.
     case 'transfer':
-      return makeTag('warn', 'transfers leadership', 'transfer', '⇢')
+      return makeTag('warn', 'Transfers leadership', 'Transfers')
     case 'flush':
-      return makeTag('plain', 'flushed to disk', 'flushed', '⇓')
+      return makeTag('plain', 'Flushes to disk', 'Flushes')
     case 'section': // A section event needs no tag because it is drawn as a full-width heading.
     case 'ask': // These events need no tag here because the row shows the label of their message.
     case 'send':
@@ -132,50 +145,45 @@ function buildActionTags(e) {
 
 /** @param {Event} e @returns {Tag[]} */
 function buildNetworkTags(e) {
-  if (e.text) return [{ texts: [e.text, 'new links', '·'], style: 'plain' }]
+  if (e.text) return [{ texts: [capitalize(e.text), 'New links'], style: 'plain' }]
   const links = e.net ?? []
   const healed = links.every(l => l[2] === 0)
-  const holds = links.some(l => l[2] === 2) ? ' · held' : ''
+  const holds = links.some(l => l[2] === 2) ? ' (holds messages)' : ''
   if (links.length === 1) {
     const [from, to] = links[0]
     const name = `${nodeName(from)} → ${nodeName(to)}`
     return [
       {
-        texts: [`link ${name} ${healed ? 'restored' : 'cut'}${holds}`, healed ? 'restored' : 'cut', '≠'],
+        texts: [`Link ${name} ${healed ? 'restored' : 'cut'}${holds}`, healed ? 'Link restored' : 'Link cut'],
         style: 'warn',
       },
     ]
   }
-  if (healed)
-    return [{ texts: [e.at ? 'reconnects' : 'network healed', e.at ? 'connected' : 'healed', '='], style: 'plain' }]
-  return [
-    { texts: [`${e.at ? 'isolated' : 'partition'}${holds}`, e.at ? 'isolated' : 'partition', '≠'], style: 'warn' },
-  ]
+  if (healed) return [{ texts: [e.at ? 'Reconnects' : 'Network heals'], style: 'plain' }]
+  return [{ texts: [`${e.at ? 'Isolated' : 'Partition'}${holds}`, e.at ? 'Isolated' : 'Partition'], style: 'warn' }]
 }
 
-/** @param {Event} e @param {{term: number, role: number}} node @param {Tag[]} out */
-function addRoleTags(e, node, out) {
+/** @param {Event} e @param {number} term @returns {Tag[]} the tag that names the node's new role, if any */
+function buildRoleTags(e, term) {
+  const hasNewTerm = changedValue(e, 'term') !== undefined
   const role = changedValue(e, 'role')
-  const term = changedValue(e, 'term')
-  if (role === LEADER)
-    out.push({
-      texts: [`leader of term ${node.term}`, `leader t${node.term}`, 'leader', '♛'],
-      style: 'leader',
-      term: node.term,
-    })
-  if (term !== undefined) out.push({ texts: [`term ${term}`, `t${term}`], style: 'term', term })
-  if (role === CANDIDATE) out.push({ texts: ['candidate', 'cand.', '◇'], style: 'candidate' })
-  if (role === PRE_CANDIDATE) out.push({ texts: ['starts pre-vote', 'pre-cand.', '◇'], style: 'candidate' })
+  if (role === LEADER) return [{ texts: [`Leader of term ${term}`, 'Leader'], style: 'leader', term }]
+  // A candidate that times out again keeps its role, but votes for itself in a new term.
+  if (role === CANDIDATE || (role === undefined && hasNewTerm && e.k === 'timeout'))
+    return [{ texts: [`Candidate in term ${term}`, 'Candidate'], style: 'candidate', term }]
+  if (role === PRE_CANDIDATE) return [{ texts: ['Starts a pre-vote', 'Pre-vote'], style: 'candidate' }]
   if (role === FOLLOWER && e.k !== 'crash' && e.k !== 'wipe')
-    out.push({ texts: ['follower', 'foll.', '●'], style: 'plain' })
+    return [{ texts: [`Follower in term ${term}`, 'Follower'], style: 'term', term }]
+  return []
 }
 
+/** The padding at each end of a tag, and the gap between tags, in pixels at scale 1. */
 const TAG_PADDING = 7
 const TAG_GAP = 4
 
 /**
- * Positions tags beside a lifeline, abbreviating the least important ones first until all fit. Tags that still do
- * not fit are replaced by a count such as "…+2".
+ * Positions tags beside a lifeline. If they do not fit, the least important tags are shortened and then omitted. The
+ * tooltip of the last remaining tag lists the omitted ones.
  * @param {Tag[]} list
  * @param {[number, number]} slot
  * @param {-1 | 1} side  The side of the lifeline on which the tags are placed: -1 for left, 1 for right.
@@ -183,56 +191,25 @@ const TAG_GAP = 4
  * @returns {PlacedTag[]}
  */
 export function placeTags(list, [from, to], side, m) {
-  if (!list.length) return []
-  const pad = to - from < 60 ? 3 : to - from < 110 ? 4 : TAG_PADDING
-  /** @param {string} text @param {Tag['style']} style */
-  const widthOf = (text, style) =>
-    Math.max(
-      Math.ceil(m.measure(text, m.smallFontSize, style === 'leader' || style === 'commit' ? 600 : 400)) + 2 * pad,
-      m.smallFontSize + 6,
-    )
-  /** @param {Tag} t @param {number} level */
-  const measureTag = (t, level) => ({
-    text: t.texts[level],
-    fullText: t.texts[0],
-    style: t.style,
-    term: t.term ?? 0,
-    w: widthOf(t.texts[level], t.style),
+  /** @param {Tag} tag @param {string} text */
+  const measureTag = ({ texts, style, term = 0 }, text) => {
+    const weight = Number(tagStyle(style, term).text['font-weight'] ?? 400)
+    const w = Math.ceil(m.measure(text, m.smallFontSize, weight) + 2 * TAG_PADDING * m.scale)
+    return { text, fullText: texts[0], style, term, w }
+  }
+  const sized = list.map(tag => measureTag(tag, tag.texts[tag.texts.length - 1]))
+  while (sized.length && totalWidth(sized) > to - from) sized.pop()
+  sized.forEach((shortest, i) => {
+    const maxWidth = to - from - totalWidth(sized) + shortest.w
+    sized[i] = list[i].texts.map(text => measureTag(list[i], text)).find(tag => tag.w <= maxWidth) ?? shortest
   })
-  const sized = list.map(t => measureTag(t, 0))
-  const longest = Math.max(...list.map(t => t.texts.length))
-  for (let level = 1; level < longest; level++) {
-    for (let i = list.length - 1; i >= 0 && totalWidth(sized) > to - from; i--) {
-      if (level < list[i].texts.length) sized[i] = measureTag(list[i], level)
-    }
-  }
-  /**
-   * Uses any leftover width to restore longer texts, starting with the most important tag.
-   * @param {typeof sized} shown
-   * @param {number} count
-   */
-  const restoreLongerTexts = (shown, count) => {
-    for (let i = 0; i < count; i++) {
-      const left = to - from - totalWidth(shown) + shown[i].w
-      const level = list[i].texts.findIndex((_, k) => measureTag(list[i], k).w <= left)
-      if (level >= 0) shown[i] = measureTag(list[i], level)
-    }
-    return shown
-  }
-  if (totalWidth(sized) <= to - from) return positionTags(restoreLongerTexts(sized, sized.length), from, to, side)
-  const overflowWidth = widthOf('…+9', 'plain')
-  let keptCount = sized.length - 1
-  while (keptCount > 0 && totalWidth(sized.slice(0, keptCount)) + TAG_GAP + overflowWidth > to - from) keptCount--
-  const fullText = list
-    .slice(keptCount)
-    .map(t => t.texts[0])
-    .join(', ')
-  /** @type {typeof sized[number]} */
-  const overflowTag = keptCount
-    ? { text: `…+${sized.length - keptCount}`, fullText, style: 'plain', term: 0, w: overflowWidth }
-    : { text: '…', fullText, style: sized[0].style, term: sized[0].term, w: widthOf('…', sized[0].style) }
-  const shown = [...sized.slice(0, keptCount), overflowTag]
-  return totalWidth(shown) <= to - from ? positionTags(restoreLongerTexts(shown, keptCount), from, to, side) : []
+  const last = sized.at(-1)
+  if (last)
+    last.fullText = list
+      .slice(sized.length - 1)
+      .map(tag => tag.texts[0])
+      .join('. ')
+  return positionTags(sized, from, to, side)
 }
 
 /** @param {{w: number}[]} sized */
@@ -254,20 +231,28 @@ function positionTags(sized, from, to, side) {
   })
 }
 
-/** @param {Event} e @returns {Tag[]} */
-function buildLogTags(e) {
+/** @param {Event} e @param {number} lastIndex  The node's last log index after the event. @returns {Tag[]} */
+function buildLogTags(e, lastIndex) {
   /** @type {Tag[]} */
   const out = []
   const snapshot = changedValue(e, 'snapshot')
-  if (snapshot) out.push({ texts: [`snapshot at index ${snapshot}`, `snap ${snapshot}`], style: 'plain' })
+  if (snapshot) out.push({ texts: [`Snapshot up to entry ${snapshot}`, 'Snapshot'], style: 'plain' })
   const last = changedValue(e, 'last')
   if (last !== undefined && e.k !== 'crash')
-    out.push({ texts: [`log truncated to ${last}`, `trunc. ${last}`, '✂'], style: 'warn' })
-  if (e.log) out.push({ texts: [`log +${e.log.length}`, 'log'], style: 'term', term: e.log[e.log.length - 1][0] })
+    out.push({
+      texts: [last ? `Deletes entries after ${last}` : 'Deletes all entries', 'Deletes entries', 'Deletes'],
+      style: 'warn',
+    })
+  if (e.log?.length) {
+    const [noun, indexes] =
+      e.log.length > 1 ? ['entries', `${lastIndex - e.log.length + 1}–${lastIndex}`] : ['entry', lastIndex]
+    const texts = [`Appends ${noun} ${indexes}`, `Appends ${indexes}`, 'Appends']
+    out.push({ texts, style: 'term', term: e.log[e.log.length - 1][0] })
+  }
   const commit = changedValue(e, 'commit')
-  if (commit) out.push({ texts: [`commit ${commit}`, `c${commit}`], style: 'commit' })
+  if (commit) out.push({ texts: [`Commits entry ${commit}`, `Commits ${commit}`, 'Commits'], style: 'commit' })
   if (changedValue(e, 'writes') && e.k !== 'flush')
-    out.push({ texts: ['not yet on disk', 'unflushed', UNFLUSHED_SYMBOL], style: 'plain' })
+    out.push({ texts: ['Not yet on disk', 'Unflushed'], style: 'plain' })
   return out
 }
 
@@ -276,11 +261,11 @@ function buildLogTags(e) {
  * @type {Record<string, string[]>}
  */
 const READ_TAG_TEXTS = {
-  'read-round': ['read awaits a quorum', 'read pending', 'waits'],
-  'read-next-round': ['read awaits the next round', 'read pending', 'waits'],
-  'read-deferred': ['read awaits a commit', 'read pending', 'waits'],
-  'read-lease': ['read served under lease', 'lease read', 'lease'],
-  'read-unconfirmed': ['read served without a quorum', 'unsafe read', '!'],
+  'read-round': ['Read awaits a quorum', 'Read waits'],
+  'read-next-round': ['Read awaits the next round', 'Read waits'],
+  'read-deferred': ['Read awaits a commit', 'Read waits'],
+  'read-lease': ['Reads under its lease', 'Lease read'],
+  'read-unconfirmed': ['Reads without a quorum', 'Unsafe read'],
 }
 
 /** @param {Event} e @returns {Tag[]} */
@@ -290,9 +275,9 @@ const buildReadRequestTags = ({ why = [] }) =>
 /** @param {Event} e @returns {Tag[]} */
 function buildMembershipTags({ why = [] }) {
   return why.flatMap(([name, set]) => {
-    if (name === 'joint') return [{ texts: ['joint configuration', 'joint', '&'], style: 'plain' }]
+    if (name === 'joint') return [{ texts: ['Joint configuration', 'Joint'], style: 'plain' }]
     if (name !== 'membership-changed') return []
     const members = nodeIdsInSet(Number(set)).map(nodeName)
-    return [{ texts: [`members ${members.join(', ')}`, `${members.length} members`], style: 'plain' }]
+    return [{ texts: [`Members: ${members.join(', ')}`, `${members.length} members`], style: 'plain' }]
   })
 }

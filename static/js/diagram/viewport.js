@@ -56,7 +56,7 @@ export class Viewport {
    * @param {number} zoom
    * @param {boolean} coarse  Whether the primary pointer is a touch screen.
    */
-  getMetrics({ journal, config }, zoom, coarse) {
+  getMetrics({ journal, config, keyEvents }, zoom, coarse) {
     const { width, scale } = this
     const { nodes, length: events } = journal
     const timed = Boolean(events && journal.event(events).t)
@@ -70,6 +70,7 @@ export class Viewport {
       events,
       measure: measureText,
       timed,
+      keyEvents: Boolean(keyEvents?.length),
     })
   }
 

@@ -11,10 +11,11 @@ import { messageDirection } from '../diagram/arrows.js'
 import { drawAnnotations, drawBackground, drawBands, drawLifelines, drawPendingArea } from '../diagram/draw-scene.js'
 import { drawArrow, drawLabel, drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { TOP_PADDING } from '../diagram/scene.js'
+import { wrapText } from '../diagram/text-fit.js'
 import { Keyframes } from './keyframes.js'
 import { element as make } from './markup.js'
 import { LINE_OVERHANG } from './excerpt.js'
-import { wrapText } from './text-width.js'
+import { estimateTextWidth } from './text-width.js'
 import { mergeFrames } from './merge-frames.js'
 import { buildCaption, getCaptionIndex } from '../model/captions.js'
 
@@ -56,7 +57,7 @@ export class AnimatedPicture {
     this.#captions = captioned.map(({ doneTime, caption }, i) => ({
       from: doneTime,
       to: captioned[i + 1]?.doneTime ?? end,
-      lines: wrapText(caption, m.width - this.#captionX - 14, CAPTION_FONT_SIZE * m.scale),
+      lines: wrapText(caption, m.width - this.#captionX - 14, CAPTION_FONT_SIZE * m.scale, estimateTextWidth),
     }))
   }
 

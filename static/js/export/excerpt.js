@@ -13,8 +13,9 @@ import { pendingRowsHeight, planPendingRows } from '../diagram/pending-rows.js'
 import { nowLineY } from '../diagram/layout.js'
 import { computeMetrics } from '../diagram/metrics.js'
 import { TOP_PADDING } from '../diagram/scene.js'
+import { truncateText } from '../diagram/text-fit.js'
 import { listPendingMessages } from '../model/pending.js'
-import { estimateTextWidth, truncateText } from './text-width.js'
+import { estimateTextWidth } from './text-width.js'
 
 /** The maximum number of rows in an image. A taller image would be unreadable. @internal */
 export const MAX_ROWS = 2000
@@ -119,7 +120,13 @@ export function cropScene(scene, { m, showsPending, bottom }) {
   const sectionEvents = new Set(scene.bands.map(b => b.seq))
   const bands = scene.bands.map(b => ({
     ...b,
-    title: truncateText(b.title, m.width - 24 - estimateTextWidth(`${b.number} · `, m.fontSize, 600), m.fontSize, 600),
+    title: truncateText(
+      b.title,
+      m.width - 24 - estimateTextWidth(`${b.number} · `, m.fontSize, 600),
+      m.fontSize,
+      estimateTextWidth,
+      600,
+    ),
   }))
   const rows = scene.rows.filter(r => !sectionEvents.has(r.seq))
   return showsPending

@@ -23,6 +23,7 @@ import {
   formatStatusLine,
   headerName,
   headerSize,
+  headerTerm,
   headerWidth,
   nodeIconName,
   stateName,
@@ -394,13 +395,13 @@ function drawHeader(n, width, m, { partitioned, memberStatuses }) {
       shape(17, 18.5),
       drawText(make, name, 30, 18.5, 13, nameStyle),
       ...(width > 112 ? drawOverridesIcon(n, 40 + m.measure(name, 13, 600), 18.5) : []),
-      ...drawTermChip(n, `t${n.term}`, width - 7, 18.5, 11, m, 'end'),
+      ...drawTermChip(n, headerTerm(n, width), width - 7, 18.5, 11, m, 'end'),
     ]
   const middle = { ...nameStyle, 'text-anchor': 'middle' }
   return [
     box,
     ...(size === 'mid' ? [shape(12, 15)] : []),
     drawText(make, name, size === 'mid' ? width / 2 + 7 : width / 2, 15, 12, middle),
-    ...drawTermChip(n, width < 34 ? `${n.term}` : `t${n.term}`, width / 2, 36, 11, m, 'middle'),
+    ...drawTermChip(n, headerTerm(n, width), width / 2, 36, 11, m, 'middle'),
   ]
 }

@@ -1,26 +1,25 @@
 /**
  * Draws the pending messages at the bottom of an exported diagram.
  *
- * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').State} State
  * @typedef {import('../diagram/metrics.js').Metrics} Metrics
  * @typedef {import('../diagram/scene.js').Scene} Scene
  * @typedef {import('./markup.js').SvgNode} SvgNode
  */
 import { drawChip, drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { formatNowLabel } from '../diagram/pending-rows.js'
 import { HANDLE_ICONS, handleIconName } from '../diagram/symbols.js'
 import { messageFamily } from '../model/format.js'
 import { element as make } from './markup.js'
 
 /**
- * Draws an icon for each pending message, and the "now" label above them.
+ * Draws an icon for each pending message, and the label that counts them.
  * @param {Scene} scene
- * @param {{m: Metrics, cursor: number, journal: Journal, state: State}} view
+ * @param {{m: Metrics, state: State}} view
  * @returns {SvgNode[]}
  */
-export function drawPendingHandles(scene, { m, cursor, journal, state }) {
-  const time = state.t ? ` · ${Math.round(state.t)} ms` : ''
-  const text = `${cursor < journal.length ? `event ${cursor}` : 'now'}${time}`
+export function drawPendingHandles(scene, { m, state }) {
+  const text = formatNowLabel(scene.pendingCount, state.t, m)
   const w = Math.ceil(m.measure(text, m.smallFontSize, 600)) + 18
   const style = { rect: { fill: '--accent' }, text: { fill: '--on-accent', 'font-weight': 600 } }
   const omittedLabel = scene.omittedCount

@@ -40,6 +40,7 @@
 import { drawScene } from '../diagram/draw-scene.js'
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { layoutDiagram } from '../diagram/layout.js'
+import { truncateText } from '../diagram/text-fit.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { drawHeaders, drawNodeCards, headersHeight, nodeCardsHeight } from './node-cards.js'
 import { LINE_OVERHANG, cropScene, describeExcerpt, selectExcerpt } from './excerpt.js'
@@ -47,7 +48,7 @@ import { drawLegend } from './legend.js'
 import { element as make, serializeSvg } from './markup.js'
 import { AnimatedPicture } from './animation.js'
 import { FONT, THEMES } from './themes.js'
-import { estimateTextWidth, truncateText } from './text-width.js'
+import { estimateTextWidth } from './text-width.js'
 import { drawPendingHandles } from './pending-handles.js'
 
 export const WIDTH_LIMITS = { min: 480, max: 2400 }
@@ -160,7 +161,7 @@ function drawTitle(title, subtitle, violations, m) {
   let height = title || subtitle || violations.length ? 8 * m.scale : 0
   if (title) {
     elements.push(
-      drawText(make, truncateText(title, maxWidth, large, 600), 14, height + large * 0.8, large, {
+      drawText(make, truncateText(title, maxWidth, large, estimateTextWidth, 600), 14, height + large * 0.8, large, {
         fill: '--text',
         'font-weight': 600,
       }),
@@ -171,7 +172,9 @@ function drawTitle(title, subtitle, violations, m) {
   for (const { invariant, event } of violations)
     lines.push({ text: `${invariant} is violated at event ${event}`, fill: '--warn' })
   for (const { text, fill } of lines) {
-    elements.push(drawText(make, truncateText(text, maxWidth, small, 400), 14, height + small * 0.7, small, { fill }))
+    elements.push(
+      drawText(make, truncateText(text, maxWidth, small, estimateTextWidth), 14, height + small * 0.7, small, { fill }),
+    )
     height += small * 1.6
   }
   return { elements, height }

@@ -32,39 +32,3 @@ function charWidth(code) {
   if (code === MIDDLE_DOT) return 32
   return code < 0x500 ? 90 : code < 0x10000 ? 105 : 140
 }
-
-/**
- * @param {string} text
- * @param {number} maxWidth
- * @param {number} size
- * @param {number} weight
- * @returns {string} the text, truncated with an ellipsis if it is wider than `maxWidth` pixels
- */
-export function truncateText(text, maxWidth, size, weight) {
-  if (estimateTextWidth(text, size, weight) <= maxWidth) return text
-  const chars = [...text]
-  let [low, high] = [0, chars.length]
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2)
-    if (estimateTextWidth(`${chars.slice(0, middle).join('')}…`, size, weight) <= maxWidth) low = middle
-    else high = middle - 1
-  }
-  return `${chars.slice(0, low).join('').trimEnd()}…`
-}
-
-/**
- * @param {string} text
- * @param {number} maxWidth
- * @param {number} size
- * @returns {string[]} the text wrapped into lines of at most `maxWidth` pixels
- */
-export function wrapText(text, maxWidth, size) {
-  const [first, ...others] = text.split(' ')
-  const lines = [first]
-  for (const word of others) {
-    const longer = `${lines[lines.length - 1]} ${word}`
-    if (estimateTextWidth(longer, size) > maxWidth) lines.push(word)
-    else lines[lines.length - 1] = longer
-  }
-  return lines.map(line => truncateText(line, maxWidth, size, 400))
-}

@@ -55,7 +55,7 @@ export const isReply = m => MESSAGES[m.y].reply ?? false
 export const messageDisplayName = m => findMessageFormat(m).spoken
 
 /** @param {Message} m @returns {number} the term that the message carries, or -1 if its type has no term */
-const messageTerm = m =>
+export const messageTerm = m =>
   isClient(m.f) || isClient(m.o) || !MESSAGES[m.y].fields.some(([key]) => key === 't') ? -1 : (m.t ?? 0)
 
 /**

@@ -1,0 +1,66 @@
+/**
+ * Filters a run by node, message type and term.
+ *
+ * @typedef {import('./types.js').Event} Event
+ * @typedef {import('./types.js').Message} Message
+ *
+ * @typedef {object} RunFilter  The conditions that an event or message must all meet. An absent condition always holds.
+ * @property {number} [node]  The ID of a node or client.
+ * @property {import('./types.js').MessageType} [type]  A request type, which also matches its replies.
+ * @property {number} [term]
+ */
+import { messageTerm } from './format.js'
+import { nodeName } from './names.js'
+import { MESSAGES } from './schema.js'
+
+const MESSAGE_TYPES = /** @type {import('./types.js').MessageType[]} */ (Object.keys(MESSAGES))
+
+/** The message types that a filter can select. */
+export const REQUEST_TYPES = MESSAGE_TYPES.filter(type => !MESSAGES[type].reply)
+
+/** Maps each message type to the type of its request. The schema lists each reply directly after its request. */
+const REQUEST_TYPE_OF = new Map(MESSAGE_TYPES.map((y, i) => [y, MESSAGES[y].reply ? MESSAGE_TYPES[i - 1] : y]))
+
+/**
+ * @param {RunFilter | null | undefined} filter
+ * @param {RunFilter} change  The conditions to replace. An undefined value removes its condition.
+ * @returns {RunFilter | null} the changed filter, or null if it has no conditions left
+ */
+export function updateFilter(filter, change) {
+  const conditions = Object.entries({ ...filter, ...change }).filter(([, value]) => value !== undefined)
+  return conditions.length ? Object.fromEntries(conditions) : null
+}
+
+/**
+ * @param {RunFilter} filter
+ * @param {Message} m
+ * @param {number} defaultTerm  The term to assume if the message has none, such as a client request.
+ */
+export function matchesMessage({ node, type, term }, m, defaultTerm) {
+  if (node !== undefined && m.f !== node && m.o !== node) return false
+  if (type !== undefined && REQUEST_TYPE_OF.get(m.y) !== type) return false
+  return term === undefined || term === (messageTerm(m) < 0 ? defaultTerm : messageTerm(m))
+}
+
+/**
+ * Reports whether an event passes the filter. An event passes if it sends or affects a matching message. Unless the
+ * filter selects a message type, the event also passes if it happens at the selected node in the selected term. An
+ * event that belongs to no node, such as a partition, concerns every node.
+ * @param {RunFilter} filter
+ * @param {Event} e
+ * @param {import('./journal.js').Journal} journal
+ * @param {number} term  The term of the event's node after the event, or the highest term if the event has no node.
+ */
+export function matchesEvent(filter, e, journal, term) {
+  if (e.m && matchesMessage(filter, journal.message(e.m).message, term)) return true
+  if (e.new?.some(m => matchesMessage(filter, m, term))) return true
+  return (
+    filter.type === undefined &&
+    (filter.node === undefined || !e.at || e.at === filter.node) &&
+    (filter.term === undefined || filter.term === term)
+  )
+}
+
+/** @param {RunFilter} filter @returns {string} a summary such as "N-2, AppendEntries, term 3" */
+export const describeFilter = ({ node, type, term }) =>
+  [node && nodeName(node), type && MESSAGES[type].name, term !== undefined && `term ${term}`].filter(Boolean).join(', ')
