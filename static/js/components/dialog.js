@@ -53,7 +53,8 @@ export class Dialog extends Component {
     super.connectedCallback()
     const dialog = this.dialog
     dialog.addEventListener('close', () => this.#handleClose())
-    dialog.addEventListener('keydown', event => event.stopPropagation())
+    // A dialog that has just closed can keep the focus for another frame, and must not swallow the page's shortcuts.
+    dialog.addEventListener('keydown', event => dialog.open && event.stopPropagation())
     dialog.showModal()
     const first =
       dialog.querySelector('[autofocus]') ?? dialog.querySelector(INITIAL_FOCUS_SELECTOR) ?? dialog.querySelector('h2')

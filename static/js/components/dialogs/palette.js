@@ -212,7 +212,7 @@ class Palette extends Dialog {
 
   /** @param {KeyboardEvent} event */
   #handleKey(event) {
-    if (event.isComposing) return
+    if (event.isComposing || !this.dialog.open) return
     const active = this.#active
     const offset = { ArrowDown: 1, ArrowUp: -1 }[event.key]
     const { length } = this.#options
