@@ -20,14 +20,11 @@ import './components/menu.js'
 import './components/message.js'
 import './components/node.js'
 import './components/key-events-switch.js'
-import './components/section-text.js'
 import './components/quorum.js'
-import './components/scenario.js'
 import './components/toasts.js'
 import './components/playback-bar.js'
 import './lesson/question-card.js'
 import './screens/home.js'
-import './screens/player.js'
 import './screens/playground.js'
 import './screens/presentation-screen.js'
 import './screens/screen.js'
@@ -35,7 +32,6 @@ import './screens/screen.js'
 /** The custom elements that chunks/tools.js defines. */
 const TOOL_ELEMENTS = [
   'rp-catalog',
-  'rp-challenge',
   'rp-client',
   'rp-compact-dialog',
   'rp-compare-dialog',
@@ -50,17 +46,18 @@ const TOOL_ELEMENTS = [
   'rp-new-cluster-dialog',
   'rp-node-config-dialog',
   'rp-palette',
+  'rp-race',
   'rp-rejoin-dialog',
   'rp-rename-dialog',
   'rp-search',
   'rp-settings',
   'rp-share-dialog',
-  'rp-solved',
   'rp-table',
   'rp-violation',
 ]
 
 registerChunk(TOOL_ELEMENTS, { name: 'tools', label: 'this part of the page', load: () => import('./chunks/tools.js') })
+registerChunk(['rp-player'], { name: 'player', label: 'the player', load: () => import('./chunks/player-chunk.js') })
 registerChunk(['rp-class-page'], { name: 'class', label: 'the class page', load: () => import('./chunks/class.js') })
 registerChunk(['rp-editor'], {
   name: 'scenario-editor',
@@ -100,11 +97,11 @@ function applyRoute() {
   } else if (route.page === 'run') {
     void app.openLink({ run: route.id })
   } else if (route.page === 'scenario') {
-    void app.openLink({ scenario: route.name })
+    app.openScenario(route.name)
   } else if (route.page === 'session') {
     if (route.session !== store.view.session || route.key !== store.view.key || store.view.page !== 'session')
       app.openSession(route.session, route.key)
-    if (history.state?.sessionScreen) store.set({ sessionScreen: history.state.sessionScreen })
+    store.set({ sessionScreen: history.state?.sessionScreen ?? 'playground' })
   } else {
     void app.startSession({}, true)
   }

@@ -106,10 +106,34 @@ export class AppPage {
     await this.waitForPending()
   }
 
-  /** Skips to the end of the open scenario. */
+  /** Opens the current scenario in the playground, unless it is already there. */
+  async openInPlayground() {
+    const button = this.button('Open in playground')
+    await button.or(this.page.locator('rp-playground main')).waitFor()
+    if (await button.isVisible()) await button.click()
+    await this.page.locator('rp-playground main').waitFor()
+  }
+
+  /** Plays the open scenario to its end in the playground. */
   async skipAll() {
-    await this.button('Skip all').click()
-    await this.waitForText(/^Scenario complete\./)
+    await this.openInPlayground()
+    await this.page.evaluate(async () => {
+      const { app } = /** @type {import('../../static/js/components/component.js').Component} */ (
+        document.querySelector('rp-screen')
+      )
+      await app.skipToEnd()
+      await new Promise(next => requestAnimationFrame(() => requestAnimationFrame(next)))
+    })
+  }
+
+  /** The player's primary button. */
+  get primaryButton() {
+    return this.page.locator('.player-actions .primary')
+  }
+
+  /** Waits until the player has finished loading and playing its step. */
+  async waitForStep() {
+    await this.page.locator('.player-stage[aria-busy="false"]').waitFor()
   }
 
   /** Sends a client command to `node`. @param {number} node @param {string} command */

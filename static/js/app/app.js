@@ -8,7 +8,8 @@ import { explainCause } from '../model/causes.js'
 import { toSentence } from '../model/format.js'
 import { Session } from './session.js'
 import { SESSION_DEFAULTS } from './store.js'
-import { navigate } from './route.js'
+import { readHistoryPosition } from './player-history.js'
+import { formatRoute, navigate, parseRoute } from './route.js'
 import { Viewer } from './viewer.js'
 
 /** @typedef {import('./store.js').Store} Store */
@@ -16,6 +17,16 @@ import { Viewer } from './viewer.js'
 /** @typedef {import('../net/wire.js').DoneFrame} DoneFrame */
 /** @typedef {import('../model/types.js').Action} Action */
 /** @typedef {import('../model/causes.js').WhyTarget} WhyTarget */
+/** @typedef {import('../net/wire.js').Scenario} Scenario */
+/** @typedef {{label: string, run: () => void}} PlayerAction */
+/**
+ * The hooks through which a page that contains the player changes its behavior.
+ * @typedef {object} PlayerHost
+ * @property {PlayerAction} [back]  Replaces the link to the catalog.
+ * @property {(scenario: Scenario) => PlayerAction} [next]  Replaces "Next challenge" and "Next lesson".
+ * @property {(solution: {scenario: Scenario, branch: number, stars: number, moves: number}) => void} [onSolved]  Called
+ *   once for each solution that the user finds.
+ */
 
 export class App extends Viewer {
   /** @type {Session|null} */
@@ -28,6 +39,8 @@ export class App extends Viewer {
    * @type {((request: SessionRequest) => Promise<boolean>)|null}
    */
   startClassRun = null
+  /** Replaces the player's navigation. A class sets it to keep its students in the class. @type {PlayerHost|null} */
+  playerHost = null
 
   /** @param {Store} store */
   constructor(store) {
@@ -38,8 +51,13 @@ export class App extends Viewer {
     })
   }
 
-  /** Connects to an existing session. @param {string} session @param {string} key */
-  openSession(session, key) {
+  /**
+   * Connects to an existing session.
+   * @param {string} session
+   * @param {string} key
+   * @param {import('./store.js').SessionScreen} [sessionScreen]
+   */
+  openSession(session, key, sessionScreen = 'playground') {
     this.closeSession()
     const openedFromLink = this.#linkTarget.session === session
     const cursor = openedFromLink ? this.#linkTarget.cursor : 0
@@ -49,6 +67,7 @@ export class App extends Viewer {
       page: 'session',
       session,
       key,
+      sessionScreen,
       openedFromLink,
       viewKey: '',
       revision: this.store.view.revision + 1,
@@ -75,7 +94,9 @@ export class App extends Viewer {
     const originalHash = location.hash
     try {
       const { session, key } = await api.createSession(request)
-      if (location.hash === originalHash) navigate({ page: 'session', session, key }, replace)
+      if (location.hash !== originalHash) return true
+      navigate({ page: 'session', session, key }, replace)
+      if (request.source) history.replaceState({ sessionScreen: 'player' }, '') // An author previews the reader's screen.
       return true
     } catch (error) {
       this.showToast(api.errorMessage(error), 'warn')
@@ -84,7 +105,26 @@ export class App extends Viewer {
   }
 
   /**
-   * Creates a session from a shared run or a catalog scenario and navigates to it. On failure, the page shows the
+   * Opens a catalog scenario in the player. If the history entry has shown the scenario before, its session continues,
+   * unless the server has discarded it.
+   * @param {string} name
+   */
+  openScenario(name) {
+    const saved = readHistoryPosition()
+    const { view } = this.store
+    if (this.#session && saved?.session === view.session) return this.store.set({ sessionScreen: 'player' })
+    if (!saved?.key) return void this.openLink({ scenario: name })
+    this.openSession(saved.session, saved.key, 'player')
+    const stop = this.store.subscribe(() => {
+      const isCurrent = view.page === 'session' && view.session === saved.session
+      if (isCurrent && !view.branches && view.connection !== 'ended') return
+      stop()
+      if (isCurrent && !view.branches) void this.openLink({ scenario: name })
+    })
+  }
+
+  /**
+   * Creates a session from a shared run or a catalog scenario and opens it. On failure, the page shows the
    * error and leaves the URL unchanged so that the user can correct it.
    * @param {{link: string}|{run: string}|{scenario: string}} request
    */
@@ -95,7 +135,8 @@ export class App extends Viewer {
     try {
       const { session, key, cursor = 0 } = await api.createSession(request)
       if (location.hash !== originalHash) return
-      if (!('scenario' in request)) this.#linkTarget = { session, cursor: Math.max(1, cursor) }
+      if ('scenario' in request) return this.openSession(session, key, 'player')
+      this.#linkTarget = { session, cursor: Math.max(1, cursor) }
       navigate({ page: 'session', session, key }, true)
     } catch (error) {
       if (location.hash === originalHash) this.store.set({ linkError: api.errorMessage(error) })
@@ -143,21 +184,10 @@ export class App extends Viewer {
     return this.#actionQueue.act(action)
   }
 
-  /**
-   * Advances the scenario's script by one step, by one section or to the end.
-   * @param {'step'|'section'|'end'} to
-   * @returns {Promise<DoneFrame|null>}
-   */
-  async advanceScript(to) {
-    this.playback.pause()
-    const done = await this.#actionQueue.advanceScript(to)
-    // An `expect` step changes nothing visible, so run it immediately instead of waiting for another click.
-    return done && to === 'step' && this.#isExpectStepNext() ? this.advanceScript(to) : done
-  }
-
-  #isExpectStepNext() {
-    const { section = 0, step = 0, repeated } = this.store.branch?.info.script ?? {}
-    return Boolean((repeated ?? this.store.view.scenario?.sections[section - 1]?.steps[step])?.expect)
+  /** Also plays the rest of the scenario's script, if there is one. @override */
+  async skipToEnd() {
+    await super.skipToEnd()
+    if (this.store.followsScript && !this.store.disabledReason) await this.#actionQueue.advanceScript('end')
   }
 
   /**
@@ -182,7 +212,7 @@ export class App extends Viewer {
       async frame => {
         if (!session || session !== this.#session) return null
         const done = await session.request(frame)
-        if (done?.branch && done.branch !== frame.branch) {
+        if (done?.branch && done.branch !== frame.branch && this.store.view.sessionScreen !== 'player') {
           const name = this.store.view.branches?.get(done.branch)?.info.name
           this.showToast(`Created a new branch${name ? `, “${name}”` : ''}. The original run is unchanged.`)
         }
@@ -231,11 +261,16 @@ export class App extends Viewer {
   }
 
   /**
-   * Shows the open session on another screen. The history entry records the choice, so that a reload keeps it.
+   * Shows the open session on another screen. Leaving #/scenario/NAME adds a history entry, so that the browser's Back
+   * button returns to the player. Elsewhere the current entry records the screen, so that a reload keeps it.
    * @param {import('./store.js').SessionScreen} sessionScreen
    */
   showSessionScreen(sessionScreen) {
-    history.replaceState({ sessionScreen }, '')
+    const { session, key } = this.store.view
+    if (sessionScreen === 'player' && history.state?.openedFromPlayer) return history.back()
+    if (sessionScreen === 'playground' && parseRoute(location.hash).page === 'scenario')
+      history.pushState({ openedFromPlayer: true }, '', formatRoute({ page: 'session', session, key }))
+    else history.replaceState({ ...history.state, sessionScreen }, '')
     this.store.set({ sessionScreen })
     this.showPanel('cluster')
   }

@@ -8,7 +8,7 @@ import { RULES } from '../model/schema-rules.js'
 import { GOALS } from '../model/schema-search.js'
 import { scoreMatch, splitWords } from '../model/text-search.js'
 import { listActionCommands } from './action-commands.js'
-import { saveAsScenario } from './drafts.js'
+import { canEditScenarioCopy, editScenarioCopy, saveAsScenario } from './drafts.js'
 import { EXPORT_FORMATS, downloadExport } from './exports.js'
 import { listShortcuts } from './keys.js'
 import { navigate } from './route.js'
@@ -61,8 +61,7 @@ export function listCommands(app, openDialog, scenarios = [], query = '') {
   const hasRun = app.store.view.page === 'session' && Boolean(app.store.branch)
   const runCommands = hasRun
     ? [
-        ...listActionCommands(app, openDialog),
-        ...listPlaybackCommands(app, query),
+        ...(app.store.isGuided ? [] : [...listActionCommands(app, openDialog), ...listPlaybackCommands(app, query)]),
         ...listViewCommands(app),
         ...listBranchCommands(app, openDialog),
         ...listModelCheckerCommands(app),
@@ -231,6 +230,12 @@ function listShareCommands(app, openDialog) {
       run: () => openDialog('rp-image-export-dialog'),
     },
     { label: 'Save as a scenario…', keywords: 'export editor record', run: () => void saveAsScenario(app) },
+    {
+      label: 'Edit a copy of this scenario',
+      keywords: 'editor source',
+      hidden: !canEditScenarioCopy(app),
+      run: () => void editScenarioCopy(app, app.store.view.scenario?.name ?? ''),
+    },
     ...EXPORT_FORMATS.map(({ format, label, extension }) => ({
       label: `Export: ${label}`,
       detail: `.${extension}`,

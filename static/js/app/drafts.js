@@ -91,3 +91,10 @@ async function fetchAndOpenInEditor(app, fetchSource) {
     app.showToast(api.errorMessage(error), 'warn')
   }
 }
+
+/** The name that the server gives to a scenario that is not in the catalog. */
+const CUSTOM_SCENARIO_NAME = 'scenario'
+
+/** Reports whether the open scenario is in the catalog, and the user is free to leave it for the editor. @param {App} app */
+export const canEditScenarioCopy = ({ store: { view }, playerHost }) =>
+  view.scenario !== null && view.scenario.name !== CUSTOM_SCENARIO_NAME && !playerHost

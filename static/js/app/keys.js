@@ -29,7 +29,14 @@ function listViewerShortcuts(app) {
   const atStart = cursor <= (store.branch?.landmarks.start ?? 0) ? 'this is the start of the run' : ''
   const atEnd = store.atEnd ? 'this is the end of the run' : ''
   /** @type {(label: string, shortcut: string, run: () => void, rest?: Partial<Command>) => Shortcut} */
-  const define = (label, shortcut, run, rest) => ({ group: 'Playback', label, shortcut, run, hidden: noRun, ...rest })
+  const define = (label, shortcut, run, rest) => ({
+    group: 'Playback',
+    label,
+    shortcut,
+    run,
+    hidden: noRun || store.isGuided,
+    ...rest,
+  })
   const inPresentation = /** @type {const} */ ({ group: 'View', hidden: noRun || !presenting })
   return [
     define('Play or pause', 'Space', () => app.togglePlay(), { detail: playing ? 'Playing' : '', keywords: 'stop' }),
@@ -38,7 +45,10 @@ function listViewerShortcuts(app) {
     define('Previous key event', 'Shift ←', () => app.seekKeyEvent(-1), { disabledReason: atStart }),
     define('Next key event', 'Shift →', () => app.seekKeyEvent(1), { disabledReason: atEnd }),
     define('Go to start', 'Home', () => app.seek(0), { disabledReason: atStart, keywords: 'first rewind' }),
-    define('Go to end', 'End', () => app.seek(store.length), { disabledReason: atEnd, keywords: 'last' }),
+    define('Go to end', 'End', () => void app.skipToEnd(), {
+      disabledReason: store.followsScript ? '' : atEnd,
+      keywords: 'last skip all scenario',
+    }),
     define('Close the panel', 'Esc', () => app.showPanel('cluster'), { group: 'View', hidden: panel === 'cluster' }),
     define('Present', 'P', () => setPresenting(app, !presenting), {
       group: 'View',
@@ -68,7 +78,7 @@ export function getDeliverAllCommand(app) {
     label: 'Deliver all',
     keywords: 'messages drain',
     shortcut: 'G',
-    hidden: store.view.page !== 'session' || !store.branch,
+    hidden: store.view.page !== 'session' || !store.branch || store.isGuided,
     disabledReason,
     run: () => (disabledReason ? app.showToast(toSentence(disabledReason), 'warn') : void app.act(action)),
   }

@@ -63,6 +63,10 @@ function reloadIfChanged(app, before) {
  */
 async function restartScenario(app, { name, file }) {
   const { view, atEnd, branch } = app.store
+  if (parseRoute(location.hash).page === 'scenario') {
+    await app.openLink({ scenario: name }) // The history entry restores the player's step.
+    return app.showToast(`Reloaded ${file}.`)
+  }
   const { session, cursor } = view
   const { section = 0, step = 0 } = branch?.info.script ?? {}
   if (!(await app.startSession({ scenario: name, section, step }, true))) return

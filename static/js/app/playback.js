@@ -37,6 +37,11 @@ const REDUCED_MOTION_STEP_MS = 10
 /** If the user prefers reduced motion, the display updates at most once in this many real milliseconds. */
 const REDUCED_MOTION_INTERVAL_MS = 200
 
+/** `playTo` takes about this many real milliseconds at most. */
+const MAX_RANGE_MS = 7000
+/** `playTo` skips steps so that it shows at most this many. */
+const MAX_RANGE_STEPS = 100
+
 /**
  * Returns the next step of playback. @internal
  * @param {Store} store
@@ -166,6 +171,31 @@ export class Playback {
     void this.#runPlaybackLoop(++this.#generation)
   }
 
+  /** Plays the recorded events from the cursor to event `end`. The more there are, the faster they play. @param {number} end */
+  playTo(end) {
+    this.#store.set({ playing: true })
+    void this.#playRange(++this.#generation, end)
+  }
+
+  /** @param {number} run @param {number} end */
+  async #playRange(run, end) {
+    const { branch, view, state } = this.#store
+    if (!branch || !state) return
+    const all = [...branch.landmarks.stops.filter(seq => seq > view.cursor && seq < end), end]
+    const stride = Math.ceil(all.length / MAX_RANGE_STEPS)
+    const stops = all.filter((seq, i) => seq > view.cursor && (seq === end || i % stride === 0))
+    const speed = Math.max(view.speed, (((branch.journal.event(end).t ?? 0) - state.t) * 1000) / MAX_RANGE_MS)
+    for (const seq of stops) {
+      const { t: until = 0 } = branch.journal.event(seq)
+      const { run: timersRun, t: now } = this.#store.state ?? state
+      if (timersRun && until > now) await this.#animateTime(run, until, speed)
+      else await sleep(Math.min(STEP_DELAY_MS, MAX_RANGE_MS / stops.length))
+      if (run !== this.#generation) return
+      this.#controls.seek(seq)
+    }
+    this.pause({ keepCursor: true })
+  }
+
   /**
    * Stops playback. The cursor skips any uneventful prefetched events, so that the user's next action extends the run
    * instead of starting a branch.
@@ -254,15 +284,16 @@ export class Playback {
    * Animates the displayed time up to the simulated time `until`, unless playback is paused first.
    * @param {number} run
    * @param {number} until
+   * @param {number} [fixedSpeed] The speed to use instead of the user's, in simulated milliseconds per second.
    */
-  async #animateTime(run, until) {
+  async #animateTime(run, until, fixedSpeed) {
     const from = this.#store.state?.t ?? 0
     if (until <= from) return
     const started = performance.now()
     const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches
     await new Promise((/** @type {(done?: undefined) => void} */ done) => {
       const frame = () => {
-        const { speed } = this.#store.view
+        const speed = fixedSpeed ?? this.#store.view.speed
         const elapsed = performance.now() - started
         if (from + (elapsed * speed) / 1000 >= until || run !== this.#generation) {
           done()

@@ -1,16 +1,19 @@
 // Finds the lesson question at the cursor and checks answers to it.
 
 import { nodeName } from '../model/names.js'
+import { recordAnswer } from './progress.js'
 
 /** @typedef {import('./store.js').Store} Store */
+/** @typedef {import('../net/wire.js').Scenario} Scenario */
 /** @typedef {import('../net/wire.js').Question} Question */
 /** @typedef {{choice: number}|{node: number}|{message: number}} Answer */
 /**
- * An unanswered question at the cursor.
+ * A question that the script has reached.
  * @typedef {object} OpenQuestion
  * @property {string} key  Identifies the question within its scenario, as "section.step".
  * @property {Question} question
  * @property {number} message  The id of the correct message, or 0 if the question does not ask for a message.
+ * @property {number} seq  The event after which the question is asked.
  * @property {number} number  The question's position among the scenario's questions, starting at 1.
  * @property {number} total  The number of questions in the scenario.
  */
@@ -19,22 +22,71 @@ import { nodeName } from '../model/names.js'
  */
 
 /**
- * Returns the unanswered question at the cursor, or null if there is none.
- * @param {Store} store
+ * Reports whether a question includes its answer. A student in a class receives only the prompt.
+ * @param {Question} question
+ */
+export const isAnswerable = ({ choices, node, message }) => Boolean(choices || node || message)
+
+/** @param {Scenario} scenario @param {string} key */
+function findInScenario(scenario, key) {
+  const [section, step] = key.split('.').map(Number)
+  return scenario.sections[section - 1]?.steps[step - 1]?.question
+}
+
+/**
+ * Returns the question with the given key, or null if the script has not reached it or its answer is hidden.
+ * @param {Scenario|null} scenario
+ * @param {import('../net/wire.js').ScriptProgress|undefined} script
+ * @param {string} key
  * @returns {OpenQuestion|null}
  */
-export function getQuestionAtCursor({ branch, view }) {
-  const { scenario, cursor, answers } = view
-  const asked = branch?.info.script?.asked?.findLast(position => position.seq === cursor)
+export function getQuestion(scenario, script, key) {
+  const asked = script?.asked?.find(({ section, step }) => `${section}.${step}` === key)
   if (!asked || !scenario || scenario.challenge) return null // A challenge starts after its scripted steps.
-  const key = `${asked.section}.${asked.step}`
-  const { question } = scenario.sections[asked.section - 1].steps[asked.step - 1]
-  if (!question || answers.has(key)) return null
-  if (!question.choices && !question.node && !question.message) return null // A student in a class receives only the prompt.
+  const question = findInScenario(scenario, key)
+  if (!question || !isAnswerable(question)) return null
   const all = scenario.sections.flatMap(({ steps }, section) =>
     steps.flatMap((step, i) => (step.question ? [`${section + 1}.${i + 1}`] : [])),
   )
-  return { key, question, message: asked.message ?? 0, number: all.indexOf(key) + 1, total: all.length }
+  return { key, question, seq: asked.seq, message: asked.message ?? 0, number: all.indexOf(key) + 1, total: all.length }
+}
+
+/** Returns the question at the cursor, whether or not it is answered. @param {Store} store */
+export function findQuestionAtCursor({ branch, view }) {
+  const script = branch?.info.script
+  const asked = script?.asked?.findLast(position => position.seq === view.cursor)
+  return asked ? getQuestion(view.scenario, script, `${asked.section}.${asked.step}`) : null
+}
+
+/** Returns the unanswered question at the cursor, or null if there is none. @param {Store} store */
+export function getQuestionAtCursor(store) {
+  const open = findQuestionAtCursor(store)
+  return open && !store.view.answers.has(open.key) ? open : null
+}
+
+/**
+ * Reports whether `answer` is the kind of answer that the question with the given key takes.
+ * @param {Scenario} scenario
+ * @param {string} key
+ * @param {Answer|null} answer
+ */
+export function isValidAnswer(scenario, key, answer) {
+  const question = findInScenario(scenario, key)
+  if (!question || !answer) return Boolean(question)
+  if ('choice' in answer) return answer.choice < (question.choices?.length ?? 0)
+  return Boolean('node' in answer ? question.node : question.message)
+}
+
+/**
+ * Closes a question and saves the reader's progress.
+ * @param {Store} store
+ * @param {OpenQuestion} open
+ * @param {Answer|null} answer  The reader's answer, or null to reveal the correct one without recording progress.
+ */
+export function submitAnswer(store, open, answer) {
+  const { scenario, answers } = store.view
+  if (answer && scenario) recordAnswer(scenario.name, open.number, checkAnswer(open, answer).right, open.total)
+  store.set({ answers: new Map([...answers, [open.key, answer]]), pickedAnswer: null })
 }
 
 /**
@@ -51,7 +103,7 @@ export function answerFromClick({ question, message }, { kind, id = 0, action })
 }
 
 /**
- * @param {OpenQuestion} open
+ * @param {Pick<OpenQuestion, 'question'|'message'>} open
  * @param {Answer} answer
  * @param {number} [to]  The recipient of the chosen message.
  * @returns {Verdict}
@@ -71,7 +123,7 @@ export function checkAnswer({ question, message }, answer, to = 0) {
 
 /**
  * Returns the correct answer with its explanation.
- * @param {OpenQuestion} open
+ * @param {Pick<OpenQuestion, 'question'|'message'>} open
  * @param {number} [to]  The recipient of the correct message.
  * @returns {Verdict}
  */

@@ -52,10 +52,11 @@
  * @property {ShownViolation|null} violation
  * @property {import('../model/run-filter.js').RunFilter|null} filter  Selects the events that the playground's diagram shows.
  * @property {KeyEvent[]|null} keyEvents  The events that the diagram and the timeline number, or null for none.
- * @property {ReadonlyMap<string, boolean>} answers  Maps the key of each answered lesson question to whether the
- *   answer was correct.
- * @property {import('./questions.js').Answer|null} pickedAnswer  The node or message that the user clicked to
- *   answer a question.
+ * @property {ReadonlyMap<string, import('./questions.js').Answer|null>} answers  Maps the key of each closed lesson
+ *   question to the user's answer, or to null if the correct answer was revealed instead.
+ * @property {import('./questions.js').Answer|null} pickedAnswer  The answer that the user has picked but not checked.
+ * @property {number|null} playerStep  The index of the player's step, or null until the player has opened.
+ * @property {number} revealedHints  The number of the challenge's hints that the user has asked for.
  * @property {number} comparedBranch  The id of the branch shown side by side with the current branch, or 0 for
  *   none.
  * @property {boolean} playing
@@ -109,9 +110,11 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
   filter: null,
   keyEvents: null,
   panel: 'cluster',
-  sessionScreen: 'player',
+  sessionScreen: 'playground',
   answers: new Map(),
   pickedAnswer: null,
+  playerStep: null,
+  revealedHints: 0,
   comparedBranch: 0,
   playing: false,
   virtualNow: null,
@@ -145,6 +148,7 @@ export class Store {
   #listeners = new Set()
   /** @type {Set<keyof View>} */
   #changed = new Set()
+  #isFlushing = false
 
   /**
    * Registers a listener and returns a function that unregisters it. Changes are batched, so the listener is called
@@ -166,11 +170,21 @@ export class Store {
     Object.assign(this.view, values)
   }
 
-  /** Notifies the listeners of pending changes immediately. */
+  /**
+   * Notifies the listeners of pending changes immediately. Listeners never run inside one another, so a call from a
+   * listener leaves the changes to the next microtask.
+   */
   flush() {
     const changed = this.#changed
+    if (this.#isFlushing || changed.size === 0) return
     this.#changed = new Set()
-    if (changed.size > 0) for (const listener of [...this.#listeners]) listener(changed)
+    this.#isFlushing = true
+    try {
+      // An earlier listener may have removed a later one, for example by replacing its component.
+      for (const listener of [...this.#listeners]) if (this.#listeners.has(listener)) listener(changed)
+    } finally {
+      this.#isFlushing = false
+    }
   }
 
   /**
@@ -219,6 +233,12 @@ export class Store {
     if (this.view.readOnlyReason) return this.view.readOnlyReason
     if (this.view.connection !== 'open') return 'The connection was lost. Reconnecting…'
     return ''
+  }
+
+  /** Whether the player is showing a scenario step by step, so that the user can neither act nor skip ahead. */
+  get isGuided() {
+    const { sessionScreen, presenting, scenario } = this.view
+    return sessionScreen === 'player' && !presenting && !scenario?.challenge
   }
 
   /** Whether the current branch has a scenario script with steps left to run. */

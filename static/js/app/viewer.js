@@ -43,6 +43,11 @@ export class Viewer {
     this.store.set({ cursor, followEnd: cursor >= this.store.length })
   }
 
+  /** Moves the cursor to the end of the run. */
+  async skipToEnd() {
+    this.seek(this.store.length)
+  }
+
   /** Moves the cursor one step backward or forward. @param {1|-1} direction */
   step(direction) {
     const { branch, view } = this.store

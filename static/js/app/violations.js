@@ -35,13 +35,14 @@ export function watchViolations(viewer) {
     closeStalePanels(store)
     const { branch, view } = store
     const { cursor, playing } = view
-    const passedFrom = playing || view.sessionScreen === 'player' ? previousCursor : cursor
+    const passedFrom = playing ? previousCursor : cursor
     previousCursor = cursor
     if (playing) store.set({ keyEvents: null })
     if (!branch) return
     const reached = listViolationsThrough(branch, cursor)
     const fresh = reached.find(({ event }) => event > passedFrom || !reported.has(branch.journal.event(event)))
     for (const { event } of reached) reported.add(branch.journal.event(event))
+    if (view.sessionScreen === 'player' && !view.presenting) return // The player opens the card in its last step.
     if (fresh && (playing || !view.violation)) void viewer.explainViolation(fresh.invariant)
   }
   store.subscribe(update)

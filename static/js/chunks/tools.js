@@ -1,5 +1,5 @@
-// The lazily loaded chunk with the less frequently used tools: the catalog, the model checker, challenges, branch
-// comparison, the table and client panels, the command palette, Settings, image export and most dialogs.
+// The lazily loaded chunk with the less frequently used tools: the catalog, the model checker, branch comparison,
+// the table and client panels, the command palette, Settings, image export and most dialogs.
 
 import '../components/client.js'
 import '../components/comparison.js'
@@ -18,6 +18,5 @@ import '../components/dialogs/share.js'
 import '../components/catalog.js'
 import '../components/table-panel.js'
 import '../components/violation-card.js'
-import '../lesson/challenge.js'
 import '../search/race-card.js'
 import '../search/search-panel.js'

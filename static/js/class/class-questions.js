@@ -27,7 +27,7 @@ function guessSubjectNode(text) {
 
 /**
  * Converts a lesson's question to a request that asks it of the whole class.
- * @param {import('../app/questions.js').OpenQuestion} open
+ * @param {Omit<import('../app/questions.js').OpenQuestion, 'seq'>} open
  * @returns {QuestionRequest}
  */
 export function questionFromLesson({ key, question, message }) {

@@ -63,7 +63,7 @@ async function closeQuestion(classroom, { id, shown, lesson }) {
   if (!(await classroom.request({ do: 'put-away', question: id })) || !shown) return
   const { app } = classroom
   const key = lesson && `${lesson.section}.${lesson.step}`
-  if (key) app.store.set({ answers: new Map([...app.store.view.answers, [key, true]]) })
+  if (key) app.store.set({ answers: new Map([...app.store.view.answers, [key, null]]) })
   app.togglePlay()
 }
 

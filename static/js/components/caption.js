@@ -22,8 +22,7 @@ class Caption extends Component {
     const caption = this.#throttle.captionToShow(branch.journal, cursor, playing)
     if (!caption) return [h('p', { class: 'caption-body muted' }, 'Nothing has happened yet.')]
     const event = branch.journal.event(caption.seq)
-    if (event.k === 'section')
-      return [h('p', { class: 'caption-body' }, h('strong', null, event.text), h('rp-section-text'))]
+    if (event.k === 'section') return [h('p', { class: 'caption-body' }, h('strong', null, event.text))]
     return [
       h(
         'p',
@@ -33,7 +32,6 @@ class Caption extends Component {
         ' ',
         caption.section && h('span', { class: 'caption-section' }, `${caption.section} `),
         caption.target && whyButton(this.app, caption.target, `Why did event ${caption.seq} happen?`),
-        h('rp-section-text'),
       ),
     ]
   }

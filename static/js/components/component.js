@@ -55,6 +55,7 @@ export class Component extends HTMLElement {
 
   /** @type {() => void} */
   #unsubscribe = () => {}
+  #isRendering = false
 
   /** @returns {App} */
   get app() {
@@ -83,9 +84,21 @@ export class Component extends HTMLElement {
     this.#unsubscribe()
   }
 
-  /** Renders the component and patches its DOM. */
+  /**
+   * Renders the component and patches its DOM. A call during rendering, such as from the blur handler of a removed
+   * element, is deferred until the DOM is consistent again.
+   */
   refresh() {
-    patch(this, this.render())
+    if (this.#isRendering) {
+      queueMicrotask(() => this.isConnected && this.refresh())
+      return
+    }
+    this.#isRendering = true
+    try {
+      patch(this, this.render())
+    } finally {
+      this.#isRendering = false
+    }
   }
 
   /** Returns the component's children as virtual DOM nodes. Subclasses override it. @returns {Child[]} */

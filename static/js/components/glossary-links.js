@@ -12,12 +12,14 @@ import { findGlossaryTerms } from '../model/glossary.js'
  * @param {string} text
  * @param {Set<GlossaryEntry>} [seen]  The terms that are already linked and should be skipped. Terms found in `text` are
  *   added to it.
+ * @param {number} [limit]  The size of `seen` at which no more terms are linked.
  * @returns {Child[]} The text, with the first occurrence of each term linked.
  */
-export function linkGlossaryTerms(text, seen) {
+export function linkGlossaryTerms(text, seen, limit = Infinity) {
+  let remaining = limit - (seen?.size ?? 0)
   return findGlossaryTerms(text, seen).map(piece =>
-    typeof piece === 'string'
-      ? noWrapNames(piece)
+    typeof piece === 'string' || remaining-- <= 0
+      ? noWrapNames(typeof piece === 'string' ? piece : piece.text)
       : h(
           'button',
           {
@@ -33,9 +35,10 @@ export function linkGlossaryTerms(text, seen) {
 
 /**
  * Returns a function that links each glossary term only at its first occurrence across all calls.
+ * @param {number} [limit]  The maximum number of links.
  * @returns {(text: string) => Child[]}
  */
-export function createGlossaryLinker() {
+export function createGlossaryLinker(limit) {
   const seen = new Set()
-  return text => linkGlossaryTerms(text, seen)
+  return text => linkGlossaryTerms(text, seen, limit)
 }

@@ -21,15 +21,13 @@ const SECTION_LABELS = {
  * Renders a scenario's description, which is expanded until the first section starts.
  * @param {import('../net/wire.js').Scenario} scenario
  * @param {SectionStatus[]} sections
- * @param {import('./vdom.js').Child} [extra]
  */
-export const renderDescription = (scenario, sections, extra) =>
+export const renderDescription = (scenario, sections) =>
   h(
     'details',
     { class: 'about small muted', open: sections.every(section => section.state === 'upcoming') },
     h('summary', null, 'About'),
     renderMarkdown(scenario.about, scenario, createGlossaryLinker()),
-    extra,
   )
 
 /** @param {Viewer} app @param {SectionStatus[]} sections @param {SectionStatus} [current] */
@@ -67,29 +65,29 @@ function renderSectionButton(app, section, isCurrent) {
 }
 
 /** @param {Viewer} app @param {SectionStatus} current */
-export function renderSectionText({ store }, current) {
-  const { section, number } = current
-  const { scenario } = store.view
-  // Hide unchecked expectations while the section has an unanswered question, because they could reveal the answer.
-  const hasOpenQuestion = section.steps.some(
-    (step, i) => step.question && !store.view.answers.has(`${number}.${i + 1}`),
-  )
-  const expectations = current.expectations.filter(item => !hasOpenQuestion || item.state !== 'pending')
-  const features = [...(section.tests ?? []), ...(section.uses ?? [])]
-  return h(
+export const renderSectionText = (app, current) =>
+  h(
     'section',
     { class: 'prose', 'aria-label': current.title },
-    renderMarkdown(section.prose ?? '', scenario, createGlossaryLinker()),
-    features.length > 0 &&
-      h(
-        'details',
-        { class: 'small' },
-        h('summary', null, `Raft features in this section`),
-        renderFeatureList('Demonstrated', section.tests, scenario),
-        renderFeatureList('Also used', section.uses, scenario),
-      ),
-    expectations.length > 0 && h('h3', null, 'Expectations'),
-    h('ul', { class: 'expectations' }, expectations.map(renderExpectation)),
+    renderMarkdown(current.section.prose ?? '', app.store.view.scenario, createGlossaryLinker()),
+    renderSectionDetails(app, current),
+  )
+
+/** Renders a section's Raft features and expectations behind a disclosure. @param {Viewer} app @param {SectionStatus} current */
+export function renderSectionDetails({ store }, { section, number, expectations }) {
+  const { scenario, answers } = store.view
+  // Features and expectations could reveal the answer to a question.
+  if (section.steps.some((step, i) => step.question && !answers.has(`${number}.${i + 1}`))) return null
+  return (
+    Boolean(section.tests?.length || section.uses?.length || expectations.length) &&
+    h(
+      'details',
+      { class: 'section-details small', key: number },
+      h('summary', null, 'What this section checks'),
+      h('ul', { class: 'expectations' }, expectations.map(renderExpectation)),
+      renderFeatureList('Demonstrated', section.tests, scenario),
+      renderFeatureList('Also used', section.uses, scenario),
+    )
   )
 }
 

@@ -52,7 +52,7 @@ export function handleStageEvents(element, app) {
  * @returns {boolean} Whether the click was used as an answer.
  */
 function answerQuestion({ store }, click) {
-  const open = store.view.sessionScreen === 'player' ? getQuestionAtCursor(store) : null
+  const open = store.view.presenting ? getQuestionAtCursor(store) : null
   const pickedAnswer = open && answerFromClick(open, click)
   if (pickedAnswer) store.set({ pickedAnswer })
   return Boolean(pickedAnswer)

@@ -1,55 +1,384 @@
-// The player for lessons, challenges and the other scenarios.
+// The player for lessons, challenges and the other scenarios. One column holds a step's text, its question and the
+// primary button, and the stage beside it shows the cluster or the sequence diagram.
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
-import { handleStageEvents } from '../components/stage-events.js'
-import { VIEW_MODEL_KEYS } from '../components/view-model.js'
-import { loadComponent } from '../components/lazy.js'
+import { CaptionThrottle } from '../components/caption-throttle.js'
+import { icon } from '../components/icons.js'
+import { renderScenarioErrorNotice } from '../components/scenario-errors.js'
 import { renderPanel } from '../components/side-panel.js'
-import { renderBrand } from '../components/site-header.js'
-import { renderViews } from '../components/views.js'
+import { handleStageEvents } from '../components/stage-events.js'
+import { VIEW_MODEL_KEYS, buildViewModel } from '../components/view-model.js'
+import { modelCheckerBranches } from '../app/branches.js'
+import { getChallengeStatus } from '../app/challenge-status.js'
+import { recordSolution } from '../app/progress.js'
+import { answerFromClick } from '../app/questions.js'
+import { navigate, parseViewMode } from '../app/route.js'
+import { countSolutionMoves } from '../lesson/challenge-view.js'
+import { isLesson, isReference } from '../lesson/lesson-steps.js'
+import { PlayerController } from '../lesson/player-controller.js'
+import { pickChoiceByLetter } from '../lesson/question-view.js'
+import { renderStepText } from '../lesson/step-text.js'
+
+/** @typedef {import('../lesson/lesson-steps.js').LessonPlan} LessonPlan */
+/** @typedef {import('../net/wire.js').Scenario} Scenario */
+/** @typedef {import('../components/icons.js').IconName} IconName */
+/** @typedef {{label: string, icon?: IconName, run?: (() => void)|false}} Control  A button. Without `run`, it is disabled. */
+
+const STAGE_EVENTS = ['rp-action', 'rp-select', 'rp-open-menu', 'rp-seek', 'rp-explain']
+
+/** @param {Control} control @param {string} classes */
+const renderControl = ({ label, icon: name, run }, classes) =>
+  h(
+    'button',
+    { class: classes, 'aria-disabled': run ? null : 'true', onclick: run || null },
+    name && icon(name),
+    h('span', { class: 'control-label' }, label),
+  )
 
 class Player extends Component {
-  static watchedKeys = stateKeys(...VIEW_MODEL_KEYS, 'breakpoint', 'viewMode', 'scenario', 'panel')
+  static watchedKeys = stateKeys(
+    ...VIEW_MODEL_KEYS,
+    'answers',
+    'breakpoint',
+    'localScenarios',
+    'panel',
+    'pendingRequests',
+    'pickedAnswer',
+    'playerStep',
+    'revealedHints',
+    'scenario',
+  )
+
+  #controller = new PlayerController(this.app)
+  #hasResumed = false
+  #captions = new CaptionThrottle(() => this.refresh())
+  /** The view that the user or the URL chose instead of the step's own. */
+  #chosenStage = parseViewMode(location.hash)
+  /** The IDs of the branches whose solutions are already recorded, or predate this screen. @type {Set<number>} */
+  #knownSolutions = new Set()
+  #resizeObserver = new ResizeObserver(() => this.#fitText())
+  /** Identifies the content for which the text was last fitted. */
+  #fittedContent = ''
+  /** @type {import('../components/vdom.js').Child[]} */
+  #lastRender = []
 
   constructor() {
     super()
-    handleStageEvents(this, this.app)
+    if (this.state.scenario?.challenge) handleStageEvents(this, this.app)
+    else for (const name of STAGE_EVENTS) this.addEventListener(name, event => this.#handleLessonClick(event))
+  }
+
+  connectedCallback() {
+    super.connectedCallback()
+    this.#resizeObserver.observe(this)
+    document.addEventListener('keydown', this, true) // Use the capture phase to precede the global shortcuts.
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback()
+    this.#resizeObserver.disconnect()
+    document.removeEventListener('keydown', this, true)
+    this.#captions.stop()
+    this.#controller.stop()
+    // The presenter moves through the run without steps, so the player then continues from the cursor.
+    if (this.state.presenting) this.#controller.forgetStep()
+  }
+
+  refresh() {
+    if (!this.#hasResumed && this.#controller.plan) {
+      this.#hasResumed = true
+      for (const { info } of this.state.branches?.list() ?? [])
+        if (info.attempt?.solved) this.#knownSolutions.add(info.id)
+      this.#controller.resume()
+    }
+    super.refresh()
+    if (!this.#controller.plan) return
+    this.#reportSolution()
+    if (!this.state.playing && this.state.sessionScreen === 'player') this.#controller.save()
+    const content = this.querySelector('.player-column')?.textContent ?? ''
+    if (content !== this.#fittedContent) this.#fitText()
+    this.#fittedContent = content
+  }
+
+  /** Tightens the text if it overflows, and makes it scrollable by keyboard if it still does. */
+  #fitText() {
+    const text = this.querySelector('.player-text')
+    if (!text?.parentElement) return
+    const overflows = () => text.scrollHeight > text.clientHeight + 1
+    text.parentElement.removeAttribute('data-dense')
+    text.parentElement.toggleAttribute('data-dense', overflows())
+    if (overflows()) text.setAttribute('tabindex', '0')
+    else text.removeAttribute('tabindex')
+    text
+      .querySelector('.challenge-hint:last-of-type, .answer.incorrect, .answer.correct')
+      ?.scrollIntoView({ block: 'nearest' })
+  }
+
+  /** Records the solution on the current branch, if the user has just found it. */
+  #reportSolution() {
+    const { store, playerHost } = this.app
+    const { scenario, access, branch: id } = this.state
+    const status = getChallengeStatus(store)
+    const { branch } = store
+    if (!status?.solvedAt || !scenario || !branch || access !== 'act' || this.#knownSolutions.has(id)) return
+    this.#knownSolutions.add(id)
+    if (modelCheckerBranches.has(branch) || status.solvedAt <= branch.info.at) return
+    const moves = countSolutionMoves(status)
+    recordSolution(scenario.name, status.stars, moves)
+    playerHost?.onSolved?.({ scenario, branch: id, stars: status.stars, moves })
+  }
+
+  /**
+   * Handles a click on the stage outside a challenge, where it can answer the question but cannot change the run.
+   * @param {Event} event
+   */
+  #handleLessonClick(event) {
+    const { type, detail } = /** @type {CustomEvent} */ (event)
+    const { plan, index, question } = this.#controller
+    if (plan?.isAsking(index)) {
+      const pickedAnswer = question && answerFromClick(question, detail)
+      if (!pickedAnswer) return
+      // A message that is clicked during playback may be gone by the time of the question.
+      if (!('message' in pickedAnswer) || this.state.cursor === question.seq) this.app.store.set({ pickedAnswer })
+      this.#controller.skipPlayback()
+    } else if (type === 'rp-seek') this.#controller.seekWithinStep(detail.seq)
+    else if (type === 'rp-explain') this.app.explain(detail.target, detail.title)
+    else this.app.showToast('To inspect or change the cluster, choose “Open in playground”.')
+  }
+
+  /** Keeps the shortcuts that move through the run within the current step. @param {KeyboardEvent} event */
+  handleEvent(event) {
+    const controller = this.#controller
+    const { plan, index, question } = controller
+    const { branch } = this.app.store
+    if (!plan || !branch) return
+    if (question && plan.isAsking(index)) pickChoiceByLetter(this.app.store, question.question, event)
+    const target = /** @type {Element} */ (event.target)
+    if (plan.steps[index].kind === 'challenge' || event.ctrlKey || event.metaKey || event.altKey) return
+    if (target.closest('input, select, textarea, dialog, [role="menu"], .player-view, .panel')) return
+    const { cursor, playing } = this.state
+    if (event.key === 'ArrowLeft') controller.seekWithinStep(branch.landmarks.previousStepBoundary(cursor))
+    else if (event.key === 'ArrowRight') controller.seekWithinStep(branch.landmarks.nextStepBoundary(cursor))
+    else if (event.key === 'Home') controller.seekWithinStep(0)
+    else if (event.key === 'End') controller.skipPlayback()
+    else if (event.key !== ' ' || target.closest('button, a, summary')) return
+    else if (playing) this.app.playback.pause({ keepCursor: true })
+    else controller.play()
+    event.preventDefault()
   }
 
   render() {
-    const { branch } = this.app.store
-    if (!branch) return []
+    const { plan, index, question } = this.#controller
     const { scenario } = this.state
-    if (scenario?.challenge) void loadComponent('rp-challenge')
+    const { branch } = this.app.store
+    // Keep the previous content while a branch's events are arriving, so that the focus stays in place.
+    if (!plan || !scenario || !branch) return this.#lastRender
     const panel = renderPanel(this.app)
-    return [
-      h(
-        'header',
-        { class: 'screen-header' },
-        renderBrand(),
-        h('h1', { class: 'grow' }, scenario?.title),
-        h('button', { class: 'btn', onclick: () => this.app.showSessionScreen('playground') }, 'Open in playground'),
-      ),
+    const endsWithCard = this.state.panel === 'violation' && plan.steps[index].kind === 'end'
+    const [secondary, primary] = this.#getActions(plan, scenario)
+    this.#lastRender = [
+      this.#renderHeader(plan, scenario),
       h(
         'main',
-        { class: 'main-area' },
-        h('rp-caption', { class: 'caption' }),
+        { class: scenario.challenge ? 'player-main with-challenge' : 'player-main' },
         h(
-          'div',
-          { class: 'left-pane' },
-          h(scenario?.challenge ? 'rp-challenge' : 'rp-scenario', { class: 'left-pane-body' }),
+          'form',
+          {
+            class: 'player-column',
+            onsubmit: (/** @type {SubmitEvent} */ event) => {
+              event.preventDefault()
+              if (primary.run) primary.run()
+            },
+          },
+          endsWithCard
+            ? [h('h1', { class: 'visually-hidden' }, scenario.title), panel]
+            : renderStepText(this.app, { scenario, plan, index, question }),
+          h(
+            'div',
+            { class: 'player-actions', key: 'actions' },
+            renderControl(secondary, 'btn large ghost muted'),
+            this.state.breakpoint === 'phone' && this.#renderTools(plan, scenario, 'btn large'),
+            h(
+              'button',
+              {
+                class: 'btn large primary',
+                key: 'primary',
+                type: 'submit',
+                'aria-disabled': primary.run ? null : 'true',
+              },
+              primary.label,
+              primary.icon && icon(primary.icon),
+            ),
+          ),
         ),
-        h('div', { class: 'center-pane' }, renderViews(this.app, branch)),
-        h(
-          'div',
-          { class: 'question-area', 'aria-live': 'polite' },
-          h(scenario?.challenge ? 'rp-solved' : 'rp-question', { key: scenario?.name }),
-        ),
-        panel && h('div', { class: 'right-pane' }, panel),
+        this.#renderStage(plan, scenario, branch),
+        panel && !endsWithCard && h('div', { class: `player-panel ${this.state.panel}`, key: 'panel' }, panel),
       ),
-      h('footer', { class: 'screen-footer' }, h('rp-playback-bar', { class: 'playback-bar' })),
     ]
+    return this.#lastRender
+  }
+
+  /** @param {LessonPlan} plan @param {Scenario} scenario */
+  #renderHeader(plan, scenario) {
+    const { challenge, path, title } = scenario
+    const { back } = this.app.playerHost ?? {}
+    const progress = plan.sectionProgress(this.#controller.index)
+    const backLabel = back?.label ?? (challenge ? 'All challenges' : path ? 'All lessons' : 'Learn')
+    return h(
+      'header',
+      { class: 'screen-header player-header' },
+      h(
+        back ? 'button' : 'a',
+        { class: 'btn ghost muted', href: back ? null : '#/learn', onclick: back?.run },
+        icon(this.state.breakpoint === 'phone' ? 'close' : 'arrowLeft'),
+        h('span', { class: 'control-label' }, backLabel),
+      ),
+      h('span', { class: 'separator' }),
+      h(
+        'p',
+        { class: 'player-title' },
+        (challenge || path) && h('span', { class: 'muted' }, challenge ? 'Challenge ' : `Lesson ${path} `),
+        h('strong', null, title),
+      ),
+      !challenge &&
+        h(
+          'div',
+          { class: 'player-progress', 'aria-hidden': 'true' },
+          progress.map(fraction => h('span', { style: { '--done': `${fraction * 100}%` } })),
+        ),
+      h(
+        'button',
+        { class: 'btn ghost muted open-playground', onclick: () => this.app.showSessionScreen('playground') },
+        'Open in playground',
+        icon('external'),
+      ),
+    )
+  }
+
+  /** @param {LessonPlan} plan @param {Scenario} scenario @returns {[secondary: Control, primary: Control]} */
+  #getActions(plan, scenario) {
+    const controller = this.#controller
+    const { index } = controller
+    const { store, playerHost } = this.app
+    const { pickedAnswer, revealedHints } = this.state
+    const { challenge, next: name } = scenario
+    /** @type {Control} */
+    const back = { label: 'Back', icon: 'back', run: index > 0 && (() => controller.back()) }
+    /** @type {Control} */
+    const next = {
+      icon: 'arrowRight',
+      ...(playerHost?.next?.(scenario) ??
+        (name
+          ? { label: challenge ? 'Next challenge' : 'Next lesson', run: () => navigate({ page: 'scenario', name }) }
+          : { label: 'Back to Learn', run: () => navigate({ page: 'learn' }) })),
+    }
+    const status = plan.steps[index].kind === 'challenge' && getChallengeStatus(store)
+    if (status) {
+      const last = status.actions.at(-1)
+      // The next action branches from the cursor, so seeking to the event before an action undoes it.
+      const undo = last && { label: 'Undo', run: () => this.app.seek(Math.max(status.start, last.seq - 1)) }
+      const total = status.challenge.hints.length
+      /** @type {Control} */
+      const hint =
+        revealedHints < total
+          ? {
+              label: `Hint ${revealedHints + 1} of ${total}`,
+              run: () => store.set({ revealedHints: revealedHints + 1 }),
+            }
+          : { label: total ? 'No more hints' : 'No hints' }
+      return [{ ...(undo ?? (index > 0 ? back : { label: 'Undo' })), icon: 'back' }, status.solvedAt ? next : hint]
+    }
+    switch (plan.primaryAction(index)) {
+      case 'check':
+        return [back, { label: 'Check answer', run: Boolean(pickedAnswer) && (() => controller.checkAnswer()) }]
+      case 'wait':
+        return [back, { label: 'Waiting for your teacher' }]
+      case 'continue': {
+        const label = plan.steps[index].kind === 'intro' ? 'Start' : 'Continue'
+        const canLoad = !store.disabledReason || plan.range(index + 1) !== null
+        return [back, { label, icon: 'arrowRight', run: canLoad && (() => controller.next()) }]
+      }
+      case 'finish':
+        return [back, next]
+    }
+  }
+
+  /** @param {LessonPlan} plan */
+  #getStage(plan) {
+    if (this.state.keyEvents && !this.#chosenStage) return 'diagram'
+    return this.#chosenStage && this.#chosenStage !== 'both'
+      ? this.#chosenStage
+      : plan.steps[this.#controller.index].stage
+  }
+
+  /** Renders the buttons that control the stage. @param {LessonPlan} plan @param {Scenario} scenario @param {string} classes */
+  #renderTools(plan, scenario, classes) {
+    const controller = this.#controller
+    const { kind } = plan.steps[controller.index]
+    const status = kind === 'challenge' && getChallengeStatus(this.app.store)
+    const range = plan.range(controller.index)
+    const other = this.#getStage(plan) === 'cluster' ? 'diagram' : 'cluster'
+    const switchStage = () => {
+      this.#chosenStage = other
+      this.refresh()
+    }
+    const canReplay = range !== null && (range.from < range.to || !controller.isOnScript)
+    /** @type {(Control|false)[]} */
+    const tools = [
+      isReference(scenario) && { label: 'Trace table', icon: 'menu', run: () => this.app.showPanel('table') },
+      !isLesson(scenario) && { label: `Show ${other}`, icon: other, run: switchStage },
+      status
+        ? { label: 'Start over', icon: 'replay', run: status.actions.length > 0 && (() => this.app.seek(status.start)) }
+        : { label: 'Replay', icon: 'replay', run: canReplay && (() => controller.replay()) },
+    ]
+    return tools.map(tool => tool && renderControl(tool, classes))
+  }
+
+  /** @param {LessonPlan} plan @param {Scenario} scenario @param {import('../app/branches.js').Branch} branch */
+  #renderStage(plan, scenario, branch) {
+    const { index } = this.#controller
+    const { pickedAnswer, playing, breakpoint, cursor: runCursor } = this.state
+    const range = plan.range(index)
+    const isAttempt = plan.steps[index].kind === 'challenge'
+    const conceals = range?.beforeQuestion ?? plan.isAsking(index)
+    const { journal, cursor } = this.#controller.visibleRun(branch)
+    const model = { ...buildViewModel(this.app, branch, cursor, true), journal, name: '' }
+    if (!isAttempt) {
+      model.access = 'look'
+      model.live = cursor >= journal.length
+      model.violations = model.violations?.filter(({ event }) => event <= cursor)
+      if (pickedAnswer && 'node' in pickedAnswer) model.selection = { kind: 'node', id: pickedAnswer.node }
+      if (pickedAnswer && 'message' in pickedAnswer) model.selection = { kind: 'message', id: pickedAnswer.message }
+    }
+    const caption = plan.isAsking(index)
+      ? 'Answer the question to see what happens next.'
+      : isAttempt && runCursor <= (range?.to ?? 0)
+        ? 'Your turn. Click a node to act on it, or a message to deliver it.'
+        : !conceals && this.#captions.captionToShow(journal, cursor, playing)?.text
+    return h(
+      'section',
+      {
+        class: 'player-stage',
+        key: 'stage',
+        'aria-label': 'Stage',
+        'aria-busy': String(!range || playing || this.#controller.isLoading),
+      },
+      renderScenarioErrorNotice(this.app.store),
+      h(
+        'div',
+        { class: 'player-view', key: 'view' },
+        this.#getStage(plan) === 'diagram'
+          ? h('rp-diagram', { id: 'diagram', key: 'diagram', '.model': model })
+          : h('rp-stage', { id: 'stage', key: 'cluster', 'hide-tally': conceals, '.model': model }),
+      ),
+      h(
+        'div',
+        { class: breakpoint === 'phone' ? 'visually-hidden' : 'player-caption', key: 'caption' },
+        h('p', { class: plan.isAsking(index) ? 'muted' : null, role: 'status' }, caption),
+        breakpoint !== 'phone' && this.#renderTools(plan, scenario, 'btn ghost muted'),
+      ),
+    )
   }
 }
 defineComponent('rp-player', Player)

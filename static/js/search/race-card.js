@@ -1,5 +1,4 @@
-// Components for the race in which the user tries to solve a challenge before the model checker. One shows the race
-// controls, and the other shows the winner.
+// The controls and the result of the race in which the user tries to solve a challenge before the model checker.
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
@@ -8,8 +7,7 @@ import { formatStats, describeProgress } from './search-text.js'
 import { getRace } from './race.js'
 import { formatMinutesSeconds, describeRace } from './race-text.js'
 
-/** The base class for components that render again whenever the state of the race changes. */
-class RaceSubscriberComponent extends Component {
+class RaceCard extends Component {
   static watchedKeys = stateKeys('session', 'scenario', 'access', 'limits')
 
   /** @type {ReturnType<typeof getRace>|null} */
@@ -40,9 +38,7 @@ class RaceSubscriberComponent extends Component {
       depth: progress?.depth ?? 0,
     })
   }
-}
 
-class RaceCard extends RaceSubscriberComponent {
   render() {
     const { scenario, limits, access } = this.state
     const bounds = scenario?.challenge?.race
@@ -52,14 +48,6 @@ class RaceCard extends RaceSubscriberComponent {
     const left = bounds.start * 1000 - elapsedMs
     const over = Boolean(player && (checker || search?.result))
     return [
-      h('h3', null, 'Race the model checker'),
-      !startedAt &&
-        h(
-          'p',
-          null,
-          `Can you solve it before the model checker does? You get a ${bounds.start}-second head start. Then it explores every possible run, shortest first.`,
-        ),
-      h('p', { class: 'small muted' }, `Search bounds: ${describeBounds(bounds)}. Messages can arrive in any order.`),
       h('p', { role: 'status', class: 'race-verdict' }, this.verdict),
       startedAt > 0 &&
         !over &&
@@ -75,21 +63,17 @@ class RaceCard extends RaceSubscriberComponent {
       search?.progress &&
         !search.progress.position &&
         h('p', { class: 'small muted tabular-nums' }, formatStats(search.progress).filter(Boolean).join(' · ')),
+      search &&
+        h('p', { class: 'small muted' }, `Search bounds: ${describeBounds(bounds)}. Messages can arrive in any order.`),
       search?.failure && h('p', { class: 'note warn' }, search.failure),
       h(
         'div',
         { class: 'row' },
-        h('button', { class: 'btn', onclick: () => race.start() }, startedAt ? 'Race again' : 'Start the race'),
+        h('button', { class: 'btn', onclick: () => race.start() }, startedAt ? 'Race again' : 'Race the model checker'),
+        !startedAt && h('span', { class: 'small muted' }, `${bounds.start}-second head start`),
         checker && h('button', { class: 'btn ghost', onclick: () => void search?.playTrace() }, 'Show its solution'),
       ),
     ]
   }
 }
 defineComponent('rp-race', RaceCard)
-
-class RaceVerdict extends RaceSubscriberComponent {
-  render() {
-    return this.race.player ? [h('p', { class: 'race-verdict' }, this.verdict)] : []
-  }
-}
-defineComponent('rp-race-verdict', RaceVerdict)

@@ -3,6 +3,7 @@
 
 import { getChallengeStatus } from '../app/challenge-status.js'
 import { modelCheckerBranches } from '../app/branches.js'
+import { sessionScoped } from '../app/session-scoped.js'
 import { ANY_VIOLATION, getSearchState } from './search-state.js'
 
 /** @typedef {import('../app/app.js').App} App */
@@ -14,19 +15,11 @@ import { ANY_VIOLATION, getSearchState } from './search-state.js'
 /** The special search goal that tells the model checker to solve the current challenge. */
 const CHALLENGE_GOAL = 'the challenge is solved'
 
-/** @type {WeakMap<App, Race>} */
-const races = new WeakMap()
-
-/** Returns the current session's race, which may not have started yet. @param {App} app */
-export function getRace(app) {
-  let race = races.get(app)
-  if (!race || race.session !== app.store.view.session) {
-    race?.stop()
-    race = new Race(app)
-    races.set(app, race)
-  }
-  return race
-}
+/** Returns the current session's race, which may not have started yet. @type {(app: App) => Race} */
+export const getRace = sessionScoped(
+  app => new Race(app),
+  race => race.stop(),
+)
 
 class Race {
   /** The start time in milliseconds since the epoch, or 0 if the race has not started. */
@@ -51,7 +44,6 @@ class Race {
   /** @param {App} app */
   constructor(app) {
     this.#app = app
-    this.session = app.store.view.session
   }
 
   /** The model checker's search state, or null until its search has started. */

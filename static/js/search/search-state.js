@@ -2,6 +2,7 @@
 // switching panels and is discarded with the session.
 
 import { modelCheckerBranches } from '../app/branches.js'
+import { sessionScoped } from '../app/session-scoped.js'
 import { GOALS } from '../model/schema-search.js'
 import { errorMessage } from '../net/api.js'
 import { pauseSearch, streamSearch } from '../net/search.js'
@@ -14,19 +15,11 @@ import { getPresetBudgets, isViolationGoal } from './search-text.js'
 /** The default goal, which is a violation of any invariant. */
 export const ANY_VIOLATION = GOALS[0]
 
-/** @type {WeakMap<App, SearchState>} */
-const searchStates = new WeakMap()
-
-/** Returns the current session's search state, creating it if necessary. @param {App} app */
-export function getSearchState(app) {
-  let searchState = searchStates.get(app)
-  if (!searchState || searchState.session !== app.store.view.session) {
-    searchState?.cancel()
-    searchState = new SearchState(app)
-    searchStates.set(app, searchState)
-  }
-  return searchState
-}
+/** Returns the current session's search state, creating it if necessary. @type {(app: App) => SearchState} */
+export const getSearchState = sessionScoped(
+  app => new SearchState(app),
+  searchState => searchState.cancel(),
+)
 
 export class SearchState {
   /** The condition that the model checker looks for. */
@@ -65,7 +58,6 @@ export class SearchState {
   /** @param {App} app */
   constructor(app) {
     this.#app = app
-    this.session = app.store.view.session
     const unsubscribe = app.store.subscribe(changed => {
       if (!changed.has('session')) return
       unsubscribe()

@@ -1,0 +1,61 @@
+// Keeps the player's position in the browser's history entry, so that a reload or the Back and Forward buttons return
+// to the same step of the same session while the address stays #/scenario/NAME.
+
+import { currentLocalScenario } from './local-scenarios.js'
+import { isValidAnswer } from './questions.js'
+
+/** @typedef {import('./questions.js').Answer} Answer */
+/**
+ * @typedef {object} PlayerPosition
+ * @property {string} session
+ * @property {string} key  The session's key, or '' if a reload must start a new session to read the file again.
+ * @property {string} scenario
+ * @property {number} step
+ * @property {ReadonlyMap<string, Answer|null>} answers
+ * @property {number} revealedHints
+ * @property {number} branch
+ * @property {number} cursor
+ */
+
+/** Returns the position that the current history entry holds, if any. @returns {PlayerPosition|undefined} */
+export const readHistoryPosition = () => history.state?.player
+
+/** @param {import('./store.js').Store} store */
+export function savePlayerPosition(store) {
+  const { session, key, scenario, playerStep, answers, revealedHints, branch, cursor } = store.view
+  if (!scenario || playerStep === null) return
+  /** @type {PlayerPosition} */
+  const player = {
+    session,
+    key: currentLocalScenario(store) ? '' : key,
+    scenario: scenario.name,
+    step: playerStep,
+    answers,
+    revealedHints,
+    branch: scenario.challenge ? branch : 0,
+    cursor: scenario.challenge ? cursor : 0,
+  }
+  // Browsers limit the rate of history updates, so skip those that change nothing.
+  if (serialize(player) !== serialize(readHistoryPosition())) history.replaceState({ ...history.state, player }, '')
+}
+
+export function clearPlayerPosition() {
+  history.replaceState({ ...history.state, player: undefined }, '')
+}
+
+/** @param {PlayerPosition|undefined} position */
+const serialize = position => JSON.stringify([position, [...(position?.answers ?? [])]])
+
+/**
+ * Returns the saved position in `scenario`, without the answers that an edit to its file has made invalid.
+ * @param {import('../net/wire.js').Scenario|null} scenario
+ * @returns {PlayerPosition|null}
+ */
+export function loadPlayerPosition(scenario) {
+  const saved = readHistoryPosition()
+  if (!scenario || saved?.scenario !== scenario.name) return null
+  return {
+    ...saved,
+    answers: new Map([...saved.answers].filter(([key, answer]) => isValidAnswer(scenario, key, answer))),
+  }
+}

@@ -1,0 +1,179 @@
+// The player's model. It divides a scenario into steps, each of which is one screen, and finds the events that a step
+// plays. It depends on neither the DOM nor the store.
+
+import { isAnswerable } from '../app/questions.js'
+
+/** @typedef {import('../net/wire.js').Scenario} Scenario */
+/** @typedef {import('../net/wire.js').ScriptProgress} ScriptProgress */
+/**
+ * One screen of the player. A section has one step for each of its questions, or a single step if it has none.
+ * @typedef {object} Step
+ * @property {'intro'|'section'|'challenge'|'end'} kind  A challenge's last section has the kind 'challenge'.
+ * @property {number} section  The section's position in the scenario, starting at 1, or 0 if the step has no section.
+ * @property {string} key  The key of the step's question, as "section.step", or '' if it has none.
+ * @property {import('../net/wire.js').Question} [question]
+ * @property {'cluster'|'diagram'} stage
+ */
+/**
+ * The part of a scenario that the server has played.
+ * @typedef {object} PlayedScript
+ * @property {ScriptProgress} script
+ * @property {number} start  The last event of the cluster's startup.
+ * @property {{seq: number}[]} sections  The first event of each titled section.
+ */
+/**
+ * The events that a step plays.
+ * @typedef {object} StepRange
+ * @property {number} from  The event at which the step begins.
+ * @property {number} to  The last event that the reader may see in this step.
+ * @property {boolean} beforeQuestion  Whether an unanswered question follows event `to`, so that captions and majority
+ *   counters could reveal its answer.
+ */
+
+/** Reports whether a scenario is one of the reference scenarios. @param {Scenario} scenario */
+export const isReference = scenario => Boolean(scenario.tags?.includes('reference'))
+
+/** Reports whether a scenario is a built-in lesson or asks questions as one does. @param {Scenario} scenario */
+export const isLesson = ({ challenge, path, sections }) =>
+  !challenge && (Boolean(path) || sections.some(({ steps }) => steps.some(step => step.question)))
+
+/**
+ * Lists a scenario's steps. The description is a step of its own, except in a challenge or a built-in lesson,
+ * whose first section is the introduction.
+ * @param {Scenario} scenario
+ * @returns {Step[]}
+ */
+export function listSteps(scenario) {
+  const { sections, challenge, about, path } = scenario
+  const defaultStage = isReference(scenario) ? 'diagram' : 'cluster'
+  const steps = sections.flatMap(({ steps, stage = defaultStage }, i) => {
+    /** @type {Step} */
+    const step = { kind: 'section', section: i + 1, key: '', stage }
+    const questions = steps.flatMap(({ question }, j) =>
+      question && !challenge ? [{ ...step, key: `${i + 1}.${j + 1}`, question }] : [],
+    )
+    return questions.length > 0 ? questions : [step]
+  })
+  /** @param {Step['kind']} kind @param {Step} [neighbor] @returns {Step} */
+  const withoutSection = (kind, neighbor) => ({ kind, section: 0, key: '', stage: neighbor?.stage ?? defaultStage })
+  if (challenge) return [...steps.slice(0, -1), { ...(steps.at(-1) ?? withoutSection('challenge')), kind: 'challenge' }]
+  return [...(about && !path ? [withoutSection('intro', steps[0])] : []), ...steps, withoutSection('end', steps.at(-1))]
+}
+
+/** A scenario's steps, located in a run. */
+export class LessonPlan {
+  #scenario
+  #played
+  #answers
+
+  /**
+   * @param {Scenario} scenario
+   * @param {PlayedScript} played
+   * @param {ReadonlyMap<string, unknown>} answers  Has the key of each answered question.
+   */
+  constructor(scenario, played, answers) {
+    this.#scenario = scenario
+    this.#played = played
+    this.#answers = answers
+    this.steps = listSteps(scenario)
+  }
+
+  /** Reports whether a step has a question that is not answered yet. @param {number} index */
+  isAsking(index) {
+    const { key } = this.steps[index]
+    return key !== '' && !this.#answers.has(key)
+  }
+
+  /**
+   * Returns the events of a step, or null if the server has not played them all. A step stops at its question until
+   * the question is answered, and then includes the outcome.
+   * @param {number} index
+   * @returns {StepRange|null}
+   */
+  range(index) {
+    const step = this.steps[index]
+    const next = this.steps[index + 1]
+    const continues = step.key && !this.isAsking(index) && (next.section === step.section || !this.#hasOutcome(step))
+    const to = continues
+      ? this.#findPause(next)
+      : step.key && !this.isAsking(index)
+        ? this.#findSectionEnd(step.section)
+        : this.#findPause(step)
+    if (to === undefined) return null
+    const followsQuestion = step.key && this.steps[index - 1]?.section === step.section
+    const from = followsQuestion ? this.#findPause(step) : step.section ? this.#findSectionStart(step.section) : to
+    return { from: from ?? to, to, beforeQuestion: this.isAsking(continues ? index + 1 : index) }
+  }
+
+  /** Returns the index of the first step that shows event `cursor`. @param {number} cursor */
+  findStepAt(cursor) {
+    const index = this.steps.findIndex((_, i) => cursor <= (this.range(i)?.to ?? Infinity))
+    if (index < 0) return this.steps.length - 1
+    // The events between an unanswered question and the end of its section belong to the question's step.
+    const previous = this.steps[index - 1]
+    return previous?.key && cursor <= (this.#findSectionEnd(previous.section) ?? Infinity) && this.isAsking(index - 1)
+      ? index - 1
+      : index
+  }
+
+  /**
+   * Returns what the primary button does in a step. 'wait' means that a class hides the question's answers until the
+   * teacher has played past it.
+   * @param {number} index
+   * @returns {'check'|'wait'|'continue'|'finish'}
+   */
+  primaryAction(index) {
+    const { question } = this.steps[index]
+    if (question && this.isAsking(index)) return isAnswerable(question) ? 'check' : 'wait'
+    return index === this.steps.length - 1 ? 'finish' : 'continue'
+  }
+
+  /** Returns how much of each section the reader has completed, from 0 to 1. @param {number} index */
+  sectionProgress(index) {
+    return this.#scenario.sections.map((_, i) => {
+      const own = this.steps.flatMap((step, at) => (step.section === i + 1 ? [at] : []))
+      return own.reduce((sum, at) => sum + (at < index ? 1 : at === index ? 0.5 : 0), 0) / own.length
+    })
+  }
+
+  /** Returns the failed expectations that a step reports. @param {number} index */
+  failures(index) {
+    const { kind, section } = this.steps[index]
+    const range = this.range(index)
+    if (!range || range.beforeQuestion) return []
+    return (this.#played.script.results ?? []).filter(
+      result => !result.held && (kind === 'end' || result.section === section),
+    )
+  }
+
+  /** Reports whether an action follows a step's question in the same section. @param {Step} step */
+  #hasOutcome({ key, section }) {
+    const position = Number(key.split('.')[1])
+    return this.#scenario.sections[section - 1].steps.slice(position).some(step => !step.expect && !step.question)
+  }
+
+  /** Returns the event at which a step first waits for the reader. @param {Step} step */
+  #findPause({ kind, key, section }) {
+    const { script, start } = this.#played
+    if (kind === 'intro') return start
+    if (key) return script.asked?.find(asked => `${asked.section}.${asked.step}` === key)?.seq
+    return this.#findSectionEnd(kind === 'section' ? section : this.#scenario.sections.length)
+  }
+
+  /** @param {number} section @returns {number|undefined} */
+  #findSectionStart(section) {
+    const before = this.#scenario.sections.slice(0, section)
+    if (!before[section - 1]?.title) return section === 1 ? this.#played.start : undefined
+    return this.#played.sections[before.filter(({ title }) => title).length - 1]?.seq
+  }
+
+  /** @param {number} section @returns {number|undefined} */
+  #findSectionEnd(section) {
+    const { script, start } = this.#played
+    const nextStart = section < this.#scenario.sections.length ? this.#findSectionStart(section + 1) : undefined
+    if (nextStart !== undefined) return nextStart - 1
+    const finished =
+      script.done || (script.section === section && script.step >= this.#scenario.sections[section - 1].steps.length)
+    return finished ? (script.seq ?? start) : undefined
+  }
+}

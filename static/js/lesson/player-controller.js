@@ -1,0 +1,225 @@
+// Moves the player from step to step. The server plays the scenario only as far as the current step needs, so that the
+// run holds no events that could reveal an answer.
+
+import { getChallengeStatus } from '../app/challenge-status.js'
+import { clearPlayerPosition, loadPlayerPosition, savePlayerPosition } from '../app/player-history.js'
+import { readProgress, recordStep } from '../app/progress.js'
+import { getQuestion, submitAnswer } from '../app/questions.js'
+import { LessonPlan, isLesson } from './lesson-steps.js'
+
+/** @typedef {import('../app/app.js').App} App */
+/**
+ * How the stage reaches the end of a step: at once, by playing from the cursor, or by playing from the step's start.
+ * @typedef {'jump'|'play'|'replay'} Motion
+ */
+
+/** The ID of the branch that follows the scenario's script. */
+const SCRIPT_BRANCH = 1
+
+/**
+ * Returns the index of the step at which the student left an unfinished lesson on an earlier visit, or 0.
+ * @param {import('../net/wire.js').Scenario|null} scenario
+ * @param {LessonPlan} plan
+ */
+function findUnfinishedStep(scenario, { steps }) {
+  const position = scenario && isLesson(scenario) ? readProgress().progress[scenario.name]?.position : undefined
+  return position?.total === steps.length && position.step < position.total ? position.step - 1 : 0
+}
+
+export class PlayerController {
+  #app
+  #session
+  /** Counts the moves between steps, so that a move that waits for the server can detect a later one. */
+  #moveCount = 0
+  /** Settles when the previous move has no request in flight. @type {Promise<unknown>} */
+  #previousLoad = Promise.resolve()
+  /** The last result of `visibleJournal`, which must stay the same object for the stage to animate. */
+  #prefix = /** @type {import('../model/journal.js').Journal|null} */ (null)
+
+  /** @param {App} app */
+  constructor(app) {
+    this.#app = app
+    this.#session = app.store.view.session
+  }
+
+  get #scriptBranch() {
+    return this.#app.store.view.branches?.get(SCRIPT_BRANCH)
+  }
+
+  /** The scenario's steps, or null while the session is loading or after another session has replaced it. */
+  get plan() {
+    const { scenario, answers, session } = this.#app.store.view
+    const branch = this.#scriptBranch
+    if (!scenario || !branch || session !== this.#session || branch.journal.length < branch.info.length) return null
+    // A shared run that left the script has no progress, so the scenario ends where the run does.
+    const script = branch.info.script ?? { section: 0, step: 0, done: true, seq: branch.journal.length }
+    const { start, sections } = branch.landmarks
+    return new LessonPlan(scenario, { script, start, sections }, answers)
+  }
+
+  /** Whether the current step is waiting for the server. */
+  get isLoading() {
+    return this.#app.store.view.pendingRequests > 0
+  }
+
+  /** The index of the current step. */
+  get index() {
+    return this.#app.store.view.playerStep ?? 0
+  }
+
+  /** Whether the stage shows the scenario's own run, rather than a branch that the user created. */
+  get isOnScript() {
+    return this.#app.store.view.branch === SCRIPT_BRANCH
+  }
+
+  /** The current step's question, once the server has reached it. */
+  get question() {
+    const key = this.plan?.steps[this.index].key
+    return key ? getQuestion(this.#app.store.view.scenario, this.#scriptBranch?.info.script, key) : null
+  }
+
+  /** Shows the step that the reader last saw, or else the step at the cursor. `plan` must be available. */
+  resume() {
+    const { store } = this.#app
+    const { playerStep, cursor, scenario } = store.view
+    const saved = playerStep === null ? loadPlayerPosition(scenario) : null
+    if (saved) store.set({ answers: saved.answers, revealedHints: saved.revealedHints })
+    const { plan } = this
+    if (!plan) return
+    const isNew = !saved && playerStep === null && this.#scriptBranch?.info.script?.section === 0
+    const last = plan.steps.length - 1
+    const index = Math.min(
+      playerStep ?? saved?.step ?? (isNew ? findUnfinishedStep(scenario, plan) : plan.findStepAt(cursor)),
+      last,
+    )
+    if (saved?.session === this.#session && scenario?.challenge && store.view.branches?.get(saved.branch)) {
+      this.#app.switchBranch(saved.branch)
+      this.#app.seek(saved.cursor)
+    }
+    const isAttempting = plan.steps[index].kind === 'challenge' && getChallengeStatus(store)?.start
+    if (isAttempting) store.set({ playerStep: index })
+    else void this.#show(index, isNew ? 'play' : 'jump')
+  }
+
+  /** Stops playback and abandons any move that is waiting for the server. */
+  stop() {
+    this.#moveCount++
+    if (this.#app.store.view.session === this.#session) this.#app.playback.pause({ keepCursor: true })
+  }
+
+  /** Records the position in the browser's history entry. */
+  save() {
+    if (this.plan) savePlayerPosition(this.#app.store)
+  }
+
+  next() {
+    void this.#show(this.index + 1, 'play')
+  }
+
+  back() {
+    void this.#show(this.index - 1, 'jump')
+  }
+
+  /** Continues playback from the cursor, or replays the step if the cursor is at its end. */
+  play() {
+    const range = this.plan?.range(this.index)
+    if (range && this.isOnScript && this.#app.store.view.cursor < range.to) this.#app.playback.playTo(range.to)
+    else this.replay()
+  }
+
+  /** Moves the cursor to event `seq`, but not past the end of the current step. @param {number} seq */
+  seekWithinStep(seq) {
+    this.#app.seek(this.isOnScript ? Math.min(seq, this.plan?.range(this.index)?.to ?? 0) : seq)
+  }
+
+  /** Makes the next `resume` continue from the cursor. */
+  forgetStep() {
+    clearPlayerPosition()
+    this.#app.store.set({ playerStep: null })
+  }
+
+  replay() {
+    void this.#show(this.index, 'replay')
+  }
+
+  /** Stops playback at the last event of the current step. */
+  skipPlayback() {
+    void this.#show(this.index, 'jump')
+  }
+
+  /** Submits the picked answer and plays the outcome. */
+  checkAnswer() {
+    const { question } = this
+    const { store } = this.#app
+    if (!question || !store.view.pickedAnswer) return
+    this.#seek(question.seq)
+    submitAnswer(store, question, store.view.pickedAnswer)
+    void this.#show(this.index, 'play')
+  }
+
+  /**
+   * Returns the journal and cursor for the stage. While a question is open, the journal ends at the question, even if
+   * the run continues.
+   * @param {import('../app/branches.js').Branch} branch
+   */
+  visibleRun({ journal }) {
+    const { cursor } = this.#app.store.view
+    const range = this.isOnScript ? this.plan?.range(this.index) : null
+    if (!range?.beforeQuestion || journal.length <= range.to) return { journal, cursor }
+    if (this.#prefix?.length !== range.to) this.#prefix = journal.prefix(range.to)
+    return { journal: this.#prefix, cursor: Math.min(cursor, range.to) }
+  }
+
+  /** @param {number} seq */
+  #seek(seq) {
+    if (!this.isOnScript) this.#app.switchBranch(SCRIPT_BRANCH)
+    this.#app.seek(seq)
+  }
+
+  /** @param {number} index @param {Motion} motion */
+  async #show(index, motion) {
+    const app = this.#app
+    const step = this.plan?.steps[index]
+    if (!step) return
+    const move = ++this.#moveCount
+    app.playback.pause({ keepCursor: true })
+    if (index !== app.store.view.playerStep) {
+      app.showPanel('cluster')
+      app.store.set({ playerStep: index, pickedAnswer: null, selection: null, keyEvents: null })
+    }
+    const load = this.#previousLoad.then(() => this.#load(index, move))
+    this.#previousLoad = load.catch(() => {}) // The await below reports the error.
+    const range = await load
+    if (!range || move !== this.#moveCount) return
+    const { scenario, cursor } = app.store.view
+    if (scenario && !scenario.challenge && app.store.view.access === 'act')
+      recordStep(scenario.name, index + 1, this.plan?.steps.length ?? 0)
+    const violation = this.#scriptBranch?.info.violations?.[0]
+    if (step.kind === 'end' && scenario && !isLesson(scenario) && violation) {
+      this.#seek(range.to)
+      return app.explainViolation(violation.invariant)
+    }
+    const isInstant = step.kind === 'challenge' || matchMedia('(prefers-reduced-motion: reduce)').matches
+    if (motion === 'jump' || (motion === 'play' && isInstant)) return this.#seek(range.to)
+    const isInRange = this.isOnScript && cursor >= range.from && cursor <= range.to
+    this.#seek(motion === 'play' && isInRange ? cursor : range.from)
+    app.playback.playTo(range.to)
+  }
+
+  /**
+   * Asks the server to play the script until a step's events exist, and returns them. It returns null if the server
+   * refuses or the reader moves on.
+   * @param {number} index
+   * @param {number} move
+   */
+  async #load(index, move) {
+    const { store } = this.#app
+    while (move === this.#moveCount && this.plan) {
+      const range = this.plan.range(index)
+      if (range || store.disabledReason || this.#scriptBranch?.info.script?.done !== false) return range
+      store.set({ followEnd: false })
+      if (!(await this.#app.request({ do: 'script', branch: SCRIPT_BRANCH, to: 'section', ask: true }))) break
+    }
+    return null
+  }
+}

@@ -1,0 +1,173 @@
+// Renders the text of one step of the player, with its question or its challenge.
+
+import { h } from '../components/vdom.js'
+import { counterexampleButton } from '../components/counterexample-button.js'
+import { createGlossaryLinker } from '../components/glossary-links.js'
+import { loadComponent } from '../components/lazy.js'
+import { renderInline, renderMarkdown } from '../components/markdown.js'
+import { renderSectionDetails } from '../components/scenario-sections.js'
+import { modelCheckerBranches } from '../app/branches.js'
+import { getChallengeStatus } from '../app/challenge-status.js'
+import { canEditScenarioCopy, editScenarioCopy } from '../app/drafts.js'
+import { checkAnswer, getQuestion } from '../app/questions.js'
+import { getSectionStatuses } from '../app/scenario-progress.js'
+import { listViolationsThrough } from '../app/violations.js'
+import { renderGoal, renderHints, renderLimits, renderSolved } from './challenge-view.js'
+import { isLesson } from './lesson-steps.js'
+import { renderQuestion } from './question-view.js'
+
+/** @typedef {import('../app/app.js').App} App */
+/**
+ * @typedef {object} StepContext
+ * @property {import('../net/wire.js').Scenario} scenario
+ * @property {import('./lesson-steps.js').LessonPlan} plan
+ * @property {number} index
+ * @property {import('../app/questions.js').OpenQuestion|null} question  The step's question, once the run has reached it.
+ */
+
+/** A step has at most this many choices and glossary links together, which keeps the screen to ten controls. */
+const MAX_TEXT_CONTROLS = 5
+
+/** @param {App} app @param {StepContext} context */
+export function renderStepText(app, context) {
+  const { scenario, plan, index } = context
+  const { kind, section } = plan.steps[index]
+  const { sections, challenge } = scenario
+  const status = getChallengeStatus(app.store)
+  const [eyebrow, title] =
+    kind === 'intro'
+      ? ['Introduction', scenario.title]
+      : kind === 'end'
+        ? [describeScore(app, context), scenario.takeaway ? 'The takeaway' : 'The end']
+        : [
+            sections.length > 1
+              ? `Part ${section} of ${sections.length}`
+              : challenge && `Difficulty ${challenge.grade} of 4`,
+            (!challenge && sections[section - 1].title) || scenario.title,
+          ]
+  return [
+    h(
+      'p',
+      { class: 'visually-hidden', key: 'announcement', role: 'status' },
+      `Step ${index + 1} of ${plan.steps.length}: ${title}`,
+    ),
+    h(
+      'div',
+      { class: `player-text ${kind}-step`, key: `step ${index}`, role: 'group', 'aria-label': 'Text' },
+      h('p', { class: 'player-eyebrow' }, eyebrow),
+      h('h1', null, title),
+      kind === 'intro' && renderIntro(app, context),
+      kind === 'section' && renderSection(app, context),
+      kind === 'challenge' && status && renderAttempt(app, context, status),
+      kind === 'end' && renderEnd(app, context),
+      plan
+        .failures(index)
+        .map(({ text, why }) =>
+          h('p', { class: 'note warn' }, h('strong', null, 'An expectation failed: '), text, why && ` (${why})`),
+        ),
+    ),
+    status && [
+      status.ruleViolation &&
+        h(
+          'p',
+          { class: 'note warn', key: 'rule', role: 'alert' },
+          `${status.ruleViolation} Undo it and try something else.`,
+        ),
+      renderGoal(status, scenario),
+      renderLimits(app, status),
+    ],
+  ]
+}
+
+/** @param {string|undefined} text @param {StepContext['scenario']} scenario @param {number} maxLinks */
+const renderProse = (text, scenario, maxLinks) =>
+  h('div', { class: 'player-prose' }, renderMarkdown(text ?? '', scenario, createGlossaryLinker(maxLinks)))
+
+/** @param {App} app @param {StepContext} context */
+const renderIntro = (app, { scenario }) => [
+  renderProse(scenario.about, scenario, 3),
+  canEditScenarioCopy(app) &&
+    h(
+      'p',
+      null,
+      h('button', { class: 'link', onclick: () => void editScenarioCopy(app, scenario.name) }, 'Edit a copy'),
+    ),
+]
+
+/** @param {App} app @param {StepContext} context */
+function renderSection(app, { scenario, plan, index, question: reached }) {
+  const { section, key, question } = plan.steps[index]
+  const details = !isLesson(scenario) && !scenario.challenge && getSectionStatuses(app.store)[section - 1]
+  return [
+    renderProse(
+      scenario.sections[section - 1].prose,
+      scenario,
+      Math.min(2, MAX_TEXT_CONTROLS - (question?.choices?.length ?? 0)),
+    ),
+    question && renderQuestion(app.store, reached ?? { key, question, message: 0 }),
+    details && renderSectionDetails(app, details),
+  ]
+}
+
+/** @param {App} app @param {StepContext} context @param {import('../app/challenge-status.js').ChallengeStatus} status */
+function renderAttempt(app, { scenario, plan, index }, status) {
+  const { store } = app
+  const { race } = status.challenge
+  if (race) void loadComponent('rp-race')
+  const prose = scenario.sections[plan.steps[index].section - 1]?.prose ?? scenario.about
+  return [
+    !status.solvedAt && renderProse(prose, scenario, 1),
+    h(
+      'div',
+      { key: 'updates', 'aria-live': 'polite' },
+      status.solvedAt
+        ? renderSolved(status, scenario, Boolean(store.branch && modelCheckerBranches.has(store.branch)))
+        : renderHints(status, scenario, store.view.revealedHints),
+    ),
+    renderViolationLink(app),
+    race && h('rp-race', { key: 'race' }),
+  ]
+}
+
+/** @param {App} app @param {StepContext} context */
+function renderEnd(app, { scenario }) {
+  const { branch } = app.store
+  return [
+    scenario.takeaway && h('p', { class: 'player-takeaway' }, renderInline(scenario.takeaway, scenario)),
+    branch?.info.config &&
+      !branch.info.violations?.length &&
+      h('p', { role: 'status' }, 'With the changed rule, the same actions violate no invariant. ', branch.info.stopped),
+    renderViolationLink(app),
+    h('p', { class: 'muted' }, 'To continue this run on your own, open it in the playground.'),
+    scenario.find && h('p', { class: 'row' }, counterexampleButton(app)),
+  ]
+}
+
+/** Renders a button that opens the violation card, if the run has violated an invariant. @param {App} app */
+function renderViolationLink(app) {
+  const { branch, view } = app.store
+  const [first] = branch ? listViolationsThrough(branch, view.cursor) : []
+  return (
+    first &&
+    h(
+      'p',
+      { key: 'violation' },
+      h(
+        'button',
+        { class: 'link', onclick: () => app.explainViolation(first.invariant) },
+        `Why is ${first.invariant} violated?`,
+      ),
+    )
+  )
+}
+
+/** Returns a summary of the student's answers for the last step. @param {App} app @param {StepContext} context */
+function describeScore({ store }, { scenario, plan }) {
+  const results = plan.steps.flatMap(({ key }) => {
+    const open = getQuestion(scenario, store.branch?.info.script, key)
+    const answer = store.view.answers.get(key)
+    return open && answer ? [checkAnswer(open, answer).right] : []
+  })
+  const label = isLesson(scenario) ? 'Lesson complete' : 'Scenario complete'
+  return results.length > 0 ? `${label} · ${results.filter(Boolean).length} of ${results.length} correct` : label
+}
