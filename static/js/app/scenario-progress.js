@@ -72,3 +72,14 @@ function getExpectationStatuses(section, number, results, cursor) {
 export function currentSection(sections, cursor) {
   return sections.findLast(section => section.first > 0 && section.first <= cursor) ?? sections[0]
 }
+
+/**
+ * Returns the first group of nodes that a scenario's script will partition or isolate. A lesson puts these nodes at
+ * the top of the ring before it starts, so that the partition line is horizontal and no node moves when it appears.
+ * @param {import('../net/wire.js').Scenario} scenario
+ * @returns {number[]} the node IDs, or an empty array if the script has no partition
+ */
+export function findFirstPartitionedGroup({ sections }) {
+  const step = sections.flatMap(section => section.steps).find(({ text }) => /^(partition|isolate):/.test(text))
+  return [...(step?.text.split(']')[0].matchAll(/N-(\d+)/g) ?? [])].map(([, id]) => Number(id))
+}

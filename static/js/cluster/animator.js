@@ -7,10 +7,10 @@
  * @typedef {import('./pill-buttons.js').PillButtons} PillButtons
  * @typedef {import('./pill-buttons.js').PillView} PillView
  */
+import { sampleCurve } from './curves.js'
 import { RenderQueue } from './render-queue.js'
 import { planMessageAnimations } from './moves.js'
-import { trailTransform } from './pill-buttons.js'
-import { pillSize } from './pill-layout.js'
+import { pillTransform } from './pill-buttons.js'
 
 const SEEK_FADE_MS = 120
 const FLASH_MS = 160
@@ -48,7 +48,7 @@ export class MessageAnimator {
   /**
    * Animates the messages from the positions saved by `recordPositions` to their current positions.
    * @param {CursorChange} step
-   * @param {() => void} renderNodes  Renders the nodes and their vote counts. It is called once the arriving messages have
+   * @param {() => void} renderNodes  Renders the nodes. It is called once the arriving messages have
    *   reached their nodes.
    */
   animateChanges(step, renderNodes) {
@@ -83,14 +83,16 @@ export class MessageAnimator {
     ghost.inert = true
     ghost.style.opacity = '0'
     delete ghost.dataset.message
-    this.pills.root.append(ghost)
-    const start = button.style.transform
-    const end = kind === 'falls' ? `${start} translateY(12px)` : to ? centerOnNode(to, pill) : start
-    const frames = [
-      { transform: start, opacity: 1 },
-      { opacity: 1, offset: 0.6 },
-      { transform: end, opacity: 0 },
-    ]
+    delete ghost.dataset.pendingMessage
+    // A bundle's label stays in place for its remaining messages.
+    if (!pill.flight.isBundle) this.pills.root.append(ghost)
+    const path =
+      kind === 'falls'
+        ? [{ transform: button.style.transform }]
+        : kind === 'unsent'
+          ? followCurve(pill, pill.behind[0]).reverse()
+          : followCurve(pill, pill.ahead[0])
+    const frames = [...path.map(frame => ({ ...frame, opacity: 1 })), { ...path[path.length - 1], opacity: 0 }]
     if (to && kind === 'arrives')
       this.#startAnimation(to, [{ scale: 1 }, { scale: 1.08 }, { scale: 1 }], FLASH_MS, CONTACT_FRACTION * duration)
     const animation = this.#startAnimation(ghost, frames, duration)
@@ -105,16 +107,16 @@ export class MessageAnimator {
   }
 
   /** @param {PillView} view  The message that has just been added to the view. @param {MessageAnimation} move */
-  #animateEntry({ pill, button, path, trail }, { kind, node, delay, duration }) {
-    const from = this.nodes.button(node)
-    if (!from) return
-    const { transform } = button.style
-    const start = { transform: centerOnNode(from, pill), opacity: 0 }
-    this.#startAnimation(button, [start, { opacity: 1, offset: 0.2 }, { transform }], duration, delay)
-    const fadeIn = [{ opacity: 0 }, { opacity: 1 }]
-    this.#startAnimation(path, fadeIn, duration, delay)
-    const growFrames = [0, 1].map(fraction => ({ transform: trailTransform(pill.from, pill.x, pill.y, fraction) }))
-    this.#startAnimation(trail, kind === 'leaves' ? growFrames : fadeIn, duration, delay)
+  #animateEntry({ pill, button, path }, { kind, delay, duration }) {
+    const [start, ...rest] =
+      kind === 'leaves' ? followCurve(pill, pill.behind[0]) : followCurve(pill, pill.ahead[0]).reverse()
+    this.#startAnimation(
+      button,
+      [{ ...start, opacity: 0 }, ...rest.map(frame => ({ ...frame, opacity: 1 }))],
+      duration,
+      delay,
+    )
+    this.#startAnimation(path, [{ opacity: 0 }, { opacity: 1 }], duration, delay)
   }
 
   /** @param {Element} element @param {Keyframe[]} frames @param {number} duration @param {number} [delay] */
@@ -126,13 +128,9 @@ export class MessageAnimator {
 }
 
 /**
- * @param {HTMLElement} node
  * @param {PillView['pill']} pill
- * @returns {string} the CSS transform that centers the pill on the node
+ * @param {import('./curves.js').Curve} curve
+ * @returns {Keyframe[]} the keyframes that move the pill along the curve
  */
-function centerOnNode(node, pill) {
-  const [x, y] = node.style.translate.split(' ').map(parseFloat)
-  const r = parseFloat(node.style.width) / 2
-  const { w, h } = pillSize(pill)
-  return `translate(${x + r - w / 2}px, ${y + r - h / 2}px)`
-}
+const followCurve = ({ face }, curve) =>
+  sampleCurve(curve, 4).map(([x, y]) => ({ transform: pillTransform({ face, x, y }) }))

@@ -7,23 +7,15 @@
  * @typedef {import('./ring-layout.js').Ring} Ring
  * @typedef {import('./occupancy.js').OccupancyMap} OccupancyMap
  * @typedef {import('../diagram/metrics.js').TextMeasurer} TextMeasurer
- * @typedef {{text: string, tone: 'warn'|'vote'|'muted', inTally: boolean}} NodeRemark  One fact about a node, such as
- *   "down". `inTally` is true if the vote count below the ring shows the same fact.
- * @typedef {Omit<NodeRemark, 'inTally'> & {id: number, x: number, y: number, font: number}} Annotation  The text displayed
- *   beside a node, centered on (x, y).
+ * @typedef {{text: string, tone: 'warn'|'vote'|'muted'|'accent'|'client'}} NodeRemark  One fact about a node or client,
+ *   such as "down". `tone` names a theme color.
+ * @typedef {NodeRemark & import('./occupancy.js').Box & {font: number}} Annotation  The text displayed beside a node.
  */
+import { capitalize } from '../model/format.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { nodeName, nodeNames } from '../model/names.js'
-import { CLOCK_FROZEN } from '../model/types.js'
-import { LINE_HEIGHT, HIGHLIGHT_WIDTH } from './ring-layout.js'
-
-/** The largest cluster in which annotations show each node's vote. */
-const MAX_NODES_FOR_VOTE_REMARKS = 7
-/**
- * The minimum height of the ring of nodes, as a multiple of a node's radius, at which "voted for" annotations are
- * shown. A flatter ring needs the space for messages.
- */
-const MIN_RING_HEIGHT = 4.5
+import { CANDIDATE, CLOCK_FROZEN, PRE_CANDIDATE, isClient } from '../model/types.js'
+import { LINE_HEIGHT } from './ring-layout.js'
 
 /**
  * Returns the names of the other nodes on this node's side of a partition. The names are needed only if those nodes
@@ -47,7 +39,7 @@ export function buildRemarks(journal, state, { groups, inMinority }, candidates)
   return state.nodes.map(n => {
     if (!n.id) return []
     const votedForCandidate = candidates.has(n.vote) && state.nodes[n.vote].term === n.term && n.vote !== n.id
-    /** @type {[applies: boolean | number, text: string, tone: NodeRemark['tone'], inTally?: boolean][]} */
+    /** @type {[applies: boolean | number, text: string, tone: NodeRemark['tone']][]} */
     const all = [
       [!n.up, 'down', 'warn'],
       [n.paused, n.paused === CLOCK_FROZEN ? 'frozen (clock included)' : 'paused', 'warn'],
@@ -55,50 +47,42 @@ export function buildRemarks(journal, state, { groups, inMinority }, candidates)
       [n.target, `transferring leadership to ${nodeName(n.target)}`, 'vote'],
       [n.up && nonVoterStatus(journal, state, n) !== '', nonVoterStatus(journal, state, n), 'muted'],
       [n.writes, `${n.writes} unflushed ${n.writes === 1 ? 'write' : 'writes'}`, 'muted'],
-      [
-        n.up && votedForCandidate && state.nodes.length - 1 <= MAX_NODES_FOR_VOTE_REMARKS,
-        `voted for ${nodeName(n.vote)}`,
-        'vote',
-        true,
-      ],
+      [n.up && n.role === CANDIDATE, 'candidate', 'vote'],
+      [n.up && n.role === PRE_CANDIDATE, 'pre-candidate', 'vote'],
+      [n.up && votedForCandidate, `voted for ${nodeName(n.vote)}`, 'vote'],
     ]
-    return all.filter(([applies]) => applies).map(([, text, tone, inTally = false]) => ({ text, tone, inTally }))
+    return all.filter(([applies]) => applies).map(([, text, tone]) => ({ text, tone }))
   })
 }
 
 /**
- * Places up to two remarks beside each node, preferring the outside of the ring, where no messages travel.
- * @param {NodeRemark[][]} remarks
+ * Places up to two remarks beside a node or client, on the outside of the ring, where few messages travel.
+ * @param {NodeRemark[]} remarks
+ * @param {import('./ring-layout.js').NodePosition} node
  * @param {Ring} ring
  * @param {OccupancyMap} occupied
  * @param {TextMeasurer} measure
- * @returns {Annotation[]}
+ * @returns {Annotation[]} one annotation, or none if there is no space
  */
-export function placeAnnotations(remarks, ring, occupied, measure) {
-  if (!ring.showsDetails) return []
-  const { scale, y } = ring
-  const isFlat = 2 * ring.ry < MIN_RING_HEIGHT * ring.r
-  const font = 12 * scale
-  return ring.nodes.flatMap(node => {
-    const all = (remarks[node.id] ?? []).filter(remark => !isFlat || !remark.inTally)
-    for (const selected of [all.slice(0, 2), all.slice(0, 1)]) {
-      const text = selected.map(remark => remark.text).join(' · ')
-      const w = measure(text, font, 600)
-      const up = node.y < y - 1 ? -1 : 1
-      const offset = node.r + (HIGHLIGHT_WIDTH + 0.5 * LINE_HEIGHT) * scale
-      const side = node.x < ring.x ? -1 : 1
-      /** @type {[number, number][]} */
-      const positions = [
-        [node.x, node.y + up * offset],
-        [node.x + side * (node.r + (HIGHLIGHT_WIDTH + 5) * scale + w / 2), node.y + up * 0.5 * node.r],
-        [node.x - side * (node.r + (HIGHLIGHT_WIDTH + 5) * scale + w / 2), node.y + up * 0.5 * node.r],
-        [node.x, node.y - up * offset],
-      ]
-      const position = text && positions.find(([px, py]) => occupied.isFree({ x: px, y: py, w, h: font }, 1))
-      if (!position) continue
-      occupied.add({ x: position[0], y: position[1], w, h: font })
-      return [{ id: node.id, text, tone: selected[0].tone, x: position[0], y: position[1], font }]
-    }
-    return []
-  })
+export function placeAnnotation(remarks, node, ring, occupied, measure) {
+  const font = 12.5 * ring.scale
+  const h = LINE_HEIGHT * ring.scale
+  const [side, up] = [node.x < ring.x - 1 ? -1 : 1, node.y < ring.y - 1 ? -1 : 1]
+  // The barrier already shows that a node is partitioned, unless its peers are elsewhere on the ring.
+  const shown = remarks.filter(({ text }) => text !== 'partitioned')
+  for (let count = Math.min(2, shown.length); count > 0; count--) {
+    const texts = shown.slice(0, count).map(remark => remark.text)
+    const text = capitalize(texts.join(', '))
+    const w = measure(text, font, 500)
+    const [dx, dy] = [node.r + 6 * ring.scale + w / 2, node.r + 3 + h / 2]
+    const beside = (/** @type {number} */ sign) => [sign * dx, up * 0.3 * node.r]
+    const offsets = isClient(node.id)
+      ? [beside(1), beside(-1)]
+      : [beside(side), [0, up * dy], [(side * w) / 3, up * dy]]
+    const box = offsets.map(([x, y]) => ({ x: node.x + x, y: node.y + y, w, h })).find(at => occupied.isFree(at, 1))
+    if (!box) continue
+    occupied.add(box)
+    return [{ ...box, text, tone: shown[0].tone, font }]
+  }
+  return []
 }

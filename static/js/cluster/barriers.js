@@ -1,27 +1,20 @@
 /**
- * Computes how network faults appear in the cluster view: a curved barrier around each minority group, and a marker
- * on each individually cut link.
+ * Computes how network faults appear in the cluster view: a dashed line around each minority group, and a marker on
+ * each individually cut link.
  *
  * @typedef {import('../model/types.js').State} State
  * @typedef {import('./ring-layout.js').Ring} Ring
- * @typedef {[number, number]} Point
- * @typedef {{nodes: number[], line: Point[], controlPoints: [Point, Point, Point]}} Barrier  A quadratic Bézier curve around
- *   `nodes`. `controlPoints` defines the curve, and `line` approximates it as a polyline.
+ * @typedef {import('./curves.js').Point} Point
+ * @typedef {{nodes: number[], line: Point[], area: Point[]}} Barrier  The boundary of a partition around `nodes`. `line`
+ *   is a polyline whose ends lie outside the view, and `area` is the polygon on the side of `nodes`.
  * @typedef {{from: number, to: number, holds: boolean}} CutLink  A cut link that needs its own marker because it
  *   does not cross a partition boundary.
  */
 import { linkStatus } from '../model/state.js'
 import { findMinorityNodes } from '../model/minorities.js'
 import { HOLDING } from '../model/types.js'
-import { LINE_HEIGHT } from './ring-layout.js'
 
-const CURVE_SEGMENTS = 24
-
-/**
- * Where a partition barrier ends between two neighboring nodes, as the weight of the enclosed node's position. A
- * value above 0.5 keeps adjacent barriers from overlapping.
- */
-const OWN_GROUP_WEIGHT = 0.58
+const ARC_SEGMENTS = 16
 
 /**
  * @param {State} state
@@ -59,6 +52,13 @@ export function analyzePartition(state) {
   return { groups, inMinority, cuts }
 }
 
+/** @param {State} state @returns {number[][]} the IDs of the nodes on each side of a partition, or a single group */
+export function listPartitionSides(state) {
+  const { groups } = analyzePartition(state)
+  const ids = state.nodes.slice(1).map(node => node.id)
+  return [...new Set(groups.slice(1))].map(group => ids.filter(id => groups[id] === group))
+}
+
 /** @param {Ring} ring @param {{groups: number[], inMinority: boolean[]}} sides @returns {Barrier[]} */
 export function layoutBarriers(ring, { groups, inMinority }) {
   const count = ring.nodes.length
@@ -67,72 +67,51 @@ export function layoutBarriers(ring, { groups, inMinority }) {
   /** @type {Barrier[]} */
   const barriers = []
   const starts = ids.filter(id => groups[id] !== groups[ids[(id + count - 2) % count]])
-  for (const first of starts.filter(id => inMinority[id])) {
+  // With two groups, the barrier encloses the upper minority, so that the stage can continue the tint over the logs.
+  const enclosed = starts.filter(id => inMinority[id]).sort((a, b) => ring.nodes[a - 1].y - ring.nodes[b - 1].y)
+  for (const first of enclosed) {
     const nodeIds = [first]
     while (groups[(nodeIds[nodeIds.length - 1] % count) + 1] === groups[first] && nodeIds.length < count)
       nodeIds.push((nodeIds[nodeIds.length - 1] % count) + 1)
     // With only two groups, a single barrier separates them.
     if (starts.length === 2 && barriers.length) break
-    barriers.push(buildBarrier(ring, nodeIds))
+    barriers.push(buildBarrier(ring, nodeIds, starts.length === 2))
   }
   return barriers
 }
 
 /**
+ * Returns a straight barrier if a line fits between the given nodes and the others. Otherwise the barrier enters the
+ * ring through the gap before the nodes, curves around them, and leaves through the gap after them.
  * @param {Ring} ring
- * @param {number[]} nodeIds  The IDs of adjacent nodes on the ring.
- * @returns {Barrier} a barrier that curves around those nodes
+ * @param {number[]} nodeIds  The IDs of adjacent nodes on the ring, in clockwise order.
+ * @param {boolean} isOnlyBarrier  Whether there are no other barriers, which a straight line would cross.
+ * @returns {Barrier}
  */
-function buildBarrier(ring, nodeIds) {
-  const { x, y, nodes, scale } = ring
-  const count = nodes.length
-  /**
-   * @param {number} a  The ID of a node inside the barrier.
-   * @param {number} b  The ID of the adjacent node outside the barrier.
-   * @returns {Point} a point between the two nodes, slightly outside the ring
-   */
-  const findEndpointBetween = (a, b) => {
-    const [p, q] = [nodes[a - 1], nodes[b - 1]]
-    const middle = /** @type {Point} */ ([
-      OWN_GROUP_WEIGHT * p.x + (1 - OWN_GROUP_WEIGHT) * q.x,
-      OWN_GROUP_WEIGHT * p.y + (1 - OWN_GROUP_WEIGHT) * q.y,
-    ])
-    if (count === 2) return middle
-    const outward = Math.hypot((middle[0] - x) / (ring.rx || 1), (middle[1] - y) / (ring.ry || 1)) || 1
-    return [x + ((middle[0] - x) / outward) * 1.04, y + ((middle[1] - y) / outward) * 1.04]
+function buildBarrier({ x, y, radius, r, startAngle, nodes, width, height, scale }, nodeIds, isOnlyBarrier) {
+  const halfStep = Math.PI / nodes.length
+  const halfSpan = nodeIds.length * halfStep
+  const middle = startAngle + (2 * nodeIds[0] - 3) * halfStep + halfSpan
+  const far = 2 * (width + height)
+  /** @param {number} outward @param {number} across @returns {Point} a point relative to the axis through the group */
+  const at = (outward, across) => [
+    x + outward * Math.cos(middle) - across * Math.sin(middle),
+    y + outward * Math.sin(middle) + across * Math.cos(middle),
+  ]
+  const [inner, outer] = [-1, 1].map(side => radius * Math.cos(halfSpan + side * halfStep))
+  if (isOnlyBarrier && inner - outer > 2 * r + 6 * scale) {
+    const line = [at((inner + outer) / 2, -far), at((inner + outer) / 2, far)]
+    return { nodes: nodeIds, line, area: [...line, at(far, far), at(far, -far)] }
   }
-  const last = nodeIds[nodeIds.length - 1]
-  let from = findEndpointBetween(nodeIds[0], ((nodeIds[0] + count - 2) % count) + 1)
-  let to = findEndpointBetween(last, (last % count) + 1)
-  if (count === 2) {
-    from = [x, y - 0.8 * ring.ry]
-    to = [x, y + 0.8 * ring.ry]
-  }
-  const members = nodeIds.map(id => nodes[id - 1])
-  const [mx, my] = [members, members].map(
-    (all, i) => all.reduce((sum, node) => sum + (i ? node.y : node.x), 0) / all.length,
-  )
-  const distance = Math.hypot(mx - x, my - y) || 1
-  const [ux, uy] = [(mx - x) / distance, (my - y) / distance]
-  /**
-   * Returns a point's distance from the ring's center, measured toward the enclosed group.
-   * @param {number} px
-   * @param {number} py
-   */
-  const outward = (px, py) => (px - x) * ux + (py - y) * uy
-  const clearance = nodes[0].r + (ring.showsDetails ? 3 * LINE_HEIGHT * scale : 8)
-  const chord = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2]
-  const nearest = Math.min(...members.map(node => outward(node.x, node.y))) - clearance
-  const depth =
-    count === 2 ? 0 : Math.max(4, Math.min(outward(chord[0], chord[1]), nearest)) - outward(chord[0], chord[1])
-  /** @type {Point} */
-  const bend = [chord[0] + 2 * depth * ux, chord[1] + 2 * depth * uy]
-  const line = Array.from({ length: CURVE_SEGMENTS + 1 }, (_, i) => {
-    const t = i / CURVE_SEGMENTS
-    const [a, b, c] = [(1 - t) ** 2, 2 * t * (1 - t), t ** 2]
-    return /** @type {Point} */ ([a * from[0] + b * bend[0] + c * to[0], a * from[1] + b * bend[1] + c * to[1]])
-  })
-  return { nodes: nodeIds, line, controlPoints: [from, bend, to] }
+  /** @param {number} distance */
+  const arc = distance =>
+    Array.from({ length: ARC_SEGMENTS + 1 }, (_, i) => {
+      const angle = halfSpan * ((2 * i) / ARC_SEGMENTS - 1)
+      return at(distance * Math.cos(angle), distance * Math.sin(angle))
+    })
+  const outside = arc(far)
+  const line = [outside[0], ...arc(0.72 * (radius - r)), outside[ARC_SEGMENTS]]
+  return { nodes: nodeIds, line, area: [...line, ...outside.reverse()] }
 }
 
 /**

@@ -1,21 +1,25 @@
 /**
- * Lays out the cluster view for one state of a run. Messages are placed separately, by placeMessages, because they
- * move on every frame during playback.
+ * Lays out the cluster view for one state of a run. Pending messages are placed separately, by placePills, because
+ * they move on every frame during playback.
  *
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
  * @typedef {import('../diagram/metrics.js').TextMeasurer} TextMeasurer
+ * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').State} State
+ * @typedef {import('./curves.js').Curve} Curve
  * @typedef {import('./ring-layout.js').Ring} Ring
+ * @typedef {import('./ring-layout.js').NodePosition} NodePosition
  *
  * @typedef {object} ClusterScene
  * @property {State} state
  * @property {Ring} ring
+ * @property {NodePosition[]} clients  The clients that are sending a request, waiting, or receiving a response.
+ * @property {Curve[]} waits  A line from each waiting client to the node that has its request.
  * @property {import('./barriers.js').Barrier[]} barriers
  * @property {import('./barriers.js').CutLink[]} cuts
+ * @property {{curve: Curve, family: string}[]} drops  The paths of the messages that have just been dropped.
  * @property {import('./annotations.js').NodeRemark[][]} remarks
  * @property {import('./annotations.js').Annotation[]} annotations
- * @property {import('./tallies.js').Tally[]} tallies
- * @property {import('./tallies.js').TallyRow[]} tallyRows
  * @property {(import('./timers.js').NodeTimer | null)[]} timers
  * @property {[number, number] | null} timePosition  The position of the time display, or null if timers are stopped or it
  *   does not fit.
@@ -24,15 +28,22 @@
  * @property {OccupancyMap} occupied  The areas that messages must avoid.
  * @property {TextMeasurer} measure
  */
+import { messageFamily } from '../model/format.js'
 import { nonVoterStatus } from '../model/membership.js'
-import { OccupancyMap } from './occupancy.js'
-import { computeTimers } from './timers.js'
+import { buildRemarks, placeAnnotation } from './annotations.js'
+import { analyzePartition, findBarrierCrossing, layoutBarriers } from './barriers.js'
+import { connectDiscs, entersDisc, sampleCurve, sliceCurve } from './curves.js'
 import { groupPendingMessages } from './flights.js'
-import { buildRemarks, placeAnnotations } from './annotations.js'
-import { placePills } from './pill-layout.js'
-import { LINE_HEIGHT } from './ring-layout.js'
-import { analyzePartition, layoutBarriers } from './barriers.js'
-import { computeTallies, layoutTallies } from './tallies.js'
+import { OccupancyMap } from './occupancy.js'
+import { LINE_HEIGHT, clientBox, findPosition } from './ring-layout.js'
+import { computeTallies } from './tallies.js'
+import { computeTimers } from './timers.js'
+
+/** The number of recent events that are searched for a client's open request. */
+const REQUEST_SEARCH_EVENTS = 1000
+
+/** The kinds of events during which a dropped message stays visible. */
+const DROP_PRESERVING_EVENTS = new Set(['send', 'park', 'lose', 'drop', 'section'])
 
 /**
  * @param {Pick<DiagramModel, 'journal'|'cursor'|'config'>} model
@@ -42,60 +53,117 @@ import { computeTallies, layoutTallies } from './tallies.js'
  */
 export function layoutCluster({ journal, cursor, config }, ring, measure) {
   const state = journal.at(cursor)
-  const { width, scale } = ring
+  const flights = groupPendingMessages(journal, state)
+  const pending = flights.flatMap(flight => flight.messages.map(({ m }) => m))
+  const dropped = findDroppedMessages(journal, cursor)
+  const activity = ring.clients.map(client => {
+    const hasMessages = [...pending, ...dropped].some(({ f, o }) => f === client.id || o === client.id)
+    const waitsFor = hasMessages ? undefined : ring.nodes[findOpenRequest(journal, cursor, client.id) - 1]
+    return { client, waitsFor, isActive: hasMessages || waitsFor || (cursor && journal.event(cursor).at === client.id) }
+  })
+  const clients = activity.filter(({ isActive }) => isActive).map(({ client }) => client)
+  const occupied = new OccupancyMap(ring, ring.nodes)
+  for (const client of clients) occupied.add(clientBox(client, ring))
   const sides = analyzePartition(state)
-  const tallies = computeTallies(journal, state)
-  const occupied = new OccupancyMap({ width, height: ring.stripTop }, [...ring.nodes, ...ring.clients])
-  for (const { x, y, r } of ring.clients)
-    occupied.add({ x, y: y + r + 0.5 * LINE_HEIGHT * scale, w: 42 * scale, h: LINE_HEIGHT * scale })
-  const candidates = new Set(tallies.filter(tally => tally.family === 'vote').map(tally => tally.node))
-  const remarks = buildRemarks(journal, state, sides, candidates)
   const barriers = layoutBarriers(ring, sides)
-  for (const { line } of barriers) for (const [x, y] of line) occupied.add({ x, y, w: 8 * scale, h: 8 * scale })
-  const timePosition = state.run ? placeTimeDisplay(ring, occupied) : null
-  const annotations = placeAnnotations(remarks, ring, occupied, measure)
+  const elections = computeTallies(journal, state).filter(tally => tally.family === 'vote')
+  const remarks = buildRemarks(journal, state, sides, new Set(elections.map(tally => tally.node)))
+  const timers = computeTimers(journal, state, config)
+  /** @param {import('./annotations.js').NodeRemark[]} all @param {NodePosition} at */
+  const annotate = (all, at) => (ring.compact ? [] : placeAnnotation(all, at, ring, occupied, measure))
+  // One node names its timer ring. It is always the same node, so that the text does not jump around.
+  const timerExample = Math.min(3, ring.nodes.length)
+  const annotations = [
+    ...activity.flatMap(({ client, waitsFor }) =>
+      waitsFor ? annotate([{ text: 'waiting', tone: 'client' }], client) : [],
+    ),
+    ...ring.nodes.flatMap(node => {
+      const namesTimer = node.id === timerExample && !remarks[node.id].length && timers[node.id]?.isHeartbeat === false
+      return annotate(namesTimer ? [{ text: 'election timer', tone: 'accent' }] : remarks[node.id], node)
+    }),
+  ]
   return {
     state,
     ring,
+    clients,
+    waits: activity.flatMap(({ client, waitsFor }) => (waitsFor ? [connectAroundNodes(client, waitsFor, ring)] : [])),
     barriers,
     cuts: sides.cuts,
+    drops: dropped.flatMap(m => {
+      const [from, to] = [findPosition(ring, m.f), findPosition(ring, m.o)]
+      if (!from || !to || from === to) return []
+      const curve = connectAroundNodes(from, to, ring)
+      const crossing = findBarrierCrossing(barriers, curve[0], curve[2])
+      return [{ curve: sliceCurve(curve, 0, crossing < 1 ? crossing : 0.75), family: messageFamily(m) }]
+    }),
     remarks,
     annotations,
-    timePosition,
-    tallies,
-    tallyRows: layoutTallies(tallies, ring, measure),
-    timers: computeTimers(journal, state, config),
+    timePosition: state.run ? placeTimeDisplay(ring, occupied) : null,
+    timers,
     memberStatuses: state.nodes.map(node => nonVoterStatus(journal, state, node)),
-    flights: groupPendingMessages(journal, state),
+    flights,
     occupied,
     measure,
   }
 }
 
 /**
- * Reserves the first free corner for the time display and returns its center, or null if no corner is free.
+ * @param {Journal} journal @param {number} cursor
+ * @returns {import('../model/types.js').Message[]} the messages dropped since a node last acted, at most one per link
+ */
+function findDroppedMessages(journal, cursor) {
+  const byLink = new Map()
+  for (let seq = cursor; seq > 0 && DROP_PRESERVING_EVENTS.has(journal.event(seq).k); seq--) {
+    const { k, m } = journal.event(seq)
+    if (!m || (k !== 'lose' && k !== 'drop')) continue
+    const { message } = journal.message(m)
+    byLink.set(`${message.f} ${message.o}`, message)
+  }
+  return [...byLink.values()]
+}
+
+/**
+ * @param {Journal} journal @param {number} cursor @param {number} client
+ * @returns {number} the node to which the client sent its latest request, or 0 if the client is no longer waiting
+ */
+function findOpenRequest(journal, cursor, client) {
+  const answered = new Set()
+  for (let seq = cursor; seq > Math.max(0, cursor - REQUEST_SEARCH_EVENTS); seq--) {
+    const { k, m, by } = journal.event(seq)
+    if (k !== 'ask' && k !== 'handle' && k !== 'forget') continue
+    const id = k === 'forget' ? journal.event(by ?? seq).m : m
+    const message = id && journal.message(id).message
+    if (!message) continue
+    if (k === 'ask' && message.f === client) return answered.has(message.s) ? 0 : message.o
+    if ((k === 'forget' ? message.f : message.o) === client) answered.add(message.s)
+  }
+  return 0
+}
+
+/**
+ * @param {NodePosition} from @param {NodePosition} to @param {Ring} ring
+ * @returns {Curve} the straightest curve between two positions that crosses no other node
+ */
+function connectAroundNodes(from, to, { nodes, r }) {
+  const others = nodes.filter(node => node !== from && node !== to)
+  for (const bend of [0, 1, -1, 2, -2, 3, -3]) {
+    const curve = connectDiscs(from, to, bend * r)
+    if (!entersDisc(sampleCurve(curve, 16), others)) return curve
+  }
+  return connectDiscs(from, to)
+}
+
+/**
+ * Reserves a free corner for the time display and returns its center, or null if no corner is free.
  * @param {Ring} ring
  * @param {OccupancyMap} occupied
  * @returns {[number, number] | null}
  */
-function placeTimeDisplay({ width, stripTop, scale }, occupied) {
-  const [w, h] = [72 * scale, LINE_HEIGHT * scale]
-  const [left, right, top, bottom] = [w / 2 + 6, width - w / 2 - 6, h / 2 + 6, stripTop - h / 2 - 6]
-  const corners = /** @type {[number, number][]} */ ([
-    [right, top],
-    [left, top],
-    [right, bottom],
-    [left, bottom],
-  ])
-  const corner = corners.find(([x, y]) => occupied.isFree({ x, y, w, h })) ?? null
-  if (corner) occupied.add({ x: corner[0], y: corner[1], w, h })
-  return corner
+function placeTimeDisplay({ width, height, scale }, occupied) {
+  const [w, h] = [64 * scale, LINE_HEIGHT * scale]
+  const x = width - w / 2 - 4
+  const y = [h / 2 + 4, height - h / 2 - 4].find(candidate => occupied.isFree({ x, y: candidate, w, h }))
+  if (y === undefined) return null
+  occupied.add({ x, y, w, h })
+  return [x, y]
 }
-
-/**
- * Positions the scene's messages at the virtual time `options.now`.
- * @param {ClusterScene} scene
- * @param {Omit<import('./pill-layout.js').PlacementOptions, 'measure'>} options
- */
-export const placeMessages = ({ flights, ring, barriers, occupied, measure }, options) =>
-  placePills(flights, ring, barriers, occupied, { ...options, measure })

@@ -1,8 +1,7 @@
 /**
- * Draws the cluster view's backdrop as SVG: the ring, partition barriers, cut links, node annotations and tallies.
+ * Draws the cluster view's backdrop as SVG: the ring, partitions, cut links, dropped messages and annotations.
  *
  * @typedef {import('./cluster-scene.js').ClusterScene} ClusterScene
- * @typedef {import('./tallies.js').TallyRow} TallyRow
  * @typedef {import('./tallies.js').VoterResponse} VoterResponse
  * @typedef {import('../diagram/shape-styles.js').Style} Style
  */
@@ -12,64 +11,73 @@
  */
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { nodeName } from '../model/names.js'
+import { curvePath, formatPoints } from './curves.js'
 import { LINE_HEIGHT } from './ring-layout.js'
 
 const NO_FILL = { fill: 'none' }
-const CENTERED = { 'text-anchor': 'middle' }
+const LABEL_STYLE = { 'text-anchor': 'middle', 'font-weight': 500 }
 
 /** @template T @param {ElementFactory<T>} make @param {ClusterScene} scene @returns {T[]} */
-export function drawBackdrop(make, { ring, barriers, cuts, annotations, tallyRows: rows }) {
-  const { x, y, rx, ry, scale, nodes, clients } = ring
-  const line = { ...NO_FILL, stroke: '--border', 'stroke-width': 1.5 }
-  /** @type {Record<string, string>} */
-  const toneColors = { warn: '--warn', vote: '--vote', muted: '--muted' }
+export function drawBackdrop(make, { ring, clients, waits, barriers, cuts, drops, annotations }) {
+  const { scale } = ring
+  const [cx, cy, r] = [ring.x, ring.y, ring.radius].map(roundToTenth)
   return [
-    // With three nodes or fewer, the ring outline adds nothing.
-    ...(nodes.length > 3
-      ? [
-          make('ellipse', {
-            cx: roundToTenth(x),
-            cy: roundToTenth(y),
-            rx: roundToTenth(rx),
-            ry: roundToTenth(ry),
-            ...line,
-          }),
-        ]
-      : []),
-    ...barriers.map(barrier => drawBarrier(make, barrier, scale)),
+    ...barriers.map(({ area }) => make('path', { d: `M${formatPoints(area)}z`, fill: '--partition', opacity: 0.55 })),
+    make('circle', { class: 'cluster-ring', cx, cy, r, ...NO_FILL, stroke: '--border', 'stroke-width': 1.3 * scale }),
+    ...barriers.map(({ line }) => drawBarrier(make, line, scale)),
     ...cuts.map(cut => drawCutLink(make, cut, ring)),
-    ...clients.map(client =>
-      drawText(make, nodeName(client.id), client.x, client.y + client.r + 0.5 * LINE_HEIGHT * scale, 12 * scale, {
-        ...CENTERED,
+    ...waits.map(curve =>
+      make('path', {
+        d: curvePath(curve),
+        ...{ ...NO_FILL, stroke: '--client', 'stroke-width': 1.5 * scale },
+        'stroke-dasharray': `${2.5 * scale} ${2.5 * scale}`,
+      }),
+    ),
+    ...drops.map(drop => drawDroppedMessage(make, drop, scale)),
+    ...(ring.compact ? [] : clients).map(({ id, x, y, r: size }) =>
+      drawText(make, nodeName(id), x, y - size - 0.6 * LINE_HEIGHT * scale, 12.5 * scale, {
+        ...LABEL_STYLE,
         fill: '--client',
       }),
     ),
-    ...annotations.map(note =>
-      drawText(make, note.text, note.x, note.y, note.font, {
-        ...CENTERED,
-        fill: toneColors[note.tone],
-        ...(note.tone === 'warn' ? { 'font-weight': 600 } : {}),
-      }),
+    ...annotations.map(({ text, x, y, font, tone }) =>
+      drawText(make, text, x, y, font, { ...LABEL_STYLE, fill: `--${tone}` }),
     ),
-    ...rows.map(row => drawTally(make, row, scale)),
   ]
 }
 
 /**
- * Draws a partition barrier as a thick dashed curve.
+ * Draws the boundary of a partition as a dashed line.
  * @template T
  * @param {ElementFactory<T>} make
- * @param {ClusterScene['barriers'][number]} barrier
+ * @param {import('./curves.js').Point[]} line
  * @param {number} scale
  * @returns {T}
  */
-export function drawBarrier(make, { controlPoints: ends }, scale) {
-  const [[ax, ay], [bx, by], [cx, cy]] = ends.map(point => point.map(roundToTenth))
-  return make('path', {
-    d: `M${ax} ${ay}Q${bx} ${by} ${cx} ${cy}`,
-    ...{ ...NO_FILL, stroke: '--warn', 'stroke-width': 7 * scale, 'stroke-opacity': 0.75 },
-    'stroke-dasharray': `${11 * scale} ${2 * scale}`,
+export const drawBarrier = (make, line, scale) =>
+  make('path', {
+    class: 'cluster-barrier',
+    d: `M${formatPoints(line)}`,
+    ...{ ...NO_FILL, stroke: '--warn', 'stroke-width': 2.5 * scale, 'stroke-opacity': 0.8 },
+    'stroke-dasharray': `${9 * scale} ${6 * scale}`,
   })
+
+/**
+ * Draws a dropped message as a faint line that ends in a cross.
+ * @template T
+ * @param {ElementFactory<T>} make @param {ClusterScene['drops'][number]} drop @param {number} scale @returns {T}
+ */
+function drawDroppedMessage(make, { curve, family }, scale) {
+  const transform = `translate(${formatPoints([curve[2]])}) scale(${scale})`
+  const line = { ...NO_FILL, stroke: `--${family}`, 'stroke-width': 1.6 * scale, opacity: 0.55 }
+  const cross = { stroke: '--warn', 'stroke-width': 2.2, 'stroke-linecap': 'round' }
+  return make(
+    'g',
+    { class: 'cluster-drop' },
+    make('path', { d: curvePath(curve), ...line }),
+    make('circle', { r: 8, fill: '--bg', transform }),
+    make('path', { d: 'M-4.5 -4.5l9 9m0 -9l-9 9', ...cross, transform }),
+  )
 }
 
 /**
@@ -85,8 +93,8 @@ export function drawCutLink(make, { from, to, holds }, { nodes, scale }) {
   const distance = Math.hypot(b.x - a.x, b.y - a.y)
   const [ux, uy] = [(b.x - a.x) / distance, (b.y - a.y) / distance]
   const along = distance - b.r - 10 * scale
-  const [x, y] = [a.x + ux * along, a.y + uy * along]
-  const [wx, wy] = [-uy * 22 * scale, ux * 22 * scale]
+  const [wx, wy] = [-uy * 20 * scale, ux * 20 * scale]
+  const [x, y] = [a.x + ux * along - wx / 2, a.y + uy * along - wy / 2]
   return make('path', {
     d: `M${roundToTenth(x)} ${roundToTenth(y)}l${roundToTenth(wx)} ${roundToTenth(wy)}`,
     stroke: '--warn',
@@ -144,41 +152,4 @@ export function drawVoterIndicator(make, state, color, x, y, r) {
       ...{ ...NO_FILL, stroke: iconColor, 'stroke-width': 2, 'stroke-linecap': 'round', 'stroke-linejoin': 'round' },
     }),
   ]
-}
-
-/**
- * Draws a tally of votes or acknowledgments: a title, one small circle per voter, and a vertical line at the
- * majority threshold.
- * @template T
- * @param {ElementFactory<T>} make
- * @param {TallyRow} row
- * @param {number} scale
- * @returns {T}
- */
-function drawTally(make, { tally, x, y, titleLines, firstPipX, gap, r }, scale) {
-  const color = `--${tally.family}`
-  const line = roundToTenth(firstPipX + (tally.needed - 0.5) * gap)
-  const titles = titleLines.map((title, i) => {
-    const [at, size] = [titleLines.length > 1 ? y + (i ? 12 : -5) * scale : y, (i ? 11.5 : 12.5) * scale]
-    return drawText(make, title, x, at, size, i ? { fill: '--muted' } : { fill: '--text', 'font-weight': 600 })
-  })
-  const pips = tally.pips.flatMap(({ id, state }, i) => {
-    const at = roundToTenth(firstPipX + i * gap)
-    const label = gap > 24 * scale ? nodeName(id) : String(id)
-    return [
-      ...drawVoterIndicator(make, state, color, at, y, r),
-      drawText(make, label, at, y + r + 9 * scale, 11.5 * scale, { ...CENTERED, fill: '--muted' }),
-    ]
-  })
-  return make(
-    'g',
-    { class: 'tally' },
-    ...titles,
-    ...pips,
-    make('path', {
-      d: `M${line} ${roundToTenth(y - 14 * scale)}V${roundToTenth(y + 13 * scale)}`,
-      stroke: '--text',
-      'stroke-width': 2.4,
-    }),
-  )
 }

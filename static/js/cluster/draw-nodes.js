@@ -14,6 +14,7 @@ import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { DISK_ICON, OVERRIDES_ICON, ROLE_ICONS, displayRole, nodeIconName } from '../diagram/node-header.js'
 import { termColorVar, termStyle } from '../diagram/shape-styles.js'
 import { nodeName } from '../model/names.js'
+import { outerRadius } from './ring-layout.js'
 import { remainingTime } from './timers.js'
 
 const NO_FILL = { fill: 'none' }
@@ -29,50 +30,46 @@ export function nodeOutlineStyle(n, memberStatus, unit) {
   if (memberStatus && n.up) return { stroke: '--border-strong', 'stroke-width': 1.6 * unit, 'stroke-dasharray': '5 4' }
   switch (displayRole(n)) {
     case 'leader':
-      return { stroke: termColorVar(n.term), 'stroke-width': 4.5 * unit }
+      return { stroke: termColorVar(n.term), 'stroke-width': 3.8 * unit }
     case 'candidate':
-      return { stroke: '--vote', 'stroke-width': 3 * unit, 'stroke-dasharray': `${7 * unit} ${4 * unit}` }
+      return { stroke: '--vote', 'stroke-width': 2.2 * unit, 'stroke-dasharray': `${6 * unit} ${4 * unit}` }
     case 'down':
       return { stroke: '--border-strong', 'stroke-width': 1.8 * unit, 'stroke-dasharray': '2 4' }
     default:
-      return { stroke: '--border-strong', 'stroke-width': 1.6 * unit }
+      return { stroke: '--border-strong', 'stroke-width': 1.4 * unit }
   }
 }
 
 /**
  * @template T
- * @param {ElementFactory<T>} make @param {NodeState} n @param {Pick<Ring, 'r'|'scale'|'showsDetails'>} ring
+ * @param {ElementFactory<T>} make @param {NodeState} n @param {Pick<Ring, 'r'|'scale'>} ring
  * @param {{memberStatus: string, timer: NodeTimer | null, now: number}} status @returns {T[]}
  */
-export function drawNode(make, n, { r, scale, showsDetails }, { memberStatus, timer, now }) {
-  const unit = r / 38
+export function drawNode(make, n, { r, scale }, { memberStatus, timer, now }) {
+  const unit = Math.max(0.85 * scale, r / 38)
   const disc = make('circle', {
     r: roundToTenth(r),
     fill: n.up ? '--panel' : '--bg',
     ...nodeOutlineStyle(n, memberStatus, unit),
   })
-  const term = `t${n.term}`
-  if (!showsDetails) {
-    const [size, color] = [Math.max(11.4, 0.62 * r), termColorVar(n.term)]
-    return [
-      ...drawTimerRing(make, timer, r, now),
-      disc,
-      drawText(make, String(n.id), 0, -0.42 * r, size, { 'text-anchor': 'middle', 'font-weight': 700, fill: '--text' }),
-      drawText(make, term, 0, 0.42 * r, size, { 'text-anchor': 'middle', 'font-weight': 700, fill: color }),
-    ]
-  }
-  const [name, chip] = [Math.max(13.5 * scale, 0.4 * r), Math.max(11.5 * scale, 0.3 * r)]
-  const termLabel = r > 3 * chip ? `term ${n.term}` : term
-  const width = 0.62 * chip * termLabel.length + 0.9 * chip
+  // Nodes shrink below their minimum size only in clusters of more than nine, and then their text shrinks too.
+  const textScale = Math.min(scale, r / 27)
+  const [name, chip] = [Math.max(13 * textScale, 0.39 * r), Math.max(11 * textScale, 0.285 * r)]
+  const termLabel = r > 3.2 * chip && n.term < 100 ? `term ${n.term}` : `t${n.term}`
+  const width = 0.58 * chip * termLabel.length + 0.9 * chip
   const style = termStyle(n.term)
-  const chipBox = { x: roundToTenth(-width / 2), y: roundToTenth(0.54 * r - 0.7 * chip), width: roundToTenth(width) }
+  const chipBox = { x: roundToTenth(-width / 2), y: roundToTenth(0.52 * r - 0.7 * chip), width: roundToTenth(width) }
   return [
     ...drawTimerRing(make, timer, r, now),
     disc,
-    drawRoleIcon(make, n, nodeIconName(n, memberStatus), -0.62 * r, r / 34),
-    drawText(make, nodeName(n.id), 0, -0.12 * r, name, { 'text-anchor': 'middle', 'font-weight': 700, fill: '--text' }),
+    drawRoleIcon(make, n, nodeIconName(n, memberStatus), -0.55 * r, r / 33),
+    drawText(make, nodeName(n.id), 0, -0.04 * r, name, {
+      'text-anchor': 'middle',
+      'font-weight': 700,
+      fill: n.up ? '--text' : '--muted',
+    }),
     make('rect', { ...chipBox, height: roundToTenth(1.4 * chip), rx: roundToTenth(0.7 * chip), ...style.rect }),
-    drawText(make, termLabel, 0, 0.54 * r, chip, { 'text-anchor': 'middle', ...style.text }),
+    drawText(make, termLabel, 0, 0.52 * r, chip, { 'text-anchor': 'middle', ...style.text }),
     ...(n.own ? [drawBadge(make, OVERRIDES_ICON, r, -1, scale, '--accent')] : []),
     ...(n.writes ? [drawBadge(make, DISK_ICON, r, 1, scale, '--text')] : []),
   ]
@@ -117,39 +114,32 @@ export function drawBadge(make, d, r, side, scale, color) {
 }
 
 /**
- * Draws a timer as a ring around a node. A pale arc shows the chosen timeout, a colored arc shows the time
- * remaining, and a dark tick marks the minimum election timeout.
+ * Draws a timer as a ring around a node. The full ring is the longest election timeout or the heartbeat interval,
+ * and the colored arc is the time remaining.
  * @template T
  * @param {ElementFactory<T>} make @param {NodeTimer | null} timer @param {number} r @param {number} now @returns {T[]}
  */
 export function drawTimerRing(make, timer, r, now) {
   if (!timer) return []
-  const at = roundToTenth(r * 1.09 + 1.5)
-  const width = roundToTenth(Math.max(3, 0.12 * r))
-  const ring = { r: at, ...NO_FILL, 'stroke-width': width, pathLength: timer.ringDuration, transform: 'rotate(-90)' }
-  /** @param {number} ms @param {string} color */
-  const tick = (ms, color) =>
-    make('path', {
-      d: `M0 ${-at - width / 2 - 1}v${width + 2}`,
-      stroke: color,
-      'stroke-width': 1.8,
-      transform: `rotate(${roundToTenth((360 * ms) / timer.ringDuration)})`,
-    })
+  const width = 0.09 * r
+  const ring = { r: roundToTenth(outerRadius(r) - width / 2), ...NO_FILL, 'stroke-width': roundToTenth(width) }
   return [
-    make('circle', { ...ring, stroke: '--border', 'stroke-dasharray': `${timer.timeout} ${timer.ringDuration}` }),
+    make('circle', { ...ring, stroke: '--border' }),
     make('circle', {
       ...ring,
       class: 'timer-remaining',
+      pathLength: timer.ringDuration,
+      transform: 'rotate(-90)',
       stroke: timer.isHeartbeat ? '--append' : '--accent',
+      'stroke-linecap': 'round',
       'stroke-dasharray': `${roundToTenth(remainingTime(timer, now))} ${timer.ringDuration}`,
     }),
-    ...(timer.minTimeout ? [tick(timer.timeout, '--border-strong'), tick(timer.minTimeout, '--text')] : []),
   ]
 }
 
 /** @template T @param {ElementFactory<T>} make @param {number} r @returns {T[]} */
 export const drawClient = (make, r) => [
-  make('circle', { r, fill: '--panel', stroke: '--client', 'stroke-width': 2, 'stroke-dasharray': '2 4' }),
+  make('circle', { r, fill: '--panel', stroke: '--client', 'stroke-width': r / 12, 'stroke-dasharray': `${r / 7}` }),
   make('path', {
     d: 'M-5 6.5c0-4 2-5.6 5-5.6s5 1.6 5 5.6zM-2.9-3a2.9 2.9 0 1 0 5.8 0a2.9 2.9 0 1 0-5.8 0',
     transform: `scale(${(r / 13).toFixed(2)})`,

@@ -1,5 +1,5 @@
 /**
- * Draws messages as pill-shaped labels, along with their paths. Requests are solid, replies are outlined, and held
+ * Draws messages as pill-shaped labels, along with their arrows. Requests are solid, replies are outlined, and held
  * messages have a pause icon.
  *
  * @typedef {import('./pill-layout.js').Pill} Pill
@@ -11,120 +11,90 @@
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { termStyle } from '../diagram/shape-styles.js'
 import { isReply, messageFamily } from '../model/format.js'
-import { PAUSE_ICON_WIDTH, tipSide, pillSize } from './pill-layout.js'
+import { curvePath, endDirection, formatPoints } from './curves.js'
+import { isHeld } from './flights.js'
+import { ARROWHEAD_LENGTH, PAUSE_ICON_WIDTH } from './pill-layout.js'
 
-/** @template T @param {ElementFactory<T>} make @param {Pill} pill @returns {T[]} */
-export function drawPill(make, pill) {
-  const { face, flight } = pill
+/**
+ * Draws a message's label, centered on the origin.
+ * @template T
+ * @param {ElementFactory<T>} make @param {Pick<Pill, 'face'|'flight'>} pill @returns {T[]}
+ */
+export function drawPill(make, { face, flight }) {
   const { m } = flight.messages[0]
   const color = `--${messageFamily(m)}`
-  const isSolid = !isReply(m) && !face.isHeld
-  const { w, h } = pillSize(pill)
-  const to = tipSide(pill)
-  // Locate the body of the pill, excluding its pointed tip.
-  const left = to === 'left' ? w / 2 - face.w : -w / 2
-  const y = to === 'up' ? (h - face.h) / 2 : to === 'down' ? (face.h - h) / 2 : 0
-  const style = {
+  const isSolid = !isReply(m) && !isHeld(flight)
+  const unit = face.font / 12.5
+  const left = -face.w / 2
+  /** @param {number} x @param {number} w @param {number} h @param {import('../diagram/shape-styles.js').Style} style */
+  const capsule = (x, w, h, style) => {
+    const [at, y, width, height, rx] = [x, -h / 2, w, h, h / 2].map(roundToTenth)
+    return make('rect', { x: at, y, width, height, rx, ...style })
+  }
+  const isDashed = face.word ? !isSolid : isHeld(flight)
+  const body = capsule(left, face.w, face.h, {
     fill: isSolid ? color : '--panel',
     stroke: color,
-    'stroke-width': 1.7,
-    'stroke-linejoin': 'round',
-    ...(isSolid ? {} : { 'stroke-dasharray': face.isHeld ? '4 2.5' : '6 2' }),
+    'stroke-width': roundToTenth(1.5 * unit),
+    ...(isDashed ? { 'stroke-dasharray': `${roundToTenth(4.5 * unit)} ${roundToTenth(2.5 * unit)}` } : {}),
+  })
+  if (!face.word) return [body]
+  const text = { fill: isSolid ? '--panel' : color, 'font-weight': 600 }
+  const parts = [body, drawText(make, face.word, left + face.wordX, 0, face.font, text)]
+  if (isHeld(flight)) {
+    const transform = `translate(${roundToTenth(left + face.wordX - (PAUSE_ICON_WIDTH - 1) * unit)}) scale(${unit})`
+    parts.push(make('path', { d: 'M0 -4.5v9m4 0v-9', transform, stroke: color, 'stroke-width': 2 }))
   }
-  const stackOffsets = flight.messages.length > 1 ? [3, 0] : [0]
-  const d = pillOutline(left, y, face, to)
-  const text = { fill: isSolid ? '--panel' : color, 'font-weight': 650 }
-  const unit = face.font / 12.5
-  const parts = stackOffsets.map(offset =>
-    make('path', { d, ...style, ...(offset ? { transform: `translate(${offset} ${-offset})` } : {}) }),
-  )
-  if (face.isHeld)
-    parts.push(
-      make('path', {
-        d: pauseIconPath(left + face.wordX - (PAUSE_ICON_WIDTH - 1) * unit, y, unit),
-        stroke: color,
-        'stroke-width': roundToTenth(2 * unit),
-      }),
-    )
-  if (face.word) parts.push(drawText(make, face.word, left + face.wordX, y, face.font, text))
   if (face.term < 0) return parts
   const chip = termStyle(face.term)
-  const height = 0.77 * face.h
   const x = left + face.chipX
   return [
     ...parts,
-    make('rect', {
-      x: roundToTenth(x),
-      y: roundToTenth(y - height / 2),
-      width: roundToTenth(face.chipW),
-      height: roundToTenth(height),
-      rx: roundToTenth(height / 2),
+    capsule(x, face.chipW, 17 * unit, {
       ...chip.rect,
-      ...(isSolid ? { stroke: '--panel', 'stroke-width': 1 } : {}),
+      ...(isSolid ? { stroke: '--panel', 'stroke-width': unit } : {}),
     }),
-    drawText(make, `t${face.term}`, x + face.chipW / 2, y, roundToTenth(0.94 * face.font), {
+    drawText(make, `t${face.term}`, x + face.chipW / 2, 0, Math.max(11, roundToTenth(0.96 * face.font)), {
       'text-anchor': 'middle',
       ...chip.text,
     }),
   ]
 }
 
-/** @param {number} x @param {number} y @param {number} unit */
-const pauseIconPath = (x, y, unit) =>
-  `M${roundToTenth(x)} ${roundToTenth(y - 4.5 * unit)}v${9 * unit}m${4 * unit} 0v${-9 * unit}`
+/**
+ * Returns the SVG path data of a pill's arrows: the solid part behind it, the dotted part ahead, and the arrowheads.
+ * @param {Pill} pill @param {number} scale @returns {string[]}
+ */
+export function arrowPaths({ behind, ahead }, scale) {
+  const length = ARROWHEAD_LENGTH * scale
+  const heads = ahead.map(curve => {
+    const [[x, y], [dx, dy]] = [curve[2], endDirection(curve)]
+    /** @param {number} side @returns {import('./curves.js').Point} */
+    const corner = side => [x - length * (dx + side * dy), y - length * (dy - side * dx)]
+    return `M${formatPoints([[x, y], corner(0.5), corner(-0.5)])}z`
+  })
+  // The dots are drawn from the receiver, so that they stay in place while the pill advances.
+  const dotted = ahead.map(([start, control, end]) => curvePath([end, control, start]))
+  return [behind.map(curvePath).join(''), dotted.join(''), heads.join('')]
+}
 
 /**
- * Returns the SVG path of a rounded pill with a tip that points in the direction `to`.
- * @param {number} left
- * @param {number} y
- * @param {{w: number, h: number}} face
- * @param {ReturnType<typeof tipSide>} to
+ * Draws a pill's arrows as one element for each result of arrowPaths.
+ * @template T
+ * @param {ElementFactory<T>} make @param {Pill} pill @param {number} scale @returns {T[]}
  */
-function pillOutline(left, y, { w, h }, to) {
-  const steep = to === 'up' || to === 'down'
-  const [r, top, right] = [roundToTenth((steep ? 0.36 : 0.5) * h), y - h / 2, left + w]
-  const [middle, half, tipLength] = [left + w / 2, Math.min(0.6 * h, w / 2 - r), 0.4 * h]
-  const corner = `a ${r} ${r} 0 0 1`
-  const side = h - 2 * r
-  const parts = [
-    ...['M', left + r, top],
-    ...(to === 'up' ? ['H', middle - half, 'l', half, -tipLength, half, tipLength] : []),
-    ...(to === 'right'
-      ? ['H', right - 2, 'l', 0.6 * h, r, -0.6 * h, r]
-      : ['H', right - r, corner, r, r, 'v', side, corner, -r, r]),
-    ...(to === 'down' ? ['H', middle + half, 'l', -half, tipLength, -half, -tipLength] : []),
-    ...(to === 'left'
-      ? ['H', left + 2, 'l', -0.6 * h, -r, 0.6 * h, -r]
-      : ['H', left + r, corner, -r, -r, 'v', -side, corner, r, -r]),
-    'z',
+export function drawArrows(make, pill, scale) {
+  const color = `--${messageFamily(pill.flight.messages[0].m)}`
+  const line = { fill: 'none', stroke: color, 'stroke-linecap': 'round' }
+  const [behind, ahead, heads] = arrowPaths(pill, scale)
+  return [
+    make('path', { d: behind, ...line, 'stroke-width': 2.1 * scale }),
+    make('path', {
+      d: ahead,
+      ...line,
+      'stroke-width': 1.6 * scale,
+      'stroke-dasharray': `${1.5 * scale} ${4.5 * scale}`,
+    }),
+    make('path', { d: heads, fill: color }),
   ]
-  return parts.map(part => (typeof part === 'number' ? roundToTenth(part) : part)).join(' ')
 }
-
-/**
- * Draws a message's dotted path with an arrowhead at the receiver. For a message held by a partition, the path ends
- * at the pill.
- * @template T
- * @param {ElementFactory<T>} make @param {Pill} pill @returns {T[]}
- */
-export function drawMessagePath(make, { flight, from, to, direction, x, y }) {
-  if (flight.location === 'atReceiver') return []
-  const held = flight.location === 'atPartition'
-  const color = `--${messageFamily(flight.messages[0].m)}`
-  const [[ax, ay], [bx, by]] = [from, held ? [x, y] : to].map(point => point.map(roundToTenth))
-  const line = { fill: 'none', stroke: color, 'stroke-width': 1.5, 'stroke-opacity': 0.8, 'stroke-linecap': 'round' }
-  const dots = make('path', { d: `M${ax} ${ay}L${bx} ${by}`, ...line, 'stroke-dasharray': '1.5 4.5' })
-  if (held) return [dots]
-  const head = `translate(${bx} ${by}) rotate(${roundToTenth((Math.atan2(direction[1], direction[0]) * 180) / Math.PI)})`
-  return [dots, make('path', { d: 'M0 0l-8 -4v8z', transform: head, fill: color })]
-}
-
-/**
- * Draws a tapered trail of length 1, which the caller stretches from the sender to the pill.
- * @template T
- * @param {ElementFactory<T>} make
- * @param {Pill} pill
- * @returns {T}
- */
-export const drawTrail = (make, { flight }) =>
-  make('path', { d: 'M0 -.8V.8L1 2.3V-2.3z', fill: `--${messageFamily(flight.messages[0].m)}` })

@@ -1,6 +1,6 @@
 /**
- * Groups pending messages for the cluster view. Identical messages that are waiting in the same place form one group
- * (a Flight), which is drawn as a single stack.
+ * Groups pending messages for the cluster view. Each group (a Flight) is drawn with a single label. Identical messages
+ * that are waiting in the same place always form a group, and in a crowded view so do the messages of a broadcast.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').State} State
@@ -13,18 +13,13 @@
  *   held by a partition or in the sender's outbox.
  * @property {number} sent  The virtual time at which the first message was sent, in milliseconds.
  * @property {number} due
- * @property {MessageLabel[]} labels  Alternative labels, from longest to shortest, each with at most a name and a
- *   term.
+ * @property {MessageLabel[]} labels  Alternative labels, from longest to shortest.
+ * @property {string} key  Identifies the group from one event to the next.
+ * @property {boolean} isBundle  Whether the messages have different senders or different receivers.
  */
 import { flightProgress, listPendingMessages } from '../model/pending.js'
 import { FREE, HELD_AT_LINK } from '../model/types.js'
-import { messageLabels } from '../model/format.js'
-
-/** The maximum number of nodes for which the cluster view shows unabbreviated message names. */
-const MAX_NODES_FOR_LONG_LABELS = 5
-
-/** The maximum lengths of long and short message names. Longer text would cover the nodes. */
-const [MAX_LABEL_LENGTH, MAX_SHORT_LABEL_LENGTH] = [10, 5]
+import { isReply, messageLabels } from '../model/format.js'
 
 /**
  * @param {Journal} journal
@@ -43,25 +38,44 @@ export function groupPendingMessages(journal, state) {
         : state.run && due > state.t && hold === FREE
           ? 'inTransit'
           : 'atReceiver'
-    const labels = selectPillLabels(messageLabels(m), state.nodes.length - 1 > MAX_NODES_FOR_LONG_LABELS)
+    const labels = messageLabels(m)
     const { word, term } = labels[0]
-    // Messages held by a partition are stacked by sender, regardless of their destination.
-    const route = location === 'inTransit' ? m.id : location === 'atPartition' ? m.f : `${m.f} ${m.o}`
-    const key = [location, route, hold, word, term, m.y].join()
+    const key = [location, location === 'inTransit' ? m.id : `${m.f} ${m.o}`, hold, word, term, m.y].join()
     const stack = flights.get(key)
     if (stack) stack.messages.push(message)
     else {
-      const { sent } = journal.message(m.id)
-      flights.set(key, { messages: [message], location, sent: sent ? (journal.event(sent).t ?? 0) : 0, due, labels })
+      const seq = journal.message(m.id).sent
+      const sent = seq ? (journal.event(seq).t ?? 0) : 0
+      flights.set(key, { messages: [message], location, sent, due, labels, key: `${m.id}`, isBundle: false })
     }
   }
   return [...flights.values()].sort((a, b) => a.due - b.due || a.messages[0].m.id - b.messages[0].m.id)
 }
 
-/** @param {MessageLabel[]} labels @param {boolean} isLargeCluster @returns {MessageLabel[]} */
-function selectPillLabels(labels, isLargeCluster) {
-  const maxLength = isLargeCluster ? MAX_SHORT_LABEL_LENGTH : MAX_LABEL_LENGTH
-  return labels.filter(({ word }, i) => word.length <= maxLength || i === labels.length - 1)
+/** @param {Flight} flight @returns {boolean} whether the messages were delayed or are held by a partition */
+export const isHeld = ({ messages }) => messages[0].hold !== FREE
+
+/**
+ * Merges the equal requests of one sender, and the equal replies to one receiver, into bundles.
+ * @param {Flight[]} flights
+ * @param {(key: string, size: number) => boolean} shouldBundle  Decides for each set of `size` flights.
+ * @returns {Flight[]}
+ */
+export function bundleFlights(flights, shouldBundle) {
+  /** @type {Map<string, Flight[]>} */
+  const sets = new Map()
+  for (const flight of flights) {
+    const [{ m, hold, outbox }] = flight.messages
+    const { word, term } = flight.labels[0]
+    const key = [isReply(m) ? m.o : m.f, m.y, word, term, hold, outbox].join()
+    sets.set(key, [...(sets.get(key) ?? []), flight])
+  }
+  return [...sets].flatMap(([key, set]) => {
+    if (set.length < 2 || !shouldBundle(key, set.length)) return set
+    const messages = set.flatMap(flight => flight.messages)
+    const isBundle = messages.some(({ m }) => m.f !== messages[0].m.f || m.o !== messages[0].m.o)
+    return [{ ...set[0], due: set[set.length - 1].due, messages, key, isBundle }]
+  })
 }
 
 /**

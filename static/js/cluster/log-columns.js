@@ -6,22 +6,19 @@
  *   index, all indexes that exist only in snapshots, or a range of indexes that is hidden for lack of space.
  */
 
-/** The log table reserves a column for the index at which the logs diverge only if at least this many columns fit. */
-const MIN_COLUMNS_TO_PIN = 5
+/** The width of a hidden column, as a fraction of the narrowest entry column's width. */
+export const HIDDEN_COLUMN_RATIO = 0.65
 
-/** The minimum number of columns that the log table shows if they fit, even when the logs are empty. */
-const INITIAL_COLUMNS = 8
+/** The number of final indexes that are compared one by one, which finds conflicts even if Log Matching is violated. */
+const SCANNED_INDEXES = 100
 
 /**
- * @internal
- * @param {Log[]} logs
- * @returns {number} the first index at which any log differs from the longest log, or 0 if they all match
+ * @param {Log[]} logs @param {number} index
+ * @returns {boolean} whether two of the logs have different entries at the index
  */
-export function findDivergenceIndex(logs) {
-  if (logs.length === 0) return 0
-  const longest = logs.reduce((a, b) => (b.lastIndex > a.lastIndex ? b : a))
-  const divergences = logs.map(log => findFirstDifference(longest, log)).filter(index => index <= longest.lastIndex)
-  return divergences.length > 0 ? Math.min(...divergences) : 0
+export function hasConflict(logs, index) {
+  const [first, ...others] = logs.map(log => log.at(index)).filter(entry => entry !== undefined)
+  return others.some(entry => entry[0] !== first[0] || entry[2] !== first[2])
 }
 
 /**
@@ -41,65 +38,71 @@ function findFirstDifference(longer, log) {
 }
 
 /**
- * Selects the columns of the log table: the end of the logs, the next free index and, if there is space, the index
- * at which the logs diverge.
- * @param {Log[]} logs @param {number} maxColumns  The number of columns that fit. @param {number} [startIndex]  The first index to show,
- *   or 0 to show the end of the logs.
- * @param {Log[]} [members]  The logs to check for divergence.
- * @returns {Column[]}
+ * Returns the indexes that deserve a column, most important first: conflicts, then entries that some logs lack, and
+ * finally the entries on which all logs agree.
+ * @param {Log[]} logs @param {number} last  The last index of any log.
+ * @param {number[]} pinned  The indexes that the current event concerns.
+ * @param {number} limit  The most columns that can be shown.
  */
-export function selectColumns(logs, maxColumns, startIndex = 0, members = logs) {
-  const nonEmpty = logs.filter(log => log.lastIndex > 0)
-  const end = Math.max(0, ...nonEmpty.map(log => log.lastIndex)) + 1
-  const first = Math.min(end, ...nonEmpty.map(log => log.firstIndex))
-  const covered = first > 1 ? 1 : 0 // One column stands for all indexes that exist only in snapshots.
-  const count = covered + end - first + 1
-  /** @param {number} position @returns {Column} */
-  const column = position =>
-    position < covered
-      ? { from: 1, to: first - 1 }
-      : { from: first + position - covered, to: first + position - covered }
-  /** @param {number} index */
-  const positionOf = index => Math.max(0, index - first + covered)
-  /** @param {number} position @param {number} length */
-  const visibleColumns = (position, length) => Array.from({ length }, (_, i) => column(position + i))
-  /**
-   * Returns a hidden column for the positions from `position` up to `next`, if there are any.
-   * @param {number} position
-   * @param {number} next
-   * @returns {Column[]}
-   */
-  const hiddenColumn = (position, next) =>
-    next > position ? [{ from: column(position).from, to: column(next - 1).to, hidden: true }] : []
-
-  if (count <= maxColumns) return visibleColumns(0, Math.max(count, Math.min(maxColumns, INITIAL_COLUMNS)))
-  const fit = Math.max(1, maxColumns - 1)
-  if (startIndex > 0) {
-    const start = Math.min(positionOf(startIndex), count - fit)
-    return [...hiddenColumn(0, start), ...visibleColumns(start, fit), ...hiddenColumn(start + fit, count)]
-  }
-  const divergence = findDivergenceIndex(members)
-  const pinned = positionOf(divergence)
-  if (divergence && maxColumns >= MIN_COLUMNS_TO_PIN && pinned < findTailStartColumn(count, fit)) {
-    const start = findTailStartColumn(count, fit - 1)
-    return [
-      ...hiddenColumn(0, pinned),
-      column(pinned),
-      ...hiddenColumn(pinned + 1, start),
-      ...visibleColumns(start, fit - 1),
-    ]
-  }
-  const start = findTailStartColumn(count, fit)
-  return [...hiddenColumn(0, start), ...visibleColumns(start, fit)]
+function rankIndexes(logs, last, pinned, limit) {
+  const differences = logs.flatMap(a =>
+    logs.filter(b => b.lastIndex <= a.lastIndex).map(b => findFirstDifference(a, b)),
+  )
+  const divergences = [...new Set(differences)].filter(index => index <= last).sort((a, b) => a - b)
+  const tail = Array.from({ length: Math.min(last, SCANNED_INDEXES) }, (_, i) => last - i)
+  const following = divergences.flatMap(index => Array.from({ length: limit }, (_, i) => index + i))
+  const conflicts = [...new Set([...following, ...tail])]
+    .filter(index => hasConflict(logs, index))
+    .sort((a, b) => a - b)
+  const isIncomplete = (/** @type {number} */ index) => logs.some(log => log.lastIndex < index)
+  return new Set([
+    ...divergences.filter(index => conflicts.includes(index)),
+    ...[...pinned, last].filter(index => isIncomplete(index) || conflicts.includes(index)),
+    ...conflicts,
+    ...pinned,
+    ...divergences,
+    ...tail,
+  ])
 }
 
 /**
- * Returns the position of the first column when the end of the logs is shown. It advances several columns at a time
- * so that cells do not shift with every new entry.
- * @param {number} count
- * @param {number} fit
+ * Selects the columns of the log table. If they do not all fit, it collapses the columns where the logs agree first.
+ * @param {Log[]} logs
+ * @param {number} maxColumns  The number of entry columns that fit, which may be fractional.
+ * @param {{startIndex?: number, members?: Log[], pinned?: number[]}} [options]  `startIndex` is the first index that
+ *   the user asked to see. `members` are the logs to compare, and `pinned` are indexes to show if possible.
+ * @returns {Column[]}
  */
-function findTailStartColumn(count, fit) {
-  const step = Math.ceil(fit / 4)
-  return Math.ceil((count - fit) / step) * step
+export function selectColumns(logs, maxColumns, { startIndex = 0, members = logs, pinned = [] } = {}) {
+  const last = Math.max(0, ...logs.map(log => log.lastIndex))
+  // One column stands for all indexes that exist only in snapshots.
+  const compacted = Math.min(last, ...logs.filter(log => log.lastIndex > 0).map(log => log.snapshotIndex))
+  const first = Math.max(1, compacted)
+  /** @param {number[]} indexes  The indexes to show, in ascending order. @returns {Column[]} */
+  const buildColumns = indexes =>
+    [...indexes, last + 1].flatMap((index, i) => {
+      const previous = indexes[i - 1] ?? 0
+      const from = index === compacted ? 1 : index
+      return [
+        ...(from > previous + 1 ? [{ from: previous + 1, to: from - 1, hidden: true }] : []),
+        ...(index <= last ? [{ from, to: index }] : []),
+      ]
+    })
+  /** @param {number} from @param {number} length */
+  const range = (from, length) => Array.from({ length }, (_, i) => from + i)
+  if (last - first + 1 <= maxColumns) return buildColumns(range(first, last - first + 1))
+  if (startIndex > 0) {
+    const fit = Math.max(1, Math.floor(maxColumns - 2 * HIDDEN_COLUMN_RATIO))
+    return buildColumns(range(Math.max(first, Math.min(startIndex, last - fit + 1)), fit))
+  }
+  /** @type {number[]} */
+  let shown = []
+  for (const index of rankIndexes(members, last, pinned, Math.ceil(maxColumns))) {
+    if (index < first || index > last) continue
+    const extended = [...shown, index].sort((a, b) => a - b)
+    const width = buildColumns(extended).reduce((sum, { hidden }) => sum + (hidden ? HIDDEN_COLUMN_RATIO : 1), 0)
+    if (shown.length && width > maxColumns) break
+    shown = extended
+  }
+  return buildColumns(shown)
 }

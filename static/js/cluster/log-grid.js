@@ -1,7 +1,8 @@
 /**
  * Defines <rp-logs>, a table of every node's log at the cursor, aligned by index. It takes the same `model` as
  * <rp-diagram> and emits rp-select and rp-open-menu, as well as rp-explain when the user asks how an entry got
- * into a log.
+ * into a log. If `groups` is set, the rows are grouped by the sides of a partition. It emits rp-logs-render
+ * after its rows have changed.
  *
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
  * @typedef {import('../model/journal.js').Journal} Journal
@@ -19,7 +20,7 @@ export class LogGrid extends HTMLElement {
   /** @type {DiagramModel | null} */
   #model = null
   #scheduleDraw = createFrameScheduler(this, () => this.#draw())
-  /** The first index that the user asked to see, or 0 to follow the end of the logs. */
+  /** The first index that the user asked to see, or 0 to show the most important columns. */
   #startIndex = 0
   #size = { width: 0, em: 0 }
   /**
@@ -34,11 +35,19 @@ export class LogGrid extends HTMLElement {
   #explanationCache = { positions: [] }
   /** @type {import('./log-layout.js').LogTable | null} */
   #layout = null
+  /** The inputs of the latest draw, which let the grid skip animation frames. @type {unknown[]} */
+  #drawInputs = []
+  /** The node IDs on each side of a partition, from top to bottom. It is read when `model` is set. @type {number[][]} */
+  groups = []
+  /** Whether clicks only page through the logs and emit no events. */
+  isReadOnly = false
+  #heading = html('b', { class: 'log-heading', 'aria-hidden': 'true' }, 'Logs')
   #legend = html('p', { class: 'log-legend' })
   #table = html('table', { role: 'grid', 'aria-label': 'Logs' })
+  #body = html('div', { class: 'log-body' }, this.#table)
   #resizeObserver = new ResizeObserver(() => {
     const em = parseFloat(getComputedStyle(this).fontSize)
-    const width = this.#legend.clientWidth
+    const width = this.#body.clientWidth
     if (width === this.#size.width && em === this.#size.em) return
     this.#size = { width, em }
     this.#draw()
@@ -52,7 +61,7 @@ export class LogGrid extends HTMLElement {
       this.model = model
     }
     if (!this.#table.isConnected) {
-      this.append(this.#legend, this.#table)
+      this.append(this.#heading, this.#legend, this.#body)
       watchTableKeys(this.#table)
       this.#table.addEventListener('click', e => this.#onActivate(e))
       this.#table.addEventListener('contextmenu', e => this.#onActivate(e))
@@ -61,7 +70,7 @@ export class LogGrid extends HTMLElement {
       })
     }
     this.#resizeObserver.observe(this)
-    this.#resizeObserver.observe(this.#legend) // The legend's size changes with the font size.
+    this.#resizeObserver.observe(this.#heading) // The heading's size changes with the font size.
   }
 
   disconnectedCallback() {
@@ -85,20 +94,23 @@ export class LogGrid extends HTMLElement {
   #draw() {
     const model = this.#model
     if (!model || !this.#size.width) return
-    const { journal, cursor, selection } = model
+    const { journal, cursor, selection, explanation } = model
+    const selected = selection?.kind === 'node' ? selection.id : 0
+    const inputs = [journal, cursor, selected, explanation, this.#size, this.#startIndex, this.groups.join(';')]
+    if (inputs.every((input, i) => input === this.#drawInputs[i])) return
+    this.#drawInputs = inputs
     const state = journal.at(cursor)
-    const nodes = state.nodes.slice(1)
+    /** @param {{id: number}} node */
+    const groupOf = ({ id }) => this.groups.findIndex(group => group.includes(id))
+    const nodes = state.nodes.slice(1).sort((a, b) => groupOf(a) - groupOf(b))
     const memberStatuses = nodes.map(n => nonVoterStatus(journal, state, n))
     const view = { nodes, from: this.#startIndex, ...this.#getHighlights(model) }
     const table = fitLogTable(view, { ...this.#size, measure: measureText, memberStatuses })
-    this.#startIndex = table.from
     this.#layout = table
-    renderLogTable(this.#table, table, {
-      nodes,
-      memberStatuses,
-      selected: selection?.kind === 'node' ? selection.id : 0,
-    })
+    const groupStarts = this.groups.slice(1).map(group => group[0])
+    renderLogTable(this.#table, table, { nodes, memberStatuses, selected, groupStarts })
     renderLogLegend(this.#legend, table)
+    emit(this, 'rp-logs-render', {})
   }
 
   /**
@@ -136,17 +148,20 @@ export class LogGrid extends HTMLElement {
     e.preventDefault()
     if (gridCell?.kind === 'hidden') this.#revealColumns(gridCell)
     else if (!row && column?.hidden) this.#revealColumns(column)
-    else if (row) emitCellEvent(cell, row.id, gridCell)
+    else if (row && !this.isReadOnly) emitCellEvent(cell, row.id, gridCell)
   }
 
   /**
-   * Pages the table toward a hidden range of entries, starting with the entries nearest to the visible ones.
+   * Pages the table to a hidden range of entries. Paging past the end of the logs returns to the default columns.
    * @param {import('./log-columns.js').Column} hidden
    */
   #revealColumns({ from, to }) {
     const shown = this.#layout?.columns.filter(column => !column.hidden) ?? []
-    const later = from > shown[shown.length - 1].to
-    this.#startIndex = later ? from : Math.max(from, to - shown.length + 1)
+    const isEarlier = to < shown[0].from
+    const reachesEnd = this.#startIndex > 0 && !isEarlier && to - from < shown.length
+    // A page may have one column fewer than the current view, because it can have a hidden column on each side.
+    const pageSize = Math.max(1, this.#startIndex ? shown.length : shown.length - 1)
+    this.#startIndex = reachesEnd ? 0 : isEarlier ? Math.max(from, to - pageSize + 1) : from
     this.#draw()
   }
 }

@@ -8,7 +8,6 @@
  * @typedef {import('./log-columns.js').Column} Column
  * @typedef {import('./log-events.js').LogChange} LogChange
  * @typedef {import('./log-events.js').LogPosition} LogPosition
- * @typedef {import('./log-cell.js').IndexMarker} IndexMarker
  *
  * @typedef {object} GridCell
  * @property {'entry' | 'snapshot' | 'hidden' | 'empty'} kind  The kind of cell. A 'hidden' cell stands for entries
@@ -24,100 +23,62 @@
  * @property {EntryChange} change
  * @property {boolean} decided  Whether the entry at this index, or its absence, determined the outcome of the
  *   current event.
- * @property {(IndexMarker & {at: number})[]} marks  The matchIndex and nextIndex markers under the cell. `at` is
- *   the horizontal position within the cell, from 0 to 1.
- *
- * @typedef {{columns: Column[], rows: {id: number, cells: GridCell[]}[], leaders: NodeState[]}} LogTable
  *
  * @typedef {object} LogView
- * @property {NodeState[]} nodes
- * @property {NodeState[]} [members]  The nodes that have not left the cluster.
- * @property {number} maxColumns  The number of columns that fit.
- * @property {number} from  The first index to show, or 0 to show the end of the logs.
+ * @property {NodeState[]} nodes  The nodes, in the order of their rows.
+ * @property {number} from  The first index that the user asked to see, or 0 to show the most important columns.
  * @property {LogChange | null} [change]
  * @property {LogPosition[]} [decisive]
- * @property {(labels: string[], term: number, width: number) => string} fit  Returns the longest label that fits in
- *   a cell that is `width` columns wide and also shows the term number. A `term` of 0 means that no term is shown.
+ *
+ * @typedef {object} LogTable
+ * @property {Column[]} columns
+ * @property {number[]} widths  The width of each column, in pixels.
+ * @property {{id: number, cells: GridCell[]}[]} rows
+ * @property {string[]} statusLabels  The status label beside each node's name, or '' for none.
+ * @property {number} headerWidth  The width of the row header, in pixels.
+ * @property {boolean} isNarrow  Whether the table is too narrow for role icons.
+ *
+ * @typedef {object} AvailableSpace
+ * @property {number} width  The available width, in pixels.
+ * @property {number} em  The font size, in pixels.
+ * @property {import('../diagram/metrics.js').TextMeasurer} measure
+ * @property {string[]} memberStatuses  Each node's non-voter status, or '' for a voter.
  */
 
 import { nodeName } from '../model/names.js'
-import {
-  describeLogCell,
-  describeMarker,
-  findLeaders,
-  buildLogCell,
-  markersForNode,
-  snapshotLabels,
-} from './log-cell.js'
-import { selectColumns } from './log-columns.js'
+import { describeLogCell, buildLogCell, snapshotLabels } from './log-cell.js'
+import { HIDDEN_COLUMN_RATIO, hasConflict, selectColumns } from './log-columns.js'
 
 /** The suffix that each kind of change adds to a cell's screen reader label. @type {Record<EntryChange, string>} */
 const CHANGE_SUFFIXES = { new: ', new', committed: ', newly committed', gone: '', '': '' }
 
-/** @param {NodeState[]} nodes */
-const logsOf = nodes => nodes.map(({ log }) => log)
-
-/** Lays out the log table for a fixed number of columns. @internal @param {LogView} view @returns {LogTable} */
-export function layoutLogTable(view) {
-  const { nodes, maxColumns, from, members = nodes } = view
-  const columns = selectColumns(logsOf(nodes), maxColumns, from, logsOf(members))
-  const leaders = findLeaders(nodes)
-  return { columns, leaders, rows: nodes.map(n => ({ id: n.id, cells: layoutRowCells(n, columns, leaders, view) })) }
-}
-
 /**
  * @param {NodeState} node
  * @param {Column[]} columns
- * @param {NodeState[]} leaders
+ * @param {number[]} widths
  * @param {LogView} view
+ * @param {(labels: string[], term: number, width: number) => string} fit  Returns the longest label that fits in a
+ *   cell of `width` pixels beside the term. A `term` of 0 means that no term is shown.
  * @returns {GridCell[]}
  */
-function layoutRowCells(node, columns, leaders, view) {
-  const marks = markersForNode(leaders, node.id)
-  /** @type {GridCell[]} */
-  const cells = []
-  for (const column of columns) {
-    const last = cells.at(-1)
-    if (last?.kind === 'snapshot' && column.to <= node.log.snapshotIndex) {
-      last.to = column.to
-      last.span++
-    } else cells.push(layoutCell(node, column, view))
-  }
-  for (const cell of cells) {
-    if (cell.kind === 'snapshot') cell.text = view.fit(snapshotLabels(node.log), 0, rangeWidthInColumns(columns, cell))
-    cell.marks = marks
-      .filter(({ index }) => index >= cell.from && index <= cell.to)
-      .map(mark => ({ ...mark, at: markerOffset(cell, columns, mark) }))
-    cell.name = [cell.name, ...cell.marks.map(describeMarker)].join(', ')
-  }
-  return cells
+function layoutRowCells(node, columns, widths, view, fit) {
+  const span = columns.filter(column => column.to <= node.log.snapshotIndex).length
+  const cells = columns.map((column, i) =>
+    layoutCell(node, column, view, (labels, term) => fit(labels, term, widths[i])),
+  )
+  if (!span) return cells
+  const text = fit(snapshotLabels(node.log), 0, sum(widths.slice(0, span)))
+  return [{ ...cells[0], to: columns[span - 1].to, span, text }, ...cells.slice(span)]
 }
 
-/** The width of a column that stands for omitted entries, as a fraction of a normal column's width. */
-export const HIDDEN_COLUMN_RATIO = 0.5
+/** @param {number[]} numbers */
+const sum = numbers => numbers.reduce((a, b) => a + b, 0)
 
 /**
- * @param {Column[]} columns
- * @param {{from: number, to: number}} range
- * @returns {number} the width of the index range, in columns
+ * @param {NodeState} node @param {Column} column @param {LogView} view
+ * @param {(labels: string[], term: number) => string} fit @returns {GridCell}
  */
-const rangeWidthInColumns = (columns, { from, to }) =>
-  columns.reduce(
-    (sum, column) => (column.from >= from && column.to <= to ? sum + (column.hidden ? HIDDEN_COLUMN_RATIO : 1) : sum),
-    0,
-  )
-
-/** @param {GridCell} cell @param {Column[]} columns @param {IndexMarker} mark @returns {number} */
-function markerOffset({ from, span }, columns, { sign, index }) {
-  const first = columns.findIndex(column => column.from === from)
-  const markerColumn = columns.findIndex(column => index <= column.to)
-  const { to, hidden } = columns[markerColumn]
-  const within = hidden ? { match: 0.25, next: 0.75 } : { match: index === to ? 1 : 0.5, next: 0.5 }
-  return (markerColumn - first + within[sign]) / span
-}
-
-/** @param {NodeState} node @param {Column} column @param {LogView} view @returns {GridCell} */
-function layoutCell(node, { from, to, hidden }, { change, decisive = [], fit }) {
+function layoutCell(node, { from, to, hidden }, { change, decisive = [] }, fit) {
   const { log } = node
   const name = nodeName(node.id)
   /** @type {GridCell} */
@@ -133,7 +94,6 @@ function layoutCell(node, { from, to, hidden }, { change, decisive = [], fit }) 
     unflushed: false,
     change: '',
     decided: decisive.some(position => position.node === node.id && position.index >= from && position.index <= to),
-    marks: [],
   }
   if (to <= log.snapshotIndex)
     return { ...cell, kind: 'snapshot', term: log.snapshotTerm, name: `${name}, ${snapshotLabels(log)[0]}` }
@@ -154,7 +114,7 @@ function layoutCell(node, { from, to, hidden }, { change, decisive = [], fit }) 
   const entry = buildLogCell(node, from)
   const { term, committed, unflushed } = entry
   const entryChange = changed ? classifyChange(changed, from) : ''
-  const text = fit(entry.labels, term, 1)
+  const text = fit(entry.labels, term)
   const label = `${name}, ${describeLogCell(entry)}${CHANGE_SUFFIXES[entryChange]}`
   return { ...cell, kind: 'entry', term, text, committed, unflushed, change: entryChange, name: label }
 }
@@ -163,89 +123,84 @@ function layoutCell(node, { from, to, hidden }, { change, decisive = [], fit }) 
 const classifyChange = ({ added, oldCommit, newCommit }, index) =>
   index >= added ? 'new' : index > oldCommit && index <= newCommit ? 'committed' : ''
 
-/**
- * @typedef {object} TableSizing
- * @property {number} from  The first index shown, or 0 if the table follows the end of the logs.
- * @property {string[]} statusLabels  The status label beside each node's name, or '' for none.
- * @property {number} headerWidth  The width of the row header, in pixels.
- * @property {number} columnWidth  The width of an entry column, in pixels.
- *
- * @typedef {object} AvailableSpace
- * @property {number} width  The available width, in pixels.
- * @property {number} em  The font size, in pixels.
- * @property {(text: string, size: number, weight?: number) => number} measure  Returns the width of a text, in
- *   pixels.
- * @property {string[]} memberStatuses  Each node's non-voter status, or '' for a voter.
- */
-
 /** The abbreviation of each non-voter status. @type {Record<string, string>} */
 const STATUS_LABELS = { 'catching up': 'new', 'new node': 'new', learner: 'learner', 'left the cluster': 'left' }
-/** The minimum table width at which status labels are shown, in em. */
-const MIN_WIDTH_FOR_STATUS = 34
+/** The minimum table widths at which role icons and status labels are shown, in em. */
+const [MIN_WIDTH_FOR_ICONS, MIN_WIDTH_FOR_STATUS] = [17, 25]
 
 /** The font size of terms and node names, relative to the table's font size. */
-const BOLD_FONT_SCALE = 1.1
+const BOLD_FONT_SCALE = 1.08
 
-/** The total horizontal padding of an entry cell and of a row header, in em. */
-const CELL_PADDING = 1.4
-const HEADER_PADDING = 3.9
+/** The total horizontal padding of an entry cell, the gap after its term, and the width of a role icon, in em. */
+const [CELL_PADDING, TERM_GAP, ICON_WIDTH] = [1.4, 0.3, 1.6]
 
-/** The minimum width at which truncated entry text is still useful, in em. */
-const MIN_TEXT_WIDTH = 2
+/** The width of a column if there is plenty of space, and the most that a long command can claim, in em. */
+const [COLUMN_WIDTH, MAX_COLUMN_WIDTH] = [6.7, 9]
 
-/**
- * Computes how many columns fit. Columns get narrower on small screens so that several are always visible.
- * @param {number} width  The available width, in em. @returns {[preferred: number, compact: number]} the preferred column count, and a higher
- *   count for logs that would not otherwise fit
- */
-function countColumns(width) {
-  /** @param {number} columnWidth @param {number} maxCount */
-  const countFitting = (columnWidth, maxCount) => Math.min(maxCount, Math.floor(width / columnWidth))
-  const preferredCount = Math.max(2, countFitting(6.6, Infinity), countFitting(5.4, 4))
-  return [preferredCount, Math.max(preferredCount, countFitting(4.4, 5), countFitting(3.4, 4))]
-}
+/** The number of columns, including empty ones, that the table shows if they fit. */
+const INITIAL_COLUMNS = 8
 
 /**
- * @param {Omit<LogView, 'maxColumns' | 'fit'>} view
+ * Lays out the log table. As space runs out, it drops empty columns, then the commands in cells, and finally collapses
+ * the columns where the logs agree.
+ * @param {LogView} view
  * @param {AvailableSpace} space
- * @returns {LogTable & TableSizing}
+ * @returns {LogTable}
  */
 export function fitLogTable(view, { width, em, measure, memberStatuses }) {
-  const members = view.nodes.filter((_, i) => memberStatuses[i] !== 'left the cluster')
+  const { nodes, decisive = [] } = view
+  const logs = nodes.map(({ log }) => log)
+  const members = logs.filter((_, i) => memberStatuses[i] !== 'left the cluster')
+  const isNarrow = width < MIN_WIDTH_FOR_ICONS * em
   const statusLabels = memberStatuses.map(status => (width > MIN_WIDTH_FOR_STATUS * em && STATUS_LABELS[status]) || '')
-  const nameWidths = view.nodes.map(
-    ({ id, term }, i) =>
-      measure(nodeName(id), BOLD_FONT_SCALE * em, 700) +
-      measure(`t${term}`, em, 700) +
-      (statusLabels[i] ? measure(statusLabels[i], em) + em / 2 : 0),
+  /** @param {string|number} text */
+  const measureBold = text => measure(`${text}`, BOLD_FONT_SCALE * em, 700)
+  const nameWidths = nodes.map(
+    ({ id }, i) => measureBold(nodeName(id)) + (statusLabels[i] ? measure(statusLabels[i], em) + em / 2 : 0),
   )
-  const headerWidth = HEADER_PADDING * em + Math.max(...nameWidths)
-  /** @param {number} count @param {number} from */
-  const buildTable = (count, from) => {
-    const columnWidth = (width - headerWidth) / count
-    /** @type {LogView['fit']} */
-    const fit = (labels, term, columns) => {
-      const left =
-        columnWidth * columns - CELL_PADDING * em - (term && measure(`${term}`, BOLD_FONT_SCALE * em, 700) + 0.3 * em)
-      return (
-        labels.find(label => measure(label, em) <= left) ??
-        (left > MIN_TEXT_WIDTH * em ? labels[labels.length - 1] : '')
-      )
-    }
-    return {
-      ...layoutLogTable({ ...view, members, from, maxColumns: count, fit }),
-      from,
-      statusLabels,
-      headerWidth,
-      columnWidth,
-    }
+  const headerWidth = Math.max(...nameWidths) + (isNarrow ? 0.3 : ICON_WIDTH + 0.9) * em
+  const available = width - headerWidth
+  const last = Math.max(...logs.map(log => log.lastIndex))
+  /** @param {number} term @returns {number} the width of a cell without its text */
+  const cellFrame = term => CELL_PADDING * em + (term && measureBold(term) + TERM_GAP * em)
+  const narrow = Math.max(cellFrame(Math.max(1, ...logs.map(log => log.lastTerm))), measure(`${last}`, em) + 0.6 * em)
+  const pinned = decisive.map(({ index }) => index)
+  const columns = selectColumns(logs, available / narrow, { startIndex: view.from, members, pinned })
+
+  /** @param {Column} column @param {0|-1} label  Selects the longest or the shortest label. */
+  const textWidth = ({ from, to, hidden }, label) => {
+    if (hidden) return HIDDEN_COLUMN_RATIO * narrow
+    if (from < to) return Math.max(narrow, measure(`${from}–${to}`, em) + em)
+    const cells = nodes.filter(({ log }) => log.at(to)).map(node => buildLogCell(node, to))
+    const needed = cells.map(({ term, labels }) => cellFrame(term) + measure(labels.at(label) ?? '', em))
+    return Math.max(narrow, Math.min(MAX_COLUMN_WIDTH * em, Math.max(0, ...needed)))
   }
-  const [preferredCount, compactCount] = countColumns((width - headerWidth) / em)
-  const first = buildTable(preferredCount, view.from)
-  const fitted =
-    first.columns.some(({ hidden }) => hidden) && compactCount > preferredCount
-      ? buildTable(compactCount, view.from)
-      : first
-  const atEnd = !fitted.columns[fitted.columns.length - 1].hidden
-  return view.from && atEnd ? buildTable(compactCount, 0) : fitted
+  const widths = columns.map(({ hidden }) => (hidden ? HIDDEN_COLUMN_RATIO : 1) * narrow)
+  // The conflicting and the latest entries are the last to lose their commands.
+  const conflicts = columns.map(({ to }) => Number(hasConflict(members, to)))
+  const order = [...columns.keys()].sort((a, b) => conflicts[b] - conflicts[a] || b - a)
+  for (const label of /** @type {const} */ ([-1, 0]))
+    for (const i of order) {
+      const wanted = Math.max(widths[i], textWidth(columns[i], label))
+      if (sum(widths) - widths[i] + wanted <= available) widths[i] = wanted
+    }
+  /** @param {number} i @returns {number} the width that column `i` lacks to be as wide as an empty column */
+  const shortfall = i => (columns[i].hidden ? 0 : Math.max(0, COLUMN_WIDTH * em - widths[i]))
+  const growth = Math.min(1, Math.max(0, available - sum(widths)) / (sum(order.map(shortfall)) || 1))
+  for (const i of order) widths[i] += growth * shortfall(i)
+  for (let index = last + 1; index <= Math.max(INITIAL_COLUMNS, last + 1); index++) {
+    const spare = available - sum(widths)
+    if (spare < 0.8 * COLUMN_WIDTH * em || columns.some(({ hidden }) => hidden)) break
+    columns.push({ from: index, to: index })
+    widths.push(Math.min(spare, COLUMN_WIDTH * em))
+  }
+
+  /** @param {string[]} labels @param {number} term @param {number} cellWidth */
+  const fit = (labels, term, cellWidth) => {
+    const left = cellWidth - cellFrame(term) + 0.01
+    // A truncated label is useful only if several characters remain.
+    return labels.find(label => measure(label, em) <= left) ?? (left > 3 * em ? labels[labels.length - 1] : '')
+  }
+  const rows = nodes.map(node => ({ id: node.id, cells: layoutRowCells(node, columns, widths, view, fit) }))
+  return { columns, widths, rows, statusLabels, headerWidth, isNarrow }
 }

@@ -5,7 +5,6 @@
  * @typedef {import('./log-columns.js').Column} Column
  * @typedef {import('./log-layout.js').GridCell} GridCell
  * @typedef {import('./log-layout.js').LogTable} LogTable
- * @typedef {import('./log-layout.js').TableSizing} TableSizing
  *
  * @typedef {{key: string, span?: number, class: string, name?: string, createChildren: () => (Node | string)[]}} CellSpec
  *   Describes a table cell. `key` changes whenever the content does, and `name` is an optional label for screen
@@ -17,26 +16,18 @@ import { ROLE_ICONS, displayRole, nodeIconName } from '../diagram/node-header.js
 import { html, svg } from '../diagram/elements.js'
 import { nodeName } from '../model/names.js'
 import { describeNodeState, termColor } from '../model/format.js'
-import { HIDDEN_COLUMN_RATIO } from './log-layout.js'
-import { markerSymbol } from './log-cell.js'
 
 /**
- * @param {HTMLTableElement} element @param {LogTable & TableSizing} table
- * @param {{nodes: NodeState[], memberStatuses: string[], selected: number}} context
+ * @param {HTMLTableElement} element @param {LogTable} table
+ * @param {{nodes: NodeState[], memberStatuses: string[], selected: number, groupStarts: number[]}} context
+ *   `groupStarts` has the ID of the first node below each partition line.
  */
-export function renderLogTable(
-  element,
-  { columns, rows, leaders, statusLabels, headerWidth, columnWidth },
-  { nodes, memberStatuses, selected },
-) {
-  const shown = columns.findLastIndex(({ hidden }) => !hidden)
-  const index = { key: 'index', class: '', createChildren: () => ['index'] }
-  const widths = [
-    headerWidth,
-    ...columns.map(({ hidden }) => (hidden ? HIDDEN_COLUMN_RATIO * columnWidth : columnWidth)),
-  ]
+export function renderLogTable(element, table, { nodes, memberStatuses, selected, groupStarts }) {
+  const { columns, rows, statusLabels, isNarrow } = table
+  const index = { key: 'index', class: '', createChildren: () => [html('span', {}, 'Index')] }
+  const widths = [table.headerWidth, ...table.widths]
   const lines = [
-    [index, ...columns.map((col, i) => buildColumnHeader(col, i < shown))],
+    [index, ...columns.map(buildColumnHeader)],
     ...rows.map(({ cells }, i) => [
       buildRowHeader(nodes[i], memberStatuses[i], statusLabels[i]),
       ...cells.map(buildEntryCell),
@@ -46,15 +37,12 @@ export function renderLogTable(
     const row = element.rows[i] ?? element.insertRow()
     renderRow(row, cells)
     row.classList.toggle('selected', rows[i - 1]?.id === selected)
-    row.classList.toggle(
-      'leader-row',
-      leaders.some(({ id }) => id === rows[i - 1]?.id),
-    )
+    row.classList.toggle('log-divided', groupStarts.includes(rows[i - 1]?.id))
   })
   while (element.rows.length > lines.length) element.deleteRow(-1)
   widths.forEach((width, i) => (element.rows[0].cells[i].style.width = `${width}px`))
   element.style.width = `${widths.reduce((a, b) => a + b)}px`
-  element.style.setProperty('--marker-rows', `${Math.max(1, leaders.length)}`)
+  element.classList.toggle('log-narrow', isNarrow)
   if (!element.querySelector('[tabindex="0"]')) element.rows[1].cells[0].tabIndex = 0
 }
 
@@ -63,16 +51,16 @@ export function renderLogTable(
  * @param {HTMLElement} element
  * @param {LogTable} table
  */
-export function renderLogLegend(element, { rows, leaders }) {
-  const items = leaders.map(({ id }, line) => {
-    const [matches, next] = [markerSymbol({ sign: 'match', line }), markerSymbol({ sign: 'next', line })]
-    return `${matches} matchIndex, ${next} nextIndex (${nodeName(id)}’s view)`
-  })
-  if (rows.some(({ cells }) => cells.some(cell => cell.unflushed))) items.push(`${UNFLUSHED_SYMBOL} not on disk`)
-  items.push('dashed: not committed')
-  if (element.dataset.key === items.join()) return
-  element.dataset.key = items.join()
-  element.replaceChildren(...items.map(item => html('span', {}, item)))
+export function renderLogLegend(element, { rows }) {
+  const hasUnflushed = rows.some(({ cells }) => cells.some(cell => cell.unflushed))
+  if (element.dataset.key === `${hasUnflushed}`) return
+  element.dataset.key = `${hasUnflushed}`
+  element.replaceChildren(
+    html('span', { class: 'log-key-committed' }, 'Committed'),
+    html('span', { class: 'log-key-uncommitted' }, 'Not committed'),
+    ...(hasUnflushed ? [html('span', {}, `${UNFLUSHED_SYMBOL} Not on disk`)] : []),
+    html('span', { class: 'log-key-term' }, 'The bold number is the entry’s term.'),
+  )
 }
 
 /**
@@ -105,16 +93,12 @@ function renderRow(row, cells) {
   })
 }
 
-/**
- * @param {Column} column
- * @param {boolean} earlier  Whether the column comes before the last visible column.
- * @returns {CellSpec}
- */
-function buildColumnHeader({ from, to, hidden }, earlier) {
+/** @param {Column} column @returns {CellSpec} */
+function buildColumnHeader({ from, to, hidden }) {
   const range = from === to ? `${from}` : `${from}–${to}`
   if (!hidden) return { key: range, class: '', createChildren: () => [range] }
-  const name = `Show ${earlier ? 'earlier' : 'later'} entries: ${range}`
-  return { key: name, class: 'log-more', name, createChildren: () => [html('span', {}, earlier ? '‹' : '›')] }
+  const name = `Show hidden entries: ${range}`
+  return { key: name, class: 'log-more', name, createChildren: () => [html('span', {}, '‹›')] }
 }
 
 /**
@@ -134,7 +118,6 @@ function buildRowHeader(n, memberStatus, statusLabel) {
       svg('svg', { viewBox: '-7 -7 14 14' }, svg('path', { class: icon, d: ROLE_ICONS[icon] })),
       html('b', {}, nodeName(n.id)),
       ...(statusLabel ? [html('span', { class: 'log-node-status' }, statusLabel)] : []),
-      html('span', { class: 'log-term' }, `t${n.term}`),
     ],
   }
 }
@@ -161,12 +144,6 @@ function buildEntryCell(c) {
         ...(c.kind !== 'snapshot' && c.term ? [html('b', {}, `${c.term}`)] : []),
         html('span', {}, c.text),
       ),
-      ...c.marks.map(mark => {
-        const marker = html('i', { class: `log-marker t${termColor(mark.term)}` }, markerSymbol(mark))
-        marker.style.left = `${mark.at * 100}%`
-        marker.style.setProperty('--marker-row', `${mark.line}`)
-        return marker
-      }),
     ],
   }
 }

@@ -5,6 +5,7 @@
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
  */
 import { html, svg } from '../diagram/elements.js'
+import { captionAt } from '../model/captions.js'
 import { nodeName } from '../model/names.js'
 import { isClient } from '../model/types.js'
 import { describeNodeState } from '../model/format.js'
@@ -40,7 +41,7 @@ export class NodeButtons {
     const old = this.#buttons
     this.#buttons = new Map()
     const highlighted = findHighlightedNodes(model)
-    for (const spot of [...ring.nodes, ...ring.clients]) {
+    for (const spot of [...ring.nodes, ...scene.clients]) {
       const { id, x, y, r } = spot
       const button = old.get(id) ?? this.#createButton(id, model.access !== 'look')
       old.delete(id)
@@ -97,14 +98,20 @@ export class NodeButtons {
 }
 
 /**
- * Returns the IDs of the nodes involved in the current event or, if a "Why?" answer is open, in its events. Start
- * events are ignored because all nodes start together. @internal
- * @param {Pick<DiagramModel, 'journal'|'cursor'|'explanation'>} model
+ * Returns the ID of the node that the current caption is about or, if a "Why?" answer is open, the IDs of the nodes
+ * involved in its events. No node is highlighted during playback, because the caption then lags behind the cursor.
+ * @internal
+ * @param {Pick<DiagramModel, 'journal'|'cursor'|'explanation'|'playing'>} model
  * @returns {Set<number>}
  */
-export function findHighlightedNodes({ journal, cursor, explanation }) {
-  const events = (explanation?.size ? [...explanation] : cursor ? [cursor] : []).map(seq => journal.event(seq))
-  return new Set(events.map(({ k, at = 0 }) => (k === 'start' ? 0 : at)))
+export function findHighlightedNodes({ journal, cursor, explanation, playing }) {
+  if (explanation?.size) {
+    const events = [...explanation].map(seq => journal.event(seq))
+    return new Set(events.flatMap(({ k, at }) => (at && k !== 'start' ? [at] : [])))
+  }
+  const caption = playing ? null : captionAt(journal, cursor)
+  const at = caption && journal.event(caption.seq).at
+  return new Set(at && new RegExp(`^${nodeName(at)}\\b`).test(caption.text) ? [at] : [])
 }
 
 /**
@@ -113,7 +120,7 @@ export function findHighlightedNodes({ journal, cursor, explanation }) {
  * @returns {string} a screen reader label such as "N-3, candidate, term 2, partitioned"
  */
 function describeNode({ state, memberStatuses, remarks }, id) {
-  const extras = remarks[id].filter(({ text, inTally }) => inTally || text.startsWith('partitioned'))
+  const extras = remarks[id].filter(({ text }) => /^(partitioned|voted)/.test(text))
   return [
     `${nodeName(id)}, ${describeNodeState(state.nodes[id], memberStatuses[id])}`,
     ...extras.map(remark => remark.text),

@@ -5,6 +5,10 @@
  * @typedef {{x: number, y: number, r: number}} Disc
  */
 
+/** @param {Box} a @param {Box} b @param {number} margin @returns {boolean} whether the boxes are less than `margin` apart */
+export const boxesOverlap = (a, b, margin) =>
+  Math.abs(a.x - b.x) < (a.w + b.w) / 2 + margin && Math.abs(a.y - b.y) < (a.h + b.h) / 2 + margin
+
 export class OccupancyMap {
   /** @type {Box[]} */
   #boxes = []
@@ -37,11 +41,11 @@ export class OccupancyMap {
    * @param {number} [margin]  The minimum distance from other shapes, in pixels.
    * @returns {boolean} whether the box is within bounds and overlaps no other shape
    */
-  isFree({ x, y, w, h }, margin = 2) {
+  isFree(box, margin = 2) {
+    const { x, y, w, h } = box
     const [a, b] = [w / 2, h / 2]
     if (x < a + 1 || y < b + 1 || x > this.bounds.width - a - 1 || y > this.bounds.height - b - 1) return false
-    for (const box of this.#boxes)
-      if (Math.abs(box.x - x) < a + box.w / 2 + margin && Math.abs(box.y - y) < b + box.h / 2 + margin) return false
+    if (this.#boxes.some(other => boxesOverlap(box, other, margin))) return false
     for (const disc of this.#discs) {
       const dx = Math.max(0, Math.abs(disc.x - x) - a)
       const dy = Math.max(0, Math.abs(disc.y - y) - b)

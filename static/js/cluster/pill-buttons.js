@@ -1,24 +1,51 @@
 /**
- * Renders each message pill in the cluster view as a button, along with its path and trail.
+ * Renders each message pill in the cluster view as a button, along with its arrows. A bundle's button and the
+ * overflow button open a list with one button per message.
  *
  * @typedef {import('./pill-layout.js').Pill} Pill
+ * @typedef {import('./ring-layout.js').Ring} Ring
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
  * @typedef {import('../model/pending.js').PendingMessage} PendingMessage
- * @typedef {{pill: Pill, button: HTMLButtonElement, path: SVGElement, trail: SVGElement, renderKey: string}} PillView
+ * @typedef {{pill: Pill, button: HTMLButtonElement, path: SVGElement, renderKey: string}} PillView
  */
 import { html, svg } from '../diagram/elements.js'
-import { describePendingMessage, messageFamily } from '../model/format.js'
-import { drawPill, drawTrail, drawMessagePath } from './draw-pills.js'
-import { pillSize } from './pill-layout.js'
+import { describePendingMessage, formatMessageLabel, messageFamily, messageLabels } from '../model/format.js'
+import { nodeName, nodeNames } from '../model/names.js'
+import { arrowPaths, drawArrows, drawPill } from './draw-pills.js'
+
+/** The key of the overflow button's list. Other lists have the key of their bundle. */
+const OVERFLOW_KEY = 'overflow'
+
+/** The most messages that a list shows. Later messages move up as earlier ones are delivered. */
+const MAX_LISTED_MESSAGES = 100
 
 export class PillButtons {
-  /** The displayed pills, keyed by the ID of the message that a click delivers. @type {Map<number, PillView>} */
+  /** The displayed pills, by the key of their flight. @type {Map<string, PillView>} */
   #views = new Map()
+  /** @type {PendingMessage[]} */
+  #unplaced = []
+  #overflowButton = html('button', { class: 'cluster-more', type: 'button', hidden: '' })
+  #list = html('div', { class: 'cluster-list', role: 'group', 'aria-label': 'Grouped messages', hidden: '' })
+  /** The key of the open list, or '' if the list is closed. */
+  #listKey = ''
+  #isReadOnly = false
 
   /** @param {HTMLElement} root @param {SVGElement} paths */
   constructor(root, paths) {
     this.root = root
     this.paths = paths
+    root.append(this.#overflowButton, this.#list)
+    this.#overflowButton.addEventListener('click', () => this.#toggleList(OVERFLOW_KEY))
+    root.addEventListener('click', ({ target }) => {
+      if (target === root) this.#toggleList('')
+    })
+    root.addEventListener('keydown', e => {
+      if (e.key !== 'Escape' || !this.#listKey) return
+      e.stopPropagation()
+      const opener = this.#views.get(this.#listKey)?.button ?? this.#overflowButton
+      this.#toggleList('')
+      opener.focus()
+    })
   }
 
   /**
@@ -37,100 +64,138 @@ export class PillButtons {
 
   /** @param {number} id @returns {PendingMessage | undefined} */
   pendingMessage(id) {
-    return this.#views.get(id)?.pill.flight.messages[0]
+    return [...this.views.flatMap(view => view.pill.flight.messages), ...this.#unplaced].find(({ m }) => m.id === id)
   }
 
-  /** @param {Pill[]} pills @param {DiagramModel} model */
-  update(pills, model) {
+  /** @param {import('./pill-layout.js').Placement} placement @param {DiagramModel} model @param {Ring} ring */
+  update({ pills, unplaced }, model, ring) {
     const old = this.#views
+    const hadFocus = this.root.contains(document.activeElement)
     const focused = this.views.findIndex(view => view.button === document.activeElement)
+    this.#isReadOnly = model.access !== undefined && model.access !== 'act'
     this.#views = new Map()
     for (const pill of pills) {
-      const { id } = pill.flight.messages[0].m
-      const view = old.get(id) ?? this.#createView(id, pill)
-      old.delete(id)
-      this.#views.set(id, view)
-      this.#render(view, pill, model)
+      const { key } = pill.flight
+      const view = old.get(key) ?? this.#createView(pill)
+      old.delete(key)
+      this.#views.set(key, view)
+      this.#render(view, pill, model, ring.scale)
     }
-    for (const { button, path, trail } of old.values()) for (const element of [button, path, trail]) element.remove()
-    if (focused >= 0 && !this.root.contains(document.activeElement))
-      (this.views[Math.min(focused, this.views.length - 1)]?.button ?? this.root.querySelector('button'))?.focus()
+    for (const { button, path } of old.values()) for (const element of [button, path]) element.remove()
+    this.#unplaced = unplaced.flatMap(flight => flight.messages)
+    const count = this.#unplaced.length
+    this.#overflowButton.hidden = !count
+    this.#overflowButton.textContent = `+${count}`
+    this.#overflowButton.title = this.#overflowButton.ariaLabel = `+${count} more ${count > 1 ? 'messages' : 'message'}`
+    this.#renderList()
+    if (hadFocus && !this.root.contains(document.activeElement)) {
+      const next = this.#list.querySelector('button') ?? this.views[Math.min(focused, pills.length - 1)]?.button
+      ;(next ?? /** @type {HTMLElement | null} */ (this.root.querySelector('.cluster-node')))?.focus()
+    }
   }
 
-  /**
-   * Moves the existing pills to their positions for the current frame.
-   * @param {Pill[]} pills
-   * @param {DiagramModel} model
-   */
-  updatePositions(pills, model) {
-    if (pills.length !== this.#views.size) {
-      this.update(pills, model)
-      return
-    }
+  /** Moves the displayed pills to their positions for the current frame. @param {Pill[]} pills @param {Ring} ring */
+  updatePositions(pills, ring) {
     for (const pill of pills) {
-      const view = this.#views.get(pill.flight.messages[0].m.id)
-      if (view) this.#render(view, pill, model)
+      const view = this.#views.get(pill.flight.key)
+      if (view && view.pill !== pill) movePill(view, pill, ring.scale)
     }
   }
 
-  /** @param {number} id @param {Pill} pill @returns {PillView} */
-  #createView(id, pill) {
-    const button = html('button', { class: 'cluster-pill', type: 'button', 'data-message': id, tabindex: -1 })
-    const [path, trail] = [svg('g'), drawTrail(svg, pill)]
+  /** @param {Pill} pill @returns {PillView} */
+  #createView(pill) {
+    const { key } = pill.flight
+    const button = html('button', { type: 'button', tabindex: -1 })
+    button.addEventListener('click', () => this.#views.get(key)?.pill.flight.isBundle && this.#toggleList(key))
+    const path = svg('g')
     this.root.append(button)
-    this.paths.append(path, trail)
-    return { pill, button, path, trail, renderKey: '' }
+    this.paths.append(path)
+    return { pill, button, path, renderKey: '' }
   }
 
-  /** @param {PillView} view @param {Pill} pill @param {DiagramModel} model */
-  #render(view, pill, { selection, access }) {
-    const { button, path, trail } = view
-    const { flight, face, x, y, from } = pill
-    const { w, h } = pillSize(pill)
-    view.pill = pill
-    button.style.transform = `translate(${(x - w / 2).toFixed(1)}px, ${(y - h / 2).toFixed(1)}px)`
-    trail.style.transform = trailTransform(from, x, y)
-    const isSelected = selection?.kind === 'message' && flight.messages.some(({ m }) => m.id === selection.id)
-    const renderKey = [
-      face.word,
-      face.term,
-      face.w,
-      flight.location,
-      flight.messages.length,
-      ...from,
-      isSelected,
-      access,
-    ].join()
-    if (renderKey === view.renderKey) return
-    view.renderKey = renderKey
-    const [first] = flight.messages
-    const extraCount = flight.messages.length - 1
-    const name =
-      describePendingMessage(first) +
-      (flight.location === 'inTransit' ? `, due at ${flight.due} ms` : '') +
-      (extraCount ? `, and ${extraCount} more` : '')
-    button.title = name
-    button.className = `cluster-pill ${messageFamily(first.m)}${isSelected ? ' selected' : ''}`
-    button.setAttribute('aria-disabled', String(access !== undefined && access !== 'act'))
-    button.style.width = `${w.toFixed(1)}px`
-    button.style.height = `${h.toFixed(1)}px`
-    button.replaceChildren(
-      html('span', { class: 'visually-hidden' }, name),
-      svg('svg', { 'aria-hidden': 'true' }, ...drawPill(svg, pill)),
-    )
-    path.replaceChildren(...drawMessagePath(svg, pill))
-    trail.classList.toggle('held', flight.location === 'atPartition')
+  /** @param {PillView} view @param {Pill} pill @param {DiagramModel} model @param {number} scale */
+  #render(view, pill, { selection }, scale) {
+    const { button, path } = view
+    const { flight, face } = pill
+    const { m } = flight.messages[0]
+    const isSelected = selection?.kind === 'message' && flight.messages.some(pending => pending.m.id === selection.id)
+    const name = describeFlight(flight)
+    const renderKey = [name, m.id, face.word, face.term, face.w, isSelected, this.#isReadOnly].join()
+    if (renderKey !== view.renderKey) {
+      view.renderKey = renderKey
+      button.title = button.ariaLabel = name
+      button.className = `cluster-pill ${messageFamily(m)}${isSelected ? ' selected' : ''}`
+      button.ariaDisabled = String(this.#isReadOnly && !flight.isBundle)
+      for (const attribute of ['data-message', 'data-pending-message'])
+        if (flight.isBundle) button.removeAttribute(attribute)
+        else button.setAttribute(attribute, `${m.id}`)
+      button.style.width = `${face.w.toFixed(1)}px`
+      button.style.height = `${face.h.toFixed(1)}px`
+      button.replaceChildren(svg('svg', { 'aria-hidden': 'true' }, ...drawPill(svg, pill)))
+      path.replaceChildren(...drawArrows(svg, pill, scale))
+    }
+    movePill(view, pill, scale)
+  }
+
+  /** Opens the list with the given key, or closes the list if it is open or `key` is ''. @param {string} key */
+  #toggleList(key) {
+    this.#listKey = key === this.#listKey ? '' : key
+    this.#renderList()
+    this.#list.querySelector('button')?.focus()
+  }
+
+  #renderList() {
+    const all = this.#listKey === OVERFLOW_KEY ? this.#unplaced : this.#views.get(this.#listKey)?.pill.flight.messages
+    const messages = all?.slice(0, MAX_LISTED_MESSAGES) ?? []
+    if (!messages.length) this.#listKey = ''
+    this.#list.hidden = !messages.length
+    this.#overflowButton.ariaExpanded = String(this.#listKey === OVERFLOW_KEY)
+    for (const [key, { button, pill }] of this.#views)
+      button.ariaExpanded = pill.flight.isBundle ? String(key === this.#listKey) : null
+    const renderKey = [this.#isReadOnly, ...messages.map(({ m, hold }) => `${m.id} ${hold}`)].join()
+    if (renderKey === this.#list.dataset.key) return
+    this.#list.dataset.key = renderKey
+    this.#list.replaceChildren(...messages.map(message => renderListItem(message, this.#isReadOnly)))
   }
 }
 
-/**
- * @param {[number, number]} from
- * @param {number} x
- * @param {number} y
- * @param {number} [fraction]  The fraction of the distance to cover.
- * @returns {string} the CSS transform that stretches a trail of length 1 from the start point to (x, y)
- */
-export function trailTransform([ax, ay], x, y, fraction = 1) {
-  const [dx, dy] = [x - ax, y - ay]
-  return `translate(${ax.toFixed(1)}px, ${ay.toFixed(1)}px) rotate(${Math.atan2(dy, dx).toFixed(4)}rad) scale(${(fraction * Math.hypot(dx, dy)).toFixed(1)}, 1)`
+/** @param {PendingMessage} message @param {boolean} isReadOnly */
+function renderListItem(message, isReadOnly) {
+  const { m } = message
+  return html(
+    'button',
+    {
+      class: messageFamily(m),
+      type: 'button',
+      'data-message': m.id,
+      'data-pending-message': m.id,
+      'aria-label': describePendingMessage(message),
+      'aria-disabled': String(isReadOnly),
+    },
+    html('b', {}, formatMessageLabel(messageLabels(m)[0])),
+    `${nodeName(m.f)} → ${nodeName(m.o)}`,
+  )
 }
+
+/** @param {Pill['flight']} flight @returns {string} the accessible name of the flight's button */
+function describeFlight({ messages, labels, location, due, isBundle }) {
+  /** @param {'f'|'o'} end */
+  const names = end => nodeNames([...new Set(messages.map(({ m }) => m[end]))])
+  if (isBundle) return `${messages.length} messages from ${names('f')} to ${names('o')}: ${labels[0].word}`
+  return (
+    describePendingMessage(messages[0]) +
+    (location === 'inTransit' ? `, due at ${due} ms` : '') +
+    (messages.length > 1 ? `, and ${messages.length - 1} more` : '')
+  )
+}
+
+/** @param {PillView} view @param {Pill} pill @param {number} scale */
+function movePill(view, pill, scale) {
+  view.pill = pill
+  view.button.style.transform = pillTransform(pill)
+  arrowPaths(pill, scale).forEach((d, i) => view.path.children[i].setAttribute('d', d))
+}
+
+/** @param {Pick<Pill, 'face'|'x'|'y'>} pill @returns {string} the CSS transform that centers a pill on its position */
+export const pillTransform = ({ face, x, y }) =>
+  `translate(${(x - face.w / 2).toFixed(1)}px, ${(y - face.h / 2).toFixed(1)}px)`

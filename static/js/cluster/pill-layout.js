@@ -1,18 +1,20 @@
 /**
- * Computes the size, label and position of pills, the shapes that represent messages in the cluster view.
+ * Computes the label, position and arrows of pills, the shapes that represent messages in the cluster view. A pill
+ * sits on a curve from its sender to its receiver. The layout searches the curve's bend and the pill's position along
+ * it, so that no pill covers a node, another pill or an arrowhead, and no arrow crosses a third node.
  *
+ * @typedef {import('./cluster-scene.js').ClusterScene} ClusterScene
+ * @typedef {import('./curves.js').Curve} Curve
+ * @typedef {import('./curves.js').Point} Point
  * @typedef {import('./flights.js').Flight} Flight
- * @typedef {import('../diagram/metrics.js').TextMeasurer} TextMeasurer
- * @typedef {import('./ring-layout.js').Ring} Ring
+ * @typedef {import('./occupancy.js').Box} Box
  * @typedef {import('./ring-layout.js').NodePosition} NodePosition
- * @typedef {import('./barriers.js').Barrier} Barrier
- * @typedef {import('./occupancy.js').OccupancyMap} OccupancyMap
+ * @typedef {import('../diagram/metrics.js').TextMeasurer} TextMeasurer
  *
  * @typedef {object} PillLabel  The text and size of one possible label for a message. The x offsets are measured
  *   from the label's left edge.
- * @property {string} word
- * @property {number} term  The term number to show in a badge, or -1 to show no badge.
- * @property {boolean} isHeld  Whether the pill shows a pause icon because the message is held.
+ * @property {string} word  The message's name, or '' for a dot in the compact ring.
+ * @property {number} term  The term number to show in a chip, or -1 to show no chip.
  * @property {number} wordX
  * @property {number} chipX
  * @property {number} chipW
@@ -25,258 +27,284 @@
  * @property {PillLabel} face
  * @property {number} x  The x coordinate of the pill's center.
  * @property {number} y
- * @property {[number, number]} direction  The unit vector in the direction of travel.
- * @property {[number, number]} from  The start of the message's path.
- * @property {[number, number]} to
- * @property {{face: number, lane: number, slide: number}} offset  The adjustments made to avoid overlaps. `face` is
- *   the index of the chosen label, `lane` is the sideways shift in multiples of the pill's height, and `slide` is
- *   the shift along the path in pixels.
+ * @property {Curve[]} behind  The path from each sender to the pill.
+ * @property {Curve[]} ahead  The path from the pill to each receiver.
+ * @property {Box[]} heads  The area of each arrowhead.
+ * @property {Point[]} points  Points along all of the paths.
+ * @property {Slot} slot
+ *
+ * @typedef {{face: number, lane: number, t: number}} Slot  The index of a pill's label, the bend of its curve in
+ *   multiples of the lane width, and its position along the curve from 0 to 1.
+ * @typedef {{pills: Pill[], unplaced: Flight[]}} Placement  The pills, and the messages for which there is no space.
+ *
+ * @typedef {object} PlacementOptions
+ * @property {number} now  The virtual time, in milliseconds.
+ * @property {boolean} reducedMotion  Whether the user prefers reduced motion.
+ * @property {Pill[]} [before]  The pills that are currently displayed, which keep their positions if possible.
  */
-
-import { FREE } from '../model/types.js'
-import { travelFraction } from './flights.js'
-import { findPosition } from './ring-layout.js'
 import { findBarrierCrossing } from './barriers.js'
+import { connectDiscs, endDirection, entersDisc, pointOnCurve, sampleCurve, sliceCurve } from './curves.js'
+import { bundleFlights, isHeld, travelFraction } from './flights.js'
+import { boxesOverlap } from './occupancy.js'
+import { findPosition } from './ring-layout.js'
 
-/** The width of the pause icon on a held message, in pixels at scale 1. */
+/** The sizes of the pause icon on a held message, of an arrowhead and of a dot, in pixels at scale 1. */
 export const PAUSE_ICON_WIDTH = 11
+export const ARROWHEAD_LENGTH = 9
+const DOT_SIZE = 12
+
+/** The bends to try, in multiples of the lane width. Positive bends keep to the right. */
+const LANES = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6]
+/** The positions along a curve to try. */
+const STOPS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18]
+
+/** The most pills that a view shows. More would be unreadable, and too slow to place on every event. */
+const MAX_PILLS = 16
+
+/** The costs of the flaws that a layout may have. They are relative to each other. */
+const COSTS = { lane: 1, distance: 10, shorterLabel: 14, hiddenLine: 4, sharedEnd: 9, shortArrow: 5, pastBarrier: 20 }
 
 /**
  * @param {Flight} flight
  * @param {number} scale
  * @param {TextMeasurer} measure
- * @returns {PillLabel[]} the possible labels for the message, from widest to narrowest
+ * @returns {PillLabel[]} the possible labels for the messages, from widest to narrowest. Every label has a name.
  */
-export function buildPillLabels({ messages, location, labels }, scale, measure) {
-  const count = messages.length
-  const isHeld = location === 'atPartition' || (location === 'atReceiver' && messages[0].hold !== FREE)
-  const font = 12.5 * scale
-  return labels.map(label => {
-    const word = [count > 1 && `${count} ×`, label.word].filter(Boolean).join(' ')
-    const wordX = ((word ? 8 : isHeld ? 5 : 3) + (isHeld ? PAUSE_ICON_WIDTH : 0)) * scale
-    const wordEnd = wordX + (word ? measure(word, font, 600) + 5 * scale : 0)
-    const chip = label.term < 0 ? 0 : measure(`t${label.term}`, 0.94 * font, 700) + 10 * scale
-    const w = wordEnd + (chip ? chip + 3 * scale : 3 * scale)
-    return { word, term: label.term, isHeld, wordX, chipX: wordEnd, chipW: chip, font, w, h: 22 * scale }
+export function buildPillLabels(flight, scale, measure) {
+  const { labels, messages } = flight
+  /** @param {string} name @param {number} term @param {number} size @param {number} padding @returns {PillLabel} */
+  const build = (name, term, size, padding) => {
+    const word = messages.length > 1 ? `${name} ×${messages.length}` : name
+    const font = size * scale
+    const wordX = (padding + (isHeld(flight) ? PAUSE_ICON_WIDTH : 0)) * scale
+    const chipX = wordX + measure(word, font, 600) + 5 * scale
+    const chipW = term < 0 ? 0 : measure(`t${term}`, 0.92 * font, 600) + 10 * scale
+    const w = chipX + (chipW ? chipW + 4 * scale : (padding - 5) * scale)
+    return { word, term, wordX, chipX, chipW, font, w, h: (size + 1.25 * padding) * scale }
+  }
+  const [{ word, term }] = labels
+  return [build(word, term, 12.5, 10), build(word, term, 11, 7), ...labels.map(label => build(label.word, -1, 11, 7))]
+}
+
+/** @param {number} scale @returns {PillLabel} */
+function buildDot(scale) {
+  const size = DOT_SIZE * scale
+  return { word: '', term: -1, wordX: 0, chipX: 0, chipW: 0, font: 12.5 * scale, w: size, h: size }
+}
+
+/** @param {Pick<Pill, 'x'|'y'|'face'>} pill @returns {Box} */
+export const pillBox = ({ x, y, face }) => ({ x, y, w: face.w, h: face.h })
+
+/** @param {ClusterScene['ring']} ring @returns {Box} the corner for the button that lists the unplaced messages */
+export const overflowBox = ({ width, height, scale }) => ({
+  x: width - 22 * scale,
+  y: height - 14 * scale,
+  w: 40 * scale,
+  h: 24 * scale,
+})
+
+/**
+ * Places the scene's messages. Each gets its own pill if all of them fit. Otherwise large broadcasts, and then all
+ * broadcasts, share a pill.
+ * @param {ClusterScene} scene
+ * @param {PlacementOptions} options
+ * @returns {Placement}
+ */
+export function placePills(scene, options) {
+  const { flights, ring, state } = scene
+  if (ring.compact) return placeFlights(flights, scene, options)
+  const capacity = Math.max(4, Math.min(10, (ring.radius / ring.scale) ** 2 / 2800))
+  // While timers run, a bundle does not fall apart as its messages arrive, because the view would flicker.
+  const kept = new Set(state.run ? options.before?.map(pill => pill.flight.key) : [])
+  for (const minSize of [Infinity, 3, 2]) {
+    const groups = bundleFlights(flights, (key, size) => size >= minSize || kept.has(key))
+    if (groups.length > capacity) continue
+    const placement = placeFlights(groups, scene, options)
+    if (!placement.unplaced.length) return placement
+  }
+  const bundles = bundleFlights(flights, () => true)
+  return placeFlights(bundles, scene, options, true)
+}
+
+/**
+ * @param {Flight[]} flights @param {ClusterScene} scene @param {PlacementOptions} options
+ * @param {boolean} [isCrowded]  Whether to use only labels without a term, and to leave space for the overflow button.
+ * @returns {Placement}
+ */
+function placeFlights(flights, scene, options, isCrowded = false) {
+  const occupied = scene.occupied.copy()
+  if (isCrowded || scene.ring.compact) occupied.add(overflowBox(scene.ring))
+  const oldSlots = new Map(options.before?.map(pill => [pill.flight.key, pill.slot]))
+  const routes = flights.slice(0, MAX_PILLS).flatMap(flight => createRoute(flight, { ...scene, occupied }, options))
+  /** @type {Map<Route, Pill>} */
+  const placed = new Map()
+  /** @param {Route} route */
+  const othersOf = route => [...placed].flatMap(([other, pill]) => (other === route ? [] : [pill]))
+  const firstFace = isCrowded ? 2 : 0
+  for (const route of routes) {
+    const slot = oldSlots.get(route.flight.key)
+    const pill = slot && slot.face >= firstFace && route.tryPlace(slot, othersOf(route))
+    if (pill) placed.set(route, pill)
+  }
+  // Short routes have the fewest options, so they choose first. The second pass reacts to the later choices.
+  const fresh = routes.filter(route => !placed.has(route)).sort((a, b) => a.length - b.length)
+  for (const route of [...fresh, ...(scene.state.run ? [] : fresh)]) {
+    const pill = route.findBestPill(othersOf(route), firstFace)
+    if (pill) placed.set(route, pill)
+  }
+  const pills = routes.flatMap(route => placed.get(route) ?? [])
+  return { pills, unplaced: flights.filter(flight => !pills.some(pill => pill.flight === flight)) }
+}
+
+/**
+ * Advances the pills of messages in transit along their curves. A pill waits while its next position is occupied.
+ * @param {Pill[]} pills @param {ClusterScene} scene @param {PlacementOptions} options @returns {Pill[]}
+ */
+export function advancePills(pills, scene, options) {
+  const moved = [...pills]
+  pills.forEach(({ flight, slot }, i) => {
+    if (flight.location !== 'inTransit') return
+    const [route] = createRoute(flight, scene, options)
+    const t = Math.min(route.idealPosition, slot.t + 0.04)
+    if (t > slot.t) moved[i] = route.tryPlace({ ...slot, t }, moved.toSpliced(i, 1)) ?? moved[i]
   })
+  return moved
 }
 
 /**
- * Returns the side on which a pill has its pointed tip, or '' for a held message, which has no tip.
- * @param {Pick<Pill, 'face'|'direction'>} pill
- * @returns {'left'|'right'|'up'|'down'|''}
+ * @param {Flight} flight @param {ClusterScene} scene @param {PlacementOptions} options
+ * @returns {Route[]} the flight's route, or no route if a sender or receiver is not in the view
  */
-export function tipSide({ face, direction: [x, y] }) {
-  if (face.isHeld) return ''
-  if (Math.abs(x) > 0.55 * Math.abs(y)) return x < 0 ? 'left' : 'right'
-  return y < 0 ? 'up' : 'down'
+function createRoute(flight, scene, options) {
+  const ends = /** @type {const} */ (['f', 'o']).map(end =>
+    [...new Set(flight.messages.map(({ m }) => m[end]))].map(id => findPosition(scene.ring, id)),
+  )
+  if (!ends.flat().every(Boolean)) return []
+  const [senders, receivers] = /** @type {NodePosition[][]} */ (ends)
+  return [new Route(flight, senders, receivers, scene, options)]
 }
 
-/**
- * @param {Pick<Pill, 'face'|'direction'>} pill
- * @returns {{w: number, h: number}} the size of the pill, including its tip
- */
-export function pillSize(pill) {
-  const { w, h } = pill.face
-  const to = tipSide(pill)
-  if (!to) return { w, h }
-  return to === 'left' || to === 'right' ? { w: w + 0.6 * h, h } : { w, h: 1.4 * h }
-}
-
-/**
- * @typedef {object} PlacementOptions
- * @property {number} now  The virtual time, in milliseconds.
- * @property {boolean} reducedMotion  Whether the user prefers reduced motion.
- * @property {TextMeasurer} measure
- * @property {Pill[]} [before]  The pills from the previous frame, used to keep positions stable.
- */
-
-const SLIDE_STEP = 7
-/** The distance that a pill may slide along its path before its label is shortened, in pixels at scale 1. */
-const MAX_SLIDE = 70
-/** The number of angles to try when searching for free space around a node. */
-const ANGLE_STEPS = 24
-/** The gap between a waiting pill and its receiver, in pixels. */
-const RECEIVER_GAP = 9
-
-/**
- * Positions a pill-shaped label for each group of pending messages. Pills keep to the right of their path so that
- * opposing messages pass each other. To avoid an overlap, a pill first slides along its path, then shortens its
- * label, then moves beside the path, and finally shows only its term.
- * @param {Flight[]} flights @param {Ring} ring @param {Barrier[]} barriers @param {OccupancyMap} occupied @param {PlacementOptions} options
- * @returns {{pills: Pill[], unplaced: Flight[]}} the positioned pills, and the message groups for which there is no
- *   space
- */
-export function placePills(flights, ring, barriers, occupied, options) {
-  const available = occupied.copy()
-  const before = new Map(options.before?.map(pill => [pill.flight.messages[0].m.id, pill.offset]))
-  /** @type {Pill[]} */
-  const pills = []
-  const unplaced = flights.filter(flight => {
-    const { m } = flight.messages[0]
-    const [from, to] = [findPosition(ring, m.f), findPosition(ring, m.o)]
-    if (!from || !to) return true
-    const placer = new PillPlacer(flight, [from, to], ring, barriers, available, options)
-    const old = before.get(m.id)
-    const pill = (old && placer.placeNear(old)) || placer.placeOnPath() || placer.placeAroundNode()
-    if (pill) {
-      pills.push(pill)
-      available.add({ x: pill.x, y: pill.y, ...pillSize(pill) })
-    }
-    return !pill
-  })
-  return { pills, unplaced }
-}
-
-/** Finds a free position for a pill along the path of one message. */
-class PillPlacer {
-  #flight
-  #ring
-  #occupancy
-  #labels
-  #progress
-  /** The positions of the sender and the receiver. */
-  #endpoints
-  #distance
-  /** @type {[number, number]} */
-  #direction
-  #sidewaysOffset
-  /** The fraction of the path that the message can travel before it reaches a partition barrier. */
-  #maxProgress
+/** The possible positions of one flight's pill. */
+class Route {
+  #senders
+  #receivers
+  #scene
+  #faces
+  /** The discs that the pill's curve connects. */
+  #ends
+  /** The nodes and clients that the arrows must not cross. */
+  #obstacles
+  /** The fraction of the path at which a partition holds the messages, or 1. */
+  #limit
+  /** @type {Map<number, Curve>} */
+  #curves = new Map()
 
   /**
-   * @param {Flight} flight
-   * @param {[NodePosition, NodePosition]} ends
-   * @param {Ring} ring
-   * @param {Barrier[]} barriers
-   * @param {OccupancyMap} available
-   * @param {PlacementOptions} options
+   * @param {Flight} flight @param {NodePosition[]} senders @param {NodePosition[]} receivers
+   * @param {ClusterScene} scene @param {PlacementOptions} options
    */
-  constructor(flight, [a, b], ring, barriers, available, { now, reducedMotion, measure }) {
-    this.#flight = flight
-    this.#ring = ring
-    this.#occupancy = available
-    this.#labels = buildPillLabels(flight, ring.scale, measure)
-    this.#progress = travelFraction(flight, now, reducedMotion)
-    this.#endpoints = [a, b]
-    this.#distance = Math.hypot(b.x - a.x, b.y - a.y)
-    this.#direction = [(b.x - a.x) / this.#distance, (b.y - a.y) / this.#distance]
-    this.#sidewaysOffset = Math.min(12 * ring.scale, 0.5 * Math.min(a.r, b.r))
-    const isUnblocked = flight.location !== 'atPartition'
-    this.#maxProgress = isUnblocked
-      ? 1
-      : findBarrierCrossing(
-          barriers,
-          this.#pointAt(0, this.#sidewaysOffset),
-          this.#pointAt(this.#distance, this.#sidewaysOffset),
-        )
-  }
-
-  /**
-   * @param {number} along  The distance from the sender's center, in pixels.
-   * @param {number} right  The distance to the right of the path, in pixels.
-   * @returns {[number, number]}
-   */
-  #pointAt(along, right) {
-    const [{ x, y }] = this.#endpoints
-    const [dx, dy] = this.#direction
-    return [x + dx * along - dy * right, y + dy * along + dx * right]
-  }
-
-  /**
-   * @param {Pill['offset']} offset
-   * @returns {Pill | null} the pill at that offset, or null if the position is off the path or occupied
-   */
-  #tryOffset(offset) {
-    const [a, b] = this.#endpoints
-    const direction = this.#direction
-    const { scale } = this.#ring
-    const face = this.#labels[offset.face]
-    const { w, h } = pillSize({ face, direction })
-    const half = Math.min(w / 2 / Math.abs(direction[0] || 1e-9), h / 2 / Math.abs(direction[1] || 1e-9))
-    const start = a.r + half + 4
-    const end =
-      this.#maxProgress < 1 ? this.#maxProgress * this.#distance - 10 * scale : this.#distance - b.r - RECEIVER_GAP
-    const last = Math.max(start, end - half)
-    const along = start + (last - start) * this.#progress + offset.slide
-    if (along < start - 1 || along > last + 1) return null
-    const [x, y] = this.#pointAt(along, this.#sidewaysOffset + offset.lane * (h + 3))
-    return this.#occupancy.isFree({ x, y, w, h }) ? this.#createPill(offset, x, y) : null
-  }
-
-  /** @param {Pill['offset']} offset @param {number} x @param {number} y @returns {Pill} */
-  #createPill(offset, x, y) {
-    const [a, b] = this.#endpoints
-    const [from, to] = [
-      this.#pointAt(a.r + 2, this.#sidewaysOffset),
-      this.#pointAt(this.#distance - b.r - 3, this.#sidewaysOffset),
+  constructor(flight, senders, receivers, scene, { now, reducedMotion }) {
+    const { ring, barriers, clients, measure } = scene
+    this.flight = flight
+    this.#senders = senders
+    this.#receivers = receivers
+    this.#scene = scene
+    this.#faces = ring.compact ? [buildDot(ring.scale)] : buildPillLabels(flight, ring.scale, measure)
+    /** A bundle fans out from a curve that crosses the ring. @param {NodePosition} node */
+    const opposite = ({ x, y, r }) => ({ x: 2 * ring.x - x, y: 2 * ring.y - y, r })
+    this.#ends = [
+      senders.length > 1 ? opposite(receivers[0]) : senders[0],
+      receivers.length > 1 ? opposite(senders[0]) : receivers[0],
     ]
-    return { flight: this.#flight, face: this.#labels[offset.face], x, y, direction: this.#direction, from, to, offset }
+    this.#obstacles = [...ring.nodes, ...clients].map(disc => ({ ...disc, r: disc.r - 1 }))
+    const [start, , end] = this.#curve(0)
+    this.length = Math.hypot(end[0] - start[0], end[1] - start[1])
+    this.#limit = flight.location === 'atPartition' ? findBarrierCrossing(barriers, start, end) : 1
+    const progress =
+      flight.location === 'atReceiver' && !scene.state.run ? 0.5 : travelFraction(flight, now, reducedMotion)
+    this.idealPosition = flight.location === 'atPartition' ? this.#limit / 2 : 0.2 + 0.6 * progress
+  }
+
+  /** @param {number} lane */
+  #curve(lane) {
+    const { r, compact } = this.#scene.ring
+    const curve = this.#curves.get(lane) ?? connectDiscs(this.#ends[0], this.#ends[1], lane * (compact ? 0.3 : 0.5) * r)
+    this.#curves.set(lane, curve)
+    return curve
   }
 
   /**
-   * Places the pill near its previous offset, moving it toward its ideal position if possible.
-   * @param {Pill['offset']} old
-   * @returns {Pill | null}
+   * @param {Slot} slot @param {Pill[]} others
+   * @returns {Pill | null} the pill in that slot, or null if it would hide something or be hidden
    */
-  placeNear(old) {
-    if (!this.#labels[old.face]) return null
-    const back = Math.sign(old.slide) * Math.min(SLIDE_STEP, Math.abs(old.slide))
-    const slides = [old.slide - back, old.slide, old.slide - SLIDE_STEP, old.slide + SLIDE_STEP]
-    return findFirst(slides, slide => this.#tryOffset({ ...old, slide }))
+  tryPlace(slot, others) {
+    const { ring, occupied } = this.#scene
+    const face = this.#faces[slot.face]
+    if (!face) return null
+    const curve = this.#curve(slot.lane)
+    const [x, y] = pointOnCurve(curve, slot.t)
+    const box = pillBox({ x, y, face })
+    if (!occupied.isFree(box, 1)) return null
+    for (const other of others)
+      if (boxesOverlap(box, pillBox(other), 3) || other.heads.some(head => boxesOverlap(box, head, 0))) return null
+    const center = { x, y, r: 0 }
+    const { isBundle } = this.flight
+    const behind = isBundle ? this.#senders.map(node => connectDiscs(node, center)) : [sliceCurve(curve, 0, slot.t)]
+    const ahead = isBundle ? this.#receivers.map(node => connectDiscs(center, node)) : [sliceCurve(curve, slot.t, 1)]
+    const size = ARROWHEAD_LENGTH * ring.scale
+    const heads = ahead.map(path => {
+      const [dx, dy] = endDirection(path)
+      return { x: path[2][0] - (dx * size) / 2, y: path[2][1] - (dy * size) / 2, w: size, h: size }
+    })
+    const labels = [box, ...others.map(pillBox)]
+    if (heads.some(head => labels.some(label => boxesOverlap(head, label, 0)))) return null
+    const points = [...behind, ...ahead].flatMap(path => sampleCurve(path, 8))
+    if (entersDisc(points, this.#obstacles)) return null
+    if (points.some(([px, py]) => px < 0 || py < 0 || px > ring.width || py > ring.height)) return null
+    return { flight: this.flight, face, x, y, behind, ahead, heads, points, slot }
   }
 
-  /** Places the pill at the best free position on or beside its path. @returns {Pill | null} */
-  placeOnPath() {
-    const { scale } = this.#ring
-    const namedFaces = [...this.#labels.keys()].filter(face => this.#labels[face].word)
-    const shortest = new Set([...namedFaces.slice(-1), this.#labels.length - 1])
-    /** @param {number} face @param {number[]} lanes @param {number} reach */
-    const search = (face, lanes, reach) =>
-      findFirst(lanes, lane => {
-        for (let slide = 0; slide <= reach; slide += SLIDE_STEP) {
-          const pill =
-            this.#tryOffset({ face, lane, slide: -slide }) ?? (slide ? this.#tryOffset({ face, lane, slide }) : null)
-          if (pill) return pill
+  /**
+   * @param {Pill[]} others @param {number} firstFace  The index of the widest label to try.
+   * @returns {Pill | null} the pill with the lowest cost, or null if there is no space
+   */
+  findBestPill(others, firstFace) {
+    let best = null
+    let lowest = Infinity
+    for (let face = firstFace; face < this.#faces.length; face++)
+      for (const lane of LANES)
+        for (const t of STOPS) {
+          const slotCost =
+            COSTS.shorterLabel * face +
+            COSTS.lane * Math.abs(lane) +
+            COSTS.distance * Math.abs(t - this.idealPosition) +
+            (t > this.#limit ? COSTS.pastBarrier : 0)
+          const pill = slotCost < lowest && this.tryPlace({ face, lane, t }, others)
+          const cost = pill ? slotCost + measureClutter(pill, others, this.#scene.ring.scale) : Infinity
+          if (pill && cost < lowest) [best, lowest] = [pill, cost]
         }
-        return null
-      })
-    return (
-      findFirst(namedFaces, face => search(face, [0], MAX_SLIDE * scale)) ??
-      findFirst(namedFaces, face => search(face, [-1, 1], MAX_SLIDE * scale)) ??
-      findFirst(shortest, face => search(face, [0, -1, 1, -2, 2], this.#distance))
-    )
-  }
-
-  /** Places the pill at any free position around the node where the message is waiting. @returns {Pill | null} */
-  placeAroundNode() {
-    const { x: cx, y: cy } = this.#ring
-    const { location } = this.#flight
-    const node = this.#endpoints[location === 'atPartition' || location === 'inOutbox' ? 0 : 1]
-    const face = this.#labels.length - 1
-    const { w, h } = pillSize({ face: this.#labels[face], direction: this.#direction })
-    for (const gap of [5, 8 + h, 11 + 2 * h]) {
-      for (let turn = 0; turn < ANGLE_STEPS; turn++) {
-        const angle = Math.atan2(cy - node.y, cx - node.x) + (turn % 2 ? -1 : 1) * (Math.PI / ANGLE_STEPS) * turn
-        const x = node.x + (node.r + gap + w / 2) * Math.cos(angle)
-        const y = node.y + (node.r + gap + h / 2) * Math.sin(angle)
-        if (this.#occupancy.isFree({ x, y, w, h })) return this.#createPill({ face, lane: 0, slide: 0 }, x, y)
-      }
-    }
-    return null
+    return best
   }
 }
 
 /**
- * @template T, U
- * @param {Iterable<T>} items
- * @param {(item: T) => U | null} find
- * @returns {U | null} the first non-null result of `find`
+ * Returns the cost of whatever makes a pill's arrow hard to follow: lines that pass under other labels, lines that
+ * start or end at the same point, and ends that barely stick out from under the label.
+ * @param {Pill} pill @param {Pill[]} others @param {number} scale
  */
-function findFirst(items, find) {
-  for (const item of items) {
-    const found = find(item)
-    if (found) return found
+function measureClutter(pill, others, scale) {
+  /** @param {Point[]} points @param {Pill} label @param {number} margin */
+  const countCovered = (points, { x, y, face }, margin) =>
+    points.filter(([px, py]) => Math.abs(px - x) < face.w / 2 + margin && Math.abs(py - y) < face.h / 2 + margin).length
+  /** @param {Pill} any */
+  const endsOf = ({ behind, ahead }) => [...behind.map(path => path[0]), ...ahead.map(path => path[2])]
+  const ends = endsOf(pill)
+  let cost = COSTS.shortArrow * (countCovered(ends, pill, 8 * scale) + countCovered(ends, pill, 20 * scale))
+  for (const other of others) {
+    const covered = countCovered(pill.points, other, 4 * scale) + countCovered(other.points, pill, 4 * scale)
+    if (covered) cost += COSTS.hiddenLine * (1 + covered / 3)
+    for (const [x, y] of endsOf(other))
+      if (ends.some(([px, py]) => Math.hypot(px - x, py - y) < 9 * scale)) cost += COSTS.sharedEnd
   }
-  return null
+  return cost
 }

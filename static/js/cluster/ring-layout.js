@@ -1,180 +1,127 @@
 /**
- * Positions the nodes at equal distances around an ellipse, with the clients beside it and a strip for vote and
- * replication counts below it. All lengths are in pixels.
+ * Positions the nodes at equal distances around a circle, with the clients beside it. All lengths are in pixels.
  *
  * @typedef {{id: number, x: number, y: number, r: number}} NodePosition  The position of a node or client. For a node, the
  *   radius includes the timer ring.
  *
+ * @typedef {object} RingOptions
+ * @property {number} width
+ * @property {number} height
+ * @property {number} nodes  The number of nodes.
+ * @property {number} [clients]  The number of clients.
+ * @property {number} [scale]  The UI scale factor.
+ * @property {boolean} [compact]  Whether messages are drawn as dots, which need no margin around the ring.
+ * @property {number[]} [topNodes]  The IDs of nodes to center at the top of the ring, if they are adjacent.
+ *
  * @typedef {object} Ring
  * @property {number} width
  * @property {number} height
- * @property {number} scale  The UI scale factor.
+ * @property {number} scale  The UI scale factor, reduced if the ring would not fit otherwise.
+ * @property {boolean} compact
  * @property {number} r  The radius of a node, excluding its timer ring.
- * @property {boolean} showsDetails  Whether nodes are large enough for a role icon, a term chip and annotations.
- * @property {number} x  The x coordinate of the ring's center.
+ * @property {number} x  The x coordinate of the circle's center.
  * @property {number} y
- * @property {number} rx
- * @property {number} ry
+ * @property {number} radius  The radius of the circle through the nodes' centers.
+ * @property {number} startAngle  The angle of N-1, in radians clockwise from the positive x axis.
  * @property {NodePosition[]} nodes
  * @property {NodePosition[]} clients
- * @property {number} stripTop  The y coordinate of the top of the strip that shows vote and replication counts.
  */
 import { clientIds } from '../model/types.js'
+import { OccupancyMap } from './occupancy.js'
 
-/** Returns the largest node radius for a cluster of the given size, at scale 1. @param {number} nodes */
-const maxNodeRadius = nodes => 54 - 1.3 * nodes
-const MIN_NODE_RADIUS = 12
+/** The limits of the ring's size, including its nodes, and of a node's radius, at scale 1. */
+const [MIN_DIAMETER, MAX_DIAMETER] = [240, 640]
+const [MIN_NODE_RADIUS, MAX_NODE_RADIUS] = [27, 46]
 
-/** The smallest radius at which a node's icon, name and term are comfortable to read, at scale 1. */
-const LEGIBLE_RADIUS = 27
-
-/**
- * Returns the maximum radius of the ring of nodes, as a multiple of a node's radius. The limit keeps the cluster
- * compact on large screens.
- * @param {number} nodes
- */
-const maxRingRadius = nodes => 1.3 + 0.8 * nodes
-
-/**
- * The smallest node radius, in pixels at scale 1, at which a node shows its role icon, term badge and annotations.
- */
-const MIN_DETAILED_RADIUS = 21
-
-/** The heights of the tally strip and of a line of annotation text, at scale 1. */
-const TALLY_STRIP_HEIGHT = 46
+/** The height of a line of annotation text, at scale 1. */
 export const LINE_HEIGHT = 16
 
-/** The width of the highlight around a node involved in the current event. */
-export const HIGHLIGHT_WIDTH = 4
-
 /** @param {number} r @returns {number} the radius of a node including its timer ring */
-const outerRadius = r => r * 1.15 + 3
+export const outerRadius = r => 1.16 * r
 
-/** @param {{width: number, height: number, nodes: number, clients?: number, scale?: number}} bounds @returns {Ring} */
-export function layoutRing({ width, height, nodes, clients = 1, scale = 1 }) {
-  const stripTop = height - TALLY_STRIP_HEIGHT * scale
-  const largest = Math.min(
-    maxNodeRadius(nodes) * scale,
-    Math.max(LEGIBLE_RADIUS * scale, Math.min(0.115 * stripTop, 0.082 * width)),
-  )
-  for (let r = Math.max(MIN_NODE_RADIUS, largest); ; r = Math.min(r - 1, 0.95 * r)) {
-    const atMinimum = r <= MIN_NODE_RADIUS
-    for (const margin of [0, 1]) {
-      const ring = placeNodes(
-        { width, height, scale, stripTop, r, showsDetails: r >= MIN_DETAILED_RADIUS * scale },
-        nodes,
-        margin * clientWidth(r, scale),
-      )
-      const clientPositions = placeClients(ring, clients)
-      if ((hasEnoughSpacing(ring) && clientPositions.length === clients) || (atMinimum && margin))
-        return { ...ring, clients: clientPositions }
-    }
-  }
+/** @param {RingOptions} options @returns {Ring} */
+export function layoutRing({ width, height, nodes: count, clients = 1, scale = 1, compact = false, topNodes = [] }) {
+  const size = Math.min(width, height)
+  scale = Math.min(scale, size / MIN_DIAMETER)
+  const spare = size - MIN_DIAMETER * scale
+  const margin = compact ? Math.min(spare, 12 * scale) : Math.min(spare, 10 * scale + 0.22 * spare)
+  const diameter = Math.min(size - margin, MAX_DIAMETER * scale)
+  // Adjacent nodes touch when their radius is `sine` times the circle's radius.
+  const sine = Math.sin(Math.PI / Math.max(count, 3))
+  /** @param {number} share  The node's radius as a fraction of the radius at which adjacent nodes touch. */
+  const radiusForShare = share => ((diameter / 2) * share * sine) / (1 + share * sine)
+  const comfortable = Math.min(0.092 * diameter, MAX_NODE_RADIUS * scale, radiusForShare(0.56))
+  const r = Math.min(Math.max(comfortable, MIN_NODE_RADIUS * scale), radiusForShare(0.86))
+  const radius = diameter / 2 - r
+  const startAngle = findStartAngle(count, topNodes)
+  const angles = Array.from({ length: count }, (_, i) => startAngle + (2 * Math.PI * i) / count)
+  /** @param {-1|1} side @returns {number} how far the ring extends above or below its center */
+  const extent = side => Math.max(radius, ...angles.map(angle => side * radius * Math.sin(angle) + r))
+  const slack = height - extent(-1) - extent(1)
+  // The clients are at the top, so most of the spare height goes there.
+  const [x, y] = [width / 2, extent(-1) + slack / 2 + (compact ? 0 : Math.min(0.16 * slack, 20 * scale))]
+  const nodes = angles.map((angle, i) => ({
+    id: i + 1,
+    x: x + radius * Math.cos(angle),
+    y: y + radius * Math.sin(angle),
+    r: outerRadius(r),
+  }))
+  const ring = { width, height, scale, compact, r, x, y, radius, startAngle, nodes, clients: [] }
+  return { ...ring, clients: placeClients(ring, clients) }
 }
 
 /**
- * @param {Pick<Ring, 'width'|'height'|'scale'|'stripTop'|'r'|'showsDetails'>} bounds
- * @param {number} count
- * @param {number} margin  The width reserved on the left for clients.
- * @returns {Ring}
+ * Returns the angle of N-1 at which `topNodes` are centered at the top, so that a horizontal line can separate them
+ * from the other nodes. If they are not adjacent, N-1 is at the top, or on the left in a cluster of two.
+ * @param {number} count @param {number[]} topNodes
  */
-function placeNodes(bounds, count, margin) {
-  const { width, stripTop, scale, r, showsDetails } = bounds
-  const outer = outerRadius(r)
-  const labelHeight = showsDetails ? (LINE_HEIGHT + HIGHLIGHT_WIDTH) * scale : 0
-  const [maxRx, maxRy] = [(width - margin) / 2 - outer - 4, stripTop / 2 - outer - labelHeight - 3]
-  const slack = 80 * scale
-  const limit = r * maxRingRadius(count)
-  const rx = Math.max(0, Math.min(maxRx, 1.15 * limit, (count === 2 ? 0.8 : 1.45) * maxRy + slack))
-  const ry = Math.max(0, Math.min(maxRy, limit, 1.45 * maxRx + slack))
-  const points = pointsOnEllipse(count, rx, ry)
-  // Stretch the positions to fill the available space, since a shape such as a triangle does not fill its ellipse.
-  const [left, right] = [Math.min(...points.map(([x]) => x)), Math.max(...points.map(([x]) => x))]
-  const [top, bottom] = [Math.min(...points.map(([, y]) => y)), Math.max(...points.map(([, y]) => y))]
-  const [sx, sy] = [(2 * rx) / (right - left || 2 * rx || 1), (2 * ry) / (bottom - top || 2 * ry || 1)]
-  const x = margin + (width - margin - sx * (left + right)) / 2
-  const y = (stripTop - sy * (top + bottom)) / 2
-  const nodes = points.map(([dx, dy], i) => ({ id: i + 1, x: x + sx * dx, y: y + sy * dy, r: outer }))
-  return { ...bounds, x, y, rx: sx * rx, ry: sy * ry, nodes, clients: [] }
+function findStartAngle(count, topNodes) {
+  const members = topNodes.filter(id => id <= count)
+  const starts = members.filter(id => !members.includes(id > 1 ? id - 1 : count))
+  if (starts.length !== 1) return count === 2 ? Math.PI : -Math.PI / 2
+  return -Math.PI / 2 - (2 * Math.PI * (starts[0] - 1 + (members.length - 1) / 2)) / count
 }
 
 /**
- * @param {number} count
- * @param {number} rx
- * @param {number} ry
- * @returns {[number, number][]} points at equal arc lengths around an ellipse, in clockwise order
+ * Returns the area that a client and the name above it occupy.
+ * @param {Omit<NodePosition, 'id'>} client @param {Pick<Ring, 'scale'|'compact'>} ring
+ * @returns {import('./occupancy.js').Box}
  */
-function pointsOnEllipse(count, rx, ry) {
-  if (count === 1) return [[0, 0]]
-  const begin = count === 2 ? Math.PI : -Math.PI / 2
-  const parts = 360
-  /** @param {number} i @returns {[number, number]} */
-  const at = i => {
-    const angle = begin + (2 * Math.PI * i) / parts
-    return [rx * Math.cos(angle), ry * Math.sin(angle)]
-  }
-  const lengths = [0]
-  for (let i = 1; i <= parts; i++) {
-    const [[ax, ay], [bx, by]] = [at(i - 1), at(i)]
-    lengths.push(lengths[i - 1] + Math.hypot(bx - ax, by - ay))
-  }
-  return Array.from({ length: count }, (_, k) => {
-    const target = (lengths[parts] * k) / count
-    const i = lengths.findIndex(length => length > target)
-    return at(i - (lengths[i] - target) / (lengths[i] - lengths[i - 1]))
-  })
+export function clientBox({ x, y, r }, { scale, compact }) {
+  const nameHeight = compact ? 0 : LINE_HEIGHT * scale
+  return { x, y: y - nameHeight / 2, w: Math.max(2 * r, compact ? 0 : 42 * scale), h: 2 * r + nameHeight }
 }
 
-/** @param {Ring} ring @returns {boolean} whether adjacent nodes are far enough apart; larger nodes need wider gaps */
-const hasEnoughSpacing = ({ nodes, r }) =>
-  nodes.every((a, i) => {
-    const b = nodes[(i + 1) % nodes.length]
-    return a === b || Math.hypot(a.x - b.x, a.y - b.y) >= a.r + b.r + 4 + 1.1 * (r - MIN_NODE_RADIUS)
-  })
-
-/** @param {number} r @param {number} scale */
-const clientRadius = (r, scale) => Math.max(10, Math.min(0.5 * r, 20 * scale))
-
-/** @param {number} r @param {number} scale @returns {number} the width of a client, including its label */
-const clientWidth = (r, scale) => Math.max(2 * clientRadius(r, scale), 42 * scale) + 10
-
 /**
- * Places the clients in free space, trying first near the ring's upper left corner and then in the view's corner.
+ * Places the clients in free space near the ring's upper left corner, and inside the ring only as a last resort.
  * @param {Ring} ring
  * @param {number} count
  * @returns {NodePosition[]}
  */
 function placeClients(ring, count) {
-  const { x, y, rx, ry, r, scale } = ring
-  const corner = [x - rx - r - 0.7 * clientWidth(r, scale), y - ry - r].map(side => Math.max(0, side))
-  const near = findFreePositions(ring, corner[0], corner[1])
-  const points = near.length < count ? findFreePositions(ring, 0, 0) : near
-  return clientIds(Math.min(count, points.length)).map((id, i) => ({ id, ...points[i] }))
+  const { width, height, scale, radius, nodes } = ring
+  const r = 0.5 * ring.r
+  const [idealX, idealY] = [ring.x - 1.25 * radius - r, ring.y - 1.25 * radius - r]
+  const step = Math.max(width, height) / 60
+  /** @type {{x: number, y: number, r: number, cost: number}[]} */
+  const spots = []
+  for (let x = step; x < width; x += step)
+    for (let y = step; y < height; y += step) {
+      const isInside = Math.hypot(x - ring.x, y - ring.y) < radius + r
+      spots.push({ x, y, r, cost: Math.hypot(x - idealX, y - idealY) + (isInside ? width + height : 0) })
+    }
+  spots.sort((a, b) => a.cost - b.cost)
+  const occupied = new OccupancyMap(ring, nodes)
+  return clientIds(count).flatMap(id => {
+    const spot = spots.find(candidate => occupied.isFree(clientBox(candidate, ring), 2 * scale))
+    if (!spot) return []
+    occupied.add(clientBox(spot, ring))
+    return [{ id, x: spot.x, y: spot.y, r }]
+  })
 }
 
 /**
- * @param {Ring} ring
- * @param {number} left
- * @param {number} top
- * @returns {Omit<NodePosition, 'id'>[]} the positions along the left and top edges at which a client would not overlap a node
+ * @param {Pick<Ring, 'nodes'|'clients'>} ring @param {number} id  The ID of a node or client.
+ * @returns {NodePosition | undefined}
  */
-function findFreePositions({ width, stripTop, scale, r: node, showsDetails, nodes }, left, top) {
-  const r = clientRadius(node, scale)
-  const [w, h] = [clientWidth(node, scale), 2 * r + LINE_HEIGHT * scale + 6]
-  const [columns, rows] = [Math.floor((width - left) / w), Math.floor((stripTop - top) / h)]
-  const [x, y] = [left + w / 2, top + 7 + r]
-  const points = [
-    ...Array.from({ length: rows }, (_, i) => ({ x, y: y + i * h, r })),
-    ...Array.from({ length: columns - 1 }, (_, i) => ({ x: x + (i + 1) * w, y, r })),
-  ]
-  return points.filter(point =>
-    nodes.every(other => {
-      const dx = Math.max(0, Math.abs(other.x - point.x) - w / 2)
-      const dy = Math.max(0, point.y - r - other.y, other.y - (point.y - r + h))
-      return Math.hypot(dx, dy) > other.r + (showsDetails ? (LINE_HEIGHT + HIGHLIGHT_WIDTH) * scale : 2)
-    }),
-  )
-}
-
-/** @param {Ring} ring @param {number} id  The ID of a node or client. @returns {NodePosition | undefined} */
 export const findPosition = ({ nodes, clients }, id) => nodes[id - 1] ?? clients.find(client => client.id === id)

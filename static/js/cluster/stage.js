@@ -6,27 +6,117 @@
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
  */
 import { html } from '../diagram/elements.js'
+import { listPartitionSides } from './barriers.js'
 import { ClusterView } from './cluster.js'
 import { LogGrid } from './log-grid.js'
 import { TallyView } from './tally-view.js'
+
+/** The values of `data-density` to try in order. Each one drops more detail than the one before. */
+const DENSITIES = ['full', 'no-legend', 'dense']
 
 export class Stage extends HTMLElement {
   #cluster = new ClusterView()
   #logs = new LogGrid()
   #tally = new TallyView()
-  #side = html('div', { class: 'stage-side' }, this.#logs, this.#tally)
+  #dividers = html('div', { class: 'stage-dividers' })
+  #side = html('div', { class: 'stage-side' }, this.#dividers, this.#logs, this.#tally)
+  /** The y coordinate at which a horizontal partition line leaves the ring, or null if there is no such line. @type {number | null} */
+  #lineY = null
+  /** Whether the side above the horizontal partition line is tinted. */
+  #tintsTop = true
+  /** The state of the rows and the partition line when the side column was last arranged. */
+  #arrangedFor = ''
+  #resizeObserver = new ResizeObserver(() => requestAnimationFrame(() => this.#arrangeSide()))
 
   connectedCallback() {
-    if (!this.firstChild) this.append(html('div', { class: 'stage-layout' }, this.#cluster, this.#side))
+    if (!this.firstChild) {
+      this.append(html('div', { class: 'stage-layout' }, this.#cluster, this.#side))
+      this.#cluster.addEventListener('rp-render', e => this.#followRing(/** @type {CustomEvent} */ (e).detail))
+      this.#logs.addEventListener('rp-logs-render', () => this.#arrangeIfChanged())
+    }
+    for (const element of [this, this.#logs, this.#tally]) this.#resizeObserver.observe(element)
+  }
+
+  disconnectedCallback() {
+    this.#resizeObserver.disconnect()
   }
 
   /** @param {DiagramModel | null} model */
   set model(model) {
-    this.#cluster.model = this.#logs.model = this.#tally.model = model
+    this.#cluster.model = model
   }
 
   get model() {
     return this.#cluster.model
+  }
+
+  /**
+   * Updates the logs and the counter together with the ring's nodes, so that a vote or an entry appears only when its
+   * message has arrived.
+   * @param {{scene: import('./cluster-scene.js').ClusterScene, model: DiagramModel}} rendered
+   */
+  #followRing({ scene: { state, ring, barriers }, model }) {
+    const [barrier] = barriers
+    const isHorizontal = barriers.length === 1 && barrier.line.every(([, y]) => Math.abs(y - barrier.line[0][1]) < 1)
+    const lineY = isHorizontal ? barrier.line[0][1] : null
+    const sides = listPartitionSides(state)
+    /** @param {number[]} side */
+    const height = side => ring.nodes[side[0] - 1].y
+    this.#logs.groups = isHorizontal ? sides.sort((a, b) => height(a) - height(b)) : sides
+    this.#lineY = lineY
+    this.#tintsTop = lineY === null || height(barrier.nodes) < lineY
+    this.#logs.model = this.#tally.model = model
+    this.#arrangeIfChanged()
+  }
+
+  /** Avoids measuring the page after every event, since most events move no rows. */
+  #arrangeIfChanged() {
+    const rows = [...this.#logs.querySelectorAll('tr')].map(row => row.matches('.log-divided'))
+    const key = [this.#lineY, this.#tintsTop, ...rows].join()
+    if (key !== this.#arrangedFor) this.#arrangeSide()
+    this.#arrangedFor = key
+  }
+
+  /**
+   * Drops detail until the side column fits, and draws the partition lines across the logs. If the ring's partition
+   * line is horizontal, the logs move so that the two lines meet.
+   */
+  #arrangeSide() {
+    const side = this.#side
+    const rows = [...this.#logs.querySelectorAll('.log-divided')]
+    const fits = () => side.scrollHeight <= side.clientHeight
+    /** @param {Element} row @returns {number} the middle of the gap above the row, relative to the side column */
+    const gapY = row => {
+      const padding = parseFloat(getComputedStyle(row.children[0]).paddingTop)
+      return row.getBoundingClientRect().top + padding / 2 - side.getBoundingClientRect().top + side.scrollTop
+    }
+    /** @param {number} lineY @returns {boolean} whether the gap could be moved to `lineY` */
+    const alignGap = lineY => {
+      this.#logs.style.marginTop = '0'
+      const offset = lineY - gapY(rows[0])
+      this.#logs.style.marginTop = `${offset}px`
+      return offset >= 0 && fits()
+    }
+    /** @param {() => boolean} test */
+    const findDensity = test => DENSITIES.some(density => (side.dataset.density = density) && test())
+    const lineY = rows.length === 1 && side.offsetTop === 0 ? this.#lineY : null
+    this.#dividers.replaceChildren()
+    side.classList.add('joined')
+    const isJoined = lineY !== null && findDensity(() => alignGap(lineY))
+    if (!isJoined) {
+      side.classList.remove('joined')
+      this.#logs.style.marginTop = ''
+      findDensity(fits)
+    }
+    side.classList.toggle('tints-bottom', !this.#tintsTop)
+    this.#dividers.replaceChildren(
+      ...rows.map(row => {
+        const divider = html('p', { class: 'stage-divider' }, html('span', {}, 'Network partition'))
+        divider.style.top = `${gapY(row)}px`
+        return divider
+      }),
+    )
+    if (isJoined) side.style.setProperty('--line-y', `${lineY}px`)
   }
 }
 

@@ -1,13 +1,11 @@
 /**
- * Computes and lays out tallies, which show a candidate's progress toward a majority of votes or a leader's progress
+ * Computes tallies, which show a candidate's progress toward a majority of votes or a leader's progress
  * in replicating its last entry.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').NodeState} NodeState
  * @typedef {import('../model/types.js').State} State
  * @typedef {import('../model/majorities.js').QuorumTally} QuorumTally
- * @typedef {import('./ring-layout.js').Ring} Ring
- * @typedef {import('../diagram/metrics.js').TextMeasurer} TextMeasurer
  *
  * @typedef {'yes'|'yesInFlight'|'pending'|'noInFlight'|'no'} VoterResponse  The state of one voter. 'pending' means that it has not
  *   replied yet.
@@ -17,7 +15,6 @@
  * @property {number} term
  * @property {'vote'|'append'} family
  * @property {string} subject  The subject of the tally, such as "votes" or "entry 4".
- * @property {number} index  The index of the log entry that is being replicated, or 0 for an election.
  * @property {number} needed
  * @property {number} count
  * @property {{id: number, state: VoterResponse}[]} pips
@@ -135,7 +132,6 @@ function buildTally(node, family, subject, { group, needed, count, voters }, inF
     term: node.term,
     family,
     subject: group ? `${subject}, ${group}` : subject,
-    index: family === 'append' ? node.log.lastIndex : 0,
     needed,
     count,
     pips,
@@ -173,72 +169,4 @@ export function describeTally(tally) {
       : [],
   )
   return `${nodeName(tally.node)}, term ${tally.term}, ${tally.subject}: ${formatTallyCount(tally)}. ${parts.join('; ')}.`
-}
-
-/**
- * @typedef {object} TallyRow  The position and size of one tally.
- * @property {Tally} tally
- * @property {number} x  The left edge of the tally.
- * @property {number} y  The y coordinate of the centers of the circles that represent voters.
- * @property {number} w
- * @property {string[]} titleLines  One or two lines of text to the left of the voters' circles.
- * @property {number} firstPipX  The x coordinate of the center of the first voter's circle.
- * @property {number} gap  The distance between the centers of adjacent voters' circles, in pixels.
- * @property {number} r
- * @property {boolean} showsNames  Whether node names are shown below the voters' circles.
- */
-
-/** The gap between two tallies, in pixels at scale 1. */
-const TALLY_GAP = 24
-
-/** The width reserved on the right for the "+N more" button, in pixels at scale 1. */
-const MORE_BUTTON_WIDTH = 96
-
-/** The alternative tally layouts, from widest to narrowest. */
-const TALLY_LAYOUTS = [
-  { lines: 2, gap: 30 },
-  { lines: 2, gap: 25 },
-  { lines: 1, gap: 25 },
-  { lines: 0, gap: 22 },
-  { lines: 0, gap: 19 },
-]
-
-/**
- * Lays out as many tallies as fit side by side below the ring, using more compact layouts as needed.
- * @param {Tally[]} tallies
- * @param {Ring} ring
- * @param {TextMeasurer} measure
- * @returns {TallyRow[]}
- */
-export function layoutTallies(tallies, { width, stripTop, scale }, measure) {
-  const maxWidth = width - MORE_BUTTON_WIDTH * scale
-  for (let count = tallies.length; count > 0; count--) {
-    const shown = tallies.slice(0, count)
-    for (const { lines, gap } of TALLY_LAYOUTS) {
-      const sized = shown.map(tally => {
-        const titleLines = formatTitle(tally, lines)
-        const titleWidth = Math.max(
-          ...titleLines.map((line, i) => measure(line, (i ? 11.5 : 12.5) * scale, i ? 400 : 600)),
-        )
-        return { tally, titleLines, titleWidth, w: titleWidth + (8 + gap * tally.pips.length) * scale }
-      })
-      const totalWidth = sized.reduce((sum, item) => sum + item.w, (count - 1) * TALLY_GAP * scale)
-      if (totalWidth > maxWidth - 8) continue
-      let x = Math.min((width - totalWidth) / 2, maxWidth - totalWidth)
-      return sized.map(({ titleWidth, ...item }) => {
-        const row = { ...item, x, y: stripTop + 17 * scale, gap: gap * scale, r: Math.min(9.5, gap / 2 - 1.5) * scale }
-        x += item.w + TALLY_GAP * scale
-        return { ...row, firstPipX: row.x + titleWidth + (8 + gap / 2) * scale, showsNames: true }
-      })
-    }
-  }
-  return []
-}
-
-/** @param {Tally} tally @param {number} lines @returns {string[]} */
-function formatTitle(tally, lines) {
-  const name = nodeName(tally.node)
-  if (!lines) return [name]
-  const title = tally.family === 'vote' ? `${tally.subject} for ${name}` : `${tally.subject} of ${name}`
-  return [title.charAt(0).toUpperCase() + title.slice(1), ...(lines > 1 ? [formatTallyCount(tally)] : [])]
 }

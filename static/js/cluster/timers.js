@@ -10,7 +10,6 @@
  * @typedef {object} NodeTimer
  * @property {number} ringDuration  The duration that a full ring represents, in milliseconds.
  * @property {number} timeout  The duration that the timer was set to, in milliseconds.
- * @property {number} minTimeout  The minimum election timeout in milliseconds, or 0 for a heartbeat timer.
  * @property {number} due  The virtual time at which the timer fires, in milliseconds.
  * @property {boolean} isHeartbeat  Whether this is a leader's heartbeat timer.
  */
@@ -34,12 +33,11 @@ export function computeTimers(journal, state, config) {
     const field = isHeartbeat ? 'heartbeatDue' : 'electionDue'
     const due = node[field]
     if (!state.run || !node.up || !due) return null
-    const [minTimeout, maxTimeout] = (node.own && parseNodeOverrides(node.own).election) || defaultRange
+    const [, maxTimeout] = (node.own && parseNodeOverrides(node.own).election) || defaultRange
     const timeout = due - findResetTime(journal, state, node, field)
     return {
-      ringDuration: Math.max(maxTimeout, timeout),
+      ringDuration: isHeartbeat ? timeout : Math.max(maxTimeout, timeout),
       timeout,
-      minTimeout: isHeartbeat ? 0 : minTimeout,
       due,
       isHeartbeat,
     }

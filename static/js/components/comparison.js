@@ -1,5 +1,6 @@
-// Shows two branches side by side, with the older one on the left, and summarizes where they diverge.
+// Shows two branches side by side, with the older one on the left, each with its logs, and summarizes where they diverge.
 
+import '../cluster/log-grid.js'
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { findFirstDifference, describeDivergence } from '../model/compare.js'
@@ -47,19 +48,17 @@ class Comparison extends Component {
       h(
         'div',
         { class: 'compare-panes', key: 'pair' },
-        pair.map(side =>
-          side === branch
-            ? h('rp-diagram', {
-                key: 'diagram',
-                id: 'diagram',
-                '.model': buildViewModel(app, side, cursor, true, divergenceEvent),
-              })
-            : h('rp-diagram', {
-                key: 'other',
-                id: 'compared-diagram',
-                '.model': buildViewModel(app, side, Math.min(cursor, side.journal.length), false, divergenceEvent),
-              }),
-        ),
+        pair.map(side => {
+          const isCurrent = side === branch
+          const model = buildViewModel(app, side, Math.min(cursor, side.journal.length), isCurrent, divergenceEvent)
+          return h(
+            'section',
+            { class: 'compare-pane', key: isCurrent ? 'current' : 'other', 'aria-label': `Branch ${side.info.name}` },
+            h('rp-diagram', { id: isCurrent ? 'diagram' : 'compared-diagram', '.model': model }),
+            // "Why?" answers and node actions apply only to the current branch.
+            h('rp-logs', { '.model': model, '.isReadOnly': !isCurrent }),
+          )
+        }),
       ),
     ]
   }

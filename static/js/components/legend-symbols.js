@@ -61,12 +61,7 @@ function drawNode(state, memberStatus = '', ...more) {
 
 /** @param {boolean} isHeartbeat */
 const drawTimer = isHeartbeat =>
-  drawTimerRing(
-    createSvgNode,
-    { ringDuration: 300, timeout: 240, minTimeout: isHeartbeat ? 0 : 150, due: 200, isHeartbeat },
-    NODE_RADIUS,
-    0,
-  )
+  drawTimerRing(createSvgNode, { ringDuration: 300, timeout: 240, due: 200, isHeartbeat }, NODE_RADIUS, 0)
 
 /** The highlight ring around a node that is involved in the selected event. */
 const highlightRing = createSvgNode('circle', {
@@ -78,23 +73,12 @@ const highlightRing = createSvgNode('circle', {
 
 /** @param {Message} m @param {number} hold @param {TextMeasurer} measure */
 function drawMessage(m, hold, measure) {
-  const label = messageLabels(m).at(-1)
   const waiting = /** @type {import('../model/pending.js').PendingMessage[]} */ ([{ m, hold }])
+  const labels = messageLabels(m)
   /** @type {import('../cluster/flights.js').Flight} */
-  const flight = { messages: waiting, location: 'atReceiver', sent: 0, due: 0, labels: label ? [label] : [] }
-  const [face] = buildPillLabels(flight, 0.88, measure)
-  return renderSymbolSvg(
-    ...drawPill(createSvgNode, {
-      flight,
-      face,
-      x: 0,
-      y: 0,
-      direction: [1, 0],
-      from: [0, 0],
-      to: [0, 0],
-      offset: { face: 0, lane: 0, slide: 0 },
-    }),
-  )
+  const flight = { messages: waiting, location: 'atReceiver', sent: 0, due: 0, labels, key: '', isBundle: false }
+  const faces = buildPillLabels(flight, 0.82, measure)
+  return renderSymbolSvg(...drawPill(createSvgNode, { flight, face: faces[faces.length - 1] }))
 }
 
 /** @type {Record<'ask'|'grant'|'append'|'client', Message>} */
@@ -162,12 +146,6 @@ export function drawLegendSymbols(measure) {
     hold: FREE,
     deliverable: true,
   })
-  /** @type {[number, number][]} */
-  const arc = [
-    [-30, 4],
-    [0, -24],
-    [30, 4],
-  ]
   const [left, right] = [-24, 26].map((x, i) => ({ id: i + 1, x, y: 0, r: 7 }))
   const ends = [left, right].map(({ x, r }) =>
     createSvgNode('circle', { cx: x, r, fill: '--panel', stroke: '--border-strong', 'stroke-width': 1.5 }),
@@ -199,7 +177,14 @@ export function drawLegendSymbols(measure) {
     handle: renderSymbolSvg(drawHandle(createSvgNode, { message: waiting, x: 0, y: 0, hint: false }, m)),
 
     partition: renderSymbolSvg(
-      drawBarrier(createSvgNode, { nodes: [], line: [], controlPoints: [arc[0], arc[1], arc[2]] }, 0.8),
+      drawBarrier(
+        createSvgNode,
+        [
+          [-36, -4],
+          [36, -4],
+        ],
+        0.8,
+      ),
       createSvgNode('circle', { cy: 12, r: 7, fill: '--panel', stroke: '--border-strong', 'stroke-width': 1.5 }),
     ),
     cut: renderSymbolSvg(

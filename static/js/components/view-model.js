@@ -2,6 +2,7 @@
 
 import '../cluster/cluster.js'
 import '../diagram/diagram.js'
+import { findFirstPartitionedGroup } from '../app/scenario-progress.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../app/branches.js').Branch} Branch */
@@ -52,6 +53,7 @@ export function buildViewModel(app, branch, cursor, isCurrent, difference = 0) {
     cursor,
     selection,
     divergence: difference,
+    topNodes: store.view.scenario?.path ? findFirstPartitionedGroup(store.view.scenario) : [],
     config: branch.info.config ?? store.view.config,
     explanation: isCurrent ? (explanation?.events ?? null) : null,
     keyEvents: isCurrent ? store.view.keyEvents : null,
