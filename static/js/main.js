@@ -17,10 +17,7 @@ import './components/dialogs/delay.js'
 import './components/reveal-invalid-fields.js'
 import './components/presentation-bar.js'
 import './components/menu.js'
-import './components/message.js'
-import './components/node.js'
 import './components/key-events-switch.js'
-import './components/quorum.js'
 import './components/toasts.js'
 import './components/playback-bar.js'
 import './lesson/question-card.js'
@@ -40,14 +37,13 @@ const TOOL_ELEMENTS = [
   'rp-force-configuration-dialog',
   'rp-help-dialog',
   'rp-image-export-dialog',
-  'rp-isolate-dialog',
+  'rp-links-dialog',
   'rp-members-dialog',
   'rp-network-dialog',
   'rp-new-cluster-dialog',
   'rp-node-config-dialog',
   'rp-palette',
   'rp-race',
-  'rp-rejoin-dialog',
   'rp-rename-dialog',
   'rp-search',
   'rp-settings',

@@ -27,7 +27,7 @@ chromiumTest('a live cluster and its menus, panels and dialogs are accessible', 
   await app.button('Deliver all').click()
   await app.waitForPending()
   await app.chooseNodeAction(3, 'Crash')
-  await app.chooseNodeAction(2, 'More', 'Edit state…')
+  await app.chooseNodeAction(2, 'Edit state…')
   await assertAccessible(app, 'edit')
   await app.dialog.getByLabel(/^currentTerm/).fill('4')
   await app.dialog.getByRole('button', { name: 'Apply' }).click()
@@ -50,7 +50,7 @@ chromiumTest('a live cluster and its menus, panels and dialogs are accessible', 
   await assertDialogAccessible(app, 'new cluster', () => app.button('New…').click())
   await assertDialogAccessible(app, 'help', () => keyboard.press('?'))
   await assertDialogAccessible(app, 'network', () => app.button(/^Network/).click())
-  await assertDialogAccessible(app, 'command', () => app.chooseNodeAction(1, 'Client command…'))
+  await assertDialogAccessible(app, 'command', () => app.chooseNodeAction(1, 'Send a command…'))
   await assertDialogAccessible(app, 'isolate', () => app.chooseNodeAction(1, 'Isolate…'))
   await assertDialogAccessible(app, 'delay', () => app.messageHandle('heartbeat from N-1 to N-2, pending').press('l'))
   for (const menu of [/^branch /, 'Export', 'Theme: auto']) {

@@ -41,14 +41,72 @@ export class AppPage {
     return this.page.getByRole('dialog')
   }
 
+  /** Locates the inspector. */
+  get inspector() {
+    return this.page.locator('rp-inspector')
+  }
+
+  /** Locates the popover with the actions of a message, or of a node on a screen without a side column. */
+  get popover() {
+    return this.page.locator('rp-action-popover:popover-open')
+  }
+
+  /** Locates a node's button in the diagram, or in the ring if no diagram is shown. @param {number} node */
+  nodeButton(node) {
+    const selector = `button[data-node="${node}"]`
+    return this.page.locator(`#diagram ${selector}, main:not(:has(#diagram)) rp-cluster ${selector}`)
+  }
+
   /**
-   * Opens a node's menu and chooses an item.
+   * Clicks a node and chooses one of its actions, wherever it is: a button, the More menu or its Advanced submenu.
+   * The inspector is closed afterward, unless the action is "Inspect".
    * @param {number} node
-   * @param {...string} items  the labels of any submenus, followed by the label of the item
+   * @param {string} action
+   * @param {...string} submenuItems
    */
-  async chooseNodeAction(node, ...items) {
-    await this.nodeHeader(node).click()
-    for (const item of items) await this.menuItem(item).click()
+  async chooseNodeAction(node, action, ...submenuItems) {
+    await this.nodeButton(node).click()
+    const actions = this.page.getByRole('group', { name: `Actions for N-${node}`, exact: true })
+    await actions.waitFor()
+    const inInspector = !(await this.popover.isVisible())
+    if (action === 'Inspect' && inInspector) return
+    await this.#chooseAction(actions, action, submenuItems)
+    if (!inInspector) return
+    if (action.endsWith('…')) await this.dialog.waitFor()
+    // A dialog may cover the close button, so the click is dispatched directly.
+    await this.page.evaluate(() =>
+      /** @type {HTMLElement|null} */ (document.querySelector('rp-inspector .panel-heading > button'))?.click(),
+    )
+  }
+
+  /** Opens the inspector on a node, including its collapsed details. @param {number} node */
+  async inspectNode(node) {
+    await this.chooseNodeAction(node, 'Inspect')
+    if ((await this.inspector.locator('details[open]').count()) === 0)
+      await this.inspector.getByText('Details', { exact: true }).click()
+    await this.inspector.getByRole('heading', { name: 'State machine' }).waitFor()
+  }
+
+  /** Hovers over a pending message and chooses one of its actions. @param {string} name @param {string} action */
+  async chooseMessageAction(name, action) {
+    await this.page.mouse.move(0, 0)
+    await this.popover.waitFor({ state: 'hidden' })
+    await this.messageHandle(name).hover()
+    await this.popover.waitFor()
+    await this.#chooseAction(this.popover, action, [])
+  }
+
+  /** @param {Locator} actions @param {string} action @param {string[]} submenuItems */
+  async #chooseAction(actions, action, submenuItems) {
+    const button = actions.getByRole('button', { name: action, exact: true })
+    if (await button.isVisible()) await button.click()
+    else {
+      await actions.getByRole('button', { name: 'More actions' }).click()
+      const advanced = this.menuItem('Advanced')
+      if (!(await this.menuItem(action).isVisible()) && (await advanced.isVisible())) await advanced.click()
+      await this.menuItem(action).click()
+    }
+    for (const item of submenuItems) await this.menuItem(item).click()
   }
 
   /** Locates a client's header in the diagram. @param {string} name  such as "client" or "C-2" @returns {Locator} */
@@ -138,8 +196,8 @@ export class AppPage {
 
   /** Sends a client command to `node`. @param {number} node @param {string} command */
   async sendCommand(node, command) {
-    await this.chooseNodeAction(node, 'Client command…')
-    await this.dialog.getByLabel('Command').fill(command)
+    await this.chooseNodeAction(node, 'Send a command…')
+    await this.dialog.getByLabel('Command', { exact: true }).fill(command)
     await this.dialog.getByRole('button', { name: 'Send', exact: true }).click()
     await this.dialog.waitFor({ state: 'detached' })
   }

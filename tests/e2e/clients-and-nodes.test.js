@@ -56,7 +56,7 @@ chromiumTest('one of two clients retries with the new leader after a crash', asy
   await app.waitForPending()
   assert.match(await inspectRequests(app, 'client'), /set x 1\s+x = 1/)
 
-  await app.chooseNodeAction(1, 'Client command…')
+  await app.chooseNodeAction(1, 'Send a command…')
   await app.dialog.getByRole('combobox', { name: 'Client' }).selectOption('C-2')
   await app.dialog.getByLabel('Command').fill('add x 4')
   await app.dialog.getByRole('button', { name: 'Send', exact: true }).click()
@@ -115,7 +115,7 @@ chromiumTest('messages to a paused node stay pending until it resumes', async op
 chromiumTest('a leader sends a heartbeat to a single follower and steps down', async openPage => {
   const app = await openPage()
   await app.elect(1)
-  await app.chooseNodeAction(1, 'More', 'Send heartbeat to', 'N-3')
+  await app.chooseNodeAction(1, 'Send heartbeat to', 'N-3')
   await app.waitForPending('heartbeat from N-1 to N-3, pending')
   await app.nodeHeader(1).press('d')
   await app.waitForRole(1, 'follower', 1)
@@ -123,7 +123,7 @@ chromiumTest('a leader sends a heartbeat to a single follower and steps down', a
 
 chromiumTest('per-node overrides can be set, viewed and removed', async openPage => {
   const app = await openPage()
-  await app.chooseNodeAction(2, 'More', 'Override settings…')
+  await app.chooseNodeAction(2, 'Override settings…')
   await fillField(app, 'Clock speed (%)', '50')
   await app.dialog.getByLabel('Override a rule for this node').selectOption('preVote')
   await assertAccessible(app, 'override dialog')

@@ -30,7 +30,7 @@ chromiumTest('every example in the command dialog is a valid command', async ope
   const app = await openPage()
   await app.elect(1)
   for (const example of ['set x 1', 'add x 1', 'get x', 'delete x']) {
-    await app.chooseNodeAction(1, 'Client command…')
+    await app.chooseNodeAction(1, 'Send a command…')
     await app.dialog.getByRole('button', { name: example, exact: true }).click()
     await app.dialog.getByRole('button', { name: 'Send', exact: true }).click()
     await app.dialog.waitFor({ state: 'detached' })
@@ -46,7 +46,7 @@ chromiumTest('wiping a disk erases the node’s persistent state', async openPag
   await app.elect(1)
   await app.chooseNodeAction(3, 'Crash')
   await app.waitForRole(3, 'down', 1)
-  await app.chooseNodeAction(3, 'More', 'Wipe disk')
+  await app.chooseNodeAction(3, 'Wipe disk')
   await app.waitForRole(3, 'down', 0)
   await app.chooseNodeAction(3, 'Restart')
   await app.waitForRole(3, 'follower', 0)
@@ -85,8 +85,7 @@ chromiumTest('a partition holds blocked messages, and healing it releases them',
 chromiumTest('reconnecting an isolated node can drop its held messages', async openPage => {
   const app = await openPage()
   await app.elect(1)
-  await app.chooseNodeAction(3, 'Isolate…')
-  await app.dialog.getByRole('button', { name: 'Isolate', exact: true }).click()
+  await app.chooseNodeAction(3, 'Isolate')
   await app.diagram.getByRole('button', { name: 'N-3, follower, term 1, partitioned' }).waitFor()
   await app.chooseNodeAction(1, 'Send heartbeat')
   await app.waitForPending('heartbeat from N-1 to N-2, pending', 'heartbeat from N-1 to N-3, held on a cut link')
@@ -107,7 +106,7 @@ chromiumTest('a link can be cut in one direction', async openPage => {
 
 chromiumTest('a manual state edit is applied and marked in the diagram', async openPage => {
   const app = await openPage()
-  await app.chooseNodeAction(2, 'More', 'Edit state…')
+  await app.chooseNodeAction(2, 'Edit state…')
   await app.dialog.getByLabel('currentTerm (now 0)').fill('7')
   await app.dialog.getByRole('button', { name: 'Apply' }).click()
   await app.waitForRole(2, 'follower', 7)
@@ -124,7 +123,7 @@ chromiumTest('a follower redirects a client command, and an invalid command show
   await app.sendCommand(2, 'set x 1')
   await app.diagram.locator('text', { hasText: 'redirect to N-1' }).first().waitFor()
 
-  await app.chooseNodeAction(1, 'Client command…')
+  await app.chooseNodeAction(1, 'Send a command…')
   await app.dialog.getByLabel('Command').fill('make coffee')
   await app.dialog.getByRole('button', { name: 'Send', exact: true }).click()
   await app.waitForAlert(/make coffee/)

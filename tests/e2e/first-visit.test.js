@@ -155,7 +155,7 @@ crossBrowserTest('an election, a command, a dropped message and a crash need onl
 
 chromiumTest('a dialog’s delayed close event does not take the focus from another element', async openPage => {
   const app = await openPage()
-  await app.chooseNodeAction(1, 'Client command…')
+  await app.chooseNodeAction(1, 'Send a command…')
   await app.dialog.evaluate(dialog => {
     const next = /** @type {HTMLElement} */ ([...document.querySelectorAll('.diagram-header')].at(-1))
     if (dialog instanceof HTMLDialogElement) dialog.close()

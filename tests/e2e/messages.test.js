@@ -146,7 +146,7 @@ chromiumTest('Alt+ArrowDown moves a message behind the next one in its queue', a
 chromiumTest('a disabled message action shows its reason and has no effect', async openPage => {
   const app = await openPage()
   await app.elect(1)
-  await app.chooseNodeAction(2, 'Client command…')
+  await app.chooseNodeAction(2, 'Send a command…')
   await app.dialog.getByLabel('Response').check()
   await app.dialog.getByRole('button', { name: 'Send', exact: true }).click()
   const response = app.diagram.getByRole('button', { name: /^client response from N-2 to client/ })

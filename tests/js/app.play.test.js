@@ -5,7 +5,8 @@ import {
   isIsolated,
   messageCommands,
   nodeCommands,
-  clientCommands,
+  membershipCommands,
+  splitCommands,
 } from '../../static/js/app/menu-commands.js'
 import { Playback, dueTimes, nextTick, nextTimerAction, computeDisplayTime } from '../../static/js/app/playback.js'
 import { countDeliverable } from '../../static/js/app/store.js'
@@ -231,6 +232,25 @@ test('a node’s menu enables the commands that fit its state and explains the d
   assert.equal(disabledReason('Crash'), undefined)
 })
 
+test('the buttons of a node are the most useful commands for its state', () => {
+  const state = cluster()
+  /** @param {Partial<import('../../static/js/model/types.js').NodeState>} change @param {string} [forbidden] */
+  const buttonsAfter = (change, forbidden = '') => {
+    Object.assign(state.nodes[1], change)
+    const commands = nodeCommands(state, 1, true)
+    const { buttons, more } = splitCommands(commands, command => command.label !== forbidden)
+    assert.equal(buttons.length + more.length, commands.length, 'no command should be lost')
+    for (const { label, key, disabledReason } of buttons) assert.ok(key && !disabledReason, label)
+    return buttons.map(command => command.label)
+  }
+  assert.deepEqual(buttonsAfter({}), ['Time out', 'Crash', 'Isolate'])
+  assert.deepEqual(buttonsAfter({ role: 3 }), ['Send heartbeat', 'Crash', 'Isolate'])
+  assert.deepEqual(buttonsAfter({}, 'Crash'), ['Send heartbeat', 'Isolate', 'Send a command…'])
+  assert.deepEqual(buttonsAfter({ writes: 1 }), ['Flush to disk', 'Send heartbeat', 'Crash'])
+  assert.deepEqual(buttonsAfter({ paused: 1 }), ['Resume', 'Crash', 'Isolate'])
+  assert.deepEqual(buttonsAfter({ up: 0, paused: 0 }), ['Restart', 'Isolate'])
+})
+
 test('a node’s keyboard shortcuts are unique', () => {
   const state = cluster()
   Object.assign(state.nodes[1], { role: 3, writes: 2 })
@@ -256,9 +276,9 @@ function findCommand(commands, ...path) {
 
 test('a leader can start and abort a leadership transfer', () => {
   const state = cluster()
-  assert.match(findCommand(nodeCommands(state, 1), 'More', 'Transfer leadership to').disabledReason, /only a leader/)
+  assert.match(findCommand(nodeCommands(state, 1), 'Transfer leadership to').disabledReason, /only a leader/)
   state.nodes[1].role = 3
-  const to = findCommand(nodeCommands(state, 1), 'More', 'Transfer leadership to', 'N-3')
+  const to = findCommand(nodeCommands(state, 1), 'Transfer leadership to', 'N-3')
   assert.deepEqual(to.action, { do: 'transfer', node: 1, to: 3 })
   assert.match(findCommand(nodeCommands(state, 1), 'Time out').disabledReason, /does not start elections/)
   state.nodes[1].target = 3
@@ -267,7 +287,7 @@ test('a leader can start and abort a leadership transfer', () => {
 
 test('taking a snapshot requires newly applied entries', () => {
   const state = cluster()
-  const snapshot = () => findCommand(nodeCommands(state, 1), 'More', 'Take a snapshot').disabledReason
+  const snapshot = () => findCommand(nodeCommands(state, 1), 'Take a snapshot').disabledReason
   assert.match(snapshot(), /no entries have been applied/)
   Object.assign(state.nodes[1], { log: makeLog(1, 1), applied: 1 })
   assert.equal(snapshot(), '')
@@ -285,10 +305,10 @@ test('pending writes can be flushed in any order or partly lost in a crash', () 
   state.nodes[1].writes = 2
   const commands = nodeCommands(state, 1, true)
   assert.deepEqual(findCommand(commands, 'Flush to disk').action, { do: 'flush', node: 1 })
-  const later = findCommand(commands, 'More', 'Flush a later write first', 'write 2 of 2')
+  const later = findCommand(commands, 'Advanced', 'Flush a later write first', 'write 2 of 2')
   assert.deepEqual(later.action, { do: 'flush', node: 1, count: 2 })
-  assert.deepEqual(findCommand(commands, 'Crash and lose unflushed writes').action, { do: 'crash', node: 1 })
-  const some = findCommand(commands, 'More', 'Crash and keep some writes')
+  assert.deepEqual(findCommand(commands, 'Crash').action, { do: 'crash', node: 1 })
+  const some = findCommand(commands, 'Advanced', 'Crash and keep some writes')
   assert.deepEqual(
     some.submenu?.map(item => [item.label, item.action?.count]),
     [
@@ -301,21 +321,26 @@ test('pending writes can be flushed in any order or partly lost in a crash', () 
 
 test('membership changes are client requests to the leader', () => {
   const state = cluster()
-  const change = (/** @type {number} */ client, maxNodes = 15) => clientCommands(state, [], client, maxNodes)
-  assert.match(findCommand(change(16), 'Change membership').disabledReason, /needs a leader/)
-  assert.match(findCommand(nodeCommands(state, 3), 'More', 'Remove from the cluster').disabledReason, /needs a leader/)
+  const change = (maxNodes = 15) => membershipCommands(state, maxNodes)
+  for (const command of change()) assert.match(command.disabledReason, /needs a leader/)
+  assert.match(
+    findCommand(nodeCommands(state, 3), 'Advanced', 'Remove from the cluster').disabledReason,
+    /needs a leader/,
+  )
   Object.assign(state.nodes[2], { role: 3, voters: 0b110 })
-  assert.deepEqual(findCommand(change(17), 'Change membership', 'Add N-4').action, {
+  assert.deepEqual(findCommand(change(), 'Add N-4').action, {
     do: 'ask',
     node: 2,
     command: 'join N-4',
-    client: 17,
   })
-  assert.match(findCommand(change(16, 3), 'Change membership', 'Add N-4').disabledReason, /at most 3 nodes/)
-  assert.equal(findCommand(change(16), 'Change membership', 'Add N-3').action?.command, 'join N-3')
-  assert.equal(findCommand(change(16), 'Change membership', 'Remove', 'N-1').action?.command, 'leave N-1')
-  assert.match(findCommand(nodeCommands(state, 3), 'More', 'Remove from the cluster').disabledReason, /not a member/)
-  assert.equal(findCommand(nodeCommands(state, 1), 'More', 'Remove from the cluster').action?.command, 'leave N-1')
+  assert.match(findCommand(change(3), 'Add N-4').disabledReason, /at most 3 nodes/)
+  assert.equal(findCommand(change(), 'Add N-3').action?.command, 'join N-3')
+  assert.equal(findCommand(change(), 'Remove', 'N-1').action?.command, 'leave N-1')
+  assert.match(
+    findCommand(nodeCommands(state, 3), 'Advanced', 'Remove from the cluster').disabledReason,
+    /not a member/,
+  )
+  assert.equal(findCommand(nodeCommands(state, 1), 'Advanced', 'Remove from the cluster').action?.command, 'leave N-1')
 })
 
 test('a pending disk write counts as deliverable unless its node is paused', () => {
@@ -343,7 +368,7 @@ test('a message’s menu lists its commands in order', () => {
   const [waiting] = listPendingMessages(state)
   assert.deepEqual(
     messageCommands(waiting, listPendingMessages(state)).map(command => command.label),
-    ['Deliver', 'Delay…', 'Drop', 'Duplicate', 'Inspect'],
+    ['Deliver', 'Delay', 'Drop', 'Delay for a fixed time…', 'Duplicate', 'Inspect'],
   )
   state.nodes[2].in.push({ m: { id: 2, y: 'rv', f: 3, o: 2, t: 1 }, due: 0, hold: 0 })
   const [first, second] = listPendingMessages(state)

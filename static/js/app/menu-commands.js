@@ -1,4 +1,4 @@
-// Lists the context menu commands for nodes, clients and pending messages, in menu order.
+// Lists the commands for nodes, clients, pending messages and the cluster's membership, in menu order.
 
 import { formatOverrides } from '../model/format.js'
 import { FOLLOWER, HELD, LEADER, CLIENT } from '../model/types.js'
@@ -12,7 +12,7 @@ import { getVoterSets, newestLeader } from '../model/membership.js'
 /** @typedef {import('../model/pending.js').PendingMessage} PendingMessage */
 /** @typedef {import('../model/requests.js').ClientRequest} ClientRequest */
 /**
- * @typedef {'command'|'compact'|'delay'|'edit-state'|'force-configuration'|'isolate'|'members'|'node-config'|'rejoin'} DialogName A dialog that collects more input before performing an action.
+ * @typedef {'command'|'compact'|'delay'|'edit-state'|'force-configuration'|'members'|'node-config'} DialogName A dialog that collects more input before performing an action.
  */
 /**
  * @typedef {object} MenuCommand
@@ -24,6 +24,7 @@ import { getVoterSets, newestLeader } from '../model/membership.js'
  * @property {'inspect'} [opens]  The panel to open instead of performing an action.
  * @property {MenuCommand[]} [submenu]  The commands of a submenu to open instead of performing an action.
  * @property {string} [note]  Secondary text shown below the label.
+ * @property {number} [rank]  If set, the command may be shown as a button. Lower ranks are more useful.
  * @property {boolean} [separatorBefore]  Whether to draw a separator above the command.
  */
 
@@ -42,8 +43,7 @@ export function nodeCommands(state, id, hasDiskLatency = false) {
       ? `${name} is paused; resume it first`
       : ''
   const isLeader = node.role === LEADER
-  const isolated = isIsolated(state, id)
-  const singleNodeReason = state.nodes.length <= 2 ? 'this is the only node' : ''
+  const isRunning = !downReason
   return [
     {
       label: 'Time out',
@@ -51,6 +51,7 @@ export function nodeCommands(state, id, hasDiskLatency = false) {
       disabledReason: downReason || (isLeader && !node.target ? 'a leader does not start elections' : ''),
       note: isLeader && node.target ? `aborts the leadership transfer to ${nodeName(node.target)}` : '',
       action: { do: 'timeout', node: id },
+      rank: isRunning && !isLeader ? 2 : undefined,
     },
     {
       label: 'Start election now',
@@ -63,33 +64,108 @@ export function nodeCommands(state, id, hasDiskLatency = false) {
       key: 'h',
       disabledReason: downReason || (isLeader ? '' : 'only a leader sends heartbeats'),
       action: { do: 'heartbeat', node: id },
+      rank: isRunning && isLeader ? 2 : undefined,
     },
-    { label: 'Client command…', key: 'c', disabledReason: '', dialog: 'command' },
+    { label: 'Send a command…', key: 'c', disabledReason: '', dialog: 'command', rank: isRunning ? 5 : undefined },
     ...(hasDiskLatency ? [flushCommand(node, downReason)] : []),
     node.up
       ? {
-          label: node.writes ? 'Crash and lose unflushed writes' : 'Crash',
+          label: 'Crash',
           key: 'x',
           disabledReason: '',
+          note: node.writes ? 'loses the unflushed writes' : '',
           action: { do: 'crash', node: id },
-          separatorBefore: true,
+          rank: 3,
         }
-      : { label: 'Restart', key: 'x', disabledReason: '', action: { do: 'restart', node: id }, separatorBefore: true },
+      : { label: 'Restart', key: 'x', disabledReason: '', action: { do: 'restart', node: id }, rank: 3 },
     node.paused
-      ? { label: 'Resume', key: 'p', disabledReason: '', action: { do: 'resume', node: id } }
+      ? { label: 'Resume', key: 'p', disabledReason: '', action: { do: 'resume', node: id }, rank: 1 }
       : { label: 'Pause', key: 'p', disabledReason: downReason, action: { do: 'pause', node: id } },
-    isolated
-      ? { label: 'Reconnect…', key: 'i', disabledReason: singleNodeReason, dialog: 'rejoin' }
-      : { label: 'Isolate…', key: 'i', disabledReason: singleNodeReason, dialog: 'isolate' },
+    { ...isolationCommand(state, id, true), key: 'i', rank: 4 },
+    transferCommand(state, id, downReason),
     {
-      label: 'More',
-      key: 'm',
+      label: 'Step down',
+      key: 'd',
+      disabledReason: downReason || (node.role === FOLLOWER ? 'this node is already a follower' : ''),
+      action: { do: 'stepdown', node: id },
+    },
+    {
+      label: 'Take a snapshot',
+      key: 'k',
+      disabledReason: downReason || explainNoSnapshot(node),
+      action: { do: 'compact', node: id },
+    },
+    {
+      label: 'Advanced',
+      key: '',
       disabledReason: '',
       submenu: advancedCommands(state, id, downReason),
       separatorBefore: true,
     },
     { label: 'Inspect', key: '', disabledReason: '', opens: 'inspect' },
   ]
+}
+
+/** The maximum number of commands that are shown as buttons. */
+const MAX_BUTTONS = 3
+
+/**
+ * Splits commands into the few most useful ones, which are shown as buttons, and the rest, which go in a menu.
+ * @param {MenuCommand[]} commands
+ * @param {(command: MenuCommand) => boolean} isAllowed  Reports whether a command may be shown as a button.
+ * @returns {{buttons: MenuCommand[], more: MenuCommand[]}}
+ */
+export function splitCommands(commands, isAllowed) {
+  const buttons = commands
+    .filter(command => command.rank && isAllowed(command))
+    .sort((a, b) => Number(a.rank) - Number(b.rank))
+    .slice(0, MAX_BUTTONS)
+  return { buttons, more: commands.filter(command => !buttons.includes(command)) }
+}
+
+/**
+ * Returns the command that isolates a node, or reconnects it if it is already isolated.
+ * @param {State} state
+ * @param {number} id
+ * @param {boolean} keep  Whether blocked messages are held and later released, instead of being dropped.
+ * @returns {MenuCommand}
+ */
+function isolationCommand(state, id, keep) {
+  const [verb, label, note] = isIsolated(state, id)
+    ? ['rejoin', 'Reconnect', 'releases the held messages']
+    : ['isolate', 'Isolate', 'holds its messages until it reconnects']
+  return {
+    label: keep ? label : `${label} and drop messages`,
+    key: '',
+    disabledReason: state.nodes.length <= 2 ? 'this is the only node' : '',
+    note: keep ? note : '',
+    action: { do: verb, node: id, ...(keep ? { keep } : {}) },
+  }
+}
+
+/** @param {State} state @param {number} id @param {string} downReason @returns {MenuCommand} */
+function transferCommand(state, id, downReason) {
+  const node = state.nodes[id]
+  const targets = nodeIdsInSet(node.voters & ~(1 << id))
+  const noTargetReason = targets.length ? '' : 'there are no other voters'
+  return {
+    label: 'Transfer leadership to',
+    key: 'o',
+    disabledReason: downReason || (node.role === LEADER ? noTargetReason : 'only a leader can transfer leadership'),
+    submenu: targets.map(to => ({
+      label: nodeName(to),
+      key: '',
+      disabledReason: '',
+      note: state.nodes[to].up ? '' : 'this node is down',
+      action: { do: 'transfer', node: id, to },
+    })),
+  }
+}
+
+/** Returns the reason why a running node cannot take a snapshot, or '' if it can. @param {NodeState} node */
+function explainNoSnapshot({ applied, log: { snapshotIndex, lastIndex } }) {
+  if (Math.min(applied, lastIndex) > snapshotIndex) return ''
+  return snapshotIndex ? 'the snapshot already covers all applied entries' : 'no entries have been applied yet'
 }
 
 /** @param {NodeState} node @param {string} downReason @returns {MenuCommand} */
@@ -99,6 +175,7 @@ const flushCommand = ({ id, writes }, downReason) => ({
   disabledReason: downReason || (writes ? '' : 'all writes are already on disk'),
   note: writes > 1 ? `the first of ${writes} pending writes` : '',
   action: { do: 'flush', node: id },
+  rank: writes && !downReason ? 1 : undefined,
 })
 
 /**
@@ -149,16 +226,6 @@ function diskCommands({ id, writes }) {
  */
 function advancedCommands(state, id, downReason) {
   const node = state.nodes[id]
-  const targets = nodeIdsInSet(node.voters & ~(1 << id))
-  const { snapshotIndex, lastIndex } = node.log
-  const canSnapshot = Math.min(node.applied, lastIndex) > snapshotIndex
-  const snapshotReason =
-    downReason ||
-    (canSnapshot
-      ? ''
-      : snapshotIndex
-        ? 'the snapshot already covers all applied entries'
-        : 'no entries have been applied yet')
   const others = state.nodes.filter(other => other.id > 0 && other.id !== id)
   return [
     {
@@ -174,37 +241,13 @@ function advancedCommands(state, id, downReason) {
         action: { do: 'heartbeat', node: id, to: other.id },
       })),
     },
+    isolationCommand(state, id, false),
     {
-      label: 'Transfer leadership to',
-      key: 'o',
-      disabledReason:
-        downReason ||
-        (node.role !== LEADER
-          ? 'only a leader can transfer leadership'
-          : targets.length
-            ? ''
-            : 'there are no other voters'),
-      submenu: targets.map(to => ({
-        label: nodeName(to),
-        key: '',
-        disabledReason: '',
-        note: state.nodes[to].up ? '' : 'this node is down',
-        action: { do: 'transfer', node: id, to },
-      })),
+      label: 'Snapshot up to an index…',
+      key: '',
+      disabledReason: downReason || explainNoSnapshot(node),
+      dialog: 'compact',
     },
-    {
-      label: 'Step down',
-      key: 'd',
-      disabledReason: downReason || (node.role === FOLLOWER ? 'this node is already a follower' : ''),
-      action: { do: 'stepdown', node: id },
-    },
-    {
-      label: 'Take a snapshot',
-      key: 'k',
-      disabledReason: snapshotReason,
-      action: { do: 'compact', node: id },
-    },
-    { label: 'Snapshot up to an index…', key: '', disabledReason: snapshotReason, dialog: 'compact' },
     ...diskCommands(node),
     {
       label: 'Freeze (clock included)',
@@ -267,11 +310,20 @@ export function messageCommands(waiting, all) {
   const { whyNot } = waiting
   /** @type {MenuCommand[]} */
   const commands = [
-    { label: 'Deliver', key: 'd', disabledReason: whyNot.deliver, action: { do: 'deliver', message } },
-    { label: 'Delay…', key: 'l', disabledReason: whyNot.delay, dialog: 'delay' },
+    { label: 'Deliver', key: 'd', disabledReason: whyNot.deliver, action: { do: 'deliver', message }, rank: 1 },
+    waiting.hold === HELD
+      ? { label: 'Release', key: 'l', disabledReason: '', action: { do: 'release', message }, rank: 2 }
+      : {
+          label: 'Delay',
+          key: 'l',
+          disabledReason: whyNot.delay,
+          note: 'holds the message until you release it',
+          action: { do: 'delay', message },
+          rank: 2,
+        },
+    { label: 'Drop', key: 'x', disabledReason: whyNot.drop, action: { do: 'drop', message }, rank: 3 },
+    { label: 'Delay for a fixed time…', key: '', disabledReason: whyNot.delay, dialog: 'delay' },
   ]
-  if (waiting.hold === HELD)
-    commands.push({ label: 'Release', key: 'r', disabledReason: '', action: { do: 'release', message } })
   const next = all.find(
     other => other.at === waiting.at && other.outbox === waiting.outbox && other.position === waiting.position + 1,
   )
@@ -283,7 +335,6 @@ export function messageCommands(waiting, all) {
       action: { do: 'reorder', message, after: next.m.id },
     })
   commands.push(
-    { label: 'Drop', key: 'x', disabledReason: whyNot.drop, action: { do: 'drop', message } },
     { label: 'Duplicate', key: 'u', disabledReason: whyNot.duplicate, action: { do: 'duplicate', message } },
     { label: 'Inspect', key: 'i', disabledReason: '', opens: 'inspect', separatorBefore: true },
   )
@@ -291,11 +342,11 @@ export function messageCommands(waiting, all) {
 }
 
 /**
- * @param {State} state @param {ClientRequest[]} requests  The requests that this client has sent. @param {number} [client] @param {number} [maxNodes]  The
- *   maximum number of nodes in a cluster.
+ * @param {State} state
+ * @param {ClientRequest[]} requests  The requests that this client has sent.
  * @returns {MenuCommand[]}
  */
-export function clientCommands(state, requests, client = CLIENT, maxNodes = 15) {
+export function clientCommands(state, requests) {
   const last = requests[requests.length - 1]
   /** @type {MenuCommand[]} */
   const lastRequestCommands = last
@@ -305,9 +356,8 @@ export function clientCommands(state, requests, client = CLIENT, maxNodes = 15) 
       }))
     : ['Retry', 'Abandon'].map(label => ({ label, key: '', disabledReason: 'no request sent yet' }))
   return [
-    { label: 'Send command…', key: 'c', disabledReason: '', dialog: 'command' },
+    { label: 'Send a command…', key: 'c', disabledReason: '', dialog: 'command', rank: 1 },
     ...lastRequestCommands,
-    { ...membershipCommand(state, client, maxNodes), separatorBefore: true },
     { label: 'Inspect', key: '', disabledReason: '', opens: 'inspect', separatorBefore: true },
   ]
 }
@@ -328,7 +378,7 @@ export function requestCommands(state, { serial, node: lastTarget, ended }) {
     action: { do: 'retry', node: id, ...requestId },
   }))
   return [
-    { label: 'Retry', key: 'r', disabledReason: '', submenu: retries },
+    { label: 'Retry', key: 'r', disabledReason: '', submenu: retries, rank: 2 },
     {
       label: 'Abandon',
       key: 'x',
@@ -340,13 +390,8 @@ export function requestCommands(state, { serial, node: lastTarget, ended }) {
 
 const NO_LEADER_REASON = 'a membership change needs a leader'
 
-/** @param {State} state @param {number} [client] @returns {(command: string) => MenuCommand['action']} */
-const createLeaderRequester = (state, client) => command => ({
-  do: 'ask',
-  node: newestLeader(state)?.id,
-  command,
-  ...(client && client !== CLIENT ? { client } : {}),
-})
+/** @param {State} state @param {string} command @returns {Action} the action that sends `command` to the leader */
+const askLeader = (state, command) => ({ do: 'ask', node: newestLeader(state)?.id, command })
 
 /**
  * Returns the IDs of the voters according to the leader with the highest term. During joint consensus, it includes
@@ -377,7 +422,7 @@ function promoteOrDemoteCommand(state, id) {
     label: isLearner ? 'Promote to voter' : 'Demote to learner',
     key: '',
     disabledReason: explainFixedMembership(state, id, 'the last voter cannot be demoted'),
-    action: createLeaderRequester(state)(`${isLearner ? 'promote' : 'demote'} ${nodeName(id)}`),
+    action: askLeader(state, `${isLearner ? 'promote' : 'demote'} ${nodeName(id)}`),
   }
 }
 
@@ -407,25 +452,25 @@ function removeNodeCommand(state, id) {
     label: 'Remove from the cluster',
     key: 'r',
     disabledReason: explainFixedMembership(state, id, 'the last node cannot be removed'),
-    action: createLeaderRequester(state)(`leave ${nodeName(id)}`),
+    action: askLeader(state, `leave ${nodeName(id)}`),
   }
 }
 
 /**
+ * Returns the commands that ask the leader to change the cluster's membership.
  * @param {State} state
- * @param {number} client
  * @param {number} maxNodes  The maximum number of nodes in a cluster.
- * @returns {MenuCommand}
+ * @returns {MenuCommand[]}
  */
-function membershipCommand(state, client, maxNodes) {
+export function membershipCommands(state, maxNodes) {
   const members = currentVoters(state)
-  const request = createLeaderRequester(state, client)
   const next = state.nodes.length
   const learners = currentLearners(state)
+  const leader = newestLeader(state)
   const outsiders = state.nodes
     .slice(1)
     .map(({ id }) => id)
-    .filter(id => !members.includes(id) && !learners.includes(id))
+    .filter(id => leader && !members.includes(id) && !learners.includes(id))
   const dispensableVoters = members.length > 1 ? members : []
   /**
    * Returns a submenu that sends the command `verb` for one of the nodes `ids`.
@@ -441,25 +486,25 @@ function membershipCommand(state, client, maxNodes) {
       key: '',
       disabledReason: '',
       note: id === next ? 'a new node' : '',
-      action: request(`${verb} ${nodeName(id)}`),
+      action: askLeader(state, `${verb} ${nodeName(id)}`),
     })),
   })
   const fullReason = `a cluster can have at most ${maxNodes} nodes`
   /** @type {MenuCommand[]} */
-  const submenu = [
+  const commands = [
     {
       label: `Add ${nodeName(next)}`,
       key: '',
       disabledReason: next > maxNodes ? fullReason : '',
       note: 'a new node',
-      action: request(`join ${nodeName(next)}`),
+      action: askLeader(state, `join ${nodeName(next)}`),
     },
     ...outsiders.map(id => ({
       label: `Add ${nodeName(id)}`,
       key: '',
       disabledReason: '',
       note: 'an existing non-voting node',
-      action: request(`join ${nodeName(id)}`),
+      action: askLeader(state, `join ${nodeName(id)}`),
     })),
     chooseNode('Remove', 'leave', [...dispensableVoters, ...learners], 'the last node cannot be removed'),
     chooseNode('Add a learner', 'learner', next > maxNodes ? outsiders : [next, ...outsiders], fullReason),
@@ -467,10 +512,5 @@ function membershipCommand(state, client, maxNodes) {
     chooseNode('Demote to learner', 'demote', dispensableVoters, 'the last voter cannot be demoted'),
     { label: 'Choose members…', key: '', disabledReason: '', dialog: 'members' },
   ]
-  return {
-    label: 'Change membership',
-    key: 's',
-    disabledReason: newestLeader(state) ? '' : NO_LEADER_REASON,
-    submenu: submenu,
-  }
+  return leader ? commands : commands.map(command => ({ ...command, disabledReason: NO_LEADER_REASON }))
 }

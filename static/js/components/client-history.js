@@ -24,7 +24,7 @@ export function renderClientHistory(app, clients, retriesOnTimeout) {
   if (operations.length === 0) return null
   const { unjudged = 0 } = branch.info
   return [
-    h('h3', null, 'client history'),
+    h('h3', null, 'Client history'),
     linearizabilityViolation &&
       h(
         'p',

@@ -1,9 +1,10 @@
-// The client panel, which lists a client's requests and their outcomes.
+// The inspector's details of a client. It lists a client's requests and their outcomes.
 
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
+import { renderCommandButton } from './action-bar.js'
 import { renderClientHistory } from './client-history.js'
-import { openNodeMenu, activateCommand, clientRequests } from './context-menus.js'
+import { activateCommand, clientRequests } from './context-menus.js'
 import { whyButton } from './why.js'
 import { requestCommands } from '../app/menu-commands.js'
 import { formatClientReason } from '../model/format.js'
@@ -12,7 +13,7 @@ import { CLIENT, isClient } from '../model/types.js'
 
 /** @typedef {import('../model/requests.js').ClientRequest} ClientRequest */
 
-class ClientPanel extends Component {
+class ClientDetails extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'access', 'connection', 'config')
 
   render() {
@@ -23,26 +24,6 @@ class ClientPanel extends Component {
     const patience = config.clients?.patience ?? 0
     return [
       h(
-        'div',
-        { class: 'row panel-header' },
-        h(
-          'strong',
-          { class: 'grow' },
-          `${nodeName(client)}, ${all.some(request => !request.ended) ? 'awaiting a response' : 'idle'}`,
-        ),
-        h(
-          'button',
-          {
-            class: 'btn',
-            'aria-haspopup': 'menu',
-            onclick: (/** @type {MouseEvent} */ event) =>
-              openNodeMenu(this.app, client, /** @type {HTMLElement} */ (event.currentTarget)),
-          },
-          'Actions…',
-          h('span', { class: 'visually-hidden' }, ` for ${nodeName(client)}`),
-        ),
-      ),
-      h(
         'p',
         { class: 'small muted' },
         patience
@@ -50,21 +31,21 @@ class ClientPanel extends Component {
           : 'You control this client. It can retry a request with any node, or abandon it.',
       ),
       renderClientHistory(this.app, clients, patience > 0),
-      h('h3', null, clients > 1 ? `requests from ${client === CLIENT ? 'the client' : nodeName(client)}` : 'requests'),
+      h('h3', null, clients > 1 ? `Requests from ${client === CLIENT ? 'the client' : nodeName(client)}` : 'Requests'),
       all.length
         ? h(
             'ol',
             { class: 'requests' },
             all.map(request => this.#renderRequest(client, request)),
           )
-        : h('p', { class: 'small muted' }, 'no requests yet'),
+        : h('p', { class: 'small muted' }, 'No requests yet.'),
     ]
   }
 
   /** @param {number} client @param {ClientRequest} request */
   #renderRequest(client, request) {
     const { serial, command, node, sent, ended, response: answer, succeeded: done } = request
-    const { state, disabledReason } = this.app.store
+    const { state } = this.app.store
     const status = answer || (ended ? 'abandoned' : `waiting for ${nodeName(node)}`)
     /** @param {number} seq */
     const event = seq => {
@@ -99,17 +80,8 @@ class ClientPanel extends Component {
           { class: 'row' },
           state &&
             requestCommands(state, request).map(command =>
-              h(
-                'button',
-                {
-                  class: 'btn',
-                  'aria-disabled': command.disabledReason || disabledReason ? 'true' : null,
-                  'aria-haspopup': command.submenu ? 'menu' : null,
-                  title: command.disabledReason || disabledReason || null,
-                  onclick: (/** @type {MouseEvent} */ event) =>
-                    activateCommand(this.app, command, { client }, /** @type {HTMLElement} */ (event.currentTarget)),
-                },
-                command.label,
+              renderCommandButton(this.app, command, opener =>
+                activateCommand(this.app, () => command, { client }, opener),
               ),
             ),
         ),
@@ -117,4 +89,4 @@ class ClientPanel extends Component {
     )
   }
 }
-defineComponent('rp-client', ClientPanel)
+defineComponent('rp-client', ClientDetails)

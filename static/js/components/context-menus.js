@@ -1,20 +1,36 @@
-// Opens the context menus of nodes, clients and messages, and runs their commands.
+// Finds the commands of a node, client or message in the current state, opens menus of them, and runs them.
 
 import { openMenu } from './menu.js'
 import { openDialog } from './lazy.js'
-import { findCommandByKey, messageCommands, nodeCommands, clientCommands } from '../app/menu-commands.js'
-import { getChallengeRestriction } from '../app/challenge-status.js'
-import { nonVoterStatus } from '../model/membership.js'
+import {
+  membershipCommands,
+  messageCommands,
+  nodeCommands,
+  clientCommands,
+  splitCommands,
+} from '../app/menu-commands.js'
+import { getChallengeRestriction, getChallengeStatus } from '../app/challenge-status.js'
 import { listPendingMessages } from '../model/pending.js'
 import { listClientRequests } from '../model/requests.js'
-import { nodeName } from '../model/names.js'
 import { isClient } from '../model/types.js'
-import { describePendingMessage, describeNodeState } from '../model/format.js'
+import { describeMessageContents, describeRole, messageTitle } from '../model/subject-text.js'
+import { capitalize, describeDeliveryStatus } from '../model/format.js'
+import { nodeName } from '../model/names.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../app/menu-commands.js').MenuCommand} MenuCommand */
 /** @typedef {import('../model/requests.js').ClientRequest} ClientRequest */
-/** @typedef {{node: number}|{client: number}|{message: number}} CommandTarget */
+/** @typedef {{node?: number, client?: number, message?: number}} CommandTarget  It is empty for the whole cluster. */
+/** @typedef {import('../app/store.js').Selection} Selection */
+/**
+ * A node, client or message, as the inspector and the action popover show it.
+ * @typedef {object} Subject
+ * @property {string} title
+ * @property {string} status  A short phrase, such as "Leader of term 2" or "Delayed".
+ * @property {string} description  One sentence about a message's contents, or '' for a node or client.
+ * @property {MenuCommand[]} commands  It is empty for a message that is no longer pending.
+ * @property {CommandTarget} target
+ */
 
 /**
  * Returns the requests that a client has sent up to the cursor.
@@ -30,101 +46,114 @@ export function clientRequests(app, client) {
     : []
 }
 
+/** The status of a message that is no longer pending, keyed by its outcome. */
+const OUTCOMES = { handle: 'Delivered', lose: 'Lost', drop: 'Dropped', '': 'In flight' }
+
 /**
- * Returns the menu commands for a node or client, and the target that they apply to.
+ * Describes the selected node, client or message at the cursor.
  * @param {App} app
- * @param {number} id
- * @returns {{commands: MenuCommand[], target: CommandTarget}}
+ * @param {Selection} selection
+ * @returns {Subject|null} Null if the subject does not exist at the cursor.
  */
-function getMenuCommands(app, id) {
-  const { state } = app.store
-  if (!state) return { commands: [], target: { node: id } }
-  const { limits, config } = app.store.view
-  return isClient(id)
-    ? {
-        commands: clientCommands(state, clientRequests(app, id), id, Math.min(15, limits.nodes || 15)),
-        target: { client: id },
-      }
-    : { commands: nodeCommands(state, id, config.disk?.steps), target: { node: id } }
+export function getSubject(app, { kind, id }) {
+  const { state, branch, view } = app.store
+  if (!state || !branch || kind === 'event') return null
+  if (kind === 'message') {
+    const lifecycle = branch.journal.message(id)
+    if (!lifecycle || lifecycle.created > view.cursor) return null
+    const all = listPendingMessages(state)
+    const pending = all.find(({ m }) => m.id === id)
+    return {
+      title: messageTitle(lifecycle.message),
+      status: pending
+        ? capitalize(describeDeliveryStatus(pending))
+        : OUTCOMES[lifecycle.ended <= view.cursor ? lifecycle.outcome : ''],
+      description: describeMessageContents(lifecycle.message),
+      commands: pending ? messageCommands(pending, all) : [],
+      target: { message: id },
+    }
+  }
+  const title = capitalize(nodeName(id))
+  if (isClient(id)) {
+    const requests = clientRequests(app, id)
+    const status = requests.some(request => !request.ended) ? 'Awaiting a response' : 'Idle'
+    return { title, status, description: '', commands: clientCommands(state, requests), target: { client: id } }
+  }
+  if (!state.nodes[id]) return null
+  return {
+    title,
+    status: describeRole(branch.journal, state, id),
+    description: '',
+    commands: nodeCommands(state, id, view.config.disk?.steps),
+    target: { node: id },
+  }
 }
 
 /**
+ * Splits a subject's commands into buttons and the rest. In a challenge, the buttons are the actions that it allows.
  * @param {App} app
- * @param {number} id  The id of a node or client.
+ * @param {MenuCommand[]} commands
+ */
+export function chooseButtons(app, commands) {
+  const status = getChallengeStatus(app.store)
+  return splitCommands(
+    commands,
+    command => !status?.start || status.allowed.some(allowed => allowed.do === getVerb(command)),
+  )
+}
+
+/** Returns the commands that change the cluster's membership. @param {App} app @returns {MenuCommand[]} */
+export function getMembershipCommands({ store: { state, view } }) {
+  return state ? membershipCommands(state, Math.min(15, view.limits.nodes || 15)) : []
+}
+
+/**
+ * Opens a menu of commands that follows the current state.
+ * @param {App} app
  * @param {HTMLElement} opener
- * @param {DOMRect} [anchor]
+ * @param {string} title
+ * @param {CommandTarget} target
+ * @param {() => MenuCommand[]} getCommands  Returns the commands, or none if their subject is gone.
+ * @param {(command: MenuCommand) => void} [run]  Runs the chosen command.
  */
-export function openNodeMenu(app, id, opener, anchor = opener.getBoundingClientRect()) {
-  const { state, branch } = app.store
-  const node = state?.nodes[id]
-  const title =
-    node && branch
-      ? `${nodeName(id)}, ${describeNodeState(node, nonVoterStatus(branch.journal, state, node))}`
-      : nodeName(id)
-  const { commands: choices, target: about } = getMenuCommands(app, id)
-  openMenu({ title, anchor, opener, items: toMenuItems(app, choices, about) })
-}
-
-/**
- * Runs the command whose keyboard shortcut was pressed on the header of a node or client.
- * @param {App} app
- * @param {HTMLElement} header
- * @param {string} key
- * @returns {boolean} Whether the key is the shortcut of a command.
- */
-export function handleHeaderKey(app, header, key) {
-  const { commands: choices, target: about } = getMenuCommands(app, Number(header.dataset.node))
-  const command = findCommandByKey(choices, key)
-  if (command) activateCommand(app, command, about, header)
-  return Boolean(command)
+export function openCommandMenu(
+  app,
+  opener,
+  title,
+  target,
+  getCommands,
+  run = command => runCommand(app, command, target),
+) {
+  /** @param {MenuCommand} command @param {number} i @returns {import('./menu.js').MenuItem} */
+  const toItem = (command, i) => ({
+    label: command.label,
+    key: command.key,
+    separatorBefore: i > 0 && command.separatorBefore,
+    note: command.note,
+    disabledReason: getDisabledReason(app, command),
+    items: command.submenu?.map(toItem),
+    run: () => run(command),
+  })
+  openMenu({ title, opener, items: () => getCommands().map(toItem) })
 }
 
 /**
  * Runs a command, or opens its submenu next to `opener`.
  * @param {App} app
- * @param {MenuCommand} command
+ * @param {() => MenuCommand|undefined} getCommand  Returns the command for the current state.
  * @param {CommandTarget} target
  * @param {HTMLElement} opener
+ * @param {(command: MenuCommand) => void} [run]  Runs the command or the chosen command of its submenu.
  */
-export function activateCommand(app, command, target, opener) {
-  if (command.submenu && !command.disabledReason) {
-    const anchor = opener.getBoundingClientRect()
-    openMenu({ title: command.label, anchor, opener, items: toMenuItems(app, command.submenu, target) })
-  } else runCommand(app, command, target)
-}
-
-/** @param {App} app @param {number} id @param {HTMLElement} opener @param {DOMRect} [anchor] */
-export function openMessageMenu(app, id, opener, anchor = opener.getBoundingClientRect()) {
-  const all = app.store.state ? listPendingMessages(app.store.state) : []
-  const pendingMessage = all.find(packet => packet.m.id === id)
-  if (!pendingMessage) {
-    app.select({ kind: 'message', id })
-    return
+export function activateCommand(app, getCommand, target, opener, run = command => runCommand(app, command, target)) {
+  const command = getCommand()
+  if (!command) return
+  const getSubmenu = () => {
+    const current = getCommand()
+    return current?.disabledReason ? [] : (current?.submenu ?? [])
   }
-  openMenu({
-    title: describePendingMessage(pendingMessage),
-    anchor,
-    opener,
-    items: toMenuItems(app, messageCommands(pendingMessage, all), { message: id }),
-  })
-}
-
-/**
- * @param {App} app
- * @param {MenuCommand[]} commands
- * @param {CommandTarget} target
- * @returns {import('./menu.js').MenuItem[]}
- */
-function toMenuItems(app, commands, target) {
-  return commands.map(command => ({
-    label: command.label,
-    key: command.key,
-    separatorBefore: command.separatorBefore,
-    note: command.note,
-    disabledReason: getDisabledReason(app, command),
-    items: command.submenu && toMenuItems(app, command.submenu, target),
-    run: () => runCommand(app, command, target),
-  }))
+  if (getSubmenu().length > 0) openCommandMenu(app, opener, command.label, target, getSubmenu, run)
+  else run(command)
 }
 
 /**
@@ -135,27 +164,36 @@ function toMenuItems(app, commands, target) {
 const DIALOG_ACTIONS = {
   command: 'ask',
   members: 'ask',
-  own: 'set',
+  'edit-state': 'edit',
+  'force-configuration': 'force',
+  'node-config': 'set',
+}
+
+/**
+ * Returns the kind of action that a command, or the first command of its submenu, performs.
+ * @param {MenuCommand} command
+ * @returns {string}
+ */
+function getVerb({ action, dialog, submenu }) {
+  if (submenu?.length) return getVerb(submenu[0])
+  return dialog ? (DIALOG_ACTIONS[dialog] ?? dialog) : (action?.do ?? '')
 }
 
 /**
  * Returns the reason why a command is unavailable right now, or '' if it is available.
  * @param {App} app
- * @param {MenuCommand} choice
+ * @param {MenuCommand} command
  * @returns {string}
  */
-function getDisabledReason(app, { opens, submenu, disabledReason, action, dialog }) {
+export function getDisabledReason(app, command) {
+  const { opens, submenu, disabledReason } = command
   const { store } = app
   if (opens) return ''
   if (submenu && !disabledReason) {
     const reasons = submenu.map(item => getDisabledReason(app, item))
     return store.disabledReason || !reasons.every(Boolean) ? '' : reasons[0] // A submenu is disabled only if all of its items are disabled.
   }
-  return (
-    disabledReason ||
-    store.disabledReason ||
-    getChallengeRestriction(store, action?.do ?? DIALOG_ACTIONS[dialog ?? ''] ?? dialog ?? '')
-  )
+  return disabledReason || store.disabledReason || getChallengeRestriction(store, getVerb(command))
 }
 
 /**
@@ -169,11 +207,11 @@ export function runCommand(app, command, target) {
   if (disabledReason) app.showToast(`${command.label.replace('…', '')}: ${disabledReason}`, 'warn')
   else if (command.action) void app.act(command.action)
   else if (command.dialog) openDialog(`rp-${command.dialog}-dialog`, target)
-  else if ('message' in target) showInPanel(app, 'message', target.message)
-  else showInPanel(app, 'node', 'node' in target ? target.node : target.client)
+  else if (target.message) showInPanel(app, 'message', target.message)
+  else showInPanel(app, 'node', target.node ?? target.client ?? 0)
 }
 
-/** @param {App} app @param {'node'|'message'} kind @param {number} id */
+/** Opens the inspector on a node, client or message. @param {App} app @param {'node'|'message'} kind @param {number} id */
 export function showInPanel(app, kind, id) {
   app.select({ kind, id })
   app.showPanel('inspector')

@@ -3,6 +3,7 @@
 
 import { h, patch } from './vdom.js'
 import { Component } from './component.js'
+import { icon } from './icons.js'
 
 /** @typedef {import('./vdom.js').Child} Child */
 
@@ -59,6 +60,7 @@ export class Dialog extends Component {
     const first =
       dialog.querySelector('[autofocus]') ?? dialog.querySelector(INITIAL_FOCUS_SELECTOR) ?? dialog.querySelector('h2')
     ;/** @type {HTMLElement} */ (first).focus()
+    if (first instanceof HTMLInputElement) first.select() // Typing replaces a prefilled value.
   }
 
   get dialog() {
@@ -100,7 +102,7 @@ export class Dialog extends Component {
             'header',
             { class: 'dialog-header' },
             h('h2', { id: 'dialog-title', tabindex: -1 }, this.heading),
-            h('button', { class: 'btn ghost icon', 'aria-label': 'Close', onclick: () => this.close() }, '✕'),
+            h('button', { class: 'btn ghost icon', 'aria-label': 'Close', onclick: () => this.close() }, icon('close')),
           ),
           h('div', { class: 'dialog-body' }, this.renderBody()),
           this.submitLabel &&

@@ -1,52 +1,44 @@
-// Renders a node's log in the node panel as a wrapping row of cells. Long logs are paginated.
+// Renders a node's log in the inspector as a wrapping row of cells. Long logs are paginated.
 
 import { h } from './vdom.js'
-import {
-  describeLogCell,
-  describeMarker,
-  findLeaders,
-  buildLogCell,
-  markerSymbol,
-  markersForNode,
-  snapshotLabels,
-} from '../cluster/log-cell.js'
+import { icon } from './icons.js'
+import { describeLogCell, buildLogCell, snapshotLabels } from '../cluster/log-cell.js'
 import { nodeName } from '../model/names.js'
 import { termColor } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../cluster/log-cell.js').IndexMarker} IndexMarker */
 /** @typedef {import('../model/types.js').NodeState} NodeState */
 /** @typedef {import('./vdom.js').Child} Child */
 
 /** The number of log entries per page. */
-const PAGE_SIZE = 40
+const PAGE_SIZE = 8
 
 /**
- * @param {App} app @param {NodeState[]} nodes @param {NodeState} node  The node whose log is shown.
+ * @param {App} app
+ * @param {NodeState} node  The node whose log is shown.
  * @param {number} from  The first index to show, or 0 for the last page.
  * @param {(from: number) => void} showPage  Shows the page that starts at the given index.
  */
-export function renderLogCells(app, nodes, node, from, showPage) {
+export function renderLogCells(app, node, from, showPage) {
   const { firstIndex, lastIndex, snapshotIndex, snapshotTerm } = node.log
-  if (lastIndex === 0) return h('p', { class: 'small muted' }, 'empty')
+  if (lastIndex === 0) return h('p', { class: 'small muted' }, 'The log is empty.')
   const name = nodeName(node.id)
   const lastPage = Math.max(firstIndex, lastIndex - PAGE_SIZE + 1)
   const first = from > 0 ? Math.max(firstIndex, Math.min(from, lastPage)) : lastPage
   const last = Math.min(lastIndex, first + PAGE_SIZE - 1)
-  const marks = markersForNode(findLeaders(nodes), node.id)
   /** @param {number} index @param {string} title */
   const explainer = (index, title) => () => app.explain({ entry: node.id, index }, title)
   /** @param {number} index */
   const entry = index => {
     const cell = buildLogCell(node, index)
-    const className = `log-entry ${cell.committed ? '' : 'log-uncommitted'} t${termColor(cell.term)}`
+    const className = cell.committed ? 'committed' : 'uncommitted'
     const text = [h('b', null, cell.term), h('span', null, cell.labels[0])]
     return renderCell(
       index,
+      cell.term,
       className,
       text,
       describeLogCell(cell),
-      marks,
       explainer(index, `Why does ${name} have entry ${index}?`),
     )
   }
@@ -58,10 +50,10 @@ export function renderLogCells(app, nodes, node, from, showPage) {
       snapshotIndex > 0 &&
         renderCell(
           snapshotIndex,
-          `log-snapshot t${termColor(snapshotTerm)}`,
-          h('span', null, snapshotLabels(node.log)[0]),
+          snapshotTerm,
+          'snapshot',
+          h('span', null, 'snapshot'),
           `${snapshotLabels(node.log)[0]}, which replaces the entries up to that index`,
-          marks,
           explainer(snapshotIndex, `Why does ${name} have a snapshot through index ${snapshotIndex}?`),
         ),
       Array.from({ length: last - first + 1 }, (_, i) => entry(first + i)),
@@ -70,30 +62,24 @@ export function renderLogCells(app, nodes, node, from, showPage) {
 }
 
 /**
- * Renders one log position with its index, its cell, and any matchIndex or nextIndex markers.
- * @param {number} index @param {string} className @param {Child} text @param {string} description  The accessible description
- *   of the cell.
- * @param {IndexMarker[]} marks  The markers for the whole log. @param {() => void} onClick
+ * Renders one log position with its index and its cell.
+ * @param {number} index
+ * @param {number} term
+ * @param {string} className
+ * @param {Child} text
+ * @param {string} description  The accessible description of the cell.
+ * @param {() => void} onClick
  */
-function renderCell(index, className, text, description, marks, onClick) {
-  const cellMarks = marks.filter(mark => mark.index === index)
-  const name = [description, ...cellMarks.map(describeMarker)].join(', ')
+function renderCell(index, term, className, text, description, onClick) {
   return h(
     'li',
-    { key: index },
+    { key: index, style: { '--term-color': `var(--term-${termColor(term)})` } },
     h(
       'button',
-      { class: className, title: name, onclick: onClick },
-      h('span', { class: 'visually-hidden' }, `${name}. Why?`),
+      { class: className, title: description, onclick: onClick },
+      h('span', { class: 'visually-hidden' }, `${description}. Why?`),
       h('span', { class: 'muted', 'aria-hidden': 'true' }, index),
-      h('span', { class: 'log-box', 'aria-hidden': 'true' }, text),
-      cellMarks.map(mark =>
-        h(
-          'i',
-          { class: `log-marker ${mark.sign} t${termColor(mark.term)}`, 'aria-hidden': 'true' },
-          markerSymbol(mark),
-        ),
-      ),
+      h('span', { class: 'log-cell-box', 'aria-hidden': 'true' }, text),
     ),
   )
 }
@@ -116,7 +102,7 @@ function renderPager(first, last, { firstIndex, lastIndex }, showPage) {
         'aria-disabled': first === firstIndex ? 'true' : null,
         onclick: () => showPage(Math.max(firstIndex, first - PAGE_SIZE)),
       },
-      '‹',
+      icon('back'),
     ),
     h(
       'label',
@@ -142,7 +128,7 @@ function renderPager(first, last, { firstIndex, lastIndex }, showPage) {
         'aria-disabled': last === lastIndex ? 'true' : null,
         onclick: () => showPage(first + PAGE_SIZE),
       },
-      '›',
+      icon('on'),
     ),
   )
 }

@@ -1,7 +1,9 @@
 // The popup menu. It supports submenus and keyboard navigation, closes on Escape or an outside click, and then
-// returns focus to its opener.
+// returns focus to its opener. An open menu follows the app's state, and closes when its subject is gone.
 
 import { h, patch } from './vdom.js'
+import { getApp } from './component.js'
+import { placeMenu } from './placement.js'
 
 /**
  * @typedef {object} MenuItem
@@ -14,13 +16,25 @@ import { h, patch } from './vdom.js'
  * @property {MenuItem[]} [items]  The items of a submenu, which replaces the current menu when it is opened.
  * @property {() => void} run  Called when the item is chosen, unless it has a submenu.
  */
-/** @typedef {{title: string, anchor: DOMRect, opener: HTMLElement|SVGElement|null, items: MenuItem[]}} MenuOptions */
+/**
+ * @typedef {object} MenuOptions
+ * @property {string} title
+ * @property {HTMLElement} opener  The control that opened the menu. The menu never covers it.
+ * @property {DOMRect} [anchor]  The area to place the menu next to. It defaults to the opener's box.
+ * @property {MenuItem[]|(() => MenuItem[])} items  If the items depend on the app's state, pass a function. The menu
+ *   calls it after every change, and closes if it returns no items.
+ */
 
 export class Menu extends HTMLElement {
   /** @type {MenuOptions|null} */
   #request = null
-  /** The parent items of the open submenu, outermost first. @type {MenuItem[]} */
+  /** The area that the menu is placed next to. */
+  #anchor = new DOMRect()
+  /** The labels of the open submenu's parent items, outermost first. @type {string[]} */
   #submenuPath = []
+  /** The items of the open menu or submenu, excluding the Back item. @type {MenuItem[]} */
+  #visibleItems = []
+  #unsubscribe = () => {}
 
   connectedCallback() {
     // An 'auto' popover would close as soon as the finger lifts from the long press that opened it.
@@ -29,7 +43,9 @@ export class Menu extends HTMLElement {
     document.addEventListener('pointerdown', event => this.#closeOnOutsideClick(event), true)
     // Use 'beforetoggle' because 'toggle' fires later, and a key pressed in between would go to the closed menu.
     this.addEventListener('beforetoggle', event => {
-      if (/** @type {ToggleEvent} */ (event).newState === 'closed') this.#restoreFocus()
+      if (/** @type {ToggleEvent} */ (event).newState !== 'closed') return
+      this.#unsubscribe()
+      this.#restoreFocus()
     })
   }
 
@@ -37,42 +53,63 @@ export class Menu extends HTMLElement {
   open(request) {
     if (this.matches(':popover-open')) this.hidePopover()
     this.#request = request
-    this.#submenuPath = []
+    this.#anchor = request.anchor ?? request.opener.getBoundingClientRect()
     this.setAttribute('role', 'menu')
-    this.#render(request)
     this.showPopover()
-    this.#positionMenu(request.anchor)
-    this.#buttons()[0]?.focus()
-    request.opener?.setAttribute('aria-expanded', 'true')
+    request.opener.setAttribute('aria-expanded', 'true')
+    this.#unsubscribe = getApp().store.subscribe(changed => {
+      const onlyTimePassed = [...changed].every(key => key === 'virtualNow' || key === 'clock')
+      if (!onlyTimePassed) this.#refresh()
+    })
+    this.#showSubmenu([])
   }
 
-  /** The items of the open menu or submenu, excluding the Back item. @returns {MenuItem[]} */
-  get #visibleItems() {
-    return this.#submenuPath.at(-1)?.items ?? this.#request?.items ?? []
-  }
-
-  /** @param {MenuOptions} request */
-  #render({ title }) {
-    const parent = this.#submenuPath.at(-1)
-    this.setAttribute('aria-label', parent ? `${title}: ${parent.label}` : title)
-    patch(this, [
-      h('div', { class: 'menu-title', role: 'presentation' }, parent?.label ?? title),
-      this.#visibleItems.map(item => this.#renderItem(item)),
-      parent &&
-        this.#renderItem({ label: 'Back', separatorBefore: true, run: () => {} }, () =>
-          this.#showSubmenu(this.#submenuPath.slice(0, -1)),
-        ),
-    ])
-  }
-
-  /** Shows the submenu at the end of `path`, or the top-level menu if `path` is empty. @param {MenuItem[]} path */
-  #showSubmenu(path) {
+  /** Renders the items for the current state. A submenu that is gone or disabled gives way to its parent. */
+  #refresh() {
     if (!this.#request) return
-    const left = path.length < this.#submenuPath.length ? this.#submenuPath.at(-1) : undefined
+    const { title, opener, items: source } = this.#request
+    let items = typeof source === 'function' ? source() : source
+    if (items.length === 0 || !opener.isConnected) return this.hidePopover()
+    for (const [depth, label] of this.#submenuPath.entries()) {
+      const parent = items.find(item => item.label === label)
+      if (!parent?.items || parent.disabledReason) {
+        this.#submenuPath = this.#submenuPath.slice(0, depth)
+        break
+      }
+      items = parent.items
+    }
+    this.#visibleItems = items
+    const parent = this.#submenuPath.at(-1)
+    const focused = this.#buttons().findIndex(button => button === document.activeElement)
+    this.setAttribute('aria-label', parent ? `${title}: ${parent}` : title)
+    patch(this, [
+      h('div', { class: 'menu-title', role: 'presentation' }, parent ?? title),
+      items.map(item => this.#renderItem(item)),
+      parent && this.#renderItem({ label: 'Back', separatorBefore: true, run: () => {} }, () => this.#leaveSubmenu()),
+    ])
+    this.#position()
+    if (focused >= 0 && !this.contains(document.activeElement))
+      (this.#buttons()[focused] ?? this.#buttons().at(-1))?.focus()
+  }
+
+  /**
+   * Shows the submenu at the end of `path`, or the top-level menu if `path` is empty.
+   * @param {string[]} path
+   * @param {string} [focusLabel]  The item to focus. It defaults to the first one.
+   */
+  #showSubmenu(path, focusLabel) {
     this.#submenuPath = path
-    this.#render(this.#request)
-    this.#positionMenu(this.#request.anchor)
-    this.#buttons()[left ? this.#visibleItems.indexOf(left) : 0]?.focus()
+    this.#refresh()
+    this.#buttons()[
+      Math.max(
+        0,
+        this.#visibleItems.findIndex(item => item.label === focusLabel),
+      )
+    ]?.focus()
+  }
+
+  #leaveSubmenu() {
+    this.#showSubmenu(this.#submenuPath.slice(0, -1), this.#submenuPath.at(-1))
   }
 
   /** @param {MenuItem} item @param {() => void} [onClick] */
@@ -83,6 +120,11 @@ export class Menu extends HTMLElement {
       h(
         'button',
         {
+          // The key keeps the focus on the same command when items come and go. Labels may repeat, as branch names do.
+          key:
+            this.#visibleItems.filter(other => other.label === item.label).length > 1
+              ? undefined
+              : `${this.#submenuPath.length} ${item.label}`,
           role,
           tabindex: -1,
           class: 'menu-item',
@@ -117,7 +159,7 @@ export class Menu extends HTMLElement {
   #activateItem(item) {
     if (item.disabledReason) return
     if (item.items) {
-      this.#showSubmenu([...this.#submenuPath, item])
+      this.#showSubmenu([...this.#submenuPath, item.label])
       return
     }
     this.hidePopover()
@@ -152,7 +194,7 @@ export class Menu extends HTMLElement {
       buttons[(to + buttons.length) % buttons.length].focus()
     } else if (this.#submenuPath.length && (event.key === 'ArrowLeft' || event.key === 'Escape')) {
       event.preventDefault()
-      this.#showSubmenu(this.#submenuPath.slice(0, -1))
+      this.#leaveSubmenu()
     } else if (event.key === 'ArrowRight') {
       const item = this.#visibleItems[at]
       if (item?.items) this.#activateItem(item)
@@ -170,17 +212,12 @@ export class Menu extends HTMLElement {
     }
   }
 
-  /** Positions the menu below or above its anchor, within the window. @param {DOMRect} anchor */
-  #positionMenu(anchor) {
-    const { width, height } = this.getBoundingClientRect()
-    const margin = 8
-    const below = anchor.bottom + 6 + height + margin <= innerHeight
-    const top = below
-      ? anchor.bottom + 6
-      : Math.max(margin, Math.min(anchor.top - height - 6, innerHeight - height - margin))
-    const left = Math.max(margin, Math.min(anchor.left, innerWidth - width - margin))
-    this.style.top = `${top}px`
-    this.style.left = `${left}px`
+  #position() {
+    const { scrollTop } = this
+    this.style.maxHeight = ''
+    const { left, top, maxHeight } = placeMenu(this.#anchor, this.getBoundingClientRect(), innerWidth, innerHeight)
+    Object.assign(this.style, { left: `${left}px`, top: `${top}px`, maxHeight: maxHeight ? `${maxHeight}px` : '' })
+    this.scrollTop = scrollTop
   }
 }
 customElements.define('rp-menu', Menu)

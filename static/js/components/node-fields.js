@@ -1,7 +1,8 @@
-// Renders a node's state in the node panel: the fields from Figure 2 of the paper, plus its membership, lease, disk
+// Renders a node's state in the inspector: the fields from Figure 2 of the paper, plus its membership, lease, disk
 // and timers.
 
 import { linkGlossaryTerms } from './glossary-links.js'
+import { noWrapNames } from './nowrap.js'
 import { h } from './vdom.js'
 import { whyButton } from './why.js'
 import { findLastRoleChange } from '../app/landmarks.js'
@@ -31,6 +32,90 @@ const describeDisk = ({ diskTerm, diskVote, diskLast }) =>
   `term ${diskTerm}, voted for ${nodeName(diskVote)}, log through index ${diskLast}`
 
 /**
+ * Renders the four state variables that every node has (Figure 2).
+ * @param {NodeState} node
+ * @param {NodeState} before  The node's state before the current step, used to highlight changes.
+ */
+export function renderStateFields(node, before) {
+  /** @type {Record<string, (node: NodeState) => string|number>} */
+  const fields = {
+    currentTerm: ({ term }) => term,
+    votedFor: ({ vote }) => nodeName(vote),
+    commitIndex: ({ commit }) => commit,
+    lastApplied: ({ applied }) => applied,
+  }
+  return h(
+    'dl',
+    { class: 'fields variables' },
+    Object.entries(fields).map(([name, get]) => [
+      h('dt', null, name),
+      h('dd', null, renderValue(get(node), get(before))),
+    ]),
+  )
+}
+
+/**
+ * Renders a leader's nextIndex and matchIndex for each follower, or returns null if it has no followers.
+ * @param {import('../model/types.js').State} state
+ * @param {NodeState} leader
+ * @param {NodeState} before  The leader's state before the current step.
+ */
+export function renderFollowers(state, leader, before) {
+  const followers = state.nodes.map(({ id }) => id).filter(id => id > 0 && id !== leader.id && leader.next[id])
+  if (followers.length === 0) return null
+  const previous = before.role === LEADER ? before : leader
+  const acknowledgment = leader.in.findLast(
+    ({ m }) => m.y === 'aer' && m.ok && m.t === leader.term && (m.mi ?? 0) > leader.match[m.f],
+  )?.m
+  return [
+    h(
+      'table',
+      { class: 'followers' },
+      h(
+        'thead',
+        null,
+        h(
+          'tr',
+          null,
+          ['Followers', 'nextIndex', 'matchIndex'].map(name => h('th', { scope: 'col' }, name)),
+        ),
+      ),
+      h(
+        'tbody',
+        null,
+        followers.map(id =>
+          h(
+            'tr',
+            null,
+            h('th', { scope: 'row' }, nodeName(id)),
+            h('td', null, renderValue(leader.next[id], previous.next[id])),
+            h('td', null, renderValue(leader.match[id], previous.match[id])),
+          ),
+        ),
+      ),
+    ),
+    acknowledgment &&
+      h(
+        'p',
+        { class: 'small muted' },
+        noWrapNames(
+          `${nodeName(acknowledgment.f)} has acknowledged entry ${acknowledgment.mi}, but ${nodeName(leader.id)} won’t know that until the reply arrives.`,
+        ),
+      ),
+  ]
+}
+
+/** Renders a value, and highlights it if the last step changed it. @param {string|number} now @param {string|number} before */
+const renderValue = (now, before) =>
+  now === before
+    ? now
+    : [
+        h('span', { class: 'previous-value' }, `was ${before} `),
+        h('span', { class: 'changed' }, h('span', { class: 'visually-hidden' }, ', now '), now),
+      ]
+
+/**
+ * Renders every field of a node's state, with links to definitions and explanations.
  * @param {App} app
  * @param {NodeState} node
  * @param {NodeState} before  The node's state before the current step, used to highlight changes.
@@ -98,10 +183,6 @@ export function renderNodeFields(app, node, before) {
       node.leader ? nodeName(node.leader) : 'unknown',
       before.leader ? nodeName(before.leader) : 'unknown',
     ),
-    isLeader &&
-      ['next', 'match'].map(index =>
-        renderFollowerIndexes(/** @type {'next'|'match'} */ (index), node, before, state.nodes.length),
-      ),
     renderField('membership', describeMembership(node), describeMembership(before)),
     optionalField('learners', ({ learners }) => formatNodeSet(learners)),
     optionalField('catching up', ({ joining }) => formatNodeSet(joining)),
@@ -121,35 +202,6 @@ export function renderNodeFields(app, node, before) {
       ),
     timer('election timer', node.electionDue),
     timer('heartbeat timer', node.heartbeatDue),
-  ]
-}
-
-/**
- * Renders a leader's nextIndex or matchIndex for each follower.
- * @param {'next'|'match'} index
- * @param {NodeState} node
- * @param {NodeState} before
- * @param {number} count  The number of nodes plus one, because node ids start at 1.
- */
-function renderFollowerIndexes(index, node, before, count) {
-  const [now, was] = [node[index], before[index]]
-  const peers = now
-    .map((_, id) => id)
-    .filter(id => id > 0 && id !== node.id && id < count && (node.next[id] || was[id]))
-  return [
-    h('dt', null, linkGlossaryTerms(`${index}Index`)),
-    h(
-      'dd',
-      { class: 'peers' },
-      peers.map(id =>
-        h(
-          'span',
-          { class: now[id] !== was[id] ? 'changed' : '' },
-          `${nodeName(id)}: ${now[id]}`,
-          now[id] !== was[id] && h('span', { class: 'previous-value' }, ` was ${was[id]}`),
-        ),
-      ),
-    ),
   ]
 }
 

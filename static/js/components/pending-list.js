@@ -1,7 +1,8 @@
-// Renders a list of pending messages, each with a button that opens its context menu.
+// Renders a list of pending messages, each with a button that opens a menu of its commands.
 
 import { h } from './vdom.js'
-import { openMessageMenu } from './context-menus.js'
+import { openCommandMenu, getSubject } from './context-menus.js'
+import { icon } from './icons.js'
 import { nodeName } from '../model/names.js'
 import { describePendingMessage, messageText, describeDeliveryStatus } from '../model/format.js'
 
@@ -31,13 +32,19 @@ export function renderPendingList(app, list, emptyText) {
         h(
           'button',
           {
-            class: 'btn icon',
+            class: 'btn ghost icon',
             'aria-haspopup': 'menu',
             'aria-label': `Actions: ${describePendingMessage(packet)}`,
             onclick: (/** @type {MouseEvent} */ event) =>
-              openMessageMenu(app, packet.m.id, /** @type {HTMLElement} */ (event.currentTarget)),
+              openCommandMenu(
+                app,
+                /** @type {HTMLElement} */ (event.currentTarget),
+                describePendingMessage(packet),
+                { message: packet.m.id },
+                () => getSubject(app, { kind: 'message', id: packet.m.id })?.commands ?? [],
+              ),
           },
-          '⋯',
+          icon('more'),
         ),
       ),
     ),

@@ -3,7 +3,6 @@
 
 import { h } from './vdom.js'
 import { linkGlossaryTerms } from './glossary-links.js'
-import { Component, defineComponent, stateKeys } from './component.js'
 import { findLastRoleChange } from '../app/landmarks.js'
 import { electionTallies, tallyQuorums, replicationTallies } from '../model/majorities.js'
 import { nodeName } from '../model/names.js'
@@ -11,38 +10,34 @@ import { FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
 
 /** @typedef {import('../model/majorities.js').QuorumTally} QuorumTally */
 
-class QuorumMeter extends Component {
-  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection')
-
-  render() {
-    const { state, branch, view } = this.app.store
-    const node = state?.nodes[view.selection?.kind === 'node' ? view.selection.id : 1]
-    if (!branch || !node?.up || node.role === FOLLOWER) return []
-    const { lastIndex } = node.log
-    if (node.role !== LEADER) {
-      const title = node.role === PRE_CANDIDATE ? `pre-votes for term ${node.term + 1}` : `votes in term ${node.term}`
-      return renderTally(title, tallyQuorums(node, node.granted, node.refused), {
-        yes: 'yes',
-        pending: 'no reply yet',
-        no: 'no',
-      })
-    }
-    const elected = findLastRoleChange(branch.journal, node.id, view.cursor)
-    return [
-      lastIndex > node.commit &&
-        renderTally(`entry ${lastIndex}, not committed yet`, replicationTallies(node, lastIndex), {
-          yes: 'stored',
-          pending: 'not stored yet',
-          no: '',
-        }),
-      elected > 0 &&
-        renderTally(`elected in term ${node.term}`, electionTallies(branch.journal, elected), {
-          yes: 'yes',
-          pending: 'no reply',
-          no: 'no',
-        }),
-    ]
+/** @param {import('../app/app.js').App} app @param {import('../model/types.js').NodeState} node */
+export function renderQuorum(app, node) {
+  const { branch, view } = app.store
+  if (!branch || !node.up || node.role === FOLLOWER) return []
+  const { lastIndex } = node.log
+  if (node.role !== LEADER) {
+    const title = node.role === PRE_CANDIDATE ? `Pre-votes for term ${node.term + 1}` : `Votes in term ${node.term}`
+    return renderTally(title, tallyQuorums(node, node.granted, node.refused), {
+      yes: 'yes',
+      pending: 'no reply yet',
+      no: 'no',
+    })
   }
+  const elected = findLastRoleChange(branch.journal, node.id, view.cursor)
+  return [
+    lastIndex > node.commit &&
+      renderTally(`Entry ${lastIndex}, not committed yet`, replicationTallies(node, lastIndex), {
+        yes: 'stored',
+        pending: 'not stored yet',
+        no: '',
+      }),
+    elected > 0 &&
+      renderTally(`Elected in term ${node.term}`, electionTallies(branch.journal, elected), {
+        yes: 'yes',
+        pending: 'no reply',
+        no: 'no',
+      }),
+  ]
 }
 
 /**
@@ -82,5 +77,3 @@ function renderTally(title, tallies, labels) {
     }),
   ]
 }
-
-defineComponent('rp-quorum', QuorumMeter)

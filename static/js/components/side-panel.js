@@ -9,7 +9,7 @@ import { icon } from './icons.js'
 
 /** The custom element and the name of each panel. @type {Record<Exclude<Panel, 'cluster'>, [string, string]>} */
 const PANELS = {
-  inspector: ['rp-node', 'Inspector'],
+  inspector: ['rp-inspector', 'Inspector'],
 
   search: ['rp-search', 'Model checker'],
 

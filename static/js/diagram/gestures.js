@@ -27,10 +27,10 @@ const selectionOf = button =>
  */
 const closestButton = t => (t instanceof Element ? t.closest('button[data-node], button[data-message]') : null)
 
-/** @param {HTMLElement} button */
+/** Requests the actions of a node or message. @param {HTMLElement} button */
 function openMenu(button) {
-  emit(button, 'rp-select', selectionOf(button))
-  emit(button, 'rp-open-menu', { ...selectionOf(button), anchor: button.getBoundingClientRect(), element: button })
+  if (button.dataset.node) emit(button, 'rp-select', selectionOf(button))
+  emit(button, 'rp-open-menu', selectionOf(button))
 }
 
 /**
@@ -54,6 +54,7 @@ const SHORTCUT_ACTIONS = {
 /** @param {HTMLElement} root @param {Handles} handles */
 export function watchGestures(root, handles) {
   let longPressTimer = 0
+  let isTouch = matchMedia('(hover: none)').matches // A screen reader on a phone may click without a pointer event.
   let suppressClick = false // When true, the next click is ignored because it ends a long press or a drag.
   root.addEventListener(
     'click',
@@ -68,7 +69,7 @@ export function watchGestures(root, handles) {
     const button = closestButton(e.target)
     if (!button) return
     const pending = handles.pendingMessage(selectionOf(button).id)
-    if (button.dataset.node) openMenu(button)
+    if (button.dataset.node || isTouch) openMenu(button)
     else if (pending) deliverOrOpenMenu(button, pending)
   })
   root.addEventListener('contextmenu', e => {
@@ -79,10 +80,11 @@ export function watchGestures(root, handles) {
   })
   root.addEventListener('pointerdown', e => {
     const button = closestButton(e.target)
+    isTouch = e.pointerType !== 'mouse'
     suppressClick = false
     clearTimeout(longPressTimer)
     if (!button || e.button !== 0 || !e.isPrimary) return
-    if (e.pointerType !== 'mouse') {
+    if (isTouch) {
       longPressTimer = window.setTimeout(() => {
         suppressClick = true
         openMenu(button)
@@ -95,7 +97,10 @@ export function watchGestures(root, handles) {
       })
   })
   for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, () => clearTimeout(longPressTimer))
-  root.addEventListener('keydown', e => handleKeyDown(e, handles))
+  root.addEventListener('keydown', e => {
+    isTouch = false
+    handleKeyDown(e, handles)
+  })
 }
 
 /** @param {KeyboardEvent} e @param {Handles} handles */

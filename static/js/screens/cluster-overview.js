@@ -2,6 +2,7 @@
 // that act on the whole cluster.
 
 import { h } from '../components/vdom.js'
+import { getDisabledReason, getMembershipCommands, openCommandMenu, runCommand } from '../components/context-menus.js'
 import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { toSentence } from '../model/format.js'
@@ -41,9 +42,16 @@ export function renderInvariantSummary(app) {
   )
 }
 
-/** Renders "Send a command" and "Partition", and a summary of the network if any link is cut or customized. @param {App} app */
+/** @type {import('../app/menu-commands.js').MenuCommand} */
+const SEND_COMMAND = { label: 'Send a command', key: '', disabledReason: '', dialog: 'command' }
+
+/**
+ * Renders "Send a command", "Partition" and the membership menu, and a summary of the network if any link is cut or
+ * customized.
+ * @param {App} app
+ */
 export function renderClusterActions(app) {
-  const { state, disabledReason } = app.store
+  const { state } = app.store
   const network = state ? networkLabel(state) || linkOverridesLabel(state) : ''
   return h(
     'div',
@@ -59,17 +67,30 @@ export function renderClusterActions(app) {
       {
         class: 'btn',
         key: 'command',
-        'aria-disabled': disabledReason ? 'true' : null,
-        onclick: () => (disabledReason ? app.showToast(disabledReason, 'warn') : openDialog('rp-command-dialog')),
+        'aria-disabled': getDisabledReason(app, SEND_COMMAND) ? 'true' : null,
+        onclick: () => runCommand(app, SEND_COMMAND, {}),
       },
       icon('plus'),
-      'Send a command',
+      SEND_COMMAND.label,
     ),
     h(
       'button',
       { class: 'btn', key: 'network', onclick: () => openDialog('rp-network-dialog') },
       icon('network'),
-      network ? 'Edit network' : 'Partition',
+      state && networkLabel(state) ? 'Heal' : 'Partition',
+    ),
+    h(
+      'button',
+      {
+        class: 'btn icon',
+        key: 'membership',
+        'aria-label': 'Change membership',
+        'aria-haspopup': 'menu',
+        title: 'Change membership',
+        onclick: (/** @type {any} */ event) =>
+          openCommandMenu(app, event.currentTarget, 'Change membership', {}, () => getMembershipCommands(app)),
+      },
+      icon('people'),
     ),
   )
 }

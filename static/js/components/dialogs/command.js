@@ -3,44 +3,37 @@
 import { h } from '../vdom.js'
 import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
-import { defineComponent } from '../component.js'
+import { defineComponent, stateKeys } from '../component.js'
 import { newestLeader } from '../../model/membership.js'
 import { nodeName } from '../../model/names.js'
 import { CLIENT, clientIds } from '../../model/types.js'
 
-/**
- * @param {number[]} nodes  the IDs of all nodes
- * @returns {string[]} sample state machine commands and membership commands
- */
-const exampleCommands = nodes => [
-  'set x 1',
-  'add x 1',
-  'get x',
-  'delete x',
-  `join ${nodeName(nodes.length + 1)}`,
-  `leave ${nodeName(nodes.length)}`,
-  `members ${nodes.slice(0, 2).map(nodeName).join(' ')}`,
-]
+const EXAMPLE_COMMANDS = ['set x 1', 'add x 1', 'get x', 'delete x']
 const HOLD_LABELS = { '': 'Nothing', request: 'Request', answer: 'Response', both: 'Both' }
 
-/** CommandDialog is opened with either `args.node` (the target node) or `args.client` (the sending client). */
+/** CommandDialog takes the optional arguments `node` (the target node) and `client` (the sending client). */
 class CommandDialog extends Dialog {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch')
+
   command = 'add x 1'
   hold = ''
   client = ''
+  /** The node that the user chose, or '' to send the command to the current leader. */
   node = ''
 
   connectedCallback() {
-    const { state } = this.app.store
-    const leader = state && newestLeader(state)
     this.client = String(this.args.client ?? CLIENT)
-    this.node = String(this.args.node ?? leader?.id ?? 1)
+    this.node = String(this.args.node ?? '')
     super.connectedCallback()
   }
 
+  get #target() {
+    const { state } = this.app.store
+    return Number(this.node) || (state && newestLeader(state)?.id) || 1
+  }
+
   get heading() {
-    const sender = Number(this.client) === CLIENT ? 'The client' : nodeName(Number(this.client))
-    return `${sender} sends a command to ${nodeName(Number(this.node))}`
+    return 'Send a command'
   }
 
   get submitLabel() {
@@ -53,7 +46,9 @@ class CommandDialog extends Dialog {
 
   renderBody() {
     const clients = clientIds(this.state.config.clients?.count ?? 1)
-    const nodes = this.app.store.state?.nodes.slice(1).map(node => node.id) ?? []
+    const { state } = this.app.store
+    const nodes = state?.nodes.slice(1).map(node => node.id) ?? []
+    const leader = state && newestLeader(state)?.id
     return [
       labeledField(
         'Command',
@@ -68,8 +63,8 @@ class CommandDialog extends Dialog {
       ),
       h(
         'div',
-        { class: 'row', role: 'group', 'aria-label': 'Examples' },
-        exampleCommands(nodes).map(example =>
+        { class: 'row command-examples', role: 'group', 'aria-label': 'Examples' },
+        EXAMPLE_COMMANDS.map(example =>
           h(
             'button',
             {
@@ -77,6 +72,9 @@ class CommandDialog extends Dialog {
               onclick: () => {
                 this.command = example
                 this.refresh()
+                const input = this.querySelector('input')
+                input?.focus()
+                input?.select()
               },
             },
             h('samp', null, example),
@@ -86,43 +84,37 @@ class CommandDialog extends Dialog {
       h(
         'div',
         { class: 'grid' },
-        clients.length > 1 && this.#renderSelect('client', 'Client', clients),
-        this.args.client && this.#renderSelect('node', 'Target node', nodes),
-      ),
-      h(
-        'fieldset',
-        { class: 'unstyled' },
-        h('legend', { class: 'small muted' }, 'Hold for manual delivery'),
-        h(
-          'div',
-          { class: 'row' },
-          Object.entries(HOLD_LABELS).map(([value, label]) =>
-            h(
-              'label',
-              { class: 'check' },
-              h('input', {
-                type: 'radio',
-                name: 'hold',
-                value,
-                '.checked': this.hold === value,
-                onchange: this.bindField('hold'),
-              }),
-              label,
-            ),
+        clients.length > 1 &&
+          this.#renderSelect(
+            'client',
+            'From',
+            this.client,
+            clients.map(id => [id, nodeName(id)]),
           ),
+        this.#renderSelect(
+          'node',
+          'To',
+          this.#target,
+          nodes.map(id => [id, id === leader ? `${nodeName(id)} (leader)` : nodeName(id)]),
         ),
+        this.#renderSelect('hold', 'Hold for manual delivery', this.hold, Object.entries(HOLD_LABELS)),
       ),
     ]
   }
 
-  /** @param {'client'|'node'} field @param {string} label @param {number[]} ids */
-  #renderSelect(field, label, ids) {
+  /**
+   * @param {'client'|'node'|'hold'} field
+   * @param {string} label
+   * @param {string|number} selected
+   * @param {[value: string|number, label: string][]} options
+   */
+  #renderSelect(field, label, selected, options) {
     return labeledField(
       label,
       h(
         'select',
-        { '.value': this[field], onchange: this.bindField(field) },
-        ids.map(id => h('option', { value: String(id) }, nodeName(id))),
+        { '.value': String(selected), onchange: this.bindField(field) },
+        options.map(([value, text]) => h('option', { value: String(value) }, text)),
       ),
     )
   }
@@ -132,7 +124,7 @@ class CommandDialog extends Dialog {
     const client = Number(this.client)
     const action = {
       do: 'ask',
-      node: Number(this.node),
+      node: this.#target,
       command: command.trim(),
       ...(hold ? { hold } : {}),
       ...(client === CLIENT ? {} : { client }),

@@ -1,16 +1,23 @@
-// The dialog for delaying a message, either for a fixed time or until the user releases it.
+// The dialog for delaying a message by a fixed simulated time.
 
 import { h } from '../vdom.js'
 import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
-import { defineComponent } from '../component.js'
+import { defineComponent, stateKeys } from '../component.js'
+import { listPendingMessages } from '../../model/pending.js'
 
 class DelayDialog extends Dialog {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch')
+
   delayMs = 50
-  untilReleased = !this.app.store.state?.run
+
+  connectedCallback() {
+    this.app.playback.pause({ keepCursor: true }) // Otherwise the message would arrive while the user types.
+    super.connectedCallback()
+  }
 
   get heading() {
-    return 'Delay message'
+    return 'Delay for a fixed time'
   }
 
   get submitLabel() {
@@ -18,57 +25,29 @@ class DelayDialog extends Dialog {
   }
 
   get disabledReason() {
-    return this.untilReleased || (this.delayMs >= 1 && this.delayMs <= 600000) ? '' : 'Enter a delay of 1 to 600,000 ms'
+    const { state } = this.app.store
+    if (!state || !listPendingMessages(state).some(({ m }) => m.id === this.args.message))
+      return 'This message is no longer pending'
+    return this.delayMs >= 1 && this.delayMs <= 600000 ? '' : 'Enter a delay of 1 to 600,000 ms'
   }
 
   renderBody() {
     return [
-      h(
-        'label',
-        { class: 'check' },
+      labeledField(
+        'Delay (simulated ms)',
         h('input', {
-          type: 'radio',
-          name: 'until',
-          '.checked': this.untilReleased,
-          onchange: () => {
-            this.untilReleased = true
-            this.refresh()
-          },
+          type: 'number',
+          min: 1,
+          max: 600000,
+          '.value': String(this.delayMs),
+          oninput: this.bindField('delayMs'),
         }),
-        'Until I release it',
       ),
-      h(
-        'label',
-        { class: 'check' },
-        h('input', {
-          type: 'radio',
-          name: 'until',
-          '.checked': !this.untilReleased,
-          onchange: () => {
-            this.untilReleased = false
-            this.refresh()
-          },
-        }),
-        'For a fixed simulated time',
-      ),
-      !this.untilReleased &&
-        labeledField(
-          'Delay (ms)',
-          h('input', {
-            type: 'number',
-            min: 1,
-            max: 600000,
-            '.value': String(this.delayMs),
-            oninput: this.bindField('delayMs'),
-          }),
-        ),
     ]
   }
 
   submit() {
-    return this.app
-      .act({ do: 'delay', message: this.args.message, ...(this.untilReleased ? {} : { ms: this.delayMs }) })
-      .then(done => done !== null)
+    return this.app.act({ do: 'delay', message: this.args.message, ms: this.delayMs }).then(done => done !== null)
   }
 }
 defineComponent('rp-delay-dialog', DelayDialog)

@@ -3,10 +3,12 @@
 import { h } from '../vdom.js'
 import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
-import { defineComponent } from '../component.js'
+import { defineComponent, stateKeys } from '../component.js'
 import { nodeName } from '../../model/names.js'
 
 class EditStateDialog extends Dialog {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch')
+
   term = ''
   vote = ''
   truncate = ''

@@ -2,11 +2,13 @@
 
 import { h } from '../vdom.js'
 import { Dialog } from '../dialog.js'
-import { defineComponent } from '../component.js'
+import { defineComponent, stateKeys } from '../component.js'
 import { toNodeSet } from '../../model/membership.js'
 import { nodeName } from '../../model/names.js'
 
 class ForceConfigurationDialog extends Dialog {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch')
+
   /** The nodes that the user selected as survivors, as a bitset. */
   survivors = 0
 
@@ -40,11 +42,11 @@ class ForceConfigurationDialog extends Dialog {
       ),
       h(
         'div',
-        { class: 'groups' },
+        { class: 'node-choices' },
         this.#nodes.map(({ id, up }) =>
           h(
             'label',
-            { class: 'check' },
+            null,
             h('input', {
               type: 'checkbox',
               autofocus: id === 1,

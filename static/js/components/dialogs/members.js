@@ -2,32 +2,30 @@
 
 import { h } from '../vdom.js'
 import { Dialog } from '../dialog.js'
-import { defineComponent } from '../component.js'
+import { defineComponent, stateKeys } from '../component.js'
 import { getVoterSets, newestLeader } from '../../model/membership.js'
 import { nodeName, nodeIdsInSet } from '../../model/names.js'
-import { CLIENT } from '../../model/types.js'
 
 class MembersDialog extends Dialog {
-  /** The ID of the leader that receives the request. */
-  leader = 0
-
-  /** The node IDs in the leader's latest configuration. @type {number[]} */
-  members = []
-
-  /** The learners in the leader's latest configuration, as a bitset. */
-  learners = 0
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch')
 
   /** The node IDs that the user selected for the new configuration. @type {number[]} */
   selected = []
 
   connectedCallback() {
-    const { state } = this.app.store
-    const leader = state && newestLeader(state)
-    this.leader = leader?.id ?? 0
-    this.members = leader ? nodeIdsInSet(getVoterSets(leader).at(-1) ?? 0) : []
-    this.learners = leader?.learners ?? 0
-    this.selected = this.members
+    this.selected = this.#members
     super.connectedCallback()
+  }
+
+  /** The leader that receives the request. */
+  get #leader() {
+    const { state } = this.app.store
+    return state && newestLeader(state)
+  }
+
+  /** The node IDs in the leader's latest configuration. */
+  get #members() {
+    return this.#leader ? nodeIdsInSet(getVoterSets(this.#leader).at(-1) ?? 0) : []
   }
 
   get heading() {
@@ -35,12 +33,13 @@ class MembersDialog extends Dialog {
   }
 
   get submitLabel() {
-    return `Send to ${nodeName(this.leader)}`
+    return this.#leader ? `Send to ${nodeName(this.#leader.id)}` : 'Send'
   }
 
   get disabledReason() {
+    if (!this.#leader) return 'A membership change needs a leader'
     if (this.selected.length === 0) return 'Select at least one node'
-    return this.selected.join() === this.members.join() ? 'No changes yet' : ''
+    return this.selected.join() === this.#members.join() ? 'No changes yet' : ''
   }
 
   renderBody() {
@@ -58,11 +57,11 @@ class MembersDialog extends Dialog {
       ),
       h(
         'div',
-        { class: 'groups' },
+        { class: 'node-choices' },
         ids.map(id =>
           h(
             'label',
-            { class: 'check' },
+            null,
             h('input', {
               type: 'checkbox',
               autofocus: id === 1,
@@ -71,7 +70,7 @@ class MembersDialog extends Dialog {
             }),
             id === count
               ? `${nodeName(id)} (new)`
-              : this.learners & (1 << id)
+              : (this.#leader?.learners ?? 0) & (1 << id)
                 ? `${nodeName(id)} (learner)`
                 : nodeName(id),
           ),
@@ -88,11 +87,8 @@ class MembersDialog extends Dialog {
   }
 
   submit() {
-    const { client = CLIENT } = this.args
     const command = `members ${this.selected.map(nodeName).join(' ')}`
-    return this.app
-      .act({ do: 'ask', node: this.leader, command, ...(client === CLIENT ? {} : { client }) })
-      .then(done => done !== null)
+    return this.app.act({ do: 'ask', node: this.#leader?.id, command }).then(done => done !== null)
   }
 }
 

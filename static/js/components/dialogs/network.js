@@ -1,15 +1,16 @@
-// Dialogs for network faults: partitioning the cluster, cutting or slowing individual links, and isolating or
-// reconnecting a node.
+// Dialogs for network faults: partitioning the cluster, and cutting or slowing individual links.
 
 import { h } from '../vdom.js'
 import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
-import { defineComponent } from '../component.js'
+import { defineComponent, stateKeys } from '../component.js'
+import { openDialog } from '../lazy.js'
+import { getChallengeRestriction } from '../../app/challenge-status.js'
 import { linkStatus } from '../../model/state.js'
 import { partitionGroups, describeNetwork, listLinkOverrides } from '../../model/network-text.js'
 import { CUT, HOLDING } from '../../model/types.js'
 import { nodeName } from '../../model/names.js'
-import { toSentence } from '../../model/format.js'
+import { capitalize, toSentence } from '../../model/format.js'
 import { percentInput } from './percent.js'
 
 /**
@@ -42,88 +43,129 @@ function initialGroups(state) {
 }
 
 /**
- * Renders the radio buttons that choose whether blocked messages are held or dropped.
- * @param {Dialog & {keep: boolean}} dialog
- * @param {string} holdLabel
- * @param {string} dropLabel
+ * Renders the checkbox that chooses whether blocked messages are dropped instead of held.
+ * @param {Dialog & {drop: boolean}} dialog
  */
-function renderHoldOrDropChoice(dialog, holdLabel, dropLabel) {
-  return h(
-    'fieldset',
-    { class: 'unstyled' },
-    h('legend', { class: 'small muted' }, 'Blocked messages'),
-    [true, false].map(keep =>
-      h(
-        'label',
-        { class: 'check' },
-        h('input', {
-          type: 'radio',
-          name: 'keep',
-          '.checked': dialog.keep === keep,
-          onchange: () => {
-            dialog.keep = keep
-            dialog.refresh()
-          },
-        }),
-        keep ? holdLabel : dropLabel,
-      ),
-    ),
+const renderDropChoice = dialog =>
+  h(
+    'label',
+    { class: 'check' },
+    h('input', { type: 'checkbox', '.checked': dialog.drop, onchange: dialog.bindField('drop') }),
+    'Drop blocked messages instead of holding them',
   )
-}
 
-class IsolateDialog extends Dialog {
-  keep = true
+/** The names of the groups that a node can be assigned to. */
+const GROUP_NAMES = ['A', 'B', 'C']
+
+/** NetworkDialog partitions the network into two or three groups, and heals it. */
+class NetworkDialog extends Dialog {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'connection')
+  drop = false
+  /** The group number (1 to 3) that is chosen for each node, in node order. @type {number[]} */
+  choices = initialGroups(this.app.store.state)
+
+  /** The group number of each node that exists now. A node that joined after the dialog opened is in the first group. */
+  get #groups() {
+    return this.app.store.state?.nodes.slice(1).map((_, i) => this.choices[i] ?? 1) ?? []
+  }
 
   get heading() {
-    return `Isolate ${nodeName(this.args.node)}`
+    return 'Partition the network'
   }
 
   get submitLabel() {
-    return 'Isolate'
+    return 'Partition'
+  }
+
+  get disabledReason() {
+    const { store } = this.app
+    if (this.#groups.length < 2) return 'A partition needs two nodes'
+    if (new Set(this.#groups).size < 2) return 'Move a node to another group'
+    return store.disabledReason || capitalize(getChallengeRestriction(store, 'partition'))
   }
 
   renderBody() {
-    return [renderHoldOrDropChoice(this, 'Hold them until the node reconnects', 'Drop them')]
+    const { state } = this.app.store
+    const faults = state && describeNetwork(state)
+    const openLinks = () => {
+      this.close()
+      void openDialog('rp-links-dialog')
+    }
+    return [
+      faults && this.#renderHealing(faults),
+      h('p', { class: 'small muted', key: 'help' }, 'Nodes can reach only the nodes in their own group.'),
+      h(
+        'div',
+        { class: 'partition-groups', key: 'groups' },
+        GROUP_NAMES.map((name, i) => this.#renderGroup(name, i + 1)),
+      ),
+      renderDropChoice(this),
+      h('button', { class: 'link small', onclick: openLinks }, 'Cut or slow down individual links…'),
+    ]
+  }
+
+  /** @param {string} faults */
+  #renderHealing(faults) {
+    /** @param {import('../../model/types.js').Action} action */
+    const heal = action => async () => {
+      if (await this.app.act(action)) this.close()
+    }
+    return h(
+      'div',
+      { class: 'network-faults', key: 'faults' },
+      h('p', null, toSentence(faults)),
+      h(
+        'div',
+        { class: 'row' },
+        h('button', { class: 'btn primary', autofocus: true, onclick: heal({ do: 'heal', keep: true }) }, 'Heal'),
+        h('button', { class: 'btn', onclick: heal({ do: 'heal' }) }, 'Heal and drop held messages'),
+      ),
+    )
+  }
+
+  /** @param {string} name @param {number} group */
+  #renderGroup(name, group) {
+    return [
+      h('span', { class: 'small muted' }, `Group ${name}`),
+      h(
+        'div',
+        { class: 'node-choices' },
+        this.#groups.map((assigned, i) =>
+          h(
+            'label',
+            null,
+            h('input', {
+              type: 'radio',
+              name: `node-${i + 1}`,
+              'aria-label': `${nodeName(i + 1)} in group ${name}`,
+              autofocus: i === 0 && assigned === group,
+              '.checked': assigned === group,
+              onchange: () => {
+                this.choices[i] = group
+                this.refresh()
+              },
+            }),
+            nodeName(i + 1),
+          ),
+        ),
+      ),
+    ]
   }
 
   submit() {
     return this.app
-      .act({ do: 'isolate', node: this.args.node, ...(this.keep ? { keep: true } : {}) })
+      .act({ do: 'partition', groups: toGroupBitmasks(this.#groups), ...(this.drop ? {} : { keep: true }) })
       .then(done => done !== null)
   }
 }
-defineComponent('rp-isolate-dialog', IsolateDialog)
-
-class RejoinDialog extends Dialog {
-  keep = true
-
-  get heading() {
-    return `Reconnect ${nodeName(this.args.node)}`
-  }
-
-  get submitLabel() {
-    return 'Reconnect'
-  }
-
-  renderBody() {
-    return [renderHoldOrDropChoice(this, 'Release them for delivery', 'Drop them')]
-  }
-
-  submit() {
-    return this.app
-      .act({ do: 'rejoin', node: this.args.node, ...(this.keep ? { keep: true } : {}) })
-      .then(done => done !== null)
-  }
-}
-defineComponent('rp-rejoin-dialog', RejoinDialog)
+defineComponent('rp-network-dialog', NetworkDialog)
 
 const LINK_LABELS = { open: 'up', holding: 'held', cut: 'cut' }
 
-class NetworkDialog extends Dialog {
-  static watchedKeys = /** @type {(keyof import('../../app/store.js').View)[]} */ (['cursor', 'revision', 'branch'])
-  keep = true
-  /** The group number (1 to 3) of each node, in node order. @type {number[]} */
-  groups = initialGroups(this.app.store.state)
+/** LinksDialog cuts and restores single links, and overrides their latency and loss. */
+class LinksDialog extends Dialog {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch')
+  drop = false
   /** The link whose settings the form changes. */
   from = 1
   to = 2
@@ -133,7 +175,7 @@ class NetworkDialog extends Dialog {
   loss = NaN
 
   get heading() {
-    return 'Network'
+    return 'Individual links'
   }
 
   get sizeCssClass() {
@@ -160,57 +202,13 @@ class NetworkDialog extends Dialog {
       )
     return [
       h('p', { role: 'status' }, faults ? toSentence(faults) : 'All links are up.'),
-      h(
-        'div',
-        { class: 'row' },
-        button(
-          'Heal and deliver held messages',
-          { do: 'heal', keep: true },
-          blockedReason || (faults ? '' : 'all links are already up'),
-        ),
-        button(
-          'Heal and drop held messages',
-          { do: 'heal' },
-          blockedReason || (faults ? '' : 'all links are already up'),
-        ),
-      ),
-      h('h3', null, 'Partition the network'),
-      h(
-        'div',
-        { class: 'groups' },
-        this.groups.map((group, i) =>
-          labeledField(
-            nodeName(i + 1),
-            h(
-              'select',
-              {
-                '.value': String(group),
-                onchange: (/** @type {any} */ event) => {
-                  this.groups[i] = Number(event.currentTarget.value)
-                  this.refresh()
-                },
-              },
-              [1, 2, 3].map(choice => h('option', { value: String(choice) }, `group ${'ABC'[choice - 1]}`)),
-            ),
-          ),
-        ),
-      ),
-      renderHoldOrDropChoice(this, 'Hold them until the partition heals', 'Drop them'),
-      h(
-        'div',
-        { class: 'row' },
-        button(
-          'Partition',
-          { do: 'partition', groups: toGroupBitmasks(this.groups), ...(this.keep ? { keep: true } : {}) },
-          blockedReason || (new Set(this.groups).size < 2 ? 'all nodes are in the same group' : ''),
-        ),
-      ),
-      h('h3', null, 'Individual links (one direction each)'),
+      h('p', { class: 'small muted' }, 'Click a link to cut or restore it in one direction.'),
       h(
         'div',
         { class: 'table-scroll', tabindex: '0', role: 'region', 'aria-label': 'Links' },
         this.#renderLinkMatrix(state, blockedReason),
       ),
+      renderDropChoice(this),
       h('h3', null, 'Latency and loss of one link'),
       listLinkOverrides(state).map(({ from, to, text }) =>
         h(
@@ -320,7 +318,7 @@ class NetworkDialog extends Dialog {
               const linkState = linkStatus(state, from, to)
               const status = linkState === CUT ? 'cut' : linkState === HOLDING ? 'holding' : 'open'
               /** @type {import('../../model/types.js').Action} */
-              const action = { do: linkState ? 'mend' : 'cut', node: from, to, ...(this.keep ? { keep: true } : {}) }
+              const action = { do: linkState ? 'mend' : 'cut', node: from, to, ...(this.drop ? {} : { keep: true }) }
               return h(
                 'td',
                 null,
@@ -343,4 +341,4 @@ class NetworkDialog extends Dialog {
     )
   }
 }
-defineComponent('rp-network-dialog', NetworkDialog)
+defineComponent('rp-links-dialog', LinksDialog)

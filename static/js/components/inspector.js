@@ -1,0 +1,66 @@
+// The inspector. It shows the actions and the state of the selected node, client or message at the cursor.
+
+import { h } from './vdom.js'
+import { renderActionBar } from './action-bar.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { getSubject } from './context-menus.js'
+import { loadComponent } from './lazy.js'
+import { renderMessageDetails } from './message.js'
+import { renderNodeDetails } from './node.js'
+import { noWrapNames } from './nowrap.js'
+import { renderPanelHeading } from './side-panel.js'
+import { nodeName } from '../model/names.js'
+import { isClient } from '../model/types.js'
+
+/** @typedef {import('../app/store.js').Selection} Selection */
+
+class Inspector extends Component {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'config', 'access', 'connection', 'clock')
+
+  /** Called when the user presses the close button. */
+  onClose = () => this.app.showPanel('cluster')
+
+  /** @type {import('./node.js').NodeDetailsView} */
+  #nodeView = { logFrom: 0, expanded: false }
+  /** The subject that is shown. @type {Selection} */
+  #selection = { kind: 'node', id: 1 }
+
+  render() {
+    const selected = this.state.selection
+    if (selected && selected.kind !== 'event') {
+      if (selected.id !== this.#selection.id) this.#nodeView.logFrom = 0
+      this.#selection = selected
+    }
+    const { kind, id } = this.#selection
+    const subject = getSubject(this.app, this.#selection)
+    const closer = { showPanel: () => this.onClose() }
+    if (!subject) {
+      const [title, text] =
+        kind === 'node'
+          ? [nodeName(id), 'This node has not been added yet.']
+          : ['Message', 'This message has not been sent yet.']
+      return [renderPanelHeading(closer, title), h('p', { class: 'muted' }, text)]
+    }
+    const { title, status, description } = subject
+    const isMessage = kind === 'message'
+    return [
+      renderPanelHeading(closer, [noWrapNames(title), ' ', h('span', { class: 'inspector-status' }, status)]),
+      isMessage && h('p', { class: 'inspector-description small muted' }, noWrapNames(description)),
+      renderActionBar(this.app, this.#selection, subject),
+      isMessage ? renderMessageDetails(this.app, id) : this.#renderNodeOrClient(id),
+    ]
+  }
+
+  /** @param {number} id */
+  #renderNodeOrClient(id) {
+    if (isClient(id)) {
+      void loadComponent('rp-client')
+      return h('rp-client', { key: 'client', class: 'inspector-section' })
+    }
+    return renderNodeDetails(this.app, id, this.#nodeView, change => {
+      Object.assign(this.#nodeView, change)
+      this.refresh()
+    })
+  }
+}
+defineComponent('rp-inspector', Inspector)

@@ -1,0 +1,41 @@
+// Describes a node or a message in a few words, for the inspector and the action popover.
+
+import { commandOf, formatEntry } from './entries.js'
+import { capitalize, messageName, roleName } from './format.js'
+import { nonVoterStatus } from './membership.js'
+import { findMessageFormat, formatMessageTemplate } from './message-format.js'
+import { nodeName } from './names.js'
+import { CLIENT, LEADER } from './types.js'
+
+/** @typedef {import('./types.js').Message} Message */
+
+/**
+ * @param {import('./journal.js').Journal} journal
+ * @param {import('./types.js').State} state
+ * @param {number} id
+ * @returns {string} a phrase such as "Leader of term 2" or "Follower in term 1, paused"
+ */
+export function describeRole(journal, state, id) {
+  const node = state.nodes[id]
+  const role = node.up ? nonVoterStatus(journal, state, node) || roleName(node.role) : 'down'
+  const preposition = role === roleName(LEADER) ? ' of' : role === roleName(node.role) ? ' in' : ','
+  return `${capitalize(role)}${preposition} term ${node.term}${node.paused ? ', paused' : ''}`
+}
+
+/** @param {number} id */
+const nameInSentence = id => (id === CLIENT ? 'the client' : nodeName(id))
+
+/** @param {Message} m @returns {string} a title such as "AppendEntries from N-3 to N-2" */
+export const messageTitle = m => `${messageName(m)} from ${nameInSentence(m.f)} to ${nameInSentence(m.o)}`
+
+/** @param {Message} m @returns {string} one sentence about the message, such as "It carries entries 3 to 5." */
+export function describeMessageContents(m) {
+  if (m.y !== 'ae' || !m.e?.length) return formatMessageTemplate(findMessageFormat(m).sentence, m)
+  const first = (m.pi ?? 0) + 1
+  if (m.e.length > 1) return `It carries entries ${first} ${m.e.length > 2 ? 'to' : 'and'} ${first + m.e.length - 1}.`
+  const [entry] = m.e
+  const noOp = entry[0] === m.t ? 'the leader’s no-op' : `a no-op from term ${entry[0]}`
+  const text =
+    entry.length === 1 ? noOp : commandOf(entry) ? `the command “${commandOf(entry)}”` : `“${formatEntry(entry)}”`
+  return `It carries entry ${first}, ${text}.`
+}
