@@ -1,4 +1,5 @@
-// Turns the menus of nodes, clients and pending messages into commands for the palette, and adds the network faults.
+// Turns the menus of nodes, clients and pending messages into commands for the palette, and adds the membership changes
+// and the network faults.
 
 import { describeNodeState, describePendingMessage, messageName } from '../model/format.js'
 import { newestLeader } from '../model/membership.js'
@@ -7,7 +8,7 @@ import { describeNetwork } from '../model/network-text.js'
 import { listPendingMessages } from '../model/pending.js'
 import { listClientRequests } from '../model/requests.js'
 import { CLIENT } from '../model/types.js'
-import { getChallengeRestriction } from './challenge-status.js'
+import { getDisabledReason, getMembershipCommands } from './command-availability.js'
 import { clientCommands, messageCommands, nodeCommands } from './menu-commands.js'
 
 /** @typedef {import('./app.js').App} App */
@@ -27,7 +28,7 @@ function flattenMenu(menu) {
   return menu.flatMap(command => {
     const { label, submenu, disabledReason } = command
     if (!submenu || disabledReason) return [command]
-    const prefix = label === 'More' ? '' : `${label} `
+    const prefix = label === 'Advanced' ? '' : `${label} `
     return flattenMenu(submenu).map(item => ({ ...item, label: prefix + item.label }))
   })
 }
@@ -44,7 +45,7 @@ const nameTarget = (label, target) =>
  */
 export function listActionCommands(app, openDialog) {
   const { store } = app
-  const { state, branch, config, view } = store
+  const { state, branch, config } = store
   if (!state || !branch) return []
   /**
    * @param {Command['group']} group
@@ -57,9 +58,7 @@ export function listActionCommands(app, openDialog) {
     label,
     detail: note,
     keywords: action?.do ?? dialog,
-    disabledReason: opens
-      ? ''
-      : disabledReason || store.disabledReason || getChallengeRestriction(store, action?.do ?? dialog ?? ''),
+    disabledReason: getDisabledReason(app, { label, key: '', action, dialog, opens, disabledReason }),
     run: () => {
       if (action) void app.act(action)
       else if (dialog) openDialog(`rp-${dialog}-dialog`, target)
@@ -99,12 +98,19 @@ export function listActionCommands(app, openDialog) {
   const clientCount = config.clients?.count ?? 1
   const clientActions = Array.from({ length: clientCount }, (_, i) => CLIENT + i).flatMap(client => {
     const requests = listClientRequests(branch.journal, state.n, client, Boolean(config.clients?.patience))
-    return flattenMenu(clientCommands(state, requests, client, Math.min(15, view.limits.nodes || 15))).map(command => ({
+    return flattenMenu(clientCommands(state, requests)).map(command => ({
       ...convert('Actions', command, { client }),
       label: `${client === CLIENT ? 'Client' : nodeName(client)}: ${command.label}`,
       searchOnly: command.dialog !== 'command',
     }))
   })
+
+  const membershipActions = flattenMenu(getMembershipCommands(app)).map(command => ({
+    ...convert('Actions', command, {}),
+    label: `Membership: ${command.label}`,
+    keywords: 'change cluster configuration node server join leave',
+    searchOnly: command.dialog !== 'members',
+  }))
 
   const pending = listPendingMessages(state)
   const messageActions = pending.flatMap(message => {
@@ -127,20 +133,21 @@ export function listActionCommands(app, openDialog) {
       { label, key: '', disabledReason: healReason, action: { do: 'heal', ...(keep && { keep }) } },
       {},
     )
-  /** @type {(label: string, keywords: string) => Command} */
-  const editNetwork = (label, keywords) => ({
+  /** @type {(label: string, keywords: string, dialog: string) => Command} */
+  const editNetwork = (label, keywords, dialog) => ({
     group: 'Network',
     label,
     keywords,
-    run: () => openDialog('rp-network-dialog'),
+    run: () => openDialog(dialog),
   })
   return [
     ...leaderActions,
     ...nodeActions,
     ...clientActions,
+    ...membershipActions,
     ...messageActions,
-    editNetwork('Partition the network…', 'split'),
-    editNetwork('Cut, restore or slow a link…', 'mend latency loss'),
+    editNetwork('Partition the network…', 'split', 'rp-network-dialog'),
+    editNetwork('Cut, restore or slow a link…', 'mend latency loss', 'rp-links-dialog'),
     heal('Heal and deliver held messages', true),
     heal('Heal and drop held messages', false),
   ]

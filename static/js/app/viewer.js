@@ -88,6 +88,7 @@ export class Viewer {
    * @param {import('./store.js').Panel} panel
    */
   showPanel(panel) {
+    if (this.store.view.panel === 'inspector' && panel === 'cluster') this.select(null)
     this.store.set({ panel })
   }
 

@@ -1,8 +1,9 @@
 // Renders the most useful commands of a node, client or message as buttons, and the rest in a "More" menu.
 
 import { h } from './vdom.js'
-import { activateCommand, chooseButtons, getDisabledReason, getSubject, openCommandMenu } from './context-menus.js'
+import { activateCommand, getSubject, openCommandMenu } from './context-menus.js'
 import { icon } from './icons.js'
+import { chooseButtons, getDisabledReason } from '../app/command-availability.js'
 import { findCommandByKey } from '../app/menu-commands.js'
 import { toSentence } from '../model/format.js'
 

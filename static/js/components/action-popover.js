@@ -4,9 +4,10 @@
 import { h } from './vdom.js'
 import { isPlainLetter, renderActionBar, runShortcut } from './action-bar.js'
 import { Component, defineComponent, stateKeys } from './component.js'
-import { getDisabledReason, getSubject, runCommand } from './context-menus.js'
+import { getSubject, runCommand } from './context-menus.js'
 import { noWrapNames } from './nowrap.js'
 import { KEEP_VISIBLE, distanceBetween, findArrow, overlaps, placePopover } from './placement.js'
+import { getDisabledReason } from '../app/command-availability.js'
 import { toSentence } from '../model/format.js'
 import './inspector.js'
 
@@ -28,6 +29,7 @@ const MESSAGE_BUTTON = '[data-pending-message]'
 const OBSTACLE_COSTS = {
   [MESSAGE_BUTTON]: KEEP_VISIBLE,
   'button[data-node]': 300,
+  '.panel, rp-logs': 60,
   [`button:not(${MESSAGE_BUTTON}, [data-node])`]: 60,
 }
 /** The cost of covering the label of a pending message in the sequence diagram. */

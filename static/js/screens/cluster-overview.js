@@ -2,9 +2,10 @@
 // that act on the whole cluster.
 
 import { h } from '../components/vdom.js'
-import { getDisabledReason, getMembershipCommands, openCommandMenu, runCommand } from '../components/context-menus.js'
+import { openCommandMenu, runCommand } from '../components/context-menus.js'
 import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
+import { getDisabledReason, getMembershipCommands } from '../app/command-availability.js'
 import { toSentence } from '../model/format.js'
 import { describeNetwork, linkOverridesLabel, networkLabel } from '../model/network-text.js'
 

@@ -1,0 +1,65 @@
+// Decides which commands the user may run, given the session's access level, its limits and the current challenge.
+
+import { getChallengeRestriction, getChallengeStatus } from './challenge-status.js'
+import { membershipCommands, splitCommands } from './menu-commands.js'
+
+/** @typedef {import('./app.js').App} App */
+/** @typedef {import('./menu-commands.js').MenuCommand} MenuCommand */
+
+/**
+ * Maps a dialog's name to the kind of action that the dialog submits. Dialogs that are named after their action are
+ * omitted.
+ * @type {Record<string, string>}
+ */
+const DIALOG_ACTIONS = {
+  command: 'ask',
+  members: 'ask',
+  'edit-state': 'edit',
+  'force-configuration': 'force',
+  'node-config': 'set',
+}
+
+/**
+ * Returns the kind of action that a command, or the first command of its submenu, performs.
+ * @param {MenuCommand} command
+ * @returns {string}
+ */
+function getVerb({ action, dialog, submenu }) {
+  if (submenu?.length) return getVerb(submenu[0])
+  return dialog ? (DIALOG_ACTIONS[dialog] ?? dialog) : (action?.do ?? '')
+}
+
+/**
+ * Returns the reason why a command is unavailable right now, or '' if it is available.
+ * @param {App} app
+ * @param {MenuCommand} command
+ * @returns {string}
+ */
+export function getDisabledReason(app, command) {
+  const { opens, submenu, disabledReason } = command
+  const { store } = app
+  if (opens) return ''
+  if (submenu && !disabledReason) {
+    const reasons = submenu.map(item => getDisabledReason(app, item))
+    return store.disabledReason || !reasons.every(Boolean) ? '' : reasons[0] // A submenu is disabled only if all of its items are disabled.
+  }
+  return disabledReason || store.disabledReason || getChallengeRestriction(store, getVerb(command))
+}
+
+/**
+ * Splits a subject's commands into buttons and the rest. In a challenge, the buttons are the actions that it allows.
+ * @param {App} app
+ * @param {MenuCommand[]} commands
+ */
+export function chooseButtons(app, commands) {
+  const status = getChallengeStatus(app.store)
+  return splitCommands(
+    commands,
+    command => !status?.start || status.allowed.some(allowed => allowed.do === getVerb(command)),
+  )
+}
+
+/** Returns the commands that change the cluster's membership. @param {App} app @returns {MenuCommand[]} */
+export function getMembershipCommands({ store: { state, view } }) {
+  return state ? membershipCommands(state, Math.min(15, view.limits.nodes || 15)) : []
+}
