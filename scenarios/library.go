@@ -131,6 +131,10 @@ func NextChallenge(name string) string {
 // Lessons returns the names of the lessons in teaching order.
 func Lessons() []string { return slices.Clone(lessonOrder) }
 
+// ChallengePosition returns the 1-based position of the named scenario among the challenges, or 0 if
+// it is not a built-in challenge.
+func ChallengePosition(name string) int { return slices.Index(challengeOrder, name) + 1 }
+
 // LessonPosition returns the 1-based position of the named scenario among the lessons, or 0 if it
 // is not a lesson. It also returns the name of the next lesson, or "" if there is none.
 func LessonPosition(name string) (number int, next string) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"raftplay/raft/trace"
 	"raftplay/scenarios"
 	"raftplay/scenarios/watch"
 	"raftplay/server/api"
@@ -26,11 +27,13 @@ type catalogEntry struct {
 
 	Markdown api.MarkdownTrees `json:"markdown,omitempty"` // Markdown holds the parsed form of the description.
 
-	EventNames []string `json:"happens"` // names of the event kinds and notes that occur in the run
+	EventNames []string   `json:"happens"` // names of the event kinds and notes that occur in the run
+	Thumbnail  *thumbnail `json:"thumbnail,omitempty"`
 
-	Questions    int `json:"questions,omitempty"` // number of questions in the scenario
-	Difficulty   int `json:"grade,omitempty"`     // difficulty of the challenge, from 1 to 4
-	LessonNumber int `json:"path,omitempty"`      // position in the lesson sequence, starting at 1
+	Questions       int `json:"questions,omitempty"`       // number of questions in the scenario
+	Difficulty      int `json:"grade,omitempty"`           // difficulty of the challenge, from 1 to 4
+	LessonNumber    int `json:"path,omitempty"`            // position in the lesson sequence, starting at 1
+	ChallengeNumber int `json:"challengeNumber,omitempty"` // position in the challenge sequence, starting at 1
 
 	Private    bool `json:"private,omitempty"`  // true for a challenge whose solution and source are private
 	Local      bool `json:"own,omitempty"`      // true for a scenario loaded from a local file
@@ -70,11 +73,14 @@ var builtinCatalog = sync.OnceValue(func() []catalogEntry {
 })
 
 // newCatalogEntry summarizes a scenario. It plays at most maxEvents events to collect the event
-// names.
+// names and find the thumbnail.
 func newCatalogEntry(loaded *scenarios.Scenario, maxEvents int) catalogEntry {
 	scenario := api.NewScenario(loaded)
 	entry := catalogEntry{Name: scenario.Name, Title: scenario.Title, Summary: scenario.Summary, Description: scenario.Description, Tags: scenario.Tags, Nodes: scenario.Nodes,
-		Profile: scenario.Profile, Sections: []string{}, EventNames: collectEventNames(loaded, maxEvents), LessonNumber: scenario.LessonNumber}
+		Profile: scenario.Profile, Sections: []string{}, EventNames: []string{}, LessonNumber: scenario.LessonNumber}
+	if player := playWithinLimit(loaded, maxEvents); player != nil {
+		entry.EventNames, entry.Thumbnail = collectEventNames(player.Run().Journal()), newThumbnail(loaded, player)
+	}
 	if tree, found := scenario.Markdown[scenario.Description]; found {
 		entry.Markdown = api.MarkdownTrees{scenario.Description: tree}
 	}
@@ -88,29 +94,35 @@ func newCatalogEntry(loaded *scenarios.Scenario, maxEvents int) catalogEntry {
 	}
 	if scenario.Challenge != nil {
 		entry.Difficulty, entry.Private = scenario.Challenge.Difficulty, loaded.Private
+		entry.ChallengeNumber = scenarios.ChallengePosition(loaded.Name)
 	}
 	return entry
 }
 
-// collectEventNames plays s and returns the names of its event kinds and notes in order of first
-// occurrence. It stops at a failing step or after maxEvents events.
-func collectEventNames(s *scenarios.Scenario, maxEvents int) []string {
-	names := []string{}
+// playWithinLimit plays s until a step fails or the run has maxEvents events. It returns nil if the
+// configuration is invalid.
+func playWithinLimit(s *scenarios.Scenario, maxEvents int) *scenarios.Player {
 	player, err := s.NewPlayer()
 	if err != nil {
-		return names
+		return nil
 	}
 	cost := budget.New(player.Run().Journal(), maxEvents)
 	player.Continue = cost.HasRemaining
 	for err == nil && cost.HasRemaining() && !player.Done() {
 		_, err = player.Step()
 	}
+	return player
+}
+
+// collectEventNames returns the names of the event kinds and notes in journal, in order of first
+// occurrence.
+func collectEventNames(journal *trace.Journal) []string {
+	names := []string{}
 	add := func(name string) {
 		if !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}
-	journal := player.Run().Journal()
 	for seq := 1; seq <= journal.Len(); seq++ {
 		e := journal.Event(seq)
 		add(e.Kind.String())

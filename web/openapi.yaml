@@ -131,6 +131,8 @@ paths:
                         sections: {type: array, description: The section titles., items: {type: string}}
                         questions: {type: integer, description: The number of questions. Omitted if there are none.}
                         grade: {type: integer, description: "The difficulty of the scenario's challenge, from 1 to 4. Omitted if it has no challenge."}
+                        challengeNumber: {type: integer, description: "The position in the challenge sequence, counted from 1. Omitted for other scenarios."}
+                        thumbnail: {$ref: "#/components/schemas/Thumbnail"}
                         private: {type: boolean, description: True for a local challenge whose solution and source are private.}
                         own: {type: boolean, description: True for a local scenario (see /api/shelf). Omitted for built-in scenarios.}
                         mistakes: {type: integer, description: The number of errors that prevent the scenario from loading. Omitted if there are none.}
@@ -1056,6 +1058,39 @@ components:
         nodes: {type: integer}
         profile: {type: string}
         path: {type: integer, description: "The position in the lesson sequence, counted from 1. Omitted if the scenario is not a lesson."}
+    Thumbnail:
+      type: object
+      description: >-
+        One moment of a scenario's run, for its card in the catalog. It is the first invariant violation, the start of a
+        challenge, or else the most eventful moment. Omitted if the scenario has errors.
+      required: [kind, nodes]
+      properties:
+        kind: {type: string, enum: [ring, logs, sequence]}
+        nodes:
+          type: array
+          description: The first nine nodes.
+          items:
+            type: object
+            required: [role, term]
+            properties:
+              role: {type: integer, description: "0 for a follower, 1 for a pre-candidate, 2 for a candidate and 3 for a leader."}
+              term: {type: integer}
+              down: {type: boolean}
+              cutOff: {type: boolean, description: "In a ring, true if the node cannot reach a majority of the nodes."}
+              log: {type: array, items: {type: integer}, description: "In logs, the terms at the last five indexes of the longest log. An entry in the snapshot has term 0."}
+              committed: {type: integer, description: The number of items in `log` that the node knows to be committed.}
+              roleSince: {type: integer, description: "In a sequence, the number of arrows before the node entered its role."}
+        arrows:
+          type: array
+          description: Up to five recent messages. A ring has only pending ones.
+          items:
+            type: object
+            required: [from, to, type]
+            properties:
+              from: {type: integer, description: "The sender's number, or 0 for a client."}
+              to: {type: integer, description: "The receiver's number, or 0 for a client."}
+              type: {type: string, description: "The code of the message type, as in events."}
+              lost: {type: boolean}
     Scenario:
       allOf:
         - {$ref: "#/components/schemas/ScenarioHead"}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: The election restriction
-summary: Which nodes can become the leader?
+summary: Not every node can be elected.
 description: |
   The leader's log overrides all others, so it matters which node wins an election. This lesson shows how a voter
   decides between candidates whose logs differ (§5.4.1).

@@ -47,7 +47,7 @@ func TestLinksToArchivedLessonsFollowTheCurrentLessons(t *testing.T) {
 			}
 		}
 	}
-	if lessons != 12 {
-		t.Errorf("the archive has %d lessons, want 12", lessons)
+	if lessons != 8 {
+		t.Errorf("the archive has %d lessons, want 8", lessons)
 	}
 }

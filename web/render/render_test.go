@@ -38,13 +38,13 @@ func mustSVG(t *testing.T, d export.Document, o Options) string {
 func TestSVGRespectsOptions(t *testing.T) {
 	d := playScenario(t, "leader-crash")
 	whole := mustSVG(t, d, Options{Width: 900})
-	for _, want := range []string{`width="900"`, "Recovering from a leader crash", "4 · The old leader restarts", "#fbfaf8"} {
+	for _, want := range []string{`width="900"`, "A leader crash", "4 · N-2 has taken over", "#fbfaf8"} {
 		if !strings.Contains(whole, want) {
 			t.Errorf("the SVG does not contain %q", want)
 		}
 	}
 	part := mustSVG(t, d, Options{Section: 3, Theme: "dark", Legend: true})
-	for _, want := range []string{"3 · N-2 takes over", "events 51 to 72 of 96", "#14161a", "lost or dropped"} {
+	for _, want := range []string{"3 · Two commands at risk", "events 51 to 72 of 97", "#14161a", "lost or dropped"} {
 		if !strings.Contains(part, want) {
 			t.Errorf("the SVG of section 3 does not contain %q", want)
 		}
@@ -52,7 +52,7 @@ func TestSVGRespectsOptions(t *testing.T) {
 	if strings.Contains(part, "@keyframes") || !strings.Contains(mustSVG(t, d, Options{Section: 3, Animate: true}), "@keyframes") {
 		t.Error("the SVG should contain @keyframes exactly when Animate is set")
 	}
-	if strings.Contains(part, "4 · The old leader restarts") {
+	if strings.Contains(part, "4 · N-2 has taken over") {
 		t.Error("the SVG of section 3 includes section 4")
 	}
 }
@@ -72,7 +72,7 @@ func TestSVGRejectsInvalidOptionsAndLongRuns(t *testing.T) {
 		o    Options
 		want string
 	}{
-		{Options{Section: 9}, "there is no section 9: the run has 4 (use 0 for the whole run)"},
+		{Options{Section: 9}, "there is no section 9: the run has 8 (use 0 for the whole run)"},
 		{Options{Theme: "blue"}, `unknown theme "blue" (expected light or dark)`},
 		{Options{Width: 479}, "the image width must be 480 to 2400 pixels, not 479"},
 	} {

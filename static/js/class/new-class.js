@@ -5,7 +5,7 @@ import { createClass } from '../net/classes.js'
 import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Component, defineComponent } from '../components/component.js'
-import { CATALOG_GROUPS, cardSortKey, groupIndexOf } from '../components/catalog-groups.js'
+import { groupCatalog } from '../components/catalog-groups.js'
 import { saveClassKeys } from '../app/class-keys.js'
 import { toSentence } from '../model/format.js'
 import { currentClassroom } from './class-component.js'
@@ -27,19 +27,13 @@ export const JOIN_POLICIES = {
  */
 const renderRunOptions = cards => [
   h('option', { value: '' }, 'A new five-node cluster'),
-  CATALOG_GROUPS.map((category, i) => {
-    const groupCards = cards
-      .filter(card => groupIndexOf(card) === i && !card.mistakes)
-      .sort((a, b) => cardSortKey(a) - cardSortKey(b))
-    return (
-      groupCards.length > 0 &&
-      h(
-        'optgroup',
-        { label: category.title },
-        groupCards.map(({ name, title }) => h('option', { value: name }, title)),
-      )
-    )
-  }),
+  groupCatalog(cards.filter(card => !card.mistakes)).map(({ tab, title, cards: groupCards }) =>
+    h(
+      'optgroup',
+      { label: tab.groups ? `${tab.title}: ${title}` : title },
+      groupCards.map(({ name, title }) => h('option', { value: name }, title)),
+    ),
+  ),
 ]
 
 /**

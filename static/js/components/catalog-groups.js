@@ -3,6 +3,8 @@
 import { NOTES } from '../model/schema.js'
 
 /** @typedef {import('../net/wire.js').ScenarioCard} ScenarioCard */
+/** @typedef {import('../app/progress.js').Progress} Progress */
+/** @typedef {import('../app/progress.js').ScenarioProgress} ScenarioProgress */
 
 const DIFFICULTIES = ['Easy', 'Medium', 'Hard', 'Expert']
 
@@ -14,6 +16,18 @@ export const difficultyLabel = level => DIFFICULTIES[level - 1] ?? `Difficulty $
  * come last.
  */
 const PREFERRED_ORDER = [
+  'votesOncePerTerm',
+  'voteComparesLogs',
+  'voteComparesTerms',
+  'stepsDown',
+  'commitNeedsMajority',
+  'checksPrevLog',
+  'keepsMatchingEntries',
+  'persistsVote',
+  'opening',
+  'timers',
+  'disruptive-server',
+  'pre-vote',
   'compaction',
   'snapshot-for-a-follower',
   'retained-entries',
@@ -34,47 +48,163 @@ const PREFERRED_ORDER = [
 ]
 
 /** Returns the sort key of a card within its group. @param {ScenarioCard} card */
-export function cardSortKey({ name, path, grade, own }) {
+export function cardSortKey({ name, path, challengeNumber, own }) {
   if (own) return 0
   const at = PREFERRED_ORDER.indexOf(name)
-  return path ?? grade ?? (at < 0 ? PREFERRED_ORDER.length : at)
+  return path ?? challengeNumber ?? (at < 0 ? PREFERRED_ORDER.length : at)
 }
 
-/** The catalog's groups, in display order. */
-export const CATALOG_GROUPS = [
+/**
+ * @typedef {object} CatalogTab
+ * @property {string} id  the tab's name in URLs
+ * @property {string} title
+ * @property {string} about
+ * @property {string} doneLabel  describes a finished scenario, as in "2 of 20 solved"
+ * @property {{title: string, about: string, has?: (card: ScenarioCard) => boolean}[]} [groups]  A card belongs to the
+ *   first group that has it, or else to the group without a `has` function.
+ */
+/** @typedef {{tab: CatalogTab, title: string, about: string, cards: ScenarioCard[]}} CardGroup */
+
+/** Returns a function that reports whether a card has any of the tags. @param {...string} tags */
+const tagged =
+  (...tags) =>
+  (/** @type {ScenarioCard} */ card) =>
+    tags.some(tag => card.tags?.includes(tag))
+
+/** Returns a function that reports whether a bug's first topic tag is one of `topics`. @param {...string} topics */
+const bugAbout =
+  (...topics) =>
+  (/** @type {ScenarioCard} */ card) =>
+    topics.includes(card.tags?.find(tag => tag !== 'bug') ?? '')
+
+/** The catalog's tabs, in display order. @type {CatalogTab[]} */
+export const CATALOG_TABS = [
+  { id: 'local', title: 'Local', about: 'Your own files, reloaded whenever you save them.', doneLabel: 'completed' },
   {
-    title: 'Local scenarios',
-    about: 'Loaded from the files that this server was started with, and reloaded whenever you save them.',
+    id: 'lessons',
+    title: 'Lessons',
+    about: 'Predict what happens, and then watch it run.',
+    doneLabel: 'completed',
+    groups: [
+      { title: 'The basics', about: 'Elect a leader and replicate a command.', has: ({ path = 0 }) => path <= 4 },
+      { title: 'Failures', about: 'Recover from crashes and lost messages.', has: ({ path = 0 }) => path <= 8 },
+      { title: 'The hard cases', about: 'Handle partitions, retries and older terms.' },
+    ],
   },
   {
-    title: 'Learn Raft',
-    about: 'Short lessons, from the first election to the hardest edge cases. Predict what happens, then watch.',
+    id: 'challenges',
+    title: 'Challenges',
+    about: 'Reach a goal in as few actions as you can.',
+    doneLabel: 'solved',
+    groups: [
+      'Learn to steer a cluster, one message at a time.',
+      'Combine timeouts, crashes and lost messages.',
+      'Plan several terms ahead.',
+      'Reproduce the subtlest failures.',
+    ].map((about, i) => ({ title: DIFFICULTIES[i], about, has: ({ grade }) => grade === i + 1 })),
   },
-  { title: 'Challenges', about: 'Reach a goal in as few actions as possible.' },
   {
-    title: 'Beyond the basics',
-    about:
-      'Features of production clusters: snapshots, membership changes, leadership transfer, fast reads and disk latency.',
+    id: 'bugs',
+    title: 'Bugs',
+    about: 'See what goes wrong when a rule is missing.',
+    doneLabel: 'viewed',
+    groups: [
+      {
+        title: 'Elections',
+        about: 'Mistakes with votes and terms.',
+        has: bugAbout('election', 'terms'),
+      },
+      { title: 'Replication', about: 'Mistakes with logs and the commit index.' },
+      { title: 'Persistence', about: 'State that does not survive a crash.', has: bugAbout('crash', 'durability') },
+      { title: 'Membership', about: 'Unsafe configuration changes.', has: bugAbout('membership') },
+      {
+        title: 'Extensions',
+        about: 'Mistakes with snapshots, reads and leadership transfer.',
+        has: bugAbout('snapshots', 'reads', 'transfer'),
+      },
+    ],
   },
   {
-    title: 'Reference runs',
-    about: 'Runs that reproduce published trace tables, which you can follow in the Table panel.',
+    id: 'examples',
+    title: 'Examples',
+    about: 'Watch the features that production clusters need.',
+    doneLabel: 'viewed',
+    groups: [
+      { title: 'Core protocol', about: 'Timers, clients and log repair in more detail.' },
+      { title: 'Snapshots', about: 'Keep the log from growing forever.', has: tagged('snapshots') },
+      { title: 'Membership', about: 'Add and remove nodes safely.', has: tagged('membership') },
+      {
+        title: 'Leadership',
+        about: 'Avoid needless elections, and hand over on purpose.',
+        has: tagged('partition', 'transfer'),
+      },
+      {
+        title: 'Reads and disks',
+        about: 'Make a cluster fast without making it wrong.',
+        has: tagged('reads', 'durability'),
+      },
+    ],
   },
-  { title: 'Advanced topics', about: 'Edge cases, and extensions from the Raft dissertation.' },
-  {
-    title: 'Deliberate bugs',
-    about: 'Each scenario disables one rule of Raft and shows the shortest run that violates an invariant.',
-  },
+  { id: 'reference', title: 'Reference', about: 'Runs that reproduce published trace tables.', doneLabel: 'viewed' },
 ]
 
-/** @param {ScenarioCard} card @returns {number} The index of the card's group in CATALOG_GROUPS. */
-export function groupIndexOf({ tags = [], path, grade, own }) {
-  if (own) return 0
-  if (path) return 1
-  if (grade) return 2
-  if (tags.includes('bug')) return 6
-  if (tags.includes('reference')) return 4
-  return tags.includes('beyond') ? 3 : 5
+/** Returns the ID of the tab that lists a card. @param {ScenarioCard} card */
+function tabOf({ tags = [], path, grade, own }) {
+  if (own) return 'local'
+  if (path) return 'lessons'
+  if (grade) return 'challenges'
+  if (tags.includes('bug')) return 'bugs'
+  return tags.includes('reference') ? 'reference' : 'examples'
+}
+
+/** Sorts cards into the groups of all tabs, and omits empty groups. @param {ScenarioCard[]} cards @returns {CardGroup[]} */
+export function groupCatalog(cards) {
+  const sorted = cards.toSorted((a, b) => cardSortKey(a) - cardSortKey(b))
+  return CATALOG_TABS.flatMap(tab => {
+    /** @type {NonNullable<CatalogTab['groups']>} */
+    const groups = tab.groups ?? [tab]
+    /** @param {ScenarioCard} card */
+    const groupOf = card => groups.find(({ has }) => has?.(card)) ?? groups.find(({ has }) => !has)
+    const own = sorted.filter(card => tabOf(card) === tab.id)
+    return groups.map(group => {
+      return { tab, title: group.title, about: group.about, cards: own.filter(card => groupOf(card) === group) }
+    })
+  }).filter(group => group.cards.length > 0)
+}
+
+/** Reports whether the student is partway through a scenario. @param {ScenarioProgress|undefined} progress */
+export const isStarted = progress =>
+  !progress?.done && ((progress?.position?.step ?? 0) > 1 || Object.keys(progress?.answers ?? {}).length > 0)
+
+/**
+ * Returns the card to continue with, which is the unfinished scenario that was viewed last, or else the first lesson
+ * that is not completed.
+ * @param {ScenarioCard[]} cards
+ * @param {Progress} progress
+ * @returns {ScenarioCard|undefined}
+ */
+export function findNextCard(cards, progress) {
+  const visited = (/** @type {ScenarioCard} */ card) => progress[card.name].position?.time ?? 0
+  const [latest] = cards.filter(card => isStarted(progress[card.name])).sort((a, b) => visited(b) - visited(a))
+  const lessons = cards.filter(card => card.path && !progress[card.name]?.done)
+  return latest ?? lessons.sort((a, b) => cardSortKey(a) - cardSortKey(b))[0]
+}
+
+/** The number of cards in a row of the overview. */
+const OVERVIEW_CARDS = 4
+
+/**
+ * Returns the cards of a tab that the overview shows. They surround `next` if the tab has it, and otherwise the first
+ * card that is not completed. All local scenarios are shown, so that their errors are visible.
+ * @param {ScenarioCard[]} cards
+ * @param {Progress} progress
+ * @param {ScenarioCard|undefined} next
+ */
+export function selectOverviewCards(cards, progress, next) {
+  if (cards[0]?.own) return cards
+  const at = next && cards.includes(next) ? cards.indexOf(next) : cards.findIndex(card => !progress[card.name]?.done)
+  const first = Math.max(0, Math.min(at - 1, cards.length - OVERVIEW_CARDS))
+  return cards.slice(first, first + OVERVIEW_CARDS)
 }
 
 /**
@@ -102,8 +232,8 @@ export function searchCatalog(cards, query) {
   const stemmed = stemWords(significant.length > 0 ? significant : queryWords)
   /** @param {string} text */
   const matches = text => stemmed.every(word => text.toLowerCase().includes(word))
-  const texts = cards.map(({ name, title, about, profile, tags = [], sections, happens }) => [
-    [name, title, about, profile, ...tags, ...sections].join(' '),
+  const texts = cards.map(({ name, title, summary, about, profile, tags = [], sections, happens }) => [
+    [name, title, summary, about, profile, ...tags, ...sections].join(' '),
     ...happens.map(searchableEventText),
   ])
   const found = cards.filter((_, i) => texts[i].some(matches))

@@ -1,34 +1,54 @@
-// The catalog page, a searchable list of lessons, challenges and other scenarios. Clicking a card starts a session.
+// The Learn screen: a searchable catalog of lessons, challenges and other scenarios, with the student's progress. The
+// URL holds the tab and the search query, as in #/learn/bugs?q=vote.
 
 import { loadAllClassKeys } from '../app/class-keys.js'
-import { readProgress } from '../app/progress.js'
-import { navigate } from '../app/route.js'
+import { download } from '../app/exports.js'
+import { MAX_PROGRESS_FILE_BYTES, exportProgress, importProgress, readProgress } from '../app/progress.js'
+import { formatRoute } from '../app/route.js'
 import * as api from '../net/api.js'
 import { h } from './vdom.js'
-import { renderSiteHeader } from './site-header.js'
 import { Component, defineComponent, stateKeys } from './component.js'
+import {
+  CATALOG_TABS,
+  difficultyLabel,
+  findNextCard,
+  groupCatalog,
+  isStarted,
+  searchCatalog,
+  selectOverviewCards,
+} from './catalog-groups.js'
+import { icon } from './icons.js'
 import { renderInline } from './markdown.js'
-import { openDialog } from './lazy.js'
-import { CATALOG_GROUPS, cardSortKey, searchCatalog, groupIndexOf, difficultyLabel } from './catalog-groups.js'
 import { renderErrorList } from './scenario-errors.js'
+import { renderSiteHeader } from './site-header.js'
 import { starRating } from './stars.js'
+import { renderThumbnail } from './thumbnail.js'
 
 /** @typedef {import('../net/wire.js').ScenarioCard} ScenarioCard */
+/** @typedef {import('./catalog-groups.js').CatalogTab} CatalogTab */
+/** @typedef {import('./catalog-groups.js').CardGroup} CardGroup */
 
 /** The maximum number of the user's classes to link to. */
 const MAX_CLASS_LINKS = 5
 
+/** Returns the tab and the search query in the page's URL. The overview's tab is ''. */
+function readLocation() {
+  const [path, parameters] = location.hash.split('?')
+  return { tab: path.split('/')[2] ?? '', query: new URLSearchParams(parameters).get('q') ?? '' }
+}
+
+/** @param {string} tab @param {string} [query] */
+const catalogUrl = (tab, query) => `#/learn${tab && `/${tab}`}${query ? `?${new URLSearchParams({ q: query })}` : ''}`
+
 class Catalog extends Component {
   /** @type {ScenarioCard[]|null} */
-  cards = null
-  loadError = ''
-  query = ''
-  tag = ''
-  openingScenario = ''
-  /** Whether the tag list is expanded on a phone. */
-  tagsExpanded = false
-  /** The user's saved progress in lessons and challenges. @type {import('../app/progress.js').Progress} */
-  progress = {}
+  #cards = null
+  #loadError = ''
+  #query = ''
+  /** @type {import('../app/progress.js').Progress} */
+  #progress = {}
+  /** The card that the student should open next. @type {ScenarioCard|undefined} */
+  #next
 
   /**
    * The version number of the local scenario files when the catalog was last fetched. The catalog is fetched again
@@ -36,25 +56,41 @@ class Catalog extends Component {
    */
   #localRevision = 0
 
-  static watchedKeys = stateKeys('breakpoint', 'localScenarios')
+  static watchedKeys = stateKeys('localScenarios')
+
+  /** Reads the URL and the progress, which another browser tab may have changed. */
+  #synchronize = () => {
+    const { progress, corrupted } = readProgress()
+    if (corrupted) this.app.showToast('Your saved progress was corrupted and has been reset.', 'warn')
+    this.#progress = progress
+    this.#query = readLocation().query
+    this.refresh()
+  }
 
   connectedCallback() {
-    super.connectedCallback()
-    const { progress, corrupted } = readProgress()
-    this.progress = progress
-    if (corrupted) this.app.showToast('Your saved progress was corrupted and has been reset.', 'warn')
     void this.#loadScenarios()
+    super.connectedCallback()
+    this.#synchronize()
+    addEventListener('hashchange', this.#synchronize)
+    addEventListener('storage', this.#synchronize)
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback()
+    removeEventListener('hashchange', this.#synchronize)
+    removeEventListener('storage', this.#synchronize)
   }
 
   async #loadScenarios() {
     this.#localRevision = this.state.localScenarios?.edition ?? 0
     try {
-      this.cards = await api.fetchScenarios()
-      this.loadError = ''
+      this.#cards = await api.fetchScenarios()
+      this.#loadError = ''
     } catch (error) {
-      this.loadError = api.errorMessage(error)
+      this.#loadError = api.errorMessage(error)
     }
     this.refresh()
+    this.querySelector('.tab[aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }
 
   refresh() {
@@ -64,171 +100,165 @@ class Catalog extends Component {
   }
 
   render() {
-    return [renderSiteHeader('Learn'), h('main', { class: 'site-page' }, this.#renderContent())]
-  }
-
-  #renderContent() {
-    const cards = this.cards ?? []
-    const phone = this.state.breakpoint === 'phone'
-    const classes = Object.entries(loadAllClassKeys()).reverse().slice(0, MAX_CLASS_LINKS)
-    const tags = [...new Set(cards.flatMap(card => card.tags ?? []))].sort()
-    const found = searchCatalog(cards, this.query).filter(card => !this.tag || card.tags?.includes(this.tag))
-    return [
-      h(
-        'div',
-        { class: 'catalog-header' },
-        h(
-          'div',
-          { class: 'grow' },
-          h('h2', null, 'Catalog'),
-          h(
-            'p',
-            { class: 'muted' },
-            'Interactive lessons, challenges and walkthroughs. You can take control at any point.',
+    const cards = this.#cards ?? []
+    const allGroups = groupCatalog(cards)
+    const tabs = CATALOG_TABS.map(tab => ({
+      ...tab,
+      cards: allGroups.flatMap(group => (group.tab.id === tab.id ? group.cards : [])),
+    })).filter(tab => tab.cards.length > 0)
+    const current = tabs.find(({ id }) => id === readLocation().tab)
+    const found = this.#query.trim() ? searchCatalog(cards, this.#query) : null
+    this.#next = findNextCard(cards, this.#progress)
+    const shelves = found
+      ? tabs.map(tab =>
+          this.#renderShelf(
+            { ...tab, tab },
+            tab.cards.filter(card => found.includes(card)),
           ),
-        ),
-        h('a', { class: 'btn', href: '#/class/new' }, 'Create a class'),
-        h('a', { class: 'btn', href: '#/write' }, 'Write a scenario'),
-        h('button', { class: 'btn primary', onclick: () => openDialog('rp-new-cluster-dialog') }, 'New cluster…'),
-      ),
-      classes.length > 0 &&
-        h(
-          'p',
-          { class: 'catalog-classes' },
-          'Your classes: ',
-          classes.map(([code, { title }]) => h('a', { key: code, href: `#/class/${code}` }, title || code)),
-        ),
-      h(
-        'div',
-        { class: 'catalog-filters' },
-        h('input', {
-          type: 'search',
-          placeholder: 'Search, e.g. “vote rejected”',
-          'aria-label': 'Search scenarios',
-          '.value': this.query,
-          oninput: (/** @type {any} */ event) => this.#updateFilter({ query: event.currentTarget.value }),
-        }),
-        phone &&
-          h(
-            'button',
-            {
-              class: 'btn',
-              'aria-expanded': String(this.tagsExpanded),
-              onclick: () => this.#updateFilter({ tagsExpanded: !this.tagsExpanded }),
-            },
-            'Tags',
-          ),
-        h(
-          'div',
-          { class: 'row tags', role: 'group', 'aria-label': 'Tags', hidden: phone && !this.tagsExpanded && !this.tag },
-          tags.map(tag =>
-            h(
-              'button',
-              {
-                class: 'btn tag',
-                'aria-pressed': String(tag === this.tag),
-                onclick: () => this.#updateFilter({ tag: tag === this.tag ? '' : tag }),
-              },
-              tag,
-            ),
-          ),
-        ),
-      ),
-      h(
-        'p',
-        { class: 'small muted', role: 'status' },
-        this.loadError || (this.cards ? `${found.length} of ${cards.length} scenarios` : 'Loading…'),
-      ),
-      CATALOG_GROUPS.map((group, i) => {
-        const groupCards = found
-          .filter(card => groupIndexOf(card) === i)
-          .sort((a, b) => cardSortKey(a) - cardSortKey(b))
-        return (
-          groupCards.length > 0 &&
-          h(
-            'section',
-            { class: 'catalog-group', key: group.title },
-            h('h3', null, group.title),
-            h('p', { class: 'small muted' }, group.about, this.#progressSummary(cards, i)),
-            h(
-              'ul',
-              { class: 'cards' },
-              groupCards.map(card => this.#renderCard(card)),
-            ),
-          )
         )
-      }),
+      : current
+        ? allGroups.map(group => group.tab.id === current.id && this.#renderShelf(group, group.cards))
+        : tabs.map(tab =>
+            this.#renderShelf({ ...tab, tab }, selectOverviewCards(tab.cards, this.#progress, this.#next)),
+          )
+    return [
+      renderSiteHeader('Learn'),
+      h(
+        'main',
+        { class: 'site-page' },
+        h(
+          'div',
+          { class: 'catalog-page' },
+          h('h1', { class: 'visually-hidden' }, 'Learn'),
+          h(
+            'div',
+            { class: 'catalog-bar' },
+            renderTabs(tabs, found ? null : (current?.id ?? '')),
+            this.#renderSearch(),
+          ),
+          this.#renderStatus(found),
+          shelves,
+          this.#cards && this.#renderFooter(),
+        ),
+      ),
     ]
   }
 
-  /** @param {{query?: string, tag?: string, tagsExpanded?: boolean}} changes */
-  #updateFilter(changes) {
-    Object.assign(this, changes)
-    this.refresh()
+  #renderSearch() {
+    return h(
+      'label',
+      { class: 'search-field' },
+      icon('search'),
+      h('input', {
+        type: 'search',
+        placeholder: 'Search by topic or keyword',
+        'aria-label': 'Search scenarios',
+        '.value': this.#query,
+        oninput: (/** @type {any} */ event) => {
+          this.#query = event.currentTarget.value
+          this.refresh()
+        },
+        // Browsers limit the rate of history updates, so the URL does not follow every keystroke.
+        onchange: () => history.replaceState(history.state, '', catalogUrl(readLocation().tab, this.#query)),
+      }),
+    )
+  }
+
+  /** @param {ScenarioCard[]|null} found  the search results, or null without a search */
+  #renderStatus(found) {
+    const matches = found?.length
+      ? `${found.length} of ${this.#cards?.length} scenarios`
+      : found && `No scenario matches “${this.#query.trim()}”. Try a topic such as “election” or “snapshot”.`
+    return h(
+      'p',
+      { class: 'catalog-status muted', role: 'status', key: 'status' },
+      this.#loadError
+        ? [this.#loadError, ' ', h('button', { class: 'link', onclick: () => void this.#loadScenarios() }, 'Try again')]
+        : this.#cards
+          ? matches
+          : 'Loading…',
+    )
   }
 
   /**
-   * Summarizes the user's progress in a catalog group, or returns '' if nothing in it is completed.
-   * @param {ScenarioCard[]} cards
-   * @param {number} groupIndex
+   * Renders a group's heading and progress beside some of its cards.
+   * @param {CardGroup} group
+   * @param {ScenarioCard[]} shown
    */
-  #progressSummary(cards, groupIndex) {
-    const groupCards = cards.filter(card => groupIndexOf(card) === groupIndex)
-    const done = groupCards.filter(card => this.progress[card.name]?.done)
-    const earned = done.reduce((sum, card) => sum + (this.progress[card.name].stars ?? 0), 0)
-    if (done.length === 0) return ''
-    return ` ${done.length} of ${groupCards.length} completed${earned ? `, ${earned} ${earned === 1 ? 'star' : 'stars'}` : ''}.`
+  #renderShelf({ tab, title, about, cards }, shown) {
+    const done = cards.filter(card => this.#progress[card.name]?.done).length
+    const stars = cards.reduce((sum, card) => sum + (this.#progress[card.name]?.stars ?? 0), 0)
+    return (
+      shown.length > 0 &&
+      h(
+        'section',
+        { class: 'catalog-group', key: `${tab.id} ${title}` },
+        h(
+          'div',
+          { class: 'catalog-heading' },
+          h('h2', null, title),
+          h('p', { class: 'muted' }, about),
+          h('div', { class: 'catalog-meter', style: { '--fraction': String(done / cards.length) } }),
+          h(
+            'p',
+            { class: 'catalog-count muted' },
+            `${done} of ${cards.length} ${tab.doneLabel}`,
+            stars > 0 && `, ${stars}\u00a0${stars === 1 ? 'star' : 'stars'}`,
+          ),
+        ),
+        h(
+          'ul',
+          { class: 'cards' },
+          shown.map(card => this.#renderCard(card)),
+        ),
+      )
+    )
   }
 
   /** @param {ScenarioCard} card */
   #renderCard(card) {
-    const { done, stars: earned, answers = {} } = this.progress[card.name] ?? {}
-    const right = Object.values(answers).filter(Boolean).length
+    const progress = this.#progress[card.name]
+    const position = isStarted(progress) ? progress.position : undefined
+    const href = formatRoute({ page: 'scenario', name: card.name }) + (position ? `?step=${position.step}` : '')
     return h(
       'li',
-      { key: card.name, class: `card ${done ? 'done' : ''}` },
-      card.path && h('span', { class: 'card-number', 'aria-hidden': 'true' }, done ? '✓' : card.path),
+      { key: card.name, class: `card surface-card ${card === this.#next ? 'next' : ''}` },
       h(
-        'h4',
-        { class: 'card-title' },
-        h(
-          'button',
-          {
-            class: 'card-open',
-            'aria-busy': this.openingScenario === card.name ? 'true' : null,
-            onclick: () => void this.#openScenario(card.name),
-          },
-          card.title,
-        ),
+        'div',
+        { class: 'card-picture' },
+        card.thumbnail ? renderThumbnail(card.thumbnail) : icon('deviation'),
+        card.grade && h('span', { class: 'card-difficulty' }, difficultyLabel(card.grade)),
+        position && h('span', { class: 'card-position', style: { '--fraction': `${position.step / position.total}` } }),
       ),
-      card.mistakes
-        ? this.#renderErrors(card)
-        : h('p', { class: 'small card-description' }, renderInline(card.about, card)),
-      card.sections.some(Boolean) &&
-        h(
-          'ol',
-          { class: 'card-sections small muted' },
-          card.sections.slice(0, 4).map(title => h('li', null, title)),
-          card.sections.length > 4 && h('li', null, `and ${card.sections.length - 4} more`),
-        ),
       h(
-        'p',
-        { class: 'card-footer small muted' },
-        earned ? starRating(earned) : card.grade && h('span', null, difficultyLabel(card.grade)),
-        done && h('span', { class: 'success' }, 'completed'),
-        card.questions &&
-          h(
-            'span',
-            null,
-            right
-              ? `${right} of ${card.questions} correct`
-              : `${card.questions} ${card.questions === 1 ? 'question' : 'questions'}`,
-          ),
-        card.nodes > 0 && h('span', null, `${card.nodes} ${card.nodes === 1 ? 'node' : 'nodes'}`),
-        card.profile && card.profile !== 'paper' && h('span', null, card.profile),
-        (card.tags ?? []).map(tag => h('span', { class: 'chip' }, tag)),
+        'div',
+        { class: 'card-text' },
+        h(
+          'h3',
+          { class: 'card-title' },
+          card.path && h('span', { class: 'card-number' }, `${card.path} `),
+          h('a', { href }, card.title),
+        ),
+        this.#renderCardStatus(card),
+        card.mistakes
+          ? this.#renderErrors(card)
+          : h('p', { class: 'card-summary' }, card.summary ?? renderInline(card.about, card)),
       ),
     )
+  }
+
+  /** @param {ScenarioCard} card */
+  #renderCardStatus(card) {
+    const progress = this.#progress[card.name]
+    const { done, stars, answers = {} } = progress ?? {}
+    if (stars !== undefined) return starRating(stars)
+    if (!done) {
+      const label = isStarted(progress) ? 'Continue' : card === this.#next && 'Start'
+      return label && h('span', { class: 'card-action' }, label)
+    }
+    const correct = Object.values(answers).filter(Boolean).length
+    const label = card.questions ? `Completed, ${correct} of ${card.questions} correct` : 'Completed'
+    return h('span', { class: 'card-done', role: 'img', 'aria-label': label, title: label }, icon('check'))
   }
 
   /** Renders the errors that prevent a local scenario from running. @param {ScenarioCard} card */
@@ -236,20 +266,75 @@ class Catalog extends Component {
     const saved = this.state.localScenarios?.scenarios.find(scenario => scenario.name === name)
     return h(
       'div',
-      { class: 'small warn' },
+      { class: 'card-errors small warn' },
       saved ? renderErrorList(saved) : 'This scenario has errors and cannot run.',
     )
   }
 
-  /** @param {string} name */
-  async #openScenario(name) {
-    if (this.openingScenario) return
-    if (this.cards?.find(card => card.name === name)?.mistakes) return navigate({ page: 'scenario', name })
-    this.openingScenario = name
-    this.refresh()
-    await this.app.startSession({ scenario: name })
-    this.openingScenario = ''
-    this.refresh()
+  #renderFooter() {
+    const classes = Object.entries(loadAllClassKeys()).reverse().slice(0, MAX_CLASS_LINKS)
+    const save = () => download(new Blob([exportProgress()], { type: 'application/json' }), 'raftplay-progress.json')
+    const chooseFile = () => /** @type {HTMLElement} */ (this.querySelector('input[type="file"]')).click()
+    return h(
+      'div',
+      { class: 'catalog-footer', key: 'footer' },
+      h('p', { class: 'muted' }, 'Your progress is saved in this browser.'),
+      h('button', { class: 'btn', onclick: save }, 'Export progress'),
+      h('button', { class: 'btn', onclick: chooseFile }, 'Import progress'),
+      h('input', {
+        type: 'file',
+        accept: '.json,application/json',
+        hidden: true,
+        onchange: (/** @type {any} */ event) => void this.#importFile(event.currentTarget),
+      }),
+      h('a', { class: 'btn catalog-write', href: '#/write' }, icon('plus'), 'Write a scenario'),
+      classes.length > 0 &&
+        h(
+          'p',
+          { class: 'catalog-classes' },
+          'Your classes: ',
+          classes.map(([code, { title }]) => h('a', { key: code, href: `#/class/${code}` }, title || code)),
+        ),
+    )
+  }
+
+  /** @param {HTMLInputElement} input */
+  async #importFile(input) {
+    const file = input.files?.[0]
+    if (!file) return
+    try {
+      if (file.size > MAX_PROGRESS_FILE_BYTES) throw new Error('The file is too large to be a progress file.')
+      const changed = importProgress(await file.text())
+      this.app.showToast(
+        changed > 0
+          ? `Imported your progress in ${changed} ${changed === 1 ? 'scenario' : 'scenarios'}.`
+          : 'This browser already has all the progress in that file.',
+      )
+      this.#progress = readProgress().progress
+      this.refresh()
+    } catch (error) {
+      this.app.showToast(`Could not import ${file.name}. ${/** @type {Error} */ (error).message}`, 'warn')
+    }
+    input.value = '' // Otherwise, choosing the same file again would not fire a change event.
   }
 }
 defineComponent('rp-catalog', Catalog)
+
+/**
+ * @param {(CatalogTab & {cards: ScenarioCard[]})[]} tabs
+ * @param {string|null} current  the current tab's ID, '' for the overview, or null during a search of all tabs
+ */
+function renderTabs(tabs, current) {
+  return h(
+    'nav',
+    { class: 'tabs', 'aria-label': 'Catalog' },
+    [{ id: '', title: 'Overview', cards: null }, ...tabs].map(({ id, title, cards }) =>
+      h(
+        'a',
+        { class: 'tab', key: id, href: catalogUrl(id), 'aria-current': id === current ? 'page' : null },
+        title,
+        cards && [' ', h('small', null, cards.length)],
+      ),
+    ),
+  )
+}

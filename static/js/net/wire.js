@@ -32,7 +32,14 @@
  */
 
 /**
- * @typedef {{name: string, title: string, summary?: string, about: string, markdown?: MarkdownTrees, tags?: string[], nodes: number, profile: string, sections: string[], happens: string[], questions?: number, grade?: number, path?: number, own?: boolean, private?: boolean, mistakes?: number}} ScenarioCard  A scenario's entry in the catalog. `happens` lists the notes and event kinds in its run, `questions` counts its questions, `grade` is its challenge's difficulty, `path` is its position in the lesson sequence, `own` marks a local scenario, `private` marks a challenge with a private solution, and `mistakes` counts the errors that prevent it from running.
+ * @typedef {{name: string, title: string, summary?: string, about: string, markdown?: MarkdownTrees, tags?: string[], nodes: number, profile: string, sections: string[], happens: string[], questions?: number, grade?: number, challengeNumber?: number, thumbnail?: Thumbnail, path?: number, own?: boolean, private?: boolean, mistakes?: number}} ScenarioCard  A scenario's entry in the catalog. `happens` lists the notes and event kinds in its run, `questions` counts its questions, `grade` is its challenge's difficulty, `challengeNumber` and `path` are its position in the sequence of challenges or lessons, `own` marks a local scenario, `private` marks a challenge with a private solution, and `mistakes` counts the errors that prevent it from running.
+ */
+/**
+ * One moment of a scenario's run, for its card. The fields are described under Thumbnail in web/openapi.yaml.
+ * @typedef {object} Thumbnail
+ * @property {'ring'|'logs'|'sequence'} kind
+ * @property {{role: number, term: number, down?: boolean, cutOff?: boolean, log?: number[], committed?: number, roleSince?: number}[]} nodes
+ * @property {{from: number, to: number, type: import('../model/schema.js').MessageType, lost?: boolean}[]} [arrows]
  */
 /**
  * @typedef {{name: string, file: string, saved: string, mistakes: ParseError[]}} LocalScenario  A local scenario file. `saved` is a token that changes whenever the file's content changes.
