@@ -207,9 +207,14 @@ func (a *analysis) analyzeLeaderCompleteness(v check.Violation) account {
 	}
 	e := a.electionOf(v.Nodes[0], v.Related[1])
 	elected := a.say(e.seq, "%s becomes leader of term %d without %s. Its log %s.", e.node, e.term, x, describeAbsence(a.logWhenElected(e), x))
+	// The excerpt must agree with the evidence, so it omits the entries that the winner appended on taking office.
+	winner := e.state
+	if before := a.previous(winner); before.seq > 0 && before.log == a.logWhenElected(e) {
+		winner = before
+	}
 	return account{
 		evidence: []Statement{a.describeCommit(c), a.describeSuccess(x, v.Event), elected},
-		logs:     []LogExcerpt{excerpt(s, x.index), excerpt(e.state, x.index)},
+		logs:     []LogExcerpt{excerpt(s, x.index), excerpt(winner, x.index)},
 		events:   []Statement{a.describeIncompleteLeader(e, x), a.describeCommit(c), a.describeCreation(x)},
 		misstep:  a.traceIncompleteLeader(c, e),
 	}

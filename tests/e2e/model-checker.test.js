@@ -2,22 +2,22 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
-import { chromiumTest } from './harness.js'
+import { chromiumTest, createSession } from './harness.js'
 
 chromiumTest(
   'the model checker finds, explains and replays a shortest trace, using only the keyboard',
   async openPage => {
     const app = await openPage()
     const { page } = app
-    await app.openPanel('Checker')
+    await app.button('All invariants hold').press('Enter')
     await page.getByLabel('Can this happen?').selectOption('a command is removed')
     await app.button('Run model checker').press('Enter')
-    await app.waitForText('Yes. Shortest trace: 9 steps')
+    await app.waitForText('This can happen in 9 steps')
     await page.getByText('Why is each step needed?').press('Enter')
     await app.waitForText('N-1 is elected without a vote from N-3')
     await assertAccessible(app, 'model checker result')
     await app.button('Replay trace').press('Enter')
-    await app.button(/^branch Found: 9 steps/).waitFor()
+    await app.button(/Found: 9 steps/).first().waitFor()
     await app.waitForText(/^4 · N-2 overwrites conflicting entries in N-1's log/)
     const { at, of } = await app.position()
     assert.ok(at > of - 5, `the cursor should be near the end of the trace, but is at event ${at} of ${of}`)
@@ -26,7 +26,7 @@ chromiumTest(
     await app.waitForRole(1, 'candidate', 1)
 
     await page.getByLabel('Can this happen?').selectOption('Log Matching') // this search runs long enough to be paused
-    await app.button('large').press('Enter')
+    await app.button('Large').press('Enter')
     await app.button('Run model checker').press('Enter')
     await app.button('Pause').press('Enter')
     await app.waitForText(/^Paused at depth \d+/)
@@ -40,9 +40,9 @@ chromiumTest(
     await app.waitForText(/^Canceled/) // a late second click on Cancel must not start a new search
 
     const timeouts = page.getByLabel('election timeouts')
-    await page.getByText('Custom bounds').press('Enter')
+    await page.getByText('Advanced options').press('Enter')
     await timeouts.fill('99')
-    await page.getByText('Custom bounds').press('Enter')
+    await page.getByText('Advanced options').press('Enter')
     await app.button('Run model checker').press('Enter')
     await app.eventually(async () =>
       assert.ok(await app.isFocused(timeouts), 'the invalid field should be revealed and focused'),
@@ -68,13 +68,40 @@ chromiumTest(
     })
     const { session, viewKey } = await response.json()
     const app = await openPage({ viewport: { width: 390, height: 844 } }, `${server.url}/#/s/${session}/${viewKey}`)
-    await app.openPanel('Scenario')
-    await app.button('Find a counterexample').click()
-    await app.waitForText('Yes. Shortest trace: 6 steps')
+    await app.runCommand('Find a counterexample')
+    await app.waitForText('Election Safety is violated in 6 steps')
     await app.button(/^Next trace \(1 of \d\)$/).waitFor()
     await assertAccessible(app, 'model checker result on a phone')
-    await app.button('Replay trace').click()
-    await app.waitForRole(3, 'leader', 1)
-    await app.page.getByRole('tab', { name: /^Rules.*violated invariants/ }).waitFor()
+    await app.button('Show the counterexample').click()
+    await app.page.getByRole('article', { name: /^Election Safety is violated/ }).waitFor()
+  },
+)
+
+chromiumTest(
+  'a counterexample is red and opens the violation card, and a search without one states its bounds',
+  async (openPage, server) => {
+    const app = await openPage({}, await createSession(server, { config: { rules: { votesOncePerTerm: false } } }))
+    const { page } = app
+    await app.button('All invariants hold').click()
+    assert.equal(await page.getByLabel('election timeouts').isVisible(), false, 'advanced options start collapsed')
+    await app.button('Run model checker').click()
+    const heading = page.getByRole('heading', { name: 'Election Safety is violated in 6 steps' })
+    const [red, green] = await heading.evaluate(element => getComputedStyle(element).color.match(/\d+/g)?.map(Number) ?? [])
+    assert.ok(red > 2 * green, `the heading should be red, but has red ${red} and green ${green}`)
+    await app.button('Show the counterexample').click()
+    await app.button('Back to the result').click()
+    await app.button(/^Next trace/).click()
+    await app.button(/Found: 6 steps \(2 of/).waitFor()
+    await app.button('Replay with the rule on').click()
+
+    await app.button('All invariants hold').click()
+    await app.button('Run model checker').click()
+    await app.waitForText('No violation within these bounds')
+    await app.waitForText(/^Bounds: 3 nodes, 2 election timeouts, .*starting from the beginning\.$/)
+
+    await page.getByText('Advanced options').click()
+    await page.getByLabel('Ask about node').selectOption('N-2')
+    await page.getByLabel('and its log entry').fill('1')
+    await app.button('entry 1 of N-2 is removed').waitFor()
   },
 )

@@ -45,7 +45,16 @@ async function idleTenSeconds(page) {
 /** The limit for the first load of the main page, including headers and the session's first events. */
 const FIRST_LOAD = { requests: 20, bytes: 200_000 }
 
-chromiumTest('the first page load takes at most 20 requests and 200 KB, even after ten seconds', openPage =>
+chromiumTest('the home page takes at most 20 requests and 200 KB, even after ten seconds', openPage =>
+  withCountingProxy(async (address, proxy) => {
+    const app = await openPage({}, `${address}/`, installClock)
+    await app.button('Play the cluster').click()
+    await idleTenSeconds(app.page)
+    assertWithinBudget(proxy, FIRST_LOAD, 'the home page')
+  }),
+)
+
+chromiumTest('the first load of the playground takes at most 20 requests and 200 KB, even after ten seconds', openPage =>
   withCountingProxy(async (address, proxy) => {
     const app = await openPage({}, `${address}/#/new?view=both`, installClock)
     await app.waitForRole(1, 'follower', 0)
@@ -64,7 +73,7 @@ chromiumTest('the first click works as soon as the diagram appears and loads no 
     await app.waitForRole(1, 'follower', 0)
     const assets = () => proxy.requests.filter(path => path.startsWith('/v/'))
     const loaded = assets()
-    await app.chooseNodeAction(1, 'Time out')
+    await app.button('Time out N-1 to start an election').click()
     await app.messageHandle('vote request from N-1 to N-2, pending').waitFor()
     assert.deepEqual(assets(), loaded)
     assertWithinBudget(proxy, FIRST_LOAD, 'after the first click')
@@ -105,25 +114,27 @@ chromiumTest('an embed loads with at most 10 requests and 80 KB, and makes no re
 chromiumTest(
   'a panel that is opened before its code has loaded renders the same as one opened afterward',
   async (openPage, sharedServer) => {
-    const address = await createSession(sharedServer, { scenario: 'first-election' })
-    for (const name of ['Table', 'Rules', 'Checker']) {
+    const address = await createSession(sharedServer, {})
+    for (const name of /** @type {const} */ (['table', 'search'])) {
       let release = () => {}
       const held = new Promise(resolve => (release = () => resolve(null)))
       const app = await openPage({ viewport: { width: 390, height: 844 } }, address, async page => {
         await page.route(/\/v\/tools-.*\.js/, route => held.then(() => route.continue()))
       })
-      const panel = app.page.getByRole('tabpanel', { name })
+      const panel = app.page.locator('#panel')
+      const openPanel = () =>
+        app.page.locator('rp-screen').evaluate((screen, name) => /** @type {any} */ (screen).app.showPanel(name), name)
       const shown = async () => {
-        await panel.locator('h2.visually-hidden + :not(:empty)').waitFor()
+        await panel.getByRole('heading').first().waitFor()
         return panel.ariaSnapshot()
       }
       await app.waitForRole(1, 'follower', 0)
-      await app.openPanel(name)
+      await openPanel()
       await panel.locator(':not(:defined)').waitFor({ state: 'attached' })
       release()
       const early = await shown()
       await app.button('Close the panel').click()
-      await app.openPanel(name)
+      await openPanel()
       assert.equal(early, await shown())
     }
   },

@@ -8,7 +8,7 @@ import { replayWithRule } from './replay-button.js'
 import { renderLogEvidence } from './violation-logs.js'
 import { modelCheckerBranches } from '../app/branches.js'
 import { formatRoute } from '../app/route.js'
-import { listKeyEvents } from '../app/violations.js'
+import { listKeyEvents, listViolationsThrough } from '../app/violations.js'
 import { toSentence } from '../model/format.js'
 import { nodeName } from '../model/names.js'
 import { LESSONS } from '../model/schema-lessons.js'
@@ -53,8 +53,9 @@ class ViolationCard extends Component {
         h(
           'div',
           { class: 'finding-body', tabindex: 0, role: 'group', 'aria-label': 'Explanation' },
+          this.#renderSearchLink(),
           explanation ? this.#renderExplanation(explanation) : this.#renderUnexplained(violation),
-          this.#renderRelated(invariant),
+          this.#renderOtherViolations(invariant),
         ),
         explanation && renderRule(explanation.cause),
         this.#renderActions(violation),
@@ -119,31 +120,35 @@ class ViolationCard extends Component {
     ]
   }
 
-  /** Renders the links to the run's other violations and to the search that found the run. @param {string} shown */
-  #renderRelated(shown) {
+  /** Renders the link back to the model checker, if it found the displayed run. */
+  #renderSearchLink() {
     const { branch } = this.app.store
-    const others = branch?.info.violations?.filter(({ invariant }) => invariant !== shown) ?? []
-    return [
-      others.length > 0 &&
-        h(
-          'p',
-          { class: 'violation-related', key: 'others' },
-          'Also violated in this run: ',
-          others.map(({ invariant, event }, i) => [
-            i > 0 && ', ',
-            h('button', { class: 'link', onclick: () => this.app.explainViolation(invariant) }, invariant),
-            ` (event ${event})`,
-          ]),
-        ),
-      branch &&
-        modelCheckerBranches.has(branch) &&
-        h(
-          'p',
-          { class: 'violation-related', key: 'search' },
-          'The model checker found this run. ',
-          h('button', { class: 'link', onclick: () => this.app.showPanel('search') }, 'Back to the result'),
-        ),
-    ]
+    if (!branch || !modelCheckerBranches.has(branch) || this.state.scenario?.challenge) return null
+    return h(
+      'p',
+      { class: 'violation-related', key: 'search' },
+      'Found by the model checker. ',
+      h('button', { class: 'link', onclick: () => this.app.showPanel('search') }, 'Back to the result'),
+    )
+  }
+
+  /** @param {string} shown  The invariant on the card. */
+  #renderOtherViolations(shown) {
+    const { branch, view } = this.app.store
+    // The player must not reveal what happens after the current step.
+    const violations = branch && listViolationsThrough(branch, view.sessionScreen === 'player' ? view.cursor : Infinity)
+    const others = violations?.filter(({ invariant }) => invariant !== shown)
+    if (!others?.length) return null
+    return h(
+      'p',
+      { class: 'violation-related', key: 'others' },
+      'Also violated in this run: ',
+      others.map(({ invariant, event }, i) => [
+        i > 0 && ', ',
+        h('button', { class: 'link', onclick: () => this.app.explainViolation(invariant) }, invariant),
+        ` (event ${event})`,
+      ]),
+    )
   }
 
   /** @param {ShownViolation} violation */

@@ -113,7 +113,7 @@ class ModelCheckerPanel extends Component {
           `${describeEstimate(states)}.`,
         ),
         this.#renderAdvancedOptions(state, targetNode || 1, index),
-        h('div', { class: 'row search-buttons' }, renderSearchButtons(searchState)),
+        h('div', { class: 'row' }, renderSearchButtons(searchState)),
       ),
       renderSearchResult(this.app, searchState),
     ]

@@ -1,52 +1,102 @@
-// Tests the intro and a new user's first steps, with the mouse and with the keyboard.
+// Tests the home page and a new user's first steps, with the mouse and with the keyboard.
 
 import assert from 'node:assert/strict'
+import { assertAccessible } from './axe.js'
 import { chromiumTest, crossBrowserTest } from './harness.js'
 
 const FRESH = { fresh: true }
 
+/** @param {import('./app-page.js').AppPage} app @param {string} name */
+const link = (app, name) => app.page.getByRole('link', { name })
+
+chromiumTest(
+  'the home cluster elects a leader, commits, fails over and repeats without a click or a session',
+  async openPage => {
+    /** @type {string[]} */
+    const requests = []
+    const app = await openPage({ reducedMotion: 'no-preference' }, undefined, async page => {
+      page.on('request', request => requests.push(`${request.method()} ${new URL(request.url()).pathname}`))
+      await page.clock.install()
+      await page.clock.pauseAt(Date.now() + 60_000)
+    })
+    const narration = app.page.locator('.home-narration')
+    /** Advances the clock until the narration contains `text`, and returns the milliseconds that passed. @param {string} text */
+    const playUntil = async text => {
+      for (let ms = 0; ms < 20_000; ms += 400) {
+        if ((await narration.innerText()).includes(text)) return ms
+        await app.page.clock.fastForward(400)
+      }
+      assert.fail(`the narration never said "${text}"`)
+    }
+    assert.ok((await playUntil('N-3 is the leader.')) < 5000)
+    await app.button('Pause the cluster').press('Enter')
+    for (let i = 0; i < 12; i++) await app.page.clock.fastForward(500)
+    assert.match(await narration.innerText(), /N-3 is the leader/)
+    await app.button('Play the cluster').press('Enter')
+    for (const text of ['is committed', 'N-3 crashed', 'is the new leader', 'no leader yet']) await playUntil(text)
+    assert.deepEqual(
+      requests.filter(request => !request.startsWith('GET ') || request.includes('/api/sessions')),
+      [],
+    )
+  },
+  FRESH,
+)
+
+for (const viewport of [
+  { width: 1366, height: 657 },
+  { width: 390, height: 844 },
+])
+  chromiumTest(
+    `with reduced motion, the home page is paused and fits in ${viewport.width} by ${viewport.height}`,
+    async openPage => {
+      const app = await openPage({ viewport })
+      await app.button('Play the cluster').waitFor()
+      await app.waitForText('It needs one more vote.')
+      const controls = app.page.locator('rp-home :is(a, button, input, select, summary):not([inert] *)')
+      assert.ok((await controls.count()) <= 12)
+      const overflow = await app.page
+        .locator('rp-home')
+        .evaluate(home => [home.scrollWidth - home.clientWidth, home.scrollHeight - home.clientHeight])
+      assert.deepEqual(overflow, [0, 0])
+      await assertAccessible(app, 'home page')
+    },
+    FRESH,
+  )
+
 crossBrowserTest(
-  'a first-time user watches an election, answers a question, and sends a command',
+  'the home page starts the first lesson, and continues it for a returning student',
   async openPage => {
     const app = await openPage()
-    await app.button('Start').click()
-    await app.waitForText('N-3 times out first, so it starts an election.')
-    await app.button(/^Why /).click()
-    await app.waitForText('Because its election timer expired before a message from a leader reset it')
-    await app.button('Continue').click()
-    await app.waitForText('There are five nodes. How many votes does N-3 need to win?')
-    await app.page.getByRole('button', { name: 'Three', exact: true }).click()
-    await app.button('Check answer').click()
-    await app.waitForText('Correct: “Three”')
-    await app.button('See it happen').click()
-    await app.waitForText('N-3 has three of five votes, a majority, so it leads term 1.')
-    await app.button('Continue').click()
-    await app.button('Try it yourself').click()
-    await app.waitForRole(3, 'leader', 1)
-    await app.sendCommand(3, 'set color green')
-    await app.eventually(async () => {
-      await app.button('Deliver all').click()
-      assert.ok((await app.diagram.getByText('color = green').count()) > 0, 'the client should receive its response')
+    await link(app, 'Start the first lesson').click()
+    await app.page.locator('rp-player').getByText('Why Raft needs a leader').first().waitFor()
+    await app.page.evaluate(() => {
+      localStorage.setItem('raftplay.progress', JSON.stringify({ 'why-a-leader': { done: true } }))
+      location.hash = '#/'
     })
+    assert.equal(await link(app, 'Continue with lesson 2').getAttribute('href'), '#/scenario/first-election')
   },
   FRESH,
 )
 
 chromiumTest(
-  'the intro plays automatically, pauses at key events, and creates no session until the user takes over',
+  'the home page leads to the docs, Learn, the playground and classes',
   async openPage => {
-    /** @type {string[]} */
-    const sessions = []
-    const app = await openPage({ reducedMotion: 'no-preference' }, undefined, async page => {
-      page.on('request', request => {
-        if (request.url().includes('/api/sessions')) sessions.push(request.method())
-      })
-    })
-    await app.button('Continue').waitFor()
-    assert.deepEqual(sessions, [])
-    await app.button('Skip the intro').click()
-    await app.waitForRole(3, 'leader', 1)
-    assert.ok(sessions.length > 0)
+    const app = await openPage()
+    await app.button('Docs').click()
+    await app.dialog.getByText('Glossary').waitFor()
+    await app.page.keyboard.press('Escape')
+    const screens = {
+      Learn: 'rp-catalog main',
+      Playground: 'rp-playground main',
+      Teach: 'rp-new-class',
+      'Join a class': 'rp-class-code-form',
+    }
+    for (const [name, screen] of Object.entries(screens)) {
+      await app.page.locator('rp-home').getByRole('link', { name }).click()
+      await app.page.locator(screen).waitFor()
+      await app.page.goBack()
+    }
+    await app.button('Play the cluster').waitFor()
   },
   FRESH,
 )

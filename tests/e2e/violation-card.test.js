@@ -1,0 +1,106 @@
+// Tests the violation card in live runs, shared links and recordings.
+
+import assert from 'node:assert/strict'
+import { assertAccessible } from './axe.js'
+import { chromiumTest, createSession, crossBrowserTest } from './harness.js'
+
+/** @typedef {import('./app-page.js').AppPage} AppPage */
+/** @typedef {import('./server.js').TestServer} TestServer */
+
+const LAPTOP = { width: 1366, height: 657 }
+
+/** Locates the card of a violation. @param {AppPage} app @param {string} invariant */
+const cardOf = (app, invariant) => app.page.getByRole('article', { name: new RegExp(`^${invariant} is violated`) })
+
+/** Returns the URL of a shared link to the last event of a scenario. @param {TestServer} server @param {string} name */
+async function linkToScenario({ url }, name) {
+  const { link } = await (await fetch(`${url}/api/scenarios/${name}/run`)).json()
+  return `${url}/#/r/${link}`
+}
+
+/** Asserts that an element is completely inside the window. @param {import('playwright-core').Locator} locator */
+async function assertInView(locator) {
+  const visible = await locator.evaluate(element => {
+    const { left, top, right, bottom } = element.getBoundingClientRect()
+    const x = (left + right) / 2
+    return [top + 2, bottom - 2].every(y => element.contains(document.elementFromPoint(x, y)))
+  })
+  assert.ok(visible, `${locator} should be visible without scrolling`)
+}
+
+crossBrowserTest('a violation in a live run opens the card, and the replay with the rule on is safe', async (openPage, server) => {
+  const config = { rules: { electionNeedsMajority: false } }
+  const app = await openPage({ viewport: LAPTOP }, await createSession(server, { config }))
+  await app.chooseNodeAction(1, 'Time out')
+  await app.waitForRole(1, 'leader', 1)
+  await app.nodeHeader(2).press('t')
+  const card = cardOf(app, 'Election Safety')
+  await card.getByRole('alert').getByText('At most one leader can be elected in a given term.').waitFor()
+  await card.getByText('Raft paper, §5.2').waitFor()
+  assert.match(
+    await card.innerText(),
+    /Evidence[^]*N-2 also becomes leader of term 1[^]*Root cause[^]*Require a majority to win an election[^]*Off/,
+  )
+  assert.equal(await card.getByRole('link', { name: 'Open the lesson' }).getAttribute('href'), '#/scenario/first-election')
+  await assertAccessible(app, 'violation card')
+
+  await app.button('Replay with the rule on').press('Enter')
+  await app.button('All invariants hold').waitFor()
+  await app.waitForRole(2, 'candidate', 1)
+  assert.equal(await card.count(), 0)
+})
+
+for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width: 390, height: 844 } }))
+  chromiumTest(`a shared violation shows its logs and key events on a ${device}`, async (openPage, server) => {
+    const app = await openPage({ viewport }, await linkToScenario(server, 'commitsOwnTermOnly'))
+    await app.waitForRole(1, 'follower', 0)
+    await app.page.keyboard.press('End')
+    const card = cardOf(app, 'Leader Completeness')
+    await card.getByRole('row', { name: /^N-1 .* term 1 no-op term 1 set x 1$/ }).waitFor()
+    await card.getByRole('row', { name: /^N-5 .* term 2 no-op ?, conflicting entry$/ }).waitFor()
+    await assertInView(app.button('Replay with the rule on'))
+    if (device === 'laptop') await assertInView(card.locator('.violation-rule'))
+    else await assertAccessible(app, 'violation card on a phone')
+
+    const keyEventCount = () => app.diagram.evaluate(diagram => /** @type {any} */ (diagram).model.keyEvents?.length)
+    assert.equal(await keyEventCount(), 5)
+    await app.button('All steps').click()
+    assert.equal(await keyEventCount(), undefined)
+    await app.button('Key events').click()
+    assert.equal(await keyEventCount(), 5)
+
+    await card.getByText('What happened, in 5 key events').click()
+    await card.getByRole('button', { name: /key event 3 N-1, the leader of term 3, commits/ }).click()
+    await app.waitForRole(1, 'leader', 3)
+    await app.button('Close the violation card').click()
+    await app.button('Key events').waitFor({ state: 'detached' })
+    assert.equal(await keyEventCount(), undefined)
+  })
+
+chromiumTest('a wiped disk is a cause without a rule, and each violation of a run has its own card', async (openPage, server) => {
+  const steps = `isolate: N-3, timeout: N-1, drain, request: {node: N-1, command: set x 1}, drain, crash: N-1, crash: N-2,
+    wipe: N-2, restart: N-2, heal, timeout: N-3, drain, timeout: N-3, drain`
+  const app = await openPage({}, await createSession(server, { source: `title: Wipe\nsteps: [${steps}]\n` }))
+  await app.skipAll()
+  const first = cardOf(app, 'Leader Completeness')
+  await first.getByText(/Raft assumes that a disk never loses data/).waitFor()
+  assert.equal(await first.getByText(/The rule that|Replay with/).count(), 0)
+  await first.getByRole('button', { name: 'State Machine Safety' }).click()
+  await cardOf(app, 'State Machine Safety').getByRole('button', { name: 'Rewind to before the cause' }).click()
+  await app.waitForRole(2, 'down', 1)
+  assert.equal(await app.page.getByRole('article').count(), 0)
+})
+
+chromiumTest('an exported HTML file opens the card without the buttons that need a server', async (openPage, server) => {
+  const live = await openPage({}, await linkToScenario(server, 'votesOncePerTerm'))
+  await live.waitForRole(1, 'follower', 0)
+  const body = await live.export('html')
+  const app = await openPage({}, `${server.url}/handout.html`, async page => {
+    await page.route('**/handout.html', route => route.fulfill({ body, contentType: 'text/html' }))
+  })
+  await app.button('Play').waitFor()
+  await app.page.keyboard.press('End')
+  const card = cardOf(app, 'Election Safety')
+  await card.getByText('Vote once per term').waitFor()
+  assert.equal(await card.getByText(/Replay with|Open the lesson/).count(), 0)
+})
