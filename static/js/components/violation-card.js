@@ -217,7 +217,7 @@ function renderRule({ rule, node = 0 }) {
       h(
         'p',
         { class: 'grow' },
-        h('b', null, RULES.find(known => known.name === name)?.does),
+        h('b', null, RULES.find(known => known.name === name)?.title),
         h('span', { class: 'small muted' }, formatSource(section)),
       ),
       h('strong', null, enable ? 'Off' : 'On', overridden && ` for ${nodeName(node)}`),
