@@ -30,7 +30,8 @@ type Explanation struct {
 	Event      int    `json:"event"`      // Event is the event that violated the invariant.
 	// Evidence lists the facts that together contradict the invariant, in order.
 	Evidence []Statement `json:"evidence"`
-	// Logs shows the conflicting parts of two logs, if the evidence is about a log entry.
+	// Logs shows the conflicting parts of two logs, if the evidence is about a log entry. The last
+	// excerpt is the log that violates the invariant.
 	Logs  []LogExcerpt `json:"logs,omitempty"`
 	Cause Cause        `json:"cause"`
 	// KeyEvents tells the story of the violation in three to six events, in order. It includes the

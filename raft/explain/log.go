@@ -34,7 +34,7 @@ func (a *analysis) analyzeLogMatching(v check.Violation) account {
 			a.say(v.Event, "%s and %s both have an entry of term %d at index %d.", s.node, other.node, x.Term, at),
 			a.say(v.Event, "Their logs differ at index %d, where %s has %s and %s has %s.", differ, s.node, xFirst.withContent(), other.node, yFirst.withContent()),
 		},
-		logs:    []LogExcerpt{excerpt(s, at), excerpt(other, at)},
+		logs:    []LogExcerpt{excerpt(other, at), excerpt(s, at)},
 		events:  []Statement{a.describeCreation(xFirst), a.describeCreation(yFirst), a.describeCreation(y), a.describeCreation(x)},
 		misstep: a.traceMismatch(x, y),
 	}

@@ -17,7 +17,10 @@ chromiumTest(
     await app.waitForText('N-1 is elected without a vote from N-3')
     await assertAccessible(app, 'model checker result')
     await app.button('Replay trace').press('Enter')
-    await app.button(/Found: 9 steps/).first().waitFor()
+    await app
+      .button(/Found: 9 steps/)
+      .first()
+      .waitFor()
     await app.waitForText(/^4 · N-2 overwrites conflicting entries in N-1's log/)
     const { at, of } = await app.position()
     assert.ok(at > of - 5, `the cursor should be near the end of the trace, but is at event ${at} of ${of}`)
@@ -86,7 +89,9 @@ chromiumTest(
     assert.equal(await page.getByLabel('election timeouts').isVisible(), false, 'advanced options start collapsed')
     await app.button('Run model checker').click()
     const heading = page.getByRole('heading', { name: 'Election Safety is violated in 6 steps' })
-    const [red, green] = await heading.evaluate(element => getComputedStyle(element).color.match(/\d+/g)?.map(Number) ?? [])
+    const [red, green] = await heading.evaluate(
+      element => getComputedStyle(element).color.match(/\d+/g)?.map(Number) ?? [],
+    )
     assert.ok(red > 2 * green, `the heading should be red, but has red ${red} and green ${green}`)
     await app.button('Show the counterexample').click()
     await app.button('Back to the result').click()

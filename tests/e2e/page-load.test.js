@@ -54,17 +54,19 @@ chromiumTest('the home page takes at most 20 requests and 200 KB, even after ten
   }),
 )
 
-chromiumTest('the first load of the playground takes at most 20 requests and 200 KB, even after ten seconds', openPage =>
-  withCountingProxy(async (address, proxy) => {
-    const app = await openPage({}, `${address}/#/new?view=both`, installClock)
-    await app.waitForRole(1, 'follower', 0)
-    await idleTenSeconds(app.page)
-    assert.ok(
-      proxy.requests.some(path => path.includes('/live')),
-      'the page should have connected to its session',
-    )
-    assertWithinBudget(proxy, FIRST_LOAD, 'after ten seconds')
-  }),
+chromiumTest(
+  'the first load of the playground takes at most 20 requests and 200 KB, even after ten seconds',
+  openPage =>
+    withCountingProxy(async (address, proxy) => {
+      const app = await openPage({}, `${address}/#/new?view=both`, installClock)
+      await app.waitForRole(1, 'follower', 0)
+      await idleTenSeconds(app.page)
+      assert.ok(
+        proxy.requests.some(path => path.includes('/live')),
+        'the page should have connected to its session',
+      )
+      assertWithinBudget(proxy, FIRST_LOAD, 'after ten seconds')
+    }),
 )
 
 chromiumTest('the first click works as soon as the diagram appears and loads no more files', openPage =>

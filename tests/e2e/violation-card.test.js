@@ -28,27 +28,33 @@ async function assertInView(locator) {
   assert.ok(visible, `${locator} should be visible without scrolling`)
 }
 
-crossBrowserTest('a violation in a live run opens the card, and the replay with the rule on is safe', async (openPage, server) => {
-  const config = { rules: { electionNeedsMajority: false } }
-  const app = await openPage({ viewport: LAPTOP }, await createSession(server, { config }))
-  await app.chooseNodeAction(1, 'Time out')
-  await app.waitForRole(1, 'leader', 1)
-  await app.nodeHeader(2).press('t')
-  const card = cardOf(app, 'Election Safety')
-  await card.getByRole('alert').getByText('At most one leader can be elected in a given term.').waitFor()
-  await card.getByText('Raft paper, §5.2').waitFor()
-  assert.match(
-    await card.innerText(),
-    /Evidence[^]*N-2 also becomes leader of term 1[^]*Root cause[^]*Require a majority to win an election[^]*Off/,
-  )
-  assert.equal(await card.getByRole('link', { name: 'Open the lesson' }).getAttribute('href'), '#/scenario/first-election')
-  await assertAccessible(app, 'violation card')
+crossBrowserTest(
+  'a violation in a live run opens the card, and the replay with the rule on is safe',
+  async (openPage, server) => {
+    const config = { rules: { electionNeedsMajority: false } }
+    const app = await openPage({ viewport: LAPTOP }, await createSession(server, { config }))
+    await app.chooseNodeAction(1, 'Time out')
+    await app.waitForRole(1, 'leader', 1)
+    await app.nodeHeader(2).press('t')
+    const card = cardOf(app, 'Election Safety')
+    await card.getByRole('alert').getByText('At most one leader can be elected in a given term.').waitFor()
+    await card.getByText('Raft paper, §5.2').waitFor()
+    assert.match(
+      await card.innerText(),
+      /Evidence[^]*N-2 also becomes leader of term 1[^]*Root cause[^]*Require a majority to win an election[^]*Off/,
+    )
+    assert.equal(
+      await card.getByRole('link', { name: 'Open the lesson' }).getAttribute('href'),
+      '#/scenario/first-election',
+    )
+    await assertAccessible(app, 'violation card')
 
-  await app.button('Replay with the rule on').press('Enter')
-  await app.button('All invariants hold').waitFor()
-  await app.waitForRole(2, 'candidate', 1)
-  assert.equal(await card.count(), 0)
-})
+    await app.button('Replay with the rule on').press('Enter')
+    await app.button('All invariants hold').waitFor()
+    await app.waitForRole(2, 'candidate', 1)
+    assert.equal(await card.count(), 0)
+  },
+)
 
 for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width: 390, height: 844 } }))
   chromiumTest(`a shared violation shows its logs and key events on a ${device}`, async (openPage, server) => {
@@ -77,30 +83,36 @@ for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width
     assert.equal(await keyEventCount(), undefined)
   })
 
-chromiumTest('a wiped disk is a cause without a rule, and each violation of a run has its own card', async (openPage, server) => {
-  const steps = `isolate: N-3, timeout: N-1, drain, request: {node: N-1, command: set x 1}, drain, crash: N-1, crash: N-2,
+chromiumTest(
+  'a wiped disk is a cause without a rule, and each violation of a run has its own card',
+  async (openPage, server) => {
+    const steps = `isolate: N-3, timeout: N-1, drain, request: {node: N-1, command: set x 1}, drain, crash: N-1, crash: N-2,
     wipe: N-2, restart: N-2, heal, timeout: N-3, drain, timeout: N-3, drain`
-  const app = await openPage({}, await createSession(server, { source: `title: Wipe\nsteps: [${steps}]\n` }))
-  await app.skipAll()
-  const first = cardOf(app, 'Leader Completeness')
-  await first.getByText(/Raft assumes that a disk never loses data/).waitFor()
-  assert.equal(await first.getByText(/The rule that|Replay with/).count(), 0)
-  await first.getByRole('button', { name: 'State Machine Safety' }).click()
-  await cardOf(app, 'State Machine Safety').getByRole('button', { name: 'Rewind to before the cause' }).click()
-  await app.waitForRole(2, 'down', 1)
-  assert.equal(await app.page.getByRole('article').count(), 0)
-})
+    const app = await openPage({}, await createSession(server, { source: `title: Wipe\nsteps: [${steps}]\n` }))
+    await app.skipAll()
+    const first = cardOf(app, 'Leader Completeness')
+    await first.getByText(/Raft assumes that a disk never loses data/).waitFor()
+    assert.equal(await first.getByText(/The rule that|Replay with/).count(), 0)
+    await first.getByRole('button', { name: 'State Machine Safety' }).click()
+    await cardOf(app, 'State Machine Safety').getByRole('button', { name: 'Rewind to before the cause' }).click()
+    await app.waitForRole(2, 'down', 1)
+    assert.equal(await app.page.getByRole('article').count(), 0)
+  },
+)
 
-chromiumTest('an exported HTML file opens the card without the buttons that need a server', async (openPage, server) => {
-  const live = await openPage({}, await linkToScenario(server, 'votesOncePerTerm'))
-  await live.waitForRole(1, 'follower', 0)
-  const body = await live.export('html')
-  const app = await openPage({}, `${server.url}/handout.html`, async page => {
-    await page.route('**/handout.html', route => route.fulfill({ body, contentType: 'text/html' }))
-  })
-  await app.button('Play').waitFor()
-  await app.page.keyboard.press('End')
-  const card = cardOf(app, 'Election Safety')
-  await card.getByText('Vote once per term').waitFor()
-  assert.equal(await card.getByText(/Replay with|Open the lesson/).count(), 0)
-})
+chromiumTest(
+  'an exported HTML file opens the card without the buttons that need a server',
+  async (openPage, server) => {
+    const live = await openPage({}, await linkToScenario(server, 'votesOncePerTerm'))
+    await live.waitForRole(1, 'follower', 0)
+    const body = await live.export('html')
+    const app = await openPage({}, `${server.url}/handout.html`, async page => {
+      await page.route('**/handout.html', route => route.fulfill({ body, contentType: 'text/html' }))
+    })
+    await app.button('Play').waitFor()
+    await app.page.keyboard.press('End')
+    const card = cardOf(app, 'Election Safety')
+    await card.getByText('Vote once per term').waitFor()
+    assert.equal(await card.getByText(/Replay with|Open the lesson/).count(), 0)
+  },
+)

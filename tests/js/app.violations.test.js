@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { branchesFromRecording } from '../../static/js/app/branches.js'
 import { Store } from '../../static/js/app/store.js'
 import { Viewer } from '../../static/js/app/viewer.js'
-import { watchViolations } from '../../static/js/app/violations.js'
+import { listKeyEvents, watchViolations } from '../../static/js/app/violations.js'
 import { findConflictIndex } from '../../static/js/components/violation-logs.js'
 import { INVARIANTS, RULES } from '../../static/js/model/schema-rules.js'
 import { TOPICS, findLessonForViolation } from '../../static/js/model/violation-lessons.js'
@@ -103,6 +103,24 @@ test('the card opens even if its explanation fails to load', async () => {
   viewer.loadExplanations = async () => []
   await set({ cursor: 10 })
   assert.deepEqual([view.panel, view.violation?.explanation, view.keyEvents], ['violation', null, null])
+})
+
+test('a long key event loses its least important clauses in the diagram', () => {
+  const shortened = {
+    'N-1, the leader of term 1, appends entry 2/t1 (set x 1).':
+      'N-1, the leader of term 1, appends entry 2/t1 (set x 1).',
+    'N-5 becomes leader of term 4 with its own vote and the votes of N-2, N-3 and N-4, although it lacks entry 2/t1.':
+      'N-5 becomes leader of term 4, although it lacks entry 2/t1.',
+    'N-1, the leader of term 3, commits entry 2/t1 (set x 1) from the earlier term 1 because a majority stores it.':
+      'N-1 commits entry 2/t1 (set x 1) from the earlier term 1.',
+    'The client receives "x = red because of you" from N-2 in response to "get x".':
+      'The client receives "x = red because of you" from N-2 in response to "get x".',
+  }
+  const keyEvents = Object.keys(shortened).map((text, i) => ({ event: i + 1, node: 1, text }))
+  assert.deepEqual(
+    listKeyEvents({ ...explanationAt('Log Matching', 4), keyEvents }).map(({ text }) => text),
+    Object.values(shortened),
+  )
 })
 
 test('every invariant and every safety or exactly-once rule has exactly one lesson, which exists', () => {

@@ -5,6 +5,20 @@
 /** @typedef {import('./branches.js').Branch} Branch */
 /** @typedef {import('../net/wire.js').Violation} Violation */
 
+/** The length of the text that fits on about three lines beside a key event in the diagram. */
+const MAX_BAND_LENGTH = 64
+
+/** The clauses that a statement can lose and still be true, least important first. */
+const OPTIONAL_CLAUSES = [
+  / with (only )?its own vote( and the votes? of (N-\d+(, | and )?)*N-\d+)?/,
+  /(?<=^N-\d+), the leader of term \d+,/,
+  /(,? because|,? although|, without) [^"]*(?=\.$)/,
+]
+
+/** Removes clauses from a statement until it fits in the diagram. The card shows the full text. @param {string} text */
+const shortenStatement = text =>
+  OPTIONAL_CLAUSES.reduce((text, clause) => (text.length > MAX_BAND_LENGTH ? text.replace(clause, '') : text), text)
+
 /**
  * Returns the key events of a violation in the form that the diagram draws.
  * @param {import('../net/wire.js').ViolationExplanation} explanation
@@ -13,7 +27,7 @@
 export const listKeyEvents = ({ keyEvents, event: violation, cause }) =>
   keyEvents.map(({ event: seq, text }) => ({
     seq,
-    text,
+    text: shortenStatement(text),
     kind: seq === violation ? 'violation' : seq === cause.event ? 'cause' : 'step',
   }))
 
@@ -42,7 +56,8 @@ export function watchViolations(viewer) {
     const reached = listViolationsThrough(branch, cursor)
     const fresh = reached.find(({ event }) => event > passedFrom || !reported.has(branch.journal.event(event)))
     for (const { event } of reached) reported.add(branch.journal.event(event))
-    if (view.sessionScreen === 'player' && !view.presenting) return // The player opens the card in its last step.
+    // The player opens the card itself, in its last step.
+    if (view.sessionScreen === 'player' && !view.presenting && !store.isRecording) return
     if (fresh && (playing || !view.violation)) void viewer.explainViolation(fresh.invariant)
   }
   store.subscribe(update)

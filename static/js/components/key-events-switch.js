@@ -7,6 +7,11 @@ import { listKeyEvents } from '../app/violations.js'
 class KeyEventsSwitch extends Component {
   static watchedKeys = stateKeys('violation', 'keyEvents')
 
+  refresh() {
+    this.toggleAttribute('collapsed', this.state.keyEvents !== null)
+    super.refresh()
+  }
+
   render() {
     const { violation, keyEvents } = this.state
     const explanation = violation?.explanation

@@ -86,7 +86,7 @@ class ViolationCard extends Component {
         h(
           'ol',
           { class: 'violation-steps' },
-          keyEvents.map(({ seq, text }) =>
+          explanation.keyEvents.map(({ event: seq, text }) =>
             h(
               'li',
               null,

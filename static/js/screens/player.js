@@ -365,6 +365,7 @@ class Player extends Component {
         'aria-busy': String(!range || playing || this.#controller.isLoading),
       },
       renderScenarioErrorNotice(this.app.store),
+      this.#getStage(plan) === 'diagram' && h('rp-key-events-switch', { key: 'switch' }),
       h(
         'div',
         { class: 'player-view', key: 'view' },
