@@ -53,7 +53,11 @@ const TOOL_ELEMENTS = [
 ]
 
 registerChunk(TOOL_ELEMENTS, { name: 'tools', label: 'this part of the page', load: () => import('./chunks/tools.js') })
-registerChunk(['rp-player'], { name: 'player', label: 'the player', load: () => import('./chunks/player-chunk.js') })
+registerChunk(['rp-player'], {
+  name: 'lesson-player',
+  label: 'the player',
+  load: () => import('./chunks/lesson-player.js'),
+})
 registerChunk(['rp-class-page'], { name: 'class', label: 'the class page', load: () => import('./chunks/class.js') })
 registerChunk(['rp-editor'], {
   name: 'scenario-editor',

@@ -175,13 +175,16 @@ export class AppPage {
   /** Plays the open scenario to its end in the playground. */
   async skipAll() {
     await this.openInPlayground()
-    await this.page.evaluate(async () => {
-      const { app } = /** @type {import('../../static/js/components/component.js').Component} */ (
-        document.querySelector('rp-screen')
-      )
-      await app.skipToEnd()
-      await new Promise(next => requestAnimationFrame(() => requestAnimationFrame(next)))
+    await this.page.evaluate(() => /** @type {HTMLElement|null} */ (document.activeElement)?.blur())
+    await this.page.keyboard.press('End')
+    await this.eventually(async () => {
+      const isFinished = await this.page.locator('rp-screen').evaluate(screen => {
+        const { store } = /** @type {import('../../static/js/components/component.js').Component} */ (screen).app
+        return !store.followsScript && store.atEnd && store.view.pendingRequests === 0
+      })
+      assert.ok(isFinished, 'the scenario should finish')
     })
+    await this.page.evaluate(() => new Promise(next => requestAnimationFrame(() => requestAnimationFrame(next))))
   }
 
   /** The player's primary button. */

@@ -93,16 +93,20 @@ export class LessonPlan {
   range(index) {
     const step = this.steps[index]
     const next = this.steps[index + 1]
-    const continues = step.key && !this.isAsking(index) && (next.section === step.section || !this.#hasOutcome(step))
-    const to = continues
-      ? this.#findPause(next)
-      : step.key && !this.isAsking(index)
+    const isAnswered = step.key !== '' && !this.isAsking(index)
+    // The outcome extends into the next step if that has another question of the same section, or if the question ends
+    // its section.
+    const extendsIntoNext = isAnswered && (next.section === step.section || !this.#hasOutcome(step))
+    const to =
+      isAnswered && !extendsIntoNext
         ? this.#findSectionEnd(step.section)
-        : this.#findPause(step)
+        : this.#findPause(extendsIntoNext ? next : step)
     if (to === undefined) return null
-    const followsQuestion = step.key && this.steps[index - 1]?.section === step.section
-    const from = followsQuestion ? this.#findPause(step) : step.section ? this.#findSectionStart(step.section) : to
-    return { from: from ?? to, to, beforeQuestion: this.isAsking(continues ? index + 1 : index) }
+    return {
+      from: this.#findStart(index) ?? to,
+      to,
+      beforeQuestion: this.isAsking(extendsIntoNext ? index + 1 : index),
+    }
   }
 
   /** Returns the index of the first step that shows event `cursor`. @param {number} cursor */
@@ -150,6 +154,15 @@ export class LessonPlan {
   #hasOutcome({ key, section }) {
     const position = Number(key.split('.')[1])
     return this.#scenario.sections[section - 1].steps.slice(position).some(step => !step.expect && !step.question)
+  }
+
+  /** Returns the event from which Replay plays a step. The last step replays the whole run. @param {number} index */
+  #findStart(index) {
+    const step = this.steps[index]
+    if (!step.section) return this.#played.start
+    return this.steps[index - 1]?.section === step.section
+      ? this.#findPause(step)
+      : this.#findSectionStart(step.section)
   }
 
   /** Returns the event at which a step first waits for the reader. @param {Step} step */

@@ -139,6 +139,7 @@ export class PlayerController {
   }
 
   replay() {
+    this.#app.showPanel('cluster')
     void this.#show(this.index, 'replay')
   }
 
@@ -195,11 +196,12 @@ export class PlayerController {
     if (scenario && !scenario.challenge && app.store.view.access === 'act')
       recordStep(scenario.name, index + 1, this.plan?.steps.length ?? 0)
     const violation = this.#scriptBranch?.info.violations?.[0]
-    if (step.kind === 'end' && scenario && !isLesson(scenario) && violation) {
+    if (step.kind === 'end' && scenario && !isLesson(scenario) && violation && motion !== 'replay') {
       this.#seek(range.to)
       return app.explainViolation(violation.invariant)
     }
-    const isInstant = step.kind === 'challenge' || matchMedia('(prefers-reduced-motion: reduce)').matches
+    const isInstant =
+      step.kind === 'challenge' || step.kind === 'end' || matchMedia('(prefers-reduced-motion: reduce)').matches
     if (motion === 'jump' || (motion === 'play' && isInstant)) return this.#seek(range.to)
     const isInRange = this.isOnScript && cursor >= range.from && cursor <= range.to
     this.#seek(motion === 'play' && isInRange ? cursor : range.from)

@@ -86,6 +86,7 @@ const renderProse = (text, scenario, maxLinks) =>
 /** @param {App} app @param {StepContext} context */
 const renderIntro = (app, { scenario }) => [
   renderProse(scenario.about, scenario, 3),
+  scenario.find && h('p', { class: 'row' }, counterexampleButton(app)),
   canEditScenarioCopy(app) &&
     h(
       'p',

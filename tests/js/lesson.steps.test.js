@@ -1,0 +1,155 @@
+// Tests the player's model, which divides a scenario into steps and finds the events of each.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { isValidAnswer } from '../../static/js/app/questions.js'
+import { LessonPlan, listSteps } from '../../static/js/lesson/lesson-steps.js'
+
+/** @typedef {import('../../static/js/net/wire.js').Scenario} Scenario */
+/** @typedef {import('../../static/js/net/wire.js').ScriptProgress} ScriptProgress */
+
+const ACT = { text: 'drain', expect: false }
+const EXPECT = { text: 'expect', expect: true }
+const ASK = { text: 'question', expect: false, question: { words: 'Who?', node: 1 } }
+
+/** @param {Partial<Scenario>} fields @returns {Scenario} */
+const scenarioWith = fields => ({ name: 'x', title: 'X', about: '', nodes: 3, profile: '', sections: [], ...fields })
+
+const LESSON = scenarioWith({
+  path: 1,
+  about: 'The catalog shows this.',
+  sections: [
+    { title: 'Plain', steps: [ACT] },
+    { title: 'Two questions', stage: 'diagram', steps: [ACT, ASK, ACT, ASK, ACT] },
+    { title: 'Ends with a question', steps: [ACT, ASK, EXPECT] },
+    { title: 'The outcome', steps: [ACT] },
+  ],
+})
+const SECTION_STARTS = [4, 10, 30, 40].map(seq => ({ seq }))
+const ASKED = [
+  { section: 2, step: 2, seq: 15 },
+  { section: 2, step: 4, seq: 20 },
+  { section: 3, step: 2, seq: 39 },
+]
+
+/**
+ * Returns the plan of LESSON after the server has played it up to `script`.
+ * @param {string[]} answered
+ * @param {Partial<ScriptProgress>} [script]
+ */
+function planAfter(answered, script) {
+  const progress = { section: 4, step: 1, done: true, seq: 50, ...script }
+  const asked = ASKED.filter(({ seq }) => seq <= progress.seq)
+  const sections = SECTION_STARTS.slice(0, progress.section)
+  return new LessonPlan(
+    LESSON,
+    { script: { ...progress, asked }, start: 3, sections },
+    new Map(answered.map(key => [key, null])),
+  )
+}
+
+/** @param {Scenario} scenario */
+const summarize = scenario =>
+  listSteps(scenario).map(({ kind, section, key, stage }) => [kind, key || section, stage].join(' '))
+
+test('a section has one step for each question, on the stage that it chooses', () => {
+  assert.deepEqual(summarize(LESSON), [
+    'section 1 cluster',
+    'section 2.2 diagram',
+    'section 2.4 diagram',
+    'section 3.2 cluster',
+    'section 4 cluster',
+    'end 0 cluster',
+  ])
+})
+
+test('a reference scenario starts with its description, on the sequence diagram', () => {
+  const scenario = scenarioWith({ about: 'About', tags: ['reference'], sections: [{ title: 'A', steps: [ACT] }] })
+  assert.deepEqual(summarize(scenario), ['intro 0 diagram', 'section 1 diagram', 'end 0 diagram'])
+})
+
+test('a challenge asks no questions and ends with the attempt, even without sections', () => {
+  const challenge = /** @type {any} */ ({})
+  assert.deepEqual(summarize({ ...LESSON, challenge }).slice(1), [
+    'section 2 diagram',
+    'section 3 cluster',
+    'challenge 4 cluster',
+  ])
+  assert.deepEqual(summarize(scenarioWith({ challenge })), ['challenge 0 cluster'])
+})
+
+test('a step stops at its question until it is answered, and then plays the outcome', () => {
+  assert.deepEqual(planAfter([]).range(0), { from: 4, to: 9, beforeQuestion: false })
+  assert.deepEqual(planAfter([]).range(1), { from: 10, to: 15, beforeQuestion: true })
+  assert.deepEqual(planAfter(['2.2']).range(1), { from: 10, to: 20, beforeQuestion: true })
+  assert.deepEqual(planAfter(['2.2']).range(2), { from: 20, to: 20, beforeQuestion: true })
+  assert.deepEqual(planAfter(['2.2', '2.4']).range(2), { from: 20, to: 29, beforeQuestion: false })
+})
+
+test('the outcome of a question that ends its section is the next section', () => {
+  assert.equal(planAfter([]).range(3)?.to, 39)
+  assert.equal(planAfter(['3.2']).range(3)?.to, 50)
+})
+
+test('a step has no range until the server has played all of its events', () => {
+  const atQuestion = { section: 2, step: 2, done: false, seq: 15 }
+  assert.equal(planAfter([], atQuestion).range(1)?.to, 15)
+  assert.equal(planAfter(['2.2'], atQuestion).range(1), null)
+  assert.equal(planAfter([], { section: 1, step: 0, done: false, seq: 4 }).range(0), null)
+  assert.equal(planAfter([], { section: 1, step: 1, done: false, seq: 9 }).range(0)?.to, 9)
+  assert.equal(planAfter([], atQuestion).range(5), null)
+})
+
+test('steps before the first title form a section of their own', () => {
+  const scenario = scenarioWith({
+    sections: [
+      { title: '', steps: [ACT] },
+      { title: 'A', steps: [ACT] },
+    ],
+  })
+  const played = { script: { section: 2, step: 1, done: true, seq: 20 }, start: 3, sections: [{ seq: 9 }] }
+  const plan = new LessonPlan(scenario, played, new Map())
+  assert.deepEqual(
+    [0, 1].map(index => [plan.range(index)?.from, plan.range(index)?.to]),
+    [
+      [3, 8],
+      [9, 20],
+    ],
+  )
+})
+
+test('a shared run opens at the step that contains its cursor', () => {
+  const plan = planAfter([])
+  assert.deepEqual(
+    [3, 9, 10, 15, 18, 25, 30, 45, 50, 60].map(cursor => plan.findStepAt(cursor)),
+    [0, 0, 1, 1, 1, 2, 3, 4, 4, 5],
+  )
+})
+
+test('the primary button checks, continues or finishes, and waits while a class hides the answers', () => {
+  assert.deepEqual(
+    [0, 1, 2, 5].map(index => planAfter(['2.4']).primaryAction(index)),
+    ['continue', 'check', 'continue', 'finish'],
+  )
+  const hidden = scenarioWith({ sections: [{ title: 'A', steps: [{ ...ASK, question: { words: 'Who?' } }] }] })
+  const played = { script: { section: 0, step: 0, done: false }, start: 3, sections: [] }
+  assert.equal(new LessonPlan(hidden, played, new Map()).primaryAction(0), 'wait')
+})
+
+test('a failed expectation is reported in its section and at the end, but not during a question', () => {
+  const results = [true, false].map(held => ({ section: 3, step: 3, seq: 39, text: String(held), held }))
+  const count = (/** @type {string[]} */ answered) =>
+    [0, 3, 5].map(index => planAfter(answered, { results }).failures(index).length)
+  assert.deepEqual(count([]), [0, 0, 1])
+  assert.deepEqual(count(['3.2']), [0, 1, 1])
+})
+
+test('the progress bar has one segment for each section', () => {
+  assert.deepEqual(planAfter([]).sectionProgress(2), [1, 0.75, 0, 0])
+  assert.deepEqual(planAfter([]).sectionProgress(5), [1, 1, 1, 1])
+})
+
+test('a saved answer is discarded if an edit has removed its question or changed its kind', () => {
+  assert.equal(isValidAnswer(LESSON, '2.2', { node: 3 }), true)
+  assert.equal(isValidAnswer(LESSON, '2.2', { choice: 0 }), false)
+  assert.equal(isValidAnswer(LESSON, '9.9', null), false)
+})
