@@ -54,7 +54,7 @@ async function walkScenario({ name, title }) {
     })
 
   function findOverlaps() {
-    /** @type {{text: string, box: DOMRect, scrolls: boolean}[]} */
+    /** @type {{node: Node, text: string, box: DOMRect, scrolls: boolean}[]} */
     const labels = []
     const walker = document.createTreeWalker(all('rp-player')[0], NodeFilter.SHOW_TEXT)
     const range = document.createRange()
@@ -64,14 +64,17 @@ async function walkScenario({ name, title }) {
       if (element.closest('.visually-hidden') || getComputedStyle(element).clipPath !== 'none') continue
       range.selectNodeContents(walker.currentNode)
       const scrolls = Boolean(element.closest('.diagram-svg, .diagram-handles'))
-      for (const box of range.getClientRects()) labels.push({ text, box: clip(box, element), scrolls })
+      for (const box of range.getClientRects())
+        labels.push({ node: walker.currentNode, text, box: clip(box, element), scrolls })
     }
     // A text box is taller than its letters, and the diagram's rows scroll beneath its opaque headers.
     return labels.flatMap((a, i) =>
       labels.slice(0, i).flatMap(b => {
         const width = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left)
         const height = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top)
-        return a.scrolls === b.scrolls && width > 1 && height > 4 ? [`“${a.text}” overlaps “${b.text}”`] : []
+        return a.node !== b.node && a.scrolls === b.scrolls && width > 1 && height > 4
+          ? [`“${a.text}” overlaps “${b.text}”`]
+          : []
       }),
     )
   }
@@ -80,7 +83,7 @@ async function walkScenario({ name, title }) {
     all('rp-player :is(a[href], button, input, select, summary)').filter(
       control =>
         control.checkVisibility({ visibilityProperty: true }) &&
-        !control.closest('[data-node], [data-pending-message], rp-logs'),
+        !control.closest('[data-node], [data-pending-message], .cluster-pill, rp-logs'),
     )
 
   /** @type {string[]} */

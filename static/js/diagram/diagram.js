@@ -15,6 +15,7 @@
  * @property {'act'|'watch'|'look'} [access]  The user's access level. 'watch' disables actions, and 'look' also hides
  *   menus.
  * @property {boolean} [live]  Whether the cursor follows the end of the run.
+ * @property {boolean} [hidesSections]  Whether to omit the section headings. It must not change for a journal.
  * @property {boolean} [playing]  Whether playback is running.
  * @property {{invariant: string, event: number}[]} [violations]
  * @property {{lemma: string, event: number}[]} [warnings]
@@ -132,7 +133,7 @@ export class Diagram extends HTMLElement {
     const filter = isCollapsed ? null : (model?.filter ?? null)
     if (isCollapsed !== Boolean(this.#model?.keyEvents?.length)) this.#autoScroller.resume()
     if (!this.#foldState || this.#model?.journal !== model?.journal || this.#foldState.rows.filter !== filter) {
-      this.#foldState = model && new FoldState(model.journal.initialNodeCount, filter)
+      this.#foldState = model && new FoldState(model.journal.initialNodeCount, filter, model.hidesSections)
       this.#autoScroller.resume()
       this.#showsAllPending = false
     }

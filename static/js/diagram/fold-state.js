@@ -28,9 +28,9 @@ export class FoldState {
   /** @type {import('./key-events.js').KeyBand[]} */
   keyBands = []
 
-  /** @param {number} nodes @param {import('../model/run-filter.js').RunFilter | null} [filter] */
-  constructor(nodes, filter = null) {
-    this.rows = new FoldedRows(nodes, filter)
+  /** @param {number} nodes @param {import('../model/run-filter.js').RunFilter | null} [filter] @param {boolean} [hidesSections] */
+  constructor(nodes, filter = null, hidesSections = false) {
+    this.rows = new FoldedRows(nodes, filter, hidesSections)
   }
 
   /** Expands a collapsed fold or collapses an expanded one. @param {PlacedFold} fold */

@@ -49,9 +49,9 @@ export class FoldedRows {
   /** @type {Segment[]} */
   #segments = [{ row: 0, base: 0, fold: null }]
 
-  /** @param {number} nodes @param {import('../model/run-filter.js').RunFilter | null} [filter] */
-  constructor(nodes, filter = null) {
-    this.#index = new RowIndex(nodes, filter)
+  /** @param {number} nodes @param {import('../model/run-filter.js').RunFilter | null} [filter] @param {boolean} [hidesSections] */
+  constructor(nodes, filter = null, hidesSections = false) {
+    this.#index = new RowIndex(nodes, filter, hidesSections)
     this.filter = filter
     this.partitions = this.#index.partitions
     this.milestones = this.#index.milestones

@@ -19,6 +19,7 @@ const LIFELINE_FIELDS = new Set(['role', 'term', 'up', 'paused'])
 
 export class RowIndex {
   #filter
+  #hidesSections
   /** Holds 1 for each event that the filter hides. */
   #hiddenByEvent = new Int32Array(1024)
   /** The term and the last log index of each event's node after the event. */
@@ -39,9 +40,10 @@ export class RowIndex {
   folds = new FoldIndex()
   milestones = new MilestoneIndex()
 
-  /** @param {number} nodes @param {import('../model/run-filter.js').RunFilter | null} [filter] */
-  constructor(nodes, filter = null) {
+  /** @param {number} nodes @param {import('../model/run-filter.js').RunFilter | null} [filter] @param {boolean} [hidesSections] */
+  constructor(nodes, filter = null, hidesSections = false) {
     this.#filter = filter
+    this.#hidesSections = hidesSections
     this.partitions = new PartitionIndex(nodes)
   }
 
@@ -99,9 +101,10 @@ export class RowIndex {
     this.#lastIndexByEvent[e.n] = node.lastIndex
   }
 
-  /** The first row and the section headings always pass. @param {Journal} journal @param {Event} e */
+  /** The filter never hides the first row or a section heading. @param {Journal} journal @param {Event} e */
   #passesFilter(journal, e) {
-    if (!this.#filter || e.n === 1 || e.k === 'section') return true
+    if (e.k === 'section') return !this.#hidesSections
+    if (!this.#filter || e.n === 1) return true
     return matchesEvent(this.#filter, e, journal, this.#termByEvent[e.n])
   }
 

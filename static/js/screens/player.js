@@ -249,8 +249,12 @@ class Player extends Component {
         ),
       h(
         'button',
-        { class: 'btn ghost muted open-playground', onclick: () => this.app.showSessionScreen('playground') },
-        'Open in playground',
+        {
+          class: 'btn ghost muted open-playground',
+          'aria-label': 'Open in playground',
+          onclick: () => this.app.showSessionScreen('playground'),
+        },
+        this.state.breakpoint === 'phone' ? 'Playground' : 'Open in playground',
         icon('external'),
       ),
     )
@@ -343,9 +347,15 @@ class Player extends Component {
     const isAttempt = plan.steps[index].kind === 'challenge'
     const conceals = range?.beforeQuestion ?? plan.isAsking(index)
     const { journal, cursor } = this.#controller.visibleRun(branch)
-    const model = { ...buildViewModel(this.app, branch, cursor, true), journal, name: '' }
+    const model = {
+      ...buildViewModel(this.app, branch, cursor, true),
+      journal,
+      name: '',
+      filter: undefined,
+      hidesSections: !isReference(scenario),
+    }
     if (!isAttempt) {
-      model.access = 'look'
+      model.access = plan.isAsking(index) && plan.steps[index].question?.message ? 'act' : 'look'
       model.live = cursor >= journal.length
       model.violations = model.violations?.filter(({ event }) => event <= cursor)
       if (pickedAnswer && 'node' in pickedAnswer) model.selection = { kind: 'node', id: pickedAnswer.node }
