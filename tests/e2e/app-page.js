@@ -208,15 +208,18 @@ export class AppPage {
   /** Opens the command palette, searches for a command by its exact label and runs it. @param {string} label */
   async runCommand(label) {
     const palette = this.page.getByRole('dialog', { name: 'Command palette' })
+    await this.page.waitForFunction(() => !/^#\/(playground|new)/.test(location.hash)) // These routes redirect.
     await this.page.getByRole('main').waitFor()
     await this.page.keyboard.press('Control+k')
     await palette.getByRole('combobox').fill(label)
-    await palette.getByRole('option', { name: label, exact: true, disabled: false }).first().click()
+    const has = this.page.getByText(label, { exact: true })
+    await palette.getByRole('option', { disabled: false }).filter({ has }).first().click()
     await palette.waitFor({ state: 'detached' })
   }
 
   /** Opens the Settings drawer. @param {string} [tab] such as "Network" */
   async openSettings(tab) {
+    await this.page.locator('rp-playground, rp-player').waitFor()
     await this.runCommand('Open Settings')
     await this.dialog.getByRole('tab', { name: tab ?? 'Rules' }).click()
   }
@@ -263,7 +266,7 @@ export class AppPage {
    */
   async share(method = 'Link') {
     await this.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-    await this.button('Share').click()
+    await this.runCommand('Share a link…')
     await this.dialog.getByText('Link copied.').waitFor()
     if (method === 'Short link') {
       await this.dialog.getByRole('button', { name: 'Create a short link' }).click()

@@ -28,8 +28,7 @@ const downloadImage = app =>
 
 /** @param {AppPage} app */
 async function openImageDialog(app) {
-  await app.button('Export').click()
-  await app.page.getByRole('menuitem', { name: /^Image/ }).click()
+  await app.runCommand('Export an image…')
   await app.dialog.getByRole('img').waitFor()
 }
 
@@ -250,11 +249,10 @@ for (const [device, options] of Object.entries({
     const app = await openPage(/** @type {any} */ (options))
     await app.diagram.getByRole('button', { name: /^N-1, / }).waitFor()
     await assertDialogAccessible(app, 'image export', async () => {
-      if (device === 'phone') {
-        await app.button('More').click()
-        await app.menuItem('Export').click()
-        await app.page.getByRole('menuitem', { name: /^Image/ }).click()
-      } else await openImageDialog(app)
+      if (device === 'phone') await app.button('Menu').click()
+      await (device === 'phone' ? app.menuItem('Share') : app.button('Share')).click()
+      await app.dialog.getByRole('tab', { name: 'Export' }).click()
+      await app.button(/^Image/).click()
       await app.dialog.getByRole('img').waitFor()
       if (device === 'dark') assert.equal(await app.dialog.getByLabel('Theme').inputValue(), 'dark')
       const wide = await app.page.evaluate(() => document.documentElement.scrollWidth > innerWidth)
@@ -264,7 +262,7 @@ for (const [device, options] of Object.entries({
 }
 
 /**
- * The expected file extension and content for each item of the Export menu.
+ * The expected file extension and content for each download on the Export tab.
  * @type {Record<string, {extension: string, pattern: RegExp}>}
  */
 const EXPORT_FORMATS = {
@@ -279,12 +277,13 @@ const EXPORT_FORMATS = {
   'Scenario (YAML)': { extension: 'yaml', pattern: /^title: Leader election\n/m },
 }
 
-chromiumTest('each item of the Export menu downloads a file in its format', async (openPage, server) => {
+chromiumTest('each button of the Export tab downloads a file in its format', async (openPage, server) => {
   const app = await openFinishedScenario(openPage, server, 'first-election')
+  await app.button('Share').click()
+  await app.dialog.getByRole('tab', { name: 'Export' }).click()
   for (const [label, { extension, pattern }] of Object.entries(EXPORT_FORMATS)) {
     const { name, content } = await captureDownload(app, async () => {
-      await app.button('Export').click()
-      await app.page.getByRole('menuitem', { name: new RegExp(`^${label.replace(/[()]/g, '\\$&')}`) }).click()
+      await app.dialog.getByRole('button', { name: new RegExp(`^${label.replace(/[()]/g, '\\$&')}`) }).click()
     })
     assert.equal(name, `first-election.${extension}`)
     assert.match(content.toString(), pattern)

@@ -22,8 +22,9 @@ async function recordRun(app) {
   await app.waitForPending()
   await app.chooseNodeAction(3, 'Crash')
   await app.diagram.getByRole('button', { name: /^N-3, down/ }).waitFor()
-  await app.button('Export').click()
-  await app.page.getByRole('menuitem', { name: /^Save as a scenario/ }).click()
+  await app.button('Share').click()
+  await app.dialog.getByRole('tab', { name: 'Export' }).click()
+  await app.button(/^Save as a scenario/).click()
   return new ScenarioEditor(app)
 }
 
@@ -121,15 +122,14 @@ chromiumTest(
 
 chromiumTest('a catalog scenario opens as a copy, and the previous draft can be restored', async openPage => {
   const app = await openPage()
-  await app.page.getByRole('link', { name: 'Catalog' }).click()
-  await app.page.getByRole('link', { name: 'Write a scenario' }).click()
+  await app.waitForRole(1, 'follower', 0)
+  await app.runCommand('Scenario editor')
   const editor = new ScenarioEditor(app)
   const title = app.page.getByLabel('Title', { exact: true })
   await title.fill('Mine')
   await editor.waitForStatus('34 events; all 3 expectations passed')
-  await app.page.getByRole('link', { name: 'Catalog' }).click()
-  await app.button('Leader election').click()
-  await app.button('Edit a copy').click()
+  await app.runCommand('Leader election')
+  await app.runCommand('Edit a copy of this scenario')
   await app.eventually(async () => assert.equal(await title.inputValue(), 'Leader election'))
   await editor.waitForStatus(/all \d+ expectations passed$/)
   await app.page.reload()

@@ -6,28 +6,34 @@ import { createSession, chromiumTest } from './harness.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
-const PRE_VOTE = /^pre vote diss/
+const PRE_VOTE = 'Hold a pre-vote before an election'
 
-/** Opens the replay dialog with the keyboard. @param {AppPage} app */
+/** @param {AppPage} app */
+async function openBranchMenu(app) {
+  const phone = app.page.viewportSize()?.width === 390
+  await app.button(phone ? 'Menu' : /^branch /).press('Enter')
+  if (phone) await app.menuItem('Branches').press('Enter')
+}
+
+/** Opens Settings from the branch menu with the keyboard. @param {AppPage} app */
 async function openDialog(app) {
-  await app.button(/^branch /).focus()
-  await app.page.keyboard.press('Enter')
+  await openBranchMenu(app)
   await app.page.getByRole('menuitem', { name: 'Replay with other rules…' }).press('Enter')
-  await app.dialog.getByRole('heading', { name: 'Replay with other rules' }).waitFor()
+  await app.dialog.getByRole('heading', { name: 'Settings' }).waitFor()
 }
 
 /**
- * Waits until the Rules panel shows `rule` as on or off.
+ * Asserts that Settings shows `rule` as on or off.
  * @param {AppPage} app
  * @param {string} rule
  * @param {'on'|'off'} state
  */
-async function waitForRule(app, rule, state) {
-  if (!(await app.page.getByRole('tabpanel', { name: 'Rules' }).isVisible())) await app.openPanel('Rules')
-  await app.page
-    .locator('rp-rules summary')
-    .filter({ hasText: new RegExp(`^${state}${rule}(§|diss)`) })
-    .waitFor()
+async function assertRule(app, rule, state) {
+  await app.diagram.waitFor()
+  await app.runCommand(rule)
+  assert.equal(await app.dialog.getByRole('switch', { name: rule }).isChecked(), state === 'on')
+  await app.page.keyboard.press('Escape')
+  await app.dialog.waitFor({ state: 'detached' })
 }
 
 for (const [device, viewport, colorScheme] of /** @type {const} */ ([
@@ -41,11 +47,12 @@ for (const [device, viewport, colorScheme] of /** @type {const} */ ([
     await app.messageHandle('vote reply from N-2 to N-1, pending').waitFor()
 
     await openDialog(app)
-    const replay = app.dialog.getByRole('button', { name: 'Replay', exact: true })
-    await app.dialog.getByText('Change at least one rule').waitFor()
-    await app.dialog.getByRole('checkbox', { name: PRE_VOTE }).press('Space')
-    await app.dialog.getByRole('status').filter({ hasText: 'Changes: pre vote on' }).waitFor()
-    await assertAccessible(app, `replay dialog, ${device}`)
+    const replay = app.dialog.getByRole('button', { name: /^Replay with/ })
+    assert.equal(await replay.count(), 0, 'there should be nothing to replay yet')
+    await app.dialog.getByText('Extensions').press('Enter')
+    await app.dialog.getByRole('switch', { name: PRE_VOTE }).press('Space')
+    await app.button('Replay with 1 change').waitFor()
+    await assertAccessible(app, `Settings, ${device}`)
     await replay.press('Enter')
     await app.dialog.waitFor({ state: 'detached' })
 
@@ -58,16 +65,16 @@ for (const [device, viewport, colorScheme] of /** @type {const} */ ([
       /^The replay stopped at action 2 \(deliver: {type: RequestVote, from: N-1, to: N-2}\), which is not possible/,
     )
     await assertAccessible(app, `comparison, ${device}`)
-    await waitForRule(app, 'pre vote', 'on')
+    await assertRule(app, PRE_VOTE, 'on')
 
     // Each branch keeps its own rules after a reload.
     await app.page.reload()
-    await app.button(/^branch /).click()
+    await openBranchMenu(app)
     await app.page.getByRole('menuitemradio', { name: /^with preVote\b/ }).click()
-    await waitForRule(app, 'pre vote', 'on')
-    await app.button(/^branch /).click()
+    await assertRule(app, PRE_VOTE, 'on')
+    await openBranchMenu(app)
     await app.page.getByRole('menuitemradio', { name: /^main\b/ }).click()
-    await waitForRule(app, 'pre vote', 'off')
+    await assertRule(app, PRE_VOTE, 'off')
   })
 
 chromiumTest(
@@ -83,17 +90,17 @@ steps:
   - drain: {nodes: [N-1, N-2]}
 `
     const app = await openPage({}, await createSession(server, { source }))
-    await app.button('Skip section').click()
-    await app.waitForAlert(/^Election Safety was violated/)
-    await app.openPanel('Rules')
-    await app.button('Replay with other rules…').click()
-    await app.dialog.getByText('votes once per term on').waitFor()
-    await app.dialog.getByRole('button', { name: 'Replay', exact: true }).click()
+    await app.skipAll()
+    await app.page.getByRole('article', { name: /^Election Safety is violated/ }).waitFor()
+    await app.runCommand('Replay with other rules…')
+    assert.ok(await app.dialog.getByRole('switch', { name: 'Vote once per term' }).isChecked())
+    await app.button('Replay with 1 change').click()
     await app.waitForText(/^N-3: vote rejected: already voted for N-1 in term 1/)
     await app.page.keyboard.press('End')
     await app.waitForRole(2, 'follower', 1)
 
     const other = await openPage({}, await app.share())
-    await waitForRule(other, 'votes once per term', 'on')
+    await other.openInPlayground()
+    await assertRule(other, 'Vote once per term', 'on')
   },
 )

@@ -45,17 +45,19 @@ crossBrowserTest('a link opens an editable copy of the run at the same event', a
 })
 
 chromiumTest('a link to a scenario includes its text and its remaining script', async (openPage, server) => {
-  const app = await openPage({}, `${server.url}/#/gallery`)
-  await app.button('Recovering from a leader crash').click()
-  await app.button('Skip section').click()
-  await app.eventually(async () => assert.ok((await app.position()).of > 20))
+  const app = await openPage({}, `${server.url}/#/scenario/leader-crash`)
+  await app.openInPlayground()
+  const title = await app.page.getByRole('heading', { level: 1 }).innerText()
   const other = await openPage({}, await app.share())
-  await other.page.getByRole('banner').getByText('Recovering from a leader crash').waitFor()
+  await other.openInPlayground()
+  await other.page.getByRole('banner').getByText(title).waitFor()
+  const shared = (await other.events()).length
   await other.eventually(async () => assert.deepEqual(await other.events(), await app.events()))
   for (const page of [app, other]) {
     await page.skipAll()
   }
   assert.deepEqual(await other.events(), await app.events())
+  assert.ok((await other.events()).length > shared + 20, 'the rest of the script should have run')
 })
 
 chromiumTest('a short link has a QR code and a stable URL, and opens the run', async openPage => {
@@ -76,8 +78,11 @@ chromiumTest('a short link has a QR code and a stable URL, and opens the run', a
   await app.dialog.getByRole('button', { name: 'Back' }).click()
   await app.page.keyboard.press('Escape')
 
+  await app.runCommand('Show the large cluster view')
+  assert.match(await app.share('Short link'), /\?view=cluster$/, 'the link should include the current view')
+  await app.runCommand('Show the sequence diagram')
   const short = await app.share('Short link')
-  assert.match(short, /\/s\/[a-z2-7]{16}\?view=diagram$/, 'the link should include the current view')
+  assert.match(short, /\/s\/[a-z2-7]{16}$/)
   assert.equal(await code.count(), 0)
   assert.equal(await app.share('Short link'), short, 'the same run should get the same short link')
   const other = await openPage({}, short)
@@ -91,6 +96,7 @@ chromiumTest('a read-only viewer can share an editable copy but not the edit lin
   const viewer = await openPage({}, await owner.share('Watch live'))
   await viewer.waitForRole(1, 'leader', 1)
   await viewer.button('Share').click()
+  await viewer.dialog.getByRole('tab', { name: 'Live' }).click()
   await viewer.dialog.getByRole('heading', { name: 'Watch live' }).waitFor()
   await viewer.dialog.getByText('The session is stored until this server stops').waitFor()
   assert.equal(await viewer.dialog.getByText('Collaborate (edit link)').count(), 0)
@@ -115,6 +121,7 @@ chromiumTest('if the clipboard is blocked, the link is selected for manual copyi
   await app.dialog.getByText(/^The browser blocked clipboard access/).waitFor()
   const selected = () => app.page.evaluate(() => getSelection()?.toString() ?? '')
   await app.eventually(async () => assert.match(await selected(), /\/#\/r\//))
+  await app.dialog.getByRole('tab', { name: 'Live' }).click()
   await app.dialog.getByRole('button', { name: 'Copy Watch live' }).click()
   await app.eventually(async () => assert.match(await selected(), /\/#\/s\//))
 })
@@ -145,13 +152,13 @@ chromiumTest(
     await app.waitForRole(1, 'follower', 0)
     const link = await app.share()
     const other = await openPage({}, `${server.url}/#/gallery`)
-    await other.page.getByRole('heading', { name: 'Catalog' }).waitFor()
+    await other.page.locator('rp-catalog main').waitFor()
     await other.page.evaluate(to => {
       location.href = to
     }, link)
     await other.waitForRole(1, 'follower', 0)
     await other.page.goBack()
-    await other.page.getByRole('heading', { name: 'Catalog' }).waitFor()
+    await other.page.locator('rp-catalog main').waitFor()
     await other.page.goForward()
     await other.waitForRole(1, 'follower', 0)
   },
@@ -181,15 +188,18 @@ chromiumTest(
     await app.dialog.getByRole('button', { name: 'Back' }).waitFor()
     await assertAccessible(app, 'full-screen short link')
     await keyboard.press('Enter')
-    await app.tabTo(app.dialog.getByText('Height, theme, captions, preview'))
-    await keyboard.press('Enter')
+    await app.tabTo(app.dialog.getByRole('tab', { name: 'Link' }))
+    await keyboard.press('ArrowRight')
+    await assertAccessible(app, 'live links')
+    await keyboard.press('ArrowRight')
     await app.dialog.getByLabel('Height (pixels)').fill('400')
     assert.match(await app.dialog.getByRole('textbox', { name: 'Embed' }).inputValue(), /height="400"/)
     await assertAccessible(app, 'embed options')
 
     const phone = await openPage({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
     await phone.waitForRole(1, 'follower', 0)
-    await phone.button('Share').tap()
+    await phone.button('Menu').tap()
+    await phone.menuItem('Share').tap()
     await phone.button('Create a short link').tap()
     await phone.dialog.getByRole('img', { name: /^QR code/ }).waitFor()
     await assertAccessible(phone, 'share on a phone')
@@ -203,9 +213,8 @@ chromiumTest(
   'a catalog scenario opens by its URL, and a misspelled name shows a suggestion',
   async (openPage, server) => {
     const app = await openPage({}, `${server.url}/#/scenario/commit-rule`)
-    await app.button('Skip section').waitFor()
-    await app.waitForCursor(5)
-    assert.match(app.page.url(), /#\/s\//, 'the session URL should replace the scenario URL')
+    await app.waitForStep()
+    assert.match(app.page.url(), /#\/scenario\/commit-rule$/, 'the player should keep the scenario’s URL')
     assert.equal(await app.page.getByText('Shared with you.').count(), 0)
     const other = await openPage({}, `${server.url}/#/scenario/comit-rule`)
     await other.waitForText('Could not open this link')
@@ -225,7 +234,7 @@ chromiumTest('creating a short link does not take the focus from another control
   await app.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await app.button('Share').click()
   await app.waitForText('Link copied.')
-  const next = app.button('Copy Watch live')
+  const next = app.button('the end')
   await app.page.route('**/link', route => next.focus().then(() => route.continue()))
   await app.button('Create a short link').press('Enter')
   await app.waitForText('Short link copied.')

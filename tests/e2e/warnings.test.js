@@ -13,10 +13,10 @@ chromiumTest(
     assert.equal(await app.page.locator('.timeline-mark.warning').count(), 1)
     assert.equal(await app.page.locator('.timeline-mark.violation').count(), 1)
 
-    await app.page.getByRole('tab', { name: /^Rules/ }).click()
-    const vote = app.page.getByRole('listitem').filter({ hasText: 'One Vote Per Term' })
-    assert.match(await vote.innerText(), /warning[^]*N-3 votes for N-2 in term 1, but it already voted for N-1/)
-    await vote.getByRole('button', { name: /^At event/ }).click()
+    await app.runCommand('Open the model checker')
+    const vote = app.page.locator('.lemma-warning', { hasText: 'One Vote Per Term' })
+    assert.match(await vote.innerText(), /Warning[^]*N-3 votes for N-2 in term 1, but it already voted for N-1/)
+    await vote.getByRole('button', { name: /^event/ }).click()
     const position = app.page.getByRole('slider', { name: 'Position in the run' })
     await app.eventually(async () =>
       assert.match(
@@ -25,31 +25,29 @@ chromiumTest(
       ),
     )
     await app.diagram.locator('title', { hasText: 'warning: One Vote Per Term' }).waitFor({ state: 'attached' })
-    const safety = app.page.locator('.invariants li', { hasText: 'Election Safety' })
-    assert.match(await safety.innerText(), /holds/)
+    await app.waitForText(/^All \d+ invariants hold/)
     await position.press('End')
-    await app.eventually(async () => assert.match(await safety.innerText(), /violated/))
+    await app.waitForText(/^\s*(Election Safety is violated|Invariant violated)/)
   },
 )
 
 chromiumTest('"why?" at a stale read explains the violation and its root cause', async (openPage, { url }) => {
   const app = await openPage({}, `${url}/#/scenario/confirmsReads`)
   await app.skipAll()
-  const card = app.page.getByRole('region', { name: 'Linearizable (§8) is violated at event 64' })
+  const card = app.page.getByRole('article', { name: 'Linearizable is violated at event 64' })
+  await app.button('Close the violation card').click()
   await app.button('Why did event 64 happen?').click()
-  assert.match(
-    await card.innerText(),
-    /Root cause: [^]*confirmsReads[^]*Invariant: [^]*Evidence: [^]*"x = 1"[^]*Key events/,
-  )
+  await card.getByText(/^What happened/).waitFor()
+  assert.match(await card.innerText(), /Linearizable[^]*Evidence[^]*"x = 1"[^]*Root cause[^]*confirms its leadership/)
   await assertAccessible(app, 'the explanation of a violation')
-  await app.button('Close the explanation').click()
+  await app.button('Close the violation card').click()
 
-  await app.page.getByRole('tab', { name: /^Rules/ }).click()
-  await app.button('Why is Linearizable violated?').click()
+  await app.runCommand('Explain the violation of Linearizable')
+  await card.getByText(/^What happened/).click()
   await card.getByRole('button', { name: /without confirming with a majority/ }).click()
-  await card.locator('[aria-current]', { hasText: /^62/ }).waitFor()
+  await app.waitForCursor(62)
 
-  await app.button('Replay with confirmsReads on').click()
+  await app.button('Replay with the rule on').click()
   await card.waitFor({ state: 'detached' })
-  await app.button('Why is Linearizable violated?').waitFor({ state: 'detached' })
+  await app.waitForText('All invariants hold')
 })

@@ -4,6 +4,9 @@
 // shortcut, menu-commands.js for the actions on nodes, clients and messages, settings.js for settings, and the
 // generated schema for rules and model checker goals. Add any other command to the list for its group below.
 
+import { nodeName } from '../model/names.js'
+import { REQUEST_TYPES, describeFilter, updateFilter } from '../model/run-filter.js'
+import { MESSAGES } from '../model/schema.js'
 import { RULES } from '../model/schema-rules.js'
 import { GOALS } from '../model/schema-search.js'
 import { scoreMatch, splitWords } from '../model/text-search.js'
@@ -40,6 +43,7 @@ const GROUPS = /** @type {const} */ ([
   'Network',
   'Playback',
   'View',
+  'Filter',
   'Branches',
   'Model checker',
   'Settings',
@@ -63,6 +67,7 @@ export function listCommands(app, openDialog, scenarios = [], query = '') {
     ? [
         ...(app.store.isGuided ? [] : [...listActionCommands(app, openDialog), ...listPlaybackCommands(app, query)]),
         ...listViewCommands(app),
+        ...listFilterCommands(app),
         ...listBranchCommands(app, openDialog),
         ...listModelCheckerCommands(app),
         ...listShareCommands(app, openDialog),
@@ -73,12 +78,33 @@ export function listCommands(app, openDialog, scenarios = [], query = '') {
     ...runCommands,
     ...listSettingsCommands(app, openDialog, hasRun),
     ...listNavigationCommands(openDialog, scenarios),
-  ].filter(({ hidden }) => !hidden)
+  ]
+    .filter(({ hidden }) => !hidden)
+    .map(command => (hasRun && needsPlayground(app, command) ? runInPlayground(app, command) : command))
 }
 
 /**
+ * Reports whether the player must give way to the playground before a command runs. The player has no filter and no
+ * branches, and except in a challenge, it shows only the scripted run, one step at a time.
+ * @param {App} app
+ * @param {Command} command
+ */
+const needsPlayground = ({ store }, { group }) =>
+  (store.view.sessionScreen === 'player' && (group === 'Filter' || group === 'Branches')) ||
+  (store.isGuided && group === 'Model checker')
+
+/** @param {App} app @param {Command} command @returns {Command} */
+const runInPlayground = (app, command) => ({
+  ...command,
+  run: () => {
+    app.showSessionScreen('playground')
+    command.run()
+  },
+})
+
+/**
  * Returns the commands that match a query, by group. The best match comes first, and so does its group. An unavailable
- * command ranks below an available command that matches as well.
+ * command ranks below an available command that matches as well, and so does a scenario, which would close the run.
  * @param {Command[]} commands
  * @param {string} query
  * @returns {{group: CommandGroup, commands: Command[]}[]}
@@ -92,7 +118,10 @@ export function searchCommands(commands, query) {
       return { command, score: scoreMatch(query, label, `${detail} ${keywords} ${group}`) }
     })
     .filter(({ score }) => score > 0)
-    .map(({ command, score }) => ({ command, score: command.disabledReason ? 0.8 * score : score }))
+    .map(({ command, score }) => ({
+      command,
+      score: command.disabledReason || command.group === 'Learn' ? 0.8 * score : score,
+    }))
     .sort((a, b) => b.score - a.score || GROUPS.indexOf(a.command.group) - GROUPS.indexOf(b.command.group))
     .map(({ command }) => command)
   return [...new Set(ranked.map(({ group }) => group))].map(group => ({
@@ -136,6 +165,13 @@ function listViewCommands(app) {
   const inPlayer = sessionScreen === 'player'
   return inGroup('View', [
     { label: 'Show the trace table', run: () => app.showPanel('table') },
+    ...(app.store.branch?.info.violations ?? []).map(({ invariant, event }) => ({
+      label: `Explain the violation of ${invariant}`,
+      detail: `Event ${event}`,
+      keywords: 'why invariant',
+      hidden: inPlayer && event > app.store.view.cursor,
+      run: () => void app.explainViolation(invariant),
+    })),
     {
       label: viewMode === 'cluster' ? 'Show the sequence diagram' : 'Show the large cluster view',
       keywords: 'switch ring',
@@ -148,6 +184,36 @@ function listViewCommands(app) {
       hidden: !scenario,
       run: () => app.showSessionScreen(inPlayer ? 'playground' : 'player'),
     },
+  ])
+}
+
+/** The maximum number of terms that get a filter command. The most recent terms are kept. */
+const MAX_FILTER_TERMS = 50
+
+/** @param {App} app */
+function listFilterCommands({ store }) {
+  const { filter } = store.view
+  const nodes = store.state?.nodes.slice(1) ?? []
+  const lastTerm = Math.max(0, ...nodes.map(({ term }) => term))
+  /** @type {(name: string, change: import('../model/run-filter.js').RunFilter) => Omit<Command, 'group'>} */
+  const filterBy = (name, change) => ({
+    label: `Filter: ${name}`,
+    keywords: `show only ${change.type ? 'message type' : Object.keys(change)}`,
+    searchOnly: true,
+    run: () => store.set({ filter: updateFilter(filter, change) }),
+  })
+  return inGroup('Filter', [
+    {
+      label: 'Clear the filter',
+      detail: filter ? describeFilter(filter) : '',
+      hidden: !filter,
+      run: () => store.set({ filter: null }),
+    },
+    ...nodes.map(({ id }) => filterBy(nodeName(id), { node: id })),
+    ...REQUEST_TYPES.map(type => filterBy(MESSAGES[type].name, { type })),
+    ...Array.from({ length: Math.min(lastTerm, MAX_FILTER_TERMS) }, (_, i) => lastTerm - i).map(term =>
+      filterBy(`term ${term}`, { term }),
+    ),
   ])
 }
 
@@ -168,10 +234,7 @@ function listBranchCommands(app, openDialog) {
         id: String(id),
         keywords: 'side by side',
         hidden: id === view.comparedBranch,
-        run: () => {
-          if (view.sessionScreen !== 'playground') app.showSessionScreen('playground')
-          app.compareWith(id)
-        },
+        run: () => app.compareWith(id),
       },
     ]),
     {

@@ -16,7 +16,7 @@ import { highlightMatches } from '../setting-row.js'
 /** @typedef {Command & {id: string, keepsOpen?: boolean}} Option  `id` stays the same while the run changes. */
 
 /** The number of results that a group shows before the user expands it, unless it is the only group. */
-const GROUP_PREVIEW_SIZE = 5
+const GROUP_PREVIEW_SIZE = 4
 
 /** @type {Record<CommandGroup, import('../icons.js').IconName>} */
 const GROUP_ICONS = {
@@ -24,6 +24,7 @@ const GROUP_ICONS = {
   Messages: 'arrowRight',
   Network: 'network',
   Playback: 'play',
+  Filter: 'search',
   Branches: 'branch',
   View: 'diagram',
   'Model checker': 'shield',
@@ -172,8 +173,6 @@ class Palette extends Dialog {
         key: id,
         class: `palette-option ${keepsOpen ? 'muted' : ''}`,
         role: 'option',
-        'aria-label': label,
-        'aria-describedby': `${id}-detail`,
         'aria-selected': String(active),
         'aria-disabled': disabledReason ? 'true' : null,
         onclick: () => this.#run(option),
@@ -187,7 +186,7 @@ class Palette extends Dialog {
       h('span', { class: 'palette-label' }, highlightMatches(label, keepsOpen ? '' : this.#query)),
       h(
         'span',
-        { class: 'palette-detail', id: `${id}-detail` },
+        { class: 'palette-detail' },
         description && h('span', null, description),
         shortcut && renderKeys(shortcut),
       ),

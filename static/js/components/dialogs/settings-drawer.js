@@ -44,13 +44,14 @@ const PROFILE_LABELS = { paper: 'Raft paper', production: 'Production' }
  * `restoreSafetyRules` proposes to turn every safety rule back on.
  */
 class SettingsDrawer extends Dialog {
-  static watchedKeys = stateKeys('theme', 'captions', 'hints', 'policy', 'connection', 'pendingRequests')
+  static watchedKeys = stateKeys('theme', 'captions', 'hints', 'policy', 'connection', 'pendingRequests', 'session')
 
   /** @type {SettingsTab} */
   #tab = 'rules'
   #query = ''
   /** The name of the node whose overrides are shown. */
   #selectedNode = ''
+  #session = this.state.session
   #branch = this.state.branch
   #original = createDraft(this.editsRun ? this.app.store.config : {})
   #draft = this.#original
@@ -88,6 +89,11 @@ class SettingsDrawer extends Dialog {
     const search = this.state.breakpoint === 'phone' ? 'h2' : '[type="search"]'
     const first = this.#query && this.querySelector('.setting-control > *')
     ;/** @type {HTMLElement} */ (first || this.querySelector(search)).focus()
+  }
+
+  refresh() {
+    super.refresh()
+    if (this.state.session !== this.#session) this.close() // The draft describes a run that is no longer open.
   }
 
   get #changedRules() {
@@ -320,9 +326,7 @@ class SettingsDrawer extends Dialog {
     if (!this.editsRun) return toSentence(findProfile(this.#draft.profile).about)
     if (!edited) return 'Your current run is kept, whatever you change here.'
     const name = this.state.branches?.get(this.#branch)?.info.name
-    return canReplay
-      ? `Your current run stays on the branch “${name}”.`
-      : 'The browser’s Back button returns to your current run.'
+    return canReplay ? `Your current run stays on “${name}”.` : 'The browser’s Back button returns to your current run.'
   }
 
   #reset() {
@@ -355,10 +359,10 @@ class SettingsDrawer extends Dialog {
     if (!response?.branch) return false
     const [original, replayed] = [this.#branch, response.branch].map(id => this.state.branches?.get(id))
     if (!original || !replayed) return true
+    if (this.state.sessionScreen !== 'playground') app.showSessionScreen('playground')
     app.switchBranch(response.branch)
     const difference = findFirstDifference(original.journal, replayed.journal)
     if (difference > 0) {
-      if (this.state.sessionScreen !== 'playground') app.showSessionScreen('playground')
       app.compareWith(this.#branch)
       app.seek(difference)
     }

@@ -32,7 +32,7 @@ export function renderLinkSection(dialog, startPosition) {
     'section',
     { class: 'share-section' },
     h('h3', { id: 'share-link', class: 'visually-hidden' }, 'Link'),
-    h('p', null, `Anyone with this link gets their own copy of the run ${where}, ready to continue.`),
+    h('p', null, `The link opens a copy of this run ${where}, ready to continue.`),
     !(dialog.sharing.error && !text) &&
       h('div', { class: 'share-row' }, shareTextField(dialog, 'link'), copyButton(dialog, 'link')),
     dialog.sharing.error &&

@@ -1,0 +1,63 @@
+// Tests the draft of a configuration that the Settings drawer edits.
+
+import assert from 'node:assert/strict'
+import { existsSync } from 'node:fs'
+import { test } from 'node:test'
+import {
+  CONFIG_SETTINGS,
+  applyProfile,
+  buildConfig,
+  createDraft,
+  needsNewRun,
+  validateDraft,
+} from '../../static/js/app/settings.js'
+import { PROFILES, RULES } from '../../static/js/model/schema-rules.js'
+import { playScenario } from './journals.js'
+
+const defaults = createDraft({})
+
+/** @param {import('../../static/js/app/settings.js').Draft['values']} values */
+const withValues = values => ({ ...defaults, values: { ...defaults.values, ...values } })
+
+test('the defaults of each profile are those of the simulator', async () => {
+  for (const { name } of PROFILES) {
+    const { config } = await playScenario(`title: Defaults\nprofile: ${name}\nsteps:\n  - timeout: N-1\n`)
+    assert.deepEqual(createDraft(config), applyProfile(defaults, name), name)
+  }
+})
+
+test('every setting and rule survives the conversion to a configuration', () => {
+  for (const { path, initial, choices } of CONFIG_SETTINGS) {
+    const value = choices
+      ? Object.keys(choices)[1]
+      : Array.isArray(initial)
+        ? [7, 8]
+        : initial === false || Number(initial) + 1
+    const draft = withValues({ [path]: /** @type {any} */ (value) })
+    assert.deepEqual(createDraft(buildConfig(draft)), draft, path)
+    assert.ok(needsNewRun(defaults, draft), path)
+  }
+  for (const { name } of RULES) {
+    const draft = { ...defaults, rules: { ...defaults.rules, [name]: !defaults.rules[name] } }
+    assert.deepEqual(buildConfig(draft).rules, { [name]: draft.rules[name] })
+    assert.ok(!needsNewRun(defaults, draft), name)
+  }
+})
+
+test('overrides of nodes that no longer exist are omitted', () => {
+  const each = { 'N-2': { clock: 900 }, 'N-3': { clock: 800 } }
+  assert.deepEqual(buildConfig({ ...withValues({ nodes: 2 }), each }).each, { 'N-2': { clock: 900 } })
+})
+
+test('an invalid value is reported with its setting and range', () => {
+  assert.equal(validateDraft(defaults, {}), '')
+  for (const nodes of [0, 2.5, NaN, 6])
+    assert.equal(validateDraft(withValues({ nodes }), { nodes: 5 }), 'Nodes must be a whole number from 1 to 5.')
+  assert.equal(validateDraft(withValues({ 'links.loss': 1001 }), {}), 'Packet loss must be from 0 to 100%.')
+  assert.match(validateDraft(withValues({ 'timers.election': [300, 200] }), {}), /^Election timeout .* minimum/)
+})
+
+test('every safety rule has the scenario that "See how" links to', () => {
+  for (const { name } of RULES.filter(({ kind }) => kind === 'safety'))
+    assert.ok(existsSync(new URL(`../../scenarios/bugs/${name}.yaml`, import.meta.url)), name)
+})
