@@ -177,7 +177,7 @@ func listNodes(set raft.NodeSet) string {
 	return names
 }
 
-// clickAndChoose returns the instruction to choose an item in a node's menu.
+// clickAndChoose returns the instruction to choose one of a node's actions.
 func clickAndChoose(id raft.NodeID, item string) string {
 	return fmt.Sprintf("Click %s and choose %s", id, item)
 }

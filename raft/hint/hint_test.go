@@ -49,7 +49,7 @@ func TestHintFitsTheState(t *testing.T) {
 		{"", "timeout: N-1, deliver: {to: N-2}", "Deliver the reply to N-1."},
 		{"", "timeout: N-1, timeout: N-2", "whether one of N-1 and N-2 wins"},
 		{"", "timeout: N-1, drop: {all: true}", "N-1 has no majority and no messages are in flight. Click N-1 and choose Time out again."},
-		{"", elected, "Click N-1 and choose Client command."},
+		{"", elected, "Send a command to N-1."},
 		{"", elected + ", request: {node: N-1, command: set x 1}", "Deliver the messages to replicate the entry to a majority."},
 		{"", elected + ", request: {node: N-1, command: set x 1}, drop: {all: true}", "Click N-1 and choose Send heartbeat to replicate the entry"},
 		{"profile: production", elected + ", request: {node: N-1, command: set x 1}", "register the client’s session first"},
@@ -76,8 +76,8 @@ func TestHintFitsTheState(t *testing.T) {
 		{"disk: buffered", "timeout: N-1", "Click N-1 and choose Flush to disk"},
 		{"", disrupted, "N-3 has been removed but does not know it."},
 		{"", disrupted + ", drain, timers: running, wait: 3000", "N-3 has been removed but does not know it."},
-		{"rules: {leaderStickiness: true}", disrupted + ", drain", "Click N-1 and choose Client command."},
-		{"", disrupted + ", drop: {all: true}, isolate: N-3", "Click N-1 and choose Client command."},
+		{"rules: {leaderStickiness: true}", disrupted + ", drain", "Send a command to N-1."},
+		{"", disrupted + ", drop: {all: true}, isolate: N-3", "Send a command to N-1."},
 	} {
 		got := hint.Suggest(play(t, c.settings, c.steps))
 		if !strings.Contains(got.Text, c.want) || (got.Rule == "leaderStickiness") != strings.Contains(c.want, "removed") {

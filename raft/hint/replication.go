@@ -95,7 +95,7 @@ func (a *advisor) useLeader() bool {
 			return true
 		}
 	}
-	if !hasCommand(leader) && a.offer(clickAndChoose(id, "Client command")+".", commits, command...) {
+	if !hasCommand(leader) && a.offer(fmt.Sprintf("Send a command to %s.", id), commits, command...) {
 		return true
 	}
 	if len(a.deliverable) > 0 {

@@ -51,7 +51,6 @@ chromiumTest('a live cluster and its menus, panels and dialogs are accessible', 
   await assertDialogAccessible(app, 'help', () => keyboard.press('?'))
   await assertDialogAccessible(app, 'network', () => app.button(/^Network/).click())
   await assertDialogAccessible(app, 'command', () => app.chooseNodeAction(1, 'Send a command…'))
-  await assertDialogAccessible(app, 'isolate', () => app.chooseNodeAction(1, 'Isolate…'))
   await assertDialogAccessible(app, 'delay', () => app.messageHandle('heartbeat from N-1 to N-2, pending').press('l'))
   for (const menu of [/^branch /, 'Export', 'Theme: auto']) {
     await app.button(menu).click()

@@ -7,20 +7,6 @@ import { chromiumTest } from './harness.js'
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
 /**
- * Starts a new cluster from the New cluster dialog.
- * @param {AppPage} app
- * @param {Record<string, string>} fields  field values, keyed by label
- */
-async function startCluster(app, fields) {
-  await app.button('New…').click()
-  await app.dialog.getByText('Timers, network, clients and disks').click()
-  for (const [label, value] of Object.entries(fields)) await app.dialog.getByLabel(label, { exact: true }).fill(value)
-  await app.dialog.getByRole('button', { name: 'Start' }).click()
-  await app.dialog.waitFor({ state: 'detached' })
-  await app.waitForRole(1, 'follower', 0)
-}
-
-/**
  * Fills in a dialog field and blurs it, which commits the value.
  * @param {AppPage} app
  * @param {string} label
@@ -39,17 +25,16 @@ async function fillField(app, label, value) {
  */
 async function inspectRequests(app, name) {
   await app.clientHeader(name).click()
-  await app.menuItem('Inspect').click()
   return app.page.locator('rp-client .requests').innerText()
 }
 
 chromiumTest('one of two clients retries with the new leader after a crash', async openPage => {
   const app = await openPage()
-  await startCluster(app, { Clients: '2' })
+  await app.startCluster({ Clients: 2 })
   await app.elect(1)
   await app.clientHeader('client').click()
-  await app.menuItem('Send command…').click()
-  await app.dialog.getByLabel('Command').fill('set x 1')
+  await app.button('Send a command…').click()
+  await app.dialog.getByLabel('Command', { exact: true }).fill('set x 1')
   await app.dialog.getByRole('button', { name: 'Send', exact: true }).click()
   await app.dialog.waitFor({ state: 'detached' })
   await app.button('Deliver all').click()
@@ -57,8 +42,8 @@ chromiumTest('one of two clients retries with the new leader after a crash', asy
   assert.match(await inspectRequests(app, 'client'), /set x 1\s+x = 1/)
 
   await app.chooseNodeAction(1, 'Send a command…')
-  await app.dialog.getByRole('combobox', { name: 'Client' }).selectOption('C-2')
-  await app.dialog.getByLabel('Command').fill('add x 4')
+  await app.dialog.getByRole('combobox', { name: 'From' }).selectOption('C-2')
+  await app.dialog.getByLabel('Command', { exact: true }).fill('add x 4')
   await app.dialog.getByRole('button', { name: 'Send', exact: true }).click()
   await app.dialog.waitFor({ state: 'detached' })
   await app.chooseNodeAction(1, 'Crash')
@@ -71,7 +56,7 @@ chromiumTest('one of two clients retries with the new leader after a crash', asy
   await app.waitForPending()
   await app.page.locator('rp-client .requests').getByText('x = ').waitFor()
   await assertAccessible(app, 'client panel')
-  await app.clientHeader('C-2').click()
+  await app.button('More actions').click()
   await assertAccessible(app, 'client menu')
   assert.equal(
     await app.menuItem('Abandon').getAttribute('aria-disabled'),
@@ -102,9 +87,9 @@ chromiumTest('messages to a paused node stay pending until it resumes', async op
   await app.waitForRole(1, 'leader', 1)
   await app.eventually(async () => assert.ok((await app.pendingMessages()).includes(request)))
   await app.messageHandle(request).click()
-  await app.page.getByRole('menu', { name: request }).waitFor()
-  await assertAccessible(app, 'menu of a message to a paused node')
-  assert.match((await app.menuItem('Deliver').innerText()) ?? '', /N-2 is paused; resume it first/)
+  await app.popover.getByRole('button', { name: 'Deliver', disabled: true }).waitFor()
+  await assertAccessible(app, 'actions of a message to a paused node')
+  assert.match(await app.popover.innerText(), /N-2 is paused; resume it first/)
   await app.page.keyboard.press('Escape')
   await app.chooseNodeAction(2, 'Resume')
   await app.button('Deliver all').click()
@@ -121,6 +106,60 @@ chromiumTest('a leader sends a heartbeat to a single follower and steps down', a
   await app.waitForRole(1, 'follower', 1)
 })
 
+chromiumTest('the inspector shows a leader’s state, log and followers, and works by keyboard', async openPage => {
+  const app = await openPage()
+  await app.elect(1)
+  await app.sendCommand(1, 'set x 1')
+  await app.messageHandle('append request from N-1 to N-2, pending').click()
+  await app.messageHandle('append reply from N-2 to N-1, pending').waitFor()
+  await app.nodeHeader(1).press('Enter')
+  await app.inspector.getByRole('heading', { name: 'N-1 Leader of term 1' }).waitFor()
+  const text = await app.inspector.innerText()
+  assert.match(text, /currentTerm\s+1\s+votedFor\s+N-1\s+commitIndex\s+1\s+lastApplied\s+1\s+Log/)
+  assert.match(text, /matchIndex\s+N-2\s+\d\s+1\s+N-3\s+\d\s+1\s+N-2 has acknowledged entry 2, but N-1 won’t know/)
+  await app.button('entry 2, term 1, set x 1, not committed. Why?').waitFor()
+  await assertAccessible(app, 'inspector')
+  assert.ok(await app.isFocused(app.button('Send heartbeat')))
+  await app.page.keyboard.press('Tab')
+  await app.page.keyboard.press('Enter')
+  await app.waitForRole(1, 'down', 1)
+  assert.ok(await app.isFocused(app.button('Restart')))
+  await app.page.keyboard.press('Escape')
+  await app.inspector.waitFor({ state: 'detached' })
+  assert.ok(await app.isFocused(app.nodeHeader(1)))
+})
+
+chromiumTest('an open menu follows the state, and does not cover its node', async openPage => {
+  const app = await openPage({ viewport: { width: 1366, height: 500 } })
+  const node = app.page.locator('rp-cluster [data-node="1"]')
+  await node.press('m')
+  await app.menuItem('Crash').waitFor()
+  const [a, b] = [await node.boundingBox(), await app.page.getByRole('menu').boundingBox()]
+  assert.ok(a && b)
+  assert.ok(a.x >= b.x + b.width || b.x >= a.x + a.width || a.y >= b.y + b.height || b.y >= a.y + a.height)
+  const other = await openPage({}, app.page.url())
+  await other.elect(1)
+  await app.menuItem('Time out').and(app.page.locator('[aria-disabled]')).waitFor()
+  await app.menuItem('Transfer leadership to').click()
+  await app.menuItem('N-2').waitFor()
+  await other.chooseNodeAction(1, 'Crash')
+  await app.menuItem('Restart').click()
+  await app.waitForRole(1, 'follower', 1)
+})
+
+chromiumTest('the command dialog selects its suggestion and addresses the current leader', async openPage => {
+  const app = await openPage()
+  await app.button('Send a command').click()
+  await app.dialog.waitFor()
+  await (await openPage({}, app.page.url())).elect(2)
+  await app.dialog.getByRole('option', { name: 'N-2 (leader)', selected: true }).waitFor({ state: 'attached' })
+  await app.page.keyboard.type('set y 2')
+  await assertAccessible(app, 'command dialog')
+  await app.page.keyboard.press('Enter')
+  await app.nodeHeader(2).click()
+  await app.button('entry 2, term 1, set y 2, not committed. Why?').waitFor()
+})
+
 chromiumTest('per-node overrides can be set, viewed and removed', async openPage => {
   const app = await openPage()
   await app.chooseNodeAction(2, 'Override settings…')
@@ -130,6 +169,7 @@ chromiumTest('per-node overrides can be set, viewed and removed', async openPage
   await app.dialog.getByRole('button', { name: 'Apply' }).click()
   const header = app.diagram.getByRole('button', { name: 'N-2, follower, term 0, custom settings' })
   await header.waitFor()
+  await header.click()
   await app.waitForText('Custom settings: preVote on, clock speed 50%.')
 
   await app.nodeHeader(2).press('s')
@@ -142,7 +182,7 @@ chromiumTest('per-node overrides can be set, viewed and removed', async openPage
 
 chromiumTest('a new cluster can start with per-node overrides', async openPage => {
   const app = await openPage()
-  await app.button('New…').click()
+  await app.runCommand('New cluster…')
   await app.dialog.getByText('Per-node overrides').click()
   await app.dialog.getByRole('combobox', { name: 'Node', exact: true }).selectOption('N-3')
   await fillField(app, 'Clock speed (%)', '200')

@@ -1,6 +1,7 @@
 // Tests fault injection: crashes, restarts, disk wipes, partitions and manual state edits.
 
 import assert from 'node:assert/strict'
+import { assertAccessible } from './axe.js'
 import { chromiumTest } from './harness.js'
 
 chromiumTest('a crashed leader is replaced, and restarts as a follower with its log intact', async openPage => {
@@ -13,6 +14,7 @@ chromiumTest('a crashed leader is replaced, and restarts as a follower with its 
   await app.chooseNodeAction(1, 'Crash')
   await app.waitForRole(1, 'down', 1)
   await app.nodeHeader(1).click()
+  await app.button('More actions').click()
   assert.equal(await app.menuItem('Time out').getAttribute('aria-description'), 'N-1 is down; restart it first')
   await app.page.keyboard.press('Escape')
 
@@ -22,8 +24,8 @@ chromiumTest('a crashed leader is replaced, and restarts as a follower with its 
 
   await app.chooseNodeAction(1, 'Restart')
   await app.waitForRole(1, 'follower', 1)
-  await app.openPanel('Node')
-  await app.page.getByRole('heading', { name: 'log, 2 entries' }).waitFor()
+  await app.chooseNodeAction(1, 'Inspect')
+  await app.inspector.getByRole('list', { name: 'Log of N-1, entries 1 to 2 of 2' }).waitFor()
 })
 
 chromiumTest('every example in the command dialog is a valid command', async openPage => {
@@ -37,8 +39,8 @@ chromiumTest('every example in the command dialog is a valid command', async ope
     await app.button('Deliver all').click()
     await app.waitForPending()
   }
-  await app.openPanel('Node')
-  await app.page.getByRole('heading', { name: 'log, 5 entries' }).waitFor()
+  await app.chooseNodeAction(1, 'Inspect')
+  await app.inspector.getByRole('list', { name: 'Log of N-1, entries 1 to 5 of 5' }).waitFor()
 })
 
 chromiumTest('wiping a disk erases the node’s persistent state', async openPage => {
@@ -55,14 +57,11 @@ chromiumTest('wiping a disk erases the node’s persistent state', async openPag
 chromiumTest('a partition holds blocked messages, and healing it releases them', async openPage => {
   const app = await openPage()
   await app.elect(1)
-  await app.button('Network: all links are up').click()
-  await app.dialog.getByRole('combobox', { name: 'N-1' }).selectOption({ label: 'group A' })
-  await app.dialog.getByRole('combobox', { name: 'N-2' }).selectOption({ label: 'group B' })
-  await app.dialog.getByRole('combobox', { name: 'N-3' }).selectOption({ label: 'group B' })
-  await app.dialog.getByLabel('Hold them until the partition heals').check()
+  await app.button('Partition').click()
+  await app.dialog.getByLabel('N-2 in group B').check()
+  await assertAccessible(app, 'partition dialog')
   await app.dialog.getByRole('button', { name: 'Partition', exact: true }).click()
-  await app.dialog.getByText('Partitioned into {N-1} and {N-2, N-3}; messages on cut links are held.').waitFor()
-  await app.dialog.getByRole('button', { name: 'Close' }).click()
+  await app.dialog.waitFor({ state: 'detached' })
 
   await app.sendCommand(1, 'set x 1')
   await app.waitForPending(
@@ -70,16 +69,16 @@ chromiumTest('a partition holds blocked messages, and healing it releases them',
     'append request from N-1 to N-3, held on a cut link',
   )
 
-  await app.button(/^Network: N-1 \| N-2, N-3/).click()
-  await app.dialog.getByRole('button', { name: 'Heal and deliver held messages' }).click()
-  await app.dialog.getByText('All links are up.').waitFor()
-  await app.dialog.getByRole('button', { name: 'Close' }).click()
+  await app.button('Heal').click()
+  await app.dialog.getByText('Partitioned into {N-1} and {N-2, N-3}; messages on cut links are held.').waitFor()
+  await assertAccessible(app, 'partition dialog with faults')
+  await app.dialog.getByRole('button', { name: 'Heal', exact: true }).click()
+  await app.dialog.waitFor({ state: 'detached' })
   await app.waitForPending('append request from N-1 to N-2, pending', 'append request from N-1 to N-3, pending')
   await app.button('Deliver all').click()
   await app.waitForPending()
-  await app.chooseNodeAction(1, 'Inspect')
-  const panel = app.page.getByRole('tabpanel', { name: 'Node' })
-  assert.match(await panel.innerText(), /state machine\s+x\s+1\s/)
+  await app.inspectNode(1)
+  assert.match(await app.inspector.innerText(), /State machine\s+x\s+1\s/)
 })
 
 chromiumTest('reconnecting an isolated node can drop its held messages', async openPage => {
@@ -89,16 +88,15 @@ chromiumTest('reconnecting an isolated node can drop its held messages', async o
   await app.diagram.getByRole('button', { name: 'N-3, follower, term 1, partitioned' }).waitFor()
   await app.chooseNodeAction(1, 'Send heartbeat')
   await app.waitForPending('heartbeat from N-1 to N-2, pending', 'heartbeat from N-1 to N-3, held on a cut link')
-  await app.chooseNodeAction(3, 'Reconnect…')
-  await app.dialog.getByLabel('Drop them').check()
-  await app.dialog.getByRole('button', { name: 'Reconnect', exact: true }).click()
+  await app.chooseNodeAction(3, 'Reconnect and drop messages')
   await app.waitForPending('heartbeat from N-1 to N-2, pending')
 })
 
 chromiumTest('a link can be cut in one direction', async openPage => {
   const app = await openPage()
-  await app.button('Network: all links are up').click()
-  await app.dialog.getByLabel('Drop them').check()
+  await app.button('Partition').click()
+  await app.button('Cut or slow down individual links…').click()
+  await app.page.getByRole('dialog', { name: 'Individual links' }).getByLabel('Drop blocked messages').check()
   await app.dialog.getByRole('button', { name: 'Link from N-1 to N-2: up' }).click()
   await app.dialog.getByRole('button', { name: 'Link from N-1 to N-2: cut' }).waitFor()
   await app.dialog.getByRole('button', { name: 'Link from N-2 to N-1: up' }).waitFor()
@@ -124,7 +122,7 @@ chromiumTest('a follower redirects a client command, and an invalid command show
   await app.diagram.locator('text', { hasText: 'redirect to N-1' }).first().waitFor()
 
   await app.chooseNodeAction(1, 'Send a command…')
-  await app.dialog.getByLabel('Command').fill('make coffee')
+  await app.dialog.getByLabel('Command', { exact: true }).fill('make coffee')
   await app.dialog.getByRole('button', { name: 'Send', exact: true }).click()
   await app.waitForAlert(/make coffee/)
 })

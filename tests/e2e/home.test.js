@@ -118,7 +118,7 @@ crossBrowserTest('three clicks elect a leader, with captions and hints along the
   await app.button('Deliver all').click()
   await app.waitForRole(1, 'leader', 1)
   await app.waitForRole(2, 'follower', 1)
-  await app.waitForText('Click N-1 and choose Client command.')
+  await app.waitForText('Send a command to N-1.')
 })
 
 chromiumTest('Play elects a leader and runs until it is paused', async openPage => {

@@ -1,7 +1,8 @@
 // Tests the actions on a pending message, using the mouse, the keyboard and touch.
 
 import assert from 'node:assert/strict'
-import { chromiumTest } from './harness.js'
+import { assertAccessible } from './axe.js'
+import { chromiumTest, createSession } from './harness.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
@@ -22,18 +23,21 @@ async function startElection(app) {
  * @type {Record<string, (app: AppPage, handle: string, item: string, letter: string) => Promise<void>>}
  */
 const INPUT_METHODS = {
-  'the mouse': async (app, handle, item) => {
-    await app.messageHandle(handle).click({ button: 'right' })
-    await app.page.getByRole('menu', { name: handle }).waitFor()
-    await app.menuItem(item).click()
-  },
+  'the mouse': (app, handle, item) => app.chooseMessageAction(handle, item),
   'a shortcut key': async (app, handle, _, letter) => {
     await app.messageHandle(handle).focus()
     await app.page.keyboard.press(letter)
   },
-  'the menu key': async (app, handle, item) => {
+  'the Tab key': async (app, handle, item) => {
+    await app.page.keyboard.press('Shift') // Only focus that follows a key press shows the actions.
+    await app.messageHandle(handle).blur()
     await app.messageHandle(handle).focus()
-    await app.page.keyboard.press('Shift+F10')
+    await app.popover.waitFor()
+    const button = app.popover.getByRole('button', { name: item, exact: true })
+    const isButton = await button.isVisible()
+    await app.tabTo(isButton ? button : app.popover.getByRole('button', { name: 'More actions' }))
+    await app.page.keyboard.press('Enter')
+    if (isButton) return
     await app.menuItem(item).waitFor()
     while (!(await app.isFocused(app.menuItem(item)))) await app.page.keyboard.press('ArrowDown')
     await app.page.keyboard.press('Enter')
@@ -55,17 +59,14 @@ for (const [method, act] of Object.entries(INPUT_METHODS)) {
   chromiumTest(`delay a message with ${method}, and release it`, async openPage => {
     const app = await openPage()
     await startElection(app)
-    await act(app, TO_2, 'Delay…', 'l')
-    await app.dialog.getByLabel('Until I release it').check()
-    await app.dialog.getByRole('button', { name: 'Delay', exact: true }).click()
+    await act(app, TO_2, 'Delay', 'l')
     await app.waitForPending(DELAYED, TO_3)
     await app.button('Deliver all').click()
     await app.eventually(async () =>
       assert.ok((await app.pendingMessages()).includes(DELAYED), 'a delayed message should not be delivered'),
     )
     await app.waitForRole(1, 'leader', 1)
-    await app.messageHandle(DELAYED).click({ button: 'right' })
-    await app.menuItem('Release').click()
+    await act(app, DELAYED, 'Release', 'l')
     await app.messageHandle(TO_2).waitFor()
   })
 
@@ -73,10 +74,10 @@ for (const [method, act] of Object.entries(INPUT_METHODS)) {
     const app = await openPage()
     await startElection(app)
     await act(app, TO_2, 'Inspect', 'i')
-    const panel = app.page.getByRole('tabpanel', { name: 'Message' })
+    const panel = app.inspector
     await panel.getByRole('heading', { name: 'RequestVote' }).waitFor()
     assert.match(await panel.innerText(), /candidateId\s+N-1\s+lastLogIndex\s+0\s+lastLogTerm\s+0/)
-    await panel.getByRole('button', { name: /^created at event/ }).waitFor()
+    await panel.getByRole('button', { name: /^Created at event/ }).waitFor()
   })
 }
 
@@ -85,6 +86,133 @@ chromiumTest('clicking a pending message delivers it', async openPage => {
   await startElection(app)
   await app.messageHandle(TO_2).click()
   await app.waitForPending(REPLY, TO_3)
+})
+
+chromiumTest('a message can be delayed for a fixed time, and typing replaces the suggested time', async openPage => {
+  const app = await openPage()
+  await startElection(app)
+  await app.chooseMessageAction(TO_2, 'Delay for a fixed time…')
+  await app.dialog.waitFor()
+  await app.page.keyboard.type('700')
+  assert.equal(await app.dialog.getByLabel('Delay (simulated ms)').inputValue(), '700')
+  await app.page.keyboard.press('Enter')
+  await app.eventually(async () => assert.match(JSON.stringify((await app.events()).at(-1)), /"delay".*"due",7\d\d/))
+})
+
+/** Asserts that the popover is inside the window and covers no pending message. @param {AppPage} app */
+async function assertCoversNoMessage(app) {
+  const covered = await app.popover.evaluate(popover => {
+    const box = popover.getBoundingClientRect()
+    if (box.left < 0 || box.top < 0 || box.right > innerWidth || box.bottom > innerHeight) return ['the window’s edge']
+    return [...document.querySelectorAll('[data-pending-message]')]
+      .filter(button => {
+        const { left, top, right, bottom } = button.getBoundingClientRect()
+        return left < box.right && right > box.left && top < box.bottom && bottom > box.top
+      })
+      .map(button => button.ariaLabel)
+  })
+  assert.deepEqual(covered, [])
+}
+
+chromiumTest('the actions cover no message, in the diagram or in the ring', async (openPage, server) => {
+  const address = await createSession(server, { config: { nodes: 5 } })
+  const app = await openPage({ viewport: { width: 1366, height: 657 } }, address)
+  await app.chooseNodeAction(2, 'Time out')
+  await app.chooseNodeAction(4, 'Time out')
+  await app.eventually(async () => assert.equal((await app.pendingMessages()).length, 8))
+  await app.page.locator('rp-cluster [data-pending-message]').first().waitFor()
+  for (const button of await app.page.locator('[data-pending-message]').all()) {
+    await button.hover()
+    await button.and(app.page.locator('[aria-describedby]')).waitFor()
+    await assertCoversNoMessage(app)
+    await app.page.keyboard.press('Escape')
+    await app.popover.waitFor({ state: 'hidden' })
+  }
+})
+
+chromiumTest('the actions stay while the pointer moves to them, and close when it leaves', async openPage => {
+  const app = await openPage({}, undefined, page => page.clock.install())
+  await startElection(app)
+  const { clock, mouse } = app.page
+  const from = await app.messageHandle(TO_3).boundingBox()
+  assert.ok(from)
+  await clock.pauseAt(Date.now() + 60_000)
+  await mouse.move(from.x + from.width / 2, from.y + from.height / 2)
+  await clock.runFor(90)
+  assert.equal(await app.popover.isVisible(), false)
+  await clock.runFor(20)
+  await app.popover.getByText('It asks for a vote in term 1.').waitFor()
+  const to = await app.popover.boundingBox()
+  assert.ok(to)
+  const [x, y] = [from.x + from.width / 2, from.y + from.height / 2]
+  const [dx, dy] = [to.x + to.width / 2 - x, to.y + to.height / 2 - y]
+  for (let moved = 4; moved < 60; moved += 4) {
+    await mouse.move(x + (dx * moved) / Math.hypot(dx, dy), y + (dy * moved) / Math.hypot(dx, dy))
+    await clock.runFor(200)
+    assert.ok(await app.popover.isVisible(), `the actions should stay open after ${moved} pixels`)
+  }
+  await mouse.move(5, 5)
+  await clock.runFor(400)
+  assert.equal(await app.popover.isVisible(), false)
+})
+
+chromiumTest('the actions follow their message in the tab order, and close when it is gone', async openPage => {
+  const app = await openPage()
+  await startElection(app)
+  const handle = app.messageHandle(TO_2)
+  await app.nodeHeader(1).press('ArrowDown')
+  await app.popover.getByText('RequestVote from N-1 to N-2').waitFor()
+  await assertAccessible(app, 'message actions')
+  await app.page.keyboard.press('Tab')
+  assert.ok(await app.isFocused(app.popover.getByRole('button', { name: 'Deliver' })))
+  await app.page.keyboard.press('Shift+Tab')
+  assert.ok(await app.isFocused(handle))
+  for (let presses = 0; presses < 5; presses++) await app.page.keyboard.press('Tab')
+  assert.equal(await app.isFocused(handle), false, 'Tab should leave the actions')
+  await handle.press('Shift+F10')
+  await app.popover.getByRole('button', { name: 'More actions' }).click()
+  await app.menuItem('Duplicate').waitFor()
+  const other = await openPage({}, app.page.url())
+  await other.messageHandle(TO_2).click()
+  await app.menuItem('Duplicate').waitFor({ state: 'hidden' })
+  await app.popover.getByText('RequestVote from N-1 to N-2').waitFor({ state: 'hidden' })
+})
+
+chromiumTest('a tap shows the actions instead of delivering', async openPage => {
+  const app = await openPage({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  await startElection(app)
+  await app.messageHandle(TO_2).tap()
+  await app.popover.getByText('RequestVote from N-1 to N-2').waitFor()
+  await assertCoversNoMessage(app)
+  await app.popover.getByRole('button', { name: 'Drop' }).tap()
+  await app.waitForPending(TO_3)
+})
+
+chromiumTest('a viewer of a read-only session cannot act on a message or a node', async openPage => {
+  const owner = await openPage()
+  await startElection(owner)
+  const app = await openPage({}, await owner.share('Watch live'))
+  await app.messageHandle(TO_2).click({ button: 'right', force: true })
+  for (const name of ['Deliver', 'Delay', 'Drop'])
+    await app.popover.getByRole('button', { name, disabled: true }).waitFor()
+  await app.nodeHeader(1).click()
+  await app.inspector.getByRole('button', { name: 'Crash', disabled: true }).waitFor()
+})
+
+chromiumTest('a challenge offers only the actions that it allows as buttons', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/#/scenario/elect-n2`)
+  await app.waitForText(/^Your turn/)
+  await app.nodeButton(2).click()
+  assert.deepEqual(await app.popover.getByRole('button').allInnerTexts(), ['Time out', ''])
+  await app.popover.getByRole('button', { name: 'Time out' }).click()
+  await app.page.locator('[data-pending-message]').first().hover()
+  await app.popover.getByText(/^RequestVote from N-2/).waitFor()
+  assert.deepEqual(await app.popover.getByRole('button').allInnerTexts(), ['Deliver', ''])
+  await app.popover.getByRole('button', { name: 'More actions' }).click()
+  assert.equal(await app.menuItem('Drop').getAttribute('aria-description'), 'not allowed in this challenge')
+  await app.menuItem('Inspect').click()
+  await app.popover.getByText('lastLogTerm').waitFor()
+  await assertAccessible(app, 'inspector in the popover')
 })
 
 /** Elects N-1 and queues two heartbeats for N-2. @param {import('./app-page.js').AppPage} app */
@@ -147,14 +275,16 @@ chromiumTest('a disabled message action shows its reason and has no effect', asy
   const app = await openPage()
   await app.elect(1)
   await app.chooseNodeAction(2, 'Send a command…')
-  await app.dialog.getByLabel('Response').check()
+  await app.dialog.getByLabel('Hold for manual delivery').selectOption('Response')
   await app.dialog.getByRole('button', { name: 'Send', exact: true }).click()
   const response = app.diagram.getByRole('button', { name: /^client response from N-2 to client/ })
   await response.waitFor()
   await response.click({ button: 'right' })
+  await app.popover.getByRole('button', { name: 'More actions' }).click()
   const duplicate = app.menuItem('Duplicate')
   assert.equal(await duplicate.getAttribute('aria-disabled'), 'true')
   assert.equal(await duplicate.getAttribute('aria-description'), 'responses to clients cannot be duplicated')
+  await app.page.keyboard.press('Escape')
   await app.page.keyboard.press('Escape')
   const { of } = await app.position()
   await response.focus()

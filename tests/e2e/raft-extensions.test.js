@@ -11,13 +11,13 @@ import { createSession, chromiumTest } from './harness.js'
 const waitForHeader = (app, name) => app.diagram.getByRole('button', { name, exact: true }).waitFor()
 
 /**
- * Requests a membership change by choosing `items` from the client's "Change membership" menu.
+ * Requests a membership change by choosing `items` from the cluster's "Change membership" menu.
  * @param {AppPage} app
  * @param {...string} items
  */
 async function changeMembership(app, ...items) {
-  await app.clientHeader('client').click()
-  for (const item of ['Change membership', ...items]) await app.menuItem(item).click()
+  await app.button('Change membership').click()
+  for (const item of items) await app.menuItem(item).click()
 }
 
 chromiumTest('a node is added from the menu, catches up, becomes a voter, and is removed again', async openPage => {
@@ -29,12 +29,12 @@ chromiumTest('a node is added from the menu, catches up, becomes a voter, and is
   await app.messageHandle('append request from N-1 to N-4, pending').click()
   await app.messageHandle('append reply from N-4 to N-1, pending').click()
   await waitForHeader(app, 'N-4, follower, term 1')
-  await app.chooseNodeAction(1, 'Inspect')
-  const panel = app.page.getByRole('tabpanel', { name: 'Node' })
+  await app.inspectNode(1)
+  const panel = app.inspector
   await panel.getByText('old voters').waitFor()
   assert.match(
     await panel.innerText(),
-    /entry 2, not committed yet\s+old voters[^]+1 of 3, needs 1 more[^]+new voters[^]+1 of 4, needs 2 more/,
+    /Entry 2, not committed yet\s+old voters[^]+1 of 3, needs 1 more[^]+new voters[^]+1 of 4, needs 2 more/,
   )
   await assertAccessible(app, 'joint configuration')
   await app.button('Deliver all').click()
@@ -43,7 +43,7 @@ chromiumTest('a node is added from the menu, catches up, becomes a voter, and is
   await app.button('Deliver all').click()
   await waitForHeader(app, 'N-4, left the cluster, term 1')
   await app.waitForPending()
-  await app.chooseNodeAction(4, 'Inspect')
+  await app.inspectNode(4)
   assert.doesNotMatch(await panel.innerText(), /^0$/m, 'the panel should not render a stray 0')
   await app.page.keyboard.press('Home')
   await app.nodeHeader(4).waitFor({ state: 'detached' })
@@ -67,12 +67,12 @@ chromiumTest('one membership change adds and removes several nodes', async openP
 chromiumTest('a learner is added, promoted and demoted from the menus', async openPage => {
   const app = await openPage()
   await app.elect(1)
-  await changeMembership(app, 'Add a learner', 'N-4')
+  await app.runCommand('Membership: Add a learner N-4')
   await app.button('Deliver all').click()
   await waitForHeader(app, 'N-4, learner, term 1')
   await app.waitForPending()
-  await app.chooseNodeAction(4, 'Inspect')
-  assert.match(await app.page.getByRole('tabpanel', { name: 'Node' }).innerText(), /learners\s+N-4/)
+  await app.inspectNode(4)
+  assert.match(await app.inspector.innerText(), /learners\s+N-4/)
   await app.chooseNodeAction(4, 'Promote to voter')
   await app.button('Deliver all').click()
   await waitForHeader(app, 'N-4, follower, term 1')
@@ -114,7 +114,6 @@ chromiumTest('a client that is registering a session shows its queued command', 
   await app.sendCommand(1, 'set x 1')
   await app.waitForText(/register the client’s session first/)
   await app.clientHeader('client').click()
-  await app.menuItem('Inspect').click()
   await app.waitForText('opening a session before sending set x 1')
   await app.button('Deliver all').click()
   await app.button(/client: set x 1.*x = 1/).waitFor()
@@ -138,7 +137,7 @@ chromiumTest('with disk latency, vote messages wait until the write is flushed',
   await app.nodeHeader(1).press('f')
   await app.messageHandle('vote request from N-1 to N-2, pending').click()
   await waitForHeader(app, 'N-2, follower, term 1, 1 unflushed write')
-  await app.chooseNodeAction(2, 'Crash and lose unflushed writes')
+  await app.chooseNodeAction(2, 'Crash')
   await waitForHeader(app, 'N-2, down, term 0')
   await app.chooseNodeAction(2, 'Restart')
   await app.waitForRole(2, 'follower', 0)
@@ -151,7 +150,6 @@ chromiumTest(
     await app.skipAll()
     await app.chooseNodeAction(1, 'Reconnect')
     await app.clientHeader('client').click()
-    await app.menuItem('Inspect').click()
     const violation = app.button(/client: get x.*x = 1.*not linearizable/)
     await violation.waitFor()
     await app.waitForText('Linearizability is violated: no sequential order explains the operations marked ✗.')

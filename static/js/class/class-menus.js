@@ -29,7 +29,6 @@ export function openTeacherMenu(classroom, opener) {
   ]
   openMenu({
     title: 'Class',
-    anchor: opener.getBoundingClientRect(),
     opener,
     items: [
       { label: 'Present another run…', run: () => openDialog('rp-present-run-dialog') },
@@ -64,7 +63,6 @@ export function openStudentMenu(classroom, opener) {
   const { app, frame } = classroom
   openMenu({
     title: frame?.title ?? 'Class',
-    anchor: opener.getBoundingClientRect(),
     opener,
     items: [
       ...(frame?.challenges?.length
@@ -95,7 +93,16 @@ export function openStudentMenu(classroom, opener) {
 
 /** @param {Classroom} classroom @param {import('../net/classes.js').Student} student @param {HTMLElement} opener */
 export function openStudentActionsMenu(classroom, student, opener) {
-  const { who, name, waits, hand, session } = student
+  const items = () => {
+    const current = classroom.students.get(student.who)
+    return current ? listStudentItems(classroom, current) : []
+  }
+  openMenu({ title: student.name, opener, items, source: classroom })
+}
+
+/** @param {Classroom} classroom @param {import('../net/classes.js').Student} student @returns {Item[]} */
+function listStudentItems(classroom, student) {
+  const { who, waits, hand, session } = student
   const noRunReason = session ? '' : 'This student is following you and has no run open'
   /** @type {Item[]} */
   const runItems = [
@@ -111,17 +118,12 @@ export function openStudentActionsMenu(classroom, student, opener) {
       run: () => void classroom.presentStudentRun(who, false),
     },
   ]
-  openMenu({
-    title: name,
-    anchor: opener.getBoundingClientRect(),
-    opener,
-    items: [
-      ...(waits ? [{ label: 'Admit', run: () => void classroom.request({ do: 'admit', who }) }] : runItems),
-      ...(hand ? [{ label: 'Lower hand', run: () => void classroom.request({ do: 'lower', who }) }] : []),
-      { label: 'Rename…', separatorBefore: true, run: () => openDialog('rp-class-name-dialog', { who }) },
-      waits
-        ? { label: 'Deny', run: () => void classroom.request({ do: 'remove', who }) }
-        : { label: 'Remove from class…', run: () => openDialog('rp-remove-students-dialog', { who: [who] }) },
-    ],
-  })
+  return [
+    ...(waits ? [{ label: 'Admit', run: () => void classroom.request({ do: 'admit', who }) }] : runItems),
+    ...(hand ? [{ label: 'Lower hand', run: () => void classroom.request({ do: 'lower', who }) }] : []),
+    { label: 'Rename…', separatorBefore: true, run: () => openDialog('rp-class-name-dialog', { who }) },
+    waits
+      ? { label: 'Deny', run: () => void classroom.request({ do: 'remove', who }) }
+      : { label: 'Remove from class…', run: () => openDialog('rp-remove-students-dialog', { who: [who] }) },
+  ]
 }

@@ -164,7 +164,6 @@ function renderMyRunsButton(classroom) {
       onclick: (/** @type {any} */ { currentTarget }) =>
         openMenu({
           title: 'My runs',
-          anchor: currentTarget.getBoundingClientRect(),
           opener: currentTarget,
           items: classroom.runs.map(run => ({ ...describeRun(run), run: () => void classroom.resumeRun(run) })),
         }),

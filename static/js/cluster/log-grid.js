@@ -169,13 +169,13 @@ export class LogGrid extends HTMLElement {
 /**
  * @param {HTMLElement} cell
  * @param {number} id  The ID of the node whose row was activated.
- * @param {import('./log-layout.js').GridCell} [gridCell]  The activated log cell. If omitted, the node's menu opens.
+ * @param {import('./log-layout.js').GridCell} [gridCell]  The activated log cell. If omitted, the node's actions are shown.
  */
 function emitCellEvent(cell, id, gridCell) {
   const name = nodeName(id)
   if (!gridCell) {
     emit(cell, 'rp-select', { kind: 'node', id })
-    emit(cell, 'rp-open-menu', { kind: 'node', id, anchor: cell.getBoundingClientRect(), element: cell })
+    emit(cell, 'rp-open-menu', { kind: 'node', id })
   } else if (gridCell.kind === 'entry' || gridCell.kind === 'snapshot') {
     const title =
       gridCell.kind === 'entry'

@@ -43,7 +43,7 @@ export class NodeButtons {
     const highlighted = findHighlightedNodes(model)
     for (const spot of [...ring.nodes, ...scene.clients]) {
       const { id, x, y, r } = spot
-      const button = old.get(id) ?? this.#createButton(id, model.access !== 'look')
+      const button = old.get(id) ?? this.#createButton(id)
       old.delete(id)
       this.#buttons.set(id, button)
       button.style.translate = `${(x - r).toFixed(1)}px ${(y - r).toFixed(1)}px`
@@ -67,14 +67,13 @@ export class NodeButtons {
     if (!this.buttons.some(button => button.tabIndex === 0)) this.buttons[0].tabIndex = 0
   }
 
-  /** @param {number} id @param {boolean} hasMenus */
-  #createButton(id, hasMenus) {
+  /** @param {number} id */
+  #createButton(id) {
     const button = html('button', {
       class: isClient(id) ? 'cluster-node cluster-client' : 'cluster-node',
       type: 'button',
       'data-node': id,
       tabindex: -1,
-      ...(hasMenus ? { 'aria-haspopup': 'menu' } : {}),
     })
     this.root.append(button)
     return button

@@ -123,7 +123,8 @@ export class PillButtons {
     const renderKey = [name, m.id, face.word, face.term, face.w, isSelected, this.#isReadOnly].join()
     if (renderKey !== view.renderKey) {
       view.renderKey = renderKey
-      button.title = button.ariaLabel = name
+      button.ariaLabel = name
+      button.title = this.#isReadOnly || flight.isBundle ? name : '' // Otherwise the action popover describes it.
       button.className = `cluster-pill ${messageFamily(m)}${isSelected ? ' selected' : ''}`
       button.ariaDisabled = String(this.#isReadOnly && !flight.isBundle)
       for (const attribute of ['data-message', 'data-pending-message'])

@@ -72,7 +72,9 @@ class ActionPopover extends Component {
     this.refresh()
     if (!this.#open) return
     anchor.setAttribute('aria-describedby', 'action-popover-description')
-    this.#markButtons(selection, true)
+    if (selection.kind === 'message')
+      for (const button of document.querySelectorAll(`[data-pending-message="${selection.id}"]`))
+        button.setAttribute('data-actions-open', '')
     this.#followAnchor()
     if (trigger === 'request') this.querySelector('button')?.focus()
   }
@@ -80,14 +82,14 @@ class ActionPopover extends Component {
   close() {
     clearTimeout(this.#timer)
     if (!this.#open) return
-    const { anchor, selection } = this.#open
+    const { anchor } = this.#open
     if (this.contains(document.activeElement)) this.#focusAnchor()
     this.#open = null
     this.#inspecting = false
     this.#placedFor = ''
     cancelAnimationFrame(this.#frame)
     anchor.removeAttribute('aria-describedby')
-    this.#markButtons(selection, false)
+    for (const button of document.querySelectorAll('[data-actions-open]')) button.removeAttribute('data-actions-open')
     this.hidePopover()
     this.refresh()
   }
@@ -176,17 +178,13 @@ class ActionPopover extends Component {
     this.querySelector('button')?.focus()
   }
 
-  /** Marks a message's buttons in all views while its actions are shown. @param {Selection} selection @param {boolean} marked */
-  #markButtons({ kind, id }, marked) {
-    if (kind !== 'message') return
-    for (const button of document.querySelectorAll(`[data-pending-message="${id}"]`))
-      button.toggleAttribute('data-actions-open', marked)
-  }
-
   /** Keeps the popover beside its anchor and clear of other messages, which move while the run plays. */
   #followAnchor() {
     const main = this.#open?.anchor.closest('main')
     if (!this.#open || !main?.isConnected) return this.close()
+    // The ring reuses a button for the next message on the same link.
+    const shownMessage = Number(this.#open.anchor.dataset.pendingMessage ?? this.#open.selection.id)
+    if (shownMessage !== this.#open.selection.id) return this.close()
     const anchor = this.#open.anchor.getBoundingClientRect()
     const bounds = main.getBoundingClientRect()
     if (!overlaps(anchor, bounds)) return this.close()

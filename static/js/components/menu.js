@@ -20,15 +20,15 @@ import { placeMenu } from './placement.js'
  * @typedef {object} MenuOptions
  * @property {string} title
  * @property {HTMLElement} opener  The control that opened the menu. The menu never covers it.
- * @property {DOMRect} [anchor]  The area to place the menu next to. It defaults to the opener's box.
  * @property {MenuItem[]|(() => MenuItem[])} items  If the items depend on the app's state, pass a function. The menu
  *   calls it after every change, and closes if it returns no items.
+ * @property {{subscribe: (listener: () => void) => () => void}} [source]  What the items depend on, if not the store.
  */
 
 export class Menu extends HTMLElement {
   /** @type {MenuOptions|null} */
   #request = null
-  /** The area that the menu is placed next to. */
+  /** The opener's box when the menu opened. The menu stays in place if the opener moves. */
   #anchor = new DOMRect()
   /** The labels of the open submenu's parent items, outermost first. @type {string[]} */
   #submenuPath = []
@@ -53,12 +53,14 @@ export class Menu extends HTMLElement {
   open(request) {
     if (this.matches(':popover-open')) this.hidePopover()
     this.#request = request
-    this.#anchor = request.anchor ?? request.opener.getBoundingClientRect()
+    this.#anchor = request.opener.getBoundingClientRect()
     this.setAttribute('role', 'menu')
     this.showPopover()
     request.opener.setAttribute('aria-expanded', 'true')
-    this.#unsubscribe = getApp().store.subscribe(changed => {
-      const onlyTimePassed = [...changed].every(key => key === 'virtualNow' || key === 'clock')
+    /** @type {{subscribe: (listener: (changed?: Set<string>) => void) => () => void}} */
+    const source = request.source ?? getApp().store
+    this.#unsubscribe = source.subscribe(changed => {
+      const onlyTimePassed = changed && [...changed].every(key => key === 'virtualNow' || key === 'clock')
       if (!onlyTimePassed) this.#refresh()
     })
     this.#showSubmenu([])
@@ -67,8 +69,8 @@ export class Menu extends HTMLElement {
   /** Renders the items for the current state. A submenu that is gone or disabled gives way to its parent. */
   #refresh() {
     if (!this.#request) return
-    const { title, opener, items: source } = this.#request
-    let items = typeof source === 'function' ? source() : source
+    const { title, opener, items: listItems } = this.#request
+    let items = typeof listItems === 'function' ? listItems() : listItems
     if (items.length === 0 || !opener.isConnected) return this.hidePopover()
     for (const [depth, label] of this.#submenuPath.entries()) {
       const parent = items.find(item => item.label === label)

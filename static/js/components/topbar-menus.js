@@ -29,6 +29,11 @@ function describeBranch({ parent: id, at, script, differs, stopped }, length, pa
  * @param {HTMLElement} opener
  */
 export function openBranchMenu(app, opener) {
+  openMenu({ title: 'Branches', opener, items: () => listBranchItems(app) })
+}
+
+/** @param {App} app @returns {MenuItem[]} */
+function listBranchItems(app) {
   const { branches, branch, comparedBranch } = app.store.view
   /** @type {MenuItem[]} */
   const items = (branches?.list() ?? []).map(({ info, journal }) => ({
@@ -61,7 +66,7 @@ export function openBranchMenu(app, opener) {
       disabledReason: singleBranchReason,
       run: () => openDialog('rp-compare-dialog'),
     })
-  openMenu({ title: 'Branches', anchor: opener.getBoundingClientRect(), opener, items })
+  return items
 }
 
 /** @param {App} app @param {HTMLElement} opener */
@@ -72,5 +77,5 @@ export function openThemeMenu(app, opener) {
     checked: theme === app.store.view.theme,
     run: () => setTheme(app.store, /** @type {'auto'|'light'|'dark'} */ (theme)),
   }))
-  openMenu({ title: 'Theme', anchor: opener.getBoundingClientRect(), opener, items })
+  openMenu({ title: 'Theme', opener, items })
 }

@@ -126,8 +126,8 @@ function renderHandle(button, { message: w, x, y, hint }, radius, readOnly, sele
   const name = describePendingMessage(w)
   if (button.getAttribute('aria-label') !== name) {
     button.setAttribute('aria-label', name)
-    button.title = name
   }
+  button.title = readOnly ? name : '' // Otherwise the action popover describes the message.
   button.setAttribute('aria-disabled', String(readOnly))
   if (button.dataset.icon !== icon) {
     button.dataset.icon = icon

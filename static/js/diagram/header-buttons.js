@@ -13,7 +13,6 @@
  * @property {number[]} partitioned
  * @property {number[]} held
  * @property {string[]} memberStatuses
- * @property {boolean} hasMenus
  */
 import { nonVoterStatus } from '../model/membership.js'
 import { nodeName } from '../model/names.js'
@@ -61,7 +60,7 @@ export class HeaderButtons {
    */
   update(state, m, context) {
     /** @param {HTMLButtonElement[]} old @param {string} name @param {number[]} ids */
-    const buttons = (old, name, ids) => ids.map((id, i) => old[i] ?? this.#createButton(name, id, context.hasMenus))
+    const buttons = (old, name, ids) => ids.map((id, i) => old[i] ?? this.#createButton(name, id))
     const oldCount = this.buttons.length
     this.#clients = buttons(this.#clients, 'diagram-client', m.clients)
     this.#buttons = buttons(
@@ -93,14 +92,13 @@ export class HeaderButtons {
     })
   }
 
-  /** @param {string} name @param {number} id @param {boolean} hasMenus */
-  #createButton(name, id, hasMenus) {
+  /** @param {string} name @param {number} id */
+  #createButton(name, id) {
     return html('button', {
       class: name,
       type: 'button',
       'data-node': id,
       tabindex: id === 1 ? 0 : -1,
-      ...(hasMenus ? { 'aria-haspopup': 'menu' } : {}),
     })
   }
 
@@ -139,7 +137,7 @@ export class HeaderButtons {
  * @param {import('./partitions.js').PartitionIndex} partitions
  * @returns {HeaderContext}
  */
-export function buildHeaderContext({ journal, cursor, config, selection, access, virtualNow }, state, partitions) {
+export function buildHeaderContext({ journal, cursor, config, selection, virtualNow }, state, partitions) {
   const partition = partitions.at(cursor)
   return {
     electionMax: config?.timers?.election?.[1] ?? 300,
@@ -148,7 +146,6 @@ export function buildHeaderContext({ journal, cursor, config, selection, access,
     partitioned: partition.nodes,
     held: partition.held,
     memberStatuses: state.nodes.map(n => nonVoterStatus(journal, state, n)),
-    hasMenus: access !== 'look',
   }
 }
 

@@ -54,7 +54,7 @@ export async function openFileMenu(editor, opener, narrow) {
       run: () => void openCatalogCopy(editor, card.name),
     })),
   ]
-  openMenu({ title: narrow ? 'File' : 'Open', anchor: opener.getBoundingClientRect(), opener, items })
+  openMenu({ title: narrow ? 'File' : 'Open', opener, items })
 }
 
 /** @param {Editor} editor @param {string} name  the name of a scenario in the catalog */

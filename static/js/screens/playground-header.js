@@ -113,7 +113,7 @@ class PlaygroundHeader extends Component {
       { label: 'Share', run: () => openDialog('rp-share-dialog') },
     ]
     if (scenario) items.push({ label: returnLabel(scenario), run: () => app.showSessionScreen('player') })
-    openMenu({ title: scenario?.title ?? 'Playground', anchor: opener.getBoundingClientRect(), opener, items })
+    openMenu({ title: scenario?.title ?? 'Playground', opener, items })
   }
 }
 defineComponent('rp-playground-header', PlaygroundHeader)
