@@ -44,7 +44,7 @@ class ActionPopover extends Component {
   #inspecting = false
   /** The anchor's position and the popover's size when the popover was last placed. */
   #placedFor = ''
-  /** The message under the pointer. @type {HTMLElement|null} */
+  /** The message or the popover that is under the pointer. @type {HTMLElement|null} */
   #hovered = null
   /** The last distance from the pointer to the popover, in pixels. */
   #pointerDistance = Infinity
@@ -58,6 +58,10 @@ class ActionPopover extends Component {
     this.popover = 'manual'
     this.setAttribute('role', 'region')
     this.setAttribute('aria-labelledby', 'action-popover-title')
+    this.addEventListener('pointerenter', () => {
+      clearTimeout(this.#timer)
+      this.#hovered = this
+    })
     document.addEventListener('keydown', event => this.#handleKey(event), true)
     for (const type of ['pointerdown', 'focusin'])
       document.addEventListener(type, event => this.#closeIfOutside(/** @type {Node} */ (event.target)), true)
@@ -106,13 +110,13 @@ class ActionPopover extends Component {
     const distance = anchor
       ? distanceBetween(this.getBoundingClientRect(), { left: x, right: x, top: y, bottom: y })
       : Infinity
-    const isApproaching = distance < this.#pointerDistance || distance === 0
+    const isApproaching = distance < this.#pointerDistance
     const changed = message !== this.#hovered
     this.#pointerDistance = distance
     this.#hovered = message
     if (!changed && !isApproaching) return
     clearTimeout(this.#timer)
-    if (trigger === 'request' || this.#hasOpenMenu || distance === 0 || (message && message === anchor)) return
+    if (trigger === 'request' || this.#hasOpenMenu || (message && message === anchor)) return
     if (message) {
       const selection = /** @type {const} */ ({ kind: 'message', id: Number(message.dataset.pendingMessage) })
       this.#timer = window.setTimeout(() => this.show(message, selection, 'hover'), OPEN_DELAY_MS)
