@@ -109,7 +109,7 @@ async function assertCoversNoMessage(app) {
         const { left, top, right, bottom } = button.getBoundingClientRect()
         return left < box.right && right > box.left && top < box.bottom && bottom > box.top
       })
-      .map(button => button.ariaLabel)
+      .map(button => button.ariaLabel ?? button.textContent)
   })
   assert.deepEqual(covered, [])
 }

@@ -123,7 +123,6 @@ export class PillButtons {
     const renderKey = [name, m.id, face.word, face.term, face.w, isSelected, this.#isReadOnly].join()
     if (renderKey !== view.renderKey) {
       view.renderKey = renderKey
-      button.ariaLabel = name
       button.title = this.#isReadOnly || flight.isBundle ? name : '' // Otherwise the action popover describes it.
       button.className = `cluster-pill ${messageFamily(m)}${isSelected ? ' selected' : ''}`
       button.ariaDisabled = String(this.#isReadOnly && !flight.isBundle)
@@ -132,7 +131,10 @@ export class PillButtons {
         else button.setAttribute(attribute, `${m.id}`)
       button.style.width = `${face.w.toFixed(1)}px`
       button.style.height = `${face.h.toFixed(1)}px`
-      button.replaceChildren(svg('svg', { 'aria-hidden': 'true' }, ...drawPill(svg, pill)))
+      button.replaceChildren(
+        html('span', { class: 'visually-hidden' }, name),
+        svg('svg', { 'aria-hidden': 'true' }, ...drawPill(svg, pill)),
+      )
       path.replaceChildren(...drawArrows(svg, pill, scale))
     }
     movePill(view, pill, scale)
