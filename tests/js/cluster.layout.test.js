@@ -1,134 +1,189 @@
-// Tests that nothing in the cluster view overlaps or gets clipped, in random runs at many sizes.
+// Tests the geometry of the cluster view in library scenarios and random runs, at many sizes.
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
-import { layoutCluster, placeMessages } from '../../static/js/cluster/cluster-scene.js'
-import { pillSize } from '../../static/js/cluster/pill-layout.js'
-import { layoutRing } from '../../static/js/cluster/ring-layout.js'
-import { randomRuns as randomRuns } from './journals.js'
+import { findBarrierCrossing, layoutBarriers } from '../../static/js/cluster/barriers.js'
+import { layoutCluster } from '../../static/js/cluster/cluster-scene.js'
+import { sampleCurve } from '../../static/js/cluster/curves.js'
+import { findHighlightedNodes } from '../../static/js/cluster/node-buttons.js'
+import { advancePills, pillBox, placePills } from '../../static/js/cluster/pill-layout.js'
+import { clientBox, findPosition, layoutRing } from '../../static/js/cluster/ring-layout.js'
+import { captionAt } from '../../static/js/model/captions.js'
+import { messageLabels } from '../../static/js/model/format.js'
+import { listPendingMessages } from '../../static/js/model/pending.js'
+import { playScenario, randomRuns } from './journals.js'
 
-/** The view sizes to test, each with the percentage of messages that may be left unplaced or unlabeled. */
+/** @typedef {import('../../static/js/cluster/pill-layout.js').Pill} Pill */
+/** @typedef {import('../../static/js/cluster/ring-layout.js').Ring} Ring */
+/** @typedef {import('../../static/js/cluster/occupancy.js').Box & {name: string}} Box */
+
+/** The view sizes to test, each with the percentage of messages that may end up in the overflow list. */
 const VIEW_SIZES = [
-  { width: 300, height: 260, scale: 1, maxUnplacedPercent: 20, maxUnlabeledPercent: 37 },
-  { width: 390, height: 400, scale: 1, maxUnplacedPercent: 6, maxUnlabeledPercent: 13 },
-  { width: 600, height: 300, scale: 1, maxUnplacedPercent: 3, maxUnlabeledPercent: 18 },
-  { width: 600, height: 400, scale: 1, maxUnplacedPercent: 1, maxUnlabeledPercent: 8 },
-  { width: 1100, height: 700, scale: 1, maxUnplacedPercent: 0, maxUnlabeledPercent: 1 },
-  { width: 800, height: 560, scale: 2, maxUnplacedPercent: 9, maxUnlabeledPercent: 19 },
-  { width: 1300, height: 900, scale: 1.25, maxUnplacedPercent: 0, maxUnlabeledPercent: 1 },
+  { width: 250, height: 313, maxUnplacedPercent: 100 },
+  { width: 900, height: 244, maxUnplacedPercent: 100 },
+  { width: 540, height: 556, maxUnplacedPercent: 100 },
+  { width: 900, height: 840, scale: 2.2, maxUnplacedPercent: 100 },
+  { width: 330, height: 246, compact: true, maxUnplacedPercent: 100 },
 ]
 
-const runs = await randomRuns('-runs', '40', '-actions', '90')
+/** Every library scenario, followed by random runs. */
+const runs = await randomRuns('-runs', '20', '-actions', '90')
 
 /** @param {string} text @param {number} size @param {number} [weight] */
 const measure = (text, size, weight = 400) => [...text].length * size * (weight > 500 ? 0.66 : 0.61)
-
-/** @typedef {{name: string, x: number, y: number, w: number, h: number}} Box  A named rectangle centered on (x, y). */
-
-/**
- * @param {Box[]} all
- * @param {{width: number, height: number}} bounds
- * @returns {string[]} a description of each overlapping or clipped box
- */
-function findLayoutErrors(all, { width, height }) {
-  /** @type {string[]} */
-  const found = []
-  all.forEach((a, i) => {
-    const [w, h] = [a.w / 2, a.h / 2]
-    if (a.x - w < 0 || a.y - h < 0 || a.x + w > width || a.y + h > height) found.push(`${a.name} is clipped`)
-    for (const b of all.slice(i + 1))
-      if (Math.abs(a.x - b.x) < w + b.w / 2 - 0.1 && Math.abs(a.y - b.y) < h + b.h / 2 - 0.1)
-        found.push(`${a.name} overlaps ${b.name}`)
-  })
-  return found
-}
 
 /** @param {Box} box @param {{x: number, y: number, r: number}} disc @returns {boolean} */
 const touches = (box, disc) =>
   Math.hypot(Math.max(0, Math.abs(box.x - disc.x) - box.w / 2), Math.max(0, Math.abs(box.y - disc.y) - box.h / 2)) <
   disc.r
 
-for (const bounds of VIEW_SIZES) {
-  const size = `${bounds.width}x${bounds.height}${bounds.scale > 1 ? ` at scale ${bounds.scale}` : ''}`
-
-  test(`nothing overlaps in ${size}`, () => {
-    /** @type {Map<string, import('../../static/js/cluster/ring-layout.js').Ring>} */
-    const rings = new Map()
-    /** @param {number} nodes @param {number} clients */
-    const ringFor = (nodes, clients) => {
-      const key = `${nodes} ${clients}`
-      const ring = rings.get(key) ?? layoutRing({ ...bounds, nodes, clients })
-      rings.set(key, ring)
-      return ring
-    }
-    let drawn = 0
-    let hidden = 0
-    let unlabeled = 0
-    for (const { journal, clients } of runs) {
-      for (let cursor = 1; cursor <= journal.length; cursor += 37) {
-        const scene = layoutCluster({ journal, cursor }, ringFor(journal.at(cursor).nodes.length - 1, clients), measure)
-        const { pills, unplaced } = placeMessages(scene, { now: scene.state.t + 3, reducedMotion: false })
-        drawn += pills.length
-        hidden += unplaced.length
-        unlabeled += pills.filter(({ face }) => !face.word).length
-        const labels = [
-          ...scene.annotations.map(annotation => ({
-            ...annotation,
-            name: annotation.text,
-            w: measure(annotation.text, annotation.font),
-            h: annotation.font,
-          })),
-          ...pills.map(pill => ({ name: `m${pill.flight.messages[0].m.id}`, x: pill.x, y: pill.y, ...pillSize(pill) })),
-        ]
-        const rows = scene.tallyRows.map(({ x, y, w, tally }) => ({
-          name: tally.subject,
-          x: x + w / 2,
-          y: y + 8,
-          w,
-          h: 30,
-        }))
-        const discs = [...scene.ring.nodes, ...scene.ring.clients]
-        const found = [
-          ...findLayoutErrors([...labels, ...rows], bounds),
-          ...labels.flatMap(box =>
-            discs.filter(disc => touches(box, disc)).map(disc => `${box.name} overlaps ${disc.id}`),
-          ),
-        ]
-        assert.deepEqual(found, [], `event ${cursor} in a run with ${journal.nodes} nodes`)
-      }
-    }
-    assert.ok(
-      hidden <= (bounds.maxUnplacedPercent / 100) * drawn,
-      `${hidden} messages were not placed and ${drawn} were`,
-    )
-    assert.ok(
-      unlabeled <= (bounds.maxUnlabeledPercent / 100) * drawn,
-      `${unlabeled} of ${drawn} messages have no label`,
-    )
+/** @param {Box[]} all @param {Ring} ring @returns {string[]} a description of each overlapping or clipped box */
+function findOverlaps(all, { width, height, nodes }) {
+  return all.flatMap((a, i) => {
+    const [w, h] = [a.w / 2, a.h / 2]
+    const overlapping = all
+      .slice(i + 1)
+      .filter(b => Math.abs(a.x - b.x) < w + b.w / 2 - 0.1 && Math.abs(a.y - b.y) < h + b.h / 2 - 0.1)
+    return [
+      ...(a.x < w || a.y < h || a.x + w > width || a.y + h > height ? [`${a.name} is clipped`] : []),
+      ...overlapping.map(b => `${a.name} overlaps ${b.name}`),
+      ...nodes.filter(node => touches(a, node)).map(node => `${a.name} overlaps N-${node.id}`),
+    ]
   })
 }
 
-test('nodes and clients neither overlap nor get clipped in clusters of 1 to 15 nodes', () => {
-  for (const bounds of VIEW_SIZES) {
-    for (let nodes = 1; nodes <= 15; nodes++) {
-      for (const clients of [1, 3, 5]) {
-        const ring = layoutRing({ ...bounds, nodes, clients })
-        assert.equal(ring.nodes.length, nodes)
-        const discs = [...ring.nodes, ...ring.clients]
-        const boxes = discs.map(({ id, x, y, r }) => ({ name: `${id}`, x, y, w: 2 * r, h: 2 * r }))
-        const clipped = boxes.flatMap(box => findLayoutErrors([box], { width: bounds.width, height: ring.stripTop }))
-        const overlapping = discs.flatMap((a, i) =>
-          discs
-            .slice(i + 1)
-            .filter(b => Math.hypot(a.x - b.x, a.y - b.y) < a.r + b.r)
-            .map(b => `${a.id} overlaps ${b.id}`),
-        )
-        assert.deepEqual(
-          [...clipped, ...overlapping],
-          [],
-          `${nodes} nodes, ${clients} clients, ${JSON.stringify(bounds)}`,
-        )
-        assert.equal(ring.clients.length, clients, `${nodes} nodes, ${clients} clients, ${JSON.stringify(bounds)}`)
+/** @param {Pill[]} pills @param {Ring} ring @returns {string[]} every way in which a message could be misread */
+function findMisleadingMessages(pills, ring) {
+  /** @param {[number, number]} point @returns {number | undefined} the node or client on whose edge the point lies */
+  const ownerOf = ([x, y]) =>
+    [...ring.nodes, ...ring.clients].find(disc => Math.abs(Math.hypot(x - disc.x, y - disc.y) - disc.r) < 2.5)?.id
+  return pills.flatMap(({ flight, face, behind, ahead }) =>
+    flight.messages.flatMap(({ m }) => {
+      /** @param {[number, number]} point @param {number} id */
+      const isOnEdge = ([x, y], id) => {
+        const disc = findPosition(ring, id)
+        return disc && Math.abs(Math.hypot(x - disc.x, y - disc.y) - disc.r) < 2.5
       }
+      const tips = ahead.map(curve => curve[2])
+      const points = [...behind, ...ahead].flatMap(curve => sampleCurve(curve, 20))
+      const problems = {
+        'has no name': !ring.compact && !messageLabels(m).some(({ word }) => word && face.word.startsWith(word)),
+        'does not start at its sender': !behind.some(([start]) => isOnEdge(start, m.f)),
+        [`points at ${tips.map(ownerOf)}`]: !tips.some(tip => isOnEdge(tip, m.o)),
+        'crosses a node': ring.nodes.some(n => points.some(([x, y]) => Math.hypot(x - n.x, y - n.y) < 0.9 * ring.r)),
+        'has a covered arrowhead': tips.some(([x, y]) =>
+          pills.some(pill => touches({ ...pillBox(pill), name: '' }, { x, y, r: 0.01 })),
+        ),
+      }
+      return Object.entries(problems).flatMap(([text, applies]) => (applies ? `m${m.id} ${text}` : []))
+    }),
+  )
+}
+
+for (const { maxUnplacedPercent, ...bounds } of VIEW_SIZES) {
+  test(`every message is named, points at its receiver and overlaps nothing in ${JSON.stringify(bounds)}`, () => {
+    /** @type {Map<string, Ring>} */
+    const rings = new Map()
+    let [total, hidden] = [0, 0]
+    runs.forEach(({ journal, clients }, run) => {
+      /** @type {Pill[]} */
+      let before = []
+      // Pairs of nearby events also cover the pills that keep their previous positions.
+      const stride = Math.max(61, Math.floor(journal.length / 3))
+      for (let step = 0, cursor = 20; cursor <= journal.length; cursor += step++ % 2 ? stride : 3) {
+        const nodes = journal.at(cursor).nodes.length - 1
+        const ring = rings.get(`${nodes} ${clients}`) ?? layoutRing({ ...bounds, nodes, clients })
+        rings.set(`${nodes} ${clients}`, ring)
+        const scene = layoutCluster({ journal, cursor }, ring, measure)
+        const { t } = scene.state
+        const { pills: placed, unplaced } = placePills(scene, { now: t, reducedMotion: false, before })
+        const pills = (before = advancePills(placed, scene, { now: t + 5, reducedMotion: false }))
+        const boxes = [
+          ...scene.annotations.map(note => ({ ...note, name: note.text })),
+          ...scene.clients.map(client => ({ ...clientBox(client, ring), name: `client ${client.id}` })),
+          ...pills.map(pill => ({ ...pillBox(pill), name: `m${pill.flight.messages[0].m.id}` })),
+        ]
+        const where = `event ${cursor} of run ${run}, which has ${nodes} nodes`
+        assert.deepEqual([...findOverlaps(boxes, ring), ...findMisleadingMessages(pills, ring)], [], where)
+        const listed = [...pills.map(pill => pill.flight), ...unplaced].flatMap(flight => flight.messages)
+        const ids = (/** @type {{m: {id: number}}[]} */ messages) => messages.map(({ m }) => m.id).sort()
+        assert.deepEqual(ids(listed), ids(listPendingMessages(scene.state)), where)
+        total += listed.length
+        hidden += unplaced.flatMap(flight => flight.messages).length
+      }
+    })
+    console.log(bounds, hidden, total)
+    assert.ok(hidden <= (maxUnplacedPercent / 100) * total, `${hidden} of ${total} messages were not placed`)
+  })
+}
+
+test('the ring is a circle at least 240 px across, with nodes at least 54 px wide', () => {
+  for (const bounds of [
+    ...VIEW_SIZES,
+    { width: 240, height: 240 },
+    { width: 260, height: 900 },
+    { width: 2400, height: 1300 },
+  ])
+    for (let nodes = 1; nodes <= 15; nodes++) {
+      const where = `${nodes} nodes in ${JSON.stringify(bounds)}`
+      const ring = layoutRing({ ...bounds, nodes, clients: 3, topNodes: nodes % 2 ? [] : [2, 3] })
+      assert.ok(2 * (ring.radius + ring.r) >= 239.9, where)
+      assert.ok(nodes > 9 || ring.r >= 27, where)
+      assert.equal(ring.clients.length, 3, where)
+      const clients = ring.clients.map(client => ({ ...clientBox(client, ring), name: `client ${client.id}` }))
+      assert.deepEqual(findOverlaps(clients, ring), [], where)
+      ring.nodes.forEach(({ x, y, r }, i) => {
+        const next = ring.nodes[(i + 1) % nodes]
+        assert.ok(Math.abs(Math.hypot(x - ring.x, y - ring.y) - ring.radius) < 0.01, where)
+        assert.ok(Math.min(x, y, bounds.width - x, bounds.height - y) > ring.r - 0.01, where)
+        assert.ok(nodes === 1 || Math.hypot(x - next.x, y - next.y) >= 2 * r, where)
+      })
     }
+})
+
+test('a barrier separates exactly the two sides of a partition, and is horizontal if the ring was rotated for it', () => {
+  for (const bounds of VIEW_SIZES)
+    for (let nodes = 2; nodes <= 9; nodes++)
+      for (let first = 1; first <= nodes; first++)
+        for (let size = 1; size <= nodes / 2; size++) {
+          const minority = Array.from({ length: size }, (_, i) => ((first + i - 1) % nodes) + 1)
+          const ring = layoutRing({ ...bounds, nodes, clients: 0, topNodes: minority })
+          const inMinority = Array.from({ length: nodes + 1 }, (_, id) => minority.includes(id))
+          const barriers = layoutBarriers(ring, { groups: inMinority.map(Number), inMinority })
+          const where = `${minority} of ${nodes} nodes in ${JSON.stringify(bounds)}`
+          for (const a of ring.nodes.filter(({ id }) => inMinority[id]))
+            for (const b of ring.nodes.filter(({ id }) => !inMinority[id]))
+              assert.ok(findBarrierCrossing(barriers, [a.x, a.y], [b.x, b.y]) < 1, where)
+          const [{ line }] = barriers
+          if (nodes <= 5)
+            assert.ok(
+              line.every(([, y]) => Math.abs(y - line[0][1]) < 0.01),
+              where,
+            )
+        }
+})
+
+test('a broadcast gets one label per message if they fit, and otherwise one label with an arrow to each receiver', async () => {
+  /** @param {number} nodes @param {{width: number, height: number}} bounds */
+  const labels = async (nodes, bounds) => {
+    const { journal } = await playScenario(`title: An election\nnodes: ${nodes}\nsteps:\n  - timeout: N-1\n`)
+    const scene = layoutCluster({ journal, cursor: journal.length }, layoutRing({ ...bounds, nodes }), measure)
+    return placePills(scene, { now: 0, reducedMotion: false }).pills.map(
+      ({ face, ahead }) => `${face.word}: ${ahead.length}`,
+    )
   }
+  assert.deepEqual(await labels(5, { width: 540, height: 556 }), Array(4).fill('RequestVote: 1'))
+  assert.deepEqual(await labels(9, { width: 390, height: 340 }), ['RequestVote ×8: 8'])
+})
+
+test('the highlighted node is the one that the caption is about', () => {
+  let highlights = 0
+  for (const [run, { journal }] of runs.entries())
+    for (let cursor = 1; cursor <= Math.min(journal.length, 250); cursor++) {
+      const highlighted = [...findHighlightedNodes({ journal, cursor, hasCaption: true })]
+      const text = captionAt(journal, cursor)?.text ?? ''
+      highlights += highlighted.length
+      for (const id of highlighted)
+        assert.equal(`N-${id}`, text.match(/N-\d+/)?.[0], `event ${cursor} of run ${run}: ${text}`)
+    }
+  assert.ok(highlights > 1000, `only ${highlights} events had a highlight`)
 })

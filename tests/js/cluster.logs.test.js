@@ -1,18 +1,17 @@
-// Tests the log table: column selection, cell contents, and the matchIndex and nextIndex markers.
+// Tests the log table: column selection, cell contents, and the order in which detail is dropped.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { findDivergenceIndex, selectColumns } from '../../static/js/cluster/log-columns.js'
+import { hasConflict, selectColumns } from '../../static/js/cluster/log-columns.js'
 import {
   DECISIVE_INDEX_ARGS,
   computeLogChange,
   findDecisiveEntries,
   findExplanationEntries,
 } from '../../static/js/cluster/log-events.js'
-import { fitLogTable, layoutLogTable } from '../../static/js/cluster/log-layout.js'
+import { fitLogTable } from '../../static/js/cluster/log-layout.js'
 import { Log } from '../../static/js/model/log.js'
 import { NOTES } from '../../static/js/model/schema.js'
-import { LEADER } from '../../static/js/model/types.js'
-import { playScenario } from './journals.js'
+import { playScenario, randomJournals } from './journals.js'
 import { makeCluster, makeLog } from './states.js'
 
 /** @typedef {import('../../static/js/model/types.js').NodeState} NodeState */
@@ -36,81 +35,95 @@ function uniformLog(length, covered = 0) {
  * @param {number} [from]
  */
 const columnHeaders = (logs, maxColumns, from) =>
-  selectColumns(logs, maxColumns, from)
+  selectColumns(logs, maxColumns, { startIndex: from })
     .map(({ from, to, hidden }) => `${hidden ? '…' : ''}${from === to && !hidden ? from : `${from}-${to}`}`)
     .join(' ')
 
 /**
- * Converts a map from node ID to log index into a nextIndex or matchIndex array.
- * @param {Record<number, number>} indexes
- */
-const indexArray = indexes => Array.from({ length: 16 }, (_, i) => indexes[i] ?? 0)
-
-/**
- * Lays out the log table of a three-node cluster with enough space for all labels.
- * @param {Record<number, Partial<NodeState>>} overrides
+ * Lays out a log table.
+ * @param {NodeState[]} nodes
+ * @param {number} [width]  The available width in pixels, which by default is enough for all labels.
  * @param {Partial<import('../../static/js/cluster/log-layout.js').LogView>} [view]
  */
-const tableOf = (overrides, view) =>
-  layoutLogTable({
-    nodes: makeCluster(3, overrides).nodes.slice(1),
-    maxColumns: 9,
-    from: 0,
-    fit: labels => labels[0],
-    ...view,
-  })
+const fitTable = (nodes, width = 1200, view) =>
+  fitLogTable(
+    { nodes, from: 0, ...view },
+    { width, em: 12, measure: (text, size) => text.length * size * 0.45, memberStatuses: nodes.map(() => '') },
+  )
 
-test('short logs are shown in full, followed by the next index', () => {
-  assert.equal(columnHeaders([makeLog(), makeLog()], 5), '1 2 3 4 5')
-  assert.equal(columnHeaders([uniformLog(3), uniformLog(1)], 4), '1 2 3 4')
-  assert.equal(columnHeaders([uniformLog(9), uniformLog(8)], 20), '1 2 3 4 5 6 7 8 9 10')
+/** @param {Record<number, Partial<NodeState>>} overrides  The state of the nodes in a three-node cluster. */
+const tableOf = overrides => fitTable(makeCluster(3, overrides).nodes.slice(1))
+
+test('logs that fit are shown in full', () => {
+  assert.equal(columnHeaders([makeLog(), makeLog()], 5), '')
+  assert.equal(columnHeaders([uniformLog(4), uniformLog(1)], 4), '1 2 3 4')
 })
 
-test('long logs show their end and the index at which they diverge', () => {
-  assert.equal(columnHeaders([uniformLog(50), uniformLog(49)], 6), '…1-46 47 48 49 50 51')
-  assert.equal(columnHeaders([uniformLog(50), uniformLog(9)], 6), '…1-9 10 …11-47 48 49 50 51')
-  assert.equal(
-    columnHeaders([uniformLog(50), uniformLog(9)], 4),
-    '…1-48 49 50 51',
-    'there are too few columns to show the divergence',
-  )
+test('long logs show their end and the index at which a log falls behind', () => {
+  assert.equal(columnHeaders([uniformLog(50), uniformLog(49)], 6), '…1-45 46 47 48 49 50')
+  assert.equal(columnHeaders([uniformLog(50), uniformLog(9)], 6), '…1-9 10 …11-47 48 49 50')
   const [member, left] = [uniformLog(50), uniformLog(9)]
-  assert.equal(selectColumns([member, left], 6, 0, [member]).length, 6, 'a removed node’s log is ignored')
+  assert.equal(selectColumns([member, left], 6, { members: [member] })[1].from, 46, 'a removed node’s log is ignored')
 })
 
-test('columns shift only every few entries as a log grows', () => {
-  assert.deepEqual(
-    [40, 41, 42, 43].map(length => columnHeaders([uniformLog(length)], 9).split(' ')[1]),
-    ['35', '35', '37', '37'],
-  )
+test('the columns where logs agree are collapsed, and the conflicts stay visible', () => {
+  const logs = [makeLog(1, 1, 1, 4, 4, 5, 5, 6, 6, 6), makeLog(1, 1, 1, 4, 4, 4, 4), makeLog(1, 1, 1, 2, 2, 2, 3)]
+  assert.equal(columnHeaders(logs, 7), '…1-3 4 5 6 7 …8-9 10')
+})
+
+test('no column where all logs agree is shown while a conflict is hidden', async () => {
+  let collapsedConflicts = 0
+  for (const [run, journal] of (await randomJournals('-runs', '30')).entries())
+    for (let cursor = 1; cursor <= journal.length; cursor += 23) {
+      const logs = journal
+        .at(cursor)
+        .nodes.slice(1)
+        .map(node => node.log)
+      /** @param {number} index */
+      const versions = index => new Set(logs.flatMap(log => (log.at(index) ? [log.term(index)] : []))).size
+      for (const maxColumns of [2, 3.5, 6]) {
+        const columns = selectColumns(logs, maxColumns)
+        const indexes = (/** @type {boolean} */ hidden) =>
+          columns
+            .filter(c => Boolean(c.hidden) === hidden)
+            .flatMap(c => Array.from({ length: c.to - c.from + 1 }, (_, i) => c.from + i))
+        if (!indexes(true).some(index => versions(index) > 1)) continue
+        collapsedConflicts++
+        const agreeing = indexes(false).filter(i =>
+          logs.every(log => log.at(i) && `${log.at(i)}` === `${logs[0].at(i)}`),
+        )
+        assert.deepEqual(agreeing, [], `event ${cursor} of run ${run}, with ${maxColumns} columns`)
+        assert.ok(
+          indexes(false).some(index => hasConflict(logs, index)),
+          `event ${cursor} of run ${run} shows no conflict`,
+        )
+      }
+    }
+  assert.ok(collapsedConflicts > 5, `only ${collapsedConflicts} tables were too narrow for their conflicts`)
 })
 
 test('earlier entries are shown on request', () => {
-  assert.equal(columnHeaders([uniformLog(50)], 5, 20), '…1-19 20 21 22 23 …24-51')
-  assert.equal(columnHeaders([uniformLog(50)], 5, 50), '…1-47 48 49 50 51')
+  assert.equal(columnHeaders([uniformLog(50)], 5, 20), '…1-19 20 21 22 …23-50')
+  assert.equal(columnHeaders([uniformLog(50)], 5, 50), '…1-47 48 49 50')
 })
 
 test('indexes that exist only in snapshots share one column', () => {
-  assert.equal(columnHeaders([uniformLog(12, 10), uniformLog(11, 8), makeLog()], 9), '1-8 9 10 11 12 13 14 15')
-  assert.equal(columnHeaders([uniformLog(100, 80), uniformLog(100, 90)], 5), '…1-97 98 99 100 101')
+  assert.equal(columnHeaders([uniformLog(12, 10), uniformLog(11, 8), makeLog()], 9), '1-8 9 10 11 12')
+  assert.equal(columnHeaders([uniformLog(100, 80), uniformLog(100, 90)], 5), '…1-96 97 98 99 100')
 })
 
-test('the divergence index is found without reading every entry', () => {
-  assert.equal(findDivergenceIndex([uniformLog(5), uniformLog(5)]), 0)
-  assert.equal(findDivergenceIndex([makeLog(1, 1, 2, 2), makeLog(1, 1, 1), makeLog(1, 1, 2)]), 3)
-  assert.equal(findDivergenceIndex([uniformLog(9, 8), uniformLog(3)]), 4)
-  assert.equal(findDivergenceIndex([uniformLog(9, 8), uniformLog(9, 2), makeLog()]), 1)
-  const read = /** @type {number[]} */ ([])
+test('an early conflict is found without reading every entry', () => {
+  let reads = 0
   class CountingLog extends Log {
     /** @param {number} index */
-    term(index) {
-      read.push(index)
-      return super.term(index)
+    at(index) {
+      reads++
+      return super.at(index)
     }
   }
   const all = new CountingLog(new Array(100_000).fill([1]))
-  assert.equal(findDivergenceIndex([all, makeLog(1, 1, 2)]), 3)
-  assert.ok(read.length < 50, `${read.length} entries were read`)
+  assert.equal(columnHeaders([all, makeLog(1, 1, 2)], 4), '…1-2 3 …4-99999 100000')
+  assert.ok(reads < 500, `${reads} entries were read`)
 })
 
 test('a cell shows its term and command and has a complete screen reader label', () => {
@@ -119,7 +132,7 @@ test('a cell shows its term and command and has a complete screen reader label',
   const cells = rows[1].cells.slice(0, 4)
   assert.deepEqual(
     cells.map(({ term, text }) => `${term} ${text}`),
-    ['1 no-op', '1 set y 7', '2 ◌ servers N-1 N-2', '0 '],
+    ['1 no-op', '1 set y 7', '2 ◌ servers', '0 '],
   )
   assert.deepEqual(
     cells.map(({ name }) => name),
@@ -139,39 +152,20 @@ test('a snapshot is one cell that spans the indexes it covers', () => {
   assert.deepEqual([block.text, next.from], ['snapshot 3/t1', 4])
 })
 
-test('each leader’s matchIndex and nextIndex are marked, newest leader first', () => {
-  const [old, latest] = [
-    { role: LEADER, term: 1, log: uniformLog(3), next: indexArray({ 2: 4, 3: 2 }), match: indexArray({ 2: 3 }) },
-    { role: LEADER, term: 2, log: makeLog(1, 1, 1, 2), next: indexArray({ 1: 4, 2: 4 }) },
-  ]
-  const { rows, leaders } = tableOf({ 1: old, 2: { log: uniformLog(4, 3) }, 3: latest })
-  assert.deepEqual(
-    leaders.map(({ id }) => id),
-    [3, 1],
-  )
-  const marks = rows[1].cells.flatMap(cell => cell.marks.map(({ sign, leader, line, at }) => [sign, leader, line, at]))
-  assert.deepEqual(marks, [
-    ['match', 1, 1, 1],
-    ['next', 3, 0, 0.5],
-    ['next', 1, 1, 0.5],
-  ])
-  assert.match(rows[1].cells[0].name, /, matchIndex at N-1$/)
-  const down = tableOf({ 1: { ...old, up: 0 } })
-  assert.deepEqual(down.leaders, [], 'a crashed leader has no markers')
-})
-
-test('a narrow table abbreviates commands but keeps terms', () => {
-  const entries = new Log([[12], [12, 1, 'set y 7'], [12, 2, 'add long-name -4'], [12, 3, 'delete y']])
+test('a narrower table drops empty columns, then commands, and then collapses columns', () => {
+  const entries = new Log([[12], [12, 1, 'set y 7'], [12, 2, 'add z -4'], [12, 3, 'delete y']])
   const nodes = makeCluster(1, { 1: { log: entries } }).nodes.slice(1)
   /** @param {number} width  The table's width, in pixels. */
-  const cellTexts = width =>
-    fitLogTable(
-      { nodes, from: 0 },
-      { width, em: 12, measure: (text, size) => text.length * size * 0.45, memberStatuses: [''] },
-    ).rows[0].cells.flatMap(({ term, text }) => (term ? `${term} ${text}`.trim() : []))
-  assert.deepEqual(cellTexts(1200), ['12 no-op', '12 set y 7', '12 long-name-4', '12 delete y'])
-  assert.deepEqual(cellTexts(370), ['12', '12 y=7', '12 long-name-4', '12 −y'])
-  assert.deepEqual(cellTexts(240), ['12', '12'])
+  const cellTexts = width => {
+    const { rows, widths, headerWidth } = fitTable(nodes, width)
+    assert.ok(widths.reduce((a, b) => a + b, headerWidth) <= width + 0.01, `the table is wider than ${width}`)
+    return rows[0].cells.map(({ term, text }) => (term ? `${term} ${text}`.trim() : text || '_')).join(' | ')
+  }
+  assert.equal(cellTexts(500), '12 no-op | 12 set y 7 | 12 add z -4 | 12 delete y | _')
+  assert.equal(cellTexts(350), '12 no-op | 12 set y 7 | 12 add z -4 | 12 delete y')
+  assert.equal(cellTexts(200), '12 | 12 y=7 | 12 z-4 | 12 −y')
+  assert.equal(cellTexts(155), '12 | 12 | 12 | 12')
+  assert.equal(cellTexts(110), '… | 12 | 12')
 })
 
 const { journal } = await playScenario(`
@@ -233,13 +227,7 @@ test('entries are marked as new, committed or removed by the latest event', () =
   /** @param {import('../../static/js/model/types.js').Event} e */
   const changedCells = e => {
     const nodes = journal.at(e.n).nodes.slice(1)
-    const { rows } = layoutLogTable({
-      nodes,
-      maxColumns: 9,
-      from: 0,
-      fit: labels => labels[0],
-      change: computeLogChange(e, journal),
-    })
+    const { rows } = fitTable(nodes, 1200, { change: computeLogChange(e, journal) })
     return rows.flatMap(({ id, cells }) => cells.flatMap(c => (c.change ? `N-${id} ${c.from} ${c.change}` : [])))
   }
   assert.deepEqual(changedCells(findEventWithNote('stored', 2)), ['N-2 1 new'])

@@ -5,9 +5,10 @@ import { computeTimers, remainingTime } from '../../static/js/cluster/timers.js'
 import { groupPendingMessages, travelFraction } from '../../static/js/cluster/flights.js'
 import { findHighlightedNodes } from '../../static/js/cluster/node-buttons.js'
 import { buildRemarks } from '../../static/js/cluster/annotations.js'
+import { layoutCluster } from '../../static/js/cluster/cluster-scene.js'
 import { layoutRing } from '../../static/js/cluster/ring-layout.js'
 import { analyzePartition, findBarrierCrossing, layoutBarriers } from '../../static/js/cluster/barriers.js'
-import { computeTallies, describeTally, layoutTallies } from '../../static/js/cluster/tallies.js'
+import { computeTallies, describeTally, formatTallyTitle } from '../../static/js/cluster/tallies.js'
 import { playScenario } from './journals.js'
 
 /** A manually driven run in which two of four nodes become candidates and then N-4 is isolated. */
@@ -71,20 +72,10 @@ test('each candidate’s tally shows granted, in-flight, missing and rejected vo
   )
 })
 
-test('tallies are abbreviated, and then omitted, as the view gets narrower', () => {
+test('a tally’s title states the count in plain words', () => {
   const { journal } = manualRun
   const tallies = computeTallies(journal, journal.at(sectionEnd(manualRun, 'The votes are split')))
-  /** @param {string} text @param {number} size */
-  const measure = (text, size) => 0.6 * size * text.length
-  /** @param {number} width */
-  const titleLines = width =>
-    layoutTallies(tallies, layoutRing({ width, height: 400, nodes: 4 }), measure).map(row => row.titleLines)
-  assert.deepEqual(titleLines(900), [
-    ['Votes for N-1', '2 of 4, needs 3'],
-    ['Votes for N-2', '1 of 4, needs 3'],
-  ])
-  assert.deepEqual(titleLines(390), [['N-1'], ['N-2']])
-  assert.equal(titleLines(300).length, 1)
+  assert.deepEqual(tallies.map(formatTallyTitle), ['N-1 has 2 of 4 votes', 'N-2 has 1 of 4 votes'])
 })
 
 test('in manual mode, messages wait at their receiver or at the partition', () => {
@@ -102,23 +93,36 @@ test('in manual mode, messages wait at their receiver or at the partition', () =
   ])
 })
 
-test('short labels in a large cluster still include the log index', async () => {
+test('a partition drops messages at its line, and the client waits until it gets a response', async () => {
   const { journal } = await playScenario(`
-title: Seven
-nodes: 7
+title: A stale leader
+nodes: 5
 sections:
-  - title: A leader
+  - title: Waiting
     steps:
       - timeout: N-1
-      - drain: {until: {elected: N-1}}
-      - deliver: {from: N-1, to: N-2, type: AppendEntries}
+      - drain
+      - partition: [[N-1, N-2], [N-3, N-4, N-5]]
+      - request: {node: N-1, command: set x 2}
+  - title: Answered
+    steps:
+      - heal
+      - drain
+      - heartbeat: N-1
+      - drain
+      - heartbeat: N-1
 `)
-  const flights = groupPendingMessages(journal, journal.at(journal.length))
-  /** @param {number} from @param {number} to */
-  const titleLines = (from, to) =>
-    flights.find(({ messages: [{ m }] }) => m.f === from && m.o === to)?.labels.map(({ word }) => word)
-  assert.deepEqual(titleLines(1, 3), ['+1', ''])
-  assert.deepEqual(titleLines(2, 1), ['ok 1', '✓', ''])
+  const ring = layoutRing({ width: 540, height: 556, nodes: 5, topNodes: [1, 2] })
+  /** @param {string} title */
+  const sceneAfter = title => layoutCluster({ journal, cursor: sectionEnd({ journal }, title) }, ring, () => 50)
+  const { drops, barriers, waits, annotations } = sceneAfter('Waiting')
+  assert.deepEqual(
+    drops.map(({ curve }) => Math.round(curve[2][1])),
+    Array(3).fill(Math.round(barriers[0].line[0][1])),
+  )
+  assert.deepEqual([waits.length, annotations.map(({ text }) => text)], [1, ['Waiting']])
+  const answered = sceneAfter('Answered')
+  assert.deepEqual([answered.drops, answered.waits, answered.clients], [[], [], []])
 })
 
 test('a barrier separates an isolated node and blocks paths to it', () => {
@@ -139,7 +143,7 @@ test('a barrier separates an isolated node and blocks paths to it', () => {
   const remarks = buildRemarks(journal, state, sides, new Set([1, 2]))
   assert.deepEqual(
     remarks.map(all => all.map(remark => remark.text)),
-    [[], [], [], ['voted for N-1'], ['partitioned']],
+    [[], ['candidate'], ['candidate'], ['voted for N-1'], ['partitioned']],
   )
 })
 
@@ -169,7 +173,7 @@ test('a timer reports its randomized timeout and the time remaining', () => {
     const timer = timers[id]
     assert.ok(timer)
     if (role === 3) {
-      assert.deepEqual([timer.isHeartbeat, timer.timeout, timer.minTimeout], [true, 50, 0])
+      assert.deepEqual([timer.isHeartbeat, timer.timeout], [true, 50])
       return
     }
     assert.ok(timer.timeout >= 150 && timer.timeout <= 300, `${timer.timeout} ms`)
@@ -179,11 +183,13 @@ test('a timer reports its randomized timeout and the time remaining', () => {
   assert.ok(computeTimers(manualRun.journal, manualRun.journal.at(20), manualRun.config).every(timer => timer === null))
 })
 
-test('the node of the current event is highlighted, except for start events', () => {
+test('a node stays highlighted while its caption is shown', () => {
   const { journal } = manualRun
   const first = journal.events().find(event => event.k === 'timeout')?.n ?? 0
   /** @param {number} cursor */
-  const highlighted = cursor => [...findHighlightedNodes({ journal, cursor, explanation: null })].filter(Boolean)
+  const highlighted = cursor => [...findHighlightedNodes({ journal, cursor, hasCaption: true })]
   assert.deepEqual(highlighted(4), [])
   assert.deepEqual(highlighted(first), [1])
+  assert.deepEqual(highlighted(first + 2), [1])
+  assert.equal(findHighlightedNodes({ journal, cursor: first }).size, 0, 'no caption is shown')
 })

@@ -3,7 +3,7 @@
 
 import { toSentence } from '../model/format.js'
 import { getChallengeRestriction } from './challenge-status.js'
-import { advancePresentation, setPresenting } from './presentation.js'
+import { advancePresentation, setPresenting, switchPresentedView } from './presentation.js'
 import { countDeliverable } from './store.js'
 
 /** @typedef {import('./viewer.js').Viewer} Viewer */
@@ -39,6 +39,12 @@ function listViewerShortcuts(app) {
   })
   const inPresentation = /** @type {const} */ ({ group: 'View', hidden: noRun || !presenting })
   return [
+    // The first match wins, so the arrow keys act like a presentation remote while presenting.
+    define('Next in the presentation', '→', () => advancePresentation(app), inPresentation),
+    define('Previous in the presentation', '←', () => app.seekKeyEvent(-1), inPresentation),
+    define('Step forward in the presentation', 'Shift →', () => app.step(1), inPresentation),
+    define('Step back in the presentation', 'Shift ←', () => app.step(-1), inPresentation),
+    define('Switch the presented view', 'V', () => switchPresentedView(store), inPresentation),
     define('Play or pause', 'Space', () => app.togglePlay(), { detail: playing ? 'Playing' : '', keywords: 'stop' }),
     define('Step back', '←', () => app.step(-1), { disabledReason: atStart, keywords: 'previous undo' }),
     define('Step forward', '→', () => app.step(1), { disabledReason: atEnd, keywords: 'next redo' }),
@@ -49,7 +55,10 @@ function listViewerShortcuts(app) {
       disabledReason: store.followsScript ? '' : atEnd,
       keywords: 'last skip all scenario',
     }),
-    define('Close the panel', 'Esc', () => app.showPanel('cluster'), { group: 'View', hidden: panel === 'cluster' }),
+    define('Close the panel', 'Esc', () => app.showPanel('cluster'), {
+      group: 'View',
+      hidden: panel === 'cluster' || presenting,
+    }),
     define('Present', 'P', () => setPresenting(app, !presenting), {
       group: 'View',
       hidden: noRun,

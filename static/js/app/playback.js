@@ -269,8 +269,9 @@ export class Playback {
         if (!(await this.#controls.act(tick.action))) break
         await sleep(this.#scaleDelay(STEP_DELAY_MS) - (performance.now() - started))
       }
-      if (this.#store.branch?.landmarks.hasKeyEventAfter(cursor, this.#store.view.cursor))
-        quietSince = performance.now()
+      if (!this.#store.branch?.landmarks.hasKeyEventAfter(cursor, this.#store.view.cursor)) continue
+      if (this.#store.view.presenting) break
+      quietSince = performance.now()
     }
     if (run === this.#generation) this.pause()
   }

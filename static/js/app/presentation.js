@@ -1,15 +1,20 @@
 // Presentation mode shows only the run, in large type, and lets a presentation remote advance from one key event to
 // the next.
 
+import { getQuestionAtCursor, submitAnswer } from './questions.js'
+import { currentSection, getSectionStatuses } from './scenario-progress.js'
 import { countDeliverable } from './store.js'
 
 /** @typedef {import('./viewer.js').Viewer} Viewer */
 
+/** @typedef {import('./store.js').Store} Store */
+/** @typedef {import('./store.js').ViewMode} ViewMode */
+
 /**
- * The window height, in pixels, at which presentation mode would use a scale factor of 1. This makes text 24 px high
- * in a 1080 px window.
+ * The window size, in pixels, at which presentation mode would use a scale factor of 1. This makes the smallest text
+ * 24 px high in a 1920 × 1080 window.
  */
-const BASE_WINDOW_HEIGHT_PX = 470
+const [BASE_WINDOW_WIDTH_PX, BASE_WINDOW_HEIGHT_PX] = [860, 490]
 
 /** Enters or leaves presentation mode. @param {Viewer} app @param {boolean} presenting */
 export function setPresenting({ store }, presenting) {
@@ -18,26 +23,60 @@ export function setPresenting({ store }, presenting) {
   removeEventListener('resize', updateScale)
   if (presenting) addEventListener('resize', updateScale)
   updateScale()
-  store.set({ presenting })
+  store.set({ presenting, presentedView: null })
 }
 
-/** Sets the `--scale` CSS variable from the window height, or removes it outside presentation mode. */
+/** Sets the `--scale` CSS variable from the window size, or removes it outside presentation mode. */
 function updateScale() {
   const { dataset, style } = document.documentElement
+  const scale = Math.min(Math.max(innerHeight / BASE_WINDOW_HEIGHT_PX, 1.5), innerWidth / BASE_WINDOW_WIDTH_PX)
   if (dataset.presentation === undefined) style.removeProperty('--scale')
-  else style.setProperty('--scale', Math.min(Math.max(innerHeight / BASE_WINDOW_HEIGHT_PX, 1.5), 6).toFixed(2))
+  else style.setProperty('--scale', Math.max(1, scale).toFixed(2))
 }
 
 /**
- * Reports whether the cursor is at the end of a finished script with nothing left to deliver.
- * @param {import('./store.js').Store} store
+ * Returns the view to present: 'cluster' is the ring with the logs, and 'both' is the ring with the sequence diagram.
+ * Unless the presenter has chosen a view, a section that asks for the cluster gets it.
+ * @param {Store} store
+ * @returns {ViewMode}
  */
-export const isScenarioFinished = ({ atEnd, branch, state }) =>
-  atEnd && state && branch?.info.script?.done && !countDeliverable(state)
+export function getPresentedView(store) {
+  const { presentedView, viewMode, cursor } = store.view
+  if (presentedView || viewMode !== 'both') return presentedView ?? viewMode
+  return currentSection(getSectionStatuses(store), cursor)?.section.stage === 'cluster' ? 'cluster' : 'both'
+}
 
-/** Plays to the next key event, or jumps straight to it if playback is already running. @param {Viewer} app */
+/** Presents the next of the three views. @param {Store} store */
+export function switchPresentedView(store) {
+  const next = /** @type {const} */ ({ cluster: 'both', both: 'diagram', diagram: 'cluster' })[getPresentedView(store)]
+  store.set({ presentedView: next, viewMode: next })
+}
+
+/**
+ * Reports whether the cursor is at the end of a finished script with nothing left to deliver or to answer.
+ * @param {Store} store
+ */
+export function isScenarioFinished(store) {
+  const { atEnd, branch, state } = store
+  return atEnd && state && branch?.info.script?.done && !countDeliverable(state) && !getQuestionAtCursor(store)
+}
+
+/**
+ * Reveals the answer to the open question, or plays to the next key event, or jumps straight to that event if playback
+ * is already running. A class can take over by canceling the document's rp-advance event.
+ * @param {Viewer} app
+ */
 export function advancePresentation(app) {
-  const { branch, view } = app.store
-  if (view.playing && branch && !app.store.atEnd) app.seek(branch.landmarks.keyEventAfter(view.cursor))
-  else if (!view.playing && !isScenarioFinished(app.store)) app.togglePlay()
+  if (!document.dispatchEvent(new Event('rp-advance', { cancelable: true }))) return
+  const { store } = app
+  const { playing, cursor, pickedAnswer } = store.view
+  const question = playing ? null : getQuestionAtCursor(store)
+  if (question) submitAnswer(store, question, pickedAnswer)
+  else if (playing && store.branch && !store.atEnd) {
+    const stops = [
+      store.branch.landmarks.keyEventAfter(cursor),
+      ...(store.branch.info.script?.asked ?? []).map(({ seq }) => seq),
+    ]
+    app.seek(Math.min(store.length, ...stops.filter(seq => seq > cursor)))
+  } else if (!playing && !isScenarioFinished(store)) app.togglePlay()
 }

@@ -73,6 +73,7 @@
  * @property {import('../model/schema-search.js').Goal} [requestedGoal]  The goal that the model checker searches for
  *   as soon as its panel opens.
  * @property {ViewMode} viewMode
+ * @property {ViewMode|null} presentedView  The view that the presenter chose in presentation mode, if any.
  * @property {Captions} captions
  * @property {boolean} presenting  Whether presentation mode is on.
  * @property {Breakpoint} breakpoint
@@ -137,6 +138,7 @@ export class Store {
     speed: DEFAULT_SPEED,
     policy: 'timed',
     viewMode: 'both',
+    presentedView: null,
     captions: 'short',
     presenting: false,
     breakpoint: 'wide',

@@ -74,7 +74,7 @@ export class AnswerOverlay {
    * @param {string|number} key
    */
   #renderCardAt(selector, lines, key) {
-    const subject = document.querySelector(`#cluster ${selector}, #diagram button${selector}`)
+    const subject = document.querySelector(`rp-cluster ${selector}, #diagram button${selector}`)
     if (!subject) return null
     const bounds = this.#layer.getBoundingClientRect()
     const { left, right, top, height } = subject.getBoundingClientRect()

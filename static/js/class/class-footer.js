@@ -39,6 +39,7 @@ class ClassFooter extends ClassComponent {
     super.connectedCallback()
     for (const name of ['rp-open-menu', 'rp-action', 'rp-select'])
       this.parentElement?.addEventListener(name, this, true)
+    document.addEventListener('rp-advance', this)
     document.addEventListener('keydown', this, true)
     this.#overlay.attach(/** @type {HTMLElement} */ (this.parentElement))
   }
@@ -47,21 +48,19 @@ class ClassFooter extends ClassComponent {
     super.disconnectedCallback()
     for (const name of ['rp-open-menu', 'rp-action', 'rp-select'])
       this.ownerDocument.querySelector('main')?.removeEventListener(name, this, true)
+    document.removeEventListener('rp-advance', this)
     document.removeEventListener('keydown', this, true)
     this.#overlay.detach()
   }
 
   /**
-   * Handles Page Down from the teacher's presentation remote. For a student, it turns a click on a node or message,
+   * Handles a press of the teacher's presentation remote. For a student, it turns a click on a node or message,
    * or a letter key, into an answer to the open question.
    * @param {Event} event
    */
   handleEvent(event) {
-    const remotePressed = event instanceof KeyboardEvent && event.key === 'PageDown' && this.app.store.view.presenting
-    if (remotePressed && this.classroom.frame?.may === 'lead') {
-      if (!advanceQuestion(this.classroom)) return
-      event.preventDefault()
-      event.stopImmediatePropagation()
+    if (event.type === 'rp-advance') {
+      if (this.classroom.frame?.may === 'lead' && advanceQuestion(this.classroom)) event.preventDefault()
       return
     }
     const question = this.classroom.frame?.question

@@ -18,6 +18,7 @@
  * @property {import('./barriers.js').Barrier[]} barriers
  * @property {import('./barriers.js').CutLink[]} cuts
  * @property {{curve: Curve, family: string}[]} drops  The paths of the messages that have just been dropped.
+ * @property {import('./curves.js').Point[]} linePoints  Points along `waits` and `drops`, which pills try not to cover.
  * @property {import('./annotations.js').NodeRemark[][]} remarks
  * @property {import('./annotations.js').Annotation[]} annotations
  * @property {(import('./timers.js').NodeTimer | null)[]} timers
@@ -82,20 +83,25 @@ export function layoutCluster({ journal, cursor, config }, ring, measure) {
       return annotate(namesTimer ? [{ text: 'election timer', tone: 'accent' }] : remarks[node.id], node)
     }),
   ]
+  const waits = activity.flatMap(({ client, waitsFor }) =>
+    waitsFor ? [connectAroundNodes(client, waitsFor, ring)] : [],
+  )
+  const drops = dropped.flatMap(m => {
+    const [from, to] = [findPosition(ring, m.f), findPosition(ring, m.o)]
+    if (!from || !to || from === to) return []
+    const curve = connectAroundNodes(from, to, ring)
+    const crossing = findBarrierCrossing(barriers, curve[0], curve[2])
+    return [{ curve: sliceCurve(curve, 0, crossing < 1 ? crossing : 0.75), family: messageFamily(m) }]
+  })
   return {
     state,
     ring,
     clients,
-    waits: activity.flatMap(({ client, waitsFor }) => (waitsFor ? [connectAroundNodes(client, waitsFor, ring)] : [])),
+    waits,
     barriers,
     cuts: sides.cuts,
-    drops: dropped.flatMap(m => {
-      const [from, to] = [findPosition(ring, m.f), findPosition(ring, m.o)]
-      if (!from || !to || from === to) return []
-      const curve = connectAroundNodes(from, to, ring)
-      const crossing = findBarrierCrossing(barriers, curve[0], curve[2])
-      return [{ curve: sliceCurve(curve, 0, crossing < 1 ? crossing : 0.75), family: messageFamily(m) }]
-    }),
+    drops,
+    linePoints: [...waits, ...drops.map(drop => drop.curve)].flatMap(curve => sampleCurve(curve, 8)),
     remarks,
     annotations,
     timePosition: state.run ? placeTimeDisplay(ring, occupied) : null,

@@ -72,9 +72,9 @@ export class ClusterView extends HTMLElement {
     const model = this.#model
     const { clientWidth: width, clientHeight: height } = this
     if (!model || width < 50 || height < 50) return
-    const { journal, cursor, config, selection, explanation, access, playing } = model
+    const { journal, cursor, config, selection, explanation, access, hasCaption } = model
     const ring = this.#getRing(model, width, height)
-    const sceneInputs = [journal, cursor, ring, config, selection?.kind, selection?.id, explanation, access, playing]
+    const sceneInputs = [journal, cursor, ring, config, selection?.kind, selection?.id, explanation, access, hasCaption]
     const [lastJournal, lastCursor, lastRing] = this.#sceneInputs
     const changed = sceneInputs.some((part, i) => part !== this.#sceneInputs[i])
     const scene = changed || !this.#scene ? layoutCluster(model, ring, measureText) : this.#scene

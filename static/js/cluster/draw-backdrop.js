@@ -10,6 +10,7 @@
  * @typedef {import('../diagram/draw-shapes.js').ElementFactory<T>} ElementFactory
  */
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { capitalize } from '../model/format.js'
 import { nodeName } from '../model/names.js'
 import { curvePath, formatPoints } from './curves.js'
 import { LINE_HEIGHT } from './ring-layout.js'
@@ -22,7 +23,7 @@ export function drawBackdrop(make, { ring, clients, waits, barriers, cuts, drops
   const { scale } = ring
   const [cx, cy, r] = [ring.x, ring.y, ring.radius].map(roundToTenth)
   return [
-    ...barriers.map(({ area }) => make('path', { d: `M${formatPoints(area)}z`, fill: '--partition', opacity: 0.55 })),
+    ...barriers.map(({ area }) => make('path', { d: `M${formatPoints(area)}z`, class: 'cluster-tint' })),
     make('circle', { class: 'cluster-ring', cx, cy, r, ...NO_FILL, stroke: '--border', 'stroke-width': 1.3 * scale }),
     ...barriers.map(({ line }) => drawBarrier(make, line, scale)),
     ...cuts.map(cut => drawCutLink(make, cut, ring)),
@@ -35,7 +36,7 @@ export function drawBackdrop(make, { ring, clients, waits, barriers, cuts, drops
     ),
     ...drops.map(drop => drawDroppedMessage(make, drop, scale)),
     ...(ring.compact ? [] : clients).map(({ id, x, y, r: size }) =>
-      drawText(make, nodeName(id), x, y - size - 0.6 * LINE_HEIGHT * scale, 12.5 * scale, {
+      drawText(make, capitalize(nodeName(id)), x, y - size - 0.6 * LINE_HEIGHT * scale, 12.5 * scale, {
         ...LABEL_STYLE,
         fill: '--client',
       }),

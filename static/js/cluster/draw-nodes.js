@@ -54,9 +54,9 @@ export function drawNode(make, n, { r, scale }, { memberStatus, timer, now }) {
   })
   // Nodes shrink below their minimum size only in clusters of more than nine, and then their text shrinks too.
   const textScale = Math.min(scale, r / 27)
-  const [name, chip] = [Math.max(13 * textScale, 0.39 * r), Math.max(11 * textScale, 0.285 * r)]
+  const [name, chip] = [Math.max(13 * textScale, 0.39 * r), Math.max(11 * textScale, 0.275 * r)]
   const termLabel = r > 3.2 * chip && n.term < 100 ? `term ${n.term}` : `t${n.term}`
-  const width = 0.58 * chip * termLabel.length + 0.9 * chip
+  const width = 0.62 * chip * termLabel.length + 0.9 * chip
   const style = termStyle(n.term)
   const chipBox = { x: roundToTenth(-width / 2), y: roundToTenth(0.52 * r - 0.7 * chip), width: roundToTenth(width) }
   return [

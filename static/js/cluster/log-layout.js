@@ -135,7 +135,7 @@ const BOLD_FONT_SCALE = 1.08
 const [CELL_PADDING, TERM_GAP, ICON_WIDTH] = [1.4, 0.3, 1.6]
 
 /** The width of a column if there is plenty of space, and the most that a long command can claim, in em. */
-const [COLUMN_WIDTH, MAX_COLUMN_WIDTH] = [6.7, 9]
+const [COLUMN_WIDTH, MAX_COLUMN_WIDTH] = [7.2, 9]
 
 /** The number of columns, including empty ones, that the table shows if they fit. */
 const INITIAL_COLUMNS = 8

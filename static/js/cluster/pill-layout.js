@@ -62,7 +62,7 @@ const STOPS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18]
 const MAX_PILLS = 16
 
 /** The costs of the flaws that a layout may have. They are relative to each other. */
-const COSTS = { lane: 1, distance: 10, shorterLabel: 14, hiddenLine: 4, sharedEnd: 9, shortArrow: 5, pastBarrier: 20 }
+const COSTS = { lane: 1, distance: 8, shorterLabel: 14, hiddenLine: 5, sharedEnd: 9, shortArrow: 5, pastBarrier: 20 }
 
 /**
  * @param {Flight} flight
@@ -280,7 +280,7 @@ class Route {
             COSTS.distance * Math.abs(t - this.idealPosition) +
             (t > this.#limit ? COSTS.pastBarrier : 0)
           const pill = slotCost < lowest && this.tryPlace({ face, lane, t }, others)
-          const cost = pill ? slotCost + measureClutter(pill, others, this.#scene.ring.scale) : Infinity
+          const cost = pill ? slotCost + measureClutter(pill, others, this.#scene) : Infinity
           if (pill && cost < lowest) [best, lowest] = [pill, cost]
         }
     return best
@@ -290,9 +290,9 @@ class Route {
 /**
  * Returns the cost of whatever makes a pill's arrow hard to follow: lines that pass under other labels, lines that
  * start or end at the same point, and ends that barely stick out from under the label.
- * @param {Pill} pill @param {Pill[]} others @param {number} scale
+ * @param {Pill} pill @param {Pill[]} others @param {ClusterScene} scene
  */
-function measureClutter(pill, others, scale) {
+function measureClutter(pill, others, { linePoints, ring: { scale } }) {
   /** @param {Point[]} points @param {Pill} label @param {number} margin */
   const countCovered = (points, { x, y, face }, margin) =>
     points.filter(([px, py]) => Math.abs(px - x) < face.w / 2 + margin && Math.abs(py - y) < face.h / 2 + margin).length
@@ -300,6 +300,7 @@ function measureClutter(pill, others, scale) {
   const endsOf = ({ behind, ahead }) => [...behind.map(path => path[0]), ...ahead.map(path => path[2])]
   const ends = endsOf(pill)
   let cost = COSTS.shortArrow * (countCovered(ends, pill, 8 * scale) + countCovered(ends, pill, 20 * scale))
+  cost += COSTS.hiddenLine * countCovered(linePoints, pill, 6 * scale)
   for (const other of others) {
     const covered = countCovered(pill.points, other, 4 * scale) + countCovered(other.points, pill, 4 * scale)
     if (covered) cost += COSTS.hiddenLine * (1 + covered / 3)

@@ -44,7 +44,7 @@ export function layoutRing({ width, height, nodes: count, clients = 1, scale = 1
   const size = Math.min(width, height)
   scale = Math.min(scale, size / MIN_DIAMETER)
   const spare = size - MIN_DIAMETER * scale
-  const margin = compact ? Math.min(spare, 12 * scale) : Math.min(spare, 10 * scale + 0.22 * spare)
+  const margin = compact ? Math.min(spare, 12 * scale) : Math.min(spare, 10 * scale + 0.25 * spare)
   const diameter = Math.min(size - margin, MAX_DIAMETER * scale)
   // Adjacent nodes touch when their radius is `sine` times the circle's radius.
   const sine = Math.sin(Math.PI / Math.max(count, 3))
@@ -59,7 +59,7 @@ export function layoutRing({ width, height, nodes: count, clients = 1, scale = 1
   const extent = side => Math.max(radius, ...angles.map(angle => side * radius * Math.sin(angle) + r))
   const slack = height - extent(-1) - extent(1)
   // The clients are at the top, so most of the spare height goes there.
-  const [x, y] = [width / 2, extent(-1) + slack / 2 + (compact ? 0 : Math.min(0.16 * slack, 20 * scale))]
+  const [x, y] = [width / 2, extent(-1) + slack / 2 + (compact ? 0 : Math.min(0.26 * slack, 24 * scale))]
   const nodes = angles.map((angle, i) => ({
     id: i + 1,
     x: x + radius * Math.cos(angle),
@@ -101,7 +101,7 @@ export function clientBox({ x, y, r }, { scale, compact }) {
 function placeClients(ring, count) {
   const { width, height, scale, radius, nodes } = ring
   const r = 0.5 * ring.r
-  const [idealX, idealY] = [ring.x - 1.25 * radius - r, ring.y - 1.25 * radius - r]
+  const [idealX, idealY] = [ring.x - 1.08 * radius - r, ring.y - 1.12 * radius - r]
   const step = Math.max(width, height) / 60
   /** @type {{x: number, y: number, r: number, cost: number}[]} */
   const spots = []

@@ -26,6 +26,7 @@ export const VIEW_MODEL_KEYS = [
   'virtualNow',
   'playing',
   'config',
+  'captions',
 ]
 
 /** @param {import('../app/store.js').Store} store @param {boolean} isCurrent @returns {'act'|'watch'|'look'} */
@@ -53,6 +54,8 @@ export function buildViewModel(app, branch, cursor, isCurrent, difference = 0) {
     cursor,
     selection,
     divergence: difference,
+    // During playback, the caption lags behind the cursor.
+    hasCaption: isCurrent && !playing && store.view.captions !== 'off',
     topNodes: store.view.scenario?.path ? findFirstPartitionedGroup(store.view.scenario) : [],
     config: branch.info.config ?? store.view.config,
     explanation: isCurrent ? (explanation?.events ?? null) : null,

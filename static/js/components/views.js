@@ -1,6 +1,8 @@
 // Lays out the cluster view and the sequence diagram, and renders the switch between them.
 
 import { h } from './vdom.js'
+import '../cluster/stage.js'
+import { getQuestionAtCursor } from '../app/questions.js'
 import { setPreference } from '../app/prefs.js'
 import { buildViewModel } from './view-model.js'
 import { icon } from './icons.js'
@@ -36,12 +38,7 @@ export function renderViews(app, branch) {
       h(
         'div',
         { class: 'cluster-pane', key: 'cluster' },
-        h(
-          'div',
-          { class: 'cluster-layout' },
-          h('rp-cluster', { id: 'cluster', '.model': model }),
-          h('rp-logs', { id: 'logs', '.model': model }),
-        ),
+        h('rp-stage', { id: 'cluster', 'hide-tally': getQuestionAtCursor(app.store) !== null, '.model': model }),
       ),
     viewMode !== 'cluster' && h('rp-diagram', { key: 'diagram', id: 'diagram', '.model': model }),
   )

@@ -11,7 +11,7 @@ class QuestionCard extends Component {
 
   connectedCallback() {
     super.connectedCallback()
-    document.addEventListener('keydown', this, true) // Use the capture phase, so that Page Down reaches this card before the global shortcuts.
+    document.addEventListener('keydown', this, true) // Use the capture phase, to precede the global shortcuts.
   }
 
   disconnectedCallback() {
@@ -19,18 +19,10 @@ class QuestionCard extends Component {
     document.removeEventListener('keydown', this, true)
   }
 
-  /**
-   * Picks a choice when its letter is pressed. In presentation mode, Page Down reveals the correct answer.
-   * @param {KeyboardEvent} event
-   */
+  /** Picks a choice when its letter is pressed. @param {KeyboardEvent} event */
   handleEvent(event) {
-    const { store } = this.app
-    const open = getQuestionAtCursor(store)
-    if (!open || this.state.playing) return
-    if (event.key === 'PageDown' && this.state.presenting) {
-      event.preventDefault()
-      submitAnswer(store, open, null)
-    } else pickChoiceByLetter(store, open.question, event)
+    const open = getQuestionAtCursor(this.app.store)
+    if (open && !this.state.playing) pickChoiceByLetter(this.app.store, open.question, event)
   }
 
   render() {

@@ -354,6 +354,7 @@ class Player extends Component {
       filter: undefined,
       hidesSections: !isReference(scenario),
     }
+    if (conceals || breakpoint === 'phone') model.hasCaption = false
     if (!isAttempt) {
       model.access = plan.isAsking(index) && plan.steps[index].question?.message ? 'act' : 'look'
       model.live = cursor >= journal.length

@@ -1,33 +1,99 @@
-// Presentation mode, which shows only the run, in large type.
+// Presentation mode, which shows only the run and its caption, in large type.
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
+import { CaptionThrottle } from '../components/caption-throttle.js'
+import { renderInline } from '../components/markdown.js'
 import { handleStageEvents } from '../components/stage-events.js'
-import { VIEW_MODEL_KEYS } from '../components/view-model.js'
-import { renderViews } from '../components/views.js'
+import { VIEW_MODEL_KEYS, buildViewModel } from '../components/view-model.js'
+import { getPresentedView } from '../app/presentation.js'
+import { findQuestionAtCursor } from '../app/questions.js'
+import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
+import '../cluster/stage.js'
 import '../components/presentation-bar.js'
 
+/** @typedef {import('../app/branches.js').Branch} Branch */
+
 class Presentation extends Component {
-  static watchedKeys = stateKeys(...VIEW_MODEL_KEYS, 'breakpoint', 'viewMode', 'scenario', 'panel')
+  static watchedKeys = stateKeys(...VIEW_MODEL_KEYS, 'answers', 'pickedAnswer', 'presentedView', 'scenario', 'viewMode')
+
+  #captions = new CaptionThrottle(() => this.refresh())
 
   constructor() {
     super()
     handleStageEvents(this, this.app)
   }
 
+  disconnectedCallback() {
+    super.disconnectedCallback()
+    this.#captions.stop()
+  }
+
   render() {
-    const { branch } = this.app.store
+    const { store } = this.app
+    const { branch } = store
     if (!branch) return []
+    const { cursor, playing, scenario, pickedAnswer } = this.state
+    const view = getPresentedView(store)
+    const showsQuestion = !playing && findQuestionAtCursor(store) !== null
+    const model = buildViewModel(this.app, branch, cursor, true)
+    if (showsQuestion) {
+      model.hasCaption = false
+      if (pickedAnswer && 'node' in pickedAnswer) model.selection = { kind: 'node', id: pickedAnswer.node }
+      if (pickedAnswer && 'message' in pickedAnswer) model.selection = { kind: 'message', id: pickedAnswer.message }
+    }
+    const hidesTally = this.#precedesQuestion(branch)
     return [
+      h('header', null, h('rp-presentation-bar', { class: 'presentation-bar' })),
       h(
         'main',
-        { class: 'main-area' },
-        h('rp-presentation-bar', { class: 'presentation-bar' }),
-        h('rp-caption', { class: 'caption' }),
-        h('div', { class: 'center-pane' }, renderViews(this.app, branch)),
-        this.state.scenario && h('div', { class: 'question-area', 'aria-live': 'polite' }, h('rp-question')),
+        { class: 'presentation-views' },
+        view === 'cluster' && h('rp-stage', { key: 'stage', id: 'stage', 'hide-tally': hidesTally, '.model': model }),
+        view === 'both' && h('rp-cluster', { key: 'ring', id: 'cluster', '.model': model }),
+        view !== 'cluster' && h('rp-diagram', { key: 'diagram', id: 'diagram', '.model': model }),
+      ),
+      h(
+        'footer',
+        { class: 'presentation-footer', 'aria-live': 'polite' },
+        scenario && h('rp-question', { key: 'question' }),
+        !showsQuestion &&
+          h(
+            'div',
+            { class: 'presentation-caption', key: 'caption' },
+            h('div', { class: 'grow' }, this.#renderCaption(branch)),
+            view !== 'cluster' && !hidesTally && h('rp-tally', { 'aria-live': 'off', '.model': model }),
+          ),
       ),
     ]
+  }
+
+  /** Reports whether an unanswered question is at or after the cursor in the current section. @param {Branch} branch */
+  #precedesQuestion({ info }) {
+    const { cursor, answers } = this.state
+    const current = currentSection(getSectionStatuses(this.app.store), cursor)
+    return (info.script?.asked ?? []).some(
+      ({ section, step, seq }) => section === current?.number && seq >= cursor && !answers.has(`${section}.${step}`),
+    )
+  }
+
+  /** Renders the caption's first sentence as a headline, and the rest below it. @param {Branch} branch */
+  #renderCaption({ journal, landmarks }) {
+    const { cursor, playing, scenario } = this.state
+    const caption = this.#captions.captionToShow(journal, cursor, playing)
+    const event = caption && journal.event(caption.seq)
+    const isAtStart = cursor <= (landmarks.sections[0]?.seq ?? landmarks.start)
+    const help =
+      isAtStart && h('p', { class: 'presentation-prose' }, 'Press → to advance, ← to go back, and V to switch views.')
+    if (event?.k === 'section') {
+      const prose = currentSection(getSectionStatuses(this.app.store), event.n)?.section.prose
+      return [
+        h('h2', null, event.text),
+        prose && h('p', { class: 'presentation-prose' }, renderInline(prose, scenario)),
+        help,
+      ]
+    }
+    const [headline, ...rest] = (caption?.text ?? 'Nothing has happened yet.').split(/(?<=\.) (?=[A-Z])/)
+    return [h('h2', null, headline), rest.length > 0 && h('p', null, rest.join(' ')), help]
   }
 }
 defineComponent('rp-presentation', Presentation)
