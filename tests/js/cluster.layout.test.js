@@ -9,6 +9,7 @@ import { advancePills, pillBox, placePills } from '../../static/js/cluster/pill-
 import { clientBox, findPosition, layoutRing } from '../../static/js/cluster/ring-layout.js'
 import { captionAt } from '../../static/js/model/captions.js'
 import { messageLabels } from '../../static/js/model/format.js'
+import { nodeName } from '../../static/js/model/names.js'
 import { listPendingMessages } from '../../static/js/model/pending.js'
 import { playScenario, randomRuns } from './journals.js'
 
@@ -18,11 +19,11 @@ import { playScenario, randomRuns } from './journals.js'
 
 /** The view sizes to test, each with the percentage of messages that may end up in the overflow list. */
 const VIEW_SIZES = [
-  { width: 250, height: 313, maxUnplacedPercent: 100 },
-  { width: 900, height: 244, maxUnplacedPercent: 100 },
-  { width: 540, height: 556, maxUnplacedPercent: 100 },
-  { width: 900, height: 840, scale: 2.2, maxUnplacedPercent: 100 },
-  { width: 330, height: 246, compact: true, maxUnplacedPercent: 100 },
+  { width: 250, height: 313, maxUnplacedPercent: 22 },
+  { width: 900, height: 244, maxUnplacedPercent: 20 },
+  { width: 540, height: 556, maxUnplacedPercent: 0 },
+  { width: 900, height: 840, scale: 2.2, maxUnplacedPercent: 3 },
+  { width: 330, height: 246, compact: true, maxUnplacedPercent: 3 },
 ]
 
 /** Every library scenario, followed by random runs. */
@@ -111,7 +112,6 @@ for (const { maxUnplacedPercent, ...bounds } of VIEW_SIZES) {
         hidden += unplaced.flatMap(flight => flight.messages).length
       }
     })
-    console.log(bounds, hidden, total)
     assert.ok(hidden <= (maxUnplacedPercent / 100) * total, `${hidden} of ${total} messages were not placed`)
   })
 }
@@ -183,7 +183,7 @@ test('the highlighted node is the one that the caption is about', () => {
       const text = captionAt(journal, cursor)?.text ?? ''
       highlights += highlighted.length
       for (const id of highlighted)
-        assert.equal(`N-${id}`, text.match(/N-\d+/)?.[0], `event ${cursor} of run ${run}: ${text}`)
+        assert.equal(nodeName(id), text.match(/[NC]-\d+/)?.[0], `event ${cursor} of run ${run}: ${text}`)
     }
   assert.ok(highlights > 1000, `only ${highlights} events had a highlight`)
 })

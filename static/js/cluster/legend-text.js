@@ -11,7 +11,7 @@
  * @typedef {import('./tallies.js').VoterResponse} VoterResponse
  * @typedef {Role | `mark ${Mark}` | `tag ${Tag}` | `vote ${VoterResponse}` | `request ${Arrow['family']}` | `arrowhead ${Arrow['family']}` | 'reply' | 'copy' | 'held' | 'handle'
  *   | 'term' | 'timer' | 'heartbeat' | 'client' | 'overrides' | 'disk' | 'highlight' | 'majority' | 'partition' | 'cut' | 'band' | 'fold'
- *   | 'committed' | 'uncommitted' | 'snapshot' | 'unflushed' | 'match' | 'next' | 'changed' | 'decided' | 'gone'} LegendSymbol
+ *   | 'committed' | 'uncommitted' | 'snapshot' | 'unflushed' | 'changed' | 'decided' | 'gone'} LegendSymbol
  */
 
 /** @type {Record<LegendSymbol, [name: string, description: string]>} */
@@ -28,7 +28,7 @@ export const LEGEND_TEXT = {
   heartbeat: ['heartbeat timer', 'When the green ring runs out, the leader sends heartbeats.'],
   overrides: ['custom settings', 'Click the node to see them.'],
   disk: ['unflushed writes', 'Replies that depend on them wait for fsync.'],
-  highlight: ['highlight', 'The node involved in the current event or its causes.'],
+  highlight: ['highlight', 'The node that the caption is about, or the nodes in a “Why?” answer.'],
 
   'request vote': ['RequestVote', 'A candidate asks for a vote. Requests are solid.'],
   'request append': ['AppendEntries', 'The leader replicates log entries or sends a heartbeat.'],
@@ -56,8 +56,6 @@ export const LEGEND_TEXT = {
   uncommitted: ['uncommitted', 'A future leader may still overwrite the entry.'],
   snapshot: ['snapshot', 'Replaces all log entries up to its index.'],
   unflushed: ['not yet on disk', 'A crash would lose the entry.'],
-  match: ['matchIndex', 'The log matches the leader’s up to here. Hollow markers belong to a stale leader.'],
-  next: ['nextIndex', 'The next entry that the leader will send.'],
   changed: ['just changed', 'The latest event added or committed the entry.'],
   decided: ['deciding entry', 'The entry that determined the outcome of the event.'],
   gone: ['removed', 'The latest event deleted the entry, usually because it conflicted with the leader’s log.'],

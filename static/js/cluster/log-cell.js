@@ -1,6 +1,6 @@
 /**
- * Builds the display data for a log cell, which is the box that represents one log entry, and for the markers that
- * show a leader's matchIndex and nextIndex under the cells. All views that draw logs share this module.
+ * Builds the display data for a log cell, which is the box that represents one log entry. All views that draw
+ * logs share this module.
  *
  * @typedef {import('../model/types.js').NodeState} NodeState
  *
@@ -15,10 +15,8 @@
  * @property {boolean} unflushed  Whether the entry has not been flushed to disk yet.
  */
 
-import { INDEX_SYMBOLS, UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
+import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
 import { entryLabels, formatEntry } from '../model/entries.js'
-import { nodeName } from '../model/names.js'
-import { LEADER } from '../model/types.js'
 
 /**
  * @param {NodeState} node
@@ -57,38 +55,3 @@ export const snapshotLabels = ({ snapshotIndex, snapshotTerm }) => [
   `snapshot ${snapshotIndex}/t${snapshotTerm}`,
   `${snapshotIndex}/t${snapshotTerm}`,
 ]
-
-/**
- * @typedef {{sign: 'match' | 'next', index: number, leader: number, term: number, line: number}} IndexMarker
- *   A leader's matchIndex or nextIndex for a follower (Figure 2). `line` is 0 for the leader with the highest term
- *   and increases by one for each stale leader.
- */
-
-/** @param {Pick<IndexMarker, 'sign' | 'line'>} mark @returns {string} the symbol that represents the marker */
-export const markerSymbol = ({ sign, line }) => INDEX_SYMBOLS[sign][line && 1]
-
-/**
- * @param {IndexMarker} mark
- * @returns {string} the marker's description for screen readers, such as "nextIndex at N-1"
- */
-export const describeMarker = ({ sign, leader }) => `${sign}Index at ${nodeName(leader)}`
-
-/**
- * @param {NodeState[]} nodes
- * @returns {NodeState[]} the running nodes that believe they are the leader, highest term first
- */
-export const findLeaders = nodes => nodes.filter(n => n.up && n.role === LEADER).sort((a, b) => b.term - a.term)
-
-/**
- * @param {NodeState[]} leaders
- * @param {number} node
- * @returns {IndexMarker[]} the matchIndex and nextIndex that each leader has recorded for the node
- */
-export const markersForNode = (leaders, node) =>
-  leaders.flatMap(({ id, term, next, match }, line) =>
-    id === node || !next[node]
-      ? []
-      : /** @type {const} */ (['match', 'next'])
-          .map(sign => ({ sign, index: { match, next }[sign][node], leader: id, term, line }))
-          .filter(mark => mark.index > 0),
-  )

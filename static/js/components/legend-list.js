@@ -33,7 +33,7 @@ export const LEGEND_SECTIONS = [
   ],
   ['Messages', ['request vote', 'request append', 'request client', 'reply', 'held', 'partition', 'cut']],
   ['Votes and replicas', ['vote yes', 'vote yesInFlight', 'vote pending', 'vote noInFlight', 'vote no', 'majority']],
-  ['Logs', ['committed', 'uncommitted', 'unflushed', 'snapshot', 'match', 'next', 'changed', 'decided', 'gone']],
+  ['Logs', ['committed', 'uncommitted', 'unflushed', 'snapshot', 'changed', 'decided', 'gone']],
   [
     'Diagram',
     [

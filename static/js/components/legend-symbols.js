@@ -8,7 +8,7 @@ import { drawPill } from '../cluster/draw-pills.js'
 import { buildPillLabels } from '../cluster/pill-layout.js'
 import { drawFoldLabel } from '../diagram/draw-scene.js'
 import { drawArrow, drawMark, drawChip } from '../diagram/draw-shapes.js'
-import { INDEX_SYMBOLS, UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
+import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
 import { computeMetrics } from '../diagram/metrics.js'
 import { DISK_ICON, OVERRIDES_ICON, nodeIconName } from '../diagram/node-header.js'
 import { tagStyle, termStyle, partitionStyle } from '../diagram/shape-styles.js'
@@ -93,19 +93,13 @@ const SAMPLE_MESSAGES = {
  * @param {string} className  The CSS classes of the cell in the log grid.
  * @param {string} term
  * @param {string} text
- * @param {...VNode} marks
  */
-const logCellSymbol = (className, term, text, ...marks) =>
+const logCellSymbol = (className, term, text) =>
   h(
     'span',
     { class: `legend-cell ${className} t1`, 'aria-hidden': 'true' },
     h('span', { class: 'log-box' }, term && h('b', null, term), h('span', null, text)),
-    marks,
   )
-
-/** @param {keyof typeof INDEX_SYMBOLS} sign */
-const logMarkSymbol = sign =>
-  h('span', { class: 'legend-marker t1', 'aria-hidden': 'true' }, INDEX_SYMBOLS[sign].join(' '))
 
 /** @param {TextMeasurer} measure @returns {Record<LegendSymbol, VNode>} */
 export function drawLegendSymbols(measure) {
@@ -217,8 +211,6 @@ export function drawLegendSymbols(measure) {
     uncommitted: logCellSymbol('log-entry log-uncommitted', '1', 'x=1'),
     snapshot: logCellSymbol('log-snapshot', '', '3/t1'),
     unflushed: logCellSymbol('log-entry log-uncommitted', '1', UNFLUSHED_SYMBOL),
-    match: logMarkSymbol('match'),
-    next: logMarkSymbol('next'),
     changed: logCellSymbol('log-entry log-uncommitted log-changed', '1', 'x=1'),
     decided: logCellSymbol('log-entry log-decisive', '1', 'x=1'),
     gone: logCellSymbol('log-removed', '1', 'x=1'),

@@ -21,9 +21,3 @@ export const handleIconName = w => (w.hold !== FREE ? 'pause' : w.outbox ? 'outb
 
 /** Marks a log entry that has not been flushed to disk. */
 export const UNFLUSHED_SYMBOL = '◌'
-
-/**
- * The symbols that mark matchIndex and nextIndex in a log. Filled symbols belong to the leader with the highest term,
- * and hollow symbols belong to stale leaders.
- */
-export const INDEX_SYMBOLS = { match: ['●', '○'], next: ['▲', '△'] }

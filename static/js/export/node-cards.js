@@ -176,7 +176,7 @@ function drawCardFrame(n, width, height, partitioned, memberStatus) {
 }
 
 /**
- * Draws a node's role icon inside a ring that shows its election timer.
+ * Draws a node's role icon, inside a ring that shows its election timer if the timer is running.
  * @param {NodeState} n
  * @param {string} memberStatus
  * @param {number} x
@@ -189,9 +189,11 @@ function drawRoleWithTimer(n, memberStatus, x, y, iconScale, timerFraction) {
     make(
       'g',
       { transform: `translate(${roundToTenth(x)} ${roundToTenth(y)}) scale(${Math.round(iconScale * 100) / 100})` },
-      make('circle', { cx: 0, cy: 0, r: 10.5, fill: 'none', stroke: '--border', 'stroke-width': 2 }),
       ...(timerFraction
-        ? [make('path', { d: arcPath(timerFraction), fill: 'none', stroke: '--accent', 'stroke-width': 2.2 })]
+        ? [
+            make('circle', { cx: 0, cy: 0, r: 10.5, fill: 'none', stroke: '--border', 'stroke-width': 2 }),
+            make('path', { d: arcPath(timerFraction), fill: 'none', stroke: '--accent', 'stroke-width': 2.2 }),
+          ]
         : []),
       drawRoleShape(nodeIconName(n, memberStatus), n.term),
     ),
@@ -283,7 +285,7 @@ export function drawLogCell({ kind, text, term, committed, unflushed }, x, y) {
   if (kind === 'more')
     return [drawText(make, text, x + 10.5, y, 10.5, { ...MUTED_TEXT_STYLE, 'text-anchor': 'middle' })]
   const solid = kind === 'entry' && committed
-  const textColor = solid ? '--on-term' : '--text'
+  const textColor = solid ? '--on-term' : termColorVar(term)
   const line = { fill: '--panel', stroke: termColorVar(term), 'stroke-width': 1.5 }
   /** @type {Style} */
   const rect = solid

@@ -216,7 +216,7 @@ class Playground extends Component {
         h(
           'div',
           { class: 'overview-logs', key: 'logs' },
-          h('h2', null, 'Logs'),
+          h('h2', { class: 'visually-hidden' }, 'Logs'),
           h('rp-logs', { id: 'logs', '.model': model }),
         ),
     )
