@@ -1150,6 +1150,7 @@ components:
             seq: {type: integer, description: The number of events in the run after this step.}
             results: {type: array, items: {$ref: "#/components/schemas/Result"}}
             asked: {type: array, items: {$ref: "#/components/schemas/Asked"}}
+            starts: {type: array, items: {type: integer}, description: "The first event of each titled section reached so far. Present only if the run was recorded with different sections."}
             repeated:
               type: object
               description: The next step, if it is inside a repeat step. `step` advances past a repeat step only after its last repetition.

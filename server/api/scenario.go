@@ -114,6 +114,10 @@ type Progress struct {
 	Results   []ExpectationResult `json:"results"`
 	Questions []AskedQuestion     `json:"asked,omitempty"`    // questions reached so far
 	Repeated  *RepeatedStep       `json:"repeated,omitempty"` // the next step, if it is inside a repeat step
+
+	// SectionStarts holds the first event of each titled section reached so far. It is set only if
+	// the run was recorded with different sections, so that its section events do not mark them.
+	SectionStarts []int `json:"starts,omitempty"`
 }
 
 // RepeatedStep is a step inside a repeat step. [Progress.Step] advances past the repeat step only

@@ -64,12 +64,14 @@ func equalIgnoringTitle(a, b sim.Action) bool {
 // playRecordedStep plays the next step, given the recorded actions that match it. The run gets the
 // recorded sections instead of the scenario's.
 func (s *Script) playRecordedStep(recorded []sim.Action) error {
-	switch {
-	case !beginsSection(recorded):
-		s.player.OmitNextSection()
-	case s.player.AtSectionStart():
+	switch isRecorded, isScripted := beginsSection(recorded), s.player.AtSectionStart(); {
+	case isRecorded && isScripted:
 		s.player.RetitleNextSection(recorded[0].Title)
-	default:
+	case isScripted:
+		s.sectionsDiffer = true
+		s.player.OmitNextSection()
+	case isRecorded:
+		s.sectionsDiffer, s.Progress.SectionStarts = true, s.sectionStarts
 		err := s.Run().Apply(recorded[0])
 		s.Progress.Events = s.Run().Journal().Len()
 		return err

@@ -23,6 +23,9 @@ type Script struct {
 	player     *scenarios.Player
 	cost       *budget.Budget // cost enforces the event limit, unless ContinueWhile has installed another check.
 	atQuestion bool           // whether the last step was a question
+
+	sectionStarts  []int // the first event of each titled section that has begun
+	sectionsDiffer bool  // whether the run omits a section of the scenario or has an extra one
 }
 
 // New returns a script positioned before the first step of scenario. A step that exceeds
@@ -77,11 +80,17 @@ func (s *Script) NextStep() scenarios.Step {
 func (s *Script) PlayStep() error {
 	_, section := s.player.Next()
 	completed := s.player.Completed()
+	if s.player.AtSectionStart() {
+		s.sectionStarts = append(s.sectionStarts, s.Run().Journal().Len()+1)
+	}
 	results, err := s.player.Step()
 	if err != nil {
 		return err
 	}
 	p := &s.Progress
+	if s.sectionsDiffer {
+		p.SectionStarts = s.sectionStarts
+	}
 	step := p.Step + 1
 	if section+1 != p.Section {
 		p.Section, p.Step, step = section+1, 0, 0

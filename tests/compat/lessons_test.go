@@ -2,9 +2,11 @@ package compat
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
+	"raftplay/raft/trace"
 	"raftplay/scenarios"
 	"raftplay/server/script"
 )
@@ -40,6 +42,13 @@ func TestLinksToArchivedLessonsFollowTheCurrentLessons(t *testing.T) {
 					if err := s.PlayStep(); err != nil {
 						t.Fatalf("%s after %d archived actions: %v", name, len(actions), err)
 					}
+				}
+				starts := len(s.Progress.SectionStarts)
+				if starts == 0 {
+					starts = len(slices.DeleteFunc(trace.Sections(s.Run().Journal()), func(table trace.Table) bool { return table.Title == "" }))
+				}
+				if starts != len(current.Sections) {
+					t.Fatalf("%s after %d archived actions: the page can locate %d of %d sections", name, len(actions), starts, len(current.Sections))
 				}
 				if failures := s.Failures(); len(failures) > 0 {
 					t.Fatalf("%s after %d archived actions: %v", name, len(actions), failures)

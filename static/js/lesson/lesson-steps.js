@@ -103,7 +103,7 @@ export class LessonPlan {
         : this.#findPause(extendsIntoNext ? next : step)
     if (to === undefined) return null
     return {
-      from: this.#findStart(index) ?? to,
+      from: Math.min(this.#findStart(index) ?? to, to),
       to,
       beforeQuestion: this.isAsking(extendsIntoNext ? index + 1 : index),
     }
@@ -177,7 +177,9 @@ export class LessonPlan {
   #findSectionStart(section) {
     const before = this.#scenario.sections.slice(0, section)
     if (!before[section - 1]?.title) return section === 1 ? this.#played.start : undefined
-    return this.#played.sections[before.filter(({ title }) => title).length - 1]?.seq
+    const { script, sections } = this.#played
+    const index = before.filter(({ title }) => title).length - 1
+    return script.starts ? script.starts[index] : sections[index]?.seq
   }
 
   /** @param {number} section @returns {number|undefined} */

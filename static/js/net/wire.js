@@ -115,7 +115,7 @@
 
 /** @typedef {{section: number, step: number, seq: number, text: string, held: boolean, why?: string}} ExpectResult */
 /**
- * @typedef {{section: number, step: number, done: boolean, seq?: number, results?: ExpectResult[], asked?: ReachedQuestion[], repeated?: {text: string, expect: boolean, repetition: string}}} ScriptProgress  How far a branch has played its scenario. `seq` is the journal's length after the last step played. `repeated` is the next step if that step is inside a repeat step.
+ * @typedef {{section: number, step: number, done: boolean, seq?: number, results?: ExpectResult[], asked?: ReachedQuestion[], starts?: number[], repeated?: {text: string, expect: boolean, repetition: string}}} ScriptProgress  How far a branch has played its scenario. `seq` is the journal's length after the last step played. `repeated` is the next step if that step is inside a repeat step. `starts` has the first event of each titled section if the run was recorded with different sections.
  */
 /**
  * @typedef {{section: string, event: number, nodes?: number[], asked?: number[], text: string, edit?: number}} Finding  The
