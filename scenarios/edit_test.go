@@ -211,6 +211,8 @@ func TestInvalidEditsAreRejected(t *testing.T) {
 		{flowStyle, scenarios.Edit{Do: "begin", Step: 1, Text: "S"}, "written in brackets"},
 		{"title: T\nsections:\n  - title: S\n    steps: [drain, heal]\n", scenarios.Edit{Do: "begin", Step: 1, Text: "S"}, "written in brackets"},
 		{"title: [a]\nsteps: []\n", scenarios.Edit{Do: "title", Text: "S"}, `"title" is a list, not text`},
+		{"title: T\nsections: [{title: A}]\n", scenarios.Edit{Do: "stage", Text: "ring"}, "the stage must be cluster or diagram"},
+		{"title: T\nsteps: []\n", scenarios.Edit{Do: "summary", Text: "a\nb"}, "a summary must be a single line"},
 		{"title: T\ndescription: {a: b}\nsteps: []\n", scenarios.Edit{Do: "about", Text: "S"}, `"description" is a mapping, not text`},
 		{"title: T\nsections: [S]\n", scenarios.Edit{Do: "sectionTitle", Text: "S"}, "edit the text instead"},
 		{"title: &a T\ndescription: *a\nsteps: []\n", scenarios.Edit{Do: "title", Text: "S"}, "anchors (&), aliases (*)"},
@@ -224,5 +226,25 @@ func TestInvalidEditsAreRejected(t *testing.T) {
 	var errs scenarios.ErrorList
 	if _, err := scenarios.ParseOutline([]byte("title: [")); !errors.As(err, &errs) || errs[0].Column != 8 {
 		t.Errorf("%v", err)
+	}
+}
+
+func TestEditAddsChangesAndRemovesSingleLineKeys(t *testing.T) {
+	const plain = "title: T # mine\nsections:\n  - title: A\n    steps: [drain]\n"
+	src := []byte(plain)
+	for _, c := range []struct{ summary, takeaway, stage, want string }{
+		{"a: b", "Done.", "diagram", "title: T # mine\ntakeaway: Done.\nsummary: \"a: b\"\nsections:\n  - title: A\n    stage: diagram\n    steps: [drain]\n"},
+		{"S", "null", "cluster", "title: T # mine\ntakeaway: \"null\"\nsummary: S\nsections:\n  - title: A\n    stage: cluster\n    steps: [drain]\n"},
+		{"", "", "", plain},
+	} {
+		for _, e := range []scenarios.Edit{{Do: scenarios.EditSummary, Text: c.summary}, {Do: scenarios.EditTakeaway, Text: c.takeaway}, {Do: scenarios.EditStage, Text: c.stage}} {
+			var err error
+			if src, err = scenarios.ApplyEdit(src, e); err != nil {
+				t.Fatalf("%+v: %v", e, err)
+			}
+		}
+		if string(src) != c.want {
+			t.Errorf("got\n%s\nwant\n%s", src, c.want)
+		}
 	}
 }

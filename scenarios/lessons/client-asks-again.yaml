@@ -2,8 +2,9 @@
 title: Client retries
 summary: A response is lost in a crash.
 description: |
-  A client that gets no response cannot know whether its command was applied, so it has to retry. This lesson shows what
-  happens when it retries a command that is not safe to apply twice (§8).
+  A client that gets no response cannot know whether its command was applied, so it has to retry. But `add x 5` is not
+  idempotent, so applying it twice gives the wrong result. This lesson shows how Raft provides exactly-once semantics
+  (§8).
 takeaway: Every request has a unique ID, so a client can retry safely and its command is still applied exactly once.
 tags: [clients]
 rules: {exactlyOnce: true}

@@ -2,8 +2,9 @@
 title: Leader election
 summary: A candidate collects votes to win.
 description: |
-  Three nodes start without a leader and elect one (§5.2). This lesson follows the election message by message, and
-  explains how to read a sequence diagram.
+  Three nodes start without a leader. The first to reach its election timeout sends RequestVote messages and needs a
+  majority, or quorum (§5.2). This lesson follows the election message by message, and explains how to read a sequence
+  diagram.
 takeaway: A candidate becomes the leader of a term when a majority of the nodes vote for it.
 tags: [basics, election]
 sections:

@@ -2,8 +2,8 @@
 title: Log repair
 summary: Two leaders wrote different entries.
 description: |
-  Two successive leaders have written different entries at the same log indexes. This lesson shows how the nodes detect
-  the conflict, and whose entries survive (§5.3).
+  Two successive leaders have written different entries at the same log indexes. This lesson shows how the AppendEntries
+  consistency check detects the conflict, and whose entries survive (§5.3).
 takeaway: The leader backs up to the last entry on which two logs agree, and the follower replaces everything after it.
 tags: [replication, recovery]
 sections:

@@ -3,7 +3,7 @@ title: A stale leader
 summary: A partition cuts off the leader.
 description: |
   A network partition leaves the leader on the minority side, where it cannot see what the other nodes are doing. This
-  lesson shows what each side can do, and what happens when the partition heals.
+  lesson shows how quorums and terms prevent a split brain, in which both sides would commit conflicting commands.
 takeaway: A leader that is cut off from the majority cannot commit anything, and it steps down as soon as it sees a higher term.
 tags: [partition, election]
 nodes: 5

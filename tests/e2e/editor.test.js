@@ -271,13 +271,7 @@ steps:
   )
   await editor.waitForStatus(/1 expectation passed$/)
   await app.button('Play').click()
-  for (const next of [
-    'timeout: follower (repetition 1 of 2)',
-    'drain (repetition 1 of 2)',
-    'timeout: follower (repetition 2 of 2)',
-  ]) {
-    await app.waitForText(`Next: ${next}`)
-    await app.button('Next step').click()
-  }
-  await app.page.locator('.expectation.passed').waitFor()
+  await app.waitForStep()
+  await app.openInPlayground()
+  await app.waitForRole(2, 'leader', 2)
 })

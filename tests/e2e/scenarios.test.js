@@ -1,4 +1,4 @@
-// Tests the catalog, scenario playback, the reference scenarios and the New cluster dialog.
+// Tests scenario playback, the reference scenarios and the New cluster dialog.
 
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
@@ -120,23 +120,6 @@ chromiumTest('acting in the middle of a scenario creates a branch and preserves 
   await app.page.getByRole('menuitemradio', { name: /^main/ }).click()
   await app.button('Skip section').waitFor()
   assert.deepEqual(await app.events(), scripted)
-})
-
-chromiumTest('the catalog filters scenarios by search text and by tag', async openPage => {
-  const app = await openPage()
-  await app.page.getByRole('link', { name: 'Catalog' }).click()
-  await app.waitForText(/^(\d+) of \1 scenarios$/)
-  await app.page.getByLabel('Search scenarios').fill('rule figure 8')
-  await app.button('Leader election').waitFor({ state: 'detached' })
-  await app.button('The commit rule (Figure 8)').waitFor()
-  await app.page.getByLabel('Search scenarios').fill('no such thing')
-  await app.waitForText(/^0 of \d+ scenarios$/)
-  await app.page.getByLabel('Search scenarios').fill('')
-  const tag = app.page.getByRole('group', { name: 'Tags' }).getByRole('button').first()
-  await tag.click()
-  assert.equal(await tag.getAttribute('aria-pressed'), 'true')
-  const name = await tag.innerText()
-  for (const card of await app.page.locator('.card').all()) assert.ok((await card.innerText()).includes(name))
 })
 
 chromiumTest('a five-node cluster with the production profile holds a pre-vote before its election', async openPage => {

@@ -3,7 +3,14 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { getChallengeRestriction, getChallengeStatus, computeStars } from '../../static/js/app/challenge-status.js'
 import { saveItem } from '../../static/js/app/prefs.js'
-import { recordAnswer, readProgress, recordSolution } from '../../static/js/app/progress.js'
+import {
+  exportProgress,
+  importProgress,
+  recordAnswer,
+  readProgress,
+  recordSolution,
+  recordStep,
+} from '../../static/js/app/progress.js'
 import { checkAnswer, answerFromClick, getQuestionAtCursor, getCorrectAnswer } from '../../static/js/app/questions.js'
 
 /** @typedef {import('../../static/js/net/wire.js').Question} Question */
@@ -181,4 +188,57 @@ test('corrupted progress is reset and reported once', () => {
     assert.deepEqual(readProgress(), { progress: {}, corrupted: true }, text)
     assert.deepEqual(readProgress(), { progress: {}, corrupted: false }, text)
   }
+})
+
+/** @param {object} progress */
+const storeProgress = progress => saveItem('raftplay.progress', JSON.stringify(progress))
+
+test('answers that an earlier release stored still count, and count only once', () => {
+  storeProgress({ a: { answers: { 10.1: true, 2.3: false } }, b: { answers: { 1.1: true }, done: true } })
+  recordAnswer('a', 1, true, 3)
+  assert.deepEqual(readProgress().progress, {
+    a: { answers: { 1: false, 2: true }, done: false },
+    b: { answers: { 1: true }, done: true },
+  })
+  assert.equal(recordAnswer('a', 3, true, 3).a.done, true)
+})
+
+test('importing a file merges it with the saved progress', () => {
+  storeProgress({ best: { done: true, stars: 3, actions: 2 }, worse: { done: true, stars: 1, actions: 9 } })
+  recordStep('finished', 5, 5, 100)
+  recordStep('started', 4, 6, 300)
+  recordAnswer('started', 1, true, 3)
+  recordAnswer('started', 2, true, 3)
+  const file = exportProgress()
+
+  storeProgress({ best: { done: true, stars: 3, actions: 4 }, worse: { done: true, stars: 2, actions: 5 } })
+  recordStep('finished', 2, 5, 200)
+  recordStep('started', 2, 6, 200)
+  recordAnswer('started', 1, false, 3)
+  recordStep('only-here', 1, 2, 200)
+  assert.equal(importProgress(file), 3)
+  assert.deepEqual(readProgress().progress, {
+    best: { answers: {}, done: true, stars: 3, actions: 2 },
+    worse: { done: true, stars: 2, actions: 5 },
+    finished: { answers: {}, done: true, position: { step: 2, total: 5, time: 200 } },
+    started: { answers: { 1: false, 2: true }, done: false, position: { step: 4, total: 6, time: 300 } },
+    'only-here': { done: false, position: { step: 1, total: 2, time: 200 } },
+  })
+  assert.equal(importProgress(file), 0)
+})
+
+test('a bad progress file is rejected with its reason and changes nothing', () => {
+  storeProgress({ a: { done: true } })
+  const file = (/** @type {object} */ fields) => JSON.stringify({ format: 'raftplay-progress', version: 1, ...fields })
+  for (const [text, reason] of /** @type {[string, RegExp][]} */ ([
+    ['', /not valid JSON/],
+    ['null', /not a progress file/],
+    ['{"events": []}', /not a progress file/],
+    [file({ version: 2 }), /newer release/],
+    [file({ progress: [] }), /file is damaged/],
+    [file({ progress: { good: { done: true }, bad: { stars: 9 } } }), /“bad” is damaged/],
+    [file({ progress: { bad: { position: { step: 'x' } } } }), /“bad” is damaged/],
+  ]))
+    assert.throws(() => importProgress(text), reason)
+  assert.deepEqual(readProgress().progress, { a: { done: true } })
 })

@@ -1,8 +1,16 @@
-// Checks that catalog search finds the built-in scenarios by the standard terms that a student would type.
+// Checks that catalog search finds the built-in scenarios by the standard terms that a student would type, and
+// that the Learn screen groups and draws all of them.
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { test } from 'node:test'
-import { searchCatalog } from '../../static/js/components/catalog-groups.js'
+import {
+  CATALOG_TABS,
+  findNextCard,
+  groupCatalog,
+  searchCatalog,
+  selectOverviewCards,
+} from '../../static/js/components/catalog-groups.js'
+import { renderThumbnail } from '../../static/js/components/thumbnail.js'
 import { binaryPath } from './journals.js'
 
 /**
@@ -95,4 +103,39 @@ test('every built-in scenario has a unique title', () => {
     titles.filter((title, i) => titles.indexOf(title) !== i),
     [],
   )
+})
+
+test('every built-in scenario is in exactly one group, and no group is empty', () => {
+  const groups = groupCatalog(cards)
+  const names = (/** @type {typeof cards} */ list) => list.map(({ name }) => name).sort()
+  assert.deepEqual(names(groups.flatMap(group => group.cards)), names(cards))
+  assert.deepEqual(
+    groups.map(({ title }) => title),
+    CATALOG_TABS.filter(({ id }) => id !== 'local').flatMap(tab => (tab.groups ?? [tab]).map(({ title }) => title)),
+  )
+})
+
+test('the overview continues with the lesson that was viewed last, or else the first unfinished one', () => {
+  const lessons = groupCatalog(cards).flatMap(group => (group.tab.id === 'lessons' ? group.cards : []))
+  /** @param {import('../../static/js/app/progress.js').Progress} progress */
+  const overview = progress => {
+    const next = findNextCard(cards, progress)
+    return [next?.path, selectOverviewCards(lessons, progress, next).map(({ path }) => path)]
+  }
+  const viewedAt = (/** @type {number} */ time) => ({ position: { step: 2, total: 7, time } })
+  assert.deepEqual(overview({}), [1, [1, 2, 3, 4]])
+  assert.deepEqual(overview({ 'why-a-leader': { done: true }, timers: viewedAt(1) }), [2, [1, 2, 3, 4]])
+  assert.deepEqual(overview({ 'split-vote': viewedAt(1), 'stale-leader': viewedAt(2) }), [9, [8, 9, 10, 11]])
+  assert.deepEqual(overview({ 'commit-rule': { answers: { 1: true } } }), [12, [9, 10, 11, 12]])
+  assert.deepEqual(overview(Object.fromEntries(lessons.map(({ name }) => [name, { done: true }]))), [
+    undefined,
+    [1, 2, 3, 4],
+  ])
+})
+
+test('every built-in scenario has a thumbnail that can be drawn', () => {
+  for (const { name, thumbnail } of cards) {
+    assert.ok(thumbnail, name)
+    assert.doesNotMatch(JSON.stringify(renderThumbnail(thumbnail)), /NaN|Infinity|undefined|"c?[xy]":null/, name)
+  }
 })

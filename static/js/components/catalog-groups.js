@@ -4,7 +4,6 @@ import { NOTES } from '../model/schema.js'
 
 /** @typedef {import('../net/wire.js').ScenarioCard} ScenarioCard */
 /** @typedef {import('../app/progress.js').Progress} Progress */
-/** @typedef {import('../app/progress.js').ScenarioProgress} ScenarioProgress */
 
 const DIFFICULTIES = ['Easy', 'Medium', 'Hard', 'Expert']
 
@@ -172,12 +171,18 @@ export function groupCatalog(cards) {
   }).filter(group => group.cards.length > 0)
 }
 
-/** Reports whether the student is partway through a scenario. @param {ScenarioProgress|undefined} progress */
-export const isStarted = progress =>
-  !progress?.done && ((progress?.position?.step ?? 0) > 1 || Object.keys(progress?.answers ?? {}).length > 0)
+/**
+ * Reports whether the student is partway through a lesson. Scenarios without questions always open at their start.
+ * @param {ScenarioCard} card
+ * @param {Progress} progress
+ */
+export function isStarted({ name, questions }, progress) {
+  const { done, position, answers = {} } = progress[name] ?? {}
+  return Boolean(questions) && !done && ((position?.step ?? 0) > 1 || Object.keys(answers).length > 0)
+}
 
 /**
- * Returns the card to continue with, which is the unfinished scenario that was viewed last, or else the first lesson
+ * Returns the card to continue with, which is the unfinished lesson that was viewed last, or else the first lesson
  * that is not completed.
  * @param {ScenarioCard[]} cards
  * @param {Progress} progress
@@ -185,7 +190,7 @@ export const isStarted = progress =>
  */
 export function findNextCard(cards, progress) {
   const visited = (/** @type {ScenarioCard} */ card) => progress[card.name].position?.time ?? 0
-  const [latest] = cards.filter(card => isStarted(progress[card.name])).sort((a, b) => visited(b) - visited(a))
+  const [latest] = cards.filter(card => isStarted(card, progress)).sort((a, b) => visited(b) - visited(a))
   const lessons = cards.filter(card => card.path && !progress[card.name]?.done)
   return latest ?? lessons.sort((a, b) => cardSortKey(a) - cardSortKey(b))[0]
 }

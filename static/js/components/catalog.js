@@ -217,9 +217,8 @@ class Catalog extends Component {
 
   /** @param {ScenarioCard} card */
   #renderCard(card) {
-    const progress = this.#progress[card.name]
-    const position = isStarted(progress) ? progress.position : undefined
-    const href = formatRoute({ page: 'scenario', name: card.name }) + (position ? `?step=${position.step}` : '')
+    const position = isStarted(card, this.#progress) ? this.#progress[card.name].position : undefined
+    const href = formatRoute({ page: 'scenario', name: card.name })
     return h(
       'li',
       { key: card.name, class: `card surface-card ${card === this.#next ? 'next' : ''}` },
@@ -249,11 +248,10 @@ class Catalog extends Component {
 
   /** @param {ScenarioCard} card */
   #renderCardStatus(card) {
-    const progress = this.#progress[card.name]
-    const { done, stars, answers = {} } = progress ?? {}
+    const { done, stars, answers = {} } = this.#progress[card.name] ?? {}
     if (stars !== undefined) return starRating(stars)
     if (!done) {
-      const label = isStarted(progress) ? 'Continue' : card === this.#next && 'Start'
+      const label = isStarted(card, this.#progress) ? 'Continue' : card === this.#next && 'Start'
       return label && h('span', { class: 'card-action' }, label)
     }
     const correct = Object.values(answers).filter(Boolean).length

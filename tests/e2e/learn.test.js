@@ -1,0 +1,85 @@
+// Tests the Learn screen: its tabs, its search, and the student's progress.
+
+import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { assertAccessible } from './axe.js'
+import { chromiumTest, crossBrowserTest } from './harness.js'
+
+/** @typedef {import('./app-page.js').AppPage} AppPage */
+
+/** @param {AppPage} app @param {string} title */
+const card = (app, title) => app.page.locator('.card', { hasText: title })
+
+/** @param {AppPage} app @param {string} text */
+async function importFile(app, text) {
+  const [chooser] = await Promise.all([app.page.waitForEvent('filechooser'), app.button('Import progress').click()])
+  await chooser.setFiles({ name: 'mine.json', mimeType: 'application/json', buffer: Buffer.from(text) })
+}
+
+chromiumTest('tabs and search narrow the catalog, and Back returns to the results', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/gallery`)
+  await card(app, 'Why Raft needs a leader').getByText('Start').waitFor()
+  await app.page.getByRole('link', { name: 'Lessons 12' }).click()
+  await app.page.getByRole('heading', { name: 'The hard cases' }).waitFor()
+  assert.equal(await app.page.locator('.card .thumbnail').count(), 12)
+
+  const search = app.page.getByLabel('Search scenarios')
+  await search.fill('no such thing')
+  await app.waitForText(/^No scenario matches “no such thing”/)
+  await search.fill('figure 8')
+  await card(app, 'Committing old entries').waitFor()
+  assert.equal(await card(app, 'Leader election').count(), 0)
+  await card(app, 'The commit rule (Figure 8)').click()
+  await app.waitForStep()
+  await app.page.goBack()
+  await card(app, 'Committing old entries').waitFor()
+  assert.equal(await search.inputValue(), 'figure 8')
+  await app.page.getByRole('link', { name: 'Lessons 12' }).click()
+  await card(app, 'Leader election').waitFor()
+})
+
+crossBrowserTest('an unfinished lesson continues where the student left it', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/learn`)
+  await card(app, 'Leader election').click()
+  await app.waitForStep()
+  await app.primaryButton.click()
+  await app.waitForText('N-1 becomes a candidate')
+  await app.waitForStep()
+  await app.page.getByRole('link', { name: 'All lessons' }).click()
+  await card(app, 'Leader election').getByText('Continue').waitFor()
+  await card(app, 'Leader election').click()
+  await app.page.getByRole('heading', { name: 'N-1 becomes a candidate' }).waitFor()
+})
+
+chromiumTest(
+  'progress from an earlier release is exported and merged into another browser',
+  async (openPage, server) => {
+    const first = await openPage({}, `${server.url}/#/learn`)
+    await first.page.evaluate(() =>
+      localStorage.setItem('raftplay.progress', '{"split-vote": {"answers": {"1.5": true}, "done": true}}'),
+    )
+    await first.page.reload()
+    await first.waitForText('1 of 12 completed')
+    const [file] = await Promise.all([first.page.waitForEvent('download'), first.button('Export progress').click()])
+    assert.equal(file.suggestedFilename(), 'raftplay-progress.json')
+
+    const second = await openPage({}, `${server.url}/#/learn`)
+    await importFile(second, 'title: A scenario')
+    await second.waitForAlert('Could not import mine.json. The file is not valid JSON.')
+    await second.waitForText('0 of 12 completed')
+    await importFile(second, await readFile(await file.path(), 'utf8'))
+    await second.waitForText('1 of 12 completed')
+    await card(second, 'Split votes').getByRole('img', { name: 'Completed, 1 of 4 correct' }).waitFor()
+  },
+)
+
+for (const [width, colorScheme] of /** @type {const} */ ([
+  [1366, 'light'],
+  [390, 'dark'],
+]))
+  chromiumTest(`the catalog is accessible and fits a width of ${width}, ${colorScheme}`, async (openPage, server) => {
+    const app = await openPage({ viewport: { width, height: 844 }, colorScheme }, `${server.url}/#/learn`)
+    await card(app, 'Leader election').waitFor()
+    await assertAccessible(app, 'Learn')
+    assert.ok(await app.page.locator('main').evaluate(main => main.scrollWidth <= main.clientWidth))
+  })
