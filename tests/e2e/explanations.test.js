@@ -86,7 +86,7 @@ chromiumTest(
   'the network description includes partitions, cut links and the handling of blocked messages',
   async (openPage, server) => {
     const app = await openPage({}, await createSession(server, { config: { nodes: 5 } }))
-    await app.button('Network: all links are up').click()
+    await app.button('Partition').click()
     await app.dialog.getByRole('button', { name: 'Partition', exact: true }).click()
     const partition = 'Partitioned into {N-1, N-2, N-3} and {N-4, N-5}'
     await app.dialog.getByText(`${partition}; messages on cut links are held.`, { exact: true }).waitFor()
@@ -98,10 +98,9 @@ chromiumTest(
     await linkButton(app, 1, 2, 'held').click()
     await linkButton(app, 1, 2, 'up').waitFor()
     await app.page.keyboard.press('Escape')
-    const button = app.button('Network: N-1, N-2, N-3 | N-4, N-5 · held')
-    assert.equal(await button.innerText(), 'N-1, N-2, N-3 | N-4, N-5 · held')
+    const summary = app.page.getByText('Network: N-1, N-2, N-3 | N-4, N-5 · held', { exact: true })
     assert.equal(
-      await button.getAttribute('title'),
+      await summary.getAttribute('title'),
       `${partition}; messages on cut links are held.`,
       'the tooltip should have the full description',
     )
@@ -112,7 +111,7 @@ chromiumTest(
 chromiumTest('a glossary term opens its definition in place and keeps the focus', async openPage => {
   const app = await openPage({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
   await app.waitForRole(1, 'follower', 0)
-  await app.openPanel('Node')
+  await app.inspectNode(1)
   const term = app.button('commitIndex')
   await term.press('Enter')
   const entry = app.page.getByRole('dialog', { name: 'commitIndex' })
@@ -128,18 +127,22 @@ chromiumTest('a glossary term opens its definition in place and keeps the focus'
   assert.equal(await term.evaluate(element => element === document.activeElement), true)
 })
 
-chromiumTest('on a phone, an explanation leaves its field and the highlighted causes visible', async openPage => {
+chromiumTest('on a phone, an explanation leaves the highlighted causes visible', async openPage => {
   const app = await openPage({ viewport: { width: 390, height: 844 } })
   await app.elect(1)
-  await app.openPanel('Node')
-  await app.chooseNodeAction(1, 'Inspect')
+  await app.inspectNode(1)
   const whyButton = app.button('Why did N-1 commit entry 1?')
   await whyButton.click()
   await app.page
     .getByText('Because N-1 and N-2 (2 of 3) have stored the entry, and it is from the leader’s current term (§5.4.2).')
     .waitFor()
   const card = await app.page.locator('rp-explanation').boundingBox()
-  const button = await whyButton.boundingBox()
-  assert.ok(card && button && button.y + button.height <= card.y + 1, 'the field should be above the explanation')
-  await app.diagram.locator('.highlighted').first().waitFor()
+  const cause = app.diagram.locator('.highlighted').last()
+  await app.eventually(async () => {
+    const row = await cause.boundingBox()
+    assert.ok(card && row && row.y >= 0 && row.y < card.y, 'the last cause should be above the explanation')
+  })
+  await assertAccessible(app, 'explanation on a phone')
+  await app.button('Close the explanation').click()
+  await cause.waitFor({ state: 'detached' })
 })

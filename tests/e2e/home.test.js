@@ -101,17 +101,16 @@ chromiumTest(
   FRESH,
 )
 
-chromiumTest('a new cluster has three followers and a hint for the first action', async openPage => {
+chromiumTest('a new cluster has three followers and offers the first action', async openPage => {
   const app = await openPage()
   for (const node of [1, 2, 3]) await app.waitForRole(node, 'follower', 0)
-  await app.waitForText('Click N-1 and choose Time out, or press Play.')
+  await app.button('Time out N-1 to start an election').waitFor()
   await app.waitForPending()
 })
 
-crossBrowserTest('three clicks elect a leader, with captions and hints along the way', async openPage => {
+crossBrowserTest('two clicks elect a leader, with captions and hints along the way', async openPage => {
   const app = await openPage()
-  await app.nodeHeader(1).click()
-  await app.menuItem('Time out').click()
+  await app.button('Time out N-1 to start an election').click()
   await app.waitForPending('vote request from N-1 to N-2, pending', 'vote request from N-1 to N-3, pending')
   await app.waitForText(/^N-1’s election timer expires/)
   await app.waitForText('Click a message to deliver it, or press Deliver all.')
@@ -131,19 +130,23 @@ chromiumTest('Play elects a leader and runs until it is paused', async openPage 
 
 chromiumTest('hidden hints stay hidden after a reload', async openPage => {
   const app = await openPage()
-  await app.button('Hide hints').click()
+  await app.button('Time out N-1 to start an election').click()
+  const hint = app.page.getByText('Click a message to deliver it, or press Deliver all.')
+  await hint.waitFor()
+  await app.page.keyboard.press('?')
+  await app.dialog.getByLabel(/^Show hints/).uncheck()
   await app.page.reload()
-  await app.waitForRole(1, 'follower', 0)
-  assert.equal(await app.page.getByText('or press Play.').count(), 0)
+  await app.waitForRole(1, 'candidate', 1)
+  assert.equal(await hint.count(), 0)
 })
 
-chromiumTest('the skip link is the first tab stop and moves the focus to the diagram', async openPage => {
+chromiumTest('the skip link is the first tab stop and moves the focus past the header', async openPage => {
   const app = await openPage()
   await app.waitForRole(1, 'follower', 0)
   await app.page.keyboard.press('Tab')
-  assert.ok(await app.isFocused(app.page.getByRole('link', { name: 'Skip to the diagram' })))
+  assert.ok(await app.isFocused(app.page.getByRole('link', { name: 'Skip to the main content' })))
   await app.page.keyboard.press('Enter')
-  assert.ok(await app.isFocused(app.nodeHeader(1)))
+  assert.ok(await app.isFocused(app.page.getByRole('main')))
 })
 
 crossBrowserTest('an election, a command, a dropped message and a crash need only the keyboard', async openPage => {
@@ -153,9 +156,12 @@ crossBrowserTest('an election, a command, a dropped message and a crash need onl
 
   await app.tabTo(app.nodeHeader(1))
   await keyboard.press('Enter')
-  assert.ok(await app.isFocused(app.menuItem('Time out')), 'a menu should open with its first item focused')
+  await app.eventually(async () =>
+    assert.ok(await app.isFocused(app.button('Time out')), 'the first action should have the focus'),
+  )
   await keyboard.press('Enter')
   await app.waitForPending('vote request from N-1 to N-2, pending', 'vote request from N-1 to N-3, pending')
+  await keyboard.press('Escape')
   assert.ok(await app.isFocused(app.nodeHeader(1)), 'focus should return to the header')
 
   await keyboard.press('ArrowDown')

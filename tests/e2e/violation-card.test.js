@@ -59,8 +59,6 @@ crossBrowserTest(
 for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width: 390, height: 844 } }))
   chromiumTest(`a shared violation shows its logs and key events on a ${device}`, async (openPage, server) => {
     const app = await openPage({ viewport }, await linkToScenario(server, 'commitsOwnTermOnly'))
-    await app.waitForRole(1, 'follower', 0)
-    await app.page.keyboard.press('End')
     const card = cardOf(app, 'Leader Completeness')
     await card.getByRole('row', { name: /^N-1 .* term 1 no-op term 1 set x 1$/ }).waitFor()
     await card.getByRole('row', { name: /^N-5 .* term 2 no-op ?, conflicting entry$/ }).waitFor()
@@ -86,8 +84,8 @@ for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width
 chromiumTest(
   'a wiped disk is a cause without a rule, and each violation of a run has its own card',
   async (openPage, server) => {
-    const steps = `isolate: N-3, timeout: N-1, drain, request: {node: N-1, command: set x 1}, drain, crash: N-1, crash: N-2,
-    wipe: N-2, restart: N-2, heal, timeout: N-3, drain, timeout: N-3, drain`
+    const steps = `timeout: N-1, drain, isolate: N-3, request: {node: N-1, command: set x 1}, drain, crash: N-1,
+      crash: N-2, wipe: N-2, restart: N-2, heal, timeout: N-3, drain`
     const app = await openPage({}, await createSession(server, { source: `title: Wipe\nsteps: [${steps}]\n` }))
     await app.skipAll()
     const first = cardOf(app, 'Leader Completeness')
@@ -104,7 +102,7 @@ chromiumTest(
   'an exported HTML file opens the card without the buttons that need a server',
   async (openPage, server) => {
     const live = await openPage({}, await linkToScenario(server, 'votesOncePerTerm'))
-    await live.waitForRole(1, 'follower', 0)
+    await cardOf(live, 'Election Safety').waitFor()
     const body = await live.export('html')
     const app = await openPage({}, `${server.url}/handout.html`, async page => {
       await page.route('**/handout.html', route => route.fulfill({ body, contentType: 'text/html' }))

@@ -57,16 +57,12 @@ export function renderGoalSelector(searchState, goals, selected) {
 
 /**
  * Renders the fields that choose the node and the log entry that the suggested goals are about.
- * @param {SearchState} searchState
  * @param {import('../model/types.js').State} state
  * @param {number} node
  * @param {number} index  The index of the log entry, or 0 for none.
+ * @param {(node: number, index: number) => void} choose
  */
-export function renderSubjectFields(searchState, { nodes }, node, index) {
-  const choose = (/** @type {number} */ node, /** @type {number} */ index) => {
-    searchState.subject = { node, index }
-    searchState.notify()
-  }
+export function renderSubjectFields({ nodes }, node, index, choose) {
   return h(
     'div',
     { class: 'search-bound-fields' },

@@ -68,7 +68,7 @@ class ModelCheckerPanel extends Component {
     const searchState = this.#searchState
     const { selection, cursor } = this.state
     const selected = selection?.kind === 'node' && state.nodes[selection.id] ? selection.id : 0
-    const { node: targetNode, index } = searchState.subject ?? { node: selected, index: 0 }
+    const index = searchState.entry?.node === selected ? searchState.entry.index : 0
     const { budgets, fromCursor, goal } = searchState
     const preset = SIZES.find(({ name }) => name === searchState.preset)?.about
     const states = estimateStates(budgets, {
@@ -91,8 +91,8 @@ class ModelCheckerPanel extends Component {
         },
         renderGoalSelector(
           searchState,
-          listGoalsForNode(state, targetNode || 1, index),
-          (index && `entry ${index} of ${nodeName(targetNode)}`) || (targetNode ? nodeName(targetNode) : ''),
+          listGoalsForNode(state, selected || 1, index),
+          (index && `entry ${index} of ${nodeName(selected)}`) || (selected ? nodeName(selected) : ''),
         ),
         h(
           'div',
@@ -112,7 +112,7 @@ class ModelCheckerPanel extends Component {
           preset && `${toSentence(preset)} `,
           `${describeEstimate(states)}.`,
         ),
-        this.#renderAdvancedOptions(state, targetNode || 1, index),
+        this.#renderAdvancedOptions(state, selected || 1, index),
         h('div', { class: 'row' }, renderSearchButtons(searchState)),
       ),
       renderSearchResult(this.app, searchState),
@@ -187,7 +187,10 @@ class ModelCheckerPanel extends Component {
           choice => searchState.setOptions({ fromCursor: choice === 'here' }),
         ),
       ),
-      renderSubjectFields(searchState, state, node, index),
+      renderSubjectFields(state, node, index, (node, index) => {
+        searchState.entry = { node, index }
+        this.app.select({ kind: 'node', id: node })
+      }),
       h(
         'div',
         { class: 'search-bound-fields' },

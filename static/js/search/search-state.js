@@ -26,11 +26,8 @@ export class SearchState {
   goal = ANY_VIOLATION
   /** Whether the goal was typed by the user instead of picked from the list. */
   customGoal = false
-  /**
-   * The node that the suggested goals are about, and the index of one of its log entries or 0.
-   * @type {{node: number, index: number}|null}
-   */
-  subject = null
+  /** The log entry that the suggested goals are about, if any. @type {{node: number, index: number}|null} */
+  entry = null
   /** Whether the search starts at the current event instead of the start of the run. */
   fromCursor = false
   preset = 'small'
