@@ -1,74 +1,9 @@
-// Tests presentation mode, challenges, lessons on a phone, and writing lesson questions.
+// Tests challenges, lessons on a phone, and writing lesson questions.
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
 import { chromiumTest, crossBrowserTest } from './harness.js'
 import { ScenarioEditor } from './scenario-editor.js'
-
-crossBrowserTest(
-  'presentation mode uses large type, and a clicker steps through key events',
-  async (openPage, server) => {
-    const app = await openPage(
-      { viewport: { width: 1920, height: 1080 } },
-      `${server.url}/#/scenario/log-replication?view=both`,
-    )
-    const { keyboard } = app.page
-    await app.waitForRole(1, 'follower', 0)
-    await app.button('Next step').waitFor()
-    await keyboard.press('p')
-    await app.page.getByRole('heading', { name: 'Log replication' }).waitFor()
-    const done = app.page.locator('.presentation-progress > .done')
-    const sections = await app.page.locator('.presentation-progress > *').count()
-    await app.eventually(async () => {
-      await keyboard.press('PageDown')
-      assert.equal(await done.count(), sections)
-    })
-    const minFontSize = await app.page.evaluate(() =>
-      Math.min(
-        ...[...document.querySelectorAll('.caption-text, .presentation-bar p, #diagram text, #logs .cell')].map(
-          element => parseFloat(getComputedStyle(element).fontSize),
-        ),
-      ),
-    )
-    assert.ok(minFontSize >= 23, `the smallest font size is ${minFontSize} pixels`)
-    await assertAccessible(app, 'presentation mode')
-    await keyboard.press('PageUp')
-    await app.eventually(async () => assert.ok((await done.count()) < sections))
-    await keyboard.press('p')
-    await app.button('Share').waitFor()
-  },
-)
-
-chromiumTest('a clicker reveals a question’s answer and then continues', async (openPage, server) => {
-  const app = await openPage({}, `${server.url}/#/scenario/first-election`)
-  const { keyboard } = app.page
-  const answer = app.page.getByRole('heading', { name: 'Correct: ' })
-  await app.button('Next step').waitFor()
-  await keyboard.press('p')
-  await app.eventually(async () => {
-    await keyboard.press('PageDown')
-    await answer.waitFor({ timeout: 300 })
-  })
-  await keyboard.press('PageDown')
-  await answer.waitFor({ state: 'detached' })
-})
-
-chromiumTest('presentation mode shows all five logs and stops at the end of the scenario', async (openPage, server) => {
-  const app = await openPage(
-    { viewport: { width: 1920, height: 1080 } },
-    `${server.url}/#/scenario/stale-leader?view=both`,
-  )
-  await app.button('Skip all').click()
-  await app.waitForRole(1, 'follower', 2)
-  const { of } = await app.position()
-  await app.page.keyboard.press('p')
-  await app.waitForText(/^End$/)
-  const hidden = await app.page.locator('#logs').evaluate(logs => logs.scrollHeight - logs.clientHeight)
-  assert.ok(hidden <= 1, `${hidden} pixels of the logs are hidden`)
-  await app.page.keyboard.press('PageDown')
-  await app.page.keyboard.press('p')
-  assert.equal((await app.position()).of, of)
-})
 
 crossBrowserTest(
   'a student on a phone beats the model checker in a challenge, and the catalog records it',

@@ -209,34 +209,3 @@ chromiumTest(
     )
   },
 )
-
-chromiumTest('a vote is not counted until its animation reaches the candidate', async (openPage, server) => {
-  const app = await openPage({ reducedMotion: 'no-preference' }, `${server.url}/#/new?view=both`)
-  await app.chooseNodeAction(1, 'Time out')
-  await app.messageHandle('vote request from N-1 to N-2, pending').click()
-  const vote = app.messageHandle('vote reply from N-2 to N-1, pending')
-  await vote.waitFor()
-  const tally = app.page.getByText('votes: 1 of 3, needs 2. yes: N-1; yes, in flight: N-2')
-  await tally.waitFor({ state: 'attached' })
-  await app.page.evaluate(() => {
-    const seen = /** @type {string[]} */ ([])
-    const sample = () => {
-      const motion = document.querySelector('.cluster-pill[inert]') ? 'in flight' : 'at rest'
-      const counted = document.querySelector('#cluster > .visually-hidden')?.textContent?.includes('2 of 3')
-        ? 'counted'
-        : 'not counted'
-      const now = `${motion}, ${counted}`
-      if (now !== seen.at(-1)) seen.push(now)
-      requestAnimationFrame(sample)
-    }
-    sample()
-    Object.assign(window, { seen })
-  })
-  await vote.click()
-  await app.page.getByText('votes: 2 of 3, a majority').waitFor({ state: 'attached' })
-  assert.deepEqual(await app.page.evaluate(() => /** @type {any} */ (window).seen), [
-    'at rest, not counted',
-    'in flight, not counted',
-    'at rest, counted',
-  ])
-})

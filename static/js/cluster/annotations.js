@@ -4,9 +4,6 @@
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').State} State
- * @typedef {import('./ring-layout.js').Ring} Ring
- * @typedef {import('./occupancy.js').OccupancyMap} OccupancyMap
- * @typedef {import('../diagram/metrics.js').TextMeasurer} TextMeasurer
  * @typedef {{text: string, tone: 'warn'|'vote'|'muted'|'accent'|'client'}} NodeRemark  One fact about a node or client,
  *   such as "down". `tone` names a theme color.
  * @typedef {NodeRemark & import('./occupancy.js').Box & {font: number}} Annotation  The text displayed beside a node.
@@ -15,6 +12,7 @@ import { capitalize } from '../model/format.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { nodeName, nodeNames } from '../model/names.js'
 import { CANDIDATE, CLOCK_FROZEN, PRE_CANDIDATE, isClient } from '../model/types.js'
+import { findBarrierCrossing } from './barriers.js'
 import { LINE_HEIGHT } from './ring-layout.js'
 
 /**
@@ -59,15 +57,18 @@ export function buildRemarks(journal, state, { groups, inMinority }, candidates)
  * Places up to two remarks beside a node or client, on the outside of the ring, where few messages travel.
  * @param {NodeRemark[]} remarks
  * @param {import('./ring-layout.js').NodePosition} node
- * @param {Ring} ring
- * @param {OccupancyMap} occupied
- * @param {TextMeasurer} measure
+ * @param {Pick<import('./cluster-scene.js').ClusterScene, 'ring'|'barriers'|'occupied'|'measure'>} scene
  * @returns {Annotation[]} one annotation, or none if there is no space
  */
-export function placeAnnotation(remarks, node, ring, occupied, measure) {
+export function placeAnnotation(remarks, node, { ring, barriers, occupied, measure }) {
   const font = 12.5 * ring.scale
   const h = LINE_HEIGHT * ring.scale
   const [side, up] = [node.x < ring.x - 1 ? -1 : 1, node.y < ring.y - 1 ? -1 : 1]
+  /** @param {import('./occupancy.js').Box} box */
+  const crossesBarrier = ({ x, y, w }) =>
+    [-1, 1].some(
+      sign => findBarrierCrossing(barriers, [x - w / 2, y - (sign * h) / 2], [x + w / 2, y + (sign * h) / 2]) < 1,
+    )
   // The barrier already shows that a node is partitioned, unless its peers are elsewhere on the ring.
   const shown = remarks.filter(({ text }) => text !== 'partitioned')
   for (let count = Math.min(2, shown.length); count > 0; count--) {
@@ -79,7 +80,9 @@ export function placeAnnotation(remarks, node, ring, occupied, measure) {
     const offsets = isClient(node.id)
       ? [beside(1), beside(-1)]
       : [beside(side), [0, up * dy], [(side * w) / 3, up * dy]]
-    const box = offsets.map(([x, y]) => ({ x: node.x + x, y: node.y + y, w, h })).find(at => occupied.isFree(at, 1))
+    const box = offsets
+      .map(([x, y]) => ({ x: node.x + x, y: node.y + y, w, h }))
+      .find(at => occupied.isFree(at, 1) && !crossesBarrier(at))
     if (!box) continue
     occupied.add(box)
     return [{ ...box, text, tone: shown[0].tone, font }]

@@ -33,7 +33,7 @@ import { messageFamily } from '../model/format.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { buildRemarks, placeAnnotation } from './annotations.js'
 import { analyzePartition, findBarrierCrossing, layoutBarriers } from './barriers.js'
-import { connectDiscs, entersDisc, sampleCurve, sliceCurve } from './curves.js'
+import { connectAroundDiscs, sampleCurve, sliceCurve } from './curves.js'
 import { groupPendingMessages } from './flights.js'
 import { OccupancyMap } from './occupancy.js'
 import { LINE_HEIGHT, clientBox, findPosition } from './ring-layout.js'
@@ -71,7 +71,7 @@ export function layoutCluster({ journal, cursor, config }, ring, measure) {
   const remarks = buildRemarks(journal, state, sides, new Set(elections.map(tally => tally.node)))
   const timers = computeTimers(journal, state, config)
   /** @param {import('./annotations.js').NodeRemark[]} all @param {NodePosition} at */
-  const annotate = (all, at) => (ring.compact ? [] : placeAnnotation(all, at, ring, occupied, measure))
+  const annotate = (all, at) => (ring.compact ? [] : placeAnnotation(all, at, { ring, barriers, occupied, measure }))
   // One node names its timer ring. It is always the same node, so that the text does not jump around.
   const timerExample = Math.min(3, ring.nodes.length)
   const annotations = [
@@ -84,12 +84,12 @@ export function layoutCluster({ journal, cursor, config }, ring, measure) {
     }),
   ]
   const waits = activity.flatMap(({ client, waitsFor }) =>
-    waitsFor ? [connectAroundNodes(client, waitsFor, ring)] : [],
+    waitsFor ? [connectAroundDiscs(client, waitsFor, ring.nodes)] : [],
   )
   const drops = dropped.flatMap(m => {
     const [from, to] = [findPosition(ring, m.f), findPosition(ring, m.o)]
     if (!from || !to || from === to) return []
-    const curve = connectAroundNodes(from, to, ring)
+    const curve = connectAroundDiscs(from, to, ring.nodes)
     const crossing = findBarrierCrossing(barriers, curve[0], curve[2])
     return [{ curve: sliceCurve(curve, 0, crossing < 1 ? crossing : 0.75), family: messageFamily(m) }]
   })
@@ -144,19 +144,6 @@ function findOpenRequest(journal, cursor, client) {
     if ((k === 'forget' ? message.f : message.o) === client) answered.add(message.s)
   }
   return 0
-}
-
-/**
- * @param {NodePosition} from @param {NodePosition} to @param {Ring} ring
- * @returns {Curve} the straightest curve between two positions that crosses no other node
- */
-function connectAroundNodes(from, to, { nodes, r }) {
-  const others = nodes.filter(node => node !== from && node !== to)
-  for (const bend of [0, 1, -1, 2, -2, 3, -3]) {
-    const curve = connectDiscs(from, to, bend * r)
-    if (!entersDisc(sampleCurve(curve, 16), others)) return curve
-  }
-  return connectDiscs(from, to)
 }
 
 /**

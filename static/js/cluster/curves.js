@@ -45,6 +45,19 @@ export function connectDiscs(a, b, bend = 0) {
 }
 
 /**
+ * @param {Disc} a @param {Disc} b @param {Disc[]} discs
+ * @returns {Curve} the straightest curve from `a` to `b` that avoids the other discs, or else a straight line
+ */
+export function connectAroundDiscs(a, b, discs) {
+  const others = discs.filter(disc => disc !== a && disc !== b)
+  for (const bend of [0, 0.5, -0.5, 1, -1, 2, -2, 3, -3]) {
+    const curve = connectDiscs(a, b, bend * discs[0].r)
+    if (!entersDisc(sampleCurve(curve, 16), others)) return curve
+  }
+  return connectDiscs(a, b)
+}
+
+/**
  * Finds by bisection the parameter at which a curve leaves a disc.
  * @param {Curve} curve @param {Disc} disc @param {number} inside @param {number} outside
  */

@@ -172,11 +172,11 @@ function renderListItem(message, isReadOnly) {
       type: 'button',
       'data-message': m.id,
       'data-pending-message': m.id,
-      'aria-label': describePendingMessage(message),
       'aria-disabled': String(isReadOnly),
     },
-    html('b', {}, formatMessageLabel(messageLabels(m)[0])),
-    `${nodeName(m.f)} → ${nodeName(m.o)}`,
+    html('span', { class: 'visually-hidden' }, describePendingMessage(message)),
+    html('b', { 'aria-hidden': 'true' }, formatMessageLabel(messageLabels(m)[0])),
+    html('span', { 'aria-hidden': 'true' }, `${nodeName(m.f)} → ${nodeName(m.o)}`),
   )
 }
 

@@ -33,8 +33,9 @@
  * @property {Point[]} points  Points along all of the paths.
  * @property {Slot} slot
  *
- * @typedef {{face: number, lane: number, t: number}} Slot  The index of a pill's label, the bend of its curve in
- *   multiples of the lane width, and its position along the curve from 0 to 1.
+ * @typedef {{face: number, lane: number, t: number, at?: Point}} Slot  The index of a pill's label, the bend of its curve in
+ *   multiples of the lane width, and its position along the curve from 0 to 1. If `at` is set, the pill is at that
+ *   point instead, and its arrow makes a detour.
  * @typedef {{pills: Pill[], unplaced: Flight[]}} Placement  The pills, and the messages for which there is no space.
  *
  * @typedef {object} PlacementOptions
@@ -43,7 +44,15 @@
  * @property {Pill[]} [before]  The pills that are currently displayed, which keep their positions if possible.
  */
 import { findBarrierCrossing } from './barriers.js'
-import { connectDiscs, endDirection, entersDisc, pointOnCurve, sampleCurve, sliceCurve } from './curves.js'
+import {
+  connectAroundDiscs,
+  connectDiscs,
+  endDirection,
+  entersDisc,
+  pointOnCurve,
+  sampleCurve,
+  sliceCurve,
+} from './curves.js'
 import { bundleFlights, isHeld, travelFraction } from './flights.js'
 import { boxesOverlap } from './occupancy.js'
 import { findPosition } from './ring-layout.js'
@@ -57,6 +66,9 @@ const DOT_SIZE = 12
 const LANES = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6]
 /** The positions along a curve to try. */
 const STOPS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18]
+
+/** The number of grid points along the view's longer side, and how many to try, for a pill that fits on no curve. */
+const [DETOUR_GRID_SIZE, MAX_DETOUR_ATTEMPTS] = [36, 100]
 
 /** The most pills that a view shows. More would be unreadable, and too slow to place on every event. */
 const MAX_PILLS = 16
@@ -113,7 +125,8 @@ export const overflowBox = ({ width, height, scale }) => ({
 export function placePills(scene, options) {
   const { flights, ring, state } = scene
   if (ring.compact) return placeFlights(flights, scene, options)
-  const capacity = Math.max(4, Math.min(10, (ring.radius / ring.scale) ** 2 / 2800))
+  // The number of separate labels that remain easy to follow grows with the free area inside the ring.
+  const capacity = Math.max(4, Math.min(10, ((ring.radius - ring.r) / ring.scale) ** 2 / 2200))
   // While timers run, a bundle does not fall apart as its messages arrive, because the view would flicker.
   const kept = new Set(state.run ? options.before?.map(pill => pill.flight.key) : [])
   for (const minSize of [Infinity, 3, 2]) {
@@ -128,7 +141,7 @@ export function placePills(scene, options) {
 
 /**
  * @param {Flight[]} flights @param {ClusterScene} scene @param {PlacementOptions} options
- * @param {boolean} [isCrowded]  Whether to use only labels without a term, and to leave space for the overflow button.
+ * @param {boolean} [isCrowded]  Whether to use only labels without a term, to allow detours, and to leave space for the overflow button.
  * @returns {Placement}
  */
 function placeFlights(flights, scene, options, isCrowded = false) {
@@ -152,6 +165,10 @@ function placeFlights(flights, scene, options, isCrowded = false) {
     const pill = route.findBestPill(othersOf(route), firstFace)
     if (pill) placed.set(route, pill)
   }
+  for (const route of isCrowded ? fresh : []) {
+    const pill = !placed.has(route) && route.findDetour(othersOf(route))
+    if (pill) placed.set(route, pill)
+  }
   const pills = routes.flatMap(route => placed.get(route) ?? [])
   return { pills, unplaced: flights.filter(flight => !pills.some(pill => pill.flight === flight)) }
 }
@@ -163,7 +180,7 @@ function placeFlights(flights, scene, options, isCrowded = false) {
 export function advancePills(pills, scene, options) {
   const moved = [...pills]
   pills.forEach(({ flight, slot }, i) => {
-    if (flight.location !== 'inTransit') return
+    if (flight.location !== 'inTransit' || slot.at) return
     const [route] = createRoute(flight, scene, options)
     const t = Math.min(route.idealPosition, slot.t + 0.04)
     if (t > slot.t) moved[i] = route.tryPlace({ ...slot, t }, moved.toSpliced(i, 1)) ?? moved[i]
@@ -242,15 +259,17 @@ class Route {
     const face = this.#faces[slot.face]
     if (!face) return null
     const curve = this.#curve(slot.lane)
-    const [x, y] = pointOnCurve(curve, slot.t)
+    const [x, y] = slot.at ?? pointOnCurve(curve, slot.t)
     const box = pillBox({ x, y, face })
     if (!occupied.isFree(box, 1)) return null
     for (const other of others)
       if (boxesOverlap(box, pillBox(other), 3) || other.heads.some(head => boxesOverlap(box, head, 0))) return null
     const center = { x, y, r: 0 }
-    const { isBundle } = this.flight
-    const behind = isBundle ? this.#senders.map(node => connectDiscs(node, center)) : [sliceCurve(curve, 0, slot.t)]
-    const ahead = isBundle ? this.#receivers.map(node => connectDiscs(center, node)) : [sliceCurve(curve, slot.t, 1)]
+    const followsCurve = !this.flight.isBundle && !slot.at
+    /** @param {import('./occupancy.js').Disc} a @param {import('./occupancy.js').Disc} b */
+    const connect = (a, b) => (slot.at ? connectAroundDiscs(a, b, ring.nodes) : connectDiscs(a, b))
+    const behind = followsCurve ? [sliceCurve(curve, 0, slot.t)] : this.#senders.map(node => connect(node, center))
+    const ahead = followsCurve ? [sliceCurve(curve, slot.t, 1)] : this.#receivers.map(node => connect(center, node))
     const size = ARROWHEAD_LENGTH * ring.scale
     const heads = ahead.map(path => {
       const [dx, dy] = endDirection(path)
@@ -258,7 +277,7 @@ class Route {
     })
     const labels = [box, ...others.map(pillBox)]
     if (heads.some(head => labels.some(label => boxesOverlap(head, label, 0)))) return null
-    const points = [...behind, ...ahead].flatMap(path => sampleCurve(path, 8))
+    const points = [...behind, ...ahead].flatMap(path => sampleCurve(path, 10))
     if (entersDisc(points, this.#obstacles)) return null
     if (points.some(([px, py]) => px < 0 || py < 0 || px > ring.width || py > ring.height)) return null
     return { flight: this.flight, face, x, y, behind, ahead, heads, points, slot }
@@ -284,6 +303,30 @@ class Route {
           if (pill && cost < lowest) [best, lowest] = [pill, cost]
         }
     return best
+  }
+
+  /**
+   * Tries the narrowest label at free points of a grid, starting with the shortest detour.
+   * @param {Pill[]} others @returns {Pill | null}
+   */
+  findDetour(others) {
+    const { ring, occupied } = this.#scene
+    const face = this.#faces.length - 1
+    const ends = [...this.#senders, ...this.#receivers]
+    const step = Math.max(ring.width, ring.height) / DETOUR_GRID_SIZE
+    /** @type {{at: Point, length: number}[]} */
+    const spots = []
+    for (let x = step; x < ring.width; x += step)
+      for (let y = step; y < ring.height; y += step) {
+        const box = pillBox({ x, y, face: this.#faces[face] })
+        if (!occupied.isFree(box, 1) || others.some(other => boxesOverlap(box, pillBox(other), 3))) continue
+        spots.push({ at: [x, y], length: ends.reduce((sum, end) => sum + Math.hypot(end.x - x, end.y - y), 0) })
+      }
+    for (const { at } of spots.sort((a, b) => a.length - b.length).slice(0, MAX_DETOUR_ATTEMPTS)) {
+      const pill = this.tryPlace({ face, lane: 0, t: 0.5, at }, others)
+      if (pill) return pill
+    }
+    return null
   }
 }
 

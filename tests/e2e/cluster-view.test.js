@@ -1,0 +1,90 @@
+// Tests the ring, the logs and the majority counter in a browser.
+
+import assert from 'node:assert/strict'
+import { assertAccessible } from './axe.js'
+import { chromiumTest } from './harness.js'
+
+for (const viewport of [
+  { width: 1366, height: 657 },
+  { width: 390, height: 844 },
+])
+  chromiumTest(`one partition line crosses the ring and the logs at ${viewport.width} px`, async (openPage, server) => {
+    const app = await openPage({ viewport }, `${server.url}/#/scenario/stale-leader`)
+    const { page } = app
+    await app.waitForStep()
+    await app.nodeButton(1).waitFor()
+    const start = await app.nodeButton(1).boundingBox()
+    while (!(await page.locator('.question').isVisible())) {
+      await app.primaryButton.click()
+      await app.waitForStep()
+    }
+    await app.eventually(async () => {
+      const [ring, logs] = await page
+        .locator('.cluster-barrier, .stage-divider')
+        .evaluateAll(lines =>
+          lines.map(line => line.getBoundingClientRect()).map(({ top, height }) => top + height / 2),
+        )
+      assert.ok(Math.abs(ring - logs) < 1.5, `the lines are at ${ring} and ${logs}`)
+    })
+    assert.deepEqual(await app.nodeButton(1).boundingBox(), start, 'the nodes should not move')
+  })
+
+chromiumTest('each message of a grouped broadcast can be delivered by keyboard', async (openPage, server) => {
+  const app = await openPage({ viewport: { width: 800, height: 520 } }, `${server.url}/#/playground`)
+  const { keyboard } = app.page
+  await app.startCluster({ Nodes: 9 })
+  await app.chooseNodeAction(1, 'Time out')
+  await app.runCommand('Show the large cluster view')
+  await app.button(/^8 messages from N-1 to .*: RequestVote$/).focus()
+  await keyboard.press('Enter')
+  await assertAccessible(app, 'a list of grouped messages')
+  await app.tabTo(app.button('vote request from N-1 to N-3, pending'))
+  await keyboard.press('d')
+  await app.button(/^N-3, follower, term 1/).waitFor()
+  await app.button(/^N-2, follower, term 0/).waitFor()
+})
+
+chromiumTest('a comparison shows the logs of both branches', async openPage => {
+  const app = await openPage()
+  await app.elect(1)
+  await app.page.keyboard.press('Home')
+  await app.elect(2)
+  await app.sendCommand(2, 'set x 1')
+  await app.button('Deliver all').click()
+  await app.waitForPending()
+  await app.button(/^branch /).click()
+  await app.menuItem('Compare with main').click()
+  const [main, other] = [0, 1].map(i => app.page.locator('.compare-pane').nth(i).getByRole('grid', { name: 'Logs' }))
+  await other.getByRole('gridcell', { name: /^N-2, entry 2, term 1, set x 1/ }).waitFor()
+  await main.getByRole('gridcell', { name: /^N-2, entry 1, term 1, no-op/ }).waitFor()
+  assert.equal(await main.getByRole('gridcell', { name: /set x 1/ }).count(), 0)
+})
+
+chromiumTest('a vote is not counted until its animation reaches the candidate', async (openPage, server) => {
+  const app = await openPage({ reducedMotion: 'no-preference' }, `${server.url}/#/playground?view=cluster`)
+  const { page } = app
+  await app.chooseNodeAction(1, 'Time out')
+  await app.button('Present').click()
+  await app.button('vote request from N-1 to N-2, pending').click()
+  await page.getByRole('img', { name: 'votes: 1 of 3, needs 2. yes: N-1; yes, in flight: N-2' }).waitFor()
+  await page.locator('.cluster-pill[inert]').waitFor({ state: 'detached' })
+  await page.evaluate(() => {
+    const seen = /** @type {string[]} */ ([])
+    const sample = () => {
+      const motion = document.querySelector('.cluster-pill[inert]') ? 'in flight' : 'at rest'
+      const counted = document.querySelector('.tally')?.ariaLabel?.includes('2 of 3') ? 'counted' : 'not counted'
+      const now = `${motion}, ${counted}`
+      if (now !== seen.at(-1)) seen.push(now)
+      requestAnimationFrame(sample)
+    }
+    sample()
+    Object.assign(window, { seen })
+  })
+  await app.button('vote reply from N-2 to N-1, pending').click()
+  await page.waitForFunction(() => /** @type {any} */ (window).seen.at(-1) === 'at rest, counted')
+  assert.deepEqual(await page.evaluate(() => /** @type {any} */ (window).seen), [
+    'at rest, not counted',
+    'in flight, not counted',
+    'at rest, counted',
+  ])
+})

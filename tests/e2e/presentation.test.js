@@ -1,0 +1,92 @@
+// Tests presentation mode with scenarios, questions and free runs.
+
+import assert from 'node:assert/strict'
+import { assertAccessible } from './axe.js'
+import { chromiumTest, crossBrowserTest } from './harness.js'
+
+const PROJECTOR = { viewport: { width: 1920, height: 1080 } }
+
+/** Enters presentation mode once the run is shown. @param {import('./app-page.js').AppPage} app */
+async function present(app) {
+  await app.nodeButton(1).waitFor()
+  await app.page.keyboard.press('p')
+  await app.button('Exit').waitFor()
+}
+
+/** Asserts that all visible text is at least 24 px high. @param {import('./app-page.js').AppPage} app */
+async function assertLargeType({ page }) {
+  const small = await page.locator('rp-presentation').evaluate(screen =>
+    [...screen.querySelectorAll('*')]
+      .filter(element => [...element.childNodes].some(node => node instanceof Text && node.data.trim()))
+      .filter(element => element.checkVisibility() && !element.closest('.visually-hidden'))
+      .map(element => ({ text: element.textContent, size: parseFloat(getComputedStyle(element).fontSize) }))
+      .filter(({ size }) => size < 24),
+  )
+  assert.deepEqual(small, [])
+}
+
+crossBrowserTest('a remote steps through a whole lesson in large type, with two controls', async (openPage, server) => {
+  const app = await openPage(PROJECTOR, `${server.url}/#/scenario/stale-leader`)
+  const { page } = app
+  await present(app)
+  await page.getByRole('heading', { name: 'A stale leader' }).waitFor()
+  const pressUntil = (/** @type {import('playwright-core').Locator} */ target) =>
+    app.eventually(async () => {
+      if (!(await target.isVisible())) await page.keyboard.press('PageDown')
+      await target.waitFor({ timeout: 150 })
+    })
+  await pressUntil(page.locator('.question'))
+  await page.getByText('Network partition').waitFor()
+  await assertLargeType(app)
+  await assertAccessible(app, 'a question in presentation mode')
+  await page.keyboard.press('v')
+  await app.nodeHeader(1).waitFor()
+  await assertLargeType(app)
+  const controls = page.locator('rp-presentation button:visible:not([data-node], [data-message], .cluster-pill)')
+  assert.deepEqual(await controls.allInnerTexts(), ['Next\n→', 'Exit\nEsc'])
+
+  await page.keyboard.press('v')
+  await page.keyboard.press('v')
+  await pressUntil(app.button('End'))
+  const hidden = await page.locator('.stage-side').evaluate(side => side.scrollHeight - side.clientHeight)
+  assert.ok(hidden <= 1, `${hidden} pixels of the logs are hidden`)
+  const length = () => page.locator('rp-stage').evaluate(stage => /** @type {any} */ (stage).model.journal.length)
+  const events = await length()
+  await page.keyboard.press('PageDown')
+  await page.keyboard.press('PageUp')
+  await app.button('Next').waitFor()
+  assert.equal(await length(), events, 'the run should not continue past the end of the scenario')
+  await page.keyboard.press('Escape')
+  await app.button('Open in playground').waitFor()
+})
+
+chromiumTest('Next checks the picked answer, shows the majority counter and continues', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/scenario/stale-leader`)
+  const { page } = app
+  const question = page.locator('.question')
+  const counter = page.getByRole('img', { name: /entry 2: on \d of 5/ })
+  await present(app)
+  await app.eventually(async () => {
+    if (!(await question.isVisible())) await page.keyboard.press('ArrowRight')
+    await question.waitFor({ timeout: 300 })
+  })
+  await page.locator('.cluster-drop').first().waitFor()
+  assert.equal(await counter.count(), 0, 'the counter would give away the answer')
+  await page.keyboard.press('a')
+  await app.button('Next').click()
+  await app.waitForText('Not quite.')
+  await counter.waitFor()
+  await page.keyboard.press('ArrowRight')
+  await question.waitFor({ state: 'detached' })
+})
+
+chromiumTest('a free run pauses at each key event', async openPage => {
+  const app = await openPage()
+  await present(app)
+  await app.page.keyboard.press('ArrowRight')
+  await app.waitForRole(1, 'candidate', 1)
+  await app.page.waitForFunction(() => !(/** @type {any} */ (document.querySelector('rp-screen')).state.playing))
+  await app.waitForRole(2, 'follower', 0)
+  await app.page.keyboard.press('ArrowRight')
+  await app.waitForRole(2, 'follower', 1)
+})
