@@ -35,15 +35,16 @@ sections:
   - title: Reading a sequence diagram
     stage: diagram
     text: |
-      This is the same moment as a *sequence diagram*, which shows the run's history. Each node has a vertical line, and
-      time runs downward. An arrow is a message from one node to another. N-1's two requests are at the bottom, because
-      they are still in flight.
+      This is the same moment as a *sequence diagram*, which shows the run's history. Each node has a vertical line,
+      time runs downward, and each arrow is a message. The horizontal blue line marks the present. N-1's two requests
+      are below it, because they are still in flight.
     steps:
       - expect: {pending: 2}
   - title: Counting votes
     stage: diagram
     text: |
-      N-1 has one vote, its own. Its request to N-2 will arrive first. Watch for a new arrow from N-1's line to N-2's.
+      N-1 has one vote, its own. Its request to N-2 will arrive first. When it does, its arrow will move above the blue
+      line and become part of the history.
     tests: [voting, majority]
     steps:
       - question:

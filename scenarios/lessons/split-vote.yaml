@@ -100,7 +100,7 @@ sections:
       - timed: {until: elected, count: 1000}
       - expect: {leaders: N-4, term: {N-4: 2}}
   - title: The tie is broken
-    stage: diagram
+    stage: cluster
     text: |
       N-4 had a head start, so its requests arrived before any other node became a candidate. Its AppendEntries messages
       now announce the new leader and reset the other timers. Another tie was possible, but each new round makes it less

@@ -26,7 +26,7 @@ crossBrowserTest(
     await app.page.getByRole('link', { name: 'Next challenge' }).tap()
     await app.waitForText(/in N-1's log with a different entry/)
     await app.page.goto(`${server.url}/#/gallery`)
-    await app.waitForText(/ 1 of 20 completed, 3 stars\.$/)
+    await app.waitForText(/^1 of 20 solved, 3\sstars$/)
   },
 )
 
