@@ -164,7 +164,11 @@ chromiumTest('per-node overrides can be set, viewed and removed', async openPage
   const app = await openPage()
   await app.chooseNodeAction(2, 'Override settings…')
   await fillField(app, 'Clock speed (%)', '50')
-  await app.dialog.getByLabel('Override a rule for this node').selectOption('preVote')
+  const findPreVoteRule = async () => {
+    await app.dialog.getByRole('searchbox', { name: 'Search rules' }).fill('pre-vote')
+    return app.dialog.getByLabel('Hold a pre-vote before an election', { exact: true })
+  }
+  await (await findPreVoteRule()).check()
   await assertAccessible(app, 'override dialog')
   await app.dialog.getByRole('button', { name: 'Apply' }).click()
   const header = app.diagram.getByRole('button', { name: 'N-2, follower, term 0, custom settings' })
@@ -174,7 +178,7 @@ chromiumTest('per-node overrides can be set, viewed and removed', async openPage
 
   await app.nodeHeader(2).press('s')
   assert.equal(await app.dialog.getByLabel('Clock speed (%)').inputValue(), '50.0')
-  await app.dialog.getByRole('list', { name: 'Rule overrides' }).getByText('pre vote', { exact: true }).waitFor()
+  assert.ok(await (await findPreVoteRule()).isChecked())
   await app.dialog.getByRole('button', { name: 'Remove all overrides' }).click()
   await app.dialog.getByRole('button', { name: 'Apply' }).click()
   await app.waitForRole(2, 'follower', 0)
@@ -186,7 +190,7 @@ chromiumTest('a new cluster can start with per-node overrides', async openPage =
   await app.dialog.getByText('Per-node overrides').click()
   await app.dialog.getByRole('combobox', { name: 'Node', exact: true }).selectOption('N-3')
   await fillField(app, 'Clock speed (%)', '200')
-  await app.dialog.getByText('Per-node overrides: N-3').waitFor()
+  await app.dialog.locator('summary', { hasText: /Per-node overrides\s*N-3/ }).waitFor()
   await assertAccessible(app, 'new cluster with per-node overrides')
   await app.dialog.getByRole('button', { name: 'Start' }).click()
   await app.diagram.getByRole('button', { name: 'N-3, follower, term 0, custom settings' }).waitFor()

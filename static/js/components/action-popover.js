@@ -26,12 +26,9 @@ const CLOSE_DELAY_MS = 300
 const MESSAGE_BUTTON = '[data-pending-message]'
 
 /** Maps the selector of each kind of obstacle to its cost. The selectors apply within the screen's main area. */
-const OBSTACLE_COSTS = {
-  [MESSAGE_BUTTON]: KEEP_VISIBLE,
-  'button[data-node]': 300,
-  '.panel, rp-logs': 60,
-  [`button:not(${MESSAGE_BUTTON}, [data-node])`]: 60,
-}
+const OBSTACLE_COSTS = { [MESSAGE_BUTTON]: KEEP_VISIBLE, 'button[data-node]': 150 }
+/** The obstacles that a floating popover also avoids. A docked popover covers them. */
+const MINOR_OBSTACLE_COSTS = { [`.panel, rp-logs, button:not(${MESSAGE_BUTTON}, [data-node])`]: 60 }
 /** The cost of covering the label of a pending message in the sequence diagram. */
 const LABEL_COST = 600
 
@@ -203,7 +200,7 @@ class ActionPopover extends Component {
     const coversMessage = () => measureAll(main, MESSAGE_BUTTON).some(other => overlaps(box, other))
     if (placedFor === this.#placedFor && !coversMessage()) return
     this.#placedFor = placedFor
-    const place = placePopover(anchor, box, bounds, findObstacles(main), docked)
+    const place = placePopover(anchor, box, bounds, findObstacles(main, docked), docked)
     const arrow = docked ? null : findArrow(place, anchor)
     this.style.left = `${place.left}px`
     this.style.top = `${place.top}px`
@@ -249,13 +246,17 @@ defineComponent('rp-action-popover', ActionPopover)
 const measureAll = (root, selector) =>
   Array.from(root.querySelectorAll(selector), element => element.getBoundingClientRect()).filter(box => box.width > 1)
 
-/** @param {Element} main @returns {Obstacle[]} */
-function findObstacles(main) {
+/** @param {Element} main @param {boolean} docked @returns {Obstacle[]} */
+function findObstacles(main, docked) {
   const labels = Array.from(
     main.querySelectorAll(MESSAGE_BUTTON),
     button => `g[data-message="${button.getAttribute('data-pending-message')}"]`,
   )
-  const costs = labels.length ? { ...OBSTACLE_COSTS, [labels.join()]: LABEL_COST } : OBSTACLE_COSTS
+  const costs = {
+    ...OBSTACLE_COSTS,
+    ...(docked ? {} : MINOR_OBSTACLE_COSTS),
+    ...(labels.length ? { [labels.join()]: LABEL_COST } : {}),
+  }
   return Object.entries(costs).flatMap(([selector, cost]) => measureAll(main, selector).map(box => ({ box, cost })))
 }
 

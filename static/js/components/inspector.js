@@ -44,8 +44,18 @@ class Inspector extends Component {
     const { title, status, description } = subject
     const isMessage = kind === 'message'
     return [
-      renderPanelHeading(closer, [noWrapNames(title), ' ', h('span', { class: 'inspector-status' }, status)]),
-      isMessage && h('p', { class: 'inspector-description small muted' }, noWrapNames(description)),
+      renderPanelHeading(closer, [
+        noWrapNames(title),
+        !isMessage && [' ', h('span', { class: 'inspector-status' }, status)],
+      ]),
+      isMessage &&
+        h(
+          'p',
+          { class: 'inspector-description small muted' },
+          h('span', { class: 'chip' }, status),
+          ' ',
+          noWrapNames(description),
+        ),
       renderActionBar(this.app, this.#selection, subject),
       isMessage ? renderMessageDetails(this.app, id) : this.#renderNodeOrClient(id),
     ]

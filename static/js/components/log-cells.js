@@ -48,6 +48,7 @@ export function renderLogCells(app, node, from, showPage) {
       'ol',
       { class: 'log-cells', 'aria-label': `Log of ${name}, entries ${first} to ${last} of ${lastIndex}` },
       snapshotIndex > 0 &&
+        first === firstIndex &&
         renderCell(
           snapshotIndex,
           snapshotTerm,
@@ -93,7 +94,7 @@ function renderCell(index, term, className, text, description, onClick) {
 function renderPager(first, last, { firstIndex, lastIndex }, showPage) {
   return h(
     'div',
-    { class: 'row small' },
+    { class: 'row small log-pager' },
     h(
       'button',
       {

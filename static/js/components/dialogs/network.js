@@ -77,6 +77,10 @@ class NetworkDialog extends Dialog {
     return 'Partition'
   }
 
+  get sizeCssClass() {
+    return this.#groups.length > 6 ? 'large' : ''
+  }
+
   get disabledReason() {
     const { store } = this.app
     if (this.#groups.length < 2) return 'A partition needs two nodes'
