@@ -6,12 +6,10 @@ import { chromiumTest } from './harness.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
-/** Opens a scenario from the catalog. @param {AppPage} app @param {string} title */
-async function openScenario(app, title) {
-  await app.page.getByRole('link', { name: 'Catalog' }).click()
-  await app.page.getByLabel('Search scenarios').fill(title)
-  await app.button(title).click()
-  await app.button('Skip all').waitFor()
+/** Presses the player's primary button and waits for the next step. @param {AppPage} app @param {string} label */
+async function advance(app, label) {
+  await app.button(label).click()
+  await app.waitForStep()
 }
 
 /**
@@ -39,7 +37,8 @@ function parseGoldenTable(text) {
  * @returns {Promise<string[][]>}
  */
 async function readTablePanel(app) {
-  await app.openPanel('Table')
+  await app.button('Trace table').click()
+  await app.page.locator('rp-table table').waitFor()
   const choice = app.page.getByLabel('Section', { exact: true })
   const sections = await choice.locator('option').count()
   /** @type {string[][]} */
@@ -70,66 +69,50 @@ async function readTablePanel(app) {
   return tables
 }
 
-/** @type {Record<string, string>} */
-const REFERENCE_TITLES = {
-  test_command_1: 'A command, a redirect, a retry and a recovery',
-  test_command_2_leaders_1: 'Two leaders with dropped messages',
-  test_command_2_leaders_2: 'Two leaders with delayed messages',
-}
-
-for (const [name, title] of Object.entries(REFERENCE_TITLES)) {
-  chromiumTest(`${name} passes its expectations and shows its golden trace table`, async openPage => {
-    const app = await openPage()
-    await openScenario(app, title)
-    await app.button('Skip section').click()
-    await app.page.getByRole('button', { name: /^1 .*, done/ }).waitFor()
-    await app.skipAll()
+for (const name of ['test_command_1', 'test_command_2_leaders_1', 'test_command_2_leaders_2'])
+  chromiumTest(`${name} passes its expectations and shows its golden trace table`, async (openPage, { url }) => {
+    const app = await openPage({}, `${url}/#/scenario/${name}`)
+    await app.diagram.waitFor()
+    await advance(app, 'Start')
+    while (await app.button('Continue').isVisible()) await advance(app, 'Continue')
+    await app.waitForText('Scenario complete')
     assert.equal(await app.page.getByText(/\bfailed\b/).count(), 0)
     const table = await readFile(new URL(`../../scenarios/reference/${name}.table`, import.meta.url), 'utf8')
     assert.deepEqual(await readTablePanel(app), parseGoldenTable(table))
   })
-}
 
-chromiumTest('stepping through a scenario marks its expectations as passed', async openPage => {
-  const app = await openPage()
-  await openScenario(app, 'Leader election')
+chromiumTest('a section lists its expectations, which pass as its events play', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/#/scenario/test_command_1`)
+  await advance(app, 'Start')
+  await app.page.getByText('What this section checks').click()
+  await app.page.locator('.expectation.passed').first().waitFor()
+  await app.page.keyboard.press('Home')
   await app.page.locator('.expectation.pending').first().waitFor()
-  for (let steps = 0; (await app.page.locator('.expectation.passed').count()) === 0; steps++) {
-    assert.ok(steps < 30, 'an expectation should pass within 30 steps')
-    const { of } = await app.position()
-    const next = await app.page.locator('.script').innerText()
-    await app.button('Next step').click()
-    await app.eventually(async () =>
-      assert.ok((await app.position()).of > of || (await app.page.locator('.script').innerText()) !== next),
-    )
-  }
+  await app.page.keyboard.press('End')
+  await app.page.locator('.expectation.pending').first().waitFor({ state: 'detached' })
 })
 
-chromiumTest('acting in the middle of a scenario creates a branch and preserves the scripted one', async openPage => {
-  const app = await openPage()
-  await openScenario(app, REFERENCE_TITLES.test_command_1)
-  await app.button('Skip section').click()
-  await app.page.getByRole('button', { name: /^1 .*, done/ }).waitFor()
-  const scripted = await app.events()
-  await app.chooseNodeAction(2, 'Crash')
-  await app.diagram.getByRole('button', { name: /^N-2, down/ }).waitFor()
-  await app.waitForAlert(/^Created a new branch/)
-  await app.waitForText(/^This branch has left the script/)
+chromiumTest(
+  'acting in the middle of a scenario creates a branch and preserves the scripted one',
+  async (openPage, { url }) => {
+    const app = await openPage({}, `${url}/#/scenario/test_command_1`)
+    await advance(app, 'Start')
+    const scripted = await app.events()
+    await app.openInPlayground()
+    await app.chooseNodeAction(2, 'Crash')
+    await app.diagram.getByRole('button', { name: /^N-2, down/ }).waitFor()
+    await app.waitForAlert(/^Created a new branch/)
 
-  await app.button(/^branch /).click()
-  await app.page.getByRole('menuitemradio', { name: /^main/ }).click()
-  await app.button('Skip section').waitFor()
-  assert.deepEqual(await app.events(), scripted)
-})
+    await app.button('Back to the scenario').click()
+    await app.waitForText(/^Part 1 of/)
+    await app.eventually(async () => assert.deepEqual(await app.events(), scripted))
+  },
+)
 
 chromiumTest('a five-node cluster with the production profile holds a pre-vote before its election', async openPage => {
   const app = await openPage()
   await app.waitForRole(3, 'follower', 0)
-  await app.button('New…').click()
-  await app.dialog.getByLabel('Nodes', { exact: true }).fill('5')
-  await app.page.keyboard.press('Tab')
-  await app.dialog.getByRole('combobox', { name: 'Profile' }).selectOption('production')
-  await app.dialog.getByRole('button', { name: 'Start', exact: true }).click()
+  await app.startCluster({ Nodes: 5, Preset: 'Production' })
   await app.waitForRole(5, 'follower', 0)
   await app.chooseNodeAction(1, 'Time out')
   await app.waitForRole(1, 'pre-candidate', 0)
@@ -138,24 +121,21 @@ chromiumTest('a five-node cluster with the production profile holds a pre-vote b
   await app.waitForRole(1, 'leader', 1)
 })
 
-chromiumTest(
-  'the New cluster dialog shows the server’s validation error',
-  async openPage => {
-    const app = await openPage()
-    await app.button('New…').click()
-    await app.dialog.getByText('Timers, network, clients and disks').click()
-    await app.dialog.getByRole('spinbutton', { name: 'Min election timeout (ms)' }).fill('500')
-    await app.dialog.getByRole('button', { name: 'Start', exact: true }).click()
-    await app.waitForAlert(/election/i)
-  },
-  { expected: /422/ },
-)
+chromiumTest('the New cluster dialog explains an invalid setting and does not start', async openPage => {
+  const app = await openPage()
+  await app.runCommand('New cluster…')
+  await app.changeSettings({ 'Election timeout': [500, 300] })
+  await app.waitForAlert(/election/i)
+  assert.equal(await app.dialog.getByRole('button', { name: 'Start', exact: true }).isDisabled(), true)
+})
 
-chromiumTest('"Skip all" completes the scenario from an earlier event', async (openPage, { url }) => {
+chromiumTest('End completes the scenario from an earlier event in the playground', async (openPage, { url }) => {
   const app = await openPage({}, `${url}/#/scenario/test_command_1`)
-  await app.button('Skip section').click()
-  await app.diagram.getByRole('button', { name: /, leader, term 1$/ }).waitFor()
+  await advance(app, 'Start')
+  await app.openInPlayground()
+  const before = await app.position()
   await app.button('Step back').click()
-  await app.waitForText('Viewing history.')
   await app.skipAll()
+  const { at, of } = await app.position()
+  assert.ok(at === of && of > before.of)
 })

@@ -20,7 +20,7 @@ const LAYERS = [
   'app', // The store and the controllers.
   'components', // The page's shared components.
   'components/dialogs',
-  'lesson', // Lesson questions and challenges.
+  'lesson', // The player's steps, questions and challenges.
   'search', // The model checker's panel.
   'class', // The teacher's and students' class pages.
   'editor', // The scenario editor.

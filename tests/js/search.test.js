@@ -88,15 +88,15 @@ test('the race verdict names the winner and the length of each solution', () => 
     [{ searching: true }, /^$/],
     [{ finished: true }, /found no solution within 9 steps and stopped/],
     [{ checker: slow, finished: true }, /The model checker won with 10 steps, after 1:35. Can you solve it too/],
-    [{ player: fast, searching: true }, /You won with 11 actions in 0:52! The model checker is still searching/],
+    [{ player: fast, searching: true }, /You won with 11 moves in 0:52! The model checker is still searching/],
     [{ player: fast, finished: true }, /You won.* found no solution within 9 steps/],
     [
       { player: fast, checker: slow, finished: true },
-      /You won.* a solution with 10 steps. It can be done with one action fewer/,
+      /You won.* a solution with 10 steps. It can be done with one move fewer/,
     ],
     [
       { player: slow, checker: { ms: 92_000, moves: 10 }, finished: true },
-      /model checker won.* after 1:32.* You solved it with 10 actions.* No solution is shorter/,
+      /model checker won.* after 1:32.* You solved it with 10 moves.* No solution is shorter/,
     ],
   ]
   for (const [status, expectedText] of cases) assert.match(describeRace({ ...race, ...status }), expectedText)

@@ -4,7 +4,7 @@ import { h } from '../components/vdom.js'
 import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
 import { checkAnswer, getCorrectAnswer, isAnswerable } from '../app/questions.js'
-import { messageDisplayName } from '../model/format.js'
+import { formatMessageLabel, messageLabels } from '../model/format.js'
 import { nodeName } from '../model/names.js'
 
 /** @typedef {import('../app/store.js').Store} Store */
@@ -71,7 +71,9 @@ const findMessage = ({ branch }, id) => (id ? branch?.journal.message(id)?.messa
 function describeAnswer(store, answer) {
   if ('node' in answer) return nodeName(answer.node)
   const message = 'message' in answer ? findMessage(store, answer.message) : undefined
-  return message ? `${messageDisplayName(message)} from ${nodeName(message.f)} to ${nodeName(message.o)}` : ''
+  return message
+    ? `${formatMessageLabel(messageLabels(message)[0])} from ${nodeName(message.f)} to ${nodeName(message.o)}`
+    : ''
 }
 
 /**

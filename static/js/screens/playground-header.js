@@ -119,4 +119,4 @@ class PlaygroundHeader extends Component {
 defineComponent('rp-playground-header', PlaygroundHeader)
 
 /** Returns the label of the command that returns to the player. @param {import('../net/wire.js').Scenario} scenario */
-const returnLabel = ({ challenge }) => (challenge ? 'Back to the challenge' : 'Back to the scenario')
+const returnLabel = ({ challenge, path }) => `Back to the ${challenge ? 'challenge' : path ? 'lesson' : 'scenario'}`

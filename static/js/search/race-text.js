@@ -21,7 +21,7 @@ const pluralize = (n, noun) => `${n} ${noun}${n === 1 ? '' : 's'}`
  * @param {RaceStatus} race
  */
 export function describeRace({ player, checker, searching, finished, depth }) {
-  const playerResult = player && `${pluralize(player.moves, 'action')} in ${formatMinutesSeconds(player.ms)}`
+  const playerResult = player && `${pluralize(player.moves, 'move')} in ${formatMinutesSeconds(player.ms)}`
   const checkerSteps = checker && `${pluralize(checker.moves, 'step')}`
   if (!player && checker)
     return `The model checker won with ${checkerSteps}, after ${formatMinutesSeconds(checker.ms)}. Can you solve it too?`
@@ -41,6 +41,6 @@ export function describeRace({ player, checker, searching, finished, depth }) {
 function compareSolutions({ moves: playerSteps }, { moves: checkerSteps }) {
   if (playerSteps <= checkerSteps) return 'No solution is shorter than yours.'
   return playerSteps === checkerSteps + 1
-    ? 'It can be done with one action fewer.'
-    : `It can be done with ${playerSteps - checkerSteps} fewer actions.`
+    ? 'It can be done with one move fewer.'
+    : `It can be done with ${playerSteps - checkerSteps} fewer moves.`
 }

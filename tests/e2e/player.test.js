@@ -1,0 +1,236 @@
+// Tests how the player asks questions, keeps its place, runs challenges and ends a scenario.
+
+import assert from 'node:assert/strict'
+import { assertAccessible } from './axe.js'
+import { chromiumTest, createSession } from './harness.js'
+
+/** @typedef {import('./app-page.js').AppPage} AppPage */
+/** @typedef {import('../../static/js/components/component.js').Component} Component */
+
+/** @param {AppPage} app @param {string} name */
+const waitForHeading = (app, name) => app.page.getByRole('heading', { name, exact: true }).waitFor()
+
+/** Presses the primary button, picking the first choice of each question, until a step has the given title. @param {AppPage} app @param {string} title */
+async function advanceTo(app, title) {
+  for (await app.waitForStep(); (await app.page.locator('h1').textContent()) !== title; await app.waitForStep()) {
+    if ((await app.primaryButton.textContent()) === 'Check answer')
+      await app.page
+        .locator('.player-column:has(input) input, main:not(:has(input)) [data-pending-message]')
+        .first()
+        .click()
+    await app.primaryButton.click()
+  }
+}
+
+/** Returns the stage's cursor and the number of events that it has. @param {AppPage} app */
+const stagePosition = app =>
+  app.page.locator('.player-view > *').evaluate(stage => {
+    const { model } = /** @type {import('../../static/js/cluster/stage.js').Stage} */ (stage)
+    return { at: model?.cursor ?? 0, of: model?.journal.length ?? 0 }
+  })
+
+/** Delivers a message by clicking it in the ring. @param {AppPage} app @param {number} from @param {number} to */
+const deliver = (app, from, to) =>
+  app.page
+    .locator('rp-cluster')
+    .getByRole('button', { name: `from N-${from} to N-${to}` })
+    .click()
+
+/** Elects `node` with the vote of `voter`. @param {AppPage} app @param {number} node @param {number} voter */
+async function electWithOneVote(app, node, voter) {
+  await app.chooseNodeAction(node, 'Time out')
+  await deliver(app, node, voter)
+  await deliver(app, voter, node)
+}
+
+/** @param {AppPage} app @param {string} name */
+const readProgress = (app, name) =>
+  app.page.evaluate(name => JSON.parse(localStorage.getItem('raftplay.progress') ?? '{}')[name], name)
+
+chromiumTest(
+  'checking an answer gives feedback and plays the outcome, which Back and Replay show again',
+  async (openPage, { url }) => {
+    const app = await openPage({}, `${url}/#/scenario/stale-leader`)
+    await advanceTo(app, 'The network splits')
+    const asked = await stagePosition(app)
+    assert.equal(await app.primaryButton.isDisabled(), true)
+    assert.equal(await app.page.locator('.tally').isVisible(), false)
+    await assertAccessible(app, 'a question')
+    await app.page.keyboard.press('End')
+    await app.page.keyboard.press('ArrowRight')
+    await app.page.keyboard.press('g')
+    await app.page.keyboard.press('a')
+    assert.deepEqual(await stagePosition(app), asked, 'no shortcut should pass the question')
+    await app.page.keyboard.press('Enter')
+    await app.waitForText('Not quite.')
+    await app.waitForText('Entry 2 is on 2 of 5 nodes')
+    await assertAccessible(app, 'a wrong answer')
+    const outcome = await stagePosition(app)
+    assert.ok(outcome.at > asked.at)
+
+    await app.button('Replay').click()
+    assert.ok((await stagePosition(app)).at < outcome.at)
+    await app.waitForStep()
+    assert.deepEqual(await stagePosition(app), outcome)
+    await app.primaryButton.click()
+    await app.button('Back').click()
+    await app.waitForText('Not quite.')
+    await app.eventually(async () => assert.equal((await stagePosition(app)).at, outcome.at))
+  },
+)
+
+chromiumTest(
+  'a lesson takes messages and nodes as answers, and ends with its takeaway and the next lesson',
+  async (openPage, { url }) => {
+    const app = await openPage({}, `${url}/#/scenario/first-election`)
+    await advanceTo(app, 'Two messages in flight')
+    const asked = await stagePosition(app)
+    await app.diagram.getByRole('button', { name: 'from N-2 to N-1' }).press('Enter')
+    await app.waitForText(/^Your answer: .* from N-2 to N-1$/)
+    assert.deepEqual(await stagePosition(app), asked, 'picking a message should not deliver it')
+    await app.primaryButton.click()
+    await app.waitForText('Correct.')
+    await advanceTo(app, 'The first entry')
+    await app.nodeButton(3).click()
+    await app.primaryButton.click()
+    assert.match(await app.page.locator('.answer.correct').innerText(), /N-1/)
+
+    await advanceTo(app, 'The takeaway')
+    await app.waitForText('1 of 4 correct')
+    assert.equal((await readProgress(app, 'first-election')).done, true)
+    await app.runCommand('Open the model checker')
+    await app.page.locator('rp-search form').waitFor()
+    await app.button('Back to the lesson').click()
+    await app.button('Next lesson').click()
+    await app.waitForText('Lesson 3')
+  },
+)
+
+chromiumTest(
+  'a reload, the playground and the browser’s Back button keep the step and the answers',
+  async (openPage, { url }) => {
+    const address = `${url}/#/scenario/stale-leader`
+    const app = await openPage({}, address)
+    await advanceTo(app, 'The other side')
+    const asked = await stagePosition(app)
+    const assertAtQuestion = async () => {
+      await waitForHeading(app, 'The other side')
+      await app.waitForStep()
+      assert.deepEqual(await stagePosition(app), asked)
+      assert.equal(app.page.url(), address)
+    }
+    await app.page.reload()
+    await assertAtQuestion()
+
+    await app.openInPlayground()
+    assert.equal((await app.position()).at, asked.at)
+    await app.skipAll()
+    await app.page.goBack()
+    await assertAtQuestion()
+    await app.page.goForward()
+    await app.page.reload()
+    await app.button('Back to the lesson').click()
+    await assertAtQuestion()
+
+    await app.page.getByRole('link', { name: 'All lessons' }).click()
+    await app.page.locator('rp-catalog').waitFor()
+    await app.page.goBack()
+    await assertAtQuestion()
+
+    await app.page.evaluate(() => history.replaceState({ player: { ...history.state.player, session: 'expired' } }, ''))
+    await app.page.reload()
+    await assertAtQuestion()
+    await app.button('Back').click()
+    await app.waitForText('Not quite.')
+  },
+)
+
+chromiumTest(
+  'a link to a session opens the playground, and its lesson continues at the cursor',
+  async (openPage, server) => {
+    const app = await openPage({}, await createSession(server, { scenario: 'stale-leader', section: 2, step: 3 }))
+    await app.button('Back to the lesson').click()
+    await waitForHeading(app, 'The network splits')
+    await app.page.reload()
+    await app.button('Check answer').waitFor()
+  },
+)
+
+chromiumTest(
+  'a challenge counts moves, undoes them, survives a reload and reports its solution once',
+  async (openPage, { url }) => {
+    const app = await openPage({}, `${url}/#/scenario/elect-n2`)
+    await app.button('Hint 1 of 3').click()
+    await app.chooseNodeAction(1, 'Time out')
+    await app.waitForText('1 move used')
+    await app.button('Undo').click()
+    await app.waitForText('0 moves used')
+    await app.chooseNodeAction(3, 'Time out')
+    await deliver(app, 3, 1)
+    await app.waitForText('2 moves used')
+    await app.page.reload()
+    await app.waitForText('2 moves used')
+    await app.waitForText('Hint 1.')
+    await assertAccessible(app, 'a challenge')
+    await app.button('Start over').click()
+
+    await app.page.locator('rp-player').evaluate(player => {
+      const log = (/** @type {string} */ text) =>
+        (document.body.dataset.log = `${document.body.dataset.log ?? ''}${text};`)
+      ;/** @type {Component} */ (player).app.playerHost = {
+        back: { label: 'Back to class', run: () => log('back') },
+        next: ({ name }) => ({ label: 'Next assignment', run: () => log(`after ${name}`) }),
+        onSolved: ({ stars, moves }) => log(`${stars} stars in ${moves} moves`),
+      }
+    })
+    await electWithOneVote(app, 2, 1)
+    await app.page.getByRole('heading', { name: 'Solved in 3 moves 3 of 3 stars' }).waitFor()
+    await assertAccessible(app, 'a solved challenge')
+    assert.equal((await readProgress(app, 'elect-n2')).stars, 3)
+    await app.button('Next assignment').click()
+    await app.button('Back to class').click()
+    assert.equal(await app.page.locator('body').getAttribute('data-log'), '3 stars in 3 moves;after elect-n2;back;')
+  },
+)
+
+chromiumTest('a race shows the model checker’s solution, which is not the student’s', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/#/scenario/two-leaders`)
+  await app.button('Race the model checker').click()
+  await electWithOneVote(app, 3, 2)
+  await app.waitForText('Solved in 3 moves')
+  await app.button('Show its solution').click()
+  await waitForHeading(app, 'The model checker’s solution has 3 moves')
+  await app.button('Start over').click()
+  await app.waitForText('0 moves used')
+})
+
+chromiumTest(
+  'a bug ends with its violation card, which replays the run with the rule on',
+  async (openPage, { url }) => {
+    const app = await openPage({}, `${url}/#/scenario/stepsDown`)
+    await advanceTo(app, 'Two leaders in term 2')
+    assert.equal(await app.page.locator('rp-violation').count(), 0)
+    await app.primaryButton.click()
+    await waitForHeading(app, 'Election Safety')
+    await assertAccessible(app, 'the end of a bug')
+    await app.button('Replay with the rule on').click()
+    await app.waitForText('the same actions violate no invariant')
+    await app.button('Back').click()
+    await waitForHeading(app, 'Two leaders in term 2')
+  },
+)
+
+chromiumTest(
+  'another session can replace a finished lesson while the model checker’s panel is open',
+  async (openPage, server) => {
+    const app = await openPage({}, `${server.url}/#/scenario/first-election`)
+    await app.waitForStep()
+    await app.runCommand('Open the model checker')
+    await app.page.locator('rp-search form').waitFor()
+    await app.skipAll()
+    await app.page.goto(await createSession(server, { scenario: 'log-replication' }))
+    await app.waitForText('Log replication')
+    await app.runCommand('Open the model checker')
+    await app.page.locator('rp-search form').waitFor()
+  },
+)
