@@ -202,6 +202,14 @@ chromiumTest('a race shows the model checker’s solution, which is not the stud
   await waitForHeading(app, 'The model checker’s solution has 3 moves')
   await app.button('Start over').click()
   await app.waitForText('0 moves used')
+
+  // An action before the start of the challenge leaves the attempt, and Start over returns to it.
+  await app.page.keyboard.press('Home')
+  await app.chooseNodeAction(2, 'Time out')
+  await app.page.locator('rp-cluster [data-pending-message]').first().waitFor()
+  await app.button('Start over').click()
+  await app.chooseNodeAction(2, 'Time out')
+  await app.waitForText('1 move used')
 })
 
 chromiumTest(

@@ -55,19 +55,10 @@ export class ActionQueue {
     return this.#enqueue(null, () => frame)
   }
 
-  /**
-   * Queues a request to advance the scenario's script by a step, by a section or to the end.
-   * @param {'step'|'section'|'end'} to
-   * @returns {Promise<DoneFrame|null>}
-   */
-  advanceScript(to) {
+  /** Queues a request to play the rest of the scenario's script. @returns {Promise<DoneFrame|null>} */
+  finishScript() {
     const position = this.#currentPosition()
-    return this.#enqueue(position, () => ({
-      do: 'script',
-      branch: this.#resolveTarget(position).branch,
-      to,
-      ask: to === 'step',
-    }))
+    return this.#enqueue(position, () => ({ do: 'script', branch: this.#resolveTarget(position).branch, to: 'end' }))
   }
 
   /** @returns {Position} */

@@ -187,7 +187,7 @@ export class App extends Viewer {
   /** Also plays the rest of the scenario's script, if there is one. @override */
   async skipToEnd() {
     await super.skipToEnd()
-    if (this.store.followsScript && !this.store.disabledReason) await this.#actionQueue.advanceScript('end')
+    if (this.store.followsScript && !this.store.disabledReason) await this.#actionQueue.finishScript()
   }
 
   /**

@@ -31,7 +31,7 @@ const STAGE_EVENTS = ['rp-action', 'rp-select', 'rp-open-menu', 'rp-seek', 'rp-e
 const renderControl = ({ label, icon: name, run }, classes) =>
   h(
     'button',
-    { class: classes, 'aria-disabled': run ? null : 'true', onclick: run || null },
+    { class: classes, title: label, 'aria-disabled': run ? null : 'true', onclick: run || null },
     name && icon(name),
     h('span', { class: 'control-label' }, label),
   )
@@ -66,7 +66,7 @@ class Player extends Component {
   constructor() {
     super()
     if (this.state.scenario?.challenge) handleStageEvents(this, this.app)
-    else for (const name of STAGE_EVENTS) this.addEventListener(name, event => this.#handleLessonClick(event))
+    for (const name of STAGE_EVENTS) this.addEventListener(name, event => this.#handleStageClick(event), true)
   }
 
   connectedCallback() {
@@ -130,12 +130,14 @@ class Player extends Component {
   }
 
   /**
-   * Handles a click on the stage outside a challenge, where it can answer the question but cannot change the run.
+   * Handles a click on the stage. Until a challenge starts, a click can answer the question but cannot change the run.
    * @param {Event} event
    */
-  #handleLessonClick(event) {
+  #handleStageClick(event) {
     const { type, detail } = /** @type {CustomEvent} */ (event)
     const { plan, index, question } = this.#controller
+    if (plan?.steps[index].kind === 'challenge') return
+    event.stopPropagation()
     if (plan?.isAsking(index)) {
       const pickedAnswer = question && answerFromClick(question, detail)
       if (!pickedAnswer) return
@@ -144,6 +146,7 @@ class Player extends Component {
       this.#controller.skipPlayback()
     } else if (type === 'rp-seek') this.#controller.seekWithinStep(detail.seq)
     else if (type === 'rp-explain') this.app.explain(detail.target, detail.title)
+    else if (this.state.scenario?.challenge) this.app.showToast('Choose “Continue” to start the challenge.')
     else this.app.showToast('To inspect or change the cluster, choose “Open in playground”.')
   }
 
@@ -333,7 +336,11 @@ class Player extends Component {
       isReference(scenario) && { label: 'Trace table', icon: 'menu', run: () => this.app.showPanel('table') },
       !isLesson(scenario) && { label: `Show ${other}`, icon: other, run: switchStage },
       status
-        ? { label: 'Start over', icon: 'replay', run: status.actions.length > 0 && (() => this.app.seek(status.start)) }
+        ? {
+            label: 'Start over',
+            icon: 'replay',
+            run: this.state.cursor !== status.start && (() => controller.skipPlayback()),
+          }
         : { label: 'Replay', icon: 'replay', run: canReplay && (() => controller.replay()) },
     ]
     return tools.map(tool => tool && renderControl(tool, classes))

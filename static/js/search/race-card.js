@@ -48,6 +48,13 @@ class RaceCard extends Component {
     const left = bounds.start * 1000 - elapsedMs
     const over = Boolean(player && (checker || search?.result))
     return [
+      h(
+        'div',
+        { class: 'row' },
+        h('button', { class: 'btn', onclick: () => race.start() }, startedAt ? 'Race again' : 'Race the model checker'),
+        !startedAt && h('span', { class: 'small muted' }, `${bounds.start}-second head start`),
+        checker && h('button', { class: 'btn ghost', onclick: () => void search?.playTrace() }, 'Show its solution'),
+      ),
       h('p', { role: 'status', class: 'race-verdict' }, this.verdict),
       startedAt > 0 &&
         !over &&
@@ -66,13 +73,6 @@ class RaceCard extends Component {
       search &&
         h('p', { class: 'small muted' }, `Search bounds: ${describeBounds(bounds)}. Messages can arrive in any order.`),
       search?.failure && h('p', { class: 'note warn' }, search.failure),
-      h(
-        'div',
-        { class: 'row' },
-        h('button', { class: 'btn', onclick: () => race.start() }, startedAt ? 'Race again' : 'Race the model checker'),
-        !startedAt && h('span', { class: 'small muted' }, `${bounds.start}-second head start`),
-        checker && h('button', { class: 'btn ghost', onclick: () => void search?.playTrace() }, 'Show its solution'),
-      ),
     ]
   }
 }
