@@ -11,13 +11,12 @@ import { createSession, chromiumTest } from './harness.js'
 const waitForHeader = (app, name) => app.diagram.getByRole('button', { name, exact: true }).waitFor()
 
 /**
- * Requests a membership change by choosing `items` from the cluster's "Change membership" menu.
+ * Requests a membership change by choosing `items` from a node's "Change membership" menu.
  * @param {AppPage} app
  * @param {...string} items
  */
 async function changeMembership(app, ...items) {
-  await app.button('Change membership').click()
-  for (const item of items) await app.menuItem(item).click()
+  await app.chooseNodeAction(1, 'Change membership', ...items)
 }
 
 chromiumTest('a node is added from the menu, catches up, becomes a voter, and is removed again', async openPage => {

@@ -3,7 +3,7 @@
 import { openMenu } from './menu.js'
 import { openDialog } from './lazy.js'
 import { messageCommands, nodeCommands, clientCommands } from '../app/menu-commands.js'
-import { getDisabledReason } from '../app/command-availability.js'
+import { getDisabledReason, getMembershipCommands } from '../app/command-availability.js'
 import { listPendingMessages } from '../model/pending.js'
 import { listClientRequests } from '../model/requests.js'
 import { isClient } from '../model/types.js'
@@ -78,7 +78,16 @@ export function getSubject(app, { kind, id }) {
     title,
     status: describeRole(branch.journal, state, id),
     description: '',
-    commands: nodeCommands(state, id, view.config.disk?.steps),
+    commands: [
+      ...nodeCommands(state, id, view.config.disk?.steps),
+      {
+        label: 'Change membership',
+        key: '',
+        disabledReason: '',
+        submenu: getMembershipCommands(app),
+        separatorBefore: true,
+      },
+    ],
     target: { node: id },
   }
 }

@@ -10,13 +10,9 @@ import { icon } from './icons.js'
 /** The custom element and the name of each panel. @type {Record<Exclude<Panel, 'cluster'>, [string, string]>} */
 const PANELS = {
   inspector: ['rp-inspector', 'Inspector'],
-
   search: ['rp-search', 'Model checker'],
-
   table: ['rp-table', 'Trace table'],
-
   violation: ['rp-violation', 'Violation'],
-
   why: ['rp-explanation', 'Why?'],
 }
 

@@ -35,7 +35,7 @@ class Timeline extends Component {
         'div',
         { class: 'timeline-track', 'aria-hidden': 'true' },
         renderTerms(branch, scale),
-        landmarks.sections.slice(1, MAX_MARKS).map(({ seq }) => mark('section', seq - 1)),
+        landmarks.sections.slice(1, MAX_MARKS).map(({ seq }) => mark('boundary', seq - 1)),
         Boolean(info.differs?.event) && mark('difference', info.differs?.event ?? 0),
         info.warnings?.map(({ event }) => mark('warning', event)),
         info.violations?.map(({ event }) => mark('violation', event)),

@@ -11,7 +11,7 @@ import { deviationTexts } from '../model/format.js'
 /** @typedef {import('../model/causes.js').WhyTarget} WhyTarget */
 
 /**
- * Renders a "why?" button that explains `target`.
+ * Renders a "Why?" button that explains `target`.
  * @param {App} app
  * @param {WhyTarget} target
  * @param {string} question The full question, such as "Why did N-2 commit entry 3?". It labels both the button and the explanation.
@@ -20,12 +20,12 @@ export function whyButton(app, target, question) {
   return h(
     'button',
     { class: 'link small', 'aria-label': question, onclick: () => app.explain(target, question) },
-    'why?',
+    'Why?',
   )
 }
 
 /**
- * Renders a "why?" button that explains the current branch's violation of `invariant`.
+ * Renders a "Why?" button that explains the current branch's violation of `invariant`.
  * @param {App} app
  * @param {string} invariant
  */
@@ -37,7 +37,7 @@ export function whyViolatedButton(app, invariant) {
       'aria-label': `Why is ${invariant} violated?`,
       onclick: () => app.explainViolation(invariant),
     },
-    'why?',
+    'Why?',
   )
 }
 

@@ -6,15 +6,20 @@ import { openCommandMenu, runCommand } from '../components/context-menus.js'
 import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { getDisabledReason, getMembershipCommands } from '../app/command-availability.js'
+import { listViolationsThrough } from '../app/violations.js'
 import { toSentence } from '../model/format.js'
 import { describeNetwork, linkOverridesLabel, networkLabel } from '../model/network-text.js'
 
 /** @typedef {import('../app/app.js').App} App */
 
-/** Renders the branch's first violation, which opens its explanation, or else a button for the model checker. @param {App} app */
+/**
+ * Renders the first violation up to the cursor, which opens its card, or else a button for the model checker.
+ * @param {App} app
+ */
 export function renderInvariantSummary(app) {
   const { branch, view } = app.store
-  const { violations = [], warnings = [] } = branch?.info ?? {}
+  const violations = branch ? listViolationsThrough(branch, view.cursor) : []
+  const warnings = branch?.info.warnings?.filter(({ event }) => event <= view.cursor) ?? []
   if (violations.length > 0) {
     const { invariant } = violations[0]
     return h(
@@ -47,11 +52,11 @@ export function renderInvariantSummary(app) {
 const SEND_COMMAND = { label: 'Send a command', key: '', disabledReason: '', dialog: 'command' }
 
 /**
- * Renders "Send a command", "Partition" and the membership menu, and a summary of the network if any link is cut or
- * customized.
+ * Renders "Send a command" and "Partition", and a summary of the network if any link is cut or customized.
  * @param {App} app
+ * @param {boolean} withMembership  Whether to add the membership menu, which is also in the inspector of every node.
  */
-export function renderClusterActions(app) {
+export function renderClusterActions(app, withMembership) {
   const { state } = app.store
   const network = state ? networkLabel(state) || linkOverridesLabel(state) : ''
   return h(
@@ -80,18 +85,19 @@ export function renderClusterActions(app) {
       icon('network'),
       state && networkLabel(state) ? 'Heal' : 'Partition',
     ),
-    h(
-      'button',
-      {
-        class: 'btn icon',
-        key: 'membership',
-        'aria-label': 'Change membership',
-        'aria-haspopup': 'menu',
-        title: 'Change membership',
-        onclick: (/** @type {any} */ event) =>
-          openCommandMenu(app, event.currentTarget, 'Change membership', {}, () => getMembershipCommands(app)),
-      },
-      icon('people'),
-    ),
+    withMembership &&
+      h(
+        'button',
+        {
+          class: 'btn icon',
+          key: 'membership',
+          'aria-label': 'Change membership',
+          'aria-haspopup': 'menu',
+          title: 'Change membership',
+          onclick: (/** @type {any} */ event) =>
+            openCommandMenu(app, event.currentTarget, 'Change membership', {}, () => getMembershipCommands(app)),
+        },
+        icon('people'),
+      ),
   )
 }

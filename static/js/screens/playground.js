@@ -11,6 +11,7 @@ import { getVisiblePanel, renderPanel } from '../components/side-panel.js'
 import { handleStageEvents } from '../components/stage-events.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from '../components/view-model.js'
 import { isEmptyRun } from '../app/hints.js'
+import { listViolationsThrough } from '../app/violations.js'
 import { renderClusterActions, renderInvariantSummary } from './cluster-overview.js'
 import '../components/caption.js'
 import '../components/hint.js'
@@ -156,7 +157,7 @@ class Playground extends Component {
     return [
       hasTabs && this.#renderOverviewHeading(),
       h('rp-cluster', { id: 'cluster', key: tab, '.model': model }),
-      hasTabs && renderClusterActions(this.app),
+      hasTabs && renderClusterActions(this.app, true),
     ]
   }
 
@@ -211,20 +212,15 @@ class Playground extends Component {
             'Show the sequence diagram',
           )
         : !hidden && h('rp-cluster', { id: 'cluster', key: 'ring', compact: true, '.model': model }),
-      renderClusterActions(this.app),
-      !hidden &&
-        h(
-          'div',
-          { class: 'overview-logs', key: 'logs' },
-          h('h2', { class: 'visually-hidden' }, 'Logs'),
-          h('rp-logs', { id: 'logs', '.model': model }),
-        ),
+      renderClusterActions(this.app, this.#tab === 'cluster'),
+      !hidden && h('rp-logs', { id: 'logs', key: 'logs', '.model': model }),
     )
   }
 
   #renderTabs() {
     const tabs = /** @type {Tab[]} */ (Object.keys(TAB_LABELS))
-    const isViolated = Boolean(this.app.store.branch?.info.violations?.length)
+    const { branch, view } = this.app.store
+    const isViolated = branch && listViolationsThrough(branch, view.cursor).length > 0
     /** @param {KeyboardEvent} event */
     const onkeydown = event => {
       const at = tabs.indexOf(this.#tab)
