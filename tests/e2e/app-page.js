@@ -305,10 +305,15 @@ export class AppPage {
     }
   }
 
-  /** @param {string} name */
+  /** Locates the open panel of the side column. */
+  get panel() {
+    return this.page.locator('#panel')
+  }
+
+  /** Opens a panel from the command palette. @param {string} name  "Trace table" or "Model checker" */
   async openPanel(name) {
-    await this.page.getByRole('tab', { name }).click()
-    await this.page.getByRole('tabpanel', { name }).waitFor()
+    await this.runCommand(name === 'Trace table' ? 'Show the trace table' : 'Open the model checker')
+    await this.panel.getByRole('heading', { name }).first().waitFor()
   }
 
   /** Presses Tab until `target` has the focus, and fails after 60 presses. @param {Locator} target */

@@ -31,6 +31,17 @@ function corruptEventCheck(payload, event) {
 const unverifiablePayload = overrides =>
   `1${deflateSync(JSON.stringify({ engine: '1', config: {}, actions: [], at: 0, hash: 'AAAAAAAAAAAAAAAA', ...overrides })).toString('base64url')}`
 
+/**
+ * Plays the first step of the open scenario and continues in the playground.
+ * @param {AppPage} app
+ * @returns {Promise<number>} the number of events so far
+ */
+async function openUnfinishedScenario(app) {
+  await app.waitForStep()
+  await app.openInPlayground()
+  return (await app.position()).of
+}
+
 /** @param {AppPage} app */
 const notice = app => app.page.locator('.notice')
 
@@ -121,7 +132,7 @@ chromiumTest('an embedded run also shows the divergence notice', async (openPage
 chromiumTest(
   'a stored session that continues on a new branch shows a notice on both branches',
   async (openPage, server) => {
-    const app = await openPage({}, `${server.url}/#/gallery`, async page => {
+    const app = await openPage({}, `${server.url}/#/scenario/leader-crash`, async page => {
       // Mark the second branch as divergent, as a server with a newer behavior version would.
       await page.routeWebSocket(/\/live\b/, socket => {
         const upstream = socket.connectToServer()
@@ -138,10 +149,7 @@ chromiumTest(
         })
       })
     })
-    await app.button('Recovering from a leader crash').click()
-    await app.button('Skip section').click()
-    await app.eventually(async () => assert.ok((await app.position()).of > 20))
-    const { of } = await app.position()
+    const of = await openUnfinishedScenario(app)
     await app.chooseNodeAction(3, 'Crash') // leaving the script creates a branch
     await app.waitForText('Created a new branch')
     await app.waitForText(/^The replay differs from the recorded run, starting/)
@@ -210,16 +218,13 @@ chromiumTest(
 chromiumTest('a page whose history the server has lost says so and reloads the run', async (openPage, server) => {
   /** @type {import('playwright-core').WebSocketRoute[]} */
   const sockets = []
-  const app = await openPage({}, `${server.url}/#/gallery`, async page => {
+  const app = await openPage({}, `${server.url}/#/scenario/leader-crash`, async page => {
     await page.routeWebSocket(/\/live\b/, socket => {
       sockets.push(socket)
       socket.connectToServer()
     })
   })
-  await app.button('Recovering from a leader crash').click()
-  await app.button('Skip section').click()
-  await app.eventually(async () => assert.ok((await app.position()).of > 20))
-  const { of } = await app.position()
+  const of = await openUnfinishedScenario(app)
   await app.chooseNodeAction(3, 'Crash') // leaving the script creates a branch
   await app.waitForText('Created a new branch')
   sockets[0].send(JSON.stringify({ is: 'goodbye', why: 'the database lost changes' }))

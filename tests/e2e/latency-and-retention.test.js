@@ -4,7 +4,8 @@ import { createSession, chromiumTest } from './harness.js'
 
 chromiumTest('one link gets its own latency and loss, and returns to the defaults', async openPage => {
   const app = await openPage()
-  await app.button('Network: all links are up').click()
+  await app.button('Partition').click()
+  await app.button('Cut or slow down individual links…').click()
   await app.dialog.getByRole('combobox', { name: 'To' }).selectOption({ label: 'N-3' })
   await app.dialog.getByLabel('Min latency (ms)').fill('100')
   await app.dialog.getByLabel('Loss (%)').fill('5')
@@ -12,10 +13,12 @@ chromiumTest('one link gets its own latency and loss, and returns to the default
   await app.dialog.getByText('N-1 → N-3: latency 100 ms, loss 5%').waitFor()
   await app.dialog.getByRole('button', { name: 'Close' }).click()
   await app.page.getByText('The link from N-1 to N-3 now has custom settings').first().waitFor()
-  await app.button('Network: N-1 → N-3: latency 100 ms, loss 5%').click()
+  const summary = app.page.getByText('Network: N-1 → N-3: latency 100 ms, loss 5%')
+  await summary.waitFor()
+  await app.runCommand('Cut, restore or slow a link…')
   await app.dialog.getByRole('button', { name: 'Restore defaults' }).click()
   await app.dialog.getByRole('button', { name: 'Close' }).click()
-  await app.button('Network: all links are up').waitFor()
+  await summary.waitFor({ state: 'detached' })
 })
 
 chromiumTest(
@@ -37,7 +40,7 @@ chromiumTest(
     await app.dialog.getByLabel('Last index in the snapshot (1 to 3)').fill('2')
     await app.dialog.getByRole('button', { name: 'Take snapshot' }).click()
     await app.dialog.waitFor({ state: 'detached' })
-    await app.openPanel('Node')
+    await app.inspectNode(1)
     await app.page.getByText('Custom settings: retainEntries 2, disk latency 500 ms.', { exact: true }).waitFor()
     await app.page.getByText('entries 1 to 2 retained').waitFor()
   },

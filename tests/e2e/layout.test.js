@@ -1,6 +1,7 @@
 // Tests the layout on phones, at high zoom levels and on large screens, and the choice of theme.
 
 import assert from 'node:assert/strict'
+import { assertAccessible } from './axe.js'
 import { createSession, chromiumTest } from './harness.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
@@ -28,83 +29,105 @@ async function assertFitsWindow(app) {
   assert.deepEqual(outside, [])
 }
 
-/** Touches and holds `target` until a menu opens. @param {AppPage} app @param {import('./app-page.js').Locator} target */
-async function longPress(app, target) {
-  const box = await target.boundingBox()
-  assert.ok(box)
-  const touch = await app.page.context().newCDPSession(app.page)
-  const point = { x: box.x + box.width / 2, y: box.y + box.height / 2 }
-  await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [point] })
-  await app.page.getByRole('menu').waitFor()
-  await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+/** Asserts that no control of the top bar or the playback bar is clipped or overlaps another. @param {AppPage} app */
+async function assertBarsAreTidy(app) {
+  const problems = await app.page
+    .locator('header, footer, [role="tablist"]')
+    .locator('a, button, input, select')
+    .evaluateAll(controls =>
+      controls.flatMap((control, i) => {
+        const name = control.ariaLabel ?? control.textContent
+        const a = control.getBoundingClientRect()
+        const overlapped = controls.slice(i + 1).filter(other => {
+          const b = other.getBoundingClientRect()
+          return a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1
+        })
+        return [
+          ...(control.scrollWidth > control.clientWidth + 1 ? [`${name} is clipped`] : []),
+          ...overlapped.map(other => `${name} overlaps ${other.ariaLabel ?? other.textContent}`),
+        ]
+      }),
+    )
+  assert.deepEqual(problems, [], `${app.page.viewportSize()?.width} pixels wide`)
 }
 
-chromiumTest('on a phone, taps elect a leader and a long press drops a message', async openPage => {
+chromiumTest('on a phone, taps elect a leader and drop a message', async openPage => {
   const app = await openPage(PHONE)
   await app.waitForRole(1, 'follower', 0)
   await assertFitsWindow(app)
   await app.nodeHeader(1).tap()
   await assertFitsWindow(app)
-  await app.menuItem('Time out').tap()
+  await app.button('Time out').tap()
   const request = app.messageHandle('vote request from N-1 to N-2, pending')
   await request.waitFor()
   const size = await request.boundingBox()
   assert.ok(size && size.width >= 24 && size.height >= 24, 'the handle should be at least 24 pixels in each direction')
-  await longPress(app, request)
-  assert.equal(await app.menuItem('Drop').isVisible(), true)
-  await app.menuItem('Drop').tap()
+  await request.tap()
+  await app.button('Drop').tap()
   await app.waitForPending('vote request from N-1 to N-3, pending')
-  await app.messageHandle('vote request from N-1 to N-3, pending').tap()
-  await app.messageHandle('vote reply from N-3 to N-1, pending').tap()
+  for (const message of ['vote request from N-1 to N-3, pending', 'vote reply from N-3 to N-1, pending']) {
+    await app.messageHandle(message).tap()
+    await app.button('Deliver').tap()
+  }
   await app.waitForRole(1, 'leader', 1)
   await assertFitsWindow(app)
 })
 
-chromiumTest('at 320 pixels (400% zoom), the playback labels fit in their buttons', async openPage => {
-  const app = await openPage({ ...PHONE, viewport: { width: 320, height: 640 } })
-  await app.waitForRole(1, 'follower', 0)
-  await assertFitsWindow(app)
-  for (const name of ['Play', 'Deliver all']) {
-    const { has: available, needs: needed } = await app
-      .button(name)
-      .evaluate(button => ({ has: button.clientWidth, needs: button.scrollWidth }))
-    assert.ok(needed <= available, `${name} needs ${needed} pixels but has ${available}`)
-  }
-})
+chromiumTest(
+  'at 320 pixels (400% zoom), the controls of the top bar and the playback bar do not overlap',
+  async openPage => {
+    const app = await openPage({ ...PHONE, viewport: { width: 320, height: 640 } })
+    await app.waitForRole(1, 'follower', 0)
+    await assertFitsWindow(app)
+    await assertBarsAreTidy(app)
+  },
+)
 
-chromiumTest('on a phone, every panel, dialog and menu opens and fits on the screen', async openPage => {
+chromiumTest('on a phone, every tab, panel, dialog and menu opens and fits on the screen', async openPage => {
   const app = await openPage(PHONE)
   await app.elect(1)
-  for (const name of ['Node', 'Message', 'Table', 'Rules']) {
+  for (const [name, view] of [
+    ['Logs', '#logs'],
+    ['Cluster', '#cluster'],
+    ['Diagram', '#diagram'],
+  ]) {
     await app.page.getByRole('tab', { name }).tap()
-    await app.page.getByRole('tabpanel', { name }).waitFor()
+    await app.page.getByRole('tabpanel', { name }).locator(view).waitFor()
+    await assertFitsWindow(app)
+  }
+  await assertAccessible(app, 'the playground on a phone')
+  for (const open of [
+    () => app.inspectNode(1),
+    () => app.openPanel('Trace table'),
+    () => app.openPanel('Model checker'),
+  ]) {
+    await open()
     await assertFitsWindow(app)
     await app.button('Close the panel').tap()
-    await app.page.getByRole('tabpanel').waitFor({ state: 'detached' })
+    await app.panel.waitFor({ state: 'detached' })
   }
-  for (const item of ['New…', 'Network…', 'Help and shortcuts']) {
-    await app.button('More').tap()
+  for (const item of ['Search actions and settings', 'Settings', 'Share']) {
+    await app.button('Menu').tap()
     await assertFitsWindow(app)
     await app.menuItem(item).tap()
     await app.dialog.waitFor()
     await assertFitsWindow(app)
-    await app.dialog.getByRole('button', { name: 'Close', exact: true }).tap()
+    await app.page.keyboard.press('Escape')
     await app.dialog.waitFor({ state: 'detached' })
   }
-  await app.page.getByLabel('Playback settings').tap()
-  await app.page.getByLabel('Delivery order').selectOption('drain')
-  await assertFitsWindow(app)
 })
 
-chromiumTest('on a phone, the catalog opens a scenario whose text is in a sheet', async openPage => {
+chromiumTest('on a phone, the site navigation leads from the playground to a lesson', async openPage => {
   const app = await openPage(PHONE)
   await app.waitForRole(1, 'follower', 0)
-  await app.button('More').tap()
-  await app.menuItem('Catalog').tap()
-  await app.button('Leader election').tap()
-  await app.page.getByRole('tab', { name: 'Scenario' }).waitFor()
-  await app.page.getByRole('tab', { name: 'Scenario' }).tap()
-  await app.button('Skip section').tap()
+  await app.page.getByRole('link', { name: 'Raftplay' }).tap()
+  await app.page
+    .getByRole('link', { name: /^Learn/ })
+    .first()
+    .tap()
+  await assertFitsWindow(app)
+  await app.page.locator('a[href="#/scenario/first-election"]').first().tap()
+  await app.waitForStep()
   await assertFitsWindow(app)
 })
 
@@ -116,8 +139,7 @@ chromiumTest('at 200% zoom, no control is cut off', async openPage => {
   await assertFitsWindow(app)
   await app.elect(1)
   await assertFitsWindow(app)
-  await app.page.getByRole('tab', { name: 'Node' }).click()
-  await app.page.getByRole('tabpanel', { name: 'Node' }).waitFor()
+  await app.inspectNode(1)
   await assertFitsWindow(app)
 })
 
@@ -130,31 +152,24 @@ chromiumTest(
     const brightness = color => Math.max(...(color.match(/\d+/g) ?? []).map(Number))
     await app.waitForRole(1, 'follower', 0)
     assert.ok(brightness(await background()) < 100, 'the theme should follow the system')
-    await app.button('Theme: auto').click()
-    await app.menuItem('Light').click()
-    await app.button('Theme: light').waitFor()
+    await app.runCommand('Theme: Light')
     assert.ok(brightness(await background()) > 200, 'the chosen theme should apply')
     await app.page.reload()
-    await app.button('Theme: light').waitFor()
+    await app.waitForRole(1, 'follower', 0)
     assert.ok(brightness(await background()) > 200, 'the chosen theme should survive a reload')
   },
 )
 
-chromiumTest('long titles do not clip buttons or overflow their panels', async (openPage, server) => {
+chromiumTest('long titles do not clip or displace the top bar’s controls', async (openPage, server) => {
   const long = 'A_name_without_any_place_to_break_it_'.repeat(3)
   const source = `title: ${long}\nsections:\n  - title: ${long}\n    text: ${long}\n    steps:\n      - timeout: N-1\n`
   const app = await openPage({}, await createSession(server, { source }))
   await app.skipAll()
-  for (const width of [1440, 1180, 760, 390]) {
+  for (const width of [1440, 1100, 1099, 760, 390]) {
     await app.page.setViewportSize({ width, height: 900 })
     await app.eventually(async () => {
       await assertFitsWindow(app)
-      const clipped = await app.page.evaluate(() =>
-        [...document.querySelectorAll('.topbar .btn, .left-pane-body')]
-          .filter(element => element.scrollWidth > element.clientWidth + 1)
-          .map(element => element.textContent),
-      )
-      assert.deepEqual(clipped, [], `${width} pixels wide`)
+      await assertBarsAreTidy(app)
     })
   }
 })

@@ -3,6 +3,13 @@
 import assert from 'node:assert/strict'
 import { chromiumTest, crossBrowserTest } from './harness.js'
 
+/** @param {import('./app-page.js').AppPage} app */
+async function startTimers(app) {
+  await app.waitForCursor(3)
+  await app.runCommand('Turn on automatic timers')
+  await app.eventually(async () => assert.ok((await app.position()).at > 3))
+}
+
 chromiumTest('stepping backward and forward shows the state at each event', async openPage => {
   const app = await openPage()
   const { keyboard } = app.page
@@ -28,7 +35,7 @@ chromiumTest('stepping backward and forward shows the state at each event', asyn
 chromiumTest('clicking a row of the trace table moves the cursor to its event', async openPage => {
   const app = await openPage()
   await app.elect(1)
-  await app.openPanel('Table')
+  await app.openPanel('Trace table')
   await app.page
     .getByRole('row', { name: /NEW ROLE/ })
     .first()
@@ -47,8 +54,7 @@ crossBrowserTest('acting in the past creates a branch, and a comparison marks th
   const fork = (await app.position()).at
   await app.waitForText('Viewing history.')
 
-  await app.messageHandle('vote request from N-1 to N-2, pending').click({ button: 'right' })
-  await app.menuItem('Drop').click()
+  await app.chooseMessageAction('vote request from N-1 to N-2, pending', 'Drop')
   await app.waitForAlert(/^Created a new branch/)
   await app.waitForPending('vote request from N-1 to N-3, pending')
   assert.equal((await app.position()).of, fork + 1)
@@ -116,13 +122,14 @@ chromiumTest('both diagrams keep rendering when the selected branch changes duri
   await app.waitForRole(1, 'follower', 0)
 
   await app.page.setViewportSize({ width: 390, height: 844 })
-  await app.page.getByRole('link', { name: 'Catalog' }).waitFor({ state: 'detached' })
-  assert.equal(await app.button('Cluster').count(), 0, 'the view switcher should be hidden during a comparison')
+  await app.button('Menu').click()
+  const tabs = app.page.getByRole('tablist', { name: 'Views' })
+  assert.equal(await tabs.count(), 0, 'the tabs should be hidden during a comparison')
 
-  await app.page.getByRole('banner').getByRole('button', { name: /main/ }).click()
+  await app.menuItem('Branches').click()
   await app.page.getByRole('menuitemradio', { name: /^branch 2/ }).click()
   await app.page.locator('#compared-diagram').waitFor({ state: 'detached' })
-  assert.equal(await app.button('Cluster').count(), 1, 'switching to the compared branch should end the comparison')
+  assert.equal(await tabs.count(), 1, 'switching to the compared branch should end the comparison')
 })
 
 chromiumTest(
@@ -130,14 +137,14 @@ chromiumTest(
   async openPage => {
     const app = await openPage()
     await app.elect(1)
-    await app.openPanel('Node')
+    await app.inspectNode(1)
     await app.button('Why is N-1 the leader of term 1?').click()
-    const chain = app.page.getByRole('region', { name: 'Why is N-1 the leader of term 1?' })
+    const chain = app.page.getByRole('article', { name: 'Why is N-1 the leader of term 1?' })
     await chain.waitFor()
     const steps = chain.getByRole('listitem')
     assert.ok((await steps.count()) >= 3)
     await app.diagram.locator('.highlighted').first().waitFor({ state: 'attached' })
-    const first = Number((await steps.first().innerText()).match(/\d+/)?.[0])
+    const first = Number((await steps.first().innerText()).match(/Event (\d+)/)?.[1])
     await steps.first().getByRole('button').click()
     await app.waitForCursor(first)
     await app.button('Close the explanation').click()
@@ -148,11 +155,10 @@ chromiumTest(
 chromiumTest('during playback, timers fire and messages move until it is paused', async openPage => {
   const app = await openPage({ reducedMotion: 'no-preference' })
   await app.page.getByLabel('Playback speed').selectOption('1000')
-  await app.button('running').click()
-  await app.page.locator('[aria-pressed="true"]', { hasText: 'running' }).waitFor()
+  await startTimers(app)
   await app.button('Play').click()
   const handle = app.diagram.locator('.diagram-handle').first()
-  await app.page.getByLabel('Playback speed').selectOption('20')
+  await app.page.getByLabel('Playback speed').selectOption('25')
   await handle.waitFor()
   const transform = () => handle.evaluate(element => element.style.transform)
   const start = await transform()
@@ -170,8 +176,7 @@ chromiumTest(
   'with reduced motion, a message jumps to the midpoint and then to its receiver',
   async (openPage, server) => {
     const app = await openPage({ reducedMotion: 'reduce' }, `${server.url}/#/new?view=both`)
-    await app.button('running').click()
-    await app.page.locator('[aria-pressed="true"]', { hasText: 'running' }).waitFor()
+    await startTimers(app)
     await app.page.evaluate(() => {
       const { diagram } = /** @type {{diagram: import('../../static/js/diagram/diagram.js').Diagram}} */ (
         /** @type {unknown} */ (window)
@@ -209,3 +214,17 @@ chromiumTest(
     )
   },
 )
+
+for (const timers of ['manual', 'automatic'])
+  chromiumTest(`with ${timers} timers, playback continues after the leader is crashed`, async openPage => {
+    const app = await openPage()
+    await app.elect(1)
+    const speed = app.page.getByLabel('Playback speed')
+    await speed.selectOption({ label: '0.2×' })
+    if (timers === 'automatic') await app.runCommand('Turn on automatic timers')
+    await app.button('Play').click()
+    await app.nodeHeader(1).press('x')
+    await speed.selectOption({ label: '20×' })
+    await app.waitForRole(1, 'down', 1)
+    await app.diagram.getByRole('button', { name: /^N-[23], leader, / }).waitFor()
+  })

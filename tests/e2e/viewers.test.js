@@ -18,9 +18,9 @@ chromiumTest('a read-only viewer sees live changes and can step back but cannot 
     await app.waitForPending('vote request from N-1 to N-2, pending', 'vote request from N-1 to N-3, pending')
 
   await viewer.nodeHeader(1).click()
-  assert.equal(await viewer.menuItem('Crash').getAttribute('aria-disabled'), 'true')
-  assert.match((await viewer.menuItem('Crash').getAttribute('aria-description')) ?? '', /view-only/)
-  await viewer.page.keyboard.press('Escape')
+  const crash = viewer.inspector.getByRole('button', { name: 'Crash' })
+  assert.equal(await crash.getAttribute('aria-disabled'), 'true')
+  assert.match((await crash.getAttribute('title')) ?? '', /view-only/)
   await viewer.nodeHeader(1).press('x')
   await viewer.waitForAlert(/view-only/)
   await viewer.page.keyboard.press('g')

@@ -1,45 +1,31 @@
-// Persists user preferences (theme, view mode, captions and hints) in localStorage.
+// Persists user preferences (theme, captions and hints) in localStorage.
 
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {'auto'|'light'|'dark'} Theme */
 
 const THEME_KEY = 'raftplay.theme'
 const HINTS_KEY = 'raftplay.hints'
-const PREFERENCE_STORAGE_KEYS = { viewMode: 'raftplay.shows', captions: 'raftplay.captions' }
+const CAPTIONS_KEY = 'raftplay.captions'
 
 /** @param {unknown} name @returns {Theme} */
 export function parseTheme(name) {
   return name === 'light' || name === 'dark' ? name : 'auto'
 }
 
-/** The allowed values of each multiple-choice preference. */
-export const PREFERENCE_CHOICES = {
-  viewMode: /** @type {const} */ (['both', 'cluster', 'diagram']),
-  captions: /** @type {const} */ (['short', 'full', 'off']),
-}
+/** The levels of detail of the caption. */
+export const CAPTION_LEVELS = /** @type {const} */ (['short', 'full', 'off'])
 
 /** Loads the saved preferences and applies them to the store and the document. @param {Store} store */
 export function loadPrefs(store) {
   applyTheme(store, parseTheme(loadItem(THEME_KEY)))
-  store.set({ hints: loadItem(HINTS_KEY) !== 'off' })
-  for (const [name, all] of Object.entries(PREFERENCE_CHOICES)) {
-    const saved = all.find(
-      value => value === loadItem(PREFERENCE_STORAGE_KEYS[/** @type {keyof typeof PREFERENCE_CHOICES} */ (name)]),
-    )
-    if (saved) store.set({ [name]: saved })
-  }
+  const captions = CAPTION_LEVELS.find(level => level === loadItem(CAPTIONS_KEY)) ?? 'short'
+  store.set({ captions, hints: loadItem(HINTS_KEY) !== 'off' })
 }
 
-/**
- * Saves and applies the view mode or the caption level.
- * @template {keyof typeof PREFERENCE_CHOICES} K
- * @param {Store} store
- * @param {K} name
- * @param {typeof PREFERENCE_CHOICES[K][number]} value
- */
-export function setPreference(store, name, value) {
-  saveItem(PREFERENCE_STORAGE_KEYS[name], value)
-  store.set({ [name]: value })
+/** Saves and applies the caption level. @param {Store} store @param {import('./store.js').Captions} captions */
+export function setCaptions(store, captions) {
+  saveItem(CAPTIONS_KEY, captions)
+  store.set({ captions })
 }
 
 /** Saves and applies a theme. @param {Store} store @param {Theme} theme */

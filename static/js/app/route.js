@@ -10,7 +10,7 @@
 //
 // #/gallery and #/new are the former names of #/learn and #/playground.
 
-import { PREFERENCE_CHOICES } from './prefs.js'
+import { CAPTION_LEVELS } from './prefs.js'
 
 /**
  * @typedef {{page: 'session', session: string, key: string}|{page: 'link', payload: string}|{page: 'run', id: string}|{page: 'scenario', name: string}|{page: 'learn'}|{page: 'write'}|{page: 'playground'}|{page: 'class'}|{page: 'home'}} Route
@@ -30,10 +30,10 @@ function queryParam(url, name, allowed) {
 }
 
 /** Returns the view mode that a URL selects, if any. @param {string} url */
-export const parseViewMode = url => queryParam(url, 'view', PREFERENCE_CHOICES.viewMode)
+export const parseViewMode = url => queryParam(url, 'view', /** @type {const} */ (['both', 'cluster', 'diagram']))
 
 /** Returns the caption level that a URL selects, if any. @param {string} url */
-export const parseCaptions = url => queryParam(url, 'captions', PREFERENCE_CHOICES.captions)
+export const parseCaptions = url => queryParam(url, 'captions', CAPTION_LEVELS)
 
 /** @param {string} hash @returns {Route} */
 export function parseRoute(hash) {

@@ -4,7 +4,7 @@
 import { toSentence } from '../model/format.js'
 import { PROFILES, RULES, SIZES } from '../model/schema-rules.js'
 import { getChallengeRestriction } from './challenge-status.js'
-import { setHints, setPreference, setTheme } from './prefs.js'
+import { setCaptions, setHints, setTheme } from './prefs.js'
 
 /** @typedef {import('./app.js').App} App */
 /** @typedef {import('../net/wire.js').Config} Config */
@@ -122,7 +122,7 @@ export function listPreferences(app) {
       summary: 'The sentence that explains each event.',
       choices: { short: 'Short', full: 'Full', off: 'Off' },
       value: captions,
-      set: value => setPreference(store, 'captions', value),
+      set: value => setCaptions(store, value),
     },
     {
       tab: 'display',

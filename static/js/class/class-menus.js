@@ -2,7 +2,7 @@
 
 import { openMenu } from '../components/menu.js'
 import { openDialog } from '../components/lazy.js'
-import { openBranchMenu, openThemeMenu } from '../components/topbar-menus.js'
+import { openBranchMenu, openThemeMenu } from '../components/header-menus.js'
 import { deleteClassKeys } from '../app/class-keys.js'
 import { setPresenting } from '../app/presentation.js'
 import { JOIN_POLICIES } from './new-class.js'

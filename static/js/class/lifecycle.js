@@ -1,6 +1,5 @@
 // Enters and leaves a class. Entering adds the class bar, the class footer and the teacher's dashboard to the page.
 
-import { loadPrefs, loadItem } from '../app/prefs.js'
 import { setPresenting } from '../app/presentation.js'
 import { loadClassKeys } from '../app/class-keys.js'
 import { parseClassRoute } from './class-code.js'
@@ -35,7 +34,7 @@ export function enterClass(app, code, projector) {
   leaveClass(app)
   const classroom = new Classroom(app, code, { projector })
   setCurrentClassroom(classroom)
-  if (classroom.keys.leads && !loadItem('raftplay.shows')) app.store.set({ viewMode: 'cluster' }) // Show only the cluster, to leave room for the dashboard.
+  if (classroom.keys.leads) app.store.set({ viewMode: 'cluster' }) // Show only the cluster, to leave room for the dashboard.
   mountedComponents = Object.entries(CLASS_COMPONENTS).map(([name, attributes]) => {
     const part = document.createElement(name)
     part.className = name.replace('rp-', '')
@@ -71,7 +70,7 @@ export function leaveClass(app) {
   delete document.body.dataset.classRole
   delete document.body.dataset.classView
   if (classroom.projector) setPresenting(app, false)
-  loadPrefs(app.store) // Restore the user's preferred layout, which was overridden while they followed the teacher.
+  app.store.set({ viewMode: 'both' }) // Restore the default view, which was overridden while the user followed the teacher.
 }
 
 /**

@@ -1,6 +1,7 @@
 // The table panel, which shows each section's trace table in the format of the raftengine library's documentation.
 
 import { h } from './vdom.js'
+import { renderPanelHeading } from './side-panel.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { TraceTableBuilder } from '../model/trace-table.js'
 import { traceTableLegend } from '../model/trace-table-legend.js'
@@ -59,6 +60,10 @@ class TablePanel extends Component {
   }
 
   render() {
+    return [renderPanelHeading(this.app, 'Trace table'), this.#renderContent()]
+  }
+
+  #renderContent() {
     const { branch } = this.app.store
     if (!branch) return []
     const { journal } = branch

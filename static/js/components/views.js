@@ -1,12 +1,10 @@
-// Lays out the cluster view and the sequence diagram, and renders the switch between them.
+// Lays out a handout's cluster view and sequence diagram, and renders the switch between them.
 
 import { h } from './vdom.js'
 import '../cluster/stage.js'
 import { getQuestionAtCursor } from '../app/questions.js'
-import { setPreference } from '../app/prefs.js'
 import { buildViewModel } from './view-model.js'
 import { icon } from './icons.js'
-import { loadComponent } from './lazy.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../app/store.js').ViewMode} ViewMode */
@@ -24,11 +22,7 @@ function effectiveViewMode({ store }) {
 
 /** @param {App} app @param {Branch} branch */
 export function renderViews(app, branch) {
-  const { comparedBranch, cursor } = app.store.view
-  if (comparedBranch && comparedBranch !== branch.info.id) {
-    void loadComponent('rp-comparison')
-    return h('rp-comparison', { class: 'comparison', key: 'comparison' })
-  }
+  const { cursor } = app.store.view
   const viewMode = effectiveViewMode(app)
   const model = buildViewModel(app, branch, cursor, true)
   return h(
@@ -66,7 +60,7 @@ export function renderViewSwitch(app) {
             class: 'btn',
             title: label,
             'aria-pressed': String(name === viewMode),
-            onclick: () => setPreference(app.store, 'viewMode', name),
+            onclick: () => app.store.set({ viewMode: name }),
           },
           icon(name),
           label,

@@ -1,4 +1,4 @@
-// The menus of the top bar: branches and theme.
+// The branch and theme menus, which open from the playground's top bar and the class bar.
 
 import { openMenu } from './menu.js'
 import { openDialog } from './lazy.js'

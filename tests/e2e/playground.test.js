@@ -1,0 +1,112 @@
+// Tests the playground's first action, caption, hints and notifications, and the number of controls on each screen.
+
+import assert from 'node:assert/strict'
+import { assertAccessible } from './axe.js'
+import { chromiumTest, crossBrowserTest } from './harness.js'
+
+/** @typedef {import('./app-page.js').AppPage} AppPage */
+/** @typedef {import('./app-page.js').Locator} Locator */
+
+const LAPTOP = { viewport: { width: 1366, height: 657 } }
+const PHONE = { viewport: { width: 390, height: 844 } }
+
+/** Asserts that at most `limit` controls are visible, not counting nodes, messages and log cells. @param {AppPage} app @param {number} limit */
+async function assertControlCount(app, limit) {
+  const names = await app.page
+    .locator('a[href], button, input, select, textarea, summary, [role="button"]')
+    .evaluateAll(controls =>
+      controls
+        .filter(control => {
+          const { width, top, bottom } = control.getBoundingClientRect()
+          const isVisible =
+            control.checkVisibility({ opacityProperty: true }) && width > 0 && bottom > 0 && top < innerHeight
+          return isVisible && !control.closest('[data-node], [data-message], [role="grid"]')
+        })
+        .map(control => control.ariaLabel ?? control.textContent),
+    )
+  assert.ok(names.length > 3 && names.length <= limit, `${names.length} controls: ${names.join(', ')}`)
+}
+
+/** Asserts that `upper` ends where `lower` begins, or above it. @param {Locator} upper @param {Locator} lower */
+async function assertAbove(upper, lower) {
+  const [a, b] = [await upper.boundingBox(), await lower.boundingBox()]
+  assert.ok(a && b && a.y + a.height <= b.y + 1, `${upper} should not cover ${lower}`)
+}
+
+chromiumTest('the home page has at most 12 controls, a lesson 10 and the playground 20', async (openPage, { url }) => {
+  const app = await openPage(LAPTOP, `${url}/#/`)
+  await app.button('Play the cluster').waitFor()
+  await assertControlCount(app, 12)
+
+  await app.page.goto(`${url}/#/scenario/stale-leader`)
+  await app.waitForStep()
+  while (!(await app.page.getByRole('radio').first().isVisible())) {
+    await assertControlCount(app, 10)
+    await app.primaryButton.click()
+    await app.waitForStep()
+  }
+  await assertControlCount(app, 10)
+
+  await app.page.goto(`${url}/#/playground`)
+  await app.elect(1)
+  await app.sendCommand(1, 'set x 1')
+  await app.messageHandle('append request from N-1 to N-2, pending').hover()
+  await app.button('Drop').waitFor()
+  await assertControlCount(app, 20)
+})
+
+crossBrowserTest(
+  'an empty playground offers to start an election, and then suggests the next action',
+  async openPage => {
+    const app = await openPage(LAPTOP)
+    const firstAction = app.button('Time out N-1 to start an election')
+    await firstAction.waitFor()
+    await assertAccessible(app, 'an empty playground')
+    assert.match(await app.page.locator('rp-caption').innerText(), /^All 3 nodes start as followers\./)
+    await firstAction.press('Enter')
+    await app.waitForText('Click a message to deliver it')
+    assert.equal(await firstAction.count(), 0)
+    await app.eventually(async () => assert.ok(await app.isFocused(app.button('Deliver all'))))
+    await app.page.keyboard.press('Enter')
+    await app.waitForRole(1, 'leader', 1)
+  },
+)
+
+chromiumTest('Play elects a leader in an empty playground', async openPage => {
+  const app = await openPage()
+  await app.page.getByLabel('Playback speed').selectOption({ label: '20×' })
+  await app.button('Play').click()
+  await app.waitForRole(1, 'leader', 1)
+})
+
+chromiumTest('neither a notification nor the explanation of a stall covers the run', async openPage => {
+  for (const size of [LAPTOP, PHONE]) {
+    const app = await openPage(size)
+    await app.elect(1)
+    for (const node of [2, 3]) await app.chooseNodeAction(node, 'Crash')
+    await app.button('Restart N-2').waitFor()
+    await assertAbove(app.diagram, app.page.locator('rp-hint'))
+    for (const key of ['t', 'h']) await app.nodeHeader(2).press(key)
+    await app.waitForAlert(/^Send heartbeat: /)
+    await assertAbove(app.page.locator('.toast'), app.diagram)
+  }
+})
+
+chromiumTest('the focus moves into a panel that replaces the overview, and returns when it closes', async openPage => {
+  const app = await openPage()
+  await app.button('All invariants hold').press('Enter')
+  await app.page.locator('#panel:focus-within').waitFor()
+  await app.button('Close the panel').press('Enter')
+  await app.eventually(async () => assert.ok(await app.isFocused(app.button('All invariants hold'))))
+})
+
+chromiumTest('old links with a view parameter open that view', async (openPage, { url }) => {
+  const wide = await openPage(LAPTOP, `${url}/#/new?view=cluster`)
+  await wide.page.locator('#cluster:not([compact])').waitFor()
+  await wide.button('Show the sequence diagram').click()
+  await wide.waitForRole(1, 'follower', 0)
+
+  const phone = await openPage(PHONE, `${url}/#/new?view=cluster`)
+  await phone.page.getByRole('tab', { name: 'Cluster', selected: true }).press('ArrowLeft')
+  await phone.waitForRole(1, 'follower', 0)
+})
