@@ -182,7 +182,7 @@ func (t *thumbnail) addLinks(state *trace.State, recent []thumbnailArrow) (score
 			t.Arrows = append(t.Arrows, a)
 		}
 	}
-	return 3*len(t.Nodes) + 5*roles[raft.Leader] + 3*min(roles[raft.Candidate], 2) + 6*cutOff + 2*down + min(len(t.Arrows), 2)
+	return 3*len(t.Nodes) + 5*roles[raft.Leader] + 3*min(roles[raft.Candidate], 2) + 6*cutOff + 8*down + min(len(t.Arrows), 2)
 }
 
 // addLogs adds the last columns of the logs. The score favors conflicts, logs of different lengths
@@ -233,7 +233,7 @@ func (t *thumbnail) addHistory(recent []thumbnailArrow, roleChanged []int) (scor
 	for _, a := range recent {
 		score += 3
 		if a.From == 0 || a.To == 0 {
-			score += 2
+			score += 3
 		}
 		if a.Lost {
 			score++
