@@ -83,7 +83,7 @@ crossBrowserTest('a whole run is exported as SVG in both themes', async (openPag
   assert.equal(light.name, 'first-election.svg')
   const text = light.content.toString()
   assert.match(text, /^<svg /)
-  for (const label of ['Leader election', '4 · The leader announces itself', 'leader of term 1', '#fbfaf8'])
+  for (const label of ['Leader election', '1 · All nodes start as followers', 'Candidate in term 1', '#fbfaf8'])
     assert.ok(text.includes(label), label)
   await app.dialog.waitFor({ state: 'detached' })
 
@@ -153,7 +153,12 @@ chromiumTest(
           animation.pause()
           animation.currentTime = 1000 * now
         }
-        const labels = ['candidate', 'leader t2', 'commit 4', 'The client receives N-2’s response: x = 11.']
+        const labels = [
+          'Candidate in term 2',
+          'Leader of term 2',
+          'Commits entry 4',
+          'The client receives N-2’s response: x = 11.',
+        ]
         const texts = [...document.querySelectorAll('text')].filter(text =>
           text.checkVisibility({ visibilityProperty: true }),
         )
@@ -164,8 +169,8 @@ chromiumTest(
     await page.emulateMedia({ reducedMotion: 'no-preference' })
     assert.deepEqual(await visibleLabelsAt(0), complete, 'the animation should start with the final frame')
     assert.deepEqual(await visibleLabelsAt(5), [])
-    assert.deepEqual(await visibleLabelsAt(12), ['candidate'])
-    assert.deepEqual(await visibleLabelsAt(16), ['candidate', 'leader t2'])
+    assert.deepEqual(await visibleLabelsAt(12), ['Candidate in term 2'])
+    assert.deepEqual(await visibleLabelsAt(16), ['Candidate in term 2', 'Leader of term 2'])
     await page.emulateMedia({ media: 'print' })
     assert.deepEqual(await visibleLabelsAt(16), complete, 'print should show the final frame')
   },
@@ -310,6 +315,15 @@ function compareImages(app, svg, png) {
         const box = text.getBoundingClientRect()
         return { x: box.x - bounds.x, y: box.y - bounds.y, width: box.width, height: box.height }
       })
+      // The browser underestimates the length of a curve, which shifts the dashes after it. A polyline avoids that.
+      for (const path of drawn.querySelectorAll('path')) {
+        if (!path.hasAttribute('stroke-dasharray') || !/^M[^M]*[QCA][^M]*$/i.test(path.getAttribute('d') ?? ''))
+          continue
+        const length = path.getTotalLength()
+        const steps = Math.ceil(length)
+        const points = Array.from({ length: steps + 1 }, (_, i) => path.getPointAtLength((length * i) / steps))
+        path.setAttribute('d', `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`)
+      }
       drawn.remove()
       for (const text of texts) text.remove()
       const [svgImage, pngImage] = await Promise.all(

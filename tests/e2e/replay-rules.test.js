@@ -49,7 +49,7 @@ for (const [device, viewport, colorScheme] of /** @type {const} */ ([
     await openDialog(app)
     const replay = app.dialog.getByRole('button', { name: /^Replay with/ })
     assert.equal(await replay.count(), 0, 'there should be nothing to replay yet')
-    await app.dialog.getByText('Extensions').press('Enter')
+    await app.dialog.locator('summary', { hasText: 'Extensions' }).press('Enter')
     await app.dialog.getByRole('switch', { name: PRE_VOTE }).press('Space')
     await app.button('Replay with 1 change').waitFor()
     await assertAccessible(app, `Settings, ${device}`)

@@ -24,7 +24,7 @@ chromiumTest(
         /^event \d+ of \d+, warning: One Vote Per Term$/,
       ),
     )
-    await app.diagram.locator('title', { hasText: 'warning: One Vote Per Term' }).waitFor({ state: 'attached' })
+    await app.diagram.getByText('Warning: One Vote Per Term').first().waitFor({ state: 'attached' })
     await app.waitForText(/^All \d+ invariants hold/)
     await position.press('End')
     await app.waitForText(/^\s*(Election Safety is violated|Invariant violated)/)
@@ -38,7 +38,10 @@ chromiumTest('"why?" at a stale read explains the violation and its root cause',
   await app.button('Close the violation card').click()
   await app.button('Why did event 64 happen?').click()
   await card.getByText(/^What happened/).waitFor()
-  assert.match(await card.innerText(), /Linearizable[^]*Evidence[^]*"x = 1"[^]*Root cause[^]*confirms its leadership/)
+  assert.match(
+    await card.innerText(),
+    /Linearizable[^]*Evidence[^]*"x = 1"[^]*Root cause[^]*Confirm leadership before a read/,
+  )
   await assertAccessible(app, 'the explanation of a violation')
   await app.button('Close the violation card').click()
 

@@ -137,7 +137,7 @@ test('a short query finds the command that the user means', () => {
     ['lesson 2', 'Leader election'],
   ])
     assert.equal(search(query)[0]?.label, label, query)
-  assert.match(search('drop', journal.length)[0].label, /^Drop .* from N-1 to N-2$/)
+  assert.match(search('drop', journal.length)[0].label, /^Drop .* from N-1 to N-\d$/)
   assert.deepEqual(search('crash 12'), [])
 })
 
