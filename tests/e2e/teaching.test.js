@@ -1,6 +1,5 @@
 // Tests challenges, lessons on a phone, and writing lesson questions.
 
-import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
 import { chromiumTest, crossBrowserTest } from './harness.js'
 import { ScenarioEditor } from './scenario-editor.js'

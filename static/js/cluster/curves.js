@@ -7,7 +7,7 @@
  */
 
 /** @param {Point} a @param {Point} b @param {number} t @returns {Point} the point at fraction `t` from `a` to `b` */
-export const interpolate = ([ax, ay], [bx, by], t) => [ax + (bx - ax) * t, ay + (by - ay) * t]
+const interpolate = ([ax, ay], [bx, by], t) => [ax + (bx - ax) * t, ay + (by - ay) * t]
 
 /** @param {Curve} curve @param {number} s @param {number} t @returns {Point} the curve's blossom (polar form) */
 const blossom = ([a, b, c], s, t) => interpolate(interpolate(a, b, s), interpolate(b, c, s), t)

@@ -70,6 +70,9 @@ const STOPS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18]
 /** The number of grid points along the view's longer side, and how many to try, for a pill that fits on no curve. */
 const [DETOUR_GRID_SIZE, MAX_DETOUR_ATTEMPTS] = [36, 100]
 
+/** The number of messages at which a broadcast always shares one pill, because separate arrows would be a tangle. */
+const LARGE_BROADCAST = 6
+
 /** The most pills that a view shows. More would be unreadable, and too slow to place on every event. */
 const MAX_PILLS = 16
 
@@ -108,7 +111,7 @@ function buildDot(scale) {
 export const pillBox = ({ x, y, face }) => ({ x, y, w: face.w, h: face.h })
 
 /** @param {ClusterScene['ring']} ring @returns {Box} the corner for the button that lists the unplaced messages */
-export const overflowBox = ({ width, height, scale }) => ({
+const overflowBox = ({ width, height, scale }) => ({
   x: width - 22 * scale,
   y: height - 14 * scale,
   w: 40 * scale,
@@ -116,8 +119,8 @@ export const overflowBox = ({ width, height, scale }) => ({
 })
 
 /**
- * Places the scene's messages. Each gets its own pill if all of them fit. Otherwise large broadcasts, and then all
- * broadcasts, share a pill.
+ * Places the scene's messages. Large broadcasts share a pill, and so do smaller ones if their messages do not fit
+ * separately.
  * @param {ClusterScene} scene
  * @param {PlacementOptions} options
  * @returns {Placement}
@@ -129,7 +132,8 @@ export function placePills(scene, options) {
   const capacity = Math.max(4, Math.min(10, ((ring.radius - ring.r) / ring.scale) ** 2 / 2200))
   // While timers run, a bundle does not fall apart as its messages arrive, because the view would flicker.
   const kept = new Set(state.run ? options.before?.map(pill => pill.flight.key) : [])
-  for (const minSize of [Infinity, 3, 2]) {
+  const isBusy = state.run && ring.nodes.length > LARGE_BROADCAST
+  for (const minSize of isBusy ? [2] : [LARGE_BROADCAST, 3, 2]) {
     const groups = bundleFlights(flights, (key, size) => size >= minSize || kept.has(key))
     if (groups.length > capacity) continue
     const placement = placeFlights(groups, scene, options)
