@@ -2,13 +2,13 @@
 title: A five-node cluster survives a crash
 summary: An election, a command and a failover.
 description: |
-  In the first quarter of a second after a cluster starts, one of its five nodes becomes the leader. It commits a
+  In the first half second after a cluster starts, one of its five nodes becomes the leader. It commits a
   command and crashes, and another node takes over. The timers run automatically here, and the home page plays this run.
 tags: [basics, election]
 nodes: 5
-timers: {mode: running, electionTimeout: 150-300, heartbeatInterval: 100}
+timers: {mode: running, electionTimeout: 300-600, heartbeatInterval: 240}
 network: {latency: 12-30}
-seed: 3
+seed: 108
 sections:
   - title: N-3 times out first, so it starts an election.
     text: |

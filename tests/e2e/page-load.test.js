@@ -127,7 +127,7 @@ chromiumTest(
       const openPanel = () =>
         app.page.locator('rp-screen').evaluate((screen, name) => /** @type {any} */ (screen).app.showPanel(name), name)
       const shown = async () => {
-        await panel.getByRole('heading').first().waitFor()
+        await app.button('Close the panel').waitFor()
         return panel.ariaSnapshot()
       }
       await app.waitForRole(1, 'follower', 0)

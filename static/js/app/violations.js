@@ -50,8 +50,9 @@ export function watchViolations(viewer) {
     const { branch, view } = store
     const { cursor, playing } = view
     const passedFrom = playing ? previousCursor : cursor
+    // Presentation mode has no switch for the key events, so any move shows all events again.
+    if (playing || (view.presenting && cursor !== previousCursor)) store.set({ keyEvents: null })
     previousCursor = cursor
-    if (playing) store.set({ keyEvents: null })
     if (!branch) return
     const reached = listViolationsThrough(branch, cursor)
     const fresh = reached.find(({ event }) => event > passedFrom || !reported.has(branch.journal.event(event)))

@@ -22,7 +22,7 @@ const SLOW_SCALE = 55
 /** The real milliseconds per simulated millisecond while other messages are in flight. */
 const NORMAL_SCALE = 40
 /** The real milliseconds per simulated millisecond while no message is in flight. */
-const FAST_SCALE = 8
+const FAST_SCALE = 4
 /** The pause at each outcome and at the end of the recording, in real milliseconds. */
 const HOLD_MS = 1200
 
