@@ -239,3 +239,14 @@ func TestCausesOutsideTheSafetyRules(t *testing.T) {
 		})
 	}
 }
+
+func TestLogExcerptOmitsTheEntryThatTheWinnerAppends(t *testing.T) {
+	s, err := scenarios.Parse("test", []byte(`title: Test
+rules: {voteComparesLogs: false}
+steps: [isolate: N-3, timeout: N-1, drain, heal, timeout: N-3, timeout: N-3, drain]`))
+	run := play(t, s, err)
+	e := explainRun(t, run.Journal(), run.Config())[0]
+	if !strings.Contains(format(e), "Its log is empty") || len(e.Logs) != 2 || len(e.Logs[1].Entries) != 0 {
+		t.Errorf("the logs %+v disagree with the evidence:\n%s", e.Logs, format(e))
+	}
+}
