@@ -8,9 +8,6 @@ import { drawLegendSymbols } from './legend-symbols.js'
 
 /** @typedef {import('../cluster/legend-text.js').LegendSymbol} LegendSymbol */
 
-/** The symbols that are needed to follow an election. @type {LegendSymbol[]} */
-const SHORT_LEGEND_SYMBOLS = ['leader', 'timer', 'request vote', 'reply', 'term', 'majority']
-
 /** All symbols, grouped by where they appear. @internal @type {[title: string, signs: LegendSymbol[]][]} */
 export const LEGEND_SECTIONS = [
   [
@@ -72,11 +69,11 @@ function memoize(compute) {
 
 const getLegendSymbols = memoize(() => drawLegendSymbols(measureText))
 
-/** @param {LegendSymbol[]} signs @param {string} className  The CSS classes of the list. */
-function renderLegendList(signs, className) {
+/** @param {LegendSymbol[]} signs */
+function renderLegendList(signs) {
   return h(
     'dl',
-    { class: className },
+    { class: 'legend' },
     signs.map(sign => {
       const [name, details] = LEGEND_TEXT[sign]
       return [
@@ -87,12 +84,7 @@ function renderLegendList(signs, className) {
   )
 }
 
-/** Renders the short legend shown in the intro. */
-export const shortLegend = memoize(() => renderLegendList(SHORT_LEGEND_SYMBOLS, 'legend'))
-
 /** Renders the legend of every symbol that the views draw. */
 export const fullLegend = memoize(() =>
-  LEGEND_SECTIONS.map(([title, signs]) =>
-    h('section', null, h('h3', null, title), renderLegendList(signs, 'legend all')),
-  ),
+  LEGEND_SECTIONS.map(([title, signs]) => h('section', null, h('h3', null, title), renderLegendList(signs))),
 )
