@@ -43,6 +43,7 @@ const GROUPS = /** @type {const} */ ([
   'Network',
   'Playback',
   'View',
+  'Presentation',
   'Filter',
   'Branches',
   'Model checker',

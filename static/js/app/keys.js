@@ -37,7 +37,7 @@ function listViewerShortcuts(app) {
     hidden: noRun || store.isGuided,
     ...rest,
   })
-  const inPresentation = /** @type {const} */ ({ group: 'View', hidden: noRun || !presenting })
+  const inPresentation = /** @type {const} */ ({ group: 'Presentation', hidden: noRun || !presenting })
   return [
     // The first match wins, so the arrow keys act like a presentation remote while presenting.
     define('Next in the presentation', '→', () => advancePresentation(app), inPresentation),

@@ -102,17 +102,21 @@ const renderLegend = () => [
   fullLegend(),
 ]
 
+/** @param {import('../../app/app.js').App} app @param {boolean} forPresentation */
+const listGlobalKeys = (app, forPresentation) =>
+  listShortcuts(app, openDialog)
+    .filter(({ group }) => (group === 'Presentation') === forPresentation)
+    .map(({ shortcut, label }) => [shortcut, label.toLowerCase()])
+
 /** @param {import('../../app/app.js').App} app */
 const renderShortcuts = app =>
   h(
     'div',
     { class: 'shortcut-groups', key: 'keys' },
     [
-      {
-        title: 'Anywhere',
-        keys: listShortcuts(app, openDialog).map(({ shortcut, label }) => [shortcut, label.toLowerCase()]),
-      },
+      { title: 'Anywhere', keys: listGlobalKeys(app, false) },
       ...FOCUS_SHORTCUTS,
+      { title: 'While presenting', keys: listGlobalKeys(app, true) },
     ].map(group =>
       h(
         'section',

@@ -25,6 +25,7 @@ const GROUP_ICONS = {
   Network: 'network',
   Playback: 'play',
   Filter: 'search',
+  Presentation: 'present',
   Branches: 'branch',
   View: 'diagram',
   'Model checker': 'shield',
@@ -51,6 +52,7 @@ class Palette extends Dialog {
   connectedCallback() {
     this.#query = this.args.typed ?? ''
     super.connectedCallback()
+    this.querySelector('input')?.setSelectionRange(this.#query.length, this.#query.length) // The user is still typing.
     fetchScenarios().then(
       scenarios => {
         this.#scenarios = scenarios

@@ -259,6 +259,7 @@ function copyButton(dialog, method) {
     {
       class: `btn share-copy ${method === 'link' ? 'primary' : ''}`,
       id: `copy-${method}`,
+      autofocus: method === 'embed', // Otherwise the height field gets the focus, which opens a phone's keyboard.
       'aria-labelledby': `copy-${method} share-${method}`,
       'aria-disabled': text ? null : 'true',
       onclick: () => text && void dialog.copy(method, text),
