@@ -125,7 +125,10 @@ chromiumTest('the New cluster dialog explains an invalid setting and does not st
   const app = await openPage()
   await app.runCommand('New cluster…')
   await app.changeSettings({ 'Election timeout': [500, 300] })
-  await app.waitForAlert(/election/i)
+  await app.dialog
+    .getByRole('status')
+    .getByText(/election/i)
+    .waitFor()
   assert.equal(await app.dialog.getByRole('button', { name: 'Start', exact: true }).isDisabled(), true)
 })
 
