@@ -111,6 +111,7 @@ crossBrowserTest(
     await joinClass(otter, 'Otter')
     await otter.waitForText('Following the teacher')
 
+    await teacher.page.getByRole('tab', { name: 'Diagram' }).click()
     await teacher.chooseNodeAction(3, 'Time out')
     await otter.waitForRole(3, 'candidate', 1)
     await teacher.button('Ask about a message…').click()
@@ -166,7 +167,7 @@ chromiumTest(
     await teacher.button('More').press('Enter')
     await teacher.menuItem('Delete class…').press('Enter')
     await teacher.button('Delete class').press('Enter')
-    await teacher.waitForText('Learn Raft')
+    await teacher.page.getByRole('heading', { name: 'Lessons' }).waitFor()
     await otter.page.getByRole('link', { name: 'Join again' }).click()
     await otter.waitForText('No class has this code')
   },

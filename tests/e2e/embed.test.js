@@ -123,12 +123,12 @@ chromiumTest('an embed takes its caption level from the URL, and the reader can 
   await embed.page.keyboard.press('Shift+ArrowRight')
   const caption = embed.page.locator('.embed-caption')
   assert.equal(await caption.count(), 0)
-  await embed.page.getByLabel('Speed and captions').click()
-  await embed.button('short').click()
+  const level = embed.page.getByLabel('Captions')
+  await level.selectOption('short')
   await caption.waitFor()
   const short = await caption.innerText()
   assert.match(short, /^N-1/)
-  await embed.button('full').click()
+  await level.selectOption('full')
   await embed.eventually(async () =>
     assert.ok((await caption.innerText()).startsWith(`${short} `), 'the full caption should extend the short one'),
   )

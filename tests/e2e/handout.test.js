@@ -38,8 +38,9 @@ function exportHandout(run, ...flags) {
 async function playToQuestion(app, heading) {
   await app.button('Play').waitFor()
   while (!(await app.page.getByRole('heading', { name: heading }).isVisible())) {
+    const { at } = await app.position()
     await app.page.keyboard.press('Space')
-    await app.button('Pause').waitFor()
+    await app.eventually(async () => assert.ok((await app.position()).at > at))
     await app.button('Play').waitFor()
   }
 }
@@ -51,7 +52,7 @@ chromiumTest('an offline lesson can be played, rewound and answered with the key
   await app.waitForText('Three nodes start without a leader.')
   await assertAccessible(app, 'a handout at its start')
 
-  await playToQuestion(app, /^N-1 has voted for itself\./)
+  await playToQuestion(app, /^How many more votes/)
   await app.waitForRole(1, 'candidate', 1)
   const questionPosition = await app.position()
   await keyboard.press('ArrowLeft')
@@ -105,7 +106,7 @@ chromiumTest('a handout’s playback controls stay in one row at every window si
   ]) {
     await app.page.setViewportSize({ width, height })
     const middles = await app.page
-      .locator('.play, .playback-bar .position, .settings > summary')
+      .locator('.play, .playback-bar .position, [aria-label="Captions"]')
       .evaluateAll(all =>
         all.map(control => control.getBoundingClientRect()).map(({ top, bottom }) => (top + bottom) / 2),
       )
@@ -132,7 +133,7 @@ chromiumTest('a handout prints the text and diagram of each section on A4 and Le
   const { page } = app
   for (const format of ['A4', 'Letter']) {
     const pdf = (await page.pdf({ format })).toString('latin1')
-    assert.equal(pdf.match(/\/Type \/Page\b/g)?.length, 4, `there should be one ${format} page per section`)
+    assert.equal(pdf.match(/\/Type \/Page\b/g)?.length, 8, `there should be one ${format} page per section`)
   }
   await page.emulateMedia({ media: 'print' })
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
@@ -140,12 +141,12 @@ chromiumTest('a handout prints the text and diagram of each section on A4 and Le
   for (const expected of [
     'Leader election',
     'Three nodes start without a leader.',
-    '4 · The leader announces itself',
+    '8 · Heartbeats',
     'B. One',
     'leader',
   ])
     assert.ok(text.includes(expected.replace('B. ', '')), expected)
-  assert.equal(await page.locator('section > svg').count(), 4)
+  assert.equal(await page.locator('section > svg').count(), 8)
   assert.equal(
     await page.locator('button:visible, select:visible, input:visible').count(),
     0,
@@ -162,7 +163,8 @@ chromiumTest('a handout from the share dialog opens at the current event', async
   await app.page.keyboard.press('ArrowLeft')
   const expected = await app.stableSnapshot()
   await app.button('Share').click()
-  const [download] = await Promise.all([app.page.waitForEvent('download'), app.button('Download File').click()])
+  await app.dialog.getByRole('tab', { name: 'Export' }).click()
+  const [download] = await Promise.all([app.page.waitForEvent('download'), app.button(/HTML|Web page/).click()])
   assert.equal(download.suggestedFilename(), 'raftplay.html')
   const file = join(folder, 'shared.html')
   await download.saveAs(file)

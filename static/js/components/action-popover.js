@@ -187,7 +187,10 @@ class ActionPopover extends Component {
     const shownMessage = Number(this.#open.anchor.dataset.pendingMessage ?? this.#open.selection.id)
     if (shownMessage !== this.#open.selection.id) return this.close()
     const anchor = this.#open.anchor.getBoundingClientRect()
-    const bounds = main.getBoundingClientRect()
+    const area = main.getBoundingClientRect()
+    // In a short window, the page scrolls and the screen extends past the window.
+    const top = Math.max(area.top, 0)
+    const bounds = new DOMRect(area.left, top, area.width, Math.min(area.bottom, innerHeight) - top)
     if (!overlaps(anchor, bounds)) return this.close()
     this.#frame = requestAnimationFrame(() => this.#followAnchor())
     const docked = this.state.breakpoint === 'phone'
