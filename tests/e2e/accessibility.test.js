@@ -102,8 +102,8 @@ chromiumTest('the catalog and a scenario are accessible', async (openPage, serve
   await assertAccessible(app, 'a scenario at its start')
   await app.skipAll()
   await assertAccessible(app, 'a scenario at its end')
-  await app.button('Zoom out').click()
-  await app.button('Zoom out').click()
+  await app.runCommand('Zoom out')
+  await app.runCommand('Zoom out')
   await assertAccessible(app, 'zoomed out')
 })
 

@@ -1,4 +1,4 @@
-// Tests long runs with timers on: prefetching during playback, and continuing after a limit.
+// Tests long runs: prefetching during playback, continuing after a limit, and filtering and zooming the diagram.
 
 import assert from 'node:assert/strict'
 import { startServer } from './server.js'
@@ -45,4 +45,43 @@ chromiumTest('a run that reaches a limit pauses and offers a new run with the sa
   } finally {
     await server.stop()
   }
+})
+
+chromiumTest(
+  'the diagram can be filtered from its corner or the palette, and one click clears the filter',
+  async openPage => {
+    const app = await openPage()
+    await app.elect(1)
+    const diagram = app.page.locator('#diagram')
+    const labels = async () =>
+      [...new Set(await diagram.locator('.label > text:first-of-type').allTextContents())].sort()
+    const all = ['AppendEntries', 'RequestVote', 'Success', 'Vote granted']
+    await app.eventually(async () => assert.deepEqual(await labels(), all))
+
+    await app.button('Filter').click()
+    await diagram.getByLabel('Message type').selectOption('RequestVote')
+    await app.page.keyboard.press('Escape')
+    assert.ok(await app.isFocused(app.button('Filter')))
+    await app.eventually(async () => assert.deepEqual(await labels(), ['RequestVote', 'Vote granted']))
+
+    await app.nodeHeader(1).press('h')
+    await app.button('2 messages in flight outside the filter').click()
+    await app.eventually(async () => assert.equal((await app.pendingMessages()).length, 2))
+
+    await app.runCommand('Filter by N-2')
+    await diagram.getByText('Showing only N-2, RequestVote').waitFor()
+    await app.button('Clear filter').click()
+    await app.eventually(async () => assert.deepEqual(await labels(), [...all, 'Heartbeat'].sort()))
+  },
+)
+
+chromiumTest('the palette zooms the diagram', async openPage => {
+  const app = await openPage()
+  await app.elect(1)
+  const canvas = app.page.locator('#diagram canvas')
+  await app.runCommand('Zoom out')
+  await app.runCommand('Zoom out')
+  await canvas.waitFor()
+  await app.runCommand('Reset the zoom')
+  await canvas.waitFor({ state: 'hidden' })
 })

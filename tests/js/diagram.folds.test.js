@@ -119,8 +119,8 @@ test('the top row keeps its position when rows above it fold', () => {
 
 test('heartbeats held by a partition are grouped into one pending row', () => {
   const messages = listPendingMessages(journal.at(findEvent('timeout', 1)))
-  const plan = (/** @type {boolean} */ showHeldHeartbeats) =>
-    planPendingRows(messages, { now: null, expanded: false, showHeldHeartbeats }).rows.map(row =>
+  const plan = (/** @type {boolean} */ showsSummarized) =>
+    planPendingRows(messages, { now: null, expanded: false, showsSummarized }).rows.map(row =>
       'fold' in row ? row.fold : row.m.y,
     )
   assert.deepEqual(plan(false).slice(-1), [8])

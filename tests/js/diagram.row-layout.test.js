@@ -53,7 +53,7 @@ function layoutEvents(events, overrides) {
     warningsByRow: new Map(),
     now: null,
     expanded: true,
-    showHeldHeartbeats: true,
+    showsSummarized: true,
   }
   return { m, ...layoutDiagram({ ...view, ...overrides }) }
 }
@@ -120,26 +120,16 @@ const CLIENT_REQUEST = {
 }
 
 test('a node’s local event is tagged beside its lifeline', () => {
-  assert.deepEqual(lastRow(), [
-    '[times out] right of N-1',
-    '[term 1] right of N-1',
-    '[candidate] right of N-1',
-    'dot on N-1',
-  ])
+  assert.deepEqual(lastRow(), ['[Times out] right of N-1', '[Candidate in term 1] right of N-1', 'dot on N-1'])
   assert.deepEqual(lastRow({ n: 7, k: 'crash', at: 2, a: 2, c: [['up', 0]] }), [
-    '[crashes] right of N-2',
+    '[Crashes] right of N-2',
     'down on N-2',
   ])
-  assert.deepEqual(lastRow({ n: 7, k: 'clock', t: 20, a: 2 }), ['[time passes] right of client'])
+  assert.deepEqual(lastRow({ n: 7, k: 'clock', t: 20, a: 2 }), ['[Time passes] right of client'])
 })
 
 test('a message’s label is on the sender’s side and its tags are on the other side', () => {
-  assert.deepEqual(lastRow(VOTE), [
-    '"RequestVote t1 · last 0/t0" left of N-2',
-    '[term 1] right of N-2',
-    '[votes for N-1] right of N-2',
-    'dot on N-2',
-  ])
+  assert.deepEqual(lastRow(VOTE), ['"RequestVote t1" left of N-2', '[Votes for N-1] right of N-2', 'dot on N-2'])
 })
 
 test('a label does not cover its arrowhead at any scale', () => {
@@ -152,18 +142,39 @@ test('a label does not cover its arrowhead at any scale', () => {
   }
 })
 
+test('in narrow lanes, a label moves above its arrow and loses its term', () => {
+  const m = computeMetrics({ width: 390, nodes: 3 })
+  const { labels, arrows } = layoutEvents([...ELECTION_START, VOTE], { m })
+  const label = labels.find(({ id }) => id === 1) ?? assert.fail()
+  assert.equal(label.text, 'RequestVote')
+  assert.ok(label.y + label.h / 2 < (arrows.find(({ id }) => id === 1)?.y ?? 0))
+})
+
+test('a delayed message says so, and the hovered message’s row is highlighted', () => {
+  const events = [...ELECTION_START, /** @type {Event} */ ({ n: 7, k: 'delay', at: 3, m: 2, a: 2 })]
+  const { labels, handles, nowY, activeY } = layoutEvents(events, { activeMessage: 2 })
+  assert.deepEqual(
+    labels.filter(l => l.y > nowY).map(l => l.text),
+    ['RequestVote t1', 'RequestVote (delayed) t1'],
+  )
+  assert.equal(activeY, handles[1].y)
+})
+
 test('a message sent later from the outbox is labeled on the receiver’s side', () => {
-  assert.deepEqual(lastRow(VOTE, { n: 8, k: 'send', at: 2, m: 3, a: 3 }), ['"✓ vote t1" left of N-2', 'dot on N-2'])
+  assert.deepEqual(lastRow(VOTE, { n: 8, k: 'send', at: 2, m: 3, a: 3 }), [
+    '"Vote granted t1" left of N-2',
+    'dot on N-2',
+  ])
 })
 
 test('a lost message is crossed out in the outbox, in transit or at the partition', () => {
   assert.deepEqual(lastRow(VOTE, { n: 8, k: 'drop', at: 2, m: 3, a: 3 }), [
-    '"✓ vote t1" left of N-2',
+    '"Vote granted t1" left of N-2',
     'cross left of N-2',
   ])
   assert.deepEqual(lastRow({ n: 7, k: 'drop', at: 2, m: 1, a: 2 }), [
-    '"RequestVote t1 · last 0/t0" left of N-2',
-    'cross right of N-1',
+    '"RequestVote t1" left of N-2',
+    'cross left of N-2',
   ])
   assert.deepEqual(lastRow(ISOLATED, { n: 8, k: 'lose', at: 2, m: 1, a: 3 }), [
     '"RequestVote t1" right of N-1',
@@ -172,14 +183,14 @@ test('a lost message is crossed out in the outbox, in transit or at the partitio
 })
 
 test('a message held on a cut link stops at the partition', () => {
-  assert.deepEqual(lastRow(ISOLATED), ['[isolated · held] right of N-2', 'dot on N-2'])
+  assert.deepEqual(lastRow(ISOLATED), ['[Isolated (holds messages)] right of N-2', 'dot on N-2'])
   assert.deepEqual(lastRow(ISOLATED, { n: 8, k: 'park', at: 2, m: 1, a: 3 }), [
     '"RequestVote t1" right of N-1',
     'pause at the partition, left of N-2',
   ])
   assert.deepEqual(lastRow({ n: 7, k: 'park', at: 2, m: 1, a: 2 }), [
-    '"RequestVote t1 · last 0/t0" left of N-2',
-    'pause right of N-1',
+    '"RequestVote t1" left of N-2',
+    'pause left of N-2',
   ])
 })
 
@@ -187,17 +198,17 @@ test('an action on a pending message is tagged at the node where it is queued', 
   /** @param {Omit<Event, 'n'>} event @param {string} tag */
   const assertTag = (event, tag) =>
     assert.deepEqual(lastRow({ n: 7, at: 2, m: 1, a: 2, ...event }), [
-      '"RequestVote t1 · last 0/t0" left of N-2',
+      '"RequestVote t1" left of N-2',
       `[${tag}] right of N-2`,
       'dot on N-2',
     ])
-  assertTag({ k: 'delay' }, 'delayed')
-  assertTag({ k: 'delay', c: [['due', 30]] }, 'delayed until 30 ms')
-  assertTag({ k: 'release' }, 'released')
-  assertTag({ k: 'duplicate', new: [{ id: 3, of: 1, y: 'rv', f: 1, o: 2, t: 1 }] }, 'duplicated')
+  assertTag({ k: 'delay' }, 'Delayed')
+  assertTag({ k: 'delay', c: [['due', 30]] }, 'Delayed until 30 ms')
+  assertTag({ k: 'release' }, 'Released')
+  assertTag({ k: 'duplicate', new: [{ id: 3, of: 1, y: 'rv', f: 1, o: 2, t: 1 }] }, 'Duplicated')
   assert.deepEqual(lastRow(VOTE, { n: 8, k: 'delay', at: 2, m: 3, a: 3 }), [
-    '"✓ vote t1" left of N-2',
-    '[delayed] right of N-2',
+    '"Vote granted t1" left of N-2',
+    '[Delayed] right of N-2',
     'dot on N-2',
   ])
 })
@@ -271,6 +282,6 @@ test('a tag has its node’s current term and links to the last event of its row
     { n: 9, k: 'handle', at: 1, m: 3, a: 3, c: [['role', 3]] },
   ])
   const [leaderTag] = elected.tags.filter(tag => tag.style === 'leader')
-  assert.deepEqual([leaderTag.text, leaderTag.term, leaderTag.node, leaderTag.seq], ['leader of term 1', 1, 1, 9])
-  assert.deepEqual([...new Set(elected.tags.filter(tag => tag.text === 'times out').map(tag => tag.seq))], [6])
+  assert.deepEqual([leaderTag.text, leaderTag.term, leaderTag.node, leaderTag.seq], ['Leader of term 1', 1, 1, 9])
+  assert.deepEqual([...new Set(elected.tags.filter(tag => tag.text === 'Times out').map(tag => tag.seq))], [6])
 })

@@ -149,7 +149,7 @@ test('adjacent nodes in the same minority share one band', () => {
   assert.deepEqual(bands('13', '245'), [partition(1, 1), partition(3, 3)])
 })
 
-test('the least important tags are shortened first, and tags that do not fit are counted', () => {
+test('the least important tags are shortened first, and tags that do not fit move to a tooltip', () => {
   const m = computeMetrics({ width: 836, nodes: 3 })
   /** @type {import('../../static/js/diagram/tags.js').Tag[]} */
   const tags = [
@@ -160,9 +160,9 @@ test('the least important tags are shortened first, and tags that do not fit are
   /** @param {number} maxWidth */
   const tagTexts = maxWidth => placeTags(tags, [0, maxWidth], 1, m).map(t => t.text)
   assert.deepEqual(tagTexts(400), ['leader of term 2', '2 of 3 votes', 'log +1'])
-  assert.deepEqual(tagTexts(260), ['leader of term 2', 'votes 2/3', 'log'])
-  assert.deepEqual(tagTexts(105), ['leader', '…+2'])
-  assert.deepEqual(tagTexts(30), ['…'])
+  assert.deepEqual(tagTexts(275), ['leader of term 2', 'votes 2/3', 'log'])
+  assert.deepEqual(tagTexts(105), ['leader'])
+  assert.equal(placeTags(tags, [0, 105], 1, m)[0].fullText, 'leader of term 2. 2 of 3 votes. log +1')
   assert.deepEqual(tagTexts(10), [])
 })
 
@@ -181,7 +181,7 @@ function layoutEvents(events, clients) {
     warningsByRow: new Map(),
     now: null,
     expanded: false,
-    showHeldHeartbeats: true,
+    showsSummarized: true,
   }
   return { m, journal, scene: layoutDiagram({ journal, rows, cursor: journal.length, m, ...view }) }
 }

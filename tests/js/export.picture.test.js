@@ -75,10 +75,10 @@ test('an image lists its invariant violations even if the row is too narrow for 
 
 test('an image that ends at the cursor shows the pending messages', () => {
   const journal = randomRuns.find(run => run.at(40).nodes.some(n => n.in.length)) ?? assert.fail()
-  assert.match(drawPicture(journal, { cursor: 40 }), />event 40</)
+  assert.match(drawPicture(journal, { cursor: 40 }), />\d+ messages? in flight/)
   const runWithPending = randomRuns.find(run => run.at(run.length).nodes.some(n => n.in.length)) ?? assert.fail()
-  assert.match(drawPicture(runWithPending), />now( · \d+ ms)?</)
-  assert.doesNotMatch(drawPicture(journal, { cursor: 41, to: 40 }), />event 4\d</)
+  assert.match(drawPicture(runWithPending), />\d+ messages? in flight( · \d+ ms)?</)
+  assert.doesNotMatch(drawPicture(journal, { cursor: 41, to: 40 }), / in flight/)
 })
 
 test('a single section can be exported', () => {

@@ -150,7 +150,7 @@ test('a node’s lifeline starts when it is added and is drawn differently while
       explanation: null,
       now: null,
       expanded: false,
-      showHeldHeartbeats: true,
+      showsSummarized: true,
     }
     return layoutDiagram({ ...sight, violationsByRow: new Map(), warningsByRow: new Map() })
   }

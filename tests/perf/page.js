@@ -29,8 +29,11 @@ const INTERACTIONS = {
   'scrolling one screen per frame': 'tools.scroll.scrollTop -= 700',
   'scrolling to random positions': 'tools.scroll.scrollTop = tools.random() * tools.scroll.scrollHeight',
   seeking: 'tools.seek(Math.floor(tools.random() * tools.find(".timeline-input").max))',
-  zooming: `if (i % 8 === 0) tools.find(\`#diagram [aria-label="Zoom \${i % 96 < 48 ? 'out' : 'in'}"]\`).click()`,
+  zooming: 'if (i % 8 === 0) tools.find("#diagram").zoom += i % 96 < 48 ? 1 : -1',
 }
+
+/** The filters with which scrolling is measured. They keep many rows, few rows and almost no rows. */
+const FILTERS = { 'one node': { node: 2 }, elections: { type: 'rv' }, 'one term': { term: 2 } }
 
 /** @param {number} length */
 const renderedAtEnd = length =>
@@ -291,13 +294,16 @@ async function measureLongRun(browser) {
     return (await memory.send('Runtime.getHeapUsage')).usedSize / 2 ** 20
   }
   report('   heap after opening', await heap(), 'MB', 200)
-  for (const [name, step] of Object.entries(INTERACTIONS)) {
-    const passes = []
-    for (let pass = 0; pass < PASSES; pass++) passes.push(await measureFrames(page, 96, step))
-    const best = passes.reduce((a, b) => (b.worst < a.worst ? b : a))
-    report(`   ${name}: worst frame, best of ${PASSES}`, best.worst, 'ms', 50)
-    report(`   ${name}: worst frame, all passes`, Math.max(...passes.map(({ worst }) => worst)), 'ms')
-    report(`   ${name}: longest task, best of ${PASSES}`, best.longTask, 'ms')
+  for (const [name, step] of Object.entries(INTERACTIONS)) await reportFrames(page, name, step)
+  for (const [name, filter] of Object.entries(FILTERS)) {
+    await page
+      .locator('#diagram')
+      .evaluate((/** @type {import('../../static/js/diagram/diagram.js').Diagram} */ diagram, filter) => {
+        diagram.zoom = 0
+        diagram.dispatchEvent(new CustomEvent('rp-filter', { bubbles: true, detail: { filter } }))
+      }, /** @type {object} */ (filter))
+    await page.locator('.timeline-input').press('End')
+    await reportFrames(page, `scrolling, ${name}`, INTERACTIONS['scrolling to random positions'])
   }
   report('   heap after all interactions', await heap(), 'MB', 200)
   const response = await page.request.get(`${server.url}/api/sessions/${run.session}/export?format=mermaid&branch=1`, {
@@ -307,4 +313,14 @@ async function measureLongRun(browser) {
   report(`Mermaid: largest prefix of the run that renders`, mermaid.messages, 'messages')
   report('   render time', mermaid.ms, 'ms')
   if (mermaid.error) console.log(`   ${mermaid.failed} messages: ${mermaid.error}`)
+}
+
+/** @param {Page} page @param {string} name @param {string} step  The code that runs once per frame. */
+async function reportFrames(page, name, step) {
+  const passes = []
+  for (let pass = 0; pass < PASSES; pass++) passes.push(await measureFrames(page, 96, step))
+  const best = passes.reduce((a, b) => (b.worst < a.worst ? b : a))
+  report(`   ${name}: worst frame, best of ${PASSES}`, best.worst, 'ms', 50)
+  report(`   ${name}: worst frame, all passes`, Math.max(...passes.map(({ worst }) => worst)), 'ms')
+  report(`   ${name}: longest task, best of ${PASSES}`, best.longTask, 'ms')
 }

@@ -11,6 +11,7 @@ import { RULES } from '../model/schema-rules.js'
 import { GOALS } from '../model/schema-search.js'
 import { scoreMatch, splitWords } from '../model/text-search.js'
 import { listActionCommands } from './action-commands.js'
+import { listDiagramCommands } from './diagram-commands.js'
 import { canEditScenarioCopy, editScenarioCopy, saveAsScenario } from './drafts.js'
 import { EXPORT_FORMATS, downloadExport } from './exports.js'
 import { listShortcuts } from './keys.js'
@@ -68,7 +69,7 @@ export function listCommands(app, openDialog, scenarios = [], query = '') {
     ? [
         ...(app.store.isGuided ? [] : [...listActionCommands(app, openDialog), ...listPlaybackCommands(app, query)]),
         ...listViewCommands(app),
-        ...listFilterCommands(app),
+        ...inGroup('View', listDiagramCommands(app, query)),
         ...listBranchCommands(app, openDialog),
         ...listModelCheckerCommands(app),
         ...listShareCommands(app, openDialog),

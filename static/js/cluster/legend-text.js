@@ -60,7 +60,7 @@ export const LEGEND_TEXT = {
   decided: ['deciding entry', 'The entry that determined the outcome of the event.'],
   gone: ['removed', 'The latest event deleted the entry, usually because it conflicted with the leader’s log.'],
 
-  fold: ['collapsed rows', 'Repetitive events, such as idle heartbeats. Click to expand them.'],
+  fold: ['collapsed rows', 'Idle heartbeats, or the events between two key events. Click to expand them.'],
   'mark cross': ['lost or dropped', ''],
   'mark down': ['crash', ''],
   'mark pause': ['held by a partition', ''],
@@ -71,5 +71,8 @@ export const LEGEND_TEXT = {
   'tag warn': ['timeout or fault', ''],
   'tag edit': ['manual change', 'The node’s state was changed outside the protocol.'],
   'tag lemma': ['warning (no violation yet)', ''],
-  'tag violation': ['invariant violation', 'One of Raft’s safety guarantees no longer holds.'],
+  'tag violation': [
+    'invariant violation',
+    'One of Raft’s safety guarantees no longer holds. “Root cause” marks the event that led to it.',
+  ],
 }

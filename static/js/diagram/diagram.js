@@ -74,8 +74,6 @@ export class Diagram extends HTMLElement {
   #renderer = new DiagramRenderer(this.#body)
   #overlay = new Overlay(this.#body)
   #filterBar = new FilterBar()
-  /** The ID of the pending message whose handle is hovered or focused, or 0. */
-  #activeMessage = 0
   #announcer = new Announcer()
   #viewport = new Viewport(this.#scroller, this.#headerRoot)
   #foldButtons = new FoldButtons()
@@ -103,10 +101,7 @@ export class Diagram extends HTMLElement {
     this.#scroller.addEventListener('scroll', () => this.#onScroll(), { passive: true })
     watchRowClicks(this.#body, y => this.#findEventAtY(y))
     watchGestures(this.#scroller, this.#handles)
-    this.#handles.watchActiveMessage(id => {
-      this.#activeMessage = id
-      this.#scheduleDraw()
-    })
+    this.#handles.watchActiveMessage(this.#scheduleDraw)
     watchZoom(this, steps => (this.zoom += steps))
     watchRovingFocus(
       this.#scroller,
@@ -230,7 +225,7 @@ export class Diagram extends HTMLElement {
       now,
       reducedMotion: this.#reducedMotion.matches,
       expanded: this.#showsAllPending,
-      showHeldHeartbeats: foldState.showHeldHeartbeats,
+      showsSummarized: foldState.showsSummarized,
     }
     const shouldScroll = this.#autoScroller.updateScrollPosition(viewport, rows, m, model, {
       followsCursor,
@@ -249,7 +244,7 @@ export class Diagram extends HTMLElement {
       journal,
       keyBands,
       currentRow: rows.length > 1 ? rows.countUpTo(cursor) - 1 : -1,
-      activeMessage: this.#activeMessage || selected,
+      activeMessage: this.#handles.activeMessage || selected,
       cursor,
       top,
       bottom,

@@ -26,13 +26,13 @@ export class FilterBar {
   )
   #toggle = html(
     'button',
-    { type: 'button', 'aria-expanded': 'false', title: 'Filter by node, message type or term' },
+    { type: 'button', 'aria-label': 'Filter', 'aria-expanded': 'false', title: 'Filter by node, message type or term' },
     svg('svg', { viewBox: '0 0 16 16', 'aria-hidden': 'true' }, svg('path', { d: 'M2.5 4h11M4.5 8h7M6.5 12h3' })),
     html('span', {}, 'Filter'),
   )
   #status = html('span', { class: 'diagram-filter-status', role: 'status' })
   #clear = html('button', { type: 'button', hidden: '' }, 'Clear filter')
-  root = html('div', { class: 'diagram-filter', hidden: '' }, this.#toggle, this.#form, this.#status, this.#clear)
+  root = html('div', { class: 'diagram-filter', hidden: '' }, this.#status, this.#clear, this.#toggle, this.#form)
 
   constructor() {
     this.#toggle.addEventListener('click', () => (this.#form.hidden ? this.open() : this.#close()))

@@ -24,7 +24,7 @@ export class FoldState {
   /** The sequence number of the last event whose row may be collapsed. */
   #lastFoldableEvent = 0
   /** Whether the pending messages that would be summarized in one row are listed individually. */
-  showHeldHeartbeats = false
+  showsSummarized = false
   /** @type {import('./key-events.js').KeyBand[]} */
   keyBands = []
 
@@ -35,7 +35,7 @@ export class FoldState {
 
   /** Expands a collapsed fold or collapses an expanded one. @param {PlacedFold} fold */
   toggle({ units, open }) {
-    if (!units.length) this.showHeldHeartbeats = !open
+    if (!units.length) this.showsSummarized = !open
     for (const unit of units) {
       if (open) this.#expandedUnits.delete(unit)
       else this.#expandedUnits.add(unit)

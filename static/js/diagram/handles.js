@@ -38,16 +38,18 @@ export class MessageHandles {
     return this.#messages.get(id)
   }
 
-  /**
-   * Calls `onChange` with the ID of the message whose handle gets the pointer or the focus, and with 0 when the handle
-   * loses it.
-   * @param {(id: number) => void} onChange
-   */
+  /** The ID of the message whose handle is hovered, is described by the open action popover, or has the focus, or 0. */
+  get activeMessage() {
+    const [button] = [':hover', '[aria-describedby]', ':focus-visible'].flatMap(state =>
+      this.buttons.filter(b => b.matches(state)),
+    )
+    return Number(button?.dataset.message ?? 0)
+  }
+
+  /** Calls `onChange` whenever `activeMessage` may have changed. @param {() => void} onChange */
   watchActiveMessage(onChange) {
-    /** @param {EventTarget | null} target */
-    const idOf = target => Number(target instanceof Element && target.closest('button')?.dataset.message)
-    for (const type of ['pointerover', 'focusin']) this.root.addEventListener(type, e => onChange(idOf(e.target) || 0))
-    for (const type of ['pointerout', 'focusout']) this.root.addEventListener(type, () => onChange(0))
+    for (const type of ['pointerover', 'pointerout', 'focusin', 'focusout']) this.root.addEventListener(type, onChange)
+    new MutationObserver(onChange).observe(this.root, { subtree: true, attributeFilter: ['aria-describedby'] })
   }
 
   /**

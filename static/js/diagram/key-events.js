@@ -18,8 +18,10 @@ import { wrapText } from './text-fit.js'
 
 /** The left edge of a band's text, its line height and the padding above and below it, in pixels at scale 1. */
 export const CAPTION_X = 40
-export const CAPTION_LINE_HEIGHT = 16
-const CAPTION_PADDING = 3
+export const CAPTION_LINE_HEIGHT = 15
+const CAPTION_PADDING = 2
+/** The height that a key event's number needs, in pixels at scale 1. */
+const MIN_CAPTION_HEIGHT = 24
 
 /**
  * Wraps the text of each key event. The text is to the left of the lifelines if the metrics reserve a column for it,
@@ -45,7 +47,12 @@ export function planKeyBands(keyEvents, rowOf, m) {
 
 /** @param {{lines: string[]}[]} captions @param {Metrics} m @returns {number} their total height, in pixels */
 export const captionsHeight = (captions, m) =>
-  captions.reduce((sum, { lines }) => sum + lines.length * CAPTION_LINE_HEIGHT + 2 * CAPTION_PADDING, 0) * m.scale
+  captions.reduce(
+    (sum, { lines }) =>
+      sum +
+      Math.max(MIN_CAPTION_HEIGHT, lines.length * CAPTION_LINE_HEIGHT + (m.captionWidth ? 2 * CAPTION_PADDING : 0)),
+    0,
+  ) * m.scale
 
 /** The maximum number of clauses in the summary of a fold. */
 const MAX_CLAUSES = 3

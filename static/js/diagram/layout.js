@@ -23,7 +23,7 @@
  * @property {number | null} now  The virtual time in milliseconds while timed playback is running.
  * @property {boolean} [reducedMotion]  Whether the user prefers reduced motion.
  * @property {boolean} expanded  Whether to list every pending message instead of only the first few.
- * @property {boolean} showHeldHeartbeats  Whether to list the pending messages that would be summarized in one row:
+ * @property {boolean} showsSummarized  Whether to list the pending messages that would be summarized in one row:
  *   those that the filter hides, or else the heartbeats held by a partition.
  * @property {import('./key-events.js').KeyBand[]} [keyBands]  The key events, if the diagram is collapsed to them.
  * @property {number} [currentRow]  The row that is shaded because it holds the current event.

@@ -117,7 +117,7 @@ export function computeMetrics({
     timeX,
     x,
     measure,
-    rowHeight: ((narrowLanes || keyEvents) && !zoom ? 38 : ROW_HEIGHTS[zoom]) * (zoom < CANVAS_ZOOM_STEP ? scale : 1),
+    rowHeight: (narrowLanes && !keyEvents && !zoom ? 38 : ROW_HEIGHTS[zoom]) * (zoom < CANVAS_ZOOM_STEP ? scale : 1),
     pendingRowHeight: Math.max(coarse ? 46 : 0, (narrowLanes ? 38 : 32) * scale),
     handleRadius: Math.max(coarse ? 14 : 0, 12 * scale),
     showsText: zoom < CANVAS_ZOOM_STEP,

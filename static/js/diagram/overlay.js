@@ -77,7 +77,7 @@ export class Overlay {
     const row = Math.max(0, Math.floor((top - TOP_PADDING) / view.m.rowHeight))
     const first = row < view.rows.length ? view.rows.firstEvent(row) : view.journal.length
     const section = first ? view.rows.sectionAt(Math.min(first, view.cursor)) : null
-    const headingIsAbove = section && view.rows.rowOf(section.seq) < row
+    const headingIsAbove = section && !view.keyBands?.length && view.rows.rowOf(section.seq) < row
     this.#sectionTitle.hidden = !headingIsAbove
     if (headingIsAbove) this.#sectionTitle.textContent = `${section.number} · ${view.journal.event(section.seq).text}`
   }

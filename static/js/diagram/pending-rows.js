@@ -32,10 +32,10 @@ const MIN_FOLDED_HEARTBEATS = 3
  */
 
 /**
- * @param {PendingMessage[]} messages @param {Pick<View, 'now' | 'expanded' | 'showHeldHeartbeats'> & {rows?: View['rows']}} view
+ * @param {PendingMessage[]} messages @param {Pick<View, 'now' | 'expanded' | 'showsSummarized'> & {rows?: View['rows']}} view
  * @returns {PendingRows} the rows in display order, with the summarized messages grouped at the end
  */
-export function planPendingRows(messages, { now, expanded, showHeldHeartbeats, rows }) {
+export function planPendingRows(messages, { now, expanded, showsSummarized, rows }) {
   const filter = rows?.filter
   const summarized = messages.filter(w =>
     filter ? !matchesMessage(filter, w.m, filter.term ?? 0) : w.hold === HELD_AT_LINK && isHeartbeatOrAck(w.m),
@@ -45,9 +45,9 @@ export function planPendingRows(messages, { now, expanded, showHeldHeartbeats, r
   const ordered =
     now === null ? others : [...others].sort((a, b) => arrivalSortKey(a) - arrivalSortKey(b) || a.m.id - b.m.id)
   const shown = expanded ? ordered : ordered.slice(0, MAX_PENDING_ROWS)
-  const summaryRows = hasSummary ? [{ fold: summarized.length, open: showHeldHeartbeats }] : []
+  const summaryRows = hasSummary ? [{ fold: summarized.length, open: showsSummarized }] : []
   return {
-    rows: [...shown, ...summaryRows, ...(hasSummary && showHeldHeartbeats ? summarized : [])],
+    rows: [...shown, ...summaryRows, ...(hasSummary && showsSummarized ? summarized : [])],
     more: ordered.length - shown.length,
   }
 }
@@ -136,10 +136,12 @@ function layoutPendingMessage(scene, w, y, hint, view, yOf) {
   const inFlight = now !== null && w.hold === FREE && !w.outbox && w.due > 0
   if (inFlight) x = from + (x - from) * travelFraction(view, w)
   const startSeq = w.outbox || !lifecycle.sent ? lifecycle.created : lifecycle.sent
+  // Arrows from far above would clutter the key events, and a hidden event has no row for the arrow to start in.
+  const startsAtNowLine = Boolean(view.keyBands?.length) || rows.isHidden(startSeq)
   const d =
     stop && lifecycle.heldAt
-      ? `M${x + ((w.m.id % 4) - 1.5) * 3} ${Math.max(view.top, yOf(lifecycle.heldAt) + 7)}V${y}`
-      : arrowPath({ x: from, y: rows.isHidden(startSeq) ? scene.nowY : yOf(startSeq) }, { x, y }, m, w.m.id, view)
+      ? `M${x + ((w.m.id % 4) - 1.5) * 3} ${Math.max(view.top, startsAtNowLine ? scene.nowY : yOf(lifecycle.heldAt) + 7)}V${y}`
+      : arrowPath({ x: from, y: startsAtNowLine ? scene.nowY : yOf(startSeq) }, { x, y }, m, w.m.id, view)
   scene.arrows.push({
     id: w.m.id,
     d,

@@ -18,7 +18,7 @@ import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
 import { throwUnknownKind } from '../model/event-kinds.js'
 import { changedValue } from '../model/state.js'
 import { nodeIdsInSet, nodeName } from '../model/names.js'
-import { capitalize, hadNoEffect, isForcedElection, formatOverrides } from '../model/format.js'
+import { hadNoEffect, isForcedElection, formatOverrides } from '../model/format.js'
 import { tagStyle } from './shape-styles.js'
 
 /**
@@ -112,11 +112,7 @@ function buildActionTags(e) {
       return makeTag('edit', `${link}: ${e.text ?? 'defaults'}`, link)
     }
     case 'configure':
-      return makeTag(
-        'edit',
-        ...(e.text ? [capitalize(formatOverrides(e.text))] : ['Overrides cleared']),
-        'New settings',
-      )
+      return makeTag('edit', e.text ? `New settings: ${formatOverrides(e.text)}` : 'Overrides cleared', 'New settings')
     case 'arrive':
       return makeTag('plain', 'New node')
     case 'compact':
@@ -145,7 +141,7 @@ function buildActionTags(e) {
 
 /** @param {Event} e @returns {Tag[]} */
 function buildNetworkTags(e) {
-  if (e.text) return [{ texts: [capitalize(e.text), 'New links'], style: 'plain' }]
+  if (e.text) return [{ texts: [`New links: ${e.text}`, 'New links'], style: 'plain' }]
   const links = e.net ?? []
   const healed = links.every(l => l[2] === 0)
   const holds = links.some(l => l[2] === 2) ? ' (holds messages)' : ''

@@ -181,9 +181,9 @@ export class AnimatedPicture {
  * Derives a CSS name prefix from the image's content so that several animations can share a page.
  * @param {Excerpt} excerpt
  */
-function cssPrefix({ journal, from, to, m, showHeldHeartbeats }) {
+function cssPrefix({ journal, from, to, m, showsSummarized }) {
   let hash = 0
-  for (const char of JSON.stringify([journal.events(from - 1, to), m.width, showHeldHeartbeats]))
+  for (const char of JSON.stringify([journal.events(from - 1, to), m.width, showsSummarized]))
     hash = (Math.imul(hash, 31) + char.charCodeAt(0)) | 0
   return `m${(hash >>> 0).toString(36).padStart(4, '0').slice(-4)}`
 }

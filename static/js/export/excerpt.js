@@ -73,7 +73,7 @@ export function selectExcerpt(journal, options, width, measure) {
   const state = journal.at(to)
   const showsPending = to === cursor && listPendingMessages(state).length > 0
   const top = first ? TOP_PADDING + first * m.rowHeight + 0.01 : 0
-  const pendingOptions = { now: null, expanded: false, showHeldHeartbeats: Boolean(options.unfolded) }
+  const pendingOptions = { now: null, expanded: false, showsSummarized: Boolean(options.unfolded) }
   const bottom = showsPending
     ? nowLineY(rows, cursor, m) + pendingRowsHeight(planPendingRows(listPendingMessages(state), pendingOptions), m)
     : TOP_PADDING + (last + 1) * m.rowHeight - 0.01

@@ -5,7 +5,7 @@
  * @typedef {'light'|'dark'} Theme
  */
 
-export const FONT = 'system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif'
+export const FONT = 'Inter, system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif'
 
 /** @type {Record<Theme, Record<string, string>>} */
 export const THEMES = {

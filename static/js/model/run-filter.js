@@ -54,6 +54,7 @@ export function matchesMessage({ node, type, term }, m, defaultTerm) {
 export function matchesEvent(filter, e, journal, term) {
   if (e.m && matchesMessage(filter, journal.message(e.m).message, term)) return true
   if (e.new?.some(m => matchesMessage(filter, m, term))) return true
+  if (e.m && e.k !== 'handle') return false // The event concerns only its message, such as a message that is lost.
   return (
     filter.type === undefined &&
     (filter.node === undefined || !e.at || e.at === filter.node) &&

@@ -1,0 +1,85 @@
+// Tests the diagram's key-events view.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { assertLifelinesMatchState, assertReadable, layoutModel } from './diagrams.js'
+import { playScenario, randomJournals } from './journals.js'
+
+/** @typedef {import('../../static/js/diagram/key-events.js').KeyEvent} KeyEvent */
+
+const { journal } = await playScenario(`
+title: Two elections
+nodes: 3
+steps:
+  - timeout: N-1
+  - drain
+  - crash: N-1
+  - restart: N-1
+  - timeout: N-2
+  - drain
+`)
+const crash = journal.events().find(e => e.k === 'crash')?.n ?? assert.fail()
+const LONG_TEXT = 'N-2 commits an entry from an earlier term although a node without that entry can still be elected.'
+/** @type {KeyEvent[]} */
+const keyEvents = [
+  { seq: crash, text: LONG_TEXT, kind: 'cause' },
+  { seq: journal.length, text: 'N-2 is elected.', kind: 'violation' },
+]
+const model = { journal, cursor: journal.length, keyEvents }
+
+test('only the key events are drawn, and a summary stands for the events between them', () => {
+  const { scene } = layoutModel(model, 1100)
+  assert.deepEqual(
+    scene.folds.map(fold => fold.text.replace(/^\d+/, 'N')),
+    ['N events: N-1 wins term 1', 'N events: N-1 restarts; N-2 wins term 2'],
+  )
+  assert.deepEqual(
+    scene.tags.filter(tag => tag.seq === crash).map(tag => tag.text),
+    ['Crashes', 'Root cause'],
+  )
+  assert.equal(scene.arrows.length, 1, 'the last event’s arrow is drawn although its sender’s row is folded')
+})
+
+test('a summary expands to its rows and collapses again', () => {
+  const collapsed = layoutModel(model, 1100).scene
+  const expanded = layoutModel(model, 1100, [collapsed.folds[1]]).scene
+  assert.ok(expanded.tags.some(tag => tag.text === 'Restarts'))
+  assert.equal(expanded.keyBands.length, 2)
+  assert.deepEqual(layoutModel(model, 1100, [collapsed.folds[1], expanded.folds[1]]).scene, collapsed)
+})
+
+test('the current event stays visible, and later key events are not drawn', () => {
+  const { scene } = layoutModel({ ...model, cursor: crash + 1 }, 1100)
+  assert.equal(scene.keyBands.length, 1)
+  assert.equal(scene.tags.at(-1)?.text, 'Restarts')
+})
+
+test('at any width, every key event has its number and its whole text, and the root cause is tagged', async () => {
+  for (const run of await randomJournals('-runs', '12', '-actions', '60')) {
+    const events = run.events().filter(e => e.k === 'handle')
+    if (events.length < 3) continue
+    const [first, middle, last] = [events[0].n, events[events.length >> 1].n, events[events.length - 1].n]
+    /** @type {KeyEvent[]} */
+    const keys = [
+      { seq: first, text: 'Short.', kind: 'step' },
+      { seq: middle, text: LONG_TEXT, kind: 'cause' },
+      { seq: last, text: LONG_TEXT, kind: 'step' },
+      { seq: last, text: 'A second caption for the same event.', kind: 'violation' },
+    ]
+    for (const width of [390, 720, 936, 1500]) {
+      const result = layoutModel({ journal: run, cursor: last, keyEvents: keys }, width)
+      const { m, scene } = result
+      assert.deepEqual(
+        scene.keyBands.flatMap(band => band.captions.map(({ number, lines }) => [number, lines.join(' ')])),
+        keys.map(({ text }, i) => [i + 1, text]),
+      )
+      for (const { captions, y, h } of scene.keyBands) {
+        const lineCount = captions.flatMap(caption => caption.lines).length
+        assert.ok(lineCount * m.fontSize * 1.2 <= h - (m.captionWidth ? 0 : m.rowHeight), 'the text fits in its band')
+        assert.ok(!scene.folds.some(fold => fold.y > y && fold.y < y + h))
+      }
+      assert.equal(scene.tags.filter(tag => tag.text === 'Root cause').length, 1, `width ${width}`)
+      assertReadable(result, `width ${width}`)
+      assertLifelinesMatchState(run, result)
+    }
+  }
+})
