@@ -68,7 +68,7 @@ chromiumTest(
     await app.button('2 messages in flight outside the filter').click()
     await app.eventually(async () => assert.equal((await app.pendingMessages()).length, 2))
 
-    await app.runCommand('Filter by N-2')
+    await app.runCommand('Filter: N-2')
     await diagram.getByText('Showing only N-2, RequestVote').waitFor()
     await app.button('Clear filter').click()
     await app.eventually(async () => assert.deepEqual(await labels(), [...all, 'Heartbeat'].sort()))

@@ -116,10 +116,9 @@ test('in random runs, each node card shows one term at a time and the final fram
     const cursor = Math.min(journal.length, 45)
     const { seconds, texts } = parseAnimation(drawPicture(journal, { animate: true, cursor, width: 2400 }))
     assertNoOverlaps([{ ...texts()[0].ancestors[0] }, ...texts()], 'the final frame')
-    const headerY = Math.min(...cardTexts(texts(), /^term \d+$/).map(e => e.at.y))
     for (let time = 0; time < seconds; time += 1) {
       const positions = cardTexts(texts(time), /^term \d+$/)
-        .filter(e => e.at.y > headerY)
+        .filter(e => e.ancestors.length > 2) // The headers, which also show a term, are direct children of the image.
         .map(e => e.at.x)
       assert.ok(positions.length > 0 && new Set(positions).size === positions.length, `${positions} at ${time} s`)
     }

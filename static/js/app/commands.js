@@ -11,7 +11,6 @@ import { RULES } from '../model/schema-rules.js'
 import { GOALS } from '../model/schema-search.js'
 import { scoreMatch, splitWords } from '../model/text-search.js'
 import { listActionCommands } from './action-commands.js'
-import { listDiagramCommands } from './diagram-commands.js'
 import { canEditScenarioCopy, editScenarioCopy, saveAsScenario } from './drafts.js'
 import { EXPORT_FORMATS, downloadExport } from './exports.js'
 import { listShortcuts } from './keys.js'
@@ -69,7 +68,8 @@ export function listCommands(app, openDialog, scenarios = [], query = '') {
     ? [
         ...(app.store.isGuided ? [] : [...listActionCommands(app, openDialog), ...listPlaybackCommands(app, query)]),
         ...listViewCommands(app),
-        ...inGroup('View', listDiagramCommands(app, query)),
+        ...listZoomCommands(app),
+        ...listFilterCommands(app),
         ...listBranchCommands(app, openDialog),
         ...listModelCheckerCommands(app),
         ...listShareCommands(app, openDialog),
@@ -189,6 +189,27 @@ function listViewCommands(app) {
   ])
 }
 
+/** @param {App} app */
+function listZoomCommands({ store }) {
+  /** @type {(label: string, next: (step: number) => number) => Omit<Command, 'group'>} */
+  const zoom = (label, next) => ({
+    label,
+    keywords: 'sequence diagram magnify size',
+    hidden: store.view.viewMode === 'cluster',
+    run: () => {
+      for (const diagram of document.querySelectorAll('rp-diagram')) {
+        const view = /** @type {import('../diagram/diagram.js').Diagram} */ (diagram)
+        view.zoom = next(view.zoom)
+      }
+    },
+  })
+  return inGroup('View', [
+    zoom('Zoom in', step => step - 1),
+    zoom('Zoom out', step => step + 1),
+    zoom('Reset the zoom', () => 0),
+  ])
+}
+
 /** The maximum number of terms that get a filter command. The most recent terms are kept. */
 const MAX_FILTER_TERMS = 50
 
@@ -202,7 +223,7 @@ function listFilterCommands({ store }) {
     label: `Filter: ${name}`,
     keywords: `show only ${change.type ? 'message type' : Object.keys(change)}`,
     searchOnly: true,
-    run: () => store.set({ filter: updateFilter(filter, change) }),
+    run: () => store.set({ filter: updateFilter(filter, change), keyEvents: null }), // Key events ignore the filter.
   })
   return inGroup('Filter', [
     {

@@ -160,11 +160,6 @@ export class Diagram extends HTMLElement {
     if (!wasNear) this.#viewport.scrollTo((middle * this.#rowHeight) / oldRowHeight - this.#viewport.rowsHeight / 2)
   }
 
-  /** Opens the form that filters the diagram by node, message type and term. */
-  openFilter() {
-    this.#filterBar.open()
-  }
-
   /**
    * Scrolls the events `from` through `to` into view. If they do not all fit, the last events take priority.
    * @param {number} from
