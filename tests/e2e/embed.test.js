@@ -211,8 +211,8 @@ chromiumTest(
 
 chromiumTest(
   'an embed works without localStorage and in a phone-sized frame',
-  async openPage => {
-    const app = await openPage()
+  async (openPage, { url }) => {
+    const app = await openPage({}, `${url}/#/playground?view=diagram`)
     await app.elect(1)
     const frame = (await app.share('Embed')).replace('width="100%" height="560"', 'width="320" height="300"')
     await withCoursePage(frame, async address => {
@@ -245,8 +245,8 @@ chromiumTest(
 )
 
 for (const theme of /** @type {const} */ (['light', 'dark'])) {
-  chromiumTest(`large and small embeds are accessible, ${theme}`, async openPage => {
-    const app = await openPage()
+  chromiumTest(`large and small embeds are accessible, ${theme}`, async (openPage, { url }) => {
+    const app = await openPage({}, `${url}/#/playground?view=diagram`)
     await app.elect(1)
     const src = /src="([^"]+)"/.exec(await app.share('Embed'))?.[1].replace('/embed?', `/embed?theme=${theme}&`) ?? ''
     const embed = await openPage({ colorScheme: theme === 'light' ? 'dark' : 'light' }, src)

@@ -164,7 +164,7 @@ chromiumTest('a handout from the share dialog opens at the current event', async
   const expected = await app.stableSnapshot()
   await app.button('Share').click()
   await app.dialog.getByRole('tab', { name: 'Export' }).click()
-  const [download] = await Promise.all([app.page.waitForEvent('download'), app.button(/HTML|Web page/).click()])
+  const [download] = await Promise.all([app.page.waitForEvent('download'), app.button(/^Handout/).click()])
   assert.equal(download.suggestedFilename(), 'raftplay.html')
   const file = join(folder, 'shared.html')
   await download.saveAs(file)
