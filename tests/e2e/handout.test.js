@@ -63,14 +63,15 @@ chromiumTest('an offline lesson can be played, rewound and answered with the key
   await keyboard.press('a')
   await app.tabTo(app.button('Check answer'))
   await keyboard.press('Enter')
-  await app.page.getByRole('heading', { name: /^Not quite: “None/ }).waitFor()
-  await app.waitForText('Two of three is a majority.')
+  await app.waitForText('Not quite. A candidate needs votes from a majority')
+  await app.page.locator('.answer.correct').getByText('One').waitFor()
   assert.ok(await app.isFocused(app.button('See it happen')))
   await keyboard.press('Enter')
 
   await playToQuestion(app, 'Which message will make N-1 the leader when it arrives?')
   await app.messageHandle('vote reply from N-2 to N-1, pending').press('Enter')
-  await app.page.getByRole('heading', { name: /^Correct: / }).waitFor()
+  await app.button('Check answer').press('Enter')
+  await app.waitForText('Correct. This reply carries')
 
   await keyboard.press('End')
   await app.waitForRole(1, 'leader', 1)
