@@ -34,6 +34,9 @@ import { element as make } from './markup.js'
 
 const CARD_HEIGHTS = { wide: 98, mid: 82, slim: 82 }
 
+/** @param {Metrics} m @returns {number} the width of a card in pixels, which exceeds that of a header to fit the log */
+const cardWidth = m => Math.floor(Math.min(m.laneGap - (m.laneGap < 110 ? 4 : 14), 220 * m.scale))
+
 /** @param {number} width  The card's width at scale 1, in pixels. @returns {keyof typeof CARD_HEIGHTS} */
 const cardSize = width => (width >= 150 ? 'wide' : width >= 76 ? 'mid' : 'slim')
 
@@ -59,11 +62,11 @@ function abbreviateRole(role, width) {
 }
 
 /** @param {Metrics} m @returns {number} the height of the row of node cards including its margins, in pixels */
-export const nodeCardsHeight = m => (CARD_HEIGHTS[cardSize(headerWidth(m) / m.scale)] + 18) * m.scale
+export const nodeCardsHeight = m => (CARD_HEIGHTS[cardSize(cardWidth(m) / m.scale)] + 18) * m.scale
 
 /** @param {State} state @param {Metrics} m @param {number} top @param {CardContext} context @returns {SvgNode[]} */
 export function drawNodeCards(state, m, top, context) {
-  const width = headerWidth(m)
+  const width = cardWidth(m)
   return state.nodes.slice(1).map(n => {
     const at = `translate(${roundToTenth(m.x(n.id) - width / 2)} ${roundToTenth(top + 8 * m.scale)})${m.scale === 1 ? '' : ` scale(${m.scale})`}`
     return make('g', { transform: at }, ...drawNodeCard(n, width / m.scale, state.t, m, context))
