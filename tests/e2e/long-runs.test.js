@@ -58,7 +58,7 @@ chromiumTest(
     const all = ['AppendEntries', 'RequestVote', 'Success', 'Vote granted']
     await app.eventually(async () => assert.deepEqual(await labels(), all))
 
-    await app.button('Filter').click()
+    await app.runCommand('Filter the diagram…')
     await diagram.getByLabel('Message type').selectOption('RequestVote')
     await app.page.keyboard.press('Escape')
     assert.ok(await app.isFocused(app.button('Filter')))

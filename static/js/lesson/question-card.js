@@ -42,7 +42,7 @@ class QuestionCard extends Component {
         renderQuestion(store, open),
         h(
           'div',
-          { class: 'row question-footer' },
+          { class: 'row question-footer', key: 'footer' },
           !isAnswered && h('button', { class: 'btn ghost', onclick: skip }, 'Just show me'),
           h(
             'button',
