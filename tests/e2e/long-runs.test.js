@@ -48,7 +48,7 @@ chromiumTest('a run that reaches a limit pauses and offers a new run with the sa
 })
 
 chromiumTest(
-  'the diagram can be filtered from its corner or the palette, and one click clears the filter',
+  'the diagram can be filtered with a form or a command, and one click clears the filter',
   async openPage => {
     const app = await openPage()
     await app.elect(1)

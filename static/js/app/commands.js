@@ -215,7 +215,7 @@ const MAX_FILTER_TERMS = 50
 
 /** @param {App} app */
 function listFilterCommands({ store }) {
-  const { filter } = store.view
+  const { filter, viewMode, keyEvents } = store.view
   const nodes = store.state?.nodes.slice(1) ?? []
   const lastTerm = Math.max(0, ...nodes.map(({ term }) => term))
   /** @type {(name: string, change: import('../model/run-filter.js').RunFilter) => Omit<Command, 'group'>} */
@@ -226,6 +226,13 @@ function listFilterCommands({ store }) {
     run: () => store.set({ filter: updateFilter(filter, change), keyEvents: null }), // Key events ignore the filter.
   })
   return inGroup('Filter', [
+    {
+      label: 'Filter the diagram…',
+      keywords: 'show only node message type term',
+      hidden: viewMode === 'cluster' || keyEvents !== null,
+      run: () =>
+        /** @type {import('../diagram/diagram.js').Diagram|null} */ (document.querySelector('#diagram'))?.openFilter(),
+    },
     {
       label: 'Clear the filter',
       detail: filter ? describeFilter(filter) : '',

@@ -160,6 +160,11 @@ export class Diagram extends HTMLElement {
     if (!wasNear) this.#viewport.scrollTo((middle * this.#rowHeight) / oldRowHeight - this.#viewport.rowsHeight / 2)
   }
 
+  /** Shows the filter's form and focuses its first field. */
+  openFilter() {
+    this.#filterBar.open()
+  }
+
   /**
    * Scrolls the events `from` through `to` into view. If they do not all fit, the last events take priority.
    * @param {number} from

@@ -35,7 +35,7 @@ export class FilterBar {
   root = html('div', { class: 'diagram-filter', hidden: '' }, this.#status, this.#clear, this.#toggle, this.#form)
 
   constructor() {
-    this.#toggle.addEventListener('click', () => (this.#form.hidden ? this.#open() : this.#close()))
+    this.#toggle.addEventListener('click', () => (this.#form.hidden ? this.open() : this.#close()))
     this.#clear.addEventListener('click', () => {
       this.#close()
       this.#toggle.focus()
@@ -55,7 +55,7 @@ export class FilterBar {
   }
 
   /** Shows the form and focuses its first field. */
-  #open() {
+  open() {
     if (!this.#model) return
     const { journal, config, filter } = this.#model
     const ids = [...Array.from({ length: journal.nodes }, (_, i) => i + 1), ...clientIds(config?.clients?.count ?? 1)]

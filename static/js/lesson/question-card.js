@@ -42,8 +42,8 @@ class QuestionCard extends Component {
         renderQuestion(store, open),
         h(
           'div',
-          { class: 'row question-footer', key: 'footer' },
-          !isAnswered && h('button', { class: 'btn ghost', onclick: skip }, 'Just show me'),
+          { class: 'row question-footer' },
+          !isAnswered && h('button', { class: 'btn ghost', key: 'skip', onclick: skip }, 'Just show me'),
           h(
             'button',
             {
