@@ -333,7 +333,7 @@ func (o *serveOptions) startPath(local *watch.Watcher) string {
 	if all, _ := local.All(); len(all) == 1 {
 		return "/#/scenario/" + url.PathEscape(all[0].Name)
 	}
-	return "/#/gallery"
+	return "/#/learn"
 }
 
 func (o *serveOptions) newLogger(w io.Writer) *slog.Logger {
