@@ -67,7 +67,7 @@ chromiumTest(
       await app.waitForAlert(/Reconnecting…/)
       server = await startServer('--addr', host)
       await app.waitForAlert(/^Session not found/)
-      await app.page.getByRole('alert').getByRole('button', { name: 'New…' }).click()
+      await app.page.getByRole('alert').getByRole('button', { name: 'New cluster…' }).click()
       await app.dialog.waitFor()
     } finally {
       await server.stop()

@@ -8,7 +8,7 @@
  *   such as "down". `tone` names a theme color.
  * @typedef {NodeRemark & import('./occupancy.js').Box & {font: number}} Annotation  The text displayed beside a node.
  */
-import { capitalize } from '../model/format.js'
+import { capitalize, pluralize } from '../model/format.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { nodeName, nodeNames } from '../model/names.js'
 import { CANDIDATE, CLOCK_FROZEN, PRE_CANDIDATE, isClient } from '../model/types.js'
@@ -44,7 +44,7 @@ export function buildRemarks(journal, state, { groups, inMinority }, candidates)
       [inMinority[n.id], ['partitioned', ...namesOfDistantPeers(groups, n.id)].join(' with '), 'warn'],
       [n.target, `transferring leadership to ${nodeName(n.target)}`, 'vote'],
       [n.up && nonVoterStatus(journal, state, n) !== '', nonVoterStatus(journal, state, n), 'muted'],
-      [n.writes, `${n.writes} unflushed ${n.writes === 1 ? 'write' : 'writes'}`, 'muted'],
+      [n.writes, pluralize(n.writes, 'unflushed write'), 'muted'],
       [n.up && n.role === CANDIDATE, 'candidate', 'vote'],
       [n.up && n.role === PRE_CANDIDATE, 'pre-candidate', 'vote'],
       [n.up && votedForCandidate, `voted for ${nodeName(n.vote)}`, 'vote'],

@@ -6,6 +6,8 @@
  *   index, all indexes that exist only in snapshots, or a range of indexes that is hidden for lack of space.
  */
 
+import { clamp } from '../model/clamp.js'
+
 /** The width of a hidden column, as a fraction of the narrowest entry column's width. */
 export const HIDDEN_COLUMN_RATIO = 0.65
 
@@ -93,7 +95,7 @@ export function selectColumns(logs, maxColumns, { startIndex = 0, members = logs
   if (last - first + 1 <= maxColumns) return buildColumns(range(first, last - first + 1))
   if (startIndex > 0) {
     const fit = Math.max(1, Math.floor(maxColumns - 2 * HIDDEN_COLUMN_RATIO))
-    return buildColumns(range(Math.max(first, Math.min(startIndex, last - fit + 1)), fit))
+    return buildColumns(range(clamp(startIndex, first, last - fit + 1), fit))
   }
   /** @type {number[]} */
   let shown = []

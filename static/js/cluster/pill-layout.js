@@ -56,6 +56,7 @@ import {
 import { bundleFlights, isHeld, travelFraction } from './flights.js'
 import { boxesOverlap } from './occupancy.js'
 import { findPosition } from './ring-layout.js'
+import { clamp } from '../model/clamp.js'
 
 /** The sizes of the pause icon on a held message, of an arrowhead and of a dot, in pixels at scale 1. */
 export const PAUSE_ICON_WIDTH = 11
@@ -129,7 +130,7 @@ export function placePills(scene, options) {
   const { flights, ring, state } = scene
   if (ring.compact) return placeFlights(flights, scene, options)
   // The number of separate labels that remain easy to follow grows with the free area inside the ring.
-  const capacity = Math.max(4, Math.min(10, ((ring.radius - ring.r) / ring.scale) ** 2 / 2200))
+  const capacity = clamp(((ring.radius - ring.r) / ring.scale) ** 2 / 2200, 4, 10)
   // While timers run, a bundle does not fall apart as its messages arrive, because the view would flicker.
   const kept = new Set(state.run ? options.before?.map(pill => pill.flight.key) : [])
   const isBusy = state.run && ring.nodes.length > LARGE_BROADCAST

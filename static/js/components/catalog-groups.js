@@ -1,6 +1,7 @@
 // Groups, sorts and searches the scenarios in the catalog.
 
 import { NOTES } from '../model/schema.js'
+import { clamp } from '../model/clamp.js'
 
 /** @typedef {import('../net/wire.js').ScenarioCard} ScenarioCard */
 /** @typedef {import('../app/progress.js').Progress} Progress */
@@ -93,7 +94,7 @@ export const CATALOG_TABS = [
   {
     id: 'challenges',
     title: 'Challenges',
-    about: 'Reach a goal in as few actions as you can.',
+    about: 'Reach a goal in as few moves as you can.',
     doneLabel: 'solved',
     groups: [
       'Learn to steer a cluster, one message at a time.',
@@ -208,7 +209,7 @@ const OVERVIEW_CARDS = 4
 export function selectOverviewCards(cards, progress, next) {
   if (cards[0]?.own) return cards
   const at = next && cards.includes(next) ? cards.indexOf(next) : cards.findIndex(card => !progress[card.name]?.done)
-  const first = Math.max(0, Math.min(at - 1, cards.length - OVERVIEW_CARDS))
+  const first = clamp(at - 1, 0, cards.length - OVERVIEW_CARDS)
   return cards.slice(first, first + OVERVIEW_CARDS)
 }
 

@@ -23,6 +23,7 @@ import { renderErrorList } from './scenario-errors.js'
 import { renderSiteHeader } from './site-header.js'
 import { starRating } from './stars.js'
 import { renderThumbnail } from './thumbnail.js'
+import { pluralize } from '../model/format.js'
 
 /** @typedef {import('../net/wire.js').ScenarioCard} ScenarioCard */
 /** @typedef {import('./catalog-groups.js').CatalogTab} CatalogTab */
@@ -305,7 +306,7 @@ class Catalog extends Component {
       const changed = importProgress(await file.text())
       this.app.showToast(
         changed > 0
-          ? `Imported your progress in ${changed} ${changed === 1 ? 'scenario' : 'scenarios'}.`
+          ? `Imported your progress in ${pluralize(changed, 'scenario')}.`
           : 'This browser already has all the progress in that file.',
       )
       this.#progress = readProgress().progress

@@ -2,27 +2,14 @@
 
 import '../cluster/log-grid.js'
 import { h } from './vdom.js'
-import { Component, defineComponent, stateKeys } from './component.js'
+import { Component, defineComponent } from './component.js'
 import { findFirstDifference, describeDivergence } from '../model/compare.js'
-import { buildViewModel } from './view-model.js'
+import { VIEW_MODEL_KEYS, buildViewModel } from './view-model.js'
 
 /** @typedef {import('../app/branches.js').Branch} Branch */
 
 class Comparison extends Component {
-  static watchedKeys = stateKeys(
-    'branches',
-    'branch',
-    'revision',
-    'cursor',
-    'selection',
-    'explanation',
-    'comparedBranch',
-    'access',
-    'connection',
-    'virtualNow',
-    'playing',
-    'config',
-  )
+  static watchedKeys = VIEW_MODEL_KEYS
 
   render() {
     const { app } = this

@@ -5,6 +5,7 @@ import { icon } from './icons.js'
 import { describeLogCell, buildLogCell, snapshotLabels } from '../cluster/log-cell.js'
 import { nodeName } from '../model/names.js'
 import { termColor } from '../model/format.js'
+import { clamp } from '../model/clamp.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../model/types.js').NodeState} NodeState */
@@ -24,7 +25,7 @@ export function renderLogCells(app, node, from, showPage) {
   if (lastIndex === 0) return h('p', { class: 'small muted' }, 'The log is empty.')
   const name = nodeName(node.id)
   const lastPage = Math.max(firstIndex, lastIndex - PAGE_SIZE + 1)
-  const first = from > 0 ? Math.max(firstIndex, Math.min(from, lastPage)) : lastPage
+  const first = from > 0 ? clamp(from, firstIndex, lastPage) : lastPage
   const last = Math.min(lastIndex, first + PAGE_SIZE - 1)
   /** @param {number} index @param {string} title */
   const explainer = (index, title) => () => app.explain({ entry: node.id, index }, title)

@@ -9,7 +9,7 @@ import { findLastRoleChange } from '../app/landmarks.js'
 import { getVoterSets } from '../model/membership.js'
 import { nodeName, nodeIdsInSet } from '../model/names.js'
 import { LEADER } from '../model/types.js'
-import { roleName } from '../model/format.js'
+import { roleName, pluralize } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../model/types.js').NodeState} NodeState */
@@ -188,7 +188,7 @@ export function renderNodeFields(app, node, before) {
     optionalField('catching up', ({ joining }) => formatNodeSet(joining)),
     optionalField('transferring to', ({ target }) => target && nodeName(target)),
     node.lease > now && renderField('lease', `expires in ${node.lease - now} ms`, '', ''),
-    optionalField('unflushed', ({ writes }) => writes && `${writes} ${writes === 1 ? 'write' : 'writes'}`),
+    optionalField('unflushed', ({ writes }) => writes && pluralize(writes, 'write')),
     node.writes > 0 && renderField('on disk', describeDisk(node), describeDisk(node)),
     timer('next flush', state.run ? node.diskDue : 0),
     node.contact > now &&

@@ -1,5 +1,7 @@
 // Computes where menus and popovers go, so that they stay in view and do not cover what the user is working with.
 
+import { clamp } from '../model/clamp.js'
+
 /** @typedef {{left: number, top: number, right: number, bottom: number}} Box  A rectangle in window coordinates. */
 /** @typedef {{width: number, height: number}} Size */
 
@@ -11,9 +13,6 @@ const MENU_GAP = 6
 const POPOVER_GAP = 14
 /** The minimum distance between a popover and an obstacle, in pixels. */
 const OBSTACLE_GAP = 3
-
-/** @param {number} value @param {number} min @param {number} max */
-const clamp = (value, min, max) => Math.max(min, Math.min(value, max))
 
 /**
  * Places a menu below, above or beside its anchor. If it fits nowhere, it is shortened to the taller of the spaces

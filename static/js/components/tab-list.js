@@ -3,6 +3,15 @@
 import { h } from './vdom.js'
 
 /**
+ * Returns the index of the tab that `key` moves to from the tab at index `at`, or -1 if the key does not move.
+ * @param {string} key @param {number} at @param {number} tabCount
+ */
+export function findTabForKey(key, at, tabCount) {
+  const to = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: -1 }[key]
+  return to === undefined ? -1 : (to + tabCount) % tabCount
+}
+
+/**
  * @template {string} T
  * @param {string} label
  * @param {Partial<Record<T, string>>} tabs  The label of each tab.
@@ -13,10 +22,9 @@ export function renderTabList(label, tabs, selected, onSelect) {
   const names = /** @type {T[]} */ (Object.keys(tabs))
   const at = selected ? names.indexOf(selected) : 0
   const onkeydown = (/** @type {KeyboardEvent} */ event) => {
-    const to = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: -1 }[event.key]
-    if (to === undefined) return
+    const index = findTabForKey(event.key, at, names.length)
+    if (index < 0) return
     event.preventDefault()
-    const index = (to + names.length) % names.length
     ;/** @type {any} */ (event.currentTarget).children[index].focus()
     onSelect(names[index])
   }

@@ -43,7 +43,7 @@ class Toasts extends Component {
           { class: 'toast', key: 'ended' },
           h('p', { class: 'grow' }, toSentence(connectionError)),
           h('button', { class: 'btn', onclick: () => location.reload() }, 'Try again'),
-          h('button', { class: 'btn primary', onclick: () => openDialog('rp-new-cluster-dialog') }, 'New…'),
+          h('button', { class: 'btn primary', onclick: () => openDialog('rp-new-cluster-dialog') }, 'New cluster…'),
         ),
       page === 'session' &&
         limitNotice &&

@@ -20,7 +20,7 @@
  *   collapsed as a whole, such as one heartbeat round. `from` is inclusive and `to` is exclusive.
  */
 import { isIdleHeartbeatEvent } from '../model/idle-heartbeats.js'
-import { hadNoEffect, isReply } from '../model/format.js'
+import { hadNoEffect, isReply, pluralize } from '../model/format.js'
 
 /** @type {FoldCounts} */
 const ZERO_COUNTS = { rounds: 0, messages: 0, held: 0, lost: 0 }
@@ -91,9 +91,6 @@ function isLateHeartbeat(journal, e) {
   const cause = journal.event(created)
   return hadNoEffect(e) && cause.k === 'handle' && isLateHeartbeat(journal, cause)
 }
-
-/** @param {number} count @param {string} word */
-const pluralize = (count, word) => `${count} ${word}${count === 1 ? '' : 's'}`
 
 /**
  * @param {FoldKind} kind

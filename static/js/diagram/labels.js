@@ -18,6 +18,7 @@
  */
 import { formatMessageLabel } from '../model/format.js'
 import { truncateText } from './text-fit.js'
+import { clamp } from '../model/clamp.js'
 
 /** The gap between the parts of a label, and the padding inside a term chip, in pixels at scale 1. */
 const PART_GAP = 4
@@ -55,7 +56,7 @@ export function placeLabel(labels, { x, y, side, tail, fixed }, m, rowHeight) {
   /** @param {MessageLabel} label @param {number} start @param {number} center @param {number} h */
   const place = (label, start, center, h) => {
     const w = labelWidth(label, m)
-    const left = Math.max(m.gutter, Math.min(m.width - w, side > 0 ? start : start - w))
+    const left = clamp(side > 0 ? start : start - w, m.gutter, m.width - w)
     const parts = layoutLabelParts(label, m).map(part => ({ ...part, x: left + PADDING + part.x }))
     return { text: formatMessageLabel(label), x: left, y: center, w, h, parts }
   }

@@ -30,6 +30,7 @@
  * @property {TextMeasurer} measure
  */
 import { clientIds, isClient } from '../model/types.js'
+import { clamp } from '../model/clamp.js'
 
 /**
  * The row height in pixels at each zoom step. Steps 0 and 1 show text, step 2 shows only arrows, and higher steps
@@ -90,12 +91,12 @@ export function computeMetrics({
   const span = clientCount * CLIENT_LANE_RATIO + nodes - 1
   const spareWidth = width / scale - (span + 0.5) * WIDE_LANE_GAP - 16
   const captionWidth =
-    keyEvents && width >= 700 * scale ? Math.max(CAPTION_WIDTH.min, Math.min(CAPTION_WIDTH.max, spareWidth)) * scale : 0
+    keyEvents && width >= 700 * scale ? clamp(spareWidth, CAPTION_WIDTH.min, CAPTION_WIDTH.max) * scale : 0
   const gutter = captionWidth || (timeX ? timeX + Math.ceil(8 * smallFontSize * 0.6) : seqX)
   const clientX = gutter + (isNarrow || captionWidth ? 12 : 30 * scale)
   const available = width - clientX - 2
   // The margin to the right of the last node holds that node's tags. It shrinks before the lanes become narrow.
-  const lanes = span + Math.max(0.5, Math.min(0.75, available / (WIDE_LANE_GAP * scale + 1) - span))
+  const lanes = span + clamp(available / (WIDE_LANE_GAP * scale + 1) - span, 0.5, 0.75)
   const laneGap = Math.min(available / lanes, 300 * scale)
   const left = clientX + (available - laneGap * lanes) / 2
   /** @param {number} id */

@@ -8,6 +8,7 @@
 import { emit, html } from './elements.js'
 import { formatNowLabel } from './pending-rows.js'
 import { TOP_PADDING } from './scene.js'
+import { pluralize } from '../model/format.js'
 
 export class Overlay {
   #nowLabel = html('span', { class: 'diagram-now' })
@@ -45,7 +46,7 @@ export class Overlay {
     const { journal, cursor, rows, m } = view
     const later = journal.length - cursor
     const narrow = m.width < 600
-    const laterText = `${later} later ${later === 1 ? 'event' : 'events'}`
+    const laterText = pluralize(later, 'later event')
     this.#nowLine.hidden = false
     this.#nowLine.style.transform = `translateY(${scene.nowY}px)`
     this.#nowLabel.textContent = formatNowLabel(scene.pendingCount, narrow && later ? 0 : time, m)

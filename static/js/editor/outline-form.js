@@ -5,6 +5,7 @@ import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { renderAddSectionButton, renderAddStepButton, openStepForm, renderStepFormItem } from './add-controls.js'
 import { stepKey } from './outline.js'
+import { capitalize } from '../model/format.js'
 
 /** @typedef {import('./editor.js').Editor} Editor */
 /** @typedef {import('./outline.js').StepPosition} StepPosition */
@@ -292,6 +293,3 @@ function renderStepActions(editor, { section, step }) {
     }),
   )
 }
-
-/** @param {string} text */
-const capitalize = text => text.slice(0, 1).toUpperCase() + text.slice(1)

@@ -7,6 +7,7 @@ import { saveDraft, backUpDraft } from '../app/drafts.js'
 import { EditQueue, isTransientError } from './edit-queue.js'
 import { LARGEST } from '../model/schema-steps.js'
 import { tooLargeMessage } from './scenario-file.js'
+import { pluralize } from '../model/format.js'
 
 /** @typedef {import('../net/wire.js').PlayedRun} PlayedRun */
 /** @typedef {import('../net/wire.js').ParseError} ParseError */
@@ -253,7 +254,7 @@ const describePassed = count => (count === 1 ? '1 expectation passed' : `all ${c
  */
 export function statusText({ checkError, errors, warnings, preview, failures, previewIsPartial }) {
   if (checkError) return checkError
-  const errorSummary = errors.length === 1 ? '1 error' : `${errors.length} errors`
+  const errorSummary = pluralize(errors.length, 'error')
   if (errors.length > 0 && !previewIsPartial) return errorSummary
   if (!preview) return 'Checking…'
   const { results, events } = preview.played
@@ -264,6 +265,6 @@ export function statusText({ checkError, errors, warnings, preview, failures, pr
   if (failures.some(failure => failure.includes(NO_STEP_EXPECTS))) parts.push('unexpected invariant violation')
   const others = otherFailures(preview.played).length
   if (others > 0) parts.push(others === 1 ? '1 other check failed' : `${others} other checks failed`)
-  if (warnings.length > 0) parts.push(warnings.length === 1 ? '1 warning' : `${warnings.length} warnings`)
+  if (warnings.length > 0) parts.push(pluralize(warnings.length, 'warning'))
   return parts.join('; ')
 }

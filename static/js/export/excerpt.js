@@ -16,6 +16,7 @@ import { TOP_PADDING } from '../diagram/scene.js'
 import { truncateText } from '../diagram/text-fit.js'
 import { listPendingMessages } from '../model/pending.js'
 import { estimateTextWidth } from './text-width.js'
+import { clamp } from '../model/clamp.js'
 
 /** The maximum number of rows in an image. A taller image would be unreadable. @internal */
 export const MAX_ROWS = 2000
@@ -98,9 +99,6 @@ export function selectExcerpt(journal, options, width, measure) {
     ...events,
   }
 }
-
-/** @param {number} value @param {number} min @param {number} max */
-const clamp = (value, min, max) => Math.max(min, Math.min(max, value))
 
 /** Describes the excerpt's section and event range, or returns '' if it is the whole run. @param {Excerpt} excerpt */
 export function describeExcerpt({ journal, rows, from, to }) {

@@ -6,6 +6,7 @@ import { openDialog } from '../components/lazy.js'
 import { renderInline } from '../components/markdown.js'
 import { starRating } from '../components/stars.js'
 import { computeStars } from '../app/challenge-status.js'
+import { pluralize } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../app/challenge-status.js').ChallengeStatus} ChallengeStatus */
@@ -46,9 +47,6 @@ const CLUSTER_ACTIONS = {
   partition: () => openDialog('rp-network-dialog'),
 }
 
-/** @param {number} count */
-const formatMoves = count => `${count} ${count === 1 ? 'move' : 'moves'}`
-
 /** Returns the number of moves that it took to solve the challenge. @param {ChallengeStatus} status */
 export const countSolutionMoves = ({ actions, solvedAt }) => actions.filter(({ seq }) => seq <= solvedAt).length
 
@@ -87,7 +85,7 @@ export function renderLimits(app, status) {
     h(
       'p',
       null,
-      h('strong', { class: 'grow tabular-nums' }, `${formatMoves(moves)} used`),
+      h('strong', { class: 'grow tabular-nums' }, `${pluralize(moves, 'move')} used`),
       challenge.stars.map((limit, i) =>
         h(
           'span',
@@ -131,7 +129,7 @@ export const renderHints = ({ challenge }, scenario, count) =>
  */
 export function renderSolved(status, scenario, byModelChecker) {
   const { challenge, stars } = status
-  const moves = formatMoves(countSolutionMoves(status))
+  const moves = pluralize(countSolutionMoves(status), 'move')
   return h(
     'section',
     { class: 'challenge-solved', key: 'solved', 'aria-label': 'Solved' },
@@ -139,6 +137,8 @@ export function renderSolved(status, scenario, byModelChecker) {
       ? h('h2', null, `The model checker’s solution has ${moves}`)
       : h('h2', null, `Solved in ${moves} `, starRating(stars)),
     h('p', null, renderInline(challenge.solved, scenario)),
-    stars < 3 && !byModelChecker && h('p', { class: 'muted' }, `Can you do it in ${formatMoves(challenge.stars[0])}?`),
+    stars < 3 &&
+      !byModelChecker &&
+      h('p', { class: 'muted' }, `Can you do it in ${pluralize(challenge.stars[0], 'move')}?`),
   )
 }

@@ -1,6 +1,7 @@
 // Renders the text of one step of the player, with its question or its challenge.
 
 import { h } from '../components/vdom.js'
+import { difficultyLabel } from '../components/catalog-groups.js'
 import { counterexampleButton } from '../components/counterexample-button.js'
 import { createGlossaryLinker } from '../components/glossary-links.js'
 import { loadComponent } from '../components/lazy.js'
@@ -42,7 +43,7 @@ export function renderStepText(app, context) {
         : [
             sections.length > 1
               ? `Part ${section} of ${sections.length}`
-              : challenge && `Difficulty ${challenge.grade} of 4`,
+              : challenge && `Difficulty: ${difficultyLabel(challenge.grade)}`,
             (!challenge && sections[section - 1].title) || scenario.title,
           ]
   return [

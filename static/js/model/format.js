@@ -28,7 +28,7 @@ export const roleName = role => ROLES[role].name
 export function describeNodeState(n, nonVoterStatus) {
   const details = [
     n.target && `transferring leadership to ${nodeName(n.target)}`,
-    n.writes && `${pluralize(n.writes, 'unflushed write')}`,
+    n.writes && pluralize(n.writes, 'unflushed write'),
     n.paused && 'paused',
     n.own && 'custom settings',
   ].filter(Boolean)
@@ -38,9 +38,10 @@ export function describeNodeState(n, nonVoterStatus) {
 /**
  * @param {number} count
  * @param {string} word
+ * @param {string} [plural]
  * @returns {string} the count and the noun, such as "1 write" or "2 writes"
  */
-const pluralize = (count, word) => `${count} ${word}${count === 1 ? '' : 's'}`
+export const pluralize = (count, word, plural = `${word}s`) => `${count} ${count === 1 ? word : plural}`
 
 /** @param {Message} m @returns {string} the message's RPC name, such as "RequestVote" */
 export const messageName = m => MESSAGES[m.y].name

@@ -7,7 +7,7 @@ import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { getDisabledReason, getMembershipCommands } from '../app/command-availability.js'
 import { listViolationsThrough } from '../app/violations.js'
-import { toSentence } from '../model/format.js'
+import { toSentence, pluralize } from '../model/format.js'
 import { describeNetwork, linkOverridesLabel, networkLabel } from '../model/network-text.js'
 
 /** @typedef {import('../app/app.js').App} App */
@@ -29,10 +29,13 @@ export function renderInvariantSummary(app) {
       h('span', null, violations.length > 1 ? `${violations.length} invariants violated` : `${invariant} violated`),
     )
   }
-  const warningCount = warnings.length === 1 ? '1 warning' : `${warnings.length} warnings`
   const content = [
     icon('shield'),
-    h('span', null, warnings.length > 0 ? `Invariants hold, ${warningCount}` : 'All invariants hold'),
+    h(
+      'span',
+      null,
+      warnings.length > 0 ? `Invariants hold, ${pluralize(warnings.length, 'warning')}` : 'All invariants hold',
+    ),
   ]
   // The model checker would give away the solution of a challenge.
   if (view.scenario?.challenge) return h('p', { class: 'invariant-summary', key: 'status' }, content)

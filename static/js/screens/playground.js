@@ -9,6 +9,7 @@ import { loadComponent } from '../components/lazy.js'
 import { renderScenarioErrorNotice } from '../components/scenario-errors.js'
 import { getVisiblePanel, renderPanel } from '../components/side-panel.js'
 import { handleStageEvents } from '../components/stage-events.js'
+import { findTabForKey } from '../components/tab-list.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from '../components/view-model.js'
 import { isEmptyRun } from '../app/hints.js'
 import { listViolationsThrough } from '../app/violations.js'
@@ -223,11 +224,10 @@ class Playground extends Component {
     const isViolated = branch && listViolationsThrough(branch, view.cursor).length > 0
     /** @param {KeyboardEvent} event */
     const onkeydown = event => {
-      const at = tabs.indexOf(this.#tab)
-      const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key]
-      if (to === undefined) return
+      const index = findTabForKey(event.key, tabs.indexOf(this.#tab), tabs.length)
+      if (index < 0) return
       event.preventDefault()
-      this.#selectTab(tabs[(to + tabs.length) % tabs.length])
+      this.#selectTab(tabs[index])
     }
     return h(
       'div',

@@ -1,6 +1,7 @@
 // Estimates how many states the model checker will explore, and how long that will take, before a search starts.
 
 import { BUDGETS } from '../model/schema-search.js'
+import { pluralize } from '../model/format.js'
 
 /** @typedef {import('../model/schema-search.js').Moves} Moves */
 /** @typedef {import('../model/schema-search.js').Bounds} Bounds */
@@ -54,11 +55,11 @@ export function describeEstimate(states) {
  * @param {{moves: Moves, bounds: Bounds}} budgets
  */
 export function describeBounds({ moves, bounds }) {
-  const parts = BUDGETS.filter(({ name }) => moves[name] > 0).map(
-    ({ name, says, many }) => `${moves[name]} ${moves[name] === 1 ? says : many}`,
+  const parts = BUDGETS.filter(({ name }) => moves[name] > 0).map(({ name, says, many }) =>
+    pluralize(moves[name], says, many),
   )
   if (moves.commands.length) parts.push(`client commands (${moves.commands.join(', ')})`)
-  if (bounds.terms) parts.push(`${bounds.terms} new ${bounds.terms === 1 ? 'term' : 'terms'}`)
-  if (bounds.log) parts.push(`${bounds.log} new ${bounds.log === 1 ? 'entry' : 'entries'} per log`)
+  if (bounds.terms) parts.push(pluralize(bounds.terms, 'new term'))
+  if (bounds.log) parts.push(`${pluralize(bounds.log, 'new entry', 'new entries')} per log`)
   return parts.join(', ')
 }

@@ -1,5 +1,7 @@
 // Formats the status and result of a race between the player and the model checker.
 
+import { pluralize } from '../model/format.js'
+
 /** @typedef {import('./race.js').RaceFinish} Finish */
 /**
  * @typedef {{player: Finish|null, checker: Finish|null, searching: boolean, finished: boolean, depth: number}} RaceStatus  The
@@ -13,16 +15,13 @@ export const formatMinutesSeconds = ms => {
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`
 }
 
-/** @param {number} n @param {string} noun */
-const pluralize = (n, noun) => `${n} ${noun}${n === 1 ? '' : 's'}`
-
 /**
  * Describes who found a solution first and how long each solution is. Returns '' while both are still looking.
  * @param {RaceStatus} race
  */
 export function describeRace({ player, checker, searching, finished, depth }) {
   const playerResult = player && `${pluralize(player.moves, 'move')} in ${formatMinutesSeconds(player.ms)}`
-  const checkerSteps = checker && `${pluralize(checker.moves, 'step')}`
+  const checkerSteps = checker && pluralize(checker.moves, 'step')
   if (!player && checker)
     return `The model checker won with ${checkerSteps}, after ${formatMinutesSeconds(checker.ms)}. Can you solve it too?`
   if (!player)

@@ -5,6 +5,7 @@ import { getChallengeStatus } from '../app/challenge-status.js'
 import { modelCheckerBranches } from '../app/branches.js'
 import { sessionScoped } from '../app/session-scoped.js'
 import { ANY_VIOLATION, getSearchState } from './search-state.js'
+import { pluralize } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /**
@@ -129,7 +130,7 @@ class Race {
     const { found } = searchState.result ?? {}
     if (found && searchState === this.search) this.checker = { ms: this.elapsedMs, moves: found.moves }
     if (this.checker && !this.player)
-      this.#app.showToast(`The model checker found a solution in ${this.checker.moves} steps.`)
+      this.#app.showToast(`The model checker found a solution in ${pluralize(this.checker.moves, 'step')}.`)
     if (this.player) clearInterval(this.#timer)
     this.#notifyListeners()
   }

@@ -14,6 +14,7 @@ import {
   describeGoal,
   describeProgress,
 } from './search-text.js'
+import { pluralize } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('./search-state.js').SearchState} SearchState */
@@ -90,7 +91,7 @@ function renderResultCard(app, searchState, answer) {
 function describeScope(app, { budgets, inOrder, from }) {
   const nodes = (app.store.view.branches?.get(from.branch)?.journal.at(from.at).nodes.length ?? 1) - 1
   const limits = [
-    `${nodes} ${nodes === 1 ? 'node' : 'nodes'}`,
+    pluralize(nodes, 'node'),
     describeBounds(budgets),
     budgets.bounds.depth > 0 && `${budgets.bounds.depth} steps`,
     inOrder ? 'messages in order' : 'messages in any order',

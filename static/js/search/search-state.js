@@ -7,6 +7,7 @@ import { GOALS } from '../model/schema-search.js'
 import { errorMessage } from '../net/api.js'
 import { pauseSearch, streamSearch } from '../net/search.js'
 import { getPresetBudgets, isViolationGoal } from './search-text.js'
+import { pluralize } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../net/search.js').SearchProgress} SearchProgress */
@@ -178,7 +179,7 @@ export class SearchState {
     const forked = await app.request({ do: 'act', ...this.from, fork: true, beside: true, action: first.action })
     if (!forked) return
     const { branch } = forked
-    const name = `Found: ${moves} ${moves === 1 ? 'step' : 'steps'}${this.traceIndex ? ` (${this.traceIndex + 1} of ${this.traces.length})` : ''}`
+    const name = `Found: ${pluralize(moves, 'step')}${this.traceIndex ? ` (${this.traceIndex + 1} of ${this.traces.length})` : ''}`
     const requests = rest.map(({ action }, i) => app.request({ do: 'act', branch, at: actions[i].length, action }))
     const done = await Promise.all([...requests, app.request({ do: 'name', branch, name })])
     if (!branch || done.includes(null)) return

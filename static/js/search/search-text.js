@@ -3,6 +3,7 @@
 import { GOALS, LIVENESS_GOAL, SIZES } from '../model/schema-search.js'
 import { BLANKS } from '../model/schema-steps.js'
 import { nodeName } from '../model/names.js'
+import { pluralize } from '../model/format.js'
 
 /** @typedef {import('../model/schema-search.js').Goal} Goal */
 /** @typedef {import('../model/types.js').State} State */
@@ -64,8 +65,8 @@ export const parseCommands = text =>
     .map(command => command.trim())
     .filter(Boolean)
 
-/** @param {number} n @param {string} noun */
-const pluralize = (n, noun) => `${n.toLocaleString('en')} ${noun}${n === 1 ? '' : 's'}`
+/** Formats a count such as "7,000 states". @param {number} n @param {string} noun */
+const formatLargeCount = (n, noun) => `${n.toLocaleString('en')} ${noun}${n === 1 ? '' : 's'}`
 
 /**
  * Returns the search statistics as a list of labels. During the first 100 ms, the states-per-second label is
@@ -73,8 +74,8 @@ const pluralize = (n, noun) => `${n.toLocaleString('en')} ${noun}${n === 1 ? '' 
  * @param {SearchProgress} progress
  */
 export const formatStats = ({ states, moves, ms, bytes }) => [
-  pluralize(states, 'state'),
-  pluralize(moves, 'transition'),
+  formatLargeCount(states, 'state'),
+  formatLargeCount(moves, 'transition'),
   `${(ms / 1000).toFixed(1)} s`,
   ms > 100 && `${Math.round((states / ms) * 1000).toLocaleString('en')} new states/s`,
   `${Math.round(bytes / 2 ** 20)} MB`,
@@ -138,12 +139,12 @@ export function describeResult(answer, goal) {
     return {
       outcome: 'inconclusive',
       heading: `${nothing} within ${pluralize(depth, 'step')}`,
-      text: `The model checker explored ${pluralize(states, 'state')}${chance ? ' exhaustively and sampled deeper states at random' : ''}. ${STOP_REASONS[ended]}`,
+      text: `The model checker explored ${formatLargeCount(states, 'state')}${chance ? ' exhaustively and sampled deeper states at random' : ''}. ${STOP_REASONS[ended]}`,
     }
   return {
     outcome: 'exhausted',
     heading: `${nothing} within these bounds`,
-    text: `The model checker explored all ${pluralize(states, 'state')}, in runs of any length.${cut ? ' States with higher terms or longer logs were not explored.' : ''}`,
+    text: `The model checker explored all ${formatLargeCount(states, 'state')}, in runs of any length.${cut ? ' States with higher terms or longer logs were not explored.' : ''}`,
   }
 }
 

@@ -2,7 +2,7 @@
 // aria-activedescendant names the highlighted option.
 
 import { listCommands, searchCommands } from '../../app/commands.js'
-import { capitalize, toSentence } from '../../model/format.js'
+import { capitalize, toSentence, pluralize } from '../../model/format.js'
 import { fetchScenarios } from '../../net/api.js'
 import { h } from '../vdom.js'
 import { defineComponent, stateKeys } from '../component.js'
@@ -134,7 +134,7 @@ class Palette extends Dialog {
           'p',
           { role: 'status', class: count > 0 ? 'visually-hidden' : 'palette-empty' },
           count === 0 && 'Nothing matches. Try “crash 2”, “drop” or “pre-vote”.',
-          count > 0 && !this.state.playing && `${count} ${count === 1 ? 'result' : 'results'}`,
+          count > 0 && !this.state.playing && pluralize(count, 'result'),
         ),
         h(
           'p',

@@ -15,7 +15,7 @@ import {
   validateDraft,
 } from '../../app/settings.js'
 import { findFirstDifference } from '../../model/compare.js'
-import { toSentence } from '../../model/format.js'
+import { toSentence, pluralize } from '../../model/format.js'
 import { describeNetwork } from '../../model/network-text.js'
 import { PROFILES, RULES } from '../../model/schema-rules.js'
 import { scoreMatch } from '../../model/text-search.js'
@@ -300,7 +300,7 @@ class SettingsDrawer extends Dialog {
         label,
       )
     const startRun = () => this.#startRun()
-    const changes = `${count} ${count === 1 ? 'change' : 'changes'}`
+    const changes = pluralize(count, 'change')
     const canReplay = !newRun && !this.app.store.disabledReason
     return h(
       'div',
