@@ -10,6 +10,7 @@ import {
 } from '../../static/js/app/menu-commands.js'
 import { Playback, dueTimes, nextTick, nextTimerAction, computeDisplayTime } from '../../static/js/app/playback.js'
 import { countDeliverable } from '../../static/js/app/store.js'
+import { NODE_KEYS } from '../../static/js/model/action-keys.js'
 import { newState } from '../../static/js/model/state.js'
 import { listPendingMessages } from '../../static/js/model/pending.js'
 import { makeLog } from './states.js'
@@ -251,12 +252,13 @@ test('the buttons of a node are the most useful commands for its state', () => {
   assert.deepEqual(buttonsAfter({ up: 0, paused: 0 }), ['Restart', 'Isolate'])
 })
 
-test('a node’s keyboard shortcuts are unique', () => {
+test('a node’s keyboard shortcuts are unique, and are the ones that the help dialog lists', () => {
   const state = cluster()
   Object.assign(state.nodes[1], { role: 3, writes: 2 })
   const all = nodeCommands(state, 1, true).flatMap(command => [command, ...(command.submenu ?? [])])
   const keys = all.map(command => command.key).filter(Boolean)
   assert.deepEqual([...new Set(keys)], keys)
+  assert.deepEqual(new Set(keys), new Set(Object.values(NODE_KEYS).map(({ key }) => key)))
   assert.deepEqual(findCommandByKey(nodeCommands(state, 1), 'D')?.action, { do: 'stepdown', node: 1 })
 })
 

@@ -5,6 +5,7 @@ import { FOLLOWER, HELD, LEADER, CLIENT } from '../model/types.js'
 import { linkStatus } from '../model/state.js'
 import { nodeName, nodeIdsInSet, requestName } from '../model/names.js'
 import { getVoterSets, newestLeader } from '../model/membership.js'
+import { CLIENT_KEYS, MESSAGE_KEYS, NODE_KEYS } from '../model/action-keys.js'
 
 /** @typedef {import('../model/types.js').State} State */
 /** @typedef {import('../model/types.js').NodeState} NodeState */
@@ -47,7 +48,7 @@ export function nodeCommands(state, id, hasDiskLatency = false) {
   return [
     {
       label: 'Time out',
-      key: 't',
+      key: NODE_KEYS.timeOut.key,
       disabledReason: downReason || (isLeader && !node.target ? 'a leader does not start elections' : ''),
       note: isLeader && node.target ? `aborts the leadership transfer to ${nodeName(node.target)}` : '',
       action: { do: 'timeout', node: id },
@@ -55,43 +56,55 @@ export function nodeCommands(state, id, hasDiskLatency = false) {
     },
     {
       label: 'Start election now',
-      key: 'n',
+      key: NODE_KEYS.campaign.key,
       action: { do: 'campaign', node: id },
       disabledReason: downReason || (isLeader ? 'a leader does not start elections' : ''),
     },
     {
       label: 'Send heartbeat',
-      key: 'h',
+      key: NODE_KEYS.heartbeat.key,
       disabledReason: downReason || (isLeader ? '' : 'only a leader sends heartbeats'),
       action: { do: 'heartbeat', node: id },
       rank: isRunning && isLeader ? 2 : undefined,
     },
-    { label: 'Send a command…', key: 'c', disabledReason: '', dialog: 'command', rank: isRunning ? 5 : undefined },
+    {
+      label: 'Send a command…',
+      key: NODE_KEYS.command.key,
+      disabledReason: '',
+      dialog: 'command',
+      rank: isRunning ? 5 : undefined,
+    },
     ...(hasDiskLatency ? [flushCommand(node, downReason)] : []),
     node.up
       ? {
           label: 'Crash',
-          key: 'x',
+          key: NODE_KEYS.crash.key,
           disabledReason: '',
           note: node.writes ? 'loses the unflushed writes' : '',
           action: { do: 'crash', node: id },
           rank: 3,
         }
-      : { label: 'Restart', key: 'x', disabledReason: '', action: { do: 'restart', node: id }, rank: 3 },
+      : {
+          label: 'Restart',
+          key: NODE_KEYS.crash.key,
+          disabledReason: '',
+          action: { do: 'restart', node: id },
+          rank: 3,
+        },
     node.paused
-      ? { label: 'Resume', key: 'p', disabledReason: '', action: { do: 'resume', node: id }, rank: 1 }
-      : { label: 'Pause', key: 'p', disabledReason: downReason, action: { do: 'pause', node: id } },
-    { ...isolationCommand(state, id, true), key: 'i', rank: 4 },
+      ? { label: 'Resume', key: NODE_KEYS.pause.key, disabledReason: '', action: { do: 'resume', node: id }, rank: 1 }
+      : { label: 'Pause', key: NODE_KEYS.pause.key, disabledReason: downReason, action: { do: 'pause', node: id } },
+    { ...isolationCommand(state, id, true), key: NODE_KEYS.isolate.key, rank: 4 },
     transferCommand(state, id, downReason),
     {
       label: 'Step down',
-      key: 'd',
+      key: NODE_KEYS.stepDown.key,
       disabledReason: downReason || (node.role === FOLLOWER ? 'this node is already a follower' : ''),
       action: { do: 'stepdown', node: id },
     },
     {
       label: 'Take a snapshot',
-      key: 'k',
+      key: NODE_KEYS.snapshot.key,
       disabledReason: downReason || explainNoSnapshot(node),
       action: { do: 'compact', node: id },
     },
@@ -150,7 +163,7 @@ function transferCommand(state, id, downReason) {
   const noTargetReason = targets.length ? '' : 'there are no other voters'
   return {
     label: 'Transfer leadership to',
-    key: 'o',
+    key: NODE_KEYS.transfer.key,
     disabledReason: downReason || (node.role === LEADER ? noTargetReason : 'only a leader can transfer leadership'),
     submenu: targets.map(to => ({
       label: nodeName(to),
@@ -171,7 +184,7 @@ function explainNoSnapshot({ applied, log: { snapshotIndex, lastIndex } }) {
 /** @param {NodeState} node @param {string} downReason @returns {MenuCommand} */
 const flushCommand = ({ id, writes }, downReason) => ({
   label: 'Flush to disk',
-  key: 'f',
+  key: NODE_KEYS.flush.key,
   disabledReason: downReason || (writes ? '' : 'all writes are already on disk'),
   note: writes > 1 ? `the first of ${writes} pending writes` : '',
   action: { do: 'flush', node: id },
@@ -265,13 +278,13 @@ function advancedCommands(state, id, downReason) {
     removeNodeCommand(state, id),
     {
       label: 'Override settings…',
-      key: 's',
+      key: NODE_KEYS.override.key,
       disabledReason: '',
       note: formatOverrides(node.own),
       dialog: 'node-config',
       separatorBefore: true,
     },
-    { label: 'Edit state…', key: 'e', disabledReason: '', dialog: 'edit-state' },
+    { label: 'Edit state…', key: NODE_KEYS.edit.key, disabledReason: '', dialog: 'edit-state' },
     { label: 'Force a new configuration…', key: '', disabledReason: '', dialog: 'force-configuration' },
   ]
 }
@@ -310,18 +323,36 @@ export function messageCommands(waiting, all) {
   const { whyNot } = waiting
   /** @type {MenuCommand[]} */
   const commands = [
-    { label: 'Deliver', key: 'd', disabledReason: whyNot.deliver, action: { do: 'deliver', message }, rank: 1 },
+    {
+      label: 'Deliver',
+      key: MESSAGE_KEYS.deliver.key,
+      disabledReason: whyNot.deliver,
+      action: { do: 'deliver', message },
+      rank: 1,
+    },
     waiting.hold === HELD
-      ? { label: 'Release', key: 'l', disabledReason: '', action: { do: 'release', message }, rank: 2 }
+      ? {
+          label: 'Release',
+          key: MESSAGE_KEYS.delay.key,
+          disabledReason: '',
+          action: { do: 'release', message },
+          rank: 2,
+        }
       : {
           label: 'Delay',
-          key: 'l',
+          key: MESSAGE_KEYS.delay.key,
           disabledReason: whyNot.delay,
           note: 'holds the message until you release it',
           action: { do: 'delay', message },
           rank: 2,
         },
-    { label: 'Drop', key: 'x', disabledReason: whyNot.drop, action: { do: 'drop', message }, rank: 3 },
+    {
+      label: 'Drop',
+      key: MESSAGE_KEYS.drop.key,
+      disabledReason: whyNot.drop,
+      action: { do: 'drop', message },
+      rank: 3,
+    },
     { label: 'Delay for a fixed time…', key: '', disabledReason: whyNot.delay, dialog: 'delay' },
   ]
   const next = all.find(
@@ -330,13 +361,18 @@ export function messageCommands(waiting, all) {
   if (next)
     commands.push({
       label: 'Move behind next message',
-      key: 'Alt ↓',
+      key: MESSAGE_KEYS.reorder.key,
       disabledReason: whyNot.reorder,
       action: { do: 'reorder', message, after: next.m.id },
     })
   commands.push(
-    { label: 'Duplicate', key: 'u', disabledReason: whyNot.duplicate, action: { do: 'duplicate', message } },
-    { label: 'Inspect', key: 'i', disabledReason: '', opens: 'inspect', separatorBefore: true },
+    {
+      label: 'Duplicate',
+      key: MESSAGE_KEYS.duplicate.key,
+      disabledReason: whyNot.duplicate,
+      action: { do: 'duplicate', message },
+    },
+    { label: 'Inspect', key: MESSAGE_KEYS.inspect.key, disabledReason: '', opens: 'inspect', separatorBefore: true },
   )
   return commands
 }
@@ -356,7 +392,7 @@ export function clientCommands(state, requests) {
       }))
     : ['Retry', 'Abandon'].map(label => ({ label, key: '', disabledReason: 'no request sent yet' }))
   return [
-    { label: 'Send a command…', key: 'c', disabledReason: '', dialog: 'command', rank: 1 },
+    { label: 'Send a command…', key: CLIENT_KEYS.command.key, disabledReason: '', dialog: 'command', rank: 1 },
     ...lastRequestCommands,
     { label: 'Inspect', key: '', disabledReason: '', opens: 'inspect', separatorBefore: true },
   ]
@@ -378,10 +414,10 @@ export function requestCommands(state, { serial, node: lastTarget, ended }) {
     action: { do: 'retry', node: id, ...requestId },
   }))
   return [
-    { label: 'Retry', key: 'r', disabledReason: '', submenu: retries, rank: 2 },
+    { label: 'Retry', key: CLIENT_KEYS.retry.key, disabledReason: '', submenu: retries, rank: 2 },
     {
       label: 'Abandon',
-      key: 'x',
+      key: CLIENT_KEYS.abandon.key,
       disabledReason: ended ? 'this request is not awaiting a response' : '',
       action: { do: 'forget', ...requestId },
     },
@@ -450,7 +486,7 @@ function explainFixedMembership(state, id, lastVoterReason) {
 function removeNodeCommand(state, id) {
   return {
     label: 'Remove from the cluster',
-    key: 'r',
+    key: NODE_KEYS.remove.key,
     disabledReason: explainFixedMembership(state, id, 'the last node cannot be removed'),
     action: askLeader(state, `leave ${nodeName(id)}`),
   }

@@ -5,6 +5,7 @@ import { activateCommand, getSubject, openCommandMenu } from './context-menus.js
 import { icon } from './icons.js'
 import { chooseButtons, getDisabledReason } from '../app/command-availability.js'
 import { findCommandByKey } from '../app/menu-commands.js'
+import { MENU_KEY } from '../model/action-keys.js'
 import { toSentence } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
@@ -83,7 +84,7 @@ export function runShortcut(app, selection, key, opener, run) {
   const getCommands = () => getSubject(app, selection)?.commands ?? []
   const getCommand = () => findCommandByKey(getCommands(), key)
   if (getCommand()) activateCommand(app, getCommand, target, opener, run)
-  else if (key === 'm')
+  else if (key.toLowerCase() === MENU_KEY.key)
     openCommandMenu(app, opener, title, target, () => getCommands().filter(({ opens }) => !opens), run)
   else return false
   return true

@@ -9,6 +9,7 @@
  *   ID.
  */
 
+import { MESSAGE_KEYS } from '../model/action-keys.js'
 import { HELD } from '../model/types.js'
 import { emit, html } from './elements.js'
 
@@ -45,10 +46,10 @@ function deliverOrOpenMenu(button, pending) {
 
 /** @type {Record<string, (pending: PendingMessage) => {do: string, message: number} | null>} */
 const SHORTCUT_ACTIONS = {
-  d: pending => ({ do: 'deliver', message: pending.m.id }),
-  l: pending => ({ do: pending.hold === HELD ? 'release' : 'delay', message: pending.m.id }),
-  x: pending => ({ do: 'drop', message: pending.m.id }),
-  u: pending => ({ do: 'duplicate', message: pending.m.id }),
+  [MESSAGE_KEYS.deliver.key]: pending => ({ do: 'deliver', message: pending.m.id }),
+  [MESSAGE_KEYS.delay.key]: pending => ({ do: pending.hold === HELD ? 'release' : 'delay', message: pending.m.id }),
+  [MESSAGE_KEYS.drop.key]: pending => ({ do: 'drop', message: pending.m.id }),
+  [MESSAGE_KEYS.duplicate.key]: pending => ({ do: 'duplicate', message: pending.m.id }),
 }
 
 /** @param {HTMLElement} root @param {Handles} handles */
@@ -114,7 +115,7 @@ function handleKeyDown(e, handles) {
     if (!pending || !next) return
     emit(button, 'rp-action', { action: { do: 'reorder', message: pending.m.id, after: selectionOf(next).id } })
   } else if (e.key === 'ContextMenu' || (e.key === 'F10' && e.shiftKey)) openMenu(button)
-  else if (pending && letter === 'i') emit(button, 'rp-select', selectionOf(button))
+  else if (pending && letter === MESSAGE_KEYS.inspect.key) emit(button, 'rp-select', selectionOf(button))
   else if (pending && SHORTCUT_ACTIONS[letter]) emit(button, 'rp-action', { action: SHORTCUT_ACTIONS[letter](pending) })
   else return
   e.preventDefault()

@@ -7,9 +7,14 @@ import { openDialog } from '../lazy.js'
 import { renderTabList } from '../tab-list.js'
 import { fullLegend } from '../legend-list.js'
 import { listShortcuts } from '../../app/keys.js'
+import { CLIENT_KEYS, MENU_KEY, MESSAGE_KEYS, NODE_KEYS } from '../../model/action-keys.js'
+import { capitalize } from '../../model/format.js'
 import { GLOSSARY } from '../../model/glossary.js'
 
 const TABS = { legend: 'Legend', shortcuts: 'Shortcuts', glossary: 'Glossary' }
+
+/** @param {Record<string, {key: string, description: string}>} table @returns {[string, string][]} */
+const listKeys = table => Object.values(table).map(({ key, description }) => [capitalize(key), description])
 
 /**
  * The keys that work while an element has the focus. app/keys.js defines the global shortcuts.
@@ -17,56 +22,27 @@ const TABS = { legend: 'Legend', shortcuts: 'Shortcuts', glossary: 'Glossary' }
  */
 const FOCUS_SHORTCUTS = [
   {
+    title: 'In the sequence diagram',
+    keys: [
+      ['← →', 'previous or next node'],
+      ['↑ ↓', 'previous or next pending message'],
+      ['+ -', 'zoom in or out'],
+    ],
+  },
+  {
     title: 'In the cluster view',
     keys: [
       ['← →', 'previous or next node'],
       ['Shift ← →', 'previous or next message'],
-      ['Enter', 'inspect the node, or deliver the message'],
     ],
   },
-  {
-    title: 'On a node',
-    keys: [
-      ['Enter', 'show its actions'],
-      ['T', 'time out'],
-      ['N', 'start an election now'],
-      ['H', 'send heartbeat'],
-      ['C', 'send a command'],
-      ['F', 'flush to disk'],
-      ['X', 'crash or restart'],
-      ['P', 'pause or resume'],
-      ['I', 'isolate or reconnect'],
-      ['M', 'list all commands'],
-      ['O', 'transfer leadership'],
-      ['D', 'step down'],
-      ['K', 'take a snapshot'],
-      ['R', 'remove from the cluster'],
-      ['S', 'override settings'],
-      ['E', 'edit state'],
-    ],
-  },
-  {
-    title: 'On a client',
-    keys: [
-      ['Enter', 'show its actions'],
-      ['C', 'send a command'],
-      ['R', 'retry the last request'],
-      ['X', 'abandon the last request'],
-    ],
-  },
+  { title: 'On a node', keys: [['Enter', 'show its actions'], ...listKeys({ ...NODE_KEYS, MENU_KEY })] },
+  { title: 'On a client', keys: [['Enter', 'show its actions'], ...listKeys({ ...CLIENT_KEYS, MENU_KEY })] },
   {
     title: 'On a pending message',
-    keys: [
-      ['Enter', 'deliver'],
-      ['D', 'deliver'],
-      ['L', 'delay or release'],
-      ['X', 'drop'],
-      ['U', 'duplicate'],
-      ['Alt ↓', 'move behind the next message'],
-      ['I', 'inspect'],
-      ['Tab', 'go to its actions'],
-    ],
+    keys: [['Enter', 'deliver'], ...listKeys(MESSAGE_KEYS), ['Tab', 'go to its actions']],
   },
+  { title: 'At a question', keys: [['A B C', 'pick a choice']] },
 ]
 
 /** The dialog's optional argument `tab` selects the first tab to show. */
