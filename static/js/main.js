@@ -1,6 +1,7 @@
 // The entry point of the main page. It creates the store and the app, registers the components, and routes the URL.
 
 import { App } from './app/app.js'
+import { moveFocusTo, watchFocus } from './app/focus.js'
 import { listShortcuts, listenForKeys } from './app/keys.js'
 import { loadPrefs } from './app/prefs.js'
 import { setPresenting } from './app/presentation.js'
@@ -70,14 +71,14 @@ const app = new App(store)
 loadPrefs(store)
 watchBreakpoint(store)
 watchViolations(app)
+watchFocus(/** @type {HTMLElement} */ (document.querySelector('rp-screen')))
 listenForKeys(app, () => listShortcuts(app, openDialog))
 addEventListener('hashchange', applyRoute)
 addEventListener('online', () => app.reconnect())
 document.querySelector('.skip-link')?.addEventListener('click', event => {
   event.preventDefault()
   const main = document.querySelector('main')
-  main?.setAttribute('tabindex', '-1')
-  main?.focus()
+  if (main) moveFocusTo(main)
 })
 applyRoute()
 setApp(app)
@@ -87,6 +88,7 @@ void watchLocalScenarios(app)
 function applyRoute() {
   const route = parseRoute(location.hash)
   const viewMode = parseViewMode(location.hash)
+  scrollTo(0, 0) // In a short window, the whole page scrolls.
   if (viewMode) store.set({ viewMode })
   if (route.page !== 'session') setPresenting(app, false)
   if (route.page === 'home' || route.page === 'learn' || route.page === 'write' || route.page === 'class') {

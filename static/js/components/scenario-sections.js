@@ -82,7 +82,7 @@ export function renderSectionDetails({ store }, { section, number, expectations 
     Boolean(section.tests?.length || section.uses?.length || expectations.length) &&
     h(
       'details',
-      { class: 'section-details small', key: number },
+      { class: 'section-details small', key: number, 'aria-live': 'off' },
       h('summary', null, 'What this section checks'),
       h('ul', { class: 'expectations' }, expectations.map(renderExpectation)),
       renderFeatureList('Demonstrated', section.tests, scenario),

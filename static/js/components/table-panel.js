@@ -124,7 +124,7 @@ class TablePanel extends Component {
       renderTableLegend(table),
       h(
         'div',
-        { class: 'table-scroll', tabindex: '0', role: 'region', 'aria-label': 'Trace table' },
+        { class: 'table-scroll', tabindex: '0', role: 'group', 'aria-label': 'Trace table' },
         this.#renderTable(table, table.nodes, cursor),
       ),
       table.rows.length > MAX_ROWS &&

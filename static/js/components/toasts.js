@@ -11,6 +11,7 @@ class Toasts extends Component {
 
   connectedCallback() {
     this.setAttribute('role', 'alert')
+    this.setAttribute('aria-atomic', 'false') // Otherwise each new toast repeats the earlier ones.
     super.connectedCallback()
   }
 

@@ -36,6 +36,9 @@ export function patch(parent, children) {
     else if (newKeys.has(key)) keyed.set(key, node)
     else node.remove()
   }
+  // Removing the surplus nodes first keeps the nodes after them in place. A node that is moved loses the focus.
+  const unkeyedCount = newChildren.filter(child => typeof child !== 'object' || child.key === undefined).length
+  for (const node of unkeyed.splice(unkeyedCount)) node.parentNode?.removeChild(node)
   let next = 0
   /** @type {ChildNode|null} */
   let insertionPoint = parent.firstChild
@@ -55,7 +58,6 @@ export function patch(parent, children) {
     }
     if (old && old !== node) old.parentNode?.removeChild(old)
   }
-  for (const node of unkeyed.slice(next)) node.parentNode?.removeChild(node)
 }
 
 /** @param {Child[]} children @param {(VNode|string)[]} out @returns {(VNode|string)[]} */

@@ -15,30 +15,31 @@ export class Announcer {
   #list = html('ol', { 'aria-label': 'Recent events', tabindex: -1 })
   #live = html('div', { 'aria-live': 'polite' })
   #timer = 0
-  /** @type {{journal: Journal, cursor: number} | null} */
+  /** @type {{journal: Journal, cursor: number, isSilent: boolean} | null} */
   #announced = null
 
   root = html('div', { class: 'diagram-announcer' }, this.#list, this.#live)
 
-  /** @param {Journal} journal @param {number} cursor */
-  update(journal, cursor) {
-    if (this.#announced?.journal === journal && this.#announced.cursor === cursor) return
-    const isFirstUpdate = !this.#announced
-    this.#announced = { journal, cursor }
+  /** @param {Journal} journal @param {number} cursor @param {boolean} isSilent  Whether to update only the list. */
+  update(journal, cursor, isSilent) {
+    const last = this.#announced
+    if (last?.journal === journal && last.cursor === cursor && last.isSilent === isSilent) return
+    const isFirstUpdate = !last
+    this.#announced = { journal, cursor, isSilent }
     clearTimeout(this.#timer)
     this.#timer = window.setTimeout(
-      () => this.#announce(journal, cursor, isFirstUpdate),
+      () => this.#announce(journal, cursor, isFirstUpdate || isSilent),
       isFirstUpdate ? 0 : DEBOUNCE_MS,
     )
   }
 
-  /** @param {Journal} journal @param {number} cursor @param {boolean} isFirstUpdate */
-  #announce(journal, cursor, isFirstUpdate) {
+  /** @param {Journal} journal @param {number} cursor @param {boolean} isSilent */
+  #announce(journal, cursor, isSilent) {
     const events = journal.events(Math.max(0, cursor - MAX_LISTED_EVENTS), Math.min(cursor, journal.length))
     const listed = events.filter(e => e.k !== 'send')
     this.#list.replaceChildren(...listed.map(e => html('li', { value: e.n }, eventSentence(e, journal))))
     const caption = captionAt(journal, cursor)
-    const announcement = caption && !isFirstUpdate && `Event ${caption.seq}. ${caption.text}`
+    const announcement = caption && !isSilent && `Event ${caption.seq}. ${caption.text}`
     // The editor creates a new journal after each pause in typing, so skip announcements that have not changed.
     if (announcement && announcement !== this.#live.textContent) this.#live.textContent = announcement
   }

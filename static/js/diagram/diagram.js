@@ -16,6 +16,7 @@
  *   menus.
  * @property {boolean} [live]  Whether the cursor follows the end of the run.
  * @property {boolean} [hidesSections]  Whether to omit the section headings. It must not change for a journal.
+ * @property {boolean} [isSilent]  Whether the screen announces events to screen readers, so that the diagram must not.
  * @property {boolean} [playing]  Whether playback is running.
  * @property {{invariant: string, event: number}[]} [violations]
  * @property {{lemma: string, event: number}[]} [warnings]
@@ -271,7 +272,7 @@ export class Diagram extends HTMLElement {
       readOnly,
       suspended: this.#autoScroller.suspended,
     })
-    this.#announcer.update(journal, cursor)
+    this.#announcer.update(journal, cursor, Boolean(model.isSilent || model.playing))
     if (shouldScroll) viewport.scrollTo(viewport.top)
   }
 

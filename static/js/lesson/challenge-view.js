@@ -81,7 +81,7 @@ export function renderLimits(app, status) {
   const moves = solvedAt ? countSolutionMoves(status) : status.actionCount
   return h(
     'section',
-    { class: 'challenge-limits', key: 'limits', 'aria-label': 'Limits' },
+    { class: 'challenge-limits', key: 'limits', 'aria-label': 'Limits', 'aria-live': 'off' },
     h(
       'p',
       null,

@@ -48,11 +48,6 @@ export function renderStepText(app, context) {
           ]
   return [
     h(
-      'p',
-      { class: 'visually-hidden', key: 'announcement', role: 'status' },
-      `Step ${index + 1} of ${plan.steps.length}: ${title}`,
-    ),
-    h(
       'div',
       { class: `player-text ${kind}-step`, key: `step ${index}`, role: 'group', 'aria-label': 'Text' },
       h('p', { class: 'player-eyebrow' }, eyebrow),

@@ -92,8 +92,14 @@ class Player extends Component {
         if (info.attempt?.solved) this.#knownSolutions.add(info.id)
       this.#controller.resume()
     }
+    const focused = document.activeElement
+    const previousText = this.querySelector('.player-text')
     super.refresh()
     if (!this.#controller.plan) return
+    if (previousText?.isConnected === false) scrollTo(0, 0) // In a short window, a new step starts above the button.
+    // The choices disappear when the answer is checked, and the next press of Enter should continue.
+    if (focused?.matches('[name="answer"]') && !focused.isConnected)
+      /** @type {HTMLElement|null} */ (this.querySelector('.player-actions .primary'))?.focus()
     this.#reportSolution()
     if (!this.state.playing && this.state.sessionScreen === 'player') this.#controller.save()
     const content = this.querySelector('.player-column')?.textContent ?? ''
@@ -189,6 +195,7 @@ class Player extends Component {
           'form',
           {
             class: 'player-column',
+            'aria-live': 'polite', // The focus stays on the primary button, so each new step is read aloud.
             onsubmit: (/** @type {SubmitEvent} */ event) => {
               event.preventDefault()
               if (primary.run) primary.run()
@@ -199,7 +206,7 @@ class Player extends Component {
             : renderStepText(this.app, { scenario, plan, index, question }),
           h(
             'div',
-            { class: 'player-actions', key: 'actions' },
+            { class: 'player-actions', key: 'actions', 'aria-live': 'off' },
             renderControl(secondary, 'btn large ghost muted'),
             this.state.breakpoint === 'phone' && this.#renderTools(plan, scenario, 'btn large'),
             h(
@@ -359,6 +366,7 @@ class Player extends Component {
       journal,
       name: '',
       filter: undefined,
+      isSilent: true,
       hidesSections: !isReference(scenario),
     }
     if (conceals || breakpoint === 'phone') model.hasCaption = false

@@ -96,7 +96,7 @@ class Playground extends Component {
     const { app } = this
     const { branch } = app.store
     if (!branch) return []
-    const { cursor, comparedBranch, breakpoint, hints } = this.state
+    const { cursor, comparedBranch, breakpoint, hints, playing } = this.state
     const model = buildViewModel(app, branch, cursor, true)
     const panel = renderPanel(app)
     const hasTabs = breakpoint !== 'wide' && !comparedBranch
@@ -133,7 +133,11 @@ class Playground extends Component {
                 h(
                   'div',
                   { class: hints ? 'caption-bar with-hints' : 'caption-bar', key: 'caption' },
-                  h('rp-caption', { class: 'caption' }),
+                  // The diagram announces events itself.
+                  h('rp-caption', {
+                    class: 'caption',
+                    'aria-live': this.#tab === 'diagram' || playing ? 'off' : 'polite',
+                  }),
                   h('rp-hint', { class: isEmpty ? 'hint-line stalls-only' : 'hint-line', role: 'status' }),
                 ),
               ],

@@ -36,7 +36,7 @@ class Presentation extends Component {
     const { cursor, playing, scenario, pickedAnswer } = this.state
     const view = getPresentedView(store)
     const showsQuestion = !playing && findQuestionAtCursor(store) !== null
-    const model = buildViewModel(this.app, branch, cursor, true)
+    const model = { ...buildViewModel(this.app, branch, cursor, true), isSilent: true }
     if (showsQuestion) {
       model.hasCaption = false
       if (pickedAnswer && 'node' in pickedAnswer) model.selection = { kind: 'node', id: pickedAnswer.node }
@@ -54,7 +54,7 @@ class Presentation extends Component {
       ),
       h(
         'footer',
-        { class: 'presentation-footer', 'aria-live': 'polite' },
+        { class: 'presentation-footer', 'aria-live': 'polite', 'aria-busy': String(playing) },
         scenario && h('rp-question', { key: 'question' }),
         !showsQuestion &&
           h(
