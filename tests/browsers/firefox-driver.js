@@ -97,6 +97,7 @@ class Page extends Locator {
   constructor(tab, context, frame = tab) {
     super(tab, frame, [])
     this.context = () => context
+    this.mouse = tab.mouse
     this.keyboard = {
       press: (/** @type {string} */ keys) => press(tab.keyboard, keys),
       type: (/** @type {string} */ text) => tab.keyboard.type(text),
@@ -106,6 +107,23 @@ class Page extends Locator {
   /** @param {string} address */
   async goto(address) {
     await this.tab.goto(address)
+  }
+
+  async reload() {
+    await this.tab.reload()
+  }
+
+  async goBack() {
+    await this.tab.evaluate(() => history.back())
+  }
+
+  title() {
+    return this.frame.title()
+  }
+
+  /** @param {() => unknown} condition  runs in the page */
+  async waitForFunction(condition) {
+    await poll(() => this.frame.evaluate(condition), Boolean, condition)
   }
 
   url() {
@@ -146,9 +164,9 @@ class Page extends Locator {
     return this.frame.evaluate(run, arg)
   }
 
-  /** @override @param {string} css */
-  locator(css) {
-    const locator = super.locator(css)
+  /** @override @param {string} css @param {{hasText?: string|RegExp}} [options] */
+  locator(css, options) {
+    const locator = super.locator(css, options)
     /** Supports contentFrame, which wraps an iframe in a Page. */
     const elementHandle = async () => {
       const element = await locator.handle()
@@ -169,6 +187,6 @@ async function press(keyboard, keys) {
   const modifiers = /** @type {import('puppeteer-core').KeyInput[]} */ (keys.split('+'))
   const last = modifiers.pop() ?? assert.fail('no key')
   for (const key of modifiers) await keyboard.down(key)
-  await keyboard.press(last)
+  await keyboard.press(last === 'Space' ? ' ' : last)
   for (const key of modifiers) await keyboard.up(key)
 }

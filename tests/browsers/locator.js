@@ -8,7 +8,7 @@
 /** @typedef {{source: string, flags: string} | {text: string, exact: boolean}} Pattern */
 /**
  * One step of a locator chain. Each step searches within or filters the results of the previous one.
- * @typedef {{css: string} | {role: string, name?: Pattern} | {text: Pattern} | {label: Pattern} | {either: Step[][]} | {first: true}} Step
+ * @typedef {{css: string} | {role: string, name?: Pattern} | {text: Pattern} | {label: Pattern} | {either: Step[][]} | {first: true} | {has: Step[]} | {hasText: Pattern}} Step
  */
 
 /** The timeout for all waits, in milliseconds. It matches the timeout for Chromium. */
@@ -21,10 +21,11 @@ const toPattern = (text, exact = false) =>
 /**
  * Calls `read` every 20 ms until `isDone` accepts its result, and returns that result. On timeout, it throws an
  * error that includes `description`.
- * @template T @param {() => Promise<T>} read @param {(seen: T) => boolean} isDone @param {unknown} description @returns {Promise<T>}
+ * @template T @param {() => Promise<T>} read @param {(seen: T) => boolean} isDone @param {unknown} description
+ * @param {number} [timeout]  in milliseconds @returns {Promise<T>}
  */
-export async function poll(read, isDone, description) {
-  for (const deadline = Date.now() + TIMEOUT_MS; ;) {
+export async function poll(read, isDone, description, timeout = TIMEOUT_MS) {
+  for (const deadline = Date.now() + timeout; ;) {
     const seen = await read()
     if (isDone(seen)) return seen
     if (Date.now() > deadline) throw new Error(`timed out waiting for ${description}`)
@@ -63,9 +64,15 @@ export class Locator {
     return new Locator(this.tab, this.frame, [...this.steps, step])
   }
 
-  /** @param {string} css */
-  locator(css) {
-    return this.#withStep({ css })
+  /** @param {string} css @param {{hasText?: TextMatch}} [options] */
+  locator(css, options = {}) {
+    return this.#withStep({ css }).filter(options)
+  }
+
+  /** @param {{has?: Locator, hasText?: TextMatch}} options @returns {Locator} */
+  filter({ has, hasText }) {
+    const locator = has ? this.#withStep({ has: has.steps }) : this
+    return hasText ? locator.#withStep({ hasText: toPattern(hasText) }) : locator
   }
 
   /** @param {string} role @param {{name?: TextMatch, exact?: boolean}} [about] */
@@ -73,14 +80,14 @@ export class Locator {
     return this.#withStep({ role, name: name === undefined ? undefined : toPattern(name, exact) })
   }
 
-  /** @param {TextMatch} text */
-  getByText(text) {
-    return this.#withStep({ text: toPattern(text) })
+  /** @param {TextMatch} text @param {{exact?: boolean}} [options] */
+  getByText(text, { exact } = {}) {
+    return this.#withStep({ text: toPattern(text, exact) })
   }
 
-  /** @param {TextMatch} text */
-  getByLabel(text) {
-    return this.#withStep({ label: toPattern(text) })
+  /** @param {TextMatch} text @param {{exact?: boolean}} [options] */
+  getByLabel(text, { exact } = {}) {
+    return this.#withStep({ label: toPattern(text, exact) })
   }
 
   /** @param {Locator} other */
@@ -112,14 +119,21 @@ export class Locator {
     return this.evaluateAll(all => all.length)
   }
 
+  isVisible() {
+    return this.evaluateAll(all => all.some(element => element.checkVisibility({ visibilityProperty: true })))
+  }
+
   /**
-   * Waits until a matching element is visible or, if `state` is 'detached', until none is.
-   * @param {{state?: 'visible' | 'detached'}} [until]
+   * Waits until a matching element is visible or, for any other `state`, until none is.
+   * @param {{state?: 'visible' | 'hidden' | 'detached', timeout?: number}} [until]
    */
-  async waitFor({ state = 'visible' } = {}) {
-    const seen = () =>
-      this.evaluateAll(all => all.some(element => element.checkVisibility({ visibilityProperty: true })))
-    await poll(seen, visible => visible === (state === 'visible'), `${this} to be ${state}`)
+  async waitFor({ state = 'visible', timeout } = {}) {
+    await poll(
+      () => this.isVisible(),
+      visible => visible === (state === 'visible'),
+      `${this} to be ${state}`,
+      timeout,
+    )
   }
 
   /** Waits until exactly one matching element is visible and enabled, and returns its handle. */
@@ -157,6 +171,31 @@ export class Locator {
     return this.evaluate((/** @type {HTMLElement} */ element) => element.innerText)
   }
 
+  /** @returns {Promise<string>} */
+  textContent() {
+    return this.evaluate((/** @type {HTMLElement} */ element) => element.textContent)
+  }
+
+  /** @param {string} name @returns {Promise<string|null>} */
+  async getAttribute(name) {
+    return (await this.handle()).evaluate((element, attribute) => element.getAttribute(attribute), name)
+  }
+
+  async focus() {
+    await this.tab.bringToFront()
+    await (await this.handle()).focus()
+  }
+
+  async hover() {
+    await this.tab.bringToFront()
+    await (await this.handle()).hover()
+  }
+
+  /** @param {boolean} checked */
+  async setChecked(checked) {
+    if ((await this.evaluate((/** @type {HTMLInputElement} */ box) => box.checked)) !== checked) await this.click()
+  }
+
   /**
    * Clicks the element once it has stopped moving, because Puppeteer clicks at fixed coordinates.
    * @param {{button?: 'left' | 'right'}} [options]
@@ -173,13 +212,12 @@ export class Locator {
   }
 
   uncheck() {
-    return this.click()
+    return this.setChecked(false)
   }
 
   /** @param {import('puppeteer-core').KeyInput} key */
   async press(key) {
-    await this.tab.bringToFront()
-    await (await this.handle()).focus()
+    await this.focus()
     await this.tab.keyboard.press(key)
   }
 
@@ -192,9 +230,16 @@ export class Locator {
     }, value)
   }
 
-  /** @param {string} value */
-  selectOption(value) {
-    return this.fill(value)
+  /** @param {string | {label: string}} option */
+  async selectOption(option) {
+    if (typeof option === 'string') return this.fill(option)
+    const select = /** @type {import('puppeteer-core').ElementHandle<HTMLSelectElement>} */ (await this.handle())
+    return this.fill(
+      await select.evaluate(
+        ({ options }, label) => [...options].find(each => each.label === label)?.value ?? '',
+        option.label,
+      ),
+    )
   }
 
   toString() {
@@ -210,6 +255,7 @@ export class Locator {
 function findElements(steps) {
   /** @type {Record<string, string>} */
   const IMPLICIT_ROLES = {
+    article: 'article',
     button: 'button, summary',
     checkbox: '[type=checkbox]',
     dialog: 'dialog[open]',
@@ -217,8 +263,12 @@ function findElements(steps) {
     img: 'img',
     link: 'a[href]',
     listitem: 'li',
+    main: 'main',
+    radio: '[type=radio]',
     region: 'section[aria-label], section[aria-labelledby]',
+    searchbox: '[type=search]',
     slider: '[type=range]',
+    spinbutton: '[type=number]',
   }
   /** @param {string} text */
   const trim = text => text.replace(/\s+/g, ' ').trim()
@@ -252,6 +302,8 @@ function findElements(steps) {
     if ('either' in step) return step.either.flatMap(steps => steps.reduce(next, found))
     return found.flatMap(from => {
       if ('css' in step) return all(from, step.css)
+      if ('has' in step) return step.has.reduce(next, [from]).length > 0 ? [from] : []
+      if ('hasText' in step) return matches(trim(from.textContent ?? ''), step.hasText) ? [from] : []
       if ('label' in step)
         return all(from, 'input, select, textarea').filter(element => matches(nameOf(element), step.label))
       if ('text' in step) {

@@ -61,6 +61,29 @@ function findViolations(page, rules) {
 }
 
 /**
+ * Asserts that the page does not scroll sideways, and that every button is at least 44 px high and wide. The rule
+ * does not apply to links within text, or to the parts of a drawing, whose size depends on the run.
+ * @param {AppPage} app
+ * @param {string} view
+ */
+export async function assertFitsPhone({ page }, view) {
+  const problems = await page.evaluate(() => {
+    const controls = (document.querySelector('dialog:modal') ?? document).querySelectorAll(
+      'button, select, summary, a.btn, nav a, [role="option"], label:has([type="radio"])',
+    )
+    const exempt =
+      '.link, .glossary-link, .visually-hidden *, [data-node], [data-message], .cluster-pill, .diagram-fold, .diagram-later-events, [role="grid"] *'
+    const small = [...controls].flatMap(control => {
+      const { width, height } = control.getBoundingClientRect()
+      if (!control.checkVisibility() || control.matches(exempt) || Math.min(width, height) > 43.5) return []
+      return `${control.ariaLabel ?? control.textContent} (.${control.className}) is ${width.toFixed()}×${height.toFixed()}`
+    })
+    return document.documentElement.scrollWidth > innerWidth ? ['the page scrolls sideways', ...small] : small
+  })
+  assert.deepEqual(problems, [], `phone layout, ${view}`)
+}
+
+/**
  * Opens a dialog, checks it with axe, closes it, and waits for the focus to return to the page.
  * @param {AppPage} app
  * @param {string} name

@@ -62,7 +62,7 @@ chromiumTest('the palette starts the model checker on a goal', async openPage =>
   assert.equal(await app.page.locator('rp-search select').first().inputValue(), 'a leader is elected')
 })
 
-chromiumTest('one search finds rules and other settings, and a new run keeps the old one', async openPage => {
+crossBrowserTest('one search finds rules and other settings, and a new run keeps the old one', async openPage => {
   const app = await openPage()
   await app.elect(1)
   await app.button('Settings').click()

@@ -42,8 +42,11 @@ crossBrowserTest('a remote steps through a whole lesson in large type, with two 
   await page.keyboard.press('v')
   await app.nodeHeader(1).waitFor()
   await assertLargeType(app)
-  const controls = page.locator('rp-presentation button:visible:not([data-node], [data-message], .cluster-pill)')
-  assert.deepEqual(await controls.allInnerTexts(), ['Next\n→', 'Exit\nEsc'])
+  const controls = page.locator('rp-presentation button:not([data-node], [data-message], .cluster-pill)')
+  const labels = await controls.evaluateAll(all =>
+    all.flatMap(button => (button instanceof HTMLElement && button.checkVisibility() ? button.innerText : [])),
+  )
+  assert.deepEqual(labels, ['Next\n→', 'Exit\nEsc'])
 
   await page.keyboard.press('v')
   await page.keyboard.press('v')

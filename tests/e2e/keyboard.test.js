@@ -1,0 +1,202 @@
+// Tests the main flows with the keyboard alone, including where the focus goes and what a screen reader announces.
+
+import assert from 'node:assert/strict'
+import { chromiumTest, crossBrowserTest } from './harness.js'
+
+/** @typedef {import('./app-page.js').AppPage} AppPage */
+/** @typedef {import('./app-page.js').Locator} Locator */
+
+/** @param {AppPage} app @param {Locator} target */
+const waitForFocus = (app, target) =>
+  app.eventually(async () => assert.ok(await app.isFocused(target), `${target} should have the focus`))
+
+/** Tabs to a control and presses Enter. @param {AppPage} app @param {Locator} target */
+async function activate(app, target) {
+  await app.tabTo(target)
+  await app.page.keyboard.press('Enter')
+}
+
+/** Presses a key until `target` has the focus. @param {AppPage} app @param {string} key @param {Locator} target */
+async function pressUntilFocused(app, key, target) {
+  await target.waitFor()
+  for (let presses = 0; !(await app.isFocused(target)); presses++) {
+    assert.ok(presses < 20, `${key} should reach ${target}`)
+    await app.page.keyboard.press(key)
+  }
+}
+
+/**
+ * Starts recording the text that is added to live regions.
+ * @param {AppPage} app
+ * @returns {Promise<() => Promise<string[]>>} A function that returns the announcements so far.
+ */
+async function recordAnnouncements({ page }) {
+  await page.evaluate(() => {
+    /** @type {string[]} */
+    const announcements = []
+    Object.assign(window, { announcements })
+    new MutationObserver(records => {
+      for (const { target, addedNodes, type } of records) {
+        const parent = target instanceof Element ? target : target.parentElement
+        const region = parent?.closest('[aria-live], [role="status"], [role="alert"]')
+        if (!region || region.getAttribute('aria-live') === 'off') continue
+        for (const node of type === 'childList' ? addedNodes : [target]) announcements.push(node.textContent ?? '')
+      }
+    }).observe(document.body, { subtree: true, childList: true, characterData: true })
+  })
+  return () => page.evaluate(() => /** @type {any} */ (window).announcements)
+}
+
+/** @param {AppPage} app @param {() => Promise<string[]>} announcements @param {RegExp} pattern */
+const waitForAnnouncement = (app, announcements, pattern) =>
+  app.eventually(async () => assert.match((await announcements()).join('\n'), pattern))
+
+crossBrowserTest('each new screen has its own title and takes the focus at its heading', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/#/`)
+  const { page } = app
+  /** @param {string} title */
+  const assertScreen = async title => {
+    await app.eventually(async () => assert.equal(await page.title(), `${title} · Raftplay`))
+    await page.waitForFunction(() => document.activeElement?.matches('main, main h1'))
+  }
+  await activate(app, page.getByRole('link', { name: /^Learn/ }))
+  await assertScreen('Learn')
+  await activate(app, page.getByRole('link', { name: 'Leader election' }).first())
+  await assertScreen('Leader election')
+  await app.waitForStep()
+  await pressUntilFocused(app, 'Shift+Tab', app.button('Open in playground'))
+  await page.keyboard.press('Enter')
+  await page.locator('rp-playground').waitFor()
+  await assertScreen('Leader election')
+  await page.keyboard.press('p')
+  await app.button('Exit').waitFor()
+  await assertScreen('Leader election')
+})
+
+crossBrowserTest('a lesson is read aloud and can be completed by keyboard', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/#/scenario/first-election`)
+  const { page } = app
+  await app.waitForStep()
+  const announcements = await recordAnnouncements(app)
+  await app.tabTo(app.primaryButton)
+  for (let label; (label = await app.primaryButton.textContent()) !== 'Next lesson'; await app.waitForStep()) {
+    if (label !== 'Check answer') await waitForFocus(app, app.primaryButton)
+    else if (await page.getByRole('radio').first().isVisible()) {
+      await pressUntilFocused(
+        app,
+        'Shift+Tab',
+        page.locator('.question:focus-within :focus, .question:not(:focus-within)'),
+      )
+      await page.keyboard.press('Space')
+    } else {
+      const asksForMessage = await page.getByText('Select a message').isVisible()
+      await activate(app, page.locator(asksForMessage ? '[data-pending-message]' : 'button[data-node="1"]').first())
+      await app.waitForText('Your answer:')
+      await pressUntilFocused(app, 'Shift+Tab', app.primaryButton)
+    }
+    await page.keyboard.press('Enter')
+    await page.keyboard.press('End')
+  }
+  const heard = await announcements()
+  assert.match(heard.join('\n'), /Two messages in flight.{40,}\?/, 'a step’s title, text and question should be read')
+  assert.equal(heard.filter(text => /Correct\.|Not quite\./.test(text)).length, 4, 'each verdict should be read once')
+  assert.deepEqual(
+    heard.filter(text => /^Event \d+\./.test(text)),
+    [],
+    'the diagram should not repeat the caption',
+  )
+})
+
+crossBrowserTest('a challenge can be solved by keyboard', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/#/scenario/elect-n2`)
+  const { keyboard } = app.page
+  await app.waitForStep()
+  const announcements = await recordAnnouncements(app)
+  await app.tabTo(app.nodeButton(1))
+  await keyboard.press('ArrowRight')
+  await keyboard.press('Enter')
+  await waitForFocus(app, app.button('Time out'))
+  await keyboard.press('Enter')
+  await waitForFocus(app, app.nodeButton(2))
+  for (const name of ['from N-2 to N-1', 'from N-1 to N-2']) {
+    await pressUntilFocused(app, 'Shift+ArrowRight', app.page.locator('rp-cluster').getByRole('button', { name }))
+    await keyboard.press('Enter')
+  }
+  await waitForAnnouncement(app, announcements, /Solved in 3 moves/)
+  await app.page.locator('rp-cluster:focus-within').waitFor()
+  await pressUntilFocused(app, 'Shift+Tab', app.button('Next challenge'))
+})
+
+crossBrowserTest('a message is delayed, released, duplicated and dropped by keyboard', async openPage => {
+  const app = await openPage()
+  const { keyboard } = app.page
+  await app.tabTo(app.nodeHeader(1))
+  const announcements = await recordAnnouncements(app)
+  await keyboard.press('t')
+  await waitForAnnouncement(app, announcements, /^Event \d+\. N-1/m)
+  await keyboard.press('ArrowDown')
+  await activate(app, app.button('Delay'))
+  const held = app.diagram.getByRole('button', { name: /^vote request from N-1 to N-2, (?!pending)/ })
+  await waitForFocus(app, held)
+  await keyboard.press('l')
+  const request = 'vote request from N-1 to N-2, pending'
+  await waitForFocus(app, app.messageHandle(request))
+  await keyboard.press('u')
+  await app.eventually(async () => assert.equal((await app.pendingMessages()).length, 3))
+  for (const left of [2, 1, 0]) {
+    await keyboard.press('x')
+    await app.eventually(async () => assert.equal((await app.pendingMessages()).length, left))
+  }
+  await app.page.locator('#diagram:focus-within').waitFor()
+
+  await pressUntilFocused(app, 'Tab', app.nodeHeader(1))
+  await keyboard.press('Enter')
+  await activate(app, app.button('Crash'))
+  await waitForFocus(app, app.button('Restart'))
+  await keyboard.press('Escape')
+  await waitForFocus(app, app.nodeHeader(1))
+})
+
+crossBrowserTest('a rule is turned off and the resulting violation is read by keyboard', async openPage => {
+  const app = await openPage()
+  const { page } = app
+  await activate(app, app.button('Settings'))
+  await waitForFocus(app, app.dialog.getByRole('searchbox'))
+  await page.keyboard.type('majority to win')
+  await app.tabTo(app.dialog.getByRole('switch', { name: 'Require a majority to win an election' }))
+  await page.keyboard.press('Space')
+  const before = page.url()
+  await activate(app, app.button(/^(Start a new run|New run)$/))
+  await app.eventually(async () => assert.notEqual(page.url(), before))
+  await app.dialog.waitFor({ state: 'detached' })
+  await page.locator('rp-playground:focus-within').waitFor()
+
+  await app.tabTo(app.nodeHeader(1))
+  for (const key of ['t', 'ArrowRight', 't']) await page.keyboard.press(key)
+  await app.waitForAlert('Election Safety')
+  await waitForFocus(app, app.nodeHeader(2))
+  await app.tabTo(page.getByRole('group', { name: 'Explanation' }))
+  await activate(app, app.button('Replay with the rule on'))
+  await app.button('All invariants hold').waitFor()
+  await page.locator('rp-playground:focus-within').waitFor()
+})
+
+chromiumTest('the focus stays nearby when a button removes itself', async openPage => {
+  const app = await openPage()
+  await app.elect(1)
+  for (const node of [2, 3]) await app.chooseNodeAction(node, 'Crash')
+  await app.button('Restart N-2').press('Enter')
+  await app.page.locator('.caption-bar:focus-within').waitFor()
+
+  await app.nodeHeader(2).press('h')
+  await app.button('Dismiss').press('Enter')
+  await waitForFocus(app, app.nodeHeader(2))
+})
+
+chromiumTest('the cluster view announces events when the diagram is hidden', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/#/playground?view=cluster`)
+  await app.tabTo(app.nodeButton(1))
+  const announcements = await recordAnnouncements(app)
+  await app.page.keyboard.press('t')
+  await waitForAnnouncement(app, announcements, /^N-1.* term 1/m)
+})
