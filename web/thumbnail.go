@@ -78,7 +78,7 @@ func newThumbnail(s *scenarios.Scenario, player *scenarios.Player) *thumbnail {
 	} else if s.Challenge != nil { // The card shows the position from which the reader starts.
 		first = last
 	}
-	election := findFirstElection(journal, last) // Before it, there is nothing to show.
+	election := findFirstElection(journal, last) // Earlier moments show only idle followers.
 	for _, q := range player.AskedQuestions() {
 		if s.Challenge == nil && q.Event < last && q.Event >= election { // A later moment could reveal the answer.
 			first, last = 1, q.Event

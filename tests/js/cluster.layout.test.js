@@ -57,7 +57,7 @@ function findMisleadingMessages(pills, ring) {
   /** @param {[number, number]} point @returns {number | undefined} the node or client on whose edge the point lies */
   const ownerOf = ([x, y]) =>
     [...ring.nodes, ...ring.clients].find(disc => Math.abs(Math.hypot(x - disc.x, y - disc.y) - disc.r) < 2.5)?.id
-  return pills.flatMap(({ flight, face, behind, ahead }) =>
+  return pills.flatMap(({ flight, label, behind, ahead }) =>
     flight.messages.flatMap(({ m }) => {
       /** @param {[number, number]} point @param {number} id */
       const isOnEdge = ([x, y], id) => {
@@ -67,7 +67,7 @@ function findMisleadingMessages(pills, ring) {
       const tips = ahead.map(curve => curve[2])
       const points = [...behind, ...ahead].flatMap(curve => sampleCurve(curve, 20))
       const problems = {
-        'has no name': !ring.compact && !messageLabels(m).some(({ word }) => word && face.word.startsWith(word)),
+        'has no name': !ring.compact && !messageLabels(m).some(({ word }) => word && label.word.startsWith(word)),
         'does not start at its sender': !behind.some(([start]) => isOnEdge(start, m.f)),
         [`points at ${tips.map(ownerOf)}`]: !tips.some(tip => isOnEdge(tip, m.o)),
         'crosses a node': ring.nodes.some(n => points.some(([x, y]) => Math.hypot(x - n.x, y - n.y) < 0.9 * ring.r)),
@@ -168,7 +168,7 @@ test('a broadcast gets one label per message if they fit, and otherwise one labe
     const { journal } = await playScenario(`title: An election\nnodes: ${nodes}\nsteps:\n  - timeout: N-1\n`)
     const scene = layoutCluster({ journal, cursor: journal.length }, layoutRing({ ...bounds, nodes }), measure)
     return placePills(scene, { now: 0, reducedMotion: false }).pills.map(
-      ({ face, ahead }) => `${face.word}: ${ahead.length}`,
+      ({ label, ahead }) => `${label.word}: ${ahead.length}`,
     )
   }
   assert.deepEqual(await labels(5, { width: 540, height: 556 }), Array(4).fill('RequestVote: 1'))

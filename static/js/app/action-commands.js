@@ -16,7 +16,7 @@ import { clientCommands, messageCommands, nodeCommands } from './menu-commands.j
 /** @typedef {import('./commands.js').OpenDialog} OpenDialog */
 /** @typedef {import('./menu-commands.js').MenuCommand} MenuCommand */
 
-/** Matches the label of a menu command that reads well with its target as the object, as in "Crash N-2". */
+/** Matches a menu label that is a verb, so that the name of the target can follow it, as in "Crash N-2". */
 const TRANSITIVE_LABEL = /^(\w+|Time out)(…?)$/
 
 /**

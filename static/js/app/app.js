@@ -96,7 +96,7 @@ export class App extends Viewer {
       const { session, key } = await api.createSession(request)
       if (location.hash !== originalHash) return true
       navigate({ page: 'session', session, key }, replace)
-      if (request.source) history.replaceState({ sessionScreen: 'player' }, '') // An author previews the reader's screen.
+      if (request.source) history.replaceState({ sessionScreen: 'player' }, '') // Preview a draft in the player.
       return true
     } catch (error) {
       this.showToast(api.errorMessage(error), 'warn')
@@ -105,8 +105,8 @@ export class App extends Viewer {
   }
 
   /**
-   * Opens a catalog scenario in the player. If the history entry has shown the scenario before, its session continues,
-   * unless the server has discarded it.
+   * Opens a catalog scenario in the player. If the browser's history entry records a session for the scenario, that
+   * session continues, unless the server has discarded it.
    * @param {string} name
    */
   openScenario(name) {

@@ -86,7 +86,8 @@ export function listCommands(app, openDialog, scenarios = [], query = '') {
 }
 
 /**
- * Reports whether the player must give way to the playground before a command runs. The player has no filter and no
+ * Reports whether the page must switch from the player to the playground before a command runs. The player has no
+ * filter and no
  * branches, and except in a challenge, it shows only the scripted run, one step at a time.
  * @param {App} app
  * @param {Command} command
@@ -105,8 +106,8 @@ const runInPlayground = (app, command) => ({
 })
 
 /**
- * Returns the commands that match a query, by group. The best match comes first, and so does its group. An unavailable
- * command ranks below an available command that matches as well, and so does a scenario, which would close the run.
+ * Returns the commands that match a query, by group. The best match comes first, and so does its group. Among equally
+ * good matches, unavailable commands rank lower. So do scenarios, because opening one closes the run.
  * @param {Command[]} commands
  * @param {string} query
  * @returns {{group: CommandGroup, commands: Command[]}[]}

@@ -25,7 +25,8 @@ import { CLIENT_KEYS, MESSAGE_KEYS, NODE_KEYS } from '../model/action-keys.js'
  * @property {'inspect'} [opens]  The panel to open instead of performing an action.
  * @property {MenuCommand[]} [submenu]  The commands of a submenu to open instead of performing an action.
  * @property {string} [note]  Secondary text shown below the label.
- * @property {number} [rank]  If set, the command may be shown as a button. Lower ranks are more useful.
+ * @property {number} [rank]  If set, the command may be shown as a button. Commands with lower ranks get the buttons
+ *   first.
  * @property {boolean} [separatorBefore]  Whether to draw a separator above the command.
  */
 

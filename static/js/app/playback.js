@@ -37,9 +37,9 @@ const REDUCED_MOTION_STEP_MS = 10
 /** If the user prefers reduced motion, the display updates at most once in this many real milliseconds. */
 const REDUCED_MOTION_INTERVAL_MS = 200
 
-/** `playTo` takes about this many real milliseconds at most. */
+/** The approximate maximum duration of `playTo`, in real milliseconds. */
 const MAX_RANGE_MS = 7000
-/** `playTo` skips steps so that it shows at most this many. */
+/** The maximum number of steps that `playTo` shows. It skips some steps of a longer range. */
 const MAX_RANGE_STEPS = 100
 
 /**

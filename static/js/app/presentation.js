@@ -36,7 +36,7 @@ function updateScale() {
 
 /**
  * Returns the view to present: 'cluster' is the ring with the logs, and 'both' is the ring with the sequence diagram.
- * Unless the presenter has chosen a view, a section that asks for the cluster gets it.
+ * Unless the presenter has chosen a view, a section with `stage: cluster` is presented as 'cluster'.
  * @param {Store} store
  * @returns {ViewMode}
  */

@@ -17,7 +17,10 @@
 /** @typedef {'playground'|'player'} SessionScreen */
 /** @typedef {{seq: number, text: string, kind: 'step'|'cause'|'violation'}} KeyEvent */
 /** @typedef {'wide'|'middle'|'phone'} Breakpoint  The size class of the window. */
-/** @typedef {'both'|'cluster'|'diagram'} ViewMode  Selects the cluster view, the sequence diagram or both. */
+/**
+ * @typedef {'both'|'cluster'|'diagram'} ViewMode  Selects the cluster view, the sequence diagram or both. The
+ *   playground has no view without the cluster, so it treats 'diagram' as 'both'.
+ */
 /** @typedef {'short'|'full'|'off'} Captions */
 
 /**
@@ -61,7 +64,7 @@
  *   none.
  * @property {boolean} playing
  * @property {number} speed  The playback speed in simulated milliseconds per second.
- * @property {string} policy
+ * @property {string} policy  The order in which Play and "Deliver all" deliver pending messages.
  * @property {number|null} virtualNow  The interpolated simulated time during an animation, and otherwise null.
  * @property {number|null} clock  The simulated time to show as text during an animation. With reduced motion it
  *   updates once a second.
@@ -173,8 +176,8 @@ export class Store {
   }
 
   /**
-   * Notifies the listeners of pending changes immediately. Listeners never run inside one another, so a call from a
-   * listener leaves the changes to the next microtask.
+   * Notifies the listeners of pending changes immediately. If a listener calls this method, the notification is
+   * deferred to the next microtask, so that listeners are never reentered.
    */
   flush() {
     const changed = this.#changed

@@ -5,10 +5,12 @@
 /** @typedef {import('./branches.js').Branch} Branch */
 /** @typedef {import('../net/wire.js').Violation} Violation */
 
-/** The length of the text that fits on about three lines beside a key event in the diagram. */
+/** The number of characters that fit on about three lines beside a key event in the diagram. */
 const MAX_BAND_LENGTH = 64
 
-/** The clauses that a statement can lose and still be true, least important first. */
+/**
+ * Patterns for the clauses that can be removed from a key event's text without making it false, least important first.
+ */
 const OPTIONAL_CLAUSES = [
   / with (only )?its own vote( and the votes? of (N-\d+(, | and )?)*N-\d+)?/,
   /(?<=^N-\d+), the leader of term \d+,/,
@@ -50,7 +52,7 @@ export function watchViolations(viewer) {
     const { branch, view } = store
     const { cursor, playing } = view
     const passedFrom = playing ? previousCursor : cursor
-    // Presentation mode has no switch for the key events, so any move shows all events again.
+    // Presentation mode has no control that expands the diagram, so moving the cursor expands it.
     if (playing || (view.presenting && cursor !== previousCursor)) store.set({ keyEvents: null })
     previousCursor = cursor
     if (!branch) return
@@ -74,8 +76,7 @@ export const listViolationsThrough = ({ info, journal }, seq) =>
   info.violations?.filter(({ event }) => event <= Math.min(seq, journal.length)) ?? []
 
 /**
- * Keeps each explanation and its panel in step. Leaving the panel discards the explanation, and the panel closes when
- * its explanation is gone.
+ * Discards the violation or the "Why?" explanation if its panel is closed, and closes a panel that has nothing to show.
  * @param {Store} store
  */
 function closeStalePanels(store) {

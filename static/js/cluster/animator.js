@@ -132,5 +132,5 @@ export class MessageAnimator {
  * @param {import('./curves.js').Curve} curve
  * @returns {Keyframe[]} the keyframes that move the pill along the curve
  */
-const followCurve = ({ face }, curve) =>
-  sampleCurve(curve, 4).map(([x, y]) => ({ transform: pillTransform({ face, x, y }) }))
+const followCurve = ({ label }, curve) =>
+  sampleCurve(curve, 4).map(([x, y]) => ({ transform: pillTransform({ label, x, y }) }))

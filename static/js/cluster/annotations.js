@@ -69,7 +69,7 @@ export function placeAnnotation(remarks, node, { ring, barriers, occupied, measu
     [-1, 1].some(
       sign => findBarrierCrossing(barriers, [x - w / 2, y - (sign * h) / 2], [x + w / 2, y + (sign * h) / 2]) < 1,
     )
-  // The barrier already shows that a node is partitioned, unless its peers are elsewhere on the ring.
+  // The partition line makes a plain "partitioned" redundant. A remark such as "partitioned with N-4" is kept.
   const shown = remarks.filter(({ text }) => text !== 'partitioned')
   for (let count = Math.min(2, shown.length); count > 0; count--) {
     const texts = shown.slice(0, count).map(remark => remark.text)

@@ -67,7 +67,8 @@ export function layoutBarriers(ring, { groups, inMinority }) {
   /** @type {Barrier[]} */
   const barriers = []
   const starts = ids.filter(id => groups[id] !== groups[ids[(id + count - 2) % count]])
-  // With two groups, the barrier encloses the upper minority, so that the stage can continue the tint over the logs.
+  // If neither of two groups is a majority, only the upper one is tinted, so that <rp-stage> can tint its logs to
+  // match.
   const enclosed = starts.filter(id => inMinority[id]).sort((a, b) => ring.nodes[a - 1].y - ring.nodes[b - 1].y)
   for (const first of enclosed) {
     const nodeIds = [first]

@@ -43,7 +43,7 @@ import { computeTimers } from './timers.js'
 /** The number of recent events that are searched for a client's open request. */
 const REQUEST_SEARCH_EVENTS = 1000
 
-/** The kinds of events during which a dropped message stays visible. */
+/** The kinds of events that can follow a drop without hiding the dropped message. */
 const DROP_PRESERVING_EVENTS = new Set(['send', 'park', 'lose', 'drop', 'section'])
 
 /**
@@ -59,7 +59,7 @@ export function layoutCluster({ journal, cursor, config }, ring, measure) {
   const dropped = findDroppedMessages(journal, cursor)
   const activity = ring.clients.map(client => {
     const hasMessages = [...pending, ...dropped].some(({ f, o }) => f === client.id || o === client.id)
-    const waitsFor = hasMessages ? undefined : ring.nodes[findOpenRequest(journal, cursor, client.id) - 1]
+    const waitsFor = hasMessages ? undefined : ring.nodes[findAwaitedNode(journal, cursor, client.id) - 1]
     return { client, waitsFor, isActive: hasMessages || waitsFor || (cursor && journal.event(cursor).at === client.id) }
   })
   const clients = activity.filter(({ isActive }) => isActive).map(({ client }) => client)
@@ -72,15 +72,17 @@ export function layoutCluster({ journal, cursor, config }, ring, measure) {
   const timers = computeTimers(journal, state, config)
   /** @param {import('./annotations.js').NodeRemark[]} all @param {NodePosition} at */
   const annotate = (all, at) => (ring.compact ? [] : placeAnnotation(all, at, { ring, barriers, occupied, measure }))
-  // One node names its timer ring. It is always the same node, so that the text does not jump around.
-  const timerExample = Math.min(3, ring.nodes.length)
+  // Only one node's timer ring is labeled "election timer". It is always the same node, so that the label does not
+  // move.
+  const labeledTimerNode = Math.min(3, ring.nodes.length)
   const annotations = [
     ...activity.flatMap(({ client, waitsFor }) =>
       waitsFor ? annotate([{ text: 'waiting', tone: 'client' }], client) : [],
     ),
     ...ring.nodes.flatMap(node => {
-      const namesTimer = node.id === timerExample && !remarks[node.id].length && timers[node.id]?.isHeartbeat === false
-      return annotate(namesTimer ? [{ text: 'election timer', tone: 'accent' }] : remarks[node.id], node)
+      const labelsTimer =
+        node.id === labeledTimerNode && !remarks[node.id].length && timers[node.id]?.isHeartbeat === false
+      return annotate(labelsTimer ? [{ text: 'election timer', tone: 'accent' }] : remarks[node.id], node)
     }),
   ]
   const waits = activity.flatMap(({ client, waitsFor }) =>
@@ -132,7 +134,7 @@ function findDroppedMessages(journal, cursor) {
  * @param {Journal} journal @param {number} cursor @param {number} client
  * @returns {number} the node to which the client sent its latest request, or 0 if the client is no longer waiting
  */
-function findOpenRequest(journal, cursor, client) {
+function findAwaitedNode(journal, cursor, client) {
   const answered = new Set()
   for (let seq = cursor; seq > Math.max(0, cursor - REQUEST_SEARCH_EVENTS); seq--) {
     const { k, m, by } = journal.event(seq)

@@ -9,7 +9,15 @@
 /** @param {Point} a @param {Point} b @param {number} t @returns {Point} the point at fraction `t` from `a` to `b` */
 const interpolate = ([ax, ay], [bx, by], t) => [ax + (bx - ax) * t, ay + (by - ay) * t]
 
-/** @param {Curve} curve @param {number} s @param {number} t @returns {Point} the curve's blossom (polar form) */
+/**
+ * Evaluates the curve's blossom (polar form), which is de Casteljau's algorithm with a separate parameter for each of
+ * its two rounds. It yields a point on the curve if `s` equals `t`, and otherwise the control point of the part between
+ * them.
+ * @param {Curve} curve
+ * @param {number} s
+ * @param {number} t
+ * @returns {Point}
+ */
 const blossom = ([a, b, c], s, t) => interpolate(interpolate(a, b, s), interpolate(b, c, s), t)
 
 /** @param {Curve} curve @param {number} t  The curve parameter, from 0 to 1. */

@@ -18,43 +18,43 @@ import { ARROWHEAD_LENGTH, PAUSE_ICON_WIDTH } from './pill-layout.js'
 /**
  * Draws a message's label, centered on the origin.
  * @template T
- * @param {ElementFactory<T>} make @param {Pick<Pill, 'face'|'flight'>} pill @returns {T[]}
+ * @param {ElementFactory<T>} make @param {Pick<Pill, 'label'|'flight'>} pill @returns {T[]}
  */
-export function drawPill(make, { face, flight }) {
+export function drawPill(make, { label, flight }) {
   const { m } = flight.messages[0]
   const color = `--${messageFamily(m)}`
   const isSolid = !isReply(m) && !isHeld(flight)
-  const unit = face.font / 12.5
-  const left = -face.w / 2
+  const unit = label.font / 12.5
+  const left = -label.w / 2
   /** @param {number} x @param {number} w @param {number} h @param {import('../diagram/shape-styles.js').Style} style */
   const capsule = (x, w, h, style) => {
     const [at, y, width, height, rx] = [x, -h / 2, w, h, h / 2].map(roundToTenth)
     return make('rect', { x: at, y, width, height, rx, ...style })
   }
-  const isDashed = face.word ? !isSolid : isHeld(flight)
-  const body = capsule(left, face.w, face.h, {
+  const isDashed = label.word ? !isSolid : isHeld(flight)
+  const body = capsule(left, label.w, label.h, {
     fill: isSolid ? color : '--panel',
     stroke: color,
     'stroke-width': roundToTenth(1.5 * unit),
     ...(isDashed ? { 'stroke-dasharray': `${roundToTenth(4.5 * unit)} ${roundToTenth(2.5 * unit)}` } : {}),
   })
-  if (!face.word) return [body]
+  if (!label.word) return [body]
   const text = { fill: isSolid ? '--panel' : color, 'font-weight': 600 }
-  const parts = [body, drawText(make, face.word, left + face.wordX, 0, face.font, text)]
+  const parts = [body, drawText(make, label.word, left + label.wordX, 0, label.font, text)]
   if (isHeld(flight)) {
-    const transform = `translate(${roundToTenth(left + face.wordX - (PAUSE_ICON_WIDTH - 1) * unit)}) scale(${unit})`
+    const transform = `translate(${roundToTenth(left + label.wordX - (PAUSE_ICON_WIDTH - 1) * unit)}) scale(${unit})`
     parts.push(make('path', { d: 'M0 -4.5v9m4 0v-9', transform, stroke: color, 'stroke-width': 2 }))
   }
-  if (face.term < 0) return parts
-  const chip = termStyle(face.term)
-  const x = left + face.chipX
+  if (label.term < 0) return parts
+  const chip = termStyle(label.term)
+  const x = left + label.chipX
   return [
     ...parts,
-    capsule(x, face.chipW, 17 * unit, {
+    capsule(x, label.chipW, 17 * unit, {
       ...chip.rect,
       ...(isSolid ? { stroke: '--panel', 'stroke-width': unit } : {}),
     }),
-    drawText(make, `t${face.term}`, x + face.chipW / 2, 0, Math.max(11, roundToTenth(0.96 * face.font)), {
+    drawText(make, `t${label.term}`, x + label.chipW / 2, 0, Math.max(11, roundToTenth(0.96 * label.font)), {
       'text-anchor': 'middle',
       ...chip.text,
     }),

@@ -56,9 +56,10 @@ export function groupPendingMessages(journal, state) {
 export const isHeld = ({ messages }) => messages[0].hold !== FREE
 
 /**
- * Merges the equal requests of one sender, and the equal replies to one receiver, into bundles.
+ * Merges the equal requests of one sender, and the equal replies to one receiver. A merged flight is called a bundle.
  * @param {Flight[]} flights
- * @param {(key: string, size: number) => boolean} shouldBundle  Decides for each set of `size` flights.
+ * @param {(key: string, size: number) => boolean} shouldBundle  Reports whether to merge `size` flights into the bundle
+ *   with that key.
  * @returns {Flight[]}
  */
 export function bundleFlights(flights, shouldBundle) {

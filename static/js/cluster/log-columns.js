@@ -11,7 +11,10 @@ import { clamp } from '../model/clamp.js'
 /** The width of a hidden column, as a fraction of the narrowest entry column's width. */
 export const HIDDEN_COLUMN_RATIO = 0.65
 
-/** The number of final indexes that are compared one by one, which finds conflicts even if Log Matching is violated. */
+/**
+ * The number of indexes at the end of the logs that are compared one by one. Unlike a binary search, this finds
+ * conflicts even if Log Matching is violated.
+ */
 const SCANNED_INDEXES = 100
 
 /**
@@ -40,7 +43,7 @@ function findFirstDifference(longer, log) {
 }
 
 /**
- * Returns the indexes that deserve a column, most important first: conflicts, then entries that some logs lack, and
+ * Returns the candidate indexes for columns, most important first: conflicts, then entries that some logs lack, and
  * finally the entries on which all logs agree.
  * @param {Log[]} logs @param {number} last  The last index of any log.
  * @param {number[]} pinned  The indexes that the current event concerns.

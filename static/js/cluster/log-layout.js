@@ -134,7 +134,7 @@ const BOLD_FONT_SCALE = 1.08
 /** The total horizontal padding of an entry cell, the gap after its term, and the width of a role icon, in em. */
 const [CELL_PADDING, TERM_GAP, ICON_WIDTH] = [1.4, 0.3, 1.6]
 
-/** The width of a column if there is plenty of space, and the most that a long command can claim, in em. */
+/** The preferred width of a column, and the maximum width of a column with a long command, in em. */
 const [COLUMN_WIDTH, MAX_COLUMN_WIDTH] = [7.2, 9]
 
 /** The number of columns, including empty ones, that the table shows if they fit. */
@@ -176,7 +176,7 @@ export function fitLogTable(view, { width, em, measure, memberStatuses }) {
     return Math.max(narrow, Math.min(MAX_COLUMN_WIDTH * em, Math.max(0, ...needed)))
   }
   const widths = columns.map(({ hidden }) => (hidden ? HIDDEN_COLUMN_RATIO : 1) * narrow)
-  // The conflicting and the latest entries are the last to lose their commands.
+  // If only some columns can show their commands, prefer those with conflicts and then the latest ones.
   const conflicts = columns.map(({ to }) => Number(hasConflict(members, to)))
   const order = [...columns.keys()].sort((a, b) => conflicts[b] - conflicts[a] || b - a)
   for (const label of /** @type {const} */ ([-1, 0]))
@@ -184,7 +184,7 @@ export function fitLogTable(view, { width, em, measure, memberStatuses }) {
       const wanted = Math.max(widths[i], textWidth(columns[i], label))
       if (sum(widths) - widths[i] + wanted <= available) widths[i] = wanted
     }
-  /** @param {number} i @returns {number} the width that column `i` lacks to be as wide as an empty column */
+  /** @param {number} i @returns {number} how much narrower column `i` is than the preferred width */
   const shortfall = i => (columns[i].hidden ? 0 : Math.max(0, COLUMN_WIDTH * em - widths[i]))
   const growth = Math.min(1, Math.max(0, available - sum(widths)) / (sum(order.map(shortfall)) || 1))
   for (const i of order) widths[i] += growth * shortfall(i)

@@ -116,11 +116,11 @@ export class PillButtons {
   /** @param {PillView} view @param {Pill} pill @param {DiagramModel} model @param {number} scale */
   #render(view, pill, { selection }, scale) {
     const { button, path } = view
-    const { flight, face } = pill
+    const { flight, label } = pill
     const { m } = flight.messages[0]
     const isSelected = selection?.kind === 'message' && flight.messages.some(pending => pending.m.id === selection.id)
     const name = describeFlight(flight)
-    const renderKey = [name, m.id, face.word, face.term, face.w, isSelected, this.#isReadOnly].join()
+    const renderKey = [name, m.id, label.word, label.term, label.w, isSelected, this.#isReadOnly].join()
     if (renderKey !== view.renderKey) {
       view.renderKey = renderKey
       button.title = this.#isReadOnly || flight.isBundle ? name : '' // Otherwise the action popover describes it.
@@ -129,8 +129,8 @@ export class PillButtons {
       for (const attribute of ['data-message', 'data-pending-message'])
         if (flight.isBundle) button.removeAttribute(attribute)
         else button.setAttribute(attribute, `${m.id}`)
-      button.style.width = `${face.w.toFixed(1)}px`
-      button.style.height = `${face.h.toFixed(1)}px`
+      button.style.width = `${label.w.toFixed(1)}px`
+      button.style.height = `${label.h.toFixed(1)}px`
       button.replaceChildren(
         html('span', { class: 'visually-hidden' }, name),
         svg('svg', { 'aria-hidden': 'true' }, ...drawPill(svg, pill)),
@@ -199,6 +199,6 @@ function movePill(view, pill, scale) {
   arrowPaths(pill, scale).forEach((d, i) => view.path.children[i].setAttribute('d', d))
 }
 
-/** @param {Pick<Pill, 'face'|'x'|'y'>} pill @returns {string} the CSS transform that centers a pill on its position */
-export const pillTransform = ({ face, x, y }) =>
-  `translate(${(x - face.w / 2).toFixed(1)}px, ${(y - face.h / 2).toFixed(1)}px)`
+/** @param {Pick<Pill, 'label'|'x'|'y'>} pill @returns {string} the CSS transform that centers a pill on its position */
+export const pillTransform = ({ label, x, y }) =>
+  `translate(${(x - label.w / 2).toFixed(1)}px, ${(y - label.h / 2).toFixed(1)}px)`

@@ -24,7 +24,7 @@
  *
  * @typedef {object} Pill
  * @property {Flight} flight
- * @property {PillLabel} face
+ * @property {PillLabel} label
  * @property {number} x  The x coordinate of the pill's center.
  * @property {number} y
  * @property {Curve[]} behind  The path from each sender to the pill.
@@ -33,8 +33,8 @@
  * @property {Point[]} points  Points along all of the paths.
  * @property {Slot} slot
  *
- * @typedef {{face: number, lane: number, t: number, at?: Point}} Slot  The index of a pill's label, the bend of its curve in
- *   multiples of the lane width, and its position along the curve from 0 to 1. If `at` is set, the pill is at that
+ * @typedef {{labelIndex: number, bend: number, t: number, at?: Point}} Slot  The index of a pill's label, the bend of
+ *   its curve (see BENDS), and its position along the curve from 0 to 1. If `at` is set, the pill is at that
  *   point instead, and its arrow makes a detour.
  * @typedef {{pills: Pill[], unplaced: Flight[]}} Placement  The pills, and the messages for which there is no space.
  *
@@ -63,10 +63,12 @@ export const PAUSE_ICON_WIDTH = 11
 export const ARROWHEAD_LENGTH = 9
 const DOT_SIZE = 12
 
-/** The bends to try, in multiples of the lane width. Positive bends keep to the right. */
-const LANES = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6]
+/**
+ * The bends to try. One unit moves a curve's middle to the right by half a node's radius, or less in a compact ring.
+ */
+const BENDS = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6]
 /** The positions along a curve to try. */
-const STOPS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18]
+const CURVE_POSITIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18]
 
 /** The number of grid points along the view's longer side, and how many to try, for a pill that fits on no curve. */
 const [DETOUR_GRID_SIZE, MAX_DETOUR_ATTEMPTS] = [36, 100]
@@ -77,8 +79,8 @@ const LARGE_BROADCAST = 6
 /** The most pills that a view shows. More would be unreadable, and too slow to place on every event. */
 const MAX_PILLS = 16
 
-/** The costs of the flaws that a layout may have. They are relative to each other. */
-const COSTS = { lane: 1, distance: 8, shorterLabel: 14, hiddenLine: 5, sharedEnd: 9, shortArrow: 5, pastBarrier: 20 }
+/** The relative cost of each flaw in a pill's position. The layout chooses the position with the lowest total. */
+const COSTS = { bend: 1, distance: 8, shorterLabel: 14, hiddenLine: 5, sharedEnd: 9, shortArrow: 5, pastBarrier: 20 }
 
 /**
  * @param {Flight} flight
@@ -108,8 +110,8 @@ function buildDot(scale) {
   return { word: '', term: -1, wordX: 0, chipX: 0, chipW: 0, font: 12.5 * scale, w: size, h: size }
 }
 
-/** @param {Pick<Pill, 'x'|'y'|'face'>} pill @returns {Box} */
-export const pillBox = ({ x, y, face }) => ({ x, y, w: face.w, h: face.h })
+/** @param {Pick<Pill, 'x'|'y'|'label'>} pill @returns {Box} */
+export const pillBox = ({ x, y, label }) => ({ x, y, w: label.w, h: label.h })
 
 /** @param {ClusterScene['ring']} ring @returns {Box} the corner for the button that lists the unplaced messages */
 const overflowBox = ({ width, height, scale }) => ({
@@ -131,7 +133,8 @@ export function placePills(scene, options) {
   if (ring.compact) return placeFlights(flights, scene, options)
   // The number of separate labels that remain easy to follow grows with the free area inside the ring.
   const capacity = clamp(((ring.radius - ring.r) / ring.scale) ** 2 / 2200, 4, 10)
-  // While timers run, a bundle does not fall apart as its messages arrive, because the view would flicker.
+  // While timers run, an existing bundle stays bundled as its messages arrive, because the view would otherwise
+  // flicker.
   const kept = new Set(state.run ? options.before?.map(pill => pill.flight.key) : [])
   const isBusy = state.run && ring.nodes.length > LARGE_BROADCAST
   for (const minSize of isBusy ? [2] : [LARGE_BROADCAST, 3, 2]) {
@@ -158,16 +161,17 @@ function placeFlights(flights, scene, options, isCrowded = false) {
   const placed = new Map()
   /** @param {Route} route */
   const othersOf = route => [...placed].flatMap(([other, pill]) => (other === route ? [] : [pill]))
-  const firstFace = isCrowded ? 2 : 0
+  const firstLabelIndex = isCrowded ? 2 : 0
   for (const route of routes) {
     const slot = oldSlots.get(route.flight.key)
-    const pill = slot && slot.face >= firstFace && route.tryPlace(slot, othersOf(route))
+    const pill = slot && slot.labelIndex >= firstLabelIndex && route.tryPlace(slot, othersOf(route))
     if (pill) placed.set(route, pill)
   }
-  // Short routes have the fewest options, so they choose first. The second pass reacts to the later choices.
+  // Place the pills of short routes first, because they have the fewest possible positions. Unless timers are running,
+  // place each pill a second time, when the positions of all the others are known.
   const fresh = routes.filter(route => !placed.has(route)).sort((a, b) => a.length - b.length)
   for (const route of [...fresh, ...(scene.state.run ? [] : fresh)]) {
-    const pill = route.findBestPill(othersOf(route), firstFace)
+    const pill = route.findBestPill(othersOf(route), firstLabelIndex)
     if (pill) placed.set(route, pill)
   }
   for (const route of isCrowded ? fresh : []) {
@@ -211,7 +215,7 @@ class Route {
   #senders
   #receivers
   #scene
-  #faces
+  #labels
   /** The discs that the pill's curve connects. */
   #ends
   /** The nodes and clients that the arrows must not cross. */
@@ -231,8 +235,11 @@ class Route {
     this.#senders = senders
     this.#receivers = receivers
     this.#scene = scene
-    this.#faces = ring.compact ? [buildDot(ring.scale)] : buildPillLabels(flight, ring.scale, measure)
-    /** A bundle fans out from a curve that crosses the ring. @param {NodePosition} node */
+    this.#labels = ring.compact ? [buildDot(ring.scale)] : buildPillLabels(flight, ring.scale, measure)
+    /**
+     * A bundle has several nodes at one end, so its curve ends at the point opposite its other end.
+     * @param {NodePosition} node
+     */
     const opposite = ({ x, y, r }) => ({ x: 2 * ring.x - x, y: 2 * ring.y - y, r })
     this.#ends = [
       senders.length > 1 ? opposite(receivers[0]) : senders[0],
@@ -247,25 +254,25 @@ class Route {
     this.idealPosition = flight.location === 'atPartition' ? this.#limit / 2 : 0.2 + 0.6 * progress
   }
 
-  /** @param {number} lane */
-  #curve(lane) {
+  /** @param {number} bend */
+  #curve(bend) {
     const { r, compact } = this.#scene.ring
-    const curve = this.#curves.get(lane) ?? connectDiscs(this.#ends[0], this.#ends[1], lane * (compact ? 0.3 : 0.5) * r)
-    this.#curves.set(lane, curve)
+    const curve = this.#curves.get(bend) ?? connectDiscs(this.#ends[0], this.#ends[1], bend * (compact ? 0.3 : 0.5) * r)
+    this.#curves.set(bend, curve)
     return curve
   }
 
   /**
    * @param {Slot} slot @param {Pill[]} others
-   * @returns {Pill | null} the pill in that slot, or null if it would hide something or be hidden
+   * @returns {Pill | null} the pill in that slot, or null if it would overlap something that must stay visible
    */
   tryPlace(slot, others) {
     const { ring, occupied } = this.#scene
-    const face = this.#faces[slot.face]
-    if (!face) return null
-    const curve = this.#curve(slot.lane)
+    const label = this.#labels[slot.labelIndex]
+    if (!label) return null
+    const curve = this.#curve(slot.bend)
     const [x, y] = slot.at ?? pointOnCurve(curve, slot.t)
-    const box = pillBox({ x, y, face })
+    const box = pillBox({ x, y, label })
     if (!occupied.isFree(box, 1)) return null
     for (const other of others)
       if (boxesOverlap(box, pillBox(other), 3) || other.heads.some(head => boxesOverlap(box, head, 0))) return null
@@ -280,30 +287,30 @@ class Route {
       const [dx, dy] = endDirection(path)
       return { x: path[2][0] - (dx * size) / 2, y: path[2][1] - (dy * size) / 2, w: size, h: size }
     })
-    const labels = [box, ...others.map(pillBox)]
-    if (heads.some(head => labels.some(label => boxesOverlap(head, label, 0)))) return null
+    const boxes = [box, ...others.map(pillBox)]
+    if (heads.some(head => boxes.some(other => boxesOverlap(head, other, 0)))) return null
     const points = [...behind, ...ahead].flatMap(path => sampleCurve(path, 10))
     if (entersDisc(points, this.#obstacles)) return null
     if (points.some(([px, py]) => px < 0 || py < 0 || px > ring.width || py > ring.height)) return null
-    return { flight: this.flight, face, x, y, behind, ahead, heads, points, slot }
+    return { flight: this.flight, label, x, y, behind, ahead, heads, points, slot }
   }
 
   /**
-   * @param {Pill[]} others @param {number} firstFace  The index of the widest label to try.
+   * @param {Pill[]} others @param {number} firstLabelIndex  The index of the widest label to try.
    * @returns {Pill | null} the pill with the lowest cost, or null if there is no space
    */
-  findBestPill(others, firstFace) {
+  findBestPill(others, firstLabelIndex) {
     let best = null
     let lowest = Infinity
-    for (let face = firstFace; face < this.#faces.length; face++)
-      for (const lane of LANES)
-        for (const t of STOPS) {
+    for (let labelIndex = firstLabelIndex; labelIndex < this.#labels.length; labelIndex++)
+      for (const bend of BENDS)
+        for (const t of CURVE_POSITIONS) {
           const slotCost =
-            COSTS.shorterLabel * face +
-            COSTS.lane * Math.abs(lane) +
+            COSTS.shorterLabel * labelIndex +
+            COSTS.bend * Math.abs(bend) +
             COSTS.distance * Math.abs(t - this.idealPosition) +
             (t > this.#limit ? COSTS.pastBarrier : 0)
-          const pill = slotCost < lowest && this.tryPlace({ face, lane, t }, others)
+          const pill = slotCost < lowest && this.tryPlace({ labelIndex, bend, t }, others)
           const cost = pill ? slotCost + measureClutter(pill, others, this.#scene) : Infinity
           if (pill && cost < lowest) [best, lowest] = [pill, cost]
         }
@@ -316,19 +323,19 @@ class Route {
    */
   findDetour(others) {
     const { ring, occupied } = this.#scene
-    const face = this.#faces.length - 1
+    const labelIndex = this.#labels.length - 1
     const ends = [...this.#senders, ...this.#receivers]
     const step = Math.max(ring.width, ring.height) / DETOUR_GRID_SIZE
     /** @type {{at: Point, length: number}[]} */
     const spots = []
     for (let x = step; x < ring.width; x += step)
       for (let y = step; y < ring.height; y += step) {
-        const box = pillBox({ x, y, face: this.#faces[face] })
+        const box = pillBox({ x, y, label: this.#labels[labelIndex] })
         if (!occupied.isFree(box, 1) || others.some(other => boxesOverlap(box, pillBox(other), 3))) continue
         spots.push({ at: [x, y], length: ends.reduce((sum, end) => sum + Math.hypot(end.x - x, end.y - y), 0) })
       }
     for (const { at } of spots.sort((a, b) => a.length - b.length).slice(0, MAX_DETOUR_ATTEMPTS)) {
-      const pill = this.tryPlace({ face, lane: 0, t: 0.5, at }, others)
+      const pill = this.tryPlace({ labelIndex, bend: 0, t: 0.5, at }, others)
       if (pill) return pill
     }
     return null
@@ -342,8 +349,9 @@ class Route {
  */
 function measureClutter(pill, others, { linePoints, ring: { scale } }) {
   /** @param {Point[]} points @param {Pill} label @param {number} margin */
-  const countCovered = (points, { x, y, face }, margin) =>
-    points.filter(([px, py]) => Math.abs(px - x) < face.w / 2 + margin && Math.abs(py - y) < face.h / 2 + margin).length
+  const countCovered = (points, { x, y, label }, margin) =>
+    points.filter(([px, py]) => Math.abs(px - x) < label.w / 2 + margin && Math.abs(py - y) < label.h / 2 + margin)
+      .length
   /** @param {Pill} any */
   const endsOf = ({ behind, ahead }) => [...behind.map(path => path[0]), ...ahead.map(path => path[2])]
   const ends = endsOf(pill)

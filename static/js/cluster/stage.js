@@ -90,7 +90,11 @@ export class Stage extends HTMLElement {
       const padding = parseFloat(getComputedStyle(row.children[0]).paddingTop)
       return row.getBoundingClientRect().top + padding / 2 - side.getBoundingClientRect().top + side.scrollTop
     }
-    /** @param {number} lineY @returns {boolean} whether the gap could be moved to `lineY` */
+    /**
+     * Moves the logs so that the gap between the partition's sides is at `lineY`.
+     * @param {number} lineY
+     * @returns {boolean} whether the logs still fit
+     */
     const alignGap = lineY => {
       this.#logs.style.marginTop = '0'
       const offset = lineY - gapY(rows[0])

@@ -56,7 +56,8 @@ export function renderCommandButton(app, command, onClick) {
   return h(
     'button',
     {
-      key: command.key, // A command and its opposite, such as Crash and Restart, share a shortcut and keep the focus.
+      // A command and its opposite, such as Crash and Restart, have the same key, so the focus stays on their button.
+      key: command.key,
       class: verb === 'deliver' ? 'btn primary' : 'btn',
       'aria-disabled': disabledReason ? 'true' : null,
       'aria-haspopup': command.submenu ? 'menu' : null,

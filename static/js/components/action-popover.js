@@ -14,8 +14,8 @@ import './inspector.js'
 /** @typedef {import('../app/store.js').Selection} Selection */
 /** @typedef {import('./placement.js').Obstacle} Obstacle */
 /**
- * @typedef {'hover'|'focus'|'request'} Trigger  What opened the popover. A request is a click, a tap or the menu key,
- *   and only a request moves the focus into the popover.
+ * @typedef {'hover'|'focus'|'request'} Trigger  What opened the popover. 'request' stands for a click, a tap or the
+ *   menu key, and is the only trigger that moves the focus into the popover.
  */
 
 /** How long the pointer must rest on a message before its actions appear, in milliseconds. */
@@ -25,9 +25,12 @@ const CLOSE_DELAY_MS = 300
 
 const MESSAGE_BUTTON = '[data-pending-message]'
 
-/** Maps the selector of each kind of obstacle to its cost. The selectors apply within the screen's main area. */
+/**
+ * Maps the selector of each element that the popover avoids covering to its cost, which placement.js defines. The
+ * selectors apply within the screen's main area.
+ */
 const OBSTACLE_COSTS = { [MESSAGE_BUTTON]: KEEP_VISIBLE, 'button[data-node]': 150 }
-/** The obstacles that a floating popover also avoids. A docked popover covers them. */
+/** Further elements that the popover avoids, unless it is docked at the bottom of a phone's screen. */
 const MINOR_OBSTACLE_COSTS = { [`.panel, rp-logs, button:not(${MESSAGE_BUTTON}, [data-node])`]: 60 }
 /** The cost of covering the label of a pending message in the sequence diagram. */
 const LABEL_COST = 600
@@ -236,7 +239,7 @@ class ActionPopover extends Component {
     } else if (target === anchor && !event.shiftKey) stops[0].focus()
     else if (target === stops[0] && event.shiftKey) this.#focusAnchor()
     else {
-      if (target === stops.at(-1) && !event.shiftKey) this.close() // The browser continues from the anchor.
+      if (target === stops.at(-1) && !event.shiftKey) this.close() // Tab then moves on from the anchor.
       return
     }
     event.preventDefault()

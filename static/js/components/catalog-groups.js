@@ -200,8 +200,8 @@ export function findNextCard(cards, progress) {
 const OVERVIEW_CARDS = 4
 
 /**
- * Returns the cards of a tab that the overview shows. They surround `next` if the tab has it, and otherwise the first
- * card that is not completed. All local scenarios are shown, so that their errors are visible.
+ * Returns the cards of a tab that the overview shows. They are the cards around `next` if the tab has it, and otherwise
+ * around the first card that is not completed. All local scenarios are shown, so that their errors are visible.
  * @param {ScenarioCard[]} cards
  * @param {Progress} progress
  * @param {ScenarioCard|undefined} next

@@ -14,7 +14,10 @@ import { nodeName } from '../model/names.js'
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../app/menu-commands.js').MenuCommand} MenuCommand */
 /** @typedef {import('../model/requests.js').ClientRequest} ClientRequest */
-/** @typedef {{node?: number, client?: number, message?: number}} CommandTarget  It is empty for the whole cluster. */
+/**
+ * @typedef {{node?: number, client?: number, message?: number}} CommandTarget  The node, client or message that a
+ *   command acts on. It is empty if the command acts on the whole cluster.
+ */
 /** @typedef {import('../app/store.js').Selection} Selection */
 /**
  * A node, client or message, as the inspector and the action popover show it.

@@ -12,7 +12,7 @@ import { findGlossaryTerms } from '../model/glossary.js'
  * @param {string} text
  * @param {Set<GlossaryEntry>} [seen]  The terms that are already linked and should be skipped. Terms found in `text` are
  *   added to it.
- * @param {number} [limit]  The size of `seen` at which no more terms are linked.
+ * @param {number} [limit]  The maximum number of linked terms, including those already in `seen`.
  * @returns {Child[]} The text, with the first occurrence of each term linked.
  */
 export function linkGlossaryTerms(text, seen, limit = Infinity) {

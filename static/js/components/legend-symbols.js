@@ -77,8 +77,8 @@ function drawMessage(m, hold, measure) {
   const labels = messageLabels(m)
   /** @type {import('../cluster/flights.js').Flight} */
   const flight = { messages: waiting, location: 'atReceiver', sent: 0, due: 0, labels, key: '', isBundle: false }
-  const faces = buildPillLabels(flight, 0.82, measure)
-  return renderSymbolSvg(...drawPill(createSvgNode, { flight, face: faces[faces.length - 1] }))
+  const pillLabels = buildPillLabels(flight, 0.82, measure)
+  return renderSymbolSvg(...drawPill(createSvgNode, { flight, label: pillLabels[pillLabels.length - 1] }))
 }
 
 /** @type {Record<'ask'|'grant'|'append'|'client', Message>} */

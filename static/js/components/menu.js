@@ -66,7 +66,7 @@ export class Menu extends HTMLElement {
     this.#showSubmenu([])
   }
 
-  /** Renders the items for the current state. A submenu that is gone or disabled gives way to its parent. */
+  /** Renders the items for the current state. If the open submenu is gone or disabled, its parent menu is shown. */
   #refresh() {
     if (!this.#request) return
     const { title, opener, items: listItems } = this.#request

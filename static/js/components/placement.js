@@ -42,7 +42,8 @@ export function placeMenu(anchor, { width, height }, windowWidth, windowHeight) 
  * Something that a popover should leave visible.
  * @typedef {object} Obstacle
  * @property {Box} box
- * @property {number} cost  How many pixels the popover moves away from its anchor to avoid covering the box.
+ * @property {number} cost  The extra distance from its anchor, in pixels, that the popover accepts to avoid covering
+ *   the box.
  */
 
 /** The cost of an obstacle that a popover covers only if there is no other place for it. */

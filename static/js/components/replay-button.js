@@ -4,7 +4,12 @@ import { h } from './vdom.js'
 
 /** @typedef {import('../app/app.js').App} App */
 
-/** Replays the current branch on a new branch, and shows that branch. @param {App} app @param {string} rule @param {boolean} enable */
+/**
+ * Replays the current branch's actions with one rule changed, and switches to the resulting branch.
+ * @param {App} app
+ * @param {string} rule
+ * @param {boolean} enable
+ */
 export async function replayWithRule(app, rule, enable) {
   app.playback.pause()
   const response = await app.request({ do: 'replay', branch: app.store.view.branch, rules: { [rule]: enable } })

@@ -18,7 +18,8 @@ const CROSS = 'M-4 -4 4 4M4 -4 -4 4'
 /** @param {Thumbnail} thumbnail */
 export function renderThumbnail(thumbnail) {
   const draw = { ring: drawRing, logs: drawLogs, sequence: drawSequence }[thumbnail.kind]
-  const width = { ring: 100, logs: 160, sequence: WIDTH }[thumbnail.kind] // A narrow card then shrinks the picture less.
+  // Crop the unused margins, so that a narrow card shrinks the picture less.
+  const width = { ring: 100, logs: 160, sequence: WIDTH }[thumbnail.kind]
   const viewBox = `${(WIDTH - width) / 2} 0 ${width} ${HEIGHT}`
   return h('svg', { class: 'thumbnail', viewBox, 'aria-hidden': 'true' }, draw(thumbnail))
 }

@@ -66,7 +66,7 @@ const MAX_CLAUSES = 3
 export function summarizeEvents(changes, termAt, count) {
   /** @type {{node: number, actions: string[]}[]} */
   const clauses = []
-  /** The nodes whose role changes again later, so that their candidacy is not worth mentioning. */
+  /** The nodes whose role changes again later. The summary does not mention that they were candidates. */
   const laterRoleChanges = new Set()
   for (const e of changes.toReversed()) {
     const node = e.k === 'network' ? 0 : (e.at ?? 0)

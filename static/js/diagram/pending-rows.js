@@ -136,7 +136,8 @@ function layoutPendingMessage(scene, w, y, hint, view, yOf) {
   const inFlight = now !== null && w.hold === FREE && !w.outbox && w.due > 0
   if (inFlight) x = from + (x - from) * travelFraction(view, w)
   const startSeq = w.outbox || !lifecycle.sent ? lifecycle.created : lifecycle.sent
-  // Arrows from far above would clutter the key events, and a hidden event has no row for the arrow to start in.
+  // The arrow starts at the now line if a long arrow would cross the key events, or if the filter hides the sending
+  // event.
   const startsAtNowLine = Boolean(view.keyBands?.length) || rows.isHidden(startSeq)
   const d =
     stop && lifecycle.heldAt

@@ -92,7 +92,7 @@ export class RowIndex {
       if (field === 'term') node.term = value
       if (field === 'last') node.lastIndex = value
       if (field !== 'snapshot') continue
-      if (value < node.snapshot || value > node.lastIndex) node.lastIndex = value // See Log.compact.
+      if (value < node.snapshot || value > node.lastIndex) node.lastIndex = value // As in Log.compact.
       node.snapshot = value
     }
     node.lastIndex += e.log?.length ?? 0

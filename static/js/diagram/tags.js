@@ -60,7 +60,7 @@ export function buildEventTags(e, node) {
       style: 'candidate',
     })
   out.push(...buildLogTags(e, node.lastIndex), ...buildReadRequestTags(e), ...buildMembershipTags(e))
-  // A vote already implies the term, because the request's label shows it.
+  // A vote needs no tag for the new term, because the label of the RequestVote already shows that term.
   if (changedValue(e, 'term') !== undefined && !roleTags.length && !vote)
     out.push({ texts: [`Now in term ${node.term}`, `Term ${node.term}`], style: 'term', term: node.term })
   if (hadNoEffect(e)) out.push({ texts: ['No effect'], style: 'plain' })

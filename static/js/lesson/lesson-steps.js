@@ -60,7 +60,7 @@ export function listSteps(scenario) {
   return [...(about && !path ? [withoutSection('intro', steps[0])] : []), ...steps, withoutSection('end', steps.at(-1))]
 }
 
-/** A scenario's steps, located in a run. */
+/** Maps a scenario's steps to the events of its run. */
 export class LessonPlan {
   #scenario
   #played
@@ -69,7 +69,7 @@ export class LessonPlan {
   /**
    * @param {Scenario} scenario
    * @param {PlayedScript} played
-   * @param {ReadonlyMap<string, unknown>} answers  Has the key of each answered question.
+   * @param {ReadonlyMap<string, unknown>} answers  The answers so far, by question key.
    */
   constructor(scenario, played, answers) {
     this.#scenario = scenario

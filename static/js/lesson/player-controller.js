@@ -29,7 +29,9 @@ function findUnfinishedStep(scenario, { steps }) {
 export class PlayerController {
   #app
   #session
-  /** Counts the moves between steps, so that a move that waits for the server can detect a later one. */
+  /**
+   * Counts the moves from step to step. A move that has waited for the server is abandoned if the count has changed.
+   */
   #moveCount = 0
   /** Settles when the previous move has no request in flight. @type {Promise<unknown>} */
   #previousLoad = Promise.resolve()
@@ -51,7 +53,8 @@ export class PlayerController {
     const { scenario, answers, session } = this.#app.store.view
     const branch = this.#scriptBranch
     if (!scenario || !branch || session !== this.#session || branch.journal.length < branch.info.length) return null
-    // A shared run that left the script has no progress, so the scenario ends where the run does.
+    // A shared run that diverged from the script has no position in it, so treat the script as done at the end of the
+    // run.
     const script = branch.info.script ?? { section: 0, step: 0, done: true, seq: branch.journal.length }
     const { start, sections } = branch.landmarks
     return new LessonPlan(scenario, { script, start, sections }, answers)

@@ -11,7 +11,7 @@ import { LESSONS } from '../model/schema-lessons.js'
 import './home-cluster.js'
 
 /**
- * The entries to the three parts of Raftplay. Phones show the `short` text instead of the `long` one.
+ * The cards that link to Learn, Playground and Teach. Phones show the `short` text instead of the `long` one.
  * @type {{name: string, href: string, symbol: import('../components/icons.js').IconName, long: string, short: string}[]}
  */
 const ENTRIES = [

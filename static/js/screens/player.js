@@ -53,9 +53,12 @@ class Player extends Component {
   #controller = new PlayerController(this.app)
   #hasResumed = false
   #captions = new CaptionThrottle(() => this.refresh())
-  /** The view that the user or the URL chose instead of the step's own. */
+  /** The view that the user or the URL chose, which overrides the `stage` of the step's section. */
   #chosenStage = parseViewMode(location.hash)
-  /** The IDs of the branches whose solutions are already recorded, or predate this screen. @type {Set<number>} */
+  /**
+   * The IDs of the branches whose solutions are already recorded, or existed before the player opened.
+   * @type {Set<number>}
+   */
   #knownSolutions = new Set()
   #resizeObserver = new ResizeObserver(() => this.#fitText())
   /** Identifies the content for which the text was last fitted. */
@@ -107,7 +110,7 @@ class Player extends Component {
     this.#fittedContent = content
   }
 
-  /** Tightens the text if it overflows, and makes it scrollable by keyboard if it still does. */
+  /** Makes the text more compact if it overflows, and makes it scrollable by keyboard if it still does. */
   #fitText() {
     const text = this.querySelector('.player-text')
     if (!text?.parentElement) return

@@ -199,7 +199,8 @@ class Playground extends Component {
   }
 
   /**
-   * Renders the cluster overview. While a panel hides it, its buttons stay in the document to get the focus back.
+   * Renders the cluster overview. While a panel hides it, its buttons stay in the document, so that the focus can
+   * return to them.
    * @param {Model} model
    * @param {boolean} hidden
    */
