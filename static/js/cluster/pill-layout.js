@@ -110,7 +110,7 @@ function buildDot(scale) {
   return { word: '', term: -1, wordX: 0, chipX: 0, chipW: 0, font: 12.5 * scale, w: size, h: size }
 }
 
-/** @param {Pick<Pill, 'x'|'y'|'label'>} pill @returns {Box} */
+/** Returns the area that a pill covers. @internal @param {Pick<Pill, 'x'|'y'|'label'>} pill @returns {Box} */
 export const pillBox = ({ x, y, label }) => ({ x, y, w: label.w, h: label.h })
 
 /** @param {ClusterScene['ring']} ring @returns {Box} the corner for the button that lists the unplaced messages */

@@ -39,7 +39,7 @@ export const isLesson = ({ challenge, path, sections }) =>
 
 /**
  * Lists a scenario's steps. The description is a step of its own, except in a challenge or a built-in lesson,
- * whose first section is the introduction.
+ * whose first section is the introduction. @internal
  * @param {Scenario} scenario
  * @returns {Step[]}
  */
