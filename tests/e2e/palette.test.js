@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
-import { chromiumTest, crossBrowserTest } from './harness.js'
+import { chromiumTest, createSession, crossBrowserTest } from './harness.js'
 
 crossBrowserTest('the palette runs commands by keyboard and explains those that are unavailable', async openPage => {
   const app = await openPage()
@@ -105,4 +105,17 @@ chromiumTest('a phone starts a cluster with a preset and a per-node rule', async
     const { config } = JSON.parse(await app.export('json'))
     assert.deepEqual([config.profile, config.each], ['raftengine', { 'N-1': { rules: { pipelining: true } } }])
   })
+})
+
+chromiumTest('the palette runs a script by step and by section', async (openPage, server) => {
+  const source = `title: Script
+sections:
+  - {title: Election, steps: [timeout: N-1, drain, crash: N-3]}
+  - {title: Failure, steps: [crash: N-1]}`
+  const app = await openPage({}, await createSession(server, { source }))
+  await app.runCommand('Run the script’s next step')
+  await app.waitForRole(1, 'candidate', 1)
+  await app.runCommand('Run the script’s next section')
+  await app.waitForRole(3, 'down', 1)
+  await app.waitForRole(1, 'leader', 1)
 })

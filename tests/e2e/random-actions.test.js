@@ -23,7 +23,7 @@ const ACTIONS_PER_SCREEN = Number(process.env.RANDOM_ACTIONS ?? 130)
 const BURST_LENGTH = 70
 
 /** A route that shows none of the screens under test. */
-const BLANK_ROUTE = '#/s/blank/key'
+const BLANK_ROUTE = '#/k/blank'
 
 const LESSONS = ['why-a-leader', 'first-election', 'leader-crash', 'log-repair', 'client-asks-again']
 const CHALLENGES = ['elect-n2', 'two-leaders', 'stale-read', 'figure-8-by-hand']
@@ -179,6 +179,6 @@ async function leaveScreen({ page }) {
   await page.waitForFunction(hash => {
     for (const dialog of document.querySelectorAll('dialog')) dialog.close()
     location.hash = hash // A request that was still pending may have navigated elsewhere.
-    return !document.querySelector('dialog') && document.body.innerText.includes('This session is not available')
+    return !document.querySelector('dialog') && document.body.innerText.includes('Could not open this link')
   }, BLANK_ROUTE)
 }

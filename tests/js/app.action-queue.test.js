@@ -113,7 +113,7 @@ test('an action queued at the end of the run applies at the end even if the user
 
 test('a rejected or failed request does not block the next request', async () => {
   const p = setUp()
-  void p.acting.finishScript()
+  void p.acting.advanceScript('end')
   const second = p.acting.act({ do: 'timeout', node: 1 })
   await flushPromises()
   await p.replies(null)
@@ -129,5 +129,5 @@ test('a rejected or failed request does not block the next request', async () =>
     () => 0,
   )
   await assert.rejects(broken.act({ do: 'timeout', node: 1 }), /send failed/)
-  await assert.rejects(broken.finishScript(), /send failed/)
+  await assert.rejects(broken.advanceScript('end'), /send failed/)
 })

@@ -55,10 +55,14 @@ export class ActionQueue {
     return this.#enqueue(null, () => frame)
   }
 
-  /** Queues a request to play the rest of the scenario's script. @returns {Promise<DoneFrame|null>} */
-  finishScript() {
+  /**
+   * Queues a request to run the scenario's script to the end of its next step or section, or to its end.
+   * @param {'step'|'section'|'end'} to
+   * @returns {Promise<DoneFrame|null>}
+   */
+  advanceScript(to) {
     const position = this.#currentPosition()
-    return this.#enqueue(position, () => ({ do: 'script', branch: this.#resolveTarget(position).branch, to: 'end' }))
+    return this.#enqueue(position, () => ({ do: 'script', branch: this.#resolveTarget(position).branch, to }))
   }
 
   /** @returns {Position} */

@@ -31,6 +31,8 @@ import { Viewer } from './viewer.js'
 export class App extends Viewer {
   /** @type {Session|null} */
   #session = null
+  /** Counts the calls to `closeSession`, which every navigation makes. */
+  #closeCount = 0
   #actionQueue = this.#createActionQueue(null)
   /** The session that was just created from a shared link, and the event that the link points to. */
   #linkTarget = { session: '', cursor: 0 }
@@ -79,6 +81,7 @@ export class App extends Viewer {
 
   /** Stops playback and disconnects from the current session, if there is one. */
   closeSession() {
+    this.#closeCount++
     this.playback.pause()
     this.#session?.stop()
     this.#session = null
@@ -132,14 +135,17 @@ export class App extends Viewer {
     this.closeSession()
     this.store.set({ ...SESSION_DEFAULTS, page: 'link', session: '', key: '' })
     const originalHash = location.hash
+    const closeCount = this.#closeCount
+    // The user may have left and come back, in which case a later request opens the same address.
+    const isCurrent = () => location.hash === originalHash && this.#closeCount === closeCount
     try {
       const { session, key, cursor = 0 } = await api.createSession(request)
-      if (location.hash !== originalHash) return
+      if (!isCurrent()) return
       if ('scenario' in request) return this.openSession(session, key, 'player')
       this.#linkTarget = { session, cursor: Math.max(1, cursor) }
       navigate({ page: 'session', session, key }, true)
     } catch (error) {
-      if (location.hash === originalHash) this.store.set({ linkError: api.errorMessage(error) })
+      if (isCurrent()) this.store.set({ linkError: api.errorMessage(error) })
     }
   }
 
@@ -185,9 +191,14 @@ export class App extends Viewer {
   }
 
   /** Also plays the rest of the scenario's script, if there is one. @override */
-  async skipToEnd() {
+  skipToEnd() {
+    return this.advanceScript('end')
+  }
+
+  /** Moves to the end of the run, and runs more of its script if it has one. @param {'step'|'section'|'end'} to */
+  async advanceScript(to) {
     await super.skipToEnd()
-    if (this.store.followsScript && !this.store.disabledReason) await this.#actionQueue.finishScript()
+    if (this.store.followsScript && !this.store.disabledReason) await this.#actionQueue.advanceScript(to)
   }
 
   /**

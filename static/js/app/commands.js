@@ -152,6 +152,13 @@ function listPlaybackCommands(app, query) {
       disabledReason: seq > store.length ? `this branch has ${store.length} events` : '',
       run: () => app.seek(seq),
     },
+    .../** @type {const} */ (['step', 'section']).map(to => ({
+      label: `Run the script’s next ${to}`,
+      keywords: 'scenario skip',
+      hidden: !store.followsScript || store.view.sessionScreen === 'player',
+      disabledReason: store.disabledReason,
+      run: () => void app.advanceScript(to),
+    })),
     ...SPEED_FACTORS.map(factor => ({
       label: `Speed: ${factor}×`,
       detail: store.view.speed === factor * DEFAULT_SPEED ? 'Current' : '',

@@ -32,6 +32,7 @@ export class Session {
   #history = ''
   /** Whether the server lost changes, in which case the next connection replaces all events. */
   #rolledBack = false
+  #isStopped = false
 
   /**
    * @param {Store} store @param {string} id @param {string} key
@@ -58,6 +59,8 @@ export class Session {
   }
 
   stop() {
+    this.#isStopped = true
+    this.#store.set({ pendingRequests: 0 })
     clearTimeout(this.#storeUpdateTimer)
     this.live.stop()
   }
@@ -171,11 +174,12 @@ export class Session {
       return await this.live.request(frame)
     } catch (error) {
       if (!(error instanceof RequestRejectedError)) throw error
+      if (this.#isStopped) return null // The user has left, and the store may describe another session.
       if (frame.do === 'act' && LIMIT_CODES.includes(error.code)) this.#store.set({ limitNotice: error.message })
       else this.#showToast(error.message, 'warn')
       return null
     } finally {
-      this.#store.set({ pendingRequests: this.#store.view.pendingRequests - 1 })
+      if (!this.#isStopped) this.#store.set({ pendingRequests: this.#store.view.pendingRequests - 1 })
     }
   }
 }

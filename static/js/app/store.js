@@ -201,6 +201,12 @@ export class Store {
     return branch?.journal.length ? branch : undefined
   }
 
+  /** The ID of the session whose run the page shows, or '' if it shows none. */
+  get shownSession() {
+    const { page, branches, session } = this.view
+    return page === 'session' && branches ? session : ''
+  }
+
   /**
    * The current branch's configuration. It equals the session's configuration unless the branch was replayed with
    * different rules.

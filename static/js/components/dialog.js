@@ -19,6 +19,7 @@ export class Dialog extends Component {
   args = {}
   /** @type {Element|null} */
   #opener = document.activeElement
+  #isSubmitting = false
 
   /** The dialog's title. */
   get heading() {
@@ -51,6 +52,7 @@ export class Dialog extends Component {
   }
 
   connectedCallback() {
+    this.#closeWithSession()
     super.connectedCallback()
     const dialog = this.dialog
     dialog.addEventListener('close', () => this.#handleClose())
@@ -61,6 +63,22 @@ export class Dialog extends Component {
       dialog.querySelector('[autofocus]') ?? dialog.querySelector(INITIAL_FOCUS_SELECTOR) ?? dialog.querySelector('h2')
     ;/** @type {HTMLElement} */ (first).focus()
     if (first instanceof HTMLInputElement) first.select() // Typing replaces a prefilled value.
+  }
+
+  /**
+   * Closes the dialog when the page leaves the run that the dialog refers to, such as with the browser's Back button.
+   * This listener precedes the component's own, so that the dialog never renders without its run.
+   */
+  #closeWithSession() {
+    const { store } = this.app
+    const session = store.shownSession
+    if (!session) return
+    const unsubscribe = store.subscribe(() => {
+      if (this.isConnected && store.shownSession === session) return
+      unsubscribe()
+      this.close()
+      this.remove()
+    })
   }
 
   get dialog() {
@@ -125,8 +143,13 @@ export class Dialog extends Component {
   /** @param {SubmitEvent} event */
   async #handleSubmit(event) {
     event.preventDefault()
-    if (this.disabledReason) return
-    if (await this.submit()) this.close()
+    if (this.disabledReason || this.#isSubmitting || !this.dialog.open) return
+    this.#isSubmitting = true // A double click must not send the request twice.
+    try {
+      if (await this.submit()) this.close()
+    } finally {
+      this.#isSubmitting = false
+    }
   }
 
   #handleClose() {

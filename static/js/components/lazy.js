@@ -32,6 +32,9 @@ const enableStyleSheets = ({ name }) =>
     }),
   )
 
+/** The download of each requested chunk, so that every caller waits for its style sheets. @type {Map<Chunk, Promise<unknown>>} */
+const downloads = new Map()
+
 /**
  * Loads the chunk that defines a custom element, unless the element is part of the main bundle.
  * @param {string} element
@@ -41,8 +44,8 @@ export async function loadComponent(element) {
   const chunk = chunks.get(element)
   if (!chunk) return true
   try {
-    await enableStyleSheets(chunk)
-    await chunk.load()
+    if (!downloads.has(chunk)) downloads.set(chunk, enableStyleSheets(chunk).then(chunk.load))
+    await downloads.get(chunk)
     return true
   } catch {
     getApp().showToast(`Could not load ${chunk.label}. Reload the page to try again.`, 'warn')
@@ -71,10 +74,12 @@ export async function openDialog(element, args = {}) {
     event.stopPropagation()
   }
   addEventListener('keydown', capture, true)
+  const { store } = getApp()
+  const session = store.shownSession
   const loaded = await loadComponent(element)
   removeEventListener('keydown', capture, true)
   dialogLoading = false
-  if (!loaded) return
+  if (!loaded || (session && session !== store.shownSession)) return
   const dialog = /** @type {import('./dialog.js').Dialog} */ (document.createElement(element))
   dialog.args = { typed, ...args }
   document.body.append(dialog)

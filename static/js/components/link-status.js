@@ -45,3 +45,14 @@ export function renderConnectionStatus(error) {
     ),
   )
 }
+
+/** Renders the error for a screen whose code could not be downloaded. Browsers retry a module only after a reload. */
+export function renderDownloadError() {
+  return h(
+    'div',
+    { class: 'empty', key: 'download' },
+    h('h2', null, 'Could not load this page'),
+    h('p', { class: 'muted' }, 'The connection was lost, or the server has been updated.'),
+    h('button', { class: 'btn primary', onclick: () => location.reload() }, 'Try again'),
+  )
+}

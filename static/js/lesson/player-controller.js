@@ -23,12 +23,16 @@ const SCRIPT_BRANCH = 1
  */
 function findUnfinishedStep(scenario, { steps }) {
   const position = scenario && isLesson(scenario) ? readProgress().progress[scenario.name]?.position : undefined
-  return position?.total === steps.length && position.step < position.total ? position.step - 1 : 0
+  return position?.total === steps.length && position.step < position.total ? Math.max(0, position.step - 1) : 0
 }
 
 export class PlayerController {
   #app
   #session
+  /** The URL fragment of the history entry that the player belongs to. */
+  #hash = location.hash
+  /** Whether the connection was lost before the current step's events arrived. */
+  #isInterrupted = false
   /**
    * Counts the moves from step to step. A move that has waited for the server is abandoned if the count has changed.
    */
@@ -112,7 +116,13 @@ export class PlayerController {
 
   /** Records the position in the browser's history entry. */
   save() {
-    if (this.plan) savePlayerPosition(this.#app.store)
+    // The address changes before the router replaces the player, and the new entry must not get this position.
+    if (this.plan && location.hash === this.#hash) savePlayerPosition(this.#app.store)
+  }
+
+  /** Plays the current step if a lost connection interrupted it and the connection is back. */
+  retryInterruptedStep() {
+    if (this.#isInterrupted && this.#app.store.view.connection === 'open') void this.#show(this.index, 'play')
   }
 
   next() {
@@ -186,6 +196,7 @@ export class PlayerController {
     const step = this.plan?.steps[index]
     if (!step) return
     const move = ++this.#moveCount
+    this.#isInterrupted = false
     app.playback.pause({ keepCursor: true })
     if (index !== app.store.view.playerStep) {
       app.showPanel('cluster')
@@ -194,7 +205,9 @@ export class PlayerController {
     const load = this.#previousLoad.then(() => this.#load(index, move))
     this.#previousLoad = load.catch(() => {}) // The await below reports the error.
     const range = await load
-    if (!range || move !== this.#moveCount) return
+    if (move !== this.#moveCount) return
+    this.#isInterrupted = !range && app.store.view.connection !== 'open'
+    if (!range) return
     const { scenario, cursor } = app.store.view
     if (scenario && !scenario.challenge && app.store.view.access === 'act')
       recordStep(scenario.name, index + 1, this.plan?.steps.length ?? 0)

@@ -95,6 +95,7 @@ class Player extends Component {
         if (info.attempt?.solved) this.#knownSolutions.add(info.id)
       this.#controller.resume()
     }
+    this.#controller.retryInterruptedStep()
     const focused = document.activeElement
     const previousText = this.querySelector('.player-text')
     super.refresh()
@@ -218,6 +219,10 @@ class Player extends Component {
                 class: 'btn large primary',
                 key: 'primary',
                 type: 'submit',
+                // The first click changes what the button does, so a double click would skip a step or its feedback.
+                onclick: (/** @type {MouseEvent} */ event) => {
+                  if (event.detail === 2) event.preventDefault()
+                },
                 'aria-disabled': primary.run ? null : 'true',
               },
               primary.label,

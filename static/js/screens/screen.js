@@ -3,7 +3,7 @@
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { loadComponent } from '../components/lazy.js'
-import { renderConnectionStatus, renderLinkStatus } from '../components/link-status.js'
+import { renderConnectionStatus, renderDownloadError, renderLinkStatus } from '../components/link-status.js'
 import { renderScenarioErrorPage } from '../components/scenario-errors.js'
 import { renderSiteHeader } from '../components/site-header.js'
 import { currentLocalScenario } from '../app/local-scenarios.js'
@@ -27,6 +27,8 @@ class Screen extends Component {
 
   /** The name of the current screen, for the document title. */
   #title = ''
+  /** The screens whose chunks could not be downloaded. @type {Set<string>} */
+  #failedScreens = new Set()
 
   refresh() {
     super.refresh()
@@ -38,8 +40,8 @@ class Screen extends Component {
     const { page, sessionScreen, presenting, scenario, linkError, connection, connectionError } = this.state
     if (page === 'home') return this.#renderScreen('home', '')
     if (page === 'learn') return this.#renderScreen('catalog', 'Learn')
-    if (page === 'write') return this.#renderSitePage('Write a scenario', renderLazy('editor', 'editor'))
-    if (page === 'class') return this.#renderSitePage('Class', renderLazy('class-page', 'class-page'), 'Teach')
+    if (page === 'write') return this.#renderSitePage('Write a scenario', this.#renderLazy('editor', 'editor'))
+    if (page === 'class') return this.#renderSitePage('Class', this.#renderLazy('class-page', 'class-page'), 'Teach')
     if (page === 'link') {
       const saved = currentLocalScenario(this.app.store)
       const status = saved?.mistakes.length ? renderScenarioErrorPage(saved) : renderLinkStatus(linkError)
@@ -57,7 +59,23 @@ class Screen extends Component {
    */
   #renderScreen(name, title) {
     this.#title = title
-    return [renderLazy(name, `screen ${name}`)]
+    const screen = this.#renderLazy(name, `screen ${name}`)
+    return this.#failedScreens.has(name) ? this.#renderSitePage(title, screen) : [screen]
+  }
+
+  /**
+   * Renders the element `rp-${name}` and loads its chunk, if it has one. It renders an error if the download failed.
+   * @param {string} name
+   * @param {string} classes
+   */
+  #renderLazy(name, classes) {
+    if (this.#failedScreens.has(name)) return renderDownloadError()
+    void loadComponent(`rp-${name}`).then(isLoaded => {
+      if (isLoaded) return
+      this.#failedScreens.add(name)
+      this.refresh()
+    })
+    return h(`rp-${name}`, { key: name, class: classes })
   }
 
   /**
@@ -79,9 +97,3 @@ class Screen extends Component {
   }
 }
 defineComponent('rp-screen', Screen)
-
-/** Renders the element `rp-${name}` and loads its chunk, if it has one. @param {string} name @param {string} classes */
-function renderLazy(name, classes) {
-  void loadComponent(`rp-${name}`)
-  return h(`rp-${name}`, { key: name, class: classes })
-}

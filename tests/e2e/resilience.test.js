@@ -1,0 +1,198 @@
+// Tests that the screens survive hasty users, network failures, unusable storage and scenarios of unusual shapes.
+
+import assert from 'node:assert/strict'
+import { chromiumTest, createSession } from './harness.js'
+
+/** @typedef {import('./app-page.js').AppPage} AppPage */
+/** @typedef {import('playwright-core').Page} Page */
+/** @typedef {import('playwright-core').WebSocketRoute} WebSocketRoute */
+/** @typedef {import('../../static/js/components/component.js').Component} Component */
+
+const LESSON = '#/scenario/first-election'
+const [FIRST_STEP, SECOND_STEP] = ['All nodes start as followers', 'N-1 becomes a candidate']
+
+/** @param {AppPage} app @param {string} name */
+const waitForHeading = (app, name) => app.page.getByRole('heading', { name, exact: true }).waitFor()
+
+/** Returns a value from the page's store. @param {AppPage} app @param {'pendingRequests'|'playerStep'} key */
+const readStore = (app, key) =>
+  app.page.locator('rp-screen').evaluate((screen, key) => /** @type {Component} */ (screen).state[key], key)
+
+/** Forwards a page's WebSocket frames, except that `intercept` receives the requests while it is set. */
+class SocketProxy {
+  /** @type {((socket: WebSocketRoute) => void)|null} */
+  intercept = null
+
+  /** @param {Page} page */
+  install = page =>
+    page.routeWebSocket(/\/live/, socket => {
+      const server = socket.connectToServer()
+      socket.onMessage(frame => (this.intercept ? this.intercept(socket) : server.send(frame)))
+    })
+
+  /** Resolves to the socket of the next request, which never reaches the server. @returns {Promise<WebSocketRoute>} */
+  swallowRequest() {
+    return new Promise(resolve => {
+      this.intercept = socket => {
+        this.intercept = null
+        resolve(socket)
+      }
+    })
+  }
+}
+
+chromiumTest('the player finishes a step that a lost connection interrupted', async (openPage, { url }) => {
+  const proxy = new SocketProxy()
+  const app = await openPage({}, `${url}/${LESSON}`, proxy.install)
+  await app.waitForStep()
+  const request = proxy.swallowRequest()
+  await app.primaryButton.click()
+  await (await request).close({ code: 1001 })
+  await app.page.getByRole('button', { name: /^N-1, candidate/ }).waitFor()
+})
+
+chromiumTest(
+  'a request that is pending when the user leaves does not affect the next run',
+  async (openPage, { url }) => {
+    const proxy = new SocketProxy()
+    const app = await openPage({}, `${url}/${LESSON}`, proxy.install)
+    await app.waitForStep()
+    const request = proxy.swallowRequest()
+    await app.primaryButton.click()
+    await request
+    await app.page.evaluate(() => (location.hash = '#/scenario/elect-n2'))
+    await app.page.locator('.with-challenge').waitFor()
+    await app.waitForStep()
+    await app.eventually(async () => assert.equal(await readStore(app, 'pendingRequests'), 0))
+    assert.equal(await app.page.getByText('You have left this session').count(), 0)
+  },
+)
+
+chromiumTest('a response that arrives during a navigation does not keep the old lesson', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/${LESSON}`)
+  await app.waitForStep()
+  await app.page.locator('rp-player').evaluate(player => {
+    location.hash = '#/scenario/elect-n2'
+    ;/** @type {Component} */ (player).refresh()
+  })
+  await app.page.locator('.with-challenge').waitFor()
+})
+
+chromiumTest('a double click advances one step and submits a dialog once', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/${LESSON}`)
+  await app.waitForStep()
+  await app.primaryButton.dblclick()
+  assert.equal(await readStore(app, 'playerStep'), 1)
+
+  await app.page.goto(`${url}/#/playground`)
+  await app.page.locator('rp-playground').waitFor()
+  await app.elect(1)
+  await app.chooseNodeAction(1, 'Send a command…')
+  await app.dialog.locator('form').evaluate((/** @type {HTMLFormElement} */ form) => {
+    form.requestSubmit()
+    form.requestSubmit()
+  })
+  await app.dialog.waitFor({ state: 'detached' })
+  await app.chooseNodeAction(3, 'Crash') // Actions are queued, so a second command would precede this one.
+  await app.waitForRole(3, 'down', 1)
+  assert.equal((await app.export('scenario')).match(/request:/g)?.length, 1)
+})
+
+chromiumTest('the Back button closes a dialog that belongs to the run', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/learn`)
+  await app.page.goto(await createSession(server, {}))
+  await app.chooseNodeAction(1, 'Send a command…')
+  await app.page.goBack()
+  await app.dialog.waitFor({ state: 'detached' })
+})
+
+chromiumTest(
+  'a screen that fails to download offers to try again',
+  async (openPage, { url }) => {
+    const app = await openPage({}, `${url}/${LESSON}`, async page => {
+      await page.route(/lesson-player.*\.js/, route => route.abort())
+    })
+    await waitForHeading(app, 'Could not load this page')
+    await app.page.unrouteAll()
+    await app.button('Try again').click()
+    await waitForHeading(app, FIRST_STEP)
+  },
+  { expected: /ERR_FAILED/ },
+)
+
+chromiumTest('lessons work if the browser blocks storage', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/${LESSON}`, async page => {
+    await page.addInitScript(() => {
+      const get = () => {
+        throw new DOMException('Access is denied.', 'SecurityError')
+      }
+      for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get })
+    })
+  })
+  await app.waitForStep()
+  await app.primaryButton.click()
+  await app.waitForStep()
+  await app.page.getByRole('link', { name: 'All lessons' }).click()
+  await app.page.locator('rp-catalog').waitFor()
+  await app.page.goto(`${url}/${LESSON}`)
+  await waitForHeading(app, SECOND_STEP)
+})
+
+chromiumTest('a lesson starts at its first step if the saved step does not exist', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/${LESSON}`)
+  await app.waitForStep()
+  await app.page.goto(`${url}/#/learn`)
+  await app.page.locator('rp-catalog').waitFor()
+  await app.page.evaluate(() => {
+    const progress = JSON.parse(localStorage['raftplay.progress'])
+    progress['first-election'].position.step = 0
+    localStorage['raftplay.progress'] = JSON.stringify(progress)
+  })
+  await app.page.goto(`${url}/${LESSON}`)
+  await waitForHeading(app, FIRST_STEP)
+})
+
+const QUESTION = {
+  question: {
+    prompt: 'Is this a question?',
+    choices: [
+      { correct: 'Yes', explanation: 'It is.' },
+      { incorrect: 'No', explanation: 'It is.' },
+    ],
+  },
+}
+const ELECTION = [{ timeout: 'N-1' }, 'drain']
+
+/** Scenarios of unusual shapes. JSON is valid YAML. */
+const SCENARIOS = {
+  'no sections': { steps: ELECTION },
+  'one node': { nodes: 1, steps: [{ timeout: 'N-1' }, QUESTION] },
+  'nine nodes': { nodes: 9, sections: [{ title: 'Election', stage: 'diagram', steps: ELECTION }] },
+  'only questions': { steps: Array(5).fill(QUESTION) },
+  'long text': {
+    title: 'Title '.repeat(15),
+    sections: [
+      { title: 'W'.repeat(80), text: `${'w'.repeat(300)} ${'word '.repeat(600)}`, steps: [QUESTION, ...ELECTION] },
+      { title: 'Only text', text: 'Nothing happens.' },
+    ],
+  },
+}
+
+chromiumTest('the player reaches the end of scenarios of unusual shapes on a phone', async (openPage, server) => {
+  const app = await openPage({ viewport: { width: 390, height: 844 } }, `${server.url}/#/learn`)
+  for (const [name, scenario] of Object.entries(SCENARIOS)) {
+    const source = JSON.stringify({ title: name, ...scenario })
+    await app.page.goto(await createSession(server, { source }))
+    await app.page.locator('rp-playground').waitFor()
+    await app.runCommand('Back to the scenario')
+    for (let label = ''; label !== 'Back to Learn';) {
+      await app.waitForStep()
+      label = await app.primaryButton.innerText()
+      const box = await app.primaryButton.boundingBox()
+      assert.ok(box && box.x + box.width <= 390 && box.y + box.height <= 844, `${name}: “${label}” should be in view`)
+      if (label === 'Check answer') await app.page.getByRole('radio').first().check()
+      await app.primaryButton.click()
+    }
+    await app.page.locator('rp-catalog').waitFor()
+  }
+})
