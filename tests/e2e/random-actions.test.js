@@ -72,9 +72,19 @@ const pressKey = key => async visit => {
   await visit.app.page.keyboard.press(key)
 }
 
+/** Creates a class that presents a lesson, and returns its code. @param {Visit} visit */
+async function createClass({ app, go, pick }) {
+  await go('#/class/new')
+  await app.page.getByLabel('Title').fill('Week 5')
+  await app.page.getByLabel('First run to present').selectOption(pick(LESSONS))
+  await app.button('Create class').press('Enter')
+  await app.page.locator('rp-cluster, rp-diagram').first().waitFor()
+  return (await app.button(/^Class code /).innerText()).replace(/^Class code|\s/g, '')
+}
+
 /**
  * For each screen, a selector that matches it and a function that opens it.
- * @type {Record<string, [selector: string, open: (visit: Visit) => Promise<void>]>}
+ * @type {Record<string, [selector: string, open: (visit: Visit) => Promise<unknown>]>}
  */
 const SCREENS = {
   home: ['rp-home:has(main)', ({ go }) => go('#/')],
@@ -83,6 +93,19 @@ const SCREENS = {
   example: ['.player-main', openScenario(EXAMPLES)],
   challenge: ['.player-main.with-challenge', openScenario(CHALLENGES)],
   playground: ['rp-playground', openPlayground],
+  'read-only': [
+    'rp-playground',
+    async visit => {
+      await openPlayground(visit)
+      const link = await visit.app.page.locator('rp-screen').evaluate(screen => {
+        const { session, viewKey } = /** @type {import('../../static/js/components/component.js').Component} */ (screen)
+          .state
+        return `#/s/${session}/${viewKey}`
+      })
+      await leaveScreen(visit.app)
+      await visit.go(link)
+    },
+  ],
   inspector: [
     'rp-inspector',
     async visit => {
@@ -97,13 +120,17 @@ const SCREENS = {
   violation: ['rp-violation', visit => openRun(visit, BUGS)],
   presentation: ['rp-presentation', pressKey('p')],
   editor: ['rp-editor:has(button)', ({ go }) => go('#/write')],
-  teach: [
-    'body[data-class-role]',
-    async ({ app, go, pick }) => {
-      await go('#/class/new')
-      await app.page.getByLabel('Title').fill('Week 5')
-      await app.page.getByLabel('First run to present').selectOption(pick(LESSONS))
-      await app.button('Create class').press('Enter')
+  teacher: ['body[data-class-role=teacher]', createClass],
+  student: [
+    'body[data-class-role=student]',
+    async visit => {
+      const { app, go } = visit
+      const code = await createClass(visit)
+      await leaveScreen(app)
+      await app.page.evaluate(() => localStorage.clear()) // Forget the teacher's key.
+      await go(`#/c/${code}`)
+      await app.page.getByLabel('Your nickname').fill('Lynx')
+      await app.button('Join').press('Enter')
     },
   ],
 }
