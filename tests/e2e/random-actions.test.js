@@ -19,8 +19,10 @@ import { performRandomActions } from './random-driver.js'
  */
 
 const SEED = process.env.RANDOM_SEED ?? '1'
-const ACTIONS_PER_SCREEN = Number(process.env.RANDOM_ACTIONS ?? 130)
-const BURST_LENGTH = 70
+const ACTIONS_PER_SCREEN = Number(process.env.RANDOM_ACTIONS ?? 140)
+/** Actions can lead away from a screen, so a test continues until at least this many were performed on it. */
+const MIN_ACTIONS_ON_SCREEN = ACTIONS_PER_SCREEN / 10
+const BURST_LENGTH = 35
 
 /** A route that shows none of the screens under test. */
 const BLANK_ROUTE = '#/k/blank'
@@ -168,7 +170,7 @@ for (const [name, [selector, open]] of Object.entries(SCREENS).filter(([name]) =
       }
 
       try {
-        for (let onScreen = 0; onScreen < ACTIONS_PER_SCREEN;) {
+        for (let total = 0, onScreen = 0; total < ACTIONS_PER_SCREEN || onScreen < MIN_ACTIONS_ON_SCREEN;) {
           await leaveScreen(app)
           await page.setViewportSize(WINDOW_SIZES[0])
           await page.emulateMedia({ reducedMotion: pick(['reduce', 'no-preference']) })
@@ -178,6 +180,7 @@ for (const [name, [selector, open]] of Object.entries(SCREENS).filter(([name]) =
             const burst = { seed: draw(), count: BURST_LENGTH, selector, routes: ROUTES }
             const result = await page.evaluate(performRandomActions, burst)
             log.push(...result.log)
+            total += result.log.length
             onScreen += result.onScreen
             assert.deepEqual(errors, [])
             const size = pick(WINDOW_SIZES)

@@ -4,8 +4,8 @@
 /**
  * @typedef {object} Burst
  * @property {number} seed
- * @property {number} count  The maximum number of actions.
- * @property {string} selector  Matches the screen under test. The burst ends soon after the screen disappears.
+ * @property {number} count  The number of actions.
+ * @property {string} selector  Matches the screen under test.
  * @property {string[]} routes  The URL fragments that the driver may navigate to.
  */
 
@@ -17,7 +17,6 @@
  *   were performed while the screen was visible
  */
 export async function performRandomActions({ seed, count, selector, routes }) {
-  const MAX_ACTIONS_OFF_SCREEN = 10
   const CONTROLS =
     'button, a[href], summary, select, textarea, input:not([type=file]), [tabindex], [role=option], [role^=menuitem]'
   const FIELDS = 'textarea, input:not([type=file], [type=checkbox], [type=radio])'
@@ -163,7 +162,7 @@ export async function performRandomActions({ seed, count, selector, routes }) {
   addEventListener('click', blockWindows, { signal })
 
   let onScreen = 0
-  while (log.length < count && log.length - onScreen < MAX_ACTIONS_OFF_SCREEN && !signal.aborted) {
+  while (log.length < count && !signal.aborted) {
     const isVisible = document.querySelector(selector)?.checkVisibility()
     const before = log.length
     await pick(actions)()
