@@ -59,7 +59,11 @@ registerChunk(['rp-player'], {
   label: 'the player',
   load: () => import('./chunks/lesson-player.js'),
 })
-registerChunk(['rp-class-page'], { name: 'class', label: 'the class page', load: () => import('./chunks/class.js') })
+registerChunk(['rp-class-page', 'rp-follower'], {
+  name: 'class',
+  label: 'the class page',
+  load: () => import('./chunks/class.js'),
+})
 registerChunk(['rp-editor'], {
   name: 'scenario-editor',
   label: 'the scenario editor',

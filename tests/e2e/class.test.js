@@ -37,6 +37,34 @@ async function joinClass(student, name, buttonLabel = 'Join') {
   await student.button(buttonLabel).press('Enter')
 }
 
+/** Chooses an item of the Class menu, or of one of its submenus. @param {AppPage} app @param {...string} items */
+async function chooseFromMenu(app, ...items) {
+  await app.button('Class menu').click()
+  for (const item of items) await app.menuItem(item).last().click()
+}
+
+/** Elects `node` with the vote of `voter`. @param {AppPage} app @param {number} node @param {number} voter */
+async function electWithOneVote(app, node, voter) {
+  await app.chooseNodeAction(node, 'Time out')
+  for (const name of [`from N-${node} to N-${voter}`, `from N-${voter} to N-${node}`])
+    await app.page.locator('#diagram, main:not(:has(#diagram)) rp-cluster').getByRole('button', { name }).click()
+}
+
+/** Asserts that the pending messages are in view and that the question overlaps none of them. @param {AppPage} app */
+async function assertMessagesUncovered(app) {
+  await app.eventually(async () => {
+    const uncovered = await app.page.locator('[data-pending-message]').evaluateAll(buttons => {
+      const question = document.querySelector('.class-question')?.getBoundingClientRect()
+      return buttons.map(button => {
+        const { left, right, top, bottom } = button.getBoundingClientRect()
+        const onTop = document.elementFromPoint((left + right) / 2, (top + bottom) / 2)
+        return question && right <= question.left && button.contains(onTop)
+      })
+    })
+    assert.ok(uncovered.length > 0 && uncovered.every(Boolean), `uncovered messages: ${uncovered}`)
+  })
+}
+
 chromiumTest(
   'students follow the teacher, answer a lesson question, and continue in their own copy',
   async (openPage, server) => {
@@ -44,7 +72,13 @@ chromiumTest(
       await page.getByLabel('First run to present').selectOption('first-election')
     })
     assert.ok(!teacher.page.url().includes('/class/new'), 'the page should have navigated to the new class')
-    const lynx = await openPage(PHONE, `${server.url}/c/${code.toLowerCase()}`)
+    await teacher.waitForText('Phones cannot reach 127.0.0.1.')
+    await teacher.waitForText(/^raftplay serve --addr :\d+ --host IP:\d+$/)
+    await assertAccessible(teacher, 'empty class')
+    let received = ''
+    const lynx = await openPage(PHONE, `${server.url}/c/${code.toLowerCase()}`, async page => {
+      page.on('websocket', socket => socket.on('framereceived', ({ payload }) => (received += payload)))
+    })
     await lynx.waitForText('The data is stored until this server stops')
     await assertAccessible(lynx, 'join form')
     await joinClass(lynx, 'Lynx')
@@ -58,29 +92,40 @@ chromiumTest(
       await teacher.button('Play').click()
       await teacher.button('Play').waitFor()
     }
+    await lynx.diagram.waitFor() // The section's text describes the sequence diagram.
     await teacher.button('Ask the class').press('Enter')
     const question = lynx.page.getByRole('region', { name: /\?$/ })
     await question.getByRole('button').first().click()
-    await lynx.waitForText('✓ Answer sent.')
+    await lynx.waitForText('Answer sent.')
     await other.page.getByRole('region', { name: /\?$/ }).getByRole('button').last().click()
     await teacher.waitForText('2 of 2 answered')
     await assertAccessible(teacher, 'teacher dashboard')
-    await teacher.button('Reveal answer').press('Enter')
-    await lynx.waitForText('· correct')
+    const explanation = /Any two majorities share a node/
+    assert.match(received, /How many more votes/)
+    assert.doesNotMatch(received, explanation, 'the student should not receive the answer yet')
+    const projector = await teacher.page.context().newPage()
+    await projector.goto(`${teacher.page.url()}?projector`)
+    await projector.getByText('2 of 2 answered').waitFor()
+    assert.equal(await projector.locator('.answer.correct, .answer > strong').count(), 0)
+    await projector.keyboard.press('PageDown')
+    await projector.locator('.answer.correct').waitFor()
+    await projector.close()
+    await lynx.waitForText(explanation)
+    assert.equal(await lynx.page.locator('.answer.incorrect .chip').innerText(), 'Yours')
     await assertAccessible(lynx, 'revealed answer on a phone')
 
-    await lynx.button('Try it myself from here').click()
+    await lynx.button('Try it myself').click()
     await lynx.waitForText('Working on your own run')
     const crashed = lynx.button(/^N-3, down/).first()
     await lynx.chooseNodeAction(3, 'Crash')
     await crashed.waitFor()
     await lynx.page.goBack()
     await lynx.waitForText('Following the teacher')
-    await lynx.button('Try it myself from here').click()
+    await lynx.button('Try it myself').click()
     await lynx.waitForText('Working on your own run')
-    await lynx.button('Back to the teacher’s view').click()
-    await lynx.button('My runs').click()
-    await lynx.page.getByRole('menuitem', { name: 'Leader election' }).last().click() // the older of the two copies
+    await lynx.button('Back to class').click()
+    await lynx.waitForText('Following the teacher')
+    await chooseFromMenu(lynx, 'My runs', 'Leader election') // the older of the two copies
     await crashed.waitFor()
     await lynx.page.reload()
     await crashed.waitFor()
@@ -91,7 +136,9 @@ chromiumTest(
     await other.waitForText('Watching Lynx’s run')
     await teacher.button('Back to my run').press('Enter')
     await other.waitForText('Following the teacher')
-    await teacher.button('Lock student controls').press('Enter')
+    await other.button('Class menu').click()
+    await teacher.button('Lock controls').press('Enter')
+    await other.menuItem('My runs').getByText('Your teacher has locked').waitFor() // The open menu follows the class.
     await lynx.waitForText('Your teacher has locked student controls.')
     await lynx.waitForText('Following the teacher')
   },
@@ -114,23 +161,24 @@ crossBrowserTest(
     await teacher.page.getByRole('tab', { name: 'Diagram' }).click()
     await teacher.chooseNodeAction(3, 'Time out')
     await otter.waitForRole(3, 'candidate', 1)
-    await teacher.button('Ask about a message…').click()
+    await teacher.button('Ask a question…').click()
     await teacher.dialog.getByRole('button', { name: 'Ask', exact: true }).click()
     await otter.page.getByRole('region', { name: /\?$/ }).getByRole('button').first().click()
-    await otter.waitForText('✓ Answer sent.')
+    await otter.waitForText('Answer sent.')
     await teacher.waitForText('1 of 1 answered')
+    await teacher.button('Reveal answer').click()
+    await teacher.button('Hide answer').waitFor()
+    await assertMessagesUncovered(teacher)
+    await chooseFromMenu(teacher, 'Presentation mode')
+    await teacher.page.locator('rp-presentation').waitFor()
+    await assertMessagesUncovered(teacher)
+    await teacher.button('Exit').click()
 
-    await otter.button('More').press('Enter')
-    await otter.menuItem('Challenges…').press('Enter')
-    await otter.button('Start').press('Enter')
-    await otter.waitForText('Working on your own run')
-    await otter.chooseNodeAction(2, 'Time out')
-    await otter.messageHandle('vote request from N-2 to N-1, pending').click()
-    await otter.messageHandle('vote reply from N-1 to N-2, pending').click()
-    await otter.button('Submit…').press('Enter')
-    await otter.button('Submit this run').press('Enter')
-    await otter.waitForText(/^Submitted\. You solved it in \d+ actions/)
-    await teacher.button('Submissions: 1 (1 identical to another solution)').click()
+    await chooseFromMenu(otter, 'Challenges', 'Elect N-2')
+    await otter.waitForText('Your solution is submitted automatically.')
+    await electWithOneVote(otter, 2, 1)
+    await otter.waitForText('Submitted. Your best is 3 of 3 stars.')
+    await teacher.button('Submissions: 1 (1 identical)').click()
     await teacher.waitForText('same steps as the published solution')
     await teacher.waitForText(/^The built-in challenges have public solutions/)
     const [table] = await Promise.all([
@@ -143,9 +191,87 @@ crossBrowserTest(
 )
 
 chromiumTest(
+  'assigned challenges are announced, stay in the class, and are submitted after a lost connection',
+  async (openPage, server) => {
+    const { teacher, code } = await createClass(openPage, server.url)
+    const otter = await openPage({ ...PHONE, colorScheme: 'dark' }, `${server.url}/c/${code}`)
+    await joinClass(otter, 'Otter')
+    await otter.waitForText('Following the teacher')
+    await teacher.button('Assign challenges').click()
+    await teacher.page.getByRole('checkbox', { name: /^Elect N-2/ }).check()
+    await teacher.page.getByRole('checkbox', { name: /^Have two leaders/ }).check()
+    await teacher.button('Assign').click()
+    await otter.waitForAlert('Your teacher assigned 2 challenges.')
+    await assertAccessible(otter, 'assignment')
+
+    await otter.button('Start Elect N-2').click()
+    await otter.page.route('**/api/sessions/*/*', route => route.abort())
+    await electWithOneVote(otter, 2, 1)
+    await otter.waitForText('Submitting…')
+    await assertAccessible(otter, 'solved challenge in a class')
+    await otter.button('Next challenge').click()
+    await otter.waitForText('Make two nodes leaders at the same time')
+    await teacher.button('Submissions: 0').waitFor()
+    await otter.page.reload()
+    await otter.waitForText('Make two nodes leaders at the same time')
+    await otter.page.unrouteAll()
+    await otter.page.evaluate(() => dispatchEvent(new Event('online')))
+    await teacher.button(/^Submissions: 1/).waitFor()
+
+    await otter.button('Back to class').click()
+    await otter.button('Continue Have two leaders at once').click()
+    await otter.button('Open in playground').click()
+    await otter.page.getByRole('tab', { name: 'Diagram' }).click()
+    await electWithOneVote(otter, 3, 2)
+    await teacher.button(/^Submissions: 2/).waitFor()
+    await otter.button('Back to class').click()
+    await otter.button('Try again Elect N-2').waitFor()
+    assert.ok(otter.page.url().endsWith(`#/class/${code}`))
+  },
+  { expected: /ERR_FAILED|closed before the connection/ },
+)
+
+chromiumTest(
+  'the next lesson stays in the class, and the model checker’s solution is not submitted',
+  async (openPage, server) => {
+    const { teacher, code } = await createClass(openPage, server.url, async ({ page }) => {
+      await page.getByLabel('First run to present').selectOption('first-election')
+      await page.getByText('Assign challenges').click()
+      await page.getByRole('checkbox', { name: /^Have two leaders/ }).check()
+    })
+    const otter = await openPage({}, `${server.url}/c/${code}`)
+    await joinClass(otter, 'Otter')
+    await otter.waitForAlert('Your teacher assigned the challenge “Have two leaders at once”.')
+    await teacher.skipAll()
+    await teacher.button('Next lesson').click()
+    await otter.waitForText('Split votes')
+
+    await otter.button(/^Start Have two leaders/).click()
+    await otter.button('Race the model checker').click()
+    await otter.chooseNodeAction(2, 'Time out')
+    await otter.waitForText('1 move used')
+    await electWithOneVote(otter, 3, 1)
+    await otter.waitForText(/^ ?Submitted\. Your best is 2 of 3 stars/)
+    await otter.button('Show its solution').click()
+    await otter.waitForText('The model checker’s solution has 3 moves')
+    await otter.waitForText(/^ ?Submitted\. Your best is 2 of 3 stars/)
+  },
+  { expected: /closed before the connection/ },
+)
+
+chromiumTest('the Teach page presents a lesson without a class', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/class/new`)
+  await app.page.getByLabel('Run to present', { exact: true }).selectOption('first-election')
+  await assertAccessible(app, 'Teach page')
+  await app.button('Present').click()
+  await app.page.locator('rp-presentation').getByRole('heading', { name: 'Leader election' }).waitFor()
+})
+
+chromiumTest(
   'a teacher admits a student, removes the student, and deletes the class',
   async (openPage, server) => {
     const { teacher, code } = await createClass(openPage, server.url, async ({ page }) => {
+      await page.getByText('Who can join').click()
       await page.getByRole('radio', { name: /^By approval/ }).press(' ')
     })
     const otter = await openPage({}, `${server.url}/c`)
@@ -164,10 +290,10 @@ chromiumTest(
     await teacher.menuItem('Remove from class…').press('Enter')
     await teacher.dialog.getByRole('button', { name: 'Remove', exact: true }).press('Enter')
     await otter.waitForText('You are no longer in this class')
-    await teacher.button('More').press('Enter')
+    await teacher.button('Class menu').press('Enter')
     await teacher.menuItem('Delete class…').press('Enter')
     await teacher.button('Delete class').press('Enter')
-    await teacher.page.getByRole('heading', { name: 'Lessons' }).waitFor()
+    await teacher.page.locator('rp-catalog main').waitFor()
     await otter.page.getByRole('link', { name: 'Join again' }).click()
     await otter.waitForText('No class has this code')
   },

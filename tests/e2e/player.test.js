@@ -157,7 +157,7 @@ chromiumTest(
 )
 
 chromiumTest(
-  'a challenge counts moves, undoes them, survives a reload and reports its solution once',
+  'a challenge counts moves, undoes them, survives a reload and lets a host replace its navigation',
   async (openPage, { url }) => {
     const app = await openPage({}, `${url}/#/scenario/elect-n2`)
     await app.button('Hint 1 of 3').click()
@@ -180,7 +180,6 @@ chromiumTest(
       ;/** @type {Component} */ (player).app.playerHost = {
         back: { label: 'Back to class', run: () => log('back') },
         next: ({ name }) => ({ label: 'Next assignment', run: () => log(`after ${name}`) }),
-        onSolved: ({ stars, moves }) => log(`${stars} stars in ${moves} moves`),
       }
     })
     await electWithOneVote(app, 2, 1)
@@ -189,7 +188,7 @@ chromiumTest(
     assert.equal((await readProgress(app, 'elect-n2')).stars, 3)
     await app.button('Next assignment').click()
     await app.button('Back to class').click()
-    assert.equal(await app.page.locator('body').getAttribute('data-log'), '3 stars in 3 moves;after elect-n2;back;')
+    assert.equal(await app.page.locator('body').getAttribute('data-log'), 'after elect-n2;back;')
   },
 )
 

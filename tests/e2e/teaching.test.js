@@ -9,23 +9,24 @@ crossBrowserTest(
   async (openPage, server) => {
     const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
     const app = await openPage(phone, `${server.url}/#/scenario/two-leaders?view=cluster`)
-    const ring = app.page.locator('#cluster')
+    const ring = app.page.locator('rp-cluster')
     /** @param {string|RegExp} name */
     const ringButton = name => ring.getByRole('button', { name })
     await app.waitForText('Make two nodes leaders at the same time, in different terms.')
-    await app.openPanel('Scenario')
-    await app.button('Start the race').tap()
+    await app.button('Race the model checker').tap()
     await ringButton(/^N-3, follower, term 1/).tap()
-    await app.menuItem('Time out').tap()
-    await ringButton(/^vote request from N-3 to N-2/).tap()
-    await ringButton(/^vote reply from N-2 to N-3/).tap()
-    await app.page.getByRole('heading', { name: 'Solved in 3 actions' }).waitFor()
-    await app.waitForText(/^You won with 3 actions in 0:/)
+    await app.popover.getByRole('button', { name: 'Time out' }).tap()
+    for (const message of ['from N-3 to N-2', 'from N-2 to N-3']) {
+      await ringButton(message).tap()
+      await app.popover.getByRole('button', { name: 'Deliver' }).tap()
+    }
+    await app.page.getByRole('heading', { name: 'Solved in 3 moves' }).waitFor()
+    await app.waitForText(/^You won with 3 \w+ in 0:/)
     await assertAccessible(app, 'solved challenge')
-    await app.page.getByRole('link', { name: 'Next challenge' }).tap()
+    await app.button('Next challenge').tap()
     await app.waitForText(/in N-1's log with a different entry/)
-    await app.page.goto(`${server.url}/#/gallery`)
-    await app.waitForText(/^1 of 20 solved, 3\sstars$/)
+    await app.page.goto(`${server.url}/#/learn/challenges`)
+    await app.waitForText(/1 of \d+ solved/)
   },
 )
 
@@ -33,16 +34,21 @@ chromiumTest(
   'a student on a phone reads each section’s text and moves on to the next lesson',
   async (openPage, server) => {
     const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
-    const app = await openPage(phone, `${server.url}/#/scenario/first-election`)
-    const caption = app.page.locator('rp-caption')
-    await app.button('Play').tap()
-    await caption.getByText('Followers are passive').waitFor()
-    await app.openPanel('Scenario')
-    await app.button('Skip all').tap()
-    await app.page.keyboard.press('Escape')
+    const app = await openPage({ ...phone, reducedMotion: 'reduce' }, `${server.url}/#/scenario/first-election`)
+    await app.waitForText('Followers only respond to requests')
+    for (await app.waitForStep(); (await app.primaryButton.textContent()) !== 'Next lesson'; await app.waitForStep()) {
+      if ((await app.primaryButton.textContent()) === 'Check answer') {
+        const asksForMessage = (await app.page.locator('.player-column input').count()) === 0
+        await app.page
+          .locator(asksForMessage ? '[data-pending-message]' : '.player-column input')
+          .first()
+          .tap()
+      }
+      await app.primaryButton.tap()
+    }
     await assertAccessible(app, 'completed lesson on a phone')
-    await caption.getByRole('link', { name: 'Next lesson' }).tap()
-    await app.waitForText('Press Play to watch “Two candidates”.')
+    await app.primaryButton.tap()
+    await app.waitForText('Split votes')
   },
 )
 
@@ -68,12 +74,14 @@ steps:
     await editor.textarea.fill(lesson('correct'))
     await editor.waitForStatus(/^\d+ events/)
     await app.button('Play').click()
-    await app.button('Play').click()
-    await app.page.getByRole('button', { name: 'One', exact: true }).click()
+    await app.waitForText('How many votes does N-1 need?')
+    await app.page.getByRole('radio', { name: 'One' }).check()
     await app.button('Check answer').click()
     await app.waitForText('It has that one already.')
     await assertAccessible(app, 'answered question')
-    await app.button('See it happen').click()
-    await app.waitForRole(1, 'leader', 1)
+    await app
+      .button(/^N-1, leader, term 1/)
+      .first()
+      .waitFor()
   },
 )

@@ -1,13 +1,24 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { describeRetention } from '../../static/js/app/retention.js'
-import { parseClassRoute, parseClassCode, formatClassCode } from '../../static/js/class/class-code.js'
+import { parseClassRoute, parseClassCode, formatClassCode, getAddressScope } from '../../static/js/class/class-code.js'
 import {
   buildAnswerRows,
   questionFromLesson,
   questionFromMessage,
   explainAnswer,
 } from '../../static/js/class/class-questions.js'
+
+test('an address is classified by where phones can reach it from', () => {
+  const hosts = {
+    machine:
+      'localhost localhost. a.localhost 127.0.0.1 127.9.9.9 [::1] 0.0.0.0 [::] [::ffff:7f00:1] 169.254.3.4 [fe80::1] host.docker.internal',
+    network: '10.0.0.5 192.168.1.5 172.16.0.1 172.31.9.9 100.64.0.1 [fd12::1] laptop laptop.local raft.home.arpa',
+    internet: 'raft.example.org localhost.example.org 10.example.org 172.32.0.1 100.128.0.1 8.8.8.8 [2001:db8::1]',
+  }
+  for (const [scope, names] of Object.entries(hosts))
+    for (const name of names.split(' ')) assert.equal(getAddressScope(name), scope, name)
+})
 
 test('class codes are parsed regardless of case and separators', () => {
   for (const typed of ['KQMRWF', 'kqm rwf', ' KQM-RWF ']) assert.equal(parseClassCode(typed), 'KQMRWF')

@@ -24,8 +24,6 @@ import { Viewer } from './viewer.js'
  * @typedef {object} PlayerHost
  * @property {PlayerAction} [back]  Replaces the link to the catalog.
  * @property {(scenario: Scenario) => PlayerAction} [next]  Replaces "Next challenge" and "Next lesson".
- * @property {(solution: {scenario: Scenario, branch: number, stars: number, moves: number}) => void} [onSolved]  Called
- *   once for each solution that the user finds.
  */
 
 export class App extends Viewer {
@@ -37,7 +35,7 @@ export class App extends Viewer {
   /** The session that was just created from a shared link, and the event that the link points to. */
   #linkTarget = { session: '', cursor: 0 }
   /**
-   * Replaces `startSession` in `continueInNewRun`. A class sets it, so that the new run belongs to the class.
+   * Replaces `startSession` in `startRun`. A class sets it, so that the new run belongs to the class.
    * @type {((request: SessionRequest) => Promise<boolean>)|null}
    */
   startClassRun = null
@@ -107,6 +105,11 @@ export class App extends Viewer {
     }
   }
 
+  /** Starts a run that replaces the current one. In a class, it belongs to the class. @param {SessionRequest} request */
+  startRun(request) {
+    return this.startClassRun ? this.startClassRun(request) : this.startSession(request)
+  }
+
   /**
    * Opens a catalog scenario in the player. If the browser's history entry records a session for the scenario, that
    * session continues, unless the server has discarded it.
@@ -159,7 +162,7 @@ export class App extends Viewer {
     const request = { config: { ...config, timers: { ...config.timers, running: Boolean(state?.run) } } }
     this.closeSession()
     this.store.set({ limitNotice: '' })
-    const started = await (this.startClassRun ? this.startClassRun(request) : this.startSession(request))
+    const started = await this.startRun(request)
     if (!started && !this.#session && this.store.view.session === session) this.openSession(session, key)
   }
 

@@ -1,16 +1,17 @@
 // Tracks the responsive breakpoint of the window.
 
+const [WIDE, MIDDLE] = ['(min-width: 1100px)', '(min-width: 760px)']
+
+/** Returns the breakpoint for the window's current width. */
+export const measureBreakpoint = () =>
+  matchMedia(WIDE).matches ? 'wide' : matchMedia(MIDDLE).matches ? 'middle' : 'phone'
+
 /**
  * Updates the store's `breakpoint` as the window is resized.
  * @param {import('./store.js').Store} store
  */
 export function watchBreakpoint(store) {
-  const wide = matchMedia('(min-width: 1100px)')
-  const middle = matchMedia('(min-width: 760px)')
-  const update = () => {
-    store.set({ breakpoint: wide.matches ? 'wide' : middle.matches ? 'middle' : 'phone' })
-  }
-  wide.addEventListener('change', update)
-  middle.addEventListener('change', update)
+  const update = () => store.set({ breakpoint: measureBreakpoint() })
+  for (const query of [WIDE, MIDDLE]) matchMedia(query).addEventListener('change', update)
   update()
 }

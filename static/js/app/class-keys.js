@@ -4,11 +4,12 @@
 import { saveItem, loadItem } from './prefs.js'
 
 /**
- * @typedef {{session: string, key: string, viewKey: string, title?: string, begun?: number, left?: {branch: number, cursor: number, length?: number}}} RunKey  The
- *   credentials of a run that the user can act on. `title` is the title of its scenario, and `begun` is its start
+ * @typedef {{session: string, key: string, viewKey: string, title?: string, scenario?: string, begun?: number, left?: {branch: number, cursor: number, length?: number}}} RunKey  The
+ *   credentials of a run that the user can act on. `title` is the title of its scenario, `scenario` is the name of the scenario if the run opens in the player, and `begun` is its start
  *   time in Unix milliseconds. `left` records the position that the user last viewed and the branch's length at
  *   that time.
  */
+/** @typedef {{challenge: string, session: string, key: string, branch: number, cursor: number}} Attempt */
 /**
  * @typedef {object} ClassKeys
  * @property {string} key
@@ -18,6 +19,9 @@ import { saveItem, loadItem } from './prefs.js'
  *   created class. The teacher's page sends it after connecting.
  * @property {RunKey|null} [stage]  The run that the teacher is presenting.
  * @property {RunKey[]} [runs]  The user's own runs, most recent first.
+ * @property {string[]} [announced]  The assigned challenges that the student has been told about.
+ * @property {Attempt[]} [outbox]  The attempts at challenges that the server has not confirmed yet.
+ * @property {string[]} [seenSolutions]  The solved branches that need no further submission, as "session/branch".
  * @property {RunKey|null} [own]  The user's most recent run, as stored by older versions that had no `runs` list.
  */
 

@@ -14,7 +14,7 @@
  */
 /** @typedef {{id: number, text: string, tone: 'plain'|'warn'}} Toast */
 /** @typedef {'cluster'|'inspector'|'search'|'table'|'violation'|'why'} Panel */
-/** @typedef {'playground'|'player'} SessionScreen */
+/** @typedef {'playground'|'player'|'follower'} SessionScreen */
 /** @typedef {{seq: number, text: string, kind: 'step'|'cause'|'violation'}} KeyEvent */
 /** @typedef {'wide'|'middle'|'phone'} Breakpoint  The size class of the window. */
 /**

@@ -1,10 +1,11 @@
 // The lazily loaded chunk for classes: creating and joining a class, the teacher's view and the dashboard.
 
 import '../class/ask-dialog.js'
-import '../class/challenge-dialogs.js'
+import '../class/assign-dialog.js'
+import '../class/class-activity.js'
 import '../class/class-bar.js'
 import '../class/class-dashboard.js'
 import '../class/class-dialogs.js'
-import '../class/class-footer.js'
 import '../class/class-page.js'
+import '../class/follower.js'
 import '../class/removal-dialogs.js'

@@ -3,14 +3,15 @@
 
 import { openDialog } from '../components/lazy.js'
 import { defineComponent, stateKeys } from '../components/component.js'
+import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
 import { renderBadge, describeBadge } from './badge.js'
-import { openTeacherMenu, openStudentMenu } from './class-menus.js'
+import { renderMenuButton } from './class-menus.js'
 import { formatClassCode } from './class-code.js'
 import { ClassComponent, currentClassroom } from './class-component.js'
 
 class ClassBar extends ClassComponent {
-  static watchedKeys = stateKeys('page', 'breakpoint', 'cursor', 'branch', 'connection', 'revision')
+  static watchedKeys = stateKeys('page', 'breakpoint', 'cursor', 'branch', 'connection', 'revision', 'sessionScreen')
 
   refresh() {
     super.refresh()
@@ -21,19 +22,19 @@ class ClassBar extends ClassComponent {
   render() {
     const { frame, isTeacher, projector, code } = this.classroom
     const title = h('p', { class: 'run-title', key: 'title' }, frame?.title)
-    const icon = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel="icon"]')).href
+    const logo = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel="icon"]')).href
     if (projector)
       return [
         h('h1', { class: 'grow' }, frame?.title),
-        h('span', { class: 'muted' }, `${location.host}/c/`),
+        h('span', { class: 'muted' }, `Join at ${location.host}/c`),
         h('strong', { class: 'class-code' }, formatClassCode(code)),
         h('span', { class: 'chip' }, `${frame?.here ?? 0} online`),
       ]
     const brand = h(
       'h1',
       { class: 'brand', key: 'brand' },
-      h('img', { src: icon, alt: '', width: 22, height: 22 }),
-      'Raftplay',
+      h('img', { src: logo, alt: '', width: 22, height: 22 }),
+      h('span', { class: 'brand-name' }, 'Raftplay'),
     )
     if (isTeacher) return [brand, title, h('span', { class: 'grow' }), this.#renderTeacherControls()]
     return [
@@ -41,7 +42,7 @@ class ClassBar extends ClassComponent {
       title,
       h('span', { class: 'grow' }),
       this.#renderFollowStatus(),
-      this.#renderMenuButton(openStudentMenu),
+      renderMenuButton(this.classroom),
     ]
   }
 
@@ -58,17 +59,20 @@ class ClassBar extends ClassComponent {
 
   /** Renders the indicator that shows whether the student is following the teacher's view. */
   #renderFollowStatus() {
-    const { inOwnRun, teacherView, connection } = this.classroom
+    const { teacherView, connection } = this.classroom
     if (this.state.page !== 'session') return null
     if (connection !== 'open') return h('span', { class: 'warn', key: 'lost', role: 'status' }, 'Reconnecting…')
-    if (inOwnRun) return h('span', { class: 'class-status own-run', key: 'own' }, 'Working on your own run')
-    if (teacherView.following)
+    if (teacherView.following && this.state.sessionScreen === 'follower')
       return h(
         'span',
         { class: 'class-status', key: 'live' },
         teacherView.state?.by ? `Watching ${teacherView.state.by}’s run` : 'Following the teacher',
       )
-    return h('button', { class: 'btn', key: 'back', onclick: () => teacherView.follow() }, 'Follow the teacher')
+    return h(
+      'button',
+      { class: 'btn', key: 'back', onclick: () => this.classroom.followTeacher() },
+      'Follow the teacher',
+    )
   }
 
   #renderTeacherControls() {
@@ -91,38 +95,18 @@ class ClassBar extends ClassComponent {
       !narrow &&
         h(
           'a',
-          { class: 'btn', key: 'projector', href: `#/class/${code}?projector`, target: '_blank', rel: 'noopener' },
+          {
+            class: 'btn ghost',
+            key: 'projector',
+            href: `#/class/${code}?projector`,
+            target: '_blank',
+            rel: 'noopener',
+          },
+          icon('present'),
           'Projector',
         ),
-      h('span', { class: 'chip', key: 'here' }, `${frame.here ?? 0} online`),
-      h(
-        'button',
-        {
-          key: 'lock',
-          class: 'btn',
-          'aria-pressed': String(Boolean(frame.locked)),
-          title: 'While controls are locked, students can only watch your run',
-          onclick: () => void classroom.request({ do: 'lock', on: !frame.locked }),
-        },
-        narrow ? 'Lock' : 'Lock student controls',
-      ),
-      this.#renderMenuButton(openTeacherMenu),
+      renderMenuButton(classroom),
     ]
-  }
-
-  /** @param {typeof openTeacherMenu} open */
-  #renderMenuButton(open) {
-    return h(
-      'button',
-      {
-        key: 'more',
-        class: 'btn icon',
-        'aria-label': 'More',
-        'aria-haspopup': 'menu',
-        onclick: (/** @type {any} */ event) => open(this.classroom, event.currentTarget),
-      },
-      '☰',
-    )
   }
 }
 defineComponent('rp-class-bar', ClassBar)

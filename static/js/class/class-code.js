@@ -1,5 +1,7 @@
 // Parses and formats six-letter class codes and the URLs that contain them.
 
+import { isLocalhost } from '../app/share-urls.js'
+
 const CODE_ALPHABET = 'BCDFGHJKMNPQRSTVWXZ'
 
 /**
@@ -23,6 +25,24 @@ const NATO_ALPHABET =
 /** Spells a class code in the NATO phonetic alphabet, so that the teacher can read it aloud. @param {string} code */
 export const spellPhonetically = code =>
   [...code].map(letter => NATO_ALPHABET.find(word => word.startsWith(letter))).join(' ')
+
+/** Matches the unspecified addresses, link-local addresses and the names that containers use for their host. */
+const UNREACHABLE_HOST =
+  /^(0\.0\.0\.0|\[::\]|\[::ffff:7f.*|169\.254(\.\d+){2}|\[fe[89ab].:.*|.*\.(docker|containers)\.internal|localhost\.localdomain)$/
+/** Matches private addresses (RFC 1918, 6598 and 4193), local domains and names without a domain. */
+const PRIVATE_HOST =
+  /^((10\.\d+|192\.168|172\.(1[6-9]|2\d|3[01])|100\.(6[4-9]|[7-9]\d|1[01]\d|12[0-7]))(\.\d+){2}|\[f[cd]..:.*|.*\.(local|lan|internal|home\.arpa)|[^.:]+)$/
+
+/**
+ * Returns from where a host can be reached: only from this machine, from its network, or from the internet.
+ * @param {string} hostname  as in `location.hostname`
+ * @returns {'machine'|'network'|'internet'}
+ */
+export function getAddressScope(hostname) {
+  const host = hostname.replace(/\.$/, '')
+  if (isLocalhost(host) || UNREACHABLE_HOST.test(host)) return 'machine'
+  return PRIVATE_HOST.test(host) ? 'network' : 'internet'
+}
 
 /**
  * Parses the URL fragment of a class page. The `to` field selects the creation form ('new'), the code form ('code'),

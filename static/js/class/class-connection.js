@@ -120,13 +120,21 @@ export class ClassConnection {
   onTeacherView(_frame) {}
 
   /**
+   * Sends a request to the class. The promise is rejected with a RequestRejectedError if the request fails.
+   * @param {Record<string, unknown>} frame  a request frame of the class protocol
+   */
+  send(frame) {
+    return this.#socket.request(frame)
+  }
+
+  /**
    * Sends a request to the class. If the server rejects it, shows the reason as a warning and returns null.
    * @param {Record<string, unknown>} frame  a request frame of the class protocol
    * @returns {Promise<import('../net/classes.js').ClassDoneFrame|null>}
    */
   async request(frame) {
     try {
-      return await this.#socket.request(frame)
+      return await this.send(frame)
     } catch (error) {
       if (!(error instanceof RequestRejectedError)) throw error
       if (this.connection !== 'ended') this.#showWarning(toSentence(error.message)) // If the class has ended, skip the warning, because the page already shows the reason.

@@ -16,6 +16,7 @@ import {
   groupLabel,
   describeStatus,
 } from './roster.js'
+import { renderInvitation } from './invitation.js'
 import { studentButton } from './student-button.js'
 import { clusterThumbnail } from './cluster-thumbnail.js'
 
@@ -25,6 +26,8 @@ import { clusterThumbnail } from './cluster-thumbnail.js'
 const SORT_ORDERS = { needs: 'by priority', name: 'by name' }
 /** The interval, in milliseconds, at which the dashboard redraws to update idle times. */
 const REFRESH_INTERVAL_MS = 15_000
+/** A class of up to this many students fits on the screen, so it needs no choice of order. */
+const SMALL_CLASS_SIZE = 6
 /** The maximum number of names listed in an expanded group. */
 const MAX_NAMES_PER_GROUP = 60
 
@@ -81,6 +84,7 @@ class ClassDashboard extends ClassComponent {
     const matching = countMatchingSubmissions(students.values())
     /** @type {[number, string][]} */
     const summary = [
+      [frame?.here ?? 0, 'online'],
       [counts.waiting, 'waiting to join'],
       [counts.hand, counts.hand === 1 ? 'hand raised' : 'hands raised'],
       [counts.idle, 'idle'],
@@ -130,7 +134,7 @@ class ClassDashboard extends ClassComponent {
               this.refresh()
             },
           }),
-        students.size > 1 &&
+        students.size > SMALL_CLASS_SIZE &&
           segmentedControl('Sort order', SORT_ORDERS, this.#order, order => {
             this.#order = order
             this.refresh()
@@ -140,18 +144,16 @@ class ClassDashboard extends ClassComponent {
         ? h(
             'div',
             { class: 'dashboard-empty' },
-            h('p', null, 'No students have joined yet. Show them the class code.'),
-            h('button', { class: 'btn primary', onclick: () => openDialog('rp-class-code-dialog') }, 'Show the code'),
+            renderInvitation(classroom.code),
             h(
               'p',
-              { class: 'dashboard-teacher-link' },
-              'Your teacher link is stored only in this browser. ',
-              h('strong', null, 'Save it, because it cannot be recovered.'),
-            ),
-            h(
-              'button',
-              { class: 'btn', onclick: () => openDialog('rp-class-code-dialog', { key: true }) },
-              'Print or copy the teacher link…',
+              { class: 'small muted' },
+              'Your teacher link is stored only in this browser and cannot be recovered. ',
+              h(
+                'button',
+                { class: 'link', onclick: () => openDialog('rp-class-code-dialog', { key: true }) },
+                'Save the teacher link…',
+              ),
             ),
           )
         : h(
@@ -163,13 +165,23 @@ class ClassDashboard extends ClassComponent {
           ),
       h(
         'div',
-        { class: 'dashboard-footer small' },
+        { class: 'dashboard-footer' },
         h(
           'button',
-          { class: 'link', onclick: () => openDialog('rp-assign-challenges-dialog') },
+          { class: 'btn', onclick: () => openDialog('rp-assign-challenges-dialog') },
           frame?.challenges?.length
-            ? `Submissions: ${handIns}${matching ? ` (${matching} identical to another solution)` : ''}`
+            ? `Submissions: ${handIns}${matching ? ` (${matching} identical)` : ''}`
             : 'Assign challenges',
+        ),
+        h(
+          'button',
+          {
+            class: 'btn ghost',
+            'aria-pressed': String(Boolean(frame?.locked)),
+            title: 'While student controls are locked, students can only watch your run',
+            onclick: () => void classroom.request({ do: 'lock', on: !frame?.locked }),
+          },
+          'Lock controls',
         ),
       ),
     ]

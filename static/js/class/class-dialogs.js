@@ -3,11 +3,11 @@
 import { copyToClipboard } from '../app/clipboard.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent } from '../components/component.js'
-import { qrCode } from '../components/short-link.js'
 import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
-import { spellPhonetically, formatClassCode } from './class-code.js'
+import { spellPhonetically } from './class-code.js'
 import { currentClassroom } from './class-component.js'
+import { renderInvitation } from './invitation.js'
 
 /** ClassDialog is the base class for dialogs that operate on the current class. */
 export class ClassDialog extends Dialog {
@@ -27,22 +27,10 @@ class ClassCodeDialog extends ClassDialog {
 
   renderBody() {
     const { code, keys } = this.classroom
-    const joinUrl = `${location.origin}/c/${code}`
     const teacherUrl = `${location.origin}/#/class/${code}/${keys.key}`
     return [
-      h(
-        'section',
-        { class: 'class-invite' },
-        qrCode(joinUrl),
-        h(
-          'div',
-          null,
-          h('p', { class: 'muted' }, 'Join at ', h('strong', null, `${location.host}/c`), ' with the code'),
-          h('p', { class: 'class-code-large' }, formatClassCode(code)),
-          h('p', { class: 'muted' }, 'Spelled out: ', spellPhonetically(code)),
-          h('p', { class: 'small muted' }, 'The code lets students join. It gives no teacher access.'),
-        ),
-      ),
+      renderInvitation(code),
+      h('p', { class: 'small muted' }, `Spelled out: ${spellPhonetically(code)}. The code gives no teacher access.`),
       h(
         'details', // The teacher link is collapsed by default, because students could read it on a projector.
         { class: 'teacher-link', open: Boolean(this.args.key) },

@@ -1,25 +1,52 @@
 // The menus in a class: the teacher's menu, the student's menu, and the menu for a student on the dashboard.
 
 import { openMenu } from '../components/menu.js'
+import { icon } from '../components/icons.js'
+import { h } from '../components/vdom.js'
 import { openDialog } from '../components/lazy.js'
 import { openBranchMenu, openThemeMenu } from '../components/header-menus.js'
 import { deleteClassKeys } from '../app/class-keys.js'
 import { setPresenting } from '../app/presentation.js'
 import { JOIN_POLICIES } from './new-class.js'
+import { describeRun } from './student-runs.js'
 
 /** @typedef {import('./classroom.js').Classroom} Classroom */
 /** @typedef {import('../components/menu.js').MenuItem} Item */
 
-/** @param {Classroom} classroom @param {HTMLElement} opener */
-export function openTeacherMenu(classroom, opener) {
+/** Renders the button that opens the teacher's or the student's menu. @param {Classroom} classroom */
+export const renderMenuButton = classroom =>
+  h(
+    'button',
+    {
+      key: 'menu',
+      class: 'btn ghost icon',
+      'aria-label': 'Class menu',
+      'aria-haspopup': 'menu',
+      onclick: (/** @type {any} */ { currentTarget: opener }) =>
+        openMenu({
+          title: classroom.frame?.title ?? 'Class',
+          opener,
+          items: () => (classroom.isTeacher ? listTeacherMenu : listStudentMenu)(classroom, opener),
+          source: {
+            subscribe(listener) {
+              const subscriptions = [classroom.subscribe(listener), classroom.app.store.subscribe(listener)]
+              return () => subscriptions.forEach(unsubscribe => unsubscribe())
+            },
+          },
+        }),
+    },
+    icon('more'),
+  )
+
+/** @param {Classroom} classroom @param {HTMLElement} opener @returns {Item[]} */
+function listTeacherMenu(classroom, opener) {
   const { app, frame } = classroom
   const hasRun = app.store.view.page === 'session'
   /** @type {Item[]} */
   const runItems = [
-    { label: 'Network…', run: () => openDialog('rp-network-dialog') },
+    { label: 'Search actions and settings', run: () => openDialog('rp-palette') },
     { label: 'Branches', run: () => openBranchMenu(app, opener) },
     { label: 'Share this run…', run: () => openDialog('rp-share-dialog') },
-    { label: 'Export…', run: () => openDialog('rp-share-dialog', { tab: 'export' }) },
     {
       label: 'Presentation mode',
       key: 'P',
@@ -27,68 +54,68 @@ export function openTeacherMenu(classroom, opener) {
       run: () => setPresenting(app, true),
     },
   ]
-  openMenu({
-    title: 'Class',
-    opener,
-    items: [
-      { label: 'Present another run…', run: () => openDialog('rp-present-run-dialog') },
-      ...(hasRun ? runItems : []),
-      {
-        label: 'Challenges and submissions…',
-        separatorBefore: true,
-        run: () => openDialog('rp-assign-challenges-dialog'),
-      },
-      {
-        label: 'Who can join',
-        note: JOIN_POLICIES[frame?.door ?? 'open'][1],
-        items: Object.entries(JOIN_POLICIES).map(([door, [label, note]]) => ({
-          label,
-          note,
-          checked: door === frame?.door,
-          run: () => void classroom.request({ do: 'door', door }),
-        })),
-        run: () => {},
-      },
-      { label: 'Rename class…', run: () => openDialog('rp-class-name-dialog') },
-      { label: 'Lower all hands', run: () => void classroom.request({ do: 'lower' }) },
-      { label: 'Theme', separatorBefore: true, run: () => openThemeMenu(app, opener) },
-      { label: 'Help and shortcuts', run: () => openDialog('rp-help-dialog') },
-      { label: 'Delete class…', separatorBefore: true, run: () => openDialog('rp-delete-class-dialog') },
-    ],
-  })
+  return [
+    { label: 'Present another run…', run: () => openDialog('rp-present-run-dialog') },
+    ...(hasRun ? runItems : []),
+    {
+      label: 'Who can join',
+      separatorBefore: true,
+      note: JOIN_POLICIES[frame?.door ?? 'open'][1],
+      items: Object.entries(JOIN_POLICIES).map(([door, [label, note]]) => ({
+        label,
+        note,
+        checked: door === frame?.door,
+        run: () => void classroom.request({ do: 'door', door }),
+      })),
+      run: () => {},
+    },
+    { label: 'Rename class…', run: () => openDialog('rp-class-name-dialog') },
+    { label: 'Lower all hands', run: () => void classroom.request({ do: 'lower' }) },
+    { label: 'Theme', separatorBefore: true, run: () => openThemeMenu(app, opener) },
+    { label: 'Help and shortcuts', run: () => openDialog('rp-help-dialog') },
+    { label: 'Delete class…', separatorBefore: true, run: () => openDialog('rp-delete-class-dialog') },
+  ]
 }
 
-/** @param {Classroom} classroom @param {HTMLElement} opener */
-export function openStudentMenu(classroom, opener) {
-  const { app, frame } = classroom
-  openMenu({
-    title: frame?.title ?? 'Class',
-    opener,
-    items: [
-      ...(frame?.challenges?.length
-        ? [
-            {
-              label: 'Challenges…',
-              note: `${frame.challenges.length} assigned`,
-              run: () => void openDialog('rp-submit-challenge-dialog'),
-            },
-          ]
-        : []),
-      { label: 'Change my nickname…', run: () => openDialog('rp-class-name-dialog') },
-      { label: 'Theme', separatorBefore: true, run: () => openThemeMenu(app, opener) },
-      { label: 'Help and shortcuts', run: () => openDialog('rp-help-dialog') },
-      {
-        label: 'Sign out on this device',
-        note: 'if you join again, you start as a new student',
-        separatorBefore: true,
-        run: () => {
-          deleteClassKeys(classroom.code)
-          location.hash = '#/learn'
-        },
+/** @param {Classroom} classroom @param {HTMLElement} opener @returns {Item[]} */
+function listStudentMenu(classroom, opener) {
+  const { app, frame, assignments, runs } = classroom
+  const lockReason = frame?.locked ? 'Your teacher has locked student controls' : ''
+  return [
+    {
+      label: 'Challenges',
+      note: `${assignments.names.length} assigned`,
+      disabledReason: assignments.names.length ? lockReason : 'Your teacher has not assigned any',
+      items: assignments.names.map(name => ({
+        label: assignments.getTitle(name),
+        note: assignments.getSubmission(name)?.solved ? 'solved and submitted' : 'not solved yet',
+        run: () => void classroom.openChallenge(name),
+      })),
+      run: () => {},
+    },
+    {
+      label: 'My runs',
+      disabledReason: runs.length ? lockReason : 'You have not started a run yet',
+      items: runs.map(run => ({ ...describeRun(run), run: () => void classroom.resumeRun(run) })),
+      run: () => {},
+    },
+    ...(assignments.current
+      ? [{ label: 'Submit this attempt', note: 'even if it is not solved', run: () => assignments.submitCurrent() }]
+      : []),
+    { label: 'Change my nickname…', separatorBefore: true, run: () => openDialog('rp-class-name-dialog') },
+    { label: 'Theme', separatorBefore: true, run: () => openThemeMenu(app, opener) },
+    { label: 'Help and shortcuts', run: () => openDialog('rp-help-dialog') },
+    {
+      label: 'Sign out on this device',
+      note: 'if you join again, you start as a new student',
+      separatorBefore: true,
+      run: () => {
+        deleteClassKeys(classroom.code)
+        location.hash = '#/learn'
       },
-      { label: 'Leave class…', run: () => openDialog('rp-leave-class-dialog') },
-    ],
-  })
+    },
+    { label: 'Leave class…', run: () => openDialog('rp-leave-class-dialog') },
+  ]
 }
 
 /** @param {Classroom} classroom @param {import('../net/classes.js').Student} student @param {HTMLElement} opener */

@@ -3,13 +3,15 @@
 
 import { h } from '../components/vdom.js'
 import { defineComponent, stateKeys } from '../components/component.js'
-import { qrCode } from '../components/short-link.js'
 import { deleteClassKeys, saveClassKeys, loadClassKeys } from '../app/class-keys.js'
 import { formatRoute } from '../app/route.js'
 import { toSentence } from '../model/format.js'
-import { parseClassRoute, formatClassCode } from './class-code.js'
+import { parseClassRoute } from './class-code.js'
 import { ClassComponent, currentClassroom } from './class-component.js'
 import { enterClass, leaveClass } from './lifecycle.js'
+import { renderInvitation } from './invitation.js'
+import { renderAssignments } from './student-controls.js'
+import { renderTeachPage } from './teach-page.js'
 import './join-form.js'
 import './new-class.js'
 
@@ -46,7 +48,7 @@ class ClassPage extends ClassComponent {
 
   render() {
     const route = parseClassRoute(location.hash)
-    if (route.to === 'new') return [h('rp-new-class', { key: 'new', class: 'class-card wide' })]
+    if (route.to === 'new') return [renderTeachPage()]
     if (route.to === 'code') return [h('rp-class-code-form', { key: 'code', class: 'class-card' })]
     const classroom = currentClassroom()
     if (!classroom) return [h('rp-join-form', { key: route.code, class: 'class-card' })]
@@ -86,8 +88,11 @@ class ClassPage extends ClassComponent {
     return [
       h('h2', null, frame.title),
       this.classroom.projector
-        ? [qrCode(`${location.origin}/c/${code}`), h('p', { class: 'class-code-large' }, formatClassCode(code))]
-        : h('p', null, 'You have joined. Your teacher’s run will appear here automatically.'),
+        ? renderInvitation(code)
+        : [
+            h('p', null, 'You have joined. Your teacher’s run will appear here automatically.'),
+            renderAssignments(this.classroom),
+          ],
     ]
   }
 }

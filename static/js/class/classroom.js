@@ -2,6 +2,8 @@
 
 import { createSession, createShareLink, errorMessage, setClassMember } from '../net/api.js'
 import { saveClassKeys, loadClassKeys, studentRuns } from '../app/class-keys.js'
+import { clearPlayerPosition, readHistoryPosition } from '../app/player-history.js'
+import { Assignments } from './assignments.js'
 import { ClassConnection } from './class-connection.js'
 import { restorePosition, copyRunWithCurrentCursor, moveToFront } from './student-runs.js'
 import { TeacherView, seekWhenLoaded } from './teacher-view.js'
@@ -44,11 +46,18 @@ export class Classroom extends ClassConnection {
       send: stage => this.request({ do: 'stage', ...stage }),
       onChange: () => this.notify(),
     })
+    this.assignments = new Assignments(this)
+    this.subscribe(() => this.assignments.update())
+    app.playerHost = {
+      back: { label: 'Back to class', run: () => this.#leavePlayer() },
+      next: scenario => this.getNextAction(scenario) ?? { label: 'Back to class', run: () => this.#leavePlayer() },
+    }
   }
 
   stop() {
     super.stop()
-    this.app.startClassRun = null
+    this.app.startClassRun = this.app.playerHost = null
+    this.assignments.stop()
     setClassMember(null)
     this.teacherView.stop()
   }
@@ -57,11 +66,35 @@ export class Classroom extends ClassConnection {
     return this.frame?.may === 'lead' && !this.projector
   }
 
+  #leavePlayer() {
+    if (this.inOwnRun) void this.returnToTeacher()
+    else this.followTeacher()
+  }
+
+  /** Returns to the teacher's position, on the screen that shows the presented run. */
+  followTeacher() {
+    this.app.showSessionScreen(this.keys.leads ? 'playground' : 'follower')
+    this.teacherView.follow()
+  }
+
+  /**
+   * Returns the action that continues after `scenario` within the class, or null if nothing follows it.
+   * @param {import('../net/wire.js').Scenario} scenario
+   * @returns {import('../app/app.js').PlayerAction|null}
+   */
+  getNextAction({ name, next, challenge }) {
+    const label = challenge ? 'Next challenge' : 'Next lesson'
+    if (this.keys.leads || !challenge)
+      return next ? { label, run: () => void this.app.startRun({ scenario: next }) } : null
+    const assigned = this.assignments.findNext(name)
+    return assigned ? { label, run: () => void this.openChallenge(assigned) } : null
+  }
+
   /** @param {ClassFrame} frame @param {boolean} first */
   onClassState(frame, first) {
     const leads = frame.may === 'lead'
     if (!frame.me?.waits) setClassMember({ code: this.code, key: this.keys.key })
-    if (frame.title !== this.keys.title || leads !== this.keys.leads) this.#saveKeys({ title: frame.title, leads })
+    if (frame.title !== this.keys.title || leads !== this.keys.leads) this.saveKeys({ title: frame.title, leads })
     const ownRun = first && this.runs.find(({ session }) => session === frame.me?.own?.session)
     if (first) requestAnimationFrame(focusOnName)
     if (frame.damaged && frame.damaged !== this.#corruptionWarning)
@@ -80,7 +113,7 @@ export class Classroom extends ClassConnection {
     if (first && !this.inOwnRun && !this.viewedStudent) this.teacherView.enter()
     const { begins } = this.keys
     if (!begins || !this.isTeacher) return
-    this.#saveKeys({ begins: null })
+    this.saveKeys({ begins: null })
     void this.presentNewRun(begins)
   }
 
@@ -99,11 +132,11 @@ export class Classroom extends ClassConnection {
 
   /** Saves `run` as the student's most recently opened run. @param {RunKey} run */
   #saveRun(run) {
-    this.#saveKeys({ runs: moveToFront(studentRuns(loadClassKeys(this.code)), run), own: null }) // The runs are reloaded from localStorage, because another window may have added some.
+    this.saveKeys({ runs: moveToFront(studentRuns(loadClassKeys(this.code)), run), own: null }) // The runs are reloaded from localStorage, because another window may have added some.
   }
 
-  /** @param {Partial<import('../app/class-keys.js').ClassKeys>} changes */
-  #saveKeys(changes) {
+  /** Updates the class's data in this page and in localStorage. @param {Partial<import('../app/class-keys.js').ClassKeys>} changes */
+  saveKeys(changes) {
     Object.assign(this.keys, changes)
     saveClassKeys(this.code, changes)
   }
@@ -131,50 +164,67 @@ export class Classroom extends ClassConnection {
 
   /** Copies the displayed run and lets the student continue it on their own. */
   async startOwnCopy() {
+    if (this.#warnIfLocked()) return
     const title = this.app.store.view.scenario?.title // The server omits the lesson from a student's copy.
     const created = await this.#tryOrWarn(() => this.#copyCurrentRun())
-    if (created) await this.#startOwnRun(created, title)
+    if (created) await this.#startOwnRun(created, { title })
   }
 
-  /** Starts an assigned challenge as the student's own run. @param {string} scenario */
-  async startChallenge(scenario) {
-    await this.#startNewRun({ scenario })
+  /** Tells the student if student controls are locked, and returns whether they are. */
+  #warnIfLocked() {
+    if (this.frame?.locked) this.app.showToast('Your teacher has locked student controls.')
+    return Boolean(this.frame?.locked)
+  }
+
+  /** Returns the student's most recent run of a challenge, if there is one. @param {string} name */
+  findChallengeRun(name) {
+    return this.runs.find(run => run.scenario === name)
+  }
+
+  /** Continues the student's run of an unsolved challenge, or starts a new run. @param {string} scenario */
+  async openChallenge(scenario) {
+    if (this.#warnIfLocked()) return
+    const run = !this.assignments.getSubmission(scenario)?.solved && this.findChallengeRun(scenario)
+    if (!run || !(await this.resumeRun(run))) await this.#startNewRun({ scenario })
   }
 
   /** Creates a run as the student's own run, and returns whether it was opened. @param {SessionRequest} request */
   async #startNewRun(request) {
     const created = await this.#tryOrWarn(() => createSession(request))
-    return created !== null && this.#startOwnRun(created)
+    return created !== null && this.#startOwnRun(created, { scenario: request.scenario })
   }
 
   /**
    * Opens a new run as the student's own run, and returns whether the class allowed it.
-   * @param {import('../net/wire.js').NewSession} made @param {string} [title]
+   * @param {import('../net/wire.js').NewSession} made @param {Pick<RunKey, 'title'|'scenario'>} details
    */
-  async #startOwnRun({ session, key, viewKey, cursor }, title) {
+  async #startOwnRun({ session, key, viewKey, cursor }, details) {
     if (!(await this.request({ do: 'work', session, viewKey }))) return false
     this.#openOwnRun({
       session,
       key,
       viewKey,
-      title,
+      ...details,
       begun: Date.now(),
       ...(cursor ? { left: { branch: 1, cursor } } : {}),
     })
     return true
   }
 
-  /** Reopens one of the student's earlier runs. @param {RunKey} run */
+  /** Reopens one of the student's earlier runs, and returns whether the class allowed it. @param {RunKey} run */
   async resumeRun(run) {
     const { session, viewKey } = run
-    if (await this.request({ do: 'work', session, viewKey })) this.#openOwnRun(run)
+    if (!(await this.request({ do: 'work', session, viewKey }))) return false
+    this.#openOwnRun(run)
+    return true
   }
 
   /** @param {RunKey} ownRun */
   #openOwnRun(ownRun) {
+    this.#leaveOwnRun()
     this.inOwnRun = true
     this.#saveRun(ownRun)
-    this.#openPrivateRun(ownRun.session, ownRun.key)
+    this.#openPrivateRun(ownRun.session, ownRun.key, ownRun.scenario ? 'player' : 'playground')
     restorePosition(this.app, ownRun, () => this.#saveRun(copyRunWithCurrentCursor(this.app, ownRun)))
   }
 
@@ -183,11 +233,13 @@ export class Classroom extends ClassConnection {
    * that Back returns to the presented run.
    * @param {string} session
    * @param {string} key
+   * @param {import('../app/store.js').SessionScreen} [screen]
    */
-  #openPrivateRun(session, key) {
+  #openPrivateRun(session, key, screen) {
     if (!history.state?.aside) history.pushState({ aside: true }, '', `#/class/${this.code}?aside`)
+    if (readHistoryPosition()?.session !== session) clearPlayerPosition()
     this.teacherView.exit()
-    this.app.openSession(session, key)
+    this.app.openSession(session, key, screen)
     this.notify()
   }
 
@@ -280,9 +332,8 @@ export class Classroom extends ClassConnection {
   }
 
   /** @param {import('../net/wire.js').NewSession} made */
-  async #presentSession({ session, key, viewKey }) {
-    const { cursor } = this.app.store.view
-    this.#saveKeys({ stage: { session, key, viewKey } })
+  async #presentSession({ session, key, viewKey, cursor }) {
+    this.saveKeys({ stage: { session, key, viewKey } })
     this.viewedStudent = 0
     await this.teacherView.present({ session, key, viewKey })
     if (cursor) seekWhenLoaded(this.app, session, cursor)

@@ -154,10 +154,12 @@ class JoinForm extends Component {
 }
 defineComponent('rp-join-form', JoinForm)
 
+/** ClassCodeForm asks for a class code. The attribute `secondary` is for a page whose main action is another one. */
 class ClassCodeForm extends Component {
   #errorMessage = ''
 
   render() {
+    const isSecondary = this.hasAttribute('secondary')
     return [
       h('h2', null, 'Join a class'),
       h(
@@ -189,9 +191,10 @@ class ClassCodeForm extends Component {
           }),
         ),
         h('p', { class: 'warn', role: 'alert' }, this.#errorMessage),
-        h('button', { type: 'submit', class: 'btn primary large' }, 'Continue'),
+        h('button', { type: 'submit', class: isSecondary ? 'btn' : 'btn primary large' }, 'Continue'),
       ),
-      h('p', { class: 'small muted' }, 'Are you a teacher? ', h('a', { href: '#/class/new' }, 'Create a class')),
+      !isSecondary &&
+        h('p', { class: 'small muted' }, 'Are you a teacher? ', h('a', { href: '#/class/new' }, 'Create a class')),
     ]
   }
 }

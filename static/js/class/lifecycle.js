@@ -1,7 +1,9 @@
-// Enters and leaves a class. Entering adds the class bar, the class footer and the teacher's dashboard to the page.
+// Enters and leaves a class. Entering adds the class bar, the activity panel and the teacher's dashboard to the page.
 
 import { setPresenting } from '../app/presentation.js'
+import { measureBreakpoint } from '../app/breakpoints.js'
 import { loadClassKeys } from '../app/class-keys.js'
+import { loadComponent } from '../components/lazy.js'
 import { parseClassRoute } from './class-code.js'
 import { currentClassroom, setCurrentClassroom } from './class-component.js'
 import { Classroom } from './classroom.js'
@@ -11,7 +13,7 @@ import { Classroom } from './classroom.js'
 /** The custom elements that are added to the page during a class, with their attributes. */
 const CLASS_COMPONENTS = {
   'rp-class-bar': { role: 'banner' },
-  'rp-class-footer': { role: 'region', 'aria-label': 'Class activity' },
+  'rp-class-activity': { role: 'region', 'aria-label': 'Class activity' },
   'rp-class-dashboard': {},
 }
 
@@ -34,7 +36,9 @@ export function enterClass(app, code, projector) {
   leaveClass(app)
   const classroom = new Classroom(app, code, { projector })
   setCurrentClassroom(classroom)
-  if (classroom.keys.leads) app.store.set({ viewMode: 'cluster' }) // Show only the cluster, to leave room for the dashboard.
+  if (classroom.keys.leads)
+    app.store.set({ viewMode: 'cluster' }) // Show only the cluster, to leave room for the dashboard.
+  else void loadComponent('rp-player') // A student's screens use the player's style sheet.
   mountedComponents = Object.entries(CLASS_COMPONENTS).map(([name, attributes]) => {
     const part = document.createElement(name)
     part.className = name.replace('rp-', '')
@@ -70,6 +74,7 @@ export function leaveClass(app) {
   delete document.body.dataset.classRole
   delete document.body.dataset.classView
   if (classroom.projector) setPresenting(app, false)
+  app.store.set({ breakpoint: measureBreakpoint() })
   app.store.set({ viewMode: 'both' }) // Restore the default view, which was overridden while the user followed the teacher.
 }
 
@@ -83,7 +88,8 @@ function updateLayout(classroom) {
   const { store } = app
   const { dataset } = document.body
   dataset.classRole = projector ? 'projector' : isTeacher ? 'teacher' : 'student'
-  dataset.classView = store.view.page !== 'session' ? 'lobby' : inOwnRun ? 'own-run' : 'teacher-view'
+  const { page, sessionScreen } = store.view
+  dataset.classView = page !== 'session' ? 'lobby' : inOwnRun ? 'own-run' : sessionScreen
   if (isTeacher && store.view.breakpoint === 'wide') store.set({ breakpoint: 'middle' })
   if (projector && store.view.page === 'session' && !store.view.presenting) setPresenting(app, true)
 }

@@ -7,6 +7,8 @@ import { labeledField } from '../components/labeled-field.js'
 import { Component, defineComponent } from '../components/component.js'
 import { groupCatalog } from '../components/catalog-groups.js'
 import { saveClassKeys } from '../app/class-keys.js'
+import { setPresenting } from '../app/presentation.js'
+import { parseRoute } from '../app/route.js'
 import { toSentence } from '../model/format.js'
 import { currentClassroom } from './class-component.js'
 import { challengeChecklist } from './challenge-checklist.js'
@@ -59,7 +61,6 @@ class NewClassForm extends Component {
 
   connectedCallback() {
     super.connectedCallback()
-    this.querySelector('input')?.focus()
     void this.#loadScenarios()
   }
 
@@ -76,11 +77,6 @@ class NewClassForm extends Component {
     const shared = getSharedRunFromUrl()
     return [
       h('h2', null, 'Create a class'),
-      h(
-        'p',
-        { class: 'muted' },
-        'Students join with a code and see your cluster live. They can try their own copy from any point, answer your questions and submit challenges. No accounts are needed.',
-      ),
       h(
         'form',
         { class: 'class-form', onsubmit: (/** @type {SubmitEvent} */ event) => void this.#createClass(event) },
@@ -105,15 +101,19 @@ class NewClassForm extends Component {
         ),
         h('details', null, h('summary', null, 'Assign challenges'), challengeChecklist(this.#cards, [])),
         h(
-          'fieldset',
-          { class: 'unstyled class-join-policies' },
-          h('legend', null, 'Who can join'),
-          Object.entries(JOIN_POLICIES).map(([value, [label, description]]) =>
-            h(
-              'label',
-              { class: 'check multiline' },
-              h('input', { type: 'radio', name: 'door', value, checked: value === 'open' }),
-              h('span', null, h('strong', null, label), ' ', h('span', { class: 'muted' }, description)),
+          'details',
+          null,
+          h('summary', null, 'Who can join'),
+          h(
+            'fieldset',
+            { class: 'unstyled', 'aria-label': 'Who can join' },
+            Object.entries(JOIN_POLICIES).map(([value, [label, description]]) =>
+              h(
+                'label',
+                { class: 'check multiline' },
+                h('input', { type: 'radio', name: 'door', value, checked: value === 'open' }),
+                h('span', null, h('strong', null, label), ' ', h('span', { class: 'muted' }, description)),
+              ),
             ),
           ),
         ),
@@ -153,7 +153,7 @@ class NewClassForm extends Component {
 }
 defineComponent('rp-new-class', NewClassForm)
 
-/** RunSelector lets the teacher choose a run and present it to the class. */
+/** RunSelector lets the teacher choose a run and present it to the class, or in presentation mode if the page is not in a class. */
 class RunSelector extends Component {
   /** @type {ScenarioCard[]} */
   #cards = []
@@ -183,7 +183,15 @@ class RunSelector extends Component {
           },
         },
         h('select', { name: 'scenario', class: 'grow', 'aria-label': 'Run to present' }, renderRunOptions(this.#cards)),
-        h('button', { type: 'submit', class: 'btn primary', 'aria-disabled': this.#busy ? 'true' : null }, 'Present'),
+        h(
+          'button',
+          {
+            type: 'submit',
+            class: currentClassroom() ? 'btn primary' : 'btn',
+            'aria-disabled': this.#busy ? 'true' : null,
+          },
+          'Present',
+        ),
       ),
     ]
   }
@@ -193,7 +201,8 @@ class RunSelector extends Component {
     if (this.#busy) return
     this.#busy = true
     this.refresh()
-    await currentClassroom()?.presentNewRun(buildSessionRequest(scenario))
+    const started = await this.app.startRun(buildSessionRequest(scenario))
+    if (started && !currentClassroom() && parseRoute(location.hash).page === 'session') setPresenting(this.app, true)
     this.#busy = false
     this.refresh()
     this.dispatchEvent(new CustomEvent('rp-run-selected', { bubbles: true }))

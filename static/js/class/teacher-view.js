@@ -1,6 +1,8 @@
 // Synchronizes the page with the teacher's view, which is the run, branch, event and layout that the whole class
 // sees. A teacher's page broadcasts its position, and students' pages follow it.
 
+import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
+
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../net/classes.js').TeacherViewFrame} TeacherViewFrame */
 
@@ -34,6 +36,8 @@ export class TeacherView {
    * @type {Map<string, Pick<TeacherViewFrame, 'branch'|'at'>>}
    */
   #lastPositions = new Map()
+  /** The number of the scenario's section at the cursor when the store last changed. */
+  #section = 0
   #unsubscribe
 
   /** @param {TeacherViewOptions} options */
@@ -74,7 +78,7 @@ export class TeacherView {
       app.closeSession()
       app.store.set({ page: 'class', branches: null, session: '' })
     } else if (app.store.view.session !== session || app.store.view.page !== 'session') {
-      app.openSession(session, keyOf(session) ?? key ?? viewKey)
+      app.openSession(session, keyOf(session) ?? key ?? viewKey, this.#options.isTeacher() ? 'playground' : 'follower')
     }
     this.follow()
   }
@@ -129,11 +133,21 @@ export class TeacherView {
     if (userSeeked || layoutChanged || this.#isActing) this.#needsBroadcast = true
     this.#lastNavigationCount = app.navigationCount
     if (this.#reachedTeacherCursor && isTeacher()) {
+      this.#showSectionStage()
       if (this.#needsBroadcast) void this.#broadcastPosition()
     } else if (userSeeked && this.#reachedTeacherCursor && this.following) {
       this.following = this.#isAtTeacherPosition()
       if (!this.following) onChange()
     } else if (this.following && !this.#isAtTeacherPosition()) this.#seekToTeacher()
+  }
+
+  /** Switches to the view that a section's text describes when the teacher moves into that section on this page. */
+  #showSectionStage() {
+    const { store } = this.#options.app
+    const { number = 0, section } = currentSection(getSectionStatuses(store), store.view.cursor) ?? {}
+    if (this.#section && number !== this.#section && this.#needsBroadcast && section?.stage)
+      store.set({ viewMode: section.stage })
+    this.#section = number
   }
 
   /** Reports whether the page is at the teacher's branch and cursor. */

@@ -127,16 +127,14 @@ class Player extends Component {
 
   /** Records the solution on the current branch, if the user has just found it. */
   #reportSolution() {
-    const { store, playerHost } = this.app
+    const { store } = this.app
     const { scenario, access, branch: id } = this.state
     const status = getChallengeStatus(store)
     const { branch } = store
     if (!status?.solvedAt || !scenario || !branch || access !== 'act' || this.#knownSolutions.has(id)) return
     this.#knownSolutions.add(id)
     if (modelCheckerBranches.has(branch) || status.solvedAt <= branch.info.at) return
-    const moves = countSolutionMoves(status)
-    recordSolution(scenario.name, status.stars, moves)
-    playerHost?.onSolved?.({ scenario, branch: id, stars: status.stars, moves })
+    recordSolution(scenario.name, status.stars, countSolutionMoves(status))
   }
 
   /**

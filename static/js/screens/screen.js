@@ -41,7 +41,7 @@ class Screen extends Component {
     if (page === 'home') return this.#renderScreen('home', '')
     if (page === 'learn') return this.#renderScreen('catalog', 'Learn')
     if (page === 'write') return this.#renderSitePage('Write a scenario', this.#renderLazy('editor', 'editor'))
-    if (page === 'class') return this.#renderSitePage('Class', this.#renderLazy('class-page', 'class-page'), 'Teach')
+    if (page === 'class') return this.#renderSitePage('Teach', this.#renderLazy('class-page', 'class-page'), 'Teach')
     if (page === 'link') {
       const saved = currentLocalScenario(this.app.store)
       const status = saved?.mistakes.length ? renderScenarioErrorPage(saved) : renderLinkStatus(linkError)

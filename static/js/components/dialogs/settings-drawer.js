@@ -348,7 +348,7 @@ class SettingsDrawer extends Dialog {
     const { values } = this.#draft
     const running = this.editsRun ? Boolean(this.app.store.state?.run) : values['timers.running']
     const config = buildConfig({ ...this.#draft, values: { ...values, 'timers.running': running } })
-    return this.app.startSession({ config })
+    return this.app.startRun({ config })
   }
 
   /** Replays the branch's actions with the changed rules, and shows where the two branches first differ. */

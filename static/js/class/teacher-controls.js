@@ -1,56 +1,55 @@
-// The teacher's part of the class footer: controls for asking questions, the live results, and notices about whose
+// The teacher's controls for asking questions, the live results, and notices about whose
 // run is displayed.
 
+import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
 import { getQuestionAtCursor } from '../app/questions.js'
 import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
 import { openDialog } from '../components/lazy.js'
 import { h } from '../components/vdom.js'
-import { listPendingMessages } from '../model/pending.js'
-import { renderAnswerBars } from './answer-bars.js'
 import { questionFromLesson } from './class-questions.js'
+import { renderClassQuestion } from './question-view.js'
 
 /** @typedef {import('./classroom.js').Classroom} Classroom */
 /** @typedef {import('../net/classes.js').ClassQuestion} ClassQuestion */
-/** @typedef {import('./class-questions.js').AnswerRow} Row */
 
 /**
  * Renders the live results of the current question, with buttons to reveal the answer and close the question.
  * @param {Classroom} classroom
  * @param {ClassQuestion} question
- * @param {Row[]} rows
+ * @param {boolean} hasButtons  False on a projected screen, where the presentation remote takes their place.
  */
-export function renderQuestionResults(classroom, question, rows) {
-  const { id, words, answered, shown } = question
+export function renderQuestionResults(classroom, question, hasButtons) {
+  const { id, answered, shown } = question
   return h(
-    'section',
-    { class: 'class-result', key: `result ${id}`, 'aria-labelledby': 'class-question-title' },
+    'div',
+    { class: 'class-result', key: `result ${id}` },
     h(
       'p',
-      { class: 'class-result-header small muted' },
-      h('strong', { class: 'grow' }, `Question ${id} · ${shown ? 'answer revealed' : 'open'}`),
-      h('span', null, `${answered} of ${classroom.frame?.people ?? 0} answered`),
+      { class: 'row small muted', 'aria-live': 'off' },
+      h('span', { class: 'grow' }, `Question ${id}`),
+      h('strong', null, `${answered} of ${classroom.frame?.people ?? 0} answered`),
     ),
-    h('h2', { id: 'class-question-title' }, renderInline(words, question)),
-    renderAnswerBars(question, rows),
-    h(
-      'div',
-      { class: 'row' },
+    renderClassQuestion(classroom.app.store, question),
+    hasButtons &&
       h(
-        'button',
-        {
-          class: `btn ${shown ? '' : 'primary'}`,
-          onclick: () => void classroom.request({ do: 'reveal', question: id, shown: !shown }),
-        },
-        shown ? 'Hide answer' : 'Reveal answer',
+        'div',
+        { class: 'row class-result-actions' },
+        h(
+          'button',
+          {
+            class: `btn ${shown ? '' : 'primary'}`,
+            onclick: () => void classroom.request({ do: 'reveal', question: id, shown: !shown }),
+          },
+          shown ? 'Hide answer' : 'Reveal answer',
+        ),
+        h(
+          'button',
+          { class: `btn ${shown ? 'primary' : ''}`, onclick: () => void closeQuestion(classroom, question) },
+          shown ? 'Continue' : 'Close question',
+          shown && icon('on'),
+        ),
       ),
-      h(
-        'button',
-        { class: `btn ${shown ? 'primary' : ''}`, onclick: () => void closeQuestion(classroom, question) },
-        shown ? 'Continue' : 'Close question',
-        shown && icon('on'),
-      ),
-    ),
   )
 }
 
@@ -93,8 +92,8 @@ export function renderPresentedRunNotice(classroom) {
   if (page !== 'session' || access === 'act' || connection !== 'open') return null
   return h(
     'div',
-    { class: 'class-prompt class-notice', key: 'notice' },
-    h('p', { class: 'grow' }, `You are presenting ${classroom.teacherView.state?.by ?? 'a student'}’s run.`),
+    { class: 'class-step class-notice', key: 'notice' },
+    h('p', null, `You are presenting ${classroom.teacherView.state?.by ?? 'a student'}’s run.`),
     h('button', { class: 'btn', onclick: () => void classroom.presentCopy() }, 'Continue with a copy'),
     classroom.previousTeacherRun &&
       h('button', { class: 'btn primary', onclick: () => void classroom.presentPreviousRun() }, 'Back to my run'),
@@ -107,34 +106,34 @@ export function renderPresentedRunNotice(classroom) {
  */
 export function renderAskControls(classroom) {
   const { store } = classroom.app
-  const { page, playing } = store.view
+  const { page, playing, scenario, cursor } = store.view
   if (page !== 'session') return null
   const lessonQuestion = playing ? null : getQuestionAtCursor(store)
-  const hasPending = store.state && listPendingMessages(store.state).length > 0
+  const section = currentSection(getSectionStatuses(store), cursor)
+  const isFinished = store.atEnd && store.branch?.info.script?.done && !lessonQuestion
+  const next = scenario && isFinished && classroom.getNextAction(scenario)
   return h(
     'div',
-    { class: 'class-prompt', key: 'ask' },
+    { class: 'class-step', key: 'ask' },
     h(
-      'p',
-      { class: 'grow' },
-      lessonQuestion
-        ? [h('strong', null, 'Lesson question: '), renderInline(lessonQuestion.question.words, store.view.scenario)]
-        : h('span', { class: 'muted' }, 'Ask the class what happens next.'),
+      'h2',
+      null,
+      scenario?.title ?? 'Your cluster',
+      section?.title && h('span', { class: 'muted' }, ` · ${section.title}`),
     ),
+    lessonQuestion && h('p', null, renderInline(lessonQuestion.question.words, scenario)),
     lessonQuestion &&
       h(
         'button',
         {
           class: 'btn primary',
+          key: 'lesson',
           onclick: () => void classroom.request({ do: 'ask', ...questionFromLesson(lessonQuestion) }),
         },
         'Ask the class',
       ),
-    h(
-      'button',
-      { class: 'btn', onclick: () => openDialog('rp-ask-dialog') },
-      hasPending ? 'Ask about a message…' : 'Ask a question…',
-    ),
+    next && h('button', { class: 'btn primary', key: 'next', onclick: next.run }, next.label, icon('arrowRight')),
+    h('button', { class: 'btn', key: 'own', onclick: () => openDialog('rp-ask-dialog') }, 'Ask a question…'),
   )
 }
 
@@ -146,7 +145,7 @@ export function renderPrivateViewNotice(classroom) {
     h('button', { class: `btn ${className}`, onclick: () => void run() }, label)
   return h(
     'section',
-    { class: 'class-student-run', key: 'student-run', 'aria-label': `${name}’s run` },
+    { class: 'class-step class-notice', key: 'student-run', 'aria-label': `${name}’s run` },
     h(
       'p',
       null,

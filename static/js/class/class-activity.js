@@ -1,0 +1,67 @@
+// The class's activity next to the run: the teacher's question controls, the question on a projector, or the status
+// of a student's own run. It has its own place in the page's grid, so it never covers the run.
+
+import { defineComponent, stateKeys } from '../components/component.js'
+import { h } from '../components/vdom.js'
+import { ClassComponent } from './class-component.js'
+import { renderOwnRunBar } from './student-controls.js'
+import {
+  advanceQuestion,
+  renderPresentedRunNotice,
+  renderQuestionResults,
+  renderAskControls,
+  renderPrivateViewNotice,
+} from './teacher-controls.js'
+
+class ClassActivity extends ClassComponent {
+  static watchedKeys = stateKeys(
+    'branch',
+    'revision',
+    'cursor',
+    'page',
+    'playing',
+    'answers',
+    'access',
+    'session',
+    'sessionScreen',
+    'scenario',
+    'connection',
+    'presenting',
+  )
+
+  connectedCallback() {
+    super.connectedCallback()
+    document.addEventListener('rp-advance', this)
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback()
+    document.removeEventListener('rp-advance', this)
+  }
+
+  /** Handles a press of the teacher's presentation remote. @param {Event} event */
+  handleEvent(event) {
+    if (this.classroom.frame?.may === 'lead' && advanceQuestion(this.classroom)) event.preventDefault()
+  }
+
+  render() {
+    const { classroom } = this
+    const { frame, inOwnRun, viewedStudent, connection } = classroom
+    if (!frame || connection === 'ended') return []
+    if (frame.may !== 'lead') return inOwnRun ? renderOwnRunBar(classroom) : []
+    if (viewedStudent) return [renderPrivateViewNotice(classroom)]
+    const { question } = frame
+    if (classroom.projector || this.state.presenting) {
+      // The server always sends teachers the counts and the correct answer, which the room must not see yet.
+      const visible = question?.shown ? question : question && { ...question, counts: undefined, right: undefined }
+      return visible
+        ? [h('div', { 'aria-live': 'polite', tabindex: 0 }, renderQuestionResults(classroom, visible, false))]
+        : []
+    }
+    return [
+      renderPresentedRunNotice(classroom),
+      question ? renderQuestionResults(classroom, question, true) : renderAskControls(classroom),
+    ]
+  }
+}
+defineComponent('rp-class-activity', ClassActivity)

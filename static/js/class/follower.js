@@ -1,0 +1,194 @@
+// The screen of a student who follows the teacher. It has the lesson player's layout, but the teacher moves it forward.
+
+import { CaptionThrottle } from '../components/caption-throttle.js'
+import { defineComponent, stateKeys } from '../components/component.js'
+import { icon } from '../components/icons.js'
+import { renderMarkdown } from '../components/markdown.js'
+import { handleStageEvents } from '../components/stage-events.js'
+import { h } from '../components/vdom.js'
+import { VIEW_MODEL_KEYS, buildViewModel } from '../components/view-model.js'
+import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
+import { ClassComponent, currentClassroom } from './class-component.js'
+import { listAnswers, renderClassQuestion } from './question-view.js'
+import { renderAssignments, renderHandButton } from './student-controls.js'
+
+/** @typedef {import('../net/classes.js').ClassQuestion} ClassQuestion */
+
+class Follower extends ClassComponent {
+  static watchedKeys = stateKeys(...VIEW_MODEL_KEYS, 'breakpoint', 'scenario', 'viewMode')
+
+  #captions = new CaptionThrottle(() => this.refresh())
+
+  constructor() {
+    super()
+    handleStageEvents(this, this.app)
+    for (const name of ['rp-open-menu', 'rp-action', 'rp-select'])
+      this.addEventListener(name, event => this.#answerByClick(event), true)
+  }
+
+  connectedCallback() {
+    super.connectedCallback()
+    document.addEventListener('keydown', this, true) // Use the capture phase to precede the global shortcuts.
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback()
+    document.removeEventListener('keydown', this, true)
+    this.#captions.stop()
+  }
+
+  /** The question that the student can answer now, if there is one. */
+  get #openQuestion() {
+    const question = currentClassroom()?.frame?.question
+    return question && !question.over ? question : null
+  }
+
+  /** Answers the open question with the choice whose letter was pressed. @param {KeyboardEvent} event */
+  handleEvent(event) {
+    const question = this.#openQuestion
+    if (!question || event.ctrlKey || event.metaKey || event.altKey) return
+    const target = /** @type {Element} */ (event.target)
+    if (target.closest('input, select, textarea, dialog, [role="menu"], .player-view')) return
+    const row = listAnswers(this.app.store, question).find(({ label }) => label && label === event.key.toUpperCase())
+    if (!row) return
+    event.preventDefault()
+    event.stopPropagation()
+    this.#answer(question, row.answer)
+  }
+
+  /** Answers the open question with the node or message that was clicked. @param {Event} event */
+  #answerByClick(event) {
+    const question = this.#openQuestion
+    const { kind, id, action } = /** @type {CustomEvent} */ (event).detail
+    const answer = kind === question?.find ? id : question?.find === 'message' && action?.message
+    if (!question || !answer) return
+    event.stopPropagation()
+    this.#answer(question, answer)
+  }
+
+  /** @param {ClassQuestion} question @param {number} answer */
+  #answer({ id, mine }, answer) {
+    if (mine !== answer) void this.classroom.request({ do: 'answer', question: id, answer })
+  }
+
+  render() {
+    const { branch } = this.app.store
+    if (!branch || !currentClassroom()) return []
+    const { classroom } = this
+    const { locked, question } = classroom.frame ?? {}
+    return [
+      h(
+        'main',
+        { class: 'player-main' },
+        h(
+          'div',
+          { class: 'player-column' },
+          this.#renderText(),
+          h(
+            'div',
+            { class: 'player-actions' },
+            renderHandButton(classroom, 'btn large icon'),
+            this.state.breakpoint === 'phone' && this.#renderViewSwitch('btn large'),
+            h(
+              'button',
+              {
+                class: question || classroom.assignments.findNext() ? 'btn large try-it' : 'btn large try-it primary',
+                key: 'copy',
+                'aria-disabled': locked ? 'true' : null,
+                onclick: () => void classroom.startOwnCopy(),
+              },
+              locked ? 'Controls are locked' : 'Try it myself',
+            ),
+          ),
+        ),
+        this.#renderStage(branch),
+      ),
+    ]
+  }
+
+  #renderText() {
+    const { classroom } = this
+    const { store } = this.app
+    const { scenario, cursor } = this.state
+    const { question, title } = classroom.frame ?? {}
+    const open = this.#openQuestion
+    const current = currentSection(getSectionStatuses(store), cursor)
+    const prose = current?.section.prose
+    const showsProse = !question || (open && question.lesson)
+    return h(
+      'div',
+      { class: 'player-text', role: 'group', 'aria-label': 'Text', tabindex: 0 },
+      h('p', { class: 'player-eyebrow' }, scenario?.title ?? 'Live class'),
+      h('h2', { class: 'follower-title' }, current?.title || scenario?.title || title),
+      showsProse &&
+        h(
+          'div',
+          { class: 'player-prose', key: 'prose' },
+          prose
+            ? renderMarkdown(prose, scenario)
+            : !question && h('p', { class: 'muted' }, 'This is your teacher’s cluster. Questions will appear here.'),
+        ),
+      h(
+        'div',
+        { key: 'question', 'aria-live': 'polite' },
+        question && renderClassQuestion(store, question, open ? answer => this.#answer(open, answer) : undefined),
+        open &&
+          h(
+            'p',
+            { class: 'class-feedback small muted' },
+            open.mine === undefined
+              ? 'Only your teacher can see your answer.'
+              : 'Answer sent. You can change it until it is revealed.',
+          ),
+      ),
+      !question && renderAssignments(classroom),
+    )
+  }
+
+  /** @param {string} classes */
+  #renderViewSwitch(classes) {
+    const other = this.state.viewMode === 'cluster' ? 'diagram' : 'cluster'
+    return h(
+      'button',
+      { class: classes, key: 'view', title: `Show ${other}`, onclick: () => this.app.store.set({ viewMode: other }) },
+      icon(other),
+      h('span', { class: 'control-label' }, `Show ${other}`),
+    )
+  }
+
+  /** @param {import('../app/branches.js').Branch} branch */
+  #renderStage(branch) {
+    const { cursor, playing, breakpoint, viewMode, scenario } = this.state
+    const open = this.#openQuestion
+    const isPhone = breakpoint === 'phone'
+    const model = { ...buildViewModel(this.app, branch, cursor, true), name: '', filter: undefined }
+    if (open) {
+      const { find, mine, at = {} } = open
+      model.hasCaption = false
+      if (find === 'message') model.access = 'act' // The messages are the answers, so they must be clickable.
+      if (find !== 'choice' && mine) model.selection = { kind: find, id: mine }
+      else if (at.message) model.selection = { kind: 'message', id: at.message }
+      else if (at.node) model.selection = { kind: 'node', id: at.node }
+    }
+    // The majority counter could give away the answer to the open question, or to the lesson's next one.
+    const hidesTally = Boolean(open || (scenario && !this.classroom.frame?.question))
+    return h(
+      'section',
+      { class: 'player-stage', 'aria-label': 'Stage' },
+      h(
+        'div',
+        { class: 'player-view' },
+        viewMode === 'cluster'
+          ? h('rp-stage', { id: 'stage', key: 'cluster', 'hide-tally': hidesTally, '.model': model })
+          : h('rp-diagram', { id: 'diagram', key: 'diagram', '.model': model }),
+      ),
+      h(
+        'div',
+        { class: 'player-caption', hidden: isPhone && Boolean(this.classroom.frame?.question) },
+        h('p', { role: 'status' }, !open && this.#captions.captionToShow(branch.journal, cursor, playing)?.text),
+        !isPhone && this.#renderViewSwitch('btn ghost muted'),
+      ),
+    )
+  }
+}
+defineComponent('rp-follower', Follower)

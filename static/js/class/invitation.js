@@ -1,0 +1,36 @@
+// Renders the invitation to a class: the QR code, the address and the class code.
+
+import { qrCode } from '../components/short-link.js'
+import { h } from '../components/vdom.js'
+import { formatClassCode, getAddressScope } from './class-code.js'
+
+/** @param {string} code */
+export function renderInvitation(code) {
+  const scope = getAddressScope(location.hostname)
+  const port = location.port || '8080'
+  return h(
+    'section',
+    { class: 'class-invite', key: 'invitation', 'aria-label': 'Invitation' },
+    qrCode(`${location.origin}/c/${code}`),
+    h(
+      'div',
+      null,
+      h('p', { class: 'muted' }, 'Join at ', h('strong', null, `${location.host}/c`)),
+      h('p', { class: 'class-code-large' }, formatClassCode(code)),
+      scope === 'network' && h('p', { class: 'small muted' }, 'Phones must be on the same network as this server.'),
+    ),
+    scope === 'machine' &&
+      h(
+        'div',
+        { class: 'address-warning', role: 'note' },
+        h(
+          'p',
+          null,
+          h('strong', null, `Phones cannot reach ${location.hostname}. `),
+          'Restart Raftplay as follows, replacing IP with this computer’s network address.',
+        ),
+        h('code', null, `raftplay serve --addr :${port} --host IP:${port}`),
+        h('p', null, `Then open http://IP:${port} and create the class there.`),
+      ),
+  )
+}

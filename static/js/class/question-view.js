@@ -1,0 +1,98 @@
+// Renders a class question with its choices or its results. It uses the styles of the lesson player's questions.
+
+import { icon } from '../components/icons.js'
+import { renderInline } from '../components/markdown.js'
+import { h } from '../components/vdom.js'
+import { listPendingMessages } from '../model/pending.js'
+import { isClient } from '../model/types.js'
+import { buildAnswerRows, explainAnswer } from './class-questions.js'
+
+/** @typedef {import('../app/store.js').Store} Store */
+/** @typedef {import('../net/classes.js').ClassQuestion} ClassQuestion */
+/** @typedef {import('./class-questions.js').AnswerRow} Row */
+
+/** Returns the possible answers to a question in the displayed run. @param {Store} store @param {ClassQuestion} question */
+export function listAnswers({ state, branch }, question) {
+  const nodes = (state?.nodes ?? []).map(node => node.id).filter(id => id > 0)
+  const pending = state ? listPendingMessages(state).map(({ m }) => m) : []
+  // A message that students picked may already have been delivered, so look it up in the journal.
+  const delivered = Object.keys(question.counts ?? {})
+    .map(Number)
+    .filter(id => question.find === 'message' && !pending.some(m => m.id === id))
+    .flatMap(id => branch?.journal.message(id)?.message ?? [])
+  return buildAnswerRows(question, nodes, [...pending.filter(m => !isClient(m.o)), ...delivered])
+}
+
+/**
+ * Renders a question. With `onAnswer`, the choices are buttons. Otherwise they are a list, with the counts if known.
+ * @param {Store} store
+ * @param {ClassQuestion} question
+ * @param {(answer: number) => void} [onAnswer]
+ */
+export function renderClassQuestion(store, question, onAnswer) {
+  const { id, words, find, shown, counts, mine } = question
+  const rows = listAnswers(store, question)
+  const explanations = shown ? explainAnswer(question, to => store.branch?.journal.message(to)?.message.o ?? 0) : []
+  return h(
+    'section',
+    { class: 'question class-question', key: `question ${id}`, 'aria-labelledby': 'class-question-title' },
+    h('h2', { id: 'class-question-title' }, renderInline(words, question)),
+    onAnswer
+      ? h(
+          'div',
+          { class: `answers ${find}-answers`, key: 'choices' },
+          rows.map(row =>
+            h(
+              'button',
+              {
+                key: row.answer,
+                class: mine === row.answer ? 'answer picked' : 'answer',
+                'aria-pressed': String(mine === row.answer),
+                onclick: () => onAnswer(row.answer),
+              },
+              renderAnswerText(question, row),
+            ),
+          ),
+        )
+      : h(
+          'ol',
+          { class: 'answers', key: 'results' },
+          rows
+            .filter(({ count, correct }) => find === 'choice' || (counts && (count > 0 || correct)))
+            .map(row => renderResult(question, row)),
+        ),
+    explanations.length > 0 &&
+      h(
+        'p',
+        { class: 'class-feedback' },
+        explanations.map((text, i) => [i > 0 && ' ', renderInline(text, question)]),
+      ),
+  )
+}
+
+/** @param {ClassQuestion} question @param {Row} row */
+const renderAnswerText = (question, { label, text }) => [
+  question.find === 'choice' && h('span', { class: 'answer-mark', 'aria-hidden': 'true' }, label),
+  h('span', { class: 'grow' }, question.find === 'node' ? label : renderInline(text, question)),
+]
+
+/** Renders an answer as a bar whose length shows its share of the votes. @param {ClassQuestion} question @param {Row} row */
+function renderResult(question, row) {
+  const { counts, mine, right } = question
+  const isMine = row.answer === mine
+  const verdict = row.correct ? 'correct' : !isMine ? '' : right === undefined ? 'picked' : 'incorrect'
+  return h(
+    'li',
+    { key: row.answer, class: `answer ${verdict}`, style: { '--share': `${Math.round(row.share * 100)}%` } },
+    renderAnswerText(question, row),
+    isMine && h('span', { class: 'chip' }, 'Yours'),
+    row.correct && [icon('check'), h('span', { class: 'visually-hidden' }, 'Correct answer, ')],
+    counts &&
+      h(
+        'strong',
+        { class: 'tabular-nums' },
+        row.count,
+        h('span', { class: 'visually-hidden' }, row.count === 1 ? ' vote' : ' votes'),
+      ),
+  )
+}
