@@ -95,7 +95,7 @@ function listStudentMenu(classroom, opener) {
     },
     {
       label: 'My runs',
-      disabledReason: runs.length ? lockReason : 'You have not started a run yet',
+      disabledReason: lockReason || (runs.length ? '' : 'You have not started a run yet'),
       items: runs.map(run => ({ ...describeRun(run), run: () => void classroom.resumeRun(run) })),
       run: () => {},
     },
