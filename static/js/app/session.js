@@ -117,7 +117,8 @@ export class Session {
       viewers: welcome.viewers,
       scenario: welcome.scenario ?? null,
     })
-    if (!welcome.scenario) this.#store.set({ sessionScreen: 'playground' })
+    if (!welcome.scenario && this.#store.view.sessionScreen === 'player')
+      this.#store.set({ sessionScreen: 'playground' })
     this.#updateStore()
     if (isStale) this.live.resync() // The local events may be stale, so request all of them again.
   }

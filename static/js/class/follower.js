@@ -4,6 +4,7 @@ import { CaptionThrottle } from '../components/caption-throttle.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'
 import { renderMarkdown } from '../components/markdown.js'
+import { renderPanel } from '../components/side-panel.js'
 import { handleStageEvents } from '../components/stage-events.js'
 import { h } from '../components/vdom.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from '../components/view-model.js'
@@ -15,7 +16,7 @@ import { renderAssignments, renderHandButton } from './student-controls.js'
 /** @typedef {import('../net/classes.js').ClassQuestion} ClassQuestion */
 
 class Follower extends ClassComponent {
-  static watchedKeys = stateKeys(...VIEW_MODEL_KEYS, 'breakpoint', 'scenario', 'viewMode')
+  static watchedKeys = stateKeys(...VIEW_MODEL_KEYS, 'breakpoint', 'panel', 'scenario', 'viewMode')
 
   #captions = new CaptionThrottle(() => this.refresh())
 
@@ -76,6 +77,7 @@ class Follower extends ClassComponent {
     if (!branch || !currentClassroom()) return []
     const { classroom } = this
     const { locked, question } = classroom.frame ?? {}
+    const panel = !question && renderPanel(this.app) // On a phone, a panel would cover the question.
     return [
       h(
         'main',
@@ -102,6 +104,7 @@ class Follower extends ClassComponent {
           ),
         ),
         this.#renderStage(branch),
+        panel && h('div', { class: `player-panel ${this.state.panel}`, key: 'panel' }, panel),
       ),
     ]
   }
@@ -161,7 +164,7 @@ class Follower extends ClassComponent {
     const { cursor, playing, breakpoint, viewMode, scenario } = this.state
     const open = this.#openQuestion
     const isPhone = breakpoint === 'phone'
-    const model = { ...buildViewModel(this.app, branch, cursor, true), name: '', filter: undefined }
+    const model = { ...buildViewModel(this.app, branch, cursor, true), name: '', hidesSections: true }
     if (open) {
       const { find, mine, at = {} } = open
       model.hasCaption = false
@@ -175,6 +178,7 @@ class Follower extends ClassComponent {
     return h(
       'section',
       { class: 'player-stage', 'aria-label': 'Stage' },
+      viewMode !== 'cluster' && h('rp-key-events-switch', { key: 'switch' }),
       h(
         'div',
         { class: 'player-view' },
