@@ -38,11 +38,10 @@ chromiumTest(
     await app.waitForText('Followers only respond to requests')
     for (await app.waitForStep(); (await app.primaryButton.textContent()) !== 'Next lesson'; await app.waitForStep()) {
       if ((await app.primaryButton.textContent()) === 'Check answer') {
-        const asksForMessage = (await app.page.locator('.player-column input').count()) === 0
-        await app.page
-          .locator(asksForMessage ? '[data-pending-message]' : '.player-column input')
-          .first()
-          .tap()
+        const title = await app.page.locator('h1').textContent()
+        if (title === 'Two messages in flight') await app.page.locator('[data-pending-message]').first().tap()
+        else if (title === 'The first entry') await app.nodeButton(1).tap()
+        else await app.page.getByRole('radio').first().tap()
       }
       await app.primaryButton.tap()
     }
