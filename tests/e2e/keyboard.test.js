@@ -200,3 +200,15 @@ chromiumTest('the cluster view announces events when the diagram is hidden', asy
   await app.page.keyboard.press('t')
   await waitForAnnouncement(app, announcements, /^N-1.* term 1/m)
 })
+
+chromiumTest('playback announces only the event at which it pauses', async openPage => {
+  const app = await openPage()
+  await app.waitForRole(1, 'follower', 0)
+  const announcements = await recordAnnouncements(app)
+  const events = async () => (await announcements()).filter(text => /^Event \d+\./.test(text))
+  await app.button('Play').press('Enter')
+  await app.waitForRole(1, 'leader', 1)
+  assert.deepEqual(await events(), [])
+  await app.page.keyboard.press('Enter')
+  await app.eventually(async () => assert.notDeepEqual(await events(), []))
+})

@@ -185,7 +185,8 @@ class Playground extends Component {
   async #startElection() {
     if (!(await this.app.act({ do: 'timeout', node: 1 }))) return
     this.app.store.flush()
-    if (document.activeElement === document.body)
+    // Unless the user has moved on, the focus has fallen back to the view or to the body.
+    if (document.activeElement?.contains(this.querySelector('#view')))
       /** @type {HTMLElement|null} */ (this.querySelector('.deliver-all'))?.focus()
   }
 
