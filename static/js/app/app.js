@@ -29,8 +29,8 @@ import { Viewer } from './viewer.js'
 export class App extends Viewer {
   /** @type {Session|null} */
   #session = null
-  /** Counts the calls to `closeSession`, which every navigation makes. */
-  #closeCount = 0
+  /** Counts the calls to `openLink`, so that only the latest one opens its session. */
+  #linkCount = 0
   #actionQueue = this.#createActionQueue(null)
   /** The session that was just created from a shared link, and the event that the link points to. */
   #linkTarget = { session: '', cursor: 0 }
@@ -79,7 +79,6 @@ export class App extends Viewer {
 
   /** Stops playback and disconnects from the current session, if there is one. */
   closeSession() {
-    this.#closeCount++
     this.playback.pause()
     this.#session?.stop()
     this.#session = null
@@ -138,9 +137,9 @@ export class App extends Viewer {
     this.closeSession()
     this.store.set({ ...SESSION_DEFAULTS, page: 'link', session: '', key: '' })
     const originalHash = location.hash
-    const closeCount = this.#closeCount
+    const linkCount = ++this.#linkCount
     // The user may have left and come back, in which case a later request opens the same address.
-    const isCurrent = () => location.hash === originalHash && this.#closeCount === closeCount
+    const isCurrent = () => location.hash === originalHash && this.#linkCount === linkCount
     try {
       const { session, key, cursor = 0 } = await api.createSession(request)
       if (!isCurrent()) return
