@@ -29,13 +29,14 @@ sections:
           outcome: {responses: result x = 5}
           explanation: This is the response. If it is lost, the command has taken effect but the client does not know it.
           incorrect: That is a heartbeat. If it is lost, the next heartbeat carries the same information.
+      - drain
+      - expect: {responses: none, pending: 1}
   - title: The response is lost
     stage: diagram
     text: |
-      The heartbeats arrive, so N-2 and N-3 apply the command too. But N-1 crashes, and its response is lost. N-2 is
+      After the heartbeats, N-2 and N-3 have applied the command too. But N-1 crashes, and its response is lost. N-2 is
       elected. To the client, this looks exactly like a request that never arrived.
     steps:
-      - drain
       - crash: N-1
       - drop: {to: client, all: true}
       - timeout: N-2

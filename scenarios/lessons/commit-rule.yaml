@@ -57,7 +57,6 @@ sections:
               explanation: N-2 would reject the request if it were reachable, but N-5 can get three of the five votes without it.
               outcome: {never: {elected: N-5}}
       - drain: {until: {elected: N-5}}
-      - drop: {from: N-5, all: true}
       - expect:
           leaders: N-5
           log: {N-5: [1, 3], N-4: [1]}
@@ -68,6 +67,7 @@ sections:
       restarts. Its first round of vote requests is lost, so it times out again and wins term 4.
     tests: [commit rule]
     steps:
+      - drop: {from: N-5, all: true}
       - crash: N-5
       - heal
       - restart: N-1
@@ -75,7 +75,6 @@ sections:
       - drop: {from: N-1, all: true}
       - timeout: N-1
       - drain: {until: {elected: N-1}}
-      - drop: {from: N-1, to: N-2, all: true}
       - expect: {leaders: N-1, term: {N-1: 4}}
   - title: (c) The old entry spreads
     stage: cluster
@@ -83,6 +82,7 @@ sections:
       N-1, the leader of term 4, has sent its entry from term 2 to N-3 and N-4. Four of the five nodes now store that
       entry.
     steps:
+      - drop: {from: N-1, to: N-2, all: true}
       - deliver: {from: N-1, to: N-3, type: AppendEntries}
       - deliver: {from: N-3, to: N-1, type: AppendEntriesReply}
       - deliver: {from: N-1, to: N-3, type: AppendEntries}

@@ -108,15 +108,15 @@ sections:
   - title: The first entry
     stage: cluster
     text: |
-      Back in the cluster view, the logs show that all three nodes store the no-op. An entry is *committed* once a
-      majority stores it, and it can then never be lost.
+      Back in the cluster view, all three logs have the no-op. An entry is *committed* once a majority stores it, and
+      can then never be lost. A dashed entry means that the node does not know this yet.
     steps:
       - question:
-          prompt: Which node was the first to know that the entry is committed?
+          prompt: Which node will send the next message?
           node: N-1
-          outcome: {commit: {answer: 1}}
-          explanation: The followers send their acknowledgments to the leader, so only the leader can count them.
-          incorrect: That follower stores the entry but does not know which other nodes do. The leader has to tell it.
+          outcome: {notes: {answer: heartbeat}}
+          explanation: Only the leader can count the acknowledgments, so it has to tell the followers that the entry is committed.
+          incorrect: A follower only responds to requests. It never asks whether an entry is committed, but waits to be told.
       - heartbeat: N-1
       - expect:
           commit: {N-1: 1, N-2: 0, N-3: 0}

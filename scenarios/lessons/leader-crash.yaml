@@ -41,7 +41,7 @@ sections:
   - title: Two commands at risk
     stage: cluster
     text: |
-      N-1 is down. The client was told that `set x 1` succeeded, and has heard nothing about `set x 2`. Next, N-2 will
+      N-1 is down and has forgotten what is committed. The client was told that `set x 1` succeeded, and has heard nothing about `set x 2`. Next, N-2 will
       time out, and a client will send it `add x 10`.
     tests: [election after a crash, leader completeness]
     steps:

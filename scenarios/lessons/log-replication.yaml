@@ -78,13 +78,18 @@ sections:
       - expect:
           log: {N-2: [1 no-op, 1 set colour blue], N-3: [1 no-op]}
       - question:
-          prompt: Which node has applied the command so far?
-          node: N-1
-          outcome: {applied: {answer: 2}}
-          explanation: A node applies an entry only when it knows that the entry is committed, and so far only the leader knows.
-          incorrect:
-            N-2: N-2 stores the entry but does not yet know that it is committed, so it cannot apply it.
-            N-3: N-3 never received the entry.
+          prompt: When will N-2 apply the command?
+          checkAfter: 2
+          choices:
+            - incorrect: It did when it stored the entry
+              explanation: An uncommitted entry can still be replaced, but applying a command cannot be undone. So N-2 has to wait.
+              outcome: {always: {applied: {N-2: 2}}}
+            - correct: When it learns of the commit
+              explanation: So far, only the leader knows that the entry is committed. Its next heartbeat tells N-2.
+              outcome: {applied: {N-2: 2}, notes: {N-2: commit-learned}}
+            - incorrect: Never, only the leader applies it
+              explanation: Every node applies every committed command, so that any of them can take over with the same data.
+              outcome: {applied: {N-2: 1}}
       - heartbeat: N-1
       - expect:
           commit: {N-1: 2, N-2: 1, N-3: 1}
