@@ -58,10 +58,8 @@ challenge:
     - N-1 still uses the five-node configuration. Which two nodes would vote for it?
   successMessage: |
     N-2 and N-3 were a majority of three, and N-1, N-4 and N-5 were a majority of five. These majorities do not
-    overlap. Each configuration differs from the original by one node, but they differ from each other by two. Diego
-    Ongaro reported this on the raft-dev mailing list in July 2015, along with the fix: a leader must commit an
-    entry from its own term before it changes the membership. After that, no node with an unfinished earlier change
-    can be elected.
+    overlap, because the two configurations differ by two nodes. Diego Ongaro reported this in July 2015, along with
+    the fix: a leader must commit an entry from its own term before it changes the membership.
   solution:
     - request: {node: N-2, command: leave N-1}
     - heartbeat: N-2

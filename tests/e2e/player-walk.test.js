@@ -1,21 +1,37 @@
 // Walks through every step of every lesson and challenge on a laptop and on a phone, and checks the layout of each.
 
 import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
 import { chromiumTest } from './harness.js'
+import { BINARY } from './server.js'
 
 /** @typedef {import('../../static/js/net/wire.js').ScenarioCard} ScenarioCard */
+/** @typedef {import('../../static/js/net/wire.js').Action} Action */
 
 const VIEWPORTS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 844 } }
 
+/** Returns the actions that solve a challenge. @param {string} url @param {string} name @returns {Promise<Action[]>} */
+async function fetchSolution(url, name) {
+  const { link } = await (await fetch(`${url}/api/scenarios/${name}/solution`)).json()
+  const [setup, solved] = [name, link].map(
+    source =>
+      JSON.parse(execFileSync(BINARY, ['export', '--format', 'json', source], { encoding: 'utf8', stdio: 'pipe' }))
+        .actions,
+  )
+  return solved.slice(setup.length)
+}
+
 /**
  * Runs in the page. It opens a scenario, presses the primary button until the scenario ends, and returns the problems
- * on each screen. It gives the answer that has the longest feedback, and reveals every hint.
- * @param {ScenarioCard} card
+ * on each screen. It gives the answer that has the longest feedback. In a challenge, it reveals every hint, opens a
+ * node's actions and plays the solution.
+ * @param {ScenarioCard & {solution: Action[]}} card
  */
-async function walkScenario({ name, title }) {
-  const { store } = /** @type {import('../../static/js/components/component.js').Component} */ (
+async function walkScenario({ name, title, solution }) {
+  const app = /** @type {import('../../static/js/components/component.js').Component} */ (
     document.querySelector('rp-screen')
   ).app
+  const { store } = app
   const all = (/** @type {string} */ selector) => [
     .../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(selector)),
   ]
@@ -109,6 +125,9 @@ async function walkScenario({ name, title }) {
     const found = [
       ...findHidden(`${text}, .question h2, .answer, .challenge-goal, .challenge-limits, .player-actions .primary`),
       ...findOverlaps(),
+      ...(solution.length === 0 && all('.cluster-more').some(more => more.checkVisibility())
+        ? ['some messages have no label']
+        : []),
       ...(controls.length > 10 ? [`too many controls: ${controls.map(control => control.textContent)}`] : []),
       ...checkUnmoved('the primary button', all('.player-actions .primary')[0]),
       ...nodes.flatMap(node => checkUnmoved(`node ${node.dataset.node} of ${nodes.length}`, node)),
@@ -135,6 +154,22 @@ async function walkScenario({ name, title }) {
     candidates[0].click()
   }
 
+  async function solveChallenge() {
+    const [node] = all('.player-view [data-node="1"]')
+    node.click()
+    await settle()
+    if (all('rp-action-popover:popover-open').length === 0) problems.push(`${name}: a node has no actions`)
+    const covered = findHidden('.challenge-goal, .challenge-limits')
+    problems.push(...covered.map(problem => `${name}, with a node’s actions open: ${problem}`))
+    node.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }))
+    for (const action of solution) await app.act(action)
+    await settle()
+    if (all('.challenge-solved').length === 0) problems.push(`${name}: the solution did not solve the challenge`)
+    if (!/^(Next challenge|Back to Learn)/.test(all('.player-actions .primary')[0].textContent ?? ''))
+      problems.push(`${name}: the solved challenge leads nowhere`)
+    inspect('.challenge-solved')
+  }
+
   location.hash = `#/scenario/${name}`
   for (await settle(); ; await settle()) {
     const [primary] = all('.player-actions .primary')
@@ -144,9 +179,11 @@ async function walkScenario({ name, title }) {
       await settle()
       inspect('.player-prose')
       if (primary.ariaDisabled) throw new Error(`${name}: could not answer the question`)
-    } else if (!/^(Continue|Hint)/.test(primary.textContent ?? '')) return { problems, screens }
+    } else if (!/^(Continue|Hint)/.test(primary.textContent ?? '')) break
     primary.click()
   }
+  if (solution.length > 0) await solveChallenge()
+  return { problems, screens }
 }
 
 for (const [device, viewport] of Object.entries(VIEWPORTS))
@@ -160,7 +197,9 @@ for (const [device, viewport] of Object.entries(VIEWPORTS))
       await app.page.locator('rp-catalog').waitFor()
       const found = []
       for (const card of scenarios) {
-        const { problems, screens } = await app.page.evaluate(walkScenario, card)
+        const solution = kind === 'challenge' ? await fetchSolution(url, card.name) : []
+        assert.equal(solution.length > 0, kind === 'challenge')
+        const { problems, screens } = await app.page.evaluate(walkScenario, { ...card, solution })
         assert.ok(screens > card.sections.length, `${card.name} should have a screen for each section`)
         found.push(...new Set(problems))
       }

@@ -55,6 +55,7 @@ chromiumTest(
     const asked = await stagePosition(app)
     assert.equal(await app.primaryButton.isDisabled(), true)
     assert.equal(await app.page.locator('.tally').isVisible(), false)
+    await app.waitForText('The network dropped 3 of the messages.')
     await assertAccessible(app, 'a question')
     await app.page.keyboard.press('End')
     await app.page.keyboard.press('ArrowRight')
@@ -64,6 +65,7 @@ chromiumTest(
     await app.page.keyboard.press('Enter')
     await app.waitForText('Not quite.')
     await app.waitForText('Entry 2 is on 2 of 5 nodes')
+    await app.eventually(async () => assert.equal(await app.page.locator('.log-decisive').count(), 2))
     await assertAccessible(app, 'a wrong answer')
     const outcome = await stagePosition(app)
     assert.ok(outcome.at > asked.at)
@@ -83,6 +85,9 @@ chromiumTest(
   'a lesson takes messages and nodes as answers, and ends with its takeaway and the next lesson',
   async (openPage, { url }) => {
     const app = await openPage({}, `${url}/#/scenario/first-election`)
+    await advanceTo(app, 'N-1 becomes a candidate')
+    await app.page.locator('.tally').waitFor({ state: 'attached' })
+    assert.equal(await app.page.locator('.tally').isVisible(), false, 'the next question asks for the majority')
     await advanceTo(app, 'Two messages in flight')
     const asked = await stagePosition(app)
     await app.diagram.getByRole('button', { name: 'from N-2 to N-1' }).press('Enter')
@@ -219,6 +224,10 @@ chromiumTest(
     assert.equal(await app.page.locator('rp-violation').count(), 0)
     await app.primaryButton.click()
     await waitForHeading(app, 'Election Safety')
+    const [card, toggle] = await Promise.all(
+      ['rp-violation', 'rp-key-events-switch'].map(name => app.page.locator(name).boundingBox()),
+    )
+    assert.ok(card && toggle && toggle.x >= card.x + card.width, 'the switch should not cover the card')
     await assertAccessible(app, 'the end of a bug')
     await app.button('Replay with the rule on').click()
     await app.waitForText('the same actions violate no invariant')

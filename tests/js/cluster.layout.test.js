@@ -19,8 +19,8 @@ import { playScenario, randomRuns } from './journals.js'
 
 /** The view sizes to test, each with the percentage of messages that may end up in the overflow list. */
 const VIEW_SIZES = [
-  { width: 250, height: 313, maxUnplacedPercent: 22 },
-  { width: 900, height: 244, maxUnplacedPercent: 20 },
+  { width: 250, height: 313, maxUnplacedPercent: 4 },
+  { width: 900, height: 244, maxUnplacedPercent: 4 },
   { width: 540, height: 556, maxUnplacedPercent: 0 },
   { width: 900, height: 840, scale: 2.2, maxUnplacedPercent: 3 },
   { width: 330, height: 246, compact: true, maxUnplacedPercent: 3 },

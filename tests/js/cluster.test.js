@@ -8,7 +8,7 @@ import { buildRemarks } from '../../static/js/cluster/annotations.js'
 import { layoutCluster } from '../../static/js/cluster/cluster-scene.js'
 import { layoutRing } from '../../static/js/cluster/ring-layout.js'
 import { analyzePartition, findBarrierCrossing, layoutBarriers } from '../../static/js/cluster/barriers.js'
-import { computeTallies, describeTally, formatTallyTitle } from '../../static/js/cluster/tallies.js'
+import { computeTallies, describeTally, formatTallyTitle, listCountedEntries } from '../../static/js/cluster/tallies.js'
 import { playScenario } from './journals.js'
 
 /** A manually driven run in which two of four nodes become candidates and then N-4 is isolated. */
@@ -76,6 +76,52 @@ test('a tally’s title states the count in plain words', () => {
   const { journal } = manualRun
   const tallies = computeTallies(journal, journal.at(sectionEnd(manualRun, 'The votes are split')))
   assert.deepEqual(tallies.map(formatTallyTitle), ['N-1 has 2 of 4 votes', 'N-2 has 1 of 4 votes'])
+})
+
+test('a replication tally agrees with the logs, and names its leader if there are two', async () => {
+  const run = await playScenario(`
+title: Replication
+nodes: 5
+sections:
+  - title: Stored
+    steps:
+      - timeout: N-1
+      - drain
+      - partition: [[N-1, N-2], [N-3, N-4, N-5]]
+      - request: {node: N-1, command: set x 2}
+      - deliver: {from: N-1, to: N-2}
+  - title: Acknowledged
+    steps: [drain]
+  - title: Two leaders
+    steps: [{timeout: N-3}, drain]
+`)
+  const talliesAfter = (/** @type {string} */ title) =>
+    computeTallies(run.journal, run.journal.at(sectionEnd(run, title)))
+  assert.deepEqual(['Stored', 'Acknowledged', 'Two leaders'].flatMap(talliesAfter).map(formatTallyTitle), [
+    'Entry 2 is confirmed on 1 of 5 nodes',
+    'Entry 2 is on 2 of 5 nodes',
+    'N-1’s entry 2 is on 2 of 5 nodes',
+  ])
+  assert.deepEqual(listCountedEntries(talliesAfter('Stored')), [{ node: 1, index: 2 }])
+})
+
+test('a leader’s vote tally ends when a follower replies to its AppendEntries', async () => {
+  const { journal } = await playScenario(`
+title: A rejection
+steps:
+  - timeout: N-1
+  - drain: {until: {elected: N-1}}
+  - crash: N-1
+  - drop: {from: N-1, all: true}
+  - restart: N-1
+  - timeout: N-1
+  - drain: {until: {elected: N-1}}
+  - deliver: {from: N-1, to: N-2, type: AppendEntries}
+  - deliver: {from: N-2, to: N-1, type: AppendEntriesReply}
+`)
+  assert.deepEqual(computeTallies(journal, journal.at(journal.length)).map(formatTallyTitle), [
+    'Entry 2 is on 1 of 3 nodes',
+  ])
 })
 
 test('in manual mode, messages wait at their receiver or at the partition', () => {

@@ -153,3 +153,14 @@ test('a saved answer is discarded if an edit has removed its question or changed
   assert.equal(isValidAnswer(LESSON, '2.2', { choice: 0 }), false)
   assert.equal(isValidAnswer(LESSON, '9.9', null), false)
 })
+
+test('a step previews a question if no action separates them', () => {
+  const sections = [[ACT], [ACT], [EXPECT], [ASK, ACT], [ASK, ACT]].map(steps => ({ title: 'Title', steps }))
+  const played = { script: { section: 0, step: 0, done: false }, start: 3, sections: [] }
+  const previews = (/** @type {string[]} */ ...answered) => {
+    const plan = new LessonPlan(scenarioWith({ sections }), played, new Map(answered.map(key => [key, null])))
+    return plan.steps.flatMap((_, i) => (plan.previewsQuestion(i) ? [i] : []))
+  }
+  assert.deepEqual(previews(), [1, 2])
+  assert.deepEqual(previews('4.1'), [])
+})

@@ -15,7 +15,7 @@
  * @property {number} due
  * @property {MessageLabel[]} labels  Alternative labels, from longest to shortest.
  * @property {string} key  Identifies the group from one event to the next.
- * @property {boolean} isBundle  Whether the messages have different senders or different receivers.
+ * @property {boolean} isBundle  Whether the messages differ in their senders, receivers or terms.
  */
 import { flightProgress, listPendingMessages } from '../model/pending.js'
 import { FREE, HELD_AT_LINK } from '../model/types.js'
@@ -60,21 +60,23 @@ export const isHeld = ({ messages }) => messages[0].hold !== FREE
  * @param {Flight[]} flights
  * @param {(key: string, size: number) => boolean} shouldBundle  Reports whether to merge `size` flights into the bundle
  *   with that key.
+ * @param {boolean} [ignoresTerms]  Whether to merge messages from different terms, for labels that show no term.
  * @returns {Flight[]}
  */
-export function bundleFlights(flights, shouldBundle) {
+export function bundleFlights(flights, shouldBundle, ignoresTerms = false) {
   /** @type {Map<string, Flight[]>} */
   const sets = new Map()
   for (const flight of flights) {
     const [{ m, hold, outbox }] = flight.messages
     const { word, term } = flight.labels[0]
-    const key = [isReply(m) ? m.o : m.f, m.y, word, term, hold, outbox].join()
+    const key = [isReply(m) ? m.o : m.f, m.y, word, ignoresTerms ? '' : term, hold, outbox].join()
     sets.set(key, [...(sets.get(key) ?? []), flight])
   }
   return [...sets].flatMap(([key, set]) => {
     if (set.length < 2 || !shouldBundle(key, set.length)) return set
     const messages = set.flatMap(flight => flight.messages)
-    const isBundle = messages.some(({ m }) => m.f !== messages[0].m.f || m.o !== messages[0].m.o)
+    const [{ m: first }] = messages
+    const isBundle = messages.some(({ m }) => m.f !== first.f || m.o !== first.o || m.t !== first.t)
     return [{ ...set[0], due: set[set.length - 1].due, messages, key, isBundle }]
   })
 }

@@ -39,6 +39,8 @@ export class LogGrid extends HTMLElement {
   #drawInputs = []
   /** The node IDs on each side of a partition, from top to bottom. It is read when `model` is set. @type {number[][]} */
   groups = []
+  /** The entries that the majority counter counts, which are outlined. It is read when `model` is set. @type {LogPosition[]} */
+  counted = []
   /** Whether clicks only page through the logs and emit no events. */
   isReadOnly = false
   #heading = html('b', { class: 'log-heading', 'aria-hidden': 'true' }, 'Logs')
@@ -96,7 +98,16 @@ export class LogGrid extends HTMLElement {
     if (!model || !this.#size.width) return
     const { journal, cursor, selection, explanation } = model
     const selected = selection?.kind === 'node' ? selection.id : 0
-    const inputs = [journal, cursor, selected, explanation, this.#size, this.#startIndex, this.groups.join(';')]
+    const inputs = [
+      journal,
+      cursor,
+      selected,
+      explanation,
+      this.#size,
+      this.#startIndex,
+      this.groups.join(';'),
+      JSON.stringify(this.counted),
+    ]
     if (inputs.every((input, i) => input === this.#drawInputs[i])) return
     this.#drawInputs = inputs
     const state = journal.at(cursor)
@@ -115,7 +126,7 @@ export class LogGrid extends HTMLElement {
 
   /**
    * Returns the latest log change and the entries to highlight. These are the entries that determined the outcome of
-   * the current event or, if a "Why?" answer is open, of its events.
+   * the current event or, if a "Why?" answer is open, of its events. If no entry did, they are the counted entries.
    * @param {DiagramModel} model
    */
   #getHighlights({ journal, cursor, explanation }) {
@@ -127,11 +138,12 @@ export class LogGrid extends HTMLElement {
         decisive: event ? findDecisiveEntries(event, journal) : [],
       }
     }
-    if (!explanation) return this.#eventEffects
+    const { change, decisive } = this.#eventEffects
+    if (!explanation) return { change, decisive: decisive.length > 0 ? decisive : this.counted }
     if (this.#explanationCache.events !== explanation)
       this.#explanationCache = { events: explanation, positions: findExplanationEntries(explanation, journal) }
     return {
-      change: this.#eventEffects.change,
+      change,
       decisive: this.#explanationCache.positions.filter(({ seq }) => seq <= cursor),
     }
   }

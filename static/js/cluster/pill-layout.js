@@ -143,16 +143,25 @@ export function placePills(scene, options) {
     const placement = placeFlights(groups, scene, options)
     if (!placement.unplaced.length) return placement
   }
-  const bundles = bundleFlights(flights, () => true)
-  return placeFlights(bundles, scene, options, true)
+  const bundles = bundleFlights(flights, () => true, !state.run)
+  const crowded = placeFlights(bundles, scene, options, 'crowded')
+  if (!crowded.unplaced.length || state.run) return crowded
+  const packed = placeFlights(bundles, scene, { ...options, before: [] }, 'packed')
+  return countUnplaced(packed) < countUnplaced(crowded) ? packed : crowded
 }
+
+/** @param {Placement} placement @returns {number} the number of messages that have no pill */
+const countUnplaced = ({ unplaced }) => unplaced.reduce((sum, { messages }) => sum + messages.length, 0)
 
 /**
  * @param {Flight[]} flights @param {ClusterScene} scene @param {PlacementOptions} options
- * @param {boolean} [isCrowded]  Whether to use only labels without a term, to allow detours, and to leave space for the overflow button.
+ * @param {'roomy'|'crowded'|'packed'} [density]  A crowded layout uses labels without a term, allows detours and leaves
+ *   space for the overflow button. A packed layout also uses the shortest labels and places the largest bundles first.
  * @returns {Placement}
  */
-function placeFlights(flights, scene, options, isCrowded = false) {
+function placeFlights(flights, scene, options, density = 'roomy') {
+  const isCrowded = density !== 'roomy'
+  const isPacked = density === 'packed'
   const occupied = scene.occupied.copy()
   if (isCrowded || scene.ring.compact) occupied.add(overflowBox(scene.ring))
   const oldSlots = new Map(options.before?.map(pill => [pill.flight.key, pill.slot]))
@@ -170,8 +179,12 @@ function placeFlights(flights, scene, options, isCrowded = false) {
   // Place the pills of short routes first, because they have the fewest possible positions. Unless timers are running,
   // place each pill a second time, when the positions of all the others are known.
   const fresh = routes.filter(route => !placed.has(route)).sort((a, b) => a.length - b.length)
+  if (isPacked) fresh.sort((a, b) => b.flight.messages.length - a.flight.messages.length)
   for (const route of [...fresh, ...(scene.state.run ? [] : fresh)]) {
-    const pill = route.findBestPill(othersOf(route), firstLabelIndex)
+    const others = othersOf(route)
+    const pill = isPacked
+      ? (route.findBestPill(others, Infinity) ?? (!placed.has(route) && route.findDetour(others)))
+      : route.findBestPill(others, firstLabelIndex)
     if (pill) placed.set(route, pill)
   }
   for (const route of isCrowded ? fresh : []) {
@@ -296,13 +309,15 @@ class Route {
   }
 
   /**
-   * @param {Pill[]} others @param {number} firstLabelIndex  The index of the widest label to try.
+   * @param {Pill[]} others @param {number} firstLabelIndex  The index of the widest label to try. The
+   *   narrowest label is always tried.
    * @returns {Pill | null} the pill with the lowest cost, or null if there is no space
    */
   findBestPill(others, firstLabelIndex) {
     let best = null
     let lowest = Infinity
-    for (let labelIndex = firstLabelIndex; labelIndex < this.#labels.length; labelIndex++)
+    const first = Math.min(firstLabelIndex, this.#labels.length - 1)
+    for (let labelIndex = first; labelIndex < this.#labels.length; labelIndex++)
       for (const bend of BENDS)
         for (const t of CURVE_POSITIONS) {
           const slotCost =

@@ -9,12 +9,15 @@ import { html } from '../diagram/elements.js'
 import { listPartitionSides } from './barriers.js'
 import { ClusterView } from './cluster.js'
 import { LogGrid } from './log-grid.js'
+import { computeTallies, listCountedEntries } from './tallies.js'
 import { TallyView } from './tally-view.js'
 
 /** The values of `data-density` to try in order. Each one drops more detail than the one before. */
 const DENSITIES = ['full', 'no-legend', 'dense']
 
 export class Stage extends HTMLElement {
+  static observedAttributes = ['hide-tally']
+
   #cluster = new ClusterView()
   #logs = new LogGrid()
   #tally = new TallyView()
@@ -39,6 +42,10 @@ export class Stage extends HTMLElement {
 
   disconnectedCallback() {
     this.#resizeObserver.disconnect()
+  }
+
+  attributeChangedCallback() {
+    this.#outlineCountedEntries()
   }
 
   /** @param {DiagramModel | null} model */
@@ -66,7 +73,18 @@ export class Stage extends HTMLElement {
     this.#lineY = lineY
     this.#tintsTop = lineY === null || height(barrier.nodes) < lineY
     this.#logs.model = this.#tally.model = model
+    this.#outlineCountedEntries()
     this.#arrangeIfChanged()
+  }
+
+  #outlineCountedEntries() {
+    const { model } = this.#logs
+    if (!model) return
+    const { journal, cursor } = model
+    this.#logs.counted = this.hasAttribute('hide-tally')
+      ? []
+      : listCountedEntries(computeTallies(journal, journal.at(cursor)))
+    this.#logs.model = model
   }
 
   /** Avoids measuring the page after every event, since most events move no rows. */

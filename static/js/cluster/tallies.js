@@ -18,10 +18,13 @@
  * @property {number} needed
  * @property {number} count
  * @property {{id: number, state: VoterResponse}[]} pips
+ * @property {number[]} [holders]  The voters that store the entry, which the leader may not know yet.
+ * @property {number} [index]  The entry's index.
+ * @property {boolean} [hasRival]  Whether another node also acts as a leader.
  */
 
 import { capitalize } from '../model/format.js'
-import { electionTallies, replicationTallies, tallyQuorums } from '../model/majorities.js'
+import { electionTallies, hasEntry, replicationTallies, tallyQuorums } from '../model/majorities.js'
 import { nodeName, nodeNames } from '../model/names.js'
 import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
 import { changedValue } from '../model/state.js'
@@ -83,7 +86,15 @@ function leaderTallies(journal, state, node) {
   }
   for (const m of pendingReplies(state, node, 'aer'))
     if (m.ok && (m.mi ?? 0) >= lastIndex) inFlight.set(m.f, 'yesInFlight')
-  return stored.map(quorum => buildTally(node, 'append', `entry ${lastIndex}`, quorum, inFlight))
+  const hasRival = state.nodes.some(other => other !== node && other.up && other.role === LEADER)
+  return stored.map(quorum => ({
+    ...buildTally(node, 'append', `entry ${lastIndex}`, quorum, inFlight),
+    holders: quorum.voters
+      .map(({ id }) => id)
+      .filter(id => state.nodes[id] && hasEntry(state.nodes[id], lastIndex, node.log.lastTerm)),
+    index: lastIndex,
+    hasRival,
+  }))
 }
 
 /** The maximum number of events after an election during which its vote count is still shown. */
@@ -93,14 +104,15 @@ const RECENT_ELECTION_EVENTS = 100
  * @param {Journal} journal
  * @param {State} state
  * @param {NodeState} node
- * @returns {number} the event that elected the node, or 0 if the election is not recent or the node has appended an entry since
+ * @returns {number} the event that elected the node, or 0 if the election is not recent or the node has since
+ *   appended an entry or received a reply to one
  */
 function findRecentElection(journal, { n }, { id }) {
   for (let seq = n; seq > Math.max(0, n - RECENT_ELECTION_EVENTS); seq--) {
     const event = journal.event(seq)
     if (event.at !== id) continue
     if (changedValue(event, 'role') === LEADER) return event.k === 'handle' ? seq : 0
-    if (event.log) return 0
+    if (event.log || (event.k === 'handle' && event.m && journal.message(event.m).message.y === 'aer')) return 0
   }
   return 0
 }
@@ -143,12 +155,25 @@ const formatTallyCount = ({ family, count, needed, pips }) =>
   `${family === 'append' ? 'on ' : ''}${count} of ${pips.length}${count < needed ? `, needs ${needed}` : ', a majority'}`
 
 /** @param {Tally} tally @returns {string} text such as "Entry 2 is on 2 of 5 nodes" or "N-1 has 3 of 5 votes" */
-export function formatTallyTitle({ node, family, subject, count, pips }) {
+export function formatTallyTitle({ node, family, subject, count, pips, holders = [], hasRival }) {
   const [noun, group] = subject.split(', ')
   const fraction = `${count} of ${pips.length}`
+  const entry = hasRival ? `${nodeName(node)}’s ${noun}` : capitalize(noun)
   const title =
-    family === 'vote' ? `${nodeName(node)} has ${fraction} ${noun}` : `${capitalize(noun)} is on ${fraction} nodes`
+    family === 'vote'
+      ? `${nodeName(node)} has ${fraction} ${noun}`
+      : `${entry} is ${holders.length === count ? 'on' : 'confirmed on'} ${fraction} nodes`
   return group ? `${title} (${group})` : title
+}
+
+/**
+ * @param {Tally[]} tallies
+ * @returns {import('./log-events.js').LogPosition[]} the log entries that the first tally counts. A small stage shows no
+ *   other tally.
+ */
+export function listCountedEntries([first]) {
+  const { index, pips = [] } = first ?? {}
+  return index ? pips.filter(({ state }) => state === 'yes').map(({ id }) => ({ node: id, index })) : []
 }
 
 /** @type {Record<VoterResponse, string>} */

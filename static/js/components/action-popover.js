@@ -29,7 +29,11 @@ const MESSAGE_BUTTON = '[data-pending-message]'
  * Maps the selector of each element that the popover avoids covering to its cost, which placement.js defines. The
  * selectors apply within the screen's main area.
  */
-const OBSTACLE_COSTS = { [MESSAGE_BUTTON]: KEEP_VISIBLE, 'button[data-node]': 150 }
+const OBSTACLE_COSTS = {
+  [MESSAGE_BUTTON]: KEEP_VISIBLE,
+  '.challenge-goal, .challenge-limits': 1000,
+  'button[data-node]': 150,
+}
 /** Further elements that the popover avoids, unless it is docked at the bottom of a phone's screen. */
 const MINOR_OBSTACLE_COSTS = { [`.panel, rp-logs, button:not(${MESSAGE_BUTTON}, [data-node])`]: 60 }
 /** The cost of covering the label of a pending message in the sequence diagram. */

@@ -109,6 +109,22 @@ export class LessonPlan {
     }
   }
 
+  /**
+   * Reports whether a step without a question ends in the state that a later, unanswered question is about, so that
+   * the majority counter could reveal that answer.
+   * @param {number} index
+   */
+  previewsQuestion(index) {
+    const { key, section } = this.steps[index]
+    if (key) return false
+    const next = this.#scenario.sections
+      .slice(section)
+      .flatMap(({ steps }) => steps)
+      .find(step => !step.expect)
+    const asking = this.steps.findIndex((step, i) => i > index && step.key)
+    return Boolean(next?.question) && asking >= 0 && this.isAsking(asking)
+  }
+
   /** Returns the index of the first step that shows event `cursor`. @param {number} cursor */
   findStepAt(cursor) {
     const index = this.steps.findIndex((_, i) => cursor <= (this.range(i)?.to ?? Infinity))

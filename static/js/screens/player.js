@@ -5,6 +5,7 @@ import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { CaptionThrottle } from '../components/caption-throttle.js'
 import { icon } from '../components/icons.js'
+import { noWrapNames } from '../components/nowrap.js'
 import { renderScenarioErrorNotice } from '../components/scenario-errors.js'
 import { renderPanel } from '../components/side-panel.js'
 import { handleStageEvents } from '../components/stage-events.js'
@@ -17,6 +18,7 @@ import { navigate, parseViewMode } from '../app/route.js'
 import { countSolutionMoves } from '../lesson/challenge-view.js'
 import { isLesson, isReference } from '../lesson/lesson-steps.js'
 import { PlayerController } from '../lesson/player-controller.js'
+import { buildQuestionCaption } from '../lesson/question-caption.js'
 import { pickChoiceByLetter } from '../lesson/question-view.js'
 import { renderStepText } from '../lesson/step-text.js'
 
@@ -106,7 +108,8 @@ class Player extends Component {
       /** @type {HTMLElement|null} */ (this.querySelector('.player-actions .primary'))?.focus()
     this.#reportSolution()
     if (!this.state.playing && this.state.sessionScreen === 'player') this.#controller.save()
-    const content = this.querySelector('.player-column')?.textContent ?? ''
+    const parts = this.querySelectorAll('.player-column > :not(.player-caption)')
+    const content = Array.from(parts, part => part.textContent).join()
     if (content !== this.#fittedContent) this.#fitText()
     this.#fittedContent = content
   }
@@ -206,6 +209,7 @@ class Player extends Component {
           endsWithCard
             ? [h('h1', { class: 'visually-hidden' }, scenario.title), panel]
             : renderStepText(this.app, { scenario, plan, index, question }),
+          this.state.breakpoint === 'phone' && !endsWithCard && this.#renderCaption(plan, scenario, branch),
           h(
             'div',
             { class: 'player-actions', key: 'actions', 'aria-live': 'off' },
@@ -362,7 +366,7 @@ class Player extends Component {
   /** @param {LessonPlan} plan @param {Scenario} scenario @param {import('../app/branches.js').Branch} branch */
   #renderStage(plan, scenario, branch) {
     const { index } = this.#controller
-    const { pickedAnswer, playing, breakpoint, cursor: runCursor } = this.state
+    const { pickedAnswer, playing, breakpoint } = this.state
     const range = plan.range(index)
     const isAttempt = plan.steps[index].kind === 'challenge'
     const conceals = range?.beforeQuestion ?? plan.isAsking(index)
@@ -383,11 +387,6 @@ class Player extends Component {
       if (pickedAnswer && 'node' in pickedAnswer) model.selection = { kind: 'node', id: pickedAnswer.node }
       if (pickedAnswer && 'message' in pickedAnswer) model.selection = { kind: 'message', id: pickedAnswer.message }
     }
-    const caption = plan.isAsking(index)
-      ? 'Answer the question to see what happens next.'
-      : isAttempt && runCursor <= (range?.to ?? 0)
-        ? 'Your turn. Click a node to act on it, or a message to deliver it.'
-        : !conceals && this.#captions.captionToShow(journal, cursor, playing)?.text
     return h(
       'section',
       {
@@ -403,15 +402,55 @@ class Player extends Component {
         { class: 'player-view', key: 'view' },
         this.#getStage(plan) === 'diagram'
           ? h('rp-diagram', { id: 'diagram', key: 'diagram', '.model': model })
-          : h('rp-stage', { id: 'stage', key: 'cluster', 'hide-tally': conceals, '.model': model }),
+          : h('rp-stage', {
+              id: 'stage',
+              key: 'cluster',
+              'hide-tally': conceals || plan.previewsQuestion(index),
+              '.model': model,
+            }),
       ),
-      h(
-        'div',
-        { class: breakpoint === 'phone' ? 'visually-hidden' : 'player-caption', key: 'caption' },
-        h('p', { class: plan.isAsking(index) ? 'muted' : null, role: 'status' }, caption),
-        breakpoint !== 'phone' && this.#renderTools(plan, scenario, 'btn ghost muted'),
-      ),
+      breakpoint !== 'phone' && this.#renderCaption(plan, scenario, branch),
     )
+  }
+
+  /** @param {LessonPlan} plan @param {Scenario} scenario @param {import('../app/branches.js').Branch} branch */
+  #renderCaption(plan, scenario, branch) {
+    return h(
+      'div',
+      { class: 'player-caption', key: 'caption' },
+      h(
+        'p',
+        { class: this.#isAtChallengeStart(plan) ? 'instruction' : null, role: 'status' },
+        noWrapNames(this.#getCaption(plan, branch) ?? ''),
+      ),
+      this.state.breakpoint !== 'phone' && this.#renderTools(plan, scenario, 'btn ghost muted'),
+    )
+  }
+
+  /** @param {LessonPlan} plan */
+  #isAtChallengeStart(plan) {
+    const { index } = this.#controller
+    return plan.steps[index].kind === 'challenge' && this.state.cursor <= (plan.range(index)?.to ?? 0)
+  }
+
+  /** @param {LessonPlan} plan @param {import('../app/branches.js').Branch} branch */
+  #getCaption(plan, branch) {
+    const { index } = this.#controller
+    const { playing, breakpoint } = this.state
+    const range = plan.range(index)
+    const { journal, cursor } = this.#controller.visibleRun(branch)
+    if (this.#isAtChallengeStart(plan))
+      return breakpoint === 'phone'
+        ? 'Your turn. Tap a node or a message to act on it.'
+        : 'Your turn. Click a node to act on it, or a message to deliver it.'
+    if (range?.beforeQuestion ?? plan.isAsking(index)) {
+      const { question } = plan.steps[plan.isAsking(index) ? index : index + 1]
+      return range && !playing ? buildQuestionCaption(journal, cursor, !question?.choices && !question?.node) : ''
+    }
+    // The heading already names the section, so the caption describes the event before it.
+    let seq = Math.min(cursor, journal.length)
+    while (seq > 0 && journal.event(seq).k === 'section') seq--
+    return this.#captions.captionToShow(journal, seq, playing)?.text
   }
 }
 defineComponent('rp-player', Player)

@@ -1,0 +1,37 @@
+// Builds the caption that the player shows while a question is open. Ordinary captions give reasons and count
+// majorities, which could reveal the answer, so this one only restates the messages on the stage.
+
+import { isReply, messageLabels } from '../model/format.js'
+import { nodeName, nodeNames } from '../model/names.js'
+import { listPendingMessages } from '../model/pending.js'
+import { isClient } from '../model/types.js'
+
+/** The kinds of events that can follow a node's step without another node acting. */
+const TRANSPORT_EVENTS = new Set(['send', 'park', 'lose', 'drop', 'section'])
+
+/**
+ * @param {import('../model/journal.js').Journal} journal
+ * @param {number} cursor
+ * @param {boolean} asksForMessage  Whether the answer is a message, so that the caption must not single one out.
+ * @returns {string}
+ */
+export function buildQuestionCaption(journal, cursor, asksForMessage) {
+  const pending = listPendingMessages(journal.at(cursor)).length
+  const inFlight = pending === 1 ? 'One message is in flight.' : `${pending || 'No'} messages are in flight.`
+  const lost = new Set()
+  let seq = cursor
+  for (; seq > 0 && TRANSPORT_EVENTS.has(journal.event(seq).k); seq--) {
+    const { k, m } = journal.event(seq)
+    if (k === 'lose' || k === 'drop') lost.add(m)
+  }
+  const created = (seq > 0 && journal.event(seq).new) || []
+  const sent = created.filter(({ f, o }) => !isClient(f) && !isClient(o))
+  if (asksForMessage || sent.length === 0) return inFlight
+  const names = sent.map(m => (isReply(m) ? 'a reply' : m.y === 'ae' ? 'AppendEntries' : messageLabels(m)[0].word))
+  const clauses = [...new Set(names)].map(
+    name => `${name} to ${nodeNames(sent.filter((_, i) => names[i] === name).map(({ o }) => o))}`,
+  )
+  const dropped = sent.filter(({ id }) => lost.has(id)).length
+  const loss = ` The network dropped ${sent.length === 1 ? 'it' : `${dropped} of the messages`}.`
+  return `${nodeName(sent[0].f)} sent ${clauses.join(', and ')}.${dropped > 0 ? loss : ''}`
+}
