@@ -51,13 +51,29 @@ export function patch(parent, children) {
       old = unkeyed[next++]
     }
     const node = /** @type {ChildNode} */ (patchNode(old, child, parent))
-    if (node === insertionPoint) insertionPoint = insertionPoint.nextSibling
+    if (node === old && canStay(node, insertionPoint)) insertionPoint = node.nextSibling
     else {
       if (old === insertionPoint && insertionPoint) insertionPoint = insertionPoint.nextSibling
       parent.insertBefore(node, insertionPoint)
     }
     if (old && old !== node) old.parentNode?.removeChild(old)
   }
+}
+
+/**
+ * Reports whether `node` keeps its place, so that the siblings from `insertionPoint` up to it are moved or removed
+ * instead. Moving an element resets its focus and scroll position, so the focused element never moves, and a keyed
+ * element does not move for the sake of unkeyed ones.
+ * @param {ChildNode} node
+ * @param {ChildNode|null} insertionPoint
+ */
+function canStay(node, insertionPoint) {
+  const hasFocus = (/** @type {Node} */ node) => node.contains(document.activeElement)
+  const isKeyed = (/** @type {Node} */ node) => renderedNodes.get(node)?.key !== undefined
+  if (node === insertionPoint || hasFocus(node)) return true
+  let sibling = insertionPoint
+  if (isKeyed(node)) while (sibling && !isKeyed(sibling) && !hasFocus(sibling)) sibling = sibling.nextSibling
+  return sibling === node
 }
 
 /** @param {Child[]} children @param {(VNode|string)[]} out @returns {(VNode|string)[]} */

@@ -43,7 +43,7 @@ class QuestionCard extends Component {
         h(
           'div',
           { class: 'row question-footer' },
-          !isAnswered && h('button', { class: 'btn ghost', key: 'skip', onclick: skip }, 'Just show me'),
+          !isAnswered && h('button', { class: 'btn ghost', onclick: skip }, 'Just show me'),
           h(
             'button',
             {

@@ -1,0 +1,49 @@
+// Tests the virtual DOM in a browser, because only a browser has focus and scroll positions.
+
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { crossBrowserTest } from './harness.js'
+
+const source = readFileSync(new URL('../../static/js/components/vdom.js', import.meta.url), 'utf8')
+
+crossBrowserTest('a keyed element keeps its focus and scroll position however its siblings change', async openPage => {
+  const { page } = await openPage()
+  await page.goto('about:blank')
+  const failures = await page.evaluate(
+    async url => {
+      /** @type {typeof import('../../static/js/components/vdom.js')} */
+      const { h, patch } = await import(url)
+      // Each letter is a child. A and B are keyed, p is an unkeyed element and t is text.
+      /** @type {(letters: string) => string[]} */
+      const arrange = letters => [
+        '',
+        ...[...letters].flatMap(first => arrange(letters.replace(first, '')).map(rest => first + rest)),
+      ]
+      const lists = arrange('ABpt').filter(list => list.includes('A'))
+      const style = { height: '20px', overflow: 'auto' }
+      /** @param {string} name */
+      const render = name => {
+        if (name === 't') return name
+        if (name === 'p') return h('p', null, name)
+        return h('div', { key: name, id: name, style }, h('button', { style: { height: '99px' } }, name))
+      }
+      const failures = []
+      for (const before of lists)
+        for (const after of lists)
+          for (const focused of before.includes('B') && after.includes('B') ? [true] : [true, false]) {
+            const parent = document.body.appendChild(document.createElement('div'))
+            patch(parent, [...before].map(render))
+            const element = /** @type {HTMLElement} */ (parent.querySelector('#A'))
+            if (focused) element.querySelector('button')?.focus()
+            element.scrollTop = 30
+            patch(parent, [...after].map(render))
+            const keptState = element.scrollTop === 30 && element.contains(document.activeElement) === focused
+            if (parent.textContent !== after || !keptState) failures.push(`${before} to ${after}, focused: ${focused}`)
+            parent.remove()
+          }
+      return failures
+    },
+    `data:text/javascript,${encodeURIComponent(source)}`,
+  )
+  assert.deepEqual(failures.slice(0, 5), [])
+})
