@@ -115,7 +115,8 @@ func findThumbnail(journal *trace.Journal, kind thumbnailKind, first, last int) 
 			roleChanged[e.Node] = seq
 		}
 		recent = updateRecentArrows(recent, e)
-		if seq < first || seq < last && journal.Event(seq+1).Kind == trace.Send { // Skip the middle of a broadcast.
+		// Skip the middle of a broadcast, and the startup, during which the remaining nodes look crashed.
+		if seq < first || seq < last && slices.Contains([]trace.Kind{trace.Send, trace.Start}, journal.Event(seq+1).Kind) {
 			continue
 		}
 		t := &thumbnail{Kind: kind}

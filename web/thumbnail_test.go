@@ -16,6 +16,8 @@ func TestThumbnailShowsAMomentOfTheRun(t *testing.T) {
 	for _, c := range []struct{ name, source, want string }{
 		{"a ring, if there is nothing else to show", "nodes: 1\ntags: [replication]\nsteps: []",
 			`{"kind":"ring","nodes":[{"role":0,"term":0}]}`},
+		{"no node that has yet to start", "nodes: 2\ntags: [terms]\nsteps: [timeout: N-1]",
+			`{"kind":"ring","nodes":[{"role":2,"term":1},{"role":0,"term":0}],"arrows":[{"from":1,"to":2,"type":"rv"}]}`},
 		{"the logs where they differ most", "nodes: 2\ntags: [replication]\nsteps: [" + elect + "request: {node: N-1, command: set x 1}, drain]",
 			`{"kind":"logs","nodes":[{"role":3,"term":1,"log":[1,1],"committed":1},{"role":0,"term":1,"log":[1]}]}`},
 		{"a lost message", "nodes: 2\nsteps: [timeout: N-1, drop: m1]",
