@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { listPendingMessages } from '../../static/js/model/pending.js'
 import { planPlayback, sampleFrames } from '../../static/js/screens/home-playback.js'
 import { playScenario } from './journals.js'
 
@@ -51,4 +52,10 @@ test('simulated time never goes back until the loop repeats', () => {
   }
   assert.equal(sampleFrames(frames, loopMs - 1).frame.cursor, journal.length)
   assert.deepEqual(sampleFrames(frames, loopMs + 100), sampleFrames(frames, 100))
+})
+
+test('the playback pauses only while at most one message per follower is in flight', () => {
+  const pauses = frames.filter(({ from, to }) => from === to)
+  assert.ok(pauses.length >= 4)
+  for (const { cursor, headline } of pauses) assert.ok(listPendingMessages(journal.at(cursor)).length <= 4, headline)
 })

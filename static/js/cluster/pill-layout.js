@@ -75,6 +75,8 @@ const [DETOUR_GRID_SIZE, MAX_DETOUR_ATTEMPTS] = [36, 100]
 
 /** The number of messages at which a broadcast always shares one pill, because separate arrows would be a tangle. */
 const LARGE_BROADCAST = 6
+/** The number of labels that remain easy to follow while they move. With more, broadcasts share a pill. */
+const MAX_MOVING_LABELS = 4
 
 /** The most pills that a view shows. More would be unreadable, and too slow to place on every event. */
 const MAX_PILLS = 16
@@ -139,7 +141,7 @@ export function placePills(scene, options) {
   const isBusy = state.run && ring.nodes.length > LARGE_BROADCAST
   for (const minSize of isBusy ? [2] : [LARGE_BROADCAST, 3, 2]) {
     const groups = bundleFlights(flights, (key, size) => size >= minSize || kept.has(key))
-    if (groups.length > capacity) continue
+    if (groups.length > (state.run && minSize > 2 ? MAX_MOVING_LABELS : capacity)) continue
     const placement = placeFlights(groups, scene, options)
     if (!placement.unplaced.length) return placement
   }

@@ -30,6 +30,7 @@ const HOLD_MS = 1200
 export function planPlayback(journal) {
   /** @type {Frame[]} */
   const frames = []
+  let heldHeadline = ''
   for (let cursor = 1; cursor <= journal.length; cursor++) {
     const isLast = cursor === journal.length
     const from = journal.event(cursor).t ?? 0
@@ -37,12 +38,18 @@ export function planPlayback(journal) {
     if (to === from && !isLast) continue
     const state = journal.at(cursor)
     const narration = narrate(state)
-    const scale = listPendingMessages(state).length === 0 ? FAST_SCALE : narration.settled ? NORMAL_SCALE : SLOW_SCALE
+    const pending = listPendingMessages(state)
+    const scale = pending.length === 0 ? FAST_SCALE : narration.settled ? NORMAL_SCALE : SLOW_SCALE
     const add = (/** @type {number} */ to, /** @type {number} */ ms) => {
       const startMs = frames.at(-1)?.endMs ?? 0
       frames.push({ ...narration, cursor, from, to, startMs, endMs: startMs + ms })
     }
-    if (isLast || (narration.settled && narration.headline !== frames.at(-1)?.headline)) add(from, HOLD_MS)
+    // The pause after an election waits for the late votes, which would crowd the new leader's first messages.
+    const isNewOutcome = narration.settled && narration.headline !== heldHeadline
+    if (isLast || (isNewOutcome && !pending.some(({ m }) => m.y === 'rvr'))) {
+      add(from, HOLD_MS)
+      heldHeadline = narration.headline
+    }
     if (!isLast) add(to, (to - from) * scale)
   }
   return frames
