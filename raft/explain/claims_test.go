@@ -1,6 +1,7 @@
 package explain_test
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -75,11 +76,20 @@ var claims = compileClaims(map[string]func(m moment) bool{
 	`^@ votes for @ in term #`: func(m moment) bool {
 		return int(m.node(1).VotedFor) == m.number(2) && int(m.node(1).CurrentTerm) == m.number(3) || m.granted(m.node(1).ID, m.node(2).ID, m.number(3))
 	},
-	`^@, the leader of term #, commits entry &`: func(m moment) bool {
+	`^@ votes for @ in term #, although its own log (is longer|ends in a later term)`: func(m moment) bool {
+		request, log := m.journal.Message(m.event.Message), &m.node(1).Log
+		if m.groups[4] == "is longer" {
+			return log.LastIndex() > request.LastLogIndex
+		}
+		return log.LastTerm() > request.LastLogTerm || request.LastLogTerm == request.Term // The candidate misreports its term.
+	},
+	`^@, the leader of term #, commits entry #(?: from term #)?`: func(m moment) bool {
+		m.groups[4] = cmp.Or(m.groups[4], m.groups[2])
 		return int(m.node(1).CurrentTerm) == m.number(2) && (m.node(1).Role == raft.Leader || m.old(1).Role == raft.Leader) &&
 			int(m.node(1).CommitIndex) >= m.number(3) && int(m.old(1).CommitIndex) < m.number(3) && m.has(m.node(1), 3, true)
 	},
-	`^@, the leader of term #, appends entry &`: func(m moment) bool {
+	`^@, the leader of term #, appends entry #`: func(m moment) bool {
+		m.groups = append(m.groups, m.groups[2])
 		return int(m.node(1).CurrentTerm) == m.number(2) && m.has(m.node(1), 3, true) && !m.has(m.old(1), 3, false)
 	},
 	`^Entry & .* reaches a majority \((.*)\)`: func(m moment) bool {
@@ -122,15 +132,16 @@ type claim struct {
 }
 
 func compileClaims(patterns map[string]func(moment) bool) (compiled []claim) {
-	expand := strings.NewReplacer("@", `N-(\d+)`, "#", `(\d+)`, "&", `(\d+)/t(\d+)`)
+	expand := strings.NewReplacer("@", `N-(\d+)`, "#", `(\d+)`, "&", `(\d+) from term (\d+)`)
 	for pattern, holds := range patterns {
 		compiled = append(compiled, claim{regexp.MustCompile(expand.Replace(pattern)), holds})
 	}
 	return compiled
 }
 
-// malformed matches the traces of a value that was missing when a sentence was formatted.
-var malformed = regexp.MustCompile(`%!|\bnone\b|entry 0/|  |^[^A-Z]|[^.]$`)
+// malformed matches the traces of a value that was missing when a sentence was formatted, and the
+// notation "2/t1", which explanations spell out.
+var malformed = regexp.MustCompile(`%!|\bnone\b|entry 0 |\d/t\d|  |^[^A-Z]|[^.]$`)
 
 // verify returns the ways in which e is malformed or disagrees with the journal.
 func verify(j *trace.Journal, v check.Violation, e explain.Explanation) (problems []string) {

@@ -58,9 +58,9 @@ func (a *analysis) describeCommit(c *commit) Statement {
 		return a.say(c.seq, "%s and then considers %s committed.", a.trigger(c.seq), c.entry.withContent())
 	}
 	if c.explicit {
-		return a.say(c.seq, "%s, the leader of term %d, commits %s.", c.leader.node, c.leader.term, c.entry.withContent())
+		return a.say(c.seq, "%s, the leader of term %d, commits %s.", c.leader.node, c.leader.term, c.entry.inTerm(c.leader.term))
 	}
-	return a.say(c.seq, "%s from leader %s reaches a majority (%s), which commits it.", capitalize(c.entry.withContent()), c.leader.node, list(a.holders(c)))
+	return a.say(c.seq, "%s reaches a majority (%s), which commits it.", capitalize(c.entry.withContent()), list(a.holders(c)))
 }
 
 // holders returns the replicas whose logs contain the entry at the time of the commit.
@@ -135,7 +135,7 @@ search:
 	if ack.handled == 0 {
 		return nil
 	}
-	consequence := fmt.Sprintf("%s therefore counts %s as a replica of %s, which %s does not have, and commits that entry without a real majority.", leader.node, follower, x, follower)
+	consequence := fmt.Sprintf("%s then commits %s by counting %s, which does not have it.", leader.node, x, follower)
 	acknowledgment := a.describeAcknowledgment(ack)
 	log := a.stateAt(follower, ack.created).log
 	switch e := a.electionOf(leader.node, c.seq); {
@@ -225,7 +225,7 @@ func (a *analysis) analyzeLeaderCompleteness(v check.Violation) account {
 func (a *analysis) describeSuccess(x *entry, last int) Statement {
 	for m := range a.deliveriesBackward(raft.Client, raft.ClientReply, x.origin, last) {
 		if m.Serial == x.Serial && m.Status == raft.Result {
-			return a.say(m.handled, "%s receives the result %q for %s.", capitalize(name(m.To)), m.Text, x)
+			return a.say(m.handled, "%s receives the result %q.", capitalize(name(m.To)), m.Text)
 		}
 	}
 	return Statement{}
@@ -292,7 +292,7 @@ func (a *analysis) traceVote(c *commit, e *election, voter raft.NodeID) *misstep
 		}
 		s, _ := a.firstChange(voter, votedAt, storedAt, func(_, s state) bool { return s.log.contains(x) })
 		if m, _ := a.handledAt(s.seq); m.Term != 0 && m.Term < s.term {
-			return blame(a.say(s.seq, "%s, which is in term %d, accepts %s from %s, the leader of the earlier term %d.", voter, s.term, x.withContent(), m.From, m.Term),
+			return blame(a.say(s.seq, "%s, which is in term %d, stores %s for %s, the leader of the earlier term %d.", voter, s.term, x.inTerm(m.Term), m.From, m.Term),
 				fmt.Sprintf("The entry therefore reaches a majority after %s has voted for a leader that lacks it.", voter), "rejectsStaleLeaders").with(vote)
 		}
 		return nil
@@ -311,10 +311,14 @@ func (a *analysis) traceVote(c *commit, e *election, voter raft.NodeID) *misstep
 	if c.seq > votedAt {
 		held = fmt.Sprintf("%s, which is committed later", x)
 	}
-	consequence := fmt.Sprintf("%s has %s, so its refusal would have protected that entry.", voter, held)
-	vote = a.say(votedAt, "%s votes for %s in term %d, although the candidate's log %s and its own log %s.", voter, e.node, e.term, describeEnd(candidateLog), describeEnd(log))
+	consequence := fmt.Sprintf("%s has %s, and a refusal would have protected it.", voter, held)
+	advantage := "is longer"
+	if candidateLog.index > 0 && log.Term > candidateLog.Term {
+		advantage = "ends in a later term"
+	}
+	vote = a.say(votedAt, "%s votes for %s in term %d, although its own log %s.", voter, e.node, e.term, advantage)
 	if claimed := (&entry{Entry: raft.Entry{Term: request.LastLogTerm}, index: request.LastLogIndex}); !claimed.isBehind(log) {
-		return blame(a.say(started, "%s requests votes for term %d and reports %d/t%d as its last entry, although its log %s.", e.node, e.term, claimed.index, claimed.Term, describeEnd(candidateLog)),
+		return blame(a.say(started, "%s requests votes for term %d and claims that its log ends at index %d in term %d, although it %s.", e.node, e.term, claimed.index, claimed.Term, describeEnd(candidateLog)),
 			fmt.Sprintf("Its log therefore looks up to date to %s, although %s has %s.", voter, voter, held), "sendsLastEntryTerm").with(vote)
 	}
 	m := blame(vote, consequence, "voteComparesLogs", "voteComparesCommitIndex", "voteComparesTerms")
@@ -349,10 +353,10 @@ func (a *analysis) blameOldTermCommit(c *commit, rival *entry) *misstep {
 		return nil
 	}
 	if !a.isIntervention(c.seq) {
-		s = a.say(c.seq, "%s, the leader of term %d, commits %s from the earlier term %d because a majority stores it.", c.leader.node, c.leader.term, x.withContent(), x.Term)
+		s = a.say(c.seq, "%s, the leader of term %d, commits %s because a majority stores it.", c.leader.node, c.leader.term, x)
 	}
 	return blame(s,
-		fmt.Sprintf("A log that ends with %s, such as that of %s, is more up to date than a log that ends with %s, so a node without the committed entry can still be elected.", rival, rival.creator, x),
+		fmt.Sprintf("But a log that ends in term %d, like that of %s, can still win an election.", rival.Term, rival.creator),
 		"commitsOwnTermOnly").with(a.describeCreation(rival))
 }
 
@@ -382,7 +386,7 @@ func (a *analysis) traceLoss(c *commit, id raft.NodeID, first, last int) *misste
 	}
 	old := a.previous(s)
 	loss := a.say(s.seq, "%s and loses %s.", a.trigger(s.seq), x.withContent())
-	consequence := fmt.Sprintf("The commit of that entry relies on the copy at %s, and without it a node that lacks the entry can be elected.", id)
+	consequence := "Without that copy, a node that lacks the entry can be elected."
 	m, _ := a.handledAt(s.seq)
 	if a.kindAt(s.seq) == trace.Crash && old.durable < x.index {
 		return blame(a.say(first, "%s acknowledges %s before it is on disk.", id, x.withContent()),

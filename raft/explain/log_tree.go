@@ -116,11 +116,20 @@ func commonPrefix(x, y *entry) *entry {
 	return x
 }
 
-// String names the entry by its index and term, such as "entry 3/t2".
-func (x *entry) String() string { return fmt.Sprintf("entry %d/t%d", x.index, x.Term) }
+// String names the entry by its index and term, such as "entry 3 from term 2".
+func (x *entry) String() string { return fmt.Sprintf("entry %d from term %d", x.index, x.Term) }
 
-// withContent names the entry and its content, such as "entry 3/t2 (set x 1)".
+// withContent names the entry and its content, such as "entry 3 from term 2 (set x 1)".
 func (x *entry) withContent() string { return fmt.Sprintf("%s (%s)", x, x.content()) }
+
+// inTerm is like withContent for a sentence that already names the term t. It omits the entry's term
+// if that is t.
+func (x *entry) inTerm(t raft.Term) string {
+	if x.Term != t {
+		return x.withContent()
+	}
+	return fmt.Sprintf("entry %d (%s)", x.index, x.content())
+}
 
 func (x *entry) content() string {
 	switch x.Kind {

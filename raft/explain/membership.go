@@ -52,8 +52,8 @@ func (h *history) configOf(log *entry) raft.Configuration {
 func (a *analysis) traceDisjointQuorums(first state, firstQuorum raft.NodeSet, second state, secondQuorum raft.NodeSet) *misstep {
 	m := a.traceConfigurations(first, second)
 	if m != nil {
-		m.consequence += fmt.Sprintf(" As a result, %s relies on a majority (%s) of %s, and %s relies on a majority (%s) of %s. The two majorities share no node.",
-			first.node, list(firstQuorum&first.config.AllVoters()), describeConfig(first.config), second.node, list(secondQuorum&second.config.AllVoters()), describeConfig(second.config))
+		m.consequence += fmt.Sprintf(" %s relies on {%s} and %s on {%s}. The two majorities share no node.",
+			first.node, firstQuorum&first.config.AllVoters(), second.node, secondQuorum&second.config.AllVoters())
 	}
 	return m
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/check"
 	"raftplay/raft/trace"
 )
 
@@ -95,7 +96,7 @@ func (h *history) describe(seq int) Statement {
 // describeCreation describes the event in which x was first appended to a log.
 func (h *history) describeCreation(x *entry) Statement {
 	if h.isAuthentic(x) {
-		return h.say(x.origin, "%s, the leader of term %d, appends %s.", x.creator, x.Term, x.withContent())
+		return h.say(x.origin, "%s, the leader of term %d, appends %s.", x.creator, x.Term, x.inTerm(x.Term))
 	}
 	return h.say(x.origin, "%s and stores %s.", h.trigger(x.origin), x.withContent())
 }
@@ -158,12 +159,12 @@ func lacksOnlyOldMajority(c raft.Configuration, nodes raft.NodeSet) bool {
 	return raft.Configuration{Voters: c.Voters}.IsQuorum(nodes)
 }
 
-// describeEnd describes where a log ends, as a predicate such as "ends at 3/t2".
+// describeEnd describes where a log ends, as a predicate such as "ends with entry 3 from term 2".
 func describeEnd(log *entry) string {
 	if log.index == 0 {
 		return "is empty"
 	}
-	return fmt.Sprintf("ends at %d/t%d", log.index, log.Term)
+	return "ends with " + log.String()
 }
 
 // describeAbsence describes what log has in place of x, as a predicate such as "ends at index 2".
@@ -178,7 +179,7 @@ func describeAbsence(log, x *entry) string {
 	case other.Term == x.Term:
 		return fmt.Sprintf("has a different entry (%s) with that index and term", other.content())
 	default:
-		return fmt.Sprintf("has %s at that index", other.withContent())
+		return fmt.Sprintf("has %s instead", other)
 	}
 }
 
@@ -188,6 +189,15 @@ func describeRange(log *entry, first raft.Index) string {
 		return log.withContent()
 	}
 	return fmt.Sprintf("entries %d to %d", first, log.index)
+}
+
+// describeViolation returns the invariant checker's text, with its entries written as in explanations.
+func describeViolation(v check.Violation) string {
+	text := v.Text
+	for _, x := range v.Entries {
+		text = strings.ReplaceAll(text, "entry "+x.String(), fmt.Sprintf("entry %d from term %d", x.Index, x.Term))
+	}
+	return text
 }
 
 func capitalize(text string) string {

@@ -114,3 +114,12 @@ chromiumTest(
     assert.equal(await card.getByText(/Replay with|Open the lesson/).count(), 0)
   },
 )
+
+chromiumTest('a laptop shows the whole root cause and the branch name', async (openPage, server) => {
+  for (const name of ['commitsOwnTermOnly', 'needsBothMajorities']) {
+    const app = await openPage({ viewport: LAPTOP }, await linkToScenario(server, name))
+    const cause = cardOf(app, 'Leader Completeness').locator('h3:has-text("Root cause") + p', { hasText: 'from term' })
+    await app.eventually(() => assertInView(cause))
+    assert.ok(await app.page.locator('.branch-name').evaluate(name => name.scrollWidth <= name.clientWidth))
+  }
+})

@@ -107,12 +107,11 @@ test('the card opens even if its explanation fails to load', async () => {
 
 test('a long key event loses its least important clauses in the diagram', () => {
   const shortened = {
-    'N-1, the leader of term 1, appends entry 2/t1 (set x 1).':
-      'N-1, the leader of term 1, appends entry 2/t1 (set x 1).',
-    'N-5 becomes leader of term 4 with its own vote and the votes of N-2, N-3 and N-4, although it lacks entry 2/t1.':
-      'N-5 becomes leader of term 4, although it lacks entry 2/t1.',
-    'N-1, the leader of term 3, commits entry 2/t1 (set x 1) from the earlier term 1 because a majority stores it.':
-      'N-1 commits entry 2/t1 (set x 1) from the earlier term 1.',
+    'N-1, the leader of term 1, appends entry 2 (set x 1).': 'N-1, the leader of term 1, appends entry 2 (set x 1).',
+    'N-5 becomes leader of term 4 with its own vote and the votes of N-2, N-3 and N-4, although it lacks entry 2 from term 1.':
+      'N-5 becomes leader, although it lacks entry 2 from term 1.',
+    'N-1, the leader of term 3, commits entry 2 from term 1 (set x 1) because a majority stores it.':
+      'N-1 commits entry 2 from term 1 (set x 1).',
     'The client receives "x = red because of you" from N-2 in response to "get x".':
       'The client receives "x = red because of you" from N-2 in response to "get x".',
   }

@@ -14,6 +14,7 @@ const MAX_BAND_LENGTH = 64
 const OPTIONAL_CLAUSES = [
   / with (only )?its own vote( and the votes? of (N-\d+(, | and )?)*N-\d+)?/,
   /(?<=^N-\d+), the leader of term \d+,/,
+  /(?<=becomes leader) of term \d+(?=, although)/,
   /(,? because|,? although|, without) [^"]*(?=\.$)/,
 ]
 

@@ -57,7 +57,6 @@ class ViolationCard extends Component {
           explanation ? this.#renderExplanation(explanation) : this.#renderUnexplained(violation),
           this.#renderOtherViolations(invariant),
         ),
-        explanation && renderRule(explanation.cause),
         this.#renderActions(violation),
       ),
     ]
@@ -78,6 +77,7 @@ class ViolationCard extends Component {
         renderNumber(keyEvents, cause.event),
       ),
       h('p', null, noWrapNames(cause.summary)),
+      renderRule(cause),
       cause.rule?.effect && h('p', { class: 'violation-related' }, noWrapNames(cause.rule.effect)),
       h(
         'details',
@@ -207,9 +207,7 @@ function renderNumber(keyEvents, seq) {
 function renderRule({ rule, node = 0 }) {
   if (!rule) return null
   const { name, enable, section, overridden } = rule
-  return h(
-    'div',
-    { class: 'violation-remedy' },
+  return [
     h('h3', null, enable ? 'The rule that prevents this' : 'The rule that allows this'),
     h(
       'div',
@@ -222,7 +220,7 @@ function renderRule({ rule, node = 0 }) {
       ),
       h('strong', null, enable ? 'Off' : 'On', overridden && ` for ${nodeName(node)}`),
     ),
-  )
+  ]
 }
 
 /** Spells out where a rule comes from, such as "Raft paper, §8, dissertation §6.4". @param {string} section */
