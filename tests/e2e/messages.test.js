@@ -292,3 +292,29 @@ chromiumTest('a disabled message action shows its reason and has no effect', asy
   await app.waitForAlert(/is a response to a client, which cannot be duplicated$/)
   assert.equal((await app.position()).of, of)
 })
+
+chromiumTest('the actions repeat the label of the arrow, and leave the past events visible', async openPage => {
+  const app = await openPage({ viewport: { width: 1366, height: 657 } })
+  await startElection(app)
+  await app.messageHandle(TO_2).click()
+  await app.messageHandle(TO_3).click()
+  await app.messageHandle(REPLY).click({ button: 'right' })
+  await app.popover.getByText('Vote granted from N-2 to N-1').waitFor()
+  await app.eventually(async () => {
+    const [popover, now] = [await app.popover.boundingBox(), await app.page.locator('.diagram-now').boundingBox()]
+    assert.ok(popover && now && popover.y >= now.y + now.height)
+  })
+})
+
+chromiumTest('the inspector and the More menu of a message filter the diagram', async openPage => {
+  const app = await openPage()
+  await startElection(app)
+  await app.chooseNodeAction(2, 'Inspect')
+  await app.button('Show only N-2’s events').click()
+  await app.messageHandle(TO_3).waitFor({ state: 'hidden' })
+  await app.chooseMessageAction(TO_2, 'Show only RequestVote messages')
+  await app.waitForText('Showing only N-2, RequestVote')
+  await app.button('Show all nodes').click()
+  await app.waitForText('Showing only RequestVote')
+  await app.messageHandle(TO_3).waitFor()
+})

@@ -228,3 +228,10 @@ for (const timers of ['manual', 'automatic'])
     await app.waitForRole(1, 'down', 1)
     await app.diagram.getByRole('button', { name: /^N-[23], leader, / }).waitFor()
   })
+
+chromiumTest('the timeline marks crashes', async openPage => {
+  const app = await openPage()
+  await app.chooseNodeAction(2, 'Crash')
+  await app.page.locator('rp-timeline .crash').waitFor()
+  await app.page.locator('rp-timeline [aria-valuetext$="N-2 crashes"]').waitFor()
+})

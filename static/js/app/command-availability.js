@@ -36,9 +36,9 @@ function getVerb({ action, dialog, submenu }) {
  * @returns {string}
  */
 export function getDisabledReason(app, command) {
-  const { opens, submenu, disabledReason } = command
+  const { opens, filter, submenu, disabledReason } = command
   const { store } = app
-  if (opens) return ''
+  if (opens || filter) return ''
   if (submenu && !disabledReason) {
     const reasons = submenu.map(item => getDisabledReason(app, item))
     return store.disabledReason || !reasons.every(Boolean) ? '' : reasons[0] // A submenu is disabled only if all of its items are disabled.

@@ -5,7 +5,7 @@
 // generated schema for rules and model checker goals. Add any other command to the list for its group below.
 
 import { nodeName } from '../model/names.js'
-import { REQUEST_TYPES, describeFilter, updateFilter } from '../model/run-filter.js'
+import { REQUEST_TYPES, describeFilter } from '../model/run-filter.js'
 import { MESSAGES } from '../model/schema.js'
 import { RULES } from '../model/schema-rules.js'
 import { GOALS } from '../model/schema-search.js'
@@ -13,6 +13,7 @@ import { scoreMatch, splitWords } from '../model/text-search.js'
 import { listActionCommands } from './action-commands.js'
 import { canEditScenarioCopy, editScenarioCopy, saveAsScenario } from './drafts.js'
 import { EXPORT_FORMATS, downloadExport } from './exports.js'
+import { applyFilter } from './filter-commands.js'
 import { listShortcuts } from './keys.js'
 import { navigate } from './route.js'
 import { CONFIG_SETTINGS, listPreferences, resolveRules } from './settings.js'
@@ -231,7 +232,7 @@ function listFilterCommands({ store }) {
     label: `Filter: ${name}`,
     keywords: `show only ${change.type ? 'message type' : Object.keys(change)}`,
     searchOnly: true,
-    run: () => store.set({ filter: updateFilter(filter, change), keyEvents: null }), // Key events ignore the filter.
+    run: () => applyFilter(store, change),
   })
   return inGroup('Filter', [
     {

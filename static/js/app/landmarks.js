@@ -1,5 +1,5 @@
-// An index of the notable events in a journal: step boundaries, terms, sections and key events. The timeline
-// slider and the step buttons use it for navigation.
+// An index of the notable events in a journal: step boundaries, terms, crashes, sections and key events. The
+// timeline slider and the step buttons use it for navigation.
 
 import { changedValue } from '../model/state.js'
 import { upperBound } from '../model/binary-search.js'
@@ -18,6 +18,8 @@ export class Landmarks {
   stops = []
   /** @type {TermSpan[]} */
   terms = []
+  /** The events at which a node crashed. @type {number[]} */
+  crashes = []
   /** @type {SectionMark[]} */
   sections = []
   /**
@@ -45,6 +47,7 @@ export class Landmarks {
 
     const term = changedValue(event, 'term')
     if (term && term > (this.terms.at(-1)?.term ?? 0)) this.terms.push({ seq, term })
+    if (event.k === 'crash') this.crashes.push(seq)
     if (event.k === 'section') this.sections.push({ seq, title: event.text ?? '' })
     if (event.k === 'handle' && event.m) {
       const { message } = journal.message(event.m)

@@ -38,6 +38,8 @@ const OBSTACLE_COSTS = {
 const MINOR_OBSTACLE_COSTS = { [`.panel, rp-logs, button:not(${MESSAGE_BUTTON}, [data-node])`]: 60 }
 /** The cost of covering the label of a pending message in the sequence diagram. */
 const LABEL_COST = 600
+/** The cost of covering the sequence diagram's past events, which are above its pending messages. */
+const HISTORY_COST = 200
 
 class ActionPopover extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'access', 'connection', 'readOnlyReason')
@@ -210,7 +212,8 @@ class ActionPopover extends Component {
     const coversMessage = () => measureAll(main, MESSAGE_BUTTON).some(other => overlaps(box, other))
     if (placedFor === this.#placedFor && !coversMessage()) return
     this.#placedFor = placedFor
-    const place = placePopover(anchor, box, bounds, findObstacles(main, docked), docked)
+    const obstacles = [...findObstacles(main, docked), ...(docked ? [] : findHistory(this.#open.anchor))]
+    const place = placePopover(anchor, box, bounds, obstacles, docked)
     const arrow = docked ? null : findArrow(place, anchor)
     this.style.left = `${place.left}px`
     this.style.top = `${place.top}px`
@@ -268,6 +271,21 @@ function findObstacles(main, docked) {
     ...(labels.length ? { [labels.join()]: LABEL_COST } : {}),
   }
   return Object.entries(costs).flatMap(([selector, cost]) => measureAll(main, selector).map(box => ({ box, cost })))
+}
+
+/**
+ * Returns the past events of the sequence diagram as an obstacle, if `anchor` is a pending message in that diagram.
+ * @param {HTMLElement} anchor
+ * @returns {Obstacle[]}
+ */
+function findHistory(anchor) {
+  const diagram = anchor.matches(MESSAGE_BUTTON) && anchor.closest('rp-diagram')
+  if (!diagram) return []
+  const { left, top, right } = diagram.getBoundingClientRect()
+  return measureAll(diagram, '.diagram-now').map(({ bottom }) => ({
+    box: { left, top, right, bottom },
+    cost: HISTORY_COST,
+  }))
 }
 
 /** Returns the page's only action popover, and creates it on first use. @returns {ActionPopover} */

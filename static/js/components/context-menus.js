@@ -4,6 +4,7 @@ import { openMenu } from './menu.js'
 import { openDialog } from './lazy.js'
 import { messageCommands, nodeCommands, clientCommands } from '../app/menu-commands.js'
 import { getDisabledReason, getMembershipCommands } from '../app/command-availability.js'
+import { applyFilter, canFilter, messageFilterCommands } from '../app/filter-commands.js'
 import { listPendingMessages } from '../model/pending.js'
 import { listClientRequests } from '../model/requests.js'
 import { isClient } from '../model/types.js'
@@ -60,13 +61,14 @@ export function getSubject(app, { kind, id }) {
     if (!lifecycle || lifecycle.created > view.cursor) return null
     const all = listPendingMessages(state)
     const pending = all.find(({ m }) => m.id === id)
+    const filterCommands = canFilter(app.store) ? messageFilterCommands(app.store, lifecycle.message) : []
     return {
       title: messageTitle(lifecycle.message),
       status: pending
         ? capitalize(describeDeliveryStatus(pending))
         : OUTCOMES[lifecycle.ended <= view.cursor ? lifecycle.outcome : ''],
       description: describeMessageContents(lifecycle.message),
-      commands: pending ? messageCommands(pending, all) : [],
+      commands: pending ? [...messageCommands(pending, all), ...filterCommands] : [],
       target: { message: id },
     }
   }
@@ -154,6 +156,7 @@ export function runCommand(app, command, target) {
   const disabledReason = getDisabledReason(app, command)
   if (disabledReason) app.showToast(`${command.label.replace('…', '')}: ${disabledReason}`, 'warn')
   else if (command.action) void app.act(command.action)
+  else if (command.filter) applyFilter(app.store, command.filter)
   else if (command.dialog) openDialog(`rp-${command.dialog}-dialog`, target)
   else if (target.message) showInPanel(app, 'message', target.message)
   else showInPanel(app, 'node', target.node ?? target.client ?? 0)

@@ -3,19 +3,31 @@
 import { h } from './vdom.js'
 import { renderActionBar } from './action-bar.js'
 import { Component, defineComponent, stateKeys } from './component.js'
-import { getSubject } from './context-menus.js'
+import { getSubject, runCommand } from './context-menus.js'
+import { icon } from './icons.js'
 import { loadComponent } from './lazy.js'
 import { renderMessageDetails } from './message.js'
 import { renderNodeDetails } from './node.js'
 import { noWrapNames } from './nowrap.js'
 import { renderPanelHeading } from './side-panel.js'
+import { canFilter, nodeFilterCommand } from '../app/filter-commands.js'
 import { nodeName } from '../model/names.js'
 import { isClient } from '../model/types.js'
 
 /** @typedef {import('../app/store.js').Selection} Selection */
 
 class Inspector extends Component {
-  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'config', 'access', 'connection', 'clock')
+  static watchedKeys = stateKeys(
+    'cursor',
+    'revision',
+    'branch',
+    'selection',
+    'config',
+    'access',
+    'connection',
+    'clock',
+    'filter',
+  )
 
   /** Called when the user presses the close button. */
   onClose = () => this.app.showPanel('cluster')
@@ -57,8 +69,21 @@ class Inspector extends Component {
           noWrapNames(description),
         ),
       renderActionBar(this.app, this.#selection, subject),
+      !isMessage && canFilter(this.app.store) && this.#renderFilterButton(id),
       isMessage ? renderMessageDetails(this.app, id) : this.#renderNodeOrClient(id),
     ]
+  }
+
+  /** @param {number} id */
+  #renderFilterButton(id) {
+    const command = nodeFilterCommand(this.app.store, id)
+    const onclick = () => runCommand(this.app, command, {})
+    return h(
+      'button',
+      { class: 'btn ghost muted inspector-filter', key: 'filter', onclick },
+      icon('filter'),
+      command.label,
+    )
   }
 
   /** @param {number} id */

@@ -19,7 +19,7 @@ export function renderMessageDetails(app, id) {
     h(
       'div',
       { class: 'inspector-section' },
-      h('h3', null, 'Fields'),
+      h('h3', null, `Fields of ${messageName(message)}`),
       h(
         'dl',
         { class: 'fields variables' },

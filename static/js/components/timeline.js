@@ -1,15 +1,19 @@
-// The timeline, a slider over the whole run. It shows the terms, and marks sections, violations, warnings and the
-// numbered key events of an explanation.
+// The timeline, a slider over the whole run. It shows the terms, and marks sections, crashes, violations, warnings
+// and the numbered key events of an explanation.
 
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { termColor } from '../model/format.js'
+import { nodeName } from '../model/names.js'
 
 /** @typedef {import('../app/branches.js').Branch} Branch */
 /** @typedef {(seq: number) => number} Scale  Maps an event to its position, as a percentage of the timeline's width. */
 
-/** The maximum number of terms or sections to draw. More would be indistinguishable. */
+/** The maximum number of terms, crashes or sections to draw. More would be indistinguishable. */
 const MAX_MARKS = 150
+
+/** Returns at most MAX_MARKS evenly spaced items. @template T @param {T[]} items */
+const sampleMarks = items => items.filter((_, i) => i % Math.ceil(items.length / MAX_MARKS) === 0)
 
 class Timeline extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'branches', 'keyEvents')
@@ -28,6 +32,7 @@ class Timeline extends Component {
     const descriptions = [
       `event ${cursor} of ${length}`,
       ...keyEvents.flatMap(({ seq }, i) => (seq === cursor ? [`key event ${i + 1}`] : [])),
+      ...(landmarks.crashes.includes(cursor) ? [`${nodeName(branch.journal.event(cursor).at ?? 0)} crashes`] : []),
       ...describeFindings(cursor, info),
     ]
     return [
@@ -36,6 +41,7 @@ class Timeline extends Component {
         { class: 'timeline-track', 'aria-hidden': 'true' },
         renderTerms(branch, scale),
         landmarks.sections.slice(1, MAX_MARKS).map(({ seq }) => mark('boundary', seq - 1)),
+        sampleMarks(landmarks.crashes).map(seq => mark('crash', seq)),
         Boolean(info.differs?.event) && mark('difference', info.differs?.event ?? 0),
         info.warnings?.map(({ event }) => mark('warning', event)),
         info.violations?.map(({ event }) => mark('violation', event)),
@@ -63,8 +69,7 @@ defineComponent('rp-timeline', Timeline)
  * @param {Scale} scale
  */
 function renderTerms({ landmarks }, scale) {
-  const every = Math.ceil(landmarks.terms.length / MAX_MARKS)
-  const spans = [{ seq: 1, term: 0 }, ...landmarks.terms.filter((_, i) => i % every === 0)]
+  const spans = [{ seq: 1, term: 0 }, ...sampleMarks(landmarks.terms)]
   return spans.map(({ seq, term }, i) => {
     const left = scale(seq - 1)
     const right = i + 1 < spans.length ? scale(spans[i + 1].seq - 1) : 100

@@ -79,8 +79,10 @@ export class Diagram extends HTMLElement {
   #viewport = new Viewport(this.#scroller, this.#headerRoot)
   #foldButtons = new FoldButtons()
   #resizeObserver = new ResizeObserver(() => {
-    if (this.#isNearNowLine(0.5)) this.#autoScroller.resume()
+    const wasNear = this.#isNearNowLine(0.5)
     this.#viewport.magnify(this, MAGNIFICATIONS[-this.#zoom] ?? 1)
+    // A window that grows has already reduced the scroll position, which then matches only the new height.
+    if (wasNear || this.#isNearNowLine(0.5)) this.#autoScroller.resume()
     this.#draw(true)
   })
   #coarsePointer = matchMedia('(pointer: coarse)')

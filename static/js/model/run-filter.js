@@ -18,8 +18,12 @@ const MESSAGE_TYPES = /** @type {import('./types.js').MessageType[]} */ (Object.
 /** The message types that a filter can select. */
 export const REQUEST_TYPES = MESSAGE_TYPES.filter(type => !MESSAGES[type].reply)
 
-/** Maps each message type to the type of its request. The schema lists each reply directly after its request. */
-const REQUEST_TYPE_OF = new Map(MESSAGE_TYPES.map((y, i) => [y, MESSAGES[y].reply ? MESSAGE_TYPES[i - 1] : y]))
+/**
+ * Returns `type` for a request, and the type of its request for a reply. The schema lists each reply directly after
+ * its request.
+ * @param {import('./types.js').MessageType} type
+ */
+export const getRequestType = type => (MESSAGES[type].reply ? MESSAGE_TYPES[MESSAGE_TYPES.indexOf(type) - 1] : type)
 
 /**
  * @param {RunFilter | null | undefined} filter
@@ -38,7 +42,7 @@ export function updateFilter(filter, change) {
  */
 export function matchesMessage({ node, type, term }, m, defaultTerm) {
   if (node !== undefined && m.f !== node && m.o !== node) return false
-  if (type !== undefined && REQUEST_TYPE_OF.get(m.y) !== type) return false
+  if (type !== undefined && getRequestType(m.y) !== type) return false
   return term === undefined || term === (messageTerm(m) < 0 ? defaultTerm : messageTerm(m))
 }
 

@@ -1,11 +1,11 @@
 // Describes a node or a message in a few words, for the inspector and the action popover.
 
 import { commandOf, formatEntry } from './entries.js'
-import { capitalize, messageName, roleName } from './format.js'
+import { capitalize, messageLabels, roleName } from './format.js'
 import { nonVoterStatus } from './membership.js'
 import { findMessageFormat, formatMessageTemplate } from './message-format.js'
 import { nodeName } from './names.js'
-import { CLIENT, LEADER } from './types.js'
+import { CLIENT, LEADER, isClient } from './types.js'
 
 /** @typedef {import('./types.js').Message} Message */
 
@@ -23,10 +23,22 @@ export function describeRole(journal, state, id) {
 }
 
 /** @param {number} id */
-const nameInSentence = id => (id === CLIENT ? 'the client' : nodeName(id))
+export const nameInSentence = id => (id === CLIENT ? 'the client' : nodeName(id))
 
-/** @param {Message} m @returns {string} a title such as "AppendEntries from N-3 to N-2" */
-export const messageTitle = m => `${messageName(m)} from ${nameInSentence(m.f)} to ${nameInSentence(m.o)}`
+/** The maximum length of the label in a message's title, in characters. */
+const MAX_TITLE_LABEL = 30
+
+/**
+ * @param {Message} m
+ * @returns {string} a title that repeats the label of the message's arrow, such as "Vote granted from N-2 to N-3"
+ */
+export function messageTitle(m) {
+  const words = messageLabels(m).map(({ word }) => word)
+  const word = words.find(({ length }) => length <= MAX_TITLE_LABEL) ?? words[0]
+  // Commands, results and phrases such as "N-4 wants to join" need quotation marks to read as the message's name.
+  const isName = !isClient(m.f) && !isClient(m.o) && !/\d/.test(word)
+  return `${isName ? word : `“${word}”`} from ${nameInSentence(m.f)} to ${nameInSentence(m.o)}`
+}
 
 /** @param {Message} m @returns {string} one sentence about the message, such as "It carries entries 3 to 5." */
 export function describeMessageContents(m) {

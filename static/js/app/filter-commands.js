@@ -1,0 +1,55 @@
+// Applies the sequence diagram's filter, and lists the commands that filter by a node, client or message.
+
+import { messageTerm } from '../model/format.js'
+import { getRequestType, updateFilter } from '../model/run-filter.js'
+import { MESSAGES } from '../model/schema.js'
+import { nameInSentence } from '../model/subject-text.js'
+
+/** @typedef {import('./store.js').Store} Store */
+/** @typedef {import('./menu-commands.js').MenuCommand} MenuCommand */
+/** @typedef {import('../model/run-filter.js').RunFilter} RunFilter */
+
+/**
+ * Changes some conditions of the filter, and leaves the views that ignore it, which are the ring and the key events.
+ * @param {Store} store
+ * @param {RunFilter} change
+ */
+export function applyFilter(store, change) {
+  const { filter, viewMode } = store.view
+  store.set({
+    filter: updateFilter(filter, change),
+    keyEvents: null,
+    viewMode: viewMode === 'cluster' ? 'both' : viewMode,
+  })
+}
+
+/** Reports whether the screen offers the filter. @param {Store} store */
+export const canFilter = ({ view, isRecording }) =>
+  view.sessionScreen === 'playground' && !view.presenting && !isRecording
+
+/**
+ * Returns the command that sets one condition of the filter, or that removes the condition if it is already set.
+ * @param {Store} store
+ * @param {keyof RunFilter} name
+ * @param {RunFilter[keyof RunFilter]} value
+ * @param {string} selected  Describes what passes the condition.
+ * @returns {MenuCommand}
+ */
+function toggleCondition({ view }, name, value, selected) {
+  const isSet = view.filter?.[name] === value
+  const label = isSet ? `Show all ${name === 'type' ? 'message type' : name}s` : `Show only ${selected}`
+  return { label, key: '', disabledReason: '', filter: { [name]: isSet ? undefined : value } }
+}
+
+/** @param {Store} store @param {number} id  The ID of a node or client. */
+export const nodeFilterCommand = (store, id) => toggleCondition(store, 'node', id, `${nameInSentence(id)}’s events`)
+
+/** @param {Store} store @param {import('../model/types.js').Message} m @returns {MenuCommand[]} */
+export function messageFilterCommands(store, m) {
+  const [type, term] = [getRequestType(m.y), messageTerm(m)]
+  return [
+    { ...nodeFilterCommand(store, m.o), separatorBefore: true },
+    toggleCondition(store, 'type', type, `${MESSAGES[type].name} messages`),
+    ...(term < 0 ? [] : [toggleCondition(store, 'term', term, `term ${term}`)]),
+  ]
+}
