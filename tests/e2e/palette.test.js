@@ -113,6 +113,7 @@ sections:
   - {title: Election, steps: [timeout: N-1, drain, crash: N-3]}
   - {title: Failure, steps: [crash: N-1]}`
   const app = await openPage({}, await createSession(server, { source }))
+  await app.runCommand('Run the script’s next step') // The first step starts the section.
   await app.runCommand('Run the script’s next step')
   await app.waitForRole(1, 'candidate', 1)
   await app.runCommand('Run the script’s next section')

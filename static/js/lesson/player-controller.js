@@ -5,6 +5,7 @@ import { getChallengeStatus } from '../app/challenge-status.js'
 import { clearPlayerPosition, loadPlayerPosition, savePlayerPosition } from '../app/player-history.js'
 import { readProgress, recordStep } from '../app/progress.js'
 import { getQuestion, submitAnswer } from '../app/questions.js'
+import { parseRoute } from '../app/route.js'
 import { LessonPlan, isLesson } from './lesson-steps.js'
 
 /** @typedef {import('../app/app.js').App} App */
@@ -116,8 +117,9 @@ export class PlayerController {
 
   /** Records the position in the browser's history entry. */
   save() {
-    // The address changes before the router replaces the player, and the new entry must not get this position.
-    if (this.plan && location.hash === this.#hash) savePlayerPosition(this.#app.store)
+    // The address changes before the router replaces the player, and another scenario must not get this position.
+    const isLeaving = location.hash !== this.#hash && parseRoute(location.hash).page === 'scenario'
+    if (this.plan && !isLeaving) savePlayerPosition(this.#app.store)
   }
 
   /** Plays the current step if a lost connection interrupted it and the connection is back. */
