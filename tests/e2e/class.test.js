@@ -97,7 +97,10 @@ chromiumTest(
     const question = lynx.page.getByRole('region', { name: /\?$/ })
     await question.getByRole('button').first().click()
     await lynx.waitForText('Answer sent.')
+    await other.page.keyboard.press('p') // A student can also answer in presentation mode.
+    await other.page.locator('rp-presentation').waitFor()
     await other.page.getByRole('region', { name: /\?$/ }).getByRole('button').last().click()
+    await other.button('Exit').click()
     await teacher.waitForText('2 of 2 answered')
     await assertAccessible(teacher, 'teacher dashboard')
     const explanation = /Any two majorities share a node/
@@ -175,7 +178,7 @@ crossBrowserTest(
     await teacher.button('Exit').click()
 
     await chooseFromMenu(otter, 'Challenges', 'Elect N-2')
-    await otter.waitForText('Your solution is submitted automatically.')
+    await otter.waitForText('Solve it to submit it automatically.')
     await electWithOneVote(otter, 2, 1)
     await otter.waitForText('Submitted. Your best is 3 of 3 stars.')
     await teacher.button('Submissions: 1 (1 identical)').click()

@@ -4,6 +4,7 @@
 import { defineComponent, stateKeys } from '../components/component.js'
 import { h } from '../components/vdom.js'
 import { ClassComponent } from './class-component.js'
+import { renderClassQuestion } from './question-view.js'
 import { renderOwnRunBar } from './student-controls.js'
 import {
   advanceQuestion,
@@ -48,7 +49,8 @@ class ClassActivity extends ClassComponent {
     const { classroom } = this
     const { frame, inOwnRun, viewedStudent, connection } = classroom
     if (!frame || connection === 'ended') return []
-    if (frame.may !== 'lead') return inOwnRun ? renderOwnRunBar(classroom) : []
+    if (inOwnRun) return renderOwnRunBar(classroom)
+    if (frame.may !== 'lead' && !classroom.projector) return this.#renderStudentQuestion()
     if (viewedStudent) return [renderPrivateViewNotice(classroom)]
     const { question } = frame
     if (classroom.projector || this.state.presenting) {
@@ -62,6 +64,18 @@ class ClassActivity extends ClassComponent {
       renderPresentedRunNotice(classroom),
       question ? renderQuestionResults(classroom, question, true) : renderAskControls(classroom),
     ]
+  }
+
+  /** Renders the question for a student who has left the follower's screen, such as for presentation mode. */
+  #renderStudentQuestion() {
+    const { classroom } = this
+    const { question } = classroom.frame ?? {}
+    const { page, sessionScreen, presenting } = this.state
+    if (!question || (page === 'session' && sessionScreen === 'follower' && !presenting)) return []
+    const answer = (/** @type {number} */ answer) =>
+      void classroom.request({ do: 'answer', question: question.id, answer })
+    const content = renderClassQuestion(this.app.store, question, question.over ? undefined : answer)
+    return [h('div', { class: 'class-result', 'aria-live': 'polite' }, content)]
   }
 }
 defineComponent('rp-class-activity', ClassActivity)

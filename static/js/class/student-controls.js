@@ -102,5 +102,5 @@ function describeOwnRun({ assignments, connection }) {
   const best = assignments.getSubmission(name)
   if (best?.solved)
     return h('span', { class: 'success' }, icon('check'), ` Submitted. Your best is ${best.stars ?? 0} of 3 stars.`)
-  return best ? 'Your attempt was submitted, but it is not solved yet.' : 'Your solution is submitted automatically.'
+  return best ? 'Unsolved attempt submitted.' : 'Solve it to submit it automatically.'
 }
