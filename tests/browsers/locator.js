@@ -196,19 +196,21 @@ export class Locator {
     if ((await this.evaluate((/** @type {HTMLInputElement} */ box) => box.checked)) !== checked) await this.click()
   }
 
-  /**
-   * Clicks the element once it has stopped moving, because Puppeteer clicks at fixed coordinates.
-   * @param {{button?: 'left' | 'right'}} [options]
-   */
+  /** @param {{button?: 'left' | 'right'}} [options] */
   async click(options) {
+    await (await this.#stationaryHandle()).click(options)
+  }
+
+  async tap() {
+    await (await this.#stationaryHandle()).tap()
+  }
+
+  /** Waits until the element has stopped moving, because Puppeteer clicks and taps at fixed coordinates. */
+  async #stationaryHandle() {
     await this.tab.bringToFront() // background tabs get no animation frames or key events
     const hasStopped = () => this.evaluate(isStationary)
     await poll(hasStopped, Boolean, `${this} to stop moving`)
-    await (await this.handle()).click(options)
-  }
-
-  tap() {
-    return this.click()
+    return this.handle()
   }
 
   uncheck() {

@@ -188,8 +188,10 @@ export class ShareDialog extends Dialog {
   async #createAndCopy(method) {
     const focused = document.activeElement
     await this.copy(method, this.#createLink(method === 'short'))
-    if (!this.manualCopy && [focused, document.body].includes(document.activeElement))
-      document.getElementById(`copy-${method}`)?.focus()
+    const button = document.getElementById(`copy-${method}`)
+    // If the focused button has disappeared, the focus has fallen back to an ancestor.
+    if (!this.manualCopy && (document.activeElement === focused || document.activeElement?.contains(button)))
+      button?.focus()
   }
 
   async retry() {
