@@ -8,7 +8,7 @@
 /** @typedef {{source: string, flags: string} | {text: string, exact: boolean}} Pattern */
 /**
  * One step of a locator chain. Each step searches within or filters the results of the previous one.
- * @typedef {{css: string} | {role: string, name?: Pattern} | {text: Pattern} | {label: Pattern} | {either: Step[][]} | {first: true} | {has: Step[]} | {hasText: Pattern}} Step
+ * @typedef {{css: string} | {role: string, name?: Pattern} | {text: Pattern} | {label: Pattern} | {either: Step[][]} | {at: number} | {has: Step[]} | {hasText: Pattern}} Step
  */
 
 /** The timeout for all waits, in milliseconds. It matches the timeout for Chromium. */
@@ -96,7 +96,11 @@ export class Locator {
   }
 
   first() {
-    return this.#withStep({ first: true })
+    return this.#withStep({ at: 0 })
+  }
+
+  last() {
+    return this.#withStep({ at: -1 })
   }
 
   /**
@@ -300,7 +304,7 @@ function findElements(steps) {
   const all = (from, css) => [...from.querySelectorAll(/** @type {'div'} */ (css))]
   /** @param {ParentNode[]} found @param {Step} step @returns {ParentNode[]} */
   const next = (found, step) => {
-    if ('first' in step) return found.slice(0, 1)
+    if ('at' in step) return found.slice(step.at).slice(0, 1)
     if ('either' in step) return step.either.flatMap(steps => steps.reduce(next, found))
     return found.flatMap(from => {
       if ('css' in step) return all(from, step.css)
