@@ -2,26 +2,37 @@
 
 import * as api from './net/api.js'
 import { branchesFromRecording } from './app/branches.js'
-import { listenForKeys } from './app/keys.js'
+import { watchBreakpoint } from './app/breakpoints.js'
+import { listPlaybackShortcuts, listenForKeys } from './app/keys.js'
 import { applyTheme, parseTheme } from './app/prefs.js'
 import { parseCaptions, parseEmbed, parseViewMode } from './app/route.js'
 import { Store } from './app/store.js'
 import { Viewer } from './app/viewer.js'
+import { watchViolations } from './app/violations.js'
 import { setApp } from './components/component.js'
-import './components/embedded-run.js'
+import { registerChunk } from './components/lazy.js'
+import './components/embed-bar.js'
 import './components/playback-bar.js'
+import './components/recorded-run.js'
+
+registerChunk(['rp-stage', 'rp-violation'], {
+  name: 'embed-details',
+  label: 'this part of the run',
+  load: () => import('./chunks/embed-details.js'),
+})
 
 const store = new Store()
 const viewer = new Viewer(store)
+watchBreakpoint(store)
 applyTheme(store, parseTheme(new URLSearchParams(location.search).get('theme')))
 store.set({
   page: 'embed',
-  viewMode: parseViewMode(location.search) ?? (innerWidth < 760 ? 'cluster' : 'both'),
+  viewMode: parseViewMode(location.search) ?? 'diagram',
   captions: parseCaptions(location.search) ?? 'short',
 })
 // The cast is safe because the components that an embed loads only call Viewer methods.
 setApp(/** @type {import('./app/app.js').App} */ (viewer))
-listenForKeys(viewer)
+listenForKeys(() => listPlaybackShortcuts(viewer))
 addEventListener('hashchange', () => location.reload())
 
 try {
@@ -30,6 +41,7 @@ try {
   // Clear the question positions, because embeds do not ask lesson questions.
   store.set({ branches: branchesFromRecording({ ...recording, asked: [] }), config, scenario, revision: 1 })
   viewer.seek(cursor)
+  watchViolations(viewer)
 } catch (error) {
   store.set({ linkError: api.errorMessage(error) })
 }

@@ -2,27 +2,30 @@
 // requests.
 
 import { branchesFromRecording } from './app/branches.js'
-import { listenForKeys } from './app/keys.js'
+import { listViewerShortcuts, listenForKeys } from './app/keys.js'
+import { clearPlayerPosition } from './app/player-history.js'
 import { Store } from './app/store.js'
 import { Viewer } from './app/viewer.js'
 import { watchViolations } from './app/violations.js'
 import { watchBreakpoint } from './app/breakpoints.js'
 import { setApp } from './components/component.js'
 import { explainCause } from './model/causes.js'
-import './components/handout-view.js'
+import { canUsePlayer } from './screens/handout-screen.js'
 import './components/print.js'
 import './components/toasts.js'
-import './components/playback-bar.js'
-import './lesson/question-card.js'
 
-/**
- * HandoutViewer extends Viewer with the "Why?" feature, which explains the causes of an event. It is the only App
- * feature that a handout needs.
- */
+/** HandoutViewer extends Viewer with the App features that a handout needs. */
 class HandoutViewer extends Viewer {
   /** @param {import('./model/causes.js').WhyTarget} target @param {string} title */
   explain(target, title) {
     this.showExplanation(explainCause, target, title)
+  }
+
+  /** @param {'playground'|'player'} sessionScreen  A handout shows the whole run in place of the playground. */
+  showSessionScreen(sessionScreen) {
+    this.playback.pause({ keepCursor: true })
+    clearPlayerPosition()
+    this.store.set({ sessionScreen, playerStep: null, panel: 'cluster' })
   }
 }
 
@@ -34,6 +37,11 @@ const viewer = new HandoutViewer(store)
 watchBreakpoint(store)
 store.set({ page: 'handout', hints: false, branches: branchesFromRecording(recording), config, scenario, revision: 1 })
 viewer.seek(cursor)
+const app = /** @type {import('./app/app.js').App} */ (/** @type {unknown} */ (viewer))
+// The player starts at the beginning, so a handout that was exported at a later event shows the whole run.
+const isAtStart = store.view.cursor === store.branch?.landmarks.start
+if (isAtStart && canUsePlayer(app)) store.set({ sessionScreen: 'player' })
+else if (store.view.breakpoint === 'phone') store.set({ viewMode: 'cluster' })
 watchViolations(viewer)
-setApp(/** @type {import('./app/app.js').App} */ (/** @type {unknown} */ (viewer)))
-listenForKeys(viewer)
+setApp(app)
+listenForKeys(() => listViewerShortcuts(viewer))

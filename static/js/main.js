@@ -76,7 +76,7 @@ loadPrefs(store)
 watchBreakpoint(store)
 watchViolations(app)
 watchFocus(/** @type {HTMLElement} */ (document.querySelector('rp-screen')))
-listenForKeys(app, () => listShortcuts(app, openDialog))
+listenForKeys(() => listShortcuts(app, openDialog))
 addEventListener('hashchange', applyRoute)
 addEventListener('online', () => app.reconnect())
 document.querySelector('.skip-link')?.addEventListener('click', event => {

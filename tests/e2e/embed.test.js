@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { assertAccessible } from './axe.js'
 import { AppPage } from './app-page.js'
-import { chromiumTest, crossBrowserTest } from './harness.js'
+import { chromiumTest, createSession, crossBrowserTest } from './harness.js'
 
 /** Returns the HTML of a course page that contains `frame`. @param {string} frame */
 const coursePageHtml = frame =>
@@ -113,6 +113,65 @@ crossBrowserTest(
   { expected: /^a request to http:\/\/127\.0\.0\.1:\d+\// }, // the test also opens the run in the full app
 )
 
+/** The size of the frame in the code that the Share dialog offers. */
+const FRAME = { viewport: { width: 800, height: 580 } }
+
+chromiumTest('an embed of 1 to 9 nodes fits its frame and counts the votes', async (openPage, server) => {
+  for (const nodes of [1, 5, 9]) {
+    const app = await openPage({}, await createSession(server, { config: { nodes } }))
+    await app.button('Time out N-1 to start an election').click()
+    await app.waitForRole(1, nodes > 1 ? 'candidate' : 'leader', 1)
+    const frame = await app.share('Embed')
+    assert.match(frame, / width="800" height="580" /)
+    const src = /src="([^"]+)"/.exec(frame)?.[1] ?? ''
+    for (const view of ['diagram', 'both', 'cluster']) {
+      const { page } = await openPage(FRAME, src.replace(/\/embed[^#]*/, `/embed?view=${view}`))
+      if (view !== 'diagram')
+        await page
+          .locator('.cluster-node')
+          .nth(nodes - 1)
+          .waitFor()
+      await page
+        .locator(view === 'cluster' ? '.log-node' : '.diagram-header')
+        .nth(nodes - 1)
+        .waitFor()
+      if (nodes > 1) await page.getByText(`N-1 has 1 of ${nodes} votes`, { exact: true }).waitFor()
+      const problems = await page.locator('html, body, body *').evaluateAll(all =>
+        all
+          .filter(element => {
+            const { left, right, bottom } = element.getBoundingClientRect()
+            const { overflowX, overflowY } = getComputedStyle(element)
+            const isPage = element.matches('html, body')
+            // The diagram's rows are the only content that may scroll, and only vertically.
+            const scrollsDown = (isPage || overflowY === 'auto') && !element.closest('rp-diagram')
+            return (
+              ((isPage || overflowX === 'auto') && element.scrollWidth > element.clientWidth) ||
+              (scrollsDown && element.scrollHeight > element.clientHeight) ||
+              (element.matches('.cluster-node, .diagram-header, .tally-pip, .playback-bar > *') &&
+                (left < 0 || right > innerWidth || bottom > innerHeight))
+            )
+          })
+          .map(element => `${element.localName}.${element.className}`),
+      )
+      assert.deepEqual(problems, [], `${nodes} nodes, ${view}`)
+      await page.close()
+    }
+  }
+})
+
+chromiumTest('an embed loads the violation card when the run reaches a violation', async (openPage, { url }) => {
+  const { link } = await (await fetch(`${url}/api/scenarios/persistsVote/run`)).json()
+  const embed = await openPage(FRAME, `${url}/embed#${link}`)
+  const card = embed.page.getByRole('article', { name: /^Election Safety is violated/ })
+  await card.getByRole('heading', { name: /^Root cause/ }).waitFor()
+  await embed.button('All steps').waitFor()
+  assert.equal(await card.getByText(/Replay with|Open the lesson/).count(), 0)
+  await assertAccessible(embed, 'an embed with a violation')
+  await embed.button('Close the violation card').click()
+  await embed.button('Cluster').click()
+  await embed.page.locator('.cluster-node').first().waitFor()
+})
+
 chromiumTest('an embed takes its caption level from the URL, and the reader can change it', async openPage => {
   const app = await openPage()
   await app.elect(1)
@@ -214,7 +273,7 @@ chromiumTest(
   async (openPage, { url }) => {
     const app = await openPage({}, `${url}/#/playground?view=diagram`)
     await app.elect(1)
-    const frame = (await app.share('Embed')).replace('width="100%" height="560"', 'width="320" height="300"')
+    const frame = (await app.share('Embed')).replace('width="800" height="580"', 'width="320" height="300"')
     await withCoursePage(frame, async address => {
       const outer = await openPage({ viewport: { width: 360, height: 640 } }, address)
       await outer.page.addInitScript(() => {
@@ -248,7 +307,7 @@ for (const theme of /** @type {const} */ (['light', 'dark'])) {
   chromiumTest(`large and small embeds are accessible, ${theme}`, async (openPage, { url }) => {
     const app = await openPage({}, `${url}/#/playground?view=diagram`)
     await app.elect(1)
-    const src = /src="([^"]+)"/.exec(await app.share('Embed'))?.[1].replace('/embed?', `/embed?theme=${theme}&`) ?? ''
+    const src = /src="([^"]+)"/.exec(await app.share('Embed'))?.[1].replace('/embed#', `/embed?theme=${theme}#`) ?? ''
     const embed = await openPage({ colorScheme: theme === 'light' ? 'dark' : 'light' }, src)
     await embed.waitForRole(1, 'leader', 1)
     const background = await embed.page.evaluate(() => getComputedStyle(document.body).backgroundColor)

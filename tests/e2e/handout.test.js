@@ -31,48 +31,37 @@ function exportHandout(run, ...flags) {
 }
 
 /**
- * Plays one section at a time until the question with the given heading appears.
+ * Continues through the player's steps until the question with the given heading appears.
  * @param {AppPage} app
  * @param {string|RegExp} heading
  */
-async function playToQuestion(app, heading) {
-  await app.button('Play').waitFor()
-  while (!(await app.page.getByRole('heading', { name: heading }).isVisible())) {
-    const { at } = await app.position()
-    await app.page.keyboard.press('Space')
-    await app.eventually(async () => assert.ok((await app.position()).at > at))
-    await app.button('Play').waitFor()
-  }
+async function continueToQuestion(app, heading) {
+  while (!(await app.page.getByRole('heading', { name: heading }).isVisible()))
+    await app.button('Continue').press('Enter')
+  await app.page.locator('.player-stage[aria-busy="false"]').waitFor()
 }
 
-chromiumTest('an offline lesson can be played, rewound and answered with the keyboard', async openPage => {
-  const app = await openPage(offline, exportHandout('first-election'))
+chromiumTest('an offline lesson opens in the player, and can be answered with the keyboard', async openPage => {
+  const app = await openPage({ ...offline, reducedMotion: 'reduce' }, exportHandout('first-election'))
   const { keyboard } = app.page
-  await app.waitForCursor(3)
   await app.waitForText('Three nodes start without a leader.')
+  assert.equal(await app.page.locator('a[href^="#"]').count(), 0, 'no link should lead to a page of the server')
   await assertAccessible(app, 'a handout at its start')
 
-  await playToQuestion(app, /^How many more votes/)
-  await app.waitForRole(1, 'candidate', 1)
-  const questionPosition = await app.position()
-  await keyboard.press('ArrowLeft')
-  await app.eventually(async () => assert.ok((await app.position()).at < questionPosition.at))
-  await keyboard.press('ArrowRight')
-  await app.waitForCursor(questionPosition.at)
+  await continueToQuestion(app, /^How many more votes/)
+  assert.equal(await app.page.locator('.tally:visible').count(), 0, 'the majority counter would reveal the answer')
   await assertAccessible(app, 'a handout with a question')
   await keyboard.press('a')
-  await app.tabTo(app.button('Check answer'))
-  await keyboard.press('Enter')
+  await app.button('Check answer').press('Enter')
   await app.waitForText('Not quite. A candidate needs votes from a majority')
   await app.page.locator('.answer.correct').getByText('One').waitFor()
-  assert.ok(await app.isFocused(app.button('See it happen')))
-  await keyboard.press('Enter')
 
-  await playToQuestion(app, 'Which message will make N-1 the leader when it arrives?')
-  await app.messageHandle('vote reply from N-2 to N-1, pending').press('Enter')
+  await continueToQuestion(app, 'Which message will make N-1 the leader when it arrives?')
+  await app.page.getByRole('button', { name: /vote reply from N-2 to N-1/ }).press('Enter')
   await app.button('Check answer').press('Enter')
   await app.waitForText('Correct. This reply carries')
 
+  await app.button('Show the whole run').click()
   await keyboard.press('End')
   await app.waitForRole(1, 'leader', 1)
   await app.button(/^Why /).click()
@@ -80,25 +69,40 @@ chromiumTest('an offline lesson can be played, rewound and answered with the key
   await assertAccessible(app, 'a handout with an explanation')
   await app.nodeHeader(1).click()
   await app.waitForAlert('This is a recording')
+
+  await app.button('Present').click()
+  await app.button(/^Exit/).click()
+  await keyboard.press('Home')
+  await app.button('Step by step').click()
+  await app.page.getByText('Part 1 of 8').waitFor()
 })
 
-chromiumTest('on a phone, a handout shows the scenario text and a section selector', async openPage => {
+chromiumTest('a handout’s player does not draw the events of later steps', async openPage => {
+  const app = await openPage({ ...offline, reducedMotion: 'reduce' }, exportHandout('test_command_2_leaders_2'))
+  await app.button('Start').click()
+  await app.nodeHeader(1).waitFor()
+  await app.page.locator('.diagram-now').waitFor()
+  assert.equal(await app.page.getByText(/later events?/).count(), 0)
+})
+
+chromiumTest('on a phone, a handout shows the whole run, the player and a challenge’s goal', async openPage => {
   const app = await openPage(phone, exportHandout('leader-crash', '--at', 'end'))
   const { of } = await app.position()
   await app.waitForCursor(of)
-  await app.page.getByRole('combobox', { name: 'Section' }).selectOption({ index: 1 })
-  await app.eventually(async () => assert.ok((await app.position()).at < of))
   await app.button('Diagram').tap()
   await app.nodeHeader(1).waitFor()
   assert.equal(await app.page.evaluate(() => document.documentElement.scrollWidth), 390)
   await assertAccessible(app, 'a handout on a phone')
+  await app.button('Steps').tap()
+  await app.button('Back').tap()
+  await assertAccessible(app, 'a handout’s player on a phone')
 
   const challenge = await openPage(phone, exportHandout('elect-n2'))
-  await challenge.page.locator('.goal').getByText('Goal:').waitFor()
+  await challenge.page.getByText('Goal:').waitFor()
 })
 
 chromiumTest('a handout’s playback controls stay in one row at every window size', async openPage => {
-  const app = await openPage(offline, exportHandout('leader-crash'))
+  const app = await openPage(offline, exportHandout('leader-crash', '--at', 'end'))
   for (const [width, height] of [
     [1440, 900],
     [1000, 800],
@@ -120,6 +124,7 @@ chromiumTest('a handout’s playback controls stay in one row at every window si
 chromiumTest('HTML in a scenario is escaped in its handout', async openPage => {
   const hostile = fileURLToPath(new URL('../diagrams/hostile.yaml', import.meta.url))
   const app = await openPage(offline, exportHandout(hostile, '--at', 'end'))
+  await app.button('Step by step').click()
   await app.page.getByRole('heading', { name: '<b>bold</b> & `code` end' }).waitFor()
   assert.match(await app.page.title(), /^"Quotes"; <b>bold<\/b> & `code`/)
   await app.waitForText('<img src=x onerror=alert(1)>')

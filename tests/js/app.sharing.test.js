@@ -54,7 +54,7 @@ test('the iframe title is HTML-escaped', () => {
   const frame = iframeHtml(`${ORIGIN}/embed#1a`, '"><script>alert(1)</script>&', 400)
   assert.equal(
     frame,
-    `<iframe src="${ORIGIN}/embed#1a" title="&#34;&#62;&#60;script&#62;alert(1)&#60;/script&#62;&#38;" width="100%" height="400" style="border:0" loading="lazy"></iframe>`,
+    `<iframe src="${ORIGIN}/embed#1a" title="&#34;&#62;&#60;script&#62;alert(1)&#60;/script&#62;&#38;" width="800" height="400" style="border:0;max-width:100%" loading="lazy"></iframe>`,
   )
 })
 
@@ -158,9 +158,9 @@ test('an invalid embed height falls back to the default', () => {
   const { sharing } = createSharing(async () => ({ link: '1' }))
   for (const [typed, height] of /** @type {[string, number][]} */ ([
     ['420', 420],
-    ['', 560],
-    ['-3', 560],
-    ['1e9', 560],
+    ['', 580],
+    ['-3', 580],
+    ['1e9', 580],
     ['400.6', 401],
   ])) {
     sharing.embedOptions.height = typed

@@ -52,11 +52,17 @@ const sortedTexts = texts => texts.map(e => e.text).sort()
 const captions = texts => texts.map(e => e.text).filter(text => text.endsWith('.') && text.length > 6)
 
 /**
- * Returns the text elements on the node cards that match `pattern`, from left to right.
+ * Returns the text elements of the cluster that match `pattern`. Their groups are nested more deeply than the headers'.
  * @param {Element[]} texts
  * @param {RegExp} pattern
  */
-const cardTexts = (texts, pattern) => texts.filter(e => e.at.x && pattern.test(e.text)).sort((a, b) => a.at.x - b.at.x)
+const clusterTexts = (texts, pattern) => texts.filter(e => e.at.x && e.ancestors.length > 2 && pattern.test(e.text))
+
+/**
+ * Returns the term chips of the nodes in the ring, which are the only ones below the origin of their group.
+ * @param {Element[]} texts
+ */
+const nodeTerms = texts => clusterTexts(texts, /^(t|term )\d+$/).filter(e => Number(e.attributes.y) > 10)
 
 test('without animation, the image shows the final state and the last caption', () => {
   const staticTexts = parseAndValidate(drawSection(crash, 3, { animate: false })).filter(e => e.name === 'text')
@@ -67,22 +73,23 @@ test('without animation, the image shows the final state and the last caption', 
   assert.deepEqual(sortedTexts(texts(seconds - 0.01)), finished, 'the loop ends with the final state')
 })
 
-test('captions and node cards follow an election step by step', () => {
+test('captions, the ring and the logs follow an election step by step', () => {
   const { texts, seconds } = parseAnimation(drawSection(crash, 3))
   /** @type {string[]} */
   const timeline = []
   for (let time = 5; time < seconds; time += 0.1) {
     const now = texts(time)
     assert.equal(captions(now).length, 1, `${captions(now)} at ${time} s`)
-    const roles = cardTexts(now, /^(follower|candidate|leader|down)$/).map(e => e.text)
-    const line = `${captions(now)} ${roles.join(', ')}`
+    const terms = nodeTerms(now).map(e => e.text)
+    const line = `${captions(now)} ${terms.join(', ')}, ${clusterTexts(now, /^no-op$/).length} no-ops`
     if (line !== timeline.at(-1)) timeline.push(line)
   }
-  assert.deepEqual(timeline.slice(0, 4), [
-    'N-1 crashes. Only the state on its disk survives. down, follower, follower',
-    'N-2’s election timer expires. It becomes a candidate and requests votes for term 2. down, candidate, follower',
-    'N-2 has 2 of 3 votes, a majority, and becomes leader of term 2. down, leader, follower',
-    'N-3 recognizes N-2 as leader of term 2 and stores entry 3. down, leader, follower',
+  assert.deepEqual(timeline.slice(0, 5), [
+    'N-1 crashes. Only the state on its disk survives. t1, t1, t1, 3 no-ops',
+    'N-2’s election timer expires. It becomes a candidate and requests votes for term 2. t1, t2, t1, 3 no-ops',
+    'N-2’s election timer expires. It becomes a candidate and requests votes for term 2. t1, t2, t2, 3 no-ops',
+    'N-2 has 2 of 3 votes, a majority, and becomes leader of term 2. t1, t2, t2, 4 no-ops',
+    'N-3 recognizes N-2 as leader of term 2 and stores entry 3. t1, t2, t2, 5 no-ops',
   ])
 })
 
@@ -110,16 +117,14 @@ test('a 30-event section is under 60 KB and contains only shapes, text and a sty
   }
 })
 
-test('in random runs, each node card shows one term at a time and the final frame has no overlaps', async () => {
+test('in random runs, each node in the ring shows one term at a time and the final frame has no overlaps', async () => {
   const all = await randomJournals('-runs', '12', '-actions', '40')
   for (const journal of all.filter((journal, i) => journal.length > 20 && i % 5 === 0)) {
     const cursor = Math.min(journal.length, 45)
     const { seconds, texts } = parseAnimation(drawPicture(journal, { animate: true, cursor, width: 2400 }))
     assertNoOverlaps([{ ...texts()[0].ancestors[0] }, ...texts()], 'the final frame')
     for (let time = 0; time < seconds; time += 1) {
-      const positions = cardTexts(texts(time), /^term \d+$/)
-        .filter(e => e.ancestors.length > 2) // The headers, which also show a term, are direct children of the image.
-        .map(e => e.at.x)
+      const positions = nodeTerms(texts(time)).map(e => `${e.at.x} ${e.at.y}`)
       assert.ok(positions.length > 0 && new Set(positions).size === positions.length, `${positions} at ${time} s`)
     }
   }

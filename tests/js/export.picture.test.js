@@ -32,6 +32,7 @@ test('an excerpt contains only the events in its range', () => {
   for (const journal of randomRuns.filter(run => run.length > 60)) {
     const svg = drawPicture(journal, { from: 20, to: 40, cursor: 50 })
     const numbers = textBoxes(parseAndValidate(svg))
+      .filter(b => b.x < 50) // The event numbers are in the left margin.
       .map(b => b.text)
       .filter(text => /^\d+$/.test(text) && Number(text) > 12)
     assert.ok(numbers.length && numbers.every(n => Number(n) <= 40), numbers.join())
@@ -104,9 +105,22 @@ test('the legend lists only the symbols that appear in the image', () => {
   const end = texts(journal.length)
   assert.ok(end.includes('committed') && !end.includes('uncommitted'))
   const cell = parseAndValidate(drawPicture(journal)).findLast(
-    e => e.text === '1' && e.attributes['text-anchor'] === 'middle',
+    e => e.text === '1' && e.attributes['font-weight'] === '700',
   )
   assert.equal(cell?.attributes.fill, THEMES.light['--on-term'], 'a committed entry is drawn on its term’s color')
+})
+
+test('the cluster shows every node in the ring and in the logs, and a partition stays inside its box', () => {
+  const { journal, config } = loadScenarioRun('stale-leader')
+  const elements = parseAndValidate(drawPicture(journal, { config, section: 3 }))
+  const logs = elements.find(e => e.text === 'Logs') ?? assert.fail()
+  const cluster = elements.filter(e => e.ancestors.includes(logs.ancestors[1]))
+  for (let id = 1; id <= 5; id++) assert.equal(cluster.filter(e => e.text === `N-${id}`).length, 2)
+  assert.ok(cluster.some(e => e.text === 'set x 2'))
+  assert.ok(cluster.some(e => /^Entry 2 is on \d of 5 nodes$/.test(e.text)))
+  const tint = cluster.find(e => e.attributes.fill === THEMES.light['--partition']) ?? assert.fail()
+  const coordinates = tint.attributes.d.match(/-?[\d.]+/g)?.map(Number) ?? []
+  assert.ok(coordinates.length >= 6 && coordinates.every(value => value >= 0 && value < logs.at.x), tint.attributes.d)
 })
 
 test('user input is escaped', () => {

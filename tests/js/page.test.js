@@ -47,6 +47,8 @@ for (const { name, main, text } of PAGES) {
   })
 }
 
+/** The style sheets of embeds that the main page does not use. */
+const EMBED_SHEETS = ['css/recorded-run.css', 'css/embed.css']
 /** The style sheets that only handouts use. */
 const HANDOUT_SHEETS = ['css/handout.css', 'css/print.css']
 
@@ -54,21 +56,21 @@ test('index.html links every shared style sheet, and embed.html adds only its ow
   const [page, embed] = PAGES.map(({ text }) => captureAll(text, /<link rel="stylesheet" href="([^"]+)"/g))
   assert.deepEqual(
     page.toSorted(),
-    sheets.filter(sheet => sheet !== 'css/embed.css' && !HANDOUT_SHEETS.includes(sheet)),
+    sheets.filter(sheet => !EMBED_SHEETS.includes(sheet) && !HANDOUT_SHEETS.includes(sheet)),
   )
   assert.deepEqual(
     embed.filter(sheet => !page.includes(sheet)),
-    ['css/embed.css'],
+    EMBED_SHEETS,
   )
 })
 
-test('a handout uses the page’s style sheets plus the print style sheet', () => {
+test('a handout uses the page’s style sheets plus those for recordings and printing', () => {
   const [page] = PAGES.map(({ text }) => captureAll(text, /<link rel="stylesheet" href="([^"]+)"/g))
   const imported = captureAll(read('css/handout.css'), /^@import '\.\/([^']+)'/gm).map(sheet => `css/${sheet}`)
   assert.ok(imported.length > 10)
   assert.deepEqual(
     imported.filter(sheet => !page.includes(sheet)),
-    ['css/print.css'],
+    ['css/recorded-run.css', 'css/print.css'],
   )
 })
 

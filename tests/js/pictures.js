@@ -98,6 +98,8 @@ const ALLOWED_ATTRIBUTES = [
   'stroke-opacity',
   'stroke-dasharray',
   'stroke-linecap',
+  'stroke-linejoin',
+  'pathLength',
   'font-size',
   'font-weight',
   'text-anchor',

@@ -125,12 +125,28 @@ func (p *painter) paintShape(e element, lines []polyline) error {
 	if err != nil {
 		return err
 	}
+	if declared := e.numberAttr("pathLength"); declared > 0 {
+		// The dash lengths are in units of pathLength rather than in user units.
+		for i := range s.dashes {
+			s.dashes[i] *= totalLength(lines) / (declared * e.scale)
+		}
+	}
 	polygons = nil
 	for _, l := range lines {
 		polygons = append(polygons, s.toPolygons(l)...)
 	}
 	p.filler.fill(polygons, paint)
 	return nil
+}
+
+// totalLength returns the length of the polylines in pixels.
+func totalLength(lines []polyline) (length float64) {
+	for _, l := range lines {
+		for i := 1; i < len(l.points); i++ {
+			length += math.Hypot(l.points[i].x-l.points[i-1].x, l.points[i].y-l.points[i-1].y)
+		}
+	}
+	return length
 }
 
 // strokeStyle returns the element's stroke width, line cap and dash pattern in pixels.

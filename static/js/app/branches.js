@@ -35,7 +35,9 @@ export function branchesFromRecording({
     explanations,
     warnings,
     differs: differs ?? undefined,
-    script: scenario ? { section: scenario.sections.length, step: Infinity, done: true, results, asked } : undefined,
+    script: scenario
+      ? { section: scenario.sections.length, step: Infinity, done: true, seq: events.length, results, asked }
+      : undefined,
   })
   branches.append(1, 0, events)
   return branches

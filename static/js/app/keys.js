@@ -17,15 +17,17 @@ const KEY_HANDLING_ELEMENTS = 'input, select, textarea, dialog, [role="menu"], [
 /** The names of keys in shortcuts, where they differ from KeyboardEvent.key. @type {Record<string, string>} */
 const KEY_NAMES = { ' ': 'Space', ArrowLeft: '←', ArrowRight: '→', Escape: 'Esc', PageDown: 'PgDn', PageUp: 'PgUp' }
 
+/** @param {import('./store.js').Store} store */
+const hasRun = ({ view, isRecording, branch }) => (view.page === 'session' || isRecording) && Boolean(branch)
+
 /**
  * Returns the shortcuts that work wherever a run is shown, including embeds and handouts.
  * @param {Viewer} app
  * @returns {Shortcut[]}
  */
-function listViewerShortcuts(app) {
+export function listPlaybackShortcuts(app) {
   const { store } = app
-  const { page, cursor, playing, presenting, panel } = store.view
-  const noRun = (page !== 'session' && !store.isRecording) || !store.branch
+  const { cursor, playing, presenting, panel } = store.view
   const atStart = cursor <= (store.branch?.landmarks.start ?? 0) ? 'this is the start of the run' : ''
   const atEnd = store.atEnd ? 'this is the end of the run' : ''
   /** @type {(label: string, shortcut: string, run: () => void, rest?: Partial<Command>) => Shortcut} */
@@ -34,17 +36,10 @@ function listViewerShortcuts(app) {
     label,
     shortcut,
     run,
-    hidden: noRun || store.isGuided,
+    hidden: !hasRun(store) || store.isGuided,
     ...rest,
   })
-  const inPresentation = /** @type {const} */ ({ group: 'Presentation', hidden: noRun || !presenting })
   return [
-    // The first match wins, so the arrow keys act like a presentation remote while presenting.
-    define('Next in the presentation', '→', () => advancePresentation(app), inPresentation),
-    define('Previous in the presentation', '←', () => app.seekKeyEvent(-1), inPresentation),
-    define('Step forward in the presentation', 'Shift →', () => app.step(1), inPresentation),
-    define('Step back in the presentation', 'Shift ←', () => app.step(-1), inPresentation),
-    define('Switch the presented view', 'V', () => switchPresentedView(store), inPresentation),
     define('Play or pause', 'Space', () => app.togglePlay(), { detail: playing ? 'Playing' : '', keywords: 'stop' }),
     define('Step back', '←', () => app.step(-1), { disabledReason: atStart, keywords: 'previous undo' }),
     define('Step forward', '→', () => app.step(1), { disabledReason: atEnd, keywords: 'next redo' }),
@@ -59,14 +54,42 @@ function listViewerShortcuts(app) {
       group: 'View',
       hidden: panel === 'cluster' || presenting,
     }),
-    define('Present', 'P', () => setPresenting(app, !presenting), {
+  ]
+}
+
+/**
+ * Returns the shortcuts of playback and of presentation mode, which the main page and handouts share.
+ * @param {Viewer} app
+ * @returns {Shortcut[]}
+ */
+export function listViewerShortcuts(app) {
+  const { store } = app
+  const { presenting } = store.view
+  /** @type {(label: string, shortcut: string, run: () => void) => Shortcut} */
+  const define = (label, shortcut, run) => ({
+    group: 'Presentation',
+    label,
+    shortcut,
+    run,
+    hidden: !hasRun(store) || !presenting,
+  })
+  return [
+    // The first match wins, so the arrow keys act like a presentation remote while presenting.
+    define('Next in the presentation', '→', () => advancePresentation(app)),
+    define('Previous in the presentation', '←', () => app.seekKeyEvent(-1)),
+    define('Step forward in the presentation', 'Shift →', () => app.step(1)),
+    define('Step back in the presentation', 'Shift ←', () => app.step(-1)),
+    define('Switch the presented view', 'V', () => switchPresentedView(store)),
+    ...listPlaybackShortcuts(app),
+    {
+      ...define('Present', 'P', () => setPresenting(app, !presenting)),
       group: 'View',
-      hidden: noRun,
+      hidden: !hasRun(store),
       keywords: 'presentation mode projector',
-    }),
-    define('Advance the presentation', 'PgDn', () => advancePresentation(app), inPresentation),
-    define('Go back in the presentation', 'PgUp', () => app.seekKeyEvent(-1), inPresentation),
-    define('Exit the presentation', 'Esc', () => setPresenting(app, false), inPresentation),
+    },
+    define('Advance the presentation', 'PgDn', () => advancePresentation(app)),
+    define('Go back in the presentation', 'PgUp', () => app.seekKeyEvent(-1)),
+    define('Exit the presentation', 'Esc', () => setPresenting(app, false)),
   ]
 }
 
@@ -123,10 +146,9 @@ function formatKeyPress({ key = '', ctrlKey, metaKey, altKey, shiftKey }) {
 
 /**
  * Runs a command whenever the user presses its shortcut.
- * @param {Viewer} app
- * @param {() => Shortcut[]} [list]  Returns the current shortcuts. The default is the shortcuts of a recording.
+ * @param {() => Shortcut[]} list  Returns the current shortcuts.
  */
-export function listenForKeys(app, list = () => listViewerShortcuts(app)) {
+export function listenForKeys(list) {
   document.addEventListener('keydown', event => {
     const target = /** @type {Element} */ (event.target)
     const pressed = formatKeyPress(event)

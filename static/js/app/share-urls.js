@@ -7,6 +7,9 @@ import { formatRoute } from './route.js'
 /** Some chat applications truncate URLs that are longer than this many characters. */
 export const MAX_SAFE_URL_LENGTH = 2000
 
+/** The width of an embed in pixels. The frame shrinks in a narrower page. */
+const EMBED_WIDTH = 800
+
 /** @param {string} hostname @returns {boolean} Whether the host name is reachable only from this machine. */
 export const isLocalhost = hostname => /^(localhost|.*\.localhost|127(\.\d+){3}|\[::1\])$/.test(hostname)
 
@@ -51,7 +54,7 @@ export function sessionUrl(origin, session, key) {
 export function embedUrl(origin, source, { theme = 'auto', viewMode = 'both', captions = 'short' } = {}) {
   const params = [
     theme !== 'auto' && `theme=${theme}`,
-    viewMode !== 'both' && `view=${viewMode}`,
+    viewMode === 'cluster' && 'view=cluster', // Otherwise the diagram is the playground's main view, and the embed's.
     captions !== 'short' && `captions=${captions}`,
   ].filter(Boolean)
   return `${origin}/embed${params.length > 0 ? `?${params.join('&')}` : ''}#${'run' in source ? `k/${source.run}` : source.link}`
@@ -64,7 +67,7 @@ export function embedUrl(origin, source, { theme = 'auto', viewMode = 'both', ca
  * @returns {string} The HTML to paste into another page.
  */
 export function iframeHtml(src, title, height) {
-  return `<iframe src="${escapeHtml(src)}" title="${escapeHtml(title)}" width="100%" height="${height}" style="border:0" loading="lazy"></iframe>`
+  return `<iframe src="${escapeHtml(src)}" title="${escapeHtml(title)}" width="${EMBED_WIDTH}" height="${height}" style="border:0;max-width:100%" loading="lazy"></iframe>`
 }
 
 /** @param {string} text */

@@ -10,7 +10,7 @@ import { MAX_SAFE_URL_LENGTH, embedUrl, iframeHtml, runUrl, sessionUrl, shortUrl
  */
 /** @typedef {'start'|'here'|'end'} StartPosition  The position in the run at which a shared link opens. */
 
-const DEFAULT_EMBED_HEIGHT = 560
+const DEFAULT_EMBED_HEIGHT = 580
 
 export class Sharing {
   #origin

@@ -61,7 +61,7 @@ export function watchViolations(viewer) {
     const fresh = reached.find(({ event }) => event > passedFrom || !reported.has(branch.journal.event(event)))
     for (const { event } of reached) reported.add(branch.journal.event(event))
     // The player opens the card itself, in its last step.
-    if (view.sessionScreen === 'player' && !view.presenting && !store.isRecording) return
+    if (view.sessionScreen === 'player' && !view.presenting) return
     if (fresh && (playing || !view.violation)) void viewer.explainViolation(fresh.invariant)
   }
   store.subscribe(update)

@@ -2,8 +2,6 @@
  * Draws the cluster view's backdrop as SVG: the ring, partitions, cut links, dropped messages and annotations.
  *
  * @typedef {import('./cluster-scene.js').ClusterScene} ClusterScene
- * @typedef {import('./tallies.js').VoterResponse} VoterResponse
- * @typedef {import('../diagram/shape-styles.js').Style} Style
  */
 /**
  * @template T
@@ -23,7 +21,9 @@ export function drawBackdrop(make, { ring, clients, waits, barriers, cuts, drops
   const { scale } = ring
   const [cx, cy, r] = [ring.x, ring.y, ring.radius].map(roundToTenth)
   return [
-    ...barriers.map(({ area }) => make('path', { d: `M${formatPoints(area)}z`, class: 'cluster-tint' })),
+    ...barriers.map(({ area }) =>
+      make('path', { d: `M${formatPoints(area)}z`, class: 'cluster-tint', fill: '--partition', 'fill-opacity': 0.55 }),
+    ),
     make('circle', { class: 'cluster-ring', cx, cy, r, ...NO_FILL, stroke: '--border', 'stroke-width': 1.3 * scale }),
     ...barriers.map(({ line }) => drawBarrier(make, line, scale)),
     ...cuts.map(cut => drawCutLink(make, cut, ring)),
@@ -70,7 +70,7 @@ export const drawBarrier = (make, line, scale) =>
  */
 function drawDroppedMessage(make, { curve, family }, scale) {
   const transform = `translate(${formatPoints([curve[2]])}) scale(${scale})`
-  const line = { ...NO_FILL, stroke: `--${family}`, 'stroke-width': 1.6 * scale, opacity: 0.55 }
+  const line = { ...NO_FILL, stroke: `--${family}`, 'stroke-width': 1.6 * scale, 'stroke-opacity': 0.55 }
   const cross = { stroke: '--warn', 'stroke-width': 2.2, 'stroke-linecap': 'round' }
   return make(
     'g',
@@ -102,55 +102,4 @@ export function drawCutLink(make, { from, to, holds }, { nodes, scale }) {
     'stroke-width': 4 * scale,
     ...(holds ? { 'stroke-dasharray': '4 3' } : { 'stroke-linecap': 'round' }),
   })
-}
-
-/**
- * SVG paths of the icons that show each voter's response in a tally, centered on the origin.
- * @type {Record<VoterResponse, string>}
- */
-const VOTER_ICONS = {
-  yes: 'M-4 .5l2.8 3L4.2 -3.2',
-  yesInFlight: 'M-4 0h7.5m-3 -3.2l3.2 3.2l-3.2 3.2',
-  pending: '',
-  noInFlight: 'M-4 0h7.5m-3 -3.2l3.2 3.2l-3.2 3.2',
-  no: 'M-3.2 -3.2l6.4 6.4m0 -6.4l-6.4 6.4',
-}
-
-/** @param {VoterResponse} state @param {string} color @returns {Style} */
-function voterIndicatorStyle(state, color) {
-  switch (state) {
-    case 'yes':
-      return { fill: color, stroke: color }
-    case 'pending':
-      return { ...NO_FILL, stroke: '--border-strong', 'stroke-dasharray': '1.5 3' }
-    case 'yesInFlight':
-      return { ...NO_FILL, stroke: color, 'stroke-dasharray': '4 2.5' }
-    case 'noInFlight':
-      return { ...NO_FILL, stroke: '--warn', 'stroke-dasharray': '4 2.5' }
-    default:
-      return { ...NO_FILL, stroke: '--warn' }
-  }
-}
-
-/**
- * Draws a pip, which is a small circle that shows one voter's response.
- * @template T
- * @param {ElementFactory<T>} make
- * @param {VoterResponse} state
- * @param {string} color
- * @param {number} x
- * @param {number} y
- * @param {number} r
- * @returns {T[]}
- */
-export function drawVoterIndicator(make, state, color, x, y, r) {
-  const iconColor = state === 'yes' ? '--panel' : state === 'yesInFlight' ? color : '--warn'
-  return [
-    make('circle', { cx: x, cy: y, r: roundToTenth(r), 'stroke-width': 1.8, ...voterIndicatorStyle(state, color) }),
-    make('path', {
-      d: VOTER_ICONS[state],
-      transform: `translate(${x} ${y}) scale(${(r / 9.5).toFixed(2)})`,
-      ...{ ...NO_FILL, stroke: iconColor, 'stroke-width': 2, 'stroke-linecap': 'round', 'stroke-linejoin': 'round' },
-    }),
-  ]
 }

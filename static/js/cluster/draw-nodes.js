@@ -77,7 +77,7 @@ export function drawNode(make, n, { r, scale }, { memberStatus, timer, now }) {
 
 /**
  * @template T
- * @param {ElementFactory<T>} make @param {NodeState} n @param {keyof typeof ROLE_ICONS} icon @param {number} y @param {number} size @returns {T}
+ * @param {ElementFactory<T>} make @param {Pick<NodeState, 'term'>} n @param {keyof typeof ROLE_ICONS} icon @param {number} y @param {number} size @returns {T}
  */
 export function drawRoleIcon(make, n, icon, y, size) {
   /** @type {Partial<Record<typeof icon, Style>>} */
@@ -122,14 +122,16 @@ export function drawBadge(make, d, r, side, scale, color) {
 export function drawTimerRing(make, timer, r, now) {
   if (!timer) return []
   const width = 0.09 * r
-  const ring = { r: roundToTenth(outerRadius(r) - width / 2), ...NO_FILL, 'stroke-width': roundToTenth(width) }
+  const radius = roundToTenth(outerRadius(r) - width / 2)
+  const ring = { ...NO_FILL, 'stroke-width': roundToTenth(width) }
+  const halfCircle = `A${radius} ${radius} 0 0 1 0 `
   return [
-    make('circle', { ...ring, stroke: '--border' }),
-    make('circle', {
+    make('circle', { r: radius, ...ring, stroke: '--border' }),
+    make('path', {
+      d: `M0 ${-radius}${halfCircle}${radius}${halfCircle}${-radius}`,
       ...ring,
       class: 'timer-remaining',
       pathLength: timer.ringDuration,
-      transform: 'rotate(-90)',
       stroke: timer.isHeartbeat ? '--append' : '--accent',
       'stroke-linecap': 'round',
       'stroke-dasharray': `${roundToTenth(remainingTime(timer, now))} ${timer.ringDuration}`,
@@ -141,7 +143,7 @@ export function drawTimerRing(make, timer, r, now) {
 export const drawClient = (make, r) => [
   make('circle', { r, fill: '--panel', stroke: '--client', 'stroke-width': r / 12, 'stroke-dasharray': `${r / 7}` }),
   make('path', {
-    d: 'M-5 6.5c0-4 2-5.6 5-5.6s5 1.6 5 5.6zM-2.9-3a2.9 2.9 0 1 0 5.8 0a2.9 2.9 0 1 0-5.8 0',
+    d: 'M-5 6.5c0-4 2-5.6 5-5.6c3 0 5 1.6 5 5.6zM-2.9-3a2.9 2.9 0 1 0 5.8 0a2.9 2.9 0 1 0-5.8 0',
     transform: `scale(${(r / 13).toFixed(2)})`,
     fill: '--client',
   }),

@@ -42,7 +42,7 @@ export function drawPill(make, { label, flight }) {
   const text = { fill: isSolid ? '--panel' : color, 'font-weight': 600 }
   const parts = [body, drawText(make, label.word, left + label.wordX, 0, label.font, text)]
   if (isHeld(flight)) {
-    const transform = `translate(${roundToTenth(left + label.wordX - (PAUSE_ICON_WIDTH - 1) * unit)}) scale(${unit})`
+    const transform = `translate(${roundToTenth(left + label.wordX - (PAUSE_ICON_WIDTH - 1) * unit)} 0) scale(${unit})`
     parts.push(make('path', { d: 'M0 -4.5v9m4 0v-9', transform, stroke: color, 'stroke-width': 2 }))
   }
   if (label.term < 0) return parts

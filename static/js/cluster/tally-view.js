@@ -8,7 +8,7 @@
  */
 import { html, svg } from '../diagram/elements.js'
 import { nodeName } from '../model/names.js'
-import { drawVoterIndicator } from './draw-backdrop.js'
+import { drawVoterIndicator } from './draw-voters.js'
 import { computeTallies, describeTally, formatTallyTitle } from './tallies.js'
 
 export class TallyView extends HTMLElement {

@@ -3,13 +3,14 @@
 import { h } from './vdom.js'
 
 /**
- * Renders the button, or returns false if the model checker is disabled on this server.
+ * Renders the button, or returns false if the model checker is disabled on this server or there is no server.
  * @param {import('../app/app.js').App} app
  */
 export function counterexampleButton(app) {
   const { limits } = app.store.view
   return (
     Boolean(limits.search) &&
+    !app.store.isRecording &&
     h(
       'button',
       {

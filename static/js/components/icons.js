@@ -34,6 +34,7 @@ const ICON_PATHS = {
   play: 'M5 3.5v9L12.3 8z',
   plus: 'M8 3v10M3 8h10',
   present: 'M2 3h12v8H2zM5.5 14h5',
+  print: 'M4.5 6V2h7v4M4.5 11.5H2V6h12v5.5h-2.5M4.5 9.5h7V14h-7z',
   replay: 'M13 8a5 5 0 1 1-1.6-3.7M12 1.8v3H9',
   search: 'M7 2.5a4.5 4.5 0 1 0 0 9 4.5 4.5 0 0 0 0-9zM10.4 10.4 14 14',
   settings:

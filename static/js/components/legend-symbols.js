@@ -2,7 +2,8 @@
 // match.
 
 import { h } from './vdom.js'
-import { drawCutLink, drawVoterIndicator, drawBarrier } from '../cluster/draw-backdrop.js'
+import { drawCutLink, drawBarrier } from '../cluster/draw-backdrop.js'
+import { drawVoterIndicator } from '../cluster/draw-voters.js'
 import { drawBadge, drawClient, drawTimerRing, drawRoleIcon, nodeOutlineStyle } from '../cluster/draw-nodes.js'
 import { drawPill } from '../cluster/draw-pills.js'
 import { buildPillLabels } from '../cluster/pill-layout.js'

@@ -1,77 +1,14 @@
-// Renders a scenario's description, its list of sections, and the text and expectations of the current section.
+// Renders the expectations and Raft features of a scenario's section.
 
 import { h } from './vdom.js'
-import { renderInline, renderMarkdown } from './markdown.js'
+import { renderInline } from './markdown.js'
 import { noWrapNames } from './nowrap.js'
-import { createGlossaryLinker } from './glossary-links.js'
 
 /** @typedef {import('../app/viewer.js').Viewer} Viewer */
 /** @typedef {import('../app/scenario-progress.js').SectionStatus} SectionStatus */
 
 const EXPECTATION_MARKS = { pending: '○', passed: '✓', failed: '✗' }
 const EXPECTATION_LABELS = { pending: 'not checked yet', passed: 'passed', failed: 'failed' }
-const SECTION_LABELS = {
-  upcoming: 'not started',
-  current: 'in progress',
-  done: 'done',
-  failed: 'an expectation failed',
-}
-
-/**
- * Renders a scenario's description, which is expanded until the first section starts.
- * @param {import('../net/wire.js').Scenario} scenario
- * @param {SectionStatus[]} sections
- */
-export const renderDescription = (scenario, sections) =>
-  h(
-    'details',
-    { class: 'about small muted', open: sections.every(section => section.state === 'upcoming') },
-    h('summary', null, 'About'),
-    renderMarkdown(scenario.about, scenario, createGlossaryLinker()),
-  )
-
-/** @param {Viewer} app @param {SectionStatus[]} sections @param {SectionStatus} [current] */
-export const renderSectionList = (app, sections, current) =>
-  h(
-    'ol',
-    { class: 'sections', 'aria-label': 'Sections' },
-    sections.map(section => renderSectionButton(app, section, section === current)),
-  )
-
-/** @param {Viewer} app @param {SectionStatus} section @param {boolean} isCurrent */
-function renderSectionButton(app, section, isCurrent) {
-  const mark = { upcoming: '', current: '', done: '✓', failed: '✗' }[section.state]
-  return h(
-    'li',
-    { key: section.number },
-    h(
-      'button',
-      {
-        class: 'section',
-        'aria-current': isCurrent ? 'step' : null,
-        'aria-disabled': section.first ? null : 'true',
-        onclick: () => section.first && app.seek(section.first),
-      },
-      h('span', { class: 'section-number' }, section.number),
-      h(
-        'span',
-        { class: 'grow' },
-        section.title,
-        h('span', { class: 'visually-hidden' }, `, ${SECTION_LABELS[section.state]}`),
-      ),
-      h('span', { class: section.state === 'failed' ? 'warn' : 'success', 'aria-hidden': 'true' }, mark),
-    ),
-  )
-}
-
-/** @param {Viewer} app @param {SectionStatus} current */
-export const renderSectionText = (app, current) =>
-  h(
-    'section',
-    { class: 'prose', 'aria-label': current.title },
-    renderMarkdown(current.section.prose ?? '', app.store.view.scenario, createGlossaryLinker()),
-    renderSectionDetails(app, current),
-  )
 
 /** Renders a section's Raft features and expectations behind a disclosure. @param {Viewer} app @param {SectionStatus} current */
 export function renderSectionDetails({ store }, { section, number, expectations }) {

@@ -1,6 +1,5 @@
-// Builds the model that the cluster view and the sequence diagram render, and registers both elements.
+// Builds the model that the cluster view and the sequence diagram render, and registers the diagram.
 
-import '../cluster/cluster.js'
 import '../diagram/diagram.js'
 import { findFirstPartitionedGroup } from '../app/scenario-progress.js'
 

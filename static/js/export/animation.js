@@ -1,5 +1,5 @@
 /**
- * Draws an animated SVG of a run using only CSS. The diagram grows row by row, the node cards below it update, and
+ * Draws an animated SVG of a run using only CSS. The diagram grows row by row, the cluster below it updates, and
  * playback pauses on key events to show a caption.
  *
  * @typedef {import('../diagram/scene.js').Scene} Scene
@@ -122,11 +122,11 @@ export class AnimatedPicture {
   }
 
   /**
-   * Draws the footer, which holds the captions and node cards and slides down to uncover each row. It also emits the
+   * Draws the footer, which holds the captions and the cluster and slides down to uncover each row. It also emits the
    * style sheet, so it must be called after drawScene.
    * @param {import('./picture.js').FooterLayout} footerLayout @returns {SvgNode[]}
    */
-  drawFooter({ bottom: y, cardsBottom, drawBackgroundFrom, drawNodes }) {
+  drawFooter({ bottom: y, clusterBottom, drawBackgroundFrom, drawCluster }) {
     const { m, top, bottom, showsPending } = this.#excerpt
     const lowest = bottom + (showsPending ? 0 : LINE_OVERHANG)
     const slides = this.#steps.map(({ row, startTime }, i) => ({
@@ -134,7 +134,7 @@ export class AnimatedPicture {
       duration: i ? ROW_REVEAL_MS : REWIND_MS,
       y: i < this.#steps.length - 1 ? roundToTenth(TOP_PADDING + (row + 1) * m.rowHeight + NEXT_ROW_PEEK - lowest) : 0,
     }))
-    const pendingArea = { nowY: roundToTenth(y), bottom: roundToTenth(cardsBottom + bottom - top), nodes: m.nodes }
+    const pendingArea = { nowY: roundToTenth(y), bottom: roundToTenth(clusterBottom + bottom - top), nodes: m.nodes }
     /** @param {number} i @returns {[number, number]} */
     const timeOf = i => [this.#steps[i].doneTime, this.#steps[i + 1]?.doneTime ?? this.#loopDuration]
     const footer = this.#keyframes.slide(slides, [
@@ -145,11 +145,11 @@ export class AnimatedPicture {
       ),
       ...this.#drawCaptions(y),
       ...mergeFrames(
-        this.#steps.map(step => drawNodes(step.seq)),
+        this.#steps.map(step => drawCluster(step.seq)),
         (steps, parts) => this.#keyframes.showDuring(steps.map(timeOf), parts),
       ),
     ])
-    return [footer, drawBackgroundFrom(cardsBottom), this.#keyframes.buildStyleSheet()]
+    return [footer, drawBackgroundFrom(clusterBottom), this.#keyframes.buildStyleSheet()]
   }
 
   /** @param {number} y @returns {SvgNode[]} */

@@ -7,15 +7,19 @@
  * @typedef {import('./markup.js').SvgNode} SvgNode
  * @typedef {import('../model/types.js').State} State
  * @typedef {import('../model/types.js').NodeState} NodeState
- * @typedef {import('./node-cards.js').CardLogCell} CardLogCell
+ * @typedef {import('../cluster/log-layout.js').GridCell} GridCell
  * @typedef {{w: number, text: string, draw: (x: number, y: number) => SvgNode[]}} LegendItem  A legend entry. `w` is the
  *   width of its symbol, in pixels.
  */
+import { drawRoleIcon } from '../cluster/draw-nodes.js'
 import { LEGEND_TEXT } from '../cluster/legend-text.js'
 import { drawArrow, drawMark, drawChip, drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { drawFoldLabel } from '../diagram/draw-scene.js'
 import { lifelineStyle, tagStyle, partitionStyle } from '../diagram/shape-styles.js'
-import { drawLogCell, drawOverridesIcon, drawRoleShape, drawUnflushedWrites } from './node-cards.js'
+import { DISK_ICON } from '../diagram/node-header.js'
+import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
+import { drawLogCell } from './cluster-picture.js'
+import { drawOverridesIcon } from './node-headers.js'
 import { element as make } from './markup.js'
 import { drawHandle } from './pending-handles.js'
 
@@ -38,7 +42,7 @@ function legendItems(scene, state, m) {
     ...pendingItems(scene, m),
     ...markItems(scene),
     ...foldItems(scene, m),
-    ...logCellItems(state),
+    ...logCellItems(state, m),
     ...tagItems(scene, m),
   ]
 }
@@ -54,7 +58,7 @@ function roleItems({ lifelines }) {
       make(
         'g',
         { transform: `translate(${roundToTenth(x + 8)} ${roundToTenth(y)})` },
-        drawRoleShape(symbol, lifeline.term),
+        drawRoleIcon(make, lifeline, symbol, 0, 1),
       ),
       make('path', {
         d: `M${roundToTenth(x + 22)} ${roundToTenth(y - 9)}V${roundToTenth(y + 9)}`,
@@ -179,26 +183,25 @@ const foldItems = ({ folds: all }, m) =>
       ]
     : []
 
-/** @param {State} state @returns {LegendItem[]} */
-function logCellItems({ nodes }) {
+/** @param {State} state @param {Metrics} m @returns {LegendItem[]} */
+function logCellItems({ nodes }, { measure }) {
   /**
    * @param {import('../cluster/legend-text.js').LegendSymbol} symbol
    * @param {NodeState|undefined} node
-   * @param {(node: NodeState) => Partial<CardLogCell>} overrides
+   * @param {(node: NodeState) => Partial<GridCell>} overrides
    * @returns {LegendItem[]}
    */
   const itemFor = (symbol, node, overrides) => {
     if (!node) return []
-    /** @type {CardLogCell} */
-    const cell = { index: 1, text: '1', term: 0, committed: true, kind: 'entry', unflushed: false, ...overrides(node) }
-    return [{ w: 21, text: symbolName(symbol), draw: (x, y) => drawLogCell(cell, x, y) }]
+    const cell = { text: '', term: 0, committed: true, kind: /** @type {const} */ ('entry'), ...overrides(node) }
+    const w = 17 + Math.ceil(measure(`${cell.term}${cell.text}`, 13, 700))
+    return [{ w, text: symbolName(symbol), draw: (x, y) => drawLogCell(cell, { x, y, w, h: 20 }, measure) }]
   }
-  const nodeWithWrites = nodes.find(n => n.writes > 0)
   return [
     ...itemFor(
       'snapshot',
       nodes.find(n => n.log.snapshotIndex > 0),
-      ({ log }) => ({ text: '≤1', term: log.snapshotTerm, kind: 'snapshot' }),
+      ({ log }) => ({ term: log.snapshotTerm, kind: 'snapshot' }),
     ),
     ...itemFor(
       'committed',
@@ -213,14 +216,22 @@ function logCellItems({ nodes }) {
     ...itemFor(
       'unflushed',
       nodes.find(n => n.writes > 0 && n.log.lastIndex > n.diskLast),
-      ({ log, commit }) => ({ term: log.lastTerm, committed: commit >= log.lastIndex, unflushed: true }),
+      ({ log, commit }) => ({ term: log.lastTerm, committed: commit >= log.lastIndex, text: UNFLUSHED_SYMBOL }),
     ),
-    ...(nodeWithWrites
+    ...(nodes.some(n => n.writes > 0)
       ? [
           {
-            w: 20,
+            w: 14,
             text: symbolName('disk'),
-            draw: (/** @type {number} */ x, /** @type {number} */ y) => drawUnflushedWrites(nodeWithWrites, x + 20, y),
+            draw: (/** @type {number} */ x, /** @type {number} */ y) => [
+              make('path', {
+                d: DISK_ICON,
+                transform: `translate(${roundToTenth(x + 7)} ${roundToTenth(y)})`,
+                fill: 'none',
+                stroke: '--text',
+                'stroke-width': 1.4,
+              }),
+            ],
           },
         ]
       : []),

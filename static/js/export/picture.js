@@ -4,7 +4,6 @@
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../diagram/metrics.js').Metrics} Metrics
- * @typedef {import('../model/types.js').State} State
  * @typedef {import('./markup.js').SvgNode} SvgNode
  *
  * @typedef {object} PictureOptions
@@ -25,14 +24,14 @@
  * @property {import('../diagram/metrics.js').TextMeasurer} [measure]
  *
  * @typedef {object} FooterLayout  The geometry and drawing callbacks for the area below the diagram, which holds
- *   the captions and a summary card for each node.
+ *   the captions and the cluster.
  * @property {number} bottom  The y coordinate of the bottom of the diagram.
- * @property {number} cardsBottom  The y coordinate of the bottom of the node cards.
+ * @property {number} clusterBottom  The y coordinate of the bottom of the cluster.
  * @property {(y: number) => SvgNode} drawBackgroundFrom  Draws a background rectangle from `y` to the bottom of the image.
- * @property {(seq: number) => SvgNode[]} drawNodes  Draws the node cards for the state after an event.
+ * @property {(seq: number) => SvgNode[]} drawCluster  Draws the cluster for the state after an event.
  *
  * @typedef {object} PictureRenderer  Draws the parts of an image that differ between static and animated output.
- * @property {number} height  The height of the caption band between the diagram and the node cards.
+ * @property {number} height  The height of the caption band between the diagram and the cluster.
  * @property {(scene: import('../diagram/scene.js').Scene, handles: SvgNode[]) => SvgNode[]} drawScene
  * @property {(footer: FooterLayout) => SvgNode[]} drawFooter  Draws the area below the diagram. It must be called after
  *   drawScene.
@@ -42,7 +41,8 @@ import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { layoutDiagram } from '../diagram/layout.js'
 import { truncateText } from '../diagram/text-fit.js'
 import { nonVoterStatus } from '../model/membership.js'
-import { drawHeaders, drawNodeCards, headersHeight, nodeCardsHeight } from './node-cards.js'
+import { ClusterPicture } from './cluster-picture.js'
+import { drawHeaders, headersHeight } from './node-headers.js'
 import { LINE_OVERHANG, cropScene, describeExcerpt, selectExcerpt } from './excerpt.js'
 import { drawLegend } from './legend.js'
 import { element as make, serializeSvg } from './markup.js'
@@ -78,20 +78,17 @@ export function drawPicture(journal, options = {}) {
   const header = drawTitle(title, describeExcerpt(view), violations, m)
   const top = header.height + headersHeight(m) + (view.top ? LINE_OVERHANG : 0)
   const bottom = top + view.bottom - view.top + (showsPending ? 0 : LINE_OVERHANG)
-  const cardsBottom = bottom + renderer.height + nodeCardsHeight(m)
-  const legend = options.legend ? drawLegend(cropped, view.state, m, cardsBottom) : { elements: [], height: 0 }
-  const height = Math.ceil(cardsBottom + legend.height)
-  /** @param {State} state */
-  const contextFor = state => {
-    const { nodes: partitioned, held } = view.rows.partitions.at(state.n)
-    const electionMax = options.config?.timers?.election?.[1] ?? 300
-    return { electionMax, partitioned, held, memberStatuses: state.nodes.map(n => nonVoterStatus(journal, state, n)) }
+  const cluster = new ClusterPicture(journal, options.config, m)
+  const clusterBottom = bottom + renderer.height + cluster.height
+  const legend = options.legend ? drawLegend(cropped, view.state, m, clusterBottom) : { elements: [], height: 0 }
+  const height = Math.ceil(clusterBottom + legend.height)
+  const { startState } = view
+  const headerContext = {
+    partitioned: view.rows.partitions.at(startState.n).nodes,
+    memberStatuses: startState.nodes.map(n => nonVoterStatus(journal, startState, n)),
   }
   /** @param {number} seq */
-  const drawNodes = seq => {
-    const state = journal.at(seq)
-    return drawNodeCards(state, m, cardsBottom - nodeCardsHeight(m), contextFor(state))
-  }
+  const drawCluster = seq => [cluster.draw(seq, clusterBottom - cluster.height)]
   /** @param {number} y */
   const drawBackgroundFrom = y => drawBackgroundRect(y, height - y, m)
   const svgRoot = make(
@@ -108,7 +105,7 @@ export function drawPicture(journal, options = {}) {
     make(
       'desc',
       {},
-      `A sequence diagram of ${journal.nodes} ${journal.nodes === 1 ? 'node' : 'nodes'}, events ${view.from} to ${view.to}. Time flows from top to bottom.`,
+      `A sequence diagram of ${journal.nodes} ${journal.nodes === 1 ? 'node' : 'nodes'}, events ${view.from} to ${view.to}. Time flows from top to bottom. The cluster and its logs are below the diagram.`,
     ),
     drawBackgroundRect(0, height, m),
     make(
@@ -117,9 +114,9 @@ export function drawPicture(journal, options = {}) {
       ...renderer.drawScene(cropped, showsPending ? drawPendingHandles(scene, view) : []),
     ),
     drawBackgroundRect(0, header.height + headersHeight(m), m),
-    ...renderer.drawFooter({ bottom, cardsBottom, drawBackgroundFrom, drawNodes }),
+    ...renderer.drawFooter({ bottom, clusterBottom, drawBackgroundFrom, drawCluster }),
     ...header.elements,
-    ...drawHeaders(view.startState, m, header.height, contextFor(view.startState)),
+    ...drawHeaders(view.startState, m, header.height, headerContext),
     ...legend.elements,
   )
   return `${serializeSvg(svgRoot, THEMES[theme])}\n`
@@ -136,7 +133,7 @@ const createStaticRenderer = ({ m, to }) => ({
     ...drawScene(make, scene, m, { cursorRow: -1, selected: 0, explaining: false }),
     ...handles,
   ],
-  drawFooter: ({ bottom, drawBackgroundFrom, drawNodes }) => [drawBackgroundFrom(bottom), ...drawNodes(to)],
+  drawFooter: ({ bottom, drawBackgroundFrom, drawCluster }) => [drawBackgroundFrom(bottom), ...drawCluster(to)],
 })
 
 /**

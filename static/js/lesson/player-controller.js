@@ -175,13 +175,14 @@ export class PlayerController {
 
   /**
    * Returns the journal and cursor for the stage. While a question is open, the journal ends at the question, even if
-   * the run continues.
+   * the run continues. A recording contains the later steps from the start, so its journal always ends with the step.
    * @param {import('../app/branches.js').Branch} branch
    */
   visibleRun({ journal }) {
     const { cursor } = this.#app.store.view
     const range = this.isOnScript ? this.plan?.range(this.index) : null
-    if (!range?.beforeQuestion || journal.length <= range.to) return { journal, cursor }
+    const isLimited = range?.beforeQuestion || this.#app.store.isRecording
+    if (!range || !isLimited || journal.length <= range.to) return { journal, cursor }
     if (this.#prefix?.length !== range.to) this.#prefix = journal.prefix(range.to)
     return { journal: this.#prefix, cursor: Math.min(cursor, range.to) }
   }

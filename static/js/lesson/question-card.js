@@ -1,4 +1,4 @@
-// Asks the lesson question at the cursor on the screens that have no steps: presentation mode and handouts.
+// Asks the lesson question at the cursor in presentation mode, which has no steps.
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'

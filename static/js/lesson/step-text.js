@@ -83,7 +83,8 @@ const renderProse = (text, scenario, maxLinks) =>
 const renderIntro = (app, { scenario }) => [
   renderProse(scenario.about, scenario, 3),
   scenario.find && h('p', { class: 'row' }, counterexampleButton(app)),
-  canEditScenarioCopy(app) &&
+  !app.store.isRecording &&
+    canEditScenarioCopy(app) &&
     h(
       'p',
       null,
@@ -135,7 +136,8 @@ function renderEnd(app, { scenario }) {
       !branch.info.violations?.length &&
       h('p', { role: 'status' }, 'With the changed rule, the same actions violate no invariant. ', branch.info.stopped),
     renderViolationLink(app),
-    h('p', { class: 'muted' }, 'To continue this run on your own, open it in the playground.'),
+    !app.store.isRecording &&
+      h('p', { class: 'muted' }, 'To continue this run on your own, open it in the playground.'),
     scenario.find && h('p', { class: 'row' }, counterexampleButton(app)),
   ]
 }

@@ -158,6 +158,7 @@ class Player extends Component {
     } else if (type === 'rp-seek') this.#controller.seekWithinStep(detail.seq)
     else if (type === 'rp-explain') this.app.explain(detail.target, detail.title)
     else if (this.state.scenario?.challenge) this.app.showToast('Choose “Continue” to start the challenge.')
+    else if (this.app.store.isRecording) this.app.showToast(this.app.store.disabledReason)
     else this.app.showToast('To inspect or change the cluster, choose “Open in playground”.')
   }
 
@@ -244,16 +245,22 @@ class Player extends Component {
     const { challenge, path, title } = scenario
     const { back } = this.app.playerHost ?? {}
     const progress = plan.sectionProgress(this.#controller.index)
+    const { isRecording } = this.app.store
+    const [openLabel, shortOpenLabel] = isRecording
+      ? ['Show the whole run', 'Whole run']
+      : ['Open in playground', 'Playground']
     const backLabel = back?.label ?? (challenge ? 'All challenges' : path ? 'All lessons' : 'Learn')
     return h(
       'header',
       { class: 'screen-header player-header' },
-      h(
-        back ? 'button' : 'a',
-        { class: 'btn ghost muted', href: back ? null : '#/learn', onclick: back?.run },
-        icon(this.state.breakpoint === 'phone' ? 'close' : 'arrowLeft'),
-        h('span', { class: 'control-label' }, backLabel),
-      ),
+      isRecording
+        ? renderControl({ label: 'Print…', icon: 'print', run: () => print() }, 'btn ghost muted')
+        : h(
+            back ? 'button' : 'a',
+            { class: 'btn ghost muted', href: back ? null : '#/learn', onclick: back?.run },
+            icon(this.state.breakpoint === 'phone' ? 'close' : 'arrowLeft'),
+            h('span', { class: 'control-label' }, backLabel),
+          ),
       h('span', { class: 'separator' }),
       h(
         'p',
@@ -271,11 +278,11 @@ class Player extends Component {
         'button',
         {
           class: 'btn ghost muted open-playground',
-          'aria-label': 'Open in playground',
+          'aria-label': openLabel,
           onclick: () => this.app.showSessionScreen('playground'),
         },
-        this.state.breakpoint === 'phone' ? 'Playground' : 'Open in playground',
-        icon('external'),
+        this.state.breakpoint === 'phone' ? shortOpenLabel : openLabel,
+        !isRecording && icon('external'),
       ),
     )
   }
@@ -324,7 +331,12 @@ class Player extends Component {
         return [back, { label, icon: 'arrowRight', run: canLoad && (() => controller.next()) }]
       }
       case 'finish':
-        return [back, next]
+        return [
+          back,
+          store.isRecording
+            ? { label: 'Show the whole run', run: () => this.app.showSessionScreen('playground') }
+            : next,
+        ]
     }
   }
 
@@ -350,7 +362,8 @@ class Player extends Component {
     const canReplay = range !== null && (range.from < range.to || !controller.isOnScript)
     /** @type {(Control|false)[]} */
     const tools = [
-      isReference(scenario) && { label: 'Trace table', icon: 'menu', run: () => this.app.showPanel('table') },
+      isReference(scenario) &&
+        !this.app.store.isRecording && { label: 'Trace table', icon: 'menu', run: () => this.app.showPanel('table') },
       !isLesson(scenario) && { label: `Show ${other}`, icon: other, run: switchStage },
       status
         ? {

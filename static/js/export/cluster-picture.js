@@ -1,0 +1,244 @@
+/**
+ * Draws the cluster in an exported image: the ring on the left, and the log grid and the majority counter on the right.
+ * The layout and the ring's shapes come from the modules that the page uses.
+ *
+ * @typedef {import('../cluster/log-layout.js').GridCell} GridCell
+ * @typedef {import('../cluster/cluster-scene.js').ClusterScene} ClusterScene
+ * @typedef {import('../cluster/pill-layout.js').Pill} Pill
+ * @typedef {import('../cluster/curves.js').Point} Point
+ * @typedef {import('../diagram/metrics.js').Metrics} Metrics
+ * @typedef {import('../model/journal.js').Journal} Journal
+ * @typedef {import('./markup.js').SvgNode} SvgNode
+ */
+import { layoutCluster } from '../cluster/cluster-scene.js'
+import { drawBackdrop } from '../cluster/draw-backdrop.js'
+import { drawClient, drawNode, drawRoleIcon } from '../cluster/draw-nodes.js'
+import { drawArrows, drawPill } from '../cluster/draw-pills.js'
+import { drawVoterIndicator } from '../cluster/draw-voters.js'
+import { fitLogTable } from '../cluster/log-layout.js'
+import { placePills } from '../cluster/pill-layout.js'
+import { layoutRing } from '../cluster/ring-layout.js'
+import { computeTallies, formatTallyTitle } from '../cluster/tallies.js'
+import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { nodeIconName } from '../diagram/node-header.js'
+import { termColorVar } from '../diagram/shape-styles.js'
+import { truncateText } from '../diagram/text-fit.js'
+import { nodeName } from '../model/names.js'
+import { element as make } from './markup.js'
+
+/** The font size of the log grid, and the margin around it, in pixels at scale 1. */
+const [FONT_SIZE, MARGIN] = [12, 14]
+/** The heights of the rows above the logs and of the majority counter, in pixels at scale 1. */
+const [HEADING_HEIGHT, TALLY_HEIGHT] = [46, 62]
+
+const CENTERED = { 'text-anchor': 'middle' }
+const BOLD = { fill: '--text', 'font-weight': 600 }
+
+/** @param {number} x @param {number} y @param {SvgNode[]} parts */
+const translate = (x, y, parts) =>
+  make('g', { transform: `translate(${roundToTenth(x)} ${roundToTenth(y)})` }, ...parts)
+
+export class ClusterPicture {
+  #journal
+  #config
+  #metrics
+  #ringWidth
+  #rowHeight
+  #height
+  /** The ring for each cluster size, because nodes can join during an animation. @type {Map<number, ClusterScene['ring']>} */
+  #rings = new Map()
+  /** The messages of the previous frame, which keep their places in an animation. @type {Pill[]} */
+  #pills = []
+
+  /** @param {Journal} journal @param {import('../diagram/metrics.js').RunConfig|undefined} config @param {Metrics} m */
+  constructor(journal, config, m) {
+    this.#journal = journal
+    this.#config = config
+    this.#metrics = m
+    const { nodes } = journal
+    this.#ringWidth = Math.round(Math.min(Math.max(250, (0.48 * m.width) / m.scale), 520))
+    this.#rowHeight = nodes > 5 ? 27 : 36
+    this.#height = Math.max(
+      Math.min(this.#ringWidth, nodes > 5 ? 380 : 310),
+      HEADING_HEIGHT + nodes * this.#rowHeight + TALLY_HEIGHT + MARGIN,
+    )
+  }
+
+  /** The height of the picture, in pixels. It is the same for every event. */
+  get height() {
+    return this.#height * this.#metrics.scale
+  }
+
+  /** Draws the cluster after event `seq`, with its upper edge at `top`. @param {number} seq @param {number} top */
+  draw(seq, top) {
+    const { width, scale, measure } = this.#metrics
+    const journal = this.#journal
+    const ring = this.#getRing(journal.at(seq).nodes.length - 1)
+    const scene = layoutCluster({ journal, cursor: seq, config: this.#config }, ring, measure)
+    this.#pills = placePills(scene, { now: scene.state.t, reducedMotion: true, before: this.#pills }).pills
+    const sideWidth = width / scale - ring.width - 2 * MARGIN
+    const logsHeight = HEADING_HEIGHT + journal.nodes * this.#rowHeight
+    const [tally] = computeTallies(journal, scene.state)
+    return make(
+      'g',
+      { transform: `translate(0 ${roundToTenth(top)}) scale(${scale})` },
+      ...drawRing(scene, this.#pills),
+      make('path', { d: `M0 0.5H${roundToTenth(width / scale)}`, fill: 'none', stroke: '--border' }),
+      translate(ring.width + MARGIN, (this.#height - logsHeight - TALLY_HEIGHT) / 2, [
+        ...drawLogs(scene, sideWidth, this.#rowHeight),
+        ...(tally ? [translate(0, logsHeight, drawTally(tally, sideWidth, measure))] : []),
+      ]),
+    )
+  }
+
+  /** @param {number} nodes */
+  #getRing(nodes) {
+    const clients = this.#config?.clients?.count ?? 1
+    const ring = this.#rings.get(nodes) ?? layoutRing({ width: this.#ringWidth, height: this.#height, nodes, clients })
+    if (!this.#rings.has(nodes)) this.#pills = []
+    this.#rings.set(nodes, ring)
+    return ring
+  }
+}
+
+/** @param {ClusterScene} scene @param {Pill[]} pills @returns {SvgNode[]} */
+function drawRing(scene, pills) {
+  const { ring, state, clients, timers, memberStatuses } = scene
+  const now = state.t
+  const barriers = scene.barriers.map(({ nodes, line, area }) => ({
+    nodes,
+    line: clipToRing(line, ring, false),
+    area: clipToRing(area, ring, true),
+  }))
+  return [
+    ...drawBackdrop(make, { ...scene, barriers }),
+    ...pills.flatMap(pill => drawArrows(make, pill, ring.scale)),
+    ...ring.nodes.map(({ id, x, y }) =>
+      translate(
+        x,
+        y,
+        drawNode(make, state.nodes[id], ring, { memberStatus: memberStatuses[id], timer: timers[id], now }),
+      ),
+    ),
+    ...clients.map(({ x, y, r }) => translate(x, y, drawClient(make, r))),
+    ...pills.map(pill => translate(pill.x, pill.y, drawPill(make, pill))),
+  ]
+}
+
+/**
+ * Clips a path to the ring's box with the Sutherland–Hodgman algorithm. The page leaves this to the browser, but the
+ * PNG renderer has no clip paths.
+ * @param {Point[]} points
+ * @param {ClusterScene['ring']} ring
+ * @param {boolean} isClosed
+ * @returns {Point[]}
+ */
+function clipToRing(points, { width, height }, isClosed) {
+  /** The distance of a point from each edge, which is positive on the inner side. @type {((point: Point) => number)[]} */
+  const edges = [([x]) => x, ([x]) => width - x, ([, y]) => y, ([, y]) => height - y]
+  return edges.reduce(
+    (path, distance) =>
+      path.flatMap((to, i) => {
+        const from = (isClosed ? path.at(i - 1) : path[i - 1]) ?? to
+        const [a, b] = [distance(from), distance(to)]
+        const crossing = /** @type {Point} */ (from.map((start, axis) => start + ((to[axis] - start) * a) / (a - b)))
+        return [...(a < 0 !== b < 0 ? [crossing] : []), ...(b < 0 ? [] : [to])]
+      }),
+    points,
+  )
+}
+
+/** @param {ClusterScene} scene @param {number} width @param {number} rowHeight @returns {SvgNode[]} */
+function drawLogs({ state, memberStatuses, measure }, width, rowHeight) {
+  const nodes = state.nodes.slice(1)
+  const { columns, widths, rows, statusLabels, headerWidth, isNarrow } = fitLogTable(
+    { nodes, from: 0 },
+    { width, em: FONT_SIZE, measure, memberStatuses: memberStatuses.slice(1) },
+  )
+  const edges = widths.reduce((all, columnWidth, i) => [...all, all[i] + columnWidth], [headerWidth])
+  const nameX = isNarrow ? 0 : 1.6 * FONT_SIZE
+  const indexes = columns.map(({ from, to, hidden }, i) => {
+    const text = hidden ? '…' : from === to ? `${to}` : `${from}–${to}`
+    return drawText(make, text, edges[i] + widths[i] / 2, HEADING_HEIGHT - 11, FONT_SIZE, {
+      fill: '--muted',
+      ...CENTERED,
+    })
+  })
+  const logs = rows.map(({ id, cells }, i) => {
+    const node = nodes[i]
+    const statusX = nameX + measure(nodeName(id), 13, 600) + FONT_SIZE / 2
+    let column = 0
+    return translate(0, HEADING_HEIGHT + (i + 0.5) * rowHeight, [
+      ...(isNarrow ? [] : [translate(7, 0, [drawRoleIcon(make, node, nodeIconName(node, memberStatuses[id]), 0, 1)])]),
+      drawText(make, nodeName(id), nameX, 0, 13, { ...BOLD, fill: node.up ? '--text' : '--muted' }),
+      ...(statusLabels[i] ? [drawText(make, statusLabels[i], statusX, 0, FONT_SIZE, { fill: '--muted' })] : []),
+      ...cells.flatMap(cell => {
+        const [left, right] = [edges[column], edges[(column += cell.span)]]
+        return drawLogCell(cell, { x: left + 2, y: 0, w: right - left - 4, h: 0.8 * rowHeight }, measure)
+      }),
+    ])
+  })
+  return [drawText(make, 'Logs', 0, 12, 13, BOLD), ...indexes, ...logs]
+}
+
+/**
+ * Draws a cell of the log grid. Committed entries are solid, and uncommitted entries are dashed.
+ * @param {Pick<GridCell, 'kind'|'term'|'text'|'committed'>} cell
+ * @param {{x: number, y: number, w: number, h: number}} box  The cell's left edge, vertical center and size, in pixels.
+ * @param {Metrics['measure']} measure
+ * @returns {SvgNode[]}
+ */
+export function drawLogCell({ kind, term, text, committed }, { x, y, w, h }, measure) {
+  const middle = x + w / 2
+  if (kind === 'hidden') return [drawText(make, text, middle, y, FONT_SIZE, { fill: '--muted', ...CENTERED })]
+  const [left, top, width, height] = [x, y - h / 2, w, h].map(roundToTenth)
+  const rect = { x: left, y: top, width, height, rx: 6 }
+  if (kind === 'empty') return [make('rect', { ...rect, fill: '--bg', stroke: '--border' })]
+  const color = termColorVar(term)
+  const dashed = { fill: '--panel', stroke: color, 'stroke-width': 1.5, 'stroke-dasharray': '4 3' }
+  const box = make('rect', { ...rect, ...(committed ? { fill: color } : dashed) })
+  const textStyle = { fill: committed ? '--on-term' : '--text' }
+  if (kind === 'snapshot') {
+    // The line under the cell makes a snapshot look like a stack of entries.
+    const stack = { d: `M${roundToTenth(x + 4)} ${roundToTenth(y + h / 2 + 2)}h${roundToTenth(w - 8)}`, fill: 'none' }
+    const label = truncateText(text, w - 4, FONT_SIZE, measure)
+    return [
+      box,
+      make('path', { ...stack, stroke: color, 'stroke-width': 1.5 }),
+      drawText(make, label, middle, y, FONT_SIZE, { ...textStyle, ...CENTERED }),
+    ]
+  }
+  const termStyle = { fill: committed ? '--on-term' : color, 'font-weight': 700 }
+  if (!text) return [box, drawText(make, `${term}`, middle, y, 13, { ...termStyle, ...CENTERED })]
+  const label = truncateText(text, w - 14 - measure(`${term}`, 13, 700), FONT_SIZE, measure)
+  return [
+    box,
+    drawText(make, `${term}`, x + 6, y, 13, termStyle),
+    drawText(make, label, x + w - 6, y, FONT_SIZE, { ...textStyle, 'text-anchor': 'end' }),
+  ]
+}
+
+/**
+ * Draws the majority counter, which has one circle per voter and a line at the majority threshold.
+ * @param {import('../cluster/tallies.js').Tally} tally
+ * @param {number} width
+ * @param {Metrics['measure']} measure
+ * @returns {SvgNode[]}
+ */
+function drawTally(tally, width, measure) {
+  const { pips, needed, family } = tally
+  const step = Math.min(27, (width - 8) / pips.length)
+  return [
+    drawText(make, truncateText(formatTallyTitle(tally), width, FONT_SIZE, measure, 600), 0, 22, FONT_SIZE, BOLD),
+    ...pips.flatMap(({ state }, i) => {
+      const x = roundToTenth((i + 0.4) * step + (i < needed ? 0 : 8))
+      return drawVoterIndicator(make, state, `--${family}`, x, 46, 0.35 * step)
+    }),
+    make('path', {
+      d: `M${roundToTenth(needed * step + 1.5)} 34v24`,
+      fill: 'none',
+      stroke: '--text',
+      'stroke-width': 2,
+    }),
+  ]
+}

@@ -1,0 +1,148 @@
+/**
+ * Draws the node headers of an exported image, which show each node's initial state above the diagram.
+ *
+ * @typedef {import('../model/types.js').NodeState} NodeState
+ * @typedef {import('../model/types.js').State} State
+ * @typedef {import('../diagram/metrics.js').Metrics} Metrics
+ * @typedef {import('../diagram/shape-styles.js').Style} Style
+ * @typedef {import('./markup.js').SvgNode} SvgNode
+ */
+
+import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { drawRoleIcon } from '../cluster/draw-nodes.js'
+import {
+  OVERRIDES_ICON,
+  clientLabel,
+  displayRole,
+  headerName,
+  headerSize,
+  headerTerm,
+  headerWidth,
+  nodeIconName,
+} from '../diagram/node-header.js'
+import { termColorVar } from '../diagram/shape-styles.js'
+import { element as make } from './markup.js'
+
+const OVERRIDES_ICON_STYLE = { fill: 'none', stroke: '--accent', 'stroke-width': 1.6, 'stroke-linecap': 'round' }
+
+/**
+ * Draws the icon for per-node overrides, if the node has any.
+ * @param {NodeState} n
+ * @param {number} x
+ * @param {number} y
+ * @returns {SvgNode[]}
+ */
+export const drawOverridesIcon = (n, x, y) =>
+  n.own
+    ? [
+        make(
+          'g',
+          { transform: `translate(${roundToTenth(x)} ${roundToTenth(y)})` },
+          make('path', { d: OVERRIDES_ICON, ...OVERRIDES_ICON_STYLE }),
+        ),
+      ]
+    : []
+
+/**
+ * @param {NodeState} n
+ * @param {number} width
+ * @param {number} height
+ * @param {boolean} partitioned
+ * @param {string} memberStatus
+ */
+function drawHeaderFrame(n, width, height, partitioned, memberStatus) {
+  /** @type {Record<ReturnType<typeof displayRole>, Style>} */
+  const styles = {
+    leader: { stroke: termColorVar(n.term), 'stroke-width': 2 },
+    candidate: { stroke: '--vote', 'stroke-width': 2, 'stroke-dasharray': '5 3' },
+    follower: { stroke: '--border', 'stroke-width': 1 },
+    down: { stroke: '--border-strong', 'stroke-width': 1, 'stroke-dasharray': '1 2' },
+  }
+  const style = styles[displayRole(n)]
+  const inset = Number(style['stroke-width']) / 2
+  const fill = partitioned ? '--partition' : n.up && !memberStatus ? '--panel' : '--bg'
+  return make('rect', {
+    x: inset,
+    y: inset,
+    width: width - 2 * inset,
+    height: height - 2 * inset,
+    rx: 11,
+    fill,
+    ...style,
+  })
+}
+
+/**
+ * @param {NodeState} n
+ * @param {string} text
+ * @param {number} x
+ * @param {number} y
+ * @param {number} size
+ * @param {Metrics} m
+ * @param {'middle'|'end'} anchor  The point of the chip that is aligned with `x`.
+ */
+function drawTermChip(n, text, x, y, size, m, anchor) {
+  const w = Math.ceil(m.measure(text, size, 600)) + 12
+  const from = anchor === 'end' ? x - w : x - w / 2
+  return [
+    make('rect', { x: roundToTenth(from), y: y - 8.5, width: w, height: 17, rx: 8.5, fill: termColorVar(n.term) }),
+    drawText(make, text, from + w / 2, y, size, { fill: '--on-term', 'font-weight': 600, 'text-anchor': 'middle' }),
+  ]
+}
+
+const HEADER_HEIGHTS = { wide: 37, mid: 50, slim: 50 }
+
+/** @param {Metrics} m @returns {number} the height of the header row including its margins, in pixels */
+export const headersHeight = m => (HEADER_HEIGHTS[headerSize(headerWidth(m) / m.scale)] + 15) * m.scale
+
+/**
+ * @param {State} state @param {Metrics} m @param {number} top
+ * @param {{partitioned: number[], memberStatuses: string[]}} context  The partitioned nodes, and each node's non-voter status.
+ * @returns {SvgNode[]}
+ */
+export function drawHeaders(state, m, top, context) {
+  const width = headerWidth(m)
+  const headers = state.nodes.slice(1).map(n => {
+    const at = `translate(${roundToTenth(m.x(n.id) - width / 2)} ${roundToTenth(top + 7 * m.scale)})${m.scale === 1 ? '' : ` scale(${m.scale})`}`
+    return make('g', { transform: at }, ...drawHeader(n, width / m.scale, m, context))
+  })
+  const clients = m.clients.flatMap(id => {
+    const style = { fill: '--client', 'text-anchor': 'middle' }
+    const label = clientLabel(m, id)
+    return label ? [drawText(make, label, m.x(id), top + headersHeight(m) - 22 * m.scale, 11.5 * m.scale, style)] : []
+  })
+  return [...clients, ...headers]
+}
+
+/**
+ * @param {NodeState} n
+ * @param {number} width  The header's width at scale 1, in pixels.
+ * @param {Metrics} m
+ * @param {Parameters<typeof drawHeaders>[3]} context
+ * @returns {SvgNode[]}
+ */
+function drawHeader(n, width, m, { partitioned, memberStatuses }) {
+  const size = headerSize(width)
+  const memberStatus = memberStatuses[n.id]
+  const box = drawHeaderFrame(n, width, HEADER_HEIGHTS[size], partitioned.includes(n.id), memberStatus)
+  const name = headerName(n.id, width)
+  const nameStyle = { fill: '--text', 'font-weight': 600 }
+  /** @param {number} x @param {number} y */
+  const shape = (x, y) =>
+    make('g', { transform: `translate(${x} ${y})` }, drawRoleIcon(make, n, nodeIconName(n, memberStatus), 0, 1))
+  if (size === 'wide')
+    return [
+      box,
+      shape(17, 18.5),
+      drawText(make, name, 30, 18.5, 13, nameStyle),
+      ...(width > 112 ? drawOverridesIcon(n, 40 + m.measure(name, 13, 600), 18.5) : []),
+      ...drawTermChip(n, headerTerm(n, width), width - 7, 18.5, 11, m, 'end'),
+    ]
+  const middle = { ...nameStyle, 'text-anchor': 'middle' }
+  return [
+    box,
+    ...(size === 'mid' ? [shape(12, 15)] : []),
+    drawText(make, name, size === 'mid' ? width / 2 + 7 : width / 2, 15, 12, middle),
+    ...drawTermChip(n, headerTerm(n, width), width / 2, 36, 11, m, 'middle'),
+  ]
+}
