@@ -44,7 +44,7 @@ async function continueToQuestion(app, heading) {
 chromiumTest('an offline lesson opens in the player, and can be answered with the keyboard', async openPage => {
   const app = await openPage({ ...offline, reducedMotion: 'reduce' }, exportHandout('first-election'))
   const { keyboard } = app.page
-  await app.waitForText('Three nodes start without a leader.')
+  await app.waitForText('Part 1 of 8')
   assert.equal(await app.page.locator('a[href^="#"]').count(), 0, 'no link should lead to a page of the server')
   await assertAccessible(app, 'a handout at its start')
 
@@ -82,7 +82,7 @@ chromiumTest('a handout’s player does not draw the events of later steps', asy
   await app.button('Start').click()
   await app.nodeHeader(1).waitFor()
   await app.page.locator('.diagram-now').waitFor()
-  assert.equal(await app.page.getByText(/later events?/).count(), 0)
+  assert.equal(await app.page.getByText(/later events?/).filter({ visible: true }).count(), 0)
 })
 
 chromiumTest('on a phone, a handout shows the whole run, the player and a challenge’s goal', async openPage => {
@@ -124,7 +124,6 @@ chromiumTest('a handout’s playback controls stay in one row at every window si
 chromiumTest('HTML in a scenario is escaped in its handout', async openPage => {
   const hostile = fileURLToPath(new URL('../diagrams/hostile.yaml', import.meta.url))
   const app = await openPage(offline, exportHandout(hostile, '--at', 'end'))
-  await app.button('Step by step').click()
   await app.page.getByRole('heading', { name: '<b>bold</b> & `code` end' }).waitFor()
   assert.match(await app.page.title(), /^"Quotes"; <b>bold<\/b> & `code`/)
   await app.waitForText('<img src=x onerror=alert(1)>')

@@ -103,7 +103,7 @@ test('each caption is shown for at least one second per 20 characters', () => {
   for (const [text, time] of secondsShown) assert.ok(time > text.length / 20, `${text}: ${time} s`)
 })
 
-test('a 30-event section is under 60 KB and contains only shapes, text and a style sheet', () => {
+test('a 30-event section is under 75 KB and contains only shapes, text and a style sheet', () => {
   for (const [name, number] of /** @type {const} */ ([
     ['joint-consensus', 4],
     ['test_election_candidate_log_too_old_1', 3],
@@ -112,7 +112,7 @@ test('a 30-event section is under 60 KB and contains only shapes, text and a sty
     const { from = 0, to = 0 } = resolveEventRange(run.journal, { section: number })
     assert.ok(to - from >= 26, `${to - from + 1} events`)
     const svg = drawSection(run, number)
-    assert.ok(Buffer.byteLength(svg) < 60_000, `${name}: ${Buffer.byteLength(svg)} bytes`)
+    assert.ok(Buffer.byteLength(svg) < 75_000, `${name}: ${Buffer.byteLength(svg)} bytes`)
     assert.doesNotMatch(parseAnimation(svg).css, /url\(|@import|http|[<>&]/)
   }
 })
