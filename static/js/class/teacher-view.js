@@ -39,6 +39,7 @@ export class TeacherView {
   /** The number of the scenario's section at the cursor when the store last changed. */
   #section = 0
   #unsubscribe
+  #isStopped = false
 
   /** @param {TeacherViewOptions} options */
   constructor(options) {
@@ -47,6 +48,7 @@ export class TeacherView {
   }
 
   stop() {
+    this.#isStopped = true
     this.#unsubscribe()
   }
 
@@ -71,6 +73,7 @@ export class TeacherView {
 
   /** Opens the presented run and follows the teacher. If no run is being presented, shows the waiting page. */
   enter() {
+    if (this.#isStopped) return // A request can finish after the user has left the class.
     const { app, keyOf } = this.#options
     const { session = '', viewKey = '', key } = this.state ?? {}
     this.active = true
