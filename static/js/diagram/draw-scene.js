@@ -263,7 +263,7 @@ function drawSectionBand(make, b, m) {
  * @template T
  * @param {ElementFactory<T>} make @param {Pick<Scene, 'nowY'|'bottom'|'nodes'> & {activeY?: number}} scene @param {Metrics} m @returns {T[]}
  */
-export function drawPendingArea(make, scene, m) {
+function drawPendingArea(make, scene, m) {
   if (scene.nowY > scene.bottom) return []
   return [
     make(

@@ -8,7 +8,7 @@
  */
 
 import { messageDirection } from '../diagram/arrows.js'
-import { drawAnnotations, drawBackground, drawBands, drawLifelines, drawPendingArea } from '../diagram/draw-scene.js'
+import { drawAnnotations, drawBackground, drawBands, drawLifelines } from '../diagram/draw-scene.js'
 import { drawArrow, drawLabel, drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { TOP_PADDING } from '../diagram/scene.js'
 import { wrapText } from '../diagram/text-fit.js'
@@ -127,22 +127,17 @@ export class AnimatedPicture {
    * @param {import('./picture.js').FooterLayout} footerLayout @returns {SvgNode[]}
    */
   drawFooter({ bottom: y, clusterBottom, drawBackgroundFrom, drawCluster }) {
-    const { m, top, bottom, showsPending } = this.#excerpt
+    const { m, bottom, showsPending } = this.#excerpt
     const lowest = bottom + (showsPending ? 0 : LINE_OVERHANG)
     const slides = this.#steps.map(({ row, startTime }, i) => ({
       time: i ? startTime : FINAL_HOLD_MS,
       duration: i ? ROW_REVEAL_MS : REWIND_MS,
       y: i < this.#steps.length - 1 ? roundToTenth(TOP_PADDING + (row + 1) * m.rowHeight + NEXT_ROW_PEEK - lowest) : 0,
     }))
-    const pendingArea = { nowY: roundToTenth(y), bottom: roundToTenth(clusterBottom + bottom - top), nodes: m.nodes }
     /** @param {number} i @returns {[number, number]} */
     const timeOf = i => [this.#steps[i].doneTime, this.#steps[i + 1]?.doneTime ?? this.#loopDuration]
     const footer = this.#keyframes.slide(slides, [
       drawBackgroundFrom(y),
-      ...this.#keyframes.showDuring(
-        [[FINAL_HOLD_MS, this.#steps[this.#steps.length - 1].doneTime]],
-        drawPendingArea(make, pendingArea, m),
-      ),
       ...this.#drawCaptions(y),
       ...mergeFrames(
         this.#steps.map(step => drawCluster(step.seq)),
