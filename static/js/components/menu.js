@@ -41,6 +41,8 @@ export class Menu extends HTMLElement {
     this.popover = 'manual'
     this.addEventListener('keydown', event => this.#handleKey(event))
     document.addEventListener('pointerdown', event => this.#closeOnOutsideClick(event), true)
+    // The browser's Back button can leave the run or the class that the items refer to.
+    addEventListener('hashchange', () => this.matches(':popover-open') && this.hidePopover())
     // Use 'beforetoggle' because 'toggle' fires later, and a key pressed in between would go to the closed menu.
     this.addEventListener('beforetoggle', event => {
       if (/** @type {ToggleEvent} */ (event).newState !== 'closed') return
