@@ -207,7 +207,7 @@ func (a *analysis) analyzeLeaderCompleteness(v check.Violation) account {
 	}
 	e := a.electionOf(v.Nodes[0], v.Related[1])
 	elected := a.say(e.seq, "%s becomes leader of term %d without %s. Its log %s.", e.node, e.term, x, describeAbsence(a.logWhenElected(e), x))
-	// The excerpt must agree with the evidence, so it omits the entries that the winner appended on taking office.
+	// The explanation describes the new leader's log as it was at the election, so omit the entries that it appended afterward.
 	winner := e.state
 	if before := a.previous(winner); before.seq > 0 && before.log == a.logWhenElected(e) {
 		winner = before

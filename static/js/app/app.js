@@ -104,7 +104,7 @@ export class App extends Viewer {
     }
   }
 
-  /** Starts a run that replaces the current one. In a class, it belongs to the class. @param {SessionRequest} request */
+  /** Starts a run that replaces the current one. A student's new run stays in the student's class. @param {SessionRequest} request */
   startRun(request) {
     return this.startClassRun ? this.startClassRun(request) : this.startSession(request)
   }

@@ -235,7 +235,7 @@ class Route {
   #ends
   /** The nodes and clients that the arrows must not cross. */
   #obstacles
-  /** The fraction of the path at which a partition holds the messages, or 1. */
+  /** How far along the path (0 to 1) the messages can move. It is less than 1 if a partition blocks them. */
   #limit
   /** @type {Map<number, Curve>} */
   #curves = new Map()

@@ -197,7 +197,7 @@ class ActionPopover extends Component {
     if (shownMessage !== this.#open.selection.id) return this.close()
     const anchor = this.#open.anchor.getBoundingClientRect()
     const area = main.getBoundingClientRect()
-    // In a short window, the page scrolls and the screen extends past the window.
+    // In a short window the page scrolls, so part of the area can be out of view.
     const top = Math.max(area.top, 0)
     const bounds = new DOMRect(area.left, top, area.width, Math.min(area.bottom, innerHeight) - top)
     if (!overlaps(anchor, bounds)) return this.close()

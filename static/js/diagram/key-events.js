@@ -16,7 +16,7 @@ import { changedValue } from '../model/state.js'
 import { CANDIDATE, LEADER } from '../model/types.js'
 import { wrapText } from './text-fit.js'
 
-/** The left edge of a band's text, its line height and the padding above and below it, in pixels at scale 1. */
+/** The left edge, line height and vertical padding of a key event's caption, in pixels at scale 1. */
 export const CAPTION_X = 40
 export const CAPTION_LINE_HEIGHT = 15
 const CAPTION_PADDING = 2

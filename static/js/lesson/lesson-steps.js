@@ -33,7 +33,7 @@ import { isAnswerable } from '../app/questions.js'
 /** Reports whether a scenario is one of the reference scenarios. @param {Scenario} scenario */
 export const isReference = scenario => Boolean(scenario.tags?.includes('reference'))
 
-/** Reports whether a scenario is a built-in lesson or asks questions as one does. @param {Scenario} scenario */
+/** Reports whether a scenario is a built-in lesson or contains questions. @param {Scenario} scenario */
 export const isLesson = ({ challenge, path, sections }) =>
   !challenge && (Boolean(path) || sections.some(({ steps }) => steps.some(step => step.question)))
 

@@ -13,7 +13,7 @@ import { describeNetwork, linkOverridesLabel, networkLabel } from '../model/netw
 /** @typedef {import('../app/app.js').App} App */
 
 /**
- * Renders the first violation up to the cursor, which opens its card, or else a button for the model checker.
+ * Renders a button that opens the first violation up to the cursor, or the model checker if there is no violation.
  * @param {App} app
  */
 export function renderInvariantSummary(app) {

@@ -181,7 +181,7 @@ class Playground extends Component {
     )
   }
 
-  /** Times out N-1. The button disappears, so the focus moves to the button that continues the election. */
+  /** Fires the first node's election timer. That removes the start button, so the focus moves to the next action. */
   async #startElection() {
     if (!(await this.app.act({ do: 'timeout', node: 1 }))) return
     this.app.store.flush()
