@@ -176,6 +176,10 @@ chromiumTest(
     })
     assert.ok(await app.isFocused(app.button('Share')), 'focus should return to the Share button')
     await keyboard.press('Enter')
+    await app.waitForText('Link copied.')
+    await app.page.evaluate(() => {
+      navigator.clipboard.write = () => new Promise(() => {}) // The focus must not wait for a slow clipboard.
+    })
     await app.tabTo(app.dialog.getByRole('button', { name: 'Create a short link' }))
     await keyboard.press('Enter')
     await app.dialog.getByRole('img', { name: /^QR code/ }).waitFor()

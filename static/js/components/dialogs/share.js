@@ -90,8 +90,10 @@ export class ShareDialog extends Dialog {
     this.copied = done ? method : ''
     this.manualCopy = done || this.sharing.error ? '' : method
     this.refresh()
-    if (this.manualCopy)
-      /** @type {HTMLInputElement|null} */ (this.querySelector(`[data-share-method="${method}"]`))?.select()
+    if (!this.manualCopy) return
+    const field = /** @type {HTMLInputElement|null} */ (this.querySelector(`[data-share-method="${method}"]`))
+    field?.focus()
+    field?.select()
   }
 
   renderBody() {
@@ -187,11 +189,14 @@ export class ShareDialog extends Dialog {
    */
   async #createAndCopy(method) {
     const focused = document.activeElement
-    await this.copy(method, this.#createLink(method === 'short'))
-    const button = document.getElementById(`copy-${method}`)
-    // If the focused button has disappeared, the focus has fallen back to an ancestor.
-    if (!this.manualCopy && (document.activeElement === focused || document.activeElement?.contains(button)))
-      button?.focus()
+    // The focus moves as soon as the link replaces the pressed button. The clipboard can take several frames to respond,
+    // and by then `watchFocus` would have moved the focus elsewhere.
+    const link = this.#createLink(method === 'short').then(text => {
+      if (document.activeElement === focused || document.activeElement === document.body)
+        document.getElementById(`copy-${method}`)?.focus()
+      return text
+    })
+    await this.copy(method, link)
   }
 
   async retry() {
