@@ -107,7 +107,14 @@ chromiumTest(
     assert.match(received, /How many more votes/)
     assert.doesNotMatch(received, explanation, 'the student should not receive the answer yet')
     const projector = await teacher.page.context().newPage()
+    // The projector's run loads after the class does. The question waits for the run, as the remote does.
+    let loadRun = () => {}
+    const mayLoadRun = new Promise(resolve => (loadRun = () => resolve(null)))
+    await projector.routeWebSocket(/\/api\/sessions\//, socket => mayLoadRun.then(() => socket.connectToServer()))
     await projector.goto(`${teacher.page.url()}?projector`)
+    await projector.locator('html[data-presentation]').waitFor()
+    assert.equal(await projector.getByText('2 of 2 answered').count(), 0)
+    loadRun()
     await projector.getByText('2 of 2 answered').waitFor()
     assert.equal(await projector.locator('.answer.correct, .answer > strong').count(), 0)
     await projector.keyboard.press('PageDown')
@@ -144,6 +151,27 @@ chromiumTest(
     await other.menuItem('My runs').getByText('Your teacher has locked').waitFor() // The open menu follows the class.
     await lynx.waitForText('Your teacher has locked student controls.')
     await lynx.waitForText('Following the teacher')
+  },
+  { expected: /closed before the connection/ },
+)
+
+chromiumTest(
+  'a scenario that is opened from the command palette stays in the class',
+  async (openPage, server) => {
+    const { teacher, code } = await createClass(openPage, server.url)
+    const otter = await openPage({}, `${server.url}/#/c/${code}`)
+    await joinClass(otter, 'Otter')
+    await otter.waitForText('Following the teacher')
+    await teacher.runCommand('Split votes')
+    await teacher.page
+      .locator('rp-class-activity')
+      .getByRole('heading', { name: /^Split votes/ })
+      .waitFor()
+    await otter.waitForText('Split votes')
+    await otter.runCommand('Log repair')
+    await otter.page.locator('rp-player').getByText('Log repair').first().waitFor()
+    await otter.button('Back to class').first().click()
+    await otter.waitForText('Following the teacher')
   },
   { expected: /closed before the connection/ },
 )

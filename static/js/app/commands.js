@@ -80,7 +80,7 @@ export function listCommands(app, openDialog, scenarios = [], query = '') {
     ...listShortcuts(app, openDialog).filter(({ shortcut }) => shortcut !== 'Ctrl K'),
     ...runCommands,
     ...listSettingsCommands(app, openDialog, hasRun),
-    ...listNavigationCommands(openDialog, scenarios),
+    ...listNavigationCommands(app, openDialog, scenarios),
   ]
     .filter(({ hidden }) => !hidden)
     .map(command => (hasRun && needsPlayground(app, command) ? runInPlayground(app, command) : command))
@@ -388,8 +388,13 @@ function listSettingsCommands(app, openDialog, hasRun) {
   ])
 }
 
-/** @param {OpenDialog} openDialog @param {ScenarioCard[]} scenarios */
-function listNavigationCommands(openDialog, scenarios) {
+/** @param {App} app @param {OpenDialog} openDialog @param {ScenarioCard[]} scenarios */
+function listNavigationCommands(app, openDialog, scenarios) {
+  /**
+   * Opens a new run by its route. In a class, navigating would leave the class, so the class starts the run instead.
+   * @type {(route: Parameters<typeof navigate>[0], request: import('../net/wire.js').SessionRequest) => () => void}
+   */
+  const openRun = (route, request) => () => (app.startClassRun ? void app.startClassRun(request) : navigate(route))
   /** @param {string} tab */
   const help = tab => () => openDialog('rp-help-dialog', { tab })
   return [
@@ -397,7 +402,7 @@ function listNavigationCommands(openDialog, scenarios) {
       { label: 'New cluster…', keywords: 'start reset run', run: () => openDialog('rp-new-cluster-dialog') },
       { label: 'Home', run: () => navigate({ page: 'home' }) },
       { label: 'Learn', keywords: 'catalog gallery lessons challenges', run: () => navigate({ page: 'learn' }) },
-      { label: 'Playground', detail: 'A new default cluster', run: () => navigate({ page: 'playground' }) },
+      { label: 'Playground', detail: 'A new default cluster', run: openRun({ page: 'playground' }, {}) },
       { label: 'Teach', keywords: 'join a class', run: () => navigate({ page: 'class' }) },
       { label: 'Scenario editor', keywords: 'write', run: () => navigate({ page: 'write' }) },
     ]),
@@ -413,7 +418,7 @@ function listNavigationCommands(openDialog, scenarios) {
         detail: path ? `Lesson ${path}` : grade ? 'Challenge' : '',
         keywords: `scenario ${name}`,
         searchOnly: true,
-        run: () => navigate({ page: 'scenario', name }),
+        run: openRun({ page: 'scenario', name }, { scenario: name }),
       })),
     ),
   ]
