@@ -123,5 +123,20 @@ test('the page discards its events and branches after the server loses changes',
   receive(welcome) // The new history has as many events as the lost one.
   assert.deepEqual(store.view.branches?.eventCounts(), { 1: 0 })
   assert.equal(store.view.branch, 1)
-  assert.deepEqual(toasts, ['Changes were lost.'])
+  assert.deepEqual(toasts, ['changes were lost'])
+})
+
+test('every toast is a sentence', t => {
+  t.mock.method(globalThis, 'setTimeout', () => 0)
+  const store = new Store()
+  const viewer = new Viewer(store)
+  for (const [message, sentence] of [
+    ['the server is full', 'The server is full.'],
+    ['Result copied.', 'Result copied.'],
+    ['choose “Why?”', 'Choose “Why?”'],
+    ['my-lesson.yaml was saved', 'my-lesson.yaml was saved.'],
+  ]) {
+    viewer.showToast(message)
+    assert.equal(store.view.toasts.at(-1)?.text, sentence)
+  }
 })

@@ -5,7 +5,6 @@ import * as api from '../net/api.js'
 import { ActionQueue } from './action-queue.js'
 import { getChallengeRestriction } from './challenge-status.js'
 import { explainCause } from '../model/causes.js'
-import { toSentence } from '../model/format.js'
 import { Session } from './session.js'
 import { SESSION_DEFAULTS } from './store.js'
 import { readHistoryPosition } from './player-history.js'
@@ -186,7 +185,7 @@ export class App extends Viewer {
   async #queueAction(action) {
     const restriction = getChallengeRestriction(this.store, action.do)
     if (restriction) {
-      this.showToast(toSentence(restriction), 'warn')
+      this.showToast(restriction, 'warn')
       return null
     }
     return this.#actionQueue.act(action)
@@ -307,7 +306,7 @@ export class App extends Viewer {
     try {
       return (await this.#session.live.request({ do: 'explain', branch: info.id })).explanations ?? []
     } catch (error) {
-      this.showToast(toSentence(api.errorMessage(error)), 'warn')
+      this.showToast(api.errorMessage(error), 'warn')
       return []
     }
   }

@@ -1,7 +1,6 @@
 // Defines the commands that have a global keyboard shortcut, and runs them when their keys are pressed. The command
 // palette and the help dialog list the same commands.
 
-import { toSentence } from '../model/format.js'
 import { getChallengeRestriction } from './challenge-status.js'
 import { advancePresentation, setPresenting, switchPresentedView } from './presentation.js'
 import { countDeliverable } from './store.js'
@@ -112,7 +111,7 @@ export function getDeliverAllCommand(app) {
     shortcut: 'G',
     hidden: store.view.page !== 'session' || !store.branch || store.isGuided,
     disabledReason,
-    run: () => (disabledReason ? app.showToast(toSentence(disabledReason), 'warn') : void app.act(action)),
+    run: () => (disabledReason ? app.showToast(disabledReason, 'warn') : void app.act(action)),
   }
 }
 

@@ -1,6 +1,5 @@
 // Connects to a live session and applies the frames that the server sends to the store.
 
-import { toSentence } from '../model/format.js'
 import { accessToken } from '../net/api.js'
 import { LiveConnection, RequestRejectedError, webSocketURL } from '../net/live.js'
 import { Branches } from './branches.js'
@@ -51,7 +50,7 @@ export class Session {
       onRollback: why => {
         this.#history = ''
         this.#rolledBack = true
-        showToast(toSentence(why), 'warn')
+        showToast(why, 'warn')
       },
       onFrame: frame => this.receive(frame),
       onChange: (connection, connectionError) => store.set({ connection, connectionError }),

@@ -1,6 +1,7 @@
 // Viewer is the read-only controller for a run. It handles navigation, playback, selection and toasts; App extends it
 // with actions.
 
+import { toSentence } from '../model/format.js'
 import { Playback } from './playback.js'
 import { listKeyEvents } from './violations.js'
 
@@ -141,10 +142,11 @@ export class Viewer {
 
   /**
    * Shows a message for a few seconds. It hides any earlier toast.
-   * @param {string} text
+   * @param {string} message  It is shown as a sentence, so it may be a fragment such as a server error.
    * @param {'plain'|'warn'} [tone]
    */
-  showToast(text, tone = 'plain') {
+  showToast(message, tone = 'plain') {
+    const text = toSentence(message)
     const id = ++this.#lastToastId
     const others = this.store.view.toasts.filter(toast => toast.text !== text).slice(-2)
     this.store.set({ toasts: [...others, { id, text, tone }] })

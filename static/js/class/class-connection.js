@@ -1,7 +1,6 @@
 // The WebSocket connection to a class, and the class state received over it.
 
 import { LiveConnection, RequestRejectedError, webSocketURL } from '../net/live.js'
-import { toSentence } from '../model/format.js'
 import { updateRoster } from './roster.js'
 
 /** @typedef {import('../net/classes.js').ClassFrame} ClassFrame */
@@ -41,7 +40,7 @@ export class ClassConnection {
       key,
       eventCounts: () => undefined,
       onFrame: frame => this.handleFrame(/** @type {any} */ (frame)),
-      onRollback: why => warn(toSentence(why)),
+      onRollback: warn,
       onChange: (connection, reason) => {
         this.connection = connection
         this.closeReason = reason
@@ -137,7 +136,7 @@ export class ClassConnection {
       return await this.send(frame)
     } catch (error) {
       if (!(error instanceof RequestRejectedError)) throw error
-      if (this.connection !== 'ended') this.#showWarning(toSentence(error.message)) // If the class has ended, skip the warning, because the page already shows the reason.
+      if (this.connection !== 'ended') this.#showWarning(error.message) // If the class has ended, skip the warning, because the page already shows the reason.
       return null
     }
   }

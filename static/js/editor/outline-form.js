@@ -268,7 +268,7 @@ function renderStepActions(editor, { section, step }) {
         'aria-disabled': disabledReason ? 'true' : null,
         title: disabledReason || null,
         onclick: async () => {
-          if (disabledReason) editor.app.showToast(`${disabledReason}.`, 'warn')
+          if (disabledReason) editor.app.showToast(disabledReason, 'warn')
           else if (await editor.applyEdit({ ...edit, section, step })) onApplied()
         },
       },

@@ -83,7 +83,7 @@ async function startInteractiveRun(editor) {
  * @param {boolean} [primary]
  */
 function renderToolbarButton(editor, label, disabledReason, run, tooltip, primary) {
-  const onclick = () => (disabledReason ? editor.app.showToast(`${disabledReason}.`, 'warn') : run())
+  const onclick = () => (disabledReason ? editor.app.showToast(disabledReason, 'warn') : run())
   return h(
     'button',
     {

@@ -170,12 +170,13 @@ export const formatTime = ms => `${ms} ms`
 
 /**
  * Capitalizes a text, such as a server error message, and ends it with a period unless it already ends in
- * punctuation.
+ * punctuation. A file name at the start keeps its case.
  * @param {string} text
  * @returns {string}
  */
 export function toSentence(text) {
-  return text && capitalize(text) + (/[.!?]$/.test(text) ? '' : '.')
+  const startsWithFileName = /^[\w./-]+\.[a-z]{2,}\b/.test(text)
+  return text && (startsWithFileName ? text : capitalize(text)) + (/[.!?]”?$/.test(text) ? '' : '.')
 }
 
 /** @param {string} text @returns {string} the text with its first letter in uppercase */

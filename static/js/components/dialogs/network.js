@@ -199,8 +199,7 @@ class LinksDialog extends Dialog {
           class: 'btn',
           'aria-disabled': disabledReason ? 'true' : null,
           title: disabledReason || null,
-          onclick: () =>
-            disabledReason ? this.app.showToast(toSentence(disabledReason), 'warn') : void this.app.act(action),
+          onclick: () => (disabledReason ? this.app.showToast(disabledReason, 'warn') : void this.app.act(action)),
         },
         label,
       )

@@ -2,7 +2,7 @@
 // aria-activedescendant names the highlighted option.
 
 import { listCommands, searchCommands } from '../../app/commands.js'
-import { capitalize, toSentence, pluralize } from '../../model/format.js'
+import { capitalize, pluralize } from '../../model/format.js'
 import { fetchScenarios } from '../../net/api.js'
 import { h } from '../vdom.js'
 import { defineComponent, stateKeys } from '../component.js'
@@ -227,7 +227,7 @@ class Palette extends Dialog {
 
   /** @param {Option} option */
   #run({ run, disabledReason, keepsOpen }) {
-    if (disabledReason) return this.app.showToast(toSentence(disabledReason), 'warn')
+    if (disabledReason) return this.app.showToast(disabledReason, 'warn')
     if (!keepsOpen) {
       this.close()
       this.remove()
