@@ -82,7 +82,13 @@ chromiumTest('a handout’s player does not draw the events of later steps', asy
   await app.button('Start').click()
   await app.nodeHeader(1).waitFor()
   await app.page.locator('.diagram-now').waitFor()
-  assert.equal(await app.page.getByText(/later events?/).filter({ visible: true }).count(), 0)
+  assert.equal(
+    await app.page
+      .getByText(/later events?/)
+      .filter({ visible: true })
+      .count(),
+    0,
+  )
 })
 
 chromiumTest('on a phone, a handout shows the whole run, the player and a challenge’s goal', async openPage => {

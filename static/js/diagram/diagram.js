@@ -230,11 +230,14 @@ export class Diagram extends HTMLElement {
       expanded: this.#showsAllPending,
       showsSummarized: foldState.showsSummarized,
     }
+    const pendingRows = planPendingRows(listPendingMessages(state), pendingOptions)
+    // The key events need the space more than the pending messages do, and a very short diagram has none to leave empty.
+    const collapsesPending =
+      keyBands.length > 0 || (pendingRows.rows.length === 0 && viewport.rowsHeight < 5 * m.pendingRowHeight)
     const shouldScroll = this.#autoScroller.updateScrollPosition(viewport, rows, m, model, {
       followsCursor,
-      // The key events need the space more than the pending messages do.
-      height: keyBands.length ? 0 : pendingRowsHeight(planPendingRows(listPendingMessages(state), pendingOptions), m),
-      minHeight: keyBands.length ? 16 : this.#coarsePointer.matches ? 62 : 46, // The Filter button needs this space.
+      height: collapsesPending ? 0 : pendingRowsHeight(pendingRows, m),
+      minHeight: collapsesPending ? 16 : this.#coarsePointer.matches ? 62 : 46, // The Filter button needs this space.
       anchorRow,
       revealRange: this.#revealRange,
     })

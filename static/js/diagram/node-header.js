@@ -41,7 +41,7 @@ export const nodeIconName = (n, memberStatus) =>
   !n.up ? 'down' : n.paused ? 'paused' : memberStatus ? 'outside' : displayRole(n)
 
 /** @param {NodeState} n @param {string} memberStatus */
-export const stateName = (n, memberStatus) => (n.up ? memberStatus || roleName(n.role) : 'down')
+const stateName = (n, memberStatus) => (n.up ? memberStatus || roleName(n.role) : 'down')
 
 /**
  * @param {NodeState} n
