@@ -21,13 +21,16 @@ registerChunk(['rp-stage', 'rp-violation'], {
   load: () => import('./chunks/embed-details.js'),
 })
 
+/** If the URL names no view, a frame narrower than this many pixels shows only the cluster. */
+const MIN_WIDTH_FOR_BOTH = 760
+
 const store = new Store()
 const viewer = new Viewer(store)
 watchBreakpoint(store)
 applyTheme(store, parseTheme(new URLSearchParams(location.search).get('theme')))
 store.set({
   page: 'embed',
-  viewMode: parseViewMode(location.search) ?? 'diagram',
+  viewMode: parseViewMode(location.search) ?? (innerWidth < MIN_WIDTH_FOR_BOTH ? 'cluster' : 'both'),
   captions: parseCaptions(location.search) ?? 'short',
 })
 // The cast is safe because the components that an embed loads only call Viewer methods.

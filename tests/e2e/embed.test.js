@@ -159,6 +159,21 @@ chromiumTest('an embed of 1 to 9 nodes fits its frame and counts the votes', asy
   }
 })
 
+chromiumTest(
+  'an embed URL without a view shows both views, or the cluster in a narrow frame',
+  async (openPage, { url }) => {
+    const { link } = await (await fetch(`${url}/api/scenarios/leader-crash/run`)).json()
+    for (const [width, diagrams] of [
+      [800, 1],
+      [759, 0],
+    ]) {
+      const { page } = await openPage({ viewport: { width, height: 580 } }, `${url}/embed#${link}`)
+      await page.locator('.cluster-node').first().waitFor()
+      assert.equal(await page.locator('rp-diagram').count(), diagrams, `${width} pixels`)
+    }
+  },
+)
+
 chromiumTest('an embed loads the violation card when the run reaches a violation', async (openPage, { url }) => {
   const { link } = await (await fetch(`${url}/api/scenarios/persistsVote/run`)).json()
   const embed = await openPage(FRAME, `${url}/embed#${link}`)
@@ -176,7 +191,7 @@ chromiumTest('an embed takes its caption level from the URL, and the reader can 
   const app = await openPage()
   await app.elect(1)
   const src = /src="([^"]+)"/.exec(await app.share('Embed'))?.[1] ?? ''
-  const embed = await openPage({}, src.replace('/embed', '/embed?captions=off'))
+  const embed = await openPage({}, src.replace('#', '&captions=off#'))
   await embed.waitForRole(1, 'leader', 1)
   await embed.page.keyboard.press('Home')
   await embed.page.keyboard.press('Shift+ArrowRight')
@@ -307,7 +322,7 @@ for (const theme of /** @type {const} */ (['light', 'dark'])) {
   chromiumTest(`large and small embeds are accessible, ${theme}`, async (openPage, { url }) => {
     const app = await openPage({}, `${url}/#/playground?view=diagram`)
     await app.elect(1)
-    const src = /src="([^"]+)"/.exec(await app.share('Embed'))?.[1].replace('/embed#', `/embed?theme=${theme}#`) ?? ''
+    const src = /src="([^"]+)"/.exec(await app.share('Embed'))?.[1].replace('#', `&theme=${theme}#`) ?? ''
     const embed = await openPage({ colorScheme: theme === 'light' ? 'dark' : 'light' }, src)
     await embed.waitForRole(1, 'leader', 1)
     const background = await embed.page.evaluate(() => getComputedStyle(document.body).backgroundColor)

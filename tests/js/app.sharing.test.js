@@ -28,9 +28,9 @@ test('a malformed link is still parsed as a link, so that the server can report 
   assert.deepEqual(parseRoute('#/scenario'), { page: 'learn' })
 })
 
-test('an embed URL contains the run or its id, and the theme if one is set', () => {
-  assert.equal(embedUrl(ORIGIN, { link: '1aZ' }), `${ORIGIN}/embed#1aZ`)
-  assert.equal(embedUrl(ORIGIN, { run: 'k7d2' }, { theme: 'dark' }), `${ORIGIN}/embed?theme=dark#k/k7d2`)
+test('an embed URL contains the run or its id, the view, and the theme if one is set', () => {
+  assert.equal(embedUrl(ORIGIN, { link: '1aZ' }), `${ORIGIN}/embed?view=diagram#1aZ`)
+  assert.equal(embedUrl(ORIGIN, { run: 'k7d2' }, { theme: 'dark' }), `${ORIGIN}/embed?theme=dark&view=diagram#k/k7d2`)
   for (const source of [{ link: '1aZ' }, { run: 'k7d2' }])
     assert.deepEqual(parseEmbed(new URL(embedUrl(ORIGIN, source, { theme: 'light' })).hash), source)
 })
@@ -92,13 +92,13 @@ test('a link is created for the current position, and a short link only on reque
   assert.deepEqual(requests, [{ session: 's1', key: 'acting', branch: 2, cursor: 7, short: false }])
   assert.equal(sharing.text('link'), runUrl(ORIGIN, '1aZ'))
   assert.equal(sharing.text('short'), '')
-  assert.match(sharing.text('embed'), /\/embed\?captions=full#1aZ"/)
+  assert.match(sharing.text('embed'), /\/embed\?view=diagram&#38;captions=full#1aZ"/)
 
   await sharing.createLink(true)
   assert.equal(sharing.text('short'), shortUrl(ORIGIN, 'k7d2'))
   assert.match(
     sharing.text('embed'),
-    /\/embed\?captions=full#1aZ"/,
+    /\/embed\?view=diagram&#38;captions=full#1aZ"/,
     'a short run’s embed should not depend on server storage',
   )
 })

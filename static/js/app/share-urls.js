@@ -46,7 +46,7 @@ export function sessionUrl(origin, session, key) {
 }
 
 /**
- * Display options of an embed. Default values are omitted from the URL.
+ * Display options of an embed. The URL always names the view, and omits other options that have their default value.
  * @typedef {{theme?: 'auto'|'light'|'dark', viewMode?: ViewMode, captions?: import('./store.js').View['captions']}} EmbedOptions
  */
 
@@ -54,10 +54,11 @@ export function sessionUrl(origin, session, key) {
 export function embedUrl(origin, source, { theme = 'auto', viewMode = 'both', captions = 'short' } = {}) {
   const params = [
     theme !== 'auto' && `theme=${theme}`,
-    viewMode === 'cluster' && 'view=cluster', // Otherwise the diagram is the playground's main view, and the embed's.
+    // The playground's default mode has the diagram as its main view, and an embed of only the diagram loads less.
+    `view=${viewMode === 'cluster' ? 'cluster' : 'diagram'}`,
     captions !== 'short' && `captions=${captions}`,
   ].filter(Boolean)
-  return `${origin}/embed${params.length > 0 ? `?${params.join('&')}` : ''}#${'run' in source ? `k/${source.run}` : source.link}`
+  return `${origin}/embed?${params.join('&')}#${'run' in source ? `k/${source.run}` : source.link}`
 }
 
 /**

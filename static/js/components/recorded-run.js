@@ -103,7 +103,7 @@ class RecordedRun extends Component {
     const event = caption && journal.event(caption.seq)
     return h(
       'div',
-      { class: 'recorded-narration', key: 'narration', role: 'group', 'aria-label': 'Captions and text', tabindex: 0 },
+      { class: 'recorded-narration', key: 'narration', role: 'group', 'aria-label': 'Narration', tabindex: 0 },
       // Only a handout has the code that answers "Why?".
       page === 'handout'
         ? h('rp-caption', { class: 'caption' })
