@@ -19,7 +19,16 @@ const keyOf = element => JSON.stringify(element.name === 'g' ? element.attribute
  *   the given frames.
  * @returns {SvgNode[]} the merged elements, in an order that is consistent with every frame
  */
-export function mergeFrames(frames, showInFrames) {
+export const mergeFrames = (frames, showInFrames) => mergeSomeFrames(new Map(frames.entries()), showInFrames)
+
+/**
+ * Merges the children of one group. It considers only the frames that contain the group, because CSS shows a child
+ * with `visibility: visible` even if its parent is hidden.
+ * @param {Map<number, SvgNode[]>} frames  The group's children by frame index.
+ * @param {Parameters<typeof mergeFrames>[1]} showInFrames
+ * @returns {SvgNode[]}
+ */
+function mergeSomeFrames(frames, showInFrames) {
   /** @type {MergedElement[]} */
   const entries = []
   frames.forEach((frame, i) => {
@@ -33,22 +42,13 @@ export function mergeFrames(frames, showInFrames) {
       searchFrom = at + 1
     }
   })
-  return groupByFrames(entries).flatMap(run =>
-    showInFrames(
-      run[0].frameIndexes,
-      run.map(({ element, frameIndexes, childrenByFrame }) => {
-        if (element.name !== 'g') return element
-        const first = childrenByFrame.get(frameIndexes[0]) ?? []
-        return {
-          ...element,
-          children: mergeFrames(
-            Array.from(frames, (_, i) => childrenByFrame.get(i) ?? first),
-            showInFrames,
-          ),
-        }
-      }),
-    ),
-  )
+  return groupByFrames(entries).flatMap(run => {
+    const elements = run.map(({ element, childrenByFrame }) =>
+      element.name === 'g' ? { ...element, children: mergeSomeFrames(childrenByFrame, showInFrames) } : element,
+    )
+    // An element that is in all of its parent's frames inherits the parent's visibility.
+    return run[0].frameIndexes.length === frames.size ? elements : showInFrames(run[0].frameIndexes, elements)
+  })
 }
 
 /**
