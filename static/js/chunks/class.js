@@ -1,5 +1,6 @@
 // The lazily loaded chunk for classes: creating and joining a class, the teacher's view and the dashboard.
 
+import './first-screen.js'
 import '../class/ask-dialog.js'
 import '../class/assign-dialog.js'
 import '../class/class-activity.js'

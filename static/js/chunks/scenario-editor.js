@@ -1,3 +1,4 @@
 // The lazily loaded chunk with the scenario editor.
 
+import './first-screen.js'
 import '../editor/editor.js'

@@ -1,6 +1,7 @@
 // The lazily loaded chunk with the less frequently used tools: the catalog, the model checker, branch comparison,
 // the table and client panels, the command palette, Settings, image export and most dialogs.
 
+import './first-screen.js'
 import '../components/client.js'
 import '../components/comparison.js'
 import '../components/dialogs/branch-dialogs.js'

@@ -1,0 +1,17 @@
+// The components that the main page loads at once. Every lazily loaded chunk of that page also imports this module.
+// Otherwise the bundler would split this code into one file for each combination of chunks that use it.
+
+import '../cluster/stage.js'
+import '../components/dialogs/command.js'
+import '../components/dialogs/delay.js'
+import '../components/reveal-invalid-fields.js'
+import '../components/presentation-bar.js'
+import '../components/menu.js'
+import '../components/key-events-switch.js'
+import '../components/toasts.js'
+import '../components/playback-bar.js'
+import '../lesson/question-card.js'
+import '../screens/home.js'
+import '../screens/playground.js'
+import '../screens/presentation-screen.js'
+import '../screens/screen.js'
