@@ -10,7 +10,7 @@ import { Branches } from './branches.js'
 /** @typedef {import('../net/wire.js').WelcomeFrame} WelcomeFrame */
 
 /** The minimum interval between redraws while a long run is still loading, in milliseconds. */
-const REDRAW_INTERVAL_MS = 200
+const REDRAW_INTERVAL_MS = 1000
 
 /** The error codes with which the server rejects a request because of a limit or a quota. */
 const LIMIT_CODES = ['limit', 'rate']
