@@ -47,3 +47,34 @@ crossBrowserTest('a keyed element keeps its focus and scroll position however it
   )
   assert.deepEqual(failures.slice(0, 5), [])
 })
+
+crossBrowserTest('patching SVG shapes gives the same elements as creating them', async openPage => {
+  const { page } = await openPage()
+  await page.goto('about:blank')
+  const elements = readFileSync(new URL('../../static/js/diagram/elements.js', import.meta.url), 'utf8')
+  const failures = await page.evaluate(
+    async url => {
+      /** @type {typeof import('../../static/js/diagram/elements.js')} */
+      const { createShape, patchShapes, svg } = await import(url)
+      /** @template T @param {import('../../static/js/diagram/draw-shapes.js').ElementFactory<T>} make */
+      const draw = make => [
+        [],
+        ['text', make('rect', { x: 1, fill: '--warn' })],
+        [make('rect', { x: 2 }), make('rect', { y: 1 }), make('text', {}, 'a')],
+        [make('g', {}, make('title', {}, 'a'), make('rect')), 'text', make('text', {}, 'b')],
+        [make('g', { class: 'tag' }, make('rect'))],
+      ]
+      const failures = []
+      for (const [i, before] of draw(createShape).entries())
+        for (const [j, after] of draw(createShape).entries()) {
+          const parent = svg('svg')
+          patchShapes(parent, before)
+          patchShapes(parent, after)
+          if (!parent.isEqualNode(svg('svg', {}, ...draw(svg)[j]))) failures.push(`from ${i} to ${j}`)
+        }
+      return failures
+    },
+    `data:text/javascript,${encodeURIComponent(elements)}`,
+  )
+  assert.deepEqual(failures, [])
+})

@@ -46,9 +46,9 @@ import { AutoScroller } from './autoscroll.js'
 import { pendingRowsHeight, planPendingRows } from './pending-rows.js'
 import { visibleEventRange } from './layout.js'
 import { Overlay } from './overlay.js'
-import { DiagramRenderer, OVERSCAN } from './renderer.js'
+import { DiagramRenderer } from './renderer.js'
 import { Announcer } from './announcer.js'
-import { Viewport } from './viewport.js'
+import { Viewport, chooseRenderRange } from './viewport.js'
 
 export class Diagram extends HTMLElement {
   /** @type {DiagramModel | null} */
@@ -242,8 +242,7 @@ export class Diagram extends HTMLElement {
       revealRange: this.#revealRange,
     })
     this.#revealRange = null
-    const top = Math.max(0, viewport.top - OVERSCAN)
-    const bottom = viewport.top + viewport.rowsHeight + OVERSCAN
+    const { top, bottom } = chooseRenderRange(viewport, this.#renderedRange)
     const selected = model.selection?.kind === 'message' ? model.selection.id : 0
     /** @type {View} */
     const view = {

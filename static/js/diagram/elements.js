@@ -11,12 +11,61 @@ const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'
  */
 export function svg(name, attributes = {}, ...children) {
   const e = /** @type {SVGElement} */ (document.createElementNS(SVG_NAMESPACE, name))
-  for (const [key, value] of Object.entries(attributes)) {
-    const text = String(value)
-    e.setAttribute(key, text.startsWith('--') ? `var(${text})` : text)
-  }
+  for (const key in attributes) setSvgAttribute(e, key, attributes[key])
   e.append(...children)
   return e
+}
+
+/** @param {Element} element @param {string} key @param {string | number} value */
+function setSvgAttribute(element, key, value) {
+  const text = String(value)
+  element.setAttribute(key, text.startsWith('--') ? `var(${text})` : text)
+}
+
+/** @typedef {{name: string, attributes: Record<string, string | number>, children: (Shape | string)[]}} Shape */
+
+/**
+ * Describes an SVG element for `patchShapes`. The parameters are those of `svg`.
+ * @param {string} name @param {Shape['attributes']} [attributes] @param {...(Shape | string)} children @returns {Shape}
+ */
+export const createShape = (name, attributes = {}, ...children) => ({ name, attributes, children })
+
+/** The attributes that `patchShapes` last gave each element. @type {WeakMap<Node, Shape['attributes']>} */
+const patchedAttributes = new WeakMap()
+
+/**
+ * Updates the children of `parent` to match `shapes`. It reuses elements by position, which is cheaper for the browser
+ * than styling and laying out new ones.
+ * @param {Element} parent @param {(Shape | string)[]} shapes
+ */
+export function patchShapes(parent, shapes) {
+  let old = parent.firstChild
+  for (const shape of shapes) {
+    const next = old?.nextSibling ?? null
+    const node = patchShape(old, shape)
+    if (!old) parent.append(node)
+    else if (node !== old) old.replaceWith(node)
+    old = next
+  }
+  while (old?.nextSibling) old.nextSibling.remove()
+  old?.remove()
+}
+
+/** @param {Node | null} old @param {Shape | string} shape @returns {Node} `old` after updating it, or its replacement */
+function patchShape(old, shape) {
+  if (typeof shape === 'string') {
+    if (old?.nodeName !== '#text') return document.createTextNode(shape)
+    if (old.nodeValue !== shape) old.nodeValue = shape
+    return old
+  }
+  const { name, attributes, children } = shape
+  const element = old?.nodeName === name ? /** @type {SVGElement} */ (old) : svg(name)
+  const previous = patchedAttributes.get(element) ?? {}
+  for (const key in previous) if (!(key in attributes)) element.removeAttribute(key)
+  for (const key in attributes) if (attributes[key] !== previous[key]) setSvgAttribute(element, key, attributes[key])
+  patchedAttributes.set(element, attributes)
+  patchShapes(element, children)
+  return element
 }
 
 /**

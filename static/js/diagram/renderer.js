@@ -7,12 +7,9 @@
 import { paintDensityView, paintScene, prepareCanvas } from './canvas.js'
 import { drawCanvasOverlay, drawScene } from './draw-scene.js'
 import { CANVAS_ZOOM_STEP, DENSITY_ZOOM_STEP } from './metrics.js'
-import { html, svg } from './elements.js'
+import { createShape, html, patchShapes, svg } from './elements.js'
 import { layoutDiagram, visibleEventRange } from './layout.js'
 import { TOP_PADDING } from './scene.js'
-
-/** The extra distance rendered above and below the viewport, in pixels, so that most scrolling needs no redraw. */
-export const OVERSCAN = 240
 
 export class DiagramRenderer {
   #svg = svg('svg', { class: 'diagram-svg', 'aria-hidden': 'true' })
@@ -38,8 +35,9 @@ export class DiagramRenderer {
     this.#svg.setAttribute('height', String(bottom - top))
     this.#svg.style.transform = `translateY(${top}px)`
     if (zoom < CANVAS_ZOOM_STEP) {
-      this.#svg.replaceChildren(
-        ...drawScene(svg, scene, m, {
+      patchShapes(
+        this.#svg,
+        drawScene(createShape, scene, m, {
           cursorRow: view.currentRow ?? -1,
           selected,
           explaining: Boolean(view.explanation),
@@ -54,7 +52,7 @@ export class DiagramRenderer {
     const { ctx, colors } = prepareCanvas(this.#canvas, m.width, top, Math.min(bottom, top + 4000))
     if (dense) paintDensityView(ctx, colors, view, scene.nowY)
     else paintScene(ctx, colors, scene, m)
-    this.#svg.replaceChildren(...drawCanvasOverlay(svg, scene, m, selected))
+    patchShapes(this.#svg, drawCanvasOverlay(createShape, scene, m, selected))
     return scene
   }
 }

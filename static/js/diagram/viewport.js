@@ -12,6 +12,28 @@ import { computeMetrics } from './metrics.js'
  */
 const HEADER_HEIGHT = { wide: 52, mid: 64, slim: 64 }
 
+/** The extra distance rendered above and below the viewport, in pixels, so that most scrolling needs no redraw. */
+const OVERSCAN = 240
+
+/** The overscan after a jump, in pixels. It keeps a rounded scroll position from causing a second redraw. */
+const JUMP_OVERSCAN = 8
+
+/** The distance from the rendered range, in viewport heights, beyond which a move counts as a jump. */
+const JUMP_SCREENS = 2
+
+/**
+ * Returns the vertical range to render, in pixels. It has almost no overscan after a jump, because dragging the scroll bar or
+ * the timeline jumps in every frame, and the extra rows would never be seen.
+ * @param {{top: number, rowsHeight: number}} viewport
+ * @param {{top: number, bottom: number}} rendered  The range that is currently rendered.
+ */
+export function chooseRenderRange({ top, rowsHeight }, rendered) {
+  const bottom = top + rowsHeight
+  const distance = Math.max(rendered.top - bottom, top - rendered.bottom)
+  const overscan = distance > JUMP_SCREENS * rowsHeight ? JUMP_OVERSCAN : OVERSCAN
+  return { top: Math.max(0, top - overscan), bottom: bottom + overscan }
+}
+
 export class Viewport {
   #scroller
   #headers

@@ -1,0 +1,15 @@
+// Tests which part of the diagram is rendered.
+
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { chooseRenderRange } from '../../static/js/diagram/viewport.js'
+
+test('scrolling renders beyond the viewport, and a jump renders little more than the viewport', () => {
+  const rendered = { top: 50_000, bottom: 51_000 }
+  const overscanAt = (/** @type {number} */ top) => {
+    const range = chooseRenderRange({ top, rowsHeight: 600 }, rendered)
+    return [top - range.top, range.bottom - top - 600]
+  }
+  for (const top of [49_000, 50_200, 51_500]) assert.deepEqual(overscanAt(top), [240, 240])
+  for (const top of [1000, 90_000]) assert.deepEqual(overscanAt(top), [8, 8])
+})
