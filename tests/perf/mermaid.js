@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 
 /** @typedef {import('playwright-core').Browser} Browser */
 
-const SCRIPT = fileURLToPath(new URL('../../node_modules/mermaid/dist/mermaid.min.js', import.meta.url))
+const SCRIPT = fileURLToPath(new URL('../../node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js', import.meta.url))
 const ARROW = /^ *\w+ *--?(>>|[)x]) *\w+ *:/
 /** The render time, in milliseconds, after which Mermaid counts as having failed. */
 const LIMIT_MS = 20_000
