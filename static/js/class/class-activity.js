@@ -4,7 +4,7 @@
 import { defineComponent, stateKeys } from '../components/component.js'
 import { h } from '../components/vdom.js'
 import { ClassComponent } from './class-component.js'
-import { renderClassQuestion } from './question-view.js'
+import { renderClassQuestion } from './class-question.js'
 import { renderOwnRunBar } from './student-controls.js'
 import {
   advanceQuestion,

@@ -10,7 +10,7 @@ import { h } from '../components/vdom.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from '../components/view-model.js'
 import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
 import { ClassComponent, currentClassroom } from './class-component.js'
-import { listAnswers, renderClassQuestion } from './question-view.js'
+import { listAnswers, renderClassQuestion } from './class-question.js'
 import { renderAssignments, renderHandButton } from './student-controls.js'
 
 /** @typedef {import('../net/classes.js').ClassQuestion} ClassQuestion */

@@ -8,7 +8,7 @@ import { renderInline } from '../components/markdown.js'
 import { openDialog } from '../components/lazy.js'
 import { h } from '../components/vdom.js'
 import { questionFromLesson } from './class-questions.js'
-import { renderClassQuestion } from './question-view.js'
+import { renderClassQuestion } from './class-question.js'
 
 /** @typedef {import('./classroom.js').Classroom} Classroom */
 /** @typedef {import('../net/classes.js').ClassQuestion} ClassQuestion */
