@@ -264,7 +264,8 @@ test('the summary states the facts and cites the rule', async () => {
   )
   assert.match(because({ term: 1 }), /^Because N-2 is in term 2, and a node adopts any higher term/)
   const other = 'Because N-2, the leader of term 2, has a different entry at that index, and a follower deletes entries'
-  assert.ok(because({ event: 78 }).startsWith(other))
+  const conflict = run.events().find(e => e.why?.some(([name]) => name === 'conflict')) ?? assert.fail()
+  assert.ok(because({ event: conflict.n }).startsWith(other))
 })
 
 test('asking about an event explains the decision that it made', async () => {
