@@ -25,12 +25,11 @@ function parseAnimation(svg) {
   const css = elements.find(e => e.name === 'style')?.text ?? assert.fail('the SVG has no style sheet')
   const seconds = Number(/\{animation:([\d.]+)s step-end infinite\}/.exec(css)?.[1])
   const keyframes = new Map(
-    [...css.matchAll(/@keyframes (\w+)\{((?:[\d.]+%\{visibility:\w+\})+)\}/g)].map(([, name, frames]) => [
+    [...css.matchAll(/@keyframes (\w+)\{((?:[\d.%,]+\{visibility:\w+\})+)\}/g)].map(([, name, frames]) => [
       name,
-      [...frames.matchAll(/([\d.]+)%\{visibility:(\w+)\}/g)].map(([, at, visibility]) => ({
-        at: Number(at),
-        visibility,
-      })),
+      [...frames.matchAll(/([\d.%,]+)\{visibility:(\w+)\}/g)]
+        .flatMap(([, times, visibility]) => times.split(',').map(at => ({ at: parseFloat(at), visibility })))
+        .sort((a, b) => a.at - b.at),
     ]),
   )
   /** @param {Element} element @param {number} [time] */
@@ -52,11 +51,14 @@ const sortedTexts = texts => texts.map(e => e.text).sort()
 const captions = texts => texts.map(e => e.text).filter(text => text.endsWith('.') && text.length > 6)
 
 /**
- * Returns the text elements of the cluster that match `pattern`. Their groups are nested more deeply than the headers'.
+ * Returns the text elements of the cluster that match `pattern`. They have more transforms than the headers do.
  * @param {Element[]} texts
  * @param {RegExp} pattern
  */
-const clusterTexts = (texts, pattern) => texts.filter(e => e.at.x && e.ancestors.length > 2 && pattern.test(e.text))
+const clusterTexts = (texts, pattern) =>
+  texts.filter(
+    e => e.at.x && e.ancestors.filter(group => group.attributes.transform).length > 1 && pattern.test(e.text),
+  )
 
 /**
  * Returns the term chips of the nodes in the ring, which are the only ones below the origin of their group.
@@ -103,7 +105,7 @@ test('each caption is shown for at least one second per 20 characters', () => {
   for (const [text, time] of secondsShown) assert.ok(time > text.length / 20, `${text}: ${time} s`)
 })
 
-test('a 30-event section is under 75 KB and contains only shapes, text and a style sheet', () => {
+test('a 30-event section is under 60 KB and contains only shapes, text and a style sheet', () => {
   for (const [name, number] of /** @type {const} */ ([
     ['joint-consensus', 4],
     ['test_election_candidate_log_too_old_1', 3],
@@ -112,7 +114,7 @@ test('a 30-event section is under 75 KB and contains only shapes, text and a sty
     const { from = 0, to = 0 } = resolveEventRange(run.journal, { section: number })
     assert.ok(to - from >= 26, `${to - from + 1} events`)
     const svg = drawSection(run, number)
-    assert.ok(Buffer.byteLength(svg) < 75_000, `${name}: ${Buffer.byteLength(svg)} bytes`)
+    assert.ok(Buffer.byteLength(svg) < 60_000, `${name}: ${Buffer.byteLength(svg)} bytes`)
     assert.doesNotMatch(parseAnimation(svg).css, /url\(|@import|http|[<>&]/)
   }
 })

@@ -67,6 +67,10 @@ function parseSvg(svg) {
       y: outer.y + Number(y) * outer.scale,
       scale: outer.scale * Number(scale),
     }
+    for (const key of ['font-size', 'font-weight', 'text-anchor']) {
+      const inherited = open.at(-1)?.attributes[key]
+      if (inherited) attributes[key] ??= inherited
+    }
     const element = { name: match[1], attributes, text: '', ancestors: [...open], at }
     elements.push(element)
     if (!match[3]) open.push(element)
@@ -137,9 +141,9 @@ export function textBoxes(elements) {
       const before = attributes['text-anchor'] === 'middle' ? w / 2 : attributes['text-anchor'] === 'end' ? w : 0
       return {
         text,
-        x: at.x + Number(attributes.x) * at.scale - before,
+        x: at.x + Number(attributes.x ?? 0) * at.scale - before,
         w,
-        y: at.y + Number(attributes.y) * at.scale - 0.7 * size,
+        y: at.y + Number(attributes.y ?? 0) * at.scale - 0.7 * size,
         h: 0.8 * size,
       }
     })

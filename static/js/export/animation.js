@@ -180,7 +180,9 @@ function cssPrefix({ journal, from, to, m, showsSummarized }) {
   let hash = 0
   for (const char of JSON.stringify([journal.events(from - 1, to), m.width, showsSummarized]))
     hash = (Math.imul(hash, 31) + char.charCodeAt(0)) | 0
-  return `m${(hash >>> 0).toString(36).padStart(4, '0').slice(-4)}`
+  // The capital letter keeps the prefix from matching a page's own classes.
+  const letter = String.fromCharCode(65 + ((hash >>> 16) % 26))
+  return letter + (hash >>> 0).toString(36).padStart(3, '0').slice(-3)
 }
 
 /**

@@ -70,10 +70,11 @@ export class Keyframes {
    */
   slide(slides, parts) {
     const frames = slides.map(({ time, duration, y }, i) => {
-      const from = `${this.#toPercent(time)}{transform:translateY(${slides[i - 1]?.y ?? 0}px);animation-timing-function:ease-in-out}`
-      return `${from}${this.#toPercent(time + duration)}{transform:translateY(${y}px)}`
+      const restsUntil = slides[i + 1] ? this.#toPercent(slides[i + 1].time) : 'to'
+      return `${this.#toPercent(time + duration)},${restsUntil}{transform:translateY(${y}px)}`
     })
-    return this.#wrapAnimated(parts, frames.join(''))
+    const start = `${this.#toPercent(slides[0].time)}{transform:translateY(0)}`
+    return this.#wrapAnimated(parts, start + frames.join(''), ';animation-timing-function:ease-in-out')
   }
 
   /** @returns {SvgNode} a <style> element with the animations of all wrapped elements */
@@ -86,7 +87,9 @@ export class Keyframes {
     const rules = [
       '@media screen and (prefers-reduced-motion:no-preference){',
       `${all}{animation:${this.#loopDuration / 1000}s step-end infinite}`,
-      ...classes.map(({ name, extraCss }) => `.${name}{animation-name:${name}${extraCss}}`),
+      // The custom property is shorter than repeating animation-name in every class.
+      `${all}{animation-name:var(--a)}`,
+      ...classes.map(({ name, extraCss }) => `.${name}{--a:${name}${extraCss}}`),
       '}',
       ...classes.map(({ name, frames }) => `@keyframes ${name}{${frames}}`),
       wipeKeyframes('R', `${CLIP_INSET} 100% ${CLIP_INSET} ${CLIP_INSET}`),
@@ -107,11 +110,11 @@ export class Keyframes {
   /** @param {TimeRange[]} spans @returns {string} the visibility keyframes, or '' if the elements are always visible */
   #visibilityFrames(spans) {
     let visible = this.#isVisibleAtEnd(spans)
-    let frames = ''
+    /** @type {Record<string, string[]>} */
+    const times = { hidden: [], visible: [] }
     /** @param {number} time @param {boolean} nextVisible */
     const setVisible = (time, nextVisible) => {
-      if (nextVisible !== visible)
-        frames += `${this.#toPercent(time)}{visibility:${nextVisible ? 'visible' : 'hidden'}}`
+      if (nextVisible !== visible) times[nextVisible ? 'visible' : 'hidden'].push(this.#toPercent(time))
       visible = nextVisible
     }
     if (spans[0][0] > this.#startTime) setVisible(this.#startTime, false)
@@ -119,13 +122,15 @@ export class Keyframes {
       setVisible(from, true)
       if (to < this.#loopDuration && to !== spans[i + 1]?.[0]) setVisible(to, false)
     })
-    return frames
+    return Object.entries(times)
+      .map(([value, at]) => (at.length ? `${at}{visibility:${value}}` : ''))
+      .join('')
   }
 
   /**
    * @param {SvgNode[]} parts
    * @param {string} frames
-   * @param {string} [extraCss]  Additional CSS appended to the animation-name declaration.
+   * @param {string} [extraCss]  Additional CSS appended to the animation's name.
    * @param {boolean} [hidden]  Whether the elements are hidden when animations do not run.
    */
   #wrapAnimated(parts, frames, extraCss = '', hidden = false) {

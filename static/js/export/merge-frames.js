@@ -36,6 +36,7 @@ function mergeSomeFrames(frames, showInFrames) {
     for (const element of frame) {
       const key = keyOf(element)
       let at = entries.findIndex((entry, k) => k >= searchFrom && entry.key === key)
+      if (at < 0) at = moveAfterPlaced(entries, key, searchFrom)
       if (at < 0) entries.splice((at = searchFrom), 0, { key, element, frameIndexes: [], childrenByFrame: new Map() })
       entries[at].frameIndexes.push(i)
       entries[at].childrenByFrame.set(i, /** @type {SvgNode[]} */ (element.children))
@@ -49,6 +50,34 @@ function mergeSomeFrames(frames, showInFrames) {
     // An element that is in all of its parent's frames inherits the parent's visibility.
     return run[0].frameIndexes.length === frames.size ? elements : showInFrames(run[0].frameIndexes, elements)
   })
+}
+
+/**
+ * Tries to reuse an element that comes too early for the current frame. The element moves to just before `end`, along
+ * with the elements that must stay above it because they share a frame with it.
+ * @param {MergedElement[]} entries
+ * @param {string} key
+ * @param {number} end  The index after the last element that was placed for the current frame.
+ * @returns {number} the element's new index, or -1 if there is no such element or moving it would reorder a frame
+ */
+function moveAfterPlaced(entries, key, end) {
+  const start = entries
+    .slice(0, end)
+    .map(entry => entry.key)
+    .lastIndexOf(key)
+  if (start < 0) return -1
+  const frames = new Set(entries[start].frameIndexes)
+  /** @type {MergedElement[][]} */
+  const [kept, moved] = [[], []]
+  for (const entry of entries.slice(start, end)) {
+    const mustMove = entry.frameIndexes.some(i => frames.has(i))
+    if (mustMove) for (const i of entry.frameIndexes) frames.add(i)
+    const list = mustMove ? moved : kept
+    list.push(entry)
+  }
+  if (moved.includes(entries[end - 1])) return -1
+  entries.splice(start, end - start, ...kept, ...moved)
+  return start + kept.length
 }
 
 /**

@@ -42,6 +42,7 @@ import { layoutDiagram } from '../diagram/layout.js'
 import { truncateText } from '../diagram/text-fit.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { ClusterPicture } from './cluster-picture.js'
+import { compactSvg } from './compact-svg.js'
 import { drawHeaders, headersHeight } from './node-headers.js'
 import { LINE_OVERHANG, cropScene, describeExcerpt, selectExcerpt } from './excerpt.js'
 import { drawLegend } from './legend.js'
@@ -119,6 +120,7 @@ export function drawPicture(journal, options = {}) {
     ...drawHeaders(view.startState, m, header.height, headerContext),
     ...legend.elements,
   )
+  if (options.animate) return `${serializeSvg(compactSvg(svgRoot), THEMES[theme]).replace(/\n/g, '')}\n`
   return `${serializeSvg(svgRoot, THEMES[theme])}\n`
 }
 
