@@ -202,8 +202,8 @@ var (
 	// scenarioLinkPattern captures the title and the name in a link to a scenario.
 	scenarioLinkPattern = regexp.MustCompile(`\[([^]]+)\]\(http://127\.0\.0\.1:8080/#/scenario/([^)]+)\)`)
 	// quotedQuestionPattern captures the section number and the prompt in text such
-	// as this: Section 2: “Which node leads?”
-	quotedQuestionPattern = regexp.MustCompile(`Section (\d+): “([^”]+)”`)
+	// as this: Part 2: “Which node leads?”
+	quotedQuestionPattern = regexp.MustCompile(`Part (\d+): “([^”]+)”`)
 )
 
 // A link to a scenario must use the scenario's title as its text. A question that

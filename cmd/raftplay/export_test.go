@@ -57,7 +57,7 @@ func TestExportAppliesImageOptions(t *testing.T) {
 // An HTML page opens at the start of the run unless --at selects another position.
 func TestExportedPageOpensAtRequestedEvent(t *testing.T) {
 	testenv.SkipIfShort(t)
-	for at, cursor := range map[string]string{"": "0", "start": "0", "end": "33", "12": "12"} {
+	for at, cursor := range map[string]string{"": "0", "start": "0", "end": "37", "12": "12"} {
 		args := []string{"export", "--format", "html", "first-election"}
 		if at != "" {
 			args = slices.Insert(args, 1, "--at", at)
@@ -108,14 +108,14 @@ func TestExportRejectsInvalidFlags(t *testing.T) {
 		{"--format csv --theme dark first-election", "--theme applies only to svg and png, not csv"},
 		{"--format html --theme dark first-election", "--theme applies only to svg and png, not html"},
 		{"--format html --section 2 first-election", "--section does not apply to html; use --at to choose where the page opens"},
-		{"--format html --at 34 first-election", `invalid --at "34"; expected start, end or an event number up to 33`},
+		{"--format html --at 38 first-election", `invalid --at "38"; expected start, end or an event number up to 37`},
 		{"--format html --at middle first-election", `invalid --at "middle"; expected start, end or `},
 		{"--format svg --at end first-election", "--at applies only to html, not svg"},
 		{"--format png --animate first-election", "--animate applies only to svg, not png"},
 		{"--format svg --animate repaired-logs", "an animation can have at most 60 steps, but this one would have 343; choose a section or a different range, or export a static image"},
 		{"--format svg --animate --section 1 first-election", "there are no events to animate; "},
 		{"--format scenario --section 1 first-election", "--section does not apply to the scenario format"},
-		{"--format svg --section 9 first-election", "there is no section 9: the run has 4 (use 0 for the whole run)"},
+		{"--format svg --section 9 first-election", "there is no section 9: the run has 8 (use 0 for the whole run)"},
 		{"--format svg --width 20 first-election", "the image width must be 480 to 2400 pixels, not 20"},
 		{"--format svg --theme blue first-election", `unknown theme "blue" (expected light or dark)`},
 		{"--format svg", "expected one scenario, got 0 arguments"},
@@ -139,7 +139,7 @@ func TestREADMEPicturesAreExports(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, stderr, status := raftplay("", "export", "--format", "svg", "--section", "3", "--legend", "--animate", "--theme", theme, "leader-crash")
+		got, stderr, status := raftplay("", "export", "--format", "svg", "--section", "3", "--animate", "--theme", theme, "leader-crash")
 		if status != exitOK || !bytes.Equal(want, []byte(got)) {
 			t.Errorf("%s is out of date; run npm run picture (status %d, stderr %q)", file, status, stderr)
 		}
