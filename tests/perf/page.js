@@ -137,7 +137,7 @@ async function measureFirstVisit(browser) {
     'document.querySelectorAll("#diagram .diagram-header").length === 3 && document.querySelectorAll("#cluster [data-node]").length > 2'
   reportCold('first visit: time to first render', await openCold(browser, '/#/new', readyCondition), 500)
   const wire = new CountingProxy(Number(new URL(server.url).port))
-  const page = await browser.newPage()
+  const page = await browser.newPage({ bypassCSP: true })
   await page.goto(`${await wire.open()}/#/new`)
   await page.waitForFunction(readyCondition)
   report('   requests before first render', wire.requests.length, '', 16)
