@@ -15,19 +15,28 @@ import (
 var layers = map[string]int{
 	"raft/alias":                           0,
 	"raft/export/markdown":                 0,
+	"raft/external/protocol":               0,
+	"raft/external/etcd":                   1,
+	"raft/external/lab/host":               1,
+	"raft/external/process":                1,
 	"tests/testenv":                        0,
 	"raft":                                 1,
 	"raft/trace":                           2,
+	"raft/external/conformance":            2,
+	"raft/external/lab":                    2,
 	"raft/check":                           3,
 	"raft/engine":                          3,
 	"raft/export":                          4,
 	"raft/sim":                             4,
+	"raft/external":                        4,
+	"raft/external/externaltest":           4,
 	"raft/explain":                         5,
 	"raft/explore":                         5,
 	"raft/hint":                            5,
 	"raft/sim/simtest":                     5,
 	"scenarios":                            5,
 	"static":                               5,
+	"raft/external/finder":                 6,
 	"scenarios/watch":                      6,
 	"server/budget":                        6,
 	"server/fairshare":                     6,
@@ -35,6 +44,7 @@ var layers = map[string]int{
 	"server/storage":                       6,
 	"server/storage/postgres/postgrestest": 6,
 	"web/render/jsvm":                      6,
+	"raft/external/report":                 7,
 	"server/api":                           7,
 	"server/link":                          7,
 	"server/storage/postgres":              7,
@@ -111,7 +121,7 @@ const modelChecker = module + "raft/explore"
 // modelCheckerImports are the impure packages that the model checker may import.
 var modelCheckerImports = []string{"sync", "sync/atomic", "context", "runtime"}
 
-// corePackages returns raft and the packages below it.
+// corePackages returns raft and the packages below it, except those that run other implementations.
 func corePackages(t *testing.T) []*packages.Package {
 	t.Helper()
 	loaded, err := loadPackages()
@@ -120,7 +130,7 @@ func corePackages(t *testing.T) []*packages.Package {
 	}
 	var found []*packages.Package
 	for dir, p := range loaded {
-		if strings.HasPrefix(dir+"/", "raft/") {
+		if strings.HasPrefix(dir+"/", "raft/") && !strings.HasPrefix(dir+"/", "raft/external/") {
 			found = append(found, p)
 		}
 	}
