@@ -1,0 +1,148 @@
+package finder
+
+import (
+	"raftplay/raft"
+	"raftplay/raft/external/protocol"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// Result is the outcome of a check. A result without findings does not show that the implementation
+// is correct.
+type Result struct {
+	Findings []Finding // Findings lists each bug once, violations before warnings.
+	Retried  []Retried // Retried has one element for each of [Options.Saved] that was retried.
+
+	Features   Features
+	Passed     []string // Passed lists the checks that found nothing, such as "Elects a leader".
+	NotChecked []string // NotChecked lists what was skipped and why, such as "Snapshots (not implemented)".
+	// HostFailures describes the times that a node could not be asked or understood, and
+	// Nondeterminism the times that it answered the same inputs differently. Neither is a Raft bug.
+	HostFailures   []string
+	Nondeterminism []string
+
+	// Sample is a reply of a leader that has committed commands. It shows which variables the host reads.
+	Sample *protocol.Reply
+
+	Schedules int // Schedules is the number of targeted and random schedules that were run.
+	Steps     int // Steps is the number of simulator actions in all phases.
+	States    int // States is the number of states that the model checker visited.
+}
+
+// Features lists the parts of Raft that calibration found to be implemented.
+type Features struct {
+	Elections, Replication, Persistence, Snapshots bool
+}
+
+// Severity separates proven violations from suspicious behavior.
+type Severity string
+
+// These are the severities.
+const (
+	Violation Severity = "violation" // The run breaks a guarantee of Raft, or a node fails.
+	Warning   Severity = "warning"   // The run breaks a rule or a time limit, but shows no harm.
+)
+
+// Kind identifies the symptom of a finding. Its value is stored in saved findings.
+type Kind string
+
+// These are the kinds of finding.
+const (
+	TwoLeaders      Kind = "twoLeaders"      // Two nodes were leaders in one term.
+	DivergentApply  Kind = "divergentApply"  // Different commands were applied at one index.
+	LostCommit      Kind = "lostCommit"      // A leader accepted a new command at the index of a committed one.
+	NotLinearizable Kind = "notLinearizable" // Clients received responses that are not linearizable.
+	UnknownCommand  Kind = "unknownCommand"  // A node applied a command that no leader accepted.
+	ApplyOrder      Kind = "applyOrder"      // A node skipped an index or went back to an earlier one.
+	StaleSnapshot   Kind = "staleSnapshot"   // A snapshot took a state machine backward.
+	WrongSnapshot   Kind = "wrongSnapshot"   // The contents of a snapshot do not belong to its index.
+	TermDecreased   Kind = "termDecreased"   // A node's term decreased, for example in a crash.
+	DoubleVote      Kind = "doubleVote"      // A node voted for two candidates in one term.
+	Panic           Kind = "panic"           // A node panicked or tried to exit.
+	Deadlock        Kind = "deadlock"        // A node waits for a lock forever.
+	BusyLoop        Kind = "busyLoop"        // A node never becomes idle.
+	NoLeader        Kind = "noLeader"        // A connected majority elects no leader.
+	NoCommit        Kind = "noCommit"        // A connected majority does not apply a new command.
+	SlowProgress    Kind = "slowProgress"    // An election or a commit takes longer than the course's tests allow.
+)
+
+// Cause identifies the likely mistake behind a finding. If a rule in [raft.RuleList] forbids the
+// mistake, the value is that rule's name, such as "votesOncePerTerm". Otherwise it is one of the
+// constants below, or empty if the cause is unknown.
+type Cause string
+
+// These are the causes that have no rule in [raft.RuleList].
+const (
+	SnapshotIndexing Cause = "snapshotIndexing" // An index that a snapshot covers was used as a position in the log.
+	AppliesInOrder   Cause = "appliesInOrder"   // Commands and snapshots reached the state machine out of order.
+)
+
+// Finding is one bug, with a short run that shows it.
+type Finding struct {
+	// ID identifies the bug within a result and across checks. It reveals nothing about the source code.
+	ID        string
+	Kind      Kind
+	Severity  Severity
+	Title     string // Title is one sentence, such as "Two leaders were elected in term 1."
+	Invariant string // Invariant is the name of the violated [check.Invariant], or empty if none applies.
+
+	// Config and Actions reproduce the run, and Run is the result of applying them to fresh nodes.
+	// Those nodes are closed, so Config.Implementation can repeat the run but cannot extend it.
+	Config  sim.Config
+	Actions []sim.Action
+	Run     *sim.Run
+	Steps   []Step
+
+	FaultyStep int    // FaultyStep is the number of the step that most likely went wrong, or 0 if unknown.
+	Cause      Cause  // Cause is the likely mistake in that step.
+	CauseText  string // CauseText says what the node did in that step, such as "N-3 voted twice in term 1."
+	// Fault is set for a Panic, Deadlock or BusyLoop. Its message and stack are private to the author.
+	Fault *protocol.Fault
+
+	// BeyondCourse names the conditions that the run needs and that the course's tests never create,
+	// such as "a duplicated message". It is empty if there are none.
+	BeyondCourse []string
+
+	OriginalSteps int   // OriginalSteps is the number of steps before shrinking.
+	Replays       int   // Replays is the number of times that the finding was reproduced on fresh nodes.
+	Saved         Saved // Saved is the form in which a later check can retry the finding.
+}
+
+// Step is one numbered step of a finding.
+type Step struct {
+	Number int    // Number counts from 1.
+	Text   string // Text is one sentence, such as "N-1 receives RequestVote from N-3 and grants its vote."
+	// Action is the 1-based position in [Finding.Actions] of the step's last action, and Event is the
+	// sequence number of its last event in [Finding.Run].
+	Action int
+	Event  int
+	// Node is the node that took the step, or [raft.None] if the step involves the whole cluster. If it
+	// is set, Request is the node's input, Before is its previous reply and After is its reply to Request.
+	Node          raft.NodeID
+	Request       *protocol.Request
+	Before, After *protocol.Reply
+	Message       trace.MessageID // Message is the message that the step delivers, drops or duplicates, or 0.
+}
+
+// Saved is a finding in a form that survives changes to the implementation. It can be encoded as
+// JSON, and contains nothing from the source code.
+type Saved struct {
+	ID       string   `json:"id"`
+	Kind     Kind     `json:"kind"`
+	Severity Severity `json:"severity"`
+	Title    string   `json:"title"`
+	Schedule Schedule `json:"schedule"`
+}
+
+// Retried is the outcome of retrying a saved finding.
+type Retried struct {
+	Saved
+	// StillFailing is true if the schedule, or the search that followed, showed the problem again.
+	StillFailing bool
+}
+
+// Schedule is a sequence of moves on a new cluster.
+type Schedule struct {
+	Nodes int    `json:"nodes"`
+	Seed  uint64 `json:"seed"`
+}
