@@ -1,0 +1,266 @@
+package process
+
+import (
+	"bufio"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftplay/raft/external/protocol"
+)
+
+// TestMain lets the test binary act as a node, as a node's child or as Raftplay.
+func TestMain(m *testing.M) {
+	switch os.Getenv("PROCESS_TEST_ROLE") {
+	case "":
+		os.Exit(m.Run())
+	case "node":
+		serveRequests()
+	case "descendant":
+		holdConnection(os.Args[1])
+	case "parent":
+		node, _ := Start(testCommand())
+		node.Handle(&protocol.Request{Op: "spawn", Payload: os.Args[1]})
+	}
+}
+
+// holdConnection keeps a connection to the test open, so that the test sees when this process ends.
+func holdConnection(address string) {
+	if conn, err := net.Dial("tcp", address); err == nil {
+		io.Copy(io.Discard, conn)
+	}
+}
+
+// serveRequests misbehaves in the way that each request's operation names.
+func serveRequests() {
+	for decoder := json.NewDecoder(os.Stdin); ; {
+		var request protocol.Request
+		if decoder.Decode(&request) != nil {
+			return
+		}
+		switch request.Op {
+		case "write":
+			fmt.Print(request.Payload)
+			continue
+		case "print":
+			fmt.Fprint(os.Stderr, request.Payload)
+		case "where":
+			dir, _ := os.Getwd()
+			fmt.Fprintf(os.Stderr, "%s\n%s\n", dir, os.Getenv("EXTRA"))
+		case "exit":
+			fmt.Fprintln(os.Stderr, "last words")
+			os.Exit(7)
+		case "block":
+			continue
+		case "spin":
+			for n := 0; n >= 0; n ^= 1 {
+			}
+		case "floodStdout":
+			for {
+				fmt.Print(strings.Repeat("x", 1<<16))
+			}
+		case "floodStderr":
+			for {
+				fmt.Fprintln(os.Stderr, strings.Repeat("x", 1<<16))
+			}
+		case "allocate":
+			ballast = strings.Repeat("x", 96<<20)
+			continue
+		case "spawn", "spawnAndReply":
+			cmd := exec.Command(testCommand().Path, request.Payload)
+			cmd.Env = append(os.Environ(), "PROCESS_TEST_ROLE=descendant")
+			cmd.Stdout = os.Stdout
+			cmd.Start()
+			if request.Op == "spawn" {
+				holdConnection(request.Payload)
+			}
+		}
+		fmt.Printf(`{"hash":"%d %d"}`+"\n", os.Getpid(), len(ballast))
+	}
+}
+
+var ballast string
+
+func testCommand() Command {
+	path, _ := os.Executable()
+	return Command{Path: path, Env: []string{"PROCESS_TEST_ROLE=node"}}
+}
+
+func startNode(t testing.TB, command Command) protocol.Node {
+	node, err := Start(command)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { node.Close() })
+	return node
+}
+
+func handle(t testing.TB, node protocol.Node, op protocol.Op, payload string) *protocol.Reply {
+	t.Helper()
+	reply, err := node.Handle(&protocol.Request{Op: op, Payload: payload})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return reply
+}
+
+func TestEachFailureHasItsOwnError(t *testing.T) {
+	for _, test := range []struct {
+		op      protocol.Op
+		payload string
+		limits  Limits
+		kind    error
+		detail  string
+	}{
+		{op: "exit", kind: ErrExited, detail: "exit status 7"},
+		{op: "block", limits: Limits{WallTime: 20 * time.Millisecond}, kind: ErrHung, detail: "flush"},
+		{op: "spin", limits: Limits{CPUTime: 50 * time.Millisecond}, kind: ErrHung, detail: "CPU time"},
+		{op: "allocate", limits: Limits{MemoryBytes: 64 << 20}, kind: ErrMemory, detail: "64 MiB"},
+		{op: "floodStdout", kind: ErrFlood, detail: "longer than"},
+		{op: "floodStderr", kind: ErrFlood, detail: "standard error"},
+		{op: "write", payload: `{"messages":[` + strings.Repeat("{},", maxMessages) + "{}]}\n", kind: ErrFlood, detail: "4097 messages"},
+		{op: "write", payload: "hello\n", kind: ErrGarbage, detail: "not a JSON object"},
+		{op: "write", payload: "null\n", kind: ErrGarbage, detail: "not a JSON object"},
+		{op: "write", payload: "{'a': 1}\n", kind: ErrGarbage, detail: "byte 2"},
+		{op: "write", payload: "{}\n{}\n", kind: ErrGarbage, detail: "exactly one line"},
+		{op: "write", payload: `{"state":{"term":-1}}` + "\n", kind: ErrGarbage, detail: "state.term must be an integer that is 0 or more"},
+	} {
+		t.Run(test.detail, func(t *testing.T) {
+			command := testCommand()
+			command.Limits = test.limits
+			node := startNode(t, command)
+			_, err := node.Handle(&protocol.Request{Op: test.op, Payload: test.payload})
+			if !errors.Is(err, test.kind) || !strings.Contains(err.Error(), test.detail) {
+				t.Fatalf("got %v, want %v with %q", err, test.kind, test.detail)
+			}
+			if _, again := node.Handle(&protocol.Request{Op: protocol.Tick}); again != err {
+				t.Errorf("the next request returned %v", again)
+			}
+		})
+	}
+}
+
+func TestStartReusesAHealthyProcessAndReplacesAFailedOne(t *testing.T) {
+	node := startNode(t, testCommand())
+	first := handle(t, node, protocol.Start, "").Hash
+	if handle(t, node, protocol.Start, "").Hash != first {
+		t.Error("a healthy process was replaced")
+	}
+	_, err := node.Handle(&protocol.Request{Op: "exit"})
+	if failure, ok := errors.AsType[*Error](err); !ok || !slices.Equal(failure.Debug, []string{"last words"}) || strings.Contains(err.Error(), "last words") {
+		t.Errorf("got %#v, want the last output in Debug only", err)
+	}
+	if handle(t, node, protocol.Start, "").Hash == first {
+		t.Error("a failed process was not replaced")
+	}
+}
+
+func TestDebugOutputBelongsToItsRequest(t *testing.T) {
+	node := startNode(t, testCommand())
+	for i := range 500 {
+		want := []string{fmt.Sprint("step ", i), "no newline"}
+		if got := handle(t, node, "print", strings.Join(want, "\n")).Debug; !slices.Equal(got, want) {
+			t.Fatalf("got %q, want %q", got, want)
+		}
+	}
+	got := handle(t, node, "print", strings.Repeat("noise\n", 100_000)+"end\n").Debug
+	if len(got) > maxDebugLines+1 || got[0] != omittedNotice || got[len(got)-1] != "end" {
+		t.Errorf("got %d lines from %q to %q", len(got), got[0], got[len(got)-1])
+	}
+}
+
+func TestTerminalEscapesAreRemovedFromDisplayedText(t *testing.T) {
+	const dirty = "\x1b[31ma\x1b]0;title\x07b\x1b(B\r\u009b\u202ec\x1b"
+	line, _ := json.Marshal(protocol.Reply{
+		Name: dirty, Debug: []string{dirty}, Variables: []protocol.Variable{{Name: dirty, Value: dirty}},
+		Messages: []protocol.Message{{Name: dirty, Payload: dirty, View: &protocol.View{Type: dirty}}},
+		Fault:    &protocol.Fault{Kind: dirty, Message: dirty, Stack: []string{dirty}},
+	})
+	node := startNode(t, testCommand())
+	r := handle(t, node, "write", string(line)+"\n")
+	for i, got := range []string{r.Name, r.Debug[0], r.Variables[0].Name, r.Variables[0].Value, r.Messages[0].Name, r.Messages[0].View.Type,
+		string(r.Fault.Kind), r.Fault.Message, r.Fault.Stack[0], handle(t, node, "print", dirty).Debug[0]} {
+		if got != "abc" {
+			t.Errorf("field %d is %q", i, got)
+		}
+	}
+	if r.Messages[0].Payload != dirty {
+		t.Errorf("the payload changed to %q", r.Messages[0].Payload)
+	}
+}
+
+func TestCommandSetsDirectoryAndEnvironment(t *testing.T) {
+	command := testCommand()
+	command.Dir, command.Env = t.TempDir(), append(command.Env, "EXTRA=value")
+	if got := handle(t, startNode(t, command), "where", "").Debug; !slices.Equal(got, []string{command.Dir, "value"}) {
+		t.Errorf("got %q", got)
+	}
+}
+
+// listen returns an address for holdConnection, and a function that waits for count processes to
+// connect, calls end, and waits for those processes to exit.
+func listen(t *testing.T) (string, func(count int, end func())) {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { listener.Close() })
+	return listener.Addr().String(), func(count int, end func()) {
+		var conns []net.Conn
+		for range count {
+			conn, err := listener.Accept()
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer conn.Close()
+			conns = append(conns, conn)
+		}
+		end()
+		for _, conn := range conns {
+			conn.SetDeadline(time.Now().Add(30 * time.Second))
+			if _, err := bufio.NewReader(conn).ReadByte(); errors.Is(err, os.ErrDeadlineExceeded) {
+				t.Error("a process is still running")
+			}
+		}
+	}
+}
+
+func TestDescendantsEndWithTheNode(t *testing.T) {
+	for _, end := range []func(protocol.Node){
+		func(node protocol.Node) { node.Close() },
+		func(node protocol.Node) { node.Handle(&protocol.Request{Op: "exit"}) },
+	} {
+		address, expectExits := listen(t)
+		node := startNode(t, testCommand())
+		handle(t, node, "spawnAndReply", address)
+		expectExits(1, func() { end(node) })
+	}
+}
+
+func TestNoProcessOutlivesAKilledParent(t *testing.T) {
+	address, expectExits := listen(t)
+	parent := exec.Command(testCommand().Path, address)
+	parent.Env = append(os.Environ(), "PROCESS_TEST_ROLE=parent")
+	if err := parent.Start(); err != nil {
+		t.Fatal(err)
+	}
+	expectExits(2, func() {
+		parent.Process.Kill()
+		parent.Wait()
+	})
+}
+
+func BenchmarkRoundTrip(b *testing.B) {
+	node := startNode(b, testCommand())
+	for b.Loop() {
+		handle(b, node, protocol.Tick, "")
+	}
+}

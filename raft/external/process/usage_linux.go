@@ -1,0 +1,44 @@
+package process
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/prometheus/procfs"
+)
+
+const sampleInterval = 250 * time.Millisecond
+
+func (g *group) usage() usage {
+	var total usage
+	addUsage(&total, g.pid)
+	return total
+}
+
+// addUsage adds the usage of a process and its descendants to total.
+func addUsage(total *usage, pid int) {
+	proc, err := procfs.NewProc(pid)
+	if err != nil {
+		return
+	}
+	stat, err := proc.Stat()
+	if err != nil {
+		return
+	}
+	const clockTick = 10 * time.Millisecond // Linux reports times in this unit on every architecture that Go supports.
+	total.cpuTime += time.Duration(int(stat.UTime+stat.STime)+stat.CUTime+stat.CSTime) * clockTick
+	total.memoryBytes += int64(stat.RSS) * int64(os.Getpagesize())
+	files, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/children", pid))
+	for _, file := range files {
+		children, _ := os.ReadFile(file)
+		for field := range strings.FieldsSeq(string(children)) {
+			if child, err := strconv.Atoi(field); err == nil {
+				addUsage(total, child)
+			}
+		}
+	}
+}
