@@ -1,0 +1,261 @@
+// Package etcd runs etcd's Raft library, go.etcd.io/raft, as an in-process node of the node
+// protocol.
+//
+// The library draws its election timeouts from a source that cannot be seeded. To stay
+// deterministic, a node ticks the library only while it is the leader, and calls Campaign when the
+// simulator expires its election timer. CheckQuorum and leases need the ticks of followers, so they
+// are off. The only option is "preVote", which is on if its value is "true".
+//
+// A node persists each Ready before it sends the messages, as the library requires, so a crash loses
+// only volatile state. A panic in the library is reported as a fault.
+package etcd
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+
+	etcdraft "go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+
+	"raftplay/raft/external/protocol"
+)
+
+// Name selects this implementation in a scenario or on the command line.
+const Name = "etcd"
+
+const (
+	// electionTicks is the number of heartbeats after which a leader abandons a leadership transfer.
+	electionTicks = 10
+	// maxMessageBytes limits the entries in one MsgApp.
+	maxMessageBytes = 64 << 10
+	// maxInflightMessages limits the unacknowledged MsgApp messages to one follower.
+	maxInflightMessages = 256
+	// maxLogBytes is the size of the log beyond which a leader refuses proposals.
+	maxLogBytes = 16 << 20
+	// maxPendingReads is the number of unconfirmed reads beyond which a leader ignores new ones.
+	maxPendingReads = 1024
+)
+
+// node plays the part of the application that embeds the library.
+type node struct {
+	id      uint64
+	preVote bool
+	disk    *disk             // disk is nil before Start.
+	raft    *etcdraft.RawNode // raft is nil while the node is down.
+	reply   *protocol.Reply   // reply collects the effects of the current request.
+}
+
+// New returns a node that is waiting for its Start request.
+func New() protocol.Node { return &node{} }
+
+// Close implements [protocol.Node].
+func (n *node) Close() error {
+	*n = node{}
+	return nil
+}
+
+// Handle implements [protocol.Node].
+func (n *node) Handle(req *protocol.Request) (reply *protocol.Reply, err error) {
+	if n.disk == nil && req.Op != protocol.Start {
+		return nil, fmt.Errorf("etcd: received %q before %q", req.Op, protocol.Start)
+	}
+	n.reply = &protocol.Reply{}
+	defer func() {
+		if cause := recover(); cause != nil {
+			n.raft = nil
+			n.reply.Fault = newFault(cause)
+			n.reportState()
+			reply, err = n.reply, nil
+		}
+	}()
+	if err := n.dispatch(req); err != nil {
+		return nil, fmt.Errorf("etcd: %s: %w", req.Op, err)
+	}
+	n.processReady()
+	n.reportState()
+	return n.reply, nil
+}
+
+func (n *node) dispatch(req *protocol.Request) error {
+	switch req.Op {
+	case protocol.Start:
+		return n.start(req)
+	case protocol.Crash:
+		n.raft = nil
+		return nil
+	case protocol.Restart:
+		return n.boot()
+	}
+	if n.raft == nil {
+		return errors.New("the node is down; restart it first")
+	}
+	switch req.Op {
+	case protocol.Receive:
+		return n.receive(req.Payload)
+	case protocol.ElectionTimeout:
+		return n.raft.Campaign()
+	case protocol.HeartbeatTimeout:
+		if n.isLeader() {
+			n.raft.Tick()
+		}
+	case protocol.Propose:
+		if n.disk.logBytes+len(req.Command) <= maxLogBytes && n.raft.Propose([]byte(req.Command)) == nil {
+			n.reply.Accepted = n.persistProposal()
+		}
+	case protocol.Read:
+		if n.pendingReads() < maxPendingReads {
+			n.raft.ReadIndex([]byte(req.ReadID))
+		}
+	case protocol.TakeSnapshot:
+		if req.Snapshot == nil || req.Snapshot.Index > n.raft.BasicStatus().Applied {
+			return errors.New("the request needs a snapshot of entries that the node has applied")
+		}
+		n.disk.compact(req.Snapshot)
+	case protocol.Transfer:
+		if n.isLeader() {
+			n.raft.TransferLeader(uint64(req.To))
+		}
+	case protocol.Reconfigure:
+		if req.Configuration == nil {
+			return errors.New("the request has no configuration")
+		}
+		n.reconfigure(req.Configuration)
+	default:
+		return errors.New("the operation is not supported")
+	}
+	return nil
+}
+
+func (n *node) start(req *protocol.Request) error {
+	if req.ID < 1 || slices.ContainsFunc(req.Peers, func(id int) bool { return id < 1 }) {
+		return errors.New("node IDs must be at least 1")
+	}
+	n.id, n.preVote, n.disk = uint64(req.ID), req.Options["preVote"] == "true", newDisk(req.Peers)
+	n.reply.Version, n.reply.Name = protocol.Version, Name
+	n.reply.Capabilities = []protocol.Capability{
+		protocol.CanRestart, protocol.CanRead, protocol.CanSnapshot, protocol.CanTransfer, protocol.CanReconfigure,
+	}
+	return n.boot()
+}
+
+// boot creates the library's node from the disk, and restores the state machine from the snapshot.
+// The library then delivers the committed entries after the snapshot again.
+func (n *node) boot() (err error) {
+	if snapshot := must(n.disk.Snapshot()); !etcdraft.IsEmptySnap(snapshot) {
+		n.applySnapshot(snapshot)
+	}
+	n.raft, err = etcdraft.NewRawNode(&etcdraft.Config{
+		ID:                        n.id,
+		ElectionTick:              electionTicks,
+		HeartbeatTick:             1,
+		Storage:                   n.disk,
+		MaxSizePerMsg:             maxMessageBytes,
+		MaxInflightMsgs:           maxInflightMessages,
+		PreVote:                   n.preVote,
+		Logger:                    logger{n},
+		DisableProposalForwarding: true, // Reply.Accepted needs the position of the new entry.
+		StepDownOnRemoval:         true,
+	})
+	return err
+}
+
+func (n *node) isLeader() bool { return n.raft.BasicStatus().RaftState == etcdraft.StateLeader }
+
+// internals returns the library's private state, which is only ever read.
+func (n *node) internals() reflect.Value {
+	return reflect.ValueOf(n.raft).Elem().FieldByName("raft").Elem()
+}
+
+// pendingReads returns the length of the library's read queues, which it does not limit itself.
+func (n *node) pendingReads() int {
+	r := n.internals()
+	return r.FieldByName("pendingReadIndexMessages").Len() + r.FieldByName("readOnly").Elem().FieldByName("unconfirmedReads").Len()
+}
+
+func (n *node) receive(payload string) error {
+	m, err := decodePayload(payload)
+	if err != nil {
+		return err
+	}
+	if m.GetType() == pb.MsgReadIndex && n.pendingReads() >= maxPendingReads {
+		return nil
+	}
+	isStale := m.GetTerm() < n.raft.BasicStatus().GetTerm()
+	// The library refuses some valid messages, such as a late reply from a removed member.
+	if err := n.raft.Step(m); err != nil {
+		logger{n}.Debugf("%x dropped %s from %x: %v", n.id, m.GetType(), m.GetFrom(), err)
+	}
+	n.processReady()
+	// The library answers a stale leader with a MsgAppResp that carries only the newer term. Its
+	// Reject field is unset, although it accepts nothing.
+	for _, sent := range n.reply.Messages {
+		if isStale && sent.Name == pb.MsgAppResp.String() {
+			sent.View.OK, sent.View.MatchIndex = new(false), nil
+		}
+	}
+	return nil
+}
+
+// persistProposal persists the entry that a leader has just appended, and returns its position.
+func (n *node) persistProposal() *protocol.Position {
+	position := protocol.Position{Index: must(n.disk.LastIndex()) + 1, Term: n.raft.BasicStatus().GetTerm()}
+	n.processReady()
+	return &position
+}
+
+// processReady persists, sends and applies everything that the library has produced.
+func (n *node) processReady() {
+	for n.raft != nil && n.raft.HasReady() {
+		ready := n.raft.Ready()
+		n.disk.save(&ready)
+		if !etcdraft.IsEmptySnap(ready.Snapshot) {
+			n.applySnapshot(ready.Snapshot)
+		}
+		for _, m := range ready.Messages {
+			n.send(m)
+		}
+		for _, entry := range ready.CommittedEntries {
+			n.applyEntry(entry)
+		}
+		for _, read := range ready.ReadStates {
+			n.reply.Reads = append(n.reply.Reads, protocol.ReadIndex{ID: string(read.RequestCtx), Index: read.Index})
+		}
+		n.raft.Advance(ready)
+		// A leader sends a follower nothing but heartbeats until it learns the fate of a snapshot.
+		// After this report it probes the follower, and so repeats a snapshot that was lost.
+		for _, m := range ready.Messages {
+			if m.GetType() == pb.MsgSnap {
+				n.raft.ReportSnapshot(m.GetTo(), etcdraft.SnapshotFinish)
+			}
+		}
+	}
+}
+
+func (n *node) applySnapshot(snapshot *pb.Snapshot) {
+	applied := protocol.Applied{Index: snapshot.GetMetadata().GetIndex(), Snapshot: new(string(snapshot.GetData()))}
+	n.reply.Applied = append(n.reply.Applied, applied)
+}
+
+func (n *node) applyEntry(entry *pb.Entry) {
+	applied := protocol.Applied{Index: entry.GetIndex()}
+	if entry.GetType() == pb.EntryConfChangeV2 {
+		n.raft.ApplyConfChange(decodeChange(entry))
+	} else {
+		applied.Command = string(entry.GetData())
+	}
+	n.reply.Applied = append(n.reply.Applied, applied)
+}
+
+// must turns an error that only a bug can cause into a panic, which Handle reports as a fault.
+func must[T any](value T, err error) T {
+	mustSucceed(err)
+	return value
+}
+
+func mustSucceed(err error) {
+	if err != nil {
+		panic(err)
+	}
+}
