@@ -39,9 +39,12 @@ func (e *Entry) digest(h uint64) uint64 {
 	return h
 }
 
-// Digest returns a hash of the message's type and of the fields that this type uses.
+// Digest returns a hash of the message's type, of any foreign payload and of the fields that this type uses.
 func (m *Message) Digest() uint64 {
 	h := uint64(m.Type)
+	if m.Foreign != nil {
+		h = MixString(h, m.Foreign.Payload)
+	}
 	for _, f := range m.Type.Kind().hashedFields {
 		switch {
 		case f.number != nil:

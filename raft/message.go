@@ -31,6 +31,9 @@ const (
 	// Follower reads (diss. §6.4).
 	ReadIndex      MessageType = 13
 	ReadIndexReply MessageType = 14
+
+	// OtherMessage is a message of another implementation that has no equivalent among these types.
+	OtherMessage MessageType = 17
 )
 
 // maxMessageType is the largest allowed MessageType. It sizes the arrays that are indexed by type.
@@ -112,6 +115,10 @@ type Message struct {
 	// ConfigIndex is the index of the latest configuration entry that the sender of an AppendEntries,
 	// InstallSnapshot or PreVote knows to be committed, or 0. A PreVoteReply echoes it.
 	ConfigIndex Index
+
+	// Foreign is set only in messages between the nodes of another implementation. It must not be
+	// modified.
+	Foreign *Foreign
 
 	Text string // the command in a ClientRequest, or the result in a ClientReply
 	// Ack is the lowest request number for which the client still needs a response (diss. §6.3). It

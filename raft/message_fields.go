@@ -80,6 +80,8 @@ var MessageFields = []MessageField{
 	numberField(34, "rm", UnitFlag, "the receiver's removal from the cluster is committed", func(m *Message) uint64 { return bit(m.Removed) }),
 	numberField(35, "wp", UnitNumber, "how many times the follower's disk has been wiped", func(m *Message) uint64 { return uint64(m.Wipes) }),
 	textField(24, "sn", "the contents of the snapshot or chunk", func(m *Message) string { return m.Data.String() }),
+	textField(36, "fn", "another implementation's own name for the message type", foreignName),
+	numberField(37, "uk", UnitNumber, "the fields that another implementation did not report, as a bit set indexed by field number", unknownFields),
 }
 
 // Value returns the field's numeric value in m. For entries it returns their count, and for text it

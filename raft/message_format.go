@@ -36,6 +36,7 @@ func (m *Message) matchesConditions(when string) bool {
 // Render fills in a template with the message's fields. {t} is the value of the field with key t.
 // {ok yes|no} is the first word if the field is nonzero and the second otherwise. {e entry|entries}
 // is a count followed by the singular or plural noun. {x 24} is a text truncated to 24 characters.
+// An unknown field is rendered as [UnknownText].
 func (m *Message) Render(template string) string {
 	return expandTemplate(template, func(key, spec string) string { return messageFields[key].format(m, spec) })
 }
@@ -45,6 +46,11 @@ func (f *MessageField) format(m *Message, spec string) string {
 	first, second, choice := strings.Cut(spec, "|")
 	value := f.Value(m)
 	switch {
+	case m.Foreign != nil && m.Foreign.Unknown.has(f):
+		if choice && f.Unit == UnitEntries {
+			return UnknownText + " " + second
+		}
+		return UnknownText
 	case choice && f.Unit == UnitEntries:
 		if value != 1 {
 			first = second

@@ -310,6 +310,24 @@ var MessageKinds = []MessageKind{
 		}},
 	},
 	{
+		Type: OtherMessage, Code: "om", Name: "OtherMessage", Section: "other implementations", Family: "append",
+		Fields: []MessageFieldRef{{"fn", "type", "fn"}, {"t", "term", ""}},
+		Forms: []MessageForm{{
+			When:       "fn",
+			SpokenName: "message",
+			Sentence:   "Its type is {fn}, which has no equivalent in Figure 2.",
+			Summary:    "{fn} t{t}",
+			Labels:     []string{"{fn}", "{fn 16}"},
+			Row:        rowTemplates("msg", " {fn} t-{t}"),
+		}, {
+			SpokenName: "message",
+			Sentence:   "The implementation does not describe it.",
+			Summary:    "Message t{t}",
+			Labels:     []string{"Message"},
+			Row:        rowTemplates("msg", " t-{t}"),
+		}},
+	},
+	{
 		Type: ClientRequest, Code: "cq", Name: "ClientRequest", Section: "§8", Family: "client",
 		Fields: []MessageFieldRef{{"s", "serial number", ""}, {"x", "command", ""}, {"rs", "may already be applied", "rs"}, {"ak", "first unacknowledged request", "ak"}},
 		Forms: []MessageForm{{

@@ -6,6 +6,10 @@ type Visible struct {
 	ID   NodeID
 	Role Role
 
+	// Unknown holds the parts of the state that another implementation did not report, whose fields
+	// are zero. Inferred holds the parts whose values are guesses, which are only for display.
+	Unknown, Inferred StateParts
+
 	// CurrentTerm and VotedFor are persistent state, as is the log.
 	CurrentTerm Term
 	VotedFor    NodeID // candidate that received the vote in currentTerm
@@ -106,6 +110,8 @@ type Output struct {
 	Heartbeat TimerOp
 	Role      Role // the node's role after the input
 	ShutDown  bool // the node has shut down, and messages to it have no effect
+	// Diagnostics is set only by other implementations.
+	Diagnostics *Diagnostics
 }
 
 // Options configures a new node.
@@ -338,7 +344,7 @@ func (n *Node) beginStep(now int64) {
 
 // maxMessageBatch limits how many messages share one allocation. It is the number that fits in 8192
 // bytes, including the allocator's header.
-const maxMessageBatch = 53
+const maxMessageBatch = 51
 
 func (n *Node) send(m Message) {
 	m.From = n.ID

@@ -10,16 +10,22 @@
 //
 // Write a type that satisfies [Implementation] and a type that satisfies [Node]. If the nodes
 // cannot be copied, implement only [Stepper] and wrap it with [NewReplayNode], which copies a node
-// by replaying its inputs. Use [Capabilities] to declare whether the implementation supports
-// switchable rules and manual edits; the simulator returns an error for unsupported requests. To
-// explain decisions in free text, use [raft.FreeTextNote].
+// by replaying its inputs. Use [Capabilities] to declare which optional inputs the nodes handle;
+// the simulator rejects the other actions. Call [Register] to make the implementation selectable by
+// name.
+//
+// A node can send messages in its own format ([raft.Foreign]), leave parts of its state unknown
+// ([raft.StateParts]), report debug output, faults and errors ([raft.Diagnostics]), and explain its
+// decisions in free text ([raft.FreeTextNote]).
 package engine
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/external/protocol"
 	"raftplay/raft/trace"
 )
 
@@ -36,8 +42,23 @@ type Implementation interface {
 
 // Capabilities lists the optional features of an implementation.
 type Capabilities struct {
-	Rules bool // the rules in [raft.Rules] can be turned on and off
-	Edits bool // a node's state can be edited manually
+	// Rules means that the nodes run package raft, so the rules in [raft.Rules] can be turned on and
+	// off, and tools can rely on them to predict what a node does.
+	Rules       bool
+	Edits       bool // the Edit input
+	Restart     bool // the Crash and Boot inputs
+	Wipe        bool // the Wipe input
+	Campaign    bool // the Campaign input
+	StepDown    bool // the StepDown input
+	HeartbeatTo bool // the HeartbeatTo input
+	Snapshots   bool // the Compact input
+	Transfer    bool // the Transfer input
+	Membership  bool // client commands that change the configuration
+	SlowDisk    bool // [raft.Options.SlowDisk] and the Flush input
+	FreezeClock bool // the Resume input
+	Configure   bool // the Configure input
+	Tick        bool // the Tick input
+	Loss        bool // the Lost input
 }
 
 // Options configures a new node.
@@ -101,6 +122,8 @@ const (
 	Join                                  // Join asks the leader Input.To to add this node to the cluster. It requires the rule nodesRequestMembership.
 	Leave                                 // Leave asks the leader Input.To to remove this node from the cluster.
 	Flush                                 // Flush completes the pending disk write at position Input.Writes, where 0 is the oldest.
+	Tick                                  // Tick advances the node's own clock by Input.Ms.
+	Lost                                  // Lost reports the loss of Input.Message, which is a foreign request from the node or a foreign reply to it.
 )
 
 // Input is an event for a node to process. Kind determines which of the other fields are used.
@@ -118,6 +141,7 @@ type Input struct {
 	// Settings holds the new rules and timeouts for Configure.
 	Settings  *Options
 	PausedFor int64 // PausedFor is the length of the pause that a Resume input ends, in milliseconds.
+	Ms        int64 // Ms is the duration of a Tick input, in milliseconds.
 }
 
 // Output holds the effects that a node requests and the notes that explain its decisions.
@@ -136,24 +160,46 @@ type Observation struct {
 	Pairs            []raft.Pair           // state machine contents, sorted by key
 	Responses        []raft.CachedResponse // cached client responses (§8), sorted by request ID
 	ResponsesEvicted bool                  // the last input discarded cached responses
+
+	// Reply is the last reply of a node that speaks the node protocol, or nil. It must not be modified.
+	Reply *protocol.Reply
+	// Err is set if the node could not be created. A step reports its error in [raft.Diagnostics].
+	Err error
 }
 
-// implementations returns the implementations that a configuration can select. The first is the
+// implementations lists the implementations that a configuration can select. The first is the
 // default.
-func implementations() []Implementation { return []Implementation{Raftplay{}} }
+var implementations = []Implementation{Raftplay{}}
+
+// Register lets configurations select impl by its name, replacing any implementation of that name.
+// Scenario files, links and API requests can name only registered implementations, so they can never
+// start a program of their choice. Call Register before any concurrent use of this package.
+func Register(impl Implementation) {
+	if i := slices.Index(Names(), impl.Name()); i >= 0 {
+		implementations[i] = impl
+	} else {
+		implementations = append(implementations, impl)
+	}
+}
+
+// Names returns the names of the registered implementations, starting with the default.
+func Names() []string {
+	names := make([]string, len(implementations))
+	for i, impl := range implementations {
+		names[i] = impl.Name()
+	}
+	return names
+}
 
 // ByName returns the implementation with the given name, or the default if name is empty.
 func ByName(name string) (Implementation, error) {
-	all := implementations()
 	if name == "" {
-		return all[0], nil
+		return implementations[0], nil
 	}
-	names := make([]string, len(all))
-	for i, impl := range all {
+	for _, impl := range implementations {
 		if impl.Name() == name {
 			return impl, nil
 		}
-		names[i] = impl.Name()
 	}
-	return nil, fmt.Errorf("unknown implementation %q (available: %s)", name, strings.Join(names, ", "))
+	return nil, fmt.Errorf("unknown implementation %q (available: %s)", name, strings.Join(Names(), ", "))
 }

@@ -7,15 +7,19 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Raftplay is the default implementation, backed by package raft. It supports all capabilities and
-// clones a node in constant time.
+// Raftplay is the default implementation, backed by package raft. It clones
+// a node in constant time.
 type Raftplay struct{}
 
 // Name returns "raftplay".
 func (Raftplay) Name() string { return "raftplay" }
 
-// Capabilities reports that all optional features are supported.
-func (Raftplay) Capabilities() Capabilities { return Capabilities{Rules: true, Edits: true} }
+// Capabilities reports every optional feature except Tick and Loss. The nodes have no clocks of
+// their own, and they do not wait for the outcome of an RPC.
+func (Raftplay) Capabilities() Capabilities {
+	return Capabilities{Rules: true, Edits: true, Restart: true, Wipe: true, Campaign: true, StepDown: true, HeartbeatTo: true,
+		Snapshots: true, Transfer: true, Membership: true, SlowDisk: true, FreezeClock: true, Configure: true}
+}
 
 // New returns a node in its initial state.
 func (Raftplay) New(o Options) Node { return raftNode{raft.New(o)} }

@@ -90,7 +90,7 @@ func (in *Input) digest() uint64 {
 	if in.Message != nil {
 		h = raft.Mix(h, in.Message.Digest())
 	}
-	h = raft.Mix(h, uint64(in.To)<<32^uint64(in.PausedFor)^uint64(in.Writes)<<48)
+	h = raft.Mix(h, uint64(in.To)<<32^uint64(in.PausedFor+in.Ms)^uint64(in.Writes)<<48)
 	if in.Reconfigured {
 		h = raft.Mix(h, 1)
 	}

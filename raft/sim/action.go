@@ -54,6 +54,7 @@ const (
 	Join          Verb = "join"      // Join makes Action.Node ask the leader Action.To to add it to the cluster. It needs the rule nodesRequestMembership.
 	Leave         Verb = "leave"     // Leave makes Action.Node ask the leader Action.To to remove it from the cluster. It needs the rule nodesRequestMembership.
 	Flush         Verb = "flush"     // Flush makes one unflushed write of Action.Node durable. Action.Count is the write's 1-based position, or 0 for the oldest.
+	Tick          Verb = "tick"      // Tick advances the own clock of Action.Node by Action.Ms milliseconds, for implementations that have timers of their own.
 
 	// ForceConfiguration makes Action.Nodes the only voters by editing their logs, outside the protocol.
 	ForceConfiguration Verb = "force"
@@ -210,6 +211,8 @@ func (a Action) Normalize() Action {
 		p.Message, p.After = a.Message, a.After
 	case Timeout, Campaign, StepDown, Wipe, Resume:
 		p.Node = a.Node
+	case Tick:
+		p.Node, p.Ms = a.Node, a.Ms
 	case Restart:
 		p.Node, p.Clear = a.Node, a.Clear
 	case Compact:

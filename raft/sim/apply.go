@@ -3,6 +3,7 @@ package sim
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"raftplay/raft"
 	"raftplay/raft/engine"
@@ -14,7 +15,8 @@ import (
 var ErrNothingToDo = errors.New("there are no messages to deliver")
 
 // Apply performs one action. If the action is not possible in the current state, Apply returns an
-// error that explains why and leaves the cluster unchanged.
+// error that explains why and leaves the cluster unchanged. If a node could not be run, Apply
+// returns a [*NodeError], and so do all later calls.
 func (c *Cluster) Apply(a Action) error {
 	if a.Do == RunPolicy {
 		return c.runPolicy(a)
@@ -27,12 +29,19 @@ func (c *Cluster) applySingleAction(a Action) error {
 	if err := a.validate(); err != nil {
 		return err
 	}
-	c.beginAction(a)
-	err := c.dispatchAction(a)
-	if err != nil {
-		c.action--
+	if c.err != nil {
+		return c.err
 	}
-	return err
+	if err := c.config.CheckSupported(a); err != nil {
+		return err
+	}
+	c.beginAction(a)
+	if err := c.dispatchAction(a); err != nil {
+		c.action--
+		return err
+	}
+	c.reportLosses()
+	return c.err
 }
 
 func (c *Cluster) beginAction(a Action) {
@@ -49,7 +58,7 @@ func (c *Cluster) dispatchAction(a Action) error {
 			return c.unknownMessageError(a.Message)
 		}
 		return c.applyToMessage(a, pos)
-	case Send, Timeout, Campaign, Heartbeat, StepDown, Request, Retry, Crash, Restart, Wipe, Pause, Resume, Override, EditNode, Compact, Transfer, Flush:
+	case Send, Timeout, Campaign, Heartbeat, StepDown, Request, Retry, Crash, Restart, Wipe, Pause, Resume, Override, EditNode, Compact, Transfer, Flush, Tick:
 		if err := c.checkNodeID(a.Node); err != nil {
 			return err
 		}
@@ -244,6 +253,8 @@ func (c *Cluster) applyToNode(a Action) error {
 		return c.transferLeadership(a)
 	case Flush:
 		return c.applyFlush(a)
+	case Tick:
+		return c.tick(a)
 	case Crash:
 		return c.crash(a)
 	case Restart:
@@ -297,22 +308,29 @@ func (c *Cluster) crash(a Action) error {
 	case a.Count > writes:
 		return fmt.Errorf("cannot keep %d unflushed writes: %s has %d", a.Count, id, writes)
 	}
+	c.markDown(id)
+	out := c.stepNode(id, engine.Input{Kind: engine.Crash, Writes: a.Count})
+	c.loseOutbox(id, c.recordEvent(event{kind: trace.Crash, node: id, extra: &eventExtra{notes: out.Notes}}))
+	return nil
+}
+
+// markDown marks the node id as stopped, and cancels its timers and its unreported losses.
+func (c *Cluster) markDown(id raft.NodeID) {
 	c.up = c.up.Without(id)
 	c.paused, c.frozenClocks = c.paused.Without(id), c.frozenClocks.Without(id)
 	c.electionDue[id], c.heartbeatDue[id], c.diskDue[id] = 0, 0, 0
-	out := c.stepNode(id, engine.Input{Kind: engine.Crash, Writes: a.Count})
-	seq := c.recordEvent(event{kind: trace.Crash, node: id, extra: &eventExtra{notes: out.Notes}})
+	c.losses = slices.DeleteFunc(slices.Clone(c.losses), func(l loss) bool { return l.caller == id })
+}
+
+// loseOutbox discards the unsent messages of the node id, which stopped in the event cause.
+func (c *Cluster) loseOutbox(id raft.NodeID, cause int) {
 	for c.outbox[id].Len() > 0 {
-		c.discardMessage(queuePos{id, true, 0}, trace.Lose, seq)
+		c.discardMessage(queuePos{id, true, 0}, trace.Lose, cause)
 	}
-	return nil
 }
 
 // editNode overwrites a node's state and empties its queues, bypassing the protocol.
 func (c *Cluster) editNode(a Action) error {
-	if err := c.checkEditable(a.Node); err != nil {
-		return err
-	}
 	if a.Edit == nil && a.Clear == NoQueue {
 		return errors.New("the edit is empty: set a term or a vote, change the log, or clear a queue")
 	}
@@ -349,14 +367,6 @@ func (c *Cluster) clearQueues(a Action, seq int) {
 			c.discardMessage(queuePos{a.Node, false, 0}, trace.Drop, seq)
 		}
 	}
-}
-
-// checkEditable returns an error unless the implementation of the node id supports edits.
-func (c *Cluster) checkEditable(id raft.NodeID) error {
-	if impl := c.config.implementation(); !impl.Capabilities().Edits {
-		return fmt.Errorf("%s runs the implementation %s, whose state cannot be edited", id, impl.Name())
-	}
-	return nil
 }
 
 // applyEdit applies a valid edit to the node id and records it.

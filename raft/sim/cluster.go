@@ -70,6 +70,10 @@ type Cluster struct {
 	input       engine.Input    // input is a scratch value that avoids an allocation per input.
 	stepped     bool            // stepped is true if a node has processed an input that is not yet recorded as an event.
 	recorder    *recorder       // recorder writes the journal. It is nil if the cluster has no journal.
+
+	losses []loss                                  // losses holds the lost messages that have not been reported to their callers. It is replaced instead of modified.
+	err    error                                   // err is the [*NodeError] that made the cluster unusable, or nil.
+	onStep func(*engine.Input, engine.Observation) // See [Cluster.OnStep].
 }
 
 // moveOutcome records whether one step of a delivery policy elected a leader, sent or handled a
@@ -81,7 +85,7 @@ type moveOutcome struct {
 }
 
 // New returns a freshly started cluster that does not record a journal. Use [NewRun] to record one.
-// New returns an error if config is invalid.
+// New returns an error if config is invalid or a node could not be started.
 func New(config Config) (*Cluster, error) { return newCluster(config, nil) }
 
 // newCluster starts a cluster that records its events in journal, unless journal is nil.
@@ -97,11 +101,14 @@ func newCluster(config Config, journal *trace.Journal) (*Cluster, error) {
 		c.shortestTimeout = min(c.shortestTimeout, config.initialNodeConfig(id).ElectionMin)
 	}
 	for id := voters.Next(raft.None); id != raft.None; id = voters.Next(id) {
-		c.createNode(id)
+		if c.createNode(id); c.err != nil {
+			return nil, c.err
+		}
 	}
 	for id := voters.Next(raft.None); id != raft.None; id = voters.Next(id) {
 		c.up = c.up.With(id)
 		c.updateTimers(id, raft.Restart, raft.Keep)
+		c.stepped = config.Implementation != nil // Record the initial state, which depends on the implementation.
 		c.recordEvent(event{kind: trace.Start, node: id, extra: &eventExtra{text: c.nodeConfigs[id].describeOverrides(c.config)}})
 	}
 	return c, nil
@@ -115,6 +122,9 @@ func (c *Cluster) createNode(id raft.NodeID) {
 	options := c.nodeOptions(id)
 	options.Configuration = members
 	c.nodes[id] = c.config.implementation().New(options)
+	if err := c.nodes[id].Observe().Err; err != nil && c.err == nil {
+		c.err = &NodeError{id, err}
+	}
 }
 
 // nodeOptions returns the current options of the node id, except for its initial membership. The
@@ -155,7 +165,7 @@ func (c *Cluster) Observe(id raft.NodeID) engine.Observation { return c.nodes[id
 // Clone returns an independent copy of the cluster. The copy does not record a journal.
 func (c *Cluster) Clone() *Cluster {
 	d := *c
-	d.recorder, d.slab, d.created = nil, nil, nil
+	d.recorder, d.slab, d.created, d.onStep = nil, nil, nil, nil
 	c.sharedNodes, c.sharedOut, c.sharedIn = ^uint32(0), ^uint32(0), ^uint32(0)
 	d.sharedNodes, d.sharedOut, d.sharedIn, d.ownsSuccessor = ^uint32(0), ^uint32(0), ^uint32(0), 0
 	d.clients = c.clients.clone()
@@ -187,6 +197,9 @@ func (c *Cluster) Fingerprint() uint64 {
 		h = raft.MixString(raft.Mix(h, uint64(o.from)<<8|uint64(o.to)), o.settings.describe())
 	}
 	h = c.clients.mixFingerprint(h)
+	for _, l := range c.losses {
+		h = raft.Mix(h, l.msg.Digest())
+	}
 	for id := 1; id <= c.size; id++ {
 		h = raft.Mix(h, c.nodes[id].Fingerprint())
 		for to := 1; to <= c.size; to++ {
@@ -316,7 +329,7 @@ func (c *Cluster) removePacket(p queuePos) packet { return c.mutableQueue(p).Tak
 
 // maxSlabLen is the maximum number of messages per allocation block. A full block fits in 8192
 // bytes, including the allocator's header.
-const maxSlabLen = 53
+const maxSlabLen = 51
 
 // allocMessage returns a copy of m allocated from the cluster's slab.
 func (c *Cluster) allocMessage(m *raft.Message) *raft.Message {

@@ -24,9 +24,6 @@ func (c *Cluster) forceConfiguration(survivors raft.NodeSet) error {
 	if err := c.checkNodeIDs(survivors); err != nil {
 		return err
 	}
-	if err := c.checkEditable(survivors.Next(raft.None)); err != nil {
-		return err
-	}
 	var usedTerm raft.Term
 	var ends [raft.MaxNodes + 1]logEnd
 	var distinctEnds []logEnd

@@ -18,8 +18,10 @@ import (
 // cloning.
 type bully struct{}
 
-func (bully) Name() string                      { return "bully" }
-func (bully) Capabilities() engine.Capabilities { return engine.Capabilities{} }
+func (bully) Name() string { return "bully" }
+func (bully) Capabilities() engine.Capabilities {
+	return engine.Capabilities{Restart: true, Wipe: true, Campaign: true, SlowDisk: true}
+}
 func (bully) New(o engine.Options) engine.Node {
 	return engine.NewReplayNode(func() engine.Stepper {
 		return &bullyNode{Visible: raft.Visible{ID: o.ID, Configuration: o.Configuration}, members: o.Configuration.Members()}
@@ -219,7 +221,7 @@ func TestUnsupportedCapabilitiesAreRejected(t *testing.T) {
 	}
 	before := run.Cluster().State().AppendJSON(nil)
 	for _, a := range []Action{{Do: EditNode, Node: 1, Edit: &raft.Edit{TruncateFrom: 1}}, {Do: EditNode, Node: 1, Clear: BothQueues}} {
-		if err := run.Apply(a); err == nil || !strings.Contains(err.Error(), "N-1 runs the implementation bully, whose state cannot be edited") {
+		if err := run.Apply(a); err == nil || !strings.Contains(err.Error(), "the implementation bully does not support editing a node's state") {
 			t.Errorf("editing a node: unexpected error %v", err)
 		}
 	}

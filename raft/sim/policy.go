@@ -31,7 +31,7 @@ func (c *Cluster) runPolicy(a Action) error {
 	}
 	for c.advancePolicy(&p) {
 	}
-	return nil
+	return c.err
 }
 
 // beginPolicy validates a [RunPolicy] action and returns its initial state. It returns an error and
@@ -40,6 +40,9 @@ func (c *Cluster) beginPolicy(a Action) (policyRun, error) {
 	p := policyRun{action: a, nodes: a.Nodes, startTime: c.now}
 	if err := a.validate(); err != nil {
 		return p, err
+	}
+	if c.err != nil {
+		return p, c.err
 	}
 	all := raft.FirstNodes(c.size)
 	if a.Order != nil {
@@ -167,8 +170,9 @@ func (c *Cluster) advancePolicy(p *policyRun) bool {
 	if !moved {
 		return false
 	}
+	c.reportLosses()
 	p.moves++
-	return (p.action.Count == 0 || p.moves < p.action.Count) && !c.stopConditionHolds(p, &c.outcome)
+	return c.err == nil && (p.action.Count == 0 || p.moves < p.action.Count) && !c.stopConditionHolds(p, &c.outcome)
 }
 
 // drainMove makes one move of the Drain policy. The current node sends a message if it can,

@@ -23,6 +23,7 @@ type eventExtra struct {
 	notes   []raft.Note
 	links   []trace.Link
 	text    string
+	debug   []string
 }
 
 // recorder appends events to a journal. It derives each event's changes by comparing the affected
@@ -41,7 +42,7 @@ type recorder struct {
 // returns the number. The caller must already have applied the event's effects to the cluster.
 func (c *Cluster) recordEvent(e event) int {
 	c.seq++
-	if c.recorder != nil {
+	if c.recorder != nil && c.err == nil {
 		c.recorder.record(c, &e)
 	}
 	c.stepped = false
@@ -55,7 +56,7 @@ func (r *recorder) record(c *Cluster, from *event) {
 	}
 	if more := from.extra; more != nil {
 		r.notes = r.notes.Reset(more.notes)
-		e.Created, e.Links, e.Notes, e.Text = more.created, more.links, r.notes, more.text
+		e.Created, e.Links, e.Notes, e.Text, e.Debug = more.created, more.links, r.notes, more.text, more.debug
 	}
 	r.changes = r.changes[:0]
 	if from.change.Field != 0 {
@@ -127,6 +128,8 @@ func (r *recorder) diffRole(before *trace.NodeState, after *engine.Observation) 
 	r.addChange(trace.CurrentTerm, before.CurrentTerm != after.CurrentTerm, uint64(after.CurrentTerm))
 	r.addChange(trace.VotedFor, before.VotedFor != after.VotedFor, uint64(after.VotedFor))
 	r.addChange(trace.Leader, before.Leader != after.Leader, uint64(after.Leader))
+	r.addChange(trace.Unknown, before.Unknown != after.Unknown, uint64(after.Unknown))
+	r.addChange(trace.Inferred, before.Inferred != after.Inferred, uint64(after.Inferred))
 }
 
 // diffLog records snapshot changes and log truncation, and returns the newly appended entries.
@@ -156,7 +159,7 @@ func (r *recorder) diffProgress(before *trace.NodeState, after *engine.Observati
 	r.addChange(trace.Granted, before.Granted != after.Granted, uint64(after.Granted))
 	r.addChange(trace.Rejected, before.Rejected != after.Rejected, uint64(after.Rejected))
 	r.addChange(trace.Active, before.Active != after.Active, uint64(after.Active))
-	if before.Role != raft.Leader && after.Role != raft.Leader {
+	if before.Role != raft.Leader && after.Role != raft.Leader && after.Reply == nil { // In package raft, only leaders track progress.
 		return
 	}
 	for id := range after.Progress {

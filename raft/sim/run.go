@@ -72,6 +72,17 @@ func (r *Run) Apply(a Action) error { return r.ApplyWhile(a, func() bool { retur
 // interrupts the policy if it returns false. An interrupted action is stored with Count set to the
 // number of moves made, so that it replays identically.
 func (r *Run) ApplyWhile(a Action, shouldContinue func() bool) error {
+	seq := r.journal.Len()
+	err := r.apply(a, shouldContinue)
+	if r.cluster.err != nil {
+		err = r.cluster.err
+		r.rollBack(seq)
+	}
+	return err
+}
+
+// apply implements ApplyWhile, but does not undo an action that fails with a [NodeError].
+func (r *Run) apply(a Action, shouldContinue func() bool) error {
 	if a.Do == RunPolicy {
 		p, err := r.cluster.beginPolicy(a)
 		if err != nil {
@@ -107,7 +118,7 @@ func (r *Run) runPolicy(p *policyRun, shouldContinue func() bool) {
 // maybeCheckpoint saves a checkpoint if enough events have occurred since the previous one. p is
 // the running policy, or nil between actions.
 func (r *Run) maybeCheckpoint(p *policyRun) {
-	if !r.HasHistory() {
+	if !r.HasHistory() || r.cluster.err != nil {
 		return
 	}
 	last := r.checkpoints[len(r.checkpoints)-1]

@@ -9,11 +9,22 @@ import (
 )
 
 // stepNode passes an input to the node id and returns the node's output without acting on it.
+// Once a node has reported an error, the output is empty, so that the current action winds down.
 func (c *Cluster) stepNode(id raft.NodeID, in engine.Input) *engine.Output {
+	if c.err != nil {
+		return &engine.Output{}
+	}
 	n := c.mutableNode(id)
 	c.input = in
 	c.input.Now = c.now
 	out := n.Step(&c.input)
+	if d := out.Diagnostics; d != nil && d.Err != nil {
+		c.err = &NodeError{id, d.Err}
+		return &engine.Output{}
+	}
+	if c.onStep != nil {
+		c.onStep(&c.input, n.Observe())
+	}
 	c.stepped = true
 	switch isLeader := out.Role == raft.Leader; {
 	case isLeader && !c.leaders.Has(id):
@@ -54,8 +65,19 @@ func (c *Cluster) processOutput(e event, out *engine.Output) {
 	// A response can make a client send its next request at once, which reenters this function. That
 	// call must not reuse the buffer.
 	c.created = nil
-	e.extra = &eventExtra{notes: out.Notes, created: created}
-	c.recordEvent(e)
+	extra := eventExtra{notes: out.Notes, created: created}
+	if e.extra != nil {
+		extra.text = e.extra.text
+	}
+	var fault *raft.Fault
+	if d := out.Diagnostics; d != nil {
+		extra.debug, fault = d.Debug, d.Fault
+	}
+	e.extra = &extra
+	seq := c.recordEvent(e)
+	if fault != nil {
+		c.up = c.up.Without(e.node) // A client that reacts to one of the messages must not reach the node.
+	}
 	for _, m := range created {
 		if m.Type == raft.ClientReply {
 			c.sendResponse(m)
@@ -64,6 +86,9 @@ func (c *Cluster) processOutput(e event, out *engine.Output) {
 		}
 	}
 	c.created = created
+	if fault != nil {
+		c.stopFaultyNode(e.node, fault, seq)
+	}
 }
 
 // sendByID sends the message id from the outbox of the node from.
@@ -195,7 +220,10 @@ func packetAddress(pos queuePos, p *packet) raft.NodeID {
 // or Drop.
 func (c *Cluster) discardMessage(pos queuePos, kind trace.Kind, cause int) {
 	p := c.removePacket(pos)
-	c.recordEvent(event{kind: kind, node: packetAddress(pos, &p), message: p.id, cause: cause})
+	seq := c.recordEvent(event{kind: kind, node: packetAddress(pos, &p), message: p.id, cause: cause})
+	if p.msg.Foreign != nil {
+		c.noteLoss(&p, seq)
+	}
 }
 
 func (c *Cluster) holdAtLink(pos queuePos, cause int) {

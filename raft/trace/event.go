@@ -74,8 +74,9 @@ type Event struct {
 	Writes  []Write      // Writes are applied to the node's state machine.
 	Created []Message    // Created holds the messages that the event creates. They go into the node's outbox, except in Request and Duplicate events.
 	Links   []Link
-	Notes   Notes  // Notes explain the decisions that the node made.
-	Text    string // Text is a section title, a description of a node's overrides, or the reason for a client's retry.
+	Notes   Notes    // Notes explain the decisions that the node made.
+	Text    string   // Text is a section title, a description of a node's overrides, or the reason for a client's retry.
+	Debug   []string // Debug holds the lines that another implementation printed. Hashes ignore them.
 }
 
 // Value returns the new value of the field f and whether the event changed that field.

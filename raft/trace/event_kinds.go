@@ -37,6 +37,9 @@ const (
 	Flush             Kind = 29 // Flush means that one of a node's writes becomes durable.
 	MembershipRequest Kind = 30 // MembershipRequest means that a node is told to ask a leader to add or remove it.
 	ConfigureLink     Kind = 34 // ConfigureLink means that the overrides of the link from the node to the receiver in LinkTo change. Text describes the new overrides.
+	Tick              Kind = 35 // Tick means that time passes on one node's own clock. Text gives the duration.
+	LossReport        Kind = 36 // LossReport means that a node learns that its request, or the reply to it, was lost.
+	Fault             Kind = 37 // Fault means that a node stops because its code failed. Text gives the kind of fault.
 )
 
 // KindInfo holds the names and the description of an event kind.
@@ -80,6 +83,9 @@ var Kinds = []KindInfo{
 	{Flush, "flush", "", "a node's write becomes durable"},
 	{MembershipRequest, "petition", "", "a node is told to ask a leader to add it to or remove it from the cluster"},
 	{ConfigureLink, "configure-link", "", "the setting overrides of one link are changed or removed"},
+	{Tick, "tick", "", "time passes on one node's own clock"},
+	{LossReport, "loss-report", "", "a node learns that its request, or the reply to it, was lost"},
+	{Fault, "fault", "FAULT", "a node stops because its code panicked, exited, deadlocked or never became idle"},
 }
 
 // kindsByNumber indexes [Kinds] by the numeric value of each kind.

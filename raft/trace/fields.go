@@ -49,6 +49,8 @@ const (
 	SnapshotOldVoters   Field = 37 // SnapshotOldVoters holds the old voters of a joint configuration that the node's snapshot stores.
 	SnapshotLearners    Field = 48 // SnapshotLearners holds the learners that the node's snapshot stores.
 	Learners            Field = 38 // Learners holds the non-voting members of the node's configuration.
+	Unknown             Field = 49 // Unknown holds the [raft.StateParts] that the node did not report.
+	Inferred            Field = 50 // Inferred holds the [raft.StateParts] whose values are guesses.
 )
 
 // Scope is the part of the state that a [Field] belongs to.
@@ -102,6 +104,8 @@ var Fields = []FieldInfo{
 	{SnapshotVoters, "snapshotVoters", NodeScope, raft.UnitNodes, "the voting members according to the node's snapshot", func(n *NodeState) uint64 { return uint64(n.Log.SnapshotConfiguration.Voters) }},
 	{SnapshotOldVoters, "snapshotOldVoters", NodeScope, raft.UnitNodes, "the old voters, if the node's snapshot stores a joint configuration", func(n *NodeState) uint64 { return uint64(n.Log.SnapshotConfiguration.Old) }},
 	{SnapshotLearners, "snapshotLearners", NodeScope, raft.UnitNodes, "the non-voting members according to the node's snapshot", func(n *NodeState) uint64 { return uint64(n.Log.SnapshotConfiguration.Learners) }},
+	{Unknown, "unknown", NodeScope, raft.UnitNumber, "the parts of the state that another implementation did not report, as a sum of 1 (role), 2 (term), 4 (vote), 8 (leader), 16 (commit index), 32 (log), 64 (progress) and 128 (configuration)", func(n *NodeState) uint64 { return uint64(n.Unknown) }},
+	{Inferred, "inferred", NodeScope, raft.UnitNumber, "the parts of the state whose values are guesses, encoded like unknown", func(n *NodeState) uint64 { return uint64(n.Inferred) }},
 	{NextIndex, "next", PeerScope, raft.UnitIndex, "nextIndex", nil},
 	{MatchIndex, "match", PeerScope, raft.UnitIndex, "matchIndex", nil},
 	{LastLogIndex, "last", LogScope, raft.UnitIndex, "the index to which the log is truncated before entries are appended", nil},

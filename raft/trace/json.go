@@ -14,7 +14,7 @@ import (
 //	event    {"n":seq,"t":ms,"k":kind,"at":node,"m":message,"by":cause,"a":action,"v":move,"q":1 if unrecorded,
 //	          "c":[[field,value],[field,value,peer]…],"log":[entry…],"kv":[[key,value],[deleted key]…],
 //	          "done":[[request,result],[evicted request]…],"new":[message…],"net":[[from,to,state]…],
-//	          "why":[[note,number…]…, ["free-text",text]…],"text":text}
+//	          "why":[[note,number…]…, ["free-text",text]…],"text":text,"debug":[line…]}
 //	entry    [term] for a no-op, [term,request,command] for a command, [term,request,text,kind] otherwise
 //	message  {"id":id,"of":parent,"y":type, a key for each of [raft.MessageFields]: "f":from,"o":to,"t":term,
 //	          "e":[entry…],"st":status,"x":text …}
@@ -139,6 +139,7 @@ func (e *Event) writeJSON(w *jsonWriter) []byte {
 	w.writeLinks("net", e.Links)
 	w.writeNotes("why", e)
 	w.writeTextField("text", e.Text)
+	w.writeListField("debug", len(e.Debug), func(i int) { w.string(e.Debug[i]) })
 	w.close('}')
 	return w.b
 }

@@ -200,7 +200,8 @@ func (s *State) updateQueues(e *Event) {
 			q.Push(Packet{Message: m, Due: changedValue(e, Due), Hold: q.At(i).Hold})
 		}
 	case Start, Section, Timeout, Heartbeat, Crash, Restart, Wipe, Network, Edit, Clock,
-		StepDown, Abandon, Pause, Resume, Configure, ConfigureLink, AddNode, Compact, Transfer, Flush, MembershipRequest: // These events do not affect pending messages.
+		StepDown, Abandon, Pause, Resume, Configure, ConfigureLink, AddNode, Compact, Transfer, Flush, MembershipRequest,
+		Tick, LossReport, Fault: // These events do not affect pending messages.
 	default:
 		panic(fmt.Sprintf("trace: event %d has unknown kind %d", e.Seq, e.Kind))
 	}
@@ -214,6 +215,10 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 		switch c.Field {
 		case Role:
 			n.Role = raft.Role(c.Value)
+		case Unknown:
+			n.Unknown = raft.StateParts(c.Value)
+		case Inferred:
+			n.Inferred = raft.StateParts(c.Value)
 		case CurrentTerm:
 			n.CurrentTerm = raft.Term(c.Value)
 		case VotedFor:

@@ -56,15 +56,16 @@ type eventHeader struct {
 // listOffsets holds an offset into each of the lists in eventStorage.
 type listOffsets struct{ changes, notes, created, writes, entries uint32 }
 
-// eventExtra holds the link changes and the text, which few events have.
+// eventExtra holds the link changes, the text and the debug output, which few events have.
 type eventExtra struct {
 	seq   int
 	links []Link
 	text  string
+	debug []string
 }
 
-// add appends an event. It copies the contents of the event's slices, except for Entries, which it
-// shares.
+// add appends an event. It copies the contents of the event's slices, except for Entries and Debug,
+// which it shares.
 func (r *eventStorage) add(e *Event) {
 	p := r.pageFor(e.Seq - r.released)
 	if len(e.Changes) > 0 {
@@ -82,9 +83,9 @@ func (r *eventStorage) add(e *Event) {
 	if len(e.Entries) > 0 {
 		r.entries.add([][]raft.Entry{e.Entries}, entriesPerChunk)
 	}
-	hasExtra := len(e.Links) > 0 || e.Text != ""
+	hasExtra := len(e.Links) > 0 || e.Text != "" || len(e.Debug) > 0
 	if hasExtra {
-		r.extras = append(r.extras, eventExtra{e.Seq, append([]Link(nil), e.Links...), e.Text})
+		r.extras = append(r.extras, eventExtra{e.Seq, append([]Link(nil), e.Links...), e.Text, e.Debug})
 	}
 	p.headers = append(p.headers, eventHeader{
 		time: e.Time, message: e.Message, cause: uint32(e.Cause), action: uint32(e.Action), move: uint32(e.Move),
@@ -138,7 +139,7 @@ func (r *eventStorage) readEvent(e *Event) {
 	}
 	if to.hasExtra {
 		k := r.countExtras(e.Seq) - 1
-		e.Links, e.Text = r.extras[k].links, r.extras[k].text
+		e.Links, e.Text, e.Debug = r.extras[k].links, r.extras[k].text, r.extras[k].debug
 	}
 }
 

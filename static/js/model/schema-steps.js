@@ -112,7 +112,7 @@ export const BLANKS = [
   {"name":"command","kind":"command","label":"Command","start":"set x 1"},
   {"name":"key","kind":"text","label":"Key","start":"x"},
   {"name":"answer","kind":"text","label":"Response","start":"result x = 1"},
-  {"name":"type","kind":"choice","label":"Message type","start":"AppendEntries","choices":["PreVote","PreVoteReply","RequestVote","RequestVoteReply","AppendEntries","AppendEntriesReply","InstallSnapshot","InstallSnapshotReply","TimeoutNow","TimeoutNowReply","ChangeServers","ChangeServersReply","ReadIndex","ReadIndexReply","ClientRequest","ClientReply"]},
+  {"name":"type","kind":"choice","label":"Message type","start":"AppendEntries","choices":["PreVote","PreVoteReply","RequestVote","RequestVoteReply","AppendEntries","AppendEntriesReply","InstallSnapshot","InstallSnapshotReply","TimeoutNow","TimeoutNowReply","ChangeServers","ChangeServersReply","ReadIndex","ReadIndexReply","OtherMessage","ClientRequest","ClientReply"]},
   {"name":"role","kind":"choice","label":"Role","start":"follower","choices":["follower","candidate","pre-candidate","leader","down"]},
   {"name":"invariant","kind":"choice","label":"Invariant","start":"Election Safety","choices":["Election Safety","Leader Append-Only","Log Matching","Leader Completeness","State Machine Safety","Terms Never Go Back","Commit Never Goes Back","State Never Goes Back","Linearizable","Configuration Agreement"]},
 ]

@@ -1,0 +1,142 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/engine"
+	"raftplay/raft/trace"
+)
+
+// This file holds the parts of the simulator that only other Raft implementations need.
+
+// NodeError reports that a node could not process an input, for example because its host failed or
+// because it is nondeterministic. It is never evidence of a Raft bug.
+type NodeError struct {
+	Node raft.NodeID
+	Err  error
+}
+
+func (e *NodeError) Error() string { return fmt.Sprintf("%s could not be run: %v", e.Node, e.Err) }
+
+// Unwrap returns the error that the node reported.
+func (e *NodeError) Unwrap() error { return e.Err }
+
+// CheckSupported returns an error that gives the reason if the nodes' implementation can never
+// perform the action.
+func (c *Config) CheckSupported(a Action) error {
+	impl := c.implementation()
+	can, supported, feature := impl.Capabilities(), true, ""
+	switch a.Do {
+	case EditNode, ForceConfiguration:
+		supported, feature = can.Edits, "editing a node's state"
+	case Crash, Restart:
+		supported, feature = can.Restart, "crashes and restarts"
+	case Wipe:
+		supported, feature = can.Wipe, "wiping a disk"
+	case Campaign:
+		supported, feature = can.Campaign, "forced elections"
+	case StepDown:
+		supported, feature = can.StepDown, "forcing a node to step down"
+	case Heartbeat:
+		supported, feature = can.HeartbeatTo || a.To == raft.None, "a heartbeat to a single follower"
+	case Compact:
+		supported, feature = can.Snapshots, "snapshots"
+	case Transfer:
+		supported, feature = can.Transfer, "leadership transfer"
+	case Request:
+		supported, feature = can.Membership || !raft.IsMembershipCommand(a.Command), "membership changes"
+	case Join, Leave:
+		supported, feature = can.Rules, "membership requests from nodes"
+	case Flush:
+		supported, feature = can.SlowDisk, "buffered disks"
+	case Pause:
+		supported, feature = can.FreezeClock || !a.FreezeClock, "stopping a node's clock"
+	case Override:
+		supported, feature = can.Configure, "changing the settings of a running node"
+	case Tick:
+		supported, feature = can.Tick, "advancing the clock of a single node"
+	}
+	if !supported {
+		return fmt.Errorf("the implementation %s does not support %s", impl.Name(), feature)
+	}
+	return nil
+}
+
+// OnStep makes the cluster call watch after each input that a node has processed. The arguments are
+// valid only during the call. Clones do not inherit the function, and nil removes it.
+func (c *Cluster) OnStep(watch func(in *engine.Input, node engine.Observation)) { c.onStep = watch }
+
+// maxTickMs is the longest time that one [Tick] action can let pass, in milliseconds.
+const maxTickMs = 60_000
+
+// tick lets time pass on one node's own clock. The cluster's virtual time does not change.
+func (c *Cluster) tick(a Action) error {
+	if err := checkRange("the duration in ms", a.Ms, 1, maxTickMs); err != nil {
+		return err
+	}
+	out := c.stepNode(a.Node, engine.Input{Kind: engine.Tick, Ms: a.Ms})
+	c.processOutput(event{kind: trace.Tick, node: a.Node, extra: &eventExtra{text: fmt.Sprintf("%d ms", a.Ms)}}, out)
+	return nil
+}
+
+// stopFaultyNode stops the node id, whose code failed in the event cause.
+func (c *Cluster) stopFaultyNode(id raft.NodeID, fault *raft.Fault, cause int) {
+	c.markDown(id)
+	c.leaders = c.leaders.Without(id)
+	c.loseOutbox(id, c.recordEvent(event{kind: trace.Fault, node: id, cause: cause, extra: &eventExtra{text: fault.Kind, debug: fault.Detail}}))
+}
+
+// loss is a lost message that has not been reported yet.
+type loss struct {
+	caller raft.NodeID // caller is the node that sent the lost request or waits for the lost reply.
+	id     trace.MessageID
+	msg    *raft.Message
+	cause  int // cause is the sequence number of the event that lost the message.
+}
+
+// maxLosses limits the number of unreported losses, which would otherwise grow exponentially if a
+// node sent several messages for each failed one. A call whose loss is not reported never returns.
+const maxLosses = 256
+
+// noteLoss schedules a report of the lost packet p, if the implementation wants one.
+func (c *Cluster) noteLoss(p *packet, cause int) {
+	caller := p.msg.From
+	if p.msg.Foreign.Reply {
+		caller = p.msg.To
+	}
+	if c.up.Has(caller) && len(c.losses) < maxLosses && c.config.implementation().Capabilities().Loss {
+		c.losses = append(slices.Clip(c.losses), loss{caller, p.id, p.msg, cause})
+	}
+}
+
+// reportLosses tells the nodes about the messages that have been lost. It runs at the end of each
+// action and policy move. Messages that are lost as a result are reported by the next call, so that
+// a node that retries at once over a cut link cannot keep an action from ending.
+func (c *Cluster) reportLosses() {
+	losses := c.losses
+	c.losses = nil
+	for _, l := range losses {
+		switch {
+		case c.paused.Has(l.caller):
+			c.losses = append(slices.Clip(c.losses), l)
+		case c.up.Has(l.caller):
+			out := c.stepNode(l.caller, engine.Input{Kind: engine.Lost, Message: l.msg})
+			c.processOutput(event{kind: trace.LossReport, node: l.caller, message: l.id, cause: l.cause}, out)
+		}
+	}
+}
+
+// rollBack undoes an action that failed with a [NodeError]. The action started after event seq. A
+// run that has released its history cannot be restored, so its later actions fail too.
+func (r *Run) rollBack(seq int) {
+	restored, err := r.Fork(seq)
+	if err != nil {
+		return
+	}
+	// Callers may hold pointers to the cluster and the journal, so both are restored in place.
+	restored.cluster.recorder, restored.cluster.onStep = r.cluster.recorder, r.cluster.onStep
+	*r.cluster, *r.journal = *restored.cluster, *restored.journal
+	r.actions, r.checkpoints = restored.actions, restored.checkpoints
+}
