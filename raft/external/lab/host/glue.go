@@ -1,0 +1,41 @@
+// Package host runs one node of a solution to the MIT 6.5840 Raft lab and speaks the node protocol
+// for it. Package lab compiles it into an instrumented copy of the solution, so it imports only the
+// standard library and package protocol. It needs Go 1.25 or later.
+//
+// The node runs in a [testing/synctest] bubble, whose clock advances only during timeouts and
+// ticks. A cooperative scheduler runs one of the node's goroutines at a time, so that a run does not
+// depend on the Go scheduler. The instrumented code must call these hooks:
+//
+//	go f(x)                             Go(func() { f(x) }), with f and x evaluated first
+//	for ... { body }                    for ... { Loop(); body }, except in range loops
+//	select { cases }                    select { cases; case <-Select(): panic(0) }
+//	sync.Mutex, RWMutex, Cond, NewCond  the same names in this package
+//	time.Sleep, AfterFunc               the same names in this package
+//	os.Exit, log.Fatal, Fatalf, Fatalln the same names in this package
+//	rand.Seed, NewSource                the same names in this package
+//	rand.Intn and so on                 Rand.Intn, or RandV2.IntN for math/rand/v2
+//
+// The course's own packages and its persister must not be instrumented.
+package host
+
+import "io"
+
+// Glue connects the host to one solution and to the course's packages in the student's copy.
+type Glue struct {
+	// Make is the solution's Make function. The host calls it by reflection, and finds Start,
+	// GetState, Snapshot, the RPC handlers and the fields of ApplyMsg by name.
+	Make any
+	// NewPersister returns a pointer to an empty persister.
+	NewPersister func() any
+	// NewEnd returns a *labrpc.ClientEnd whose Call method calls call and returns its result.
+	NewEnd func(call func(method string, args, reply any) bool) any
+	// Encode and Decode use a new encoder or decoder of the kind that labrpc uses.
+	Encode func(w io.Writer, value any) error
+	Decode func(r io.Reader, pointer any) error
+	// CondInstallSnapshot means that the tester calls the method of that name for each snapshot on
+	// applyCh, and ignores the snapshot if the method returns false.
+	CondInstallSnapshot bool
+	// RestoresSnapshot means that the tester loads the stored snapshot itself when it restarts a
+	// node, as it does from 2022.
+	RestoresSnapshot bool
+}
