@@ -335,6 +335,7 @@ func generateRulesSchema() []byte {
 		rows = append(rows, safetyProperty{l.String(), l.Section(), l.Statement()})
 	}
 	m.writeTable("The lemmas that the proofs of the invariants depend on.", "LEMMAS", "{name: string, section: string, statement: string}[]", nil, rows)
+	m.writeTable("The rules and invariants that each scenario teaches.", "TOPICS", "{scenario: string, topics: string[]}[]", nil, toAnySlice(scenarios.Topics))
 	return m.Bytes()
 }
 

@@ -6,8 +6,8 @@ import { Store } from '../../static/js/app/store.js'
 import { Viewer } from '../../static/js/app/viewer.js'
 import { listKeyEvents, watchViolations } from '../../static/js/app/violations.js'
 import { findConflictIndex } from '../../static/js/components/violation-logs.js'
-import { INVARIANTS, RULES } from '../../static/js/model/schema-rules.js'
-import { TOPICS, findLessonForViolation } from '../../static/js/model/violation-lessons.js'
+import { INVARIANTS, RULES, TOPICS } from '../../static/js/model/schema-rules.js'
+import { findLessonForViolation } from '../../static/js/model/violation-lessons.js'
 
 /** @typedef {import('../../static/js/net/wire.js').ViolationExplanation} ViolationExplanation */
 
@@ -124,8 +124,8 @@ test('a long key event loses its least important clauses in the diagram', () => 
 
 test('every invariant and every safety or exactly-once rule has exactly one lesson, which exists', () => {
   const rules = RULES.filter(({ kind }) => kind === 'safety' || kind === 'exactly-once')
-  assert.deepEqual(Object.values(TOPICS).flat().sort(), [...INVARIANTS, ...rules].map(({ name }) => name).sort())
-  for (const name of Object.keys(TOPICS))
+  assert.deepEqual(TOPICS.flatMap(({ topics }) => topics).sort(), [...INVARIANTS, ...rules].map(({ name }) => name).sort())
+  for (const { scenario: name } of TOPICS)
     assert.ok(
       ['lessons', 'examples'].some(dir => existsSync(new URL(`../../scenarios/${dir}/${name}.yaml`, import.meta.url))),
       `there is no scenario named ${name}`,
