@@ -50,6 +50,8 @@ var costGenerators = map[string]costGenerator{
 	"GET /api/scenario-format.json":       route(""),
 	"GET /api/vocabulary":                 route(""),
 	"GET /api/scenarios":                  route(""),
+	"GET /api/report":                     route(""),
+	"POST /api/report/rerun":              route(""),
 	"GET /api/shelf":                      route("?after=1"),
 	"GET /api/scenarios/{name}":           route(""),
 	"GET /api/scenarios/{name}/run":       route(""),

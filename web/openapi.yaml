@@ -608,6 +608,22 @@ paths:
         "422": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
         "503": {$ref: "#/components/responses/Problem"}
+  /api/report:
+    get:
+      summary: Get the report of `raftplay check --open`
+      responses:
+        "200": {$ref: "#/components/responses/CheckStatus"}
+        "204": {description: The server was not started by `raftplay check --open`.}
+        "429": {$ref: "#/components/responses/TooMany"}
+  /api/report/rerun:
+    post:
+      summary: Run the check again
+      description: Starts the check that the command line named, unless it is already running. A request cannot name a program. Requests from other sites are rejected.
+      responses:
+        "202": {$ref: "#/components/responses/CheckStatus"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/TooMany"}
   /api/qr.svg:
     get:
       summary: Get a QR code for a URL on this server
@@ -624,6 +640,18 @@ components:
   securitySchemes:
     key: {type: http, scheme: bearer, description: "A session's owner key or read-only view key, or a class's teacher key."}
   responses:
+    CheckStatus:
+      description: The latest report, and the progress of a running check.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [running]
+            properties:
+              report: {type: object, description: "The latest report, as `raftplay check --json` prints it."}
+              running: {type: boolean}
+              progress: {type: string, description: The current phase of a running check.}
+              error: {type: string, description: "The reason why the latest check could not run, such as a compile error."}
     Problem:
       description: An error, with a machine-readable code and a message for the user.
       content:

@@ -49,6 +49,8 @@ type Options struct {
 	// catalog lists only those scenarios.
 	LocalScenarios *watch.Watcher
 	NoLibrary      bool
+	// Checker provides the report of "raftplay check" and may be nil.
+	Checker Checker
 }
 
 // Server is the [http.Handler] for Raftplay's front end and API.
@@ -159,6 +161,8 @@ func (s *Server) routes() chi.Router {
 		r.Get("/classes/{code}/live", s.connectClass)
 		r.With(s.reserveRequestBody).Post("/play", s.playRun)
 		r.With(s.reserveRequestBody).Post("/edit", s.editScenario)
+		r.Get("/report", s.getReport)
+		r.Post("/report/rerun", s.rerunCheck)
 		r.With(compressResponse).Get("/qr.svg", s.serveQRCode)
 	})
 	r.Get("/schema/scenario.json", func(w http.ResponseWriter, r *http.Request) { scenarioSchema().ServeHTTP(w, r) })

@@ -56,6 +56,7 @@ registerChunk(['rp-editor'], {
   label: 'the scenario editor',
   load: () => import('./chunks/scenario-editor.js'),
 })
+registerChunk(['rp-debug'], { name: 'debug', label: 'the report', load: () => import('./chunks/debug.js') })
 
 const store = new Store()
 const app = new App(store)
@@ -82,7 +83,13 @@ function applyRoute() {
   scrollTo(0, 0) // In a short window, the whole page scrolls.
   if (viewMode) store.set({ viewMode })
   if (route.page !== 'session') setPresenting(app, false)
-  if (route.page === 'home' || route.page === 'learn' || route.page === 'write' || route.page === 'class') {
+  if (
+    route.page === 'home' ||
+    route.page === 'learn' ||
+    route.page === 'write' ||
+    route.page === 'debug' ||
+    route.page === 'class'
+  ) {
     app.closeSession()
     store.set({ page: route.page })
   } else if (route.page === 'link') {

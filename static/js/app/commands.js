@@ -404,6 +404,7 @@ function listNavigationCommands(app, openDialog, scenarios) {
       { label: 'Learn', keywords: 'catalog gallery lessons challenges', run: () => navigate({ page: 'learn' }) },
       { label: 'Playground', detail: 'A new default cluster', run: openRun({ page: 'playground' }, {}) },
       { label: 'Teach', keywords: 'join a class', run: () => navigate({ page: 'class' }) },
+      { label: 'Debug your Raft', keywords: 'check report lab', run: () => navigate({ page: 'debug' }) },
       { label: 'Scenario editor', keywords: 'write', run: () => navigate({ page: 'write' }) },
     ]),
     ...inGroup('Help', [

@@ -5,6 +5,7 @@
 //     #/class/…, #/c/<code>    a class
 //     #/scenario/<name>        a catalog scenario, from its start
 //     #/learn, #/write         the catalog and the scenario editor
+//     #/debug                  the report of "raftplay check", or instructions for it
 //     #/playground             a new default cluster
 //     (anything else)          the home page
 //
@@ -13,7 +14,7 @@
 import { CAPTION_LEVELS } from './prefs.js'
 
 /**
- * @typedef {{page: 'session', session: string, key: string}|{page: 'link', payload: string}|{page: 'run', id: string}|{page: 'scenario', name: string}|{page: 'learn'}|{page: 'write'}|{page: 'playground'}|{page: 'class'}|{page: 'home'}} Route
+ * @typedef {{page: 'session', session: string, key: string}|{page: 'link', payload: string}|{page: 'run', id: string}|{page: 'scenario', name: string}|{page: 'learn'}|{page: 'write'}|{page: 'debug'}|{page: 'playground'}|{page: 'class'}|{page: 'home'}} Route
  */
 
 /**
@@ -38,7 +39,8 @@ export const parseCaptions = url => queryParam(url, 'captions', CAPTION_LEVELS)
 /** @param {string} hash @returns {Route} */
 export function parseRoute(hash) {
   const [page, ...rest] = hash.replace(/^#\/?/, '').split('?')[0].split('/')
-  if (page === 'learn' || page === 'write' || page === 'playground' || page === 'class') return { page }
+  if (page === 'learn' || page === 'write' || page === 'debug' || page === 'playground' || page === 'class')
+    return { page }
   if (page === 'gallery') return { page: 'learn' }
   if (page === 'new') return { page: 'playground' }
   if (page === 'c') return { page: 'class' }

@@ -11,7 +11,7 @@ import { LESSONS } from '../model/schema-lessons.js'
 import './home-cluster.js'
 
 /**
- * The cards that link to Learn, Playground and Teach. Phones show the `short` text instead of the `long` one.
+ * The cards that link to the other screens. Phones show the `short` text instead of the `long` one.
  * @type {{name: string, href: string, symbol: import('../components/icons.js').IconName, long: string, short: string}[]}
  */
 const ENTRIES = [
@@ -35,6 +35,13 @@ const ENTRIES = [
     symbol: 'people',
     long: 'Present live, poll your students, and assign challenges.',
     short: 'Run a live class.',
+  },
+  {
+    name: 'Debug your Raft',
+    href: '#/debug',
+    symbol: 'search',
+    long: 'Run your own code, and get a short counterexample for each bug.',
+    short: 'Check your code.',
   },
 ]
 

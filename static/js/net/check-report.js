@@ -1,0 +1,51 @@
+// Client for the report that "raftplay check --open" serves. Package raft/external/report defines the format.
+
+import { apiFetch } from './api.js'
+
+/**
+ * @typedef {{text: string, event: number, node?: number, debug?: string[]}} FindingStep  One input to the cluster.
+ *   `event` is the journal event that shows it, and `debug` is the output of the node that handled it.
+ *
+ * @typedef {object} FindingCause  The step that is most likely at fault.
+ * @property {number} step  The step's number, starting at 1.
+ * @property {number} [node]
+ * @property {string} text
+ * @property {{name: string, before: string, after: string}[]} [state]
+ *
+ * @typedef {object} Finding
+ * @property {string} id
+ * @property {'violation'|'warning'} severity
+ * @property {string} title
+ * @property {string} summary
+ * @property {boolean} [stillFailing]  Whether the previous check also reported the finding.
+ * @property {FindingStep[]} steps
+ * @property {FindingCause} [cause]
+ * @property {{message?: string, stack?: string[]}} [fault]
+ * @property {{source: string, text: string}} rule
+ * @property {{name: string, title: string}} [lesson]
+ * @property {string} [beyondCourse]  Names the conditions that the course's tests never create.
+ * @property {string} [link]  The payload of a share link. It is missing if the run does not fit in a link.
+ *
+ * @typedef {object} CheckReport
+ * @property {string} subject
+ * @property {boolean} [lab]  Whether the subject is a solution to the course's lab.
+ * @property {string} checkedAt
+ * @property {Finding[]} findings
+ * @property {string[]} fixed
+ * @property {string[]} passed
+ * @property {string[]} notChecked
+ * @property {string[]} problems
+ *
+ * @typedef {{report?: CheckReport, running: boolean, progress?: string, error?: string}} CheckStatus
+ */
+
+/** Fetches the latest report, or null if the server was not started with one. @returns {Promise<CheckStatus|null>} */
+export async function fetchCheckStatus() {
+  const response = await apiFetch('/api/report')
+  return response.status === 204 ? null : response.json()
+}
+
+/** Starts the check again, unless it is already running. @returns {Promise<CheckStatus>} */
+export async function rerunCheck() {
+  return (await apiFetch('/api/report/rerun', { method: 'POST' })).json()
+}

@@ -1,0 +1,52 @@
+// The instructions that the "Debug your Raft" screen shows when the server has no report.
+
+import { h } from '../components/vdom.js'
+import { renderSiteHeader } from '../components/site-header.js'
+
+/** @param {string} title @param {string} text @param {string} command */
+const renderCommand = (title, text, command) => [h('h2', null, title), h('p', null, text), h('pre', null, command)]
+
+export const renderInstructions = () => [
+  renderSiteHeader(),
+  h(
+    'main',
+    { class: 'site-page', key: 'instructions', tabindex: 0 },
+    h(
+      'div',
+      { class: 'debug-instructions' },
+      h('h1', null, 'Debug your Raft'),
+      h(
+        'p',
+        { class: 'muted' },
+        'Raftplay runs your own Raft code under message loss, partitions and crashes. It reduces each failure to a few steps that you can replay. Install Raftplay on your computer, and run one of these commands.',
+      ),
+      renderCommand(
+        'The MIT 6.5840 (6.824) lab',
+        'Pass the directory of your solution. Raftplay builds a copy with your Go toolchain and does not modify your files.',
+        'raftplay check --open ~/6.5840',
+      ),
+      renderCommand(
+        'Any other language',
+        'Write a node that speaks the JSON protocol in docs/node-protocol.md, and pass the command that starts it.',
+        "raftplay check --open --exec 'python3 node.py'",
+      ),
+      h('h2', null, 'Before you start'),
+      h(
+        'ul',
+        null,
+        h('li', null, 'Nothing is uploaded. Your code stays on your computer.'),
+        h(
+          'li',
+          null,
+          'Raftplay is not a sandbox. It runs the code with your permissions, so check only code that you trust.',
+        ),
+        h(
+          'li',
+          null,
+          'Raftplay is not affiliated with MIT or the course. Check your course’s policy on outside tools.',
+        ),
+        h('li', null, 'A check that finds nothing does not prove that your code is correct.'),
+      ),
+    ),
+  ),
+]

@@ -1,0 +1,308 @@
+// The "Debug your Raft" screen. It shows the report of "raftplay check --open", or instructions if the server has none.
+
+import { h } from '../components/vdom.js'
+import { Component, defineComponent } from '../components/component.js'
+import { icon } from '../components/icons.js'
+import { openDialog } from '../components/lazy.js'
+import { renderBrand } from '../components/site-header.js'
+import { branchesFromRecording } from '../app/branches.js'
+import { formatRoute } from '../app/route.js'
+import { pluralize } from '../model/format.js'
+import { errorMessage, playRun } from '../net/api.js'
+import { fetchCheckStatus, rerunCheck } from '../net/check-report.js'
+import { renderInstructions } from './debug-instructions.js'
+import { renderFindingDetails } from './finding-details.js'
+import '../components/dialogs/share-finding.js'
+import '../diagram/diagram.js'
+
+/** @typedef {import('../net/check-report.js').CheckReport} CheckReport */
+/** @typedef {import('../net/check-report.js').CheckStatus} CheckStatus */
+/** @typedef {import('../net/check-report.js').Finding} Finding */
+
+/** The time between two requests for the progress of a running check, and between two steps of playback. */
+const POLL_MS = 500
+const STEP_MS = 1200
+
+class DebugScreen extends Component {
+  /** It is undefined while loading, and null if the server has no report. @type {CheckStatus|null|undefined} */
+  #status
+  #error = ''
+  /** @type {Finding|undefined} */
+  #finding
+  /** The selected finding's run, once it has loaded. @type {{journal: import('../model/journal.js').Journal, config: import('../net/wire.js').PlayedRun['config']}|undefined} */
+  #run
+  /** The number of the finding's steps that the diagram shows. */
+  #shownSteps = 0
+  #pollTimer = 0
+  #playTimer = 0
+
+  constructor() {
+    super()
+    this.addEventListener('rp-seek', event => {
+      const { seq } = /** @type {CustomEvent} */ (event).detail
+      this.#seek(this.#finding?.steps.filter(step => step.event <= seq).length ?? 0)
+    })
+  }
+
+  connectedCallback() {
+    super.connectedCallback()
+    void this.#load(fetchCheckStatus)
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback()
+    clearTimeout(this.#pollTimer)
+    this.#pause()
+  }
+
+  /** Shows the status that `request` returns, and polls while the check runs. @param {() => Promise<CheckStatus|null>} request */
+  async #load(request) {
+    try {
+      const previous = this.#status?.report?.checkedAt
+      this.#status = await request()
+      this.#error = ''
+      const report = this.#status?.report
+      if (report && report.checkedAt !== previous)
+        void this.#select(report.findings.find(({ id }) => id === this.#finding?.id) ?? report.findings[0])
+      clearTimeout(this.#pollTimer)
+      if (this.#status?.running && this.isConnected)
+        this.#pollTimer = window.setTimeout(() => this.#load(fetchCheckStatus), POLL_MS)
+    } catch (error) {
+      this.#error = errorMessage(error)
+      if (this.#status) this.#status.running = false
+    }
+    this.refresh()
+  }
+
+  /** @param {Finding|undefined} finding */
+  async #select(finding) {
+    this.#finding = finding
+    this.#run = undefined
+    this.#seek(Infinity)
+    if (!finding?.link) return
+    try {
+      const played = await playRun({ link: finding.link })
+      const branch = branchesFromRecording(played).get(1)
+      if (finding === this.#finding) this.#run = branch && { journal: branch.journal, config: played.config }
+    } catch (error) {
+      this.#error = errorMessage(error)
+    }
+    this.refresh()
+  }
+
+  /** Stops playback and shows the first `count` steps. @param {number} count */
+  #seek(count) {
+    this.#pause()
+    this.#shownSteps = Math.max(1, Math.min(count, this.#finding?.steps.length ?? 0))
+    this.refresh()
+  }
+
+  #pause() {
+    clearTimeout(this.#playTimer)
+    this.#playTimer = 0
+  }
+
+  /** Shows the first `count` steps, and then each remaining step in turn. @param {number} count */
+  #playFrom(count) {
+    this.#seek(count)
+    if (count < (this.#finding?.steps.length ?? 0))
+      this.#playTimer = window.setTimeout(() => this.#playFrom(count + 1), STEP_MS)
+    this.refresh()
+  }
+
+  render() {
+    if (this.#status === null) return renderInstructions()
+    const report = this.#status?.report
+    const error = this.#error || this.#status?.error
+    const finding = this.#finding
+    return [
+      this.#renderHeader(report),
+      error && h('pre', { class: 'debug-error', role: 'alert', key: 'error', tabindex: 0 }, error),
+      h(
+        'main',
+        { class: 'debug-report', key: 'report' },
+        report && [
+          this.#renderSummary(report),
+          finding
+            ? [this.#renderFinding(finding), renderFindingDetails(finding, Boolean(report.lab))]
+            : renderNoFindings(report),
+        ],
+      ),
+    ]
+  }
+
+  /** @param {CheckReport|undefined} report */
+  #renderHeader(report) {
+    const { running, progress } = this.#status ?? {}
+    const link = this.#finding?.link
+    const time = report && new Date(report.checkedAt).toLocaleTimeString([], { timeStyle: 'short' })
+    return h(
+      'header',
+      { class: 'screen-header debug-header', key: 'report-header' },
+      renderBrand(),
+      h('span', { class: 'separator' }),
+      h('h1', null, 'Debug your Raft'),
+      report && h('code', null, report.subject),
+      // The progress changes too often for a live region.
+      h('span', { class: 'debug-progress small muted' }, running ? progress : time && `Checked at ${time}`),
+      h(
+        'span',
+        { class: 'visually-hidden', role: 'status' },
+        running ? 'Checking.' : report && `The check has ${pluralize(report.findings.length, 'finding')}.`,
+      ),
+      link &&
+        h(
+          'button',
+          {
+            class: 'btn ghost',
+            key: 'share',
+            onclick: () => openDialog('rp-share-finding-dialog', { link, cursor: this.#run?.journal.length }),
+          },
+          'Share',
+        ),
+      h(
+        'button',
+        {
+          class: 'btn primary',
+          key: 'rerun',
+          'aria-disabled': running ? 'true' : null,
+          onclick: () => running || this.#load(rerunCheck),
+        },
+        icon('replay'),
+        'Re-run',
+      ),
+    )
+  }
+
+  /** Renders the list of findings, and the lists of what passed and what was not checked. @param {CheckReport} report */
+  #renderSummary({ findings, fixed, passed, notChecked, problems }) {
+    /** @param {Finding} finding */
+    const renderButton = finding =>
+      h(
+        'button',
+        {
+          class: `debug-finding ${finding.severity}`,
+          'aria-current': finding.id === this.#finding?.id ? 'true' : null,
+          onclick: () => this.#select(finding),
+        },
+        icon('deviation'),
+        h('b', null, finding.title),
+        h(
+          'span',
+          null,
+          `${finding.severity === 'violation' ? 'Violation' : 'Warning'} · ${pluralize(finding.steps.length, 'step')}`,
+          finding.stillFailing && ' · still failing',
+        ),
+      )
+    return h(
+      'section',
+      { class: 'debug-summary', key: 'summary', 'aria-label': 'Results', tabindex: 0 },
+      findings.length > 0 && [h('h2', null, 'Findings'), findings.map(renderButton)],
+      renderList('Fixed since the last check', fixed, 'check'),
+      renderList('Problems with the check', problems, 'bolt'),
+      renderList('Passed', passed, 'check'),
+      renderList('Not checked', notChecked, 'minus'),
+      h(
+        'p',
+        { class: 'small muted' },
+        'One bug can hide another, so re-run the check after each fix. Your code never leaves your computer.',
+      ),
+    )
+  }
+
+  /** @param {Finding} finding */
+  #renderFinding(finding) {
+    const { title, summary, steps, link } = finding
+    const shown = this.#shownSteps
+    const isPlaying = this.#playTimer !== 0
+    const togglePlay = () => (isPlaying ? this.#seek(shown) : this.#playFrom(shown < steps.length ? shown + 1 : 1))
+    return h(
+      'section',
+      { class: 'debug-run', key: 'run', 'aria-label': 'Counterexample' },
+      h('h2', null, title),
+      h('p', { class: 'muted' }, summary),
+      link
+        ? h('rp-diagram', { key: 'diagram', '.model': this.#buildDiagramModel(finding) })
+        : h(
+            'ol',
+            { class: 'debug-steps', key: 'steps', tabindex: 0 },
+            steps.map(step => h('li', null, step.text)),
+          ),
+      link &&
+        h(
+          'div',
+          { class: 'debug-controls', key: 'controls' },
+          h(
+            'button',
+            { class: 'btn icon', 'aria-label': 'Previous step', onclick: () => this.#seek(shown - 1) },
+            icon('back'),
+          ),
+          h(
+            'button',
+            { class: 'btn', onclick: togglePlay },
+            icon(isPlaying ? 'pause' : 'play'),
+            isPlaying ? 'Pause' : 'Play',
+          ),
+          h(
+            'button',
+            { class: 'btn icon', 'aria-label': 'Next step', onclick: () => this.#seek(shown + 1) },
+            icon('on'),
+          ),
+          h(
+            'span',
+            { class: 'small muted grow', role: 'status' },
+            `Step ${shown} of ${steps.length}`,
+            h('span', { class: 'visually-hidden' }, `: ${steps[shown - 1]?.text ?? ''}`),
+          ),
+          h(
+            'a',
+            { class: 'btn ghost muted', href: formatRoute({ page: 'link', payload: link }) },
+            'Open in playground',
+            icon('external'),
+          ),
+        ),
+    )
+  }
+
+  /** @param {Finding} finding @returns {import('../diagram/diagram.js').DiagramModel|null} */
+  #buildDiagramModel({ steps, cause }) {
+    if (!this.#run) return null
+    const next = steps[this.#shownSteps]
+    return {
+      ...this.#run,
+      cursor: next ? next.event - 1 : this.#run.journal.length,
+      access: 'look',
+      isSilent: true,
+      keyEvents: steps.slice(0, this.#shownSteps).map(({ event, text }, i) => ({
+        seq: event,
+        text,
+        kind: i + 1 === steps.length ? 'violation' : i + 1 === cause?.step ? 'cause' : 'step',
+      })),
+    }
+  }
+}
+defineComponent('rp-debug', DebugScreen)
+
+/** @param {string} title @param {string[]} items @param {import('../components/icons.js').IconName} symbol */
+const renderList = (title, items, symbol) =>
+  items.length > 0 && [
+    h('h2', null, title),
+    h(
+      'ul',
+      null,
+      items.map(item => h('li', null, icon(symbol), item)),
+    ),
+  ]
+
+/** @param {CheckReport} report */
+const renderNoFindings = ({ problems }) =>
+  h(
+    'div',
+    { class: 'empty', key: 'empty' },
+    h('h2', null, problems.length ? 'The check is incomplete' : 'No violation was found'),
+    h(
+      'p',
+      { class: 'muted' },
+      'This does not prove that your code is correct. To search for longer, start the check with --time 5m.',
+    ),
+  )
