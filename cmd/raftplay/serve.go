@@ -81,6 +81,7 @@ type serveOptions struct {
 	startScenario string   // The name of the built-in scenario to open, if an argument was that scenario's file path in an earlier release.
 	noLibrary     bool
 	openBrowser   bool
+	checker       web.Checker // The source of the report of "raftplay check --open", or nil.
 	store         storeOptions
 	limits        api.Limits
 }
@@ -261,6 +262,7 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 		LocalOnly:      o.isLocalOnly(listener.Addr()),
 		LocalScenarios: local,
 		NoLibrary:      o.noLibrary,
+		Checker:        o.checker,
 	})
 	if err != nil {
 		return err
@@ -276,6 +278,9 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 
 	baseURL := "http://" + listener.Addr().String()
 	fmt.Fprintf(stdout, "Raftplay is running at %s\nPress Ctrl+C to stop it.\n", baseURL)
+	if o.checker != nil {
+		fmt.Fprintf(stdout, "The report is at %s%s\n", baseURL, o.startPath(local))
+	}
 	if o.openBrowser {
 		if err := browser.OpenURL(baseURL + o.startPath(local)); err != nil {
 			log.Warn("cannot open a browser; open the URL manually", "cause", err)
@@ -325,6 +330,8 @@ func (o *serveOptions) isLocalOnly(addr net.Addr) bool {
 // page if there are no arguments.
 func (o *serveOptions) startPath(local *watch.Watcher) string {
 	switch {
+	case o.checker != nil:
+		return "/#/debug"
 	case local == nil && o.startScenario != "":
 		return "/#/scenario/" + o.startScenario
 	case local == nil:

@@ -44,7 +44,7 @@ var layers = map[string]int{
 	"server/storage":                       6,
 	"server/storage/postgres/postgrestest": 6,
 	"web/render/jsvm":                      6,
-	"raft/external/report":                 7,
+	"raft/external/report":                 8,
 	"server/api":                           7,
 	"server/link":                          7,
 	"server/storage/postgres":              7,

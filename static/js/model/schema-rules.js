@@ -148,3 +148,24 @@ export const LEMMAS = [
   {"name":"Match Is Stored","section":"§5.3","statement":"A follower's log matches the leader's log up to the leader's matchIndex for that follower."},
   {"name":"Next Is Above Match","section":"Figure 2","statement":"A leader's nextIndex for a follower is greater than its matchIndex."},
 ]
+
+/** The rules and invariants that each scenario teaches. @type {{scenario: string, topics: string[]}[]} */
+export const TOPICS = [
+  {"scenario":"first-election","topics":["Election Safety","electionNeedsMajority","countsVotersOnce"]},
+  {"scenario":"split-vote","topics":["votesOncePerTerm","countsCurrentVotesOnly","keepsVoteOnStepDown"]},
+  {"scenario":"log-replication","topics":["Leader Append-Only","State Machine Safety","Commit Never Goes Back","leaderAppendOnly","commitNeedsMajority","appliesCommittedOnly","countsCurrentAcksOnly"]},
+  {"scenario":"slow-follower","topics":["checksPrevLog","matchIndexFromRequest","reportsMatchedOnly"]},
+  {"scenario":"leader-crash","topics":["Terms Never Go Back","persistsTerm","persistsVote","persistsLog"]},
+  {"scenario":"who-may-win","topics":["Leader Completeness","voteComparesLogs","voteComparesTerms","sendsLastEntryTerm"]},
+  {"scenario":"log-repair","topics":["Log Matching","truncatesConflicts","truncatesTail","keepsMatchingEntries","clampsCommit"]},
+  {"scenario":"stale-leader","topics":["Linearizable","stepsDown","rejectsStaleLeaders"]},
+  {"scenario":"client-asks-again","topics":["exactlyOnce","sessions"]},
+  {"scenario":"commit-rule","topics":["commitsOwnTermOnly"]},
+  {"scenario":"early-change","topics":["commitsBeforeConfigChange"]},
+  {"scenario":"joint-consensus","topics":["needsBothMajorities"]},
+  {"scenario":"leases","topics":["leaseAllowsForDrift","leaseEndsWithTransfer"]},
+  {"scenario":"new-server","topics":["Configuration Agreement","oneChangeAtATime","appliesConfigOnAppend"]},
+  {"scenario":"reads","topics":["confirmsReads","readsAfterTermCommit"]},
+  {"scenario":"slow-disk","topics":["acksAfterFlush","votesAfterFlush","acksInOrder"]},
+  {"scenario":"snapshot-for-a-follower","topics":["State Never Goes Back","snapshotKeepsSuffix","ignoresOldSnapshots"]},
+]

@@ -1,0 +1,207 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/mattn/go-isatty"
+	"github.com/urfave/cli/v3"
+
+	"raftplay/raft/external/finder"
+	"raftplay/raft/external/report"
+)
+
+func newCheckCommand() *cli.Command {
+	o := &checkOptions{}
+	return &cli.Command{
+		Name:      "check",
+		Usage:     "Find bugs in your own Raft implementation",
+		ArgsUsage: "[DIR]",
+		Description: "Runs a Raft implementation under message loss, partitions and crashes, and explains each bug with a short counterexample. " +
+			"DIR holds a solution to the MIT 6.5840 (6.824) Raft lab and defaults to the current directory. Raftplay builds a copy and does not modify your files.\n\n" +
+			"Findings are saved in the user cache directory and retried first by the next check. " +
+			"The exit status is 0 if no violation was found, 1 if one was found, and 2 if the check could not run.\n\n" +
+			"This is not a sandbox, so check only code that you trust. Nothing is uploaded. Raftplay is not affiliated with the course; check your course's policy before you use it.",
+		Metadata: exampleMetadata(
+			"raftplay check ~/6.5840",
+			"# Step through the findings in a browser.",
+			"raftplay check --open ~/6.5840",
+			"raftplay check --time 5m --exec 'python3 node.py'",
+			"# Give every submission the same search.",
+			"raftplay check --steps 50000 --no-save --junit > report.xml",
+		),
+		Flags:         append(o.implementation.flags(), o.flags()...),
+		ShellComplete: newCompleter(nil, nil),
+		Action:        o.run,
+	}
+}
+
+// checkOptions holds the flags and arguments of the check command.
+type checkOptions struct {
+	implementation            implementationOptions
+	time                      time.Duration
+	steps                     int
+	seed                      uint64
+	json, junit, open, noSave bool
+}
+
+func (o *checkOptions) flags() []cli.Flag {
+	return []cli.Flag{
+		&cli.DurationFlag{Name: "time", Value: finder.DefaultTime, Destination: &o.time,
+			Usage: "search for `DURATION`"},
+		&cli.IntFlag{Name: "steps", Destination: &o.steps, HideDefault: true,
+			Usage: "search for `N` simulator steps instead of a duration, so that the result is repeatable"},
+		&cli.Uint64Flag{Name: "seed", Value: 1, Destination: &o.seed,
+			Usage: "choose the random schedules with the seed `N`"},
+		&cli.BoolFlag{Name: "open", Destination: &o.open, Usage: "show the report in a browser, where you can re-run the check"},
+		&cli.BoolFlag{Name: "json", Destination: &o.json, Usage: "print the report as JSON"},
+		&cli.BoolFlag{Name: "junit", Destination: &o.junit, Usage: "print the report as JUnit XML"},
+		&cli.BoolFlag{Name: "no-save", Destination: &o.noSave, Usage: "do not retry or save findings"},
+	}
+}
+
+// validate returns an error for invalid or conflicting arguments, and fills in the defaults that
+// depend on other flags.
+func (o *checkOptions) validate(cmd *cli.Command) error {
+	selected := o.implementation.setFlags()
+	switch {
+	case cmd.NArg() > 1:
+		return usageErrorf(cmd, "expected at most one directory, got %d arguments", cmd.NArg())
+	case cmd.NArg() == 1 && len(selected) > 0:
+		return fmt.Errorf("a directory cannot be combined with %s", selected[0])
+	case o.json && o.junit:
+		return errors.New("--json cannot be combined with --junit")
+	case o.open && (o.json || o.junit):
+		return errors.New("--open cannot be combined with --json or --junit")
+	case o.time <= 0:
+		return fmt.Errorf("--time must be positive, got %v", o.time)
+	case cmd.IsSet("steps") && o.steps <= 0:
+		return fmt.Errorf("--steps must be positive, got %d", o.steps)
+	}
+	if len(selected) == 0 {
+		o.implementation.labDir = cmp.Or(cmd.Args().First(), ".")
+	}
+	if o.steps > 0 && !cmd.IsSet("time") {
+		o.time = 0
+	}
+	return nil
+}
+
+func (o *checkOptions) run(ctx context.Context, cmd *cli.Command) error {
+	if err := o.validate(cmd); err != nil {
+		return err
+	}
+	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	r, err := o.check(ctx, cmd.ErrWriter, func(string) {})
+	if err != nil {
+		return err
+	}
+	if err := o.print(r, cmd.Writer); err != nil {
+		return err
+	}
+	if o.open && ctx.Err() == nil {
+		if r, err = o.serveReport(ctx, r, cmd.Writer, cmd.ErrWriter); err != nil {
+			return err
+		}
+	}
+	return exitWith(map[report.Outcome]int{report.NoViolation: exitOK, report.Violated: exitFailure, report.Incomplete: exitUsage}[r.Outcome])
+}
+
+// check builds the implementation and checks it once. It prints its progress to log, and also
+// passes the current activity to setActivity.
+func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity func(string)) (*report.Report, error) {
+	selected := &o.implementation
+	run := report.Run{Subject: cmp.Or(selected.labDir, selected.command, selected.name), Lab: selected.labDir != "", Start: time.Now()}
+	if run.Lab {
+		setActivity("Building your code")
+		fmt.Fprintf(log, "Building a copy of %s. Your files will not be modified.\n", run.Subject)
+	}
+	nodes, err := selected.openNodes(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer nodes.close()
+	if run.Lab {
+		fmt.Fprintf(log, "Built in %.1fs.\n\n", time.Since(run.Start).Seconds())
+	}
+
+	fmt.Fprintln(log, "Checking")
+	printer := report.NewProgressPrinter(log, isTerminal(log))
+	options := finder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed,
+		OnProgress: func(p finder.Progress) {
+			printer.Update(p)
+			setActivity(strings.TrimSuffix(fmt.Sprintf("%s: %s", p.Phase, p.Detail), ": "))
+		}}
+	history, saveErr := o.openHistory()
+	if history != nil {
+		options.Saved = history.Saved
+	}
+	result, err := finder.Check(ctx, options)
+	printer.Clear()
+	if err != nil {
+		return nil, err
+	}
+	if history != nil {
+		saveErr = history.Update(result)
+	}
+	if saveErr != nil {
+		fmt.Fprintf(log, "The findings were not saved: %v\n", saveErr)
+	}
+	run.Duration, run.Interrupted = time.Since(run.Start), ctx.Err() != nil
+	return report.New(run, result), nil
+}
+
+// openHistory returns the saved findings of the selected implementation, or nil with --no-save.
+func (o *checkOptions) openHistory() (*report.History, error) {
+	if o.noSave {
+		return nil, nil
+	}
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return nil, err
+	}
+	// Without a lab directory, this is the working directory, on which the meaning of a command depends.
+	dir, err := filepath.Abs(o.implementation.labDir)
+	if err != nil {
+		return nil, err
+	}
+	key := fmt.Sprintf("%q %q %q", dir, o.implementation.command, o.implementation.name)
+	return report.OpenHistory(filepath.Join(cache, "raftplay", "findings"), key), nil
+}
+
+// print writes r in the format that the flags select.
+func (o *checkOptions) print(r *report.Report, w io.Writer) error {
+	const baseURL = "http://" + defaultAddress
+	switch {
+	case o.json:
+		encoder := json.NewEncoder(w)
+		encoder.SetEscapeHTML(false)
+		encoder.SetIndent("", "  ")
+		return encoder.Encode(r)
+	case o.junit:
+		return r.WriteJUnit(w, baseURL)
+	}
+	text := r.Text(baseURL)
+	if len(r.Findings) > 0 && !o.open {
+		text += "To step through the findings and re-run from your browser, add --open.\n"
+	}
+	_, err := io.WriteString(w, text)
+	return err
+}
+
+// isTerminal reports whether w is a terminal that can redraw a line.
+func isTerminal(w io.Writer) bool {
+	file, ok := w.(*os.File)
+	return ok && isatty.IsTerminal(file.Fd()) && os.Getenv("TERM") != "dumb"
+}

@@ -1,0 +1,85 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"sync"
+
+	"raftplay/raft/external/report"
+	"raftplay/server/api"
+)
+
+// serveReport shows first in a browser and serves it on the loopback interface until ctx is done. It
+// returns the latest report, which differs from first if the user has re-run the check.
+func (o *checkOptions) serveReport(ctx context.Context, first *report.Report, stdout, stderr io.Writer) (*report.Report, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	c := &checker{status: checkStatus{Report: first}, check: func(setActivity func(string)) (*report.Report, error) {
+		return o.check(ctx, io.Discard, setActivity)
+	}}
+	fmt.Fprintln(stdout)
+	err := serve(ctx, serveOptions{addr: chooseReportAddress(), openBrowser: true, checker: c, limits: api.DefaultLimits()}, stdout, stderr)
+	cancel()
+	c.running.Wait()
+	return c.status.Report, err
+}
+
+// chooseReportAddress returns the default address if it is free, because links to it also work on
+// other computers that run Raftplay. Otherwise it returns an address that selects any free port.
+func chooseReportAddress() string {
+	listener, err := net.Listen("tcp", defaultAddress)
+	if err != nil {
+		return "127.0.0.1:0"
+	}
+	listener.Close()
+	return defaultAddress
+}
+
+// checkStatus is the response to GET /api/report.
+type checkStatus struct {
+	Report   *report.Report `json:"report"`
+	Running  bool           `json:"running"`
+	Progress string         `json:"progress,omitempty"`
+	Error    string         `json:"error,omitempty"` // The reason why the latest check could not run. Report is then from an earlier check.
+}
+
+// checker implements [raftplay/web.Checker]. It runs at most one check at a time.
+type checker struct {
+	check   func(setActivity func(string)) (*report.Report, error)
+	running sync.WaitGroup
+
+	mu     sync.Mutex
+	status checkStatus
+}
+
+func (c *checker) Status() any {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.status
+}
+
+func (c *checker) Rerun() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.status.Running {
+		return
+	}
+	c.status = checkStatus{Report: c.status.Report, Running: true}
+	c.running.Go(func() {
+		r, err := c.check(c.setActivity)
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if err != nil {
+			c.status = checkStatus{Report: c.status.Report, Error: "The check could not run, so the report below is out of date.\n" + err.Error()}
+		} else {
+			c.status = checkStatus{Report: r}
+		}
+	})
+}
+
+func (c *checker) setActivity(text string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.status.Progress = text
+}

@@ -1,0 +1,42 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/jstemmer/go-junit-report/v2/junit"
+
+	"raftplay/raft/external/finder"
+)
+
+// WriteJUnit writes the report as JUnit XML. A violation is a failed test, a warning is a passed
+// test with output, a part that was not checked is a skipped test, and an incomplete check is an
+// error. Links to lessons start with baseURL.
+func (r *Report) WriteJUnit(w io.Writer, baseURL string) error {
+	suite := junit.Testsuite{Name: "raftplay check", Time: fmt.Sprintf("%.3f", r.Seconds)}
+	for _, f := range r.Findings {
+		test := junit.Testcase{Name: f.ID, Classname: string(f.Severity)}
+		if f.Severity == finder.Violation {
+			test.Failure = &junit.Result{Message: f.Title, Type: string(f.Kind), Data: f.text(baseURL)}
+		} else {
+			test.SystemErr = &junit.Output{Data: f.text(baseURL)}
+		}
+		suite.AddTestcase(test)
+	}
+	for _, name := range r.Passed {
+		suite.AddTestcase(junit.Testcase{Name: name, Classname: "checks"})
+	}
+	for _, name := range r.NotChecked {
+		suite.AddTestcase(junit.Testcase{Name: name, Classname: "checks", Skipped: &junit.Result{Message: "not checked"}})
+	}
+	problems := strings.Join(r.Problems, "\n")
+	if r.Outcome == Incomplete {
+		suite.AddTestcase(junit.Testcase{Name: "Completes the check", Classname: "checks", Error: &junit.Result{Message: "The check is incomplete.", Data: problems}})
+	} else if problems != "" {
+		suite.SystemErr = &junit.Output{Data: problems}
+	}
+	var suites junit.Testsuites
+	suites.AddSuite(suite)
+	return suites.WriteXML(w)
+}

@@ -1,0 +1,211 @@
+// Package report explains the result of checking another Raft implementation. [New] builds a
+// [Report], which can be written as text, JSON or JUnit XML. A [History] stores findings between
+// checks, and a [ProgressPrinter] shows a running check.
+//
+// A report explains the rule that a run breaks, but never how to change the code. It treats the
+// implementation's output as untrusted text.
+package report
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"raftplay/raft"
+	"raftplay/raft/external/finder"
+	"raftplay/raft/external/protocol"
+	"raftplay/server/link"
+	"raftplay/server/sanitize"
+)
+
+// Report is the explained result of one check. Its JSON form is the output of "raftplay check --json".
+type Report struct {
+	Subject   string    `json:"subject"`       // Subject is the directory, command or implementation that was checked.
+	Lab       bool      `json:"lab,omitempty"` // Lab is true if the subject is a solution to the course's lab.
+	CheckedAt time.Time `json:"checkedAt"`
+	Seconds   float64   `json:"seconds"` // Seconds is the duration of the check.
+	Outcome   Outcome   `json:"outcome"`
+
+	Findings   []Finding `json:"findings"`
+	Fixed      []string  `json:"fixed"` // Fixed holds the titles of the saved findings that no longer occur.
+	Passed     []string  `json:"passed"`
+	NotChecked []string  `json:"notChecked"`
+	// Problems describes what limited the check without being a Raft bug, such as a failure of the
+	// host, nondeterminism or an interruption.
+	Problems []string `json:"problems"`
+
+	Variables []string `json:"variables,omitempty"` // Variables names the implementation's variables that the report can show.
+	Schedules int      `json:"schedules"`
+	Steps     int      `json:"steps"`
+	States    int      `json:"states"`
+}
+
+// Outcome summarizes a check.
+type Outcome string
+
+// These are the outcomes. Warnings do not affect the outcome.
+const (
+	NoViolation Outcome = "noViolation" // The check found no violation, which does not show that there is none.
+	Violated    Outcome = "violation"   // The check found a violation.
+	Incomplete  Outcome = "incomplete"  // The check found no violation, but it was interrupted or nothing passed.
+)
+
+// Finding is one explained bug. Only Cause.State, Fault and the steps' Debug come from the source
+// code, and Link contains none of them.
+type Finding struct {
+	ID           string          `json:"id"`
+	Kind         finder.Kind     `json:"kind"`
+	Severity     finder.Severity `json:"severity"`
+	Title        string          `json:"title"`
+	Summary      string          `json:"summary"`                // Summary names the guarantee that the run breaks.
+	StillFailing bool            `json:"stillFailing,omitempty"` // StillFailing is true if an earlier check saved the finding.
+
+	Steps         []Step `json:"steps"`
+	OriginalSteps int    `json:"originalSteps"` // OriginalSteps is the number of steps before shrinking.
+	Replays       int    `json:"replays"`       // Replays is the number of times that fresh nodes reproduced the finding.
+
+	Cause  *Cause          `json:"cause,omitempty"`
+	Fault  *protocol.Fault `json:"fault,omitempty"`
+	Rule   Rule            `json:"rule"`
+	Lesson *Lesson         `json:"lesson,omitempty"`
+	// BeyondCourse says which conditions the run needs that the course's tests never create.
+	BeyondCourse string `json:"beyondCourse,omitempty"`
+	// Link is the payload of a share link that plays without the implementation. It is empty if the
+	// run does not fit in a link.
+	Link string `json:"link,omitempty"`
+}
+
+// Step is one input to the cluster.
+type Step struct {
+	Text  string      `json:"text"`
+	Event int         `json:"event"` // Event is the sequence number of the journal event that shows the step.
+	Node  raft.NodeID `json:"node,omitempty"`
+	Debug []string    `json:"debug,omitempty"` // Debug holds the lines that Node printed during the step.
+}
+
+// Cause is the step that most likely went wrong.
+type Cause struct {
+	Step  int         `json:"step"` // Step counts from 1.
+	Node  raft.NodeID `json:"node,omitempty"`
+	Text  string      `json:"text"`
+	State []Change    `json:"state,omitempty"`
+}
+
+// Run describes the circumstances of a check.
+type Run struct {
+	Subject     string
+	Lab         bool
+	Start       time.Time
+	Duration    time.Duration
+	Interrupted bool
+}
+
+// New explains result.
+func New(run Run, result *finder.Result) *Report {
+	r := &Report{
+		Subject: run.Subject, Lab: run.Lab, CheckedAt: run.Start, Seconds: run.Duration.Round(time.Millisecond).Seconds(),
+		Outcome: NoViolation, Findings: []Finding{}, Fixed: []string{}, Problems: []string{},
+		Passed: cleanLines(result.Passed), NotChecked: cleanLines(result.NotChecked),
+		Schedules: result.Schedules, Steps: result.Steps, States: result.States,
+	}
+	if !slices.ContainsFunc(r.NotChecked, func(s string) bool { return strings.HasPrefix(s, "Data races") }) {
+		r.NotChecked = append(r.NotChecked, "Data races and performance")
+	}
+	for _, text := range result.HostFailures {
+		r.Problems = append(r.Problems, "Raftplay could not drive a node: "+cleanLine(text))
+	}
+	for _, text := range result.Nondeterminism {
+		r.Problems = append(r.Problems, "A node responded differently to the same inputs: "+cleanLine(text))
+	}
+	if run.Interrupted {
+		r.Problems = append(r.Problems, "The check was interrupted.")
+	}
+	if run.Interrupted || len(r.Passed) == 0 {
+		r.Outcome = Incomplete
+	}
+	if result.Sample != nil {
+		for _, v := range result.Sample.Variables {
+			r.Variables = append(r.Variables, cleanLine(v.Name))
+		}
+	}
+	for i := range result.Findings {
+		f := explainFinding(&result.Findings[i], run.Lab)
+		f.StillFailing = slices.ContainsFunc(result.Retried, func(old finder.Retried) bool { return old.ID == f.ID })
+		r.Findings = append(r.Findings, f)
+		if f.Severity == finder.Violation {
+			r.Outcome = Violated
+		}
+	}
+	for _, old := range result.Retried {
+		if isFixed(old.ID, result) {
+			r.Fixed = append(r.Fixed, cleanLine(old.Title))
+		}
+	}
+	return r
+}
+
+// isFixed reports whether the saved finding with the given ID was retried and did not occur again.
+func isFixed(id string, result *finder.Result) bool {
+	return slices.ContainsFunc(result.Retried, func(old finder.Retried) bool { return old.ID == id && !old.StillFailing }) &&
+		!slices.ContainsFunc(result.Findings, func(f finder.Finding) bool { return f.ID == id })
+}
+
+func explainFinding(found *finder.Finding, isLab bool) Finding {
+	f := Finding{
+		ID: found.ID, Kind: found.Kind, Severity: found.Severity, Title: cleanLine(found.Title),
+		Steps: []Step{}, OriginalSteps: found.OriginalSteps, Replays: found.Replays,
+	}
+	f.Summary, f.Rule, f.Lesson = explainRule(found)
+	for _, s := range found.Steps {
+		step := Step{Text: cleanLine(s.Text), Event: s.Event, Node: s.Node}
+		if s.After != nil {
+			step.Debug = cleanLines(s.After.Debug)
+		}
+		f.Steps = append(f.Steps, step)
+	}
+	if n := found.FaultyStep; n >= 1 && n <= len(found.Steps) {
+		s := found.Steps[n-1]
+		f.Cause = &Cause{Step: n, Node: s.Node, Text: cleanLine(cmp.Or(found.CauseText, s.Text)), State: compareStates(s.Before, s.After)}
+	}
+	if fault := found.Fault; fault != nil {
+		f.Fault = &protocol.Fault{Kind: fault.Kind, Message: cleanLine(fault.Message), Stack: cleanLines(fault.Stack)}
+	}
+	if isLab && len(found.BeyondCourse) > 0 {
+		f.BeyondCourse = "This run needs " + strings.Join(found.BeyondCourse, " and ") + ", which the course's tests never create."
+	}
+	if found.Run != nil {
+		f.Link, _ = link.FromRun(found.Run, found.Run.Journal().Len()).Pack() // The report is useful without a link.
+	}
+	return f
+}
+
+// maxLineLength limits the characters in one line of the implementation's output.
+const maxLineLength = 500
+
+// colorPattern matches the terminal escape sequences with which debug output is often colored.
+var colorPattern = regexp.MustCompile(`\x1b\[[0-9;]*m`)
+
+// cleanLine returns text as one line of limited length that cannot control a terminal.
+func cleanLine(text string) string {
+	text = strings.NewReplacer("\n", " ", "\t", " ").Replace(colorPattern.ReplaceAllString(text, ""))
+	return truncate(strings.TrimRight(sanitize.Clean(text), " "), maxLineLength)
+}
+
+// cleanLines applies [cleanLine] to each line. The result is never nil.
+func cleanLines(lines []string) []string {
+	cleaned := make([]string, len(lines))
+	for i, line := range lines {
+		cleaned[i] = cleanLine(line)
+	}
+	return cleaned
+}
+
+// truncate shortens text to at most limit characters.
+func truncate(text string, limit int) string {
+	if runes := []rune(text); len(runes) > limit {
+		return string(runes[:limit-1]) + "…"
+	}
+	return text
+}

@@ -1,0 +1,92 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/external/finder"
+	"raftplay/scenarios"
+)
+
+// Rule is the requirement that a finding most likely breaks.
+type Rule struct {
+	Source string `json:"source"` // Source is usually a section or figure of the Raft paper.
+	Text   string `json:"text"`
+}
+
+// Lesson is the built-in scenario that teaches a rule.
+type Lesson struct {
+	Name  string `json:"name"`
+	Title string `json:"title"`
+}
+
+// explanation holds the texts for a symptom or a cause.
+type explanation struct {
+	summary string // summary is used only for a finding that names no invariant.
+	rule    Rule
+	lesson  string
+}
+
+// symptoms explains each kind of finding. Its rule and lesson apply if the cause is unknown.
+var symptoms = map[finder.Kind]explanation{
+	finder.TwoLeaders: {"At most one leader can be elected in a term.",
+		Rule{"§5.2", "A node votes for at most one candidate per term, and a candidate needs votes for its current term from a majority."}, "first-election"},
+	finder.DivergentApply: {"All nodes must apply the same command at each index.",
+		Rule{"§5.3, §5.4", "A node applies only committed entries, and a committed entry is in the log of every later leader."}, "log-replication"},
+	finder.LostCommit: {"A committed entry must never be replaced.",
+		Rule{"§5.4", "A committed entry is stored on a majority, and a node votes only for a candidate whose log is at least as up-to-date as its own."}, "who-may-win"},
+	finder.NotLinearizable: {"Each operation must appear to execute exactly once, between its request and its response.",
+		Rule{"§8", "A response must reflect every command that was committed before the request was sent."}, "stale-leader"},
+	finder.UnknownCommand: {"The state machine received a command that no leader accepted.",
+		Rule{"§5.3", "The state machine receives exactly the commands in the committed log."}, "log-replication"},
+	finder.ApplyOrder: {"The state machine must receive entries in log order, without gaps.",
+		Rule{"Figure 2", "A node applies each committed entry after the one before it, and lastApplied only increases."}, "log-replication"},
+	finder.StaleSnapshot: {"A running state machine must never go back to an earlier state.",
+		Rule{"§7", "A snapshot replaces the state machine only if it covers entries that the node has not applied."}, "snapshot-for-a-follower"},
+	finder.WrongSnapshot: {"A snapshot must hold the state at the index that it names.",
+		Rule{"§7", "A snapshot's data, last included index and last included term describe the same point in the log."}, "snapshot-for-a-follower"},
+	finder.TermDecreased: {"A node that forgets its term can take part in an old term again.",
+		Rule{"Figure 2", "currentTerm only increases, and it is on stable storage before the node responds to an RPC."}, "leader-crash"},
+	finder.DoubleVote: {"A second vote can give two candidates a majority in one term.",
+		Rule{"§5.2", "A node votes for at most one candidate per term, even if it restarts or changes its role."}, "split-vote"},
+	finder.Panic: {"The node stopped on an input that a correct cluster can produce.",
+		Rule{"§5.1, §5.5", "Messages can be delayed, lost, duplicated or reordered, so a node must handle any of them in any state."}, "slow-follower"},
+	finder.Deadlock: {"The node waits forever, so it no longer responds.",
+		Rule{"§2", "A cluster stays available while a majority is running, so a node must keep responding while it waits for a peer or for the state machine."}, ""},
+	finder.BusyLoop: {"The node keeps running without waiting for a message or a timer.",
+		Rule{"Figure 2", "A node acts in response to an RPC, a timeout or a command, and is idle in between."}, ""},
+	finder.NoLeader: {"A majority of nodes that can communicate must eventually elect a leader.",
+		Rule{"§5.2", "A node starts an election after a randomized timeout in which it neither hears from the current leader nor grants a vote."}, "split-vote"},
+	finder.NoCommit: {"A majority of nodes that can communicate must eventually commit and apply a new command.",
+		Rule{"§5.3", "A leader retries AppendEntries until each follower's log matches its own, and every node applies the committed entries."}, "log-repair"},
+	finder.SlowProgress: {"The cluster recovers, but too slowly.",
+		Rule{"§5.6", "Heartbeats must be much more frequent than election timeouts, and election timeouts must be short enough for several elections to fit in the time limit."}, "split-vote"},
+}
+
+// causes explains the causes that have no entry in [raft.RuleList].
+var causes = map[finder.Cause]explanation{
+	finder.SnapshotIndexing: {lesson: "snapshot-for-a-follower",
+		rule: Rule{"§7", "A snapshot replaces the entries up to its last included index, but delayed messages can still refer to those entries."}},
+	finder.AppliesInOrder: {lesson: "snapshot-for-a-follower",
+		rule: Rule{"Figure 2, §7", "Commands and snapshots reach the state machine in log order. After a snapshot, the next command is the one that follows the snapshot's last index."}},
+}
+
+// explainRule returns the guarantee that a finding breaks, the most specific rule that is known to
+// apply, and the lesson for that rule or nil.
+func explainRule(f *finder.Finding) (summary string, rule Rule, lesson *Lesson) {
+	e := symptoms[f.Kind]
+	if invariant, err := check.InvariantByName(f.Invariant); err == nil {
+		e.summary = fmt.Sprintf("This violates %s (%s): %s", invariant, invariant.Section(), invariant.Statement())
+	}
+	if cause, ok := causes[f.Cause]; ok {
+		e.rule, e.lesson = cause.rule, cause.lesson
+	} else if r, err := raft.RuleByName(string(f.Cause)); err == nil {
+		e.rule, e.lesson = Rule{r.Section, r.Description}, cmp.Or(scenarios.LessonForTopic(r.Name), e.lesson)
+	}
+	if s, err := scenarios.Load(e.lesson); err == nil {
+		lesson = &Lesson{e.lesson, s.Title}
+	}
+	return e.summary, e.rule, lesson
+}

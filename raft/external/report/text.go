@@ -1,0 +1,168 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+	"text/tabwriter"
+
+	"raftplay/raft/external/finder"
+)
+
+// These constants limit the text report. The JSON report has the complete values.
+const (
+	textWidth      = 100 // textWidth is the column at which prose wraps.
+	maxValueLength = 38
+	maxDebugLines  = 30
+)
+
+// textWriter builds indented text.
+type textWriter struct{ strings.Builder }
+
+// paragraph writes wrapped text. The first line starts with prefix, and the others are aligned with it.
+func (w *textWriter) paragraph(prefix, text string) {
+	line, indent := prefix, strings.Repeat(" ", len(prefix))
+	for i, word := range strings.Fields(text) {
+		if i > 0 && len([]rune(line+word)) >= textWidth {
+			fmt.Fprintln(w, line)
+			line = indent
+		} else if i > 0 {
+			line += " "
+		}
+		line += word
+	}
+	fmt.Fprintln(w, line)
+}
+
+// list writes a heading and its items, or nothing if there are no items.
+func (w *textWriter) list(heading string, items []string) {
+	if len(items) > 0 {
+		fmt.Fprintf(w, "\n%s\n", heading)
+	}
+	for _, item := range items {
+		w.paragraph("  ", item)
+	}
+}
+
+// Text returns the report for a terminal. Its links to lessons start with baseURL.
+func (r *Report) Text(baseURL string) string {
+	var w textWriter
+	if r.Lab && len(r.Findings) > 0 {
+		fmt.Fprintln(&w, "\nN-1, N-2 and so on are peers[0], peers[1] and so on in your code.")
+	}
+	for i := range r.Findings {
+		w.WriteString("\n" + r.Findings[i].text(baseURL))
+	}
+	var fixed []string
+	for _, title := range r.Fixed {
+		fixed = append(fixed, "FIXED  "+title)
+	}
+	w.list("No longer reproduced since the last check", fixed)
+	w.list("Problems with the check (these are not Raft bugs)", r.Problems)
+	w.list("Passed", r.Passed)
+	w.list("Not checked", r.NotChecked)
+	fmt.Fprintf(&w, "\n%s\n", r.conclusion())
+	return w.String()
+}
+
+// conclusion counts the findings and says what the count does and does not mean.
+func (r *Report) conclusion() string {
+	violations := 0
+	for _, f := range r.Findings {
+		if f.Severity == finder.Violation {
+			violations++
+		}
+	}
+	text := fmt.Sprintf("Found %s and %s in %.0fs.\n", pluralize(violations, "violation"), pluralize(len(r.Findings)-violations, "warning"), r.Seconds)
+	switch {
+	case r.Outcome == Incomplete:
+		return text + "The check is incomplete, so it may have missed bugs that it can find."
+	case len(r.Findings) > 0:
+		return text + "One bug can hide another, so re-run the check after each fix."
+	}
+	return text + "This does not prove that the code is correct. To search for longer, pass --time 5m."
+}
+
+func (f *Finding) text(baseURL string) string {
+	var w textWriter
+	title := f.Title
+	if f.StillFailing {
+		title += " (still failing)"
+	}
+	fmt.Fprintf(&w, "%s  %s\n", strings.ToUpper(string(f.Severity)), title)
+	w.paragraph("  ", f.Summary)
+	fmt.Fprintf(&w, "  The run was reduced from %d to %s, and reproduced %s on fresh nodes.\n\n",
+		max(f.OriginalSteps, len(f.Steps)), pluralize(len(f.Steps), "step"), pluralize(f.Replays, "time"))
+	for i, step := range f.Steps {
+		marker := ' '
+		if f.Cause != nil && f.Cause.Step == i+1 {
+			marker = '>'
+		}
+		w.paragraph(fmt.Sprintf("  %c %*d. ", marker, len(fmt.Sprint(len(f.Steps))), i+1), step.Text)
+	}
+	if f.Fault != nil {
+		w.excerpt("Where it failed", append([]string{f.Fault.Message}, f.Fault.Stack...))
+	}
+	if c := f.Cause; c != nil {
+		fmt.Fprintf(&w, "\n  Likely cause (step %d)\n", c.Step)
+		w.paragraph("    ", c.Text)
+		w.stateTable(c.State)
+		w.excerpt(fmt.Sprintf("%s's debug output in step %d", c.Node, c.Step), f.Steps[c.Step-1].Debug)
+	}
+	fmt.Fprintf(&w, "\n  The rule (%s)\n", f.Rule.Source)
+	w.paragraph("    ", f.Rule.Text)
+	if f.Lesson != nil {
+		fmt.Fprintf(&w, "    To review %q, run raftplay and open %s/#/scenario/%s\n", f.Lesson.Title, baseURL, f.Lesson.Name)
+	}
+	if f.BeyondCourse != "" {
+		fmt.Fprintln(&w, "\n  Why the course's tests may pass")
+		w.paragraph("    ", f.BeyondCourse)
+	}
+	return w.String()
+}
+
+// excerpt writes a heading and the first lines of the implementation's output, or nothing if there are none.
+func (w *textWriter) excerpt(heading string, lines []string) {
+	if len(lines) > 0 {
+		fmt.Fprintf(w, "\n  %s\n", heading)
+	}
+	for _, line := range lines[:min(len(lines), maxDebugLines)] {
+		if line != "" {
+			fmt.Fprintf(w, "    %s\n", line)
+		}
+	}
+	if omitted := len(lines) - maxDebugLines; omitted > 0 {
+		fmt.Fprintf(w, "    (%s omitted; --json and --open show all lines)\n", pluralize(omitted, "line"))
+	}
+}
+
+// stateTable writes the variables before and after a step, and marks those that changed.
+func (w *textWriter) stateTable(changes []Change) {
+	if len(changes) == 0 {
+		return
+	}
+	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
+	fmt.Fprint(table, "\n    Field\tBefore\tAfter\n")
+	for _, c := range changes {
+		marker := ' '
+		if c.Before != c.After {
+			marker = '*'
+		}
+		fmt.Fprintf(table, "  %c %s\t%s\t%s\n", marker, c.Name, keepEnd(c.Before), keepEnd(c.After))
+	}
+	_ = table.Flush() // Writing to a strings.Builder cannot fail.
+}
+
+// keepEnd shortens a value at its start, because logs usually differ at their end.
+func keepEnd(value string) string {
+	if runes := []rune(value); len(runes) > maxValueLength {
+		return "…" + string(runes[len(runes)-maxValueLength+1:])
+	}
+	return value
+}
+
+func pluralize(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}
