@@ -10,6 +10,7 @@ import (
 	"github.com/kballard/go-shellquote"
 	"github.com/urfave/cli/v3"
 
+	"raftplay/raft/external/etcd"
 	"raftplay/raft/external/process"
 	"raftplay/raft/external/protocol"
 )
@@ -20,6 +21,7 @@ type implementationOptions struct {
 	name    string // The value of --impl.
 	command string // The value of --exec.
 	labDir  string // The value of --lab.
+	strict  bool   // If strict is true, a program's replies must not have unknown fields.
 }
 
 func (o *implementationOptions) flags() []cli.Flag {
@@ -62,7 +64,11 @@ func (o *implementationOptions) openNodes(ctx context.Context) (*nodeSource, err
 		if err != nil {
 			return nil, err
 		}
+		command.Strict = o.strict
 		return &nodeSource{name: "program", newNode: func() (protocol.Node, error) { return process.Start(command) }, close: func() {}}, nil
+	}
+	if o.name == etcd.Name {
+		return &nodeSource{name: etcd.Name, newNode: func() (protocol.Node, error) { return etcd.New(), nil }, close: func() {}}, nil
 	}
 	return nil, errors.New("select an implementation with --impl, --exec or --lab")
 }

@@ -77,7 +77,8 @@ func newRootCommand() *cli.Command {
 		Usage: "a deterministic Raft simulator, visualizer and model checker",
 		Commands: []*cli.Command{
 			newServeCommand(), newListCommand(), newTemplateCommand(), newRunCommand(), newVerifyCommand(),
-			newExportCommand(), newWhyCommand(), newExploreCommand(), newCheckCommand(), newSchemaCommand(), newHealthCommand(),
+			newExportCommand(), newWhyCommand(), newExploreCommand(), newCheckCommand(), newConformanceCommand(),
+			newSchemaCommand(), newHealthCommand(),
 			newVersionCommand(), newManualCommand(), newHelpCommand(),
 		},
 		Action: func(_ context.Context, root *cli.Command) error {

@@ -1,0 +1,100 @@
+// Package conformance checks that a node follows the protocol in docs/node-protocol.md. It takes
+// three nodes through ordinary runs, validates every reply, and replays the requests to find
+// nondeterminism. It does not search for Raft bugs, which is the job of package finder.
+package conformance
+
+import (
+	"errors"
+	"fmt"
+
+	"raftplay/raft/external/process"
+	"raftplay/raft/external/protocol"
+)
+
+// Result is the outcome of one check. The check has passed if Problem is nil and SkipReason is empty.
+type Result struct {
+	Name       string
+	Problem    *Problem
+	SkipReason string
+}
+
+// Problem describes a departure from the protocol.
+type Problem struct {
+	Text string // Text says what is wrong and how to fix it.
+	// Node is the ID of the node at fault, or 0 if the problem concerns the whole cluster.
+	Node int
+	// Requests lists the node's requests since it was started. The problem appeared in the last one.
+	Requests []protocol.Request
+	Reply    *protocol.Reply // Reply is the reply to the last request, or nil if there was no valid one.
+	Debug    []string        // Debug holds what the node printed during the last request.
+}
+
+func (p *Problem) Error() string { return p.Text }
+
+func problemf(format string, args ...any) *Problem {
+	return &Problem{Text: fmt.Sprintf(format, args...)}
+}
+
+// check is one run on newly started nodes.
+type check struct {
+	name       string
+	capability protocol.Capability // The check is skipped unless the nodes declare this capability.
+	required   bool                // The remaining checks are skipped if this one fails.
+	run        func(*cluster)
+}
+
+var checks = []check{
+	{name: "Start", required: true, run: func(*cluster) {}},
+	{name: "Election", required: true, run: func(c *cluster) { c.elect(1) }},
+	{name: "Replication", required: true, run: checkReplication},
+	{name: "Duplicated and late messages", run: checkUnreliableNetwork},
+	{name: "Crash and restart", capability: protocol.CanRestart, run: checkRestart},
+	{name: "Snapshots", capability: protocol.CanSnapshot, run: checkSnapshots},
+	{name: "Reads", capability: protocol.CanRead, run: checkReads},
+	{name: "Leadership transfer", capability: protocol.CanTransfer, run: checkTransfer},
+	{name: "Membership changes", capability: protocol.CanReconfigure, run: checkReconfiguration},
+	{name: "Timers", capability: protocol.CanTick, run: checkTimers},
+	{name: "Lost messages", capability: protocol.CanHandleLoss, run: checkLoss},
+}
+
+// Check runs every check on nodes from newNode, which it closes, and returns one result for each.
+// It returns an error only if a node cannot be created.
+func Check(newNode func() (protocol.Node, error)) ([]Result, error) {
+	var results []Result
+	var passed []*cluster
+	var failed string
+	for _, check := range checks {
+		result := Result{Name: check.name}
+		switch {
+		case failed != "":
+			result.SkipReason = failed
+		case check.capability != "" && !passed[0].can(check.capability):
+			result.SkipReason = fmt.Sprintf("the node does not declare the capability %q", check.capability)
+		default:
+			c, err := runCluster(newNode, check.run)
+			if err != nil {
+				return nil, err
+			}
+			if result.Problem = c.problem; c.problem == nil {
+				passed = append(passed, c)
+			} else if check.required {
+				failed = fmt.Sprintf("the check %q failed", check.name)
+			}
+		}
+		results = append(results, result)
+	}
+	if failed != "" {
+		return append(results, Result{Name: determinismCheck, SkipReason: failed}, Result{Name: reuseCheck, SkipReason: failed}), nil
+	}
+	replayed, err := checkReplays(newNode, passed)
+	return append(results, replayed...), err
+}
+
+// describeError converts an error from [protocol.Node.Handle] to a problem.
+func describeError(err error) *Problem {
+	problem := problemf("%v", err)
+	if failure, ok := errors.AsType[*process.Error](err); ok {
+		problem.Debug = failure.Debug
+	}
+	return problem
+}

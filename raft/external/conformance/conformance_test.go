@@ -1,0 +1,202 @@
+package conformance
+
+import (
+	"fmt"
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplay/raft/external/etcd"
+	"raftplay/raft/external/externaltest"
+	"raftplay/raft/external/process"
+	"raftplay/raft/external/protocol"
+	"raftplay/tests/testenv"
+)
+
+func runChecks(t *testing.T, newNode func() (protocol.Node, error)) []Result {
+	t.Helper()
+	results, err := Check(newNode)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return results
+}
+
+// expectPasses fails unless no check has a problem and exactly the given number were skipped.
+func expectPasses(t *testing.T, results []Result, skips int) {
+	t.Helper()
+	for _, result := range results {
+		if result.Problem != nil {
+			t.Errorf("%s: %v", result.Name, result.Problem)
+		}
+		if result.SkipReason != "" {
+			skips--
+		}
+	}
+	if skips != 0 {
+		t.Errorf("the number of skipped checks is off by %d: %v", -skips, results)
+	}
+}
+
+func TestCorrectNodesPass(t *testing.T) {
+	expectPasses(t, runChecks(t, externaltest.Factory(externaltest.Options{})), 0)
+	expectPasses(t, runChecks(t, externaltest.Factory(externaltest.Options{Opaque: true, NoViews: true})), 3)
+	expectPasses(t, runChecks(t, func() (protocol.Node, error) { return etcd.New(), nil }), 0)
+}
+
+func TestPythonExamplePasses(t *testing.T) {
+	testenv.SkipIfShort(t)
+	testenv.RequireTool(t, "python3", "python3")
+	command := process.Command{Path: "python3", Args: []string{"-S", "../../../docs/examples/node.py"}, Strict: true}
+	expectPasses(t, runChecks(t, func() (protocol.Node, error) { return process.Start(command) }), 6)
+}
+
+// brokenNode changes the replies of a correct node.
+type brokenNode struct {
+	protocol.Node
+	damage func(*brokenNode, *protocol.Reply)
+	op     protocol.Op // op is the operation of the current request.
+	starts int
+	all    []protocol.Applied
+}
+
+func (n *brokenNode) Handle(request *protocol.Request) (*protocol.Reply, error) {
+	reply, err := n.Node.Handle(request)
+	if n.op = request.Op; n.op == protocol.Start {
+		n.starts++
+	}
+	if err == nil {
+		n.damage(n, reply)
+	}
+	return reply, err
+}
+
+func TestEachMistakeIsNamed(t *testing.T) {
+	type damage = func(*brokenNode, *protocol.Reply)
+	always := func(f func(*protocol.Reply)) damage { return func(_ *brokenNode, r *protocol.Reply) { f(r) } }
+	on := func(op protocol.Op, f func(*protocol.Reply)) damage {
+		return func(n *brokenNode, r *protocol.Reply) {
+			if n.op == op {
+				f(r)
+			}
+		}
+	}
+	eachMessage := func(f func(*protocol.Message)) damage {
+		return always(func(r *protocol.Reply) {
+			for i := range r.Messages {
+				f(&r.Messages[i])
+			}
+		})
+	}
+	eachApplied := func(f func(*protocol.Applied)) damage {
+		return always(func(r *protocol.Reply) {
+			for i := range r.Applied {
+				f(&r.Applied[i])
+			}
+		})
+	}
+	silence := func(r *protocol.Reply) { r.Messages = nil }
+	clock := 0
+	for _, test := range []struct {
+		check, text string
+		damage      damage
+	}{
+		{"Start", "version is 0", always(func(r *protocol.Reply) { r.Version = 0 })},
+		{"Start", `includes "crash"`, always(func(r *protocol.Reply) { r.Capabilities = []protocol.Capability{"crash"} })},
+		{"Start", "state.term is missing", always(func(r *protocol.Reply) { r.State.Term = nil })},
+		{"Start", `state.role is "Follower"`, always(func(r *protocol.Reply) { r.State.Role = "Follower" })},
+		{"Start", "state.votedFor is -1", always(func(r *protocol.Reply) { r.State.VotedFor = new(-1) })},
+		{"Start", "placeholder", always(func(r *protocol.Reply) { r.State.Log.Entries = []protocol.Entry{{}} })},
+		{"Election", "sent no messages", always(silence)},
+		{"Election", `should be "leader"`, on(protocol.Receive, silence)},
+		{"Election", "own ID", eachMessage(func(m *protocol.Message) { m.To-- })},
+		{"Election", "messages[1].to is 4", eachMessage(func(m *protocol.Message) { m.To++ })},
+		{"Election", "payload is missing", eachMessage(func(m *protocol.Message) { m.Payload = "" })},
+		{"Election", `view.type is "vote"`, eachMessage(func(m *protocol.Message) { m.View.Type = "vote" })},
+		{"Election", "reply must be true", eachMessage(func(m *protocol.Message) { m.Reply = false })},
+		{"Election", "hash is the same", always(func(r *protocol.Reply) { r.Hash = "constant" })},
+		{"Election", "still answering", on(protocol.Receive, func(r *protocol.Reply) { r.Messages = slices.Repeat(r.Messages, 600) })},
+		{"Election", `fault "panic"`, on(protocol.Receive, func(r *protocol.Reply) { r.Fault = &protocol.Fault{Kind: protocol.Panic} })},
+		{"Replication", "did not set accepted", always(func(r *protocol.Reply) { r.Accepted = nil })},
+		{"Replication", "accepted.index is 0", on(protocol.Propose, func(r *protocol.Reply) { r.Accepted.Index = 0 })},
+		{"Replication", "at that index", on(protocol.Propose, func(r *protocol.Reply) { r.Accepted.Index++ })},
+		{"Replication", "has not applied", always(func(r *protocol.Reply) { r.Applied = nil })},
+		{"Replication", "applied[0].index is 0", eachApplied(func(a *protocol.Applied) { a.Index-- })},
+		{"Replication", "the next index is 1", eachApplied(func(a *protocol.Applied) { a.Index++ })},
+		{"Replication", "never proposed", eachApplied(func(a *protocol.Applied) { a.Command = strings.ReplaceAll(a.Command, "é", "?") })},
+		{"Replication", "already applied", func(n *brokenNode, r *protocol.Reply) { n.all = append(n.all, r.Applied...); r.Applied = n.all }},
+		{"Crash and restart", "state.term fell", on(protocol.Restart, func(r *protocol.Reply) { r.State.Term = new(uint64(0)) })},
+		{"Crash and restart", "before the crash", on(protocol.Restart, func(r *protocol.Reply) { r.State.Log, r.Hash = &protocol.Log{}, "" })},
+		{"Crash and restart", "does nothing", on(protocol.Crash, func(r *protocol.Reply) { r.Applied = make([]protocol.Applied, 1) })},
+		{"Snapshots", "begin again with the snapshot", on(protocol.Restart, func(r *protocol.Reply) { r.Applied = nil })},
+		{"Snapshots", "pass the data on unchanged", eachApplied(func(a *protocol.Applied) {
+			if a.Snapshot != nil {
+				a.Snapshot = new("")
+			}
+		})},
+		{"Reads", "has not answered", always(func(r *protocol.Reply) { r.Reads = nil })},
+		{"Reads", "no such read", always(func(r *protocol.Reply) { r.Reads = slices.Repeat(r.Reads, 2) })},
+		{"Membership changes", "did not set accepted", on(protocol.Reconfigure, func(r *protocol.Reply) { r.Accepted = nil })},
+		{"Timers", "no leader", on(protocol.Tick, func(r *protocol.Reply) { r.Messages, r.Hash = nil, "" })},
+		{determinismCheck, "messages[0].name was", eachMessage(func(m *protocol.Message) { clock++; m.Name = fmt.Sprint(clock) })},
+		{reuseCheck, `name was "1" and is now "2"`, func(n *brokenNode, r *protocol.Reply) { r.Name = fmt.Sprint(n.starts) }},
+	} {
+		results := runChecks(t, func() (protocol.Node, error) {
+			return &brokenNode{Node: externaltest.New(externaltest.Options{}), damage: test.damage}, nil
+		})
+		i := slices.IndexFunc(results, func(r Result) bool { return r.Problem != nil })
+		if i < 0 {
+			t.Errorf("%q was not reported", test.text)
+		} else if got := results[i]; got.Name != test.check || !strings.Contains(got.Problem.Text, test.text) {
+			t.Errorf("got %s: %v; want %s: %s", got.Name, got.Problem, test.check, test.text)
+		}
+	}
+}
+
+func TestDebugOutputMayDifferInAReplay(t *testing.T) {
+	clock := 0
+	expectPasses(t, runChecks(t, externaltest.Factory(externaltest.Options{Intercept: func(_ int, _ *protocol.Request, r *protocol.Reply) error {
+		clock++
+		r.Debug = []string{fmt.Sprint(clock)}
+		return nil
+	}})), 0)
+}
+
+func TestSpecificationNamesEveryFieldAndValue(t *testing.T) {
+	text, err := os.ReadFile("../../../docs/node-protocol.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	names := slices.Concat(roles, viewTypes)
+	for _, capability := range capabilities {
+		names = append(names, string(capability))
+	}
+	var addFields func(reflect.Type)
+	addFields = func(typ reflect.Type) {
+		switch typ.Kind() {
+		case reflect.Pointer, reflect.Slice:
+			addFields(typ.Elem())
+		case reflect.Struct:
+			for field := range typ.Fields() {
+				name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+				names = append(names, name)
+				addFields(field.Type)
+			}
+		}
+	}
+	addFields(reflect.TypeFor[protocol.Request]())
+	addFields(reflect.TypeFor[protocol.Reply]())
+	var documented []string
+	for i, span := range strings.Split(string(text), "`") {
+		if i%2 == 1 {
+			documented = append(documented, strings.FieldsFunc(span, func(r rune) bool { return strings.ContainsRune("{}, ", r) })...)
+		}
+	}
+	for _, name := range names {
+		if !slices.Contains(documented, name) {
+			t.Errorf("docs/node-protocol.md does not mention %q", name)
+		}
+	}
+}
