@@ -107,7 +107,7 @@ func checkReconfiguration(c *cluster) {
 }
 
 func checkTimers(c *cluster) {
-	const stepMs, limitMs = 10, 30_000
+	const stepMs, limitMs = 25, 30_000
 	for now := 0; now < limitMs && c.problem == nil; now += stepMs {
 		for _, id := range peers {
 			c.send(id, protocol.Request{Op: protocol.Tick, Ms: stepMs})

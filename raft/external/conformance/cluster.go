@@ -29,6 +29,7 @@ type member struct {
 	node        protocol.Node
 	requests    []protocol.Request
 	replies     []*protocol.Reply
+	hashes      map[string]int // hashes gives the position in replies at which each hash first appeared.
 	lastApplied uint64
 	maxTerm     uint64
 }
@@ -48,7 +49,7 @@ func runCluster(newNode func() (protocol.Node, error), run func(*cluster)) (*clu
 			return nil, err
 		}
 		defer node.Close()
-		c.members[id] = &member{id: id, node: node}
+		c.members[id] = &member{id: id, node: node, hashes: map[string]int{}}
 	}
 	for _, id := range peers {
 		c.send(id, protocol.Request{Op: protocol.Start, Version: protocol.Version, ID: id, Peers: peers, Seed: uint32(100 + id)})

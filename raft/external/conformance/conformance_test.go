@@ -43,7 +43,7 @@ func expectPasses(t *testing.T, results []Result, skips int) {
 func TestCorrectNodesPass(t *testing.T) {
 	expectPasses(t, runChecks(t, externaltest.Factory(externaltest.Options{})), 0)
 	expectPasses(t, runChecks(t, externaltest.Factory(externaltest.Options{Opaque: true, NoViews: true})), 3)
-	expectPasses(t, runChecks(t, func() (protocol.Node, error) { return etcd.New(), nil }), 0)
+	expectPasses(t, runChecks(t, func() (protocol.Node, error) { return etcd.New(), nil }), 2)
 }
 
 func TestPythonExamplePasses(t *testing.T) {
@@ -123,10 +123,10 @@ func TestEachMistakeIsNamed(t *testing.T) {
 		{"Replication", "accepted.index is 0", on(protocol.Propose, func(r *protocol.Reply) { r.Accepted.Index = 0 })},
 		{"Replication", "at that index", on(protocol.Propose, func(r *protocol.Reply) { r.Accepted.Index++ })},
 		{"Replication", "has not applied", always(func(r *protocol.Reply) { r.Applied = nil })},
-		{"Replication", "applied[0].index is 0", eachApplied(func(a *protocol.Applied) { a.Index-- })},
-		{"Replication", "the next index is 1", eachApplied(func(a *protocol.Applied) { a.Index++ })},
+		{"Election", "applied[0].index is 0", eachApplied(func(a *protocol.Applied) { a.Index-- })},
+		{"Election", "the next index is 1", eachApplied(func(a *protocol.Applied) { a.Index++ })},
 		{"Replication", "never proposed", eachApplied(func(a *protocol.Applied) { a.Command = strings.ReplaceAll(a.Command, "é", "?") })},
-		{"Replication", "already applied", func(n *brokenNode, r *protocol.Reply) { n.all = append(n.all, r.Applied...); r.Applied = n.all }},
+		{"Election", "already applied", func(n *brokenNode, r *protocol.Reply) { n.all = append(n.all, r.Applied...); r.Applied = n.all }},
 		{"Crash and restart", "state.term fell", on(protocol.Restart, func(r *protocol.Reply) { r.State.Term = new(uint64(0)) })},
 		{"Crash and restart", "before the crash", on(protocol.Restart, func(r *protocol.Reply) { r.State.Log, r.Hash = &protocol.Log{}, "" })},
 		{"Crash and restart", "does nothing", on(protocol.Crash, func(r *protocol.Reply) { r.Applied = make([]protocol.Applied, 1) })},

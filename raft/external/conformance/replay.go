@@ -80,6 +80,9 @@ func withoutPrivateFields(reply protocol.Reply) protocol.Reply {
 // describeDifference names the first JSON field in which two values differ, starting at path, and
 // gives both of its values. It returns "" if the values are equal.
 func describeDifference(path string, before, after any) string {
+	if reflect.DeepEqual(before, after) { // This common case needs no conversion.
+		return ""
+	}
 	return describeTreeDifference(path, jsonTree(before), jsonTree(after))
 }
 

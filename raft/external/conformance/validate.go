@@ -163,13 +163,13 @@ func (c *cluster) validateReads(reads []protocol.ReadIndex) error {
 // validateHash compares the node's latest reply with its earlier ones. A hash that misses part of
 // the state would make the model checker skip states.
 func (m *member) validateHash(reply *protocol.Reply) error {
-	for i, earlier := range m.replies[:len(m.replies)-1] {
-		if reply.Hash == "" || earlier.Hash != reply.Hash || m.requests[i].Op == protocol.Crash {
-			continue
-		}
-		if difference := describeDifference("state", earlier.State, reply.State); difference != "" {
-			return fmt.Errorf("hash is the same as in reply %d, although %s; hash all of the node's state, or omit hash", i+1, difference)
-		}
+	i, seen := m.hashes[reply.Hash]
+	if reply.Hash == "" || !seen {
+		m.hashes[reply.Hash] = len(m.replies) - 1
+		return nil
+	}
+	if difference := describeDifference("state", m.replies[i].State, reply.State); difference != "" {
+		return fmt.Errorf("hash is the same as in reply %d, although %s; hash all of the node's state, or omit hash", i+1, difference)
 	}
 	return nil
 }
