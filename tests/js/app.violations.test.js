@@ -124,7 +124,10 @@ test('a long key event loses its least important clauses in the diagram', () => 
 
 test('every invariant and every safety or exactly-once rule has exactly one lesson, which exists', () => {
   const rules = RULES.filter(({ kind }) => kind === 'safety' || kind === 'exactly-once')
-  assert.deepEqual(TOPICS.flatMap(({ topics }) => topics).sort(), [...INVARIANTS, ...rules].map(({ name }) => name).sort())
+  assert.deepEqual(
+    TOPICS.flatMap(({ topics }) => topics).sort(),
+    [...INVARIANTS, ...rules].map(({ name }) => name).sort(),
+  )
   for (const { scenario: name } of TOPICS)
     assert.ok(
       ['lessons', 'examples'].some(dir => existsSync(new URL(`../../scenarios/${dir}/${name}.yaml`, import.meta.url))),

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"raftplay/raft"
 	"raftplay/raft/external/finder"
@@ -189,7 +190,12 @@ var colorPattern = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 
 // cleanLine returns text as one line of limited length that cannot control a terminal.
 func cleanLine(text string) string {
-	text = strings.NewReplacer("\n", " ", "\t", " ").Replace(colorPattern.ReplaceAllString(text, ""))
+	text = strings.Map(func(r rune) rune {
+		if unicode.IsSpace(r) {
+			return ' '
+		}
+		return r
+	}, colorPattern.ReplaceAllString(text, ""))
 	return truncate(strings.TrimRight(sanitize.Clean(text), " "), maxLineLength)
 }
 

@@ -57,7 +57,7 @@ func (r *Report) Text(baseURL string) string {
 		fixed = append(fixed, "FIXED  "+title)
 	}
 	w.list("No longer reproduced since the last check", fixed)
-	w.list("Problems with the check (these are not Raft bugs)", r.Problems)
+	w.list("Problems with the check (not counted as bugs)", r.Problems)
 	w.list("Passed", r.Passed)
 	w.list("Not checked", r.NotChecked)
 	fmt.Fprintf(&w, "\n%s\n", r.conclusion())
@@ -147,7 +147,7 @@ func (w *textWriter) stateTable(changes []Change) {
 		if c.Before != c.After {
 			marker = '*'
 		}
-		fmt.Fprintf(table, "  %c %s\t%s\t%s\n", marker, c.Name, keepEnd(c.Before), keepEnd(c.After))
+		fmt.Fprintf(table, "  %c %s\t%s\t%s\n", marker, keepEnd(c.Name), keepEnd(c.Before), keepEnd(c.After))
 	}
 	_ = table.Flush() // Writing to a strings.Builder cannot fail.
 }

@@ -1,0 +1,184 @@
+package report
+
+import (
+	"encoding/xml"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"unicode"
+
+	"github.com/jstemmer/go-junit-report/v2/junit"
+
+	"raftplay/raft/external/finder"
+	"raftplay/raft/external/protocol"
+)
+
+// newFinding returns a finding whose second step is faulty and prints debug.
+func newFinding(id string, severity finder.Severity, debug string) finder.Finding {
+	vote := func(value string) []protocol.Variable {
+		return []protocol.Variable{{Name: "rf.term", Value: "1"}, {Name: "rf.votedFor", Value: value}}
+	}
+	return finder.Finding{
+		ID: id, Kind: finder.TwoLeaders, Severity: severity, Title: "Title " + id, Invariant: "Election Safety",
+		Steps: []finder.Step{
+			{Text: "First.", Node: 2, After: &protocol.Reply{Debug: []string{"from another step"}}},
+			{Text: "Second.", Node: 3, Before: &protocol.Reply{Variables: vote("2")}, After: &protocol.Reply{Variables: vote("-1"), Debug: []string{debug}}},
+		},
+		FaultyStep: 2, Cause: "votesOncePerTerm", CauseText: "N-3 voted twice.", BeyondCourse: []string{"a duplicated message"},
+		Saved: finder.Saved{ID: id, Title: "Title " + id},
+	}
+}
+
+func TestTextExplainsAFinding(t *testing.T) {
+	result := &finder.Result{Findings: []finder.Finding{newFinding("a", finder.Violation, "resetting")}, NotChecked: []string{"Snapshots (not implemented)"}}
+	text := strings.Join(strings.Fields(New(Run{Lab: true}, result).Text("http://host")), " ")
+	for _, want := range []string{
+		"VIOLATION Title a This violates Election Safety", "1. First. > 2. Second.", "Likely cause (step 2) N-3 voted twice.",
+		"After rf.term 1 1 * rf.votedFor 2 -1", "N-3's debug output in step 2 resetting The rule (§5.2) A node votes for at most one candidate per term, on a first-come",
+		"http://host/#/scenario/split-vote", "needs a duplicated message, which the course's tests never create",
+		"Not checked Snapshots (not implemented) Data races", "Found 1 violation and 0 warnings",
+	} {
+		if !strings.Contains(text, want) {
+			t.Errorf("the report lacks %q:\n%s", want, text)
+		}
+	}
+	if text := New(Run{}, result).Text(""); strings.Contains(text, "course") || strings.Contains(text, "peers[") {
+		t.Errorf("the report on a program mentions the lab:\n%s", text)
+	}
+}
+
+func TestOutputOfTheImplementationCannotControlTheTerminal(t *testing.T) {
+	hostile := "\x1b[31mred\x1b[0m\x1b]0;title\a\r\x00\u009b2J\u202e\xff\nPassed" + strings.Repeat("x", 10_000)
+	f := newFinding("a", finder.Violation, hostile)
+	f.Title, f.CauseText, f.Steps[0].Text = hostile, hostile, hostile
+	f.Fault = &protocol.Fault{Message: hostile, Stack: []string{hostile}}
+	f.Steps[1].After.Variables = []protocol.Variable{{Name: hostile, Value: hostile}}
+	text := New(Run{}, &finder.Result{Findings: []finder.Finding{f}, HostFailures: []string{hostile}, Nondeterminism: []string{hostile}}).Text("")
+	if strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && !unicode.IsGraphic(r) }) || strings.Contains(text, "\nPassed") || len(text) > 10_000 {
+		t.Errorf("the report contains unfiltered output: %.1000q", text)
+	}
+}
+
+func TestOutcomeAndJUnitAgree(t *testing.T) {
+	passed := []string{"Elects a leader"}
+	for name, c := range map[string]struct {
+		run              Run
+		result           finder.Result
+		want             Outcome
+		failures, errors int
+	}{
+		"nothing found":  {Run{}, finder.Result{Passed: passed}, NoViolation, 0, 0},
+		"a warning":      {Run{}, finder.Result{Passed: passed, Findings: []finder.Finding{newFinding("a", finder.Warning, "]]>")}}, NoViolation, 0, 0},
+		"nondeterminism": {Run{}, finder.Result{Passed: passed, Nondeterminism: []string{"N-1"}}, NoViolation, 0, 0},
+		"a violation":    {Run{Interrupted: true}, finder.Result{Findings: []finder.Finding{newFinding("a", finder.Violation, "]]>")}}, Violated, 1, 0},
+		"nothing passed": {Run{}, finder.Result{HostFailures: []string{"N-1"}}, Incomplete, 0, 1},
+		"interrupted":    {Run{Interrupted: true}, finder.Result{Passed: passed}, Incomplete, 0, 1},
+	} {
+		r := New(c.run, &c.result)
+		var out strings.Builder
+		var suites junit.Testsuites
+		if err := r.WriteJUnit(&out, ""); err != nil {
+			t.Fatal(err)
+		}
+		if err := xml.Unmarshal([]byte(out.String()), &suites); err != nil {
+			t.Fatal(err)
+		}
+		if r.Outcome != c.want || suites.Failures != c.failures || suites.Errors != c.errors {
+			t.Errorf("%s: the outcome is %s, with %d failures and %d errors", name, r.Outcome, suites.Failures, suites.Errors)
+		}
+	}
+}
+
+func TestStateWithoutVariablesShowsOnlyWhatIsKnown(t *testing.T) {
+	after := &protocol.Reply{State: protocol.State{Term: new(uint64(2)), Log: &protocol.Log{Snapshot: protocol.Position{Index: 4, Term: 1}, Entries: []protocol.Entry{{Term: 2}}}}}
+	got := compareStates(&protocol.Reply{State: protocol.State{VotedFor: new(3)}}, after)
+	if want := []Change{{"votedFor", "N-3", "?"}, {"currentTerm", "?", "2"}, {"log", "?", "[snapshot 4/t1, 5/t2]"}}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestHistoryKeepsFindingsUntilTheyAreFixed(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "new")
+	first := &finder.Result{}
+	for _, id := range []string{"fixed", "failing", "found again", "skipped"} {
+		first.Findings = append(first.Findings, newFinding(id, finder.Violation, ""))
+	}
+	if err := OpenHistory(dir, "lab").Update(first); err != nil {
+		t.Fatal(err)
+	}
+	if other := OpenHistory(dir, "another lab").Saved; len(other) > 0 {
+		t.Errorf("another implementation has the findings %v", other)
+	}
+	h := OpenHistory(dir, "lab")
+	second := &finder.Result{Findings: first.Findings[1:3], Retried: []finder.Retried{{Saved: h.Saved[0]}, {Saved: h.Saved[1], StillFailing: true}, {Saved: h.Saved[2]}}}
+	if r := New(Run{}, second); !slices.Equal(r.Fixed, []string{"Title fixed"}) || !strings.Contains(r.Text(""), "Title failing (still failing)") {
+		t.Errorf("the second report is wrong:\n%s", r.Text(""))
+	}
+	if err := h.Update(second); err != nil {
+		t.Fatal(err)
+	}
+	var ids []string
+	for _, saved := range OpenHistory(dir, "lab").Saved {
+		ids = append(ids, saved.ID)
+	}
+	if want := []string{"failing", "found again", "skipped"}; !slices.Equal(ids, want) {
+		t.Errorf("the history holds %q, want %q", ids, want)
+	}
+	if err := os.WriteFile(h.file, []byte(`[{"id": "a"}, 7]`), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if saved := OpenHistory(dir, "lab").Saved; saved != nil {
+		t.Errorf("a corrupt history holds %v", saved)
+	}
+}
+
+func TestProgressRedrawsOnlyOnATerminal(t *testing.T) {
+	for _, isTerminal := range []bool{false, true} {
+		var out strings.Builder
+		printer := NewProgressPrinter(&out, isTerminal)
+		printer.Update(finder.Progress{Phase: finder.Random, Fraction: 0.5})
+		printer.Update(finder.Progress{Phase: finder.Shrinking, Fraction: 1})
+		printer.Update(finder.Progress{Phase: finder.Random, Fraction: 1})
+		text := out.String()
+		if strings.Count(text, "\n") != 1 || strings.Contains(text, "\r") != isTerminal || strings.Contains(text, "[==========          ]") != isTerminal {
+			t.Errorf("with isTerminal=%v, the output is %q", isTerminal, text)
+		}
+	}
+}
+
+// The test reads the constants from package finder's source, so that it covers new ones.
+func TestEveryKindAndCauseIsExplained(t *testing.T) {
+	file, err := parser.ParseFile(token.NewFileSet(), "../finder/result.go", nil, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	explained := 0
+	for node := range ast.Preorder(file) {
+		spec, ok := node.(*ast.ValueSpec)
+		if !ok {
+			continue
+		}
+		kind, ok := spec.Type.(*ast.Ident)
+		if !ok || kind.Name != "Kind" && kind.Name != "Cause" {
+			continue
+		}
+		name, _ := strconv.Unquote(spec.Values[0].(*ast.BasicLit).Value)
+		f, e := finder.Finding{Kind: finder.Kind(name)}, symptoms[finder.Kind(name)]
+		if kind.Name == "Cause" {
+			f, e = finder.Finding{Cause: finder.Cause(name)}, causes[finder.Cause(name)]
+		}
+		if _, rule, lesson := explainRule(&f); rule.Text == "" || e.lesson != "" && lesson == nil {
+			t.Errorf("%s has no rule, or its lesson does not exist", name)
+		}
+		explained++
+	}
+	if explained != len(symptoms)+len(causes) {
+		t.Errorf("package finder has %d kinds and causes, but %d are explained", explained, len(symptoms)+len(causes))
+	}
+}
