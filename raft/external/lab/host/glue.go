@@ -36,6 +36,7 @@ type Glue struct {
 	// applyCh, and ignores the snapshot if the method returns false.
 	CondInstallSnapshot bool
 	// RestoresSnapshot means that the tester loads the stored snapshot itself when it restarts a
-	// node, as it does from 2022.
+	// node, as it does from 2022. The tester of 2021 keeps its state instead, and ignores commands
+	// that its snapshot already covers.
 	RestoresSnapshot bool
 }

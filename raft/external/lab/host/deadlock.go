@@ -1,0 +1,111 @@
+package host
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"raftplay/raft/external/protocol"
+)
+
+// deadlockLimit is how long a task must stay blocked, with no RPC pending, to count as deadlocked.
+const deadlockLimit = 20 * time.Second
+
+// detectDeadlock decides whether the blocked task t can ever continue, and records a fault if not.
+// Holding a lock while sleeping or during an RPC is slow but legal, so the only reliable test is to
+// let time pass and to let RPCs fail, as the course's network does in the end.
+func (s *server) detectDeadlock(t *task) {
+	if s.fault != nil || s.mayAwaitRPC(t) {
+		return
+	}
+	blockedOn := t.blockedOn
+	freed := func() bool { return t.exited || t.blockedOn != blockedOn }
+	if s.advance(callLimit, func() bool { return freed() || s.mayAwaitRPC(t) }) {
+		return
+	}
+	sent := len(s.reply.Messages)
+	s.failCalls()
+	if s.advance(deadlockLimit, func() bool { return freed() || s.mayAwaitRPC(t) }) {
+		return
+	}
+	s.reply.Messages = s.reply.Messages[:sent]
+	s.reportDeadlock(t, "goroutines are blocked forever")
+}
+
+// mayAwaitRPC reports whether an RPC is pending that began after the lock for which t waits was
+// taken. The lock's holder may be waiting for that RPC.
+func (s *server) mayAwaitRPC(t *task) bool {
+	if len(s.calls) == 0 {
+		return false
+	}
+	if t.blockedOn == nil {
+		return true
+	}
+	holders, _ := blockers(t)
+	newest := s.calls[len(s.calls)-1]
+	return slices.ContainsFunc(holders, func(h holder) bool {
+		return !h.task.exited && h.task.blockedOn == nil && h.event < newest.event
+	})
+}
+
+// blockers returns the acquisitions for which t waits, directly or through other locks. The result
+// stuck is true if each of their tasks has exited or is itself waiting for a lock.
+func blockers(t *task) (holders []holder, stuck bool) {
+	stuck = true
+	for queue, i := []*task{t}, 0; i < len(queue); i++ {
+		if queue[i].blockedOn == nil {
+			stuck = stuck && queue[i].exited
+			continue
+		}
+		for _, h := range queue[i].blockedOn.holders {
+			if h.task == nil {
+				return nil, false
+			}
+			if !slices.Contains(holders, h) {
+				holders = append(holders, h)
+				queue = append(queue, h.task)
+			}
+		}
+	}
+	return holders, stuck
+}
+
+// lockWaiters returns the tasks that wait for a lock, oldest first.
+func (s *scheduler) lockWaiters() []*task {
+	waiters := slices.Clone(s.blocked)
+	slices.SortFunc(waiters, func(a, b *task) int { return cmp.Compare(a.id, b.id) })
+	return waiters
+}
+
+// detectLockCycle looks for a deadlock among locks that GetState does not take.
+func (s *server) detectLockCycle() {
+	for _, t := range s.lockWaiters() {
+		if _, stuck := blockers(t); stuck && t.blockedOn != nil {
+			s.detectDeadlock(t)
+			return
+		}
+	}
+}
+
+// reportDeadlock records a fault whose stack lists the holders of the locks for which t waits, and
+// then the other blocked goroutines.
+func (s *server) reportDeadlock(t *task, message string) {
+	holders, _ := blockers(t)
+	var involved []*task
+	var taken []string
+	for _, h := range holders {
+		involved = append(involved, h.task)
+		if at := positions(h.pc[:]); len(at) > 0 && len(taken) == 0 {
+			taken = at
+			message = "the lock taken at " + at[0] + " is never released"
+			if h.task.exited {
+				message += ", because its goroutine has returned"
+			}
+		}
+	}
+	involved = append(append(append(involved, s.service.reader), s.lockWaiters()...), t)
+	fault := &protocol.Fault{Kind: protocol.Deadlock, Message: message, Stack: taskPositions(involved)}
+	mu.Lock()
+	defer mu.Unlock()
+	s.setFault(fault)
+}

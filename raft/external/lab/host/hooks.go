@@ -1,0 +1,163 @@
+package host
+
+import (
+	"fmt"
+	randv1 "math/rand"
+	"math/rand/v2"
+	"os"
+	"strings"
+	"time"
+
+	"raftplay/raft/external/protocol"
+)
+
+const (
+	// minSleep is the shortest sleep. It bounds the cost of a loop that polls every few nanoseconds.
+	minSleep = time.Millisecond
+	// A loop that runs spinIterations times without blocking is polling, which wastes CPU time but
+	// works in the course's tests. It then runs spinBurst times in each spinPause.
+	spinIterations = 2000
+	spinBurst      = 50
+	spinPause      = 2 * time.Millisecond
+	// maxLockedIterations is the number of iterations after which a loop that holds a lock counts as
+	// endless.
+	maxLockedIterations = 2_000_000
+)
+
+// Go replaces the go statement.
+func Go(f func()) {
+	if t := await(); t != nil {
+		t.spawn(f)
+	} else {
+		go f()
+	}
+}
+
+// Sleep replaces [time.Sleep].
+func Sleep(d time.Duration) {
+	t := await()
+	if t == nil {
+		time.Sleep(d)
+		return
+	}
+	timer := time.NewTimer(max(d, minSleep))
+	select {
+	case <-timer.C:
+	case <-t.done:
+	}
+	await()
+}
+
+// AfterFunc replaces [time.AfterFunc].
+func AfterFunc(d time.Duration, f func()) *time.Timer {
+	mu.Lock()
+	defer mu.Unlock()
+	parent := enter()
+	if parent == nil {
+		return time.AfterFunc(d, f)
+	}
+	// The ID is reserved now, because timers that expire together fire in random order.
+	id := parent.newTask().id
+	return time.AfterFunc(d, func() { (&task{scheduler: parent.scheduler, id: id}).run(f) })
+}
+
+// Loop must be called at the start of each iteration of a for loop. It lets time pass in a loop that
+// polls without sleeping, and reports an endless loop that holds a lock.
+func Loop() {
+	if t := countIteration(); t != nil {
+		Sleep(spinPause)
+		t.iterations = spinIterations - spinBurst
+	}
+}
+
+// countIteration returns the calling task if it must pause.
+func countIteration() *task {
+	mu.Lock()
+	defer mu.Unlock()
+	t := enter()
+	if t == nil {
+		return nil
+	}
+	t.iterations++
+	if t.iterations > maxLockedIterations {
+		t.fail(protocol.BusyLoop, "a loop holds a lock and does not end")
+	}
+	if t.locks > 0 || t.iterations < spinIterations {
+		return nil
+	}
+	return t
+}
+
+// Select returns a nil channel, on which the last case of each select statement must receive. It
+// makes the statement's choice among ready cases depend only on the node's seed.
+func Select() <-chan struct{} {
+	if t := await(); t != nil {
+		seedSelect(t.order.Uint64())
+	}
+	return nil
+}
+
+// Exit replaces [os.Exit].
+func Exit(code int) { exit(fmt.Sprintf("os.Exit(%d)", code)) }
+
+// Fatal replaces log.Fatal.
+func Fatal(v ...any) { exit(fmt.Sprint(v...)) }
+
+// Fatalf replaces log.Fatalf.
+func Fatalf(format string, v ...any) { exit(fmt.Sprintf(format, v...)) }
+
+// Fatalln replaces log.Fatalln.
+func Fatalln(v ...any) { exit(fmt.Sprintln(v...)) }
+
+func exit(message string) {
+	mu.Lock()
+	defer mu.Unlock()
+	t := enter()
+	if t == nil {
+		fmt.Fprintln(os.Stderr, message)
+		os.Exit(1)
+	}
+	t.fail(protocol.Exit, strings.TrimSpace(message))
+}
+
+// Rand and RandV2 replace the top-level functions of math/rand and math/rand/v2.
+var (
+	Rand   = randv1.New(source{})
+	RandV2 = rand.New(source{})
+)
+
+// Seed replaces the function of that name in math/rand. It does nothing, because the node's seed
+// comes from the start request.
+func Seed(int64) {}
+
+// NewSource replaces the function of that name in math/rand. It ignores its argument, which is
+// usually the time, and returns a source that draws from the node's seed.
+func NewSource(int64) randv1.Source { return source{} }
+
+// source draws from the generator of the calling goroutine's node. It has no state of its own, so a
+// package-level generator carries nothing from one run to the next.
+type source struct{}
+
+func (source) Seed(int64) {}
+
+func (s source) Int63() int64 { return int64(s.Uint64() >> 1) }
+
+func (source) Uint64() uint64 {
+	if t := await(); t != nil {
+		return t.random.Uint64()
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	return initRandom.Uint64()
+}
+
+// initRandom serves package initializers, which must get the same numbers in every process.
+var initRandom = rand.NewPCG(0, 0)
+
+// Read implements crypto/rand.Reader.
+func (s source) Read(p []byte) (int, error) {
+	for i := range p {
+		p[i] = byte(s.Uint64())
+	}
+	return len(p), nil
+}

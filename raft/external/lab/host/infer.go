@@ -1,0 +1,177 @@
+package host
+
+import (
+	"encoding/json"
+	"reflect"
+	"slices"
+
+	"raftplay/raft/external/protocol"
+)
+
+// These patterns match the fields of the solution's Raft struct.
+var (
+	votedFor    = newPattern(`voted?(for|to)(id)?`, isInteger)
+	commitIndex = newPattern(`(last)?commit(t?ed)?(index|idx)|committed`, isInteger)
+	nextIndex   = newPattern(`next(index|idx)(es|s)?|nextindices`, isIntegerSlice)
+	matchIndex  = newPattern(`match(ed)?(index|idx)(es|s)?|matchindices`, isIntegerSlice)
+	role        = newPattern(`(cur|current|raft|server|node|my)?(state|role|status|identity)`, func(t reflect.Type) bool {
+		return isInteger(t) || t.Kind() == reflect.String
+	})
+	logSlice = newPattern(`(raft)?logs?(entries|entry|list)?|entries`, isEntrySlice)
+)
+
+// guesser remembers what it has learned about the solution's fields during one run.
+type guesser struct {
+	follower string // follower is the formatted value of the role field after the first Make.
+	// placeholder is true if the log's slice begins with an entry that is not part of the log.
+	placeholder bool
+	// indexes holds the index at which the node has applied each command.
+	indexes map[string]uint64
+	// A guess is dropped for the rest of the run once it disagrees with external behavior.
+	wrongVote, wrongLog, wrongCommit bool
+}
+
+// calibrate inspects a node that has just started with an empty disk.
+func (g *guesser) calibrate(raft reflect.Value) {
+	g.indexes = map[string]uint64{}
+	g.follower = format(role.in(raft))
+	if log := logSlice.in(raft); log.IsValid() {
+		g.placeholder = log.Len() == 1
+		g.wrongLog = log.Len() > 1
+	}
+	// If 0 means "no vote", then a vote for the first peer looks the same.
+	if vote, ok := toInt(votedFor.in(raft)); ok && vote == 0 {
+		g.wrongVote = true
+	}
+}
+
+// infer guesses the parts of the node's state that GetState does not report. A solution can replace
+// the guess with a method "RaftplayState() string" that returns a [protocol.State] as JSON.
+func (s *server) infer(reply *protocol.Reply) *protocol.State {
+	if state := s.declaredState(reply); state != nil {
+		return state
+	}
+	g := &s.guesser
+	state := &protocol.State{}
+	if field := role.in(s.raft); field.IsValid() && reply.State.Role == "notLeader" {
+		state.Role = "candidate"
+		if format(field) == g.follower {
+			state.Role = "follower"
+		}
+	}
+	if field := votedFor.in(s.raft); field.IsValid() && !g.wrongVote {
+		id := 0
+		if i, ok := toUint(field); ok && i < uint64(len(s.peers)) {
+			id = s.peers[i]
+		}
+		state.VotedFor = &id
+	}
+	for _, a := range reply.Applied {
+		if a.Command != "" {
+			g.indexes[a.Command] = a.Index
+		}
+	}
+	log := s.inferLog()
+	if log != nil && !agrees(log, reply, s.proposed) {
+		g.wrongLog = true
+	}
+	if !g.wrongLog {
+		state.Log = log
+	}
+	commit := optionalUint(commitIndex.in(s.raft))
+	if commit != nil && slices.ContainsFunc(reply.Applied, func(a protocol.Applied) bool { return a.Snapshot == nil && a.Index > *commit }) {
+		g.wrongCommit = true
+	}
+	// Indexes are only as reliable as the log to which they refer.
+	if g.wrongLog {
+		return state
+	}
+	if !g.wrongCommit {
+		state.CommitIndex = commit
+	}
+	next, match := nextIndex.in(s.raft), matchIndex.in(s.raft)
+	if reply.State.Role == "leader" && next.IsValid() && match.IsValid() && min(next.Len(), match.Len()) >= len(s.peers) {
+		for i, id := range s.peers {
+			if id != s.id {
+				p := protocol.Progress{ID: id}
+				p.NextIndex, _ = toUint(next.Index(i))
+				p.MatchIndex, _ = toUint(match.Index(i))
+				state.Progress = append(state.Progress, p)
+			}
+		}
+	}
+	return state
+}
+
+// declaredState returns the result of the solution's optional RaftplayState method, or nil.
+func (s *server) declaredState(reply *protocol.Reply) *protocol.State {
+	declarer, ok := s.raft.Interface().(interface{ RaftplayState() string })
+	if !ok || reply.State.Role == "" || s.fault != nil {
+		return nil
+	}
+	var text string
+	t := s.spawn(func() { text = declarer.RaftplayState() })
+	s.settle()
+	var state protocol.State
+	if !t.exited || json.Unmarshal([]byte(text), &state) != nil {
+		return nil
+	}
+	if state.Log != nil {
+		for i, entry := range state.Log.Entries {
+			state.Log.Entries[i].Command = commandText(reflect.ValueOf(entry.Command))
+		}
+	}
+	return &state
+}
+
+// inferLog reads the log's slice and works out the index of its first entry.
+func (s *server) inferLog() *protocol.Log {
+	slice := logSlice.in(s.raft)
+	if !slice.IsValid() {
+		return nil
+	}
+	log := &protocol.Log{Entries: readEntries(slice)}
+	var named bool
+	if log.Snapshot.Index, named = toUint(snapshotIndex.in(s.raft)); !named {
+		log.Snapshot.Index = s.service.snapshotIndex
+	}
+	log.Snapshot.Term, _ = toUint(snapshotTerm.in(s.raft))
+	// A solution that begins with a placeholder may drop it at its first snapshot, and one that begins
+	// without may then keep the snapshot's last entry.
+	first := ""
+	if len(log.Entries) > 0 {
+		first = log.Entries[0].Command
+	}
+	index, seen := s.guesser.indexes[first]
+	if len(log.Entries) > 0 && (seen && index <= log.Snapshot.Index || !seen && s.guesser.placeholder && first == "") {
+		log.Snapshot.Term = max(log.Snapshot.Term, log.Entries[0].Term)
+		log.Entries = log.Entries[1:]
+	}
+	if slice.Len() > 0 {
+		if last, ok := toUint(entryIndex.in(slice.Index(slice.Len() - 1))); ok && last > 0 && last >= uint64(len(log.Entries)) {
+			log.Snapshot.Index = last - uint64(len(log.Entries))
+		}
+	}
+	if log.Snapshot.Index == 0 {
+		log.Snapshot.Term = 0
+	}
+	return log
+}
+
+// agrees reports whether log has the commands that the node accepted or applied in reply at the
+// indexes that the node gave. The node has accepted the command proposed, if any.
+func agrees(log *protocol.Log, reply *protocol.Reply, proposed string) bool {
+	known := reply.Applied
+	if reply.Accepted != nil {
+		known = append(slices.Clip(known), protocol.Applied{Index: reply.Accepted.Index, Command: proposed})
+	}
+	for _, a := range known {
+		if a.Snapshot != nil || a.Index <= log.Snapshot.Index {
+			continue
+		}
+		if i := a.Index - log.Snapshot.Index - 1; i >= uint64(len(log.Entries)) || log.Entries[i].Command != a.Command {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,182 @@
+package host
+
+import (
+	"runtime"
+	"slices"
+	"sync"
+
+	"raftplay/raft/external/protocol"
+)
+
+// lock implements Mutex and RWMutex. The standard locks cannot be used, because synctest does not
+// treat a goroutine that waits for one as idle.
+type lock struct {
+	holders   []holder
+	exclusive bool
+	waiters   []waiter
+	writers   int        // writers is the number of waiters that want exclusive access.
+	scheduler *scheduler // scheduler belongs to the last task that used the lock.
+}
+
+// holder records one acquisition of a lock.
+type holder struct {
+	task  *task
+	pc    [1]uintptr // pc locates the call of Lock.
+	event int        // event is the value of scheduler.events at that time.
+}
+
+// acquire takes the lock and reports whether it succeeded, which it always does if block is set.
+func (l *lock) acquire(exclusive, block bool) bool {
+	mu.Lock()
+	defer mu.Unlock()
+	t := enter()
+	if l.scheduler != nil && l.scheduler.stopped {
+		*l = lock{} // A package-level lock outlives the node that held it.
+	}
+	h := holder{task: t}
+	if t != nil {
+		l.scheduler = t.scheduler
+		if t.preempt && t.order.IntN(2) == 0 {
+			t.yield()
+		}
+	}
+	// As in sync.RWMutex, a waiting writer blocks new readers.
+	for len(l.holders) > 0 && (exclusive || l.exclusive || l.writers > 0) {
+		if !block {
+			return false
+		}
+		l.wait(t, exclusive)
+	}
+	if t != nil {
+		t.locks++
+		t.events++
+		h.event = t.events
+		runtime.Callers(3, h.pc[:])
+	}
+	l.holders = append(l.holders, h)
+	l.exclusive = exclusive
+	return true
+}
+
+// wait blocks until the lock is next released.
+func (l *lock) wait(t *task, exclusive bool) {
+	w := newWaiter(t)
+	l.waiters = append(l.waiters, w)
+	if exclusive {
+		l.writers++
+	}
+	if t != nil {
+		t.blockedOn = l
+		t.blocked = append(t.blocked, t)
+		defer func() {
+			t.blockedOn = nil
+			t.blocked = slices.DeleteFunc(t.blocked, func(other *task) bool { return other == t })
+		}()
+	}
+	w.wait()
+	if exclusive {
+		l.writers--
+	}
+}
+
+func (l *lock) release(exclusive bool) {
+	mu.Lock()
+	defer mu.Unlock()
+	t := enter()
+	if len(l.holders) == 0 || l.exclusive != exclusive {
+		const message = "sync: unlock of unlocked mutex"
+		if t == nil {
+			panic(message)
+		}
+		t.fail(protocol.Panic, message)
+	}
+	// Go lets one goroutine release a lock that another has taken.
+	i := max(0, slices.IndexFunc(l.holders, func(h holder) bool { return h.task == t }))
+	if owner := l.holders[i].task; owner != nil {
+		owner.locks--
+	}
+	l.holders = slices.Delete(l.holders, i, i+1)
+	for _, w := range l.waiters {
+		w.wake()
+	}
+	l.waiters = nil
+}
+
+// Mutex replaces [sync.Mutex].
+type Mutex struct{ state lock }
+
+// Lock locks m.
+func (m *Mutex) Lock() { m.state.acquire(true, true) }
+
+// TryLock locks m if it is free, and reports whether it did.
+func (m *Mutex) TryLock() bool { return m.state.acquire(true, false) }
+
+// Unlock unlocks m.
+func (m *Mutex) Unlock() { m.state.release(true) }
+
+// RWMutex replaces [sync.RWMutex].
+type RWMutex struct{ Mutex }
+
+// RLock locks m for reading.
+func (m *RWMutex) RLock() { m.state.acquire(false, true) }
+
+// TryRLock locks m for reading if it can do so at once, and reports whether it did.
+func (m *RWMutex) TryRLock() bool { return m.state.acquire(false, false) }
+
+// RUnlock undoes one call of RLock.
+func (m *RWMutex) RUnlock() { m.state.release(false) }
+
+// RLocker returns a [sync.Locker] that locks m for reading.
+func (m *RWMutex) RLocker() sync.Locker { return readLocker{m} }
+
+type readLocker struct{ m *RWMutex }
+
+func (r readLocker) Lock()   { r.m.state.acquire(false, true) }
+func (r readLocker) Unlock() { r.m.RUnlock() }
+
+// Cond replaces [sync.Cond], so that waiting goroutines end when their node stops.
+type Cond struct {
+	L       sync.Locker
+	waiters []waiter
+}
+
+// NewCond replaces [sync.NewCond].
+func NewCond(l sync.Locker) *Cond { return &Cond{L: l} }
+
+// Wait unlocks c.L, waits for Signal or Broadcast, and locks c.L again.
+func (c *Cond) Wait() {
+	w := newWaiter(await())
+	mu.Lock()
+	c.waiters = append(c.waiters, w)
+	mu.Unlock()
+	c.L.Unlock()
+	func() {
+		mu.Lock()
+		defer mu.Unlock()
+		w.wait()
+		if w.task != nil {
+			w.task.iterations = 0
+		}
+	}()
+	c.L.Lock()
+}
+
+// Signal wakes the goroutine that has waited longest.
+func (c *Cond) Signal() { c.wake(false) }
+
+// Broadcast wakes all waiting goroutines.
+func (c *Cond) Broadcast() { c.wake(true) }
+
+func (c *Cond) wake(all bool) {
+	mu.Lock()
+	defer mu.Unlock()
+	enter()
+	for len(c.waiters) > 0 {
+		w := c.waiters[0]
+		c.waiters = c.waiters[1:]
+		w.wake()
+		if !all {
+			return
+		}
+	}
+}

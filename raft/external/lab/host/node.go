@@ -1,0 +1,318 @@
+package host
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"raftplay/raft/external/protocol"
+)
+
+// These are limits on the node's own clock.
+const (
+	// timeoutLimit is the longest wait for a timer. The course allows 5 s for an election.
+	timeoutLimit = 5 * time.Second
+	// callLimit is the longest wait for a method that should return at once, such as Start.
+	callLimit = time.Second
+)
+
+// NewNode returns a node that runs the solution in the calling process, in bubbles that belong to t.
+func NewNode(t *testing.T, glue Glue) protocol.Node { return &host{t: t, glue: glue} }
+
+// host passes requests into the bubble of the current run.
+type host struct {
+	t    *testing.T
+	glue Glue
+	// These channels belong to no bubble, so the bubble's clock stands still between requests.
+	requests chan *protocol.Request
+	results  chan result
+}
+
+type result struct {
+	reply *protocol.Reply
+	err   error
+}
+
+func (h *host) Handle(request *protocol.Request) (*protocol.Reply, error) {
+	if request.Op == protocol.Start {
+		h.endRun()
+		h.requests, h.results = make(chan *protocol.Request), make(chan result)
+		go h.runBubble(h.requests, h.results)
+	}
+	if h.requests == nil {
+		return nil, fmt.Errorf("the first request is %q, but it must be %q", request.Op, protocol.Start)
+	}
+	h.requests <- request
+	r := <-h.results
+	return r.reply, r.err
+}
+
+func (h *host) Close() error {
+	h.endRun()
+	return nil
+}
+
+func (h *host) endRun() {
+	if h.requests != nil {
+		close(h.requests)
+		<-h.results
+		h.requests = nil
+	}
+}
+
+func (h *host) runBubble(requests <-chan *protocol.Request, results chan<- result) {
+	defer close(results)
+	// Test panics if the solution leaves blocked goroutines behind, which the course allows.
+	defer func() { _ = recover() }()
+	synctest.Test(h.t, func(*testing.T) {
+		n := &node{glue: h.glue}
+		for request := range requests {
+			reply, err := n.handle(request)
+			results <- result{reply, err}
+		}
+		if n.server != nil {
+			n.server.stop()
+		}
+	})
+}
+
+// node holds the state that survives a crash.
+type node struct {
+	glue      Glue
+	id        int
+	peers     []int // peers holds the node IDs in the order of the solution's peers slice.
+	seed      uint32
+	persister reflect.Value
+	boots     int // boots counts the calls of Make.
+	guesser   guesser
+	server    *server // server is nil while the node is crashed.
+}
+
+func (n *node) handle(request *protocol.Request) (*protocol.Reply, error) {
+	began := time.Now()
+	switch request.Op {
+	case protocol.Start:
+		return n.start(request)
+	case protocol.Crash:
+		n.crash()
+		return &protocol.Reply{}, nil
+	case protocol.Restart:
+		n.crash()
+		began = time.Now()
+		if err := n.boot(); err != nil {
+			return nil, err
+		}
+	default:
+		if n.server == nil {
+			return nil, fmt.Errorf("a crashed node cannot handle %q", request.Op)
+		}
+		if err := n.server.handle(request); err != nil {
+			return nil, err
+		}
+	}
+	return n.server.finish(began), nil
+}
+
+func (n *node) start(request *protocol.Request) (*protocol.Reply, error) {
+	n.id, n.seed = request.ID, request.Seed
+	n.peers = slices.Sorted(slices.Values(request.Peers))
+	if !slices.Contains(n.peers, n.id) {
+		return nil, errors.New("the lab has no membership changes, so each node must be one of the initial peers")
+	}
+	// Some solutions derive their timeouts from the time of day, so each node needs its own.
+	time.Sleep(time.Duration(n.mixSeed() % uint64(time.Hour)))
+	began := time.Now()
+	n.persister = reflect.ValueOf(n.glue.NewPersister())
+	if err := n.boot(); err != nil {
+		return nil, err
+	}
+	reply := n.server.finish(began)
+	reply.Version, reply.Name = protocol.Version, "Your Raft"
+	reply.Capabilities = []protocol.Capability{protocol.CanRestart, protocol.CanTick, protocol.CanHandleLoss}
+	if n.server.snapshot.IsValid() {
+		reply.Capabilities = append(reply.Capabilities, protocol.CanSnapshot)
+	}
+	return reply, nil
+}
+
+// mixSeed returns a seed that differs between nodes and between restarts.
+func (n *node) mixSeed() uint64 {
+	return (uint64(n.seed)<<32 | uint64(n.id)<<20 | uint64(n.boots)) * 0x9e3779b97f4a7c15
+}
+
+func (n *node) crash() {
+	if n.server == nil {
+		return
+	}
+	// Like the course's tester, the host continues with a copy of the persister, because the old
+	// goroutines can still write to the original.
+	saved := reflect.New(n.persister.Type().Elem())
+	saved.Elem().Set(n.persister.Elem())
+	n.persister = saved
+	n.server.stop()
+	n.server = nil
+}
+
+// server is the solution from one call of Make to the next crash.
+type server struct {
+	*node
+	*scheduler
+	raft reflect.Value // raft is the value that Make returned.
+	// snapshot is the solution's Snapshot method, or the zero Value if it has none.
+	snapshot   reflect.Value
+	reply      *protocol.Reply // reply collects the outputs for the current request.
+	service    service
+	calls      []*call     // calls holds the outgoing RPCs that have not returned, oldest first.
+	callCounts map[int]int // callCounts holds the number of RPCs sent to each peer.
+	proposed   string      // proposed is the command of the last call of Start.
+	// query is a call of GetState that has not returned.
+	query *task
+}
+
+// boot calls Make.
+func (n *node) boot() error {
+	n.boots++
+	s := &server{node: n, scheduler: newScheduler(n.mixSeed()), reply: &protocol.Reply{}, callCounts: map[int]int{}}
+	n.server = s
+	constructor := reflect.ValueOf(n.glue.Make)
+	signature := constructor.Type()
+	if signature.NumIn() != 4 || signature.NumOut() != 1 || signature.In(3).Kind() != reflect.Chan {
+		return fmt.Errorf("the function Make has the type %v, but it must keep the skeleton's signature", signature)
+	}
+	ends := reflect.MakeSlice(signature.In(0), len(n.peers), len(n.peers))
+	for i, peer := range n.peers {
+		ends.Index(i).Set(reflect.ValueOf(n.glue.NewEnd(func(method string, args, reply any) bool {
+			return s.call(peer, method, args, reply)
+		})))
+	}
+	me := reflect.ValueOf(slices.Index(n.peers, n.id)).Convert(signature.In(1))
+	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, signature.In(3).Elem()), 0)
+	s.startService(applyCh)
+	t := s.spawn(func() {
+		raft := constructor.Call([]reflect.Value{ends, me, n.persister, applyCh})[0]
+		await()
+		s.raft = reflect.ValueOf(raft.Interface())
+		if n.boots == 1 {
+			n.guesser.calibrate(s.raft)
+		}
+	})
+	if !s.advance(timeoutLimit, func() bool { return t.exited }) {
+		s.reportDeadlock(t, "Make does not return")
+	}
+	if s.fault != nil {
+		return nil
+	}
+	s.preempt = true
+	if !s.raft.IsValid() || !s.raft.MethodByName("GetState").IsValid() || !s.raft.MethodByName("Start").IsValid() {
+		return errors.New("the function Make must return a value with the methods GetState and Start")
+	}
+	if m := s.raft.MethodByName("Snapshot"); m.IsValid() && m.Type().NumIn() == 2 && m.Type().In(1) == reflect.TypeFor[[]byte]() {
+		s.snapshot = m
+	}
+	s.registerTypes()
+	return nil
+}
+
+func (s *server) handle(request *protocol.Request) error {
+	if s.fault != nil {
+		return nil
+	}
+	switch request.Op {
+	case protocol.Receive:
+		return s.receive(request.From, request.Payload)
+	case protocol.Lost:
+		return s.lose(request)
+	case protocol.ElectionTimeout, protocol.HeartbeatTimeout:
+		s.advance(timeoutLimit, func() bool { return len(s.reply.Messages) > 0 })
+	case protocol.Tick:
+		s.advance(time.Duration(request.Ms)*time.Millisecond, func() bool { return false })
+	case protocol.Propose:
+		s.propose(request.Command)
+	case protocol.TakeSnapshot:
+		if request.Snapshot == nil {
+			return errors.New("the snapshot request has no snapshot")
+		}
+		s.takeSnapshot(*request.Snapshot)
+	default:
+		return fmt.Errorf("the lab does not support %q", request.Op)
+	}
+	return nil
+}
+
+// propose calls Start. If Start blocks, the outcome stays unknown and no position is reported.
+func (s *server) propose(command string) {
+	if s.query != nil && !s.query.exited {
+		return // Start would wait for the same lock as GetState.
+	}
+	reply := s.reply
+	s.proposed = command
+	t := s.spawn(func() {
+		out := s.raft.MethodByName("Start").Call([]reflect.Value{reflect.ValueOf(commandPrefix + command)})
+		await()
+		if out[2].Bool() && reply == s.reply {
+			index, _ := toUint(out[0])
+			term, _ := toUint(out[1])
+			reply.Accepted = &protocol.Position{Index: index, Term: term}
+		}
+	})
+	s.advance(callLimit, func() bool { return t.exited })
+}
+
+// finish lets the node become idle and returns the reply to the current request.
+func (s *server) finish(began time.Time) *protocol.Reply {
+	s.settle()
+	s.readState()
+	reply := s.reply
+	s.reply = &protocol.Reply{}
+	// The order in which a solution sends to different peers can depend on the iteration of a map.
+	slices.SortStableFunc(reply.Messages, func(a, b protocol.Message) int { return a.To - b.To })
+	reply.ElapsedMs = time.Since(began).Milliseconds()
+	reply.Fault = s.fault
+	if s.raft.IsValid() {
+		reply.Inferred = s.infer(reply)
+		reply.Variables = variables(s.raft)
+	}
+	return reply
+}
+
+// readState sets the reply's state from GetState. The state stays unknown while GetState is blocked.
+func (s *server) readState() {
+	if s.query != nil && !s.query.exited {
+		s.detectDeadlock(s.query)
+		if !s.query.exited {
+			return
+		}
+	}
+	// A second attempt follows if time had to pass, because the first result may be out of date.
+	for range 2 {
+		if s.fault != nil {
+			return
+		}
+		var state protocol.State
+		s.query = s.spawn(func() {
+			out := s.raft.MethodByName("GetState").Call(nil)
+			state.Role = "notLeader"
+			if out[1].Bool() {
+				state.Role = "leader"
+			}
+			if term, ok := toUint(out[0]); ok {
+				state.Term = &term
+			}
+		})
+		s.settle()
+		if s.query.exited {
+			s.reply.State = state
+			break
+		}
+		s.detectDeadlock(s.query)
+		if !s.query.exited {
+			return
+		}
+	}
+	// GetState may use atomic variables, or the solution may have several locks.
+	s.detectLockCycle()
+}

@@ -1,0 +1,172 @@
+package host
+
+import (
+	"bytes"
+	"fmt"
+	"reflect"
+	"strconv"
+	"strings"
+
+	"raftplay/raft/external/protocol"
+)
+
+const (
+	// commandPrefix distinguishes the simulator's commands from a solution's own no-op entries.
+	commandPrefix = "cmd:"
+	// snapshotMarker precedes the index, the length and the data in a snapshot. The host searches
+	// for it, because a solution may wrap the stored snapshot in a format of its own.
+	snapshotMarker = "raftplay-snapshot:"
+)
+
+// service stands in for the part of the course's tester that reads applyCh.
+type service struct {
+	reader *task
+	// snapshots passes a snapshot to the reader, because the tester calls Snapshot from the goroutine
+	// that reads applyCh.
+	snapshots     chan protocol.Snapshot
+	lastApplied   uint64
+	snapshotIndex uint64 // snapshotIndex belongs to the last snapshot that was taken or installed.
+}
+
+// startService restores the stored snapshot, if there is one, and starts reading applyCh.
+func (s *server) startService(applyCh reflect.Value) {
+	if read := s.persister.MethodByName("ReadSnapshot"); read.IsValid() && read.Type() == reflect.TypeFor[func() []byte]() {
+		if stored, ok := decodeSnapshot(read.Call(nil)[0].Bytes()); ok {
+			s.install(stored)
+		}
+	}
+	s.service.snapshots = make(chan protocol.Snapshot, 1)
+	cases := []reflect.SelectCase{
+		{Dir: reflect.SelectRecv, Chan: applyCh},
+		{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.service.snapshots)},
+		{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.done)},
+	}
+	s.service.reader = s.spawn(func() {
+		for {
+			chosen, value, ok := reflect.Select(cases)
+			await()
+			switch {
+			case !ok:
+				return
+			case chosen == 0:
+				s.apply(value)
+			default:
+				s.callSnapshot(value.Interface().(protocol.Snapshot))
+			}
+		}
+	})
+}
+
+// apply handles one ApplyMsg.
+func (s *server) apply(msg reflect.Value) {
+	msg = indirect(msg)
+	flag := func(name string) bool {
+		f := msg.FieldByName(name)
+		return f.Kind() == reflect.Bool && f.Bool()
+	}
+	switch {
+	case flag("SnapshotValid"):
+		s.applySnapshot(msg)
+	case flag("CommandValid"):
+		s.applyCommand(msg.FieldByName("CommandIndex"), msg.FieldByName("Command"))
+	case !msg.FieldByName("CommandValid").IsValid() && !flag("UseSnapshot"):
+		s.applyCommand(msg.FieldByName("Index"), msg.FieldByName("Command")) // The skeletons of 2016 and 2017.
+	}
+}
+
+func (s *server) applyCommand(indexField, command reflect.Value) {
+	index, _ := toUint(indexField)
+	text := commandText(command)
+	// Index 0 is a placeholder in many solutions, and the tester accepts it before the first command.
+	if index == 0 && text == "" && s.service.lastApplied == 0 {
+		return
+	}
+	if !s.glue.RestoresSnapshot && s.service.snapshotIndex > 0 && index <= s.service.lastApplied {
+		return
+	}
+	s.service.lastApplied = index
+	s.reply.Applied = append(s.reply.Applied, protocol.Applied{Index: index, Command: text})
+}
+
+func (s *server) applySnapshot(msg reflect.Value) {
+	data := msg.FieldByName("Snapshot")
+	index, _ := toUint(msg.FieldByName("SnapshotIndex"))
+	if index == 0 && data.Len() == 0 {
+		return
+	}
+	if s.glue.CondInstallSnapshot && s.raft.IsValid() {
+		if method := s.raft.MethodByName("CondInstallSnapshot"); method.IsValid() {
+			accepted := method.Call([]reflect.Value{
+				msg.FieldByName("SnapshotTerm").Convert(method.Type().In(0)),
+				msg.FieldByName("SnapshotIndex").Convert(method.Type().In(1)),
+				data,
+			})[0].Bool()
+			if await(); !accepted {
+				return
+			}
+		}
+	}
+	// The data of an empty or damaged snapshot stays empty, which the simulator reports.
+	snapshot, _ := decodeSnapshot(data.Bytes())
+	snapshot.Index = index
+	s.install(snapshot)
+}
+
+func (s *server) install(snapshot protocol.Snapshot) {
+	s.service.lastApplied, s.service.snapshotIndex = snapshot.Index, snapshot.Index
+	s.reply.Applied = append(s.reply.Applied, protocol.Applied{Index: snapshot.Index, Snapshot: &snapshot.Data})
+}
+
+// takeSnapshot asks the reader to call Snapshot. The course's tester takes a snapshot only of the
+// command that it has just read, so any other request is ignored.
+func (s *server) takeSnapshot(snapshot protocol.Snapshot) {
+	if !s.snapshot.IsValid() || snapshot.Index != s.service.lastApplied || snapshot.Index <= s.service.snapshotIndex {
+		return
+	}
+	select {
+	case s.service.snapshots <- snapshot:
+	default:
+	}
+}
+
+func (s *server) callSnapshot(snapshot protocol.Snapshot) {
+	if snapshot.Index != s.service.lastApplied {
+		return
+	}
+	// The format is the tester's, an index and a list of commands, because some solutions decode it.
+	var data bytes.Buffer
+	text := fmt.Sprintf("%s%d:%d:%s", snapshotMarker, snapshot.Index, len(snapshot.Data), snapshot.Data)
+	for _, value := range []any{int(snapshot.Index), []any{text}} {
+		_ = s.glue.Encode(&data, value) // Encoding built-in types into a buffer cannot fail.
+	}
+	s.service.snapshotIndex = snapshot.Index
+	s.snapshot.Call([]reflect.Value{
+		reflect.ValueOf(snapshot.Index).Convert(s.snapshot.Type().In(0)),
+		reflect.ValueOf(data.Bytes()),
+	})
+}
+
+// decodeSnapshot finds the snapshot that callSnapshot encoded in data.
+func decodeSnapshot(data []byte) (protocol.Snapshot, bool) {
+	_, rest, _ := strings.Cut(string(data), snapshotMarker)
+	parts := strings.SplitN(rest, ":", 3)
+	if len(parts) != 3 {
+		return protocol.Snapshot{}, false
+	}
+	index, indexErr := strconv.ParseUint(parts[0], 10, 64)
+	length, lengthErr := strconv.ParseUint(parts[1], 10, 64)
+	if indexErr != nil || lengthErr != nil || length > uint64(len(parts[2])) {
+		return protocol.Snapshot{}, false
+	}
+	return protocol.Snapshot{Index: index, Data: parts[2][:length]}, true
+}
+
+// commandText returns the simulator's command that v holds, or "" if v holds anything else.
+func commandText(v reflect.Value) string {
+	if v = indirect(v); v.Kind() == reflect.String {
+		if command, ok := strings.CutPrefix(v.String(), commandPrefix); ok {
+			return command
+		}
+	}
+	return ""
+}

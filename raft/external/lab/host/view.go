@@ -1,0 +1,78 @@
+package host
+
+import (
+	"reflect"
+	"strings"
+
+	"raftplay/raft/external/protocol"
+)
+
+// These patterns match the fields of RPC arguments and replies.
+var (
+	messageTerm   = newPattern(`(cur|curr|current|leader|leaders|candidate|candidates|reply|follower|my)?term`, isInteger)
+	lastLogIndex  = newPattern(`(candidate)?last(log|entry)?(index|idx)`, isInteger)
+	lastLogTerm   = newPattern(`(candidate)?last(log|entry)?term`, isInteger)
+	prevLogIndex  = newPattern(`(leader)?pre(v|vious)?(log)?(index|idx)`, isInteger)
+	prevLogTerm   = newPattern(`(leader)?pre(v|vious)?(log)?term`, isInteger)
+	leaderCommit  = newPattern(`(leader)?commit(ted)?(index|idx)?`, isInteger)
+	snapshotIndex = newPattern(`(last)?(included?|snapshot|snap)(last|included?|log)*(index|idx)`, isInteger)
+	snapshotTerm  = newPattern(`(last)?(included?|snapshot|snap)(last|included?|log)*term`, isInteger)
+	accepted      = newPattern(`.*(grant|succe).*|ok|accept(ed)?|voted?`, isBool)
+	entrySlice    = newPattern(`.*`, isEntrySlice)
+)
+
+// messageType returns the paper's name for an RPC, or "" if it is unrecognizable.
+func messageType(method string, args reflect.Value) string {
+	name := strings.ToLower(method)
+	switch {
+	case strings.Contains(name, "prevote"):
+		return "PreVote"
+	case strings.Contains(name, "vote"):
+		return "RequestVote"
+	case strings.Contains(name, "snap"):
+		return "InstallSnapshot"
+	case strings.Contains(name, "append"), strings.Contains(name, "heartbeat"), prevLogIndex.in(args).IsValid():
+		return "AppendEntries"
+	}
+	return ""
+}
+
+func viewCall(method string, args reflect.Value) *protocol.View {
+	view := &protocol.View{Type: messageType(method, args), Term: optionalUint(messageTerm.in(args))}
+	switch view.Type {
+	case "PreVote", "RequestVote":
+		view.LastLogIndex, view.LastLogTerm = optionalUint(lastLogIndex.in(args)), optionalUint(lastLogTerm.in(args))
+	case "InstallSnapshot":
+		view.LastLogIndex, view.LastLogTerm = optionalUint(snapshotIndex.in(args)), optionalUint(snapshotTerm.in(args))
+	case "AppendEntries":
+		view.PrevLogIndex, view.PrevLogTerm = optionalUint(prevLogIndex.in(args)), optionalUint(prevLogTerm.in(args))
+		view.LeaderCommit = optionalUint(leaderCommit.in(args))
+		view.Entries = readEntries(entrySlice.in(args))
+	}
+	return view
+}
+
+func viewReply(method string, args, reply reflect.Value) *protocol.View {
+	view := &protocol.View{Term: optionalUint(messageTerm.in(reply))}
+	if name := messageType(method, args); name != "" {
+		view.Type = name + "Reply"
+	}
+	if field := accepted.in(reply); field.IsValid() {
+		ok := field.Bool()
+		view.OK = &ok
+	}
+	return view
+}
+
+// readEntries converts a slice that satisfies isEntrySlice. It returns nil for the zero Value.
+func readEntries(slice reflect.Value) []protocol.Entry {
+	if !slice.IsValid() {
+		return nil
+	}
+	entries := make([]protocol.Entry, slice.Len())
+	for i := range entries {
+		entries[i].Term, _ = toUint(entryTerm.in(slice.Index(i)))
+		entries[i].Command = commandText(entryCommand.in(slice.Index(i)))
+	}
+	return entries
+}
