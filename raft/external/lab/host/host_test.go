@@ -1,0 +1,386 @@
+package host_test
+
+import (
+	"encoding/gob"
+	"encoding/json"
+	"fmt"
+	"io"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftplay/raft/external/lab/host"
+	"raftplay/raft/external/protocol"
+)
+
+// The tests use a toy that has the lab's shape and is instrumented by hand. It is not a Raft.
+
+type clientEnd struct {
+	Call func(method string, args, reply any) bool
+}
+
+type persister struct {
+	term     int
+	snapshot []byte
+}
+
+func (p *persister) ReadSnapshot() []byte { return p.snapshot }
+
+type applyMsg struct {
+	Extra         string
+	CommandValid  bool
+	Command       any
+	CommandIndex  int
+	SnapshotValid bool
+	Snapshot      []byte
+	SnapshotTerm  int
+	SnapshotIndex int
+}
+
+type entry struct {
+	Term    int32
+	Command any
+}
+
+type toy struct {
+	mu       host.RWMutex
+	peers    []*clientEnd
+	disk     *persister
+	applyCh  chan applyMsg
+	term     int
+	votedFor int
+	log      []entry
+	// onStart runs in Start, which has already appended the command and released the lock.
+	onStart func(*toy)
+}
+
+// VoteArgs is the request of the toy's only RPC.
+type VoteArgs struct{ Term, LastLogIndex int }
+
+// VoteReply is the reply to VoteArgs.
+type VoteReply struct {
+	Term        int
+	VoteGranted bool
+}
+
+func (r *toy) RequestVote(args *VoteArgs, reply *VoteReply) {
+	*reply = VoteReply{Term: args.Term + 1, VoteGranted: true}
+}
+
+func (r *toy) GetState() (int, bool) {
+	r.mu.RLock()
+	defer r.mu.RUnlock()
+	return r.term, false
+}
+
+func (r *toy) Start(command any) (int, int, bool) {
+	r.mu.Lock()
+	r.log = append(r.log, entry{1, command})
+	index := len(r.log) - 1
+	r.mu.Unlock()
+	r.onStart(r)
+	return index, 1, true
+}
+
+func (r *toy) Snapshot(_ int, data []byte) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.disk.snapshot = data
+}
+
+func (r *toy) CondInstallSnapshot(term, _ int, _ []byte) bool { return term == 1 }
+
+func (r *toy) setTerm(term int) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.term = term
+}
+
+func (r *toy) applyLast() {
+	i := len(r.log) - 1
+	r.applyCh <- applyMsg{CommandValid: true, CommandIndex: i, Command: r.log[i].Command}
+}
+
+// ask calls the second peer, and sets the term to the reply's, or to 99 if the call fails.
+func (r *toy) ask() {
+	reply := VoteReply{Term: 99}
+	r.peers[1].Call("Raft.RequestVote", &VoteArgs{Term: 4, LastLogIndex: 7}, &reply)
+	r.setTerm(reply.Term)
+}
+
+type testNode struct {
+	t *testing.T
+	protocol.Node
+}
+
+func newGlue(onStart func(*toy)) host.Glue {
+	return host.Glue{
+		Make: func(peers []*clientEnd, _ int, disk *persister, applyCh chan applyMsg) *toy {
+			return &toy{peers: peers, disk: disk, applyCh: applyCh, term: disk.term, votedFor: -1, log: []entry{{}}, onStart: onStart}
+		},
+		NewPersister:     func() any { return &persister{} },
+		NewEnd:           func(call func(string, any, any) bool) any { return &clientEnd{call} },
+		Encode:           func(w io.Writer, v any) error { return gob.NewEncoder(w).Encode(v) },
+		Decode:           func(r io.Reader, v any) error { return gob.NewDecoder(r).Decode(v) },
+		RestoresSnapshot: true,
+	}
+}
+
+func start(t *testing.T, id int, glue host.Glue) testNode {
+	n := testNode{t, host.NewNode(t, glue)}
+	t.Cleanup(func() { _ = n.Close() })
+	n.reset(id, 1)
+	return n
+}
+
+func (n testNode) reset(id int, seed uint32) {
+	n.do(protocol.Request{Op: protocol.Start, ID: id, Peers: []int{1, 2, 3}, Seed: seed})
+}
+
+func (n testNode) do(request protocol.Request) *protocol.Reply {
+	n.t.Helper()
+	reply, err := n.Handle(&request)
+	if err != nil {
+		n.t.Fatal(err)
+	}
+	return reply
+}
+
+func (n testNode) propose() *protocol.Reply {
+	return n.do(protocol.Request{Op: protocol.Propose, Command: "x"})
+}
+
+func (n testNode) tick(ms int64) *protocol.Reply {
+	return n.do(protocol.Request{Op: protocol.Tick, Ms: ms})
+}
+
+func toJSON(v any) string {
+	b, _ := json.Marshal(v)
+	return string(b)
+}
+
+func wantJSON(t *testing.T, got any, want string) {
+	t.Helper()
+	if toJSON(got) != want {
+		t.Errorf("got %s, want %s", toJSON(got), want)
+	}
+}
+
+func TestTimePassesOnlyInTimeoutsAndTicks(t *testing.T) {
+	n := start(t, 1, newGlue(func(r *toy) { host.AfterFunc(300*time.Millisecond, r.ask) }))
+	n.propose()
+	if reply := n.tick(100); reply.ElapsedMs != 100 || len(reply.Messages) != 0 {
+		t.Errorf("the tick gave %s", toJSON(reply))
+	}
+	if reply := n.do(protocol.Request{Op: protocol.ElectionTimeout}); reply.ElapsedMs != 200 || len(reply.Messages) != 1 {
+		t.Errorf("the timeout gave %s", toJSON(reply))
+	}
+}
+
+func TestCallsEndWithAReplyOrAFailure(t *testing.T) {
+	glue := newGlue(func(r *toy) { host.Go(r.ask) })
+	caller, callee := start(t, 1, glue), start(t, 2, glue)
+	call := caller.propose().Messages[0]
+	wantJSON(t, call.View, `{"type":"RequestVote","term":4,"lastLogIndex":7}`)
+	answer := callee.do(protocol.Request{Op: protocol.Receive, From: 1, Payload: call.Payload}).Messages[0]
+	wantJSON(t, answer.View, `{"type":"RequestVoteReply","term":5,"ok":true}`)
+
+	receive := protocol.Request{Op: protocol.Receive, From: 2, Payload: answer.Payload}
+	for name, test := range map[string]struct {
+		before []protocol.Request
+		term   string
+	}{
+		"late reply":     {[]protocol.Request{{Op: protocol.Tick, Ms: 2200}}, "5"},
+		"timeout":        {[]protocol.Request{{Op: protocol.Tick, Ms: 8000}}, "99"},
+		"lost request":   {[]protocol.Request{{Op: protocol.Lost, From: 1, To: 2, Payload: call.Payload}}, "99"},
+		"lost reply":     {[]protocol.Request{{Op: protocol.Lost, From: 2, To: 1, Payload: answer.Payload}}, "99"},
+		"another's loss": {[]protocol.Request{{Op: protocol.Lost, From: 3, To: 1, Payload: call.Payload}}, "5"},
+		"restart":        {[]protocol.Request{{Op: protocol.Crash}, {Op: protocol.Restart}, {Op: protocol.Propose}}, "0"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			caller.reset(1, 1)
+			caller.propose()
+			for _, request := range test.before {
+				caller.do(request)
+			}
+			wantJSON(t, caller.do(receive).State.Term, test.term)
+		})
+	}
+}
+
+func TestFailuresBecomeFaultsWithSourceLines(t *testing.T) {
+	for name, test := range map[string]struct {
+		kind protocol.FaultKind
+		code func(*toy)
+	}{
+		"panic":          {protocol.Panic, func(r *toy) { _ = r.log[len(r.log)] }},
+		"double unlock":  {protocol.Panic, func(r *toy) { r.mu.Unlock() }},
+		"exit":           {protocol.Exit, func(*toy) { host.Fatalf("no") }},
+		"double lock":    {protocol.Deadlock, func(r *toy) { r.mu.Lock(); r.mu.Lock() }},
+		"missing unlock": {protocol.Deadlock, func(r *toy) { r.mu.Lock() }},
+		"locked send":    {protocol.Deadlock, func(r *toy) { r.mu.Lock(); make(chan int) <- 1 }},
+		"second lock":    {protocol.Deadlock, func(*toy) { var m host.Mutex; m.Lock(); m.Lock() }},
+		"endless loop": {protocol.BusyLoop, func(r *toy) {
+			for r.mu.Lock(); ; {
+				host.Loop()
+			}
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := start(t, 1, newGlue(func(r *toy) { host.Go(func() { test.code(r) }) }))
+			fault := n.propose().Fault
+			if fault == nil || fault.Kind != test.kind || len(fault.Stack) == 0 || !strings.HasPrefix(fault.Stack[0], "host_test.go:") {
+				t.Errorf("got %s, want a fault of kind %s in this file", toJSON(fault), test.kind)
+			}
+			if fault := n.do(protocol.Request{Op: protocol.Restart}).Fault; fault != nil {
+				t.Errorf("after a restart, got %s", toJSON(fault))
+			}
+		})
+	}
+}
+
+func TestSlowCodeIsNotAFault(t *testing.T) {
+	for name, code := range map[string]func(*toy){
+		"sleep with lock": func(r *toy) { r.mu.Lock(); host.Sleep(3 * time.Second); r.mu.Unlock() },
+		"call with lock": func(r *toy) {
+			r.mu.Lock()
+			r.peers[1].Call("Raft.RequestVote", &VoteArgs{}, &VoteReply{})
+			r.mu.Unlock()
+		},
+		"unlock by another goroutine": func(r *toy) {
+			r.mu.Lock()
+			host.AfterFunc(time.Second, r.mu.Unlock)
+		},
+		"polling without sleep": func(*toy) {
+			for began := time.Now(); time.Since(began) < time.Second; {
+				host.Loop()
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := start(t, 1, newGlue(func(r *toy) { host.Go(func() { code(r); host.Sleep(time.Second); r.setTerm(3) }) }))
+			n.propose()
+			if reply := n.tick(10_000); reply.Fault != nil || toJSON(reply.State.Term) != "3" {
+				t.Errorf("got %s", toJSON(reply))
+			}
+		})
+	}
+}
+
+func TestOnlyTheSeedDeterminesARun(t *testing.T) {
+	n := start(t, 1, newGlue(func(r *toy) {
+		for i := range 8 {
+			host.Go(func() {
+				host.Sleep(time.Millisecond)
+				a, b := make(chan int), make(chan int)
+				close(a)
+				close(b)
+				choice := "a"
+				select {
+				case <-a:
+				case <-b:
+					choice = "b"
+				case <-host.Select():
+				}
+				runtime.Gosched()
+				r.mu.Lock()
+				defer r.mu.Unlock()
+				r.applyCh <- applyMsg{CommandValid: true, CommandIndex: 1, Command: fmt.Sprint(r.log[1].Command, i, choice, host.Rand.Intn(9))}
+			})
+		}
+	}))
+	run := func(seed uint32) string {
+		n.reset(1, seed)
+		n.propose()
+		return toJSON(n.tick(5).Applied)
+	}
+	first := run(1)
+	for seed := range uint32(30) {
+		if run(seed+2) == first {
+			t.Errorf("seeds 1 and %d gave the same run", seed+2)
+		}
+		if again := run(1); again != first {
+			t.Fatalf("the same seed gave\n%s and\n%s", first, again)
+		}
+	}
+}
+
+func TestCrashKeepsOnlyWhatWasPersistedBeforeIt(t *testing.T) {
+	n := start(t, 1, newGlue(func(r *toy) {
+		r.term, r.disk.term = 3, 2
+		host.Go(func() {
+			defer func() { r.disk.term = 3 }()
+			host.Sleep(time.Hour)
+		})
+	}))
+	n.propose()
+	n.do(protocol.Request{Op: protocol.Crash})
+	wantJSON(t, n.do(protocol.Request{Op: protocol.Restart}).State.Term, "2")
+}
+
+func TestStoppedNodesReleaseTheirGoroutines(t *testing.T) {
+	var global host.Mutex
+	n := start(t, 1, newGlue(func(r *toy) {
+		global.Lock()
+		host.Go(r.ask)
+		host.Go(func() { host.Sleep(time.Hour) })
+		host.Go(func() { r.mu.Lock(); host.NewCond(&r.mu).Wait() })
+	}))
+	before := runtime.NumGoroutine()
+	for range 50 {
+		if reply := n.propose(); reply.Accepted == nil {
+			t.Fatalf("a package-level lock is still held: %s", toJSON(reply))
+		}
+		n.reset(1, 1)
+	}
+	if leaked := runtime.NumGoroutine() - before; leaked > 20 {
+		t.Errorf("%d goroutines were leaked", leaked)
+	}
+}
+
+func TestSnapshotsAreTakenRestoredAndInstalled(t *testing.T) {
+	glue := newGlue(func(r *toy) {
+		if r.disk.snapshot == nil {
+			r.applyLast()
+			return
+		}
+		for term := range 2 { // The toy's CondInstallSnapshot accepts only term 1.
+			r.applyCh <- applyMsg{SnapshotValid: true, Snapshot: r.disk.snapshot, SnapshotIndex: 1, SnapshotTerm: term}
+		}
+	})
+	glue.CondInstallSnapshot = true
+	n := start(t, 1, glue)
+	wantJSON(t, n.propose().Applied, `[{"index":1,"command":"x"}]`)
+	n.do(protocol.Request{Op: protocol.TakeSnapshot, Snapshot: &protocol.Snapshot{Index: 1, Data: "a:b"}})
+	n.do(protocol.Request{Op: protocol.TakeSnapshot, Snapshot: &protocol.Snapshot{Index: 2, Data: "not applied yet"}})
+	wantJSON(t, n.do(protocol.Request{Op: protocol.Restart}).Applied, `[{"index":1,"snapshot":"a:b"}]`)
+	wantJSON(t, n.propose().Applied, `[{"index":1,"snapshot":"a:b"}]`)
+}
+
+func TestGuessesAreSeparateFromStateAndDroppedWhenWrong(t *testing.T) {
+	n := start(t, 1, newGlue(func(r *toy) {
+		r.votedFor = 2
+		if len(r.log) > 2 {
+			r.log = r.log[:2]
+		}
+	}))
+	reply := n.propose()
+	wantJSON(t, reply.State, `{"role":"notLeader","term":0}`)
+	wantJSON(t, reply.Inferred, `{"votedFor":3,"log":{"entries":[{"term":1,"command":"x"}]}}`)
+	if !slices.Contains(reply.Variables, protocol.Variable{Name: "rf.log", Value: "[{0 nil} {1 x}]"}) {
+		t.Errorf("the variables are %v", reply.Variables)
+	}
+	wantJSON(t, n.propose().Inferred, `{"votedFor":3}`)
+}
+
+type declaringToy struct{ *toy }
+
+func (declaringToy) RaftplayState() string { return `{"commitIndex": 8}` }
+
+func TestASolutionCanDeclareItsState(t *testing.T) {
+	glue := newGlue(nil)
+	glue.Make = func([]*clientEnd, int, *persister, chan applyMsg) any { return declaringToy{&toy{}} }
+	wantJSON(t, start(t, 1, glue).tick(1).Inferred, `{"commitIndex":8}`)
+}
