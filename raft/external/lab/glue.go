@@ -1,0 +1,220 @@
+package lab
+
+import (
+	"embed"
+	"errors"
+	"fmt"
+	"go/ast"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/mod/modfile"
+
+	"raftplay/raft/external/protocol"
+)
+
+//go:embed host/*.go
+var hostSource embed.FS
+
+// addedDir is the directory of the copy that holds the host, the protocol and the main package.
+const addedDir = "raftplay_host"
+
+// hostGoVersion is the language version of the added files. A build constraint selects it, so the
+// student's files keep the version in their go.mod, on which the scope of loop variables depends.
+const hostGoVersion = "go1.25"
+
+// gopathGoVersion is the language version that the go command uses without a module.
+const gopathGoVersion = "1.21"
+
+// tree holds the contents of files by their slash-separated paths.
+type tree map[string][]byte
+
+func (l *Layout) hostPath() string { return path.Join(l.module, addedDir, "host") }
+
+// copyFiles returns the solution's files as a module, instrumented or not.
+func (s *solution) copyFiles(instrumented bool) (tree, error) {
+	files := tree{}
+	for _, p := range s.packages {
+		for _, file := range p.files {
+			e := &editor{solution: s, file: file}
+			e.rewriteImports(p.dir)
+			if instrumented && p.student {
+				e.instrument()
+			}
+			if instrumented && p == s.labrpc {
+				e.hookCall()
+			}
+			name := file.name
+			if isTestFile(name) {
+				name = strings.TrimSuffix(name, ".go") + testFileSuffix
+			}
+			files[path.Join(s.relative(p.dir), name)] = e.result()
+		}
+	}
+	return files, s.copyModuleFiles(files)
+}
+
+// testFileSuffix replaces ".go" in the name of a test file, so that "go build" compiles the file.
+const testFileSuffix = "_file.go"
+
+func (s *solution) copyModuleFiles(files tree) error {
+	if s.goMod == nil {
+		files["go.mod"] = fmt.Appendf(nil, "module %s\n\ngo %s\n", modfile.AutoQuote(s.module), gopathGoVersion)
+		return nil
+	}
+	for _, r := range s.goMod.Replace {
+		if r.New.Version == "" && !filepath.IsAbs(r.New.Path) {
+			if err := s.goMod.AddReplace(r.Old.Path, r.Old.Version, filepath.Join(s.Root, r.New.Path), ""); err != nil {
+				return err
+			}
+		}
+	}
+	files["go.mod"] = modfile.Format(s.goMod.Syntax)
+	if sums, err := os.ReadFile(filepath.Join(s.Root, "go.sum")); err == nil {
+		files["go.sum"] = sums
+	}
+	return nil
+}
+
+// hookCall adds a function to labrpc.ClientEnd and makes the Call method delegate to it.
+func (e *editor) hookCall() {
+	call := e.labrpc.function("ClientEnd", "Call")
+	ast.Inspect(e.file.syntax, func(node ast.Node) bool {
+		if node == call {
+			p := parameterNames(call.Type.Params)
+			e.insert(call.Body.Lbrace+1, fmt.Sprintf("if hook := %s.RaftplayCall; hook != nil { return hook(%s, %s, %s) };",
+				parameterNames(call.Recv)[0], p[0], p[1], p[2]))
+		}
+		if spec, ok := node.(*ast.TypeSpec); ok && spec.Name.Name == "ClientEnd" {
+			if fields, ok := spec.Type.(*ast.StructType); ok {
+				e.insert(fields.Fields.Opening+1, "RaftplayCall func(string, interface{}, interface{}) bool;")
+			}
+		}
+		return true
+	})
+}
+
+func parameterNames(list *ast.FieldList) (names []string) {
+	for _, field := range list.List {
+		for _, name := range field.Names {
+			names = append(names, name.Name)
+		}
+	}
+	return names
+}
+
+// checkInterface returns an error if the solution has changed a part of the lab's interface that the
+// host depends on.
+func (s *solution) checkInterface() error {
+	call := s.labrpc.function("ClientEnd", "Call")
+	if call == nil || len(parameterNames(call.Recv)) != 1 || len(parameterNames(call.Type.Params)) != 3 || call.Type.Results.NumFields() != 1 {
+		return fmt.Errorf("%s does not declare the method (*ClientEnd).Call(method, args, reply) bool, through which Raftplay intercepts RPCs; restore the course's labrpc", s.labrpc.dir)
+	}
+	constructor := s.raft.function("", "Make")
+	if constructor == nil || constructor.Type.Params.NumFields() != 4 || constructor.Type.Results.NumFields() != 1 {
+		return fmt.Errorf("%s must declare Make(peers, me, persister, applyCh) with one result, as the course's skeleton does", s.RaftDir)
+	}
+	if s.raft.types.Name() == "main" {
+		return errors.New("the solution is in package main, which Raftplay cannot import; move it to package raft")
+	}
+	return nil
+}
+
+// addHost adds the host and a main package that connects it to the solution.
+func (s *solution) addHost(files tree) error {
+	add := func(name, source string) {
+		source = strings.ReplaceAll(source, `"raftplay/raft/external/protocol"`, fmt.Sprintf("%q", path.Join(s.module, addedDir, "protocol")))
+		files[path.Join(addedDir, name)] = []byte("//go:build " + hostGoVersion + "\n\n" + source)
+	}
+	add("protocol/protocol.go", protocol.Source)
+	add("host/scratch.go", scratchSource)
+	names, err := fs.Glob(hostSource, "host/*.go")
+	if err != nil {
+		return err
+	}
+	for _, name := range slices.DeleteFunc(names, isTestFile) {
+		source, err := hostSource.ReadFile(name)
+		if err != nil {
+			return err
+		}
+		add(name, string(source))
+	}
+	conditional, restores := s.testerBehavior()
+	add("main.go", fmt.Sprintf(mainSource, s.hostPath(), s.packagePath(s.RaftDir), s.packagePath(s.labrpc.dir), s.encoderPath(), conditional, restores))
+	return nil
+}
+
+// encoderPath returns the import path of the package with which labrpc encodes messages.
+func (s *solution) encoderPath() string {
+	for _, dir := range slices.Sorted(maps.Keys(s.packages)) {
+		if filepath.Base(dir) == "labgob" {
+			return s.packagePath(dir)
+		}
+	}
+	return "encoding/gob"
+}
+
+// testerBehavior reports whether the student's copy of the tester calls CondInstallSnapshot, and
+// whether it loads the stored snapshot at a restart. Without a tester, it assumes the latest one
+// that fits the solution.
+func (s *solution) testerBehavior() (conditional, restores bool) {
+	applier := s.raft.function("*", "applierSnap")
+	if applier == nil {
+		return s.raft.function("*", "CondInstallSnapshot") != nil, true
+	}
+	ast.Inspect(applier, func(node ast.Node) bool {
+		if selector, ok := node.(*ast.SelectorExpr); ok && selector.Sel.Name == "CondInstallSnapshot" {
+			conditional = true
+		}
+		return true
+	})
+	return conditional, s.raft.function("*", "ingestSnap") != nil
+}
+
+// mainSource is the format of the main package. The directives undo defaults that depend on the
+// student's Go version: synctest needs synchronous timer channels, and the host seeds math/rand.
+const mainSource = `//go:debug asynctimerchan=0
+//go:debug randseednop=0
+package main
+
+import (
+	"io"
+	"reflect"
+
+	host %q
+	solution %q
+	labrpc %q
+	gob %q
+)
+
+func main() {
+	host.Main(host.Glue{
+		Make:         solution.Make,
+		NewPersister: func() any { return reflect.New(reflect.TypeOf(solution.Make).In(2).Elem()).Interface() },
+		NewEnd:       func(call func(string, any, any) bool) any { return &labrpc.ClientEnd{RaftplayCall: call} },
+		Encode:       func(w io.Writer, value any) error { return gob.NewEncoder(w).Encode(value) },
+		Decode:       func(r io.Reader, pointer any) error { return gob.NewDecoder(r).Decode(pointer) },
+
+		CondInstallSnapshot: %t,
+		RestoresSnapshot:    %t,
+	})
+}
+`
+
+// scratchSource gives each process an empty working directory, because solutions create log files
+// with fixed names. It belongs to package host, so that it runs before the student's init functions.
+const scratchSource = `package host
+
+import "os"
+
+func init() {
+	if dir, err := os.MkdirTemp(".", "process"); err == nil {
+		os.Chdir(dir)
+	}
+}
+`

@@ -1,0 +1,220 @@
+package lab
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// hostName is the name under which instrumented files import the host.
+const hostName = "raftplayHost"
+
+// hookedTypes and hookedFunctions list, by import path, the names that the host replaces with its own.
+var (
+	hookedTypes = map[string][]string{
+		"sync":                           {"Mutex", "RWMutex", "Cond"},
+		"github.com/sasha-s/go-deadlock": {"Mutex", "RWMutex"},
+	}
+	hookedFunctions = map[string][]string{
+		"sync":                       {"NewCond"},
+		"time":                       {"Sleep", "AfterFunc"},
+		"os":                         {"Exit"},
+		"log":                        {"Fatal", "Fatalf", "Fatalln"},
+		"github.com/sirupsen/logrus": {"Fatal", "Fatalf", "Fatalln"},
+		"math/rand":                  {"Seed", "NewSource"},
+	}
+)
+
+// generators maps each package of random numbers to the host's generator that replaces its global one.
+var generators = map[string]string{"math/rand": "Rand", "math/rand/v2": "RandV2"}
+
+// generatorMethods are the functions of those packages that are also methods of their Rand types.
+var generatorMethods = strings.Fields(`ExpFloat64 Float32 Float64 Int Int31 Int31n Int32 Int32N Int63 Int63n Int64
+	Int64N IntN Intn NormFloat64 Perm Read Shuffle Uint Uint32 Uint32N Uint64 Uint64N UintN`)
+
+// editor collects changes to the text of one file. No change adds or removes a line, so positions in
+// panics and compile errors match the student's file.
+type editor struct {
+	*solution
+	file  *sourceFile
+	edits []edit
+	// trailer holds declarations that keep an import in use after its names have been replaced.
+	trailer []string
+}
+
+type edit struct {
+	start, end int // byte offsets
+	text       string
+}
+
+func (e *editor) offset(pos token.Pos) int { return int(pos - e.file.syntax.FileStart) }
+
+func (e *editor) source(from, to token.Pos) string {
+	return string(e.file.text[e.offset(from):e.offset(to)])
+}
+
+// replace replaces the text between two positions, and appends as many newlines as it removes.
+func (e *editor) replace(from, to token.Pos, text string) {
+	text += strings.Repeat("\n", strings.Count(e.source(from, to), "\n"))
+	e.edits = append(e.edits, edit{e.offset(from), e.offset(to), text})
+}
+
+func (e *editor) insert(at token.Pos, text string) { e.replace(at, at, text) }
+
+// result returns the edited text.
+func (e *editor) result() []byte {
+	slices.SortStableFunc(e.edits, func(a, b edit) int { return cmp.Or(a.start-b.start, a.end-b.end) })
+	var out bytes.Buffer
+	done := 0
+	for _, change := range e.edits {
+		out.Write(e.file.text[done:change.start])
+		out.WriteString(change.text)
+		done = change.end
+	}
+	out.Write(e.file.text[done:])
+	for _, line := range e.trailer {
+		out.WriteString("\n" + line)
+	}
+	return out.Bytes()
+}
+
+// rewriteImports turns the GOPATH and relative imports of a file in dir into module imports.
+func (e *editor) rewriteImports(dir string) {
+	for _, spec := range e.file.syntax.Imports {
+		if local, ok := e.resolve(dir, importPath(spec)); ok {
+			e.replace(spec.Path.Pos(), spec.Path.End(), strconv.Quote(e.packagePath(local)))
+		}
+	}
+}
+
+// instrument inserts the calls that package host documents.
+func (e *editor) instrument() {
+	e.insert(e.file.syntax.Name.End(), fmt.Sprintf("; import %s %q", hostName, e.hostPath()))
+	e.trailer = append(e.trailer, "var _ "+hostName+".Glue")
+	ast.Inspect(e.file.syntax, e.visit)
+}
+
+func (e *editor) visit(node ast.Node) bool {
+	switch n := node.(type) {
+	case *ast.TypeSpec:
+		// The host uses the persister from outside the node's goroutines, so it keeps its real mutex.
+		return n.Name.Name != "Persister"
+	case *ast.FuncDecl:
+		return receiverName(n) != "Persister"
+	case *ast.SelectorExpr:
+		if hook := e.hook(n); hook != "" {
+			e.replace(n.Pos(), n.Sel.Pos(), hook)
+			return false
+		}
+	case *ast.GoStmt:
+		e.rewriteGo(n)
+		return false
+	case *ast.ForStmt:
+		e.insert(n.Body.Lbrace+1, hostName+".Loop();")
+	case *ast.BranchStmt:
+		if n.Tok == token.GOTO {
+			e.insert(n.Pos(), hostName+".Loop();")
+		}
+	case *ast.SelectStmt:
+		e.insert(n.Body.Rbrace, selectSeparator(n)+"case <-"+hostName+".Select(): panic(0)")
+	}
+	return true
+}
+
+// selectSeparator returns the text that ends the last case of a select statement.
+func selectSeparator(n *ast.SelectStmt) string {
+	if len(n.Body.List) == 0 {
+		return ""
+	}
+	return ";"
+}
+
+// importedFrom returns the import path if n is a qualified name such as sync.Mutex, and otherwise "".
+func (e *editor) importedFrom(n *ast.SelectorExpr) string {
+	if qualifier, ok := n.X.(*ast.Ident); ok {
+		if name, ok := e.info.Uses[qualifier].(*types.PkgName); ok {
+			return name.Imported().Path()
+		}
+	}
+	return ""
+}
+
+// hook returns the qualifier that replaces the one in n, including its dot, or "" to keep n.
+func (e *editor) hook(n *ast.SelectorExpr) string {
+	imported, name := e.importedFrom(n), n.Sel.Name
+	hook, use := hostName+".", "var _ = "
+	switch {
+	case slices.Contains(hookedTypes[imported], name):
+		use = "var _ *"
+	case slices.Contains(hookedFunctions[imported], name):
+	case generators[imported] != "" && slices.Contains(generatorMethods, name):
+		hook += generators[imported] + "."
+	default:
+		return ""
+	}
+	if use += types.ExprString(n); !slices.Contains(e.trailer, use) {
+		e.trailer = append(e.trailer, use)
+	}
+	return hook
+}
+
+// rewriteGo turns "go f(x)" into "{ v0 := f; v1 := x; Go(func() { v0(v1) }) }", so that the calling
+// goroutine still evaluates f and x.
+func (e *editor) rewriteGo(n *ast.GoStmt) {
+	pending, from := "{", n.Pos()
+	var operands []string
+	for _, operand := range append([]ast.Expr{n.Call.Fun}, n.Call.Args...) {
+		if text := e.source(operand.Pos(), operand.End()); e.isStatic(operand) && !strings.Contains(text, "\n") {
+			operands = append(operands, text)
+			continue
+		}
+		count := 1
+		if tuple, ok := e.info.TypeOf(operand).(*types.Tuple); ok {
+			count = tuple.Len()
+		}
+		first := len(operands)
+		for range count {
+			operands = append(operands, fmt.Sprint("raftplayOperand", len(operands)))
+		}
+		e.replace(from, operand.Pos(), pending+strings.Join(operands[first:], ", ")+" := ")
+		if binary, ok := ast.Unparen(operand).(*ast.BinaryExpr); ok && binary.Op.Precedence() == token.EQL.Precedence() {
+			operands[first] += " == true" // A comparison is assignable to any boolean type.
+		}
+		ast.Inspect(operand, e.visit)
+		pending, from = ";", operand.End()
+	}
+	arguments := strings.Join(operands[1:], ", ")
+	if n.Call.Ellipsis.IsValid() {
+		arguments += "..."
+	}
+	e.replace(from, n.End()-1, fmt.Sprintf("%s %s.Go(func() { %s(%s) })", pending, hostName, operands[0], arguments))
+	e.replace(n.End()-1, n.End(), "}")
+}
+
+// isStatic reports whether x has the same value whenever it is evaluated. Such an expression may be
+// untyped or generic, so it cannot be stored in a variable.
+func (e *editor) isStatic(x ast.Expr) bool {
+	switch x := ast.Unparen(x).(type) {
+	case *ast.BasicLit:
+		return true
+	case *ast.Ident:
+		switch e.info.Uses[x].(type) {
+		case *types.Const, *types.Nil, *types.Func, *types.Builtin:
+			return true
+		}
+	case *ast.SelectorExpr:
+		_, isVariable := e.info.Uses[x.Sel].(*types.Var)
+		return e.importedFrom(x) != "" && !isVariable && e.hook(x) == ""
+	case *ast.UnaryExpr:
+		return x.Op != token.AND && x.Op != token.ARROW && e.isStatic(x.X)
+	case *ast.BinaryExpr:
+		return e.isStatic(x.X) && e.isStatic(x.Y)
+	}
+	return false
+}

@@ -1,0 +1,192 @@
+package lab
+
+import (
+	"fmt"
+	"go/ast"
+	"go/build"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"golang.org/x/mod/modfile"
+)
+
+// Layout describes where a solution is. Its paths are absolute.
+type Layout struct {
+	RaftDir string // RaftDir is the directory of the package that declares Make.
+	Root    string // Root is the directory of go.mod, or the GOPATH src directory if there is none.
+
+	module string        // module is the module path of the copy.
+	goMod  *modfile.File // goMod is nil in a layout without go.mod.
+}
+
+// maxSearchDepth limits how many levels below the named directory Detect looks for a solution.
+const maxSearchDepth = 6
+
+// gopathModule is the module path of the copy of a solution that has none.
+const gopathModule = "lab"
+
+// Detect finds the solution in dir, which may be the Raft package's directory or one above it, such
+// as src or the root of the repository. It recognizes the package by its Make function, not by its
+// name. It returns an error if there is no solution or more than one.
+func Detect(dir string) (*Layout, error) {
+	start, err := filepath.Abs(dir)
+	if err == nil {
+		start, err = filepath.EvalSymlinks(start)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("cannot read the lab directory: %w", err)
+	}
+	if info, err := os.Stat(start); err == nil && !info.IsDir() {
+		start = filepath.Dir(start)
+	}
+	found := findSolutions(start)
+	if len(found) == 0 {
+		return nil, fmt.Errorf("%s contains no Raft lab: no Go package there imports labrpc and declares "+
+			"Make(peers, me, persister, applyCh); name the directory that contains your raft.go", dir)
+	}
+	if len(found) > 1 {
+		return nil, fmt.Errorf("%s contains %d Raft labs; name one of them:\n  %s", dir, len(found), strings.Join(found, "\n  "))
+	}
+	l := &Layout{RaftDir: found[0]}
+	return l, l.findModule()
+}
+
+// findSolutions returns the solutions at or below start. If start is a solution, it hides the others.
+func findSolutions(start string) (found []string) {
+	// The callback skips unreadable directories, so the walk cannot fail.
+	_ = filepath.WalkDir(start, func(dir string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.IsDir() {
+			return nil
+		}
+		name := entry.Name()
+		if dir != start && (name[0] == '.' || name == "vendor" || name == "node_modules" ||
+			strings.Count(dir[len(start):], string(filepath.Separator)) > maxSearchDepth) {
+			return fs.SkipDir
+		}
+		if labrpcImport(dir) != "" {
+			found = append(found, dir)
+			return fs.SkipDir
+		}
+		return nil
+	})
+	return found
+}
+
+// labrpcImport returns the path by which the solution in dir imports labrpc, or "" if dir does not
+// contain a solution. It tolerates syntax errors, so that the compiler gets to report them.
+func labrpcImport(dir string) string {
+	for _, name := range goFiles(dir) {
+		source, err := os.ReadFile(filepath.Join(dir, name))
+		if err != nil || isTestFile(name) || !makeDeclaration.Match(source) {
+			continue
+		}
+		file, _ := parser.ParseFile(token.NewFileSet(), name, source, parser.ImportsOnly)
+		for _, spec := range file.Imports {
+			if imported := importPath(spec); path.Base(imported) == "labrpc" {
+				return imported
+			}
+		}
+	}
+	return ""
+}
+
+// makeDeclaration matches the start of a Make function that takes the peers.
+var makeDeclaration = regexp.MustCompile(`(?m)^func\s+Make\s*\([^{]*\bClientEnd\b`)
+
+// findModule sets the root and the module. It ignores a go.mod file that does not explain how the
+// solution imports labrpc, because that file belongs to an enclosing project.
+func (l *Layout) findModule() error {
+	labrpc := labrpcImport(l.RaftDir)
+	for dir := l.RaftDir; ; dir = filepath.Dir(dir) {
+		name := filepath.Join(dir, "go.mod")
+		if data, err := os.ReadFile(name); err == nil {
+			file, err := modfile.Parse(name, data, nil)
+			if err != nil {
+				return err
+			}
+			if file.Module != nil && strings.HasPrefix(labrpc, file.Module.Mod.Path+"/") {
+				l.Root, l.module, l.goMod = dir, file.Module.Mod.Path, file
+				if _, ok := l.resolve(l.RaftDir, labrpc); ok {
+					return nil
+				}
+			}
+			break
+		}
+		if dir == filepath.Dir(dir) {
+			break
+		}
+	}
+	l.Root, l.module, l.goMod = filepath.Dir(l.RaftDir), gopathModule, nil
+	if prefix := path.Dir(labrpc); prefix != "." && !build.IsLocalImport(labrpc) {
+		l.module = prefix
+	}
+	if _, ok := l.resolve(l.RaftDir, labrpc); !ok {
+		return fmt.Errorf("%s imports %q, but that package is missing; Raftplay needs the course's whole src directory, not only your Raft package", l.RaftDir, labrpc)
+	}
+	return nil
+}
+
+// resolve returns the directory of the package that a file in from imports as imported. It returns
+// false for a package of the standard library or of another module.
+func (l *Layout) resolve(from, imported string) (dir string, ok bool) {
+	switch rest, inModule := strings.CutPrefix(imported+"/", l.module+"/"); {
+	case inModule:
+		dir = filepath.Join(l.Root, rest)
+	case l.goMod != nil:
+		return "", false
+	case build.IsLocalImport(imported):
+		dir = filepath.Join(from, imported)
+	case slices.Contains(commonStandardPackages, imported):
+		return "", false
+	default:
+		dir = filepath.Join(l.Root, imported)
+	}
+	return dir, filepath.IsLocal(l.relative(dir)) && len(goFiles(dir)) > 0
+}
+
+// commonStandardPackages are names that a GOPATH directory may have without hiding the standard
+// library's package.
+var commonStandardPackages = []string{"context", "errors", "log", "math", "net", "sort", "sync", "time"}
+
+// relative returns the slash-separated path of name within the root.
+func (l *Layout) relative(name string) string {
+	relative, err := filepath.Rel(l.Root, name)
+	if err != nil {
+		return name
+	}
+	return filepath.ToSlash(relative)
+}
+
+// packagePath returns the import path that the package in dir has in the copy.
+func (l *Layout) packagePath(dir string) string {
+	return path.Join(l.module, l.relative(dir))
+}
+
+// goFiles returns the names of the Go files in dir that apply to this platform, including tests.
+func goFiles(dir string) (names []string) {
+	entries, _ := os.ReadDir(dir) // An unreadable directory contains no package.
+	for _, entry := range entries {
+		if entry.IsDir() || !strings.HasSuffix(entry.Name(), ".go") {
+			continue
+		}
+		if match, err := build.Default.MatchFile(dir, entry.Name()); match || err != nil {
+			names = append(names, entry.Name())
+		}
+	}
+	return names
+}
+
+func isTestFile(name string) bool { return strings.HasSuffix(name, "_test.go") }
+
+func importPath(spec *ast.ImportSpec) string {
+	imported, _ := strconv.Unquote(spec.Path.Value) // The compiler reports a malformed path.
+	return imported
+}

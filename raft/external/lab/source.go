@@ -1,0 +1,144 @@
+package lab
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// solution is the Raft package and the packages in the same tree that it depends on.
+type solution struct {
+	*Layout
+	fset     *token.FileSet
+	info     *types.Info
+	packages map[string]*sourcePackage // The key is the directory.
+	raft     *sourcePackage
+	labrpc   *sourcePackage
+	// malformed is set if a file has a syntax error. Such a solution is not instrumented.
+	malformed bool
+}
+
+type sourcePackage struct {
+	dir   string
+	files []*sourceFile
+	types *types.Package
+	// student is set if the Raft package depends on this package other than through a course package.
+	student bool
+}
+
+type sourceFile struct {
+	name   string
+	text   []byte
+	syntax *ast.File
+}
+
+// coursePackages are the names of the course's directories, which are not instrumented.
+var coursePackages = []string{"labrpc", "labgob", "raftapi", "tester", "tester1"}
+
+// load parses the solution. If withTests is set, it includes the Raft package's test files.
+func load(l *Layout, withTests bool) (*solution, error) {
+	s := &solution{Layout: l, fset: token.NewFileSet(), packages: map[string]*sourcePackage{}, info: &types.Info{
+		Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}}}
+	var err error
+	if s.raft, err = s.loadPackage(l.RaftDir, withTests); err != nil {
+		return nil, err
+	}
+	labrpcDir, _ := l.resolve(l.RaftDir, labrpcImport(l.RaftDir))
+	if s.labrpc, err = s.loadPackage(labrpcDir, false); err != nil {
+		return nil, err
+	}
+	s.markStudent(s.raft)
+	return s, nil
+}
+
+// loadPackage parses the package in dir and its local dependencies, and infers what types it can.
+// Other packages are treated as empty, because loading them would take longer than the build, and
+// type errors are left to the compiler.
+func (s *solution) loadPackage(dir string, withTests bool) (*sourcePackage, error) {
+	if p := s.packages[dir]; p != nil {
+		return p, nil
+	}
+	p := &sourcePackage{dir: dir}
+	s.packages[dir] = p
+	imports := importer{}
+	var syntax []*ast.File
+	for _, name := range goFiles(dir) {
+		if isTestFile(name) && !withTests {
+			continue
+		}
+		text, err := os.ReadFile(filepath.Join(dir, name))
+		if err != nil {
+			return nil, err
+		}
+		file, err := parser.ParseFile(s.fset, name, text, parser.SkipObjectResolution)
+		if isTestFile(name) && strings.HasSuffix(file.Name.Name, "_test") {
+			continue
+		}
+		s.malformed = s.malformed || err != nil
+		p.files, syntax = append(p.files, &sourceFile{name, text, file}), append(syntax, file)
+		for _, spec := range file.Imports {
+			if local, ok := s.resolve(dir, importPath(spec)); ok {
+				dependency, err := s.loadPackage(local, false)
+				if err != nil {
+					return nil, err
+				}
+				imports[importPath(spec)] = dependency.types
+			}
+		}
+	}
+	config := types.Config{Importer: imports, Error: func(error) {}}
+	p.types, _ = config.Check(s.packagePath(dir), s.fset, syntax, s.info)
+	return p, nil
+}
+
+// importer holds the local packages by import path, and returns an empty package for any other path.
+type importer map[string]*types.Package
+
+func (local importer) Import(imported string) (*types.Package, error) {
+	if p := local[imported]; p != nil {
+		return p, nil
+	}
+	p := types.NewPackage(imported, strings.TrimPrefix(path.Base(strings.TrimSuffix(imported, "/v2")), "go-"))
+	p.MarkComplete()
+	return p, nil
+}
+
+func (s *solution) markStudent(p *sourcePackage) {
+	if p.student || slices.Contains(coursePackages, filepath.Base(p.dir)) {
+		return
+	}
+	p.student = true
+	for _, file := range p.files {
+		for _, spec := range file.syntax.Imports {
+			if dir, ok := s.resolve(p.dir, importPath(spec)); ok {
+				s.markStudent(s.packages[dir])
+			}
+		}
+	}
+}
+
+// function returns the declaration of a function or method in p, or nil. receiver is the name of
+// the receiver's type, "" for a function, or "*" for any receiver.
+func (p *sourcePackage) function(receiver, name string) *ast.FuncDecl {
+	for _, file := range p.files {
+		for _, declaration := range file.syntax.Decls {
+			if f, ok := declaration.(*ast.FuncDecl); ok && f.Name.Name == name && f.Body != nil && (receiver == "*" || receiverName(f) == receiver) {
+				return f
+			}
+		}
+	}
+	return nil
+}
+
+func receiverName(f *ast.FuncDecl) string {
+	if f.Recv == nil || len(f.Recv.List) == 0 {
+		return ""
+	}
+	return strings.TrimPrefix(types.ExprString(f.Recv.List[0].Type), "*")
+}
