@@ -1,5 +1,7 @@
 package raft
 
+import "cmp"
+
 // This file defines the values that only other Raft implementations produce. See package engine.
 
 // Foreign holds the parts of a message that belong to another Raft implementation. The receiver
@@ -29,6 +31,18 @@ func (s MessageFieldSet) has(f *MessageField) bool { return s&(1<<f.Number) != 0
 func (m *Message) Knows(key string) bool {
 	return m.Foreign == nil || !m.Foreign.Unknown.has(messageFields[key])
 }
+
+// TypeName returns the name of the message's type in the paper, or the implementation's own name for a
+// message that has no equivalent there.
+func (m *Message) TypeName() string {
+	if m.Type != OtherMessage {
+		return m.Type.String()
+	}
+	return cmp.Or(foreignName(m), "a message")
+}
+
+// IsReply reports whether the message answers a request.
+func (m *Message) IsReply() bool { return m.Type.Kind().Reply || m.Foreign != nil && m.Foreign.Reply }
 
 func foreignName(m *Message) string {
 	if m.Foreign == nil {
@@ -68,6 +82,18 @@ const (
 // Knows reports whether the node itself reported all of the given parts of its state. Only such
 // values may support a verdict or an explanation.
 func (v *Visible) Knows(parts StateParts) bool { return (v.Unknown|v.Inferred)&parts == 0 }
+
+// Format returns text, which displays a value that belongs to the given part of the state. It returns
+// [UnknownText] instead if the value is unknown, and prefixes an inferred value with a tilde.
+func (v *Visible) Format(part StateParts, text string) string {
+	switch {
+	case v.Inferred&part != 0:
+		return "~" + text
+	case v.Unknown&part != 0:
+		return UnknownText
+	}
+	return text
+}
 
 // Diagnostics holds what another implementation reports about a step, apart from its effects.
 type Diagnostics struct {

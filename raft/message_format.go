@@ -21,6 +21,12 @@ func (m *Message) Form() *MessageForm {
 func (m *Message) matchesConditions(when string) bool {
 	for _, condition := range strings.Fields(when) {
 		key, status, compares := strings.Cut(condition, "=")
+		if key, asksUnknown := strings.CutPrefix(key, "?"); asksUnknown {
+			if m.Knows(key) {
+				return false
+			}
+			continue
+		}
 		key, negated := strings.CutPrefix(key, "!")
 		holds := messageFields[key].Value(m) != 0
 		if compares {

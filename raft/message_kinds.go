@@ -27,8 +27,8 @@ type MessageKind struct {
 type MessageFieldRef struct{ Key, Name, When string }
 
 // MessageForm is a display format for a message. When is a space-separated list of conditions that
-// must all hold: "ok" if that field is nonzero, "!ok" if it is zero, or "st=retry" for a status. An
-// empty When always holds. The other fields are templates for [Message.Render].
+// must all hold: "ok" if that field is nonzero, "!ok" if it is zero, "?ok" if it is unknown, or
+// "st=retry" for a status. An empty When always holds. The other fields are templates for [Message.Render].
 type MessageForm struct {
 	When       string
 	SpokenName string   // plain-English name, used in sentences and by screen readers
@@ -71,6 +71,13 @@ var MessageKinds = []MessageKind{
 		Type: PreVoteReply, Code: "pvr", Name: "PreVoteReply", Section: "diss. §9.6", Family: "vote", Reply: true,
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "voteGranted", ""}, incarnationField, configIndexField},
 		Forms: []MessageForm{{
+			When:       "?ok",
+			SpokenName: "pre-vote reply",
+			Sentence:   "The implementation does not report its outcome.",
+			Summary:    "PreVoteReply t{t}",
+			Labels:     []string{"Pre-vote reply", "Reply"},
+			Row:        rowTemplates("p_v", " yes-{ok True|False}"),
+		}, {
 			SpokenName: "pre-vote reply",
 			Sentence:   "The pre-vote is {ok granted|denied}.",
 			Summary:    "PreVoteReply t{t} {ok yes|no}",
@@ -94,6 +101,13 @@ var MessageKinds = []MessageKind{
 		Type: RequestVoteReply, Code: "rvr", Name: "RequestVoteReply", Section: "§5.2", Family: "vote", Reply: true,
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "voteGranted", ""}, incarnationField},
 		Forms: []MessageForm{{
+			When:       "?ok",
+			SpokenName: "vote reply",
+			Sentence:   "The implementation does not report its outcome.",
+			Summary:    "RequestVoteReply t{t}",
+			Labels:     []string{"Vote reply", "Reply"},
+			Row:        rowTemplates("vote", " yes-{ok True|False}"),
+		}, {
 			SpokenName: "vote reply",
 			Sentence:   "The vote is {ok granted|denied} in term {t}.",
 			Summary:    "RequestVoteReply t{t} {ok yes|no}",
@@ -128,6 +142,13 @@ var MessageKinds = []MessageKind{
 			{"li", "lastLogIndex", "!ok"}, {"ci", "conflictIndex", "ci"}, {"ct", "conflictTerm", "ci"},
 			{"sl", "stale term", "sl"}, {"pb", "probe", "pb"}, {"rd", "round", "rd"}, {"cf", "read round", "cf"}, incarnationField, wipesField},
 		Forms: []MessageForm{{
+			When:       "?ok",
+			SpokenName: "append reply",
+			Sentence:   "The implementation does not report its outcome.",
+			Summary:    "AppendEntriesReply t{t}",
+			Labels:     []string{"Append reply", "Reply"},
+			Row:        appendReplyRow(" ok-{ok True|False} mi-{mi}"),
+		}, {
 			When:       "ok",
 			SpokenName: "append reply",
 			Sentence:   "The sender’s log matches the leader’s through index {mi}.",
@@ -194,6 +215,13 @@ var MessageKinds = []MessageKind{
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "installed", ""}, {"li", "lastIncludedIndex", ""}, {"mi", "matchIndex", "ok"},
 			{"os", "offset", "os"}, {"sl", "stale term", "sl"}, {"rd", "round", "rd"}, incarnationField, wipesField},
 		Forms: []MessageForm{{
+			When:       "?ok",
+			SpokenName: "snapshot reply",
+			Sentence:   "The implementation does not report its outcome.",
+			Summary:    "InstallSnapshotReply t{t}",
+			Labels:     []string{"Snapshot reply", "Reply"},
+			Row:        rowTemplates("snr", " i-{li} s-{ok True|False}"),
+		}, {
 			When:       "ok",
 			SpokenName: "snapshot reply",
 			Sentence:   "The sender now has the log through index {mi}.",

@@ -49,7 +49,7 @@ func missingParts(k MessageKind) (lacks []string) {
 	}
 	if handler := messageHandlers[min(k.Type, maxMessageType)]; k.ForClient {
 		need(handler == nil, "a nil handler, because only clients receive it")
-	} else {
+	} else if k.Type != OtherMessage { // Only other implementations receive it.
 		need(handler != nil, "a handler")
 	}
 	return lacks
@@ -59,7 +59,7 @@ func missingParts(k MessageKind) (lacks []string) {
 // a status field with a defined status.
 func isValidCondition(when string) bool {
 	for _, condition := range strings.Fields(when) {
-		key, status, compares := strings.Cut(strings.TrimPrefix(condition, "!"), "=")
+		key, status, compares := strings.Cut(strings.TrimLeft(condition, "!?"), "=")
 		f := messageFields[key]
 		if f == nil || compares && (f.Unit != UnitStatus || !slices.Contains(ResponseStatuses[1:], status)) {
 			return false
@@ -129,6 +129,8 @@ func withOneField(kind MessageType) iter.Seq2[string, Message] {
 				f.SetString("a")
 			case f.Kind() == reflect.Slice:
 				f.Set(reflect.ValueOf(entries(1)))
+			case of.Field(i).Name == "Foreign":
+				m.Foreign = &Foreign{Name: "a"}
 			case f.Kind() == reflect.Pointer:
 				f.Set(reflect.ValueOf(&Snapshot{LastIndex: 1}))
 			default:
@@ -156,7 +158,7 @@ func TestMessageFieldsAreComplete(t *testing.T) {
 		}
 		numbers[f.Number], keys[f.Key] = true, true
 	}
-	expect(t, "fields in the table", stored, reflect.TypeFor[Message]().NumField()-1)
+	expect(t, "fields in the table", stored, reflect.TypeFor[Message]().NumField()) // Type has no entry, and Foreign has two.
 	for name, m := range withOneField(PreVote) {
 		shown := 0
 		for k := range MessageFields {

@@ -129,6 +129,9 @@ func (w *scenarioEncoder) writeHeader(s *Scenario) {
 	}
 	c, defaults := s.Config, engine.Defaults
 	w.writeLine("nodes: %d", c.Nodes)
+	if c.Implementation != nil {
+		w.writeLine("implementation: %s", quoteIfNeeded(c.Implementation.Name()))
+	}
 	p, err := engine.Profile(s.Profile)
 	if err != nil {
 		p = engine.Profiles[0]

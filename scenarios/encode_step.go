@@ -65,6 +65,9 @@ func formatStep(a sim.Action, s *trace.State) (string, error) {
 		if node(); a.To != raft.None {
 			add("to", a.To.String())
 		}
+	case sim.Tick:
+		node()
+		add("ms", strconv.FormatInt(a.Ms, 10))
 	case sim.Flush:
 		if node(); a.Count > 1 {
 			add("write", strconv.Itoa(a.Count))

@@ -148,6 +148,7 @@ func (s *scenarioReader) parseScenario(v yamlValue) *Scenario {
 		keySpec{"behaviorVersion", parseForSchemaOnly(func(v yamlValue) { v.reportSchema(enumSchema(versionNames()...)) })},
 		keySpec{"nodes", parseForSchemaOnly(func(v yamlValue) { s.parseUint(v, 1, raft.MaxNodes) })},
 		keySpec{"profile", parseForSchemaOnly(func(v yamlValue) { s.parseKeyword(v, profileNames(version)...) })},
+		keySpec{"implementation", func(v yamlValue) { s.parseImplementation(v, &c) }},
 		keySpec{"rules", func(v yamlValue) { s.parseRules(v, &c.Rules) }},
 		keySpec{"timers", func(v yamlValue) { s.parseTimerSettings(v, &c.Timers) }},
 		keySpec{"network", func(v yamlValue) { s.parseNetwork(v, &c.Links) }},
@@ -213,6 +214,17 @@ func (s *scenarioReader) parseSection(v yamlValue) Section {
 		s.addError(v.at, "the section has no title: add \"title\"")
 	}
 	return out
+}
+
+// parseImplementation parses the name of a Raft implementation. The name can select only an
+// implementation that this process has registered, so a scenario cannot start a program.
+func (s *scenarioReader) parseImplementation(v yamlValue, c *sim.Config) {
+	if !s.requireScalar(v, "the name of an implementation") || v.reportSchema(enumSchema("raftplay", "etcd")) {
+		return
+	}
+	if err := c.SetImplementation(v.text); err != nil {
+		s.addError(v.at, "%s", err)
+	}
 }
 
 // parseRules parses the rules and parameters that override the profile.

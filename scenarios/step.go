@@ -83,6 +83,7 @@ var stepSpecs = []stepSpec{
 	{name: "join", action: sim.Action{Do: sim.Join}, shorthand: "node", keys: []string{"node", "to"}, required: []string{"node"}},
 	{name: "leave", action: sim.Action{Do: sim.Leave}, shorthand: "node", keys: []string{"node", "to"}, required: []string{"node"}},
 	{name: "flush", action: sim.Action{Do: sim.Flush}, shorthand: "node", keys: []string{"node", "write"}, required: []string{"node"}},
+	{name: "tick", action: sim.Action{Do: sim.Tick}, keys: []string{"node", "ms"}, required: []string{"node", "ms"}},
 	{name: "isolate", action: sim.Action{Do: sim.Isolate}, shorthand: "node", keys: []string{"node", "mode"}, required: []string{"node"}},
 	{name: "rejoin", action: sim.Action{Do: sim.Rejoin}, shorthand: "node", keys: []string{"node", "mode"}, required: []string{"node"}},
 	{name: "partition", action: sim.Action{Do: sim.Partition}, shorthand: "groups", keys: []string{"groups", "mode"}, required: []string{"groups"}},

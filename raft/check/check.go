@@ -4,6 +4,9 @@
 // Use [Journal] to check a finished run, or create a [Checker] with [New] and pass it each event in
 // order. A checker reads only the journal, never the nodes. The cost of checking an event depends
 // on how much the event changed, not on the length of the run.
+//
+// Other implementations may hide parts of their state. The checker never uses a value that is
+// unknown or inferred, and skips the checks that need one.
 package check
 
 import (
@@ -35,6 +38,11 @@ type Checker struct {
 	history           history     // history holds the client operations for the linearizability check.
 	violations        []Violation // violations lists the invariant violations in the order in which they occurred.
 	warnings          []Warning   // warnings lists the lemma failures in the order in which they occurred.
+
+	hidden         raft.StateParts // hidden holds the parts of the state that some node has not reported at some time.
+	hiddenVotes    bool            // hiddenVotes is true if a node may have granted a vote in a message that it did not describe.
+	logsNeverKnown bool            // logsNeverKnown is true if a node hid its log when it started.
+	appliedStates  []appliedState  // appliedStates is sorted by index. It is used only if logsNeverKnown is true.
 }
 
 // node is the checker's copy of the state of one Raft node.
@@ -54,6 +62,9 @@ type node struct {
 	ackedUpTo        raft.Index         // ackedUpTo is the highest index that the node has acknowledged to a leader.
 	votes            []vote             // votes lists every vote that the node has granted, sorted by term.
 	lastIntervention intervention       // lastIntervention is the latest intervention on this node.
+
+	reported reportedState
+	data     map[string]string // data is the node's state machine. It is tracked only if Checker.logsNeverKnown is true.
 }
 
 // intervention is a change from outside the protocol, namely an edit, a disk wipe, or a crash that
@@ -104,6 +115,7 @@ func (c *Checker) Clone() *Checker {
 		n.log, n.votes, n.configEntries = slices.Clip(n.log), slices.Clip(n.votes), slices.Clip(n.configEntries)
 	}
 	d.appendTerms, d.leaders, d.applied = slices.Clip(c.appendTerms), slices.Clip(c.leaders), slices.Clip(c.applied)
+	d.appliedStates = slices.Clip(c.appliedStates)
 	d.history = c.history.clone()
 	d.commits, d.violations, d.warnings = slices.Clone(c.commits), slices.Clone(c.violations), slices.Clone(c.warnings)
 	return &d
@@ -133,18 +145,21 @@ func (c *Checker) Check(e *trace.Event) {
 		c.lastIntervention = intervention{e.Seq, e.Kind}
 		n.lastIntervention = c.lastIntervention
 	}
+	e = c.withoutUnknowns(e, n)
 	old := *n
 	c.checkSnapshot(e, n)
 	for _, change := range e.Changes {
 		switch change.Field {
 		case trace.Role:
-			n.role = raft.Role(change.Value)
+			n.reported.role = raft.Role(change.Value)
 		case trace.CurrentTerm:
-			n.term = raft.Term(change.Value)
+			n.reported.term = raft.Term(change.Value)
 		case trace.VotedFor:
-			n.votedFor = raft.NodeID(change.Value)
+			n.reported.votedFor = raft.NodeID(change.Value)
 		case trace.CommitIndex:
-			n.commit = raft.Index(change.Value)
+			n.reported.commit = raft.Index(change.Value)
+		case trace.Up:
+			n.reported.down = change.Value == 0
 		case trace.LastApplied:
 			n.applied = raft.Index(change.Value)
 		case trace.NextIndex:
@@ -177,6 +192,7 @@ func (c *Checker) Check(e *trace.Event) {
 			n.disk.LastIndex = raft.Index(change.Value)
 		}
 	}
+	n.applyReported()
 	if !isIntervention {
 		c.checkLocalInvariants(e, &old, n)
 		c.recordVotes(e, &old, n)
@@ -191,8 +207,7 @@ func (c *Checker) Check(e *trace.Event) {
 	} else if n.role == raft.Leader && old.config != n.config {
 		c.updateLeaderConfig(n)
 	}
-	replicated := c.majorityStoredIndex(n, stored)
-	if replicated > 0 {
+	if replicated := c.majorityStoredIndex(n, stored); replicated > 0 && c.knows(raft.ConfigurationPart) {
 		t := n.log[replicated-1].term
 		if l := c.leaderOf(t); l != nil {
 			c.recordCommit(e, commitRecord{t, n.log[:replicated:replicated], l.node, e.Seq, true})
@@ -206,15 +221,19 @@ func (c *Checker) Check(e *trace.Event) {
 		}
 		c.checkCommit(e, n, index)
 	}
-	if n.applied > old.applied {
+	if c.logsNeverKnown {
+		c.checkStateMachine(e, &old, n)
+	} else if n.applied > old.applied {
 		c.checkApplied(e, n, old.applied)
 	}
 	c.history.trackEditedCommands(e, n)
-	c.checkConfiguration(e, &old, n)
-	if !isIntervention {
+	if c.knows(raft.LogPart | raft.ConfigurationPart) {
+		c.checkConfiguration(e, &old, n)
+	}
+	if !isIntervention && c.knows(raft.LogPart|raft.ProgressPart|raft.TermPart) {
 		c.checkProgress(e, n)
 	}
-	if last := raft.Index(len(n.log)); e.Kind == trace.Crash && n.ackedUpTo > last {
+	if last := raft.Index(len(n.log)); e.Kind == trace.Crash && n.ackedUpTo > last && c.knows(raft.LogPart) {
 		c.lastIntervention = intervention{e.Seq, e.Kind}
 		n.lastIntervention = c.lastIntervention
 	}
@@ -234,7 +253,7 @@ func (c *Checker) checkLocalInvariants(e *trace.Event, old, n *node) {
 			f.Text = fmt.Sprintf("currentTerm of %s decreases from %d to %d", e.Node, old.term, n.term)
 		})
 	}
-	if n.commit < old.commit && e.Kind != trace.Crash {
+	if n.commit < old.commit && e.Kind != trace.Crash && e.Kind != trace.Restart {
 		c.reportViolation(CommitNeverGoesBack, e, func(f *Finding) {
 			f.Text = fmt.Sprintf("commitIndex of %s decreases from %d to %d", e.Node, old.commit, n.commit)
 		})
@@ -344,6 +363,9 @@ func (c *Checker) majorityStoredIndex(n *node, after raft.Index) (last raft.Inde
 func (c *Checker) checkApplied(e *trace.Event, n *node, before raft.Index) {
 	for i := before; i < n.applied && int(i) < len(n.log); i++ {
 		s := n.log[i]
+		if int(i) > len(c.applied) {
+			return // The node skipped entries that no node has applied.
+		}
 		if int(i) == len(c.applied) {
 			c.applied = append(c.applied, appliedEntry{s.term, s.digest, e.Node, e.Seq})
 			continue

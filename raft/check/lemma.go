@@ -82,7 +82,10 @@ func (c *Checker) recordVotes(e *trace.Event, old, n *node) {
 		c.recordVote(e, e.Node, durable)
 	}
 	for i := range e.Created {
-		if m := &e.Created[i]; m.Type == raft.RequestVoteReply && m.OK {
+		switch m := &e.Created[i]; {
+		case m.Type == raft.OtherMessage, m.Type == raft.RequestVoteReply && !(m.Knows("t") && m.Knows("ok")):
+			c.hiddenVotes = true
+		case m.Type == raft.RequestVoteReply && m.OK:
 			c.recordVote(e, m.From, vote{m.Term, m.To})
 		}
 	}
@@ -116,6 +119,9 @@ func (c *Checker) recordVote(e *trace.Event, voter raft.NodeID, v vote) {
 
 // checkElection checks the lemma Elected By a Majority for the new leader n.
 func (c *Checker) checkElection(e *trace.Event, n *node) {
+	if c.hiddenVotes || !c.knows(raft.ConfigurationPart) {
+		return
+	}
 	v := vote{n.term, e.Node}
 	votes := c.nodesWhere(func(voter *node) bool {
 		i := sort.Search(len(voter.votes), func(i int) bool { return voter.votes[i].term >= v.term })
@@ -124,8 +130,8 @@ func (c *Checker) checkElection(e *trace.Event, n *node) {
 		}
 		return i < len(voter.votes) && voter.votes[i] == v
 	})
-	if n.disk.Writes > 0 {
-		votes = votes.With(e.Node) // The leader's vote for itself may not be durable yet.
+	if n.disk.Writes > 0 || !c.knows(raft.VotePart|raft.RolePart|raft.TermPart) {
+		votes = votes.With(e.Node) // The leader's vote for itself may not be durable yet, or may not be visible.
 	}
 	if !n.config.IsQuorum(votes) {
 		c.reportWarning(ElectedByMajority, e, func(f *Finding) {
@@ -149,7 +155,7 @@ func (c *Checker) nodesWhere(match func(*node) bool) raft.NodeSet {
 // index.
 func (c *Checker) checkCommit(e *trace.Event, n *node, index raft.Index) {
 	replicas := c.nodesWhere(func(voter *node) bool { return hasPrefix(voter.log, n.log[:index]) })
-	if !c.isQuorumAt(n, index, replicas) {
+	if c.knows(raft.ConfigurationPart) && !c.isQuorumAt(n, index, replicas) {
 		c.reportWarning(CommittedIsStored, e, func(f *Finding) {
 			f.Entries = []EntryID{{index, n.log[index-1].term}}
 			f.Text = fmt.Sprintf("%s considers entry %s committed, but it is stored on only %d of %d voters", e.Node, f.Entries[0], (replicas & n.config.Voters).Len(), n.config.Voters.Len())

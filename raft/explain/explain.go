@@ -8,7 +8,8 @@
 // disabled rules, edits and disk wipes that are not on this path.
 //
 // Finding the misstep needs only messages and visible state, so it works for any implementation.
-// The nodes' notes and settings are used only to name the rule that allowed the misstep.
+// The nodes' notes and settings are used only to name the rule that allowed the misstep. If an
+// implementation hides some of those values, the explanation has evidence but no root cause.
 package explain
 
 import (
@@ -108,6 +109,9 @@ type account struct {
 func (a *analysis) explain(v, first check.Violation) Explanation {
 	found := a.analyze(v)
 	cause := a.causeOf(found.misstep)
+	if !a.isComplete() {
+		cause.Text = "The implementation does not report enough of its state and messages to trace the violation to a single event."
+	}
 	if disturbance := a.describeDisturbance(v, first); cause.Kind == Unknown && disturbance != "" {
 		// After a disturbance, a correct node can appear to misbehave. If the node's rules are known and
 		// none of them allows the misstep, the node is not at fault.
@@ -142,6 +146,13 @@ func (a *analysis) describeDisturbance(v, first check.Violation) string {
 }
 
 func (a *analysis) analyze(v check.Violation) account {
+	if !a.isComplete() {
+		var found account
+		for _, seq := range slices.Concat(v.Related, v.Requests) {
+			found.events = append(found.events, a.describe(seq))
+		}
+		return found
+	}
 	switch v.Invariant {
 	case check.ElectionSafety:
 		return a.analyzeElectionSafety(v)

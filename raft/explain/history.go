@@ -37,15 +37,17 @@ type delivery struct {
 // All searches draw on a budget that is proportional to the length of the prefix. A search finds
 // nothing after the budget is spent, which bounds the cost of a hostile run.
 type history struct {
-	journal   *trace.Journal
-	yield     func()
-	current   *trace.State
-	logs      logTree
-	states    [raft.MaxNodes + 1][]state // states lists each node's successive states.
-	events    [raft.Client + 1][]int32   // events lists each node's events other than sends. All clients share the last list.
-	created   []int32                    // created holds the event that created each message, indexed by message ID.
-	elections []state                    // elections lists the state of each new leader, in order.
-	budget    int
+	journal      *trace.Journal
+	yield        func()
+	current      *trace.State
+	logs         logTree
+	states       [raft.MaxNodes + 1][]state // states lists each node's successive states.
+	events       [raft.Client + 1][]int32   // events lists each node's events other than sends. All clients share the last list.
+	created      []int32                    // created holds the event that created each message, indexed by message ID.
+	elections    []state                    // elections lists the state of each new leader, in order.
+	budget       int
+	hidden       raft.StateParts // hidden holds the parts of the state that some node has not reported at some time.
+	hiddenFields bool            // hiddenFields is true if some message is not fully described.
 }
 
 // These constants determine the budget for one violation, in events or states visited.
@@ -87,6 +89,7 @@ func (h *history) readThrough(seq int) {
 				origin = h.created[m.Parent]
 			}
 			h.created = append(h.created, origin)
+			h.hiddenFields = h.hiddenFields || !isFullyDescribed(m.Message)
 		}
 		if e.Node == raft.None || e.Kind == trace.Send {
 			continue
@@ -99,12 +102,41 @@ func (h *history) readThrough(seq int) {
 	}
 }
 
-// recordState records the state of the event's node, if the event changed it.
+// isFullyDescribed reports whether m has a type of Figure 2 and all of its fields are known.
+func isFullyDescribed(m *raft.Message) bool {
+	return m.Foreign == nil || m.Type != raft.OtherMessage && m.Foreign.Unknown == 0
+}
+
+// isComplete reports whether the implementation has reported everything that the safety argument uses.
+func (h *history) isComplete() bool {
+	return !h.hiddenFields && h.hidden&^(raft.LeaderPart|raft.ProgressPart) == 0
+}
+
+// recordState records the state of the event's node, if the event changed it. A value that is unknown
+// or inferred is replaced by one that no statement mentions.
 func (h *history) recordState(e *trace.Event) {
 	n, states := &h.current.Nodes[e.Node], &h.states[e.Node]
 	old := (*states)[len(*states)-1]
 	s := state{seq: old.seq, node: e.Node, role: n.Role, vote: n.VotedFor, term: n.CurrentTerm, config: n.Configuration,
-		commit: n.CommitIndex, applied: n.LastApplied, durable: n.Log.LastIndex(), log: h.logs.update(old.log, &n.Log, e)}
+		commit: n.CommitIndex, applied: n.LastApplied, log: old.log}
+	if h.hidden |= n.Unknown | n.Inferred; h.hidden&raft.LogPart == 0 {
+		s.durable, s.log = n.Log.LastIndex(), h.logs.update(old.log, &n.Log, e)
+	}
+	if !n.Knows(raft.TermPart) {
+		s.term = old.term
+	}
+	if !n.Knows(raft.RolePart | raft.TermPart) {
+		s.role = raft.Follower
+	}
+	if !n.Knows(raft.VotePart | raft.TermPart) {
+		s.vote = raft.None
+	}
+	if !n.Knows(raft.CommitPart) {
+		s.commit = old.commit
+	}
+	if !n.Knows(raft.ConfigurationPart) {
+		s.config = old.config
+	}
 	if n.Disk.Writes > 0 {
 		s.durable = min(s.durable, n.Disk.LastIndex)
 	}

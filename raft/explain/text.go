@@ -25,7 +25,7 @@ func (h *history) trigger(seq int) string {
 	e := h.journal.Event(seq)
 	subject := capitalize(name(e.Node))
 	if m, ok := h.deliveryOf(e); ok {
-		return fmt.Sprintf("%s receives %s from %s", subject, m.Type, name(m.From))
+		return fmt.Sprintf("%s receives %s from %s", subject, m.TypeName(), name(m.From))
 	}
 	if kind, _ := h.interventionAt(seq); kind == ForcedConfiguration {
 		return subject + " is forced into a new configuration"
@@ -39,7 +39,7 @@ func (h *history) trigger(seq int) string {
 	}
 	if e.Kind == trace.Send {
 		m := h.journal.Message(e.Message)
-		return fmt.Sprintf("%s sends %s to %s", subject, m.Type, name(m.To))
+		return fmt.Sprintf("%s sends %s to %s", subject, m.TypeName(), name(m.To))
 	}
 	if e.Node == raft.None {
 		return capitalize(e.Kind.Info().Description)
@@ -50,17 +50,20 @@ func (h *history) trigger(seq int) string {
 // triggerPhrases describes the kinds of event that often matter. The others use the general
 // description of their kind.
 var triggerPhrases = map[trace.Kind]string{
-	trace.Start:     "starts",
-	trace.AddNode:   "starts",
-	trace.Timeout:   "times out",
-	trace.Heartbeat: "sends a heartbeat",
-	trace.Crash:     "crashes",
-	trace.Restart:   "restarts",
-	trace.Wipe:      "has its disk wiped",
-	trace.Edit:      "is edited manually",
-	trace.StepDown:  "is forced to step down",
-	trace.Compact:   "takes a snapshot",
-	trace.Flush:     "flushes a write to disk",
+	trace.Start:      "starts",
+	trace.AddNode:    "starts",
+	trace.Timeout:    "times out",
+	trace.Heartbeat:  "sends a heartbeat",
+	trace.Crash:      "crashes",
+	trace.Restart:    "restarts",
+	trace.Wipe:       "has its disk wiped",
+	trace.Edit:       "is edited manually",
+	trace.StepDown:   "is forced to step down",
+	trace.Compact:    "takes a snapshot",
+	trace.Flush:      "flushes a write to disk",
+	trace.Tick:       "lets time pass",
+	trace.LossReport: "learns that a message was lost",
+	trace.Fault:      "stops because its code failed",
 }
 
 // describe describes event seq by its input and its most important effect.
@@ -72,7 +75,7 @@ func (h *history) describe(seq int) Statement {
 	effect := ""
 	switch old := h.previous(s); {
 	case s.seq != seq:
-	case old.seq == 0 && s.config.Voters != 0 && s.term == 0:
+	case old.seq == 0 && s.config.Voters != 0 && s.term == 0 && h.isComplete():
 		effect = " as a follower in a cluster of " + list(s.config.AllVoters())
 	case becomesLeader(old, s):
 		effect = fmt.Sprintf(" and becomes leader of term %d", s.term)

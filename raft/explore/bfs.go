@@ -146,8 +146,8 @@ type search struct {
 }
 
 // Search runs an exhaustive breadth-first search. It returns an error if the options are invalid or
-// the run uses a feature that the model checker does not support. If ctx is done first, Search
-// returns the partial result and a nil error.
+// the run uses a feature that the model checker does not support, and a [*sim.NodeError] if a node
+// could not be run. If ctx is done first, Search returns the partial result and a nil error.
 func Search(ctx context.Context, opts Options) (Result, error) {
 	s, err := newSearch(ctx, opts)
 	if err == errStopped {
@@ -157,6 +157,9 @@ func Search(ctx context.Context, opts Options) (Result, error) {
 		return Result{}, err
 	}
 	result := s.run(opts)
+	if err := s.failure.Load(); err != nil {
+		return Result{}, *err
+	}
 	result.Coverage, result.Bytes = s.table.coverage, s.used.Load()
 	return result, nil
 }
@@ -230,6 +233,9 @@ func (s *search) goalsReachedBy(outcomes outcomeSet, state *trace.State) (goals 
 // before, and marks those goals as reached. If anyGoal is set, it records only the first goal in
 // the mask and ends the search.
 func (s *search) recordGoals(goals uint32, result *Result, counterexample Counterexample) {
+	if s.failure.Load() != nil {
+		return
+	}
 	for i, g := range s.goals {
 		if goals&(1<<i) != 0 && (s.anyGoal || s.unreachedGoals&(1<<i) != 0) {
 			counterexample.Goal = g

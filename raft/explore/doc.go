@@ -14,6 +14,12 @@
 // to clients arrive immediately. A client request takes two steps, one to send it and one to
 // deliver it. Messages can be delayed indefinitely and, unless [Options.InOrder] is set, reordered.
 //
+// # Other implementations
+//
+// With another implementation, the search uses no reductions and ignores unknown and inferred values.
+// A node whose code fails counts as crashed. The search does not tick a node's clock or tell it about
+// lost messages.
+//
 // # Determinism
 //
 // Of all shortest traces, Search returns the first in lexicographic order of steps, so the result

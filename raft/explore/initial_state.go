@@ -79,9 +79,9 @@ func newSearch(ctx context.Context, opts Options) (*search, error) {
 	var first globalState
 	for id := raft.NodeID(1); int(id) <= s.nodeCount; id++ {
 		if int(id) <= len(nodes) {
-			first.nodes = append(first.nodes, s.table.addInitialNode(cluster.CloneNode(id), nodes[id-1]).internID+1)
+			first.nodes = append(first.nodes, s.table.addInitialNode(cluster.CloneNode(id), nodes[id-1], cluster.Stopped().Has(id)).internID+1)
 		} else {
-			s.table.addInitialNode(expanded.CloneNode(id), &nodeState{id: id, up: true, log: s.table.logs.empty})
+			s.table.addInitialNode(expanded.CloneNode(id), &nodeState{id: id, up: true, log: s.table.logs.empty}, false)
 			first.nodes = append(first.nodes, 0)
 		}
 	}
@@ -251,8 +251,9 @@ func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
 		prev = &nodeState{id: e.Node, log: t.logs.empty, observed: engine.Observation{Visible: &raft.Visible{}}}
 	}
 	visible := n.Visible
-	cur := &nodeState{id: e.Node, up: n.Up, observed: engine.Observation{Visible: &visible, Log: n.Log, Changed: firstChangedIndex(e, prev)}}
-	cur.log = t.logs.intern(prev.log, n.Log)
+	cur := &nodeState{id: e.Node, up: n.Up, observed: engine.Observation{Visible: &visible, Log: n.Log, Changed: firstChangedIndex(e, prev), Pairs: n.StateMachine}}
+	cur.observed = withoutUnknowns(cur.observed, prev.observed.Visible, n.Up)
+	cur.log = t.logs.intern(prev.log, cur.observed.Log)
 	source := raft.Term(0)
 	if m != nil && m.Type == raft.AppendEntries {
 		source = m.Term

@@ -118,13 +118,17 @@ func newInternTable(m *monitor, c sim.Config, state *trace.State) *internTable {
 }
 
 // addInitialNode interns the state of a node at the start of the search. The tracked argument
-// supplies the fields that were derived from the journal.
-func (t *internTable) addInitialNode(node engine.Node, tracked *nodeState) *nodeState {
+// supplies the fields that were derived from the journal. shutDown is true if the node has left the
+// cluster.
+func (t *internTable) addInitialNode(node engine.Node, tracked *nodeState, shutDown bool) *nodeState {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	reducer := t.reduceNode(node)
-	gone := node.Clone().Step(&engine.Input{Kind: engine.Flush, Now: t.startTime}).ShutDown // Step a throwaway clone to learn whether the node has left the cluster, because only the step output reports that.
-	s := &nodeState{id: tracked.id, node: node, reducer: reducer, up: tracked.up, shutDown: gone, observed: node.Observe(), log: tracked.log, fromLeaderMask: tracked.fromLeaderMask}
+	prev := tracked.observed.Visible
+	if prev == nil { // The node has not joined yet.
+		prev = &raft.Visible{}
+	}
+	s := &nodeState{id: tracked.id, node: node, reducer: reducer, up: tracked.up, shutDown: shutDown, observed: withoutUnknowns(node.Observe(), prev, tracked.up), log: tracked.log, fromLeaderMask: tracked.fromLeaderMask}
 	s = t.internNodeLocked(s)
 	t.monitor.chargeObjects(node.UnsharedBytes(node))
 	t.initialNodes = append(t.initialNodes, s)
@@ -219,8 +223,15 @@ func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition
 	node := s.node.Clone()
 	decoded := t.decodeInput(in)
 	out := node.Step(&decoded)
+	up := !in.isKind(inputCrash) && (s.up || in.withoutTime() == inputBoot)
+	if d := out.Diagnostics; d != nil && d.Err != nil {
+		t.monitor.fail(&sim.NodeError{Node: s.id, Err: d.Err})
+		return &transition{next: s}
+	} else if d != nil && d.Fault != nil {
+		up = false
+	}
 	reducer := t.reduceNode(node)
-	next := &nodeState{id: s.id, reducer: reducer, up: !in.isKind(inputCrash) && (s.up || in.withoutTime() == inputBoot), shutDown: out.ShutDown, node: node, observed: node.Observe(), parent: s, cause: in}
+	next := &nodeState{id: s.id, reducer: reducer, up: up, shutDown: out.ShutDown, node: node, observed: withoutUnknowns(node.Observe(), s.observed.Visible, up), parent: s, cause: in}
 	tr := &transition{}
 	if m := decoded.Message; m != nil && m.Type == raft.AppendEntries {
 		tr.sourceTerm = m.Term

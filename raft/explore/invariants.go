@@ -31,9 +31,9 @@ func localViolations(prev, cur *nodeState, in packedInput) outcomeSet {
 	truncated := cur.observed.Changed > 0 && int(cur.observed.Changed) <= prev.log.length // The step may have removed an entry and appended it again.
 	mayApply := in.withoutTime() == inputElectionTimeout || in.withoutTime() == inputHeartbeat || in.withoutTime() >= inputMessage
 	return violationIf(termDecreased, check.TermsNeverGoBack) |
-		violationIf(!crash && cur.observed.CommitIndex < prev.observed.CommitIndex, check.CommitNeverGoesBack) |
+		violationIf(!crash && prev.up && cur.observed.Knows(raft.CommitPart) && cur.observed.CommitIndex < prev.observed.CommitIndex, check.CommitNeverGoesBack) |
 		violationIf(mayApply && cur.observed.LastApplied == prev.observed.LastApplied && len(cur.observed.Pairs) > 0 && !slices.Equal(prev.observed.Pairs, cur.observed.Pairs), check.StateNeverGoesBack) |
-		violationIf(cur.observed.Role == raft.Leader && (truncated || commonPrefixLength(prev, cur) < prev.log.length), check.LeaderAppendOnly) |
+		violationIf(cur.observed.Role == raft.Leader && cur.observed.Knows(raft.LogPart) && (truncated || commonPrefixLength(prev, cur) < prev.log.length), check.LeaderAppendOnly) |
 		violationIf(!satisfiesConfigurationAgreement(cur), check.ConfigurationAgreement)
 }
 
@@ -43,6 +43,8 @@ func satisfiesConfigurationAgreement(s *nodeState) bool {
 	o := &s.observed
 	applied, covered := s.log.configEntryAt(int(o.LastApplied)), s.log.configEntryAt(int(o.Log.SnapshotIndex))
 	switch {
+	case !o.Knows(raft.LogPart | raft.ConfigurationPart):
+		return true
 	case covered == nil:
 		return true // The node's snapshot matches no log, so the entries that it covers are unknown.
 	case o.Log.SnapshotIndex > 0 && o.Log.SnapshotConfiguration != covered.config:
@@ -111,7 +113,7 @@ type history struct {
 	leaders      []leaderRecord // sorted by term, then by order of election
 	commits      []commitRecord // sorted by term and by log length
 	conflict     commitRecord   // conflict is the lowest-term committed log that diverges from a log in commits, if there is one.
-	applied      []uint64       // digest of the first entry that any node applied at each index
+	applied      []uint64       // digest of the first entry that any node applied at each index; see also recordStateMachine
 	client       *clientState   // nil unless the search tracks the client
 	votes        []vote         // votes lists the votes cast so far, in sorted order. It is empty unless a goal depends on votes.
 	fingerprints []fingerprint
@@ -151,13 +153,19 @@ func (h *history) checkStep(nodes nodeStates, prev, cur *nodeState) (history, ou
 			l.config = cur.observed.Configuration
 		}
 	}
-	if stored := after.majorityStoredIndex(nodes, cur, min(prev.durableLength(), commonPrefixLength(prev, cur))); stored > 0 {
+	if stored := after.majorityStoredIndex(nodes, cur, min(prev.durableLength(), commonPrefixLength(prev, cur))); stored > 0 && cur.observed.Knows(raft.ConfigurationPart) {
 		if l := after.leaderOf(cur.log.prefixOfLength(stored).term); l != nil {
 			violations |= after.recordCommit(commitRecord{l.term, cur.log.prefixOfLength(stored)})
 		}
 	}
 	if index := min(int(cur.observed.CommitIndex), cur.log.length); index > int(prev.observed.CommitIndex) && cur.observed.Role == raft.Leader {
 		violations |= after.recordCommit(commitRecord{cur.observed.CurrentTerm, cur.log.prefixOfLength(index)})
+	}
+	if !cur.observed.Knows(raft.LogPart) {
+		violations &^= 1 << check.LeaderCompleteness
+		if cur.observed.LastApplied > prev.observed.LastApplied {
+			violations |= violationIf(after.recordStateMachine(&cur.observed), check.StateMachineSafety)
+		}
 	}
 	for i := int(prev.observed.LastApplied); i < min(int(cur.observed.LastApplied), cur.log.length); i++ {
 		entry := cur.log.prefixOfLength(i + 1).entryDigest
@@ -276,7 +284,7 @@ func (h *history) recordCommit(commit commitRecord) (violations outcomeSet) {
 // differsFrom reports whether h differs from the history that it was derived from. The slices are
 // copied on write, so comparing their identities is enough.
 func (h *history) differsFrom(prev *history) bool {
-	return len(h.applied) != len(prev.applied) || h.conflict != prev.conflict || h.client != prev.client || isDifferentSlice(h.leaders, prev.leaders) || isDifferentSlice(h.commits, prev.commits) || isDifferentSlice(h.votes, prev.votes)
+	return isDifferentSlice(h.applied, prev.applied) || h.conflict != prev.conflict || h.client != prev.client || isDifferentSlice(h.leaders, prev.leaders) || isDifferentSlice(h.commits, prev.commits) || isDifferentSlice(h.votes, prev.votes)
 }
 
 // isDifferentSlice reports whether two slices differ in length or backing array.

@@ -18,7 +18,8 @@ type monitor struct {
 
 	used, reserved atomic.Int64
 	outOfMemory    atomic.Bool
-	mu             sync.Mutex // serializes the calls of reserve
+	failure        atomic.Pointer[error] // failure is the first error that ended the search.
+	mu             sync.Mutex            // serializes the calls of reserve
 }
 
 func newMonitor(ctx context.Context, opts Options) *monitor {
@@ -67,7 +68,12 @@ func (m *monitor) reserveCharged() {
 	}
 }
 
-func (m *monitor) isStopped() bool { return m.outOfMemory.Load() || m.ctx.Err() != nil }
+// fail stops the search, which then returns err unless it has already failed.
+func (m *monitor) fail(err error) { m.failure.CompareAndSwap(nil, &err) }
+
+func (m *monitor) isStopped() bool {
+	return m.outOfMemory.Load() || m.failure.Load() != nil || m.ctx.Err() != nil
+}
 
 // stopReason returns the [Result.StopReason] of a search that the monitor has stopped.
 func (m *monitor) stopReason() string {

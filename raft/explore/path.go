@@ -54,7 +54,8 @@ func (t *parentTable) path(last parentEdge) []step {
 }
 
 // buildCounterexample converts the path that ends with the given edge into simulator actions. The
-// caller fills in the goal.
+// caller fills in the goal. The search fails if the simulator rejects an action, which can happen if a
+// node of another implementation reacts to a lost message or cannot be run.
 func (s *search) buildCounterexample(last parentEdge) Counterexample {
 	path := s.parents.path(last)
 	run, err := s.startRun.Fork(s.startRun.Journal().Len())
@@ -64,7 +65,8 @@ func (s *search) buildCounterexample(last parentEdge) Counterexample {
 	for _, st := range path {
 		for _, a := range s.actionsForStep(st, run) {
 			if err := run.Apply(a); err != nil {
-				panic(fmt.Sprintf("explore: the simulator rejects action %+v: %v", a, err))
+				s.fail(fmt.Errorf("the simulator cannot replay the %s step of a trace that the search found: %w", a.Do, err))
+				return Counterexample{}
 			}
 		}
 	}

@@ -33,6 +33,11 @@ func (opts *Options) allowsReduction(r Reduction) bool {
 // selectReductions enables the reductions that cannot change the result. For example, a state goal
 // can observe dead fields and messages, and a node with overridden rules may react to them.
 func (s *search) selectReductions(opts Options, c sim.Config) {
+	if !c.Capabilities().Rules {
+		// Another implementation may treat node IDs unequally, and its payloads cannot be permuted. Its
+		// fingerprint may also omit timers, so a step that seems to change nothing may matter.
+		opts.NoReductions = true
+	}
 	s.skipsNoOps = opts.allowsReduction(NoOpSteps) && !opts.InOrder && !s.hasStateGoal && !s.goalsDependOnNoOps
 	noOverrides := c.Overrides == sim.Config{}.Overrides
 	for n := range opts.Start.ActionCount() {

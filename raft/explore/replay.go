@@ -193,12 +193,12 @@ func (r *replayer) recordSteps(actions []sim.Action) ([]stepRecord, error) {
 
 // recordStep applies a step and returns its events and the node states before and after it.
 func (p *replay) recordStep(d replayStep) (stepRecord, error) {
-	s := stepRecord{replayStep: d, before: slices.Clone(p.run.Journal().Last().Nodes)}
+	s := stepRecord{replayStep: d, before: knownStates(p.run.Journal().Last())}
 	startSeq := p.run.Journal().Len()
 	if _, err := p.applyStep(d); err != nil {
 		return s, err
 	}
-	s.after = slices.Clone(p.run.Journal().Last().Nodes)
+	s.after = knownStates(p.run.Journal().Last())
 	s.events = slices.Collect(p.run.Journal().Events(startSeq))
 	return s, nil
 }

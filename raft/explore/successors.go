@@ -72,9 +72,17 @@ func (w *worker) tryNodeSteps(i int, s *nodeState) {
 			w.tryTransition(stepFlush.newStep(s.id, uint32(write)), i, w.transitionFor(i, inputFlush+write), -1, w.usage)
 		}
 	}
-	if w.hasBudget(stepSnapshot) && min(int(s.observed.LastApplied), s.log.length) > int(s.observed.Log.SnapshotIndex) {
+	if w.hasBudget(stepSnapshot) && s.canCompact() {
 		w.tryBudgetedInput(stepSnapshot, i, inputCompact, 0)
 	}
+}
+
+// canCompact reports whether the node has applied entries that its snapshot may not cover.
+func (s *nodeState) canCompact() bool {
+	if !s.observed.Knows(raft.LogPart) {
+		return s.observed.LastApplied > 0
+	}
+	return min(int(s.observed.LastApplied), s.log.length) > int(s.observed.Log.SnapshotIndex)
 }
 
 // tryClientRequests tries sending the client's next command to each node, and retrying each earlier

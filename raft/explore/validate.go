@@ -27,5 +27,5 @@ func validateRun(run *sim.Run, budget Budget) error {
 	case c.Disk.Buffered && budget.Waits > 0:
 		return errors.New("the model checker cannot combine waits with disk latency; search without waits, or turn disk latency off")
 	}
-	return nil
+	return validateCapabilities(c, budget)
 }

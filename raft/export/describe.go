@@ -9,38 +9,51 @@ import (
 	"raftplay/raft/trace"
 )
 
-// describeChanges lists how e changed its node's role, term, vote, log and commit index.
-func describeChanges(e *trace.Event, before *trace.NodeState) []string {
+// describeChanges lists how e changed its node's role, term, vote, log and commit index. It omits
+// unknown values and marks inferred ones.
+func describeChanges(e *trace.Event, before, after *trace.NodeState) []string {
 	var out []string
-	add := func(format string, args ...any) { out = append(out, fmt.Sprintf(format, args...)) }
+	add := func(part raft.StateParts, format string, args ...any) {
+		if text := after.Format(part, fmt.Sprintf(format, args...)); text != raft.UnknownText {
+			out = append(out, text)
+		}
+	}
 	length := before.Log.LastIndex()
 	for _, c := range e.Changes {
 		switch c.Field {
 		case trace.Role:
-			add("%s", raft.Role(c.Value))
+			if before.Role == raft.Leader && !after.Knows(raft.RolePart) {
+				out = append(out, "no longer leader")
+			}
+			add(raft.RolePart, "%s", raft.Role(c.Value))
 		case trace.CurrentTerm:
-			add("term %d", c.Value)
+			add(raft.TermPart, "term %d", c.Value)
 		case trace.VotedFor:
 			if id := raft.NodeID(c.Value); id != raft.None {
-				add("votes for %s", id)
+				add(raft.VotePart, "votes for %s", id)
 			} else {
-				add("no vote")
+				add(raft.VotePart, "no vote")
 			}
 		case trace.SnapshotIndex:
-			add("snapshot up to %d", c.Value)
+			add(raft.LogPart, "snapshot up to %d", c.Value)
 			length = max(length, raft.Index(c.Value))
 		case trace.LastLogIndex:
-			add("log truncated to %d", c.Value)
+			add(raft.LogPart, "log truncated to %d", c.Value)
 			length = raft.Index(c.Value)
 		}
 	}
 	if n := len(e.Entries); n > 0 {
-		add("log %s (%s)", formatPosition(length+raft.Index(n), e.Entries[n-1].Term), pluralize(n, "new entry", "new entries"))
+		add(raft.LogPart, "log %s (%s)", formatPosition(length+raft.Index(n), e.Entries[n-1].Term), pluralize(n, "new entry", "new entries"))
 	}
 	if v, changed := e.Value(trace.CommitIndex); changed {
-		add("commit %d", v)
+		add(raft.CommitPart, "commit %d", v)
 	}
 	return out
+}
+
+// describeTermAndLog describes a node's term and the end of its log, as in "term 2 · log 3/t2".
+func describeTermAndLog(n *trace.NodeState) string {
+	return "term " + n.Format(raft.TermPart, fmt.Sprint(n.CurrentTerm)) + " · log " + n.Format(raft.LogPart, formatPosition(n.Log.LastIndex(), n.Log.LastTerm()))
 }
 
 // formatPosition formats a log index and its term as "3/t2".

@@ -128,9 +128,11 @@ func (w *diagramBuilder) addInitialStates() {
 		n := &nodes[i]
 		text := "down"
 		if n.Up {
-			text = n.Role.String()
+			if text = n.Format(raft.RolePart, n.Role.String()); text == raft.UnknownText {
+				text = "role unknown"
+			}
 		}
-		text += fmt.Sprintf(" · term %d · log %s · commit %d", n.CurrentTerm, formatPosition(n.Log.LastIndex(), n.Log.LastTerm()), n.CommitIndex)
+		text += " · " + describeTermAndLog(n) + " · commit " + n.Format(raft.CommitPart, fmt.Sprint(n.CommitIndex))
 		w.addNote(stateNote, n.ID, text)
 	}
 }
@@ -158,8 +160,9 @@ func (w *diagramBuilder) addEvent(e *trace.Event) {
 	case trace.Wipe:
 		w.addNote(faultNote, e.Node, "disk wiped: term, vote and log are lost")
 	case trace.Restart:
-		n := &w.state.Nodes[e.Node]
-		w.addNote(faultNote, e.Node, fmt.Sprintf("restarts from disk · term %d · log %s", n.CurrentTerm, formatPosition(n.Log.LastIndex(), n.Log.LastTerm())))
+		w.addNote(faultNote, e.Node, "restarts from disk · "+describeTermAndLog(&w.state.Nodes[e.Node]))
+	case trace.Fault:
+		w.addNote(faultNote, e.Node, "stops because its code failed: "+e.Text)
 	case trace.Network:
 		w.addClusterNote(cmp.Or(e.Text, describeLinks(e.Links)))
 	case trace.Clock:
@@ -173,8 +176,8 @@ func (w *diagramBuilder) addEvent(e *trace.Event) {
 				text = note.String()
 			}
 		}
-		w.addNote(editNote, e.Node, strings.Join(append([]string{text}, describeChanges(e, &before)...), " · "))
-	case trace.Timeout, trace.Heartbeat, trace.Handle, trace.StepDown, trace.Compact, trace.Transfer, trace.Flush, trace.MembershipRequest:
+		w.addNote(editNote, e.Node, strings.Join(append([]string{text}, describeChanges(e, &before, &w.state.Nodes[e.Node])...), " · "))
+	case trace.Timeout, trace.Heartbeat, trace.Handle, trace.StepDown, trace.Compact, trace.Transfer, trace.Flush, trace.MembershipRequest, trace.Tick, trace.LossReport:
 		if isNode {
 			w.lastActiveEvent[e.Node] = e.Seq
 			w.addDecisionNote(e, &before)
@@ -217,8 +220,12 @@ func (w *diagramBuilder) addDecisionNote(e *trace.Event, before *trace.NodeState
 		}
 	case trace.Heartbeat:
 		lines = append(lines, "heartbeat timeout")
+	case trace.Tick:
+		lines = append(lines, "its clock advances by "+e.Text)
+	case trace.LossReport:
+		lines = append(lines, "learns that "+w.describeMessage(e.Message)+" was lost")
 	}
-	if changes := describeChanges(e, before); len(changes) > 0 {
+	if changes := describeChanges(e, before, &w.state.Nodes[e.Node]); len(changes) > 0 {
 		lines = append(lines, strings.Join(changes, " · "))
 	}
 	for n, text := range raft.FormatNotes(e.Notes.All()) {
@@ -273,6 +280,9 @@ func (w *diagramBuilder) addArrowIfInFlight(id trace.MessageID) {
 func (w *diagramBuilder) addArrow(id trace.MessageID, end deliveryStatus) {
 	m, f := w.journal.Message(id), w.lifetimes[id]
 	text := m.Render(m.Form().Summary)
+	if f := m.Foreign; f != nil && f.Name != "" && f.Name != m.TypeName() {
+		text += " · " + f.Name
+	}
 	if m.Parent != 0 {
 		text += fmt.Sprintf(" · copy of m%d", m.Parent)
 	}
@@ -295,10 +305,10 @@ func (w *diagramBuilder) addArrow(id trace.MessageID, end deliveryStatus) {
 	if end != inFlight && w.state.Time > 0 {
 		text += fmt.Sprintf(" · at %d ms", w.state.Time)
 	}
-	w.elements = append(w.elements, diagramElement{arrow: true, from: m.From, to: m.To, reply: m.Type.Kind().Reply, status: end, text: text})
+	w.elements = append(w.elements, diagramElement{arrow: true, from: m.From, to: m.To, reply: m.IsReply(), status: end, text: text})
 }
 
 func (w *diagramBuilder) describeMessage(id trace.MessageID) string {
 	m := w.journal.Message(id)
-	return fmt.Sprintf("m%d, %s from %s to %s,", id, m.Type, m.From, m.To)
+	return fmt.Sprintf("m%d, %s from %s to %s,", id, m.TypeName(), m.From, m.To)
 }

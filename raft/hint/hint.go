@@ -35,7 +35,7 @@ type Hint struct {
 }
 
 // Suggest returns a hint for the end of run, which it does not modify. It returns the zero Hint if
-// no suggestion works, or if the cluster is too large to copy cheaply.
+// no suggestion works, if the cluster is too large to copy cheaply, or if its nodes hide their state.
 func Suggest(run *sim.Run) Hint {
 	a := advisor{cluster: run.Cluster(), state: run.Journal().Last()}
 	if !a.survey() {
@@ -62,11 +62,14 @@ type advisor struct {
 }
 
 // survey derives the advisor's fields from the state. It reports whether the cluster is small enough
-// for trials.
+// for trials, and whether the nodes report the values that hints are based on.
 func (a *advisor) survey() bool {
 	pending := a.state.Client.Len()
 	for _, n := range a.nodesByLog() {
 		if pending += n.Inbox.Len() + n.Outbox.Len(); pending > maxPending || len(n.Log.Entries) > maxLogEntries {
+			return false
+		}
+		if !n.Knows(^(raft.VotePart | raft.ProgressPart)) {
 			return false
 		}
 		if a.members == 0 {

@@ -12,7 +12,11 @@ import (
 // or through its last applied entry if upTo is 0.
 func (c *Cluster) takeSnapshot(id raft.NodeID, upTo raft.Index) error {
 	state := c.nodes[id].Observe()
-	switch first, last := state.Log.FirstIndex(), min(state.LastApplied, state.Log.LastIndex()); {
+	first, last := state.Log.FirstIndex(), min(state.LastApplied, state.Log.LastIndex())
+	if !state.Knows(raft.LogPart) {
+		first, last = 1, state.LastApplied
+	}
+	switch {
 	case last < first:
 		return fmt.Errorf("%s has no applied entries to include in a snapshot: %s", id, map[bool]string{
 			true: "its log has no committed entries", false: "its current snapshot already covers them all"}[state.LastApplied == 0])

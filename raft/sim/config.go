@@ -98,6 +98,22 @@ func (c Config) Validate() error {
 		c.validateOverrides())
 }
 
+// SetImplementation selects the registered implementation with the given name, or the default if name
+// is empty. It returns an error if there is no such implementation.
+func (c *Config) SetImplementation(name string) error {
+	impl, err := engine.ByName(name)
+	if err != nil {
+		return err
+	}
+	if c.Implementation = impl; impl == (engine.Raftplay{}) {
+		c.Implementation = nil
+	}
+	return nil
+}
+
+// Capabilities returns the optional features of the nodes' implementation.
+func (c *Config) Capabilities() engine.Capabilities { return c.implementation().Capabilities() }
+
 func (c Config) implementation() engine.Implementation {
 	if c.Implementation == nil {
 		return engine.Raftplay{}

@@ -69,7 +69,7 @@ func (c *Config) CheckSupported(a Action) error {
 func (c *Cluster) OnStep(watch func(in *engine.Input, node engine.Observation)) { c.onStep = watch }
 
 // maxTickMs is the longest time that one [Tick] action can let pass, in milliseconds.
-const maxTickMs = 60_000
+const maxTickMs = 600_000
 
 // tick lets time pass on one node's own clock. The cluster's virtual time does not change.
 func (c *Cluster) tick(a Action) error {
@@ -106,7 +106,7 @@ func (c *Cluster) noteLoss(p *packet, cause int) {
 	if p.msg.Foreign.Reply {
 		caller = p.msg.To
 	}
-	if c.up.Has(caller) && len(c.losses) < maxLosses && c.config.implementation().Capabilities().Loss {
+	if c.up.Has(caller) && len(c.losses) < maxLosses && c.config.Capabilities().Loss {
 		c.losses = append(slices.Clip(c.losses), loss{caller, p.id, p.msg, cause})
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"raftplay/raft"
-	"raftplay/raft/engine"
 )
 
 // Settings is the serialized form of a [Config], used in the API, links and data files. Every field
@@ -109,12 +108,8 @@ func (s Settings) Config() (Config, error) {
 	default:
 		return c, fmt.Errorf("sending is %q: it must be immediate or held", s.Sending)
 	}
-	impl, err := engine.ByName(s.Implementation)
-	if err != nil {
+	if err := c.SetImplementation(s.Implementation); err != nil {
 		return c, err
-	}
-	if impl != DefaultConfig().implementation() {
-		c.Implementation = impl
 	}
 	setIfPresent(&c.Seed, s.Seed)
 	if err := c.SetOverrides(s.Overrides); err != nil {

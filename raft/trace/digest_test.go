@@ -21,7 +21,7 @@ func fullEvent() Event {
 }
 
 // unhashedFields lists the Event fields that the canonical encoding deliberately omits.
-var unhashedFields = []string{"Seq", "Cause", "Action", "Move", "Unrecorded", "Notes", "Text"}
+var unhashedFields = []string{"Seq", "Cause", "Action", "Move", "Unrecorded", "Notes", "Text", "Debug"}
 
 // Changing any field outside unhashedFields changes the canonical encoding. This test fails if a
 // field is added to an event, a message or an entry without being encoded.
@@ -42,6 +42,10 @@ func TestCanonicalEncodingCoversEveryField(t *testing.T) {
 			}
 			return
 		case reflect.Pointer:
+			if v.Type() == reflect.TypeFor[*raft.Foreign]() { // The payload is not part of the journal.
+				v.Set(reflect.ValueOf(&raft.Foreign{Name: "MsgApp"}))
+				break
+			}
 			if v.IsNil() {
 				v.Set(reflect.New(v.Type().Elem()))
 				break

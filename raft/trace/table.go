@@ -63,8 +63,9 @@ type tableWriter struct {
 
 // nodeSummary holds the values whose changes appear in the Delta column.
 type nodeSummary struct {
-	term, lastTerm raft.Term
-	last, commit   raft.Index
+	term, lastTerm    raft.Term
+	last, commit      raft.Index
+	unknown, inferred raft.StateParts
 }
 
 func (w *tableWriter) addEvent(e *Event) {
@@ -83,7 +84,7 @@ func (w *tableWriter) addEvent(e *Event) {
 	w.state.Apply(e)
 	for i := range w.roles {
 		if e.Kind != Crash || e.Node != raft.NodeID(i) { // A CRASH row shows the role before the crash.
-			w.roles[i] = tableRole(w.state.Nodes[i].Role)
+			w.roles[i] = tableRole(&w.state.Nodes[i])
 		}
 	}
 	if e.Unrecorded {
@@ -181,7 +182,7 @@ func (w *tableWriter) addRow(e *Event, at raft.NodeID, op string) {
 	now := make([]nodeSummary, len(w.state.Nodes))
 	for i := 1; i < len(now); i++ {
 		n := &w.state.Nodes[i]
-		now[i] = nodeSummary{term: n.CurrentTerm, commit: n.CommitIndex}
+		now[i] = nodeSummary{term: n.CurrentTerm, commit: n.CommitIndex, unknown: n.Unknown, inferred: n.Inferred}
 		if len(n.Log.Entries) > 0 { // Entries covered by a snapshot are not shown.
 			now[i].lastTerm, now[i].last = n.Log.LastTerm(), n.Log.LastIndex()
 		}
@@ -207,19 +208,20 @@ func (w *tableWriter) addRow(e *Event, at raft.NodeID, op string) {
 
 func formatDelta(before, after nodeSummary) string {
 	var parts []string
-	add := func(changed bool, name string, value uint64) {
+	add := func(changed bool, part raft.StateParts, name string, value uint64) {
 		if changed {
-			parts = append(parts, name+strconv.FormatUint(value, 10))
+			v := raft.Visible{Unknown: after.unknown, Inferred: after.inferred}
+			parts = append(parts, name+v.Format(part, strconv.FormatUint(value, 10)))
 		}
 	}
-	add(before.term != after.term, "t-", uint64(after.term))
-	add(before.lastTerm != after.lastTerm, "lt-", uint64(after.lastTerm))
-	add(before.last != after.last, "li-", uint64(after.last))
-	add(before.commit != after.commit, "ci-", uint64(after.commit))
+	add(before.term != after.term, raft.TermPart, "t-", uint64(after.term))
+	add(before.lastTerm != after.lastTerm, raft.LogPart, "lt-", uint64(after.lastTerm))
+	add(before.last != after.last, raft.LogPart, "li-", uint64(after.last))
+	add(before.commit != after.commit, raft.CommitPart, "ci-", uint64(after.commit))
 	return strings.Join(parts, " ")
 }
 
-func tableRole(r raft.Role) string { return raft.RoleKinds[r].Table }
+func tableRole(n *NodeState) string { return n.Format(raft.RolePart, raft.RoleKinds[n.Role].Table) }
 
 // findMinorityNodes reports, by node ID, whether each node is separated from a majority. A node is in a
 // minority if the nodes that it can reach are not a majority of its configuration, or of either

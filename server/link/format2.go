@@ -20,7 +20,7 @@ var (
 		sim.Campaign, sim.Heartbeat, sim.Request, sim.Crash, sim.Restart, sim.Wipe, sim.Isolate, sim.Rejoin, sim.Partition, sim.Heal,
 		sim.CutLink, sim.ReconnectLink, sim.SetTimers, sim.SetLinks, sim.EditNode, sim.RunPolicy, sim.BeginSection,
 		sim.StepDown, sim.Retry, sim.Abandon, sim.Pause, sim.Resume, sim.Override,
-		sim.Compact, sim.Transfer, sim.Flush, sim.Join, sim.Leave, sim.ForceConfiguration}
+		sim.Compact, sim.Transfer, sim.Flush, sim.Join, sim.Leave, sim.ForceConfiguration, sim.Tick}
 	holdCodes      = codeTable[sim.HoldMode]{sim.HoldNone, sim.HoldRequest, sim.HoldResponse, sim.HoldBoth}
 	queueCodes     = codeTable[sim.Queues]{sim.NoQueue, sim.InboxOnly, sim.OutboxOnly, sim.BothQueues}
 	policyCodes    = codeTable[sim.Policy]{"", sim.Drain, sim.RoundRobin, sim.Timed, sim.Random}
