@@ -48,6 +48,19 @@ func (c Configuration) parseMembershipCommand(command string) (r membershipReque
 	return r, true
 }
 
+// MembershipTarget returns the configuration that a membership command asks for in the configuration
+// c. If the command cannot be carried out, problem gives the reason. ok is false for any other command.
+func (c Configuration) MembershipTarget(command string) (target Configuration, problem string, ok bool) {
+	r, ok := c.parseMembershipCommand(command)
+	switch {
+	case r.problem != 0:
+		problem = fmt.Sprintf(reasonsByProblem[r.problem], r.node)
+	case ok && r.target.Voters == 0:
+		problem = "the cluster needs at least one voter"
+	}
+	return r.target, problem, ok
+}
+
 func isMembershipVerb(verb string) bool {
 	switch verb {
 	case "join", "leave", "members", "learner", "promote", "demote":

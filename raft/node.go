@@ -129,6 +129,8 @@ type Options struct {
 	LeaseTimeout int64
 	// SlowDisk makes writes durable only when [Node.Flush] is called, instead of immediately.
 	SlowDisk bool
+	// Seed is the run's random seed. Only other implementations use it.
+	Seed uint64
 }
 
 // Node is one member of a Raft cluster. It is not safe for concurrent use.

@@ -38,6 +38,12 @@ type StateMachine struct {
 	digest       uint64 // hash of all applied commands and cached request IDs, in order
 }
 
+// NewStateMachine returns a state machine with the given contents, which it never modifies. The pairs
+// must be sorted by key, and the responses by request ID.
+func NewStateMachine(pairs []Pair, responses []CachedResponse) StateMachine {
+	return StateMachine{pairs: pairs, responses: slices.Clip(responses)}
+}
+
 // commandArity maps each command verb to its number of arguments.
 var commandArity = map[string]int{"set": 2, "add": 2, "get": 1, "delete": 1, "fail": 1}
 

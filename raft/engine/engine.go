@@ -130,6 +130,7 @@ const (
 type Input struct {
 	Kind    InputKind
 	Now     int64         // virtual time in milliseconds
+	Nodes   int           // Nodes is the number of nodes in the cluster, or 0 if it has not changed since the last input.
 	Message *raft.Message // Message is the message that a Receive input delivers. It must not be modified.
 	Edit    *raft.Edit    // Edit is the manual change that an Edit input applies.
 	To      raft.NodeID   // To is the target node of a HeartbeatTo, Transfer, Join or Leave input.

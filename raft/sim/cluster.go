@@ -120,7 +120,7 @@ func (c *Cluster) createNode(id raft.NodeID) {
 	nodeConfig := c.config.initialNodeConfig(id)
 	c.nodeConfigs[id] = &nodeConfig
 	options := c.nodeOptions(id)
-	options.Configuration = members
+	options.Configuration, options.Seed = members, c.config.Seed
 	c.nodes[id] = c.config.implementation().New(options)
 	if err := c.nodes[id].Observe().Err; err != nil && c.err == nil {
 		c.err = &NodeError{id, err}

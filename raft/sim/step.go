@@ -16,7 +16,7 @@ func (c *Cluster) stepNode(id raft.NodeID, in engine.Input) *engine.Output {
 	}
 	n := c.mutableNode(id)
 	c.input = in
-	c.input.Now = c.now
+	c.input.Now, c.input.Nodes = c.now, c.size
 	out := n.Step(&c.input)
 	if d := out.Diagnostics; d != nil && d.Err != nil {
 		c.err = &NodeError{id, d.Err}

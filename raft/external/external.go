@@ -1,0 +1,130 @@
+// Package external runs nodes that speak the node protocol in the simulator. [New] turns them into
+// an [engine.Implementation].
+//
+// A protocol node cannot be copied, so the package records its replies in a tree, and a simulated
+// node is a pointer into that tree. Cloning a node and repeating a step therefore need no protocol
+// node. A new step needs one that has received the same requests. If there is none, the package
+// replays those requests and compares the replies, and it reports a mismatch as a
+// [NondeterminismError].
+//
+// A protocol node only orders commands. This package adds the state machine, answers the clients,
+// and decides when the simulator's timers restart. It validates every reply, and reports an invalid
+// one as an error of the step, never as a Raft bug.
+package external
+
+import (
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/engine"
+	"raftplay/raft/external/protocol"
+)
+
+// Options configures an implementation. The zero value suits nodes that are processes.
+type Options struct {
+	// NodeOptions is passed to every node in [protocol.Request.Options].
+	NodeOptions map[string]string
+	// BuiltIn declares that the nodes are part of this program and hold no resource except memory.
+	// Each simulated node then has protocol nodes of its own, which are never closed and become
+	// garbage with the run. Links to such runs hold no recorded replies.
+	BuiltIn bool
+}
+
+// Implementation is a Raft implementation whose nodes speak the node protocol. It is safe for
+// concurrent use.
+type Implementation struct {
+	name         string
+	options      Options
+	capabilities []protocol.Capability
+	newNode      func() (protocol.Node, error)
+	// tree is shared by all runs, so that they share a bounded number of processes. It is nil if each
+	// simulated node has its own tree.
+	tree *tree
+}
+
+// These constants limit the protocol nodes of one tree. A shared tree needs one for each node of
+// the largest cluster, or else a straight run would have to replay requests.
+const (
+	maxSharedWorkers  = raft.MaxNodes + 1
+	maxPrivateWorkers = 4
+)
+
+// New returns an implementation that calls newNode, possibly from several goroutines, whenever it
+// needs another protocol node. New starts one node to learn its capabilities, and returns an error
+// if that fails. The caller must call [Implementation.Close] unless the nodes are built in.
+func New(name string, newNode func() (protocol.Node, error), options Options) (*Implementation, error) {
+	impl := &Implementation{name: name, options: options, newNode: newNode}
+	t := newTree(newNode, maxSharedWorkers)
+	first, err := t.next(t.root, impl.startRequest(engine.Options{ID: 1, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}}))
+	if err == nil && first.reply.Version != protocol.Version {
+		err = fmt.Errorf("the node speaks version %d of the node protocol, but Raftplay speaks version %d", first.reply.Version, protocol.Version)
+	}
+	if err != nil {
+		_ = t.close() // The first error is the cause.
+		return nil, fmt.Errorf("cannot start a node of %s: %w", name, err)
+	}
+	impl.capabilities = first.reply.Capabilities
+	if !options.BuiltIn {
+		impl.tree = t
+	}
+	return impl, nil
+}
+
+// Name returns the name that was passed to [New].
+func (impl *Implementation) Name() string { return impl.name }
+
+// Can reports whether the nodes have declared the capability.
+func (impl *Implementation) Can(c protocol.Capability) bool {
+	return slices.Contains(impl.capabilities, c)
+}
+
+// Capabilities translates the capabilities that the nodes have declared.
+func (impl *Implementation) Capabilities() engine.Capabilities {
+	return engine.Capabilities{
+		Restart: impl.Can(protocol.CanRestart), Snapshots: impl.Can(protocol.CanSnapshot), Transfer: impl.Can(protocol.CanTransfer),
+		Membership: impl.Can(protocol.CanReconfigure), Tick: impl.Can(protocol.CanTick), Loss: impl.Can(protocol.CanHandleLoss),
+	}
+}
+
+// New starts a simulated node. It reports a failure in [engine.Observation.Err].
+//
+// The node's [engine.Observation.Reply] describes its last input. If that input took several
+// requests, because it also reported lost messages, the reply combines their effects. If it took
+// none, the reply has only the node's state.
+func (impl *Implementation) New(o engine.Options) engine.Node {
+	t := impl.tree
+	if t == nil {
+		t = newTree(impl.newNode, maxPrivateWorkers)
+	}
+	return startNode(impl, t, o)
+}
+
+func (impl *Implementation) startRequest(o engine.Options) *protocol.Request {
+	return &protocol.Request{Op: protocol.Start, Version: protocol.Version, ID: int(o.ID), Peers: nodeList(o.Configuration.Voters),
+		Seed: uint32(raft.Mix(o.Seed, uint64(o.ID))), Options: impl.options.NodeOptions}
+}
+
+// Close closes the protocol nodes, after waiting for those that are busy. Runs that are still in
+// use can be forked and repeated afterward, but a new step fails. Close has no effect if the nodes
+// are built in.
+func (impl *Implementation) Close() error {
+	if impl.tree == nil {
+		return nil
+	}
+	return impl.tree.close()
+}
+
+// NondeterminismError reports that a node answered the same requests differently when they were
+// replayed. It says nothing about the correctness of the node's Raft.
+type NondeterminismError struct {
+	Number        int               // Number is the position of Request among the node's requests, counting from 1.
+	Request       *protocol.Request // Request is the first request that got a different reply.
+	First, Replay *protocol.Reply
+}
+
+func (e *NondeterminismError) Error() string {
+	return fmt.Sprintf("the node is nondeterministic: when its inputs were replayed, the reply to request %d (%s) differed in %s; "+
+		"a node must not depend on the wall clock, the order of map iteration or randomness other than its seed",
+		e.Number, e.Request.Op, firstDifference(e.First, e.Replay))
+}

@@ -1,0 +1,155 @@
+package external
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/external/protocol"
+)
+
+// unknownCommand is displayed in place of a command that no client sent. The text of such a command
+// comes from the node's source code, so it is private.
+const unknownCommand = "(not a client's command)"
+
+// FormatCommand returns the [protocol.Request.Command] that proposes the command text of a client's
+// request, such as "7 set x 1".
+func FormatCommand(id raft.RequestID, text string) string {
+	return strconv.FormatUint(uint64(id), 10) + " " + text
+}
+
+// ParseCommand is the inverse of [FormatCommand]. ok is false if no client can have sent the command.
+func ParseCommand(command string) (id raft.RequestID, text string, ok bool) {
+	number, text, _ := strings.Cut(command, " ")
+	n, err := strconv.ParseUint(number, 10, 32)
+	if id = raft.RequestID(n); err != nil || !isValidRequest(id) || raft.CheckCommand(text) != nil {
+		return 0, "", false
+	}
+	return id, text, true
+}
+
+func isValidRequest(id raft.RequestID) bool {
+	return id.Number() > 0 && id < raft.NewRequestID(raft.Client+raft.MaxClients, 0)
+}
+
+// stateMachine is the state machine of one node. It always detects duplicate requests (§8), because
+// a node that only orders commands is not to blame for a client's retry.
+type stateMachine struct {
+	raft.StateMachine
+	lastApplied raft.Index
+	digest      uint64           // digest is the hash of the applied commands, including those in snapshots.
+	base        snapshot         // base is the latest snapshot that the state machine took or received.
+	commands    []appliedCommand // commands lists the commands that were applied after base.
+	replaced    bool             // replaced is true if the current input has discarded the contents.
+}
+
+type appliedCommand struct {
+	index raft.Index
+	id    raft.RequestID
+	text  string
+}
+
+// snapshot is the decoded form of [protocol.Snapshot.Data]. Links hold it, so its JSON must remain
+// readable.
+type snapshot struct {
+	Index     raft.Index            `json:"index"`
+	Digest    uint64                `json:"digest"`
+	Log       logPrefix             `json:"log"`
+	Pairs     []raft.Pair           `json:"pairs"`
+	Responses []raft.CachedResponse `json:"responses"`
+}
+
+// SnapshotIndex returns the index at which the simulator took the snapshot that has the given
+// [protocol.Snapshot.Data]. ok is false if the data is not a snapshot.
+func SnapshotIndex(data string) (index uint64, ok bool) {
+	s, ok := parseSnapshot(data)
+	return uint64(s.Index), ok
+}
+
+// parseSnapshot decodes a snapshot that a node has returned. If the data is invalid, it returns an
+// empty snapshot and false.
+func parseSnapshot(data string) (s snapshot, ok bool) {
+	if json.Unmarshal([]byte(data), &s) != nil || s.Index == 0 || s.Log.Configuration.Members().Has(raft.None) {
+		return snapshot{}, false
+	}
+	for i, p := range s.Pairs {
+		if i > 0 && p.Key <= s.Pairs[i-1].Key || p.Key == "" || p.Key != cleanText(p.Key) || p.Value != cleanText(p.Value) {
+			return snapshot{}, false
+		}
+	}
+	for i, r := range s.Responses {
+		if i > 0 && r.Serial <= s.Responses[i-1].Serial || !isValidRequest(r.Serial) || r.Result != cleanText(r.Result) {
+			return snapshot{}, false
+		}
+	}
+	return s, true
+}
+
+// restoreStateMachine returns the state machine that s describes.
+func restoreStateMachine(s snapshot) stateMachine {
+	return stateMachine{StateMachine: raft.NewStateMachine(s.Pairs, s.Responses), digest: s.Digest, base: s, replaced: true}
+}
+
+// execute applies a command unless it is a duplicate, and returns its result.
+func (m *stateMachine) execute(c appliedCommand) string {
+	if result, done := m.CachedResult(c.id); done {
+		return result
+	}
+	result := m.Apply(c.text)
+	m.CacheResult(c.id, result)
+	m.digest, m.commands = raft.MixString(raft.Mix(m.digest, uint64(c.id)), c.text), append(m.commands, c)
+	return result
+}
+
+// share makes the next change copy the pairs, because the journal and clones are about to see them.
+func (m *stateMachine) share() { m.Clone() }
+
+// apply passes an entry or a snapshot to the state machine, and responds to the clients that wait for
+// it. It applies whatever the node says, even out of order, so that clients observe the node's bugs.
+func (n *node) apply(a protocol.Applied) {
+	index := raft.Index(min(a.Index, maxNumber))
+	if a.Snapshot != nil {
+		s, _ := parseSnapshot(*a.Snapshot)
+		if n.validateIDs("", 1, nodeList(s.Log.Configuration.Members())...) != nil {
+			s = snapshot{}
+		}
+		n.machine = restoreStateMachine(s)
+	} else if id, text, ok := ParseCommand(a.Command); ok {
+		result := n.machine.execute(appliedCommand{index, id, text})
+		if n.removePending(id) {
+			n.addNote(raft.NoteResponded, uint64(id), uint64(index))
+			n.respond(id, raft.Message{Status: raft.Result, Text: result})
+		}
+	}
+	n.machine.lastApplied = index
+}
+
+// takeSnapshot gives the node a snapshot of its state machine as it was at index upTo, or of its
+// current state if upTo is 0.
+func (n *node) takeSnapshot(upTo raft.Index) error {
+	m := &n.machine
+	index := cmp.Or(upTo, m.lastApplied)
+	if index <= m.base.Index || index > m.lastApplied {
+		n.addNote(raft.NoteNothingToCompact, uint64(m.lastApplied))
+		return nil
+	}
+	past, covered := restoreStateMachine(m.base), 0
+	for ; covered < len(m.commands) && m.commands[covered].index <= index; covered++ {
+		past.execute(m.commands[covered])
+	}
+	s := snapshot{Index: index, Digest: past.digest, Pairs: past.Pairs(), Responses: slices.Clip(past.Responses())}
+	// An inferred log must not influence a request, so its snapshots are matched only within the node.
+	if n.at.reply.State.Log != nil {
+		s.Log = n.log.prefixThrough(index)
+	}
+	data, err := json.Marshal(s)
+	if err != nil {
+		return fmt.Errorf("cannot encode the snapshot: %w", err)
+	}
+	m.base, m.commands = s, m.commands[covered:]
+	return n.send(&protocol.Request{Op: protocol.TakeSnapshot, Snapshot: &protocol.Snapshot{Index: uint64(index), Data: string(data)}})
+}

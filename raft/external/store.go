@@ -1,0 +1,152 @@
+package external
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"sync/atomic"
+
+	"raftplay/raft"
+	"raftplay/raft/external/protocol"
+)
+
+// These constants limit what a node can make the simulator store.
+const (
+	maxMessages     = 1000     // messages in one reply
+	maxLines        = 200      // lines of debug output, stack positions or variables in one reply
+	maxHistoryBytes = 64 << 20 // all requests and replies of one node in one run
+)
+
+// These constants approximate the memory of a step and of one element of a list, without their text.
+const (
+	stepBytes    = 800
+	elementBytes = 64
+)
+
+// logBuffers holds the latest logs that a node has reported and that its host has inferred.
+type logBuffers struct{ reported, inferred logBuffer }
+
+// logBuffer is a log whose entries may share an array with those of earlier and later steps. Every
+// reply holds a whole log, so a history would otherwise need quadratic memory.
+type logBuffer struct {
+	log *protocol.Log
+	// spare is the unused capacity of the array. A step may append in place only if its own slice ends
+	// at the used part, which is true for at most one child of any step.
+	spare *atomic.Int64
+}
+
+// store sets the step's reply to a copy of reply that shares memory with earlier steps, and whose
+// private text is truncated and printable. It returns an error if the reply exceeds a limit.
+func (s *step) store(reply *protocol.Reply) error {
+	if len(reply.Messages) > maxMessages {
+		return fmt.Errorf("the node sent %d messages in one step, but the limit is %d", len(reply.Messages), maxMessages)
+	}
+	r := *reply
+	s.reply, s.logs, s.bytes = &r, s.parent.logs, s.parent.bytes+stepBytes
+	r.State.Log = s.shareLog(&s.logs.reported, r.State.Log)
+	if r.Inferred != nil {
+		inferred := *r.Inferred
+		inferred.Log, r.Inferred = s.shareLog(&s.logs.inferred, inferred.Log), &inferred
+		s.bytes += elementBytes * len(inferred.Progress)
+	}
+	r.Debug = s.cleanLines(r.Debug)
+	if r.Fault != nil {
+		r.Fault = &protocol.Fault{Kind: r.Fault.Kind, Message: cleanText(r.Fault.Message), Stack: s.cleanLines(r.Fault.Stack)}
+	}
+	r.Variables = slices.Clone(r.Variables[:min(len(r.Variables), maxLines)])
+	for i, v := range r.Variables {
+		r.Variables[i] = protocol.Variable{Name: cleanText(v.Name), Value: cleanText(v.Value)}
+		s.bytes += elementBytes + len(v.Name) + len(v.Value)
+	}
+	s.bytes += len(r.Hash) + elementBytes*(len(r.Reads)+len(r.Applied)+len(r.State.Progress))
+	if s.request.Snapshot != nil {
+		s.bytes += len(s.request.Snapshot.Data)
+	}
+	for _, a := range r.Applied {
+		if s.bytes += len(a.Command); a.Snapshot != nil {
+			s.bytes += len(*a.Snapshot)
+		}
+	}
+	for _, m := range r.Messages {
+		if s.bytes += 4*elementBytes + len(m.Payload) + len(m.Name); m.View != nil {
+			s.bytes += entryBytes(m.View.Entries)
+		}
+	}
+	if s.bytes > maxHistoryBytes {
+		return fmt.Errorf("the node's replies in this run exceed the limit of %d MB: go back and start a shorter branch", maxHistoryBytes>>20)
+	}
+	return nil
+}
+
+// shareLog returns a log that equals log and shares its leading entries with the one in buffer, and
+// puts it in the buffer.
+func (s *step) shareLog(buffer *logBuffer, log *protocol.Log) *protocol.Log {
+	if log == nil {
+		return nil
+	}
+	old, common := alignLogs(buffer.log, log)
+	added := log.Entries[common:]
+	if buffer.log != nil && buffer.log.Snapshot == log.Snapshot && common == len(old) && len(added) == 0 {
+		return buffer.log
+	}
+	entries := old[:common]
+	spare := int64(cap(entries) - common)
+	if s.bytes += entryBytes(added); len(added) > 0 && (common == 0 || spare < int64(len(added)) || !buffer.spare.CompareAndSwap(spare, spare-int64(len(added)))) {
+		entries = slices.Grow(slices.Clip(entries), len(added))
+		s.bytes += elementBytes * common
+		buffer.spare = new(atomic.Int64)
+		buffer.spare.Store(int64(cap(entries) - len(log.Entries)))
+	}
+	buffer.log = &protocol.Log{Snapshot: log.Snapshot, Entries: append(entries, added...)}
+	return buffer.log
+}
+
+// alignLogs returns the entries of before that follow the snapshot of after, and the number of them
+// with which after begins. It returns no entries if before is nil or has a later snapshot.
+func alignLogs(before, after *protocol.Log) (old []protocol.Entry, common int) {
+	if before == nil || after.Snapshot.Index < before.Snapshot.Index {
+		return nil, 0
+	}
+	old = before.Entries[min(after.Snapshot.Index-before.Snapshot.Index, uint64(len(before.Entries))):]
+	limit := min(len(old), len(after.Entries))
+	if limit > 0 && &old[0] == &after.Entries[0] {
+		return old, limit
+	}
+	for ; common < limit; common++ {
+		a, b := &old[common], &after.Entries[common]
+		if a.Term != b.Term || a.Command != b.Command || a.Configuration != b.Configuration && !reflect.DeepEqual(a.Configuration, b.Configuration) {
+			break
+		}
+	}
+	return old, common
+}
+
+func isSameLog(a, b *protocol.Log) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	_, common := alignLogs(a, b)
+	return a.Snapshot == b.Snapshot && common == len(a.Entries) && common == len(b.Entries)
+}
+
+func entryBytes(entries []protocol.Entry) (n int) {
+	for i := range entries {
+		n += elementBytes + len(entries[i].Command)
+	}
+	return n
+}
+
+// cleanLines returns a printable copy of the first lines, and adds its size to the step's.
+func (s *step) cleanLines(lines []string) (clean []string) {
+	for i, line := range lines {
+		if i == maxLines {
+			return append(clean, fmt.Sprintf("(%d more lines)", len(lines)-i))
+		}
+		clean = append(clean, cleanText(line))
+		s.bytes += len(clean[i])
+	}
+	return clean
+}
+
+// cleanText returns text as one short line of printable characters.
+func cleanText(text string) string { return raft.FreeTextNote(text).Text }
