@@ -24,6 +24,7 @@ var layers = map[string]int{
 	"raft/trace":                           2,
 	"raft/external/conformance":            2,
 	"raft/external/lab":                    2,
+	"raft/external/lab/labtest":            0,
 	"raft/check":                           3,
 	"raft/engine":                          3,
 	"raft/export":                          4,

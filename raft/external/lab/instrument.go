@@ -46,6 +46,7 @@ type editor struct {
 	edits []edit
 	// trailer holds declarations that keep an import in use after its names have been replaced.
 	trailer []string
+	labeled ast.Stmt // labeled is the statement that follows the most recent label.
 }
 
 type edit struct {
@@ -117,6 +118,10 @@ func (e *editor) visit(node ast.Node) bool {
 		return false
 	case *ast.ForStmt:
 		e.insert(n.Body.Lbrace+1, hostName+".Loop();")
+	case *ast.LabeledStmt:
+		e.labeled = n.Stmt
+	case *ast.RangeStmt:
+		e.orderMapRange(n)
 	case *ast.BranchStmt:
 		if n.Tok == token.GOTO {
 			e.insert(n.Pos(), hostName+".Loop();")
@@ -125,6 +130,30 @@ func (e *editor) visit(node ast.Node) bool {
 		e.insert(n.Body.Rbrace, selectSeparator(n)+"case <-"+hostName+".Select(): panic(0)")
 	}
 	return true
+}
+
+// orderMapRange makes a loop over a map deterministic. It leaves a labeled loop as it is, because a
+// block cannot come between the label and the loop.
+func (e *editor) orderMapRange(n *ast.RangeStmt) {
+	ranged := e.info.TypeOf(n.X)
+	if ranged == nil || n.Tok != token.DEFINE || n == e.labeled {
+		return
+	}
+	if _, isMap := ranged.Underlying().(*types.Map); !isMap {
+		return
+	}
+	pointer := func(variable ast.Expr) string {
+		if variable == nil || types.ExprString(variable) == "_" {
+			return "nil"
+		}
+		return "&" + types.ExprString(variable)
+	}
+	variables := strings.Join(strings.Fields(e.source(n.Key.Pos(), n.TokPos)), " ")
+	e.replace(n.Pos(), n.X.Pos(), "{ raftplayMap := ")
+	e.replace(n.X.End(), n.Body.Lbrace+1, fmt.Sprintf(
+		"; raftplayOrder := %s.OrderMap(&raftplayMap); for %s := range raftplayMap { if !raftplayOrder.Next(%s, %s) { continue };",
+		hostName, variables, pointer(n.Key), pointer(n.Value)))
+	e.replace(n.Body.Rbrace, n.End(), "}}")
 }
 
 // selectSeparator returns the text that ends the last case of a select statement.

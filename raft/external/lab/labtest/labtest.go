@@ -1,0 +1,74 @@
+// Package labtest creates directories that look like a student's lab. They contain stand-ins for the
+// course's packages and an adapter over Raftplay's own engine, which is not a solution to the lab.
+package labtest
+
+import (
+	"embed"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+//go:embed testdata
+var fixture embed.FS
+
+// Course returns the stand-ins for labrpc, labgob and the persister by their paths within src.
+func Course(t testing.TB) map[string]string {
+	t.Helper()
+	files := map[string]string{}
+	for _, name := range []string{"labrpc/labrpc.go", "labgob/labgob.go", "raft/persister.go"} {
+		files[name] = read(t, name)
+	}
+	return files
+}
+
+// Adapter returns a new lab directory whose Raft package runs Raftplay's engine with the named rules
+// turned off. The test's working directory must be inside Raftplay's module.
+func Adapter(t testing.TB, off ...string) string {
+	t.Helper()
+	output, err := exec.Command("go", "env", "GOMOD").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	module := filepath.Dir(strings.TrimSpace(string(output)))
+	sums, err := os.ReadFile(filepath.Join(module, "go.sum"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	files := Course(t)
+	files["go.mod"] = fmt.Sprintf("module course\n\ngo 1.26.0\n\nrequire raftplay v0.0.0\n\nreplace raftplay => %q\n", module)
+	files["go.sum"] = string(sums)
+	files["raft/raft.go"] = strings.Replace(read(t, "raft/raft.go"), `disabledRules = ""`, fmt.Sprintf("disabledRules = %q", strings.Join(off, " ")), 1)
+	return Write(t, files)
+}
+
+// Write writes files to the src directory of a new temporary directory, and returns the latter.
+func Write(t testing.TB, files map[string]string) string {
+	t.Helper()
+	dir, err := filepath.EvalSymlinks(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, text := range files {
+		name = filepath.Join(dir, "src", name)
+		if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+func read(t testing.TB, name string) string {
+	t.Helper()
+	data, err := fixture.ReadFile("testdata/" + name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(data)
+}

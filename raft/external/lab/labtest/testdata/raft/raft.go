@@ -1,0 +1,157 @@
+// Package raft gives Raftplay's own engine the interface of a lab solution. It contains no part of
+// the protocol, and it works only in the lab host, which runs one node in each process.
+package raft
+
+import (
+	"encoding/hex"
+	"fmt"
+	"math/rand"
+	"strings"
+	"sync"
+	"time"
+
+	"course/labrpc"
+
+	"raftplay/raft/external/externaltest"
+	"raftplay/raft/external/protocol"
+)
+
+// disabledRules is replaced by package labtest.
+const disabledRules = ""
+
+const tickMs = 25
+
+// engine outlives a crash, because the engine itself decides which of its state is persistent.
+var engine protocol.Node
+
+type ApplyMsg struct {
+	CommandValid  bool
+	Command       any
+	CommandIndex  int
+	SnapshotValid bool
+	Snapshot      []byte
+	SnapshotTerm  int
+	SnapshotIndex int
+}
+
+// Envelope carries one of the engine's messages. The engine reads only From and Payload.
+type Envelope struct {
+	From    int
+	Payload string
+	Term    int
+}
+
+// Response is the reply to an Envelope.
+type Response struct {
+	Payload string
+	Term    int
+	Success bool
+}
+
+type Raft struct {
+	mu        sync.Mutex
+	peers     []*labrpc.ClientEnd
+	me        int
+	persister *Persister
+	state     protocol.State
+	snapshot  []byte
+	applied   chan ApplyMsg
+}
+
+func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
+	rf := &Raft{peers: peers, me: me, persister: persister, snapshot: persister.ReadSnapshot(), applied: make(chan ApplyMsg, 1024)}
+	if len(persister.ReadRaftState()) == 0 {
+		engine = externaltest.New(externaltest.Options{Rules: externaltest.Rules(strings.Fields(disabledRules)...), NoInferred: true})
+		start := protocol.Request{Op: protocol.Start, ID: me + 1, Seed: rand.Uint32()}
+		for i := range peers {
+			start.Peers = append(start.Peers, i+1)
+		}
+		rf.step(start)
+	} else {
+		rf.step(protocol.Request{Op: protocol.Crash})
+		rf.step(protocol.Request{Op: protocol.Restart})
+	}
+	go func() {
+		for message := range rf.applied {
+			applyCh <- message
+		}
+	}()
+	go func() {
+		for {
+			time.Sleep(tickMs * time.Millisecond)
+			rf.step(protocol.Request{Op: protocol.Tick, Ms: tickMs})
+		}
+	}()
+	return rf
+}
+
+// step passes a request to the engine and carries out its effects, except for sending replies.
+func (rf *Raft) step(request protocol.Request) *protocol.Reply {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	reply, err := engine.Handle(&request)
+	if err != nil {
+		panic(err)
+	}
+	if request.Op == protocol.Crash {
+		return reply
+	}
+	if request.Op == protocol.TakeSnapshot && reply.State.Log.Snapshot != rf.state.Log.Snapshot {
+		rf.snapshot, _ = hex.DecodeString(request.Snapshot.Data)
+	}
+	rf.state = reply.State
+	for _, a := range reply.Applied {
+		message := ApplyMsg{CommandValid: true, CommandIndex: int(a.Index)}
+		if a.Snapshot != nil {
+			rf.snapshot, _ = hex.DecodeString(*a.Snapshot)
+			message = ApplyMsg{SnapshotValid: true, Snapshot: rf.snapshot, SnapshotIndex: int(a.Index), SnapshotTerm: int(rf.state.Log.Snapshot.Term)}
+		} else if a.Command != "" {
+			message.Command = a.Command
+		}
+		rf.applied <- message
+	}
+	rf.persister.Save(fmt.Append(nil, *rf.state.Term, *rf.state.VotedFor, *rf.state.Log), rf.snapshot)
+	for _, message := range reply.Messages {
+		if !message.Reply {
+			go rf.send(message)
+		}
+	}
+	return reply
+}
+
+func (rf *Raft) send(message protocol.Message) {
+	var response Response
+	envelope := Envelope{From: rf.me + 1, Payload: message.Payload, Term: int(*message.View.Term)}
+	if rf.peers[message.To-1].Call("Raft."+message.Name, &envelope, &response) && response.Payload != "" {
+		rf.step(protocol.Request{Op: protocol.Receive, From: message.To, Payload: response.Payload})
+	}
+}
+
+func (rf *Raft) receive(envelope *Envelope, response *Response) {
+	for _, message := range rf.step(protocol.Request{Op: protocol.Receive, From: envelope.From, Payload: envelope.Payload}).Messages {
+		if message.Reply {
+			*response = Response{Payload: message.Payload, Term: int(*message.View.Term), Success: *message.View.OK}
+		}
+	}
+}
+
+func (rf *Raft) RequestVote(e *Envelope, r *Response)     { rf.receive(e, r) }
+func (rf *Raft) AppendEntries(e *Envelope, r *Response)   { rf.receive(e, r) }
+func (rf *Raft) InstallSnapshot(e *Envelope, r *Response) { rf.receive(e, r) }
+
+func (rf *Raft) GetState() (int, bool) {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	return int(*rf.state.Term), rf.state.Role == "leader"
+}
+
+func (rf *Raft) Start(command any) (int, int, bool) {
+	if accepted := rf.step(protocol.Request{Op: protocol.Propose, Command: command.(string)}).Accepted; accepted != nil {
+		return int(accepted.Index), int(accepted.Term), true
+	}
+	return -1, -1, false
+}
+
+func (rf *Raft) Snapshot(index int, snapshot []byte) {
+	rf.step(protocol.Request{Op: protocol.TakeSnapshot, Snapshot: &protocol.Snapshot{Index: uint64(index), Data: hex.EncodeToString(snapshot)}})
+}
