@@ -210,10 +210,14 @@ func main() {
 // with fixed names. It belongs to package host, so that it runs before the student's init functions.
 const scratchSource = `package host
 
-import "os"
+import (
+	"os"
+	"path/filepath"
+)
 
 func init() {
-	if dir, err := os.MkdirTemp(".", "process"); err == nil {
+	program, _ := os.Executable()
+	if dir, err := os.MkdirTemp(filepath.Dir(program), "process"); err == nil {
 		os.Chdir(dir)
 	}
 }

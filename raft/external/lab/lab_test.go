@@ -56,7 +56,7 @@ func (rf *Raft) GetState() (int, bool) { return 1, true }
 func (rf *Raft) Ping(args *int, reply *int) {}
 
 func (rf *Raft) apply(values ...interface{}) {
-	rf.applyCh <- ApplyMsg{true, Sprint(values...), 1}
+	rf.applyCh <- ApplyMsg{true, "cmd:" + Sprint(values...), 1}
 }
 
 func (rf *Raft) typed(a uint8, b float32, c *int, d flag, e time.Duration, f int) { rf.apply(a, b, c == nil, d, e, f) }
@@ -64,7 +64,7 @@ func (rf *Raft) typed(a uint8, b float32, c *int, d flag, e time.Duration, f int
 func pair() (int, int) { return 1, 2 }
 
 func (rf *Raft) Start(command interface{}) (int, int, bool) {
-	switch n := 7; command {
+	switch n := 7; command.(string)[len("cmd:"):] {
 	case "operands":
 		go rf.typed(
 			1, half, // A comment is not an operand.

@@ -8,6 +8,7 @@
 //
 //	go f(x)                             Go(func() { f(x) }), with f and x evaluated first
 //	for ... { body }                    for ... { Loop(); body }, except in range loops
+//	for k, v := range m { body }        see [OrderMap], if m is a map
 //	select { cases }                    select { cases; case <-Select(): panic(0) }
 //	sync.Mutex, RWMutex, Cond, NewCond  the same names in this package
 //	time.Sleep, AfterFunc               the same names in this package
