@@ -177,6 +177,12 @@ func (m *moduleWriter) writeMessageTables() {
 	m.writeTable("The unit of each message field, keyed by journal key.", "MESSAGE_FIELDS", "Record<string, string>", keys, rows)
 
 	keys, rows = nil, nil
+	for _, f := range raft.MessageFields {
+		keys, rows = append(keys, f.Key), append(rows, f.Number)
+	}
+	m.writeTable("The number of each message field, which is its bit in a message's `uk`.", "MESSAGE_FIELD_NUMBERS", "Record<string, number>", keys, rows)
+
+	keys, rows = nil, nil
 	for _, k := range raft.MessageKinds {
 		type row struct {
 			Sent     string `json:"sent"`

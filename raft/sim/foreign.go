@@ -64,6 +64,48 @@ func (c *Config) CheckSupported(a Action) error {
 	return nil
 }
 
+// UnsupportedActions returns the reason for each kind of action that another implementation cannot
+// perform, or nil for package raft. A key is a verb, or one of the variants "heartbeat-to",
+// "membership" and "freeze".
+func (c *Config) UnsupportedActions() map[string]string {
+	if c.Implementation == nil {
+		return nil
+	}
+	reasons := map[string]string{}
+	check := func(key string, a Action) {
+		if err := c.CheckSupported(a); err != nil {
+			reasons[key] = err.Error()
+		}
+	}
+	for _, verb := range []Verb{EditNode, ForceConfiguration, Crash, Restart, Wipe, Campaign, StepDown, Compact, Transfer, Join, Leave, Flush, Override, Tick} {
+		check(string(verb), Action{Do: verb})
+	}
+	check("heartbeat-to", Action{Do: Heartbeat, To: 1})
+	check("membership", Action{Do: Request, Command: "join N-1"})
+	check("freeze", Action{Do: Pause, FreezeClock: true})
+	return reasons
+}
+
+// WithImplementation returns a copy of the configuration that uses the named implementation, or the
+// same one if name is empty. If that implementation has no rules, the rules and protocol parameters
+// return to their defaults. It returns an error if the name is unknown or if the implementation
+// does not support one of the other settings.
+func (c Config) WithImplementation(name string) (Config, error) {
+	if name == "" {
+		return c, nil
+	}
+	impl, err := engine.ByName(name)
+	if err != nil {
+		return c, err
+	}
+	s := SettingsOf(c)
+	s.Implementation = name
+	if !impl.Capabilities().Rules {
+		s.Profile, s.Rules, s.Params = "", nil, Params{}
+	}
+	return s.Config()
+}
+
 // OnStep makes the cluster call watch after each input that a node has processed. The arguments are
 // valid only during the call. Clones do not inherit the function, and nil removes it.
 func (c *Cluster) OnStep(watch func(in *engine.Input, node engine.Observation)) { c.onStep = watch }

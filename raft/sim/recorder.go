@@ -85,6 +85,7 @@ func (r *recorder) diffNode(c *Cluster, e *trace.Event) (log []raft.Entry) {
 	}
 	before, up := &nodes[e.Node], c.up.Has(e.Node)
 	r.addChange(trace.Up, before.Up != up, boolToUint(up))
+	r.addChange(trace.Foreign, !before.Foreign && c.config.Implementation != nil, 1)
 	pauseState := c.pauseState(e.Node)
 	r.addChange(trace.Paused, before.Paused != pauseState, uint64(pauseState))
 	var after engine.Observation

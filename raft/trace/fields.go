@@ -51,6 +51,7 @@ const (
 	Learners            Field = 38 // Learners holds the non-voting members of the node's configuration.
 	Unknown             Field = 49 // Unknown holds the [raft.StateParts] that the node did not report.
 	Inferred            Field = 50 // Inferred holds the [raft.StateParts] whose values are guesses.
+	Foreign             Field = 51 // Foreign is 1 if the node runs another implementation.
 )
 
 // Scope is the part of the state that a [Field] belongs to.
@@ -106,6 +107,7 @@ var Fields = []FieldInfo{
 	{SnapshotLearners, "snapshotLearners", NodeScope, raft.UnitNodes, "the non-voting members according to the node's snapshot", func(n *NodeState) uint64 { return uint64(n.Log.SnapshotConfiguration.Learners) }},
 	{Unknown, "unknown", NodeScope, raft.UnitNumber, "the parts of the state that another implementation did not report, as a sum of 1 (role), 2 (term), 4 (vote), 8 (leader), 16 (commit index), 32 (log), 64 (progress) and 128 (configuration)", func(n *NodeState) uint64 { return uint64(n.Unknown) }},
 	{Inferred, "inferred", NodeScope, raft.UnitNumber, "the parts of the state whose values are guesses, encoded like unknown", func(n *NodeState) uint64 { return uint64(n.Inferred) }},
+	{Foreign, "foreign", NodeScope, raft.UnitFlag, "the node runs another implementation, so its events have no notes that give its reasons", func(n *NodeState) uint64 { return boolToUint(n.Foreign) }},
 	{NextIndex, "next", PeerScope, raft.UnitIndex, "nextIndex", nil},
 	{MatchIndex, "match", PeerScope, raft.UnitIndex, "matchIndex", nil},
 	{LastLogIndex, "last", LogScope, raft.UnitIndex, "the index to which the log is truncated before entries are appended", nil},

@@ -55,6 +55,7 @@ type LinkOverride struct {
 type NodeState struct {
 	raft.Visible
 	Up            bool
+	Foreign       bool // Foreign is true if the node runs another implementation.
 	Log           Log
 	StateMachine  []raft.Pair
 	Responses     []raft.CachedResponse // Responses is the response cache (§8), sorted by request ID.
@@ -217,6 +218,8 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.Role = raft.Role(c.Value)
 		case Unknown:
 			n.Unknown = raft.StateParts(c.Value)
+		case Foreign:
+			n.Foreign = c.Value != 0
 		case Inferred:
 			n.Inferred = raft.StateParts(c.Value)
 		case CurrentTerm:

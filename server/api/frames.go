@@ -43,6 +43,7 @@ type Welcome struct {
 	Branches        []BranchInfo `json:"branches"`
 	Viewers         int          `json:"viewers"`
 	Limits          Limits       `json:"limits"`
+	Implementations []string     `json:"implementations"` // Implementations names the Raft implementations that a configuration can select.
 }
 
 // BranchInfo is the metadata of a branch, without its events.
@@ -55,13 +56,14 @@ type BranchInfo struct {
 	Script        *Progress             `json:"script,omitempty"`
 	Violations    []check.ViolationJSON `json:"violations"`
 	Warnings      []check.WarningJSON   `json:"warnings"`
-	UncheckedFrom int                   `json:"unjudged,omitempty"` // first event from which linearizability could not be checked, or 0
-	Last          bool                  `json:"last"`               // Last is true for the branch that received the most recent action.
-	Divergence    *sim.Divergence       `json:"differs,omitempty"`  // where a replay diverged from the recording, if it did
-	Config        *sim.Settings         `json:"config,omitempty"`   // set only if the branch's rules differ from the session's
-	StopReason    string                `json:"stopped,omitempty"`  // StopReason explains why a rerun could not replay all of the parent branch's actions.
-	Hint          hint.Hint             `json:"hint,omitzero"`      // Hint suggests the next action at the end of the branch.
-	Attempt       *scenarios.Evaluation `json:"attempt,omitempty"`  // Attempt is the progress toward the challenge's goal. It is nil unless the branch is an attempt at a challenge.
+	UncheckedFrom int                   `json:"unjudged,omitempty"`    // first event from which linearizability could not be checked, or 0
+	Last          bool                  `json:"last"`                  // Last is true for the branch that received the most recent action.
+	Divergence    *sim.Divergence       `json:"differs,omitempty"`     // where a replay diverged from the recording, if it did
+	Config        *sim.Settings         `json:"config,omitempty"`      // set only if the branch's rules or implementation differ from the session's
+	StopReason    string                `json:"stopped,omitempty"`     // StopReason explains why a rerun could not replay all of the parent branch's actions.
+	Unsupported   map[string]string     `json:"unsupported,omitempty"` // Unsupported is the result of [sim.Config.UnsupportedActions].
+	Hint          hint.Hint             `json:"hint,omitzero"`         // Hint suggests the next action at the end of the branch.
+	Attempt       *scenarios.Evaluation `json:"attempt,omitempty"`     // Attempt is the progress toward the challenge's goal. It is nil unless the branch is an attempt at a challenge.
 }
 
 // ViolationsOf returns the wire form of the invariant violations that c has found. The result is

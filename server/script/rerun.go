@@ -46,7 +46,11 @@ func Rerun(original *sim.Run, scenario *scenarios.Scenario, config sim.Config, l
 	}
 	result := RerunResult{Run: rerun.Run()}
 	if err != nil {
-		result.StopReason = fmt.Sprintf("The replay stopped at action %d (%.100s), which is not possible under these rules: %.300v.", r.done+1, r.description, err)
+		condition := "under these rules"
+		if config.Implementation != oldScenario.Config.Implementation {
+			condition = "on this implementation"
+		}
+		result.StopReason = fmt.Sprintf("The replay stopped at action %d (%.100s), which is not possible %s: %.300v.", r.done+1, r.description, condition, err)
 	}
 	return result, nil
 }

@@ -217,7 +217,9 @@ func (s *Session) branchInfo(b *branch) api.BranchInfo {
 		Violations: api.ViolationsOf(b.checker), Warnings: api.WarningsOf(b.checker), UncheckedFrom: b.checker.UncheckedSince(), Last: b == s.lastBranch, Divergence: b.divergence, StopReason: cmp.Or(s.corruption, b.stopReason),
 		Hint: b.currentHint(),
 	}
-	if config := b.run.Config(); config != s.config {
+	config := b.run.Config()
+	info.Unsupported = config.UnsupportedActions()
+	if config != s.config {
 		settings := sim.SettingsOf(config)
 		info.Config = &settings
 	}

@@ -12,12 +12,14 @@ import (
 	"raftplay/server/script"
 )
 
-// Rerun is a request to replay a branch's actions with some rules changed. The result is a new
-// branch, and branches forked from it inherit the changed rules.
+// Rerun is a request to replay a branch's actions with some rules changed or on another
+// implementation. The result is a new branch, and branches forked from it inherit the change.
 type Rerun struct {
 	api.FrameHead
 	Branch int             `json:"branch"`
 	Rules  map[string]bool `json:"rules"` // Rules maps the name of each rule to change to its new value.
+	// Implementation names the implementation to switch to. Empty keeps the branch's own.
+	Implementation string `json:"implementation"`
 }
 
 func (r Rerun) branchID() int { return r.Branch }
@@ -27,12 +29,15 @@ func (Rerun) readsHistory(*branch) bool { return true }
 func (r Rerun) apply(w *Job, s *Session, b *branch) (*branch, storedChange, error) {
 	c := storedChange{Branch: b.id}
 	oldConfig := b.run.Config()
-	config, err := oldConfig.WithRules(r.Rules)
+	config, err := oldConfig.WithImplementation(r.Implementation)
+	if err == nil {
+		config, err = config.WithRules(r.Rules)
+	}
 	switch {
 	case err != nil:
 		return nil, c, api.Errorf(api.Refused, "%v", err)
 	case config == oldConfig:
-		return nil, c, api.Errorf(api.Refused, "branch %q already uses these rules; change at least one rule", b.name)
+		return nil, c, api.Errorf(api.Refused, "branch %q already uses these rules; change at least one rule or the implementation", b.name)
 	}
 	if err = s.checkBranchLimit(); err != nil {
 		return nil, c, err
@@ -54,6 +59,9 @@ func (r Rerun) apply(w *Job, s *Session, b *branch) (*branch, storedChange, erro
 		return nil, c, api.Errorf(api.LimitReached, "the run has %d actions, but at most %d can be replayed; go back and start a branch at an earlier event", n, link.MaxActions)
 	}
 	c.Run, c.Name, c.StopReason = &run, rerunBranchName(oldConfig.Rules, config.Rules), result.StopReason
+	if config.Implementation != oldConfig.Implementation {
+		c.Name = "on " + r.Implementation
+	}
 	f := b.newRerunBranch(len(s.branches)+1, c, result.Run)
 	s.addBranch(f)
 	return f, c, nil

@@ -35,7 +35,7 @@ test('every setting and rule survives the conversion to a configuration', () => 
         : initial === false || Number(initial) + 1
     const draft = withValues({ [path]: /** @type {any} */ (value) })
     assert.deepEqual(createDraft(buildConfig(draft)), draft, path)
-    assert.ok(needsNewRun(defaults, draft), path)
+    assert.equal(needsNewRun(defaults, draft), path !== 'implementation', path)
   }
   for (const { name } of RULES) {
     const draft = { ...defaults, rules: { ...defaults.rules, [name]: !defaults.rules[name] } }

@@ -30,6 +30,19 @@ function getVerb({ action, dialog, submenu }) {
 }
 
 /**
+ * Returns the key under which a branch's `unsupported` would list a command.
+ * @param {MenuCommand} command
+ * @returns {string}
+ */
+function getFeature(command) {
+  const { action, dialog, submenu } = command
+  if (submenu?.length) return submenu.map(getFeature).reduce((a, b) => (a === b ? a : ''))
+  if (dialog === 'members' || /^(join|leave|learner|promote|demote) /.test(action?.command ?? '')) return 'membership'
+  if (action?.do === 'heartbeat' && action.to) return 'heartbeat-to'
+  return action?.clockStands ? 'freeze' : getVerb(command)
+}
+
+/**
  * Returns the reason why a command is unavailable right now, or '' if it is available.
  * @param {App} app
  * @param {MenuCommand} command
@@ -39,6 +52,8 @@ export function getDisabledReason(app, command) {
   const { opens, filter, submenu, disabledReason } = command
   const { store } = app
   if (opens || filter) return ''
+  const unsupported = store.branch?.info.unsupported?.[getFeature(command)]
+  if (unsupported) return unsupported
   if (submenu && !disabledReason) {
     const reasons = submenu.map(item => getDisabledReason(app, item))
     return store.disabledReason || !reasons.every(Boolean) ? '' : reasons[0] // A submenu is disabled only if all of its items are disabled.

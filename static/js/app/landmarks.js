@@ -1,6 +1,7 @@
 // An index of the notable events in a journal: step boundaries, terms, crashes, sections and key events. The
 // timeline slider and the step buttons use it for navigation.
 
+import { stopsNode } from '../model/event-kinds.js'
 import { changedValue } from '../model/state.js'
 import { upperBound } from '../model/binary-search.js'
 import { getCaptionIndex } from '../model/captions.js'
@@ -47,7 +48,7 @@ export class Landmarks {
 
     const term = changedValue(event, 'term')
     if (term && term > (this.terms.at(-1)?.term ?? 0)) this.terms.push({ seq, term })
-    if (event.k === 'crash') this.crashes.push(seq)
+    if (stopsNode(event)) this.crashes.push(seq)
     if (event.k === 'section') this.sections.push({ seq, title: event.text ?? '' })
     if (event.k === 'handle' && event.m) {
       const { message } = journal.message(event.m)
@@ -122,7 +123,7 @@ export function findLastRoleChange(journal, node, cursor) {
   for (let seq = cursor; seq > Math.max(0, cursor - MAX_LOOKBACK_EVENTS); seq--) {
     const event = journal.event(seq)
     if (event.at !== node || event.k === 'start') continue
-    if (changedValue(event, 'role') !== undefined || event.k === 'crash' || event.k === 'restart') return seq
+    if (changedValue(event, 'role') !== undefined || stopsNode(event) || event.k === 'restart') return seq
   }
   return 0
 }

@@ -110,6 +110,7 @@ export class Session {
       branches,
       config: welcome.config,
       limits: welcome.limits,
+      implementations: welcome.implementations,
       access: welcome.may,
       readOnlyReason: welcome.mayNot ?? '',
       viewKey: welcome.viewKey ?? this.#store.view.key,

@@ -32,6 +32,16 @@ export const SETTINGS_TABS = {
  * @property {Record<string, string>} [choices]  The label of each allowed value.
  */
 
+/** The name of Raftplay's own Raft implementation, which is the only one with rules. */
+const OWN_IMPLEMENTATION = 'raftplay'
+
+/** The labels of the implementations that every server has. */
+const BUILT_IN_IMPLEMENTATIONS = {
+  [OWN_IMPLEMENTATION]: 'Raftplay',
+  etcd: 'etcd',
+  'etcd-prevote': 'etcd with pre-vote',
+}
+
 const MAX_DURATION_MS = 60_000
 
 /** @type {(tab: SettingsTab, path: string, title: string, summary: string, initial: SettingValue, rest?: Partial<ConfigSetting>) => ConfigSetting} */
@@ -45,6 +55,7 @@ const TIMERS_SUMMARY = 'Timers fire as time passes instead of on your command.'
 /** @type {ConfigSetting[]} */
 // prettier-ignore
 export const CONFIG_SETTINGS = [
+  define('cluster', 'implementation', 'Implementation', 'The Raft code that the nodes run.', OWN_IMPLEMENTATION, { choices: BUILT_IN_IMPLEMENTATIONS }),
   define('cluster', 'nodes', 'Nodes', 'The size of the cluster when it starts.', 3, { bounds: [1, 9] }),
   define('cluster', 'clients.count', 'Clients', 'The number of clients that can send commands.', 1, { bounds: [1, 5] }),
   define('cluster', 'seed', 'Seed', 'Determines every random choice in the run.', 1, { bounds: [0, Number.MAX_SAFE_INTEGER] }),
@@ -174,8 +185,12 @@ export function applyProfile(draft, name) {
   return { ...draft, profile: name, rules, values: { ...draft.values, ...sizes } }
 }
 
+/** Reports whether the draft's implementation has rules and protocol parameters. @param {Draft} draft */
+export const hasRules = draft => draft.values.implementation === OWN_IMPLEMENTATION
+
 /** Converts a draft to the configuration of a new run. @param {Draft} draft @returns {Config} */
-export function buildConfig({ profile, rules, values, each }) {
+export function buildConfig(draft) {
+  const { profile, rules, values, each } = hasRules(draft) ? draft : applyProfile(draft, PROFILES[0].name)
   /** @type {Record<string, any>} */
   const config = {
     profile,
@@ -190,13 +205,17 @@ export function buildConfig({ profile, rules, values, each }) {
 }
 
 /**
- * Reports whether two drafts differ in more than their rules. Such a change needs a new run, because a replay can
- * change only rules.
+ * Reports whether two drafts differ in more than their rules and implementation. Such a change needs a new run,
+ * because a replay can change only those two.
  * @param {Draft} original
  * @param {Draft} draft
  */
-export const needsNewRun = (original, draft) =>
-  JSON.stringify([original.values, original.each]) !== JSON.stringify([draft.values, draft.each])
+export function needsNewRun(original, draft) {
+  const [before, after] = [original, draft].map(({ values, each }) =>
+    JSON.stringify([{ ...values, implementation: '' }, each]),
+  )
+  return before !== after
+}
 
 /**
  * Returns a setting's bounds, reduced to what the server allows.

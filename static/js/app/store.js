@@ -45,6 +45,7 @@
  * @property {Config} config
  * @property {Scenario|null} scenario
  * @property {Record<string, number>} limits  The server's limits. They are empty until the first session connects.
+ * @property {string[]} implementations  The Raft implementations that the server offers, once a session has connected.
  * @property {Branches|null} branches  The session's branches, or null until the page has connected to the session.
  * @property {number} revision  A counter that is incremented whenever a journal or branch changes.
  * @property {number} branch  The id of the current branch.
@@ -137,6 +138,7 @@ export class Store {
     key: '',
     viewKey: '',
     limits: {},
+    implementations: [],
     revision: 0,
     speed: DEFAULT_SPEED,
     policy: 'timed',

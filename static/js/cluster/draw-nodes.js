@@ -10,6 +10,7 @@
  * @template T
  * @typedef {import('../diagram/draw-shapes.js').ElementFactory<T>} ElementFactory
  */
+import { formatTerm } from '../model/reported-state.js'
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { DISK_ICON, OVERRIDES_ICON, ROLE_ICONS, displayRole, nodeIconName } from '../diagram/node-header.js'
 import { termColorVar, termStyle } from '../diagram/shape-styles.js'
@@ -55,7 +56,7 @@ export function drawNode(make, n, { r, scale }, { memberStatus, timer, now }) {
   // Nodes shrink below their minimum size only in clusters of more than nine, and then their text shrinks too.
   const textScale = Math.min(scale, r / 27)
   const [name, chip] = [Math.max(13 * textScale, 0.39 * r), Math.max(11 * textScale, 0.275 * r)]
-  const termLabel = r > 3.2 * chip && n.term < 100 ? `term ${n.term}` : `t${n.term}`
+  const termLabel = r > 3.2 * chip && n.term < 100 ? `term ${formatTerm(n)}` : `t${formatTerm(n)}`
   const width = 0.62 * chip * termLabel.length + 0.9 * chip
   const style = termStyle(n.term)
   const chipBox = { x: roundToTenth(-width / 2), y: roundToTenth(0.52 * r - 0.7 * chip), width: roundToTenth(width) }

@@ -15,6 +15,7 @@
  * @property {boolean} unflushed  Whether the entry has not been flushed to disk yet.
  */
 
+import { isUnknown } from '../model/reported-state.js'
 import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
 import { entryLabels, formatEntry } from '../model/entries.js'
 
@@ -23,7 +24,9 @@ import { entryLabels, formatEntry } from '../model/entries.js'
  * @param {number} index  The index of an entry. The function throws an error if the log does not contain it.
  * @returns {LogCell}
  */
-export function buildLogCell({ log, commit, writes, diskLast }, index) {
+export function buildLogCell(node, index) {
+  const { log, writes, diskLast } = node
+  const commit = isUnknown(node, 'commit') ? node.applied : node.commit // A node applies only committed entries.
   const entry = log.at(index)
   if (!entry) throw new Error(`the log has no entry at index ${index}`)
   const unflushed = writes > 0 && index > diskLast

@@ -23,6 +23,7 @@
  * @property {boolean} [hasRival]  Whether another node also acts as a leader.
  */
 
+import { knowsReplication } from '../model/reported-state.js'
 import { capitalize } from '../model/format.js'
 import { electionTallies, hasEntry, replicationTallies, tallyQuorums } from '../model/majorities.js'
 import { nodeName, nodeNames } from '../model/names.js'
@@ -46,6 +47,7 @@ export function computeTallies(journal, state) {
 
 /** @param {State} state @param {NodeState} node */
 function candidateTallies(state, node) {
+  if (node.foreign) return [] // Another implementation does not report which votes it has counted.
   const [type, subject] = node.role === PRE_CANDIDATE ? ['pvr', 'pre-votes'] : ['rvr', 'votes']
   /** @type {Map<number, VoterResponse>} */
   const inFlight = new Map()
@@ -72,11 +74,11 @@ const isCurrentReply = (m, node) => node.role !== CANDIDATE || m.t === node.term
  */
 function leaderTallies(journal, state, node) {
   const { lastIndex } = node.log
-  if (lastIndex <= node.commit) return []
+  if (lastIndex <= node.commit || !knowsReplication(node)) return []
   /** @type {Map<number, VoterResponse>} */
   const inFlight = new Map()
   const stored = replicationTallies(node, lastIndex)
-  if (stored.every(({ count }) => count < 2)) {
+  if (!node.foreign && stored.every(({ count }) => count < 2)) {
     const elected = findRecentElection(journal, state, node)
     if (elected) {
       for (const m of pendingReplies(state, node, 'rvr'))

@@ -3,7 +3,7 @@
 import '../cluster/log-grid.js'
 import { h } from './vdom.js'
 import { Component, defineComponent } from './component.js'
-import { findFirstDifference, describeDivergence } from '../model/compare.js'
+import { alignByAction, findFirstDifference, describeDivergence } from '../model/compare.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from './view-model.js'
 
 /** @typedef {import('../app/branches.js').Branch} Branch */
@@ -17,10 +17,20 @@ class Comparison extends Component {
     const { cursor, comparedBranch, branches } = this.state
     const other = branches?.get(comparedBranch)
     if (!branch || !other) return []
-    const divergenceEvent = findFirstDifference(branch.journal, other.journal)
-    const summary = divergenceEvent
-      ? `The branches diverge at event ${divergenceEvent}`
-      : 'No differences: one branch is a prefix of the other'
+    const [implementation, otherImplementation] = [branch, other].map(
+      ({ info }) => (info.config ?? this.state.config).implementation,
+    )
+    // Runs of different implementations differ from the first event on, so a divergence would say nothing.
+    const isMixed = implementation !== otherImplementation
+    const divergenceEvent = isMixed ? 0 : findFirstDifference(branch.journal, other.journal)
+    const otherCursor = isMixed
+      ? alignByAction(branch.journal, cursor, other.journal)
+      : Math.min(cursor, other.journal.length)
+    const summary = isMixed
+      ? 'Two implementations, aligned by action'
+      : divergenceEvent
+        ? `The branches diverge at event ${divergenceEvent}`
+        : 'No differences: one branch is a prefix of the other'
     const pair = branch.info.id < other.info.id ? [branch, other] : [other, branch]
     return [
       h(
@@ -37,7 +47,13 @@ class Comparison extends Component {
         { class: 'compare-panes', key: 'pair' },
         pair.map(side => {
           const isCurrent = side === branch
-          const model = buildViewModel(app, side, Math.min(cursor, side.journal.length), isCurrent, divergenceEvent)
+          const model = buildViewModel(
+            app,
+            side,
+            isCurrent ? Math.min(cursor, side.journal.length) : otherCursor,
+            isCurrent,
+            divergenceEvent,
+          )
           return h(
             'section',
             { class: 'compare-pane', key: isCurrent ? 'current' : 'other', 'aria-label': `Branch ${side.info.name}` },

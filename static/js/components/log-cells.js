@@ -5,6 +5,7 @@ import { icon } from './icons.js'
 import { describeLogCell, buildLogCell, snapshotLabels } from '../cluster/log-cell.js'
 import { nodeName } from '../model/names.js'
 import { termColor } from '../model/format.js'
+import { isUnknown } from '../model/reported-state.js'
 import { clamp } from '../model/clamp.js'
 
 /** @typedef {import('../app/app.js').App} App */
@@ -22,6 +23,8 @@ const PAGE_SIZE = 8
  */
 export function renderLogCells(app, node, from, showPage) {
   const { firstIndex, lastIndex, snapshotIndex, snapshotTerm } = node.log
+  if (isUnknown(node, 'log'))
+    return h('p', { class: 'small muted' }, 'The log is unknown, because this implementation does not report it.')
   if (lastIndex === 0) return h('p', { class: 'small muted' }, 'The log is empty.')
   const name = nodeName(node.id)
   const lastPage = Math.max(firstIndex, lastIndex - PAGE_SIZE + 1)

@@ -3,7 +3,7 @@
 import { h } from './vdom.js'
 import { whyButton } from './why.js'
 import { formatEntry } from '../model/entries.js'
-import { messageFields } from '../model/message-format.js'
+import { isUnknownField, messageFields } from '../model/message-format.js'
 import { capitalize, messageName } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
@@ -35,7 +35,11 @@ export function renderMessageDetails(app, id) {
           'dl',
           { class: 'fields' },
           entries.map((entry, i) => [
-            h('dt', null, `index ${previousIndex + 1 + i}, term ${entry[0]}`),
+            h(
+              'dt',
+              null,
+              `index ${isUnknownField(message, 'pi') ? 'unknown' : previousIndex + 1 + i}, term ${entry[0]}`,
+            ),
             h('dd', null, formatEntry(entry)),
           ]),
         ),

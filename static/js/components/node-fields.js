@@ -9,7 +9,8 @@ import { findLastRoleChange } from '../app/landmarks.js'
 import { getVoterSets } from '../model/membership.js'
 import { nodeName, nodeIdsInSet } from '../model/names.js'
 import { LEADER } from '../model/types.js'
-import { roleName, pluralize } from '../model/format.js'
+import { nodeRoleName, pluralize } from '../model/format.js'
+import { formatTerm, qualifyValue } from '../model/reported-state.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../model/types.js').NodeState} NodeState */
@@ -19,7 +20,10 @@ import { roleName, pluralize } from '../model/format.js'
 const formatNodeSet = set => nodeIdsInSet(set).map(nodeName).join(', ')
 
 /** Lists the voters in a node's latest configuration. @param {NodeState} node @returns {string} */
-const describeMembership = node => getVoterSets(node).map(formatNodeSet).join(', joint with ') || 'not known yet'
+const describeMembership = node =>
+  String(
+    qualifyValue(node, 'configuration', getVoterSets(node).map(formatNodeSet).join(', joint with ') || 'not known yet'),
+  )
 
 /** Describes the entries that a node retains behind its snapshot, or returns '' if none. @param {NodeState} node */
 function describeRetained({ retained, log: { snapshotIndex: last } }) {
@@ -32,22 +36,26 @@ const describeDisk = ({ diskTerm, diskVote, diskLast }) =>
   `term ${diskTerm}, voted for ${nodeName(diskVote)}, log through index ${diskLast}`
 
 /**
+ * Formats the four state variables that every node has (Figure 2).
+ * @type {Record<string, (node: NodeState) => string|number>}
+ */
+const STATE_VARIABLES = {
+  currentTerm: node => qualifyValue(node, 'term', node.term),
+  votedFor: node => qualifyValue(node, 'vote', nodeName(node.vote)),
+  commitIndex: node => qualifyValue(node, 'commit', node.commit),
+  lastApplied: node => node.applied,
+}
+
+/**
  * Renders the four state variables that every node has (Figure 2).
  * @param {NodeState} node
  * @param {NodeState} before  The node's state before the current step, used to highlight changes.
  */
 export function renderStateFields(node, before) {
-  /** @type {Record<string, (node: NodeState) => string|number>} */
-  const fields = {
-    currentTerm: ({ term }) => term,
-    votedFor: ({ vote }) => nodeName(vote),
-    commitIndex: ({ commit }) => commit,
-    lastApplied: ({ applied }) => applied,
-  }
   return h(
     'dl',
     { class: 'fields variables' },
-    Object.entries(fields).map(([name, get]) => [
+    Object.entries(STATE_VARIABLES).map(([name, get]) => [
       h('dt', null, name),
       h('dd', null, renderValue(get(node), get(before))),
     ]),
@@ -127,7 +135,7 @@ export function renderNodeFields(app, node, before) {
   const name = nodeName(node.id)
   const isLeader = node.role === LEADER
   const since = findLastRoleChange(branch.journal, node.id, view.cursor)
-  const role = node.up ? `${roleName(node.role)}${isLeader ? ` of term ${node.term}` : ''}` : 'down'
+  const role = node.up ? `${nodeRoleName(node)}${isLeader ? ` of term ${formatTerm(node)}` : ''}` : 'down'
   const now = view.clock ?? state.t
   const { rules } = view.config
   /** @param {string} label @param {number} due */
@@ -146,8 +154,8 @@ export function renderNodeFields(app, node, before) {
     renderField(
       'role',
       role,
-      before.up ? roleName(before.role) : 'down',
-      node.up ? roleName(node.role) : 'down',
+      before.up ? nodeRoleName(before) : 'down',
+      node.up ? nodeRoleName(node) : 'down',
       since > 0 && [
         h('button', { class: 'link small', onclick: () => app.seek(since) }, `since event ${since}`),
         ' ',
@@ -156,22 +164,22 @@ export function renderNodeFields(app, node, before) {
     ),
     renderField(
       'currentTerm',
-      node.term,
-      before.term,
+      STATE_VARIABLES.currentTerm(node),
+      STATE_VARIABLES.currentTerm(before),
       undefined,
       node.term > 0 && whyButton(app, { term: node.id }, `Why is ${name} in term ${node.term}?`),
     ),
     renderField(
       'votedFor',
-      nodeName(node.vote),
-      nodeName(before.vote),
+      STATE_VARIABLES.votedFor(node),
+      STATE_VARIABLES.votedFor(before),
       undefined,
       node.vote > 0 && whyButton(app, { vote: node.id }, `Why did ${name} vote for ${nodeName(node.vote)}?`),
     ),
     renderField(
       'commitIndex',
-      node.commit,
-      before.commit,
+      STATE_VARIABLES.commitIndex(node),
+      STATE_VARIABLES.commitIndex(before),
       undefined,
       node.commit > 0 &&
         whyButton(app, { commit: node.id, index: node.commit }, `Why did ${name} commit entry ${node.commit}?`),

@@ -5,10 +5,12 @@ import { renderLogCells } from './log-cells.js'
 import { renderFollowers, renderNodeFields, renderStateFields } from './node-fields.js'
 import { renderPendingList } from './pending-list.js'
 import { renderQuorum } from './quorum.js'
+import { findLastEvent } from '../model/backtrack.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { nodeName, requestName } from '../model/names.js'
 import { formatOverrides } from '../model/format.js'
 import { listPendingMessages } from '../model/pending.js'
+import { isInferred } from '../model/reported-state.js'
 import { FOLLOWER, LEADER } from '../model/types.js'
 
 /** @typedef {import('../app/app.js').App} App */
@@ -52,11 +54,12 @@ export function renderNodeDetails(app, id, { logFrom, expanded }, updateView) {
     section('state', h('h3', null, 'State'), renderStateFields(node, before)),
     section(
       'log',
-      h('h3', null, 'Log'),
+      h('h3', null, isInferred(node, 'log') ? 'Log (inferred)' : 'Log'),
       renderLogCells(app, node, logFrom, from => updateView({ logFrom: from })),
     ),
     followers && section('followers', followers),
-    isCampaigning && section('votes', renderQuorum(app, node)),
+    isCampaigning && !node.foreign && section('votes', renderQuorum(app, node)),
+    node.foreign > 0 && section('debug', h('h3', null, 'Debug output'), renderDebugOutput(app, branch.journal, id)),
     h(
       'details',
       {
@@ -69,6 +72,27 @@ export function renderNodeDetails(app, id, { logFrom, expanded }, updateView) {
       expanded && renderAdvanced(app, state, node, before),
     ),
   ]
+}
+
+/** The number of a node's events whose debug output the inspector shows. */
+const MAX_DEBUG_EVENTS = 5
+
+/**
+ * Renders what a node printed in its latest events up to the cursor, newest first.
+ * @param {App} app @param {import('../model/journal.js').Journal} journal @param {number} id
+ */
+function renderDebugOutput(app, journal, id) {
+  const events = []
+  for (let seq = app.store.view.cursor; events.length < MAX_DEBUG_EVENTS; seq--) {
+    seq = findLastEvent(journal, id, seq, e => Boolean(e.debug))
+    if (!seq) break
+    events.push(journal.event(seq))
+  }
+  if (events.length === 0) return h('p', { class: 'small muted' }, 'There is no output up to this event.')
+  return events.map(({ n, debug = [] }) => [
+    h('button', { class: 'link small', onclick: () => app.seek(n) }, `Event ${n}`),
+    h('pre', { class: 'debug-output' }, debug.join('\n')),
+  ])
 }
 
 /** @param {App} app @param {import('../model/types.js').State} state @param {NodeState} node @param {NodeState} before */

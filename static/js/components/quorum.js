@@ -6,6 +6,7 @@ import { linkGlossaryTerms } from './glossary-links.js'
 import { findLastRoleChange } from '../app/landmarks.js'
 import { electionTallies, tallyQuorums, replicationTallies } from '../model/majorities.js'
 import { nodeName } from '../model/names.js'
+import { knowsReplication } from '../model/reported-state.js'
 import { FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
 
 /** @typedef {import('../model/majorities.js').QuorumTally} QuorumTally */
@@ -16,6 +17,7 @@ export function renderQuorum(app, node) {
   if (!branch || !node.up || node.role === FOLLOWER) return []
   const { lastIndex } = node.log
   if (node.role !== LEADER) {
+    if (node.foreign) return [] // Another implementation does not report which votes it has counted.
     const title = node.role === PRE_CANDIDATE ? `Pre-votes for term ${node.term + 1}` : `Votes in term ${node.term}`
     return renderTally(title, tallyQuorums(node, node.granted, node.refused), {
       yes: 'yes',
@@ -26,12 +28,14 @@ export function renderQuorum(app, node) {
   const elected = findLastRoleChange(branch.journal, node.id, view.cursor)
   return [
     lastIndex > node.commit &&
+      knowsReplication(node) &&
       renderTally(`Entry ${lastIndex}, not committed yet`, replicationTallies(node, lastIndex), {
         yes: 'stored',
         pending: 'not stored yet',
         no: '',
       }),
     elected > 0 &&
+      !node.foreign &&
       renderTally(`Elected in term ${node.term}`, electionTallies(branch.journal, elected), {
         yes: 'yes',
         pending: 'no reply',

@@ -8,6 +8,7 @@
  * @typedef {import('../model/types.js').Event} Event
  */
 
+import { stopsNode } from '../model/event-kinds.js'
 import { messageFamily, termColor } from '../model/format.js'
 import { CLIENT } from '../model/types.js'
 import { unfoldedEvents } from './fold-layout.js'
@@ -170,7 +171,7 @@ export function paintDensityView(ctx, colors, view, nowY) {
     const { n: seq, at = 0 } = e
     if (violationsByRow.has(rows.rowOf(seq))) paintHorizontalLine(ctx, colors.warn, 0, m.width, yOf(seq))
     else if (e.k === 'section') paintHorizontalLine(ctx, colors.text, 0, m.width, yOf(seq))
-    else if (e.k === 'crash') paintHorizontalLine(ctx, colors.warn, m.x(at) - 8, m.x(at) + 8, yOf(seq))
+    else if (stopsNode(e)) paintHorizontalLine(ctx, colors.warn, m.x(at) - 8, m.x(at) + 8, yOf(seq))
     else if (e.k === 'timeout') paintHorizontalLine(ctx, colors.vote, m.x(at) - 8, m.x(at) + 8, yOf(seq))
   }
   return scene

@@ -118,6 +118,7 @@ export class HeaderButtons {
     return [
       n.role,
       n.term,
+      n.unknown,
       n.up,
       n.paused,
       n.own,

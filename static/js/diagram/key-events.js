@@ -87,6 +87,7 @@ export function summarizeEvents(changes, termAt, count) {
 function describeChange(e, term, changesRoleLater) {
   if (e.net) return e.net.some(link => link[2]) ? 'is partitioned' : 'heals'
   if (e.k === 'crash') return 'crashes'
+  if (e.k === 'fault') return 'fails'
   if (e.k === 'restart') return 'restarts'
   if (e.k === 'wipe') return 'loses its disk'
   const role = changedValue(e, 'role')

@@ -5,6 +5,7 @@
  * @typedef {import('../model/types.js').Event} Event
  * @typedef {{seq: number, kind: 'leader'|'crash'|'network'|'commit', text: string, term: number}} Milestone
  */
+import { stopsNode } from '../model/event-kinds.js'
 import { changedValue } from '../model/state.js'
 import { nodeName } from '../model/names.js'
 import { LEADER } from '../model/types.js'
@@ -28,7 +29,7 @@ export class MilestoneIndex {
     /** @param {Milestone['kind']} kind @param {string} text */
     const addMilestone = (kind, text) => this.#milestones.push({ seq: e.n, kind, text, term })
     if (changedValue(e, 'role') === LEADER) addMilestone('leader', `♛ ${nodeName(at)}`)
-    else if (e.k === 'crash') addMilestone('crash', `✕ ${nodeName(at)}`)
+    else if (stopsNode(e)) addMilestone('crash', `✕ ${nodeName(at)}`)
     else if (e.net) addMilestone('network', e.net.some(link => link[2]) ? '≠ partition' : '= healed')
     else if (commit > this.#maxCommit) addMilestone('commit', `✓ ${commit}`)
     this.#maxCommit = Math.max(this.#maxCommit, commit)

@@ -7,7 +7,8 @@
  */
 import { FOLLOWER, LEADER } from '../model/types.js'
 import { nodeName } from '../model/names.js'
-import { capitalize, roleName } from '../model/format.js'
+import { capitalize, nodeRoleName } from '../model/format.js'
+import { formatTerm } from '../model/reported-state.js'
 
 /**
  * SVG paths of the role icons, centered on the origin. 'outside' is the icon of a non-voter.
@@ -41,7 +42,7 @@ export const nodeIconName = (n, memberStatus) =>
   !n.up ? 'down' : n.paused ? 'paused' : memberStatus ? 'outside' : displayRole(n)
 
 /** @param {NodeState} n @param {string} memberStatus */
-const stateName = (n, memberStatus) => (n.up ? memberStatus || roleName(n.role) : 'down')
+const stateName = (n, memberStatus) => (n.up ? memberStatus || nodeRoleName(n) : 'down')
 
 /**
  * @param {NodeState} n
@@ -86,9 +87,11 @@ export const headerName = (id, width) => (width >= 34 ? nodeName(id) : String(id
  * @param {number} width  The header's width at scale 1, in pixels.
  * @returns {string} the text of the header's term chip, which is "term 2" if there is space
  */
-export function headerTerm({ term, own, writes }, width) {
-  const needed = 122 + 8 * String(term).length + 18 * (Number(Boolean(own)) + Number(writes > 0))
-  return width >= needed ? `term ${term}` : width >= 34 ? `t${term}` : String(term)
+export function headerTerm(n, width) {
+  const { own, writes } = n
+  const term = formatTerm(n)
+  const needed = 122 + 8 * term.length + 18 * (Number(Boolean(own)) + Number(writes > 0))
+  return width >= needed ? `term ${term}` : width >= 34 ? `t${term}` : term
 }
 
 /**

@@ -8,6 +8,7 @@
  * @typedef {import('./layout.js').View} View
  * @typedef {import('./scene.js').Scene} Scene
  */
+import { stopsNode } from '../model/event-kinds.js'
 import { REGISTER_COMMAND } from '../model/entries.js'
 import { CLIENT } from '../model/types.js'
 import { changedValue } from '../model/state.js'
@@ -88,7 +89,7 @@ export function layoutRow(scene, view, row) {
       : space.addTags(tags, findings, side)
   for (const tag of placed) scene.tags.push({ ...tag, node, highlighted, seq })
   if ((e.at || e.k === 'ask') && e.k !== 'lose' && e.k !== 'drop' && e.k !== 'park') {
-    scene.marks.push({ shape: e.k === 'crash' ? 'down' : 'dot', x: m.x(node), y, highlighted })
+    scene.marks.push({ shape: stopsNode(e) ? 'down' : 'dot', x: m.x(node), y, highlighted })
   }
 }
 

@@ -18,7 +18,7 @@ import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
 import { throwUnknownKind } from '../model/event-kinds.js'
 import { changedValue } from '../model/state.js'
 import { nodeIdsInSet, nodeName } from '../model/names.js'
-import { hadNoEffect, isForcedElection, formatOverrides } from '../model/format.js'
+import { capitalize, hadNoEffect, isForcedElection, formatOverrides } from '../model/format.js'
 import { tagStyle } from './shape-styles.js'
 
 /**
@@ -80,6 +80,12 @@ function buildActionTags(e) {
       return makeTag('plain', 'Sends heartbeats', 'Heartbeat')
     case 'crash':
       return makeTag('warn', 'Crashes')
+    case 'fault':
+      return makeTag('violation', `Stops: ${e.text}`, capitalize(e.text ?? ''), 'Fault')
+    case 'tick':
+      return makeTag('plain', `${e.text} pass`, 'Time passes')
+    case 'loss-report':
+      return makeTag('plain', 'Learns of a lost message', 'Call fails')
     case 'restart':
       return makeTag('plain', 'Restarts')
     case 'wipe':

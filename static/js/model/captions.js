@@ -19,6 +19,7 @@ import { changedValue } from './state.js'
 import { nodeName, nodeNames, nodeIdsInSet } from './names.js'
 import { NOTES } from './schema.js'
 import { describeEvent } from './event-text.js'
+import { describeForeignStep, isForeignStep, weighForeignStep } from './foreign-captions.js'
 import { FOLLOWER, LEADER, isClient } from './types.js'
 import { formatNoteTemplate, isReply, noteTexts, toSentence } from './format.js'
 
@@ -109,6 +110,7 @@ function isFirstLeaderContact(e, journal) {
 
 /** @param {Event} e @param {Journal} journal @returns {number} */
 function getCaptionPriority(e, journal) {
+  if (isForeignStep(e, journal)) return [e.v ? HIDDEN : NORMAL, NORMAL, KEY_EVENT][weighForeignStep(e, journal)]
   if (findDeviation(e) || leaderStepsDown(e, journal) || isFirstLeaderContact(e, journal)) return KEY_EVENT
   const note = findPrimaryNote(e)
   if (note) {
@@ -163,6 +165,7 @@ export const captionSentence = (e, journal) => toSentence(composeCaptionText(e, 
 function composeCaptionText(e, journal, note) {
   if (e.k === 'start')
     return `${e.n === 1 ? 'The node starts as a follower' : `All ${e.n} nodes start as followers`}. There is no leader yet.`
+  if (isForeignStep(e, journal)) return describeForeignStep(e, journal)
   if (!note || NOTES[note[0]]?.departs) return describeEvent(e, journal)
   const [name, ...args] = note
   const at = nodeName(e.at ?? 0)

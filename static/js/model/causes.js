@@ -11,6 +11,7 @@
  *   that has since been deleted.
  * @typedef {{because: string, events: number[], steps: {seq: number, text: string}[]}} Explanation
  */
+import { isForeignRun } from './foreign-captions.js'
 import { FOLLOWER, LEADER } from './types.js'
 import { buildCaption, captionSentence } from './captions.js'
 import { summarizeCause } from './why-summary.js'
@@ -69,7 +70,7 @@ function targetForEvent(journal, seq) {
   const { at = 0 } = e
   const role = changedValue(e, 'role')
   const commit = changedValue(e, 'commit')
-  if (!journal.at(seq).nodes[at] || /^(crash|wipe|compact)$/.test(e.k)) return { event: seq }
+  if (!journal.at(seq).nodes[at] || /^(crash|fault|wipe|compact)$/.test(e.k)) return { event: seq }
   if (role === LEADER) return { role: at }
   if (e.why?.some(([name]) => name === 'election-started')) return { event: seq }
   if (changedValue(e, 'vote')) return { vote: at }
@@ -158,11 +159,15 @@ class CauseTracer {
    */
   traceElection(node, elected) {
     this.addWithCauses(elected)
+    const isForeign = isForeignRun(this.journal)
     for (let seq = elected - 1; seq > 0; seq--) {
       const e = this.journal.event(seq)
       if (e.at !== node) continue
-      if (changedValue(e, 'granted')) this.addWithCauses(seq)
-      if (e.k === 'timeout' || this.findEventMessage(seq)?.message.y === 'tn') break
+      const reply = e.k === 'handle' ? this.findEventMessage(seq)?.message : undefined
+      // Another implementation does not report which votes it counted, so include those that it received.
+      if (isForeign ? reply?.y === 'rvr' && reply.ok : changedValue(e, 'granted')) this.addWithCauses(seq)
+      if (e.k === 'timeout' || (isForeign && changedValue(e, 'term')) || this.findEventMessage(seq)?.message.y === 'tn')
+        break
     }
   }
 

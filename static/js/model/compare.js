@@ -23,6 +23,19 @@ export function findFirstDifference(a, b) {
 }
 
 /**
+ * Finds the moment in one run that corresponds to a cursor in another. Different implementations perform the same
+ * action with different numbers of events, so the runs are aligned by action.
+ * @param {Journal} from @param {number} cursor @param {Journal} to
+ * @returns {number} the last event of the same action in `to`, or its last event if `cursor` is at the end
+ */
+export function alignByAction(from, cursor, to) {
+  if (cursor === 0) return 0
+  let seq = to.length
+  if (cursor < from.length) while (seq > 0 && (to.event(seq).a ?? 0) > (from.event(cursor).a ?? 0)) seq--
+  return seq
+}
+
+/**
  * Describes what a node does at event `seq` in run `here` that it does not do in run `there`. It compares the node's
  * notes, then its sent messages, then its state changes, and reports the first difference.
  * @param {Journal} here @param {Journal} there @param {number} seq

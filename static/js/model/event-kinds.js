@@ -5,3 +5,6 @@
 export function throwUnknownKind(kind) {
   throw new Error(`unknown event kind: ${kind}`)
 }
+
+/** Reports whether a node crashes or fails in an event. @param {import('./types.js').Event} e */
+export const stopsNode = e => e.k === 'crash' || e.k === 'fault'

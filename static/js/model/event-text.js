@@ -107,6 +107,12 @@ export function describeEvent(e, journal) {
       return `${at} is told to transfer leadership`
     case 'petition':
       return `${at} is told to request its own membership change`
+    case 'tick':
+      return `${at}’s own clock advances by ${e.text}`
+    case 'loss-report':
+      return `${at} learns that ${name} was lost`
+    case 'fault':
+      return `${at} stops because its code ${FAULT_PHRASES[e.text ?? ''] ?? 'fails'}`
     case 'flush':
       return `${at} flushes a write to disk`
     case 'configure-link': {
@@ -120,6 +126,9 @@ export function describeEvent(e, journal) {
   }
   return throwUnknownKind(e.k)
 }
+
+/** Completes "its code …" for each kind of fault. @type {Record<string, string>} */
+const FAULT_PHRASES = { panic: 'panics', exit: 'exits', deadlock: 'deadlocks', 'busy loop': 'never becomes idle' }
 
 /** @param {number} id @returns {string} the name of a node or client as it is written inside a sentence */
 const endpointName = id => (id === CLIENT ? 'the client' : nodeName(id))

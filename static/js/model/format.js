@@ -7,7 +7,8 @@
  */
 import { nodeName, nodeIdsInSet, requestName } from './names.js'
 import { MESSAGES, NOTES, ROLES } from './schema.js'
-import { formatMessageTemplate, findMessageFormat } from './message-format.js'
+import { formatMessageTemplate, findMessageFormat, isUnknownField } from './message-format.js'
+import { formatTerm, isUnknown } from './reported-state.js'
 import { HELD, HELD_AT_LINK, isClient } from './types.js'
 
 /** The number of colors that terms cycle through. It must match the style sheet. */
@@ -18,6 +19,9 @@ export const termColor = term => (term > 0 ? ((term - 1) % TERM_COLOR_COUNT) + 1
 
 /** @param {number} role */
 export const roleName = role => ROLES[role].name
+
+/** @param {import('./types.js').NodeState} n @returns {string} the name of the node's role, or "role unknown" */
+export const nodeRoleName = n => (isUnknown(n, 'role') ? 'role unknown' : roleName(n.role))
 
 /**
  * @param {import('./types.js').NodeState} n
@@ -32,7 +36,7 @@ export function describeNodeState(n, nonVoterStatus) {
     n.paused && 'paused',
     n.own && 'custom settings',
   ].filter(Boolean)
-  return [n.up ? nonVoterStatus || roleName(n.role) : 'down', `term ${n.term}`, ...details].join(', ')
+  return [n.up ? nonVoterStatus || nodeRoleName(n) : 'down', `term ${formatTerm(n)}`, ...details].join(', ')
 }
 
 /**
@@ -44,7 +48,7 @@ export function describeNodeState(n, nonVoterStatus) {
 export const pluralize = (count, word, plural = `${word}s`) => `${count} ${count === 1 ? word : plural}`
 
 /** @param {Message} m @returns {string} the message's RPC name, such as "RequestVote" */
-export const messageName = m => MESSAGES[m.y].name
+export const messageName = m => m.fn ?? MESSAGES[m.y].name
 
 /** @param {Message} m @returns {'vote'|'append'|'client'} the message's family, which determines its color */
 export const messageFamily = m => MESSAGES[m.y].family
@@ -55,9 +59,11 @@ export const isReply = m => MESSAGES[m.y].reply ?? false
 /** @param {Message} m @returns {string} the message's name for use in a sentence, such as "pre-vote request" */
 export const messageDisplayName = m => findMessageFormat(m).spoken
 
-/** @param {Message} m @returns {number} the term that the message carries, or -1 if its type has no term */
+/** @param {Message} m @returns {number} the term that the message carries, or -1 if it is unknown or the type has none */
 export const messageTerm = m =>
-  isClient(m.f) || isClient(m.o) || !MESSAGES[m.y].fields.some(([key]) => key === 't') ? -1 : (m.t ?? 0)
+  isClient(m.f) || isClient(m.o) || isUnknownField(m, 't') || !MESSAGES[m.y].fields.some(([key]) => key === 't')
+    ? -1
+    : (m.t ?? 0)
 
 /**
  * The label of a message's arrow. `term` is -1 if the message has no term.

@@ -24,6 +24,7 @@ const isExternalChange = e =>
     'start',
     'network',
     'crash',
+    'fault',
     'restart',
     'wipe',
     'edit',

@@ -4,13 +4,47 @@
  * @typedef {import('./types.js').Message} Message
  */
 import { nodeIdsInSet, nodeName, requestName } from './names.js'
-import { MESSAGES, MESSAGE_FIELDS } from './schema.js'
+import { UNKNOWN_SYMBOL } from './reported-state.js'
+import { MESSAGES, MESSAGE_FIELDS, MESSAGE_FIELD_NUMBERS } from './schema.js'
 
 /** @param {Message} m @returns {import('./schema.js').MessageForm} */
 export function findMessageFormat(m) {
   const form = MESSAGES[m.y].forms.find(({ when }) => !when || matchesCondition(when, m))
   if (!form) throw new Error(`no display format matches this message of type ${m.y}`)
-  return form
+  return (m.fn || m.uk) && m.y !== 'om' ? adaptToForeignMessage(form, m) : form
+}
+
+/**
+ * Reports whether another implementation left a field of its message unreported.
+ * @param {Message} m
+ * @param {string} key
+ */
+export const isUnknownField = (m, key) => Math.floor((m.uk ?? 0) / 2 ** MESSAGE_FIELD_NUMBERS[key]) % 2 === 1
+
+/**
+ * Returns a format that uses another implementation's own name for a message, and states nothing that is unknown.
+ * @param {import('./schema.js').MessageForm} form  the format of the equivalent message in Figure 2
+ * @param {Message} m
+ * @returns {import('./schema.js').MessageForm}
+ */
+function adaptToForeignMessage(form, m) {
+  const { name: standardName, family, fields } = MESSAGES[m.y]
+  const hasField = (/** @type {string} */ key) => fields.some(([other]) => other === key)
+  const isUncertain = hasField('ok') && isUnknownField(m, 'ok')
+  const isKnown = (template = '') =>
+    !isUncertain && ![...template.matchAll(/\{(\w+)/g)].some(([, key]) => isUnknownField(m, key))
+  const name = m.fn ? '{fn 32}' : standardName
+  const outcome = family === 'vote' ? ' ({ok granted|denied})' : m.ok ? '' : ' (rejected)'
+  const detail = m.e ? ' ({e entry|entries})' : hasField('ok') && !isUncertain ? outcome : ''
+  const more = isKnown(form.more) ? form.more : undefined
+  return {
+    ...form,
+    spoken: m.fn ?? standardName,
+    sentence: isKnown(form.sentence) ? form.sentence : `It corresponds to ${standardName} in the paper.`,
+    whole: `${name}${detail} t{t}${more ? ` · ${more}` : ''}`,
+    words: [name + detail, name, ...(m.fn ? ['{fn 16}'] : [])],
+    more,
+  }
 }
 
 /**
@@ -51,6 +85,8 @@ export function formatMessageTemplate(template, m) {
 function formatField(m, key, format = '') {
   const value = fieldValue(m, key)
   const [first, second] = format.split('|')
+  if (isUnknownField(m, key))
+    return MESSAGE_FIELDS[key] === 'entries' && second !== undefined ? `${UNKNOWN_SYMBOL} ${second}` : UNKNOWN_SYMBOL
   switch (MESSAGE_FIELDS[key]) {
     case 'entries': {
       const count = value?.length ?? 0
@@ -99,4 +135,7 @@ const FIELD_FORMATS = { flag: 'true|false', entries: 'entry|entries' }
 export const messageFields = m =>
   MESSAGES[m.y].fields
     .filter(([, , when]) => !when || matchesCondition(when, m))
-    .map(([key, name]) => [name, formatField(m, key, FIELD_FORMATS[MESSAGE_FIELDS[key]])])
+    .map(([key, name]) => [
+      name,
+      isUnknownField(m, key) ? 'unknown' : formatField(m, key, FIELD_FORMATS[MESSAGE_FIELDS[key]]),
+    ])

@@ -7,7 +7,7 @@
 
 /** @typedef {'start' | 'section' | 'timeout' | 'heartbeat' | 'ask' | 'send' | 'handle' | 'lose' | 'drop' | 'duplicate' | 'delay' | 'release' | 'reorder' | 'park' | 'crash' | 'restart' | 'wipe' | 'network' | 'edit' | 'clock' | 'stepdown' | 'forget' | 'pause' | 'resume' | 'configure' | 'arrive' | 'compact' | 'transfer' | 'flush' | 'petition' | 'configure-link' | 'tick' | 'loss-report' | 'fault'} Kind */
 
-/** @typedef {'role' | 'term' | 'vote' | 'leader' | 'commit' | 'applied' | 'contact' | 'granted' | 'refused' | 'active' | 'voters' | 'oldVoters' | 'learners' | 'joining' | 'target' | 'lease' | 'writes' | 'diskTerm' | 'diskVote' | 'diskLast' | 'diskDue' | 'retained' | 'snapshotVoters' | 'snapshotOldVoters' | 'snapshotLearners' | 'unknown' | 'inferred' | 'next' | 'match' | 'last' | 'snapshot' | 'snapshotTerm' | 'snapshotDigest' | 'emptied' | 'up' | 'electionDue' | 'heartbeatDue' | 'paused' | 'answersEmptied' | 'timers' | 'due' | 'after' | 'linkTo'} Field */
+/** @typedef {'role' | 'term' | 'vote' | 'leader' | 'commit' | 'applied' | 'contact' | 'granted' | 'refused' | 'active' | 'voters' | 'oldVoters' | 'learners' | 'joining' | 'target' | 'lease' | 'writes' | 'diskTerm' | 'diskVote' | 'diskLast' | 'diskDue' | 'retained' | 'snapshotVoters' | 'snapshotOldVoters' | 'snapshotLearners' | 'unknown' | 'inferred' | 'foreign' | 'next' | 'match' | 'last' | 'snapshot' | 'snapshotTerm' | 'snapshotDigest' | 'emptied' | 'up' | 'electionDue' | 'heartbeatDue' | 'paused' | 'answersEmptied' | 'timers' | 'due' | 'after' | 'linkTo'} Field */
 
 /**
  * @typedef {object} Message  A message as the journal encodes it. Optional properties are omitted when they are zero.
@@ -79,6 +79,7 @@
  * @property {number} snapshotLearners  the non-voting members according to the node's snapshot
  * @property {number} unknown  the parts of the state that another implementation did not report, as a sum of 1 (role), 2 (term), 4 (vote), 8 (leader), 16 (commit index), 32 (log), 64 (progress) and 128 (configuration)
  * @property {number} inferred  the parts of the state whose values are guesses, encoded like unknown
+ * @property {number} foreign  the node runs another implementation, so its events have no notes that give its reasons
  * @property {number} up  whether the node is running
  * @property {number} electionDue  the election timer's deadline, or 0 if the timer is stopped
  * @property {number} heartbeatDue  the heartbeat timer's deadline, or 0 if the timer is stopped
@@ -142,6 +143,44 @@ export const MESSAGE_FIELDS = {
   "sn": "text",
   "fn": "text",
   "uk": "number",
+}
+
+/** The number of each message field, which is its bit in a message's `uk`. @type {Record<string, number>} */
+export const MESSAGE_FIELD_NUMBERS = {
+  "f": 1,
+  "o": 2,
+  "t": 3,
+  "li": 4,
+  "lt": 5,
+  "fd": 6,
+  "pi": 7,
+  "pt": 8,
+  "lc": 9,
+  "e": 10,
+  "ok": 11,
+  "mi": 12,
+  "ci": 13,
+  "ct": 14,
+  "s": 15,
+  "st": 16,
+  "ld": 17,
+  "x": 18,
+  "pb": 19,
+  "rd": 20,
+  "sl": 21,
+  "os": 22,
+  "dn": 23,
+  "cf": 25,
+  "na": 29,
+  "rs": 30,
+  "ak": 31,
+  "in": 26,
+  "cx": 27,
+  "rm": 34,
+  "wp": 35,
+  "sn": 24,
+  "fn": 36,
+  "uk": 37,
 }
 
 /** The message types, keyed by their code in the journal. @type {Record<MessageType, MessageInfo>} */
@@ -247,6 +286,7 @@ export const FIELDS = {
   "snapshotLearners": "node",
   "unknown": "node",
   "inferred": "node",
+  "foreign": "node",
   "next": "peer",
   "match": "peer",
   "last": "log",

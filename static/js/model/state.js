@@ -146,6 +146,9 @@ function moveMessage(s, e) {
     case 'transfer':
     case 'flush':
     case 'petition':
+    case 'tick':
+    case 'loss-report':
+    case 'fault':
       break // these events do not move any pending message
     default:
       throwUnknownKind(e.k)
@@ -267,6 +270,9 @@ export function newNode(id, voters) {
     snapshotVoters: 0,
     snapshotOldVoters: 0,
     snapshotLearners: 0,
+    unknown: 0,
+    inferred: 0,
+    foreign: 0,
     next: new Array(NODE_SLOTS).fill(0),
     match: new Array(NODE_SLOTS).fill(0),
     log: new Log(),

@@ -1,10 +1,11 @@
 // Describes a node or a message in a few words, for the inspector and the action popover.
 
 import { commandOf, formatEntry } from './entries.js'
-import { capitalize, messageLabels, roleName } from './format.js'
+import { capitalize, messageLabels, nodeRoleName, roleName } from './format.js'
 import { nonVoterStatus } from './membership.js'
-import { findMessageFormat, formatMessageTemplate } from './message-format.js'
+import { findMessageFormat, formatMessageTemplate, isUnknownField } from './message-format.js'
 import { nodeName } from './names.js'
+import { formatTerm } from './reported-state.js'
 import { CLIENT, LEADER, isClient } from './types.js'
 
 /** @typedef {import('./types.js').Message} Message */
@@ -17,9 +18,9 @@ import { CLIENT, LEADER, isClient } from './types.js'
  */
 export function describeRole(journal, state, id) {
   const node = state.nodes[id]
-  const role = node.up ? nonVoterStatus(journal, state, node) || roleName(node.role) : 'down'
+  const role = node.up ? nonVoterStatus(journal, state, node) || nodeRoleName(node) : 'down'
   const preposition = role === roleName(LEADER) ? ' of' : role === roleName(node.role) ? ' in' : ','
-  return `${capitalize(role)}${preposition} term ${node.term}${node.paused ? ', paused' : ''}`
+  return `${capitalize(role)}${preposition} term ${formatTerm(node)}${node.paused ? ', paused' : ''}`
 }
 
 /** @param {number} id */
@@ -42,7 +43,8 @@ export function messageTitle(m) {
 
 /** @param {Message} m @returns {string} one sentence about the message, such as "It carries entries 3 to 5." */
 export function describeMessageContents(m) {
-  if (m.y !== 'ae' || !m.e?.length) return formatMessageTemplate(findMessageFormat(m).sentence, m)
+  if (m.y !== 'ae' || !m.e?.length || isUnknownField(m, 'pi'))
+    return formatMessageTemplate(findMessageFormat(m).sentence, m)
   const first = (m.pi ?? 0) + 1
   if (m.e.length > 1) return `It carries entries ${first} ${m.e.length > 2 ? 'to' : 'and'} ${first + m.e.length - 1}.`
   const [entry] = m.e

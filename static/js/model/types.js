@@ -40,6 +40,7 @@
  * @property {[NodeId, NodeId, number][]} [net]  link changes as [from, to, state], where the state is 0 (open), CUT
  *   or HOLDING
  * @property {Note[]} [why]  the notes that explain the node's decisions
+ * @property {string[]} [debug]  the lines that another implementation printed during the event
  * @property {string} [text]  text whose meaning depends on the event's kind, such as the title of a section event
  *
  * @typedef {object} Packet  A pending message with its delivery state.

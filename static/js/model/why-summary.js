@@ -12,6 +12,7 @@ import { reportsOwnLog } from './caption-templates.js'
 import { buildCaption, captionSentence, describeSenderTerm } from './captions.js'
 import { commandOf } from './entries.js'
 import { capitalize, deviationTexts, hadNoEffect, isReply } from './format.js'
+import { isForeignStep } from './foreign-captions.js'
 import { commitTallies, electionTallies, hasEntry, isSoleVoter, listSupporters, listVoters } from './majorities.js'
 import { isForcedConfiguration } from './membership.js'
 import { formatList, nodeName, nodeNames } from './names.js'
@@ -28,6 +29,8 @@ import { explainLeaseRead, wasFiredEarly } from './why-leases.js'
  */
 export function summarizeCause(journal, target, seq) {
   const e = journal.event(seq)
+  if (isForeignStep(e, journal) && e.k !== 'crash')
+    return `${captionSentence(e, journal)} This implementation does not report its reasons, but the inspector shows any debug output of ${nodeName(e.at ?? 0)}.`
   const reason =
     explainTarget(journal, target, seq) || ('event' in target || 'role' in target ? findEventRationale(e, journal) : '')
   const [deviation] =

@@ -29,6 +29,7 @@
  *   and `patience` is the timeout in ms after which a client retries at the next node (0 disables retries)
  * @property {'immediate'|'held'} [sending]
  * @property {number} [seed]
+ * @property {string} [implementation]  the Raft implementation that the nodes run, if it is not Raftplay's own
  */
 
 /**
@@ -169,6 +170,8 @@
  * @property {Config} [config] the branch's configuration, if it was replayed under different rules
  * @property {string} [stopped] if the branch replays its parent under different rules, a description of the action
  *   at which the replay failed
+ * @property {Record<string, string>} [unsupported] the reason for each kind of action that the branch's implementation
+ *   cannot perform
  * @property {Attempt} [attempt] the user's progress on the challenge, if the branch starts from a challenge's setup
  */
 
@@ -186,6 +189,7 @@
  * @property {BranchInfo[]} branches
  * @property {number} viewers
  * @property {Record<string, number>} limits
+ * @property {string[]} implementations
  */
 /** @typedef {{is: 'events', branch: number, from: number, events: Event[]}} EventsFrame */
 /** @typedef {{is: 'branch', branch: BranchInfo}} BranchFrame */

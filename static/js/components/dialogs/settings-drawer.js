@@ -1,5 +1,5 @@
 // The Settings drawer, which also configures a new cluster. Changing the configuration never alters the current run:
-// other rules are replayed on a new branch, and any other change starts a new run.
+// other rules or another implementation are replayed on a new branch, and any other change starts a new run.
 
 import {
   CONFIG_SETTINGS,
@@ -10,6 +10,7 @@ import {
   diffRules,
   findProfile,
   getBounds,
+  hasRules,
   listPreferences,
   needsNewRun,
   validateDraft,
@@ -17,7 +18,7 @@ import {
 import { findFirstDifference } from '../../model/compare.js'
 import { toSentence, pluralize } from '../../model/format.js'
 import { describeNetwork } from '../../model/network-text.js'
-import { PROFILES, RULES } from '../../model/schema-rules.js'
+import { PROFILES, RULES, SIZES } from '../../model/schema-rules.js'
 import { scoreMatch } from '../../model/text-search.js'
 import { h } from '../vdom.js'
 import { defineComponent, stateKeys } from '../component.js'
@@ -97,7 +98,25 @@ class SettingsDrawer extends Dialog {
   }
 
   get #changedRules() {
-    return diffRules(this.#original.rules, this.#draft.rules)
+    return hasRules(this.#draft) ? diffRules(this.#original.rules, this.#draft.rules) : {}
+  }
+
+  /** The name of the chosen implementation, or '' if it is the original one. */
+  get #changedImplementation() {
+    const { implementation } = this.#draft.values
+    return implementation === this.#original.values.implementation ? '' : String(implementation)
+  }
+
+  /** Disables rules or protocol parameters if the chosen implementation has none. @param {string} key @param {Child} content */
+  #disableWithoutRules(key, content) {
+    if (hasRules(this.#draft)) return content
+    const reason = `Only Raftplay’s own implementation has ${key === 'rules' ? 'rules that can be switched' : 'the following parameters'}.`
+    return h(
+      'fieldset',
+      { class: 'unsupported-settings', key, disabled: true },
+      h('legend', { class: 'small muted' }, reason),
+      content,
+    )
   }
 
   /** @param {Partial<Draft>} changes */
@@ -150,7 +169,7 @@ class SettingsDrawer extends Dialog {
             'div',
             { class: 'settings-toolbar' },
             renderSearchField('Search settings', this.#query, query => this.#show(this.#tab, query)),
-            this.#tab === 'rules' && this.#renderPresetSelector(),
+            this.#tab === 'rules' && hasRules(this.#draft) && this.#renderPresetSelector(),
           ),
           h(
             'div',
@@ -201,18 +220,27 @@ class SettingsDrawer extends Dialog {
     if (tab === 'rules') {
       const onChange = (/** @type {Record<string, boolean>} */ rules) => this.#edit({ rules })
       const model = { rules: this.#draft.rules, baseline: this.#original.rules, query, onChange }
-      return searchRules(query).length > 0 ? [h('rp-rule-list', { '.model': model })] : []
+      return searchRules(query).length > 0
+        ? [this.#disableWithoutRules('rules', h('rp-rule-list', { '.model': model }))]
+        : []
     }
     /** @param {{tab: SettingsTab, title: string, summary: string, path?: string, choices?: Record<string, string>}} setting */
     const matches = ({ tab: settingTab, title, summary, path = '', choices = {} }) =>
       settingTab === tab &&
       scoreMatch(query, title, [summary, path, SETTINGS_TABS[tab], ...Object.values(choices)].join(' ')) > 0
     const { preferences } = this
+    const settings = CONFIG_SETTINGS.filter(matches).filter(
+      ({ title }) => !preferences.some(preference => preference.title === title),
+    )
+    const parameters = settings.filter(({ path }) => SIZES.some(({ name }) => name === path))
     return [
       ...preferences.filter(matches).map(preference => this.#renderPreference(preference)),
-      ...CONFIG_SETTINGS.filter(matches)
-        .filter(({ title }) => !preferences.some(preference => preference.title === title))
-        .map(setting => this.#renderConfigSetting(setting)),
+      ...settings.filter(setting => !parameters.includes(setting)).map(setting => this.#renderConfigSetting(setting)),
+      parameters.length > 0 &&
+        this.#disableWithoutRules(
+          'parameters',
+          parameters.map(setting => this.#renderConfigSetting(setting)),
+        ),
       matches({ tab: 'cluster', title: 'Per-node overrides', summary: 'clock speed' }) && this.#renderNodeOverrides(),
       this.editsRun &&
         matches({ tab: 'network', title: 'Partitions and links', summary: 'cut heal' }) &&
@@ -251,7 +279,10 @@ class SettingsDrawer extends Dialog {
           })
     const changed = String(value) !== String(this.#original.values[path])
     return renderSettingRow({ id: `setting-${path}`, title, summary, changed, query: this.#query }, attributes => {
-      if (choices) return renderSelect(attributes, choices, value, set)
+      // A server can also offer a local program, and a recorded run can name any implementation.
+      const extra = path === 'implementation' ? [...this.state.implementations, this.#original.values[path]] : []
+      const labels = Object.fromEntries(extra.map(name => [name, name]))
+      if (choices) return renderSelect(attributes, { ...choices, ...labels, ...choices }, value, set)
       if (typeof value === 'boolean') return renderSwitch(attributes, value, set)
       const inputs = Array.isArray(value)
         ? [
@@ -285,7 +316,8 @@ class SettingsDrawer extends Dialog {
   #renderFooter() {
     const count = Object.keys(this.#changedRules).length
     const newRun = !this.editsRun || needsNewRun(this.#original, this.#draft)
-    const edited = count > 0 || needsNewRun(this.#original, this.#draft)
+    const implementation = this.#changedImplementation
+    const edited = count > 0 || Boolean(implementation) || needsNewRun(this.#original, this.#draft)
     const problem = newRun ? validateDraft(this.#draft, this.state.limits) : ''
     /** @type {(label: string, classes: string, submit: () => Promise<boolean>) => Child} */
     const button = (label, classes, submit) =>
@@ -314,7 +346,9 @@ class SettingsDrawer extends Dialog {
       edited &&
         canReplay && [
           button('New run', 'ghost', startRun),
-          button(`Replay with ${changes}`, 'primary', () => this.#replay()),
+          button(implementation ? `Replay on ${implementation}` : `Replay with ${changes}`, 'primary', () =>
+            this.#replay(),
+          ),
         ],
       edited && !canReplay && this.editsRun && button('Start a new run', 'primary', startRun),
       !this.editsRun && button('Start', 'primary', startRun),
@@ -351,16 +385,26 @@ class SettingsDrawer extends Dialog {
     return this.app.startRun({ config })
   }
 
-  /** Replays the branch's actions with the changed rules, and shows where the two branches first differ. */
+  /** Replays the branch's actions with the changed rules or implementation, and compares the two branches. */
   async #replay() {
     const { app } = this
     app.playback.pause()
-    const response = await app.request({ do: 'replay', branch: this.#branch, rules: this.#changedRules })
+    const implementation = this.#changedImplementation
+    const response = await app.request({
+      do: 'replay',
+      branch: this.#branch,
+      rules: this.#changedRules,
+      ...(implementation && { implementation }),
+    })
     if (!response?.branch) return false
     const [original, replayed] = [this.#branch, response.branch].map(id => this.state.branches?.get(id))
     if (!original || !replayed) return true
     if (this.state.sessionScreen !== 'playground') app.showSessionScreen('playground')
     app.switchBranch(response.branch)
+    if (implementation) {
+      app.compareWith(this.#branch)
+      return true
+    }
     const difference = findFirstDifference(original.journal, replayed.journal)
     if (difference > 0) {
       app.compareWith(this.#branch)

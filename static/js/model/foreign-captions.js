@@ -1,0 +1,90 @@
+/**
+ * Writes the captions for a run of another Raft implementation. Its nodes record no reasons for their decisions, so a
+ * caption states only the input and the observed effects.
+ *
+ * @typedef {import('./types.js').Event} Event
+ * @typedef {import('./journal.js').Journal} Journal
+ * @typedef {[part: import('./reported-state.js').StatePart, verb: string, object: string]} Effect
+ */
+import { describeEvent } from './event-text.js'
+import { messageLabels, messageName, roleName } from './format.js'
+import { formatList, nodeName, nodeNames } from './names.js'
+import { isInferred, isUnknown } from './reported-state.js'
+import { changedValue } from './state.js'
+import { LEADER, isClient } from './types.js'
+
+/** Matches the kinds of event in which a node's own code runs. */
+const STEP_KINDS = /^(handle|timeout|heartbeat|tick|loss-report|crash|restart|compact|transfer|fault)$/
+
+/** Reports whether the nodes of a run are not Raftplay's own. @param {Journal} journal */
+export const isForeignRun = journal => journal.length > 0 && Boolean(changedValue(journal.event(1), 'foreign'))
+
+/** Reports whether another implementation's code ran in an event. @param {Event} e @param {Journal} journal */
+export const isForeignStep = (e, journal) => isForeignRun(journal) && STEP_KINDS.test(e.k) && !isClient(e.at ?? 0)
+
+/**
+ * @param {Event} e  a foreign step
+ * @param {Journal} journal
+ * @returns {import('./caption-templates.js').Weight}
+ */
+export function weighForeignStep(e, journal) {
+  const isAcknowledgment = e.k === 'handle' && journal.message(e.m ?? 0).message.y === 'aer'
+  if (/^(crash|restart|compact|fault)$/.test(e.k) || changedValue(e, 'role') !== undefined) return 2
+  if (isAcknowledgment && changedValue(e, 'commit')) return 2
+  return e.log || e.c?.some(([field]) => /^(term|vote|leader|commit|applied|last|snapshot)$/.test(field)) ? 1 : 0
+}
+
+/**
+ * @param {Event} e  a foreign step
+ * @param {Journal} journal
+ * @returns {string} text such as "N-2 handles MsgVote from N-1. It moves to term 1 and votes for N-1."
+ */
+export function describeForeignStep(e, journal) {
+  const m = e.k === 'handle' ? journal.message(e.m ?? 0).message : undefined
+  const input =
+    m && !isClient(m.f)
+      ? `${nodeName(m.o)} handles ${messageLabels(m)[0].word} from ${nodeName(m.f)}`
+      : describeEvent(e, journal)
+  if (e.k === 'crash' || e.k === 'fault') return `${input}.`
+  const node = journal.at(e.n).nodes[e.at ?? 0]
+  const applied = changedValue(e, 'applied')
+  const effects = [
+    ...listEffects(e, node)
+      .filter(([part]) => !isUnknown(node, part))
+      .map(([part, verb, object]) => `${isInferred(node, part) ? `appears to ${verb}` : `${verb}s`} ${object}`),
+    ...(applied && applied !== changedValue(e, 'commit') ? [`applies its log through entry ${applied}`] : []),
+    ...describeSentMessages(e),
+  ]
+  return effects.length > 0 ? `${input}. It ${formatList(effects)}.` : `${input}.`
+}
+
+/** @param {Event} e @param {import('./types.js').NodeState} node  the node after the event @returns {Effect[]} */
+function listEffects(e, node) {
+  const changed = (/** @type {import('./types.js').Field} */ field) => changedValue(e, field) !== undefined
+  const { lastIndex, snapshotIndex } = node.log
+  const firstNew = lastIndex - (e.log?.length ?? 0) + 1
+  /** @type {[applies: unknown, ...Effect][]} */
+  const effects = [
+    [changed('term'), 'term', 'move', `to term ${node.term}`],
+    [changed('role'), 'role', 'become', node.role === LEADER ? 'the leader' : `a ${roleName(node.role)}`],
+    [changedValue(e, 'vote'), 'vote', 'vote', `for ${node.vote === node.id ? 'itself' : nodeName(node.vote)}`],
+    [changedValue(e, 'snapshot'), 'log', 'store', `a snapshot through entry ${snapshotIndex}`],
+    [changed('last') && !changed('snapshot'), 'log', 'delete', `its entries after index ${changedValue(e, 'last')}`],
+    [e.log, 'log', 'append', firstNew < lastIndex ? `entries ${firstNew} to ${lastIndex}` : `entry ${lastIndex}`],
+    [changedValue(e, 'commit'), 'commit', 'commit', `through entry ${node.commit}`],
+  ]
+  return effects.filter(([applies]) => applies).map(([, ...effect]) => effect)
+}
+
+/** @param {Event} e @returns {string[]} a phrase for each type of message that the event created */
+function describeSentMessages({ new: created = [] }) {
+  /** @type {Map<string, Set<number>>} */
+  const receivers = new Map()
+  for (const m of created) {
+    const name = isClient(m.o) ? '' : messageName(m)
+    receivers.set(name, (receivers.get(name) ?? new Set()).add(m.o))
+  }
+  return [...receivers].map(([name, ids]) =>
+    name ? `sends ${name} to ${nodeNames([...ids])}` : 'responds to a client',
+  )
+}
