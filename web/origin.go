@@ -93,6 +93,20 @@ func (h Hosts) checkOrigin(next http.Handler) http.Handler {
 	})
 }
 
+// rejectOtherSites is middleware that rejects the requests that a browser makes on behalf of another
+// site without an Origin header, such as those for images, frames and links. A frame or a link would
+// load Raftplay's own page, which would then play a run that the other site has chosen.
+func rejectOtherSites(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.Header.Get("Sec-Fetch-Site") {
+		case "", "none", "same-origin":
+			next.ServeHTTP(w, r)
+		default:
+			writeErrorStatus(w, http.StatusForbidden, api.Forbidden, "this server runs a program, so it rejects requests from other sites: if you trust the link, paste it into the address bar")
+		}
+	})
+}
+
 // serveEmbed serves the read-only player. Any page may put it in an iframe, including cross-origin
 // isolated pages and local files such as slides.
 func (s *Server) serveEmbed(w http.ResponseWriter, r *http.Request) {

@@ -17,6 +17,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"golang.org/x/sync/singleflight"
 
+	"raftplay/raft/engine"
 	"raftplay/raft/export/markdown"
 	"raftplay/scenarios"
 	"raftplay/scenarios/watch"
@@ -49,6 +50,12 @@ type Options struct {
 	// catalog lists only those scenarios.
 	LocalScenarios *watch.Watcher
 	NoLibrary      bool
+	// Implementation, if not nil, is used by a new cluster whose settings name no implementation,
+	// profile or rules. It must be registered with package engine.
+	Implementation engine.Implementation
+	// RunsProgram indicates that requests can drive an external program, so that the server must
+	// reject every request that another site initiates.
+	RunsProgram bool
 	// Checker provides the report of "raftplay check" and may be nil.
 	Checker Checker
 }
@@ -126,6 +133,9 @@ var compressResponse = middleware.Compress(5, "application/json", "application/y
 func (s *Server) routes() chi.Router {
 	r := chi.NewRouter()
 	r.Use(commonHeaders, limitKeepAlive, s.logRequests, s.recoverHandlerPanics, resolveClientIP(s.BehindProxy), s.warnProxyMisconfigured, s.Hosts.checkOrigin, middleware.GetHead, s.identifyMember, s.limitBandwidth)
+	if s.RunsProgram {
+		r.Use(rejectOtherSites)
+	}
 	r.Get("/healthz", s.serveHealth)
 	r.Method(http.MethodGet, "/metrics", promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{}))
 	r.Route("/api", func(r chi.Router) {

@@ -128,6 +128,9 @@ func (s *Server) startFromConfig(ctx context.Context, settings *sim.Settings) (s
 	if settings == nil {
 		settings = &sim.Settings{}
 	}
+	if s.Implementation != nil && settings.Implementation == "" && settings.Profile == "" && settings.Rules == nil {
+		settings.Implementation = s.Implementation.Name()
+	}
 	config, err := settings.Config()
 	if err != nil {
 		return nil, api.Errorf(api.Refused, "%v", err)

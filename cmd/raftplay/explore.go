@@ -14,6 +14,7 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"raftplay/raft"
+	"raftplay/raft/engine"
 	"raftplay/raft/explore"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
@@ -30,6 +31,7 @@ type exploreOptions struct {
 	requests                              []string
 	inOrder, allRules, liveness, coverage bool
 	output                                exportOptions
+	implementation                        implementationOptions
 }
 
 func newExploreCommand() *cli.Command {
@@ -57,7 +59,7 @@ func newExploreCommand() *cli.Command {
 			"# Show which invariant each safety rule protects.",
 			"raftplay explore --all-rules",
 		),
-		Flags:         o.flags(),
+		Flags:         append(o.flags(), o.implementation.flags()...),
 		ShellComplete: newCompleter(scenarios.List(), map[string][]string{"format": exportFormats, "rules": ruleCompletions()}),
 		Action:        o.runModelChecker,
 	}
@@ -103,7 +105,7 @@ func (o *exploreOptions) flags() []cli.Flag {
 	}
 }
 
-func (o *exploreOptions) runModelChecker(_ context.Context, cmd *cli.Command) error {
+func (o *exploreOptions) runModelChecker(ctx context.Context, cmd *cli.Command) error {
 	if o.output.format == "" && isStdout(o.output.file) {
 		o.output.format = "table"
 	}
@@ -114,7 +116,12 @@ func (o *exploreOptions) runModelChecker(_ context.Context, cmd *cli.Command) er
 	if err := o.validate(cmd); err != nil {
 		return err
 	}
-	run, scenario, err := o.initialRun(cmd.Args().First(), cmd.Reader)
+	implementation, closeImplementation, err := o.implementation.open(ctx)
+	if err != nil {
+		return err
+	}
+	defer closeImplementation()
+	run, scenario, err := o.initialRun(cmd.Args().First(), cmd.Reader, implementation)
 	if err != nil {
 		return err
 	}
@@ -180,15 +187,18 @@ func (o *exploreOptions) validate(cmd *cli.Command) error {
 }
 
 // initialRun returns the run that the search starts from, and its scenario. If
-// name is empty, the run is a new cluster.
-func (o *exploreOptions) initialRun(name string, stdin io.Reader) (*sim.Run, *scenarios.Scenario, error) {
-	config := sim.DefaultConfig()
+// name is empty, the run is a new cluster. The implementation may be nil.
+func (o *exploreOptions) initialRun(name string, stdin io.Reader, implementation engine.Implementation) (*sim.Run, *scenarios.Scenario, error) {
+	config, err := withImplementation(sim.DefaultConfig(), implementation)
+	if err != nil {
+		return nil, nil, err
+	}
 	config.Nodes = o.nodes
 	run, err := sim.NewRun(config)
 	scenario := scenarios.Untitled(config)
 	if name != "" {
 		var played runResult
-		if played, err = loadAndPlay(name, stdin); err == nil {
+		if played, err = loadAndPlay(name, stdin, implementation); err == nil {
 			run, scenario = played.run, played.scenario
 			if o.fromEvent != endOfRun {
 				run, err = run.Fork(o.fromEvent)

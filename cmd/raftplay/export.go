@@ -93,7 +93,7 @@ func (o *exportOptions) exportRun(_ context.Context, cmd *cli.Command) error {
 	if err := o.validate(cmd); err != nil {
 		return err
 	}
-	result, err := loadAndPlay(cmd.Args().First(), cmd.Reader)
+	result, err := loadAndPlay(cmd.Args().First(), cmd.Reader, nil)
 	if err != nil {
 		return err
 	}

@@ -52,6 +52,11 @@ func replayWithRules(original runResult, rules string) (runResult, error) {
 	if err != nil {
 		return runResult{}, err
 	}
+	return replayWithConfig(original, config)
+}
+
+// replayWithConfig replays the actions of a run on a cluster with another configuration.
+func replayWithConfig(original runResult, config sim.Config) (runResult, error) {
 	replay, err := script.Rerun(original.run, original.scenario, config, budget.Limits{Events: scenarios.MaxEvents})
 	if err != nil {
 		return runResult{}, err

@@ -19,6 +19,8 @@ type runOptions struct {
 	section int
 	rules   string
 	compare bool
+
+	implementation implementationOptions
 }
 
 func newRunCommand() *cli.Command {
@@ -36,8 +38,10 @@ func newRunCommand() *cli.Command {
 			"raftplay run 'https://raft.example.org/#/r/1…'",
 			"# Show how pre-vote changes a run.",
 			"raftplay run disruptive-server --rules preVote=true --compare",
+			"# Run a scenario on another Raft implementation.",
+			"raftplay run lesson.yaml --impl etcd",
 		),
-		Flags: []cli.Flag{
+		Flags: append([]cli.Flag{
 			&cli.StringFlag{Name: "format", Value: "table", Destination: &o.format,
 				Usage: "print the trace in this `FORMAT`: " + strings.Join(export.Formats, ", ")},
 			&cli.IntFlag{Name: "section", Destination: &o.section, DefaultText: "all sections",
@@ -46,7 +50,7 @@ func newRunCommand() *cli.Command {
 				Usage: "replay the same actions with these `RULES` changed, such as voteComparesLogs=true,preVote=false"},
 			&cli.BoolFlag{Name: "compare", Destination: &o.compare,
 				Usage: "with --rules, show where the replay diverges from the original run"},
-		},
+		}, o.implementation.flags()...),
 		ShellComplete: newCompleter(scenarios.List(), map[string][]string{"format": export.Formats, "rules": ruleCompletions()}),
 		ArgValidator:  requireOneScenario,
 		Action:        o.printRun,
@@ -73,11 +77,16 @@ func (o *runOptions) validate(cmd *cli.Command) error {
 	}
 }
 
-func (o *runOptions) printRun(_ context.Context, cmd *cli.Command) error {
+func (o *runOptions) printRun(ctx context.Context, cmd *cli.Command) error {
 	if err := o.validate(cmd); err != nil {
 		return err
 	}
-	result, err := loadAndPlay(cmd.Args().First(), cmd.Reader)
+	implementation, closeImplementation, err := o.implementation.open(ctx)
+	if err != nil {
+		return err
+	}
+	defer closeImplementation()
+	result, err := loadAndPlay(cmd.Args().First(), cmd.Reader, implementation)
 	if err != nil {
 		return err
 	}

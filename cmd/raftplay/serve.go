@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -46,20 +47,23 @@ func newServeCommand() *cli.Command {
 		Usage:     "Serve the playground (the default command)",
 		ArgsUsage: "[FILE|DIR]...",
 		Description: `Serves the playground, a web page for experimenting with simulated Raft clusters. You can omit the word "serve".` + "\n\n" +
-			"Each FILE, and each .yaml file in a DIR, is added to the catalog as a local scenario. Open pages reload a local scenario when you save it.",
+			"Each FILE, and each .yaml file in a DIR, is added to the catalog as a local scenario. Open pages reload a local scenario when you save it.\n\n" +
+			"With --impl, --exec or --lab, new playground sessions use that implementation. With --exec or --lab, the server accepts only connections from this machine and stores nothing.",
 		Metadata: exampleMetadata(
 			"raftplay",
 			"# Preview a lesson in the browser while you edit it.",
 			"raftplay --open lesson.yaml",
 			"# Offer only your own lessons.",
 			"raftplay serve --no-library lessons",
+			"# Experiment with your own Raft implementation.",
+			"raftplay serve --exec 'python3 node.py'",
 			"# Accept connections from other machines.",
 			"raftplay serve --addr :8080 --host raft.example.org:8080",
 			"# Keep sessions and short links across restarts.",
 			"raftplay serve --data /var/lib/raftplay",
 			"raftplay serve --store postgres://raftplay@db.example.org/raftplay",
 		),
-		Flags:         slices.Concat(o.flags(), o.store.flags(), limitFlags(&o.limits)),
+		Flags:         slices.Concat(o.flags(), o.implementation.flags(), o.store.flags(), limitFlags(&o.limits)),
 		ShellComplete: newCompleter(nil, nil),
 		Action: func(ctx context.Context, cmd *cli.Command) error {
 			o.setScenarioPaths(cmd.Args().Slice())
@@ -72,18 +76,19 @@ func newServeCommand() *cli.Command {
 
 // serveOptions holds the flags and arguments of the serve command.
 type serveOptions struct {
-	addr          string
-	hosts         []string
-	behindProxy   bool
-	staticDir     string
-	verbose       bool
-	localPaths    []string // The files and directories of local scenarios.
-	startScenario string   // The name of the built-in scenario to open, if an argument was that scenario's file path in an earlier release.
-	noLibrary     bool
-	openBrowser   bool
-	checker       web.Checker // The source of the report of "raftplay check --open", or nil.
-	store         storeOptions
-	limits        api.Limits
+	addr           string
+	hosts          []string
+	behindProxy    bool
+	staticDir      string
+	verbose        bool
+	localPaths     []string // The files and directories of local scenarios.
+	startScenario  string   // The name of the built-in scenario to open, if an argument was that scenario's file path in an earlier release.
+	noLibrary      bool
+	openBrowser    bool
+	checker        web.Checker // The source of the report of "raftplay check --open", or nil.
+	implementation implementationOptions
+	store          storeOptions
+	limits         api.Limits
 }
 
 func (o *serveOptions) flags() []cli.Flag {
@@ -183,10 +188,33 @@ func (o *serveOptions) validate() error {
 	case o.limits.Retention <= 0:
 		return fmt.Errorf("--retention must be positive, got %v", time.Duration(o.limits.Retention))
 	}
-	if err := o.store.validate(); err != nil {
+	if err := cmp.Or(o.store.validate(), o.validateLocalUse()); err != nil {
 		return err
 	}
 	return o.limits.Validate()
+}
+
+// validateLocalUse returns an error if the server would run a program and the flags would let other
+// machines reach it, or would store sessions that cannot be replayed without the program.
+func (o *serveOptions) validateLocalUse() error {
+	if !o.implementation.startsProgram() {
+		return nil
+	}
+	program := o.implementation.setFlags()[0]
+	// Other host names are rejected, because they could resolve to any address.
+	host, _, _ := net.SplitHostPort(o.addr)
+	if host != "localhost" && !net.ParseIP(host).IsLoopback() {
+		return fmt.Errorf("%s runs a program, so --addr must be a loopback address such as %s, got %q", program, defaultAddress, o.addr)
+	}
+	for _, flag := range []struct {
+		name  string
+		isSet bool
+	}{{"--host", len(o.hosts) > 0}, {"--behind-proxy", o.behindProxy}, {"--data", o.store.dataDir != ""}, {"--store", o.store.postgresURL != ""}} {
+		if flag.isSet {
+			return fmt.Errorf("%s cannot be combined with %s, because a server that runs a program is only for local use", program, flag.name)
+		}
+	}
+	return nil
 }
 
 func isFile(name string) bool {
@@ -228,6 +256,11 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 	if err := o.validate(); err != nil {
 		return err
 	}
+	implementation, closeImplementation, err := o.implementation.open(ctx)
+	if err != nil {
+		return err
+	}
+	defer closeImplementation()
 	log := o.newLogger(stderr)
 	var local *watch.Watcher
 	if len(o.localPaths) > 0 {
@@ -263,6 +296,8 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 		LocalScenarios: local,
 		NoLibrary:      o.noLibrary,
 		Checker:        o.checker,
+		Implementation: implementation,
+		RunsProgram:    o.implementation.startsProgram(),
 	})
 	if err != nil {
 		return err
@@ -327,13 +362,15 @@ func (o *serveOptions) isLocalOnly(addr net.Addr) bool {
 
 // startPath returns the URL path that --open shows. It is the scenario if the
 // arguments name exactly one, the catalog if they name several, and the home
-// page if there are no arguments.
+// page if there are no arguments, or the playground if the flags select an implementation.
 func (o *serveOptions) startPath(local *watch.Watcher) string {
 	switch {
 	case o.checker != nil:
 		return "/#/debug"
 	case local == nil && o.startScenario != "":
 		return "/#/scenario/" + o.startScenario
+	case local == nil && len(o.implementation.setFlags()) > 0:
+		return "/#/playground"
 	case local == nil:
 		return "/"
 	}

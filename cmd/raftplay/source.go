@@ -13,6 +13,7 @@ import (
 
 	"raftplay/raft/alias"
 	"raftplay/raft/check"
+	"raftplay/raft/engine"
 	"raftplay/raft/export"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
@@ -29,8 +30,10 @@ type scenarioSource struct {
 	table     []byte
 	hasTable  bool
 	inLibrary bool
-	isLink    bool   // If isLink is true, payload is the only other field that is set.
+	isLink    bool   // If isLink is true, the fields that describe a file are not set.
 	payload   string // The encoded run from a share link.
+
+	implementation engine.Implementation // If not nil, this replaces the implementation that the source names.
 }
 
 // runResult is the result of running a scenario file or replaying a share link.
@@ -181,12 +184,14 @@ func linkPayload(url string) (string, bool) {
 	return match[1], true
 }
 
-// loadAndPlay resolves a SCENARIO argument and plays it to the end.
-func loadAndPlay(name string, stdin io.Reader) (runResult, error) {
+// loadAndPlay resolves a SCENARIO argument and plays it to the end. If implementation is not nil,
+// it replaces the scenario's own.
+func loadAndPlay(name string, stdin io.Reader, implementation engine.Implementation) (runResult, error) {
 	src, err := loadSource(name, stdin)
 	if err != nil {
 		return runResult{}, err
 	}
+	src.implementation = implementation
 	result, err := src.play()
 	if file := resolveShadowing(name); file != name {
 		result.shadowingFile = file
@@ -198,11 +203,22 @@ func loadAndPlay(name string, stdin io.Reader) (runResult, error) {
 // executed. Such a step is recorded as a failure, not returned as an error.
 func (s scenarioSource) play() (runResult, error) {
 	if s.isLink {
-		return playLink(s.payload)
+		result, err := playLink(s.payload)
+		if err != nil || s.implementation == nil || runsImplementation(result.run.Config(), s.implementation) {
+			return result, err
+		}
+		config, err := withImplementation(result.run.Config(), s.implementation)
+		if err != nil {
+			return runResult{}, err
+		}
+		return replayWithConfig(result, config)
 	}
 	scenario, err := scenarios.ParseFile(s.file, s.text)
 	if err != nil {
 		return runResult{}, err
+	}
+	if scenario.Config, err = withImplementation(scenario.Config, s.implementation); err != nil {
+		return runResult{}, fmt.Errorf("%s: %w", s.file, err)
 	}
 	player, err := scenario.Play()
 	var stepErr scenarios.ErrorList

@@ -13,6 +13,7 @@ import (
 
 	"github.com/urfave/cli/v3"
 
+	"raftplay/raft/engine"
 	"raftplay/raft/export"
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
@@ -22,6 +23,7 @@ import (
 type verifyOptions struct {
 	update, json, junit bool
 	referenceFile       string
+	implementation      implementationOptions
 }
 
 func newVerifyCommand() *cli.Command {
@@ -34,7 +36,8 @@ func newVerifyCommand() *cli.Command {
 			"If both NAME.yaml and NAME.yml exist, the table of the latter is NAME.yml.table. " +
 			"Every question must be answerable at the point where it is asked, its stated outcomes must agree with its marked answer, and every challenge needs a solution that earns three stars. " +
 			"A step that has no effect and a question without outcomes get a warning, which does not change the exit status.\n\n" +
-			"A DIR is searched recursively for .yaml and .yml files, skipping hidden files and directories. A DIR, or a file NAME.yaml or NAME.yml in the current directory, takes precedence over a library scenario of the same name. Without arguments, verify checks the whole library.",
+			"A DIR is searched recursively for .yaml and .yml files, skipping hidden files and directories. A DIR, or a file NAME.yaml or NAME.yml in the current directory, takes precedence over a library scenario of the same name. Without arguments, verify checks the whole library.\n\n" +
+			"With another implementation, verify checks the same expectations, but it ignores the library's tables, which record Raftplay's own engine.",
 		Metadata: exampleMetadata(
 			"raftplay verify first-election lesson.yaml",
 			"raftplay verify lessons --junit > report.xml",
@@ -43,14 +46,14 @@ func newVerifyCommand() *cli.Command {
 			"# Compare a run with the trace of another Raft implementation.",
 			"raftplay verify lesson.yaml --against other-library.rst",
 		),
-		Flags: []cli.Flag{
+		Flags: append([]cli.Flag{
 			&cli.BoolFlag{Name: "update", Destination: &o.update,
 				Usage: "write each file's trace table instead of comparing with it"},
 			&cli.StringFlag{Name: "against", Destination: &o.referenceFile,
 				Usage: "compare one run, row by row, with the trace tables in the reStructuredText `FILE`, and show all differences"},
 			&cli.BoolFlag{Name: "json", Destination: &o.json, Usage: "print the results as JSON"},
 			&cli.BoolFlag{Name: "junit", Destination: &o.junit, Usage: "print the results as a JUnit XML report"},
-		},
+		}, o.implementation.flags()...),
 		ShellComplete: newCompleter(scenarios.List(), nil),
 		Action:        o.verifyAll,
 	}
@@ -72,12 +75,17 @@ func (o *verifyOptions) validate(argCount int) error {
 	return nil
 }
 
-func (o *verifyOptions) verifyAll(_ context.Context, cmd *cli.Command) error {
+func (o *verifyOptions) verifyAll(ctx context.Context, cmd *cli.Command) error {
 	if err := o.validate(cmd.NArg()); err != nil {
 		return err
 	}
+	implementation, closeImplementation, err := o.implementation.open(ctx)
+	if err != nil {
+		return err
+	}
+	defer closeImplementation()
 	if o.referenceFile != "" {
-		return verifyAgainstDocument(cmd, o.referenceFile)
+		return verifyAgainstDocument(cmd, o.referenceFile, implementation)
 	}
 	targets := expandDirectories(cmd.Args().Slice())
 	if len(targets) == 0 {
@@ -88,7 +96,7 @@ func (o *verifyOptions) verifyAll(_ context.Context, cmd *cli.Command) error {
 	status, start := exitOK, time.Now()
 	var verdicts []verdict
 	for _, target := range targets {
-		v, err := o.verifyOne(target, cmd.Reader)
+		v, err := o.verifyOne(target, cmd.Reader, implementation)
 		if err != nil && len(targets) == 1 {
 			return err
 		} else if err != nil { // The remaining targets are still checked.
@@ -100,7 +108,6 @@ func (o *verifyOptions) verifyAll(_ context.Context, cmd *cli.Command) error {
 			return err
 		}
 	}
-	var err error
 	switch {
 	case o.json:
 		err = writeJSON(cmd.Writer, verdicts)
@@ -144,7 +151,7 @@ func (t verifyTarget) load(stdin io.Reader) (scenarioSource, error) {
 
 // verifyOne returns the verdict for target, or an error if the argument cannot be
 // verified. An invalid scenario or an unreadable file in a directory gets a verdict.
-func (o *verifyOptions) verifyOne(target verifyTarget, stdin io.Reader) (verdict, error) {
+func (o *verifyOptions) verifyOne(target verifyTarget, stdin io.Reader, implementation engine.Implementation) (verdict, error) {
 	name := target.name
 	src, err := target.load(stdin)
 	switch {
@@ -157,6 +164,7 @@ func (o *verifyOptions) verifyOne(target verifyTarget, stdin io.Reader) (verdict
 	case o.update && (src.inLibrary || name == "-"):
 		return verdict{}, fmt.Errorf("--update writes a table next to a scenario file, but %s is not a file; pass a path", name)
 	}
+	src.implementation = implementation
 	result, err := src.play()
 	if parseErr, ok := errors.AsType[scenarios.ErrorList](err); ok {
 		return verdict{Name: name, Status: verdictInvalid, Failures: strings.Split(parseErr.Error(), "\n")}, nil
@@ -231,6 +239,7 @@ func verifyResult(src scenarioSource, result runResult, update bool) ([]string, 
 		}
 		return nil, os.WriteFile(table, []byte(got), 0o644)
 	case result.aborted: // Comparing a truncated trace would only list the missing rows.
+	case src.inLibrary && src.implementation != nil && src.implementation != (engine.Raftplay{}):
 	case src.hasTable:
 		differences := scenarios.CompareTables(string(src.table), got)
 		if failures = append(failures, differences...); differences != nil && !src.inLibrary {
@@ -267,7 +276,7 @@ func (r runResult) rowsBeforeFailure() []string {
 
 // verifyAgainstDocument compares the run that cmd's argument names with the trace
 // tables in a reStructuredText file, and prints the differences.
-func verifyAgainstDocument(cmd *cli.Command, document string) error {
+func verifyAgainstDocument(cmd *cli.Command, document string, implementation engine.Implementation) error {
 	text, err := os.ReadFile(document)
 	if err != nil {
 		return err
@@ -277,7 +286,7 @@ func verifyAgainstDocument(cmd *cli.Command, document string) error {
 		return err
 	}
 	name := resolveShadowing(cmd.Args().First())
-	result, err := loadAndPlay(name, cmd.Reader)
+	result, err := loadAndPlay(name, cmd.Reader, implementation)
 	if err != nil {
 		return err
 	}

@@ -66,7 +66,7 @@ func printExplanation(_ context.Context, cmd *cli.Command) error {
 	if cmd.NArg() < 2 {
 		return usageErrorf(cmd, "expected a scenario and a target to explain")
 	}
-	result, err := loadAndPlay(cmd.Args().First(), cmd.Reader)
+	result, err := loadAndPlay(cmd.Args().First(), cmd.Reader, nil)
 	if err != nil {
 		return err
 	}
