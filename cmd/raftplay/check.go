@@ -131,7 +131,6 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 	if err != nil {
 		return nil, err
 	}
-	defer nodes.close()
 	if run.Lab {
 		fmt.Fprintf(log, "Built in %.1fs.\n\n", time.Since(run.Start).Seconds())
 	}

@@ -30,7 +30,6 @@ func newConformanceCommand() *cli.Command {
 			if err != nil {
 				return err
 			}
-			defer nodes.close()
 			results, err := conformance.Check(nodes.newNode)
 			if err != nil {
 				return err
@@ -55,7 +54,7 @@ func newConformanceCommand() *cli.Command {
 
 // printProblemContext prints the last requests of the node at fault, its reply and its output.
 func printProblemContext(w io.Writer, problem *conformance.Problem) {
-	const maxRequests, maxDebugLines = 5, 20
+	const maxRequests = 5
 	for i := max(0, len(problem.Requests)-maxRequests); i < len(problem.Requests); i++ {
 		fmt.Fprintf(w, "      node %d, request %d: %s\n", problem.Node, i+1, formatProtocolLine(problem.Requests[i]))
 	}
@@ -64,9 +63,7 @@ func printProblemContext(w io.Writer, problem *conformance.Problem) {
 		reply.Debug, reply.Variables = nil, nil
 		fmt.Fprintf(w, "      node %d, reply %d:   %s\n", problem.Node, len(problem.Requests), formatProtocolLine(reply))
 	}
-	for _, line := range problem.Debug[max(0, len(problem.Debug)-maxDebugLines):] {
-		fmt.Fprintf(w, "      | %s\n", line)
-	}
+	fmt.Fprint(w, formatProgramOutput("      ", problem.Debug))
 }
 
 // formatProtocolLine returns a request or reply as JSON of limited length. It replaces the

@@ -116,7 +116,7 @@ func (o *exploreOptions) runModelChecker(ctx context.Context, cmd *cli.Command) 
 	if err := o.validate(cmd); err != nil {
 		return err
 	}
-	implementation, closeImplementation, err := o.implementation.open(ctx)
+	implementation, closeImplementation, err := o.implementation.open(ctx, cmd.ErrWriter)
 	if err != nil {
 		return err
 	}

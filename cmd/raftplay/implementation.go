@@ -1,18 +1,25 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"log"
 	"os/exec"
 	"strings"
 
 	"github.com/kballard/go-shellquote"
 	"github.com/urfave/cli/v3"
 
+	"raftplay/raft/engine"
+	"raftplay/raft/external"
 	"raftplay/raft/external/etcd"
+	"raftplay/raft/external/lab"
 	"raftplay/raft/external/process"
 	"raftplay/raft/external/protocol"
+	"raftplay/raft/sim"
 )
 
 // implementationOptions holds the flags that select a Raft implementation. They are the only way to
@@ -26,13 +33,21 @@ type implementationOptions struct {
 
 func (o *implementationOptions) flags() []cli.Flag {
 	return []cli.Flag{
-		&cli.StringFlag{Name: "impl", Destination: &o.name,
+		&cli.StringFlag{Name: "impl", Destination: &o.name, Validator: rejectEmpty,
 			Usage: "run the built-in Raft implementation `NAME`, such as etcd"},
-		&cli.StringFlag{Name: "exec", Destination: &o.command,
+		&cli.StringFlag{Name: "exec", Destination: &o.command, Validator: rejectEmpty,
 			Usage: "start `COMMAND` for each node, such as 'python3 node.py'; it must speak the node protocol, and it runs with your permissions"},
-		&cli.StringFlag{Name: "lab", Destination: &o.labDir,
+		&cli.StringFlag{Name: "lab", Destination: &o.labDir, Validator: rejectEmpty,
 			Usage: "build and run the solution to the MIT 6.5840 Raft lab in `DIR`; it runs with your permissions"},
 	}
+}
+
+// rejectEmpty keeps an unset shell variable from silently selecting Raftplay's own engine.
+func rejectEmpty(value string) error {
+	if value == "" {
+		return errors.New("the value must not be empty")
+	}
+	return nil
 }
 
 // setFlags returns the names of the flags that have a value.
@@ -46,31 +61,120 @@ func (o *implementationOptions) setFlags() []string {
 	return names
 }
 
+// startsProgram reports whether the flags select code outside of Raftplay.
+func (o *implementationOptions) startsProgram() bool { return o.command != "" || o.labDir != "" }
+
+func (o *implementationOptions) validate() error {
+	if set := o.setFlags(); len(set) > 1 {
+		return fmt.Errorf("%s cannot be combined with %s", set[0], set[1])
+	}
+	if _, err := engine.ByName(o.name); err != nil {
+		return fmt.Errorf("--impl: %w", err)
+	}
+	return nil
+}
+
 // nodeSource creates the nodes of the implementation that the flags select.
 type nodeSource struct {
 	name    string // The implementation's name. It contains no command or path, because links include it.
 	newNode func() (protocol.Node, error)
-	close   func() // Deletes temporary files. The caller must close its nodes first.
 }
 
-// openNodes returns the selected implementation's nodes, after building them if necessary. The
-// caller must close the result.
+// openNodes returns the source of the selected implementation's nodes, after building the
+// implementation if necessary.
 func (o *implementationOptions) openNodes(ctx context.Context) (*nodeSource, error) {
-	if set := o.setFlags(); len(set) > 1 {
-		return nil, fmt.Errorf("%s cannot be combined with %s", set[0], set[1])
+	var command process.Command
+	name, err := "program", o.validate()
+	switch {
+	case err != nil:
+	case o.command != "":
+		command, err = parseCommand(o.command)
+	case o.labDir != "":
+		name = "lab"
+		command, err = lab.Build(ctx, o.labDir)
+	case o.name == etcd.Name:
+		return &nodeSource{name: etcd.Name, newNode: func() (protocol.Node, error) { return etcd.New(), nil }}, nil
+	default:
+		err = errors.New("select another implementation with --exec, --lab or --impl etcd")
 	}
-	if o.command != "" {
-		command, err := parseCommand(o.command)
+	if err != nil {
+		return nil, err
+	}
+	command.Strict = o.strict
+	return &nodeSource{name: name, newNode: func() (protocol.Node, error) { return process.Start(command) }}, nil
+}
+
+// open returns the selected implementation, or nil if no flag is set, and a function that ends its
+// processes. It registers a program under a fixed name, so that sessions and links can refer to it.
+// If a process fails, its last output is written to stderr.
+func (o *implementationOptions) open(ctx context.Context, stderr io.Writer) (_ engine.Implementation, closeNodes func() error, err error) {
+	closeNodes = func() error { return nil }
+	if err := o.validate(); err != nil || len(o.setFlags()) == 0 {
+		return nil, closeNodes, err
+	}
+	if !o.startsProgram() {
+		builtIn, err := engine.ByName(o.name)
+		return builtIn, closeNodes, err
+	}
+	nodes, err := o.openNodes(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	logger := log.New(stderr, "", 0) // A Logger serializes the output of concurrent nodes.
+	program, err := external.New(nodes.name, func() (protocol.Node, error) {
+		node, err := nodes.newNode()
 		if err != nil {
 			return nil, err
 		}
-		command.Strict = o.strict
-		return &nodeSource{name: "program", newNode: func() (protocol.Node, error) { return process.Start(command) }, close: func() {}}, nil
+		return failureLoggingNode{node, logger}, nil
+	}, external.Options{})
+	if err != nil {
+		return nil, nil, err
 	}
-	if o.name == etcd.Name {
-		return &nodeSource{name: etcd.Name, newNode: func() (protocol.Node, error) { return etcd.New(), nil }, close: func() {}}, nil
+	engine.Register(program)
+	return program, program.Close, nil
+}
+
+// failureLoggingNode logs the last output of a failed process. That output is private, so it is not
+// part of the error, which can reach a journal or a browser.
+type failureLoggingNode struct {
+	protocol.Node
+	logger *log.Logger
+}
+
+func (n failureLoggingNode) Handle(request *protocol.Request) (*protocol.Reply, error) {
+	reply, err := n.Node.Handle(request)
+	if failure, ok := errors.AsType[*process.Error](err); ok && len(failure.Debug) > 0 {
+		n.logger.Printf("The program failed during %s. Its last output was:\n%s", request.Op, formatProgramOutput("  ", failure.Debug))
 	}
-	return nil, errors.New("select an implementation with --impl, --exec or --lab")
+	return reply, err
+}
+
+// formatProgramOutput quotes the last lines of a program's output, each after indent.
+func formatProgramOutput(indent string, lines []string) string {
+	const maxLines = 20
+	var b strings.Builder
+	for _, line := range lines[max(0, len(lines)-maxLines):] {
+		fmt.Fprintf(&b, "%s| %s\n", indent, line)
+	}
+	return b.String()
+}
+
+// runsImplementation reports whether the nodes of config run implementation.
+func runsImplementation(config sim.Config, implementation engine.Implementation) bool {
+	return cmp.Or[engine.Implementation](config.Implementation, engine.Raftplay{}) == implementation
+}
+
+// withImplementation returns config with its nodes running implementation, unless that is nil. It
+// returns an error if config needs a feature that the implementation lacks.
+func withImplementation(config sim.Config, implementation engine.Implementation) (sim.Config, error) {
+	if implementation == nil {
+		return config, nil
+	}
+	if config.Implementation = implementation; implementation == (engine.Raftplay{}) {
+		config.Implementation = nil
+	}
+	return config, config.Validate()
 }
 
 // parseCommand splits the value of --exec into words as a POSIX shell does, but expands nothing.

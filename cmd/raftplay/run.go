@@ -81,7 +81,7 @@ func (o *runOptions) printRun(ctx context.Context, cmd *cli.Command) error {
 	if err := o.validate(cmd); err != nil {
 		return err
 	}
-	implementation, closeImplementation, err := o.implementation.open(ctx)
+	implementation, closeImplementation, err := o.implementation.open(ctx, cmd.ErrWriter)
 	if err != nil {
 		return err
 	}

@@ -256,7 +256,7 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 	if err := o.validate(); err != nil {
 		return err
 	}
-	implementation, closeImplementation, err := o.implementation.open(ctx)
+	implementation, closeImplementation, err := o.implementation.open(ctx, stderr)
 	if err != nil {
 		return err
 	}

@@ -79,7 +79,7 @@ func (o *verifyOptions) verifyAll(ctx context.Context, cmd *cli.Command) error {
 	if err := o.validate(cmd.NArg()); err != nil {
 		return err
 	}
-	implementation, closeImplementation, err := o.implementation.open(ctx)
+	implementation, closeImplementation, err := o.implementation.open(ctx, cmd.ErrWriter)
 	if err != nil {
 		return err
 	}
