@@ -7,19 +7,31 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"strconv"
 	"sync"
 	"syscall"
+
+	"golang.org/x/sys/unix"
 )
 
-// group is a process group that consists of a child and its descendants.
+// group is a session that consists of a child and its descendants.
 type group struct {
 	pid  int
 	kill func() // kill ends every process in the group. Only the first call has an effect.
 }
 
-// watchdogScript reads the ID of a process group, and kills the group when its input ends. The
-// kernel closes that input however Raftplay ends, even by SIGKILL.
-const watchdogScript = `read group || exit; read rest; kill -s KILL -- "-$group"`
+// watchdogScript reads the ID of a session, and kills the session when its input ends. The kernel
+// closes that input however Raftplay ends, even by SIGKILL. The loop does the work of killSession on
+// Linux, where the fields that follow a process's name are its state, parent, group and session.
+const watchdogScript = `
+read session || exit
+read rest
+kill -s KILL -- "-$session"
+for file in /proc/[0-9]*/stat; do
+	read -r line <"$file" || continue
+	set -- ${line##*) }
+	if [ "$4" = "$session" ]; then kill -s KILL -- "-$3"; fi
+done`
 
 // startGroup starts cmd in a session of its own, which also keeps it away from the terminal.
 func startGroup(cmd *exec.Cmd) (*group, error) {
@@ -44,9 +56,27 @@ func startGroup(cmd *exec.Cmd) (*group, error) {
 	pid := cmd.Process.Pid
 	fmt.Fprintln(input, pid)
 	return &group{pid: pid, kill: sync.OnceFunc(func() {
-		syscall.Kill(-pid, syscall.SIGKILL)
+		killSession(pid)
 		stopWatchdog()
 	})}, nil
+}
+
+// killSession kills the process group of a session's leader. If /proc lists the processes, it also
+// kills the session's other groups, which shells and programs such as timeout create.
+func killSession(session int) {
+	syscall.Kill(-session, syscall.SIGKILL)
+	entries, _ := os.ReadDir("/proc")
+	for _, entry := range entries {
+		pid, err := strconv.Atoi(entry.Name())
+		if err != nil {
+			continue
+		}
+		if sid, err := unix.Getsid(pid); err == nil && sid == session {
+			if pgid, err := unix.Getpgid(pid); err == nil {
+				syscall.Kill(-pgid, syscall.SIGKILL)
+			}
+		}
+	}
 }
 
 // readAvailable reads from a pipe without blocking. It returns 0 and no error if the pipe is empty.

@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -77,7 +78,7 @@ func serveRequests() {
 		case "spawn", "spawnAndReply":
 			cmd := exec.Command(testCommand().Path, request.Payload)
 			cmd.Env = append(os.Environ(), "PROCESS_TEST_ROLE=descendant")
-			cmd.Stdout = os.Stdout
+			cmd.Stdout, cmd.SysProcAttr = os.Stdout, descendantAttributes
 			cmd.Start()
 			if request.Op == "spawn" {
 				holdConnection(request.Payload)
@@ -88,6 +89,9 @@ func serveRequests() {
 }
 
 var ballast string
+
+// descendantAttributes configures the process that a node starts.
+var descendantAttributes *syscall.SysProcAttr
 
 func testCommand() Command {
 	path, _ := os.Executable()
