@@ -17,6 +17,7 @@ import (
 	"github.com/kballard/go-shellquote"
 
 	"raftplay/raft/sim"
+	"raftplay/raft/trace"
 	"raftplay/server/link"
 	"raftplay/tests/testenv"
 )
@@ -85,7 +86,7 @@ func TestCommandsRunTheSelectedImplementation(t *testing.T) {
 	node := pythonNode(t)
 	const scenario = "title: T\nsteps:\n  - timeout: N-1\n  - drain\n  - request: {node: N-1, command: set x 1}\n  - drain\n  - expect: {responses: result x = 1}\n"
 	// The example appends no entry when it becomes the leader, unlike Raftplay's engine.
-	const withoutNoOp = scenario + "  - expect: {commitIndex: {N-1: 1}}\n"
+	const withoutNoOp = scenario + "  - expect: {commit: {N-1: 1}}\n"
 	if _, _, status := raftplay(withoutNoOp, "verify", "-"); status != exitFailure {
 		t.Fatalf("the scenario does not tell the implementations apart: status %d", status)
 	}
@@ -187,7 +188,7 @@ func TestServerWithProgram(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, value := range []string{script, "sh " + script, "exec:" + script, filepath.Dir(script)} {
-			run := link.Run{Engine: sim.LatestVersion().Version, Config: sim.Settings{Implementation: value}}
+			run := link.Run{Engine: sim.LatestVersion().Version, Config: sim.Settings{Implementation: value}, Digest: &trace.Digest{}}
 			payload, err := run.Pack()
 			if err != nil {
 				t.Fatal(err)
