@@ -10,7 +10,7 @@ func TestFigure2_State_CurrentTermStartsAt0(t *testing.T) {
 
 func TestFigure2_State_CurrentTermIncreasesMonotonically(t *testing.T) {
 	for _, kind := range MessageKinds {
-		if kind.ForClient {
+		if kind.ForClient || kind.Type == OtherMessage {
 			continue
 		}
 		n := follower(5)

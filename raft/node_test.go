@@ -201,7 +201,7 @@ func TestEveryMessageProducesReplyOrNote(t *testing.T) {
 			func() *Node { return leaderOf(p.Rules, 3, 1, 2) },
 		} {
 			for _, kind := range MessageKinds {
-				if kind.ForClient {
+				if kind.ForClient || kind.Type == OtherMessage {
 					continue
 				}
 				for _, term := range []Term{0, 2, 3, 4, 99} {

@@ -61,6 +61,7 @@ const fieldValue = (m, key) => /** @type {Record<string, any>} */ (m)[key]
  */
 function matchesCondition(when, m) {
   return when.split(' ').every(condition => {
+    if (condition.startsWith('?')) return false
     const [, not, key, status] = /** @type {RegExpMatchArray} */ (condition.match(/^(!?)(\w+)(?:=(\w+))?$/))
     return (status ? fieldValue(m, key) === status : Boolean(fieldValue(m, key))) !== Boolean(not)
   })

@@ -92,6 +92,7 @@ export const OFFERS = [
   {"group":"Membership and storage","says":"<node> takes a snapshot","text":"compact: <node>","words":"compacts log compaction"},
   {"group":"Membership and storage","says":"<node> takes a snapshot up to index <index>","text":"compact: {node: <node>, upTo: <index>}","words":"compacts log compaction"},
   {"group":"Membership and storage","says":"Flush the oldest write of <node> to disk","text":"flush: <node>","words":"flushes fsync durable"},
+  {"group":"Membership and storage","says":"Advance the own clock of <node> by <ms> milliseconds (other implementations)","text":"tick: {node: <node>, ms: <ms>}","words":"ticks time"},
   {"group":"Membership and storage","says":"Set the disk latency of <node> to <ms> milliseconds","text":"override: {node: <node>, disk: {latency: <ms>}}","words":"slow stall fsync"},
   {"group":"Membership and storage","says":"Run the clock of <node> at <speed> times normal speed","text":"override: {node: <node>, clockSpeed: <speed>}","words":"slow fast drift skew settings"},
   {"group":"Membership and storage","says":"Append <number> entries of term <term> to the log of <node>","text":"edit: {node: <node>, append: {term: <term>, count: <number>}}","words":"edits long manually"},
