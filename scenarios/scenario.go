@@ -219,7 +219,7 @@ func (s *scenarioReader) parseSection(v yamlValue) Section {
 // parseImplementation parses the name of a Raft implementation. The name can select only an
 // implementation that this process has registered, so a scenario cannot start a program.
 func (s *scenarioReader) parseImplementation(v yamlValue, c *sim.Config) {
-	if !s.requireScalar(v, "the name of an implementation") || v.reportSchema(enumSchema("raftplay", "etcd")) {
+	if !s.requireScalar(v, "the name of an implementation") || v.reportSchema(enumSchema("raftplay", "etcd", "etcd-prevote")) {
 		return
 	}
 	if err := c.SetImplementation(v.text); err != nil {

@@ -37,6 +37,7 @@ var layers = map[string]int{
 	"raft/sim/simtest":                     5,
 	"scenarios":                            5,
 	"static":                               5,
+	"raft/external/builtin":                6,
 	"raft/external/finder":                 6,
 	"scenarios/watch":                      6,
 	"server/budget":                        6,

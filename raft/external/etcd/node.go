@@ -4,7 +4,7 @@
 // The library draws its election timeouts from a source that cannot be seeded. To stay
 // deterministic, a node ticks the library only while it is the leader, and calls Campaign when the
 // simulator expires its election timer. CheckQuorum and leases need the ticks of followers, so they
-// are off. The only option is "preVote", which is on if its value is "true".
+// are off.
 //
 // A node persists each Ready before it sends the messages, as the library requires, so a crash loses
 // only volatile state. A panic in the library is reported as a fault.
@@ -50,9 +50,13 @@ type node struct {
 // New returns a node that is waiting for its Start request.
 func New() protocol.Node { return &node{} }
 
+// NewWithPreVote is like [New], but the node checks that it could win before it starts an election
+// (diss. §9.6).
+func NewWithPreVote() protocol.Node { return &node{preVote: true} }
+
 // Close implements [protocol.Node].
 func (n *node) Close() error {
-	*n = node{}
+	*n = node{preVote: n.preVote}
 	return nil
 }
 
@@ -132,7 +136,7 @@ func (n *node) start(req *protocol.Request) error {
 	if req.ID < 1 || slices.ContainsFunc(req.Peers, func(id int) bool { return id < 1 }) {
 		return errors.New("node IDs must be at least 1")
 	}
-	n.id, n.preVote, n.disk = uint64(req.ID), req.Options["preVote"] == "true", newDisk(req.Peers)
+	n.id, n.disk = uint64(req.ID), newDisk(req.Peers)
 	n.reply.Version, n.reply.Name = protocol.Version, Name
 	n.reply.Capabilities = []protocol.Capability{
 		protocol.CanRestart, protocol.CanRead, protocol.CanSnapshot, protocol.CanTransfer, protocol.CanReconfigure,

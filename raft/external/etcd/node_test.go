@@ -26,11 +26,11 @@ type cluster struct {
 }
 
 // newCluster starts N-1 to N-3 as voters and N-4 as an outsider, and elects N-1.
-func newCluster(t *testing.T, options map[string]string) *cluster {
+func newCluster(t *testing.T, newNode func() protocol.Node) *cluster {
 	c := &cluster{t: t, nodes: map[int]protocol.Node{}, last: map[int]*protocol.Reply{}, applied: map[int][]protocol.Applied{}}
 	for id := 1; id <= 4; id++ {
-		c.nodes[id] = New()
-		c.do(id, protocol.Request{Op: protocol.Start, ID: id, Peers: []int{1, 2, 3}, Options: options})
+		c.nodes[id] = newNode()
+		c.do(id, protocol.Request{Op: protocol.Start, ID: id, Peers: []int{1, 2, 3}})
 	}
 	c.settle(1, protocol.Request{Op: protocol.ElectionTimeout})
 	return c
@@ -80,14 +80,14 @@ func check[T any](t *testing.T, name string, got, want T) {
 }
 
 func TestPreVoteIsAnOption(t *testing.T) {
-	check(t, "first message", newCluster(t, nil).sent[0], "MsgVote")
-	c := newCluster(t, map[string]string{"preVote": "true"})
+	check(t, "first message", newCluster(t, New).sent[0], "MsgVote")
+	c := newCluster(t, NewWithPreVote)
 	check(t, "first message with preVote", c.sent[0], "MsgPreVote")
 	check(t, "role", c.last[1].State.Role, "leader")
 }
 
 func TestRestartRestoresSnapshotAndCommittedEntries(t *testing.T) {
-	c := newCluster(t, nil)
+	c := newCluster(t, New)
 	check(t, "position", c.settle(1, propose("a")).Accepted, &protocol.Position{Index: 2, Term: 1})
 	check(t, "position at a follower", c.settle(2, propose("lost")).Accepted, nil)
 	c.settle(1, propose("b"))
@@ -99,7 +99,7 @@ func TestRestartRestoresSnapshotAndCommittedEntries(t *testing.T) {
 }
 
 func TestLostSnapshotIsSentAgain(t *testing.T) {
-	c := newCluster(t, nil)
+	c := newCluster(t, New)
 	c.isolated = 3
 	c.settle(1, propose("a"))
 	c.do(1, snapshotAt(2))
@@ -112,7 +112,7 @@ func TestLostSnapshotIsSentAgain(t *testing.T) {
 }
 
 func TestReadWaitsForQuorum(t *testing.T) {
-	c := newCluster(t, nil)
+	c := newCluster(t, New)
 	c.isolated = 1
 	c.settle(1, protocol.Request{Op: protocol.Read, ReadID: "r"})
 	check(t, "reads while isolated", c.reads, nil)
@@ -122,7 +122,7 @@ func TestReadWaitsForQuorum(t *testing.T) {
 }
 
 func TestTransferCompletesOrIsAbandoned(t *testing.T) {
-	c := newCluster(t, nil)
+	c := newCluster(t, New)
 	c.isolated = 3
 	c.settle(1, protocol.Request{Op: protocol.Transfer, To: 3})
 	check(t, "position during the transfer", c.settle(1, propose("a")).Accepted, nil)
@@ -135,7 +135,7 @@ func TestTransferCompletesOrIsAbandoned(t *testing.T) {
 }
 
 func TestNewMemberInstallsSnapshotThatPredatesIt(t *testing.T) {
-	c := newCluster(t, nil)
+	c := newCluster(t, New)
 	c.do(1, snapshotAt(1))
 	target := &protocol.Configuration{Voters: []int{1, 2, 4}, Learners: []int{3}}
 	change := protocol.Request{Op: protocol.Reconfigure, Configuration: target}
@@ -151,7 +151,7 @@ func TestNewMemberInstallsSnapshotThatPredatesIt(t *testing.T) {
 }
 
 func TestHashCoversHiddenStateAndNothingElse(t *testing.T) {
-	a, b := newCluster(t, nil), newCluster(t, nil)
+	a, b := newCluster(t, New), newCluster(t, New)
 	a.settle(1, heartbeat)
 	for id := 1; id <= 3; id++ {
 		check(t, "hash after an idle heartbeat", a.last[id].Hash, b.last[id].Hash)
@@ -159,14 +159,14 @@ func TestHashCoversHiddenStateAndNothingElse(t *testing.T) {
 	if reply := a.do(1, protocol.Request{Op: protocol.Read, ReadID: "r"}); reply.Hash == b.last[1].Hash {
 		t.Error("a pending read does not change the hash")
 	}
-	a, b = newCluster(t, nil), newCluster(t, nil)
+	a, b = newCluster(t, New), newCluster(t, New)
 	if a.do(1, propose("a")).Hash == b.do(1, propose("b")).Hash {
 		t.Error("the hash ignores commands")
 	}
 }
 
 func TestPanicInLibraryIsFault(t *testing.T) {
-	c := newCluster(t, nil)
+	c := newCluster(t, New)
 	data := must(proto.Marshal(&pb.Message{Type: pb.MsgHeartbeat.Enum(), From: new(uint64(1)), Term: new(uint64(1)), Commit: new(uint64(99))}))
 	reply, err := c.nodes[2].Handle(&protocol.Request{Op: protocol.Receive, From: 1, Payload: base64.StdEncoding.EncodeToString(data)})
 	if err != nil || reply.Fault == nil {
@@ -184,14 +184,14 @@ func TestInvalidRequestsAreErrors(t *testing.T) {
 		t.Error("a request before Start succeeded")
 	}
 	for _, req := range []protocol.Request{{Op: protocol.Receive, Payload: "!"}, snapshotAt(9), {Op: protocol.TakeSnapshot}, {Op: protocol.Reconfigure}, {Op: protocol.Start}, {Op: protocol.Tick}} {
-		if _, err := newCluster(t, nil).nodes[1].Handle(&req); err == nil {
+		if _, err := newCluster(t, New).nodes[1].Handle(&req); err == nil {
 			t.Errorf("%+v succeeded", req)
 		}
 	}
 }
 
 func TestMemoryIsBounded(t *testing.T) {
-	c := newCluster(t, nil)
+	c := newCluster(t, New)
 	leader := c.nodes[1].(*node)
 	for range maxPendingReads {
 		leader.raft.ReadIndex([]byte("r"))

@@ -1,0 +1,154 @@
+package builtin
+
+import (
+	"bytes"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+	"raftplay/scenarios"
+)
+
+var (
+	schedules = flag.Int("schedules", 40, "the number of random schedules")
+	firstSeed = flag.Uint64("seed", 1, "the seed of the first random schedule")
+)
+
+var names = []string{"etcd", "etcd-prevote"}
+
+func TestScenariosPassWithIdenticalJournals(t *testing.T) {
+	files, _ := filepath.Glob("testdata/*.yaml")
+	if len(files) == 0 {
+		t.Fatal("there are no scenarios in testdata")
+	}
+	for _, file := range files {
+		source, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range names {
+			scenario, err := scenarios.Parse(file, fmt.Appendf(nil, "implementation: %s\n%s", name, source))
+			if err != nil {
+				t.Fatal(err)
+			}
+			first := playScenario(t, scenario)
+			if wantsPreVote := name == "etcd-prevote"; !bytes.Contains(first, []byte("MsgVote")) || bytes.Contains(first, []byte("MsgPreVote")) != wantsPreVote {
+				t.Errorf("%s did not run on %s", file, name)
+			}
+			for run := 2; run <= 100; run++ {
+				if !bytes.Equal(playScenario(t, scenario), first) {
+					t.Fatalf("%s on %s: run %d has a different journal", file, name, run)
+				}
+			}
+		}
+	}
+}
+
+// playScenario returns the encoded journal, including the debug output.
+func playScenario(t *testing.T, scenario *scenarios.Scenario) (encoded []byte) {
+	t.Helper()
+	player, err := scenario.Play()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if failures, violations := player.Failures(), player.Violations(); len(failures)+len(violations) > 0 {
+		t.Fatalf("%s: %v %v", scenario.Title, failures, violations)
+	}
+	journal := player.Run().Journal()
+	for seq := 1; seq <= journal.Len(); seq++ {
+		encoded = journal.Event(seq).AppendJSON(encoded)
+	}
+	return encoded
+}
+
+func TestRandomSchedulesKeepInvariants(t *testing.T) {
+	sent := map[string]bool{}
+	for seed := *firstSeed; seed < *firstSeed+uint64(*schedules); seed++ {
+		if err := playRandomSchedule(seed, sent); err != nil {
+			t.Fatalf("%v\nTo replay: go test ./raft/external/builtin -run RandomSchedules -schedules 1 -seed %d", err, seed)
+		}
+	}
+	for _, name := range []string{"MsgPreVote", "MsgApp", "MsgSnap", "MsgTimeoutNow", "configuration"} {
+		if !sent[name] && *schedules >= 40 {
+			t.Errorf("no schedule sent a %s", name)
+		}
+	}
+}
+
+// playRandomSchedule checks one run, and adds the names of its messages to sent.
+func playRandomSchedule(seed uint64, sent map[string]bool) error {
+	random := rand.New(rand.NewPCG(seed, 0))
+	config, err := sim.Settings{Implementation: names[seed%2], Nodes: new(3 + random.IntN(3)), Seed: &seed}.Config()
+	if err != nil {
+		return err
+	}
+	run, err := sim.NewRun(config)
+	if err != nil {
+		return err
+	}
+	for step := range 400 {
+		// Most errors only say that the action is impossible in the current state.
+		err := run.Apply(randomAction(random, run.Journal().Last(), step))
+		if nodeErr, ok := err.(*sim.NodeError); ok {
+			return nodeErr
+		}
+	}
+	checker := check.New(config.Nodes)
+	for seq := 1; seq <= run.Journal().Len(); seq++ {
+		e := run.Journal().Event(seq)
+		if e.Kind == trace.Fault {
+			return fmt.Errorf("event %d is a fault: %q", seq, e.Debug)
+		}
+		for _, m := range e.Created {
+			if m.Foreign != nil {
+				sent[m.Foreign.Name] = true
+			}
+			if len(m.Entries) > 0 && m.Entries[0].Kind == raft.ConfigurationEntry {
+				sent["configuration"] = true
+			}
+		}
+		checker.Check(e)
+	}
+	if violations, warnings := checker.Violations(), checker.Warnings(); len(violations)+len(warnings) > 0 {
+		return fmt.Errorf("violations %+v, warnings %+v", violations, warnings)
+	}
+	return nil
+}
+
+func randomAction(random *rand.Rand, state *trace.State, step int) sim.Action {
+	pickNode := func() raft.NodeID { return raft.NodeID(1 + random.IntN(len(state.Nodes)-1)) }
+	node, leader := pickNode(), pickNode()
+	for id, n := range state.Nodes {
+		if n.Role == raft.Leader && random.IntN(4) > 0 {
+			leader = raft.NodeID(id)
+		}
+	}
+	var message trace.MessageID
+	if inbox := &state.Nodes[node].Inbox; inbox.Len() > 0 {
+		message = inbox.At(random.IntN(inbox.Len())).ID
+	}
+	change := []string{"join", "leave", "learner", "promote", "demote"}[random.IntN(5)]
+	actions := []sim.Action{
+		{Do: sim.Deliver, Message: message}, {Do: sim.Deliver, Message: message}, {Do: sim.Deliver, Message: message},
+		{Do: sim.Drop, Message: message}, {Do: sim.Duplicate, Message: message},
+		{Do: sim.Delay, Message: message}, {Do: sim.Release, Message: message},
+		{Do: sim.RunPolicy, Policy: sim.Drain, Count: 1 + random.IntN(20)}, {Do: sim.RunPolicy, Policy: sim.Drain, Count: 1 + random.IntN(60)},
+		{Do: sim.Heartbeat, Node: leader}, {Do: sim.Compact, Node: leader}, {Do: sim.Restart, Node: node},
+		{Do: sim.Request, Node: leader, Command: fmt.Sprintf("set x %d", step)}, {Do: sim.Request, Node: node, Command: "get x"},
+	}
+	if random.IntN(8) == 0 {
+		actions = []sim.Action{
+			{Do: sim.Timeout, Node: node}, {Do: sim.Timeout, Node: node}, {Do: sim.Crash, Node: node}, {Do: sim.Compact, Node: node},
+			{Do: sim.Transfer, Node: leader, To: node},
+			{Do: sim.Request, Node: leader, Command: fmt.Sprintf("%s N-%d", change, 1+random.IntN(len(state.Nodes)))},
+		}
+	}
+	return actions[random.IntN(len(actions))]
+}
