@@ -1041,7 +1041,7 @@ components:
             steps: {type: boolean, default: false, description: "If true, writes are buffered until they are flushed, and a crash loses unflushed writes."}
             latency: {type: array, items: {type: integer}, minItems: 2, maxItems: 2, default: [1, 10], description: "The range of the flush latency while timers are running, as [min, max] in milliseconds."}
         sending: {enum: [immediate, held], default: immediate, description: "With `held`, messages stay in the sender's outbox until an action sends them."}
-        implementation: {type: string, default: raftplay, description: "The Raft implementation that the nodes run: `raftplay` or `etcd`. A server that was started with a program also accepts that program's implementation name. The value is never a command or a path."}
+        implementation: {type: string, default: raftplay, description: "The Raft implementation that the nodes run: `raftplay`, `etcd` or `etcd-prevote`. A server that was started with a program also accepts that program's implementation name. The value is never a command or a path."}
         seed: {type: integer, minimum: 0, default: 1, description: The seed for all random choices in the run.}
     Own:
       type: object

@@ -15,7 +15,7 @@ import (
 
 	"raftplay/raft/engine"
 	"raftplay/raft/external"
-	"raftplay/raft/external/etcd"
+	"raftplay/raft/external/builtin"
 	"raftplay/raft/external/lab"
 	"raftplay/raft/external/process"
 	"raftplay/raft/external/protocol"
@@ -92,8 +92,8 @@ func (o *implementationOptions) openNodes(ctx context.Context) (*nodeSource, err
 	case o.labDir != "":
 		name = "lab"
 		command, err = lab.Build(ctx, o.labDir)
-	case o.name == etcd.Name:
-		return &nodeSource{name: etcd.Name, newNode: func() (protocol.Node, error) { return etcd.New(), nil }}, nil
+	case builtin.NodeConstructor(o.name) != nil:
+		return &nodeSource{name: o.name, newNode: builtin.NodeConstructor(o.name)}, nil
 	default:
 		err = errors.New("select another implementation with --exec, --lab or --impl etcd")
 	}
