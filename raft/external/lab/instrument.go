@@ -24,6 +24,7 @@ var (
 	hookedFunctions = map[string][]string{
 		"sync":                       {"NewCond"},
 		"time":                       {"Sleep", "AfterFunc"},
+		"net/http":                   {"ListenAndServe"},
 		"os":                         {"Exit"},
 		"log":                        {"Fatal", "Fatalf", "Fatalln"},
 		"github.com/sirupsen/logrus": {"Fatal", "Fatalf", "Fatalln"},

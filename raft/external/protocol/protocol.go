@@ -69,6 +69,9 @@ type Request struct {
 	ID      int    `json:"id,omitempty"`
 	Peers   []int  `json:"peers,omitempty"` // Peers lists the initial voters. It includes ID unless the node joins later.
 	Seed    uint32 `json:"seed,omitempty"`  // Seed is the node's only permitted source of randomness.
+	// Delays allows a node to hold back its own threads until a later request, as a busy machine
+	// would, in order to expose races. The delays must depend only on Seed.
+	Delays bool `json:"delays,omitempty"`
 	// Options holds settings that are specific to the implementation, such as "preVote".
 	Options map[string]string `json:"options,omitempty"`
 

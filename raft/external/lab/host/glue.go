@@ -13,6 +13,7 @@
 //	sync.Mutex, RWMutex, Cond, NewCond  the same names in this package
 //	time.Sleep, AfterFunc               the same names in this package
 //	os.Exit, log.Fatal, Fatalf, Fatalln the same names in this package
+//	http.ListenAndServe                 the same name in this package
 //	rand.Seed, NewSource                the same names in this package
 //	rand.Intn and so on                 Rand.Intn, or RandV2.IntN for math/rand/v2
 //

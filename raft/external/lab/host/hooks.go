@@ -27,7 +27,7 @@ const (
 // Go replaces the go statement.
 func Go(f func()) {
 	if t := await(); t != nil {
-		t.spawn(f)
+		t.spawn(f).background = true
 	} else {
 		go f()
 	}
@@ -95,6 +95,15 @@ func Select() <-chan struct{} {
 		seedSelect(t.order.Uint64())
 	}
 	return nil
+}
+
+// ListenAndServe replaces the function of that name in net/http, with which some solutions serve
+// profiles or metrics. It opens no port and blocks forever, because a goroutine that waits for the
+// network is never idle.
+func ListenAndServe(string, any) error {
+	for {
+		Sleep(time.Hour)
+	}
 }
 
 // Exit replaces [os.Exit].

@@ -359,6 +359,46 @@ func TestSnapshotsAreTakenRestoredAndInstalled(t *testing.T) {
 	wantJSON(t, n.propose().Applied, `[{"index":1,"snapshot":"a:b"}]`)
 }
 
+func TestDelaysExposeRacesOnlyIfAllowed(t *testing.T) {
+	for name, test := range map[string]struct {
+		code func(*toy)
+		next protocol.Request
+		kind protocol.FaultKind
+	}{
+		"send with lock": {
+			func(r *toy) { r.mu.Lock(); r.applyLast(); r.applyLast(); r.mu.Unlock() },
+			protocol.Request{Op: protocol.TakeSnapshot, Snapshot: &protocol.Snapshot{Index: 1}}, protocol.Deadlock,
+		},
+		"stale read": {
+			func(r *toy) {
+				length := len(r.log)
+				if r.setTerm(1); len(r.log) != length {
+					panic("the log has changed")
+				}
+			},
+			protocol.Request{Op: protocol.Propose}, protocol.Panic,
+		},
+	} {
+		n := start(t, 1, newGlue(func(r *toy) { host.Go(func() { test.code(r) }) }))
+		for _, allowed := range []bool{false, true} {
+			found := false
+			for seed := range uint32(60) {
+				n.do(protocol.Request{Op: protocol.Start, ID: 1, Peers: []int{1}, Seed: seed, Delays: allowed})
+				announced := len(n.propose().Debug) > 0
+				if fault := n.do(test.next).Fault; fault != nil {
+					found = true
+					if fault.Kind != test.kind || !announced {
+						t.Errorf("%s: got %s, and the delay's announcement is %t", name, toJSON(fault), announced)
+					}
+				}
+			}
+			if found != allowed {
+				t.Errorf("%s: with Delays set to %t, finding the fault gave %t", name, allowed, found)
+			}
+		}
+	}
+}
+
 func TestGuessesAreSeparateFromStateAndDroppedWhenWrong(t *testing.T) {
 	n := start(t, 1, newGlue(func(r *toy) {
 		r.votedFor = 2

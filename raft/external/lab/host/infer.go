@@ -20,6 +20,14 @@ var (
 	logSlice = newPattern(`(raft)?logs?(entries|entry|list)?|entries`, isEntrySlice)
 )
 
+// findLog returns the slice of entries that is named like a log, or else any slice of entries.
+func findLog(raft reflect.Value) reflect.Value {
+	if log := logSlice.in(raft); log.IsValid() {
+		return log
+	}
+	return entrySlice.in(raft)
+}
+
 // guesser remembers what it has learned about the solution's fields during one run.
 type guesser struct {
 	follower string // follower is the formatted value of the role field after the first Make.
@@ -35,7 +43,7 @@ type guesser struct {
 func (g *guesser) calibrate(raft reflect.Value) {
 	g.indexes = map[string]uint64{}
 	g.follower = format(role.in(raft))
-	if log := logSlice.in(raft); log.IsValid() {
+	if log := findLog(raft); log.IsValid() {
 		g.placeholder = log.Len() == 1
 		g.wrongLog = log.Len() > 1
 	}
@@ -126,7 +134,7 @@ func (s *server) declaredState(reply *protocol.Reply) *protocol.State {
 
 // inferLog reads the log's slice and works out the index of its first entry.
 func (s *server) inferLog() *protocol.Log {
-	slice := logSlice.in(s.raft)
+	slice := findLog(s.raft)
 	if !slice.IsValid() {
 		return nil
 	}

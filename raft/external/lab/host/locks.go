@@ -27,6 +27,9 @@ type holder struct {
 
 // acquire takes the lock and reports whether it succeeded, which it always does if block is set.
 func (l *lock) acquire(exclusive, block bool) bool {
+	if t := await(); t != nil && t.background {
+		t.maybeDelay(lockDelayOdds)
+	}
 	mu.Lock()
 	defer mu.Unlock()
 	t := enter()

@@ -86,6 +86,7 @@ type node struct {
 	id        int
 	peers     []int // peers holds the node IDs in the order of the solution's peers slice.
 	seed      uint32
+	mayDelay  bool
 	persister reflect.Value
 	boots     int // boots counts the calls of Make.
 	guesser   guesser
@@ -118,7 +119,7 @@ func (n *node) handle(request *protocol.Request) (*protocol.Reply, error) {
 }
 
 func (n *node) start(request *protocol.Request) (*protocol.Reply, error) {
-	n.id, n.seed = request.ID, request.Seed
+	n.id, n.seed, n.mayDelay = request.ID, request.Seed, request.Delays
 	n.peers = slices.Sorted(slices.Values(request.Peers))
 	if !slices.Contains(n.peers, n.id) {
 		return nil, errors.New("the lab has no membership changes, so each node must be one of the initial peers")
@@ -161,7 +162,8 @@ func (n *node) crash() {
 type server struct {
 	*node
 	*scheduler
-	raft reflect.Value // raft is the value that Make returned.
+	raft     reflect.Value // raft is the value that Make returned.
+	getState reflect.Value
 	// snapshot is the solution's Snapshot method, or the zero Value if it has none.
 	snapshot   reflect.Value
 	reply      *protocol.Reply // reply collects the outputs for the current request.
@@ -206,10 +208,11 @@ func (n *node) boot() error {
 	if s.fault != nil {
 		return nil
 	}
-	s.preempt = true
+	s.preempt, s.allowDelays = true, n.mayDelay
 	if !s.raft.IsValid() || !s.raft.MethodByName("GetState").IsValid() || !s.raft.MethodByName("Start").IsValid() {
 		return errors.New("the function Make must return a value with the methods GetState and Start")
 	}
+	s.getState = s.raft.MethodByName("GetState")
 	if m := s.raft.MethodByName("Snapshot"); m.IsValid() && m.Type().NumIn() == 2 && m.Type().In(1) == reflect.TypeFor[[]byte]() {
 		s.snapshot = m
 	}
@@ -245,7 +248,10 @@ func (s *server) handle(request *protocol.Request) error {
 
 // propose calls Start. If Start blocks, the outcome stays unknown and no position is reported.
 func (s *server) propose(command string) {
-	if s.query != nil && !s.query.exited {
+	if s.isQueryBlocked() {
+		s.endDelays()
+	}
+	if s.isQueryBlocked() {
 		return // Start would wait for the same lock as GetState.
 	}
 	reply := s.reply
@@ -265,7 +271,9 @@ func (s *server) propose(command string) {
 // finish lets the node become idle and returns the reply to the current request.
 func (s *server) finish(began time.Time) *protocol.Reply {
 	s.settle()
+	s.endDelays()
 	s.readState()
+	s.reportDelays()
 	reply := s.reply
 	s.reply = &protocol.Reply{}
 	// The order in which a solution sends to different peers can depend on the iteration of a map.
@@ -279,40 +287,33 @@ func (s *server) finish(began time.Time) *protocol.Reply {
 	return reply
 }
 
+func (s *server) isQueryBlocked() bool { return s.query != nil && !s.query.exited }
+
 // readState sets the reply's state from GetState. The state stays unknown while GetState is blocked.
 func (s *server) readState() {
-	if s.query != nil && !s.query.exited {
-		s.detectDeadlock(s.query)
-		if !s.query.exited {
-			return
-		}
-	}
-	// A second attempt follows if time had to pass, because the first result may be out of date.
-	for range 2 {
-		if s.fault != nil {
-			return
+	// A result that had to wait may be out of date, so GetState is then called again.
+	for attempt := 0; attempt < 3 && s.fault == nil; attempt++ {
+		if s.isQueryBlocked() {
+			// A delayed reader of applyCh may be the cause, and the next request may be its snapshot.
+			if !s.isDelayed(s.service.reader) {
+				s.detectDeadlock(s.query)
+			}
+			if s.isQueryBlocked() || s.fault != nil {
+				return
+			}
 		}
 		var state protocol.State
 		s.query = s.spawn(func() {
-			out := s.raft.MethodByName("GetState").Call(nil)
-			state.Role = "notLeader"
+			out := s.getState.Call(nil)
+			state = protocol.State{Role: "notLeader", Term: optionalUint(out[0])}
 			if out[1].Bool() {
 				state.Role = "leader"
 			}
-			if term, ok := toUint(out[0]); ok {
-				state.Term = &term
-			}
 		})
-		s.settle()
-		if s.query.exited {
+		if s.settle(); s.query.exited {
 			s.reply.State = state
-			break
-		}
-		s.detectDeadlock(s.query)
-		if !s.query.exited {
+			s.detectLockCycle()
 			return
 		}
 	}
-	// GetState may use atomic variables, or the solution may have several locks.
-	s.detectLockCycle()
 }

@@ -42,7 +42,9 @@ type scheduler struct {
 	// order makes scheduling decisions, and random serves the solution's random numbers.
 	order, random *rand.Rand
 	// preempt lets another task run before a task takes a lock.
-	preempt bool
+	preempt     bool
+	allowDelays bool
+	delays      []*delay
 	// events counts lock acquisitions and RPCs, so that they can be ordered.
 	events int
 }
@@ -54,6 +56,7 @@ type task struct {
 	locks      int   // locks is the number of locks that the task holds.
 	blockedOn  *lock // blockedOn is the lock for which the task waits.
 	iterations int   // iterations counts loop iterations since the task last blocked.
+	background bool  // background means that the solution started the goroutine.
 	exited     bool
 }
 

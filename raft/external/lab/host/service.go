@@ -24,6 +24,7 @@ type service struct {
 	// snapshots passes a snapshot to the reader, because the tester calls Snapshot from the goroutine
 	// that reads applyCh.
 	snapshots     chan protocol.Snapshot
+	delayedIn     *protocol.Reply // delayedIn is the last reply during which the reader could be delayed.
 	lastApplied   uint64
 	snapshotIndex uint64 // snapshotIndex belongs to the last snapshot that was taken or installed.
 }
@@ -43,13 +44,21 @@ func (s *server) startService(applyCh reflect.Value) {
 	}
 	s.service.reader = s.spawn(func() {
 		for {
+			if len(s.service.snapshots) > 0 {
+				s.callSnapshot(<-s.service.snapshots)
+			}
 			chosen, value, ok := reflect.Select(cases)
-			await()
+			t := await()
 			switch {
 			case !ok:
 				return
 			case chosen == 0:
 				s.apply(value)
+				// One delay for each request is enough, and more would slow down a long batch.
+				if s.service.delayedIn != s.reply {
+					s.service.delayedIn = s.reply
+					t.maybeDelay(applyDelayOdds)
+				}
 			default:
 				s.callSnapshot(value.Interface().(protocol.Snapshot))
 			}
