@@ -16,6 +16,8 @@ import (
 
 	"github.com/kballard/go-shellquote"
 
+	"raftplay/raft/external/lab"
+	"raftplay/raft/external/lab/labtest"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/server/link"
@@ -216,4 +218,15 @@ func TestServerWithProgram(t *testing.T) {
 			t.Error("the script was started")
 		}
 	})
+}
+
+func TestLabSolutionRunsAndFollowsTheProtocol(t *testing.T) {
+	testenv.SkipIfShort(t)
+	t.Setenv(lab.CacheVariable, t.TempDir())
+	dir := labtest.Adapter(t)
+	for _, args := range [][]string{{"conformance", "--lab", dir}, {"verify", "--lab", dir, "-"}} {
+		if out, stderr, status := runProgram(t, lesson, args...); status != exitOK {
+			t.Errorf("%s: status %d:\n%s%s", args[0], status, out, stderr)
+		}
+	}
 }
