@@ -127,7 +127,7 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 		setActivity("Building your code")
 		fmt.Fprintf(log, "Building a copy of %s. Your files will not be modified.\n", run.Subject)
 	}
-	nodes, err := selected.openNodes(ctx)
+	nodes, err := selected.openNodes(ctx, log)
 	if err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ func newConformanceCommand() *cli.Command {
 		ShellComplete: newCompleter(nil, nil),
 		ArgValidator:  rejectArguments,
 		Action: func(ctx context.Context, cmd *cli.Command) error {
-			nodes, err := o.openNodes(ctx)
+			nodes, err := o.openNodes(ctx, io.Discard) // Each problem includes the output.
 			if err != nil {
 				return err
 			}

@@ -20,7 +20,6 @@ Usage: raftplay [COMMAND] [FLAGS] [ARGUMENTS]
 Commands:{{range .Commands}}
   {{.Name}}{{"\t"}}{{.Usage}}{{end}}
 
-Without a command, raftplay serves the playground at http://127.0.0.1:8080.
 Run "raftplay help COMMAND" for the flags and examples of a command.
 `
 

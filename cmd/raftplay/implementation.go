@@ -6,9 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log"
 	"os/exec"
 	"strings"
+	"sync"
 
 	"github.com/kballard/go-shellquote"
 	"github.com/urfave/cli/v3"
@@ -81,8 +81,8 @@ type nodeSource struct {
 }
 
 // openNodes returns the source of the selected implementation's nodes, after building the
-// implementation if necessary.
-func (o *implementationOptions) openNodes(ctx context.Context) (*nodeSource, error) {
+// implementation if necessary. If a process fails, its last output is written to stderr.
+func (o *implementationOptions) openNodes(ctx context.Context, stderr io.Writer) (*nodeSource, error) {
 	var command process.Command
 	name, err := "program", o.validate()
 	switch {
@@ -101,7 +101,14 @@ func (o *implementationOptions) openNodes(ctx context.Context) (*nodeSource, err
 		return nil, err
 	}
 	command.Strict = o.strict
-	return &nodeSource{name: name, newNode: func() (protocol.Node, error) { return process.Start(command) }}, nil
+	failures := &failureLog{w: stderr, seen: map[string]bool{}}
+	return &nodeSource{name: name, newNode: func() (protocol.Node, error) {
+		node, err := process.Start(command)
+		if err != nil {
+			return nil, err
+		}
+		return failureLoggingNode{node, failures}, nil
+	}}, nil
 }
 
 // open returns the selected implementation, or nil if no flag is set, and a function that ends its
@@ -116,18 +123,11 @@ func (o *implementationOptions) open(ctx context.Context, stderr io.Writer) (_ e
 		builtIn, err := engine.ByName(o.name)
 		return builtIn, closeNodes, err
 	}
-	nodes, err := o.openNodes(ctx)
+	nodes, err := o.openNodes(ctx, stderr)
 	if err != nil {
 		return nil, nil, err
 	}
-	logger := log.New(stderr, "", 0) // A Logger serializes the output of concurrent nodes.
-	program, err := external.New(nodes.name, func() (protocol.Node, error) {
-		node, err := nodes.newNode()
-		if err != nil {
-			return nil, err
-		}
-		return failureLoggingNode{node, logger}, nil
-	}, external.Options{})
+	program, err := external.New(nodes.name, nodes.newNode, external.Options{})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -139,15 +139,33 @@ func (o *implementationOptions) open(ctx context.Context, stderr io.Writer) (_ e
 // part of the error, which can reach a journal or a browser.
 type failureLoggingNode struct {
 	protocol.Node
-	logger *log.Logger
+	log *failureLog
 }
 
 func (n failureLoggingNode) Handle(request *protocol.Request) (*protocol.Reply, error) {
 	reply, err := n.Node.Handle(request)
 	if failure, ok := errors.AsType[*process.Error](err); ok && len(failure.Debug) > 0 {
-		n.logger.Printf("The program failed during %s. Its last output was:\n%s", request.Op, formatProgramOutput("  ", failure.Debug))
+		n.log.print(request.Op, failure.Debug)
 	}
 	return reply, err
+}
+
+// failureLog prints the output of failed processes. It is safe for concurrent use.
+type failureLog struct {
+	mu   sync.Mutex
+	w    io.Writer
+	seen map[string]bool
+}
+
+// print prints output unless earlier output ended with the same line, because a search can repeat
+// one failure many times.
+func (l *failureLog) print(op protocol.Op, output []string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if last := output[len(output)-1]; !l.seen[last] {
+		l.seen[last] = true
+		fmt.Fprintf(l.w, "The program failed during %s. Its last output was:\n%s", op, formatProgramOutput("  ", output))
+	}
 }
 
 // formatProgramOutput quotes the last lines of a program's output, each after indent.

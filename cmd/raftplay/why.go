@@ -20,7 +20,7 @@ import (
 func newWhyCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "why",
-		Usage:     "Explain how a run reached a state, decision or invariant violation",
+		Usage:     "Explain how a run reached a state, decision or violation",
 		ArgsUsage: "SCENARIO TARGET",
 		Description: `Runs a scenario and explains one fact about it, like "Why?" in the playground. ` +
 			"It prints the reason in one sentence, followed by the events that led to it.\n\n" +

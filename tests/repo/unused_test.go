@@ -14,14 +14,15 @@ import (
 // it exists. Only tests or unexported library interfaces use them. The deadcode linter in ./check
 // finds code that not even tests use.
 var allowedUnused = map[string]string{
-	"server/session.Hub.ChargedMemory": "tests compare the charged memory with the heap",
-	"raft/sim.New":                     "benchmarks use clusters without a journal",
-	"raft/trace.NotesOf":               "tests construct events",
-	"raft.ProfileByName":               "tests and benchmarks look up profiles by name",
-	"raft/engine.NewReplayNode":        "it wraps implementations that cannot be cloned, such as the one in the tests of sim",
-	"scenarios.Player.Results":         "tests inspect the results of expectations",
-	"web.rateLimitedWriter.Unwrap":     "net/http calls it to reach the underlying writer",
-	"web.trackedConn.CloseWrite":       "net/http calls it to half-close a connection",
+	"server/session.Hub.ChargedMemory":   "tests compare the charged memory with the heap",
+	"raft/external/process.Error.Unwrap": "errors.Is calls it",
+	"raft/sim.New":                       "benchmarks use clusters without a journal",
+	"raft/trace.NotesOf":                 "tests construct events",
+	"raft.ProfileByName":                 "tests and benchmarks look up profiles by name",
+	"raft/engine.NewReplayNode":          "it wraps implementations that cannot be cloned, such as the one in the tests of sim",
+	"scenarios.Player.Results":           "tests inspect the results of expectations",
+	"web.rateLimitedWriter.Unwrap":       "net/http calls it to reach the underlying writer",
+	"web.trackedConn.CloseWrite":         "net/http calls it to half-close a connection",
 }
 
 // declarations returns the package-level objects and methods of p, keyed by qualified name.
