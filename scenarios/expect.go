@@ -95,7 +95,8 @@ func (s *scenarioReader) parseExpect(v yamlValue, what string) []Expectation {
 func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
 	// perNode defines an expectation key that takes either one value for all nodes or a mapping
 	// from node to value.
-	perNode := func(name string, read func(yamlValue) nodePredicate) keySpec {
+	perNode := func(name string, parse func(yamlValue) nodePredicate) keySpec {
+		read := func(v yamlValue) nodePredicate { return parse(v).requiring(expectedParts[name]) }
 		return keySpec{name, func(v yamlValue) {
 			ofAll := func(v yamlValue) {
 				a := read(v)
@@ -161,6 +162,26 @@ type nodePredicate struct {
 	text           string // readable form without a subject, such as "has commitIndex 2"
 	holds          func(*trace.NodeState) bool
 	describeActual func(*trace.NodeState) string
+}
+
+// expectedParts maps each per-node expectation to the part of the state that another implementation
+// may leave unreported.
+var expectedParts = map[string]raft.StateParts{
+	"roles": raft.RolePart, "term": raft.TermPart, "vote": raft.VotePart, "leaderId": raft.LeaderPart, "commit": raft.CommitPart,
+	"log": raft.LogPart, "members": raft.ConfigurationPart, "learners": raft.ConfigurationPart,
+}
+
+// requiring returns a predicate that also requires the node to have reported the given parts of its
+// state, so that no expectation is met by an unknown or inferred value.
+func (a nodePredicate) requiring(parts raft.StateParts) nodePredicate {
+	return nodePredicate{a.text,
+		func(n *trace.NodeState) bool { return n.Knows(parts) && a.holds(n) },
+		func(n *trace.NodeState) string {
+			if !n.Knows(parts) {
+				return "not reported by the implementation"
+			}
+			return a.describeActual(n)
+		}}
 }
 
 // forNode returns a cluster predicate that holds if the node with the given ID meets this

@@ -70,6 +70,9 @@ func (e Edit) WithCurrentState(p *Player) Edit {
 			return log
 		})),
 		newField("commit", perNodeValue(state, func(n *trace.NodeState) yamlValue { return numberValue(uint64(n.CommitIndex)) })))
+	e.expectations.fields = slices.DeleteFunc(e.expectations.fields, func(f yamlField) bool {
+		return slices.ContainsFunc(state.Nodes, func(n trace.NodeState) bool { return !n.Knows(expectedParts[f.key]) })
+	})
 	violations := listValue()
 	for _, v := range p.Violations() {
 		violations.items = append(violations.items, textValue(v.Invariant.String()))

@@ -138,6 +138,7 @@ var StepTemplates = []StepTemplate{
 	{"Network", "Lose <number> percent of the messages from <node> to <other>", "network: {from: <node>, to: <other>, lossPercent: <number>}", "lossy flaky link"},
 
 	{"Time", "Wait <ms> milliseconds", "wait: <ms>", "time waits passes sleep"},
+	{"Time", "Advance the own clock of <node> by <ms> milliseconds (other implementations)", "tick: {node: <node>, ms: <ms>}", "ticks time"},
 	{"Time", "Advance time until a leader is elected", "timed: {until: elected}", "leader wins timers"},
 	{"Time", "Start the timers", "timers: running", "run clock time"},
 	{"Time", "Stop the timers", "timers: manual", "freeze clock time"},
@@ -153,7 +154,6 @@ var StepTemplates = []StepTemplate{
 	{"Membership and storage", "<node> takes a snapshot", "compact: <node>", "compacts log compaction"},
 	{"Membership and storage", "<node> takes a snapshot up to index <index>", "compact: {node: <node>, upTo: <index>}", "compacts log compaction"},
 	{"Membership and storage", "Flush the oldest write of <node> to disk", "flush: <node>", "flushes fsync durable"},
-	{"Membership and storage", "Advance the own clock of <node> by <ms> milliseconds (other implementations)", "tick: {node: <node>, ms: <ms>}", "ticks time"},
 	{"Membership and storage", "Set the disk latency of <node> to <ms> milliseconds", "override: {node: <node>, disk: {latency: <ms>}}", "slow stall fsync"},
 	{"Membership and storage", "Run the clock of <node> at <speed> times normal speed", "override: {node: <node>, clockSpeed: <speed>}", "slow fast drift skew settings"},
 	{"Membership and storage", "Append <number> entries of term <term> to the log of <node>", "edit: {node: <node>, append: {term: <term>, count: <number>}}", "edits long manually"},

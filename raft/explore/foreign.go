@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -56,19 +57,24 @@ func withoutUnknowns(o engine.Observation, prev *raft.Visible, up bool) engine.O
 	return o
 }
 
+// machineRecord holds the hash of the first state machine that any node had after applying index.
+type machineRecord struct {
+	index  raft.Index
+	digest uint64
+}
+
 // recordStateMachine checks State Machine Safety for a node whose log is not known, by comparing its
 // state machine with the first one that any node had at the same index.
 func (h *history) recordStateMachine(o *engine.Observation) (violated bool) {
-	digest, i := uint64(1), int(o.LastApplied)-1
+	var digest uint64
 	for _, p := range o.Pairs {
 		digest = raft.MixString(raft.MixString(digest, p.Key), p.Value)
 	}
-	if i < len(h.applied) && h.applied[i] != 0 {
-		return h.applied[i] != digest
+	at, found := slices.BinarySearchFunc(h.machines, o.LastApplied, func(m machineRecord, i raft.Index) int { return cmp.Compare(m.index, i) })
+	if found {
+		return h.machines[at].digest != digest
 	}
-	applied := make([]uint64, max(len(h.applied), i+1)) // Zero marks an index at which no node has stopped.
-	copy(applied, h.applied)
-	applied[i], h.applied = digest, applied
+	h.machines = slices.Insert(slices.Clip(h.machines), at, machineRecord{o.LastApplied, digest})
 	return false
 }
 

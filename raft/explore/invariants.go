@@ -110,12 +110,13 @@ func (s *nodeState) durableLength() int {
 type history struct {
 	internID     uint32
 	hash         hash128
-	leaders      []leaderRecord // sorted by term, then by order of election
-	commits      []commitRecord // sorted by term and by log length
-	conflict     commitRecord   // conflict is the lowest-term committed log that diverges from a log in commits, if there is one.
-	applied      []uint64       // digest of the first entry that any node applied at each index; see also recordStateMachine
-	client       *clientState   // nil unless the search tracks the client
-	votes        []vote         // votes lists the votes cast so far, in sorted order. It is empty unless a goal depends on votes.
+	leaders      []leaderRecord  // sorted by term, then by order of election
+	commits      []commitRecord  // sorted by term and by log length
+	conflict     commitRecord    // conflict is the lowest-term committed log that diverges from a log in commits, if there is one.
+	applied      []uint64        // digest of the first entry that any node applied at each index
+	machines     []machineRecord // machines replaces applied for nodes whose logs are not known. It is sorted by index.
+	client       *clientState    // nil unless the search tracks the client
+	votes        []vote          // votes lists the votes cast so far, in sorted order. It is empty unless a goal depends on votes.
 	fingerprints []fingerprint
 }
 
@@ -125,6 +126,7 @@ type leaderRecord struct {
 	node   raft.NodeID
 	log    *logPrefix // the leader's log when it was elected
 	config raft.Configuration
+	hidden bool // hidden is true if the leader's log is not known.
 }
 
 // commitRecord records that a log prefix was committed in a term.
@@ -140,7 +142,7 @@ type nodeStates []*nodeState
 // checkStep returns the history after a node changes from prev to cur, and the invariants that the
 // change violates. It mirrors the checks of package check that span several nodes or events.
 func (h *history) checkStep(nodes nodeStates, prev, cur *nodeState) (history, outcomeSet) {
-	after := history{leaders: h.leaders, commits: h.commits, conflict: h.conflict, applied: h.applied, client: h.client, votes: h.votes}
+	after := history{leaders: h.leaders, commits: h.commits, conflict: h.conflict, applied: h.applied, machines: h.machines, client: h.client, votes: h.votes}
 	var violations outcomeSet
 	if prev.log != cur.log {
 		violations |= violationIf(!satisfiesLogMatching(nodes, prev, cur), check.LogMatching)
@@ -202,7 +204,7 @@ func (h *history) recordLeader(s *nodeState) (violations outcomeSet) {
 	for at > 0 && h.leaders[at-1].term > term {
 		at--
 	}
-	record := leaderRecord{term, s.id, s.log, s.observed.Configuration}
+	record := leaderRecord{term, s.id, s.log, s.observed.Configuration, !s.observed.Knows(raft.LogPart)}
 	h.leaders = slices.Insert(slices.Clip(h.leaders), at, record)
 	earlier := len(h.commits)
 	for earlier > 0 && h.commits[earlier-1].term >= term {
@@ -274,7 +276,7 @@ func (h *history) recordCommit(commit commitRecord) (violations outcomeSet) {
 		h.commits = slices.Concat(h.commits[:from], []commitRecord{commit}, h.commits[to:])
 	}
 	for _, l := range h.leaders {
-		if l.term > commit.term {
+		if l.term > commit.term && !l.hidden {
 			violations |= violationIf(!l.log.hasPrefix(commit.log), check.LeaderCompleteness)
 		}
 	}
@@ -284,7 +286,7 @@ func (h *history) recordCommit(commit commitRecord) (violations outcomeSet) {
 // differsFrom reports whether h differs from the history that it was derived from. The slices are
 // copied on write, so comparing their identities is enough.
 func (h *history) differsFrom(prev *history) bool {
-	return isDifferentSlice(h.applied, prev.applied) || h.conflict != prev.conflict || h.client != prev.client || isDifferentSlice(h.leaders, prev.leaders) || isDifferentSlice(h.commits, prev.commits) || isDifferentSlice(h.votes, prev.votes)
+	return len(h.applied) != len(prev.applied) || len(h.machines) != len(prev.machines) || h.conflict != prev.conflict || h.client != prev.client || isDifferentSlice(h.leaders, prev.leaders) || isDifferentSlice(h.commits, prev.commits) || isDifferentSlice(h.votes, prev.votes)
 }
 
 // isDifferentSlice reports whether two slices differ in length or backing array.
@@ -309,6 +311,9 @@ func (h *history) permutedHash(perm []raft.NodeID) hash128 {
 	}
 	for _, a := range h.applied {
 		add(a)
+	}
+	for _, m := range h.machines {
+		add(raft.Mix(uint64(m.index), m.digest))
 	}
 	if h.client != nil {
 		add(h.client.hash)

@@ -230,7 +230,7 @@ func (c *Cluster) State() *trace.State {
 	for id := raft.NodeID(1); int(id) <= c.size; id++ {
 		observed, n := c.nodes[id].Observe(), &s.Nodes[id]
 		n.Visible = *observed.Visible
-		n.Up = c.up.Has(id)
+		n.Up, n.Foreign = c.up.Has(id), c.config.Implementation != nil
 		n.Log = observed.Log
 		n.StateMachine = append(n.StateMachine, observed.Pairs...)
 		n.Responses = append(n.Responses, observed.Responses...)

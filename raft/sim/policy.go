@@ -327,7 +327,7 @@ func (c *Cluster) stopConditionHolds(p *policyRun, outcome *moveOutcome) bool {
 	for id := c.up.Next(raft.None); id != raft.None; id = c.up.Next(id) {
 		s := c.nodes[id].Observe()
 		reached := s.CommitIndex
-		if u.When == Applied {
+		if u.When == Applied || !s.Knows(raft.CommitPart) { // A guess must not affect the run.
 			reached = s.LastApplied
 		}
 		if u.AllNodes && reached < u.Index {

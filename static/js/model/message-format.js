@@ -57,11 +57,11 @@ const fieldValue = (m, key) => /** @type {Record<string, any>} */ (m)[key]
 /**
  * @param {string} when
  * @param {Message} m
- * @returns {boolean} whether the message satisfies every space-separated condition in `when`, each of which is "key", "!key" or "key=value"
+ * @returns {boolean} whether the message satisfies every space-separated condition in `when`, each of which is "key", "!key", "?key" or "key=value"
  */
 function matchesCondition(when, m) {
   return when.split(' ').every(condition => {
-    if (condition.startsWith('?')) return false
+    if (condition.startsWith('?')) return isUnknownField(m, condition.slice(1))
     const [, not, key, status] = /** @type {RegExpMatchArray} */ (condition.match(/^(!?)(\w+)(?:=(\w+))?$/))
     return (status ? fieldValue(m, key) === status : Boolean(fieldValue(m, key))) !== Boolean(not)
   })

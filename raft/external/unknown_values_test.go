@@ -1,0 +1,198 @@
+package external_test
+
+// These tests verify that the packages that read journals use only what a node reports itself.
+
+import (
+	"errors"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/engine"
+	"raftplay/raft/explain"
+	"raftplay/raft/explore"
+	"raftplay/raft/export"
+	"raftplay/raft/external"
+	"raftplay/raft/external/externaltest"
+	"raftplay/raft/external/protocol"
+	"raftplay/raft/hint"
+	"raftplay/raft/sim"
+	"raftplay/scenarios"
+)
+
+// misguess replaces the inferred state with values that would violate most invariants. The term of
+// each inferred entry is 77.
+func misguess(id int, _ *protocol.Request, reply *protocol.Reply) error {
+	n := len(reply.Messages) + id
+	log := &protocol.Log{}
+	for i := range n % 3 {
+		log.Entries = append(log.Entries, protocol.Entry{Term: 77, Command: external.FormatCommand(raft.RequestID(id+i), "set guess 1")})
+	}
+	reply.Inferred = &protocol.State{Role: "candidate", VotedFor: new(n%3 + 1), CommitIndex: new(uint64(n % 3)), Log: log,
+		Progress: []protocol.Progress{{ID: id%3 + 1, NextIndex: 1, MatchIndex: 2}}}
+	return nil
+}
+
+// hidingRun starts a run of opaque nodes whose inferred state is wrong.
+func hidingRun(t *testing.T, o externaltest.Options) *sim.Run {
+	t.Helper()
+	if o.Opaque = true; o.Intercept == nil {
+		o.Intercept = misguess
+	}
+	impl, err := external.New("hiding", externaltest.Factory(o), external.Options{BuiltIn: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	config := sim.DefaultConfig()
+	config.Implementation = impl
+	run, err := sim.NewRun(config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return run
+}
+
+// actRandomly tries random actions on run, and skips those that are not possible.
+func actRandomly(run *sim.Run, seed uint64) {
+	random := rand.New(rand.NewPCG(seed, 0))
+	for range 80 {
+		node := raft.NodeID(random.IntN(3) + 1)
+		deliver := sim.Action{Do: sim.RunPolicy, Policy: sim.Random, Count: 1 + random.IntN(12)}
+		actions := []sim.Action{deliver, deliver, deliver, {Do: sim.Timeout, Node: node}, {Do: sim.Heartbeat, Node: node}, {Do: sim.Crash, Node: node},
+			{Do: sim.Restart, Node: node}, {Do: sim.Restart, Node: node}, {Do: sim.Compact, Node: node}, {Do: sim.Request, Node: node, Command: "add x 1"}}
+		_ = run.Apply(actions[random.IntN(len(actions))])
+	}
+}
+
+func TestWrongGuessesCauseNoFindingOrHint(t *testing.T) {
+	for seed := range uint64(30) {
+		run := hidingRun(t, externaltest.Options{NoViews: seed%2 == 0})
+		actRandomly(run, seed)
+		if c := check.Journal(run.Journal()); len(c.Violations())+len(c.Warnings()) > 0 {
+			t.Errorf("seed %d: %v %v", seed, c.Violations(), c.Warnings())
+		}
+		if h := hint.Suggest(run); h.Text != "" {
+			t.Errorf("seed %d: hint %q", seed, h.Text)
+		}
+	}
+}
+
+func TestModelCheckerIgnoresWrongGuesses(t *testing.T) {
+	result, err := explore.Search(t.Context(), explore.Options{Start: hidingRun(t, externaltest.Options{}), Goals: explore.ViolationGoals(check.Invariants[:]...),
+		Budget: explore.Budget{Timeouts: 1, Crashes: 1, Commands: []string{"set x 1"}}, Bounds: explore.Bounds{Depth: 8}})
+	if err != nil || len(result.Counterexamples) > 0 || result.States < 100 {
+		t.Errorf("got %d states, the counterexamples %v and the error %v", result.States, result.Counterexamples, err)
+	}
+}
+
+func TestDivergentStateMachinesAreFoundWithoutLogs(t *testing.T) {
+	run := hidingRun(t, externaltest.Options{Intercept: func(id int, request *protocol.Request, reply *protocol.Reply) error {
+		for i := range reply.Applied {
+			if id == 2 {
+				reply.Applied[i].Command = strings.Replace(reply.Applied[i].Command, "set x 1", "set x 2", 1)
+			}
+		}
+		return misguess(id, request, reply)
+	}})
+	drain := sim.Action{Do: sim.RunPolicy, Policy: sim.Drain}
+	for _, a := range []sim.Action{{Do: sim.Timeout, Node: 1}, drain, {Do: sim.Request, Node: 1, Command: "set x 1"}, drain} {
+		if err := run.Apply(a); err != nil {
+			t.Fatal(err)
+		}
+	}
+	result, err := explore.Search(t.Context(), explore.Options{Start: run, Goals: explore.ViolationGoals(check.StateMachineSafety), Budget: explore.Budget{Heartbeats: 1}})
+	if err != nil || len(result.Counterexamples) != 1 {
+		t.Fatalf("got the counterexamples %v and the error %v", result.Counterexamples, err)
+	}
+	for _, a := range result.Counterexamples[0].Actions {
+		if err := run.Apply(a); err != nil {
+			t.Fatal(err)
+		}
+	}
+	violations := check.Journal(run.Journal()).Violations()
+	if len(violations) != 1 || violations[0].Invariant != check.StateMachineSafety {
+		t.Fatalf("violations = %v", violations)
+	}
+	e := explain.Violations(run.Journal(), run.Config(), violations, nil)[0]
+	for _, s := range append(e.Evidence, e.KeyEvents...) {
+		if strings.Contains(s.Text, "guess") || strings.Contains(s.Text, "77") || strings.Contains(s.Text, "commits") {
+			t.Errorf("a statement uses an inferred value: %s", s.Text)
+		}
+	}
+	if e.Cause.Event != 0 || len(e.Logs) > 0 {
+		t.Errorf("the explanation has the cause %+v and the logs %v", e.Cause, e.Logs)
+	}
+}
+
+func TestExportsMarkUnknownAndInferredValues(t *testing.T) {
+	for _, c := range []struct {
+		options externaltest.Options
+		want    string // want is escaped for Mermaid, which writes ~ as #126; and ? as #63;.
+	}{{externaltest.Options{}, " · log #126;"}, {externaltest.Options{NoViews: true, NoInferred: true, Intercept: func(int, *protocol.Request, *protocol.Reply) error { return nil }}, " · log #63;"}} {
+		run := hidingRun(t, c.options)
+		actRandomly(run, 1)
+		var all strings.Builder
+		for _, format := range export.Formats {
+			text, err := export.Export(format, export.Document{Journal: run.Journal()}, 0)
+			if err != nil {
+				t.Fatalf("%s: %v", format, err)
+			}
+			all.Write(text)
+		}
+		if !strings.Contains(all.String(), c.want) {
+			t.Errorf("no export contains %q", c.want)
+		}
+	}
+}
+
+func TestUnreportedValuesMeetNoExpectation(t *testing.T) {
+	s, err := scenarios.Parse("test", []byte("title: T\nsteps: [expect: {commit: 0}]"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Config = hidingRun(t, externaltest.Options{}).Config()
+	player, err := s.Play()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if failures := player.Failures(); len(failures) != 1 || !strings.Contains(failures[0], "not reported by the implementation") {
+		t.Errorf("failures = %q", failures)
+	}
+}
+
+func TestScenarioSelectsOnlyRegisteredImplementations(t *testing.T) {
+	const text = "title: T\nnodes: 3\nimplementation: hiding\nsteps:\n  - tick: {node: N-2, ms: 50}\n"
+	if _, err := scenarios.Parse("test", []byte(strings.Replace(text, "hiding", "./node.py", 1))); err == nil || !strings.Contains(err.Error(), "unknown implementation") {
+		t.Errorf("naming a program: unexpected error %v", err)
+	}
+	engine.Register(hidingRun(t, externaltest.Options{}).Config().Implementation)
+	s, err := scenarios.Parse("test", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, err := scenarios.Encode(s, s.Actions()); err != nil || string(got) != text {
+		t.Errorf("Encode returned %q, %v", got, err)
+	}
+}
+
+func TestModelCheckerUsesNoReductionsAndReportsHostFailures(t *testing.T) {
+	search := func(o externaltest.Options, noReductions bool) (explore.Result, error) {
+		return explore.Search(t.Context(), explore.Options{Start: hidingRun(t, o), Goals: explore.ViolationGoals(check.ElectionSafety),
+			Budget: explore.Budget{Timeouts: 1}, Bounds: explore.Bounds{Depth: 3}, NoReductions: noReductions})
+	}
+	got, err := search(externaltest.Options{}, false)
+	if want, _ := search(externaltest.Options{}, true); err != nil || got.States != want.States {
+		t.Errorf("got %d states and the error %v, want %d states", got.States, err, want.States)
+	}
+	_, err = search(externaltest.Options{Intercept: func(_ int, request *protocol.Request, _ *protocol.Reply) error {
+		if request.Op == protocol.Receive {
+			return errors.New("the host died")
+		}
+		return nil
+	}}, false)
+	if _, ok := errors.AsType[*sim.NodeError](err); !ok {
+		t.Errorf("got %v, want a NodeError", err)
+	}
+}
