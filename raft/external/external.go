@@ -100,9 +100,14 @@ func (impl *Implementation) New(o engine.Options) engine.Node {
 	return startNode(impl, t, o)
 }
 
+// DelaysSeedBit is the bit of a run's seed that sets [protocol.Request.Delays]. As a part of the
+// seed, the choice travels with saved findings and links, and the small seeds that people pick give
+// runs without delays.
+const DelaysSeedBit = 1 << 40
+
 func (impl *Implementation) startRequest(o engine.Options) *protocol.Request {
 	return &protocol.Request{Op: protocol.Start, Version: protocol.Version, ID: int(o.ID), Peers: nodeList(o.Configuration.Voters),
-		Seed: uint32(raft.Mix(o.Seed, uint64(o.ID))), Options: impl.options.NodeOptions}
+		Seed: uint32(raft.Mix(o.Seed, uint64(o.ID))), Delays: o.Seed&DelaysSeedBit != 0, Options: impl.options.NodeOptions}
 }
 
 // Close closes the protocol nodes, after waiting for those that are busy. Runs that are still in
