@@ -241,6 +241,26 @@ func TestFailuresBecomeFaultsWithSourceLines(t *testing.T) {
 	}
 }
 
+func TestUnsupportedCodeIsAnErrorAndNotAFault(t *testing.T) {
+	for want, code := range map[string]func(*toy){
+		"proposes strings": func(r *toy) { _ = r.log[1].Command.(int) },
+		"does not support": nil,
+	} {
+		glue := newGlue(code)
+		if code == nil {
+			glue.Make = func([]*clientEnd, int, *persister, chan applyMsg) any { return intToy{&toy{}} }
+		}
+		_, err := start(t, 1, glue).Handle(&protocol.Request{Op: protocol.Propose})
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got the error %v, want one that contains %q", err, want)
+		}
+	}
+}
+
+type intToy struct{ *toy }
+
+func (intToy) Start(int) (int, int, bool) { return 0, 0, false }
+
 func TestSlowCodeIsNotAFault(t *testing.T) {
 	for name, code := range map[string]func(*toy){
 		"sleep with lock": func(r *toy) { r.mu.Lock(); host.Sleep(3 * time.Second); r.mu.Unlock() },

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -72,12 +73,29 @@ func (h *host) runBubble(requests <-chan *protocol.Request, results chan<- resul
 		n := &node{glue: h.glue}
 		for request := range requests {
 			reply, err := n.handle(request)
+			if err == nil {
+				err = checkBlame(reply.Fault)
+			}
 			results <- result{reply, err}
 		}
 		if n.server != nil {
 			n.server.stop()
 		}
 	})
+}
+
+// checkBlame returns an error for a fault that the host may have caused, which must not be reported
+// as a bug in the solution.
+func checkBlame(fault *protocol.Fault) error {
+	switch {
+	case fault == nil || fault.Kind != protocol.Panic:
+		return nil
+	case len(fault.Stack) == 0:
+		return fmt.Errorf("the solution's methods or ApplyMsg differ from the skeleton's in a way that Raftplay does not support (%s)", fault.Message)
+	case strings.Contains(fault.Message, "interface {} is string, not "):
+		return fmt.Errorf("%s assumes that commands have a particular type, but Raftplay proposes strings; treat commands as opaque", fault.Stack[0])
+	}
+	return nil
 }
 
 // node holds the state that survives a crash.

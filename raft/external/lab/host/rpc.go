@@ -59,7 +59,7 @@ type call struct {
 
 // call implements labrpc's ClientEnd.Call.
 func (s *server) call(to int, method string, args, reply any) bool {
-	if await(); s.stopped {
+	if await(); s.stopped || to == s.id && !s.raft.IsValid() {
 		return false
 	}
 	s.events++
