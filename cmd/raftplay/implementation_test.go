@@ -83,6 +83,21 @@ func sendJSON(t *testing.T, method, url string, body any, headers ...string) (st
 	return response.StatusCode, string(data)
 }
 
+// shareLink returns a link to the run of a scenario on Raftplay's engine.
+func shareLink(t *testing.T, scenario string) string {
+	result, err := loadAndPlay("-", strings.NewReader(scenario), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	run := link.FromRun(result.run, 0)
+	run.SetSource(result.scenario)
+	payload, err := run.Pack()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return "https://raft.example.org/#/r/" + payload
+}
+
 func TestCommandsRunTheSelectedImplementation(t *testing.T) {
 	testenv.SkipIfShort(t)
 	node := pythonNode(t)
@@ -100,6 +115,7 @@ func TestCommandsRunTheSelectedImplementation(t *testing.T) {
 		{scenario, "MsgVote", exitOK, []string{"run", "--impl", "etcd", "--format", "json", "-"}},
 		{withoutNoOp, "NEW ROLE", exitOK, []string{"run", "--exec", node, "-"}},
 		{withoutNoOp, "ok", exitOK, []string{"verify", "--exec", node, "-"}},
+		{shareLink(t, scenario), "MsgVote", exitOK, []string{"run", "--impl", "etcd", "--format", "json", "-"}},
 		{"", "MsgVote", exitFailure, []string{"explore", "--impl", "etcd", "--goal", "{leaders: N-2}", "--format", "json"}},
 		{"", "ok    Determinism", exitOK, []string{"conformance", "--impl", "etcd"}},
 	} {
