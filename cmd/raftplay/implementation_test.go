@@ -90,7 +90,7 @@ func shareLink(t *testing.T, scenario string) string {
 		t.Fatal(err)
 	}
 	run := link.FromRun(result.run, 0)
-	run.SetSource(result.scenario)
+	run.Source = scenario
 	payload, err := run.Pack()
 	if err != nil {
 		t.Fatal(err)
