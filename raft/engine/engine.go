@@ -164,6 +164,8 @@ type Observation struct {
 
 	// Reply is the last reply of a node that speaks the node protocol, or nil. It must not be modified.
 	Reply *protocol.Reply
+	// Request is the last request that the node's last input caused, or nil. It must not be modified.
+	Request *protocol.Request
 	// Err is set if the node could not be created. A step reports its error in [raft.Diagnostics].
 	Err error
 }

@@ -30,8 +30,9 @@ type node struct {
 	lost    []*raft.Message  // lost holds the lost messages that have not been reported to the protocol node.
 
 	// The following fields describe the last input.
-	reply *protocol.Reply
-	out   engine.Output
+	request *protocol.Request
+	reply   *protocol.Reply
+	out     engine.Output
 	// unreported is true if out holds the effects of the Start request. Creating a node has no output,
 	// so they become part of the first step.
 	unreported bool
@@ -60,6 +61,7 @@ func (n *node) Step(in *engine.Input) *engine.Output {
 	if d := n.out.Diagnostics; d != nil && d.Fault != nil {
 		n.reply = before.reply // The node failed when it started, so it cannot process the input.
 	} else {
+		n.request = nil
 		err = n.dispatch(in)
 	}
 	if err = cmp.Or(n.err, err); err != nil {
@@ -136,7 +138,7 @@ func (n *node) send(request *protocol.Request) error {
 	if err := n.validateReply(r); err != nil {
 		return fmt.Errorf("the reply to %s is invalid: %w", request.Op, err)
 	}
-	n.at, n.reply = s, combineReplies(n.reply, r)
+	n.at, n.request, n.reply = s, request, combineReplies(n.reply, r)
 	if request.Op != protocol.Crash {
 		for i := range r.Messages {
 			n.out.Messages = append(n.out.Messages, n.toMessage(&r.Messages[i]))
@@ -226,7 +228,7 @@ func (n *node) Observe() engine.Observation {
 		Visible: &n.visible, ElectionTimer: !n.down && !isLeader, HeartbeatTimer: isLeader,
 		Log: n.log.Log, Changed: n.log.Changed,
 		Pairs: n.machine.Pairs(), Responses: n.machine.Responses(), ResponsesEvicted: n.machine.replaced,
-		Reply: n.reply, Err: n.err,
+		Request: n.request, Reply: n.reply, Err: n.err,
 	}
 }
 

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 
 	"raftplay/raft"
@@ -109,6 +110,18 @@ func (c Config) WithImplementation(name string) (Config, error) {
 // OnStep makes the cluster call watch after each input that a node has processed. The arguments are
 // valid only during the call. Clones do not inherit the function, and nil removes it.
 func (c *Cluster) OnStep(watch func(in *engine.Input, node engine.Observation)) { c.onStep = watch }
+
+// Inbox returns the messages that are on their way to the node id, with their IDs. The caller must not
+// modify them or apply an action while it iterates.
+func (c *Cluster) Inbox(id raft.NodeID) iter.Seq2[trace.MessageID, *raft.Message] {
+	return func(yield func(trace.MessageID, *raft.Message) bool) {
+		for _, p := range c.inbox[id].All() {
+			if !yield(p.id, p.msg) {
+				return
+			}
+		}
+	}
+}
 
 // maxTickMs is the longest time that one [Tick] action can let pass, in milliseconds.
 const maxTickMs = 600_000

@@ -12,9 +12,15 @@ package finder
 import (
 	"context"
 	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
 	"time"
 
+	"raftplay/raft"
+	"raftplay/raft/external"
 	"raftplay/raft/external/protocol"
+	"raftplay/raft/sim"
 )
 
 // DefaultTime is the time budget of a check whose options set no budget.
@@ -68,5 +74,274 @@ type Progress struct {
 // what it has found by then. It returns an error only if the check could not run, for example
 // because no node could be started.
 func Check(ctx context.Context, opts Options) (*Result, error) {
-	return nil, errors.New("the search is not implemented")
+	if opts.Time == 0 && opts.Steps == 0 {
+		opts.Time = DefaultTime
+	}
+	s := &search{ctx: ctx, opts: opts, began: time.Now(), examined: map[string]bool{}, shrunk: map[Kind]int{}}
+	impl, err := s.open()
+	if err != nil {
+		return nil, err
+	}
+	defer s.close(impl)
+	s.impl, s.canTick, s.canRead = impl, impl.Can(protocol.CanTick), impl.Can(protocol.CanRead)
+	if err := s.calibrate(); err != nil {
+		return nil, err
+	}
+	s.retrySaved()
+	if s.result.Features.Elections {
+		s.runTargeted()
+		s.runRandom()
+		s.checkModel()
+	}
+	s.finish()
+	return &s.result, nil
+}
+
+const (
+	// randomShare is the fraction of the budget after which random schedules give way to the model checker.
+	randomShare = 0.85
+	// overdueShare is the fraction of the time budget after which shrinking stops too.
+	overdueShare = 1.5
+	// maxHostFailures is the number of host failures after which the search stops.
+	maxHostFailures = 20
+	// maxFailureTexts limits each list of failures in a result.
+	maxFailureTexts = 5
+)
+
+// search is the state of one check.
+type search struct {
+	ctx    context.Context
+	opts   Options
+	began  time.Time
+	impl   *external.Implementation
+	result Result
+
+	canTick, canRead  bool
+	appliesLate       bool // appliesLate is true if a node applies committed entries only after some time has passed.
+	restoresSnapshots bool // restoresSnapshots is true if a restarting node reports its stored snapshot.
+
+	examined     map[string]bool // examined holds the signatures of the problems that have been shrunk.
+	shrunk       map[Kind]int    // shrunk counts those problems.
+	hostFailures int
+
+	phase *phase // phase is nil unless the current phase runs until a share of the budget is spent.
+}
+
+// phase is a stage of the search that ends when a share of the budget is spent.
+type phase struct {
+	name     Phase
+	from, to float64 // from and to are the shares of the budget that are spent at the start and the end.
+	detail   func() string
+}
+
+// open returns an implementation whose nodes are all new.
+func (s *search) open() (*external.Implementation, error) {
+	return external.New(s.opts.Name, s.opts.NewNode, external.Options{NodeOptions: s.opts.NodeOptions})
+}
+
+// close closes the nodes of impl. An error cannot affect the runs, which have all ended.
+func (s *search) close(impl *external.Implementation) { _ = impl.Close() }
+
+func newConfig(impl *external.Implementation, nodes int, seed uint64) sim.Config {
+	config := sim.DefaultConfig()
+	config.Implementation, config.Nodes, config.Seed = impl, nodes, seed
+	return config
+}
+
+// start returns a run on a new cluster, or nil if the cluster could not be started.
+func (s *search) start(nodes int, seed uint64) *run {
+	cluster, err := sim.New(newConfig(s.impl, nodes, seed))
+	if err != nil {
+		s.noteFailure(err)
+		return nil
+	}
+	return newRun(s, cluster, cluster.Apply)
+}
+
+// noteFailure records err, unless it is nil, as nondeterminism or as a host failure.
+func (s *search) noteFailure(err error) {
+	if err == nil || s.ctx.Err() != nil {
+		return
+	}
+	list := &s.result.Nondeterminism
+	if !errors.As(err, new(*external.NondeterminismError)) {
+		list = &s.result.HostFailures
+		s.hostFailures++
+	}
+	if len(*list) < maxFailureTexts && !slices.Contains(*list, err.Error()) {
+		*list = append(*list, err.Error())
+	}
+}
+
+// spent returns the fraction of the budget that has been used.
+func (s *search) spent() (fraction float64) {
+	if s.opts.Time > 0 {
+		fraction = float64(time.Since(s.began)) / float64(s.opts.Time)
+	}
+	if s.opts.Steps > 0 {
+		fraction = max(fraction, float64(s.result.Steps)/float64(s.opts.Steps))
+	}
+	return fraction
+}
+
+// hasBudget reports whether the current phase may start another schedule.
+func (s *search) hasBudget() bool {
+	limit := 1.0
+	if s.phase != nil {
+		limit = s.phase.to
+		s.report(Progress{Phase: s.phase.name, Fraction: min(0.99, max(0, (s.spent()-s.phase.from)/max(0.01, limit-s.phase.from))), Detail: s.phase.detail()})
+	}
+	return s.spent() < limit && s.ctx.Err() == nil && s.hostFailures < maxHostFailures
+}
+
+// isOverdue reports whether even shrinking must stop.
+func (s *search) isOverdue() bool {
+	return s.ctx.Err() != nil || s.hostFailures >= maxHostFailures || s.opts.Time > 0 && float64(time.Since(s.began)) > overdueShare*float64(s.opts.Time)
+}
+
+func (s *search) beginPhase(name Phase, share float64, detail func() string) {
+	s.phase = &phase{name, s.spent(), share, detail}
+}
+
+func (s *search) endPhase() {
+	s.report(Progress{Phase: s.phase.name, Fraction: 1, Detail: s.phase.detail()})
+	s.phase = nil
+}
+
+func (s *search) report(p Progress) {
+	if s.opts.OnProgress != nil {
+		s.opts.OnProgress(p)
+	}
+}
+
+// reportCount reports the progress of a phase that has a fixed number of schedules.
+func (s *search) reportCount(name Phase, done, total int) {
+	s.report(Progress{Phase: name, Fraction: float64(done) / float64(max(total, 1)), Detail: fmt.Sprintf("%d of %d", done, total)})
+}
+
+// retrySaved replays the findings of an earlier check.
+func (s *search) retrySaved() {
+	for i, saved := range s.opts.Saved {
+		s.reportCount(Retrying, i, len(s.opts.Saved))
+		schedule := saved.Schedule
+		if schedule.Nodes < 1 || schedule.Nodes > raft.MaxNodes || !s.hasBudget() {
+			continue
+		}
+		r := s.start(schedule.Nodes, schedule.Seed)
+		if r == nil {
+			continue
+		}
+		r.replay(schedule.Moves, true)
+		s.examine(r)
+		if r.err == nil && s.ctx.Err() == nil {
+			fails := slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.kind == saved.Kind })
+			s.result.Retried = append(s.result.Retried, Retried{saved, fails})
+		}
+	}
+	if n := len(s.opts.Saved); n > 0 {
+		s.reportCount(Retrying, n, n)
+	}
+}
+
+// applicableSchedules returns the targeted schedules that need only the implemented parts.
+func (s *search) applicableSchedules() []targetedSchedule {
+	var implemented part
+	f := s.result.Features
+	for p, has := range map[part]bool{elections: f.Elections, replication: f.Replication, persistence: f.Persistence, snapshots: f.Snapshots, reads: f.Replication && s.canRead} {
+		if has {
+			implemented |= p
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(targetedSchedules), func(t targetedSchedule) bool { return t.needs&^implemented != 0 })
+}
+
+// runTargeted plays each targeted schedule. It lists a name as passed only if all of its schedules
+// ran without a problem.
+func (s *search) runTargeted() {
+	schedules := s.applicableSchedules()
+	failed, skipped := map[string]bool{}, 0
+	for i, t := range schedules {
+		s.reportCount(Targeted, i, len(schedules))
+		if !s.hasBudget() {
+			failed[t.name] = true
+			skipped++
+		} else if !s.playTargeted(t, s.opts.Seed+uint64(i)) {
+			failed[t.name] = true
+		}
+	}
+	s.reportCount(Targeted, len(schedules), len(schedules))
+	for _, t := range schedules {
+		if !failed[t.name] && !slices.Contains(s.result.Passed, t.name) {
+			s.result.Passed = append(s.result.Passed, t.name)
+		}
+	}
+	if skipped > 0 {
+		s.result.NotChecked = append(s.result.NotChecked, fmt.Sprintf("%d of %d targeted schedules (the check ended early)", skipped, len(schedules)))
+	}
+}
+
+// playTargeted plays a targeted schedule and its endings, and reports whether there was no problem.
+func (s *search) playTargeted(t targetedSchedule, seed uint64) bool {
+	r := s.start(t.nodes, seed)
+	if r == nil {
+		return false
+	}
+	s.result.Schedules++
+	t.play(r)
+	passed, base := true, r.clone()
+	r.checkLiveness(raft.None)
+	for _, id := range r.all.IDs() {
+		if base.isActive() && t.needs != elections && t.name != repairsQuickly && s.result.Features.Replication {
+			ending := base.clone()
+			ending.takeOver(id)
+			passed = s.examine(ending) && passed
+		}
+	}
+	return s.examine(r) && passed
+}
+
+// runRandom plays random schedules, some of which continue a targeted schedule.
+func (s *search) runRandom() {
+	first := s.result.Steps
+	s.beginPhase(Random, randomShare, func() string { return fmt.Sprintf("%d steps", s.result.Steps-first) })
+	defer s.endPhase()
+	openings := slices.DeleteFunc(s.applicableSchedules(), func(t targetedSchedule) bool { return t.name == repairsQuickly })
+	for i := uint64(0); s.hasBudget(); i++ {
+		rng := rand.New(rand.NewPCG(s.opts.Seed, i))
+		opening := targetedSchedule{nodes: 3 + 2*(rng.IntN(4)/3), play: func(*run) {}}
+		if rng.IntN(3) == 0 {
+			opening = openings[rng.IntN(len(openings))]
+		}
+		r := s.start(opening.nodes, uint64(rng.Uint32()))
+		if r == nil {
+			continue
+		}
+		s.result.Schedules++
+		opening.play(r)
+		r.playRandomly(rng, 40<<rng.IntN(4))
+		if rng.IntN(2) == 0 {
+			r.takeOver(r.pickNode(rng))
+		}
+		if rng.IntN(2) == 0 {
+			r.checkLiveness(r.pickNode(rng))
+		}
+		if len(r.oracle.problems) == 0 || !r.oracle.problems[len(r.oracle.problems)-1].isLiveness() {
+			r.checkLiveness(raft.None)
+		}
+		s.examine(r)
+	}
+}
+
+// finish orders the findings and completes the result.
+func (s *search) finish() {
+	result := &s.result
+	slices.SortStableFunc(result.Findings, func(a, b Finding) int { return rank(b.Severity) - rank(a.Severity) })
+	for i, retried := range result.Retried {
+		if slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.ID == retried.ID }) {
+			result.Retried[i].StillFailing = true
+		}
+	}
+	if s.hostFailures >= maxHostFailures {
+		result.NotChecked = append(result.NotChecked, "The remaining schedules (the host failed too often)")
+	}
 }

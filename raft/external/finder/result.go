@@ -52,7 +52,7 @@ const (
 	DivergentApply  Kind = "divergentApply"  // Different commands were applied at one index.
 	LostCommit      Kind = "lostCommit"      // A leader accepted a new command at the index of a committed one.
 	NotLinearizable Kind = "notLinearizable" // Clients received responses that are not linearizable.
-	UnknownCommand  Kind = "unknownCommand"  // A node applied a command that no leader accepted.
+	WrongIndex      Kind = "wrongIndex"      // A command was applied at another index than the one at which it was accepted.
 	ApplyOrder      Kind = "applyOrder"      // A node skipped an index or went back to an earlier one.
 	StaleSnapshot   Kind = "staleSnapshot"   // A snapshot took a state machine backward.
 	WrongSnapshot   Kind = "wrongSnapshot"   // The contents of a snapshot do not belong to its index.
@@ -106,6 +106,8 @@ type Finding struct {
 	OriginalSteps int   // OriginalSteps is the number of steps before shrinking.
 	Replays       int   // Replays is the number of times that the finding was reproduced on fresh nodes.
 	Saved         Saved // Saved is the form in which a later check can retry the finding.
+
+	attempts int // attempts is the number of times that the finding was replayed.
 }
 
 // Step is one numbered step of a finding.
@@ -139,10 +141,4 @@ type Retried struct {
 	Saved
 	// StillFailing is true if the schedule, or the search that followed, showed the problem again.
 	StillFailing bool
-}
-
-// Schedule is a sequence of moves on a new cluster.
-type Schedule struct {
-	Nodes int    `json:"nodes"`
-	Seed  uint64 `json:"seed"`
 }

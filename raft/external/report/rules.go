@@ -39,7 +39,7 @@ var symptoms = map[finder.Kind]explanation{
 		Rule{"§5.4", "A committed entry is stored on a majority, and a node votes only for a candidate whose log is at least as up-to-date as its own."}, "who-may-win"},
 	finder.NotLinearizable: {"Each operation must appear to execute exactly once, between its request and its response.",
 		Rule{"§8", "A response must reflect every command that was committed before the request was sent."}, "stale-leader"},
-	finder.UnknownCommand: {"The state machine received a command that no leader accepted.",
+	finder.WrongIndex: {"A command must be applied at the index at which the leader accepted it, or not at all.",
 		Rule{"§5.3", "The state machine receives exactly the commands in the committed log."}, "log-replication"},
 	finder.ApplyOrder: {"The state machine must receive entries in log order, without gaps.",
 		Rule{"Figure 2", "A node applies each committed entry after the one before it, and lastApplied only increases."}, "log-replication"},

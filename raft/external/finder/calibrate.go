@@ -1,0 +1,166 @@
+package finder
+
+import (
+	"errors"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/external/protocol"
+)
+
+// calibrationCommands is enough commands to reach index 10, where the course's tests take their first
+// snapshot.
+const calibrationCommands = 12
+
+// calibrate learns which parts of Raft are implemented, so that the search uses only the moves that
+// apply and does not report a missing part as a bug. It returns an error if the nodes cannot even be
+// run through an election.
+func (s *search) calibrate() error {
+	const parts = 4
+	features := &s.result.Features
+	s.reportCount(Calibrating, 0, parts)
+	defer s.reportCount(Calibrating, parts, parts)
+	r := s.start(3, s.opts.Seed)
+	if r == nil {
+		return errors.New(slices.Concat(s.result.HostFailures, s.result.Nondeterminism, []string{"the check was canceled"})[0])
+	}
+	features.Elections = r.checkLiveness(raft.None)
+	switch {
+	case r.err != nil:
+		return r.err
+	case !features.Elections:
+		reason := "no leader was elected"
+		if r.lastID == 0 && !r.hasFault() {
+			reason = "elections are not implemented"
+		} else {
+			s.examine(r)
+		}
+		s.skip("Elections, replication, persistence and snapshots", reason)
+		return nil
+	}
+	s.result.Passed = append(s.result.Passed, "Elects a leader")
+	s.reportCount(Calibrating, 1, parts)
+	s.calibrateReplication(r)
+	s.reportCount(Calibrating, 2, parts)
+	s.calibratePersistence()
+	s.reportCount(Calibrating, 3, parts)
+	s.calibrateSnapshots()
+	if !s.canTick {
+		s.skip("Time limits", "the nodes have no clocks of their own")
+	}
+	if s.impl.Can(protocol.CanReconfigure) || s.impl.Can(protocol.CanTransfer) {
+		s.skip("Membership changes and leadership transfer", "the check has no schedules for them")
+	}
+	return nil
+}
+
+func (s *search) skip(what, reason string) {
+	s.result.NotChecked = append(s.result.NotChecked, what+" ("+reason+")")
+}
+
+func (r *run) hasFault() bool {
+	return slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.fault != nil })
+}
+
+// skipMissing records that a part did not work in the run r. A part that does nothing is unfinished,
+// but one that ends in a fault has a bug.
+func (s *search) skipMissing(r *run, what string) {
+	switch s.noteFailure(r.err); {
+	case r.err != nil:
+		s.skip(what, "the host failed")
+	case r.hasFault():
+		s.examine(r)
+		s.skip(what, "a node failed during calibration")
+	default:
+		s.skip(what, "not implemented")
+	}
+}
+
+// calibrateReplication continues the run r, which has elected a leader.
+func (s *search) calibrateReplication(r *run) {
+	features := &s.result.Features
+	features.Replication = true
+	committed := r.checkLiveness(raft.None)
+	if len(r.oracle.applied) == 0 {
+		s.skipMissing(r, "Replication")
+		features.Replication = false
+		return
+	}
+	if committed {
+		leader := r.currentLeader(r.all)
+		r.commit(1, leader, r.all.Without(leader).IDs()...)
+		s.appliesLate = s.canTick && slices.ContainsFunc(r.all.IDs(), func(id raft.NodeID) bool {
+			return r.oracle.nodes[id].applied < r.oracle.lastAccepted
+		})
+		r.propose(leader, calibrationCommands)
+		committed = r.checkLiveness(raft.None)
+		s.result.Sample = r.replies[leader]
+	}
+	if s.examine(r) && committed {
+		s.result.Passed = append(s.result.Passed, "Commits a command")
+	}
+}
+
+// calibratePersistence restarts a whole cluster, and looks for any trace of its earlier state.
+func (s *search) calibratePersistence() {
+	features := &s.result.Features
+	if !s.impl.Can(protocol.CanRestart) {
+		s.skip("Crashes", "the nodes cannot restart")
+		return
+	}
+	r := s.start(3, s.opts.Seed)
+	if r == nil {
+		return
+	}
+	r.checkLiveness(raft.None)
+	if !r.isActive() {
+		s.skip("Crashes", "a simpler run has already failed")
+		return
+	}
+	features.Persistence = true
+	r.reboot(r.all.IDs()...)
+	keptTerm := slices.ContainsFunc(r.all.IDs(), func(id raft.NodeID) bool { return r.term(id) > 0 })
+	if !keptTerm {
+		r.checkLiveness(raft.None)
+	}
+	keptLog := !r.oracle.ended && features.Replication
+	if r.hasFault() || !keptTerm && !keptLog {
+		s.skipMissing(r, "Crashes and persistence")
+		features.Persistence = false
+	}
+}
+
+// calibrateSnapshots compacts the logs of two nodes, and sees whether the third gets a snapshot.
+func (s *search) calibrateSnapshots() {
+	features := &s.result.Features
+	if !s.impl.Can(protocol.CanSnapshot) || !features.Replication {
+		s.skip("Snapshots", "not implemented")
+		return
+	}
+	r := s.start(3, s.opts.Seed)
+	if r == nil {
+		return
+	}
+	r.checkLiveness(n3)
+	r.propose(r.currentLeader(r.all), calibrationCommands)
+	if !r.checkLiveness(n3) {
+		s.examine(r)
+		s.skip("Snapshots", "a simpler run has already failed")
+		return
+	}
+	features.Snapshots = true
+	r.snapshot(n1, n2)
+	switch caughtUp := r.checkLiveness(raft.None); {
+	case r.oracle.nodes[n3].installed == 0 && (caughtUp || r.err != nil):
+		s.skipMissing(r, "Snapshots")
+		features.Snapshots = false
+	case !caughtUp:
+		s.examine(r)
+		s.skip("Other uses of snapshots", "the simplest one has already failed")
+		features.Snapshots = false
+	default:
+		r.reboot(n3)
+		s.restoresSnapshots = features.Persistence && r.oracle.nodes[n3].installed > 0
+		s.examine(r)
+	}
+}

@@ -1,0 +1,171 @@
+package finder
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"raftplay/raft"
+)
+
+// describeSteps returns the numbered steps that lead to p. Consecutive commands for one node form one
+// step, and so does a failed liveness check.
+func (r *run) describeSteps(p *problem) (described []Step) {
+	steps := r.stepsBefore(p)
+	for i := 0; i < len(steps); i++ {
+		first := &steps[i]
+		for first.isPlainProposal() && i+1 < len(steps) && steps[i+1].isPlainProposal() && steps[i+1].Node == first.Node {
+			i++
+		}
+		s := &steps[i]
+		text := describeStep(s)
+		if s != first {
+			text = fmt.Sprintf("%s accepts %d commands, at indexes %d to %d.", s.Node, s.ID-first.ID+1, first.after.Accepted.Index, s.after.Accepted.Index)
+		}
+		described = append(described, Step{Number: len(described) + 1, Text: text, Action: s.ID, Event: s.event,
+			Node: s.node, Request: s.request, Before: first.before, After: s.after, Message: s.message.id})
+	}
+	if p.isLiveness() {
+		text := "The messages in flight are lost. From now on, all nodes run and the network is reliable."
+		if absent := r.healing.Node; absent != raft.None {
+			text = fmt.Sprintf("The messages in flight are lost. From now on, %s is unreachable, and the other nodes run on a reliable network.", absent)
+		}
+		described = append(described, Step{Number: len(described) + 1, Text: text, Action: p.step, Event: r.steps[p.step-1].event})
+	}
+	return described
+}
+
+// isPlainProposal reports whether a leader accepted a command in s and nothing else happened.
+func (s *step) isPlainProposal() bool {
+	return s.Do == doPropose && s.after != nil && s.after.Accepted != nil && len(s.after.Applied) == 0 && s.after.Fault == nil
+}
+
+func describeStep(s *step) string {
+	var clauses []string
+	add := func(format string, args ...any) { clauses = append(clauses, fmt.Sprintf(format, args...)) }
+	switch s.Do {
+	case doDrop:
+		return fmt.Sprintf("The network loses %s from %s to %s.", describeMessage(s.message), s.Message.From, s.Node)
+	case doDuplicate:
+		return fmt.Sprintf("The network duplicates %s from %s to %s.", describeMessage(s.message), s.Message.From, s.Node)
+	case doCrash:
+		return fmt.Sprintf("%s crashes.", s.Node)
+	case doRestart:
+		add("restarts")
+	case doTimer:
+		if s.before != nil && isLeader(s.before) {
+			add("sends heartbeats")
+		} else {
+			add("times out")
+		}
+	case doTick:
+		add("waits for %d ms", s.Amount)
+	case doPropose:
+		if s.after != nil && s.after.Accepted != nil {
+			add("accepts %q at index %d", s.action.Command, s.after.Accepted.Index)
+		} else {
+			add("receives the command %q", s.action.Command)
+		}
+	case doRead:
+		add("receives the read %q", s.action.Command)
+	case doSnapshot:
+		add("takes a snapshot through index %d", s.action.UpTo)
+	case doDeliver:
+		add("receives %s from %s", describeMessage(s.message), s.Message.From)
+	}
+	if s.after != nil {
+		clauses = append(clauses, describeEffects(s)...)
+	}
+	last := len(clauses) - 1
+	if last == 0 {
+		return fmt.Sprintf("%s %s.", s.Node, clauses[0])
+	}
+	return fmt.Sprintf("%s %s and %s.", s.Node, strings.Join(clauses[:last], ", "), clauses[last])
+}
+
+// describeEffects returns a clause for each visible effect of a step.
+func describeEffects(s *step) (clauses []string) {
+	add := func(format string, args ...any) { clauses = append(clauses, fmt.Sprintf(format, args...)) }
+	if s.after.Fault != nil {
+		return []string{"fails"}
+	}
+	term, votes := termOf(s.after), votesIn(s)
+	switch {
+	case isLeader(s.after) && (!isLeader(s.before) || term != termOf(s.before)):
+		add("becomes the leader of term %d", term)
+	case len(votes) > 0 && votes[0] == s.node:
+		add("becomes a candidate in term %d", term)
+	case s.Do == doRestart && s.after.State.Term != nil:
+		add("is in term %d", term)
+	case isLeader(s.before) && !isLeader(s.after):
+		add("steps down")
+	}
+	switch ok, answered := s.answer(); {
+	case !answered:
+	case s.Message.Type == "RequestVote" && ok:
+		add("grants its vote")
+	case ok:
+		add("accepts it")
+	default:
+		add("rejects it")
+	}
+	for i := 0; i < len(s.after.Applied); i++ {
+		applied := s.after.Applied
+		first := applied[i]
+		for first.Snapshot == nil && i+1 < len(applied) && applied[i+1].Snapshot == nil && applied[i+1].Index == applied[i].Index+1 {
+			i++
+		}
+		switch {
+		case first.Snapshot != nil:
+			add("installs a snapshot through index %d", first.Index)
+		case first.Index == applied[i].Index:
+			add("applies index %d", first.Index)
+		default:
+			add("applies indexes %d to %d", first.Index, applied[i].Index)
+		}
+	}
+	return clauses
+}
+
+// answer returns the verdict of the node's reply to the request that s delivers, if there is one.
+func (s *step) answer() (ok, answered bool) {
+	for i := range s.after.Messages {
+		m := &s.after.Messages[i]
+		if v := view(m); s.Do == doDeliver && raft.NodeID(m.To) == s.Message.From && v.Type == s.Message.Type+"Reply" && v.OK != nil {
+			return *v.OK, true
+		}
+	}
+	return false, false
+}
+
+// describeMessage names a message in the terms of the paper. It never uses the implementation's own
+// name for the type, which comes from the source code.
+func describeMessage(m message) string {
+	v := view(m.Message)
+	var details []string
+	if v.Term != nil {
+		details = append(details, fmt.Sprintf("term %d", *v.Term))
+	}
+	name := cmp.Or(v.Type, "a message")
+	switch first, n := valueOf(v.PrevLogIndex)+1, uint64(len(v.Entries)); {
+	case v.Type == "RequestVoteReply" && valueOf(v.OK):
+		name = "a vote"
+	case v.Type == "AppendEntriesReply" && valueOf(v.OK):
+		name = "an acknowledgment"
+	case v.OK != nil && !*v.OK && v.Type != "InstallSnapshotReply":
+		name = "a rejection"
+	case v.Type == "InstallSnapshot" && v.LastLogIndex != nil:
+		details = append(details, fmt.Sprintf("through index %d", *v.LastLogIndex))
+	case v.Type != "AppendEntries" || v.PrevLogIndex == nil:
+	case n == 0:
+		details = append(details, fmt.Sprintf("no entries after index %d", first-1))
+	case n == 1:
+		details = append(details, fmt.Sprintf("entry %d", first))
+	default:
+		details = append(details, fmt.Sprintf("entries %d to %d", first, first+n-1))
+	}
+	if len(details) == 0 {
+		return name
+	}
+	return fmt.Sprintf("%s (%s)", name, strings.Join(details, ", "))
+}

@@ -1,0 +1,212 @@
+package finder
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/sim"
+)
+
+const (
+	// maxShrunkPerKind limits how many problems of one kind are shrunk in the hope of another cause.
+	maxShrunkPerKind = 4
+	// replayAttempts is the number of times that a finding is replayed on fresh nodes. A run of more
+	// than longRunSteps actions is replayed only until it succeeds.
+	replayAttempts = 3
+	longRunSteps   = 500
+)
+
+var invariants = map[Kind]check.Invariant{
+	TwoLeaders: check.ElectionSafety, DivergentApply: check.StateMachineSafety, LostCommit: check.LeaderCompleteness,
+	NotLinearizable: check.Linearizable, ApplyOrder: check.StateNeverGoesBack, StaleSnapshot: check.StateNeverGoesBack,
+	WrongSnapshot: check.StateMachineSafety, TermDecreased: check.TermsNeverGoBack,
+}
+
+func rank(s Severity) int {
+	if s == Violation {
+		return 1
+	}
+	return 0
+}
+
+// examine turns the new problems of a finished run into findings. It reports whether the run had
+// neither a problem nor a failure.
+func (s *search) examine(r *run) bool {
+	s.noteFailure(r.err)
+	for i := range r.oracle.problems {
+		p := &r.oracle.problems[i]
+		cause := diagnose(r.stepsBefore(p), r.all, p).cause
+		signature := fmt.Sprint(p.kind, " ", p.severity, " ", cause, " ", p.site())
+		if s.examined[signature] || s.shrunk[p.kind] >= maxShrunkPerKind || s.isKnown(p, cause) {
+			continue
+		}
+		s.shrunk[p.kind]++
+		original := r.schedule(p)
+		f := s.confirm(s.shrink(r, p), p)
+		if f == nil { // The shorter liveness check, or nondeterminism, may have misled the shrinker.
+			f = s.confirm(original, p)
+		}
+		if f != nil {
+			s.examined[signature] = true
+			f.OriginalSteps = len(original.Moves)
+			if !s.addFinding(f) {
+				f = nil
+			}
+		} else if s.ctx.Err() == nil && len(s.result.Nondeterminism) < maxFailureTexts {
+			s.result.Nondeterminism = append(s.result.Nondeterminism, "a run showed a problem that did not recur on fresh nodes, so it is not reported")
+		}
+		s.report(Progress{Phase: Replaying, Fraction: 1, Detail: describeReplays(f), Finding: f})
+	}
+	return len(r.oracle.problems) == 0 && r.err == nil && s.ctx.Err() == nil
+}
+
+func describeReplays(f *Finding) string {
+	if f == nil {
+		return "no new finding"
+	}
+	return fmt.Sprintf("reproduced %d of %d times", f.Replays, f.attempts)
+}
+
+// isKnown reports whether a finding that is at least as severe as p has the same cause.
+func (s *search) isKnown(p *problem, cause Cause) bool {
+	return cause != "" && p.fault == nil && slices.ContainsFunc(s.result.Findings, func(f Finding) bool {
+		return f.ID == string(cause) && rank(f.Severity) >= rank(p.severity)
+	})
+}
+
+// confirm replays a schedule on fresh nodes, and returns a finding if the symptom of p recurs.
+func (s *search) confirm(schedule Schedule, p *problem) (f *Finding) {
+	for attempt := 1; attempt <= replayAttempts && s.ctx.Err() == nil; attempt++ {
+		s.report(Progress{Phase: Replaying, Fraction: float64(attempt-1) / replayAttempts})
+		r, journal := s.replayOnFreshNodes(schedule)
+		if r == nil {
+			return f
+		}
+		if q := r.oracle.find(p); q != nil {
+			if f == nil {
+				f = newFinding(r, journal, q)
+			}
+			f.Replays++
+		}
+		if f != nil {
+			f.attempts = attempt
+		}
+		if len(r.steps) > longRunSteps {
+			break
+		}
+	}
+	return f
+}
+
+// replayOnFreshNodes returns nil if the nodes could not be started.
+func (s *search) replayOnFreshNodes(schedule Schedule) (*run, *sim.Run) {
+	impl, err := s.open()
+	if err != nil {
+		s.noteFailure(err)
+		return nil, nil
+	}
+	defer s.close(impl)
+	journal, err := sim.NewRun(newConfig(impl, schedule.Nodes, schedule.Seed))
+	if err != nil {
+		s.noteFailure(err)
+		return nil, nil
+	}
+	r := newRun(s, journal.Cluster(), journal.Apply)
+	r.replay(schedule.Moves, false)
+	journal.Cluster().OnStep(nil)
+	s.noteFailure(r.err)
+	return r, journal
+}
+
+func newFinding(r *run, journal *sim.Run, p *problem) *Finding {
+	d := diagnose(r.stepsBefore(p), r.all, p)
+	f := &Finding{
+		ID: cmp.Or(string(d.cause), string(p.kind)), Kind: p.kind, Severity: p.severity, Title: p.title,
+		Config: journal.Config(), Actions: journal.Actions(), Run: journal, Steps: r.describeSteps(p),
+		Cause: d.cause, CauseText: d.text, Fault: p.fault, BeyondCourse: r.conditionsBeyondCourse(p),
+	}
+	if p.fault != nil {
+		f.ID = string(p.kind)
+		if site := p.site(); site != "" {
+			f.ID += fmt.Sprintf("-%04x", uint16(raft.MixString(0, site)))
+		}
+	}
+	if invariant, found := invariants[p.kind]; found {
+		f.Invariant = invariant.String()
+	}
+	if d.step > 0 {
+		f.FaultyStep = 1 + slices.IndexFunc(f.Steps, func(s Step) bool { return s.Action >= d.step })
+	}
+	f.Saved = Saved{ID: f.ID, Kind: f.Kind, Severity: f.Severity, Title: f.Title, Schedule: r.schedule(p)}
+	return f
+}
+
+// isSafetyViolation reports whether f is one of the symptoms that almost any broken rule can lead to.
+func (f *Finding) isSafetyViolation() bool {
+	return slices.Contains([]Kind{TwoLeaders, DivergentApply, LostCommit, WrongIndex, NotLinearizable}, f.Kind)
+}
+
+// isSameBug reports whether two findings probably have one cause. A safety violation of unknown cause
+// counts as a repetition of any other, because reporting one bug twice misleads more than finding a
+// second bug only after the first is fixed.
+func isSameBug(a, b *Finding) bool {
+	return a.ID == b.ID || a.isSafetyViolation() && b.isSafetyViolation() && (a.Cause == "" || b.Cause == "") ||
+		slices.ContainsFunc(relatedCauses, func(group []Cause) bool {
+			return a.Fault == nil && b.Fault == nil && slices.Contains(group, a.Cause) && slices.Contains(group, b.Cause)
+		})
+}
+
+// isClearer reports whether a is more severe than b, or else has a cause that b lacks, or else is shorter.
+func isClearer(a, b *Finding) bool {
+	return cmp.Or(rank(a.Severity)-rank(b.Severity), min(len(a.Cause), 1)-min(len(b.Cause), 1),
+		len(b.BeyondCourse)-len(a.BeyondCourse), len(b.Steps)-len(a.Steps)) > 0
+}
+
+// addFinding adds f to the result, and reports whether f shows a new bug or a known one more clearly.
+func (s *search) addFinding(f *Finding) bool {
+	findings := &s.result.Findings
+	i := slices.IndexFunc(*findings, func(g Finding) bool { return g.ID == f.ID })
+	if i < 0 {
+		i = slices.IndexFunc(*findings, func(g Finding) bool { return isSameBug(f, &g) })
+	}
+	switch {
+	case i < 0:
+		*findings = append(*findings, *f)
+	case isClearer(f, &(*findings)[i]):
+		(*findings)[i] = *f
+	default:
+		return false
+	}
+	return true
+}
+
+// conditionsBeyondCourse lists the conditions in the run to p that the course's tests never create.
+func (r *run) conditionsBeyondCourse(p *problem) (conditions []string) {
+	add := func(holds bool, condition string) {
+		if holds && !slices.Contains(conditions, condition) {
+			conditions = append(conditions, condition)
+		}
+	}
+	add(r.all.Len()%2 == 0, "an even number of nodes")
+	steps := r.stepsBefore(p)
+	for i, s := range steps {
+		add(s.Do == doDuplicate, "a duplicated message")
+		if s.Do != doDeliver || s.message.Message == nil || s.message.Reply {
+			continue
+		}
+		// The course's network delays a request by at most 27 ms, which is less than any timer interval.
+		timers, restarted := 0, false
+		for _, earlier := range steps[s.Message.Origin-1 : i] {
+			if earlier.Do == doTimer && earlier.Node == s.Message.From {
+				timers++
+			}
+			restarted = restarted || earlier.Do == doRestart && earlier.Node == s.Node
+		}
+		add(timers > 1, "a request that is delayed for longer than a heartbeat interval")
+		add(restarted, "a request that is still in flight when its receiver restarts")
+	}
+	return conditions
+}

@@ -1,0 +1,197 @@
+package finder
+
+import (
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+)
+
+// This file holds the goals of which schedules are made. A goal says what should happen, such as
+// "N-1 is elected by N-2", and works out the moves from what the nodes do. It gives up silently if
+// the nodes do not cooperate, which is safe because the oracle's verdicts hold for any run.
+
+const (
+	maxDeliveries = 100 // maxDeliveries ends an exchange between nodes that never stop sending.
+	pollMs        = 20  // pollMs is long enough for a node that polls for committed entries to apply them.
+)
+
+func (r *run) fireTimer(ids ...raft.NodeID) {
+	for _, id := range ids {
+		r.perform(Move{Do: doTimer, Node: id})
+	}
+}
+
+func (r *run) propose(leader raft.NodeID, count int) {
+	for range count {
+		r.perform(Move{Do: doPropose, Node: leader})
+	}
+}
+
+// reboot crashes and restarts each of the nodes.
+func (r *run) reboot(ids ...raft.NodeID) {
+	for _, id := range ids {
+		r.perform(Move{Do: doCrash, Node: id})
+		r.perform(Move{Do: doRestart, Node: id})
+	}
+}
+
+// snapshot makes each of the nodes take a snapshot of all that it has applied.
+func (r *run) snapshot(ids ...raft.NodeID) {
+	for _, id := range ids {
+		r.perform(Move{Do: doSnapshot, Node: id})
+	}
+}
+
+// filter selects messages in flight.
+type filter func(message) bool
+
+// between selects the messages between hub and any of the peers, unless they are held.
+func between(hub raft.NodeID, peers ...raft.NodeID) filter {
+	return func(m message) bool {
+		return !m.held && (m.ref.From == hub && slices.Contains(peers, m.to) || m.to == hub && slices.Contains(peers, m.ref.From))
+	}
+}
+
+// performOnAll delivers, drops or duplicates the selected messages, but not the messages that the
+// nodes send as a result.
+func (r *run) performOnAll(do string, selected filter) {
+	for last, done := r.lastID, trace.MessageID(0); r.isActive(); {
+		i := slices.IndexFunc(r.inFlight, func(m message) bool { return done < m.id && m.id <= last && selected(m) })
+		if i < 0 {
+			return
+		}
+		done = r.inFlight[i].id
+		r.performOnMessage(do, i)
+	}
+}
+
+// deliverUntil delivers at most limit selected messages, oldest first, including those that the nodes
+// send as a result. It stops early once done, if not nil, returns true.
+func (r *run) deliverUntil(selected filter, limit int, done func() bool) {
+	for ; limit > 0 && r.isActive() && (done == nil || !done()); limit-- {
+		i := slices.IndexFunc(r.inFlight, selected)
+		if i < 0 {
+			return
+		}
+		r.performOnMessage(doDeliver, i)
+	}
+}
+
+// exchange delivers messages between hub and the peers until none is left.
+func (r *run) exchange(hub raft.NodeID, peers ...raft.NodeID) {
+	r.deliverUntil(between(hub, peers...), maxDeliveries, nil)
+}
+
+// onLink selects the messages from one node to another that are held, or those that are not.
+func onLink(from, to raft.NodeID, held bool) filter {
+	return func(m message) bool { return m.ref.From == from && m.to == to && m.held == held }
+}
+
+// deliver delivers the messages from one node to another, but not the replies.
+func (r *run) deliver(from, to raft.NodeID) { r.performOnAll(doDeliver, onLink(from, to, false)) }
+
+// lose drops the messages between hub and the peers.
+func (r *run) lose(hub raft.NodeID, peers ...raft.NodeID) {
+	r.performOnAll(doDrop, between(hub, peers...))
+}
+
+// hold delays the messages from one node to another until release.
+func (r *run) hold(from, to raft.NodeID) {
+	for i, m := range r.inFlight {
+		r.inFlight[i].held = m.held || onLink(from, to, false)(m)
+	}
+}
+
+// release delivers the held messages from one node to another.
+func (r *run) release(from, to raft.NodeID) { r.performOnAll(doDeliver, onLink(from, to, true)) }
+
+// currentLink drops the messages between hub and the peers that were sent before hub's term, and
+// returns a filter for the rest. Dropping them matters to a node that waits for each RPC to return.
+func (r *run) currentLink(hub raft.NodeID, peers []raft.NodeID) filter {
+	linked, term := between(hub, peers...), r.term(hub)
+	if !r.keepDelayed {
+		r.performOnAll(doDrop, func(m message) bool { return linked(m) && m.term < term })
+	}
+	return func(m message) bool { return linked(m) && m.term >= term }
+}
+
+// elect tries to make a candidate leader with the votes of the given nodes, and stops as soon as it
+// wins. The new leader's first messages stay in flight.
+func (r *run) elect(candidate raft.NodeID, voters ...raft.NodeID) {
+	for _, voter := range voters {
+		if r.isLeader(candidate) && r.term(voter) > r.term(candidate) {
+			r.depose(candidate, voter)
+		}
+	}
+	hasWon := func() bool { return r.isLeader(candidate) }
+	for attempt := 0; attempt < 3 && !hasWon(); attempt++ {
+		if !r.keepDelayed {
+			r.lose(candidate, voters...)
+		}
+		linked, start := between(candidate, voters...), r.lastID
+		r.fireTimer(candidate)
+		r.deliverUntil(func(m message) bool { return linked(m) && m.id > start }, maxDeliveries, hasWon)
+	}
+}
+
+// depose makes a leader learn the later term of another node.
+func (r *run) depose(leader, other raft.NodeID) {
+	hasSteppedDown := func() bool { return !r.isLeader(leader) }
+	// Some implementations do not reply to a message from an earlier term, so the other node may have
+	// to speak first.
+	for _, id := range []raft.NodeID{leader, other} {
+		if r.isLeader(leader) {
+			r.lose(leader, other)
+			r.fireTimer(id)
+			r.deliverUntil(between(leader, other), maxDeliveries, hasSteppedDown)
+		}
+	}
+}
+
+// store makes the followers store the leader's log, and stops before a heartbeat tells them what has
+// been committed.
+func (r *run) store(leader raft.NodeID, followers ...raft.NodeID) {
+	for round, isRejected := 0, true; round < 10 && isRejected && r.isLeader(leader); round++ {
+		linked, start := r.currentLink(leader, followers), len(r.steps)
+		r.fireTimer(leader)
+		r.deliverUntil(linked, maxDeliveries, nil)
+		isRejected = slices.ContainsFunc(r.steps[start:], func(s step) bool {
+			ok := view(s.message.Message).OK
+			return ok != nil && !*ok
+		})
+	}
+	r.letApply(leader)
+}
+
+// replicate makes the followers store the leader's log and apply its committed entries.
+func (r *run) replicate(leader raft.NodeID, followers ...raft.NodeID) {
+	r.store(leader, followers...)
+	r.store(leader, followers...)
+	r.letApply(followers...)
+}
+
+// commit proposes count commands and replicates them to the followers.
+func (r *run) commit(count int, leader raft.NodeID, followers ...raft.NodeID) {
+	r.propose(leader, count)
+	r.replicate(leader, followers...)
+}
+
+// lead elects a leader, which then commits count commands on the nodes that elected it.
+func (r *run) lead(count int, leader raft.NodeID, followers ...raft.NodeID) {
+	r.elect(leader, followers...)
+	r.commit(count, leader, followers...)
+}
+
+// letApply lets a little time pass on the nodes, if they need that to apply committed entries.
+func (r *run) letApply(ids ...raft.NodeID) {
+	for _, id := range ids {
+		if r.search.appliesLate {
+			r.perform(Move{Do: doTick, Node: id, Amount: pollMs})
+		}
+	}
+}
+
+// takeOver lets a node try to become leader and to overwrite the other logs with its own. That
+// turns a committed entry that is missing from a majority into a visible violation.
+func (r *run) takeOver(id raft.NodeID) { r.lead(1, id, r.all.Without(id).IDs()...) }

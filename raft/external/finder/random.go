@@ -1,0 +1,100 @@
+package finder
+
+import (
+	"math/rand/v2"
+	"slices"
+
+	"raftplay/raft"
+)
+
+// maxInFlight is the number of messages in flight above which a random schedule drops some.
+const maxInFlight = 24
+
+// randomMoves lists what a random schedule can do to a random node, with the usual weight of each
+// choice. Whole goals reach deep states quickly, and single messages explore the orders around them.
+var randomMoves = []struct {
+	weight   int
+	optional bool // An optional choice is off in half of the schedules, so that a frequent bug cannot hide others.
+	play     func(r *run, rng *rand.Rand, id raft.NodeID)
+}{
+	{4, false, func(r *run, rng *rand.Rand, id raft.NodeID) { r.elect(id, r.pickPeers(rng, id, r.all.Len()/2)...) }},
+	{2, true, func(r *run, _ *rand.Rand, id raft.NodeID) { r.fireTimer(id) }},
+	{8, false, func(r *run, rng *rand.Rand, _ raft.NodeID) { r.propose(r.pickLeader(rng), 1+rng.IntN(3)) }},
+	{3, false, func(r *run, rng *rand.Rand, _ raft.NodeID) { r.fireTimer(r.pickLeader(rng)) }},
+	{6, false, func(r *run, rng *rand.Rand, _ raft.NodeID) {
+		leader := r.pickLeader(rng)
+		r.store(leader, r.pickPeers(rng, leader, 1+rng.IntN(r.all.Len()-1))...)
+	}},
+	{6, false, func(r *run, rng *rand.Rand, _ raft.NodeID) { // Part of an exchange follows a new heartbeat.
+		leader, start := r.pickLeader(rng), r.lastID
+		linked := between(leader, r.pickPeers(rng, leader, 1)...)
+		r.fireTimer(leader)
+		r.deliverUntil(func(m message) bool { return linked(m) && m.id > start }, 1+rng.IntN(5), nil)
+	}},
+	{8, true, func(r *run, rng *rand.Rand, _ raft.NodeID) {
+		for range 1 + rng.IntN(4) {
+			r.performOnAny(doDeliver, rng)
+		}
+	}},
+	{3, true, func(r *run, rng *rand.Rand, id raft.NodeID) { r.deliver(r.pickPeers(rng, id, 1)[0], id) }},
+	{2, true, func(r *run, rng *rand.Rand, id raft.NodeID) { r.lose(id, r.pickPeers(rng, id, 1)...) }},
+	{1, true, func(r *run, rng *rand.Rand, _ raft.NodeID) { r.performOnAny(doDuplicate, rng) }},
+	{2, true, func(r *run, _ *rand.Rand, id raft.NodeID) { r.reboot(id) }},
+	{5, true, func(r *run, rng *rand.Rand, id raft.NodeID) {
+		r.perform(Move{Do: doSnapshot, Node: id, Amount: max(0, rng.Int64N(5)-2)})
+	}},
+	{2, true, func(r *run, rng *rand.Rand, id raft.NodeID) {
+		if r.search.canTick {
+			r.perform(Move{Do: doTick, Node: id, Amount: 10 << rng.IntN(6)})
+		}
+	}},
+	{2, true, func(r *run, rng *rand.Rand, _ raft.NodeID) { r.perform(Move{Do: doRead, Node: r.pickLeader(rng)}) }},
+}
+
+// playRandomly extends the run by about the given number of steps. Each call draws its own weights,
+// as in swarm testing.
+func (r *run) playRandomly(rng *rand.Rand, steps int) {
+	var choices []int
+	for i, m := range randomMoves {
+		if !m.optional || rng.IntN(2) == 0 {
+			choices = append(choices, slices.Repeat([]int{i}, m.weight<<rng.IntN(3))...)
+		}
+	}
+	r.keepDelayed = rng.IntN(3) > 0
+	for end, attempts := len(r.steps)+steps, 0; len(r.steps) < end && attempts < 4*steps && r.isActive(); attempts++ {
+		randomMoves[choices[rng.IntN(len(choices))]].play(r, rng, r.pickNode(rng))
+		for range len(r.inFlight) - maxInFlight {
+			r.performOnAny(doDrop, rng)
+		}
+	}
+	r.keepDelayed = false
+}
+
+func (r *run) performOnAny(do string, rng *rand.Rand) {
+	if len(r.inFlight) > 0 {
+		r.performOnMessage(do, rng.IntN(len(r.inFlight)))
+	}
+}
+
+func (r *run) pickNode(rng *rand.Rand) raft.NodeID { return raft.NodeID(1 + rng.IntN(r.all.Len())) }
+
+// pickLeader usually returns the current leader, and sometimes a deposed one. If no node claims to be
+// leader, it tries to elect one.
+func (r *run) pickLeader(rng *rand.Rand) raft.NodeID {
+	id := r.pickNode(rng)
+	if r.isLeader(id) {
+		return id
+	}
+	if leader := r.currentLeader(r.all); leader != raft.None {
+		return leader
+	}
+	r.elect(id, r.pickPeers(rng, id, r.all.Len()/2)...)
+	return id
+}
+
+// pickPeers returns count random nodes other than id.
+func (r *run) pickPeers(rng *rand.Rand, id raft.NodeID, count int) []raft.NodeID {
+	peers := r.all.Without(id).IDs()
+	rng.Shuffle(len(peers), func(i, j int) { peers[i], peers[j] = peers[j], peers[i] })
+	return peers[:count]
+}

@@ -1,0 +1,312 @@
+package finder
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/engine"
+	"raftplay/raft/external/protocol"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// Schedule is a sequence of moves on a new cluster. Unlike a list of simulator actions, it can be
+// replayed after some of its moves were removed or the implementation was changed, because a move
+// that is not possible is skipped.
+type Schedule struct {
+	Nodes int    `json:"nodes"`
+	Seed  uint64 `json:"seed"`
+	Moves []Move `json:"moves"`
+}
+
+// Move is one step of a [Schedule].
+type Move struct {
+	ID   int         `json:"id"` // ID identifies the move within its schedule.
+	Do   string      `json:"do"`
+	Node raft.NodeID `json:"node,omitempty"` // Node is the node that acts, or the receiver of the message.
+	// Amount is the duration of a tick in milliseconds, or the number of applied entries that a
+	// snapshot leaves in the log.
+	Amount  int64      `json:"amount,omitempty"`
+	Message MessageRef `json:"message,omitzero"`
+}
+
+// MessageRef identifies a message by the move that created it.
+type MessageRef struct {
+	Origin  int         `json:"origin"`            // Origin is the ID of that move.
+	Ordinal int         `json:"ordinal,omitempty"` // Ordinal counts the move's earlier messages to the same receiver.
+	From    raft.NodeID `json:"from"`
+	Type    string      `json:"type,omitempty"` // Type is the type in the message's view.
+}
+
+// These are the values of [Move.Do]. They are stored in saved findings.
+const (
+	doTimer     = "timer" // doTimer fires a leader's heartbeat timer, or another node's election timer.
+	doTick      = "tick"
+	doPropose   = "propose"
+	doRead      = "read"
+	doDeliver   = "deliver"
+	doDrop      = "drop"
+	doDuplicate = "duplicate"
+	doCrash     = "crash"
+	doRestart   = "restart"
+	doSnapshot  = "snapshot"
+	doHeal      = "heal" // doHeal runs the liveness check without Move.Node. It stands for many other moves.
+)
+
+// message is a message that a node has sent.
+type message struct {
+	*protocol.Message // Message is nil if the node sent the message while it started.
+	ref               MessageRef
+	id                trace.MessageID
+	to                raft.NodeID
+	term              uint64 // term is the sender's term when it sent the message.
+	held              bool   // held keeps goals from delivering or dropping the message.
+}
+
+// view returns the view of m, which is empty if m has none.
+func view(m *protocol.Message) *protocol.View {
+	if m == nil || m.View == nil {
+		return &protocol.View{}
+	}
+	return m.View
+}
+
+// step records a move that was performed. It corresponds to exactly one simulator action.
+type step struct {
+	Move
+	action  sim.Action
+	event   int
+	message message
+	// node is the node that processed an input, or None. The next three fields are set with it.
+	node          raft.NodeID
+	request       *protocol.Request
+	before, after *protocol.Reply
+}
+
+// run drives one cluster, and passes everything that its nodes do to an oracle. Once the run has
+// ended, its moves and goals do nothing, so a schedule does not have to check for errors.
+type run struct {
+	search  *search
+	cluster *sim.Cluster
+	apply   func(sim.Action) error
+	all, up raft.NodeSet
+	replies [raft.MaxNodes + 1]*protocol.Reply // replies holds each node's latest reply.
+
+	steps    []step
+	inFlight []message // inFlight is in the order of sending.
+	lastID   trace.MessageID
+	commands int // commands is the number of commands proposed so far.
+	oracle   oracle
+	err      error // err is the failure of a host that ended the run.
+
+	healing     Move  // healing is the latest doHeal move. Its ID is the number of its first step.
+	patienceMs  int64 // patienceMs, if not zero, shortens the liveness check.
+	keepDelayed bool  // keepDelayed makes goals leave old messages in flight instead of dropping them.
+}
+
+func newRun(s *search, cluster *sim.Cluster, apply func(sim.Action) error) *run {
+	all := raft.FirstNodes(cluster.Config().Nodes)
+	r := &run{search: s, cluster: cluster, apply: apply, all: all, up: all, oracle: newOracle(s.restoresSnapshots)}
+	for _, id := range all.IDs() {
+		r.replies[id] = cluster.Observe(id).Reply
+	}
+	return r
+}
+
+func (r *run) clone() *run {
+	c := *r
+	c.cluster = r.cluster.Clone()
+	c.apply, c.steps, c.inFlight, c.oracle = c.cluster.Apply, slices.Clip(r.steps), slices.Clone(r.inFlight), r.oracle.clone()
+	return &c
+}
+
+// isActive reports whether the run can continue. It ends at its first violation, because later
+// problems would be consequences of the same bug.
+func (r *run) isActive() bool {
+	return r.err == nil && !r.oracle.ended && r.search.ctx.Err() == nil
+}
+
+func (r *run) isLeader(id raft.NodeID) bool { return r.up.Has(id) && isLeader(r.replies[id]) }
+func (r *run) term(id raft.NodeID) uint64   { return termOf(r.replies[id]) }
+
+func isLeader(reply *protocol.Reply) bool { return reply.State.Role == "leader" }
+func termOf(reply *protocol.Reply) uint64 { return valueOf(reply.State.Term) }
+
+// valueOf returns *p, or the zero value if p is nil.
+func valueOf[T any](p *T) (v T) {
+	if p != nil {
+		v = *p
+	}
+	return v
+}
+
+// perform makes a move that does not involve a message, and reports whether the move was possible.
+func (r *run) perform(m Move) bool {
+	if !r.all.Has(m.Node) || r.up.Has(m.Node) == (m.Do == doRestart) {
+		return false
+	}
+	a, features := sim.Action{Node: m.Node}, r.search.result.Features
+	switch {
+	case m.Do == doTimer && r.isLeader(m.Node):
+		a.Do = sim.Heartbeat
+	case m.Do == doTimer:
+		a.Do = sim.Timeout
+	case m.Do == doTick:
+		a.Do, a.Ms = sim.Tick, m.Amount
+	case m.Do == doPropose && features.Replication && r.isLeader(m.Node):
+		// Each command writes its own key, so that no command hides the loss of another.
+		r.commands++
+		a.Do, a.Command = sim.Request, fmt.Sprintf("set k%d %[1]d", r.commands)
+	case m.Do == doRead && r.search.canRead && r.isLeader(m.Node) && r.oracle.acknowledged.index > 0:
+		a.Do, a.Command = sim.Request, "get "+r.oracle.acknowledged.key
+	case m.Do == doCrash && features.Persistence:
+		a.Do = sim.Crash
+	case m.Do == doRestart:
+		a.Do = sim.Restart
+	case m.Do == doSnapshot && features.Snapshots && m.Amount >= 0:
+		node := &r.oracle.nodes[m.Node]
+		if node.applied <= node.snapshot+uint64(m.Amount) {
+			return false
+		}
+		a.Do, a.UpTo = sim.Compact, raft.Index(node.applied-uint64(m.Amount))
+	default:
+		return false
+	}
+	return r.execute(step{Move: m, action: a})
+}
+
+// performOnMessage delivers, drops or duplicates the i-th message in flight.
+func (r *run) performOnMessage(do string, i int) bool {
+	m := r.inFlight[i]
+	if do == doDeliver && !r.up.Has(m.to) {
+		do = doDrop
+	}
+	if do != doDuplicate {
+		r.inFlight = slices.Delete(r.inFlight, i, i+1)
+	}
+	verb := map[string]sim.Verb{doDeliver: sim.Deliver, doDrop: sim.Drop, doDuplicate: sim.Duplicate}[do]
+	return r.execute(step{Move: Move{Do: do, Node: m.to, Message: m.ref}, action: sim.Action{Do: verb, Message: m.id}, message: m})
+}
+
+// execute applies the action of s, completes s and records it. It reports whether the simulator
+// accepted the action.
+func (r *run) execute(s step) bool {
+	if !r.isActive() {
+		return false
+	}
+	s.ID = len(r.steps) + 1
+	r.cluster.OnStep(func(_ *engine.Input, node engine.Observation) {
+		if node.Request != nil {
+			s.node, s.request, s.before, s.after = node.ID, node.Request, r.replies[node.ID], node.Reply
+		}
+	})
+	r.search.result.Steps++
+	if err := r.apply(s.action); err != nil {
+		if errors.As(err, new(*sim.NodeError)) {
+			r.err = err
+		}
+		return false
+	}
+	s.event = r.cluster.Seq()
+	switch s.Do {
+	case doCrash:
+		r.up = r.up.Without(s.Node)
+	case doRestart:
+		r.up = r.up.With(s.Node)
+	}
+	if s.node != raft.None {
+		r.replies[s.node] = s.after
+		r.oracle.observe(&s)
+	}
+	r.steps = append(r.steps, s)
+	r.collectMessages(&s)
+	return true
+}
+
+// collectMessages adds the messages that s created to the messages in flight.
+func (r *run) collectMessages(s *step) {
+	first, seen := len(r.inFlight), r.lastID
+	for to := r.all.Next(raft.None); to != raft.None; to = r.all.Next(to) {
+		ordinal := 0
+		for id, sent := range r.cluster.Inbox(to) {
+			if id <= seen || sent.Foreign == nil {
+				continue
+			}
+			m := s.message // A duplicate equals its original.
+			if s.Do != doDuplicate {
+				reply := r.replies[sent.From]
+				m = message{to: to, term: termOf(reply)}
+				if i := slices.IndexFunc(reply.Messages, func(m protocol.Message) bool { return m.To == int(to) && m.Payload == sent.Foreign.Payload }); i >= 0 {
+					m.Message = &reply.Messages[i]
+				}
+			}
+			m.id, m.ref = id, MessageRef{Origin: s.ID, Ordinal: ordinal, From: sent.From, Type: view(m.Message).Type}
+			r.inFlight = append(r.inFlight, m)
+			r.lastID = max(r.lastID, id)
+			ordinal++
+		}
+	}
+	slices.SortFunc(r.inFlight[first:], func(a, b message) int { return int(a.id) - int(b.id) })
+}
+
+// replay performs the moves that are possible. If substitute is true and the message of a move does
+// not exist, the move uses the latest similar message that no other move refers to.
+func (r *run) replay(moves []Move, substitute bool) {
+	type key struct {
+		ref MessageRef
+		to  raft.NodeID
+	}
+	needed := map[key]bool{}
+	for _, m := range moves {
+		needed[key{m.Message, m.Node}] = true
+	}
+	moveIDs := []int{0} // moveIDs maps the number of each step to the ID of its move.
+	keyOf := func(m message) key {
+		m.ref.Origin = moveIDs[m.ref.Origin]
+		return key{m.ref, m.to}
+	}
+	for _, move := range moves {
+		switch move.Do {
+		case doHeal:
+			r.checkLiveness(move.Node)
+		case doDeliver, doDrop, doDuplicate:
+			i := slices.IndexFunc(r.inFlight, func(m message) bool { return keyOf(m) == key{move.Message, move.Node} })
+			for j := len(r.inFlight) - 1; substitute && i < 0 && j >= 0; j-- {
+				if m := r.inFlight[j]; m.to == move.Node && m.ref.From == move.Message.From && m.ref.Type == move.Message.Type && !needed[keyOf(m)] {
+					i = j
+				}
+			}
+			if i >= 0 {
+				r.performOnMessage(move.Do, i)
+			}
+		default:
+			r.perform(move)
+		}
+		for len(moveIDs) <= len(r.steps) {
+			moveIDs = append(moveIDs, move.ID)
+		}
+	}
+}
+
+// stepsBefore returns the steps that lead to p, without those of a failed liveness check.
+func (r *run) stepsBefore(p *problem) []step {
+	if p.isLiveness() {
+		return r.steps[:r.healing.ID-1]
+	}
+	return r.steps[:p.step]
+}
+
+// schedule returns the moves that lead to p. The ID of each move is the number of its step.
+func (r *run) schedule(p *problem) Schedule {
+	config := r.cluster.Config()
+	s := Schedule{Nodes: config.Nodes, Seed: config.Seed}
+	for _, step := range r.stepsBefore(p) {
+		s.Moves = append(s.Moves, step.Move)
+	}
+	if p.isLiveness() {
+		s.Moves = append(s.Moves, r.healing)
+	}
+	return s
+}

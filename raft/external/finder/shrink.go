@@ -1,0 +1,156 @@
+package finder
+
+import (
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+)
+
+const (
+	// shrinkSteps is the number of simulator actions that shrinking one problem may take.
+	shrinkSteps = 30_000
+	// shrinkPatienceMs shortens the liveness check while shrinking. The replay uses the full check.
+	shrinkPatienceMs = 3_000
+)
+
+// shrinker removes moves from a run for as long as the run shows the same problem.
+type shrinker struct {
+	search  *search
+	run     *run
+	problem *problem
+	best    Schedule
+	start   int // start is the search's step count when shrinking began.
+	initial int // initial is the number of moves when shrinking began.
+}
+
+// shrink returns a schedule that shows the same symptom as p in as few moves as it can find.
+func (s *search) shrink(r *run, p *problem) Schedule {
+	k := &shrinker{search: s, run: r, problem: p, best: r.schedule(p), start: s.result.Steps}
+	k.initial = len(k.best.Moves)
+	// A run that is barely too slow cannot be shortened, and each attempt would be expensive.
+	if p.kind != SlowProgress {
+		for size := k.initial + 1; len(k.best.Moves) < size; {
+			size = len(k.best.Moves)
+			k.removeGroups()
+			k.removeChunks()
+			k.removeSingles()
+		}
+	}
+	k.report(1)
+	return k.best
+}
+
+func (k *shrinker) report(fraction float64) {
+	k.search.report(Progress{Phase: Shrinking, Fraction: fraction, Detail: fmt.Sprintf("%d steps reduced to %d", k.initial, len(k.best.Moves))})
+}
+
+// try replays the moves, and keeps them if they show the problem in fewer steps.
+func (k *shrinker) try(moves []Move, substitute bool) bool {
+	spent := k.search.result.Steps - k.start
+	if spent >= shrinkSteps || k.search.isOverdue() || slices.Equal(moves, k.best.Moves) {
+		return false
+	}
+	k.report(float64(spent) / shrinkSteps)
+	r := k.search.start(k.best.Nodes, k.best.Seed)
+	if r == nil {
+		return false
+	}
+	r.patienceMs = shrinkPatienceMs + stuckPerCommandMs*int64(countMoves(moves, doPropose))
+	r.replay(moves, substitute)
+	k.search.noteFailure(r.err)
+	p := r.oracle.find(k.problem)
+	if p == nil {
+		return false
+	}
+	shorter := r.schedule(p)
+	if len(shorter.Moves)+countMoves(shorter.Moves, doTick) >= len(k.best.Moves)+countMoves(k.best.Moves, doTick) {
+		return false
+	}
+	k.run, k.problem, k.best = r, p, shorter
+	return true
+}
+
+func countMoves(moves []Move, do string) (n int) {
+	for _, m := range moves {
+		if m.Do == do {
+			n++
+		}
+	}
+	return n
+}
+
+func (k *shrinker) tryWithout(remove func(Move) bool) {
+	k.try(slices.DeleteFunc(slices.Clone(k.best.Moves), remove), false)
+}
+
+// removeGroups tries the large simplifications that usually succeed.
+func (k *shrinker) removeGroups() {
+	k.removeUnrelated()
+	k.replaceTicks()
+	for _, do := range []string{doDrop, doDuplicate, doSnapshot, doCrash, doRead, doTick} {
+		k.tryWithout(func(m Move) bool { return m.Do == do })
+	}
+	for _, id := range k.run.all.IDs() {
+		k.tryWithout(func(m Move) bool { return m.Node == id && m.Do != doHeal })
+	}
+}
+
+// removeUnrelated removes the steps that did not happen before the problem, in Lamport's sense.
+func (k *shrinker) removeUnrelated() {
+	if k.problem.isLiveness() {
+		return
+	}
+	steps := k.run.stepsBefore(k.problem)
+	needed := map[int]bool{k.problem.step: true, k.problem.related: true}
+	var nodes raft.NodeSet // nodes holds the nodes that take a later step that is needed.
+	for _, s := range slices.Backward(steps) {
+		if needed[s.ID] || s.node != raft.None && nodes.Has(s.node) {
+			needed[s.ID], needed[s.Message.Origin], nodes = true, true, nodes.With(s.node)
+		}
+	}
+	k.tryWithout(func(m Move) bool { return !needed[m.ID] })
+}
+
+// replaceTicks replaces each tick that fired a timer with that timer, and removes the other ticks
+// unless they applied entries. A timer does not depend on the ticks before it.
+func (k *shrinker) replaceTicks() {
+	var moves []Move
+	for _, m := range k.best.Moves {
+		if m.Do == doTick {
+			switch reply := k.run.steps[m.ID-1].after; {
+			case len(reply.Messages) > 0:
+				m.Do, m.Amount = doTimer, 0
+			case len(reply.Applied) == 0 && reply.Fault == nil:
+				continue
+			}
+		}
+		moves = append(moves, m)
+	}
+	k.try(moves, true)
+}
+
+// without returns the best moves except those from start up to end.
+func (k *shrinker) without(start, end int) []Move {
+	return slices.Concat(k.best.Moves[:start], k.best.Moves[end:])
+}
+
+// removeChunks is delta debugging. It never removes the last move, which shows the problem.
+func (k *shrinker) removeChunks() {
+	for size := len(k.best.Moves) / 2; size > 1; size /= 2 {
+		for end := len(k.best.Moves) - 1; end > 0; end = min(end-size, len(k.best.Moves)-1) {
+			k.try(k.without(max(0, end-size), end), true)
+		}
+	}
+}
+
+// removeSingles removes one move at a time, first with the deliveries that depend on it, and then with
+// those deliveries redirected to other messages.
+func (k *shrinker) removeSingles() {
+	for i := len(k.best.Moves) - 2; i >= 0; i = min(i-1, len(k.best.Moves)-2) {
+		id := k.best.Moves[i].ID
+		if !k.try(k.without(i, i+1), false) && slices.ContainsFunc(k.best.Moves, func(m Move) bool { return m.Message.Origin == id }) {
+			k.try(k.without(i, i+1), true)
+		}
+	}
+}

@@ -1,0 +1,374 @@
+package finder
+
+import "raftplay/raft"
+
+// targetedSchedule sets up the situation in which one rule matters. The search then lets each node
+// try to take over, and checks liveness.
+type targetedSchedule struct {
+	name  string // name states what a correct node does, and appears in [Result.Passed].
+	nodes int
+	needs part
+	play  func(*run)
+}
+
+// part is a part of Raft that a schedule needs.
+type part uint8
+
+const (
+	elections part = 1 << iota
+	replication
+	persistence
+	snapshots
+	reads
+)
+
+const n1, n2, n3, n4, n5 raft.NodeID = 1, 2, 3, 4, 5
+
+// These are the names that several schedules share.
+const (
+	votesOnce       = "Votes once per term"
+	countsVotes     = "Counts only valid votes"
+	comparesLogs    = "Votes only for an up-to-date log"
+	repairsLog      = "Repairs a follower's log"
+	repairsQuickly  = "Repairs a long conflict within the course's time limit"
+	toleratesDelays = "Tolerates delayed AppendEntries"
+	countsReplicas  = "Commits only entries that a majority stores"
+	keepsVote       = "Keeps its term and vote in a crash"
+	keepsLog        = "Keeps its log in a crash"
+	sendsSnapshots  = "Repairs a log with a snapshot"
+	lateSnapshots   = "Tolerates delayed messages after a snapshot"
+	keepsSnapshot   = "Keeps its snapshot in a crash"
+	readsLatest     = "Serves no stale reads"
+)
+
+var targetedSchedules = []targetedSchedule{
+	{votesOnce, 3, elections, func(r *run) { // Two candidates ask the same voter.
+		r.fireTimer(n1, n3)
+		r.hold(n3, n2)
+		r.deliver(n1, n2)
+		r.release(n3, n2)
+		r.deliver(n2, n1)
+		r.deliver(n2, n3)
+	}},
+	{votesOnce, 3, elections, func(r *run) { // The loser's request arrives after the winner's heartbeat.
+		r.fireTimer(n3)
+		r.hold(n3, n1)
+		r.hold(n3, n2)
+		r.elect(n1, n2)
+		r.store(n1, n2)
+		r.lose(n1, n3)
+		r.release(n3, n2)
+		r.deliver(n2, n3)
+		r.release(n3, n1)
+		r.deliver(n1, n3)
+	}},
+	{votesOnce, 5, elections, func(r *run) { // Candidates step down and are then asked for their votes.
+		r.fireTimer(n2, n5)
+		r.hold(n5, n2)
+		r.hold(n5, n3)
+		r.lose(n2, n1, n3, n4, n5)
+		r.elect(n1, n3, n4)
+		r.store(n1, n2, n3)
+		r.release(n5, n2)
+		r.release(n5, n3)
+		r.exchange(n5, n2, n3)
+	}},
+	{countsVotes, 3, elections, func(r *run) { // A vote arrives one term late.
+		r.fireTimer(n1)
+		r.deliver(n1, n2)
+		r.hold(n2, n1)
+		r.fireTimer(n1, n3)
+		r.elect(n3, n2)
+		r.release(n2, n1)
+	}},
+	{countsVotes, 5, elections, func(r *run) { // One voter answers twice.
+		r.fireTimer(n1)
+		r.performOnAll(doDuplicate, onLink(n1, n2, false))
+		r.exchange(n1, n2)
+		r.elect(n5, n3, n4)
+	}},
+	{countsVotes, 4, elections, func(r *run) { // Half of the nodes are not a majority.
+		r.lead(1, n1, n2)
+		r.lead(1, n3, n4)
+	}},
+	{"Steps down in a later term", 3, elections, func(r *run) {
+		r.elect(n1, n2)
+		r.elect(n3, n2)
+		r.depose(n1, n2)
+		r.store(n3, n1)
+		r.elect(n2, n1)
+		r.store(n2, n3)
+	}},
+	{comparesLogs, 3, replication, func(r *run) { // N-3 lacks a committed entry.
+		r.lead(1, n1, n2)
+	}},
+	{comparesLogs, 3, replication, func(r *run) { // N-1 has a longer log from an earlier term.
+		r.elect(n1, n2)
+		r.propose(n1, 3)
+		r.lead(1, n2, n3)
+	}},
+	{"Keeps its log when it becomes leader", 3, replication, func(r *run) { // N-2 does not know of the commit.
+		r.elect(n1, n2)
+		r.propose(n1, 1)
+		r.store(n1, n2)
+	}},
+	{toleratesDelays, 3, replication, func(r *run) { // Old requests arrive after newer ones.
+		r.elect(n1, n2)
+		r.propose(n1, 1)
+		r.fireTimer(n1)
+		r.hold(n1, n2)
+		r.propose(n1, 1)
+		r.store(n1, n2)
+		r.release(n1, n2)
+	}},
+	{toleratesDelays, 3, replication, func(r *run) { // Old replies arrive after newer ones.
+		r.lead(1, n1, n2, n3)
+		r.propose(n1, 1)
+		r.fireTimer(n1)
+		r.deliver(n1, n2)
+		r.hold(n2, n1)
+		r.commit(2, n1, n2)
+		r.snapshot(n1)
+		r.release(n2, n1)
+		r.commit(1, n1, n2)
+	}},
+	{"Rejects a deposed leader", 3, replication, func(r *run) {
+		r.elect(n1, n2, n3)
+		r.store(n1, n2, n3)
+		r.propose(n1, 1)
+		r.fireTimer(n1)
+		r.hold(n1, n3)
+		r.elect(n2, n3)
+		r.propose(n2, 1)
+		r.store(n2, n3)
+		r.release(n1, n3)
+		r.exchange(n1, n3)
+	}},
+	{repairsLog, 3, replication, func(r *run) { // The entry before the new ones conflicts.
+		r.lead(1, n1, n2, n3)
+		r.propose(n1, 3)
+		r.lead(2, n2, n3)
+		r.elect(n3, n2)
+		r.commit(1, n3, n1)
+	}},
+	{repairsLog, 3, replication, func(r *run) { // A heartbeat carries a commit index beyond the matching entries.
+		r.lead(1, n1, n2, n3)
+		r.propose(n1, 3)
+		r.lead(2, n2, n3)
+		r.lose(n2, n1)
+		r.replicate(n2, n1)
+	}},
+	{repairsLog, 5, replication, func(r *run) { // Stale entries follow the one that is replaced.
+		r.elect(n1, n2, n3)
+		r.propose(n1, 3)
+		r.store(n1, n2)
+		r.elect(n3, n4, n5)
+		r.propose(n3, 1)
+		r.store(n3, n1, n4)
+	}},
+	{countsReplicas, 3, replication, func(r *run) { // The reply to a heartbeat arrives after a new command.
+		r.elect(n1, n2)
+		r.fireTimer(n1)
+		r.deliver(n1, n2)
+		r.propose(n1, 1)
+		r.deliver(n2, n1)
+		r.letApply(n1)
+	}},
+	{countsReplicas, 3, replication, func(r *run) { // A follower with stale entries answers a heartbeat.
+		r.elect(n1, n2)
+		r.propose(n1, 3)
+		r.elect(n2, n3)
+		r.lose(n1, n3)
+		r.fireTimer(n2)
+		r.hold(n2, n1)
+		r.propose(n2, 1)
+		r.lose(n2, n1)
+		r.release(n2, n1)
+		r.deliver(n1, n2)
+		r.letApply(n2)
+		r.lead(1, n1, n3)
+	}},
+	{countsReplicas, 5, replication, func(r *run) { // Two of five nodes store an entry, and answer repeatedly.
+		r.elect(n1, n2, n3)
+		r.commit(1, n1, n2)
+	}},
+	{countsReplicas, 5, replication, func(r *run) { reelectWithAck(r, true) }},
+	{countsReplicas, 5, replication, func(r *run) { reelectWithAck(r, false) }},
+	{"Commits only entries of its own term (Figure 8)", 3, replication, func(r *run) {
+		r.elect(n1, n2)
+		r.propose(n1, 1)
+		r.elect(n3, n2)
+		r.propose(n3, 1)
+		r.elect(n1, n2)
+		r.replicate(n1, n2)
+	}},
+	{keepsVote, 3, persistence, func(r *run) { // A voter and then a leader restart before a second request.
+		r.fireTimer(n3)
+		r.hold(n3, n1)
+		r.hold(n3, n2)
+		r.elect(n1, n2)
+		r.reboot(n2, n1)
+		r.lose(n1, n3)
+		r.release(n3, n2)
+		r.deliver(n2, n3)
+		r.release(n3, n1)
+		r.deliver(n1, n3)
+	}},
+	{keepsVote, 3, persistence, func(r *run) { // A voter restarts and campaigns.
+		r.elect(n1, n2)
+		r.reboot(n2)
+		r.elect(n2, n3)
+	}},
+	{keepsVote, 3, persistence | replication, func(r *run) { // A follower learns a term from a heartbeat.
+		r.elect(n1, n2)
+		r.propose(n1, 1)
+		r.fireTimer(n1)
+		r.hold(n1, n3)
+		r.elect(n2, n1)
+		r.store(n2, n3)
+		r.reboot(n3)
+		r.release(n1, n3)
+	}},
+	{keepsLog, 3, persistence | replication, func(r *run) {
+		r.lead(1, n1, n2)
+		r.reboot(n2, n1)
+	}},
+	{keepsLog, 3, persistence | replication, func(r *run) { // The follower has replaced an entry.
+		r.elect(n1, n2)
+		r.propose(n1, 1)
+		r.elect(n2, n3)
+		r.commit(1, n2, n1)
+		r.reboot(n1)
+	}},
+	{lateSnapshots, 3, snapshots, func(r *run) { // A snapshot arrives after later entries were applied.
+		holdSnapshot(r)
+		r.commit(2, n1, n3)
+		r.release(n1, n3)
+		r.commit(1, n1, n3)
+	}},
+	{lateSnapshots, 3, snapshots, func(r *run) { // A snapshot arrives after later entries were acknowledged.
+		r.elect(n1, n2, n3)
+		r.propose(n1, 2)
+		r.fireTimer(n1)
+		r.hold(n1, n3)
+		r.replicate(n1, n2)
+		r.propose(n1, 1)
+		r.fireTimer(n1)
+		r.hold(n1, n3)
+		r.snapshot(n1)
+		r.fireTimer(n1)
+		r.release(n1, n3)
+		r.deliver(n3, n1)
+		r.deliver(n1, n3)
+	}},
+	{lateSnapshots, 3, snapshots, func(r *run) { // AppendEntries refers to entries in the follower's snapshot.
+		r.lead(1, n1, n2, n3)
+		r.propose(n1, 1)
+		r.fireTimer(n1)
+		r.hold(n1, n2)
+		r.commit(2, n1, n2)
+		r.snapshot(n2)
+		r.release(n1, n2)
+		r.commit(1, n1, n2)
+	}},
+	{lateSnapshots, 3, snapshots, func(r *run) { // The leader does not know how far the follower has come.
+		r.lead(1, n1, n2, n3)
+		r.commit(3, n1, n2)
+		r.lose(n1, n3)
+		r.fireTimer(n1)
+		r.deliver(n1, n3)
+		r.letApply(n3)
+		r.lose(n1, n3)
+		r.snapshot(n3)
+		r.perform(Move{Do: doSnapshot, Node: n1, Amount: 1})
+		r.replicate(n1, n3)
+	}},
+	{sendsSnapshots, 3, snapshots, func(r *run) { // The snapshot replaces a longer log that conflicts.
+		r.elect(n1, n2)
+		r.propose(n1, 4)
+		r.lead(2, n2, n3)
+		r.snapshot(n2, n3)
+		r.lose(n2, n1)
+		r.replicate(n2, n1)
+	}},
+	{sendsSnapshots, 3, snapshots, func(r *run) { // A node with an empty log campaigns against snapshots.
+		r.lead(2, n1, n2)
+		r.snapshot(n1, n2)
+	}},
+	{keepsSnapshot, 3, snapshots | persistence, func(r *run) { // The nodes persist their state again after a snapshot.
+		r.lead(2, n1, n2)
+		r.snapshot(n1, n2)
+		r.commit(1, n1, n2)
+		r.reboot(n1, n2)
+	}},
+	{keepsSnapshot, 3, snapshots | persistence, func(r *run) { // A follower restarts after it installs a snapshot.
+		holdSnapshot(r)
+		r.replicate(n1, n3)
+		r.reboot(n3)
+		r.release(n1, n3)
+	}},
+	{readsLatest, 3, reads, func(r *run) { // A deposed leader gets a read.
+		r.lead(1, n1, n2)
+		r.lead(1, n2, n3)
+		r.perform(Move{Do: doRead, Node: n1})
+	}},
+	{readsLatest, 3, reads, func(r *run) { // A new leader does not know of the latest commit.
+		r.elect(n1, n2)
+		r.propose(n1, 1)
+		r.deliverUntil(between(n1, n2), maxDeliveries, func() bool { return r.oracle.acknowledged.index > 0 })
+		r.elect(n2, n3)
+		r.perform(Move{Do: doRead, Node: n2})
+		r.store(n2, n3)
+	}},
+	{repairsQuickly, 3, replication, divergeAtLength},
+}
+
+// reelectWithAck lets N-2 acknowledge entries that N-1 then loses. N-1 is elected again, and must not
+// count that acknowledgment, whether it arrived in the earlier term or is delayed until now.
+func reelectWithAck(r *run, isDelayed bool) {
+	r.elect(n1, n2, n3)
+	r.store(n1, n2)
+	r.propose(n1, 3)
+	r.fireTimer(n1)
+	r.deliver(n1, n2)
+	if isDelayed {
+		r.hold(n2, n1)
+	} else {
+		r.store(n1, n2)
+	}
+	r.elect(n3, n4, n5)
+	r.propose(n3, 1)
+	r.store(n3, n1)
+	r.elect(n1, n4, n5)
+	r.propose(n1, 1)
+	r.release(n2, n1)
+	r.store(n1, n4)
+}
+
+// holdSnapshot makes the leader N-1 send a snapshot to N-3, and holds that message.
+func holdSnapshot(r *run) {
+	r.lead(2, n1, n2)
+	r.snapshot(n1)
+	r.lose(n1, n3)
+	r.fireTimer(n1)
+	r.deliverUntil(func(m message) bool { return between(n1, n3)(m) && m.ref.Type != "InstallSnapshot" }, maxDeliveries, nil)
+	r.hold(n1, n3)
+}
+
+// longConflictEntries is the length of the conflict in divergeAtLength. The course's Figure 8 test
+// with an unreliable network creates conflicts of this length.
+const longConflictEntries = 120
+
+// divergeAtLength gives N-1 a long run of entries that conflict with the log of a new leader. A leader
+// that backs up by one entry per heartbeat needs too long to repair it.
+func divergeAtLength(r *run) {
+	r.keepDelayed = true
+	r.elect(n1, n2)
+	r.propose(n1, longConflictEntries)
+	r.elect(n2, n3)
+	r.propose(n2, longConflictEntries)
+	start := r.lastID
+	r.fireTimer(n2)
+	r.deliverUntil(func(m message) bool { return between(n2, n3)(m) && m.id > start }, maxDeliveries, nil)
+	r.elect(n3, n2)
+}
