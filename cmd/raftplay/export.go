@@ -16,6 +16,7 @@ import (
 
 	"raftplay/raft/export"
 	"raftplay/scenarios"
+	"raftplay/server/link"
 	"raftplay/server/replay"
 	"raftplay/static"
 	"raftplay/web/handout"
@@ -189,7 +190,11 @@ func (o *exportOptions) encodeRun(result runResult, stderr io.Writer) ([]byte, e
 // renderHandout returns a run as a self-contained HTML page. The page opens at
 // startAt, which is "start", "end" or an event number.
 func renderHandout(result runResult, startAt string) ([]byte, error) {
-	run, err := replay.FromRun(result.run, result.scenario)
+	public, err := link.Redact(result.run)
+	if err != nil {
+		return nil, err
+	}
+	run, err := replay.FromRun(public, result.scenario)
 	if err != nil {
 		return nil, err
 	}

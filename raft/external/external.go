@@ -10,6 +10,12 @@
 // A protocol node only orders commands. This package adds the state machine, answers the clients,
 // and decides when the simulator's timers restart. It validates every reply, and reports an invalid
 // one as an error of the step, never as a Raft bug.
+//
+// # Sharing a run
+//
+// [Record] extracts the replies that a run has used, without anything that is private to the
+// implementation's author. [Play] turns them into an implementation that can repeat the run
+// anywhere, but cannot extend it. Most callers use package link, which does both when a run needs it.
 package external
 
 import (
@@ -37,10 +43,10 @@ type Implementation struct {
 	name         string
 	options      Options
 	capabilities []protocol.Capability
-	newNode      func() (protocol.Node, error)
-	// tree is shared by all runs, so that they share a bounded number of processes. It is nil if each
-	// simulated node has its own tree.
-	tree *tree
+	treeFor      func(raft.NodeID) *tree // treeFor returns the tree of a new simulated node.
+	// shared is the tree of all runs, which limits the number of processes. It is nil if each simulated
+	// node has its own tree.
+	shared *tree
 }
 
 // These constants limit the protocol nodes of one tree. A shared tree needs one for each node of
@@ -54,7 +60,7 @@ const (
 // needs another protocol node. New starts one node to learn its capabilities, and returns an error
 // if that fails. The caller must call [Implementation.Close] unless the nodes are built in.
 func New(name string, newNode func() (protocol.Node, error), options Options) (*Implementation, error) {
-	impl := &Implementation{name: name, options: options, newNode: newNode}
+	impl := &Implementation{name: name, options: options}
 	t := newTree(newNode, maxSharedWorkers)
 	first, err := t.next(t.root, impl.startRequest(engine.Options{ID: 1, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}}))
 	if err == nil && first.reply.Version != protocol.Version {
@@ -64,11 +70,20 @@ func New(name string, newNode func() (protocol.Node, error), options Options) (*
 		_ = t.close() // The first error is the cause.
 		return nil, fmt.Errorf("cannot start a node of %s: %w", name, err)
 	}
-	impl.capabilities = first.reply.Capabilities
-	if !options.BuiltIn {
-		impl.tree = t
+	impl.capabilities = knownCapabilities(first.reply.Capabilities)
+	if options.BuiltIn {
+		impl.treeFor = func(raft.NodeID) *tree { return newTree(newNode, maxPrivateWorkers) }
+	} else {
+		impl.treeFor, impl.shared = func(raft.NodeID) *tree { return t }, t
 	}
 	return impl, nil
+}
+
+// knownCapabilities returns the declared capabilities that this package uses, without duplicates.
+func knownCapabilities(declared []protocol.Capability) []protocol.Capability {
+	known := []protocol.Capability{protocol.CanRestart, protocol.CanTick, protocol.CanHandleLoss, protocol.CanRead,
+		protocol.CanSnapshot, protocol.CanTransfer, protocol.CanReconfigure}
+	return slices.DeleteFunc(known, func(c protocol.Capability) bool { return !slices.Contains(declared, c) })
 }
 
 // Name returns the name that was passed to [New].
@@ -93,11 +108,7 @@ func (impl *Implementation) Capabilities() engine.Capabilities {
 // requests, because it also reported lost messages, the reply combines their effects. If it took
 // none, the reply has only the node's state.
 func (impl *Implementation) New(o engine.Options) engine.Node {
-	t := impl.tree
-	if t == nil {
-		t = newTree(impl.newNode, maxPrivateWorkers)
-	}
-	return startNode(impl, t, o)
+	return startNode(impl, impl.treeFor(o.ID), o)
 }
 
 // DelaysSeedBit is the bit of a run's seed that sets [protocol.Request.Delays]. As a part of the
@@ -114,10 +125,10 @@ func (impl *Implementation) startRequest(o engine.Options) *protocol.Request {
 // use can be forked and repeated afterward, but a new step fails. Close has no effect if the nodes
 // are built in.
 func (impl *Implementation) Close() error {
-	if impl.tree == nil {
+	if impl.shared == nil {
 		return nil
 	}
-	return impl.tree.close()
+	return impl.shared.close()
 }
 
 // NondeterminismError reports that a node answered the same requests differently when they were

@@ -36,8 +36,9 @@ type logBuffer struct {
 }
 
 // store sets the step's reply to a copy of reply that shares memory with earlier steps, and whose
-// private text is truncated and printable. It returns an error if the reply exceeds a limit.
-func (s *step) store(reply *protocol.Reply) error {
+// private text is truncated and printable. It returns an error if the reply has too many
+// messages or makes the history exceed maxBytes.
+func (s *step) store(reply *protocol.Reply, maxBytes int) error {
 	if len(reply.Messages) > maxMessages {
 		return fmt.Errorf("the node sent %d messages in one step, but the limit is %d", len(reply.Messages), maxMessages)
 	}
@@ -58,7 +59,10 @@ func (s *step) store(reply *protocol.Reply) error {
 		r.Variables[i] = protocol.Variable{Name: cleanText(v.Name), Value: cleanText(v.Value)}
 		s.bytes += elementBytes + len(v.Name) + len(v.Value)
 	}
-	s.bytes += len(r.Hash) + elementBytes*(len(r.Reads)+len(r.Applied)+len(r.State.Progress))
+	s.bytes += len(r.Name) + len(r.Hash) + elementBytes*(len(r.Capabilities)+len(r.Reads)+len(r.Applied)+len(r.State.Progress))
+	for _, read := range r.Reads {
+		s.bytes += len(read.ID)
+	}
 	if s.request.Snapshot != nil {
 		s.bytes += len(s.request.Snapshot.Data)
 	}
@@ -72,8 +76,8 @@ func (s *step) store(reply *protocol.Reply) error {
 			s.bytes += entryBytes(m.View.Entries)
 		}
 	}
-	if s.bytes > maxHistoryBytes {
-		return fmt.Errorf("the node's replies in this run exceed the limit of %d MB: go back and start a shorter branch", maxHistoryBytes>>20)
+	if s.bytes > maxBytes {
+		return fmt.Errorf("the node's replies in this run exceed the limit of %d kB: go back and start a shorter branch", maxBytes>>10)
 	}
 	return nil
 }
@@ -143,7 +147,7 @@ func (s *step) cleanLines(lines []string) (clean []string) {
 			return append(clean, fmt.Sprintf("(%d more lines)", len(lines)-i))
 		}
 		clean = append(clean, cleanText(line))
-		s.bytes += len(clean[i])
+		s.bytes += elementBytes + len(clean[i])
 	}
 	return clean
 }

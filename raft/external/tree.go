@@ -40,6 +40,7 @@ type tree struct {
 	root       *step // root is the empty history. Its children are Start requests.
 	newNode    func() (protocol.Node, error)
 	maxWorkers int
+	maxBytes   int // maxBytes limits the memory of any one history.
 
 	mu       sync.Mutex
 	released sync.Cond // released is signaled when a worker stops being busy.
@@ -51,7 +52,7 @@ type tree struct {
 var errClosed = errors.New("the implementation has been shut down")
 
 func newTree(newNode func() (protocol.Node, error), maxWorkers int) *tree {
-	t := &tree{root: new(step), newNode: newNode, maxWorkers: maxWorkers}
+	t := &tree{root: new(step), newNode: newNode, maxWorkers: maxWorkers, maxBytes: maxHistoryBytes}
 	t.released.L = &t.mu
 	return t
 }
@@ -168,7 +169,7 @@ func (t *tree) execute(w *worker, at, child *step) (err error) {
 	if err != nil {
 		return err
 	}
-	return child.store(reply)
+	return child.store(reply, t.maxBytes)
 }
 
 func (w *worker) handle(request *protocol.Request) (*protocol.Reply, error) {

@@ -3,6 +3,9 @@
 //
 // To share a run, call [FromRun] and [Run.Pack]. To open a link, call [Unpack] and [Run.Play].
 //
+// If the nodes ran another program, the payload also holds their replies, so that it plays on a
+// server that lacks the program. Such a run cannot be extended there. See [Run.PlayLive].
+//
 // # Compatibility
 //
 // Every link must open in all later releases. The first character of a payload is its format:

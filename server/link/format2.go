@@ -46,6 +46,7 @@ func (r Run) encodeFormat2() ([]byte, error) {
 	w.writeUint(5, uint64(r.Cursor))
 	list, err := encodeActions(r.Actions)
 	w.putBytes(6, list)
+	w.writeString(7, r.Recording)
 	return w.buf, errors.Join(validateOverrides(r.Config.Overrides), err)
 }
 

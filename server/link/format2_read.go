@@ -30,6 +30,8 @@ func decodeFormat2(text []byte) (r Run, err error) {
 		case 6:
 			f.expectType(true)
 			list = f.bytes
+		case 7:
+			r.Recording = f.readString()
 		}
 	})
 	if err == nil && len(rest) > 0 {

@@ -3,6 +3,7 @@ package link
 import (
 	"fmt"
 
+	"raftplay/raft/external"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 	"raftplay/server/budget"
@@ -43,6 +44,19 @@ func (r Run) Play(limits budget.Limits) (Outcome, error) {
 	return p, nil
 }
 
+// PlayLive is like [Run.Play] for a run that the user will continue. If the run has recorded replies,
+// but this server runs an implementation of the same name that reproduces the run, PlayLive uses that
+// implementation. The result can then be extended, and it includes private debug output.
+func (r Run) PlayLive(limits budget.Limits) (Outcome, error) {
+	if live := r; r.Recording != "" && r.Config.Implementation != "" {
+		live.Recording = ""
+		if played, err := live.Play(limits); err == nil && played.Divergence == nil {
+			return played, nil
+		}
+	}
+	return r.Play(limits)
+}
+
 // applyWithinBudget applies a to run. The fits result is false if hasBudget returns false or the
 // action takes too many steps.
 func applyWithinBudget(run *sim.Run, a sim.Action, hasBudget func() bool) (fits bool, err error) {
@@ -76,7 +90,13 @@ func (r Run) newRun(limits budget.Limits) (*sim.Run, error) {
 	if engine, err := sim.VersionByName(r.Engine); err == nil {
 		settings.Version = engine.Version
 	} // If the link's behavior version is unknown, the newest version is used.
+	if r.Recording != "" {
+		settings.Implementation = ""
+	}
 	config, err := settings.Config()
+	if err == nil && r.Recording != "" {
+		config.Implementation, err = external.Play(r.Recording)
+	}
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("the link's configuration is invalid: %.300w%s", err, r.unknownVersionHint())

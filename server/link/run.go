@@ -5,12 +5,17 @@ import (
 	"crypto/sha256"
 	"encoding/base32"
 	"encoding/base64"
+	"errors"
 	"slices"
 	"strings"
 
+	"raftplay/raft"
+	"raftplay/raft/engine"
+	"raftplay/raft/external"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
+	"raftplay/server/budget"
 )
 
 // Run is the content of a link. It has no events, because replaying the actions from the
@@ -24,6 +29,9 @@ type Run struct {
 	Cursor   int           `json:"at"`               // Cursor is the event to show, or 0 for the state before the first event.
 	Digest   *trace.Digest `json:"digest,omitempty"` // Digest summarizes the original events, so that a replay can detect a divergence.
 	Hash     string        `json:"hash,omitempty"`   // Hash takes the place of Digest in format 1. See [format1Hash].
+	// Recording holds the replies of nodes that ran another program, so that the run plays without
+	// that program. It is empty for built-in implementations. See [external.Record].
+	Recording string `json:"recording,omitempty"`
 
 	// Private is true if Source is that of the private local scenario named Scenario, so that the
 	// server must omit it before it packs the run. See [scenarios.Scenario.Private].
@@ -31,7 +39,8 @@ type Run struct {
 }
 
 // FromRun returns the shareable form of run, which opens at the event numbered cursor. The caller
-// sets Scenario or Source if the run has a scenario.
+// sets Scenario or Source if the run has a scenario. If the nodes ran another program, the result
+// holds their replies, without payloads, debug output, variables or the details of faults.
 func FromRun(run *sim.Run, cursor int) Run { return FromRunYielding(run, cursor, func() {}) }
 
 // FromRunYielding is like [FromRun], but calls yield after digesting each event so that other work
@@ -44,7 +53,34 @@ func FromRunYielding(run *sim.Run, cursor int, yield func()) Run {
 		Actions: slices.Clone(run.Actions()),
 		Cursor:  cursor,
 		Digest:  &d,
+
+		Recording: recordReplies(run),
 	}
+}
+
+// recordReplies returns the value of [Run.Recording] for run.
+func recordReplies(run *sim.Run) string {
+	if run.Config().Implementation == nil {
+		return ""
+	}
+	nodes := make([]engine.Node, len(run.Journal().Last().Nodes)-1)
+	for i := range nodes {
+		nodes[i] = run.Cluster().CloneNode(raft.NodeID(i + 1))
+	}
+	return external.Record(nodes)
+}
+
+// Redact returns the run that a link to run would play, which lacks the debug output and the details
+// of faults of another program. It returns run itself if the implementation is built in.
+func Redact(run *sim.Run) (*sim.Run, error) {
+	if recordReplies(run) == "" {
+		return run, nil
+	}
+	played, err := FromRun(run, 0).Play(budget.Unlimited())
+	if err == nil && played.Divergence != nil {
+		err = errors.New("the recorded replies do not reproduce the run")
+	}
+	return played.Run, err
 }
 
 // format1Hash returns the journal hash of format 1 links. It is the first 96 bits, in base64url, of
