@@ -260,7 +260,7 @@ func TestLossesAreReportedWithTheNextTimer(t *testing.T) {
 		return nil
 	}}, at(1, sim.Isolate))
 	ops = nil
-	apply(t, run, at(1, sim.Heartbeat), drain, drain, at(1, sim.Heartbeat), drain)
+	apply(t, run, at(1, sim.Heartbeat), sim.Action{Do: sim.Heal}, at(1, sim.Heartbeat))
 	if want := []protocol.Op{protocol.HeartbeatTimeout, protocol.Lost, protocol.Lost, protocol.HeartbeatTimeout}; !slices.Equal(ops, want) {
 		t.Errorf("the requests are %v, want %v", ops, want)
 	}

@@ -242,8 +242,8 @@ func (n *node) Fingerprint() uint64 {
 	if n.down {
 		h = raft.Mix(h, 1)
 	}
-	if n.unreported {
-		h = raft.Mix(h, uint64(len(n.out.Messages)))
+	if n.unreported && len(n.out.Messages) > 0 {
+		h = raft.Mix(h, 2)
 	}
 	h = raft.Mix(raft.Mix(raft.Mix(h, n.machine.digest), uint64(n.machine.lastApplied)), uint64(n.machine.base.Index))
 	for _, p := range n.pending {

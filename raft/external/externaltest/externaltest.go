@@ -58,6 +58,7 @@ func New(o Options) protocol.Node {
 	}
 	r := &o.Rules
 	r.ReadIndex, r.ExactlyOnce, r.Sessions, r.DiscardsResponses, r.ChunkedSnapshots, r.SnapshotAfter = true, false, false, false, false, 0
+	r.LearnerCatchUp = false // A node must append a configuration in the step that accepts it.
 	o.ElectionMs, o.HeartbeatMs = cmp.Or(o.ElectionMs, 300), cmp.Or(o.HeartbeatMs, 100)
 	if o.Capabilities == nil {
 		o.Capabilities = []protocol.Capability{protocol.CanRestart, protocol.CanTick, protocol.CanHandleLoss, protocol.CanSnapshot}
