@@ -9,7 +9,7 @@
 // # Adding an implementation
 //
 // Write a type that satisfies [Implementation] and a type that satisfies [Node]. If the nodes
-// cannot be copied, implement only [Stepper] and wrap it with [NewReplayNode], which copies a node
+// cannot be copied, implement the node protocol instead and use package external, which copies a node
 // by replaying its inputs. Use [Capabilities] to declare which optional inputs the nodes handle;
 // the simulator rejects the other actions. Call [Register] to make the implementation selectable by
 // name.

@@ -20,9 +20,7 @@ type scripted struct {
 func (*scripted) Name() string                        { return "scripted" }
 func (s *scripted) Capabilities() engine.Capabilities { return s.can }
 func (s *scripted) New(o engine.Options) engine.Node {
-	return engine.NewReplayNode(func() engine.Stepper {
-		return &scriptedNode{s, raft.Visible{ID: o.ID, Configuration: o.Configuration, Unknown: raft.LogPart, Inferred: raft.VotePart}}
-	})
+	return &scriptedNode{s, raft.Visible{ID: o.ID, Configuration: o.Configuration, Unknown: raft.LogPart, Inferred: raft.VotePart}}
 }
 
 type scriptedNode struct {
@@ -32,6 +30,10 @@ type scriptedNode struct {
 
 func (n *scriptedNode) Step(in *engine.Input) *engine.Output { return new(n.step(n.visible.ID, in)) }
 func (n *scriptedNode) Observe() engine.Observation          { return engine.Observation{Visible: &n.visible} }
+func (n *scriptedNode) Fingerprint() uint64                  { return 0 }
+func (n *scriptedNode) Clone() engine.Node                   { return n }
+func (n *scriptedNode) Successor() engine.Node               { return n }
+func (n *scriptedNode) UnsharedBytes(engine.Node) int        { return 0 }
 
 func scriptedRun(t *testing.T, can engine.Capabilities, step func(raft.NodeID, *engine.Input) engine.Output, actions ...Action) *Run {
 	t.Helper()

@@ -14,8 +14,7 @@ import (
 
 // bully is a non-Raft implementation that tests the engine interface. The live node with the lowest
 // ID becomes leader, commits without a quorum and broadcasts its whole log. It emits free-text
-// notes, has no configurable rules and cannot be edited. It relies on [engine.NewReplayNode] for
-// cloning.
+// notes, has no configurable rules and cannot be edited.
 type bully struct{}
 
 func (bully) Name() string { return "bully" }
@@ -23,9 +22,7 @@ func (bully) Capabilities() engine.Capabilities {
 	return engine.Capabilities{Restart: true, Wipe: true, Campaign: true, SlowDisk: true}
 }
 func (bully) New(o engine.Options) engine.Node {
-	return engine.NewReplayNode(func() engine.Stepper {
-		return &bullyNode{Visible: raft.Visible{ID: o.ID, Configuration: o.Configuration}, members: o.Configuration.Members()}
-	})
+	return &bullyNode{Visible: raft.Visible{ID: o.ID, Configuration: o.Configuration}, members: o.Configuration.Members()}
 }
 
 type bullyNode struct {
@@ -161,6 +158,15 @@ func (s *bullyNode) Observe() engine.Observation {
 	return engine.Observation{Visible: &s.Visible, ElectionTimer: s.Role != raft.Leader, HeartbeatTimer: s.Role == raft.Leader,
 		Log: trace.Log{Entries: s.log}, Changed: s.changed, Pairs: s.pairs}
 }
+
+func (s *bullyNode) Fingerprint() uint64 {
+	return raft.MixString(0, fmt.Sprint(s.ID, s.Role, s.CurrentTerm, s.Leader, s.CommitIndex, s.LastApplied, s.log, s.pairs))
+}
+
+// Clone can share the node's slices, because no step modifies them in place.
+func (s *bullyNode) Clone() engine.Node            { return new(*s) }
+func (s *bullyNode) Successor() engine.Node        { return s.Clone() }
+func (s *bullyNode) UnsharedBytes(engine.Node) int { return 0 }
 
 func bullyConfig(nodes int) Config {
 	c := DefaultConfig()

@@ -19,7 +19,6 @@ var allowedUnused = map[string]string{
 	"raft/sim.New":                       "benchmarks use clusters without a journal",
 	"raft/trace.NotesOf":                 "tests construct events",
 	"raft.ProfileByName":                 "tests and benchmarks look up profiles by name",
-	"raft/engine.NewReplayNode":          "it wraps implementations that cannot be cloned, such as the one in the tests of sim",
 	"scenarios.Player.Results":           "tests inspect the results of expectations",
 	"web.rateLimitedWriter.Unwrap":       "net/http calls it to reach the underlying writer",
 	"web.trackedConn.CloseWrite":         "net/http calls it to half-close a connection",
