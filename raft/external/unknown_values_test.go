@@ -15,6 +15,7 @@ import (
 	"raftplay/raft/explore"
 	"raftplay/raft/export"
 	"raftplay/raft/external"
+	"raftplay/raft/external/etcd"
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/external/protocol"
 	"raftplay/raft/hint"
@@ -41,7 +42,13 @@ func hidingRun(t *testing.T, o externaltest.Options) *sim.Run {
 	if o.Opaque = true; o.Intercept == nil {
 		o.Intercept = misguess
 	}
-	impl, err := external.New("hiding", externaltest.Factory(o), external.Options{BuiltIn: true})
+	return newRunOf(t, externaltest.Factory(o))
+}
+
+// newRunOf starts a run of three nodes of an implementation named "standin".
+func newRunOf(t *testing.T, newNode func() (protocol.Node, error)) *sim.Run {
+	t.Helper()
+	impl, err := external.New("standin", newNode, external.Options{BuiltIn: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -75,6 +82,23 @@ func TestWrongGuessesCauseNoFindingOrHint(t *testing.T) {
 		}
 		if h := hint.Suggest(run); h.Text != "" {
 			t.Errorf("seed %d: hint %q", seed, h.Text)
+		}
+	}
+}
+
+// A new member of an etcd cluster often installs a snapshot whose configuration does not list it.
+func TestEtcdMembershipChangesViolateNoInvariant(t *testing.T) {
+	commands := []string{"join N-4", "leave N-3", "join N-3", "learner N-4"}
+	for seed := range uint64(40) {
+		run := newRunOf(t, func() (protocol.Node, error) { return etcd.New(), nil })
+		for round := range uint64(4) {
+			actRandomly(run, 4*seed+round)
+			for node := range raft.NodeID(3) {
+				_ = run.Apply(sim.Action{Do: sim.Request, Node: node + 1, Command: commands[(seed+round)%4]})
+			}
+		}
+		if violations := check.Journal(run.Journal()).Violations(); len(violations) > 0 {
+			t.Errorf("seed %d: %v", seed, violations)
 		}
 	}
 }
@@ -163,8 +187,8 @@ func TestUnreportedValuesMeetNoExpectation(t *testing.T) {
 }
 
 func TestScenarioSelectsOnlyRegisteredImplementations(t *testing.T) {
-	const text = "title: T\nnodes: 3\nimplementation: hiding\nsteps:\n  - tick: {node: N-2, ms: 50}\n"
-	if _, err := scenarios.Parse("test", []byte(strings.Replace(text, "hiding", "./node.py", 1))); err == nil || !strings.Contains(err.Error(), "unknown implementation") {
+	const text = "title: T\nnodes: 3\nimplementation: standin\nsteps:\n  - tick: {node: N-2, ms: 50}\n"
+	if _, err := scenarios.Parse("test", []byte(strings.Replace(text, "standin", "./node.py", 1))); err == nil || !strings.Contains(err.Error(), "unknown implementation") {
 		t.Errorf("naming a program: unexpected error %v", err)
 	}
 	engine.Register(hidingRun(t, externaltest.Options{}).Config().Implementation)
@@ -179,8 +203,8 @@ func TestScenarioSelectsOnlyRegisteredImplementations(t *testing.T) {
 
 func TestModelCheckerUsesNoReductionsAndReportsHostFailures(t *testing.T) {
 	search := func(o externaltest.Options, noReductions bool) (explore.Result, error) {
-		return explore.Search(t.Context(), explore.Options{Start: hidingRun(t, o), Goals: explore.ViolationGoals(check.ElectionSafety),
-			Budget: explore.Budget{Timeouts: 1}, Bounds: explore.Bounds{Depth: 3}, NoReductions: noReductions})
+		return explore.Search(t.Context(), explore.Options{Start: newRunOf(t, externaltest.Factory(o)), Goals: explore.ViolationGoals(check.ElectionSafety),
+			Budget: explore.Budget{Timeouts: 1}, Bounds: explore.Bounds{Depth: 7}, NoReductions: noReductions})
 	}
 	got, err := search(externaltest.Options{}, false)
 	if want, _ := search(externaltest.Options{}, true); err != nil || got.States != want.States {

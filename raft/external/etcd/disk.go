@@ -68,14 +68,22 @@ func (d *disk) compact(snapshot *protocol.Snapshot) {
 	if snapshot.Index <= d.log.Snapshot.Index {
 		return
 	}
-	for _, entry := range d.log.Entries[:snapshot.Index-d.log.Snapshot.Index] {
-		if entry.Configuration != nil {
-			d.base = entry.Configuration
-		}
-	}
+	d.base = d.configurationAt(snapshot.Index)
 	must(d.CreateSnapshot(snapshot.Index, toConfState(d.base), []byte(snapshot.Data)))
 	mustSucceed(d.Compact(snapshot.Index))
 	d.reloadLog()
+}
+
+// configurationAt returns the configuration after the entry at index, which must be in the log or be
+// the last entry of the snapshot.
+func (d *disk) configurationAt(index uint64) *protocol.Configuration {
+	c := d.base
+	for _, entry := range d.log.Entries[:index-d.log.Snapshot.Index] {
+		if entry.Configuration != nil {
+			c = entry.Configuration
+		}
+	}
+	return c
 }
 
 // reloadLog rebuilds the copy of the log after entries have been removed.

@@ -49,7 +49,12 @@ func (n *node) configuration() *protocol.Configuration {
 			state.Learners = append(state.Learners, id)
 		}
 	}
-	return fromConfState(state)
+	c := fromConfState(state)
+	// The library may list this node as a learner only because of admitReceiver.
+	if i := slices.Index(c.Learners, int(n.id)); i >= 0 && !slices.Contains(n.disk.configurationAt(n.raft.BasicStatus().Applied).Learners, int(n.id)) {
+		c.Learners = sortedSet(slices.Delete(c.Learners, i, i+1))
+	}
+	return c
 }
 
 // configurationAfter returns the result of applying change to before.
@@ -75,7 +80,8 @@ func configurationAfter(before *protocol.Configuration, change *pb.ConfChangeV2)
 // admitReceiver lists the receiver of a MsgSnap as a learner if it joined after the snapshot was
 // taken, because the library refuses a snapshot that omits the receiver. A real application would
 // take a newer snapshot, but here the simulator decides when to take one. Learners are part of no
-// quorum, and the entry that added the receiver follows in the log.
+// quorum, and the entry that added the receiver follows in the log. Only the library sees the
+// change, so that the node stores and reports the same configurations as the other nodes.
 func admitReceiver(m *pb.Message) {
 	state := m.GetSnapshot().GetMetadata().GetConfState()
 	if !slices.Contains(slices.Concat(state.Voters, state.VotersOutgoing, state.Learners), m.GetTo()) {

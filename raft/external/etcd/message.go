@@ -28,9 +28,6 @@ var viewTypes = map[pb.MessageType]string{
 
 // send adds m to the reply. The payload is the library's protocol buffer in base64.
 func (n *node) send(m *pb.Message) {
-	if m.GetType() == pb.MsgSnap {
-		admitReceiver(m)
-	}
 	n.reply.Messages = append(n.reply.Messages, protocol.Message{
 		To:      int(m.GetTo()),
 		Payload: base64.StdEncoding.EncodeToString(must(proto.MarshalOptions{Deterministic: true}.Marshal(m))),

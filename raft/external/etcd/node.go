@@ -45,6 +45,9 @@ type node struct {
 	disk    *disk             // disk is nil before Start.
 	raft    *etcdraft.RawNode // raft is nil while the node is down.
 	reply   *protocol.Reply   // reply collects the effects of the current request.
+
+	// snapshotConfiguration is the configuration in the last MsgSnap that the node received.
+	snapshotConfiguration *protocol.Configuration
 }
 
 // New returns a node that is waiting for its Start request.
@@ -187,6 +190,10 @@ func (n *node) receive(payload string) error {
 		return nil
 	}
 	isStale := m.GetTerm() < n.raft.BasicStatus().GetTerm()
+	if m.GetType() == pb.MsgSnap {
+		n.snapshotConfiguration = fromConfState(m.GetSnapshot().GetMetadata().GetConfState())
+		admitReceiver(m)
+	}
 	// The library refuses some valid messages, such as a late reply from a removed member.
 	if err := n.raft.Step(m); err != nil {
 		logger{n}.Debugf("%x dropped %s from %x: %v", n.id, m.GetType(), m.GetFrom(), err)
@@ -213,6 +220,9 @@ func (n *node) persistProposal() *protocol.Position {
 func (n *node) processReady() {
 	for n.raft != nil && n.raft.HasReady() {
 		ready := n.raft.Ready()
+		if !etcdraft.IsEmptySnap(ready.Snapshot) {
+			ready.Snapshot.Metadata.ConfState = toConfState(n.snapshotConfiguration) // Undo admitReceiver.
+		}
 		n.disk.save(&ready)
 		if !etcdraft.IsEmptySnap(ready.Snapshot) {
 			n.applySnapshot(ready.Snapshot)
