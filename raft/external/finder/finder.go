@@ -312,7 +312,11 @@ func (s *search) runRandom() {
 		if rng.IntN(3) == 0 {
 			opening = openings[rng.IntN(len(openings))]
 		}
-		r := s.start(opening.nodes, uint64(rng.Uint32()))
+		seed := uint64(rng.Uint32())
+		if i%3 == 2 {
+			seed |= external.DelaysSeedBit
+		}
+		r := s.start(opening.nodes, seed)
 		if r == nil {
 			continue
 		}
