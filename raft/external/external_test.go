@@ -519,3 +519,29 @@ func TestRecordingThatCopiesItsLogInEveryStepIsRejected(t *testing.T) {
 		t.Errorf("the error is %v", err)
 	}
 }
+
+func TestFingerprintWithoutAHashDistinguishesInputs(t *testing.T) {
+	impl := newImplementation(t, externaltest.Options{Opaque: true})
+	request := func(serial raft.RequestID, text string) engine.Input {
+		return engine.Input{Kind: engine.Receive, Message: &raft.Message{Type: raft.ClientRequest, From: raft.Client, Serial: serial, Text: text}}
+	}
+	message := func(kind engine.InputKind, from raft.NodeID, payload string) engine.Input {
+		return engine.Input{Kind: kind, Message: &raft.Message{Type: raft.OtherMessage, From: from, Foreign: &raft.Foreign{Payload: payload}}}
+	}
+	seen := map[uint64]int{}
+	for i, in := range []engine.Input{
+		{Kind: engine.HeartbeatTimeout}, {Kind: engine.ElectionTimeout}, {Kind: engine.Crash}, {Kind: engine.Tick, Ms: 1}, {Kind: engine.Tick, Ms: 2},
+		request(1, "get x"), request(2, "get x"), request(1, "get y"), message(engine.Lost, 3, "a"), message(engine.Lost, 3, "b"),
+		message(engine.Receive, 1, `{"Type":4}`), message(engine.Receive, 2, `{"Type":4}`), message(engine.Receive, 1, `{"Type":6}`),
+	} {
+		node := impl.New(engine.Options{ID: 3, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}})
+		node.Step(&in)
+		f := node.Fingerprint()
+		if other, exists := seen[f]; exists {
+			t.Errorf("inputs %d and %d give the same fingerprint", i, other)
+		}
+		if seen[f] = i; node.Clone().Fingerprint() != f || node.Successor().Fingerprint() != f {
+			t.Errorf("after input %d, the clone has a different fingerprint", i)
+		}
+	}
+}

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/engine"
 )
 
 // Any difference in state that can affect future behavior changes the cluster's fingerprint.
@@ -43,34 +42,6 @@ func TestClusterFingerprintDistinguishesStates(t *testing.T) {
 		seen[f] = name
 		if f != c.Clone().Fingerprint() {
 			t.Errorf("%q: the clone has a different fingerprint", name)
-		}
-	}
-}
-
-// A node that is cloned by replaying its inputs has a different fingerprint for each distinct
-// input.
-func TestReplayNodeFingerprintDistinguishesInputs(t *testing.T) {
-	term, vote := raft.Term(1), raft.NodeID(1)
-	seen := map[uint64]int{}
-	for i, in := range []engine.Input{
-		{Kind: engine.HeartbeatTimeout},
-		{Kind: engine.HeartbeatTimeout, Now: 1},
-		{Kind: engine.Boot},
-		{Kind: engine.Receive, Message: &raft.Message{Type: raft.RequestVote, From: 1}},
-		{Kind: engine.Receive, Message: &raft.Message{Type: raft.RequestVote, From: 2}},
-		{Kind: engine.Edit, Edit: &raft.Edit{Term: &term}},
-		{Kind: engine.Edit, Edit: &raft.Edit{Vote: &vote}},
-		{Kind: engine.Edit, Edit: &raft.Edit{TruncateFrom: 1}},
-	} {
-		node := bully{}.New(engine.Options{ID: 3, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}})
-		node.Step(&in)
-		f := node.Fingerprint()
-		if other, exists := seen[f]; exists {
-			t.Errorf("inputs %d and %d give the same fingerprint", i, other)
-		}
-		seen[f] = i
-		if node.Clone().Fingerprint() != f || node.Successor().Fingerprint() != f {
-			t.Errorf("after input %d, the clone has a different fingerprint", i)
 		}
 	}
 }
