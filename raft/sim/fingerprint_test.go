@@ -1,10 +1,6 @@
 package sim
 
-import (
-	"testing"
-
-	"raftplay/raft"
-)
+import "testing"
 
 // Any difference in state that can affect future behavior changes the cluster's fingerprint.
 func TestClusterFingerprintDistinguishesStates(t *testing.T) {
