@@ -39,6 +39,7 @@ type Checker struct {
 	violations        []Violation // violations lists the invariant violations in the order in which they occurred.
 	warnings          []Warning   // warnings lists the lemma failures in the order in which they occurred.
 
+	foreign        bool            // foreign is true if the nodes run another implementation.
 	hidden         raft.StateParts // hidden holds the parts of the state that some node has not reported at some time.
 	hiddenVotes    bool            // hiddenVotes is true if a node may have granted a vote in a message that it did not describe.
 	logsNeverKnown bool            // logsNeverKnown is true if a node hid its log when it started.

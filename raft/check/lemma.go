@@ -165,7 +165,8 @@ func (c *Checker) checkCommit(e *trace.Event, n *node, index raft.Index) {
 
 // isQuorumAt reports whether replicas is a quorum of any configuration that could have committed
 // the entry at index. Those are n's current configuration and the configurations in effect at or
-// after index in any node's log.
+// after index in any node's log. Another implementation may switch to a configuration only when it
+// applies the entry, as etcd's library does, so there the preceding configuration counts too.
 func (c *Checker) isQuorumAt(n *node, index raft.Index, replicas raft.NodeSet) bool {
 	if n.config.IsQuorum(replicas) {
 		return true
@@ -177,6 +178,9 @@ func (c *Checker) isQuorumAt(n *node, index raft.Index, replicas raft.NodeSet) b
 				return true
 			}
 			if configs[i].index <= index {
+				if c.foreign && i > 0 && configs[i-1].config.IsQuorum(replicas) {
+					return true
+				}
 				break
 			}
 		}

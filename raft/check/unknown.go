@@ -41,6 +41,8 @@ func (r *reportedState) knows(parts raft.StateParts) bool { return (r.unknown|r.
 func (c *Checker) withoutUnknowns(e *trace.Event, n *node) *trace.Event {
 	for _, change := range e.Changes {
 		switch change.Field {
+		case trace.Foreign:
+			c.foreign = true
 		case trace.Unknown:
 			n.reported.unknown = raft.StateParts(change.Value)
 		case trace.Inferred:
