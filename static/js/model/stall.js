@@ -42,7 +42,8 @@ export function diagnoseStall(state, rules) {
   if (leaderHasQuorum && state.run) return null
   if (!leaderHasQuorum && !up.some(node => reachesQuorum(node))) return diagnoseNoQuorum(state, up, leaders, reach)
   // A paused node can resume with its state intact, so the cluster may not be permanently stalled.
-  if (nodes.some(node => node.paused)) return null
+  // The remaining diagnoses predict how nodes vote, which is known only for Raftplay's own implementation.
+  if (nodes.some(node => node.paused || node.foreign)) return null
   if (leaders.length === 0 && !up.some(node => reachesQuorum(node, findEligibleVoters(state, rules, node))))
     return diagnoseStaleLogs(
       state,
