@@ -118,12 +118,13 @@ func (s *search) calibratePersistence() {
 		return
 	}
 	features.Persistence = true
+	leader, lastIndex := r.currentLeader(r.all), r.oracle.lastAccepted
 	r.reboot(r.all.IDs()...)
 	keptTerm := slices.ContainsFunc(r.all.IDs(), func(id raft.NodeID) bool { return r.term(id) > 0 })
-	if !keptTerm {
-		r.checkLiveness(raft.None)
+	if leader != raft.None {
+		r.takeOver(leader)
 	}
-	keptLog := !r.oracle.ended && features.Replication
+	keptLog := r.oracle.lastAccepted > lastIndex
 	if r.hasFault() || !keptTerm && !keptLog {
 		s.skipMissing(r, "Crashes and persistence")
 		features.Persistence = false

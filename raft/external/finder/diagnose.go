@@ -47,6 +47,9 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 			return blame(s, "persistsTerm", "did not recover its term after the crash.")
 		}
 	case StaleSnapshot:
+		if d := findLogMistake(steps[:p.step-1], nodes); d.cause == "appliesCommittedOnly" {
+			return d // The snapshot is current, and the state machine had run ahead.
+		}
 		return blame(&steps[p.step-1], "ignoresOldSnapshots", "passed an outdated snapshot to its state machine.")
 	case ApplyOrder:
 		return blame(&steps[p.step-1], AppliesInOrder, "did not continue with the index that follows the last one in its state machine.")
@@ -56,7 +59,10 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 			return blame(&steps[p.step-1], SnapshotIndexing, "used an index outside its log, in a run in which a log was compacted.")
 		}
 	case DivergentApply, LostCommit, WrongIndex, NotLinearizable, NoCommit:
-		return cmp.Or(findLogMistake(steps, nodes), election)
+		if d := findLogMistake(steps, nodes); election.step == 0 || d.step > 0 && d.step < election.step {
+			return d
+		}
+		return election
 	case SlowProgress, NoLeader, WrongSnapshot, Deadlock, BusyLoop:
 	}
 	return last

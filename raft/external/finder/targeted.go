@@ -33,6 +33,7 @@ const (
 	repairsQuickly  = "Repairs a long conflict within the course's time limit"
 	toleratesDelays = "Tolerates delayed AppendEntries"
 	countsReplicas  = "Commits only entries that a majority stores"
+	commitsOwnTerm  = "Commits only entries of its own term (Figure 8)"
 	keepsVote       = "Keeps its term and vote in a crash"
 	keepsLog        = "Keeps its log in a crash"
 	sendsSnapshots  = "Repairs a log with a snapshot"
@@ -194,14 +195,8 @@ var targetedSchedules = []targetedSchedule{
 	}},
 	{countsReplicas, 5, replication, func(r *run) { reelectWithAck(r, true) }},
 	{countsReplicas, 5, replication, func(r *run) { reelectWithAck(r, false) }},
-	{"Commits only entries of its own term (Figure 8)", 3, replication, func(r *run) {
-		r.elect(n1, n2)
-		r.propose(n1, 1)
-		r.elect(n3, n2)
-		r.propose(n3, 1)
-		r.elect(n1, n2)
-		r.replicate(n1, n2)
-	}},
+	{commitsOwnTerm, 3, replication, func(r *run) { playFigure8(r, 1) }},
+	{commitsOwnTerm, 3, replication, func(r *run) { playFigure8(r, batchEntries) }},
 	{keepsVote, 3, persistence, func(r *run) { // A voter and then a leader restart before a second request.
 		r.fireTimer(n3)
 		r.hold(n3, n1)
@@ -248,18 +243,22 @@ var targetedSchedules = []targetedSchedule{
 	}},
 	{lateSnapshots, 3, snapshots, func(r *run) { // A snapshot arrives after later entries were acknowledged.
 		r.elect(n1, n2, n3)
-		r.propose(n1, 2)
-		r.fireTimer(n1)
-		r.hold(n1, n3)
-		r.replicate(n1, n2)
 		r.propose(n1, 1)
 		r.fireTimer(n1)
-		r.hold(n1, n3)
+		r.deliver(n1, n2)
+		r.hold(n2, n1)
+		r.propose(n1, 1)
+		r.fireTimer(n1)
+		r.hold(n1, n3) // These requests carry both entries, and neither is committed.
+		r.release(n2, n1)
+		r.letApply(n1)
 		r.snapshot(n1)
 		r.fireTimer(n1)
 		r.release(n1, n3)
+		r.hold(n1, n3) // This is the snapshot.
 		r.deliver(n3, n1)
-		r.deliver(n1, n3)
+		r.letApply(n1)
+		r.release(n1, n3)
 	}},
 	{lateSnapshots, 3, snapshots, func(r *run) { // AppendEntries refers to entries in the follower's snapshot.
 		r.lead(1, n1, n2, n3)
@@ -343,6 +342,27 @@ func reelectWithAck(r *run, isDelayed bool) {
 	r.propose(n1, 1)
 	r.release(n2, n1)
 	r.store(n1, n4)
+}
+
+// batchEntries is more entries than most implementations send in one request. A new leader that
+// appends a no-op can replicate old entries without it only if they fill a request.
+const batchEntries = 70
+
+// playFigure8 makes N-1 replicate count entries from its earlier term, while N-3 has an entry from a
+// term in between (Figure 8).
+func playFigure8(r *run, count int) {
+	r.elect(n1, n2)
+	r.propose(n1, count)
+	r.elect(n3, n2)
+	r.propose(n3, 1)
+	r.elect(n1, n2)
+	hasApplied := func() bool { return r.oracle.nodes[n1].applied > 0 }
+	for round := 0; round < 3 && !hasApplied(); round++ {
+		linked := r.currentLink(n1, []raft.NodeID{n2})
+		r.fireTimer(n1)
+		r.deliverUntil(linked, 4*count+maxDeliveries, hasApplied)
+		r.letApply(n1)
+	}
 }
 
 // holdSnapshot makes the leader N-1 send a snapshot to N-3, and holds that message.
