@@ -1,12 +1,82 @@
 package main
 
 import (
+	"encoding/json"
 	"errors"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/kballard/go-shellquote"
+
+	"raftplay/raft/external/externaltest"
+	"raftplay/raft/external/protocol"
 	"raftplay/raft/external/report"
+	"raftplay/tests/testenv"
 )
+
+// testNodeArgument makes the test binary call serveTestNode with the next argument.
+const testNodeArgument = "serve-test-node"
+
+// privateText is the test node's debug output, and the name of its variable.
+const privateText = "private to the author"
+
+// serveTestNode speaks the node protocol on standard input and output. The node ignores the rules
+// that rulesFile names.
+func serveTestNode(rulesFile string) {
+	rules, _ := os.ReadFile(rulesFile)
+	node := externaltest.New(externaltest.Options{Rules: externaltest.Rules(strings.Fields(string(rules))...), Opaque: true})
+	for in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout); ; {
+		var request protocol.Request
+		if in.Decode(&request) != nil {
+			return
+		}
+		reply, err := node.Handle(&request)
+		if err != nil {
+			panic(err)
+		}
+		reply.Debug, reply.Variables = []string{privateText}, []protocol.Variable{{Name: privateText, Value: "1"}}
+		if out.Encode(reply) != nil {
+			return
+		}
+	}
+}
+
+func TestCheckReportsABugUntilItIsFixed(t *testing.T) {
+	testenv.SkipIfShort(t)
+	dir := t.TempDir()
+	t.Setenv("XDG_CACHE_HOME", dir)
+	t.Setenv("HOME", dir)
+	program, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	check := func(ignoredRule string, wantStatus int) (r report.Report) {
+		t.Helper()
+		writeFiles(t, dir, map[string]string{"rules": ignoredRule})
+		out, stderr, status := raftplay("", "check", "--json", "--steps", "1500", "--exec", shellquote.Join(program, testNodeArgument, filepath.Join(dir, "rules")))
+		if err := json.Unmarshal([]byte(out), &r); err != nil || status != wantStatus || strings.Contains(stderr, "\r") {
+			t.Fatalf("status %d, want %d; %v\n%s\n%s", status, wantStatus, err, stderr, out)
+		}
+		return r
+	}
+	first := check("votesOncePerTerm", exitFailure).Findings[0]
+	if first.StillFailing || first.Cause == nil || !slices.Contains(first.Steps[first.Cause.Step-1].Debug, privateText) {
+		t.Errorf("the first finding is %+v", first)
+	}
+	html, stderr, _ := raftplay("", "export", "--format", "html", first.Link)
+	if !strings.Contains(html, `"events":[`) || strings.Contains(html, privateText) || strings.Contains(html, testNodeArgument) {
+		t.Errorf("the shared finding does not play, or contains private text: %s", stderr)
+	}
+	if again := check("votesOncePerTerm", exitFailure); !again.Findings[0].StillFailing || len(again.Fixed) > 0 {
+		t.Errorf("the second report is %+v", again)
+	}
+	if fixed := check("", exitOK); len(fixed.Fixed) == 0 || len(fixed.Findings) > 0 {
+		t.Errorf("the report after the fix is %+v", fixed)
+	}
+}
 
 func TestCheckThatCannotRunExitsWithStatus2(t *testing.T) {
 	for want, args := range map[string][]string{

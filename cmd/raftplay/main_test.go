@@ -19,6 +19,10 @@ func TestMain(m *testing.M) {
 	if filepath.Base(os.Args[0]) == "raftplay" {
 		main()
 	}
+	if len(os.Args) == 3 && os.Args[1] == testNodeArgument {
+		serveTestNode(os.Args[2])
+		return
+	}
 	os.Exit(m.Run())
 }
 
