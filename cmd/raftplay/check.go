@@ -18,6 +18,7 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"raftplay/raft/external/finder"
+	"raftplay/raft/external/lab"
 	"raftplay/raft/external/report"
 )
 
@@ -125,7 +126,11 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 	run := report.Run{Subject: cmp.Or(selected.labDir, selected.command, selected.name), Lab: selected.labDir != "", Start: time.Now()}
 	if run.Lab {
 		setActivity("Building your code")
-		fmt.Fprintf(log, "Building a copy of %s. Your files will not be modified.\n", run.Subject)
+		layout, err := lab.Detect(selected.labDir)
+		if err != nil {
+			return nil, err
+		}
+		fmt.Fprintf(log, "Found a Raft lab in %s. Your files will not be modified.\nBuilding your code...\n", layout.RaftDir)
 	}
 	nodes, err := selected.openNodes(ctx, log)
 	if err != nil {
