@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -16,7 +17,8 @@ import (
 func (o *checkOptions) serveReport(ctx context.Context, first *report.Report, stdout, stderr io.Writer) (*report.Report, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	c := &checker{status: checkStatus{Report: first}, check: func(setActivity func(string)) (*report.Report, error) {
-		return o.check(ctx, io.Discard, setActivity)
+		r, err := o.check(ctx, io.Discard, setActivity)
+		return r, cmp.Or(err, ctx.Err()) // An interrupted check must not replace a complete report.
 	}}
 	fmt.Fprintln(stdout)
 	err := serve(ctx, serveOptions{addr: chooseReportAddress(), openBrowser: true, checker: c, limits: api.DefaultLimits()}, stdout, stderr)

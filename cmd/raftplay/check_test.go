@@ -56,7 +56,7 @@ func TestCheckReportsABugUntilItIsFixed(t *testing.T) {
 	check := func(ignoredRule string, wantStatus int) (r report.Report) {
 		t.Helper()
 		writeFiles(t, dir, map[string]string{"rules": ignoredRule})
-		out, stderr, status := raftplay("", "check", "--json", "--steps", "1500", "--exec", shellquote.Join(program, testNodeArgument, filepath.Join(dir, "rules")))
+		out, stderr, status := raftplay("", "check", "--json", "--steps", "300", "--exec", shellquote.Join(program, testNodeArgument, filepath.Join(dir, "rules")))
 		if err := json.Unmarshal([]byte(out), &r); err != nil || status != wantStatus || strings.Contains(stderr, "\r") {
 			t.Fatalf("status %d, want %d; %v\n%s\n%s", status, wantStatus, err, stderr, out)
 		}

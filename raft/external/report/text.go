@@ -58,7 +58,7 @@ func (r *Report) Text(baseURL string) string {
 	}
 	w.list("No longer reproduced since the last check", fixed)
 	w.list("Problems with the check (not counted as bugs)", r.Problems)
-	w.list("Passed", r.Passed)
+	w.list("Passed in the schedules that were tried", r.Passed)
 	w.list("Not checked", r.NotChecked)
 	fmt.Fprintf(&w, "\n%s\n", r.conclusion())
 	return w.String()
@@ -90,8 +90,11 @@ func (f *Finding) text(baseURL string) string {
 	}
 	fmt.Fprintf(&w, "%s  %s\n", strings.ToUpper(string(f.Severity)), title)
 	w.paragraph("  ", f.Summary)
-	fmt.Fprintf(&w, "  The run was reduced from %d to %s, and reproduced %s on fresh nodes.\n\n",
-		max(f.OriginalSteps, len(f.Steps)), pluralize(len(f.Steps), "step"), pluralize(f.Replays, "time"))
+	reduced := ""
+	if f.OriginalSteps > len(f.Steps) {
+		reduced = fmt.Sprintf("reduced from %d steps and ", f.OriginalSteps)
+	}
+	fmt.Fprintf(&w, "  This run was %sreproduced %s on fresh nodes.\n\n", reduced, pluralize(f.Replays, "time"))
 	for i, step := range f.Steps {
 		marker := ' '
 		if f.Cause != nil && f.Cause.Step == i+1 {

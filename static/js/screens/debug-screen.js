@@ -200,8 +200,14 @@ class DebugScreen extends Component {
       findings.length > 0 && [h('h2', null, 'Findings'), findings.map(renderButton)],
       renderList('Fixed since the last check', fixed, 'check'),
       renderList('Problems with the check', problems, 'bolt'),
-      renderList('Passed', passed, 'check'),
       renderList('Not checked', notChecked, 'minus'),
+      passed.length > 0 &&
+        h(
+          'details',
+          { key: 'passed', open: findings.length === 0 },
+          h('summary', null, `Passed ${pluralize(passed.length, 'check')}`),
+          renderItems(passed, 'check'),
+        ),
       h(
         'p',
         { class: 'small muted' },
@@ -284,15 +290,15 @@ class DebugScreen extends Component {
 defineComponent('rp-debug', DebugScreen)
 
 /** @param {string} title @param {string[]} items @param {import('../components/icons.js').IconName} symbol */
-const renderList = (title, items, symbol) =>
-  items.length > 0 && [
-    h('h2', null, title),
-    h(
-      'ul',
-      null,
-      items.map(item => h('li', null, icon(symbol), item)),
-    ),
-  ]
+const renderList = (title, items, symbol) => items.length > 0 && [h('h2', null, title), renderItems(items, symbol)]
+
+/** @param {string[]} items @param {import('../components/icons.js').IconName} symbol */
+const renderItems = (items, symbol) =>
+  h(
+    'ul',
+    null,
+    items.map(item => h('li', null, icon(symbol), item)),
+  )
 
 /** @param {CheckReport} report */
 const renderNoFindings = ({ problems }) =>
