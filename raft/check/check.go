@@ -65,7 +65,7 @@ type node struct {
 	lastIntervention intervention       // lastIntervention is the latest intervention on this node.
 
 	reported reportedState
-	data     map[string]string // data is the node's state machine. It is tracked only if Checker.logsNeverKnown is true.
+	data     []raft.Pair // data is the node's state machine, sorted by key. It is tracked only if Checker.logsNeverKnown is true.
 }
 
 // intervention is a change from outside the protocol, namely an edit, a disk wipe, or a crash that

@@ -3,7 +3,6 @@ package check
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 
 	"raftplay/raft"
@@ -110,23 +109,26 @@ func (c *Checker) checkStateMachine(e *trace.Event, old, n *node) {
 		n.data = nil
 	}
 	if len(e.Writes) > 0 {
-		data := map[string]string{} // Clones share the old map.
-		maps.Copy(data, n.data)
-		for _, w := range e.Writes {
-			if w.Request == 0 && w.Deleted {
-				delete(data, w.Key)
-			} else if w.Request == 0 {
-				data[w.Key] = w.Value
-			}
+		n.data = slices.Clone(n.data) // Clones of the checker share the old slice.
+	}
+	for _, w := range e.Writes {
+		if w.Request != 0 {
+			continue
 		}
-		n.data = data
+		at, found := slices.BinarySearchFunc(n.data, w.Key, func(p raft.Pair, key string) int { return cmp.Compare(p.Key, key) })
+		if found {
+			n.data = slices.Delete(n.data, at, at+1)
+		}
+		if !w.Deleted {
+			n.data = slices.Insert(n.data, at, raft.Pair{Key: w.Key, Value: w.Value})
+		}
 	}
 	if n.applied <= old.applied {
 		return
 	}
 	state := appliedState{index: n.applied, node: e.Node, event: e.Seq}
-	for key, value := range n.data {
-		state.digest += raft.MixString(raft.MixString(0, key), value)
+	for _, p := range n.data {
+		state.digest = raft.MixString(raft.MixString(state.digest, p.Key), p.Value)
 	}
 	at, found := slices.BinarySearchFunc(c.appliedStates, n.applied, func(s appliedState, i raft.Index) int { return cmp.Compare(s.index, i) })
 	if !found {
