@@ -17,6 +17,7 @@ var allowedUnused = map[string]string{
 	"server/session.Hub.ChargedMemory":   "tests compare the charged memory with the heap",
 	"raft/external/process.Error.Unwrap": "errors.Is calls it",
 	"raft/sim.New":                       "benchmarks use clusters without a journal",
+	"raft/sim.NodeError.Unwrap":          "errors.Is calls it",
 	"raft/trace.NotesOf":                 "tests construct events",
 	"raft.ProfileByName":                 "tests and benchmarks look up profiles by name",
 	"scenarios.Player.Results":           "tests inspect the results of expectations",
