@@ -81,7 +81,7 @@ func (s *search) calibrateReplication(r *run) {
 	features := &s.result.Features
 	features.Replication = true
 	committed := r.checkLiveness(raft.None)
-	if len(r.oracle.applied) == 0 {
+	if !slices.ContainsFunc(r.oracle.nodes[:], func(n nodeHistory) bool { return n.applied > 0 }) {
 		s.skipMissing(r, "Replication")
 		features.Replication = false
 		return

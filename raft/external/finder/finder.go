@@ -163,13 +163,18 @@ func (s *search) noteFailure(err error) {
 	if err == nil || s.ctx.Err() != nil {
 		return
 	}
-	list := &s.result.Nondeterminism
-	if !errors.As(err, new(*external.NondeterminismError)) {
-		list = &s.result.HostFailures
-		s.hostFailures++
+	if errors.As(err, new(*external.NondeterminismError)) {
+		addText(&s.result.Nondeterminism, err.Error())
+		return
 	}
-	if len(*list) < maxFailureTexts && !slices.Contains(*list, err.Error()) {
-		*list = append(*list, err.Error())
+	addText(&s.result.HostFailures, err.Error())
+	s.hostFailures++
+}
+
+// addText adds a description of a failure to a list, unless the list has it or is full.
+func addText(list *[]string, text string) {
+	if len(*list) < maxFailureTexts && !slices.Contains(*list, text) {
+		*list = append(*list, text)
 	}
 }
 

@@ -55,8 +55,8 @@ func (s *search) examine(r *run) bool {
 			if !s.addFinding(f) {
 				f = nil
 			}
-		} else if s.ctx.Err() == nil && len(s.result.Nondeterminism) < maxFailureTexts {
-			s.result.Nondeterminism = append(s.result.Nondeterminism, "a run showed a problem that did not recur on fresh nodes, so it is not reported")
+		} else if s.ctx.Err() == nil {
+			addText(&s.result.Nondeterminism, "a run showed a problem that did not recur on fresh nodes, so it is not reported")
 		}
 		s.report(Progress{Phase: Replaying, Fraction: 1, Detail: describeReplays(f), Finding: f})
 	}

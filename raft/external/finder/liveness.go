@@ -34,7 +34,7 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 		return false
 	}
 	connected := r.all.Without(absent)
-	r.healing = Move{ID: len(r.steps) + 1, Do: doHeal, Node: absent}
+	healing := Move{ID: len(r.steps) + 1, Do: doHeal, Node: absent}
 	r.performOnAll(doDrop, func(message) bool { return true })
 	for _, id := range connected.IDs() {
 		r.perform(Move{Do: doRestart, Node: id})
@@ -43,7 +43,7 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 	limit := cmp.Or(r.patienceMs, stuckMs+stuckPerCommandMs*int64(r.commands))
 	var now, electedAt, proposedAt int64
 	var proposedTerm uint64
-	for now < limit && r.isActive() && len(r.steps) < r.healing.ID+maxHealingSteps {
+	for now < limit && r.isActive() && len(r.steps) < healing.ID+maxHealingSteps {
 		now += roundMs
 		for i, id := range connected.IDs() {
 			if r.search.canTick {
@@ -62,16 +62,16 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 				proposedAt, proposedTerm = now, r.term(leader)
 			}
 		}
-		if electedAt > 0 && (!r.search.result.Features.Replication || r.laggingNodes(connected) == 0) {
-			r.checkSpeed(electedAt, now)
+		if electedAt > 0 && (!r.search.result.Features.Replication || r.laggingNodes(connected, healing.ID) == 0) {
+			r.checkSpeed(healing, electedAt, now)
 			return true
 		}
 	}
 	if !r.isActive() {
 		return false
 	}
-	p := problem{kind: NoCommit, severity: Violation, step: len(r.steps)}
-	switch lagging := r.laggingNodes(connected); {
+	p := problem{kind: NoCommit, severity: Violation, step: len(r.steps), healing: healing}
+	switch lagging := r.laggingNodes(connected, healing.ID); {
 	case now < limit:
 		p.severity = Warning
 		r.oracle.add(p, "The nodes exchanged thousands of messages, but did not all apply a new command.")
@@ -87,8 +87,8 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 }
 
 // checkSpeed compares the times of the first election and of the commit with the course's limits.
-func (r *run) checkSpeed(electedAt, committedAt int64) {
-	switch p := (problem{kind: SlowProgress, severity: Warning, step: len(r.steps)}); {
+func (r *run) checkSpeed(healing Move, electedAt, committedAt int64) {
+	switch p := (problem{kind: SlowProgress, severity: Warning, step: len(r.steps), healing: healing}); {
 	case !r.search.canTick:
 	case electedAt > electionLimitMs:
 		r.oracle.add(p, "Electing a leader took %.1f s, and the course's tests allow %d s.", float64(electedAt)/1000, electionLimitMs/1000)
@@ -111,11 +111,11 @@ func (r *run) currentLeader(nodes raft.NodeSet) (leader raft.NodeID) {
 	return leader
 }
 
-// laggingNodes returns the nodes that have not applied any command that was proposed during the
-// current liveness check.
-func (r *run) laggingNodes(nodes raft.NodeSet) raft.NodeSet {
+// laggingNodes returns the nodes that have not applied any command that was proposed in the step
+// since or later.
+func (r *run) laggingNodes(nodes raft.NodeSet, since int) raft.NodeSet {
 	for command, p := range r.oracle.proposals {
-		if p.step < r.healing.ID || r.oracle.applied[p.index].command != command {
+		if p.step < since || r.oracle.applied[p.index].command != command {
 			continue
 		}
 		for _, id := range nodes.IDs() {

@@ -18,11 +18,10 @@ type problem struct {
 	step     int // step is the number of the step that showed the problem.
 	related  int // related is the number of the earlier step that it contradicts, or 0.
 	fault    *protocol.Fault
+	healing  Move // healing is the doHeal move that failed, if any. Its ID is the number of its first step.
 }
 
-func (p *problem) isLiveness() bool {
-	return p.kind == NoLeader || p.kind == NoCommit || p.kind == SlowProgress
-}
+func (p *problem) isLiveness() bool { return p.healing.Do == doHeal }
 
 // site returns the function in which the node panicked, or "" for any other problem. It omits the
 // line number, which changes whenever the author edits the file.

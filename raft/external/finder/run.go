@@ -101,7 +101,6 @@ type run struct {
 	oracle   oracle
 	err      error // err is the failure of a host that ended the run.
 
-	healing     Move  // healing is the latest doHeal move. Its ID is the number of its first step.
 	patienceMs  int64 // patienceMs, if not zero, shortens the liveness check.
 	keepDelayed bool  // keepDelayed makes goals leave old messages in flight instead of dropping them.
 }
@@ -293,7 +292,7 @@ func (r *run) replay(moves []Move, substitute bool) {
 // stepsBefore returns the steps that lead to p, without those of a failed liveness check.
 func (r *run) stepsBefore(p *problem) []step {
 	if p.isLiveness() {
-		return r.steps[:r.healing.ID-1]
+		return r.steps[:p.healing.ID-1]
 	}
 	return r.steps[:p.step]
 }
@@ -306,7 +305,7 @@ func (r *run) schedule(p *problem) Schedule {
 		s.Moves = append(s.Moves, step.Move)
 	}
 	if p.isLiveness() {
-		s.Moves = append(s.Moves, r.healing)
+		s.Moves = append(s.Moves, p.healing)
 	}
 	return s
 }

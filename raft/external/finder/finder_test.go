@@ -1,0 +1,325 @@
+package finder
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/external/etcd"
+	"raftplay/raft/external/externaltest"
+	"raftplay/raft/external/protocol"
+	"raftplay/raft/sim"
+)
+
+var long = flag.Bool("long", false, "check every core rule, and search correct implementations for longer")
+
+// quickSteps is enough for calibration, the targeted schedules and a few random ones.
+const quickSteps = 12_000
+
+// labNode returns the options of a node that resembles a solution to the lab, with the named rules
+// turned off. It hides its state and appends no no-ops.
+func labNode(off ...string) externaltest.Options {
+	return externaltest.Options{Opaque: true, Rules: externaltest.Rules(append(off, "leaderNoOp")...)}
+}
+
+// intercepted returns a correct lab node whose replies pass through change.
+func intercepted(change func(id int, request *protocol.Request, reply *protocol.Reply)) externaltest.Options {
+	node := labNode()
+	node.Intercept = func(id int, request *protocol.Request, reply *protocol.Reply) error {
+		change(id, request, reply)
+		return nil
+	}
+	return node
+}
+
+func mustCheck(t *testing.T, opts Options) *Result {
+	t.Helper()
+	opts.Name = "test"
+	result, err := Check(t.Context(), opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return result
+}
+
+// checkUntilViolation stops at the first violation, unless the tests run with -long.
+func checkUntilViolation(t *testing.T, node externaltest.Options) *Result {
+	t.Helper()
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	opts := Options{Name: "test", NewNode: externaltest.Factory(node), Steps: 5 * quickSteps}
+	if !*long {
+		opts.OnProgress = func(p Progress) {
+			if p.Finding != nil && p.Finding.Severity == Violation {
+				cancel()
+			}
+		}
+	}
+	result, err := Check(ctx, opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return result
+}
+
+func describe(result *Result) string {
+	var b strings.Builder
+	for _, f := range result.Findings {
+		fmt.Fprintf(&b, "%s %s: %s (step %d: %s)\n", f.Severity, f.ID, f.Title, f.FaultyStep, f.CauseText)
+		for _, s := range f.Steps {
+			fmt.Fprintf(&b, "  %d. %s\n", s.Number, s.Text)
+		}
+	}
+	fmt.Fprintln(&b, result.NotChecked, result.HostFailures, result.Nondeterminism)
+	return b.String()
+}
+
+func onlyFinding(t *testing.T, result *Result) *Finding {
+	t.Helper()
+	if len(result.Findings) != 1 {
+		t.Fatalf("got %d findings, want 1:\n%s", len(result.Findings), describe(result))
+	}
+	return &result.Findings[0]
+}
+
+func TestEachCoreRuleIsFoundAndNamed(t *testing.T) {
+	rules := strings.Fields(`votesOncePerTerm voteComparesLogs countsCurrentVotesOnly keepsMatchingEntries
+		matchIndexFromRequest commitsOwnTermOnly persistsTerm persistsLog ignoresOldSnapshots`)
+	if *long {
+		rules = append(rules, strings.Fields(`voteComparesTerms sendsLastEntryTerm electionNeedsMajority stepsDown rejectsStaleLeaders
+			checksPrevLog truncatesConflicts clampsCommit reportsMatchedOnly countsCurrentAcksOnly commitNeedsMajority appliesCommittedOnly
+			leaderAppendOnly persistsVote countsVotersOnce truncatesTail keepsVoteOnStepDown snapshotKeepsSuffix`)...)
+	}
+	for _, rule := range rules {
+		t.Run(rule, func(t *testing.T) {
+			node, severity := labNode(rule), Violation
+			switch rule {
+			case "clampsCommit": // The rule matters only if a request can end before the first conflict.
+				node.Rules.FastBackup, node.Rules.MaxEntries = true, 1
+			case "keepsVoteOnStepDown": // The forgotten vote is a defeated candidate's own, so it elects nobody.
+				severity = Warning
+			}
+			result := checkUntilViolation(t, node)
+			f := onlyFinding(t, result)
+			t.Log(len(f.Steps), "steps")
+			if f.Cause != Cause(rule) || f.Severity != severity || f.FaultyStep == 0 || len(f.Steps) > 35 || f.Replays != replayAttempts {
+				t.Fatalf("want a short, reproduced %s that blames a step for %s, got:\n%s", severity, rule, describe(result))
+			}
+			run, err := sim.NewRun(f.Config)
+			for i := 0; err == nil && i < len(f.Actions); i++ {
+				err = run.Apply(f.Actions[i])
+			}
+			if last := f.Steps[len(f.Steps)-1]; err != nil || run.Journal().Len() != last.Event {
+				t.Errorf("the actions do not repeat the run up to event %d: %v", last.Event, err)
+			}
+		})
+	}
+}
+
+func TestCorrectImplementationsAreNotAccused(t *testing.T) {
+	blind, misleading, tuned := labNode(), intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) {
+		reply.Inferred = &protocol.State{Role: "leader", Term: new(uint64), VotedFor: new(int), Log: &protocol.Log{}}
+	}), labNode()
+	blind.NoInferred, blind.NoViews = true, true
+	tuned.Rules.PreVote, tuned.Rules.Pipelining, tuned.Rules.FastBackup, tuned.Rules.MaxEntries = true, true, true, 2
+	for _, test := range []struct {
+		name    string
+		newNode func() (protocol.Node, error)
+		isQuick bool
+	}{
+		{"wrong inferred state", externaltest.Factory(misleading), true},
+		{"etcd", func() (protocol.Node, error) { return etcd.New(), nil }, true},
+		{"etcd with pre-vote", func() (protocol.Node, error) { return etcd.NewWithPreVote(), nil }, false},
+		{"lab", externaltest.Factory(labNode()), false},
+		{"no views", externaltest.Factory(blind), false},
+		{"optimized", externaltest.Factory(tuned), false},
+		{"full state", externaltest.Factory(externaltest.Options{}), false},
+	} {
+		if !test.isQuick && !*long {
+			continue
+		}
+		t.Run(test.name, func(t *testing.T) {
+			opts := Options{NewNode: test.newNode, Steps: quickSteps}
+			if *long {
+				opts.Steps *= 10
+			}
+			result := mustCheck(t, opts)
+			if len(result.Findings)+len(result.HostFailures)+len(result.Nondeterminism) > 0 {
+				t.Error(describe(result))
+			}
+			if result.Features != (Features{true, true, true, true}) || result.States == 0 || !slices.Contains(result.Passed, repairsQuickly) {
+				t.Errorf("the check skipped some work: %+v", result)
+			}
+		})
+	}
+}
+
+func TestStaleReadIsFound(t *testing.T) {
+	result := checkUntilViolation(t, externaltest.Options{Rules: externaltest.Rules("confirmsReads")})
+	if onlyFinding(t, result).Kind != NotLinearizable {
+		t.Error(describe(result))
+	}
+}
+
+func TestMisbehaviorIsFound(t *testing.T) {
+	installs := func(reply *protocol.Reply) bool { return len(reply.Applied) > 0 && reply.Applied[0].Snapshot != nil }
+	failOnInstall := func(kind protocol.FaultKind) func(int, *protocol.Request, *protocol.Reply) {
+		return func(_ int, _ *protocol.Request, reply *protocol.Reply) {
+			if installs(reply) {
+				reply.Fault = &protocol.Fault{Kind: kind, Stack: []string{"raft.go:1 install"}}
+			}
+		}
+	}
+	for kind, change := range map[Kind]func(int, *protocol.Request, *protocol.Reply){
+		Panic:    failOnInstall(protocol.Panic),
+		Deadlock: failOnInstall(protocol.Deadlock),
+		ApplyOrder: func(_ int, _ *protocol.Request, reply *protocol.Reply) {
+			slices.Reverse(reply.Applied)
+		},
+		WrongSnapshot: func(_ int, _ *protocol.Request, reply *protocol.Reply) {
+			if installs(reply) {
+				reply.Applied[0].Snapshot = new(string)
+			}
+		},
+		WrongIndex: func(_ int, _ *protocol.Request, reply *protocol.Reply) {
+			if reply.Accepted != nil {
+				reply.Accepted.Index++
+			}
+		},
+		NoLeader: func(_ int, _ *protocol.Request, reply *protocol.Reply) {
+			reply.Messages = slices.DeleteFunc(reply.Messages, func(m protocol.Message) bool { return m.Reply })
+		},
+		NoCommit: func(_ int, _ *protocol.Request, reply *protocol.Reply) {
+			reply.Messages = slices.DeleteFunc(reply.Messages, func(m protocol.Message) bool { return m.View.Type == "InstallSnapshot" })
+		},
+	} {
+		t.Run(string(kind), func(t *testing.T) {
+			result := checkUntilViolation(t, intercepted(change))
+			if len(result.Findings) == 0 || result.Findings[0].Kind != kind || len(result.Findings[0].Steps) > 25 {
+				t.Error(describe(result))
+			}
+		})
+	}
+}
+
+func TestSlowElectionIsOnlyAWarning(t *testing.T) {
+	node := labNode()
+	node.ElectionMs = 6000
+	result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: 1})
+	if f := onlyFinding(t, result); f.Kind != SlowProgress || f.Severity != Warning {
+		t.Error(describe(result))
+	}
+}
+
+func TestUnfinishedPartsAreSkipped(t *testing.T) {
+	forgetful, unsnapshotted := labNode("persistsTerm", "persistsVote", "persistsLog"), labNode()
+	forgetful.Capabilities = []protocol.Capability{protocol.CanRestart, protocol.CanTick}
+	for want, newNode := range map[Features]func() (protocol.Node, error){
+		{}:                                   externaltest.Factory(intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) { reply.Messages = nil })),
+		{Elections: true, Persistence: true}: externaltest.Factory(intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) { reply.Applied = nil })),
+		{Elections: true, Replication: true}: externaltest.Factory(forgetful),
+		{Elections: true, Replication: true, Persistence: true}: func() (protocol.Node, error) {
+			return snapshotIgnorer{externaltest.New(unsnapshotted)}, nil
+		},
+	} {
+		result := mustCheck(t, Options{NewNode: newNode, Steps: quickSteps / 2})
+		if result.Features != want || len(result.Findings) > 0 || len(result.NotChecked) == 0 {
+			t.Errorf("got %+v, want %+v and no findings:\n%s", result.Features, want, describe(result))
+		}
+	}
+}
+
+// snapshotIgnorer is a node whose Snapshot method is still empty.
+type snapshotIgnorer struct{ protocol.Node }
+
+func (n snapshotIgnorer) Handle(request *protocol.Request) (*protocol.Reply, error) {
+	if request.Op == protocol.TakeSnapshot {
+		request = &protocol.Request{Op: protocol.Lost}
+	}
+	return n.Node.Handle(request)
+}
+
+func TestSavedFindingIsRetried(t *testing.T) {
+	buggy := labNode("votesOncePerTerm")
+	data, err := json.Marshal(onlyFinding(t, checkUntilViolation(t, buggy)).Saved)
+	var saved Saved
+	if err := errors.Join(err, json.Unmarshal(data, &saved)); err != nil {
+		t.Fatal(err)
+	}
+	damaged := Saved{Schedule: Schedule{Nodes: 3, Moves: []Move{{Do: "?", Node: 1}, {Do: doTimer, Node: 200}, {Do: doHeal, Node: 9},
+		{Do: doTick, Node: 1, Amount: -1}, {Do: doDeliver, Message: MessageRef{Origin: -1}}}}}
+	for stillFailing, node := range map[bool]externaltest.Options{true: buggy, false: labNode()} {
+		result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: 1000, Saved: []Saved{saved, damaged, {Schedule: Schedule{Nodes: raft.MaxNodes + 1}}}})
+		if want := []Retried{{saved, stillFailing}, {damaged, false}}; !reflect.DeepEqual(result.Retried, want) {
+			t.Errorf("got %+v, want %+v", result.Retried, want)
+		}
+	}
+}
+
+func TestOneBugDoesNotHideAnother(t *testing.T) {
+	result := mustCheck(t, Options{NewNode: externaltest.Factory(labNode("votesOncePerTerm", "keepsMatchingEntries")), Steps: quickSteps / 2})
+	if len(result.Findings) != 2 {
+		t.Error(describe(result))
+	}
+}
+
+func TestHostFailureIsNotAFinding(t *testing.T) {
+	node := labNode()
+	node.Intercept = func(id int, request *protocol.Request, _ *protocol.Reply) error {
+		if id == 5 && request.Op == protocol.Receive {
+			return errors.New("broken pipe")
+		}
+		return nil
+	}
+	result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: quickSteps / 4})
+	if len(result.Findings) > 0 || len(result.HostFailures) == 0 || slices.Contains(result.Passed, votesOnce) {
+		t.Error(result.Passed, describe(result))
+	}
+}
+
+func TestProblemThatDoesNotRecurIsNotReported(t *testing.T) {
+	hasFailed := false
+	result := mustCheck(t, Options{Steps: 1000, NewNode: externaltest.Factory(intercepted(func(_ int, request *protocol.Request, reply *protocol.Reply) {
+		if request.Op == protocol.TakeSnapshot && !hasFailed {
+			hasFailed, reply.Fault = true, &protocol.Fault{Kind: protocol.Panic}
+		}
+	}))})
+	if len(result.Findings) > 0 || len(result.Nondeterminism) == 0 {
+		t.Error(describe(result))
+	}
+}
+
+func TestModelCheckerTurnsAWarningIntoAViolation(t *testing.T) {
+	s := &search{ctx: t.Context(), opts: Options{Name: "test", NewNode: externaltest.Factory(labNode("persistsVote")), Steps: 2000},
+		examined: map[string]bool{}, shrunk: map[Kind]int{}, result: Result{Features: Features{Elections: true, Persistence: true}}}
+	var err error
+	if s.impl, err = s.open(); err != nil {
+		t.Fatal(err)
+	}
+	defer s.close(s.impl)
+	r := s.start(3, 0)
+	r.fireTimer(n1, n3)
+	r.deliver(n1, n2)
+	r.reboot(n2)
+	r.deliver(n3, n2)
+	if s.examine(r); onlyFinding(t, &s.result).Severity != Warning {
+		t.Fatal(describe(&s.result))
+	}
+	if s.checkModel(); onlyFinding(t, &s.result).Kind != TwoLeaders {
+		t.Error(describe(&s.result))
+	}
+}
+
+func TestDuplicateIsBeyondTheCourse(t *testing.T) {
+	f := onlyFinding(t, checkUntilViolation(t, labNode("countsVotersOnce")))
+	if !slices.Equal(f.BeyondCourse, []string{"a duplicated message"}) {
+		t.Errorf("got %q", f.BeyondCourse)
+	}
+}
