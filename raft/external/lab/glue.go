@@ -112,7 +112,7 @@ func parameterNames(list *ast.FieldList) (names []string) {
 // host depends on.
 func (s *solution) checkInterface() error {
 	call := s.labrpc.function("ClientEnd", "Call")
-	if call == nil || len(parameterNames(call.Recv)) != 1 || len(parameterNames(call.Type.Params)) != 3 || call.Type.Results.NumFields() != 1 {
+	if call == nil || len(parameterNames(call.Recv)) != 1 || len(parameterNames(call.Type.Params)) < 3 || call.Type.Results.NumFields() != 1 {
 		return fmt.Errorf("%s does not declare the method (*ClientEnd).Call(method, args, reply) bool, through which Raftplay intercepts RPCs; restore the course's labrpc", s.labrpc.dir)
 	}
 	constructor := s.raft.function("", "Make")

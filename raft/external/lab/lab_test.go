@@ -222,7 +222,8 @@ func TestInstrumentedCodeKeepsItsMeaningAndItsLines(t *testing.T) {
 
 func TestEveryLayoutBuildsAndSendsRPCs(t *testing.T) {
 	testenv.SkipIfShort(t)
-	gopath := probeFiles(t, `"course/`, `"`)
+	// This layout also has an extra parameter in labrpc's Call method.
+	gopath := probeFiles(t, `"course/`, `"`, "reply interface{})", "reply interface{}, tag int)", "&n, &n)", "&n, &n, 0)")
 	delete(gopath, "go.mod")
 
 	relative := probeFiles(t, `"course/`, `"../`, "const half = 0.5", "")
@@ -260,7 +261,9 @@ func TestAdapterRequestsVotesAfterATimeout(t *testing.T) {
 }
 
 func TestDetectAcceptsAnyEnclosingDirectory(t *testing.T) {
-	dir := labtest.Write(t, probeFiles(t))
+	files := probeFiles(t)
+	files["../stray/raft.go"] = probe
+	dir := labtest.Write(t, files)
 	for _, name := range []string{".", "src", "src/raft", "src/raft/raft.go"} {
 		layout, err := Detect(filepath.Join(dir, name))
 		if err != nil || layout.Root != filepath.Join(dir, "src") || layout.RaftDir != filepath.Join(dir, "src", "raft") {

@@ -47,16 +47,24 @@ func Detect(dir string) (*Layout, error) {
 	if info, err := os.Stat(start); err == nil && !info.IsDir() {
 		start = filepath.Dir(start)
 	}
-	found := findSolutions(start)
-	if len(found) == 0 {
-		return nil, fmt.Errorf("%s contains no Raft lab: no Go package there imports labrpc and declares "+
-			"Make(peers, me, persister, applyCh); name the directory that contains your raft.go", dir)
+	err = fmt.Errorf("%s contains no Raft lab: no Go package there imports labrpc and declares "+
+		"Make(peers, me, persister, applyCh); name the directory that contains your raft.go", dir)
+	// A stray copy of raft.go without the course's packages does not make the choice ambiguous.
+	var l *Layout
+	var complete []string
+	for _, found := range findSolutions(start) {
+		candidate := &Layout{RaftDir: found}
+		if err = candidate.findModule(); err == nil {
+			l, complete = candidate, append(complete, found)
+		}
 	}
-	if len(found) > 1 {
-		return nil, fmt.Errorf("%s contains %d Raft labs; name one of them:\n  %s", dir, len(found), strings.Join(found, "\n  "))
+	if len(complete) > 1 {
+		return nil, fmt.Errorf("%s contains %d Raft labs; name one of them:\n  %s", dir, len(complete), strings.Join(complete, "\n  "))
 	}
-	l := &Layout{RaftDir: found[0]}
-	return l, l.findModule()
+	if l == nil {
+		return nil, err
+	}
+	return l, nil
 }
 
 // findSolutions returns the solutions at or below start. If start is a solution, it hides the others.
