@@ -33,6 +33,10 @@ steps:
   - crash: N-3
 `)
 
+const { journal: foreignJournal } = await playScenario(
+  'title: Another implementation\nimplementation: etcd\nsteps: [{timeout: N-1}]',
+)
+
 /** The scenarios of the catalog in these tests. @type {any[]} */
 const SCENARIOS = [{ name: 'first-election', title: 'Leader election', path: 2 }]
 
@@ -41,10 +45,10 @@ const SCENARIOS = [{ name: 'first-election', title: 'Leader election', path: 2 }
  * @param {Partial<import('../../static/js/app/store.js').View>} view
  * @param {string} [query]
  */
-function getCommands(view, query) {
+function getCommands(view, query, run = journal) {
   const branches = new Branches(3)
-  branches.update({ id: 1, name: 'main', parent: 0, at: 0, length: journal.length })
-  branches.append(1, 0, journal.events(0, journal.length))
+  branches.update({ id: 1, name: 'main', parent: 0, at: 0, length: run.length })
+  branches.append(1, 0, run.events(0, run.length))
   const store = new Store()
   store.set({ page: 'session', sessionScreen: 'playground', connection: 'open', branches, config, ...view })
   /** @type {[method: string, ...args: any[]][]} */
@@ -81,8 +85,8 @@ test('the palette reaches every action of the simulator', () => {
   const verbs = [...declarations].map(([, verb]) => verb)
   assert.ok(verbs.length > 30)
   const reached = new Set(SCRIPT_ONLY_VERBS)
-  for (let cursor = 3; cursor <= journal.length; cursor++) {
-    const { commands, calls } = getCommands({ cursor })
+  const ownMoments = Array.from({ length: journal.length - 2 }, (_, i) => getCommands({ cursor: i + 3 }))
+  for (const { commands, calls } of [...ownMoments, getCommands({ cursor: 3 }, '', foreignJournal)]) {
     for (const { group, label, disabledReason, run } of commands)
       if (!disabledReason && /^(Actions|Messages|Network) | (Deliver all|Turn on automatic)/.test(`${group} ${label}`))
         run()

@@ -194,6 +194,22 @@ const flushCommand = ({ id, writes }, downReason) => ({
 })
 
 /**
+ * Returns the command that lets time pass for one node of an implementation that has timers of its own.
+ * @param {number} id @param {string} downReason @returns {MenuCommand}
+ */
+const tickCommand = (id, downReason) => ({
+  label: 'Advance its own clock',
+  key: '',
+  disabledReason: downReason,
+  submenu: [10, 100, 1000].map(ms => ({
+    label: `by ${ms} ms`,
+    key: '',
+    disabledReason: '',
+    action: { do: 'tick', node: id, ms },
+  })),
+})
+
+/**
  * Returns the commands that flush a node's pending writes out of order, or crash it with only some of them on disk.
  * @param {NodeState} node
  * @returns {MenuCommand[]}
@@ -264,6 +280,7 @@ function advancedCommands(state, id, downReason) {
       dialog: 'compact',
     },
     ...diskCommands(node),
+    ...(node.foreign ? [tickCommand(id, downReason)] : []),
     {
       label: 'Freeze (clock included)',
       key: '',
