@@ -54,6 +54,8 @@ type checkOptions struct {
 	steps                     int
 	seed                      uint64
 	json, junit, open, noSave bool
+
+	playground latestProgram // The program that the playground runs with --open.
 }
 
 func (o *checkOptions) flags() []cli.Flag {
@@ -104,6 +106,7 @@ func (o *checkOptions) run(ctx context.Context, cmd *cli.Command) error {
 	}
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	defer o.playground.close()
 	r, err := o.check(ctx, cmd.ErrWriter, func(string) {})
 	if err != nil {
 		return err
@@ -161,6 +164,11 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 	}
 	if saveErr != nil {
 		fmt.Fprintf(log, "The findings were not saved: %v\n", saveErr)
+	}
+	if o.open && selected.startsProgram() {
+		if err := o.playground.replace(nodes); err != nil {
+			fmt.Fprintf(log, "The playground can only replay the findings: %v\n", err)
+		}
 	}
 	run.Duration, run.Interrupted = time.Since(run.Start), ctx.Err() != nil
 	return report.New(run, result), nil

@@ -7,7 +7,10 @@ import (
 	"io"
 	"net"
 	"sync"
+	"sync/atomic"
 
+	"raftplay/raft/engine"
+	"raftplay/raft/external"
 	"raftplay/raft/external/report"
 	"raftplay/server/api"
 )
@@ -20,6 +23,9 @@ func (o *checkOptions) serveReport(ctx context.Context, first *report.Report, st
 		r, err := o.check(ctx, io.Discard, setActivity)
 		return r, cmp.Or(err, ctx.Err()) // An interrupted check must not replace a complete report.
 	}}
+	if o.playground.current.Load() != nil {
+		engine.Register(&o.playground)
+	}
 	fmt.Fprintln(stdout)
 	err := serve(ctx, serveOptions{addr: chooseReportAddress(), openBrowser: true, checker: c, limits: api.DefaultLimits()}, stdout, stderr)
 	cancel()
@@ -36,6 +42,35 @@ func chooseReportAddress() string {
 	}
 	listener.Close()
 	return defaultAddress
+}
+
+// latestProgram is the [engine.Implementation] of the most recently checked build. It lets the user
+// continue a finding in the playground, also after a re-run has replaced the build.
+type latestProgram struct {
+	current atomic.Pointer[external.Implementation]
+}
+
+func (p *latestProgram) Name() string                      { return p.current.Load().Name() }
+func (p *latestProgram) Capabilities() engine.Capabilities { return p.current.Load().Capabilities() }
+func (p *latestProgram) New(o engine.Options) engine.Node  { return p.current.Load().New(o) }
+
+// replace makes new runs use nodes, and ends the processes of the previous build.
+func (p *latestProgram) replace(nodes *nodeSource) error {
+	program, err := external.New(nodes.name, nodes.newNode, external.Options{})
+	if err != nil {
+		return err
+	}
+	if previous := p.current.Swap(program); previous != nil {
+		return previous.Close()
+	}
+	return nil
+}
+
+// close ends the processes of the current build, if there is one.
+func (p *latestProgram) close() {
+	if program := p.current.Load(); program != nil {
+		program.Close()
+	}
 }
 
 // checkStatus is the response to GET /api/report.

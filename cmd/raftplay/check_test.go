@@ -78,6 +78,19 @@ func TestCheckReportsABugUntilItIsFixed(t *testing.T) {
 	}
 }
 
+func TestThePlaygroundRunsTheLatestBuild(t *testing.T) {
+	var p latestProgram
+	defer p.close()
+	for _, capabilities := range [][]protocol.Capability{{}, {protocol.CanRestart}} {
+		if err := p.replace(&nodeSource{name: "program", newNode: externaltest.Factory(externaltest.Options{Capabilities: capabilities})}); err != nil {
+			t.Fatal(err)
+		}
+		if got := p.current.Load().Can(protocol.CanRestart); got != (len(capabilities) > 0) {
+			t.Errorf("after a build with the capabilities %v, the program can restart: %v", capabilities, got)
+		}
+	}
+}
+
 func TestCheckThatCannotRunExitsWithStatus2(t *testing.T) {
 	for want, args := range map[string][]string{
 		"at most one directory":                    {"a", "b"},

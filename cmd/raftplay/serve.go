@@ -297,7 +297,7 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 		NoLibrary:      o.noLibrary,
 		Checker:        o.checker,
 		Implementation: implementation,
-		RunsProgram:    o.implementation.startsProgram(),
+		RunsProgram:    o.implementation.startsProgram() || o.checker != nil,
 	})
 	if err != nil {
 		return err

@@ -351,6 +351,7 @@ func (s *search) finish() {
 		}
 	}
 	if s.hostFailures >= maxHostFailures {
+		result.Abandoned = true
 		result.NotChecked = append(result.NotChecked, "The remaining schedules (the host failed too often)")
 	}
 }

@@ -20,6 +20,7 @@ type Result struct {
 	// Nondeterminism the times that it answered the same inputs differently. Neither is a Raft bug.
 	HostFailures   []string
 	Nondeterminism []string
+	Abandoned      bool // Abandoned is true if the search stopped early because of too many host failures.
 
 	// Sample is a reply of a leader that has committed commands. It shows which variables the host reads.
 	Sample *protocol.Reply

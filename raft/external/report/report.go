@@ -50,7 +50,7 @@ type Outcome string
 const (
 	NoViolation Outcome = "noViolation" // The check found no violation, which does not show that there is none.
 	Violated    Outcome = "violation"   // The check found a violation.
-	Incomplete  Outcome = "incomplete"  // The check found no violation, but it was interrupted or nothing passed.
+	Incomplete  Outcome = "incomplete"  // The check found no violation, but it stopped early or nothing passed.
 )
 
 // Finding is one explained bug. Only Cause.State, Fault and the steps' Debug come from the source
@@ -123,7 +123,7 @@ func New(run Run, result *finder.Result) *Report {
 	if run.Interrupted {
 		r.Problems = append(r.Problems, "The check was interrupted.")
 	}
-	if run.Interrupted || len(r.Passed) == 0 {
+	if run.Interrupted || result.Abandoned || len(r.Passed) == 0 {
 		r.Outcome = Incomplete
 	}
 	if result.Sample != nil {

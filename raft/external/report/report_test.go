@@ -78,6 +78,7 @@ func TestOutcomeAndJUnitAgree(t *testing.T) {
 		"nondeterminism": {Run{}, finder.Result{Passed: passed, Nondeterminism: []string{"N-1"}}, NoViolation, 0, 0},
 		"a violation":    {Run{Interrupted: true}, finder.Result{Findings: []finder.Finding{newFinding("a", finder.Violation, "]]>")}}, Violated, 1, 0},
 		"nothing passed": {Run{}, finder.Result{HostFailures: []string{"N-1"}}, Incomplete, 0, 1},
+		"abandoned":      {Run{}, finder.Result{Passed: passed, Abandoned: true}, Incomplete, 0, 1},
 		"interrupted":    {Run{Interrupted: true}, finder.Result{Passed: passed}, Incomplete, 0, 1},
 	} {
 		r := New(c.run, &c.result)

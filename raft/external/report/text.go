@@ -49,6 +49,9 @@ func (r *Report) Text(baseURL string) string {
 	if r.Lab && len(r.Findings) > 0 {
 		fmt.Fprintln(&w, "\nN-1, N-2 and so on are peers[0], peers[1] and so on in your code.")
 	}
+	if len(r.Variables) > 0 && len(r.Findings) > 0 {
+		w.paragraph("", "Raftplay reads these variables, for display only: "+strings.Join(r.Variables, ", "))
+	}
 	for i := range r.Findings {
 		w.WriteString("\n" + r.Findings[i].text(baseURL))
 	}
