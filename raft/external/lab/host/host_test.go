@@ -289,6 +289,19 @@ func TestSlowCodeIsNotAFault(t *testing.T) {
 	}
 }
 
+func TestACallThatHoldsTheLockIsLeftPending(t *testing.T) {
+	n := start(t, 1, newGlue(func(r *toy) {
+		host.Go(func() {
+			r.mu.Lock()
+			defer r.mu.Unlock()
+			r.peers[1].Call("Raft.RequestVote", &VoteArgs{}, &VoteReply{})
+		})
+	}))
+	if reply := n.propose(); reply.ElapsedMs != 0 || reply.State.Term != nil || len(reply.Messages) != 1 {
+		t.Errorf("got %s, want one message and an unknown state at once", toJSON(reply))
+	}
+}
+
 func TestOnlyTheSeedDeterminesARun(t *testing.T) {
 	n := start(t, 1, newGlue(func(r *toy) {
 		for i := range 8 {
