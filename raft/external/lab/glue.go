@@ -145,7 +145,7 @@ func (s *solution) addHost(files tree) error {
 		add(name, string(source))
 	}
 	conditional, restores := s.testerBehavior()
-	add("main.go", fmt.Sprintf(mainSource, s.hostPath(), s.packagePath(s.RaftDir), s.packagePath(s.labrpc.dir), s.encoderPath(), conditional, restores))
+	add("main.go", fmt.Sprintf(mainSource, s.hostPath(), s.packagePath(s.RaftDir), s.packagePath(s.labrpc.dir), s.encoderPath(), conditional, restores, s.testerAllowsGaps()))
 	return nil
 }
 
@@ -176,6 +176,22 @@ func (s *solution) testerBehavior() (conditional, restores bool) {
 	return conditional, s.raft.function("*", "ingestSnap") != nil
 }
 
+// testerAllowsGaps reports whether the student's copy of the tester checks applied commands, but has
+// lost its error message for a skipped index.
+func (s *solution) testerAllowsGaps() bool {
+	var checksCommands, checksOrder bool
+	for _, file := range s.raft.files {
+		ast.Inspect(file.syntax, func(node ast.Node) bool {
+			if text, ok := node.(*ast.BasicLit); ok {
+				checksCommands = checksCommands || strings.Contains(text.Value, "apply error")
+				checksOrder = checksOrder || strings.Contains(text.Value, "out of order")
+			}
+			return true
+		})
+	}
+	return checksCommands && !checksOrder
+}
+
 // mainSource is the format of the main package. The directives undo defaults that depend on the
 // student's Go version: synctest needs synchronous timer channels, and the host seeds math/rand.
 const mainSource = `//go:debug asynctimerchan=0
@@ -202,6 +218,7 @@ func main() {
 
 		CondInstallSnapshot: %t,
 		RestoresSnapshot:    %t,
+		AllowsGaps:          %t,
 	})
 }
 `

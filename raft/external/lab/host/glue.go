@@ -41,4 +41,7 @@ type Glue struct {
 	// node, as it does from 2022. The tester of 2021 keeps its state instead, and ignores commands
 	// that its snapshot already covers.
 	RestoresSnapshot bool
+	// AllowsGaps means that the student has removed the tester's check for skipped indexes, usually
+	// because the solution keeps its no-op entries to itself. The host then reports those as no-ops.
+	AllowsGaps bool
 }

@@ -245,6 +245,7 @@ func TestUnsupportedCodeIsAnErrorAndNotAFault(t *testing.T) {
 	for want, code := range map[string]func(*toy){
 		"proposes strings": func(r *toy) { _ = r.log[1].Command.(int) },
 		"does not support": nil,
+		"return at once":   func(*toy) { <-make(chan int) },
 	} {
 		glue := newGlue(code)
 		if code == nil {
@@ -390,6 +391,13 @@ func TestSnapshotsAreTakenRestoredAndInstalled(t *testing.T) {
 	n.do(protocol.Request{Op: protocol.TakeSnapshot, Snapshot: &protocol.Snapshot{Index: 2, Data: "not applied yet"}})
 	wantJSON(t, n.do(protocol.Request{Op: protocol.Restart}).Applied, `[{"index":1,"snapshot":"a:b"}]`)
 	wantJSON(t, n.propose().Applied, `[{"index":1,"snapshot":"a:b"}]`)
+}
+
+func TestGapsAreNoOpsOnlyIfTheTesterAllowsThem(t *testing.T) {
+	glue := newGlue(func(r *toy) { r.applyCh <- applyMsg{CommandValid: true, CommandIndex: 2, Command: r.log[1].Command} })
+	wantJSON(t, start(t, 1, glue).propose().Applied, `[{"index":2,"command":"x"}]`)
+	glue.AllowsGaps = true
+	wantJSON(t, start(t, 1, glue).propose().Applied, `[{"index":1},{"index":2,"command":"x"}]`)
 }
 
 func TestDelaysExposeRacesOnlyIfAllowed(t *testing.T) {

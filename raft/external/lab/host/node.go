@@ -252,7 +252,7 @@ func (s *server) handle(request *protocol.Request) error {
 	case protocol.Tick:
 		s.advance(time.Duration(request.Ms)*time.Millisecond, func() bool { return false })
 	case protocol.Propose:
-		s.propose(request.Command)
+		return s.propose(request.Command)
 	case protocol.TakeSnapshot:
 		if request.Snapshot == nil {
 			return errors.New("the snapshot request has no snapshot")
@@ -264,13 +264,14 @@ func (s *server) handle(request *protocol.Request) error {
 	return nil
 }
 
-// propose calls Start. If Start blocks, the outcome stays unknown and no position is reported.
-func (s *server) propose(command string) {
+// propose calls Start. It returns an error if Start waits for the network, because the reply could
+// then not say whether the node has accepted the command.
+func (s *server) propose(command string) error {
 	if s.isQueryBlocked() {
 		s.endDelays()
 	}
 	if s.isQueryBlocked() {
-		return // Start would wait for the same lock as GetState.
+		return nil // Start would wait for the same lock as GetState.
 	}
 	reply := s.reply
 	s.proposed = command
@@ -283,7 +284,18 @@ func (s *server) propose(command string) {
 			reply.Accepted = &protocol.Position{Index: index, Term: term}
 		}
 	})
-	s.advance(callLimit, func() bool { return t.exited })
+	returned := func() bool { return t.exited }
+	if !s.advance(callLimit, returned) {
+		s.failCalls() // Start may be waiting for a goroutine that is in an RPC.
+		s.advance(callLimit, returned)
+	}
+	if t.exited {
+		return nil
+	}
+	if s.readState(); t.exited || s.fault != nil {
+		return nil
+	}
+	return errors.New("the method Start does not return without replies from other nodes, but the lab requires it to return at once")
 }
 
 // finish lets the node become idle and returns the reply to the current request.

@@ -16,6 +16,8 @@ const (
 	// snapshotMarker precedes the index, the length and the data in a snapshot. The host searches
 	// for it, because a solution may wrap the stored snapshot in a format of its own.
 	snapshotMarker = "raftplay-snapshot:"
+	// maxGap bounds a gap in the applied indexes that can consist of no-op entries.
+	maxGap = 1000
 )
 
 // service stands in for the part of the course's tester that reads applyCh.
@@ -92,6 +94,11 @@ func (s *server) applyCommand(indexField, command reflect.Value) {
 	}
 	if !s.glue.RestoresSnapshot && s.service.snapshotIndex > 0 && index <= s.service.lastApplied {
 		return
+	}
+	if s.glue.AllowsGaps && index < s.service.lastApplied+maxGap {
+		for skipped := s.service.lastApplied + 1; skipped < index; skipped++ {
+			s.reply.Applied = append(s.reply.Applied, protocol.Applied{Index: skipped})
+		}
 	}
 	s.service.lastApplied = index
 	s.reply.Applied = append(s.reply.Applied, protocol.Applied{Index: index, Command: text})
