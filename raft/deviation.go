@@ -50,18 +50,6 @@ func deviatingRules(r Rules) []*Rule {
 	return out
 }
 
-// Digest returns a hash of all rule settings and parameters.
-func (r *Rules) Digest() uint64 {
-	var h uint64
-	for i := range Params {
-		h = Mix(h, uint64(*Params[i].field(r)))
-	}
-	for i := range RuleList {
-		h = h<<1 ^ h>>63 ^ bit(*RuleList[i].field(r))*uint64(i+1)
-	}
-	return Mix(h, 0)
-}
-
 // SameStepResult reports whether two copies of a node reacted identically to the same input. It
 // compares their sent messages, timer changes and resulting states, but not their notes.
 func (n *Node) SameStepResult(other *Node) bool {

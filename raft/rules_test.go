@@ -28,9 +28,6 @@ func TestRuleListCoversEveryField(t *testing.T) {
 		expect(t, d.Name+" is on", d.IsEnabled(r), true)
 		d.Set(&r, false)
 		expect(t, "rules once "+d.Name+" is off again", r, Rules{})
-		off := r.Digest()
-		d.Set(&r, true)
-		expect(t, d.Name+" makes no difference to the digest", r.Digest() == off, false)
 		if d.Section == "" || d.Description == "" || d.WhenOff == "" {
 			t.Errorf("%s lacks a section or a description", d.Name)
 		}
