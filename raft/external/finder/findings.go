@@ -198,15 +198,16 @@ func (r *run) conditionsBeyondCourse(p *problem) (conditions []string) {
 			continue
 		}
 		// The course's network delays a request by at most 27 ms, which is less than any timer interval.
-		timers, restarted := 0, false
+		timers, restarted, isUrgent := 0, false, false // isUrgent is true if the request could not have been sent later.
 		for _, earlier := range steps[s.Message.Origin-1 : i] {
 			if earlier.Do == doTimer && earlier.Node == s.Message.From {
 				timers++
 			}
+			isUrgent = isUrgent || earlier.ID > s.Message.Origin && (earlier.Node == s.Message.From || earlier.Message.Origin == s.Message.Origin)
 			restarted = restarted || earlier.Do == doRestart && earlier.Node == s.Node
 		}
 		add(timers > 1, "a request that is delayed for longer than a heartbeat interval")
-		add(restarted, "a request that is still in flight when its receiver restarts")
+		add(restarted && isUrgent, "a request that is still in flight when its receiver restarts")
 	}
 	return conditions
 }

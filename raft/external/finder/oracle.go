@@ -132,9 +132,6 @@ func warning(kind Kind, s *step, related int) problem {
 
 // observe checks a step in which a node processed an input.
 func (o *oracle) observe(s *step) {
-	if s.request.Op == protocol.Crash {
-		return
-	}
 	if s.after.Fault != nil {
 		o.addFault(s)
 		return

@@ -215,7 +215,7 @@ func (r *run) execute(s step) bool {
 	case doRestart:
 		r.up = r.up.With(s.Node)
 	}
-	if s.node != raft.None {
+	if s.node != raft.None && s.Do != doCrash { // A restart is compared with the state before the crash.
 		r.replies[s.node] = s.after
 		r.oracle.observe(&s)
 	}
