@@ -143,7 +143,7 @@ func (s *step) answer() (ok, answered bool) {
 func describeMessage(m message) string {
 	v := view(m.Message)
 	var details []string
-	if v.Term != nil {
+	if v.Term != nil && *v.Term == m.term { // Some nodes leave the term of a reply unset.
 		details = append(details, fmt.Sprintf("term %d", *v.Term))
 	}
 	name := cmp.Or(v.Type, "a message")

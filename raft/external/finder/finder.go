@@ -87,6 +87,7 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 	if err := s.calibrate(); err != nil {
 		return nil, err
 	}
+	s.isCalibrated = true
 	s.retrySaved()
 	if s.result.Features.Elections {
 		s.runTargeted()
@@ -100,7 +101,8 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 const (
 	// randomShare is the fraction of the budget after which random schedules give way to the model checker.
 	randomShare = 0.85
-	// overdueShare is the fraction of the time budget after which shrinking stops too.
+	// overdueShare is the fraction of the time budget after which even shrinking and unfinished
+	// schedules stop.
 	overdueShare = 1.5
 	// maxHostFailures is the number of host failures after which the search stops.
 	maxHostFailures = 20
@@ -116,6 +118,7 @@ type search struct {
 	impl   *external.Implementation
 	result Result
 
+	isCalibrated      bool
 	canTick, canRead  bool
 	appliesLate       bool // appliesLate is true if a node applies committed entries only after some time has passed.
 	restoresSnapshots bool // restoresSnapshots is true if a restarting node reports its stored snapshot.
@@ -199,7 +202,7 @@ func (s *search) hasBudget() bool {
 	return s.spent() < limit && s.ctx.Err() == nil && s.hostFailures < maxHostFailures
 }
 
-// isOverdue reports whether even shrinking must stop.
+// isOverdue reports whether everything except the replay of a finding must stop.
 func (s *search) isOverdue() bool {
 	return s.ctx.Err() != nil || s.hostFailures >= maxHostFailures || s.opts.Time > 0 && float64(time.Since(s.began)) > overdueShare*float64(s.opts.Time)
 }
@@ -238,7 +241,7 @@ func (s *search) retrySaved() {
 		}
 		r.replay(schedule.Moves, true)
 		s.examine(r)
-		if r.err == nil && s.ctx.Err() == nil {
+		if r.err == nil && !r.isInterrupted() {
 			fails := slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.kind == saved.Kind })
 			s.result.Retried = append(s.result.Retried, Retried{saved, fails})
 		}
@@ -248,16 +251,27 @@ func (s *search) retrySaved() {
 	}
 }
 
-// applicableSchedules returns the targeted schedules that need only the implemented parts.
+// applicableSchedules returns the targeted schedules that need only the implemented parts. The
+// first schedule of every name comes before the second of any, so that a short check covers every rule.
 func (s *search) applicableSchedules() []targetedSchedule {
-	var implemented part
+	implemented := longLogs
 	f := s.result.Features
 	for p, has := range map[part]bool{elections: f.Elections, replication: f.Replication, persistence: f.Persistence, snapshots: f.Snapshots, reads: f.Replication && s.canRead} {
 		if has {
 			implemented |= p
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(targetedSchedules), func(t targetedSchedule) bool { return t.needs&^implemented != 0 })
+	rounds, seen := make([][]targetedSchedule, len(targetedSchedules)), map[string]int{}
+	for _, t := range targetedSchedules {
+		if t.needs&^implemented == 0 {
+			round := seen[t.name]
+			if seen[t.name]++; t.needs&longLogs != 0 {
+				round = len(rounds) - 1
+			}
+			rounds[round] = append(rounds[round], t)
+		}
+	}
+	return slices.Concat(rounds...)
 }
 
 // runTargeted plays each targeted schedule. It lists a name as passed only if all of its schedules
@@ -266,7 +280,7 @@ func (s *search) runTargeted() {
 	schedules := s.applicableSchedules()
 	failed, skipped := map[string]bool{}, 0
 	for i, t := range schedules {
-		s.reportCount(Targeted, i, len(schedules))
+		s.reportCount(Targeted, i-skipped, len(schedules))
 		if !s.hasBudget() {
 			failed[t.name] = true
 			skipped++
@@ -274,7 +288,7 @@ func (s *search) runTargeted() {
 			failed[t.name] = true
 		}
 	}
-	s.reportCount(Targeted, len(schedules), len(schedules))
+	s.report(Progress{Phase: Targeted, Fraction: 1, Detail: fmt.Sprintf("%d of %d", len(schedules)-skipped, len(schedules))})
 	for _, t := range schedules {
 		if !failed[t.name] && !slices.Contains(s.result.Passed, t.name) {
 			s.result.Passed = append(s.result.Passed, t.name)
@@ -296,7 +310,8 @@ func (s *search) playTargeted(t targetedSchedule, seed uint64) bool {
 	passed, base := true, r.clone()
 	r.checkLiveness(raft.None)
 	for _, id := range r.all.IDs() {
-		if base.isActive() && t.needs != elections && t.name != repairsQuickly && s.result.Features.Replication {
+		// The liveness check covers the current leader.
+		if base.isActive() && t.needs != elections && t.name != repairsQuickly && s.result.Features.Replication && id != base.currentLeader(base.all) {
 			ending := base.clone()
 			ending.takeOver(id)
 			passed = s.examine(ending) && passed
@@ -310,7 +325,7 @@ func (s *search) runRandom() {
 	first := s.result.Steps
 	s.beginPhase(Random, randomShare, func() string { return fmt.Sprintf("%d steps", s.result.Steps-first) })
 	defer s.endPhase()
-	openings := slices.DeleteFunc(s.applicableSchedules(), func(t targetedSchedule) bool { return t.name == repairsQuickly })
+	openings := slices.DeleteFunc(s.applicableSchedules(), func(t targetedSchedule) bool { return t.needs&longLogs != 0 })
 	for i := uint64(0); s.hasBudget(); i++ {
 		rng := rand.New(rand.NewPCG(s.opts.Seed, i))
 		opening := targetedSchedule{nodes: 3 + 2*(rng.IntN(4)/3), play: func(*run) {}}

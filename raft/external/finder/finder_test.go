@@ -99,18 +99,18 @@ func TestEachCoreRuleIsFoundAndNamed(t *testing.T) {
 	}
 	for _, rule := range rules {
 		t.Run(rule, func(t *testing.T) {
-			node, severity := labNode(rule), Violation
+			node := labNode(rule)
 			switch rule {
 			case "clampsCommit": // The rule matters only if a request can end before the first conflict.
-				node.Rules.FastBackup, node.Rules.MaxEntries = true, 1
-			case "keepsVoteOnStepDown": // The forgotten vote is a defeated candidate's own, so it elects nobody.
-				severity = Warning
+				node.Rules.Pipelining, node.Rules.MaxEntries = true, 1
+			case "keepsVoteOnStepDown": // The rule prevents a second leader only if a leader can step down within its term.
+				node.Rules.CheckQuorum = true
 			}
 			result := checkUntilViolation(t, node)
 			f := onlyFinding(t, result)
 			t.Log(len(f.Steps), "steps")
-			if f.Cause != Cause(rule) || f.Severity != severity || f.FaultyStep == 0 || len(f.Steps) > 35 || f.Replays != replayAttempts {
-				t.Fatalf("want a short, reproduced %s that blames a step for %s, got:\n%s", severity, rule, describe(result))
+			if f.Cause != Cause(rule) || f.Severity != Violation || f.FaultyStep == 0 || len(f.Steps) > 35 || f.Replays != replayAttempts {
+				t.Fatalf("want a short, reproduced violation that blames a step for %s, got:\n%s", rule, describe(result))
 			}
 			run, err := sim.NewRun(f.Config)
 			for i := 0; err == nil && i < len(f.Actions); i++ {
@@ -229,7 +229,7 @@ func TestUnfinishedPartsAreSkipped(t *testing.T) {
 			return snapshotIgnorer{externaltest.New(unsnapshotted)}, nil
 		},
 	} {
-		result := mustCheck(t, Options{NewNode: newNode, Steps: quickSteps / 2})
+		result := mustCheck(t, Options{NewNode: newNode, Steps: quickSteps / 6})
 		if result.Features != want || len(result.Findings) > 0 || len(result.NotChecked) == 0 {
 			t.Errorf("got %+v, want %+v and no findings:\n%s", result.Features, want, describe(result))
 		}
@@ -264,7 +264,7 @@ func TestSavedFindingIsRetried(t *testing.T) {
 }
 
 func TestOneBugDoesNotHideAnother(t *testing.T) {
-	result := mustCheck(t, Options{NewNode: externaltest.Factory(labNode("votesOncePerTerm", "keepsMatchingEntries")), Steps: quickSteps / 2})
+	result := mustCheck(t, Options{NewNode: externaltest.Factory(labNode("votesOncePerTerm", "keepsMatchingEntries")), Steps: quickSteps / 3})
 	if len(result.Findings) != 2 {
 		t.Error(describe(result))
 	}

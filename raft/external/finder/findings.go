@@ -60,7 +60,7 @@ func (s *search) examine(r *run) bool {
 		}
 		s.report(Progress{Phase: Replaying, Fraction: 1, Detail: describeReplays(f), Finding: f})
 	}
-	return len(r.oracle.problems) == 0 && r.err == nil && s.ctx.Err() == nil
+	return len(r.oracle.problems) == 0 && r.err == nil && !r.isInterrupted()
 }
 
 func describeReplays(f *Finding) string {
@@ -115,6 +115,7 @@ func (s *search) replayOnFreshNodes(schedule Schedule) (*run, *sim.Run) {
 		return nil, nil
 	}
 	r := newRun(s, journal.Cluster(), journal.Apply)
+	r.isEssential = true
 	r.replay(schedule.Moves, false)
 	journal.Cluster().OnStep(nil)
 	s.noteFailure(r.err)

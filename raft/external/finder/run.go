@@ -102,12 +102,13 @@ type run struct {
 	err      error // err is the failure of a host that ended the run.
 
 	patienceMs  int64 // patienceMs, if not zero, shortens the liveness check.
+	isEssential bool  // isEssential lets the run finish after the time budget is spent.
 	keepDelayed bool  // keepDelayed makes goals leave old messages in flight instead of dropping them.
 }
 
 func newRun(s *search, cluster *sim.Cluster, apply func(sim.Action) error) *run {
 	all := raft.FirstNodes(cluster.Config().Nodes)
-	r := &run{search: s, cluster: cluster, apply: apply, all: all, up: all, oracle: newOracle(s.restoresSnapshots)}
+	r := &run{search: s, cluster: cluster, apply: apply, all: all, up: all, isEssential: !s.isCalibrated, oracle: newOracle(s.restoresSnapshots)}
 	for _, id := range all.IDs() {
 		r.replies[id] = cluster.Observe(id).Reply
 	}
@@ -124,7 +125,12 @@ func (r *run) clone() *run {
 // isActive reports whether the run can continue. It ends at its first violation, because later
 // problems would be consequences of the same bug.
 func (r *run) isActive() bool {
-	return r.err == nil && !r.oracle.ended && r.search.ctx.Err() == nil
+	return r.err == nil && !r.oracle.ended && !r.isInterrupted()
+}
+
+// isInterrupted reports whether the check has been canceled or has run far beyond its time budget.
+func (r *run) isInterrupted() bool {
+	return r.search.ctx.Err() != nil || !r.isEssential && r.search.isOverdue()
 }
 
 func (r *run) isLeader(id raft.NodeID) bool { return r.up.Has(id) && isLeader(r.replies[id]) }

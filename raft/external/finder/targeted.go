@@ -20,6 +20,7 @@ const (
 	persistence
 	snapshots
 	reads
+	longLogs // longLogs marks an expensive schedule, which runs last and has no random continuation.
 )
 
 const n1, n2, n3, n4, n5 raft.NodeID = 1, 2, 3, 4, 5
@@ -60,6 +61,17 @@ var targetedSchedules = []targetedSchedule{
 		r.lose(n1, n3)
 		r.release(n3, n2)
 		r.deliver(n2, n3)
+		r.release(n3, n1)
+		r.deliver(n1, n3)
+	}},
+	{votesOnce, 3, elections, func(r *run) { // The request reaches a leader that has lost contact with its followers.
+		r.fireTimer(n3)
+		r.hold(n3, n1)
+		r.elect(n1, n2)
+		for i := 0; i < 10 && r.search.canTick && r.isLeader(n1); i++ {
+			r.perform(Move{Do: doTick, Node: n1, Amount: 200})
+		}
+		r.lose(n1, n3)
 		r.release(n3, n1)
 		r.deliver(n1, n3)
 	}},
@@ -157,7 +169,7 @@ var targetedSchedules = []targetedSchedule{
 		r.propose(n1, 3)
 		r.lead(2, n2, n3)
 		r.lose(n2, n1)
-		r.replicate(n2, n1)
+		r.commit(1, n2, n1)
 	}},
 	{repairsLog, 5, replication, func(r *run) { // Stale entries follow the one that is replaced.
 		r.elect(n1, n2, n3)
@@ -196,7 +208,7 @@ var targetedSchedules = []targetedSchedule{
 	{countsReplicas, 5, replication, func(r *run) { reelectWithAck(r, true) }},
 	{countsReplicas, 5, replication, func(r *run) { reelectWithAck(r, false) }},
 	{commitsOwnTerm, 3, replication, func(r *run) { playFigure8(r, 1) }},
-	{commitsOwnTerm, 3, replication, func(r *run) { playFigure8(r, batchEntries) }},
+	{commitsOwnTerm, 3, replication | longLogs, func(r *run) { playFigure8(r, batchEntries) }},
 	{keepsVote, 3, persistence, func(r *run) { // A voter and then a leader restart before a second request.
 		r.fireTimer(n3)
 		r.hold(n3, n1)
@@ -319,7 +331,7 @@ var targetedSchedules = []targetedSchedule{
 		r.perform(Move{Do: doRead, Node: n2})
 		r.store(n2, n3)
 	}},
-	{repairsQuickly, 3, replication, divergeAtLength},
+	{repairsQuickly, 3, replication | longLogs, divergeAtLength},
 }
 
 // reelectWithAck lets N-2 acknowledge entries that N-1 then loses. N-1 is elected again, and must not
