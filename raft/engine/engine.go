@@ -166,6 +166,9 @@ type Observation struct {
 	Reply *protocol.Reply
 	// Request is the last request that the node's last input caused, or nil. It must not be modified.
 	Request *protocol.Request
+	// HistoryBytes estimates the memory of the inputs and replies that such a node retains in order to
+	// be cloned. Stepping a clone can take time in proportion to it.
+	HistoryBytes int
 	// Err is set if the node could not be created. A step reports its error in [raft.Diagnostics].
 	Err error
 }

@@ -61,7 +61,7 @@ const (
 // if that fails. The caller must call [Implementation.Close] unless the nodes are built in.
 func New(name string, newNode func() (protocol.Node, error), options Options) (*Implementation, error) {
 	impl := &Implementation{name: name, options: options}
-	t := newTree(newNode, maxSharedWorkers)
+	t := newTree(newNode, maxSharedWorkers, maxHistoryBytes)
 	first, err := t.next(t.root, impl.startRequest(engine.Options{ID: 1, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}}))
 	if err == nil && first.reply.Version != protocol.Version {
 		err = fmt.Errorf("the node speaks version %d of the node protocol, but Raftplay speaks version %d", first.reply.Version, protocol.Version)
@@ -72,7 +72,7 @@ func New(name string, newNode func() (protocol.Node, error), options Options) (*
 	}
 	impl.capabilities = knownCapabilities(first.reply.Capabilities)
 	if options.BuiltIn {
-		impl.treeFor = func(raft.NodeID) *tree { return newTree(newNode, maxPrivateWorkers) }
+		impl.treeFor = func(raft.NodeID) *tree { return newTree(newNode, maxPrivateWorkers, maxBuiltInBytes) }
 	} else {
 		impl.treeFor, impl.shared = func(raft.NodeID) *tree { return t }, t
 	}

@@ -228,7 +228,7 @@ func (n *node) Observe() engine.Observation {
 		Visible: &n.visible, ElectionTimer: !n.down && !isLeader, HeartbeatTimer: isLeader,
 		Log: n.log.Log, Changed: n.log.Changed,
 		Pairs: n.machine.Pairs(), Responses: n.machine.Responses(), ResponsesEvicted: n.machine.replaced,
-		Request: n.request, Reply: n.reply, Err: n.err,
+		Request: n.request, Reply: n.reply, HistoryBytes: n.at.bytes, Err: n.err,
 	}
 }
 

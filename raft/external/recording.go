@@ -158,9 +158,8 @@ func Play(text string) (*Implementation, error) {
 		return nil, fmt.Errorf("the logs in the recorded replies have %d entries in total, but the limit is %d", kept, maxKeptEntries)
 	}
 	return &Implementation{name: RecordingName, capabilities: knownCapabilities(r.Capabilities), treeFor: func(id raft.NodeID) *tree {
-		t := newTree(func() (protocol.Node, error) { return &player{history: histories[id]}, nil }, maxPrivateWorkers)
-		t.maxBytes = min(t.maxBytes, baseBytes+bytesPerByte*sizes[id])
-		return t
+		newPlayer := func() (protocol.Node, error) { return &player{history: histories[id]}, nil }
+		return newTree(newPlayer, maxPrivateWorkers, min(maxHistoryBytes, baseBytes+bytesPerByte*sizes[id]))
 	}}, nil
 }
 

@@ -15,10 +15,15 @@ const (
 	maxMessages     = 1000     // messages in one reply
 	maxLines        = 200      // lines of debug output, stack positions or variables in one reply
 	maxHistoryBytes = 64 << 20 // all requests and replies of one node in one run
+	// maxBuiltInBytes replaces maxHistoryBytes for the nodes that public servers run. It also limits the
+	// time that a replay takes to about a second.
+	maxBuiltInBytes = 16 << 20
 )
 
-// These constants approximate the memory of a step and of one element of a list, without their text.
+// These constants approximate the memory of a tree's workers, of a step and of one element of a list,
+// without their text.
 const (
+	workerBytes  = 32 << 10
 	stepBytes    = 800
 	elementBytes = 64
 )

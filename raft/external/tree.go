@@ -51,8 +51,8 @@ type tree struct {
 
 var errClosed = errors.New("the implementation has been shut down")
 
-func newTree(newNode func() (protocol.Node, error), maxWorkers int) *tree {
-	t := &tree{root: new(step), newNode: newNode, maxWorkers: maxWorkers, maxBytes: maxHistoryBytes}
+func newTree(newNode func() (protocol.Node, error), maxWorkers, maxBytes int) *tree {
+	t := &tree{root: &step{bytes: workerBytes}, newNode: newNode, maxWorkers: maxWorkers, maxBytes: maxBytes}
 	t.released.L = &t.mu
 	return t
 }

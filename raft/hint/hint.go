@@ -49,6 +49,10 @@ func Suggest(run *sim.Run) Hint {
 	return a.hint
 }
 
+// maxHistoryBytes limits hints to the start of a run with another implementation, because each trial
+// makes its nodes replay their whole history.
+const maxHistoryBytes = 1 << 20
+
 // advisor holds the state of one call to [Suggest].
 type advisor struct {
 	cluster     *sim.Cluster
@@ -64,6 +68,9 @@ type advisor struct {
 // survey derives the advisor's fields from the state. It reports whether the cluster is small enough
 // for trials, and whether the nodes report the values that hints are based on.
 func (a *advisor) survey() bool {
+	if a.cluster.HistoryBytes() > maxHistoryBytes {
+		return false
+	}
 	pending := a.state.Client.Len()
 	for _, n := range a.nodesByLog() {
 		if pending += n.Inbox.Len() + n.Outbox.Len(); pending > maxPending || len(n.Log.Entries) > maxLogEntries {

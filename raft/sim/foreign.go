@@ -123,6 +123,14 @@ func (c *Cluster) Inbox(id raft.NodeID) iter.Seq2[trace.MessageID, *raft.Message
 	}
 }
 
+// HistoryBytes returns the sum of [engine.Observation.HistoryBytes] over all nodes.
+func (c *Cluster) HistoryBytes() (bytes int64) {
+	for id := 1; id <= c.size && c.config.Implementation != nil; id++ {
+		bytes += int64(c.nodes[id].Observe().HistoryBytes)
+	}
+	return bytes
+}
+
 // maxTickMs is the longest time that one [Tick] action can let pass, in milliseconds.
 const maxTickMs = 600_000
 

@@ -34,7 +34,8 @@ type branch struct {
 	stopReason  string             // why a rerun stopped early, if it did; see [script.RerunResult]
 
 	size           branchSize
-	releasedEvents int // number of the branch's own events that precede events; see [branch.releaseHistory]
+	sharedHistory  int64 // sharedHistory is the part of [sim.Cluster.HistoryBytes] that the parent is charged for.
+	releasedEvents int   // number of the branch's own events that precede events; see [branch.releaseHistory]
 
 	hint       hint.Hint // hint is the cached result of [branch.currentHint].
 	hintLength int       // hintLength is the number of events that the branch had when hint was computed.
@@ -59,6 +60,7 @@ func (b *branch) fork(id, at int) (*branch, error) {
 		return nil, api.Errorf(api.Stale, "%v", err)
 	}
 	f := &branch{id: id, name: fmt.Sprintf("branch %d", id), parent: b.id, run: run, forkPoint: run.Journal().Len(), size: branchSize{events: run.Journal().Len(), actions: run.ActionCount()}}
+	f.sharedHistory = run.Cluster().HistoryBytes()
 	f.restoreChecker(b)
 	f.attempt = b.attemptAt(run)
 	if b.divergence != nil && b.divergence.Event <= f.forkPoint {
@@ -90,6 +92,7 @@ func (b *branch) split(at, id int, name string) (*branch, error) {
 	}
 	first, others := b.events.Split(at - b.forkPoint)
 	old := &branch{id: b.id, name: b.name, parent: b.parent, forkPoint: b.forkPoint, run: run, size: branchSize{events: b.forkPoint}, events: first, latestFrom: at, divergence: b.divergence, stopReason: b.stopReason}
+	old.sharedHistory, b.sharedHistory = b.sharedHistory, run.Cluster().HistoryBytes()
 	old.restoreChecker(b)
 	old.attempt = b.attemptAt(run)
 	b.id, b.name, b.parent, b.forkPoint, b.events = id, name, old.id, at, others
