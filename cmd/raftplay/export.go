@@ -16,7 +16,6 @@ import (
 
 	"raftplay/raft/export"
 	"raftplay/scenarios"
-	"raftplay/server/link"
 	"raftplay/server/replay"
 	"raftplay/static"
 	"raftplay/web/handout"
@@ -190,11 +189,7 @@ func (o *exportOptions) encodeRun(result runResult, stderr io.Writer) ([]byte, e
 // renderHandout returns a run as a self-contained HTML page. The page opens at
 // startAt, which is "start", "end" or an event number.
 func renderHandout(result runResult, startAt string) ([]byte, error) {
-	public, err := link.Redact(result.run)
-	if err != nil {
-		return nil, err
-	}
-	run, err := replay.FromRun(public, result.scenario)
+	run, err := replay.FromRun(result.run, result.scenario)
 	if err != nil {
 		return nil, err
 	}

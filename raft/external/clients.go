@@ -30,7 +30,7 @@ type pendingRequest struct {
 func (n *node) handleClientRequest(m *raft.Message) error {
 	role := n.at.reply.State.Role
 	mayLead := role == leaderRole || role == ""
-	request, pending := &protocol.Request{Op: protocol.Propose, Command: FormatCommand(m.Serial, m.Text)}, pendingRequest{id: m.Serial}
+	request, pending := &protocol.Request{Op: protocol.Propose, Command: formatCommand(m.Serial, m.Text)}, pendingRequest{id: m.Serial, kind: proposal}
 	target, problem, changesMembership := n.visible.Configuration.MembershipTarget(m.Text)
 	readsIndex := raft.IsRead(m.Text) && n.impl.Can(protocol.CanRead)
 	switch {

@@ -11,8 +11,8 @@ import (
 	"raftplay/raft/external/protocol"
 )
 
-// RecordingName is the name of every implementation that [Play] returns.
-const RecordingName = "recording"
+// recordingName is the name of every implementation that [Play] returns.
+const recordingName = "recording"
 
 // ErrNotRecorded is the error of a step that a recording does not contain.
 var ErrNotRecorded = errors.New("this run is a recording of another implementation, so it can only repeat the recorded steps; " +
@@ -127,7 +127,7 @@ func redactEntries(entries []protocol.Entry) (public []protocol.Entry) {
 }
 
 func redactCommand(command string) string {
-	if _, _, ok := ParseCommand(command); !ok && command != "" {
+	if _, _, ok := parseCommand(command); !ok && command != "" {
 		return unknownCommand
 	}
 	return command
@@ -157,7 +157,7 @@ func Play(text string) (*Implementation, error) {
 	if kept > maxKeptEntries {
 		return nil, fmt.Errorf("the logs in the recorded replies have %d entries in total, but the limit is %d", kept, maxKeptEntries)
 	}
-	return &Implementation{name: RecordingName, capabilities: knownCapabilities(r.Capabilities), treeFor: func(id raft.NodeID) *tree {
+	return &Implementation{name: recordingName, capabilities: knownCapabilities(r.Capabilities), treeFor: func(id raft.NodeID) *tree {
 		newPlayer := func() (protocol.Node, error) { return &player{history: histories[id]}, nil }
 		return newTree(newPlayer, maxPrivateWorkers, min(maxHistoryBytes, baseBytes+bytesPerByte*sizes[id]))
 	}}, nil

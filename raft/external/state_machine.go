@@ -16,14 +16,14 @@ import (
 // comes from the node's source code, so it is private.
 const unknownCommand = "(not a client's command)"
 
-// FormatCommand returns the [protocol.Request.Command] that proposes the command text of a client's
+// formatCommand returns the [protocol.Request.Command] that proposes the command text of a client's
 // request, such as "7 set x 1".
-func FormatCommand(id raft.RequestID, text string) string {
+func formatCommand(id raft.RequestID, text string) string {
 	return strconv.FormatUint(uint64(id), 10) + " " + text
 }
 
-// ParseCommand is the inverse of [FormatCommand]. ok is false if no client can have sent the command.
-func ParseCommand(command string) (id raft.RequestID, text string, ok bool) {
+// parseCommand is the inverse of [formatCommand]. ok is false if no client can have sent the command.
+func parseCommand(command string) (id raft.RequestID, text string, ok bool) {
 	number, text, _ := strings.Cut(command, " ")
 	n, err := strconv.ParseUint(number, 10, 32)
 	if id = raft.RequestID(n); err != nil || !isValidRequest(id) || raft.CheckCommand(text) != nil {
@@ -61,13 +61,6 @@ type snapshot struct {
 	Log       logPrefix             `json:"log"`
 	Pairs     []raft.Pair           `json:"pairs"`
 	Responses []raft.CachedResponse `json:"responses"`
-}
-
-// SnapshotIndex returns the index at which the simulator took the snapshot that has the given
-// [protocol.Snapshot.Data]. ok is false if the data is not a snapshot.
-func SnapshotIndex(data string) (index uint64, ok bool) {
-	s, ok := parseSnapshot(data)
-	return uint64(s.Index), ok
 }
 
 // parseSnapshot decodes a snapshot that a node has returned. If the data is invalid, it returns an
@@ -118,7 +111,7 @@ func (n *node) apply(a protocol.Applied) {
 			s = snapshot{}
 		}
 		n.machine = restoreStateMachine(s)
-	} else if id, text, ok := ParseCommand(a.Command); ok {
+	} else if id, text, ok := parseCommand(a.Command); ok {
 		result := n.machine.execute(appliedCommand{index, id, text})
 		if n.removePending(id) {
 			n.addNote(raft.NoteResponded, uint64(id), uint64(index))

@@ -4,6 +4,7 @@ package external_test
 
 import (
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -29,7 +30,7 @@ func misguess(id int, _ *protocol.Request, reply *protocol.Reply) error {
 	n := len(reply.Messages) + id
 	log := &protocol.Log{}
 	for i := range n % 3 {
-		log.Entries = append(log.Entries, protocol.Entry{Term: 77, Command: external.FormatCommand(raft.RequestID(id+i), "set guess 1")})
+		log.Entries = append(log.Entries, protocol.Entry{Term: 77, Command: fmt.Sprint(id+i, " set guess 1")})
 	}
 	reply.Inferred = &protocol.State{Role: "candidate", VotedFor: new(n%3 + 1), CommitIndex: new(uint64(n % 3)), Log: log,
 		Progress: []protocol.Progress{{ID: id%3 + 1, NextIndex: 1, MatchIndex: 2}}}

@@ -179,7 +179,7 @@ func (l *logView) update(source *protocol.Log, latest *snapshot, initial raft.Co
 
 func toEntry(e protocol.Entry) raft.Entry {
 	entry := raft.Entry{Term: raft.Term(e.Term)}
-	switch id, text, ok := ParseCommand(e.Command); {
+	switch id, text, ok := parseCommand(e.Command); {
 	case e.Configuration != nil:
 		entry.Kind, entry.Command = raft.ConfigurationEntry, toConfiguration(e.Configuration).String()
 	case e.Command == "":

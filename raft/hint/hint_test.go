@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"raftplay/raft"
+	"raftplay/raft/external"
+	"raftplay/raft/external/externaltest"
 	"raftplay/raft/hint"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
@@ -95,6 +97,29 @@ func TestLargeClusterStateGetsNoHint(t *testing.T) {
 	}
 	if got := hint.Suggest(run); got.Text != "" {
 		t.Errorf("with 300 messages pending, got the hint %q", got.Text)
+	}
+}
+
+func TestLongRunOfAnotherImplementationGetsNoHint(t *testing.T) {
+	impl, err := external.New("double", externaltest.Factory(externaltest.Options{}), external.Options{BuiltIn: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	config := sim.DefaultConfig()
+	config.Implementation = impl
+	run, err := sim.NewRun(config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, steps := range []int{0, 2000} {
+		for i := range steps {
+			if err := run.Apply(sim.Action{Do: []sim.Verb{sim.Crash, sim.Restart}[i%2], Node: 1}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if got := hint.Suggest(run); (got.Text == "") != (steps > 0) {
+			t.Errorf("after %d steps, got the hint %q", steps, got.Text)
+		}
 	}
 }
 

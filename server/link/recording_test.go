@@ -86,9 +86,6 @@ func TestRunOfAProgramPlaysWithAndWithoutTheProgram(t *testing.T) {
 	shared.Config.Implementation = "missing"
 	expect("no program", shared.PlayLive, false)
 
-	if public, err := Redact(run); err != nil || hasPrivateOutput(public) || public.Journal().Len() != run.Journal().Len() {
-		t.Errorf("Redact returned the error %v, or a run that is private or incomplete", err)
-	}
 	limits := budget.DefaultLimits()
 	limits.Events = 10
 	if _, err := shared.Play(limits); err == nil || !strings.Contains(err.Error(), "too long") {

@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/base32"
 	"encoding/base64"
-	"errors"
 	"slices"
 	"strings"
 
@@ -15,7 +14,6 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
-	"raftplay/server/budget"
 )
 
 // Run is the content of a link. It has no events, because replaying the actions from the
@@ -68,19 +66,6 @@ func recordReplies(run *sim.Run) string {
 		nodes[i] = run.Cluster().CloneNode(raft.NodeID(i + 1))
 	}
 	return external.Record(nodes)
-}
-
-// Redact returns the run that a link to run would play, which lacks the debug output and the details
-// of faults of another program. It returns run itself if the implementation is built in.
-func Redact(run *sim.Run) (*sim.Run, error) {
-	if recordReplies(run) == "" {
-		return run, nil
-	}
-	played, err := FromRun(run, 0).Play(budget.Unlimited())
-	if err == nil && played.Divergence != nil {
-		err = errors.New("the recorded replies do not reproduce the run")
-	}
-	return played.Run, err
 }
 
 // format1Hash returns the journal hash of format 1 links. It is the first 96 bits, in base64url, of

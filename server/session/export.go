@@ -39,6 +39,8 @@ func (s *Session) ExportLink(job *Job, key string, id, cursor int) (r link.Run, 
 	r = link.FromRunYielding(run, cursor, job.Yield)
 	switch {
 	case s.scenario == nil:
+	case r.Recording != "" && s.scenario.Config.Implementation != nil:
+		// The scenario names a program, so a server without that program could not parse it.
 	case s.hidesAnswers(key) && (len(s.questionSteps) > 0 || s.scenario.HasUnpublishedSolution() && !s.scenario.Private):
 		// Opening the link outside the class would show the answers or the solution.
 	case s.scenario.IsBuiltIn():

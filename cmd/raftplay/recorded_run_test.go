@@ -1,0 +1,42 @@
+package main
+
+import (
+	"encoding/json"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/kballard/go-shellquote"
+
+	"raftplay/tests/testenv"
+)
+
+func TestSharedRunOfAProgramIsPublicAndNeedsNoProgram(t *testing.T) {
+	testenv.SkipIfShort(t)
+	const secret = "confidential"
+	addDebug := `while IFS= read -r line; do printf '{"debug":["` + secret + `"],%s\n' "${line#?}"; done`
+	address := startProgramServer(t, "--exec", shellquote.Join("sh", "-c", pythonNode(t)+" | "+addDebug))
+	var keys struct{ Session, Key string }
+	call := func(method, path string, body any) string {
+		t.Helper()
+		status, text := sendJSON(t, method, address+"/api/sessions"+path, body, "Authorization", "Bearer "+keys.Key)
+		if status >= http.StatusBadRequest {
+			t.Fatalf("%s %s: status %d: %s", method, path, status, text)
+		}
+		return text
+	}
+	const scenario = "title: T\nimplementation: program\nsteps: [{timeout: N-1}, drain, {request: {node: N-1, command: set x 1}}, drain]\n"
+	json.Unmarshal([]byte(call("POST", "", map[string]any{"source": scenario, "section": 1, "step": 4})), &keys)
+	if text := call("GET", "/"+keys.Session+"/export?format=json", nil); !strings.Contains(text, secret) || !strings.Contains(text, "x = 1") {
+		t.Fatalf("the session lacks the debug output or the response: %.2000s", text)
+	}
+	if page := call("GET", "/"+keys.Session+"/export?format=html", nil); strings.Contains(page, secret) || !strings.Contains(page, `"x":"x = 1"`) {
+		t.Error("the HTML export has the debug output or lacks the response")
+	}
+	var shared struct{ Link string }
+	json.Unmarshal([]byte(call("POST", "/"+keys.Session+"/link", map[string]int{"branch": 1})), &shared)
+	out, stderr, status := raftplay("", "run", "--format", "json", "https://raft.example.org/#/r/"+shared.Link)
+	if status != exitOK || stderr != "" || strings.Contains(out, secret) || !strings.Contains(out, "x = 1") {
+		t.Errorf("without the program, the link has status %d and the output:\n%s%s", status, stderr, out)
+	}
+}
