@@ -1168,6 +1168,7 @@ components:
         last: {type: boolean, description: True for the most recently changed branch.}
         config: {$ref: "#/components/schemas/Config", description: The branch's configuration. Omitted unless its rules differ from the session's.}
         stopped: {type: string, description: "For a replay under other rules, the action that could not be performed and the reason. Omitted if the replay completed."}
+        unsupported: {type: object, additionalProperties: {type: string}, description: "The reason for each kind of action that the implementation cannot perform, keyed by verb, `heartbeat-to`, `membership` or `freeze`. Omitted for Raftplay's own implementation."}
         script:
           type: object
           required: [section, step, done, seq, results]

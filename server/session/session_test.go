@@ -256,7 +256,7 @@ func TestWelcomeDescribesSessionAndPermission(t *testing.T) {
 		}
 		want := api.Welcome{Type: "welcome", Version: 1, BehaviorVersion: sim.LatestVersion().Version, Session: s.ID, Permission: api.MayWatch, Config: sim.SettingsOf(sim.DefaultConfig()),
 			Branches: []api.BranchInfo{{ID: 1, Name: "main", Length: 3, Violations: []check.ViolationJSON{}, Warnings: []check.WarningJSON{}, Last: true,
-				Hint: hint.Hint{Text: "Click N-1 and choose Time out, or press Play."}}}, Viewers: i + 1, Limits: limits}
+				Hint: hint.Hint{Text: "Click N-1 and choose Time out, or press Play."}}}, Viewers: i + 1, Limits: limits, Implementations: []string{"raftplay"}}
 		if key == s.Key {
 			want.Permission, want.ViewKey = api.MayAct, s.ViewKey
 		} else {
