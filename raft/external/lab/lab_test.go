@@ -329,6 +329,28 @@ func TestTesterBehaviorFollowsTheStudentsTester(t *testing.T) {
 	}
 }
 
+func TestGapsAreAllowedOnlyIfTheTesterHasLostItsCheck(t *testing.T) {
+	for source, want := range map[string]bool{
+		``: false,
+		`var _ = []string{"apply error", "out of order"}`: false,
+		`var _ = []string{"apply error"} // out of order`: true,
+	} {
+		files := probeFiles(t)
+		files["raft/config.go"] = "package raft\n" + source
+		layout, err := Detect(labtest.Write(t, files))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := load(layout, false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := s.testerAllowsGaps(); got != want {
+			t.Errorf("%s: got %t, want %t", source, got, want)
+		}
+	}
+}
+
 func TestCacheDeletesOnlyItsOwnUnusedEntries(t *testing.T) {
 	cache := t.TempDir()
 	t.Setenv(CacheVariable, cache)
