@@ -92,6 +92,8 @@ type Cause struct {
 	Node  raft.NodeID `json:"node,omitempty"`
 	Text  string      `json:"text"`
 	State []Change    `json:"state,omitempty"`
+	// Unknown is true if no faulty step was identified. The other fields then describe the last step.
+	Unknown bool `json:"unknown,omitempty"`
 }
 
 // Run describes the circumstances of a check.
@@ -166,9 +168,12 @@ func explainFinding(found *finder.Finding, isLab bool) Finding {
 		}
 		f.Steps = append(f.Steps, step)
 	}
-	if n := found.FaultyStep; n >= 1 && n <= len(found.Steps) {
+	if n := cmp.Or(found.FaultyStep, len(found.Steps)); n >= 1 && n <= len(found.Steps) {
 		s := found.Steps[n-1]
 		f.Cause = &Cause{Step: n, Node: s.Node, Text: cleanLine(cmp.Or(found.CauseText, s.Text)), State: compareStates(s.Before, s.After)}
+		if found.FaultyStep == 0 {
+			f.Cause.Unknown, f.Cause.Text = true, "The problem becomes visible in this step, but the mistake can be in an earlier one."
+		}
 	}
 	if fault := found.Fault; fault != nil {
 		f.Fault = &protocol.Fault{Kind: fault.Kind, Message: cleanLine(fault.Message), Stack: cleanLines(fault.Stack)}

@@ -53,6 +53,15 @@ func TestTextExplainsAFinding(t *testing.T) {
 	}
 }
 
+func TestAFindingWithoutACauseShowsItsLastStepWithoutBlamingIt(t *testing.T) {
+	f := newFinding("a", finder.Violation, "resetting")
+	f.FaultyStep = 0
+	text := New(Run{}, &finder.Result{Findings: []finder.Finding{f}}).Text("")
+	if !strings.Contains(text, "Cause unknown (step 2)") || !strings.Contains(text, "resetting") || strings.Contains(text, "> 2.") {
+		t.Errorf("the report is wrong:\n%s", text)
+	}
+}
+
 func TestOutputOfTheImplementationCannotControlTheTerminal(t *testing.T) {
 	hostile := "\x1b[31mred\x1b[0m\x1b]0;title\a\r\x00\u009b2J\u202e\xff\nPassed" + strings.Repeat("x", 10_000)
 	f := newFinding("a", finder.Violation, hostile)

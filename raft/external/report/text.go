@@ -100,7 +100,7 @@ func (f *Finding) text(baseURL string) string {
 	fmt.Fprintf(&w, "  This run was %sreproduced %s on fresh nodes.\n\n", reduced, pluralize(f.Replays, "time"))
 	for i, step := range f.Steps {
 		marker := ' '
-		if f.Cause != nil && f.Cause.Step == i+1 {
+		if f.Cause != nil && !f.Cause.Unknown && f.Cause.Step == i+1 {
 			marker = '>'
 		}
 		w.paragraph(fmt.Sprintf("  %c %*d. ", marker, len(fmt.Sprint(len(f.Steps))), i+1), step.Text)
@@ -109,7 +109,11 @@ func (f *Finding) text(baseURL string) string {
 		w.excerpt("Where it failed", append([]string{f.Fault.Message}, f.Fault.Stack...))
 	}
 	if c := f.Cause; c != nil {
-		fmt.Fprintf(&w, "\n  Likely cause (step %d)\n", c.Step)
+		label := "Likely cause"
+		if c.Unknown {
+			label = "Cause unknown"
+		}
+		fmt.Fprintf(&w, "\n  %s (step %d)\n", label, c.Step)
 		w.paragraph("    ", c.Text)
 		w.stateTable(c.State)
 		w.excerpt(fmt.Sprintf("%s's debug output in step %d", c.Node, c.Step), f.Steps[c.Step-1].Debug)

@@ -10,6 +10,7 @@ import { apiFetch } from './api.js'
  * @property {number} step  The step's number, starting at 1.
  * @property {number} [node]
  * @property {string} text
+ * @property {boolean} [unknown]  Whether no faulty step was identified, so that this is the last step instead.
  * @property {{name: string, before: string, after: string}[]} [state]
  *
  * @typedef {object} Finding

@@ -14,7 +14,10 @@ export function renderFindingDetails(finding, isLab) {
   return h(
     'section',
     { class: 'debug-details', key: `details ${finding.id}`, 'aria-label': 'Explanation', tabindex: 0 },
-    cause && [h('p', { class: 'debug-label warn' }, `Likely cause (step ${cause.step})`), h('h2', null, cause.text)],
+    cause && [
+      h('p', { class: 'debug-label warn' }, `${cause.unknown ? 'Cause unknown' : 'Likely cause'} (step ${cause.step})`),
+      h('h2', null, cause.text),
+    ],
     fault && [
       h('h3', null, 'Where it failed'),
       h('pre', { class: 'debug-box' }, [fault.message ?? [], fault.stack ?? []].flat().join('\n')),
