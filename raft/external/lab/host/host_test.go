@@ -465,3 +465,16 @@ func TestASolutionCanDeclareItsState(t *testing.T) {
 	glue.Make = func([]*clientEnd, int, *persister, chan applyMsg) any { return declaringToy{&toy{}} }
 	wantJSON(t, start(t, 1, glue).tick(1).Inferred, `{"commitIndex":8}`)
 }
+
+type pollingToy struct{ *toy }
+
+func (pollingToy) GetState() (int, bool) {
+	host.Sleep(time.Millisecond)
+	return 3, true
+}
+
+func TestStateIsKnownIfGetStateAlwaysWaits(t *testing.T) {
+	glue := newGlue(nil)
+	glue.Make = func([]*clientEnd, int, *persister, chan applyMsg) any { return pollingToy{&toy{}} }
+	wantJSON(t, start(t, 1, glue).tick(1).State, `{"role":"leader","term":3}`)
+}

@@ -340,7 +340,15 @@ func (s *server) readState() {
 				state.Role = "leader"
 			}
 		})
-		if s.settle(); s.query.exited {
+		s.settle()
+		// If a polling goroutine serves GetState, every call has to wait. The last result is then used,
+		// unless the node has sent a message since the call began.
+		if sent := len(s.reply.Messages); attempt == 2 && s.isQueryBlocked() && s.query.blockedOn == nil {
+			if s.advance(spinPause, func() bool { return s.query.exited }); len(s.reply.Messages) > sent {
+				return
+			}
+		}
+		if s.query.exited {
 			s.reply.State = state
 			s.detectLockCycle()
 			return
