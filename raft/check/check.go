@@ -168,7 +168,8 @@ func (c *Checker) Check(e *trace.Event) {
 		case trace.MatchIndex:
 			c.progress[e.Node][change.Peer].MatchIndex = raft.Index(change.Value)
 		case trace.LastLogIndex:
-			n.log = slices.Clip(n.log[:change.Value]) // Clip the slice so that appends cannot overwrite entries that clones share.
+			// The log can be shorter than the node's if the node kept entries after a snapshot that they do not follow.
+			n.log = slices.Clip(n.log[:min(change.Value, uint64(len(n.log)))]) // Clip the slice so that appends cannot overwrite entries that clones share.
 			n.installedUpTo = min(n.installedUpTo, raft.Index(change.Value))
 			n.truncateConfigEntries()
 		case trace.Voters:

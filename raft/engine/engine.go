@@ -59,6 +59,8 @@ type Capabilities struct {
 	Configure   bool // the Configure input
 	Tick        bool // the Tick input
 	Loss        bool // the Lost input
+
+	Recorded bool // The nodes only repeat the steps of one recorded run.
 }
 
 // Options configures a new node.

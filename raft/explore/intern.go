@@ -396,8 +396,9 @@ func (t *logTable) append(p *logPrefix, e raft.Entry) *logPrefix {
 }
 
 // prefixOfLength returns the prefix with the given length, which must not exceed the length of p.
+// If that prefix is hidden behind a snapshot that matches no log, it returns the snapshot's placeholder.
 func (p *logPrefix) prefixOfLength(length int) *logPrefix {
-	for p != nil && p.length > length {
+	for p.length > length && p.parent != nil {
 		p = p.parent
 	}
 	return p

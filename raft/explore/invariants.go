@@ -169,7 +169,7 @@ func (h *history) checkStep(nodes nodeStates, prev, cur *nodeState) (history, ou
 			violations |= violationIf(after.recordStateMachine(&cur.observed), check.StateMachineSafety)
 		}
 	}
-	for i := int(prev.observed.LastApplied); i < min(int(cur.observed.LastApplied), cur.log.length); i++ {
+	for i := int(prev.observed.LastApplied); i < min(int(cur.observed.LastApplied), cur.log.length) && i <= len(after.applied); i++ {
 		entry := cur.log.prefixOfLength(i + 1).entryDigest
 		if i == len(after.applied) {
 			after.applied = append(after.applied[:i:i], entry)

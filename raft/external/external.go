@@ -43,6 +43,7 @@ type Implementation struct {
 	name         string
 	options      Options
 	capabilities []protocol.Capability
+	recorded     bool                    // recorded is true if the implementation comes from [Play].
 	treeFor      func(raft.NodeID) *tree // treeFor returns the tree of a new simulated node.
 	// shared is the tree of all runs, which limits the number of processes. It is nil if each simulated
 	// node has its own tree.
@@ -99,6 +100,7 @@ func (impl *Implementation) Capabilities() engine.Capabilities {
 	return engine.Capabilities{
 		Restart: impl.Can(protocol.CanRestart), Snapshots: impl.Can(protocol.CanSnapshot), Transfer: impl.Can(protocol.CanTransfer),
 		Membership: impl.Can(protocol.CanReconfigure), Tick: impl.Can(protocol.CanTick), Loss: impl.Can(protocol.CanHandleLoss),
+		Recorded: impl.recorded,
 	}
 }
 

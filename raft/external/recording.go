@@ -35,9 +35,10 @@ type recordedStep struct {
 
 // These constants keep the cost of playing an untrusted recording in proportion to its size.
 const (
-	maxKeptEntries = 1 << 24   // the sum of all values of [recordedStep.Kept]
-	bytesPerByte   = 24        // memory of a node's history for each byte of its recording
-	baseBytes      = 256 << 10 // additional memory of a node's history
+	maxKeptEntries     = 1 << 24   // the sum of all values of [recordedStep.Kept]
+	bytesPerByte       = 24        // memory of a node's history for each byte of its recording
+	baseBytes          = 256 << 10 // additional memory of a node's history
+	baseCoveredEntries = 4096      // the limit on [player.covered], in addition to one entry for each byte of the node's recording
 )
 
 // Record returns the replies that the nodes of one run have given, as text for [Play]. The nodes
@@ -157,8 +158,10 @@ func Play(text string) (*Implementation, error) {
 	if kept > maxKeptEntries {
 		return nil, fmt.Errorf("the logs in the recorded replies have %d entries in total, but the limit is %d", kept, maxKeptEntries)
 	}
-	return &Implementation{name: recordingName, capabilities: knownCapabilities(r.Capabilities), treeFor: func(id raft.NodeID) *tree {
-		newPlayer := func() (protocol.Node, error) { return &player{history: histories[id]}, nil }
+	return &Implementation{name: recordingName, recorded: true, capabilities: knownCapabilities(r.Capabilities), treeFor: func(id raft.NodeID) *tree {
+		newPlayer := func() (protocol.Node, error) {
+			return &player{history: histories[id], maxCovered: uint64(baseCoveredEntries + sizes[id])}, nil
+		}
 		return newTree(newPlayer, maxPrivateWorkers, min(maxHistoryBytes, baseBytes+bytesPerByte*sizes[id]))
 	}}, nil
 }
@@ -168,11 +171,15 @@ type player struct {
 	history []recordedStep
 	next    int
 	logs    [2]protocol.Log // logs holds the latest reported and inferred logs.
+	// covered is the sum of the snapshot indexes of the replies that have truncated the reported log or
+	// replaced its snapshot. Such a reply can make the invariant checker copy every entry that the
+	// snapshot covers, although the recording does not contain those entries.
+	covered, maxCovered uint64
 }
 
 func (p *player) Handle(request *protocol.Request) (*protocol.Reply, error) {
 	if request.Op == protocol.Start {
-		*p = player{history: p.history}
+		*p = player{history: p.history, maxCovered: p.maxCovered}
 	}
 	if p.next == len(p.history) || p.history[p.next].Request != uint32(hashRequest(0, request)) {
 		return nil, ErrNotRecorded
@@ -189,6 +196,11 @@ func (p *player) Handle(request *protocol.Request) (*protocol.Reply, error) {
 		old, _ := alignLogs(&p.logs[i], state.Log)
 		if uint64(s.Kept[i]) > uint64(len(old)) {
 			return nil, fmt.Errorf("recorded reply %d keeps %d entries of a log that has %d", p.next, s.Kept[i], len(old))
+		}
+		if snapshot := state.Log.Snapshot; i == 0 && (snapshot != p.logs[i].Snapshot || int(s.Kept[i]) < len(old)) {
+			if p.covered += min(snapshot.Index, maxNumber); p.covered > p.maxCovered {
+				return nil, fmt.Errorf("the snapshots up to recorded reply %d cover %d entries in total, but the limit is %d", p.next, p.covered, p.maxCovered)
+			}
 		}
 		state.Log.Entries = append(old[:s.Kept[i]], state.Log.Entries...) // The tree copies the entries, so they may be overwritten.
 		p.logs[i] = *state.Log
