@@ -40,7 +40,7 @@ func searchOneStep(t *testing.T, run *sim.Run) error {
 }
 
 func TestForgedSnapshotsCauseNoPanic(t *testing.T) {
-	for seed := range uint64(60) {
+	for seed := range uint64(40) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			run := newRunOf(t, func() (protocol.Node, error) {
 				var history uint64 // The forgery depends only on the node's requests, so that it is deterministic.

@@ -15,6 +15,9 @@ const (
 	stepTextBytes = 25
 )
 
+// recordingBytesPerByte is the memory of a link's parsed recording for each byte of its text.
+const recordingBytesPerByte = 16
+
 // scenarioBytes estimates the memory that a parsed scenario uses. It returns 0 if s is nil.
 func scenarioBytes(s *scenarios.Scenario) int64 {
 	if s == nil {

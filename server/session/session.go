@@ -52,7 +52,7 @@ type Session struct {
 	editorSlots        *fairshare.Quota // connection slots reserved for editors
 	viewerSlots        *fairshare.Quota // connection slots open to all participants
 	limiter            *rate.Limiter
-	scenarioBytes      int64            // estimated memory use of the scenario
+	scenarioBytes      int64            // estimated memory use of the scenario and the recorded replies
 	chargedBytes       int64            // bytes charged to the hub's memory quota
 	countedEvents      int              // number of events counted in the hub's metrics
 	position           storage.Position // end of the stored changes that the session has applied
@@ -72,6 +72,9 @@ type Session struct {
 // startServing.
 func newSession(h *Hub, job *Job, id string, head header) (*Session, error) {
 	scenarioSize := scenarioBytes(head.scenario)
+	if head.Run != nil { // The session holds all recorded replies, including those that its run never reaches.
+		scenarioSize += recordingBytesPerByte * int64(len(head.Run.Recording))
+	}
 	if !job.Spend(int(scenarioSize / eventBytes)) {
 		return nil, job.Err()
 	}
