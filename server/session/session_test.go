@@ -13,6 +13,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"raftplay/raft/check"
+	"raftplay/raft/engine"
 	"raftplay/raft/hint"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
@@ -256,7 +257,7 @@ func TestWelcomeDescribesSessionAndPermission(t *testing.T) {
 		}
 		want := api.Welcome{Type: "welcome", Version: 1, BehaviorVersion: sim.LatestVersion().Version, Session: s.ID, Permission: api.MayWatch, Config: sim.SettingsOf(sim.DefaultConfig()),
 			Branches: []api.BranchInfo{{ID: 1, Name: "main", Length: 3, Violations: []check.ViolationJSON{}, Warnings: []check.WarningJSON{}, Last: true,
-				Hint: hint.Hint{Text: "Click N-1 and choose Time out, or press Play."}}}, Viewers: i + 1, Limits: limits, Implementations: []string{"raftplay"}}
+				Hint: hint.Hint{Text: "Click N-1 and choose Time out, or press Play."}}}, Viewers: i + 1, Limits: limits, Implementations: engine.Names()}
 		if key == s.Key {
 			want.Permission, want.ViewKey = api.MayAct, s.ViewKey
 		} else {
