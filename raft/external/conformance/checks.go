@@ -8,7 +8,7 @@ import (
 )
 
 func checkReplication(c *cluster) {
-	c.elect(1)
+	c.electFirstNode()
 	for range 3 {
 		c.commit(1)
 	}
@@ -19,7 +19,7 @@ func checkReplication(c *cluster) {
 }
 
 func checkUnreliableNetwork(c *cluster) {
-	c.elect(1)
+	c.electFirstNode()
 	c.propose(1)
 	old := c.drain()
 	c.commit(1)
@@ -31,7 +31,7 @@ func checkUnreliableNetwork(c *cluster) {
 }
 
 func checkRestart(c *cluster) {
-	c.elect(1)
+	c.electFirstNode()
 	c.commit(1)
 	c.restart(2)
 	c.commit(1)
@@ -41,8 +41,8 @@ func checkRestart(c *cluster) {
 	}
 }
 
-// restart crashes and restarts a node, and returns the reply to the restart.
-func (c *cluster) restart(id int) *protocol.Reply {
+// restart crashes and restarts a node.
+func (c *cluster) restart(id int) {
 	c.drain()
 	before := c.state(id).Log
 	c.send(id, protocol.Request{Op: protocol.Crash})
@@ -50,11 +50,10 @@ func (c *cluster) restart(id int) *protocol.Reply {
 	if after := reply.State.Log; before != nil && after != nil && lastIndex(after) < lastIndex(before) {
 		c.failf(id, "state.log ended at index %d before the crash and ends at %d after it; keep the persistent state in memory across crash and restart", lastIndex(before), lastIndex(after))
 	}
-	return reply
 }
 
 func checkSnapshots(c *cluster) {
-	c.elect(1)
+	c.electFirstNode()
 	c.isolated = 3
 	c.commit(1)
 	index := c.commit(1)
@@ -72,7 +71,7 @@ func checkSnapshots(c *cluster) {
 }
 
 func checkReads(c *cluster) {
-	c.elect(1)
+	c.electFirstNode()
 	c.commit(1)
 	const id = "read-1"
 	c.readIDs[id] = false
@@ -83,7 +82,7 @@ func checkReads(c *cluster) {
 }
 
 func checkTransfer(c *cluster) {
-	c.elect(1)
+	c.electFirstNode()
 	c.commit(1)
 	c.send(1, protocol.Request{Op: protocol.Transfer, To: 2})
 	if !c.heartbeatUntil(1, func() bool { return c.state(2).Role == "leader" }) {
@@ -93,7 +92,7 @@ func checkTransfer(c *cluster) {
 }
 
 func checkReconfiguration(c *cluster) {
-	c.elect(1)
+	c.electFirstNode()
 	c.commit(1)
 	voters := []int{1, 2}
 	if c.send(1, protocol.Request{Op: protocol.Reconfigure, Configuration: &protocol.Configuration{Voters: voters}}).Accepted == nil {
@@ -120,7 +119,7 @@ func checkTimers(c *cluster) {
 }
 
 func checkLoss(c *cluster) {
-	c.elect(1)
+	c.electFirstNode()
 	c.isolated = 3
 	c.commit(1)
 	c.isolated = 0

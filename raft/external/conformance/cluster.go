@@ -164,8 +164,9 @@ func (c *cluster) heartbeatUntil(leader int, done func() bool) bool {
 	return false
 }
 
-// elect makes a node of a new cluster the leader.
-func (c *cluster) elect(id int) {
+// electFirstNode makes the first node of a new cluster the leader.
+func (c *cluster) electFirstNode() {
+	const id = 1
 	if reply := c.send(id, protocol.Request{Op: protocol.ElectionTimeout}); len(reply.Messages) == 0 {
 		c.failf(id, "the node sent no messages after electionTimeout; start an election at once, and list the vote requests in messages")
 	}

@@ -45,7 +45,7 @@ type check struct {
 
 var checks = []check{
 	{name: "Start", required: true, run: func(*cluster) {}},
-	{name: "Election", required: true, run: func(c *cluster) { c.elect(1) }},
+	{name: "Election", required: true, run: (*cluster).electFirstNode},
 	{name: "Replication", required: true, run: checkReplication},
 	{name: "Duplicated and late messages", run: checkUnreliableNetwork},
 	{name: "Crash and restart", capability: protocol.CanRestart, run: checkRestart},

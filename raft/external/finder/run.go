@@ -147,10 +147,10 @@ func valueOf[T any](p *T) (v T) {
 	return v
 }
 
-// perform makes a move that does not involve a message, and reports whether the move was possible.
-func (r *run) perform(m Move) bool {
+// perform makes a move that does not involve a message. It ignores an impossible move.
+func (r *run) perform(m Move) {
 	if !r.all.Has(m.Node) || r.up.Has(m.Node) == (m.Do == doRestart) {
-		return false
+		return
 	}
 	a, features := sim.Action{Node: m.Node}, r.search.result.Features
 	switch {
@@ -173,17 +173,17 @@ func (r *run) perform(m Move) bool {
 	case m.Do == doSnapshot && features.Snapshots && m.Amount >= 0:
 		node := &r.oracle.nodes[m.Node]
 		if node.applied <= node.snapshot+uint64(m.Amount) {
-			return false
+			return
 		}
 		a.Do, a.UpTo = sim.Compact, raft.Index(node.applied-uint64(m.Amount))
 	default:
-		return false
+		return
 	}
-	return r.execute(step{Move: m, action: a})
+	r.execute(step{Move: m, action: a})
 }
 
 // performOnMessage delivers, drops or duplicates the i-th message in flight.
-func (r *run) performOnMessage(do string, i int) bool {
+func (r *run) performOnMessage(do string, i int) {
 	m := r.inFlight[i]
 	if do == doDeliver && !r.up.Has(m.to) {
 		do = doDrop
@@ -192,14 +192,14 @@ func (r *run) performOnMessage(do string, i int) bool {
 		r.inFlight = slices.Delete(r.inFlight, i, i+1)
 	}
 	verb := map[string]sim.Verb{doDeliver: sim.Deliver, doDrop: sim.Drop, doDuplicate: sim.Duplicate}[do]
-	return r.execute(step{Move: Move{Do: do, Node: m.to, Message: m.ref}, action: sim.Action{Do: verb, Message: m.id}, message: m})
+	r.execute(step{Move: Move{Do: do, Node: m.to, Message: m.ref}, action: sim.Action{Do: verb, Message: m.id}, message: m})
 }
 
-// execute applies the action of s, completes s and records it. It reports whether the simulator
-// accepted the action.
-func (r *run) execute(s step) bool {
+// execute applies the action of s, completes s and records it, unless the simulator rejects the
+// action.
+func (r *run) execute(s step) {
 	if !r.isActive() {
-		return false
+		return
 	}
 	s.ID = len(r.steps) + 1
 	r.cluster.OnStep(func(_ *engine.Input, node engine.Observation) {
@@ -212,7 +212,7 @@ func (r *run) execute(s step) bool {
 		if errors.As(err, new(*sim.NodeError)) {
 			r.err = err
 		}
-		return false
+		return
 	}
 	s.event = r.cluster.Seq()
 	switch s.Do {
@@ -227,7 +227,6 @@ func (r *run) execute(s step) bool {
 	}
 	r.steps = append(r.steps, s)
 	r.collectMessages(&s)
-	return true
 }
 
 // collectMessages adds the messages that s created to the messages in flight.

@@ -217,7 +217,10 @@ func TestFailuresBecomeFaultsWithSourceLines(t *testing.T) {
 	}{
 		"panic":          {protocol.Panic, func(r *toy) { _ = r.log[len(r.log)] }},
 		"double unlock":  {protocol.Panic, func(r *toy) { r.mu.Unlock() }},
-		"exit":           {protocol.Exit, func(*toy) { host.Fatalf("no") }},
+		"os.Exit":        {protocol.Exit, func(*toy) { host.Exit(1) }},
+		"log.Fatal":      {protocol.Exit, func(*toy) { host.Fatal("no") }},
+		"log.Fatalf":     {protocol.Exit, func(*toy) { host.Fatalf("no") }},
+		"log.Fatalln":    {protocol.Exit, func(*toy) { host.Fatalln("no") }},
 		"double lock":    {protocol.Deadlock, func(r *toy) { r.mu.Lock(); r.mu.Lock() }},
 		"missing unlock": {protocol.Deadlock, func(r *toy) { r.mu.Lock() }},
 		"locked send":    {protocol.Deadlock, func(r *toy) { r.mu.Lock(); make(chan int) <- 1 }},
@@ -264,6 +267,7 @@ func (intToy) Start(int) (int, int, bool) { return 0, 0, false }
 
 func TestSlowCodeIsNotAFault(t *testing.T) {
 	for name, code := range map[string]func(*toy){
+		"profile server":  func(*toy) { _ = host.ListenAndServe("127.0.0.1:0", nil) },
 		"sleep with lock": func(r *toy) { r.mu.Lock(); host.Sleep(3 * time.Second); r.mu.Unlock() },
 		"call with lock": func(r *toy) {
 			r.mu.Lock()
@@ -339,6 +343,39 @@ func TestOnlyTheSeedDeterminesARun(t *testing.T) {
 			t.Fatalf("the same seed gave\n%s and\n%s", first, again)
 		}
 	}
+}
+
+func TestASolutionCannotChangeItsSeed(t *testing.T) {
+	draw := func(nodeSeed uint32, ownSeed int64) string {
+		n := start(t, 1, newGlue(func(r *toy) {
+			host.Seed(ownSeed)
+			r.setTerm(host.Rand.Intn(1000) + int(host.NewSource(ownSeed).Int63()%1000))
+		}))
+		n.reset(1, nodeSeed)
+		return toJSON(n.propose().State.Term)
+	}
+	if a, b, c := draw(1, 1), draw(1, 2), draw(2, 1); a != b || a == c {
+		t.Errorf("got %s and %s with the same node seed, and %s with another", a, b, c)
+	}
+}
+
+func TestSignalWakesOneWaiterAndBroadcastWakesAll(t *testing.T) {
+	n := start(t, 1, newGlue(func(r *toy) {
+		cond := host.NewCond(&r.mu)
+		for range 3 {
+			host.Go(func() {
+				r.mu.Lock()
+				defer r.mu.Unlock()
+				cond.Wait()
+				r.term++
+			})
+		}
+		host.AfterFunc(50*time.Millisecond, cond.Signal)
+		host.AfterFunc(150*time.Millisecond, cond.Broadcast)
+	}))
+	wantJSON(t, n.propose().State.Term, "0")
+	wantJSON(t, n.tick(100).State.Term, "1")
+	wantJSON(t, n.tick(100).State.Term, "3")
 }
 
 func TestCrashKeepsOnlyWhatWasPersistedBeforeIt(t *testing.T) {
