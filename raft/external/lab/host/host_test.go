@@ -267,7 +267,6 @@ func (intToy) Start(int) (int, int, bool) { return 0, 0, false }
 
 func TestSlowCodeIsNotAFault(t *testing.T) {
 	for name, code := range map[string]func(*toy){
-		"profile server":  func(*toy) { _ = host.ListenAndServe("127.0.0.1:0", nil) },
 		"sleep with lock": func(r *toy) { r.mu.Lock(); host.Sleep(3 * time.Second); r.mu.Unlock() },
 		"call with lock": func(r *toy) {
 			r.mu.Lock()
@@ -342,6 +341,19 @@ func TestOnlyTheSeedDeterminesARun(t *testing.T) {
 		if again := run(1); again != first {
 			t.Fatalf("the same seed gave\n%s and\n%s", first, again)
 		}
+	}
+}
+
+func TestAnHTTPServerLeavesTheNodeIdle(t *testing.T) {
+	n := start(t, 1, newGlue(func(r *toy) {
+		host.Go(func() {
+			_ = host.ListenAndServe("127.0.0.1:0", nil)
+			r.setTerm(1)
+		})
+	}))
+	n.propose()
+	if reply := n.tick(10_000); reply.Fault != nil || *reply.State.Term != 0 {
+		t.Errorf("got %s, want no fault and a server that is still blocked", toJSON(reply))
 	}
 }
 
