@@ -16,7 +16,6 @@ import (
 var allowedUnused = map[string]string{
 	"server/session.Hub.ChargedMemory":   "tests compare the charged memory with the heap",
 	"raft/external/process.Error.Unwrap": "errors.Is calls it",
-	"raft/sim.New":                       "benchmarks use clusters without a journal",
 	"raft/sim.NodeError.Unwrap":          "errors.Is calls it",
 	"raft/trace.NotesOf":                 "tests construct events",
 	"raft.ProfileByName":                 "tests and benchmarks look up profiles by name",
@@ -24,6 +23,10 @@ var allowedUnused = map[string]string{
 	"web.rateLimitedWriter.Unwrap":       "net/http calls it to reach the underlying writer",
 	"web.trackedConn.CloseWrite":         "net/http calls it to half-close a connection",
 }
+
+// labHost is the package whose exported API is called by the instrumented copy of a lab solution,
+// which is not part of this module.
+const labHost = module + "raft/external/lab/host"
 
 // declarations returns the package-level objects and methods of p, keyed by qualified name.
 func declarations(p *packages.Package) map[string]types.Object {
@@ -90,6 +93,9 @@ func TestNoDeclarationIsUsedOnlyByTests(t *testing.T) {
 		}
 		for name, o := range declarations(p) {
 			if used[o] || implementsAny(receivers[o], known[o.Name()]) {
+				continue
+			}
+			if p.PkgPath == labHost && o.Exported() {
 				continue
 			}
 			if listed[name] = true; allowedUnused[name] == "" {
