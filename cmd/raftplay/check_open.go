@@ -44,8 +44,8 @@ func chooseReportAddress() string {
 	return defaultAddress
 }
 
-// latestProgram is the [engine.Implementation] of the most recently checked build. It lets the user
-// continue a finding in the playground, also after a re-run has replaced the build.
+// latestProgram is the [engine.Implementation] of the most recently checked build. The playground
+// uses it to extend a counterexample, even after a re-run has replaced the build.
 type latestProgram struct {
 	current atomic.Pointer[external.Implementation]
 }

@@ -38,7 +38,8 @@ func (n *node) handleClientRequest(m *raft.Message) error {
 		n.redirect(m.Serial, !m.Resent)
 		return nil
 	case readsIndex:
-		// A retry has the same ID. The read index of any attempt is valid, because the read is still open.
+		// A retry has the same ID. The read index of an earlier attempt is also valid, because it was
+		// obtained after the client began the read.
 		n.addPending(pendingRequest{id: m.Serial, kind: unconfirmedRead, text: m.Text})
 		return n.send(&protocol.Request{Op: protocol.Read, ReadID: readID(m.Serial)})
 	case problem != "":

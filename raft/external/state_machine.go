@@ -12,8 +12,8 @@ import (
 	"raftplay/raft/external/protocol"
 )
 
-// unknownCommand is displayed in place of a command that no client sent. The text of such a command
-// comes from the node's source code, so it is private.
+// unknownCommand is displayed in place of a command that no client sent. The node made up such a
+// command itself, so its text could reveal source code to the reader of a shared run.
 const unknownCommand = "(not a client's command)"
 
 // formatCommand returns the [protocol.Request.Command] that proposes the command text of a client's

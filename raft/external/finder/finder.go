@@ -299,7 +299,8 @@ func (s *search) runTargeted() {
 	}
 }
 
-// playTargeted plays a targeted schedule and its endings, and reports whether there was no problem.
+// playTargeted plays a schedule that was written to expose one bug, continues it in several ways, and
+// reports whether it found no problem.
 func (s *search) playTargeted(t targetedSchedule, seed uint64) bool {
 	r := s.start(t.nodes, seed)
 	if r == nil {

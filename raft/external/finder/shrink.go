@@ -130,7 +130,7 @@ func (k *shrinker) replaceTicks() {
 	k.try(moves, true)
 }
 
-// without returns the best moves except those from start up to end.
+// without returns the shortest failing sequence so far, without the moves from start up to end.
 func (k *shrinker) without(start, end int) []Move {
 	return slices.Concat(k.best.Moves[:start], k.best.Moves[end:])
 }

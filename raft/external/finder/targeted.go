@@ -387,8 +387,8 @@ func holdSnapshot(r *run) {
 	r.hold(n1, n3)
 }
 
-// longConflictEntries is the length of the conflict in divergeAtLength. The course's Figure 8 test
-// with an unreliable network creates conflicts of this length.
+// longConflictEntries is the number of conflicting log entries in divergeAtLength. The MIT lab's
+// Figure 8 test creates this many on an unreliable network.
 const longConflictEntries = 120
 
 // divergeAtLength gives N-1 a long run of entries that conflict with the log of a new leader. A leader

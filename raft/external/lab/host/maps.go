@@ -14,8 +14,8 @@ type MapOrder struct {
 	keys     []reflect.Value
 }
 
-// OrderMap replaces the map at pointer with a copy, over which the loop must range to get the right
-// number of iterations even if its body deletes keys.
+// OrderMap prepares a range loop to visit a map's keys in sorted order. It replaces the map at pointer
+// with a copy, so that the number of iterations is right even if the loop's body deletes keys.
 func OrderMap(pointer any) *MapOrder {
 	variable := reflect.ValueOf(pointer).Elem()
 	order := &MapOrder{original: reflect.ValueOf(variable.Interface()), keys: variable.MapKeys()}

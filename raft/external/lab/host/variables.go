@@ -102,7 +102,8 @@ func appendValue(b []byte, v reflect.Value, depth int) []byte {
 	}
 }
 
-// appendList appends the last of n elements between the two characters of brackets.
+// appendList formats a list of n elements between the two characters of brackets. It shows only the
+// last maxElements of them.
 func appendList(b []byte, brackets string, n int, appendElement func([]byte, int) []byte) []byte {
 	b = append(b, brackets[0])
 	first := max(0, n-maxElements)
