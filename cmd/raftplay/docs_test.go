@@ -14,6 +14,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kballard/go-shellquote"
+
 	"raftplay/scenarios"
 	"raftplay/tests/testenv"
 )
@@ -83,9 +85,14 @@ func documentedCommandLines(t *testing.T) map[string]string {
 func TestDocumentedCommandLinesWork(t *testing.T) {
 	testenv.SkipIfShort(t)
 	testenv.RequireTool(t, "bash", "bash")
+	testenv.RequireTool(t, "python3", "python3")
 	program := executable(t)
 	document, _, _ := raftplay(lesson, "run", "--format", "rst", "-")
 	staticDir, err := filepath.Abs("../../static")
+	if err != nil {
+		t.Fatal(err)
+	}
+	exampleNode, err := os.ReadFile("../../docs/examples/node.py")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,6 +111,7 @@ lines:
 			writeFiles(t, dir, map[string]string{
 				"lesson.yaml": lesson, "my-lesson.yaml": lesson, "mine.yaml": lesson, "lessons/one.yaml": lesson,
 				"their.rst": document, "document.rst": document, "other-library.rst": document,
+				"node.py": string(exampleNode),
 			})
 		}
 		if err := os.Symlink(staticDir, filepath.Join(dir, "static")); err != nil {
@@ -143,8 +151,10 @@ var sideEffectPattern = regexp.MustCompile(` --?(addr|data)[ =]\S+| --?open\b| *
 // server, so that the server uses a free port, no data directory and no browser.
 // It returns nil if the command line does not start a server.
 func sandboxedServeArgs(arguments string) []string {
-	words := strings.Fields(sideEffectPattern.ReplaceAllString(arguments, ""))
+	words, err := shellquote.Split(sideEffectPattern.ReplaceAllString(arguments, ""))
 	switch {
+	case err != nil:
+		return nil
 	case len(words) == 0:
 	case slices.ContainsFunc(words, func(word string) bool {
 		return slices.Contains([]string{"-h", "-help", "--help", "-version", "--version"}, word)

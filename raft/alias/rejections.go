@@ -40,7 +40,6 @@ var rejections = []rewording{
 	{"%s is not a leader: only a leader can send heartbeats", "%s is no leader: only a leader sends heartbeats"},
 	{"%s cannot send a heartbeat to itself", "%s sends no heartbeat to itself"},
 	{"cannot keep %d unflushed writes: %s has %d", "there are not %s writes of %s that wait for its disk, but %s"},
-	{"%s runs the implementation %s, whose state cannot be edited", "%s is played by %s, whose state cannot be changed by hand"},
 	{"the edit is empty: set a term or a vote, change the log, or clear a queue", "nothing to change is given: a term, a vote, where to cut the log, or a queue to empty"},
 	{"currentTerm is %d: the maximum is 1000000", "currentTerm can be at most 1000000, not %s"},
 	{"invalid log edit: %w", "edit of the log: %s"},
