@@ -182,7 +182,7 @@ export const formatTime = ms => `${ms} ms`
  */
 export function toSentence(text) {
   const startsWithFileName = /^[\w./-]+\.[a-z]{2,}\b/.test(text)
-  return text && (startsWithFileName ? text : capitalize(text)) + (/[.!?]”?$/.test(text) ? '' : '.')
+  return text && (startsWithFileName ? text : capitalize(text)) + (/[.!?…]”?$/.test(text) ? '' : '.')
 }
 
 /** @param {string} text @returns {string} the text with its first letter in uppercase */
