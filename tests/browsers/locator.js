@@ -195,9 +195,13 @@ export class Locator {
     await (await this.handle()).hover()
   }
 
+  isChecked() {
+    return this.evaluate((/** @type {HTMLInputElement} */ box) => box.checked)
+  }
+
   /** @param {boolean} checked */
   async setChecked(checked) {
-    if ((await this.evaluate((/** @type {HTMLInputElement} */ box) => box.checked)) !== checked) await this.click()
+    if ((await this.isChecked()) !== checked) await this.click()
   }
 
   /** @param {{button?: 'left' | 'right'}} [options] */

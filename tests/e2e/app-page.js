@@ -233,8 +233,11 @@ export class AppPage {
     for (const [title, value] of Object.entries(settings)) {
       await this.dialog.getByRole('searchbox', { name: 'Search settings' }).fill(title)
       const control = (suffix = '') => this.dialog.getByLabel(title + suffix, { exact: true })
-      if (typeof value === 'boolean') await control().setChecked(value)
-      else if (typeof value === 'string') await control().selectOption({ label: value })
+      if (typeof value === 'boolean') {
+        // A switch that changes the run shows its new value only after the server has responded.
+        if ((await control().isChecked()) !== value) await control().click()
+        await this.eventually(async () => assert.equal(await control().isChecked(), value))
+      } else if (typeof value === 'string') await control().selectOption({ label: value })
       else if (typeof value === 'number') await control().fill(String(value))
       else for (const [i, suffix] of [', minimum', ', maximum'].entries()) await control(suffix).fill(String(value[i]))
     }

@@ -289,7 +289,7 @@ chromiumTest('a disabled message action shows its reason and has no effect', asy
   const { of } = await app.position()
   await response.focus()
   await app.page.keyboard.press('u')
-  await app.waitForAlert(/is a response to a client, which cannot be duplicated$/)
+  await app.waitForAlert(/is a response to a client, which cannot be duplicated\.$/)
   assert.equal((await app.position()).of, of)
 })
 
