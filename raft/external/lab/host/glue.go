@@ -42,6 +42,6 @@ type Glue struct {
 	// that its snapshot already covers.
 	RestoresSnapshot bool
 	// AllowsGaps means that the student has removed the tester's check for skipped indexes, usually
-	// because the solution keeps its no-op entries to itself. The host then reports those as no-ops.
+	// because the solution does not send no-op entries on applyCh. The host reports each gap as a no-op.
 	AllowsGaps bool
 }
