@@ -1,8 +1,10 @@
 package host_test
 
 import (
+	"bytes"
 	"encoding/gob"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"runtime"
@@ -440,6 +442,37 @@ func TestSnapshotsAreTakenRestoredAndInstalled(t *testing.T) {
 	n.do(protocol.Request{Op: protocol.TakeSnapshot, Snapshot: &protocol.Snapshot{Index: 2, Data: "not applied yet"}})
 	wantJSON(t, n.do(protocol.Request{Op: protocol.Restart}).Applied, `[{"index":1,"snapshot":"a:b"}]`)
 	wantJSON(t, n.propose().Applied, `[{"index":1,"snapshot":"a:b"}]`)
+}
+
+func TestRewrittenSnapshotIsAnErrorButAnEmptyOneIsReported(t *testing.T) {
+	install := func(rewrite func(data []byte) []byte) (*protocol.Reply, error) {
+		n := start(t, 1, newGlue(func(r *toy) {
+			if r.disk.snapshot == nil {
+				r.applyLast()
+				return
+			}
+			r.applyCh <- applyMsg{SnapshotValid: true, Snapshot: rewrite(r.disk.snapshot), SnapshotIndex: 1}
+		}))
+		n.propose()
+		n.do(protocol.Request{Op: protocol.TakeSnapshot, Snapshot: &protocol.Snapshot{Index: 1, Data: "state"}})
+		return n.Handle(&protocol.Request{Op: protocol.Propose})
+	}
+	keepFirstValue := func(data []byte) []byte {
+		var first int
+		var encoded bytes.Buffer
+		if err := errors.Join(gob.NewDecoder(bytes.NewReader(data)).Decode(&first), gob.NewEncoder(&encoded).Encode(first)); err != nil {
+			t.Error(err)
+		}
+		return encoded.Bytes()
+	}
+	if reply, err := install(keepFirstValue); err == nil || !strings.Contains(err.Error(), "snapshots unchanged") {
+		t.Errorf("got %s and the error %v, want an error about the snapshot's bytes", toJSON(reply), err)
+	}
+	reply, err := install(func([]byte) []byte { return nil })
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantJSON(t, reply.Applied, `[{"index":1,"snapshot":""}]`)
 }
 
 func TestGapsAreNoOpsOnlyIfTheTesterAllowsThem(t *testing.T) {

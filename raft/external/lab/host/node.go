@@ -133,7 +133,11 @@ func (n *node) handle(request *protocol.Request) (*protocol.Reply, error) {
 			return nil, err
 		}
 	}
-	return n.server.finish(began), nil
+	reply := n.server.finish(began)
+	if err := n.server.service.err; err != nil {
+		return nil, err
+	}
+	return reply, nil
 }
 
 func (n *node) start(request *protocol.Request) (*protocol.Reply, error) {

@@ -2,6 +2,7 @@ package host
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"reflect"
 	"strconv"
@@ -20,6 +21,10 @@ const (
 	maxGap = 1000
 )
 
+// errRewrittenSnapshot is not a fault, because a solution that decodes snapshots and encodes them again
+// can be correct for the format of its own tester.
+var errRewrittenSnapshot = errors.New("a snapshot on applyCh does not contain the bytes that were passed to Snapshot, so Raftplay cannot read it; store and send snapshots unchanged")
+
 // service stands in for the part of the course's tester that reads applyCh.
 type service struct {
 	reader *task
@@ -29,6 +34,7 @@ type service struct {
 	delayedIn     *protocol.Reply // delayedIn is the last reply during which the reader could be delayed.
 	lastApplied   uint64
 	snapshotIndex uint64 // snapshotIndex belongs to the last snapshot that was taken or installed.
+	err           error  // err is set if the service could not understand a message on applyCh.
 }
 
 // startService restores the stored snapshot, if there is one, and starts reading applyCh.
@@ -122,8 +128,12 @@ func (s *server) applySnapshot(msg reflect.Value) {
 			}
 		}
 	}
-	// The data of an empty or damaged snapshot stays empty, which the simulator reports.
-	snapshot, _ := decodeSnapshot(data.Bytes())
+	// The data of an empty snapshot stays empty, which the simulator reports.
+	snapshot, ok := decodeSnapshot(data.Bytes())
+	if !ok && data.Len() > 0 {
+		s.service.err = errRewrittenSnapshot
+		return
+	}
 	snapshot.Index = index
 	s.install(snapshot)
 }
@@ -134,7 +144,7 @@ func (s *server) install(snapshot protocol.Snapshot) {
 }
 
 // takeSnapshot asks the reader to call Snapshot. The course's tester takes a snapshot only of the
-// command that it has just read, so any other request is ignored.
+// command that it has just read, so any other request is ignored. A solution may rely on that.
 func (s *server) takeSnapshot(snapshot protocol.Snapshot) {
 	if !s.snapshot.IsValid() || snapshot.Index != s.service.lastApplied || snapshot.Index <= s.service.snapshotIndex {
 		return
@@ -149,6 +159,8 @@ func (s *server) callSnapshot(snapshot protocol.Snapshot) {
 	if snapshot.Index != s.service.lastApplied {
 		return
 	}
+	// The service needs time to encode its state, so Raft may install a later snapshot before this call.
+	s.service.reader.maybeDelay(applyDelayOdds)
 	// The format is the tester's, an index and a list of commands, because some solutions decode it.
 	var data bytes.Buffer
 	text := fmt.Sprintf("%s%d:%d:%s", snapshotMarker, snapshot.Index, len(snapshot.Data), snapshot.Data)
