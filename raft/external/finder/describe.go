@@ -53,9 +53,12 @@ func describeStep(s *step) string {
 	case doRestart:
 		add("restarts")
 	case doTimer:
-		if s.before != nil && isLeader(s.before) {
+		switch {
+		case s.before != nil && isLeader(s.before):
 			add("sends heartbeats")
-		} else {
+		case s.before != nil && s.before.State.Role == "":
+			add("waits for its next timer")
+		default:
 			add("times out")
 		}
 	case doTick:
@@ -91,13 +94,15 @@ func describeEffects(s *step) (clauses []string) {
 	}
 	term, votes := termOf(s.after), votesIn(s)
 	switch {
+	case isLeader(s.after) && s.before.State.Role == "":
+		add("is the leader of term %d", term)
 	case isLeader(s.after) && (!isLeader(s.before) || term != termOf(s.before)):
 		add("becomes the leader of term %d", term)
 	case len(votes) > 0 && votes[0] == s.node:
 		add("becomes a candidate in term %d", term)
 	case s.Do == doRestart && s.after.State.Term != nil:
 		add("is in term %d", term)
-	case isLeader(s.before) && !isLeader(s.after):
+	case isLeader(s.before) && !isLeader(s.after) && s.after.State.Role != "":
 		add("steps down")
 	}
 	switch ok, answered := s.answer(); {

@@ -1,0 +1,27 @@
+package finder
+
+import (
+	"testing"
+
+	"raftplay/raft/external/protocol"
+)
+
+func TestUnknownRoleIsNotDescribedAsAChange(t *testing.T) {
+	for _, test := range []struct{ before, after, want string }{
+		{"leader", "notLeader", "N-1 sends heartbeats and steps down."},
+		{"leader", "", "N-1 sends heartbeats."},
+		{"notLeader", "leader", "N-1 times out and becomes the leader of term 2."},
+		{"", "leader", "N-1 waits for its next timer and is the leader of term 2."},
+	} {
+		reply := func(role string) *protocol.Reply {
+			if role == "" {
+				return &protocol.Reply{}
+			}
+			return &protocol.Reply{State: protocol.State{Role: role, Term: new(uint64(2))}}
+		}
+		s := step{Move: Move{Do: doTimer, Node: n1}, node: n1, before: reply(test.before), after: reply(test.after)}
+		if got := describeStep(&s); got != test.want {
+			t.Errorf("from %q to %q: got %q, want %q", test.before, test.after, got, test.want)
+		}
+	}
+}
