@@ -121,6 +121,8 @@ func (s *search) calibratePersistence() {
 	leader, lastIndex := r.currentLeader(r.all), r.oracle.lastAccepted
 	r.reboot(r.all.IDs()...)
 	keptTerm := slices.ContainsFunc(r.all.IDs(), func(id raft.NodeID) bool { return r.term(id) > 0 })
+	// A second leader in a forgotten term must not end the run before a command shows the log's length.
+	clear(r.oracle.leaders)
 	if leader != raft.None {
 		r.takeOver(leader)
 	}

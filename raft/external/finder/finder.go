@@ -104,6 +104,8 @@ const (
 	// overdueShare is the fraction of the time budget after which even shrinking and unfinished
 	// schedules stop.
 	overdueShare = 1.5
+	// delayAttempts is the number of seeds with which a targeted schedule looks for a race.
+	delayAttempts = 8
 	// maxHostFailures is the number of host failures after which the search stops.
 	maxHostFailures = 20
 	// maxFailureTexts limits each list of failures in a result.
@@ -253,8 +255,9 @@ func (s *search) retrySaved() {
 
 // applicableSchedules returns the targeted schedules that need only the implemented parts. The
 // first schedule of every name comes before the second of any, so that a short check covers every rule.
+// The other schedules for snapshots follow, because most bugs in finished solutions involve snapshots.
 func (s *search) applicableSchedules() []targetedSchedule {
-	implemented := longLogs
+	implemented := longLogs | delays
 	f := s.result.Features
 	for p, has := range map[part]bool{elections: f.Elections, replication: f.Replication, persistence: f.Persistence, snapshots: f.Snapshots, reads: f.Replication && s.canRead} {
 		if has {
@@ -262,14 +265,18 @@ func (s *search) applicableSchedules() []targetedSchedule {
 		}
 	}
 	rounds, seen := make([][]targetedSchedule, len(targetedSchedules)), map[string]int{}
-	for _, t := range targetedSchedules {
-		if t.needs&^implemented == 0 {
-			round := seen[t.name]
-			if seen[t.name]++; t.needs&longLogs != 0 {
-				round = len(rounds) - 1
-			}
-			rounds[round] = append(rounds[round], t)
+	for _, t := range slices.Concat(targetedSchedules, snapshotSchedules) {
+		if t.needs&^implemented != 0 {
+			continue
 		}
+		round := 2 * seen[t.name]
+		switch seen[t.name]++; {
+		case t.needs&longLogs != 0:
+			round = len(rounds) - 1
+		case t.needs&snapshots != 0:
+			round = min(round, 1)
+		}
+		rounds[round] = append(rounds[round], t)
 	}
 	return slices.Concat(rounds...)
 }
@@ -302,6 +309,9 @@ func (s *search) runTargeted() {
 // playTargeted plays a schedule that was written to expose one bug, continues it in several ways, and
 // reports whether it found no problem.
 func (s *search) playTargeted(t targetedSchedule, seed uint64) bool {
+	if t.needs&delays != 0 {
+		return s.playWithDelays(t, seed)
+	}
 	r := s.start(t.nodes, seed)
 	if r == nil {
 		return false
@@ -321,6 +331,28 @@ func (s *search) playTargeted(t targetedSchedule, seed uint64) bool {
 	return s.examine(r) && passed
 }
 
+// playWithDelays plays a schedule that was written to expose a race, with several seeds for the delays.
+// It reports whether it found no problem.
+func (s *search) playWithDelays(t targetedSchedule, seed uint64) bool {
+	s.result.Schedules++
+	for attempt := range uint64(delayAttempts) {
+		r := s.start(t.nodes, (seed*delayAttempts+attempt)|external.DelaysSeedBit)
+		if r == nil {
+			return false
+		}
+		t.play(r)
+		for _, id := range r.all.IDs() { // The delayed goroutines continue.
+			if s.canTick {
+				r.perform(Move{Do: doTick, Node: id, Amount: pollMs})
+			}
+		}
+		if !s.examine(r) {
+			return false
+		}
+	}
+	return true
+}
+
 // runRandom plays random schedules, some of which continue a targeted schedule.
 func (s *search) runRandom() {
 	first := s.result.Steps
@@ -334,7 +366,7 @@ func (s *search) runRandom() {
 			opening = openings[rng.IntN(len(openings))]
 		}
 		seed := uint64(rng.Uint32())
-		if i%3 == 2 {
+		if i%3 == 2 || opening.needs&delays != 0 {
 			seed |= external.DelaysSeedBit
 		}
 		r := s.start(opening.nodes, seed)
@@ -342,7 +374,9 @@ func (s *search) runRandom() {
 			continue
 		}
 		s.result.Schedules++
-		opening.play(r)
+		if opening.play(r); i%2 == 0 {
+			r.pickSnapshotIntervals(rng)
+		}
 		r.playRandomly(rng, 40<<rng.IntN(4))
 		if rng.IntN(2) == 0 {
 			r.takeOver(r.pickNode(rng))

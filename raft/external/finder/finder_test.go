@@ -21,7 +21,7 @@ import (
 var long = flag.Bool("long", false, "check every core rule, and search correct implementations for longer")
 
 // quickSteps is enough for calibration, the targeted schedules and a few random ones.
-const quickSteps = 12_000
+const quickSteps = 16_000
 
 // labNode returns the options of a node that resembles a solution to the lab, with the named rules
 // turned off. It hides its state and appends no no-ops.
@@ -49,24 +49,30 @@ func mustCheck(t *testing.T, opts Options) *Result {
 	return result
 }
 
-// checkUntilViolation stops at the first violation, unless the tests run with -long.
-func checkUntilViolation(t *testing.T, node externaltest.Options) *Result {
+// checkUntilViolation stops at the first violation, or after the given number of steps.
+func checkUntilViolation(t *testing.T, newNode func() (protocol.Node, error), steps int) *Result {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	opts := Options{Name: "test", NewNode: externaltest.Factory(node), Steps: 5 * quickSteps}
-	if !*long {
-		opts.OnProgress = func(p Progress) {
-			if p.Finding != nil && p.Finding.Severity == Violation {
-				cancel()
-			}
+	opts := Options{Name: "test", NewNode: newNode, Steps: steps, OnProgress: func(p Progress) {
+		if p.Finding != nil && p.Finding.Severity == Violation {
+			cancel()
 		}
-	}
+	}}
 	result, err := Check(ctx, opts)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return result
+}
+
+// checkBuggy stops at the first violation, unless the tests run with -long.
+func checkBuggy(t *testing.T, node externaltest.Options) *Result {
+	t.Helper()
+	if *long {
+		return mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: 5 * quickSteps})
+	}
+	return checkUntilViolation(t, externaltest.Factory(node), 5*quickSteps)
 }
 
 func describe(result *Result) string {
@@ -89,13 +95,19 @@ func onlyFinding(t *testing.T, result *Result) *Finding {
 	return &result.Findings[0]
 }
 
+// quickRules is the part of coreRules that the tests check without -long.
+var quickRules = strings.Fields(`votesOncePerTerm voteComparesLogs countsCurrentVotesOnly keepsMatchingEntries
+	matchIndexFromRequest commitsOwnTermOnly persistsTerm persistsLog ignoresOldSnapshots`)
+
+// coreRules lists the safety rules that apply to the lab.
+var coreRules = slices.Concat(quickRules, strings.Fields(`voteComparesTerms sendsLastEntryTerm electionNeedsMajority stepsDown
+	rejectsStaleLeaders checksPrevLog truncatesConflicts clampsCommit reportsMatchedOnly countsCurrentAcksOnly commitNeedsMajority
+	appliesCommittedOnly leaderAppendOnly persistsVote countsVotersOnce truncatesTail keepsVoteOnStepDown snapshotKeepsSuffix`))
+
 func TestEachCoreRuleIsFoundAndNamed(t *testing.T) {
-	rules := strings.Fields(`votesOncePerTerm voteComparesLogs countsCurrentVotesOnly keepsMatchingEntries
-		matchIndexFromRequest commitsOwnTermOnly persistsTerm persistsLog ignoresOldSnapshots`)
+	rules := quickRules
 	if *long {
-		rules = append(rules, strings.Fields(`voteComparesTerms sendsLastEntryTerm electionNeedsMajority stepsDown rejectsStaleLeaders
-			checksPrevLog truncatesConflicts clampsCommit reportsMatchedOnly countsCurrentAcksOnly commitNeedsMajority appliesCommittedOnly
-			leaderAppendOnly persistsVote countsVotersOnce truncatesTail keepsVoteOnStepDown snapshotKeepsSuffix`)...)
+		rules = coreRules
 	}
 	for _, rule := range rules {
 		t.Run(rule, func(t *testing.T) {
@@ -106,7 +118,7 @@ func TestEachCoreRuleIsFoundAndNamed(t *testing.T) {
 			case "keepsVoteOnStepDown": // The rule prevents a second leader only if a leader can step down within its term.
 				node.Rules.CheckQuorum = true
 			}
-			result := checkUntilViolation(t, node)
+			result := checkBuggy(t, node)
 			f := onlyFinding(t, result)
 			t.Log(len(f.Steps), "steps")
 			if f.Cause != Cause(rule) || f.Severity != Violation || f.FaultyStep == 0 || len(f.Steps) > 35 || f.Replays != replayAttempts {
@@ -162,7 +174,7 @@ func TestCorrectImplementationsAreNotAccused(t *testing.T) {
 }
 
 func TestStaleReadIsFound(t *testing.T) {
-	result := checkUntilViolation(t, externaltest.Options{Rules: externaltest.Rules("confirmsReads")})
+	result := checkBuggy(t, externaltest.Options{Rules: externaltest.Rules("confirmsReads")})
 	if onlyFinding(t, result).Kind != NotLinearizable {
 		t.Error(describe(result))
 	}
@@ -201,7 +213,7 @@ func TestMisbehaviorIsFound(t *testing.T) {
 		},
 	} {
 		t.Run(string(kind), func(t *testing.T) {
-			result := checkUntilViolation(t, intercepted(change))
+			result := checkBuggy(t, intercepted(change))
 			if len(result.Findings) == 0 || result.Findings[0].Kind != kind || len(result.Findings[0].Steps) > 25 {
 				t.Error(describe(result))
 			}
@@ -248,7 +260,7 @@ func (n snapshotIgnorer) Handle(request *protocol.Request) (*protocol.Reply, err
 
 func TestSavedFindingIsRetried(t *testing.T) {
 	buggy := labNode("votesOncePerTerm")
-	data, err := json.Marshal(onlyFinding(t, checkUntilViolation(t, buggy)).Saved)
+	data, err := json.Marshal(onlyFinding(t, checkBuggy(t, buggy)).Saved)
 	var saved Saved
 	if err := errors.Join(err, json.Unmarshal(data, &saved)); err != nil {
 		t.Fatal(err)
@@ -318,7 +330,7 @@ func TestModelCheckerTurnsAWarningIntoAViolation(t *testing.T) {
 }
 
 func TestDuplicateIsBeyondTheCourse(t *testing.T) {
-	f := onlyFinding(t, checkUntilViolation(t, labNode("countsVotersOnce")))
+	f := onlyFinding(t, checkBuggy(t, labNode("countsVotersOnce")))
 	if !slices.Equal(f.BeyondCourse, []string{"a duplicated message"}) {
 		t.Errorf("got %q", f.BeyondCourse)
 	}

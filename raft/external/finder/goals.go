@@ -96,6 +96,15 @@ func (r *run) lose(hub raft.NodeID, peers ...raft.NodeID) {
 	r.performOnAll(doDrop, between(hub, peers...))
 }
 
+// sendAgain drops the messages between a leader and a follower, and waits for the leader's next request
+// to that follower. It fires the timer more than once for a leader that has a timer for each follower.
+func (r *run) sendAgain(leader, follower raft.NodeID) {
+	r.lose(leader, follower)
+	for i := 0; i < r.all.Len() && r.isLeader(leader) && !slices.ContainsFunc(r.inFlight, onLink(leader, follower, false)); i++ {
+		r.fireTimer(leader)
+	}
+}
+
 // hold delays the messages from one node to another until release.
 func (r *run) hold(from, to raft.NodeID) {
 	for i, m := range r.inFlight {

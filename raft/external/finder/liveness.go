@@ -33,6 +33,7 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 	if !r.isActive() || absent != raft.None && (!r.all.Has(absent) || r.all.Len() < 3) {
 		return false
 	}
+	clear(r.snapshotIntervals[:]) // A schedule records the whole check as one move, which takes no snapshots.
 	connected := r.all.Without(absent)
 	healing := Move{ID: len(r.steps) + 1, Do: doHeal, Node: absent}
 	r.performOnAll(doDrop, func(message) bool { return true })

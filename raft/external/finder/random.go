@@ -40,8 +40,10 @@ var randomMoves = []struct {
 	{2, true, func(r *run, rng *rand.Rand, id raft.NodeID) { r.lose(id, r.pickPeers(rng, id, 1)...) }},
 	{1, true, func(r *run, rng *rand.Rand, _ raft.NodeID) { r.performOnAny(doDuplicate, rng) }},
 	{2, true, func(r *run, _ *rand.Rand, id raft.NodeID) { r.reboot(id) }},
-	{5, true, func(r *run, rng *rand.Rand, id raft.NodeID) {
-		r.perform(Move{Do: doSnapshot, Node: id, Amount: max(0, rng.Int64N(5)-2)})
+	{3, true, func(r *run, _ *rand.Rand, id raft.NodeID) { r.snapshot(id) }},
+	{4, true, func(r *run, rng *rand.Rand, _ raft.NodeID) { // A majority commits while the other nodes fall behind.
+		leader := r.pickLeader(rng)
+		r.commit(1+rng.IntN(3), leader, r.pickPeers(rng, leader, r.all.Len()/2)...)
 	}},
 	{2, true, func(r *run, rng *rand.Rand, id raft.NodeID) {
 		if r.search.canTick {
@@ -68,6 +70,13 @@ func (r *run) playRandomly(rng *rand.Rand, steps int) {
 		}
 	}
 	r.keepDelayed = false
+}
+
+// pickSnapshotIntervals makes most nodes take frequent snapshots, each at its own interval.
+func (r *run) pickSnapshotIntervals(rng *rand.Rand) {
+	for _, id := range r.all.IDs() {
+		r.snapshotIntervals[id] = rng.Uint64N(5)
+	}
 }
 
 func (r *run) performOnAny(do string, rng *rand.Rand) {

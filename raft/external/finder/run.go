@@ -27,7 +27,7 @@ type Move struct {
 	Do   string      `json:"do"`
 	Node raft.NodeID `json:"node,omitempty"` // Node is the node that acts, or the receiver of the message.
 	// Amount is the duration of a tick in milliseconds, or the number of applied entries that a
-	// snapshot leaves in the log.
+	// snapshot leaves in the log. The search leaves none, because the lab host ignores such a snapshot.
 	Amount  int64      `json:"amount,omitempty"`
 	Message MessageRef `json:"message,omitzero"`
 }
@@ -104,6 +104,9 @@ type run struct {
 	patienceMs  int64 // patienceMs, if not zero, shortens the liveness check.
 	isEssential bool  // isEssential lets the run finish after the time budget is spent.
 	keepDelayed bool  // keepDelayed makes goals leave old messages in flight instead of dropping them.
+	// snapshotIntervals makes a node take a snapshot as soon as it has applied that many entries since
+	// its last one, as a service does. Zero means never.
+	snapshotIntervals [raft.MaxNodes + 1]uint64
 }
 
 func newRun(s *search, cluster *sim.Cluster, apply func(sim.Action) error) *run {
@@ -227,6 +230,10 @@ func (r *run) execute(s step) {
 	}
 	r.steps = append(r.steps, s)
 	r.collectMessages(&s)
+	node, interval := &r.oracle.nodes[s.node], r.snapshotIntervals[s.node]
+	if interval > 0 && len(s.after.Applied) > 0 && node.applied >= node.snapshot+interval {
+		r.snapshot(s.node)
+	}
 }
 
 // collectMessages adds the messages that s created to the messages in flight.

@@ -20,6 +20,7 @@ const (
 	persistence
 	snapshots
 	reads
+	delays   // delays marks a schedule that looks for a race, so the nodes may delay their goroutines.
 	longLogs // longLogs marks an expensive schedule, which runs last and has no random continuation.
 )
 
@@ -37,9 +38,6 @@ const (
 	commitsOwnTerm  = "Commits only entries of its own term (Figure 8)"
 	keepsVote       = "Keeps its term and vote in a crash"
 	keepsLog        = "Keeps its log in a crash"
-	sendsSnapshots  = "Repairs a log with a snapshot"
-	lateSnapshots   = "Tolerates delayed messages after a snapshot"
-	keepsSnapshot   = "Keeps its snapshot in a crash"
 	readsLatest     = "Serves no stale reads"
 )
 
@@ -247,77 +245,6 @@ var targetedSchedules = []targetedSchedule{
 		r.commit(1, n2, n1)
 		r.reboot(n1)
 	}},
-	{lateSnapshots, 3, snapshots, func(r *run) { // A snapshot arrives after later entries were applied.
-		holdSnapshot(r)
-		r.commit(2, n1, n3)
-		r.release(n1, n3)
-		r.commit(1, n1, n3)
-	}},
-	{lateSnapshots, 3, snapshots, func(r *run) { // A snapshot arrives after later entries were acknowledged.
-		r.elect(n1, n2, n3)
-		r.propose(n1, 1)
-		r.fireTimer(n1)
-		r.deliver(n1, n2)
-		r.hold(n2, n1)
-		r.propose(n1, 1)
-		r.fireTimer(n1)
-		r.hold(n1, n3) // These requests carry both entries, and neither is committed.
-		r.release(n2, n1)
-		r.letApply(n1)
-		r.snapshot(n1)
-		r.fireTimer(n1)
-		r.release(n1, n3)
-		r.hold(n1, n3) // This is the snapshot.
-		r.deliver(n3, n1)
-		r.letApply(n1)
-		r.release(n1, n3)
-	}},
-	{lateSnapshots, 3, snapshots, func(r *run) { // AppendEntries refers to entries in the follower's snapshot.
-		r.lead(1, n1, n2, n3)
-		r.propose(n1, 1)
-		r.fireTimer(n1)
-		r.hold(n1, n2)
-		r.commit(2, n1, n2)
-		r.snapshot(n2)
-		r.release(n1, n2)
-		r.commit(1, n1, n2)
-	}},
-	{lateSnapshots, 3, snapshots, func(r *run) { // The leader does not know how far the follower has come.
-		r.lead(1, n1, n2, n3)
-		r.commit(3, n1, n2)
-		r.lose(n1, n3)
-		r.fireTimer(n1)
-		r.deliver(n1, n3)
-		r.letApply(n3)
-		r.lose(n1, n3)
-		r.snapshot(n3)
-		r.perform(Move{Do: doSnapshot, Node: n1, Amount: 1})
-		r.replicate(n1, n3)
-	}},
-	{sendsSnapshots, 3, snapshots, func(r *run) { // The snapshot replaces a longer log that conflicts.
-		r.elect(n1, n2)
-		r.propose(n1, 4)
-		r.lead(2, n2, n3)
-		r.snapshot(n2, n3)
-		r.lose(n2, n1)
-		r.replicate(n2, n1)
-	}},
-	{sendsSnapshots, 3, snapshots, func(r *run) { // A node with an empty log campaigns against snapshots.
-		r.lead(2, n1, n2)
-		r.snapshot(n1, n2)
-	}},
-	{keepsSnapshot, 3, snapshots | persistence, func(r *run) { // The nodes persist their state again after a snapshot.
-		r.lead(2, n1, n2)
-		r.snapshot(n1, n2)
-		r.commit(1, n1, n2)
-		r.reboot(n1, n2)
-	}},
-	{keepsSnapshot, 3, snapshots | persistence, func(r *run) { // A follower restarts after it installs a snapshot.
-		holdSnapshot(r)
-		r.replicate(n1, n3)
-		r.reboot(n3)
-		r.release(n1, n3)
-	}},
 	{readsLatest, 3, reads, func(r *run) { // A deposed leader gets a read.
 		r.lead(1, n1, n2)
 		r.lead(1, n2, n3)
@@ -375,16 +302,6 @@ func playFigure8(r *run, count int) {
 		r.deliverUntil(linked, 4*count+maxDeliveries, hasApplied)
 		r.letApply(n1)
 	}
-}
-
-// holdSnapshot makes the leader N-1 send a snapshot to N-3, and holds that message.
-func holdSnapshot(r *run) {
-	r.lead(2, n1, n2)
-	r.snapshot(n1)
-	r.lose(n1, n3)
-	r.fireTimer(n1)
-	r.deliverUntil(func(m message) bool { return between(n1, n3)(m) && m.ref.Type != "InstallSnapshot" }, maxDeliveries, nil)
-	r.hold(n1, n3)
 }
 
 // longConflictEntries is the number of conflicting log entries in divergeAtLength. The MIT lab's

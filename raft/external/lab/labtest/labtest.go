@@ -45,6 +45,10 @@ func Adapter(t testing.TB, off ...string) string {
 	return Write(t, files)
 }
 
+// RulesVariable names an environment variable that gives a built adapter other rules, so that one
+// build serves many tests. Its value is the JSON encoding of a raft.Rules.
+const RulesVariable = "LABTEST_RULES"
+
 // Write writes files to the src directory of a new temporary directory, and returns the latter.
 func Write(t testing.TB, files map[string]string) string {
 	t.Helper()

@@ -4,8 +4,10 @@ package raft
 
 import (
 	"encoding/hex"
+	"encoding/json"
 	"fmt"
 	"math/rand"
+	"os"
 	"strings"
 	"sync"
 	"time"
@@ -61,7 +63,13 @@ type Raft struct {
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
 	rf := &Raft{peers: peers, me: me, persister: persister, snapshot: persister.ReadSnapshot(), applied: make(chan ApplyMsg, 1024)}
 	if len(persister.ReadRaftState()) == 0 {
-		engine = externaltest.New(externaltest.Options{Rules: externaltest.Rules(strings.Fields(disabledRules)...), NoInferred: true})
+		rules := externaltest.Rules(strings.Fields(disabledRules)...)
+		if changes := os.Getenv("LABTEST_RULES"); changes != "" {
+			if err := json.Unmarshal([]byte(changes), &rules); err != nil {
+				panic(err)
+			}
+		}
+		engine = externaltest.New(externaltest.Options{Rules: rules, NoInferred: true})
 		start := protocol.Request{Op: protocol.Start, ID: me + 1, Seed: rand.Uint32()}
 		for i := range peers {
 			start.Peers = append(start.Peers, i+1)
