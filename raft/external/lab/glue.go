@@ -67,16 +67,39 @@ func (s *solution) copyModuleFiles(files tree) error {
 		files["go.mod"] = fmt.Appendf(nil, "module %s\n\ngo %s\n", modfile.AutoQuote(s.module), gopathGoVersion)
 		return nil
 	}
+	if s.usesVendor() {
+		// The replace directives stay as they are, because they must match vendor/modules.txt.
+		if err := s.copyVendor(files); err != nil {
+			return fmt.Errorf("cannot read the vendor directory in %s: %w", s.Root, err)
+		}
+	} else if err := s.makeReplacementsAbsolute(); err != nil {
+		return err
+	}
+	files["go.mod"] = modfile.Format(s.goMod.Syntax)
+	if sums, err := os.ReadFile(filepath.Join(s.Root, "go.sum")); err == nil {
+		files["go.sum"] = sums
+	}
+	return nil
+}
+
+func (s *solution) copyVendor(files tree) error {
+	root := os.DirFS(s.Root)
+	return fs.WalkDir(root, "vendor", func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			files[name], err = fs.ReadFile(root, name)
+		}
+		return err
+	})
+}
+
+// makeReplacementsAbsolute lets the copy find the directories that replace directives name.
+func (s *solution) makeReplacementsAbsolute() error {
 	for _, r := range s.goMod.Replace {
 		if r.New.Version == "" && !filepath.IsAbs(r.New.Path) {
 			if err := s.goMod.AddReplace(r.Old.Path, r.Old.Version, filepath.Join(s.Root, r.New.Path), ""); err != nil {
 				return err
 			}
 		}
-	}
-	files["go.mod"] = modfile.Format(s.goMod.Syntax)
-	if sums, err := os.ReadFile(filepath.Join(s.Root, "go.sum")); err == nil {
-		files["go.sum"] = sums
 	}
 	return nil
 }

@@ -114,6 +114,10 @@ func (e *editor) visit(node ast.Node) bool {
 			e.replace(n.Pos(), n.Sel.Pos(), hook)
 			return false
 		}
+		if e.isLoggerFatal(n) {
+			e.insert(n.Pos(), hostName+".HookLogger(")
+			e.insert(n.End(), ")."+n.Sel.Name)
+		}
 	case *ast.GoStmt:
 		e.rewriteGo(n)
 		return false
@@ -192,6 +196,13 @@ func (e *editor) hook(n *ast.SelectorExpr) string {
 		e.trailer = append(e.trailer, use)
 	}
 	return hook
+}
+
+// isLoggerFatal reports whether n selects Fatal, Fatalf or Fatalln from a log.Logger or from a value
+// that embeds one.
+func (e *editor) isLoggerFatal(n *ast.SelectorExpr) bool {
+	method, ok := e.info.Uses[n.Sel].(*types.Func)
+	return ok && strings.HasPrefix(method.FullName(), "(*log.Logger).Fatal") && !e.info.Types[n.X].IsType()
 }
 
 // rewriteGo turns "go f(x)" into "{ v0 := f; v1 := x; Go(func() { v0(v1) }) }", so that the calling

@@ -42,7 +42,7 @@ const cacheLifetime = 24 * time.Hour
 
 // Build compiles the solution that [Detect] finds in dir, and returns the command that runs one node.
 // It returns a [*CompileError] if the solution does not compile. The go command may download the
-// modules that the solution requires.
+// modules that the solution requires, unless they are in its vendor directory.
 func Build(ctx context.Context, dir string) (process.Command, error) {
 	layout, err := Detect(dir)
 	if err != nil {
@@ -131,6 +131,13 @@ func (s *solution) compileUnmodified(ctx context.Context) error {
 // sourcePosition matches the relative path at the start of a line of the go command's output.
 var sourcePosition = regexp.MustCompile(`(?m)^(\s*)([^\s:#][^\s:]*\.go):`)
 
+// The go command fetches all modules before it runs the compiler, whose output for each package has a
+// heading. A build that looked up a module and has no such heading therefore failed to download one.
+var (
+	moduleLookup    = regexp.MustCompile(`(?m)^go: (downloading |finding module |\S+@v\S+( requires$|: ))`)
+	compilerHeading = regexp.MustCompile(`(?m)^# `)
+)
+
 // compile writes files to a temporary directory and runs "go build" there. With -trimpath, Go's
 // build cache does not depend on that directory, so only changed packages are compiled again.
 func (s *solution) compile(ctx context.Context, files tree, arguments ...string) error {
@@ -145,16 +152,25 @@ func (s *solution) compile(ctx context.Context, files tree, arguments ...string)
 			return err
 		}
 	}
-	output, err := runGo(ctx, dir, append([]string{"build", "-trimpath", "-buildvcs=false", "-mod=mod"}, arguments...)...)
+	mode := "-mod=mod"
+	if s.usesVendor() {
+		mode = "-mod=vendor"
+	}
+	output, err := runGo(ctx, dir, append([]string{"build", "-trimpath", "-buildvcs=false", mode}, arguments...)...)
 	if exit := (*exec.ExitError)(nil); !errors.As(err, &exit) {
 		return err
+	}
+	if moduleLookup.MatchString(output) && !compilerHeading.MatchString(output) {
+		return fmt.Errorf("cannot download the modules that your code requires; check your network connection, GOPROXY and import paths, "+
+			"or run \"go mod download\" in %s when you are online:\n%s", s.Root, output)
 	}
 	return &CompileError{sourcePosition.ReplaceAllStringFunc(output, func(position string) string {
 		name := strings.TrimSpace(position)
 		if !filepath.IsLocal(name) {
 			return position
 		}
-		return position[:len(position)-len(name)] + filepath.Join(s.Root, strings.Replace(name, "_test"+testFileSuffix, "_test.go", 1))
+		original := strings.NewReplacer("_test"+testFileSuffix, "_test.go", renamedVendor, "vendor").Replace(name)
+		return position[:len(position)-len(name)] + filepath.Join(s.Root, original)
 	})}
 }
 

@@ -105,6 +105,15 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 		}()
 	case "exit":
 		log.Fatalf("marker")
+	case "logger":
+		logger := log.New(log.Writer(), "", log.LstdFlags)
+		logger.Fatalf("logger %d", n)
+	case "embeddedLogger":
+		var owner struct{ log.Logger }
+		go owner.Fatal("embeddedLogger ", n)
+	case "defaultLogger":
+		log.Default().
+			Fatalln("defaultLogger", n)
 	case "deadlock":
 		rf.Lock()
 		rf.Lock() // marker
@@ -206,6 +215,11 @@ func TestInstrumentedCodeKeepsItsMeaningAndItsLines(t *testing.T) {
 	if first, second := applied(t, node, "random"), applied(t, node, "random"); first != second {
 		t.Errorf("the same seed gave %s and %s", first, second)
 	}
+	for _, command := range []string{"logger", "embeddedLogger", "defaultLogger"} {
+		if fault := propose(t, node, command).Fault; fault == nil || fault.Kind != protocol.Exit || fault.Message != command+" 7" {
+			t.Errorf("%s: got fault %+v, want an exit with the logged message", command, fault)
+		}
+	}
 	kinds := []protocol.FaultKind{protocol.Panic, protocol.Exit, protocol.Deadlock, protocol.BusyLoop}
 	for i, line := range strings.Split(probe, "\n") {
 		if !strings.Contains(line, "marker") {
@@ -286,6 +300,48 @@ func TestCompileErrorsNameTheStudentsFileAndColumn(t *testing.T) {
 		if failure := (*CompileError)(nil); !errors.As(err, &failure) || !strings.Contains(failure.Output, want) {
 			t.Errorf("got %v, want a compile error with %q", err, want)
 		}
+	}
+}
+
+// dependentFiles returns a probe that imports a package of the module example.com/units.
+func dependentFiles(t *testing.T, replacements ...string) map[string]string {
+	t.Setenv("GOPROXY", "off")
+	files := probeFiles(t, append(replacements, "const half = 0.5", "", "1.15\n", "1.15\nrequire example.com/units v1.0.0\n")...)
+	files["raft/half.go"] = "package raft\nimport \"example.com/units\"\nconst half = units.Half"
+	return files
+}
+
+func TestAFailedDownloadIsNotACompileError(t *testing.T) {
+	t.Setenv(CacheVariable, t.TempDir())
+	for _, goMod := range []string{"go 1.15\nrequire example.com/units v1.0.0", "go 1.22\nrequire example.com/units v1.0.0", "go 1.22"} {
+		files := dependentFiles(t)
+		files["go.mod"] = "module course\n" + goMod
+		_, err := Build(t.Context(), labtest.Write(t, files))
+		if text := fmt.Sprint(err); !strings.HasPrefix(text, "cannot download") || !strings.Contains(text, "example.com/units") {
+			t.Errorf("%q: got %v, want an error about the download", goMod, err)
+		}
+	}
+}
+
+func TestVendoredPackagesNeedNoDownload(t *testing.T) {
+	testenv.SkipIfShort(t)
+	const units = "package units\nconst Half = 0.25"
+	module := dependentFiles(t)
+	module["go.mod"] += "replace example.com/units => ../missing\n"
+	module["vendor/modules.txt"] = "# example.com/units v1.0.0 => ../missing\n## explicit\nexample.com/units\n# example.com/units => ../missing\n"
+	module["vendor/example.com/units/units.go"] = units
+
+	gopath := dependentFiles(t, `"course/`, `"`)
+	delete(gopath, "go.mod")
+	gopath["vendor/example.com/units/units.go"] = "package units\nconst Half = 0.75"
+	gopath["raft/vendor/example.com/units/units.go"] = units
+
+	for name, files := range map[string]map[string]string{"module": module, "GOPATH": gopath} {
+		t.Run(name, func(t *testing.T) {
+			if got := applied(t, startNode(t, labtest.Write(t, files)), "operands"); !strings.Contains(got, "0.25") {
+				t.Errorf("applied %q, want the vendored constant 0.25", got)
+			}
+		})
 	}
 }
 

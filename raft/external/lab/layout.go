@@ -6,6 +6,7 @@ import (
 	"go/build"
 	"go/parser"
 	"go/token"
+	"go/version"
 	"io/fs"
 	"os"
 	"path"
@@ -155,22 +156,48 @@ func (l *Layout) resolve(from, imported string) (dir string, ok bool) {
 	case slices.Contains(commonStandardPackages, imported):
 		return "", false
 	default:
-		dir = filepath.Join(l.Root, imported)
+		dir = l.searchGOPATH(from, imported)
 	}
 	return dir, filepath.IsLocal(l.relative(dir)) && len(goFiles(dir)) > 0
+}
+
+// searchGOPATH returns the directory in which a file in from looks for imported. As in the go command,
+// the nearest vendor directory that has the package takes precedence.
+func (l *Layout) searchGOPATH(from, imported string) string {
+	for ; ; from = filepath.Dir(from) {
+		if dir := filepath.Join(from, "vendor", imported); len(goFiles(dir)) > 0 {
+			return dir
+		}
+		if len(from) <= len(l.Root) {
+			return filepath.Join(l.Root, imported)
+		}
+	}
+}
+
+// usesVendor reports whether the go command takes the module's dependencies from its vendor directory.
+func (l *Layout) usesVendor() bool {
+	if l.goMod == nil || l.goMod.Go == nil || version.Compare("go"+l.goMod.Go.Version, "go1.14") < 0 {
+		return false
+	}
+	_, err := os.Stat(filepath.Join(l.Root, "vendor", "modules.txt"))
+	return err == nil
 }
 
 // commonStandardPackages are names that a GOPATH directory may have without hiding the standard
 // library's package.
 var commonStandardPackages = []string{"context", "errors", "log", "math", "net", "sort", "sync", "time"}
 
-// relative returns the slash-separated path of name within the root.
+// renamedVendor is the name of a GOPATH tree's vendor directories in the copy, because an import path
+// in a module cannot contain "vendor".
+const renamedVendor = "raftplay_vendor"
+
+// relative returns the slash-separated path that the directory name has within the copy.
 func (l *Layout) relative(name string) string {
 	relative, err := filepath.Rel(l.Root, name)
 	if err != nil {
 		return name
 	}
-	return filepath.ToSlash(relative)
+	return strings.ReplaceAll("/"+filepath.ToSlash(relative), "/vendor/", "/"+renamedVendor+"/")[1:]
 }
 
 // packagePath returns the import path that the package in dir has in the copy.

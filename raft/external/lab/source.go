@@ -97,12 +97,31 @@ func (s *solution) loadPackage(dir string, withTests bool) (*sourcePackage, erro
 	return p, nil
 }
 
-// importer holds the local packages by import path, and returns an empty package for any other path.
+// logDeclarations is the part of package log that is needed to recognize the methods of its Logger
+// that end the process.
+const logDeclarations = `package log
+type Logger struct{}
+func New(any, string, int) *Logger
+func Default() *Logger
+func (*Logger) Fatal(...any)
+func (*Logger) Fatalf(string, ...any)
+func (*Logger) Fatalln(...any)`
+
+// importer holds the local packages by import path. For any other path, it returns a package that is
+// empty except for [logDeclarations].
 type importer map[string]*types.Package
 
 func (local importer) Import(imported string) (*types.Package, error) {
 	if p := local[imported]; p != nil {
 		return p, nil
+	}
+	if imported == "log" {
+		fset := token.NewFileSet()
+		file, err := parser.ParseFile(fset, "log.go", logDeclarations, 0)
+		if err != nil {
+			return nil, err
+		}
+		return (&types.Config{IgnoreFuncBodies: true}).Check(imported, fset, []*ast.File{file}, nil)
 	}
 	p := types.NewPackage(imported, strings.TrimPrefix(path.Base(strings.TrimSuffix(imported, "/v2")), "go-"))
 	p.MarkComplete()

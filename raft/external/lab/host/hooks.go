@@ -118,6 +118,17 @@ func Fatalf(format string, v ...any) { exit(fmt.Sprintf(format, v...)) }
 // Fatalln replaces log.Fatalln.
 func Fatalln(v ...any) { exit(fmt.Sprintln(v...)) }
 
+// HookLogger turns l.Fatal, where l is a log.Logger, into HookLogger(l.Fatal).Fatal, and likewise for
+// Fatalf and Fatalln. It ignores its argument, which keeps l in use.
+func HookLogger(any) Logger { return Logger{Fatal, Fatalf, Fatalln} }
+
+// Logger holds the replacements for the methods of a log.Logger that end the process.
+type Logger struct {
+	Fatal   func(...any)
+	Fatalf  func(string, ...any)
+	Fatalln func(...any)
+}
+
 func exit(message string) {
 	mu.Lock()
 	defer mu.Unlock()
