@@ -157,7 +157,10 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 	result, err := finder.Check(ctx, options)
 	printer.Clear()
 	if err != nil {
-		return nil, err
+		return nil, errors.New(nodes.failures.explain(err.Error()))
+	}
+	for i, text := range result.HostFailures {
+		result.HostFailures[i] = nodes.failures.explain(text)
 	}
 	if history != nil {
 		saveErr = history.Update(result)

@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -23,6 +24,10 @@ const testNodeArgument = "serve-test-node"
 // privateText is the test node's debug output, and the name of its variable.
 const privateText = "private to the author"
 
+// exitVariable names the environment variable that holds an operation at which the test node prints
+// exitReason and exits.
+const exitVariable, exitReason = "RAFTPLAY_TEST_EXIT", "the disk is on fire"
+
 // serveTestNode speaks the node protocol on standard input and output. The node ignores the rules
 // that rulesFile names.
 func serveTestNode(rulesFile string) {
@@ -32,6 +37,10 @@ func serveTestNode(rulesFile string) {
 		var request protocol.Request
 		if in.Decode(&request) != nil {
 			return
+		}
+		if string(request.Op) == os.Getenv(exitVariable) {
+			fmt.Fprintln(os.Stderr, exitReason)
+			os.Exit(1)
 		}
 		reply, err := node.Handle(&request)
 		if err != nil {
@@ -75,6 +84,33 @@ func TestCheckReportsABugUntilItIsFixed(t *testing.T) {
 	}
 	if fixed := check("", exitOK); len(fixed.Fixed) == 0 || len(fixed.Findings) > 0 {
 		t.Errorf("the report after the fix is %+v", fixed)
+	}
+}
+
+func TestTheSummarySaysWhyAProgramExited(t *testing.T) {
+	program, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	// The first failure prevents the check, and the second is listed in its report.
+	for _, op := range []protocol.Op{protocol.Start, protocol.Propose} {
+		t.Setenv(exitVariable, string(op))
+		out, stderr, _ := raftplay("", "check", "--json", "--no-save", "--steps", "50", "--exec", shellquote.Join(program, testNodeArgument, os.DevNull))
+		if !strings.Contains(out+stderr, "exit status 1 ("+exitReason+")") {
+			t.Errorf("after an exit during %s, the output is\n%s%s", op, stderr, out)
+		}
+	}
+}
+
+func TestTheExitReasonIsNotALineOfAStackTrace(t *testing.T) {
+	for want, output := range map[string]string{
+		"lab host: unsupported":       "starting\nlab host: unsupported\n",
+		"fatal error: stack overflow": "starting\nfatal error: stack overflow\n\ngoroutine 1:\n\traft.go:7",
+		"KeyError: 'term'":            "Traceback (most recent call last):\n  File \"node.py\"\nKeyError: 'term'",
+	} {
+		if got := findExitReason(strings.Split(output, "\n")); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 }
 

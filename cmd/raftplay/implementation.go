@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os/exec"
+	"slices"
 	"strings"
 	"sync"
 
@@ -76,8 +77,9 @@ func (o *implementationOptions) validate() error {
 
 // nodeSource creates the nodes of the implementation that the flags select.
 type nodeSource struct {
-	name    string // The implementation's name. It contains no command or path, because links include it.
-	newNode func() (protocol.Node, error)
+	name     string // The implementation's name. It contains no command or path, because links include it.
+	newNode  func() (protocol.Node, error)
+	failures *failureLog // failures is nil if the nodes are not processes.
 }
 
 // openNodes returns the source of the selected implementation's nodes, after building the
@@ -101,8 +103,8 @@ func (o *implementationOptions) openNodes(ctx context.Context, stderr io.Writer)
 		return nil, err
 	}
 	command.Strict = o.strict
-	failures := &failureLog{w: stderr, seen: map[string]bool{}}
-	return &nodeSource{name: name, newNode: func() (protocol.Node, error) {
+	failures := &failureLog{w: stderr, seen: map[string]bool{}, reasons: map[string][]string{}}
+	return &nodeSource{name: name, failures: failures, newNode: func() (protocol.Node, error) {
 		node, err := process.Start(command)
 		if err != nil {
 			return nil, err
@@ -145,7 +147,7 @@ type failureLoggingNode struct {
 func (n failureLoggingNode) Handle(request *protocol.Request) (*protocol.Reply, error) {
 	reply, err := n.Node.Handle(request)
 	if failure, ok := errors.AsType[*process.Error](err); ok && len(failure.Debug) > 0 {
-		n.log.print(request.Op, failure.Debug)
+		n.log.add(request.Op, failure)
 	}
 	return reply, err
 }
@@ -155,17 +157,57 @@ type failureLog struct {
 	mu   sync.Mutex
 	w    io.Writer
 	seen map[string]bool
+	// reasons holds the reasons that programs printed before they exited, by the text of the error.
+	reasons map[string][]string
 }
 
-// print prints output unless earlier output ended with the same line, because a search can repeat
-// one failure many times.
-func (l *failureLog) print(op protocol.Op, output []string) {
+// maxExitReasons limits the number of reasons that are kept for one exit status.
+const maxExitReasons = 3
+
+// add prints the output of failure unless earlier output ended with the same line, because a search
+// can repeat one failure many times.
+func (l *failureLog) add(op protocol.Op, failure *process.Error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	output := failure.Debug
+	if text, reason := failure.Error(), findExitReason(output); errors.Is(failure, process.ErrExited) && reason != "" &&
+		len(l.reasons[text]) < maxExitReasons && !slices.Contains(l.reasons[text], reason) {
+		l.reasons[text] = append(l.reasons[text], reason)
+	}
 	if last := output[len(output)-1]; !l.seen[last] {
 		l.seen[last] = true
 		fmt.Fprintf(l.w, "The program failed during %s. Its last output was:\n%s", op, formatProgramOutput("  ", output))
 	}
+}
+
+// explain appends the reasons that the program printed to text, if text ends with the error for its
+// exit. The result is private to the program's author. A nil log returns text unchanged.
+func (l *failureLog) explain(text string) string {
+	if l == nil {
+		return text
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for failure, reasons := range l.reasons {
+		if strings.HasSuffix(text, failure) {
+			return fmt.Sprintf("%s (%s)", text, strings.Join(reasons, "; "))
+		}
+	}
+	return text
+}
+
+// findExitReason returns the line of a program's output that most likely says why it exited. That is
+// the last line with any text, except that the Go runtime prints the reason above a stack trace.
+func findExitReason(output []string) (reason string) {
+	for _, line := range output {
+		if line = strings.TrimSpace(line); line != "" {
+			reason = line
+		}
+		if strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: ") {
+			break
+		}
+	}
+	return reason
 }
 
 // formatProgramOutput quotes the last lines of a program's output, each after indent.
