@@ -44,7 +44,7 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 	limit := cmp.Or(r.patienceMs, stuckMs+stuckPerCommandMs*int64(r.commands))
 	var now, electedAt, proposedAt int64
 	var proposedTerm uint64
-	for now < limit && r.isActive() && len(r.steps) < healing.ID+maxHealingSteps {
+	for now < limit && r.isActive() && len(r.steps) < healing.ID+cmp.Or(r.patienceSteps, maxHealingSteps) {
 		now += roundMs
 		for i, id := range connected.IDs() {
 			if r.search.canTick {

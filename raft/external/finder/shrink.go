@@ -12,6 +12,8 @@ const (
 	shrinkSteps = 30_000
 	// shrinkPatienceMs shortens the liveness check while shrinking. The replay uses the full check.
 	shrinkPatienceMs = 3_000
+	// shrinkPatienceSteps does the same for nodes that flood the network, whose clocks barely advance.
+	shrinkPatienceSteps = 500
 )
 
 // shrinker removes moves from a run for as long as the run shows the same problem.
@@ -57,6 +59,9 @@ func (k *shrinker) try(moves []Move, substitute bool) bool {
 		return false
 	}
 	r.patienceMs = shrinkPatienceMs + stuckPerCommandMs*int64(countMoves(moves, doPropose))
+	if k.problem.kind == NoCommit && k.problem.severity == Warning {
+		r.patienceSteps = shrinkPatienceSteps
+	}
 	r.replay(moves, substitute)
 	k.search.noteFailure(r.err)
 	p := r.oracle.find(k.problem)
@@ -87,6 +92,7 @@ func (k *shrinker) tryWithout(remove func(Move) bool) {
 // removeGroups tries the large simplifications that usually succeed.
 func (k *shrinker) removeGroups() {
 	k.removeUnrelated()
+	k.healEarlier()
 	k.replaceTicks()
 	for _, do := range []string{doDrop, doDuplicate, doSnapshot, doCrash, doRead, doTick} {
 		k.tryWithout(func(m Move) bool { return m.Do == do })
@@ -110,6 +116,14 @@ func (k *shrinker) removeUnrelated() {
 		}
 	}
 	k.tryWithout(func(m Move) bool { return !needed[m.ID] })
+}
+
+// healEarlier moves the liveness check to an earlier point of the run, because a cluster that is stuck
+// usually stays stuck. It tries short runs first, since they cost the least.
+func (k *shrinker) healEarlier() {
+	for n := 8; k.problem.isLiveness() && n < len(k.best.Moves)/2; n *= 2 {
+		k.try(k.without(n, len(k.best.Moves)-1), false)
+	}
 }
 
 // replaceTicks replaces each tick that fired a timer with that timer, and removes the other ticks
