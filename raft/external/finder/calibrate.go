@@ -153,7 +153,16 @@ func (s *search) calibrateSnapshots() {
 	}
 	features.Snapshots = true
 	r.snapshot(n1, n2)
-	switch caughtUp := r.checkLiveness(raft.None); {
+	restarted := r.clone()
+	caughtUp := r.checkLiveness(raft.None)
+	if caughtUp && r.oracle.nodes[n3].installed == 0 && features.Persistence {
+		// A leader that retries a lost request still has the compacted entries, until it restarts.
+		restarted.reboot(n1, n2)
+		if ok := restarted.checkLiveness(raft.None); restarted.oracle.nodes[n3].installed > 0 {
+			r, caughtUp = restarted, ok
+		}
+	}
+	switch {
 	case r.oracle.nodes[n3].installed == 0 && (caughtUp || r.err != nil):
 		s.skipMissing(r, "Snapshots")
 		features.Snapshots = false

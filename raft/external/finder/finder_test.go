@@ -258,6 +258,36 @@ func (n snapshotIgnorer) Handle(request *protocol.Request) (*protocol.Reply, err
 	return n.Node.Handle(request)
 }
 
+// lateCompactor is a node that can send the entries in its snapshot until it crashes, like a leader that
+// keeps retrying an old request.
+type lateCompactor struct {
+	protocol.Node
+	pending *protocol.Request
+}
+
+func (n *lateCompactor) Handle(request *protocol.Request) (*protocol.Reply, error) {
+	switch pending := n.pending; request.Op {
+	case protocol.TakeSnapshot:
+		n.pending, request = request, &protocol.Request{Op: protocol.Lost}
+	case protocol.Start, protocol.Crash:
+		if n.pending = nil; pending != nil {
+			if _, err := n.Node.Handle(pending); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return n.Node.Handle(request)
+}
+
+func TestSnapshotsAreDetectedIfAnOldRequestRepairsTheFollower(t *testing.T) {
+	result := mustCheck(t, Options{Steps: 1, NewNode: func() (protocol.Node, error) {
+		return &lateCompactor{Node: externaltest.New(labNode())}, nil
+	}})
+	if !result.Features.Snapshots || len(result.Findings) > 0 {
+		t.Errorf("got %+v, want snapshots and no findings:\n%s", result.Features, describe(result))
+	}
+}
+
 func TestSavedFindingIsRetried(t *testing.T) {
 	buggy := labNode("votesOncePerTerm")
 	data, err := json.Marshal(onlyFinding(t, checkBuggy(t, buggy)).Saved)
