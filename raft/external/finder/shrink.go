@@ -10,6 +10,9 @@ import (
 const (
 	// shrinkSteps is the number of simulator actions that shrinking one problem may take.
 	shrinkSteps = 30_000
+	// fruitlessSteps is the number of simulator actions after which shrinking stops if none of them has
+	// led to a shorter run. That leaves the budget to the search when a long run cannot be shortened.
+	fruitlessSteps = 6_000
 	// shrinkPatienceMs shortens the liveness check while shrinking. The replay uses the full check.
 	shrinkPatienceMs = 3_000
 	// shrinkPatienceSteps does the same for nodes that flood the network, whose clocks barely advance.
@@ -18,17 +21,18 @@ const (
 
 // shrinker removes moves from a run for as long as the run shows the same problem.
 type shrinker struct {
-	search  *search
-	run     *run
-	problem *problem
-	best    Schedule
-	start   int // start is the search's step count when shrinking began.
-	initial int // initial is the number of moves when shrinking began.
+	search   *search
+	run      *run
+	problem  *problem
+	best     Schedule
+	start    int // start is the search's step count when shrinking began.
+	improved int // improved is the search's step count when best last changed.
+	initial  int // initial is the number of moves when shrinking began.
 }
 
 // shrink returns a schedule that shows the same symptom as p in as few moves as it can find.
 func (s *search) shrink(r *run, p *problem) Schedule {
-	k := &shrinker{search: s, run: r, problem: p, best: r.schedule(p), start: s.result.Steps}
+	k := &shrinker{search: s, run: r, problem: p, best: r.schedule(p), start: s.result.Steps, improved: s.result.Steps}
 	k.initial = len(k.best.Moves)
 	// A run that is barely too slow cannot be shortened, and each attempt would be expensive.
 	if p.kind != SlowProgress {
@@ -50,7 +54,7 @@ func (k *shrinker) report(fraction float64) {
 // try replays the moves, and keeps them if they show the problem in fewer steps.
 func (k *shrinker) try(moves []Move, substitute bool) bool {
 	spent := k.search.result.Steps - k.start
-	if spent >= shrinkSteps || k.search.isOverdue() || slices.Equal(moves, k.best.Moves) {
+	if spent >= shrinkSteps || k.search.result.Steps-k.improved >= fruitlessSteps || k.search.isOverdue() || slices.Equal(moves, k.best.Moves) {
 		return false
 	}
 	k.report(float64(spent) / shrinkSteps)
@@ -72,7 +76,7 @@ func (k *shrinker) try(moves []Move, substitute bool) bool {
 	if len(shorter.Moves)+countMoves(shorter.Moves, doTick) >= len(k.best.Moves)+countMoves(k.best.Moves, doTick) {
 		return false
 	}
-	k.run, k.problem, k.best = r, p, shorter
+	k.run, k.problem, k.best, k.improved = r, p, shorter, k.search.result.Steps
 	return true
 }
 
