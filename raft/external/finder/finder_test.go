@@ -104,6 +104,25 @@ var coreRules = slices.Concat(quickRules, strings.Fields(`voteComparesTerms send
 	rejectsStaleLeaders checksPrevLog truncatesConflicts clampsCommit reportsMatchedOnly countsCurrentAcksOnly commitNeedsMajority
 	appliesCommittedOnly leaderAppendOnly persistsVote countsVotersOnce truncatesTail keepsVoteOnStepDown snapshotKeepsSuffix`))
 
+// without turns a rule off. If other rules would make up for it, it changes them as the rule's scenario
+// in scenarios/bugs does.
+func without(name string, rules raft.Rules) raft.Rules {
+	switch name {
+	case "clampsCommit", "reportsMatchedOnly": // The rules matter only if a request can end before the first conflict.
+		rules.Pipelining, rules.MaxEntries = true, 1
+	case "keepsVoteOnStepDown":
+		// A second leader needs the vote of the first, which must step down within its term. A no-op would
+		// make its log too recent for that vote.
+		rules.CheckQuorum, rules.LeaderNoOp = true, false
+	}
+	rule, err := raft.RuleByName(name)
+	if err != nil {
+		panic(err)
+	}
+	rule.Set(&rules, false)
+	return rules
+}
+
 func TestEachCoreRuleIsFoundAndNamed(t *testing.T) {
 	rules := quickRules
 	if *long {
@@ -111,13 +130,8 @@ func TestEachCoreRuleIsFoundAndNamed(t *testing.T) {
 	}
 	for _, rule := range rules {
 		t.Run(rule, func(t *testing.T) {
-			node := labNode(rule)
-			switch rule {
-			case "clampsCommit": // The rule matters only if a request can end before the first conflict.
-				node.Rules.Pipelining, node.Rules.MaxEntries = true, 1
-			case "keepsVoteOnStepDown": // The rule prevents a second leader only if a leader can step down within its term.
-				node.Rules.CheckQuorum = true
-			}
+			node := labNode()
+			node.Rules = without(rule, node.Rules)
 			result := checkBuggy(t, node)
 			f := onlyFinding(t, result)
 			t.Log(len(f.Steps), "steps")
@@ -244,6 +258,22 @@ func TestUnfinishedPartsAreSkipped(t *testing.T) {
 		result := mustCheck(t, Options{NewNode: newNode, Steps: quickSteps / 6})
 		if result.Features != want || len(result.Findings) > 0 || len(result.NotChecked) == 0 {
 			t.Errorf("got %+v, want %+v and no findings:\n%s", result.Features, want, describe(result))
+		}
+	}
+}
+
+func TestForgottenTermIsNotMistakenForMissingPersistence(t *testing.T) {
+	// Nodes that ignore the first leader make calibration end with another leader in a later term.
+	node := labNode("persistsTerm")
+	node.Intercept = func(_ int, _ *protocol.Request, reply *protocol.Reply) error {
+		reply.Messages = slices.DeleteFunc(reply.Messages, func(m protocol.Message) bool { return m.View.Type == "AppendEntries" && *m.View.Term == 1 })
+		return nil
+	}
+	for seed := range uint64(20) {
+		for _, node := range []externaltest.Options{labNode("persistsTerm"), node} {
+			if result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: 1, Seed: seed}); !result.Features.Persistence {
+				t.Errorf("seed %d: %s", seed, describe(result))
+			}
 		}
 	}
 }

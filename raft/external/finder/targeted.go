@@ -1,6 +1,10 @@
 package finder
 
-import "raftplay/raft"
+import (
+	"slices"
+
+	"raftplay/raft"
+)
 
 // targetedSchedule sets up the situation in which one rule matters. The search then lets each node
 // try to take over, and checks liveness.
@@ -98,6 +102,15 @@ var targetedSchedules = []targetedSchedule{
 		r.exchange(n1, n2)
 		r.elect(n5, n3, n4)
 	}},
+	{countsVotes, 5, elections, func(r *run) { // A candidate repeats its request, because the vote is late.
+		r.fireTimer(n1)
+		r.deliver(n1, n2)
+		r.hold(n2, n1)
+		r.fireTimer(n1)
+		r.exchange(n1, n2)
+		r.release(n2, n1)
+		r.elect(n5, n3, n4)
+	}},
 	{countsVotes, 4, elections, func(r *run) { // Half of the nodes are not a majority.
 		r.lead(1, n1, n2)
 		r.lead(1, n3, n4)
@@ -169,6 +182,7 @@ var targetedSchedules = []targetedSchedule{
 		r.lose(n2, n1)
 		r.commit(1, n2, n1)
 	}},
+	{repairsLog, 3, replication, func(r *run) { backUpTooFar(r, 2) }},
 	{repairsLog, 5, replication, func(r *run) { // Stale entries follow the one that is replaced.
 		r.elect(n1, n2, n3)
 		r.propose(n1, 3)
@@ -199,6 +213,7 @@ var targetedSchedules = []targetedSchedule{
 		r.letApply(n2)
 		r.lead(1, n1, n3)
 	}},
+	{countsReplicas, 3, replication, func(r *run) { backUpTooFar(r, 0) }},
 	{countsReplicas, 5, replication, func(r *run) { // Two of five nodes store an entry, and answer repeatedly.
 		r.elect(n1, n2, n3)
 		r.commit(1, n1, n2)
@@ -281,6 +296,28 @@ func reelectWithAck(r *run, isDelayed bool) {
 	r.propose(n1, 1)
 	r.release(n2, n1)
 	r.store(n1, n4)
+}
+
+// backUpTooFar lets N-1, which has stale entries, miss the first requests of the new leader N-2 and
+// reject later ones. N-2 may then back up further than necessary, and send a request that ends before
+// the conflict. N-2 first commits count commands on N-3.
+func backUpTooFar(r *run, count int) {
+	r.lead(2, n1, n2, n3)
+	r.propose(n1, 4)
+	if r.elect(n2, n3); count > 0 {
+		r.commit(count, n2, n3)
+	}
+	r.propose(n2, 1)
+	r.lose(n2, n1)
+	r.propose(n2, 1)
+	for range 2 {
+		if !slices.ContainsFunc(r.inFlight, onLink(n2, n1, false)) {
+			r.sendAgain(n2, n1)
+		}
+		r.deliver(n2, n1)
+		r.deliver(n1, n2)
+	}
+	r.letApply(n1, n2)
 }
 
 // batchEntries is more entries than most implementations send in one request. A new leader that

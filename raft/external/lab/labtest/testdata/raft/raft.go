@@ -10,6 +10,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"course/labrpc"
@@ -23,8 +24,13 @@ const disabledRules = ""
 
 const tickMs = 25
 
+// retryMs is the time after which the adapter may repeat a RequestVote that has no reply.
+const retryMs = 100
+
 // engine outlives a crash, because the engine itself decides which of its state is persistent.
 var engine protocol.Node
+
+var rules = externaltest.Rules(strings.Fields(disabledRules)...)
 
 type ApplyMsg struct {
 	CommandValid  bool
@@ -63,7 +69,6 @@ type Raft struct {
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
 	rf := &Raft{peers: peers, me: me, persister: persister, snapshot: persister.ReadSnapshot(), applied: make(chan ApplyMsg, 1024)}
 	if len(persister.ReadRaftState()) == 0 {
-		rules := externaltest.Rules(strings.Fields(disabledRules)...)
 		if changes := os.Getenv("LABTEST_RULES"); changes != "" {
 			if err := json.Unmarshal([]byte(changes), &rules); err != nil {
 				panic(err)
@@ -128,6 +133,20 @@ func (rf *Raft) step(request protocol.Request) *protocol.Reply {
 }
 
 func (rf *Raft) send(message protocol.Message) {
+	var answered atomic.Bool
+	// An RPC has at most one reply, so a candidate can count a voter twice only if it asks twice.
+	if message.Name == "RequestVote" && !rules.CountsVotersOnce {
+		time.AfterFunc(retryMs*time.Millisecond, func() {
+			if !answered.Load() {
+				rf.call(message)
+			}
+		})
+	}
+	rf.call(message)
+	answered.Store(true)
+}
+
+func (rf *Raft) call(message protocol.Message) {
 	var response Response
 	envelope := Envelope{From: rf.me + 1, Payload: message.Payload, Term: int(*message.View.Term)}
 	if rf.peers[message.To-1].Call("Raft."+message.Name, &envelope, &response) && response.Payload != "" {
