@@ -127,6 +127,9 @@ func (o *checkOptions) run(ctx context.Context, cmd *cli.Command) error {
 func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity func(string)) (*report.Report, error) {
 	selected := &o.implementation
 	run := report.Run{Subject: cmp.Or(selected.labDir, selected.command, selected.name), Lab: selected.labDir != "", Start: time.Now()}
+	if dir, err := filepath.Abs(run.Subject); err == nil && run.Lab && strings.Trim(run.Subject, `./\`) == "" {
+		run.Subject = filepath.Base(dir) // A path such as "." does not tell the reader what was checked.
+	}
 	if run.Lab {
 		setActivity("Building your code")
 		layout, err := lab.Detect(selected.labDir)

@@ -17,7 +17,6 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/external/finder"
 	"raftplay/raft/external/protocol"
-	"raftplay/server/link"
 	"raftplay/server/sanitize"
 )
 
@@ -182,7 +181,7 @@ func explainFinding(found *finder.Finding, isLab bool) Finding {
 		f.BeyondCourse = "This run needs " + strings.Join(found.BeyondCourse, " and ") + ", which the course's tests never create."
 	}
 	if found.Run != nil {
-		f.Link, _ = link.FromRun(found.Run, found.Run.Journal().Len()).Pack() // The report is useful without a link.
+		f.Link = packLink(&f, found.Run)
 	}
 	return f
 }

@@ -1,0 +1,43 @@
+package report
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplay/raft/external/finder"
+	"raftplay/raft/external/protocol"
+	"raftplay/raft/sim"
+	"raftplay/server/link"
+)
+
+func TestLinkExplainsTheFindingWithoutPrivateDetails(t *testing.T) {
+	for _, title := range []string{"Two leaders were elected.", `N-1 applied "<a> & *b*".`, strings.Repeat("é", 400)} {
+		f := newFinding("a", finder.Violation, "private output")
+		f.Title, f.Fault = title, &protocol.Fault{Message: "private message", Stack: []string{"private.go:1"}}
+		var err error
+		if f.Run, err = sim.NewRun(sim.DefaultConfig()); err != nil {
+			t.Fatal(err)
+		}
+		shared, err := link.Unpack(New(Run{Subject: "private directory"}, &finder.Result{Findings: []finder.Finding{f}}).Findings[0].Link)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := shared.LoadScenario()
+		if err != nil || s == nil {
+			t.Fatalf("the link has the scenario %v and the error %v", s, err)
+		}
+		if !slices.Contains(s.Tags, "finding") {
+			t.Errorf("the page cannot recognize the tags %q", s.Tags)
+		}
+		text := strings.ReplaceAll(s.Description, `\`, "")
+		for _, want := range []string{title, "Election Safety", "N-3 voted twice.", "The rule (§5.2)"} {
+			if !strings.Contains(text, want) {
+				t.Errorf("the description lacks %q:\n%s", want, text)
+			}
+		}
+		if strings.Contains(shared.Source, "private") || strings.Contains(shared.Source, "rf") {
+			t.Errorf("the link contains private details:\n%s", shared.Source)
+		}
+	}
+}
