@@ -340,10 +340,14 @@ func (s *scenarioReader) progressKey(name string, add addExpectationFunc, get fu
 		s.parseByNode(v, name, func(leader raft.NodeID, v yamlValue) {
 			s.parseByNode(v, name, func(peer raft.NodeID, v yamlValue) {
 				want := s.parseQuantity(v, 0, 1_000_000)
-				known := func(m *evalContext) uint64 { return uint64(get(nodeState(m.state, leader).Progress[peer])) }
+				index := func(n *trace.NodeState) uint64 { return uint64(get(n.Progress[peer])) }
+				a := nodePredicate{
+					holds:          func(n *trace.NodeState) bool { return want.contains(index(n)) },
+					describeActual: func(n *trace.NodeState) string { return strconv.FormatUint(index(n), 10) },
+				}.requiring(raft.ProgressPart)
 				add(v, fmt.Sprintf("%s has %s %s for %s", leader, name, want, peer), predicate{
-					holds:          func(m *evalContext) bool { return want.contains(known(m)) },
-					describeActual: func(m *evalContext) string { return strconv.FormatUint(known(m), 10) },
+					holds:          func(m *evalContext) bool { return a.holds(nodeState(m.state, leader)) },
+					describeActual: func(m *evalContext) string { return a.describeActual(nodeState(m.state, leader)) },
 				})
 			})
 		})

@@ -68,11 +68,11 @@ func describeDivergence(run, other NamedRun, seq int) string {
 		return "ends here"
 	}
 	e := run.Journal.Event(seq)
-	phrases := describeEvent(e)
+	phrases := describeEvent(run.Journal, seq)
 	if seq > other.Journal.Len() {
 		return fmt.Sprintf("%s: %s", e.Node, strings.Join(slices.Concat(phrases[:]...), "; "))
 	}
-	for i, otherPhrases := range describeEvent(other.Journal.Event(seq)) {
+	for i, otherPhrases := range describeEvent(other.Journal, seq) {
 		if slices.Equal(phrases[i], otherPhrases) {
 			continue
 		}
@@ -85,9 +85,21 @@ func describeDivergence(run, other NamedRun, seq int) string {
 	return fmt.Sprintf("%s: %s", e.Node, e.Kind)
 }
 
+// fieldParts maps each field that another implementation may leave unreported to its part of the state.
+var fieldParts = map[trace.Field]raft.StateParts{
+	trace.Role: raft.RolePart, trace.CurrentTerm: raft.TermPart, trace.VotedFor: raft.VotePart, trace.Leader: raft.LeaderPart,
+	trace.CommitIndex: raft.CommitPart, trace.NextIndex: raft.ProgressPart, trace.MatchIndex: raft.ProgressPart,
+	trace.LastLogIndex: raft.LogPart, trace.SnapshotIndex: raft.LogPart, trace.SnapshotTerm: raft.LogPart, trace.SnapshotDigest: raft.LogPart,
+	trace.Voters: raft.ConfigurationPart, trace.OldVoters: raft.ConfigurationPart, trace.Learners: raft.ConfigurationPart,
+}
+
 // describeEvent returns three lists of phrases: the node's decisions, the messages it sends, and
-// its state changes.
-func describeEvent(e *trace.Event) (all [3][]string) {
+// its state changes. It marks the values that are unknown or inferred.
+func describeEvent(j *trace.Journal, seq int) (all [3][]string) {
+	e, node := j.Event(seq), new(trace.NodeState)
+	if nodes := j.StateAt(seq).Nodes; int(e.Node) < len(nodes) {
+		node = &nodes[e.Node]
+	}
 	for _, text := range raft.FormatNotes(e.Notes.All()) {
 		all[0] = append(all[0], text)
 	}
@@ -95,7 +107,7 @@ func describeEvent(e *trace.Event) (all [3][]string) {
 		all[1] = append(all[1], fmt.Sprintf("to %s: %s", m.To, m.Render(m.Form().Summary)))
 	}
 	for _, c := range e.Changes {
-		all[2] = append(all[2], fmt.Sprintf("%s becomes %d", c.Field, c.Value))
+		all[2] = append(all[2], fmt.Sprintf("%s becomes %s", c.Field, node.Format(fieldParts[c.Field], fmt.Sprint(c.Value))))
 	}
 	for _, w := range e.Writes {
 		if w.Request != 0 {

@@ -187,6 +187,35 @@ func TestUnreportedValuesMeetNoExpectation(t *testing.T) {
 	}
 }
 
+func TestInferredProgressMeetsNoExpectation(t *testing.T) {
+	s, err := scenarios.Parse("test", []byte("title: T\nsteps: [timeout: N-1, drain, expect: {nextIndex: {N-1: {N-2: 1}}, matchIndex: {N-1: {N-2: 2}}}]"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Config = hidingRun(t, externaltest.Options{}).Config()
+	player, err := s.Play()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if failures := player.Failures(); strings.Count(strings.Join(failures, ""), "not reported by the implementation") != 2 {
+		t.Errorf("failures = %q", failures)
+	}
+}
+
+func TestRunDiffMarksInferredValues(t *testing.T) {
+	var runs []export.NamedRun
+	for _, commit := range []uint64{5, 6} {
+		run := hidingRun(t, externaltest.Options{Intercept: func(_ int, _ *protocol.Request, reply *protocol.Reply) error {
+			reply.Inferred = &protocol.State{CommitIndex: &commit}
+			return nil
+		}})
+		runs = append(runs, export.NamedRun{Name: "run", Journal: run.Journal()})
+	}
+	if diff := export.DiffRuns(runs[0], runs[1]); !strings.Contains(diff, "commit becomes ~5") {
+		t.Errorf("the diff does not mark the guess:\n%s", diff)
+	}
+}
+
 func TestScenarioSelectsOnlyRegisteredImplementations(t *testing.T) {
 	const text = "title: T\nnodes: 3\nimplementation: standin\nsteps:\n  - tick: {node: N-2, ms: 50}\n"
 	if _, err := scenarios.Parse("test", []byte(strings.Replace(text, "standin", "./node.py", 1))); err == nil || !strings.Contains(err.Error(), "unknown implementation") {
