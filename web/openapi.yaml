@@ -1168,7 +1168,8 @@ components:
         last: {type: boolean, description: True for the most recently changed branch.}
         config: {$ref: "#/components/schemas/Config", description: The branch's configuration. Omitted unless its rules differ from the session's.}
         stopped: {type: string, description: "For a replay under other rules, the action that could not be performed and the reason. Omitted if the replay completed."}
-        unsupported: {type: object, additionalProperties: {type: string}, description: "The reason for each kind of action that the implementation cannot perform, keyed by verb, `heartbeat-to`, `membership` or `freeze`. Omitted for Raftplay's own implementation."}
+        shifts: {type: array, items: {type: array, items: {type: integer}}, description: "For a replay on another implementation, the numbers of actions in the parent and in this branch at each point where their difference changes."}
+        unsupported: {type: object, additionalProperties: {type: string}, description: "The reason for each kind of action that the implementation cannot perform, keyed by verb, `heartbeat-to`, `membership` or `freeze`. A recording has only the key `all`. Omitted for Raftplay's own implementation."}
         script:
           type: object
           required: [section, step, done, seq, results]

@@ -67,10 +67,13 @@ func (c *Config) CheckSupported(a Action) error {
 
 // UnsupportedActions returns the reason for each kind of action that another implementation cannot
 // perform, or nil for package raft. A key is a verb, or one of the variants "heartbeat-to",
-// "membership" and "freeze".
+// "membership" and "freeze". A recording has only the key "all", because its nodes cannot take any new step.
 func (c *Config) UnsupportedActions() map[string]string {
 	if c.Implementation == nil {
 		return nil
+	}
+	if c.Capabilities().Recorded {
+		return map[string]string{"all": "This is a recording. To act on it, open the link in a Raftplay that runs the recorded program."}
 	}
 	reasons := map[string]string{}
 	check := func(key string, a Action) {

@@ -61,6 +61,7 @@ type BranchInfo struct {
 	Divergence    *sim.Divergence       `json:"differs,omitempty"`     // where a replay diverged from the recording, if it did
 	Config        *sim.Settings         `json:"config,omitempty"`      // set only if the branch's rules or implementation differ from the session's
 	StopReason    string                `json:"stopped,omitempty"`     // StopReason explains why a rerun could not replay all of the parent branch's actions.
+	Shifts        [][2]int              `json:"shifts,omitempty"`      // Shifts aligns the actions of a rerun on another implementation with those of its parent.
 	Unsupported   map[string]string     `json:"unsupported,omitempty"` // Unsupported is the result of [sim.Config.UnsupportedActions].
 	Hint          hint.Hint             `json:"hint,omitzero"`         // Hint suggests the next action at the end of the branch.
 	Attempt       *scenarios.Evaluation `json:"attempt,omitempty"`     // Attempt is the progress toward the challenge's goal. It is nil unless the branch is an attempt at a challenge.

@@ -14,6 +14,9 @@ import (
 type RerunResult struct {
 	Run        *sim.Run
 	StopReason string // StopReason explains why the rerun stopped early. It is empty if all actions were replayed.
+	// Shifts holds the numbers of actions in the original run and in Run after each step that changed
+	// their difference, for example because only one run had a message to deliver.
+	Shifts [][2]int
 }
 
 // Rerun replays the actions of original with a different configuration.
@@ -40,11 +43,13 @@ func Rerun(original *sim.Run, scenario *scenarios.Scenario, config sim.Config, l
 	rerun.ContinueWhile(r.cost.HasRemaining)
 	for more := true; more && err == nil; {
 		more, err = r.replayStep()
+		r.recordShift()
 	}
 	for err == nil && r.done < len(r.actions) {
 		err = r.replayAction()
+		r.recordShift()
 	}
-	result := RerunResult{Run: rerun.Run()}
+	result := RerunResult{Run: rerun.Run(), Shifts: r.shifts}
 	if err != nil {
 		condition := "under these rules"
 		if config.Implementation != oldScenario.Config.Implementation {
@@ -63,6 +68,18 @@ type rerunner struct {
 	done        int          // number of actions replayed so far
 	description string       // description of the last step or action that was attempted
 	cost        *budget.Budget
+	shifts      [][2]int // see [RerunResult.Shifts]
+}
+
+// recordShift adds to r.shifts if the latest step took different numbers of actions in the two runs.
+func (r *rerunner) recordShift() {
+	var last [2]int
+	if len(r.shifts) > 0 {
+		last = r.shifts[len(r.shifts)-1]
+	}
+	if replayed := r.rerun.Run().ActionCount(); r.done-replayed != last[0]-last[1] {
+		r.shifts = append(r.shifts, [2]int{r.done, replayed})
+	}
 }
 
 var errTooLong = errors.New("the run is too long to be played here")

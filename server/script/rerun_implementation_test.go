@@ -47,3 +47,32 @@ steps:
 		t.Errorf("StopReason = %q", result.StopReason)
 	}
 }
+
+// etcd announces a commit at once, so its election takes more deliveries than Raftplay's.
+func TestRerunReportsSkippedActions(t *testing.T) {
+	own := sim.DefaultConfig()
+	config, err := own.WithImplementation("etcd")
+	if err != nil {
+		t.Fatal(err)
+	}
+	original, err := sim.NewRun(config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := original.Apply(sim.Action{Do: sim.Timeout, Node: 1}); err != nil {
+		t.Fatal(err)
+	}
+	for original.Apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: 1}) == nil {
+	}
+	if err := original.Apply(sim.Action{Do: sim.Crash, Node: 1}); err != nil {
+		t.Fatal(err)
+	}
+	result, err := Rerun(original, scenarios.Untitled(config), own, budget.Unlimited())
+	if err != nil {
+		t.Fatal(err)
+	}
+	beforeCrash := [2]int{original.ActionCount() - 1, result.Run.ActionCount() - 1}
+	if n := len(result.Shifts); n == 0 || result.Shifts[n-1] != beforeCrash {
+		t.Errorf("Shifts = %v, want a list that ends with %v", result.Shifts, beforeCrash)
+	}
+}

@@ -32,6 +32,7 @@ type branch struct {
 	linkSize    link.SizeCounter   // running estimate of the size of the run's share link
 	attempt     *scenarios.Attempt // attempt at the scenario's challenge; nil unless the branch continues from the challenge's start
 	stopReason  string             // why a rerun stopped early, if it did; see [script.RerunResult]
+	shifts      [][2]int           // set for a rerun on another implementation; see [script.RerunResult]
 
 	size           branchSize
 	sharedHistory  int64 // sharedHistory is the part of [sim.Cluster.HistoryBytes] that the parent is charged for.
@@ -218,7 +219,7 @@ func (s *Session) branchInfo(b *branch) api.BranchInfo {
 	info := api.BranchInfo{
 		ID: b.id, Name: b.name, Parent: b.parent, ForkPoint: b.forkPoint, Length: b.length(),
 		Violations: api.ViolationsOf(b.checker), Warnings: api.WarningsOf(b.checker), UncheckedFrom: b.checker.UncheckedSince(), Last: b == s.lastBranch, Divergence: b.divergence, StopReason: cmp.Or(s.corruption, b.stopReason),
-		Hint: b.currentHint(),
+		Hint: b.currentHint(), Shifts: b.shifts,
 	}
 	config := b.run.Config()
 	info.Unsupported = config.UnsupportedActions()

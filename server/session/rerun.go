@@ -60,7 +60,7 @@ func (r Rerun) apply(w *Job, s *Session, b *branch) (*branch, storedChange, erro
 	}
 	c.Run, c.Name, c.StopReason = &run, rerunBranchName(oldConfig.Rules, config.Rules), result.StopReason
 	if config.Implementation != oldConfig.Implementation {
-		c.Name = "on " + r.Implementation
+		c.Name, c.Shifts = "on "+r.Implementation, result.Shifts
 	}
 	f := b.newRerunBranch(len(s.branches)+1, c, result.Run)
 	s.addBranch(f)
@@ -91,7 +91,7 @@ func (b *branch) newRerunBranch(id int, c storedChange, run *sim.Run) *branch {
 	if first := trace.FirstDifference(b.run.Journal(), run.Journal()); first > 0 {
 		shared = first - 1
 	}
-	f := &branch{id: id, name: c.Name, parent: b.id, run: run, forkPoint: shared, stopReason: c.StopReason}
+	f := &branch{id: id, name: c.Name, parent: b.id, run: run, forkPoint: shared, stopReason: c.StopReason, shifts: c.Shifts}
 	f.restoreChecker(b)
 	return f
 }

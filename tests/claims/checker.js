@@ -15,6 +15,7 @@ import { nodeName, nodeNames } from '../../static/js/model/names.js'
 import { NOTES } from '../../static/js/model/schema.js'
 import { NOTE_RATIONALES } from '../../static/js/model/why-summary.js'
 import { collectFacts, members, parseNodes } from './facts.js'
+import { FOREIGN_CLAIMS } from './foreign.js'
 import { NOTE_CLAIMS } from './notes.js'
 import { SENTENCE_CLAIMS } from './sentences.js'
 
@@ -29,12 +30,20 @@ const PLACEHOLDERS = {
   any: '.*?',
 }
 
-/** The sentence patterns, with the placeholder that each capturing group stands for. */
-const PATTERNS = Object.keys(SENTENCE_CLAIMS).map(pattern => ({
-  pattern,
-  regexp: new RegExp(`^${pattern.replace(/\{(\w+)\}/g, (_, name) => PLACEHOLDERS[name])}$`, 'i'),
-  groups: [...pattern.matchAll(/\{(?!any)(\w+)\}|(?<!\\)\((?![?\]])/g)].map(([, name = 'text']) => name),
-}))
+/**
+ * Returns the sentence patterns, with the placeholder that each capturing group stands for.
+ * @param {Record<string, import('./sentences.js').Claim>} claims
+ */
+const compilePatterns = claims =>
+  Object.entries(claims).map(([pattern, claim]) => ({
+    pattern,
+    claim,
+    regexp: new RegExp(`^${pattern.replace(/\{(\w+)\}/g, (_, name) => PLACEHOLDERS[name])}$`, 'i'),
+    groups: [...pattern.matchAll(/\{(?!any)(\w+)\}|(?<!\\)\((?![?\]])/g)].map(([, name = 'text']) => name),
+  }))
+
+const OWN_PATTERNS = compilePatterns(SENTENCE_CLAIMS)
+const FOREIGN_PATTERNS = [...compilePatterns(FOREIGN_CLAIMS), ...OWN_PATTERNS]
 
 /** @param {string} text @returns {string[]} the text's sentences, without citations, "Because" and periods */
 const splitSentences = text =>
@@ -45,9 +54,9 @@ const splitSentences = text =>
     .map(sentence => sentence.trim())
     .filter(Boolean)
 
-/** @param {string} sentence @returns {{pattern: string, groups: string[], values: string[]}|undefined} */
-function matchSentence(sentence) {
-  const found = PATTERNS.find(({ regexp }) => regexp.test(sentence))
+/** @param {string} sentence @param {boolean} [isForeign]  whether the run is of another implementation */
+function matchSentence(sentence, isForeign) {
+  const found = (isForeign ? FOREIGN_PATTERNS : OWN_PATTERNS).find(({ regexp }) => regexp.test(sentence))
   return found && { ...found, values: found.regexp.exec(sentence)?.slice(1) ?? [] }
 }
 
@@ -182,8 +191,10 @@ export class Checker {
   #checkText(text, f, journal, indexes) {
     const computed = listRestatements(f, journal).reduce((rest, part) => rest.replace(part, ''), text)
     for (const sentence of splitSentences(computed)) {
-      if (!this.#matchCache.has(sentence)) this.#matchCache.set(sentence, matchSentence(sentence))
-      const match = this.#matchCache.get(sentence)
+      const isForeign = Boolean(f.nodes[1].foreign)
+      const key = `${isForeign} ${sentence}`
+      if (!this.#matchCache.has(key)) this.#matchCache.set(key, matchSentence(sentence, isForeign))
+      const match = this.#matchCache.get(key)
       const describe = () => `“${sentence}” in “${text}”`
       if (!match) {
         this.#record(`no claim in tests/claims/sentences.js: ${sentence.replace(/\d+/g, '#')}`, false, f, describe)
@@ -197,7 +208,7 @@ export class Checker {
         else if (group === 'text' || value === undefined) args.push(value)
         else args.push(group === 'nodes' ? parseNodes(value) : Number(value))
       }
-      this.#record(match.pattern, named && SENTENCE_CLAIMS[match.pattern](f, args, indexes), f, describe)
+      this.#record(match.pattern, named && match.claim(f, args, indexes), f, describe)
     }
   }
 

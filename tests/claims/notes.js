@@ -150,7 +150,11 @@ export const NOTE_CLAIMS = {
   'forced-step-down': (f, [term]) => f.before.role !== FOLLOWER && f.after.role === FOLLOWER && f.after.term === term,
   configured: f => f.e.k === 'configure',
   resumed: f => f.before.paused && !f.after.paused,
-  'free-text': () => false, // Only other implementations record free text, and Raftplay cannot vouch for it.
+  // The only free text that Raftplay can vouch for is the one that it records on behalf of another implementation.
+  'free-text': f =>
+    f.after.foreign &&
+    f.responds('retry') &&
+    f.e.why?.every(([, text]) => /^cannot complete request \S+ and tells the client to retry$/.test(String(text))),
 
   // Terms and elections.
   'higher-term': (f, [term, own]) =>

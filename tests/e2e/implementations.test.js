@@ -1,7 +1,9 @@
 // Tests running another Raft implementation in the playground.
 
 import assert from 'node:assert/strict'
+import { fileURLToPath } from 'node:url'
 import { chromiumTest } from './harness.js'
+import { startServer } from './server.js'
 
 chromiumTest('a run replays on etcd, with its own messages, output and limits', async openPage => {
   const app = await openPage()
@@ -24,3 +26,41 @@ chromiumTest('a run replays on etcd, with its own messages, output and limits', 
   await app.inspector.getByRole('button', { name: 'More actions' }).click()
   assert.match((await app.menuItem('Step down').getAttribute('aria-description')) ?? '', /etcd does not support/)
 })
+
+chromiumTest('disk latency is turned off and disabled for another implementation', async openPage => {
+  const app = await openPage()
+  await app.openSettings()
+  await app.changeSettings({ 'Simulate disk latency': true, Implementation: 'etcd' })
+  await app.dialog.getByRole('searchbox').fill('disk latency')
+  await app.dialog.getByText('Only Raftplay’s own implementation has disks with latency.').waitFor()
+  const toggle = app.dialog.getByRole('switch', { name: 'Simulate disk latency' })
+  assert.deepEqual([await toggle.isChecked(), await toggle.isDisabled()], [false, true])
+})
+
+chromiumTest(
+  'a recording disables every action, but can be replayed on another implementation',
+  async (openPage, server) => {
+    const example = fileURLToPath(new URL('../../docs/examples/node.py', import.meta.url))
+    const withProgram = await startServer('--exec', `python3 '${example}'`)
+    let link
+    try {
+      const author = await openPage({}, `${withProgram.url}/#/playground`)
+      await author.elect(1)
+      link = await author.share()
+      await author.page.goto('about:blank') // Otherwise the page would try to reconnect.
+    } finally {
+      await withProgram.stop()
+    }
+    const app = await openPage({}, `${server.url}/${new URL(link).hash}`)
+    await app.waitForRole(1, 'leader', 1)
+    await app.inspectNode(1)
+    const crash = app.inspector.getByRole('button', { name: 'Crash' })
+    assert.equal(await crash.getAttribute('aria-disabled'), 'true')
+    assert.match((await crash.getAttribute('title')) ?? '', /^This is a recording/)
+
+    await app.openSettings()
+    await app.changeSettings({ Implementation: 'etcd' })
+    await app.button('Replay on etcd').click()
+    await app.page.getByRole('region', { name: 'Branch on etcd' }).waitFor()
+  },
+)

@@ -95,7 +95,14 @@ test('the index knows each node’s term and last log index after every event', 
     rows.update(run)
     for (const { n, at = 0 } of run.events()) {
       const node = at ? run.at(n).nodes[at] : undefined
-      if (node) assert.deepEqual(rows.nodeAt(n), { term: node.term, lastIndex: node.log.lastIndex })
+      if (node)
+        assert.deepEqual(rows.nodeAt(n), {
+          term: node.term,
+          lastIndex: node.log.lastIndex,
+          role: node.role,
+          unknown: 0,
+          inferred: 0,
+        })
     }
   }
 })

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { buildEventTags, buildFindingTags } from '../../static/js/diagram/tags.js'
+import { CANDIDATE } from '../../static/js/model/types.js'
 import { CUT, HOLDING } from '../../static/js/model/types.js'
 import { randomJournals } from './journals.js'
 import { makeChanges } from './states.js'
@@ -10,10 +11,12 @@ import { makeChanges } from './states.js'
 
 /** @typedef {Partial<Event> & Pick<Event, 'k'>} PartialEvent */
 
+const NODE = { term: 2, lastIndex: 5, role: CANDIDATE, unknown: 0, inferred: 0 }
+
 /** Returns the tags of an event at N-1 in term 2. @param {PartialEvent} e @param {string} [violated] */
 const tagsOf = (e, violated = '') => [
   ...buildFindingTags(false, violated, ''),
-  ...buildEventTags({ n: 9, at: 1, ...e }, { term: 2, lastIndex: 5 }),
+  ...buildEventTags({ n: 9, at: 1, ...e }, NODE),
 ]
 /** Joins the longest text of each of an event's tags. @param {PartialEvent} e @param {string} [violated] */
 const tagText = (e, violated) =>
@@ -106,7 +109,7 @@ test('each kind of tag has the expected style', () => {
 test('a tag’s alternative texts are words and go from longest to shortest', async () => {
   for (const journal of await randomJournals('-runs', '40')) {
     for (const e of journal.events()) {
-      for (const { texts } of buildEventTags(e, { term: 2, lastIndex: 5 })) {
+      for (const { texts } of buildEventTags(e, NODE)) {
         const lengths = texts.map(text => text.length)
         assert.ok(
           lengths.every((length, i) => /[a-z]{3}/i.test(texts[i]) && (i === 0 || length <= lengths[i - 1])),

@@ -2,24 +2,30 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { RowIndex } from '../../static/js/diagram/row-index.js'
 import { buildEventTags } from '../../static/js/diagram/tags.js'
 import { captionSentence } from '../../static/js/model/captions.js'
 import { explainCause } from '../../static/js/model/causes.js'
 import { alignByAction } from '../../static/js/model/compare.js'
+import { describeChanges } from '../../static/js/model/event-text.js'
 import { describeNodeState, messageText } from '../../static/js/model/format.js'
 import { Journal } from '../../static/js/model/journal.js'
 import { messageFields } from '../../static/js/model/message-format.js'
 import { MESSAGE_FIELD_NUMBERS } from '../../static/js/model/schema.js'
-import { playScenario } from './journals.js'
+import { isInferred, isUnknown } from '../../static/js/model/reported-state.js'
+import { Checker } from '../claims/checker.js'
+import { playScenario, randomJournals } from './journals.js'
 
 /** @typedef {import('../../static/js/model/types.js').Message} Message */
+
+/** @param {Journal} journal */
+const listEvents = journal => Array.from({ length: journal.length }, (_, i) => journal.event(i + 1))
 
 const STEPS = 'title: Election\nsteps: [{timeout: N-1}, drain, {heartbeat: N-1}, drain]'
 const { journal: etcd } = await playScenario(`implementation: etcd\n${STEPS}`)
 
 test('captions and explanations state only what a node was seen to do', () => {
-  const events = Array.from({ length: etcd.length }, (_, i) => etcd.event(i + 1))
-  const steps = events.filter(({ k }) => k === 'handle' || k === 'timeout')
+  const steps = listEvents(etcd).filter(({ k }) => k === 'handle' || k === 'timeout')
   assert.deepEqual(
     steps.slice(0, 2).map(e => captionSentence(e, etcd)),
     [
@@ -51,11 +57,82 @@ test('unknown state, guesses and faults are described as such', () => {
   assert.equal(describeNodeState(journal.at(1).nodes[1]), 'role unknown, term ?')
   assert.match(captionSentence(journal.event(2), journal), /It appears to vote for itself\.$/)
   assert.equal(captionSentence(journal.event(3), journal), 'N-1 stops because its code deadlocks.')
-  assert.equal(buildEventTags(journal.event(3), { term: 0, lastIndex: 0 })[0].texts[0], 'Stops: deadlock')
+  assert.equal(
+    buildEventTags(journal.event(3), { ...journal.at(3).nodes[1], lastIndex: 0 })[0].texts[0],
+    'Stops: deadlock',
+  )
 })
 
-test('runs of different implementations are aligned by action', async () => {
+test('runs of different implementations are aligned by action and by move', async () => {
   const { journal: own } = await playScenario(STEPS)
-  for (let seq = 1; seq <= own.length; seq++)
-    assert.equal(etcd.event(alignByAction(own, seq, etcd)).a, own.event(seq).a)
+  const align = (/** @type {number} */ seq) =>
+    alignByAction({ journal: own, shifts: [] }, seq, { journal: etcd, shifts: [] })
+  for (let seq = 1; seq <= own.length; seq++) {
+    const [here, there] = [own.event(seq), etcd.event(align(seq))]
+    assert.equal(there.a, here.a)
+    if (seq < own.length && own.event(seq + 1).a === here.a) assert.ok((there.v ?? 0) <= (here.v ?? 0))
+  }
+  assert.equal(align(own.length), etcd.length)
+})
+
+test('runs stay aligned if the replay skips an action or stops early', async () => {
+  const steps = ['timeout: N-1', 'crash: N-3', 'timeout: N-2', 'restart: N-3']
+  const play = async (/** @type {string[]} */ list) =>
+    (await playScenario(`title: T\nsteps: [${list.join(', ')}]`)).journal
+  const original = { journal: await play(steps), shifts: [] }
+  /** @type {import('../../static/js/model/compare.js').ComparedRun} */
+  const replay = { journal: await play([steps[0], steps[2]]), shifts: [[[2, 1]]] }
+  const endOf = (/** @type {Journal} */ journal, /** @type {number} */ action) =>
+    listEvents(journal).findLast(({ a }) => a === action)?.n ?? 0
+  assert.deepEqual(
+    [1, 2, 3, 4].map(action => alignByAction(original, endOf(original.journal, action), replay)),
+    [1, 1, 2, 2].map(action => endOf(replay.journal, action)),
+  )
+  assert.equal(alignByAction(replay, replay.journal.length, original), endOf(original.journal, 3))
+})
+
+const journals = await randomJournals('-foreign', '-runs', '24')
+
+test('every caption and explanation of another implementation is true', () => {
+  const checker = new Checker()
+  for (const [seed, journal] of journals.entries())
+    checker.checkRun({
+      name: `run ${seed} of go run ./tests/parity -foreign`,
+      nodes: 3,
+      rules: {},
+      events: listEvents(journal),
+    })
+  assert.deepEqual(
+    [...checker.failures].map(([claim, { example }]) => `${claim}\n${example}`),
+    [],
+  )
+  assert.ok(checker.statements > 5000, `only ${checker.statements} statements were checked`)
+})
+
+test('tags and event lists omit unknown values and mark exactly the inferred ones', () => {
+  /** @type {[import('../../static/js/model/reported-state.js').StatePart, RegExp][]} */
+  const subjects = [
+    ['role', /^(candidate|follower)/i],
+    ['vote', /^votes for/i],
+    ['log', /^(appends|deletes|snapshot|log truncated)|appended/i],
+    ['commit', /^commit/i],
+    ['progress', /^nextIndex/],
+  ]
+  const marked = new Set()
+  for (const journal of journals) {
+    const rows = new RowIndex(3)
+    rows.update(journal)
+    for (const e of listEvents(journal)) {
+      const node = journal.at(e.n).nodes[e.at ?? 0]
+      const tags = buildEventTags(e, rows.nodeAt(e.n)).map(({ texts }) => texts[0])
+      for (const text of [...tags, ...describeChanges(e, journal)]) {
+        const [part] = subjects.find(([, pattern]) => pattern.test(text)) ?? []
+        if (!part) continue
+        assert.ok(!isUnknown(node, part), text)
+        assert.equal(text.endsWith('(inferred)'), isInferred(node, part), text)
+        if (isInferred(node, part)) marked.add(part)
+      }
+    }
+  }
+  assert.ok(marked.size >= 3, `only ${[...marked]} were inferred`)
 })

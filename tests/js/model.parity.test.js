@@ -8,12 +8,13 @@ import { TraceTableBuilder } from '../../static/js/model/trace-table.js'
 import { Journal } from '../../static/js/model/journal.js'
 import { streamParityRuns } from './journals.js'
 
-test('states and trace tables match the Go implementation', async () => {
+/** @param {string[]} flags  flags for tests/parity @returns {Promise<{runs: number, events: number}>} how much was compared */
+async function compareWithGo(flags) {
   let runs = 0
   let events = 0
   let state = newState(0)
   let journal = new Journal(0)
-  await streamParityRuns([], ({ nodes, event, sha, tables: golden }) => {
+  await streamParityRuns(flags, ({ nodes, event, sha, tables: golden }) => {
     if (nodes) {
       runs++
       state = newState(nodes)
@@ -39,5 +40,15 @@ test('states and trace tables match the Go implementation', async () => {
     const json = stateJSON(state)
     assert.equal(createHash('sha1').update(json).digest('hex'), sha, `run ${runs}, event ${event.n}: ${json}`)
   })
+  return { runs, events }
+}
+
+test('states and trace tables match the Go implementation', async () => {
+  const { runs, events } = await compareWithGo([])
   assert.ok(runs >= 200 && events > 10_000, `only ${runs} runs and ${events} events were compared`)
+})
+
+test('unknown and inferred values match the Go implementation', async () => {
+  const { events } = await compareWithGo(['-foreign', '-runs', '12'])
+  assert.ok(events > 1000, `only ${events} events were compared`)
 })

@@ -26,9 +26,17 @@ import (
 func main() {
 	runs := flag.Uint64("runs", 200, "number of random runs")
 	actions := flag.Int("actions", 120, "number of actions to attempt in each random run")
+	foreign := flag.Bool("foreign", false, "print only random runs of other implementations")
 	flag.Parse()
 	out := bufio.NewWriter(os.Stdout)
 	defer out.Flush()
+	if *foreign {
+		for seed := range *runs {
+			run := playForeignRun(seed, *actions)
+			writeRun(out, run.Config(), run.Journal())
+		}
+		return
+	}
 	for _, name := range scenarios.List() {
 		s, err := scenarios.Load(name)
 		if err != nil {

@@ -258,7 +258,7 @@ function listFilterCommands({ store }) {
 
 /** @param {App} app @param {OpenDialog} openDialog */
 function listBranchCommands(app, openDialog) {
-  const { disabledReason, view } = app.store
+  const { sessionDisabledReason: disabledReason, view } = app.store
   const others = (view.branches?.list() ?? []).filter(({ info }) => info.id !== view.branch)
   return inGroup('Branches', [
     ...others.flatMap(({ info: { id, name }, journal }) => [
@@ -298,7 +298,9 @@ function listBranchCommands(app, openDialog) {
 
 /** @param {App} app */
 function listModelCheckerCommands(app) {
-  const disabledReason = app.store.view.limits.search ? '' : 'the model checker is disabled on this server'
+  const disabledReason = app.store.view.limits.search
+    ? app.store.recordingNotice
+    : 'the model checker is disabled on this server'
   /** @param {Partial<import('./store.js').View>} request */
   const open = request => {
     app.store.set(request)

@@ -23,6 +23,7 @@ export function chooseHint(store) {
   const { view, atEnd } = store
   const stall = explainStall(store)
   if (stall) return stall
+  if (view.openedFromLink && store.recordingNotice) return { prefix: 'Shared with you.', text: store.recordingNotice }
   if (view.openedFromLink)
     return {
       prefix: 'Shared with you.',

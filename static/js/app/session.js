@@ -165,7 +165,7 @@ export class Session {
    * @returns {Promise<DoneFrame|null>}
    */
   async request(frame) {
-    const reason = this.#store.disabledReason
+    const reason = frame.do === 'act' ? this.#store.disabledReason : this.#store.sessionDisabledReason
     if (reason) {
       this.#showToast(reason, 'warn')
       return null

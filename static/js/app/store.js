@@ -239,6 +239,21 @@ export class Store {
 
   /** The reason why the user cannot act on the run right now, or '' if they can. */
   get disabledReason() {
+    return this.sessionDisabledReason || this.recordingNotice
+  }
+
+  /** The reason why the branch supports no action because it is a recording of another program, or ''. */
+  get recordingNotice() {
+    return this.branch?.info.unsupported?.all ?? ''
+  }
+
+  /** Whether the run is a finding of "raftplay check", whose explanation is the description of its scenario. */
+  get isFinding() {
+    return Boolean(this.view.scenario?.tags?.includes('finding'))
+  }
+
+  /** The reason why the user cannot change the session at all, even by renaming or replaying a branch, or ''. */
+  get sessionDisabledReason() {
     if (this.view.page === 'embed') return 'This is a recording. Open it in Raftplay to interact with it.'
     if (this.view.page === 'handout') return 'This is a recording, so it cannot be changed.'
     if (this.view.connection === 'ended') return this.view.connectionError

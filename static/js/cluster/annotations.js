@@ -8,7 +8,7 @@
  *   such as "down". `tone` names a theme color.
  * @typedef {NodeRemark & import('./occupancy.js').Box & {font: number}} Annotation  The text displayed beside a node.
  */
-import { capitalize, pluralize } from '../model/format.js'
+import { capitalize, nodeRoleName, pluralize } from '../model/format.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { nodeName, nodeNames } from '../model/names.js'
 import { CANDIDATE, CLOCK_FROZEN, PRE_CANDIDATE, isClient } from '../model/types.js'
@@ -45,8 +45,8 @@ export function buildRemarks(journal, state, { groups, inMinority }, candidates)
       [n.target, `transferring leadership to ${nodeName(n.target)}`, 'vote'],
       [n.up && nonVoterStatus(journal, state, n) !== '', nonVoterStatus(journal, state, n), 'muted'],
       [n.writes, pluralize(n.writes, 'unflushed write'), 'muted'],
-      [n.up && n.role === CANDIDATE, 'candidate', 'vote'],
-      [n.up && n.role === PRE_CANDIDATE, 'pre-candidate', 'vote'],
+      [n.up && n.role === CANDIDATE, nodeRoleName(n), 'vote'],
+      [n.up && n.role === PRE_CANDIDATE, nodeRoleName(n), 'vote'],
       [n.up && votedForCandidate, `voted for ${nodeName(n.vote)}`, 'vote'],
     ]
     return all.filter(([applies]) => applies).map(([, text, tone]) => ({ text, tone }))

@@ -11,7 +11,7 @@
  *   readers.
  */
 
-import { isUnknown } from '../model/reported-state.js'
+import { isInferred, isUnknown } from '../model/reported-state.js'
 import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
 import { ROLE_ICONS, displayRole, nodeIconName } from '../diagram/node-header.js'
 import { html, svg } from '../diagram/elements.js'
@@ -109,7 +109,7 @@ function buildColumnHeader({ from, to, hidden }) {
  * @returns {CellSpec}
  */
 function buildRowHeader(n, memberStatus, statusLabel) {
-  const name = `${nodeName(n.id)}, ${describeNodeState(n, memberStatus)}${isUnknown(n, 'log') ? ', log unknown' : ''}`
+  const name = `${nodeName(n.id)}, ${describeNodeState(n, memberStatus)}${isUnknown(n, 'log') ? ', log unknown' : isInferred(n, 'log') ? ', log inferred' : ''}`
   const icon = nodeIconName(n, memberStatus)
   return {
     key: name + statusLabel,

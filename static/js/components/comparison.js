@@ -23,8 +23,14 @@ class Comparison extends Component {
     // Runs of different implementations differ from the first event on, so a divergence would say nothing.
     const isMixed = implementation !== otherImplementation
     const divergenceEvent = isMixed ? 0 : findFirstDifference(branch.journal, other.journal)
+    /** @param {Branch} side */
+    const toComparedRun = side => {
+      const shifts = []
+      for (let b = branches?.get(side.info.id); b; b = branches?.get(b.info.parent)) shifts.push(b.info.shifts ?? [])
+      return { journal: side.journal, shifts }
+    }
     const otherCursor = isMixed
-      ? alignByAction(branch.journal, cursor, other.journal)
+      ? alignByAction(toComparedRun(branch), Math.min(cursor, branch.journal.length), toComparedRun(other))
       : Math.min(cursor, other.journal.length)
     const summary = isMixed
       ? 'Two implementations, aligned by action'

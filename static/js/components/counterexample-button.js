@@ -10,6 +10,7 @@ export function counterexampleButton(app) {
   const { limits } = app.store.view
   return (
     Boolean(limits.search) &&
+    !app.store.recordingNotice &&
     !app.store.isRecording &&
     h(
       'button',

@@ -48,13 +48,13 @@ function listBranchItems(app) {
   items.push({
     label: 'Rename this branch…',
     separatorBefore: true,
-    disabledReason: app.store.disabledReason,
+    disabledReason: app.store.sessionDisabledReason,
     run: () => openDialog('rp-rename-dialog', { branch }),
   })
   items.push({
     label: 'Replay with other rules…',
     note: 'runs the same actions and compares the results',
-    disabledReason: app.store.disabledReason,
+    disabledReason: app.store.sessionDisabledReason,
     run: () => openDialog('rp-settings', { restoreSafetyRules: true }),
   })
   if (comparedBranch) items.push({ label: 'Close the comparison', run: () => app.compareWith(0) })

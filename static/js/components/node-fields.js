@@ -10,7 +10,7 @@ import { getVoterSets } from '../model/membership.js'
 import { nodeName, nodeIdsInSet } from '../model/names.js'
 import { LEADER } from '../model/types.js'
 import { nodeRoleName, pluralize } from '../model/format.js'
-import { formatTerm, qualifyValue } from '../model/reported-state.js'
+import { formatTerm, isInferred, markValue, qualifyValue } from '../model/reported-state.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../model/types.js').NodeState} NodeState */
@@ -24,6 +24,9 @@ const describeMembership = node =>
   String(
     qualifyValue(node, 'configuration', getVoterSets(node).map(formatNodeSet).join(', joint with ') || 'not known yet'),
   )
+
+/** Names the leader that a node recognizes. @param {NodeState} node */
+const describeLeader = node => (node.leader ? qualifyValue(node, 'leader', nodeName(node.leader)) : 'unknown')
 
 /** Describes the entries that a node retains behind its snapshot, or returns '' if none. @param {NodeState} node */
 function describeRetained({ retained, log: { snapshotIndex: last } }) {
@@ -85,7 +88,9 @@ export function renderFollowers(state, leader, before) {
         h(
           'tr',
           null,
-          ['Followers', 'nextIndex', 'matchIndex'].map(name => h('th', { scope: 'col' }, name)),
+          [isInferred(leader, 'progress') ? 'Followers (inferred)' : 'Followers', 'nextIndex', 'matchIndex'].map(name =>
+            h('th', { scope: 'col' }, name),
+          ),
         ),
       ),
       h(
@@ -96,13 +101,28 @@ export function renderFollowers(state, leader, before) {
             'tr',
             null,
             h('th', { scope: 'row' }, nodeName(id)),
-            h('td', null, renderValue(leader.next[id], previous.next[id])),
-            h('td', null, renderValue(leader.match[id], previous.match[id])),
+            h(
+              'td',
+              null,
+              renderValue(
+                markValue(leader, 'progress', leader.next[id]),
+                markValue(previous, 'progress', previous.next[id]),
+              ),
+            ),
+            h(
+              'td',
+              null,
+              renderValue(
+                markValue(leader, 'progress', leader.match[id]),
+                markValue(previous, 'progress', previous.match[id]),
+              ),
+            ),
           ),
         ),
       ),
     ),
     acknowledgment &&
+      !isInferred(leader, 'progress') &&
       h(
         'p',
         { class: 'small muted' },
@@ -186,11 +206,7 @@ export function renderNodeFields(app, node, before) {
     ),
     renderField('lastApplied', node.applied, before.applied),
     optionalField('behind snapshot', describeRetained),
-    renderField(
-      'leader',
-      node.leader ? nodeName(node.leader) : 'unknown',
-      before.leader ? nodeName(before.leader) : 'unknown',
-    ),
+    renderField('leader', describeLeader(node), describeLeader(before)),
     renderField('membership', describeMembership(node), describeMembership(before)),
     optionalField('learners', ({ learners }) => formatNodeSet(learners)),
     optionalField('catching up', ({ joining }) => formatNodeSet(joining)),

@@ -82,6 +82,7 @@ const MAX_DEBUG_EVENTS = 5
  * @param {App} app @param {import('../model/journal.js').Journal} journal @param {number} id
  */
 function renderDebugOutput(app, journal, id) {
+  if (app.store.recordingNotice) return h('p', { class: 'small muted' }, 'A recording contains no debug output.')
   const events = []
   for (let seq = app.store.view.cursor; events.length < MAX_DEBUG_EVENTS; seq--) {
     seq = findLastEvent(journal, id, seq, e => Boolean(e.debug))

@@ -3,6 +3,7 @@
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { icon } from './icons.js'
+import { renderMarkdown } from './markdown.js'
 import { noWrapNames } from './nowrap.js'
 import { replayWithRule } from './replay-button.js'
 import { renderLogEvidence } from './violation-logs.js'
@@ -66,17 +67,23 @@ class ViolationCard extends Component {
   #renderExplanation(explanation) {
     const { event, evidence, logs, cause } = explanation
     const keyEvents = listKeyEvents(explanation)
+    const { scenario, branch } = this.state
+    const report = this.app.store.isFinding && branch === 1 && cause.kind === 'unknown' && scenario
     return [
       h('h3', null, 'Evidence', renderNumber(keyEvents, event)),
       h('p', null, noWrapNames(evidence.map(statement => statement.text).join(' '))),
       logs && renderLogEvidence(logs),
-      h(
-        'h3',
-        null,
-        cause.kind === 'unknown' ? 'Root cause unknown' : 'Root cause',
-        renderNumber(keyEvents, cause.event),
-      ),
-      h('p', null, noWrapNames(cause.summary)),
+      report
+        ? [h('h3', null, 'Report of raftplay check'), renderMarkdown(report.about, report)]
+        : [
+            h(
+              'h3',
+              null,
+              cause.kind === 'unknown' ? 'Root cause unknown' : 'Root cause',
+              renderNumber(keyEvents, cause.event),
+            ),
+            h('p', null, noWrapNames(cause.summary)),
+          ],
       renderRule(cause),
       cause.rule?.effect && h('p', { class: 'violation-related' }, noWrapNames(cause.rule.effect)),
       h(

@@ -151,7 +151,7 @@ export class FoldedRows {
   #addSummaryFold(from, to, open) {
     const [first, last] = [this.#index.firstEvent(from), this.#index.lastEvent(to - 1)]
     const changes = this.findChanges(first, last).flatMap(seq => this.#journal?.event(seq) ?? [])
-    const texts = summarizeEvents(changes, seq => this.nodeAt(seq).term, last - first + 1)
+    const texts = summarizeEvents(changes, seq => this.nodeAt(seq), last - first + 1)
     this.#addFoldRow({ open, units: [-1 - from], texts }, from, to)
   }
 

@@ -119,6 +119,7 @@ export class HeaderButtons {
       n.role,
       n.term,
       n.unknown,
+      n.inferred,
       n.up,
       n.paused,
       n.own,

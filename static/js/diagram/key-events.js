@@ -12,6 +12,7 @@
  * @property {number} extraRows  The number of empty rows above the event's row that make space for the text.
  */
 import { formatList, nodeName } from '../model/names.js'
+import { formatTerm, isInferred } from '../model/reported-state.js'
 import { changedValue } from '../model/state.js'
 import { CANDIDATE, LEADER } from '../model/types.js'
 import { wrapText } from './text-fit.js'
@@ -59,18 +60,18 @@ const MAX_CLAUSES = 3
 
 /**
  * @param {Event[]} changes  The folded events that change a node's role or availability, or the network.
- * @param {(seq: number) => number} termAt  Returns the term of an event's node after that event.
+ * @param {(seq: number) => import('./row-index.js').RowNode} nodeAt  Returns the state of an event's node after that event.
  * @param {number} count  The total number of folded events.
  * @returns {string[]} alternative summaries, from longest to shortest, such as "N-1 restarts and wins term 4"
  */
-export function summarizeEvents(changes, termAt, count) {
+export function summarizeEvents(changes, nodeAt, count) {
   /** @type {{node: number, actions: string[]}[]} */
   const clauses = []
   /** The nodes whose role changes again later. The summary does not mention that they were candidates. */
   const laterRoleChanges = new Set()
   for (const e of changes.toReversed()) {
     const node = e.k === 'network' ? 0 : (e.at ?? 0)
-    const action = describeChange(e, termAt(e.n), laterRoleChanges.has(node))
+    const action = describeChange(e, nodeAt(e.n), laterRoleChanges.has(node))
     if (changedValue(e, 'role') !== undefined) laterRoleChanges.add(node)
     if (!action) continue
     if (node && clauses[0]?.node === node && clauses[0].actions.length < MAX_CLAUSES) clauses[0].actions.unshift(action)
@@ -83,14 +84,14 @@ export function summarizeEvents(changes, termAt, count) {
   return [...summaries.slice(clauses.length > MAX_CLAUSES ? 1 : 0), total]
 }
 
-/** @param {Event} e @param {number} term @param {boolean} changesRoleLater @returns {string} a verb phrase, or '' */
-function describeChange(e, term, changesRoleLater) {
+/** @param {Event} e @param {import('./row-index.js').RowNode} node @param {boolean} changesRoleLater @returns {string} a verb phrase, or '' */
+function describeChange(e, node, changesRoleLater) {
   if (e.net) return e.net.some(link => link[2]) ? 'is partitioned' : 'heals'
   if (e.k === 'crash') return 'crashes'
   if (e.k === 'fault') return 'fails'
   if (e.k === 'restart') return 'restarts'
   if (e.k === 'wipe') return 'loses its disk'
   const role = changedValue(e, 'role')
-  if (role === LEADER) return `wins term ${term}`
-  return role === CANDIDATE && !changesRoleLater ? 'starts an election' : ''
+  if (role === LEADER) return `wins term ${formatTerm(node)}`
+  return role === CANDIDATE && !changesRoleLater && !isInferred(node, 'role') ? 'starts an election' : ''
 }

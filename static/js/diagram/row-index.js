@@ -5,6 +5,8 @@
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').Event} Event
+ * @typedef {{term: number, lastIndex: number, role: number, unknown: number, inferred: number}} RowNode  The parts of
+ *   a node's state that its tags need.
  */
 
 import { upperBound } from '../model/binary-search.js'
@@ -25,7 +27,9 @@ export class RowIndex {
   /** The term and the last log index of each event's node after the event. */
   #termByEvent = new Int32Array(1024)
   #lastIndexByEvent = new Int32Array(1024)
-  /** @type {{term: number, lastIndex: number, snapshot: number}[]} The latest state of each node, indexed by ID. */
+  /** The role, the unknown parts and the inferred parts of each event's node after the event, in one byte each. */
+  #flagsByEvent = new Int32Array(1024)
+  /** @type {(RowNode & {snapshot: number})[]} The latest state of each node, indexed by ID. */
   #nodes = []
   #maxTerm = 0
   /** @type {number[]} The sequence numbers of the events that change a lifeline or the network. */
@@ -81,15 +85,16 @@ export class RowIndex {
     this.#hiddenByEvent = doubleCapacity(this.#hiddenByEvent)
     this.#termByEvent = doubleCapacity(this.#termByEvent)
     this.#lastIndexByEvent = doubleCapacity(this.#lastIndexByEvent)
+    this.#flagsByEvent = doubleCapacity(this.#flagsByEvent)
     this.#firstEventByRow = doubleCapacity(this.#firstEventByRow)
     this.#lastEventByRow = doubleCapacity(this.#lastEventByRow)
   }
 
-  /** Records the term and the last log index of the event's node. @param {Event} e */
+  /** Records the state of the event's node. @param {Event} e */
   #trackNode(e) {
-    const node = (this.#nodes[e.at ?? 0] ??= { term: 0, lastIndex: 0, snapshot: 0 })
+    const node = (this.#nodes[e.at ?? 0] ??= { term: 0, lastIndex: 0, snapshot: 0, role: 0, unknown: 0, inferred: 0 })
     for (const [field, value] of e.c ?? []) {
-      if (field === 'term') node.term = value
+      if (field === 'term' || field === 'role' || field === 'unknown' || field === 'inferred') node[field] = value
       if (field === 'last') node.lastIndex = value
       if (field !== 'snapshot') continue
       if (value < node.snapshot || value > node.lastIndex) node.lastIndex = value // As in Log.compact.
@@ -99,6 +104,7 @@ export class RowIndex {
     this.#maxTerm = Math.max(this.#maxTerm, node.term)
     this.#termByEvent[e.n] = e.at && !isClient(e.at) ? node.term : this.#maxTerm
     this.#lastIndexByEvent[e.n] = node.lastIndex
+    this.#flagsByEvent[e.n] = node.role | (node.unknown << 8) | (node.inferred << 16)
   }
 
   /** The filter never hides the first row or a section heading. @param {Journal} journal @param {Event} e */
@@ -115,11 +121,18 @@ export class RowIndex {
 
   /**
    * @param {number} seq
-   * @returns {{term: number, lastIndex: number}} the state of the event's node after the event. If the event has no
+   * @returns {RowNode} the state of the event's node after the event. If the event has no
    *   node, `term` is the highest term so far.
    */
   nodeAt(seq) {
-    return { term: this.#termByEvent[seq], lastIndex: this.#lastIndexByEvent[seq] }
+    const flags = this.#flagsByEvent[seq]
+    return {
+      term: this.#termByEvent[seq],
+      lastIndex: this.#lastIndexByEvent[seq],
+      role: flags & 255,
+      unknown: (flags >> 8) & 255,
+      inferred: flags >> 16,
+    }
   }
 
   /**

@@ -18,6 +18,7 @@ import { messageDirection, findPartitionStop } from './arrows.js'
 import { placeLabel } from './labels.js'
 import { RowSpace, flip } from './row-space.js'
 import { keyBandColor } from './shape-styles.js'
+import { isForeignRun } from '../model/reported-state.js'
 import { buildEventTags, buildFindingTags } from './tags.js'
 import { TOP_PADDING } from './scene.js'
 
@@ -81,7 +82,9 @@ export function layoutRow(scene, view, row) {
       seq,
     })
   const isCause = Boolean(band?.captions.some(caption => caption.kind === 'cause'))
-  const findings = m.showsText ? buildFindingTags(isCause, violated, warningsByRow.get(row) ?? '') : []
+  const findings = m.showsText
+    ? buildFindingTags(isCause, violated, warningsByRow.get(row) ?? '', isForeignRun(journal))
+    : []
   const hasLineAbove = band && m.captionWidth > 0 && band.h > m.rowHeight
   const placed =
     hasLineAbove && !space.fitsInFull([...tags, ...findings], side)

@@ -3,6 +3,7 @@
  *
  * @typedef {import('../model/types.js').Event} Event
  * @typedef {import('./metrics.js').Metrics} Metrics
+ * @typedef {import('./row-index.js').RowNode} RowNode
  *
  * @typedef {object} Tag
  * @property {string[]} texts  Alternative texts, from longest to shortest.
@@ -19,18 +20,20 @@ import { throwUnknownKind } from '../model/event-kinds.js'
 import { changedValue } from '../model/state.js'
 import { nodeIdsInSet, nodeName } from '../model/names.js'
 import { capitalize, hadNoEffect, isForcedElection, formatOverrides } from '../model/format.js'
+import { formatTerm, isInferred, isUnknown } from '../model/reported-state.js'
 import { tagStyle } from './shape-styles.js'
 
 /**
  * @param {boolean} isCause  Whether the row is the root cause of a violation.
  * @param {string} violated  The name of the invariant that the row violates, or "".
  * @param {string} failedLemma  The name of the lemma that fails in the row, or "".
+ * @param {boolean} [isForeign]  Whether the run is of another implementation, whose cause is only a diagnosis.
  * @returns {Tag[]} the tags for what the invariant checker found in a row, most important first
  */
-export function buildFindingTags(isCause, violated, failedLemma) {
+export function buildFindingTags(isCause, violated, failedLemma, isForeign) {
   /** @type {Tag[]} */
   const out = []
-  if (isCause) out.push({ texts: ['Root cause'], style: 'violation' })
+  if (isCause) out.push({ texts: [isForeign ? 'Likely cause' : 'Root cause'], style: 'violation' })
   if (violated) out.push({ texts: [`Violates ${violated}`, 'Violation'], style: 'violation' })
   if (failedLemma) out.push({ texts: [`Warning: ${failedLemma}`, 'Warning'], style: 'lemma' })
   return out
@@ -38,33 +41,59 @@ export function buildFindingTags(isCause, violated, failedLemma) {
 
 /**
  * @param {Event} e
- * @param {{term: number, lastIndex: number}} node  The node's term and last log index after the event.
+ * @param {RowNode} node  The node's state after the event.
  * @returns {Tag[]} the event's tags, most important first
  */
 export function buildEventTags(e, node) {
   const out = buildActionTags(e)
   if (e.k === 'start') return out
-  const roleTags = buildRoleTags(e, node.term)
+  const roleTags = qualifyTags(node, 'role', buildRoleTags(e, node))
   out.push(...roleTags)
+  if (isUnknown(node, 'role') && changedValue(e, 'role') !== undefined)
+    out.push({ texts: ['Not the leader'], style: 'plain' })
   const vote = changedValue(e, 'vote')
   if (vote && roleTags[0]?.style !== 'candidate')
-    out.push({
-      texts: vote === e.at ? ['Votes for itself', 'Votes'] : [`Votes for ${nodeName(vote)}`, 'Votes'],
-      style: 'term',
-      term: node.term,
-    })
+    out.push(
+      ...qualifyTags(node, 'vote', [
+        {
+          texts: vote === e.at ? ['Votes for itself', 'Votes'] : [`Votes for ${nodeName(vote)}`, 'Votes'],
+          style: 'term',
+          term: node.term,
+        },
+      ]),
+    )
   const voteCount = e.why?.find(n => n[0] === 'vote-counted')
   if (voteCount && !roleTags.length)
     out.push({
       texts: [`${voteCount[1]} of ${voteCount[2]} votes`],
       style: 'candidate',
     })
-  out.push(...buildLogTags(e, node.lastIndex), ...buildReadRequestTags(e), ...buildMembershipTags(e))
+  out.push(
+    ...qualifyTags(node, 'log', buildLogTags(e, node.lastIndex)),
+    ...qualifyTags(node, 'commit', buildCommitTags(e)),
+    ...buildReadRequestTags(e),
+    ...buildMembershipTags(e),
+  )
   // A vote needs no tag for the new term, because the label of the RequestVote already shows that term.
   if (changedValue(e, 'term') !== undefined && !roleTags.length && !vote)
-    out.push({ texts: [`Now in term ${node.term}`, `Term ${node.term}`], style: 'term', term: node.term })
+    out.push(
+      ...qualifyTags(node, 'term', [
+        { texts: [`Now in term ${node.term}`, `Term ${node.term}`], style: 'term', term: node.term },
+      ]),
+    )
   if (hadNoEffect(e)) out.push({ texts: ['No effect'], style: 'plain' })
   return out
+}
+
+/**
+ * @param {RowNode} node @param {import('../model/reported-state.js').StatePart} part
+ * @param {Tag[]} tags  Tags that describe that part of the node's state.
+ * @returns {Tag[]} the tags, marked if the part is a guess, or none if it is unknown
+ */
+function qualifyTags(node, part, tags) {
+  if (isUnknown(node, part)) return []
+  if (!isInferred(node, part)) return tags
+  return tags.map(tag => ({ ...tag, texts: [`${tag.texts[0]} (inferred)`, ...tag.texts.map(text => `~${text}`)] }))
 }
 
 /** @param {Event} e @returns {Tag[]} the tag that names the user action or timer that caused the event, if any */
@@ -165,17 +194,19 @@ function buildNetworkTags(e) {
   return [{ texts: [`${e.at ? 'Isolated' : 'Partition'}${holds}`, e.at ? 'Isolated' : 'Partition'], style: 'warn' }]
 }
 
-/** @param {Event} e @param {number} term @returns {Tag[]} the tag that names the node's new role, if any */
-function buildRoleTags(e, term) {
+/** @param {Event} e @param {RowNode} node @returns {Tag[]} the tag that names the node's new role, if any */
+function buildRoleTags(e, node) {
+  const { term } = node
+  const termText = formatTerm(node)
   const hasNewTerm = changedValue(e, 'term') !== undefined
   const role = changedValue(e, 'role')
-  if (role === LEADER) return [{ texts: [`Leader of term ${term}`, 'Leader'], style: 'leader', term }]
+  if (role === LEADER) return [{ texts: [`Leader of term ${termText}`, 'Leader'], style: 'leader', term }]
   // A candidate that times out again keeps its role, but votes for itself in a new term.
-  if (role === CANDIDATE || (role === undefined && hasNewTerm && e.k === 'timeout'))
-    return [{ texts: [`Candidate in term ${term}`, 'Candidate'], style: 'candidate', term }]
+  if (role === CANDIDATE || (node.role === CANDIDATE && hasNewTerm && e.k === 'timeout'))
+    return [{ texts: [`Candidate in term ${termText}`, 'Candidate'], style: 'candidate', term }]
   if (role === PRE_CANDIDATE) return [{ texts: ['Starts a pre-vote', 'Pre-vote'], style: 'candidate' }]
   if (role === FOLLOWER && e.k !== 'crash' && e.k !== 'wipe')
-    return [{ texts: [`Follower in term ${term}`, 'Follower'], style: 'term', term }]
+    return [{ texts: [`Follower in term ${termText}`, 'Follower'], style: 'term', term }]
   return []
 }
 
@@ -251,6 +282,13 @@ function buildLogTags(e, lastIndex) {
     const texts = [`Appends ${noun} ${indexes}`, `Appends ${indexes}`, 'Appends']
     out.push({ texts, style: 'term', term: e.log[e.log.length - 1][0] })
   }
+  return out
+}
+
+/** @param {Event} e @returns {Tag[]} the tags for a new commit index and for writes that are not yet durable */
+function buildCommitTags(e) {
+  /** @type {Tag[]} */
+  const out = []
   const commit = changedValue(e, 'commit')
   if (commit) out.push({ texts: [`Commits entry ${commit}`, `Commits ${commit}`, 'Commits'], style: 'commit' })
   if (changedValue(e, 'writes') && e.k !== 'flush')

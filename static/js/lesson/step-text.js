@@ -98,7 +98,7 @@ function renderSection(app, { scenario, plan, index, question: reached }) {
   const details = !isLesson(scenario) && !scenario.challenge && getSectionStatuses(app.store)[section - 1]
   return [
     renderProse(
-      scenario.sections[section - 1].prose,
+      app.store.isFinding ? scenario.about : scenario.sections[section - 1].prose, // A finding has one empty section.
       scenario,
       Math.min(2, MAX_TEXT_CONTROLS - (question?.choices?.length ?? 0)),
     ),

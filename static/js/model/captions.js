@@ -20,6 +20,7 @@ import { nodeName, nodeNames, nodeIdsInSet } from './names.js'
 import { NOTES } from './schema.js'
 import { describeEvent } from './event-text.js'
 import { describeForeignStep, isForeignStep, weighForeignStep } from './foreign-captions.js'
+import { isForeignRun } from './reported-state.js'
 import { FOLLOWER, LEADER, isClient } from './types.js'
 import { formatNoteTemplate, isReply, noteTexts, toSentence } from './format.js'
 
@@ -163,6 +164,7 @@ export const captionSentence = (e, journal) => toSentence(composeCaptionText(e, 
 
 /** @param {Event} e @param {Journal} journal @param {import('./types.js').Note} [note] @returns {string} */
 function composeCaptionText(e, journal, note) {
+  if (e.k === 'start' && isForeignRun(journal)) return e.n === 1 ? 'The node starts.' : `All ${e.n} nodes start.`
   if (e.k === 'start')
     return `${e.n === 1 ? 'The node starts as a follower' : `All ${e.n} nodes start as followers`}. There is no leader yet.`
   if (isForeignStep(e, journal)) return describeForeignStep(e, journal)

@@ -11,7 +11,7 @@
  *   that has since been deleted.
  * @typedef {{because: string, events: number[], steps: {seq: number, text: string}[]}} Explanation
  */
-import { isForeignRun } from './foreign-captions.js'
+import { isForeignRun } from './reported-state.js'
 import { FOLLOWER, LEADER } from './types.js'
 import { buildCaption, captionSentence } from './captions.js'
 import { summarizeCause } from './why-summary.js'

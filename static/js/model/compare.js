@@ -3,8 +3,20 @@
 import { nodeName, requestName } from './names.js'
 import { describeChanges } from './event-text.js'
 import { messageText, noteTexts } from './format.js'
+import { findReportedParts, qualifyValue } from './reported-state.js'
 
 /** @typedef {import('./journal.js').Journal} Journal */
+
+/**
+ * The part of a node's state that each field belongs to.
+ * @type {Record<string, import('./reported-state.js').StatePart>}
+ */
+// prettier-ignore
+const FIELD_PARTS = {
+  role: 'role', term: 'term', vote: 'vote', leader: 'leader', commit: 'commit', last: 'log', snapshot: 'log',
+  snapshotTerm: 'log', next: 'progress', match: 'progress', voters: 'configuration', oldVoters: 'configuration',
+  learners: 'configuration',
+}
 
 /**
  * @param {Journal} a
@@ -23,16 +35,46 @@ export function findFirstDifference(a, b) {
 }
 
 /**
+ * @typedef {object} ComparedRun
+ * @property {Journal} journal
+ * @property {[original: number, replayed: number][][]} shifts  The `shifts` of the run's branch and of each of its
+ *   ancestors, in that order.
+ */
+
+/**
+ * @param {ComparedRun} run
+ * @param {number} seq
+ * @returns {number} the number that the event's action has in the run that was replayed first
+ */
+const findOriginalAction = ({ journal, shifts }, seq) =>
+  shifts.reduce(
+    (action, counts) => {
+      const i = counts.findLastIndex(([, replayed]) => replayed < action)
+      const [original, replayed] = counts[i] ?? [0, 0]
+      return Math.min(action + original - replayed, counts[i + 1]?.[0] ?? Infinity)
+    },
+    journal.event(seq).a ?? 0,
+  )
+
+/**
  * Finds the moment in one run that corresponds to a cursor in another. Different implementations perform the same
- * action with different numbers of events, so the runs are aligned by action.
- * @param {Journal} from @param {number} cursor @param {Journal} to
- * @returns {number} the last event of the same action in `to`, or its last event if `cursor` is at the end
+ * action with different numbers of events, so the runs are aligned by action, and by move within an action that
+ * delivers several messages.
+ * @param {ComparedRun} from @param {number} cursor @param {ComparedRun} to
+ * @returns {number} the last event in `to` that does not belong to a later action or move
  */
 export function alignByAction(from, cursor, to) {
   if (cursor === 0) return 0
-  let seq = to.length
-  if (cursor < from.length) while (seq > 0 && (to.event(seq).a ?? 0) > (from.event(cursor).a ?? 0)) seq--
-  return seq
+  const action = findOriginalAction(from, cursor)
+  const continues = cursor < from.journal.length && findOriginalAction(from, cursor + 1) === action
+  const move = (continues && from.journal.event(cursor).v) || Infinity
+  let [low, high] = [0, to.journal.length]
+  while (low < high) {
+    const middle = (low + high + 1) >> 1
+    if ((findOriginalAction(to, middle) - action || (to.journal.event(middle).v ?? 0) - move) > 0) high = middle - 1
+    else low = middle
+  }
+  return low
 }
 
 /**
@@ -45,25 +87,31 @@ export function describeDivergence(here, there, seq) {
   if (seq > here.length) return 'the run ends here'
   const event = here.event(seq)
   if (event.k === 'section') return event.text ?? ''
-  const other = seq <= there.length ? describeByCategory(there.event(seq)) : []
-  const own = describeByCategory(event)
+  const other = seq <= there.length ? describeByCategory(there, seq) : []
+  const own = describeByCategory(here, seq)
   const differs = own.findIndex((texts, i) => texts.join() !== other[i]?.join())
   const only = own[Math.max(0, differs)].filter(text => !other[differs]?.includes(text))
   return `${nodeName(event.at ?? 0)}: ${only.join('; ') || 'does not do this'}`
 }
 
 /**
- * @param {import('./types.js').Event} event
+ * @param {Journal} journal
+ * @param {number} seq
  * @returns {string[][]} four lists that describe the event: its notes, its sent messages, its readable state
  *   changes and its raw field changes
  */
-function describeByCategory(event) {
+function describeByCategory(journal, seq) {
+  const event = journal.event(seq)
+  const node = findReportedParts(event, journal)
   return [
     noteTexts(event),
     (event.new ?? []).map(message => `sends ${messageText(message)}`),
-    describeChanges(event),
+    describeChanges(event, journal),
     [
-      ...(event.c ?? []).map(([field, value]) => `${field} becomes ${value}`),
+      ...(event.c ?? []).map(([field, value]) => {
+        const part = FIELD_PARTS[field]
+        return `${field} becomes ${part ? qualifyValue(node, part, value) : value}`
+      }),
       ...(event.done ?? []).map(([request]) => `saves its response to request ${requestName(request)}`),
     ],
   ]

@@ -9,6 +9,7 @@ import { CLIENT, CLOCK_FROZEN, HOLDING, isClient } from './types.js'
 import { throwUnknownKind } from './event-kinds.js'
 import { changedValue } from './state.js'
 import { nodeName, nodeIdsInSet } from './names.js'
+import { findReportedParts, isUnknown, qualifyValue } from './reported-state.js'
 import { describeNetwork } from './network-text.js'
 import {
   capitalize,
@@ -32,7 +33,7 @@ import {
 export function eventSentence(e, journal) {
   const notes = noteTexts(e)
   const description = describeEvent(e, journal)
-  const changed = describeChanges(e)
+  const changed = describeChanges(e, journal)
   const reasons = notes.length ? `: ${notes.join('; ')}` : ''
   const deviation = deviationTexts(e).length ? ', deviating from Raft' : ''
   return `${description}${deviation}${reasons}${changed.length ? ` (${changed.join(', ')})` : ''}`
@@ -164,23 +165,29 @@ function describeClockEvent(e) {
 }
 
 /**
+ * Lists an event's state changes. It omits unknown values and marks inferred ones.
  * @param {Event} e
- * @returns {string[]} short descriptions of the event's main state changes, such as "term 2" or "votes for N-1"
+ * @param {Journal} journal
+ * @returns {string[]}
  */
-export function describeChanges(e) {
+export function describeChanges(e, journal) {
   if (e.k === 'start') return []
+  const node = findReportedParts(e, journal)
+  /** @type {string[]} */
   const out = []
+  /** @param {import('./reported-state.js').StatePart} part @param {string} text */
+  const add = (part, text) => isUnknown(node, part) || out.push(`${qualifyValue(node, part, text)}`)
   for (const [field, value, peer] of e.c ?? []) {
-    if (field === 'role') out.push(roleName(value))
-    else if (field === 'term') out.push(`term ${value}`)
-    else if (field === 'vote' && value) out.push(`votes for ${nodeName(value)}`)
+    if (field === 'role') add(field, roleName(value))
+    else if (field === 'term') add(field, `term ${value}`)
+    else if (field === 'vote' && value) add(field, `votes for ${nodeName(value)}`)
     else if (field === 'granted' && value) out.push(`votes from ${nodeIdsInSet(value).map(nodeName).join(' and ')}`)
-    else if (field === 'snapshot' && value) out.push(`snapshot through entry ${value}`)
-    else if (field === 'last') out.push(`log truncated to index ${value}`)
-    else if (field === 'commit') out.push(`commitIndex ${value}`)
+    else if (field === 'snapshot' && value) add('log', `snapshot through entry ${value}`)
+    else if (field === 'last') add('log', `log truncated to index ${value}`)
+    else if (field === 'commit') add(field, `commitIndex ${value}`)
     else if (field === 'next' && !e.c?.some(c => c[0] === 'role'))
-      out.push(`nextIndex ${value} for ${nodeName(peer ?? 0)}`)
+      add('progress', `nextIndex ${value} for ${nodeName(peer ?? 0)}`)
   }
-  if (e.log) out.push(`${e.log.length === 1 ? '1 entry' : `${e.log.length} entries`} appended`)
+  if (e.log) add('log', `${e.log.length === 1 ? '1 entry' : `${e.log.length} entries`} appended`)
   return out
 }

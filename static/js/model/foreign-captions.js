@@ -9,15 +9,12 @@
 import { describeEvent } from './event-text.js'
 import { messageLabels, messageName, roleName } from './format.js'
 import { formatList, nodeName, nodeNames } from './names.js'
-import { isInferred, isUnknown } from './reported-state.js'
+import { isForeignRun, isInferred, isUnknown } from './reported-state.js'
 import { changedValue } from './state.js'
 import { LEADER, isClient } from './types.js'
 
 /** Matches the kinds of event in which a node's own code runs. */
 const STEP_KINDS = /^(handle|timeout|heartbeat|tick|loss-report|crash|restart|compact|transfer|fault)$/
-
-/** Reports whether the nodes of a run are not Raftplay's own. @param {Journal} journal */
-export const isForeignRun = journal => journal.length > 0 && Boolean(changedValue(journal.event(1), 'foreign'))
 
 /** Reports whether another implementation's code ran in an event. @param {Event} e @param {Journal} journal */
 export const isForeignStep = (e, journal) => isForeignRun(journal) && STEP_KINDS.test(e.k) && !isClient(e.at ?? 0)
@@ -46,13 +43,18 @@ export function describeForeignStep(e, journal) {
       ? `${nodeName(m.o)} handles ${messageLabels(m)[0].word} from ${nodeName(m.f)}`
       : describeEvent(e, journal)
   if (e.k === 'crash' || e.k === 'fault') return `${input}.`
+  const { unknown, inferred } = journal.at(e.n - 1).nodes[e.at ?? 0]
+  const before = { unknown, inferred }
   const node = journal.at(e.n).nodes[e.at ?? 0]
   const applied = changedValue(e, 'applied')
   const effects = [
     ...listEffects(e, node)
-      .filter(([part]) => !isUnknown(node, part))
+      // A value that was unknown may have been the same before. Only a node that is not the leader has an unknown role.
+      .filter(([part]) => !isUnknown(node, part) && (part === 'role' || !isUnknown(before, part)))
       .map(([part, verb, object]) => `${isInferred(node, part) ? `appears to ${verb}` : `${verb}s`} ${object}`),
-    ...(applied && applied !== changedValue(e, 'commit') ? [`applies its log through entry ${applied}`] : []),
+    ...(applied && (applied !== changedValue(e, 'commit') || isUnknown(before, 'commit') || isInferred(node, 'commit'))
+      ? [`applies its log through entry ${applied}`]
+      : []),
     ...describeSentMessages(e),
   ]
   return effects.length > 0 ? `${input}. It ${formatList(effects)}.` : `${input}.`

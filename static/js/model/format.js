@@ -8,7 +8,7 @@
 import { nodeName, nodeIdsInSet, requestName } from './names.js'
 import { MESSAGES, NOTES, ROLES } from './schema.js'
 import { formatMessageTemplate, findMessageFormat, isUnknownField } from './message-format.js'
-import { formatTerm, isUnknown } from './reported-state.js'
+import { formatTerm, isUnknown, markValue } from './reported-state.js'
 import { HELD, HELD_AT_LINK, isClient } from './types.js'
 
 /** The number of colors that terms cycle through. It must match the style sheet. */
@@ -20,8 +20,8 @@ export const termColor = term => (term > 0 ? ((term - 1) % TERM_COLOR_COUNT) + 1
 /** @param {number} role */
 export const roleName = role => ROLES[role].name
 
-/** @param {import('./types.js').NodeState} n @returns {string} the name of the node's role, or "role unknown" */
-export const nodeRoleName = n => (isUnknown(n, 'role') ? 'role unknown' : roleName(n.role))
+/** @param {import('./types.js').NodeState} n @returns {string} the name of the node's role, with a leading "~" if it is a guess, or "role unknown" */
+export const nodeRoleName = n => (isUnknown(n, 'role') ? 'role unknown' : markValue(n, 'role', roleName(n.role)))
 
 /**
  * @param {import('./types.js').NodeState} n

@@ -4,6 +4,7 @@
  * @typedef {Pick<import('./types.js').NodeState, 'unknown'|'inferred'>} ReportedParts
  * @typedef {keyof typeof STATE_PARTS} StatePart
  */
+import { changedValue } from './state.js'
 
 /** The bit of each part in a node's `unknown` and `inferred` fields. */
 const STATE_PARTS = { role: 1, term: 2, vote: 4, leader: 8, commit: 16, log: 32, progress: 64, configuration: 128 }
@@ -26,8 +27,38 @@ export const isInferred = (node, part) => (node.inferred & STATE_PARTS[part]) !=
 export const qualifyValue = (node, part, value) =>
   isUnknown(node, part) ? 'unknown' : isInferred(node, part) ? `${value} (inferred)` : value
 
-/** @param {ReportedParts & {term: number}} node @returns {string} the node's term, or "?" */
-export const formatTerm = node => (isUnknown(node, 'term') ? UNKNOWN_SYMBOL : String(node.term))
+/**
+ * Is like qualifyValue where there is no room for a word.
+ * @param {ReportedParts} node
+ * @param {StatePart} part
+ * @param {string|number} value
+ * @returns {string} the value, with a leading "~" if it is a guess, or "?"
+ */
+export const markValue = (node, part, value) =>
+  isUnknown(node, part) ? UNKNOWN_SYMBOL : `${isInferred(node, part) ? '~' : ''}${value}`
 
-/** Reports whether a leader's state shows how far its log is replicated and committed. @param {ReportedParts} node */
-export const knowsReplication = node => !(node.unknown & (STATE_PARTS.log | STATE_PARTS.commit | STATE_PARTS.progress))
+/** @param {ReportedParts & {term: number}} node @returns {string} the node's term, marked as by markValue */
+export const formatTerm = node => markValue(node, 'term', node.term)
+
+/** Reports whether a leader has itself reported how far its log is replicated and committed. @param {ReportedParts} node */
+export const knowsReplication = node =>
+  !((node.unknown | node.inferred) & (STATE_PARTS.log | STATE_PARTS.commit | STATE_PARTS.progress))
+
+/** Reports whether the nodes of a run are not Raftplay's own. @param {import('./journal.js').Journal} journal */
+export const isForeignRun = journal => journal.length > 0 && Boolean(changedValue(journal.event(1), 'foreign'))
+
+/**
+ * @param {import('./types.js').Event} e
+ * @param {import('./journal.js').Journal} journal
+ * @returns {ReportedParts} what the event's node has reported after the event. It seeks only in a foreign run.
+ */
+export const findReportedParts = (e, journal) =>
+  (isForeignRun(journal) && journal.at(e.n).nodes[e.at ?? 0]) || { unknown: 0, inferred: 0 }
+
+/**
+ * Reports whether a running node hides its log or commit index after an event, so that some invariants cannot be checked.
+ * @param {import('./journal.js').Journal} journal @param {number} seq
+ */
+export const hidesState = (journal, seq) =>
+  isForeignRun(journal) &&
+  journal.at(seq).nodes.some(n => n.up && (n.unknown | n.inferred) & (STATE_PARTS.log | STATE_PARTS.commit))

@@ -6,6 +6,12 @@ import { DELTA_FIELDS, PARTITION_MARKERS } from './trace-table.js'
 
 /** @typedef {[short: string, long: string]} LegendEntry */
 
+/** @type {LegendEntry[]} */
+const VALUE_MARKERS = [
+  ['?', 'not reported by the implementation'],
+  ['~', 'inferred by Raftplay'],
+]
+
 /**
  * Maps each message's abbreviation in the table to its full name and the meaning of its abbreviated fields.
  * @type {Map<string, string>}
@@ -27,7 +33,8 @@ const MESSAGE_LEGEND = new Map(
  *   table
  */
 export function traceTableLegend({ rows }) {
-  const roles = new Set(rows.flatMap(row => row.roles))
+  const roles = new Set(rows.flatMap(row => row.roles).map(role => role.replace(/[~?]/, '')))
+  const cells = rows.flatMap(row => [...row.roles, ...row.deltas]).join()
   const ops = new Set(rows.flatMap(row => row.op.split(/[ +]/)))
   const deltas = rows.flatMap(row => row.deltas).join(' ')
   /** @type {LegendEntry[]} */
@@ -48,6 +55,7 @@ export function traceTableLegend({ rows }) {
         ([short, , meaning]) => /** @type {LegendEntry} */ ([short, meaning]),
       ),
       ...Object.entries(PARTITION_MARKERS).filter(([short]) => deltas.includes(short)),
+      ...VALUE_MARKERS.filter(([short]) => cells.includes(short)),
     ],
   }
 }

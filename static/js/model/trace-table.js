@@ -15,9 +15,10 @@
  *
  * @typedef {{title: string, first: number, nodes: number, omitted: boolean, rows: TraceRow[]}} TraceTable  The trace
  *   table of one section. `nodes` is the number of nodes that have columns. An omitted table has no rows.
- * @typedef {{term: number, lastTerm: number, last: number, commit: number}} NodeSummary
+ * @typedef {{term: number, lastTerm: number, last: number, commit: number, unknown: number, inferred: number}} NodeSummary
  */
 import { findMinorityNodes } from './minorities.js'
+import { markValue } from './reported-state.js'
 import { isClient } from './types.js'
 import { applyEvent, cloneState, linkStatus } from './state.js'
 import { EVENT_ROWS, ROLES } from './schema.js'
@@ -72,7 +73,7 @@ export class TraceTableBuilder {
     const before = this.roles[node]
     applyEvent(this.state, e)
     this.state.nodes.forEach((n, id) => {
-      if (e.k !== 'crash' || id !== node) this.roles[id] = abbreviateRole(n.role) // A CRASH row shows the role before the crash.
+      if (e.k !== 'crash' || id !== node) this.roles[id] = markValue(n, 'role', ROLES[n.role].table) // A CRASH row shows the role before the crash.
     })
     if (e.q) return
     if (e.k === 'network') this.addNetworkRows(e)
@@ -89,7 +90,7 @@ export class TraceTableBuilder {
     this.minority.push(false)
     this.roles.push('')
     applyEvent(this.recorded, { n: this.recorded.n + 1, k: 'arrive', at: this.recorded.nodes.length })
-    this.previous?.push({ term: 0, lastTerm: 0, last: 0, commit: 0 })
+    this.previous?.push({ term: 0, lastTerm: 0, last: 0, commit: 0, unknown: 0, inferred: 0 })
     for (const table of this.tables) {
       table.nodes++
       for (const row of table.rows) {
@@ -144,6 +145,8 @@ export class TraceTableBuilder {
       lastTerm: n.log.at(n.log.lastIndex)?.[0] ?? 0,
       last: n.log.at(n.log.lastIndex) ? n.log.lastIndex : 0,
       commit: n.commit,
+      unknown: n.unknown,
+      inferred: n.inferred,
     }))
     const { previous: seen } = this
     table.rows.push({
@@ -176,14 +179,14 @@ export class TraceTableBuilder {
 }
 
 /**
- * The abbreviation, source field and meaning of each value that the table tracks.
- * @type {[short: string, field: keyof NodeSummary, meaning: string][]}
+ * The abbreviation, source field, meaning and part of the state of each value that the table tracks.
+ * @type {[short: string, field: keyof NodeSummary, meaning: string, part: import('./reported-state.js').StatePart][]}
  */
 export const DELTA_FIELDS = [
-  ['t', 'term', 'currentTerm'],
-  ['lt', 'lastTerm', 'term of the last entry'],
-  ['li', 'last', 'index of the last entry'],
-  ['ci', 'commit', 'commitIndex'],
+  ['t', 'term', 'currentTerm', 'term'],
+  ['lt', 'lastTerm', 'term of the last entry', 'log'],
+  ['li', 'last', 'index of the last entry', 'log'],
+  ['ci', 'commit', 'commitIndex', 'commit'],
 ]
 
 /** Maps each marker that a trace table uses for network partitions to its explanation in the legend. */
@@ -191,7 +194,6 @@ export const PARTITION_MARKERS = { 'n=2': 'partitioned from the majority', 'n=1'
 
 /** @param {NodeSummary} before @param {NodeSummary} after */
 const formatDelta = (before, after) =>
-  DELTA_FIELDS.flatMap(([short, of]) => (before[of] === after[of] ? [] : `${short}-${after[of]}`)).join(' ')
-
-/** @param {number} role */
-const abbreviateRole = role => ROLES[role].table
+  DELTA_FIELDS.flatMap(([short, of, , part]) =>
+    before[of] === after[of] ? [] : `${short}-${markValue(after, part, after[of])}`,
+  ).join(' ')

@@ -9,6 +9,7 @@ import { getDisabledReason, getMembershipCommands } from '../app/command-availab
 import { listViolationsThrough } from '../app/violations.js'
 import { toSentence, pluralize } from '../model/format.js'
 import { describeNetwork, linkOverridesLabel, networkLabel } from '../model/network-text.js'
+import { hidesState } from '../model/reported-state.js'
 
 /** @typedef {import('../app/app.js').App} App */
 
@@ -29,12 +30,17 @@ export function renderInvariantSummary(app) {
       h('span', null, violations.length > 1 ? `${violations.length} invariants violated` : `${invariant} violated`),
     )
   }
+  const isPartial = Boolean(branch && hidesState(branch.journal, view.cursor))
   const content = [
     icon('shield'),
     h(
       'span',
       null,
-      warnings.length > 0 ? `Invariants hold, ${pluralize(warnings.length, 'warning')}` : 'All invariants hold',
+      warnings.length > 0
+        ? `${isPartial ? 'No violation' : 'Invariants hold'}, ${pluralize(warnings.length, 'warning')}`
+        : isPartial
+          ? 'No violation found'
+          : 'All invariants hold',
     ),
   ]
   // The model checker would give away the solution of a challenge.

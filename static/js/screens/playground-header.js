@@ -44,6 +44,8 @@ class PlaygroundHeader extends Component {
         h('h1', { class: 'playground-title' }, title),
         this.#renderBranchButton(),
         access === 'watch' && h('span', { class: 'chip', title: this.app.store.disabledReason }, 'read-only'),
+        this.app.store.recordingNotice &&
+          h('span', { class: 'chip', title: this.app.store.recordingNotice }, 'recording'),
         viewers > 1 && h('span', { class: 'chip' }, `${viewers} viewers`),
       ),
       breakpoint === 'wide' &&
@@ -119,4 +121,7 @@ class PlaygroundHeader extends Component {
 defineComponent('rp-playground-header', PlaygroundHeader)
 
 /** Returns the label of the command that returns to the player. @param {import('../net/wire.js').Scenario} scenario */
-const returnLabel = ({ challenge, path }) => `Back to the ${challenge ? 'challenge' : path ? 'lesson' : 'scenario'}`
+const returnLabel = ({ challenge, path, tags }) =>
+  tags?.includes('finding')
+    ? 'About this finding'
+    : `Back to the ${challenge ? 'challenge' : path ? 'lesson' : 'scenario'}`

@@ -5,6 +5,7 @@ import { icon } from '../components/icons.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { h } from '../components/vdom.js'
 import { toSentence } from '../model/format.js'
+import { hidesState } from '../model/reported-state.js'
 import { INVARIANTS, LEMMAS } from '../model/schema-rules.js'
 
 /** @typedef {import('../app/app.js').App} App */
@@ -32,7 +33,9 @@ export function renderInvariantReport(app) {
       { key: 'list' },
       violations.length > 0
         ? h('summary', { class: 'muted' }, 'What Raftplay checks')
-        : h('summary', { class: 'success' }, `All ${INVARIANTS.length} invariants hold in this run`),
+        : branch && hidesState(branch.journal, view.cursor)
+          ? h('summary', { class: 'muted' }, 'No violation is visible in the state that the nodes report')
+          : h('summary', { class: 'success' }, `All ${INVARIANTS.length} invariants hold in this run`),
       renderDefinitions(INVARIANTS),
       h('p', null, 'The invariants depend on these lemmas. Raftplay warns you when one fails.'),
       renderDefinitions(LEMMAS),

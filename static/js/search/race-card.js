@@ -42,7 +42,7 @@ class RaceCard extends Component {
   render() {
     const { scenario, limits, access } = this.state
     const bounds = scenario?.challenge?.race
-    if (!bounds || !limits.search || access !== 'act') return []
+    if (!bounds || !limits.search || access !== 'act' || this.app.store.recordingNotice) return []
     const { race } = this
     const { search, elapsedMs, startedAt, player, checker } = race
     const left = bounds.start * 1000 - elapsedMs

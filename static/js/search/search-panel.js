@@ -52,14 +52,14 @@ class ModelCheckerPanel extends Component {
   }
 
   render() {
-    const { state } = this.app.store
+    const { state, recordingNotice } = this.app.store
     if (!state) return []
     return [
       renderPanelHeading(this.app, 'Model checker'),
       renderInvariantReport(this.app),
-      this.state.limits.search
+      this.state.limits.search && !recordingNotice
         ? this.#renderSearch(state)
-        : h('p', { class: 'muted' }, 'Searches are turned off on this server.'),
+        : h('p', { class: 'muted' }, recordingNotice || 'Searches are turned off on this server.'),
     ]
   }
 

@@ -40,6 +40,13 @@ import { percentInput } from './percent.js'
 /** @type {Record<string, string>} */
 const PROFILE_LABELS = { paper: 'Raft paper', production: 'Production' }
 
+/** The groups of settings that other implementations lack. */
+const OWN_FEATURES = {
+  rules: 'rules that can be switched',
+  parameters: 'the following parameters',
+  disk: 'disks with latency',
+}
+
 /**
  * The drawer takes these optional arguments: `tab` selects a tab, `query` fills in the search field, and
  * `restoreSafetyRules` proposes to turn every safety rule back on.
@@ -107,10 +114,10 @@ class SettingsDrawer extends Dialog {
     return implementation === this.#original.values.implementation ? '' : String(implementation)
   }
 
-  /** Disables rules or protocol parameters if the chosen implementation has none. @param {string} key @param {Child} content */
+  /** Disables settings that only Raftplay's own implementation has. @param {keyof typeof OWN_FEATURES} key @param {Child} content */
   #disableWithoutRules(key, content) {
     if (hasRules(this.#draft)) return content
-    const reason = `Only Raftplay’s own implementation has ${key === 'rules' ? 'rules that can be switched' : 'the following parameters'}.`
+    const reason = `Only Raftplay’s own implementation has ${OWN_FEATURES[key]}.`
     return h(
       'fieldset',
       { class: 'unsupported-settings', key, disabled: true },
@@ -122,6 +129,7 @@ class SettingsDrawer extends Dialog {
   /** @param {Partial<Draft>} changes */
   #edit(changes) {
     this.#draft = { ...this.#draft, ...changes }
+    if (!hasRules(this.#draft)) this.#draft.values = { ...this.#draft.values, 'disk.steps': false }
     this.refresh()
   }
 
@@ -233,14 +241,14 @@ class SettingsDrawer extends Dialog {
       ({ title }) => !preferences.some(preference => preference.title === title),
     )
     const parameters = settings.filter(({ path }) => SIZES.some(({ name }) => name === path))
+    const disk = settings.filter(({ path }) => path.startsWith('disk.'))
+    /** @param {ConfigSetting[]} group */
+    const renderGroup = group => group.map(setting => this.#renderConfigSetting(setting))
     return [
       ...preferences.filter(matches).map(preference => this.#renderPreference(preference)),
-      ...settings.filter(setting => !parameters.includes(setting)).map(setting => this.#renderConfigSetting(setting)),
-      parameters.length > 0 &&
-        this.#disableWithoutRules(
-          'parameters',
-          parameters.map(setting => this.#renderConfigSetting(setting)),
-        ),
+      ...renderGroup(settings.filter(setting => !parameters.includes(setting) && !disk.includes(setting))),
+      disk.length > 0 && this.#disableWithoutRules('disk', renderGroup(disk)),
+      parameters.length > 0 && this.#disableWithoutRules('parameters', renderGroup(parameters)),
       matches({ tab: 'cluster', title: 'Per-node overrides', summary: 'clock speed' }) && this.#renderNodeOverrides(),
       this.editsRun &&
         matches({ tab: 'network', title: 'Partitions and links', summary: 'cut heal' }) &&
@@ -318,7 +326,13 @@ class SettingsDrawer extends Dialog {
     const newRun = !this.editsRun || needsNewRun(this.#original, this.#draft)
     const implementation = this.#changedImplementation
     const edited = count > 0 || Boolean(implementation) || needsNewRun(this.#original, this.#draft)
-    const problem = newRun ? validateDraft(this.#draft, this.state.limits) : ''
+    const isRecorded = this.editsRun && this.app.store.recordingNotice && !implementation
+    const problem =
+      isRecorded && edited
+        ? 'A recording cannot start a new run. Choose an implementation in the Cluster tab.'
+        : newRun
+          ? validateDraft(this.#draft, this.state.limits)
+          : ''
     /** @type {(label: string, classes: string, submit: () => Promise<boolean>) => Child} */
     const button = (label, classes, submit) =>
       h(
@@ -333,7 +347,7 @@ class SettingsDrawer extends Dialog {
       )
     const startRun = () => this.#startRun()
     const changes = pluralize(count, 'change')
-    const canReplay = !newRun && !this.app.store.disabledReason
+    const canReplay = !newRun && !this.app.store.sessionDisabledReason
     return h(
       'div',
       { class: 'drawer-footer' },

@@ -24,7 +24,7 @@ class ShareFindingDialog extends Dialog {
       h(
         'p',
         null,
-        'The link and the file play the run without your program. They contain its messages and Raft state, but no source code, stack traces or debug output. Nothing is uploaded.',
+        'The link and the file play the run without your program. They contain its messages, its Raft state, the likely cause and the rule, but no source code, stack traces or debug output. Nothing is uploaded.',
       ),
       h(
         'label',

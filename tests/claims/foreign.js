@@ -1,0 +1,88 @@
+/**
+ * The claims of the sentences in runs of other Raft implementations. The patterns have the same form as those in
+ * sentences.js, and take precedence over them in such a run.
+ *
+ * @typedef {import('./facts.js').Facts} Facts
+ * @typedef {import('./facts.js').Message} Message
+ * @typedef {import('./sentences.js').Claim} Claim
+ */
+import { MESSAGES, ROLES } from '../../static/js/model/schema.js'
+import { LEADER, isClient } from '../../static/js/model/types.js'
+import { parseNodes } from './facts.js'
+
+/** The bits of raft.StateParts. */
+const [ROLE, TERM, VOTE, COMMIT, LOG] = [1, 2, 4, 16, 32]
+
+/**
+ * The pattern, the part of the state and the claim of each change that a node can be said to make. A pattern starts
+ * with its verb, which the caption conjugates.
+ * @type {[pattern: string, part: number, claim: (f: Facts, values: string[]) => unknown][]}
+ */
+const CHANGES = [
+  ['move to term (\\d+)', TERM, (f, [term]) => f.after.term === Number(term) && f.before.term !== f.after.term],
+  ['become the leader', ROLE, f => f.after.role === LEADER && f.before.role !== LEADER],
+  ['become a (\\S+)', ROLE, (f, [role]) => ROLES[f.after.role].name === role && f.before.role !== f.after.role],
+  [
+    'vote for (?:itself|N-(\\d+))',
+    VOTE,
+    (f, [id]) => f.after.vote === Number(id ?? f.id) && f.before.vote !== f.after.vote,
+  ],
+  [
+    'store a snapshot through entry (\\d+)',
+    LOG,
+    ({ before, after }, [index]) =>
+      after.log.snapshotIndex === Number(index) && before.log.snapshotIndex !== Number(index),
+  ],
+  ['delete its entries after index (\\d+)', LOG, (f, [index]) => f.before.log.lastIndex > Number(index)],
+  [
+    'append entr(?:y|ies) (\\d+)(?: to (\\d+))?',
+    LOG,
+    (f, [first, last = first]) =>
+      f.after.log.lastIndex === Number(last) && f.e.log?.length === Number(last) - Number(first) + 1,
+  ],
+  [
+    'commit through entry (\\d+)',
+    COMMIT,
+    (f, [index]) => f.after.commit === Number(index) && f.commits(f.after.commit),
+  ],
+]
+
+/** @param {Message} m @param {string} name */
+const hasName = (m, name) => name === (m.fn ?? MESSAGES[m.y].name)
+
+/** @param {Facts} f @param {string} phrase  one item of the list of effects, such as "appears to vote for itself" */
+function isEffect(f, phrase) {
+  const created = f.e.new ?? []
+  if (phrase === 'responds to a client') return created.some(m => isClient(m.o))
+  const [, applied] = /^applies its log through entry (\d+)$/.exec(phrase) ?? []
+  if (applied) return f.after.applied === Number(applied) && f.before.applied !== f.after.applied
+  const [, name, receivers] = /^sends (.+) to (N-.+)$/.exec(phrase) ?? []
+  if (name) return created.reduce((set, m) => (hasName(m, name) ? set | (1 << m.o) : set), 0) === parseNodes(receivers)
+  const isGuess = phrase.startsWith('appears to ')
+  const infinitive = isGuess ? phrase.replace('appears to ', '') : phrase.replace(/s /, ' ')
+  return CHANGES.some(([pattern, part, claim]) => {
+    const match = new RegExp(`^${pattern}$`).exec(infinitive)
+    // A node whose role is unknown has reported that it is not the leader.
+    const unknown = f.after.unknown | (f.before.unknown & ~ROLE)
+    return match && !(unknown & part) && isGuess === Boolean(f.after.inferred & part) && claim(f, match.slice(1))
+  })
+}
+
+/** @type {Record<string, Claim>} */
+export const FOREIGN_CLAIMS = {
+  '(?:the node starts|all \\d+ nodes start)': f => f.e.k === 'start',
+  '{at} handles {any} from {from}': f => f.e.k === 'handle',
+  '{at} handles the {any} from the client \\({any}\\)': f => f.e.k === 'handle' && isClient(f.m.f),
+  '{at}’s heartbeat timer fires': f => f.e.k === 'heartbeat',
+  '{at}’s own clock advances by {text}': (f, [time]) => f.e.k === 'tick' && f.e.text === time,
+  '{at} learns that the {any} to {node} was lost': (f, [to]) => f.e.k === 'loss-report' && f.m.o === to,
+  '{at} restarts': f => !f.before.up && f.after.up,
+  '{at} crashes': f => f.e.k === 'crash',
+  '{at} stops because its code {any}': f => f.e.k === 'fault' && !f.after.up,
+  '{at} is told to take a snapshot': f => f.e.k === 'compact',
+  '{at} is told to transfer leadership': f => f.e.k === 'transfer',
+  'it ((?:appears to|moves|becomes|votes|stores|deletes|appends|commits|applies|sends|responds) .+)': (f, [list]) =>
+    list.split(/(?:,| and) (?!N-)/).every((/** @type {string} */ phrase) => isEffect(f, phrase)),
+  'this implementation does not report its reasons, but the inspector shows any debug output of {at}': f =>
+    f.after.foreign,
+}
