@@ -3,7 +3,6 @@
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { icon } from './icons.js'
-import { getDeliverAllCommand } from '../app/keys.js'
 import { formatTime, toSentence } from '../model/format.js'
 import { DEFAULT_SPEED, SPEED_FACTORS } from '../app/store.js'
 import './timeline.js'
@@ -88,7 +87,7 @@ class PlaybackBar extends Component {
   }
 
   #renderDeliverAllButton() {
-    const { disabledReason, run } = getDeliverAllCommand(this.app)
+    const { disabledReason, run } = this.app.deliverAllCommand
     const reason = disabledReason && toSentence(disabledReason)
     const timed = this.app.store.state?.run
     return h(
