@@ -48,6 +48,7 @@ export class App extends Viewer {
       act: async action => (await this.#queueAction(action)) !== null,
       prefetch: async action => (await this.#actionQueue.extend(action)) !== null,
       script: () => this.#playSection(),
+      forbids: action => Boolean(getChallengeRestriction(store, action.do)),
     })
   }
 

@@ -1,7 +1,6 @@
 // Implements the Play button. Playback repeatedly chooses the next step (a Tick), animates simulated time up to it,
 // and performs it.
 
-import { getChallengeRestriction } from './challenge-status.js'
 import { getQuestionAtCursor } from './questions.js'
 import { isIdleHeartbeatEvent } from '../model/idle-heartbeats.js'
 import { LEADER } from '../model/types.js'
@@ -58,7 +57,7 @@ export function nextTick(store, isFirst, quietMs = 0) {
   if (state.run) return nextTimedTick(state, view.speed, quietMs >= PREFETCH_MS && !branch.info.attempt)
   const move = { do: 'run', policy: view.policy, count: 1 }
   const action = countDeliverable(state) > 0 ? move : isFirst ? nextTimerAction(state) : null
-  return action && !getChallengeRestriction(store, action.do) ? { do: 'act', action } : { do: 'stop' }
+  return action ? { do: 'act', action } : { do: 'stop' }
 }
 
 /**
@@ -151,6 +150,7 @@ export function nextTimerAction(state) {
  *   false if playback should stop.
  * @property {(action: Action) => Promise<boolean>} act  Performs an action. Resolves to false if it was rejected.
  * @property {(action: Action) => Promise<boolean>} prefetch  Like `act`, but leaves the cursor in place.
+ * @property {(action: Action) => boolean} [forbids]  Reports whether the current challenge does not allow an action.
  */
 export class Playback {
   #store
@@ -239,6 +239,7 @@ export class Playback {
     let mayElect = isResumed
     for (let isFirst = !isResumed; run === this.#generation;) {
       let tick = nextTick(this.#store, isFirst, performance.now() - quietSince)
+      if (tick.do === 'act' && this.#controls.forbids?.(tick.action)) tick = { do: 'stop' }
       if (tick.do === 'stop' && mayElect) {
         tick = nextElectionTick(this.#store)
         mayElect = false
