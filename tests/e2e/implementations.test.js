@@ -27,7 +27,7 @@ chromiumTest('a run replays on etcd, with its own messages, output and limits', 
   assert.match((await app.menuItem('Step down').getAttribute('aria-description')) ?? '', /etcd does not support/)
 })
 
-chromiumTest('disk latency is turned off and disabled for another implementation', async openPage => {
+chromiumTest('disk latency and per-node rules are unavailable for another implementation', async openPage => {
   const app = await openPage()
   await app.openSettings()
   await app.changeSettings({ 'Simulate disk latency': true, Implementation: 'etcd' })
@@ -35,6 +35,9 @@ chromiumTest('disk latency is turned off and disabled for another implementation
   await app.dialog.getByText('Only Raftplay’s own implementation has disks with latency.').waitFor()
   const toggle = app.dialog.getByRole('switch', { name: 'Simulate disk latency' })
   assert.deepEqual([await toggle.isChecked(), await toggle.isDisabled()], [false, true])
+
+  await app.dialog.getByRole('searchbox').fill('overrides')
+  await app.dialog.getByText('has rules and parameters to override').waitFor({ state: 'attached' })
 })
 
 chromiumTest(

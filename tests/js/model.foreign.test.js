@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { nodeCommands } from '../../static/js/app/menu-commands.js'
 import { RowIndex } from '../../static/js/diagram/row-index.js'
 import { buildEventTags } from '../../static/js/diagram/tags.js'
 import { captionSentence } from '../../static/js/model/captions.js'
@@ -135,4 +136,11 @@ test('tags and event lists omit unknown values and mark exactly the inferred one
     }
   }
   assert.ok(marked.size >= 3, `only ${[...marked]} were inferred`)
+})
+
+test('a node whose log is unknown can take a snapshot once it has applied an entry', () => {
+  const journal = new Journal(1)
+  // prettier-ignore
+  journal.append([{ n: 1, k: 'start', at: 1, c: [['up', 1], ['foreign', 1], ['unknown', 32], ['applied', 2]] }])
+  assert.equal(nodeCommands(journal.at(1), 1).find(({ label }) => label === 'Take a snapshot')?.disabledReason, '')
 })

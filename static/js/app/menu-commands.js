@@ -2,6 +2,7 @@
 
 import { formatOverrides } from '../model/format.js'
 import { FOLLOWER, HELD, LEADER, CLIENT } from '../model/types.js'
+import { lastCompactableIndex } from '../model/reported-state.js'
 import { linkStatus } from '../model/state.js'
 import { nodeName, nodeIdsInSet, requestName } from '../model/names.js'
 import { getVoterSets, newestLeader } from '../model/membership.js'
@@ -178,8 +179,9 @@ function transferCommand(state, id, downReason) {
 }
 
 /** Returns the reason why a running node cannot take a snapshot, or '' if it can. @param {NodeState} node */
-function explainNoSnapshot({ applied, log: { snapshotIndex, lastIndex } }) {
-  if (Math.min(applied, lastIndex) > snapshotIndex) return ''
+function explainNoSnapshot(node) {
+  const { snapshotIndex } = node.log
+  if (lastCompactableIndex(node) > snapshotIndex) return ''
   return snapshotIndex ? 'the snapshot already covers all applied entries' : 'no entries have been applied yet'
 }
 

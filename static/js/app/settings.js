@@ -33,7 +33,7 @@ export const SETTINGS_TABS = {
  */
 
 /** The name of Raftplay's own Raft implementation, which is the only one with rules. */
-const OWN_IMPLEMENTATION = 'raftplay'
+export const OWN_IMPLEMENTATION = 'raftplay'
 
 /** The labels of the implementations that every server has. */
 const BUILT_IN_IMPLEMENTATIONS = {

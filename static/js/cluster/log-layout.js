@@ -45,7 +45,7 @@
  * @property {string[]} memberStatuses  Each node's non-voter status, or '' for a voter.
  */
 
-import { isUnknown } from '../model/reported-state.js'
+import { isInferred, isUnknown } from '../model/reported-state.js'
 import { nodeName } from '../model/names.js'
 import { describeLogCell, buildLogCell, snapshotLabels } from './log-cell.js'
 import { HIDDEN_COLUMN_RATIO, hasConflict, selectColumns } from './log-columns.js'
@@ -154,7 +154,11 @@ export function fitLogTable(view, { width, em, measure, memberStatuses }) {
   const members = logs.filter((_, i) => memberStatuses[i] !== 'left the cluster')
   const isNarrow = width < MIN_WIDTH_FOR_ICONS * em
   const statusLabels = memberStatuses.map((status, i) =>
-    isUnknown(nodes[i], 'log') ? 'log unknown' : (width > MIN_WIDTH_FOR_STATUS * em && STATUS_LABELS[status]) || '',
+    isUnknown(nodes[i], 'log')
+      ? 'log unknown'
+      : isInferred(nodes[i], 'log')
+        ? 'log inferred'
+        : (width > MIN_WIDTH_FOR_STATUS * em && STATUS_LABELS[status]) || '',
   )
   /** @param {string|number} text */
   const measureBold = text => measure(`${text}`, BOLD_FONT_SCALE * em, 700)

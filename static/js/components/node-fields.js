@@ -10,7 +10,7 @@ import { getVoterSets } from '../model/membership.js'
 import { nodeName, nodeIdsInSet } from '../model/names.js'
 import { LEADER } from '../model/types.js'
 import { nodeRoleName, pluralize } from '../model/format.js'
-import { formatTerm, isInferred, markValue, qualifyValue } from '../model/reported-state.js'
+import { formatTerm, isInferred, isUnknown, markValue, qualifyValue } from '../model/reported-state.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../model/types.js').NodeState} NodeState */
@@ -179,7 +179,13 @@ export function renderNodeFields(app, node, before) {
       since > 0 && [
         h('button', { class: 'link small', onclick: () => app.seek(since) }, `since event ${since}`),
         ' ',
-        whyButton(app, { role: node.id }, `Why is ${name} ${!node.up ? '' : isLeader ? 'the ' : 'a '}${role}?`),
+        whyButton(
+          app,
+          { role: node.id },
+          isUnknown(node, 'role')
+            ? `Why is ${name} not the leader?`
+            : `Why is ${name} ${!node.up ? '' : isLeader ? 'the ' : 'a '}${role}?`,
+        ),
       ],
     ),
     renderField(

@@ -62,3 +62,7 @@ export const findReportedParts = (e, journal) =>
 export const hidesState = (journal, seq) =>
   isForeignRun(journal) &&
   journal.at(seq).nodes.some(n => n.up && (n.unknown | n.inferred) & (STATE_PARTS.log | STATE_PARTS.commit))
+
+/** Returns the last index that a snapshot of the node can cover. @param {import('./types.js').NodeState} node */
+export const lastCompactableIndex = node =>
+  isUnknown(node, 'log') || isInferred(node, 'log') ? node.applied : Math.min(node.applied, node.log.lastIndex)

@@ -5,6 +5,7 @@ import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
 import { defineComponent, stateKeys } from '../component.js'
 import { nodeName } from '../../model/names.js'
+import { lastCompactableIndex } from '../../model/reported-state.js'
 
 class CompactDialog extends Dialog {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch')
@@ -19,9 +20,7 @@ class CompactDialog extends Dialog {
   /** The indexes of the applied entries that the node's current snapshot does not cover. */
   get #range() {
     const node = this.app.store.state?.nodes[this.args.node]
-    return node
-      ? { first: node.log.firstIndex, last: Math.min(node.applied, node.log.lastIndex) }
-      : { first: 1, last: 0 }
+    return node ? { first: node.log.firstIndex, last: lastCompactableIndex(node) } : { first: 1, last: 0 }
   }
 
   get heading() {

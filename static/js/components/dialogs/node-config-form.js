@@ -4,7 +4,7 @@
 import { h } from '../vdom.js'
 import { labeledField } from '../labeled-field.js'
 import { icon } from '../icons.js'
-import { diffRules, findProfile, resolveRules } from '../../app/settings.js'
+import { OWN_IMPLEMENTATION, diffRules, findProfile, resolveRules } from '../../app/settings.js'
 import { nodeName } from '../../model/names.js'
 import { SIZES } from '../../model/schema-rules.js'
 import { percentInput } from './percent.js'
@@ -85,6 +85,7 @@ export function renderNodeConfigForm(overrides, config, onChange) {
       ),
     ]
   }
+  const hasRules = (config.implementation ?? OWN_IMPLEMENTATION) === OWN_IMPLEMENTATION
   return [
     h(
       'div',
@@ -95,31 +96,39 @@ export function renderNodeConfigForm(overrides, config, onChange) {
         set({ heartbeat }),
       ),
       percentField('Clock speed (%)', overrides.clock, defaults.clock, [100, 10000], clock => set({ clock })),
-      numberField('Max entries per AppendEntries', overrides.maxEntries, defaults.maxEntries, [1, 1000], maxEntries =>
-        set({ maxEntries }),
-      ),
-      numberField(
-        'Snapshot threshold (entries)',
-        overrides.snapshotAfter,
-        defaults.snapshotAfter,
-        [0, 10000],
-        snapshotAfter => set({ snapshotAfter }),
-      ),
-      numberField(
-        'Entries retained behind a snapshot',
-        overrides.retainEntries,
-        defaults.retainEntries,
-        [0, 10000],
-        retainEntries => set({ retainEntries }),
-      ),
-      numberField('Snapshot chunk size (keys)', overrides.chunkSize, defaults.chunkSize, [1, 1000], chunkSize =>
-        set({ chunkSize }),
-      ),
-      percentField('Max clock drift for leases (%)', overrides.clockDrift, defaults.clockDrift, [0, 900], clockDrift =>
-        set({ clockDrift }),
-      ),
+      hasRules && [
+        numberField('Max entries per AppendEntries', overrides.maxEntries, defaults.maxEntries, [1, 1000], maxEntries =>
+          set({ maxEntries }),
+        ),
+        numberField(
+          'Snapshot threshold (entries)',
+          overrides.snapshotAfter,
+          defaults.snapshotAfter,
+          [0, 10000],
+          snapshotAfter => set({ snapshotAfter }),
+        ),
+        numberField(
+          'Entries retained behind a snapshot',
+          overrides.retainEntries,
+          defaults.retainEntries,
+          [0, 10000],
+          retainEntries => set({ retainEntries }),
+        ),
+        numberField('Snapshot chunk size (keys)', overrides.chunkSize, defaults.chunkSize, [1, 1000], chunkSize =>
+          set({ chunkSize }),
+        ),
+        percentField(
+          'Max clock drift for leases (%)',
+          overrides.clockDrift,
+          defaults.clockDrift,
+          [0, 900],
+          clockDrift => set({ clockDrift }),
+        ),
+      ],
     ),
-    h('rp-rule-list', { '.model': ruleList }),
+    hasRules
+      ? h('rp-rule-list', { '.model': ruleList })
+      : h('p', { class: 'small muted' }, 'Only Raftplay’s own implementation has rules and parameters to override.'),
   ]
 }
 
