@@ -356,6 +356,20 @@ func TestHostFailureIsNotAFinding(t *testing.T) {
 	}
 }
 
+func TestUnreadableSnapshotsAreSkippedWithTheReason(t *testing.T) {
+	node := labNode()
+	node.Intercept = func(_ int, _ *protocol.Request, reply *protocol.Reply) error {
+		if len(reply.Applied) > 0 && reply.Applied[0].Snapshot != nil {
+			return errors.New("unreadable snapshot")
+		}
+		return nil
+	}
+	result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: quickSteps / 6})
+	if len(result.Findings) > 0 || result.Features.Snapshots || len(result.HostFailures) != 1 || !strings.Contains(result.HostFailures[0], "unreadable snapshot") {
+		t.Error(result.Features, describe(result))
+	}
+}
+
 func TestProblemThatDoesNotRecurIsNotReported(t *testing.T) {
 	hasFailed := false
 	result := mustCheck(t, Options{Steps: 1000, NewNode: externaltest.Factory(intercepted(func(_ int, request *protocol.Request, reply *protocol.Reply) {
