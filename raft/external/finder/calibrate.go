@@ -153,13 +153,17 @@ func (s *search) calibrateSnapshots() {
 	}
 	features.Snapshots = true
 	r.snapshot(n1, n2)
-	restarted := r.clone()
+	other := r.clone()
 	caughtUp := r.checkLiveness(raft.None)
-	if caughtUp && r.oracle.nodes[n3].installed == 0 && features.Persistence {
-		// A leader that retries a lost request still has the compacted entries, until it restarts.
-		restarted.reboot(n1, n2)
-		if ok := restarted.checkLiveness(raft.None); restarted.oracle.nodes[n3].installed > 0 {
-			r, caughtUp = restarted, ok
+	if caughtUp && r.oracle.nodes[n3].installed == 0 {
+		// A leader that retries a lost request still has the compacted entries, but its successor does not.
+		if other.isLeader(n1) {
+			other.elect(n2, n1)
+		} else {
+			other.elect(n1, n2)
+		}
+		if ok := other.checkLiveness(raft.None); other.oracle.nodes[n3].installed > 0 {
+			r, caughtUp = other, ok
 		}
 	}
 	switch {

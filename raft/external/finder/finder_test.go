@@ -288,8 +288,8 @@ func (n snapshotIgnorer) Handle(request *protocol.Request) (*protocol.Reply, err
 	return n.Node.Handle(request)
 }
 
-// lateCompactor is a node that can send the entries in its snapshot until it crashes, like a leader that
-// keeps retrying an old request.
+// lateCompactor is a node that can send the entries in its snapshot until its next election, like a
+// leader that keeps retrying an old request.
 type lateCompactor struct {
 	protocol.Node
 	pending *protocol.Request
@@ -299,7 +299,7 @@ func (n *lateCompactor) Handle(request *protocol.Request) (*protocol.Reply, erro
 	switch pending := n.pending; request.Op {
 	case protocol.TakeSnapshot:
 		n.pending, request = request, &protocol.Request{Op: protocol.Lost}
-	case protocol.Start, protocol.Crash:
+	case protocol.Start, protocol.ElectionTimeout:
 		if n.pending = nil; pending != nil {
 			if _, err := n.Node.Handle(pending); err != nil {
 				return nil, err
