@@ -168,7 +168,7 @@ func (s *solution) addHost(files tree) error {
 		add(name, string(source))
 	}
 	conditional, restores := s.testerBehavior()
-	add("main.go", fmt.Sprintf(mainSource, s.hostPath(), s.packagePath(s.RaftDir), s.packagePath(s.labrpc.dir), s.encoderPath(), conditional, restores, s.testerAllowsGaps()))
+	add("main.go", fmt.Sprintf(mainSource, s.hostPath(), s.packagePath(s.RaftDir), s.packagePath(s.labrpc.dir), s.encoderPath(), conditional, restores, s.testerAllowsGaps(), s.testerExtendsSnapshots()))
 	return nil
 }
 
@@ -215,6 +215,20 @@ func (s *solution) testerAllowsGaps() bool {
 	return checksCommands && !checksOrder
 }
 
+// testerExtendsSnapshots reports whether the student's copy of the tester encodes more in a snapshot
+// than the course's index and list of commands.
+func (s *solution) testerExtendsSnapshots() bool {
+	values := 0
+	if applier := s.raft.function("*", "applierSnap"); applier != nil {
+		for node := range ast.Preorder(applier) {
+			if selector, ok := node.(*ast.SelectorExpr); ok && selector.Sel.Name == "Encode" {
+				values++
+			}
+		}
+	}
+	return values > 2
+}
+
 // mainSource is the format of the main package. The directives undo defaults that depend on the
 // student's Go version: synctest needs synchronous timer channels, and the host seeds math/rand.
 const mainSource = `//go:debug asynctimerchan=0
@@ -242,6 +256,7 @@ func main() {
 		CondInstallSnapshot: %t,
 		RestoresSnapshot:    %t,
 		AllowsGaps:          %t,
+		ExtendsSnapshots:    %t,
 	})
 }
 `

@@ -407,6 +407,21 @@ func TestGapsAreAllowedOnlyIfTheTesterHasLostItsCheck(t *testing.T) {
 	}
 }
 
+func TestSnapshotsAreRefusedIfTheTesterHasExtendedThem(t *testing.T) {
+	testenv.SkipIfShort(t)
+	for values, want := range map[int]bool{2: false, 3: true} {
+		files := probeFiles(t)
+		files["raft/config.go"] = "package raft\nfunc applierSnap(e interface{ Encode(int) }) {" + strings.Repeat("e.Encode(0);", values) + "}"
+		node := startNode(t, labtest.Write(t, files))
+		propose(t, node, "tuple")
+		_, err := node.Handle(&protocol.Request{Op: protocol.TakeSnapshot, Snapshot: &protocol.Snapshot{Index: 1}})
+		failure, refused := errors.AsType[*process.Error](err)
+		if refused != want || refused && !strings.Contains(fmt.Sprint(failure.Debug), "applierSnap") {
+			t.Errorf("with %d values: got %#v, want a refusal: %t", values, err, want)
+		}
+	}
+}
+
 func TestCacheDeletesOnlyItsOwnUnusedEntries(t *testing.T) {
 	cache := t.TempDir()
 	t.Setenv(CacheVariable, cache)

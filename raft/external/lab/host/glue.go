@@ -13,6 +13,7 @@
 //	sync.Mutex, RWMutex, Cond, NewCond  the same names in this package
 //	time.Sleep, AfterFunc               the same names in this package
 //	os.Exit, log.Fatal, Fatalf, Fatalln the same names in this package
+//	l.Fatal and so on, for a log.Logger see [HookLogger]
 //	http.ListenAndServe                 the same name in this package
 //	rand.Seed, NewSource                the same names in this package
 //	rand.Intn and so on                 Rand.Intn, or RandV2.IntN for math/rand/v2
@@ -44,4 +45,7 @@ type Glue struct {
 	// AllowsGaps means that the student has removed the tester's check for skipped indexes, usually
 	// because the solution does not send no-op entries on applyCh. The host reports each gap as a no-op.
 	AllowsGaps bool
+	// ExtendsSnapshots means that the student's tester puts extra values in a snapshot, usually for
+	// Raft to decode. The host's snapshots lack them, so it refuses to take any.
+	ExtendsSnapshots bool
 }

@@ -261,6 +261,9 @@ func (s *server) handle(request *protocol.Request) error {
 		if request.Snapshot == nil {
 			return errors.New("the snapshot request has no snapshot")
 		}
+		if s.glue.ExtendsSnapshots {
+			return errors.New("your tester's applierSnap adds values to the course's snapshot format, which Raftplay cannot supply; persist Raft's own values with its state instead")
+		}
 		s.takeSnapshot(*request.Snapshot)
 	default:
 		return fmt.Errorf("the lab does not support %q", request.Op)
