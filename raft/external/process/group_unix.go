@@ -3,8 +3,11 @@
 package process
 
 import (
+	"bytes"
+	"crypto/rand"
 	"fmt"
 	"io"
+	"iter"
 	"os"
 	"os/exec"
 	"strconv"
@@ -14,16 +17,20 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// group is a session that consists of a child and its descendants.
+// group is a session that consists of a child and its descendants. On Linux, it also includes the
+// descendants that have left the session, as daemons do. They are recognized by a marker in the
+// environment that they inherit. A child subreaper would find them only while Raftplay is alive.
 type group struct {
 	pid  int
 	kill func() // kill ends every process in the group. Only the first call has an effect.
 }
 
 // watchdogScript reads the ID of a session, and kills the session when its input ends. The kernel
-// closes that input however Raftplay ends, even by SIGKILL. The loop does the work of killSession on
-// Linux, where the fields that follow a process's name are its state, parent, group and session.
+// closes that input however Raftplay ends, even by SIGKILL. On Linux, the loops do the work of
+// killSession and killMarked, and the argument is the marker. The fields that follow a process's name
+// in /proc are its state, parent, group and session.
 const watchdogScript = `
+marker=$1
 read session || exit
 read rest
 kill -s KILL -- "-$session"
@@ -31,11 +38,24 @@ for file in /proc/[0-9]*/stat; do
 	read -r line <"$file" || continue
 	set -- ${line##*) }
 	if [ "$4" = "$session" ]; then kill -s KILL -- "-$3"; fi
+done
+killed= finished=
+until [ "$finished" ]; do
+	finished=yes
+	for file in $(grep -lsF "$marker" /proc/[0-9]*/environ); do
+		pid=${file#/proc/}
+		pid=${pid%/*}
+		case "$killed " in *" $pid "*) continue ;; esac
+		kill -s KILL "$pid"
+		killed="$killed $pid" finished=
+	done
 done`
 
 // startGroup starts cmd in a session of its own, which also keeps it away from the terminal.
 func startGroup(cmd *exec.Cmd) (*group, error) {
-	watchdog := exec.Command("/bin/sh", "-c", watchdogScript)
+	marker := "RAFTPLAY_GROUP_" + rand.Text() + "=1"
+	cmd.Env = append(cmd.Environ(), marker)
+	watchdog := exec.Command("/bin/sh", "-c", watchdogScript, "watchdog", marker)
 	watchdog.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // Ctrl-C must not end the watchdog.
 	input, err := watchdog.StdinPipe()
 	if err == nil {
@@ -57,6 +77,7 @@ func startGroup(cmd *exec.Cmd) (*group, error) {
 	fmt.Fprintln(input, pid)
 	return &group{pid: pid, kill: sync.OnceFunc(func() {
 		killSession(pid)
+		killMarked(marker)
 		stopWatchdog()
 	})}, nil
 }
@@ -65,15 +86,37 @@ func startGroup(cmd *exec.Cmd) (*group, error) {
 // kills the session's other groups, which shells and programs such as timeout create.
 func killSession(session int) {
 	syscall.Kill(-session, syscall.SIGKILL)
-	entries, _ := os.ReadDir("/proc")
-	for _, entry := range entries {
-		pid, err := strconv.Atoi(entry.Name())
-		if err != nil {
-			continue
-		}
+	for pid := range listProcesses() {
 		if sid, err := unix.Getsid(pid); err == nil && sid == session {
 			if pgid, err := unix.Getpgid(pid); err == nil {
 				syscall.Kill(-pgid, syscall.SIGKILL)
+			}
+		}
+	}
+}
+
+// killMarked kills the processes that /proc lists with marker in their environment. It repeats the
+// search until it finds no new process, because a process can fork before it is killed.
+func killMarked(marker string) {
+	killed := map[int]bool{}
+	for previous := -1; len(killed) > previous; {
+		previous = len(killed)
+		for pid := range listProcesses() {
+			if environment, _ := os.ReadFile(fmt.Sprintf("/proc/%d/environ", pid)); bytes.Contains(environment, []byte(marker)) {
+				syscall.Kill(pid, syscall.SIGKILL)
+				killed[pid] = true
+			}
+		}
+	}
+}
+
+// listProcesses returns the IDs of the processes in /proc. It returns none on a system without /proc.
+func listProcesses() iter.Seq[int] {
+	return func(yield func(int) bool) {
+		entries, _ := os.ReadDir("/proc")
+		for _, entry := range entries {
+			if pid, err := strconv.Atoi(entry.Name()); err == nil && !yield(pid) {
+				return
 			}
 		}
 	}

@@ -27,10 +27,38 @@ func TestMain(m *testing.M) {
 		serveRequests()
 	case "descendant":
 		holdConnection(os.Args[1])
+	case "intermediate":
+		spawn(descendant{keepsEnvironment: true}, os.Args[1])
 	case "parent":
 		node, _ := Start(testCommand())
 		node.Handle(&protocol.Request{Op: "spawn", Payload: os.Args[1]})
 	}
+}
+
+// descendant describes a process that a node starts.
+type descendant struct {
+	attributes       *syscall.SysProcAttr
+	keepsEnvironment bool
+	forksTwice       bool // forksTwice starts the process from another one, which then exits.
+}
+
+// descendants holds the kinds of process that must end with their node on this system.
+var descendants = map[string]descendant{"child": {}}
+
+// spawn starts a process that holds a connection to address.
+func spawn(d descendant, address string) {
+	cmd := exec.Command(testCommand().Path, address)
+	cmd.Stdout, cmd.SysProcAttr = os.Stdout, d.attributes
+	if d.keepsEnvironment {
+		cmd.Env = os.Environ()
+	}
+	if d.forksTwice {
+		cmd.Env = append(cmd.Env, "PROCESS_TEST_ROLE=intermediate")
+		cmd.Run()
+		return
+	}
+	cmd.Env = append(cmd.Env, "PROCESS_TEST_ROLE=descendant")
+	cmd.Start()
 }
 
 // holdConnection keeps a connection to the test open, so that the test sees when this process ends.
@@ -76,10 +104,9 @@ func serveRequests() {
 			ballast = strings.Repeat("x", 96<<20)
 			continue
 		case "spawn", "spawnAndReply":
-			cmd := exec.Command(testCommand().Path, request.Payload)
-			cmd.Env = append(os.Environ(), "PROCESS_TEST_ROLE=descendant")
-			cmd.Stdout, cmd.SysProcAttr = os.Stdout, descendantAttributes
-			cmd.Start()
+			for _, d := range descendants {
+				spawn(d, request.Payload)
+			}
 			if request.Op == "spawn" {
 				holdConnection(request.Payload)
 			}
@@ -89,9 +116,6 @@ func serveRequests() {
 }
 
 var ballast string
-
-// descendantAttributes configures the process that a node starts.
-var descendantAttributes *syscall.SysProcAttr
 
 func testCommand() Command {
 	path, _ := os.Executable()
@@ -245,7 +269,7 @@ func TestDescendantsEndWithTheNode(t *testing.T) {
 		address, expectExits := listen(t)
 		node := startNode(t, testCommand())
 		handle(t, node, "spawnAndReply", address)
-		expectExits(1, func() { end(node) })
+		expectExits(len(descendants), func() { end(node) })
 	}
 }
 
@@ -256,7 +280,7 @@ func TestNoProcessOutlivesAKilledParent(t *testing.T) {
 	if err := parent.Start(); err != nil {
 		t.Fatal(err)
 	}
-	expectExits(2, func() {
+	expectExits(1+len(descendants), func() {
 		parent.Process.Kill()
 		parent.Wait()
 	})
