@@ -8,6 +8,7 @@ import (
 
 	"github.com/kballard/go-shellquote"
 
+	"raftplay/raft/export"
 	"raftplay/tests/testenv"
 )
 
@@ -15,7 +16,8 @@ func TestSharedRunOfAProgramIsPublicAndNeedsNoProgram(t *testing.T) {
 	testenv.SkipIfShort(t)
 	const secret = "confidential"
 	addDebug := `while IFS= read -r line; do printf '{"debug":["` + secret + `"],%s\n' "${line#?}"; done`
-	address := startProgramServer(t, "--exec", shellquote.Join("sh", "-c", pythonNode(t)+" | "+addDebug))
+	program := shellquote.Join("sh", "-c", pythonNode(t)+" | "+addDebug)
+	address := startProgramServer(t, "--exec", program)
 	var keys struct{ Session, Key string }
 	call := func(method, path string, body any) string {
 		t.Helper()
@@ -27,8 +29,13 @@ func TestSharedRunOfAProgramIsPublicAndNeedsNoProgram(t *testing.T) {
 	}
 	const scenario = "title: T\nimplementation: program\nsteps: [{timeout: N-1}, drain, {request: {node: N-1, command: set x 1}}, drain]\n"
 	json.Unmarshal([]byte(call("POST", "", map[string]any{"source": scenario, "section": 1, "step": 4})), &keys)
-	if text := call("GET", "/"+keys.Session+"/export?format=json", nil); !strings.Contains(text, secret) || !strings.Contains(text, "x = 1") {
-		t.Fatalf("the session lacks the debug output or the response: %.2000s", text)
+	if out, stderr, _ := runProgram(t, scenario, "run", "--format", "json", "--exec", program, "-"); !strings.Contains(out, secret) {
+		t.Fatalf("the author's own trace lacks the debug output: %.2000s%s", out, stderr)
+	}
+	for _, format := range export.Formats {
+		if text := call("GET", "/"+keys.Session+"/export?format="+format, nil); strings.Contains(text, secret) || !strings.Contains(text, "set x 1") {
+			t.Errorf("the %s export has the debug output or lacks the command: %.2000s", format, text)
+		}
 	}
 	if page := call("GET", "/"+keys.Session+"/export?format=html", nil); strings.Contains(page, secret) || !strings.Contains(page, `"x":"x = 1"`) {
 		t.Error("the HTML export has the debug output or lacks the response")

@@ -100,7 +100,9 @@ func (o *runOptions) printRun(ctx context.Context, cmd *cli.Command) error {
 			return result.reportFailures(cmd.ErrWriter)
 		}
 	}
-	text, err := export.Export(o.format, result.exportDocument(), o.section)
+	doc := result.exportDocument()
+	doc.IncludeDebug = true
+	text, err := export.Export(o.format, doc, o.section)
 	if err != nil {
 		return err
 	}

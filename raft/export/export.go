@@ -23,6 +23,9 @@ type Document struct {
 	Engine  string // Engine is the behavior version. Only the JSON format uses it.
 	Config  any    // Config is the initial configuration. Only the JSON format uses it.
 	Actions any    // Actions is a slice of the applied actions. Only the JSON format uses it.
+	// IncludeDebug adds the debug output and stack traces of another implementation to the JSON format.
+	// They are private to its author, so a document that is meant to be shared must not include them.
+	IncludeDebug bool
 
 	Journal *trace.Journal
 }

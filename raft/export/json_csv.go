@@ -40,7 +40,11 @@ func writeJSON(w *chunkWriter, d Document, first, last int, parts []runSection) 
 	}
 	w.WriteString("\n],\n\"events\":[")
 	for seq := first; seq <= last; seq++ {
-		w.buf = d.Journal.Event(seq).AppendJSON(appendSeparator(w.buf, seq-first))
+		e := d.Journal.Event(seq)
+		if !d.IncludeDebug {
+			e.Debug = nil
+		}
+		w.buf = e.AppendJSON(appendSeparator(w.buf, seq-first))
 		w.flushIfFull()
 	}
 	w.WriteString("\n],\n\"violations\":[")
