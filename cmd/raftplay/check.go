@@ -14,8 +14,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/mattn/go-isatty"
 	"github.com/urfave/cli/v3"
+	"golang.org/x/term"
 
 	"raftplay/raft/external/finder"
 	"raftplay/raft/external/lab"
@@ -138,7 +138,8 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 		}
 		fmt.Fprintf(log, "Found a Raft lab in %s. Your files will not be modified.\nBuilding your code...\n", layout.RaftDir)
 	}
-	nodes, err := selected.openNodes(ctx, log)
+	printer := report.NewProgressPrinter(log, func() int { return terminalColumns(log) })
+	nodes, err := selected.openNodes(ctx, printer)
 	if err != nil {
 		return nil, err
 	}
@@ -146,8 +147,7 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 		fmt.Fprintf(log, "Built in %.1fs.\n\n", time.Since(run.Start).Seconds())
 	}
 
-	fmt.Fprintln(log, "Checking")
-	printer := report.NewProgressPrinter(log, isTerminal(log))
+	printer.Start()
 	options := finder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed,
 		OnProgress: func(p finder.Progress) {
 			printer.Update(p)
@@ -218,8 +218,15 @@ func (o *checkOptions) print(r *report.Report, w io.Writer) error {
 	return err
 }
 
-// isTerminal reports whether w is a terminal that can redraw a line.
-func isTerminal(w io.Writer) bool {
+// terminalColumns returns the width of w, or 0 unless w is a terminal that can redraw a line.
+func terminalColumns(w io.Writer) int {
 	file, ok := w.(*os.File)
-	return ok && isatty.IsTerminal(file.Fd()) && os.Getenv("TERM") != "dumb"
+	if !ok || os.Getenv("TERM") == "dumb" {
+		return 0
+	}
+	columns, _, err := term.GetSize(int(file.Fd()))
+	if err != nil {
+		return 0
+	}
+	return cmp.Or(columns, 80) // A terminal may not know its size.
 }

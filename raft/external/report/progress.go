@@ -4,64 +4,112 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"sync"
 	"time"
+	"unicode/utf8"
 
 	"raftplay/raft/external/finder"
 )
 
+// These are the widths of the parts of a progress line, in columns.
 const (
-	barWidth       = 20
-	maxDetail      = 22 // maxDetail keeps a progress bar within 80 columns, because a wrapped line cannot be redrawn.
-	redrawInterval = 100 * time.Millisecond
+	fixedWidth  = 30 // the phase, the elapsed time and the spaces around the detail
+	detailWidth = 22
+	minBarWidth = 5
+	maxBarWidth = 20
 )
 
+const redrawInterval = 100 * time.Millisecond
+
 // ProgressPrinter prints one line for each finished phase and for each confirmed finding. On a
-// terminal, it also draws a progress bar for the current phase.
+// terminal, it also draws a progress bar for the current phase. It is safe for concurrent use.
 type ProgressPrinter struct {
-	out        io.Writer
-	isTerminal bool
+	out     io.Writer
+	columns func() int
+
+	mu         sync.Mutex
+	drawn      int // drawn is the width of the unfinished line that is on the screen.
 	start      time.Time
 	lastDraw   time.Time
 	phaseStart time.Time
 }
 
-// NewProgressPrinter returns a printer for a check that starts now.
-func NewProgressPrinter(out io.Writer, isTerminal bool) *ProgressPrinter {
-	now := time.Now()
-	return &ProgressPrinter{out: out, isTerminal: isTerminal, start: now, phaseStart: now}
+// NewProgressPrinter returns a printer that writes to out. The function columns returns the current
+// width of out, or 0 if out is not a terminal.
+func NewProgressPrinter(out io.Writer, columns func() int) *ProgressPrinter {
+	return &ProgressPrinter{out: out, columns: columns}
+}
+
+// Start prints a heading, and starts the clock for the times that [ProgressPrinter.Update] shows.
+func (pp *ProgressPrinter) Start() {
+	pp.mu.Lock()
+	defer pp.mu.Unlock()
+	fmt.Fprintln(pp.out, "Checking")
+	pp.start = time.Now()
+	pp.phaseStart = pp.start
 }
 
 // Update shows p.
 func (pp *ProgressPrinter) Update(p finder.Progress) {
+	pp.mu.Lock()
+	defer pp.mu.Unlock()
 	now := time.Now()
 	isInterruption := p.Phase == finder.Shrinking || p.Phase == finder.Replaying
 	switch {
 	case p.Finding != nil:
-		pp.Clear()
+		pp.eraseLine()
 		fmt.Fprintf(pp.out, "  Found after %.1fs: %s (%s)\n", now.Sub(pp.start).Seconds(), cleanLine(p.Finding.Title), pluralize(len(p.Finding.Steps), "step"))
 	case p.Fraction >= 1 && !isInterruption:
-		pp.Clear()
-		fmt.Fprintln(pp.out, pp.formatLine(p, now))
+		pp.eraseLine()
+		fmt.Fprintln(pp.out, formatProgress(p, now.Sub(pp.phaseStart), pp.columns()))
 		pp.phaseStart = now
-	case pp.isTerminal && now.Sub(pp.lastDraw) >= redrawInterval:
-		pp.Clear()
-		fmt.Fprint(pp.out, pp.formatLine(p, now))
+	case now.Sub(pp.lastDraw) >= redrawInterval:
 		pp.lastDraw = now
+		if columns := pp.columns(); columns > 0 {
+			line := formatProgress(p, now.Sub(pp.phaseStart), columns)
+			pp.eraseLine()
+			fmt.Fprint(pp.out, line)
+			pp.drawn = utf8.RuneCountInString(line)
+		}
 	}
+}
+
+// Write erases the progress bar and then prints text, which should end with a newline.
+func (pp *ProgressPrinter) Write(text []byte) (int, error) {
+	pp.mu.Lock()
+	defer pp.mu.Unlock()
+	pp.eraseLine()
+	return pp.out.Write(text)
 }
 
 // Clear erases the progress bar of an unfinished phase.
 func (pp *ProgressPrinter) Clear() {
-	if pp.isTerminal {
-		fmt.Fprint(pp.out, "\r\x1b[K")
+	pp.mu.Lock()
+	defer pp.mu.Unlock()
+	pp.eraseLine()
+}
+
+// eraseLine overwrites the unfinished line with spaces, because some Windows consoles do not
+// interpret escape sequences.
+func (pp *ProgressPrinter) eraseLine() {
+	if pp.drawn > 0 {
+		fmt.Fprintf(pp.out, "\r%*s\r", max(0, min(pp.drawn, pp.columns()-1)), "")
+		pp.drawn = 0
 	}
 }
 
-func (pp *ProgressPrinter) formatLine(p finder.Progress, now time.Time) string {
-	bar, detail := "", cleanLine(p.Detail)
-	if pp.isTerminal {
-		bar = fmt.Sprintf("[%-*s]  ", barWidth, strings.Repeat("=", int(min(max(p.Fraction, 0), 1)*barWidth)))
-		detail = truncate(detail, maxDetail)
+// formatProgress returns the line for p. Unless columns is 0, the line is shorter than columns,
+// because a line that has wrapped cannot be redrawn.
+func formatProgress(p finder.Progress, elapsed time.Duration, columns int) string {
+	const format = "  %-20s %s%-*s %5.1fs"
+	detail := cleanLine(p.Detail)
+	if columns == 0 {
+		return fmt.Sprintf(format, p.Phase, "", detailWidth, detail, elapsed.Seconds())
 	}
-	return fmt.Sprintf("  %-20s %s%-*s %5.1fs", p.Phase, bar, maxDetail, detail, now.Sub(pp.phaseStart).Seconds())
+	room, bar := columns-1-fixedWidth, ""
+	if width := min(maxBarWidth, room-detailWidth-len("[]  ")); width >= minBarWidth {
+		bar = fmt.Sprintf("[%-*s]  ", width, strings.Repeat("=", int(min(max(p.Fraction, 0), 1)*float64(width))))
+	}
+	width := min(max(room, 1), detailWidth)
+	return truncate(fmt.Sprintf(format, p.Phase, bar, width, truncate(detail, width), elapsed.Seconds()), max(1, columns-1))
 }

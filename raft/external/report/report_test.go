@@ -149,15 +149,35 @@ func TestHistoryKeepsFindingsUntilTheyAreFixed(t *testing.T) {
 }
 
 func TestProgressRedrawsOnlyOnATerminal(t *testing.T) {
-	for _, isTerminal := range []bool{false, true} {
+	for isTerminal, columns := range map[bool]int{false: 0, true: 80} {
 		var out strings.Builder
-		printer := NewProgressPrinter(&out, isTerminal)
+		printer := NewProgressPrinter(&out, func() int { return columns })
+		printer.Start()
 		printer.Update(finder.Progress{Phase: finder.Random, Fraction: 0.5})
 		printer.Update(finder.Progress{Phase: finder.Shrinking, Fraction: 1})
 		printer.Update(finder.Progress{Phase: finder.Random, Fraction: 1})
 		text := out.String()
-		if strings.Count(text, "\n") != 1 || strings.Contains(text, "\r") != isTerminal || strings.Contains(text, "[==========          ]") != isTerminal {
+		if strings.Count(text, "\n") != 2 || strings.Contains(text, "\r") != isTerminal || strings.Contains(text, "[==========          ]") != isTerminal {
 			t.Errorf("with isTerminal=%v, the output is %q", isTerminal, text)
+		}
+	}
+}
+
+func TestProgressNeverWrapsAndMakesWayForOtherOutput(t *testing.T) {
+	for columns := 2; columns <= 100; columns++ {
+		var out strings.Builder
+		printer := NewProgressPrinter(&out, func() int { return columns })
+		printer.Start()
+		out.Reset()
+		printer.Update(finder.Progress{Phase: finder.Targeted, Fraction: 0.5, Detail: strings.Repeat("é", 100)})
+		width := len([]rune(out.String()))
+		if width == 0 || width >= columns {
+			t.Errorf("with %d columns, the line is %q", columns, out.String())
+		}
+		out.Reset()
+		printer.Write([]byte("failure\n"))
+		if want := "\r" + strings.Repeat(" ", width) + "\rfailure\n"; out.String() != want {
+			t.Errorf("with %d columns, other output is printed as %q, want %q", columns, out.String(), want)
 		}
 	}
 }
