@@ -53,6 +53,10 @@ func Suggest(run *sim.Run) Hint {
 // makes its nodes replay their whole history.
 const maxHistoryBytes = 1 << 20
 
+// historyBytesPerEvent converts the history that a trial replays to a part of maxTrialEvents. It is
+// about the size of one request and its reply.
+const historyBytesPerEvent = 1 << 10
+
 // advisor holds the state of one call to [Suggest].
 type advisor struct {
 	cluster     *sim.Cluster
@@ -148,7 +152,7 @@ func (a *advisor) try(from *sim.Cluster, actions ...sim.Action) *sim.Cluster {
 		return nil
 	}
 	c := from.Clone()
-	defer func() { a.trialEvents += 1 + c.Seq() - from.Seq() }()
+	defer func() { a.trialEvents += 1 + c.Seq() - from.Seq() + int(from.HistoryBytes()/historyBytesPerEvent) }()
 	for _, action := range actions {
 		if err := c.Apply(action); err != nil && !errors.Is(err, sim.ErrNothingToDo) {
 			return nil

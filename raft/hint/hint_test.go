@@ -12,6 +12,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/external"
 	"raftplay/raft/external/externaltest"
+	"raftplay/raft/external/protocol"
 	"raftplay/raft/hint"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
@@ -120,6 +121,33 @@ func TestLongRunOfAnotherImplementationGetsNoHint(t *testing.T) {
 		if got := hint.Suggest(run); (got.Text == "") != (steps > 0) {
 			t.Errorf("after %d steps, got the hint %q", steps, got.Text)
 		}
+	}
+}
+
+func TestTrialsReplayALimitedNumberOfRequests(t *testing.T) {
+	requests := 0
+	count := func(int, *protocol.Request, *protocol.Reply) error { requests++; return nil }
+	impl, err := external.New("double", externaltest.Factory(externaltest.Options{Intercept: count}), external.Options{BuiltIn: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	config := sim.DefaultConfig()
+	config.Implementation, config.Nodes, config.Links.Loss = impl, 9, 700 // Nearly every election fails.
+	run, err := sim.NewRun(config)
+	for i := 0; i < 32*9 && err == nil; i++ {
+		node := raft.NodeID(1 + i%9)
+		err = errors.Join(run.Apply(sim.Action{Do: sim.Crash, Node: node}), run.Apply(sim.Action{Do: sim.Restart, Node: node}))
+	}
+	if err == nil {
+		err = errors.Join(run.Apply(sim.Action{Do: sim.Isolate, Node: 1}), run.Apply(sim.Action{Do: sim.Crash, Node: 2}))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	requests = 0
+	hint.Suggest(run)
+	if requests == 0 || requests > 4000 {
+		t.Errorf("the trials sent %d requests", requests)
 	}
 }
 
