@@ -17,6 +17,13 @@ func randomRun(t testing.TB, nodes, clicks int, seed uint64) *sim.Run {
 	t.Helper()
 	config := sim.DefaultConfig()
 	config.Nodes, config.Seed = nodes, seed
+	return randomRunOf(t, config, clicks, randomAction)
+}
+
+// randomRunOf is like randomRun, but takes the configuration and the source of actions.
+func randomRunOf(t testing.TB, config sim.Config, clicks int, next func(*rand.Rand, *trace.State, int) sim.Action) *sim.Run {
+	t.Helper()
+	nodes, seed := config.Nodes, config.Seed
 	run, err := sim.NewRun(config)
 	if err != nil {
 		t.Fatal(err)
@@ -26,7 +33,7 @@ func randomRun(t testing.TB, nodes, clicks int, seed uint64) *sim.Run {
 		if tries > 100*clicks {
 			t.Fatalf("only %d of %d random actions succeeded", len(run.Actions()), clicks)
 		}
-		_ = run.Apply(randomAction(r, run.Journal().Last(), nodes)) // Some random actions are invalid in the current state.
+		_ = run.Apply(next(r, run.Journal().Last(), nodes)) // Some random actions are invalid in the current state.
 	}
 	return run
 }

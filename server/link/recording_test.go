@@ -3,14 +3,21 @@ package link
 import (
 	"bytes"
 	"errors"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
+	"raftplay/raft"
 	"raftplay/raft/engine"
 	"raftplay/raft/external"
+	_ "raftplay/raft/external/builtin"
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/external/protocol"
 	"raftplay/raft/sim"
+	"raftplay/raft/trace"
 	"raftplay/server/budget"
 )
 
@@ -101,4 +108,103 @@ func TestRunOfABuiltInImplementationHasNoRecording(t *testing.T) {
 	if shared := FromRun(runProgram(t, newProgram(t, "library", external.Options{BuiltIn: true})), 0); shared.Recording != "" {
 		t.Errorf("the link has a recording of %d bytes", len(shared.Recording))
 	}
+}
+
+// randomProtocolAction is like randomAction, but also returns the actions that lead to the node
+// protocol's optional requests.
+func randomProtocolAction(r *rand.Rand, s *trace.State, nodes int) sim.Action {
+	if r.IntN(4) > 0 {
+		return randomAction(r, s, nodes)
+	}
+	node, other := raft.NodeID(1+r.IntN(nodes)), raft.NodeID(1+r.IntN(nodes+1))
+	actions := []sim.Action{
+		{Do: sim.Tick, Node: node, Ms: 1 + r.Int64N(700)},
+		{Do: sim.Compact, Node: node},
+		{Do: sim.Transfer, Node: node, To: other},
+		{Do: sim.Request, Node: node, Command: "get x"},
+		{Do: sim.Request, Node: node, Command: "add x 1"},
+		{Do: sim.Request, Node: node, Command: fmt.Sprint("join ", other)},
+		{Do: sim.Request, Node: node, Command: fmt.Sprint("leave ", other)},
+		{Do: sim.RunPolicy, Policy: sim.Drain, Count: 30},
+	}
+	return actions[r.IntN(len(actions))]
+}
+
+// randomRunsOfOtherImplementations calls test with random runs on etcd and on a program.
+func randomRunsOfOtherImplementations(t *testing.T, seeds uint64, clicks int, test func(*testing.T, *sim.Run)) {
+	implementations := []engine.Implementation{newProgram(t, "unregistered", external.Options{})}
+	for _, name := range []string{"etcd", "etcd-prevote"} {
+		impl, err := engine.ByName(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		implementations = append(implementations, impl)
+	}
+	for _, impl := range implementations {
+		for seed := range seeds {
+			t.Run(fmt.Sprintf("%s/seed %d", impl.Name(), seed), func(t *testing.T) {
+				config := sim.DefaultConfig()
+				config.Implementation, config.Seed = impl, seed
+				test(t, randomRunOf(t, config, clicks, randomProtocolAction))
+			})
+		}
+	}
+}
+
+func packAndUnpack(r Run) (Run, error) {
+	payload, err := r.Pack()
+	if err != nil {
+		return Run{}, err
+	}
+	return Unpack(payload)
+}
+
+func TestLinksOfOtherImplementationsRoundTrip(t *testing.T) {
+	randomRunsOfOtherImplementations(t, 5, 300, func(t *testing.T, run *sim.Run) {
+		shared, err := packAndUnpack(FromRun(run, 0))
+		if err != nil {
+			t.Fatal(err)
+		}
+		played, err := shared.PlayLive(budget.DefaultLimits())
+		if err != nil || played.Divergence != nil {
+			t.Fatalf("the error is %v and the divergence is %+v", err, played.Divergence)
+		}
+		isProgram := run.Config().Implementation.Capabilities().Tick
+		if hasTick := slices.ContainsFunc(shared.Actions, func(a sim.Action) bool { return a.Do == sim.Tick && a.Ms > 0 }); hasTick != isProgram {
+			t.Errorf("the link has a tick: %t, want %t", hasTick, isProgram)
+		}
+		if seq := trace.FirstDifference(run.Journal(), played.Run.Journal()); seq != 0 && !isProgram { // A recording lacks the debug output.
+			t.Errorf("event %d differs", seq)
+		}
+		if again := FromRun(played.Run, 0); again.Recording != shared.Recording {
+			t.Error("sharing the replay again changes the recording")
+		}
+	})
+}
+
+// A forged action either plays or ends the replay with a divergence, and it never causes a panic.
+func TestForgedActionsOnOtherImplementations(t *testing.T) {
+	randomRunsOfOtherImplementations(t, 2, 60, func(t *testing.T, run *sim.Run) {
+		shared := FromRun(run, 0)
+		valid := slices.Clip(shared.Actions)
+		for _, node := range []raft.NodeID{raft.None, 1, 2, raft.MaxNodes, raft.Client} {
+			for _, forged := range []sim.Action{
+				{Do: sim.Tick}, {Do: sim.Tick, Ms: -1}, {Do: sim.Tick, Ms: math.MaxInt64},
+				{Do: sim.Compact, UpTo: 1 << 30}, {Do: sim.Transfer, To: raft.Client}, {Do: sim.Transfer, To: raft.MaxNodes},
+				{Do: sim.Wipe}, {Do: sim.Campaign}, {Do: sim.EditNode}, {Do: sim.Override}, {Do: sim.Flush}, {Do: sim.Join, To: 1},
+				{Do: sim.Request, Command: "members N-9"}, {Do: sim.Request, Command: "members"}, {Do: sim.Request},
+			} {
+				forged.Node = node
+				shared.Actions = append(valid, forged, sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: 50})
+				unpacked, err := packAndUnpack(shared)
+				if err != nil {
+					continue
+				}
+				played, err := unpacked.PlayLive(budget.DefaultLimits())
+				if forged.Do == sim.Tick && err == nil && (played.Divergence == nil || played.Run.ActionCount() != len(valid)) {
+					t.Errorf("%+v was not rejected", forged)
+				}
+			}
+		}
+	})
 }
