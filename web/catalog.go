@@ -106,7 +106,7 @@ func playWithinLimit(s *scenarios.Scenario, maxEvents int) *scenarios.Player {
 	if err != nil {
 		return nil
 	}
-	cost := budget.New(player.Run().Journal(), maxEvents)
+	cost := budget.New(player.Run(), maxEvents)
 	player.Continue = cost.HasRemaining
 	for err == nil && cost.HasRemaining() && !player.Done() {
 		_, err = player.Step()

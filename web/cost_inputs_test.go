@@ -19,6 +19,8 @@ import (
 	"github.com/gorilla/websocket"
 
 	"raftplay/raft/export"
+	"raftplay/raft/external"
+	"raftplay/raft/external/externaltest"
 	"raftplay/raft/sim"
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
@@ -237,6 +239,43 @@ func linkInputs(w *costWorld, target string) (all []costInput) {
 		run = empty
 		run.Source = source.value
 		all = append(all, w.post("a link with "+source.name, target, object{"link": w.pack(run)}))
+	}
+	for _, recorded := range w.costlyRecordings() {
+		all = append(all, w.post("a link with "+recorded.name, target, object{"link": w.pack(recorded.value)}))
+	}
+	return all
+}
+
+// costlyRecordings returns shared runs of a program, whose recorded replies anyone can forge.
+func (w *costWorld) costlyRecordings() (all []named[link.Run]) {
+	program, err := external.New("program", externaltest.Factory(externaltest.Options{}), external.Options{})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	config := sim.DefaultConfig()
+	config.Implementation = program
+	run, err := sim.NewRun(config)
+	for i := 0; i < 50 && err == nil; i++ {
+		err = run.Apply(sim.Action{Do: sim.Timeout, Node: 1})
+	}
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	bytes := w.size(400_000, 500_000)
+	for _, edit := range []struct{ name, old, new string }{
+		{"a valid recording", "", ""},
+		{"many unreached replies", "]]}", fill(",{}", bytes/3*3) + "]]}"},
+		{"many recorded nodes", "]]}", "]" + fill(",[]", bytes/3*3) + "]}"},
+		{"many recorded messages", `"messages":[`, `"messages":[` + fill(`{"to":2},`, bytes/50/9*9)},
+		{"many recorded applies", `"messages":[`, `"applied":[` + fill(`{},`, bytes/50/3*3) + `{}],"messages":[`},
+		{"long recorded logs", `"entries":null`, `"entries":[` + fill(`{},`, bytes/55/3*3) + `{}]`},
+	} {
+		shared := link.FromRun(run, 0)
+		if !strings.Contains(shared.Recording, edit.old) {
+			w.t.Fatalf("the recording does not contain %s: %.1000s", edit.old, shared.Recording)
+		}
+		shared.Recording = strings.ReplaceAll(shared.Recording, edit.old, edit.new)
+		all = append(all, named[link.Run]{edit.name, shared})
 	}
 	return all
 }

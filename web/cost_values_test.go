@@ -155,12 +155,15 @@ func scenarioWith(settings string, steps ...string) string {
 // costlyRuns returns short scenarios that lead to states that are large in different ways.
 func (w *costWorld) costlyRuns() []named[string] {
 	const elect, command = "timeout: N-1, drain", "set x 1"
+	const etcd = "nodes: 9\nimplementation: etcd"
 	return []named[string]{
 		{"a long run", scenarioWith("nodes: 9", "timers: running", fmt.Sprint("wait: ", w.size(4000, 40_000)))},
 		{"many pending messages", scenarioWith("nodes: 9", repeatSteps(w.size(250, 2000), "timeout: N-1"))},
 		{"long logs", scenarioWith("nodes: 9", fmt.Sprintf("edit: {node: N-1, term: 1, append: [{term: 1, command: %s, count: %d}]}", command, w.size(400, 600)), elect, "heartbeat: N-1, drain")},
 		{"many open requests", scenarioWith("nodes: 9", elect, "isolate: N-1", repeatSteps(w.size(200, 1000), "request: {node: N-1, command: "+command+"}"))},
 		{"a late violation", scenarioWith("rules: {votesOncePerTerm: false}", elect, repeatSteps(w.size(100, 2000), "request: {node: N-1, command: "+command+"}, drain"), "campaign: N-2, campaign: N-3, drain")},
+		{"a long run on etcd", scenarioWith(etcd, "timers: running", fmt.Sprint("wait: ", w.size(2000, 40_000)))},
+		{"many snapshots on etcd", scenarioWith(etcd, elect, repeatSteps(w.size(40, 600), "request: {node: N-1, command: "+command+"}, drain, compact: N-1"))},
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"raftplay/raft/explain"
+	_ "raftplay/raft/external/builtin"
 	"raftplay/server/api"
 	"raftplay/server/session"
 	"raftplay/server/storage/sqlite"

@@ -109,7 +109,7 @@ func (s *Server) startAtStep(ctx context.Context, scenario *scenarios.Scenario, 
 		if err != nil {
 			return err
 		}
-		cost := job.Limits().Budget().NewBudget(playing.Run().Journal())
+		cost := job.Limits().Budget().NewBudget(playing.Run())
 		playing.ContinueWhile(cost.HasRemaining)
 		for p := &playing.Progress; err == nil && !p.Done && cost.HasRemaining() && (p.Section < section || p.Section == section && p.Step < step); {
 			if err = playing.PlayStep(); playing.AtQuestion() && scenario.Challenge == nil && job.Owner().IsStudent() {

@@ -145,6 +145,8 @@ type Input struct {
 	Settings  *Options
 	PausedFor int64 // PausedFor is the length of the pause that a Resume input ends, in milliseconds.
 	Ms        int64 // Ms is the duration of a Tick input, in milliseconds.
+	// Yield, if not nil, lets other work run. A node calls it often during a step that takes long.
+	Yield func()
 }
 
 // Output holds the effects that a node requests and the notes that explain its decisions.

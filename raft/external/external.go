@@ -63,7 +63,7 @@ const (
 func New(name string, newNode func() (protocol.Node, error), options Options) (*Implementation, error) {
 	impl := &Implementation{name: name, options: options}
 	t := newTree(newNode, maxSharedWorkers, maxHistoryBytes)
-	first, err := t.next(t.root, impl.startRequest(engine.Options{ID: 1, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}}))
+	first, err := t.next(t.root, impl.startRequest(engine.Options{ID: 1, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}}), nil)
 	if err == nil && first.reply.Version != protocol.Version {
 		err = fmt.Errorf("the node speaks version %d of the node protocol, but Raftplay speaks version %d", first.reply.Version, protocol.Version)
 	}
@@ -73,7 +73,11 @@ func New(name string, newNode func() (protocol.Node, error), options Options) (*
 	}
 	impl.capabilities = knownCapabilities(first.reply.Capabilities)
 	if options.BuiltIn {
-		impl.treeFor = func(raft.NodeID) *tree { return newTree(newNode, maxPrivateWorkers, maxBuiltInBytes) }
+		impl.treeFor = func(raft.NodeID) *tree {
+			private := newTree(newNode, maxPrivateWorkers, maxBuiltInBytes)
+			private.builtIn = true
+			return private
+		}
 	} else {
 		impl.treeFor, impl.shared = func(raft.NodeID) *tree { return t }, t
 	}

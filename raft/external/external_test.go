@@ -225,6 +225,22 @@ func TestStraightRunCostsOneRequestPerStepAndGoingBackCostsNone(t *testing.T) {
 	}
 }
 
+func TestReplayYieldsBeforeEachRequest(t *testing.T) {
+	const steps = 20
+	node := newImplementation(t, externaltest.Options{}).New(engine.Options{ID: 1, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}})
+	yields := 0
+	yield := func() { yields++ }
+	for range steps {
+		node.Step(&engine.Input{Kind: engine.ElectionTimeout, Yield: yield})
+	}
+	branch := node.Clone()
+	node.Step(&engine.Input{Kind: engine.ElectionTimeout, Yield: yield})
+	branch.Step(&engine.Input{Kind: engine.Crash, Yield: yield})
+	if want := 1 + steps; yields != want {
+		t.Errorf("the nodes yielded %d times, want %d", yields, want)
+	}
+}
+
 func TestReplayMismatchIsNondeterminism(t *testing.T) {
 	for field, change := range map[string]func(r *protocol.Reply, n int){
 		"": func(r *protocol.Reply, n int) {

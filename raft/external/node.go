@@ -29,6 +29,8 @@ type node struct {
 	pending []pendingRequest // pending is replaced instead of modified, because clones share it.
 	lost    []*raft.Message  // lost holds the lost messages that have not been reported to the protocol node.
 
+	yield func() // yield is the [engine.Input.Yield] of the step in progress, and otherwise nil.
+
 	// The following fields describe the last input.
 	request *protocol.Request
 	reply   *protocol.Reply
@@ -61,8 +63,9 @@ func (n *node) Step(in *engine.Input) *engine.Output {
 	if d := n.out.Diagnostics; d != nil && d.Fault != nil {
 		n.reply = before.reply // The node failed when it started, so it cannot process the input.
 	} else {
-		n.request = nil
+		n.request, n.yield = nil, in.Yield
 		err = n.dispatch(in)
+		n.yield = nil
 	}
 	if err = cmp.Or(n.err, err); err != nil {
 		*n = before
@@ -130,7 +133,7 @@ func (n *node) fireTimer(request *protocol.Request) error {
 
 // send passes a request to the protocol node, and adds the reply to the node's state and output.
 func (n *node) send(request *protocol.Request) error {
-	s, err := n.tree.next(n.at, request)
+	s, err := n.tree.next(n.at, request, n.yield)
 	if err != nil {
 		return err
 	}

@@ -36,7 +36,7 @@ type recordedStep struct {
 // These constants keep the cost of playing an untrusted recording in proportion to its size.
 const (
 	maxKeptEntries     = 1 << 24   // the sum of all values of [recordedStep.Kept]
-	bytesPerByte       = 24        // memory of a node's history for each byte of its recording
+	bytesPerByte       = 48        // memory of a node's history for each byte of its recording
 	baseBytes          = 256 << 10 // additional memory of a node's history
 	baseCoveredEntries = 4096      // the limit on [player.covered], in addition to one entry for each byte of the node's recording
 )

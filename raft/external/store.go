@@ -24,8 +24,11 @@ const (
 // without their text.
 const (
 	workerBytes  = 32 << 10
-	stepBytes    = 800
+	stepBytes    = 1000
 	elementBytes = 64
+	// workerEntryFactor is the memory of a log entry in all workers of a built-in node, as a multiple of
+	// its memory in the tree. Each worker has a log of its own.
+	workerEntryFactor = 5 * maxPrivateWorkers
 )
 
 // logBuffers holds the latest logs that a node has reported and that its host has inferred.
@@ -42,17 +45,21 @@ type logBuffer struct {
 
 // store sets the step's reply to a copy of reply that shares memory with earlier steps, and whose
 // private text is truncated and printable. It returns an error if the reply has too many
-// messages or makes the history exceed maxBytes.
-func (s *step) store(reply *protocol.Reply, maxBytes int) error {
+// messages or makes the history exceed the limit of t.
+func (s *step) store(reply *protocol.Reply, t *tree) error {
 	if len(reply.Messages) > maxMessages {
 		return fmt.Errorf("the node sent %d messages in one step, but the limit is %d", len(reply.Messages), maxMessages)
 	}
 	r := *reply
 	s.reply, s.logs, s.bytes = &r, s.parent.logs, s.parent.bytes+stepBytes
-	r.State.Log = s.shareLog(&s.logs.reported, r.State.Log)
+	var added []protocol.Entry
+	if r.State.Log, added = s.shareLog(&s.logs.reported, r.State.Log); t.builtIn {
+		s.bytes += workerEntryFactor * entryBytes(added)
+	}
 	if r.Inferred != nil {
 		inferred := *r.Inferred
-		inferred.Log, r.Inferred = s.shareLog(&s.logs.inferred, inferred.Log), &inferred
+		inferred.Log, _ = s.shareLog(&s.logs.inferred, inferred.Log)
+		r.Inferred = &inferred
 		s.bytes += elementBytes * len(inferred.Progress)
 	}
 	r.Debug = s.cleanLines(r.Debug)
@@ -73,30 +80,30 @@ func (s *step) store(reply *protocol.Reply, maxBytes int) error {
 	}
 	for _, a := range r.Applied {
 		if s.bytes += len(a.Command); a.Snapshot != nil {
-			s.bytes += len(*a.Snapshot)
+			s.bytes += 2 * len(*a.Snapshot) // The state machine holds a decoded copy.
 		}
 	}
 	for _, m := range r.Messages {
-		if s.bytes += 4*elementBytes + len(m.Payload) + len(m.Name); m.View != nil {
+		if s.bytes += 8*elementBytes + len(m.Payload) + len(m.Name); m.View != nil {
 			s.bytes += entryBytes(m.View.Entries)
 		}
 	}
-	if s.bytes > maxBytes {
-		return fmt.Errorf("the node's replies in this run exceed the limit of %d kB: go back and start a shorter branch", maxBytes>>10)
+	if s.bytes > t.maxBytes {
+		return fmt.Errorf("the node's replies in this run exceed the limit of %d kB: go back and start a shorter branch", t.maxBytes>>10)
 	}
 	return nil
 }
 
 // shareLog returns a log that equals log and shares its leading entries with the one in buffer, and
-// puts it in the buffer.
-func (s *step) shareLog(buffer *logBuffer, log *protocol.Log) *protocol.Log {
+// puts it in the buffer. It also returns the entries that are not shared.
+func (s *step) shareLog(buffer *logBuffer, log *protocol.Log) (*protocol.Log, []protocol.Entry) {
 	if log == nil {
-		return nil
+		return nil, nil
 	}
 	old, common := alignLogs(buffer.log, log)
 	added := log.Entries[common:]
 	if buffer.log != nil && buffer.log.Snapshot == log.Snapshot && common == len(old) && len(added) == 0 {
-		return buffer.log
+		return buffer.log, nil
 	}
 	entries := old[:common]
 	spare := int64(cap(entries) - common)
@@ -107,7 +114,7 @@ func (s *step) shareLog(buffer *logBuffer, log *protocol.Log) *protocol.Log {
 		buffer.spare.Store(int64(cap(entries) - len(log.Entries)))
 	}
 	buffer.log = &protocol.Log{Snapshot: log.Snapshot, Entries: append(entries, added...)}
-	return buffer.log
+	return buffer.log, added
 }
 
 // alignLogs returns the entries of before that follow the snapshot of after, and the number of them

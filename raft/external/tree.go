@@ -40,7 +40,8 @@ type tree struct {
 	root       *step // root is the empty history. Its children are Start requests.
 	newNode    func() (protocol.Node, error)
 	maxWorkers int
-	maxBytes   int // maxBytes limits the memory of any one history.
+	maxBytes   int  // maxBytes limits the memory of any one history.
+	builtIn    bool // builtIn is true if the memory of the workers counts toward that of a history.
 
 	mu       sync.Mutex
 	released sync.Cond // released is signaled when a worker stops being busy.
@@ -58,8 +59,9 @@ func newTree(newNode func() (protocol.Node, error), maxWorkers, maxBytes int) *t
 }
 
 // next returns the step that sends request after parent. The caller must not modify the request
-// afterward. Errors are not cached, because they may be transient.
-func (t *tree) next(parent *step, request *protocol.Request) (*step, error) {
+// afterward. Errors are not cached, because they may be transient. If yield is not nil, next calls it
+// before each request that it has to replay.
+func (t *tree) next(parent *step, request *protocol.Request, yield func()) (*step, error) {
 	history := hashRequest(parent.history, request)
 	t.mu.Lock()
 	for {
@@ -80,7 +82,7 @@ func (t *tree) next(parent *step, request *protocol.Request) (*step, error) {
 	t.mu.Unlock()
 
 	child := &step{parent: parent, request: request, number: parent.number + 1, history: history}
-	err := t.execute(w, at, child)
+	err := t.execute(w, at, child, yield)
 
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -140,7 +142,7 @@ func (t *tree) acquireWorker(target *step) (w *worker, at *step) {
 
 // execute replays the steps after at on w, and then fills in the reply of their descendant child.
 // If it fails, it closes the worker's node.
-func (t *tree) execute(w *worker, at, child *step) (err error) {
+func (t *tree) execute(w *worker, at, child *step, yield func()) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("the node's host panicked: %v", p)
@@ -157,6 +159,9 @@ func (t *tree) execute(w *worker, at, child *step) (err error) {
 		w.node = node
 	}
 	for _, s := range child.parent.since(at) {
+		if yield != nil {
+			yield()
+		}
 		reply, err := w.handle(s.request)
 		if err != nil {
 			return err
@@ -169,7 +174,7 @@ func (t *tree) execute(w *worker, at, child *step) (err error) {
 	if err != nil {
 		return err
 	}
-	return child.store(reply, t.maxBytes)
+	return child.store(reply, t)
 }
 
 func (w *worker) handle(request *protocol.Request) (*protocol.Reply, error) {

@@ -74,6 +74,7 @@ type Cluster struct {
 	losses []loss                                  // losses holds the lost messages that have not been reported to their callers. It is replaced instead of modified.
 	err    error                                   // err is the [*NodeError] that made the cluster unusable, or nil.
 	onStep func(*engine.Input, engine.Observation) // See [Cluster.OnStep].
+	yield  func()                                  // See [Cluster.SetYield].
 }
 
 // moveOutcome records whether one step of a delivery policy elected a leader, sent or handled a
@@ -165,7 +166,7 @@ func (c *Cluster) Observe(id raft.NodeID) engine.Observation { return c.nodes[id
 // Clone returns an independent copy of the cluster. The copy does not record a journal.
 func (c *Cluster) Clone() *Cluster {
 	d := *c
-	d.recorder, d.slab, d.created, d.onStep = nil, nil, nil, nil
+	d.recorder, d.slab, d.created, d.onStep, d.yield = nil, nil, nil, nil, nil
 	c.sharedNodes, c.sharedOut, c.sharedIn = ^uint32(0), ^uint32(0), ^uint32(0)
 	d.sharedNodes, d.sharedOut, d.sharedIn, d.ownsSuccessor = ^uint32(0), ^uint32(0), ^uint32(0), 0
 	d.clients = c.clients.clone()

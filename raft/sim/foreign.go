@@ -114,6 +114,10 @@ func (c Config) WithImplementation(name string) (Config, error) {
 // valid only during the call. Clones do not inherit the function, and nil removes it.
 func (c *Cluster) OnStep(watch func(in *engine.Input, node engine.Observation)) { c.onStep = watch }
 
+// SetYield makes the nodes call yield often during a long step, such as the first step of a branch on
+// another implementation. Clones do not inherit the function, and nil removes it.
+func (c *Cluster) SetYield(yield func()) { c.yield = yield }
+
 // Inbox returns the messages that are on their way to the node id, with their IDs. The caller must not
 // modify them or apply an action while it iterates.
 func (c *Cluster) Inbox(id raft.NodeID) iter.Seq2[trace.MessageID, *raft.Message] {
@@ -194,6 +198,10 @@ func (c *Cluster) reportLosses() {
 	}
 }
 
+// IsBroken reports whether an action has failed with a [NodeError] and could not be undone, because the
+// run had released its history. Such a run rejects every action.
+func (r *Run) IsBroken() bool { return r.cluster.err != nil }
+
 // rollBack undoes an action that failed with a [NodeError]. The action started after event seq. A
 // run that has released its history cannot be restored, so its later actions fail too.
 func (r *Run) rollBack(seq int) {
@@ -202,7 +210,7 @@ func (r *Run) rollBack(seq int) {
 		return
 	}
 	// Callers may hold pointers to the cluster and the journal, so both are restored in place.
-	restored.cluster.recorder, restored.cluster.onStep = r.cluster.recorder, r.cluster.onStep
+	restored.cluster.recorder, restored.cluster.onStep, restored.cluster.yield = r.cluster.recorder, r.cluster.onStep, r.cluster.yield
 	*r.cluster, *r.journal = *restored.cluster, *restored.journal
 	r.actions, r.checkpoints = restored.actions, restored.checkpoints
 }

@@ -16,8 +16,9 @@ func (c *Cluster) stepNode(id raft.NodeID, in engine.Input) *engine.Output {
 	}
 	n := c.mutableNode(id)
 	c.input = in
-	c.input.Now, c.input.Nodes = c.now, c.size
+	c.input.Now, c.input.Nodes, c.input.Yield = c.now, c.size, c.yield
 	out := n.Step(&c.input)
+	c.input.Yield = nil // Checkpoints must not retain the function.
 	if d := out.Diagnostics; d != nil && d.Err != nil {
 		c.err = &NodeError{id, d.Err}
 		return &engine.Output{}

@@ -15,7 +15,6 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/sim"
-	"raftplay/raft/trace"
 	"raftplay/scenarios"
 )
 
@@ -27,13 +26,22 @@ const (
 	MaxLinkLength  = (MaxRunBytes+MaxRunBytes/1024)*4/3 + 1024   // maximum length of a link in characters, assuming incompressible data
 )
 
+// EventBytes is the average memory use of an event, including its JSON.
+const EventBytes = 400
+
+// Cost returns the memory of run as a number of events. It is the run's weight, plus the equivalent
+// of the history that the nodes of another implementation retain, which the events do not reveal.
+func Cost(run *sim.Run) int {
+	return run.Journal().Weight() + int(run.Cluster().HistoryBytes()/EventBytes)
+}
+
 // Limits bounds the size of a run.
 type Limits struct {
 	Nodes   int // maximum number of nodes in the cluster
 	Entries int // maximum number of entries in one AppendEntries request
 	Events  int // maximum total weight of the run's events; see [trace.Journal.Weight]
-	// Spend, if not nil, is called with the weight of newly added events (see
-	// [trace.Journal.Weight]). It stops the run by returning false.
+	// Spend, if not nil, is called with each increase in the run's [Cost]. It stops the run by
+	// returning false.
 	Spend func(events int) bool
 }
 
@@ -50,7 +58,7 @@ func Unlimited() Limits {
 
 // NewBudget returns a budget for run that reports all of its events to l.Spend, including those
 // that already exist.
-func (l Limits) NewBudget(run *trace.Journal) *Budget {
+func (l Limits) NewBudget(run *sim.Run) *Budget {
 	return &Budget{Spend: l.Spend, run: run, limit: l.Events}
 }
 
@@ -83,25 +91,25 @@ func (l Limits) ValidateConfig(c sim.Config, actions ...sim.Action) error {
 type Budget struct {
 	Spend func(events int) bool // Spend, if not nil, is called for new events and returns false to stop the run.
 
-	run       *trace.Journal
+	run       *sim.Run
 	limit     int // maximum weight of the run
-	spent     int // spent is the run's weight at the last call of HasRemaining.
+	spent     int // spent is the run's [Cost] at the last call of HasRemaining.
 	exhausted bool
 }
 
 // New returns a budget that lets run grow until its weight reaches the events limit. The run's
 // existing events count toward the limit, but are not reported to Spend.
-func New(run *trace.Journal, events int) *Budget {
-	return &Budget{run: run, limit: events, spent: run.Weight()}
+func New(run *sim.Run, events int) *Budget {
+	return &Budget{run: run, limit: events, spent: Cost(run)}
 }
 
 // HasRemaining reports whether the run may continue, after passing any new events to Spend. Call it
 // before each action and after each step of an automatic run.
 func (b *Budget) HasRemaining() bool {
-	weight := b.run.Weight()
-	if b.Spend != nil && weight > b.spent && !b.Spend(weight-b.spent) {
+	cost := Cost(b.run)
+	if b.Spend != nil && cost > b.spent && !b.Spend(cost-b.spent) {
 		b.exhausted = true
 	}
-	b.spent = weight
-	return !b.exhausted && weight < b.limit
+	b.spent = cost
+	return !b.exhausted && b.run.Journal().Weight() < b.limit
 }

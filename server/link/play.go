@@ -25,7 +25,7 @@ func (r Run) Play(limits budget.Limits) (Outcome, error) {
 		return Outcome{}, err
 	}
 	p := Outcome{Run: run, Cursor: r.Cursor}
-	cost := limits.NewBudget(run.Journal())
+	cost := limits.NewBudget(run)
 	for i, a := range r.Actions {
 		fits, err := applyWithinBudget(run, a, cost.HasRemaining)
 		if !fits {

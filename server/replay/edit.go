@@ -97,7 +97,7 @@ func newPlayer(ctx context.Context, source string, limits api.Limits) (*scenario
 	if err != nil {
 		return nil, nil, err
 	}
-	cost := limits.Budget().NewBudget(player.Run().Journal())
+	cost := limits.Budget().NewBudget(player.Run())
 	player.Continue = func() bool { return cost.HasRemaining() && ctx.Err() == nil }
 	return scenario, player, nil
 }

@@ -146,7 +146,7 @@ func playSource(ctx context.Context, parse func(name string, text []byte) (*scen
 	run = s.Run()
 	steps := []Step{}
 	all, _ := scenario.Steps()
-	cost := limits.Budget().NewBudget(run.Journal())
+	cost := limits.Budget().NewBudget(run)
 	s.ContinueWhile(func() bool { return cost.HasRemaining() && ctx.Err() == nil })
 	for err == nil && !s.Progress.Done {
 		step := s.NextStep()
@@ -173,7 +173,7 @@ func playSource(ctx context.Context, parse func(name string, text []byte) (*scen
 		return p, run, err
 	}
 	p.Failures = append(p.Failures, scenario.VerifyChallenge(func(run *sim.Run) func() bool {
-		cost := limits.Budget().NewBudget(run.Journal())
+		cost := limits.Budget().NewBudget(run)
 		return func() bool { return cost.HasRemaining() && ctx.Err() == nil }
 	})...)
 	return p.withDefaults(), run, nil

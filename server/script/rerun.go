@@ -39,7 +39,7 @@ func Rerun(original *sim.Run, scenario *scenarios.Scenario, config sim.Config, l
 	if err != nil {
 		return RerunResult{}, err
 	}
-	r := rerunner{old: old, rerun: rerun, actions: original.Actions(), cost: limits.NewBudget(rerun.Run().Journal())}
+	r := rerunner{old: old, rerun: rerun, actions: original.Actions(), cost: limits.NewBudget(rerun.Run())}
 	rerun.ContinueWhile(r.cost.HasRemaining)
 	for more := true; more && err == nil; {
 		more, err = r.replayStep()

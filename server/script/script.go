@@ -41,7 +41,7 @@ func NewWithLimit(scenario *scenarios.Scenario, events int) (*Script, error) {
 	if err != nil {
 		return nil, api.Errorf(api.Refused, "%v", err)
 	}
-	cost := budget.Limits{Events: events}.NewBudget(player.Run().Journal())
+	cost := budget.Limits{Events: events}.NewBudget(player.Run())
 	player.Continue = cost.HasRemaining
 	s := &Script{cost: cost, Progress: api.Progress{Results: []api.ExpectationResult{}, Done: player.Done()}, scenario: scenario, player: player}
 	s.describeRepeatedStep()

@@ -194,15 +194,15 @@ func (s *Session) computeHints(job *Job) {
 }
 
 // Measured memory use of a fork's copy of the cluster, in bytes: a fixed cost for each node, plus a
-// cost for each log entry, pending message and open client request.
+// cost for each log entry, key, cached response, pending message and open client request.
 const (
 	copiedNodeBytes    = 3 << 10
 	copiedItemBytes    = 140
 	copiedRequestBytes = 500
 )
 
-// copiedStateBytes estimates the memory of the logs and queues that b copied from its parent. It
-// returns 0 for the first branch, whose events account for its state.
+// copiedStateBytes estimates the memory of the logs, state machines and queues that b copied from its
+// parent. It returns 0 for the first branch, whose events account for its state.
 func (b *branch) copiedStateBytes() (bytes int64) {
 	if b.parent == 0 {
 		return 0
@@ -210,7 +210,7 @@ func (b *branch) copiedStateBytes() (bytes int64) {
 	nodes := b.run.Journal().Last().Nodes
 	for id := 1; id < len(nodes); id++ {
 		n := &nodes[id]
-		bytes += copiedNodeBytes + copiedItemBytes*int64(len(n.Log.Entries)+n.Inbox.Len()+n.Outbox.Len())
+		bytes += copiedNodeBytes + copiedItemBytes*int64(len(n.Log.Entries)+len(n.StateMachine)+len(n.Responses)+n.Inbox.Len()+n.Outbox.Len())
 	}
 	return bytes + copiedRequestBytes*int64(b.run.Cluster().CountOpenRequests())
 }

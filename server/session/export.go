@@ -7,6 +7,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 	"raftplay/server/api"
+	"raftplay/server/budget"
 	"raftplay/server/link"
 )
 
@@ -57,18 +58,18 @@ func (s *Session) ExportLink(job *Job, key string, id, cursor int) (r link.Run, 
 func (s *Session) ExportScenario(job *Job, key string, id int) (source []byte, err error) {
 	var scenario *scenarios.Scenario
 	var actions []sim.Action
-	weight := 0
+	cost := 0
 	err = s.withBranch(job, key, id, func(b *branch) error {
-		scenario, actions, weight = s.exportedScenario(b, key), slices.Clone(b.run.Actions()), b.run.Journal().Weight()
+		scenario, actions, cost = s.exportedScenario(b, key), slices.Clone(b.run.Actions()), budget.Cost(b.run)
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
-	if !job.Spend(weight) { // Encoding a scenario replays the whole run.
+	if !job.Spend(cost) { // Encoding a scenario replays the whole run.
 		return nil, job.Err()
 	}
-	job.BeginUninterruptible(weight)
+	job.BeginUninterruptible(cost)
 	if source, err = scenarios.Encode(scenario, actions); err != nil {
 		return nil, api.Errorf(api.Refused, "%v", err)
 	}

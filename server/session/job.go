@@ -5,14 +5,16 @@ import (
 	"math"
 	"sync/atomic"
 
+	"raftplay/raft/sim"
 	"raftplay/server/api"
+	"raftplay/server/budget"
 	"raftplay/server/fairshare"
 )
 
 // A job reserves memory for an event before the size of the event is known. A session is charged for
 // the actual sizes; see [branchSize].
 const (
-	eventBytes       = 400 // eventBytes is the average memory use of an event, including its JSON.
+	eventBytes       = budget.EventBytes
 	reservationBytes = 64 * eventBytes
 )
 
@@ -91,6 +93,13 @@ func (job *Job) Yield() {
 	if job != nil {
 		job.task.Yield()
 	}
+}
+
+// yieldDuringSteps makes run's nodes yield to other jobs until stop is called. A node of another
+// implementation may have to replay its whole history in order to take one step.
+func (job *Job) yieldDuringSteps(run *sim.Run) (stop func()) {
+	run.Cluster().SetYield(job.Yield)
+	return func() { run.Cluster().SetYield(nil) }
 }
 
 // longJobEvents is the largest number of events that a job can process without yielding and still

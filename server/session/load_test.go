@@ -81,7 +81,9 @@ func sendRandomRequests(t testing.TB, s *Session, seed uint64, requests int) {
 		var err error
 		switch rng.IntN(9) {
 		case 0, 1:
-			err = apply(sim.Action{Do: sim.Campaign, Node: node})
+			if err = apply(sim.Action{Do: sim.Campaign, Node: node}); s.config.Implementation != nil { // etcd has no forced elections.
+				err = apply(sim.Action{Do: sim.Timeout, Node: node})
+			}
 		case 2:
 			err = apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Random})
 		case 3:
@@ -139,6 +141,9 @@ func TestReloadedSessionIsIdentical(t *testing.T) {
 		}
 		starters = append(starters, fromSource(string(source)))
 	}
+	starters = append(starters,
+		func() (*Session, error) { return h.Start(nil, etcdConfig(t)) },
+		fromSource("title: T\nimplementation: etcd-prevote\nsteps: [timeout: N-1, drain, request: {node: N-1, command: set x 1}, drain, compact: N-1]\n"))
 	var ids []string
 	for i, begin := range starters {
 		s, err := begin()

@@ -245,8 +245,9 @@ func (r *changeReplayer) prepareRenumbering() {
 // replayChange executes the action or scenario steps of c on the branch's run. It returns a
 // description of the action, and an error if the action is no longer possible.
 func (b *branch) replayChange(job *Job, c storedChange) (description string, err error) {
+	defer job.yieldDuringSteps(b.run)()
 	if c.Action != nil {
-		cost, steps := budget.New(b.run.Journal(), math.MaxInt), 0
+		cost, steps := budget.New(b.run, math.MaxInt), 0
 		cost.Spend = job.Spend
 		err = b.run.ApplyWhile(*c.Action, func() bool { steps++; return steps != maxPolicySteps && cost.HasRemaining() })
 		return string(c.Action.Do), err

@@ -110,15 +110,16 @@ func TestReplicaWithoutHistoryFollowsAFork(t *testing.T) {
 	})
 }
 
+func liveHeap() int64 {
+	var stats runtime.MemStats
+	runtime.GC()
+	runtime.GC() // The first collection only ages the contents of each sync.Pool.
+	runtime.ReadMemStats(&stats)
+	return int64(stats.HeapAlloc)
+}
+
 // The charge for a session is close to the heap that it holds, with and without its history.
 func TestChargeCoversMeasuredHeap(t *testing.T) {
-	liveHeap := func() int64 {
-		var stats runtime.MemStats
-		runtime.GC()
-		runtime.GC() // The first collection only ages the contents of each sync.Pool.
-		runtime.ReadMemStats(&stats)
-		return int64(stats.HeapAlloc)
-	}
 	for name, actions := range map[string][]sim.Action{
 		"small steps": slices.Repeat([]sim.Action{{Do: sim.RunPolicy, Policy: sim.Timed, Count: 1}}, 1500),
 		"large steps": slices.Repeat([]sim.Action{passTime(250)}, 200),

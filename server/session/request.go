@@ -88,6 +88,9 @@ func (s *Session) tryRequest(owner fairshare.Owner, r Request) (done api.DoneFra
 		return err
 	})
 	if b == nil {
+		if s.branches[r.branchID()-1].run.IsBroken() && s.restoreHistory(owner) != nil { // Restoring the history replaces the run.
+			s.forceReconnect("a failed step could not be undone")
+		}
 		return done, err
 	}
 	if commitErr := s.commitChange(b, c, events); commitErr != nil {
@@ -157,6 +160,7 @@ func (r ApplyAction) apply(job *Job, s *Session, b *branch) (*branch, storedChan
 	if err := s.hub.Limits.ValidateConfig(b.run.Config(), action); err != nil {
 		return nil, c, err
 	}
+	defer job.yieldDuringSteps(b.run)()
 	if err := b.run.ApplyWhile(action, s.newStepLimiter(job, b)); err != nil {
 		return nil, c, api.Errorf(api.Refused, "%v", err)
 	}
@@ -208,10 +212,11 @@ func (r PlayScript) apply(job *Job, s *Session, b *branch) (*branch, storedChang
 	}
 	b.script.SetSpendFunc(job.Spend)
 	defer b.script.SetSpendFunc(nil)
-	for start := b.run.Journal().Weight(); ; {
+	defer job.yieldDuringSteps(b.run)()
+	for start := budget.Cost(b.run); ; {
 		err := s.checkRunLimits(job, b, sim.Action{})
 		if err == nil { // Only the steps that run a policy report their events to job.Spend.
-			err = job.reserveMemory(int64(b.run.Journal().Weight()-start) * eventBytes)
+			err = job.reserveMemory(int64(budget.Cost(b.run)-start) * eventBytes)
 		}
 		if err == nil {
 			c.Steps++
@@ -278,7 +283,7 @@ func (s *Session) checkRunLimits(job *Job, b *branch, next sim.Action) error {
 // newStepLimiter returns a function to call after each step of an automatic run (a policy action)
 // on b. The function reports whether the step, event and memory limits allow another step.
 func (s *Session) newStepLimiter(job *Job, b *branch) func() bool {
-	steps, cost := 0, budget.New(b.run.Journal(), s.hub.Limits.Events)
+	steps, cost := 0, budget.New(b.run, s.hub.Limits.Events)
 	cost.Spend = job.Spend
 	return func() bool { steps++; return steps < s.hub.Limits.PolicySteps && cost.HasRemaining() }
 }

@@ -8,6 +8,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/server/api"
+	"raftplay/server/budget"
 	"raftplay/server/link"
 	"raftplay/server/script"
 )
@@ -42,7 +43,7 @@ func (r Rerun) apply(w *Job, s *Session, b *branch) (*branch, storedChange, erro
 	if err = s.checkBranchLimit(); err != nil {
 		return nil, c, err
 	}
-	events := b.run.Journal().Weight()
+	events := budget.Cost(b.run)
 	if !w.Spend(events) { // Count the original run's events against the quota, because a rerun replays that run too.
 		return nil, c, w.Err()
 	}

@@ -54,7 +54,7 @@ func (s *Session) Search(ctx context.Context, job *Job, key string, request Sear
 	if err != nil {
 		return answer, err
 	}
-	runBytes := int64(from.Journal().Weight()) * journalEventBytes // The search retains the journal even if the session is unloaded.
+	runBytes := int64(from.Journal().Weight())*journalEventBytes + from.Cluster().HistoryBytes() // The search retains the run even if the session is unloaded.
 	if err := job.reserveMemory(runBytes); err != nil {
 		return answer, err
 	}

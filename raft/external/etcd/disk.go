@@ -112,7 +112,8 @@ func (d *disk) extendLog(entries []*pb.Entry) {
 	}
 }
 
-// entriesAfter returns the count entries that follow the one at index prev.
+// entriesAfter returns the count entries that follow the one at index prev. It copies them, because a
+// reply would otherwise keep the whole log alive after reloadLog has replaced it.
 func (d *disk) entriesAfter(prev uint64, count int) []protocol.Entry {
-	return slices.Clip(d.log.Entries[prev-d.log.Snapshot.Index:][:count])
+	return append([]protocol.Entry{}, d.log.Entries[prev-d.log.Snapshot.Index:][:count]...)
 }
