@@ -223,6 +223,7 @@ func TestFailuresBecomeFaultsWithSourceLines(t *testing.T) {
 		"log.Fatal":      {protocol.Exit, func(*toy) { host.Fatal("no") }},
 		"log.Fatalf":     {protocol.Exit, func(*toy) { host.Fatalf("no") }},
 		"log.Fatalln":    {protocol.Exit, func(*toy) { host.Fatalln("no") }},
+		"Logger.Fatal":   {protocol.Exit, func(*toy) { host.HookLogger(nil).Fatal("no") }},
 		"double lock":    {protocol.Deadlock, func(r *toy) { r.mu.Lock(); r.mu.Lock() }},
 		"missing unlock": {protocol.Deadlock, func(r *toy) { r.mu.Lock() }},
 		"locked send":    {protocol.Deadlock, func(r *toy) { r.mu.Lock(); make(chan int) <- 1 }},
