@@ -1,0 +1,219 @@
+// Package puzzle answers questions about a given set of Raft logs: which nodes can win the next
+// election, which entries are safe, whether the logs can occur, and how a leader repairs its
+// followers. It computes the answers directly, without a search of the state space, and it can
+// demonstrate them with runs of the simulator.
+//
+// The model is Raft as in Figure 2 of the paper, with fixed membership, no snapshots and no
+// mandatory entry at the start of a term. The package is pure and deterministic.
+package puzzle
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+)
+
+// These constants limit the size of a puzzle.
+const (
+	MaxNodes   = 9  // MaxNodes is the maximum number of nodes.
+	MaxEntries = 20 // MaxEntries is the maximum length of a log.
+	MaxTerm    = 99 // MaxTerm is the highest term of an entry or a node.
+)
+
+// A Puzzle is the state of a cluster as an exam question gives it. Only the logs are required. The
+// state need not be one that Raft can reach.
+type Puzzle struct {
+	Logs    [][]raft.Term // Logs[i] holds the terms of the entries in the log of node i+1.
+	Terms   []raft.Term   // Terms is nil or has each node's current term, where 0 means not given.
+	Commits []raft.Index  // Commits is nil or has each node's commit index, where 0 means not given.
+	Leader  raft.NodeID   // Leader is the current leader, or raft.None if it is not given.
+	Crashed raft.NodeSet  // Crashed holds the nodes that are down. They can restart later.
+}
+
+// A Run is a run of the simulator that demonstrates an answer. Its actions include titled sections.
+type Run struct {
+	Config  sim.Config
+	Actions []sim.Action
+}
+
+// Parse reads the text form of a puzzle, which has one word for each node's log, followed by
+// optional settings:
+//
+//	1,1,2 1,1,1,3 - terms=2,3,_ commits=1,_,_ leader=2 crashed=3
+//
+// Words are separated by white space or slashes. A hyphen is an empty log, and an underscore is a
+// value that is not given. A node can be written as 2 or N-2. An error names the node and the
+// position of the problem. Parse accepts states that cannot occur, such as decreasing terms.
+func Parse(text string) (Puzzle, error) {
+	words := strings.FieldsFunc(text, func(r rune) bool { return r == '/' || unicode.IsSpace(r) })
+	count := slices.IndexFunc(words, func(word string) bool { return strings.Contains(word, "=") })
+	if count < 0 {
+		count = len(words)
+	}
+	if count == 0 {
+		return Puzzle{}, errors.New("the puzzle has no logs; give one log for each node, such as 1,1,2 1,1 -")
+	}
+	if count > MaxNodes {
+		return Puzzle{}, fmt.Errorf("the puzzle has %d logs, but the limit is %d nodes; separate the entries of one log with commas and no spaces", count, MaxNodes)
+	}
+	p := Puzzle{Logs: make([][]raft.Term, count)}
+	for i, word := range words[:count] {
+		var err error
+		if p.Logs[i], err = parseLog(raft.NodeID(i+1), word); err != nil {
+			return Puzzle{}, err
+		}
+	}
+	var seen []string
+	for _, word := range words[count:] {
+		name, value, ok := strings.Cut(word, "=")
+		if !ok {
+			return Puzzle{}, fmt.Errorf("%.20q follows a setting; put all logs before the settings", word)
+		}
+		if slices.Contains(seen, name) {
+			return Puzzle{}, fmt.Errorf("the setting %s appears twice; remove one", name)
+		}
+		seen = append(seen, name)
+		if err := p.parseSetting(name, value); err != nil {
+			return Puzzle{}, err
+		}
+	}
+	return p, nil
+}
+
+func parseLog(id raft.NodeID, word string) ([]raft.Term, error) {
+	if word == "-" {
+		return nil, nil
+	}
+	if count := strings.Count(word, ",") + 1; count > MaxEntries {
+		return nil, fmt.Errorf("%v's log has %d entries, but the limit is %d", id, count, MaxEntries)
+	}
+	var log []raft.Term
+	for i, field := range strings.Split(word, ",") {
+		term, err := strconv.ParseUint(field, 10, 8)
+		if err != nil || term < 1 || term > MaxTerm {
+			return nil, fmt.Errorf("entry %d of %v's log is %.20q; write a term from 1 to %d", i+1, id, field, MaxTerm)
+		}
+		log = append(log, raft.Term(term))
+	}
+	return log, nil
+}
+
+func (p *Puzzle) parseSetting(name, value string) (err error) {
+	switch name {
+	case "terms":
+		p.Terms, err = parseValues[raft.Term](name, "current term", value, len(p.Logs), MaxTerm)
+	case "commits":
+		p.Commits, err = parseValues[raft.Index](name, "commit index", value, len(p.Logs), MaxEntries)
+	case "leader":
+		p.Leader, err = p.parseNode(name, value)
+	case "crashed":
+		for field := range strings.SplitSeq(value, ",") {
+			id, err := p.parseNode(name, field)
+			if err != nil {
+				return err
+			}
+			p.Crashed = p.Crashed.With(id)
+		}
+	default:
+		err = fmt.Errorf("unknown setting %.20q; the settings are terms, commits, leader and crashed", name)
+	}
+	return err
+}
+
+// parseValues reads a setting that has one number for each node. It returns nil if none is given.
+func parseValues[T raft.Term | raft.Index](setting, noun, text string, nodes int, limit uint64) ([]T, error) {
+	if count := strings.Count(text, ",") + 1; count != nodes {
+		return nil, fmt.Errorf("%s needs one value for each node, which is %d, but it has %d; write _ for a value that is not given", setting, nodes, count)
+	}
+	values := make([]T, nodes)
+	for i, field := range strings.Split(text, ",") {
+		if field == "_" {
+			continue
+		}
+		value, err := strconv.ParseUint(field, 10, 8)
+		if err != nil || value > limit {
+			return nil, fmt.Errorf("%v's %s is %.20q; write a number up to %d, or _ if it is not given", raft.NodeID(i+1), noun, field, limit)
+		}
+		values[i] = T(value)
+	}
+	if slices.Max(values) == 0 {
+		return nil, nil
+	}
+	return values, nil
+}
+
+func (p Puzzle) parseNode(setting, text string) (raft.NodeID, error) {
+	number, err := strconv.ParseUint(strings.TrimPrefix(text, "N-"), 10, 8)
+	if err != nil || number < 1 || number > uint64(len(p.Logs)) {
+		return raft.None, fmt.Errorf("%s names the node %.20q; write a number from 1 to %d", setting, text, len(p.Logs))
+	}
+	return raft.NodeID(number), nil
+}
+
+// String returns the canonical text form of p, with words separated by spaces. See [Parse].
+func (p Puzzle) String() string {
+	var words []string
+	for _, log := range p.Logs {
+		if len(log) == 0 {
+			words = append(words, "-")
+		} else {
+			words = append(words, formatValues(log))
+		}
+	}
+	if len(p.Terms) > 0 && slices.Max(p.Terms) > 0 {
+		words = append(words, "terms="+formatValues(p.Terms))
+	}
+	if len(p.Commits) > 0 && slices.Max(p.Commits) > 0 {
+		words = append(words, "commits="+formatValues(p.Commits))
+	}
+	if p.Leader != raft.None {
+		words = append(words, fmt.Sprintf("leader=%d", uint8(p.Leader)))
+	}
+	if p.Crashed != 0 {
+		words = append(words, "crashed="+formatValues(p.Crashed.IDs()))
+	}
+	return strings.Join(words, " ")
+}
+
+func formatValues[T raft.Term | raft.Index | raft.NodeID](values []T) string {
+	fields := make([]string, len(values))
+	for i, value := range values {
+		fields[i] = "_"
+		if value != 0 {
+			fields[i] = strconv.FormatUint(uint64(value), 10)
+		}
+	}
+	return strings.Join(fields, ",")
+}
+
+// A Preset is a well-known puzzle.
+type Preset struct {
+	Name   string // Name identifies the preset, such as "figure-7".
+	Title  string
+	Puzzle Puzzle
+}
+
+// Presets holds the logs in Figures 6, 7 and 8 of the Raft paper (extended version).
+var Presets = []Preset{
+	newPreset("figure-6", "Figure 6 of the Raft paper", "1,1,1,2,3,3,3,3 1,1,1,2,3 1,1,1,2,3,3,3,3 1,1 1,1,1,2,3,3,3 commits=7,_,_,_,_ leader=1"),
+	newPreset("figure-7", "Figure 7 of the Raft paper", "1,1,1,4,4,5,5,6,6,6 1,1,1,4,4,5,5,6,6 1,1,1,4 1,1,1,4,4,5,5,6,6,6,6 1,1,1,4,4,5,5,6,6,6,7,7 1,1,1,4,4,4,4 1,1,1,2,2,2,3,3,3,3,3"),
+	newPreset("figure-8a", "Figure 8(a) of the Raft paper", "1,2 1,2 1 1 1 leader=1"),
+	newPreset("figure-8b", "Figure 8(b) of the Raft paper", "1,2 1,2 1 1 1,3 leader=5 crashed=1"),
+	newPreset("figure-8c", "Figure 8(c) of the Raft paper", "1,2,4 1,2 1,2 1 1,3 leader=1 crashed=5"),
+	newPreset("figure-8d", "Figure 8(d) of the Raft paper", "1,3 1,3 1,3 1,3 1,3 terms=5,5,5,5,5 leader=5"),
+	newPreset("figure-8e", "Figure 8(e) of the Raft paper", "1,2,4 1,2,4 1,2,4 1 1,3 leader=1"),
+}
+
+func newPreset(name, title, text string) Preset {
+	p, err := Parse(text)
+	if err != nil {
+		panic(err)
+	}
+	return Preset{Name: name, Title: title, Puzzle: p}
+}
