@@ -247,7 +247,7 @@ func (c *Challenge) SearchGoal() *SearchGoal {
 		}
 		return &SearchGoal{Violations: broken}
 	}
-	return &SearchGoal{Condition: Condition{strings.Join(descriptions, ", and "), func(state *trace.State) bool { return allHold(predicates, state) }}}
+	return &SearchGoal{Condition: Condition{strings.Join(descriptions, ", and "), func(state *trace.State) bool { return allHold(predicates, state) }, requirementsOfAll(predicates)}}
 }
 
 // allHold reports whether every predicate holds in state.

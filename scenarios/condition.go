@@ -4,6 +4,7 @@ import (
 	"errors"
 	"strings"
 
+	"raftplay/raft/check"
 	"raftplay/raft/trace"
 )
 
@@ -11,6 +12,8 @@ import (
 type Condition struct {
 	Text  string // readable form, such as "N-3 is leader"
 	Holds func(*trace.State) bool
+
+	Requires check.Requirements // facts that are true whenever Holds is
 }
 
 // ParseCondition parses text in the syntax of the expect step, such as "{roles: {N-3: leader},
@@ -34,5 +37,5 @@ func ParseCondition(text string, nodes int) (Condition, error) {
 	if len(predicates) == 0 {
 		return Condition{}, errors.New("the goal is empty: give a condition, such as {roles: {N-3: leader}}")
 	}
-	return Condition{strings.Join(descriptions, "; "), func(state *trace.State) bool { return allHold(predicates, state) }}, nil
+	return Condition{strings.Join(descriptions, "; "), func(state *trace.State) bool { return allHold(predicates, state) }, requirementsOfAll(predicates)}, nil
 }

@@ -36,6 +36,8 @@ type predicate struct {
 	modelCheckError string
 
 	invariants []check.Invariant // invariants that are expected to be violated
+
+	requires check.Requirements // facts that are true whenever the predicate holds; see withRequirements
 }
 
 // Result is the outcome of evaluating an [Expectation].
@@ -100,7 +102,7 @@ func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
 		return keySpec{name, func(v yamlValue) {
 			ofAll := func(v yamlValue) {
 				a := read(v)
-				add(v, "every node "+a.text, a.forAllNodes())
+				withRequirements(add, name, raft.None)(v, "every node "+a.text, a.forAllNodes())
 			}
 			if v.kind != mappingKind {
 				ofAll(v)
@@ -108,7 +110,7 @@ func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
 			}
 			s.parseByNode(v, name, func(id raft.NodeID, v yamlValue) {
 				a := read(v)
-				add(v, id.String()+" "+a.text, a.forNode(id))
+				withRequirements(add, name, id)(v, id.String()+" "+a.text, a.forNode(id))
 			}, keySpec{"all", ofAll})
 		}}
 	}
@@ -230,10 +232,10 @@ func (s *scenarioReader) parseLeaders(v yamlValue, add addExpectationFunc) {
 	got := func(m *evalContext) string { return "leaders: " + formatNodeSet(currentLeaders(m.state)) }
 	switch {
 	case v.isKeyword("one"):
-		add(v, "exactly one node is leader", predicate{holds: func(m *evalContext) bool { return currentLeaders(m.state).Len() == 1 }, describeActual: got})
+		add(v, "exactly one node is leader", predicate{holds: func(m *evalContext) bool { return currentLeaders(m.state).Len() == 1 }, describeActual: got, requires: check.Requirements{Leader: true}})
 		return
 	case v.isKeyword(anyNodeKeyword):
-		add(v, "at least one node is leader", predicate{holds: func(m *evalContext) bool { return currentLeaders(m.state) != 0 }, describeActual: got})
+		add(v, "at least one node is leader", predicate{holds: func(m *evalContext) bool { return currentLeaders(m.state) != 0 }, describeActual: got, requires: check.Requirements{Leader: true}})
 		return
 	}
 	v.reportSchema(patternSchema(quantityPattern))
@@ -246,7 +248,7 @@ func (s *scenarioReader) parseLeaders(v yamlValue, add addExpectationFunc) {
 	if want != 0 {
 		text = formatNodeSet(want) + map[bool]string{true: " is the only leader", false: " are the only leaders"}[want.Len() == 1]
 	}
-	add(v, text, predicate{holds: func(m *evalContext) bool { return currentLeaders(m.state) == want }, describeActual: got})
+	add(v, text, predicate{holds: func(m *evalContext) bool { return currentLeaders(m.state) == want }, describeActual: got, requires: check.Requirements{Leader: want != 0}})
 }
 
 // anyNodeKeyword is the keyword that matches any node in an expectation.

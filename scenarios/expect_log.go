@@ -131,10 +131,10 @@ func entryContent(e raft.Entry) string {
 func (s *scenarioReader) parseStateMachine(v yamlValue, add addExpectationFunc) {
 	s.parseByNode(v, "stateMachine", func(id raft.NodeID, v yamlValue) {
 		a := s.parseStateMachineContent(v)
-		add(v, id.String()+" "+a.text, a.forNode(id))
+		withRequirements(add, "stateMachine", id)(v, id.String()+" "+a.text, a.forNode(id))
 	}, keySpec{"all", func(v yamlValue) {
 		a := s.parseStateMachineContent(v)
-		add(v, "every node "+a.text, a.forAllNodes())
+		withRequirements(add, "stateMachine", raft.None)(v, "every node "+a.text, a.forAllNodes())
 	}})
 }
 

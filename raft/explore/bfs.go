@@ -49,6 +49,8 @@ type Goal struct {
 	Invariant  check.Invariant
 	Transition *TransitionGoal         // the transition to find
 	Holds      func(*trace.State) bool // Holds is a predicate on the nodes and their inboxes. It may be called concurrently.
+
+	Requires check.Requirements // Requires lists facts that are true whenever Holds is. It is optional.
 }
 
 // outcomeBit returns the outcomeSet bit that a step sets when it reaches this goal. It returns 0 if

@@ -61,7 +61,7 @@ func ParseGoals(text string, nodes int) ([]explore.Goal, error) {
 	if err != nil {
 		return nil, err
 	}
-	return []explore.Goal{{Name: c.Text, Holds: c.Holds}}, nil
+	return []explore.Goal{{Name: c.Text, Holds: c.Holds, Requires: c.Requires}}, nil
 }
 
 // unknownGoalError returns an error that suggests a similar goal name and lists the valid names.
@@ -117,7 +117,7 @@ func (r Request) parseGoals(run *sim.Run) ([]explore.Goal, error) {
 	case target.Violations != nil:
 		return explore.ViolationGoals(target.Violations...), nil
 	}
-	return []explore.Goal{{Name: target.Text, Holds: target.Holds}}, nil
+	return []explore.Goal{{Name: target.Text, Holds: target.Holds, Requires: target.Requires}}, nil
 }
 
 // Options returns the model checker's options for a search from the end of run. The search stops as
