@@ -17,6 +17,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/check"
 	"raftplay/raft/explore"
+	"raftplay/raft/puzzle"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
@@ -37,7 +38,7 @@ func main() {
 
 // generateModules returns the source of each generated module, keyed by file name.
 func generateModules() map[string][]byte {
-	return map[string][]byte{"schema.js": generateJournalSchema(), "schema-rules.js": generateRulesSchema(), "schema-steps.js": generateStepsSchema(), "schema-search.js": generateSearchSchema(), "schema-lessons.js": generateLessonsSchema()}
+	return map[string][]byte{"schema.js": generateJournalSchema(), "schema-rules.js": generateRulesSchema(), "schema-steps.js": generateStepsSchema(), "schema-search.js": generateSearchSchema(), "schema-lessons.js": generateLessonsSchema(), "schema-puzzle.js": generatePuzzleSchema()}
 }
 
 // moduleWriter accumulates the source of one JavaScript module.
@@ -348,6 +349,18 @@ func generateRulesSchema() []byte {
 func generateLessonsSchema() []byte {
 	m := newModuleWriter("The order of the lessons.")
 	m.writeTable("The scenario names of the lessons, in teaching order.", "LESSONS", "string[]", nil, toAnySlice(scenarios.Lessons()))
+	return m.Bytes()
+}
+
+func generatePuzzleSchema() []byte {
+	m := newModuleWriter("The limits and presets of log puzzles.")
+	m.writeConstant("The maximum number of nodes, length of a log and term.", "PUZZLE_LIMITS",
+		map[string]int{"nodes": puzzle.MaxNodes, "entries": puzzle.MaxEntries, "term": puzzle.MaxTerm})
+	var rows []any
+	for _, p := range puzzle.Presets {
+		rows = append(rows, map[string]string{"name": p.Name, "title": p.Title, "text": p.Puzzle.String()})
+	}
+	m.writeTable("The well-known puzzles, in their text form.", "PUZZLE_PRESETS", "{name: string, title: string, text: string}[]", nil, rows)
 	return m.Bytes()
 }
 
