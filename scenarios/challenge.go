@@ -7,7 +7,6 @@ import (
 
 	"raftplay/raft/check"
 	"raftplay/raft/sim"
-	"raftplay/raft/trace"
 )
 
 // Challenge is a puzzle that starts where a scenario's steps (the setup) end. The user must reach a
@@ -140,15 +139,9 @@ func (s *scenarioReader) parseGoalExpectations(v yamlValue) []Expectation {
 	add := func(v yamlValue, text string, c predicate) {
 		out = append(out, Expectation{Line: v.at.line, Column: v.at.column, Text: text, predicate: c})
 	}
-	keys := append(s.stateKeys(add), s.eventKeys(add)...)
 	before := len(s.errs)
-	s.parseMapping(v, "expect in a goal", append(keys,
-		keySpec{"responses", func(v yamlValue) {
-			s.parseResponses(v, func(v yamlValue, text string, c predicate) {
-				c.usesResponses = true
-				add(v, text, c)
-			})
-		}},
+	s.parseConditions(v, "expect in a goal", add, append(s.eventKeys(add),
+		keySpec{"responses", func(v yamlValue) { s.parseResponses(v, add) }},
 		keySpec{"violations", func(v yamlValue) { s.parseViolations(v, add) }})...)
 	if len(out) == 0 && len(s.errs) == before {
 		s.addError(v.at, "expect is empty: add an expectation, such as {leaders: N-1}")
@@ -231,31 +224,21 @@ type SearchGoal struct {
 // conditions.
 func (c *Challenge) SearchGoal() *SearchGoal {
 	var descriptions []string
-	var predicates []predicate
+	var expectations []Expectation
 	for _, p := range c.Conditions {
 		descriptions = append(descriptions, p.Description)
 		for _, e := range p.expect {
-			if p.when != now || e.happens != nil || e.usesResponses || e.modelCheckError != "" {
+			if p.when != now || e.happens != nil || e.responses != nil || e.modelCheckError != "" {
 				return nil
 			}
-			predicates = append(predicates, e.predicate)
+			expectations = append(expectations, e)
 		}
 	}
 	if broken := c.invariantsToViolate(); len(broken) > 0 {
-		if len(predicates) > 1 || len(broken) > 1 {
+		if len(expectations) > 1 || len(broken) > 1 {
 			return nil
 		}
 		return &SearchGoal{Violations: broken}
 	}
-	return &SearchGoal{Condition: Condition{strings.Join(descriptions, ", and "), func(state *trace.State) bool { return allHold(predicates, state) }, requirementsOfAll(predicates)}}
-}
-
-// allHold reports whether every predicate holds in state.
-func allHold(predicates []predicate, state *trace.State) bool {
-	for _, c := range predicates {
-		if !c.holds(&evalContext{state: state}) {
-			return false
-		}
-	}
-	return true
+	return &SearchGoal{Condition: newCondition(strings.Join(descriptions, ", and "), expectations)}
 }

@@ -27,7 +27,8 @@ func TestConditionTestsOneState(t *testing.T) {
 		}
 	}
 	for text, why := range map[string]string{
-		"responses: [ok]":                 `no key "responses"`,
+		"responses: [ok]":                 `invalid response "ok"`,
+		"never: {leaders: one}":           `no key "never"`,
 		"roles: {N-4: leader}":            "N-1 to N-3",
 		"pending: {client: 1}":            "immediately",
 		"{}":                              "the goal is empty",

@@ -30,7 +30,12 @@ type predicate struct {
 	describeActual func(*evalContext) string             // describes the actual state for a failure message
 	negated        bool                                  // if true, the expectation is met only if the event does not happen
 
-	usesResponses bool // true if the predicate depends on past client responses, and not only on the current state
+	extraCost int // the number of checks that one evaluation needs if the predicate has variables
+
+	// The following fields describe the predicate to the model checker, which has no journal.
+	effect    func(check.Effect) bool // equivalent to happens, if that needs only the event's effect
+	responses *check.ResponsePattern  // set if the predicate tests past client responses instead of the state
+	reads     check.Aspects           // the aspects on which the predicate depends, apart from the nodes that its text names
 	// modelCheckError explains why the model checker cannot evaluate this predicate. It is empty if
 	// the model checker can.
 	modelCheckError string
@@ -54,8 +59,9 @@ type evalContext struct {
 	journal    *trace.Journal
 	since      int // expectations over time examine only the events after this event number
 	violations []check.Violation
-	cluster    *sim.Cluster // the cluster at the end of the run
-	responses  *responseLog // client responses in the current section, computed on first use
+	cluster    *sim.Cluster              // the cluster at the end of the run
+	responses  *responseLog              // client responses in the current section, computed on first use
+	bindings   [maxVariables]raft.NodeID // the node that each variable currently stands for
 }
 
 // parseExpect parses the value of an expect step, or of a condition with the same keys. The what
@@ -69,15 +75,14 @@ func (s *scenarioReader) parseExpect(v yamlValue, what string) []Expectation {
 		}
 		out = append(out, e)
 	}
-	keys := append(s.stateKeys(add), s.eventKeys(add)...)
-	keys = append(keys,
+	keys := append(s.eventKeys(add),
 		keySpec{"responses", func(v yamlValue) { s.parseResponses(v, add) }},
 		keySpec{"violations", func(v yamlValue) { s.parseViolations(v, add) }},
 		keySpec{"stopped", func(v yamlValue) { s.parseStopped(v, add) }},
 		keySpec{"rejected", func(v yamlValue) { s.parseRejected(v, add) }},
 	)
 	section := false
-	s.parseMapping(v, what, append(keys, s.temporalKeys(&out, &section)...)...)
+	s.parseConditions(v, what, add, append(keys, s.temporalKeys(&out, &section)...)...)
 	looksBack := false
 	for i := range out {
 		out[i].wholeSection = section
@@ -97,55 +102,52 @@ func (s *scenarioReader) parseExpect(v yamlValue, what string) []Expectation {
 func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
 	// perNode defines an expectation key that takes either one value for all nodes or a mapping
 	// from node to value.
-	perNode := func(name string, parse func(yamlValue) nodePredicate) keySpec {
-		read := func(v yamlValue) nodePredicate { return parse(v).requiring(expectedParts[name]) }
-		return keySpec{name, func(v yamlValue) {
-			ofAll := func(v yamlValue) {
-				a := read(v)
-				withRequirements(add, name, raft.None)(v, "every node "+a.text, a.forAllNodes())
+	perNode := func(k nodeKey) keySpec {
+		return keySpec{k.name, func(v yamlValue) {
+			if v.kind == mappingKind {
+				s.parseNodeTests(k, v, add)
+			} else {
+				s.parseNodeTest(k, v).addForNodes(everyNodeKeyword, v, withRequirements(add, k.name, raft.None))
 			}
-			if v.kind != mappingKind {
-				ofAll(v)
-				return
-			}
-			s.parseByNode(v, name, func(id raft.NodeID, v yamlValue) {
-				a := read(v)
-				withRequirements(add, name, id)(v, id.String()+" "+a.text, a.forNode(id))
-			}, keySpec{"all", ofAll})
 		}}
 	}
-	index := func(name, label string, get func(*trace.NodeState) uint64) keySpec {
-		return perNode(name, func(v yamlValue) nodePredicate {
+	number := func(name, label string, parts raft.StateParts, get func(*trace.NodeState) uint64) keySpec {
+		format := func(n *trace.NodeState) string { return strconv.FormatUint(get(n), 10) }
+		k := nodeKey{name: name, parts: parts, format: format, comparisons: numberComparisons(label, get)}
+		k.parse = func(v yamlValue) nodePredicate {
 			want := s.parseQuantity(v, 0, 1_000_000)
-			return nodePredicate{fmt.Sprintf("has %s %s", label, want),
-				func(n *trace.NodeState) bool { return want.contains(get(n)) },
-				func(n *trace.NodeState) string { return strconv.FormatUint(get(n), 10) }}
-		})
+			return nodePredicate{fmt.Sprintf("has %s %s", label, want), func(n *trace.NodeState) bool { return want.contains(get(n)) }, format}
+		}
+		return perNode(k)
+	}
+	// node completes a key whose value is a node or "none".
+	node := func(k nodeKey, label, noneText string) keySpec {
+		k.format = func(n *trace.NodeState) string { return k.nodeValue(n).String() }
+		k.comparisons = equalityComparisons(label, func(n, other *trace.NodeState) bool { return k.nodeValue(n) == k.nodeValue(other) })
+		k.parse = func(v yamlValue) nodePredicate {
+			want, text := s.parseNodeOrNone(v), noneText
+			if want != raft.None {
+				text = fmt.Sprintf(k.valueText, want)
+			}
+			return nodePredicate{text, func(n *trace.NodeState) bool { return k.nodeValue(n) == want }, k.format}
+		}
+		return perNode(k)
 	}
 	return []keySpec{
 		{"leaders", func(v yamlValue) { s.parseLeaders(v, add) }},
-		perNode("roles", s.parseRole),
-		index("term", "currentTerm", func(n *trace.NodeState) uint64 { return uint64(n.CurrentTerm) }),
-		perNode("vote", func(v yamlValue) nodePredicate {
-			want := s.parseNodeOrNone(v)
-			return nodePredicate{"has votedFor " + want.String(), func(n *trace.NodeState) bool { return n.VotedFor == want },
-				func(n *trace.NodeState) string { return n.VotedFor.String() }}
-		}),
-		perNode("leaderId", func(v yamlValue) nodePredicate {
-			want := s.parseNodeOrNone(v)
-			text := "recognizes " + want.String() + " as leader"
-			if want == raft.None {
-				text = "knows of no leader"
-			}
-			return nodePredicate{text, func(n *trace.NodeState) bool { return n.Leader == want },
-				func(n *trace.NodeState) string { return n.Leader.String() }}
-		}),
-		index("commit", "commitIndex", func(n *trace.NodeState) uint64 { return uint64(n.CommitIndex) }),
-		index("applied", "lastApplied", func(n *trace.NodeState) uint64 { return uint64(n.LastApplied) }),
-		perNode("log", s.parseLog),
-		perNode("members", s.parseMembers),
-		perNode("learners", s.parseLearners),
-		index("pendingWrites", "unsynced writes:", func(n *trace.NodeState) uint64 { return uint64(n.Disk.Writes) }),
+		perNode(nodeKey{name: "roles", parts: raft.RolePart, parse: s.parseRole}),
+		number("term", "currentTerm", raft.TermPart, func(n *trace.NodeState) uint64 { return uint64(n.CurrentTerm) }),
+		node(nodeKey{name: "vote", parts: raft.VotePart, valueText: "has votedFor %s",
+			nodeValue: func(n *trace.NodeState) raft.NodeID { return n.VotedFor }}, "votedFor", "has votedFor none"),
+		node(nodeKey{name: "leaderId", parts: raft.LeaderPart, reads: check.KnownLeader, valueText: "recognizes %s as leader",
+			nodeValue: func(n *trace.NodeState) raft.NodeID { return n.Leader }}, "leader", "knows of no leader"),
+		number("commit", "commitIndex", raft.CommitPart, func(n *trace.NodeState) uint64 { return uint64(n.CommitIndex) }),
+		number("applied", "lastApplied", 0, func(n *trace.NodeState) uint64 { return uint64(n.LastApplied) }),
+		perNode(nodeKey{name: "log", parts: raft.LogPart, parse: s.parseLog, format: formatLog, comparisons: logComparisons}),
+		perNode(nodeKey{name: "members", parts: raft.ConfigurationPart, parse: s.parseMembers, format: formatMembers,
+			comparisons: equalityComparisons("configuration", func(n, other *trace.NodeState) bool { return n.Configuration == other.Configuration })}),
+		perNode(nodeKey{name: "learners", parts: raft.ConfigurationPart, parse: s.parseLearners}),
+		number("pendingWrites", "pendingWrites", 0, func(n *trace.NodeState) uint64 { return uint64(n.Disk.Writes) }),
 		s.progressKey("nextIndex", add, func(p raft.Progress) raft.Index { return p.NextIndex }),
 		s.progressKey("matchIndex", add, func(p raft.Progress) raft.Index { return p.MatchIndex }),
 		{"stateMachine", func(v yamlValue) { s.parseStateMachine(v, add) }},
@@ -166,12 +168,7 @@ type nodePredicate struct {
 	describeActual func(*trace.NodeState) string
 }
 
-// expectedParts maps each per-node expectation to the part of the state that another implementation
-// may leave unreported.
-var expectedParts = map[string]raft.StateParts{
-	"roles": raft.RolePart, "term": raft.TermPart, "vote": raft.VotePart, "leaderId": raft.LeaderPart, "commit": raft.CommitPart,
-	"log": raft.LogPart, "members": raft.ConfigurationPart, "learners": raft.ConfigurationPart,
-}
+const notReported = "not reported by the implementation"
 
 // requiring returns a predicate that also requires the node to have reported the given parts of its
 // state, so that no expectation is met by an unknown or inferred value.
@@ -180,19 +177,38 @@ func (a nodePredicate) requiring(parts raft.StateParts) nodePredicate {
 		func(n *trace.NodeState) bool { return n.Knows(parts) && a.holds(n) },
 		func(n *trace.NodeState) string {
 			if !n.Knows(parts) {
-				return "not reported by the implementation"
+				return notReported
 			}
 			return a.describeActual(n)
 		}}
 }
 
-// forNode returns a cluster predicate that holds if the node with the given ID meets this
-// expectation.
-func (a nodePredicate) forNode(id raft.NodeID) predicate {
-	return predicate{
-		holds:          func(m *evalContext) bool { return a.holds(nodeState(m.state, id)) },
-		describeActual: func(m *evalContext) string { return id.String() + ": " + a.describeActual(nodeState(m.state, id)) },
-	}
+// nodeTest is an expectation about one node that may also depend on other nodes.
+type nodeTest struct {
+	text           string // readable form without a subject
+	holds          func(*evalContext, *trace.NodeState) bool
+	describeActual func(*evalContext, *trace.NodeState) string
+	reads          check.Aspects
+	comparedWith   *nodeRef // the second node of a comparison, or nil
+}
+
+// parseNodeTests parses the value of key k as a mapping from nodes, variables, "all" or "some" to
+// values.
+func (s *scenarioReader) parseNodeTests(k nodeKey, v yamlValue, add addExpectationFunc) {
+	s.parseByNodeRef(v, k.name, func(node nodeRef, v yamlValue) {
+		a := s.parseNodeTest(k, v)
+		withRequirements(add, k.name, node.id)(v, node.name+" "+a.text, predicate{
+			holds:          func(m *evalContext) bool { return a.holds(m, node.state(m)) },
+			describeActual: func(m *evalContext) string { return node.name + ": " + a.describeActual(m, node.state(m)) },
+			reads:          a.reads,
+		})
+	},
+		keySpec{"all", func(v yamlValue) {
+			s.parseNodeTest(k, v).addForNodes(everyNodeKeyword, v, withRequirements(add, k.name, raft.None))
+		}},
+		keySpec{anyNodeKeyword, func(v yamlValue) {
+			s.parseNodeTest(k, v).addForNodes(anyNodeKeyword, v, withRequirements(add, k.name, raft.None))
+		}})
 }
 
 // nodeState returns the state of node id. A node that has not joined yet is reported as down and
@@ -204,26 +220,35 @@ func nodeState(s *trace.State, id raft.NodeID) *trace.NodeState {
 	return &trace.NodeState{}
 }
 
-// forAllNodes returns a cluster predicate that holds if every node meets this expectation.
-func (a nodePredicate) forAllNodes() predicate {
-	// counterexample returns the first node that does not meet the expectation, or nil.
-	counterexample := func(m *evalContext) *trace.NodeState {
-		for i := range m.state.Nodes[1:] {
-			if n := &m.state.Nodes[i+1]; !a.holds(n) {
+// addForNodes adds the expectation that every node or some node passes the test, as word says. A
+// comparison skips the node that it compares with.
+func (a nodeTest) addForNodes(word string, v yamlValue, add addExpectationFunc) {
+	isSome := word == anyNodeKeyword
+	// decisive returns the first example for "some" or the first counterexample for "every", or nil.
+	decisive := func(m *evalContext) *trace.NodeState {
+		for id := 1; id < len(m.state.Nodes); id++ {
+			if n := &m.state.Nodes[id]; (a.comparedWith == nil || int(a.comparedWith.resolve(m)) != id) && a.holds(m, n) == isSome {
 				return n
 			}
 		}
 		return nil
 	}
-	return predicate{
-		holds: func(m *evalContext) bool { return counterexample(m) == nil },
+	subject := word + " node "
+	if a.comparedWith != nil {
+		subject = word + " other node "
+	}
+	add(v, subject+a.text, predicate{
+		holds: func(m *evalContext) bool { return (decisive(m) != nil) == isSome },
 		describeActual: func(m *evalContext) string {
-			if n := counterexample(m); n != nil {
-				return n.ID.String() + ": " + a.describeActual(n)
+			if n := decisive(m); n != nil {
+				return n.ID.String() + ": " + a.describeActual(m, n)
+			} else if isSome {
+				return "true for no node"
 			}
 			return "true for every node"
 		},
-	}
+		reads: a.reads,
+	})
 }
 
 // parseLeaders parses the "leaders" expectation, which is either a set of nodes or a number of
@@ -326,8 +351,10 @@ func (s *scenarioReader) parseMembers(v yamlValue) nodePredicate {
 	}
 	return nodePredicate{"has members " + want.String(), func(n *trace.NodeState) bool {
 		return n.Configuration.Voters == want.Voters && n.Configuration.Old == want.Old
-	}, func(n *trace.NodeState) string { return n.Configuration.String() }}
+	}, formatMembers}
 }
+
+func formatMembers(n *trace.NodeState) string { return n.Configuration.String() }
 
 // parseLearners parses the learners that a node's configuration is expected to list.
 func (s *scenarioReader) parseLearners(v yamlValue) nodePredicate {
@@ -339,17 +366,19 @@ func (s *scenarioReader) parseLearners(v yamlValue) nodePredicate {
 // progressKey defines a key for a leader's per-follower index, such as nextIndex: {N-1: {N-2: 4}}.
 func (s *scenarioReader) progressKey(name string, add addExpectationFunc, get func(raft.Progress) raft.Index) keySpec {
 	return keySpec{name, func(v yamlValue) {
-		s.parseByNode(v, name, func(leader raft.NodeID, v yamlValue) {
-			s.parseByNode(v, name, func(peer raft.NodeID, v yamlValue) {
+		s.parseByNodeRef(v, name, func(leader nodeRef, v yamlValue) {
+			s.parseByNodeRef(v, name, func(peer nodeRef, v yamlValue) {
 				want := s.parseQuantity(v, 0, 1_000_000)
-				index := func(n *trace.NodeState) uint64 { return uint64(get(n.Progress[peer])) }
-				a := nodePredicate{
-					holds:          func(n *trace.NodeState) bool { return want.contains(index(n)) },
-					describeActual: func(n *trace.NodeState) string { return strconv.FormatUint(index(n), 10) },
-				}.requiring(raft.ProgressPart)
-				add(v, fmt.Sprintf("%s has %s %s for %s", leader, name, want, peer), predicate{
-					holds:          func(m *evalContext) bool { return a.holds(nodeState(m.state, leader)) },
-					describeActual: func(m *evalContext) string { return a.describeActual(nodeState(m.state, leader)) },
+				index := func(m *evalContext) uint64 { return uint64(get(leader.state(m).Progress[peer.resolve(m)])) }
+				s.variables.mention(leader) // One leader can have several followers in the mapping.
+				add(v, fmt.Sprintf("%s has %s %s for %s", leader.name, name, want, peer.name), predicate{
+					holds: func(m *evalContext) bool { return leader.state(m).Knows(raft.ProgressPart) && want.contains(index(m)) },
+					describeActual: func(m *evalContext) string {
+						if !leader.state(m).Knows(raft.ProgressPart) {
+							return notReported
+						}
+						return strconv.FormatUint(index(m), 10)
+					},
 				})
 			})
 		})

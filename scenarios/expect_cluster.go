@@ -25,6 +25,7 @@ func (s *scenarioReader) parsePendingMessageCount(v yamlValue, add addExpectatio
 		add(v, fmt.Sprintf("pending messages%s: %s", at, want), predicate{
 			holds:           func(m *evalContext) bool { return want.contains(uint64(count(m.state))) },
 			describeActual:  func(m *evalContext) string { return fmt.Sprintf("%d; %s", count(m.state), describePending(m.state)) },
+			reads:           check.PendingMessages,
 			modelCheckError: unsearchable,
 		})
 	}

@@ -9,19 +9,36 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/alias"
+	"raftplay/raft/check"
 	"raftplay/raft/trace"
 )
+
+// effectPredicate returns the predicate that an event has a matching effect.
+func effectPredicate(reads check.Aspects, matches func(check.Effect) bool, describeActual func(*evalContext) string) predicate {
+	return predicate{effect: matches, reads: reads, describeActual: describeActual,
+		happens: func(_ *evalContext, e *trace.Event) bool { return matches(check.EffectOf(e)) }}
+}
+
+// hasNote returns a test for a matching note of the given node, or of any node if node is
+// [raft.None].
+func hasNote(node raft.NodeID, matches func(raft.Note) bool) func(check.Effect) bool {
+	return func(e check.Effect) bool {
+		if node == raft.None || e.Node == node {
+			for n := range e.Notes {
+				if matches(n) {
+					return true
+				}
+			}
+		}
+		return false
+	}
+}
 
 // parseElected parses the "elected" expectation, which names the nodes that become leader.
 func (s *scenarioReader) parseElected(v yamlValue, add addExpectationFunc) {
 	electionOf := func(matches func(raft.NodeID) bool) predicate {
-		return predicate{
-			happens: func(_ *evalContext, e *trace.Event) bool {
-				role, changed := e.Value(trace.Role)
-				return changed && raft.Role(role) == raft.Leader && matches(e.Node)
-			},
-			describeActual: func(m *evalContext) string { return "leaders: " + formatNodeSet(currentLeaders(m.state)) },
-		}
+		return effectPredicate(0, func(e check.Effect) bool { return e.Elected && matches(e.Node) },
+			func(m *evalContext) string { return "leaders: " + formatNodeSet(currentLeaders(m.state)) })
 	}
 	anyElection := electionOf(func(raft.NodeID) bool { return true })
 	if v.isKeyword(anyNodeKeyword) {
@@ -80,13 +97,17 @@ func (s *scenarioReader) parseNote(v yamlValue, node raft.NodeID, add addExpecta
 		}
 		return ""
 	}
-	add(v, subject+" reports "+quoted, predicate{
-		happens: func(_ *evalContext, e *trace.Event) bool { return matchingNote(e) != "" },
-		describeActual: func(m *evalContext) string {
-			return cmp.Or(matchingNote(m.journal.Event(m.state.Seq)), recentNotes(m, from))
-		},
-	})
+	reads := check.Notes
+	if nodeNumberPattern.MatchString(text) {
+		reads |= check.NodeNames
+	}
+	add(v, subject+" reports "+quoted, effectPredicate(reads, hasNote(node, matches), func(m *evalContext) string {
+		return cmp.Or(matchingNote(m.journal.Event(m.state.Seq)), recentNotes(m, from))
+	}))
 }
+
+// nodeNumberPattern matches an excerpt of a note that may include the number in a node's name.
+var nodeNumberPattern = regexp.MustCompile(`(^|-)\d`)
 
 func noteNames() []string {
 	names := make([]string, len(raft.NoteKinds))
@@ -122,22 +143,9 @@ func (s *scenarioReader) parseDeviations(v yamlValue, add addExpectationFunc) {
 
 func (s *scenarioReader) parseDeviation(v yamlValue, node raft.NodeID, add addExpectationFunc) {
 	happens := func(matches func(raft.Note) bool) predicate {
-		return predicate{
-			happens: func(_ *evalContext, e *trace.Event) bool {
-				if node != raft.None && e.Node != node {
-					return false
-				}
-				for n := range e.Notes.All() {
-					if matches(n) {
-						return true
-					}
-				}
-				return false
-			},
-			describeActual: func(m *evalContext) string {
-				return recentNotes(m, func(e *trace.Event) bool { return node == raft.None || e.Node == node })
-			},
-		}
+		return effectPredicate(check.Notes, hasNote(node, matches), func(m *evalContext) string {
+			return recentNotes(m, func(e *trace.Event) bool { return node == raft.None || e.Node == node })
+		})
 	}
 	if v.isKeyword(raft.None.String()) {
 		noDeviation := happens(func(n raft.Note) bool { return n.Code.Kind().Flags&raft.Deviates != 0 })

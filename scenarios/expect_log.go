@@ -61,16 +61,19 @@ func (s *scenarioReader) parseLog(v yamlValue) nodePredicate {
 			slices.EqualFunc(want, n.Log.Entries, func(w expectedEntry, e raft.Entry) bool {
 				return w.term.contains(uint64(e.Term)) && (w.content == "" || w.content == entryContent(e))
 			})
-	}, func(n *trace.NodeState) string {
-		var got []string
-		if n.Log.SnapshotIndex > 0 {
-			got = append(got, formatSnapshot(&n.Log))
-		}
-		for _, e := range n.Log.Entries {
-			got = append(got, formatEntry(e))
-		}
-		return "[" + strings.Join(got, ", ") + "]"
-	}}
+	}, formatLog}
+}
+
+// formatLog formats a node's log in the syntax of a "log" expectation.
+func formatLog(n *trace.NodeState) string {
+	var items []string
+	if n.Log.SnapshotIndex > 0 {
+		items = append(items, formatSnapshot(&n.Log))
+	}
+	for _, e := range n.Log.Entries {
+		items = append(items, formatEntry(e))
+	}
+	return "[" + strings.Join(items, ", ") + "]"
 }
 
 // parseExpectedEntry splits text into a term, which may be a range, and optional content.
@@ -129,14 +132,11 @@ func entryContent(e raft.Entry) string {
 
 // parseStateMachine parses the "stateMachine" expectation, such as {N-1: {x: 1}}.
 func (s *scenarioReader) parseStateMachine(v yamlValue, add addExpectationFunc) {
-	s.parseByNode(v, "stateMachine", func(id raft.NodeID, v yamlValue) {
-		a := s.parseStateMachineContent(v)
-		withRequirements(add, "stateMachine", id)(v, id.String()+" "+a.text, a.forNode(id))
-	}, keySpec{"all", func(v yamlValue) {
-		a := s.parseStateMachineContent(v)
-		withRequirements(add, "stateMachine", raft.None)(v, "every node "+a.text, a.forAllNodes())
-	}})
+	s.parseNodeTests(nodeKey{name: "stateMachine", parse: s.parseStateMachineContent, format: formatStateMachine,
+		comparisons: equalityComparisons("state", func(n, other *trace.NodeState) bool { return slices.Equal(n.StateMachine, other.StateMachine) })}, v, add)
 }
+
+func formatStateMachine(n *trace.NodeState) string { return formatPairs(n.StateMachine) }
 
 // parseStateMachineContent parses the expected content of one state machine, such as {x: 1}.
 func (s *scenarioReader) parseStateMachineContent(v yamlValue) nodePredicate {
@@ -156,7 +156,7 @@ func (s *scenarioReader) parseStateMachineContent(v yamlValue) nodePredicate {
 				return w.Key == got.Key && (w.Value == got.Value || inRange(w.Value, got.Value))
 			})
 		},
-		func(n *trace.NodeState) string { return formatPairs(n.StateMachine) }}
+		formatStateMachine}
 }
 
 // inRange reports whether the number in value lies within expected, which is a number or a range

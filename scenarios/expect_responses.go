@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/check"
 	"raftplay/raft/trace"
 )
 
@@ -32,6 +33,8 @@ func (s *scenarioReader) parseResponses(v yamlValue, add addExpectationFunc) {
 // section. The to argument is the client's ID, or raft.None for all clients.
 func (s *scenarioReader) parseResponseList(v yamlValue, to raft.NodeID, add addExpectationFunc) {
 	var want []string
+	var reads check.Aspects
+	pattern := &check.ResponsePattern{Client: to}
 	if !v.isKeyword(raft.None.String()) {
 		s.forEachItem(v, func(item yamlValue) {
 			text := s.parseLine(item)
@@ -46,7 +49,11 @@ func (s *scenarioReader) parseResponseList(v yamlValue, to raft.NodeID, add addE
 			if !((status == raft.Result.String() || status == raft.Rejected.String()) && rest != "" || status == raft.Redirect.String() && isNode || response == raft.Retry.String()) {
 				s.addError(item.at, "invalid response %q (expected \"result x = 1\", \"redirect N-2\", \"retry\", or \"rejected\" followed by the reason; all but a result may end with \"(not applied)\" or \"(outcome unknown)\")", text)
 			}
+			if status != raft.Result.String() {
+				reads = check.KnownLeader // A node that knows the leader redirects the client instead.
+			}
 			want = append(want, text)
+			pattern.Matches = append(pattern.Matches, func(m *raft.Message) bool { return matchesResponse(formatResponse(m), text) })
 		})
 	}
 	recipient := "the client"
@@ -55,11 +62,15 @@ func (s *scenarioReader) parseResponseList(v yamlValue, to raft.NodeID, add addE
 	}
 	add(v, "responses to "+recipient+inThisSection+": "+formatListOrNone(want), predicate{
 		holds: func(m *evalContext) bool {
-			return slices.EqualFunc(m.responsesTo(to), want, func(got, want string) bool { return got == want || withoutOutcome(got) == want })
+			return slices.EqualFunc(m.responsesTo(to), want, matchesResponse)
 		},
+		responses:      pattern,
+		reads:          reads,
 		describeActual: func(m *evalContext) string { return formatListOrNone(m.responsesTo(to)) },
 	})
 }
+
+func matchesResponse(got, want string) bool { return got == want || withoutOutcome(got) == want }
 
 // inThisSection is the part of a response expectation's text that names its time window.
 const inThisSection = " in this section"
@@ -114,6 +125,14 @@ func (a *responseLog) recordResponse(j *trace.Journal, e *trace.Event) {
 	if m.Status == raft.Result && m.Text == raft.Registered {
 		return // session registration is not a response to a user's command
 	}
+	text := formatResponse(m.Message)
+	for _, i := range []raft.NodeID{0, 1 + e.Node - raft.Client} {
+		a[i] = append(a[i], text)
+	}
+}
+
+// formatResponse formats m in the syntax of a "responses" expectation.
+func formatResponse(m *raft.Message) string {
 	text := m.Status.String()
 	switch m.Status {
 	case raft.Result, raft.Rejected:
@@ -126,7 +145,5 @@ func (a *responseLog) recordResponse(j *trace.Journal, e *trace.Event) {
 	} else if m.Status != raft.Result {
 		text += outcomeUnknownSuffix
 	}
-	for _, i := range []raft.NodeID{0, 1 + e.Node - raft.Client} {
-		a[i] = append(a[i], text)
-	}
+	return text
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftplay/raft"
 	"raftplay/raft/trace"
 )
 
@@ -68,12 +69,12 @@ func (s *scenarioReader) temporalKeys(out *[]Expectation, section *bool) []keySp
 				}
 				*out = append(*out, Expectation{Line: v.at.line, Column: v.at.column, Text: text, predicate: c, when: w})
 			}
-			keys := s.stateKeys(add)
+			var keys []keySpec
 			if w == never {
-				keys = append(keys, s.eventKeys(add)...)
+				keys = s.eventKeys(add)
 			}
 			before := len(*out)
-			s.parseMapping(v, name, keys...)
+			s.parseConditions(v, name, add, keys...)
 			if len(*out) == before && v.kind == mappingKind && len(v.fields) == 0 {
 				s.addError(v.at, "%s is empty: add an expectation, such as {leaders: N-1}", name)
 			}
@@ -130,7 +131,11 @@ func (p *Player) evaluateTemporal(results []Result, m *evalContext) error {
 		if len(open) == 0 {
 			break
 		}
-		if err := p.chargeLookBack(len(open)); err != nil {
+		cost := len(open)
+		for _, r := range open {
+			cost += r.extraCost / raft.MaxNodes
+		}
+		if err := p.chargeLookBack(cost); err != nil {
 			return err
 		}
 		at.state.Apply(e)

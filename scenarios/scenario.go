@@ -80,9 +80,10 @@ type scenarioReader struct {
 
 	clientCount int
 
-	expectations  int          // number of expectations parsed so far that steps does not include
-	resolveNode   nodeResolver // resolves node selectors; nil where they are not allowed
-	inNodeOutcome bool         // true while parsing the outcome of a question whose answer is a node
+	expectations  int           // number of expectations parsed so far that steps does not include
+	resolveNode   nodeResolver  // resolves node selectors; nil where they are not allowed
+	variables     variableScope // the node variables of the condition being parsed
+	inNodeOutcome bool          // true while parsing the outcome of a question whose answer is a node
 }
 
 // Parse parses a scenario of at most [MaxSize] bytes. The name is used in error messages and for
