@@ -111,9 +111,9 @@ func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
 			}
 		}}
 	}
-	number := func(name, label string, parts raft.StateParts, get func(*trace.NodeState) uint64) keySpec {
+	number := func(name, label string, get func(*trace.NodeState) uint64) keySpec {
 		format := func(n *trace.NodeState) string { return strconv.FormatUint(get(n), 10) }
-		k := nodeKey{name: name, parts: parts, format: format, comparisons: numberComparisons(label, get)}
+		k := nodeKey{name: name, format: format, comparisons: numberComparisons(label, get)}
 		k.parse = func(v yamlValue) nodePredicate {
 			want := s.parseQuantity(v, 0, 1_000_000)
 			return nodePredicate{fmt.Sprintf("has %s %s", label, want), func(n *trace.NodeState) bool { return want.contains(get(n)) }, format}
@@ -135,19 +135,19 @@ func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
 	}
 	return []keySpec{
 		{"leaders", func(v yamlValue) { s.parseLeaders(v, add) }},
-		perNode(nodeKey{name: "roles", parts: raft.RolePart, parse: s.parseRole}),
-		number("term", "currentTerm", raft.TermPart, func(n *trace.NodeState) uint64 { return uint64(n.CurrentTerm) }),
-		node(nodeKey{name: "vote", parts: raft.VotePart, valueText: "has votedFor %s",
+		perNode(nodeKey{name: "roles", parse: s.parseRole}),
+		number("term", "currentTerm", func(n *trace.NodeState) uint64 { return uint64(n.CurrentTerm) }),
+		node(nodeKey{name: "vote", valueText: "has votedFor %s",
 			nodeValue: func(n *trace.NodeState) raft.NodeID { return n.VotedFor }}, "votedFor", "has votedFor none"),
-		node(nodeKey{name: "leaderId", parts: raft.LeaderPart, reads: check.KnownLeader, valueText: "recognizes %s as leader",
+		node(nodeKey{name: "leaderId", reads: check.KnownLeader, valueText: "recognizes %s as leader",
 			nodeValue: func(n *trace.NodeState) raft.NodeID { return n.Leader }}, "leader", "knows of no leader"),
-		number("commit", "commitIndex", raft.CommitPart, func(n *trace.NodeState) uint64 { return uint64(n.CommitIndex) }),
-		number("applied", "lastApplied", 0, func(n *trace.NodeState) uint64 { return uint64(n.LastApplied) }),
-		perNode(nodeKey{name: "log", parts: raft.LogPart, parse: s.parseLog, format: formatLog, comparisons: logComparisons}),
-		perNode(nodeKey{name: "members", parts: raft.ConfigurationPart, parse: s.parseMembers, format: formatMembers,
+		number("commit", "commitIndex", func(n *trace.NodeState) uint64 { return uint64(n.CommitIndex) }),
+		number("applied", "lastApplied", func(n *trace.NodeState) uint64 { return uint64(n.LastApplied) }),
+		perNode(nodeKey{name: "log", parse: s.parseLog, format: formatLog, comparisons: logComparisons}),
+		perNode(nodeKey{name: "members", parse: s.parseMembers, format: formatMembers,
 			comparisons: equalityComparisons("configuration", func(n, other *trace.NodeState) bool { return n.Configuration == other.Configuration })}),
-		perNode(nodeKey{name: "learners", parts: raft.ConfigurationPart, parse: s.parseLearners}),
-		number("pendingWrites", "pendingWrites", 0, func(n *trace.NodeState) uint64 { return uint64(n.Disk.Writes) }),
+		perNode(nodeKey{name: "learners", parse: s.parseLearners}),
+		number("pendingWrites", "pendingWrites", func(n *trace.NodeState) uint64 { return uint64(n.Disk.Writes) }),
 		s.progressKey("nextIndex", add, func(p raft.Progress) raft.Index { return p.NextIndex }),
 		s.progressKey("matchIndex", add, func(p raft.Progress) raft.Index { return p.MatchIndex }),
 		{"stateMachine", func(v yamlValue) { s.parseStateMachine(v, add) }},
@@ -166,6 +166,13 @@ type nodePredicate struct {
 	text           string // readable form without a subject, such as "has commitIndex 2"
 	holds          func(*trace.NodeState) bool
 	describeActual func(*trace.NodeState) string
+}
+
+// expectedParts maps each per-node expectation to the part of the state that another implementation
+// may leave unreported.
+var expectedParts = map[string]raft.StateParts{
+	"roles": raft.RolePart, "term": raft.TermPart, "vote": raft.VotePart, "leaderId": raft.LeaderPart, "commit": raft.CommitPart,
+	"log": raft.LogPart, "members": raft.ConfigurationPart, "learners": raft.ConfigurationPart,
 }
 
 const notReported = "not reported by the implementation"

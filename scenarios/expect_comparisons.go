@@ -60,7 +60,6 @@ const comparisonPattern = `^[a-z]+ [a-z]+ \S+$`
 // nodeKey describes an expectation key that tests one value of a node.
 type nodeKey struct {
 	name        string
-	parts       raft.StateParts // the parts of the state that another implementation must have reported
 	reads       check.Aspects
 	parse       func(yamlValue) nodePredicate
 	format      func(*trace.NodeState) string // formats the value for a comparison's failure message
@@ -73,11 +72,12 @@ type nodeKey struct {
 
 // parseNodeTest parses the value of key k for one node: a comparison, a variable or a constant.
 func (s *scenarioReader) parseNodeTest(k nodeKey, v yamlValue) nodeTest {
+	parts := expectedParts[k.name]
 	if len(k.comparisons) > 0 && v.kind == scalarKind {
 		v.reportSchema(patternSchema(comparisonPattern))
 		for _, c := range k.comparisons {
-			// A number after "at least" or "at most" is a bound, and not a node.
-			if name, ok := strings.CutPrefix(v.text, c.phrase+" "); ok && (!strings.HasPrefix(c.phrase, "at ") || startsWithLetter.MatchString(name)) {
+			// A comparison needs the name of a node, because "at least 2" is a range.
+			if name, ok := strings.CutPrefix(v.text, c.phrase+" "); ok && startsWithLetter.MatchString(name) {
 				return s.parseComparison(k, c, yamlValue{at: v.at, kind: scalarKind, text: name})
 			}
 		}
@@ -86,11 +86,11 @@ func (s *scenarioReader) parseNodeTest(k nodeKey, v yamlValue) nodeTest {
 		want, _ := s.parseNodeRef(v)
 		return nodeTest{text: fmt.Sprintf(k.valueText, want.name), reads: k.reads,
 			holds: func(m *evalContext, n *trace.NodeState) bool {
-				return n.Knows(k.parts) && k.nodeValue(n) == want.resolve(m)
+				return n.Knows(parts) && k.nodeValue(n) == want.resolve(m)
 			},
 			describeActual: func(_ *evalContext, n *trace.NodeState) string { return k.format(n) }}
 	}
-	a := k.parse(v).requiring(k.parts)
+	a := k.parse(v).requiring(parts)
 	return nodeTest{text: a.text, reads: k.reads,
 		holds:          func(_ *evalContext, n *trace.NodeState) bool { return a.holds(n) },
 		describeActual: func(_ *evalContext, n *trace.NodeState) string { return a.describeActual(n) }}
@@ -100,15 +100,12 @@ var startsWithLetter = regexp.MustCompile(`^[A-Za-z]`)
 
 // parseComparison parses v as the second node of comparison c.
 func (s *scenarioReader) parseComparison(k nodeKey, c comparison, v yamlValue) nodeTest {
-	if isNumber(v.text) {
-		s.addError(v.at, "%q must be followed by a node, such as N-1; to compare with a number, use \"at least\" or \"at most\"", c.phrase)
-		return nodeTest{}
-	}
 	other, _ := s.parseNodeRef(v)
-	format := nodePredicate{describeActual: k.format}.requiring(k.parts).describeActual
+	parts := expectedParts[k.name]
+	format := nodePredicate{describeActual: k.format}.requiring(parts).describeActual
 	return nodeTest{text: c.text + " " + other.name, reads: k.reads, comparedWith: &other,
 		holds: func(m *evalContext, n *trace.NodeState) bool {
-			return n.Knows(k.parts) && other.state(m).Knows(k.parts) && c.holds(n, other.state(m))
+			return n.Knows(parts) && other.state(m).Knows(parts) && c.holds(n, other.state(m))
 		},
 		describeActual: func(m *evalContext, n *trace.NodeState) string {
 			return fmt.Sprintf("%s; %s: %s", format(n), other.resolve(m), format(other.state(m)))

@@ -221,13 +221,12 @@ func (o *exploreOptions) initialRun(name string, stdin io.Reader, implementation
 // buildQuery converts the flags into the model checker's input for a search
 // that starts at the end of run.
 func (o *exploreOptions) buildQuery(run *sim.Run, scenario *scenarios.Scenario) (explore.Options, error) {
-	query, err := search.Request{Goal: o.goal, InOrder: o.inOrder, Challenge: scenario.Challenge}.Options(run)
+	query, err := search.Request{Goal: o.goal, Budget: explore.Budget{Commands: o.requests}, InOrder: o.inOrder, Challenge: scenario.Challenge}.Options(run)
 	if err != nil {
 		return query, fmt.Errorf("--goal: %w", err)
 	}
 	o.liveness = o.liveness || query.Goals == nil
 	query.MaxTraces, query.Bounds = 1, explore.Bounds{States: o.maxStates, Depth: o.maxDepth}
-	query.Budget.Commands = o.requests
 	bounds := map[string]*int{"terms": &query.Bounds.Terms, "log": &query.Bounds.Log, "depth": &query.Bounds.Depth}
 	if err := parseCounts("--bounds", o.bounds, bounds); err != nil {
 		return query, err

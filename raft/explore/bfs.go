@@ -38,7 +38,8 @@ type Options struct {
 
 	// filterFrontier, if not nil, is called after each depth and returns the states to expand next.
 	filterFrontier  func(*search, []packedStates) []packedStates
-	countDeviations bool // whether the number of steps that deviate from Raft is part of the state
+	startProgress   check.Progress // how much of the goal's past has happened before Start
+	countDeviations bool           // whether the number of steps that deviate from Raft is part of the state
 }
 
 // Goal is a condition to search for: an invariant violation, a kind of transition, or a predicate
@@ -51,6 +52,13 @@ type Goal struct {
 	Holds      func(*trace.State) bool // Holds is a predicate on the nodes and their inboxes. It may be called concurrently.
 
 	Requires check.Requirements // Requires lists facts that are true whenever Holds is. It is optional.
+
+	// Past adds to Holds a condition on the events since the start of the search. Only one goal of a
+	// search can have a past.
+	Past check.Past
+	// IndependentOf lists the aspects of a run that affect neither Holds nor Past. The search keeps
+	// the reductions that change only those aspects.
+	IndependentOf check.Aspects
 }
 
 // outcomeBit returns the outcomeSet bit that a step sets when it reaches this goal. It returns 0 if
@@ -129,6 +137,8 @@ type search struct {
 	skipsNoOps             bool                 // whether the NoOpSteps reduction is active
 	countDeviations        bool                 // whether steps that deviate from Raft are counted in the state
 	hasStateGoal           bool                 // whether a goal is a state predicate
+	observedAspects        check.Aspects        // the aspects on which some state predicate depends
+	watchesResponses       bool                 // whether a goal depends on the responses that clients receive
 	tracksVotes            bool                 // whether a goal depends on the votes cast
 	goalsDependOnNoOps     bool                 // whether a step that changes no node state can reach a goal
 	requests               [][]*message         // client requests, indexed by command and then by receiving node
@@ -180,7 +190,7 @@ func (s *search) run(opts Options) Result {
 		s.charge(sliceBytes(workers[i].recent))
 	}
 	result := Result{States: 1}
-	if goals := s.goalsReachedBy(0, s.startRun.Journal().Last()); goals != 0 {
+	if goals := s.goalsReachedBy(0, s.startRun.Journal().Last(), opts.startProgress); goals != 0 {
 		s.recordGoals(goals, &result, Counterexample{})
 	}
 	for result.Depth < s.bounds.Depth && len(s.frontier) > 0 && s.unreachedGoals != 0 {
@@ -221,10 +231,10 @@ func (s *search) run(opts Options) Result {
 }
 
 // goalsReachedBy returns a bit mask of the goals that are reached by a step's outcomes or hold in
-// state, which may be nil.
-func (s *search) goalsReachedBy(outcomes outcomeSet, state *trace.State) (goals uint32) {
-	for i, g := range s.goals {
-		if g.outcomeBit()&outcomes != 0 || g.Holds != nil && state != nil && g.Holds(state) {
+// state, which may be nil, with the given progress.
+func (s *search) goalsReachedBy(outcomes outcomeSet, state *trace.State, progress check.Progress) (goals uint32) {
+	for i := range s.goals {
+		if g := &s.goals[i]; g.outcomeBit()&outcomes != 0 || state != nil && g.isMet(state, progress) {
 			goals |= 1 << i
 		}
 	}

@@ -143,7 +143,7 @@ func (w *worker) deadSentMask(from *nodeState, sent []*message, maxTerm raft.Ter
 // isNoOp reports whether the search can skip a transition of node i, because it leaves the node
 // unchanged and sends no message that could have an effect.
 func (w *worker) isNoOp(tr *cachedTransition, i int) bool {
-	if !w.skipsNoOps || !tr.unchanged {
+	if !w.skipsNoOps || !tr.unchanged || tr.matchedEvents&^w.history.progress.Events != 0 {
 		return false
 	}
 	if len(tr.sent) == 0 {

@@ -45,6 +45,9 @@ func newSearch(ctx context.Context, opts Options) (*search, error) {
 		}
 	}
 	s.setGoals(opts.Goals, opts.AnyGoal)
+	if err := s.prepareConditions(); err != nil {
+		return nil, err
+	}
 	if opts.AnyGoal {
 		s.maxTraces = max(1, opts.MaxTraces)
 	}
@@ -74,6 +77,7 @@ func newSearch(ctx context.Context, opts Options) (*search, error) {
 	if !s.tracksVotes {
 		hist.votes = nil
 	}
+	hist.progress = opts.startProgress
 	s.selectReductions(opts, config)
 	s.countDeviations = opts.countDeviations
 	var first globalState

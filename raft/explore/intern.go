@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"raftplay/raft"
+	"raftplay/raft/check"
 	"raftplay/raft/engine"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
@@ -21,6 +22,7 @@ type internTable struct {
 	initial          *trace.State    // initial is the state at the start of the search. Links that are cut in this state stay cut.
 	permutations     [][]raft.NodeID // the node permutations for symmetry reduction; the first is the identity
 	clearsDeadFields bool            // whether the DeadFields reduction is active
+	past             *check.Past     // the past that a goal requires, or nil
 	initialNodes     []*nodeState    // the state of each node at the start of the search
 	nodes            appendOnlyList[nodeState]
 	messages         appendOnlyList[message]
@@ -108,6 +110,7 @@ type transition struct {
 	deviates          bool            // whether the node deviated from Raft because of a toggled rule
 	votes             []vote          // the votes that the node casts
 	responses         []*raft.Message // messages to clients
+	matchedEvents     uint16          // the event patterns of internTable.past that the transition matches
 	sourceTerm        raft.Term
 	delta             atomic.Pointer[[]fingerprint] // the change to a state's fingerprints, or nil until first needed
 }
@@ -242,6 +245,7 @@ func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition
 	next.log = t.logs.intern(s.log, next.observed.Log)
 	next.fromLeaderMask = fromLeaderMaskAfter(s, next, tr.sourceTerm)
 	tr.outcomes = localViolations(s, next, in) | localTransitionOutcomes(s, next, decoded.Message, slices.Values(out.Notes))
+	tr.matchedEvents = t.matchEvents(s, next, out)
 	tr.votes = votesCast(s, next, out.Messages)
 	tr.next = t.internNodeLocked(next)
 	knownMessages := len(t.messagesByHash)

@@ -117,6 +117,7 @@ type history struct {
 	machines     []machineRecord // machines replaces applied for nodes whose logs are not known. It is sorted by index.
 	client       *clientState    // nil unless the search tracks the client
 	votes        []vote          // votes lists the votes cast so far, in sorted order. It is empty unless a goal depends on votes.
+	progress     check.Progress  // progress records how much of the goal's past has happened.
 	fingerprints []fingerprint
 }
 
@@ -142,7 +143,7 @@ type nodeStates []*nodeState
 // checkStep returns the history after a node changes from prev to cur, and the invariants that the
 // change violates. It mirrors the checks of package check that span several nodes or events.
 func (h *history) checkStep(nodes nodeStates, prev, cur *nodeState) (history, outcomeSet) {
-	after := history{leaders: h.leaders, commits: h.commits, conflict: h.conflict, applied: h.applied, machines: h.machines, client: h.client, votes: h.votes}
+	after := history{leaders: h.leaders, commits: h.commits, conflict: h.conflict, applied: h.applied, machines: h.machines, client: h.client, votes: h.votes, progress: h.progress}
 	var violations outcomeSet
 	if prev.log != cur.log {
 		violations |= violationIf(!satisfiesLogMatching(nodes, prev, cur), check.LogMatching)
@@ -286,7 +287,7 @@ func (h *history) recordCommit(commit commitRecord) (violations outcomeSet) {
 // differsFrom reports whether h differs from the history that it was derived from. The slices are
 // copied on write, so comparing their identities is enough.
 func (h *history) differsFrom(prev *history) bool {
-	return len(h.applied) != len(prev.applied) || len(h.machines) != len(prev.machines) || h.conflict != prev.conflict || h.client != prev.client || isDifferentSlice(h.leaders, prev.leaders) || isDifferentSlice(h.commits, prev.commits) || isDifferentSlice(h.votes, prev.votes)
+	return len(h.applied) != len(prev.applied) || len(h.machines) != len(prev.machines) || h.conflict != prev.conflict || h.client != prev.client || h.progress != prev.progress || isDifferentSlice(h.leaders, prev.leaders) || isDifferentSlice(h.commits, prev.commits) || isDifferentSlice(h.votes, prev.votes)
 }
 
 // isDifferentSlice reports whether two slices differ in length or backing array.
@@ -317,6 +318,13 @@ func (h *history) permutedHash(perm []raft.NodeID) hash128 {
 	}
 	if h.client != nil {
 		add(h.client.hash)
+	}
+	if h.progress != (check.Progress{}) {
+		packed := uint64(h.progress.Events)
+		for _, n := range h.progress.Responses {
+			packed = packed<<8 | uint64(n)
+		}
+		add(packed)
 	}
 	if len(h.votes) > 0 {
 		all := uint64(0) // Sum the hashes of the votes, because permuting node IDs changes their order and a sum ignores order.
@@ -364,6 +372,14 @@ func (w *worker) checkTransition(i int, tr *cachedTransition) (*history, outcome
 			}
 		}
 		hist = w.internHistory(h)
+	}
+	if past := w.table.past; past != nil {
+		progress := hist.progress
+		progress.Events |= tr.matchedEvents
+		for _, m := range tr.responses {
+			progress = past.AfterResponse(progress, m)
+		}
+		hist = w.withProgress(hist, progress)
 	}
 	w.nodes[i] = prev
 	return hist, outcomes

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"raftplay/raft/check"
 	"raftplay/raft/engine"
 	"raftplay/raft/sim"
 )
@@ -30,26 +31,29 @@ func (opts *Options) allowsReduction(r Reduction) bool {
 	return !opts.NoReductions && opts.DisabledReductions&r == 0
 }
 
-// selectReductions enables the reductions that cannot change the result. For example, a state goal
-// can observe dead fields and messages, and a node with overridden rules may react to them.
+// selectReductions enables the reductions that cannot change the result. For example, a condition
+// can depend on dead fields or messages, and a node with overridden rules may react to them.
 func (s *search) selectReductions(opts Options, c sim.Config) {
 	if !c.Capabilities().Rules {
 		// Another implementation may treat node IDs unequally, and its payloads cannot be permuted. Its
 		// fingerprint may also omit timers, so a step that seems to change nothing may matter.
 		opts.NoReductions = true
 	}
-	s.skipsNoOps = opts.allowsReduction(NoOpSteps) && !opts.InOrder && !s.hasStateGoal && !s.goalsDependOnNoOps
+	observes := func(aspects check.Aspects) bool { return s.observedAspects&aspects != 0 }
+	s.skipsNoOps = opts.allowsReduction(NoOpSteps) && !opts.InOrder && !observes(check.PendingMessages) && !s.goalsDependOnNoOps
 	noOverrides := c.Overrides == sim.Config{}.Overrides
 	for n := range opts.Start.ActionCount() {
 		noOverrides = noOverrides && opts.Start.Action(n+1).Do != sim.Override
 	}
-	s.table.clearsDeadFields = opts.allowsReduction(DeadFields) && !s.hasStateGoal && !s.tracksVotes && noOverrides && c.Clients.Timeout == 0
-	s.dropsDeadMessages = opts.allowsReduction(DeadMessages) && s.table.clearsDeadFields && !opts.InOrder && !s.goalsDependOnNoOps
+	hasDeadFields := opts.allowsReduction(DeadFields) && !observes(check.Notes) && !s.tracksVotes && noOverrides && c.Clients.Timeout == 0
+	s.table.clearsDeadFields = hasDeadFields && !observes(check.KnownLeader)
+	// A dead message can change dead fields, but not the known leader.
+	s.dropsDeadMessages = opts.allowsReduction(DeadMessages) && hasDeadFields && !observes(check.PendingMessages) && !opts.InOrder && !s.goalsDependOnNoOps
 	// Once the timeout budget is spent, no new term can begin, unless a node can start an election
 	// by another route. The conditions below exclude those routes.
 	s.onlyTimeoutsStartTerms = !c.Rules.PreVote && s.budget[stepTransfer] == 0 && s.originalRun.ActionCount() == 0 && !c.Rules.NodesRequestMembership && !c.Rules.OnlyFollowersSnapshot
 	s.table.permutations = nodePermutations(s.nodeCount, c, opts.Budget.Commands)
-	if !opts.allowsReduction(Symmetry) || s.hasStateGoal || s.originalRun.ActionCount() > 0 || c.Rules.NodesRequestMembership || c.Rules.OnlyFollowersSnapshot {
+	if !opts.allowsReduction(Symmetry) || observes(check.NodeNames) || s.originalRun.ActionCount() > 0 || c.Rules.NodesRequestMembership || c.Rules.OnlyFollowersSnapshot {
 		s.table.permutations = s.table.permutations[:1]
 	}
 }

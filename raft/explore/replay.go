@@ -69,9 +69,10 @@ type replay struct {
 	run              *sim.Run
 	checker          *check.Checker
 	tracker          *journalTracker
-	checkedEvents    int          // number of events that the checker has processed
-	steps            []replayStep // the steps applied so far
-	allowSubstitutes bool         // whether a missing message may be replaced by another of the same type, sender and receiver
+	progress         check.Progress // how much of the goal's past has happened in this replay
+	checkedEvents    int            // number of events that the checker has processed
+	steps            []replayStep   // the steps applied so far
+	allowSubstitutes bool           // whether a missing message may be replaced by another of the same type, sender and receiver
 }
 
 // applyStep applies a step and reports whether that step reaches the goal. If the step is impossible in
@@ -93,6 +94,7 @@ func (p *replay) applyStep(d replayStep) (reached bool, err error) {
 	for ; p.checkedEvents < p.run.Journal().Len(); p.checkedEvents++ {
 		e := p.run.Journal().Event(p.checkedEvents + 1)
 		p.checker.Check(e)
+		p.progress = p.goal.Past.AfterEvent(p.progress, p.run.Journal(), e)
 		if p.tracker != nil {
 			outcomes |= p.tracker.processEvent(e)
 		}
@@ -101,7 +103,7 @@ func (p *replay) applyStep(d replayStep) (reached bool, err error) {
 	case p.goal.Transition != nil:
 		return outcomes&p.goal.outcomeBit() != 0, nil
 	case p.goal.Holds != nil:
-		return p.goal.Holds(p.run.Journal().Last()), nil
+		return p.goal.isMet(p.run.Journal().Last(), p.progress), nil
 	}
 	return p.violationCount() > before, nil
 }

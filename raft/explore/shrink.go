@@ -136,7 +136,7 @@ func (r *replayer) findShortcut(ctx context.Context, opts Options, best *replay,
 			}
 		}
 		budget.Heartbeats++
-		result, err := Search(ctx, Options{Start: p.run, Goals: []Goal{r.goal}, Budget: budget, Bounds: Bounds{Depth: len(rest) - 1, States: maxStates}, Workers: opts.Workers, Yield: opts.Yield, Reserve: opts.Reserve})
+		result, err := Search(ctx, Options{Start: p.run, Goals: []Goal{r.goal}, Budget: budget, Bounds: Bounds{Depth: len(rest) - 1, States: maxStates}, Workers: opts.Workers, Yield: opts.Yield, Reserve: opts.Reserve, startProgress: p.progress})
 		if err != nil || result.StopReason == "memory" {
 			return nil, false // A search from an earlier point would be even larger.
 		}

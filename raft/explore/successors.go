@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"raftplay/raft"
-	"raftplay/raft/trace"
 )
 
 // messagesPerYield is how many in-flight messages of one state a worker tries before it yields.
@@ -137,7 +136,7 @@ func (w *worker) tryDelivery(k int, msg *message) {
 	st, i := stepDeliver.newStep(msg.to, msg.internID), int(msg.to)-1
 	if s := w.nodes[i]; s == nil || !s.up || s.shutDown {
 		w.tryNetworkStep(st, k, w.usage) // The receiver is not running, so the message is lost.
-	} else if tr := w.transitionFor(i, inputMessage+packedInput(msg.internID)); !w.isNoOp(tr, i) || w.tracksClient && len(tr.responses) > 0 {
+	} else if tr := w.transitionFor(i, inputMessage+packedInput(msg.internID)); !w.isNoOp(tr, i) || (w.tracksClient || w.watchesResponses) && len(tr.responses) > 0 {
 		w.tryTransition(st, i, tr, k, w.usage)
 	}
 }
@@ -208,7 +207,7 @@ func (w *worker) tryTransition(st step, i int, tr *cachedTransition, k int, usag
 	if !tr.skipChecks {
 		var outcomes outcomeSet
 		if hist, outcomes = w.checkTransition(i, tr); outcomes&w.goalOutcomes != 0 {
-			w.out.hits = append(w.out.hits, goalHit{goals: w.goalsReachedBy(outcomes, nil), parentEdge: parentEdge{w.state.id, st}})
+			w.out.hits = append(w.out.hits, goalHit{goals: w.goalsReachedBy(outcomes, nil, hist.progress), parentEdge: parentEdge{w.state.id, st}})
 		}
 	}
 	if w.countDeviations && tr.deviates && usage.count(deviationCounter) < maxBudget {
@@ -296,7 +295,7 @@ func (w *worker) emitSuccessor(fp fingerprint, c *stateChange) {
 	out.successors = append(out.successors, successor{edge, uint32((len(out.states)-start)*shardCount + shard)})
 	out.fingerprints[shard] = append(out.fingerprints[shard], fp)
 	if w.hasStateGoal && !w.visited[shard].has(fp) {
-		if goals := w.goalsReachedBy(0, w.toTraceState(out.states[start:])); goals != 0 {
+		if goals := w.goalsReachedBy(0, w.toTraceState(out.states[start:]), c.history.progress); goals != 0 {
 			out.hits = append(out.hits, goalHit{goals, edge, fp})
 		}
 	}
@@ -326,24 +325,4 @@ func (w *worker) packSuccessor(out packedStates, c *stateChange) packedStates {
 		}
 	}
 	return out
-}
-
-// toTraceState converts a packed state to the form that state predicates take. The result is valid only
-// until the next call.
-func (w *worker) toTraceState(encoded packedStates) *trace.State {
-	w.viewState.unpack(encoded, w.nodeCount)
-	nodes, messages := w.table.nodes.get(), w.table.messages.get()
-	for i, n := range w.viewState.nodes {
-		if n == 0 {
-			w.view.Nodes[i+1] = trace.NodeState{}
-			continue
-		}
-		s := nodes[n-1]
-		w.view.Nodes[s.id] = trace.NodeState{Visible: *s.observed.Visible, Up: s.up, Log: s.observed.Log, StateMachine: s.observed.Pairs, Responses: s.observed.Responses}
-	}
-	for _, n := range w.viewState.messages {
-		msg := messages[n].raw
-		w.view.Nodes[msg.To].Inbox.Push(trace.Packet{Message: trace.Message{Message: msg}})
-	}
-	return w.view
 }

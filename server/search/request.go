@@ -37,7 +37,7 @@ type Request struct {
 // maxGoalBytes limits the length of a goal, which a search evaluates in every state.
 const maxGoalBytes = 4 << 10
 
-// ParseGoals parses a goal for a cluster with the given number of nodes. The text is the name of an
+// ParseGoals parses a goal for a cluster that can grow to the given number of nodes. The text is the name of an
 // invariant to violate, the name of a transition goal such as "a command is removed", or a
 // condition in the syntax of an expect step such as "{leaders: N-3}". Empty text selects a
 // violation of any invariant.
@@ -61,7 +61,25 @@ func ParseGoals(text string, nodes int) ([]explore.Goal, error) {
 	if err != nil {
 		return nil, err
 	}
-	return []explore.Goal{{Name: c.Text, Holds: c.Holds, Requires: c.Requires}}, nil
+	return conditionGoals(c), nil
+}
+
+func conditionGoals(c scenarios.Condition) []explore.Goal {
+	return []explore.Goal{{Name: c.Text, Holds: c.Holds, Past: c.Past, IndependentOf: c.IndependentOf, Requires: c.Requires}}
+}
+
+// countNodes returns the size of the cluster once every node that the request's commands add has
+// joined.
+func (r Request) countNodes(run *sim.Run) int {
+	if !strings.ContainsAny(r.Goal, ":{") { // Only a condition names nodes, so there is no need to copy the cluster.
+		return len(run.Journal().Last().Nodes) - 1
+	}
+	cluster := run.Cluster().Clone()
+	for _, command := range r.Budget.Commands[:min(len(r.Budget.Commands), raft.MaxNodes)] {
+		// The search reports an invalid command, so its error can be ignored here.
+		_ = cluster.Apply(sim.Action{Do: sim.Request, Node: 1, Command: command, Hold: sim.HoldRequest})
+	}
+	return len(cluster.State().Nodes) - 1
 }
 
 // unknownGoalError returns an error that suggests a similar goal name and lists the valid names.
@@ -105,7 +123,7 @@ func (r Request) parseGoals(run *sim.Run) ([]explore.Goal, error) {
 		return goal, err
 	}
 	if !r.SolvesChallenge() {
-		return ParseGoals(r.Goal, len(state.Nodes)-1)
+		return ParseGoals(r.Goal, r.countNodes(run))
 	}
 	if r.Challenge == nil {
 		return nil, errors.New("this run has no challenge")
@@ -117,7 +135,7 @@ func (r Request) parseGoals(run *sim.Run) ([]explore.Goal, error) {
 	case target.Violations != nil:
 		return explore.ViolationGoals(target.Violations...), nil
 	}
-	return []explore.Goal{{Name: target.Text, Holds: target.Holds, Requires: target.Requires}}, nil
+	return conditionGoals(target.Condition), nil
 }
 
 // Options returns the model checker's options for a search from the end of run. The search stops as
@@ -168,7 +186,7 @@ func parseEntryRemovedGoal(text string, initial *trace.State) ([]explore.Goal, e
 		return nil, fmt.Errorf("there is no entry %d in the log of N-%d in the initial state; start the search from an event at which the entry exists", index, id)
 	}
 	original := entry(initial).Digest()
-	return []explore.Goal{{Name: text, Holds: func(state *trace.State) bool {
+	return []explore.Goal{{Name: text, IndependentOf: check.AllAspects &^ check.NodeNames, Holds: func(state *trace.State) bool {
 		current := entry(state)
 		return current == nil && index > state.Nodes[id].Log.SnapshotIndex || current != nil && current.Digest() != original
 	}}}, nil

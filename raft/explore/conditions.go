@@ -1,0 +1,79 @@
+package explore
+
+import (
+	"errors"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/engine"
+	"raftplay/raft/trace"
+)
+
+// isMet reports whether the goal is a condition that is met in state, given the progress of its
+// past.
+func (g *Goal) isMet(state *trace.State, progress check.Progress) bool {
+	return g.Holds != nil && g.Past.IsMet(progress) && g.Holds(state)
+}
+
+// prepareConditions determines what the search must preserve and record for the goals that are
+// conditions.
+func (s *search) prepareConditions() error {
+	for i := range s.goals {
+		g := &s.goals[i]
+		if g.Holds == nil {
+			continue
+		}
+		s.observedAspects |= check.AllAspects &^ g.IndependentOf
+		if !g.Past.IsEmpty() {
+			if s.table.past != nil {
+				return errors.New("only one goal of a search can refer to past events or responses")
+			}
+			s.table.past, s.watchesResponses = &g.Past, len(g.Past.Responses) > 0
+		}
+	}
+	return nil
+}
+
+// matchEvents returns the event patterns of the goal that a step of one node matches.
+func (t *internTable) matchEvents(prev, cur *nodeState, out *engine.Output) uint16 {
+	if t.past == nil {
+		return 0
+	}
+	elected := cur.observed.Role == raft.Leader && prev.observed.Role != raft.Leader
+	return t.past.MatchEvents(check.Effect{Node: cur.id, Elected: elected, Notes: slices.Values(out.Notes)})
+}
+
+// withProgress returns hist with the given progress of the goal's past.
+func (w *worker) withProgress(hist *history, progress check.Progress) *history {
+	if progress == hist.progress {
+		return hist
+	}
+	h := *hist
+	h.progress = progress
+	return w.internHistory(h)
+}
+
+// toTraceState converts a packed state to the form that state predicates take. As in the simulator,
+// the result lists only the nodes that have joined. It is valid only until the next call.
+func (w *worker) toTraceState(encoded packedStates) *trace.State {
+	w.viewState.unpack(encoded, w.nodeCount)
+	nodes, messages := w.table.nodes.get(), w.table.messages.get()
+	w.view.Nodes = w.view.Nodes[:1+w.nodeCount]
+	joined := 0
+	for i, n := range w.viewState.nodes {
+		if n == 0 {
+			w.view.Nodes[i+1] = trace.NodeState{}
+			continue
+		}
+		s := nodes[n-1]
+		joined = i + 1
+		w.view.Nodes[s.id] = trace.NodeState{Visible: *s.observed.Visible, Up: s.up, Log: s.observed.Log, StateMachine: s.observed.Pairs, Responses: s.observed.Responses}
+	}
+	for _, n := range w.viewState.messages {
+		msg := messages[n].raw
+		w.view.Nodes[msg.To].Inbox.Push(trace.Packet{Message: trace.Message{Message: msg}})
+	}
+	w.view.Nodes = w.view.Nodes[:1+joined]
+	return w.view
+}
