@@ -206,7 +206,7 @@ func TestParseGoals(t *testing.T) {
 			t.Errorf("%q: %v, %v", text, goals, err)
 		}
 	}
-	for text, wantErr := range map[string]string{"leadrs: N-1": `no key "leadrs"`, "{leaders: N-4}": "N-4", "responses: ok": "responses", "log matchin": "(did you mean Log Matching?)"} {
+	for text, wantErr := range map[string]string{"leadrs: N-1": `no key "leadrs"`, "{leaders: N-4}": "N-4", "stopped: N-1": `no key "stopped"`, "log matchin": "(did you mean Log Matching?)"} {
 		if _, err := ParseGoals(text, 3); err == nil || !strings.Contains(err.Error(), wantErr) {
 			t.Errorf("%q: %v", text, err)
 		}
