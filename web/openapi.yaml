@@ -384,6 +384,7 @@ paths:
                 moves: {$ref: "#/components/schemas/SearchMoves"}
                 bounds: {$ref: "#/components/schemas/SearchBounds"}
                 inOrder: {type: boolean, default: false, description: Deliver the messages between each pair of nodes in FIFO order.}
+                auto: {type: boolean, default: false, description: Raise `moves` and `bounds` to what the goal and the disabled rules need.}
       responses:
         "200":
           description: Progress lines, followed by the result.
@@ -744,6 +745,11 @@ components:
         position: {type: integer, description: "The place in the queue, counting from 1. Omitted once the search has started."}
         paused: {type: boolean, description: "True while the search is paused, and omitted otherwise."}
         chance: {type: boolean, description: "True once the search has switched from exhaustive to randomized exploration, and omitted otherwise."}
+        scope:
+          type: object
+          description: Which runs the search covers, as text. Omitted until the search has started.
+          required: [bounds, assumptions]
+          properties: {bounds: {type: string}, assumptions: {type: string}}
     SearchAnswer:
       description: The result of a search.
       allOf:
@@ -754,6 +760,16 @@ components:
             ended: {enum: [depth, time, memory, pause, busy], description: The limit that stopped the search. `busy` means that other searches were waiting. Omitted if the search explored every state within the bounds.}
             cut: {type: boolean, description: True if the term or log bound excluded some states.}
             says: {type: string, description: "A readable summary of the goal, the result and the bounds."}
+            obstacle:
+              type: object
+              description: Why the goal is out of reach, if that is clear without visiting any state. `fix` is omitted if no budget can reach the goal.
+              required: [reason]
+              properties: {reason: {type: string}, fix: {type: string}}
+            liveness:
+              type: object
+              description: The verdict for the goal “no command can ever be committed”. Omitted for other goals.
+              required: [verdict, heading, detail]
+              properties: {verdict: {enum: [holds, violated, unknown]}, heading: {type: string}, detail: {type: string}}
             found: {$ref: "#/components/schemas/SearchFound"}
             others: {type: array, items: {$ref: "#/components/schemas/SearchFound"}, description: Up to nine other traces of the same length. Omitted if there are none.}
     SearchFound:

@@ -16,7 +16,6 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/check"
-	"raftplay/raft/explore"
 	"raftplay/raft/puzzle"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
@@ -386,11 +385,11 @@ func generateSearchSchema() []byte {
 		"{string} group", "{string} says", "{string} text", "{string} [about]",
 	})
 	m.writeTable("The goals that the model checker can search for.", "GOALS", "Goal[]", nil, toAnySlice(search.GoalOptions()))
-	m.writeConstant("The goal that looks for a cluster that is permanently stuck.", "LIVENESS_GOAL", explore.LivenessGoalName)
-	m.writeTable("The kinds of step that have a budget. `says` and `many` are the singular and plural labels. `more` is the approximate factor by which one more such step multiplies the number of states.", "BUDGETS", "{name: Budget, says: string, many: string, more: number}[]", nil, toAnySlice(search.BudgetKinds))
+	m.writeTable("The kinds of step that have a budget. `says` and `many` are the singular and plural labels.", "BUDGETS", "{name: Budget, says: string, many: string}[]", nil, toAnySlice(search.BudgetKinds))
 	m.writeUnionType("Budget", mapToStrings(search.BudgetKinds, func(b search.BudgetKind) string { return b.Name }))
 	m.writeObjectType("Moves", "The step budget of a search: the maximum number of steps of each kind.", budgetProperties())
 	m.writeObjectType("Bounds", "The limits of a search. Zero means unlimited.", []string{"{number} depth", "{number} terms", "{number} log", "{number} states"})
+	m.writeConstant("The preset whose budget and bounds the server raises to suit the goal and the rules.", "AUTO_SIZE", search.AutoPreset)
 	m.writeTable("The preset combinations of step budget and bounds.", "SIZES", "{name: string, about: string, moves: Moves, bounds: Bounds}[]", nil, toAnySlice(search.Presets))
 	return m.Bytes()
 }

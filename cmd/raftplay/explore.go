@@ -43,7 +43,8 @@ func newExploreCommand() *cli.Command {
 		Description: "Runs a bounded model checker from the end of SCENARIO, or from a new cluster. It searches breadth-first for an invariant violation or another goal, " +
 			"and prints a shortest trace with the reason for each step. If it reaches a time or state limit, it switches to random search and shrinks any trace that it finds.\n\n" +
 			"Messages can be delivered in any order, or never. --budget limits all other kinds of step.\n\n" +
-			"The exit status is 0 if the search finishes without finding a trace, 1 if it finds one, and 3 if it stops at a limit. " + scenarioArgumentHelp,
+			"The exit status is 0 if the search finishes without finding a trace, 1 if it finds one, and 3 if it stops at a limit or the budget is too small for the goal. " +
+			"With --liveness, it is 0 if liveness holds, 1 if it is violated, and 3 if it is unknown. " + scenarioArgumentHelp,
 		Metadata: exampleMetadata(
 			"# Check every invariant on a new three-node cluster.",
 			"raftplay explore",
@@ -53,7 +54,7 @@ func newExploreCommand() *cli.Command {
 			"# Start from event 30 of a scenario.",
 			`raftplay explore leader-crash --from 30 --budget timeouts=1 \`,
 			"    --request 'set x 2'",
-			"# Find a state in which no leader can be elected.",
+			"# Find a state from which no command can be committed.",
 			`raftplay explore --liveness --nodes 2 --budget timeouts=3,crashes=1 \`,
 			"    --rules preVote=true,termInPreVoteReply=false",
 			"# Show which invariant each safety rule protects.",
@@ -70,14 +71,14 @@ func (o *exploreOptions) flags() []cli.Flag {
 		&cli.StringFlag{Name: "goal", Destination: &o.goal, DefaultText: "any invariant violation",
 			Usage: "search for this `GOAL`: the name of an invariant to violate, an occurrence such as \"a command is removed\", or a state in the syntax of an expect step"},
 		&cli.BoolFlag{Name: "liveness", Destination: &o.liveness,
-			Usage: "instead of a goal, check that a leader can be elected from every reachable state"},
+			Usage: "instead of a goal, check that the cluster can still commit a command from every reachable state"},
 		&cli.BoolFlag{Name: "all-rules", Destination: &o.allRules,
 			Usage: "disable each safety rule in turn, and print the invariant that is violated"},
-		&cli.StringFlag{Name: "budget", Value: "timeouts=2", Destination: &o.budget,
+		&cli.StringFlag{Name: "budget", Value: "timeouts=2", Destination: &o.budget, DefaultText: "timeouts=2, or what the goal and the rules need",
 			Usage: "allow each kind of step this many times, as a `LIST` of KIND=N; the kinds are timeouts, heartbeats, crashes, drops, duplicates, snapshots, transfers, retries (a client resends a request) and waits (one election timeout elapses)"},
 		&cli.GenericFlag{Name: "request", Value: repeatedValue{&o.requests, raft.CheckCommand},
 			Usage: "let a client send this `COMMAND` to any node (repeatable)"},
-		&cli.StringFlag{Name: "bounds", Value: "terms=3,log=6", Destination: &o.bounds,
+		&cli.StringFlag{Name: "bounds", Value: "terms=3,log=6", Destination: &o.bounds, DefaultText: "terms=3,log=6, or what the goal and the budget need",
 			Usage: "limit growth from the initial state, as a `LIST` of terms=N (new terms) and log=N (new entries per log)"},
 		&cli.IntFlag{Name: "from", Destination: &o.fromEvent, DefaultText: "the end of the run",
 			Usage: "start after event `N` of the scenario; 0 starts before the first action"},
@@ -132,17 +133,25 @@ func (o *exploreOptions) runModelChecker(ctx context.Context, cmd *cli.Command) 
 	if o.allRules {
 		return o.checkAllRules(cmd, query)
 	}
+	query = withDefaults(cmd, query)
+	if obstacle := explore.FindObstacle(query); obstacle != nil {
+		fmt.Fprintf(cmd.ErrWriter, "%s\n%s\n", search.DescribeObstacle(obstacle), search.DescribeScope(query))
+		if obstacle.Fix == "" {
+			return nil
+		}
+		return exitWith(exitIncomplete)
+	}
 	result, err := o.search(query, cmd.ErrWriter)
 	if err != nil {
 		return err
 	}
-	fmt.Fprintln(cmd.ErrWriter, result)
+	fmt.Fprintf(cmd.ErrWriter, "%s\n%s\n", result, search.DescribeScope(query))
 	if o.coverage {
 		result.printCoverage(run.Config().Rules, cmd.ErrWriter)
 	}
 	found := result.counterexample()
 	if found == nil {
-		if result.exhaustive.StopReason != "" || result.liveness != nil && result.liveness.Unknown > 0 {
+		if result.exhaustive.StopReason != "" || o.liveness && result.exhaustive.LivenessVerdict() == explore.Unknown {
 			return exitWith(exitIncomplete)
 		}
 		return nil
@@ -225,7 +234,9 @@ func (o *exploreOptions) buildQuery(run *sim.Run, scenario *scenarios.Scenario) 
 	if err != nil {
 		return query, fmt.Errorf("--goal: %w", err)
 	}
-	o.liveness = o.liveness || query.Goals == nil
+	if o.liveness = o.liveness || query.Goals == nil; o.liveness {
+		query.Goals = nil
+	}
 	query.MaxTraces, query.Bounds = 1, explore.Bounds{States: o.maxStates, Depth: o.maxDepth}
 	bounds := map[string]*int{"terms": &query.Bounds.Terms, "log": &query.Bounds.Log, "depth": &query.Bounds.Depth}
 	if err := parseCounts("--bounds", o.bounds, bounds); err != nil {
@@ -233,6 +244,21 @@ func (o *exploreOptions) buildQuery(run *sim.Run, scenario *scenarios.Scenario) 
 	}
 	err = parseCounts("--budget", o.budget, query.Budget.CountsByName())
 	return query, err
+}
+
+// withDefaults returns query with the budget and bounds that the user did not give raised to what the
+// goal and the rules need.
+func withDefaults(cmd *cli.Command, query explore.Options) explore.Options {
+	if !cmd.IsSet("budget") {
+		requests := query.Budget.Commands
+		if query.Budget = search.DefaultBudget(query); len(requests) > 0 {
+			query.Budget.Commands = requests
+		}
+	}
+	if !cmd.IsSet("bounds") {
+		query.Bounds = explore.FitBounds(query)
+	}
+	return query
 }
 
 // parseCounts parses a flag value of the form "key=N,key=N" and stores each

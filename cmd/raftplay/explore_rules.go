@@ -13,6 +13,7 @@ import (
 	"raftplay/raft/explore"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
+	"raftplay/server/search"
 )
 
 // allRulesBudget is the step budget of --all-rules unless --budget or --request
@@ -50,17 +51,20 @@ func (o *exploreOptions) checkAllRules(cmd *cli.Command, query explore.Options) 
 		}
 		fmt.Fprintf(cmd.Writer, "%-26s %-24s %6s %10d %8.1f\n", rule.Name, invariant, steps, states, time.Since(start).Seconds())
 		if found == nil {
-			fmt.Fprintf(cmd.Writer, "    %s Bounds: %s.\n", result, result.bounds)
+			fmt.Fprintf(cmd.Writer, "    %s\n", result)
+		}
+		fmt.Fprintf(cmd.Writer, "    Bounds: %s\n", result.scope.Bounds)
+		if found == nil {
+			fmt.Fprintf(cmd.Writer, "    Assumptions: %s\n", result.scope.Assumptions)
 		}
 	}
 	return nil
 }
 
-// ruleCheckResult is a search result with a description of the bounds that the
-// search used.
+// ruleCheckResult is a search result with the scope of its search.
 type ruleCheckResult struct {
 	searchResult
-	bounds string
+	scope search.Scope
 }
 
 // checkWithoutRule searches for an invariant violation with the given rule disabled. It first uses
@@ -100,7 +104,7 @@ func (o *exploreOptions) searchNewCluster(config sim.Config, query explore.Optio
 	if query.Start, err = sim.NewRun(config); err != nil {
 		return result, err
 	}
-	result.bounds = fmt.Sprintf("%d nodes, terms=%d, log=%d, %s", config.Nodes, query.Bounds.Terms, query.Bounds.Log, query.Budget)
+	result.scope = search.DescribeScope(query)
 	result.searchResult, err = o.search(query, io.Discard)
 	return result, err
 }

@@ -12,15 +12,15 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/explore"
+	"raftplay/server/search"
 )
 
 // searchResult holds the results of one model checker query, which can involve a breadth-first
 // search, a random search and a liveness check.
 type searchResult struct {
-	exhaustive       explore.Result          // The result of the breadth-first search.
-	random           *explore.Result         // The result of the random search, or nil if it did not run.
-	shrinkIncomplete bool                    // True if time ran out before the random search's counterexample was fully minimized.
-	liveness         *explore.LivenessResult // The result of the liveness check, or nil for other queries.
+	exhaustive       explore.Result  // The result of the breadth-first search or the liveness check.
+	random           *explore.Result // The result of the random search, or nil if it did not run.
+	shrinkIncomplete bool            // True if time ran out before the random search's counterexample was fully minimized.
 }
 
 // counterexample returns the first trace that a search found, or nil.
@@ -52,9 +52,13 @@ func (o *exploreOptions) search(query explore.Options, progress io.Writer) (sear
 	defer cancel()
 	if o.liveness {
 		liveness, err := explore.CheckLiveness(ctx, query)
-		return searchResult{exhaustive: liveness.Result, liveness: &liveness}, err
+		return searchResult{exhaustive: liveness}, err
 	}
-	bfs, err := explore.Search(ctx, query)
+	searchFirst := search.BreadthFirst
+	if o.randomTime == 0 {
+		searchFirst = explore.Search
+	}
+	bfs, err := searchFirst(ctx, query)
 	result := searchResult{exhaustive: bfs}
 	if err != nil || len(bfs.Counterexamples) > 0 || bfs.StopReason == "" || bfs.StopReason == "depth" || o.randomTime == 0 {
 		return result, err
@@ -93,7 +97,7 @@ func (o *exploreOptions) searchRandomly(query explore.Options, exhaustedDepth in
 		}
 		attempt.States += best.States
 		best, query.Bounds.Depth = attempt, attempt.Counterexamples[0].Steps-1
-		if query.Bounds.Depth <= exhaustedDepth {
+		if query.Bounds.Depth <= exhaustedDepth || best.Counterexamples[0].Goal.Requires.Logs != nil { // A search for particular logs already heads straight for them.
 			return best, nil
 		}
 	}
@@ -101,8 +105,10 @@ func (o *exploreOptions) searchRandomly(query explore.Options, exhaustedDepth in
 
 // String summarizes the result in a few sentences on one line.
 func (r searchResult) String() string {
-	if r.liveness != nil {
-		return r.summarizeLiveness()
+	if liveness := search.DescribeLiveness(r.exhaustive); liveness != nil && r.exhaustive.StopReason != "" {
+		return fmt.Sprintf("%s The search reached its %s.", liveness, describeLimit(r.exhaustive.StopReason))
+	} else if liveness != nil {
+		return liveness.String()
 	}
 	bfs, found := r.exhaustive, r.counterexample()
 	if found == nil {
@@ -133,22 +139,6 @@ func (r searchResult) summarizeNoTrace() string {
 	text := fmt.Sprintf("No trace found within %s (%s checked). The search stopped at its %s.", formatSteps(bfs.Depth), formatStates(bfs.States), describeLimit(bfs.StopReason))
 	if r.random != nil {
 		text += fmt.Sprintf(" Random search found none either (%s checked, up to %s).", formatStates(r.random.States), formatSteps(r.random.Depth))
-	}
-	return text
-}
-
-// summarizeLiveness describes the result of the liveness check.
-func (r searchResult) summarizeLiveness() string {
-	bfs := r.exhaustive
-	if len(bfs.Counterexamples) > 0 {
-		return fmt.Sprintf("After %s, no leader can ever be elected. No shorter trace exists (%s checked).", formatSteps(bfs.Counterexamples[0].Steps), formatStates(bfs.States))
-	}
-	text := fmt.Sprintf("A leader can be elected from %d of the %s checked (up to %s).", r.liveness.Checked-r.liveness.Unknown, formatStates(r.liveness.Checked), formatSteps(bfs.Depth))
-	if r.liveness.Unknown > 0 {
-		text += " The bounds are too tight to decide the remaining states."
-	}
-	if bfs.StopReason != "" {
-		text += fmt.Sprintf(" The search stopped at its %s.", describeLimit(bfs.StopReason))
 	}
 	return text
 }

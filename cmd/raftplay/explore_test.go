@@ -46,8 +46,8 @@ func TestExploreChecksLiveness(t *testing.T) {
 		status int
 		want   string
 	}{
-		{"preVote=true,termInPreVoteReply=false", exitFailure, "After 9 steps, no leader can ever be elected"},
-		{"preVote=false", exitOK, "A leader can be elected from"},
+		{"preVote=true,termInPreVoteReply=false", exitFailure, "Liveness is violated after 9 steps. No command can ever be committed."},
+		{"preVote=false", exitOK, "Liveness holds within these bounds."},
 	} {
 		_, stderr, status := raftplay("", "explore", "--liveness", "--nodes", "2", "--budget", "timeouts=3,crashes=1", "--bounds", "terms=3", "--rules", c.rules)
 		if status != c.status || !strings.Contains(stderr, c.want) {
@@ -79,7 +79,7 @@ func TestExploreAllRulesCoversEverySafetyRule(t *testing.T) {
 		}
 	}
 	for _, line := range []string{`electionNeedsMajority +Election Safety +2 `, `votesOncePerTerm +Election Safety +6 `,
-		`countsCurrentAcksOnly +none +- .*\n +No trace found within \d+ steps .* Bounds: 5 nodes, terms=4, log=5, timeouts=4, commands=1\.`} {
+		`countsCurrentAcksOnly +none +- .*\n +No trace found within \d+ steps .*\n +Bounds: 5 nodes, 4 election timeouts, 1 client request .*, terms up to 4, logs of up to 5 entries`} {
 		if !regexp.MustCompile(line).MatchString(out) {
 			t.Errorf("no line matches %s:\n%s", line, out)
 		}

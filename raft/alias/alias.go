@@ -339,7 +339,8 @@ var Goals = Table{
 	"two servers lead":                  "two nodes lead at the same time",
 	"an outsider deposes a leader":      "a removed node deposes a leader",
 	"the servers change":                "the membership changes",
-	"no leader can be elected any more": "no leader can ever be elected",
+	"no leader can be elected any more": "no command can ever be committed",
+	"no leader can ever be elected":     "no command can ever be committed",
 
 	"a server waits for a candidate that it rejects":         "a rejected candidate resets an election timer",
 	"a deposed leader is told so and leads on":               "a deposed leader ignores a higher term",

@@ -40,6 +40,7 @@ type Options struct {
 	filterFrontier  func(*search, []packedStates) []packedStates
 	startProgress   check.Progress // how much of the goal's past has happened before Start
 	countDeviations bool           // whether the number of steps that deviate from Raft is part of the state
+	ignoresGoals    bool           // whether the search continues past invariant violations and transition goals
 }
 
 // Goal is a condition to search for: an invariant violation, a kind of transition, or a predicate
@@ -96,7 +97,8 @@ type Result struct {
 	// it is "depth" for [Bounds.Depth], "memory" for [Bounds.States] or [Options.Reserve], or "time"
 	// if the context was done.
 	StopReason string
-	Truncated  bool // Truncated is true if the search skipped states that exceeded the term or log bound.
+	Truncated  bool            // Truncated is true if the search skipped states that exceeded the term or log bound.
+	Liveness   *LivenessCounts // Liveness is nil unless the result is from [CheckLiveness].
 	Coverage   Coverage
 	Bytes      int64 // Bytes is the memory that the search holds, or held when it ended.
 }
@@ -167,6 +169,9 @@ func Search(ctx context.Context, opts Options) (Result, error) {
 	}
 	if err != nil {
 		return Result{}, err
+	}
+	if opts.ignoresGoals {
+		s.goalOutcomes = 0
 	}
 	result := s.run(opts)
 	if err := s.failure.Load(); err != nil {

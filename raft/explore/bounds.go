@@ -15,9 +15,9 @@ type Bounds struct {
 	States int `json:"states"` // number of visited states after which the search stops
 }
 
-// maxLogLength is the maximum log length in a search, including compacted entries. The limit exists
+// MaxLogLength is the maximum log length in a search, including compacted entries. The limit exists
 // because nodeState.fromLeaderMask has one bit per entry.
-const maxLogLength = 64
+const MaxLogLength = 64
 
 // unbounded is the internal value for "no limit", which callers write as 0. It is also the largest
 // valid bound.
@@ -33,8 +33,8 @@ func (b Bounds) validate(initial *trace.State) error {
 			return fmt.Errorf("the bound %s is %d: it must be from 1 to %d, or 0 for none", bound.name, bound.n, unbounded)
 		}
 	}
-	if _, log := MaxTermAndIndex(initial); log >= maxLogLength {
-		return fmt.Errorf("the initial state has a log of %d entries, and the model checker's limit is %d; start from an earlier event", log, maxLogLength)
+	if _, log := MaxTermAndIndex(initial); log >= MaxLogLength {
+		return fmt.Errorf("the initial state has a log of %d entries, and the model checker's limit is %d; start from an earlier event", log, MaxLogLength)
 	}
 	return nil
 }
@@ -58,6 +58,6 @@ func (b Bounds) toAbsolute(initial *trace.State) Bounds {
 		}
 	}
 	term, log := MaxTermAndIndex(initial)
-	b.Terms, b.Log = b.Terms+term, min(b.Log+log, maxLogLength)
+	b.Terms, b.Log = b.Terms+term, min(b.Log+log, MaxLogLength)
 	return b
 }

@@ -28,7 +28,7 @@ func TestBoundsAreRelativeToInitialState(t *testing.T) {
 
 func TestInvalidBoundsAndLongLogsAreRejected(t *testing.T) {
 	long := newRunWithLeader(t, nil)
-	for range maxLogLength {
+	for range MaxLogLength {
 		applyAll(t, long, sim.Action{Do: sim.Request, Node: 1, Command: "set x 1"}, drain)
 	}
 	for wantErr, opts := range map[string]Options{

@@ -11,42 +11,61 @@ import (
 )
 
 // LivenessGoalName is the name of the goal in a counterexample from [CheckLiveness].
-const LivenessGoalName = "no leader can ever be elected"
+const LivenessGoalName = "no command can ever be committed"
 
-// LivenessResult is the result of [CheckLiveness].
-type LivenessResult struct {
-	Result      // Result.Counterexamples holds a shortest trace to a state from which no leader can be elected, if there is one.
+// LivenessCounts says how many states [CheckLiveness] examined.
+type LivenessCounts struct {
 	Checked int // number of distinct combinations of node states checked, ignoring in-flight messages
-	Unknown int // Unknown is the number of checked states for which the search hit a bound before it could decide whether a leader can be elected.
+	Unknown int // number of those for which the check found neither a way to commit nor proof that none exists
 }
 
-// CheckLiveness checks that a leader can be elected from every state that is reachable within the
-// budget and bounds, even if all in-flight messages are lost. It ignores opts.Goals, and returns
-// the same errors as [Search].
+// Verdict is the answer of a liveness check.
+type Verdict string
+
+// These are the verdicts of a liveness check.
+const (
+	Holds    Verdict = "holds"    // a command can be committed from every state within the budget and bounds
+	Violated Verdict = "violated" // the counterexample ends in a state from which no command can be committed
+	Unknown  Verdict = "unknown"  // the check found no such state, but left some states undecided or unvisited
+)
+
+// LivenessVerdict returns the verdict of a result from [CheckLiveness].
+func (r Result) LivenessVerdict() Verdict {
+	switch {
+	case len(r.Counterexamples) > 0:
+		return Violated
+	case r.StopReason != "" || r.Liveness.Checked == 0 || r.Liveness.Unknown > 0:
+		return Unknown
+	}
+	return Holds
+}
+
+// CheckLiveness checks that the cluster can still commit a command from every state that is reachable
+// within the budget and bounds, even if all in-flight messages are lost. It ignores opts.Goals and
+// invariant violations, and returns the same errors as [Search]. See [Result.LivenessVerdict].
 //
-// A state passes if some node can become leader, whether or not another leader still exists. The
-// path to that election may use any number of restarts, timeouts, flushes, waits and deliveries,
-// but no client requests. If the term or log bound cuts the path short, the state counts as unknown.
+// A state passes if some recovery ends with a leader committing a new client command. A recovery may
+// use any number of restarts, timeouts, heartbeats, flushes, waits, deliveries and client commands. A
+// state is stuck if every recovery fails, and unknown if there are too many recoveries to try. With
+// another implementation, a state is never reported as stuck, because its commits may be invisible.
 //
-// The check shows that an election is possible. It does not show that one happens under every
-// schedule. If the search violates Election Safety before it finds a stuck state, it stops and
-// returns that counterexample instead.
-func CheckLiveness(ctx context.Context, opts Options) (LivenessResult, error) {
+// The check shows that a commit is possible. It does not show that one happens under every schedule.
+func CheckLiveness(ctx context.Context, opts Options) (Result, error) {
 	c := livenessChecker{checked: map[string]bool{}}
 	// Search requires at least one goal.
-	opts.Goals, opts.filterFrontier = ViolationGoals(check.ElectionSafety), c.checkFrontier
+	opts.Goals, opts.ignoresGoals, opts.filterFrontier = ViolationGoals(check.ElectionSafety), true, c.checkFrontier
 	// Disable these reductions, because they discard state that a later election may depend on.
 	opts.DisabledReductions |= DeadFields | DeadMessages
 	result, err := Search(ctx, opts)
-	if c.Result = result; c.stuck != nil {
-		c.Counterexamples = []Counterexample{groupStepsByPhase(opts.Start, newMonitor(ctx, opts).yield, *c.stuck)}
+	if result.Liveness = &c.LivenessCounts; c.stuck != nil && err == nil {
+		result.Counterexamples = []Counterexample{groupStepsByPhase(opts.Start, newMonitor(ctx, opts).yield, *c.stuck)}
 	}
-	return c.LivenessResult, err
+	return result, err
 }
 
 // livenessChecker checks every state that a breadth-first search reaches.
 type livenessChecker struct {
-	LivenessResult
+	LivenessCounts
 	checked map[string]bool // the combinations of node states already checked, keyed by recoveryKey
 	stuck   *Counterexample
 }
@@ -54,7 +73,7 @@ type livenessChecker struct {
 // checkFrontier checks the states at one depth. It returns the frontier unchanged, or nil to end
 // the search once it finds a stuck state.
 func (c *livenessChecker) checkFrontier(s *search, frontier []packedStates) []packedStates {
-	if root := (recoveryState{search: s, nodes: s.table.initialNodes[:len(s.startRun.Journal().Last().Nodes)-1]}); c.Checked == 0 && !c.mayElectLeader(root) {
+	if root := (recoveryState{search: s, nodes: s.table.initialNodes[:len(s.startRun.Journal().Last().Nodes)-1]}); c.Checked == 0 && !c.mayCommit(root) {
 		c.stuck = &Counterexample{Goal: stuckGoal(root.nodes)}
 		return nil
 	}
@@ -69,7 +88,7 @@ func (c *livenessChecker) checkFrontier(s *search, frontier []packedStates) []pa
 				r.nodes = append(r.nodes, knownNodes[n-1])
 			}
 		}
-		if c.mayElectLeader(r) {
+		if c.mayCommit(r) {
 			return
 		}
 		path := s.buildCounterexample(s.parents.get(st.id))
@@ -81,9 +100,9 @@ func (c *livenessChecker) checkFrontier(s *search, frontier []packedStates) []pa
 	return frontier
 }
 
-// mayElectLeader returns false if it is certain that no leader can be elected from r. It returns
-// true if a leader can be elected, or if the search hit a bound before it could decide.
-func (c *livenessChecker) mayElectLeader(r recoveryState) bool {
+// mayCommit returns false if it is certain that no command can be committed from r. It returns
+// true if a command can be committed, or if the search hit a bound before it could decide.
+func (c *livenessChecker) mayCommit(r recoveryState) bool {
 	key := recoveryKey(r.nodes, nil, r.time)
 	if c.checked[key] {
 		return true
@@ -94,7 +113,8 @@ func (c *livenessChecker) mayElectLeader(r recoveryState) bool {
 	if r.tryRoundRobin() {
 		return true
 	}
-	possible, truncated := r.searchForElection()
+	possible, truncated := r.searchForCommit()
+	truncated = truncated || r.startRun.Config().Implementation != nil
 	if !possible && truncated {
 		c.Unknown++
 	}
@@ -111,61 +131,70 @@ func stuckGoal(nodes nodeStates) Goal {
 	}}
 }
 
-// recoveryState is a state in the search for a new leader, which starts with no messages in flight.
+// recoveryState is a state in the search for a commit, which starts with no messages in flight.
 // Identical in-flight messages are merged, so the state space within a term is finite.
 type recoveryState struct {
 	*search
-	nodes    nodeStates
-	inFlight []*message
-	time     packedInput
-	elected  bool // whether a node has become leader
+	nodes     nodeStates
+	inFlight  []*message
+	time      packedInput
+	committed bool // whether a leader has committed the probe command
 }
 
 const (
-	maxRecoveryRounds     = 3      // maxRecoveryRounds is the number of elections that tryRoundRobin attempts from each starting node.
-	maxRecoveryDeliveries = 200    // maxRecoveryDeliveries is the number of messages that tryRoundRobin delivers per election.
-	maxRecoveryStates     = 20_000 // maxRecoveryStates is the number of states that searchForElection visits before it gives up.
+	maxRecoveryRounds     = 3      // maxRecoveryRounds is the number of times that tryRoundRobin lets each node campaign or replicate.
+	maxRecoveryDeliveries = 200    // maxRecoveryDeliveries is the number of messages that tryRoundRobin delivers after each timeout or request.
+	maxRecoveryStates     = 20_000 // maxRecoveryStates is the number of states that searchForCommit visits before it gives up.
+	maxRecoveryGrowth     = 3      // maxRecoveryGrowth is the number of terms, and of log entries, that searchForCommit may add.
 )
 
-// tryRoundRobin reports whether a leader is elected when the nodes time out one after another and
-// every message is delivered in order. This fast path decides most states.
+// probeCommand is the command that a recovery tries to commit. probeSerial is its request ID, which no
+// client of a run reaches.
+const probeCommand = "set liveness 1"
+
+var probeSerial = raft.NewRequestID(raft.Client, 1<<20)
+
+// tryRoundRobin reports whether some node commits a command when only its timers fire and every
+// message is delivered in order. This fast path decides most states.
 func (r recoveryState) tryRoundRobin() bool {
-	for first := range r.nodes {
-		p := r.afterTransition(-1, nil, -1)
-		for i := range p.nodes {
-			p = p.afterRestartAndFlush(i)
-		}
-		for round := range maxRecoveryRounds {
-			if !r.mayContinue() {
-				return false
+	for i := range r.nodes {
+		p := r.afterDrain()
+		for round := 0; round < maxRecoveryRounds && p.isRunning(i) && r.mayContinue(); round++ {
+			if s := p.nodes[i]; s.role != raft.Leader || s.observed.TransferTarget != raft.None {
+				p = p.afterWait().afterInput(i, inputElectionTimeout).afterDrain()
 			}
-			p = p.afterWait()
-			p = p.afterInput((first+round)%len(p.nodes), inputElectionTimeout)
-			for steps := 0; len(p.inFlight) > 0 && steps < maxRecoveryDeliveries && !p.elected; steps++ {
-				p = p.afterDelivery(0)
+			if p.isRunning(i) && p.nodes[i].role == raft.Leader {
+				p = p.afterProbe(i).afterDrain()
 			}
-		}
-		if p.elected {
-			return true
+			if p.isRunning(i) && p.nodes[i].role == raft.Leader && !p.committed {
+				p = p.afterInput(i, inputHeartbeat).afterDrain()
+			}
+			if p.committed {
+				return true
+			}
 		}
 	}
 	return false
 }
 
-// searchForElection searches breadth-first for any schedule that elects a leader. If it finds none,
+// searchForCommit searches breadth-first for any schedule that commits a command. If it finds none,
 // truncated reports whether a bound cut the search short.
-func (r recoveryState) searchForElection() (possible, truncated bool) {
+func (r recoveryState) searchForCommit() (possible, truncated bool) {
 	visited := map[string]bool{recoveryKey(r.nodes, nil, r.time): true}
+	maxTerm, maxLog := 0, 0
+	for _, s := range r.nodes {
+		maxTerm, maxLog = max(maxTerm, int(s.term)+maxRecoveryGrowth), max(maxLog, s.log.length+maxRecoveryGrowth)
+	}
 	charged := 0
 	defer func() { r.charge(-charged) }()
 	for queue := []recoveryState{r}; len(queue) > 0; queue = queue[1:] {
 		if !r.mayContinue() {
 			return false, true
 		}
-		next, excluded := queue[0].successors()
+		next, excluded := queue[0].successors(maxTerm, maxLog)
 		truncated = truncated || excluded
 		for _, successor := range next {
-			if successor.elected {
+			if successor.committed {
 				return true, false
 			}
 			if key := recoveryKey(successor.nodes, successor.inFlight, successor.time); !visited[key] {
@@ -183,11 +212,11 @@ func (r recoveryState) searchForElection() (possible, truncated bool) {
 	return false, truncated
 }
 
-// successors returns every state that can follow r, and whether a bound excluded any.
-func (r recoveryState) successors() (next []recoveryState, truncated bool) {
+// successors returns every state that can follow r, and whether a limit excluded any.
+func (r recoveryState) successors(maxTerm, maxLog int) (next []recoveryState, truncated bool) {
 	add := func(successor recoveryState) {
 		if slices.ContainsFunc(successor.nodes, func(s *nodeState) bool {
-			return int(s.observed.CurrentTerm) > r.bounds.Terms || s.log.length > r.bounds.Log
+			return int(s.observed.CurrentTerm) > maxTerm || s.log.length > maxLog
 		}) {
 			truncated = true
 			return
@@ -204,6 +233,10 @@ func (r recoveryState) successors() (next []recoveryState, truncated bool) {
 			continue
 		case s.observed.Role == raft.Leader:
 			add(r.afterInput(i, inputHeartbeat))
+			add(r.afterProbe(i))
+			if s.observed.ElectionTimer {
+				add(r.afterInput(i, inputElectionTimeout))
+			}
 		default:
 			add(r.afterInput(i, inputElectionTimeout))
 		}
@@ -237,7 +270,7 @@ func (r recoveryState) afterRestartAndFlush(i int) recoveryState {
 	if !r.nodes[i].up && !r.nodes[i].shutDown && !r.paused.Has(r.nodes[i].id) {
 		r = r.afterInput(i, inputBoot)
 	}
-	for r.nodes[i].up && r.nodes[i].observed.Disk.Writes > 0 && r.mayContinue() {
+	for r.isRunning(i) && r.nodes[i].observed.Disk.Writes > 0 && r.mayContinue() {
 		r = r.afterTransition(i, r.table.applyInput(r.nodes[i], inputFlush|r.time), -1)
 	}
 	return r
@@ -248,12 +281,38 @@ func (r recoveryState) afterInput(i int, in packedInput) recoveryState {
 	return r.afterTransition(i, r.table.applyInput(r.nodes[i], in|r.time), -1)
 }
 
+// afterProbe returns the state after node i receives the probe command from the client.
+func (r recoveryState) afterProbe(i int) recoveryState {
+	probe := r.table.internMessage(&raft.Message{Type: raft.ClientRequest, From: raft.Client, To: r.nodes[i].id, Serial: probeSerial, Text: probeCommand})
+	return r.afterInput(i, inputMessage+packedInput(probe.internID))
+}
+
+// afterDrain returns the state after all writes are flushed and all messages are delivered in order.
+// It stops early once the probe command is committed.
+func (r recoveryState) afterDrain() recoveryState {
+	for range maxRecoveryDeliveries {
+		for i := range r.nodes {
+			r = r.afterRestartAndFlush(i)
+		}
+		if len(r.inFlight) == 0 || r.committed {
+			break
+		}
+		r = r.afterDelivery(0)
+	}
+	return r
+}
+
+// isRunning reports whether node i can take a step.
+func (r recoveryState) isRunning(i int) bool {
+	return r.nodes[i].up && !r.nodes[i].shutDown && !r.paused.Has(r.nodes[i].id)
+}
+
 // afterDelivery returns the state after the k-th message is delivered. The message is lost if its
 // receiver is not running.
 func (r recoveryState) afterDelivery(k int) recoveryState {
 	msg := r.inFlight[k]
 	i := slices.IndexFunc(r.nodes, func(s *nodeState) bool { return s.id == msg.to })
-	if i < 0 || !r.nodes[i].up || r.nodes[i].shutDown || r.paused.Has(msg.to) {
+	if i < 0 || !r.isRunning(i) {
 		return r.afterTransition(-1, nil, k)
 	}
 	return r.afterTransition(i, r.table.applyInput(r.nodes[i], inputMessage+packedInput(msg.internID)|r.time), k)
@@ -269,7 +328,7 @@ func (r recoveryState) afterTransition(i int, tr *transition, k int) recoverySta
 	if tr == nil {
 		return r
 	}
-	r.elected = r.elected || tr.next.observed.Role == raft.Leader && r.nodes[i].observed.Role != raft.Leader
+	r.committed = r.committed || commitsProbe(r.nodes[i], tr.next)
 	r.nodes[i] = tr.next
 	for _, msg := range tr.sent {
 		if !slices.Contains(r.inFlight, msg) {
@@ -277,6 +336,26 @@ func (r recoveryState) afterTransition(i int, tr *transition, k int) recoverySta
 		}
 	}
 	return r
+}
+
+// commitsProbe reports whether a leader has committed the probe command after it changes from prev to
+// cur. A node may compact the entry in the step that commits it, so prev's log counts too.
+func commitsProbe(prev, cur *nodeState) bool {
+	if cur.role != raft.Leader {
+		return false
+	}
+	for _, log := range []*trace.Log{&prev.observed.Log, &cur.observed.Log} {
+		for i, e := range log.Entries {
+			if e.Serial == probeSerial && log.FirstIndex()+raft.Index(i) <= cur.observed.CommitIndex {
+				return true
+			}
+		}
+	}
+	// Another implementation may report only its state machine.
+	hasProbe := func(s *nodeState) bool {
+		return slices.ContainsFunc(s.observed.Pairs, func(p raft.Pair) bool { return "set "+p.Key+" "+p.Value == probeCommand })
+	}
+	return cur.reducer == nil && hasProbe(cur) && !hasProbe(prev)
 }
 
 // recoveryKey encodes a recovery state as a map key. The order of the messages is ignored.

@@ -4,12 +4,13 @@ import (
 	"context"
 	"testing"
 
+	"raftplay/raft"
 	"raftplay/raft/sim"
 	"raftplay/tests/testenv"
 )
 
 // Without termInPreVoteReply, a cluster is stuck forever once one node has the newer log and the
-// other has the higher term. In the other configurations a leader can always be elected.
+// other has the higher term. In the other configurations a command can always be committed.
 func TestCheckLivenessFindsStuckStates(t *testing.T) {
 	testenv.SkipIfShort(t)
 	twoNodes := func(preVote, termInReply bool) func(*sim.Config) {
@@ -31,16 +32,16 @@ func TestCheckLivenessFindsStuckStates(t *testing.T) {
 	} {
 		run := newRun(t, c.change)
 		result, err := CheckLiveness(context.Background(), Options{Start: run, Budget: c.budget, Bounds: c.bounds})
-		if err != nil || result.Checked < 20 || (len(result.Counterexamples) > 0) != (c.stuck > 0) {
+		if err != nil || result.Liveness.Checked < 20 || result.Liveness.Unknown > 0 || (len(result.Counterexamples) > 0) != (c.stuck > 0) {
 			t.Errorf("%s: %+v, %v", name, result, err)
 			continue
 		}
-		t.Logf("%s: checked %d combinations of node states, %d undecided", name, result.Checked, result.Unknown)
+		t.Logf("%s: checked %d combinations of node states, %d undecided", name, result.Liveness.Checked, result.Liveness.Unknown)
 		if c.stuck == 0 {
 			continue
 		}
 		explanation, err := Explain(run, result.Counterexamples[0])
-		if n := len(result.Counterexamples[0].Actions); err != nil || n != c.stuck || explanation.Reasons[n-1] != "After this step, the goal holds: no leader can ever be elected." {
+		if n := len(result.Counterexamples[0].Actions); err != nil || n != c.stuck || explanation.Reasons[n-1] != "After this step, the goal holds: no command can ever be committed." {
 			t.Errorf("%s: unexpected trace of %d steps: %+v, %v", name, n, explanation, err)
 		}
 	}
@@ -55,7 +56,41 @@ func TestCheckLivenessReportsBoundedStatesAsUnknown(t *testing.T) {
 		}
 	}
 	result, err := CheckLiveness(context.Background(), Options{Start: run, Budget: Budget{Timeouts: 1}, Bounds: Bounds{Terms: 3}})
-	if err != nil || len(result.Counterexamples) > 0 || result.Unknown == 0 || result.Unknown != result.Checked {
+	if err != nil || result.LivenessVerdict() != Unknown || result.Liveness.Unknown != result.Liveness.Checked {
 		t.Errorf("%+v, %v", result, err)
+	}
+}
+
+func TestLivenessHoldsInHealthyClusters(t *testing.T) {
+	for _, profile := range raft.Profiles[:2] {
+		for nodes := 1; nodes <= 3; nodes++ {
+			for _, slowDisk := range []bool{false, true} {
+				run := newRun(t, func(c *sim.Config) { c.Nodes, c.Rules, c.Disk.Buffered = nodes, profile.Rules, slowDisk })
+				result, err := CheckLiveness(t.Context(), Options{Start: run, Budget: Budget{Timeouts: 1}})
+				if err != nil || result.LivenessVerdict() != Holds {
+					t.Errorf("%s, %d nodes, slow disk %t: %+v, %v", profile.Name, nodes, slowDisk, result.Liveness, err)
+				}
+			}
+		}
+	}
+}
+
+// A leader that is cut off from its majority keeps its role, but the check must not count that as live.
+func TestLeaderWithoutMajorityIsNotLive(t *testing.T) {
+	run := newRunWithLeader(t, nil)
+	applyAll(t, run, sim.Action{Do: sim.Pause, Node: 2}, sim.Action{Do: sim.Pause, Node: 3})
+	if result, err := CheckLiveness(t.Context(), Options{Start: run}); err != nil || result.LivenessVerdict() == Holds {
+		t.Errorf("%+v, %v", result.Liveness, err)
+	}
+}
+
+func TestStoppedLivenessCheckIsUnknown(t *testing.T) {
+	canceled, cancel := context.WithCancel(t.Context())
+	cancel()
+	for ctx, bounds := range map[context.Context]Bounds{canceled: {}, t.Context(): {Depth: 2}} {
+		result, err := CheckLiveness(ctx, Options{Start: newRun(t, nil), Budget: Budget{Timeouts: 2}, Bounds: bounds})
+		if err != nil || result.LivenessVerdict() != Unknown {
+			t.Errorf("%+v, %v", result, err)
+		}
 	}
 }

@@ -46,10 +46,7 @@ func TestReservedMemoryMatchesHeap(t *testing.T) {
 	for kind, search := range map[string]func(context.Context, Options) (Result, error){
 		"exhaustive": Search,
 		"random":     func(ctx context.Context, opts Options) (Result, error) { return Swarm(ctx, opts, 1) },
-		"liveness": func(ctx context.Context, opts Options) (Result, error) {
-			result, err := CheckLiveness(ctx, opts)
-			return result.Result, err
-		},
+		"liveness":   CheckLiveness,
 	} {
 		for name, run := range starts {
 			before, heap, counted := liveHeap(), int64(0), int64(0)

@@ -9,7 +9,8 @@ import (
 // Swarm searches randomly for traces that are too deep for [Search]. It runs a series of beam
 // searches, each with a randomly reduced budget (swarm testing). At each depth it keeps a random
 // sample of the frontier that favors rare states and states reached by deviating from Raft. The
-// trace is usually not a shortest one; see [Shrink].
+// trace is usually not a shortest one; see [Shrink]. If a goal requires particular logs, every
+// other attempt uses the whole budget and keeps only the states that are closest to those logs.
 //
 // Swarm runs until it finds a trace, ctx is done, or all attempts together have visited
 // [Bounds.States] states. The result's Depth is that of the deepest attempt, and does not imply
@@ -18,12 +19,22 @@ import (
 func Swarm(ctx context.Context, opts Options, seed uint64) (Result, error) {
 	if opts.Bounds.Depth == 0 {
 		opts.Bounds.Depth = defaultSwarmDepth
+		for _, log := range requiredLogs(opts.Goals) {
+			opts.Bounds.Depth += swarmDepthPerEntry * len(log.Terms)
+		}
 	}
 	total := Result{Coverage: Coverage{}}
 	for n := uint64(0); ; n++ {
 		attempt, random := opts, raft.Mix(seed, n)
 		attempt.Budget = randomSubBudget(opts.Budget, random)
 		attempt.filterFrontier, attempt.countDeviations = frontierSampler{random, beamWidths[n%uint64(len(beamWidths))]}.sample, true
+		if logs := requiredLogs(opts.Goals); logs != nil && n%2 == 0 {
+			sampler := frontierSampler{random, deviationGroups * beamWidths[n/2%uint64(len(beamWidths))]}
+			attempt.Budget, attempt.countDeviations = opts.Budget, false
+			attempt.filterFrontier = func(s *search, frontier []packedStates) []packedStates {
+				return sampler.sample(s, s.keepClosest(frontier, logs))
+			}
+		}
 		if opts.Bounds.States > 0 {
 			attempt.Bounds.States = opts.Bounds.States - total.States
 		}
@@ -40,6 +51,9 @@ func Swarm(ctx context.Context, opts Options, seed uint64) (Result, error) {
 
 // defaultSwarmDepth is the depth of each attempt if [Bounds.Depth] is zero.
 const defaultSwarmDepth = 30
+
+// swarmDepthPerEntry is the additional depth for each entry of a log that a goal requires.
+const swarmDepthPerEntry = 5
 
 // beamWidths lists the frontier sizes that successive attempts cycle through.
 var beamWidths = [...]int{1000, 2000, 4000, 8000}

@@ -22,6 +22,8 @@ type TransitionGoal struct {
 	// for other goals.
 	Rule string
 
+	needs goalNeeds // what every trace to this goal contains, as far as it is known
+
 	needsDeviation bool // needsDeviation is true if the goal requires a step in which disabling Rule changed the node's behavior.
 	needsVotes     bool // whether [history.recordVotes] detects this goal, from the votes cast so far
 	// checkLocal tests the change of the stepping node and the message m that it handled, which may
@@ -34,27 +36,34 @@ type TransitionGoal struct {
 // TransitionGoals lists every transition goal. A goal that is named after a lemma of package check
 // is reached when the lemma stops holding.
 var TransitionGoals = append([]*TransitionGoal{
-	{Name: "a command is removed", Description: "A client command is removed from a log, whether or not it was committed.",
+	{Name: "a command is removed", needs: goalNeeds{command: true},
+		Description: "A client command is removed from a log, whether or not it was committed.",
 		checkLocal: func(prev, cur *nodeState, _ *raft.Message) bool {
 			return removesCommand(prev, cur, func(*logPrefix) bool { return true })
 		}},
-	{Name: "a committed command is removed", Description: "A committed client command is removed from a log, although the client may already have received its result.",
+	{Name: "a committed command is removed", needs: goalNeeds{command: true},
+		Description: "A committed client command is removed from a log, although the client may already have received its result.",
 		checkGlobal: func(_ nodeStates, prev, cur *nodeState, hist *history) bool {
 			return removesCommand(prev, cur, hist.hasCommitted)
 		}},
-	{Name: "two nodes lead at the same time", Description: "Two nodes are leaders at the same time, because the older leader has not yet learned that it was deposed.",
+	{Name: "two nodes lead at the same time", needs: goalNeeds{election: true},
+		Description: "Two nodes are leaders at the same time, because the older leader has not yet learned that it was deposed.",
 		checkGlobal: func(nodes nodeStates, prev, cur *nodeState, _ *history) bool {
 			return isLeader(cur) && !isLeader(prev) && slices.ContainsFunc(nodes, func(other *nodeState) bool { return other != nil && other.id != cur.id && isLeader(other) })
 		}},
-	{Name: "a leader is elected", Description: "A node becomes leader.",
-		checkLocal: func(prev, cur *nodeState, _ *raft.Message) bool { return isLeader(cur) && !isLeader(prev) }},
-	{Name: "a leader steps down", Description: "A leader becomes a follower without crashing.",
-		checkLocal: func(prev, cur *nodeState, _ *raft.Message) bool { return isLeader(prev) && !isLeader(cur) && cur.up }},
-	{Name: "a removed node deposes a leader", Description: "A leader steps down because of a message from a node that is no longer a cluster member.",
+	{Name: "a leader is elected", needs: goalNeeds{election: true},
+		Description: "A node becomes leader.",
+		checkLocal:  func(prev, cur *nodeState, _ *raft.Message) bool { return isLeader(cur) && !isLeader(prev) }},
+	{Name: "a leader steps down", needs: goalNeeds{Requirements: check.Requirements{Leader: true}},
+		Description: "A leader becomes a follower without crashing.",
+		checkLocal:  func(prev, cur *nodeState, _ *raft.Message) bool { return isLeader(prev) && !isLeader(cur) && cur.up }},
+	{Name: "a removed node deposes a leader", needs: goalNeeds{membership: true},
+		Description: "A leader steps down because of a message from a node that is no longer a cluster member.",
 		checkLocal: func(prev, cur *nodeState, m *raft.Message) bool {
 			return m != nil && isLeader(prev) && !isLeader(cur) && !prev.observed.Configuration.Members().Has(m.From)
 		}},
-	{Name: "a command is committed", Description: "A leader commits a client command.",
+	{Name: "a command is committed", needs: goalNeeds{command: true},
+		Description: "A leader commits a client command.",
 		checkLocal: func(prev, cur *nodeState, _ *raft.Message) bool {
 			for i := int(prev.observed.CommitIndex) + 1; isLeader(cur) && i <= min(int(cur.observed.CommitIndex), cur.log.length); i++ {
 				if cur.log.prefixOfLength(i).kind == raft.CommandEntry {
@@ -63,11 +72,13 @@ var TransitionGoals = append([]*TransitionGoal{
 			}
 			return false
 		}},
-	{Name: "a snapshot is installed", Description: "A node installs a snapshot that it received from a leader.",
+	{Name: "a snapshot is installed", needs: goalNeeds{Requirements: check.Requirements{Snapshot: true}},
+		Description: "A node installs a snapshot that it received from a leader.",
 		checkLocal: func(prev, cur *nodeState, m *raft.Message) bool {
 			return m != nil && m.Type == raft.InstallSnapshot && cur.observed.Log.SnapshotIndex > prev.observed.Log.SnapshotIndex
 		}},
-	{Name: "the membership changes", Description: "A node switches to a different cluster configuration.",
+	{Name: "the membership changes", needs: goalNeeds{membership: true},
+		Description: "A node switches to a different cluster configuration.",
 		checkLocal: func(prev, cur *nodeState, _ *raft.Message) bool {
 			return prev.observed.Configuration != cur.observed.Configuration
 		}},

@@ -25,7 +25,7 @@ func GoalOptions() []GoalOption {
 		options = append(options, GoalOption{eventGroup, describeGoal(explore.WrapTransitionGoals(h)[0]), h.Name, h.Description})
 	}
 	return append(options, []GoalOption{
-		{eventGroup, livenessGoal, livenessGoal, "The cluster is permanently stuck: no sequence of timeouts, restarts and messages can elect a leader."},
+		{eventGroup, livenessGoal, livenessGoal, "The cluster is permanently stuck: no sequence of timeouts, restarts and messages lets a leader commit a new command."},
 		{stateGroup, "<node> leads", "{roles: {<node>: leader}}", ""},
 		{stateGroup, "<node> leads term <term>", "{roles: {<node>: leader}, term: {<node>: <term>}}", ""},
 		{stateGroup, "<node> has voted for <other>", "{vote: {<node>: <other>}}", ""},
@@ -58,27 +58,31 @@ type Preset struct {
 	Bounds      explore.Bounds `json:"bounds"`
 }
 
-// Presets lists the presets from smallest to largest. The first is the default.
+// AutoPreset is the name of the preset that the page sends with [Request.Auto].
+const AutoPreset = "auto"
+
+// Presets lists the default preset, and then the fixed ones from smallest to largest. A description
+// promises no size or running time, because both vary by orders of magnitude with the rules and the goal.
 var Presets = []Preset{
-	{"small", "two elections and one command, checked exhaustively", explore.Budget{Timeouts: 2, Commands: []string{"set x 1"}}, explore.Bounds{Terms: 2, Log: 6}},
+	{AutoPreset, "two election timeouts and one command, or more if the goal or a disabled rule needs more", explore.Budget{Timeouts: 2, Commands: []string{"set x 1"}}, explore.Bounds{Terms: 2, Log: 6}},
+	{"small", "two election timeouts and one command", explore.Budget{Timeouts: 2, Commands: []string{"set x 1"}}, explore.Bounds{Terms: 2, Log: 6}},
 	{"medium", "adds a crash and a heartbeat, up to 13 steps",
 		explore.Budget{Timeouts: 2, Heartbeats: 1, Crashes: 1, Commands: []string{"set x 1"}}, explore.Bounds{Depth: 13, Terms: 3, Log: 6}},
-	{"large", "three elections, two commands, two heartbeats and a crash",
+	{"large", "three election timeouts, two commands, two heartbeats and a crash",
 		explore.Budget{Timeouts: 3, Heartbeats: 2, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}, explore.Bounds{Terms: 4, Log: 8}},
 }
 
 // BudgetKind describes one kind of step, such as a crash, whose count [explore.Budget] limits
 // during a search.
 type BudgetKind struct {
-	Name         string `json:"name"` // the key in [explore.Budget.ByName]
-	Singular     string `json:"says"` // the display name of one step
-	Plural       string `json:"many"`
-	GrowthFactor int    `json:"more"` // GrowthFactor estimates how many times more states a search visits if it may take one more step of this kind.
+	Name     string `json:"name"` // the key in [explore.Budget.ByName]
+	Singular string `json:"says"` // the display name of one step
+	Plural   string `json:"many"`
 }
 
 // BudgetKinds lists the kinds of step whose count a search limits, except client commands.
 var BudgetKinds = []BudgetKind{
-	{"timeouts", "election timeout", "election timeouts", 42}, {"heartbeats", "heartbeat", "heartbeats", 15}, {"crashes", "crash", "crashes", 13},
-	{"drops", "dropped message", "dropped messages", 4}, {"duplicates", "duplicated message", "duplicated messages", 10}, {"snapshots", "snapshot", "snapshots", 3}, {"transfers", "leadership transfer", "leadership transfers", 60},
-	{"retries", "client retry", "client retries", 4}, {"waits", "wait", "waits", 2},
+	{"timeouts", "election timeout", "election timeouts"}, {"heartbeats", "heartbeat", "heartbeats"}, {"crashes", "crash", "crashes"},
+	{"drops", "dropped message", "dropped messages"}, {"duplicates", "duplicated message", "duplicated messages"}, {"snapshots", "snapshot", "snapshots"}, {"transfers", "leadership transfer", "leadership transfers"},
+	{"retries", "client retry", "client retries"}, {"waits", "wait", "waits"},
 }

@@ -18,20 +18,24 @@ type Progress struct {
 	Bytes            int64  `json:"bytes"`              // memory that the search holds
 	Position         int    `json:"position,omitempty"` // Position is the search's place in the queue, counting from 1, or 0 once it has started.
 	// Random is true once the exhaustive search has hit a limit and random search has taken over.
-	Random bool `json:"chance,omitempty"`
+	Random bool   `json:"chance,omitempty"`
+	Scope  *Scope `json:"scope,omitempty"` // Scope is nil until the search has started.
 }
 
 // ProgressTracker converts the model checker's partial results into [Progress] reports.
 type ProgressTracker struct {
 	start         time.Time
+	scope         Scope
 	statesByDepth []int // cumulative number of states at each completed depth
 }
 
 // ExcludePause subtracts a pause of duration d from the reported running time.
 func (t *ProgressTracker) ExcludePause(d time.Duration) { t.start = t.start.Add(d) }
 
-// NewProgressTracker returns a ProgressTracker for a search that starts now.
-func NewProgressTracker() *ProgressTracker { return &ProgressTracker{start: time.Now()} }
+// NewProgressTracker returns a ProgressTracker for a search with the given options that starts now.
+func NewProgressTracker(opts explore.Options) *ProgressTracker {
+	return &ProgressTracker{start: time.Now(), scope: DescribeScope(opts)}
+}
 
 // Progress returns the report for a partial or final result. Call it on every
 // [explore.Options.OnProgress] callback, so that the tracker sees the state count at each depth.
@@ -39,7 +43,7 @@ func (t *ProgressTracker) Progress(result explore.Result) Progress {
 	for len(t.statesByDepth) <= result.Depth {
 		t.statesByDepth = append(t.statesByDepth, result.States)
 	}
-	p := Progress{Depth: result.Depth, States: result.States, Transitions: result.Transitions, NewStatesByDepth: []int{}, Millis: time.Since(t.start).Milliseconds(), Bytes: result.Bytes}
+	p := Progress{Depth: result.Depth, States: result.States, Transitions: result.Transitions, NewStatesByDepth: []int{}, Millis: time.Since(t.start).Milliseconds(), Bytes: result.Bytes, Scope: &t.scope}
 	before := t.statesByDepth[0]
 	for _, states := range append(t.statesByDepth[1:len(t.statesByDepth):len(t.statesByDepth)], result.States) { // result.States covers the current depth, which may not be fully explored yet.
 		if states > before {

@@ -30,6 +30,7 @@ type Request struct {
 	Budget  explore.Budget `json:"moves"`
 	Bounds  explore.Bounds `json:"bounds"`
 	InOrder bool           `json:"inOrder"` // whether messages between each pair of nodes are delivered in FIFO order
+	Auto    bool           `json:"auto"`    // whether to raise Budget and Bounds to what the goal and the rules need
 
 	Challenge *scenarios.Challenge `json:"-"` // Challenge is the run's challenge, or nil. It is needed only to search for a solution to that challenge.
 }
@@ -146,17 +147,40 @@ func (r Request) Options(run *sim.Run) (opts explore.Options, err error) {
 	if !r.isLivenessCheck() {
 		opts.Goals, err = r.parseGoals(run)
 	}
+	if r.Auto && err == nil {
+		opts.Budget = DefaultBudget(opts)
+		opts.Bounds = explore.FitBounds(opts)
+	}
 	return opts, err
 }
 
 // Search runs the exhaustive search or the liveness check with the options from [Request.Options].
+// It visits no states if [explore.FindObstacle] shows that the goal is out of reach.
 func (r Request) Search(ctx context.Context, opts explore.Options) (explore.Result, error) {
-	if !r.isLivenessCheck() {
-		return explore.Search(ctx, opts)
+	switch {
+	case r.isLivenessCheck():
+		return explore.CheckLiveness(ctx, opts)
+	case explore.FindObstacle(opts) != nil:
+		return explore.Result{}, nil
 	}
-	liveness, err := explore.CheckLiveness(ctx, opts)
-	liveness.Truncated = liveness.Truncated || liveness.Unknown > 0
-	return liveness.Result, err
+	return BreadthFirst(ctx, opts)
+}
+
+// guidedStates is the state limit of both searches in [BreadthFirst] for a goal that requires particular logs.
+const guidedStates = 200_000
+
+// BreadthFirst is like [explore.Search], but it gives up early on a goal that requires particular
+// logs if [explore.Swarm] reaches that goal quickly. Such a goal is often far too deep for a
+// breadth-first search, and the caller should continue with random search.
+func BreadthFirst(ctx context.Context, opts explore.Options) (explore.Result, error) {
+	if len(opts.Goals) == 1 && opts.Goals[0].Requires.Logs != nil && opts.Bounds.States > guidedStates {
+		trial := opts
+		trial.Bounds.States, trial.OnProgress = guidedStates, nil
+		if result, err := explore.Swarm(ctx, trial, 1); err == nil && len(result.Counterexamples) > 0 {
+			opts.Bounds.States = guidedStates
+		}
+	}
+	return explore.Search(ctx, opts)
 }
 
 // entryRemovedPattern matches a goal about one log entry, such as "entry 2 of N-1 is removed". The

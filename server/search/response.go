@@ -3,24 +3,24 @@ package search
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/dustin/go-humanize"
 	"github.com/dustin/go-humanize/english"
 
 	"raftplay/raft/explore"
 	"raftplay/raft/sim"
-	"raftplay/raft/trace"
 	"raftplay/server/link"
 )
 
 // Response is the final result of a search, as sent to the client.
 type Response struct {
 	Progress
-	StopReason string `json:"ended,omitempty"` // why the search stopped early: "depth", "time", "memory", "busy" if others were waiting, or "pause" if it was paused for too long
-	Truncated  bool   `json:"cut"`             // Truncated is true if the search skipped states that exceed the maximum term or log length.
-	Summary    string `json:"says"`            // Summary states the search's question and its answer in sentences that the user can share.
-	Trace      *Trace `json:"found,omitempty"`
+	StopReason string            `json:"ended,omitempty"` // why the search stopped early: "depth", "time", "memory", "busy" if others were waiting, or "pause" if it was paused for too long
+	Truncated  bool              `json:"cut"`             // Truncated is true if the search skipped states that exceed the maximum term or log length.
+	Summary    string            `json:"says"`            // Summary states the search's question, answer and scope in sentences that the user can share.
+	Trace      *Trace            `json:"found,omitempty"`
+	Obstacle   *explore.Obstacle `json:"obstacle,omitempty"` // why the goal is out of reach, if that is clear without a search
+	Liveness   *Liveness         `json:"liveness,omitempty"` // the verdict of a liveness check
 	// Alternatives holds further traces that are as short as Trace. The list may be incomplete.
 	Alternatives []*Trace `json:"others,omitempty"`
 }
@@ -41,11 +41,13 @@ type Action struct {
 	Length int        `json:"length"`
 }
 
-// NewResponse converts the result of a search that started at the end of run. If the search found
-// traces, NewResponse appends the first trace to run. It returns an error if a trace cannot be
+// NewResponse converts the result of a search with the given options. If the search found
+// traces, NewResponse appends the first trace to opts.Start. It returns an error if a trace cannot be
 // replayed. It frequently calls yield, which may be nil.
-func (r Request) NewResponse(run *sim.Run, result explore.Result, p Progress, yield func()) (resp Response, err error) {
-	resp = Response{Progress: p, StopReason: result.StopReason, Truncated: result.Truncated, Summary: r.summarizeResult(run, result)}
+func (r Request) NewResponse(opts explore.Options, result explore.Result, p Progress, yield func()) (resp Response, err error) {
+	resp = Response{Progress: p, StopReason: result.StopReason, Truncated: result.Truncated, Obstacle: explore.FindObstacle(opts), Liveness: DescribeLiveness(result)}
+	scope, run := DescribeScope(opts), opts.Start
+	resp.Scope, resp.Summary = &scope, summarizeResult(opts, result, resp)+"\n"+scope.String()
 	for i := len(result.Counterexamples) - 1; i >= 0 && err == nil; i-- {
 		from := run
 		if i > 0 {
@@ -82,63 +84,39 @@ func newTrace(run *sim.Run, f explore.Counterexample, yield func()) (*Trace, err
 	return &result, err
 }
 
-// summarizeResult states the search's question, its answer and its bounds in a few sentences.
-func (r Request) summarizeResult(run *sim.Run, result explore.Result) string {
+// summarizeResult states the search's question and its answer in a few sentences.
+func summarizeResult(opts explore.Options, result explore.Result, resp Response) string {
+	if resp.Liveness != nil {
+		return fmt.Sprintf("Is it possible that %s? %s", livenessGoal, resp.Liveness)
+	}
 	goal := anyViolationLabel
-	if r.isLivenessCheck() {
-		goal = livenessGoal
-	} else if goals, err := r.parseGoals(run); err == nil && len(goals) == 1 {
-		goal = describeGoal(goals[0])
+	if len(opts.Goals) == 1 {
+		goal = describeGoal(opts.Goals[0])
+	} else if len(result.Counterexamples) > 0 {
+		goal += " (" + describeGoal(result.Counterexamples[0].Goal) + ")"
 	}
-	from := ""
-	if acted := run.ActionCount(); acted > 0 {
-		from = fmt.Sprintf(", after %s,", pluralize(acted, "action"))
-	}
-	bounds := r.describeBounds(run.Journal().Last())
-	switch states := pluralize(result.States, "state"); {
+	question, states, depth := fmt.Sprintf("Is it possible that %s?", goal), pluralize(result.States, "state"), pluralize(result.Depth, "step")
+	switch {
+	case resp.Obstacle != nil:
+		return question + " " + DescribeObstacle(resp.Obstacle)
+	case len(result.Counterexamples) > 0 && result.StopReason != "": // The exhaustive search stopped early, so random search found the trace.
+		return fmt.Sprintf("%s Yes, in %s. No trace of up to %s exists within these bounds.", question, pluralize(result.Counterexamples[0].Steps, "step"), depth)
 	case len(result.Counterexamples) > 0:
-		steps := result.Counterexamples[0].Steps
-		if len(r.Goal) == 0 {
-			goal += " (" + describeGoal(result.Counterexamples[0].Goal) + ")"
-		}
-		if result.StopReason != "" { // The exhaustive search stopped early, so random search found the trace.
-			return fmt.Sprintf("Is it possible%s that %s? Yes, in %s. No trace of up to %s exists with %s.", from, goal, pluralize(steps, "step"), pluralize(result.Depth, "step"), bounds)
-		}
-		return fmt.Sprintf("Is it possible%s that %s? Yes, in %s. No shorter trace exists with %s.", from, goal, pluralize(steps, "step"), bounds)
+		return fmt.Sprintf("%s Yes, in %s. No shorter trace exists within these bounds.", question, pluralize(result.Counterexamples[0].Steps, "step"))
 	case result.StopReason == "":
-		return fmt.Sprintf("Is it possible%s that %s? Not with %s. All %s were checked, up to %s.", from, goal, bounds, states, pluralize(result.Depth, "step"))
+		return fmt.Sprintf("%s Not within these bounds. All %s were checked, up to %s.", question, states, depth)
 	case result.StopReason == "memory":
-		return fmt.Sprintf("Is it possible%s that %s? Not within %s with %s. The search checked %s and ran out of memory before it was complete.", from, goal, pluralize(result.Depth, "step"), bounds, states)
-	default:
-		return fmt.Sprintf("Is it possible%s that %s? Not within %s with %s. The search checked %s and stopped before it was complete.", from, goal, pluralize(result.Depth, "step"), bounds, states)
+		return fmt.Sprintf("%s Not within %s. The search checked %s and ran out of memory before it was complete.", question, depth, states)
 	}
+	return fmt.Sprintf("%s Not within %s. The search checked %s and stopped before it was complete.", question, depth, states)
 }
 
-// describeBounds lists the request's budget and bounds as text. The term and log bounds are
-// converted to absolute values using the initial state.
-func (r Request) describeBounds(initial *trace.State) string {
-	parts := []string{pluralize(len(initial.Nodes)-1, "node")}
-	budget := r.Budget.CountsByName()
-	for _, b := range BudgetKinds {
-		if n := *budget[b.Name]; n > 0 {
-			parts = append(parts, pluralize(n, b.Singular))
-		}
+// DescribeObstacle says that a goal is out of reach, why, and how to fix that if it can be fixed.
+func DescribeObstacle(o *explore.Obstacle) string {
+	if o.Fix == "" {
+		return "The goal is impossible with any budget. " + o.Reason
 	}
-	if n := len(r.Budget.Commands); n > 0 {
-		parts = append(parts, pluralize(n, "client request"))
-	}
-	term, log := explore.MaxTermAndIndex(initial)
-	if r.Bounds.Terms > 0 {
-		parts = append(parts, fmt.Sprintf("terms up to %d", term+r.Bounds.Terms))
-	}
-	if r.Bounds.Log > 0 {
-		parts = append(parts, "logs of up to "+pluralize(log+r.Bounds.Log, "entry"))
-	}
-	order := "messages in any order"
-	if r.InOrder {
-		order = "messages in order"
-	}
-	return strings.Join(parts, ", ") + " and " + order
+	return "The goal is out of reach of this search. " + o.Reason + " " + o.Fix
 }
 
 // pluralize formats a count with its noun, such as "31,175 states".

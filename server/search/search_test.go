@@ -37,7 +37,7 @@ func runRequest(t *testing.T, rule string, q Request) (Response, *sim.Run) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tracker, last := NewProgressTracker(), Progress{}
+	tracker, last := NewProgressTracker(opts), Progress{}
 	opts.OnProgress = func(a explore.Result) { last = tracker.Progress(a) }
 	result, err := q.Search(t.Context(), opts)
 	if err != nil {
@@ -46,7 +46,7 @@ func runRequest(t *testing.T, rule string, q Request) (Response, *sim.Run) {
 	if last.States > result.States || last.Depth > result.Depth {
 		t.Errorf("the last progress report %+v exceeds the final result %+v", last, result)
 	}
-	resp, err := q.NewResponse(run, result, tracker.Progress(result), nil)
+	resp, err := q.NewResponse(opts, result, tracker.Progress(result), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -74,7 +74,7 @@ func TestResponseContainsReplayableTrace(t *testing.T) {
 	if err != nil || len(shared.Actions) != len(resp.Trace.Actions) || shared.Cursor != resp.Trace.GoalEvent {
 		t.Errorf("the link does not match the trace (error %v): %+v", err, shared)
 	}
-	if want := "Is it possible that " + check.ElectionSafety.ViolationClause() + "? Yes, in 6 steps. No shorter trace exists with 3 nodes, 2 election timeouts, terms up to 2 and messages in any order."; resp.Summary != want {
+	if want := "Is it possible that " + check.ElectionSafety.ViolationClause() + "? Yes, in 6 steps. No shorter trace exists within these bounds.\nBounds: 3 nodes, 2 election timeouts, terms up to 2, starting from the beginning.\nAssumptions: The nodes follow the paper profile with votesOncePerTerm=false. "; !strings.HasPrefix(resp.Summary, want) {
 		t.Errorf("unexpected summary %q", resp.Summary)
 	}
 }
@@ -166,7 +166,8 @@ func TestSearchFindsEntryRemoval(t *testing.T) {
 func TestResponseWithoutTraceStatesBounds(t *testing.T) {
 	q := Request{Budget: explore.Budget{Timeouts: 1, Commands: []string{"set x 1"}}, Bounds: explore.Bounds{Terms: 2, Log: 3}, InOrder: true}
 	resp, _ := runRequest(t, "", q)
-	if resp.Trace != nil || resp.StopReason != "" || !strings.HasPrefix(resp.Summary, "Is it possible that an invariant is violated? Not with 3 nodes, 1 election timeout, 1 client request, terms up to 2, logs of up to 3 entries and messages in order. All ") {
+	if resp.Trace != nil || resp.StopReason != "" || !strings.HasPrefix(resp.Summary, "Is it possible that an invariant is violated? Not within these bounds. All ") ||
+		resp.Scope.Bounds != "3 nodes, 1 election timeout, 1 client request (set x 1), terms up to 2, logs of up to 3 entries, starting from the beginning." || !strings.Contains(resp.Scope.Assumptions, "arrive in order") {
 		t.Errorf("%+v", resp)
 	}
 	all := 1
@@ -176,9 +177,9 @@ func TestResponseWithoutTraceStatesBounds(t *testing.T) {
 	if all != resp.States || len(resp.NewStatesByDepth) > resp.Depth || slices.Contains(resp.NewStatesByDepth, 0) {
 		t.Errorf("the per-depth counts add up to %d states, which does not match %+v", all, resp.Progress)
 	}
-	q.Goal, q.Bounds.Depth = "{leaders: N-3, term: 2}", 3
+	q.Goal, q.Bounds.Depth = "{leaders: N-3, term: 1}", 3
 	resp, _ = runRequest(t, "", q)
-	if resp.Trace != nil || resp.StopReason != "depth" || !strings.Contains(resp.Summary, "? Not within 3 steps with ") || !strings.HasSuffix(resp.Summary, "stopped before it was complete.") {
+	if resp.Trace != nil || resp.StopReason != "depth" || !strings.Contains(resp.Summary, "? Not within 3 steps. ") || !strings.Contains(resp.Summary, "stopped before it was complete.") {
 		t.Errorf("%+v", resp)
 	}
 }
@@ -186,7 +187,11 @@ func TestResponseWithoutTraceStatesBounds(t *testing.T) {
 // A liveness request has the same response format as other requests.
 func TestLivenessRequest(t *testing.T) {
 	resp, _ := runRequest(t, "", Request{Goal: livenessGoal, Budget: explore.Budget{Timeouts: 2}, Bounds: explore.Bounds{Terms: 3}})
-	if resp.Trace != nil || resp.StopReason != "" || !strings.HasPrefix(resp.Summary, "Is it possible that no leader can ever be elected? Not with 3 nodes") {
+	if resp.Trace != nil || resp.StopReason != "" || resp.Liveness.Verdict != explore.Holds || !strings.Contains(resp.Summary, "? Liveness holds within these bounds.") {
+		t.Errorf("%+v", resp)
+	}
+	resp, _ = runRequest(t, "", Request{Goal: livenessGoal, Budget: explore.Budget{Timeouts: 2}, Bounds: explore.Bounds{Depth: 2}})
+	if resp.Liveness.Verdict != explore.Unknown || !strings.Contains(resp.Summary, "? Liveness is unknown.") {
 		t.Errorf("%+v", resp)
 	}
 }

@@ -89,7 +89,7 @@ func (h *Hub) runSearch(ctx context.Context, running *runningSearch, request sea
 	if q.Bounds.States <= 0 || q.Bounds.States > h.Limits.SearchStates {
 		q.Bounds.States = h.Limits.SearchStates
 	}
-	running.tracker = search.NewProgressTracker()
+	running.tracker = search.NewProgressTracker(q)
 	watch := running.tracker
 	q.OnProgress = func(a explore.Result) { running.reportProgress(watch.Progress(a)) }
 	timeout := time.Duration(h.Limits.SearchTime)
@@ -113,7 +113,7 @@ func (h *Hub) runSearch(ctx context.Context, running *runningSearch, request sea
 	if cause := context.Cause(ctx); cause != nil && cause != errPreempted && cause != errPausedTooLong {
 		return answer, cause
 	}
-	if answer, err = request.NewResponse(q.Start, found, progress, running.job.Yield); err != nil {
+	if answer, err = request.NewResponse(q, found, progress, running.job.Yield); err != nil {
 		return answer, api.Errorf(api.Internal, "%v", err)
 	}
 	return answer, nil

@@ -103,6 +103,18 @@ chromiumTest(
     await app.button('Run model checker').click()
     await app.waitForText('No violation within these bounds')
     await app.waitForText(/^Bounds: 3 nodes, 2 election timeouts, .*starting from the beginning\.$/)
+    await app.waitForText(/^Assumptions: The nodes follow the paper profile\./)
+
+    await page.getByLabel('Can this happen?').selectOption('no command can ever be committed')
+    await app.button('Run model checker').click()
+    await app.waitForText('Liveness holds within these bounds')
+
+    await page.getByLabel('Can this happen?').selectOption('a snapshot is installed')
+    await app.button('Run model checker').click()
+    await app.waitForText(/^This can happen in/)
+    await app.button('Small').click()
+    await app.button('Run model checker').click()
+    await app.waitForText(/Raise the budget for snapshots to 1\./)
 
     await page.getByText('Advanced options').click()
     await page.getByLabel('Ask about node').selectOption('N-2')

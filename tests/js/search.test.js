@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
 import { INVARIANTS } from '../../static/js/model/schema-rules.js'
-import { GOALS, LIVENESS_GOAL } from '../../static/js/model/schema-search.js'
+import { GOALS } from '../../static/js/model/schema-search.js'
 import { streamSearch } from '../../static/js/net/search.js'
 import {
   describeResult,
@@ -14,7 +14,6 @@ import {
   describeProgress,
   getScenarioBugSearch,
 } from '../../static/js/search/search-text.js'
-import { describeEstimate, estimateStates, describeBounds } from '../../static/js/search/estimate.js'
 import { formatMinutesSeconds, describeRace } from '../../static/js/search/race-text.js'
 import { makeCluster, makeLog } from './states.js'
 
@@ -42,27 +41,21 @@ test('selecting a log entry adds goals about that entry', () => {
   )
 })
 
-test('the size of a search is estimated from its budgets', () => {
-  const options = { nodes: 3, goal: '', midRun: false }
-  const [small, medium, large] = ['small', 'medium', 'large'].map(name =>
-    estimateStates(getPresetBudgets(name), options),
-  )
-  assert.equal(describeEstimate(small), 'About 7,000 states, less than a second')
-  assert.match(describeEstimate(medium), /^About \d00,000 states, roughly \d seconds$/)
-  assert.match(describeEstimate(large), /Too large to check exhaustively/)
-  assert.ok(
-    estimateStates(getPresetBudgets('small'), { ...options, nodes: 5 }) > 50 * small,
-    'more nodes must give more states',
-  )
-  assert.ok(
-    estimateStates(getPresetBudgets('small'), { ...options, goal: '{term: 2}' }) > 50 * small,
-    'a state condition must give more states',
-  )
-  assert.ok(estimateStates(getPresetBudgets('small'), { ...options, midRun: true }) > small)
-  assert.equal(
-    describeBounds(getPresetBudgets('small')),
-    '2 election timeouts, client commands (set x 1), 2 new terms, 6 new entries per log',
-  )
+test('only a liveness check that holds is presented as complete', () => {
+  const outcomes = /** @type {const} */ (['holds', 'violated', 'unknown']).map(verdict => {
+    const liveness = { verdict, heading: 'Heading', detail: 'Detail.' }
+    const { outcome, heading, text } = describeResult({ ...progress, cut: false, says: '', liveness }, GOALS[0])
+    assert.deepEqual([heading, text], ['Heading', 'Detail.'])
+    return outcome
+  })
+  assert.deepEqual(outcomes, ['exhausted', 'violated', 'inconclusive'])
+})
+
+test('a goal that is out of reach shows the reason and the fix instead of "not found"', () => {
+  const describe = (/** @type {{reason: string, fix?: string}} */ obstacle) =>
+    Object.values(describeResult({ ...progress, cut: false, says: '', obstacle }, GOALS[0])).join(': ')
+  assert.equal(describe({ reason: 'Why.', fix: 'Fix.' }), 'inconclusive: Out of reach of this search: Why. Fix.')
+  assert.equal(describe({ reason: 'Why.' }), 'exhausted: Impossible with any bounds: Why.')
 })
 
 test('a running search reports its depth and goal', () => {
@@ -150,8 +143,6 @@ test('a counterexample is a violation that names its invariant, whichever goal f
       assert.deepEqual([outcome, heading], ['violated', `${name} is violated in 6 steps`])
     }
   }
-  const stuck = { ...progress, cut: false, says: '', found: traceOfLength(3) }
-  assert.equal(describeResult(stuck, { group: '', says: '', text: LIVENESS_GOAL }).outcome, 'violated')
 })
 
 test('bar widths are logarithmic', () => {

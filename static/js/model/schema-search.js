@@ -46,7 +46,7 @@ export const GOALS = [
   {"group":"Events","says":"a leader steps down for a candidate that cannot win","text":"a leader steps down for a candidate that cannot win","about":"A leader steps down because of a candidate with an outdated log, and then rejects that candidate. The cluster has no leader."},
   {"group":"Events","says":"new commands delay a leadership transfer","text":"new commands delay a leadership transfer","about":"A leader accepts a command while the target of a leadership transfer is catching up, so the target falls further behind."},
   {"group":"Events","says":"a stale TimeoutNow deposes the current leader","text":"a stale TimeoutNow deposes the current leader","about":"A node starts an election because of a TimeoutNow from a former leader, although another node is now the leader."},
-  {"group":"Events","says":"no leader can ever be elected","text":"no leader can ever be elected","about":"The cluster is permanently stuck: no sequence of timeouts, restarts and messages can elect a leader."},
+  {"group":"Events","says":"no command can ever be committed","text":"no command can ever be committed","about":"The cluster is permanently stuck: no sequence of timeouts, restarts and messages lets a leader commit a new command."},
   {"group":"State conditions","says":"<node> leads","text":"{roles: {<node>: leader}}"},
   {"group":"State conditions","says":"<node> leads term <term>","text":"{roles: {<node>: leader}, term: {<node>: <term>}}"},
   {"group":"State conditions","says":"<node> has voted for <other>","text":"{vote: {<node>: <other>}}"},
@@ -55,20 +55,17 @@ export const GOALS = [
   {"group":"State conditions","says":"all nodes are in term <term>","text":"{term: <term>}"},
 ]
 
-/** The goal that looks for a cluster that is permanently stuck. */
-export const LIVENESS_GOAL = "no leader can ever be elected"
-
-/** The kinds of step that have a budget. `says` and `many` are the singular and plural labels. `more` is the approximate factor by which one more such step multiplies the number of states. @type {{name: Budget, says: string, many: string, more: number}[]} */
+/** The kinds of step that have a budget. `says` and `many` are the singular and plural labels. @type {{name: Budget, says: string, many: string}[]} */
 export const BUDGETS = [
-  {"name":"timeouts","says":"election timeout","many":"election timeouts","more":42},
-  {"name":"heartbeats","says":"heartbeat","many":"heartbeats","more":15},
-  {"name":"crashes","says":"crash","many":"crashes","more":13},
-  {"name":"drops","says":"dropped message","many":"dropped messages","more":4},
-  {"name":"duplicates","says":"duplicated message","many":"duplicated messages","more":10},
-  {"name":"snapshots","says":"snapshot","many":"snapshots","more":3},
-  {"name":"transfers","says":"leadership transfer","many":"leadership transfers","more":60},
-  {"name":"retries","says":"client retry","many":"client retries","more":4},
-  {"name":"waits","says":"wait","many":"waits","more":2},
+  {"name":"timeouts","says":"election timeout","many":"election timeouts"},
+  {"name":"heartbeats","says":"heartbeat","many":"heartbeats"},
+  {"name":"crashes","says":"crash","many":"crashes"},
+  {"name":"drops","says":"dropped message","many":"dropped messages"},
+  {"name":"duplicates","says":"duplicated message","many":"duplicated messages"},
+  {"name":"snapshots","says":"snapshot","many":"snapshots"},
+  {"name":"transfers","says":"leadership transfer","many":"leadership transfers"},
+  {"name":"retries","says":"client retry","many":"client retries"},
+  {"name":"waits","says":"wait","many":"waits"},
 ]
 
 /** @typedef {'timeouts' | 'heartbeats' | 'crashes' | 'drops' | 'duplicates' | 'snapshots' | 'transfers' | 'retries' | 'waits'} Budget */
@@ -95,9 +92,13 @@ export const BUDGETS = [
  * @property {number} states
  */
 
+/** The preset whose budget and bounds the server raises to suit the goal and the rules. */
+export const AUTO_SIZE = "auto"
+
 /** The preset combinations of step budget and bounds. @type {{name: string, about: string, moves: Moves, bounds: Bounds}[]} */
 export const SIZES = [
-  {"name":"small","about":"two elections and one command, checked exhaustively","moves":{"timeouts":2,"heartbeats":0,"crashes":0,"drops":0,"duplicates":0,"snapshots":0,"transfers":0,"retries":0,"waits":0,"commands":["set x 1"]},"bounds":{"depth":0,"terms":2,"log":6,"states":0}},
+  {"name":"auto","about":"two election timeouts and one command, or more if the goal or a disabled rule needs more","moves":{"timeouts":2,"heartbeats":0,"crashes":0,"drops":0,"duplicates":0,"snapshots":0,"transfers":0,"retries":0,"waits":0,"commands":["set x 1"]},"bounds":{"depth":0,"terms":2,"log":6,"states":0}},
+  {"name":"small","about":"two election timeouts and one command","moves":{"timeouts":2,"heartbeats":0,"crashes":0,"drops":0,"duplicates":0,"snapshots":0,"transfers":0,"retries":0,"waits":0,"commands":["set x 1"]},"bounds":{"depth":0,"terms":2,"log":6,"states":0}},
   {"name":"medium","about":"adds a crash and a heartbeat, up to 13 steps","moves":{"timeouts":2,"heartbeats":1,"crashes":1,"drops":0,"duplicates":0,"snapshots":0,"transfers":0,"retries":0,"waits":0,"commands":["set x 1"]},"bounds":{"depth":13,"terms":3,"log":6,"states":0}},
-  {"name":"large","about":"three elections, two commands, two heartbeats and a crash","moves":{"timeouts":3,"heartbeats":2,"crashes":1,"drops":0,"duplicates":0,"snapshots":0,"transfers":0,"retries":0,"waits":0,"commands":["set x 1","set x 2"]},"bounds":{"depth":0,"terms":4,"log":8,"states":0}},
+  {"name":"large","about":"three election timeouts, two commands, two heartbeats and a crash","moves":{"timeouts":3,"heartbeats":2,"crashes":1,"drops":0,"duplicates":0,"snapshots":0,"transfers":0,"retries":0,"waits":0,"commands":["set x 1","set x 2"]},"bounds":{"depth":0,"terms":4,"log":8,"states":0}},
 ]

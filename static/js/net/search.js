@@ -3,11 +3,11 @@
 import { ApiError, apiFetch, authorization } from './api.js'
 
 /**
- * @typedef {{id?: string, paused?: boolean, position?: number, depth: number, states: number, moves: number, new: number[], ms: number, bytes: number, chance?: boolean}} SearchProgress  A
+ * @typedef {{id?: string, paused?: boolean, position?: number, depth: number, states: number, moves: number, new: number[], ms: number, bytes: number, chance?: boolean, scope?: {bounds: string, assumptions: string}}} SearchProgress  A
  *   progress report from the model checker. `id` identifies the search so that it can be paused. `moves` is the
  *   number of transitions explored, and `new` is the number of new states at each depth. `chance` is true after the
  *   checker switches from exhaustive to random search. `position` is the place in the queue of a search that has not
- *   started.
+ *   started. `scope` says which runs the search covers.
  */
 /**
  * @typedef {{action: Record<string, unknown>, length: number}} CounterexampleAction  One action of a counterexample. `length` is the journal's length after the action.
@@ -18,13 +18,13 @@ import { ApiError, apiFetch, authorization } from './api.js'
  *   is necessary, and `spare` is true if the trace may contain unnecessary steps.
  */
 /**
- * @typedef {SearchProgress & {ended?: 'depth'|'time'|'memory'|'pause'|'busy', cut: boolean, says: string, found?: Counterexample, others?: Counterexample[]}} SearchResult  The result of a search. `ended` names the limit that stopped it early, `says` is a summary for the user, and `others` lists equally short counterexamples.
+ * @typedef {SearchProgress & {ended?: 'depth'|'time'|'memory'|'pause'|'busy', cut: boolean, says: string, found?: Counterexample, others?: Counterexample[], obstacle?: {reason: string, fix?: string}, liveness?: {verdict: 'holds'|'violated'|'unknown', heading: string, detail: string}}} SearchResult  The result of a search. `ended` names the limit that stopped it early, `says` is a summary for the user, and `others` lists equally short counterexamples. `obstacle` says why the goal is out of reach, and `liveness` is the verdict of a liveness check.
  */
 /**
  * @typedef {{goal: string, moves: import('../model/schema-search.js').Moves, bounds: import('../model/schema-search.js').Bounds}} SearchSpec  The
  *   parameters of a model checker search: the goal, the allowed kinds of step and the bounds.
  */
-/** @typedef {SearchSpec & {branch: number, at: number, inOrder: boolean}} SearchRequest */
+/** @typedef {SearchSpec & {branch: number, at: number, inOrder: boolean, auto?: boolean}} SearchRequest */
 
 /**
  * Runs the model checker on a session and reports progress until it finishes. Aborting `signal` closes the

@@ -2,7 +2,7 @@
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
-import { describeBounds } from './estimate.js'
+import { renderScope } from './search-result.js'
 import { formatStats, describeProgress } from './search-text.js'
 import { getRace } from './race.js'
 import { formatMinutesSeconds, describeRace } from './race-text.js'
@@ -70,8 +70,7 @@ class RaceCard extends Component {
       search?.progress &&
         !search.progress.position &&
         h('p', { class: 'small muted tabular-nums' }, formatStats(search.progress).filter(Boolean).join(' · ')),
-      search &&
-        h('p', { class: 'small muted' }, `Search bounds: ${describeBounds(bounds)}. Messages can arrive in any order.`),
+      search?.progress && renderScope(search.progress),
       search?.failure && h('p', { class: 'note warn' }, search.failure),
     ]
   }

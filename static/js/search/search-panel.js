@@ -11,7 +11,6 @@ import { capitalize, toSentence } from '../model/format.js'
 import { renderInvariantReport } from './invariant-report.js'
 import { renderGoalSelector, renderSubjectFields } from './goal-selector.js'
 import { ANY_VIOLATION, getSearchState } from './search-state.js'
-import { describeEstimate, estimateStates } from './estimate.js'
 import { renderSearchResult } from './search-result.js'
 import { parseCommands, listGoalsForNode, getScenarioBugSearch } from './search-text.js'
 import { renderSearchButtons } from './search-buttons.js'
@@ -69,13 +68,8 @@ class ModelCheckerPanel extends Component {
     const { selection, cursor } = this.state
     const selected = selection?.kind === 'node' && state.nodes[selection.id] ? selection.id : 0
     const index = searchState.entry?.node === selected ? searchState.entry.index : 0
-    const { budgets, fromCursor, goal } = searchState
+    const { fromCursor } = searchState
     const preset = SIZES.find(({ name }) => name === searchState.preset)?.about
-    const states = estimateStates(budgets, {
-      nodes: state.nodes.length - 1,
-      goal: goal.text,
-      midRun: fromCursor && cursor > 0,
-    })
     return [
       h('p', { key: 'about' }, 'The model checker tries every order of messages, timeouts and failures.'),
       h(
@@ -105,13 +99,7 @@ class ModelCheckerPanel extends Component {
             name => searchState.selectPreset(name),
           ),
         ),
-        h(
-          'p',
-          { class: 'small muted' },
-          fromCursor && `Starts after event ${cursor}. `,
-          preset && `${toSentence(preset)} `,
-          `${describeEstimate(states)}.`,
-        ),
+        h('p', { class: 'small muted' }, fromCursor && `Starts after event ${cursor}. `, preset && toSentence(preset)),
         this.#renderAdvancedOptions(state, selected || 1, index),
         h('div', { class: 'row' }, renderSearchButtons(searchState)),
       ),

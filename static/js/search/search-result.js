@@ -4,7 +4,6 @@ import { copyToClipboard } from '../app/clipboard.js'
 import { runUrl } from '../app/share-urls.js'
 import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
-import { describeBounds } from './estimate.js'
 import {
   describeResult,
   isViolationGoal,
@@ -14,7 +13,6 @@ import {
   describeGoal,
   describeProgress,
 } from './search-text.js'
-import { pluralize } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('./search-state.js').SearchState} SearchState */
@@ -32,9 +30,12 @@ export function renderSearchResult(app, searchState) {
       failure && h('p', { class: 'search-result inconclusive' }, failure),
       result && renderResultCard(app, searchState, result),
       running && h('p', { class: 'small' }, describeProgress(progress), ' ', describeGoal(searchState.goal)),
-      progress && !running && !result && !failure && h('p', { class: 'small' }, describeCanceled(progress)),
+      progress &&
+        !running &&
+        !result &&
+        !failure && [h('p', { class: 'small' }, describeCanceled(progress)), renderScope(progress)],
     ),
-    progress && !progress.position && renderDepthHistogram(progress, result),
+    progress && !progress.position && !result?.obstacle && renderDepthHistogram(progress, result),
   ]
 }
 
@@ -49,7 +50,6 @@ function renderResultCard(app, searchState, answer) {
     { class: `search-result ${outcome}` },
     h('h3', null, violated && icon('deviation'), heading),
     h('p', null, text),
-    !found && h('p', { class: 'small' }, h('strong', null, 'Bounds: '), describeScope(app, searchState)),
     h(
       'div',
       { class: 'row' },
@@ -81,22 +81,21 @@ function renderResultCard(app, searchState, answer) {
         'Copy result',
       ),
     ),
+    renderScope(answer),
     found &&
       found.moves > 0 &&
       renderStepExplanations(app, found, app.store.view.branch === searchState.traceBranches.get(traceIndex)),
   )
 }
 
-/** Lists every limit of the last search. @param {App} app @param {SearchState} searchState */
-function describeScope(app, { budgets, inOrder, from }) {
-  const nodes = (app.store.view.branches?.get(from.branch)?.journal.at(from.at).nodes.length ?? 1) - 1
-  const limits = [
-    pluralize(nodes, 'node'),
-    describeBounds(budgets),
-    budgets.bounds.depth > 0 && `${budgets.bounds.depth} steps`,
-    inOrder ? 'messages in order' : 'messages in any order',
-  ]
-  return `${limits.filter(Boolean).join(', ')}, starting ${from.at > 0 ? `after event ${from.at}` : 'from the beginning'}.`
+/** Renders the bounds and assumptions of a search that has started. @param {SearchProgress} progress */
+export function renderScope({ scope }) {
+  return (
+    scope && [
+      h('p', { class: 'small' }, h('strong', null, 'Bounds: '), scope.bounds),
+      h('p', { class: 'small' }, h('strong', null, 'Assumptions: '), scope.assumptions),
+    ]
+  )
 }
 
 /**

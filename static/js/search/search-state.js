@@ -3,7 +3,7 @@
 
 import { modelCheckerBranches } from '../app/branches.js'
 import { sessionScoped } from '../app/session-scoped.js'
-import { GOALS } from '../model/schema-search.js'
+import { AUTO_SIZE, GOALS } from '../model/schema-search.js'
 import { errorMessage } from '../net/api.js'
 import { pauseSearch, streamSearch } from '../net/search.js'
 import { getPresetBudgets, isViolationGoal } from './search-text.js'
@@ -31,8 +31,9 @@ export class SearchState {
   entry = null
   /** Whether the search starts at the current event instead of the start of the run. */
   fromCursor = false
-  preset = 'small'
-  budgets = getPresetBudgets('small')
+  /** The name of the selected preset, or '' for custom budgets. @type {string} */
+  preset = AUTO_SIZE
+  budgets = getPresetBudgets(AUTO_SIZE)
   inOrder = false
   /** @type {SearchProgress|null} */
   progress = null
@@ -105,7 +106,7 @@ export class SearchState {
     this.#abortController = running
     this.from = { branch, at: at ?? (this.fromCursor ? cursor : 0) }
     this.notify()
-    const question = { ...this.from, goal: goal.text, ...budgets, inOrder }
+    const question = { ...this.from, goal: goal.text, ...budgets, inOrder, auto: this.preset === AUTO_SIZE }
     const onProgress = (/** @type {SearchProgress} */ progress) => {
       this.progress = progress
       this.notify()

@@ -1,6 +1,6 @@
 // Builds the model checker's goals and bounds, and formats its progress and results as text.
 
-import { GOALS, LIVENESS_GOAL, SIZES } from '../model/schema-search.js'
+import { GOALS, SIZES } from '../model/schema-search.js'
 import { BLANKS } from '../model/schema-steps.js'
 import { nodeName } from '../model/names.js'
 import { pluralize } from '../model/format.js'
@@ -109,6 +109,9 @@ const STOP_REASONS = {
   memory: 'Out of memory. Start from a later state or lower the bounds.',
 }
 
+/** Maps each verdict of a liveness check to the outcome that {@link describeResult} reports. */
+const LIVENESS_OUTCOMES = /** @type {const} */ ({ holds: 'exhausted', violated: 'violated', unknown: 'inconclusive' })
+
 /** Reports whether a goal is the violation of an invariant. @param {Goal} goal */
 export const isViolationGoal = ({ text }) => GOALS.some(goal => goal.group === GOALS[0].group && goal.text === text)
 
@@ -120,13 +123,24 @@ export const isViolationGoal = ({ text }) => GOALS.some(goal => goal.group === G
  * @returns {{outcome: 'violated'|'reachable'|'exhausted'|'inconclusive', heading: string, text: string}}
  */
 export function describeResult(answer, goal) {
-  const { found, depth, states, ended, cut, chance } = answer
+  const { found, depth, states, ended, cut, chance, liveness, obstacle } = answer
+  if (liveness) {
+    const { verdict, heading, detail } = liveness
+    return { outcome: LIVENESS_OUTCOMES[verdict], heading, text: ended ? `${detail} ${STOP_REASONS[ended]}` : detail }
+  }
+  if (obstacle?.fix)
+    return {
+      outcome: 'inconclusive',
+      heading: 'Out of reach of this search',
+      text: `${obstacle.reason} ${obstacle.fix}`,
+    }
+  if (obstacle) return { outcome: 'exhausted', heading: 'Impossible with any bounds', text: obstacle.reason }
   if (found) {
     const invariant = GOALS.find(({ group, says }) => group === GOALS[0].group && says === found.goal)?.text
     const violated = Boolean(invariant) || isViolationGoal(goal)
     const subject = violated ? `${invariant || 'An invariant'} is` : 'This is'
     return {
-      outcome: violated || goal.text === LIVENESS_GOAL ? 'violated' : 'reachable',
+      outcome: violated ? 'violated' : 'reachable',
       heading:
         found.moves === 0
           ? `${subject} already ${violated ? 'violated' : 'true'}`

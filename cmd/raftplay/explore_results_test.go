@@ -1,0 +1,50 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"raftplay/tests/testenv"
+)
+
+// Every kind of result has its own wording and exit status, and states its bounds and assumptions.
+func TestExploreVerdicts(t *testing.T) {
+	testenv.SkipIfShort(t)
+	const holds = "Liveness holds within these bounds."
+	for _, c := range []struct {
+		args   []string
+		status int
+		want   string
+	}{
+		{[]string{"--liveness", "testdata/explore/healthy-single-voter.yaml"}, exitOK, holds},
+		{[]string{"--liveness", "--nodes", "1"}, exitOK, holds},
+		{[]string{"--liveness", "--rules", "votesOncePerTerm=false"}, exitOK, holds},
+		{[]string{"--goal", "no leader can ever be elected", "--nodes", "2"}, exitOK, holds},
+		{[]string{"--liveness", "--max-time", "0s"}, exitIncomplete, "Liveness is unknown."},
+		{[]string{"--liveness", "--max-states", "10"}, exitIncomplete, "Liveness is unknown."},
+
+		{nil, exitOK, "No trace exists within these bounds"},
+		{[]string{"--max-depth", "3"}, exitIncomplete, "traces of up to 3 steps"},
+
+		{[]string{"--goal", "{log: {N-1: [1,1,3,2,2]}}"}, exitOK, "impossible with any budget. Entry 4 has term 2 and follows an entry of term 3"},
+		{[]string{"--goal", "{term: {N-1: 5}}", "--budget", "timeouts=2"}, exitIncomplete, "Raise the budget for timeouts to 5."},
+		{[]string{"--goal", "{term: {N-1: 5}}", "--bounds", "terms=2"}, exitIncomplete, "Raise the bound on new terms to 5."},
+		{[]string{"--goal", "a snapshot is installed", "--budget", "timeouts=2"}, exitIncomplete, "Raise the budget for snapshots to 1."},
+		{[]string{"--goal", "{commit: {N-1: 4}}", "--budget", "timeouts=2"}, exitIncomplete, "Add 2 client requests"},
+		{[]string{"--goal", "Linearizable", "--budget", "timeouts=2"}, exitIncomplete, `"get x"`},
+
+		{[]string{"--goal", "{log: {N-1: [1,1,3,3,5]}}"}, exitFailure, "is reached after 17 steps"},
+		{[]string{"--goal", "{term: {N-1: 5}}"}, exitFailure, "is reached after 5 steps"},
+		{[]string{"--goal", "{commit: {N-1: 2}}"}, exitFailure, "is reached after"},
+		{[]string{"--goal", "{roles: {N-1: down}}"}, exitFailure, "is reached after 1 step"},
+		{[]string{"--goal", "a snapshot is installed"}, exitFailure, "is reached after"},
+		{[]string{"--goal", "a command is committed"}, exitFailure, "is reached after"},
+		{[]string{"--goal", "the membership changes"}, exitFailure, "is reached after"},
+		{[]string{"--rules", "persistsVote=false"}, exitFailure, "Election Safety is violated"},
+	} {
+		_, stderr, status := raftplay("", append([]string{"explore", "--max-time", "10m"}, c.args...)...)
+		if status != c.status || !strings.Contains(stderr, c.want) || !strings.Contains(stderr, "\nBounds: ") || !strings.Contains(stderr, "\nAssumptions: ") {
+			t.Errorf("%q: status %d\n%s", c.args, status, stderr)
+		}
+	}
+}

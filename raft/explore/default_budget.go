@@ -1,0 +1,90 @@
+package explore
+
+import (
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+)
+
+// FitBudget returns opts.Budget, raised to cover both hint and the steps that the goals are known to
+// need. It leaves out the hint, and then the goals' needs, if the starting run does not support those
+// steps. The result may still be too small, because most goals have no known requirements.
+func FitBudget(opts Options, hint Budget) Budget {
+	start := summarizeStart(opts.Start)
+	for _, b := range []Budget{opts.Budget.raisedTo(hint), opts.Budget} {
+		for _, goal := range opts.Goals {
+			if len(opts.Goals) == 1 || goal.Holds != nil { // A search for any violation does not get a client just for linearizability.
+				b = start.fitGoal(b, needsOf(goal))
+			}
+		}
+		if validateRun(opts.Start, b) == nil {
+			return b
+		}
+	}
+	return opts.Budget
+}
+
+// raisedTo returns the larger of each count in b and other, and the commands of other if it has any.
+func (b Budget) raisedTo(other Budget) Budget {
+	counts := other.CountsByName()
+	for name, n := range b.CountsByName() {
+		*n = max(*n, *counts[name])
+	}
+	if len(other.Commands) > 0 {
+		b.Commands = other.Commands
+	}
+	return b
+}
+
+// fitGoal returns b, raised to cover the needs of one goal.
+func (s *startSummary) fitGoal(b Budget, needs goalNeeds) Budget {
+	wanted := Budget{Timeouts: min(maxBudget, s.minTimeouts(needs))}
+	if needs.Down {
+		wanted.Crashes = 1
+	}
+	if needs.Snapshot {
+		wanted.Snapshots = 1
+	}
+	if needs.Snapshot || needs.Index > 0 && len(needs.Logs) == 0 {
+		wanted.Heartbeats = 1 // A follower learns about a commit or a snapshot from the leader's next message.
+	}
+	b = b.raisedTo(wanted)
+	commands := needs.Commands
+	switch {
+	case needs.read && !slices.ContainsFunc(b.Commands, func(c string) bool { return !isSet(c) }):
+		commands = []string{"set x 1", "get x"}
+	case needs.membership && !slices.ContainsFunc(b.Commands, raft.IsMembershipCommand):
+		commands = []string{s.membershipCommand()}
+	}
+	if len(commands) > 0 {
+		b.Commands = slices.Clone(commands)
+	}
+	// Assume a single election, because a trace with fewer elections is much easier to find.
+	requests := s.minRequests(needs, max(s.minTimeouts(needs), 1-int(boolToBit(s.hasLeader))))
+	limit := maxBudget - int(boolToBit(s.rules.Sessions)) // Registering a session takes one request.
+	for len(b.Commands) < min(requests, limit) {
+		b.Commands = append(slices.Clip(b.Commands), fmt.Sprintf("set x %d", len(b.Commands)+1))
+	}
+	b.Commands = b.Commands[:min(len(b.Commands), limit)]
+	return b
+}
+
+// FitBounds returns opts.Bounds, with the term and log bounds raised so that they allow an election
+// for each timeout and transfer in the budget, an entry for each election and request, and the term
+// and index that the goals need. A bound of 0 stays unlimited.
+func FitBounds(opts Options) Bounds {
+	b, elections := opts.Bounds, opts.Budget.Timeouts+opts.Budget.Transfers
+	terms, log := elections, elections+len(opts.Budget.Commands)+opts.Budget.Retries
+	baseTerm, baseLog := MaxTermAndIndex(opts.Start.Journal().Last())
+	for _, goal := range opts.Goals {
+		terms, log = max(terms, int(goal.Requires.Term)-baseTerm), max(log, int(goal.Requires.Index)-baseLog)
+	}
+	if b.Terms > 0 {
+		b.Terms = max(b.Terms, min(terms, unbounded))
+	}
+	if b.Log > 0 {
+		b.Log = max(b.Log, min(log, MaxLogLength))
+	}
+	return b
+}

@@ -1,0 +1,42 @@
+package search
+
+import (
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/explore"
+	"raftplay/scenarios"
+)
+
+// DefaultBudget returns opts.Budget, raised to cover what the goals require. If a goal depends on a
+// disabled rule, the budget also covers the library scenario that demonstrates that rule.
+func DefaultBudget(opts explore.Options) explore.Budget {
+	return explore.FitBudget(opts, budgetForDisabledRule(opts))
+}
+
+// budgetForDisabledRule returns the budget of the shortest library scenario that demonstrates a
+// disabled rule on which the goals depend. It returns the zero budget if there is none.
+func budgetForDisabledRule(opts explore.Options) (budget explore.Budget) {
+	config, shortest := opts.Start.Config(), 0
+	for _, rule := range raft.RuleList {
+		dependsOnRule := func(g explore.Goal) bool {
+			isViolation := g.Holds == nil && g.Transition == nil || g.IsLemma()
+			return rule.Kind == raft.Safety && isViolation || g.Transition != nil && g.Transition.Rule == rule.Name
+		}
+		if config.Implementation != nil || rule.IsEnabled(config.Rules) || !slices.ContainsFunc(opts.Goals, dependsOnRule) {
+			continue
+		}
+		bug, err := scenarios.Load(rule.Name)
+		if err != nil {
+			continue
+		}
+		actions := bug.Actions()
+		b, _ := explore.BudgetForActions(actions)
+		// Membership commands name nodes, so they suit only the cluster that they were written for.
+		suitsCluster := !slices.ContainsFunc(b.Commands, raft.IsMembershipCommand) || bug.Config.Nodes == config.Nodes && opts.Start.ActionCount() == 0
+		if suitsCluster && (shortest == 0 || len(actions) < shortest) {
+			budget, shortest = b, len(actions)
+		}
+	}
+	return budget
+}

@@ -1,0 +1,54 @@
+package search
+
+import (
+	"fmt"
+
+	"raftplay/raft/explore"
+)
+
+// Liveness is the answer of a liveness check.
+type Liveness struct {
+	Verdict explore.Verdict `json:"verdict"`
+	Heading string          `json:"heading"` // the verdict as a short sentence without a period
+	Detail  string          `json:"detail"`  // the evidence, in complete sentences
+}
+
+// String returns the heading and the detail on one line.
+func (l Liveness) String() string { return l.Heading + ". " + l.Detail }
+
+// DescribeLiveness puts the result of [explore.CheckLiveness] into words. It returns nil for the
+// result of any other search.
+func DescribeLiveness(result explore.Result) *Liveness {
+	if result.Liveness == nil {
+		return nil
+	}
+	l, checked, unknown := &Liveness{Verdict: result.LivenessVerdict()}, pluralize(result.Liveness.Checked, "state"), result.Liveness.Unknown
+	switch l.Verdict {
+	case explore.Holds:
+		l.Heading, l.Detail = "Liveness holds within these bounds", fmt.Sprintf("The cluster can still commit a command from every reachable state (%s checked).", checked)
+		if result.Truncated {
+			l.Detail += " States with higher terms or longer logs were not checked."
+		}
+	case explore.Violated:
+		l.Heading, l.Detail = "Liveness is violated in the initial state", "No command can ever be committed."
+		if steps := result.Counterexamples[0].Steps; steps > 0 {
+			l.Heading = "Liveness is violated after " + pluralize(steps, "step")
+			if unknown == 0 {
+				l.Detail += fmt.Sprintf(" No shorter trace exists (%s checked).", checked)
+			} else {
+				l.Detail += fmt.Sprintf(" A shorter trace may exist, because the check could not decide %s.", pluralize(unknown, "state"))
+			}
+		}
+	case explore.Unknown:
+		l.Heading, l.Detail = "Liveness is unknown", "The search stopped before it had checked every reachable state."
+		if unknown > 0 {
+			undecided := fmt.Sprintf("For %s of the %d checked, the check found neither a way to commit a command nor proof that none exists.", pluralize(unknown, "state"), result.Liveness.Checked)
+			if result.StopReason == "" {
+				l.Detail = undecided
+			} else {
+				l.Detail += " " + undecided
+			}
+		}
+	}
+	return l
+}

@@ -1,0 +1,127 @@
+package search
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/dustin/go-humanize/english"
+
+	"raftplay/raft"
+	"raftplay/raft/explore"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// Scope says which runs a search covers. The command line and the page show it with every result.
+type Scope struct {
+	Bounds      string `json:"bounds"`      // the cluster size, budget, bounds and starting point, as a list that ends with a period
+	Assumptions string `json:"assumptions"` // the rules and the fault model, in complete sentences
+}
+
+// String returns the bounds and the assumptions on two labeled lines.
+func (s Scope) String() string { return "Bounds: " + s.Bounds + "\nAssumptions: " + s.Assumptions }
+
+// DescribeScope returns the scope of a search with the options from [Request.Options].
+func DescribeScope(opts explore.Options) Scope {
+	return Scope{describeBounds(opts), describeAssumptions(opts)}
+}
+
+// describeBounds lists the budget and bounds. The term and log bounds are given as absolute values.
+func describeBounds(opts explore.Options) string {
+	initial := opts.Start.Journal().Last()
+	parts := []string{pluralize(len(initial.Nodes)-1, "node")}
+	budget := opts.Budget.CountsByName()
+	for _, b := range BudgetKinds {
+		if n := *budget[b.Name]; n > 0 {
+			parts = append(parts, english.Plural(n, b.Singular, b.Plural))
+		}
+	}
+	if commands := opts.Budget.Commands; len(commands) > 0 {
+		parts = append(parts, fmt.Sprintf("%s (%s)", pluralize(len(commands), "client request"), strings.Join(commands, "; ")))
+	}
+	term, log := explore.MaxTermAndIndex(initial)
+	if opts.Bounds.Terms > 0 {
+		parts = append(parts, fmt.Sprintf("terms up to %d", term+opts.Bounds.Terms))
+	}
+	if opts.Bounds.Log > 0 {
+		parts = append(parts, "logs of up to "+pluralize(min(log+opts.Bounds.Log, explore.MaxLogLength), "entry"))
+	}
+	if opts.Bounds.Depth > 0 {
+		parts = append(parts, "traces of up to "+pluralize(opts.Bounds.Depth, "step"))
+	}
+	start := "from the beginning"
+	if opts.Start.ActionCount() > 0 {
+		start = fmt.Sprintf("after event %d", opts.Start.Journal().Len())
+	}
+	return strings.Join(parts, ", ") + ", starting " + start + "."
+}
+
+// describeAssumptions states the rules, and what the search assumes about the network and about faults.
+func describeAssumptions(opts explore.Options) string {
+	config, initial := opts.Start.Config(), opts.Start.Journal().Last()
+	sentences := []string{describeRules(config), "Messages between nodes can be delayed, reordered or lost, but not corrupted."}
+	if opts.InOrder {
+		sentences[1] = "Messages between two nodes arrive in order and intact, and can be delayed indefinitely."
+	}
+	absent := []string{}
+	for _, fault := range []struct {
+		name  string
+		count int
+	}{{"crashes", opts.Budget.Crashes}, {"duplicated messages", opts.Budget.Duplicates}, {"client requests", len(opts.Budget.Commands)}} {
+		if fault.count == 0 {
+			absent = append(absent, fault.name)
+		}
+	}
+	sentences = append(sentences, "The search adds no "+english.WordSeries(append(absent, "disk failures"), "or")+".")
+	if hasCutLinks(initial) {
+		sentences = append(sentences, "Links that are cut stay cut.")
+	}
+	if slices.ContainsFunc(initial.Nodes, func(n trace.NodeState) bool { return n.Paused != trace.NotPaused }) {
+		sentences = append(sentences, "Paused nodes stay paused.")
+	}
+	if opts.Goals == nil {
+		sentences = append(sentences, "To recover from a state, the cluster loses the messages in flight, and may then use any number of restarts, timeouts, deliveries and new commands.")
+	}
+	return strings.Join(sentences, " ")
+}
+
+func hasCutLinks(state *trace.State) bool {
+	for from := 1; from < len(state.Nodes); from++ {
+		for to := 1; to < len(state.Nodes); to++ {
+			if state.Links[from][to] != trace.Open {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// describeRules names the profile that is closest to the configuration, and the differences from it.
+func describeRules(c sim.Config) string {
+	if c.Implementation != nil {
+		return "The nodes run another implementation, and only the values that it reports are checked."
+	}
+	var closest string
+	var fewest []string
+	for _, profile := range raft.Profiles {
+		var changes []string
+		for _, rule := range raft.RuleList {
+			if on := rule.IsEnabled(c.Rules); on != rule.IsEnabled(profile.Rules) {
+				changes = append(changes, fmt.Sprintf("%s=%t", rule.Name, on))
+			}
+		}
+		for _, param := range raft.Params {
+			if n := param.Get(c.Rules); n != param.Get(profile.Rules) {
+				changes = append(changes, fmt.Sprintf("%s=%d", param.Name, n))
+			}
+		}
+		if closest == "" || len(changes) < len(fewest) {
+			closest, fewest = profile.Name, changes
+		}
+	}
+	if len(fewest) == 0 {
+		return fmt.Sprintf("The nodes follow the %s profile.", closest)
+	}
+	return fmt.Sprintf("The nodes follow the %s profile with %s.", closest, english.WordSeries(fewest, "and"))
+}
