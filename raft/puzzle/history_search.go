@@ -1,0 +1,466 @@
+package puzzle
+
+import (
+	"math"
+	"slices"
+
+	"raftplay/raft"
+)
+
+// This file searches for a history that produces a puzzle's state.
+//
+// A node ignores messages from earlier terms, so the events of any run can be sorted by term without
+// changing what each node does. A history is therefore a sequence of terms. In each, at most one
+// leader is elected by a majority whose logs are no more up to date than its own, appends any number
+// of entries, and sends each other node any prefix of its log. A node that already has that prefix
+// keeps its log, and any other node is left with exactly the prefix. A node whose current term is
+// given takes no part in later terms, and it can always reach its term by timing out.
+//
+// The search goes backward, from the last term to the first. Its state holds, for each node, the set
+// of all logs from which the node can play its part in the later terms and end with its given log.
+// So the search chooses leaders and voters, but never who receives which entries. It succeeds if
+// every set contains the empty log before term 1.
+
+// requirement describes what must be true of a node at some point for the rest of the history to work.
+type requirement struct {
+	logs logSet
+	// commit is the prefix that the node's commit index must cover exactly, or emptyLog for any
+	// commit index. Every member of logs extends it.
+	commit logID
+	// mustLead is true for the given leader until the search has chosen its term. It takes no part
+	// in the terms after that one.
+	mustLead bool
+}
+
+// requirements holds the requirement of node i+1 at index i.
+type requirements [MaxNodes]requirement
+
+// A span is a term that has entries, or a range of terms without entries in which the same nodes
+// can take part.
+type span struct {
+	first, last raft.Term // last is unbounded for the terms after all those that the puzzle mentions.
+	era         era
+	nodes       []int  // nodes holds the indexes of the nodes that can take part.
+	after       logSet // after holds the logs that can exist after a term of the span.
+	before      logSet // before holds the logs that can exist before a term of the span.
+}
+
+const unbounded = math.MaxInt32
+
+func (s *span) hasEntries() bool { return s.era%2 == 0 }
+
+// A reign is a term with a leader, as the search describes it.
+type reign struct {
+	span      *span
+	leader    int
+	base, end logID // base and end are the leader's log when it is elected and when the term ends.
+	inherited logID // inherited is the prefix that the leader knows to be committed when it is elected.
+	committed logID // committed is the prefix that the leader commits, or emptyLog.
+
+	before, after requirements
+}
+
+// searchOptions selects the histories that a search considers.
+type searchOptions struct {
+	extraTerms int  // extraTerms limits the number of terms that have a leader but no entries in the puzzle.
+	withLost   bool // withLost allows entries that appear in none of the puzzle's logs.
+	// isExhaustive allows extra terms that help only nodes that could also have empty logs.
+	isExhaustive bool
+	// anyRequest lets a leader send AppendEntries for any range of its log. Some implementations do,
+	// but the simulator always sends the entries from nextIndex on. This affects only commit indexes.
+	anyRequest bool
+	// minLeaderTerm, if not 0, is the earliest term for the given leader, and no later term has a leader.
+	minLeaderTerm raft.Term
+}
+
+// historySearch is one depth-first search.
+type historySearch struct {
+	searchOptions
+	*logTree
+	puzzle  Puzzle
+	quorum  int
+	spans   []span // spans is in descending order.
+	work    *workLimit
+	visited map[uint64]allowance
+	path    []reign // path holds the reigns chosen so far, latest first.
+
+	history      []termPlan // history is the result.
+	hasCandidate bool       // hasCandidate is true if some path succeeded, even if it could not be made into a history.
+	stuckTerm    raft.Term  // stuckTerm is the earliest term with entries that the search has reached.
+}
+
+// allowance is the number of terms without entries that are left in the current span and overall.
+type allowance struct{ inSpan, overall int }
+
+// searchHistory runs a search. It returns nil if the puzzle is too large for the options.
+func searchHistory(p Puzzle, options searchOptions, work *workLimit) *historySearch {
+	tree := newLogTree(p.Logs, options.withLost)
+	if tree == nil {
+		return nil
+	}
+	s := &historySearch{searchOptions: options, logTree: tree, puzzle: p, quorum: len(p.Logs)/2 + 1, work: work, visited: map[uint64]allowance{}}
+	s.divideTerms()
+	var final requirements
+	for i, log := range p.Logs {
+		final[i] = requirement{logs: logSet{}.with(s.find(log)), commit: s.find(log[:p.givenCommit(i)]), mustLead: p.Leader == raft.NodeID(i+1)}
+	}
+	s.enterSpan(0, final, options.extraTerms)
+	return s
+}
+
+// divideTerms divides all terms into spans.
+func (s *historySearch) divideTerms() {
+	last := raft.Term(unbounded)
+	for term := s.puzzle.highestTerm() + 1; term >= 1; term-- {
+		e := s.eraOf(term)
+		if term > 1 && e == s.eraOf(term-1) && !slices.Contains(s.puzzle.Terms, term-1) && term != s.puzzle.leaderTerm() {
+			continue
+		}
+		sp := span{first: term, last: last, era: e, after: s.through(e), before: s.through(e)}
+		if sp.hasEntries() {
+			sp.before = s.through(e - 1)
+		}
+		for i := range s.puzzle.Logs {
+			if s.puzzle.canReach(i, term) {
+				sp.nodes = append(sp.nodes, i)
+			}
+		}
+		s.spans, last = append(s.spans, sp), term-1
+	}
+}
+
+// enterSpan searches the terms of span k and the earlier ones. Like the other steps of the search,
+// it returns true to stop, because it has found a history or reached the work limit.
+func (s *historySearch) enterSpan(k int, state requirements, extraTerms int) bool {
+	if k > 0 && s.puzzle.Leader != raft.None && state[s.puzzle.Leader-1].mustLead &&
+		s.spans[k-1].first <= max(1, s.minLeaderTerm, s.puzzle.leaderTerm()) {
+		return false // The given leader has missed its term.
+	}
+	after := s.through(0)
+	if k < len(s.spans) {
+		after = s.spans[k].after
+	}
+	for i := range s.puzzle.Logs {
+		if state[i].logs = state[i].logs.and(after); state[i].logs.isEmpty() {
+			return false
+		}
+	}
+	if k == len(s.spans) {
+		s.hasCandidate = true
+		s.history = s.planHistory()
+		return s.history != nil || !s.work.spend(planCost)
+	}
+	inSpan := unbounded
+	if sp := &s.spans[k]; sp.last != unbounded {
+		inSpan = int(sp.last-sp.first) + 1
+	}
+	return s.visit(k, &state, allowance{inSpan, extraTerms})
+}
+
+// visit searches for the terms that lead to state, starting in span k.
+func (s *historySearch) visit(k int, state *requirements, left allowance) bool {
+	sp := &s.spans[k]
+	key := hashState(k, sp, state[:len(s.puzzle.Logs)], s.puzzle)
+	if old, ok := s.visited[key]; ok && old.inSpan >= left.inSpan && old.overall >= left.overall {
+		return false
+	}
+	s.visited[key] = left
+	if sp.hasEntries() {
+		if s.stuckTerm == 0 || sp.first < s.stuckTerm {
+			s.stuckTerm = sp.first
+		}
+		return s.chooseLeader(sp, state, func(before *requirements) bool { return s.enterSpan(k+1, *before, left.overall) })
+	}
+	if s.enterSpan(k+1, *state, left.overall) {
+		return true
+	}
+	if left.inSpan == 0 || left.overall == 0 {
+		return false
+	}
+	for _, count := range []*int{&left.inSpan, &left.overall} {
+		if *count != unbounded {
+			*count--
+		}
+	}
+	return s.chooseLeader(sp, state, func(before *requirements) bool { return s.visit(k, before, left) })
+}
+
+// hashState returns a 64-bit fingerprint of a state in span k. It ignores the order of the nodes,
+// because two nodes differ only in their requirements and in the terms in which they can take part.
+func hashState(k int, sp *span, state []requirement, p Puzzle) (sum uint64) {
+	for i, r := range state {
+		h := uint64(k)<<32 | uint64(r.commit)<<16 | 1<<15
+		if !p.canReach(i, sp.first) {
+			h |= uint64(p.givenTerm(i))
+		}
+		if r.mustLead {
+			h |= 1 << 8
+		}
+		for _, word := range r.logs {
+			h = scramble(scramble(h) ^ word)
+		}
+		sum += h
+	}
+	return sum
+}
+
+// scramble is the finalizer of the SplitMix64 generator.
+func scramble(h uint64) uint64 {
+	h = (h ^ h>>30) * 0xbf58476d1ce4e5b9
+	h = (h ^ h>>27) * 0x94d049bb133111eb
+	return h ^ h>>31
+}
+
+// continuation continues the search from the state before a reign.
+type continuation func(before *requirements) bool
+
+// chooseLeader tries each leader for a term of sp that ends in state.
+func (s *historySearch) chooseLeader(sp *span, state *requirements, next continuation) bool {
+	if len(sp.nodes) < s.quorum {
+		return false
+	}
+	r := reign{span: sp, after: *state}
+	// Nodes that need entries come first, because they make the most natural leaders.
+	for _, canBeEmpty := range []bool{false, true} {
+		for k, i := range sp.nodes {
+			isRepeat := slices.ContainsFunc(sp.nodes[:k], func(j int) bool { return state[j] == state[i] })
+			mustWait := s.minLeaderTerm != 0 && state[s.puzzle.Leader-1].mustLead && !state[i].mustLead
+			if r.leader = i; state[i].logs.has(emptyLog) == canBeEmpty && !isRepeat && !mustWait && s.chooseLog(&r, next) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// chooseLog tries each log that the leader of r can have at the start and at the end of its term.
+func (s *historySearch) chooseLog(r *reign, next continuation) bool {
+	try := func(base, end logID) bool {
+		r.base, r.end = base, end
+		return r.after[r.leader].logs.has(end) && s.chooseCommits(r, next)
+	}
+	if term := r.span.first; r.span.hasEntries() {
+		// The one leader of the term created all of its entries, directly after its log at the election.
+		if try(s.base[term], s.end[term]) {
+			return true
+		}
+		for end := range s.logs[s.end[term]].lost.and(r.span.after).descending() {
+			if try(s.base[term], end) {
+				return true
+			}
+		}
+		return false
+	}
+	for end := range r.after[r.leader].logs.descending() {
+		if try(end, end) {
+			return true
+		}
+		if l := &s.logs[end]; l.era == r.span.era { // The leader may have appended the lost entries itself.
+			for base := range s.logs[l.parent].lost.with(l.parent).descending() {
+				if base < end && try(base, end) {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
+// chooseCommits tries the commit indexes that the leader of r can have at the start and at the end
+// of its term. A commit index that is not required of the leader matters only if a follower needs to
+// learn it, because the leader can forget its commit index by restarting before the election, and
+// it can avoid committing if the replies are lost. Lost entries are never committed.
+func (s *historySearch) chooseCommits(r *reign, next continuation) bool {
+	base, end := s.withoutLost(r.base), s.withoutLost(r.end)
+	inherited, committed := logSet{}.with(emptyLog), logSet{}.with(emptyLog)
+	for _, i := range r.span.nodes {
+		switch c := r.after[i].commit; {
+		case i == r.leader || c == emptyLog || !s.extends(end, c):
+		case !s.extends(base, c):
+			committed = committed.with(c)
+		default:
+			for a := base; a != s.logs[c].parent; a = s.logs[a].parent {
+				inherited = inherited.with(a)
+			}
+			if end != base {
+				committed = committed.with(s.find(s.logs[end].terms[:s.length(base)+1]))
+			}
+		}
+	}
+	// A leader's commit index changes only when it commits an entry of its own term (§5.4.2).
+	if c := r.after[r.leader].commit; c != emptyLog && s.extends(base, c) {
+		inherited, committed = logSet{}.with(c), logSet{}.with(emptyLog)
+	} else if c != emptyLog {
+		committed = logSet{}.with(c)
+	}
+	for r.committed = range committed.descending() {
+		if r.inherited = emptyLog; inherited.has(emptyLog) && s.chooseFollowers(r, next) {
+			return true
+		}
+		for r.inherited = range inherited.descending() {
+			if r.inherited != emptyLog && s.chooseFollowers(r, next) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// A part is one way for a follower to meet its requirement at the end of a term.
+type part struct {
+	before requirement
+	acks   bool // acks is true if the follower can acknowledge the entry that the leader commits.
+}
+
+// cast holds the parts that each follower of a reign can play.
+type cast struct {
+	nodes [MaxNodes]int
+	parts [MaxNodes][2]part // The second part is unused if its set of logs is empty.
+	count int
+	// votesFrom[k] is the number of followers from k on that can vote, and freeFrom[k] is the number
+	// that can vote whichever log they have.
+	votesFrom, freeFrom [MaxNodes + 1]int
+}
+
+// chooseFollowers tries each choice of parts and voters for the followers in r.
+func (s *historySearch) chooseFollowers(r *reign, next continuation) bool {
+	if !s.work.spend(1) {
+		return true
+	}
+	r.before = r.after
+	r.before[r.leader] = requirement{logs: logSet{}.with(r.base), commit: r.inherited}
+	// A term without entries can be left out unless it relaxes some requirement.
+	isUseful := r.span.hasEntries() || s.relaxes(r.before[r.leader], r.after[r.leader])
+	var c cast
+	for _, i := range r.span.nodes {
+		if i == r.leader || r.after[i].mustLead {
+			continue
+		}
+		parts := s.listParts(r, r.after[i])
+		if parts[0].before.logs.isEmpty() {
+			return false
+		}
+		isUseful = isUseful || s.relaxes(parts[0].before, r.after[i]) || s.relaxes(parts[1].before, r.after[i])
+		c.nodes[c.count], c.parts[c.count] = i, parts
+		c.count++
+	}
+	if !isUseful {
+		return false
+	}
+	voters := s.logs[r.base].voters
+	for k := c.count - 1; k >= 0; k-- {
+		c.votesFrom[k], c.freeFrom[k] = c.votesFrom[k+1], c.freeFrom[k+1]
+		logs := c.parts[k][0].before.logs.or(c.parts[k][1].before.logs)
+		if !logs.and(voters).isEmpty() {
+			c.votesFrom[k]++
+		}
+		if logs.minus(voters).isEmpty() {
+			c.freeFrom[k]++
+		}
+	}
+	acks := 0
+	if r.committed != emptyLog {
+		acks = s.quorum - 1
+	}
+	return s.assignParts(r, &c, 0, s.quorum-1, acks, next)
+}
+
+// relaxes reports whether the requirement before allows something useful that after does not.
+func (s *historySearch) relaxes(before, after requirement) bool {
+	if before.logs.isEmpty() {
+		return false
+	}
+	return after.mustLead || after.commit != emptyLog && before.commit != after.commit ||
+		!before.logs.minus(after.logs).isEmpty() && (s.isExhaustive || !after.logs.has(emptyLog))
+}
+
+// listParts returns the ways in which a follower in r can meet the requirement after.
+func (s *historySearch) listParts(r *reign, after requirement) (parts [2]part) {
+	// The follower can have received any prefix of the leader's log that is in after.logs, if its
+	// log did not start with that prefix. The longest such prefix allows the most logs.
+	prefix, sources := s.withoutLost(r.end), s.all
+	if !s.canReceiveLost(r, after.logs) {
+		for prefix != emptyLog && !after.logs.has(prefix) {
+			prefix = s.logs[prefix].parent
+		}
+		sources = s.all.minus(s.logs[prefix].extensions)
+	}
+	count := 0
+	add := func(logs logSet, commit logID, acks bool) {
+		if logs = logs.and(r.span.before); !logs.isEmpty() {
+			parts[count] = part{requirement{logs: logs, commit: commit}, acks && s.extends(prefix, r.committed)}
+			count++
+		}
+	}
+	logs, c := after.logs.or(sources), after.commit
+	if c == emptyLog {
+		add(logs, emptyLog, true)
+		return parts
+	}
+
+	// The follower can learn its commit index in this term, as min(leaderCommit, index of last new
+	// entry). Its earlier commit index is then irrelevant, because it can restart before the
+	// deciding request arrives.
+	holders := s.logs[c].extensions
+	if s.extends(r.inherited, c) || s.extends(r.committed, c) {
+		switch {
+		case s.anyRequest || !s.extends(r.base, c):
+			add(logs, emptyLog, true)
+			return parts
+		case c == r.inherited: // The request is the first heartbeat, or it carries a missing entry.
+			add(sources.or(after.logs.and(s.logs[s.withoutLost(r.base)].extensions)), emptyLog, true)
+		default: // The request ends at c, so nextIndex must not pass c before the leader has committed it.
+			add(s.all.minus(holders), emptyLog, s.extends(r.inherited, c))
+		}
+	}
+
+	// The follower can keep a commit index from an earlier term, unless it accepts later entries
+	// from a leader whose commit index is higher from the start.
+	if s.length(r.inherited) > s.length(c) {
+		add(after.logs, c, false)
+	} else {
+		add(logs.and(holders), c, true)
+	}
+	return parts
+}
+
+// canReceiveLost reports whether logs may contain a prefix of the leader's log that includes lost
+// entries. The tree does not record the eras of all lost entries, so any earlier era counts.
+func (s *historySearch) canReceiveLost(r *reign, logs logSet) bool {
+	end := &s.logs[r.end]
+	return end.isLost && !s.logs[end.parent].lost.and(s.logs[r.base].voters).with(r.end).and(logs).isEmpty()
+}
+
+// assignParts chooses the parts of the followers from k on, which must supply the given numbers of
+// votes and acknowledgments. Voting only restricts a follower, so no more followers vote than needed.
+func (s *historySearch) assignParts(r *reign, c *cast, k, votes, acks int, next continuation) bool {
+	if votes > c.votesFrom[k] || acks > c.count-k {
+		return false
+	}
+	if k == c.count {
+		s.path = append(s.path, *r)
+		stop := !s.work.spend(1) || next(&r.before)
+		s.path = s.path[:len(s.path)-1]
+		return stop
+	}
+	for _, p := range c.parts[k] {
+		if p.before.logs.isEmpty() {
+			break
+		}
+		acksLeft := acks
+		if p.acks {
+			acksLeft--
+		}
+		voter := p.before
+		voter.logs = voter.logs.and(s.logs[r.base].voters)
+		isFree := voter == p.before
+		if r.before[c.nodes[k]] = p.before; !isFree && s.assignParts(r, c, k+1, votes, acksLeft, next) {
+			return true
+		}
+		isWanted := isFree || votes > c.freeFrom[k+1] && !voter.logs.isEmpty()
+		if r.before[c.nodes[k]] = voter; isWanted && s.assignParts(r, c, k+1, votes-1, acksLeft, next) {
+			return true
+		}
+	}
+	return false
+}

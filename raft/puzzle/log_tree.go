@@ -1,0 +1,232 @@
+package puzzle
+
+import (
+	"cmp"
+	"iter"
+	"math/bits"
+	"slices"
+
+	"raftplay/raft"
+)
+
+// logID identifies a log in a [logTree]. IDs ascend from the least to the most up-to-date log.
+type logID uint8
+
+const (
+	emptyLog logID = 0
+	// maxTreeLogs is the capacity of a logSet. It exceeds the number of prefixes in any puzzle.
+	maxTreeLogs = 256
+)
+
+// logSet is a bit set of logs.
+type logSet [maxTreeLogs / 64]uint64
+
+func (s logSet) has(id logID) bool { return s[id/64]&(1<<(id%64)) != 0 }
+
+func (s logSet) with(id logID) logSet {
+	s[id/64] |= 1 << (id % 64)
+	return s
+}
+
+func (s logSet) and(t logSet) logSet {
+	return logSet{s[0] & t[0], s[1] & t[1], s[2] & t[2], s[3] & t[3]}
+}
+
+func (s logSet) or(t logSet) logSet {
+	return logSet{s[0] | t[0], s[1] | t[1], s[2] | t[2], s[3] | t[3]}
+}
+
+func (s logSet) minus(t logSet) logSet {
+	return logSet{s[0] &^ t[0], s[1] &^ t[1], s[2] &^ t[2], s[3] &^ t[3]}
+}
+
+func (s logSet) isEmpty() bool { return s[0]|s[1]|s[2]|s[3] == 0 }
+
+// descending yields the members from the most to the least up to date.
+func (s logSet) descending() iter.Seq[logID] {
+	return func(yield func(logID) bool) {
+		for i := len(s) - 1; i >= 0; i-- {
+			for word := s[i]; word != 0; {
+				bit := bits.Len64(word) - 1
+				word &^= 1 << bit
+				if !yield(logID(i*64 + bit)) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// An era is a term that has entries in the puzzle, or all the terms between two such terms. The
+// term t is era 2t, and the terms without entries that follow it are era 2t+1.
+type era int
+
+// treeLog is a log that a node can have at some point in a history. It is either a prefix of one of
+// the puzzle's logs, or such a prefix followed by lost entries, which appear in none of them.
+//
+// All logs with the same prefix whose lost entries end in the same era are one treeLog. That keeps
+// the tree finite, and it loses only the order and the conflicts among logs with lost entries.
+type treeLog struct {
+	terms  []raft.Term // terms holds the prefix, without the lost entries.
+	era    era         // era is the era of the last entry.
+	isLost bool        // isLost is true if lost entries follow the prefix.
+	parent logID       // parent is the prefix if isLost, and otherwise the log without its last entry.
+
+	extensions logSet // extensions holds the logs that start with this one. It is unused if isLost.
+	lost       logSet // lost holds the logs that consist of this one and lost entries.
+	voters     logSet // voters holds the logs that may be no more up to date than this one (§5.4.1).
+}
+
+// rank orders logs by how up to date they are. Logs that end in the same era between terms tie.
+func (l *treeLog) rank() int {
+	length := len(l.terms)
+	if l.isLost {
+		length = MaxEntries + 1
+	}
+	return int(l.era)*(MaxEntries+2) + length
+}
+
+// logTree is the prefix tree of a puzzle's logs.
+type logTree struct {
+	logs  []treeLog
+	all   logSet
+	terms []raft.Term // terms lists the terms that have entries, in ascending order.
+	// base and end hold, for each of those terms, the log before its first entry and the log through
+	// its last entry.
+	base, end [MaxTerm + 1]logID
+}
+
+// newLogTree returns the tree of logs, which must have passed [findInconsistency]. If withLost is
+// true, the tree includes the logs with lost entries, and it is nil if they do not fit in a logSet.
+func newLogTree(logs [][]raft.Term, withLost bool) *logTree {
+	t := &logTree{logs: []treeLog{{}}}
+	for _, log := range logs {
+		for i, term := range log {
+			t.logs = append(t.logs, treeLog{terms: log[:i+1], era: era(2 * term)})
+			t.terms = append(t.terms, term)
+		}
+	}
+	byRank := func(a, b treeLog) int { return cmp.Compare(a.rank(), b.rank()) }
+	slices.SortFunc(t.logs, byRank)
+	// By Log Matching, the last term and the length identify a prefix.
+	t.logs = slices.CompactFunc(t.logs, func(a, b treeLog) bool { return a.rank() == b.rank() })
+	slices.Sort(t.terms)
+	t.terms = slices.Compact(t.terms)
+	if withLost {
+		t.logs = append(t.logs, t.listLostLogs()...)
+		if len(t.logs) > maxTreeLogs {
+			return nil
+		}
+		slices.SortStableFunc(t.logs, byRank)
+	}
+	t.link()
+	return t
+}
+
+// listLostLogs returns the logs with lost entries, given a tree that has only the prefixes.
+func (t *logTree) listLostLogs() (lost []treeLog) {
+	for i, last := range t.logs {
+		if i+1 < len(t.logs) && t.logs[i+1].era == last.era {
+			continue
+		}
+		// The leader of a term with entries can have appended more of them.
+		if i > 0 {
+			lost = append(lost, treeLog{terms: last.terms, era: last.era, isLost: true})
+		}
+		// The leader of a term without entries can have extended any earlier log.
+		if i+1 == len(t.logs) || t.logs[i+1].era > last.era+2 {
+			for _, prefix := range t.logs[:i+1] {
+				lost = append(lost, treeLog{terms: prefix.terms, era: last.era + 1, isLost: true})
+			}
+		}
+	}
+	return lost
+}
+
+// link fills in the relations between the sorted logs.
+func (t *logTree) link() {
+	for i := range t.logs {
+		id, l := logID(i), &t.logs[i]
+		t.all = t.all.with(id)
+		for j := i; j >= 0 && t.logs[j].rank() == l.rank(); j-- {
+			t.logs[j].voters = t.all
+		}
+		switch {
+		case l.isLost:
+			l.parent = t.find(l.terms)
+			t.logs[l.parent].lost = t.logs[l.parent].lost.with(id)
+		case id != emptyLog:
+			l.parent = t.find(l.terms[:len(l.terms)-1])
+			if t.end[l.era/2] == emptyLog {
+				t.base[l.era/2] = l.parent
+			}
+			t.end[l.era/2] = id
+		}
+		for a := id; a != emptyLog; a = t.logs[a].parent {
+			t.logs[a].extensions = t.logs[a].extensions.with(id)
+		}
+	}
+	t.logs[emptyLog].extensions = t.all
+}
+
+// find returns the longest prefix of log that is a prefix of one of the puzzle's logs.
+func (t *logTree) find(log []raft.Term) logID {
+	for i := len(t.logs) - 1; ; i-- {
+		if l := &t.logs[i]; !l.isLost && startsWith(log, l.terms) {
+			return logID(i)
+		}
+	}
+}
+
+// classify returns the treeLog that stands for log.
+func (t *logTree) classify(log []raft.Term) logID {
+	id := t.find(log)
+	if t.length(id) < len(log) {
+		for lost := range t.logs[id].lost.descending() {
+			if t.logs[lost].era <= t.eraOf(log[len(log)-1]) {
+				return lost
+			}
+		}
+	}
+	return id
+}
+
+// eraOf returns the era of term.
+func (t *logTree) eraOf(term raft.Term) era {
+	i, found := slices.BinarySearch(t.terms, term)
+	switch {
+	case found:
+		return era(2 * term)
+	case i == 0:
+		return 1
+	}
+	return era(2*t.terms[i-1] + 1)
+}
+
+// through returns the logs that end in era e or earlier.
+func (t *logTree) through(e era) logSet {
+	i := len(t.logs) - 1
+	for t.logs[i].era > e {
+		i--
+	}
+	return t.logs[i].voters
+}
+
+// length returns the number of entries in a log, not counting lost ones.
+func (t *logTree) length(id logID) int { return len(t.logs[id].terms) }
+
+// extends reports whether log starts with prefix, which must have no lost entries.
+func (t *logTree) extends(log, prefix logID) bool { return t.logs[prefix].extensions.has(log) }
+
+// withoutLost returns a log without its lost entries.
+func (t *logTree) withoutLost(id logID) logID {
+	if t.logs[id].isLost {
+		return t.logs[id].parent
+	}
+	return id
+}
+
+// startsWith reports whether prefix is a prefix of log.
+func startsWith(log, prefix []raft.Term) bool {
+	return len(prefix) <= len(log) && slices.Equal(log[:len(prefix)], prefix)
+}

@@ -1,0 +1,213 @@
+package puzzle
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftplay/raft"
+)
+
+// Verdict says whether a state can occur in Raft.
+type Verdict string
+
+// These are the verdicts.
+const (
+	Yes     Verdict = "yes"
+	No      Verdict = "no"
+	Unknown Verdict = "unknown" // Unknown means that the solver found neither a history nor a proof that none exists.
+)
+
+// A Cell is the position of one entry in a puzzle.
+type Cell struct {
+	Node  raft.NodeID `json:"node"`
+	Index raft.Index  `json:"index"`
+}
+
+// Occurrence is the answer to the question "Can these logs occur in Raft?"
+type Occurrence struct {
+	Verdict Verdict `json:"verdict"`
+	Reason  string  `json:"reason"`          // Reason summarizes the history for a yes, and names the obstacle for a no.
+	Cells   []Cell  `json:"cells,omitempty"` // Cells holds the entries that the reason for a no refers to.
+
+	puzzle  Puzzle
+	history []termPlan
+}
+
+const (
+	// maxSearchSteps limits the work of one call to [CanOccur]. A step takes under a microsecond.
+	maxSearchSteps = 1_000_000
+	// planCost is the number of steps charged for a path that cannot be made into a history.
+	planCost = 500
+	// yieldInterval is the number of steps between calls to the yield function.
+	yieldInterval = 2000
+)
+
+// workLimit counts the steps of the searches for one puzzle.
+type workLimit struct {
+	steps, limit int
+	yield        func()
+}
+
+// spend counts steps and reports whether the search may continue.
+func (w *workLimit) spend(steps int) bool {
+	if w.steps += steps; w.yield != nil && w.steps%yieldInterval < steps {
+		w.yield()
+	}
+	return w.steps <= w.limit
+}
+
+// CanOccur decides whether a cluster that starts empty and follows Figure 2 of the Raft paper can
+// reach the state p, which must be within the limits that [Parse] checks. The given leader may have
+// been deposed without knowing it. A crashed node's commit index and role are those that it had when
+// it crashed.
+//
+// The verdict is [Unknown] if the search reaches its limit of a million steps, or in the rare case
+// that the answer depends on details that the paper leaves open. CanOccur calls yield every few
+// milliseconds, unless it is nil.
+func CanOccur(p Puzzle, yield func()) Occurrence {
+	if o := findObstacle(p); o != nil {
+		return *o
+	}
+	work := &workLimit{yield: yield}
+	o, stuckTerm := decide(p, work)
+	if o.Verdict == No {
+		return explainFailure(p, stuckTerm, work)
+	}
+	return o
+}
+
+// decide searches for a history, starting with the simplest kinds. For a no, it returns the
+// earliest term with entries that the search reached, and no reason.
+func decide(p Puzzle, work *workLimit) (o Occurrence, stuckTerm raft.Term) {
+	var passes []searchOptions
+	if p.Leader != raft.None && p.leaderTerm() == 0 { // Prefer a history in which the leader has not been deposed.
+		for _, extraTerms := range []int{0, 1, unbounded} {
+			passes = append(passes, searchOptions{extraTerms: extraTerms, minLeaderTerm: max(1, p.highestTerm())})
+		}
+	}
+	passes = append(passes, searchOptions{}, searchOptions{extraTerms: 1}, searchOptions{extraTerms: 2}, searchOptions{extraTerms: unbounded},
+		searchOptions{extraTerms: 2, withLost: true}, searchOptions{extraTerms: unbounded, withLost: true})
+	for _, options := range passes {
+		work.limit = min(work.steps+maxSearchSteps/20, maxSearchSteps)
+		if s := searchHistory(p, options, work); s != nil && s.history != nil {
+			return newYes(p, s.history), 0
+		}
+	}
+
+	// Only a search that allows everything can prove that there is no history.
+	work.limit = maxSearchSteps
+	everything := searchOptions{extraTerms: unbounded, withLost: true, isExhaustive: true, anyRequest: true}
+	s := searchHistory(p, everything, work)
+	switch {
+	case s == nil:
+		return Occurrence{Verdict: Unknown, Reason: "No history was found, but these logs have too many entries and skipped terms to rule one out."}, 0
+	case s.history != nil:
+		return newYes(p, s.history), 0
+	case work.steps > work.limit:
+		return Occurrence{Verdict: Unknown, Reason: "The search reached its limit of a million steps without finding a history or ruling one out."}, 0
+	case s.hasCandidate:
+		return Occurrence{Verdict: Unknown, Reason: "No run of the simulator was found, but the state may be possible in an implementation that chooses the entries of its AppendEntries requests differently."}, 0
+	}
+	return Occurrence{Verdict: No}, s.stuckTerm
+}
+
+// newYes returns a yes whose reason says which node led which term.
+func newYes(p Puzzle, history []termPlan) Occurrence {
+	var leaders []raft.NodeID
+	var terms [MaxNodes + 1][]raft.Term
+	var unseen []raft.Term
+	for _, t := range history {
+		if terms[t.leader] == nil {
+			leaders = append(leaders, t.leader)
+		}
+		terms[t.leader] = append(terms[t.leader], t.term)
+		if len(p.cellsOfTerm(t.term)) == 0 {
+			unseen = append(unseen, t.term)
+		}
+	}
+	var clauses []string
+	for _, id := range leaders {
+		clauses = append(clauses, fmt.Sprintf("%s led %s", id, nameTerms(terms[id])))
+	}
+	reason := "In one such history, " + joinPhrases(clauses) + "."
+	if len(history) == 0 {
+		reason = "Every cluster starts with empty logs."
+	}
+	if len(unseen) > 0 {
+		reason += fmt.Sprintf(" The logs have no entries from %s.", nameTerms(unseen))
+	}
+	if own := terms[p.Leader]; len(own) > 0 && own[len(own)-1] < max(p.highestTerm(), history[len(history)-1].term) {
+		reason += fmt.Sprintf(" %s still acts as the leader of term %d, because it has not heard of a later term.", p.Leader, own[len(own)-1])
+	}
+	return Occurrence{Verdict: Yes, Reason: reason, puzzle: p, history: history}
+}
+
+// nameTerms returns a phrase such as "terms 1 and 3".
+func nameTerms(terms []raft.Term) string {
+	if len(terms) == 1 {
+		return fmt.Sprint("term ", terms[0])
+	}
+	return "terms " + joinPhrases(terms)
+}
+
+// joinPhrases returns a list such as "a, b, and c".
+func joinPhrases[T any](items []T) string {
+	words := make([]string, len(items))
+	for i, item := range items {
+		words[i] = fmt.Sprint(item)
+	}
+	if len(words) < 3 {
+		return strings.Join(words, " and ")
+	}
+	return strings.Join(words[:len(words)-1], ", ") + ", and " + words[len(words)-1]
+}
+
+// givenTerm returns the current term of node i+1, or 0 if it is not given.
+func (p Puzzle) givenTerm(i int) raft.Term {
+	if p.Terms == nil {
+		return 0
+	}
+	return p.Terms[i]
+}
+
+// givenCommit returns the commit index of node i+1, or 0 if it is not given.
+func (p Puzzle) givenCommit(i int) raft.Index {
+	if p.Commits == nil {
+		return 0
+	}
+	return p.Commits[i]
+}
+
+// leaderTerm returns the current term of the leader, or 0 if either is not given.
+func (p Puzzle) leaderTerm() raft.Term {
+	if p.Leader == raft.None {
+		return 0
+	}
+	return p.givenTerm(int(p.Leader - 1))
+}
+
+// canReach reports whether node i+1 can have been in term.
+func (p Puzzle) canReach(i int, term raft.Term) bool {
+	return p.givenTerm(i) == 0 || p.givenTerm(i) >= term
+}
+
+// highestTerm returns the highest term that p mentions.
+func (p Puzzle) highestTerm() raft.Term {
+	return slices.Max(slices.Concat(slices.Concat(p.Logs...), p.Terms, []raft.Term{0}))
+}
+
+// cellsOfTerm returns the entries of term in all logs.
+func (p Puzzle) cellsOfTerm(term raft.Term) (cells []Cell) {
+	for i, log := range p.Logs {
+		for k, t := range log {
+			if t == term {
+				cells = append(cells, cellAt(i, k+1))
+			}
+		}
+	}
+	return cells
+}
+
+// cellAt returns the cell of node i+1 at index.
+func cellAt(i, index int) Cell { return Cell{raft.NodeID(i + 1), raft.Index(index)} }

@@ -1,0 +1,216 @@
+package puzzle
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+)
+
+// A termPlan says what happens in one term of a history.
+type termPlan struct {
+	term       raft.Term
+	leader     raft.NodeID
+	voters     raft.NodeSet
+	base, end  raft.Index // base and end are the lengths of the leader's log before and after it appends.
+	inherited  raft.Index // inherited is the commit index that the leader needs at its election, or 0.
+	committed  raft.Index // committed is the index that the leader must commit, or 0.
+	followers  []followerPlan
+	hasCommits bool // hasCommits is true if some node's commit index matters in this term.
+}
+
+// A followerPlan says what a follower does in one term. A zero index means that there is nothing to do.
+type followerPlan struct {
+	node     raft.NodeID
+	receives raft.Index // receives is the length of the prefix that replaces the follower's log.
+	learns   raft.Index // learns is the commit index that the follower learns in this term.
+	keeps    raft.Index // keeps is a commit index from an earlier term that must not change.
+}
+
+// planHistory turns the search's path into a history by playing it forward with actual logs. It
+// returns nil if that fails, which is possible because the search is optimistic about lost entries
+// and about the timing of commits.
+func (s *historySearch) planHistory() []termPlan {
+	history := []termPlan{}
+	logs := make([][]raft.Term, len(s.puzzle.Logs))
+	var term raft.Term
+	for _, r := range slices.Backward(s.path) {
+		term = max(term+1, r.span.first)
+		plan, ok := s.planTerm(&r, term, logs)
+		if !ok {
+			return nil
+		}
+		history = append(history, plan)
+	}
+	if s.puzzle.Commits != nil {
+		if _, err := scriptHistory(s.puzzle, history); err != nil {
+			return nil
+		}
+	}
+	return history
+}
+
+// planTerm plans the reign r and updates logs. ok is false if the actual logs do not allow it.
+func (s *historySearch) planTerm(r *reign, term raft.Term, logs [][]raft.Term) (plan termPlan, ok bool) {
+	base := logs[r.leader]
+	end := slices.Clone(base)
+	if r.span.hasEntries() {
+		end = slices.Clone(s.logs[r.end].terms)
+	}
+	if s.logs[r.end].isLost && r.end != r.base {
+		end = append(end, term)
+	}
+	index := func(id logID) raft.Index { return raft.Index(s.length(id)) }
+	plan = termPlan{term: term, leader: raft.NodeID(r.leader + 1), voters: raft.SetOf(raft.NodeID(r.leader + 1)),
+		base: raft.Index(len(base)), end: raft.Index(len(end)), inherited: index(r.inherited), committed: index(r.committed),
+		hasCommits: r.inherited != emptyLog || r.committed != emptyLog}
+	logs[r.leader] = end
+	for _, i := range r.span.nodes {
+		after := r.after[i]
+		if i == r.leader || after.mustLead {
+			continue
+		}
+		f := followerPlan{node: raft.NodeID(i + 1), keeps: index(r.before[i].commit)}
+		if f.keeps == 0 {
+			f.learns = index(after.commit)
+		}
+		plan.hasCommits = plan.hasCommits || after.commit != emptyLog
+		if plan.voters.Len() < s.quorum && !isAhead(logs[i], base) {
+			plan.voters = plan.voters.With(f.node)
+		}
+		// The follower receives as little as possible, unless that keeps it from acknowledging the
+		// entry to commit or from hearing of its commit index.
+		mayStay := after.logs.has(s.classify(logs[i]))
+		wanted := plan.committed
+		if f.learns != 0 && !startsWith(logs[i], base) {
+			wanted = max(wanted, 1)
+		}
+		if !mayStay || wanted != 0 && (f.keeps == 0 || f.keeps >= plan.inherited) {
+			for n := 1; n <= len(end) && f.receives < max(wanted, 1); n++ {
+				if !startsWith(logs[i], end[:n]) && after.logs.has(s.classify(end[:n])) {
+					f.receives = raft.Index(n)
+				}
+			}
+		}
+		if f.receives != 0 {
+			logs[i] = end[:f.receives]
+		} else if !mayStay {
+			return plan, false
+		}
+		plan.followers = append(plan.followers, f)
+	}
+	return plan, plan.voters.Len() == s.quorum
+}
+
+// isAhead reports whether log a is more up to date than log b (§5.4.1).
+func isAhead(a, b []raft.Term) bool {
+	if len(a) == 0 || len(b) == 0 || a[len(a)-1] == b[len(b)-1] {
+		return len(a) > len(b)
+	}
+	return a[len(a)-1] > b[len(b)-1]
+}
+
+// Run returns a run that starts with an empty cluster and ends in the puzzle's state, with one
+// section for each term that has a leader. The crashed nodes crash last, so they have their given
+// commit index and role until then. Run returns an error unless the verdict is [Yes].
+func (o Occurrence) Run() (Run, error) {
+	if o.Verdict != Yes {
+		return Run{}, errors.New("there is no run to show, because no history that produces these logs was found")
+	}
+	return scriptHistory(o.puzzle, o.history)
+}
+
+// scriptHistory plays history in the simulator. It returns an error if the result differs from p.
+func scriptHistory(p Puzzle, history []termPlan) (Run, error) {
+	s := newScript(len(p.Logs))
+	for _, plan := range history {
+		s.playTerm(p, plan)
+	}
+	nodes := raft.FirstNodes(len(p.Logs)).IDs()
+	for term := raft.Term(1); term <= p.highestTerm() && s.err == nil; term++ {
+		var late raft.NodeSet
+		for i, id := range nodes {
+			if p.givenTerm(i) == term && s.cluster.Observe(id).CurrentTerm < term {
+				late = late.With(id)
+			}
+		}
+		if late != 0 {
+			s.section("Timeouts take %s to term %d", joinPhrases(late.IDs()), term)
+		}
+		for _, id := range late.IDs() {
+			s.raiseTerm(id, term)
+		}
+		s.dropMessages()
+	}
+	for i, id := range nodes {
+		if s.err != nil {
+			break
+		}
+		node := s.cluster.Observe(id)
+		if !slices.EqualFunc(node.Log.Entries, p.Logs[i], func(e raft.Entry, t raft.Term) bool { return e.Term == t }) ||
+			p.givenTerm(i) != 0 && node.CurrentTerm != p.givenTerm(i) ||
+			p.givenCommit(i) != 0 && node.CommitIndex != p.givenCommit(i) || id == p.Leader && node.Role != raft.Leader {
+			s.failf("the run does not leave %s in the puzzle's state", id)
+		}
+	}
+	if p.Crashed != 0 {
+		s.section("Crash of %s", joinPhrases(p.Crashed.IDs()))
+	}
+	for _, id := range p.Crashed.IDs() {
+		s.apply(sim.Action{Do: sim.Crash, Node: id})
+	}
+	return s.finish()
+}
+
+// title describes the term for the heading of its section.
+func (t termPlan) title() string {
+	switch {
+	case t.end == t.base:
+		return fmt.Sprintf("Term %d: %s leads and appends nothing", t.term, t.leader)
+	case t.end == t.base+1:
+		return fmt.Sprintf("Term %d: %s leads and appends entry %d", t.term, t.leader, t.end)
+	}
+	return fmt.Sprintf("Term %d: %s leads and appends entries %d–%d", t.term, t.leader, t.base+1, t.end)
+}
+
+// playTerm plays one term, and then drops the messages that are still in flight.
+func (s *script) playTerm(p Puzzle, t termPlan) {
+	s.section("%s", t.title())
+	if slices.ContainsFunc(t.followers, func(f followerPlan) bool {
+		return f.keeps != 0 && f.receives != 0 && f.keeps < s.cluster.Observe(t.leader).CommitIndex
+	}) {
+		s.forgetCommitIndex(t.leader)
+	}
+	// The nodes that end in this term learn of it from the vote request, even if they refuse it.
+	asked := t.voters
+	for i := range p.Logs {
+		if p.givenTerm(i) == t.term {
+			asked = asked.With(raft.NodeID(i + 1))
+		}
+	}
+	s.elect(t.leader, t.term, asked)
+	if t.hasCommits {
+		s.replicateWithCommits(t)
+	} else {
+		s.appendThrough(t.leader, t.end)
+		for _, f := range t.followers {
+			s.replicate(t.leader, f.node, f.receives)
+		}
+	}
+	s.dropMessages()
+}
+
+// forgetCommitIndex crashes and restarts node.
+func (s *script) forgetCommitIndex(node raft.NodeID) {
+	s.apply(sim.Action{Do: sim.Crash, Node: node})
+	s.apply(sim.Action{Do: sim.Restart, Node: node})
+}
+
+// appendThrough makes leader append entries until its log has the given length.
+func (s *script) appendThrough(leader raft.NodeID, length raft.Index) {
+	for s.err == nil && raft.Index(len(s.cluster.Observe(leader).Log.Entries)) < length {
+		s.appendEntry(leader)
+	}
+}

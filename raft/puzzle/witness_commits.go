@@ -1,0 +1,159 @@
+package puzzle
+
+import (
+	"cmp"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// commitScript plays the replication of a term in which commit indexes matter. It controls them by
+// choosing the number of entries in each request, by delaying requests and by losing replies.
+type commitScript struct {
+	*script
+	termPlan
+	batch int // batch is the leader's current limit on the entries in one request.
+	// notices holds, for each follower, the delayed request from which it learns its commit index.
+	notices [MaxNodes + 1]trace.MessageID
+}
+
+// replicateWithCommits plays a term after its election.
+func (s *script) replicateWithCommits(t termPlan) {
+	c := commitScript{script: s, termPlan: t, batch: 1}
+	var stops []raft.Index // stops holds the values that the leader's commit index must take.
+	if t.committed != 0 {
+		stops = append(stops, t.committed)
+	}
+	for _, f := range t.followers {
+		if f.receives != 0 || f.learns != 0 {
+			c.findMatch(f.node)
+		}
+		if f.learns > t.base {
+			stops = append(stops, f.learns)
+		} else if f.learns != 0 && f.learns <= t.inherited {
+			c.notices[f.node] = c.send(f.node, f.learns)
+		}
+	}
+	slices.Sort(stops)
+	stops = slices.Compact(stops)
+
+	// A follower that keeps its commit index must receive its entries before the leader commits.
+	var early [MaxNodes + 1][MaxEntries + 1]trace.MessageID
+	for _, f := range t.followers {
+		if f.keeps == 0 || f.receives == 0 {
+			continue
+		}
+		for _, stop := range stops {
+			if stop <= f.receives {
+				early[f.node][stop] = c.transfer(f.node, stop)
+			}
+		}
+		if !slices.Contains(stops, f.receives) {
+			c.transfer(f.node, f.receives)
+		}
+	}
+
+	// An acknowledgment advances nextIndex, which makes it harder to send a follower its commit
+	// index without further entries. So the followers for which that matters acknowledge last.
+	followers := slices.Clone(t.followers)
+	slices.SortStableFunc(followers, func(a, b followerPlan) int { return cmp.Compare(c.ackCost(a), c.ackCost(b)) })
+	for _, stop := range stops {
+		for _, f := range followers {
+			if f.receives < stop || s.cluster.Observe(t.leader).CommitIndex >= stop {
+				continue
+			}
+			reply := early[f.node][stop]
+			if reply == 0 {
+				reply = c.transfer(f.node, stop)
+			}
+			s.apply(sim.Action{Do: sim.Deliver, Message: reply})
+		}
+		s.appendThrough(t.leader, stop) // A single node commits without followers.
+		for _, f := range followers {
+			if f.learns != 0 && f.learns <= stop && c.notices[f.node] == 0 {
+				c.notices[f.node] = c.send(f.node, f.learns)
+			}
+		}
+	}
+
+	s.appendThrough(t.leader, t.end)
+	for _, f := range t.followers {
+		if log := s.cluster.Observe(f.node).Log; f.receives != 0 && !c.matches(&log, f.receives) {
+			c.transfer(f.node, f.receives)
+		}
+		if f.learns == 0 {
+			continue
+		}
+		if s.cluster.Observe(f.node).CommitIndex > f.learns {
+			s.forgetCommitIndex(f.node)
+		}
+		s.apply(sim.Action{Do: sim.Deliver, Message: c.notices[f.node]})
+	}
+	c.setBatch(1)
+}
+
+// ackCost is higher for followers whose acknowledgment can spoil their commit index.
+func (c *commitScript) ackCost(f followerPlan) int {
+	switch {
+	case f.learns > c.inherited && f.learns <= c.base:
+		return 2
+	case f.learns == f.receives:
+		return 1
+	}
+	return 0
+}
+
+// matches reports whether log has the same entry at index as the leader's log.
+func (c *commitScript) matches(log *trace.Log, index raft.Index) bool {
+	return index == 0 || index <= log.LastIndex() && log.Entries[index-1].Term == c.cluster.Observe(c.leader).Log.Entries[index-1].Term
+}
+
+// findMatch delivers rejected requests until follower would accept the leader's next one.
+func (c *commitScript) findMatch(follower raft.NodeID) {
+	for c.err == nil {
+		if log := c.cluster.Observe(follower).Log; c.matches(&log, c.nextIndex(follower)-1) {
+			return
+		}
+		c.exchange(c.leader, follower)
+	}
+}
+
+func (c *commitScript) nextIndex(follower raft.NodeID) raft.Index {
+	return c.cluster.Observe(c.leader).Progress[follower].NextIndex
+}
+
+// send makes the leader send follower a request that ends at index, or as soon after it as
+// nextIndex allows, and returns the request without delivering it.
+func (c *commitScript) send(follower raft.NodeID, index raft.Index) trace.MessageID {
+	if c.err != nil {
+		return 0
+	}
+	c.setBatch(max(1, int(index)-int(c.nextIndex(follower))+1))
+	c.apply(sim.Action{Do: sim.Heartbeat, Node: c.leader, To: follower})
+	id, _ := c.pending(raft.AppendEntries, c.leader, follower)
+	return id
+}
+
+// transfer gives follower the entries through index, which the leader first appends if necessary.
+// It returns the reply without delivering it.
+func (c *commitScript) transfer(follower raft.NodeID, index raft.Index) trace.MessageID {
+	c.appendThrough(c.leader, index)
+	c.apply(sim.Action{Do: sim.Deliver, Message: c.send(follower, index)})
+	id, _ := c.pending(raft.AppendEntriesReply, follower, c.leader)
+	return id
+}
+
+// setBatch changes the leader's limit on the entries in one request.
+func (c *commitScript) setBatch(entries int) {
+	if entries == c.batch {
+		return
+	}
+	c.batch = entries
+	action := sim.Action{Do: sim.Override, Node: c.leader}
+	if entries != 1 {
+		action.Overrides = &sim.NodeSettings{Params: sim.Params{MaxEntries: &entries}}
+	}
+	c.apply(action)
+}
