@@ -409,7 +409,7 @@ func (s *historySearch) listParts(r *reign, after requirement) (parts [2]part) {
 			return parts
 		case c == r.inherited: // The request is the first heartbeat, or it carries a missing entry.
 			add(sources.or(after.logs.and(s.logs[s.withoutLost(r.base)].extensions)), emptyLog, true)
-		default: // The request ends at c, so nextIndex must not pass c before the leader has committed it.
+		case !sources.isEmpty(): // The request ends at c, so nextIndex must not pass c before the leader has committed it.
 			add(s.all.minus(holders), emptyLog, s.extends(r.inherited, c))
 		}
 	}
