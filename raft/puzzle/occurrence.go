@@ -130,7 +130,7 @@ func newYes(p Puzzle, history []termPlan) Occurrence {
 	for _, id := range leaders {
 		clauses = append(clauses, fmt.Sprintf("%s led %s", id, nameTerms(terms[id])))
 	}
-	reason := "In one such history, " + joinPhrases(clauses) + "."
+	reason := "In one such history, " + strings.Join(clauses, "; ") + "."
 	if len(history) == 0 {
 		reason = "Every cluster starts with empty logs."
 	}
