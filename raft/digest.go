@@ -113,8 +113,8 @@ func (l *Log) compactionDigest() uint64 {
 // h.
 func (s *State) leaderDigest(h uint64) uint64 {
 	if s.Change != (PendingMembershipChange{}) || s.Joining != 0 || s.Leaving != 0 {
-		c := &s.Change // Resent is left out, because it only changes how a response is labeled.
-		h = Mix(h, uint64(s.Joining)<<48|uint64(s.Leaving)<<32|uint64(c.Voters)<<16|uint64(c.Round))
+		c := &s.Change
+		h = Mix(h, uint64(s.Joining)<<48|uint64(s.Leaving)<<32|uint64(c.Voters)<<16|uint64(c.Round)) + bit(c.Resent)
 		h = Mix(Mix(Mix(h, uint64(c.Learners)<<32|uint64(c.Request)), uint64(c.End)), uint64(c.StartTime))
 	}
 	if s.Removed != 0 {

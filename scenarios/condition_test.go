@@ -30,7 +30,6 @@ func TestConditionTestsOneState(t *testing.T) {
 		"responses: [ok]":                 `invalid response "ok"`,
 		"never: {leaders: one}":           `no key "never"`,
 		"roles: {N-4: leader}":            "N-1 to N-3",
-		"pending: {client: 1}":            "immediately",
 		"{}":                              "the goal is empty",
 		"electionTimer: {N-1: none}":      "any timer expire",
 		"electionTimer: {N-1: restarted}": "any timer expire",

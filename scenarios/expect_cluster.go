@@ -20,17 +20,16 @@ func formatListOrNone(list []string) string {
 // parsePendingMessageCount parses the "pending" expectation, which gives the number of pending
 // messages, in total or per node.
 func (s *scenarioReader) parsePendingMessageCount(v yamlValue, add addExpectationFunc) {
-	addCount := func(v yamlValue, at, unsearchable string, count func(*trace.State) int) {
+	addCount := func(v yamlValue, at string, count func(*trace.State) int) {
 		want := s.parseQuantity(v, 0, 1_000_000)
 		add(v, fmt.Sprintf("pending messages%s: %s", at, want), predicate{
-			holds:           func(m *evalContext) bool { return want.contains(uint64(count(m.state))) },
-			describeActual:  func(m *evalContext) string { return fmt.Sprintf("%d; %s", count(m.state), describePending(m.state)) },
-			reads:           check.PendingMessages,
-			modelCheckError: unsearchable,
+			holds:          func(m *evalContext) bool { return want.contains(uint64(count(m.state))) },
+			describeActual: func(m *evalContext) string { return fmt.Sprintf("%d; %s", count(m.state), describePending(m.state)) },
+			reads:          check.PendingMessages,
 		})
 	}
 	if v.kind != mappingKind {
-		addCount(v, "", "", func(s *trace.State) int {
+		addCount(v, "", func(s *trace.State) int {
 			all := s.Client.Len()
 			for i := range s.Nodes {
 				all += s.Nodes[i].Inbox.Len() + s.Nodes[i].Outbox.Len()
@@ -40,9 +39,9 @@ func (s *scenarioReader) parsePendingMessageCount(v yamlValue, add addExpectatio
 		return
 	}
 	s.parseByNode(v, "pending", func(id raft.NodeID, v yamlValue) {
-		addCount(v, " at "+id.String(), "", func(s *trace.State) int { n := nodeState(s, id); return n.Inbox.Len() + n.Outbox.Len() })
+		addCount(v, " at "+id.String(), func(s *trace.State) int { n := nodeState(s, id); return n.Inbox.Len() + n.Outbox.Len() })
 	}, keySpec{raft.Client.String(), func(v yamlValue) {
-		addCount(v, " for the client", "it delivers client responses immediately", func(s *trace.State) int { return s.Client.Len() })
+		addCount(v, " for the client", func(s *trace.State) int { return s.Client.Len() })
 	}})
 }
 

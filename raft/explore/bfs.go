@@ -41,6 +41,7 @@ type Options struct {
 	startProgress   check.Progress // how much of the goal's past has happened before Start
 	countDeviations bool           // whether the number of steps that deviate from Raft is part of the state
 	ignoresGoals    bool           // whether the search continues past invariant violations and transition goals
+	promptResponses bool           // whether a response in flight is delivered before any other step
 }
 
 // Goal is a condition to search for: an invariant violation, a kind of transition, or a predicate
@@ -138,16 +139,23 @@ type search struct {
 	onlyTimeoutsStartTerms bool                 // whether only an election timeout can start a new term
 	skipsNoOps             bool                 // whether the NoOpSteps reduction is active
 	countDeviations        bool                 // whether steps that deviate from Raft are counted in the state
+	promptResponses        bool                 // whether a response in flight is delivered before any other step
 	hasStateGoal           bool                 // whether a goal is a state predicate
 	observedAspects        check.Aspects        // the aspects on which some state predicate depends
-	watchesResponses       bool                 // whether a goal depends on the responses that clients receive
 	tracksVotes            bool                 // whether a goal depends on the votes cast
 	goalsDependOnNoOps     bool                 // whether a step that changes no node state can reach a goal
-	requests               [][]*message         // client requests, indexed by command and then by receiving node
+	commands               []string             // the commands that the client sends, including a registration that the search has added
+	earlierRequests        int                  // the number of requests of the starting run that the clients can retry
+	requests               [][]*message         // requests holds the earlier requests and then the commands, each indexed by receiving node. It is empty if tracksClient is set.
 	joiningNodes           []raft.NodeSet       // the nodes that each command adds to the cluster
 	needsSession           []bool               // whether each command needs a client session
 	tracksClient           bool                 // whether the history includes the client's state
 	tracksOperations       bool                 // whether the client's state includes its operations, to check linearizability
+	goalsReadResponses     bool                 // whether a condition depends on responses, in flight or received
+	clientsReact           bool                 // whether a response can make a client send a request
+	acknowledges           bool                 // whether a request can carry an acknowledgment of responses (dissertation §6.3)
+	repeatsCommand         bool                 // whether two requests have the same command
+	dropsDeadResponses     bool                 // whether the DeadMessages reduction applies to responses
 	paused                 raft.NodeSet
 	flushesInOrder         bool // whether each disk completes its writes in order
 	nodeCount              int

@@ -142,12 +142,16 @@ var budgetNames = [numBudgetedKinds]string{
 }
 
 // step packs a stepKind (4 bits), a node ID (4 bits) and an argument (24 bits). The argument is a
-// message's intern ID, a target node or a number of writes.
+// message's intern ID, a target node or a number of writes. The node ID 15 stands for any client.
 type step uint32
 
 func (k stepKind) newStep(node raft.NodeID, arg uint32) step {
-	return step(k)<<28 | step(node)<<24 | step(arg)
+	return step(k)<<28 | step(min(node, 15))<<24 | step(arg)
 }
+
+// isAutomatic reports whether s delivers a request that the simulator delivers without an action.
+// Such a step has no node. See clientState.agenda.
+func (s step) isAutomatic() bool { return s>>24 == step(stepDeliver)<<4 }
 
 func (s step) kind() stepKind    { return stepKind(s >> 28) }
 func (s step) node() raft.NodeID { return raft.NodeID(s >> 24 & 15) }

@@ -47,7 +47,7 @@ func TestRetryIsAppliedTwiceWithoutExactlyOnce(t *testing.T) {
 	for _, once := range []bool{false, true} {
 		opts.Start = newRunWithLeader(t, func(c *sim.Config) { c.Rules.ExactlyOnce = once })
 		if !once {
-			expectTrace(t, opts, 12)
+			expectTrace(t, opts, 9)
 		} else if result := mustSearch(t, opts); len(result.Counterexamples) > 0 || result.StopReason != "" {
 			t.Errorf("with exactlyOnce, want a complete search with no trace: %+v", result)
 		}
@@ -60,7 +60,7 @@ func TestClientRegistersSessionFirst(t *testing.T) {
 	expectTrace(t, opts, 4) // The session registration also counts as a command.
 	result := mustSearch(t, opts)
 	applyAll(t, run, result.Counterexamples[0].Actions...)
-	expectTrace(t, Options{Start: run, Goals: opts.Goals, Budget: opts.Budget}, 4)
+	expectTrace(t, Options{Start: run, Goals: opts.Goals, Budget: opts.Budget}, 5) // The client must first receive the response that opens its session.
 }
 
 // The search's client acknowledges responses exactly as the simulator's client does, whether it

@@ -2,99 +2,342 @@ package explore
 
 import (
 	"slices"
+	"strings"
 
 	"raftplay/raft"
 	"raftplay/raft/check"
 	"raftplay/raft/sim"
 )
 
-// clientState tracks the client's session and the operations needed to check linearizability. It is
-// immutable.
+// This file models the clients. A response is an in-flight message that can be delayed, reordered
+// and dropped, but not duplicated, as in the simulator. If no response can affect a goal or a later
+// request, the search does not track the clients and leaves all responses out.
+
+// clientState is the part of the history that belongs to the clients. It is immutable once its hash
+// is set.
 type clientState struct {
-	hash        uint64         // hash of all other fields
-	session     raft.RequestID // the request that registers the session, or 0 if there is none
-	sessionOpen bool
-	operations  []check.Operation
-	round       int  // round is a logical clock that orders the operations. It advances when the client sends its first request after a response.
-	responded   bool // whether a response has arrived in the current round
-
-	// The following fields reproduce the acknowledgments of the simulator's client (diss. §6.3).
-	acknowledges bool // whether any future request carries an acknowledgment; if not, the other fields are empty
-	open         sim.OpenRequests
-	held         []raft.RequestID // held lists the requests whose responses never reach the client. It is constant, so the hash omits it.
+	hash       uint64 // hash of all other fields
+	clients    sim.DetachedClients
+	operations operationHistory // empty unless the search checks linearizability
+	// agenda is a stack of the things that the simulator does next without an action, because the
+	// starting run did not hold a request or its responses. Between steps, the stack is empty or has a
+	// request on top, and delivering that request is the only enabled step.
+	agenda []clientTask
 }
 
-// withOpenRequests returns the client state with the open requests of the cluster's first client.
-func (c clientState) withOpenRequests(cluster *sim.Cluster) *clientState {
-	c.acknowledges, c.open, c.held = true, cluster.OpenRequests(raft.Client), cluster.HeldRequests()
-	return c.copyWithUpdatedHash()
+// clientTask is either the delivery of a request or response, or the sending of a queued command.
+type clientTask struct {
+	message *message
+	queued  *sim.Action
 }
 
-// afterRetry returns the client state after it sends the request id again.
-func (c clientState) afterRetry(id raft.RequestID) *clientState {
-	c.open = slices.Clone(c.open)
-	c.open.Send(id)
-	return c.copyWithUpdatedHash()
+// clientEffect is the result of a step for the clients.
+type clientEffect struct {
+	history  *history
+	sent     []*message // the requests and responses that the step puts in flight
+	violated bool       // whether the step violates linearizability
 }
 
-// afterRequest returns the client state after it sends m. If recordOperation is false, only the
-// session is tracked.
-func (c *clientState) afterRequest(m *raft.Message, recordOperation bool) *clientState {
-	next := *c
-	if m.Text == raft.Register && m.From == raft.Client {
-		next.session, next.sessionOpen = m.Serial, false
+// clientInput identifies what a step does to the clients.
+type clientInput struct {
+	before     *history
+	step       step
+	transition *transition // the transition of the stepping node, or nil
+}
+
+// cachedClientEffect is an entry of a worker's cache of client effects.
+type cachedClientEffect struct {
+	clientInput
+	clientEffect
+}
+
+// configureClients decides how much of the clients' state the search must track, and returns that
+// state at the start of the search. It returns nil if the search need not track the clients.
+func (s *search) configureClients(cluster *sim.Cluster, operations operationHistory) *clientState {
+	c := &clientState{clients: cluster.DetachClients()}
+	commands, rules := slices.Clone(s.commands), cluster.Config().Rules
+	for _, id := range c.clients.Retryable() {
+		commands = append(commands, c.clients.Command(id))
 	}
-	if c.acknowledges {
-		next.open = slices.Clone(c.open)
-		next.open.Add(m.Serial, m.Text)
+	s.clientsReact = c.clients.MayReact()
+	s.acknowledges = slices.Contains(s.needsSession, true) || s.budget[stepRetry] > 0 && slices.ContainsFunc(commands, rules.NeedsSession)
+	slices.Sort(commands)
+	s.repeatsCommand = len(commands) > len(slices.Compact(slices.Clone(commands)))
+	for _, o := range operations.operations {
+		commands = append(commands, o.Command)
 	}
-	op := check.Operation{Request: m.Serial, Command: m.Text}
-	if recordOperation && op.Key() != "" {
-		if next.responded {
-			next.round, next.responded = next.round+1, false
+	if s.tracksOperations = s.goalOutcomes&(1<<check.Linearizable) != 0 && (s.clientsReact || canViolateLinearizability(commands)); s.tracksOperations {
+		c.operations = operations
+	}
+	s.table.keepsAttemptFlags = s.tracksOperations || s.goalsReadResponses
+	if s.tracksClient = s.table.keepsAttemptFlags || s.acknowledges || s.clientsReact; !s.tracksClient {
+		return nil
+	}
+	s.updateClientHash(c)
+	return c
+}
+
+// canViolateLinearizability reports whether any of the commands returns a value that depends on the
+// state machine. A history of only set commands is always linearizable.
+func canViolateLinearizability(commands []string) bool {
+	return slices.ContainsFunc(commands, func(command string) bool {
+		return check.Operation{Command: command}.Key() != "" && !strings.HasPrefix(command, "set ")
+	})
+}
+
+func (s *search) updateClientHash(c *clientState) {
+	c.hash = raft.Mix(c.clients.Fingerprint(s.table.keepsAttemptFlags), c.operations.fingerprint())
+	for _, task := range c.agenda {
+		if task.message != nil {
+			c.hash = raft.Mix(c.hash, task.message.hash[0])
+		} else {
+			c.hash = raft.MixString(raft.Mix(c.hash, uint64(task.queued.Node)), task.queued.Command)
 		}
-		op.Invoked = 2*next.round + 1
-		next.operations = append(slices.Clip(next.operations), op)
 	}
-	return next.copyWithUpdatedHash()
 }
 
-// afterResponse returns the client state after it receives m, and whether its history is no longer
-// linearizable.
-func (c *clientState) afterResponse(m *raft.Message) (after *clientState, violated bool) {
-	next := *c
+// holdMode returns the hold mode of the requests in a trace. A search that leaves the responses out
+// lets them arrive immediately.
+func (s *search) holdMode() sim.HoldMode {
+	if s.tracksClient {
+		return sim.HoldBoth
+	}
+	return sim.HoldRequest
+}
+
+// automaticRequest returns the request that the simulator delivers next without an action, or nil.
+func (h *history) automaticRequest() *message {
+	if h.client == nil || len(h.client.agenda) == 0 {
+		return nil
+	}
+	return h.client.agenda[len(h.client.agenda)-1].message
+}
+
+// tryClientRequests tries sending the client's next command to each node, and retrying each earlier
+// request.
+func (w *worker) tryClientRequests() {
+	n := w.usage.count(stepRequest)
+	if w.hasBudget(stepRequest) && (!w.needsSession[n] || w.hasOpenSession()) {
+		w.tryRequest(stepRequest, w.earlierRequests+n, w.joiningNodes[n])
+	}
+	if w.hasBudget(stepRetry) {
+		count := w.earlierRequests + n
+		if w.tracksClient {
+			count = len(w.history.client.clients.Retryable())
+		}
+		for k := range count {
+			if k%messagesPerYield == messagesPerYield-1 && !w.mayContinue() {
+				return
+			}
+			w.tryRequest(stepRetry, k, 0)
+		}
+	}
+}
+
+func (w *worker) hasOpenSession() bool {
+	open, _ := w.history.client.clients.Session(raft.Client)
+	return open
+}
+
+// tryRequest tries sending the k-th request to each node. For a retry, k is an index into
+// [sim.DetachedClients.Retryable].
+func (w *worker) tryRequest(kind stepKind, k int, joining raft.NodeSet) {
+	for i, s := range w.nodes {
+		if s == nil {
+			continue
+		}
+		if w.tracksClient {
+			effect := w.clientEffectOf(clientInput{before: w.history, step: kind.newStep(s.id, uint32(k))})
+			w.trySend(kind.newStep(s.id, effect.sent[0].internID), effect.sent[0], effect.history, joining, w.usage.increment(kind))
+		} else {
+			w.trySend(kind.newStep(s.id, w.requests[k][i].internID), w.requests[k][i], w.history, joining, w.usage.increment(kind))
+		}
+	}
+}
+
+// tryDuplicate tries duplicating an in-flight message other than a response.
+func (w *worker) tryDuplicate(msg *message) {
+	st, hist := stepDuplicate.newStep(msg.to, msg.internID), w.history
+	if w.tracksOperations && msg.from.IsClient() {
+		hist = w.clientEffectOf(clientInput{before: hist, step: st}).history
+	}
+	w.trySend(st, msg, hist, 0, w.usage.increment(stepDuplicate))
+}
+
+// tryClientStep tries a step in which only the clients act. It consumes the k-th in-flight message
+// unless k is negative.
+func (w *worker) tryClientStep(st step, k int) {
+	usage := w.usage
+	effect := w.clientEffectOf(clientInput{before: w.history, step: st})
+	w.recordOutcomes(st, violationIf(effect.violated, check.Linearizable))
+	w.replaceMessage(k, effect.sent)
+	dead := w.dropDeadResponses(effect.history, k, usage)
+	if fp, recent := w.finishStep(effect.history, w.zeroDelta, usage); !recent {
+		w.emitSuccessor(fp, &stateChange{step: st, usage: usage, history: effect.history, consumed: k, dead: dead, sent: effect.sent})
+	}
+}
+
+// respond returns the history and all sent messages after a node takes the transition tr, given the
+// history hist that ignores the clients. Unless delivery is FIFO, it also adds the clients' messages
+// to the successor's fingerprints.
+func (w *worker) respond(st step, tr *transition, hist *history, usage budgetUsage) (*history, []*message) {
+	effect := w.clientEffectOf(clientInput{hist, st, tr})
+	w.recordOutcomes(st, violationIf(effect.violated, check.Linearizable))
+	if st.isAutomatic() && !w.inOrder { // The transition's delta removes the request, which is not in flight.
+		addFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(w.history.automaticRequest()))
+	}
+	sent := slices.Clip(tr.sent)
+	for _, msg := range effect.sent {
+		if w.isDeadResponse(msg, effect.history, usage) {
+			continue
+		}
+		if sent = append(sent, msg); !w.inOrder {
+			addFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(msg))
+		}
+	}
+	return effect.history, sent
+}
+
+// clientEffectOf returns the effect of an input on the clients. The result is cached, because the
+// same input recurs in many states.
+func (w *worker) clientEffectOf(in clientInput) clientEffect {
+	hash := raft.Mix(uint64(in.before.internID), uint64(in.step))
+	if in.transition != nil {
+		hash = raft.Mix(hash, uint64(in.transition.next.internID))
+	}
+	slot := &w.clientCache[hash%uint64(len(w.clientCache))]
+	if slot.clientInput != in {
+		*slot = cachedClientEffect{in, w.computeClientEffect(in)}
+	}
+	return slot.clientEffect
+}
+
+func (w *worker) computeClientEffect(in clientInput) clientEffect {
+	u := clientUpdate{worker: w, next: *in.before.client, progress: in.before.progress}
+	c, st := &u.next, in.step
+	c.agenda = slices.Clone(c.agenda)
+	var request sim.SentRequest
 	switch {
-	case m.Serial == next.session && m.Status == raft.Result:
-		next.sessionOpen = true
-	case m.Status == raft.Rejected && m.Text == raft.NoSession && m.To == raft.Client && m.Serial >= next.session:
-		next.session, next.sessionOpen = 0, false
+	case st.kind() == stepRequest:
+		c.clients, request = c.clients.Request(sim.Action{Node: st.node(), Command: w.commands[int(st.arg())-w.earlierRequests], Hold: sim.HoldBoth})
+	case st.kind() == stepRetry:
+		c.clients, request = c.clients.Retry(c.clients.Retryable()[st.arg()], st.node(), sim.HoldBoth)
+	case st.kind() == stepDuplicate:
+		c.operations.addAttempt(w.knownMessages[st.arg()].raw)
+	case st.isAutomatic():
+		c.agenda = c.agenda[:len(c.agenda)-1]
+	case in.transition == nil:
+		u.receive(w.knownMessages[st.arg()].raw)
 	}
-	if c.acknowledges && !slices.Contains(c.held, m.Serial) {
-		next.open = slices.Clone(c.open)
-		next.open.Receive(m, false)
+	u.send(request)
+	if in.transition != nil {
+		for _, msg := range slices.Backward(in.transition.responses) {
+			c.agenda = append(c.agenda, clientTask{message: msg})
+		}
 	}
-	i := slices.IndexFunc(next.operations, func(o check.Operation) bool { return o.Request == m.Serial && o.Returned == 0 })
-	if m.Status == raft.Result && i >= 0 {
-		next.operations, next.responded = slices.Clone(next.operations), true
-		next.operations[i].Result, next.operations[i].Returned = m.Text, 2*next.round+2
-		relevant, holds := check.CheckHistory(next.operations)
-		next.operations, violated = relevant, !holds
-	}
-	return next.copyWithUpdatedHash(), violated
+	u.followAgenda()
+	w.updateClientHash(c)
+	h := *in.before
+	h.client, h.progress = c, u.progress
+	u.effect.history = w.internHistory(h)
+	return u.effect
 }
 
-// sessionOnly returns the client state without its operations.
-func (c clientState) sessionOnly() *clientState {
-	c.operations, c.round, c.responded = nil, 0, false
-	return c.copyWithUpdatedHash()
+// clientUpdate builds the effect of one step on the clients.
+type clientUpdate struct {
+	worker   *worker
+	next     clientState
+	progress check.Progress
+	effect   clientEffect
 }
 
-// copyWithUpdatedHash returns a copy of c with an up-to-date hash.
-func (c clientState) copyWithUpdatedHash() *clientState {
-	c.hash = raft.Mix(uint64(c.session)<<1|boolToBit(c.sessionOpen), uint64(c.round)<<1|boolToBit(c.responded))
-	c.hash = c.open.MixFingerprint(c.hash)
-	for _, o := range c.operations {
-		c.hash = raft.MixString(raft.Mix(raft.Mix(c.hash, uint64(o.Request)), uint64(o.Invoked)<<32|uint64(o.Returned)), o.Command+o.Result)
+// followAgenda performs the tasks on the agenda until it is empty or a node must handle a request.
+func (u *clientUpdate) followAgenda() {
+	for c := &u.next; len(c.agenda) > 0; {
+		task := c.agenda[len(c.agenda)-1]
+		if task.message != nil && task.message.from.IsClient() {
+			return
+		}
+		c.agenda = c.agenda[:len(c.agenda)-1]
+		switch {
+		case task.queued != nil:
+			var request sim.SentRequest
+			c.clients, request = c.clients.Request(*task.queued)
+			u.send(request)
+		case c.clients.HoldsResponse(task.message.raw.Serial):
+			u.effect.sent = append(u.effect.sent, task.message)
+		default:
+			u.receive(task.message.raw)
+		}
 	}
-	return &c
+}
+
+// send puts a request in flight, or on the agenda if the simulator delivers it immediately. It does
+// nothing if there is no request.
+func (u *clientUpdate) send(request sim.SentRequest) {
+	if request.Message == nil {
+		return
+	}
+	if u.worker.tracksOperations {
+		u.next.operations.addAttempt(request.Message)
+	}
+	if msg := u.worker.table.internMessage(request.Message); request.Held || u.worker.paused.Has(msg.to) {
+		u.effect.sent = append(u.effect.sent, msg)
+	} else {
+		u.next.agenda = append(u.next.agenda, clientTask{message: msg})
+	}
+}
+
+// receive delivers the response m to its client.
+func (u *clientUpdate) receive(m *raft.Message) {
+	c := &u.next
+	if c.clients.HasAbandoned(m.Serial) {
+		return
+	}
+	u.effect.violated = c.operations.receive(m) || u.effect.violated
+	if past := u.worker.table.past; past != nil {
+		u.progress = past.AfterResponse(u.progress, m)
+	}
+	clients, redirected, queued := c.clients.Receive(m, u.worker.nodeCount)
+	c.clients = clients
+	for i := range slices.Backward(queued) {
+		c.agenda = append(c.agenda, clientTask{queued: &queued[i]})
+	}
+	u.send(redirected)
+}
+
+// isDeadResponse reports whether msg is a response that the search can discard, because its delivery
+// can affect neither linearizability nor a later request.
+func (w *worker) isDeadResponse(msg *message, hist *history, usage budgetUsage) bool {
+	if !w.dropsDeadResponses || !msg.to.IsClient() {
+		return false
+	}
+	m, operations, mayRetry := msg.raw, &hist.client.operations, usage.count(stepRetry) < w.budget[stepRetry]
+	if at, found := operations.findUnfinished(m.Serial); found && (m.Status == raft.Result || m.NotApplied && !raft.IsRead(operations.unfinished[at].command)) {
+		return false
+	}
+	switch {
+	case mayRetry && w.tracksOperations: // The response may decide whether a retry is a new operation.
+		return false
+	case !w.acknowledges || !mayRetry && usage.count(stepRequest) == w.budget[stepRequest]:
+		return true
+	}
+	// After a response that is not final, a client gives up on the request only if it sends the same command again.
+	return m.Status != raft.Result && m.Status != raft.Rejected && !w.repeatsCommand
+}
+
+// dropDeadResponses finds the in-flight responses that are dead after a step, skipping the message at
+// position k. It subtracts them from the successor's fingerprints and returns a bit mask of their
+// positions.
+func (w *worker) dropDeadResponses(hist *history, k int, usage budgetUsage) (dead uint64) {
+	if !w.dropsDeadResponses {
+		return 0
+	}
+	for at, msg := range w.inFlight[:min(64, len(w.inFlight))] {
+		if at != k && w.isDeadResponse(msg, hist, usage) {
+			subtractFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(msg))
+			dead |= 1 << at
+		}
+	}
+	return dead
 }

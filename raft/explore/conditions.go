@@ -25,11 +25,12 @@ func (s *search) prepareConditions() error {
 			continue
 		}
 		s.observedAspects |= check.AllAspects &^ g.IndependentOf
+		s.goalsReadResponses = s.goalsReadResponses || len(g.Past.Responses) > 0 || g.IndependentOf&check.PendingMessages == 0
 		if !g.Past.IsEmpty() {
 			if s.table.past != nil {
 				return errors.New("only one goal of a search can refer to past events or responses")
 			}
-			s.table.past, s.watchesResponses = &g.Past, len(g.Past.Responses) > 0
+			s.table.past = &g.Past
 		}
 	}
 	return nil
@@ -70,9 +71,13 @@ func (w *worker) toTraceState(encoded packedStates) *trace.State {
 		joined = i + 1
 		w.view.Nodes[s.id] = trace.NodeState{Visible: *s.observed.Visible, Up: s.up, Log: s.observed.Log, StateMachine: s.observed.Pairs, Responses: s.observed.Responses}
 	}
+	w.view.Client = trace.Queue[trace.Packet]{}
 	for _, n := range w.viewState.messages {
-		msg := messages[n].raw
-		w.view.Nodes[msg.To].Inbox.Push(trace.Packet{Message: trace.Message{Message: msg}})
+		msg, inbox := messages[n].raw, &w.view.Client
+		if !msg.To.IsClient() {
+			inbox = &w.view.Nodes[msg.To].Inbox
+		}
+		inbox.Push(trace.Packet{Message: trace.Message{Message: msg}})
 	}
 	w.view.Nodes = w.view.Nodes[:1+joined]
 	return w.view

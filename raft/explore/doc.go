@@ -11,9 +11,9 @@
 // # Steps
 //
 // A step is one event, such as a timeout, the delivery or loss of a message, a crash, a restart or
-// a disk flush. The messages that a node sends in reaction belong to the same step, and responses
-// to clients arrive immediately. A client request takes two steps, one to send it and one to
-// deliver it. Messages can be delayed indefinitely and, unless [Options.InOrder] is set, reordered.
+// a disk flush. The messages that a node sends in reaction belong to the same step. A client request
+// takes two steps, one to send it and one to deliver it, and delivering a response is another step.
+// Messages can be delayed indefinitely and, unless [Options.InOrder] is set, reordered.
 //
 // # Other implementations
 //

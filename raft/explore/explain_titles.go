@@ -103,10 +103,18 @@ func commandTitle(records []stepRecord) string {
 			if prev, cur := &records[i].before[m.To], &records[i].after[m.To]; cur.Log.LastIndex() > prev.Log.LastIndex() {
 				return fmt.Sprintf("%s appends a client command", m.To)
 			}
-			if slices.ContainsFunc(records[i].events, func(e *trace.Event) bool { return e.Kind == trace.Handle && e.Node.IsClient() }) {
+			if slices.ContainsFunc(records[i].events, func(e *trace.Event) bool {
+				return slices.ContainsFunc(e.Created, func(m trace.Message) bool { return m.To.IsClient() })
+			}) {
 				return fmt.Sprintf("%s responds to a client", m.To)
 			}
 		}
+	}
+	if m := records[len(records)-1].msg; m != nil && m.To.IsClient() {
+		if records[len(records)-1].Do == sim.Drop {
+			return fmt.Sprintf("A response from %s is lost", m.From)
+		}
+		return fmt.Sprintf("A client receives a response from %s", m.From)
 	}
 	return "A client sends a request"
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftplay/raft"
 	"raftplay/raft/check"
@@ -51,35 +50,29 @@ func newSearch(ctx context.Context, opts Options) (*search, error) {
 	if opts.AnyGoal {
 		s.maxTraces = max(1, opts.MaxTraces)
 	}
-	hist, nodes := s.table.replayHistory(opts.Start.Journal())
+	past := s.table.replayHistory(opts.Start.Journal())
+	hist, nodes := past.history, past.nodes
 	if m.isStopped() {
 		return s, errStopped
 	}
-	opts.Budget.Commands = withSessionRegistration(config, hist.client, opts.Budget.Commands)
-	s.budget = opts.Budget.counts()
+	opts.Budget.Commands = withSessionRegistration(cluster, opts.Budget.Commands)
+	s.commands, s.budget = opts.Budget.Commands, opts.Budget.counts()
 	if err := opts.Budget.validate(); err != nil {
 		return nil, err
 	}
-	expanded, err := s.prepareRequests(cluster, opts.Budget.Commands)
+	expanded, err := s.prepareCommands(cluster)
 	if err != nil {
 		return nil, err
 	}
 	initial.Links = expanded.State().Links // New nodes have no links to isolated nodes.
-	s.tracksOperations = s.goalOutcomes&(1<<check.Linearizable) != 0 && canViolateLinearizability(opts.Budget.Commands, hist.client)
-	if s.tracksClient = s.tracksOperations || slices.Contains(s.needsSession, true); !s.tracksClient {
-		hist.client = nil
-	} else if !s.tracksOperations {
-		hist.client = hist.client.sessionOnly()
-	}
-	if slices.Contains(s.needsSession, true) {
-		hist.client = hist.client.withOpenRequests(cluster)
-	}
+	hist.client = s.configureClients(cluster, past.operations)
+	s.prepareRequests(cluster.DetachClients())
 	if !s.tracksVotes {
 		hist.votes = nil
 	}
 	hist.progress = opts.startProgress
 	s.selectReductions(opts, config)
-	s.countDeviations = opts.countDeviations
+	s.countDeviations, s.promptResponses = opts.countDeviations, opts.promptResponses && s.tracksClient && !s.goalsReadResponses
 	var first globalState
 	for id := raft.NodeID(1); int(id) <= s.nodeCount; id++ {
 		if int(id) <= len(nodes) {
@@ -121,14 +114,12 @@ func (s *search) setGoals(goals []Goal, anyGoal bool) {
 	}
 }
 
-// prepareRequests builds a client request for each pair of command and node. It returns a copy of
-// the cluster that includes the initial state of any nodes that the commands add, or an error if a
-// command is invalid.
-func (s *search) prepareRequests(cluster *sim.Cluster, commands []string) (*sim.Cluster, error) {
-	sentCount := uint32(cluster.RequestCount(raft.Client))
+// prepareCommands records which commands add nodes or need a session. It returns a copy of the
+// cluster that includes the initial state of those nodes, or an error if a command is invalid.
+func (s *search) prepareCommands(cluster *sim.Cluster) (*sim.Cluster, error) {
 	expanded, rules := cluster.Clone(), cluster.Config().Rules
 	s.nodeCount = len(expanded.State().Nodes) - 1
-	for _, command := range commands {
+	for _, command := range s.commands {
 		if err := expanded.Apply(sim.Action{Do: sim.Request, Node: 1, Command: command, Hold: sim.HoldRequest}); err != nil {
 			return nil, fmt.Errorf("%q: %w", command, err)
 		}
@@ -140,44 +131,52 @@ func (s *search) prepareRequests(cluster *sim.Cluster, commands []string) (*sim.
 		s.joiningNodes = append(s.joiningNodes, raft.FirstNodes(s.nodeCount)&^raft.FirstNodes(before))
 		s.needsSession = append(s.needsSession, rules.NeedsSession(command))
 	}
-	for n, command := range commands {
+	return expanded, nil
+}
+
+// prepareRequests builds each request that the search can send, for each node. If the search tracks
+// the clients, their requests depend on the responses, so they cannot be built in advance.
+func (s *search) prepareRequests(clients sim.DetachedClients) {
+	if s.budget[stepRetry] > 0 {
+		s.earlierRequests = len(clients.Retryable())
+	}
+	if s.tracksClient {
+		return
+	}
+	ids := slices.Clone(clients.Retryable()[:s.earlierRequests])
+	for _, command := range s.commands {
+		var request sim.SentRequest
+		clients, request = clients.Request(sim.Action{Command: command})
+		ids = append(ids, request.Serial)
+	}
+	for _, id := range ids {
 		requests := make([]*message, s.nodeCount)
 		for i := range requests {
-			requests[i] = s.table.internMessage(&raft.Message{Type: raft.ClientRequest, From: raft.Client, To: raft.NodeID(i + 1),
-				Serial: raft.NewRequestID(raft.Client, sentCount+uint32(n)+1), Text: command})
+			requests[i] = s.table.internMessage(&raft.Message{Type: raft.ClientRequest, From: id.Client(), To: raft.NodeID(i + 1), Serial: id, Text: clients.Command(id)})
 		}
 		s.requests = append(s.requests, requests)
 	}
-	return expanded, nil
 }
 
 // withSessionRegistration prepends a Register command if a command needs a client session and the
 // client has none.
-func withSessionRegistration(c sim.Config, client *clientState, commands []string) []string {
-	firstNeeding := slices.IndexFunc(commands, c.Rules.NeedsSession)
-	if firstRegister := slices.Index(commands, raft.Register); firstNeeding < 0 || client.session != 0 || firstRegister >= 0 && firstRegister < firstNeeding {
+func withSessionRegistration(cluster *sim.Cluster, commands []string) []string {
+	clients, rules := cluster.DetachClients(), cluster.Config().Rules
+	open, opening := clients.Session(raft.Client)
+	firstNeeding := slices.IndexFunc(commands, rules.NeedsSession)
+	if firstRegister := slices.Index(commands, raft.Register); firstNeeding < 0 || open || opening || firstRegister >= 0 && firstRegister < firstNeeding {
 		return commands
 	}
 	return append([]string{raft.Register}, commands...)
-}
-
-// canViolateLinearizability reports whether any future or past command returns a value that depends
-// on the state machine. A history of only set commands is always linearizable.
-func canViolateLinearizability(commands []string, client *clientState) bool {
-	reads := func(command string) bool { return !strings.HasPrefix(command, "set ") }
-	return slices.ContainsFunc(commands, func(command string) bool { return check.Operation{Command: command}.Key() != "" && reads(command) }) ||
-		slices.ContainsFunc(client.operations, func(o check.Operation) bool { return reads(o.Command) })
 }
 
 // addInitialState adds the history and the in-flight messages to st, whose nodes are already set.
 // It then marks the state as visited and puts it on the frontier.
 func (s *search) addInitialState(st globalState, hist history, initial *trace.State) {
 	st.history = s.table.internHistory(hist, &history{}).internID
-	for id := range initial.Nodes {
-		for _, p := range initial.Nodes[id].Inbox.All() {
-			if p.Hold != trace.HeldOnLink {
-				st.messages = append(st.messages, s.table.internMessage(p.Message.Message).internID)
-			}
+	for p := range inFlightPackets(initial) {
+		if p.Hold != trace.HeldOnLink && (s.tracksClient || !p.To.IsClient()) {
+			st.messages = append(st.messages, s.table.internMessage(p.Message.Message).internID)
 		}
 	}
 	encoded := packedStates{}.appendState(&st)
@@ -189,8 +188,8 @@ func (s *search) addInitialState(st globalState, hist history, initial *trace.St
 	s.charge(s.visited[root.shard()].bytes() + s.pool.appendState(&s.frontier, encoded))
 }
 
-// replayHistory reads a journal and returns the history and the node states at its end.
-func (t *internTable) replayHistory(journal *trace.Journal) (history, nodeStates) {
+// replayHistory reads a journal and returns a tracker that has processed its events.
+func (t *internTable) replayHistory(journal *trace.Journal) *journalTracker {
 	tracker := newJournalTracker(journal, &t.logs)
 	for e := range journal.Events(0) {
 		if !t.monitor.mayContinue() {
@@ -199,24 +198,24 @@ func (t *internTable) replayHistory(journal *trace.Journal) (history, nodeStates
 		tracker.processEvent(e)
 		t.chargeLogsLocked() // No worker is running yet.
 	}
-	return tracker.history, tracker.nodes
+	return tracker
 }
 
 // journalTracker derives the model checker's history and node states from the events of a simulated
 // run. It reads every event, because the history and the compacted log entries cannot be recovered
 // from the final state.
 type journalTracker struct {
-	journal     *trace.Journal
-	logs        *logTable
-	state       *trace.State
-	history     history
-	nodes       nodeStates
-	lastRequest [raft.MaxClients]uint32 // the highest request number of each client
+	journal    *trace.Journal
+	logs       *logTable
+	state      *trace.State
+	history    history
+	nodes      nodeStates
+	operations operationHistory
 }
 
 // newJournalTracker returns a tracker that has processed no events.
 func newJournalTracker(journal *trace.Journal, logs *logTable) *journalTracker {
-	return &journalTracker{journal: journal, logs: logs, state: trace.NewState(journal.Nodes()), history: history{client: clientState{}.copyWithUpdatedHash()}, nodes: make(nodeStates, journal.TotalNodes())}
+	return &journalTracker{journal: journal, logs: logs, state: trace.NewState(journal.Nodes()), nodes: make(nodeStates, journal.TotalNodes())}
 }
 
 // fork returns a copy of the tracker that continues with journal, which must start with the events
@@ -232,9 +231,13 @@ func (t *journalTracker) fork(journal *trace.Journal) *journalTracker {
 func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
 	t.state.Apply(e)
 	for i := range e.Created {
-		if m := e.Created[i].Message; m.Type == raft.ClientRequest && m.Serial.Number() > t.lastRequest[m.From-raft.Client] {
-			t.lastRequest[m.From-raft.Client] = m.Serial.Number()
-			t.history.client = t.history.client.afterRequest(m, true)
+		if m := e.Created[i].Message; m.Type == raft.ClientRequest {
+			t.operations.addAttempt(m)
+		}
+	}
+	if e.Kind == trace.Edit { // No client sent these commands, so they may take effect at any later time.
+		for _, entry := range e.Entries {
+			t.operations.begin(check.Operation{Command: entry.Command})
 		}
 	}
 	var m *raft.Message
@@ -242,7 +245,7 @@ func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
 		m = t.journal.Message(e.Message).Message
 	}
 	if e.Node.IsClient() && m != nil {
-		t.history.client, _ = t.history.client.afterResponse(m)
+		t.operations.receive(m)
 	}
 	if e.Node == raft.None || e.Node.IsClient() {
 		return 0

@@ -16,16 +16,17 @@ import (
 // transitions. Many global states share few node states, so a global state is just a list of IDs,
 // and the Raft code runs only once per transition. The table is safe for concurrent use.
 type internTable struct {
-	monitor          *monitor
-	startTime        int64
-	waitDuration     int64           // duration of a wait step in milliseconds
-	initial          *trace.State    // initial is the state at the start of the search. Links that are cut in this state stay cut.
-	permutations     [][]raft.NodeID // the node permutations for symmetry reduction; the first is the identity
-	clearsDeadFields bool            // whether the DeadFields reduction is active
-	past             *check.Past     // the past that a goal requires, or nil
-	initialNodes     []*nodeState    // the state of each node at the start of the search
-	nodes            appendOnlyList[nodeState]
-	messages         appendOnlyList[message]
+	monitor           *monitor
+	startTime         int64
+	waitDuration      int64           // duration of a wait step in milliseconds
+	initial           *trace.State    // initial is the state at the start of the search. Links that are cut in this state stay cut.
+	permutations      [][]raft.NodeID // the node permutations for symmetry reduction; the first is the identity
+	clearsDeadFields  bool            // whether the DeadFields reduction is active
+	past              *check.Past     // the past that a goal requires, or nil
+	initialNodes      []*nodeState    // the state of each node at the start of the search
+	nodes             appendOnlyList[nodeState]
+	messages          appendOnlyList[message]
+	keepsAttemptFlags bool // whether messages keep their Resent and NotApplied flags, which matter only to the clients
 
 	mu              sync.Mutex
 	coverage        Coverage
@@ -105,12 +106,12 @@ type message struct {
 type transition struct {
 	next              *nodeState
 	sent              []*message
-	outcomes          outcomeSet      // outcomes holds the violations and goals that can be detected from this node alone.
-	needsHistoryCheck bool            // needsHistoryCheck is true if the transition must be checked against past leaders, commits and applied entries.
-	deviates          bool            // whether the node deviated from Raft because of a toggled rule
-	votes             []vote          // the votes that the node casts
-	responses         []*raft.Message // messages to clients
-	matchedEvents     uint16          // the event patterns of internTable.past that the transition matches
+	outcomes          outcomeSet // outcomes holds the violations and goals that can be detected from this node alone.
+	needsHistoryCheck bool       // needsHistoryCheck is true if the transition must be checked against past leaders, commits and applied entries.
+	deviates          bool       // whether the node deviated from Raft because of a toggled rule
+	votes             []vote     // the votes that the node casts
+	responses         []*message // messages to clients
+	matchedEvents     uint16     // the event patterns of internTable.past that the transition matches
 	sourceTerm        raft.Term
 	delta             atomic.Pointer[[]fingerprint] // the change to a state's fingerprints, or nil until first needed
 }
@@ -156,6 +157,9 @@ func (t *internTable) internNodeLocked(s *nodeState) *nodeState {
 
 // internMessageLocked is like internMessage, but the caller must hold the lock.
 func (t *internTable) internMessageLocked(m *raft.Message) *message {
+	if !t.keepsAttemptFlags {
+		m = withoutAttemptFlags(m)
+	}
 	h := messageDigest(m)
 	hash := hash128{raft.Mix(h, uint64(m.From)<<8|uint64(m.To)), raft.Mix(uint64(m.To)<<8|uint64(m.From), h^0x2545f491)}
 	if existing := t.messagesByHash[hash]; existing != nil {
@@ -170,18 +174,22 @@ func (t *internTable) internMessageLocked(m *raft.Message) *message {
 }
 
 // messageDigest hashes a message's content. It includes the digest of the log that a snapshot
-// covers, because different logs can produce the same snapshot data. It ignores the Resent flag,
-// which the search does not model because the flag only changes how a response is labeled.
+// covers, because different logs can produce the same snapshot data.
 func messageDigest(m *raft.Message) uint64 {
-	if m.Resent {
-		first := *m
-		first.Resent = false
-		return first.Digest()
-	}
 	if m.Data == nil {
 		return m.Digest()
 	}
 	return raft.Mix(m.Digest(), m.Data.Digest)
+}
+
+// withoutAttemptFlags returns m, or a copy of m with its Resent and NotApplied flags cleared.
+func withoutAttemptFlags(m *raft.Message) *raft.Message {
+	if !m.Resent && !m.NotApplied {
+		return m
+	}
+	plain := *m
+	plain.Resent, plain.NotApplied = false, false
+	return &plain
 }
 
 // internHistory returns the interned history that equals h, adding h if there is none. h must be
@@ -252,8 +260,8 @@ func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition
 	for i := range out.Messages {
 		switch m := &out.Messages[i]; {
 		case m.To.IsClient():
-			response := *m                                 // The copy does not retain the node's output buffer.
-			tr.responses = append(tr.responses, &response) // Responses reach the client immediately.
+			response := *m // The copy does not retain the node's output buffer.
+			tr.responses = append(tr.responses, t.internMessageLocked(&response))
 		case t.initial.Links[m.From][m.To] == trace.Open:
 			tr.sent = append(tr.sent, t.internMessageLocked(m))
 		}
@@ -265,7 +273,7 @@ func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition
 	}
 	tr.needsHistoryCheck = needsHistoryCheck(s, tr.next)
 	t.transitions[key] = tr
-	bytes := sizeOf[transition]() + indexBytes + sliceBytes(tr.sent) + sliceBytes(tr.votes) + sliceBytes(tr.responses) + len(tr.responses)*sizeOf[raft.Message]()
+	bytes := sizeOf[transition]() + indexBytes + sliceBytes(tr.sent) + sliceBytes(tr.votes) + sliceBytes(tr.responses)
 	if tr.next == next || len(t.messagesByHash) > knownMessages { // A new message retains the buffers of its sender.
 		bytes += node.UnsharedBytes(s.node)
 	}

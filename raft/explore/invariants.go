@@ -364,21 +364,9 @@ func (w *worker) checkTransition(i int, tr *cachedTransition) (*history, outcome
 		v := w.checkHistory(tr, prev, hist)
 		hist, outcomes = v.after, outcomes|v.outcomes
 	}
-	if w.tracksClient && len(tr.responses) > 0 {
-		h, more := *hist, false
-		for _, m := range tr.responses {
-			if h.client, more = h.client.afterResponse(m); more {
-				outcomes |= 1 << check.Linearizable
-			}
-		}
-		hist = w.internHistory(h)
-	}
-	if past := w.table.past; past != nil {
+	if tr.matchedEvents != 0 {
 		progress := hist.progress
 		progress.Events |= tr.matchedEvents
-		for _, m := range tr.responses {
-			progress = past.AfterResponse(progress, m)
-		}
 		hist = w.withProgress(hist, progress)
 	}
 	w.nodes[i] = prev

@@ -71,10 +71,7 @@ func candidateSteps(current naiveState, commands []string) (all []candidateStep)
 	for i := range state.Nodes {
 		n, id := &state.Nodes[i], raft.NodeID(i)
 		for _, p := range n.Inbox.All() {
-			all = append(all, candidateStep{sim.Action{Do: sim.Drop, Message: p.ID}, stepDrop})
-			if !p.From.IsClient() {
-				all = append(all, candidateStep{sim.Action{Do: sim.Duplicate, Message: p.ID}, stepDuplicate})
-			}
+			all = append(all, candidateStep{sim.Action{Do: sim.Drop, Message: p.ID}, stepDrop}, candidateStep{sim.Action{Do: sim.Duplicate, Message: p.ID}, stepDuplicate})
 			if n.Paused == trace.NotPaused {
 				all = append(all, candidateStep{sim.Action{Do: sim.Deliver, Message: p.ID}, stepDeliver})
 			}

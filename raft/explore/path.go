@@ -2,6 +2,7 @@ package explore
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 
 	"raftplay/raft"
@@ -75,6 +76,9 @@ func (s *search) buildCounterexample(last parentEdge) Counterexample {
 
 // actionsForStep returns the simulator actions that perform a step at the end of run.
 func (s *search) actionsForStep(st step, run *sim.Run) []sim.Action {
+	if st.isAutomatic() {
+		return nil
+	}
 	action := sim.Action{Node: st.node()}
 	switch st.kind() {
 	case stepTimeout:
@@ -92,15 +96,18 @@ func (s *search) actionsForStep(st step, run *sim.Run) []sim.Action {
 	case stepFlush:
 		action.Do, action.Count = sim.Flush, int(st.arg())+1
 	case stepRequest:
-		action.Do, action.Hold = sim.Request, sim.HoldRequest
+		action.Do, action.Hold = sim.Request, s.holdMode()
 		action.Command = s.table.messages.get()[st.arg()].raw.Text
 	case stepRetry:
-		action.Do, action.Hold = sim.Retry, sim.HoldRequest
-		action.Request = s.table.messages.get()[st.arg()].raw.Serial.Number()
+		action.Do, action.Hold = sim.Retry, s.holdMode()
+		request := s.table.messages.get()[st.arg()].raw
+		if action.Request = request.Serial.Number(); request.From != raft.Client {
+			action.Client = request.From
+		}
 	case stepWait:
 		return s.waitActions(run)
 	case stepDeliver, stepDrop, stepDuplicate:
-		id := findPendingMessage(run.Journal().Last(), s.table.messages.get()[st.arg()])
+		id := s.findPendingMessage(run.Journal().Last(), s.table.messages.get()[st.arg()])
 		return []sim.Action{{Do: map[stepKind]sim.Verb{stepDeliver: sim.Deliver, stepDrop: sim.Drop, stepDuplicate: sim.Duplicate}[st.kind()], Message: id}}
 	}
 	return []sim.Action{action}
@@ -109,23 +116,37 @@ func (s *search) actionsForStep(st step, run *sim.Run) []sim.Action {
 // waitActions returns the actions for a wait step. They delay every in-flight message, so that none
 // arrives, and then advance the clock.
 func (s *search) waitActions(run *sim.Run) (actions []sim.Action) {
-	state := run.Journal().Last()
-	for id := range state.Nodes {
-		for _, p := range state.Nodes[id].Inbox.All() {
-			if p.Hold == trace.NotHeld {
-				actions = append(actions, sim.Action{Do: sim.Delay, Message: p.ID})
-			}
+	for p := range inFlightPackets(run.Journal().Last()) {
+		if p.Hold == trace.NotHeld {
+			actions = append(actions, sim.Action{Do: sim.Delay, Message: p.ID})
 		}
 	}
 	return append(actions, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: s.table.waitDuration}})
 }
 
 // findPendingMessage returns the ID of the first pending message that equals msg, or 0 if there is none.
-func findPendingMessage(state *trace.State, msg *message) trace.MessageID {
-	for _, p := range state.Nodes[msg.to].Inbox.All() {
-		if p.Message.From == msg.from && messageDigest(p.Message.Message) == messageDigest(msg.raw) {
-			return p.Message.ID
+func (s *search) findPendingMessage(state *trace.State, msg *message) trace.MessageID {
+	for p := range inFlightPackets(state) {
+		if p.From == msg.from && p.To == msg.to && s.table.internMessage(p.Message.Message) == msg {
+			return p.ID
 		}
 	}
 	return 0
+}
+
+// inFlightPackets iterates over the messages in the inboxes of the nodes and then of the clients.
+func inFlightPackets(state *trace.State) iter.Seq[*trace.Packet] {
+	return func(yield func(*trace.Packet) bool) {
+		for id := range len(state.Nodes) + 1 {
+			inbox := &state.Client
+			if id < len(state.Nodes) {
+				inbox = &state.Nodes[id].Inbox
+			}
+			for i := range inbox.Len() {
+				if !yield(inbox.At(i)) {
+					return
+				}
+			}
+		}
+	}
 }

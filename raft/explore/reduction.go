@@ -21,8 +21,8 @@ const (
 	NoOpSteps
 	// DeadFields clears the parts of a node's state that cannot affect its future behavior.
 	DeadFields
-	// DeadMessages removes in-flight messages that can no longer have an effect. It requires
-	// DeadFields.
+	// DeadMessages removes in-flight messages that can no longer have an effect. Except for
+	// responses to clients, it requires DeadFields.
 	DeadMessages
 )
 
@@ -49,6 +49,7 @@ func (s *search) selectReductions(opts Options, c sim.Config) {
 	s.table.clearsDeadFields = hasDeadFields && !observes(check.KnownLeader)
 	// A dead message can change dead fields, but not the known leader.
 	s.dropsDeadMessages = opts.allowsReduction(DeadMessages) && hasDeadFields && !observes(check.PendingMessages) && !opts.InOrder && !s.goalsDependOnNoOps
+	s.dropsDeadResponses = opts.allowsReduction(DeadMessages) && s.tracksClient && !opts.InOrder && !s.goalsReadResponses && !s.clientsReact
 	// Once the timeout budget is spent, no new term can begin, unless a node can start an election
 	// by another route. The conditions below exclude those routes.
 	s.onlyTimeoutsStartTerms = !c.Rules.PreVote && s.budget[stepTransfer] == 0 && s.originalRun.ActionCount() == 0 && !c.Rules.NodesRequestMembership && !c.Rules.OnlyFollowersSnapshot

@@ -113,6 +113,9 @@ func describeMissingMessage(m *raft.Message) string {
 	if m.From.IsClient() {
 		return fmt.Sprintf("there is no client request to %s", m.To)
 	}
+	if m.To.IsClient() {
+		return fmt.Sprintf("there is no response from %s to the client", m.From)
+	}
 	return fmt.Sprintf("there is no %s from %s to %s", m.Form().SpokenName, m.From, m.To)
 }
 
@@ -144,7 +147,7 @@ func (p *replay) findMessage(d replayStep) (found *trace.Packet) {
 			if other.From != m.From || other.To != m.To || other.Type != m.Type {
 				continue
 			}
-			switch equal := messageDigest(other.Message.Message) == messageDigest(m); {
+			switch equal := messageDigest(withoutAttemptFlags(other.Message.Message)) == messageDigest(withoutAttemptFlags(m)); {
 			case equal && other.ID == d.Message:
 				return other
 			case equal && !same, !equal && found == nil && p.allowSubstitutes:

@@ -26,6 +26,9 @@ func Shrink(ctx context.Context, opts Options, ce Counterexample, maxStates int)
 		opts.Reserve = func(bytes int64) bool { return m.reserve(int64(held) + bytes) }
 	}
 	r := newReplayer(opts.Start, m.yield, ce.Goal)
+	if ce.Goal.isMet(opts.Start.Journal().Last(), opts.startProgress) {
+		return Counterexample{Goal: ce.Goal}, nil
+	}
 	records, err := r.recordSteps(ce.Actions)
 	if err != nil {
 		return ce, err

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftplay/raft"
+	"raftplay/raft/check"
 )
 
 // messagesPerYield is how many in-flight messages of one state a worker tries before it yields.
@@ -13,6 +14,16 @@ const messagesPerYield = 32
 // expandState tries every enabled step from the current state, in the order that the package
 // documentation specifies.
 func (w *worker) expandState() {
+	if msg := w.history.automaticRequest(); msg != nil {
+		w.tryDelivery(stepDeliver.newStep(raft.None, msg.internID), -1, msg)
+		return
+	}
+	if w.promptResponses {
+		if k := slices.IndexFunc(w.inFlight, func(msg *message) bool { return msg.to.IsClient() }); k >= 0 {
+			w.tryClientStep(stepDeliver.newStep(raft.Client, w.inFlight[k].internID), k)
+			return
+		}
+	}
 	for k, msg := range w.inFlight {
 		if k%messagesPerYield == messagesPerYield-1 && !w.mayContinue() {
 			return
@@ -22,13 +33,13 @@ func (w *worker) expandState() {
 		}
 		deliverable := !w.inOrder || !w.wouldOvertake(k)
 		if deliverable && !w.paused.Has(msg.to) {
-			w.tryDelivery(k, msg)
+			w.tryDelivery(stepDeliver.newStep(msg.to, msg.internID), k, msg)
 		}
 		if deliverable && w.hasBudget(stepDrop) {
 			w.tryNetworkStep(stepDrop.newStep(msg.to, msg.internID), k, w.usage.increment(stepDrop))
 		}
-		if w.hasBudget(stepDuplicate) && !msg.from.IsClient() {
-			w.trySend(stepDuplicate.newStep(msg.to, msg.internID), msg, w.history, 0, w.usage.increment(stepDuplicate))
+		if w.hasBudget(stepDuplicate) && !msg.to.IsClient() {
+			w.tryDuplicate(msg)
 		}
 	}
 	for i, s := range w.nodes {
@@ -84,60 +95,36 @@ func (s *nodeState) canCompact() bool {
 	return min(int(s.observed.LastApplied), s.log.length) > int(s.observed.Log.SnapshotIndex)
 }
 
-// tryClientRequests tries sending the client's next command to each node, and retrying each earlier
-// command.
-func (w *worker) tryClientRequests() {
-	n := w.usage.count(stepRequest)
-	if n < w.budget[stepRequest] && (!w.needsSession[n] || w.history.client.sessionOpen) {
-		hist := w.history
-		if w.tracksClient {
-			h := *w.history
-			h.client = h.client.afterRequest(w.requests[n][0].raw, w.tracksOperations)
-			hist = w.internHistory(h)
-		}
-		for i, s := range w.nodes {
-			if s != nil && !w.paused.Has(s.id) {
-				msg := w.requestMessage(int(n), i, hist)
-				w.trySend(stepRequest.newStep(s.id, msg.internID), msg, hist, w.joiningNodes[n], w.usage.increment(stepRequest))
-			}
-		}
+// tryDelivery tries the step st, which delivers msg. The argument k is the message's position among
+// the in-flight messages, or negative if the step is automatic.
+func (w *worker) tryDelivery(st step, k int, msg *message) {
+	if msg.to.IsClient() {
+		w.tryClientStep(st, k)
+		return
 	}
-	if w.hasBudget(stepRetry) {
-		for k := range int(n) {
-			hist := w.history
-			if w.tracksClient && hist.client.acknowledges {
-				h := *hist
-				h.client = h.client.afterRetry(w.requests[k][0].raw.Serial)
-				hist = w.internHistory(h)
-			}
-			for i, s := range w.nodes {
-				if s != nil && !w.paused.Has(s.id) {
-					msg := w.requestMessage(k, i, hist)
-					w.trySend(stepRetry.newStep(s.id, msg.internID), msg, hist, 0, w.usage.increment(stepRetry))
-				}
-			}
+	i := int(msg.to) - 1
+	switch s := w.nodes[i]; {
+	case s != nil && s.up && !s.shutDown:
+		if tr := w.transitionFor(i, inputMessage+packedInput(msg.internID)); !w.isNoOp(tr, i) || w.involvesClients(st, tr) {
+			w.tryTransition(st, i, tr, k, w.usage)
 		}
+	case st.isAutomatic(): // The receiver is not running, so the message is lost.
+		w.tryClientStep(st, k)
+	default:
+		w.tryNetworkStep(st, k, w.usage)
 	}
 }
 
-// requestMessage returns the request that sends the k-th command to node i, with the acknowledgment
-// that the client in hist attaches to it.
-func (w *worker) requestMessage(k, i int, hist *history) *message {
-	if !w.needsSession[k] {
-		return w.requests[k][i]
-	}
-	m := *w.requests[k][i].raw
-	m.Ack = hist.client.open.Ack(m.Serial)
-	return w.table.internMessage(&m)
+// involvesClients reports whether a step that takes the transition tr concerns clients that the
+// search tracks.
+func (w *worker) involvesClients(st step, tr *cachedTransition) bool {
+	return w.tracksClient && (len(tr.responses) > 0 || st.isAutomatic())
 }
 
-// tryDelivery tries delivering the k-th in-flight message.
-func (w *worker) tryDelivery(k int, msg *message) {
-	st, i := stepDeliver.newStep(msg.to, msg.internID), int(msg.to)-1
-	if s := w.nodes[i]; s == nil || !s.up || s.shutDown {
-		w.tryNetworkStep(st, k, w.usage) // The receiver is not running, so the message is lost.
-	} else if tr := w.transitionFor(i, inputMessage+packedInput(msg.internID)); !w.isNoOp(tr, i) || (w.tracksClient || w.watchesResponses) && len(tr.responses) > 0 {
-		w.tryTransition(st, i, tr, k, w.usage)
+// recordOutcomes records the goals that the step st reaches with the given outcomes.
+func (w *worker) recordOutcomes(st step, outcomes outcomeSet) {
+	if outcomes&w.goalOutcomes != 0 {
+		w.out.hits = append(w.out.hits, goalHit{goals: w.goalsReachedBy(outcomes, nil, check.Progress{}), parentEdge: parentEdge{w.state.id, st}})
 	}
 }
 
@@ -180,8 +167,9 @@ func (w *worker) trySend(st step, msg *message, hist *history, joining raft.Node
 	for id := joining.Next(raft.None); id != raft.None; id = joining.Next(id) {
 		addFingerprints(w.mutableFingerprints(), w.table.nodeFingerprints(w.table.initialNodes[id-1]))
 	}
+	dead := w.dropDeadResponses(hist, -1, usage)
 	if fp, recent := w.finishStep(hist, w.fifoFingerprints(msg, w.lastMessageOnLink(w.inFlight, msg)), usage); !recent {
-		w.emitSuccessor(fp, &stateChange{step: st, usage: usage, history: hist, joining: joining, consumed: -1, sent: msg.singleton})
+		w.emitSuccessor(fp, &stateChange{step: st, usage: usage, history: hist, joining: joining, consumed: -1, dead: dead, sent: msg.singleton})
 	}
 }
 
@@ -206,19 +194,22 @@ func (w *worker) tryTransition(st step, i int, tr *cachedTransition, k int, usag
 	hist := w.history
 	if !tr.skipChecks {
 		var outcomes outcomeSet
-		if hist, outcomes = w.checkTransition(i, tr); outcomes&w.goalOutcomes != 0 {
-			w.out.hits = append(w.out.hits, goalHit{goals: w.goalsReachedBy(outcomes, nil, hist.progress), parentEdge: parentEdge{w.state.id, st}})
-		}
+		hist, outcomes = w.checkTransition(i, tr)
+		w.recordOutcomes(st, outcomes)
+	}
+	sent := tr.sent
+	if w.involvesClients(st, tr) {
+		hist, sent = w.respond(st, tr.transition, hist, usage)
 	}
 	if w.countDeviations && tr.deviates && usage.count(deviationCounter) < maxBudget {
 		usage = usage.increment(deviationCounter)
 	}
 	if tr.cachedDelta == nil {
-		tr.cachedDelta = w.fingerprintDelta(tr.transition, w.nodes[i], k)
+		tr.cachedDelta = w.fingerprintDelta(tr, w.nodes[i])
 	}
 	var dead, deadSent uint64
 	if w.inOrder {
-		w.replaceMessage(k, tr.sent)
+		w.replaceMessage(k, sent)
 	} else if w.dropsDeadMessages {
 		maxTerm := w.maxReachableTerm(i, tr.next, usage)
 		dead, deadSent = w.dropDeadMessages(i, tr.next, k, maxTerm), w.deadSentMask(tr.next, tr.sent, maxTerm)
@@ -227,22 +218,22 @@ func (w *worker) tryTransition(st step, i int, tr *cachedTransition, k int, usag
 		}
 	}
 	if fp, recent := w.finishStep(hist, tr.cachedDelta, usage); !recent {
-		w.emitSuccessor(fp, &stateChange{st, usage, hist, tr.next, 0, k, dead, tr.sent, deadSent})
+		w.emitSuccessor(fp, &stateChange{st, usage, hist, tr.next, 0, k, dead, sent, deadSent})
 	}
 }
 
 // fingerprintDelta returns the change that a transition makes to a state's fingerprints. The delta
 // replaces the node's state and, unless delivery is FIFO, replaces the consumed message with the
 // sent messages.
-func (w *worker) fingerprintDelta(tr *transition, prev *nodeState, k int) []fingerprint {
+func (w *worker) fingerprintDelta(tr *cachedTransition, prev *nodeState) []fingerprint {
 	if cached := tr.delta.Load(); cached != nil {
 		return *cached
 	}
 	delta := slices.Clone(w.table.nodeFingerprints(tr.next))
 	subtractFingerprints(delta, w.table.nodeFingerprints(prev))
 	if !w.inOrder {
-		if k >= 0 {
-			subtractFingerprints(delta, w.table.messageFingerprints(w.inFlight[k]))
+		if in := tr.in.withoutTime(); in >= inputMessage {
+			subtractFingerprints(delta, w.table.messageFingerprints(w.knownMessages[in-inputMessage]))
 		}
 		for _, msg := range tr.sent {
 			addFingerprints(delta, w.table.messageFingerprints(msg))
@@ -294,7 +285,7 @@ func (w *worker) emitSuccessor(fp fingerprint, c *stateChange) {
 	out.states = w.packSuccessor(out.states, c)
 	out.successors = append(out.successors, successor{edge, uint32((len(out.states)-start)*shardCount + shard)})
 	out.fingerprints[shard] = append(out.fingerprints[shard], fp)
-	if w.hasStateGoal && !w.visited[shard].has(fp) {
+	if w.hasStateGoal && c.history.automaticRequest() == nil && !w.visited[shard].has(fp) {
 		if goals := w.goalsReachedBy(0, w.toTraceState(out.states[start:]), c.history.progress); goals != 0 {
 			out.hits = append(out.hits, goalHit{goals, edge, fp})
 		}

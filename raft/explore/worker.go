@@ -30,9 +30,10 @@ type worker struct {
 
 	fifoScratch []fingerprint // fifoScratch is the reusable buffer that fifoFingerprints returns.
 
-	transitions   []transitionCache        // cached transitions, indexed by the node state's intern ID
-	historyCache  [1 << 10]*history        // direct-mapped cache of interned histories
-	reactionCache [1 << 13]messageReaction // direct-mapped cache for reactionTo
+	transitions   []transitionCache          // cached transitions, indexed by the node state's intern ID
+	historyCache  [1 << 10]*history          // direct-mapped cache of interned histories
+	reactionCache [1 << 13]messageReaction   // direct-mapped cache for reactionTo
+	clientCache   [1 << 9]cachedClientEffect // direct-mapped cache for clientEffectOf
 	recent        recentCache
 	out           *successorBatch
 	viewState     globalState  // viewState is the reusable buffer into which toTraceState decodes a state.
@@ -140,7 +141,7 @@ func (w *worker) transitionFor(i int, in packedInput) *cachedTransition {
 	tr := w.table.applyInput(w.nodes[i], in)
 	slots := len(cache.slots)
 	entry := cache.add(cachedTransition{in: in, transition: tr, unchanged: tr.next == w.nodes[i],
-		skipChecks:  tr.outcomes&w.goalOutcomes == 0 && !tr.needsHistoryCheck && !w.needsGlobalCheck && w.table.past == nil && !w.tracksVotes && !w.tracksClient,
+		skipChecks:  tr.outcomes&w.goalOutcomes == 0 && !tr.needsHistoryCheck && !w.needsGlobalCheck && w.table.past == nil && !w.tracksVotes,
 		outOfBounds: int(tr.next.term) > w.bounds.Terms || tr.next.log.length > w.bounds.Log})
 	w.chargeObjects((len(cache.slots) - slots) * sizeOf[cachedTransition]())
 	return entry

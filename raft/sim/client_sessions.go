@@ -61,17 +61,23 @@ func (c *Cluster) registerAndQueue(client raft.NodeID, a Action) {
 // completed a registration, in which case the queued commands have been sent.
 func (c *Cluster) handleSessionResponse(m *raft.Message) bool {
 	client := m.Serial.Client()
-	s := &c.clients.sessions[client-raft.Client]
-	switch isRegistration := m.Serial.Number() == s.registerRequest; {
-	case isRegistration && m.Status == raft.Result:
-		waiting := s.queued
+	waiting, registered := c.clients.sessions[client-raft.Client].receive(m)
+	for _, q := range waiting {
+		c.sendNewRequest(client, m.From, q.command, q.hold, c.seq)
+	}
+	return registered
+}
+
+// receive updates the session from the response m. If m completes the registration, it also returns
+// the commands that waited for the session.
+func (s *clientSession) receive(m *raft.Message) (waiting []queuedCommand, registered bool) {
+	switch {
+	case m.Serial.Number() == s.registerRequest && m.Status == raft.Result:
+		waiting = s.queued
 		s.open, s.queued = true, nil
-		for _, q := range waiting {
-			c.sendNewRequest(client, m.From, q.command, q.hold, c.seq)
-		}
-		return true
+		return waiting, true
 	case m.Status == raft.Rejected && m.Text == raft.NoSession && m.Serial.Number() >= s.registerRequest:
 		s.open, s.registerRequest = false, 0 // The session has expired, so the client's next request opens a new one.
 	}
-	return false
+	return nil, false
 }

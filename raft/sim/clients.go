@@ -60,7 +60,7 @@ func (s *clientState) mixFingerprint(h uint64) uint64 {
 	}
 	for i := range s.sessions {
 		if s.sessions[i].registerRequest > 0 {
-			h = s.open[i].MixFingerprint(s.sessions[i].mixFingerprint(raft.Mix(h, uint64(i))))
+			h = s.open[i].mixFingerprint(s.sessions[i].mixFingerprint(raft.Mix(h, uint64(i))))
 		}
 	}
 	return h
@@ -145,11 +145,16 @@ func (c *Cluster) submitRequest(a Action) error {
 		c.registerAndQueue(id, a)
 		return nil
 	}
+	c.sendCommand(id, a)
+	return nil
+}
+
+// sendCommand makes the client id send the command of the action a for the first time.
+func (c *Cluster) sendCommand(id raft.NodeID, a Action) {
 	c.sendNewRequest(id, a.Node, a.Command, a.Hold, 0)
 	if s := &c.clients.sessions[id-raft.Client]; a.Command == raft.Register {
 		s.registerRequest, s.open = uint32(len(c.clients.commands[id-raft.Client])), false
 	}
-	return nil
 }
 
 // sendNewRequest assigns the next request ID to command and sends it for the first time.
@@ -174,10 +179,14 @@ func (c *Cluster) retryRequest(a Action) error {
 	if err != nil {
 		return err
 	}
-	r, _ := c.clients.removePending(requestID)
-	c.clients.setHold(requestID, a.Hold)
-	c.sendRequest(pendingRequest{id: requestID, target: a.Node, cause: r.cause}, a.Hold == HoldRequest || a.Hold == HoldBoth, textRetry)
+	c.resendRequest(requestID, a.Node, a.Hold)
 	return nil
+}
+
+func (c *Cluster) resendRequest(requestID raft.RequestID, to raft.NodeID, h HoldMode) {
+	r, _ := c.clients.removePending(requestID)
+	c.clients.setHold(requestID, h)
+	c.sendRequest(pendingRequest{id: requestID, target: to, cause: r.cause}, h == HoldRequest || h == HoldBoth, textRetry)
 }
 
 // abandonRequest makes a client stop waiting for the response to a request.
@@ -212,6 +221,11 @@ func (c *Cluster) sendRequest(r pendingRequest, held bool, reason string) {
 	m.Resent = !raft.IsRead(m.Text) && open.Send(r.id)
 	if c.config.Rules.NeedsSession(m.Text) {
 		m.Ack = open.Ack(r.id)
+	}
+	if c.interceptedRequest != nil {
+		*c.interceptedRequest = SentRequest{m, held}
+		c.clients.addPending(r)
+		return
 	}
 	p := packet{id: c.lastMessageID, from: from, due: c.now, cause: c.seq + 1, msg: m}
 	if c.timersRunning {

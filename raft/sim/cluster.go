@@ -34,6 +34,8 @@ type Cluster struct {
 	rand          rng
 	lastMessageID trace.MessageID
 	clients       clientState
+	// interceptedRequest, if not nil, receives the clients' request in place of the network. See [DetachedClients].
+	interceptedRequest *SentRequest
 
 	up           raft.NodeSet
 	nodes        [numAddresses]engine.Node

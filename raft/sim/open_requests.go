@@ -73,17 +73,12 @@ func (o OpenRequests) Ack(id raft.RequestID) uint32 {
 	return id.Number()
 }
 
-// MixFingerprint mixes the state that determines future acknowledgments into the hash h.
-func (o OpenRequests) MixFingerprint(h uint64) uint64 {
+// mixFingerprint mixes the state that determines future acknowledgments into the hash h.
+func (o OpenRequests) mixFingerprint(h uint64) uint64 {
 	for _, r := range o {
 		h = raft.Mix(h, uint64(r.id)<<1|boolToUint(r.answered))
 	}
 	return h
-}
-
-// OpenRequests returns a copy of the open requests of client.
-func (c *Cluster) OpenRequests(client raft.NodeID) OpenRequests {
-	return slices.Clone(c.clients.open[client-raft.Client])
 }
 
 // CountOpenRequests returns the number of open requests of all clients.
@@ -93,6 +88,3 @@ func (c *Cluster) CountOpenRequests() (n int) {
 	}
 	return n
 }
-
-// HeldRequests returns the requests whose responses are held for manual delivery.
-func (c *Cluster) HeldRequests() []raft.RequestID { return slices.Clone(c.clients.held) }

@@ -69,9 +69,9 @@ func TestConditionsOnEventsResponsesAndNewNodes(t *testing.T) {
 		{"{elected: some, leaders: none}", 2, nil, 5},
 		{"{elected: none, leaders: one}", 2, nil, -1},
 		{"{notes: vote-log-behind}", 2, nil, 5},
-		{"{responses: [retry]}", 0, []string{"get x"}, 2},
-		{"{responses: [redirect N-2]}", 1, []string{"get x"}, 6},
-		{"{responses: [result x = 1]}", 1, []string{"set x 1"}, 9},
+		{"{responses: [retry]}", 0, []string{"get x"}, 3},
+		{"{responses: [redirect N-2]}", 1, []string{"get x"}, 7},
+		{"{responses: [result x = 1]}", 1, []string{"set x 1"}, 10},
 		{"{responses: [result x = 2]}", 1, []string{"set x 1"}, -1},
 		{"{term: {N-4: 1}}", 1, []string{"join N-4"}, 8},
 		{"{term: 1}", 1, []string{"join N-4"}, 3}, // A node that has not joined is not one of "all" nodes.

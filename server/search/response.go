@@ -65,7 +65,7 @@ func (r Request) NewResponse(opts explore.Options, result explore.Result, p Prog
 
 // newTrace explains a counterexample and appends its actions to run.
 func newTrace(run *sim.Run, f explore.Counterexample, yield func()) (*Trace, error) {
-	result := Trace{Goal: describeGoal(f.Goal), Steps: f.Steps, Actions: []Action{}}
+	result := Trace{Goal: describeGoal(f.Goal), Steps: f.Steps, Actions: []Action{}, GoalEvent: run.Journal().Len()}
 	var err error
 	if result.Explanation, err = explore.ExplainYielding(run, f, yield); err != nil {
 		return nil, err
@@ -77,7 +77,7 @@ func newTrace(run *sim.Run, f explore.Counterexample, yield func()) (*Trace, err
 		}
 		result.Actions = append(result.Actions, Action{run.LastAction(), run.Journal().Len()})
 	}
-	if run.LastAction().Do == sim.RunPolicy { // If the trace ends by waiting for a timer, the goal is reached at the very last event.
+	if len(f.Actions) > 0 && run.LastAction().Do == sim.RunPolicy { // If the trace ends by waiting for a timer, the goal is reached at the very last event.
 		result.GoalEvent = run.Journal().Len()
 	}
 	result.Link, err = link.FromRun(run, result.GoalEvent).Pack()
@@ -99,6 +99,8 @@ func summarizeResult(opts explore.Options, result explore.Result, resp Response)
 	switch {
 	case resp.Obstacle != nil:
 		return question + " " + DescribeObstacle(resp.Obstacle)
+	case len(result.Counterexamples) > 0 && result.Counterexamples[0].Steps == 0:
+		return question + " Yes, in 0 steps, because it is already true."
 	case len(result.Counterexamples) > 0 && result.StopReason != "": // The exhaustive search stopped early, so random search found the trace.
 		return fmt.Sprintf("%s Yes, in %s. No trace of up to %s exists within these bounds.", question, pluralize(result.Counterexamples[0].Steps, "step"), depth)
 	case len(result.Counterexamples) > 0:

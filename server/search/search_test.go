@@ -245,3 +245,14 @@ func TestGoalOptionsAndPresetsAreValid(t *testing.T) {
 		runRequest(t, "", q)
 	}
 }
+
+// A goal that holds in a new run, which has no actions, is reached in 0 steps.
+func TestGoalThatAlreadyHolds(t *testing.T) {
+	resp, run := runRequest(t, "", Request{Goal: "{leaders: none}", Budget: explore.Budget{Timeouts: 1}})
+	if resp.Trace == nil || resp.Trace.Steps != 0 || len(resp.Trace.Actions) != 0 || resp.Trace.GoalEvent != run.Journal().Len() || resp.Trace.Link == "" {
+		t.Errorf("got the trace %+v, want an empty trace that ends at event %d", resp.Trace, run.Journal().Len())
+	}
+	if !strings.Contains(resp.Summary, "already true") {
+		t.Errorf("the summary is %q", resp.Summary)
+	}
+}

@@ -1,0 +1,102 @@
+package explore
+
+import (
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+)
+
+// operationHistory holds the client operations that are needed to check linearizability. It mirrors
+// the history of package check. Its methods never modify a slice in place, so copies are
+// independent.
+type operationHistory struct {
+	operations []check.Operation
+	round      int                     // round is a logical clock that orders the operations. It advances when a client sends the first request after a result.
+	responded  bool                    // whether a result has arrived in the current round
+	latest     [raft.MaxClients]uint32 // the highest request number of each client
+	unfinished []attemptCount          // the operations that have no result, sorted by request
+	violated   []string                // violated lists the keys whose history is not linearizable. They are not checked again.
+}
+
+// attemptCount counts the copies of a request that no node has reported as not applied. If there are
+// none, the request's operation is not part of the history.
+type attemptCount struct {
+	request  raft.RequestID
+	command  string
+	attempts int
+}
+
+// findUnfinished returns the position in h.unfinished that the request has or would have.
+func (h *operationHistory) findUnfinished(request raft.RequestID) (at int, found bool) {
+	return slices.BinarySearchFunc(h.unfinished, request, func(a attemptCount, id raft.RequestID) int { return int(a.request) - int(id) })
+}
+
+// addAttempt records that a copy of the request m is in flight.
+func (h *operationHistory) addAttempt(m *raft.Message) {
+	op := check.Operation{Request: m.Serial, Command: m.Text}
+	at, found := h.findUnfinished(m.Serial)
+	if latest := &h.latest[m.From-raft.Client]; m.Serial.Number() > *latest {
+		if *latest = m.Serial.Number(); op.Key() == "" {
+			return
+		}
+		h.unfinished = slices.Insert(slices.Clip(h.unfinished), at, attemptCount{request: m.Serial, command: m.Text})
+	} else if !found {
+		return
+	}
+	h.unfinished = slices.Clone(h.unfinished)
+	if h.unfinished[at].attempts++; h.unfinished[at].attempts == 1 {
+		h.begin(op)
+	}
+}
+
+// begin adds a pending operation, unless its key is not checked.
+func (h *operationHistory) begin(op check.Operation) {
+	if op.Key() == "" || slices.Contains(h.violated, op.Key()) {
+		return
+	}
+	if h.responded {
+		h.round, h.responded = h.round+1, false
+	}
+	op.Invoked = 2*h.round + 1
+	h.operations = append(slices.Clip(h.operations), op)
+}
+
+// receive records that a client received the response m. It reports whether the response makes the
+// history non-linearizable.
+func (h *operationHistory) receive(m *raft.Message) (violated bool) {
+	at, found := h.findUnfinished(m.Serial)
+	i := slices.IndexFunc(h.operations, func(o check.Operation) bool { return o.Request == m.Serial && o.Returned == 0 })
+	if !found || i < 0 || m.Status != raft.Result && !m.NotApplied {
+		return false
+	}
+	key := h.operations[i].Key()
+	h.unfinished, h.operations = slices.Clone(h.unfinished), slices.Clone(h.operations)
+	if m.Status == raft.Result {
+		h.unfinished, h.responded = slices.Delete(h.unfinished, at, at+1), true
+		h.operations[i].Result, h.operations[i].Returned = m.Text, 2*h.round+2
+	} else if h.unfinished[at].attempts--; h.unfinished[at].attempts == 0 {
+		h.operations = slices.Delete(h.operations, i, i+1)
+	}
+	var holds bool
+	if h.operations, holds = check.CheckHistory(h.operations); !holds {
+		h.violated = append(slices.Clip(h.violated), key)
+		h.operations = slices.DeleteFunc(h.operations, func(o check.Operation) bool { return o.Key() == key })
+	}
+	return !holds
+}
+
+// fingerprint returns a hash of the history.
+func (h *operationHistory) fingerprint() uint64 {
+	hash := uint64(h.round)<<1 | boolToBit(h.responded)
+	for _, o := range h.operations {
+		hash = raft.MixString(raft.Mix(raft.Mix(hash, uint64(o.Request)), uint64(o.Invoked)<<32|uint64(o.Returned)), o.Command+o.Result)
+	}
+	for _, a := range h.unfinished {
+		hash = raft.Mix(hash, uint64(a.request)<<32|uint64(a.attempts))
+	}
+	for _, key := range h.violated {
+		hash = raft.MixString(hash, key)
+	}
+	return hash
+}
