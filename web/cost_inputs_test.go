@@ -70,6 +70,8 @@ var costGenerators = map[string]costGenerator{
 	"POST /api/sessions":                  combine(route("", `{"scenario":"two-leaders","section":1,"step":1}`, `{"run":"a"}`, configExample), withSources(object{"section": 9999}), linkInputs),
 	"POST /api/play":                      combine(route("", `{"source":"title: A"}`, `{"link":"a"}`, `{"run":"a"}`), withSources(object{}), linkInputs),
 	"POST /api/edit":                      combine(route("", editExample), withSources(object{"edit": object{"do": "expect", "step": 1}}), editInputs),
+	"POST /api/puzzle":                    combine(route("", `{"puzzle":"1,2 1 1","repairLeader":1}`), puzzleInputs(object{})),
+	"POST /api/puzzle/run":                combine(route("", `{"puzzle":"1,2 1 1","show":"loss","node":1,"index":2}`), puzzleInputs(object{"show": "occurrence"}, object{"show": "win", "node": 1}, object{"show": "repair"}, object{"show": "loss", "node": 9, "index": 1})),
 	"POST /api/classes":                   route("", `{"title":"A","door":"open","scenario":"two-leaders","challenges":["two-leaders"]}`),
 	"GET /api/classes/{code}":             route(""),
 	"DELETE /api/classes/{code}":          route(""),
@@ -293,6 +295,34 @@ func editInputs(w *costWorld, target string) (all []costInput) {
 		all = append(all, w.post("a new step with "+text.name, target, object{"source": smallRun, "edit": object{"do": "step", "text": text.value}}))
 	}
 	return all
+}
+
+// puzzleInputs sends the largest puzzles with each of the given sets of other fields.
+func puzzleInputs(requests ...object) costGenerator {
+	var diverging, interleaved []string
+	for node := range 9 {
+		diverging = append(diverging, strings.Repeat(fmt.Sprint(99-node, ","), 20))
+		interleaved = append(interleaved, "")
+		for index := range 11 {
+			interleaved[node] += fmt.Sprint(1+9*index+node, ",")
+		}
+	}
+	puzzles := []string{
+		strings.Join(diverging, " ") + " ",
+		strings.Join(interleaved, " ") + " ",
+		strings.Repeat("1 ", 9) + "terms=1,99,99,99,99,99,99,99,99",
+		"3 3 3 - 1,2,6 1,2,7 1,2,8 1,2,9 1,5",
+	}
+	return func(w *costWorld, target string) (all []costInput) {
+		for _, text := range puzzles {
+			for _, fields := range requests {
+				body := object{"puzzle": strings.ReplaceAll(text, ", ", " ")}
+				maps.Copy(body, fields)
+				all = append(all, w.post(fmt.Sprintf("the puzzle %.20s with %v", text, fields), target, body))
+			}
+		}
+		return all
+	}
 }
 
 // startPlayed starts a session in which the scenario source has been played to its end. It returns

@@ -609,6 +609,70 @@ paths:
         "422": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
         "503": {$ref: "#/components/responses/Problem"}
+  /api/puzzle:
+    post:
+      summary: Answer the questions about a log puzzle
+      description: >
+        Says which nodes can win the next election, which entries are safe, whether the logs can occur, and how a leader
+        repairs its followers. The model is Figure 2 of the Raft paper. The request needs no session and stores nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            example: {puzzle: "1,2,4 1,2 1,2 1 1,3 leader=1 crashed=5"}
+            schema:
+              type: object
+              additionalProperties: false
+              required: [puzzle]
+              properties:
+                puzzle: {$ref: "#/components/schemas/PuzzleText"}
+                repairLeader: {type: integer, minimum: 1, maximum: 9, description: "The leader for `repair`. The default is the puzzle's leader, or else the first node that can win."}
+      responses:
+        "200":
+          description: The answers, each with its reason.
+          content: {application/json: {schema: {$ref: "#/components/schemas/PuzzleAnswers"}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /api/puzzle/run:
+    post:
+      summary: Demonstrate an answer to a log puzzle
+      description: >
+        Builds a run that shows the answer. If the requested outcome is impossible, such as the loss of a safe entry,
+        the status is 422 and the error gives the reason.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            example: {puzzle: "1,2,4 1,2 1,2 1 1,3", show: loss, node: 1, index: 2}
+            schema:
+              type: object
+              additionalProperties: false
+              required: [puzzle, show]
+              properties:
+                puzzle: {$ref: "#/components/schemas/PuzzleText"}
+                show:
+                  enum: [win, loss, occurrence, repair]
+                  description: >
+                    `win` shows how `node` wins the next election. `loss` shows how the entry at `index` in the log of
+                    `node` is lost. `occurrence` shows how the logs arise from an empty cluster. `repair` shows how
+                    `node`, or else the default leader, repairs its followers.
+                node: {type: integer, minimum: 1, maximum: 9}
+                index: {type: integer, minimum: 1, maximum: 20}
+      responses:
+        "200":
+          description: A link to the run. It opens after the steps that set up the puzzle.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [link]
+                properties:
+                  link: {type: string, description: "The link's payload. The page opens it at `#/r/PAYLOAD`."}
+        "400": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "503": {$ref: "#/components/responses/Problem"}
   /api/report:
     get:
       summary: Get the report of `raftplay check --open`
@@ -957,6 +1021,90 @@ components:
             value: {type: string}
             locked: {type: string, description: "The reason why the field cannot be edited, or an empty string if it can."}
         - {type: "null"}
+    PuzzleText:
+      type: string
+      description: >
+        One word for each of 1 to 9 nodes, with the terms (1 to 99) of up to 20 entries, or `-` for an empty log. The
+        optional settings `terms`, `commits`, `leader` and `crashed` follow, with `_` for a value that is not given, as in
+        `1,1,2 1,1,1,3 - terms=2,3,_ commits=1,_,_ leader=2 crashed=3`. Words are separated by spaces or slashes.
+    PuzzleCell:
+      type: object
+      description: The position of an entry in a puzzle.
+      required: [node, index]
+      properties:
+        node: {type: integer}
+        index: {type: integer}
+    PuzzleAnswers:
+      type: object
+      required: [puzzle, election, safety, occurrence]
+      properties:
+        puzzle: {$ref: "#/components/schemas/PuzzleText"}
+        election:
+          type: object
+          description: The nodes that can win the next election. Crashed nodes neither run nor vote.
+          required: [answer, reason, quorum, nodes]
+          properties:
+            answer: {type: string}
+            reason: {type: string}
+            quorum: {type: integer, description: The number of votes that a candidate needs.}
+            nodes:
+              type: array
+              items:
+                type: object
+                required: [node, canWin, voters, reason]
+                properties:
+                  node: {type: integer}
+                  canWin: {type: boolean}
+                  voters: {type: array, items: {type: integer}, description: "The nodes that would vote for this node, including itself."}
+                  reason: {type: string}
+        safety:
+          type: object
+          description: >
+            The entries that the winner of every future election has. `example` is the most widely stored entry that can
+            be lost, if there is one.
+          required: [answer, reason, safe]
+          properties:
+            answer: {type: string}
+            reason: {type: string}
+            safe: {type: array, items: {type: integer}, description: "The length of the safe prefix of each node's log."}
+            example: {$ref: "#/components/schemas/PuzzleCell"}
+        occurrence:
+          type: object
+          description: Whether Raft can reach the puzzle's state.
+          required: [verdict, reason]
+          properties:
+            verdict: {enum: ["yes", "no", unknown]}
+            reason: {type: string}
+            cells: {type: array, items: {$ref: "#/components/schemas/PuzzleCell"}, description: The entries that the reason refers to.}
+        repair:
+          type: object
+          description: How a leader repairs each follower. It is absent if no node can lead and `repairLeader` is not set.
+          required: [leader, answer, reason, followers]
+          properties:
+            leader: {type: integer}
+            answer: {type: string}
+            reason: {type: string}
+            followers:
+              type: array
+              items:
+                type: object
+                required: [node, reason, deleted, appended, rounds]
+                properties:
+                  node: {type: integer}
+                  reason: {type: string}
+                  deleted: {type: integer, description: The number of entries that the follower deletes.}
+                  appended: {type: integer, description: The number of entries that the follower appends.}
+                  rounds:
+                    type: array
+                    description: The AppendEntries requests up to the first success. It is empty if the follower is in a later term than the puzzle's leader.
+                    items:
+                      type: object
+                      required: [nextIndex, prevLogIndex, prevLogTerm, success]
+                      properties:
+                        nextIndex: {type: integer}
+                        prevLogIndex: {type: integer}
+                        prevLogTerm: {type: integer}
+                        success: {type: boolean}
     Edited:
       type: object
       required: [source, outline]

@@ -171,6 +171,8 @@ func (s *Server) routes() chi.Router {
 		r.Get("/classes/{code}/live", s.connectClass)
 		r.With(s.reserveRequestBody).Post("/play", s.playRun)
 		r.With(s.reserveRequestBody).Post("/edit", s.editScenario)
+		r.With(s.reserveRequestBody).Post("/puzzle", s.solvePuzzle)
+		r.With(s.reserveRequestBody).Post("/puzzle/run", s.demonstratePuzzle)
 		r.Get("/report", s.getReport)
 		r.Post("/report/rerun", s.rerunCheck)
 		r.With(compressResponse).Get("/qr.svg", s.serveQRCode)

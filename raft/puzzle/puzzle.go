@@ -24,6 +24,8 @@ const (
 	MaxNodes   = 9  // MaxNodes is the maximum number of nodes.
 	MaxEntries = 20 // MaxEntries is the maximum length of a log.
 	MaxTerm    = 99 // MaxTerm is the highest term of an entry or a node.
+
+	maxTextBytes = 4096 // maxTextBytes is several times the length of the largest puzzle.
 )
 
 // A Puzzle is the state of a cluster as an exam question gives it. Only the logs are required. The
@@ -40,6 +42,7 @@ type Puzzle struct {
 type Run struct {
 	Config  sim.Config
 	Actions []sim.Action
+	Start   int // Start is the number of events that only prepare the demonstration. A viewer should open the run after them.
 }
 
 // Parse reads the text form of a puzzle, which has one word for each node's log, followed by
@@ -51,6 +54,9 @@ type Run struct {
 // value that is not given. A node can be written as 2 or N-2. An error names the node and the
 // position of the problem. Parse accepts states that cannot occur, such as decreasing terms.
 func Parse(text string) (Puzzle, error) {
+	if len(text) > maxTextBytes {
+		return Puzzle{}, fmt.Errorf("the puzzle is %d bytes long, but the limit is %d", len(text), maxTextBytes)
+	}
 	words := strings.FieldsFunc(text, func(r rune) bool { return r == '/' || unicode.IsSpace(r) })
 	count := slices.IndexFunc(words, func(word string) bool { return strings.Contains(word, "=") })
 	if count < 0 {

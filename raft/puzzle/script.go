@@ -14,7 +14,8 @@ import (
 type script struct {
 	cluster  *sim.Cluster
 	run      Run
-	commands int // commands counts the client requests so far.
+	commands int          // commands counts the client requests so far.
+	down     raft.NodeSet // down holds the nodes that holdElection must skip because they have crashed.
 	err      error
 }
 

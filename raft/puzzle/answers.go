@@ -1,0 +1,115 @@
+package puzzle
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftplay/raft"
+)
+
+// Answers holds the answers to the questions about a puzzle. Its JSON form is the response to
+// POST /api/puzzle.
+type Answers struct {
+	Puzzle     string     `json:"puzzle"` // Puzzle is the canonical text form of the puzzle.
+	Election   Election   `json:"election"`
+	Safety     Safety     `json:"safety"`
+	Occurrence Occurrence `json:"occurrence"`
+	// Repair is for the puzzle's leader, or else for the first node that can win. It is nil if
+	// there is no such node. Use [RepairBy] for another leader.
+	Repair *Repair `json:"repair,omitempty"`
+}
+
+// Solve answers the questions about p, which must be within the limits that [Parse] enforces. If
+// the logs cannot occur, the other answers still apply Raft's rules to them, and say so. Solve calls
+// yield from time to time unless it is nil.
+func Solve(p Puzzle, yield func()) Answers {
+	a := Answers{Puzzle: p.String(), Election: solveElection(p), Safety: solveSafety(p, yield), Occurrence: CanOccur(p, yield)}
+	if a.Occurrence.Verdict == No {
+		a.Safety.Reason += " This state cannot occur, so Raft's guarantees do not apply to it."
+	}
+	if leader := p.defaultLeader(); leader != raft.None {
+		a.Repair = solveRepair(p, leader)
+	}
+	return a
+}
+
+// nodeIDs returns the IDs of all nodes in ascending order.
+func (p Puzzle) nodeIDs() []raft.NodeID { return raft.FirstNodes(len(p.Logs)).IDs() }
+
+// validateNode returns an error if the puzzle has no node id.
+func (p Puzzle) validateNode(id raft.NodeID) error {
+	if id < 1 || int(id) > len(p.Logs) {
+		return fmt.Errorf("the puzzle has no node %d; choose a node from 1 to %d", uint8(id), len(p.Logs))
+	}
+	return nil
+}
+
+// assumedTerms returns the current term of each node. A node whose term is not given is in the
+// leader's term or, without a leader, in the highest term of the puzzle, unless its log has an entry
+// from a later term. A leader whose term is not given has the lowest term that makes it the latest
+// leader.
+func (p Puzzle) assumedTerms() []raft.Term {
+	terms := make([]raft.Term, len(p.Logs))
+	copy(terms, p.Terms)
+	highestEntry := slices.Max(append(slices.Concat(p.Logs...), 0))
+	common := max(slices.Max(terms), highestEntry)
+	if p.Leader != raft.None {
+		own := p.Logs[p.Leader-1]
+		if terms[p.Leader-1] != 0 {
+			common = terms[p.Leader-1]
+		} else if common == 0 || !p.hasAllEntriesOf(own, common) {
+			common++
+		}
+	}
+	for i, log := range p.Logs {
+		if terms[i] == 0 {
+			terms[i] = max(common, endOf(log).term)
+		}
+	}
+	return terms
+}
+
+// hasAllEntriesOf reports whether log contains every entry of the given term that any node has.
+func (p Puzzle) hasAllEntriesOf(log []raft.Term, term raft.Term) bool {
+	return !slices.ContainsFunc(p.Logs, func(other []raft.Term) bool {
+		return slices.Contains(other[sharedLength(log, other):], term)
+	})
+}
+
+// sharedLength returns the length of the longest common prefix of two logs.
+func sharedLength(a, b []raft.Term) (n int) {
+	for n < len(a) && n < len(b) && a[n] == b[n] {
+		n++
+	}
+	return n
+}
+
+// nameNodes returns an English list of the nodes in a nonempty set, such as "N-1, N-2, and N-4".
+func nameNodes(set raft.NodeSet) string {
+	var names []string
+	for _, id := range set.IDs() {
+		names = append(names, id.String())
+	}
+	last := len(names) - 1
+	if last < 2 {
+		return strings.Join(names, " and ")
+	}
+	return strings.Join(names[:last], ", ") + ", and " + names[last]
+}
+
+// nameEntries returns "entry 3" or "entries 3–5".
+func nameEntries(first, last int) string {
+	if first == last {
+		return fmt.Sprintf("entry %d", first)
+	}
+	return fmt.Sprintf("entries %d–%d", first, last)
+}
+
+// inflect returns singular if n is 1, and plural otherwise.
+func inflect(n int, singular, plural string) string {
+	if n == 1 {
+		return singular
+	}
+	return plural
+}

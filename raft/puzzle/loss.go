@@ -1,0 +1,304 @@
+package puzzle
+
+import (
+	"slices"
+
+	"raftplay/raft"
+)
+
+// This file decides whether a node that lacks a given entry can ever win an election.
+//
+// It is not enough to look at the next election. A leader that has the entry can overwrite the end
+// of a follower's log with entries from an earlier term and then fail. The follower is then less
+// up-to-date than before, so it may vote for a node that it would have rejected.
+//
+// [lossPlanner.mayLose] rules out the loss of most entries directly. For the others, a search finds
+// the moves that lead to the loss.
+
+const (
+	// maxNewEntries limits the entries that future leaders append in a plan. A new entry only
+	// serves to keep its leader electable, and a plan alternates between two leaders.
+	maxNewEntries = 2
+	// maxLossStates limits the states that one search visits.
+	maxLossStates = 50_000
+)
+
+// A lossMove is something that a leader does on the way to the loss of an entry.
+type lossMove struct {
+	leader raft.NodeID
+	// follower receives the leader's first entry that conflicts with its log, and no later entry.
+	// If follower is raft.None, the leader appends a new entry instead.
+	follower raft.NodeID
+	// isIncumbent is true if leader is the puzzle's leader and acts without a new election.
+	isIncumbent bool
+}
+
+// A lossPlan is a sequence of moves after which winner can win an election without an entry.
+type lossPlan struct {
+	moves  []lossMove
+	winner raft.NodeID
+}
+
+// lossState is the state of the cluster after some moves. Its logs are immutable.
+type lossState struct {
+	logs         [][]raft.Term
+	hasIncumbent bool // hasIncumbent is true if the puzzle's leader can still act.
+	newEntries   int
+}
+
+// lossPlanner finds the plans for one puzzle.
+type lossPlanner struct {
+	puzzle     Puzzle
+	start      lossState
+	leaderTerm raft.Term    // leaderTerm is the term of the puzzle's leader.
+	followers  raft.NodeSet // followers holds the nodes that accept requests from leaderTerm.
+	freshTerm  raft.Term    // freshTerm is higher than every term in the puzzle.
+	// isWellFormed is true if the terms in each log are in order and the logs satisfy Log Matching.
+	// Otherwise replication has no predictable effect, so only the next election is considered.
+	isWellFormed bool
+	yield        func()
+}
+
+func newLossPlanner(p Puzzle, yield func()) *lossPlanner {
+	l := &lossPlanner{puzzle: p, start: lossState{logs: p.Logs}, isWellFormed: p.hasWellFormedLogs(), yield: yield}
+	terms := p.assumedTerms()
+	l.freshTerm = slices.Max(slices.Concat(terms, slices.Concat(p.Logs...))) + 1
+	if p.isLeading(p.Leader) {
+		own := p.Logs[p.Leader-1]
+		l.leaderTerm = terms[p.Leader-1]
+		l.start.hasIncumbent = endOf(own).term <= l.leaderTerm && p.hasAllEntriesOf(own, l.leaderTerm)
+		for i, term := range terms {
+			if max(term, endOf(p.Logs[i]).term) <= l.leaderTerm {
+				l.followers = l.followers.With(raft.NodeID(i + 1))
+			}
+		}
+	}
+	return l
+}
+
+// hasWellFormedLogs reports whether the terms in each log are in order and the logs satisfy Log
+// Matching.
+func (p Puzzle) hasWellFormedLogs() bool {
+	for i, a := range p.Logs {
+		if !slices.IsSorted(a) {
+			return false
+		}
+		for _, b := range p.Logs[:i] {
+			for k := sharedLength(a, b); k < min(len(a), len(b)); k++ {
+				if a[k] == b[k] {
+					return false
+				}
+			}
+		}
+	}
+	return true
+}
+
+// plan reports whether the last entry of prefix can be lost, and returns a plan if it can.
+func (l *lossPlanner) plan(prefix []raft.Term) (lossPlan, Verdict) {
+	if winner := l.winnerWithout(l.start, prefix); winner != raft.None {
+		return lossPlan{winner: winner}, Yes
+	}
+	if !l.isWellFormed || !l.mayLose(l.start, prefix) {
+		return lossPlan{}, No
+	}
+	// The search is enforced hill climbing with backtracking: it proceeds breadth-first until the
+	// logs are less up-to-date than at the start of the current queue, and then starts a new queue.
+	type path struct {
+		state lossState
+		moves []lossMove
+	}
+	type level struct {
+		height int
+		queue  []path
+	}
+	levels := []*level{{l.start.height(), []path{{state: l.start}}}}
+	visited := map[string]bool{l.start.key(): true}
+	for len(levels) > 0 {
+		top := levels[len(levels)-1]
+		if len(top.queue) == 0 {
+			levels = levels[:len(levels)-1]
+			continue
+		}
+		if len(visited) > maxLossStates {
+			return lossPlan{}, Unknown
+		}
+		if l.yield != nil {
+			l.yield()
+		}
+		current := top.queue[0]
+		top.queue = top.queue[1:]
+		lower := &level{height: top.height}
+		for _, m := range l.candidateMoves(current.state) {
+			next, ok := l.apply(current.state, m)
+			if !ok {
+				continue
+			}
+			key := next.key()
+			if visited[key] {
+				continue
+			}
+			visited[key] = true
+			moves := append(slices.Clip(current.moves), m)
+			switch height := next.height(); {
+			case l.winnerWithout(next, prefix) != raft.None:
+				return l.shorten(moves, prefix), Yes
+			case !l.mayLose(next, prefix):
+			case height < top.height:
+				lower.height, lower.queue = min(lower.height, height), append(lower.queue, path{next, moves})
+			default:
+				top.queue = append(top.queue, path{next, moves})
+			}
+		}
+		slices.SortStableFunc(lower.queue, func(a, b path) int { return a.state.height() - b.state.height() })
+		levels = append(levels, lower)
+	}
+	return lossPlan{}, No
+}
+
+// mayLose reports false if every future leader has prefix. It maintains a floor below which the
+// logs of the electable nodes cannot fall. Every majority includes one of those nodes, so a node
+// below the floor cannot win. A leader replaces a follower's entries only from the index at which
+// their logs diverge, so the floor is the lowest entry that follows the common prefix of the
+// possible leaders. A lower floor admits more leaders, which can lower it again.
+func (l *lossPlanner) mayLose(s lossState, prefix []raft.Term) bool {
+	tips := make([]logTip, len(s.logs))
+	for i, log := range s.logs {
+		tips[i] = endOf(log)
+	}
+	slices.SortFunc(tips, logTip.compare)
+	floor, logs := tips[l.puzzle.votesNeeded()-1], s.logs
+	if raised, ok := l.apply(s, lossMove{leader: l.puzzle.Leader, isIncumbent: true}); ok {
+		logs = raised.logs
+	}
+	for {
+		var leaders [][]raft.Term
+		common := MaxEntries + maxNewEntries + 1
+		for _, log := range logs {
+			if endOf(log).compare(floor) >= 0 {
+				if sharedLength(log, prefix) < len(prefix) {
+					return true
+				}
+				leaders = append(leaders, log)
+				common = min(common, sharedLength(log, leaders[0]))
+			}
+		}
+		before := floor
+		for _, log := range leaders {
+			if tip := endOf(log[:min(common+1, len(log))]); tip.compare(floor) < 0 {
+				floor = tip
+			}
+		}
+		if floor == before {
+			return false
+		}
+	}
+}
+
+// canWin reports whether the node id can win an election in s once all nodes are running.
+func (l *lossPlanner) canWin(s lossState, id raft.NodeID) bool {
+	return supporters(s.logs, id).Len() >= l.puzzle.votesNeeded()
+}
+
+// winnerWithout returns a node that can win in s and lacks prefix, or raft.None. It prefers a node
+// that needs no restarts.
+func (l *lossPlanner) winnerWithout(s lossState, prefix []raft.Term) (winner raft.NodeID) {
+	for i, log := range s.logs {
+		id := raft.NodeID(i + 1)
+		if sharedLength(log, prefix) == len(prefix) || !l.canWin(s, id) {
+			continue
+		}
+		if (Puzzle{Logs: s.logs, Crashed: l.puzzle.Crashed}).votersFor(id).Len() >= l.puzzle.votesNeeded() {
+			return id
+		}
+		if winner == raft.None {
+			winner = id
+		}
+	}
+	return winner
+}
+
+// candidateMoves returns a list that includes every move that is possible in s.
+func (l *lossPlanner) candidateMoves(s lossState) (moves []lossMove) {
+	last := raft.NodeID(len(s.logs))
+	for follower := raft.None; follower <= last; follower++ {
+		moves = append(moves, lossMove{l.puzzle.Leader, follower, true})
+		for leader := raft.NodeID(1); leader <= last; leader++ {
+			moves = append(moves, lossMove{leader, follower, false})
+		}
+	}
+	return moves
+}
+
+// apply returns the state after m. It reports false if m is impossible or has no use.
+func (l *lossPlanner) apply(s lossState, m lossMove) (lossState, bool) {
+	if m.isIncumbent && !s.hasIncumbent || !m.isIncumbent && !l.canWin(s, m.leader) {
+		return s, false
+	}
+	target, log := m.leader, s.logs[m.leader-1]
+	switch {
+	case m.follower != raft.None:
+		other := s.logs[m.follower-1]
+		shared := sharedLength(log, other)
+		if shared == len(log) || shared == len(other) || m.isIncumbent && !l.followers.Has(m.follower) {
+			return s, false
+		}
+		target, log = m.follower, log[:shared+1]
+	case m.isIncumbent && endOf(log).term < l.leaderTerm:
+		log = append(slices.Clip(log), l.leaderTerm)
+	case !m.isIncumbent && s.newEntries < maxNewEntries:
+		log = append(slices.Clip(log), l.freshTerm+raft.Term(s.newEntries))
+		s.newEntries++
+	default:
+		return s, false
+	}
+	s.logs, s.hasIncumbent = slices.Clone(s.logs), m.isIncumbent
+	s.logs[target-1] = log
+	return s, true
+}
+
+// shorten returns a plan without the moves that the loss of prefix does not need.
+func (l *lossPlanner) shorten(moves []lossMove, prefix []raft.Term) lossPlan {
+	winnerAfter := func(moves []lossMove) raft.NodeID {
+		s, ok := l.start, true
+		for _, m := range moves {
+			if s, ok = l.apply(s, m); !ok {
+				return raft.None
+			}
+		}
+		return l.winnerWithout(s, prefix)
+	}
+	for i := len(moves) - 1; i >= 0; i-- {
+		if fewer := slices.Concat(moves[:i], moves[i+1:]); winnerAfter(fewer) != raft.None {
+			moves, i = fewer, len(fewer)
+		}
+	}
+	return lossPlan{moves, winnerAfter(moves)}
+}
+
+// height is a measure of how up-to-date the logs are in total.
+func (s lossState) height() (sum int) {
+	for _, log := range s.logs {
+		sum += int(endOf(log).term)*2*MaxEntries + len(log)
+	}
+	return sum
+}
+
+// key identifies s within one search. By Log Matching, the last entry identifies a log. Nodes are
+// interchangeable once the puzzle's leader can no longer act.
+func (s lossState) key() string {
+	tips := make([]logTip, len(s.logs))
+	for i, log := range s.logs {
+		tips[i] = endOf(log)
+	}
+	key := []byte{byte(s.newEntries)}
+	if s.hasIncumbent {
+		key = append(key, 0)
+	} else {
+		slices.SortFunc(tips, logTip.compare)
+	}
+	for _, tip := range tips {
+		key = append(key, byte(tip.term), byte(tip.index))
+	}
+	return string(key)
+}

@@ -1,0 +1,97 @@
+package puzzle
+
+import (
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+)
+
+// Safety says which entries are safe. An entry is safe if the winner of every future election has
+// it. Any other entry can be lost, because a leader that lacks it can overwrite all of its copies.
+//
+// The futures include any number of elections, restarts of crashed nodes, partial replication, and
+// further actions of the puzzle's leader. They assume that no messages are in flight and that no
+// other node still acts as a leader. An entry can be safe without being committed.
+type Safety struct {
+	Answer  string `json:"answer"`
+	Reason  string `json:"reason"`
+	Safe    []int  `json:"safe"`              // Safe[i] is the length of the safe prefix of node i+1's log.
+	Example *Cell  `json:"example,omitempty"` // Example is the most widely stored entry that can be lost, if there is one.
+}
+
+func solveSafety(p Puzzle, yield func()) Safety {
+	planner := newLossPlanner(p, yield)
+	// All safe entries are in the most up-to-date log, because its node can win.
+	best := slices.MaxFunc(p.Logs, func(a, b []raft.Term) int { return endOf(a).compare(endOf(b)) })
+	length := 0
+	for ; length < len(best); length++ {
+		if _, verdict := planner.plan(best[:length+1]); verdict != No {
+			break
+		}
+	}
+	var s Safety
+	var example []raft.Term
+	for i, log := range p.Logs {
+		n := sharedLength(log, best[:length])
+		s.Safe = append(s.Safe, n)
+		if n < len(log) && (example == nil || p.holders(log[:n+1]).Len() > p.holders(example).Len()) {
+			example, s.Example = log[:n+1], &Cell{Node: raft.NodeID(i + 1), Index: raft.Index(n + 1)}
+		}
+	}
+	switch {
+	case length == 0 && example == nil:
+		s.Answer, s.Reason = "None", "The logs are empty."
+	case length == 0:
+		s.Answer, s.Reason = "None", "A future leader can overwrite any of the entries."
+	default:
+		s.Answer = fmt.Sprintf("E%s in %s's log", nameEntries(1, length)[1:], p.holders(best[:length]).Next(raft.None))
+		s.Reason = fmt.Sprintf("Every node that can win, now or later, has %[1]s, so no future leader will overwrite %[1]s.", inflect(length, "it", "them"))
+	}
+	if example != nil {
+		s.Reason += " " + planner.explainLoss(example)
+	}
+	return s
+}
+
+// holders returns the nodes whose logs start with prefix.
+func (p Puzzle) holders(prefix []raft.Term) (set raft.NodeSet) {
+	for i, log := range p.Logs {
+		if sharedLength(log, prefix) == len(prefix) {
+			set = set.With(raft.NodeID(i + 1))
+		}
+	}
+	return set
+}
+
+// explainLoss says how the last entry of prefix, which is not safe, can be lost.
+func (l *lossPlanner) explainLoss(prefix []raft.Term) string {
+	p, index := l.puzzle, len(prefix)
+	entry := fmt.Sprintf("entry %d", index)
+	if slices.ContainsFunc(p.Logs, func(log []raft.Term) bool { return len(log) >= index && log[index-1] != prefix[index-1] }) {
+		entry = fmt.Sprintf("entry %d from term %d", index, prefix[index-1])
+	}
+	plan, verdict := l.plan(prefix)
+	if verdict != Yes {
+		return fmt.Sprintf("The search reached its limit before it could decide whether %s is safe.", entry)
+	}
+	text := fmt.Sprintf("%s can win without %s", plan.winner, entry)
+	switch {
+	case len(plan.moves) == 0 && !p.winners().Has(plan.winner):
+		text += fmt.Sprintf(" after %s %s", nameNodes(p.Crashed), inflect(p.Crashed.Len(), "restarts", "restart"))
+	case len(plan.moves) == 1 && plan.moves[0].follower == raft.None:
+		text += fmt.Sprintf(" after it appends an entry as the leader of term %d", l.leaderTerm)
+	case len(plan.moves) > 0:
+		var overwritten raft.NodeSet
+		for _, m := range plan.moves {
+			if m.follower != raft.None {
+				overwritten = overwritten.With(m.follower)
+			}
+		}
+		text += fmt.Sprintf(" in a later election, after the last entries on %s are replaced with entries from an earlier term", nameNodes(overwritten))
+	}
+	if p.holders(prefix).Len() >= p.votesNeeded() {
+		text += ", although a majority stores that entry now"
+	}
+	return text + "."
+}
