@@ -27,7 +27,7 @@ func TestEditedCommandsCauseNoViolation(t *testing.T) {
 			"expect: {responses: [result x = 1, result x = 8]}",
 		"150 commands":  editAll("append: "+many+", commit: 151") + addOne + "expect: {responses: result x = 151}",
 		"in a snapshot": editAll("append: [1 add x 1], commit: 2") + "compact: N-2\n" + addOne + "expect: {responses: result x = 2}",
-		"never replicated": "edit: {node: N-1, append: [1 add x 1], commit: 2}\ncrash: N-1\ncampaign: N-2\ndrain: {until: elected}\n" +
+		"never replicated": "edit: {node: N-1, append: [1 add x 1]}\ncrash: N-1\ncampaign: N-2\ndrain: {until: elected}\n" +
 			"expect: {leaders: N-2}",
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -212,14 +212,14 @@ func (c *Checker) Check(e *trace.Event) {
 	if replicated := c.majorityStoredIndex(n, stored); replicated > 0 && c.knows(raft.ConfigurationPart) {
 		t := n.log[replicated-1].term
 		if l := c.leaderOf(t); l != nil {
-			c.recordCommit(e, commitRecord{t, n.log[:replicated:replicated], l.node, e.Seq, true})
+			c.recordCommit(e, commitRecord{term: t, log: n.log[:replicated:replicated], node: l.node, event: e.Seq, byReplication: true})
 		}
 	}
 	if index := min(n.commit, raft.Index(len(n.log))); index > old.commit && e.Kind == trace.Edit {
 		c.recordEditedCommit(e, n, index)
 	} else if index > old.commit {
 		if n.role == raft.Leader {
-			c.recordCommit(e, commitRecord{n.term, n.log[:index:index], e.Node, e.Seq, false})
+			c.recordCommit(e, commitRecord{term: n.term, log: n.log[:index:index], node: e.Node, event: e.Seq})
 		}
 		c.checkCommit(e, n, index)
 	}

@@ -28,6 +28,7 @@ type commitRecord struct {
 	node          raft.NodeID // node is the leader of the term.
 	event         int
 	byReplication bool // byReplication is true if the entry counts as committed because a majority stored it, before the leader advanced its commitIndex.
+	byEdit        bool // byEdit is true if an edit set the commitIndex of node, which then need not be a leader.
 }
 
 // appendTermRange gives the term of a range of AppendEntries messages. The range starts at the message
@@ -165,6 +166,10 @@ func (c *Checker) checkCompleteness(e *trace.Event, l *leaderRecord, committed *
 		missing := "is missing entry " + entry.String()
 		if at < len(l.log) && l.log[at].digest == committed.log[at].digest {
 			missing = fmt.Sprintf("has entry %s but is missing an earlier entry", entry)
+		}
+		if committed.byEdit {
+			f.Text = fmt.Sprintf("%s, leader of term %d, %s, which an edit marked as committed on %s at event %d", l.node, l.term, missing, committed.node, committed.event)
+			return
 		}
 		verb := "committed"
 		if committed.byReplication {

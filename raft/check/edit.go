@@ -11,13 +11,15 @@ import (
 // This file accounts for log entries that a manual edit appends or commits, so that they do not
 // cause a violation by themselves.
 
-// recordEditedCommit records that an edit has committed the log of n through index. Later leaders
-// must have those entries only if a quorum stores them.
+// recordEditedCommit records that an edit has committed the log of n through index. Every leader that
+// is elected from now on, in the node's term or a later one, must have those entries. Earlier leaders
+// are exempt, because another edit may give them the entries.
 func (c *Checker) recordEditedCommit(e *trace.Event, n *node, index raft.Index) {
-	committed := n.log[:index:index]
-	if n.config.IsQuorum(c.nodesWhere(func(other *node) bool { return hasPrefix(other.log, committed) })) {
-		c.recordCommit(e, commitRecord{term: n.term, log: committed, node: e.Node, event: e.Seq})
+	term := max(n.term, 1) - 1
+	if len(c.leaders) > 0 {
+		term = max(term, c.leaders[len(c.leaders)-1].term)
 	}
+	c.recordCommit(e, commitRecord{term: term, log: n.log[:index:index], node: e.Node, event: e.Seq, byEdit: true})
 }
 
 // editedCommand is a command that an edit has appended to a log.

@@ -250,6 +250,9 @@ func (a *analysis) traceIncompleteLeader(c *commit, e *election) *misstep {
 	if !a.spend(traceCost) {
 		return nil
 	}
+	if c.explicit && a.isIntervention(c.seq) {
+		return a.traceEditedCommit(c, e)
+	}
 	early := a.checkCommit(c)
 	if early == nil {
 		return a.traceMajorityCommit(c, e)
@@ -260,6 +263,33 @@ func (a *analysis) traceIncompleteLeader(c *commit, e *election) *misstep {
 		return early
 	}
 	return cmp.Or(a.traceMajorityCommit(late, e), early)
+}
+
+// traceEditedCommit is like traceIncompleteLeader for an entry that an edit marked as committed. No
+// leader counted its replicas, so the edit is the cause unless a voter broke a rule or lost its copy.
+func (a *analysis) traceEditedCommit(c *commit, e *election) *misstep {
+	if m := a.checkElection(e); m != nil {
+		return m
+	}
+	x, started := c.entry, e.votedAt[e.node]
+	candidateLog := a.stateAt(e.node, started).log
+	if candidateLog.contains(x) {
+		return a.traceLoss(c, e.node, started, e.seq)
+	}
+	for _, voter := range e.voters.IDs() {
+		votedAt := e.votedAt[voter]
+		if log := a.stateAt(voter, votedAt).log; log.contains(x) {
+			if candidateLog.isBehind(log) {
+				return a.traceVote(c, e, voter)
+			}
+		} else if had, found := a.lastChange(voter, votedAt, func(_, s state) bool { return s.log.contains(x) }); found {
+			lost, _ := a.firstChange(voter, had.seq+1, votedAt, func(_, s state) bool { return !s.log.contains(x) })
+			if m, _ := a.handledAt(lost.seq); lost.seq > c.seq && !replacesConflict(m, had, x) {
+				return a.traceLoss(c, voter, had.seq, votedAt)
+			}
+		}
+	}
+	return blame(a.describeCommit(c), fmt.Sprintf("But the entry is not safe, because %s can still win an election without it.", e.node))
 }
 
 // traceMajorityCommit is like traceIncompleteLeader for an entry that a majority did store.

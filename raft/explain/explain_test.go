@@ -206,6 +206,8 @@ func TestCausesOutsideTheSafetyRules(t *testing.T) {
 		{"testdata/paused-clock", "paused-clock", trace.Resume, 1, "N-1 resumes at 200 ms with its clock where it stopped"},
 		{"testdata/wipe", "wipe", trace.Wipe, 2, "N-2 has its disk wiped and loses entry 2 from term 1 (set x 1)"},
 		{"testdata/edit", "edit", trace.Edit, 3, "N-3 is edited manually and forgets its vote for N-1 in term 1"},
+		{"testdata/edited-commit", "edit", trace.Edit, 1, "committed. But the entry is not safe, because N-3 can still win"},
+		{"testdata/edited-commit-unsafe-vote", "voteComparesLogs", trace.Handle, 2, "N-2 votes for N-3 in term 3, although its own log"},
 		{"testdata/forced-configuration", "forced-configuration", trace.Edit, 3, "The two majorities share no node"},
 		{"testdata/harmless-interventions", "voteComparesLogs", trace.Handle, 2, "N-2 votes for N-3 in term 2, although its own log is longer"},
 		{"testdata/repeated-request", "exactlyOnce", trace.Handle, 1, "holds the same request"},

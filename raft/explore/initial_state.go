@@ -280,6 +280,14 @@ func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
 		t.history, more = t.history.recordVotes(votesCast(prev, cur, sent), prev, cur)
 		outcomes |= more
 	}
+	if index := min(int(cur.observed.CommitIndex), cur.log.length); e.Kind == trace.Edit && index > int(prev.observed.CommitIndex) {
+		t.history.recordEditedCommit(cur, index)
+		// The check below must not take the edit for a commit by a leader.
+		edited, visible := *prev, *prev.observed.Visible
+		visible.CommitIndex = cur.observed.CommitIndex
+		edited.observed.Visible = &visible
+		prev = &edited
+	}
 	if needsHistoryCheck(prev, cur) {
 		t.history, _ = t.history.checkStep(t.nodes, prev, cur)
 	}

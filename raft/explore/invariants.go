@@ -284,6 +284,16 @@ func (h *history) recordCommit(commit commitRecord) (violations outcomeSet) {
 	return violations
 }
 
+// recordEditedCommit records that an edit has committed the log of s through index. As in package
+// check, the commit binds the leaders that are elected afterward, in the node's term or a later one.
+func (h *history) recordEditedCommit(s *nodeState, index int) {
+	term := max(s.observed.CurrentTerm, 1) - 1
+	if len(h.leaders) > 0 {
+		term = max(term, h.leaders[len(h.leaders)-1].term)
+	}
+	h.recordCommit(commitRecord{term, s.log.prefixOfLength(index)})
+}
+
 // differsFrom reports whether h differs from the history that it was derived from. The slices are
 // copied on write, so comparing their identities is enough.
 func (h *history) differsFrom(prev *history) bool {
