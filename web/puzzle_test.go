@@ -8,6 +8,7 @@ import (
 	"raftplay/raft/check"
 	"raftplay/raft/trace"
 	"raftplay/server/api"
+	"raftplay/server/budget"
 	"raftplay/server/link"
 )
 
@@ -29,7 +30,7 @@ func TestPuzzleLinkOpensAfterTheSetupAndReplays(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	played, err := shared.Play(s.Hub.Limits.Limits)
+	played, err := shared.Play(budget.Limits{Events: 1000, Nodes: 3})
 	if err != nil || played.Divergence != nil {
 		t.Fatal(err, played.Divergence)
 	}

@@ -3,7 +3,6 @@ package puzzle
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftplay/raft"
 )
@@ -47,18 +46,20 @@ func (p Puzzle) validateNode(id raft.NodeID) error {
 
 // assumedTerms returns the current term of each node. A node whose term is not given is in the
 // leader's term or, without a leader, in the highest term of the puzzle, unless its log has an entry
-// from a later term. A leader whose term is not given has the lowest term that makes it the latest
-// leader.
+// from a later term. A leader whose term is not given is the latest leader, unless a majority is more
+// up-to-date. In both cases it has the lowest term that fits the logs.
 func (p Puzzle) assumedTerms() []raft.Term {
 	terms := make([]raft.Term, len(p.Logs))
 	copy(terms, p.Terms)
-	highestEntry := slices.Max(append(slices.Concat(p.Logs...), 0))
-	common := max(slices.Max(terms), highestEntry)
-	if p.Leader != raft.None {
+	common := p.highestTerm()
+	if p.leaderTerm() != 0 {
+		common = p.leaderTerm()
+	} else if p.Leader != raft.None {
 		own := p.Logs[p.Leader-1]
-		if terms[p.Leader-1] != 0 {
-			common = terms[p.Leader-1]
-		} else if common == 0 || !p.hasAllEntriesOf(own, common) {
+		if supporters(p.Logs, p.Leader).Len() < p.votesNeeded() {
+			common = endOf(own).term
+		}
+		for common == 0 || !p.hasAllEntriesOf(own, common) {
 			common++
 		}
 	}
@@ -86,17 +87,7 @@ func sharedLength(a, b []raft.Term) (n int) {
 }
 
 // nameNodes returns an English list of the nodes in a nonempty set, such as "N-1, N-2, and N-4".
-func nameNodes(set raft.NodeSet) string {
-	var names []string
-	for _, id := range set.IDs() {
-		names = append(names, id.String())
-	}
-	last := len(names) - 1
-	if last < 2 {
-		return strings.Join(names, " and ")
-	}
-	return strings.Join(names[:last], ", ") + ", and " + names[last]
-}
+func nameNodes(set raft.NodeSet) string { return joinPhrases(set.IDs()) }
 
 // nameEntries returns "entry 3" or "entries 3–5".
 func nameEntries(first, last int) string {

@@ -69,7 +69,7 @@ func (p Puzzle) validateNodeStates() error {
 			return fmt.Errorf("the simulator cannot hold %s's log, because its terms decrease", id)
 		case endOf(log).term > terms[i]:
 			return fmt.Errorf("the simulator cannot hold %s's log, because it has an entry from after its current term", id)
-		case p.Commits != nil && int(p.Commits[i]) > len(log):
+		case int(p.givenCommit(i)) > len(log):
 			return fmt.Errorf("the simulator cannot hold %s's commit index, because it is beyond the end of the log", id)
 		}
 	}
@@ -204,12 +204,9 @@ func setUp(p Puzzle, terms []raft.Term, maxEntries int) *script {
 		s.dropMessages()
 	}
 	for i, log := range p.Logs {
-		id, edit := raft.NodeID(i+1), raft.Edit{Term: &terms[i]}
+		id, edit := raft.NodeID(i+1), raft.Edit{Term: &terms[i], Commit: p.givenCommit(i)}
 		if voters.Has(id) && terms[i] != terms[p.Leader-1] {
 			edit.Vote = new(raft.None)
-		}
-		if p.Commits != nil {
-			edit.Commit = p.Commits[i]
 		}
 		s.editNode(id, edit, log)
 	}

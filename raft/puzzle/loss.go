@@ -62,7 +62,7 @@ type lossPlanner struct {
 func newLossPlanner(p Puzzle, yield func()) *lossPlanner {
 	l := &lossPlanner{puzzle: p, start: lossState{logs: p.Logs}, isWellFormed: p.hasWellFormedLogs(), yield: yield}
 	terms := p.assumedTerms()
-	l.freshTerm = slices.Max(slices.Concat(terms, slices.Concat(p.Logs...))) + 1
+	l.freshTerm = max(slices.Max(terms), p.highestTerm()) + 1
 	if p.isLeading(p.Leader) {
 		own := p.Logs[p.Leader-1]
 		l.leaderTerm = terms[p.Leader-1]

@@ -169,3 +169,20 @@ func TestLossSearchDecidesLargePuzzles(t *testing.T) {
 		return nil
 	})
 }
+
+func TestEntriesThatCanBeCommittedAreSafe(t *testing.T) {
+	forRandomPuzzles(t, 2, 5, 5, func(p Puzzle) error {
+		for _, terms := range [][]raft.Term{p.Terms, nil} {
+			p.Terms = terms
+			for i, safe := range solveSafety(p, nil).Safe {
+				committed := p
+				committed.Commits = make([]raft.Index, len(p.Logs))
+				committed.Commits[i] = raft.Index(safe + 1)
+				if CanOccur(committed, nil).Verdict == Yes {
+					return fmt.Errorf("%v can occur, but the committed entry is not safe", committed)
+				}
+			}
+		}
+		return nil
+	})
+}
