@@ -31,7 +31,7 @@ func TestRunComparesRules(t *testing.T) {
 + N-2  | vote+N-3 yes-False            | FLWR           | FLWR           | CNDI
 + N-3  | N-2+vote yes-False            | FLWR           | FLWR           | CNDI
 
-- original rules: Leader Completeness (§5.4) is violated at event 30: N-3, leader of term 2, is missing entry 1/t1, which N-1 replicated to a majority in term 1 at event 18
+- original rules: Leader Completeness (§5.4) is violated at event 30: N-3, leader of term 2, is missing entry 1 from term 1, which N-1 replicated to a majority in term 1 at event 18
 + voteComparesLogs=true: no invariant is violated
 `
 	out, stderr, status := raftplay("", "run", "--rules", "voteComparesLogs=true", "--compare", bugsDir+"voteComparesLogs.yaml")

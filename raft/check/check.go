@@ -419,7 +419,7 @@ func formatEntries(entries []EntryID) string {
 	if len(entries) == 1 {
 		return "entry " + entries[0].String()
 	}
-	return fmt.Sprintf("entries %s to %s", entries[0], entries[len(entries)-1])
+	return fmt.Sprintf("entries %d to %d", entries[0].Index, entries[len(entries)-1].Index)
 }
 
 // Journal checks every event in j and returns the checker, which holds the violations and warnings

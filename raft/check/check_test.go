@@ -95,7 +95,7 @@ func TestLeaderAppendOnlyReportsRemovedEntries(t *testing.T) {
 	s.handle(1, set(term, 2, role, leader))
 	s.handle(1, set(last, 0))
 	s.wantViolations(t, check.LeaderAppendOnly)
-	if text := s.Violations()[0].Text; text != "N-1, leader of term 2, removes entries 1/t1 to 2/t1 from its log" {
+	if text := s.Violations()[0].Text; text != "N-1, leader of term 2, removes entries 1 to 2 from its log" {
 		t.Error(text)
 	}
 }
@@ -108,7 +108,7 @@ func TestLogMatchingReportsFirstDifference(t *testing.T) {
 	s.handle(1, nil, entry(3, "c"))
 	s.handle(2, nil, entry(3, "c"))
 	s.wantViolations(t, check.LogMatching)
-	if text := s.Violations()[0].Text; text != "N-2 and N-1 both have entry 3/t3, but their logs differ at index 2" {
+	if text := s.Violations()[0].Text; text != "N-2 and N-1 both have entry 3 from term 3, but their logs differ at index 2" {
 		t.Error(text)
 	}
 }
@@ -123,7 +123,7 @@ func TestLeaderCompletenessChecksNewLeader(t *testing.T) {
 	s.wantViolations(t, check.LeaderCompleteness)
 	v := s.Violations()[0]
 	if !slices.Equal(v.Nodes, []raft.NodeID{3, 1}) || v.Entries[0] != (check.EntryID{Index: 2, Term: 2}) ||
-		v.Text != "N-3, leader of term 4, is missing entry 2/t2, which N-1 committed in term 2 at event 2" {
+		v.Text != "N-3, leader of term 4, is missing entry 2 from term 2, which N-1 committed in term 2 at event 2" {
 		t.Errorf("%+v", v)
 	}
 }
@@ -169,7 +169,7 @@ func TestStateMachineSafetyNamesBothEntries(t *testing.T) {
 	s.wantViolations(t)
 	s.handle(2, set(applied, 2))
 	s.wantViolations(t, check.StateMachineSafety)
-	if text := s.Violations()[0].Text; text != "N-2 applies entry 2/t2, but N-1 applied entry 2/t1 at event 1" {
+	if text := s.Violations()[0].Text; text != "N-2 applies entry 2 from term 2, but N-1 applied entry 2 from term 1 at event 1" {
 		t.Error(text)
 	}
 }

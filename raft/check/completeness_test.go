@@ -54,7 +54,7 @@ func TestEntryIsCommittedOnceOnMajority(t *testing.T) {
 			s.handle(4, set(term, 2, role, leader))
 			s.wantViolations(t, c.violated...)
 			if c.violated != nil {
-				const text = "N-4, leader of term 2, is missing entry 1/t1, which N-1 replicated to a majority in term 1 at event 4"
+				const text = "N-4, leader of term 2, is missing entry 1 from term 1, which N-1 replicated to a majority in term 1 at event 4"
 				if v := s.Violations()[0]; v.Text != text {
 					t.Error(v.Text)
 				}
@@ -204,7 +204,7 @@ func TestLateCommitAppliesToIntermediateLeaders(t *testing.T) {
 	s.wantViolations(t)
 	s.handle(1, set(commit, 2))
 	s.wantViolations(t, check.LeaderCompleteness)
-	if text := s.Violations()[0].Text; !strings.HasPrefix(text, "N-3, leader of term 2, is missing entry 2/t1, which N-1 committed in term 1") {
+	if text := s.Violations()[0].Text; !strings.HasPrefix(text, "N-3, leader of term 2, is missing entry 2 from term 1, which N-1 committed in term 1") {
 		t.Error(text)
 	}
 }

@@ -25,7 +25,7 @@ func TestFindingsListNodesAndEntries(t *testing.T) {
 		"removed entry": {func(s *fixture) {
 			s.handle(1, set(term, 1, role, leader), a)
 			s.handle(1, set(last, 0))
-		}, []raft.NodeID{1}, []check.EntryID{{Index: 1, Term: 1}}, "N-1, leader of term 1, removes entry 1/t1 from its log"},
+		}, []raft.NodeID{1}, []check.EntryID{{Index: 1, Term: 1}}, "N-1, leader of term 1, removes entry 1 from term 1 from its log"},
 		"decreasing commitIndex": {func(s *fixture) {
 			s.handle(1, set(commit, 2), a, b)
 			s.handle(1, set(commit, 1))
@@ -43,11 +43,11 @@ func TestFindingsListNodesAndEntries(t *testing.T) {
 			s.handle(1, set(term, 1, role, leader, commit, 1), a)
 			s.addEvent(trace.Wipe, 1, set(role, follower, last, 0, commit, 0))
 			s.handle(1, set(term, 2, role, leader))
-		}, []raft.NodeID{1}, []check.EntryID{{Index: 1, Term: 1}}, "N-1, leader of term 2, is missing entry 1/t1, which N-1 committed in term 1 at event 1"},
+		}, []raft.NodeID{1}, []check.EntryID{{Index: 1, Term: 1}}, "N-1, leader of term 2, is missing entry 1 from term 1, which N-1 committed in term 1 at event 1"},
 		"leader has a different entry at the index": {func(s *fixture) {
 			s.handle(1, set(term, 2, role, leader, commit, 2), a, b)
 			s.handle(2, set(term, 3, role, leader), a, entry(1, "x"))
-		}, []raft.NodeID{2, 1}, []check.EntryID{{Index: 2, Term: 2}}, "N-2, leader of term 3, is missing entry 2/t2, which N-1 committed in term 2 at event 1"},
+		}, []raft.NodeID{2, 1}, []check.EntryID{{Index: 2, Term: 2}}, "N-2, leader of term 3, is missing entry 2 from term 2, which N-1 committed in term 2 at event 1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newFixture()
@@ -70,7 +70,7 @@ func TestFindingDescribesMissingEarlierEntry(t *testing.T) {
 	s.handle(1, set(term, 2, role, leader, commit, 2), entry(1, "a"), entry(2, "b"))
 	s.handle(2, set(term, 3, role, leader), entry(1, "x"), entry(2, "b"))
 	s.wantViolations(t, check.LogMatching, check.LeaderCompleteness)
-	if got := s.Violations()[1].Text; got != "N-2, leader of term 3, has entry 2/t2 but is missing an earlier entry, which N-1 committed in term 2 at event 1" {
+	if got := s.Violations()[1].Text; got != "N-2, leader of term 3, has entry 2 from term 2 but is missing an earlier entry, which N-1 committed in term 2 at event 1" {
 		t.Error(got)
 	}
 }

@@ -89,8 +89,8 @@ type EntryID struct {
 	Term  raft.Term
 }
 
-// String formats the entry as index and term, such as "3/t2".
-func (e EntryID) String() string { return fmt.Sprintf("%d/t%d", e.Index, e.Term) }
+// String formats the entry as index and term, such as "3 from term 2", to follow the word "entry".
+func (e EntryID) String() string { return fmt.Sprintf("%d from term %d", e.Index, e.Term) }
 
 // Violation describes the first time that an invariant was violated in a run.
 type Violation struct {

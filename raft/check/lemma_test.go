@@ -125,7 +125,7 @@ func TestWarnsOfACommitThatNoMajorityStores(t *testing.T) {
 	s.handle(1, set(commit, 1))
 	s.wantWarnings(t)
 	s.handle(1, set(commit, 2))
-	s.wantWarnings(t, "Committed Is Stored (§5.3) does not hold at event 5: N-1 considers entry 2/t1 committed, but it is stored on only 2 of 5 voters")
+	s.wantWarnings(t, "Committed Is Stored (§5.3) does not hold at event 5: N-1 considers entry 2 from term 1 committed, but it is stored on only 2 of 5 voters")
 	if w := s.Warnings()[0]; !slices.Equal(w.Entries, []check.EntryID{{Index: 2, Term: 1}}) {
 		t.Errorf("%+v", w)
 	}

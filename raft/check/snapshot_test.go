@@ -63,7 +63,7 @@ func TestLeaderInstallingSnapshotViolatesAppendOnly(t *testing.T) {
 	s.handle(1, set(term, 2, role, leader), entry(1, "set x 1"), entry(2, "set y 1"), entry(2, "set y 2"), entry(2, "set y 3"))
 	s.handle(1, snapshotChanges(3, threeEntries...))
 	s.wantViolations(t, check.LeaderAppendOnly)
-	if got := s.Violations()[0].Text; !strings.Contains(got, "removes entries 2/t2 to 4/t2") {
+	if got := s.Violations()[0].Text; !strings.Contains(got, "removes entries 2 to 4") {
 		t.Error(got)
 	}
 }
@@ -74,7 +74,7 @@ func TestUnknownSnapshotIsViolation(t *testing.T) {
 	s.handle(1, set(term, 1, role, leader), threeEntries...)
 	s.handle(2, snapshotChanges(2, entry(1, "set x 1"), entry(1, "set z 1")))
 	s.wantViolations(t, check.StateMachineSafety)
-	if got := s.Violations()[0].Text; !strings.Contains(got, "N-2 has a snapshot through entry 2/t1 that does not match any node's log") {
+	if got := s.Violations()[0].Text; !strings.Contains(got, "N-2 has a snapshot through entry 2 from term 1 that does not match any node's log") {
 		t.Error(got)
 	}
 	s.handle(2, nil, entry(1, "set x 3")) // Later events must still be checked without a panic.

@@ -125,7 +125,7 @@ func (a *analysis) explain(v, first check.Violation) Explanation {
 	}
 	found.evidence = slices.DeleteFunc(found.evidence, func(s Statement) bool { return s.Event == 0 })
 	if len(found.evidence) == 0 {
-		found.evidence = []Statement{a.say(v.Event, "%s.", capitalize(describeViolation(v)))}
+		found.evidence = []Statement{a.say(v.Event, "%s.", capitalize(v.Text))}
 	}
 	return Explanation{
 		Invariant: v.Invariant.String(), Section: v.Invariant.Section(), Definition: v.Invariant.Statement(), Event: v.Event,

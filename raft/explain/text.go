@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
 	"raftplay/raft/trace"
 )
 
@@ -192,15 +191,6 @@ func describeRange(log *entry, first raft.Index) string {
 		return log.withContent()
 	}
 	return fmt.Sprintf("entries %d to %d", first, log.index)
-}
-
-// describeViolation returns the invariant checker's text, with its entries written as in explanations.
-func describeViolation(v check.Violation) string {
-	text := v.Text
-	for _, x := range v.Entries {
-		text = strings.ReplaceAll(text, "entry "+x.String(), fmt.Sprintf("entry %d from term %d", x.Index, x.Term))
-	}
-	return text
 }
 
 func capitalize(text string) string {

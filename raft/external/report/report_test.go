@@ -108,7 +108,7 @@ func TestOutcomeAndJUnitAgree(t *testing.T) {
 func TestStateWithoutVariablesShowsOnlyWhatIsKnown(t *testing.T) {
 	after := &protocol.Reply{State: protocol.State{Term: new(uint64(2)), Log: &protocol.Log{Snapshot: protocol.Position{Index: 4, Term: 1}, Entries: []protocol.Entry{{Term: 2}}}}}
 	got := compareStates(&protocol.Reply{State: protocol.State{VotedFor: new(3)}}, after)
-	if want := []Change{{"votedFor", "N-3", "?"}, {"currentTerm", "?", "2"}, {"log", "?", "[snapshot 4/t1, 5/t2]"}}; !slices.Equal(got, want) {
+	if want := []Change{{"votedFor", "N-3", "?"}, {"currentTerm", "?", "2"}, {"log", "?", "[snapshot through entry 4 from term 1, entry 5 from term 2]"}}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }

@@ -68,14 +68,25 @@ func listState(s protocol.State) (variables []protocol.Variable) {
 	return variables
 }
 
-// formatLog lists the index and term of each entry, as in "[snapshot 2/t1, 3/t2]".
+// formatLog lists the entries of each term, as in "[snapshot through entry 2 from term 1, entries 3
+// to 5 from term 2]".
 func formatLog(log *protocol.Log) string {
 	var parts []string
 	if log.Snapshot.Index > 0 {
-		parts = append(parts, fmt.Sprintf("snapshot %d/t%d", log.Snapshot.Index, log.Snapshot.Term))
+		parts = append(parts, fmt.Sprintf("snapshot through entry %d from term %d", log.Snapshot.Index, log.Snapshot.Term))
 	}
+	first := log.Snapshot.Index + 1
 	for i, e := range log.Entries {
-		parts = append(parts, fmt.Sprintf("%d/t%d", log.Snapshot.Index+uint64(i)+1, e.Term))
+		if i+1 < len(log.Entries) && log.Entries[i+1].Term == e.Term {
+			continue
+		}
+		last := log.Snapshot.Index + uint64(i) + 1
+		if first == last {
+			parts = append(parts, fmt.Sprintf("entry %d from term %d", last, e.Term))
+		} else {
+			parts = append(parts, fmt.Sprintf("entries %d to %d from term %d", first, last, e.Term))
+		}
+		first = last + 1
 	}
 	return "[" + strings.Join(parts, ", ") + "]"
 }
