@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,7 +15,9 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"raftplay/raft"
+	"raftplay/raft/check"
 	"raftplay/raft/engine"
+	"raftplay/raft/explain"
 	"raftplay/raft/explore"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
@@ -24,7 +27,7 @@ import (
 
 // exploreOptions holds the flags of the explore command.
 type exploreOptions struct {
-	goal, budget, bounds, rules           string
+	goal, budget, bounds, profile, rules  string
 	fromEvent, nodes, maxStates, maxDepth int
 	maxTime, randomTime                   time.Duration
 	seed                                  uint64
@@ -41,7 +44,7 @@ func newExploreCommand() *cli.Command {
 		Usage:     "Search for invariant violations with the model checker",
 		ArgsUsage: "[SCENARIO]",
 		Description: "Runs a bounded model checker from the end of SCENARIO, or from a new cluster. It searches breadth-first for an invariant violation or another goal, " +
-			"and prints a shortest trace with the reason for each step. If it reaches a time or state limit, it switches to random search and shrinks any trace that it finds.\n\n" +
+			"and prints a shortest trace and, for a violation, its root cause. If it reaches a time or state limit, it switches to random search and shrinks any trace that it finds.\n\n" +
 			"Messages can be delivered in any order, or never. --budget limits all other kinds of step.\n\n" +
 			"The exit status is 0 if the search finishes without finding a trace, 1 if it finds one, and 3 if it stops at a limit or the budget is too small for the goal. " +
 			"With --liveness, it is 0 if liveness holds, 1 if it is violated, and 3 if it is unknown. " + scenarioArgumentHelp,
@@ -51,6 +54,9 @@ func newExploreCommand() *cli.Command {
 			"# Disable a safety rule to get a six-step counterexample.",
 			"raftplay explore --rules votesOncePerTerm=false",
 			"raftplay explore --goal '{roles: {N-3: leader}, term: {N-3: 2}}'",
+			"# Ask about any two nodes, under the production rules.",
+			`raftplay explore --profile production \`,
+			"    --goal '{some: [A, B], term: {A: less than B}}'",
 			"# Start from event 30 of a scenario.",
 			`raftplay explore leader-crash --from 30 --budget timeouts=1 \`,
 			"    --request 'set x 2'",
@@ -61,7 +67,7 @@ func newExploreCommand() *cli.Command {
 			"raftplay explore --all-rules",
 		),
 		Flags:         append(o.flags(), o.implementation.flags()...),
-		ShellComplete: newCompleter(scenarios.List(), map[string][]string{"format": exportFormats, "rules": ruleCompletions()}),
+		ShellComplete: newCompleter(scenarios.List(), map[string][]string{"format": exportFormats, "profile": profileNames(), "rules": ruleCompletions()}),
 		Action:        o.runModelChecker,
 	}
 }
@@ -69,7 +75,7 @@ func newExploreCommand() *cli.Command {
 func (o *exploreOptions) flags() []cli.Flag {
 	return []cli.Flag{
 		&cli.StringFlag{Name: "goal", Destination: &o.goal, DefaultText: "any invariant violation",
-			Usage: "search for this `GOAL`: the name of an invariant to violate, an occurrence such as \"a command is removed\", or a state in the syntax of an expect step"},
+			Usage: "search for this `GOAL`: the name of an invariant to violate, an occurrence such as \"a command is removed\", or a condition in the syntax of an expect step"},
 		&cli.BoolFlag{Name: "liveness", Destination: &o.liveness,
 			Usage: "instead of a goal, check that the cluster can still commit a command from every reachable state"},
 		&cli.BoolFlag{Name: "all-rules", Destination: &o.allRules,
@@ -84,8 +90,10 @@ func (o *exploreOptions) flags() []cli.Flag {
 			Usage: "start after event `N` of the scenario; 0 starts before the first action"},
 		&cli.IntFlag{Name: "nodes", Value: 3, Destination: &o.nodes,
 			Usage: "without a scenario, start from a cluster of `N` nodes"},
+		&cli.StringFlag{Name: "profile", Destination: &o.profile, DefaultText: "the scenario's rules, or " + raft.Profiles[0].Name,
+			Usage: "use the rules of this `PROFILE`: " + strings.Join(profileNames(), ", ")},
 		&cli.StringFlag{Name: "rules", Destination: &o.rules,
-			Usage: "change these `RULES` in the new cluster, such as votesOncePerTerm=false"},
+			Usage: "change these `RULES`, such as votesOncePerTerm=false; a scenario is first replayed with the new rules"},
 		&cli.BoolFlag{Name: "in-order", Destination: &o.inOrder,
 			Usage: "deliver the messages between each pair of nodes in FIFO order"},
 		&cli.IntFlag{Name: "max-depth", Destination: &o.maxDepth, DefaultText: "unlimited",
@@ -214,17 +222,47 @@ func (o *exploreOptions) initialRun(name string, stdin io.Reader, implementation
 			}
 		}
 	}
-	if err != nil || o.rules == "" {
+	if err != nil || o.profile == "" && o.rules == "" {
 		return run, scenario, err
 	}
-	if run.ActionCount() > 0 {
-		return nil, nil, errors.New(`--rules applies only to a new cluster; omit the scenario, or replay it with "raftplay run --rules" first`)
-	}
-	if config, err = applyRulesFlag(config, o.rules); err != nil {
+	if config, err = o.changeRules(run.Config()); err != nil {
 		return nil, nil, err
 	}
-	run, err = sim.NewRun(config)
-	return run, scenarios.Untitled(config), err
+	replay, err := replayWithConfig(runResult{run: run, scenario: scenario}, config)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(replay.failures) > 0 {
+		return nil, nil, fmt.Errorf("%s Use --from to start the search before that action", replay.failures[0])
+	}
+	changed := *scenario
+	changed.Config, changed.Profile = config, cmp.Or(o.profile, scenario.Profile)
+	return replay.run, &changed, nil
+}
+
+// changeRules returns config with the rules of --profile, and then the changes of --rules.
+func (o *exploreOptions) changeRules(config sim.Config) (sim.Config, error) {
+	if o.profile != "" {
+		profile, err := raft.ProfileByName(o.profile)
+		if err == nil {
+			config.Rules = profile.Rules
+			err = config.Validate()
+		}
+		if err != nil {
+			return config, fmt.Errorf("--profile: %w", err)
+		}
+	}
+	if o.rules == "" {
+		return config, nil
+	}
+	return applyRulesFlag(config, o.rules)
+}
+
+func profileNames() (names []string) {
+	for _, p := range raft.Profiles {
+		names = append(names, p.Name)
+	}
+	return names
 }
 
 // buildQuery converts the flags into the model checker's input for a search
@@ -278,13 +316,14 @@ func parseCounts(flag, value string, targets map[string]*int) error {
 }
 
 // applyCounterexample appends the steps of found to run, with one section for
-// each phase of the trace. It prints the reason for each step to w.
+// each phase of the trace. It prints the phases and the reasons for their steps to w,
+// followed by the explanation of the violation, if the goal is one.
 func applyCounterexample(run *sim.Run, scenario *scenarios.Scenario, found explore.Counterexample, w io.Writer) (runResult, error) {
 	explained, err := explore.Explain(run, found)
 	if err != nil {
 		return runResult{}, err
 	}
-	extended := *scenario
+	extended, start := *scenario, run.Journal().Len()
 	extended.Sections = startedSections(run.Journal(), scenario)
 	for _, action := range explained.ActionsWithSections(found) {
 		if err := run.Apply(action); err != nil {
@@ -293,16 +332,40 @@ func applyCounterexample(run *sim.Run, scenario *scenarios.Scenario, found explo
 	}
 	step := 0
 	for i, phase := range explained.Phases {
-		fmt.Fprintf(w, "%d. %s\n", i+1, phase.Title)
+		steps := fmt.Sprintf("step %d", step+1)
+		if phase.Steps > 1 {
+			steps = fmt.Sprintf("steps %d to %d", step+1, step+phase.Steps)
+		}
+		fmt.Fprintf(w, "%d. %s (%s)\n", i+1, phase.Title, steps)
 		var text strings.Builder
 		for _, reason := range explained.Reasons[step : step+phase.Steps] {
-			step++
+			if step++; reason == "" {
+				continue
+			}
 			fmt.Fprintf(w, "   Step %d. %s\n", step, reason)
 			fmt.Fprintf(&text, "- Step %d. %s\n", step, reason)
 		}
 		extended.Sections = append(extended.Sections, scenarios.Section{Title: phase.Title, Text: text.String()})
 	}
+	printGoalViolation(w, run, found, start)
 	return runResult{run: run, scenario: &extended}, nil
+}
+
+// printGoalViolation explains the violation that a counterexample reaches, as the page's violation
+// card does. The trace begins after event start of run. Nothing is printed for other goals, or if
+// the trace repeats an earlier violation, because only the first one can be explained.
+func printGoalViolation(w io.Writer, run *sim.Run, found explore.Counterexample, start int) {
+	if found.Goal.Holds != nil || found.Goal.Transition != nil {
+		return
+	}
+	violations := check.Journal(run.Journal()).Violations()
+	i := slices.IndexFunc(violations, func(v check.Violation) bool { return v.Invariant == found.Goal.Invariant })
+	if i < 0 || found.Steps > 0 && violations[i].Event <= start {
+		return
+	}
+	fmt.Fprintln(w)
+	printViolations(w, explain.Violations(run.Journal(), run.Config(), violations[:i+1], nil)[i:])
+	fmt.Fprintln(w)
 }
 
 // startedSections returns one Section for each section that has begun in journal. Titles and text

@@ -10,7 +10,7 @@ import (
 	"raftplay/tests/testenv"
 )
 
-// In every format, a counterexample has one section per phase, and each step has a reason.
+// In every format, a counterexample has one section per phase, and a violation has a root cause.
 func TestExploreExplainsCounterexample(t *testing.T) {
 	testenv.SkipIfShort(t)
 	for format, heading := range map[string]string{"html": `"title":"N-3 is elected in the same term as N-1"`, "table": "Section 2: N-3 is elected in the same term as N-1", "markdown": "## Section 2: N-3 is elected in the same term as N-1", "scenario": "  - title: N-3 is elected in the same term as N-1"} {
@@ -18,11 +18,43 @@ func TestExploreExplainsCounterexample(t *testing.T) {
 		if status != exitFailure || !strings.Contains(out, heading) {
 			t.Errorf("%s: status %d\n%s", format, status, out)
 		}
-		for _, want := range []string{"Election Safety is violated after 6 steps. No shorter trace exists", "\n2. N-3 is elected in the same term as N-1\n", "   Step 6. This step violates Election Safety: At most one leader"} {
+		for _, want := range []string{"Election Safety is violated after 6 steps. No shorter trace exists", "\n2. N-3 is elected in the same term as N-1 (steps 4 to 6)\n   Step 6. This step violates Election Safety: At most one leader", "\nEvidence:\n", "\nRoot cause:\n"} {
 			if !strings.Contains(stderr, want) {
 				t.Errorf("%s: stderr lacks %q:\n%s", format, want, stderr)
 			}
 		}
+	}
+}
+
+// --profile and --rules apply to a new cluster and to a scenario, and a saved trace keeps them.
+func TestExploreChangesRules(t *testing.T) {
+	testenv.SkipIfShort(t)
+	const start = "title: T\nnodes: 4\nsteps:\n  - timeout: N-1\n  - drain\n  - expect: {leaders: N-1}\n"
+	for _, c := range []struct {
+		args   []string
+		status int
+		saved  string
+	}{
+		{[]string{"--goal", "{roles: {some: pre-candidate}}"}, exitOK, ""},
+		{[]string{"--goal", "{roles: {some: pre-candidate}}", "--profile", "production"}, exitFailure, "profile: production"},
+		{[]string{"--goal", "{roles: {some: pre-candidate}}", "--profile", "production", "--rules", "preVote=false"}, exitOK, ""},
+		{[]string{"--goal", "{roles: {N-4: pre-candidate}, leaders: N-1}", "--rules", "preVote=true", "-"}, exitFailure, "preVote: true"},
+		{[]string{"--goal", "{roles: {N-4: pre-candidate}}", "--profile", "production", "--from", "0", "-"}, exitFailure, "nodes: 4"},
+	} {
+		source, stderr, status := raftplay(start, append([]string{"explore", "--budget", "timeouts=1", "--format", "scenario"}, c.args...)...)
+		if status != c.status || !strings.Contains(source, c.saved) {
+			t.Errorf("%v: status %d\n%s%s", c.args, status, stderr, source)
+		} else if _, stderr, status := raftplay(source, "run", "-"); source != "" && status != exitOK {
+			t.Errorf("%v: the saved trace fails: %s\n%s", c.args, stderr, source)
+		}
+	}
+	_, stderr, _ := raftplay("", "explore", "votesOncePerTerm", "--rules", "votesOncePerTerm=true", "--profile", "fast")
+	if !strings.Contains(stderr, `--profile: unknown profile "fast"`) {
+		t.Errorf("unexpected error for an unknown profile: %s", stderr)
+	}
+	_, stderr, _ = raftplay("title: T\nsteps:\n  - timeout: N-1\n  - deliver: {to: N-2}\n  - deliver: {to: N-1}\n  - heartbeat: N-1\n", "explore", "--rules", "preVote=true", "-")
+	if !strings.Contains(stderr, "not possible under these rules") || !strings.Contains(stderr, "--from") {
+		t.Errorf("unexpected error for a run that the new rules do not allow: %s", stderr)
 	}
 }
 
