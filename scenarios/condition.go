@@ -42,6 +42,11 @@ func ParseCondition(text string, nodes int) (Condition, error) {
 	}
 	v := s.resolveAliases(s.parseYAML([]byte(text)), "expect")
 	s.parseConditions(v, "a goal", add, append(s.eventKeys(add), keySpec{"responses", func(v yamlValue) { s.parseResponses(v, add) }})...)
+	for i := range s.errs {
+		if strings.HasPrefix(s.errs[i].Text, `unknown node "N-`) {
+			s.errs[i].Text += fmt.Sprintf("; to add a node during the search, allow a client request such as \"join N-%d\"", nodes+1)
+		}
+	}
 	if len(s.errs) > 0 {
 		return Condition{}, s.errs
 	}

@@ -29,7 +29,7 @@ func TestConditionTestsOneState(t *testing.T) {
 	for text, why := range map[string]string{
 		"responses: [ok]":                 `invalid response "ok"`,
 		"never: {leaders: one}":           `no key "never"`,
-		"roles: {N-4: leader}":            "N-1 to N-3",
+		"roles: {N-4: leader}":            `N-1 to N-3); to add a node during the search, allow a client request such as "join N-4"`,
 		"{}":                              "the goal is empty",
 		"electionTimer: {N-1: none}":      "any timer expire",
 		"electionTimer: {N-1: restarted}": "any timer expire",

@@ -168,8 +168,9 @@ func (s *scenarioReader) parseDeviation(v yamlValue, node raft.NodeID, add addEx
 	}
 }
 
-// notePlaceholder matches the argument placeholders in the text template of a note.
-var notePlaceholder = regexp.MustCompile(`\{[nrs]?\d\}`)
+// notePlaceholder matches the argument placeholders in the text template of a note. An index
+// with its term counts as one placeholder.
+var notePlaceholder = regexp.MustCompile(`\{[nrs]?\d\}(/t\{\d\})?`)
 
 // containsPhrase reports whether note contains phrase without splitting a number, so that "term 1"
 // does not match "term 12".

@@ -849,7 +849,7 @@ components:
           type: array
           description: The trace divided into consecutive phases, each with a title and its number of steps.
           items: {type: object, required: [title, moves], properties: {title: {type: string}, moves: {type: integer}}}
-        needs: {type: array, items: {type: string}, description: "For each step, the reason why it is necessary."}
+        needs: {type: array, items: {type: string}, description: "For each step, the reason why it is necessary. It is empty if the step only sends a message that a later step needs."}
         spare: {type: boolean, description: "True if the trace still has a redundant step, for example because shrinking ran out of time."}
         actions:
           type: array

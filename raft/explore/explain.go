@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -18,12 +19,12 @@ type Phase struct {
 // Explanation describes a counterexample in prose.
 type Explanation struct {
 	Phases           []Phase  `json:"phases"` // the phases in order; every step belongs to exactly one
-	Reasons          []string `json:"needs"`  // for each step, a sentence that says why the step is necessary
+	Reasons          []string `json:"needs"`  // for each step, a sentence that says why the step is necessary, or "" if the step just sends a message that a later step needs
 	HasRedundantStep bool     `json:"spare"`  // HasRedundantStep is true if the trace has an unnecessary step, which can happen if shrinking ran out of time.
 }
 
 // Explain replays a counterexample from the end of the given run, groups its steps into titled
-// phases, and gives a reason for each step. It does not modify the run. It returns an error that
+// phases, and gives the reasons for its steps. It does not modify the run. It returns an error that
 // names the first step that cannot be applied.
 func Explain(from *sim.Run, ce Counterexample) (Explanation, error) {
 	return ExplainYielding(from, ce, nil)
@@ -70,7 +71,8 @@ func (e Explanation) ActionsWithSections(ce Counterexample) (actions []sim.Actio
 const redundantStepReason = "This step can be removed."
 
 // explainStep returns why step i is necessary. It replays the trace without that step, and reports
-// the first later step that becomes impossible or loses one of its effects.
+// the first later step that becomes impossible or loses one of its effects. It returns "" if
+// that later step lacks its message, because a reader of the trace can already see that.
 func (r *replayer) explainStep(records []stepRecord, i int) string {
 	if i == len(records)-1 {
 		return r.goal.describeFinalStep()
@@ -80,6 +82,7 @@ func (r *replayer) explainStep(records []stepRecord, i int) string {
 	}
 	p := r.newReplay()
 	missing, at := "", 0 // The first missing effect, and the number of the step that should have had it.
+	lacksMessage := false
 	for k := range records {
 		if k == i {
 			continue
@@ -89,9 +92,11 @@ func (r *replayer) explainStep(records []stepRecord, i int) string {
 		switch {
 		case reached:
 			return redundantStepReason
-		case missing != "" || k < i:
+		case missing != "" || lacksMessage || k < i:
 		case err == nil:
 			missing = describeMissingEffect(records[k].before, records[k].after, before, p.run.Journal().Last().Nodes)
+		case errors.Is(err, errMessageMissing):
+			lacksMessage = true
 		case records[k].msg != nil: // Report only failed message steps. Another step can fail harmlessly, such as restarting a node that never crashed.
 			missing = err.Error()
 		}
@@ -100,12 +105,14 @@ func (r *replayer) explainStep(records []stepRecord, i int) string {
 		}
 	}
 	switch {
+	case lacksMessage:
+		return ""
 	case missing != "":
 		return fmt.Sprintf("Without this step, %s (step %d).", missing, at)
 	case r.goal.Holds == nil && r.goal.Transition == nil:
 		return fmt.Sprintf("Without this step, the remaining steps still succeed, but %s holds.", r.goal.Name)
 	}
-	return fmt.Sprintf("Without this step, the remaining steps still succeed, but do not reach the goal (%s).", r.goal.Name)
+	return "Without this step, the remaining steps still succeed, but do not reach the goal."
 }
 
 // describeFinalStep returns the reason for the last step of a trace, which reaches the goal.
@@ -138,7 +145,7 @@ var effectDescribers = []func(prev, cur *trace.NodeState) string{
 		return sprintfIf(cur.CommitIndex > prev.CommitIndex, "%s does not commit entry %d", cur.ID, cur.CommitIndex)
 	},
 	func(prev, cur *trace.NodeState) string {
-		return sprintfIf(cur.Log.LastIndex() > prev.Log.LastIndex(), "%s does not append entry %d/t%d", cur.ID, cur.Log.LastIndex(), cur.Log.LastTerm())
+		return sprintfIf(cur.Log.LastIndex() > prev.Log.LastIndex(), "%s does not append entry %d from term %d", cur.ID, cur.Log.LastIndex(), cur.Log.LastTerm())
 	},
 	func(prev, cur *trace.NodeState) string {
 		return sprintfIf(cur.VotedFor == cur.ID && cur.CurrentTerm != prev.CurrentTerm, "%s does not start an election in term %d", cur.ID, cur.CurrentTerm)

@@ -23,9 +23,9 @@ func TestExplainTitlesPhasesAndJustifiesSteps(t *testing.T) {
 		"a client command is removed": {correct, search(correct, transitionGoal(t, "a command is removed"), Budget{Timeouts: 2, Commands: []string{"set x 1"}}),
 			[]Phase{{"N-1 is elected without a vote from N-3", 3}, {"N-1 appends a client command", 2}, {"N-2 is elected although it lacks N-1's last entry", 3}, {"N-2 overwrites conflicting entries in N-1's log", 1}},
 			map[int]string{
-				1: "Without this step, there is no vote request from N-1 to N-2 (step 2).",
-				3: "Without this step, N-1 does not append entry 2/t1 (step 5).",
-				5: "Without this step, the remaining steps still succeed, but do not reach the goal (a command is removed).",
+				1: "", // The step only sends the vote request that step 2 delivers.
+				3: "Without this step, N-1 does not append entry 2 from term 1 (step 5).",
+				5: "Without this step, the remaining steps still succeed, but do not reach the goal.",
 				9: "This step reaches the goal: A client command is removed from a log, whether or not it was committed.",
 			}},
 		"two votes in one term": {doubleVote, search(doubleVote, twoLeaders, Budget{Timeouts: 2}),

@@ -82,7 +82,7 @@ func (p *replay) applyStep(d replayStep) (reached bool, err error) {
 	if d.msg != nil {
 		found := p.findMessage(d)
 		if found == nil {
-			return false, errors.New(describeMissingMessage(d.msg))
+			return false, errMessageMissing
 		}
 		d.Message, d.msg = found.ID, found.Message.Message
 	}
@@ -108,16 +108,8 @@ func (p *replay) applyStep(d replayStep) (reached bool, err error) {
 	return p.violationCount() > before, nil
 }
 
-// describeMissingMessage returns a clause that says that m is not in flight.
-func describeMissingMessage(m *raft.Message) string {
-	if m.From.IsClient() {
-		return fmt.Sprintf("there is no client request to %s", m.To)
-	}
-	if m.To.IsClient() {
-		return fmt.Sprintf("there is no response from %s to the client", m.From)
-	}
-	return fmt.Sprintf("there is no %s from %s to %s", m.Form().SpokenName, m.From, m.To)
-}
+// errMessageMissing reports that a replayed step refers to a message that is not in flight.
+var errMessageMissing = errors.New("the message is not in flight")
 
 // violationCount returns how many times the goal's invariant has been violated so far.
 func (p *replay) violationCount() int {

@@ -16,7 +16,7 @@ type GoalOption struct {
 // GoalOptions returns the predefined goals in display order: invariant violations, transition goals
 // and state conditions.
 func GoalOptions() []GoalOption {
-	const violationGroup, eventGroup, stateGroup = "Invariant violations", "Events", "State conditions"
+	const violationGroup, eventGroup, stateGroup = "Invariant violations", "Events", "Conditions"
 	options := []GoalOption{{violationGroup, anyViolationLabel, "", ""}}
 	for _, i := range check.Invariants {
 		options = append(options, GoalOption{violationGroup, i.ViolationClause(), i.String(), i.String() + ": " + i.Statement()})
@@ -32,6 +32,11 @@ func GoalOptions() []GoalOption {
 		{stateGroup, "<node> knows that entry <index> is committed", "{commit: {<node>: <index>}}", ""},
 		{stateGroup, "<key> is <number> at <node>", "{stateMachine: {<node>: {<key>: <number>}}}", ""},
 		{stateGroup, "all nodes are in term <term>", "{term: <term>}", ""},
+		{stateGroup, "a leader has a lower term than another node", "{some: [A, B], roles: {A: leader}, term: {A: less than B}}", ""},
+		{stateGroup, "every other node follows one leader", "{some: A, every: B, roles: {A: leader}, leaderId: {B: A}}", ""},
+		{stateGroup, "two logs have conflicting entries", "{some: [A, B], log: {A: conflicts with B}}", ""},
+		{stateGroup, "a node rejects a candidate whose log is behind", "{notes: vote-log-behind}", ""},
+		{stateGroup, "the client learns that <key> is <number>", "{responses: [result <key> = <number>]}", ""},
 	}...)
 }
 

@@ -13,7 +13,7 @@ chromiumTest(
     await page.getByLabel('Can this happen?').selectOption('a command is removed')
     await app.button('Run model checker').press('Enter')
     await app.waitForText('This can happen in 9 steps')
-    await page.getByText('Why is each step needed?').press('Enter')
+    await page.getByText('What happens in this trace?').press('Enter')
     await app.waitForText('N-1 is elected without a vote from N-3')
     await assertAccessible(app, 'model checker result')
     await app.button('Replay trace').press('Enter')
@@ -25,7 +25,10 @@ chromiumTest(
     const { at, of } = await app.position()
     assert.ok(at > of - 5, `the cursor should be near the end of the trace, but is at event ${at} of ${of}`)
     await app.waitForText(/N-1’s entry 1 conflicts with N-2’s, so it deletes that entry/)
-    await app.button(/^Without this step, there is no vote request from N-1 to N-2/).press('Enter')
+    await page
+      .locator('.search-phases')
+      .getByRole('button', { name: /^N-1 is elected without/ })
+      .press('Enter')
     await app.waitForRole(1, 'candidate', 1)
 
     await page.getByLabel('Can this happen?').selectOption('Log Matching') // this search runs long enough to be paused

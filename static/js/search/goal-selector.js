@@ -111,7 +111,7 @@ function renderCustomGoalField(searchState) {
       autocomplete: 'off',
       spellcheck: 'false',
       required: true,
-      placeholder: '{leaders: N-3}',
+      placeholder: '{roles: {some: leader}}',
       '.value': searchState.goal.text,
       oninput: (/** @type {any} */ event) => {
         const text = event.currentTarget.value

@@ -111,36 +111,43 @@ async function copyResult(app, { says }, found) {
 }
 
 /**
- * Renders the explanation of why each step of the trace is needed, grouped by phase.
+ * Renders the phases of the trace, with the reasons for the steps that do more than send the next message.
  * @param {App} app
  * @param {Counterexample} found
- * @param {boolean} played  true if the trace has been replayed on the displayed branch, so that clicking a step can
- *   seek to it
+ * @param {boolean} played  true if the trace has been replayed on the displayed branch, so that clicking a phase
+ *   or a step can seek to it
  */
 function renderStepExplanations(app, { phases, needs, actions }, played) {
   const moves = actions.filter(({ action }) => action.do !== 'section')
-  const renderStep = (/** @type {number} */ i) =>
-    played ? h('button', { class: 'link', onclick: () => app.seek(moves[i].length) }, needs[i]) : needs[i]
+  const linkToStep = (/** @type {number} */ i, /** @type {string} */ text) =>
+    played ? h('button', { class: 'link', onclick: () => app.seek(moves[i].length) }, text) : text
   let at = 0
   return h(
     'details',
     null,
-    h('summary', { class: 'small' }, 'Why is each step needed?'),
+    h('summary', { class: 'small' }, 'What happens in this trace?'),
     h(
       'ol',
       { class: 'search-phases' },
       phases.map(({ title, moves }) => {
         const first = at
         at += moves
+        const explained = [...needs.keys()].slice(first, at).filter(i => needs[i])
         return h(
           'li',
           null,
-          h('strong', null, title),
+          h('strong', null, linkToStep(first, title)),
           h(
-            'ol',
-            { start: first + 1 },
-            needs.slice(first, at).map((_, i) => h('li', { value: first + i + 1 }, renderStep(first + i))),
+            'span',
+            { class: 'muted' },
+            moves > 1 ? ` (steps\u00a0${first + 1}\u00a0to\u00a0${at})` : ` (step\u00a0${at})`,
           ),
+          explained.length > 0 &&
+            h(
+              'ol',
+              null,
+              explained.map(i => h('li', { value: i + 1 }, linkToStep(i, needs[i]))),
+            ),
         )
       }),
     ),
