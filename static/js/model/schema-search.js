@@ -47,12 +47,17 @@ export const GOALS = [
   {"group":"Events","says":"new commands delay a leadership transfer","text":"new commands delay a leadership transfer","about":"A leader accepts a command while the target of a leadership transfer is catching up, so the target falls further behind."},
   {"group":"Events","says":"a stale TimeoutNow deposes the current leader","text":"a stale TimeoutNow deposes the current leader","about":"A node starts an election because of a TimeoutNow from a former leader, although another node is now the leader."},
   {"group":"Events","says":"no command can ever be committed","text":"no command can ever be committed","about":"The cluster is permanently stuck: no sequence of timeouts, restarts and messages lets a leader commit a new command."},
-  {"group":"State conditions","says":"<node> leads","text":"{roles: {<node>: leader}}"},
-  {"group":"State conditions","says":"<node> leads term <term>","text":"{roles: {<node>: leader}, term: {<node>: <term>}}"},
-  {"group":"State conditions","says":"<node> has voted for <other>","text":"{vote: {<node>: <other>}}"},
-  {"group":"State conditions","says":"<node> knows that entry <index> is committed","text":"{commit: {<node>: <index>}}"},
-  {"group":"State conditions","says":"<key> is <number> at <node>","text":"{stateMachine: {<node>: {<key>: <number>}}}"},
-  {"group":"State conditions","says":"all nodes are in term <term>","text":"{term: <term>}"},
+  {"group":"Conditions","says":"<node> leads","text":"{roles: {<node>: leader}}"},
+  {"group":"Conditions","says":"<node> leads term <term>","text":"{roles: {<node>: leader}, term: {<node>: <term>}}"},
+  {"group":"Conditions","says":"<node> has voted for <other>","text":"{vote: {<node>: <other>}}"},
+  {"group":"Conditions","says":"<node> knows that entry <index> is committed","text":"{commit: {<node>: <index>}}"},
+  {"group":"Conditions","says":"<key> is <number> at <node>","text":"{stateMachine: {<node>: {<key>: <number>}}}"},
+  {"group":"Conditions","says":"all nodes are in term <term>","text":"{term: <term>}"},
+  {"group":"Conditions","says":"a leader has a lower term than another node","text":"{some: [A, B], roles: {A: leader}, term: {A: less than B}}"},
+  {"group":"Conditions","says":"every other node follows one leader","text":"{some: A, every: B, roles: {A: leader}, leaderId: {B: A}}"},
+  {"group":"Conditions","says":"two logs have conflicting entries","text":"{some: [A, B], log: {A: conflicts with B}}"},
+  {"group":"Conditions","says":"a node rejects a candidate whose log is behind","text":"{notes: vote-log-behind}"},
+  {"group":"Conditions","says":"the client learns that <key> is <number>","text":"{responses: [result <key> = <number>]}"},
 ]
 
 /** The kinds of step that have a budget. `says` and `many` are the singular and plural labels. @type {{name: Budget, says: string, many: string}[]} */
