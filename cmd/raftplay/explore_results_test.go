@@ -24,6 +24,7 @@ func TestExploreVerdicts(t *testing.T) {
 		{[]string{"--liveness", "--max-states", "10"}, exitIncomplete, "Liveness is unknown."},
 
 		{nil, exitOK, "No trace exists within these bounds"},
+		{[]string{"--rules", "acksAfterFlush=false"}, exitOK, "Bounds: 3 nodes, 2 election timeouts, terms up to 3"},
 		{[]string{"--max-depth", "3"}, exitIncomplete, "traces of up to 3 steps"},
 
 		{[]string{"--goal", "{log: {N-1: [1,1,3,2,2]}}"}, exitOK, "impossible with any budget. Entry 4 has term 2 and follows an entry of term 3"},

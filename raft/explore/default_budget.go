@@ -40,7 +40,7 @@ func (b Budget) raisedTo(other Budget) Budget {
 // fitGoal returns b, raised to cover the needs of one goal.
 func (s *startSummary) fitGoal(b Budget, needs goalNeeds) Budget {
 	wanted := Budget{Timeouts: min(maxBudget, s.minTimeouts(needs))}
-	if needs.Down {
+	if needs.Down || len(needs.Logs) > 1 { // Logs that diverge often need a leader that restarts and campaigns again.
 		wanted.Crashes = 1
 	}
 	if needs.Snapshot {

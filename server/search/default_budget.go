@@ -5,6 +5,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/explore"
+	"raftplay/raft/sim"
 	"raftplay/scenarios"
 )
 
@@ -27,7 +28,7 @@ func budgetForDisabledRule(opts explore.Options) (budget explore.Budget) {
 			continue
 		}
 		bug, err := scenarios.Load(rule.Name)
-		if err != nil {
+		if err != nil || !hasFeaturesOf(config, bug.Config) {
 			continue
 		}
 		actions := bug.Actions()
@@ -39,4 +40,12 @@ func budgetForDisabledRule(opts explore.Options) (budget explore.Budget) {
 		}
 	}
 	return budget
+}
+
+// hasFeaturesOf reports whether c has the disk latency and the optimizations that other uses. A rule
+// about such a feature has no effect without it, so a larger budget would only slow the search down.
+func hasFeaturesOf(c, other sim.Config) bool {
+	return (c.Disk.Buffered || !other.Disk.Buffered) && !slices.ContainsFunc(raft.RuleList, func(r raft.Rule) bool {
+		return r.Kind == raft.Optimization && r.IsEnabled(other.Rules) && !r.IsEnabled(c.Rules)
+	})
 }

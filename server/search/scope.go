@@ -74,6 +74,11 @@ func describeAssumptions(opts explore.Options) string {
 		}
 	}
 	sentences = append(sentences, "The search adds no "+english.WordSeries(append(absent, "disk failures"), "or")+".")
+	if config.Disk.Buffered {
+		sentences = append(sentences, "A crash can lose unflushed writes.")
+	} else {
+		sentences = append(sentences, "Disk writes take no time.")
+	}
 	if hasCutLinks(initial) {
 		sentences = append(sentences, "Links that are cut stay cut.")
 	}
