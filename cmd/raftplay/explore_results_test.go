@@ -36,6 +36,7 @@ func TestExploreVerdicts(t *testing.T) {
 
 		{[]string{"--goal", "{log: {N-1: [1,1,3,3,5]}}"}, exitFailure, "is reached after 17 steps"},
 		{[]string{"--goal", "{term: {N-1: 5}}"}, exitFailure, "is reached after 5 steps"},
+		{[]string{"--goal", "{commit: 3}", "--nodes", "1", "--budget", "timeouts=1,duplicates=1", "--request", "set x 1"}, exitFailure, "is reached after"},
 		{[]string{"--goal", "{commit: {N-1: 2}}"}, exitFailure, "is reached after"},
 		{[]string{"--goal", "{roles: {N-1: down}}"}, exitFailure, "is reached after 1 step"},
 		{[]string{"--goal", "a snapshot is installed"}, exitFailure, "is reached after"},

@@ -75,7 +75,7 @@ func (s *startSummary) fitGoal(b Budget, needs goalNeeds) Budget {
 // and index that the goals need. A bound of 0 stays unlimited.
 func FitBounds(opts Options) Bounds {
 	b, elections := opts.Bounds, opts.Budget.Timeouts+opts.Budget.Transfers
-	terms, log := elections, elections+len(opts.Budget.Commands)+opts.Budget.Retries
+	terms, log := elections, elections+len(opts.Budget.Commands)+opts.Budget.Retries+opts.Budget.Duplicates
 	baseTerm, baseLog := MaxTermAndIndex(opts.Start.Journal().Last())
 	for _, goal := range opts.Goals {
 		terms, log = max(terms, int(goal.Requires.Term)-baseTerm), max(log, int(goal.Requires.Index)-baseLog)

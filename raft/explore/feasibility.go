@@ -92,7 +92,8 @@ type startSummary struct {
 	unmodified  bool // whether every node runs package raft with the same rules, and no state was set by hand
 	followsRaft bool // whether all safety rules are on
 	// hasUncountedEffects is true if something other than a budgeted step may start an election or
-	// create an entry, such as a membership change, a transfer or an unflushed write.
+	// create an entry, such as a membership change, a transfer, an unflushed write or a client that
+	// sends requests by itself.
 	hasUncountedEffects                              bool
 	hasLeader, hasDown, hasSnapshot, hasPastRequests bool
 }
@@ -102,6 +103,8 @@ func summarizeStart(run *sim.Run) *startSummary {
 	s := &startSummary{rules: c.Rules, nodes: len(state.Nodes) - 1, followsRaft: true, unmodified: c.Capabilities().Rules && c.Overrides == sim.Config{}.Overrides}
 	s.baseTerm, s.baseLog = MaxTermAndIndex(state)
 	s.term, s.index = s.baseTerm, s.baseLog
+	clients := run.Cluster().DetachClients()
+	s.hasUncountedEffects = clients.MayReact()
 	for _, rule := range raft.RuleList {
 		s.followsRaft = s.followsRaft && (rule.Kind != raft.Safety || rule.IsEnabled(c.Rules))
 		s.hasUncountedEffects = s.hasUncountedEffects || rule.Kind == raft.Dialect && rule.IsEnabled(c.Rules)
@@ -210,6 +213,9 @@ func (s *startSummary) findShortfalls(needs goalNeeds, b Budget, bounds Bounds, 
 		shortfall(timeouts, b.Timeouts, "election timeout", fmt.Sprintf("Raise the budget for timeouts to %d.", timeouts))
 	}
 	requests := len(b.Commands) + b.Retries
+	if requests+s.requests > 0 {
+		requests += b.Duplicates // A duplicated request adds another entry.
+	}
 	if s.rules.Sessions && requests > 0 {
 		requests++ // The client may register a session first.
 	}

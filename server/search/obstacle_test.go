@@ -19,7 +19,7 @@ func TestObstaclesAgreeWithSearches(t *testing.T) {
 		goals = append(goals, fmt.Sprintf("{term: {N-1: %d}}", n), fmt.Sprintf("{commit: {N-1: at least %d}}", n), fmt.Sprintf("{term: at most %d, applied: %[1]d}", n))
 	}
 	obstacles, reached := 0, 0
-	for seed := range uint64(150) {
+	for seed := range uint64(400) {
 		rng := rand.New(rand.NewPCG(seed, 0))
 		run := randomStart(t, rng)
 		rarely := func() int { return rng.IntN(5) / 4 }
@@ -67,10 +67,13 @@ func randomStart(t *testing.T, rng *rand.Rand) *sim.Run {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if rng.IntN(2) == 0 { // Start with a leader.
+		_, _ = run.Apply(sim.Action{Do: sim.Timeout, Node: 1}), run.Apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Drain})
+	}
 	for range rng.IntN(5) {
 		node := raft.NodeID(1 + rng.IntN(config.Nodes))
 		actions := []sim.Action{{Do: sim.Timeout, Node: node}, {Do: sim.Timeout, Node: 1}, {Do: sim.RunPolicy, Policy: sim.Drain},
-			{Do: sim.Request, Node: node, Command: "set x 1", Hold: sim.HoldRequest}, {Do: sim.Crash, Node: node}, {Do: sim.Compact, Node: node}}
+			{Do: sim.Request, Node: 1, Command: "set x 1", Hold: sim.HoldRequest}, {Do: sim.Request, Node: node, Command: "set x 2"}, {Do: sim.Crash, Node: node}, {Do: sim.Compact, Node: node}}
 		_ = run.Apply(actions[rng.IntN(len(actions))]) // An action that is impossible in this state changes nothing.
 	}
 	return run
