@@ -30,7 +30,7 @@ func TestPuzzleLinkOpensAfterTheSetupAndReplays(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	played, err := shared.Play(budget.Limits{Events: 1000, Nodes: 3})
+	played, err := shared.Play(budget.DefaultLimits())
 	if err != nil || played.Divergence != nil {
 		t.Fatal(err, played.Divergence)
 	}
