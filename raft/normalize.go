@@ -1,5 +1,7 @@
 package raft
 
+import "slices"
+
 // Reduce clears the fields that cannot affect the node's future behavior, so that the model checker
 // sees fewer distinct states. It requires that all nodes use the same rules and that clients do not
 // follow redirects.
@@ -18,6 +20,46 @@ func (n *Node) Reduce() {
 		n.Forced = false
 	}
 }
+
+// Elapse makes the node behave at the time now as it would have behaved at now+ms. It moves every
+// stored time back by ms milliseconds and normalizes those that are too old to matter. The model
+// checker uses it instead of advancing the clock, so that states that differ only in the absolute
+// time are equal.
+func (n *Node) Elapse(now, ms int64) {
+	n.now = now
+	shiftDeadline := func(deadline *int64) {
+		if *deadline -= ms; *deadline <= now {
+			*deadline = 0
+		}
+	}
+	shiftDeadline(&n.ContactUntil)
+	shiftDeadline(&n.LeaseUntil)
+	n.reads = slices.Clone(n.reads)
+	for i := range n.reads {
+		shiftDeadline(&n.reads[i].resendAt)
+	}
+	if n.Rules.LeaseReads && n.ReadRound != n.ConfirmedRound {
+		n.ReadRoundStart = max(n.ReadRoundStart-ms, now-n.leaseDuration())
+	} else {
+		n.ReadRoundStart = 0
+	}
+	if n.Change.Voters != 0 {
+		n.Change.StartTime = max(n.Change.StartTime-ms, now-maxCatchUpRounds*n.minElectionTimeout-1)
+	}
+}
+
+// LeaseRound returns the number of the leader's latest heartbeat round that can grant a lease, or 0
+// if there is none.
+func (n *Node) LeaseRound() uint32 {
+	if !n.Rules.LeaseReads {
+		return 0
+	}
+	return n.ReadRound
+}
+
+// ReadsClock reports whether the rules make a node's votes or reads depend on how much time has
+// passed since it heard from another node.
+func (r Rules) ReadsClock() bool { return r.LeaseReads || r.LeaderStickiness || r.PreVote }
 
 // Ignores reports whether m can never affect the node, no matter when it arrives. That is the case
 // for a reply from a finished election or an earlier leadership, provided that it does not carry a

@@ -95,6 +95,10 @@ type Reducer interface {
 	Node
 	// Reduce clears the state that cannot affect the node's future behavior.
 	Reduce()
+	// Elapse makes the node behave at the time now as it would have behaved ms milliseconds later.
+	Elapse(now, ms int64)
+	// LeaseRound returns a number that grows when the node starts to acquire or renew a lease.
+	LeaseRound() uint32
 	// Ignores reports whether a message can never affect the node, no matter when it arrives.
 	Ignores(*raft.Message) bool
 	// Rejects reports whether the node will always reject a request for its stale term, no matter

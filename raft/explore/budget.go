@@ -24,7 +24,7 @@ type Budget struct {
 	Snapshots  int      `json:"snapshots"`
 	Transfers  int      `json:"transfers"`
 	Retries    int      `json:"retries"`  // times that the client resends an earlier request, to any node
-	Waits      int      `json:"waits"`    // times that the clock advances by the minimum election timeout
+	Waits      int      `json:"waits"`    // times that the minimum election timeout passes although no step waits for a deadline
 	Commands   []string `json:"commands"` // Commands lists the commands that the client sends, in order. The search tries each command on every node.
 }
 
@@ -141,9 +141,13 @@ var budgetNames = [numBudgetedKinds]string{
 	stepSnapshot: "snapshots", stepTransfer: "transfers", stepDrop: "drops", stepDuplicate: "duplicates", stepRetry: "retries", stepWait: "waits",
 }
 
-// step packs a stepKind (4 bits), a node ID (4 bits) and an argument (24 bits). The argument is a
-// message's intern ID, a target node or a number of writes. The node ID 15 stands for any client.
+// step packs a stepKind (4 bits), a node ID (4 bits), the afterWait flag and an argument (23 bits).
+// The argument is a message's intern ID, a target node or a number of writes. The node ID 15
+// stands for any client.
 type step uint32
+
+// afterWait marks a step that happens only after the clock has advanced to the step's deadline.
+const afterWait step = 1 << 23
 
 func (k stepKind) newStep(node raft.NodeID, arg uint32) step {
 	return step(k)<<28 | step(min(node, 15))<<24 | step(arg)
@@ -155,7 +159,7 @@ func (s step) isAutomatic() bool { return s>>24 == step(stepDeliver)<<4 }
 
 func (s step) kind() stepKind    { return stepKind(s >> 28) }
 func (s step) node() raft.NodeID { return raft.NodeID(s >> 24 & 15) }
-func (s step) arg() uint32       { return uint32(s & (1<<24 - 1)) }
+func (s step) arg() uint32       { return uint32(s & (afterWait - 1)) }
 
 // budgetUsage counts the steps of each kind on the path to a state, in four bits per kind.
 type budgetUsage uint64

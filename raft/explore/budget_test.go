@@ -16,18 +16,6 @@ func newRunWithLeader(t testing.TB, change func(*sim.Config)) *sim.Run {
 	return run
 }
 
-// With leader stickiness, a follower votes for no other node until an election timeout has passed
-// (§6).
-func TestWaitExpiresLeaderStickiness(t *testing.T) {
-	run := newRunWithLeader(t, func(c *sim.Config) { c.Rules.LeaderStickiness = true })
-	opts := Options{Start: run, Goals: transitionGoal(t, "two nodes lead at the same time"), Budget: Budget{Timeouts: 1}}
-	if result := mustSearch(t, opts); len(result.Counterexamples) > 0 || result.StopReason != "" {
-		t.Errorf("without waits, want a complete search with no trace: %+v", result)
-	}
-	opts.Budget.Waits = 1
-	expectTrace(t, opts, 4)
-}
-
 // A crash loses a vote that is not yet on disk, so the node can vote twice.
 func TestCrashLosesUnflushedVote(t *testing.T) {
 	opts := Options{Goals: ViolationGoals(check.ElectionSafety), Budget: Budget{Timeouts: 2, Crashes: 1}, Bounds: Bounds{Terms: 1}}

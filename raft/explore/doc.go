@@ -15,6 +15,12 @@
 // takes two steps, one to send it and one to deliver it, and delivering a response is another step.
 // Messages can be delayed indefinitely and, unless [Options.InOrder] is set, reordered.
 //
+// # Time
+//
+// If a rule depends on clocks (see [DependsOnClocks]), an election timer fires only after the node's
+// minimum election timeout has passed on its own clock. A step that needs time to pass includes the
+// wait, which uses no budget. Otherwise, timers fire in any order while no time passes.
+//
 // # Other implementations
 //
 // With another implementation, the search uses no reductions and ignores unknown and inferred values.
@@ -30,5 +36,5 @@
 //  2. For each node, in ID order: restart, election timeout, heartbeat, transfer, crash, flush,
 //     snapshot.
 //  3. Client requests, then retries.
-//  4. A wait.
+//  4. The steps that wait for a deadline, in the order timeouts, vote requests, leases, and then a wait step.
 package explore

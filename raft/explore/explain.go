@@ -97,7 +97,7 @@ func (r *replayer) explainStep(records []stepRecord, i int) string {
 			missing = describeMissingEffect(records[k].before, records[k].after, before, p.run.Journal().Last().Nodes)
 		case errors.Is(err, errMessageMissing):
 			lacksMessage = true
-		case records[k].msg != nil: // Report only failed message steps. Another step can fail harmlessly, such as restarting a node that never crashed.
+		case records[k].msg != nil || firesEarly(p.run, records[k].Action): // Report only failed message steps and early timeouts. Another step can fail harmlessly, such as restarting a node that never crashed.
 			missing = err.Error()
 		}
 		if missing != "" && at == 0 {

@@ -71,14 +71,15 @@ func newSearch(ctx context.Context, opts Options) (*search, error) {
 		hist.votes = nil
 	}
 	hist.progress = opts.startProgress
+	s.table.timed = DependsOnClocks(cluster)
 	s.selectReductions(opts, config)
 	s.countDeviations, s.promptResponses = opts.countDeviations, opts.promptResponses && s.tracksClient && !s.goalsReadResponses
 	var first globalState
 	for id := raft.NodeID(1); int(id) <= s.nodeCount; id++ {
 		if int(id) <= len(nodes) {
-			first.nodes = append(first.nodes, s.table.addInitialNode(cluster.CloneNode(id), nodes[id-1], cluster.Stopped().Has(id)).internID+1)
+			first.nodes = append(first.nodes, s.table.addInitialNode(cluster, nodes[id-1]).internID+1)
 		} else {
-			s.table.addInitialNode(expanded.CloneNode(id), &nodeState{id: id, up: true, log: s.table.logs.empty}, false)
+			s.table.addInitialNode(expanded, &nodeState{id: id, up: true, log: s.table.logs.empty})
 			first.nodes = append(first.nodes, 0)
 		}
 	}

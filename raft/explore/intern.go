@@ -17,7 +17,9 @@ import (
 // and the Raft code runs only once per transition. The table is safe for concurrent use.
 type internTable struct {
 	monitor           *monitor
-	startTime         int64
+	startTime         int64 // startTime is the time of every input, because waiting moves the nodes' deadlines instead of the clock.
+	timed             bool  // timed is true if a rule depends on clocks, so that election timers must not fire early.
+	nodeConfigs       [raft.MaxNodes + 1]sim.NodeConfig
 	waitDuration      int64           // duration of a wait step in milliseconds
 	initial           *trace.State    // initial is the state at the start of the search. Links that are cut in this state stay cut.
 	permutations      [][]raft.NodeID // the node permutations for symmetry reduction; the first is the identity
@@ -68,17 +70,18 @@ func (list *appendOnlyList[T]) add(item *T) uint32 {
 // nodeState is an interned state of one node. The most frequently read fields come first, so that
 // they share a cache line.
 type nodeState struct {
-	internID      uint32
-	id            raft.NodeID
-	role          raft.Role
-	up            bool
-	shutDown      bool // whether the node has left the cluster permanently and ignores all input
-	term          raft.Term
-	pendingWrites packedInput                   // number of unflushed writes, capped at maxPendingWrites
-	logHash       uint64                        // logHash is a hash of the node's log state. It is part of the cache key for invariant checks that compare the logs of several nodes.
-	fingerprints  atomic.Pointer[[]fingerprint] // fingerprints caches the state's hash under each permutation of node IDs. It is nil until first needed.
-	reducer       engine.Reducer                // reducer is the node field as an engine.Reducer, or nil if the node does not implement that interface.
-	log           *logPrefix                    // the full log, including entries compacted into a snapshot
+	internID         uint32
+	id               raft.NodeID
+	role             raft.Role
+	up               bool
+	shutDown         bool // whether the node has left the cluster permanently and ignores all input
+	term             raft.Term
+	timeUntilTimeout int32                         // milliseconds before the election timer can fire; always 0 unless the search is timed
+	pendingWrites    packedInput                   // number of unflushed writes, capped at maxPendingWrites
+	logHash          uint64                        // logHash is a hash of the node's log state. It is part of the cache key for invariant checks that compare the logs of several nodes.
+	fingerprints     atomic.Pointer[[]fingerprint] // fingerprints caches the state's hash under each permutation of node IDs. It is nil until first needed.
+	reducer          engine.Reducer                // reducer is the node field as an engine.Reducer, or nil if the node does not implement that interface.
+	log              *logPrefix                    // the full log, including entries compacted into a snapshot
 
 	fromLeaderMask uint64      // bit i is set if entry i+1 came directly from the leader of its own term
 	hash           hash128     // identifies the state in the intern table
@@ -122,9 +125,10 @@ func newInternTable(m *monitor, c sim.Config, state *trace.State) *internTable {
 }
 
 // addInitialNode interns the state of a node at the start of the search. The tracked argument
-// supplies the fields that were derived from the journal. shutDown is true if the node has left the
-// cluster.
-func (t *internTable) addInitialNode(node engine.Node, tracked *nodeState, shutDown bool) *nodeState {
+// identifies the node in cluster and supplies the fields that were derived from the journal.
+func (t *internTable) addInitialNode(cluster *sim.Cluster, tracked *nodeState) *nodeState {
+	node, shutDown := cluster.CloneNode(tracked.id), cluster.Stopped().Has(tracked.id)
+	t.nodeConfigs[tracked.id] = cluster.NodeConfig(tracked.id)
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	reducer := t.reduceNode(node)
@@ -133,6 +137,9 @@ func (t *internTable) addInitialNode(node engine.Node, tracked *nodeState, shutD
 		prev = &raft.Visible{}
 	}
 	s := &nodeState{id: tracked.id, node: node, reducer: reducer, up: tracked.up, shutDown: shutDown, observed: withoutUnknowns(node.Observe(), prev, tracked.up), log: tracked.log, fromLeaderMask: tracked.fromLeaderMask}
+	if t.timed {
+		s.timeUntilTimeout = int32(cluster.TimeUntilElectionTimeout(s.id))
+	}
 	s = t.internNodeLocked(s)
 	t.monitor.chargeObjects(node.UnsharedBytes(node))
 	t.initialNodes = append(t.initialNodes, s)
@@ -142,7 +149,7 @@ func (t *internTable) addInitialNode(node engine.Node, tracked *nodeState, shutD
 // internNodeLocked returns the interned node state that equals s, adding s if there is none. The
 // caller must hold the lock.
 func (t *internTable) internNodeLocked(s *nodeState) *nodeState {
-	h := raft.Mix(s.node.Fingerprint(), uint64(s.id)<<1|boolToBit(s.up))
+	h := raft.Mix(s.node.Fingerprint(), uint64(s.timeUntilTimeout)<<8|uint64(s.id)<<1|boolToBit(s.up))
 	s.hash = hash128{raft.Mix(h, s.fromLeaderMask), raft.Mix(s.fromLeaderMask+0x51ed270b, raft.Mix(h, s.log.chainDigest))}
 	if existing := t.nodesByHash[s.hash]; existing != nil {
 		return existing
@@ -231,10 +238,15 @@ func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition
 	if existing := t.transitions[key]; existing != nil {
 		return existing
 	}
+	if in >= inputElapse {
+		t.transitions[key] = &transition{next: t.elapseLocked(s, in)}
+		t.monitor.chargeObjects(sizeOf[transition]() + indexBytes)
+		return t.transitions[key]
+	}
 	node := s.node.Clone()
 	decoded := t.decodeInput(in)
 	out := node.Step(&decoded)
-	up := !in.isKind(inputCrash) && (s.up || in.withoutTime() == inputBoot)
+	up := !in.isKind(inputCrash) && (s.up || in == inputBoot)
 	if d := out.Diagnostics; d != nil && d.Err != nil {
 		t.monitor.fail(&sim.NodeError{Node: s.id, Err: d.Err})
 		return &transition{next: s}
@@ -243,6 +255,7 @@ func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition
 	}
 	reducer := t.reduceNode(node)
 	next := &nodeState{id: s.id, reducer: reducer, up: up, shutDown: out.ShutDown, node: node, observed: withoutUnknowns(node.Observe(), s.observed.Visible, up), parent: s, cause: in}
+	next.timeUntilTimeout = t.timeUntilTimeoutAfter(s, out.Election)
 	tr := &transition{}
 	if m := decoded.Message; m != nil && m.Type == raft.AppendEntries {
 		tr.sourceTerm = m.Term

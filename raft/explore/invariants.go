@@ -29,7 +29,7 @@ func localViolations(prev, cur *nodeState, in packedInput) outcomeSet {
 		termDecreased = false
 	}
 	truncated := cur.observed.Changed > 0 && int(cur.observed.Changed) <= prev.log.length // The step may have removed an entry and appended it again.
-	mayApply := in.withoutTime() == inputElectionTimeout || in.withoutTime() == inputHeartbeat || in.withoutTime() >= inputMessage
+	mayApply := in == inputElectionTimeout || in == inputHeartbeat || in >= inputMessage
 	return violationIf(termDecreased, check.TermsNeverGoBack) |
 		violationIf(!crash && prev.up && cur.observed.Knows(raft.CommitPart) && cur.observed.CommitIndex < prev.observed.CommitIndex, check.CommitNeverGoesBack) |
 		violationIf(mayApply && cur.observed.LastApplied == prev.observed.LastApplied && len(cur.observed.Pairs) > 0 && !slices.Equal(prev.observed.Pairs, cur.observed.Pairs), check.StateNeverGoesBack) |

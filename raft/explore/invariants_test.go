@@ -38,9 +38,6 @@ func TestInvariantChecksAgreeWithSimulator(t *testing.T) {
 			c.Disk.Buffered = rng.IntN(4) == 0
 		})
 		budget := Budget{Timeouts: 6, Heartbeats: 6, Crashes: 3, Drops: 2, Duplicates: 4, Snapshots: 2, Transfers: 1, Retries: 2, Waits: 2}
-		if run.Config().Disk.Buffered {
-			budget.Waits = 0
-		}
 		joins := fmt.Sprintf("join N-%d", run.Config().Nodes+1)
 		for _, command := range []string{"add x 1", "get x", "leave N-1", "set x 2", joins, "delete x", "members N-1 N-2", "get x"} {
 			if rng.IntN(2) == 0 {
@@ -107,8 +104,9 @@ func TestInvariantChecksAgreeWithSimulator(t *testing.T) {
 				if state == nil {
 					continue
 				}
-				node := run.Cluster().CloneNode(state.id)
-				if s.table.reduceNode(node); node.Fingerprint() != state.node.Fingerprint() {
+				node, now := run.Cluster().CloneNode(state.id), run.Cluster().Now()
+				if s.table.reduceNode(node); timelessFingerprint(node, now) != timelessFingerprint(state.node, s.table.startTime) ||
+					s.table.timed && int64(state.timeUntilTimeout) != run.Cluster().TimeUntilElectionTimeout(state.id) {
 					t.Fatalf("seed %d: the state of %s differs from the simulator's", seed, state.id)
 				}
 			}

@@ -82,7 +82,7 @@ func (c *livenessChecker) checkFrontier(s *search, frontier []packedStates) []pa
 		if c.stuck != nil || !s.mayContinue() {
 			return
 		}
-		r := recoveryState{search: s, time: packedInput(st.usage.count(stepWait)) << timeShift}
+		r := recoveryState{search: s}
 		for _, n := range st.nodes {
 			if n > 0 {
 				r.nodes = append(r.nodes, knownNodes[n-1])
@@ -103,7 +103,7 @@ func (c *livenessChecker) checkFrontier(s *search, frontier []packedStates) []pa
 // mayCommit returns false if it is certain that no command can be committed from r. It returns
 // true if a command can be committed, or if the search hit a bound before it could decide.
 func (c *livenessChecker) mayCommit(r recoveryState) bool {
-	key := recoveryKey(r.nodes, nil, r.time)
+	key := recoveryKey(r.nodes, nil)
 	if c.checked[key] {
 		return true
 	}
@@ -126,7 +126,7 @@ func stuckGoal(nodes nodeStates) Goal {
 	return Goal{Name: LivenessGoalName, Holds: func(state *trace.State) bool {
 		return !slices.ContainsFunc(nodes, func(s *nodeState) bool {
 			n := &state.Nodes[s.id]
-			return n.Up != s.up || n.Visible != *s.observed.Visible || !slices.EqualFunc(n.Log.Entries, s.observed.Log.Entries, func(a, b raft.Entry) bool { return a.Digest() == b.Digest() })
+			return n.Up != s.up || withoutDeadlines(n.Visible) != withoutDeadlines(*s.observed.Visible) || !slices.EqualFunc(n.Log.Entries, s.observed.Log.Entries, func(a, b raft.Entry) bool { return a.Digest() == b.Digest() })
 		})
 	}}
 }
@@ -137,7 +137,6 @@ type recoveryState struct {
 	*search
 	nodes     nodeStates
 	inFlight  []*message
-	time      packedInput
 	committed bool // whether a leader has committed the probe command
 }
 
@@ -180,7 +179,7 @@ func (r recoveryState) tryRoundRobin() bool {
 // searchForCommit searches breadth-first for any schedule that commits a command. If it finds none,
 // truncated reports whether a bound cut the search short.
 func (r recoveryState) searchForCommit() (possible, truncated bool) {
-	visited := map[string]bool{recoveryKey(r.nodes, nil, r.time): true}
+	visited := map[string]bool{recoveryKey(r.nodes, nil): true}
 	maxTerm, maxLog := 0, 0
 	for _, s := range r.nodes {
 		maxTerm, maxLog = max(maxTerm, int(s.term)+maxRecoveryGrowth), max(maxLog, s.log.length+maxRecoveryGrowth)
@@ -197,7 +196,7 @@ func (r recoveryState) searchForCommit() (possible, truncated bool) {
 			if successor.committed {
 				return true, false
 			}
-			if key := recoveryKey(successor.nodes, successor.inFlight, successor.time); !visited[key] {
+			if key := recoveryKey(successor.nodes, successor.inFlight); !visited[key] {
 				visited[key] = true
 				bytes := len(key) + indexBytes + sizeOf[recoveryState]() + sliceBytes(successor.nodes) + sliceBytes(successor.inFlight)
 				r.charge(bytes)
@@ -243,24 +242,20 @@ func (r recoveryState) successors(maxTerm, maxLog int) (next []recoveryState, tr
 		if s.observed.Disk.Writes > 0 {
 			add(r.afterInput(i, inputFlush))
 		}
-		timeMatters = timeMatters || max(s.observed.ContactUntil, s.observed.LeaseUntil) > r.table.startTime+int64(r.time>>timeShift)*r.table.waitDuration
+		timeMatters = timeMatters || max(s.observed.ContactUntil, s.observed.LeaseUntil) > r.table.startTime
 	}
 	for k := range r.inFlight {
 		add(r.afterDelivery(k))
 	}
-	if timeMatters && r.time>>timeShift == maxBudget {
-		truncated = true
-	} else if timeMatters {
+	if timeMatters {
 		next = append(next, r.afterWait())
 	}
 	return next, truncated
 }
 
-// afterWait returns the state after one election timeout has elapsed.
+// afterWait returns the state after every deadline has passed.
 func (r recoveryState) afterWait() recoveryState {
-	if r.time>>timeShift < maxBudget {
-		r.time += 1 << timeShift
-	}
+	r.nodes = r.table.afterAllDeadlines(r.nodes)
 	return r
 }
 
@@ -271,14 +266,14 @@ func (r recoveryState) afterRestartAndFlush(i int) recoveryState {
 		r = r.afterInput(i, inputBoot)
 	}
 	for r.isRunning(i) && r.nodes[i].observed.Disk.Writes > 0 && r.mayContinue() {
-		r = r.afterTransition(i, r.table.applyInput(r.nodes[i], inputFlush|r.time), -1)
+		r = r.afterTransition(i, r.table.applyInput(r.nodes[i], inputFlush), -1)
 	}
 	return r
 }
 
 // afterInput returns the state after node i handles an input.
 func (r recoveryState) afterInput(i int, in packedInput) recoveryState {
-	return r.afterTransition(i, r.table.applyInput(r.nodes[i], in|r.time), -1)
+	return r.afterTransition(i, r.table.applyInput(r.nodes[i], in), -1)
 }
 
 // afterProbe returns the state after node i receives the probe command from the client.
@@ -315,7 +310,7 @@ func (r recoveryState) afterDelivery(k int) recoveryState {
 	if i < 0 || !r.isRunning(i) {
 		return r.afterTransition(-1, nil, k)
 	}
-	return r.afterTransition(i, r.table.applyInput(r.nodes[i], inputMessage+packedInput(msg.internID)|r.time), k)
+	return r.afterTransition(i, r.table.applyInput(r.nodes[i], inputMessage+packedInput(msg.internID)), k)
 }
 
 // afterTransition returns a copy of r in which node i has taken the transition tr and the in-flight
@@ -359,8 +354,8 @@ func commitsProbe(prev, cur *nodeState) bool {
 }
 
 // recoveryKey encodes a recovery state as a map key. The order of the messages is ignored.
-func recoveryKey(nodes nodeStates, inFlight []*message, time packedInput) string {
-	key := binary.LittleEndian.AppendUint32(nil, uint32(time))
+func recoveryKey(nodes nodeStates, inFlight []*message) string {
+	var key []byte
 	for _, s := range nodes {
 		key = binary.LittleEndian.AppendUint32(key, s.internID)
 	}

@@ -79,6 +79,9 @@ func (s *search) actionsForStep(st step, run *sim.Run) []sim.Action {
 	if st.isAutomatic() {
 		return nil
 	}
+	if st&afterWait != 0 {
+		return append(waitActions(run, s.waitBefore(st, run.Cluster())), s.actionsForStep(st&^afterWait, run)...)
+	}
 	action := sim.Action{Node: st.node()}
 	switch st.kind() {
 	case stepTimeout:
@@ -105,23 +108,12 @@ func (s *search) actionsForStep(st step, run *sim.Run) []sim.Action {
 			action.Client = request.From
 		}
 	case stepWait:
-		return s.waitActions(run)
+		return waitActions(run, s.table.waitDuration)
 	case stepDeliver, stepDrop, stepDuplicate:
 		id := s.findPendingMessage(run.Journal().Last(), s.table.messages.get()[st.arg()])
 		return []sim.Action{{Do: map[stepKind]sim.Verb{stepDeliver: sim.Deliver, stepDrop: sim.Drop, stepDuplicate: sim.Duplicate}[st.kind()], Message: id}}
 	}
 	return []sim.Action{action}
-}
-
-// waitActions returns the actions for a wait step. They delay every in-flight message, so that none
-// arrives, and then advance the clock.
-func (s *search) waitActions(run *sim.Run) (actions []sim.Action) {
-	for p := range inFlightPackets(run.Journal().Last()) {
-		if p.Hold == trace.NotHeld {
-			actions = append(actions, sim.Action{Do: sim.Delay, Message: p.ID})
-		}
-	}
-	return append(actions, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: s.table.waitDuration}})
 }
 
 // findPendingMessage returns the ID of the first pending message that equals msg, or 0 if there is none.

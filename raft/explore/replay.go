@@ -32,6 +32,10 @@ type replayer struct {
 	yield   func()
 	checker *check.Checker  // checker is an invariant checker that has processed every event of the starting run.
 	tracker *journalTracker // tracker has processed every event of the starting run. It is nil unless the goal is a transition goal.
+
+	// forbidsEarlyTimeouts is set by recordSteps if the recorded trace fires no election timer early.
+	// Variants of that trace must then not do so either, if a rule depends on clocks.
+	forbidsEarlyTimeouts bool
 }
 
 func newReplayer(from *sim.Run, yield func(), goal Goal) *replayer {
@@ -73,6 +77,7 @@ type replay struct {
 	checkedEvents    int            // number of events that the checker has processed
 	steps            []replayStep   // the steps applied so far
 	allowSubstitutes bool           // whether a missing message may be replaced by another of the same type, sender and receiver
+	firedEarly       bool           // whether a step has fired an election timer early although a rule depends on clocks
 }
 
 // applyStep applies a step and reports whether that step reaches the goal. If the step is impossible in
@@ -85,6 +90,12 @@ func (p *replay) applyStep(d replayStep) (reached bool, err error) {
 			return false, errMessageMissing
 		}
 		d.Message, d.msg = found.ID, found.Message.Message
+	}
+	if firesEarly(p.run, d.Action) {
+		if p.forbidsEarlyTimeouts {
+			return false, fmt.Errorf("the election timeout of %s has not elapsed yet", d.Node)
+		}
+		p.firedEarly = true
 	}
 	if err := p.run.Apply(d.Action); err != nil {
 		return false, err
@@ -163,11 +174,14 @@ func (p *replay) messageOf(a sim.Action) *raft.Message {
 // actions returns the actions that the replay has added to the starting run.
 func (p *replay) actions() []sim.Action { return p.run.Actions()[p.start.ActionCount():] }
 
-// stepCount returns the number of model checker steps in the replay. Actions that only delay
-// messages or switch the timers to manual are not steps.
-func (p *replay) stepCount() (n int) {
-	for _, d := range p.steps {
-		if d.Do != sim.Delay && d.Do != sim.SetTimers {
+// countSteps returns the number of model checker steps among steps. Actions that only delay messages
+// or switch the timers to manual are not steps, and neither is a wait for the next step's deadline.
+func (r *replayer) countSteps(steps []replayStep) (n int) {
+	timed := DependsOnClocks(r.start.Cluster())
+	for i, d := range steps {
+		waitsForDeadline := timed && d.Do == sim.RunPolicy && d.Policy == sim.Timed && i+1 < len(steps) &&
+			slices.Contains([]sim.Verb{sim.Timeout, sim.Heartbeat, sim.Deliver}, steps[i+1].Do)
+		if d.Do != sim.Delay && d.Do != sim.SetTimers && !waitsForDeadline {
 			n++
 		}
 	}
@@ -185,6 +199,7 @@ func (r *replayer) recordSteps(actions []sim.Action) ([]stepRecord, error) {
 		}
 		records[i] = rec
 	}
+	r.forbidsEarlyTimeouts = !p.firedEarly
 	return records, nil
 }
 

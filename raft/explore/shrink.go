@@ -48,7 +48,7 @@ func Shrink(ctx context.Context, opts Options, ce Counterexample, maxStates int)
 			best = shorter
 		}
 	}
-	return groupStepsByPhase(opts.Start, m.yield, Counterexample{ce.Goal, best.actions(), best.stepCount()}), nil
+	return groupStepsByPhase(opts.Start, m.yield, Counterexample{ce.Goal, best.actions(), r.countSteps(best.steps)}), nil
 }
 
 // replayUntilGoal applies steps until the goal is reached, skipping any that are impossible. It
@@ -132,6 +132,10 @@ func (r *replayer) findShortcut(ctx context.Context, opts Options, best *replay,
 			}
 		}
 		rest := best.steps[at:]
+		depth := r.countSteps(rest) - 1
+		if depth < 1 {
+			continue
+		}
 		var budget Budget
 		for _, d := range rest {
 			if !budget.AllowAction(d.Action) {
@@ -139,7 +143,7 @@ func (r *replayer) findShortcut(ctx context.Context, opts Options, best *replay,
 			}
 		}
 		budget.Heartbeats++
-		result, err := Search(ctx, Options{Start: p.run, Goals: []Goal{r.goal}, Budget: budget, Bounds: Bounds{Depth: len(rest) - 1, States: maxStates}, Workers: opts.Workers, Yield: opts.Yield, Reserve: opts.Reserve, startProgress: p.progress})
+		result, err := Search(ctx, Options{Start: p.run, Goals: []Goal{r.goal}, Budget: budget, Bounds: Bounds{Depth: depth, States: maxStates}, Workers: opts.Workers, Yield: opts.Yield, Reserve: opts.Reserve, startProgress: p.progress})
 		if err != nil || result.StopReason == "memory" {
 			return nil, false // A search from an earlier point would be even larger.
 		}
@@ -151,7 +155,9 @@ func (r *replayer) findShortcut(ctx context.Context, opts Options, best *replay,
 				panic(err) // The search has already replayed this action.
 			}
 		}
-		return p, true
+		if r.countSteps(p.steps) < r.countSteps(best.steps) {
+			return p, true
+		}
 	}
 	return nil, false
 }

@@ -48,8 +48,8 @@ func (w *worker) expandState() {
 		}
 	}
 	w.tryClientRequests()
-	if w.hasBudget(stepWait) {
-		w.tryNetworkStep(stepWait.newStep(raft.None, 0), -1, w.usage.increment(stepWait))
+	if w.table.timed || w.hasBudget(stepWait) {
+		w.tryWaits()
 	}
 }
 
@@ -63,7 +63,7 @@ func (w *worker) tryNodeSteps(i int, s *nodeState) {
 		w.tryTransition(stepRestart.newStep(s.id, 0), i, w.transitionFor(i, inputBoot), -1, w.usage)
 		return
 	}
-	if s.role != raft.Leader || s.observed.ElectionTimer {
+	if s.timeUntilTimeout == 0 && s.canTimeOut() {
 		w.tryBudgetedInput(stepTimeout, i, inputElectionTimeout, 0)
 	}
 	if s.role == raft.Leader {
@@ -86,6 +86,9 @@ func (w *worker) tryNodeSteps(i int, s *nodeState) {
 		w.tryBudgetedInput(stepSnapshot, i, inputCompact, 0)
 	}
 }
+
+// canTimeOut reports whether the node has an election timer that the search can fire.
+func (s *nodeState) canTimeOut() bool { return s.role != raft.Leader || s.observed.ElectionTimer }
 
 // canCompact reports whether the node has applied entries that its snapshot may not cover.
 func (s *nodeState) canCompact() bool {
@@ -232,7 +235,7 @@ func (w *worker) fingerprintDelta(tr *cachedTransition, prev *nodeState) []finge
 	delta := slices.Clone(w.table.nodeFingerprints(tr.next))
 	subtractFingerprints(delta, w.table.nodeFingerprints(prev))
 	if !w.inOrder {
-		if in := tr.in.withoutTime(); in >= inputMessage {
+		if in := tr.in; in >= inputMessage {
 			subtractFingerprints(delta, w.table.messageFingerprints(w.knownMessages[in-inputMessage]))
 		}
 		for _, msg := range tr.sent {

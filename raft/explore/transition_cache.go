@@ -5,8 +5,7 @@ import (
 	"raftplay/raft/engine"
 )
 
-// packedInput encodes an event that a node handles, such as a timeout or a message. The top four
-// bits hold the number of wait steps so far, which determines the current time.
+// packedInput encodes an event that a node handles, such as a timeout or a message.
 type packedInput uint32
 
 const (
@@ -14,38 +13,35 @@ const (
 	inputHeartbeat
 	inputBoot
 	inputCompact
-	inputCrash    packedInput = 1 << 5 // A crash is encoded as inputCrash plus the number of pending writes that survive.
-	inputFlush    packedInput = 1 << 6 // A flush is encoded as inputFlush plus the position of the pending write.
-	inputTransfer packedInput = 1 << 7 // A leadership transfer is encoded as inputTransfer plus the ID of the target node.
-	inputMessage  packedInput = 1 << 8 // A message delivery is encoded as inputMessage plus the message's intern ID.
+	inputCrash    packedInput = 1 << 5  // A crash is encoded as inputCrash plus the number of pending writes that survive.
+	inputFlush    packedInput = 1 << 6  // A flush is encoded as inputFlush plus the position of the pending write.
+	inputTransfer packedInput = 1 << 7  // A leadership transfer is encoded as inputTransfer plus the ID of the target node.
+	inputMessage  packedInput = 1 << 8  // A message delivery is encoded as inputMessage plus the message's intern ID.
+	inputElapse   packedInput = 1 << 31 // The passage of time is encoded as inputElapse plus the number of milliseconds.
 
 	maxPendingWrites = 31
-	timeShift        = 28
 )
-
-// withoutTime returns the input with its time bits cleared.
-func (in packedInput) withoutTime() packedInput { return in & (1<<timeShift - 1) }
 
 // isKind reports whether the input is of the given kind, which must be inputCrash, inputFlush or
 // inputTransfer.
 func (in packedInput) isKind(kind packedInput) bool {
-	return in.withoutTime() >= kind && in.withoutTime() < 2*kind
+	return in >= kind && in < 2*kind
 }
 
-// decodeInput converts an input to the form that [engine.Node] accepts.
+// decodeInput converts an input other than inputElapse to the form that [engine.Node] accepts.
 func (t *internTable) decodeInput(in packedInput) engine.Input {
-	decoded := engine.Input{Now: t.startTime + int64(in>>timeShift)*t.waitDuration}
-	switch code := in.withoutTime(); {
-	case code >= inputMessage:
-		decoded.Kind, decoded.Message = engine.Receive, t.messages.get()[code-inputMessage].raw
-	case code >= inputTransfer:
-		decoded.Kind, decoded.To = engine.Transfer, raft.NodeID(code-inputTransfer)
-	case code >= inputFlush:
-		decoded.Kind, decoded.Writes = engine.Flush, int(code-inputFlush)
-	case code >= inputCrash:
-		decoded.Kind, decoded.Writes = engine.Crash, int(code-inputCrash)
+	decoded := engine.Input{Now: t.startTime}
+	switch {
+	case in >= inputMessage:
+		decoded.Kind, decoded.Message = engine.Receive, t.messages.get()[in-inputMessage].raw
+	case in >= inputTransfer:
+		decoded.Kind, decoded.To = engine.Transfer, raft.NodeID(in-inputTransfer)
+	case in >= inputFlush:
+		decoded.Kind, decoded.Writes = engine.Flush, int(in-inputFlush)
+	case in >= inputCrash:
+		decoded.Kind, decoded.Writes = engine.Crash, int(in-inputCrash)
 	default:
-		decoded.Kind = [...]engine.InputKind{inputElectionTimeout: engine.ElectionTimeout, inputHeartbeat: engine.HeartbeatTimeout, inputBoot: engine.Boot, inputCompact: engine.Compact}[code]
+		decoded.Kind = [...]engine.InputKind{inputElectionTimeout: engine.ElectionTimeout, inputHeartbeat: engine.HeartbeatTimeout, inputBoot: engine.Boot, inputCompact: engine.Compact}[in]
 	}
 	return decoded
 }
@@ -53,11 +49,12 @@ func (t *internTable) decodeInput(in packedInput) engine.Input {
 // permuteInput returns the input with its node IDs mapped through perm. The caller must hold the
 // table's lock.
 func (t *internTable) permuteInput(in packedInput, perm []raft.NodeID) packedInput {
-	switch code := in.withoutTime(); {
-	case code >= inputMessage:
-		return in - code + inputMessage + packedInput(t.internMessageLocked(permuteMessage(t.messages.get()[code-inputMessage].raw, perm)).internID)
-	case code >= inputTransfer:
-		return in - code + inputTransfer + packedInput(perm[code-inputTransfer])
+	switch {
+	case in >= inputElapse:
+	case in >= inputMessage:
+		return inputMessage + packedInput(t.internMessageLocked(permuteMessage(t.messages.get()[in-inputMessage].raw, perm)).internID)
+	case in >= inputTransfer:
+		return inputTransfer + packedInput(perm[in-inputTransfer])
 	}
 	return in
 }

@@ -7,8 +7,8 @@ import (
 	"raftplay/raft/sim"
 )
 
-// maxMessagesForWaits is the largest number of in-flight messages with which a search can use waits.
-// A wait delays each message with its own action, and explaining a trace takes quadratic time.
+// maxMessagesForWaits is the largest number of in-flight messages with which a search can let time pass.
+// A wait may have to delay each message with its own action, and explaining a trace takes quadratic time.
 const maxMessagesForWaits = 256
 
 // maxForeignEvents is the largest weight of a run of another implementation from which a search can
@@ -30,10 +30,10 @@ func validateRun(run *sim.Run, budget Budget) error {
 		return errors.New("the model checker does not support random message loss or duplication; set both to 0 on every link and use the drops and duplicates budgets instead")
 	case c.Clients.Timeout > 0 && len(budget.Commands) > 0:
 		return errors.New("the model checker does not support clients that retry automatically; remove the client timeout, or search without client commands")
+	case DependsOnClocks(run.Cluster()) && countInFlight(run) > maxMessagesForWaits:
+		return fmt.Errorf("with rules that depend on clocks, the model checker cannot start with more than %d messages in flight; start from an earlier event", maxMessagesForWaits)
 	case budget.Waits > 0 && countInFlight(run) > maxMessagesForWaits:
 		return fmt.Errorf("the model checker cannot use waits with more than %d messages in flight; search without waits, or start from an earlier event", maxMessagesForWaits)
-	case c.Disk.Buffered && budget.Waits > 0:
-		return errors.New("the model checker cannot combine waits with disk latency; search without waits, or turn disk latency off")
 	}
 	return validateCapabilities(c, budget)
 }

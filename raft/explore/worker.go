@@ -15,7 +15,7 @@ type worker struct {
 
 	state        globalState
 	usage        budgetUsage
-	time         packedInput // time is the current state's time, shifted into position so that it can be ORed into a packedInput.
+	beforeWait   []uint32 // beforeWait is the reusable buffer that holds the state's nodes before a wait.
 	history      *history
 	nodes        nodeStates
 	inFlight     []*message
@@ -100,7 +100,6 @@ func (w *worker) chargeBatch() {
 func (w *worker) loadState(from packedStates) (rest packedStates) {
 	rest = w.state.unpack(from, w.nodeCount)
 	w.usage, w.history = w.state.usage, w.knownHistories[w.state.history]
-	w.time = packedInput(w.usage.count(stepWait)) << timeShift
 	copy(w.base, w.history.fingerprints)
 	w.logsHash = 0
 	for i, n := range w.state.nodes {
@@ -132,7 +131,6 @@ func (w *worker) fingerprintOf(encoded packedStates) fingerprint {
 // transitionFor returns the result of giving an input to node i. The pointer is valid only until
 // the next call.
 func (w *worker) transitionFor(i int, in packedInput) *cachedTransition {
-	in |= w.time
 	cache := &w.transitions[w.state.nodes[i]-1]
 	if tr := cache.find(in); tr != nil {
 		return tr

@@ -318,7 +318,7 @@ func (c *Cluster) crash(a Action) error {
 func (c *Cluster) markDown(id raft.NodeID) {
 	c.up = c.up.Without(id)
 	c.paused, c.frozenClocks = c.paused.Without(id), c.frozenClocks.Without(id)
-	c.electionDue[id], c.heartbeatDue[id], c.diskDue[id] = 0, 0, 0
+	c.electionDue[id], c.earliestElection[id], c.heartbeatDue[id], c.diskDue[id] = 0, 0, 0, 0
 	c.losses = slices.DeleteFunc(slices.Clone(c.losses), func(l loss) bool { return l.caller == id })
 }
 
@@ -375,10 +375,13 @@ func (c *Cluster) applyEdit(id raft.NodeID, e *raft.Edit) {
 	switch {
 	case !c.up.Has(id):
 		out.Election = raft.Keep // The timer starts when the node restarts.
-	case c.frozenClocks.Has(id) && c.timersRunning && out.Election == raft.Restart:
+	case c.frozenClocks.Has(id) && out.Election == raft.Restart:
 		// Start the timer at the beginning of the pause, because resuming adds the whole pause.
 		c.updateTimers(id, raft.Restart, raft.Keep)
-		c.electionDue[id] -= c.now - c.pausedAt[id]
+		c.earliestElection[id] -= c.now - c.pausedAt[id]
+		if c.timersRunning {
+			c.electionDue[id] -= c.now - c.pausedAt[id]
+		}
 		out.Election = raft.Keep
 	}
 	c.processOutput(event{kind: trace.Edit, node: id}, out)

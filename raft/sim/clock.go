@@ -29,6 +29,13 @@ func (c *Cluster) setTimers(running bool) error {
 	return nil
 }
 
+// TimeUntilElectionTimeout returns how many milliseconds must pass before the election timer of the
+// node id can expire, assuming the shortest timeout. It also works while timers are manual. If the
+// result is positive, a [Timeout] action fires the timer earlier than a real one could.
+func (c *Cluster) TimeUntilElectionTimeout(id raft.NodeID) int64 {
+	return max(0, c.earliestElection[id]-c.now)
+}
+
 // timerOpFor returns the operation that starts an active timer or stops an inactive one.
 func timerOpFor(active bool) raft.TimerOp {
 	if active {

@@ -37,22 +37,25 @@ type Cluster struct {
 	// interceptedRequest, if not nil, receives the clients' request in place of the network. See [DetachedClients].
 	interceptedRequest *SentRequest
 
-	up           raft.NodeSet
-	nodes        [numAddresses]engine.Node
-	leaders      raft.NodeSet // leaders holds the nodes that were leaders after their last input.
-	removed      raft.NodeSet // removed holds the nodes that have left the cluster and ignore all messages.
-	electionDue  [numAddresses]int64
-	heartbeatDue [numAddresses]int64
-	diskDue      [numAddresses]int64       // diskDue is the virtual time at which each node's oldest unflushed write becomes durable.
-	nodeConfigs  [numAddresses]*NodeConfig // nodeConfigs holds each node's effective settings.
-	paused       raft.NodeSet
-	pausedAt     [numAddresses]int64
-	frozenClocks raft.NodeSet // frozenClocks holds the paused nodes whose clocks are stopped too.
-	outbox       [numAddresses]trace.Queue[packet]
-	inbox        [numAddresses]trace.Queue[packet]
-	unordered    uint32 // unordered has a bit for each inbox in which a sender's messages may not be sorted by arrival time.
-	linkStates   [numAddresses][numAddresses]trace.LinkState
-	separation   separation
+	up          raft.NodeSet
+	nodes       [numAddresses]engine.Node
+	leaders     raft.NodeSet // leaders holds the nodes that were leaders after their last input.
+	removed     raft.NodeSet // removed holds the nodes that have left the cluster and ignore all messages.
+	electionDue [numAddresses]int64
+	// earliestElection is the time at which each election timer would expire if it had drawn the
+	// shortest timeout. Unlike electionDue, it is also maintained while timers are manual.
+	earliestElection [raft.MaxNodes + 1]int64
+	heartbeatDue     [numAddresses]int64
+	diskDue          [numAddresses]int64       // diskDue is the virtual time at which each node's oldest unflushed write becomes durable.
+	nodeConfigs      [numAddresses]*NodeConfig // nodeConfigs holds each node's effective settings.
+	paused           raft.NodeSet
+	pausedAt         [numAddresses]int64
+	frozenClocks     raft.NodeSet // frozenClocks holds the paused nodes whose clocks are stopped too.
+	outbox           [numAddresses]trace.Queue[packet]
+	inbox            [numAddresses]trace.Queue[packet]
+	unordered        uint32 // unordered has a bit for each inbox in which a sender's messages may not be sorted by arrival time.
+	linkStates       [numAddresses][numAddresses]trace.LinkState
+	separation       separation
 
 	// shortestTimeout is the shortest minimum election timeout of any node, in milliseconds. It
 	// includes the cluster-wide setting, because a node can join with that setting at any time.
@@ -154,6 +157,9 @@ func (c *Cluster) Config() Config { return *c.config }
 
 // Now returns the virtual time in milliseconds.
 func (c *Cluster) Now() int64 { return c.now }
+
+// Size returns the number of nodes, including those that have crashed or left. Their IDs start at 1.
+func (c *Cluster) Size() int { return c.size }
 
 // Seq returns the number of events so far. Events are counted even if the cluster has no journal.
 func (c *Cluster) Seq() int { return c.seq }

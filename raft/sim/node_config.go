@@ -179,6 +179,22 @@ func (n NodeConfig) describeOverrides(c *Config) string {
 	return strings.Join(parts, ", ")
 }
 
+// NodeConfig returns the current settings of the node id, which must exist.
+func (c *Cluster) NodeConfig(id raft.NodeID) NodeConfig { return *c.nodeConfigs[id] }
+
+// ShortestElectionTimeout returns the least number of milliseconds of cluster time for which op
+// starts the election timer. It returns 0 if op does not start the timer.
+func (n *NodeConfig) ShortestElectionTimeout(op raft.TimerOp) int64 {
+	switch op {
+	case raft.Restart:
+		return n.toClusterTime(n.ElectionMin)
+	case raft.RestartMax:
+		return n.toClusterTime(n.ElectionMax)
+	case raft.Keep, raft.Stop:
+	}
+	return 0
+}
+
 // toClusterTime converts ms milliseconds on the node's clock to cluster time. The result is at
 // least 1 ms for a clock that runs fast.
 func (n *NodeConfig) toClusterTime(ms int64) int64 {

@@ -34,7 +34,7 @@ func (c *Cluster) resume(id raft.NodeID) error {
 		return nil
 	}
 	pausedFor := c.now - c.pausedAt[id]
-	for _, due := range []*int64{&c.electionDue[id], &c.heartbeatDue[id]} {
+	for _, due := range []*int64{&c.electionDue[id], &c.earliestElection[id], &c.heartbeatDue[id]} {
 		if *due > 0 {
 			*due += pausedFor
 		}

@@ -250,9 +250,12 @@ func (c *Cluster) duplicateMessage(pos queuePos, cause int) {
 	c.recordEvent(e)
 }
 
-// updateTimers applies a node's election and heartbeat timer operations. It does nothing while
+// updateTimers applies a node's election and heartbeat timer operations. It schedules nothing while
 // timers are manual.
 func (c *Cluster) updateTimers(id raft.NodeID, election, heartbeat raft.TimerOp) {
+	if election != raft.Keep {
+		c.earliestElection[id] = c.now + c.nodeConfigs[id].ShortestElectionTimeout(election)
+	}
 	if !c.timersRunning {
 		return
 	}
