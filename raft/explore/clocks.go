@@ -145,11 +145,15 @@ func (w *worker) tryVotesAfterWait() {
 // tryLeasesAfterWait tries each step that starts a lease, at the time when every deadline has passed.
 func (w *worker) tryLeasesAfterWait() {
 	var ms int64
+	var leaseholders raft.NodeSet
 	usesLeases := false
 	for _, s := range w.nodes {
 		if s != nil {
 			ms = max(ms, timeUntilLastDeadline(s.observed.Visible, int64(s.timeUntilTimeout), w.table.startTime))
 			usesLeases = usesLeases || s.role != raft.Follower && w.table.nodeConfigs[s.id].Rules.LeaseReads
+			if s.observed.LeaseUntil > w.table.startTime {
+				leaseholders = leaseholders.With(s.id)
+			}
 		}
 	}
 	if ms == 0 || !usesLeases {
@@ -163,6 +167,11 @@ func (w *worker) tryLeasesAfterWait() {
 		}
 	}
 	for k, msg := range w.inFlight {
+		// A follower resends ReadIndex in every heartbeat round. If each copy could wait for the lease to
+		// expire and start another round, the state space would be infinite, so that takes a wait step.
+		if msg.raw.Type == raft.ReadIndex && leaseholders.Has(msg.to) {
+			continue
+		}
 		if !isVoteRequest(msg.raw) && w.canDeliver(k) && w.nodes[msg.to-1].role != raft.Follower {
 			try(stepDeliver.newStep(msg.to, msg.internID), inputMessage+packedInput(msg.internID), k, w.usage)
 		}

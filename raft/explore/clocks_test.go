@@ -2,6 +2,7 @@ package explore
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -29,11 +30,17 @@ func leaseRun(t *testing.T, header, rules, steps string) *sim.Run {
 	if !strings.Contains(rules, "leaderStickiness") {
 		rules = "leaderStickiness: true, " + rules
 	}
-	scenario, err := scenarios.Parse("lease.yaml", fmt.Appendf(nil, `title: A lease
+	return runScenario(t, fmt.Appendf(nil, `title: A lease
 %s
 rules: {readIndex: true, leaseReads: true, %s}
 steps: [{timeout: N-1}, drain, {request: {node: N-1, command: set x 1}}, drain, {heartbeat: N-1}, drain, %s]
 `, header, rules, steps))
+}
+
+// runScenario returns the run of the scenario with the given source.
+func runScenario(t *testing.T, source []byte) *sim.Run {
+	t.Helper()
+	scenario, err := scenarios.Parse("lease.yaml", source)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -130,6 +137,17 @@ func TestLeaseIsSafeExactlyWhenItsAssumptionsHold(t *testing.T) {
 			expectStaleRead(t, staleReadSearch(t, leaseRun(t, c.header, c.rules, c.steps), c.budget), c.stale)
 		})
 	}
+}
+
+// The checker used to report a stale read after 13 steps, in which two timers fired at 0 ms.
+func TestCorrectLeaseHasNoViolation(t *testing.T) {
+	source, err := os.ReadFile("testdata/safe-lease.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	opts := staleReadSearch(t, runScenario(t, source), Budget{Timeouts: 3})
+	opts.Goals = ViolationGoals(check.Invariants[:]...)
+	expectStaleRead(t, opts, false)
 }
 
 // A stale read exists if and only if the lease outlasts the followers' timeout by at least 1 ms.

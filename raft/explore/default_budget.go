@@ -49,6 +49,9 @@ func (s *startSummary) fitGoal(b Budget, needs goalNeeds) Budget {
 	if needs.Snapshot || needs.Index > 0 && len(needs.Logs) == 0 {
 		wanted.Heartbeats = 1 // A follower learns about a commit or a snapshot from the leader's next message.
 	}
+	if needs.read && s.rules.LeaseReads {
+		wanted.Heartbeats = 1 // A heartbeat starts or renews the lease.
+	}
 	b = b.raisedTo(wanted)
 	commands := needs.Commands
 	switch {

@@ -79,6 +79,7 @@ func describeAssumptions(opts explore.Options) string {
 	} else {
 		sentences = append(sentences, "Disk writes take no time.")
 	}
+	sentences = append(sentences, describeTiming(opts.Start))
 	if hasCutLinks(initial) {
 		sentences = append(sentences, "Links that are cut stay cut.")
 	}
@@ -89,6 +90,28 @@ func describeAssumptions(opts explore.Options) string {
 		sentences = append(sentences, "To recover from a state, the cluster loses the messages in flight, and may then use any number of restarts, timeouts, deliveries and new commands.")
 	}
 	return strings.Join(sentences, " ")
+}
+
+// describeTiming states what the search assumes about timers and clocks.
+func describeTiming(run *sim.Run) string {
+	cluster := run.Cluster()
+	if !explore.DependsOnClocks(cluster) {
+		return "Timers can fire at any time."
+	}
+	var speeds []string
+	for id := raft.NodeID(1); int(id) <= cluster.Size(); id++ {
+		if speed := cluster.NodeConfig(id).ClockPerMille; speed != 1000 {
+			speeds = append(speeds, fmt.Sprintf("%s at %g%%", id, float64(speed)/10))
+		}
+	}
+	text := "Election timers can fire late but never early, and clocks run at normal speed"
+	if len(speeds) > 0 {
+		text += ", except for " + english.WordSeries(speeds, "and")
+	}
+	if run.Config().Disk.Buffered {
+		return text + ". No time passes while every node has unflushed writes."
+	}
+	return text + "."
 }
 
 func hasCutLinks(state *trace.State) bool {
