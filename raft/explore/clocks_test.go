@@ -2,6 +2,7 @@ package explore
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"slices"
 	"strings"
@@ -184,6 +185,40 @@ func TestLeaseCanStartAfterAWait(t *testing.T) {
 	heartbeat := stepHeartbeat.newStep(1, 0) | afterWait
 	if !slices.ContainsFunc(w.out.successors, func(next successor) bool { return next.step == heartbeat }) || s.waitBefore(heartbeat, run.Cluster()) != 900 {
 		t.Error("the leader cannot renew its lease at 900 ms")
+	}
+}
+
+// The simulator runs a failover with random clock speeds and timeouts, and with random pauses between
+// its stages. Whenever that produces a stale read, the search must find one too, with no budget for waits.
+func TestSearchFindsStaleReadsOfRandomlyTimedRuns(t *testing.T) {
+	staleRuns := 0
+	for seed := uint64(0); staleRuns < 4; seed++ {
+		if seed == 1000 {
+			t.Fatalf("only %d runs have a stale read", staleRuns)
+		}
+		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
+			rng := rand.New(rand.NewPCG(seed, 1))
+			var overrides []string
+			for id := 1; id <= 3; id++ {
+				overrides = append(overrides, fmt.Sprintf("N-%d: {clockSpeed: %g, electionTimeout: %d-900}", id, pick(rng, 0.6, 0.8, 0.9, 1, 1.1, 1.3), pick(rng, 100, 150, 400)))
+			}
+			opts := staleReadSearch(t, leaseRun(t, "overrides: {"+strings.Join(overrides, ", ")+"}", "", ""), Budget{Timeouts: 1, Heartbeats: 1})
+			run, err := opts.Start.Fork(opts.Start.Journal().Len())
+			if err != nil {
+				t.Fatal(err)
+			}
+			wait := func(ms int64) { applyAll(t, run, waitActions(run, ms+1+rng.Int64N(10))...) }
+			wait(rng.Int64N(700))
+			applyAll(t, run, sim.Action{Do: sim.Heartbeat, Node: 1}, drain, sim.Action{Do: sim.Isolate, Node: 1})
+			wait(max(run.Cluster().TimeUntilElectionTimeout(2), run.Cluster().TimeUntilElectionTimeout(3)))
+			applyAll(t, run, sim.Action{Do: sim.Timeout, Node: 3}, drain, sim.Action{Do: sim.Request, Node: 3, Command: "set x 2"}, drain)
+			wait(0)
+			applyAll(t, run, sim.Action{Do: sim.Request, Node: 1, Command: "get x"})
+			if len(newReplayer(run, func() {}, Goal{}).checker.Violations()) > 0 {
+				staleRuns++
+				expectStaleRead(t, opts, true)
+			}
+		})
 	}
 }
 

@@ -32,7 +32,7 @@ const (
 // starting runs. In each state of a walk, the steps that the simulator accepts within the budget must
 // be exactly those that the model checker takes, and each must lead to the predicted state. A search
 // with all reductions must then reach the goals that the end of the walk reached, with traces that
-// replay.
+// replay. If a rule depends on clocks, the simulator must wait for each election timeout.
 func TestModelCheckerMatchesSimulator(t *testing.T) {
 	covered := map[string]int{}
 	for seed := *firstSeed; seed < *firstSeed+*walkCount; seed++ {
@@ -46,7 +46,7 @@ func TestModelCheckerMatchesSimulator(t *testing.T) {
 	}
 	t.Log(covered)
 	for _, feature := range []string{"timeout", "heartbeat", "ask", "retry", "crash", "restart", "flush", "compact", "transfer", "drop", "duplicate",
-		"deliver", "response", "automatic step", "new node", "goal", "trace"} {
+		"deliver", "response", "automatic step", "wait for timeout", "wait for deliver", "wait for heartbeat", "new node", "goal", "trace"} {
 		if covered[feature] == 0 && *walkCount >= 200 {
 			t.Errorf("no walk covers %q", feature)
 		}
@@ -86,6 +86,9 @@ func newWalk(t *testing.T, seed uint64, covered map[string]int) *walk {
 			rule.Set(&c.Rules, !rule.IsEnabled(c.Rules))
 			w.settings = append(w.settings, "toggled "+rule.Name)
 		}
+		if seed%4 == 0 {
+			w.useLeases(t, c)
+		}
 	})
 	if rng.IntN(4) > 0 {
 		for _, a := range []sim.Action{{Do: sim.Timeout, Node: 1}, {Do: sim.RunPolicy, Policy: sim.Drain, Count: pick(rng, 3, 12, 100, 100)}}[:pick(rng, 0, 2, 2, 2)] {
@@ -115,6 +118,16 @@ func newWalk(t *testing.T, seed uint64, covered map[string]int) *walk {
 	return w
 }
 
+// useLeases turns lease reads on, and gives one node its own clock speed and election timeout.
+func (w *walk) useLeases(t *testing.T, c *sim.Config) {
+	c.Rules.ReadIndex, c.Rules.LeaseReads, c.Rules.LeaderStickiness = true, true, w.rng.IntN(4) > 0
+	node, speed, timeout := raft.NodeID(1+w.rng.IntN(c.Nodes)), pick[int64](w.rng, 500, 900, 1000, 1100, 2000), pick[int64](w.rng, 60, 150, 400)
+	if err := c.SetOverrides(map[string]*sim.NodeSettings{node.String(): {Clock: &speed, Election: &[2]int64{timeout, 2 * timeout}}}); err != nil {
+		t.Fatal(err)
+	}
+	w.settings = append(w.settings, fmt.Sprintf("leases, stickiness %t, %s with clock %d and timeout %d", c.Rules.LeaderStickiness, node, speed, timeout))
+}
+
 func (w *walk) randomCommand() string {
 	return strings.Replace(pick(w.rng, walkCommands...), "%d", fmt.Sprint(len(w.run.Journal().Last().Nodes)), 1)
 }
@@ -135,7 +148,7 @@ func (w *walk) randomStartingAction() sim.Action {
 		sim.Action{Do: sim.EditNode, Node: node, Edit: pick(rng, &raft.Edit{TruncateFrom: raft.Index(1 + rng.IntN(3))}, &raft.Edit{Term: &term, Vote: &other},
 			&raft.Edit{Term: &term, Append: []raft.EditedEntry{{Term: term, Command: pick(rng, "", "set x 9")}}})},
 		pick(rng, sim.Action{Do: sim.Abandon}, sim.Action{Do: sim.SetTimers, Running: true},
-			sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: 200}, Count: 40}))
+			sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: pick[int64](rng, 70, 200)}, Count: 40}))
 }
 
 func (w *walk) String() string {
@@ -221,6 +234,7 @@ func (w *walk) goalNames(goals uint32) (names []string) {
 
 // walkStep is a simulator action with the model checker's prediction of its result.
 type walkStep struct {
+	wait   []sim.Action // the actions that let time pass before action
 	action sim.Action
 	state  packedStates
 	goals  uint32 // the goals that the step reaches
@@ -231,14 +245,25 @@ func (w *walk) compareSteps() (steps []walkStep, err error) {
 	predicted, simulated := map[string]walkStep{}, map[string]bool{}
 	for _, next := range w.predictSteps() {
 		after := w.run.Cluster().Clone()
-		if err := after.Apply(next.action); err != nil {
-			return nil, fmt.Errorf("the simulator rejects %s: %w", describeAction(next.action), err)
+		for _, a := range append(slices.Clip(next.wait), next.action) {
+			if a.Do == sim.Timeout && w.worker.table.timed && after.TimeUntilElectionTimeout(a.Node) > 0 {
+				return nil, fmt.Errorf("the model checker fires the timer of %s early", a.Node)
+			}
+			if err := after.Apply(a); err != nil {
+				return nil, fmt.Errorf("the simulator rejects %s: %w", describeAction(a), err)
+			}
 		}
-		if got, want := w.describeState(w.worker.toTraceState(next.state)), w.describeState(after.State()); got != want {
+		view := w.worker.toTraceState(next.state)
+		view.Time = w.worker.table.startTime
+		if got, want := w.describeState(view), w.describeState(after.State()); got != want {
 			return nil, fmt.Errorf("after %s, the model checker predicts\n%s\nbut the simulator has\n%s", describeAction(next.action), got, want)
 		}
 		if next.action.Hold != sim.HoldNone {
 			next.action.Hold = sim.HoldBoth // The walk delays responses even if the search leaves them out.
+		}
+		if len(next.wait) > 0 && next.action.Do != sim.Timeout { // The same action is also possible without the wait.
+			steps = append(steps, next)
+			continue
 		}
 		predicted[describeAction(next.action)] = next
 	}
@@ -247,7 +272,7 @@ func (w *walk) compareSteps() (steps []walkStep, err error) {
 		next, found := predicted[describeAction(a)]
 		if simulated[describeAction(a)] = true; !found {
 			after := w.run.Cluster().Clone()
-			if after.Apply(a) != nil {
+			if after.Apply(a) != nil || firesEarly(w.run, a) && !w.canWait() {
 				continue
 			}
 			if w.describeState(after.State()) != before {
@@ -268,6 +293,11 @@ func (w *walk) compareSteps() (steps []walkStep, err error) {
 	return steps, nil
 }
 
+// canWait reports whether the simulator can advance its clock without flushing a write.
+func (w *walk) canWait() bool {
+	return slices.ContainsFunc(w.run.Journal().Last().Nodes[1:], func(n trace.NodeState) bool { return n.Disk.Writes == 0 || n.Paused != trace.NotPaused })
+}
+
 // predictSteps returns the model checker's steps from the current state. Each includes the automatic
 // steps that follow it.
 func (w *walk) predictSteps() (steps []walkStep) {
@@ -278,7 +308,8 @@ func (w *walk) predictSteps() (steps []walkStep) {
 			next.state, next.goals = automatic[0].state, next.goals|automatic[0].goals
 			w.covered["automatic step"]++
 		}
-		next.action = w.worker.actionsForStep(taken[i], w.run)[0]
+		actions := w.worker.actionsForStep(taken[i], w.run)
+		next.wait, next.action = actions[:len(actions)-1], actions[len(actions)-1]
 		steps = append(steps, next)
 	}
 	return steps
@@ -378,6 +409,12 @@ func (w *walk) pickStep(steps []walkStep) walkStep {
 
 // take advances the walk by one step.
 func (w *walk) take(next walkStep) error {
+	for _, a := range next.wait {
+		if err := w.run.Apply(a); err != nil {
+			return err
+		}
+		w.covered["wait for "+string(next.action.Do)]++
+	}
 	a, before := next.action, w.run.Journal().Len()
 	w.covered[string(a.Do)]++
 	w.used.AllowAction(a)
@@ -402,7 +439,13 @@ func (w *walk) take(next walkStep) error {
 func (w *walk) describeState(state *trace.State) string {
 	var lines []string
 	for i := range state.Nodes {
-		if n := &state.Nodes[i]; n.ID != raft.None {
+		if n := state.Nodes[i]; n.ID != raft.None {
+			n.ContactUntil, n.LeaseUntil = max(0, n.ContactUntil-state.Time), max(0, n.LeaseUntil-state.Time)
+			for id := range n.Progress {
+				if !(n.Configuration.Members() | n.Joining).Has(raft.NodeID(id)) {
+					n.Progress[id] = raft.Progress{} // A node's fingerprint ignores its progress for former peers.
+				}
+			}
 			logDigest := n.Log.SnapshotDigest
 			for _, e := range n.Log.Entries {
 				logDigest = e.DigestAfter(logDigest)
@@ -457,7 +500,11 @@ func (w *walk) compareSearch(seq int) error {
 		}
 		opts.Budget.AllowAction(a)
 	}
-	if opts.Bounds.Depth = len(tail); len(tail) == 0 {
+	countSteps := func(actions []sim.Action) int {
+		return len(slices.DeleteFunc(slices.Clone(actions), func(a sim.Action) bool { return a.Do == sim.Delay || a.Do == sim.RunPolicy }))
+	}
+	opts.Budget.Waits = 0 // Waiting for a deadline needs no budget.
+	if opts.Bounds.Depth = countSteps(tail); opts.Bounds.Depth == 0 {
 		return nil
 	}
 	result, err := Search(context.Background(), opts)
@@ -471,7 +518,7 @@ func (w *walk) compareSearch(seq int) error {
 		}
 		replayer := newReplayer(start, func() {}, goal)
 		at := slices.IndexFunc(result.Counterexamples, func(ce Counterexample) bool { return ce.Goal.Name == goal.Name })
-		if steps := stepsUntilGoal(replayer, tail); steps > 0 && !clients.MayReact() { // Automatic steps count toward the depth.
+		if steps := countSteps(tail[:stepsUntilGoal(replayer, tail)]); steps > 0 && !clients.MayReact() { // Automatic steps count toward the depth.
 			if w.covered["goal"]++; at < 0 || result.Counterexamples[at].Steps > steps {
 				return fmt.Errorf("the walk reaches %q %d steps after event %d, but the search does not", goal.Name, steps, seq)
 			}
