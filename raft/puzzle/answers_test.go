@@ -89,7 +89,7 @@ func FuzzAnswers(f *testing.F) {
 		}
 		Solve(p, nil)
 		for _, show := range []Topic{ShowWin, ShowLoss, ShowRepair} {
-			if _, err := Demonstrate(p, Demonstration{show, raft.NodeID(node), raft.Index(index)}, nil); err != nil && strings.HasPrefix(err.Error(), "action ") {
+			if _, err := Demonstrate(p, Demonstration{show, raft.NodeID(node), raft.Index(index)}, nil); err != nil && scriptFailure.MatchString(err.Error()) {
 				t.Errorf("the simulator rejects a step that shows a %s: %v", show, err)
 			}
 		}

@@ -2,6 +2,8 @@ package puzzle
 
 import (
 	"fmt"
+	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -169,3 +171,30 @@ func TestImpossibleDemonstrationsGiveTheReason(t *testing.T) {
 		}
 	}
 }
+
+func TestInconsistentPuzzlesAreShownOrRefusedWithAReason(t *testing.T) {
+	rng := rand.New(rand.NewPCG(1, 2))
+	forRandomPuzzles(t, 1, 6, 5, func(p Puzzle) error {
+		n := len(p.Logs)
+		p.Terms, p.Commits, p.Leader = make([]raft.Term, n), make([]raft.Index, n), raft.NodeID(rng.IntN(n+1))
+		for i, log := range p.Logs {
+			p.Terms[i], p.Commits[i] = raft.Term(rng.IntN(2)*rng.IntN(9)), raft.Index(rng.IntN(len(log)+1))
+			if rng.IntN(10) == 0 {
+				p.Logs[i] = append(slices.Clip(log), raft.Term(1+rng.IntN(6)))
+			}
+		}
+		solveSafety(p, nil)
+		for _, id := range p.nodeIDs() {
+			for _, show := range []Topic{ShowWin, ShowLoss, ShowRepair} {
+				_, err := Demonstrate(p, Demonstration{show, id, raft.Index(len(p.Logs[id-1]))}, nil)
+				if err != nil && scriptFailure.MatchString(err.Error()) {
+					return fmt.Errorf("changed to %v, the %s of %s fails: %w", p, show, id, err)
+				}
+			}
+		}
+		return nil
+	})
+}
+
+// scriptFailure matches the errors of a script that did not go as planned.
+var scriptFailure = regexp.MustCompile(`^action |did not win|not in flight|cannot replicate`)
