@@ -32,6 +32,7 @@ func TestKnownAnswers(t *testing.T) {
 		{"Figure 8(e)", "figure-8e", "N-1, N-2, and N-3", []int{3, 3, 3, 1, 1}, ""},
 		{"five given logs", "1,1,2,2,2,2,4 1,1,1,3 1,1,2,2,2 1 1,1,2,2,2,2 terms=4,4,4,4,4", "N-1, N-2, and N-5", []int{2, 2, 2, 1, 2}, ""},
 		{"a later election", "1,2,6 1,5 3", "N-1 and N-2", []int{0, 0, 0}, "N-3 can win without entry 1 from term 1 in a later election"},
+		{"leaders that take turns", "1,2,2,5 1,2,6 1,3 1,2,2,4", "N-1 and N-2", []int{1, 1, 1, 1}, ""},
 		{"an earlier leader", "1 1,2 1,2 terms=3,4,4 leader=1", "N-2 and N-3", []int{1, 1, 1}, "after it appends an entry as the leader of term 3"},
 		{"a leader that has been replaced", "1 1,2 1,2 commits=_,2,2 leader=1", "N-2 and N-3", []int{1, 2, 2}, ""},
 		{"no quorum", "1 1 1 crashed=1,2", "None", []int{1, 1, 1}, ""},
