@@ -20,6 +20,9 @@ import (
 // of all logs from which the node can play its part in the later terms and end with its given log.
 // So the search chooses leaders and voters, but never who receives which entries. It succeeds if
 // every set contains the empty log before term 1.
+//
+// A relaxed copy of the search prunes it. In that copy, a node can discard entries at any time, so
+// it has far fewer states. It allows every real history, so a state from which it fails is hopeless.
 
 // requirement describes what must be true of a node at some point for the rest of the history to work.
 type requirement struct {
@@ -66,11 +69,14 @@ type searchOptions struct {
 	withLost   bool // withLost allows entries that appear in none of the puzzle's logs.
 	// isExhaustive allows extra terms that help only nodes that could also have empty logs.
 	isExhaustive bool
-	// anyRequest lets a leader send AppendEntries for any range of its log. Some implementations do,
-	// but the simulator always sends the entries from nextIndex on. This affects only commit indexes.
-	anyRequest bool
+	// isOptimistic allows whatever the tree cannot rule out about lost entries. It also lets a leader
+	// send AppendEntries for any range of its log, which matters only for commit indexes. Some
+	// implementations do so, but the simulator always sends the entries from nextIndex on.
+	isOptimistic bool
 	// minLeaderTerm, if not 0, is the earliest term for the given leader, and no later term has a leader.
 	minLeaderTerm raft.Term
+	// isRelaxed lets a node discard its uncommitted entries, except for the given leader after its term.
+	isRelaxed bool
 }
 
 // historySearch is one depth-first search.
@@ -83,29 +89,69 @@ type historySearch struct {
 	work    *workLimit
 	visited map[uint64]allowance
 	path    []reign // path holds the reigns chosen so far, latest first.
+	relaxed *historySearch
+
+	// A relaxed search answers many queries. solved holds the states from which it has succeeded, and
+	// unsettled holds the visited states that may have failed only because they led back to the path.
+	solved    map[uint64]allowance
+	unsettled []uint64
 
 	history      []termPlan // history is the result.
-	hasCandidate bool       // hasCandidate is true if some path succeeded, even if it could not be made into a history.
+	hasCandidate bool       // hasCandidate is true if some path succeeded, even if it could not be made into a history. An optimistic search stops there.
 	stuckTerm    raft.Term  // stuckTerm is the earliest term with entries that the search has reached.
 }
 
 // allowance is the number of terms without entries that are left in the current span and overall.
 type allowance struct{ inSpan, overall int }
 
-// searchHistory runs a search. It returns nil if the puzzle is too large for the options.
-func searchHistory(p Puzzle, options searchOptions, work *workLimit) *historySearch {
+func (a allowance) covers(b allowance) bool { return a.inSpan >= b.inSpan && a.overall >= b.overall }
+
+// newHistorySearch prepares a search. It returns nil if the puzzle is too large for the options.
+func newHistorySearch(p Puzzle, options searchOptions, work *workLimit) *historySearch {
 	tree := newLogTree(p.Logs, options.withLost)
 	if tree == nil {
 		return nil
 	}
 	s := &historySearch{searchOptions: options, logTree: tree, puzzle: p, quorum: len(p.Logs)/2 + 1, work: work, visited: map[uint64]allowance{}}
 	s.divideTerms()
-	var final requirements
-	for i, log := range p.Logs {
-		final[i] = requirement{logs: logSet{}.with(s.find(log)), commit: s.find(log[:p.givenCommit(i)]), mustLead: p.Leader == raft.NodeID(i+1)}
-	}
-	s.enterSpan(0, final, options.extraTerms)
+	relaxed := *s
+	relaxed.isRelaxed, relaxed.isExhaustive = true, true
+	relaxed.visited, relaxed.solved = map[uint64]allowance{}, map[uint64]allowance{}
+	s.relaxed = &relaxed
 	return s
+}
+
+// run searches backward from the puzzle's state.
+func (s *historySearch) run() {
+	var final requirements
+	for i, log := range s.puzzle.Logs {
+		final[i] = requirement{logs: logSet{}.with(s.find(log)), commit: s.find(log[:s.puzzle.givenCommit(i)]), mustLead: s.puzzle.Leader == raft.NodeID(i+1)}
+	}
+	s.enterSpan(0, final, s.extraTerms)
+}
+
+// mayLeadTo reports whether the relaxed search s can reach state in span k, or has run out of steps.
+func (s *historySearch) mayLeadTo(k int, state requirements, left allowance) bool {
+	for i := range s.puzzle.Logs {
+		state[i] = s.widen(state[i], s.spans[k].after)
+	}
+	found := s.visit(k, &state, left)
+	if found {
+		for _, key := range s.unsettled {
+			delete(s.visited, key)
+		}
+	}
+	s.unsettled = s.unsettled[:0]
+	return found
+}
+
+// widen returns r, unless the search is relaxed and the node can meet r by discarding its uncommitted
+// entries. Then the node can have any of the possible logs that hold its committed entries.
+func (s *historySearch) widen(r requirement, possible logSet) requirement {
+	if s.isRelaxed && !r.mustLead && r.logs.has(r.commit) {
+		r.logs = s.logs[r.commit].extensions.and(possible)
+	}
+	return r
 }
 
 // divideTerms divides all terms into spans.
@@ -146,25 +192,49 @@ func (s *historySearch) enterSpan(k int, state requirements, extraTerms int) boo
 		}
 	}
 	if k == len(s.spans) {
+		if s.isRelaxed {
+			return true
+		}
 		s.hasCandidate = true
 		s.history = s.planHistory()
-		return s.history != nil || !s.work.spend(planCost)
+		return s.history != nil || s.isOptimistic || !s.work.spend(planCost)
 	}
 	inSpan := unbounded
 	if sp := &s.spans[k]; sp.last != unbounded {
 		inSpan = int(sp.last-sp.first) + 1
 	}
-	return s.visit(k, &state, allowance{inSpan, extraTerms})
+	mark := len(s.unsettled)
+	if s.visit(k, &state, allowance{inSpan, extraTerms}) {
+		return true
+	}
+	s.unsettled = s.unsettled[:mark] // No state of this span is on the path any more.
+	return false
 }
 
-// visit searches for the terms that lead to state, starting in span k.
+// visit calls expand, unless the result for state is already known.
 func (s *historySearch) visit(k int, state *requirements, left allowance) bool {
-	sp := &s.spans[k]
-	key := hashState(k, sp, state[:len(s.puzzle.Logs)], s.puzzle)
-	if old, ok := s.visited[key]; ok && old.inSpan >= left.inSpan && old.overall >= left.overall {
+	key := hashState(k, &s.spans[k], state[:len(s.puzzle.Logs)], s.puzzle)
+	if old, ok := s.visited[key]; ok && old.covers(left) {
 		return false
 	}
-	s.visited[key] = left
+	if !s.isRelaxed {
+		s.visited[key] = left
+		return s.relaxed.mayLeadTo(k, *state, left) && s.expand(k, state, left)
+	}
+	if old, ok := s.solved[key]; ok && left.covers(old) {
+		return true
+	}
+	s.visited[key], s.unsettled = left, append(s.unsettled, key)
+	if !s.expand(k, state, left) {
+		return false
+	}
+	s.solved[key] = left
+	return true
+}
+
+// expand searches for the terms that lead to state, starting in span k.
+func (s *historySearch) expand(k int, state *requirements, left allowance) bool {
+	sp := &s.spans[k]
 	if sp.hasEntries() {
 		if s.stuckTerm == 0 || sp.first < s.stuckTerm {
 			s.stuckTerm = sp.first
@@ -177,12 +247,36 @@ func (s *historySearch) visit(k int, state *requirements, left allowance) bool {
 	if left.inSpan == 0 || left.overall == 0 {
 		return false
 	}
+	// If terms are unlimited, a term that only loosens requirements costs nothing. Any history that
+	// leads to state also leads to the state before that term, so no alternative needs to be tried.
+	if left == (allowance{unbounded, unbounded}) {
+		stop := false
+		if s.chooseLeader(sp, state, func(before *requirements) bool {
+			if !isLooser(before, state) {
+				return false
+			}
+			stop = s.visit(k, before, left)
+			return true
+		}) {
+			return stop || !s.work.spend(0)
+		}
+	}
 	for _, count := range []*int{&left.inSpan, &left.overall} {
 		if *count != unbounded {
 			*count--
 		}
 	}
 	return s.chooseLeader(sp, state, func(before *requirements) bool { return s.visit(k, before, left) })
+}
+
+// isLooser reports whether a allows everything that b allows, and more.
+func isLooser(a, b *requirements) bool {
+	for i := range a {
+		if !b[i].logs.minus(a[i].logs).isEmpty() || a[i].commit != emptyLog && a[i].commit != b[i].commit || a[i].mustLead != b[i].mustLead {
+			return false
+		}
+	}
+	return *a != *b
 }
 
 // hashState returns a 64-bit fingerprint of a state in span k. It ignores the order of the nodes,
@@ -237,7 +331,7 @@ func (s *historySearch) chooseLeader(sp *span, state *requirements, next continu
 func (s *historySearch) chooseLog(r *reign, next continuation) bool {
 	try := func(base, end logID) bool {
 		r.base, r.end = base, end
-		return r.after[r.leader].logs.has(end) && s.chooseCommits(r, next)
+		return r.after[r.leader].logs.has(end) && !s.hasBetterLeader(r) && s.chooseCommits(r, next)
 	}
 	if term := r.span.first; r.span.hasEntries() {
 		// The one leader of the term created all of its entries, directly after its log at the election.
@@ -264,6 +358,20 @@ func (s *historySearch) chooseLog(r *reign, next continuation) bool {
 		}
 	}
 	return false
+}
+
+// hasBetterLeader reports whether a relaxed search can skip r, whose leader could have any log, in
+// favor of a node that must have that leader's log or a longer one anyway. That node gets the same
+// votes and can send the same entries, and the other node then stays free to have any log.
+func (s *historySearch) hasBetterLeader(r *reign) bool {
+	if own := r.after[r.leader]; !s.isRelaxed || s.puzzle.Commits != nil || own.mustLead || !own.logs.has(emptyLog) {
+		return false
+	}
+	return slices.ContainsFunc(r.span.nodes, func(i int) bool {
+		other := r.after[i]
+		return !other.mustLead && !other.logs.has(emptyLog) &&
+			(other.logs.has(r.end) || !s.logs[r.end].isLost && !other.logs.and(s.logs[r.end].extensions).isEmpty())
+	})
 }
 
 // chooseCommits tries the commit indexes that the leader of r can have at the start and at the end
@@ -328,9 +436,9 @@ func (s *historySearch) chooseFollowers(r *reign, next continuation) bool {
 		return true
 	}
 	r.before = r.after
-	r.before[r.leader] = requirement{logs: logSet{}.with(r.base), commit: r.inherited}
-	// A term without entries can be left out unless it relaxes some requirement.
-	isUseful := r.span.hasEntries() || s.relaxes(r.before[r.leader], r.after[r.leader])
+	r.before[r.leader] = s.widen(requirement{logs: logSet{}.with(r.base), commit: r.inherited}, r.span.before)
+	// A term without entries can be left out unless it loosens some requirement.
+	isUseful := r.span.hasEntries() || s.loosens(r.before[r.leader], r.after[r.leader])
 	var c cast
 	for _, i := range r.span.nodes {
 		if i == r.leader || r.after[i].mustLead {
@@ -340,21 +448,21 @@ func (s *historySearch) chooseFollowers(r *reign, next continuation) bool {
 		if parts[0].before.logs.isEmpty() {
 			return false
 		}
-		isUseful = isUseful || s.relaxes(parts[0].before, r.after[i]) || s.relaxes(parts[1].before, r.after[i])
+		isUseful = isUseful || s.loosens(parts[0].before, r.after[i]) || s.loosens(parts[1].before, r.after[i])
 		c.nodes[c.count], c.parts[c.count] = i, parts
 		c.count++
 	}
 	if !isUseful {
 		return false
 	}
-	voters := s.logs[r.base].voters
+	voters := s.votersOf(r.base)
 	for k := c.count - 1; k >= 0; k-- {
 		c.votesFrom[k], c.freeFrom[k] = c.votesFrom[k+1], c.freeFrom[k+1]
 		logs := c.parts[k][0].before.logs.or(c.parts[k][1].before.logs)
 		if !logs.and(voters).isEmpty() {
 			c.votesFrom[k]++
 		}
-		if logs.minus(voters).isEmpty() {
+		if !slices.ContainsFunc(c.parts[k][:], func(p part) bool { return s.asVoter(r, p.before) != p.before }) {
 			c.freeFrom[k]++
 		}
 	}
@@ -365,8 +473,22 @@ func (s *historySearch) chooseFollowers(r *reign, next continuation) bool {
 	return s.assignParts(r, &c, 0, s.quorum-1, acks, next)
 }
 
-// relaxes reports whether the requirement before allows something useful that after does not.
-func (s *historySearch) relaxes(before, after requirement) bool {
+// asVoter returns what is left of the requirement before if the node votes in r.
+func (s *historySearch) asVoter(r *reign, before requirement) requirement {
+	before.logs = before.logs.and(s.votersOf(r.base))
+	return s.widen(before, r.span.before)
+}
+
+// votersOf returns the logs whose holders vote for a candidate with the given log.
+func (s *historySearch) votersOf(candidate logID) logSet {
+	if l := &s.logs[candidate]; l.era%2 == 1 && !s.isOptimistic {
+		return s.through(l.era - 1) // The order of the logs that end in this era is unknown.
+	}
+	return s.logs[candidate].voters
+}
+
+// loosens reports whether the requirement before allows something useful that after does not.
+func (s *historySearch) loosens(before, after requirement) bool {
 	if before.logs.isEmpty() {
 		return false
 	}
@@ -388,7 +510,7 @@ func (s *historySearch) listParts(r *reign, after requirement) (parts [2]part) {
 	count := 0
 	add := func(logs logSet, commit logID, acks bool) {
 		if logs = logs.and(r.span.before); !logs.isEmpty() {
-			parts[count] = part{requirement{logs: logs, commit: commit}, acks && s.extends(prefix, r.committed)}
+			parts[count] = part{s.widen(requirement{logs: logs, commit: commit}, r.span.before), acks && s.extends(prefix, r.committed)}
 			count++
 		}
 	}
@@ -404,7 +526,7 @@ func (s *historySearch) listParts(r *reign, after requirement) (parts [2]part) {
 	holders := s.logs[c].extensions
 	if s.extends(r.inherited, c) || s.extends(r.committed, c) {
 		switch {
-		case s.anyRequest || !s.extends(r.base, c):
+		case s.isOptimistic || !s.extends(r.base, c):
 			add(logs, emptyLog, true)
 			return parts
 		case c == r.inherited: // The request is the first heartbeat, or it carries a missing entry.
@@ -425,10 +547,14 @@ func (s *historySearch) listParts(r *reign, after requirement) (parts [2]part) {
 }
 
 // canReceiveLost reports whether logs may contain a prefix of the leader's log that includes lost
-// entries. The tree does not record the eras of all lost entries, so any earlier era counts.
+// entries. The tree does not record the eras of all lost entries, so an optimistic search counts any
+// earlier era.
 func (s *historySearch) canReceiveLost(r *reign, logs logSet) bool {
 	end := &s.logs[r.end]
-	return end.isLost && !s.logs[end.parent].lost.and(s.logs[r.base].voters).with(r.end).and(logs).isEmpty()
+	if !end.isLost || !s.isOptimistic {
+		return end.isLost && logs.has(r.end)
+	}
+	return !s.logs[end.parent].lost.and(s.logs[r.base].voters).with(r.end).and(logs).isEmpty()
 }
 
 // assignParts chooses the parts of the followers from k on, which must supply the given numbers of
@@ -451,8 +577,7 @@ func (s *historySearch) assignParts(r *reign, c *cast, k, votes, acks int, next 
 		if p.acks {
 			acksLeft--
 		}
-		voter := p.before
-		voter.logs = voter.logs.and(s.logs[r.base].voters)
+		voter := s.asVoter(r, p.before)
 		isFree := voter == p.before
 		if r.before[c.nodes[k]] = p.before; !isFree && s.assignParts(r, c, k+1, votes, acksLeft, next) {
 			return true

@@ -35,7 +35,7 @@ type Occurrence struct {
 }
 
 const (
-	// maxSearchSteps limits the work of one call to [CanOccur]. A step takes under a microsecond.
+	// maxSearchSteps limits the work of one call to [CanOccur]. A step takes about a microsecond.
 	maxSearchSteps = 1_000_000
 	// planCost is the number of steps charged for a path that cannot be made into a history.
 	planCost = 500
@@ -88,28 +88,44 @@ func decide(p Puzzle, work *workLimit) (o Occurrence, stuckTerm raft.Term) {
 	}
 	passes = append(passes, searchOptions{}, searchOptions{extraTerms: 1}, searchOptions{extraTerms: 2}, searchOptions{extraTerms: unbounded},
 		searchOptions{extraTerms: 2, withLost: true}, searchOptions{extraTerms: unbounded, withLost: true})
+	search := func(options searchOptions, steps int) *historySearch {
+		work.limit = min(work.steps+steps, maxSearchSteps)
+		s := newHistorySearch(p, options, work)
+		if s != nil {
+			s.run()
+		}
+		return s
+	}
 	for _, options := range passes {
-		work.limit = min(work.steps+maxSearchSteps/20, maxSearchSteps)
-		if s := searchHistory(p, options, work); s != nil && s.history != nil {
+		if s := search(options, maxSearchSteps/50); s != nil && s.history != nil {
 			return newYes(p, s.history), 0
 		}
 	}
 
 	// Only a search that allows everything can prove that there is no history.
-	work.limit = maxSearchSteps
-	everything := searchOptions{extraTerms: unbounded, withLost: true, isExhaustive: true, anyRequest: true}
-	s := searchHistory(p, everything, work)
-	switch {
-	case s == nil:
+	options := searchOptions{extraTerms: unbounded, withLost: true, isExhaustive: true, isOptimistic: true}
+	s := search(options, maxSearchSteps)
+	if s == nil {
 		return Occurrence{Verdict: Unknown, Reason: "No history was found, but these logs have too many entries and skipped terms to rule one out."}, 0
-	case s.history != nil:
-		return newYes(p, s.history), 0
-	case work.steps > work.limit:
-		return Occurrence{Verdict: Unknown, Reason: "The search reached its limit of a million steps without finding a history or ruling one out."}, 0
-	case s.hasCandidate:
-		return Occurrence{Verdict: Unknown, Reason: "No run of the simulator was found, but the state may be possible in an implementation that chooses the entries of its AppendEntries requests differently."}, 0
 	}
-	return Occurrence{Verdict: No}, s.stuckTerm
+	if !s.hasCandidate && work.steps <= work.limit {
+		return Occurrence{Verdict: No}, s.relaxed.stuckTerm
+	}
+	if options.isOptimistic = false; s.hasCandidate && s.history == nil {
+		s = search(options, maxSearchSteps)
+	}
+	o = Occurrence{Verdict: Unknown}
+	switch {
+	case s.history != nil:
+		o = newYes(p, s.history)
+	case work.steps > work.limit:
+		o.Reason = "The search reached its limit of a million steps without finding a history or ruling one out."
+	case p.Commits != nil:
+		o.Reason = "The search found no run of the simulator with these commit indexes. They may be possible in an implementation that chooses the entries of its AppendEntries requests differently."
+	default:
+		o.Reason = "The search found no history, but it could not rule out one with several entries that were later overwritten."
+	}
+	return o, 0
 }
 
 // newYes returns a yes whose reason says which node led which term.
