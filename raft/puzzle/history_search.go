@@ -112,7 +112,7 @@ func newHistorySearch(p Puzzle, options searchOptions, work *workLimit) *history
 	if tree == nil {
 		return nil
 	}
-	s := &historySearch{searchOptions: options, logTree: tree, puzzle: p, quorum: len(p.Logs)/2 + 1, work: work, visited: map[uint64]allowance{}}
+	s := &historySearch{searchOptions: options, logTree: tree, puzzle: p, quorum: p.votesNeeded(), work: work, visited: map[uint64]allowance{}}
 	s.divideTerms()
 	relaxed := *s
 	relaxed.isRelaxed, relaxed.isExhaustive = true, true

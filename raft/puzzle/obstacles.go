@@ -67,10 +67,7 @@ func findInconsistency(p Puzzle) *Occurrence {
 // that their committed prefixes agree.
 func checkLogPair(p Puzzle, i, j int) *Occurrence {
 	a, b, idA, idB := p.Logs[i], p.Logs[j], raft.NodeID(i+1), raft.NodeID(j+1)
-	fork := 0
-	for fork < min(len(a), len(b)) && a[fork] == b[fork] {
-		fork++
-	}
+	fork := sharedLength(a, b)
 	if fork == min(len(a), len(b)) {
 		return nil
 	}
@@ -119,15 +116,14 @@ func checkElection(p Puzzle, tree *logTree, term raft.Term, base logID, cells []
 			holders = holders.With(raft.NodeID(i + 1))
 		}
 	}
-	nodes := len(p.Logs)
-	votes := nodes - absent.Len() - holders.Len()
-	if votes > nodes/2 {
+	votes := len(p.Logs) - absent.Len() - holders.Len()
+	if votes >= p.votesNeeded() {
 		return nil
 	}
 
 	reason := fmt.Sprintf("No leader could have been elected in term %d.", term)
 	if absent != 0 {
-		reason += fmt.Sprintf(" %s never reached that term.", joinPhrases(absent.IDs()))
+		reason += fmt.Sprintf(" %s never reached that term.", nameNodes(absent))
 	}
 	if holders != 0 {
 		var entries []string
@@ -147,7 +143,7 @@ func checkElection(p Puzzle, tree *logTree, term raft.Term, base logID, cells []
 			reason += fmt.Sprintf(" but %s already existed on %d different nodes, which were more up to date and refused to vote (§5.4.1).", joinPhrases(entries), holders.Len())
 		}
 	}
-	return newNo(cells, "%s That leaves at most %d of the %d votes needed.", reason, votes, nodes/2+1)
+	return newNo(cells, "%s That leaves at most %d of the %d votes needed.", reason, votes, p.votesNeeded())
 }
 
 // canReceiveSince reports whether the leader of term, whose log was base, or a later leader may have
@@ -205,16 +201,8 @@ func checkCommit(p Puzzle, tree *logTree, i int) *Occurrence {
 	if len(p.Logs) == 1 && index < len(p.Logs[0]) {
 		return newNo(cells, "%s's commit index is %d, but a single node is its own majority, so it commits each entry as soon as it appends it.", id, index)
 	}
-	countHolders := func(prefix []raft.Term) (count int) {
-		for _, log := range p.Logs {
-			if startsWith(log, prefix) {
-				count++
-			}
-		}
-		return count
-	}
 	prefix := p.Logs[i][:index]
-	if count := countHolders(prefix); count <= len(p.Logs)/2 {
+	if count := p.holders(prefix).Len(); count < p.votesNeeded() {
 		return newNo(cells, "%s's commit index is %d, but that entry is on only %d of the %d nodes. An entry is committed only after a majority has stored it, and it is never removed after that.", id, index, count, len(p.Logs))
 	}
 	// The entry's own term is a candidate, so the loop either succeeds or finds a later leader without it.
@@ -228,7 +216,7 @@ func checkCommit(p Puzzle, tree *logTree, i int) *Occurrence {
 		k := slices.IndexFunc(tree.terms, func(later raft.Term) bool {
 			return later > term && !tree.extends(tree.base[later], tree.find(entry))
 		})
-		if k < 0 && countHolders(entry) > len(p.Logs)/2 {
+		if k < 0 && p.holders(entry).Len() >= p.votesNeeded() {
 			return nil
 		}
 		if rival == 0 {

@@ -240,11 +240,12 @@ func TestCanOccurAgreesWithExhaustiveSearchOnSettings(t *testing.T) {
 		{model{1, 3, 3, true}, false},
 		{model{2, 3, 3, true}, false},
 		{model{3, 3, 2, true}, false},
-		{model{4, 2, 2, true}, false},
+		{model{4, 3, 1, true}, false},
 		{model{5, 2, 1, true}, false},
-		{model{3, 4, 3, true}, true},
+		{model{3, 3, 3, true}, true},
+		{model{3, 4, 2, true}, true},
 		{model{4, 3, 2, true}, true},
-		{model{5, 3, 2, true}, true},
+		{model{5, 2, 2, true}, true},
 	} {
 		if c.isLong && !*longOccurrence {
 			continue
@@ -289,12 +290,12 @@ func TestCanOccurAgreesWithExhaustiveSearchOnSettings(t *testing.T) {
 						replayWitness(t, p, o)
 					case isReached && o.Verdict == No, o.Verdict == Unknown && slices.Max(p.Commits) == 0:
 						t.Fatalf("%v: got %s: %s", p, o.Verdict, o.Reason)
-					case o.Verdict == Unknown && counts[Unknown] < 6:
-						t.Log(p, isReached, o.Reason[:20])
 					}
 				}
 			})
-			t.Log(counts)
+			if t.Log(counts); counts[Unknown] > counts[Yes]/50 {
+				t.Errorf("too many verdicts are unknown: %v", counts)
+			}
 		})
 	}
 }

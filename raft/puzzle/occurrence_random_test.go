@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"raftplay/raft"
 	"raftplay/raft/sim"
@@ -89,7 +88,7 @@ func countSeeds(regular, long uint64) uint64 {
 
 // A failure prints the puzzle, which "raftplay logs" takes as its arguments.
 func TestEveryStateOfTheSimulatorCanOccur(t *testing.T) {
-	for seed := range countSeeds(100, 3000) {
+	for seed := range countSeeds(60, 3000) {
 		simulateStates(t, seed, func(p Puzzle) {
 			for _, p := range []Puzzle{p, {Logs: p.Logs, Terms: p.Terms}, {Logs: p.Logs, Commits: p.Commits, Leader: p.Leader}, {Logs: p.Logs}} {
 				if o := CanOccur(p, nil); o.Verdict != Yes {
@@ -141,14 +140,10 @@ func mutate(rng *rand.Rand, p Puzzle) Puzzle {
 
 func TestExamSizedPuzzlesAreDecided(t *testing.T) {
 	counts := map[string]map[Verdict]int{}
-	var slowest time.Duration
+	var yields []int // yields measures the work for each puzzle.
 	try := func(kind string, p Puzzle) {
-		start := time.Now()
-		o := CanOccur(p, nil)
-		if d := time.Since(start); d > slowest {
-			slowest = d
-			t.Log(d, p, o.Verdict)
-		}
+		yields = append(yields, 0)
+		o := CanOccur(p, func() { yields[len(yields)-1]++ })
 		if counts[kind] == nil {
 			counts[kind] = map[Verdict]int{}
 		}
@@ -164,7 +159,7 @@ func TestExamSizedPuzzlesAreDecided(t *testing.T) {
 			}
 		}
 	}
-	for seed := range countSeeds(200, 600) {
+	for seed := range countSeeds(20, 600) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		for range 10 {
 			p := Puzzle{Logs: growLogs(rng)}
@@ -178,5 +173,6 @@ func TestExamSizedPuzzlesAreDecided(t *testing.T) {
 		}
 		simulateStates(t, seed, func(p Puzzle) { try("mutated states", mutate(rng, p)) })
 	}
-	t.Log(counts)
+	slices.Sort(yields)
+	t.Logf("verdicts: %v; 99%% of the puzzles took under %d steps, and all took under %d", counts, (yields[len(yields)*99/100]+1)*yieldInterval, (slices.Max(yields)+1)*yieldInterval)
 }

@@ -34,10 +34,7 @@ func replayWitness(t testing.TB, p Puzzle, o Occurrence) *sim.Run {
 	}
 	checkState := func(id raft.NodeID) {
 		i, node := int(id-1), run.Cluster().Observe(id)
-		var log []raft.Term
-		for _, e := range node.Log.Entries {
-			log = append(log, e.Term)
-		}
+		log := simulatedLog(run, id)
 		if !slices.Equal(log, p.Logs[i]) || p.givenTerm(i) != 0 && node.CurrentTerm != p.givenTerm(i) ||
 			p.givenCommit(i) != 0 && node.CommitIndex != p.givenCommit(i) || id == p.Leader && node.Role != raft.Leader {
 			t.Fatalf("%v: %s ends as a %s in term %d with the log %v and commit index %d", p, id, node.Role, node.CurrentTerm, log, node.CommitIndex)
@@ -112,6 +109,7 @@ func TestOccurrenceGivesSpecificReasons(t *testing.T) {
 		{"1,2 1,2 1,3", Yes, "N-3 led term 3", "[]"},
 		{"1 1,2 1,2 terms=1,2,2 leader=1", Yes, "N-1 still acts as the leader of term 1", "[]"},
 		{"1 1,2 1 leader=1", Yes, "The logs have no entries from term 3", "[]"},
+		{"3,3,4,8,8 3,3,4,4,4 1,1 2 3,3,4,8 1,1 6,6,6,6", Yes, "no entries from terms", "[]"}, // This history needs an entry that is later lost.
 		{"1,3,2 1 1", No, "term 2 follows an entry of term 3", "[{N-1 2} {N-1 3}]"},
 		{"1,3 2,3 -", No, "Log Matching", "[{N-1 1} {N-1 2} {N-2 1} {N-2 2}]"},
 		{"1,1,2 1,2 1", No, "Term 2 had only one leader", "[{N-1 3} {N-2 2}]"},
@@ -141,6 +139,50 @@ func TestOccurrenceGivesSpecificReasons(t *testing.T) {
 			t.Errorf("%s: Run succeeds for the verdict %s", c.puzzle, o.Verdict)
 		}
 	}
+}
+
+// These puzzles meet every condition that can be checked directly.
+func TestSearchExplainsWhichSettingIsImpossible(t *testing.T) {
+	for text, want := range map[string]string{
+		"1,2,2,6,6 1,2,2,6,6,6 1,2,2,2,3 1,4,8,8,8 1,1 1,1": "fails at term",
+		"- 1 2 leader=1": "not with N-1 as the leader",
+		"1,1 1,1 1,1 terms=1,1,2 commits=1,_,2 leader=1": "leaves N-1 with commit index 1 and N-3 with commit index 2",
+	} {
+		if o := CanOccur(parseForOccurrence(t, text), nil); o.Verdict != No || !strings.Contains(o.Reason, want) {
+			t.Errorf("%s: got %s and %q, want a no with %q", text, o.Verdict, o.Reason, want)
+		}
+	}
+}
+
+func TestExhaustedWorkIsUnknownRatherThanNo(t *testing.T) {
+	p := parseForOccurrence(t, "1,2,2,6,6 1,2,2,6,6,6 1,2,2,2,3 1,4,8,8,8 1,1 1,1")
+	yields := 0
+	o, _ := decide(p, &workLimit{steps: maxSearchSteps - yieldInterval, yield: func() { yields++ }})
+	if o.Verdict != Unknown || !strings.Contains(o.Reason, "limit") || yields == 0 {
+		t.Errorf("got %s and %q after %d yields", o.Verdict, o.Reason, yields)
+	}
+}
+
+func BenchmarkFigure7(b *testing.B) {
+	p := Presets[slices.IndexFunc(Presets, func(p Preset) bool { return p.Name == "figure-7" })].Puzzle
+	b.Run("occurrence", func(b *testing.B) {
+		for b.Loop() {
+			CanOccur(p, nil)
+		}
+	})
+	b.Run("witness", func(b *testing.B) {
+		o := CanOccur(p, nil)
+		for b.Loop() {
+			if _, err := o.Run(); err != nil {
+				b.Fatal(err)
+			}
+		}
+	})
+	b.Run("answers", func(b *testing.B) {
+		for b.Loop() {
+			Solve(p, nil)
+		}
+	})
 }
 
 func TestOccurrenceEncodesAsJSON(t *testing.T) {

@@ -77,7 +77,7 @@ func (s *historySearch) planTerm(r *reign, term raft.Term, logs [][]raft.Term) (
 			f.learns = index(after.commit)
 		}
 		plan.hasCommits = plan.hasCommits || after.commit != emptyLog
-		if plan.voters.Len() < s.quorum && !isAhead(logs[i], base) {
+		if plan.voters.Len() < s.quorum && endOf(logs[i]).compare(endOf(base)) <= 0 {
 			plan.voters = plan.voters.With(f.node)
 		}
 		// The follower receives as little as possible, unless that keeps it from acknowledging the
@@ -104,14 +104,6 @@ func (s *historySearch) planTerm(r *reign, term raft.Term, logs [][]raft.Term) (
 	return plan, plan.voters.Len() == s.quorum
 }
 
-// isAhead reports whether log a is more up to date than log b (§5.4.1).
-func isAhead(a, b []raft.Term) bool {
-	if len(a) == 0 || len(b) == 0 || a[len(a)-1] == b[len(b)-1] {
-		return len(a) > len(b)
-	}
-	return a[len(a)-1] > b[len(b)-1]
-}
-
 // Run returns a run that starts with an empty cluster and ends in the puzzle's state, with one
 // section for each term that has a leader. The crashed nodes crash last, so they have their given
 // commit index and role until then. Run returns an error unless the verdict is [Yes].
@@ -128,7 +120,7 @@ func scriptHistory(p Puzzle, history []termPlan) (Run, error) {
 	for _, plan := range history {
 		s.playTerm(p, plan)
 	}
-	nodes := raft.FirstNodes(len(p.Logs)).IDs()
+	nodes := p.nodeIDs()
 	for term := raft.Term(1); term <= p.highestTerm() && s.err == nil; term++ {
 		var late raft.NodeSet
 		for i, id := range nodes {
@@ -137,7 +129,7 @@ func scriptHistory(p Puzzle, history []termPlan) (Run, error) {
 			}
 		}
 		if late != 0 {
-			s.section("Timeouts take %s to term %d", joinPhrases(late.IDs()), term)
+			s.section("Timeouts take %s to term %d", nameNodes(late), term)
 		}
 		for _, id := range late.IDs() {
 			s.raiseTerm(id, term)
@@ -156,7 +148,7 @@ func scriptHistory(p Puzzle, history []termPlan) (Run, error) {
 		}
 	}
 	if p.Crashed != 0 {
-		s.section("Crash of %s", joinPhrases(p.Crashed.IDs()))
+		s.section("Crash of %s", nameNodes(p.Crashed))
 	}
 	for _, id := range p.Crashed.IDs() {
 		s.apply(sim.Action{Do: sim.Crash, Node: id})
@@ -166,13 +158,11 @@ func scriptHistory(p Puzzle, history []termPlan) (Run, error) {
 
 // title describes the term for the heading of its section.
 func (t termPlan) title() string {
-	switch {
-	case t.end == t.base:
-		return fmt.Sprintf("Term %d: %s leads and appends nothing", t.term, t.leader)
-	case t.end == t.base+1:
-		return fmt.Sprintf("Term %d: %s leads and appends entry %d", t.term, t.leader, t.end)
+	entries := "nothing"
+	if t.end > t.base {
+		entries = nameEntries(int(t.base+1), int(t.end))
 	}
-	return fmt.Sprintf("Term %d: %s leads and appends entries %d–%d", t.term, t.leader, t.base+1, t.end)
+	return fmt.Sprintf("Term %d: %s leads and appends %s", t.term, t.leader, entries)
 }
 
 // playTerm plays one term, and then drops the messages that are still in flight.

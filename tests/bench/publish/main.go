@@ -24,6 +24,7 @@ var benchmarks = [][]string{
 	{"./tests/bench", "-bench", "AgainstEtcd", "-benchtime", "60x", "-count", "5"},
 	{"./tests/bench", "-bench", "Commit/nodes=3/outstanding=64/engine=journal|Memory|Seek|Fork", "-benchtime", "300ms", "-count", "3"},
 	{"./raft/explore", "-bench", "Throughput", "-benchtime", "1x", "-count", "3"},
+	{"./raft/puzzle", "-bench", "Figure7", "-benchtime", "300ms", "-count", "3"},
 }
 
 func main() {
@@ -115,7 +116,13 @@ func fillTables(document string, r results, label string) (_ string, err error) 
 		name := "Throughput/" + nodes + "_nodes"
 		checker = append(checker, []string{nodes, cell(name, "transitions/s", 1e6, 1), cell(name, "bytes/state", 1, 0)})
 	}
-	for name, rows := range map[string][][]string{"etcd": etcd, "checker": checker, "journal": {
+	puzzle := [][]string{
+		{"Task", "Milliseconds"},
+		{"Decide whether the logs can occur", cell("Figure7/occurrence", "ns/op", 1e6, 2)},
+		{"Build the run that produces them", cell("Figure7/witness", "ns/op", 1e6, 2)},
+		{"Answer all questions", cell("Figure7/answers", "ns/op", 1e6, 2)},
+	}
+	for name, rows := range map[string][][]string{"etcd": etcd, "checker": checker, "puzzle": puzzle, "journal": {
 		{"Measurement", "Result"},
 		{"Bytes allocated per message", cell("Commit/nodes=3/outstanding=64/engine=journal", "B/msg", 1, 0)},
 		{"Bytes retained per event", cell("Memory", "B/event", 1, 0)},

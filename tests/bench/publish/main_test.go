@@ -16,6 +16,9 @@ BenchmarkSeek-2 	 9	 90000 ns/op
 BenchmarkSeek-2 	 9	 50000 ns/op
 BenchmarkSeek-2 	 9	 60000 ns/op
 BenchmarkFork 	 9	 1500000 ns/op
+BenchmarkFigure7/occurrence-2 	 9	 70000 ns/op
+BenchmarkFigure7/witness-2 	 9	 300000 ns/op
+BenchmarkFigure7/answers-2 	 9	 400000 ns/op
 `
 	for _, nodes := range []int{3, 5} {
 		output += fmt.Sprintf("BenchmarkThroughput/%d_nodes-2 1 5 transitions/s 64 bytes/state\n", nodes)
@@ -36,7 +39,7 @@ func TestTablesShowTheMedianTheRangeAndTheLabel(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"(`invariants`) | 3.10 | 3.64 | 5.10 | 5.64 |\n\nLABEL\n", "any event | 0.06 (0.05–0.09) |", "any event | 1.50 |"} {
+	for _, want := range []string{"(`invariants`) | 3.10 | 3.64 | 5.10 | 5.64 |\n\nLABEL\n", "any event | 0.06 (0.05–0.09) |", "any event | 1.50 |", "can occur | 0.07 |"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("the document lacks %q:\n%s", want, got)
 		}
