@@ -418,16 +418,34 @@ func (s *historySearch) chooseCommits(r *reign, next continuation) bool {
 type part struct {
 	before requirement
 	acks   bool // acks is true if the follower can acknowledge the entry that the leader commits.
+	// stopsAtCommit is true if the follower learns of that commit but must not receive a later entry.
+	// goesPastCommit is true if the follower must receive a later entry without learning of the commit.
+	stopsAtCommit, goesPastCommit bool
 }
 
 // cast holds the parts that each follower of a reign can play.
 type cast struct {
-	nodes [MaxNodes]int
-	parts [MaxNodes][2]part // The second part is unused if its set of logs is empty.
-	count int
+	nodes  [MaxNodes]int
+	parts  [MaxNodes][2]part // The second part is unused if its set of logs is empty.
+	chosen [MaxNodes]part
+	count  int
 	// votesFrom[k] is the number of followers from k on that can vote, and freeFrom[k] is the number
 	// that can vote whichever log they have.
 	votesFrom, freeFrom [MaxNodes + 1]int
+}
+
+// canAnnounceCommit reports whether the simulator can play the chosen parts. If the leader has to
+// append a later entry before it commits, its next request to each follower that acknowledged the
+// commit carries that entry. The followers that must not receive it then cannot be in the majority.
+func (c *cast) canAnnounceCommit(quorum int) bool {
+	acks, appendsFirst := 1, false
+	for _, p := range c.chosen[:c.count] {
+		if p.acks && !p.stopsAtCommit {
+			acks++
+		}
+		appendsFirst = appendsFirst || p.goesPastCommit
+	}
+	return !appendsFirst || acks >= quorum
 }
 
 // chooseFollowers tries each choice of parts and voters for the followers in r.
@@ -510,7 +528,9 @@ func (s *historySearch) listParts(r *reign, after requirement) (parts [2]part) {
 	count := 0
 	add := func(logs logSet, commit logID, acks bool) {
 		if logs = logs.and(r.span.before); !logs.isEmpty() {
-			parts[count] = part{s.widen(requirement{logs: logs, commit: commit}, r.span.before), acks && s.extends(prefix, r.committed)}
+			parts[count] = part{before: s.widen(requirement{logs: logs, commit: commit}, r.span.before), acks: acks && s.extends(prefix, r.committed),
+				stopsAtCommit:  after.commit == r.committed && prefix == r.committed,
+				goesPastCommit: commit != emptyLog && !after.logs.has(r.committed) && after.logs.minus(s.logs[r.committed].extensions).isEmpty()}
 			count++
 		}
 	}
@@ -564,6 +584,9 @@ func (s *historySearch) assignParts(r *reign, c *cast, k, votes, acks int, next 
 		return false
 	}
 	if k == c.count {
+		if r.committed != emptyLog && !s.isOptimistic && !c.canAnnounceCommit(s.quorum) {
+			return false
+		}
 		s.path = append(s.path, *r)
 		stop := !s.work.spend(1) || next(&r.before)
 		s.path = s.path[:len(s.path)-1]
@@ -573,6 +596,7 @@ func (s *historySearch) assignParts(r *reign, c *cast, k, votes, acks int, next 
 		if p.before.logs.isEmpty() {
 			break
 		}
+		c.chosen[k] = p
 		acksLeft := acks
 		if p.acks {
 			acksLeft--

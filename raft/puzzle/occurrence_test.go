@@ -110,6 +110,7 @@ func TestOccurrenceGivesSpecificReasons(t *testing.T) {
 		{"1 1,2 1,2 terms=1,2,2 leader=1", Yes, "N-1 still acts as the leader of term 1", "[]"},
 		{"1 1,2 1 leader=1", Yes, "The logs have no entries from term 3", "[]"},
 		{"3,3,4,8,8 3,3,4,4,4 1,1 2 3,3,4,8 1,1 6,6,6,6", Yes, "no entries from terms", "[]"}, // This history needs an entry that is later lost.
+		{"2,2,8,8 2,2 2,2,8,8 2,2,8,8,8 2,2,8 2,2,8 terms=8,8,8,8,8,8 commits=1,1,1,3,3,1 leader=4", Yes, "N-4 led term 8", "[]"},
 		{"1,3,2 1 1", No, "term 2 follows an entry of term 3", "[{N-1 2} {N-1 3}]"},
 		{"1,3 2,3 -", No, "Log Matching", "[{N-1 1} {N-1 2} {N-2 1} {N-2 2}]"},
 		{"1,1,2 1,2 1", No, "Term 2 had only one leader", "[{N-1 3} {N-2 2}]"},
