@@ -83,7 +83,7 @@ func TestExpectationsLookBack(t *testing.T) {
 		{[]string{"expect: {notes: {N-1: wins a majority, N-2: §5.4.1}}"}, ""},
 		{[]string{"expect: {notes: leader of term 1}"}, ""},
 		{[]string{"expect: {never: {notes: {N-1: elected}}}"}, "never in the last step: N-1 reports “wins a majority and becomes leader of term …” | N-1: “wins a majority and becomes leader of term 1, §5.2”"},
-		{[]string{"expect: {notes: {N-1: vote-log-behind}}"}, "N-1 reports “vote rejected: the candidate's log ends at …/t…, the voter's at …/t…” in the last step | N-1: “"},
+		{[]string{"expect: {notes: {N-1: vote-log-behind}}"}, "N-1 reports “vote rejected: the candidate's log ends at …, the voter's at …” in the last step | N-1: “"},
 		{[]string{"wait: 2500", "expect: {always: {leaders: N-2}}"}, "N-2 is the only leader for 2500 ms | leaders: N-1"},
 		{[]string{"wait: 3000", "expect: {never: {leaders: N-1}}"}, "never in 3 s: N-1 is the only leader"},
 		{[]string{"expect: {notes: {N-1: catch-up-started}}"}, "N-1 reports “replicates the log through index … to … before granting voting rights” in the last step | N-1: “"},

@@ -18,7 +18,6 @@ var allowedUnused = map[string]string{
 	"raft/external/process.Error.Unwrap": "errors.Is calls it",
 	"raft/sim.NodeError.Unwrap":          "errors.Is calls it",
 	"raft/trace.NotesOf":                 "tests construct events",
-	"raft.ProfileByName":                 "tests and benchmarks look up profiles by name",
 	"scenarios.Player.Results":           "tests inspect the results of expectations",
 	"web.rateLimitedWriter.Unwrap":       "net/http calls it to reach the underlying writer",
 	"web.trackedConn.CloseWrite":         "net/http calls it to half-close a connection",
