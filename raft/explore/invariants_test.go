@@ -104,10 +104,14 @@ func TestInvariantChecksAgreeWithSimulator(t *testing.T) {
 				if state == nil {
 					continue
 				}
+				if state.observed.Joining != 0 && !s.table.keepsAttemptFlags {
+					continue // A pending membership change records the Resent flag, which this search drops.
+				}
 				node, now := run.Cluster().CloneNode(state.id), run.Cluster().Now()
 				if s.table.reduceNode(node); timelessFingerprint(node, now) != timelessFingerprint(state.node, s.table.startTime) ||
 					s.table.timed && int64(state.timeUntilTimeout) != run.Cluster().TimeUntilElectionTimeout(state.id) {
-					t.Fatalf("seed %d: the state of %s differs from the simulator's", seed, state.id)
+					t.Fatalf("seed %d: the state of %s differs from the simulator's:\n%+v, timeout in %d ms\n%+v, timeout in %d ms", seed, state.id,
+						*state.observed.Visible, state.timeUntilTimeout, *node.Observe().Visible, run.Cluster().TimeUntilElectionTimeout(state.id))
 				}
 			}
 		}
