@@ -35,6 +35,7 @@ func TestExploreVerdicts(t *testing.T) {
 		{[]string{"--goal", "Linearizable", "--budget", "timeouts=2"}, exitIncomplete, `"get x"`},
 
 		{[]string{"--goal", "{log: {N-1: [1,1,3,3,5]}}"}, exitFailure, "is reached after 17 steps"},
+		{[]string{"--goal", "{log: {N-1: [1,1,3,3]}}", "--rules", "sessions=true"}, exitFailure, "(register; register)"},
 		{[]string{"--goal", "{term: {N-1: 5}}"}, exitFailure, "is reached after 5 steps"},
 		{[]string{"--goal", "{commit: 3}", "--nodes", "1", "--budget", "timeouts=1,duplicates=1", "--request", "set x 1"}, exitFailure, "is reached after"},
 		{[]string{"--goal", "{commit: {N-1: 2}}"}, exitFailure, "is reached after"},

@@ -66,6 +66,10 @@ func (s *startSummary) fitGoal(b Budget, needs goalNeeds) Budget {
 	// Assume a single election, because a trace with fewer elections is much easier to find.
 	requests := s.minRequests(needs, max(s.minTimeouts(needs), 1-int(boolToBit(s.hasLeader))))
 	limit := maxBudget - int(boolToBit(s.rules.Sessions)) // Registering a session takes one request.
+	if s.rules.Sessions && needs.Logs != nil && len(commands) == 0 {
+		// Only the terms matter, and any other write would first have to wait for a committed session.
+		b.Commands = slices.Repeat([]string{raft.Register}, min(requests, limit))
+	}
 	for len(b.Commands) < min(requests, limit) {
 		b.Commands = append(slices.Clip(b.Commands), fmt.Sprintf("set x %d", len(b.Commands)+1))
 	}
