@@ -353,8 +353,9 @@ func generateLessonsSchema() []byte {
 
 func generatePuzzleSchema() []byte {
 	m := newModuleWriter("The limits and presets of log puzzles.")
-	m.writeConstant("The maximum number of nodes, length of a log and term.", "PUZZLE_LIMITS",
-		map[string]int{"nodes": puzzle.MaxNodes, "entries": puzzle.MaxEntries, "term": puzzle.MaxTerm})
+	m.writeConstant("The maximum number of nodes, length of a log and term, and the limits of a set of random puzzles.", "PUZZLE_LIMITS",
+		map[string]int{"nodes": puzzle.MaxNodes, "entries": puzzle.MaxEntries, "term": puzzle.MaxTerm,
+			"minRandomNodes": puzzle.MinGeneratedNodes, "exported": puzzle.MaxGenerated})
 	var rows []any
 	for _, p := range puzzle.Presets {
 		rows = append(rows, map[string]string{"name": p.Name, "title": p.Title, "text": p.Puzzle.String()})

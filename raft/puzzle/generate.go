@@ -1,0 +1,172 @@
+package puzzle
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+)
+
+// These constants limit the arguments of [Generate].
+const (
+	MinGeneratedNodes = 3  // MinGeneratedNodes is the smallest cluster in which logs can conflict.
+	MaxGenerated      = 30 // MaxGenerated is the maximum number of puzzles in a set.
+)
+
+// maxGeneratedEntries keeps a generated log short enough to work through by hand.
+const maxGeneratedEntries = 8
+
+// A historyFlaw is the rule that a generated history breaks once.
+type historyFlaw int
+
+const (
+	noFlaw         historyFlaw = iota
+	staleWinner                // A node wins an election without the votes of a majority.
+	sharedTerm                 // Two nodes lead the same term.
+	uncheckedEntry             // A follower appends an entry without the consistency check.
+)
+
+// Generate returns count random puzzles for an exam, each with the given number of nodes. The same
+// seed gives the same puzzles, and a smaller count gives a prefix of them. It calls yield, which may
+// be nil, at short intervals. It returns an error if nodes or count is out of range.
+//
+// Every puzzle has conflicting logs on which a common misconception gives a wrong answer, and
+// [CanOccur] decides it. All nodes are in the term of the latest entry.
+// Two of every five puzzles cannot occur. Their terms never decrease, so the
+// reader has to compare logs to find the contradiction.
+func Generate(seed uint64, nodes, count int, yield func()) ([]Puzzle, error) {
+	if nodes < MinGeneratedNodes || nodes > MaxNodes {
+		return nil, fmt.Errorf("a random puzzle needs %d to %d nodes, not %d", MinGeneratedNodes, MaxNodes, nodes)
+	}
+	if count < 1 || count > MaxGenerated {
+		return nil, fmt.Errorf("a set of random puzzles needs 1 to %d puzzles, not %d", MaxGenerated, count)
+	}
+	g := generator{state: seed, nodes: nodes}
+	var puzzles []Puzzle
+	var flaws []historyFlaw
+	for len(puzzles) < count {
+		if len(flaws) == 0 {
+			flaws = []historyFlaw{noFlaw, noFlaw, noFlaw, staleWinner, sharedTerm + historyFlaw(g.intN(2))}
+		}
+		i := g.intN(len(flaws))
+		puzzles = append(puzzles, g.findPuzzle(flaws[i], puzzles, yield))
+		flaws = slices.Delete(flaws, i, i+1)
+	}
+	return puzzles, nil
+}
+
+// A generator plays random histories of elections and partial replication.
+type generator struct {
+	state uint64
+	nodes int
+}
+
+// intN returns a number from 0 to n-1. It uses SplitMix64 (Steele, Lea and Flood, 2014).
+func (g *generator) intN(n int) int {
+	g.state += 0x9e3779b97f4a7c15
+	z := (g.state ^ g.state>>30) * 0xbf58476d1ce4e5b9
+	z = (z ^ z>>27) * 0x94d049bb133111eb
+	return int((z ^ z>>31) % uint64(n))
+}
+
+// findPuzzle plays histories with the given flaw until one ends in an instructive puzzle that is not
+// in taken. A flaw may leave no evidence in the logs, so the solver has to confirm it. It must do so
+// without a search, because the answer key needs a short argument that a student could have given.
+func (g *generator) findPuzzle(flaw historyFlaw, taken []Puzzle, yield func()) Puzzle {
+	for {
+		if yield != nil {
+			yield()
+		}
+		p := Puzzle{Logs: g.playHistory(flaw)}
+		isTaken := func(other Puzzle) bool { return slices.EqualFunc(other.Logs, p.Logs, slices.Equal) }
+		if !isInstructive(p.Logs) || slices.ContainsFunc(taken, isTaken) {
+			continue
+		}
+		// Without current terms, a later leader could explain away almost any impossible election.
+		p.Terms = slices.Repeat([]raft.Term{slices.Max(slices.Concat(p.Logs...))}, g.nodes)
+		if flaw == noFlaw && CanOccur(p, yield).Verdict == Yes || flaw != noFlaw && findObstacle(p) != nil {
+			return p
+		}
+	}
+}
+
+// playHistory returns the logs after a few leaders have each appended entries and replicated some of
+// them. It returns nil if the history has no opportunity for its flaw.
+func (g *generator) playHistory(flaw historyFlaw) [][]raft.Term {
+	logs := make([][]raft.Term, g.nodes)
+	leaders := 3 + g.intN(3)
+	flawedLeader := 1 + g.intN(leaders-1)
+	var term raft.Term
+	for round := range leaders {
+		breaks := func(f historyFlaw) bool { return flaw == f && round == flawedLeader }
+		if !breaks(sharedTerm) {
+			term += raft.Term(1 + g.intN(5)/4) // Some terms end in a split vote.
+		}
+		var candidates []int
+		for i := range logs {
+			if hasMajorityByLog(logs, i) != breaks(staleWinner) {
+				candidates = append(candidates, i)
+			}
+		}
+		if candidates == nil {
+			return nil
+		}
+		leader := candidates[g.intN(len(candidates))]
+		for range 1 + g.intN(3) {
+			logs[leader] = append(logs[leader], term)
+		}
+		reach := 1 + g.intN(3) // The leader reaches this many of every four followers, on average.
+		if breaks(staleWinner) {
+			reach = 1 // The logs of the nodes that should have refused their votes are the evidence.
+		} else if round == 0 {
+			reach = 4
+		}
+		for i := range logs {
+			if g.intN(4) >= reach {
+				continue
+			}
+			sent := logs[leader][:max(1, len(logs[leader])-g.intN(3))]
+			switch n := len(logs[i]); {
+			case breaks(uncheckedEntry) && n < len(sent) && n > 0 && logs[i][n-1] <= sent[n]:
+				logs[i] = append(logs[i], sent[n:]...)
+			case n < len(sent) || logs[i][len(sent)-1] != sent[len(sent)-1]:
+				logs[i] = slices.Clone(sent)
+			}
+		}
+	}
+	return logs
+}
+
+// hasMajorityByLog reports whether logs[candidate] is at least as up-to-date as a majority of logs.
+func hasMajorityByLog(logs [][]raft.Term, candidate int) bool {
+	return supporters(logs, raft.NodeID(candidate+1)).Len() > len(logs)/2
+}
+
+// isInstructive reports whether logs make a good exam question. They must be short and varied, and two
+// of them must conflict. At least two different logs must be able to win, and a node that cannot win
+// must have a longer log than one that can.
+func isInstructive(logs [][]raft.Term) bool {
+	var winners, losers [][]raft.Term
+	distinct, conflict := 0, false
+	for i, log := range logs {
+		if len(log) == 0 || len(log) > maxGeneratedEntries || !slices.IsSorted(log) {
+			return false
+		}
+		if slices.ContainsFunc(logs[:i], func(other []raft.Term) bool { return slices.Equal(log, other) }) {
+			continue
+		}
+		distinct++
+		for _, other := range logs[:i] {
+			conflict = conflict || sharedLength(log, other) < min(len(log), len(other))
+		}
+		if hasMajorityByLog(logs, i) {
+			winners = append(winners, log)
+		} else {
+			losers = append(losers, log)
+		}
+	}
+	byLength := func(a, b []raft.Term) int { return cmp.Compare(len(a), len(b)) }
+	return conflict && distinct >= min(len(logs), 4) && len(winners) >= 2 && len(losers) >= 1 &&
+		byLength(slices.MaxFunc(losers, byLength), slices.MinFunc(winners, byLength)) > 0
+}
