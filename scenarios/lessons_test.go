@@ -125,7 +125,13 @@ func (q *openQuestion) check(t *testing.T, p *scenarios.Player) {
 	about := func(r scenarios.Result) bool {
 		return asked.Node == raft.None || strings.Contains(r.Text, asked.Node.String())
 	}
-	if !slices.ContainsFunc(results, about) {
+	if asked.Puzzle != nil { // The solver confirms the answer, but the reader also sees the cluster.
+		for i, node := range p.Run().Journal().StateAt(asked.Event).Nodes[1:] {
+			if !slices.EqualFunc(node.Log.Entries, asked.Puzzle.Logs[i], func(e raft.Entry, term raft.Term) bool { return e.Term == term }) {
+				t.Errorf("line %d: the puzzle does not show the log of N-%d", q.line, i+1)
+			}
+		}
+	} else if !slices.ContainsFunc(results, about) {
 		t.Errorf("line %d: no expectation confirms the answer before the next question", q.line)
 	}
 	if asked.Message != 0 && p.Run().Journal().Last().FindPending(asked.Message) != nil {

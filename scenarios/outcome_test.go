@@ -61,7 +61,7 @@ var nonPredictions = []string{
 }
 
 // The library has no warnings, so every question states its outcomes. Unless a question predicts
-// nothing, they must be real outcomes and not "none".
+// nothing or the puzzle solver answers it, they must be real outcomes and not "none".
 func TestLibraryPredictionsAreChecked(t *testing.T) {
 	outcome := regexp.MustCompile(`(?m)^ *outcome: .*\n`)
 	for _, name := range scenarios.List() {
@@ -71,7 +71,7 @@ func TestLibraryPredictionsAreChecked(t *testing.T) {
 		}
 		questions := strings.Split(s.Text, "- question:")
 		for i, q := range play(t, s).AskedQuestions() {
-			if slices.ContainsFunc(nonPredictions, func(start string) bool { return strings.HasPrefix(q.Prompt, start) }) {
+			if q.Puzzle != nil || slices.ContainsFunc(nonPredictions, func(start string) bool { return strings.HasPrefix(q.Prompt, start) }) {
 				continue
 			}
 			stated := slices.DeleteFunc(outcome.FindAllString(questions[i+1], -1), func(line string) bool { return strings.HasSuffix(line, "outcome: none\n") })

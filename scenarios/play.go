@@ -423,7 +423,7 @@ func (s *Scenario) ExportDocument(run *sim.Run) export.Document {
 			section := export.Section{Title: part.Title, Prose: part.Text, Uses: part.Uses, Tests: part.Tests}
 			for _, step := range part.Steps {
 				if step.Question != nil {
-					section.Questions = append(section.Questions, step.Question.Prompt)
+					section.Questions = append(section.Questions, step.Question.promptWithLogs())
 				}
 			}
 			d.Sections = append(d.Sections, section)

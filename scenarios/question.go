@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/puzzle"
 	"raftplay/raft/trace"
 )
 
@@ -14,8 +15,9 @@ import (
 // answer is one of several choices, a node, or a pending message.
 type Question struct {
 	Prompt  string
-	Choices []Choice    // two to five choices, exactly one correct; nil if the answer is a node or a message
-	Node    raft.NodeID // the correct node, or [raft.None] if the answer is not a node
+	Puzzle  *puzzle.Puzzle // the logs that the question is about, or nil if it is about the run
+	Choices []Choice       // two to five choices, exactly one correct; nil if the answer is a node or a message
+	Node    raft.NodeID    // the correct node, or [raft.None] if the answer is not a node
 	// Explanation says why the node or message is correct. Incorrect holds the feedback for
 	// choosing another node, or a message addressed to that node. IncorrectDefault is the feedback
 	// for nodes that are not in Incorrect.
@@ -70,6 +72,8 @@ func (r *yamlReader) parseParagraph(v yamlValue) string {
 func (s *scenarioReader) parseQuestion(v yamlValue) *Question {
 	q := &Question{}
 	before := len(s.errs)
+	var topic string
+	var entry puzzle.Cell
 	s.parseMapping(v, "question",
 		keySpec{"prompt", func(v yamlValue) { q.Prompt = s.parseParagraph(v) }},
 		keySpec{"choices", func(v yamlValue) { q.Choices = s.parseChoices(v) }},
@@ -86,10 +90,23 @@ func (s *scenarioReader) parseQuestion(v yamlValue) *Question {
 			s.inNodeOutcome = false
 		}},
 		keySpec{"checkAfter", func(v yamlValue) { q.checkAfter = int(s.parseUint(v, 1, MaxSteps)) }},
+		keySpec{"puzzle", func(v yamlValue) { q.Puzzle = s.parsePuzzle(v) }},
+		keySpec{"ask", func(v yamlValue) { topic = s.parseKeyword(v, puzzle.Topics...) }},
+		keySpec{"entry", func(v yamlValue) { entry = s.parsePuzzleEntry(v) }},
 	)
-	v.markRequired("prompt")
-	if len(s.errs) > before {
+	v.markRequiredUnless("prompt", "puzzle")
+	if len(s.errs) > before || v.isProbe() {
 		return q
+	}
+	if q.Puzzle != nil {
+		s.solvePuzzleQuestion(v, q, topic, entry)
+		return q
+	}
+	for _, name := range []string{"ask", "entry"} {
+		if f := v.findField(name); f != nil {
+			s.addError(f.at, "%q applies only to a question about a log puzzle: add \"puzzle\"", name)
+			return q
+		}
 	}
 	kinds := 0
 	for _, name := range []string{"choices", "node", "message"} {

@@ -76,6 +76,8 @@ type scenarioReader struct {
 	defaultVersion string // behavior version to use if the file names none
 	nodes          int    // number of nodes in the cluster at the step being parsed
 	steps          int    // number of steps parsed so far
+	puzzles        int    // number of questions about log puzzles parsed so far
+	puzzleWork     int    // work that the solver has done for those questions; see maxPuzzleWork
 	links          sim.Links
 
 	clientCount int

@@ -180,6 +180,15 @@ func (v yamlValue) markRequired(keys ...string) {
 	}
 }
 
+// markRequiredUnless is like [yamlValue.markRequired] for a key that may be omitted if the mapping has
+// the key other.
+func (v yamlValue) markRequiredUnless(key, other string) {
+	if v.isProbe() && v.kind == mappingKind {
+		mapping := (*v.probe)[len(*v.probe)-1]
+		mapping["if"], mapping["else"] = schema{"required": []string{other}}, schema{"required": []string{key}}
+	}
+}
+
 // deferParse returns a parse function that stores its value in *saved, so that the caller can parse
 // it later. During JSON Schema generation, the function also calls read immediately.
 func deferParse(saved *yamlValue, read func(yamlValue)) func(yamlValue) {

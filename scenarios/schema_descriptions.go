@@ -25,7 +25,7 @@ func describeKey(what, name string) string {
 			return description
 		}
 	}
-	for _, table := range []string{"Top-level keys", "step", "Expectations", "Questions", "Challenges"} { // fall back to the description of the enclosing key
+	for _, table := range []string{"Top-level keys", "step", "Expectations", "Questions", "Log puzzles", "Challenges"} { // fall back to the description of the enclosing key
 		if description := rows[table][parentKey(of)]; description != "" {
 			return description
 		}
@@ -53,7 +53,7 @@ var keyTables = map[string][]string{
 	"repeat":           {"Repetition"},
 	"append":           {"Appended entries"},
 	"a choice":         {"Outcomes"},
-	"question":         {"Questions", "Outcomes"},
+	"question":         {"Questions", "Outcomes", "Log puzzles"},
 	"challenge":        {"Challenges"},
 	"allowed":          {"step"},
 	"message":          {"Messages"},
@@ -86,6 +86,9 @@ func readmeTablesFor(what string) []string {
 func parentKey(what string) string {
 	if what == "a choice" {
 		return "choices"
+	}
+	if what == "a puzzle's entry" {
+		return "entry"
 	}
 	if what == "a node's disk" {
 		return "disk"

@@ -21,8 +21,8 @@ func (s *Scenario) QuestionSteps() (indexes []int) {
 }
 
 // WithoutAnswers returns a copy of s for a student who has seen the lesson continue past its first
-// passed questions. Every question keeps only its prompt. All steps and sections after the next
-// question are replaced by placeholders, because their titles, text, actions and expectations tell
+// passed questions. Every question keeps only its prompt and its puzzle. All steps and sections
+// after the next question are replaced by placeholders, because their titles, text, actions and expectations tell
 // what happens next, and the takeaway is removed for the same reason. The copy has no source, and it
 // is meant for display and cannot be played.
 func (s *Scenario) WithoutAnswers(passed int) *Scenario {
@@ -40,7 +40,7 @@ func (s *Scenario) WithoutAnswers(passed int) *Scenario {
 			case hidden:
 				section.Steps[j] = Step{Text: "hidden until the lesson continues"}
 			case step.Question != nil:
-				section.Steps[j] = Step{Text: step.Text, Question: &Question{Prompt: step.Question.Prompt}}
+				section.Steps[j] = Step{Text: step.Text, Question: &Question{Prompt: step.Question.Prompt, Puzzle: step.Question.Puzzle}}
 				hidden = passed == 0 && s.Challenge == nil
 				passed--
 			}

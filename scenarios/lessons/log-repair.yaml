@@ -35,6 +35,10 @@ sections:
       - expect:
           log: {N-1: [1 no-op, 1 set x 1, 1 set x 2], N-3: [1 no-op, 2 no-op, 2 set x 7]}
           responses: result x = 7
+      - question:
+          prompt: Which entries in N-1's log can never be overwritten?
+          puzzle: 1,1,1 1,2,2 1,2,2 crashed=2
+          ask: safety
   - title: Another election
     stage: cluster
     text: |

@@ -12,6 +12,7 @@ import (
 // choice, a node or a message.
 type Question struct {
 	Prompt           string                 `json:"words"`
+	Puzzle           string                 `json:"puzzle,omitempty"`  // Puzzle is the text form of the logs to show with the prompt.
 	Choices          []Choice               `json:"choices,omitempty"` // exactly one choice is correct
 	Node             raft.NodeID            `json:"node,omitempty"`    // correct node, if the answer is a node
 	Message          bool                   `json:"message,omitempty"` // Message is true if the answer is a message, whose ID is in [AskedQuestion].
@@ -41,6 +42,9 @@ func newQuestion(q *scenarios.Question) *Question {
 		return nil
 	}
 	out := &Question{Prompt: q.Prompt, Node: q.Node, Message: q.AsksForMessage(), Explanation: q.Explanation, Incorrect: q.Incorrect, IncorrectDefault: q.IncorrectDefault}
+	if q.Puzzle != nil {
+		out.Puzzle = q.Puzzle.String()
+	}
 	for _, c := range q.Choices {
 		out.Choices = append(out.Choices, Choice{Text: c.Text, Correct: c.Correct, Explanation: c.Explanation})
 	}

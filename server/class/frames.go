@@ -85,6 +85,7 @@ func submissionResults(p *Student) []submissionResult {
 type questionView struct {
 	ID               int            `json:"id"`
 	Prompt           string         `json:"words"`
+	Puzzle           string         `json:"puzzle,omitempty"`
 	AnswerKind       string         `json:"find"`
 	Choices          []choiceView   `json:"choices,omitempty"`
 	At               *Anchor        `json:"at,omitempty"`
@@ -127,7 +128,7 @@ func (c *Class) encodeClassFrame(s *State, memberID int, n *attendanceCounts) []
 
 func (q *ActiveQuestion) viewFor(memberID int) *questionView {
 	showAnswer := q.Revealed || memberID == teacherID
-	view := &questionView{ID: q.Number, Prompt: q.Prompt, AnswerKind: q.answerKind(), At: q.At, Lesson: q.Lesson, Answered: len(q.Answers), Closed: q.Closed, Revealed: q.Revealed}
+	view := &questionView{ID: q.Number, Prompt: q.Prompt, Puzzle: q.Puzzle, AnswerKind: q.answerKind(), At: q.At, Lesson: q.Lesson, Answered: len(q.Answers), Closed: q.Closed, Revealed: q.Revealed}
 	for _, c := range q.Choices {
 		if !showAnswer {
 			c = api.Choice{Text: c.Text}

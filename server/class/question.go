@@ -5,6 +5,7 @@ import (
 	"unicode/utf8"
 
 	"raftplay/raft"
+	"raftplay/raft/puzzle"
 	"raftplay/server/api"
 	"raftplay/server/sanitize"
 )
@@ -13,7 +14,8 @@ import (
 // node or a message.
 type Question struct {
 	Prompt           string         `json:"words"`
-	AnswerKind       string         `json:"find,omitempty"` // AnswerKind is "choice", "node" or "message". It is needed only if the question has no correct answer.
+	Puzzle           string         `json:"puzzle,omitempty"` // Puzzle is the text form of the logs to show with the prompt.
+	AnswerKind       string         `json:"find,omitempty"`   // AnswerKind is "choice", "node" or "message". It is needed only if the question has no correct answer.
 	Choices          []api.Choice   `json:"choices,omitempty"`
 	Node             int            `json:"node,omitempty"`    // ID of the correct node
 	Message          int            `json:"message,omitempty"` // ID of the correct message
@@ -128,6 +130,13 @@ func (q *Question) validate() error {
 	}
 	if q.Prompt == "" {
 		return api.Errorf(api.Refused, "the question has no text")
+	}
+	if q.Puzzle != "" {
+		p, err := puzzle.Parse(q.Puzzle)
+		if err != nil {
+			return api.Errorf(api.Refused, "the question's puzzle is invalid: %v", err)
+		}
+		q.Puzzle = p.String()
 	}
 	return nil
 }

@@ -204,14 +204,15 @@ func TestQuestionsAreValidated(t *testing.T) {
 	tc := newTestClass(t)
 	two := []api.Choice{{Text: "A"}, {Text: "B"}}
 	for wantErr, q := range map[string]Question{
-		"exactly one kind of answer":      {Prompt: "?", Choices: two, Node: 1},
-		"choices, a node or a message":    {Prompt: "?"},
-		"must have 2 to 8":                {Prompt: "?", Choices: two[:1]},
-		"2 choices are marked as correct": {Prompt: "?", Choices: []api.Choice{{Text: "A", Correct: true}, {Text: "B", Correct: true}}},
-		"choice 2 has no text":            {Prompt: "?", Choices: []api.Choice{{Text: "A"}, {Text: "\u200b"}}},
-		"the question has no text":        {Prompt: "\u200b", Node: 1},
-		"invalid node or message":         {Prompt: "?", Node: 16},
-		"longer than 600 characters":      {Prompt: "?", Node: 1, Explanation: strings.Repeat("x", maxQuestionText+1)},
+		"exactly one kind of answer":       {Prompt: "?", Choices: two, Node: 1},
+		"choices, a node or a message":     {Prompt: "?"},
+		"must have 2 to 8":                 {Prompt: "?", Choices: two[:1]},
+		"2 choices are marked as correct":  {Prompt: "?", Choices: []api.Choice{{Text: "A", Correct: true}, {Text: "B", Correct: true}}},
+		"choice 2 has no text":             {Prompt: "?", Choices: []api.Choice{{Text: "A"}, {Text: "\u200b"}}},
+		"the question has no text":         {Prompt: "\u200b", Node: 1},
+		"invalid node or message":          {Prompt: "?", Node: 16},
+		"the question's puzzle is invalid": {Prompt: "?", Choices: two, Puzzle: "1,x"},
+		"longer than 600 characters":       {Prompt: "?", Node: 1, Explanation: strings.Repeat("x", maxQuestionText+1)},
 	} {
 		tc.expectRejected(teacherID, AskQuestion{Question: q}, api.Refused, wantErr)
 	}

@@ -3,6 +3,7 @@
 import { h } from '../components/vdom.js'
 import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
+import { renderPuzzleLogs } from '../components/puzzle-logs.js'
 import { checkAnswer, getCorrectAnswer, isAnswerable } from '../app/questions.js'
 import { formatMessageLabel, messageLabels } from '../model/format.js'
 import { nodeName } from '../model/names.js'
@@ -25,6 +26,7 @@ export function renderQuestion(store, open) {
     'section',
     { class: 'question', key: open.key, 'aria-labelledby': 'question-title' },
     h('h2', { id: 'question-title' }, renderInline(open.question.words, scenario)),
+    open.question.puzzle && renderPuzzleLogs(open.question.puzzle),
     !isAnswered && renderInput(store, open.question),
     h('div', { class: 'answers', key: 'feedback', role: 'status' }, isAnswered && renderFeedback(store, open)),
   )

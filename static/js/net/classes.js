@@ -24,6 +24,7 @@ import { apiFetch, postJSON } from './api.js'
  * @typedef {object} ClassQuestion
  * @property {number} id  the question's number, starting at 1
  * @property {string} words  the question's text
+ * @property {string} [puzzle]  the text form of the logs that the question is about
  * @property {QuestionAnchor} [at]  where to show the question in the diagram
  * @property {{section: number, step: number}} [lesson]  the lesson step that the question comes from
  * @property {'choice'|'node'|'message'} find  the kind of answer that students give

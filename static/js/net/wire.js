@@ -53,6 +53,7 @@
  * A question that the reader answers before the next step is played, by picking a choice, a node or a message.
  * @typedef {object} Question
  * @property {string} words  the question's text
+ * @property {string} [puzzle]  the text form of the logs that the question is about
  * @property {Choice[]} [choices]  the options of a multiple-choice question, one of which is correct
  * @property {number} [node]  the correct node, if the answer is a node
  * @property {boolean} [message]  true if the user answers by clicking a message; ReachedQuestion.message holds the
