@@ -673,6 +673,90 @@ paths:
         "422": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
         "503": {$ref: "#/components/responses/Problem"}
+  /api/puzzle/random:
+    post:
+      summary: Generate a random log puzzle
+      description: The same seed and number of nodes give the same puzzle, which is the first one of the exported set.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            example: {seed: 7, nodes: 5}
+            schema:
+              type: object
+              additionalProperties: false
+              required: [seed]
+              properties:
+                seed: {type: integer, minimum: 0}
+                nodes: {type: integer, minimum: 3, maximum: 9, default: 5}
+      responses:
+        "200":
+          description: The puzzle in its text form.
+          content: {application/json: {schema: {type: object, required: [puzzle], properties: {puzzle: {type: string}}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /api/puzzle/export:
+    post:
+      summary: Export log puzzles with an answer key
+      description: Send either `puzzle`, or `seed` with an optional `count` and `nodes`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            example: {seed: 7, count: 10, nodes: 5, format: html}
+            schema:
+              type: object
+              additionalProperties: false
+              required: [format]
+              properties:
+                puzzle: {type: string, description: "A puzzle's text form, a link to it, or the name of a preset."}
+                seed: {type: integer, minimum: 0}
+                count: {type: integer, minimum: 1, maximum: 30, default: 1}
+                nodes: {type: integer, minimum: 3, maximum: 9, default: 5}
+                format: {enum: [markdown, html], description: "The `html` format is a standalone page for printing."}
+      responses:
+        "200":
+          description: A file with the questions, followed by the answer key.
+          content:
+            text/markdown: {schema: {type: string}}
+            text/html: {schema: {type: string}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /api/puzzle/question:
+    post:
+      summary: Build a multiple-choice question about a log puzzle
+      description: The response has the keys of a class's `ask` frame, so a teacher's client can send it on unchanged.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            example: {puzzle: figure-7, ask: election}
+            schema:
+              type: object
+              additionalProperties: false
+              required: [puzzle, ask]
+              properties:
+                puzzle: {type: string, description: "A puzzle's text form, a link to it, or the name of a preset."}
+                ask: {enum: [election, safety, occurrence]}
+      responses:
+        "200":
+          description: The question, with the correct choice and the reasons.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [words, puzzle, choices]
+                properties:
+                  words: {type: string, description: The prompt.}
+                  puzzle: {type: string, description: The puzzle in its text form.}
+                  choices:
+                    type: array
+                    items: {type: object, required: [text, right, why], properties: {text: {type: string}, right: {type: boolean}, why: {type: string}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "503": {$ref: "#/components/responses/Problem"}
   /api/report:
     get:
       summary: Get the report of `raftplay check --open`

@@ -78,7 +78,7 @@ func (s *Server) servePuzzleJob(w http.ResponseWriter, r *http.Request, req any,
 	err := s.readJSON(w, r, req)
 	if err == nil {
 		err = s.runJob(r.Context(), func(_ context.Context, job *session.Job) error {
-			p, err := puzzle.Parse(*text)
+			p, err := puzzle.Resolve(*text)
 			if err != nil {
 				return badRequest("%v", err)
 			}

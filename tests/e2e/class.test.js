@@ -176,6 +176,31 @@ chromiumTest(
   { expected: /closed before the connection/ },
 )
 
+chromiumTest(
+  'a teacher asks a log puzzle, whose answer students see only when it is revealed',
+  async (openPage, server) => {
+    const { teacher, code } = await createClass(openPage, server.url)
+    const otter = await openPage(PHONE, `${server.url}/c/${code}`)
+    await joinClass(otter, 'Otter')
+    await otter.waitForText('Following the teacher')
+
+    await teacher.button('Ask a question…').click()
+    await teacher.dialog.getByLabel('Topic').selectOption('A log puzzle')
+    await teacher.dialog.getByLabel('Link or logs').fill(`${server.url}/#/puzzle/1,1,2/1,1,1,3/1?answers=hidden`)
+    await assertAccessible(teacher, 'puzzle question dialog')
+    await teacher.dialog.getByRole('button', { name: 'Ask', exact: true }).click()
+
+    const question = otter.page.getByRole('region', { name: 'Which nodes can win the next election?' })
+    await question.getByRole('row', { name: 'N-2 term 1 term 1 term 1 term 3' }).waitFor()
+    await question.getByRole('button', { name: 'N-1 and N-2' }).click()
+    await teacher.waitForText('1 of 1 answered')
+    assert.equal(await question.locator('.correct').count(), 0)
+    await teacher.button('Reveal answer').click()
+    await question.locator('.correct', { hasText: 'N-1 and N-2' }).waitFor()
+    await assertAccessible(otter, 'puzzle question')
+  },
+)
+
 crossBrowserTest(
   'a student joins with the code, follows the teacher, answers a question, and submits a challenge',
   async (openPage, server) => {

@@ -60,6 +60,7 @@ var layers = map[string]int{
 	"server/session":                       10,
 	"web/bundle":                           10,
 	"server/class":                         11,
+	"web/worksheet":                        6,
 	"web/handout":                          11,
 	"web":                                  12,
 	"cmd/genschema":                        13,

@@ -1,4 +1,5 @@
-// The dialog in which the teacher writes an ad hoc multiple-choice question, optionally about a pending message.
+// The dialog in which the teacher writes an ad hoc multiple-choice question, optionally about a pending message,
+// or picks a question about a log puzzle.
 
 import { defineComponent } from '../components/component.js'
 import { h } from '../components/vdom.js'
@@ -8,14 +9,18 @@ import { isClient } from '../model/types.js'
 import { describePendingMessage, toSentence } from '../model/format.js'
 import { ClassDialog } from './class-dialogs.js'
 import { questionFromMessage } from './class-questions.js'
+import { PuzzleQuestionForm } from './puzzle-question-form.js'
 
 const MAX_CHOICES = 6
+const PUZZLE_TOPIC = 'puzzle'
 
 class AskDialog extends ClassDialog {
   #pendingMessages = (this.app.store.state ? listPendingMessages(this.app.store.state) : []).filter(
     item => !isClient(item.m.o),
   )
-  #messageId = ''
+  /** The ID of a pending message, PUZZLE_TOPIC, or '' for any other question. */
+  #topic = ''
+  #puzzleForm = new PuzzleQuestionForm(() => this.refresh())
   prompt = ''
   choices = ['', '']
   /** The index of the correct choice, or -1 for a poll that has no correct answer. */
@@ -36,6 +41,7 @@ class AskDialog extends ClassDialog {
   }
 
   get disabledReason() {
+    if (this.#topic === PUZZLE_TOPIC) return this.#puzzleForm.disabledReason
     if (!this.prompt.trim()) return 'Enter a question.'
     return this.choices.filter(text => text.trim()).length < 2 ? 'Enter at least two answers.' : ''
   }
@@ -45,18 +51,17 @@ class AskDialog extends ClassDialog {
     const first =
       this.#pendingMessages.find(item => selected?.kind === 'message' && item.m.id === selected.id) ??
       this.#pendingMessages[0]
-    if (first) this.#prefillFromMessage(String(first.m.id))
+    if (first) this.#selectTopic(String(first.m.id))
     super.connectedCallback()
   }
 
   /**
-   * Prefills the form with a question about the pending message with the given ID, or clears the form if the ID is
-   * empty.
-   * @param {string} messageId
+   * Selects a topic. It prefills the form if the topic is a pending message, and clears the form otherwise.
+   * @param {string} topic
    */
-  #prefillFromMessage(messageId) {
-    this.#messageId = messageId
-    const message = this.#pendingMessages.find(item => String(item.m.id) === messageId)?.m
+  #selectTopic(topic) {
+    this.#topic = topic
+    const message = this.#pendingMessages.find(item => String(item.m.id) === topic)?.m
     const { words, choices = [], at } = message ? questionFromMessage(message) : { words: '', choices: [] }
     this.prompt = words
     this.choices = choices.length > 1 ? choices.map(choice => choice.text) : ['', '']
@@ -66,27 +71,39 @@ class AskDialog extends ClassDialog {
 
   renderBody() {
     return [
-      this.#pendingMessages.length > 0 &&
-        labeledField(
-          'Topic',
-          h(
-            'select',
-            {
-              '.value': this.#messageId,
-              onchange: (/** @type {any} */ event) => {
-                this.#prefillFromMessage(event.currentTarget.value)
-                this.refresh()
-              },
+      labeledField(
+        'Topic',
+        h(
+          'select',
+          {
+            '.value': this.#topic,
+            onchange: (/** @type {any} */ event) => {
+              this.#selectTopic(event.currentTarget.value)
+              this.refresh()
             },
-            this.#pendingMessages.map(item =>
-              h('option', { value: String(item.m.id) }, toSentence(describePendingMessage(item))),
-            ),
-            h('option', { value: '' }, 'Something else'),
+          },
+          this.#pendingMessages.map(item =>
+            h('option', { value: String(item.m.id) }, toSentence(describePendingMessage(item))),
           ),
+          h('option', { value: PUZZLE_TOPIC }, 'A log puzzle'),
+          h('option', { value: '' }, 'Something else'),
         ),
+      ),
+      ...(this.#topic === PUZZLE_TOPIC ? this.#puzzleForm.render() : this.#renderCustomQuestion()),
+    ]
+  }
+
+  #renderCustomQuestion() {
+    return [
       labeledField(
         'Question',
-        h('textarea', { rows: 2, maxlength: 300, '.value': this.prompt, oninput: this.bindField('prompt') }),
+        h('textarea', {
+          autofocus: this.#pendingMessages.length === 0,
+          rows: 2,
+          maxlength: 300,
+          '.value': this.prompt,
+          oninput: this.bindField('prompt'),
+        }),
       ),
       h(
         'fieldset',
@@ -134,12 +151,17 @@ class AskDialog extends ClassDialog {
   }
 
   async submit() {
+    const question = this.#topic === PUZZLE_TOPIC ? await this.#puzzleForm.buildQuestion() : this.#buildCustomQuestion()
+    return Boolean(question && this.dialog.open && (await this.classroom.request({ do: 'ask', ...question })))
+  }
+
+  #buildCustomQuestion() {
     const right = this.#correctIndex
     const choices = this.choices.flatMap((text, i) =>
       text.trim() ? [{ text: text.trim(), ...(i === right ? { right: true } : {}) }] : [],
     )
     const at = this.#questionAnchor ? { at: this.#questionAnchor } : {}
-    return Boolean(await this.classroom.request({ do: 'ask', words: this.prompt.trim(), choices, ...at }))
+    return { words: this.prompt.trim(), choices, ...at }
   }
 }
 defineComponent('rp-ask-dialog', AskDialog)

@@ -2,6 +2,7 @@
 
 import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
+import { renderPuzzleLogs } from '../components/puzzle-logs.js'
 import { h } from '../components/vdom.js'
 import { listPendingMessages } from '../model/pending.js'
 import { isClient } from '../model/types.js'
@@ -30,13 +31,14 @@ export function listAnswers({ state, branch }, question) {
  * @param {(answer: number) => void} [onAnswer]
  */
 export function renderClassQuestion(store, question, onAnswer) {
-  const { id, words, find, shown, counts, mine } = question
+  const { id, words, puzzle, find, shown, counts, mine } = question
   const rows = listAnswers(store, question)
   const explanations = shown ? explainAnswer(question, to => store.branch?.journal.message(to)?.message.o ?? 0) : []
   return h(
     'section',
     { class: 'question class-question', key: `question ${id}`, 'aria-labelledby': 'class-question-title' },
     h('h2', { id: 'class-question-title' }, renderInline(words, question)),
+    puzzle && renderPuzzleLogs(puzzle),
     onAnswer
       ? h(
           'div',

@@ -7,7 +7,7 @@ import { isReply, messageDisplayName } from '../model/format.js'
 /** @typedef {import('../net/classes.js').ClassQuestion} ClassQuestion */
 /** @typedef {import('../model/types.js').Message} Message */
 /**
- * @typedef {{words: string, choices?: {text: string, right?: boolean, why?: string}[], node?: number, message?: number, why?: string, wrong?: Record<string, string>, others?: string, at?: import('../net/classes.js').QuestionAnchor, lesson?: {section: number, step: number}}} QuestionRequest
+ * @typedef {{words: string, puzzle?: string, choices?: {text: string, right?: boolean, why?: string}[], node?: number, message?: number, why?: string, wrong?: Record<string, string>, others?: string, at?: import('../net/classes.js').QuestionAnchor, lesson?: {section: number, step: number}}} QuestionRequest
  */
 /**
  * @typedef {{answer: number, label: string, text: string, count: number, share: number, correct: boolean, explanation: string}} AnswerRow  One possible answer and its tally. `label` is a choice letter or a node name, and `share` is the count relative to the most popular answer, from 0 to 1.
@@ -32,10 +32,11 @@ function guessSubjectNode(text) {
  */
 export function questionFromLesson({ key, question, message }) {
   const [section, step] = key.split('.').map(Number)
-  const { words, choices, node, why, wrong, others } = question
-  const subjectNode = guessSubjectNode(words)
+  const { words, puzzle, choices, node, why, wrong, others } = question
+  const subjectNode = puzzle ? 0 : guessSubjectNode(words) // The nodes of a puzzle are not those of the run.
   return {
     words,
+    ...(puzzle ? { puzzle } : {}),
     lesson: { section, step },
     ...(choices
       ? { choices, ...(subjectNode ? { at: { node: subjectNode } } : {}) }

@@ -1,0 +1,88 @@
+// The part of the "Ask the class" dialog in which the teacher picks a log puzzle and one of its questions.
+
+import { labeledField } from '../components/labeled-field.js'
+import { renderPuzzleLogs } from '../components/puzzle-logs.js'
+import { h } from '../components/vdom.js'
+import { toSentence } from '../model/format.js'
+import { PUZZLE_PRESETS } from '../model/schema-puzzle.js'
+import { authorization, errorMessage, postJSON } from '../net/api.js'
+
+const TOPICS = {
+  election: 'Which nodes can win the next election?',
+  safety: 'Which entries of the longest log are safe?',
+  occurrence: 'Can these logs occur in Raft?',
+}
+
+export class PuzzleQuestionForm {
+  /** A puzzle's text form or a link to it. */
+  #text = PUZZLE_PRESETS[0].text
+  #topic = 'election'
+  #error = ''
+  #refresh
+
+  /** @param {() => void} refresh  Renders the dialog again. */
+  constructor(refresh) {
+    this.#refresh = refresh
+  }
+
+  get disabledReason() {
+    return this.#text.trim() ? '' : 'Paste a puzzle link, or enter one log for each node.'
+  }
+
+  render() {
+    /** @param {(value: string) => void} assign */
+    const bind = assign => (/** @type {any} */ event) => {
+      assign(event.currentTarget.value)
+      this.#error = ''
+      this.#refresh()
+    }
+    const setText = bind(value => (this.#text = value))
+    return [
+      labeledField(
+        'Puzzle',
+        h(
+          'select',
+          { '.value': PUZZLE_PRESETS.find(({ text }) => text === this.#text)?.text ?? '', onchange: setText },
+          PUZZLE_PRESETS.map(({ text, title }) => h('option', { value: text }, title)),
+          h('option', { value: '' }, 'Your own'),
+        ),
+      ),
+      labeledField(
+        'Link or logs',
+        h('input', {
+          type: 'text',
+          maxlength: 2000,
+          placeholder: '1,1,2 1,1,1,3 1',
+          spellcheck: 'false',
+          '.value': this.#text,
+          oninput: setText,
+        }),
+      ),
+      labeledField(
+        'Question',
+        h(
+          'select',
+          { '.value': this.#topic, onchange: bind(value => (this.#topic = value)) },
+          Object.entries(TOPICS).map(([value, label]) => h('option', { value }, label)),
+        ),
+      ),
+      h('p', { class: 'small warn', role: 'alert' }, this.#error),
+      h('p', { class: 'small muted' }, 'Raftplay writes the choices and explains the correct answer.'),
+      renderPuzzleLogs(this.#text),
+    ]
+  }
+
+  /**
+   * Has the server solve the puzzle. If that fails, the result is null and the form shows why.
+   * @returns {Promise<import('./class-questions.js').QuestionRequest|null>}
+   */
+  async buildQuestion() {
+    try {
+      return await postJSON('/api/puzzle/question', { puzzle: this.#text, ask: this.#topic }, authorization())
+    } catch (error) {
+      this.#error = toSentence(errorMessage(error))
+      this.#refresh()
+      return null
+    }
+  }
+}
