@@ -14,7 +14,6 @@ const helpWidth = 80
 // rootHelpTemplate is the output of "raftplay help". It must fit on an 80×24
 // screen.
 const rootHelpTemplate = `Raftplay is {{.Usage}}.
-
 Usage: raftplay [COMMAND] [FLAGS] [ARGUMENTS]
 
 Commands:{{range .Commands}}
@@ -40,9 +39,9 @@ Exit status:
 
 // exitStatusHelp explains the exit statuses in the help and the man page.
 const exitStatusHelp = `0  success
-1  a check failed, or the model checker found a trace
+1  a check failed, the model checker found a trace, or the logs cannot occur
 2  invalid usage or input
-3  the model checker stopped at a limit before it finished`
+3  the model checker or the puzzle solver stopped at a limit`
 
 // scenarioArgumentHelp is the paragraph of help text that explains a SCENARIO
 // argument.

@@ -1,0 +1,101 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/puzzle"
+)
+
+func TestLogsReportsAnswersAndExitStatus(t *testing.T) {
+	for _, c := range []struct {
+		args   string
+		status int
+		want   string
+	}{
+		{"1,1,2 1,1,1,3 1", exitOK, "N-2    1  1  1  3\n"},
+		{"figure-7", exitOK, "next election? N-1, N-2, N-4, and N-5\n"},
+		{"figure-7 --repair-leader 4", exitOK, "How does N-4 repair"},
+		{"- 1 1 leader=2", exitOK, "Leader: N-2."},
+		{"1 - 1 --json", exitOK, `"puzzle": "1 - 1"`},
+		{"2,1 1 1", exitFailure, "occur in Raft? No\n"},
+		{"2,1 1 1 --format json", exitFailure, "No run was saved"},
+		{"1,x", exitUsage, "entry 2 of N-1's log"},
+		{"", exitUsage, "one log for each node"},
+		{"1 1 --repair-leader 257", exitUsage, "--repair-leader"},
+		{"1 --seed 2", exitUsage, "require --random"},
+		{"1 --random 2", exitUsage, "cannot be combined"},
+		{"--random 2 --json", exitUsage, "cannot be combined"},
+		{"--random 2 --nodes 2", exitUsage, "3 to 9 nodes"},
+		{"1 --worksheet exam.pdf", exitUsage, ".md or .html"},
+	} {
+		out, stderr, status := raftplay("", append([]string{"logs"}, strings.Fields(c.args)...)...)
+		if status != c.status || !strings.Contains(out+stderr, c.want) {
+			t.Errorf("raftplay logs %s: status %d, want %d and %q in\n%s%s", c.args, status, c.status, c.want, out, stderr)
+		}
+	}
+}
+
+func TestLogsSavesRunThatEndsInTheLogs(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "run.yaml")
+	if _, stderr, status := raftplay("", "logs", "1,1,2", "1,1,1,3", "1", "-o", file); status != exitOK {
+		t.Fatal(stderr)
+	}
+	source, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	result, err := loadAndPlay("-", strings.NewReader(string(source)), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var logs [][]raft.Term
+	for _, node := range result.run.Journal().Last().Nodes[1:] {
+		var terms []raft.Term
+		for _, entry := range node.Log.Entries {
+			terms = append(terms, entry.Term)
+		}
+		logs = append(logs, terms)
+	}
+	if got, want := fmt.Sprint(logs), "[[1 1 2] [1 1 1 3] [1]]"; got != want {
+		t.Errorf("the saved run ends in %s, want %s", got, want)
+	}
+	if out, _, _ := raftplay("", "logs", "1", "1", "--format", "json"); !json.Valid([]byte(out)) {
+		t.Errorf("standard output holds more than the run:\n%s", out)
+	}
+}
+
+func TestWorksheetPutsAllAnswersInTheKey(t *testing.T) {
+	list, _, _ := raftplay("", "logs", "--random", "5", "--seed", "7")
+	sheet, stderr, status := raftplay("", "logs", "--random", "5", "--seed", "7", "--worksheet", "-")
+	questions, key, _ := strings.Cut(sheet, "# Answer key")
+	if status != exitOK || strings.Count(questions, "| N-5 |") != 5 || strings.Count(list, "\n") != 5 {
+		t.Fatalf("status %d: %s%s%s", status, stderr, list, sheet)
+	}
+	for line := range strings.Lines(list) {
+		p, err := puzzle.Parse(line)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if reason := puzzle.CanOccur(p, nil).Reason; !strings.Contains(key, reason) || strings.Contains(questions, reason) {
+			t.Errorf("%v: the reason %q is not in the key alone", p, reason)
+		}
+	}
+}
+
+func TestDocumentedLogsOutputIsCurrent(t *testing.T) {
+	doc, err := os.ReadFile("../../docs/log-puzzles.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, excerpt, _ := strings.Cut(string(doc), "```text\n")
+	excerpt, _, _ = strings.Cut(excerpt, "```")
+	if out, _, _ := raftplay("", "logs", "1,1,2", "1,1,1,3", "1"); excerpt == "" || !strings.HasPrefix(out, excerpt) {
+		t.Errorf("docs/log-puzzles.md must show the start of this output:\n%s", out)
+	}
+}
