@@ -57,6 +57,7 @@ registerChunk(['rp-editor'], {
   load: () => import('./chunks/scenario-editor.js'),
 })
 registerChunk(['rp-debug'], { name: 'debug', label: 'the report', load: () => import('./chunks/debug.js') })
+registerChunk(['rp-puzzle'], { name: 'puzzle', label: 'the log puzzle', load: () => import('./chunks/puzzle.js') })
 
 const store = new Store()
 const app = new App(store)
@@ -88,6 +89,7 @@ function applyRoute() {
     route.page === 'learn' ||
     route.page === 'write' ||
     route.page === 'debug' ||
+    route.page === 'puzzle' ||
     route.page === 'class'
   ) {
     app.closeSession()

@@ -24,6 +24,7 @@ const LAYERS = [
   'search', // The model checker's panel.
   'class', // The teacher's and students' class pages.
   'editor', // The scenario editor.
+  'puzzle', // The parts of the log puzzle screen.
   'screens', // The root component and the screens that it shows.
   'chunks', // The entry points of the lazily loaded bundles.
   '.', // The entry points of the main page, embeds and handouts.

@@ -404,6 +404,7 @@ function listNavigationCommands(app, openDialog, scenarios) {
       { label: 'New cluster…', keywords: 'start reset run', run: () => openDialog('rp-new-cluster-dialog') },
       { label: 'Home', run: () => navigate({ page: 'home' }) },
       { label: 'Learn', keywords: 'catalog gallery lessons challenges', run: () => navigate({ page: 'learn' }) },
+      { label: 'Log puzzles', keywords: 'exam question figure safe entries', run: () => navigate({ page: 'puzzle' }) },
       { label: 'Playground', detail: 'A new default cluster', run: openRun({ page: 'playground' }, {}) },
       { label: 'Teach', keywords: 'join a class', run: () => navigate({ page: 'class' }) },
       { label: 'Debug your Raft', keywords: 'check report lab', run: () => navigate({ page: 'debug' }) },

@@ -6,6 +6,7 @@
 //     #/scenario/<name>        a catalog scenario, from its start
 //     #/learn, #/write         the catalog and the scenario editor
 //     #/debug                  the report of "raftplay check", or instructions for it
+//     #/puzzle/<word>/…        a log puzzle (see puzzle/puzzle-address.js)
 //     #/playground             a new default cluster
 //     (anything else)          the home page
 //
@@ -14,7 +15,7 @@
 import { CAPTION_LEVELS } from './prefs.js'
 
 /**
- * @typedef {{page: 'session', session: string, key: string}|{page: 'link', payload: string}|{page: 'run', id: string}|{page: 'scenario', name: string}|{page: 'learn'}|{page: 'write'}|{page: 'debug'}|{page: 'playground'}|{page: 'class'}|{page: 'home'}} Route
+ * @typedef {{page: 'session', session: string, key: string}|{page: 'link', payload: string}|{page: 'run', id: string}|{page: 'scenario', name: string}|{page: 'learn'}|{page: 'write'}|{page: 'debug'}|{page: 'puzzle'}|{page: 'playground'}|{page: 'class'}|{page: 'home'}} Route
  */
 
 /**
@@ -41,6 +42,7 @@ export function parseRoute(hash) {
   const [page, ...rest] = hash.replace(/^#\/?/, '').split('?')[0].split('/')
   if (page === 'learn' || page === 'write' || page === 'debug' || page === 'playground' || page === 'class')
     return { page }
+  if (page === 'puzzle') return { page }
   if (page === 'gallery') return { page: 'learn' }
   if (page === 'new') return { page: 'playground' }
   if (page === 'c') return { page: 'class' }
@@ -56,7 +58,7 @@ export function parseRoute(hash) {
  * @param {string} text  A percent-encoded string. It is returned unchanged if it is malformed, as in a truncated URL.
  * @returns {string}
  */
-function safeDecode(text) {
+export function safeDecode(text) {
   try {
     return decodeURIComponent(text)
   } catch {

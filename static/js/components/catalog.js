@@ -335,5 +335,6 @@ function renderTabs(tabs, current) {
         cards && [' ', h('small', null, cards.length)],
       ),
     ),
+    h('a', { class: 'tab', key: 'puzzle', href: formatRoute({ page: 'puzzle' }) }, 'Log puzzles'),
   )
 }

@@ -41,6 +41,7 @@ class Screen extends Component {
     if (page === 'home') return this.#renderScreen('home', '')
     if (page === 'learn') return this.#renderScreen('catalog', 'Learn')
     if (page === 'debug') return this.#renderScreen('debug', 'Debug your Raft')
+    if (page === 'puzzle') return this.#renderScreen('puzzle', 'Log puzzle')
     if (page === 'write') return this.#renderSitePage('Write a scenario', this.#renderLazy('editor', 'editor'))
     if (page === 'class') return this.#renderSitePage('Teach', this.#renderLazy('class-page', 'class-page'), 'Teach')
     if (page === 'link') {

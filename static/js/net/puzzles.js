@@ -1,0 +1,39 @@
+// Client for the log puzzle API. A puzzle travels in its text form. See docs/api.md.
+
+import { apiFetch, authorization, postJSON } from './api.js'
+
+/**
+ * @typedef {{node: number, index: number}} Cell
+ * @typedef {{nextIndex: number, prevLogIndex: number, prevLogTerm: number, success: boolean}} RepairRound
+ * @typedef {{node: number, reason: string, rounds?: RepairRound[]}} FollowerRepair
+ * @typedef {{show: 'win'|'loss'|'occurrence'|'repair', node?: number, index?: number}} Demonstration
+ */
+/**
+ * @typedef {object} PuzzleAnswers
+ * @property {string} puzzle  The canonical text of the puzzle.
+ * @property {{answer: string, reason: string, nodes: {node: number, canWin: boolean, voters: number[], reason: string}[]}} election
+ * @property {{answer: string, reason: string, safe: number[], example?: Cell}} safety  `safe` has the length of each
+ *   log's safe prefix, and `example` is an entry that can be lost.
+ * @property {{verdict: 'yes'|'no'|'unknown', reason: string, cells?: Cell[]}} occurrence
+ * @property {{leader: number, answer: string, reason: string, followers: FollowerRepair[]}} [repair]
+ */
+
+/** @param {{puzzle: string, repairLeader?: number}} question @returns {Promise<PuzzleAnswers>} */
+export const solvePuzzle = question => postJSON('/api/puzzle', question, authorization())
+
+/** Returns the link payload of a run that shows an answer. @param {string} puzzle @param {Demonstration} demonstration @returns {Promise<string>} */
+export const demonstrateAnswer = async (puzzle, demonstration) =>
+  (await postJSON('/api/puzzle/run', { puzzle, ...demonstration }, authorization())).link
+
+/** @param {number} seed @param {number} nodes @returns {Promise<string>} */
+export const fetchRandomPuzzle = async (seed, nodes) =>
+  (await postJSON('/api/puzzle/random', { seed, nodes }, authorization())).puzzle
+
+/**
+ * Returns a file with exam questions and their answer key.
+ * @param {{format: string} & ({puzzle: string}|{seed: number, count: number, nodes: number})} request
+ */
+export async function exportPuzzles(request) {
+  const headers = { 'Content-Type': 'application/json', ...authorization() }
+  return (await apiFetch('/api/puzzle/export', { method: 'POST', headers, body: JSON.stringify(request) })).blob()
+}

@@ -1,0 +1,192 @@
+// Renders the server's answers to a puzzle: the vote matrix and one card for each question.
+
+import { h } from '../components/vdom.js'
+import { icon } from '../components/icons.js'
+import { noWrapNames } from '../components/nowrap.js'
+import { nodeName } from '../model/names.js'
+import { renderNodeHeader, rowProps } from './puzzle-grid.js'
+
+/** @typedef {import('../components/vdom.js').Child} Child */
+/** @typedef {import('../net/puzzles.js').Cell} Cell */
+/** @typedef {import('../net/puzzles.js').Demonstration} Demonstration */
+/** @typedef {import('../net/puzzles.js').PuzzleAnswers} PuzzleAnswers */
+
+const VERDICTS = { yes: 'Yes', no: 'No', unknown: 'Unknown' }
+
+/** Returns the short form of the answers, for a screen reader. @param {PuzzleAnswers} answers */
+export const summarizeAnswers = ({ election, safety, occurrence }) =>
+  `Can win: ${election.answer}. Safe: ${safety.answer}. Can occur: ${VERDICTS[occurrence.verdict]}.`
+
+/**
+ * Returns the node whose election to demonstrate. It is the selected node if that node can win, and otherwise the
+ * winner with the fewest votes, which is the least obvious one.
+ * @param {PuzzleAnswers['election']} election
+ * @param {Cell|null} selected
+ */
+function chooseWinner({ nodes }, selected) {
+  const winners = nodes.filter(({ canWin }) => canWin).sort((a, b) => a.voters.length - b.voters.length)
+  return (winners.find(({ node }) => node === selected?.node) ?? winners.at(0))?.node
+}
+
+/** Renders one row for each candidate and one column for each voter. @param {PuzzleAnswers} answers @param {number} selectedRow @param {(row: number) => void} onSelect */
+export function renderVoteMatrix({ election: { nodes } }, selectedRow, onSelect) {
+  /** @param {boolean} isGranted @param {boolean} isOwn */
+  const renderVote = (isGranted, isOwn) =>
+    h(
+      'span',
+      {
+        class: `puzzle-vote ${isGranted ? (isOwn ? 'own' : 'granted') : ''}`,
+        role: 'img',
+        'aria-label': isGranted ? 'vote' : 'no vote',
+      },
+      icon(isGranted ? 'check' : 'close'),
+    )
+  return h(
+    'section',
+    { class: 'puzzle-votes puzzle-result', key: 'votes' },
+    h('h2', null, 'Which nodes would vote for it?'),
+    h(
+      'table',
+      { 'aria-label': 'The votes for each candidate' },
+      h(
+        'tr',
+        null,
+        h('th', { scope: 'col' }, h('span', { class: 'visually-hidden' }, 'Candidate')),
+        nodes.map(({ node }) => h('th', { scope: 'col' }, nodeName(node))),
+        h('th', { scope: 'col' }, 'Can it win?'),
+      ),
+      nodes.map(({ node, canWin, voters }, row) =>
+        h(
+          'tr',
+          { ...rowProps(row, selectedRow), onclick: () => onSelect(row) },
+          renderNodeHeader(row),
+          nodes.map(voter => h('td', null, renderVote(voters.includes(voter.node), voter.node === node))),
+          h(
+            'td',
+            null,
+            h('b', { class: canWin ? 'success' : 'warn' }, canWin ? 'Yes' : 'No'),
+            ' ',
+            h('span', { class: 'puzzle-tally' }, `${voters.length} of ${nodes.length}`),
+          ),
+        ),
+      ),
+    ),
+    h(
+      'p',
+      { class: nodes[selectedRow] ? '' : 'muted' },
+      noWrapNames(nodes[selectedRow]?.reason ?? 'Select a row to see why that node can or cannot win.'),
+    ),
+  )
+}
+
+/** @param {string} question @param {{answer: string, reason: string}|null|undefined} result @param {Child[]} rest */
+const renderCard = (question, result, ...rest) =>
+  h(
+    'section',
+    { class: `puzzle-card surface-card ${result ? '' : 'unanswered'}`, key: question },
+    h('h2', null, question),
+    result && [
+      h('p', { class: 'puzzle-answer' }, noWrapNames(result.answer)),
+      h('p', null, noWrapNames(result.reason)),
+      rest,
+    ],
+  )
+
+/**
+ * Renders the four questions, with their answers unless `answers` is null.
+ * @param {PuzzleAnswers|null} answers
+ * @param {object} options
+ * @param {Cell|null} options.selected  The selected cell. Its index is 0 if the cell holds no entry.
+ * @param {number} options.currentLeader  The puzzle's leader, or 0.
+ * @param {number} options.chosenLeader  The leader that the user chose for the repair, or 0.
+ * @param {(node: number) => void} options.chooseLeader
+ * @param {(demonstration: Demonstration) => void} options.demonstrate
+ */
+export function renderAnswerCards(answers, { selected, currentLeader, chosenLeader, chooseLeader, demonstrate }) {
+  /** @param {string} outcome @param {Demonstration} demonstration */
+  const renderShowMe = (outcome, demonstration) =>
+    h(
+      'button',
+      { class: 'link puzzle-show', key: 'show', onclick: () => demonstrate(demonstration) },
+      icon('play'),
+      `Show me how ${outcome}`,
+    )
+  const { election, safety, occurrence, repair } = answers ?? {}
+  const winner = election && chooseWinner(election, selected)
+  const lost = safety && selected && selected.index > safety.safe[selected.node - 1] ? selected : safety?.example
+  const canLead = repair && (repair.leader === currentLeader || election?.nodes[repair.leader - 1].canWin)
+  return h(
+    'div',
+    { class: 'puzzle-cards puzzle-result', key: 'cards' },
+    renderCard(
+      'Which nodes can win the next election?',
+      election,
+      winner && renderShowMe(`${nodeName(winner)} wins`, { show: 'win', node: winner }),
+    ),
+    renderCard(
+      'Which entries are safe?',
+      safety,
+      lost && renderShowMe(`${nodeName(lost.node)} loses entry ${lost.index}`, { show: 'loss', ...lost }),
+    ),
+    renderCard(
+      'Can these logs occur in Raft?',
+      occurrence && { answer: VERDICTS[occurrence.verdict], reason: occurrence.reason },
+      occurrence?.verdict === 'yes' && renderShowMe('these logs arise', { show: 'occurrence' }),
+    ),
+    renderCard(
+      'How would a leader repair the other logs?',
+      answers && (repair ?? { answer: 'No node can become leader', reason: 'A repair needs a leader.' }),
+      repair && [
+        h(
+          'label',
+          { class: 'puzzle-leader' },
+          'Leader',
+          h(
+            'select',
+            {
+              '.value': String(chosenLeader || repair.leader),
+              onchange: (/** @type {any} */ event) => chooseLeader(Number(event.target.value)),
+            },
+            election?.nodes.map(({ node }) => h('option', { value: node }, nodeName(node))),
+          ),
+        ),
+        repair.followers.length > 0 && [
+          renderRepairs(repair.followers),
+          canLead &&
+            renderShowMe(`${nodeName(repair.leader)} repairs the logs`, { show: 'repair', node: repair.leader }),
+        ],
+      ],
+    ),
+  )
+}
+
+/** @param {import('../net/puzzles.js').FollowerRepair[]} followers */
+function renderRepairs(followers) {
+  /** @param {import('../net/puzzles.js').RepairRound} round */
+  const renderRound = ({ nextIndex, prevLogIndex, prevLogTerm, success }) =>
+    h(
+      'li',
+      { class: success ? 'accepted' : null, title: `prevLogIndex ${prevLogIndex}, prevLogTerm ${prevLogTerm}` },
+      nextIndex,
+      icon(success ? 'check' : 'close'),
+      h('span', { class: 'visually-hidden' }, success ? ' accepted' : ' rejected'),
+    )
+  return h(
+    'table',
+    { class: 'puzzle-repairs', 'aria-label': 'The repair of each follower' },
+    h(
+      'tr',
+      null,
+      ['Follower', 'nextIndex in each round', 'Result'].map(label => h('th', { scope: 'col' }, label)),
+    ),
+    followers.map(({ node, rounds, reason }) =>
+      h(
+        'tr',
+        null,
+        renderNodeHeader(node - 1),
+        h('td', null, h('ol', null, rounds?.map(renderRound))),
+        h('td', null, noWrapNames(reason)),
+      ),
+    ),
+  )
+}

@@ -1,0 +1,139 @@
+// The dialogs that share a puzzle and export exam questions.
+
+import { h } from '../components/vdom.js'
+import { defineComponent } from '../components/component.js'
+import { Dialog } from '../components/dialog.js'
+import { labeledField } from '../components/labeled-field.js'
+import { renderPuzzleLogs } from '../components/puzzle-logs.js'
+import { segmentedControl } from '../components/segmented-control.js'
+import { copyToClipboard } from '../app/clipboard.js'
+import { download } from '../app/exports.js'
+import { toSentence } from '../model/format.js'
+import { PUZZLE_LIMITS } from '../model/schema-puzzle.js'
+import { errorMessage } from '../net/api.js'
+import { exportPuzzles } from '../net/puzzles.js'
+import { formatPuzzleAddress } from './puzzle-address.js'
+
+const FORMATS = [
+  { name: 'html', title: 'HTML, for printing', extension: 'html' },
+  { name: 'markdown', title: 'Markdown, for editing', extension: 'md' },
+]
+
+/** Returns a seed that is short enough to write down. */
+export const randomSeed = () => 1 + Math.floor(Math.random() * 999_999)
+
+/** Its arguments are `text`, the puzzle, and `hidesAnswers`, the initial state of the checkbox. */
+class SharePuzzleDialog extends Dialog {
+  #status = ''
+
+  get heading() {
+    return 'Share this puzzle'
+  }
+
+  renderBody() {
+    const { text, hidesAnswers } = this.args
+    const url = `${location.origin}/${formatPuzzleAddress(text, hidesAnswers)}`
+    const copy = async () =>
+      this.#showStatus((await copyToClipboard(url)) ? 'Copied the link.' : 'Select the link and copy it.')
+    const toggle = () => {
+      this.args.hidesAnswers = !hidesAnswers
+      this.#showStatus('')
+    }
+    return [
+      labeledField(
+        'The link holds the whole puzzle, so it never expires.',
+        h('input', { type: 'text', readonly: true, '.value': url }),
+      ),
+      h(
+        'label',
+        { class: 'check' },
+        h('input', { type: 'checkbox', '.checked': hidesAnswers, onchange: toggle }),
+        'Open with the answers hidden',
+      ),
+      h(
+        'div',
+        { class: 'row' },
+        h('button', { class: 'btn primary', autofocus: true, onclick: copy }, 'Copy the link'),
+        h('span', { class: 'small muted', role: 'status' }, this.#status),
+      ),
+    ]
+  }
+
+  /** @param {string} text */
+  #showStatus(text) {
+    this.#status = text
+    this.refresh()
+  }
+}
+defineComponent('rp-share-puzzle-dialog', SharePuzzleDialog)
+
+/** Its argument is `text`, the puzzle. */
+class ExportPuzzleDialog extends Dialog {
+  /** @type {'current'|'random'} */
+  source = 'current'
+  format = FORMATS[0].name
+  seed = randomSeed()
+  count = 10
+  nodes = 5
+  #error = ''
+
+  get heading() {
+    return 'Export as an exam question'
+  }
+
+  get submitLabel() {
+    return 'Download'
+  }
+
+  renderBody() {
+    /** @param {string} label @param {'count'|'nodes'|'seed'} field @param {number} min @param {number} max */
+    const renderNumber = (label, field, min, max) =>
+      labeledField(
+        label,
+        h('input', { type: 'number', required: true, min, max, value: this[field], oninput: this.bindField(field) }),
+      )
+    return [
+      segmentedControl('Questions', { current: 'This puzzle', random: 'Random puzzles' }, this.source, source => {
+        this.source = source
+        this.refresh()
+      }),
+      this.source === 'current'
+        ? renderPuzzleLogs(this.args.text)
+        : h(
+            'div',
+            { class: 'puzzle-set', key: 'set' },
+            renderNumber('Puzzles', 'count', 1, PUZZLE_LIMITS.exported),
+            renderNumber('Nodes', 'nodes', PUZZLE_LIMITS.minRandomNodes, PUZZLE_LIMITS.nodes),
+            renderNumber('Seed', 'seed', 0, Number.MAX_SAFE_INTEGER),
+            h('p', { class: 'small muted' }, 'The same seed gives the same puzzles.'),
+          ),
+      labeledField(
+        'Format',
+        h(
+          'select',
+          { '.value': this.format, onchange: this.bindField('format') },
+          FORMATS.map(({ name, title }) => h('option', { value: name }, title)),
+        ),
+      ),
+      h('p', { class: 'small muted' }, 'The file has the questions, followed by an answer key.'),
+      this.#error && h('p', { class: 'small warn', role: 'alert' }, this.#error),
+    ]
+  }
+
+  async submit() {
+    const { source, format, seed, count, nodes } = this
+    const { extension } = FORMATS.find(({ name }) => name === format) ?? FORMATS[0]
+    try {
+      const file = await exportPuzzles(
+        source === 'current' ? { format, puzzle: this.args.text } : { format, seed, count, nodes },
+      )
+      download(file, `${source === 'current' ? 'log-puzzle' : `log-puzzles-${seed}`}.${extension}`)
+      return true
+    } catch (error) {
+      this.#error = toSentence(errorMessage(error))
+      this.refresh()
+      return false
+    }
+  }
+}
+defineComponent('rp-export-puzzle-dialog', ExportPuzzleDialog)

@@ -1,0 +1,369 @@
+// The log puzzle screen. The user edits a grid of logs, the server answers questions about them, and the address
+// always holds the puzzle.
+
+import { h } from '../components/vdom.js'
+import { Component, defineComponent } from '../components/component.js'
+import { openDialog } from '../components/lazy.js'
+import { renderSiteHeader } from '../components/site-header.js'
+import { navigate, parseRoute } from '../app/route.js'
+import { pluralize, toSentence } from '../model/format.js'
+import { formatPuzzle, parsePuzzle } from '../model/puzzle-text.js'
+import { PUZZLE_LIMITS, PUZZLE_PRESETS } from '../model/schema-puzzle.js'
+import { ApiError, errorMessage } from '../net/api.js'
+import { demonstrateAnswer, fetchRandomPuzzle, solvePuzzle } from '../net/puzzles.js'
+import { LatestRequest } from '../puzzle/latest-request.js'
+import { formatPuzzleAddress, parsePuzzleAddress } from '../puzzle/puzzle-address.js'
+import { renderAnswerCards, renderVoteMatrix, summarizeAnswers } from '../puzzle/puzzle-answers.js'
+import { randomSeed } from '../puzzle/puzzle-dialogs.js'
+import {
+  clearNodeState,
+  fitsLimits,
+  hasNodeState,
+  pasteText,
+  placeCursor,
+  resizeCluster,
+} from '../puzzle/puzzle-edits.js'
+import { renderLogGrid, renderNodeState } from '../puzzle/puzzle-grid.js'
+
+/** @typedef {import('../model/puzzle-text.js').Puzzle} Puzzle */
+/** @typedef {import('../net/puzzles.js').PuzzleAnswers} PuzzleAnswers */
+/** @typedef {import('../puzzle/puzzle-edits.js').Draft} Draft */
+
+/** The shortest time between two updates of the address. Safari rejects more than 100 updates in ten seconds. */
+const ADDRESS_INTERVAL_MS = 120
+
+const PASTE_ERROR = `Could not paste that text. Paste terms such as 1,1,2, with one line for each node. The limits are ${PUZZLE_LIMITS.nodes} nodes, ${PUZZLE_LIMITS.entries} entries and term ${PUZZLE_LIMITS.term}.`
+
+class PuzzleScreen extends Component {
+  /** It is null if the page cannot read the puzzle in the address. @type {Draft|null} */
+  #draft = null
+  /** The drafts before each edit. @type {Draft[]} */
+  #undoStack = []
+  #hasSelection = false
+  #hidesAnswers = false
+  #showsNodeState = false
+  /** The leader that the user chose for the repair, or 0 for the server's default. */
+  #repairLeader = 0
+  /** The latest answers. They stay on the screen until the next ones arrive. @type {PuzzleAnswers|null} */
+  #answers = null
+  /** The reason why the latest request failed. @type {unknown} */
+  #error
+  #solver = new LatestRequest(solvePuzzle, result => this.#showResult(result))
+  #addressTimer = 0
+  #isAddressStale = false
+
+  connectedCallback() {
+    this.#readAddress()
+    super.connectedCallback()
+    addEventListener('hashchange', this.#readAddress)
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback()
+    removeEventListener('hashchange', this.#readAddress)
+    this.#isAddressStale = false
+    this.#solver.cancel()
+  }
+
+  get #text() {
+    return this.#draft ? formatPuzzle(this.#draft.puzzle) : parsePuzzleAddress(location.hash).text
+  }
+
+  #readAddress = () => {
+    this.#isAddressStale = false
+    if (parseRoute(location.hash).page !== 'puzzle') return
+    const { text, hidesAnswers } = parsePuzzleAddress(location.hash)
+    const puzzle = parsePuzzle(text)
+    this.#hidesAnswers = hidesAnswers
+    this.#undoStack = []
+    this.#error = undefined
+    this.#load(puzzle && fitsLimits(puzzle) ? puzzle : null)
+  }
+
+  /** Writes the puzzle to the current history entry, at once unless the last update was very recent. */
+  #updateAddress() {
+    this.#isAddressStale = true
+    if (this.#addressTimer) return
+    this.#flushAddress()
+    this.#addressTimer = window.setTimeout(() => {
+      this.#addressTimer = 0
+      if (this.#isAddressStale) this.#updateAddress()
+    }, ADDRESS_INTERVAL_MS)
+  }
+
+  #flushAddress() {
+    if (this.#isAddressStale && parseRoute(location.hash).page === 'puzzle')
+      history.replaceState(null, '', formatPuzzleAddress(this.#text, this.#hidesAnswers))
+    this.#isAddressStale = false
+  }
+
+  /** Shows another puzzle, with nothing selected. @param {Puzzle|null} puzzle */
+  #load(puzzle) {
+    this.#draft = puzzle && placeCursor(puzzle, 0, 0)
+    this.#hasSelection = false
+    this.#repairLeader = 0
+    this.#showsNodeState = Boolean(puzzle && hasNodeState(puzzle))
+    this.#solve()
+  }
+
+  /** Opens a puzzle in a new history entry, so that Back returns to the user's own. @param {Puzzle|null} puzzle */
+  #open(puzzle) {
+    if (!puzzle || !this.#draft) return
+    this.#flushAddress()
+    history.pushState(null, '', formatPuzzleAddress(formatPuzzle(puzzle), this.#hidesAnswers))
+    this.#undoStack.push(this.#draft)
+    this.#load(puzzle)
+  }
+
+  /** Shows a draft, and asks for new answers if its puzzle differs. @param {Draft} draft @param {boolean} [isUndo] */
+  #edit(draft, isUndo = false) {
+    const [previous, previousText] = [this.#draft, this.#text]
+    this.#draft = draft
+    if (this.#text === previousText) return this.refresh()
+    if (previous && !isUndo) this.#undoStack.push(previous)
+    this.#showsNodeState ||= hasNodeState(draft.puzzle)
+    this.#updateAddress()
+    this.#solve()
+  }
+
+  /** Moves the cursor without moving the focus. @param {Draft} draft */
+  #select(draft) {
+    this.#hasSelection = true
+    this.#edit(draft)
+  }
+
+  /** Applies an edit from the grid, and moves the focus to its cursor. @param {Draft} draft @param {boolean} [isUndo] */
+  #editGrid(draft, isUndo) {
+    this.#hasSelection = true
+    this.#edit(draft, isUndo)
+    const cell = /** @type {HTMLElement} */ (this.querySelector('.puzzle-cell[tabindex="0"]'))
+    cell.focus({ preventScroll: true })
+    cell.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+  }
+
+  #solve() {
+    if (this.#repairLeader > (this.#draft?.puzzle.logs.length ?? 0)) this.#repairLeader = 0
+    this.#solver.ask({ puzzle: this.#text, repairLeader: this.#repairLeader || undefined })
+    this.refresh()
+  }
+
+  /** @param {{answer?: PuzzleAnswers, error?: unknown}} result */
+  #showResult({ answer, error }) {
+    this.#answers = answer ?? null
+    this.#error = error
+    // The server accepts more spellings than the page does, such as "leader=N-2".
+    const canonical = answer && !this.#draft && parsePuzzle(answer.puzzle)
+    if (canonical) this.#load(canonical)
+    else this.refresh()
+  }
+
+  /**
+   * Runs a request and passes on its result, unless the user has changed the puzzle or left in the meantime.
+   * @template T
+   * @param {() => Promise<T>} request
+   * @param {(result: T) => void} onResult
+   */
+  async #request(request, onResult) {
+    const text = this.#text
+    try {
+      const result = await request()
+      if (this.isConnected && text === this.#text) onResult(result)
+    } catch (error) {
+      this.app.showToast(toSentence(errorMessage(error)), 'warn')
+    }
+  }
+
+  render() {
+    return [
+      renderSiteHeader('Learn'),
+      h('main', { class: 'site-page' }, this.#draft ? this.#renderPuzzle(this.#draft) : this.#renderBadLink()),
+    ]
+  }
+
+  #renderBadLink() {
+    return h(
+      'div',
+      { class: 'empty', key: 'bad link' },
+      h('h1', null, this.#error ? 'Could not open this puzzle' : 'Opening the puzzle…'),
+      Boolean(this.#error) && [
+        h('p', { class: 'link-error', role: 'alert' }, toSentence(errorMessage(this.#error))),
+        h(
+          'p',
+          { class: 'muted' },
+          'A puzzle’s link lists the terms in each node’s log, as in ',
+          h('code', null, '#/puzzle/1,1,2/1,1/1'),
+          '. Correct the address, or ask the sender for the link again.',
+        ),
+        h('div', { class: 'row' }, h('a', { class: 'btn primary', href: '#/puzzle' }, 'Open another puzzle')),
+      ],
+    )
+  }
+
+  /** @param {Draft} draft */
+  #renderPuzzle(draft) {
+    const { puzzle, row, column } = draft
+    const answers = this.#hidesAnswers ? null : this.#answers
+    const selectedRow = this.#hasSelection ? row : -1
+    const selected = this.#hasSelection ? { node: row + 1, index: puzzle.logs[row][column] ? column + 1 : 0 } : null
+    return h(
+      'div',
+      { class: `puzzle-page ${this.#solver.isPending ? 'solving' : ''}`, key: 'puzzle' },
+      this.#renderToolbar(puzzle),
+      h(
+        'div',
+        { class: 'puzzle-board surface-card', key: 'board' },
+        this.#renderLogs(draft, selectedRow, answers),
+        this.#showsNodeState &&
+          renderNodeState(puzzle, selectedRow, changed => this.#edit({ ...draft, puzzle: changed })),
+        answers &&
+          renderVoteMatrix(answers, selectedRow, clicked => this.#select(placeCursor(puzzle, clicked, column))),
+      ),
+      this.#renderError(),
+      renderAnswerCards(answers, {
+        selected,
+        currentLeader: puzzle.leader,
+        chosenLeader: this.#repairLeader,
+        chooseLeader: node => {
+          this.#repairLeader = node
+          this.#solve()
+        },
+        demonstrate: demonstration =>
+          void this.#request(
+            () => demonstrateAnswer(this.#text, demonstration),
+            payload => {
+              this.#flushAddress()
+              navigate({ page: 'link', payload })
+            },
+          ),
+      }),
+    )
+  }
+
+  #renderError() {
+    const error = this.#error
+    const isInvalid = error instanceof ApiError && error.status === 400
+    return (
+      Boolean(error) &&
+      h(
+        'p',
+        { class: 'link-error', role: 'alert', key: 'error' },
+        toSentence(errorMessage(error)),
+        !isInvalid && [' ', h('button', { class: 'link', onclick: () => this.#solve() }, 'Try again')],
+      )
+    )
+  }
+
+  /** @param {Puzzle} puzzle */
+  #renderToolbar(puzzle) {
+    const text = this.#text
+    const nodes = puzzle.logs.length
+    const isPreset = PUZZLE_PRESETS.some(preset => preset.text === text)
+    const openRandom = () =>
+      this.#request(
+        () => fetchRandomPuzzle(randomSeed(), Math.max(nodes, PUZZLE_LIMITS.minRandomNodes)),
+        random => this.#open(parsePuzzle(random)),
+      )
+    const toggleAnswers = () => {
+      this.#hidesAnswers = !this.#hidesAnswers
+      this.#updateAddress()
+      this.refresh()
+    }
+    return h(
+      'div',
+      { class: 'puzzle-toolbar', key: 'toolbar' },
+      h('h1', null, 'Log puzzle'),
+      h(
+        'select',
+        {
+          'aria-label': 'Preset',
+          '.value': isPreset ? text : '',
+          onchange: (/** @type {any} */ event) => this.#open(parsePuzzle(event.target.value)),
+        },
+        h('option', { value: '', disabled: true }, 'Custom logs'),
+        PUZZLE_PRESETS.map(preset => h('option', { value: preset.text }, preset.title)),
+      ),
+      h(
+        'select',
+        {
+          'aria-label': 'Number of nodes',
+          '.value': String(nodes),
+          onchange: (/** @type {any} */ event) => this.#open(resizeCluster(puzzle, Number(event.target.value))),
+        },
+        Array.from({ length: PUZZLE_LIMITS.nodes }, (_, i) => h('option', { value: i + 1 }, pluralize(i + 1, 'node'))),
+      ),
+      h('button', { class: 'btn', onclick: openRandom }, 'Random puzzle'),
+      h(
+        'button',
+        { class: 'btn ghost puzzle-toggle', onclick: toggleAnswers },
+        this.#hidesAnswers ? 'Show answers' : 'Hide answers',
+      ),
+      h(
+        'button',
+        {
+          class: 'btn ghost',
+          'aria-label': 'Export as an exam question',
+          onclick: () => openDialog('rp-export-puzzle-dialog', { text }),
+        },
+        h('span', null, 'Export', h('span', { class: 'puzzle-wide' }, ' as an exam question')),
+      ),
+      h(
+        'button',
+        {
+          class: 'btn',
+          onclick: () => openDialog('rp-share-puzzle-dialog', { text, hidesAnswers: this.#hidesAnswers }),
+        },
+        'Share',
+      ),
+    )
+  }
+
+  /** @param {Draft} draft @param {number} selectedRow @param {PuzzleAnswers|null} answers */
+  #renderLogs(draft, selectedRow, answers) {
+    const grid = renderLogGrid(draft, selectedRow, answers, {
+      edit: next => this.#editGrid(next),
+      select: next => this.#select(next),
+      undo: () => this.#editGrid(this.#undoStack.pop() ?? draft, true),
+      paste: text => {
+        const next = pasteText(draft, text)
+        if (next) this.#editGrid(next)
+        else this.app.showToast(PASTE_ERROR, 'warn')
+      },
+    })
+    const toggleNodeState = () => {
+      this.#showsNodeState = !this.#showsNodeState
+      this.#edit({ ...draft, puzzle: clearNodeState(draft.puzzle) })
+    }
+    return h(
+      'section',
+      { class: 'puzzle-editor', key: 'logs' },
+      h(
+        'div',
+        { class: 'puzzle-heading' },
+        h('h2', null, 'Logs'),
+        h('p', { class: 'muted' }, 'Each cell shows the term of an entry. Select a cell and type to change it.'),
+      ),
+      h('div', { class: 'puzzle-scroller' }, grid),
+      h(
+        'div',
+        { class: 'puzzle-legend' },
+        answers && [
+          h('span', { class: 'log-key-committed' }, 'Safe'),
+          h('span', { class: 'log-key-uncommitted' }, 'Can be overwritten'),
+        ],
+        Boolean(answers?.occurrence.cells?.length) && h('span', { class: 'puzzle-key-impossible' }, 'Cannot occur'),
+        h(
+          'button',
+          { class: 'link', key: 'state', onclick: toggleNodeState },
+          this.#showsNodeState ? 'Remove node state' : 'Add node state',
+        ),
+      ),
+      h(
+        'p',
+        { class: 'puzzle-keys', id: 'puzzle-keys' },
+        'Backspace removes an entry. For a two-digit term, type a comma or period first. You can also paste logs.',
+      ),
+      h('p', { class: 'puzzle-summary puzzle-result', role: 'status' }, answers && summarizeAnswers(answers)),
+    )
+  }
+}
+defineComponent('rp-puzzle', PuzzleScreen)
