@@ -92,8 +92,15 @@ func (n *Node) Fingerprint() uint64 {
 	}
 	if s.Role == Leader {
 		h = s.leaderDigest(h)
-		for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
+		peers := n.peers()
+		for id := range s.Progress {
 			p, sending := &s.Progress[id], &s.Replication[id]
+			if !peers.Has(NodeID(id)) {
+				if *p == (Progress{}) {
+					continue
+				}
+				h = Mix(h, uint64(id)) // The leader reuses the progress of a removed node that joins again.
+			}
 			h = Mix(Mix(h, uint64(p.NextIndex)), uint64(p.MatchIndex))
 			h = Mix(h, uint64(sending.Sent)<<17|uint64(sending.Round)<<1|bit(sending.Probing))
 			if sending.Snapshot != 0 || sending.Offset != 0 || sending.AckedReadRound != 0 || sending.Wipes != 0 {

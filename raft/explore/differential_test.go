@@ -46,7 +46,7 @@ func TestModelCheckerMatchesSimulator(t *testing.T) {
 	}
 	t.Log(covered)
 	for _, feature := range []string{"timeout", "heartbeat", "ask", "retry", "crash", "restart", "flush", "compact", "transfer", "drop", "duplicate",
-		"deliver", "response", "automatic step", "wait for timeout", "wait for deliver", "wait for heartbeat", "new node", "goal", "trace"} {
+		"deliver", "response", "automatic step", "wait for timeout", "wait for deliver", "wait for heartbeat", "new node", "trace", "Linearizable", "a leader is elected"} {
 		if covered[feature] == 0 && *walkCount >= 200 {
 			t.Errorf("no walk covers %q", feature)
 		}
@@ -64,6 +64,8 @@ type walk struct {
 	// retryable lists the requests that a budget for retries covers.
 	retryable []raft.RequestID
 
+	descriptions map[raft.Visible]string
+
 	worker *worker
 	state  packedStates // the model checker's state at the end of run
 }
@@ -75,7 +77,7 @@ func pick[T any](rng *rand.Rand, from ...T) T { return from[rng.IntN(len(from))]
 // newWalk picks a configuration, a starting run and the options of a search.
 func newWalk(t *testing.T, seed uint64, covered map[string]int) *walk {
 	rng := rand.New(rand.NewPCG(seed, 31))
-	w := &walk{rng: rng, covered: covered}
+	w := &walk{rng: rng, covered: covered, descriptions: map[raft.Visible]string{}}
 	w.run = newRun(t, func(c *sim.Config) {
 		profile := raft.Profiles[seed%uint64(len(raft.Profiles))]
 		c.Seed, c.Nodes, c.Rules, c.Clients.Count = seed, pick(rng, 1, 2, 2, 3, 3, 3), profile.Rules, 2
@@ -144,6 +146,7 @@ func (w *walk) randomStartingAction() sim.Action {
 	return pick(rng, request, request, request, request, request, deliveries, deliveries, deliveries, deliveries,
 		sim.Action{Do: pick(rng, sim.Timeout, sim.Campaign, sim.Heartbeat, sim.StepDown, sim.Compact, sim.Retry), Node: node},
 		sim.Action{Do: pick(rng, sim.Crash, sim.Restart, sim.Wipe, sim.Pause), Node: node},
+		pick(rng, sim.Action{Do: sim.Heal, Keep: true}, sim.Action{Do: sim.ForceConfiguration, Nodes: raft.NodeSet(0).With(node)}, deliveries, deliveries),
 		sim.Action{Do: pick(rng, sim.CutLink, sim.Isolate, sim.Transfer, sim.Leave), Node: node, To: other, Keep: rng.IntN(2) == 0},
 		sim.Action{Do: sim.EditNode, Node: node, Edit: pick(rng, &raft.Edit{TruncateFrom: raft.Index(1 + rng.IntN(3))}, &raft.Edit{Term: &term, Vote: &other},
 			&raft.Edit{Term: &term, Append: []raft.EditedEntry{{Term: term, Command: pick(rng, "", "set x 9")}}})},
@@ -210,12 +213,14 @@ func (w *walk) compare() error {
 		if err := w.take(next); err != nil {
 			return err
 		}
-		// After a violation, the two checkers may disagree about how often it recurs.
+		// After a violation in the starting run, the two checkers may disagree about how often it recurs.
 		goals := violatedSince(seq)
-		if differences := goals ^ next.goals; differences != 0 && violated == 0 {
+		if goals != next.goals && violated == 0 {
 			return fmt.Errorf("the last step violates %q in the simulator and %q in the model checker", w.goalNames(goals), w.goalNames(next.goals))
 		}
-		violated, ends = violated|goals, append(ends, seq)
+		if ends = append(ends, seq); goals != 0 {
+			break // The search below must find this violation.
+		}
 	}
 	if len(ends) == 0 {
 		return nil
@@ -450,7 +455,7 @@ func (w *walk) describeState(state *trace.State) string {
 			for _, e := range n.Log.Entries {
 				logDigest = e.DigestAfter(logDigest)
 			}
-			lines = append(lines, fmt.Sprint(n.Up, n.Visible, n.Log.SnapshotIndex, n.Log.LastIndex(), logDigest, n.StateMachine, n.Responses))
+			lines = append(lines, fmt.Sprint(n.Up, w.describeVisible(n.Visible), n.Log.SnapshotIndex, n.Log.LastIndex(), logDigest, n.StateMachine, n.Responses))
 		}
 	}
 	var packets []*trace.Packet
@@ -467,6 +472,14 @@ func (w *walk) describeState(state *trace.State) string {
 		slices.Sort(lines[len(lines)-len(packets):])
 	}
 	return strings.Join(lines, "\n")
+}
+
+// describeVisible caches its results, because formatting would take most of the test's time.
+func (w *walk) describeVisible(v raft.Visible) string {
+	if w.descriptions[v] == "" {
+		w.descriptions[v] = fmt.Sprintf(" %v ", v)
+	}
+	return w.descriptions[v]
 }
 
 func (w *walk) describeMessage(p *trace.Packet) string {
@@ -519,7 +532,7 @@ func (w *walk) compareSearch(seq int) error {
 		replayer := newReplayer(start, func() {}, goal)
 		at := slices.IndexFunc(result.Counterexamples, func(ce Counterexample) bool { return ce.Goal.Name == goal.Name })
 		if steps := countSteps(tail[:stepsUntilGoal(replayer, tail)]); steps > 0 && !clients.MayReact() { // Automatic steps count toward the depth.
-			if w.covered["goal"]++; at < 0 || result.Counterexamples[at].Steps > steps {
+			if w.covered[goal.Name]++; at < 0 || result.Counterexamples[at].Steps > steps {
 				return fmt.Errorf("the walk reaches %q %d steps after event %d, but the search does not", goal.Name, steps, seq)
 			}
 		}
