@@ -109,6 +109,9 @@ func newWalk(t *testing.T, seed uint64, covered map[string]int) *walk {
 	for w.run.Config().Clients.Timeout == 0 && len(budget.Commands) < 3 && rng.IntN(5) > 0 {
 		budget.Commands = append(budget.Commands, w.randomCommand())
 	}
+	if seed%4 == 0 && w.run.Config().Clients.Timeout == 0 { // Without faults, more commands complete.
+		budget = Budget{Timeouts: 1, Retries: 3, Duplicates: rng.IntN(3), Drops: rng.IntN(2), Commands: []string{"add x 1", pick(rng, "add x 1", "get x")}}
+	}
 	goals := ViolationGoals(check.Invariants[:]...)
 	switch rng.IntN(3) {
 	case 0: // The search may leave the responses out.
@@ -149,6 +152,7 @@ func (w *walk) randomStartingAction() sim.Action {
 		pick(rng, sim.Action{Do: sim.Heal, Keep: true}, sim.Action{Do: sim.ForceConfiguration, Nodes: raft.NodeSet(0).With(node)}, deliveries, deliveries),
 		sim.Action{Do: pick(rng, sim.CutLink, sim.Isolate, sim.Transfer, sim.Leave), Node: node, To: other, Keep: rng.IntN(2) == 0},
 		sim.Action{Do: sim.EditNode, Node: node, Edit: pick(rng, &raft.Edit{TruncateFrom: raft.Index(1 + rng.IntN(3))}, &raft.Edit{Term: &term, Vote: &other},
+			&raft.Edit{Commit: state.Nodes[node].Log.LastIndex()},
 			&raft.Edit{Term: &term, Append: []raft.EditedEntry{{Term: term, Command: pick(rng, "", "set x 9")}}})},
 		pick(rng, sim.Action{Do: sim.Abandon}, sim.Action{Do: sim.SetTimers, Running: true},
 			sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: pick[int64](rng, 70, 200)}, Count: 40}))
@@ -395,8 +399,8 @@ func (w *walk) allowedActions() (all []sim.Action) {
 	})
 }
 
-// pickStep picks a random step. It favors deliveries and flushes, so that the cluster makes progress,
-// and it takes a step that reaches a goal if there is one.
+// pickStep picks a random step. It favors deliveries, flushes and requests to a leader, so that the
+// cluster makes progress, and it favors steps that reach a goal.
 func (w *walk) pickStep(steps []walkStep) walkStep {
 	var weighted []walkStep
 	for _, next := range steps {
@@ -404,7 +408,7 @@ func (w *walk) pickStep(steps []walkStep) walkStep {
 			return next
 		}
 		weight := 1
-		if next.action.Do == sim.Deliver || next.action.Do == sim.Flush {
+		if a := next.action; a.Do == sim.Deliver || a.Do == sim.Flush || a.Hold != sim.HoldNone && w.run.Journal().Last().Nodes[a.Node].Role == raft.Leader {
 			weight = 8
 		}
 		weighted = append(weighted, slices.Repeat([]walkStep{next}, weight)...)

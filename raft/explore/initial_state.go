@@ -266,7 +266,7 @@ func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
 	if m != nil && m.Type == raft.AppendEntries {
 		source = m.Term
 	}
-	if n.Role == raft.Leader {
+	if n.Role == raft.Leader && e.Kind != trace.Edit {
 		source = n.CurrentTerm
 	}
 	cur.fromLeaderMask = fromLeaderMaskAfter(prev, cur, source)

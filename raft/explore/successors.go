@@ -63,7 +63,7 @@ func (w *worker) tryNodeSteps(i int, s *nodeState) {
 		w.tryTransition(stepRestart.newStep(s.id, 0), i, w.transitionFor(i, inputBoot), -1, w.usage)
 		return
 	}
-	if s.timeUntilTimeout == 0 && s.canTimeOut() {
+	if s.timeUntilTimeout == 0 && (s.canTimeOut() || s.shutDown) { // The simulator can fire the timer of a node that has left.
 		w.tryBudgetedInput(stepTimeout, i, inputElectionTimeout, 0)
 	}
 	if s.role == raft.Leader {

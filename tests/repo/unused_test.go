@@ -16,6 +16,7 @@ import (
 var allowedUnused = map[string]string{
 	"server/session.Hub.ChargedMemory":   "tests compare the charged memory with the heap",
 	"raft/external/process.Error.Unwrap": "errors.Is calls it",
+	"raft/sim.Cluster.RequestCount":      "random tests choose a request to retry",
 	"raft/sim.NodeError.Unwrap":          "errors.Is calls it",
 	"raft/trace.NotesOf":                 "tests construct events",
 	"scenarios.Player.Results":           "tests inspect the results of expectations",
