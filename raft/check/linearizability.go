@@ -379,7 +379,7 @@ func CheckHistory(operations []Operation) (reduced []Operation, holds bool) {
 // value is certain. Otherwise it returns all of the register's operations.
 func (r *register) reducedOperations() (all []Operation) {
 	for i, o := range r.operations {
-		if o.returned > 0 {
+		if o.returned > 0 && o.result != "" { // An edited command has no result that would give the value.
 			if r.collapseOperations(i); r.operations == nil {
 				if r.value == "" {
 					return nil // The key is unset, as in the initial state.

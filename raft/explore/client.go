@@ -233,6 +233,9 @@ func (w *worker) computeClientEffect(in clientInput) clientEffect {
 	if in.transition != nil {
 		for _, msg := range slices.Backward(in.transition.responses) {
 			c.agenda = append(c.agenda, clientTask{message: msg})
+			if revealsState(msg.raw) {
+				c.operations.observeEdits(in.transition.next)
+			}
 		}
 	}
 	u.followAgenda()

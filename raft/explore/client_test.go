@@ -4,6 +4,7 @@ import (
 	"os"
 	"testing"
 
+	"raftplay/raft"
 	"raftplay/raft/check"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
@@ -108,5 +109,23 @@ func TestGoalThatAlreadyHolds(t *testing.T) {
 				t.Errorf("got %d traces, including %+v (error %v), want 4 empty traces", len(found), ce, err)
 			}
 		}
+	}
+}
+
+// A command that a hand edit adds to a log takes effect when a client can first observe it. Reading
+// its value is not a violation, but reading the old value afterward is.
+func TestEditedCommandTakesEffectWhenObserved(t *testing.T) {
+	run := newRunWithLeader(t, func(c *sim.Config) { c.Rules.ReadIndex, c.Rules.ConfirmsReads = true, false })
+	term := raft.Term(2)
+	applyAll(t, run, sim.Action{Do: sim.Isolate, Node: 1},
+		sim.Action{Do: sim.EditNode, Node: 2, Edit: &raft.Edit{Term: &term, Append: []raft.EditedEntry{{Term: term, Command: "set x 9"}}}},
+		sim.Action{Do: sim.Timeout, Node: 2}, drain)
+	opts := Options{Start: run, Goals: ViolationGoals(check.Linearizable), Budget: Budget{Commands: []string{"get y", "get x"}}}
+	if found := mustSearch(t, opts).Counterexamples; len(found) != 1 || !violatesOnReplay(t, run, found[0]) {
+		t.Errorf("want a stale read from the deposed leader, got %+v", found)
+	}
+	applyAll(t, run, sim.Action{Do: sim.Crash, Node: 1})
+	if found := mustSearch(t, opts).Counterexamples; len(found) > 0 {
+		t.Errorf("without the deposed leader, want no violation, got %+v", found)
 	}
 }

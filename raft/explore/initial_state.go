@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
 	"raftplay/raft/engine"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
@@ -212,6 +211,8 @@ type journalTracker struct {
 	history    history
 	nodes      nodeStates
 	operations operationHistory
+	// observedIndex is the highest lastApplied of any node at a time when it revealed its state to a client.
+	observedIndex int
 }
 
 // newJournalTracker returns a tracker that has processed no events.
@@ -234,11 +235,6 @@ func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
 	for i := range e.Created {
 		if m := e.Created[i].Message; m.Type == raft.ClientRequest {
 			t.operations.addAttempt(m)
-		}
-	}
-	if e.Kind == trace.Edit { // No client sent these commands, so they may take effect at any later time.
-		for _, entry := range e.Entries {
-			t.operations.begin(check.Operation{Command: entry.Command})
 		}
 	}
 	var m *raft.Message
@@ -271,6 +267,7 @@ func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
 	}
 	cur.fromLeaderMask = fromLeaderMaskAfter(prev, cur, source)
 	t.nodes[e.Node-1] = cur
+	t.trackEditedCommands(e, cur)
 	outcomes = globalTransitionOutcomes(localTransitionOutcomes(prev, cur, m, e.Notes.All()), ^outcomeSet(0), t.nodes, prev, cur, &t.history)
 	if e.Kind != trace.Edit && e.Kind != trace.Wipe { // A manual change to votedFor is not a vote.
 		var sent []raft.Message
@@ -293,6 +290,20 @@ func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
 		t.history, _ = t.history.checkStep(t.nodes, prev, cur)
 	}
 	return outcomes
+}
+
+// trackEditedCommands adds the commands that edits append to the operation history, as package check
+// does. The argument cur is the event's node after the event.
+func (t *journalTracker) trackEditedCommands(e *trace.Event, cur *nodeState) {
+	for i, entry := range e.Entries {
+		if index := cur.log.length - len(e.Entries) + i + 1; e.Kind == trace.Edit && index > t.observedIndex {
+			t.operations.addEditedCommand(editedCommand{cur.log.prefixOfLength(index), entry.Command})
+		}
+	}
+	if slices.ContainsFunc(e.Created, func(m trace.Message) bool { return revealsState(m.Message) }) {
+		t.observedIndex = max(t.observedIndex, min(int(cur.observed.LastApplied), cur.log.length))
+		t.operations.observeEdits(cur)
+	}
 }
 
 // firstChangedIndex returns the lowest log index that an event removed or appended, or 0 if the log

@@ -17,6 +17,7 @@ type operationHistory struct {
 	latest     [raft.MaxClients]uint32 // the highest request number of each client
 	unfinished []attemptCount          // the operations that have no result, sorted by request
 	violated   []string                // violated lists the keys whose history is not linearizable. They are not checked again.
+	edited     []editedCommand         // edited holds the commands from hand edits that no client could observe yet, sorted by index.
 }
 
 // attemptCount counts the copies of a request that no node has reported as not applied. If there are
@@ -25,6 +26,37 @@ type attemptCount struct {
 	request  raft.RequestID
 	command  string
 	attempts int
+}
+
+// editedCommand is a command that a hand edit has appended to a log.
+type editedCommand struct {
+	log     *logPrefix // the log up to and including the command
+	command string
+}
+
+// addEditedCommand records that an edit has appended a command, unless another node has received the
+// same edit.
+func (h *operationHistory) addEditedCommand(c editedCommand) {
+	if !slices.Contains(h.edited, c) {
+		h.edited = append(slices.Clip(h.edited), c)
+		slices.SortStableFunc(h.edited, func(a, b editedCommand) int { return a.log.length - b.log.length })
+	}
+}
+
+// revealsState reports whether m is a response that package check counts as an observation of its
+// sender's state machine.
+func revealsState(m *raft.Message) bool {
+	return m.Type == raft.ClientReply && (m.Status == raft.Result || m.NotApplied)
+}
+
+// observeEdits records that the node s has revealed its state. No client sent the edited commands that
+// s has applied, so they take effect at this instant.
+func (h *operationHistory) observeEdits(s *nodeState) {
+	for ; len(h.edited) > 0 && h.edited[0].log.length <= min(int(s.observed.LastApplied), s.log.length); h.edited = h.edited[1:] {
+		if c := h.edited[0]; s.log.hasPrefix(c.log) && h.begin(check.Operation{Command: c.command}) {
+			h.operations[len(h.operations)-1].Returned, h.responded = 2*h.round+2, true
+		}
+	}
 }
 
 // findUnfinished returns the position in h.unfinished that the request has or would have.
@@ -50,16 +82,17 @@ func (h *operationHistory) addAttempt(m *raft.Message) {
 	}
 }
 
-// begin adds a pending operation, unless its key is not checked.
-func (h *operationHistory) begin(op check.Operation) {
+// begin adds a pending operation, unless its key is not checked. It reports whether it did.
+func (h *operationHistory) begin(op check.Operation) bool {
 	if op.Key() == "" || slices.Contains(h.violated, op.Key()) {
-		return
+		return false
 	}
 	if h.responded {
 		h.round, h.responded = h.round+1, false
 	}
 	op.Invoked = 2*h.round + 1
 	h.operations = append(slices.Clip(h.operations), op)
+	return true
 }
 
 // receive records that a client received the response m. It reports whether the response makes the
@@ -67,7 +100,7 @@ func (h *operationHistory) begin(op check.Operation) {
 func (h *operationHistory) receive(m *raft.Message) (violated bool) {
 	at, found := h.findUnfinished(m.Serial)
 	i := slices.IndexFunc(h.operations, func(o check.Operation) bool { return o.Request == m.Serial && o.Returned == 0 })
-	if !found || i < 0 || m.Status != raft.Result && !m.NotApplied {
+	if !found || i < 0 || !revealsState(m) {
 		return false
 	}
 	key := h.operations[i].Key()
@@ -95,6 +128,7 @@ func (h *operationHistory) fingerprint() uint64 {
 	for _, a := range h.unfinished {
 		hash = raft.Mix(hash, uint64(a.request)<<32|uint64(a.attempts))
 	}
+	hash = raft.Mix(hash, uint64(len(h.edited))) // A search only removes commands from the front.
 	for _, key := range h.violated {
 		hash = raft.MixString(hash, key)
 	}
