@@ -411,6 +411,9 @@ func (w *walk) pickStep(steps []walkStep) walkStep {
 		if a := next.action; a.Do == sim.Deliver || a.Do == sim.Flush || a.Hold != sim.HoldNone && w.run.Journal().Last().Nodes[a.Node].Role == raft.Leader {
 			weight = 8
 		}
+		if len(next.wait) > 0 && next.action.Do == sim.Heartbeat { // This step is rarely enabled.
+			weight = 8
+		}
 		weighted = append(weighted, slices.Repeat([]walkStep{next}, weight)...)
 	}
 	return pick(w.rng, weighted...)

@@ -281,7 +281,7 @@ func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
 	if index := min(int(cur.observed.CommitIndex), cur.log.length); e.Kind == trace.Edit && index > int(prev.observed.CommitIndex) {
 		t.history.recordEditedCommit(cur, index)
 		// The check below must not take the edit for a commit by a leader.
-		edited, visible := *prev, *prev.observed.Visible
+		edited, visible := nodeState{id: prev.id, up: prev.up, log: prev.log, observed: prev.observed}, *prev.observed.Visible
 		visible.CommitIndex = cur.observed.CommitIndex
 		edited.observed.Visible = &visible
 		prev = &edited
