@@ -28,7 +28,7 @@ func TestKnownAnswers(t *testing.T) {
 	}{
 		{"Figure 6", "figure-6", "N-1, N-3, and N-5", []int{7, 5, 7, 2, 7}, "N-5 can win without entry 8."},
 		{"Figure 7", "figure-7", "N-1, N-2, N-4, and N-5", []int{9, 9, 4, 9, 9, 5, 3}, "N-2 can win without entry 10 from term 6."},
-		{"a majority is not enough", "figure-8c", "N-1, N-2, and N-3", []int{1, 1, 1, 1, 1}, "N-5 can win without entry 2 from term 2 after N-5 restarts, although a majority"},
+		{"a majority is not enough", "figure-8c", "N-1, N-2, and N-3", []int{1, 1, 1, 1, 1}, "N-5 can win without entry 2 from term 2 after it restarts, although a majority"},
 		{"Figure 8(e)", "figure-8e", "N-1, N-2, and N-3", []int{3, 3, 3, 1, 1}, ""},
 		{"five given logs", "1,1,2,2,2,2,4 1,1,1,3 1,1,2,2,2 1 1,1,2,2,2,2 terms=4,4,4,4,4", "N-1, N-2, and N-5", []int{2, 2, 2, 1, 2}, ""},
 		{"a later election", "1,2,6 1,5 3", "N-1 and N-2", []int{0, 0, 0}, "N-3 can win without entry 1 from term 1 in a later election"},
@@ -69,6 +69,9 @@ func TestParseErrorsNameThePosition(t *testing.T) {
 		strings.Repeat(" ", 5000):      "5000 bytes",
 		"1 1 terms=1":                  "one value for each node",
 		"1 1 commits=1,21":             "N-2's commit index",
+		"1, 2, 3":                      "commas and no spaces",
+		"1 112":                        "as in 1,1,2",
+		"1 - - terms=1,0,0":            "N-2's current term",
 		"1 leader=2":                   "from 1 to 1",
 		"1 leader=1 1":                 "before the settings",
 		"1 leader=1 leader=1":          "twice",
@@ -77,6 +80,15 @@ func TestParseErrorsNameThePosition(t *testing.T) {
 		if _, err := Parse(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.30q: the error is %v, want %q", text, err, want)
 		}
+	}
+}
+
+func TestPresetNamesIgnoreCaseAndTakeNoSettings(t *testing.T) {
+	if p, err := Resolve("Figure-7"); err != nil || len(p.Logs) != 7 {
+		t.Errorf("Figure-7 resolves to %v, %v", p, err)
+	}
+	if _, err := Resolve("figure-8a crashed=1"); err == nil || !strings.Contains(err.Error(), "1,2 1,2 1 1 1 leader=1") {
+		t.Errorf("the error for a preset with a setting is %v, want the preset's text form", err)
 	}
 }
 

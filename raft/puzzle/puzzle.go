@@ -103,7 +103,7 @@ func parseLog(id raft.NodeID, word string) ([]raft.Term, error) {
 	for i, field := range strings.Split(word, ",") {
 		term, err := strconv.ParseUint(field, 10, 8)
 		if err != nil || term < 1 || term > MaxTerm {
-			return nil, fmt.Errorf("entry %d of %v's log is %.20q; write a term from 1 to %d", i+1, id, field, MaxTerm)
+			return nil, fmt.Errorf("entry %d of %v's log is %.20q; write a term from 1 to %d, and separate the entries with commas and no spaces, as in 1,1,2", i+1, id, field, MaxTerm)
 		}
 		log = append(log, raft.Term(term))
 	}
@@ -112,10 +112,10 @@ func parseLog(id raft.NodeID, word string) ([]raft.Term, error) {
 
 func (p *Puzzle) parseSetting(name, value string) (err error) {
 	switch name {
-	case "terms":
-		p.Terms, err = parseValues[raft.Term](name, "current term", value, len(p.Logs), MaxTerm)
+	case "terms": // Term 0 is an error, because a Puzzle would treat it as any term.
+		p.Terms, err = parseValues[raft.Term](name, "current term", value, len(p.Logs), 1, MaxTerm)
 	case "commits":
-		p.Commits, err = parseValues[raft.Index](name, "commit index", value, len(p.Logs), MaxEntries)
+		p.Commits, err = parseValues[raft.Index](name, "commit index", value, len(p.Logs), 0, MaxEntries)
 	case "leader":
 		p.Leader, err = p.parseNode(name, value)
 	case "crashed":
@@ -133,7 +133,7 @@ func (p *Puzzle) parseSetting(name, value string) (err error) {
 }
 
 // parseValues reads a setting that has one number for each node. It returns nil if none is given.
-func parseValues[T raft.Term | raft.Index](setting, noun, text string, nodes int, limit uint64) ([]T, error) {
+func parseValues[T raft.Term | raft.Index](setting, noun, text string, nodes int, lowest, highest uint64) ([]T, error) {
 	if count := strings.Count(text, ",") + 1; count != nodes {
 		return nil, fmt.Errorf("%s needs one value for each node, which is %d, but it has %d; write _ for a value that is not given", setting, nodes, count)
 	}
@@ -143,8 +143,8 @@ func parseValues[T raft.Term | raft.Index](setting, noun, text string, nodes int
 			continue
 		}
 		value, err := strconv.ParseUint(field, 10, 8)
-		if err != nil || value > limit {
-			return nil, fmt.Errorf("%v's %s is %.20q; write a number up to %d, or _ if it is not given", raft.NodeID(i+1), noun, field, limit)
+		if err != nil || value < lowest || value > highest {
+			return nil, fmt.Errorf("%v's %s is %.20q; write a number from %d to %d, or _ if it is not given", raft.NodeID(i+1), noun, field, lowest, highest)
 		}
 		values[i] = T(value)
 	}

@@ -77,6 +77,8 @@ func (l *lossPlanner) explainLoss(prefix []raft.Term) string {
 	}
 	text := fmt.Sprintf("%s can win without %s", plan.winner, entry)
 	switch {
+	case len(plan.moves) == 0 && p.Crashed == raft.SetOf(plan.winner):
+		text += " after it restarts"
 	case len(plan.moves) == 0 && !p.winners().Has(plan.winner):
 		text += fmt.Sprintf(" after %s %s", nameNodes(p.Crashed), inflect(p.Crashed.Len(), "restarts", "restart"))
 	case len(plan.moves) == 1 && plan.moves[0].follower == raft.None:

@@ -20,14 +20,18 @@ func Resolve(text string) (Puzzle, error) {
 		}
 	}
 	text = strings.TrimSpace(text)
+	first, _, hasMore := strings.Cut(text, " ")
 	var names []string
 	for _, preset := range Presets {
-		if preset.Name == text {
+		if strings.EqualFold(preset.Name, first) {
+			if hasMore {
+				return Puzzle{}, fmt.Errorf("nothing can follow the name of a preset; to change %s, edit its text form: %v", preset.Name, preset.Puzzle)
+			}
 			return Parse(preset.Puzzle.String()) // The caller gets its own copy.
 		}
 		names = append(names, preset.Name)
 	}
-	if strings.HasPrefix(text, "fig") {
+	if strings.HasPrefix(strings.ToLower(text), "fig") {
 		return Puzzle{}, fmt.Errorf("unknown preset %.20q; the presets are %s", text, strings.Join(names, ", "))
 	}
 	return Parse(text)

@@ -43,7 +43,7 @@ test('an address can be empty, name a preset, or be percent-encoded', () => {
 
 test('malformed text is not a puzzle', () => {
   const malformed = ['', '1,,2', '0', '1,x', 'leader=1', '1 leader=2', '1 leader=1 1', '1 1 terms=1', '1 color=1']
-  for (const text of [...malformed, '1 leader=1 leader=1', '1 1 leader=1,2', '1 crashed=_', '1 x 1'])
+  for (const text of [...malformed, '1 leader=1 leader=1', '1 1 leader=1,2', '1 crashed=_', '1 x 1', '1 - terms=1,0'])
     assert.equal(parsePuzzle(text), null, text)
 })
 

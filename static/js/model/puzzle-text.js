@@ -22,6 +22,7 @@ export function parsePuzzle(text) {
   for (const word of words.slice(logs.length)) {
     const [, name, values] = SETTING.exec(word) ?? []
     if (!name || name in settings) return null
+    if (name === 'terms' && values.split(',').map(Number).includes(0)) return null
     settings[name] = values.split(',').map(value => Number(value) || 0)
   }
   const { terms = logs.map(() => 0), commits = logs.map(() => 0), leader = [], crashed = [] } = settings
