@@ -27,7 +27,7 @@ func TestInvalidPuzzleTeachingRequestsAreRejected(t *testing.T) {
 		{"random", `{"seed":1,"nodes":2}`, "3 to 9 nodes"},
 		{"export", `{"seed":1,"count":31,"format":"html"}`, "1 to 30 puzzles"},
 		{"export", `{"seed":1,"puzzle":"1","format":"html"}`, "either puzzle"},
-		{"export", `{"puzzle":"1","format":"pdf"}`, "markdown, html"},
+		{"export", `{"puzzle":"1","format":"pdf"}`, "html, markdown"},
 		{"export", `{"puzzle":"1,x","format":"html"}`, "entry 2"},
 		{"question", `{"puzzle":"1"}`, "unknown question"},
 	} {

@@ -21,6 +21,7 @@ import (
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
 	"raftplay/server/search"
+	"raftplay/web/worksheet"
 )
 
 func main() {
@@ -352,7 +353,7 @@ func generateLessonsSchema() []byte {
 }
 
 func generatePuzzleSchema() []byte {
-	m := newModuleWriter("The limits and presets of log puzzles.")
+	m := newModuleWriter("The limits, presets and export formats of log puzzles.")
 	m.writeConstant("The maximum number of nodes, length of a log and term, and the limits of a set of random puzzles.", "PUZZLE_LIMITS",
 		map[string]int{"nodes": puzzle.MaxNodes, "entries": puzzle.MaxEntries, "term": puzzle.MaxTerm,
 			"minRandomNodes": puzzle.MinGeneratedNodes, "exported": puzzle.MaxGenerated})
@@ -361,6 +362,7 @@ func generatePuzzleSchema() []byte {
 		rows = append(rows, map[string]string{"name": p.Name, "title": p.Title, "text": p.Puzzle.String()})
 	}
 	m.writeTable("The well-known puzzles, in their text form.", "PUZZLE_PRESETS", "{name: string, title: string, text: string}[]", nil, rows)
+	m.writeTable("The formats of an exam sheet, with the default first.", "WORKSHEET_FORMATS", "{name: string, title: string, extension: string}[]", nil, toAnySlice(worksheet.Formats))
 	return m.Bytes()
 }
 

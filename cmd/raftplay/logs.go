@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/urfave/cli/v3"
@@ -132,7 +131,7 @@ func (o *logsOptions) saveWorksheet(puzzles []puzzle.Puzzle, stdout io.Writer) e
 	if !isStdout(o.worksheet) {
 		format = formatForFile(o.worksheet)
 	}
-	if !slices.Contains(worksheet.Formats, format) {
+	if _, err := worksheet.FindFormat(format); err != nil {
 		return fmt.Errorf("cannot infer a format from the name %s; end it in .md or .html", o.worksheet)
 	}
 	data, err := worksheet.Export(format, puzzles, nil)

@@ -6,6 +6,7 @@ import (
 	_ "embed"
 	"fmt"
 	htmltemplate "html/template"
+	"io"
 	"strconv"
 	"strings"
 	"text/template"
@@ -14,8 +15,32 @@ import (
 	"raftplay/raft/puzzle"
 )
 
-// Formats lists the format names that [Export] accepts.
-var Formats = []string{"markdown", "html"}
+// A Format is a file format of an exam sheet.
+type Format struct {
+	Name      string `json:"name"`      // Name is the argument of [Export].
+	Title     string `json:"title"`     // Title describes the format in a menu.
+	Extension string `json:"extension"` // Extension ends a file's name, after the period.
+
+	execute func(io.Writer, any) error
+}
+
+// Formats lists the formats that [Export] accepts. A menu selects the first one by default.
+var Formats = []Format{
+	{"html", "HTML, for printing", "html", htmlTemplate.Execute},
+	{"markdown", "Markdown, for editing", "md", markdownTemplate.Execute},
+}
+
+// FindFormat returns the format with the given name, or an error that lists the valid names.
+func FindFormat(name string) (Format, error) {
+	var names []string
+	for _, f := range Formats {
+		if f.Name == name {
+			return f, nil
+		}
+		names = append(names, f.Name)
+	}
+	return Format{}, fmt.Errorf("unknown format %.20q; expected one of %s", name, strings.Join(names, ", "))
+}
 
 var (
 	//go:embed worksheet.md.tmpl
@@ -54,7 +79,8 @@ type answer struct {
 }
 
 const instructions = "Each table shows the logs of a Raft cluster with fixed membership, and each cell holds the term of an entry. " +
-	"No messages are in flight. An entry is safe if the winner of every future election has it. Answer these questions for each table, and justify your answers. " +
+	"A new leader does not have to append a no-op entry. No messages are in flight, and no node acts as a leader now unless the puzzle names it. " +
+	"An entry is safe if the winner of every future election has it. Answer these questions for each table, and justify your answers. " +
 	"If the logs cannot occur, skip the other questions."
 
 // repairQuestion does not name the leader, because that would reveal a node that can win.
@@ -64,8 +90,9 @@ const repairQuestion = "How does the leader repair each follower's log? If no ru
 // html format is a standalone page for printing, in which the key starts on a new sheet. Export calls
 // yield, which may be nil, at short intervals. It returns an error if format is not in [Formats].
 func Export(format string, puzzles []puzzle.Puzzle, yield func()) ([]byte, error) {
-	if format != "markdown" && format != "html" {
-		return nil, fmt.Errorf("unknown format %.20q; expected one of %s", format, strings.Join(Formats, ", "))
+	f, err := FindFormat(format)
+	if err != nil {
+		return nil, err
 	}
 	s := sheet{Instructions: instructions, Questions: []string{puzzle.OccurrencePrompt, puzzle.ElectionPrompt, puzzle.SafetyPrompt, repairQuestion}}
 	for i, p := range puzzles {
@@ -78,11 +105,7 @@ func Export(format string, puzzles []puzzle.Puzzle, yield func()) ([]byte, error
 		s.Problems = append(s.Problems, item)
 	}
 	var out bytes.Buffer
-	execute := markdownTemplate.Execute
-	if format == "html" {
-		execute = htmlTemplate.Execute
-	}
-	err := execute(&out, s)
+	err = f.execute(&out, s)
 	return out.Bytes(), err
 }
 

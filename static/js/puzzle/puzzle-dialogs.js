@@ -9,15 +9,10 @@ import { segmentedControl } from '../components/segmented-control.js'
 import { copyToClipboard } from '../app/clipboard.js'
 import { download } from '../app/exports.js'
 import { toSentence } from '../model/format.js'
-import { PUZZLE_LIMITS } from '../model/schema-puzzle.js'
+import { PUZZLE_LIMITS, WORKSHEET_FORMATS } from '../model/schema-puzzle.js'
 import { errorMessage } from '../net/api.js'
 import { exportPuzzles } from '../net/puzzles.js'
 import { formatPuzzleAddress } from './puzzle-address.js'
-
-const FORMATS = [
-  { name: 'html', title: 'HTML, for printing', extension: 'html' },
-  { name: 'markdown', title: 'Markdown, for editing', extension: 'md' },
-]
 
 /** Returns a seed that is short enough to write down. */
 export const randomSeed = () => 1 + Math.floor(Math.random() * 999_999)
@@ -71,7 +66,7 @@ defineComponent('rp-share-puzzle-dialog', SharePuzzleDialog)
 class ExportPuzzleDialog extends Dialog {
   /** @type {'current'|'random'} */
   source = 'current'
-  format = FORMATS[0].name
+  format = WORKSHEET_FORMATS[0].name
   seed = randomSeed()
   count = 10
   nodes = 5
@@ -112,7 +107,7 @@ class ExportPuzzleDialog extends Dialog {
         h(
           'select',
           { '.value': this.format, onchange: this.bindField('format') },
-          FORMATS.map(({ name, title }) => h('option', { value: name }, title)),
+          WORKSHEET_FORMATS.map(({ name, title }) => h('option', { value: name }, title)),
         ),
       ),
       h('p', { class: 'small muted' }, 'The file has the questions, followed by an answer key.'),
@@ -122,7 +117,7 @@ class ExportPuzzleDialog extends Dialog {
 
   async submit() {
     const { source, format, seed, count, nodes } = this
-    const { extension } = FORMATS.find(({ name }) => name === format) ?? FORMATS[0]
+    const { extension } = WORKSHEET_FORMATS.find(({ name }) => name === format) ?? WORKSHEET_FORMATS[0]
     try {
       const file = await exportPuzzles(
         source === 'current' ? { format, puzzle: this.args.text } : { format, seed, count, nodes },
