@@ -1126,8 +1126,9 @@ components:
         election:
           type: object
           description: The nodes that can win the next election. Crashed nodes neither run nor vote.
-          required: [answer, reason, quorum, nodes]
+          required: [answer, reason, quorum, nodes, canShow]
           properties:
+            canShow: {type: boolean, description: Whether `/api/puzzle/run` can show how each winner wins.}
             answer: {type: string}
             reason: {type: string}
             quorum: {type: integer, description: The number of votes that a candidate needs.}
@@ -1146,8 +1147,9 @@ components:
           description: >
             The entries that the winner of every future election has. `example` is the most widely stored entry that can
             be lost, if there is one.
-          required: [answer, reason, safe]
+          required: [answer, reason, safe, canShow]
           properties:
+            canShow: {type: boolean, description: Whether the puzzle's state lets `/api/puzzle/run` show how an unsafe entry is lost.}
             answer: {type: string}
             reason: {type: string}
             safe: {type: array, items: {type: integer}, description: "The length of the safe prefix of each node's log."}
@@ -1163,8 +1165,9 @@ components:
         repair:
           type: object
           description: How a leader repairs each follower. It is absent if no node can lead and `repairLeader` is not set.
-          required: [leader, answer, reason, followers]
+          required: [leader, answer, reason, followers, canShow]
           properties:
+            canShow: {type: boolean, description: Whether `/api/puzzle/run` can show this repair.}
             leader: {type: integer}
             answer: {type: string}
             reason: {type: string}

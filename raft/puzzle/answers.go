@@ -24,6 +24,7 @@ type Answers struct {
 // yield from time to time unless it is nil.
 func Solve(p Puzzle, yield func()) Answers {
 	a := Answers{Puzzle: p.String(), Election: solveElection(p), Safety: solveSafety(p, yield), Occurrence: CanOccur(p, yield)}
+	a.Election.CanShow = p.validateNodeStates() == nil
 	if a.Occurrence.Verdict == No {
 		a.Safety.Reason += " This state cannot occur, so Raft's guarantees do not apply to it."
 	}

@@ -86,14 +86,15 @@ func showWin(p Puzzle, node raft.NodeID) (Run, error) {
 	return s.finish()
 }
 
-func showRepair(p Puzzle, leader raft.NodeID) (Run, error) {
-	terms := p.assumedTerms()
+// stateBeforeElection returns the state and the current terms from which leader wins an election
+// and then repairs all followers. It returns an error that gives the reason if leader cannot do so.
+func (p Puzzle) stateBeforeElection(leader raft.NodeID) (before Puzzle, terms []raft.Term, err error) {
+	terms = p.assumedTerms()
 	if p.isLeading(leader) && slices.Max(terms) > terms[leader-1] {
-		return Run{}, fmt.Errorf("%s cannot repair all followers, because it steps down when it hears from term %d", leader, slices.Max(terms))
+		return Puzzle{}, nil, fmt.Errorf("%s cannot repair all followers, because it steps down when it hears from term %d", leader, slices.Max(terms))
 	}
-	// The leader wins an election in the run, because that sets nextIndex to the end of its log.
 	// The puzzle's leader may need the votes of nodes that have crashed since its election.
-	before := p
+	before = p
 	before.Leader = raft.None
 	if p.isLeading(leader) {
 		if !p.winners().Has(leader) {
@@ -106,7 +107,16 @@ func showRepair(p Puzzle, leader raft.NodeID) (Run, error) {
 		}
 	}
 	if !before.winners().Has(leader) {
-		return Run{}, errors.New(before.explainCandidacy(leader))
+		return Puzzle{}, nil, errors.New(before.explainCandidacy(leader))
+	}
+	return before, terms, nil
+}
+
+func showRepair(p Puzzle, leader raft.NodeID) (Run, error) {
+	// The leader wins an election in the run, because that sets nextIndex to the end of its log.
+	before, terms, err := p.stateBeforeElection(leader)
+	if err != nil {
+		return Run{}, err
 	}
 	s := setUp(before, terms, wholeLog)
 	s.section("%s wins the election", leader)

@@ -183,12 +183,20 @@ func TestInconsistentPuzzlesAreShownOrRefusedWithAReason(t *testing.T) {
 				p.Logs[i] = append(slices.Clip(log), raft.Term(1+rng.IntN(6)))
 			}
 		}
-		solveSafety(p, nil)
+		a := Solve(p, nil)
 		for _, id := range p.nodeIDs() {
+			isOffered := map[Topic]bool{
+				ShowWin:    a.Election.CanShow && a.Election.Nodes[id-1].CanWin,
+				ShowLoss:   a.Safety.CanShow && a.Safety.Safe[id-1] < len(p.Logs[id-1]),
+				ShowRepair: solveRepair(p, id).CanShow,
+			}
 			for _, show := range []Topic{ShowWin, ShowLoss, ShowRepair} {
 				_, err := Demonstrate(p, Demonstration{show, id, raft.Index(len(p.Logs[id-1]))}, nil)
 				if err != nil && scriptFailure.MatchString(err.Error()) {
 					return fmt.Errorf("changed to %v, the %s of %s fails: %w", p, show, id, err)
+				}
+				if isOffered[show] != (err == nil) {
+					return fmt.Errorf("changed to %v, the answers offer the %s of %s: %t, but the error is %v", p, show, id, isOffered[show], err)
 				}
 			}
 		}

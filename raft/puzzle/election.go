@@ -15,6 +15,8 @@ type Election struct {
 	Reason string      `json:"reason"`
 	Quorum int         `json:"quorum"` // Quorum is the number of votes that a candidate needs.
 	Nodes  []Candidacy `json:"nodes"`  // Nodes[i] is the result for node i+1.
+	// CanShow is true if [Demonstrate] can show how each winner wins.
+	CanShow bool `json:"canShow"`
 }
 
 // A Candidacy is the best result that one node can get in the next election.

@@ -15,6 +15,7 @@ type Repair struct {
 	Answer    string           `json:"answer"`
 	Reason    string           `json:"reason"`
 	Followers []FollowerRepair `json:"followers"`
+	CanShow   bool             `json:"canShow"` // CanShow is true if [Demonstrate] can show this repair.
 }
 
 // FollowerRepair is the repair of one follower. A crashed follower is repaired after it restarts.
@@ -59,7 +60,8 @@ func (p Puzzle) defaultLeader() raft.NodeID {
 }
 
 func solveRepair(p Puzzle, leader raft.NodeID) *Repair {
-	r := &Repair{Leader: leader, Followers: []FollowerRepair{}}
+	_, _, err := p.stateBeforeElection(leader)
+	r := &Repair{Leader: leader, Followers: []FollowerRepair{}, CanShow: err == nil && p.validateNodeStates() == nil}
 	log, terms := p.Logs[leader-1], p.assumedTerms()
 	var ahead, changed raft.NodeSet
 	rounds := 0

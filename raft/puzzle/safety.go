@@ -18,6 +18,8 @@ type Safety struct {
 	Reason  string `json:"reason"`
 	Safe    []int  `json:"safe"`              // Safe[i] is the length of the safe prefix of node i+1's log.
 	Example *Cell  `json:"example,omitempty"` // Example is the most widely stored entry that can be lost, if there is one.
+	// CanShow is true if the puzzle's state lets [Demonstrate] show how an unsafe entry is lost.
+	CanShow bool `json:"canShow"`
 }
 
 func solveSafety(p Puzzle, yield func()) Safety {
@@ -30,7 +32,7 @@ func solveSafety(p Puzzle, yield func()) Safety {
 			break
 		}
 	}
-	var s Safety
+	s := Safety{CanShow: p.validateNodeStates() == nil && p.hasWellFormedLogs()}
 	var example []raft.Term
 	for i, log := range p.Logs {
 		n := sharedLength(log, best[:length])

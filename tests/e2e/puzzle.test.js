@@ -113,11 +113,28 @@ chromiumTest('the previous answers stay until the latest ones arrive', async (op
 chromiumTest('every "Show me how" opens a run, and Back returns to the puzzle', async (openPage, server) => {
   const app = await openPage(LAPTOP, `${server.url}/#/puzzle/1,2/1/-`)
   await cell(app, 3, 1).click()
-  for (const name of [/wins$/, /loses entry 2$/, /arise$/, /repairs the logs$/]) {
-    await app.button(name).click()
-    await app.nodeButton(3).waitFor()
+  await app.page.locator('.puzzle-page:not(.solving)').waitFor()
+  for (const outcome of ['N-3 wins', 'N-1 loses entry 2', 'these logs arise', 'N-1 repairs the logs']) {
+    await app.button(`Show me how ${outcome}`).click()
+    await app.waitForText(`Press Play to see how ${outcome}.`)
     await app.page.goBack()
     await waitForAddress(app, '1,2/1/1')
+  }
+})
+
+chromiumTest('"Show me how" appears only if the server can build the run', async (openPage, server) => {
+  for (const [words, expected] of Object.entries({
+    '2,1/1/1': [],
+    '1,3/2,3/-': ['N-1 wins', 'N-1 repairs the logs'],
+    '1/1/1/terms=1,2,2/leader=1': ['N-1 wins', 'these logs arise'],
+  })) {
+    const app = await openPage(LAPTOP, `${server.url}/#/puzzle/${words}`)
+    await waitForAnswer(app, 'occur', /^(Yes|No)$/)
+    const labels = await app.page.locator('.puzzle-show').allTextContents()
+    assert.deepEqual(
+      labels.map(label => label.replace('Show me how ', '')),
+      expected,
+    )
   }
 })
 

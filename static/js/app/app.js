@@ -32,8 +32,10 @@ export class App extends Viewer {
   /** Counts the calls to `openLink`, so that only the latest one opens its session. */
   #linkCount = 0
   #actionQueue = this.#createActionQueue(null)
-  /** The session that was just created from a shared link, and the event that the link points to. */
-  #linkTarget = { session: '', cursor: 0 }
+  /** The session that was just created from a link, the event that the link points to, and the answer that it shows. */
+  #linkTarget = { session: '', cursor: 0, puzzleOutcome: '' }
+  /** The arguments of the latest call to `openDemonstration`. */
+  #demonstration = { link: '', outcome: '' }
   /**
    * Replaces `startSession` in `startRun`. A class sets it, so that the new run belongs to the class.
    * @type {((request: SessionRequest) => Promise<boolean>)|null}
@@ -70,6 +72,7 @@ export class App extends Viewer {
       key,
       sessionScreen,
       openedFromLink,
+      puzzleOutcome: this.#linkTarget.puzzleOutcome,
       viewKey: '',
       revision: this.store.view.revision + 1,
     })
@@ -130,6 +133,16 @@ export class App extends Viewer {
   }
 
   /**
+   * Opens a run that demonstrates an answer to a log puzzle.
+   * @param {string} link  The run's link payload.
+   * @param {string} outcome  What happens in the run, such as "N-2 wins".
+   */
+  openDemonstration(link, outcome) {
+    this.#demonstration = { link, outcome }
+    navigate({ page: 'link', payload: link })
+  }
+
+  /**
    * Creates a session from a shared run or a catalog scenario and opens it. On failure, the page shows the
    * error and leaves the URL unchanged so that the user can correct it.
    * @param {{link: string}|{run: string}|{scenario: string}} request
@@ -145,7 +158,9 @@ export class App extends Viewer {
       const { session, key, cursor = 0 } = await api.createSession(request)
       if (!isCurrent()) return
       if ('scenario' in request) return this.openSession(session, key, 'player')
-      this.#linkTarget = { session, cursor: Math.max(1, cursor) }
+      const { link, outcome } = this.#demonstration
+      const puzzleOutcome = 'link' in request && request.link === link ? outcome : ''
+      this.#linkTarget = { session, cursor: Math.max(1, cursor), puzzleOutcome }
       navigate({ page: 'session', session, key }, true)
     } catch (error) {
       if (isCurrent()) this.store.set({ linkError: api.errorMessage(error) })

@@ -23,6 +23,13 @@ export function chooseHint(store) {
   const { view, atEnd } = store
   const stall = explainStall(store)
   if (stall) return stall
+  if (view.openedFromLink && view.puzzleOutcome)
+    return {
+      prefix: 'Log puzzle.',
+      text: atEnd
+        ? `That is how ${view.puzzleOutcome}. Your browser’s Back button returns to the puzzle.`
+        : `Press Play to see how ${view.puzzleOutcome}.`,
+    }
   if (view.openedFromLink && store.recordingNotice) return { prefix: 'Shared with you.', text: store.recordingNotice }
   if (view.openedFromLink)
     return {

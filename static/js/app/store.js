@@ -32,6 +32,7 @@
  *   files, or null if there are none.
  * @property {string} linkError  The reason why a link or embed failed to open, or '' while it is loading.
  * @property {boolean} openedFromLink  Whether the run was just opened from a shared link.
+ * @property {string} puzzleOutcome  The answer to a log puzzle that this link demonstrates, such as "N-2 wins", or ''.
  * @property {readonly number[]} dismissedNotices  The IDs of the branches for which the user dismissed the notice
  *   that a replay differs from the original run.
  * @property {ConnectionState} connection
@@ -104,6 +105,7 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
   scenario: null,
   linkError: '',
   openedFromLink: false,
+  puzzleOutcome: '',
   dismissedNotices: [],
   branches: null,
   branch: 1,

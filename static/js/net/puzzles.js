@@ -9,13 +9,13 @@ import { apiFetch, authorization, postJSON } from './api.js'
  * @typedef {{show: 'win'|'loss'|'occurrence'|'repair', node?: number, index?: number}} Demonstration
  */
 /**
- * @typedef {object} PuzzleAnswers
+ * @typedef {object} PuzzleAnswers  `canShow` is false if the server would refuse to demonstrate that answer.
  * @property {string} puzzle  The canonical text of the puzzle.
- * @property {{answer: string, reason: string, nodes: {node: number, canWin: boolean, voters: number[], reason: string}[]}} election
- * @property {{answer: string, reason: string, safe: number[], example?: Cell}} safety  `safe` has the length of each
+ * @property {{answer: string, reason: string, canShow: boolean, nodes: {node: number, canWin: boolean, voters: number[], reason: string}[]}} election
+ * @property {{answer: string, reason: string, canShow: boolean, safe: number[], example?: Cell}} safety  `safe` has the length of each
  *   log's safe prefix, and `example` is an entry that can be lost.
  * @property {{verdict: 'yes'|'no'|'unknown', reason: string, cells?: Cell[]}} occurrence
- * @property {{leader: number, answer: string, reason: string, followers: FollowerRepair[]}} [repair]
+ * @property {{leader: number, answer: string, reason: string, canShow: boolean, followers: FollowerRepair[]}} [repair]
  */
 
 /** @param {{puzzle: string, repairLeader?: number}} question @returns {Promise<PuzzleAnswers>} */

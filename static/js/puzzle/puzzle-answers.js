@@ -97,24 +97,22 @@ const renderCard = (question, result, ...rest) =>
  * @param {PuzzleAnswers|null} answers
  * @param {object} options
  * @param {Cell|null} options.selected  The selected cell. Its index is 0 if the cell holds no entry.
- * @param {number} options.currentLeader  The puzzle's leader, or 0.
  * @param {number} options.chosenLeader  The leader that the user chose for the repair, or 0.
  * @param {(node: number) => void} options.chooseLeader
- * @param {(demonstration: Demonstration) => void} options.demonstrate
+ * @param {(demonstration: Demonstration, outcome: string) => void} options.demonstrate  `outcome` completes "Show me how".
  */
-export function renderAnswerCards(answers, { selected, currentLeader, chosenLeader, chooseLeader, demonstrate }) {
+export function renderAnswerCards(answers, { selected, chosenLeader, chooseLeader, demonstrate }) {
   /** @param {string} outcome @param {Demonstration} demonstration */
   const renderShowMe = (outcome, demonstration) =>
     h(
       'button',
-      { class: 'link puzzle-show', key: 'show', onclick: () => demonstrate(demonstration) },
+      { class: 'link puzzle-show', key: 'show', onclick: () => demonstrate(demonstration, outcome) },
       icon('play'),
       `Show me how ${outcome}`,
     )
   const { election, safety, occurrence, repair } = answers ?? {}
-  const winner = election && chooseWinner(election, selected)
+  const winner = election?.canShow && chooseWinner(election, selected)
   const lost = safety && selected && selected.index > safety.safe[selected.node - 1] ? selected : safety?.example
-  const canLead = repair && (repair.leader === currentLeader || election?.nodes[repair.leader - 1].canWin)
   return h(
     'div',
     { class: 'puzzle-cards puzzle-result', key: 'cards' },
@@ -126,7 +124,9 @@ export function renderAnswerCards(answers, { selected, currentLeader, chosenLead
     renderCard(
       'Which entries are safe?',
       safety,
-      lost && renderShowMe(`${nodeName(lost.node)} loses entry ${lost.index}`, { show: 'loss', ...lost }),
+      safety?.canShow &&
+        lost &&
+        renderShowMe(`${nodeName(lost.node)} loses entry ${lost.index}`, { show: 'loss', ...lost }),
     ),
     renderCard(
       'Can these logs occur in Raft?',
@@ -152,7 +152,7 @@ export function renderAnswerCards(answers, { selected, currentLeader, chosenLead
         ),
         repair.followers.length > 0 && [
           renderRepairs(repair.followers),
-          canLead &&
+          repair.canShow &&
             renderShowMe(`${nodeName(repair.leader)} repairs the logs`, { show: 'repair', node: repair.leader }),
         ],
       ],

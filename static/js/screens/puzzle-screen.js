@@ -5,7 +5,7 @@ import { h } from '../components/vdom.js'
 import { Component, defineComponent } from '../components/component.js'
 import { openDialog } from '../components/lazy.js'
 import { renderSiteHeader } from '../components/site-header.js'
-import { navigate, parseRoute } from '../app/route.js'
+import { parseRoute } from '../app/route.js'
 import { pluralize, toSentence } from '../model/format.js'
 import { formatPuzzle, parsePuzzle } from '../model/puzzle-text.js'
 import { PUZZLE_LIMITS, PUZZLE_PRESETS } from '../model/schema-puzzle.js'
@@ -221,18 +221,17 @@ class PuzzleScreen extends Component {
       this.#renderError(),
       renderAnswerCards(answers, {
         selected,
-        currentLeader: puzzle.leader,
         chosenLeader: this.#repairLeader,
         chooseLeader: node => {
           this.#repairLeader = node
           this.#solve()
         },
-        demonstrate: demonstration =>
+        demonstrate: (demonstration, outcome) =>
           void this.#request(
             () => demonstrateAnswer(this.#text, demonstration),
             payload => {
               this.#flushAddress()
-              navigate({ page: 'link', payload })
+              this.app.openDemonstration(payload, outcome)
             },
           ),
       }),
