@@ -260,8 +260,9 @@ func (l *lossPlanner) apply(s lossState, m lossMove) (lossState, bool) {
 // shorten returns a plan without the moves that the loss of prefix does not need.
 func (l *lossPlanner) shorten(moves []lossMove, prefix []raft.Term) lossPlan {
 	winnerAfter := func(moves []lossMove) raft.NodeID {
-		s, ok := l.start, true
+		s := l.start
 		for _, m := range moves {
+			var ok bool
 			if s, ok = l.apply(s, m); !ok {
 				return raft.None
 			}
