@@ -27,7 +27,7 @@ type Condition struct {
 // for the other keys that depend on history (such as always and never) and for state that the model
 // checker does not model (such as timers).
 func ParseCondition(text string, nodes int) (Condition, error) {
-	s := scenarioReader{yamlReader: &yamlReader{file: "goal", maxSize: MaxSize}, nodes: nodes, clientCount: raft.MaxClients}
+	s := scenarioReader{yamlReader: &yamlReader{file: "goal", maxSize: MaxSize}, nodes: nodes, clientCount: raft.MaxClients, isGoal: true}
 	var expectations []Expectation
 	var descriptions []string
 	add := func(v yamlValue, text string, c predicate) {
@@ -40,7 +40,11 @@ func ParseCondition(text string, nodes int) (Condition, error) {
 		text = strings.Replace(text, inThisSection, "", 1)
 		expectations, descriptions = append(expectations, Expectation{Text: text, predicate: c}), append(descriptions, text)
 	}
-	v := s.resolveAliases(s.parseYAML([]byte(text)), "expect")
+	v := s.parseYAML([]byte(text))
+	if len(s.errs) > 0 {
+		return Condition{}, s.errs
+	}
+	v = s.resolveAliases(v, "expect")
 	s.parseConditions(v, "a goal", add, append(s.eventKeys(add), keySpec{"responses", func(v yamlValue) { s.parseResponses(v, add) }})...)
 	for i := range s.errs {
 		if strings.HasPrefix(s.errs[i].Text, `unknown node "N-`) {
@@ -72,6 +76,7 @@ func newCondition(text string, expectations []Expectation) Condition {
 		if c.IndependentOf &^= e.reads; nodeName.MatchString(e.Text) {
 			c.IndependentOf &^= check.NodeNames
 		}
+		c.Requires = c.Requires.And(e.requires)
 		switch {
 		case e.effect != nil:
 			c.Past.Events = append(c.Past.Events, check.EventPattern{Matches: e.effect, Forbidden: e.negated})
@@ -81,7 +86,6 @@ func newCondition(text string, expectations []Expectation) Condition {
 			onState = append(onState, e.predicate)
 		}
 	}
-	c.Requires = requirementsOfAll(onState)
 	c.Holds = func(state *trace.State) bool { return allHold(onState, &evalContext{state: state}) }
 	return c
 }

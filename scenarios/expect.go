@@ -280,7 +280,7 @@ func (s *scenarioReader) parseLeaders(v yamlValue, add addExpectationFunc) {
 	if want != 0 {
 		text = formatNodeSet(want) + map[bool]string{true: " is the only leader", false: " are the only leaders"}[want.Len() == 1]
 	}
-	add(v, text, predicate{holds: func(m *evalContext) bool { return currentLeaders(m.state) == want }, describeActual: got, requires: check.Requirements{Leader: want != 0}})
+	add(v, text, predicate{holds: func(m *evalContext) bool { return currentLeaders(m.state) == want }, describeActual: got, requires: check.Requirements{Leader: want != 0, Winners: want}})
 }
 
 // anyNodeKeyword is the keyword that matches any node in an expectation.

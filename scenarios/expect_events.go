@@ -51,7 +51,9 @@ func (s *scenarioReader) parseElected(v yamlValue, add addExpectationFunc) {
 		add(v, "no leader is elected", anyElection)
 	}
 	for _, id := range want.IDs() {
-		add(v, id.String()+" is elected", electionOf(func(got raft.NodeID) bool { return got == id }))
+		election := electionOf(func(got raft.NodeID) bool { return got == id })
+		election.requires.Winners = want
+		add(v, id.String()+" is elected", election)
 	}
 }
 
@@ -71,6 +73,15 @@ func (s *scenarioReader) parseNotes(v yamlValue, add addExpectationFunc) {
 // note.
 var noteNamePattern = regexp.MustCompile(`^[a-z]+(-[a-z]+)+$`)
 
+// wordPattern matches a single lowercase word.
+var wordPattern = regexp.MustCompile(`^[a-z]+$`)
+
+// isNoteName reports whether text is probably meant as the name of a note. In a goal, that includes a
+// single word, because a misspelled name would otherwise be reported as unreachable.
+func (s *scenarioReader) isNoteName(text string) bool {
+	return noteNamePattern.MatchString(text) || s.isGoal && wordPattern.MatchString(text)
+}
+
 func (s *scenarioReader) parseNote(v yamlValue, node raft.NodeID, add addExpectationFunc) {
 	v.reportSchema(enumSchema(noteNames()...))
 	text := s.parseLine(v)
@@ -83,7 +94,7 @@ func (s *scenarioReader) parseNote(v yamlValue, node raft.NodeID, add addExpecta
 		kind := &raft.NoteKinds[i]
 		matches = func(n raft.Note) bool { return n.Code == kind.Code }
 		quoted = "“" + notePlaceholder.ReplaceAllString(kind.Text, "…") + "”"
-	} else if text == "" || noteNamePattern.MatchString(text) && !slices.ContainsFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return strings.Contains(k.Text, text) }) {
+	} else if text == "" || s.isNoteName(text) && !slices.ContainsFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return strings.Contains(k.Text, text) }) {
 		s.addError(v.at, "unknown note %q%s: quote part of the note's text, or use one of %s", text, Suggest(text, noteNames()), strings.Join(noteNames(), ", "))
 	}
 	from := func(e *trace.Event) bool { return node == raft.None || e.Node == node }

@@ -66,6 +66,7 @@ func (s *scenarioReader) parseResponseList(v yamlValue, to raft.NodeID, add addE
 		},
 		responses:      pattern,
 		reads:          reads,
+		requires:       responseRequirements(want),
 		describeActual: func(m *evalContext) string { return formatListOrNone(m.responsesTo(to)) },
 	})
 }

@@ -29,6 +29,18 @@ func requirementsOf(key string, node raft.NodeID, v yamlValue) (r check.Requirem
 		r.Index = raft.Index(minimumOf(v.text))
 	case "roles":
 		r.Leader, r.Down = v.text == raft.Leader.String(), v.text == downKeyword
+		if r.Leader && node != raft.None {
+			r.Winners = r.Winners.With(node)
+		}
+		if r.Down && node != raft.None {
+			r.Crashed = r.Crashed.With(node)
+		}
+	case "members":
+		for _, item := range append([]yamlValue{v}, v.items...) {
+			if id, ok := raft.ParseNodeID(item.text); ok {
+				r.Members = r.Members.With(id)
+			}
+		}
 	case "log":
 		return logRequirements(node, v)
 	case "stateMachine":
@@ -40,6 +52,17 @@ func requirementsOf(key string, node raft.NodeID, v yamlValue) (r check.Requirem
 			if command := "set " + f.key + " " + value; raft.CheckCommand(command) == nil {
 				r.Index, r.Commands = 1, append(r.Commands, command)
 			}
+		}
+	}
+	return r
+}
+
+// responseRequirements suggests a write for each response that reports the value of a key.
+func responseRequirements(responses []string) (r check.Requirements) {
+	for _, response := range responses {
+		assignment, isResult := strings.CutPrefix(response, raft.Result.String()+" ")
+		if command := "set " + strings.Replace(assignment, " = ", " ", 1); isResult && raft.CheckCommand(command) == nil {
+			r.Commands = append(r.Commands, command)
 		}
 	}
 	return r

@@ -86,6 +86,8 @@ type scenarioReader struct {
 	resolveNode   nodeResolver  // resolves node selectors; nil where they are not allowed
 	variables     variableScope // the node variables of the condition being parsed
 	inNodeOutcome bool          // true while parsing the outcome of a question whose answer is a node
+
+	isGoal bool // whether the text is a goal for the model checker
 }
 
 // Parse parses a scenario of at most [MaxSize] bytes. The name is used in error messages and for

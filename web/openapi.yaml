@@ -913,6 +913,7 @@ components:
               description: Why the goal is out of reach, if that is clear without visiting any state. `fix` is omitted if no budget can reach the goal.
               required: [reason]
               properties: {reason: {type: string}, fix: {type: string}}
+            caveat: {type: string, description: A warning that accompanies a result without a violation if a safety rule is off or the starting run already has a violation.}
             liveness:
               type: object
               description: The verdict for the goal “no command can ever be committed”. Omitted for other goals.

@@ -85,7 +85,7 @@ func (o *exploreOptions) flags() []cli.Flag {
 		&cli.GenericFlag{Name: "request", Value: repeatedValue{&o.requests, raft.CheckCommand},
 			Usage: "let a client send this `COMMAND` to any node (repeatable)"},
 		&cli.StringFlag{Name: "bounds", Value: "terms=3,log=6", Destination: &o.bounds, DefaultText: "terms=3,log=6, or what the goal and the budget need",
-			Usage: "limit growth from the initial state, as a `LIST` of terms=N (new terms) and log=N (new entries per log)"},
+			Usage: "limit growth from the initial state, as a `LIST` of terms=N (new terms) and log=N (new entries per log); 0 removes a limit"},
 		&cli.IntFlag{Name: "from", Destination: &o.fromEvent, DefaultText: "the end of the run",
 			Usage: "start after event `N` of the scenario; 0 starts before the first action"},
 		&cli.IntFlag{Name: "nodes", Value: 3, Destination: &o.nodes,
@@ -153,11 +153,15 @@ func (o *exploreOptions) runModelChecker(ctx context.Context, cmd *cli.Command) 
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(cmd.ErrWriter, "%s\n%s\n", result, search.DescribeScope(query))
+	fmt.Fprintln(cmd.ErrWriter, result)
+	found := result.counterexample()
+	if caveat := search.DescribeCaveat(query); found == nil && caveat != "" {
+		fmt.Fprintln(cmd.ErrWriter, caveat)
+	}
+	fmt.Fprintln(cmd.ErrWriter, search.DescribeScope(query))
 	if o.coverage {
 		result.printCoverage(run.Config().Rules, cmd.ErrWriter)
 	}
-	found := result.counterexample()
 	if found == nil {
 		if result.exhaustive.StopReason != "" || o.liveness && result.exhaustive.LivenessVerdict() == explore.Unknown {
 			return exitWith(exitIncomplete)
@@ -197,6 +201,8 @@ func (o *exploreOptions) validate(cmd *cli.Command) error {
 		return errors.New("--from requires a scenario")
 	case o.liveness && o.goal != "":
 		return errors.New("--liveness cannot be combined with --goal")
+	case o.liveness && o.allRules:
+		return errors.New("--liveness cannot be combined with --all-rules, which looks for invariant violations")
 	case !cmd.IsSet("from"):
 		o.fromEvent = endOfRun
 	}
@@ -219,6 +225,8 @@ func (o *exploreOptions) initialRun(name string, stdin io.Reader, implementation
 			run, scenario = played.run, played.scenario
 			if o.fromEvent != endOfRun {
 				run, err = run.Fork(o.fromEvent)
+			} else if played.aborted {
+				err = fmt.Errorf("%s\nFix the scenario, or use --from %d to search from where it stops", strings.Join(played.failures, "\n"), run.Journal().Len())
 			}
 		}
 	}

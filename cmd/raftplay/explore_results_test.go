@@ -25,6 +25,9 @@ func TestExploreVerdicts(t *testing.T) {
 
 		{nil, exitOK, "No trace exists within these bounds"},
 		{[]string{"--rules", "acksAfterFlush=false"}, exitOK, "Bounds: 3 nodes, 2 election timeouts, terms up to 3"},
+		{[]string{"--rules", "acksAfterFlush=false"}, exitOK, "what goes wrong without it, using disk latency."},
+		{[]string{"--rules", "oneChangeAtATime=false", "--budget", "timeouts=1"}, exitOK, "what goes wrong without it, using jointConsensus=false."},
+		{[]string{"votesOncePerTerm", "--budget", "timeouts=0"}, exitOK, "The starting run already violates Election Safety at event"},
 		{[]string{"--max-depth", "3"}, exitIncomplete, "traces of up to 3 steps"},
 
 		{[]string{"--goal", "{log: {N-1: [1,1,3,2,2]}}"}, exitOK, "impossible with any budget. Entry 4 has term 2 and follows an entry of term 3"},
@@ -33,6 +36,7 @@ func TestExploreVerdicts(t *testing.T) {
 		{[]string{"--goal", "a snapshot is installed", "--budget", "timeouts=2"}, exitIncomplete, "Raise the budget for snapshots to 1."},
 		{[]string{"--goal", "{commit: {N-1: 4}}", "--budget", "timeouts=2"}, exitIncomplete, "Add 2 client requests"},
 		{[]string{"--goal", "Linearizable", "--budget", "timeouts=2"}, exitIncomplete, `"get x"`},
+		{[]string{"--goal", "{responses: [retry]}", "--budget", "timeouts=2"}, exitIncomplete, "the budget has no client requests"},
 
 		{[]string{"--goal", "{log: {N-1: [1,1,3,3,5]}}"}, exitFailure, "is reached after 17 steps"},
 		{[]string{"--goal", "{log: {N-1: [1,1,3,3]}}", "--rules", "sessions=true"}, exitFailure, "(register; register)"},
@@ -40,6 +44,12 @@ func TestExploreVerdicts(t *testing.T) {
 		{[]string{"--goal", "{commit: 3}", "--nodes", "1", "--budget", "timeouts=1,duplicates=1", "--request", "set x 1"}, exitFailure, "is reached after"},
 		{[]string{"--goal", "{commit: {N-1: 2}}"}, exitFailure, "is reached after"},
 		{[]string{"--goal", "{roles: {N-1: down}}"}, exitFailure, "is reached after 1 step"},
+		{[]string{"--goal", "{roles: {N-1: down, N-2: down}}"}, exitFailure, "is reached after 2 steps"},
+		{[]string{"--goal", "{elected: [N-1, N-2, N-3]}"}, exitFailure, "is reached after 10 steps"},
+		{[]string{"--goal", "{leaders: [N-1, N-2, N-3]}", "--max-depth", "1"}, exitIncomplete, "3 election timeouts"},
+		{[]string{"--goal", "{responses: [result x = 5]}"}, exitFailure, "1 client request (set x 5)"},
+		{[]string{"--goal", "{responses: [result x = 1, retry]}"}, exitFailure, "2 client requests"},
+		{[]string{"--goal", "{members: [N-1, N-2]}"}, exitFailure, "1 client request (leave N-3)"},
 		{[]string{"--goal", "a snapshot is installed"}, exitFailure, "is reached after"},
 		{[]string{"--goal", "a command is committed"}, exitFailure, "is reached after"},
 		{[]string{"--goal", "the membership changes"}, exitFailure, "is reached after"},

@@ -53,10 +53,7 @@ func (o *exploreOptions) checkAllRules(cmd *cli.Command, query explore.Options) 
 		if found == nil {
 			fmt.Fprintf(cmd.Writer, "    %s\n", result)
 		}
-		fmt.Fprintf(cmd.Writer, "    Bounds: %s\n", result.scope.Bounds)
-		if found == nil {
-			fmt.Fprintf(cmd.Writer, "    Assumptions: %s\n", result.scope.Assumptions)
-		}
+		fmt.Fprintf(cmd.Writer, "    Bounds: %s\n    Assumptions: %s\n", result.scope.Bounds, result.scope.Assumptions)
 	}
 	return nil
 }

@@ -110,6 +110,9 @@ func TestExploreAllRulesCoversEverySafetyRule(t *testing.T) {
 			t.Errorf("the table has no row for %s", rule.Name)
 		}
 	}
+	if bounds, assumptions := strings.Count(out, " Bounds: "), strings.Count(out, " Assumptions: "); bounds != assumptions {
+		t.Errorf("%d rows state their bounds, but %d state their assumptions", bounds, assumptions)
+	}
 	for _, line := range []string{`electionNeedsMajority +Election Safety +2 `, `votesOncePerTerm +Election Safety +6 `,
 		`countsCurrentAcksOnly +none +- .*\n +No trace found within \d+ steps .*\n +Bounds: 5 nodes, 4 election timeouts, 1 client request .*, terms up to 4, logs of up to 5 entries`} {
 		if !regexp.MustCompile(line).MatchString(out) {
@@ -129,14 +132,17 @@ func TestExploreReportsCoverage(t *testing.T) {
 func TestExploreRejectsInvalidFlags(t *testing.T) {
 	testenv.SkipIfShort(t)
 	for want, args := range map[string][]string{
-		"--from must not be negative, got -5":         {"--from", "-5", "leader-crash"},
-		"--from requires a scenario":                  {"--from", "5"},
-		"--nodes cannot be combined with a scenario":  {"--nodes", "5", "leader-crash"},
-		"--random-time must not be negative, got -1s": {"--random-time", "-1s"},
-		"--liveness cannot be combined with --goal":   {"--liveness", "--goal", "Log Matching"},
-		"(did you mean Leader Completeness?)":         {"--goal", "leader completness"},
-		"this run has no challenge":                   {"--goal", "the challenge is solved"},
-		"there is no entry 2 in the log":              {"--goal", "entry 2 of N-1 is removed", "--from", "0", "leader-crash"},
+		"--from must not be negative, got -5":                              {"--from", "-5", "leader-crash"},
+		"--from requires a scenario":                                       {"--from", "5"},
+		"--nodes cannot be combined with a scenario":                       {"--nodes", "5", "leader-crash"},
+		"--random-time must not be negative, got -1s":                      {"--random-time", "-1s"},
+		"--liveness cannot be combined with --goal":                        {"--liveness", "--goal", "Log Matching"},
+		"--liveness cannot be combined with --all-rules":                   {"--liveness", "--all-rules"},
+		`unknown note "elcted" (did you mean elected?)`:                    {"--goal", "{notes: elcted}"},
+		"the run ends before this step\nFix the scenario, or use --from 3": {"testdata/explore/impossible-step.yaml"},
+		"(did you mean Leader Completeness?)":                              {"--goal", "leader completness"},
+		"this run has no challenge":                                        {"--goal", "the challenge is solved"},
+		"there is no entry 2 in the log":                                   {"--goal", "entry 2 of N-1 is removed", "--from", "0", "leader-crash"},
 	} {
 		if out, stderr, status := raftplay("", append([]string{"explore"}, args...)...); status != exitUsage || out != "" || !strings.Contains(stderr, want) {
 			t.Errorf("%s: status %d, %s", args, status, stderr)

@@ -17,9 +17,12 @@ type Requirements struct {
 	Snapshot bool          // some node has a snapshot
 	Logs     []RequiredLog // logs whose terms are known exactly
 
-	// Commands suggests client commands that help to meet the condition. Unlike the other fields, it
-	// is only a hint, because other commands may have the same effect.
-	Commands []string
+	// The remaining fields are only hints for the default budget. They never rule out a goal, because
+	// other steps may have the same effect.
+	Commands []string     // client commands that help to meet the condition
+	Winners  raft.NodeSet // nodes that are leader or have been elected
+	Crashed  raft.NodeSet // nodes that are not running
+	Members  raft.NodeSet // the members of some node's configuration, or 0 if the condition does not list them
 }
 
 // RequiredLog gives the term of every entry in a log without a snapshot.
@@ -32,6 +35,7 @@ type RequiredLog struct {
 func (r Requirements) And(other Requirements) Requirements {
 	r.Term, r.Index = max(r.Term, other.Term), max(r.Index, other.Index)
 	r.Leader, r.Down, r.Snapshot = r.Leader || other.Leader, r.Down || other.Down, r.Snapshot || other.Snapshot
+	r.Winners, r.Crashed, r.Members = r.Winners|other.Winners, r.Crashed|other.Crashed, r.Members|other.Members
 	r.Logs = slices.Concat(r.Logs, other.Logs)
 	for _, command := range other.Commands {
 		if !slices.Contains(r.Commands, command) {

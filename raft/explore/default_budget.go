@@ -39,9 +39,9 @@ func (b Budget) raisedTo(other Budget) Budget {
 
 // fitGoal returns b, raised to cover the needs of one goal.
 func (s *startSummary) fitGoal(b Budget, needs goalNeeds) Budget {
-	wanted := Budget{Timeouts: min(maxBudget, s.minTimeouts(needs))}
+	wanted := Budget{Timeouts: min(maxBudget, max(s.minTimeouts(needs), needs.Winners.Len()))}
 	if needs.Down || len(needs.Logs) > 1 { // Logs that diverge often need a leader that restarts and campaigns again.
-		wanted.Crashes = 1
+		wanted.Crashes = max(1, needs.Crashed.Len())
 	}
 	if needs.Snapshot {
 		wanted.Snapshots = 1
@@ -59,12 +59,19 @@ func (s *startSummary) fitGoal(b Budget, needs goalNeeds) Budget {
 		commands = []string{"set x 1", "get x"}
 	case needs.membership && !slices.ContainsFunc(b.Commands, raft.IsMembershipCommand):
 		commands = []string{s.membershipCommand()}
+	case needs.Members != 0 && !slices.ContainsFunc(b.Commands, raft.IsMembershipCommand):
+		for _, id := range (s.members &^ needs.Members).IDs() {
+			commands = append(slices.Clip(commands), "leave "+id.String())
+		}
 	}
 	if len(commands) > 0 {
 		b.Commands = slices.Clone(commands)
 	}
 	// Assume a single election, because a trace with fewer elections is much easier to find.
 	requests := s.minRequests(needs, max(s.minTimeouts(needs), 1-int(boolToBit(s.hasLeader))))
+	if !s.hasPastRequests { // Otherwise the responses may belong to requests of the starting run.
+		requests = max(requests, needs.responses)
+	}
 	limit := maxBudget - int(boolToBit(s.rules.Sessions)) // Registering a session takes one request.
 	if s.rules.Sessions && needs.Logs != nil && len(commands) == 0 {
 		// Only the terms matter, and any other write would first have to wait for a committed session.

@@ -453,11 +453,6 @@ func (w *walk) describeState(state *trace.State) string {
 	for i := range state.Nodes {
 		if n := state.Nodes[i]; n.ID != raft.None {
 			n.ContactUntil, n.LeaseUntil = max(0, n.ContactUntil-state.Time), max(0, n.LeaseUntil-state.Time)
-			for id := range n.Progress {
-				if !(n.Configuration.Members() | n.Joining).Has(raft.NodeID(id)) {
-					n.Progress[id] = raft.Progress{} // A node's fingerprint ignores its progress for former peers.
-				}
-			}
 			logDigest := n.Log.SnapshotDigest
 			for _, e := range n.Log.Entries {
 				logDigest = e.DigestAfter(logDigest)

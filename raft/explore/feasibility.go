@@ -31,10 +31,16 @@ func FindObstacle(opts Options) *Obstacle {
 		return nil
 	}
 	goal, start := opts.Goals[0], summarizeStart(opts.Start)
-	if !start.unmodified || goal.Holds != nil && goal.Holds(initial) {
+	if !start.unmodified {
 		return nil
 	}
 	needs := needsOf(goal)
+	if needs.responses > 0 && len(opts.Budget.Commands) == 0 && !start.hasPastRequests && !start.hasUncountedEffects {
+		return &Obstacle{"The goal needs a response to a client, but the budget has no client requests.", `Add a client request such as "set x 1".`}
+	}
+	if goal.Holds != nil && goal.Holds(initial) {
+		return nil
+	}
 	if reason := start.findImpossibleLog(needs.Logs); reason != "" {
 		return &Obstacle{Reason: reason}
 	}
@@ -67,6 +73,7 @@ type goalNeeds struct {
 	command    bool // some log holds a client command
 	read       bool // a client reads a value
 	membership bool // the configuration changes
+	responses  int  // clients receive at least this many responses
 }
 
 // needsOf returns what every trace to the goal must contain.
@@ -77,7 +84,11 @@ func needsOf(g Goal) goalNeeds {
 	case g.Holds == nil && g.Invariant == check.Linearizable:
 		return goalNeeds{read: true}
 	}
-	return goalNeeds{Requirements: g.Requires}
+	needs := goalNeeds{Requirements: g.Requires}
+	for _, pattern := range g.Past.Responses {
+		needs.responses = max(needs.responses, len(pattern.Matches))
+	}
+	return needs
 }
 
 // startSummary describes the state in which a search starts. Its numbers are upper limits.
@@ -88,6 +99,8 @@ type startSummary struct {
 	baseTerm, baseLog int // the values that [Bounds] are relative to
 	candidates        int // nodes whose election or pre-vote needs no further timeout
 	requests          int // client requests in flight
+
+	members raft.NodeSet // the members of any node's configuration
 
 	unmodified  bool // whether every node runs package raft with the same rules, and no state was set by hand
 	followsRaft bool // whether all safety rules are on
@@ -131,6 +144,7 @@ func (s *startSummary) addNode(n *trace.NodeState) {
 	if n.Role == raft.Candidate || n.Role == raft.PreCandidate {
 		s.candidates++
 	}
+	s.members |= n.Configuration.Members()
 	s.hasLeader, s.hasDown, s.hasSnapshot = s.hasLeader || n.Role == raft.Leader, s.hasDown || !n.Up, s.hasSnapshot || n.Log.SnapshotIndex > 0
 	s.hasUncountedEffects = s.hasUncountedEffects || n.Disk.Writes > 0
 	for _, p := range n.Inbox.All() {

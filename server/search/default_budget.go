@@ -21,8 +21,7 @@ func budgetForDisabledRule(opts explore.Options) (budget explore.Budget) {
 	config, shortest := opts.Start.Config(), 0
 	for _, rule := range raft.RuleList {
 		dependsOnRule := func(g explore.Goal) bool {
-			isViolation := g.Holds == nil && g.Transition == nil || g.IsLemma()
-			return rule.Kind == raft.Safety && isViolation || g.Transition != nil && g.Transition.Rule == rule.Name
+			return rule.Kind == raft.Safety && isViolation(g) || g.Transition != nil && g.Transition.Rule == rule.Name
 		}
 		if config.Implementation != nil || rule.IsEnabled(config.Rules) || !slices.ContainsFunc(opts.Goals, dependsOnRule) {
 			continue
@@ -41,6 +40,9 @@ func budgetForDisabledRule(opts explore.Options) (budget explore.Budget) {
 	}
 	return budget
 }
+
+// isViolation reports whether g is the violation of an invariant or a lemma.
+func isViolation(g explore.Goal) bool { return g.Holds == nil && g.Transition == nil || g.IsLemma() }
 
 // hasFeaturesOf reports whether c has the disk latency and the optimizations that other uses. A rule
 // about such a feature has no effect without it, so a larger budget would only slow the search down.

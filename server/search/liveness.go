@@ -42,7 +42,7 @@ func DescribeLiveness(result explore.Result) *Liveness {
 	case explore.Unknown:
 		l.Heading, l.Detail = "Liveness is unknown", "The search stopped before it had checked every reachable state."
 		if unknown > 0 {
-			undecided := fmt.Sprintf("For %s of the %d checked, the check found neither a way to commit a command nor proof that none exists.", pluralize(unknown, "state"), result.Liveness.Checked)
+			undecided := fmt.Sprintf("For %s (%s checked), the search found neither a way to commit a command nor proof that none exists.", pluralize(unknown, "state"), checked)
 			if result.StopReason == "" {
 				l.Detail = undecided
 			} else {

@@ -21,6 +21,7 @@ type Response struct {
 	Trace      *Trace            `json:"found,omitempty"`
 	Obstacle   *explore.Obstacle `json:"obstacle,omitempty"` // why the goal is out of reach, if that is clear without a search
 	Liveness   *Liveness         `json:"liveness,omitempty"` // the verdict of a liveness check
+	Caveat     string            `json:"caveat,omitempty"`   // a warning against misreading a result without a trace; see [DescribeCaveat]
 	// Alternatives holds further traces that are as short as Trace. The list may be incomplete.
 	Alternatives []*Trace `json:"others,omitempty"`
 }
@@ -47,7 +48,13 @@ type Action struct {
 func (r Request) NewResponse(opts explore.Options, result explore.Result, p Progress, yield func()) (resp Response, err error) {
 	resp = Response{Progress: p, StopReason: result.StopReason, Truncated: result.Truncated, Obstacle: explore.FindObstacle(opts), Liveness: DescribeLiveness(result)}
 	scope, run := DescribeScope(opts), opts.Start
-	resp.Scope, resp.Summary = &scope, summarizeResult(opts, result, resp)+"\n"+scope.String()
+	summary := summarizeResult(opts, result, resp)
+	if len(result.Counterexamples) == 0 && resp.Obstacle == nil {
+		if resp.Caveat = DescribeCaveat(opts); resp.Caveat != "" {
+			summary += " " + resp.Caveat
+		}
+	}
+	resp.Scope, resp.Summary = &scope, summary+"\n"+scope.String()
 	for i := len(result.Counterexamples) - 1; i >= 0 && err == nil; i-- {
 		from := run
 		if i > 0 {

@@ -18,7 +18,7 @@ import { ApiError, apiFetch, authorization } from './api.js'
  *   is necessary, and `spare` is true if the trace may contain unnecessary steps.
  */
 /**
- * @typedef {SearchProgress & {ended?: 'depth'|'time'|'memory'|'pause'|'busy', cut: boolean, says: string, found?: Counterexample, others?: Counterexample[], obstacle?: {reason: string, fix?: string}, liveness?: {verdict: 'holds'|'violated'|'unknown', heading: string, detail: string}}} SearchResult  The result of a search. `ended` names the limit that stopped it early, `says` is a summary for the user, and `others` lists equally short counterexamples. `obstacle` says why the goal is out of reach, and `liveness` is the verdict of a liveness check.
+ * @typedef {SearchProgress & {ended?: 'depth'|'time'|'memory'|'pause'|'busy', cut: boolean, says: string, found?: Counterexample, others?: Counterexample[], caveat?: string, obstacle?: {reason: string, fix?: string}, liveness?: {verdict: 'holds'|'violated'|'unknown', heading: string, detail: string}}} SearchResult  The result of a search. `ended` names the limit that stopped it early, `says` is a summary for the user, and `others` lists equally short counterexamples. `obstacle` says why the goal is out of reach, and `liveness` is the verdict of a liveness check.
  */
 /**
  * @typedef {{goal: string, moves: import('../model/schema-search.js').Moves, bounds: import('../model/schema-search.js').Bounds}} SearchSpec  The

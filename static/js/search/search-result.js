@@ -50,6 +50,7 @@ function renderResultCard(app, searchState, answer) {
     { class: `search-result ${outcome}` },
     h('h3', null, violated && icon('deviation'), heading),
     h('p', null, text),
+    answer.caveat && h('p', null, answer.caveat),
     h(
       'div',
       { class: 'row' },
