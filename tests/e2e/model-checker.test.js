@@ -125,3 +125,13 @@ chromiumTest(
     await app.button('entry 1 of N-2 is removed').waitFor()
   },
 )
+
+chromiumTest(
+  'a search that finds no violation with a safety rule off names what it lacked',
+  async (openPage, server) => {
+    const app = await openPage({}, await createSession(server, { config: { rules: { acksAfterFlush: false } } }))
+    await app.openPanel('Model checker')
+    await app.button('Run model checker').click()
+    await app.waitForText(/^This does not mean that the rule acksAfterFlush is unnecessary\..* using disk latency\.$/)
+  },
+)
