@@ -117,13 +117,23 @@ func (s *search) actionsForStep(st step, run *sim.Run) []sim.Action {
 }
 
 // findPendingMessage returns the ID of the first pending message that equals msg, or 0 if there is none.
-func (s *search) findPendingMessage(state *trace.State, msg *message) trace.MessageID {
+// The DeadFields reduction makes a follower forget its leader, so a redirect in the simulator can stand
+// for a request to retry in the search.
+func (s *search) findPendingMessage(state *trace.State, msg *message) (id trace.MessageID) {
 	for p := range inFlightPackets(state) {
-		if p.From == msg.from && p.To == msg.to && s.table.internMessage(p.Message.Message) == msg {
+		if p.From != msg.from || p.To != msg.to {
+			continue
+		}
+		if s.table.internMessage(p.Message.Message) == msg {
 			return p.ID
 		}
+		if m := *p.Message.Message; id == 0 && s.table.clearsDeadFields && m.Type == raft.ClientReply && m.Status == raft.Redirect {
+			if m.Status, m.Leader = raft.Retry, raft.None; s.table.internMessage(&m) == msg {
+				id = p.ID
+			}
+		}
 	}
-	return 0
+	return id
 }
 
 // inFlightPackets iterates over the messages in the inboxes of the nodes and then of the clients.
