@@ -150,7 +150,8 @@ func deviationGroup(st *globalState) int {
 }
 
 // similarityClass hashes the roles, log terms, voter counts and up/down status of a state's nodes.
-// It ignores node IDs and in-flight messages.
+// It ignores node IDs and in-flight messages. A lease counts too, together with its holder's commit
+// index, because a stale read needs a lease that outlives a later commit, and few states have one.
 func (s *search) similarityClass(knownNodes []*nodeState, st *globalState) (class uint64) {
 	for _, n := range st.nodes {
 		if n == 0 {
@@ -161,6 +162,9 @@ func (s *search) similarityClass(knownNodes []*nodeState, st *globalState) (clas
 			terms = terms<<8 ^ terms>>56 ^ uint64(p.term)
 		}
 		class += raft.Mix(terms, uint64(node.observed.Configuration.Voters.Len())<<8|uint64(node.observed.Role)<<1|boolToBit(node.up))
+		if node.observed.LeaseUntil > s.table.startTime {
+			class += raft.Mix(terms, uint64(node.observed.CommitIndex)<<32)
+		}
 	}
 	return class
 }

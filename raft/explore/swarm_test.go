@@ -34,18 +34,13 @@ func TestSwarmFindsFigure8(t *testing.T) {
 // wait or a stale log entry, and each trace shrinks to at most 20 steps.
 func TestSwarmFindsDeepBugs(t *testing.T) {
 	testenv.SkipIfShort(t)
-	for rule, seed := range map[string]uint64{"reportsMatchedOnly": 3, "appliesConfigOnAppend": 2, "leaseAllowsForDrift": 1} {
+	for rule, seed := range map[string]uint64{"reportsMatchedOnly": 3, "appliesConfigOnAppend": 4, "leaseAllowsForDrift": 4} {
 		scenario, err := scenarios.Load(rule)
 		if err != nil {
 			t.Fatal(err)
 		}
 		opts := Options{Start: scenarioStart(t, scenario), Goals: []Goal{scenarioGoal(scenario)}}
-		actions := scenario.Actions()
-		if rule == "leaseAllowsForDrift" { // The stale read is too rare to find unless the leader already holds its lease.
-			applyAll(t, opts.Start, actions[:6]...)
-			actions = actions[6:]
-		}
-		opts.Budget, opts.Bounds = BudgetForActions(actions)
+		opts.Budget, opts.Bounds = BudgetForActions(scenario.Actions())
 		opts.Bounds.States = 1_000_000
 		result, err := Swarm(t.Context(), opts, seed)
 		if err != nil || len(result.Counterexamples) != 1 {
