@@ -57,6 +57,31 @@ func (n *Node) LeaseRound() uint32 {
 	return n.ReadRound
 }
 
+// SymmetricFingerprint returns a fingerprint that ignores the node's own ID. It reports false if the
+// rest of the state may treat the nodes a and b differently. If it reports true for every node of a
+// cluster, and a and b have the same fingerprint, then swapping their IDs changes no node's state.
+func (n *Node) SymmetricFingerprint(a, b NodeID) (fingerprint uint64, ok bool) {
+	c := n.Configuration
+	if _, from := n.Log.Configuration(); from != 0 || n.committedConfig.index != 0 || n.admission != (admission{}) || n.wipes != 0 ||
+		len(n.reads)+len(n.writes) > 0 || n.incomingSnapshot.LastIndex != 0 || n.keptProgress != nil ||
+		n.Change != (PendingMembershipChange{}) || n.membershipRequestState != (membershipRequestState{}) {
+		return 0, false
+	}
+	for _, set := range []NodeSet{c.Voters, c.Old, c.Learners, n.Granted, n.Rejected, n.Active, n.Joining, n.Leaving, n.Removed} {
+		if set.Has(a) != set.Has(b) {
+			return 0, false
+		}
+	}
+	for _, id := range []NodeID{n.VotedFor, n.Leader, n.TransferTarget} {
+		if id == a || id == b {
+			return 0, false
+		}
+	}
+	anonymous := *n
+	anonymous.ID = None
+	return anonymous.Fingerprint(), n.Progress[a] == n.Progress[b] && n.Replication[a] == n.Replication[b]
+}
+
 // ReadsClock reports whether the rules make a node's votes or reads depend on how much time has
 // passed since it heard from another node.
 func (r Rules) ReadsClock() bool { return r.LeaseReads || r.LeaderStickiness || r.PreVote }

@@ -99,6 +99,9 @@ type Reducer interface {
 	Elapse(now, ms int64)
 	// LeaseRound returns a number that grows when the node starts to acquire or renew a lease.
 	LeaseRound() uint32
+	// SymmetricFingerprint returns a fingerprint that ignores the node's own ID. It reports false if
+	// the rest of the state may treat the nodes a and b differently.
+	SymmetricFingerprint(a, b raft.NodeID) (fingerprint uint64, ok bool)
 	// Ignores reports whether a message can never affect the node, no matter when it arrives.
 	Ignores(*raft.Message) bool
 	// Rejects reports whether the node will always reject a request for its stale term, no matter

@@ -60,12 +60,12 @@ func BenchmarkThroughput(b *testing.B) {
 var allReductions = []struct {
 	name      string
 	reduction Reduction
-}{{"symmetry", Symmetry}, {"no-op steps", NoOpSteps}, {"dead fields", DeadFields}, {"dead messages", DeadFields | DeadMessages}}
+}{{"symmetry", Symmetry}, {"no-op steps", NoOpSteps}, {"dead fields", DeadFields}, {"dead messages", DeadFields | DeadMessages}, {"late requests", LateRequests}}
 
 // BenchmarkReductions searches one state space with no reductions, with each reduction alone, with
 // each one disabled, and with all of them. DeadMessages requires DeadFields.
 func BenchmarkReductions(b *testing.B) {
-	const all = Symmetry | NoOpSteps | DeadFields | DeadMessages
+	const all = Symmetry | NoOpSteps | DeadFields | DeadMessages | LateRequests
 	space := func(name string, disabled Reduction) {
 		b.Run(name, func(b *testing.B) {
 			benchmarkSearch(b, Options{Start: newRun(b, nil), Goals: ViolationGoals(check.Invariants[:]...), DisabledReductions: disabled,
@@ -92,7 +92,7 @@ func BenchmarkStateSpaces(b *testing.B) {
 		budget   Budget
 		disabled Reduction
 	}{
-		{"a request, symmetry alone", 3, Budget{Timeouts: 6, Commands: oneCommand}, NoOpSteps | DeadFields | DeadMessages},
+		{"a request, symmetry alone", 3, Budget{Timeouts: 6, Commands: oneCommand}, NoOpSteps | DeadFields | DeadMessages | LateRequests},
 		{"a request", 3, Budget{Timeouts: 6, Commands: oneCommand}, 0},
 		{"a request and a crash", 3, Budget{Timeouts: 6, Crashes: 1, Commands: oneCommand}, 0},
 		{"elections of four nodes", 4, Budget{Timeouts: 8}, 0},

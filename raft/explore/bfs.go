@@ -138,6 +138,7 @@ type search struct {
 	dropsDeadMessages      bool                 // whether the DeadMessages reduction is active
 	onlyTimeoutsStartTerms bool                 // whether only an election timeout can start a new term
 	skipsNoOps             bool                 // whether the NoOpSteps reduction is active
+	sendsLate              bool                 // whether the LateRequests reduction is active
 	countDeviations        bool                 // whether steps that deviate from Raft are counted in the state
 	promptResponses        bool                 // whether a response in flight is delivered before any other step
 	hasStateGoal           bool                 // whether a goal is a state predicate

@@ -66,7 +66,7 @@ func (s *search) configureClients(cluster *sim.Cluster, operations operationHist
 	for _, o := range operations.operations {
 		commands = append(commands, o.Command)
 	}
-	if s.tracksOperations = s.goalOutcomes&(1<<check.Linearizable) != 0 && (s.clientsReact || canViolateLinearizability(commands)); s.tracksOperations {
+	if s.tracksOperations = s.goalOutcomes&(1<<check.Linearizable) != 0 && (s.clientsReact || slices.ContainsFunc(commands, dependsOnState)); s.tracksOperations {
 		c.operations = operations
 	}
 	s.table.keepsAttemptFlags = s.tracksOperations || s.goalsReadResponses
@@ -77,12 +77,10 @@ func (s *search) configureClients(cluster *sim.Cluster, operations operationHist
 	return c
 }
 
-// canViolateLinearizability reports whether any of the commands returns a value that depends on the
-// state machine. A history of only set commands is always linearizable.
-func canViolateLinearizability(commands []string) bool {
-	return slices.ContainsFunc(commands, func(command string) bool {
-		return check.Operation{Command: command}.Key() != "" && !strings.HasPrefix(command, "set ")
-	})
+// dependsOnState reports whether a command returns a value that depends on the state machine. A
+// history without such commands is always linearizable.
+func dependsOnState(command string) bool {
+	return !strings.HasPrefix(command, "set ") && check.Operation{Command: command}.Key() != ""
 }
 
 func (s *search) updateClientHash(c *clientState) {
@@ -146,11 +144,16 @@ func (w *worker) tryRequest(kind stepKind, k int, joining raft.NodeSet) {
 		if s == nil {
 			continue
 		}
+		var msg *message
+		hist := w.history
 		if w.tracksClient {
-			effect := w.clientEffectOf(clientInput{before: w.history, step: kind.newStep(s.id, uint32(k))})
-			w.trySend(kind.newStep(s.id, effect.sent[0].internID), effect.sent[0], effect.history, joining, w.usage.increment(kind))
+			effect := w.clientEffectOf(clientInput{before: hist, step: kind.newStep(s.id, uint32(k))})
+			msg, hist = effect.sent[0], effect.history
 		} else {
-			w.trySend(kind.newStep(s.id, w.requests[k][i].internID), w.requests[k][i], w.history, joining, w.usage.increment(kind))
+			msg = w.requests[k][i]
+		}
+		if !w.isFutileRequest(i, msg) {
+			w.trySend(kind.newStep(s.id, msg.internID), msg, hist, joining, w.usage.increment(kind))
 		}
 	}
 }
@@ -316,8 +319,13 @@ func (w *worker) isDeadResponse(msg *message, hist *history, usage budgetUsage) 
 		return false
 	}
 	m, operations, mayRetry := msg.raw, &hist.client.operations, usage.count(stepRetry) < w.budget[stepRetry]
-	if at, found := operations.findUnfinished(m.Serial); found && (m.Status == raft.Result || m.NotApplied && !raft.IsRead(operations.unfinished[at].command)) {
-		return false
+	if at, found := operations.findUnfinished(m.Serial); found {
+		// The result of a set command only orders it before the operations that start later.
+		command := operations.unfinished[at].command
+		mayBegin := mayRetry || usage.count(stepRequest) < w.budget[stepRequest] || len(operations.edited) > 0
+		if m.Status == raft.Result && (mayBegin || dependsOnState(command)) || m.NotApplied && !raft.IsRead(command) {
+			return false
+		}
 	}
 	switch {
 	case mayRetry && w.tracksOperations: // The response may decide whether a retry is a new operation.

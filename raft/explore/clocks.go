@@ -94,16 +94,21 @@ func isVoteRequest(m *raft.Message) bool {
 	return (m.Type == raft.RequestVote || m.Type == raft.PreVote) && !m.Forced
 }
 
+// canWait reports whether time can pass in the current state. The simulator can advance its clock only
+// by running a node, which would flush that node's writes.
+func (w *worker) canWait() bool {
+	return slices.ContainsFunc(w.nodes, func(s *nodeState) bool { return s != nil && (s.pendingWrites == 0 || w.paused.Has(s.id)) })
+}
+
 // tryWaits tries the steps before which time passes.
 func (w *worker) tryWaits() {
-	// The simulator can advance its clock only by running a node, which would flush that node's writes.
-	if !slices.ContainsFunc(w.nodes, func(s *nodeState) bool { return s != nil && (s.pendingWrites == 0 || w.paused.Has(s.id)) }) {
+	if !w.canWait() {
 		return
 	}
 	if w.table.timed {
 		w.tryTimeoutsAfterWait()
 		w.tryVotesAfterWait()
-		w.tryLeasesAfterWait()
+		w.tryLeasesAfterWait(-1)
 	}
 	if w.hasBudget(stepWait) {
 		w.wait(w.table.waitDuration)
@@ -143,7 +148,8 @@ func (w *worker) tryVotesAfterWait() {
 }
 
 // tryLeasesAfterWait tries each step that starts a lease, at the time when every deadline has passed.
-func (w *worker) tryLeasesAfterWait() {
+// If only is not negative, it tries just the delivery of the in-flight message at that position.
+func (w *worker) tryLeasesAfterWait(only int) {
 	var ms int64
 	var leaseholders raft.NodeSet
 	usesLeases := false
@@ -172,12 +178,12 @@ func (w *worker) tryLeasesAfterWait() {
 		if msg.raw.Type == raft.ReadIndex && leaseholders.Has(msg.to) {
 			continue
 		}
-		if !isVoteRequest(msg.raw) && w.canDeliver(k) && w.nodes[msg.to-1].role != raft.Follower {
+		if (only < 0 || k == only) && !isVoteRequest(msg.raw) && w.canDeliver(k) && w.nodes[msg.to-1].role != raft.Follower {
 			try(stepDeliver.newStep(msg.to, msg.internID), inputMessage+packedInput(msg.internID), k, w.usage)
 		}
 	}
 	for _, s := range w.nodes {
-		if w.isRunning(s) && s.role == raft.Leader && w.hasBudget(stepHeartbeat) {
+		if only < 0 && w.isRunning(s) && s.role == raft.Leader && w.hasBudget(stepHeartbeat) {
 			try(stepHeartbeat.newStep(s.id, 0), inputHeartbeat, -1, w.usage.increment(stepHeartbeat))
 		}
 	}

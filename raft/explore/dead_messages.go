@@ -4,6 +4,7 @@ import (
 	"math/bits"
 
 	"raftplay/raft"
+	"raftplay/raft/trace"
 )
 
 // highestTerms holds the highest term in the cluster, the index of one node that has this term, and
@@ -24,6 +25,25 @@ func findHighestTerms(nodes nodeStates) (t highestTerms) {
 		}
 	}
 	return t
+}
+
+// mayStartTermWithoutTimeout reports whether the highest term of any node can rise after state although
+// no election timer fires, because of a leadership transfer, a pre-vote or a message in flight.
+func mayStartTermWithoutTimeout(state *trace.State) bool {
+	var highest raft.Term
+	for i := range state.Nodes {
+		n := &state.Nodes[i]
+		if n.TransferTarget != raft.None || n.Role == raft.PreCandidate || n.Disk.Writes > 0 {
+			return true
+		}
+		highest = max(highest, n.CurrentTerm)
+	}
+	for p := range inFlightPackets(state) {
+		if p.Type == raft.TimeoutNow || p.Term > highest {
+			return true
+		}
+	}
+	return false
 }
 
 // maxReachableTerm returns the highest term that any node can still reach after node i moves to the

@@ -71,7 +71,7 @@ func newSearch(ctx context.Context, opts Options) (*search, error) {
 	}
 	hist.progress = opts.startProgress
 	s.table.timed = DependsOnClocks(cluster)
-	s.selectReductions(opts, config)
+	s.selectReductions(opts, config, &past.operations)
 	s.countDeviations, s.promptResponses = opts.countDeviations, opts.promptResponses && s.tracksClient && !s.goalsReadResponses
 	var first globalState
 	for id := raft.NodeID(1); int(id) <= s.nodeCount; id++ {
@@ -82,6 +82,7 @@ func newSearch(ctx context.Context, opts Options) (*search, error) {
 			first.nodes = append(first.nodes, 0)
 		}
 	}
+	s.keepSymmetriesOfStart()
 	s.addInitialState(first, hist, initial)
 	return s, nil
 }

@@ -24,6 +24,9 @@ const (
 	// DeadMessages removes in-flight messages that can no longer have an effect. Except for
 	// responses to clients, it requires DeadFields.
 	DeadMessages
+	// LateRequests sends a client request only directly before its delivery or before the next
+	// request, because sending it earlier adds no behavior.
+	LateRequests
 )
 
 // allowsReduction reports whether the options leave reduction r enabled.
@@ -33,7 +36,7 @@ func (opts *Options) allowsReduction(r Reduction) bool {
 
 // selectReductions enables the reductions that cannot change the result. For example, a condition
 // can depend on dead fields or messages, and a node with overridden rules may react to them.
-func (s *search) selectReductions(opts Options, c sim.Config) {
+func (s *search) selectReductions(opts Options, c sim.Config, operations *operationHistory) {
 	if !c.Capabilities().Rules {
 		// Another implementation may treat node IDs unequally, and its payloads cannot be permuted. Its
 		// fingerprint may also omit timers, so a step that seems to change nothing may matter.
@@ -50,11 +53,12 @@ func (s *search) selectReductions(opts Options, c sim.Config) {
 	// A dead message can change dead fields, but not the known leader.
 	s.dropsDeadMessages = opts.allowsReduction(DeadMessages) && hasDeadFields && !observes(check.PendingMessages) && !opts.InOrder && !s.goalsDependOnNoOps
 	s.dropsDeadResponses = opts.allowsReduction(DeadMessages) && s.tracksClient && !opts.InOrder && !s.goalsReadResponses && !s.clientsReact
+	s.sendsLate = opts.allowsReduction(LateRequests) && !observes(check.PendingMessages) && s.canSendLate(operations)
 	// Once the timeout budget is spent, no new term can begin, unless a node can start an election
 	// by another route. The conditions below exclude those routes.
-	s.onlyTimeoutsStartTerms = !c.Rules.PreVote && s.budget[stepTransfer] == 0 && s.originalRun.ActionCount() == 0 && !c.Rules.NodesRequestMembership && !c.Rules.OnlyFollowersSnapshot
+	s.onlyTimeoutsStartTerms = !c.Rules.PreVote && s.budget[stepTransfer] == 0 && !mayStartTermWithoutTimeout(s.table.initial) && !c.Rules.NodesRequestMembership && !c.Rules.OnlyFollowersSnapshot
 	s.table.permutations = nodePermutations(s.nodeCount, c, opts.Budget.Commands)
-	if !opts.allowsReduction(Symmetry) || observes(check.NodeNames) || s.originalRun.ActionCount() > 0 || c.Rules.NodesRequestMembership || c.Rules.OnlyFollowersSnapshot {
+	if !opts.allowsReduction(Symmetry) || observes(check.NodeNames) || s.clientsReact || c.Rules.NodesRequestMembership || c.Rules.OnlyFollowersSnapshot {
 		s.table.permutations = s.table.permutations[:1]
 	}
 }

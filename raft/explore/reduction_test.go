@@ -67,6 +67,72 @@ func TestReductionsPreserveResults(t *testing.T) {
 	}
 }
 
+// Reductions keep a shortest violation of linearizability, although they restrict when clients send
+// requests and receive responses.
+func TestReductionsPreserveClientViolations(t *testing.T) {
+	const deposed = "{isolate: N-1}, {wait: 150}, {timeout: N-2}, drain"
+	for name, c := range map[string]struct {
+		rules, steps string
+		commands     []string
+		violated     bool
+	}{
+		"read after a write":        {"confirmsReads: false", deposed, []string{"set x 2", "get x"}, true},
+		"read between other writes": {"confirmsReads: false", deposed, []string{"set x 2", "get x", "set x 3"}, true},
+		"read before the write":     {"confirmsReads: false", deposed, []string{"get x", "set x 2"}, false},
+		"read that is confirmed":    {"", deposed, []string{"set x 2", "get x"}, false},
+		"read after an addition":    {"confirmsReads: false", deposed, []string{"add x 1", "get x"}, true},
+		// The read is stale only once the client learns that the write of the old value was turned away.
+		"write that is not applied": {"confirmsReads: false", deposed + ", {request: {node: N-2, command: set x 2}}, drain", []string{"set x 1", "get x"}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			opts := Options{Start: leaseRun(t, "", c.rules, c.steps), Goals: ViolationGoals(check.Linearizable), Budget: Budget{Commands: c.commands}}
+			reduced, _ := goalDepths(t, opts)
+			opts.NoReductions = true
+			if plain, _ := goalDepths(t, opts); !slices.Equal(plain, reduced) || len(plain) > 0 != c.violated {
+				t.Errorf("got %v with reductions and %v without, want a violation: %t", reduced, plain, c.violated)
+			}
+		})
+	}
+}
+
+// A search from the end of a run uses only the symmetries of that state, and assumes that only timeouts
+// start terms only if the state has no other cause for an election.
+func TestReductionsDependOnTheStartingRun(t *testing.T) {
+	quiet := slices.DeleteFunc(slices.Clone(TransitionGoals), func(h *TransitionGoal) bool { return h.needsDeviation || h.needsVotes })
+	for _, c := range []struct {
+		steps        string
+		permutations int
+		limitsTerms  bool
+	}{
+		{"", 2, true},
+		{"{isolate: N-1}", 2, true},
+		{"{heartbeat: N-1}", 2, true},
+		{"{isolate: N-2}", 1, true},
+		{"{crash: N-3}", 1, true},
+		{"{override: {node: N-2, clockSpeed: 2}}", 1, true},
+		{"{wait: 150}, {timeout: N-2}", 1, true},
+		{"{wait: 50}, {isolate: N-3}, {heartbeat: N-1}, drain, heal", 1, true},
+		{"{request: {node: N-1, command: leave N-3}}, drain", 1, true},
+		{"{transfer: {node: N-1, to: N-2}}", 1, false},
+	} {
+		t.Run(c.steps, func(t *testing.T) {
+			opts := Options{Start: leaseRun(t, "", "", c.steps), Goals: WrapTransitionGoals(quiet...), Budget: Budget{Timeouts: 1, Commands: []string{"set x 2"}}, Bounds: Bounds{Depth: 8}}
+			s, err := newSearch(t.Context(), opts)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if len(s.table.permutations) != c.permutations || s.onlyTimeoutsStartTerms != c.limitsTerms {
+				t.Errorf("got %d permutations and onlyTimeoutsStartTerms %t, want %d and %t", len(s.table.permutations), s.onlyTimeoutsStartTerms, c.permutations, c.limitsTerms)
+			}
+			reduced, _ := goalDepths(t, opts)
+			opts.NoReductions = true
+			if plain, _ := goalDepths(t, opts); !slices.Equal(plain, reduced) {
+				t.Errorf("got %v with reductions and %v without", reduced, plain)
+			}
+		})
+	}
+}
+
 // Reductions must not hide in-flight messages from a state goal, which would make the trace too
 // short.
 func TestStateGoalSeesAllInFlightMessages(t *testing.T) {

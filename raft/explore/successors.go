@@ -24,6 +24,12 @@ func (w *worker) expandState() {
 			return
 		}
 	}
+	if w.sendsLate {
+		if k := w.findLatestRequest(); k >= 0 {
+			w.expandAfterRequest(k)
+			return
+		}
+	}
 	for k, msg := range w.inFlight {
 		if k%messagesPerYield == messagesPerYield-1 && !w.mayContinue() {
 			return

@@ -43,6 +43,59 @@ func nodePermutations(n int, c sim.Config, commands []string) (all [][]raft.Node
 	return all
 }
 
+// keepSymmetriesOfStart removes the permutations under which the end of the starting run is not
+// symmetric. The initial node states must have been added.
+func (s *search) keepSymmetriesOfStart() {
+	t := s.table
+	if s.originalRun.ActionCount() == 0 || len(t.permutations) == 1 {
+		return
+	}
+	var alike [maxSymmetricNodes + 1]raft.NodeSet
+	for a := raft.NodeID(1); int(a) <= min(s.nodeCount, maxSymmetricNodes); a++ {
+		for b := raft.NodeID(1); int(b) <= min(s.nodeCount, maxSymmetricNodes); b++ {
+			if s.startsAlike(a, b) {
+				alike[a] = alike[a].With(b)
+			}
+		}
+	}
+	t.permutations = slices.DeleteFunc(t.permutations, func(perm []raft.NodeID) bool {
+		for from, to := range perm {
+			if int(to) != from && !alike[from].Has(to) {
+				return true
+			}
+		}
+		return false
+	})
+}
+
+// startsAlike reports whether swapping the IDs a and b changes neither the initial node states nor
+// anything else that stays fixed during the search, such as links and clock speeds.
+func (s *search) startsAlike(a, b raft.NodeID) bool {
+	t := s.table
+	x, y, links := t.initialNodes[a-1], t.initialNodes[b-1], &t.initial.Links
+	if int(max(a, b)) >= len(t.initial.Nodes) || t.nodeConfigs[a] != t.nodeConfigs[b] || s.paused.Has(a) != s.paused.Has(b) || links[a][b] != links[b][a] ||
+		x.up != y.up || x.shutDown != y.shutDown || x.timeUntilTimeout != y.timeUntilTimeout || x.log != y.log || x.fromLeaderMask != y.fromLeaderMask {
+		return false
+	}
+	var fingerprints [raft.MaxNodes + 1]uint64
+	for _, n := range t.initialNodes {
+		var ok bool
+		if fingerprints[n.id], ok = n.reducer.SymmetricFingerprint(a, b); !ok {
+			return false
+		}
+		if n != x && n != y && (links[n.id][a] != links[n.id][b] || links[a][n.id] != links[b][n.id]) {
+			return false
+		}
+	}
+	// A permutation does not rename the nodes within a command, a log entry or a snapshot.
+	for p := range inFlightPackets(t.initial) {
+		if p.Data != nil || nodesNamedIn(p.Text) != 0 || slices.ContainsFunc(p.Entries, func(e raft.Entry) bool { return e.Kind == raft.ConfigurationEntry }) {
+			return false
+		}
+	}
+	return fingerprints[a] == fingerprints[b] && s.earlierRequests == 0
+}
+
 // nodesNamedIn returns the nodes that a command mentions, such as N-4 in "join N-4".
 func nodesNamedIn(command string) (all raft.NodeSet) {
 	for word := range strings.FieldsSeq(command) {
