@@ -1,0 +1,45 @@
+package api
+
+import (
+	"bytes"
+	"encoding/json"
+	"html"
+	"slices"
+)
+
+// Site tells the front end how it is deployed. The server and a static site insert it into their
+// pages, and static/js/net/site.js reads it. The zero value describes a server without a public URL.
+type Site struct {
+	// PublicURL is the base of shared links. It ends with a slash. If it is empty, links use the
+	// address of the page.
+	PublicURL string `json:"publicURL,omitempty"`
+	// ServerURL is the server on which a static site's classes run. It ends with a slash.
+	ServerURL string `json:"serverURL,omitempty"`
+	// Engine is set only on a static site, which runs the server's code in the browser.
+	Engine *SiteEngine `json:"engine,omitempty"`
+}
+
+// SiteEngine lists the files from which a static site runs the server's code in a Web Worker.
+// Paths are relative to the page.
+type SiteEngine struct {
+	Worker        string `json:"worker"`                  // Worker is the worker's script.
+	Wasm          string `json:"wasm"`                    // Wasm is the gzipped WebAssembly module.
+	WasmBytes     int    `json:"wasmBytes"`               // WasmBytes is the size of that file.
+	Scenarios     string `json:"scenarios,omitempty"`     // Scenarios holds the site's own scenario files, if any.
+	NoLibrary     bool   `json:"noLibrary,omitempty"`     // NoLibrary hides the built-in scenarios.
+	Responses     string `json:"responses"`               // Responses is the index of precomputed GET responses.
+	Handout       string `json:"handout"`                 // Handout is the template of the HTML export.
+	ServiceWorker string `json:"serviceWorker,omitempty"` // ServiceWorker is empty in a single-file site.
+}
+
+// InsertInto returns a copy of an HTML document with s in a meta tag before the title. It panics
+// if the document has no title, because the documents are part of the program.
+func (s Site) InsertInto(document []byte) []byte {
+	at := bytes.Index(document, []byte("<title>"))
+	if at < 0 {
+		panic("api: the document has no <title>")
+	}
+	content, _ := json.Marshal(s) // Strings, numbers and booleans always encode.
+	tag := `<meta name="raftplay-site" content="` + html.EscapeString(string(content)) + "\">\n"
+	return slices.Concat(document[:at], []byte(tag), document[at:])
+}

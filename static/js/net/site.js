@@ -1,0 +1,43 @@
+// How this page is deployed: on a server, on a static site, or as a single file.
+
+/**
+ * The files from which a static site runs the server's code. See `SiteEngine` in server/api/site.go.
+ * @typedef {object} SiteEngine
+ * @property {string} worker
+ * @property {string} wasm
+ * @property {number} wasmBytes
+ * @property {string} [scenarios]
+ * @property {boolean} [noLibrary]
+ * @property {string} responses
+ * @property {string} handout
+ * @property {string} [serviceWorker]
+ */
+
+/**
+ * @typedef {object} Site
+ * @property {string} [publicURL]  the base of shared links, with a trailing slash
+ * @property {string} [serverURL]  the server on which a static site's classes run, with a trailing slash
+ * @property {SiteEngine} [engine]  present only on a static site
+ */
+
+/**
+ * The configuration that the server or `raftplay site` inserted into the page.
+ * @type {Site}
+ */
+export const site = JSON.parse(
+  globalThis.document?.querySelector('meta[name=raftplay-site]')?.getAttribute('content') ?? '{}',
+)
+
+/**
+ * Fetches one of the files that `site.engine` names. A single-file site holds them in the document, in base64.
+ * @param {string} path  relative to the page
+ * @returns {Promise<Response>}
+ */
+export async function fetchSiteFile(path) {
+  const embedded = document.querySelector(`script[data-file="${CSS.escape(path)}"]`)
+  if (!embedded) return fetch(path)
+  const text = atob(embedded.textContent ?? '')
+  const bytes = new Uint8Array(text.length)
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i)
+  return new Response(bytes)
+}
