@@ -418,7 +418,7 @@ func TestAssetsAreCompressedAndCached(t *testing.T) {
 		t.Errorf("with Brotli: %d bytes, %d with gzip, %v, %v", len(brotliBody), len(gzipBody), brotliResp.Header, err)
 	}
 	_, script, _ := strings.Cut(string(text), `src="`)
-	script, _, _ = strings.Cut(script, `"`)
+	script, _, _ = strings.Cut("/"+script, `"`)
 	for _, path := range []string{script, script + ".map"} {
 		got := get(path, "Accept-Encoding", "identity")
 		if got.StatusCode != http.StatusOK || !strings.Contains(got.Header.Get("Cache-Control"), "immutable") {

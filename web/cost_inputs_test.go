@@ -36,6 +36,7 @@ var costGenerators = map[string]costGenerator{
 	"GET /*":                              route(""),
 	"GET /healthz":                        route(""),
 	"GET /metrics":                        route(""),
+	"GET /embed.html":                     route("?theme=dark"),
 	"GET /embed":                          route("?theme=dark"),
 	"GET /schema/scenario.json":           route(""),
 	"GET /s/{id}":                         route("?view=cluster"),

@@ -73,6 +73,12 @@ paths:
         allow-same-origin, because the server rejects requests from the origin null.
       responses:
         "200": {description: The player's HTML page.}
+  /embed.html:
+    get:
+      summary: Get the embeddable player under the name that it has on a static site
+      description: The same page as /embed, with the same parameters.
+      responses:
+        "200": {description: The player's HTML page.}
   /{file}:
     get:
       summary: Get a file of the web app

@@ -201,8 +201,8 @@ func TestEmbedMayBeFramed(t *testing.T) {
 			t.Errorf("%s is %q", name, embed.Get(name))
 		}
 	}
-	if file.Get(policy) != page.Get(policy) || file.Get(resource) != page.Get(resource) {
-		t.Error("/embed.html may be framed, but only /embed should be")
+	if file.Get(policy) != embed.Get(policy) || file.Get(resource) != embed.Get(resource) {
+		t.Error("/embed.html and /embed have different policies")
 	}
 }
 

@@ -188,6 +188,7 @@ func (s *Server) routes() chi.Router {
 		r.Method(http.MethodGet, from, http.RedirectHandler(to, http.StatusFound))
 	}
 	r.Get("/embed", s.serveEmbed)
+	r.Get("/embed.html", s.serveEmbed) // the name that a static site also has
 	r.Get("/*", s.assets.ServeHTTP)
 	return r
 }

@@ -75,8 +75,8 @@ func (r runResult) reportFailures(stderr io.Writer) error {
 
 // These patterns match the kinds of Raftplay URL that a user might paste.
 var (
-	shareLinkPattern   = regexp.MustCompile(`^\S*(?:#/r/|/embed(?:\?[^#\s]*)?#)(\S*?)(?:\?view=\w+)?$`)
-	shortLinkPattern   = regexp.MustCompile(`^https?://\S*(?:/s/|#/k/|/embed(?:\?[^#\s]*)?#k/)\w+(?:\?view=\w+)?$`)
+	shareLinkPattern   = regexp.MustCompile(`^\S*(?:#/r/|/embed(?:\.html)?(?:\?[^#\s]*)?#)(\S*?)(?:\?view=\w+)?$`)
+	shortLinkPattern   = regexp.MustCompile(`^https?://\S*(?:/s/|#/k/|/embed(?:\.html)?(?:\?[^#\s]*)?#k/)\w+(?:\?view=\w+)?$`)
 	scenarioURLPattern = regexp.MustCompile(`^https?://\S*#/scenario/([\w-]+)$`)
 	sessionURLPattern  = regexp.MustCompile(`^https?://\S*#/s/\S+$`)
 )

@@ -41,7 +41,7 @@ func TestRunAcceptsShareLinks(t *testing.T) {
 	packed := libraryPayload(t, "first-election")
 	for _, format := range export.Formats {
 		want, _, _ := raftplay("", "run", "--format", format, "first-election")
-		for _, name := range []string{packed, "https://raft.example.org/#/r/" + packed, "http://127.0.0.1:8080/embed#" + packed,
+		for _, name := range []string{packed, "https://raft.example.org/#/r/" + packed, "http://127.0.0.1:8080/embed#" + packed, "https://example.edu/raft/embed.html?view=diagram#" + packed,
 			"https://raft.example.org/#/r/" + packed + "?view=cluster", "http://127.0.0.1:8080/embed?theme=dark&view=diagram#" + packed, "-"} {
 			out, stderr, status := raftplay("http://x/#/r/"+packed+"\n", "run", "--format", format, name)
 			if status != exitOK || out != want || stderr != "" {

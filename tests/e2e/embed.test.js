@@ -258,7 +258,7 @@ chromiumTest(
 chromiumTest(
   'other sites can frame only the embed page',
   async (openPage, server) => {
-    for (const path of ['', '#/gallery', 'index.html', 'embed.html']) {
+    for (const path of ['', '#/gallery', 'index.html']) {
       await withCoursePage(`<iframe src="${server.url}/${path}"></iframe>`, async address => {
         const outer = await openPage({}, address)
         await outer.page.waitForLoadState('load')

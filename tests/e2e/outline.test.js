@@ -126,7 +126,10 @@ chromiumTest(
     await editor.waitForStatus(/^\d+ events$/)
     const { name, text } = await editor.download('Download')
     assert.equal(name, 'mine-and-more.yaml')
-    assert.equal(text, withSchemaComment(HAND_FORMATTED.replace("'Mine'", 'Mine and more'), server.url))
+    assert.equal(
+      text,
+      withSchemaComment(HAND_FORMATTED.replace("'Mine'", 'Mine and more'), `${server.url}/schema/scenario.json`),
+    )
   },
   { expected: /ERR_INTERNET_DISCONNECTED/ },
 )

@@ -29,8 +29,11 @@ test('a malformed link is still parsed as a link, so that the server can report 
 })
 
 test('an embed URL contains the run or its id, the view, and the theme if one is set', () => {
-  assert.equal(embedUrl(ORIGIN, { link: '1aZ' }), `${ORIGIN}/embed?view=diagram#1aZ`)
-  assert.equal(embedUrl(ORIGIN, { run: 'k7d2' }, { theme: 'dark' }), `${ORIGIN}/embed?theme=dark&view=diagram#k/k7d2`)
+  assert.equal(embedUrl(ORIGIN, { link: '1aZ' }), `${ORIGIN}/embed.html?view=diagram#1aZ`)
+  assert.equal(
+    embedUrl(ORIGIN, { run: 'k7d2' }, { theme: 'dark' }),
+    `${ORIGIN}/embed.html?theme=dark&view=diagram#k/k7d2`,
+  )
   for (const source of [{ link: '1aZ' }, { run: 'k7d2' }])
     assert.deepEqual(parseEmbed(new URL(embedUrl(ORIGIN, source, { theme: 'light' })).hash), source)
 })
@@ -46,7 +49,7 @@ test('a URL includes the view mode unless it is the default', () => {
   const embedOptions = /** @type {const} */ ({ theme: 'dark', viewMode: 'cluster', captions: 'off' })
   assert.equal(
     embedUrl(ORIGIN, { link: '1aZ' }, embedOptions),
-    `${ORIGIN}/embed?theme=dark&view=cluster&captions=off#1aZ`,
+    `${ORIGIN}/embed.html?theme=dark&view=cluster&captions=off#1aZ`,
   )
 })
 
@@ -75,10 +78,15 @@ function createSharing(respond) {
     viewMode: /** @type {const} */ ('both'),
     captions: /** @type {const} */ ('full'),
   }
-  const sharing = new Sharing(shared, { start: 3, end: 20 }, ORIGIN, (session, key, options) => {
-    requests.push({ session, key, ...options })
-    return respond(options.short)
-  })
+  const sharing = new Sharing(
+    shared,
+    { start: 3, end: 20 },
+    { page: ORIGIN, share: ORIGIN },
+    (session, key, options) => {
+      requests.push({ session, key, ...options })
+      return respond(options.short)
+    },
+  )
   return { sharing, asked: requests }
 }
 
@@ -92,13 +100,13 @@ test('a link is created for the current position, and a short link only on reque
   assert.deepEqual(requests, [{ session: 's1', key: 'acting', branch: 2, cursor: 7, short: false }])
   assert.equal(sharing.text('link'), runUrl(ORIGIN, '1aZ'))
   assert.equal(sharing.text('short'), '')
-  assert.match(sharing.text('embed'), /\/embed\?view=diagram&#38;captions=full#1aZ"/)
+  assert.match(sharing.text('embed'), /\/embed\.html\?view=diagram&#38;captions=full#1aZ"/)
 
   await sharing.createLink(true)
   assert.equal(sharing.text('short'), shortUrl(ORIGIN, 'k7d2'))
   assert.match(
     sharing.text('embed'),
-    /\/embed\?view=diagram&#38;captions=full#1aZ"/,
+    /\/embed\.html\?view=diagram&#38;captions=full#1aZ"/,
     'a short run’s embed should not depend on server storage',
   )
 })

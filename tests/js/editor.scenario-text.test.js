@@ -269,7 +269,7 @@ test('file names are derived from the title', () => {
 })
 
 test('the schema comment is added only once', () => {
-  const saved = withSchemaComment('title: T\n', 'https://raft.example.org')
+  const saved = withSchemaComment('title: T\n', 'https://raft.example.org/schema/scenario.json')
   assert.equal(saved, '# yaml-language-server: $schema=https://raft.example.org/schema/scenario.json\ntitle: T\n')
-  assert.equal(withSchemaComment(saved, 'http://127.0.0.1:8080'), saved)
+  assert.equal(withSchemaComment(saved, 'http://127.0.0.1:8080/schema/scenario.json'), saved)
 })

@@ -65,7 +65,7 @@ var lessons = []string{"first-election", "log-replication", "leader-crash", "log
 
 func (p *user) randomLesson() string { return lessons[p.rng.IntN(len(lessons))] }
 
-var assetPathPattern = regexp.MustCompile(`"(/v/[^"]+)"`)
+var assetPathPattern = regexp.MustCompile(`"(v/[^"]+)"`)
 
 // loadPage loads the home page and opens the user's playground and lesson sessions.
 func (p *user) loadPage(ctx context.Context) error {
@@ -80,7 +80,7 @@ func (p *user) loadPage(ctx context.Context) error {
 	}
 	p.files = []string{"/"}
 	for _, found := range assetPathPattern.FindAllSubmatch(page, -1) {
-		p.files = append(p.files, string(found[1]))
+		p.files = append(p.files, "/"+string(found[1]))
 	}
 	if err := p.openPlayground(ctx); err != nil || p.singleSession {
 		return err

@@ -59,7 +59,7 @@ func checkEqual[T comparable](t *testing.T, label string, got, want []T) {
 // attributes.
 func referencedFiles(document string) []string {
 	var all []string
-	for _, found := range regexp.MustCompile(`(?:rel="(\w+)" )?(?:href|src)="/?([^"]+)"([^>]*)`).FindAllStringSubmatch(document, -1) {
+	for _, found := range regexp.MustCompile(`(?:rel="(\w+)" )?(?:href|src)="([^"]+)"([^>]*)`).FindAllStringSubmatch(document, -1) {
 		all = append(all, strings.TrimSpace(found[1]+" "+hashPattern.ReplaceAllString(found[2], "-.")+found[3]))
 	}
 	return all
@@ -219,7 +219,7 @@ func TestDocumentsNameMinimumBrowserVersions(t *testing.T) {
 // Every file that a document or script references must be in the build output.
 func TestAllReferencedFilesExist(t *testing.T) {
 	files := buildFrontEnd(t)
-	links := regexp.MustCompile(`(?:href|src)="/([^"#]+)"|(?:from|import)\(?"\./([^"]+)"|sourceMappingURL=(\S+)`)
+	links := regexp.MustCompile(`(?:href|src)="([^"#]+)"|(?:from|import)\(?"\./([^"]+)"|sourceMappingURL=(\S+)`)
 	seen := 0
 	for name, text := range files {
 		if path.Ext(name) == ".map" {

@@ -111,7 +111,8 @@ func canMerge(a, b html.Token) bool {
 }
 
 // rewrite returns the document with its source references replaced by the output files of b. It
-// adds preload links for each module's imports, so that the browser fetches them in parallel.
+// adds preload links for each module's imports, so that the browser fetches them in parallel. The
+// references are relative, so the document works under any path.
 func (d *htmlDocument) rewrite(b *bundle) []byte {
 	var to bytes.Buffer
 	for i, p := range d.parts {
@@ -121,13 +122,13 @@ func (d *htmlDocument) rewrite(b *bundle) []byte {
 		}
 		file := b.entries[i]
 		for _, chunk := range b.chunks[file] {
-			fmt.Fprintf(&to, `<link rel="modulepreload" href="/%s">`+"\n", chunk)
+			fmt.Fprintf(&to, `<link rel="modulepreload" href="%s">`+"\n", chunk)
 		}
 		tag := p.tag
 		tag.Attr = slices.Clone(tag.Attr)
 		for i, a := range tag.Attr {
 			if a.Key == "src" || a.Key == "href" {
-				tag.Attr[i].Val = "/" + file
+				tag.Attr[i].Val = file
 			}
 		}
 		to.WriteString(tag.String())

@@ -43,7 +43,7 @@ export class Session {
     this.#showToast = showToast
     this.#initialCursor = startAt
     this.live = new LiveConnection({
-      url: webSocketURL(`/api/sessions/${encodeURIComponent(id)}/live`),
+      url: webSocketURL(`api/sessions/${encodeURIComponent(id)}/live`),
       key: accessToken(key),
       query: () => `?history=${this.#history}`,
       eventCounts: () => (this.#rolledBack ? {} : (store.view.branches?.eventCounts() ?? {})),

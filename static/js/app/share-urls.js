@@ -1,5 +1,6 @@
 // Builds the URLs for sharing a run, and the iframe HTML for embedding it.
 
+import { site } from '../net/site.js'
 import { formatRoute } from './route.js'
 
 /** @typedef {import('./store.js').ViewMode} ViewMode */
@@ -14,6 +15,19 @@ const EMBED_WIDTH = 800
 export const isLocalhost = hostname => /^(localhost|.*\.localhost|127(\.\d+){3}|\[::1\])$/.test(hostname)
 
 /**
+ * Returns the absolute form of a URL that is relative to this page. Use it for links that only this server can open,
+ * such as short links, live sessions and classes. Without an argument, it returns the page's URL without the route.
+ * @param {string} [relative]
+ */
+export const pageUrl = (relative = '') => new URL(relative, location.href.split(/[?#]/)[0]).href
+
+/** Returns the base of self-contained links, which is the public URL if one is configured and otherwise this page. */
+export const shareBase = () => site.publicURL ?? pageUrl()
+
+/** Returns a URL as it is shown for typing, without its scheme. @param {string} url */
+export const withoutScheme = url => url.replace(/^https?:\/\//, '')
+
+/**
  * Returns the query string that selects a view mode, or '' for the default mode.
  * @param {ViewMode} viewMode
  * @returns {string}
@@ -21,28 +35,28 @@ export const isLocalhost = hostname => /^(localhost|.*\.localhost|127(\.\d+){3}|
 const viewQuery = viewMode => (viewMode === 'both' ? '' : `?view=${viewMode}`)
 
 /**
- * @param {string} origin
+ * @param {string} base
  * @param {string} payload
  * @param {ViewMode} [viewMode]
  * @returns {string} A URL that contains the entire encoded run.
  */
-export function runUrl(origin, payload, viewMode = 'both') {
-  return `${origin}/${formatRoute({ page: 'link', payload })}${viewQuery(viewMode)}`
+export function runUrl(base, payload, viewMode = 'both') {
+  return new URL(formatRoute({ page: 'link', payload }) + viewQuery(viewMode), base).href
 }
 
-/** @param {string} origin @param {string} id @param {ViewMode} [viewMode] @returns {string} */
-export function shortUrl(origin, id, viewMode = 'both') {
-  return `${origin}/s/${id}${viewQuery(viewMode)}`
+/** @param {string} base @param {string} id @param {ViewMode} [viewMode] @returns {string} */
+export function shortUrl(base, id, viewMode = 'both') {
+  return new URL(`s/${id}${viewQuery(viewMode)}`, base).href
 }
 
 /**
- * @param {string} origin
+ * @param {string} base
  * @param {string} session
  * @param {string} key
  * @returns {string} The URL of a live session. The key determines whether the recipient can act or only watch.
  */
-export function sessionUrl(origin, session, key) {
-  return `${origin}/${formatRoute({ page: 'session', session, key })}`
+export function sessionUrl(base, session, key) {
+  return new URL(formatRoute({ page: 'session', session, key }), base).href
 }
 
 /**
@@ -50,15 +64,15 @@ export function sessionUrl(origin, session, key) {
  * @typedef {{theme?: 'auto'|'light'|'dark', viewMode?: ViewMode, captions?: import('./store.js').View['captions']}} EmbedOptions
  */
 
-/** @param {string} origin @param {{link: string}|{run: string}} source @param {EmbedOptions} [look] @returns {string} */
-export function embedUrl(origin, source, { theme = 'auto', viewMode = 'both', captions = 'short' } = {}) {
+/** @param {string} base @param {{link: string}|{run: string}} source @param {EmbedOptions} [look] @returns {string} */
+export function embedUrl(base, source, { theme = 'auto', viewMode = 'both', captions = 'short' } = {}) {
   const params = [
     theme !== 'auto' && `theme=${theme}`,
     // The playground's default mode has the diagram as its main view, and an embed of only the diagram loads less.
     `view=${viewMode === 'cluster' ? 'cluster' : 'diagram'}`,
     captions !== 'short' && `captions=${captions}`,
   ].filter(Boolean)
-  return `${origin}/embed?${params.join('&')}#${'run' in source ? `k/${source.run}` : source.link}`
+  return new URL(`embed.html?${params.join('&')}#${'run' in source ? `k/${source.run}` : source.link}`, base).href
 }
 
 /**

@@ -13,7 +13,7 @@ import { MAX_SAFE_URL_LENGTH, embedUrl, iframeHtml, runUrl, sessionUrl, shortUrl
 const DEFAULT_EMBED_HEIGHT = 580
 
 export class Sharing {
-  #origin
+  #bases
   #requestLink
   #eventRange
   /** The encoded run, or '' until the server has returned it. */
@@ -34,10 +34,11 @@ export class Sharing {
   /**
    * @param {SharedRun} shared
    * @param {{start: number, end: number}} run  The first and last event of the run.
-   * @param {string} origin
+   * @param {{page: string, share: string}} bases  `page` is the base of links to what this server stores, and `share`
+   *   is the base of self-contained links.
    * @param {typeof api.createShareLink} [requestLink]
    */
-  constructor(shared, run, origin, requestLink = api.createShareLink) {
+  constructor(shared, run, bases, requestLink = api.createShareLink) {
     const { session, key, viewKey, branch, cursor, scenario, viewMode, captions } = shared
     this.shared = { session, key, viewKey, branch, cursor, scenario, viewMode }
     this.embedOptions = {
@@ -46,7 +47,7 @@ export class Sharing {
       captions,
     }
     this.#eventRange = run
-    this.#origin = origin
+    this.#bases = bases
     this.#requestLink = requestLink
   }
 
@@ -84,13 +85,13 @@ export class Sharing {
     const { session, key, viewKey, viewMode } = this.shared
     switch (method) {
       case 'link':
-        return this.payload && runUrl(this.#origin, this.payload, viewMode)
+        return this.payload && runUrl(this.#bases.share, this.payload, viewMode)
       case 'short':
-        return this.runId && shortUrl(this.#origin, this.runId, viewMode)
+        return this.runId && shortUrl(this.#bases.page, this.runId, viewMode)
       case 'watch':
-        return viewKey && sessionUrl(this.#origin, session, viewKey)
+        return viewKey && sessionUrl(this.#bases.page, session, viewKey)
       case 'act':
-        return sessionUrl(this.#origin, session, key)
+        return sessionUrl(this.#bases.page, session, key)
       case 'embed':
         return this.embed && iframeHtml(this.embed, `Raft: ${this.shared.scenario?.title ?? 'a run'}`, this.height)
     }
@@ -99,12 +100,13 @@ export class Sharing {
   /**
    * The URL for embedding the run in an iframe. It normally contains the whole encoded run, so that it still works
    * after the server deletes stored runs. If the run is too long for a URL and is stored, the URL contains its ID
-   * instead.
+   * instead, unless the URL leads to another site, which does not have the stored run.
    */
   get embed() {
-    const long = this.runId && this.payload.length > MAX_SAFE_URL_LENGTH
+    const { page, share } = this.#bases
+    const long = this.runId && page === share && this.payload.length > MAX_SAFE_URL_LENGTH
     const source = long ? { run: this.runId } : { link: this.payload }
-    return this.payload && embedUrl(this.#origin, source, { ...this.embedOptions, viewMode: this.shared.viewMode })
+    return this.payload && embedUrl(share, source, { ...this.embedOptions, viewMode: this.shared.viewMode })
   }
 
   /** The embed's height in pixels, or the default height if the entered value is out of range. */

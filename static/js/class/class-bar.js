@@ -1,6 +1,7 @@
 // The top bar in a class. Students see their name and whether they are following the teacher; the teacher sees the
 // class code and class-wide controls.
 
+import { pageUrl, withoutScheme } from '../app/share-urls.js'
 import { openDialog } from '../components/lazy.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'
@@ -26,7 +27,7 @@ class ClassBar extends ClassComponent {
     if (projector)
       return [
         h('h1', { class: 'grow' }, frame?.title),
-        h('span', { class: 'muted' }, `Join at ${location.host}/c`),
+        h('span', { class: 'muted' }, `Join at ${withoutScheme(pageUrl('c'))}`),
         h('strong', { class: 'class-code' }, formatClassCode(code)),
         h('span', { class: 'chip' }, `${frame?.here ?? 0} online`),
       ]

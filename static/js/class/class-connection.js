@@ -36,7 +36,7 @@ export class ClassConnection {
     this.code = code
     this.#showWarning = warn
     this.#socket = new LiveConnection({
-      url: webSocketURL(`/api/classes/${code}/live`),
+      url: webSocketURL(`api/classes/${code}/live`),
       key,
       eventCounts: () => undefined,
       onFrame: frame => this.handleFrame(/** @type {any} */ (frame)),

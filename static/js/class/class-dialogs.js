@@ -1,5 +1,6 @@
 // Class dialogs for showing the class code and teacher link, renaming a class or student, and presenting another run.
 
+import { pageUrl } from '../app/share-urls.js'
 import { copyToClipboard } from '../app/clipboard.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent } from '../components/component.js'
@@ -27,7 +28,7 @@ class ClassCodeDialog extends ClassDialog {
 
   renderBody() {
     const { code, keys } = this.classroom
-    const teacherUrl = `${location.origin}/#/class/${code}/${keys.key}`
+    const teacherUrl = pageUrl(`#/class/${code}/${keys.key}`)
     return [
       renderInvitation(code),
       h('p', { class: 'small muted' }, `Spelled out: ${spellPhonetically(code)}. The code gives no teacher access.`),

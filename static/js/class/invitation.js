@@ -1,5 +1,6 @@
 // Renders the invitation to a class: the QR code, the address and the class code.
 
+import { pageUrl, withoutScheme } from '../app/share-urls.js'
 import { qrCode } from '../components/short-link.js'
 import { h } from '../components/vdom.js'
 import { formatClassCode, getAddressScope } from './class-code.js'
@@ -11,11 +12,11 @@ export function renderInvitation(code) {
   return h(
     'section',
     { class: 'class-invite', key: 'invitation', 'aria-label': 'Invitation' },
-    qrCode(`${location.origin}/c/${code}`),
+    qrCode(pageUrl(`c/${code}`)),
     h(
       'div',
       null,
-      h('p', { class: 'muted' }, 'Join at ', h('strong', null, `${location.host}/c`)),
+      h('p', { class: 'muted' }, 'Join at ', h('strong', null, withoutScheme(pageUrl('c')))),
       h('p', { class: 'class-code-large' }, formatClassCode(code)),
       scope === 'network' && h('p', { class: 'small muted' }, 'Phones must be on the same network as this server.'),
     ),

@@ -78,7 +78,7 @@ export class PuzzleQuestionForm {
    */
   async buildQuestion() {
     try {
-      return await postJSON('/api/puzzle/question', { puzzle: this.#text, ask: this.#topic }, authorization())
+      return await postJSON('api/puzzle/question', { puzzle: this.#text, ask: this.#topic }, authorization())
     } catch (error) {
       this.#error = toSentence(errorMessage(error))
       this.#refresh()

@@ -35,7 +35,7 @@ class EmbedBar extends Component {
       branches &&
         h(
           'a',
-          { class: 'btn ghost embed-open', href: `/${fragment}`, target: '_blank', rel: 'noopener' },
+          { class: 'btn ghost embed-open', href: `./${fragment}`, target: '_blank', rel: 'noopener' },
           'Open in Raftplay',
         ),
     ]

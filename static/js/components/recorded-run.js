@@ -42,7 +42,7 @@ class RecordedRun extends Component {
           { class: 'embed-message', role: 'alert' },
           h('h2', null, 'Could not load this run'),
           h('p', null, toSentence(linkError)),
-          h('p', null, h('a', { href: '/', target: '_blank', rel: 'noopener' }, 'Open Raftplay')),
+          h('p', null, h('a', { href: './', target: '_blank', rel: 'noopener' }, 'Open Raftplay')),
         ),
       ]
     if (!branch)

@@ -110,7 +110,7 @@ class RuleList extends Component {
         { class: `setting-note ${unsafe ? 'unsafe' : ''}` },
         on ? does : without,
         // Every safety rule has a scenario of the same name. It opens in another tab, so that the draft is not lost.
-        unsafe && [' ', h('a', { href: `/#/scenario/${name}`, target: '_blank' }, 'See how')],
+        unsafe && [' ', h('a', { href: `#/scenario/${name}`, target: '_blank' }, 'See how')],
       )
     const tooltip = `${name}: ${does}\nWithout it: ${without}`
     return renderSettingRow(

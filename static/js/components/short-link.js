@@ -1,5 +1,6 @@
 // Renders a short link for display on a projector, as a QR code and as text that is easy to type.
 
+import { withoutScheme } from '../app/share-urls.js'
 import { h } from './vdom.js'
 
 /**
@@ -9,7 +10,7 @@ import { h } from './vdom.js'
 export function qrCode(url) {
   return h('img', {
     class: 'qr',
-    src: `/api/qr.svg?text=${encodeURIComponent(url)}`,
+    src: `api/qr.svg?text=${encodeURIComponent(url)}`,
     alt: `QR code for ${url}`,
     width: 148,
     height: 148,
@@ -18,6 +19,12 @@ export function qrCode(url) {
 
 /** @param {string} url */
 export function shortLinkText(url) {
-  const [host, id] = url.replace(/^https?:\/\//, '').split('/s/')
-  return h('p', { class: 'short-link-url' }, h('span', null, `${host}/s/`), h('strong', null, id))
+  const text = withoutScheme(url)
+  const idStart = text.lastIndexOf('/') + 1
+  return h(
+    'p',
+    { class: 'short-link-url' },
+    h('span', null, text.slice(0, idStart)),
+    h('strong', null, text.slice(idStart)),
+  )
 }

@@ -1,6 +1,7 @@
 // The editor's file operations: opening files, templates and catalog scenarios, and downloading the scenario and its
 // trace table.
 
+import { pageUrl } from '../app/share-urls.js'
 import * as api from '../net/api.js'
 import { openMenu } from '../components/menu.js'
 import { download } from '../app/exports.js'
@@ -99,7 +100,7 @@ async function readFile(editor, file) {
 export async function downloadScenario(editor) {
   if (!(await editor.flushEdits())) return
   const { text } = editor.scenarioText
-  download(new Blob([withSchemaComment(text, location.origin)]), `${baseFileName(editor)}.yaml`)
+  download(new Blob([withSchemaComment(text, pageUrl('schema/scenario.json'))]), `${baseFileName(editor)}.yaml`)
 }
 
 /** @param {Editor} editor */

@@ -25,8 +25,8 @@ export function fileName(title) {
 /**
  * Prepends the comment that points YAML editors to the scenario JSON Schema, unless the text already has it.
  * @param {string} text
- * @param {string} origin  the origin of the server that hosts the schema
+ * @param {string} schemaUrl
  */
-export function withSchemaComment(text, origin) {
-  return text.includes(SCHEMA_COMMENT) ? text : `${SCHEMA_COMMENT}${origin}/schema/scenario.json\n${text}`
+export function withSchemaComment(text, schemaUrl) {
+  return text.includes(SCHEMA_COMMENT) ? text : `${SCHEMA_COMMENT}${schemaUrl}\n${text}`
 }

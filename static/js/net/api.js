@@ -63,7 +63,7 @@ export async function apiFetch(path, init) {
 
 /** @returns {Promise<ScenarioCard[]>} */
 export async function fetchScenarios() {
-  return (await apiFetch('/api/scenarios')).json()
+  return (await apiFetch('api/scenarios')).json()
 }
 
 /**
@@ -73,18 +73,18 @@ export async function fetchScenarios() {
  * @returns {Promise<import('./wire.js').LocalScenarioList|null>}
  */
 export async function fetchLocalScenarios(knownEdition) {
-  const response = await apiFetch(`/api/shelf${knownEdition === undefined ? '' : `?after=${knownEdition}`}`)
+  const response = await apiFetch(`api/shelf${knownEdition === undefined ? '' : `?after=${knownEdition}`}`)
   return response.status === 204 ? null : response.json()
 }
 
 /** Fetches the complete run of a catalog scenario. @param {string} name @returns {Promise<PlayedRun>} */
 export async function fetchScenarioRun(name) {
-  return (await apiFetch(`/api/scenarios/${encodeURIComponent(name)}/run`)).json()
+  return (await apiFetch(`api/scenarios/${encodeURIComponent(name)}/run`)).json()
 }
 
 /** Fetches the YAML source of a catalog scenario. @param {string} name @returns {Promise<string>} */
 export async function fetchScenarioSource(name) {
-  const { source } = await (await apiFetch(`/api/scenarios/${encodeURIComponent(name)}`)).json()
+  const { source } = await (await apiFetch(`api/scenarios/${encodeURIComponent(name)}`)).json()
   if (source === undefined)
     throw new Error('The source of this challenge is private. If you are its author, open its file in the editor.')
   return source
@@ -92,7 +92,7 @@ export async function fetchScenarioSource(name) {
 
 /** Fetches the Markdown reference for the scenario format. @returns {Promise<import('./wire.js').MarkdownNode[]>} */
 export async function fetchScenarioFormat() {
-  return (await apiFetch('/api/scenario-format.json')).json()
+  return (await apiFetch('api/scenario-format.json')).json()
 }
 
 /** @param {string} path @param {unknown} body @param {Record<string, string>} [headers] @returns {Promise<any>} */
@@ -107,7 +107,7 @@ export async function postJSON(path, body, headers) {
 
 /** Creates a session on the server. @param {SessionRequest} request @returns {Promise<NewSession>} */
 export function createSession(request) {
-  return postJSON('/api/sessions', request, authorization())
+  return postJSON('api/sessions', request, authorization())
 }
 
 /**
@@ -116,7 +116,7 @@ export function createSession(request) {
  * @param {string} session @param {string} key @param {{branch: number, cursor: number, short: boolean}} options @returns {Promise<ShareLink>}
  */
 export function createShareLink(session, key, options) {
-  return postJSON(`/api/sessions/${session}/link`, options, authorization(key))
+  return postJSON(`api/sessions/${session}/link`, options, authorization(key))
 }
 
 /**
@@ -126,7 +126,7 @@ export function createShareLink(session, key, options) {
  * @returns {Promise<PlayedRun>}
  */
 export function playRun(request) {
-  return postJSON('/api/play', request, authorization())
+  return postJSON('api/play', request, authorization())
 }
 
 /**
@@ -136,7 +136,7 @@ export function playRun(request) {
  * @returns {Promise<import('./wire.js').EditResult>}
  */
 export function editScenario(source, edit) {
-  return postJSON('/api/edit', { source, edit }, authorization())
+  return postJSON('api/edit', { source, edit }, authorization())
 }
 
 /**
@@ -155,7 +155,7 @@ export async function exportRun(session, key, options) {
   const query = new URLSearchParams({ format: options.format, branch: String(options.branch) })
   if (options.section) query.set('section', String(options.section))
   if (options.cursor) query.set('cursor', String(options.cursor))
-  const response = await apiFetch(`/api/sessions/${session}/export?${query}`, {
+  const response = await apiFetch(`api/sessions/${session}/export?${query}`, {
     headers: authorization(key),
   })
   return response.blob()

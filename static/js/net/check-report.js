@@ -42,11 +42,11 @@ import { apiFetch } from './api.js'
 
 /** Fetches the latest report, or null if the server was not started with one. @returns {Promise<CheckStatus|null>} */
 export async function fetchCheckStatus() {
-  const response = await apiFetch('/api/report')
+  const response = await apiFetch('api/report')
   return response.status === 204 ? null : response.json()
 }
 
 /** Starts the check again, unless it is already running. @returns {Promise<CheckStatus>} */
 export async function rerunCheck() {
-  return (await apiFetch('/api/report/rerun', { method: 'POST' })).json()
+  return (await apiFetch('api/report/rerun', { method: 'POST' })).json()
 }

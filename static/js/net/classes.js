@@ -101,10 +101,10 @@ import { apiFetch, postJSON } from './api.js'
  */
 
 /** @param {string} code */
-const classPath = code => `/api/classes/${encodeURIComponent(code)}`
+const classPath = code => `api/classes/${encodeURIComponent(code)}`
 
 /** @param {ClassRequest} request @returns {Promise<{class: string, key: string}>} */
-export const createClass = request => postJSON('/api/classes', request)
+export const createClass = request => postJSON('api/classes', request)
 
 /**
  * Fetches the public information that the join page shows for a class.

@@ -42,8 +42,8 @@ export class RequestRejectedError extends Error {
  * @property {{set: (f: () => void, ms: number) => unknown, clear: (id: any) => void, random: () => number}} [clock]
  */
 
-/** Returns the WebSocket URL for a path on the server that served this page. @param {string} path */
-export const webSocketURL = path => `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}${path}`
+/** Returns the WebSocket URL for a path that is relative to this page. @param {string} path */
+export const webSocketURL = path => new URL(path, location.href).href.replace(/^http/, 'ws')
 
 /** A WebSocket connection that reconnects automatically until it is stopped or the server ends it. */
 export class LiveConnection {

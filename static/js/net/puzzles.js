@@ -19,15 +19,15 @@ import { apiFetch, authorization, postJSON } from './api.js'
  */
 
 /** @param {{puzzle: string, repairLeader?: number}} question @returns {Promise<PuzzleAnswers>} */
-export const solvePuzzle = question => postJSON('/api/puzzle', question, authorization())
+export const solvePuzzle = question => postJSON('api/puzzle', question, authorization())
 
 /** Returns the link payload of a run that shows an answer. @param {string} puzzle @param {Demonstration} demonstration @returns {Promise<string>} */
 export const demonstrateAnswer = async (puzzle, demonstration) =>
-  (await postJSON('/api/puzzle/run', { puzzle, ...demonstration }, authorization())).link
+  (await postJSON('api/puzzle/run', { puzzle, ...demonstration }, authorization())).link
 
 /** @param {number} seed @param {number} nodes @returns {Promise<string>} */
 export const fetchRandomPuzzle = async (seed, nodes) =>
-  (await postJSON('/api/puzzle/random', { seed, nodes }, authorization())).puzzle
+  (await postJSON('api/puzzle/random', { seed, nodes }, authorization())).puzzle
 
 /**
  * Returns a file with exam questions and their answer key.
@@ -35,5 +35,5 @@ export const fetchRandomPuzzle = async (seed, nodes) =>
  */
 export async function exportPuzzles(request) {
   const headers = { 'Content-Type': 'application/json', ...authorization() }
-  return (await apiFetch('/api/puzzle/export', { method: 'POST', headers, body: JSON.stringify(request) })).blob()
+  return (await apiFetch('api/puzzle/export', { method: 'POST', headers, body: JSON.stringify(request) })).blob()
 }

@@ -33,7 +33,7 @@ import { ApiError, apiFetch, authorization } from './api.js'
  * @returns {Promise<SearchResult>}
  */
 export async function streamSearch(session, key, request, signal, onProgress) {
-  const response = await apiFetch(`/api/sessions/${session}/search`, {
+  const response = await apiFetch(`api/sessions/${session}/search`, {
     method: 'POST',
     headers: { 'Content-Type': 'application/json', ...authorization(key) },
     body: JSON.stringify(request),
@@ -48,7 +48,7 @@ export async function streamSearch(session, key, request, signal, onProgress) {
 }
 
 /** Pauses or resumes a running search. @param {string} id @param {boolean} paused */
-export const pauseSearch = (id, paused) => apiFetch(`/api/searches/${id}/pause`, { method: paused ? 'PUT' : 'DELETE' })
+export const pauseSearch = (id, paused) => apiFetch(`api/searches/${id}/pause`, { method: paused ? 'PUT' : 'DELETE' })
 
 /** Yields each value of a newline-delimited JSON response. @param {Response} response */
 async function* readJSONLines(response) {

@@ -1,5 +1,6 @@
 // The dialogs that share a puzzle and export exam questions.
 
+import { shareBase } from '../app/share-urls.js'
 import { h } from '../components/vdom.js'
 import { defineComponent } from '../components/component.js'
 import { Dialog } from '../components/dialog.js'
@@ -27,7 +28,7 @@ class SharePuzzleDialog extends Dialog {
 
   renderBody() {
     const { text, hidesAnswers } = this.args
-    const url = `${location.origin}/${formatPuzzleAddress(text, hidesAnswers)}`
+    const url = shareBase() + formatPuzzleAddress(text, hidesAnswers)
     const copy = async () =>
       this.#showStatus((await copyToClipboard(url)) ? 'Copied the link.' : 'Select the link and copy it.')
     const toggle = () => {

@@ -1,7 +1,7 @@
 // Renders the model checker's progress and result, with buttons for replaying and copying a trace.
 
 import { copyToClipboard } from '../app/clipboard.js'
-import { runUrl } from '../app/share-urls.js'
+import { runUrl, shareBase } from '../app/share-urls.js'
 import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
 import {
@@ -106,7 +106,7 @@ export function renderScope({ scope }) {
  * @param {Counterexample} [found]
  */
 async function copyResult(app, { says }, found) {
-  const text = found ? `${says}\n${runUrl(location.origin, found.link)}` : says
+  const text = found ? `${says}\n${runUrl(shareBase(), found.link)}` : says
   if (await copyToClipboard(text)) app.showToast('Result copied.')
   else app.showToast(says)
 }

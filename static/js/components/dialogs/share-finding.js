@@ -5,7 +5,7 @@ import { defineComponent } from '../component.js'
 import { Dialog } from '../dialog.js'
 import { copyToClipboard } from '../../app/clipboard.js'
 import { download } from '../../app/exports.js'
-import { formatRoute } from '../../app/route.js'
+import { runUrl, shareBase } from '../../app/share-urls.js'
 import { apiFetch, authorization, createSession, errorMessage, exportRun } from '../../net/api.js'
 
 /** Its arguments are `link`, the payload of the finding's share link, and `cursor`, the event at which the file opens. */
@@ -17,7 +17,7 @@ class ShareFindingDialog extends Dialog {
   }
 
   renderBody() {
-    const url = `${location.origin}/${formatRoute({ page: 'link', payload: this.args.link })}`
+    const url = runUrl(shareBase(), this.args.link)
     const copy = async () =>
       this.#showStatus((await copyToClipboard(url)) ? 'Copied the link.' : 'Select the link and copy it.')
     return [
@@ -53,7 +53,7 @@ class ShareFindingDialog extends Dialog {
     try {
       const { session, key } = await createSession({ link: this.args.link })
       download(await exportRun(session, key, { format: 'html', branch: 1, cursor: this.args.cursor }), 'finding.html')
-      await apiFetch(`/api/sessions/${session}`, { method: 'DELETE', headers: authorization(key) })
+      await apiFetch(`api/sessions/${session}`, { method: 'DELETE', headers: authorization(key) })
     } catch (error) {
       this.#showStatus(errorMessage(error))
     }

@@ -1,7 +1,7 @@
 // The share dialog. It copies a self-contained link to the run as soon as it opens, and has the other ways to share
 // on further tabs.
 
-import { isLocalhost } from '../../app/share-urls.js'
+import { isLocalhost, pageUrl, shareBase } from '../../app/share-urls.js'
 import { copyToClipboard } from '../../app/clipboard.js'
 import { describeRetention } from '../../app/retention.js'
 import { Sharing } from '../../app/sharing.js'
@@ -44,7 +44,7 @@ export class ShareDialog extends Dialog {
   sharing = new Sharing(
     this.state,
     { start: this.app.store.branch?.landmarks.start ?? 0, end: this.length },
-    location.origin,
+    { page: pageUrl(), share: shareBase() },
   )
   /** The sharing option whose text was copied last. @type {ShareMethod|''} */
   copied = ''
