@@ -5,8 +5,8 @@
 // stored as an immutable blob. A store treats all three as opaque bytes.
 //
 // Package sqlite implements Store for a single server, in a file or in memory. Package postgres
-// implements it for several replicas that share a database. Package storagetest is the conformance
-// suite that both must pass.
+// implements it for several replicas that share a database. Package kv implements it for the
+// WebAssembly engine. Package storagetest is the conformance suite that all of them must pass.
 package storage
 
 import (

@@ -50,6 +50,8 @@ var layers = map[string]int{
 	"raft/external/report":                 9,
 	"server/api":                           8,
 	"server/link":                          8,
+	"server/storage/indexeddb":             9,
+	"server/storage/kv":                    8,
 	"server/storage/postgres":              8,
 	"server/storage/sqlite":                8,
 	"server/storage/storagetest":           8,

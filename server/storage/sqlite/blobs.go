@@ -53,7 +53,7 @@ func (s *store) deleteBlob(id string) error {
 }
 
 func (s *store) insertBlob(id string, blob []byte) error {
-	_, err := s.execCached("INSERT INTO blobs (id, sum, blob) VALUES (?, ?, ?)", id, chainChecksum(0, id, 0, blob), emptyIfNil(blob))
+	_, err := s.execCached("INSERT INTO blobs (id, sum, blob) VALUES (?, ?, ?)", id, storage.ChainChecksum(0, id, 0, blob), emptyIfNil(blob))
 	return err
 }
 
@@ -71,7 +71,7 @@ func (s *store) readBlob(id string) (blob []byte, err error) {
 	if err := s.scanRow("SELECT sum, blob FROM blobs WHERE id = ?", []any{id}, &sum, &blob); err != nil {
 		return nil, err
 	}
-	if sum != chainChecksum(0, id, 0, blob) {
+	if sum != storage.ChainChecksum(0, id, 0, blob) {
 		return nil, &storage.CorruptionError{}
 	}
 	return blob, nil

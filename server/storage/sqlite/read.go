@@ -24,7 +24,7 @@ func (s *store) Read(id string, from *storage.Position) (head []byte, entries []
 		return nil, nil, storage.ErrHistoryLost
 	}
 	if r.next >= from.Index {
-		*from = storage.Position{Index: r.next, Checksum: formatChecksum(r.sum)}
+		*from = storage.Position{Index: r.next, Checksum: storage.FormatChecksum(r.sum)}
 	}
 	if _, marked := s.corruptSessions.Load(id); marked || r.corrupt {
 		return r.head, r.entries, &storage.CorruptionError{LostEntries: r.lostEntries}
@@ -96,12 +96,12 @@ func (r *sessionReader) scanEntries() error {
 		if err := rows.Scan(&index, &sum, &firstSum, &entry); err != nil {
 			return wrapScanError(err)
 		}
-		if index != r.next || sum != chainChecksum(r.sum, r.id, index, entry) {
+		if index != r.next || sum != storage.ChainChecksum(r.sum, r.id, index, entry) {
 			return nil
 		}
 		r.next, r.sum = index+1, sum
 		if r.next == r.from {
-			r.fromSum = formatChecksum(firstSum)
+			r.fromSum = storage.FormatChecksum(firstSum)
 		}
 		switch {
 		case index == sessionHeadEntryIndex && r.from == 0:

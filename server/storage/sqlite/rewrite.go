@@ -30,7 +30,7 @@ func (s *store) Rewrite(id string, at *storage.Position, entries [][]byte) error
 			return err
 		}
 		for index, entry := range entries[:last] {
-			r.sum = chainChecksum(r.sum, id, index, entry)
+			r.sum = storage.ChainChecksum(r.sum, id, index, entry)
 			switch n, err := s.execCached("UPDATE entries SET first_sum = coalesce(first_sum, sum), sum = ?, entry = ? WHERE session = ? AND at = ?", r.sum, emptyIfNil(entry), id, index); {
 			case err != nil:
 				return err

@@ -3,6 +3,8 @@ package sqlite
 import (
 	"errors"
 	"fmt"
+
+	"raftplay/server/storage"
 )
 
 // schemaVersion is the current version of the schema. It is stored in SQLite's user_version field.
@@ -134,7 +136,7 @@ func (s *store) migrateEntriesFromV1() error {
 		if id != last {
 			last, sum = id, 0
 		}
-		sum = chainChecksum(sum, id, index, entry)
+		sum = storage.ChainChecksum(sum, id, index, entry)
 		if err := s.insertEntry(id, index, sum, entry); err != nil {
 			return err
 		}

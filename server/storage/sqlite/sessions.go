@@ -66,7 +66,7 @@ func (s *store) Create(id, owner string, head []byte) error {
 		if err := s.ensureCapacity(bytes, id); err != nil {
 			return err
 		}
-		sum := chainChecksum(0, id, sessionHeadEntryIndex, head)
+		sum := storage.ChainChecksum(0, id, sessionHeadEntryIndex, head)
 		if _, err := s.execCached("INSERT INTO sessions (id, holder, entries, bytes, used, sum) VALUES (?, ?, 0, ?, ?, ?)", id, owner, bytes, s.now(), sum); err != nil {
 			return err
 		}
@@ -113,7 +113,7 @@ func (s *store) writeSession(id string, at *storage.Position, do func(sessionRec
 		return err
 	})
 	if err == nil {
-		*at = storage.Position{Index: at.Index + 1, Checksum: formatChecksum(sum)}
+		*at = storage.Position{Index: at.Index + 1, Checksum: storage.FormatChecksum(sum)}
 	}
 	if isCorruption(err) {
 		s.corruptSessions.Store(id, true)
@@ -128,7 +128,7 @@ func (s *store) appendEntry(id string, r sessionRecord, entry []byte) error {
 	if err := s.ensureCapacity(bytes, id); err != nil {
 		return err
 	}
-	r.entries, r.bytes, r.sum = index+1, r.bytes+bytes, chainChecksum(r.sum, id, index, entry)
+	r.entries, r.bytes, r.sum = index+1, r.bytes+bytes, storage.ChainChecksum(r.sum, id, index, entry)
 	if err := s.insertEntry(id, index, r.sum, entry); err != nil {
 		return err
 	}
@@ -154,7 +154,7 @@ func (s *store) loadRecordEndingAt(id string, at storage.Position) (r sessionRec
 	if !cached {
 		r, err = s.loadRecord(id)
 	}
-	if err == nil && (r.entries != at.Index || at.Checksum != "" && at.Checksum != formatChecksum(r.sum)) {
+	if err == nil && (r.entries != at.Index || at.Checksum != "" && at.Checksum != storage.FormatChecksum(r.sum)) {
 		err = storage.ErrConflict
 	}
 	return r, err

@@ -52,7 +52,7 @@ func openWALGuard(dir string) (*walGuard, error) {
 // or markBlob.
 func (r *walGuard) recordWrite(id string, entries int) {
 	if r != nil {
-		r.pending = fmt.Appendf(r.pending, "%q %d %d\n", id, entries, chainChecksum(0, id, entries, nil))
+		r.pending = fmt.Appendf(r.pending, "%q %d %d\n", id, entries, storage.ChainChecksum(0, id, entries, nil))
 	}
 }
 
@@ -93,7 +93,7 @@ func (r *walGuard) readLatestWrites() (map[guardKey]int, error) {
 		var id string
 		var entries int
 		var sum int64
-		if _, err := fmt.Sscanf(string(line), "%q %d %d", &id, &entries, &sum); err == nil && sum == chainChecksum(0, id, entries, nil) {
+		if _, err := fmt.Sscanf(string(line), "%q %d %d", &id, &entries, &sum); err == nil && sum == storage.ChainChecksum(0, id, entries, nil) {
 			last[guardKey{id, entries == markBlob}] = entries
 		}
 	}

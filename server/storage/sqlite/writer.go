@@ -279,7 +279,7 @@ func (s *store) saveClock() error {
 	return err
 }
 
-func clockChecksum(clock int64) int64 { return chainChecksum(clock, "clock", 0, nil) }
+func clockChecksum(clock int64) int64 { return storage.ChainChecksum(clock, "clock", 0, nil) }
 
 // Stats implements [storage.Store].
 func (s *store) Stats() (stats storage.Stats, err error) {

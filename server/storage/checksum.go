@@ -1,4 +1,4 @@
-package sqlite
+package storage
 
 import (
 	"crypto/sha256"
@@ -6,14 +6,14 @@ import (
 	"strconv"
 )
 
-// formatChecksum converts a checksum to the form that a storage.Position holds.
-func formatChecksum(sum int64) string { return strconv.FormatInt(sum, 16) }
+// FormatChecksum converts a checksum to the form that a [Position] holds.
+func FormatChecksum(sum int64) string { return strconv.FormatInt(sum, 16) }
 
-// chainChecksum returns the checksum of an entry. prev is the checksum of the preceding entry, or 0
+// ChainChecksum returns the checksum of an entry. prev is the checksum of the preceding entry, or 0
 // for a session's head or a blob. The checksum covers the entry's session, its index and all
 // earlier entries, so it detects altered, missing, stale and misplaced rows. The algorithm is part
-// of the file format and must not change.
-func chainChecksum(prev int64, id string, index int, entry []byte) int64 {
+// of the stored formats and must not change.
+func ChainChecksum(prev int64, id string, index int, entry []byte) int64 {
 	h := sha256.New()
 	var header [24]byte
 	binary.BigEndian.PutUint64(header[:], uint64(prev))

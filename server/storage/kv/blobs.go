@@ -1,0 +1,62 @@
+package kv
+
+import (
+	"bytes"
+
+	"raftplay/server/storage"
+)
+
+// freeBlobBytes returns the capacity that remains for blobs, which may use half of the total.
+func (tx *transaction) freeBlobBytes() int64 { return max(0, tx.maxBytes/2-tx.totals.BlobBytes) }
+
+// loadBlob returns a blob, ErrNotFound or a [storage.CorruptionError].
+func (tx *transaction) loadBlob(id string) (value, error) {
+	items := tx.scan(key(blobTable, id))
+	if len(items) == 0 {
+		return value{}, storage.ErrNotFound
+	}
+	v := decodeValue(items[0])
+	if v.sum != storage.ChainChecksum(0, id, 0, v.data) {
+		return v, &storage.CorruptionError{}
+	}
+	return v, nil
+}
+
+// Put implements [storage.Store].
+func (s *store) Put(id string, blob []byte) error {
+	if len(blob) > storage.MaxBlobBytes {
+		return storage.ErrTooLarge
+	}
+	return s.transact(func(tx *transaction) error {
+		switch stored, err := tx.loadBlob(id); {
+		case err == nil && bytes.Equal(stored.data, blob):
+			return nil
+		case err == nil:
+			return storage.ErrExists
+		case err != storage.ErrNotFound: // Replace the corrupt copy.
+			tx.totals.Blobs--
+			tx.totals.BlobBytes -= stored.size()
+		}
+		v := value{sum: storage.ChainChecksum(0, id, 0, blob), data: blob}
+		if v.size() > tx.freeBlobBytes() {
+			return storage.ErrFull
+		}
+		tx.put(key(blobTable, id), v.encode())
+		tx.totals.Blobs++
+		tx.totals.BlobBytes += v.size()
+		return tx.enforceCapacity(nil)
+	})
+}
+
+// Get implements [storage.Store].
+func (s *store) Get(id string) ([]byte, error) {
+	var v value
+	err := s.transact(func(tx *transaction) (err error) {
+		v, err = tx.loadBlob(id)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return v.data, nil
+}

@@ -1,0 +1,88 @@
+package kv
+
+import (
+	"slices"
+	"strings"
+)
+
+// Database is an ordered, transactional key-value database whose keys are printable ASCII.
+type Database interface {
+	// Transact runs a serializable transaction. It calls do once, and then applies the writes that
+	// do returns, in order. If Transact returns an error, it has written nothing, and the results
+	// of scan were not valid. do must not block except in scan.
+	Transact(do func(scan Scanner) []Write) error
+	// Broadcast sends a message to the listeners of all other connections to the database.
+	Broadcast(message string)
+	// Listen registers onMessage for the broadcasts of other connections, and reports whether the
+	// database can have other connections.
+	Listen(onMessage func(message string)) bool
+	// Close releases the connection.
+	Close()
+}
+
+// Scanner returns the items whose keys start with prefix, in key order. The caller must not modify
+// their values.
+type Scanner func(prefix string) []Item
+
+// Item is a key and its value.
+type Item struct {
+	Key   string
+	Value []byte
+}
+
+// Write stores an item. If Delete is set, it instead removes all items whose keys start with Key.
+type Write struct {
+	Item
+	Delete bool
+}
+
+// memory is a Database that holds its items in a sorted slice. It is not safe for concurrent use.
+type memory struct{ items []Item }
+
+func (m *memory) Transact(do func(Scanner) []Write) error {
+	m.apply(do(m.scan))
+	return nil
+}
+
+func (*memory) Broadcast(string)         {}
+func (*memory) Listen(func(string)) bool { return false }
+func (*memory) Close()                   {}
+
+// search returns the index at which key is or belongs, and whether it is present.
+func (m *memory) search(key string) (int, bool) {
+	return slices.BinarySearchFunc(m.items, key, func(item Item, key string) int { return strings.Compare(item.Key, key) })
+}
+
+// span returns the range of the items whose keys start with prefix.
+func (m *memory) span(prefix string) (start, end int) {
+	start, _ = m.search(prefix)
+	end, _ = m.search(PrefixEnd(prefix))
+	return start, end
+}
+
+// PrefixEnd returns the exclusive upper bound of the keys that start with prefix.
+func PrefixEnd(prefix string) string { return prefix + "\x7f" }
+
+func (m *memory) scan(prefix string) []Item {
+	start, end := m.span(prefix)
+	return slices.Clone(m.items[start:end])
+}
+
+// replace replaces the items whose keys start with prefix.
+func (m *memory) replace(prefix string, items []Item) {
+	start, end := m.span(prefix)
+	m.items = slices.Replace(m.items, start, end, items...)
+}
+
+func (m *memory) apply(writes []Write) {
+	for _, w := range writes {
+		switch i, found := m.search(w.Key); {
+		case w.Delete:
+			m.replace(w.Key, nil)
+		case found:
+			m.items[i] = w.Item
+		default:
+			m.items = slices.Insert(m.items, i, w.Item)
+		}
+	}
+}

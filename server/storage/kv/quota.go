@@ -1,0 +1,81 @@
+package kv
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"raftplay/server/storage"
+)
+
+// fairShareDivisor defines an owner's fair share as the capacity divided by this number.
+const fairShareDivisor = 16
+
+// enforceCapacity evicts sessions other than keep, which may be nil, until the totals fit the
+// capacity. It then writes the totals. It returns ErrFull if eviction cannot free enough space.
+func (tx *transaction) enforceCapacity(keep *record) error {
+	if tx.totals.bytes() > tx.maxBytes {
+		candidates := tx.allRecords()
+		if keep != nil {
+			candidates = slices.DeleteFunc(candidates, func(r record) bool { return r.id == keep.id })
+		}
+		if !tx.evictUntilFits(candidates, keep) {
+			return storage.ErrFull
+		}
+	}
+	tx.putTotals()
+	return nil
+}
+
+// evictUntilFits evicts candidates under the policy described at [storage.Store], and reports
+// whether the totals then fit the capacity. keep, if not nil, counts toward its owner's share.
+func (tx *transaction) evictUntilFits(candidates []record, keep *record) bool {
+	slices.SortStableFunc(candidates, func(a, b record) int { return cmp.Compare(a.Used, b.Used) })
+	ownerBytes := map[string]int64{}
+	if keep != nil {
+		ownerBytes[string(keep.Owner)] = keep.Bytes
+	}
+	for _, r := range candidates {
+		ownerBytes[string(r.Owner)] += r.Bytes
+	}
+	for tx.totals.bytes() > tx.maxBytes && len(candidates) > 0 {
+		next, largest := 0, tx.maxBytes/fairShareDivisor
+		for i, r := range candidates {
+			if bytes := ownerBytes[string(r.Owner)]; bytes > largest {
+				next, largest = i, bytes
+			}
+		}
+		r := candidates[next]
+		candidates = slices.Delete(candidates, next, next+1)
+		ownerBytes[string(r.Owner)] -= r.Bytes
+		tx.removeSession(r)
+		tx.evicted++
+	}
+	return tx.totals.bytes() <= tx.maxBytes
+}
+
+// Prune implements [storage.Store]. It also evicts sessions if the capacity has been lowered.
+func (s *store) Prune(maxIdle time.Duration) (pruned int, err error) {
+	err = s.transact(func(tx *transaction) error {
+		var active []record
+		for _, r := range tx.allRecords() {
+			if tx.totals.Clock-r.Used > maxIdle {
+				tx.removeSession(r)
+				tx.evicted++
+			} else {
+				active = append(active, r)
+			}
+		}
+		tx.recountSessions(active)
+		tx.evictUntilFits(active, nil)
+		tx.putTotals()
+		return nil
+	})
+	if err != nil {
+		return 0, err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	pruned, s.evicted = s.evicted, 0
+	return pruned, nil
+}

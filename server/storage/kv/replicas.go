@@ -1,0 +1,60 @@
+package kv
+
+import (
+	"encoding/json"
+	"strings"
+	"time"
+
+	"raftplay/server/storage"
+)
+
+// Watch implements [storage.Store].
+func (s *store) Watch(onChange func(id string)) bool {
+	s.mu.Lock()
+	shared := s.db.Listen(onChange)
+	s.mu.Unlock()
+	if shared {
+		onChange("")
+	}
+	return shared
+}
+
+// Notify implements [storage.Store].
+func (s *store) Notify(id string) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.closed {
+		return storage.ErrClosed
+	}
+	s.db.Broadcast(id)
+	return nil
+}
+
+// presenceRecord is the data that a replica last passed to ExchangePresence.
+type presenceRecord struct {
+	PublishedAt int64  `json:"publishedAt"` // Unix time in milliseconds; all replicas share one system clock
+	Data        []byte `json:"data"`
+}
+
+// ExchangePresence implements [storage.Store]. It ignores records that were published before this
+// store was opened, because a reloaded tab would otherwise count its former self as a viewer.
+func (s *store) ExchangePresence(id string, data []byte) (others [][]byte, err error) {
+	prefix := key(presenceTable, id)
+	ownKey := prefix + s.replicaID + "/"
+	err = s.transact(func(tx *transaction) error {
+		others = nil
+		now := time.Now()
+		for _, item := range tx.scan(presenceTable) {
+			var r presenceRecord
+			switch err := json.Unmarshal(item.Value, &r); {
+			case err != nil || now.Sub(time.UnixMilli(r.PublishedAt)).Abs() >= storage.PresenceTTL:
+				tx.deletePrefix(item.Key)
+			case strings.HasPrefix(item.Key, prefix) && item.Key != ownKey && r.PublishedAt >= s.openedAt.UnixMilli():
+				others = append(others, r.Data)
+			}
+		}
+		tx.putJSON(ownKey, presenceRecord{now.UnixMilli(), data})
+		return nil
+	})
+	return others, err
+}

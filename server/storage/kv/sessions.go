@@ -1,0 +1,200 @@
+package kv
+
+import (
+	"raftplay/server/storage"
+)
+
+// loadRecord returns a session's record. It returns ErrNotFound if the session does not exist, and
+// a [storage.CorruptionError] if the session has entries but no valid record.
+func (tx *transaction) loadRecord(id string) (record, error) {
+	r := record{id: id}
+	switch {
+	case tx.getJSON(key(recordTable, id), &r):
+		return r, nil
+	case len(tx.scan(entryPrefix(id))) > 0:
+		return record{id: id}, &storage.CorruptionError{}
+	}
+	return r, storage.ErrNotFound
+}
+
+// loadValues returns a session's head followed by its entries. If they do not match their checksums
+// or the record r, it returns the intact prefix and a [storage.CorruptionError].
+func (tx *transaction) loadValues(r record) ([]value, error) {
+	items := tx.scan(entryPrefix(r.id))
+	var values []value
+	var sum int64
+	for i, item := range items {
+		v := decodeValue(item)
+		if v.sum != storage.ChainChecksum(sum, r.id, headIndex+i, v.data) {
+			break
+		}
+		values, sum = append(values, v), v.sum
+	}
+	if len(values) != len(items) || len(values) != r.Entries+1 || sum != r.Sum {
+		return values, &storage.CorruptionError{LostEntries: max(r.Entries, len(items)-1) - max(len(values)-1, 0)}
+	}
+	return values, nil
+}
+
+// Create implements [storage.Store].
+func (s *store) Create(id, owner string, head []byte) error {
+	return s.transact(func(tx *transaction) error {
+		switch _, err := tx.loadRecord(id); err {
+		case storage.ErrNotFound:
+		case nil:
+			return storage.ErrExists
+		default:
+			return err
+		}
+		r := record{id: id, Owner: []byte(owner), Entries: headIndex}
+		tx.appendValue(&r, head, nil)
+		tx.totals.Sessions++
+		return tx.saveSession(r, 0)
+	})
+}
+
+// appendValue writes data as the next value of the session, and updates r. previous is the value
+// that it replaces, or nil.
+func (tx *transaction) appendValue(r *record, data []byte, previous *value) {
+	sum := storage.ChainChecksum(r.Sum, r.id, r.Entries, data)
+	v := value{sum, sum, data}
+	if previous != nil {
+		v.firstSum = previous.firstSum
+	}
+	tx.put(entryKey(r.id, r.Entries), v.encode())
+	r.Entries, r.Bytes, r.Sum = r.Entries+1, r.Bytes+v.size(), sum
+}
+
+// saveSession writes the record of a session that used to have oldBytes bytes, and evicts other
+// sessions if necessary.
+func (tx *transaction) saveSession(r record, oldBytes int64) error {
+	r.Used = tx.totals.Clock
+	tx.putRecord(r)
+	tx.totals.SessionBytes += r.Bytes - oldBytes
+	return tx.enforceCapacity(&r)
+}
+
+// writeSession calls write to extend a session that must end at the given position, which it then
+// advances.
+func (s *store) writeSession(id string, at *storage.Position, write func(*transaction, *record) error) error {
+	var r record
+	err := s.transact(func(tx *transaction) (err error) {
+		if r, err = tx.loadRecord(id); err != nil {
+			return err
+		}
+		if r.Entries != at.Index || at.Checksum != "" && at.Checksum != storage.FormatChecksum(r.Sum) {
+			return storage.ErrConflict
+		}
+		oldBytes := r.Bytes
+		if err := write(tx, &r); err != nil {
+			return err
+		}
+		tx.changed = append(tx.changed, id)
+		return tx.saveSession(r, oldBytes)
+	})
+	if err == nil {
+		*at = storage.Position{Index: r.Entries, Checksum: storage.FormatChecksum(r.Sum)}
+	}
+	return err
+}
+
+// Append implements [storage.Store].
+func (s *store) Append(id string, at *storage.Position, entry []byte) error {
+	return s.writeSession(id, at, func(tx *transaction, r *record) error {
+		tx.appendValue(r, entry, nil)
+		return nil
+	})
+}
+
+// Rewrite implements [storage.Store].
+func (s *store) Rewrite(id string, at *storage.Position, entries [][]byte) error {
+	return s.writeSession(id, at, func(tx *transaction, r *record) error {
+		if len(entries) != r.Entries+1 {
+			return storage.ErrConflict
+		}
+		old, err := tx.loadValues(*r)
+		if err != nil {
+			return err
+		}
+		r.Entries, r.Bytes, r.Sum = 0, old[0].size(), old[0].sum
+		for i := range old[1:] {
+			tx.appendValue(r, entries[i], &old[i+1])
+		}
+		tx.appendValue(r, entries[len(entries)-1], nil)
+		return nil
+	})
+}
+
+// Read implements [storage.Store].
+func (s *store) Read(id string, from *storage.Position) (head []byte, entries [][]byte, err error) {
+	var values []value // the head, followed by the entries
+	err = s.transact(func(tx *transaction) error {
+		values = nil
+		r, err := tx.loadRecord(id)
+		if err != storage.ErrNotFound {
+			values, err = tx.loadValues(r)
+		}
+		return err
+	})
+	inRange := 0 <= from.Index && from.Index < len(values)
+	if err == nil && from.Checksum != "" && (!inRange || from.Checksum != storage.FormatChecksum(values[from.Index].firstSum)) {
+		return nil, nil, storage.ErrHistoryLost
+	}
+	if !inRange {
+		return nil, nil, err
+	}
+	if from.Index == 0 {
+		head = values[0].data
+	}
+	for _, v := range values[from.Index+1:] {
+		entries = append(entries, v.data)
+	}
+	*from = storage.Position{Index: len(values) - 1, Checksum: storage.FormatChecksum(values[len(values)-1].sum)}
+	return head, entries, err
+}
+
+// Touch implements [storage.Store].
+func (s *store) Touch(ids ...string) error {
+	return s.transact(func(tx *transaction) error {
+		for _, id := range ids {
+			if r, err := tx.loadRecord(id); err == nil {
+				r.Used = tx.totals.Clock
+				tx.putRecord(r)
+			}
+		}
+		tx.putTotals()
+		return nil
+	})
+}
+
+// Delete implements [storage.Store].
+func (s *store) Delete(id string) error {
+	return s.transact(func(tx *transaction) error {
+		r, err := tx.loadRecord(id)
+		if err == storage.ErrNotFound {
+			return nil
+		}
+		tx.removeSession(r)
+		if err != nil { // The session's size is unknown, so recompute the totals without it.
+			tx.recountSessions(tx.allRecords())
+		}
+		tx.putTotals()
+		return nil
+	})
+}
+
+func (tx *transaction) removeSession(r record) {
+	tx.deletePrefix(key(recordTable, r.id))
+	tx.deletePrefix(entryPrefix(r.id))
+	tx.totals.Sessions--
+	tx.totals.SessionBytes -= r.Bytes
+	tx.changed = append(tx.changed, r.id)
+}
+
+// recountSessions sets the totals to those of the given sessions.
+func (tx *transaction) recountSessions(records []record) {
+	tx.totals.Sessions, tx.totals.SessionBytes = len(records), 0
+	for _, r := range records {
+		tx.totals.SessionBytes += r.Bytes
+	}
+}

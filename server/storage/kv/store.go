@@ -1,0 +1,151 @@
+// Package kv implements [storage.Store] on top of a small key-value [Database]. It is the store of
+// the WebAssembly engine, where package indexeddb supplies the database, and each browser tab acts
+// as a replica.
+//
+// A browser can revoke its storage at any time. The store therefore keeps a copy of every session
+// that it has read or written, and continues with that copy in memory if the database fails.
+package kv
+
+import (
+	"context"
+	"crypto/rand"
+	"fmt"
+	"sync"
+	"time"
+
+	"raftplay/server/storage"
+)
+
+type store struct {
+	maxBytes  int64
+	onFailure func(error)
+	replicaID string
+	openedAt  time.Time
+
+	mu          sync.Mutex // held during each transaction
+	db          Database
+	backup      *memory       // copy of the items that this store has seen; nil if db is in memory
+	clockOffset time.Duration // the store's clock minus the time since openedAt
+	evicted     int           // sessions pruned or evicted since the last call to Prune
+	closed      bool
+}
+
+// New returns a store with a capacity of maxBytes that takes ownership of db. If a transaction
+// fails, the store closes db, calls onFailure once with the cause, and from then on works in
+// memory. The failed operation and all sessions that the store has read or written carry over.
+// onFailure must not call the store.
+func New(db Database, maxBytes int64, onFailure func(error)) storage.Store {
+	return &store{db: db, backup: new(memory), maxBytes: maxBytes, onFailure: onFailure, replicaID: rand.Text(), openedAt: time.Now()}
+}
+
+// NewMemory returns a store with a capacity of maxBytes whose data lasts until the process exits.
+func NewMemory(maxBytes int64) storage.Store {
+	return &store{db: new(memory), maxBytes: maxBytes, openedAt: time.Now()}
+}
+
+// transact runs do in a transaction, which writes nothing if do returns an error. It runs do a
+// second time if the database fails.
+func (s *store) transact(do func(*transaction) error) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.closed {
+		return storage.ErrClosed
+	}
+	for {
+		var tx *transaction
+		var err error
+		scanned := map[string][]Item{}
+		failure := s.db.Transact(func(scan Scanner) []Write {
+			tx = s.begin(func(prefix string) []Item {
+				scanned[prefix] = scan(prefix)
+				return scanned[prefix]
+			})
+			if err = do(tx); err != nil {
+				*tx = transaction{}
+			}
+			return tx.writes
+		})
+		if failure != nil {
+			s.switchToBackup()
+			s.onFailure(failure)
+			continue
+		}
+		if s.backup != nil {
+			for prefix, items := range scanned {
+				s.backup.replace(prefix, items)
+			}
+			s.backup.apply(tx.writes)
+		}
+		s.evicted += tx.evicted
+		for _, id := range tx.changed {
+			s.db.Broadcast(id)
+		}
+		return err
+	}
+}
+
+// switchToBackup replaces the database with a new one in memory, which holds the blobs and the
+// complete sessions of the backup. The backup can also hold parts of other tabs' sessions, because
+// eviction reads all session records.
+func (s *store) switchToBackup() {
+	tx := s.begin(s.backup.scan)
+	tx.totals = totals{Clock: tx.totals.Clock}
+	for _, r := range tx.allRecords() {
+		if entries := tx.scan(entryPrefix(r.id)); len(entries) == r.Entries+1 {
+			tx.totals.Sessions++
+			tx.totals.SessionBytes += r.Bytes
+			tx.putRecord(r)
+			tx.putItems(entries)
+		}
+	}
+	for _, item := range tx.scan(blobTable) {
+		tx.totals.Blobs++
+		tx.totals.BlobBytes += decodeValue(item).size()
+		tx.put(item.Key, item.Value)
+	}
+	tx.putTotals()
+	replacement := new(memory)
+	replacement.apply(tx.writes)
+	s.db.Close()
+	s.db, s.backup = replacement, nil
+}
+
+// Stats implements [storage.Store].
+func (s *store) Stats() (stats storage.Stats, err error) {
+	err = s.transact(func(tx *transaction) error {
+		t := tx.totals
+		stats = storage.Stats{Sessions: t.Sessions, Blobs: t.Blobs, Bytes: t.bytes(), FreeBlobBytes: tx.freeBlobBytes(), InMemory: s.backup == nil}
+		return nil
+	})
+	return stats, err
+}
+
+// Check implements [storage.Store]. It compares the totals with the session records.
+func (s *store) Check(context.Context) error {
+	return s.transact(func(tx *transaction) error {
+		records := tx.allRecords()
+		var bytes int64
+		for _, r := range records {
+			bytes += r.Bytes
+		}
+		if t := tx.totals; t.Sessions != len(records) || t.SessionBytes != bytes {
+			return fmt.Errorf("the store has %d sessions of %d bytes, but its totals are %d sessions of %d bytes", len(records), bytes, t.Sessions, t.SessionBytes)
+		}
+		return nil
+	})
+}
+
+// Health implements [storage.Store]. The store is always reachable, because it falls back to
+// memory.
+func (s *store) Health() error { return nil }
+
+// Close implements [storage.Store].
+func (s *store) Close() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !s.closed {
+		s.closed = true
+		s.db.Close()
+	}
+	return nil
+}
