@@ -1,6 +1,7 @@
 // The entry point of the embed page, a read-only view of a shared run for use in an iframe. It creates no session.
 
 import * as api from './net/api.js'
+import { site } from './net/site.js'
 import { branchesFromRecording } from './app/branches.js'
 import { watchBreakpoint } from './app/breakpoints.js'
 import { listPlaybackShortcuts, listenForKeys } from './app/keys.js'
@@ -39,6 +40,7 @@ listenForKeys(() => listPlaybackShortcuts(viewer))
 addEventListener('hashchange', () => location.reload())
 
 try {
+  if (site.engine) (await import('./chunks/engine.js')).useEngine(site.engine, { savesRuns: false })
   const recording = await api.playRun(parseEmbed(location.hash))
   const { config, scenario, cursor } = recording
   // Clear the question positions, because embeds do not ask lesson questions.

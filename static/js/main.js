@@ -12,6 +12,9 @@ import { watchViolations } from './app/violations.js'
 import { watchBreakpoint } from './app/breakpoints.js'
 import { setApp } from './components/component.js'
 import { openDialog, registerChunk } from './components/lazy.js'
+import { renderDownloadError } from './components/link-status.js'
+import { patch } from './components/vdom.js'
+import { site } from './net/site.js'
 import './chunks/first-screen.js'
 
 /** The custom elements that chunks/tools.js defines. */
@@ -66,16 +69,31 @@ watchBreakpoint(store)
 watchViolations(app)
 watchFocus(/** @type {HTMLElement} */ (document.querySelector('rp-screen')))
 listenForKeys(() => listShortcuts(app, openDialog))
-addEventListener('hashchange', applyRoute)
 addEventListener('online', () => app.reconnect())
 document.querySelector('.skip-link')?.addEventListener('click', event => {
   event.preventDefault()
   const main = document.querySelector('main')
   if (main) moveFocusTo(main)
 })
-applyRoute()
-setApp(app)
-void watchLocalScenarios(app)
+if (site.engine) void startStaticSite(site.engine)
+else {
+  showFirstScreen()
+  void watchLocalScenarios(app)
+}
+
+/** @param {import('./net/site.js').SiteEngine} files */
+async function startStaticSite(files) {
+  const chunk = await import('./chunks/static-site.js').catch(() => null)
+  if (!chunk) return patch(/** @type {Element} */ (document.querySelector('main')), [renderDownloadError()])
+  chunk.setUpStaticSite(files)
+  showFirstScreen()
+}
+
+function showFirstScreen() {
+  addEventListener('hashchange', applyRoute)
+  applyRoute()
+  setApp(app)
+}
 
 /** Opens the page or session that the URL fragment names. */
 function applyRoute() {

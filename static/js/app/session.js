@@ -1,7 +1,7 @@
 // Connects to a live session and applies the frames that the server sends to the store.
 
 import { accessToken } from '../net/api.js'
-import { LiveConnection, RequestRejectedError, webSocketURL } from '../net/live.js'
+import { LiveConnection, RequestRejectedError } from '../net/live.js'
 import { Branches } from './branches.js'
 
 /** @typedef {import('./store.js').Store} Store */
@@ -43,7 +43,7 @@ export class Session {
     this.#showToast = showToast
     this.#initialCursor = startAt
     this.live = new LiveConnection({
-      url: webSocketURL(`api/sessions/${encodeURIComponent(id)}/live`),
+      url: `api/sessions/${encodeURIComponent(id)}/live`,
       key: accessToken(key),
       query: () => `?history=${this.#history}`,
       eventCounts: () => (this.#rolledBack ? {} : (store.view.branches?.eventCounts() ?? {})),

@@ -1,6 +1,6 @@
 // The WebSocket connection to a class, and the class state received over it.
 
-import { LiveConnection, RequestRejectedError, webSocketURL } from '../net/live.js'
+import { LiveConnection, RequestRejectedError } from '../net/live.js'
 import { updateRoster } from './roster.js'
 
 /** @typedef {import('../net/classes.js').ClassFrame} ClassFrame */
@@ -36,7 +36,7 @@ export class ClassConnection {
     this.code = code
     this.#showWarning = warn
     this.#socket = new LiveConnection({
-      url: webSocketURL(`api/classes/${code}/live`),
+      url: `api/classes/${code}/live`,
       key,
       eventCounts: () => undefined,
       onFrame: frame => this.handleFrame(/** @type {any} */ (frame)),

@@ -1,5 +1,7 @@
 // Client for the server's HTTP API.
 
+import { transport } from './transport.js'
+
 /** @typedef {import('./wire.js').ScenarioCard} ScenarioCard */
 /** @typedef {import('./wire.js').NewSession} NewSession */
 /** @typedef {import('./wire.js').SessionRequest} SessionRequest */
@@ -45,12 +47,12 @@ export const authorization = key => (accessToken(key) ? { Authorization: `Bearer
 export async function apiFetch(path, init) {
   let response
   try {
-    response = await fetch(path, init)
-  } catch {
-    throw new ApiError('Cannot reach the server. It may have stopped, or you may be offline. Please try again.', 0)
+    response = await transport.fetch(path, init)
+  } catch (error) {
+    throw new ApiError(errorMessage(error), 0)
   }
   if (response.ok) return response
-  let message = `The server responded with HTTP status ${response.status}.`
+  let message = `The request failed with HTTP status ${response.status}.`
   try {
     const { error } = await response.json()
     const at = error.at ? `${error.at.file}:${error.at.line}:${error.at.column}: ` : ''

@@ -1,6 +1,9 @@
 // WebSocket client for sessions and classes. It performs the hello handshake, matches responses to requests, and
 // reconnects with exponential backoff. All other frames are passed to the caller uninterpreted.
 
+import { transport } from './transport.js'
+
+/** @typedef {import('./transport.js').Socket} Socket */
 /** @typedef {import('./wire.js').Frame} Frame */
 /** @typedef {import('./wire.js').DoneFrame} DoneFrame */
 /** @typedef {'connecting'|'open'|'reconnecting'|'ended'} ConnectionState */
@@ -29,7 +32,7 @@ export class RequestRejectedError extends Error {
 
 /**
  * @typedef {object} ConnectionOptions
- * @property {string} url
+ * @property {string} url  relative to the document
  * @property {() => string} [query]  returns the query string, including the question mark, for the next connection
  * @property {string} key
  * @property {() => Record<string, number>|undefined} eventCounts  returns the number of events that the page already has
@@ -38,19 +41,16 @@ export class RequestRejectedError extends Error {
  * @property {(connection: ConnectionState, why: string) => void} onChange
  * @property {(why: string) => void} [onRollback]  is called before reconnecting if the server lost changes that the page
  *   may have received
- * @property {(url: string) => WebSocket} [open]
+ * @property {(url: string) => Socket} [open]
  * @property {{set: (f: () => void, ms: number) => unknown, clear: (id: any) => void, random: () => number}} [clock]
  */
-
-/** Returns the WebSocket URL for a path that is relative to this page. @param {string} path */
-export const webSocketURL = path => new URL(path, location.href).href.replace(/^http/, 'ws')
 
 /** A WebSocket connection that reconnects automatically until it is stopped or the server ends it. */
 export class LiveConnection {
   #options
   #openSocket
   #clock
-  /** @type {WebSocket|null} */
+  /** @type {Socket|null} */
   #socket = null
   #lastRequestId = 0
   #failedAttempts = 0
@@ -65,7 +65,7 @@ export class LiveConnection {
   /** @param {ConnectionOptions} options */
   constructor(options) {
     this.#options = options
-    this.#openSocket = options.open ?? (url => new WebSocket(url))
+    this.#openSocket = options.open ?? (url => transport.connect(url))
     this.#clock = options.clock ?? {
       set: (f, ms) => setTimeout(f, ms),
       clear: id => clearTimeout(id),
@@ -119,9 +119,7 @@ export class LiveConnection {
   request(frame) {
     const socket = this.#socket
     if (!socket || !this.#ready)
-      return Promise.reject(
-        new RequestRejectedError('Not connected to the server. The request was not sent.', 'offline'),
-      )
+      return Promise.reject(new RequestRejectedError('The connection is down, so the request was not sent.', 'offline'))
     return new Promise((resolve, reject) => {
       const id = ++this.#lastRequestId
       this.#pendingRequests.set(id, { resolve, reject })

@@ -1,0 +1,23 @@
+// The lazily loaded chunk with which the pages of a static site run the engine. A server's pages never download it.
+
+import { EngineNotice } from '../components/engine-notice.js'
+import { fetchSiteFile } from '../net/site.js'
+import { setTransport } from '../net/transport.js'
+import { WorkerTransport } from '../net/worker-transport.js'
+
+/**
+ * Routes the page's requests to the engine, which starts when a request needs it.
+ * @param {import('../net/site.js').SiteEngine} files
+ * @param {{savesRuns: boolean}} options
+ */
+export function useEngine(files, options) {
+  const engine = new WorkerTransport({
+    files,
+    // Sites that share an origin, as project pages on one host do, must not share their runs.
+    database: `raftplay:${new URL('.', location.href).pathname}`,
+    fetchFile: fetchSiteFile,
+    createWorker: script => new Worker(URL.createObjectURL(new Blob([script], { type: 'text/javascript' }))),
+  })
+  setTransport(engine)
+  return { engine, notice: new EngineNotice(engine, options) }
+}

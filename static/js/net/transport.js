@@ -1,0 +1,28 @@
+// The transport carries the page's API requests and live connections. It uses the network unless the page is part of a
+// static site, which replaces it with worker-transport.js.
+
+/**
+ * The part of the WebSocket interface that the page uses.
+ * @typedef {Pick<WebSocket, 'readyState'|'CONNECTING'|'onopen'|'onmessage'|'onclose'|'close'> & {send: (text: string) => void}} Socket
+ */
+/**
+ * Paths are relative to the document and include the query, such as `api/scenarios`.
+ * @typedef {object} Transport
+ * @property {(path: string, init?: RequestInit) => Promise<Response>} fetch  Sends a request. If no response arrives,
+ *   the promise is rejected with an error whose message is meant for the user.
+ * @property {(path: string) => Socket} connect  Opens a live connection.
+ */
+
+/** @type {Transport} */
+export let transport = {
+  fetch: (path, init) =>
+    fetch(path, init).catch(() => {
+      throw new Error('Cannot reach the server. It may have stopped, or you may be offline. Please try again.')
+    }),
+  connect: path => new WebSocket(new URL(path, document.baseURI).href.replace('http', 'ws')),
+}
+
+/** Replaces the transport. Call it before the first request. @param {Transport} replacement */
+export function setTransport(replacement) {
+  transport = replacement
+}

@@ -1,0 +1,319 @@
+// The transport of a static site. It answers requests from precomputed responses if it can, and otherwise from the
+// engine, which is the server's Go code running in a Web Worker. See worker.js and cmd/engine for the other side.
+
+/** @typedef {import('./transport.js').Socket} Socket */
+/** @typedef {import('./site.js').SiteEngine} EngineFiles */
+/**
+ * @typedef {{type: 'start', bytes: ArrayBuffer, scenarios: {name: string, text: string}[], noLibrary: boolean, database: string}} StartMessage
+ */
+/**
+ * A message about one request or connection.
+ * @typedef {{id: number} & ({type: 'response', status: number, headers?: Record<string, string>}|{type: 'chunk', bytes: Uint8Array}|{type: 'end'}|{type: 'open'}|{type: 'message', text: string}|{type: 'closed', code: number, reason: string})} ChannelMessage
+ */
+/**
+ * @typedef {ChannelMessage|{type: 'ready', storageError?: string}|{type: 'needFile', id: number, name: 'handout'}|{type: 'crashed', message: string}} WorkerMessage
+ */
+/**
+ * A request or a connection. `opening` is the message that starts it in the worker.
+ * @typedef {{opening: object, receive: (message: ChannelMessage) => void, fail: (error: Error) => void}} Channel
+ */
+/**
+ * @typedef {object} EngineStatus
+ * @property {'idle'|'downloading'|'starting'|'ready'|'failed'} phase
+ * @property {number} progress  The downloaded fraction of the engine, from 0 to 1.
+ * @property {boolean} isAwaited  Whether a request or a connection is waiting for the engine.
+ * @property {string} error  In the 'failed' phase, the message for the user.
+ * @property {string} storageError  Why runs are kept only in memory, or '' if they are stored.
+ * @property {{message: string}|null} crash  The latest crash. Each crash is a new object.
+ */
+/**
+ * @typedef {object} WorkerTransportOptions
+ * @property {EngineFiles} files
+ * @property {string} database  The name of the IndexedDB database.
+ * @property {(path: string) => Promise<Response>} fetchFile  Reads one of the site's files.
+ * @property {(script: Blob) => Pick<Worker, 'postMessage'|'terminate'|'onmessage'|'onerror'>} createWorker
+ * @property {() => number} [now]  Returns the time in milliseconds.
+ */
+
+/** After this many crashes within CRASH_WINDOW_MS, the engine restarts only when the user asks. */
+const MAX_CRASHES = 3
+const CRASH_WINDOW_MS = 60_000
+
+/** The WebSocket close code for a connection that ended without a closing handshake. */
+const ABNORMAL_CLOSE_CODE = 1006
+
+/** The HTTP statuses for which the Response constructor rejects a body. */
+const STATUSES_WITHOUT_BODY = [204, 205, 304]
+
+const OUT_OF_MEMORY_PATTERN = /out of memory|allocat/i
+
+/** WorkerTransport implements Transport. It dispatches a 'change' event whenever `status` changes. */
+export class WorkerTransport extends EventTarget {
+  /** @type {EngineStatus} */
+  status = { phase: 'idle', progress: 0, isAwaited: false, error: '', storageError: '', crash: null }
+  #options
+  /** @type {ReturnType<WorkerTransportOptions['createWorker']>|null} */
+  #worker = null
+  /** The downloaded engine, which is kept so that a restart needs no network. @type {{script: Blob, start: StartMessage}|null} */
+  #download = null
+  /** Maps paths to the files that hold their precomputed responses. @type {Promise<Map<string, string>>|null} */
+  #responseIndex = null
+  /** The open channels by ID. Until the engine is ready, the worker knows none of them. @type {Map<number, Channel>} */
+  #channels = new Map()
+  #lastId = 0
+  /** @type {number[]} */
+  #crashTimes = []
+
+  /** @param {WorkerTransportOptions} options */
+  constructor(options) {
+    super()
+    this.#options = options
+  }
+
+  /** Downloads and starts the engine, unless it is already loading or running. It also retries after a failure. */
+  async start() {
+    if (this.status.phase !== 'idle' && this.status.phase !== 'failed') return
+    this.#crashTimes = []
+    if (!this.#download) {
+      this.#setStatus({ phase: 'downloading', progress: 0 })
+      try {
+        this.#download = await this.#downloadEngine()
+      } catch {
+        const error = 'Could not download the simulator. You may be offline, or this site may have been updated.'
+        return this.#setStatus({ phase: 'failed', error })
+      }
+    }
+    this.#startWorker()
+  }
+
+  /** Fails the requests that are waiting for an engine that could not be loaded. Connections keep waiting. */
+  rejectWaitingRequests() {
+    for (const [id, channel] of this.#channels) {
+      if (!('method' in channel.opening)) continue
+      this.#removeChannel(id)
+      channel.fail(new Error(this.status.error))
+    }
+  }
+
+  /** @param {string} path @param {RequestInit} [init] @returns {Promise<Response>} */
+  async fetch(path, init = {}) {
+    const { method = 'GET', body, signal } = init
+    const precomputed = method === 'GET' && (await this.fetchPrecomputed(path))
+    if (precomputed) return precomputed
+    signal?.throwIfAborted()
+    return new Promise((resolve, reject) => {
+      /** @type {ReadableStreamDefaultController<Uint8Array>} */
+      let controller
+      const cancel = () => this.#closeChannel(id, 'cancel')
+      const stream = new ReadableStream({ start: c => void (controller = c), cancel: () => void cancel() })
+      const fail = (/** @type {Error} */ error) => {
+        reject(error)
+        controller.error(error)
+      }
+      const id = this.#openChannel({
+        opening: { type: 'request', method, path, headers: init.headers ?? {}, ...(body ? { body } : {}) },
+        fail,
+        receive: message => {
+          if (message.type === 'response') {
+            const { status, headers } = message
+            resolve(new Response(STATUSES_WITHOUT_BODY.includes(status) ? null : stream, { status, headers }))
+          } else if (message.type === 'chunk') controller.enqueue(message.bytes)
+          else if (message.type === 'end') controller.close()
+        },
+      })
+      signal?.addEventListener('abort', () => cancel() && fail(signal.reason), { once: true })
+    })
+  }
+
+  /**
+   * Returns the response to a GET request that was computed when the site was built. It returns null if there is none
+   * or it cannot be downloaded, in which case the engine can still compute it.
+   * @param {string} path
+   */
+  async fetchPrecomputed(path) {
+    const { responses } = this.#options.files
+    try {
+      this.#responseIndex ??= this.#fetchFile(responses).then(async file => new Map(Object.entries(await file.json())))
+      const file = (await this.#responseIndex).get(path)
+      return file ? await this.#fetchFile(file) : null
+    } catch {
+      this.#responseIndex = null
+      return null
+    }
+  }
+
+  /** @param {string} path @returns {Socket} */
+  connect(path) {
+    /** @param {number} code @param {string} [reason] */
+    const handleClose = (code, reason = '') => {
+      socket.readyState = 3
+      socket.onclose?.({ code, reason })
+    }
+    const socket = {
+      CONNECTING: 0,
+      readyState: 0,
+      /** @type {(() => void)|null} */ onopen: null,
+      /** @type {((event: {data: string}) => void)|null} */ onmessage: null,
+      /** @type {((event: {code: number, reason: string}) => void)|null} */ onclose: null,
+      send: (/** @type {string} */ text) => {
+        if (socket.readyState === 1) this.#worker?.postMessage({ type: 'send', id, text })
+      },
+      close: (code = 1000) => {
+        if (!this.#closeChannel(id, 'close')) return
+        socket.readyState = 2
+        queueMicrotask(() => handleClose(code)) // A WebSocket never reports its closure during the call.
+      },
+    }
+    const id = this.#openChannel({
+      opening: { type: 'connect', path, protocols: [] },
+      fail: error => handleClose(ABNORMAL_CLOSE_CODE, error.message),
+      receive: message => {
+        if (message.type === 'open') {
+          socket.readyState = 1
+          socket.onopen?.()
+        } else if (message.type === 'message') socket.onmessage?.({ data: message.text })
+        else if (message.type === 'closed') handleClose(message.code, message.reason)
+      },
+    })
+    return /** @type {Socket} */ (/** @type {unknown} */ (socket))
+  }
+
+  /** Sends a channel's opening message as soon as the engine is ready, and returns its ID. @param {Channel} channel */
+  #openChannel(channel) {
+    const id = ++this.#lastId
+    this.#channels.set(id, channel)
+    if (this.status.phase === 'ready') this.#worker?.postMessage({ ...channel.opening, id })
+    else {
+      this.#setStatus({})
+      // After repeated crashes, automatic reconnections must not restart the engine.
+      if (!this.#download || this.status.phase === 'idle') void this.start()
+    }
+    return id
+  }
+
+  /** Closes a channel from the page's side, and reports whether it was open. @param {number} id @param {'cancel'|'close'} type */
+  #closeChannel(id, type) {
+    if (!this.#channels.has(id)) return false
+    this.#removeChannel(id)
+    if (this.status.phase === 'ready') this.#worker?.postMessage({ type, id })
+    return true
+  }
+
+  /** @param {number} id */
+  #removeChannel(id) {
+    this.#channels.delete(id)
+    if (this.status.isAwaited) this.#setStatus({})
+  }
+
+  /** @param {Partial<EngineStatus>} changes */
+  #setStatus(changes) {
+    const status = { ...this.status, ...changes }
+    this.status = { ...status, isAwaited: status.phase !== 'ready' && this.#channels.size > 0 }
+    this.dispatchEvent(new Event('change'))
+  }
+
+  /** @param {string} path */
+  async #fetchFile(path) {
+    const response = await this.#options.fetchFile(path)
+    if (!response.ok) throw new Error(`${path}: HTTP status ${response.status}`)
+    return response
+  }
+
+  async #downloadEngine() {
+    const { files, database } = this.#options
+    // Wait for all three even if one fails, so that a failed attempt cannot report progress during the next one.
+    const downloads = /** @type {const} */ ([
+      this.#fetchFile(files.worker).then(file => file.blob()),
+      this.#downloadProgram(),
+      files.scenarios ? this.#fetchFile(files.scenarios).then(file => file.json()) : [],
+    ])
+    await Promise.allSettled(downloads)
+    const [script, bytes, scenarios] = await Promise.all(downloads)
+    /** @type {StartMessage} */
+    const start = { type: 'start', bytes, scenarios, noLibrary: Boolean(files.noLibrary), database }
+    return { script, start }
+  }
+
+  /** Downloads the WebAssembly program and reports the progress. */
+  async #downloadProgram() {
+    const { wasm, wasmBytes } = this.#options.files
+    const reader = /** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (
+      (await this.#fetchFile(wasm)).body
+    ).getReader()
+    const chunks = []
+    let received = 0
+    for (let read = await reader.read(); !read.done; read = await reader.read()) {
+      chunks.push(read.value)
+      received += read.value.length
+      this.#setStatus({ progress: Math.min(1, received / wasmBytes) })
+    }
+    return new Blob(chunks).arrayBuffer()
+  }
+
+  #startWorker() {
+    if (!this.#download) return
+    this.#setStatus({ phase: 'starting' })
+    try {
+      const worker = this.#options.createWorker(this.#download.script)
+      this.#worker = worker
+      worker.onmessage = ({ data }) => worker === this.#worker && this.#handleMessage(data)
+      worker.onerror = ({ message }) =>
+        worker === this.#worker && this.#handleCrash(message ?? 'the worker was blocked')
+      worker.postMessage(this.#download.start)
+    } catch (error) {
+      this.#handleCrash(String(error))
+    }
+  }
+
+  /** @param {WorkerMessage} message */
+  #handleMessage(message) {
+    if (message.type === 'crashed') this.#handleCrash(message.message)
+    else if (message.type === 'needFile') void this.#sendFile(message.id, message.name)
+    else if (message.type === 'ready') {
+      for (const [id, { opening }] of this.#channels) this.#worker?.postMessage({ ...opening, id })
+      this.#setStatus({ phase: 'ready', storageError: message.storageError ?? '' })
+    } else {
+      const channel = this.#channels.get(message.id)
+      if (message.type === 'end' || message.type === 'closed') this.#removeChannel(message.id)
+      channel?.receive(message)
+    }
+  }
+
+  /** @param {number} id @param {'handout'} name */
+  async #sendFile(id, name) {
+    const worker = this.#worker
+    try {
+      const text = await (await this.#fetchFile(this.#options.files[name])).text()
+      worker?.postMessage({ type: 'file', id, text })
+    } catch {
+      worker?.postMessage({ type: 'file', id, error: `could not download the ${name} template; you may be offline` })
+    }
+  }
+
+  /** Replaces a worker that has stopped. The new worker loads sessions from storage. @param {string} detail */
+  #handleCrash(detail) {
+    this.#worker?.terminate()
+    this.#worker = null
+    const isOutOfMemory = OUT_OF_MEMORY_PATTERN.test(detail)
+    if (this.status.phase !== 'ready') {
+      this.#download = null // The download may be damaged, so a retry repeats it.
+      const error = isOutOfMemory
+        ? 'There is not enough memory to start the simulator. Close other tabs or apps and retry.'
+        : `Could not start the simulator (${detail}). It needs WebAssembly, which some browser settings turn off.`
+      return this.#setStatus({ phase: 'failed', error })
+    }
+    const message = isOutOfMemory
+      ? 'The simulator ran out of memory.'
+      : `The simulator stopped unexpectedly (${detail}).`
+    const now = this.#options.now?.() ?? performance.now()
+    this.#crashTimes = [...this.#crashTimes.filter(time => now - time < CRASH_WINDOW_MS), now]
+    // Requests are not sent again, because one of them may have caused the crash.
+    const interrupted = [...this.#channels.values()]
+    this.#channels.clear()
+    if (this.#crashTimes.length < MAX_CRASHES) {
+      this.#setStatus({ phase: 'starting', crash: { message } })
+      this.#startWorker()
+    } else this.#setStatus({ phase: 'failed', error: `${message} This has happened ${MAX_CRASHES} times in a row.` })
+    for (const channel of interrupted) channel.fail(new Error(message))
+  }
+}
