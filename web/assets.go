@@ -1,17 +1,15 @@
+//go:build !js
+
 package web
 
 import (
 	"bytes"
-	"compress/gzip"
-	"crypto/sha256"
-	"encoding/base64"
 	"errors"
 	"io/fs"
 	"math/bits"
 	"mime"
 	"net/http"
 	"path"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -22,15 +20,6 @@ import (
 	"raftplay/web/bundle"
 )
 
-// asset is a fixed response body with its cached compressed forms.
-type asset struct {
-	contentType string // value of the Content-Type header
-	etag        string // hash of body, used for the ETag header
-	body        []byte
-	gzipBody    func() []byte // gzipBody compresses body on first use. It returns nil if gzip does not make it smaller.
-	brotliBody  func() []byte // brotliBody returns the Brotli-compressed body, which is about 12% smaller than gzip. It is set only for front-end files.
-}
-
 // assetServer serves the front end. Browsers revalidate HTML documents on every visit. The
 // documents refer to bundles with content-hashed names, which are cached forever, so a browser
 // never mixes files from two releases.
@@ -38,9 +27,6 @@ type assetServer struct {
 	sources fs.FS // unbundled source files, reread on every request; nil when serving bundles
 	files   map[string]*asset
 }
-
-// cacheForever is the Cache-Control value for files with content-hashed names.
-const cacheForever = "max-age=31536000, immutable"
 
 // newAssetServer bundles the front end from the given file system. If reload is true, it serves the
 // source files unbundled instead. If localOnly is true, it skips Brotli compression.
@@ -77,26 +63,6 @@ func (a *assetServer) precompress() {
 			time.Sleep(3 * time.Since(start))
 		}
 	}
-}
-
-func newAsset(contentType string, body []byte) *asset {
-	sum := sha256.Sum256(body)
-	return &asset{contentType: contentType, body: body, etag: base64.RawURLEncoding.EncodeToString(sum[:12]),
-		gzipBody: sync.OnceValue(func() []byte { return compressGzip(body) })}
-}
-
-// compressGzip returns plain compressed with gzip, or nil if the result is not smaller.
-func compressGzip(plain []byte) []byte {
-	var buf bytes.Buffer
-	z, err := gzip.NewWriterLevel(&buf, gzip.BestCompression)
-	if err != nil {
-		return nil
-	}
-	_, err = z.Write(plain)
-	if z.Close() != nil || err != nil || buf.Len() >= len(plain) {
-		return nil
-	}
-	return buf.Bytes()
 }
 
 // brotliQuality is one level below the maximum, which takes 50% longer to save 2%.
@@ -183,34 +149,11 @@ func (a *assetServer) serveFile(w http.ResponseWriter, r *http.Request, name str
 	file.ServeHTTP(w, r)
 }
 
-// ServeHTTP writes the asset in the best encoding that the client accepts, or responds with status
-// 304 if the client's cached copy is current.
-func (a *asset) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	h := w.Header()
-	content, tag := a.body, `"`+a.etag+`"`
-	h.Set("Vary", "Accept-Encoding")
-	for _, encoding := range []struct {
-		name, etagSuffix string
-		compressed       func() []byte
-	}{{"br", "-br", a.brotliBody}, {"gzip", "-gz", a.gzipBody}} {
-		if encoding.compressed == nil || !strings.Contains(r.Header.Get("Accept-Encoding"), encoding.name) {
-			continue
-		}
-		if compressed := encoding.compressed(); compressed != nil {
-			h.Set("Content-Encoding", encoding.name)
-			content, tag = compressed, `"`+a.etag+encoding.etagSuffix+`"`
-			break
-		}
-	}
-	if h.Get("Cache-Control") != cacheForever {
-		h.Set("ETag", tag)
-		if strings.Contains(r.Header.Get("If-None-Match"), tag) {
-			h.Del("Content-Encoding")
-			w.WriteHeader(http.StatusNotModified)
-			return
-		}
-	}
-	h.Set("Content-Type", a.contentType)
-	h.Set("Content-Length", strconv.Itoa(len(content)))
-	_, _ = w.Write(content) // a write error only means that the client disconnected
+// serveEmbed serves the read-only player. Any page may put it in an iframe, including cross-origin
+// isolated pages and local files such as slides.
+func (a *assetServer) serveEmbed(w http.ResponseWriter, r *http.Request) {
+	setDocumentHeaders(w, r, true)
+	w.Header().Set("Cross-Origin-Resource-Policy", "cross-origin")
+	w.Header().Set("Cross-Origin-Embedder-Policy", "require-corp")
+	a.serveFile(w, r, "embed.html")
 }

@@ -82,9 +82,13 @@ func (l *responseBuffer) Write(text []byte) (int, error) {
 	return len(text), nil
 }
 
+func acceptsGzip(r *http.Request) bool {
+	return strings.Contains(r.Header.Get("Accept-Encoding"), "gzip")
+}
+
 // bufferResponse collects the output of write, compressed with gzip if the client accepts that.
 func bufferResponse(job *session.Job, r *http.Request, write func(io.Writer) error) (responseBuffer, error) {
-	resp := responseBuffer{gzipped: strings.Contains(r.Header.Get("Accept-Encoding"), "gzip")}
+	resp := responseBuffer{gzipped: acceptsGzip(r)}
 	if !resp.gzipped {
 		err := writeYielding(&resp, job, write)
 		return resp, err

@@ -12,6 +12,7 @@ import (
 	"raftplay/server/api"
 	"raftplay/server/replay"
 	"raftplay/server/session"
+	"raftplay/web/handout"
 )
 
 // exportContentTypes maps export formats to media types. Formats that are not listed are plain
@@ -55,12 +56,18 @@ func (s *Server) buildExport(r *http.Request, format string) (resp responseBuffe
 	if format == "html" && section != 0 {
 		return resp, badRequest("the html format always includes every section: omit section, and use cursor to set the initial event")
 	}
+	var generator *handout.Generator
+	if format == "html" { // A worker downloads the template, and must not hold the CPU meanwhile.
+		if generator, err = s.handoutGenerator(); err != nil {
+			return resp, err
+		}
+	}
 	err = s.runSessionJob(r, func(job *session.Job, session *session.Session, key string) error {
 		var write func(io.Writer) error
 		switch format {
 		case "html":
 			job.BeginUninterruptible(math.MaxInt) // building a handout is slow even for a short run
-			write, err = s.handoutExporter(job, session, key, branch, cursor)
+			write, err = handoutExporter(generator, job, session, key, branch, cursor)
 		case "scenario":
 			var source rawBody
 			source, err = session.ExportScenario(job, key, branch)
@@ -78,16 +85,12 @@ func (s *Server) buildExport(r *http.Request, format string) (resp responseBuffe
 
 // handoutExporter returns a function that writes a branch as a standalone HTML file, which opens at
 // event number cursor.
-func (s *Server) handoutExporter(job *session.Job, session *session.Session, key string, branch, cursor int) (func(io.Writer) error, error) {
+func handoutExporter(generator *handout.Generator, job *session.Job, session *session.Session, key string, branch, cursor int) (func(io.Writer) error, error) {
 	shared, err := session.ExportLink(job, key, branch, cursor)
 	if err != nil {
 		return nil, err
 	}
 	run, err := replay.FromLink(shared, job.Limits())
-	if err != nil {
-		return nil, err
-	}
-	generator, err := s.handoutGenerator()
 	if err != nil {
 		return nil, err
 	}

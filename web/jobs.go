@@ -33,7 +33,7 @@ func (s *Server) runSessionJob(r *http.Request, do func(job *session.Job, sess *
 func (s *Server) serveFromJob(w http.ResponseWriter, r *http.Request, build func(context.Context, *session.Job) (*asset, error)) {
 	var result *asset
 	err := s.runJob(r.Context(), func(ctx context.Context, job *session.Job) (err error) {
-		if result, err = build(ctx, job); err == nil {
+		if result, err = build(ctx, job); err == nil && acceptsGzip(r) {
 			result.gzipBody() // compress now, so that the CPU time is charged to the job
 		}
 		return err

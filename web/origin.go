@@ -15,13 +15,14 @@ import (
 type Hosts struct {
 	exact   map[string]bool // allowed "name:port" pairs, and bare names for ports 80 and 443
 	anyPort map[string]bool // names that are allowed with any port
+	all     bool            // whether every host is allowed, because a [Worker] does not know the address of its site
 }
 
 // NewHosts returns the allowlist for a server that listens on addr. It contains addr itself, the
 // loopback names if addr is reachable over loopback, and the entries of extra. Each entry has the
 // form NAME:PORT, NAME:* for any port, or NAME for ports 80 and 443.
 func NewHosts(addr net.Addr, extra []string) Hosts {
-	h := Hosts{map[string]bool{}, map[string]bool{}}
+	h := Hosts{exact: map[string]bool{}, anyPort: map[string]bool{}}
 	if at, err := netip.ParseAddrPort(addr.String()); err == nil {
 		_, port, _ := net.SplitHostPort(addr.String())
 		if ip := at.Addr(); ip.IsLoopback() || ip.IsUnspecified() {
@@ -64,7 +65,7 @@ func (h Hosts) allowsHost(host string) bool {
 	if err != nil {
 		name = host
 	}
-	return h.exact[host] || h.anyPort[name]
+	return h.all || h.exact[host] || h.anyPort[name]
 }
 
 // allowsOrigin reports whether an Origin header belongs to this server. It allows a missing header
@@ -105,15 +106,6 @@ func rejectOtherSites(next http.Handler) http.Handler {
 			writeErrorStatus(w, http.StatusForbidden, api.Forbidden, "this server runs a program, so it rejects requests from other sites: if you trust the link, paste it into the address bar")
 		}
 	})
-}
-
-// serveEmbed serves the read-only player. Any page may put it in an iframe, including cross-origin
-// isolated pages and local files such as slides.
-func (s *Server) serveEmbed(w http.ResponseWriter, r *http.Request) {
-	setDocumentHeaders(w, r, true)
-	w.Header().Set("Cross-Origin-Resource-Policy", "cross-origin")
-	w.Header().Set("Cross-Origin-Embedder-Policy", "require-corp")
-	s.assets.serveFile(w, r, "embed.html")
 }
 
 // commonHeaders is middleware that sets the security and caching headers of every response.

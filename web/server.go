@@ -2,7 +2,6 @@ package web
 
 import (
 	"context"
-	_ "embed"
 	"io/fs"
 	"log/slog"
 	"net/http"
@@ -11,10 +10,7 @@ import (
 	"time"
 
 	"github.com/go-chi/chi/v5"
-	"github.com/go-chi/chi/v5/middleware"
 	"github.com/go-chi/httprate"
-	"github.com/prometheus/client_golang/prometheus"
-	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"golang.org/x/sync/singleflight"
 
 	"raftplay/raft/engine"
@@ -28,16 +24,13 @@ import (
 	"raftplay/web/handout"
 )
 
-//go:embed openapi.yaml
-var openAPI []byte
-
 // Options configures a [Server].
 type Options struct {
 	Hub          *session.Hub
 	Hosts        Hosts
 	Assets       fs.FS // Assets holds the front end's source files.
 	ReloadAssets bool  // ReloadAssets rereads Assets on every request, for front-end development.
-	Metrics      prometheus.Gatherer
+	Metrics      metricsGatherer
 	Log          *slog.Logger
 	// BehindProxy takes the client IP from the X-Forwarded-For header. Set it only if the server is
 	// reachable solely through a reverse proxy.
@@ -64,7 +57,6 @@ type Options struct {
 type Server struct {
 	Options
 	router         chi.Router
-	assets         *assetServer
 	libraryCatalog func() *asset // libraryCatalog returns the encoded list of built-in scenarios.
 	library        map[string]cachedScenario
 	// handoutGenerator returns the generator for standalone HTML exports.
@@ -90,111 +82,58 @@ type Server struct {
 	classes           *class.Registry
 }
 
-// New returns a Server. It returns an error if the front end cannot be bundled or the store cannot
-// be read.
-func New(o Options) (*Server, error) {
-	a, err := newAssetServer(o.Assets, o.ReloadAssets, o.LocalOnly)
-	if err != nil {
-		return nil, err
-	}
+// newServer returns a Server that has no routes or handout generator yet.
+func newServer(o Options) (*Server, error) {
 	store, err := o.Hub.Store.Stats()
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{Options: o, assets: a, shortLinkQuota: fairshare.NewQuota(store.FreeBlobBytes), libraryCatalog: sync.OnceValue(func() *asset { return newAsset("application/json", api.Encode(builtinCatalog())) }), library: newLibraryCache(o.Hub.Limits),
+	s := &Server{Options: o, shortLinkQuota: fairshare.NewQuota(store.FreeBlobBytes), libraryCatalog: sync.OnceValue(func() *asset { return newAsset("application/json", api.Encode(builtinCatalog())) }), library: newLibraryCache(o.Hub.Limits),
 		requestQuota: fairshare.NewQuota(maxConcurrentRequests), bodyQuota: fairshare.NewQuota(maxBufferedBytes), webSocketQuota: fairshare.NewQuota(int64(o.Hub.Limits.Connections)),
 		provisionalQuota: fairshare.NewQuota(maxProvisionalSockets),
 		httpBandwidth:    fairshare.NewRateLimiter(bytesPerSecond, bytesBurst, maxHTTPDelay), frameBandwidth: fairshare.NewRateLimiter(bytesPerSecond, bytesBurst, maxFrameDelay),
 		socketRequestRate: fairshare.NewRateLimiter(socketRequestsPerSecond, socketRequestBurst, maxFrameDelay), creationRate: fairshare.NewRateLimiter(creationsPerSecond, creationBurst, maxHTTPDelay),
 		classLookupRate: fairshare.NewRateLimiter(classLookupsPerSecond, classLookupBurst, maxHTTPDelay), classes: class.NewRegistry(o.Hub),
 		shortLinkRate: newWindowLimiter(shortLinkKBPerHour, time.Hour, "the hourly limit for short links has been reached: share the full link instead")}
-	s.handoutGenerator = func() (*handout.Generator, error) { return handout.New(o.Assets) }
-	if !o.ReloadAssets {
-		s.handoutGenerator = sync.OnceValues(s.handoutGenerator)
-	}
-	s.router = s.routes()
 	return s, nil
 }
 
-// serveHealth responds with status 200 while the server runs. An unavailable store is reported in
-// the body but does not fail the check, because the server can still serve loaded sessions and
-// another replica would have the same problem.
-func (s *Server) serveHealth(w http.ResponseWriter, _ *http.Request) {
-	status := "ok"
-	if s.Hub.Store.Health() != nil {
-		status = "store away"
-	}
-	writeJSON(w, http.StatusOK, map[string]string{"status": status})
-}
-
-// compressResponse is middleware that compresses text responses.
-var compressResponse = middleware.Compress(5, "application/json", "application/yaml", "image/svg+xml", "text/*")
-
-func (s *Server) routes() chi.Router {
-	r := chi.NewRouter()
-	r.Use(commonHeaders, limitKeepAlive, s.logRequests, s.recoverHandlerPanics, resolveClientIP(s.BehindProxy), s.warnProxyMisconfigured, s.Hosts.checkOrigin, middleware.GetHead, s.identifyMember, s.limitBandwidth)
-	if s.RunsProgram {
-		r.Use(rejectOtherSites)
-	}
-	r.Get("/healthz", s.serveHealth)
-	r.Method(http.MethodGet, "/metrics", promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{}))
-	r.Route("/api", func(r chi.Router) {
-		r.NotFound(func(w http.ResponseWriter, _ *http.Request) {
-			writeError(w, api.Errorf(api.NotFound, "unknown API route: see /api/openapi.yaml for the list of routes"))
-		})
-		r.Method(http.MethodGet, "/", http.RedirectHandler(swaggerUIPath, http.StatusFound))
-		r.Get("/reference/*", func(w http.ResponseWriter, r *http.Request) { swaggerUI().ServeHTTP(w, r) })
-		r.Method(http.MethodGet, "/openapi.yaml", newAsset("application/yaml", openAPI))
-		r.Method(http.MethodGet, "/scenario-format.md", newAsset("text/markdown; charset=utf-8", scenarios.FormatReference))
-		r.Method(http.MethodGet, "/scenario-format.json", newAsset("application/json", api.Encode(markdown.Parse(string(scenarios.FormatReference)))))
-		r.Method(http.MethodGet, "/vocabulary", newAsset("application/json", api.Encode(newVocabulary(s.Hub.Limits))))
-		r.Get("/scenarios", s.listScenarios)
-		r.Get("/shelf", s.listLocalScenarios)
-		r.Get("/scenarios/{name}", s.getScenario)
-		r.Get("/scenarios/{name}/run", s.getScenarioRun)
-		r.Get("/scenarios/{name}/solution", s.getSolution)
-		r.With(s.reserveRequestBody).Post("/sessions", s.createSession)
-		r.Get("/sessions/{id}", s.getSession)
-		r.Delete("/sessions/{id}", s.deleteSession)
-		r.Get("/sessions/{id}/export", s.exportSession)
-		r.Get("/sessions/{id}/violations", s.explainViolations)
-		r.With(s.reserveRequestBody).Post("/sessions/{id}/link", s.createLink)
-		r.With(s.reserveRequestBody).Post("/sessions/{id}/search", s.runSearch)
-		r.Put("/searches/{search}/pause", s.pauseSearch(true))
-		r.Delete("/searches/{search}/pause", s.pauseSearch(false))
-		r.Get("/sessions/{id}/live", s.connectSession)
-		r.Post("/classes", s.createClass)
-		r.Get("/classes/{code}", s.getClassInfo)
-		r.Delete("/classes/{code}", s.deleteClass)
-		r.Post("/classes/{code}/people", s.joinClass)
-		r.Get("/classes/{code}/hand-ins", s.exportSubmissions)
-		r.Get("/classes/{code}/live", s.connectClass)
-		r.With(s.reserveRequestBody).Post("/play", s.playRun)
-		r.With(s.reserveRequestBody).Post("/edit", s.editScenario)
-		r.With(s.reserveRequestBody).Post("/puzzle", s.solvePuzzle)
-		r.With(s.reserveRequestBody).Post("/puzzle/run", s.demonstratePuzzle)
-		r.With(s.reserveRequestBody).Post("/puzzle/random", s.generatePuzzle)
-		r.With(s.reserveRequestBody).Post("/puzzle/export", s.exportPuzzles)
-		r.With(s.reserveRequestBody).Post("/puzzle/question", s.buildPuzzleQuestion)
-		r.Get("/report", s.getReport)
-		r.Post("/report/rerun", s.rerunCheck)
-		r.With(compressResponse).Get("/qr.svg", s.serveQRCode)
+// addRunRoutes adds the API routes that a network server and a [Worker] share.
+func (s *Server) addRunRoutes(r chi.Router) {
+	r.NotFound(func(w http.ResponseWriter, _ *http.Request) {
+		writeError(w, api.Errorf(api.NotFound, "unknown API route: see /api/openapi.yaml for the list of routes"))
 	})
-	r.Get("/schema/scenario.json", func(w http.ResponseWriter, r *http.Request) { scenarioSchema().ServeHTTP(w, r) })
-	r.Get("/s/{id}", s.redirectShortLink)
-	r.Get("/c/{code}", s.redirectToClass)
-	r.Get("/c/{code}/", s.redirectToClass)
-	for from, to := range map[string]string{"/c": "/#/c", "/c/": "/#/c", "/class": "/#/class/new", "/class/new": "/#/class/new"} {
-		r.Method(http.MethodGet, from, http.RedirectHandler(to, http.StatusFound))
-	}
-	r.Get("/embed", s.serveEmbed)
-	r.Get("/embed.html", s.serveEmbed) // the name that a static site also has
-	r.Get("/*", s.assets.ServeHTTP)
-	return r
+	r.Method(http.MethodGet, "/scenario-format.md", newAsset("text/markdown; charset=utf-8", scenarios.FormatReference))
+	r.Method(http.MethodGet, "/scenario-format.json", newAsset("application/json", api.Encode(markdown.Parse(string(scenarios.FormatReference)))))
+	r.Method(http.MethodGet, "/vocabulary", newAsset("application/json", api.Encode(newVocabulary(s.Hub.Limits))))
+	r.Get("/scenarios", s.listScenarios)
+	r.Get("/shelf", s.listLocalScenarios)
+	r.Get("/scenarios/{name}", s.getScenario)
+	r.Get("/scenarios/{name}/run", s.getScenarioRun)
+	r.Get("/scenarios/{name}/solution", s.getSolution)
+	r.With(s.reserveRequestBody).Post("/sessions", s.createSession)
+	r.Get("/sessions/{id}", s.getSession)
+	r.Delete("/sessions/{id}", s.deleteSession)
+	r.Get("/sessions/{id}/export", s.exportSession)
+	r.Get("/sessions/{id}/violations", s.explainViolations)
+	r.With(s.reserveRequestBody).Post("/sessions/{id}/link", s.createLink)
+	r.With(s.reserveRequestBody).Post("/sessions/{id}/search", s.runSearch)
+	r.Put("/searches/{search}/pause", s.pauseSearch(true))
+	r.Delete("/searches/{search}/pause", s.pauseSearch(false))
+	r.With(s.reserveRequestBody).Post("/play", s.playRun)
+	r.With(s.reserveRequestBody).Post("/edit", s.editScenario)
+	r.With(s.reserveRequestBody).Post("/puzzle", s.solvePuzzle)
+	r.With(s.reserveRequestBody).Post("/puzzle/run", s.demonstratePuzzle)
+	r.With(s.reserveRequestBody).Post("/puzzle/random", s.generatePuzzle)
+	r.With(s.reserveRequestBody).Post("/puzzle/export", s.exportPuzzles)
+	r.With(s.reserveRequestBody).Post("/puzzle/question", s.buildPuzzleQuestion)
+	r.Get("/report", s.getReport)
 }
 
 // scenarioSchema returns the JSON Schema that editors use to complete and validate scenario files.
 var scenarioSchema = sync.OnceValue(func() *asset { return newAsset("application/json", scenarios.Schema()) })
+
+func serveScenarioSchema(w http.ResponseWriter, r *http.Request) { scenarioSchema().ServeHTTP(w, r) }
 
 // ServeHTTP implements [http.Handler].
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.router.ServeHTTP(w, r) }
@@ -231,17 +170,5 @@ func (s *Server) recoverHandlerPanics(next http.Handler) http.Handler {
 			}
 		}()
 		next.ServeHTTP(w, r)
-	})
-}
-
-// logRequests is middleware that logs each request at debug level. Class codes are redacted, and
-// keys never appear because they are sent only in headers and frames.
-func (s *Server) logRequests(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		start := time.Now()
-		recorder := middleware.NewWrapResponseWriter(w, r.ProtoMajor)
-		next.ServeHTTP(recorder, r)
-		s.Log.Debug("request", "method", r.Method, "path", loggedPath(r), "status", recorder.Status(),
-			"bytes", recorder.BytesWritten(), "took", time.Since(start))
 	})
 }

@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"errors"
+	"io"
 	"math/rand/v2"
 	"net"
 	"net/http"
@@ -56,16 +57,19 @@ type joinFunc func(key string, have map[int]int) (participant, []byte, error)
 // connectSession upgrades the request to a WebSocket connection to a session.
 func (s *Server) connectSession(w http.ResponseWriter, r *http.Request) {
 	id, query, ctx := chi.URLParam(r, "id"), r.URL.Query(), context.WithoutCancel(r.Context())
-	s.upgradeToWebSocket(w, r, id, func(c *socket) {
-		sess, err := s.Hub.Session(c.client, id)
-		if err != nil {
-			c.serve(err, nil)
-			return
-		}
-		s.withSessionClass(ctx, sess, func() {
-			c.serve(nil, func(token string, have map[int]int) (participant, []byte, error) {
-				return c.joinSession(ctx, sess, parseCredentials(token), have, query)
-			})
+	s.upgradeToWebSocket(w, r, id, func(c *socket) { c.serveSession(ctx, query) })
+}
+
+// serveSession connects the client to the session with the ID c.id, until the connection closes.
+func (c *socket) serveSession(ctx context.Context, query url.Values) {
+	sess, err := c.server.Hub.Session(c.client, c.id)
+	if err != nil {
+		c.serve(err, nil)
+		return
+	}
+	c.server.withSessionClass(ctx, sess, func() {
+		c.serve(nil, func(token string, have map[int]int) (participant, []byte, error) {
+			return c.joinSession(ctx, sess, parseCredentials(token), have, query)
 		})
 	})
 }
@@ -156,7 +160,7 @@ func (s *Server) upgradeToWebSocket(w http.ResponseWriter, r *http.Request, id s
 		writeError(w, api.Errorf(api.LimitReached, "the server is restarting: try again in a moment"))
 		return
 	}
-	c := &socket{server: s, id: id, client: client, quota: quota, responses: make(chan []byte, maxQueuedResponses), readDone: make(chan struct{}), writeDone: make(chan struct{})}
+	c := s.newSocket(id, client, quota)
 	ws, err := upgrader.Upgrade(throttlingHijacker{w, func(bytes int) {
 		_ = s.frameBandwidth.Wait(context.Background(), c.client, bytes) // ignore a rate limiter timeout, because the bytes have already been read
 	}}, r, nil)
@@ -171,7 +175,7 @@ func (s *Server) upgradeToWebSocket(w http.ResponseWriter, r *http.Request, id s
 	// Continue in a new goroutine so that the handler returns and the HTTP server can free its
 	// per-request memory.
 	go func() {
-		c.Conn = ws
+		c.frameConn = ws
 		defer s.webSockets.Done()
 		defer func() { c.quota.Add(c.client, -1) }()
 		defer ws.Close()
@@ -263,10 +267,25 @@ const (
 	invalidFrameBurst      = 50
 )
 
+// frameConn is the part of [websocket.Conn] that a socket uses. A pipeConn also implements it.
+type frameConn interface {
+	ReadMessage() (kind int, text []byte, err error)
+	NextReader() (kind int, r io.Reader, err error)
+	WriteMessage(kind int, text []byte) error
+	WriteControl(kind int, data []byte, deadline time.Time) error
+	SetReadLimit(bytes int64)
+	SetReadDeadline(time.Time) error
+	SetWriteDeadline(time.Time) error
+	PingHandler() func(string) error
+	SetPingHandler(func(string) error)
+	SetPongHandler(func(string) error)
+	Close() error
+}
+
 // socket is a WebSocket connection to a session or a class. One goroutine reads from it and another
 // writes to it.
 type socket struct {
-	*websocket.Conn
+	frameConn
 	server      *Server
 	id          string // identifies the session in logs
 	participant participant
@@ -278,6 +297,10 @@ type socket struct {
 	violation   *api.CloseReason // set when the server stops reading because of a protocol violation
 	readDone    chan struct{}    // closed when the read loop has ended
 	writeDone   chan struct{}    // closed when the write loop has ended
+}
+
+func (s *Server) newSocket(id string, client fairshare.Owner, quota *fairshare.Quota) *socket {
+	return &socket{server: s, id: id, client: client, quota: quota, responses: make(chan []byte, maxQueuedResponses), readDone: make(chan struct{}), writeDone: make(chan struct{})}
 }
 
 // serve runs the connection until it closes. If err is not nil, it only reports err to the client

@@ -128,6 +128,25 @@ func Open(paths []string, log *slog.Logger) (*Watcher, error) {
 	return s, nil
 }
 
+// File is the name and content of a scenario file.
+type File struct {
+	Name string // path, with forward slashes
+	Text string
+}
+
+// Fixed returns a Watcher for files that never change, such as those of a static site. It needs no
+// file system. Problems with a file are logged and stored in [Scenario.Errors].
+func Fixed(files []File, log *slog.Logger) *Watcher {
+	s := &Watcher{log: log, stop: func() {}, done: make(chan struct{}), changed: make(chan struct{})}
+	close(s.done)
+	saved := make([]fileContent, len(files))
+	for i, file := range files {
+		saved[i] = fileContent{path: file.Name, text: file.Text}
+	}
+	s.publish(saved)
+	return s
+}
+
 // Close stops watching and waits for the background goroutine to exit.
 func (s *Watcher) Close() {
 	s.stop()
@@ -169,9 +188,14 @@ func (s *Watcher) Wait(ctx context.Context, revision int) {
 // caller should refresh again soon.
 func (s *Watcher) refresh() (rescan bool) {
 	saved, changed, rescan := s.scanner.scan()
-	if !changed {
-		return rescan
+	if changed {
+		s.publish(saved)
 	}
+	return rescan
+}
+
+// publish parses the files that have changed and makes them the next revision.
+func (s *Watcher) publish(saved []fileContent) {
 	before := map[string]*Scenario{}
 	was, _ := s.All()
 	for _, scenario := range was {
@@ -199,7 +223,6 @@ func (s *Watcher) refresh() (rescan bool) {
 	s.all, s.revision = all, s.revision+1
 	close(s.changed)
 	s.changed = make(chan struct{})
-	return rescan
 }
 
 // parse sets either Parsed or Errors from the scenario's text.

@@ -124,6 +124,7 @@ func (t *Task) Yield() {
 	if t == nil {
 		return
 	}
+	yieldToEventLoop()
 	slice := time.Since(t.sliceStart)
 	if slice < TimeSlice {
 		if slice > t.lastCPUYield+cpuYieldInterval { // give unscheduled work, such as network I/O, a chance to run

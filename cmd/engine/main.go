@@ -1,0 +1,100 @@
+//go:build js && wasm
+
+// Engine runs Raftplay's API in a Web Worker, for the sites that "raftplay site" writes.
+//
+// Before it starts the program, the host sets
+//
+//	globalThis.raftplayEngine = {scenarios, noLibrary, database, post(message)}
+//
+// where scenarios is an optional array of {name, text} and database names the IndexedDB database.
+// The program adds the function receive(message), which never blocks, and posts the message
+// {type: "ready", storageError}. See [engine.receive] for the other messages.
+package main
+
+import (
+	"log/slog"
+	"os"
+	"runtime/debug"
+	"syscall/js"
+	"time"
+
+	_ "raftplay/raft/external/builtin" // Links and scenarios can name the built-in implementations.
+	"raftplay/scenarios/watch"
+	"raftplay/server/api"
+	"raftplay/server/budget"
+	"raftplay/server/session"
+	"raftplay/server/storage/indexeddb"
+	"raftplay/server/storage/kv"
+	"raftplay/web"
+)
+
+// WebAssembly never returns memory, and phones end a tab that uses much more than heapBytes.
+const (
+	quotaBytes = 256 << 20 // memory for runs and searches
+	heapBytes  = 384 << 20 // size that the garbage collector tries to stay below
+)
+
+// browserLimits returns the limits for a single user. The limits on a run are the server's, so that
+// every link opens in both.
+func browserLimits() api.Limits {
+	limits := api.DefaultLimits()
+	limits.TotalEvents = quotaBytes / budget.EventBytes
+	limits.IdleTimeout = time.Minute // A page reloads a session that it returns to from the store.
+	limits.RequestRate = 10_000
+	limits.SearchPause = time.Hour
+	return limits
+}
+
+func main() {
+	log := slog.New(slog.NewTextHandler(os.Stderr, nil))
+	if err := start(js.Global().Get("raftplayEngine"), log); err != nil {
+		log.Error("cannot start the engine", "error", err)
+		os.Exit(1)
+	}
+	select {}
+}
+
+// start connects a new engine to host and posts the ready message.
+func start(host js.Value, log *slog.Logger) error {
+	debug.SetMemoryLimit(heapBytes)
+	ready := message{"type": "ready"}
+	store, err := indexeddb.Open(stringField(host, "database"))
+	if err != nil {
+		store, ready["storageError"] = kv.NewMemory(indexeddb.MaxBytes), err.Error()
+	}
+	hub := session.NewHub(browserLimits(), &session.Metrics{}, log, store)
+	e := newEngine(host)
+	options := web.Options{Hub: hub, Log: log, LocalScenarios: localScenarios(host.Get("scenarios"), log), NoLibrary: host.Get("noLibrary").Truthy()}
+	if e.worker, err = web.NewWorker(options, func() ([]byte, error) { return e.fetchFile("handout") }); err != nil {
+		return err
+	}
+	host.Set("receive", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		e.receive(args[0])
+		return nil
+	}))
+	e.post(ready)
+	if err := hub.Prune(time.Duration(hub.Limits.Retention)); err != nil {
+		log.Warn("cannot delete expired sessions", "error", err)
+	}
+	return nil
+}
+
+// localScenarios returns the teacher's scenarios, or nil if the site has none.
+func localScenarios(list js.Value, log *slog.Logger) *watch.Watcher {
+	if !list.Truthy() || list.Length() == 0 {
+		return nil
+	}
+	files := make([]watch.File, list.Length())
+	for i := range files {
+		files[i] = watch.File{Name: stringField(list.Index(i), "name"), Text: stringField(list.Index(i), "text")}
+	}
+	return watch.Fixed(files, log)
+}
+
+// stringField returns the named property of object, or "" if it is not a string.
+func stringField(object js.Value, name string) string {
+	if value := object.Get(name); value.Type() == js.TypeString {
+		return value.String()
+	}
+	return ""
+}

@@ -1,0 +1,104 @@
+//go:build !js
+
+package web
+
+import (
+	_ "embed"
+	"net/http"
+	"sync"
+	"time"
+
+	"github.com/go-chi/chi/v5"
+	"github.com/go-chi/chi/v5/middleware"
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promhttp"
+
+	"raftplay/web/handout"
+)
+
+//go:embed openapi.yaml
+var openAPI []byte
+
+// metricsGatherer is the source of the metrics that the server publishes.
+type metricsGatherer = prometheus.Gatherer
+
+// New returns a Server. It returns an error if the front end cannot be bundled or the store cannot
+// be read.
+func New(o Options) (*Server, error) {
+	a, err := newAssetServer(o.Assets, o.ReloadAssets, o.LocalOnly)
+	if err != nil {
+		return nil, err
+	}
+	s, err := newServer(o)
+	if err != nil {
+		return nil, err
+	}
+	s.handoutGenerator = func() (*handout.Generator, error) { return handout.New(o.Assets) }
+	if !o.ReloadAssets {
+		s.handoutGenerator = sync.OnceValues(s.handoutGenerator)
+	}
+	s.router = s.routes(a)
+	return s, nil
+}
+
+// serveHealth responds with status 200 while the server runs. An unavailable store is reported in
+// the body but does not fail the check, because the server can still serve loaded sessions and
+// another replica would have the same problem.
+func (s *Server) serveHealth(w http.ResponseWriter, _ *http.Request) {
+	status := "ok"
+	if s.Hub.Store.Health() != nil {
+		status = "store away"
+	}
+	writeJSON(w, http.StatusOK, map[string]string{"status": status})
+}
+
+// compressResponse is middleware that compresses text responses.
+var compressResponse = middleware.Compress(5, "application/json", "application/yaml", "image/svg+xml", "text/*")
+
+func (s *Server) routes(assets *assetServer) chi.Router {
+	r := chi.NewRouter()
+	r.Use(commonHeaders, limitKeepAlive, s.logRequests, s.recoverHandlerPanics, resolveClientIP(s.BehindProxy), s.warnProxyMisconfigured, s.Hosts.checkOrigin, middleware.GetHead, s.identifyMember, s.limitBandwidth)
+	if s.RunsProgram {
+		r.Use(rejectOtherSites)
+	}
+	r.Get("/healthz", s.serveHealth)
+	r.Method(http.MethodGet, "/metrics", promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{}))
+	r.Route("/api", func(r chi.Router) {
+		s.addRunRoutes(r)
+		r.Method(http.MethodGet, "/", http.RedirectHandler(swaggerUIPath, http.StatusFound))
+		r.Get("/reference/*", func(w http.ResponseWriter, r *http.Request) { swaggerUI().ServeHTTP(w, r) })
+		r.Method(http.MethodGet, "/openapi.yaml", newAsset("application/yaml", openAPI))
+		r.Get("/sessions/{id}/live", s.connectSession)
+		r.Post("/classes", s.createClass)
+		r.Get("/classes/{code}", s.getClassInfo)
+		r.Delete("/classes/{code}", s.deleteClass)
+		r.Post("/classes/{code}/people", s.joinClass)
+		r.Get("/classes/{code}/hand-ins", s.exportSubmissions)
+		r.Get("/classes/{code}/live", s.connectClass)
+		r.Post("/report/rerun", s.rerunCheck)
+		r.With(compressResponse).Get("/qr.svg", s.serveQRCode)
+	})
+	r.Get("/schema/scenario.json", serveScenarioSchema)
+	r.Get("/s/{id}", s.redirectShortLink)
+	r.Get("/c/{code}", s.redirectToClass)
+	r.Get("/c/{code}/", s.redirectToClass)
+	for from, to := range map[string]string{"/c": "/#/c", "/c/": "/#/c", "/class": "/#/class/new", "/class/new": "/#/class/new"} {
+		r.Method(http.MethodGet, from, http.RedirectHandler(to, http.StatusFound))
+	}
+	r.Get("/embed", assets.serveEmbed)
+	r.Get("/embed.html", assets.serveEmbed) // the name that a static site also has
+	r.Get("/*", assets.ServeHTTP)
+	return r
+}
+
+// logRequests is middleware that logs each request at debug level. Class codes are redacted, and
+// keys never appear because they are sent only in headers and frames.
+func (s *Server) logRequests(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		start := time.Now()
+		recorder := middleware.NewWrapResponseWriter(w, r.ProtoMajor)
+		next.ServeHTTP(recorder, r)
+		s.Log.Debug("request", "method", r.Method, "path", loggedPath(r), "status", recorder.Status(),
+			"bytes", recorder.BytesWritten(), "took", time.Since(start))
+	})
+}
