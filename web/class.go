@@ -172,7 +172,7 @@ func (s *Server) redirectToClass(w http.ResponseWriter, r *http.Request) {
 		writeErrorStatus(w, http.StatusNotFound, api.NotFound, "invalid class code: a code has six letters")
 		return
 	}
-	http.Redirect(w, r, "/#/c/"+code, http.StatusFound)
+	redirectTo("#/c/"+code)(w, r)
 }
 
 // loggedPath returns the request path with any class code redacted, for use in logs.

@@ -200,7 +200,7 @@ func FuzzAddresses(f *testing.F) {
 			t.Fatalf("%q: status %d, %s", text, code.Code, code.Body)
 		}
 		resp := get("/s/"+text, nil)
-		if to := resp.Header().Get("Location"); resp.Code == http.StatusFound && !regexp.MustCompile(`^/#/k/[a-z0-9]{1,64}$`).MatchString(to) {
+		if to := resp.Header().Get("Location"); resp.Code == http.StatusFound && !regexp.MustCompile(`^\.\./#/k/[a-z0-9]{1,64}$`).MatchString(to) {
 			t.Fatalf("%q redirects to %q", text, to)
 		} else if resp.Code != http.StatusFound && resp.Code != http.StatusNotFound && !strings.Contains(text, "/") {
 			t.Fatalf("%q: status %d, %s", text, resp.Code, resp.Body)

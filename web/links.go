@@ -168,9 +168,9 @@ func (s *Server) redirectShortLink(w http.ResponseWriter, r *http.Request) {
 		writeErrorStatus(w, http.StatusNotFound, api.NotFound, "short link not found")
 		return
 	}
-	to := "/#/k/" + strings.ToLower(id)
+	to := "#/k/" + strings.ToLower(id)
 	if view := r.URL.Query().Get("view"); viewNamePattern.MatchString(view) {
 		to += "?view=" + view
 	}
-	http.Redirect(w, r, to, http.StatusFound)
+	redirectTo(to)(w, r)
 }

@@ -92,7 +92,7 @@ func TestShortLinkIsStableAndOpensRun(t *testing.T) {
 	q.waitForEvents(1, len(p.journal[2]))
 
 	s.http.Client().CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-	for path, want := range map[string]string{"/s/" + first.Run: "/#/k/" + first.Run, "/s/ABC": "/#/k/abc"} {
+	for path, want := range map[string]string{"/s/" + first.Run: "../#/k/" + first.Run, "/s/ABC": "../#/k/abc"} {
 		resp, err := s.http.Client().Get(s.http.URL + path)
 		if err != nil {
 			t.Fatal(err)

@@ -7,6 +7,8 @@ info:
     share simulated clusters (sessions). Actions and events are sent over a WebSocket; docs/api.md in the repository
     describes that protocol and has a worked example. The server rejects requests whose Host or Origin header is not on
     its allowlist.
+servers:
+  - {url: "../", description: "The server that provides this document, including its base path."}
 paths:
   /healthz:
     get:
@@ -781,9 +783,9 @@ paths:
         "429": {$ref: "#/components/responses/TooMany"}
   /api/qr.svg:
     get:
-      summary: Get a QR code for a URL on this server
+      summary: Get a QR code for a URL on this server or under its public URL
       parameters:
-        - {name: text, in: query, required: true, schema: {type: string, format: uri, maxLength: 300}}
+        - {name: text, in: query, required: true, schema: {type: string, format: uri, maxLength: 1000}}
       responses:
         "200": {description: "The QR code, in black on white.", content: {image/svg+xml: {schema: {type: string}}}}
         "400": {$ref: "#/components/responses/Problem"}

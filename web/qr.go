@@ -15,11 +15,11 @@ import (
 )
 
 const (
-	maxQRBytes = 300 // maximum length of the encoded URL
-	quietZone  = 4   // width of the blank margin around the code, in modules
+	maxQRBytes = 1000 // maximum length of the encoded URL
+	quietZone  = 4    // width of the blank margin around the code, in modules
 )
 
-// serveQRCode responds with an SVG QR code for a URL on this server.
+// serveQRCode responds with an SVG QR code for a URL on this server or under its public URL.
 func (s *Server) serveQRCode(w http.ResponseWriter, r *http.Request) {
 	text := r.URL.Query().Get("text")
 	svg, err := "", s.validateQRURL(text)
@@ -37,15 +37,18 @@ func (s *Server) serveQRCode(w http.ResponseWriter, r *http.Request) {
 	_, _ = w.Write([]byte(svg)) // a write error only means that the client disconnected
 }
 
-// validateQRURL returns an error unless text is a short enough URL on this server. This prevents
-// using the server to generate QR codes for other sites.
+// validateQRURL returns an error unless text is a short enough URL on this server or under its
+// public URL. This prevents using the server to generate QR codes for other sites.
 func (s *Server) validateQRURL(text string) error {
 	if len(text) > maxQRBytes {
 		return badRequest("the URL has %d bytes, but a QR code can hold at most %d: use a short link instead", len(text), maxQRBytes)
 	}
+	if s.PublicURL != "" && strings.HasPrefix(text, s.PublicURL) {
+		return nil
+	}
 	u, err := url.Parse(text)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.User != nil || !s.Hosts.allowsHost(u.Host) {
-		return badRequest("text must be a URL on this server")
+		return badRequest("text must be a URL on this server or under its public URL")
 	}
 	return nil
 }

@@ -76,17 +76,17 @@ func TestQRCodeRejectsForeignURLs(t *testing.T) {
 		"ftp://raft.example.org/s/abc":   "a URL on this server",
 		"https://me@raft.example.org/":   "a URL on this server",
 		"https://raft.example.org.evil/": "a URL on this server",
-		"https://raft.example.org/" + strings.Repeat("a", 300): "use a short link",
+		"https://raft.example.org/" + strings.Repeat("a", 1000): "use a short link",
 	} {
 		if status, text := s.request(http.MethodGet, "/api/qr.svg?text="+url.QueryEscape(text), "", nil); status != http.StatusBadRequest || !strings.Contains(text, message) {
 			t.Errorf("%.60s: status %d, %s", text, status, text)
 		}
 	}
-	longest := s.http.URL + "/" + strings.Repeat("a", 299-len(s.http.URL))
+	longest := s.http.URL + "/" + strings.Repeat("a", 999-len(s.http.URL))
 	if err := s.validateQRURL(longest); err != nil {
-		t.Errorf("300-byte URL: %v", err)
+		t.Errorf("1000-byte URL: %v", err)
 	}
-	if err := s.validateQRURL(longest + "a"); err == nil || !strings.Contains(err.Error(), "has 301 bytes, but a QR code can hold at most 300") {
-		t.Errorf("301-byte URL: %v", err)
+	if err := s.validateQRURL(longest + "a"); err == nil || !strings.Contains(err.Error(), "has 1001 bytes, but a QR code can hold at most 1000") {
+		t.Errorf("1001-byte URL: %v", err)
 	}
 }

@@ -35,6 +35,12 @@ type Options struct {
 	// BehindProxy takes the client IP from the X-Forwarded-For header. Set it only if the server is
 	// reachable solely through a reverse proxy.
 	BehindProxy bool
+	// BasePath is the path under which a reverse proxy publishes the server, such as "/raft", or "" for
+	// the root. The proxy may forward it or remove it. See [NormalizeBasePath].
+	BasePath string
+	// PublicURL, if not empty, is the base of the self-contained links that the page shares. It ends
+	// with a slash and may belong to another server or to a static site.
+	PublicURL string
 	// LocalOnly indicates that all clients run on the same machine. It disables Brotli, which would
 	// take longer than the transfer time that it saves, and it lets the editor load the source of a
 	// private challenge.
@@ -136,7 +142,9 @@ var scenarioSchema = sync.OnceValue(func() *asset { return newAsset("application
 func serveScenarioSchema(w http.ResponseWriter, r *http.Request) { scenarioSchema().ServeHTTP(w, r) }
 
 // ServeHTTP implements [http.Handler].
-func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.router.ServeHTTP(w, r) }
+func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	stripBasePath(s.BasePath, s.router).ServeHTTP(w, r)
+}
 
 // Close shuts down all sessions and notifies their clients. It waits until all WebSocket
 // connections have closed or ctx is done.

@@ -56,7 +56,7 @@ func (s *Server) exportSubmissions(w http.ResponseWriter, r *http.Request) {
 	var table responseBuffer
 	err := s.withClassByKey(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) error {
 		return s.runJob(r.Context(), func(_ context.Context, job *session.Job) (err error) {
-			table, err = bufferResponse(job, r, func(to io.Writer) error { return c.WriteSubmissionsCSV(to, bearerKey(r), baseURL(r)+"/#/r/") })
+			table, err = bufferResponse(job, r, func(to io.Writer) error { return c.WriteSubmissionsCSV(to, bearerKey(r), s.pageURL(r)+"#/r/") })
 			return err
 		})
 	})
@@ -67,12 +67,4 @@ func (s *Server) exportSubmissions(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "text/csv; charset=utf-8")
 	w.Header().Set("Content-Disposition", `attachment; filename="hand-ins.csv"`)
 	s.sendBuffered(w, r, table)
-}
-
-// baseURL returns the scheme and host that the client used to reach the server.
-func baseURL(r *http.Request) string {
-	if r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https" {
-		return "https://" + r.Host
-	}
-	return "http://" + r.Host
 }

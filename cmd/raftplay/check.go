@@ -54,6 +54,7 @@ type checkOptions struct {
 	steps                     int
 	seed                      uint64
 	json, junit, open, noSave bool
+	publicURL                 string
 
 	playground latestProgram // The program that the playground runs with --open.
 }
@@ -70,6 +71,7 @@ func (o *checkOptions) flags() []cli.Flag {
 		&cli.BoolFlag{Name: "json", Destination: &o.json, Usage: "print the report as JSON"},
 		&cli.BoolFlag{Name: "junit", Destination: &o.junit, Usage: "print the report as JUnit XML"},
 		&cli.BoolFlag{Name: "no-save", Destination: &o.noSave, Usage: "do not retry or save findings"},
+		publicURLFlag(&o.publicURL),
 	}
 }
 
@@ -200,7 +202,7 @@ func (o *checkOptions) openHistory() (*report.History, error) {
 
 // print writes r in the format that the flags select.
 func (o *checkOptions) print(r *report.Report, w io.Writer) error {
-	const baseURL = "http://" + defaultAddress
+	site := report.Site{URL: cmp.Or(o.publicURL, "http://"+defaultAddress+"/"), IsLocal: o.publicURL == ""}
 	switch {
 	case o.json:
 		encoder := json.NewEncoder(w)
@@ -208,9 +210,9 @@ func (o *checkOptions) print(r *report.Report, w io.Writer) error {
 		encoder.SetIndent("", "  ")
 		return encoder.Encode(r)
 	case o.junit:
-		return r.WriteJUnit(w, baseURL)
+		return r.WriteJUnit(w, site)
 	}
-	text := r.Text(baseURL)
+	text := r.Text(site)
 	if len(r.Findings) > 0 && !o.open {
 		text += "To step through the findings and re-run from your browser, add --open.\n"
 	}

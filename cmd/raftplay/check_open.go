@@ -27,7 +27,7 @@ func (o *checkOptions) serveReport(ctx context.Context, first *report.Report, st
 		engine.Register(&o.playground)
 	}
 	fmt.Fprintln(stdout)
-	err := serve(ctx, serveOptions{addr: chooseReportAddress(), openBrowser: true, checker: c, limits: api.DefaultLimits()}, stdout, stderr)
+	err := serve(ctx, serveOptions{addr: chooseReportAddress(), openBrowser: true, checker: c, publicURL: o.publicURL, limits: api.DefaultLimits()}, stdout, stderr)
 	cancel()
 	c.running.Wait()
 	return c.status.Report, err

@@ -59,6 +59,8 @@ func newServeCommand() *cli.Command {
 			"raftplay serve --exec 'python3 node.py'",
 			"# Accept connections from other machines.",
 			"raftplay serve --addr :8080 --host raft.example.org:8080",
+			"# Share runs from this machine through a published site.",
+			"raftplay serve --public-url https://example.edu/raft/",
 			"# Keep sessions and short links across restarts.",
 			"raftplay serve --data /var/lib/raftplay",
 			"raftplay serve --store postgres://raftplay@db.example.org/raftplay",
@@ -79,6 +81,8 @@ type serveOptions struct {
 	addr           string
 	hosts          []string
 	behindProxy    bool
+	basePath       string
+	publicURL      string
 	staticDir      string
 	verbose        bool
 	localPaths     []string // The files and directories of local scenarios.
@@ -103,6 +107,9 @@ func (o *serveOptions) flags() []cli.Flag {
 			Usage: "also accept requests for the host `NAME`; add :PORT unless the port is 80 or 443, or :* for any port (repeatable)"},
 		&cli.BoolFlag{Name: "behind-proxy", Destination: &o.behindProxy,
 			Usage: "take client IPs from X-Forwarded-For; use this only if all requests pass through exactly one proxy"},
+		&cli.GenericFlag{Name: "base-path", Value: normalizedValue{&o.basePath, web.NormalizeBasePath},
+			Usage: "serve under the `PATH` at which a reverse proxy publishes the server, such as /raft"},
+		publicURLFlag(&o.publicURL),
 		&cli.StringFlag{Name: "static", Destination: &o.staticDir,
 			Usage: "serve the front end from `DIR` instead of the embedded copy, for development"},
 		&cli.BoolFlag{Name: "verbose", Aliases: []string{"v"}, Destination: &o.verbose,
@@ -209,7 +216,7 @@ func (o *serveOptions) validateLocalUse() error {
 	for _, flag := range []struct {
 		name  string
 		isSet bool
-	}{{"--host", len(o.hosts) > 0}, {"--behind-proxy", o.behindProxy}, {"--data", o.store.dataDir != ""}, {"--store", o.store.postgresURL != ""}} {
+	}{{"--host", len(o.hosts) > 0}, {"--behind-proxy", o.behindProxy}, {"--base-path", o.basePath != ""}, {"--data", o.store.dataDir != ""}, {"--store", o.store.postgresURL != ""}} {
 		if flag.isSet {
 			return fmt.Errorf("%s cannot be combined with %s, because a server that runs a program is only for local use", program, flag.name)
 		}
@@ -292,6 +299,8 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 		Metrics:        registry,
 		Log:            log,
 		BehindProxy:    o.behindProxy,
+		BasePath:       o.basePath,
+		PublicURL:      o.publicURL,
 		LocalOnly:      o.isLocalOnly(listener.Addr()),
 		LocalScenarios: local,
 		NoLibrary:      o.noLibrary,
@@ -311,7 +320,7 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 	}
 	httpServer := newHTTPServer(site, log)
 
-	baseURL := "http://" + listener.Addr().String()
+	baseURL := "http://" + listener.Addr().String() + o.basePath
 	fmt.Fprintf(stdout, "Raftplay is running at %s\nPress Ctrl+C to stop it.\n", baseURL)
 	if o.checker != nil {
 		fmt.Fprintf(stdout, "The report is at %s%s\n", baseURL, o.startPath(local))
@@ -357,7 +366,7 @@ func allocateBallast() []byte { return make([]byte, min(128<<20, debug.SetMemory
 // if addr is a loopback address and there is no proxy or extra host name.
 func (o *serveOptions) isLocalOnly(addr net.Addr) bool {
 	tcp, ok := addr.(*net.TCPAddr)
-	return ok && tcp.IP.IsLoopback() && !o.behindProxy && len(o.hosts) == 0
+	return ok && tcp.IP.IsLoopback() && !o.behindProxy && o.basePath == "" && len(o.hosts) == 0
 }
 
 // startPath returns the URL path that --open shows. It is the scenario if the

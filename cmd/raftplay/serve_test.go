@@ -71,6 +71,18 @@ func TestServeStartsAndShutsDownCleanly(t *testing.T) {
 }
 
 // Invalid flags give the same one-line error with and without the word "serve".
+func TestBaseURLIsNormalized(t *testing.T) {
+	for text, want := range map[string]string{
+		"https://example.edu":          "https://example.edu/",
+		"HTTPS://Example.edu:443/Raft": "https://example.edu/Raft/",
+		"http://[::1]:8080/a b/":       "http://[::1]:8080/a%20b/",
+	} {
+		if got, err := normalizeBaseURL(text); got != want || err != nil {
+			t.Errorf("normalizeBaseURL(%q) = %q, %v; want %q", text, got, err, want)
+		}
+	}
+}
+
 func TestServeRejectsBadFlags(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "file")
 	if err := os.WriteFile(file, nil, 0o600); err != nil {
@@ -86,6 +98,15 @@ func TestServeRejectsBadFlags(t *testing.T) {
 		{"--no-library", "--no-library requires at least one scenario file or directory"},
 		{"--host=", "name is missing"},
 		{"--host https://raft.example.org", "without a scheme"},
+		{"--public-url example.edu/raft", "expected an http or https URL"},
+		{"--public-url javascript://example.edu/", "expected an http or https URL"},
+		{"--public-url https://me:secret@example.edu/", "remove the user name and password"},
+		{"--public-url https://example.edu/#/learn", "remove the part that starts with ? or #"},
+		{"--public-url https://example.edu/raft/index.html", "remove index.html"},
+		{"--base-path raft", "expected a path such as /raft"},
+		{"--base-path //example.edu", "expected a path such as /raft"},
+		{"--base-path /a/../b", "expected a path such as /raft"},
+		{"--base-path /api/raft", "the server itself uses /api/raft"},
 		{"--retention 0s", "--retention must be positive, got 0s"},
 		{"--host :8443", "the host name is missing"},
 		{"--host *.example.org", "wildcard host names are not supported"},

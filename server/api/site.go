@@ -32,12 +32,12 @@ type SiteEngine struct {
 	ServiceWorker string `json:"serviceWorker,omitempty"` // ServiceWorker is empty in a single-file site.
 }
 
-// InsertInto returns a copy of an HTML document with s in a meta tag before the title. It panics
-// if the document has no title, because the documents are part of the program.
+// InsertInto returns a copy of an HTML document with s in a meta tag before the title, or at the
+// end if the document has no title.
 func (s Site) InsertInto(document []byte) []byte {
 	at := bytes.Index(document, []byte("<title>"))
 	if at < 0 {
-		panic("api: the document has no <title>")
+		at = len(document)
 	}
 	content, _ := json.Marshal(s) // Strings, numbers and booleans always encode.
 	tag := `<meta name="raftplay-site" content="` + html.EscapeString(string(content)) + "\">\n"

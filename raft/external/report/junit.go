@@ -12,15 +12,15 @@ import (
 
 // WriteJUnit writes the report as JUnit XML. A violation is a failed test, a warning is a passed
 // test with output, a part that was not checked is a skipped test, and an incomplete check is an
-// error. Links to lessons start with baseURL.
-func (r *Report) WriteJUnit(w io.Writer, baseURL string) error {
+// error. Links to lessons lead to site.
+func (r *Report) WriteJUnit(w io.Writer, site Site) error {
 	suite := junit.Testsuite{Name: "raftplay check", Time: fmt.Sprintf("%.3f", r.Seconds)}
 	for _, f := range r.Findings {
 		test := junit.Testcase{Name: f.ID, Classname: string(f.Severity)}
 		if f.Severity == finder.Violation {
-			test.Failure = &junit.Result{Message: f.Title, Type: string(f.Kind), Data: f.text(baseURL)}
+			test.Failure = &junit.Result{Message: f.Title, Type: string(f.Kind), Data: f.text(site)}
 		} else {
-			test.SystemErr = &junit.Output{Data: f.text(baseURL)}
+			test.SystemErr = &junit.Output{Data: f.text(site)}
 		}
 		suite.AddTestcase(test)
 	}

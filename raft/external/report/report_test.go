@@ -37,7 +37,7 @@ func newFinding(id string, severity finder.Severity, debug string) finder.Findin
 
 func TestTextExplainsAFinding(t *testing.T) {
 	result := &finder.Result{Findings: []finder.Finding{newFinding("a", finder.Violation, "resetting")}, NotChecked: []string{"Snapshots (not implemented)"}}
-	text := strings.Join(strings.Fields(New(Run{Lab: true}, result).Text("http://host")), " ")
+	text := strings.Join(strings.Fields(New(Run{Lab: true}, result).Text(Site{URL: "http://host/", IsLocal: true})), " ")
 	for _, want := range []string{
 		"VIOLATION Title a This violates Election Safety", "1. First. > 2. Second.", "Likely cause (step 2) N-3 voted twice.",
 		"After rf.term 1 1 * rf.votedFor 2 -1", "N-3's debug output in step 2 resetting The rule (§5.2) A node votes for at most one candidate per term, on a first-come",
@@ -48,7 +48,7 @@ func TestTextExplainsAFinding(t *testing.T) {
 			t.Errorf("the report lacks %q:\n%s", want, text)
 		}
 	}
-	if text := New(Run{}, result).Text(""); strings.Contains(text, "course") || strings.Contains(text, "peers[") {
+	if text := New(Run{}, result).Text(Site{}); strings.Contains(text, "course") || strings.Contains(text, "peers[") {
 		t.Errorf("the report on a program mentions the lab:\n%s", text)
 	}
 }
@@ -56,7 +56,7 @@ func TestTextExplainsAFinding(t *testing.T) {
 func TestAFindingWithoutACauseShowsItsLastStepWithoutBlamingIt(t *testing.T) {
 	f := newFinding("a", finder.Violation, "resetting")
 	f.FaultyStep = 0
-	text := New(Run{}, &finder.Result{Findings: []finder.Finding{f}}).Text("")
+	text := New(Run{}, &finder.Result{Findings: []finder.Finding{f}}).Text(Site{})
 	if !strings.Contains(text, "Cause unknown (step 2)") || !strings.Contains(text, "resetting") || strings.Contains(text, "> 2.") {
 		t.Errorf("the report is wrong:\n%s", text)
 	}
@@ -68,7 +68,7 @@ func TestOutputOfTheImplementationCannotControlTheTerminal(t *testing.T) {
 	f.Title, f.CauseText, f.Steps[0].Text = hostile, hostile, hostile
 	f.Fault = &protocol.Fault{Message: hostile, Stack: []string{hostile}}
 	f.Steps[1].After.Variables = []protocol.Variable{{Name: hostile, Value: hostile}}
-	text := New(Run{}, &finder.Result{Findings: []finder.Finding{f}, HostFailures: []string{hostile}, Nondeterminism: []string{hostile}}).Text("")
+	text := New(Run{}, &finder.Result{Findings: []finder.Finding{f}, HostFailures: []string{hostile}, Nondeterminism: []string{hostile}}).Text(Site{})
 	if strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && !unicode.IsGraphic(r) }) || strings.Contains(text, "\nPassed") || len(text) > 10_000 {
 		t.Errorf("the report contains unfiltered output: %.1000q", text)
 	}
@@ -93,7 +93,7 @@ func TestOutcomeAndJUnitAgree(t *testing.T) {
 		r := New(c.run, &c.result)
 		var out strings.Builder
 		var suites junit.Testsuites
-		if err := r.WriteJUnit(&out, ""); err != nil {
+		if err := r.WriteJUnit(&out, Site{}); err != nil {
 			t.Fatal(err)
 		}
 		if err := xml.Unmarshal([]byte(out.String()), &suites); err != nil {
@@ -127,8 +127,8 @@ func TestHistoryKeepsFindingsUntilTheyAreFixed(t *testing.T) {
 	}
 	h := OpenHistory(dir, "lab")
 	second := &finder.Result{Findings: first.Findings[1:3], Retried: []finder.Retried{{Saved: h.Saved[0]}, {Saved: h.Saved[1], StillFailing: true}, {Saved: h.Saved[2]}}}
-	if r := New(Run{}, second); !slices.Equal(r.Fixed, []string{"Title fixed"}) || !strings.Contains(r.Text(""), "Title failing (still failing)") {
-		t.Errorf("the second report is wrong:\n%s", r.Text(""))
+	if r := New(Run{}, second); !slices.Equal(r.Fixed, []string{"Title fixed"}) || !strings.Contains(r.Text(Site{}), "Title failing (still failing)") {
+		t.Errorf("the second report is wrong:\n%s", r.Text(Site{}))
 	}
 	if err := h.Update(second); err != nil {
 		t.Fatal(err)

@@ -43,8 +43,14 @@ func (w *textWriter) list(heading string, items []string) {
 	}
 }
 
-// Text returns the report for a terminal. Its links to lessons start with baseURL.
-func (r *Report) Text(baseURL string) string {
+// Site is the Raftplay site or server to which a report links.
+type Site struct {
+	URL     string // URL ends with a slash.
+	IsLocal bool   // IsLocal is true if the reader must start the server first.
+}
+
+// Text returns the report for a terminal. Its links to lessons lead to site.
+func (r *Report) Text(site Site) string {
 	var w textWriter
 	if r.Lab && len(r.Findings) > 0 {
 		fmt.Fprintln(&w, "\nN-1, N-2 and so on are peers[0], peers[1] and so on in your code.")
@@ -53,7 +59,7 @@ func (r *Report) Text(baseURL string) string {
 		w.paragraph("", "Raftplay reads these variables, for display only: "+strings.Join(r.Variables, ", "))
 	}
 	for i := range r.Findings {
-		w.WriteString("\n" + r.Findings[i].text(baseURL))
+		w.WriteString("\n" + r.Findings[i].text(site))
 	}
 	var fixed []string
 	for _, title := range r.Fixed {
@@ -85,7 +91,7 @@ func (r *Report) conclusion() string {
 	return text + "This does not prove that the code is correct. To search for longer, pass --time 5m."
 }
 
-func (f *Finding) text(baseURL string) string {
+func (f *Finding) text(site Site) string {
 	var w textWriter
 	title := f.Title
 	if f.StillFailing {
@@ -121,7 +127,11 @@ func (f *Finding) text(baseURL string) string {
 	fmt.Fprintf(&w, "\n  The rule (%s)\n", f.Rule.Source)
 	w.paragraph("    ", f.Rule.Text)
 	if f.Lesson != nil {
-		fmt.Fprintf(&w, "    To review %q, run raftplay and open %s/#/scenario/%s\n", f.Lesson.Title, baseURL, f.Lesson.Name)
+		action := "open"
+		if site.IsLocal {
+			action = "run raftplay and open"
+		}
+		fmt.Fprintf(&w, "    To review %q, %s %s#/scenario/%s\n", f.Lesson.Title, action, site.URL, f.Lesson.Name)
 	}
 	if f.BeyondCourse != "" {
 		fmt.Fprintln(&w, "\n  Why the course's tests may pass")

@@ -8,6 +8,9 @@ import { formatRoute } from './route.js'
 /** Some chat applications truncate URLs that are longer than this many characters. */
 export const MAX_SAFE_URL_LENGTH = 2000
 
+/** The longest URL for which the server draws a QR code. */
+export const MAX_QR_URL_LENGTH = 1000
+
 /** The width of an embed in pixels. The frame shrinks in a narrower page. */
 const EMBED_WIDTH = 800
 

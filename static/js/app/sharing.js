@@ -2,7 +2,7 @@
 // a run.
 
 import * as api from '../net/api.js'
-import { MAX_SAFE_URL_LENGTH, embedUrl, iframeHtml, runUrl, sessionUrl, shortUrl } from './share-urls.js'
+import { MAX_SAFE_URL_LENGTH, embedUrl, iframeHtml, isLocalhost, runUrl, sessionUrl, shortUrl } from './share-urls.js'
 
 /** @typedef {'link'|'short'|'embed'|'watch'|'act'} ShareMethod */
 /**
@@ -70,6 +70,19 @@ export class Sharing {
     }
   }
 
+  /** The site that self-contained links lead to, or '' if they lead to this page. */
+  get publicSite() {
+    const { page, share } = this.#bases
+    return new URL('.', page).href === new URL('.', share).href ? '' : share
+  }
+
+  /** Returns whether a link of the given kind opens only on this computer. @param {ShareMethod} method */
+  isLocal(method) {
+    const { page, share } = this.#bases
+    const { protocol, hostname } = new URL(method === 'link' || method === 'embed' ? share : page)
+    return protocol === 'file:' || isLocalhost(hostname)
+  }
+
   /** The event at which the shared link opens. */
   get cursor() {
     const { start, end } = this.#eventRange
@@ -103,10 +116,9 @@ export class Sharing {
    * instead, unless the URL leads to another site, which does not have the stored run.
    */
   get embed() {
-    const { page, share } = this.#bases
-    const long = this.runId && page === share && this.payload.length > MAX_SAFE_URL_LENGTH
+    const long = this.runId && !this.publicSite && this.payload.length > MAX_SAFE_URL_LENGTH
     const source = long ? { run: this.runId } : { link: this.payload }
-    return this.payload && embedUrl(share, source, { ...this.embedOptions, viewMode: this.shared.viewMode })
+    return this.payload && embedUrl(this.#bases.share, source, { ...this.embedOptions, viewMode: this.shared.viewMode })
   }
 
   /** The embed's height in pixels, or the default height if the entered value is out of range. */
