@@ -46,7 +46,7 @@ async function runWorker(files) {
 
 if (workerCount === '0') await runInProcess(files)
 else {
-  // Each file in tests/browsers replaces Chromium for its whole process, so it needs a dedicated worker.
+  // Each file in tests/browsers selects the browser and the tests for its whole process, so it needs a dedicated worker.
   const browserFiles = files.filter(file => basename(dirname(file)) === 'browsers')
   const groups = await distributeFiles(
     files.filter(file => !browserFiles.includes(file)),

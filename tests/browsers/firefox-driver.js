@@ -164,7 +164,7 @@ class Page extends Locator {
     return this.frame.evaluate(run, arg)
   }
 
-  /** @override @param {string} css @param {{hasText?: string|RegExp}} [options] */
+  /** @override @param {string} css @param {{has?: Locator, hasText?: string|RegExp}} [options] */
   locator(css, options) {
     const locator = super.locator(css, options)
     /** Supports contentFrame, which wraps an iframe in a Page. */

@@ -64,7 +64,7 @@ export class Locator {
     return new Locator(this.tab, this.frame, [...this.steps, step])
   }
 
-  /** @param {string} css @param {{hasText?: TextMatch}} [options] */
+  /** @param {string} css @param {{has?: Locator, hasText?: TextMatch}} [options] */
   locator(css, options = {}) {
     return this.#withStep({ css }).filter(options)
   }
@@ -95,12 +95,17 @@ export class Locator {
     return new Locator(this.tab, this.frame, [{ either: [this.steps, other.steps] }])
   }
 
+  /** @param {number} index  counts from the end if it is negative */
+  nth(index) {
+    return this.#withStep({ at: index })
+  }
+
   first() {
-    return this.#withStep({ at: 0 })
+    return this.nth(0)
   }
 
   last() {
-    return this.#withStep({ at: -1 })
+    return this.nth(-1)
   }
 
   /**
@@ -128,13 +133,14 @@ export class Locator {
   }
 
   /**
-   * Waits until a matching element is visible or, for any other `state`, until none is.
-   * @param {{state?: 'visible' | 'hidden' | 'detached', timeout?: number}} [until]
+   * Waits until a matching element is visible or attached or, for the other states, until none is visible.
+   * @param {{state?: 'visible' | 'attached' | 'hidden' | 'detached', timeout?: number}} [until]
    */
   async waitFor({ state = 'visible', timeout } = {}) {
     await poll(
-      () => this.isVisible(),
-      visible => visible === (state === 'visible'),
+      async () =>
+        state === 'attached' ? (await this.count()) > 0 : (await this.isVisible()) === (state === 'visible'),
+      Boolean,
       `${this} to be ${state}`,
       timeout,
     )
@@ -173,6 +179,11 @@ export class Locator {
   /** @returns {Promise<string>} */
   innerText() {
     return this.evaluate((/** @type {HTMLElement} */ element) => element.innerText)
+  }
+
+  /** @returns {Promise<string>} */
+  inputValue() {
+    return this.evaluate((/** @type {HTMLInputElement} */ field) => field.value)
   }
 
   /** @returns {Promise<string>} */
@@ -240,14 +251,16 @@ export class Locator {
     }, value)
   }
 
-  /** @param {string | {label: string}} option */
+  /** @param {string | {label: string}} option  A string matches an option's value or its label. */
   async selectOption(option) {
-    if (typeof option === 'string') return this.fill(option)
     const select = /** @type {import('puppeteer-core').ElementHandle<HTMLSelectElement>} */ (await this.handle())
     return this.fill(
       await select.evaluate(
-        ({ options }, label) => [...options].find(each => each.label === label)?.value ?? '',
-        option.label,
+        ({ options }, wanted) =>
+          [...options].find(({ value, label }) =>
+            typeof wanted === 'string' ? [value, label].includes(wanted) : label === wanted.label,
+          )?.value ?? '',
+        option,
       ),
     )
   }
@@ -276,6 +289,7 @@ function findElements(steps) {
     main: 'main',
     radio: '[type=radio]',
     region: 'section[aria-label], section[aria-labelledby]',
+    rowheader: 'th[scope=row]',
     searchbox: '[type=search]',
     slider: '[type=range]',
     spinbutton: '[type=number]',
@@ -317,7 +331,8 @@ function findElements(steps) {
       if ('label' in step)
         return all(from, 'input, select, textarea').filter(element => matches(nameOf(element), step.label))
       if ('text' in step) {
-        const hits = all(from, '*').filter(element => matches(trim(element.textContent), step.text))
+        const candidates = from instanceof HTMLElement ? [from, ...all(from, '*')] : all(from, '*')
+        const hits = candidates.filter(element => matches(trim(element.textContent), step.text))
         return hits.filter(element => !hits.some(other => other !== element && element.contains(other)))
       }
       const native = IMPLICIT_ROLES[step.role]

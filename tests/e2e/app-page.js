@@ -3,6 +3,8 @@
 
 import assert from 'node:assert/strict'
 import { isDeepStrictEqual } from 'node:util'
+import { requestFromEngine } from './engine-probe.js'
+import { ON_SITE } from './server.js'
 
 /** @typedef {import('playwright-core').Page} Page */
 /** @typedef {import('playwright-core').Locator} Locator */
@@ -370,12 +372,40 @@ export class AppPage {
    * @returns {Promise<string>}
    */
   async export(format, branch = 1) {
-    const { origin, hash } = new URL(this.page.url())
-    const [, , session, key] = hash.split('/')
-    const response = await fetch(`${origin}/api/sessions/${session}/export?format=${format}&branch=${branch}`, {
+    const { session, key } = await this.page.locator('rp-screen').evaluate(screen => {
+      const { session, key } = /** @type {import('../../static/js/components/component.js').Component} */ (screen).state
+      return { session, key }
+    })
+    return this.#callAPI({
+      method: 'GET',
+      path: `api/sessions/${session}/export?format=${format}&branch=${branch}`,
       headers: { Authorization: `Bearer ${key}` },
     })
-    assert.equal(response.status, 200)
-    return response.text()
+  }
+
+  /**
+   * Creates a session through the API and returns the URL at which this page can open it.
+   * @param {import('../../static/js/net/wire.js').SessionRequest} request
+   */
+  async createSession(request) {
+    const headers = { 'Content-Type': 'application/json' }
+    const body = JSON.stringify(request)
+    const { session, key } = JSON.parse(await this.#callAPI({ method: 'POST', path: 'api/sessions', headers, body }))
+    return new URL(`#/s/${session}/${key}`, this.page.url()).href
+  }
+
+  /**
+   * Sends a request to the page's server, or to its engine on the static site, and returns the body of the response.
+   * @param {import('./engine-probe.js').ApiRequest} request
+   */
+  async #callAPI(request) {
+    const { status, text } = ON_SITE
+      ? await requestFromEngine(this.page, request)
+      : await fetch(new URL(request.path, this.page.url()), request).then(async response => ({
+          status: response.status,
+          text: await response.text(),
+        }))
+    assert.ok(status < 300, `${request.method} ${request.path} failed with status ${status}: ${text}`)
+    return text
   }
 }

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
-import { chromiumTest, crossBrowserTest } from './harness.js'
+import { chromiumTest, crossBrowserServerTest, serverTest } from './harness.js'
 
 const PHONE = { viewport: { width: 390, height: 844 } }
 
@@ -65,7 +65,7 @@ async function assertMessagesUncovered(app) {
   })
 }
 
-chromiumTest(
+serverTest(
   'students follow the teacher, answer a lesson question, and continue in their own copy',
   async (openPage, server) => {
     const { teacher, code } = await createClass(openPage, server.url, async ({ page }) => {
@@ -155,7 +155,7 @@ chromiumTest(
   { expected: /closed before the connection/ },
 )
 
-chromiumTest(
+serverTest(
   'a scenario that is opened from the command palette stays in the class',
   async (openPage, server) => {
     const { teacher, code } = await createClass(openPage, server.url)
@@ -176,7 +176,7 @@ chromiumTest(
   { expected: /closed before the connection/ },
 )
 
-chromiumTest(
+serverTest(
   'a teacher asks a log puzzle, whose answer students see only when it is revealed',
   async (openPage, server) => {
     const { teacher, code } = await createClass(openPage, server.url)
@@ -201,7 +201,7 @@ chromiumTest(
   },
 )
 
-crossBrowserTest(
+crossBrowserServerTest(
   'a student joins with the code, follows the teacher, answers a question, and submits a challenge',
   async (openPage, server) => {
     const { teacher, code } = await createClass(openPage, server.url, async ({ page }) => {
@@ -246,7 +246,7 @@ crossBrowserTest(
   },
 )
 
-chromiumTest(
+serverTest(
   'assigned challenges are announced, stay in the class, and are submitted after a lost connection',
   async (openPage, server) => {
     const { teacher, code } = await createClass(openPage, server.url)
@@ -287,7 +287,7 @@ chromiumTest(
   { expected: /ERR_FAILED|closed before the connection/ },
 )
 
-chromiumTest(
+serverTest(
   'the next lesson stays in the class, and the model checker’s solution is not submitted',
   async (openPage, server) => {
     const { teacher, code } = await createClass(openPage, server.url, async ({ page }) => {
@@ -323,7 +323,7 @@ chromiumTest('the Teach page presents a lesson without a class', async (openPage
   await app.page.locator('rp-presentation').getByRole('heading', { name: 'Leader election' }).waitFor()
 })
 
-chromiumTest(
+serverTest(
   'a teacher admits a student, removes the student, and deletes the class',
   async (openPage, server) => {
     const { teacher, code } = await createClass(openPage, server.url, async ({ page }) => {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
-import { chromiumTest } from './harness.js'
+import { chromiumTest, serverTest } from './harness.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
@@ -129,7 +129,7 @@ chromiumTest('the inspector shows a leader’s state, log and followers, and wor
   assert.ok(await app.isFocused(app.nodeHeader(1)))
 })
 
-chromiumTest('an open menu follows the state, and does not cover its node', async openPage => {
+serverTest('an open menu follows the state, and does not cover its node', async openPage => {
   const app = await openPage({ viewport: { width: 1366, height: 500 } })
   const node = app.page.locator('rp-cluster [data-node="1"]')
   await node.press('m')
@@ -147,7 +147,7 @@ chromiumTest('an open menu follows the state, and does not cover its node', asyn
   await app.waitForRole(1, 'follower', 1)
 })
 
-chromiumTest('the command dialog selects its suggestion and addresses the current leader', async openPage => {
+serverTest('the command dialog selects its suggestion and addresses the current leader', async openPage => {
   const app = await openPage()
   await app.button('Send a command').click()
   await app.dialog.waitFor()

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { assertAccessible } from './axe.js'
-import { chromiumTest } from './harness.js'
+import { fetchFromServer, serverTest } from './harness.js'
 
-chromiumTest(
+serverTest(
   'the screen shows instructions, or a report that can be stepped through, shared and re-run',
   async (openPage, server) => {
     const app = await openPage({}, server.url)
@@ -13,7 +13,7 @@ chromiumTest(
     await page.getByRole('link', { name: 'Debug your Raft' }).click()
     await app.waitForText('Raftplay is not a sandbox.')
 
-    const { link, events } = await (await fetch(`${server.url}/api/scenarios/two-leaders/run`)).json()
+    const { link, events } = await fetchFromServer('api/scenarios/two-leaders/run')
     const lists = { subject: '~/lab', lab: true, fixed: [], passed: ['Elects a leader'], notChecked: [], problems: [] }
     const finding = {
       id: 'twoLeaders',

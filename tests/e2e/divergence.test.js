@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict'
 import { crc32, deflateSync } from 'node:zlib'
 import { assertAccessible } from './axe.js'
-import { chromiumTest } from './harness.js'
+import { chromiumTest, serverTest } from './harness.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
@@ -129,7 +129,7 @@ chromiumTest('an embedded run also shows the divergence notice', async (openPage
   await notice(embed).waitFor({ state: 'detached' })
 })
 
-chromiumTest(
+serverTest(
   'a stored session that continues on a new branch shows a notice on both branches',
   async (openPage, server) => {
     const app = await openPage({}, `${server.url}/#/scenario/leader-crash`, async page => {
@@ -172,7 +172,7 @@ chromiumTest(
   },
 )
 
-chromiumTest(
+serverTest(
   'an open page reloads all events after the behavior version of the server changes',
   async (openPage, server) => {
     /** @type {import('playwright-core').WebSocketRoute[]} */
@@ -215,7 +215,7 @@ chromiumTest(
   },
 )
 
-chromiumTest('a page whose history the server has lost says so and reloads the run', async (openPage, server) => {
+serverTest('a page whose history the server has lost says so and reloads the run', async (openPage, server) => {
   /** @type {import('playwright-core').WebSocketRoute[]} */
   const sockets = []
   const app = await openPage({}, `${server.url}/#/scenario/leader-crash`, async page => {

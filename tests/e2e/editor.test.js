@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
-import { chromiumTest } from './harness.js'
+import { chromiumTest, crossBrowserTest, serverTest } from './harness.js'
 import { ScenarioEditor } from './scenario-editor.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
@@ -67,7 +67,7 @@ chromiumTest(
   },
 )
 
-chromiumTest('a failed expectation is shown with the actual value', async (openPage, server) => {
+crossBrowserTest('a failed expectation is shown with the actual value', async (openPage, server) => {
   const app = await openPage({}, `${server.url}/#/write`)
   const editor = await openEditor(app)
   await editor.showYaml()
@@ -165,7 +165,7 @@ chromiumTest('malicious input is reported as an error and does not break the edi
   assert.equal(await app.page.locator('rp-editor script, rp-editor img').count(), 0)
 })
 
-chromiumTest(
+serverTest(
   'the editor reports an unreachable server and resumes validation when it is back',
   async (openPage, server) => {
     const app = await openPage({}, `${server.url}/#/write`)

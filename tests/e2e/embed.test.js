@@ -9,7 +9,8 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { assertAccessible } from './axe.js'
 import { AppPage } from './app-page.js'
-import { chromiumTest, createSession, crossBrowserTest } from './harness.js'
+import { chromiumTest, createSession, crossBrowserTest, fetchFromServer, serverTest } from './harness.js'
+import { EMBED_PAGE, ON_SITE } from './server.js'
 
 /** Returns the HTML of a course page that contains `frame`. @param {string} frame */
 const coursePageHtml = frame =>
@@ -38,7 +39,9 @@ async function withCoursePage(frame, callback, headers = {}) {
 }
 
 /** Matches the cross-origin requests that an embed is expected to make to the Raftplay server. */
-const EMBED_REQUESTS = /^a request to http:\/\/127\.0\.0\.1:\d+\/(embed|v\/|favicon\.svg|api\/play)/
+const EMBED_REQUESTS = ON_SITE
+  ? /^a request to http:\/\/127\.0\.0\.1:\d+\/courses\/raft\//
+  : /^a request to http:\/\/127\.0\.0\.1:\d+\/(embed|v\/|favicon\.svg|api\/play)/
 
 /** Returns the page inside the iframe of `outer`. @param {AppPage} outer @returns {Promise<AppPage>} */
 async function embeddedPage(outer) {
@@ -125,7 +128,7 @@ chromiumTest('an embed of 1 to 9 nodes fits its frame and counts the votes', asy
     assert.match(frame, / width="800" height="580" /)
     const src = /src="([^"]+)"/.exec(frame)?.[1] ?? ''
     for (const view of ['diagram', 'both', 'cluster']) {
-      const { page } = await openPage(FRAME, src.replace(/\/embed[^#]*/, `/embed?view=${view}`))
+      const { page } = await openPage(FRAME, src.replace(/\/embed[^#]*/, `/${EMBED_PAGE}?view=${view}`))
       if (view !== 'diagram')
         await page
           .locator('.cluster-node')
@@ -162,12 +165,12 @@ chromiumTest('an embed of 1 to 9 nodes fits its frame and counts the votes', asy
 chromiumTest(
   'an embed URL without a view shows both views, or the cluster in a narrow frame',
   async (openPage, { url }) => {
-    const { link } = await (await fetch(`${url}/api/scenarios/leader-crash/run`)).json()
+    const { link } = await fetchFromServer('api/scenarios/leader-crash/run')
     for (const [width, diagrams] of [
       [800, 1],
       [759, 0],
     ]) {
-      const { page } = await openPage({ viewport: { width, height: 580 } }, `${url}/embed#${link}`)
+      const { page } = await openPage({ viewport: { width, height: 580 } }, `${url}/${EMBED_PAGE}#${link}`)
       await page.locator('.cluster-node').first().waitFor()
       assert.equal(await page.locator('rp-diagram').count(), diagrams, `${width} pixels`)
     }
@@ -175,8 +178,8 @@ chromiumTest(
 )
 
 chromiumTest('an embed loads the violation card when the run reaches a violation', async (openPage, { url }) => {
-  const { link } = await (await fetch(`${url}/api/scenarios/persistsVote/run`)).json()
-  const embed = await openPage(FRAME, `${url}/embed#${link}`)
+  const { link } = await fetchFromServer('api/scenarios/persistsVote/run')
+  const embed = await openPage(FRAME, `${url}/${EMBED_PAGE}#${link}`)
   const card = embed.page.getByRole('article', { name: /^Election Safety is violated/ })
   await card.getByRole('heading', { name: /^Root cause/ }).waitFor()
   await embed.button('All steps').waitFor()
@@ -255,7 +258,7 @@ chromiumTest(
   { expected: /Access to script at 'file:|Failed to load resource: net::ERR_FAILED/ },
 )
 
-chromiumTest(
+serverTest(
   'other sites can frame only the embed page',
   async (openPage, server) => {
     for (const path of ['', '#/gallery', 'index.html']) {
@@ -273,7 +276,7 @@ chromiumTest(
   'an embed that cannot load shows an error in its frame',
   async (openPage, server) => {
     for (const hash of ['', '#nonsense', '#k/aaaaaaaaaaaaaaaa']) {
-      await withCoursePage(`<iframe src="${server.url}/embed${hash}"></iframe>`, async address => {
+      await withCoursePage(`<iframe src="${server.url}/${EMBED_PAGE}${hash}"></iframe>`, async address => {
         const embed = await embeddedPage(await openPage({}, address))
         await embed.page.getByRole('heading', { name: 'Could not load this run' }).waitFor()
         assert.equal(await embed.page.getByRole('link', { name: 'Open in Raftplay' }).count(), 0)
@@ -335,8 +338,9 @@ for (const theme of /** @type {const} */ (['light', 'dark'])) {
     await embed.page.keyboard.press('Home')
     await embed.nodeHeader(1).click()
     await assertAccessible(embed, 'an embed at an earlier event')
-    const short = new URL(await app.share('Short link')).pathname.replace('/s/', '')
-    const small = await openPage({ viewport: { width: 320, height: 300 } }, src.replace(/#.*/, `#k/${short}`))
+    // The static site has no short links.
+    const smallSrc = ON_SITE ? src : src.replace(/#.*/, `#k/${(await app.share('Short link')).split('/s/')[1]}`)
+    const small = await openPage({ viewport: { width: 320, height: 300 } }, smallSrc)
     await small.waitForRole(1, 'leader', 1)
     await assertAccessible(small, 'a small embed')
   })

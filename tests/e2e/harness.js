@@ -1,29 +1,43 @@
 // The harness for end-to-end tests. It shares one server and one browser among the tests in a process, and fails a
 // test if one of its pages logs an error or contacts another host.
+//
+// With E2E_TARGET=site, the same tests run against the static site (see site.js), except for those that are declared
+// with serverTest or crossBrowserServerTest.
 
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { chromium } from 'playwright-core'
 import { AppPage } from './app-page.js'
-import { BROWSER, startServer, FULL_BROWSER } from './server.js'
+import { installEngineProbe } from './engine-probe.js'
+import { BROWSER, FULL_BROWSER, ON_SITE, startServer } from './server.js'
+import { startSite } from './site.js'
 
 /** The default timeout for locators, in milliseconds. It is generous to allow for busy machines. */
 const TIMEOUT_MS = 20_000
 
 /** @typedef {import('playwright-core').BrowserContextOptions} Options */
-/** @typedef {import('./server.js').TestServer} TestServer */
+/** @typedef {{url: string, stop: () => Promise<void>}} TestServer  The server or the static site under test. */
 
 /** @type {Promise<TestServer>|undefined} */
 let sharedServer
+/** @type {Promise<TestServer>|undefined} */
+let sharedSite
 /** @type {Map<typeof BROWSER, Promise<import('playwright-core').Browser>>} */
 const browsers = new Map()
+
+/** Whether this process runs only the cross-browser tests. */
+let crossBrowserOnly = false
 
 /** Launches the browser that replaces Chromium, if useBrowser has set one. @type {(() => Promise<any>)|undefined} */
 let launchOtherBrowser
 
+/** Omits the tests that are declared with chromiumTest or serverTest after this call. */
+export function omitChromiumTests() {
+  crossBrowserOnly = true
+}
+
 /**
- * Replaces Chromium with another browser in this process. Only tests that are declared with crossBrowserTest run in
- * it.
+ * Replaces Chromium with another browser in this process.
  * @param {() => Promise<any>} start  launches a browser that implements Playwright's interface
  */
 export function useBrowser(start) {
@@ -67,6 +81,7 @@ const idleContexts = []
 after(async () => {
   for (const browser of browsers.values()) await (await browser).close()
   await (await sharedServer)?.stop()
+  await (await sharedSite)?.stop()
 })
 
 /**
@@ -80,9 +95,9 @@ after(async () => {
  */
 export function crossBrowserTest(name, body, { expected, fullBrowser, fresh = false } = {}) {
   test(name, { timeout: 180_000 }, async () => {
-    sharedServer ??= startServer()
+    const target = ON_SITE ? (sharedSite ??= startSite()) : (sharedServer ??= startServer())
     const launched = launch(fullBrowser && !launchOtherBrowser ? FULL_BROWSER : BROWSER)
-    const { url } = await sharedServer
+    const { url } = await target
     const browser = await launched
     /** @type {string[]} */
     const errors = []
@@ -94,6 +109,7 @@ export function crossBrowserTest(name, body, { expected, fullBrowser, fresh = fa
         async (options = {}, address = fresh ? url : `${url}/#/playground`, prepare) => {
           const { viewport, colorScheme, ...contextOptions } = options // these two can be set per page in a reused context
           const reusable =
+            !ON_SITE && // A site keeps its runs and its cache in the context.
             !launchOtherBrowser &&
             !fullBrowser &&
             !fresh &&
@@ -110,10 +126,12 @@ export function crossBrowserTest(name, body, { expected, fullBrowser, fresh = fa
           if (reusable && viewport) await app.page.setViewportSize(viewport)
           if (reusable && colorScheme) await app.page.emulateMedia({ colorScheme })
           await prepare?.(app.page)
-          await app.page.goto(address)
+          const request = deferredSessions.get(address)
+          if (request) await app.page.goto(`${url}/#/learn`)
+          await app.page.goto(request ? await app.createSession(request) : address)
           return app
         },
-        await sharedServer,
+        await target,
       )
       done = true
     } finally {
@@ -125,15 +143,52 @@ export function crossBrowserTest(name, body, { expected, fullBrowser, fresh = fa
 
 /** Declares an end-to-end test that runs only in Chromium. @type {typeof crossBrowserTest} */
 export const chromiumTest = (...args) => {
-  if (!launchOtherBrowser) crossBrowserTest(...args)
+  if (!crossBrowserOnly) crossBrowserTest(...args)
 }
 
 /**
- * Creates a session through the API and returns the URL of its page.
+ * Declares a test of a feature that the static site does not have, such as classes, short links, other users in the
+ * same session or a network connection to the simulator. It runs only in Chromium.
+ * @type {typeof crossBrowserTest}
+ */
+export const serverTest = (...args) => {
+  if (!ON_SITE) chromiumTest(...args)
+}
+
+/** Declares a test like serverTest that runs in every browser. @type {typeof crossBrowserTest} */
+export const crossBrowserServerTest = (...args) => {
+  if (!ON_SITE) crossBrowserTest(...args)
+}
+
+/**
+ * Fetches test data, such as a share link, from a real server, even if the test runs against the static site.
+ * @param {string} path  such as "api/scenarios"
+ * @returns {Promise<any>}
+ */
+export async function fetchFromServer(path) {
+  const { url } = await (sharedServer ??= startServer())
+  return (await fetch(`${url}/${path}`)).json()
+}
+
+/**
+ * The sessions that `openPage` creates when it is given their placeholder URL. A static site stores a session in the
+ * browser, so the session cannot be created before its page exists.
+ * @type {Map<string, import('../../static/js/net/wire.js').SessionRequest>}
+ */
+const deferredSessions = new Map()
+
+/**
+ * Creates a session through the API and returns a URL for `openPage`. A page that is already open uses
+ * AppPage.createSession instead.
  * @param {TestServer} server
  * @param {import('../../static/js/net/wire.js').SessionRequest} request
  */
 export async function createSession({ url }, request) {
+  if (ON_SITE) {
+    const placeholder = `${url}/#/deferred/${deferredSessions.size}`
+    deferredSessions.set(placeholder, request)
+    return placeholder
+  }
   const response = await fetch(`${url}/api/sessions`, {
     method: 'POST',
     headers: { 'Content-Type': 'application/json' },
@@ -159,6 +214,7 @@ async function createContext(browser, options, serverUrl) {
   /** @type {UserContext} */
   const user = { context, host: '', report: () => {} }
   reportErrors(user)
+  if (ON_SITE) await context.addInitScript(installEngineProbe)
   if (serverUrl) {
     user.idlePage = await context.newPage()
     await user.idlePage.goto(`${serverUrl}/healthz`)

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { deflateSync } from 'node:zlib'
 import { assertAccessible } from './axe.js'
-import { chromiumTest } from './harness.js'
+import { chromiumTest, fetchFromServer } from './harness.js'
 
 /** Encodes arbitrary text as a link payload in format 1. @param {string|Buffer} text */
 const encodePayload = text => `1${deflateSync(text).toString('base64url')}`
@@ -40,7 +40,7 @@ chromiumTest(
     const middle = validPayload.length >> 1
     const altered =
       validPayload.slice(0, middle) + (validPayload[middle] === 'A' ? 'B' : 'A') + validPayload.slice(middle + 1)
-    const { engine } = await (await fetch(`${server.url}/api/vocabulary`)).json()
+    const { engine } = await fetchFromServer('api/vocabulary')
     const cases = [
       { name: 'truncated', payload: validPayload.slice(0, -9), message: /incomplete/ },
       { name: 'altered', payload: altered, message: /corrupted/ },

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { startServer } from './server.js'
-import { chromiumTest, createSession } from './harness.js'
+import { chromiumTest, createSession, serverTest } from './harness.js'
 
 const TIMERS_ON = { config: { nodes: 4, timers: { running: true } } }
 
@@ -28,7 +28,7 @@ chromiumTest(
   },
 )
 
-chromiumTest('a run that reaches a limit pauses and offers a new run with the same settings', async openPage => {
+serverTest('a run that reaches a limit pauses and offers a new run with the same settings', async openPage => {
   const server = await startServer('--max-events', '12')
   try {
     const url = await createSession(server, TIMERS_ON)

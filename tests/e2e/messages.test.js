@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
-import { chromiumTest, createSession } from './harness.js'
+import { chromiumTest, createSession, serverTest } from './harness.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
@@ -156,7 +156,7 @@ chromiumTest('the actions stay while the pointer moves to them, and close when i
   assert.equal(await app.popover.isVisible(), false)
 })
 
-chromiumTest('the actions follow their message in the tab order, and close when it is gone', async openPage => {
+serverTest('the actions follow their message in the tab order, and close when it is gone', async openPage => {
   const app = await openPage()
   await startElection(app)
   const handle = app.messageHandle(TO_2)
@@ -188,7 +188,7 @@ chromiumTest('a tap shows the actions instead of delivering', async openPage => 
   await app.waitForPending(TO_3)
 })
 
-chromiumTest('a viewer of a read-only session cannot act on a message or a node', async openPage => {
+serverTest('a viewer of a read-only session cannot act on a message or a node', async openPage => {
   const owner = await openPage()
   await startElection(owner)
   const app = await openPage({}, await owner.share('Watch live'))

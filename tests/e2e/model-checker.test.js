@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
-import { chromiumTest, createSession } from './harness.js'
+import { chromiumTest, createSession, crossBrowserTest, serverTest } from './harness.js'
 
 chromiumTest(
   'the model checker finds, explains and replays a shortest trace, using only the keyboard',
@@ -64,26 +64,23 @@ chromiumTest(
   { expected: /422/ },
 )
 
-chromiumTest(
-  'a read-only viewer on a phone can find the counterexample of a bug scenario',
-  async (openPage, server) => {
-    const response = await fetch(`${server.url}/api/sessions`, {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/json' },
-      body: JSON.stringify({ scenario: 'votesOncePerTerm' }),
-    })
-    const { session, viewKey } = await response.json()
-    const app = await openPage({ viewport: { width: 390, height: 844 } }, `${server.url}/#/s/${session}/${viewKey}`)
-    await app.runCommand('Find a counterexample')
-    await app.waitForText('Election Safety is violated in 6 steps')
-    await app.button(/^Next trace \(1 of \d\)$/).waitFor()
-    await assertAccessible(app, 'model checker result on a phone')
-    await app.button('Show the counterexample').click()
-    await app.page.getByRole('article', { name: /^Election Safety is violated/ }).waitFor()
-  },
-)
+serverTest('a read-only viewer on a phone can find the counterexample of a bug scenario', async (openPage, server) => {
+  const response = await fetch(`${server.url}/api/sessions`, {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify({ scenario: 'votesOncePerTerm' }),
+  })
+  const { session, viewKey } = await response.json()
+  const app = await openPage({ viewport: { width: 390, height: 844 } }, `${server.url}/#/s/${session}/${viewKey}`)
+  await app.runCommand('Find a counterexample')
+  await app.waitForText('Election Safety is violated in 6 steps')
+  await app.button(/^Next trace \(1 of \d\)$/).waitFor()
+  await assertAccessible(app, 'model checker result on a phone')
+  await app.button('Show the counterexample').click()
+  await app.page.getByRole('article', { name: /^Election Safety is violated/ }).waitFor()
+})
 
-chromiumTest(
+crossBrowserTest(
   'a counterexample is red and opens the violation card, and a search without one states its bounds',
   async (openPage, server) => {
     const app = await openPage({}, await createSession(server, { config: { rules: { votesOncePerTerm: false } } }))

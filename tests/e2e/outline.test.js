@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict'
 import { withSchemaComment } from '../../static/js/editor/scenario-file.js'
 import { assertAccessible } from './axe.js'
-import { chromiumTest } from './harness.js'
+import { chromiumTest, serverTest } from './harness.js'
 import { ScenarioEditor } from './scenario-editor.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
@@ -106,7 +106,7 @@ chromiumTest(
   },
 )
 
-chromiumTest(
+serverTest(
   'outline edits that are made offline are applied when the server is reachable again',
   async (openPage, server) => {
     const app = await openPage({}, `${server.url}/#/write`)
@@ -134,7 +134,7 @@ chromiumTest(
   { expected: /ERR_INTERNET_DISCONNECTED/ },
 )
 
-chromiumTest(
+serverTest(
   'an outline edit is discarded with a warning if the YAML changes before it is applied',
   async (openPage, server) => {
     const app = await openPage({}, `${server.url}/#/write`)

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { after } from 'node:test'
-import { createSession, chromiumTest } from './harness.js'
+import { createSession, serverTest } from './harness.js'
 import { startServer } from './server.js'
 import { CountingProxy } from './counting-proxy.js'
 
@@ -45,7 +45,7 @@ async function idleTenSeconds(page) {
 /** The limit for the first load of the main page, including headers and the session's first events. */
 const FIRST_LOAD = { requests: 20, bytes: 200_000 }
 
-chromiumTest('the home page takes at most 20 requests and 200 KB, even after ten seconds', openPage =>
+serverTest('the home page takes at most 20 requests and 200 KB, even after ten seconds', openPage =>
   withCountingProxy(async (address, proxy) => {
     const app = await openPage({}, `${address}/`, installClock)
     await app.button('Play the cluster').click()
@@ -54,22 +54,20 @@ chromiumTest('the home page takes at most 20 requests and 200 KB, even after ten
   }),
 )
 
-chromiumTest(
-  'the first load of the playground takes at most 20 requests and 200 KB, even after ten seconds',
-  openPage =>
-    withCountingProxy(async (address, proxy) => {
-      const app = await openPage({}, `${address}/#/new?view=both`, installClock)
-      await app.waitForRole(1, 'follower', 0)
-      await idleTenSeconds(app.page)
-      assert.ok(
-        proxy.requests.some(path => path.includes('/live')),
-        'the page should have connected to its session',
-      )
-      assertWithinBudget(proxy, FIRST_LOAD, 'after ten seconds')
-    }),
+serverTest('the first load of the playground takes at most 20 requests and 200 KB, even after ten seconds', openPage =>
+  withCountingProxy(async (address, proxy) => {
+    const app = await openPage({}, `${address}/#/new?view=both`, installClock)
+    await app.waitForRole(1, 'follower', 0)
+    await idleTenSeconds(app.page)
+    assert.ok(
+      proxy.requests.some(path => path.includes('/live')),
+      'the page should have connected to its session',
+    )
+    assertWithinBudget(proxy, FIRST_LOAD, 'after ten seconds')
+  }),
 )
 
-chromiumTest('the first click works as soon as the diagram appears and loads no more files', openPage =>
+serverTest('the first click works as soon as the diagram appears and loads no more files', openPage =>
   withCountingProxy(async (address, proxy) => {
     const app = await openPage({}, `${address}/#/new`)
     await app.waitForRole(1, 'follower', 0)
@@ -82,7 +80,7 @@ chromiumTest('the first click works as soon as the diagram appears and loads no 
   }),
 )
 
-chromiumTest('a second visit loads all assets from the cache', openPage =>
+serverTest('a second visit loads all assets from the cache', openPage =>
   withCountingProxy(async (address, proxy) => {
     const app = await openPage({}, `${address}/#/new`)
     await app.waitForRole(1, 'follower', 0)
@@ -98,7 +96,7 @@ chromiumTest('a second visit loads all assets from the cache', openPage =>
   }),
 )
 
-chromiumTest('an embed loads with at most 10 requests and 80 KB, and makes no requests afterward', openPage =>
+serverTest('an embed loads with at most 10 requests and 80 KB, and makes no requests afterward', openPage =>
   withCountingProxy(async (address, proxy) => {
     const outer = await openPage({}, `${server.url}/#/new`)
     await outer.elect(1)
@@ -113,7 +111,7 @@ chromiumTest('an embed loads with at most 10 requests and 80 KB, and makes no re
   }),
 )
 
-chromiumTest(
+serverTest(
   'a panel that is opened before its code has loaded renders the same as one opened afterward',
   async (openPage, sharedServer) => {
     const address = await createSession(sharedServer, {})

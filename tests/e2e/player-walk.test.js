@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { chromiumTest } from './harness.js'
+import { chromiumTest, fetchFromServer } from './harness.js'
 import { BINARY } from './server.js'
 
 /** @typedef {import('../../static/js/net/wire.js').ScenarioCard} ScenarioCard */
@@ -10,9 +10,9 @@ import { BINARY } from './server.js'
 
 const VIEWPORTS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 844 } }
 
-/** Returns the actions that solve a challenge. @param {string} url @param {string} name @returns {Promise<Action[]>} */
-async function fetchSolution(url, name) {
-  const { link } = await (await fetch(`${url}/api/scenarios/${name}/solution`)).json()
+/** Returns the actions that solve a challenge. @param {string} name @returns {Promise<Action[]>} */
+async function fetchSolution(name) {
+  const { link } = await fetchFromServer(`api/scenarios/${name}/solution`)
   const [setup, solved] = [name, link].map(
     source =>
       JSON.parse(execFileSync(BINARY, ['export', '--format', 'json', source], { encoding: 'utf8', stdio: 'pipe' }))
@@ -190,14 +190,14 @@ for (const [device, viewport] of Object.entries(VIEWPORTS))
   for (const kind of ['lesson', 'challenge'])
     chromiumTest(`every step of every ${kind} is fully visible on a ${device}`, async (openPage, { url }) => {
       /** @type {ScenarioCard[]} */
-      const cards = await (await fetch(`${url}/api/scenarios`)).json()
+      const cards = await fetchFromServer('api/scenarios')
       const scenarios = cards.filter(card => (kind === 'lesson' ? card.path : card.grade))
       assert.ok(scenarios.length >= 12)
       const app = await openPage({ viewport }, `${url}/#/learn`)
       await app.page.locator('rp-catalog').waitFor()
       const found = []
       for (const card of scenarios) {
-        const solution = kind === 'challenge' ? await fetchSolution(url, card.name) : []
+        const solution = kind === 'challenge' ? await fetchSolution(card.name) : []
         assert.equal(solution.length > 0, kind === 'challenge')
         const { problems, screens } = await app.page.evaluate(walkScenario, { ...card, solution })
         assert.ok(screens > card.sections.length, `${card.name} should have a screen for each section`)

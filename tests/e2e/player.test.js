@@ -244,7 +244,7 @@ chromiumTest(
     await app.runCommand('Open the model checker')
     await app.page.locator('rp-search form').waitFor()
     await app.skipAll()
-    await app.page.goto(await createSession(server, { scenario: 'log-replication' }))
+    await app.page.goto(await app.createSession({ scenario: 'log-replication' }))
     await app.waitForText('Log replication')
     await app.runCommand('Open the model checker')
     await app.page.locator('rp-search form').waitFor()

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { assertAccessible, assertDialogAccessible, assertFitsPhone } from './axe.js'
-import { chromiumTest, crossBrowserTest } from './harness.js'
+import { chromiumTest, crossBrowserTest, serverTest } from './harness.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
@@ -93,7 +93,7 @@ chromiumTest('the keyboard edits the logs, and the answers and the address follo
   await waitForAddress(app, '1,2/1')
 })
 
-chromiumTest('the previous answers stay until the latest ones arrive', async (openPage, server) => {
+serverTest('the previous answers stay until the latest ones arrive', async (openPage, server) => {
   const app = await openPage(LAPTOP, `${server.url}/#/puzzle/1/1/1`)
   await waitForAnswer(app, 'occur', /^Yes$/)
   /** @type {import('playwright-core').Route[]} */
@@ -180,7 +180,7 @@ chromiumTest('a puzzle or a random set is exported with an answer key', async (o
 })
 
 chromiumTest(
-  'a malformed link names the mistake and keeps its address, and a lost request can be repeated',
+  'a malformed link names the mistake and keeps its address',
   async (openPage, server) => {
     const app = await openPage(LAPTOP, `${server.url}/#/puzzle/1,1/1,x`)
     await app.page
@@ -191,7 +191,14 @@ chromiumTest(
     await assertAccessible(app, 'a malformed link')
     await app.page.goto(`${server.url}/#/puzzle/1/1/leader=N-2`)
     assert.equal(await app.page.getByLabel('Status of N-2').inputValue(), 'leader')
+  },
+  { expected: /Failed to load resource/ },
+)
 
+serverTest(
+  'a lost request can be repeated',
+  async (openPage, server) => {
+    const app = await openPage(LAPTOP, `${server.url}/#/puzzle/1/1/leader=N-2`)
     await app.page.locator('.puzzle-page:not(.solving)').waitFor()
     await app.page.route('**/api/puzzle', route => route.abort(), { times: 1 })
     await cell(app, 2, 2).click()

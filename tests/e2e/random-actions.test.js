@@ -6,14 +6,15 @@
 
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
-import { chromiumTest, createSession } from './harness.js'
+import { chromiumTest, fetchFromServer } from './harness.js'
+import { ON_SITE } from './server.js'
 import { performRandomActions } from './random-driver.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 /**
  * @typedef {object} Visit
  * @property {AppPage} app
- * @property {import('./server.js').TestServer} server
+ * @property {import('./harness.js').TestServer} server
  * @property {<T>(items: T[]) => T} pick  Makes a seeded random choice.
  * @property {(url: string) => Promise<void>} go  Navigates to a URL or fragment without reloading the page.
  */
@@ -49,16 +50,16 @@ const WINDOW_SIZES = [
 const openScenario = names => visit => visit.go(`#/scenario/${visit.pick(names)}`)
 
 /** Opens the end of a scenario's run in the playground. @param {Visit} visit @param {string[]} names */
-async function openRun({ server, pick, go }, names) {
-  const { link } = await (await fetch(`${server.url}/api/scenarios/${pick(names)}/run`)).json()
-  await go(await createSession(server, { link }))
+async function openRun({ app, pick, go }, names) {
+  const { link } = await fetchFromServer(`api/scenarios/${pick(names)}/run`)
+  await go(await app.createSession({ link }))
 }
 
 /** Opens a new cluster or a finished run in the playground. @param {Visit} visit */
 async function openPlayground(visit) {
-  const { app, server, pick, go } = visit
+  const { app, pick, go } = visit
   const nodes = pick([0, 0, 1, 3, 5, 9])
-  await (nodes ? go(await createSession(server, { config: { nodes } })) : openRun(visit, [...LESSONS, ...EXAMPLES]))
+  await (nodes ? go(await app.createSession({ config: { nodes } })) : openRun(visit, [...LESSONS, ...EXAMPLES]))
   await app.page.locator('rp-playground main').waitFor()
 }
 
@@ -140,6 +141,9 @@ const SCREENS = {
 /** Chromium logs every rejected request, and random input causes many. Server errors still fail the test. */
 const REJECTED_REQUEST = /Failed to load resource: the server responded with a status of 4\d\d/
 
+// The static site has no classes.
+if (ON_SITE) for (const name of ['teacher', 'student']) delete SCREENS[name]
+
 const only = process.env.RANDOM_SCREEN
 assert.ok(!only || only in SCREENS, `RANDOM_SCREEN must be one of ${Object.keys(SCREENS).join(', ')}`)
 
@@ -191,7 +195,7 @@ for (const [name, [selector, open]] of Object.entries(SCREENS).filter(([name]) =
         assert.deepEqual(errors, [])
       } catch (error) {
         const variables = `RANDOM_SEED=${SEED} RANDOM_ACTIONS=${ACTIONS_PER_SCREEN} RANDOM_SCREEN=${name}`
-        const replay = `Replay: ${variables} node --test tests/e2e/random-actions.test.js`
+        const replay = `Replay: ${ON_SITE ? 'E2E_TARGET=site ' : ''}${variables} node --test tests/e2e/random-actions.test.js`
         assert.fail([errors[0] ?? error, `Last actions with seed ${SEED}:`, ...log.slice(-20), replay].join('\n  '))
       }
     },

@@ -1,7 +1,7 @@
 // Tests that the screens survive hasty users, network failures, unusable storage and scenarios of unusual shapes.
 
 import assert from 'node:assert/strict'
-import { chromiumTest, createSession } from './harness.js'
+import { chromiumTest, serverTest } from './harness.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 /** @typedef {import('playwright-core').Page} Page */
@@ -41,7 +41,7 @@ class SocketProxy {
   }
 }
 
-chromiumTest('the player finishes a step that a lost connection interrupted', async (openPage, { url }) => {
+serverTest('the player finishes a step that a lost connection interrupted', async (openPage, { url }) => {
   const proxy = new SocketProxy()
   const app = await openPage({}, `${url}/${LESSON}`, proxy.install)
   await app.waitForStep()
@@ -51,22 +51,19 @@ chromiumTest('the player finishes a step that a lost connection interrupted', as
   await app.page.getByRole('button', { name: /^N-1, candidate/ }).waitFor()
 })
 
-chromiumTest(
-  'a request that is pending when the user leaves does not affect the next run',
-  async (openPage, { url }) => {
-    const proxy = new SocketProxy()
-    const app = await openPage({}, `${url}/${LESSON}`, proxy.install)
-    await app.waitForStep()
-    const request = proxy.swallowRequest()
-    await app.primaryButton.click()
-    await request
-    await app.page.evaluate(() => (location.hash = '#/scenario/elect-n2'))
-    await app.page.locator('.with-challenge').waitFor()
-    await app.waitForStep()
-    await app.eventually(async () => assert.equal(await readStore(app, 'pendingRequests'), 0))
-    assert.equal(await app.page.getByText('You have left this session').count(), 0)
-  },
-)
+serverTest('a request that is pending when the user leaves does not affect the next run', async (openPage, { url }) => {
+  const proxy = new SocketProxy()
+  const app = await openPage({}, `${url}/${LESSON}`, proxy.install)
+  await app.waitForStep()
+  const request = proxy.swallowRequest()
+  await app.primaryButton.click()
+  await request
+  await app.page.evaluate(() => (location.hash = '#/scenario/elect-n2'))
+  await app.page.locator('.with-challenge').waitFor()
+  await app.waitForStep()
+  await app.eventually(async () => assert.equal(await readStore(app, 'pendingRequests'), 0))
+  assert.equal(await app.page.getByText('You have left this session').count(), 0)
+})
 
 chromiumTest('a response that arrives during a navigation does not keep the old lesson', async (openPage, { url }) => {
   const app = await openPage({}, `${url}/${LESSON}`)
@@ -100,7 +97,7 @@ chromiumTest('a double click advances one step and submits a dialog once', async
 
 chromiumTest('the Back button closes a dialog that belongs to the run', async (openPage, server) => {
   const app = await openPage({}, `${server.url}/#/learn`)
-  await app.page.goto(await createSession(server, {}))
+  await app.page.goto(await app.createSession({}))
   await app.chooseNodeAction(1, 'Send a command…')
   await app.page.goBack()
   await app.dialog.waitFor({ state: 'detached' })
@@ -182,7 +179,7 @@ chromiumTest('the player reaches the end of scenarios of unusual shapes on a pho
   const app = await openPage({ viewport: { width: 390, height: 844 } }, `${server.url}/#/learn`)
   for (const [name, scenario] of Object.entries(SCENARIOS)) {
     const source = JSON.stringify({ title: name, ...scenario })
-    await app.page.goto(await createSession(server, { source }))
+    await app.page.goto(await app.createSession({ source }))
     await app.page.locator('rp-playground').waitFor()
     await app.runCommand('Back to the scenario')
     for (let label = ''; label !== 'Back to Learn';) {

@@ -5,9 +5,9 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { startServer } from './server.js'
-import { chromiumTest } from './harness.js'
+import { serverTest } from './harness.js'
 
-chromiumTest(
+serverTest(
   'events, branches and short links survive both a killed and a stopped server',
   async openPage => {
     const data = await mkdtemp(join(tmpdir(), 'raftplay-'))
@@ -55,7 +55,7 @@ chromiumTest(
   { expected: /WebSocket connection|ERR_CONNECTION|ERR_EMPTY_RESPONSE|ERR_SOCKET/ },
 )
 
-chromiumTest(
+serverTest(
   'a session that is lost in a restart shows an error and offers a new cluster',
   async openPage => {
     let server = await startServer()
@@ -76,7 +76,7 @@ chromiumTest(
   { expected: /WebSocket connection|ERR_CONNECTION|ERR_EMPTY_RESPONSE|ERR_SOCKET/ },
 )
 
-chromiumTest(
+serverTest(
   'a session whose last change was lost on disk opens with a warning and can be copied',
   async openPage => {
     const data = await mkdtemp(join(tmpdir(), 'raftplay-'))

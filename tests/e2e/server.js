@@ -8,6 +8,12 @@ import { fileURLToPath } from 'node:url'
 /** The path of the raftplay binary, which must already be built. `npm run e2e` builds it. */
 export const BINARY = process.env.RAFTPLAY ?? fileURLToPath(new URL('../../raftplay', import.meta.url))
 
+/** Whether the tests run against the static site instead of a server. E2E_TARGET=site selects the site. */
+export const ON_SITE = process.env.E2E_TARGET === 'site'
+
+/** The relative URL of the embed page. A file server cannot omit the extension. */
+export const EMBED_PAGE = ON_SITE ? 'embed.html' : 'embed'
+
 /**
  * Launch options for Debian's headless Chromium shell, which is twice as fast as full Chromium. Background network
  * traffic is disabled.

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { assertDialogAccessible, assertAccessible } from './axe.js'
-import { chromiumTest, crossBrowserTest } from './harness.js'
+import { chromiumTest, crossBrowserTest, serverTest } from './harness.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
@@ -60,7 +60,7 @@ chromiumTest('a link to a scenario includes its text and its remaining script', 
   assert.ok((await other.events()).length > shared + 20, 'the rest of the script should have run')
 })
 
-chromiumTest('a short link has a QR code and a stable URL, and opens the run', async openPage => {
+serverTest('a short link has a QR code and a stable URL, and opens the run', async openPage => {
   const app = await openPage()
   await app.elect(2)
   const expected = await app.stableSnapshot()
@@ -90,7 +90,7 @@ chromiumTest('a short link has a QR code and a stable URL, and opens the run', a
   await other.eventually(async () => assert.deepEqual(await other.stableSnapshot(), expected))
 })
 
-chromiumTest('a read-only viewer can share an editable copy but not the edit link', async openPage => {
+serverTest('a read-only viewer can share an editable copy but not the edit link', async openPage => {
   const owner = await openPage()
   await owner.elect(1)
   const viewer = await openPage({}, await owner.share('Watch live'))
@@ -126,7 +126,7 @@ chromiumTest('if the clipboard is blocked, the link is selected for manual copyi
   await app.eventually(async () => assert.match(await selected(), /\/#\/s\//))
 })
 
-chromiumTest(
+serverTest(
   'the share dialog reports an unreachable server and can retry',
   async openPage => {
     const app = await openPage()
@@ -232,7 +232,7 @@ chromiumTest(
   { expected: /404/ },
 )
 
-chromiumTest('creating a short link does not take the focus from another control', async openPage => {
+serverTest('creating a short link does not take the focus from another control', async openPage => {
   const app = await openPage()
   await app.waitForRole(1, 'follower', 0)
   await app.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])

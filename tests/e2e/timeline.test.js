@@ -132,7 +132,7 @@ chromiumTest('both diagrams keep rendering when the selected branch changes duri
   assert.equal(await tabs.count(), 1, 'switching to the compared branch should end the comparison')
 })
 
-chromiumTest(
+crossBrowserTest(
   'the explanation of a leader’s election lists its causes, links to them, and highlights them',
   async openPage => {
     const app = await openPage()

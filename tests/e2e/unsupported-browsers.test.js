@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict'
 import { chromiumTest } from './harness.js'
+import { EMBED_PAGE } from './server.js'
 
-const PATHS = ['', 'embed#k/aaaaaaaaaaaaaaaa']
+const PATHS = ['', `${EMBED_PAGE}#k/aaaaaaaaaaaaaaaa`]
 
 /**
  * Simulates an old browser that supports neither popovers nor the syntax of the page's modules.

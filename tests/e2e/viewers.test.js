@@ -4,9 +4,9 @@ import assert from 'node:assert/strict'
 import { connect, createServer } from 'node:net'
 import { once } from 'node:events'
 import { startServer } from './server.js'
-import { chromiumTest } from './harness.js'
+import { chromiumTest, serverTest } from './harness.js'
 
-chromiumTest('a read-only viewer sees live changes and can step back but cannot act', async openPage => {
+serverTest('a read-only viewer sees live changes and can step back but cannot act', async openPage => {
   const owner = await openPage()
   await owner.waitForRole(1, 'follower', 0)
   const viewer = await openPage({}, await owner.share('Watch live'))
@@ -32,7 +32,7 @@ chromiumTest('a read-only viewer sees live changes and can step back but cannot 
   assert.deepEqual(await viewer.events(), await owner.exportedEvents(), 'the viewer should not have changed the run')
 })
 
-chromiumTest('the server rejects an action that is sent with a view-only key', async openPage => {
+serverTest('the server rejects an action that is sent with a view-only key', async openPage => {
   const owner = await openPage()
   await owner.waitForRole(1, 'follower', 0)
   const link = await owner.share('Watch live')
@@ -106,7 +106,7 @@ async function startFlakyProxy() {
   }
 }
 
-chromiumTest(
+serverTest(
   'a lost connection is reported, and no events are missing or duplicated after reconnecting',
   async openPage => {
     const proxy = await startFlakyProxy()

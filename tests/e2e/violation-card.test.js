@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
-import { chromiumTest, createSession, crossBrowserTest } from './harness.js'
+import { chromiumTest, createSession, crossBrowserTest, fetchFromServer } from './harness.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
-/** @typedef {import('./server.js').TestServer} TestServer */
+/** @typedef {import('./harness.js').TestServer} TestServer */
 
 const LAPTOP = { width: 1366, height: 657 }
 
@@ -14,7 +14,7 @@ const cardOf = (app, invariant) => app.page.getByRole('article', { name: new Reg
 
 /** Returns the URL of a shared link to the last event of a scenario. @param {TestServer} server @param {string} name */
 async function linkToScenario({ url }, name) {
-  const { link } = await (await fetch(`${url}/api/scenarios/${name}/run`)).json()
+  const { link } = await fetchFromServer(`api/scenarios/${name}/run`)
   return `${url}/#/r/${link}`
 }
 
