@@ -3,13 +3,9 @@ package worksheet
 
 import (
 	"bytes"
-	_ "embed"
 	"fmt"
-	htmltemplate "html/template"
-	"io"
 	"strconv"
 	"strings"
-	"text/template"
 
 	"raftplay/raft"
 	"raftplay/raft/puzzle"
@@ -21,13 +17,13 @@ type Format struct {
 	Title     string `json:"title"`     // Title describes the format in a menu.
 	Extension string `json:"extension"` // Extension ends a file's name, after the period.
 
-	execute func(io.Writer, any) error
+	write func(*bytes.Buffer, sheet)
 }
 
 // Formats lists the formats that [Export] accepts. A menu selects the first one by default.
 var Formats = []Format{
-	{"html", "HTML, for printing", "html", htmlTemplate.Execute},
-	{"markdown", "Markdown, for editing", "md", markdownTemplate.Execute},
+	{"html", "HTML, for printing", "html", writeHTML},
+	{"markdown", "Markdown, for editing", "md", writeMarkdown},
 }
 
 // FindFormat returns the format with the given name, or an error that lists the valid names.
@@ -42,17 +38,7 @@ func FindFormat(name string) (Format, error) {
 	return Format{}, fmt.Errorf("unknown format %.20q; expected one of %s", name, strings.Join(names, ", "))
 }
 
-var (
-	//go:embed worksheet.md.tmpl
-	markdownSource string
-	//go:embed worksheet.html
-	htmlSource string
-
-	markdownTemplate = template.Must(template.New("").Parse(markdownSource))
-	htmlTemplate     = htmltemplate.Must(htmltemplate.New("").Parse(htmlSource))
-)
-
-// sheet is the data of the templates. All of its text comes from Raftplay, so Markdown needs no escapes.
+// sheet is the content of an exam sheet. All of its text comes from Raftplay, so Markdown needs no escapes.
 type sheet struct {
 	Instructions string
 	Questions    []string
@@ -105,8 +91,8 @@ func Export(format string, puzzles []puzzle.Puzzle, yield func()) ([]byte, error
 		s.Problems = append(s.Problems, item)
 	}
 	var out bytes.Buffer
-	err = f.execute(&out, s)
-	return out.Bytes(), err
+	f.write(&out, s)
+	return out.Bytes(), nil
 }
 
 func newProblem(p puzzle.Puzzle, a puzzle.Answers) problem {
