@@ -77,7 +77,7 @@ func newRootCommand() *cli.Command {
 		Usage: "a deterministic Raft simulator, visualizer and model checker",
 		Commands: []*cli.Command{
 			newServeCommand(), newListCommand(), newTemplateCommand(), newRunCommand(), newVerifyCommand(),
-			newExportCommand(), newWhyCommand(), newExploreCommand(), newLogsCommand(), newCheckCommand(), newConformanceCommand(),
+			newExportCommand(), newSiteCommand(), newWhyCommand(), newExploreCommand(), newLogsCommand(), newCheckCommand(), newConformanceCommand(),
 			newSchemaCommand(), newHealthCommand(),
 			newVersionCommand(), newManualCommand(), newHelpCommand(),
 		},

@@ -2,8 +2,8 @@
 // the project needs no separate build step. The sources remain plain ES modules that also run
 // unbundled.
 //
-// [Build] produces the files that the server sends, and [Inline] produces the script and style
-// sheet for a standalone HTML file.
+// [Build] produces the files that the server sends, and [Script] produces a worker's script.
+// [Inline] and [InlineDocument] produce the parts or the whole of a standalone HTML file.
 package bundle
 
 import (

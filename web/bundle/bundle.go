@@ -48,9 +48,7 @@ func bundleDocument(from fs.FS, d *htmlDocument) (*bundle, error) {
 		name := virtualRoot + p.sources[0]
 		if p.isStyleSheet() {
 			name = fmt.Sprint(virtualRoot, d.name, ".", i, ".css")
-			for _, source := range p.sources {
-				sheets[name] += fmt.Sprintf("@import %q;", virtualRoot+source)
-			}
+			sheets[name] = p.importRules()
 		}
 		entries[name] = i
 		points = append(points, api.EntryPoint{InputPath: name, OutputPath: p.outputName(d)})

@@ -32,6 +32,15 @@ type documentPart struct {
 // isStyleSheet reports whether the part links to style sheets.
 func (p *documentPart) isStyleSheet() bool { return attributeValue(p.tag, "rel") == "stylesheet" }
 
+// importRules returns a style sheet that imports the part's sources in order.
+func (p *documentPart) importRules() string {
+	var rules strings.Builder
+	for _, source := range p.sources {
+		fmt.Fprintf(&rules, "@import %q;", virtualRoot+source)
+	}
+	return rules.String()
+}
+
 // outputName returns the base name of the bundle that this tag produces, without hash or extension.
 // It is the tag's class attribute if there is one, the document's name for merged style sheets, and
 // otherwise the source file's name.

@@ -4,7 +4,6 @@ package handout
 
 import (
 	"bytes"
-	"crypto/sha256"
 	_ "embed"
 	"encoding/base64"
 	"fmt"
@@ -49,14 +48,8 @@ func Template(assets fs.FS) ([]byte, error) {
 		"Icon":   template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(icon)),
 		// The policy blocks all network requests and all scripts except the bundled one, even if
 		// markup is injected into the document.
-		"Policy": fmt.Sprintf("default-src 'none'; script-src '%s'; style-src '%s'; img-src data:; base-uri 'none'; form-action 'none'",
-			cspHash(script), cspHash(style)),
+		"Policy": fmt.Sprintf("default-src 'none'; script-src %s; style-src %s; img-src data:; base-uri 'none'; form-action 'none'",
+			bundle.HashSource([]byte(script)), bundle.HashSource([]byte(style))),
 	})
 	return page.Bytes(), err
-}
-
-// cspHash returns the Content-Security-Policy hash source for text.
-func cspHash(text string) string {
-	sum := sha256.Sum256([]byte(text))
-	return "sha256-" + base64.StdEncoding.EncodeToString(sum[:])
 }

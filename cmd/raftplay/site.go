@@ -1,0 +1,130 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+
+	"github.com/dustin/go-humanize"
+	"github.com/urfave/cli/v3"
+
+	"raftplay/scenarios/watch"
+	"raftplay/static"
+	"raftplay/web/site"
+)
+
+// siteOptions holds the flags of the site command.
+type siteOptions struct {
+	site.Options
+	output           string
+	singleFile       bool
+	publishSolutions bool
+}
+
+func newSiteCommand() *cli.Command {
+	o := &siteOptions{Options: site.Options{Assets: static.Files}}
+	return &cli.Command{
+		Name:      "site",
+		Usage:     "Write a static site that runs without a server",
+		ArgsUsage: "[FILE|DIR]...",
+		Description: "Writes a site that runs Raftplay entirely in the browser. It works on any static host, under any path, and offline after the first visit. Live classes and short links need a server.\n\n" +
+			"Each FILE, and each .yaml file in a DIR, is added to the catalog. A scenario that has errors or fails its expectations stops the command.\n\n" +
+			"The command replaces the site that it wrote to the output directory before, and never changes any other file there. " +
+			"Unless this program is a release binary, it needs its source code and the Go toolchain, with which it compiles the simulator to WebAssembly.",
+		Metadata: exampleMetadata(
+			"raftplay site -o public",
+			"# Publish only your own lessons.",
+			"raftplay site -o public --no-library lessons",
+			"# Write one file that works from disk.",
+			"raftplay site --single-file -o raftplay.html",
+		),
+		Flags: []cli.Flag{
+			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Destination: &o.output,
+				Usage: "write the site to the directory `PATH`, or to that file with --single-file"},
+			&cli.BoolFlag{Name: "single-file", Destination: &o.singleFile,
+				Usage: "write one HTML file that works from disk without a network"},
+			&cli.BoolFlag{Name: "no-library", Destination: &o.NoLibrary,
+				Usage: "show only your own scenarios in the catalog"},
+			&cli.BoolFlag{Name: "publish-solutions", Destination: &o.publishSolutions,
+				Usage: "include private challenges, although visitors can read their solutions in the site's files"},
+			publicURLFlag(&o.PublicURL),
+			&cli.GenericFlag{Name: "server", Value: normalizedValue{&o.ServerURL, normalizeBaseURL},
+				Usage: "send visitors to the Raftplay server at `URL` for live classes"},
+		},
+		ShellComplete: newCompleter(nil, nil),
+		Action:        o.writeSite,
+	}
+}
+
+func (o *siteOptions) writeSite(ctx context.Context, cmd *cli.Command) (err error) {
+	switch {
+	case isStdout(o.output):
+		return usageErrorf(cmd, "--output must name the directory to write, or the file with --single-file")
+	case o.NoLibrary && cmd.NArg() == 0:
+		return errors.New("--no-library requires at least one scenario file or directory")
+	case !o.singleFile && isFile(o.output):
+		return fmt.Errorf("%s is a file; pass a directory, or add --single-file", o.output)
+	}
+	if cmd.NArg() > 0 {
+		if o.Scenarios, err = watch.Open(cmd.Args().Slice(), slog.New(slog.DiscardHandler)); err != nil {
+			return err
+		}
+		o.Scenarios.Close() // The site must hold the text that is checked, even if a file changes.
+		all, _ := o.Scenarios.All()
+		if len(all) == 0 {
+			return fmt.Errorf("no .yaml or .yml files in %s; subdirectories are not searched", strings.Join(cmd.Args().Slice(), ", "))
+		}
+		if err := o.checkScenarios(all); err != nil {
+			return err
+		}
+	}
+	if o.Engine, err = site.LoadEngine(ctx, cmd.ErrWriter); err != nil {
+		return err
+	}
+	if o.singleFile {
+		page, err := site.BuildSingleFile(o.Options)
+		if err != nil {
+			return err
+		}
+		if err := writeOutput(o.output, cmd.Writer, page); err != nil {
+			return err
+		}
+		_, err = fmt.Fprintf(cmd.Writer, "Wrote %s (%s). Open it in a browser.\n", o.output, humanize.Bytes(uint64(len(page))))
+		return err
+	}
+	files, err := site.Build(o.Options)
+	if err != nil {
+		return err
+	}
+	if err := site.WriteDir(o.output, files); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(cmd.Writer, "Wrote the site to %s. Copy that directory to a static host.\n", o.output)
+	return err
+}
+
+// checkScenarios returns an error that lists every reason why the scenarios cannot be published.
+func (o *siteOptions) checkScenarios(all []*watch.Scenario) error {
+	var problems []string
+	for _, s := range all {
+		if s.Parsed == nil {
+			problems = append(problems, s.Errors.Error())
+			continue
+		}
+		result, err := scenarioSource{file: s.File, text: []byte(s.Text)}.play()
+		if err != nil {
+			problems = append(problems, err.Error())
+		}
+		problems = append(problems, result.failures...)
+		if s.Parsed.Private && !o.publishSolutions {
+			problems = append(problems, s.File+": the challenge's solution is private, but anyone can read the files of a static site; "+
+				`leave the file out, add "publishSolution: true" to the challenge, or pass --publish-solutions`)
+		}
+	}
+	if problems != nil {
+		return fmt.Errorf("nothing was written, because some scenarios cannot be published:\n%s", strings.Join(problems, "\n"))
+	}
+	return nil
+}

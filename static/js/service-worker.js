@@ -1,0 +1,109 @@
+// The service worker of a static site, which makes the site work offline.
+//
+// Each deployment has its own cache, which is complete before the deployment's service worker takes over. Documents
+// come from the network if possible, so that a reload shows a new deployment at once. All other files have a hash in
+// their names, so a document can never load a file of another version. An open page holds a lock with the name of its
+// version's cache (see offline.js), which keeps that cache from being deleted.
+
+/**
+ * The parts of ServiceWorkerGlobalScope that this file uses, which TypeScript cannot declare together with the DOM.
+ * Package site puts the assignment of `raftplayDeployment` in front of this script.
+ * @typedef {object} WorkerScope
+ * @property {{version: string, documents: Record<string, string>, files: string[]}} raftplayDeployment
+ * @property {ServiceWorkerRegistration} registration
+ * @property {{claim: () => Promise<void>}} clients
+ * @property {() => Promise<void>} skipWaiting
+ * @property {(type: string, listener: (event: WorkerEvent) => void) => void} addEventListener
+ */
+
+/**
+ * @typedef {object} WorkerEvent
+ * @property {(work: Promise<unknown>) => void} waitUntil
+ * @property {Request} request  Only a fetch event has a request.
+ * @property {(response: Promise<Response>) => void} respondWith
+ */
+
+const worker = /** @type {WorkerScope} */ (/** @type {unknown} */ (self))
+const { version, documents, files } = worker.raftplayDeployment
+const { scope } = worker.registration
+
+/** The prefix of this site's caches. Other sites on the same origin have other scopes, and a URL has no spaces. */
+const CACHE_PREFIX = `raftplay ${scope} `
+const CACHE_NAME = CACHE_PREFIX + version
+
+/** How long to wait for a document from the network before using the stored one, in milliseconds. */
+const NETWORK_TIMEOUT_MS = 4000
+
+/** Maps the paths under which hosts serve the documents to their file names. */
+const DOCUMENT_PATHS = new Map([
+  ['', 'index.html'],
+  ['index.html', 'index.html'],
+  ['embed', 'embed.html'],
+  ['embed.html', 'embed.html'],
+])
+
+worker.addEventListener('install', event => event.waitUntil(fillCache().then(() => worker.skipWaiting())))
+worker.addEventListener('activate', event => event.waitUntil(worker.clients.claim().then(deleteUnusedCaches)))
+worker.addEventListener('message', event => event.waitUntil(deleteUnusedCaches()))
+worker.addEventListener('fetch', event => {
+  const { request } = event
+  if (request.method !== 'GET' || !request.url.startsWith(scope)) return
+  const path = request.url.slice(scope.length).replace(/[?#].*/, '')
+  const name = DOCUMENT_PATHS.get(path)
+  if (name && request.mode === 'navigate') event.respondWith(loadDocument(request, name))
+  else if (/^(assets|v)\/[^/]+$/.test(path)) event.respondWith(loadFile(request))
+})
+
+/** Returns the names of this site's caches. */
+const listCaches = async () => (await caches.keys()).filter(name => name.startsWith(CACHE_PREFIX))
+
+/** Looks up a file in the caches of all versions of this site. @param {string} url */
+async function findCached(url) {
+  for (const cacheName of await listCaches()) {
+    const response = await caches.match(url, { cacheName, ignoreVary: true })
+    if (response) return response
+  }
+  return undefined
+}
+
+/** Stores every file of this deployment. If that fails, the browser tries again on the next visit. */
+async function fillCache() {
+  const cache = await caches.open(CACHE_NAME)
+  await Promise.all(
+    files.map(async file => {
+      const url = scope + file
+      if (await cache.match(url, { ignoreVary: true })) return
+      const response = (await findCached(url)) ?? (await fetch(url))
+      // Some hosts answer a request for a missing file with their home page or a login page.
+      if (!response.ok || response.headers.get('Content-Type')?.startsWith('text/html'))
+        throw new Error(`${file} is missing from the site`)
+      await cache.put(url, response)
+    }),
+  )
+}
+
+/** Deletes the caches of other versions that no open page uses. */
+async function deleteUnusedCaches() {
+  const names = await listCaches()
+  if (worker.registration.installing || worker.registration.waiting) return // One of the caches is the next version's.
+  for (const name of names) {
+    if (name !== CACHE_NAME)
+      await navigator.locks.request(name, { ifAvailable: true }, lock => lock && caches.delete(name))
+  }
+}
+
+/** Loads a document from the host, or from this script if the host fails. @param {Request} request @param {string} name */
+async function loadDocument(request, name) {
+  /** @type {Promise<undefined>} */
+  const timeout = new Promise(resolve => setTimeout(resolve, NETWORK_TIMEOUT_MS))
+  const response = await Promise.race([fetch(request, { cache: 'no-cache' }).catch(() => undefined), timeout])
+  if (response && response.status < 500) return response
+  return new Response(documents[name], { headers: { 'Content-Type': 'text/html; charset=utf-8' } })
+}
+
+/** Loads a file from a cache, or from the host if it is not cached or storage fails. @param {Request} request */
+async function loadFile(request) {
+  return (await findCached(request.url).catch(() => undefined)) ?? fetch(request)
+}
+
+export {}

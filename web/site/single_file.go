@@ -1,0 +1,32 @@
+package site
+
+import (
+	"encoding/base64"
+	"fmt"
+	"strings"
+
+	"raftplay/web/bundle"
+)
+
+// BuildSingleFile returns one HTML document that contains the front end, the engine and the
+// scenarios. Its Content Security Policy blocks all network requests.
+func BuildSingleFile(o Options) ([]byte, error) {
+	files, config, err := buildEngineFiles(o)
+	if err != nil {
+		return nil, err
+	}
+	page, err := bundle.InlineDocument(o.Assets, indexFile)
+	if err != nil {
+		return nil, err
+	}
+	policy := fmt.Sprintf("default-src 'none'; script-src %s 'wasm-unsafe-eval'; worker-src blob:; style-src %s; "+
+		"img-src data: blob:; base-uri 'none'; form-action 'none'", strings.Join(page.ScriptHashes, " "), strings.Join(page.StyleHashes, " "))
+	var embedded strings.Builder
+	for _, name := range files.sortedNames() {
+		fmt.Fprintf(&embedded, `<script type="application/octet-stream" data-file="%s">%s</script>`+"\n", name, base64.StdEncoding.EncodeToString(files[name]))
+	}
+	// The inlined script can contain the text of any tag, so search for the end of the body backward.
+	text := string(config.InsertInto(insertPolicy(page.HTML, policy)))
+	end := strings.LastIndex(text, "</body>")
+	return []byte(text[:end] + embedded.String() + text[end:]), nil
+}

@@ -1,0 +1,191 @@
+// Package site packages Raftplay so that it runs without a server. The front end is the same as the
+// server's, and a Web Worker runs the server's code as WebAssembly.
+//
+// [Build] returns the files of a site for any static host, which [WriteDir] writes to a directory.
+// [BuildSingleFile] returns one HTML file that works from disk. Both need an [Engine] from
+// [LoadEngine], and their output depends only on their options.
+package site
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"maps"
+	"path"
+	"slices"
+
+	"raftplay/scenarios"
+	"raftplay/scenarios/watch"
+	"raftplay/server/api"
+	"raftplay/web/bundle"
+	"raftplay/web/handout"
+)
+
+// Options describes a site.
+type Options struct {
+	Assets fs.FS // Assets holds the front end's source files.
+	Engine Engine
+	// Scenarios provides the site's own scenarios and may be nil. Their full text is published,
+	// including the solutions of challenges. If NoLibrary is true, the catalog lists only them.
+	Scenarios *watch.Watcher
+	NoLibrary bool
+	// PublicURL and ServerURL are optional. See [api.Site].
+	PublicURL, ServerURL string
+}
+
+// Files maps the slash-separated paths of a site's files to their contents.
+type Files map[string][]byte
+
+// The files whose names do not depend on their contents.
+const (
+	indexFile         = "index.html"
+	embedFile         = "embed.html"
+	serviceWorkerFile = "service-worker.js"
+)
+
+// contentPolicy is the server's Content Security Policy without WebSockets and with permission to
+// run the engine. It lacks frame-ancestors, which browsers ignore in a meta tag.
+const contentPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self' blob:; style-src 'self'; " +
+	"connect-src 'self'; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'"
+
+// Build returns the files of a site. They refer to each other by relative URLs, so the site works
+// under any path. Errors in the front end include the source position.
+func Build(o Options) (Files, error) {
+	files, config, err := buildEngineFiles(o)
+	if err != nil {
+		return nil, err
+	}
+	config.Engine.ServiceWorker = serviceWorkerFile
+	frontEnd, err := bundle.Build(o.Assets)
+	if err != nil {
+		return nil, err
+	}
+	maps.Copy(files, frontEnd)
+	for _, name := range []string{indexFile, embedFile} {
+		files[name] = config.InsertInto(insertPolicy(files[name], contentPolicy))
+	}
+	return files, addServiceWorker(files, o.Assets)
+}
+
+// buildEngineFiles returns the files that the page loads in order to work without a server, and the
+// configuration that names them.
+func buildEngineFiles(o Options) (Files, api.Site, error) {
+	worker, err := bundle.Script(o.Assets, "js/worker.js")
+	if err != nil {
+		return nil, api.Site{}, err
+	}
+	template, err := handout.Template(o.Assets)
+	if err != nil {
+		return nil, api.Site{}, err
+	}
+	responses, err := precomputeResponses(o)
+	if err != nil {
+		return nil, api.Site{}, err
+	}
+	files := Files{}
+	index := map[string]string{}
+	for url, body := range responses {
+		index[url] = files.addHashed("response", ".json", body)
+	}
+	engine := &api.SiteEngine{
+		Worker:    files.addHashed("worker", ".js", slices.Concat(o.Engine.Runtime, []byte("\n;"), worker)),
+		Wasm:      files.addHashed("engine", ".wasm.gz", o.Engine.Module),
+		WasmBytes: len(o.Engine.Module),
+		NoLibrary: o.NoLibrary,
+		Responses: files.addHashed("responses", ".json", encodeJSON(index)),
+		// The extension is not .html, because some hosts redirect such URLs or insert scripts.
+		Handout: files.addHashed("handout", ".txt", template),
+	}
+	if o.Scenarios != nil {
+		type scenarioFile struct {
+			Name string `json:"name"`
+			Text string `json:"text"`
+		}
+		sources := []scenarioFile{}
+		all, _ := o.Scenarios.All()
+		for _, s := range all {
+			sources = append(sources, scenarioFile{s.File, string(scenarios.DecodeText([]byte(s.Text)))})
+		}
+		engine.Scenarios = files.addHashed("scenarios", ".json", encodeJSON(sources))
+	}
+	return files, api.Site{PublicURL: o.PublicURL, ServerURL: o.ServerURL, Engine: engine}, nil
+}
+
+// addHashed adds a file whose name includes a hash of its content, and returns its path.
+func (f Files) addHashed(base, extension string, content []byte) string {
+	name := "assets/" + base + "-" + hash(content)[:12] + extension
+	f[name] = content
+	return name
+}
+
+// sortedNames returns the paths of the files in lexical order.
+func (f Files) sortedNames() []string { return slices.Sorted(maps.Keys(f)) }
+
+// addServiceWorker adds the service worker, which caches the other files for offline use, and makes
+// the documents load the script that registers it.
+func addServiceWorker(files Files, assets fs.FS) error {
+	worker, err := bundle.Script(assets, "js/service-worker.js")
+	if err != nil {
+		return err
+	}
+	client, err := bundle.Script(assets, "js/offline.js")
+	if err != nil {
+		return err
+	}
+	clientFile := files.addHashed("offline", ".js", client)
+
+	// The service worker holds the text of the documents instead of downloading them. A download
+	// could return the documents of another deployment, since their names never change.
+	deployment := struct {
+		Version   string            `json:"version"`
+		Documents map[string]string `json:"documents"`
+		Files     []string          `json:"files"`
+	}{Documents: map[string]string{}}
+	checksums := hash(worker)
+	for _, name := range files.sortedNames() {
+		checksums += checksumLine(name, files[name])
+		if name != indexFile && name != embedFile && path.Ext(name) != ".map" {
+			deployment.Files = append(deployment.Files, name)
+		}
+	}
+	deployment.Version = hash([]byte(checksums))[:12]
+	// An embed does not register the service worker, because it should not download the whole site.
+	for name, register := range map[string]string{indexFile: serviceWorkerFile, embedFile: ""} {
+		tag := fmt.Sprintf(`<script defer src="%s" data-version="%s" data-register="%s"></script>`, clientFile, deployment.Version, register)
+		files[name] = insertBefore(files[name], "</head>", tag+"\n")
+		deployment.Documents[name] = string(files[name])
+	}
+	files[serviceWorkerFile] = fmt.Appendf(nil, "self.raftplayDeployment = %s;\n%s", encodeJSON(deployment), worker)
+	return nil
+}
+
+// insertPolicy returns document with the meta tags that replace the server's security headers.
+func insertPolicy(document []byte, policy string) []byte {
+	return insertBefore(document, "<title>", `<meta http-equiv="Content-Security-Policy" content="`+policy+"\">\n"+
+		`<meta name="referrer" content="no-referrer">`+"\n")
+}
+
+// insertBefore returns a copy of document with text before the first occurrence of tag. It panics
+// if there is none, because the documents are part of the program.
+func insertBefore(document []byte, tag, text string) []byte {
+	at := bytes.Index(document, []byte(tag))
+	if at < 0 {
+		panic("site: the document has no " + tag)
+	}
+	return slices.Concat(document[:at], []byte(text), document[at:])
+}
+
+// hash returns the SHA-256 hash of content in hexadecimal.
+func hash(content []byte) string {
+	sum := sha256.Sum256(content)
+	return hex.EncodeToString(sum[:])
+}
+
+// encodeJSON encodes a value that consists of strings, for which encoding cannot fail.
+func encodeJSON(value any) []byte {
+	text, _ := json.Marshal(value)
+	return text
+}

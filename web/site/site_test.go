@@ -1,0 +1,202 @@
+package site
+
+import (
+	"bytes"
+	"encoding/base64"
+	"encoding/json"
+	"html"
+	"io/fs"
+	"log/slog"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"raftplay/scenarios"
+	"raftplay/scenarios/watch"
+	"raftplay/server/api"
+	"raftplay/static"
+	"raftplay/web/bundle"
+)
+
+// testOptions returns the options of a site with one lesson. Its engine cannot run, because
+// compiling the real one is left to the end-to-end tests.
+func testOptions(t *testing.T) Options {
+	t.Helper()
+	text, err := scenarios.Source("first-election")
+	must(t, err)
+	file := filepath.Join(t.TempDir(), "week 1.yaml")
+	must(t, os.WriteFile(file, append(text, "# </script></body>\n"...), 0o644))
+	local, err := watch.Open([]string{file}, slog.New(slog.DiscardHandler))
+	must(t, err)
+	local.Close()
+	return Options{Assets: static.Files, Engine: Engine{[]byte("module"), []byte("// runtime")}, Scenarios: local, NoLibrary: true, PublicURL: "https://example.edu/raft/"}
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func build(t *testing.T, o Options) Files {
+	t.Helper()
+	files, err := Build(o)
+	must(t, err)
+	return files
+}
+
+// submatches returns the first group of each match of pattern, and fails the test if there is none.
+func submatches(t *testing.T, pattern string, text []byte) (found []string) {
+	t.Helper()
+	for _, match := range regexp.MustCompile(pattern).FindAllSubmatch(text, -1) {
+		found = append(found, string(match[1]))
+	}
+	if found == nil {
+		t.Fatalf("nothing matches %s", pattern)
+	}
+	return found
+}
+
+// checkEngineFiles checks that files has everything that the configuration in document names.
+func checkEngineFiles(t *testing.T, document []byte, files Files) {
+	t.Helper()
+	var config api.Site
+	must(t, json.Unmarshal([]byte(html.UnescapeString(submatches(t, `<meta name="raftplay-site" content="(.*?)"`, document)[0])), &config))
+	if config.PublicURL != "https://example.edu/raft/" || !config.Engine.NoLibrary {
+		t.Errorf("the configuration lacks the options: %+v", config)
+	}
+	var index map[string]string
+	must(t, json.Unmarshal(files[config.Engine.Responses], &index))
+	for name, want := range map[string]string{
+		config.Engine.Wasm: "module", config.Engine.Worker: "// runtime\n", config.Engine.Handout: `id="run"`,
+		config.Engine.Scenarios: `"name":"week 1.yaml"`, index["api/scenarios"]: `"name":"week 1"`, index["api/scenarios/opening/run"]: `"events"`,
+	} {
+		if !bytes.Contains(files[name], []byte(want)) {
+			t.Errorf("file %q does not contain %s", name, want)
+		}
+	}
+}
+
+type deployment struct {
+	Version   string
+	Documents map[string]string
+	Files     []string
+}
+
+func parseDeployment(t *testing.T, files Files) (d deployment) {
+	t.Helper()
+	must(t, json.Unmarshal([]byte(submatches(t, `^self.raftplayDeployment = (.*);\n`, files[serviceWorkerFile])[0]), &d))
+	return d
+}
+
+func TestSiteCachesEveryFileThatItRefersTo(t *testing.T) {
+	files := build(t, testOptions(t))
+	d := parseDeployment(t, files)
+	cached := Files{}
+	for _, name := range d.Files {
+		cached[name] = files[name]
+	}
+	for _, name := range []string{indexFile, embedFile} {
+		document := files[name]
+		checkEngineFiles(t, document, cached)
+		for _, url := range submatches(t, ` (?:src|href)="([^#].*?)"`, document) {
+			if cached[strings.TrimPrefix(url, "./")] == nil {
+				t.Errorf("%s refers to %s, which is not the relative URL of a cached file", name, url)
+			}
+		}
+		if d.Documents[name] != string(document) {
+			t.Errorf("the service worker's copy of %s differs", name)
+		}
+		// A policy in a meta tag does not apply to earlier elements.
+		if at := bytes.Index(document, []byte(contentPolicy)); at < 0 || at > bytes.Index(document, []byte("<link")) {
+			t.Errorf("%s does not start with the Content Security Policy", name)
+		}
+	}
+}
+
+func TestOutputDependsOnlyOnOptions(t *testing.T) {
+	first, second := build(t, testOptions(t)), build(t, testOptions(t)) // The scenarios are in different directories.
+	if !maps.EqualFunc(first, second, bytes.Equal) {
+		t.Error("two builds differ")
+	}
+	for what, change := range map[string]func(*Options){
+		"engine": func(o *Options) { o.Engine.Module = []byte("other") },
+		"server": func(o *Options) { o.ServerURL = "https://raft.example.edu/" },
+	} {
+		o := testOptions(t)
+		change(&o)
+		changed := build(t, o)
+		d := parseDeployment(t, changed)
+		if d.Version == parseDeployment(t, first).Version {
+			t.Errorf("a site with another %s has the same version", what)
+		}
+		for _, name := range d.Files {
+			if old, found := first[name]; found && !bytes.Equal(old, changed[name]) {
+				t.Errorf("with another %s, %s has the same name but different content", what, name)
+			}
+		}
+	}
+}
+
+func TestSingleFileContainsEverything(t *testing.T) {
+	page, err := BuildSingleFile(testOptions(t))
+	must(t, err)
+	files := Files{}
+	for _, element := range submatches(t, `<script type="application/octet-stream" data-file="(.*?)</script>`, page) {
+		name, encoded, _ := strings.Cut(element, `">`)
+		files[name], err = base64.StdEncoding.DecodeString(encoded)
+		must(t, err)
+	}
+	checkEngineFiles(t, page, files)
+	policy := submatches(t, `"Content-Security-Policy" content="(.*?)"`, page)[0]
+	scripts := submatches(t, `(?s)<script type="module">(.*?)</script>`, page)
+	markup := bytes.Replace(page, []byte(scripts[0]), nil, 1)
+	for _, content := range slices.Concat(scripts, submatches(t, `(?s)<style[^>]*>(.*?)</style>`, markup)) {
+		if !strings.Contains(policy, bundle.HashSource([]byte(content))) {
+			t.Errorf("the policy blocks the element that starts with %.40q", content)
+		}
+	}
+	for _, url := range submatches(t, ` (?:src|href)="(.*?)"`, markup) {
+		if !strings.HasPrefix(url, "#") && !strings.HasPrefix(url, "data:") {
+			t.Errorf("the file refers to %s", url)
+		}
+	}
+	if again, _ := BuildSingleFile(testOptions(t)); !bytes.Equal(page, again) {
+		t.Error("two builds differ")
+	}
+}
+
+func TestFindCheckoutRequiresMatchingSources(t *testing.T) {
+	frontEnd := fstest.MapFS{"js/main.js": {Data: []byte("current")}}
+	create := func(module, script string) string {
+		dir := t.TempDir()
+		must(t, os.CopyFS(dir, fstest.MapFS{
+			"go.mod":            {Data: []byte("module " + module + "\n")},
+			"static/js/main.js": {Data: []byte(script)},
+			"web/site":          {Mode: fs.ModeDir},
+		}))
+		return dir
+	}
+	current, changed, other := create("raftplay", "current"), create("raftplay", "changed"), create("other", "current")
+	if got, err := findCheckout(frontEnd, "raftplay/web/site", other, changed, filepath.Join(current, "web", "site")); got != current {
+		t.Errorf("found %q, %v; want %s", got, err, current)
+	}
+	for dir, want := range map[string]string{changed: "rebuild the program", other: "inside a Raftplay checkout", "": "inside a Raftplay checkout"} {
+		if _, err := findCheckout(frontEnd, dir); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("in %q: got error %v, want %q", dir, err, want)
+		}
+	}
+}
+
+func TestCompileEngineExplainsMissingToolchain(t *testing.T) {
+	t.Setenv("PATH", "")
+	if _, err := compileEngine(t.Context(), "."); err == nil || !strings.Contains(err.Error(), "install Go") {
+		t.Errorf("got error %v, want advice to install Go", err)
+	}
+}
