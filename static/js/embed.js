@@ -12,9 +12,7 @@ import { Viewer } from './app/viewer.js'
 import { watchViolations } from './app/violations.js'
 import { setApp } from './components/component.js'
 import { registerChunk } from './components/lazy.js'
-import './components/embed-bar.js'
-import './components/playback-bar.js'
-import './components/recorded-run.js'
+import './chunks/embed-screen.js'
 
 registerChunk(['rp-stage', 'rp-violation'], {
   name: 'embed-details',
@@ -40,7 +38,7 @@ listenForKeys(() => listPlaybackShortcuts(viewer))
 addEventListener('hashchange', () => location.reload())
 
 try {
-  if (site.engine) (await import('./chunks/engine.js')).useEngine(site.engine, { savesRuns: false })
+  if (site.engine) (await import('./chunks/embed-engine.js')).useEngine(site.engine, { savesRuns: false })
   const recording = await api.playRun(parseEmbed(location.hash))
   const { config, scenario, cursor } = recording
   // Clear the question positions, because embeds do not ask lesson questions.

@@ -85,7 +85,7 @@ else {
 async function startStaticSite(files) {
   const chunk = await import('./chunks/static-site.js').catch(() => null)
   if (!chunk) return patch(/** @type {Element} */ (document.querySelector('main')), [renderDownloadError()])
-  chunk.setUpStaticSite(files)
+  chunk.setUpStaticSite(app, files)
   showFirstScreen()
 }
 

@@ -117,7 +117,7 @@ serverTest(
     await editor.waitForStatus(/^Cannot reach the server/)
     assert.equal(await field(app, 'Title').inputValue(), 'Mine and more')
     await app.button('Download').click()
-    await app.waitForAlert('has not been applied because the server is unreachable')
+    await app.waitForAlert('has not been applied because the connection was lost')
     await editor.steps.filter({ hasText: 'restart' }).click()
     await app.button('Remove').click()
     await app.waitForAlert('Cannot reach the server')

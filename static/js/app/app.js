@@ -18,6 +18,7 @@ import { Viewer } from './viewer.js'
 /** @typedef {import('../model/types.js').Action} Action */
 /** @typedef {import('../model/causes.js').WhyTarget} WhyTarget */
 /** @typedef {import('../net/wire.js').Scenario} Scenario */
+/** @typedef {import('./lesson-preview.js').LessonPreview} LessonPreview */
 /** @typedef {{label: string, run: () => void}} PlayerAction */
 /**
  * The hooks through which a page that contains the player changes its behavior.
@@ -31,6 +32,8 @@ export class App extends Viewer {
   #session = null
   /** Counts the calls to `openLink`, so that only the latest one opens its session. */
   #linkCount = 0
+  /** Cancels the pending call of `#afterPreview`. */
+  #stopAwaitingSession = () => {}
   #actionQueue = this.#createActionQueue(null)
   /** The session that was just created from a link, the event that the link points to, and the answer that it shows. */
   #linkTarget = { session: '', cursor: 0, puzzleOutcome: '' }
@@ -43,6 +46,11 @@ export class App extends Viewer {
   startClassRun = null
   /** Replaces the player's navigation. A class sets it to keep its students in the class. @type {PlayerHost|null} */
   playerHost = null
+  /**
+   * Lets a lesson start before the engine has loaded. A static site sets it.
+   * @type {{load: (name: string) => Promise<LessonPreview|null>, waitForEngine: () => Promise<void>}|null}
+   */
+  lessonPreviews = null
 
   /** @param {Store} store */
   constructor(store) {
@@ -76,6 +84,11 @@ export class App extends Viewer {
       viewKey: '',
       revision: this.store.view.revision + 1,
     })
+    this.#connect(session, key, cursor)
+  }
+
+  /** @param {string} session @param {string} key @param {number} [cursor]  The event to show first. */
+  #connect(session, key, cursor) {
     this.#session = new Session(this.store, session, key, (text, tone) => this.showToast(text, tone), cursor)
     this.#actionQueue = this.#createActionQueue(this.#session)
     this.#session.live.start()
@@ -86,6 +99,7 @@ export class App extends Viewer {
     this.playback.pause()
     this.#session?.stop()
     this.#session = null
+    this.store.set({ preview: '' })
   }
 
   /**
@@ -155,6 +169,8 @@ export class App extends Viewer {
     // The user may have left and come back, in which case a later request opens the same address.
     const isCurrent = () => location.hash === originalHash && this.#linkCount === linkCount
     try {
+      const preview = this.lessonPreviews && 'scenario' in request && (await this.lessonPreviews.load(request.scenario))
+      if (preview) return await this.#openPreview(preview, isCurrent)
       const { session, key, cursor = 0 } = await api.createSession(request)
       if (!isCurrent()) return
       if ('scenario' in request) return this.openSession(session, key, 'player')
@@ -163,8 +179,34 @@ export class App extends Viewer {
       this.#linkTarget = { session, cursor: Math.max(1, cursor), puzzleOutcome }
       navigate({ page: 'session', session, key }, true)
     } catch (error) {
-      if (isCurrent()) this.store.set({ linkError: api.errorMessage(error) })
+      if (isCurrent()) this.store.set({ page: 'link', preview: '', linkError: api.errorMessage(error) })
     }
+  }
+
+  /**
+   * Shows the start of a lesson in the player, and connects it to a new session once the engine has loaded.
+   * @param {LessonPreview} preview
+   * @param {() => boolean} isCurrent  Reports whether the user is still on the lesson.
+   */
+  async #openPreview({ view, position }, isCurrent) {
+    if (!isCurrent()) return
+    const { store } = this
+    const revision = store.view.revision + 1
+    store.set({
+      ...view,
+      page: 'session',
+      sessionScreen: 'player',
+      preview: 'shown',
+      access: 'act',
+      followEnd: false,
+      revision,
+    })
+    await this.lessonPreviews?.waitForEngine()
+    if (!isCurrent()) return
+    const { session, key } = await api.createSession({ scenario: view.scenario?.name, ...position })
+    if (!isCurrent()) return
+    store.set({ session, key })
+    this.#connect(session, key)
   }
 
   /**
@@ -300,6 +342,7 @@ export class App extends Viewer {
    * @param {import('./store.js').SessionScreen} sessionScreen
    */
   showSessionScreen(sessionScreen) {
+    if (this.store.view.preview) return this.#afterPreview(() => this.showSessionScreen(sessionScreen))
     const { session, key } = this.store.view
     if (sessionScreen === 'player' && history.state?.openedFromPlayer) return history.back()
     if (sessionScreen === 'playground' && parseRoute(location.hash).page === 'scenario')
@@ -307,6 +350,18 @@ export class App extends Viewer {
     else history.replaceState({ ...history.state, sessionScreen }, '')
     this.store.set({ sessionScreen })
     this.showPanel('cluster')
+  }
+
+  /** Calls `run` when the previewed lesson has a session, in place of any earlier `run`. @param {() => void} run */
+  #afterPreview(run) {
+    const { view } = this.store
+    this.store.set({ preview: 'blocked' })
+    this.#stopAwaitingSession()
+    this.#stopAwaitingSession = this.store.subscribe(() => {
+      if (view.preview) return
+      this.#stopAwaitingSession()
+      if (view.page === 'session' && view.connection === 'open') run()
+    })
   }
 
   /**

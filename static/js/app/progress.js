@@ -171,7 +171,7 @@ function parseProgressFile(text) {
   }
   if (!isRecord(file) || file.format !== FILE_FORMAT) throw new Error(`The file is not a progress file. ${fix}`)
   if (file.version > FILE_VERSION)
-    throw new Error('The file is from a newer release of Raftplay. Import it on the server that exported it.')
+    throw new Error('The file is from a newer release of Raftplay. Import it on the site that exported it.')
   const damaged = 'Export the file again.'
   if (file.version !== FILE_VERSION || !isRecord(file.progress)) throw new Error(`The file is damaged. ${damaged}`)
   const invalid = Object.keys(file.progress).find(name => !isScenarioProgress(file.progress[name]))

@@ -101,13 +101,14 @@ export class Session {
     const existing = this.#store.view.branches
     const isStale =
       existing &&
-      (this.#behaviorVersion !== welcome.engine ||
+      ((this.#behaviorVersion !== welcome.engine && !this.#store.view.preview) ||
         welcome.branches.some(({ id, length }) => existing.eventCounts()[id] > length))
     this.#behaviorVersion = welcome.engine
     const branches = existing && !isStale ? existing : new Branches(welcome.config.nodes ?? 3)
     for (const info of welcome.branches) branches.update(info)
     this.#store.set({
       branches,
+      preview: '',
       config: welcome.config,
       limits: welcome.limits,
       implementations: welcome.implementations,

@@ -60,6 +60,8 @@
  * @property {ReadonlyMap<string, import('./questions.js').Answer|null>} answers  Maps the key of each closed lesson
  *   question to the user's answer, or to null if the correct answer was revealed instead.
  * @property {import('./questions.js').Answer|null} pickedAnswer  The answer that the user has picked but not checked.
+ * @property {''|'shown'|'blocked'} preview  Whether the player shows a lesson that has no session yet, because a static
+ *   site's engine is loading. 'blocked' means that the user has asked for something that needs the session.
  * @property {number|null} playerStep  The index of the player's step, or null until the player has opened.
  * @property {number} revealedHints  The number of the challenge's hints that the user has asked for.
  * @property {number} comparedBranch  The id of the branch shown side by side with the current branch, or 0 for
@@ -120,6 +122,7 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
   sessionScreen: 'playground',
   answers: new Map(),
   pickedAnswer: null,
+  preview: '',
   playerStep: null,
   revealedHints: 0,
   comparedBranch: 0,
@@ -259,7 +262,7 @@ export class Store {
     if (this.view.page === 'embed') return 'This is a recording. Open it in Raftplay to interact with it.'
     if (this.view.page === 'handout') return 'This is a recording, so it cannot be changed.'
     if (this.view.connection === 'ended') return this.view.connectionError
-    if (!this.branch) return 'The session is still loading.'
+    if (!this.branch || this.view.preview) return 'The session is still loading.'
     if (this.view.readOnlyReason) return this.view.readOnlyReason
     if (this.view.connection !== 'open') return 'The connection was lost. Reconnecting…'
     return ''

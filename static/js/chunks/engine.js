@@ -1,4 +1,4 @@
-// The lazily loaded chunk with which the pages of a static site run the engine. A server's pages never download it.
+// Sets up the engine for both pages of a static site. A server's pages never download this code.
 
 import { EngineNotice } from '../components/engine-notice.js'
 import { fetchSiteFile } from '../net/site.js'

@@ -52,7 +52,7 @@ export function renderDownloadError() {
     'div',
     { class: 'empty', key: 'download' },
     h('h2', null, 'Could not load this page'),
-    h('p', { class: 'muted' }, 'The connection was lost, or the server has been updated.'),
+    h('p', { class: 'muted' }, 'The connection was lost, or Raftplay has been updated.'),
     h('button', { class: 'btn primary', onclick: () => location.reload() }, 'Try again'),
   )
 }

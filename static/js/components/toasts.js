@@ -5,6 +5,7 @@ import { Component, defineComponent, stateKeys } from './component.js'
 import { icon } from './icons.js'
 import { openDialog } from './lazy.js'
 import { toSentence } from '../model/format.js'
+import { site } from '../net/site.js'
 
 class Toasts extends Component {
   static watchedKeys = stateKeys('toasts', 'connection', 'connectionError', 'limitNotice', 'page')
@@ -30,6 +31,7 @@ class Toasts extends Component {
     return [
       page === 'session' &&
         connection === 'reconnecting' &&
+        (connectionError || !site.engine) && // A static site has its own notice about a crash of the engine.
         h(
           'div',
           { class: 'toast', key: 'lost' },

@@ -190,7 +190,7 @@ export class Editor extends Component {
   async flushEdits() {
     const settled = await this.scenarioText.edits.flush()
     if (!settled)
-      this.app.showToast('Your last outline change has not been applied because the server is unreachable.', 'warn')
+      this.app.showToast('Your last outline change has not been applied because the connection was lost.', 'warn')
     return settled
   }
 

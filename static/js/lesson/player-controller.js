@@ -57,6 +57,7 @@ export class PlayerController {
   get plan() {
     const { scenario, answers, session } = this.#app.store.view
     const branch = this.#scriptBranch
+    this.#session ||= session // A preview gets its session later.
     if (!scenario || !branch || session !== this.#session || branch.journal.length < branch.info.length) return null
     // A shared run that diverged from the script has no position in it, so treat the script as done at the end of the
     // run.
@@ -89,12 +90,12 @@ export class PlayerController {
   /** Shows the step that the reader last saw, or else the step at the cursor. `plan` must be available. */
   resume() {
     const { store } = this.#app
-    const { playerStep, cursor, scenario } = store.view
+    const { playerStep, cursor, scenario, preview } = store.view
     const saved = playerStep === null ? loadPlayerPosition(scenario) : null
     if (saved) store.set({ answers: saved.answers, revealedHints: saved.revealedHints })
     const { plan } = this
     if (!plan) return
-    const isNew = !saved && playerStep === null && this.#scriptBranch?.info.script?.section === 0
+    const isNew = !saved && playerStep === null && (preview !== '' || this.#scriptBranch?.info.script?.section === 0)
     const last = plan.steps.length - 1
     const index = Math.min(
       playerStep ?? saved?.step ?? (isNew ? findUnfinishedStep(scenario, plan) : plan.findStepAt(cursor)),
@@ -210,6 +211,7 @@ export class PlayerController {
     const range = await load
     if (move !== this.#moveCount) return
     this.#isInterrupted = !range && app.store.view.connection !== 'open'
+    if (app.store.view.preview) app.store.set({ preview: range ? 'shown' : 'blocked' })
     if (!range) return
     const { scenario, cursor } = app.store.view
     if (scenario && !scenario.challenge && app.store.view.access === 'act')

@@ -86,6 +86,12 @@ export class WorkerTransport extends EventTarget {
     this.#startWorker()
   }
 
+  /** Resolves when the engine is ready. Unlike a request, it does not set `status.isAwaited`. */
+  async waitUntilReady() {
+    while (this.status.phase !== 'ready')
+      await new Promise(resolve => this.addEventListener('change', resolve, { once: true }))
+  }
+
   /** Fails the requests that are waiting for an engine that could not be loaded. Connections keep waiting. */
   rejectWaitingRequests() {
     for (const [id, channel] of this.#channels) {

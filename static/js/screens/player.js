@@ -48,6 +48,7 @@ class Player extends Component {
     'pendingRequests',
     'pickedAnswer',
     'playerStep',
+    'preview',
     'revealedHints',
     'scenario',
   )
@@ -327,7 +328,10 @@ class Player extends Component {
         return [back, { label: 'Waiting for your teacher' }]
       case 'continue': {
         const label = plan.steps[index].kind === 'intro' ? 'Start' : 'Continue'
-        const canLoad = !store.disabledReason || plan.range(index + 1) !== null
+        const canLoad =
+          !store.disabledReason ||
+          plan.range(index + 1) !== null ||
+          (this.state.preview !== '' && plan.range(index) !== null)
         return [back, { label, icon: 'arrowRight', run: canLoad && (() => controller.next()) }]
       }
       case 'finish':

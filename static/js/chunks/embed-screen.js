@@ -1,0 +1,17 @@
+// The code that the embed page loads at once. Its lazily loaded chunks also import this module. Otherwise the bundler
+// would split this code into one file for each combination of chunks that use it.
+
+import '../app/branches.js'
+import '../app/breakpoints.js'
+import '../app/keys.js'
+import '../app/prefs.js'
+import '../app/route.js'
+import '../app/store.js'
+import '../app/viewer.js'
+import '../app/violations.js'
+import '../components/embed-bar.js'
+import '../components/lazy.js'
+import '../components/playback-bar.js'
+import '../components/recorded-run.js'
+import '../net/api.js'
+import '../net/site.js'
