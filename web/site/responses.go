@@ -7,9 +7,12 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
+	"strings"
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"raftplay/scenarios"
 	"raftplay/server/api"
 	"raftplay/server/session"
 	"raftplay/server/storage/sqlite"
@@ -19,9 +22,38 @@ import (
 // storeBytes is the size limit of the in-memory store, which the precomputed requests never write.
 const storeBytes = 16 << 20
 
-// precomputeResponses returns the bodies of the GET responses that the page needs before the engine
-// has loaded, keyed by relative URL. A server in this process computes them.
-func precomputeResponses(o Options) (map[string][]byte, error) {
+// firstScreenURLs are the requests of the home page and the catalog.
+var firstScreenURLs = []string{"api/scenarios", runURL("opening")}
+
+// lessonURLs returns the requests with which the page shows the first step of each lesson.
+func lessonURLs(o Options) (urls []string) {
+	if !o.NoLibrary {
+		for _, name := range scenarios.Lessons() {
+			urls = append(urls, runURL(name))
+		}
+	}
+	if o.Scenarios != nil {
+		all, _ := o.Scenarios.All()
+		for _, s := range all {
+			if s.Parsed != nil && s.Parsed.Challenge == nil {
+				urls = append(urls, runURL(s.Name))
+			}
+		}
+	}
+	return urls
+}
+
+// componentEscapes converts the result of [url.QueryEscape] to that of JavaScript's encodeURIComponent.
+var componentEscapes = strings.NewReplacer("+", "%20", "%21", "!", "%27", "'", "%28", "(", "%29", ")", "%2A", "*")
+
+// runURL returns the URL of a scenario's run, exactly as the page spells it.
+func runURL(name string) string {
+	return "api/scenarios/" + componentEscapes.Replace(url.QueryEscape(name)) + "/run"
+}
+
+// precomputeResponses returns the bodies of the responses to GET requests, keyed by their relative
+// URLs. A server in this process computes them, so that the page need not wait for the engine.
+func precomputeResponses(o Options, urls []string) (map[string][]byte, error) {
 	store, err := sqlite.Open("", storeBytes)
 	if err != nil {
 		return nil, err
@@ -40,7 +72,7 @@ func precomputeResponses(o Options) (map[string][]byte, error) {
 	defer server.Close(context.Background())
 
 	responses := map[string][]byte{}
-	for _, url := range []string{"api/scenarios", "api/scenarios/opening/run"} {
+	for _, url := range urls {
 		recorder := httptest.NewRecorder()
 		server.ServeHTTP(recorder, httptest.NewRequest(http.MethodGet, "http://localhost/"+url, nil))
 		if recorder.Code != http.StatusOK {

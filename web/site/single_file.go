@@ -11,7 +11,7 @@ import (
 // BuildSingleFile returns one HTML document that contains the front end, the engine and the
 // scenarios. Its Content Security Policy blocks all network requests.
 func BuildSingleFile(o Options) ([]byte, error) {
-	files, config, err := buildEngineFiles(o)
+	files, config, err := buildEngineFiles(o, firstScreenURLs) // Lessons need no preview, because the engine is not downloaded.
 	if err != nil {
 		return nil, err
 	}

@@ -54,7 +54,7 @@ const contentPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval';
 // Build returns the files of a site. They refer to each other by relative URLs, so the site works
 // under any path. Errors in the front end include the source position.
 func Build(o Options) (Files, error) {
-	files, config, err := buildEngineFiles(o)
+	files, config, err := buildEngineFiles(o, slices.Concat(firstScreenURLs, lessonURLs(o)))
 	if err != nil {
 		return nil, err
 	}
@@ -71,8 +71,8 @@ func Build(o Options) (Files, error) {
 }
 
 // buildEngineFiles returns the files that the page loads in order to work without a server, and the
-// configuration that names them.
-func buildEngineFiles(o Options) (Files, api.Site, error) {
+// configuration that names them. They include the responses to GET requests for urls.
+func buildEngineFiles(o Options, urls []string) (Files, api.Site, error) {
 	worker, err := bundle.Script(o.Assets, "js/worker.js")
 	if err != nil {
 		return nil, api.Site{}, err
@@ -81,7 +81,7 @@ func buildEngineFiles(o Options) (Files, api.Site, error) {
 	if err != nil {
 		return nil, api.Site{}, err
 	}
-	responses, err := precomputeResponses(o)
+	responses, err := precomputeResponses(o, urls)
 	if err != nil {
 		return nil, api.Site{}, err
 	}

@@ -102,6 +102,9 @@ func TestSiteCachesEveryFileThatItRefersTo(t *testing.T) {
 	for _, name := range d.Files {
 		cached[name] = files[name]
 	}
+	if !slices.ContainsFunc(d.Files, func(name string) bool { return bytes.Contains(files[name], []byte(`"api/scenarios/week%201/run":`)) }) {
+		t.Error("the run of the site's own lesson was not precomputed")
+	}
 	for _, name := range []string{indexFile, embedFile} {
 		document := files[name]
 		checkEngineFiles(t, document, cached)
