@@ -40,7 +40,7 @@ func FromTemplate(page []byte) (*Generator, error) {
 
 // Write writes run as an HTML document that opens at the run's cursor.
 func (m *Generator) Write(to io.Writer, run replay.Replay) error {
-	title := fmt.Sprintf("Raft run with %d nodes", run.Config.Nodes)
+	title := fmt.Sprintf("Raft run with %d nodes", *run.Config.Nodes)
 	if run.Scenario != nil {
 		title = run.Scenario.Title
 	}

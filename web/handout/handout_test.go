@@ -121,3 +121,16 @@ func TestHandoutsAreSmall(t *testing.T) {
 		t.Errorf("a handout with %d events has %d bytes", run.Events.Len(), len(document))
 	}
 }
+
+func TestRunWithoutScenarioIsTitledByItsSize(t *testing.T) {
+	_, run := generate(t, "title: T\nnodes: 5\nsteps: [campaign: N-1]\n")
+	run.Scenario = nil
+	generator, err := FromTemplate([]byte(titlePlaceholder + runStartTag))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var document strings.Builder
+	if err := generator.Write(&document, run); err != nil || !strings.HasPrefix(document.String(), "Raft run with 5 nodes<") {
+		t.Errorf("got %.40q, %v", document.String(), err)
+	}
+}
