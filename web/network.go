@@ -13,14 +13,19 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
+	"raftplay/server/class"
+	"raftplay/server/fairshare"
 	"raftplay/web/handout"
 )
 
 //go:embed openapi.yaml
 var openAPI []byte
 
-// metricsGatherer is the source of the metrics that the server publishes.
-type metricsGatherer = prometheus.Gatherer
+// These types are empty in a browser; see network_js.go.
+type (
+	metricsGatherer = prometheus.Gatherer
+	classRegistry   = *class.Registry
+)
 
 // New returns a Server. It returns an error if the front end cannot be bundled or the store cannot
 // be read.
@@ -33,6 +38,8 @@ func New(o Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.classes = class.NewRegistry(o.Hub)
+	s.classLookupRate = fairshare.NewRateLimiter(classLookupsPerSecond, classLookupBurst, maxHTTPDelay)
 	s.handoutGenerator = func() (*handout.Generator, error) { return handout.New(o.Assets) }
 	if !o.ReloadAssets {
 		s.handoutGenerator = sync.OnceValues(s.handoutGenerator)

@@ -1,13 +1,33 @@
 package web
 
+// A browser has one user, no classes and no metrics. This file takes the place of the code for
+// them, whose dependencies would enlarge the engine's download.
+
 import (
 	"context"
+	"net/http"
 
 	"raftplay/server/fairshare"
+	"raftplay/server/session"
 )
 
-// metricsGatherer is empty, because a browser publishes no metrics.
-type metricsGatherer struct{}
+type (
+	metricsGatherer struct{}
+	classRegistry   struct{}
+)
 
-// ipOwner returns the local user, who is the only client in a browser.
+func (*Server) withMember(ctx context.Context, _ credentials) (context.Context, error) {
+	return ctx, nil
+}
+
+func (*Server) checkClassAccess(_ context.Context, _ *session.Session, access sessionAccess, _ bool) (sessionAccess, error) {
+	return access, nil
+}
+
+func (*Server) requireUnlockedClass(context.Context) error { return nil }
+
+func (*Server) withSessionClass(_ context.Context, _ *session.Session, do func()) { do() }
+
 func ipOwner(context.Context) fairshare.Owner { return fairshare.Local }
+
+func loggedPath(r *http.Request) string { return r.URL.Path }

@@ -18,7 +18,6 @@ import (
 	"raftplay/scenarios"
 	"raftplay/scenarios/watch"
 	"raftplay/server/api"
-	"raftplay/server/class"
 	"raftplay/server/fairshare"
 	"raftplay/server/session"
 	"raftplay/web/handout"
@@ -85,7 +84,7 @@ type Server struct {
 	socketRequestRate *fairshare.RateLimiter // limits each client's WebSocket requests per second
 	creationRate      *fairshare.RateLimiter // limits how fast each client creates sessions and classes or retries rejected requests
 	classLookupRate   *fairshare.RateLimiter // limits how fast each client can try class codes and keys
-	classes           *class.Registry
+	classes           classRegistry
 }
 
 // newServer returns a Server that has no routes or handout generator yet.
@@ -99,7 +98,6 @@ func newServer(o Options) (*Server, error) {
 		provisionalQuota: fairshare.NewQuota(maxProvisionalSockets),
 		httpBandwidth:    fairshare.NewRateLimiter(bytesPerSecond, bytesBurst, maxHTTPDelay), frameBandwidth: fairshare.NewRateLimiter(bytesPerSecond, bytesBurst, maxFrameDelay),
 		socketRequestRate: fairshare.NewRateLimiter(socketRequestsPerSecond, socketRequestBurst, maxFrameDelay), creationRate: fairshare.NewRateLimiter(creationsPerSecond, creationBurst, maxHTTPDelay),
-		classLookupRate: fairshare.NewRateLimiter(classLookupsPerSecond, classLookupBurst, maxHTTPDelay), classes: class.NewRegistry(o.Hub),
 		shortLinkRate: newWindowLimiter(shortLinkKBPerHour, time.Hour, "the hourly limit for short links has been reached: share the full link instead")}
 	return s, nil
 }

@@ -11,7 +11,6 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 	"raftplay/server/api"
-	"raftplay/server/class"
 	"raftplay/server/link"
 	"raftplay/server/script"
 	"raftplay/server/session"
@@ -45,8 +44,8 @@ func (s *Server) createSession(w http.ResponseWriter, r *http.Request) {
 	if err == nil && s.creationRate.Wait(r.Context(), requestOwner(r.Context()), 1) != nil {
 		err = api.Errorf(api.RateLimited, "%s creating too many sessions: try again in a moment", requestOwner(r.Context()).Subject())
 	}
-	if owner := requestOwner(r.Context()); err == nil && owner.IsStudent() {
-		err = s.classes.WithClass(ipOwner(r.Context()), owner.ClassCode(), (*class.Class).RequireUnlocked)
+	if err == nil {
+		err = s.requireUnlockedClass(r.Context())
 	}
 	if err == nil {
 		started, cursor, err = s.startFromRequest(r.Context(), req)

@@ -2,40 +2,36 @@ package web
 
 import (
 	"context"
+	"encoding/binary"
 	"errors"
 	"io"
 	"math/rand/v2"
 	"net"
-	"net/http"
 	"net/url"
 	"runtime/debug"
-	"sync"
 	"sync/atomic"
 	"time"
 	"unicode/utf8"
 
-	"github.com/go-chi/chi/v5"
-	"github.com/gorilla/websocket"
 	"golang.org/x/time/rate"
 
 	"raftplay/server/api"
-	"raftplay/server/class"
 	"raftplay/server/fairshare"
 	"raftplay/server/session"
 )
 
-// sendBufferBytes is the kernel send buffer size of a WebSocket connection. A small buffer exposes
-// slow clients early and limits the memory that they use.
-const sendBufferBytes = 64 << 10
+// Opcodes and close codes from RFC 6455. Only upgrade.go imports the WebSocket library, which the
+// browser's engine does not need.
+const (
+	textMessage  = 1
+	closeMessage = 8
+	pingMessage  = 9
 
-// upgrader accepts any origin because Hosts.checkOrigin has already validated the request.
-// Compression is off because its state would use too much memory per connection.
-var upgrader = websocket.Upgrader{
-	ReadBufferSize:  1024,
-	WriteBufferSize: 4096,
-	WriteBufferPool: &sync.Pool{},
-	CheckOrigin:     func(*http.Request) bool { return true },
-}
+	closeAbnormal        = 1006
+	closeInvalidData     = 1007
+	closePolicyViolation = 1008
+	closeTryAgainLater   = 1013
+)
 
 // participant is the session or class side of a WebSocket connection. It produces the frames to
 // send to the client and executes the client's requests.
@@ -54,12 +50,6 @@ type participant interface {
 // argument maps each branch ID to the number of events that the client already has.
 type joinFunc func(key string, have map[int]int) (participant, []byte, error)
 
-// connectSession upgrades the request to a WebSocket connection to a session.
-func (s *Server) connectSession(w http.ResponseWriter, r *http.Request) {
-	id, query, ctx := chi.URLParam(r, "id"), r.URL.Query(), context.WithoutCancel(r.Context())
-	s.upgradeToWebSocket(w, r, id, func(c *socket) { c.serveSession(ctx, query) })
-}
-
 // serveSession connects the client to the session with the ID c.id, until the connection closes.
 func (c *socket) serveSession(ctx context.Context, query url.Values) {
 	sess, err := c.server.Hub.Session(c.client, c.id)
@@ -72,15 +62,6 @@ func (c *socket) serveSession(ctx context.Context, query url.Values) {
 			return c.joinSession(ctx, sess, parseCredentials(token), have, query)
 		})
 	})
-}
-
-// withSessionClass calls do. If the session belongs to a class, the class stays loaded while do
-// runs, so that it can revoke the connection's access, and so that a teacher on another replica
-// receives updates about the session.
-func (s *Server) withSessionClass(ctx context.Context, sess *session.Session, do func()) {
-	if sess.Class == "" || s.classes.WithClass(ipOwner(ctx), sess.Class, func(*class.Class) error { do(); return nil }) != nil {
-		do()
-	}
 }
 
 // joinSession checks the client's credentials, charges the connection to its owner and joins sess.
@@ -145,45 +126,6 @@ func (p sessionParticipant) handle(text []byte) any {
 	return p.server.handleSessionFrame(p.Participant, p.client, text)
 }
 
-// upgradeToWebSocket upgrades the request to a WebSocket connection and calls run in a new
-// goroutine. The id identifies the connection in logs. Errors after the upgrade are reported in
-// frames, because browsers do not let scripts see why a handshake failed.
-func (s *Server) upgradeToWebSocket(w http.ResponseWriter, r *http.Request, id string, run func(*socket)) {
-	client := requestOwner(r.Context())
-	quota, err := s.acquireSocketSlot(r, client)
-	if err != nil {
-		writeError(w, err)
-		return
-	}
-	if !s.registerWebSocket() {
-		quota.Add(client, -1)
-		writeError(w, api.Errorf(api.LimitReached, "the server is restarting: try again in a moment"))
-		return
-	}
-	c := s.newSocket(id, client, quota)
-	ws, err := upgrader.Upgrade(throttlingHijacker{w, func(bytes int) {
-		_ = s.frameBandwidth.Wait(context.Background(), c.client, bytes) // ignore a rate limiter timeout, because the bytes have already been read
-	}}, r, nil)
-	if err != nil {
-		quota.Add(client, -1)
-		s.webSockets.Done()
-		return // Upgrade has already sent an error response
-	}
-	if tcp, ok := ws.NetConn().(interface{ SetWriteBuffer(bytes int) error }); ok {
-		_ = tcp.SetWriteBuffer(sendBufferBytes) // on failure, the default buffer size is acceptable
-	}
-	// Continue in a new goroutine so that the handler returns and the HTTP server can free its
-	// per-request memory.
-	go func() {
-		c.frameConn = ws
-		defer s.webSockets.Done()
-		defer func() { c.quota.Add(c.client, -1) }()
-		defer ws.Close()
-		defer s.recoverPanic(id)
-		run(c)
-	}()
-}
-
 // A class member is identified only by the hello frame, and anonymous clients behind the same
 // router may have used up the connections of that IP address. Such a connection is admitted
 // provisionally. The bandwidth limit lets one IP address open too few connections within
@@ -192,21 +134,6 @@ const (
 	maxProvisionalSockets = 4096
 	provisionalTimeout    = 2 * time.Second
 )
-
-// acquireSocketSlot reserves a slot for a new connection from client, and returns the quota that the
-// slot belongs to.
-func (s *Server) acquireSocketSlot(r *http.Request, client fairshare.Owner) (*fairshare.Quota, error) {
-	err := s.webSocketQuota.Acquire(client, 1)
-	if err == nil {
-		return s.webSocketQuota, nil
-	}
-	_, inClasses := s.webSocketQuota.Used(client.Class("").Account())
-	mayBeMember := inClasses > 0 || chi.URLParam(r, "code") != ""
-	if errors.Is(err, fairshare.ErrOverShare) && mayBeMember && s.provisionalQuota.Acquire(client, 1) == nil {
-		return s.provisionalQuota, nil
-	}
-	return nil, errTooManyConnections(client)
-}
 
 // chargeTo moves the connection to the share of owner. It returns an error if that share is used up.
 func (c *socket) chargeTo(owner fairshare.Owner) error {
@@ -225,17 +152,6 @@ func (c *socket) chargeTo(owner fairshare.Owner) error {
 
 func errTooManyConnections(owner fairshare.Owner) error {
 	return api.Errorf(api.LimitReached, "%s share of open connections: close some tabs or try again later", owner.UsingFull())
-}
-
-// registerWebSocket adds a connection to the set that Close waits for. It returns false if the
-// server is already closing.
-func (s *Server) registerWebSocket() bool {
-	s.closeMu.Lock()
-	defer s.closeMu.Unlock()
-	if !s.closing {
-		s.webSockets.Add(1)
-	}
-	return !s.closing
 }
 
 // recoverPanic logs a panic in a connection's goroutine so that it does not crash the server. It
@@ -267,7 +183,7 @@ const (
 	invalidFrameBurst      = 50
 )
 
-// frameConn is the part of [websocket.Conn] that a socket uses. A pipeConn also implements it.
+// frameConn is the part of gorilla/websocket's Conn that a socket uses. A pipeConn also implements it.
 type frameConn interface {
 	ReadMessage() (kind int, text []byte, err error)
 	NextReader() (kind int, r io.Reader, err error)
@@ -309,7 +225,7 @@ func (c *socket) serve(err error, join joinFunc) {
 	if err != nil {
 		code := api.CloseNotFound
 		if api.CodeOf(err) == api.LimitReached {
-			code = websocket.CloseTryAgainLater
+			code = closeTryAgainLater
 		}
 		c.sendGoodbye(api.CloseReason{Code: code, Message: err.Error()})
 		c.linger()
@@ -345,13 +261,13 @@ func (c *socket) handshake(join joinFunc) bool {
 		if err != nil {
 			return false
 		}
-		if kind == websocket.TextMessage && !utf8.Valid(text) {
+		if kind == textMessage && !utf8.Valid(text) {
 			c.sendGoodbye(closeInvalidUTF8)
 			return false
 		}
 		var key string
 		var have map[int]int
-		if kind == websocket.TextMessage {
+		if kind == textMessage {
 			key, have, err = decodeHello(text)
 		} else {
 			err = errBinaryFrame
@@ -390,11 +306,11 @@ func closeCodeFor(err error) int {
 	case api.CodeOf(err) == api.NotFound:
 		return api.CloseNotFound
 	}
-	return websocket.CloseTryAgainLater
+	return closeTryAgainLater
 }
 
 // closeInvalidUTF8 is the close reason for a text message that is not valid UTF-8.
-var closeInvalidUTF8 = api.CloseReason{Code: websocket.CloseInvalidFramePayloadData, Message: "the frame is not valid UTF-8"}
+var closeInvalidUTF8 = api.CloseReason{Code: closeInvalidData, Message: "the frame is not valid UTF-8"}
 
 var errBinaryFrame = badRequest("frames must be JSON text messages, not binary messages")
 
@@ -420,7 +336,7 @@ func (c *socket) readLoop() {
 		if err != nil {
 			return
 		}
-		if kind == websocket.TextMessage && !utf8.Valid(text) {
+		if kind == textMessage && !utf8.Valid(text) {
 			c.violation = &closeInvalidUTF8
 			return
 		}
@@ -429,13 +345,13 @@ func (c *socket) readLoop() {
 		start := time.Now()
 		c.unanswered.Add(1)
 		var resp any = rejectedFrame(0, errBinaryFrame)
-		if kind == websocket.TextMessage {
+		if kind == textMessage {
 			resp = c.participant.handle(text)
 		}
 		if rejection, ok := resp.(api.RejectedFrame); ok {
 			metrics.Rejections.WithLabelValues(string(rejection.Code)).Inc()
 			if (rejection.Code == api.Malformed || rejection.Code == api.Forbidden) && !invalidLimiter.Allow() {
-				c.violation = &api.CloseReason{Code: websocket.ClosePolicyViolation, Message: "too many invalid or unauthorized frames: " + rejection.Message}
+				c.violation = &api.CloseReason{Code: closePolicyViolation, Message: "too many invalid or unauthorized frames: " + rejection.Message}
 				return
 			}
 		}
@@ -469,7 +385,7 @@ func (c *socket) writeLoop() {
 		case resp = <-c.responses:
 			c.unanswered.Add(-1)
 		case <-ping.C:
-			if c.WriteControl(websocket.PingMessage, nil, time.Now().Add(c.server.Hub.Limits.WriteTimeout)) != nil {
+			if c.WriteControl(pingMessage, nil, time.Now().Add(c.server.Hub.Limits.WriteTimeout)) != nil {
 				return
 			}
 			ping.Reset(interval - interval/8 + rand.N(interval/4+1))
@@ -541,7 +457,7 @@ func (c *socket) waitForBandwidth(frame []byte) bool {
 func (c *socket) send(frame []byte) bool {
 	start, wait := time.Now(), c.server.Hub.Limits.WriteTimeout
 	_ = c.SetWriteDeadline(start.Add(wait)) // ignore the error, because the next write would fail too
-	err := c.WriteMessage(websocket.TextMessage, frame)
+	err := c.WriteMessage(textMessage, frame)
 	var failure net.Error
 	switch {
 	case errors.As(err, &failure) && failure.Timeout(): // the frame is partly written, so no goodbye frame can follow
@@ -560,8 +476,8 @@ func (c *socket) send(frame []byte) bool {
 func (c *socket) sendGoodbye(e api.CloseReason) {
 	deadline := time.Now().Add(c.server.Hub.Limits.WriteTimeout)
 	_ = c.SetWriteDeadline(deadline)
-	if c.WriteMessage(websocket.TextMessage, api.Encode(api.Goodbye{Type: "goodbye", Message: e.Message})) == nil {
-		_ = c.WriteControl(websocket.CloseMessage, websocket.FormatCloseMessage(e.Code, ""), deadline) // the connection closes even if this fails
+	if c.WriteMessage(textMessage, api.Encode(api.Goodbye{Type: "goodbye", Message: e.Message})) == nil {
+		_ = c.WriteControl(closeMessage, binary.BigEndian.AppendUint16(nil, uint16(e.Code)), deadline) // the connection closes even if this fails
 	}
 }
 

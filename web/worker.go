@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/go-chi/chi/v5"
-	"github.com/gorilla/websocket"
 
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
@@ -74,7 +73,7 @@ func (w *Worker) Connect(ctx context.Context, target *url.URL, incoming <-chan [
 	s := w.server
 	ctx, cancel := context.WithCancel(withOwner(ctx, fairshare.Local))
 	defer cancel()
-	conn := &pipeConn{done: ctx.Done(), cancel: cancel, incoming: incoming, send: send, closeCode: websocket.CloseAbnormalClosure}
+	conn := &pipeConn{done: ctx.Done(), cancel: cancel, incoming: incoming, send: send, closeCode: closeAbnormal}
 	id := strings.TrimSuffix(strings.TrimPrefix(target.Path, "/api/sessions/"), "/live")
 	c := s.newSocket(id, fairshare.Local, s.webSocketQuota)
 	c.frameConn = conn
@@ -99,7 +98,7 @@ type pipeConn struct {
 func (c *pipeConn) ReadMessage() (kind int, text []byte, err error) {
 	select {
 	case text = <-c.incoming:
-		return websocket.TextMessage, text, nil
+		return textMessage, text, nil
 	case <-c.done:
 		return 0, nil, io.EOF
 	}
@@ -121,7 +120,7 @@ func (c *pipeConn) WriteMessage(_ int, text []byte) error {
 }
 
 func (c *pipeConn) WriteControl(kind int, data []byte, _ time.Time) error {
-	if kind == websocket.CloseMessage {
+	if kind == closeMessage {
 		c.closeCode = int(binary.BigEndian.Uint16(data))
 		c.cancel()
 	}
