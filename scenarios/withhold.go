@@ -51,3 +51,29 @@ func (s *Scenario) WithoutAnswers(passed int) *Scenario {
 	}
 	return &out
 }
+
+// SharedText returns the source that a link may carry. That is Text, unless the scenario has an
+// unpublished solution. The result then has an empty solution and no wrong solution, no comments,
+// which could describe them, and no race, whose limits come from the solution.
+//
+// SharedText returns "" if the result would exceed [MaxSize] or would be invalid, for example because
+// the goal names a node that only the solution adds. It can need the memory that [ParseCost] reports.
+func (s *Scenario) SharedText() string {
+	if len(s.Text) > MaxSize {
+		return ""
+	}
+	if !s.HasUnpublishedSolution() {
+		return s.Text
+	}
+	reader := scenarioReader{yamlReader: &yamlReader{file: s.File}}
+	tree := reader.resolveAliases(reader.parseYAML([]byte(s.Text)), "scenario")
+	challenge := &tree.findField("challenge").value
+	challenge.findField("solution").value = listValue()
+	challenge.removeField("wrongSolution")
+	challenge.removeField("raceSeconds")
+	text := tree.String()
+	if _, err := parseWithLimit(MaxSize, s.BehaviorVersion, s.File, []byte(text)); err != nil {
+		return ""
+	}
+	return text
+}

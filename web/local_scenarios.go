@@ -139,33 +139,35 @@ func (s *Server) listLocalScenarios(w http.ResponseWriter, r *http.Request) {
 	})
 }
 
-// omitLocalSource replaces the scenario source in r with the scenario's name if the source matches
-// a local file or is private. It returns the file name, or "" if it keeps the source.
+// omitLocalSource reduces the scenario in r to its name if it is a local scenario that a link cannot
+// carry, because it is private or too large. It returns the file name, or "" if it omits nothing.
 func (s *Server) omitLocalSource(r *link.Run) (file string) {
-	if r.Private { // The file may have been edited or deleted since the session started.
-		file = r.Scenario + ".yaml"
-		if local := s.localScenario(r.Scenario); local != nil {
-			file = local.File
-		}
-		r.SetLocalScenario(r.Scenario)
-		return file
-	}
-	if s.LocalScenarios == nil || r.Source == "" {
+	if r.Scenario == "" || r.Source == "" {
 		return ""
+	}
+	file = r.Scenario + ".yaml" // The file may have been deleted since the session started.
+	if local := s.localScenario(r.Scenario); local != nil {
+		file = local.File
+	}
+	r.SetLocalScenario(r.Scenario)
+	return file
+}
+
+// restoreLocalSource makes r refer to the local scenario that it names, or whose exact text it
+// carries. Any other text stays nameless, so it cannot pose as a scenario in the catalog.
+func (s *Server) restoreLocalSource(r *link.Run) {
+	if s.LocalScenarios == nil {
+		return
+	}
+	if local := s.localScenario(r.LocalScenario()); local != nil && local.Parsed != nil {
+		r.SetSource(local.Parsed)
+		return
 	}
 	all, _ := s.LocalScenarios.All()
 	for _, local := range all {
 		if local.Parsed != nil && local.Parsed.Text == r.Source {
-			r.SetLocalScenario(local.Name)
-			return local.File
+			r.SetSource(local.Parsed)
+			return
 		}
-	}
-	return ""
-}
-
-// restoreLocalSource restores the scenario source that omitLocalSource removed from r.
-func (s *Server) restoreLocalSource(r *link.Run) {
-	if local := s.localScenario(r.LocalScenario()); local != nil && local.Parsed != nil {
-		r.SetSource(local.Parsed)
 	}
 }

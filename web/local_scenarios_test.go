@@ -74,28 +74,6 @@ func TestLongPollReportsSavedFile(t *testing.T) {
 	}
 }
 
-// A link to a run of a local scenario omits the scenario's source. Only a server that has the file
-// restores it.
-func TestLinkOmitsLocalScenarioSource(t *testing.T) {
-	withFile, withoutFile := newTestServer(t, nil), newTestServer(t, nil)
-	withFile.addLocalScenarios(map[string]string{"own.yaml": localLesson})
-	keys := withFile.start(`{"scenario":"own","section":1,"step":2}`)
-	shared := withFile.share(keys, keys.Key, 1, *keys.Cursor, false)
-	if shared.LocalFile != "own.yaml" {
-		t.Errorf("LocalFile is %q, want own.yaml", shared.LocalFile)
-	}
-	for site, title := range map[*testServer]string{withFile: "Own", withoutFile: ""} {
-		opened := site.start(`{"link":"` + shared.Link + `"}`)
-		got := ""
-		if scenario := site.open(opened.Session, opened.Key, nil).welcome.Scenario; scenario != nil {
-			got = scenario.Title
-		}
-		if got != title || *opened.Cursor != *keys.Cursor {
-			t.Errorf("the link opens at %d with title %q, want %q at %d", *opened.Cursor, got, title, *keys.Cursor)
-		}
-	}
-}
-
 // A local scenario replaces the built-in scenario of the same name in the catalog and in new
 // sessions. Links keep referring to the scenario that they were created from.
 func TestLocalScenarioShadowsBuiltInScenario(t *testing.T) {
@@ -114,7 +92,7 @@ func TestLocalScenarioShadowsBuiltInScenario(t *testing.T) {
 	}
 	toLocal, toBuiltIn := share(shadowed), share(plain)
 	got := []string{titleOf(shadowed, toLocal), titleOf(plain, toLocal), titleOf(shadowed, toBuiltIn)}
-	if want := []string{"Own", "", titleOf(plain, toBuiltIn)}; !slices.Equal(got, want) || want[2] == "" {
+	if want := []string{"Own", "Own", titleOf(plain, toBuiltIn)}; !slices.Equal(got, want) || want[2] == "" {
 		t.Errorf("the links open with the titles %q, want %q", got, want)
 	}
 	response := httptest.NewRecorder()

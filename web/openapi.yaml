@@ -359,7 +359,7 @@ paths:
                 properties:
                   link: {$ref: "#/components/schemas/Payload"}
                   run: {$ref: "#/components/schemas/RunID"}
-                  stay: {type: string, description: The file name of the local scenario whose text the link omits. Other servers open the run without that text. Absent if the link omits nothing.}
+                  stay: {type: string, description: The file name of the local scenario whose text the link omits because it is a private challenge or exceeds 256 KiB. Other servers open the run without that text. Absent if the link omits nothing.}
         "400": {$ref: "#/components/responses/Problem"}
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}

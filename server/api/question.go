@@ -1,11 +1,14 @@
 package api
 
 import (
+	"maps"
+
 	"raftplay/raft"
 	"raftplay/raft/explore"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
+	"raftplay/server/sanitize"
 )
 
 // Question asks the reader to predict what happens next in a lesson. It is answered by picking a
@@ -41,12 +44,16 @@ func newQuestion(q *scenarios.Question) *Question {
 	if q == nil {
 		return nil
 	}
-	out := &Question{Prompt: q.Prompt, Node: q.Node, Message: q.AsksForMessage(), Explanation: q.Explanation, Incorrect: q.Incorrect, IncorrectDefault: q.IncorrectDefault}
+	out := &Question{Prompt: sanitize.Clean(q.Prompt), Node: q.Node, Message: q.AsksForMessage(), Explanation: sanitize.Clean(q.Explanation),
+		Incorrect: maps.Clone(q.Incorrect), IncorrectDefault: sanitize.Clean(q.IncorrectDefault)}
+	for id, text := range out.Incorrect {
+		out.Incorrect[id] = sanitize.Clean(text)
+	}
 	if q.Puzzle != nil {
 		out.Puzzle = q.Puzzle.String()
 	}
 	for _, c := range q.Choices {
-		out.Choices = append(out.Choices, Choice{Text: c.Text, Correct: c.Correct, Explanation: c.Explanation})
+		out.Choices = append(out.Choices, Choice{Text: sanitize.Clean(c.Text), Correct: c.Correct, Explanation: sanitize.Clean(c.Explanation)})
 	}
 	return out
 }
@@ -104,9 +111,10 @@ func newChallenge(s *scenarios.Scenario) *Challenge {
 	if c == nil {
 		return nil
 	}
-	out := &Challenge{Difficulty: c.Difficulty, Goal: c.Goal, Conditions: []string{}, Allowed: []AllowedAction{}, Stars: c.Stars, Hints: cleanTexts(c.Hints), SuccessMessage: c.SuccessMessage, Race: newRace(s)}
+	out := &Challenge{Difficulty: c.Difficulty, Goal: sanitize.Clean(c.Goal), Conditions: []string{}, Allowed: []AllowedAction{}, Stars: c.Stars,
+		Hints: cleanTexts(c.Hints), SuccessMessage: sanitize.Clean(c.SuccessMessage), Race: newRace(s)}
 	for _, p := range c.Conditions {
-		out.Conditions = append(out.Conditions, p.Description)
+		out.Conditions = append(out.Conditions, sanitize.Clean(p.Description))
 	}
 	for _, l := range c.Allowed {
 		out.Allowed = append(out.Allowed, AllowedAction{Do: l.Do, MaxUses: l.MaxUses})

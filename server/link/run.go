@@ -103,6 +103,10 @@ func (r Run) LoadScenario() (*scenarios.Scenario, error) {
 	return scenarios.LoadWithVersion(r.Engine, r.Scenario)
 }
 
+// HasCustomScenario reports whether the run carries the source of a scenario that is not in the
+// catalog. Anyone can write such a source, so its text is untrusted.
+func (r Run) HasCustomScenario() bool { return r.Source != "" && r.Scenario == "" }
+
 // SetSource makes the run refer to s by name and include its source.
 func (r *Run) SetSource(s *scenarios.Scenario) {
 	r.Scenario, r.Source, r.Private = s.Name, s.Text, s.Private

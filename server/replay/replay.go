@@ -70,6 +70,11 @@ func FromLink(r link.Run, limits api.Limits) (Replay, error) {
 	if err != nil {
 		return Replay{}, api.Errorf(api.Refused, "the link's scenario has errors: %v", err)
 	}
+	if r.HasCustomScenario() {
+		if err := api.ValidateActionTexts(append(scenario.Actions(), r.Actions...)...); err != nil {
+			return Replay{}, err
+		}
+	}
 	played, err := r.Play(limits.Budget())
 	if err != nil {
 		return Replay{}, api.Errorf(api.Refused, "%v", err)

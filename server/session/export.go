@@ -24,7 +24,8 @@ func (s *Session) ExportDocument(job *Job, key string, id int) (doc export.Docum
 }
 
 // ExportLink returns the run of branch id in the form that share links use. cursor is the event at
-// which the link opens, from 0 to the length of the branch.
+// which the link opens, from 0 to the length of the branch. If the result has both the name and the
+// source of a scenario, the caller must omit the source with [link.Run.SetLocalScenario].
 func (s *Session) ExportLink(job *Job, key string, id, cursor int) (r link.Run, err error) {
 	var run *sim.Run
 	err = s.withBranch(job, key, id, func(b *branch) (err error) {
@@ -46,10 +47,15 @@ func (s *Session) ExportLink(job *Job, key string, id, cursor int) (r link.Run, 
 		// Opening the link outside the class would show the answers or the solution.
 	case s.scenario.IsBuiltIn():
 		r.Scenario = s.scenario.Name
-	case s.scenario.Private:
+	case s.scenario.Private, len(s.scenario.Text) > scenarios.MaxSize: // Only local files can be private or this large.
 		r.SetSource(s.scenario)
 	default:
-		r.Source = s.scenario.Text
+		if s.scenario.HasUnpublishedSolution() {
+			if err := job.BeginParse(scenarios.ParseCost(s.scenario.Text)); err != nil {
+				return r, err
+			}
+		}
+		r.Source = s.scenario.SharedText()
 	}
 	return r, nil
 }

@@ -113,6 +113,11 @@ func (h *Hub) StartRun(job *Job, r link.Run) (s *Session, cursor int, err error)
 	if err != nil {
 		return nil, 0, api.Errorf(api.Refused, "the link's scenario has errors: %v", err)
 	}
+	if r.HasCustomScenario() {
+		if err := api.ValidateActionTexts(append(scenario.Actions(), r.Actions...)...); err != nil {
+			return nil, 0, err
+		}
+	}
 	head := header{Run: &r}
 	head.setScenario(scenario)
 	if s, err = h.createSession(job, head); err != nil {
