@@ -63,7 +63,7 @@ func TestLinkCarriesOwnLessonToAnotherServer(t *testing.T) {
 		t.Errorf("a link to a built-in lesson has %d characters", len(builtIn))
 	}
 	want := other.openLinkScenario(builtIn)
-	want.Name, want.LessonNumber, want.Next = "scenario", 0, ""
+	want.Name, want.LessonNumber, want.Next, want.Own = "scenario", 0, "", true
 	for _, request := range []map[string]string{{"scenario": "first-election"}, {"source": source}} {
 		shared := author.shareStart(request)
 		if got := other.openLinkScenario(shared.Link); shared.LocalFile != "" || !reflect.DeepEqual(got, want) {
@@ -108,7 +108,7 @@ func TestTextInLinkIsSanitized(t *testing.T) {
 	source := strings.ReplaceAll(`title: "T@"
 description: "D@"
 steps:
-  - question: {prompt: "P@", choices: [{text: "A@", correct: true, explanation: "E@"}, {text: "B@", explanation: "F@"}]}
+  - question: {prompt: "P@", choices: [{correct: "A@", explanation: "E@"}, {incorrect: "B@", explanation: "F@"}]}
 challenge: {difficulty: 1, goal: "G@", conditions: [{description: "C@", expect: {leaders: N-2}}], hints: ["H@"],
   allowed: {timeout: any}, stars: [2, 3, 4], successMessage: "S@", solution: []}
 `, "@", `\u202e`)

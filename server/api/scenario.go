@@ -20,6 +20,7 @@ type Scenario struct {
 	Profile         string    `json:"profile"`
 	Sections        []Section `json:"sections"`
 	Source          string    `json:"source,omitempty"`
+	Own             bool      `json:"own,omitempty"` // Own is true if a user wrote the scenario. Only sessions report it.
 
 	LessonNumber int    `json:"path,omitempty"` // position in the sequence of lessons, starting at 1
 	Next         string `json:"next,omitempty"` // name of the next lesson or challenge

@@ -5,7 +5,7 @@ import { moveFocusTo, watchFocus } from './app/focus.js'
 import { listShortcuts, listenForKeys } from './app/keys.js'
 import { loadPrefs } from './app/prefs.js'
 import { setPresenting } from './app/presentation.js'
-import { parseRoute, parseViewMode } from './app/route.js'
+import { currentHash, parseRoute, parseViewMode } from './app/route.js'
 import { watchLocalScenarios } from './app/local-scenarios.js'
 import { Store } from './app/store.js'
 import { watchViolations } from './app/violations.js'
@@ -87,6 +87,7 @@ async function startStaticSite(files) {
   if (!chunk) return patch(/** @type {Element} */ (document.querySelector('main')), [renderDownloadError()])
   chunk.setUpStaticSite(app, files)
   showFirstScreen()
+  chunk.syncAddressBar(store, applyRoute)
 }
 
 function showFirstScreen() {
@@ -97,12 +98,15 @@ function showFirstScreen() {
 
 /** Opens the page or session that the URL fragment names. */
 function applyRoute() {
-  const route = parseRoute(location.hash)
+  const route = parseRoute(currentHash())
   const viewMode = parseViewMode(location.hash)
   scrollTo(0, 0) // In a short window, the whole page scrolls.
   if (viewMode) store.set({ viewMode })
   if (route.page !== 'session') setPresenting(app, false)
-  if (
+  if (site.engine && (route.page === 'run' || route.page === 'class')) {
+    app.closeSession() // The screen explains that the address needs a server, and it must render again for each address.
+    store.set({ page: route.page === 'run' ? 'link' : 'class', revision: store.view.revision + 1 })
+  } else if (
     route.page === 'home' ||
     route.page === 'learn' ||
     route.page === 'write' ||
@@ -119,8 +123,11 @@ function applyRoute() {
   } else if (route.page === 'scenario') {
     app.openScenario(route.name)
   } else if (route.page === 'session') {
-    if (route.session !== store.view.session || route.key !== store.view.key || store.view.page !== 'session')
-      app.openSession(route.session, route.key)
+    const shown = parseRoute(location.hash)
+    if (route.session !== store.view.session || route.key !== store.view.key || store.view.page !== 'session') {
+      if (shown.page === 'link') app.restoreSession(history.state.run, shown.payload)
+      else app.openSession(route.session, route.key)
+    }
     store.set({ sessionScreen: history.state?.sessionScreen ?? 'playground' })
   } else {
     void app.startSession({}, true)

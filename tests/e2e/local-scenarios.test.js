@@ -66,9 +66,9 @@ test('a local scenario appears in the catalog, reloads when it is saved, and sho
     await app.waitForCursor(at)
 
     await page.getByRole('button', { name: 'Share' }).click()
-    await page.getByText('The text of my lesson.yaml is not included').waitFor()
-    const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue()
-    assert.ok(link.length < 400, `the link has ${link.length} characters`)
+    const field = page.getByRole('textbox', { name: 'Link', exact: true })
+    await app.eventually(async () => assert.match(await field.inputValue(), /\?view=player$/))
+    const link = await field.inputValue()
     await page.goto('about:blank')
     await page.goto(link)
     await app.waitForText('My better lesson')

@@ -21,12 +21,12 @@ const createdSession = { session: 'S', key: 'K', viewKey: 'V' }
 
 describe('navigation while a request is in flight', () => {
   // Other tests in this process use their own location and fetch, so restore them afterward.
-  const { location, fetch } = globalThis
+  const { location, history, fetch } = globalThis
   beforeEach(() => {
     fakeLocation.hash = '#/new'
-    Object.assign(globalThis, { location: fakeLocation, fetch: fakeFetch })
+    Object.assign(globalThis, { location: fakeLocation, history: { state: null }, fetch: fakeFetch })
   })
-  afterEach(() => void Object.assign(globalThis, { location, fetch }))
+  afterEach(() => void Object.assign(globalThis, { location, history, fetch }))
 
   for (const replace of [true, false])
     test(`startSession navigates to the new session by ${replace ? 'replacing the' : 'adding a'} history entry`, async () => {

@@ -6,10 +6,10 @@ import { ActionQueue } from './action-queue.js'
 import { getChallengeRestriction } from './challenge-status.js'
 import { getDeliverAllCommand } from './keys.js'
 import { explainCause } from '../model/causes.js'
-import { Session } from './session.js'
+import { Session, isSessionMissing } from './session.js'
 import { SESSION_DEFAULTS } from './store.js'
 import { readHistoryPosition } from './player-history.js'
-import { formatRoute, navigate, parseRoute } from './route.js'
+import { currentHash, formatRoute, navigate, parseRoute, selectsPlayer } from './route.js'
 import { Viewer } from './viewer.js'
 
 /** @typedef {import('./store.js').Store} Store */
@@ -35,8 +35,8 @@ export class App extends Viewer {
   /** Cancels the pending call of `#afterPreview`. */
   #stopAwaitingSession = () => {}
   #actionQueue = this.#createActionQueue(null)
-  /** The session that was just created from a link, the event that the link points to, and the answer that it shows. */
-  #linkTarget = { session: '', cursor: 0, puzzleOutcome: '' }
+  /** The session that was just created from a link, and how the link asks to show it. */
+  #linkTarget = { session: '', cursor: 0, puzzleOutcome: '', inPlayer: false }
   /** The arguments of the latest call to `openDemonstration`. */
   #demonstration = { link: '', outcome: '' }
   /**
@@ -67,11 +67,12 @@ export class App extends Viewer {
    * @param {string} session
    * @param {string} key
    * @param {import('./store.js').SessionScreen} [sessionScreen]
+   * @param {{branch: number, cursor: number}} [position]  The event to show. A cursor of 0 is the end of the branch.
    */
-  openSession(session, key, sessionScreen = 'playground') {
+  openSession(session, key, sessionScreen = 'playground', position = { branch: 1, cursor: 0 }) {
     this.closeSession()
     const openedFromLink = this.#linkTarget.session === session
-    const cursor = openedFromLink ? this.#linkTarget.cursor : 0
+    const cursor = openedFromLink ? this.#linkTarget.cursor : position.cursor
     this.#linkTarget.session = ''
     this.store.set({
       ...SESSION_DEFAULTS,
@@ -79,6 +80,7 @@ export class App extends Viewer {
       session,
       key,
       sessionScreen,
+      branch: position.branch,
       openedFromLink,
       puzzleOutcome: this.#linkTarget.puzzleOutcome,
       viewKey: '',
@@ -92,6 +94,42 @@ export class App extends Viewer {
     this.#session = new Session(this.store, session, key, (text, tone) => this.showToast(text, tone), cursor)
     this.#actionQueue = this.#createActionQueue(this.#session)
     this.#session.live.start()
+    // The player saves the step that it shows, and a link must not change the progress of a built-in scenario.
+    if (openedFromLink && this.#linkTarget.inPlayer)
+      this.#afterConnecting(() => this.store.view.scenario?.own && this.showSessionScreen('player'))
+  }
+
+  /**
+   * Calls `callback` once the page has connected to the session that it is opening, or has failed to. It does not call
+   * it if the user leaves first.
+   * @param {() => unknown} callback
+   */
+  #afterConnecting(callback) {
+    const { view } = this.store
+    const session = this.#session
+    const stop = this.store.subscribe(() => {
+      const isCurrent = session === this.#session
+      if (isCurrent && !view.branches && view.connection !== 'ended') return
+      stop()
+      if (isCurrent) callback()
+    })
+  }
+
+  /**
+   * Continues the session behind the link in a static site's address bar. If the browser no longer has the session, a
+   * new one starts from the link.
+   * @param {import('./address-bar.js').SavedRun} saved
+   * @param {string} link
+   */
+  restoreSession(saved, link) {
+    this.openSession(saved.session, saved.key, 'playground', saved)
+    this.#afterConnecting(() => {
+      const { branches, connectionError } = this.store.view
+      // After any other failure, the history entry keeps the session for the next attempt.
+      if (branches ? branches.get(saved.branch) : !isSessionMissing(connectionError)) return
+      history.replaceState(null, '')
+      void this.openLink({ link })
+    })
   }
 
   /** Stops playback and disconnects from the current session, if there is one. */
@@ -109,10 +147,10 @@ export class App extends Viewer {
    * @returns {Promise<boolean>} False if the server did not create the session.
    */
   async startSession(request, replace = false) {
-    const originalHash = location.hash
+    const originalHash = currentHash()
     try {
       const { session, key } = await api.createSession(request)
-      if (location.hash !== originalHash) return true
+      if (currentHash() !== originalHash) return true
       navigate({ page: 'session', session, key }, replace)
       if (request.source) history.replaceState({ sessionScreen: 'player' }, '') // Preview a draft in the player.
       return true
@@ -138,12 +176,7 @@ export class App extends Viewer {
     if (this.#session && saved?.session === view.session) return this.store.set({ sessionScreen: 'player' })
     if (!saved?.key) return void this.openLink({ scenario: name })
     this.openSession(saved.session, saved.key, 'player')
-    const stop = this.store.subscribe(() => {
-      const isCurrent = view.page === 'session' && view.session === saved.session
-      if (isCurrent && !view.branches && view.connection !== 'ended') return
-      stop()
-      if (isCurrent && !view.branches) void this.openLink({ scenario: name })
-    })
+    this.#afterConnecting(() => view.branches || this.openLink({ scenario: name }))
   }
 
   /**
@@ -176,7 +209,7 @@ export class App extends Viewer {
       if ('scenario' in request) return this.openSession(session, key, 'player')
       const { link, outcome } = this.#demonstration
       const puzzleOutcome = 'link' in request && request.link === link ? outcome : ''
-      this.#linkTarget = { session, cursor: Math.max(1, cursor), puzzleOutcome }
+      this.#linkTarget = { session, cursor: Math.max(1, cursor), puzzleOutcome, inPlayer: selectsPlayer(originalHash) }
       navigate({ page: 'session', session, key }, true)
     } catch (error) {
       if (isCurrent()) this.store.set({ page: 'link', preview: '', linkError: api.errorMessage(error) })

@@ -16,6 +16,8 @@ import { EXPORT_FORMATS, downloadExport } from './exports.js'
 import { applyFilter } from './filter-commands.js'
 import { listShortcuts } from './keys.js'
 import { navigate } from './route.js'
+import { canShareLive, sharesLocalFile } from './share-urls.js'
+import { serverHref } from '../net/site.js'
 import { CONFIG_SETTINGS, listPreferences, resolveRules } from './settings.js'
 import { DEFAULT_SPEED, SPEED_FACTORS } from './store.js'
 
@@ -326,8 +328,13 @@ function listShareCommands(app, openDialog) {
   const share = tab => () => openDialog('rp-share-dialog', { tab })
   return inGroup('Share', [
     { label: 'Share a link…', keywords: 'copy short url QR code', run: share('link') },
-    { label: 'Share live…', keywords: 'watch collaborate edit link create class', run: share('live') },
-    { label: 'Embed this run…', keywords: 'iframe', run: share('embed') },
+    {
+      label: 'Share live…',
+      keywords: 'watch collaborate edit link create class',
+      hidden: !canShareLive(),
+      run: share('live'),
+    },
+    { label: 'Embed this run…', keywords: 'iframe', hidden: sharesLocalFile(), run: share('embed') },
     {
       label: 'Export an image…',
       keywords: 'SVG PNG animation picture',
@@ -399,6 +406,7 @@ function listNavigationCommands(app, openDialog, scenarios) {
   const openRun = (route, request) => () => (app.startClassRun ? void app.startClassRun(request) : navigate(route))
   /** @param {string} tab */
   const help = tab => () => openDialog('rp-help-dialog', { tab })
+  const classHref = serverHref('#/class')
   return [
     ...inGroup('Go to', [
       { label: 'New cluster…', keywords: 'start reset run', run: () => openDialog('rp-new-cluster-dialog') },
@@ -406,7 +414,7 @@ function listNavigationCommands(app, openDialog, scenarios) {
       { label: 'Learn', keywords: 'catalog gallery lessons challenges', run: () => navigate({ page: 'learn' }) },
       { label: 'Log puzzles', keywords: 'exam question figure safe entries', run: () => navigate({ page: 'puzzle' }) },
       { label: 'Playground', detail: 'A new default cluster', run: openRun({ page: 'playground' }, {}) },
-      { label: 'Teach', keywords: 'join a class', run: () => navigate({ page: 'class' }) },
+      { label: 'Teach', keywords: 'join a class', hidden: !classHref, run: () => location.assign(classHref ?? '') },
       { label: 'Debug your Raft', keywords: 'check report lab', run: () => navigate({ page: 'debug' }) },
       { label: 'Scenario editor', keywords: 'write', run: () => navigate({ page: 'write' }) },
     ]),

@@ -2,7 +2,8 @@
 
 import * as api from '../net/api.js'
 import { saveItem, loadItem } from './prefs.js'
-import { navigate } from './route.js'
+import { isInCatalog } from './progress.js'
+import { currentHash, navigate } from './route.js'
 
 /** @typedef {import('./app.js').App} App */
 
@@ -83,18 +84,15 @@ export async function editScenarioCopy(app, name) {
 
 /** @param {App} app @param {() => Promise<string>} fetchSource */
 async function fetchAndOpenInEditor(app, fetchSource) {
-  const originalHash = location.hash
+  const originalHash = currentHash()
   try {
     const source = await fetchSource()
-    if (location.hash === originalHash) openInEditor(source)
+    if (currentHash() === originalHash) openInEditor(source)
   } catch (error) {
     app.showToast(api.errorMessage(error), 'warn')
   }
 }
 
-/** The name that the server gives to a scenario that is not in the catalog. */
-const CUSTOM_SCENARIO_NAME = 'scenario'
-
 /** Reports whether the open scenario is in the catalog, and the user is free to leave it for the editor. @param {App} app */
 export const canEditScenarioCopy = ({ store: { view }, playerHost }) =>
-  view.scenario !== null && view.scenario.name !== CUSTOM_SCENARIO_NAME && !playerHost
+  view.scenario !== null && isInCatalog(view) && !playerHost

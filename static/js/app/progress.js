@@ -17,6 +17,18 @@ const STORAGE_KEY = 'raftplay.progress'
  */
 /** @typedef {Record<string, ScenarioProgress>} Progress  The progress in each scenario, by scenario name. */
 
+/** The name that the server gives to a scenario that is not in the catalog, such as one that a link carries. */
+const CUSTOM_SCENARIO_NAME = 'scenario'
+
+/**
+ * Reports whether the open scenario is in the catalog. The others all have the same name, so they have no saved
+ * progress. A local file can also have that name.
+ * @param {import('./store.js').View} view
+ */
+export const isInCatalog = ({ scenario, localScenarios }) =>
+  scenario?.name !== CUSTOM_SCENARIO_NAME ||
+  Boolean(localScenarios?.scenarios.some(({ name }) => name === scenario.name))
+
 /**
  * Returns the saved progress. If the saved data is corrupted, it is reset and `corrupted` is true.
  * @returns {{progress: Progress, corrupted: boolean}}

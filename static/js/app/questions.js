@@ -1,7 +1,7 @@
 // Finds the lesson question at the cursor and checks answers to it.
 
 import { nodeName } from '../model/names.js'
-import { recordAnswer } from './progress.js'
+import { isInCatalog, recordAnswer } from './progress.js'
 
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {import('../net/wire.js').Scenario} Scenario */
@@ -85,7 +85,8 @@ export function isValidAnswer(scenario, key, answer) {
  */
 export function submitAnswer(store, open, answer) {
   const { scenario, answers } = store.view
-  if (answer && scenario) recordAnswer(scenario.name, open.number, checkAnswer(open, answer).right, open.total)
+  if (answer && scenario && isInCatalog(store.view))
+    recordAnswer(scenario.name, open.number, checkAnswer(open, answer).right, open.total)
   store.set({ answers: new Map([...answers, [open.key, answer]]), pickedAnswer: null })
 }
 

@@ -10,6 +10,8 @@
 //     #/playground             a new default cluster
 //     (anything else)          the home page
 //
+// A shared run of a user's own scenario opens in the player if its route ends with ?view=player.
+//
 // #/gallery and #/new are the former names of #/learn and #/playground.
 
 import { CAPTION_LEVELS } from './prefs.js'
@@ -36,6 +38,21 @@ export const parseViewMode = url => queryParam(url, 'view', /** @type {const} */
 
 /** Returns the caption level that a URL selects, if any. @param {string} url */
 export const parseCaptions = url => queryParam(url, 'captions', CAPTION_LEVELS)
+
+/** The query with which a link to a user's own scenario opens in the player. */
+export const PLAYER_QUERY = '?view=player'
+
+/** Reports whether a URL asks for the player. @param {string} url */
+export const selectsPlayer = url => Boolean(queryParam(url, 'view', ['player']))
+
+/**
+ * Returns the URL fragment that identifies the current page. It is `location.hash`, except that it names the session
+ * while a static site shows a link in its place. See address-bar.js.
+ */
+export function currentHash() {
+  const { session, key } = history.state?.run ?? {}
+  return session ? formatRoute({ page: 'session', session, key }) : location.hash
+}
 
 /** @param {string} hash @returns {Route} */
 export function parseRoute(hash) {

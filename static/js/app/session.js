@@ -15,6 +15,9 @@ const REDRAW_INTERVAL_MS = 1000
 /** The error codes with which the server rejects a request because of a limit or a quota. */
 const LIMIT_CODES = ['limit', 'rate']
 
+/** Reports whether a connection ended because its session does not exist. @param {string} connectionError */
+export const isSessionMissing = connectionError => connectionError.startsWith('session not found')
+
 export class Session {
   #store
   #showToast

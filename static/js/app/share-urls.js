@@ -27,12 +27,18 @@ export const pageUrl = (relative = '') => new URL(relative, location.href.split(
 /** Returns the base of self-contained links, which is the public URL if one is configured and otherwise this page. */
 export const shareBase = () => site.publicURL ?? pageUrl()
 
+/** Reports whether links point to a file on this computer, as they do in a single-file site without a public URL. */
+export const sharesLocalFile = () => !site.publicURL && globalThis.location?.protocol === 'file:'
+
+/** Reports whether there is a server on which others can follow a run live. */
+export const canShareLive = () => !site.engine || Boolean(site.serverURL)
+
 /** Returns a URL as it is shown for typing, without its scheme. @param {string} url */
 export const withoutScheme = url => url.replace(/^https?:\/\//, '')
 
 /**
- * Returns the query string that selects a view mode, or '' for the default mode.
- * @param {ViewMode} viewMode
+ * Returns the query string that selects a view mode or the player, or '' for the default mode.
+ * @param {ViewMode|'player'} viewMode
  * @returns {string}
  */
 const viewQuery = viewMode => (viewMode === 'both' ? '' : `?view=${viewMode}`)
@@ -40,14 +46,14 @@ const viewQuery = viewMode => (viewMode === 'both' ? '' : `?view=${viewMode}`)
 /**
  * @param {string} base
  * @param {string} payload
- * @param {ViewMode} [viewMode]
+ * @param {ViewMode|'player'} [viewMode]
  * @returns {string} A URL that contains the entire encoded run.
  */
 export function runUrl(base, payload, viewMode = 'both') {
   return new URL(formatRoute({ page: 'link', payload }) + viewQuery(viewMode), base).href
 }
 
-/** @param {string} base @param {string} id @param {ViewMode} [viewMode] @returns {string} */
+/** @param {string} base @param {string} id @param {ViewMode|'player'} [viewMode] @returns {string} */
 export function shortUrl(base, id, viewMode = 'both') {
   return new URL(`s/${id}${viewQuery(viewMode)}`, base).href
 }

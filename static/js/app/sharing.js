@@ -30,6 +30,8 @@ export class Sharing {
 
   /** @type {StartPosition} */
   startPosition = 'here'
+  /** Whether the link opens a user's own scenario in the player instead of the playground. */
+  opensInPlayer = false
 
   /**
    * @param {SharedRun} shared
@@ -96,11 +98,12 @@ export class Sharing {
    */
   text(method) {
     const { session, key, viewKey, viewMode } = this.shared
+    const view = this.opensInPlayer && !this.omittedFile ? 'player' : viewMode
     switch (method) {
       case 'link':
-        return this.payload && runUrl(this.#bases.share, this.payload, viewMode)
+        return this.payload && runUrl(this.#bases.share, this.payload, view)
       case 'short':
-        return this.runId && shortUrl(this.#bases.page, this.runId, viewMode)
+        return this.runId && shortUrl(this.#bases.page, this.runId, view)
       case 'watch':
         return viewKey && sessionUrl(this.#bases.page, session, viewKey)
       case 'act':

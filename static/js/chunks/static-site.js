@@ -4,6 +4,8 @@ import './first-screen.js'
 import { buildLessonPreview } from '../app/lesson-preview.js'
 import { useEngine } from './engine.js'
 
+export { syncAddressBar } from '../app/address-bar.js'
+
 /**
  * Routes the page's requests to the engine, and loads the engine in the background after the first paint.
  * @param {import('../app/app.js').App} app

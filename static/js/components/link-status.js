@@ -1,7 +1,9 @@
 // The placeholders that are shown while a shared link or a session loads, or after it has failed to open.
 
 import { h } from './vdom.js'
+import { isSessionMissing } from '../app/session.js'
 import { toSentence } from '../model/format.js'
+import { serverHref, site } from '../net/site.js'
 
 /**
  * Renders the loading message, or the error with ways to continue.
@@ -32,6 +34,11 @@ export function renderLinkStatus(error) {
  */
 export function renderConnectionStatus(error) {
   if (!error) return h('div', { class: 'empty', key: 'empty' }, h('p', { class: 'muted' }, 'Connecting…'))
+  if (site.engine && isSessionMissing(error))
+    return renderServerRequired(
+      'This run is not in this browser',
+      'The link names a session, which exists only in the browser or on the server that created it. Ask the sender to choose Share and send you that link, which contains the whole run.',
+    )
   return h(
     'div',
     { class: 'empty', key: 'ended' },
@@ -41,6 +48,28 @@ export function renderConnectionStatus(error) {
       'div',
       { class: 'row' },
       h('a', { class: 'btn primary', href: '#/playground' }, 'Start a cluster'),
+      h('a', { class: 'btn', href: '#/learn' }, 'Browse lessons'),
+    ),
+  )
+}
+
+/**
+ * Explains why a static site cannot open the current address, and offers to open it on the site's server if it has one.
+ * @param {string} title
+ * @param {string} text
+ */
+export function renderServerRequired(title, text) {
+  const href = serverHref(location.hash)
+  return h(
+    'div',
+    { class: 'empty', key: 'server' },
+    h('h2', null, title),
+    h('p', null, `This copy of Raftplay runs in your browser, without a server. ${text}`),
+    h(
+      'div',
+      { class: 'row' },
+      href && h('a', { class: 'btn primary', href }, `Open on ${new URL(href).host}`),
+      h('a', { class: href ? 'btn' : 'btn primary', href: '#/playground' }, 'Start a cluster'),
       h('a', { class: 'btn', href: '#/learn' }, 'Browse lessons'),
     ),
   )

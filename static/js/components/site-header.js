@@ -1,10 +1,11 @@
 // The header of the screens that show no run, and the parts that the other screens' headers share with it.
 
 import { h } from './vdom.js'
+import { serverHref } from '../net/site.js'
 
 /** @typedef {keyof typeof SITE_SECTIONS} SiteSection */
 
-const SITE_SECTIONS = { Learn: '#/learn', Playground: '#/playground', Teach: '#/class/new' }
+const SITE_SECTIONS = { Learn: '#/learn', Playground: '#/playground', Teach: serverHref('#/class/new') }
 
 /** Renders the logo and the product name, which link to the home page. */
 export function renderBrand() {
@@ -19,6 +20,7 @@ export function renderBrand() {
 
 /** Renders the brand, the site navigation and the link to join a class. @param {SiteSection} [current] */
 export function renderSiteHeader(current) {
+  const joinHref = serverHref('#/class')
   return h(
     'header',
     { class: 'screen-header site-header', key: 'header' },
@@ -26,10 +28,10 @@ export function renderSiteHeader(current) {
     h(
       'nav',
       { class: 'site-nav', 'aria-label': 'Site' },
-      Object.entries(SITE_SECTIONS).map(([name, href]) =>
-        h('a', { href, 'aria-current': name === current ? 'page' : null }, name),
+      Object.entries(SITE_SECTIONS).map(
+        ([name, href]) => href && h('a', { href, 'aria-current': name === current ? 'page' : null }, name),
       ),
     ),
-    h('a', { class: 'btn join-class', href: '#/class' }, 'Join a class'),
+    joinHref && h('a', { class: 'btn join-class', href: joinHref }, 'Join a class'),
   )
 }

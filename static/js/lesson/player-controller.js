@@ -3,7 +3,7 @@
 
 import { getChallengeStatus } from '../app/challenge-status.js'
 import { clearPlayerPosition, loadPlayerPosition, savePlayerPosition } from '../app/player-history.js'
-import { readProgress, recordStep } from '../app/progress.js'
+import { isInCatalog, readProgress, recordStep } from '../app/progress.js'
 import { getQuestion, submitAnswer } from '../app/questions.js'
 import { parseRoute } from '../app/route.js'
 import { LessonPlan, isLesson } from './lesson-steps.js'
@@ -19,11 +19,13 @@ const SCRIPT_BRANCH = 1
 
 /**
  * Returns the index of the step at which the student left an unfinished lesson on an earlier visit, or 0.
- * @param {import('../net/wire.js').Scenario|null} scenario
+ * @param {import('../app/store.js').View} view
  * @param {LessonPlan} plan
  */
-function findUnfinishedStep(scenario, { steps }) {
-  const position = scenario && isLesson(scenario) ? readProgress().progress[scenario.name]?.position : undefined
+function findUnfinishedStep(view, { steps }) {
+  const { scenario } = view
+  const position =
+    scenario && isLesson(scenario) && isInCatalog(view) ? readProgress().progress[scenario.name]?.position : undefined
   return position?.total === steps.length && position.step < position.total ? Math.max(0, position.step - 1) : 0
 }
 
@@ -98,7 +100,7 @@ export class PlayerController {
     const isNew = !saved && playerStep === null && (preview !== '' || this.#scriptBranch?.info.script?.section === 0)
     const last = plan.steps.length - 1
     const index = Math.min(
-      playerStep ?? saved?.step ?? (isNew ? findUnfinishedStep(scenario, plan) : plan.findStepAt(cursor)),
+      playerStep ?? saved?.step ?? (isNew ? findUnfinishedStep(store.view, plan) : plan.findStepAt(cursor)),
       last,
     )
     if (saved?.session === this.#session && scenario?.challenge && store.view.branches?.get(saved.branch)) {
@@ -214,7 +216,7 @@ export class PlayerController {
     if (app.store.view.preview) app.store.set({ preview: range ? 'shown' : 'blocked' })
     if (!range) return
     const { scenario, cursor } = app.store.view
-    if (scenario && !scenario.challenge && app.store.view.access === 'act')
+    if (scenario && !scenario.challenge && app.store.view.access === 'act' && isInCatalog(app.store.view))
       recordStep(scenario.name, index + 1, this.plan?.steps.length ?? 0)
     const violation = this.#scriptBranch?.info.violations?.[0]
     if (step.kind === 'end' && scenario && !isLesson(scenario) && violation && motion !== 'replay') {

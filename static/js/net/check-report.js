@@ -1,6 +1,7 @@
 // Client for the report that "raftplay check --open" serves. Package raft/external/report defines the format.
 
 import { apiFetch } from './api.js'
+import { site } from './site.js'
 
 /**
  * @typedef {{text: string, event: number, node?: number, debug?: string[]}} FindingStep  One input to the cluster.
@@ -42,6 +43,7 @@ import { apiFetch } from './api.js'
 
 /** Fetches the latest report, or null if the server was not started with one. @returns {Promise<CheckStatus|null>} */
 export async function fetchCheckStatus() {
+  if (site.engine) return null
   const response = await apiFetch('api/report')
   return response.status === 204 ? null : response.json()
 }

@@ -29,6 +29,13 @@ export const site = JSON.parse(
 )
 
 /**
+ * Returns the address of a route that needs a server, such as '#/class'. On a static site, the address leads to the
+ * configured server, and it is undefined if there is none.
+ * @param {string} hash
+ */
+export const serverHref = hash => (site.engine ? site.serverURL && site.serverURL + hash : hash)
+
+/**
  * Fetches one of the files that `site.engine` names. A single-file site holds them in the document, in base64.
  * @param {string} path  relative to the page
  * @returns {Promise<Response>}

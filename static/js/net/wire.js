@@ -112,7 +112,7 @@
  * @property {string} [why]  a description of the action that was not allowed
  */
 /**
- * @typedef {{name: string, title: string, summary?: string, about: string, takeaway?: string, markdown?: MarkdownTrees, tags?: string[], nodes: number, engine?: string, profile: string, sections: ScenarioSection[], source?: string, challenge?: Challenge, path?: number, next?: string, find?: import('./search.js').SearchSpec}} Scenario  A parsed scenario. `path` is its position in the lesson sequence, `next` names the following lesson, and `find` is a model checker search for the bug that it demonstrates, if any.
+ * @typedef {{name: string, title: string, summary?: string, about: string, takeaway?: string, markdown?: MarkdownTrees, tags?: string[], nodes: number, engine?: string, profile: string, sections: ScenarioSection[], source?: string, own?: boolean, challenge?: Challenge, path?: number, next?: string, find?: import('./search.js').SearchSpec}} Scenario  A parsed scenario. `own` is set in a session if the scenario is not built in, `path` is its position in the lesson sequence, `next` names the following lesson, and `find` is a model checker search for the bug that it demonstrates, if any.
  */
 
 /** @typedef {{section: number, step: number, seq: number, text: string, held: boolean, why?: string}} ExpectResult */

@@ -5,6 +5,7 @@ import { h } from '../components/vdom.js'
 import { defineComponent } from '../components/component.js'
 import { Dialog } from '../components/dialog.js'
 import { labeledField } from '../components/labeled-field.js'
+import { renderLocalFileNote } from '../components/local-file-note.js'
 import { renderPuzzleLogs } from '../components/puzzle-logs.js'
 import { segmentedControl } from '../components/segmented-control.js'
 import { copyToClipboard } from '../app/clipboard.js'
@@ -40,6 +41,7 @@ class SharePuzzleDialog extends Dialog {
         'The link holds the whole puzzle, so it never expires.',
         h('input', { type: 'text', readonly: true, '.value': url }),
       ),
+      renderLocalFileNote(),
       h(
         'label',
         { class: 'check' },

@@ -8,11 +8,12 @@ import { renderBrand } from '../components/site-header.js'
 import { readProgress } from '../app/progress.js'
 import { formatRoute } from '../app/route.js'
 import { LESSONS } from '../model/schema-lessons.js'
+import { serverHref } from '../net/site.js'
 import './home-cluster.js'
 
 /**
  * The cards that link to the other screens. Phones show the `short` text instead of the `long` one.
- * @type {{name: string, href: string, symbol: import('../components/icons.js').IconName, long: string, short: string}[]}
+ * @type {{name: string, href: string|undefined, symbol: import('../components/icons.js').IconName, long: string, short: string}[]}
  */
 const ENTRIES = [
   {
@@ -31,7 +32,7 @@ const ENTRIES = [
   },
   {
     name: 'Teach',
-    href: '#/class/new',
+    href: serverHref('#/class/new'),
     symbol: 'people',
     long: 'Present live, poll your students, and assign challenges.',
     short: 'Run a live class.',
@@ -48,13 +49,14 @@ const ENTRIES = [
 class Home extends Component {
   render() {
     const { label, href, note } = chooseNextStep()
+    const joinHref = serverHref('#/class')
     return [
       h(
         'header',
         { class: 'home-header' },
         renderBrand(),
         h('button', { class: 'btn ghost muted', onclick: () => openDialog('rp-help-dialog') }, 'Docs'),
-        h('a', { class: 'btn', href: '#/class' }, 'Join a class'),
+        joinHref && h('a', { class: 'btn', href: joinHref }, 'Join a class'),
       ),
       h(
         'main',
@@ -76,7 +78,7 @@ class Home extends Component {
           h('span', { class: 'muted' }, note),
         ),
         h('rp-home-cluster'),
-        h('nav', { class: 'home-entries', 'aria-label': 'Site' }, ENTRIES.map(renderEntry)),
+        h('nav', { class: 'home-entries', 'aria-label': 'Site' }, ENTRIES.filter(entry => entry.href).map(renderEntry)),
       ),
     ]
   }

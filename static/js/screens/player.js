@@ -12,7 +12,7 @@ import { handleStageEvents } from '../components/stage-events.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from '../components/view-model.js'
 import { modelCheckerBranches } from '../app/branches.js'
 import { getChallengeStatus } from '../app/challenge-status.js'
-import { recordSolution } from '../app/progress.js'
+import { isInCatalog, recordSolution } from '../app/progress.js'
 import { answerFromClick } from '../app/questions.js'
 import { navigate, parseViewMode } from '../app/route.js'
 import { countSolutionMoves } from '../lesson/challenge-view.js'
@@ -137,7 +137,7 @@ class Player extends Component {
     const { branch } = store
     if (!status?.solvedAt || !scenario || !branch || access !== 'act' || this.#knownSolutions.has(id)) return
     this.#knownSolutions.add(id)
-    if (modelCheckerBranches.has(branch) || status.solvedAt <= branch.info.at) return
+    if (modelCheckerBranches.has(branch) || status.solvedAt <= branch.info.at || !isInCatalog(this.state)) return
     recordSolution(scenario.name, status.stars, countSolutionMoves(status))
   }
 
@@ -251,6 +251,9 @@ class Player extends Component {
       ? ['Show the whole run', 'Whole run']
       : ['Open in playground', 'Playground']
     const backLabel = back?.label ?? (challenge ? 'All challenges' : path ? 'All lessons' : 'Learn')
+    // A scenario from a link can have any title, so the label tells it apart from those in the catalog.
+    const isCustom = scenario.own && !isInCatalog(this.state) && !this.app.store.isFinding
+    const kind = isCustom ? 'Custom' : challenge ? 'Challenge' : path && `Lesson ${path}`
     return h(
       'header',
       { class: 'screen-header player-header' },
@@ -263,12 +266,7 @@ class Player extends Component {
             h('span', { class: 'control-label' }, backLabel),
           ),
       h('span', { class: 'separator' }),
-      h(
-        'p',
-        { class: 'player-title' },
-        (challenge || path) && h('span', { class: 'muted' }, challenge ? 'Challenge ' : `Lesson ${path} `),
-        h('strong', null, title),
-      ),
+      h('p', { class: 'player-title' }, kind && h('span', { class: 'muted' }, `${kind} `), h('strong', null, title)),
       !challenge &&
         h(
           'div',

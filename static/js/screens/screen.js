@@ -3,10 +3,17 @@
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { loadComponent } from '../components/lazy.js'
-import { renderConnectionStatus, renderDownloadError, renderLinkStatus } from '../components/link-status.js'
+import {
+  renderConnectionStatus,
+  renderDownloadError,
+  renderLinkStatus,
+  renderServerRequired,
+} from '../components/link-status.js'
 import { renderScenarioErrorPage } from '../components/scenario-errors.js'
 import { renderSiteHeader } from '../components/site-header.js'
 import { currentLocalScenario } from '../app/local-scenarios.js'
+import { parseRoute } from '../app/route.js'
+import { site } from '../net/site.js'
 
 /** @typedef {import('../components/vdom.js').Child} Child */
 
@@ -43,6 +50,22 @@ class Screen extends Component {
     if (page === 'debug') return this.#renderScreen('debug', 'Debug your Raft')
     if (page === 'puzzle') return this.#renderScreen('puzzle', 'Log puzzle')
     if (page === 'write') return this.#renderSitePage('Write a scenario', this.#renderLazy('editor', 'editor'))
+    if (page === 'class' && site.engine)
+      return this.#renderSitePage(
+        'Teach',
+        renderServerRequired(
+          'Classes need a server',
+          'To join a class, open the address that your teacher gave you. To teach one, install Raftplay and run its server.',
+        ),
+      )
+    if (page === 'link' && site.engine && parseRoute(location.hash).page === 'run')
+      return this.#renderSitePage(
+        'Shared link',
+        renderServerRequired(
+          'Short links need a server',
+          'A short link opens only on the server that stores its run. Ask the sender for the full link, which opens anywhere.',
+        ),
+      )
     if (page === 'class') return this.#renderSitePage('Teach', this.#renderLazy('class-page', 'class-page'), 'Teach')
     if (page === 'link') {
       const saved = currentLocalScenario(this.app.store)

@@ -3,6 +3,8 @@
 
 import { loadAllClassKeys, saveClassKeys } from '../../app/class-keys.js'
 import { MAX_SAFE_URL_LENGTH } from '../../app/share-urls.js'
+import { formatRoute } from '../../app/route.js'
+import { serverHref, site } from '../../net/site.js'
 import { saveAsScenario } from '../../app/drafts.js'
 import { EXPORT_FORMATS, downloadExport } from '../../app/exports.js'
 import { capitalize } from '../../model/format.js'
@@ -25,7 +27,7 @@ const CAPTIONS = { short: 'Short', full: 'Full', off: 'Off' }
  */
 export function renderLinkSection(dialog, startPosition) {
   const text = dialog.sharing.text('link')
-  const { cursor } = dialog.sharing
+  const { cursor, omittedFile, opensInPlayer } = dialog.sharing
   const where = cursor < dialog.length ? `at event ${cursor} of ${dialog.length}` : 'at the end'
   const length = `${text.length.toLocaleString('en')} characters`
   return h(
@@ -39,6 +41,14 @@ export function renderLinkSection(dialog, startPosition) {
       !text &&
       h('button', { class: 'btn primary', onclick: () => void dialog.retry() }, 'Try again'),
     startPosition,
+    dialog.state.scenario?.own &&
+      !omittedFile &&
+      h(
+        'label',
+        { class: 'check small' },
+        h('input', { type: 'checkbox', '.checked': opensInPlayer, onchange: () => void dialog.toggleOpensInPlayer() }),
+        'Open in the player, with the scenario’s text and questions',
+      ),
     text.length > MAX_SAFE_URL_LENGTH &&
       h(
         'p',
@@ -47,14 +57,14 @@ export function renderLinkSection(dialog, startPosition) {
         h(
           'span',
           { class: 'warn' },
-          'Some chat apps truncate links longer than 2,000 characters. Use the short link instead.',
+          `Some chat apps truncate links longer than 2,000 characters. ${site.engine ? 'Send it by email, or export an HTML file' : 'Use the short link'} instead.`,
         ),
       ),
-    dialog.sharing.omittedFile &&
+    omittedFile &&
       h(
         'p',
         { class: 'small' },
-        `The text of ${dialog.sharing.omittedFile} is not included. On another server, the link opens the run without that text.`,
+        `The text of ${omittedFile} is not included, because the file is a private challenge or is too large. On another server, the link opens the run without that text.`,
       ),
   )
 }
@@ -102,6 +112,21 @@ export function renderShortLinkSection(dialog, text) {
           ),
         ),
       ),
+  )
+}
+
+/** Renders the section with which a static site moves a run to its server, to share it live. @param {ShareDialog} dialog */
+export function renderServerSection({ sharing: { payload } }) {
+  const href = payload ? serverHref(formatRoute({ page: 'link', payload })) : null
+  return h(
+    'section',
+    { class: 'share-section' },
+    renderHeadingRow(
+      'server',
+      'Watch live or collaborate',
+      'This run exists only in your browser. Open a copy on the server, and share it from there.',
+      h('a', { class: 'btn', href }, 'Open on the server'),
+    ),
   )
 }
 
@@ -294,12 +319,14 @@ export function renderClassSection(dialog) {
         'a',
         {
           class: 'btn',
-          href: link ? `#/class/new?link=${encodeURIComponent(link)}` : null,
+          href: link ? serverHref(`#/class/new?link=${encodeURIComponent(link)}`) : null,
           onclick: () => dialog.close(),
         },
         'Create a class',
       ),
     ),
-    latestClass && h('button', { class: 'btn', onclick: present }, `Present it in “${latestClass.title}”`),
+    !site.engine &&
+      latestClass &&
+      h('button', { class: 'btn', onclick: present }, `Present it in “${latestClass.title}”`),
   )
 }

@@ -1,7 +1,7 @@
 // The share dialog. It copies a self-contained link to the run as soon as it opens, and has the other ways to share
 // on further tabs.
 
-import { isLocalhost, pageUrl, shareBase } from '../../app/share-urls.js'
+import { canShareLive, isLocalhost, pageUrl, shareBase, sharesLocalFile } from '../../app/share-urls.js'
 import { copyToClipboard } from '../../app/clipboard.js'
 import { describeRetention } from '../../app/retention.js'
 import { Sharing } from '../../app/sharing.js'
@@ -11,6 +11,8 @@ import { defineComponent } from '../component.js'
 import { segmentedControl } from '../segmented-control.js'
 import { qrCode, shortLinkText } from '../short-link.js'
 import { renderTabList } from '../tab-list.js'
+import { renderLocalFileNote } from '../local-file-note.js'
+import { site } from '../../net/site.js'
 import { toSentence } from '../../model/format.js'
 import {
   renderClassSection,
@@ -18,6 +20,7 @@ import {
   renderExportFormats,
   renderLinkSection,
   renderCopySection,
+  renderServerSection,
   renderShortLinkSection,
 } from './share-sections.js'
 
@@ -26,7 +29,12 @@ import {
 /** @type {Record<import('../../app/sharing.js').StartPosition, string>} */
 const START_POSITION_LABELS = { start: 'the start', here: 'this event', end: 'the end' }
 
-const TABS = { link: 'Link', live: 'Live', embed: 'Embed', export: 'Export' }
+const TABS = {
+  link: 'Link',
+  ...(canShareLive() && { live: 'Live' }),
+  ...(!sharesLocalFile() && { embed: 'Embed' }),
+  export: 'Export',
+}
 
 const COPIED_MESSAGES = {
   link: 'Link copied.',
@@ -66,6 +74,8 @@ export class ShareDialog extends Dialog {
 
   connectedCallback() {
     this.#tab = this.args.tab ?? 'link'
+    const { view, branch, isFinding } = this.app.store
+    this.sharing.opensInPlayer = Boolean(view.scenario?.own && branch?.info.script && !isFinding)
     super.connectedCallback()
     const link = this.#createLink(false)
     if (this.#tab === 'link') void this.copy('link', link)
@@ -117,6 +127,7 @@ export class ShareDialog extends Dialog {
     return [
       renderTabList('Ways to share', TABS, tab, select),
       h('div', { class: 'share-panel', key: tab, role: 'tabpanel', 'aria-label': TABS[tab] }, this.#renderTab()),
+      tab === 'link' && renderLocalFileNote(),
       tab !== 'export' &&
         isLocalhost(location.hostname) &&
         h(
@@ -143,8 +154,12 @@ export class ShareDialog extends Dialog {
     )
     switch (this.#tab) {
       case 'link':
-        return [renderLinkSection(this, startPosition), renderShortLinkSection(this, this.sharing.text('short'))]
+        return [
+          renderLinkSection(this, startPosition),
+          !site.engine && renderShortLinkSection(this, this.sharing.text('short')),
+        ]
       case 'live':
+        if (site.engine) return [renderServerSection(this), renderClassSection(this)]
         return [
           renderCopySection(
             this,
@@ -215,6 +230,11 @@ export class ShareDialog extends Dialog {
       method,
       this.#createLink(short).then(() => this.sharing.text(method)),
     )
+  }
+
+  async toggleOpensInPlayer() {
+    this.sharing.opensInPlayer = !this.sharing.opensInPlayer
+    if (this.sharing.payload) await this.copy('link', this.sharing.text('link'))
   }
 
   async createShortLink() {

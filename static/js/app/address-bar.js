@@ -1,0 +1,89 @@
+// Keeps a link to the open run in the address bar of a static site. A session exists only in the browser that created
+// it, so its ID would be useless to anyone else. The history entry holds the session, so that a reload or the Back
+// button returns to it with all of its branches.
+
+import { createShareLink } from '../net/api.js'
+import { PLAYER_QUERY, currentHash, formatRoute } from './route.js'
+
+/**
+ * The value of `history.state.run`. A cursor of 0 is the end of the branch.
+ * @typedef {{session: string, key: string, branch: number, cursor: number}} SavedRun
+ */
+
+/** The minimum time between two updates, in milliseconds. Safari allows 100 history updates in 30 seconds. */
+const MIN_INTERVAL_MS = 400
+
+/** The link of a long run takes a while to encode, so the next update waits this many times as long. */
+const IDLE_FACTOR = 10
+
+/** @type {(keyof import('./store.js').View)[]} */
+const WATCHED_KEYS = ['session', 'sessionScreen', 'connection', 'revision', 'branch', 'cursor']
+
+/**
+ * Updates the address whenever the run, the branch or the cursor changes, without adding history entries.
+ * @param {import('./store.js').Store} store
+ * @param {() => void} applyRoute  Opens the page of the current history entry.
+ */
+export function syncAddressBar(store, applyRoute) {
+  let isStale = false
+  let isUpdating = false
+  let lastHash = location.hash
+
+  async function update() {
+    isStale = true
+    if (isUpdating) return
+    isUpdating = true
+    while (isStale && showsSession(store)) {
+      isStale = false
+      const start = performance.now()
+      await writeAddress(store)
+      lastHash = location.hash
+      const pause = Math.max(MIN_INTERVAL_MS, IDLE_FACTOR * (performance.now() - start))
+      await new Promise(resolve => setTimeout(resolve, pause))
+    }
+    isUpdating = false
+  }
+
+  store.subscribe(changed => {
+    if (WATCHED_KEYS.some(key => changed.has(key))) void update()
+  })
+  addEventListener('hashchange', () => {
+    lastHash = location.hash
+    void update()
+  })
+  // Two sessions can have the same link, and the browser fires no hashchange event between their entries.
+  addEventListener('popstate', () => {
+    if (location.hash === lastHash && lastHash.startsWith('#/r/')) applyRoute()
+  })
+  void update()
+}
+
+/**
+ * Reports whether the run has loaded and the history entry belongs to its session. The entry of a lesson does not,
+ * because it keeps the address #/scenario/NAME.
+ * @param {import('./store.js').Store} store
+ */
+function showsSession({ view: { page, connection, session, key }, branch }) {
+  const isLoaded = page === 'session' && connection === 'open' && branch && branch.journal.length >= branch.info.length
+  return Boolean(isLoaded) && currentHash().split('?')[0] === formatRoute({ page: 'session', session, key })
+}
+
+/** @param {import('./store.js').Store} store */
+async function writeAddress(store) {
+  const { session, key, branch, cursor, sessionScreen, scenario } = store.view
+  /** @type {SavedRun} */
+  const run = { session, key, branch, cursor: store.atEnd ? 0 : cursor }
+  /** @param {SavedRun|undefined} saved @param {string} hash */
+  const replace = (saved, hash) => {
+    if (store.view.session === session && showsSession(store))
+      history.replaceState({ ...history.state, run: saved }, '', hash)
+  }
+  try {
+    const { link } = await createShareLink(session, key, { branch, cursor, short: false })
+    const query = sessionScreen === 'player' && scenario?.own ? PLAYER_QUERY : ''
+    replace(run, formatRoute({ page: 'link', payload: link }) + query)
+  } catch {
+    // The run may be too long for a link. The previous link would open a different run, so show the session instead.
+    replace(undefined, formatRoute({ page: 'session', session, key }))
+  }
+}
