@@ -496,7 +496,7 @@ func TestBundlingErrorIncludesPosition(t *testing.T) {
 // In reload mode, every request reads the file again.
 func TestReloadModeRereadsAssets(t *testing.T) {
 	files := fstest.MapFS{"index.html": {Data: []byte("one")}}
-	a, err := newAssetServer(files, true, false)
+	a, err := newAssetServer(files, true, false, api.Site{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -513,7 +513,7 @@ func TestReloadModeRereadsAssets(t *testing.T) {
 func TestLocalOnlyServerSkipsBrotli(t *testing.T) {
 	page := fstest.MapFS{"index.html": {Data: []byte("<!doctype html>" + strings.Repeat("<p>the same</p>", 100))}}
 	for _, localOnly := range []bool{false, true} {
-		a, err := newAssetServer(page, false, localOnly)
+		a, err := newAssetServer(page, false, localOnly, api.Site{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -26,23 +26,24 @@ import (
 type assetServer struct {
 	sources fs.FS // unbundled source files, reread on every request; nil when serving bundles
 	files   map[string]*asset
+	site    api.Site
 }
 
 // newAssetServer bundles the front end from the given file system. If reload is true, it serves the
 // source files unbundled instead. If localOnly is true, it skips Brotli compression.
-func newAssetServer(from fs.FS, reload, localOnly bool) (*assetServer, error) {
+func newAssetServer(from fs.FS, reload, localOnly bool, site api.Site) (*assetServer, error) {
 	if reload {
-		return &assetServer{sources: from}, nil
+		return &assetServer{sources: from, site: site}, nil
 	}
 	bundled, err := bundle.Build(from)
 	if err != nil {
 		return nil, err
 	}
-	a := &assetServer{files: map[string]*asset{}}
+	a := &assetServer{files: map[string]*asset{}, site: site}
 	for name, content := range bundled {
-		file := newAsset(contentTypeOf(name), content)
+		file := a.newFile(name, content)
 		if !localOnly {
-			file.brotliBody = sync.OnceValue(func() []byte { return compressBrotli(content) })
+			file.brotliBody = sync.OnceValue(func() []byte { return compressBrotli(file.body) })
 		}
 		a.files[name] = file
 	}
@@ -50,6 +51,15 @@ func newAssetServer(from fs.FS, reload, localOnly bool) (*assetServer, error) {
 		go a.precompress()
 	}
 	return a, nil
+}
+
+// newFile returns the asset for a front-end file. It adds what the main page needs to know about its
+// deployment. The embed page needs none of that, because it shares no links.
+func (a *assetServer) newFile(name string, content []byte) *asset {
+	if name == "index.html" {
+		content = bytes.Replace(a.site.InsertInto(content), []byte("<title>"), []byte("<script>"+trailingSlashScript+"</script>\n<title>"), 1)
+	}
+	return newAsset(contentTypeOf(name), content)
 }
 
 // precompress compresses all files except source maps with Brotli, so that the first requests do
@@ -113,7 +123,7 @@ func (a *assetServer) lookup(name string) (*asset, error) {
 		if err != nil {
 			return nil, err
 		}
-		return newAsset(contentTypeOf(name), text), nil
+		return a.newFile(name, text), nil
 	}
 	if file, found := a.files[name]; found {
 		return file, nil

@@ -13,6 +13,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
+	"raftplay/server/api"
 	"raftplay/server/class"
 	"raftplay/server/fairshare"
 	"raftplay/web/handout"
@@ -30,7 +31,7 @@ type (
 // New returns a Server. It returns an error if the front end cannot be bundled or the store cannot
 // be read.
 func New(o Options) (*Server, error) {
-	a, err := newAssetServer(o.Assets, o.ReloadAssets, o.LocalOnly)
+	a, err := newAssetServer(o.Assets, o.ReloadAssets, o.LocalOnly, api.Site{PublicURL: o.PublicURL})
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +73,7 @@ func (s *Server) routes(assets *assetServer) chi.Router {
 	r.Method(http.MethodGet, "/metrics", promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{}))
 	r.Route("/api", func(r chi.Router) {
 		s.addRunRoutes(r)
-		r.Method(http.MethodGet, "/", http.RedirectHandler(swaggerUIPath, http.StatusFound))
+		r.Get("/", redirectTo(swaggerUIPath[1:]))
 		r.Get("/reference/*", func(w http.ResponseWriter, r *http.Request) { swaggerUI().ServeHTTP(w, r) })
 		r.Method(http.MethodGet, "/openapi.yaml", newAsset("application/yaml", openAPI))
 		r.Get("/sessions/{id}/live", s.connectSession)
@@ -89,8 +90,8 @@ func (s *Server) routes(assets *assetServer) chi.Router {
 	r.Get("/s/{id}", s.redirectShortLink)
 	r.Get("/c/{code}", s.redirectToClass)
 	r.Get("/c/{code}/", s.redirectToClass)
-	for from, to := range map[string]string{"/c": "/#/c", "/c/": "/#/c", "/class": "/#/class/new", "/class/new": "/#/class/new"} {
-		r.Method(http.MethodGet, from, http.RedirectHandler(to, http.StatusFound))
+	for from, to := range map[string]string{"/c": "#/c", "/c/": "#/c", "/class": "#/class/new", "/class/new": "#/class/new"} {
+		r.Get(from, redirectTo(to))
 	}
 	r.Get("/embed", assets.serveEmbed)
 	r.Get("/embed.html", assets.serveEmbed) // the name that a static site also has

@@ -65,7 +65,7 @@ test('the iframe title is HTML-escaped', () => {
  * Creates a Sharing for event 7 of branch 2, and records its requests to the server.
  * @param {(short: boolean) => Promise<import('../../static/js/net/wire.js').ShareLink>} respond
  */
-function createSharing(respond) {
+function createSharing(respond, bases = { page: ORIGIN, share: ORIGIN }) {
   /** @type {unknown[]} */
   const requests = []
   const shared = {
@@ -78,15 +78,10 @@ function createSharing(respond) {
     viewMode: /** @type {const} */ ('both'),
     captions: /** @type {const} */ ('full'),
   }
-  const sharing = new Sharing(
-    shared,
-    { start: 3, end: 20 },
-    { page: ORIGIN, share: ORIGIN },
-    (session, key, options) => {
-      requests.push({ session, key, ...options })
-      return respond(options.short)
-    },
-  )
+  const sharing = new Sharing(shared, { start: 3, end: 20 }, bases, (session, key, options) => {
+    requests.push({ session, key, ...options })
+    return respond(options.short)
+  })
   return { sharing, asked: requests }
 }
 
@@ -141,6 +136,19 @@ test('an embed refers to a long run by its id once the run is stored', async () 
   assert.match(sharing.text('embed'), /#1a+"/)
   await sharing.createLink(true)
   assert.match(sharing.text('embed'), /#k\/k7d2"/)
+})
+
+test('links to what a server stores never lead to the public URL', async () => {
+  const [page, share] = ['http://127.0.0.1:8080/', 'https://example.edu/raft/']
+  const link = `1${'a'.repeat(2000)}`
+  const { sharing } = createSharing(async () => ({ link, run: 'k7d2' }), { page, share })
+  await sharing.createLink(true)
+  assert.equal(sharing.text('link'), `${share}#/r/${link}`)
+  assert.equal(sharing.embed, `${share}embed.html?view=diagram&captions=full#${link}`)
+  assert.equal(sharing.text('short'), `${page}s/k7d2`)
+  assert.equal(sharing.text('watch'), `${page}#/s/s1/watching`)
+  assert.equal(sharing.text('act'), `${page}#/s/s1/acting`)
+  assert.deepEqual([sharing.isLocal('link'), sharing.isLocal('watch'), sharing.offersShortLink], [false, true, false])
 })
 
 test('live session links carry the read-only key or the edit key', () => {

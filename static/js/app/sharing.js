@@ -81,8 +81,12 @@ export class Sharing {
   /** Returns whether a link of the given kind opens only on this computer. @param {ShareMethod} method */
   isLocal(method) {
     const { page, share } = this.#bases
-    const { protocol, hostname } = new URL(method === 'link' || method === 'embed' ? share : page)
-    return protocol === 'file:' || isLocalhost(hostname)
+    return isLocalhost(new URL(method === 'link' || method === 'embed' ? share : page).hostname)
+  }
+
+  /** Whether a short link is worth offering. It is not if others can open the self-contained link but not this server. */
+  get offersShortLink() {
+    return !this.isLocal('short') || this.isLocal('link')
   }
 
   /** The event at which the shared link opens. */

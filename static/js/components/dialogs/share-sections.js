@@ -2,7 +2,7 @@
 // link or embed code.
 
 import { loadAllClassKeys, saveClassKeys } from '../../app/class-keys.js'
-import { MAX_SAFE_URL_LENGTH } from '../../app/share-urls.js'
+import { MAX_QR_URL_LENGTH, MAX_SAFE_URL_LENGTH } from '../../app/share-urls.js'
 import { formatRoute } from '../../app/route.js'
 import { serverHref, site } from '../../net/site.js'
 import { saveAsScenario } from '../../app/drafts.js'
@@ -57,7 +57,7 @@ export function renderLinkSection(dialog, startPosition) {
         h(
           'span',
           { class: 'warn' },
-          `Some chat apps truncate links longer than 2,000 characters. ${site.engine ? 'Send it by email, or export an HTML file' : 'Use the short link'} instead.`,
+          `Some chat apps truncate links longer than 2,000 characters. ${site.engine || !dialog.sharing.offersShortLink ? 'Send it by email, or export an HTML file' : 'Use the short link'} instead.`,
         ),
       ),
     omittedFile &&
@@ -66,6 +66,28 @@ export function renderLinkSection(dialog, startPosition) {
         { class: 'small' },
         `The text of ${omittedFile} is not included, because the file is a private challenge or is too large. On another server, the link opens the run without that text.`,
       ),
+  )
+}
+
+/**
+ * Renders the section for the QR code of a self-contained link to the public site. The code is too dense for a
+ * thumbnail, so it opens in full screen.
+ * @param {ShareDialog} dialog
+ */
+export function renderQrCodeSection(dialog) {
+  const { length } = dialog.sharing.text('link')
+  const fits = length <= MAX_QR_URL_LENGTH
+  return h(
+    'section',
+    { class: 'share-section' },
+    renderHeadingRow(
+      'qr',
+      'QR code',
+      fits ? `Opens this run at ${dialog.sharing.publicSite}` : 'The link to this run is too long for a QR code.',
+      fits &&
+        length > 0 &&
+        h('button', { class: 'btn', id: 'show-qr', onclick: () => dialog.setFullScreen('link') }, 'Show QR code'),
+    ),
   )
 }
 
@@ -108,7 +130,7 @@ export function renderShortLinkSection(dialog, text) {
             'div',
             { class: 'row' },
             copyButton(dialog, 'short'),
-            h('button', { class: 'btn', onclick: () => dialog.setFullScreen(true) }, 'Show full screen'),
+            h('button', { class: 'btn', onclick: () => dialog.setFullScreen('short') }, 'Show full screen'),
           ),
         ),
       ),

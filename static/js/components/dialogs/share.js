@@ -1,7 +1,7 @@
 // The share dialog. It copies a self-contained link to the run as soon as it opens, and has the other ways to share
 // on further tabs.
 
-import { canShareLive, isLocalhost, pageUrl, shareBase, sharesLocalFile } from '../../app/share-urls.js'
+import { canShareLive, pageUrl, shareBase, sharesLocalFile } from '../../app/share-urls.js'
 import { copyToClipboard } from '../../app/clipboard.js'
 import { describeRetention } from '../../app/retention.js'
 import { Sharing } from '../../app/sharing.js'
@@ -20,6 +20,7 @@ import {
   renderExportFormats,
   renderLinkSection,
   renderCopySection,
+  renderQrCodeSection,
   renderServerSection,
   renderShortLinkSection,
 } from './share-sections.js'
@@ -34,6 +35,12 @@ const TABS = {
   ...(canShareLive() && { live: 'Live' }),
   ...(!sharesLocalFile() && { embed: 'Embed' }),
   export: 'Export',
+}
+
+const LOCALHOST_NOTES = {
+  link: 'These links open only on this computer. To share runs through a published site, start Raftplay with --public-url.',
+  live: 'Live links open only on this computer, because the server runs on localhost.',
+  embed: 'This embed loads only on this computer. To load it from a published site, start Raftplay with --public-url.',
 }
 
 const COPIED_MESSAGES = {
@@ -61,8 +68,11 @@ export class ShareDialog extends Dialog {
    * @type {ShareMethod|''}
    */
   manualCopy = ''
-  /** Whether the dialog shows only the short link and its QR code, sized for a projector. */
-  fullScreen = false
+  /**
+   * The link whose QR code fills the dialog, sized for a projector, or '' if the dialog shows its tabs.
+   * @type {'link'|'short'|''}
+   */
+  fullScreen = ''
 
   get heading() {
     return this.fullScreen ? 'Open this run' : 'Share this run'
@@ -107,15 +117,14 @@ export class ShareDialog extends Dialog {
   }
 
   renderBody() {
-    const short = this.sharing.text('short')
     if (this.fullScreen)
       return [
         h(
           'div',
           { class: 'short-link-fullscreen' },
-          qrCode(short),
-          shortLinkText(short),
-          h('button', { class: 'btn', onclick: () => this.setFullScreen(false) }, 'Back'),
+          qrCode(this.sharing.text(this.fullScreen)),
+          this.fullScreen === 'short' && shortLinkText(this.sharing.text('short')),
+          h('button', { class: 'btn', onclick: () => this.setFullScreen('') }, 'Back'),
         ),
       ]
     const tab = this.#tab
@@ -129,12 +138,9 @@ export class ShareDialog extends Dialog {
       h('div', { class: 'share-panel', key: tab, role: 'tabpanel', 'aria-label': TABS[tab] }, this.#renderTab()),
       tab === 'link' && renderLocalFileNote(),
       tab !== 'export' &&
-        isLocalhost(location.hostname) &&
-        h(
-          'p',
-          { class: 'share-note', key: 'localhost' },
-          'You are on localhost. The link works only for people running their own Raftplay at the same address, and the other links work only on this machine.',
-        ),
+        !(tab === 'live' && site.engine) &&
+        this.sharing.isLocal(tab === 'live' ? 'watch' : tab) &&
+        h('p', { class: 'share-note', key: 'localhost' }, LOCALHOST_NOTES[tab]),
       h('p', { class: 'share-status', key: 'status', role: 'status' }, this.#renderStatus()),
     ]
   }
@@ -156,7 +162,8 @@ export class ShareDialog extends Dialog {
       case 'link':
         return [
           renderLinkSection(this, startPosition),
-          !site.engine && renderShortLinkSection(this, this.sharing.text('short')),
+          !site.engine && this.sharing.publicSite && renderQrCodeSection(this),
+          !site.engine && this.sharing.offersShortLink && renderShortLinkSection(this, this.sharing.text('short')),
         ]
       case 'live':
         if (site.engine) return [renderServerSection(this), renderClassSection(this)]
@@ -243,13 +250,12 @@ export class ShareDialog extends Dialog {
     await this.#createAndCopy('short')
   }
 
-  /** @param {boolean} large */
-  setFullScreen(large) {
-    this.fullScreen = large
+  /** @param {ShareDialog['fullScreen']} method */
+  setFullScreen(method) {
+    const opener = this.fullScreen === 'link' ? '#show-qr' : '#copy-short'
+    this.fullScreen = method
     this.refresh()
-    ;/** @type {HTMLElement|null} */ (
-      this.querySelector(large ? '.short-link-fullscreen .btn' : '#copy-short')
-    )?.focus()
+    ;/** @type {HTMLElement|null} */ (this.querySelector(method ? '.short-link-fullscreen .btn' : opener))?.focus()
   }
 }
 defineComponent('rp-share-dialog', ShareDialog)

@@ -1,0 +1,136 @@
+// Tests a server under a sub-path behind a reverse proxy, and links that lead to a public URL.
+
+import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { after } from 'node:test'
+import { assertAccessible } from './axe.js'
+import { serverTest } from './harness.js'
+import { startReverseProxy } from './reverse-proxy.js'
+import { startServer } from './server.js'
+
+const PREFIX = '/courses/raft'
+
+/** @typedef {import('./app-page.js').AppPage} AppPage */
+
+/** Stops the servers and proxies, which must outlive the pages that use them. @type {(() => Promise<void>)[]} */
+const cleanups = []
+after(() => Promise.all(cleanups.map(cleanup => cleanup())))
+
+/**
+ * Calls `body` with the URL, without a trailing slash, of a new server behind a reverse proxy.
+ * @param {boolean} strip  whether the proxy removes the sub-path
+ * @param {(url: string) => Promise<void>} body
+ */
+async function withProxiedServer(strip, body) {
+  const server = await startServer('--host', '127.0.0.1:*', '--base-path', PREFIX)
+  const proxy = await startReverseProxy(server.url, { prefix: PREFIX, strip })
+  cleanups.push(proxy.close, server.stop)
+  await body(proxy.url)
+}
+
+/** Waits for the QR code of a URL that starts with `start` to load. @param {AppPage} app @param {string} start */
+const waitForQrCode = (app, start) =>
+  app.page.getByAltText(`QR code for ${start}`).evaluate(image => /** @type {HTMLImageElement} */ (image).decode())
+
+/** Returns the address in an embed code. @param {string} code */
+const embedSource = code => /src="([^"]+)"/.exec(code)?.[1].replaceAll('&#38;', '&') ?? ''
+
+for (const strip of [false, true]) {
+  const proxy = `a proxy that ${strip ? 'removes' : 'forwards'} the sub-path`
+
+  serverTest(`links, embeds and the API reference work behind ${proxy}`, openPage =>
+    withProxiedServer(strip, async url => {
+      const app = await openPage({}, `${url}/#/playground`)
+      await app.chooseNodeAction(1, 'Time out')
+      const { page } = await openPage({}, `${url}/api`)
+      await page.getByText("Check the server's health").click()
+      await page.getByRole('button', { name: 'Try it out' }).click()
+      const [health] = await Promise.all([
+        page.waitForResponse(`${url}/healthz`),
+        page.getByRole('button', { name: 'Execute' }).click(),
+      ])
+      assert.equal(health.status(), 200)
+
+      const links = [await app.share('Link'), await app.share('Short link'), await app.share('Watch live')]
+      for (const link of [...links, embedSource(await app.share('Embed'))]) {
+        assert.ok(link.startsWith(`${url}/`), link)
+        await page.goto('about:blank')
+        await page.goto(link)
+        await page.getByText('candidate').filter({ visible: true }).first().waitFor()
+      }
+      const opened = await page.getByRole('link', { name: 'Open in Raftplay' }).evaluate(a => String(a))
+      assert.equal(opened, links[0])
+    }),
+  )
+
+  serverTest(`a class works behind ${proxy}`, openPage =>
+    withProxiedServer(strip, async url => {
+      const teacher = await openPage({}, `${url}/class/new`)
+      await teacher.page.getByLabel('Title').fill('Week 5')
+      await teacher.page.getByText('Assign challenges').click()
+      await teacher.page.getByRole('checkbox', { name: /^Elect N-2/ }).press(' ')
+      await teacher.button('Create class').press('Enter')
+      const code = (await teacher.button(/^Class code /).innerText()).replace(/^Class code|\s/g, '')
+      await teacher.waitForText(`${url.replace('http://', '')}/c`)
+      await waitForQrCode(teacher, `${url}/c/${code}`)
+
+      const student = await openPage({}, `${url}/c/${code}`)
+      await student.page.getByLabel('Your nickname').fill('Lynx')
+      await student.button('Join').press('Enter')
+      await student.button('Class menu').click()
+      for (const item of ['Challenges', 'Elect N-2']) await student.menuItem(item).last().click()
+      await student.chooseNodeAction(2, 'Time out')
+      for (const name of ['from N-2 to N-1', 'from N-1 to N-2'])
+        await student.page
+          .locator('#diagram, main:not(:has(#diagram)) rp-cluster')
+          .getByRole('button', { name })
+          .click()
+
+      await teacher.button(/^Submissions: 1/).click()
+      const [table] = await Promise.all([
+        teacher.page.waitForEvent('download'),
+        teacher.button('Download all submissions (CSV)').click(),
+      ])
+      assert.ok((await readFile(await table.path(), 'utf8')).includes(`${url}/#/r/`))
+    }),
+  )
+
+  serverTest(
+    `the page opens without the trailing slash behind ${proxy}`,
+    openPage =>
+      withProxiedServer(strip, async url => {
+        const app = await openPage({}, `${url}#/learn`)
+        await app.page.getByRole('link', { name: 'Log puzzles' }).waitFor()
+        assert.equal(app.page.url(), `${url}/#/learn`)
+      }),
+    // The browser preloads the page's files before the page can correct its address.
+    { expected: strip ? /status of 404|MIME type/ : undefined },
+  )
+}
+
+serverTest('with a public URL, only self-contained links lead to the other site', async (openPage, hosted) => {
+  const publicUrl = hosted.url.replace('127.0.0.1', 'localhost')
+  const local = await startServer('--public-url', publicUrl)
+  cleanups.push(local.stop)
+  const app = await openPage({}, `${local.url}/#/playground`)
+  await app.chooseNodeAction(1, 'Time out')
+  assert.ok((await app.share('Watch live')).startsWith(`${local.url}/#/s/`))
+  assert.ok((await app.share('Short link')).startsWith(`${local.url}/s/`))
+  const links = [await app.share('Link'), embedSource(await app.share('Embed'))]
+  await app.runCommand('Share a link…')
+  await app.button('Show QR code').waitFor()
+  await assertAccessible(app, 'share dialog with a public URL')
+  await app.button('Show QR code').press('Enter')
+  await waitForQrCode(app, links[0])
+  for (const link of links) {
+    assert.ok(link.startsWith(`${publicUrl}/`), link)
+    const { page } = await openPage({}, link)
+    await page.getByText('candidate').filter({ visible: true }).first().waitFor()
+  }
+})
+
+serverTest('the Share dialog says that a link to localhost opens only on this computer', async openPage => {
+  const app = await openPage()
+  await app.runCommand('Share a link…')
+  await app.waitForText('These links open only on this computer.')
+})
