@@ -3,6 +3,8 @@ package repo
 import (
 	"go/ast"
 	"go/types"
+	"maps"
+	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -65,6 +67,7 @@ var layers = map[string]int{
 	"web/worksheet":                        6,
 	"web/handout":                          11,
 	"web":                                  12,
+	"cmd/engine":                           13,
 	"cmd/genschema":                        13,
 	"cmd/raftplay":                         14,
 	"cmd/genengine":                        14,
@@ -79,8 +82,19 @@ const module = "raftplay/"
 // loadPackages returns the module's non-test packages, keyed by directory. It reads dependencies
 // from compiler export data, which is ten times faster than parsing them.
 var loadPackages = sync.OnceValues(func() (map[string]*packages.Package, error) {
-	all, err := packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedFiles | packages.NeedImports |
-		packages.NeedTypes | packages.NeedTypesInfo | packages.NeedSyntax}, "./...")
+	return loadMatching(packages.Config{}, "./...")
+})
+
+// loadBrowserPackages is like loadPackages for the packages that have code only for WebAssembly.
+var loadBrowserPackages = sync.OnceValues(func() (map[string]*packages.Package, error) {
+	// The engine is built with -trimpath, so the flag lets both share the build cache.
+	config := packages.Config{Env: append(os.Environ(), "GOOS=js", "GOARCH=wasm"), BuildFlags: []string{"-trimpath"}}
+	return loadMatching(config, "./cmd/engine", "./server/storage/indexeddb")
+})
+
+func loadMatching(config packages.Config, patterns ...string) (map[string]*packages.Package, error) {
+	config.Mode = packages.NeedName | packages.NeedFiles | packages.NeedImports | packages.NeedTypes | packages.NeedTypesInfo | packages.NeedSyntax
+	all, err := packages.Load(&config, patterns...)
 	if err != nil {
 		return nil, err
 	}
@@ -94,13 +108,19 @@ var loadPackages = sync.OnceValues(func() (map[string]*packages.Package, error) 
 		}
 	}
 	return loaded, nil
-})
+}
 
 func TestPackagesImportOnlyLowerLayers(t *testing.T) {
 	loaded, err := loadPackages()
 	if err != nil {
 		t.Fatal(err)
 	}
+	inBrowser, err := loadBrowserPackages()
+	if err != nil {
+		t.Fatal(err)
+	}
+	loaded = maps.Clone(loaded)
+	maps.Copy(loaded, inBrowser)
 	for dir, p := range loaded {
 		layer, known := layers[dir]
 		if !known {

@@ -85,6 +85,7 @@ func TestNoDeclarationIsUsedOnlyByTests(t *testing.T) {
 			used[o] = true
 		}
 	}
+	usedInBrowser := namesUsedInBrowser(t)
 	known, receivers := interfacesByMethod(loaded), receiversByMethod(loaded)
 	listed := map[string]bool{}
 	for _, p := range loaded {
@@ -92,7 +93,7 @@ func TestNoDeclarationIsUsedOnlyByTests(t *testing.T) {
 			continue
 		}
 		for name, o := range declarations(p) {
-			if used[o] || implementsAny(receivers[o], known[o.Name()]) {
+			if used[o] || usedInBrowser[types.ObjectString(o, nil)] || implementsAny(receivers[o], known[o.Name()]) {
 				continue
 			}
 			if p.PkgPath == labHost && o.Exported() {
@@ -108,6 +109,22 @@ func TestNoDeclarationIsUsedOnlyByTests(t *testing.T) {
 			t.Errorf("%s is now used or no longer exists: remove it from allowedUnused", name)
 		}
 	}
+}
+
+// namesUsedInBrowser returns the descriptions of the objects that the WebAssembly code uses. That
+// code is loaded separately, so its objects cannot be compared by identity.
+func namesUsedInBrowser(t *testing.T) map[string]bool {
+	loaded, err := loadBrowserPackages()
+	if err != nil {
+		t.Fatal(err)
+	}
+	used := map[string]bool{}
+	for _, p := range loaded {
+		for _, o := range p.TypesInfo.Uses {
+			used[types.ObjectString(o, nil)] = true
+		}
+	}
+	return used
 }
 
 // receiversByMethod maps each method to the types that have it, directly or through embedding.

@@ -1,0 +1,136 @@
+package web
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/go-chi/chi/v5"
+	"github.com/prometheus/client_golang/prometheus"
+
+	"raftplay/scenarios/watch"
+	"raftplay/server/api"
+	"raftplay/server/session"
+	"raftplay/server/storage/kv"
+)
+
+// testWorker is a Worker with one local scenario, which is named "mine".
+type testWorker struct {
+	*Worker
+	t *testing.T
+}
+
+func newTestWorker(t *testing.T, loadHandout func() ([]byte, error)) testWorker {
+	log := slog.New(slog.NewTextHandler(failingLogWriter{t}, &slog.HandlerOptions{Level: slog.LevelError}))
+	hub := session.NewHub(api.DefaultLimits(), session.NewMetrics(prometheus.NewRegistry()), log, kv.NewMemory(1<<20))
+	t.Cleanup(hub.Close)
+	local := watch.Fixed([]watch.File{{Name: "week1/mine.yaml", Text: "title: Mine\nsteps: [campaign: N-1]\n"}}, log)
+	t.Cleanup(local.Close)
+	w, err := NewWorker(Options{Hub: hub, Log: log, LocalScenarios: local, NoLibrary: true}, loadHandout)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return testWorker{w, t}
+}
+
+func (w testWorker) request(method, path, key, body string) (int, string) {
+	r := httptest.NewRequest(method, path, strings.NewReader(body))
+	r.Header.Set("Content-Type", "application/json")
+	r.Header.Set("Authorization", "Bearer "+key)
+	resp := httptest.NewRecorder()
+	w.ServeHTTP(resp, r)
+	return resp.Code, resp.Body.String()
+}
+
+func (w testWorker) start(body string) (keys sessionKeys) {
+	w.t.Helper()
+	status, text := w.request(http.MethodPost, "/api/sessions", "", body)
+	if status != http.StatusCreated || json.Unmarshal([]byte(text), &keys) != nil {
+		w.t.Fatalf("status %d: %s", status, text)
+	}
+	return keys
+}
+
+// A route that is added only to the network server would be missing from static sites.
+func TestWorkerHasEveryRouteThatNeedsNoServer(t *testing.T) {
+	routes := func(router chi.Router) (found []string) {
+		_ = chi.Walk(router, func(method, route string, _ http.Handler, _ ...func(http.Handler) http.Handler) error {
+			found = append(found, method+" "+route)
+			return nil
+		})
+		return found
+	}
+	inWorker := routes(newTestWorker(t, nil).server.router)
+	serverOnly := []string{"GET /api/", "GET /api/reference/*", "GET /api/openapi.yaml", "GET /api/sessions/{id}/live", "POST /api/report/rerun"}
+	for _, route := range routes(newTestServer(t, nil).router) {
+		if strings.Contains(route, " /api/") && !strings.Contains(route, "/api/classes") && slices.Contains(inWorker, route) == slices.Contains(serverOnly, route) {
+			t.Errorf("%s must be either in addRunRoutes or listed as server-only", route)
+		}
+	}
+}
+
+func TestWorkerServesFixedScenariosAndQRCodesForAnySite(t *testing.T) {
+	w := newTestWorker(t, nil)
+	for path, want := range map[string]string{"/api/scenarios": `[{"name":"mine","title":"Mine"`, "/api/qr.svg?text=https://example.edu/raft/": "<svg"} {
+		if status, text := w.request(http.MethodGet, path, "", ""); status != http.StatusOK || !strings.HasPrefix(text, want) {
+			t.Errorf("%s: status %d: %.200s", path, status, text)
+		}
+	}
+}
+
+func TestWorkerRetriesTheHandoutTemplateUntilItLoads(t *testing.T) {
+	calls := 0
+	w := newTestWorker(t, func() ([]byte, error) {
+		switch calls++; calls {
+		case 1:
+			return nil, errors.New("offline")
+		case 2:
+			return []byte("<h1>404</h1>"), nil
+		}
+		return []byte(`<script type="application/json" id="run"></script>`), nil
+	})
+	keys := w.start(`{"scenario":"mine"}`)
+	for i, want := range []int{http.StatusServiceUnavailable, http.StatusServiceUnavailable, http.StatusOK, http.StatusOK} {
+		if status, text := w.request(http.MethodGet, "/api/sessions/"+keys.Session+"/export?format=html", keys.Key, ""); status != want {
+			t.Errorf("export %d: got status %d, want %d: %.200s", i+1, status, want, text)
+		}
+	}
+	if calls != 3 {
+		t.Errorf("the template was loaded %d times, want 3", calls)
+	}
+}
+
+func TestWorkerConnectionsUseTheServersFramesAndCloseCodes(t *testing.T) {
+	w := newTestWorker(t, nil)
+	keys := w.start(`{"scenario":"mine"}`)
+	for _, test := range []struct {
+		name, session, key, lastFrame string
+		code                          int
+	}{
+		{"closed by the page", keys.Session, keys.Key, `"is":"done"`, closeAbnormal},
+		{"wrong key", keys.Session, "wrong", `"is":"goodbye"`, api.CloseNotAllowed},
+		{"unknown session", "UNKNOWN", keys.Key, `"is":"goodbye"`, api.CloseNotFound},
+	} {
+		ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
+		incoming := make(chan []byte, 2)
+		incoming <- []byte(`{"do":"hello","v":1,"key":"` + test.key + `"}`)
+		incoming <- []byte(`{"do":"name","id":1,"branch":1,"name":"first"}`)
+		var last string
+		code := w.Connect(ctx, &url.URL{Path: "/api/sessions/" + test.session + "/live"}, incoming, func(frame []byte) {
+			if last = string(frame); strings.Contains(last, `"is":"done"`) || strings.Contains(last, `"is":"rejected"`) {
+				cancel()
+			}
+		})
+		cancel()
+		if code != test.code || !strings.Contains(last, test.lastFrame) {
+			t.Errorf("%s: got code %d after %s, want code %d after %s", test.name, code, last, test.code, test.lastFrame)
+		}
+	}
+}
