@@ -26,6 +26,7 @@ var openAPI []byte
 type (
 	metricsGatherer = prometheus.Gatherer
 	classRegistry   = *class.Registry
+	frontEnd        = *assetServer
 )
 
 // New returns a Server. It returns an error if the front end cannot be bundled or the store cannot
@@ -39,13 +40,14 @@ func New(o Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.assets = a
 	s.classes = class.NewRegistry(o.Hub)
 	s.classLookupRate = fairshare.NewRateLimiter(classLookupsPerSecond, classLookupBurst, maxHTTPDelay)
 	s.handoutGenerator = func() (*handout.Generator, error) { return handout.New(o.Assets) }
 	if !o.ReloadAssets {
 		s.handoutGenerator = sync.OnceValues(s.handoutGenerator)
 	}
-	s.router = s.routes(a)
+	s.router = s.routes()
 	return s, nil
 }
 
@@ -63,7 +65,7 @@ func (s *Server) serveHealth(w http.ResponseWriter, _ *http.Request) {
 // compressResponse is middleware that compresses text responses.
 var compressResponse = middleware.Compress(5, "application/json", "application/yaml", "image/svg+xml", "text/*")
 
-func (s *Server) routes(assets *assetServer) chi.Router {
+func (s *Server) routes() chi.Router {
 	r := chi.NewRouter()
 	r.Use(commonHeaders, limitKeepAlive, s.logRequests, s.recoverHandlerPanics, resolveClientIP(s.BehindProxy), s.warnProxyMisconfigured, s.Hosts.checkOrigin, middleware.GetHead, s.identifyMember, s.limitBandwidth)
 	if s.RunsProgram {
@@ -93,9 +95,9 @@ func (s *Server) routes(assets *assetServer) chi.Router {
 	for from, to := range map[string]string{"/c": "#/c", "/c/": "#/c", "/class": "#/class/new", "/class/new": "#/class/new"} {
 		r.Get(from, redirectTo(to))
 	}
-	r.Get("/embed", assets.serveEmbed)
-	r.Get("/embed.html", assets.serveEmbed) // the name that a static site also has
-	r.Get("/*", assets.ServeHTTP)
+	r.Get("/embed", s.assets.serveEmbed)
+	r.Get("/embed.html", s.assets.serveEmbed) // the name that a static site also has
+	r.Get("/*", s.assets.ServeHTTP)
 	return r
 }
 

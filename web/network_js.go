@@ -1,6 +1,6 @@
 package web
 
-// A browser has one user, no classes and no metrics. This file takes the place of the code for
+// A browser has one user and no classes, metrics or front-end files. This file takes the place of the code for
 // them, whose dependencies would enlarge the engine's download.
 
 import (
@@ -14,6 +14,7 @@ import (
 type (
 	metricsGatherer struct{}
 	classRegistry   struct{}
+	frontEnd        struct{}
 )
 
 func (*Server) withMember(ctx context.Context, _ credentials) (context.Context, error) {

@@ -62,6 +62,7 @@ type Options struct {
 type Server struct {
 	Options
 	router         chi.Router
+	assets         frontEnd
 	libraryCatalog func() *asset // libraryCatalog returns the encoded list of built-in scenarios.
 	library        map[string]cachedScenario
 	// handoutGenerator returns the generator for standalone HTML exports.

@@ -12,6 +12,7 @@ import (
 	"raftplay/server/api"
 	"raftplay/server/replay"
 	"raftplay/static"
+	"raftplay/web/bundle"
 )
 
 // generate plays a scenario and returns its handout and the run.
@@ -108,7 +109,7 @@ func TestHandoutIsSelfContained(t *testing.T) {
 		}
 	}
 	for _, text := range []string{texts["script"], texts["style"]} {
-		if len(text) < 10_000 || !strings.Contains(policy, "'"+cspHash(text)+"'") {
+		if len(text) < 10_000 || !strings.Contains(policy, bundle.HashSource([]byte(text))) {
 			t.Errorf("policy %q does not allow this content: %.100s", policy, text)
 		}
 	}
