@@ -87,6 +87,9 @@ export class App extends Viewer {
       revision: this.store.view.revision + 1,
     })
     this.#connect(session, key, cursor)
+    // The player saves the step that it shows, and a link must not change the progress of a built-in scenario.
+    if (openedFromLink && this.#linkTarget.inPlayer)
+      this.#afterConnecting(() => this.store.view.scenario?.own && this.showSessionScreen('player'))
   }
 
   /** @param {string} session @param {string} key @param {number} [cursor]  The event to show first. */
@@ -94,9 +97,6 @@ export class App extends Viewer {
     this.#session = new Session(this.store, session, key, (text, tone) => this.showToast(text, tone), cursor)
     this.#actionQueue = this.#createActionQueue(this.#session)
     this.#session.live.start()
-    // The player saves the step that it shows, and a link must not change the progress of a built-in scenario.
-    if (openedFromLink && this.#linkTarget.inPlayer)
-      this.#afterConnecting(() => this.store.view.scenario?.own && this.showSessionScreen('player'))
   }
 
   /**
