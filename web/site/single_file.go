@@ -3,6 +3,7 @@ package site
 import (
 	"encoding/base64"
 	"fmt"
+	"html"
 	"strings"
 
 	"raftplay/web/bundle"
@@ -25,6 +26,7 @@ func BuildSingleFile(o Options) ([]byte, error) {
 	for _, name := range files.sortedNames() {
 		fmt.Fprintf(&embedded, `<script type="application/octet-stream" data-file="%s">%s</script>`+"\n", name, base64.StdEncoding.EncodeToString(files[name]))
 	}
+	fmt.Fprintf(&embedded, "<template id=\"third-party-notices\">\n%s</template>\n", html.EscapeString(notices))
 	// The inlined script can contain the text of any tag, so search for the end of the body backward.
 	text := string(config.InsertInto(insertPolicy(page.HTML, policy)))
 	end := strings.LastIndex(text, "</body>")

@@ -9,6 +9,7 @@ package site
 import (
 	"bytes"
 	"crypto/sha256"
+	_ "embed"
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
@@ -44,7 +45,14 @@ const (
 	indexFile         = "index.html"
 	embedFile         = "embed.html"
 	serviceWorkerFile = "service-worker.js"
+	noticesFile       = "third-party-notices.txt"
 )
+
+// notices holds the licenses of the third-party code in the engine and in this program. The script
+// .config/update-notices generates it.
+//
+//go:embed third-party-notices.txt
+var notices string
 
 // contentPolicy is the server's Content Security Policy without WebSockets and with permission to
 // run the engine. It lacks frame-ancestors, which browsers ignore in a meta tag.
@@ -67,7 +75,11 @@ func Build(o Options) (Files, error) {
 	for _, name := range []string{indexFile, embedFile} {
 		files[name] = config.InsertInto(insertPolicy(files[name], contentPolicy))
 	}
-	return files, addServiceWorker(files, o.Assets)
+	if err := addServiceWorker(files, o.Assets); err != nil {
+		return nil, err
+	}
+	files[noticesFile] = []byte(notices) // The page never loads this file, so the service worker omits it.
+	return files, nil
 }
 
 // buildEngineFiles returns the files that the page loads in order to work without a server, and the

@@ -123,6 +123,17 @@ func TestSiteCachesEveryFileThatItRefersTo(t *testing.T) {
 	}
 }
 
+func TestSiteAndSingleFileIncludeLicenseNotices(t *testing.T) {
+	o := testOptions(t)
+	page, err := BuildSingleFile(o)
+	must(t, err)
+	for what, text := range map[string][]byte{"site": build(t, o)[noticesFile], "single file": page} {
+		if !bytes.Contains(text, []byte("wasm_exec.js (LICENSE)")) {
+			t.Errorf("the %s lacks the license of the Go runtime", what)
+		}
+	}
+}
+
 func TestOutputDependsOnlyOnOptions(t *testing.T) {
 	first, second := build(t, testOptions(t)), build(t, testOptions(t)) // The scenarios are in different directories.
 	if !maps.EqualFunc(first, second, bytes.Equal) {
