@@ -68,6 +68,7 @@ var layers = map[string]int{
 	"web/handout":                          11,
 	"web":                                  12,
 	"cmd/engine":                           13,
+	"cmd/gendocs":                          13,
 	"cmd/genschema":                        13,
 	"cmd/raftplay":                         14,
 	"cmd/genengine":                        14,
