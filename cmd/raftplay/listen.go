@@ -8,6 +8,9 @@ import (
 	"syscall"
 )
 
+// windowsAddressInUse is WSAEADDRINUSE, which Windows returns instead of EADDRINUSE.
+const windowsAddressInUse = syscall.Errno(10048)
+
 // listen opens a TCP listener on address. If the address is in use, the error
 // says whether the process that holds it is another Raftplay server.
 func listen(address string, log *slog.Logger) (net.Listener, error) {
@@ -15,7 +18,7 @@ func listen(address string, log *slog.Logger) (net.Listener, error) {
 	switch {
 	case err == nil:
 		return &loggingListener{Listener: listener, log: log}, nil
-	case !errors.Is(err, syscall.EADDRINUSE):
+	case !errors.Is(err, syscall.EADDRINUSE) && !errors.Is(err, windowsAddressInUse):
 		return nil, err
 	}
 	owner := "another program"
