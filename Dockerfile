@@ -1,15 +1,19 @@
-# Builds a minimal image that contains only the static raftplay binary and CA certificates.
+# Builds a minimal image that contains only the static raftplay binary, license notices and CA certificates.
 #   docker build -t raftplay .
 #   docker run --rm -p 127.0.0.1:8080:8080 --read-only -v raftplay-data:/data raftplay
 FROM golang:1.26 AS build
 WORKDIR /src
 COPY . .
+ENV CGO_ENABLED=0
+# The release tag embeds the WebAssembly engine, so that "raftplay site" works in the image.
 RUN --mount=type=cache,target=/go/pkg/mod --mount=type=cache,target=/root/.cache/go-build \
-    CGO_ENABLED=0 go build -trimpath -ldflags="-s -w" -o /out/raftplay ./cmd/raftplay
+    go run -trimpath ./cmd/genengine && \
+    go build -trimpath -tags release -ldflags="-s -w" -o /out/raftplay ./cmd/raftplay
 RUN mkdir /out/data
 
 FROM scratch
 COPY --from=build /out/raftplay /raftplay
+COPY --from=build /src/web/site/third-party-notices.txt /
 # The server needs these certificates to verify a PostgreSQL server with sslmode=verify-full.
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 # The server writes only to /data.
