@@ -245,6 +245,19 @@ func TestVersionPrintsAllVersions(t *testing.T) {
 	}
 }
 
+func TestVersionPrintsReleaseVersion(t *testing.T) {
+	// The linker silently ignores a -X flag that names a missing variable.
+	config, err := os.ReadFile("../../.config/goreleaser.yaml")
+	if err != nil || !strings.Contains(string(config), "-X main.releaseVersion=") {
+		t.Errorf("GoReleaser does not set releaseVersion (error: %v)", err)
+	}
+	releaseVersion = "v1.2.3"
+	t.Cleanup(func() { releaseVersion = "" })
+	if out, _, _ := raftplay("", "version"); !strings.HasPrefix(out, "raftplay          v1.2.3\n") {
+		t.Errorf("the release version is missing from:\n%s", out)
+	}
+}
+
 func TestManPageCoversEveryCommandAndFlag(t *testing.T) {
 	page, _, status := raftplay("", "manual")
 	if status != exitOK || !strings.HasPrefix(page, ".nh\n.TH") {

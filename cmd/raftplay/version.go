@@ -14,6 +14,10 @@ import (
 	"raftplay/server/link"
 )
 
+// releaseVersion is the version of a release, such as "v1.2.0". GoReleaser sets it with the linker's
+// -X flag, and it is empty in other builds.
+var releaseVersion string
+
 func newVersionCommand() *cli.Command {
 	return &cli.Command{
 		Name:         "version",
@@ -52,6 +56,6 @@ behavior version  %s (supports %s)
 link format       %s (supports %s)
 commit            %s
 go                %s %s/%s
-`, module, sim.LatestVersion().Version, strings.Join(supported, ", "), link.Formats[len(link.Formats)-1], strings.Join(link.Formats, ", "),
+`, cmp.Or(releaseVersion, module), sim.LatestVersion().Version, strings.Join(supported, ", "), link.Formats[len(link.Formats)-1], strings.Join(link.Formats, ", "),
 		commit, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 }
