@@ -8,7 +8,8 @@
 //
 // where scenarios is an optional array of {name, text} and database names the IndexedDB database.
 // The program adds the function receive(message), which never blocks, and posts the message
-// {type: "ready", storageError}. See [engine.receive] for the other messages.
+// {type: "ready", storageError}. If IndexedDB fails later, the program continues in memory and posts
+// {type: "storageFailed", storageError}. See [engine.receive] for the other messages.
 package main
 
 import (
@@ -57,13 +58,16 @@ func main() {
 // start connects a new engine to host and posts the ready message.
 func start(host js.Value, log *slog.Logger) error {
 	debug.SetMemoryLimit(heapBytes)
+	e := newEngine(host)
 	ready := message{"type": "ready"}
-	store, err := indexeddb.Open(stringField(host, "database"))
+	store, err := indexeddb.Open(stringField(host, "database"), func(err error) {
+		ready["storageError"] = err.Error() // The failure can precede the ready message.
+		e.post(message{"type": "storageFailed", "storageError": err.Error()})
+	})
 	if err != nil {
 		store, ready["storageError"] = kv.NewMemory(indexeddb.MaxBytes), err.Error()
 	}
 	hub := session.NewHub(browserLimits(), &session.Metrics{}, log, store)
-	e := newEngine(host)
 	options := web.Options{Hub: hub, Log: log, LocalScenarios: localScenarios(host.Get("scenarios"), log), NoLibrary: host.Get("noLibrary").Truthy()}
 	if e.worker, err = web.NewWorker(options, func() ([]byte, error) { return e.fetchFile("handout") }); err != nil {
 		return err

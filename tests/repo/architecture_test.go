@@ -54,6 +54,7 @@ var layers = map[string]int{
 	"server/link":                          8,
 	"server/storage/indexeddb":             9,
 	"server/storage/kv":                    8,
+	"server/storage/kv/kvtest":             9,
 	"server/storage/postgres":              8,
 	"server/storage/sqlite":                8,
 	"server/storage/storagetest":           8,
@@ -76,6 +77,7 @@ var layers = map[string]int{
 	"tests/bench/publish":                  13,
 	"tests/load":                           13,
 	"tests/parity":                         13,
+	"tests/wasm":                           13,
 }
 
 const module = "raftplay/"

@@ -2,6 +2,7 @@ package repo
 
 import (
 	"go/ast"
+	"go/build"
 	"go/parser"
 	"go/token"
 	"io/fs"
@@ -20,6 +21,14 @@ var (
 	packagePath      = regexp.MustCompile(`\./[a-z/-]+`)
 )
 
+// isWebAssemblyFile reports whether the build for js/wasm includes the Go file at path.
+func isWebAssemblyFile(path string) bool {
+	context := build.Default
+	context.GOOS, context.GOARCH = "js", "wasm"
+	included, _ := context.MatchFile(filepath.Split(path))
+	return included
+}
+
 // ./check runs the race detector on a fixed list of packages. The list must include every tested
 // package that starts a goroutine.
 func TestRaceDetectorCoversConcurrentPackages(t *testing.T) {
@@ -31,6 +40,9 @@ func TestRaceDetectorCoversConcurrentPackages(t *testing.T) {
 	err := filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasPrefix(path, "node_modules") {
 			return err
+		}
+		if native, err := build.Default.MatchFile(filepath.Dir(path), d.Name()); err != nil || !native && isWebAssemblyFile(path) {
+			return err // WebAssembly has no race detector.
 		}
 		files := token.NewFileSet()
 		file, err := parser.ParseFile(files, path, nil, parser.SkipObjectResolution)

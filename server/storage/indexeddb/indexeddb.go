@@ -27,24 +27,27 @@ const (
 // MaxBytes is the capacity of the store. Beyond it, the least recently used runs are evicted.
 const MaxBytes = 32 << 20
 
-// These errors complete the sentence "Runs are not being saved because ...".
 var (
 	errBlocked  = errors.New("the browser does not allow this page to store data")
-	errTimeout  = errors.New("the browser's storage did not respond")
-	errQuota    = errors.New("the browser's storage is full")
-	errDeleted  = errors.New("the browser's data for this site was deleted")
-	errUpgraded = errors.New("a newer version of this site has taken over the browser's storage")
+	errTimeout  = errors.New("the browser’s storage did not respond")
+	errQuota    = errors.New("the browser’s storage is full")
+	errCanceled = errors.New("the browser canceled a write to its storage")
+	errDeleted  = errors.New("the browser’s data for this site was deleted")
+	errUpgraded = errors.New("a newer version of this site has taken over the browser’s storage")
 )
 
 // Open returns a store in the IndexedDB database with the given name, which it creates if necessary.
 // All tabs that open the same name share the store. Open and the store's methods wait for the
 // JavaScript event loop, so a [js.Func] must call them in a new goroutine.
-func Open(name string) (storage.Store, error) {
+//
+// If the database fails later, the store calls onFailure and continues in memory; see [kv.New].
+// The text of that error, and of an error from Open, is a clause that tells the user what happened.
+func Open(name string, onFailure func(error)) (storage.Store, error) {
 	db, err := openDatabase(name)
 	if err != nil {
 		return nil, err
 	}
-	return kv.New(db, MaxBytes, func(error) {}), nil
+	return kv.New(db, MaxBytes, onFailure), nil
 }
 
 // database implements [kv.Database].
@@ -123,14 +126,17 @@ func (db *database) Transact(do func(kv.Scanner) []kv.Write) error {
 	pending.add(tx, "complete", func(js.Value) { done <- nil })
 	pending.add(tx, "abort", func(js.Value) { done <- translateException(tx.Get("error")) })
 
-	writes := do(func(prefix string) (found []kv.Item) {
+	writes := do(func(path string) (found []kv.Item) {
 		if err == nil {
-			found, err = scan(items, prefix)
+			found, err = scan(items, path)
 		}
 		return found
 	})
 	if err == nil {
-		err = catch(func() { write(items, writes) })
+		err = catch(func() {
+			write(items, writes)
+			tx.Call("commit")
+		})
 	}
 	if err != nil {
 		_ = catch(func() { tx.Call("abort") }) // The transaction may have ended already.
@@ -147,47 +153,75 @@ func (db *database) explain(err error) error {
 	return err
 }
 
-func prefixRange(prefix string) js.Value {
-	return js.Global().Get("IDBKeyRange").Call("bound", prefix, kv.PrefixEnd(prefix), false, true)
+// keyRange returns the IDBKeyRange of the keys that path selects.
+func keyRange(path string) js.Value {
+	last, _ := kv.LastKey(path)
+	return js.Global().Get("IDBKeyRange").Call("bound", path, last)
 }
 
-// scan reads the items of an object store whose keys start with prefix.
-func scan(store js.Value, prefix string) (items []kv.Item, err error) {
-	var keys, values js.Value
-	if err := catch(func() {
-		keys, values = store.Call("getAllKeys", prefixRange(prefix)), store.Call("getAll", prefixRange(prefix))
-	}); err != nil {
+// scan reads the items of an object store that path selects.
+func scan(store js.Value, path string) ([]kv.Item, error) {
+	if _, isRange := kv.LastKey(path); !isRange { // A lookup is much faster than a range of one key.
+		value, err := await(func() js.Value { return store.Call("get", path) })
+		if err != nil || value.IsUndefined() {
+			return nil, err
+		}
+		return []kv.Item{{Key: path, Value: copyBytes(value)}}, nil
+	}
+	var keysRequest js.Value
+	values, err := await(func() js.Value { // Requests finish in order, and a failure aborts all later ones.
+		keysRequest = store.Call("getAllKeys", keyRange(path))
+		return store.Call("getAll", keyRange(path))
+	})
+	if err != nil {
 		return nil, err
+	}
+	keys := keysRequest.Get("result")
+	items := make([]kv.Item, keys.Length())
+	for i := range items {
+		items[i] = kv.Item{Key: keys.Index(i).String(), Value: copyBytes(values.Index(i))}
+	}
+	return items, nil
+}
+
+// await calls start, which must return an IDBRequest, and waits for the request's result.
+func await(start func() js.Value) (js.Value, error) {
+	var request js.Value
+	if err := catch(func() { request = start() }); err != nil {
+		return js.Undefined(), err
 	}
 	var pending listeners
 	defer pending.removeAll()
-	done := make(chan error, 1) // Requests finish in order, and a failure aborts all later ones.
-	pending.add(values, "success", func(js.Value) { done <- nil })
-	pending.add(values, "error", func(js.Value) { done <- translateException(values.Get("error")) })
+	done := make(chan error, 1)
+	pending.add(request, "success", func(js.Value) { done <- nil })
+	pending.add(request, "error", func(js.Value) { done <- translateException(request.Get("error")) })
 	if err := <-done; err != nil {
-		return nil, err
+		return js.Undefined(), err
 	}
-	keys, values = keys.Get("result"), values.Get("result")
-	bytesType := js.Global().Get("Uint8Array")
-	items = make([]kv.Item, keys.Length())
-	for i := range items {
-		items[i].Key = keys.Index(i).String()
-		if value := values.Index(i); value.InstanceOf(bytesType) { // Package kv reports any other value as corrupt.
-			items[i].Value = make([]byte, value.Length())
-			js.CopyBytesToGo(items[i].Value, value)
-		}
+	return request.Get("result"), nil
+}
+
+var uint8Array = js.Global().Get("Uint8Array")
+
+// copyBytes returns the contents of a Uint8Array. It returns nil for any other value, which package
+// kv reports as corrupt.
+func copyBytes(value js.Value) []byte {
+	if !value.InstanceOf(uint8Array) {
+		return nil
 	}
-	return items, nil
+	b := make([]byte, value.Length())
+	js.CopyBytesToGo(b, value)
+	return b
 }
 
 // write issues the requests for writes to an object store, without waiting for them.
 func write(store js.Value, writes []kv.Write) {
 	for _, w := range writes {
 		if w.Delete {
-			store.Call("delete", prefixRange(w.Key))
+			store.Call("delete", keyRange(w.Key))
 			continue
 		}
-		value := js.Global().Get("Uint8Array").New(len(w.Value))
+		value := uint8Array.New(len(w.Value))
 		js.CopyBytesToJS(value, w.Value)
 		store.Call("put", value, w.Key)
 	}
@@ -247,7 +281,7 @@ func catch(f func()) (err error) {
 		case js.Error:
 			err = translateException(cause.Value)
 		default:
-			err = fmt.Errorf("the browser's storage failed (%v)", cause)
+			err = fmt.Errorf("the browser’s storage failed (%v)", cause)
 		}
 	}()
 	f()
@@ -257,7 +291,7 @@ func catch(f func()) (err error) {
 // translateException converts a DOMException, which may be null, to an error for the user.
 func translateException(exception js.Value) error {
 	if exception.Type() != js.TypeObject {
-		return errors.New("the browser canceled a write to its storage")
+		return errCanceled
 	}
 	switch exception.Get("name").String() {
 	case "QuotaExceededError":
@@ -267,5 +301,5 @@ func translateException(exception js.Value) error {
 	case "VersionError":
 		return errUpgraded
 	}
-	return fmt.Errorf("the browser's storage failed (%s)", exception.Call("toString").String())
+	return fmt.Errorf("the browser’s storage failed (%s)", exception.Call("toString").String())
 }

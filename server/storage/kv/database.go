@@ -5,7 +5,9 @@ import (
 	"strings"
 )
 
-// Database is an ordered, transactional key-value database whose keys are printable ASCII.
+// Database is an ordered, transactional key-value database whose keys are printable ASCII and
+// do not end with a slash. A path selects the item with that key or, if the path ends with a slash,
+// all items whose keys start with it.
 type Database interface {
 	// Transact runs a serializable transaction. It calls do once, and then applies the writes that
 	// do returns, in order. If Transact returns an error, it has written nothing, and the results
@@ -20,9 +22,9 @@ type Database interface {
 	Close()
 }
 
-// Scanner returns the items whose keys start with prefix, in key order. The caller must not modify
-// their values.
-type Scanner func(prefix string) []Item
+// Scanner returns the items that path selects, in key order. The caller must not modify their
+// values.
+type Scanner func(path string) []Item
 
 // Item is a key and its value.
 type Item struct {
@@ -30,7 +32,7 @@ type Item struct {
 	Value []byte
 }
 
-// Write stores an item. If Delete is set, it instead removes all items whose keys start with Key.
+// Write stores an item. If Delete is set, it instead removes the items that the path Key selects.
 type Write struct {
 	Item
 	Delete bool
@@ -53,24 +55,34 @@ func (m *memory) search(key string) (int, bool) {
 	return slices.BinarySearchFunc(m.items, key, func(item Item, key string) int { return strings.Compare(item.Key, key) })
 }
 
-// span returns the range of the items whose keys start with prefix.
-func (m *memory) span(prefix string) (start, end int) {
-	start, _ = m.search(prefix)
-	end, _ = m.search(PrefixEnd(prefix))
+// span returns the range of the items that path selects.
+func (m *memory) span(path string) (start, end int) {
+	last, _ := LastKey(path)
+	start, _ = m.search(path)
+	end, found := m.search(last)
+	if found {
+		end++
+	}
 	return start, end
 }
 
-// PrefixEnd returns the exclusive upper bound of the keys that start with prefix.
-func PrefixEnd(prefix string) string { return prefix + "\x7f" }
+// LastKey returns the inclusive upper bound of the keys that path selects, and reports whether path
+// can select more than one.
+func LastKey(path string) (last string, isRange bool) {
+	if strings.HasSuffix(path, "/") {
+		return path + "\x7f", true
+	}
+	return path, false
+}
 
-func (m *memory) scan(prefix string) []Item {
-	start, end := m.span(prefix)
+func (m *memory) scan(path string) []Item {
+	start, end := m.span(path)
 	return slices.Clone(m.items[start:end])
 }
 
-// replace replaces the items whose keys start with prefix.
-func (m *memory) replace(prefix string, items []Item) {
-	start, end := m.span(prefix)
+// replace replaces the items that path selects.
+func (m *memory) replace(path string, items []Item) {
+	start, end := m.span(path)
 	m.items = slices.Replace(m.items, start, end, items...)
 }
 

@@ -39,8 +39,8 @@ type presenceRecord struct {
 // ExchangePresence implements [storage.Store]. It ignores records that were published before this
 // store was opened, because a reloaded tab would otherwise count its former self as a viewer.
 func (s *store) ExchangePresence(id string, data []byte) (others [][]byte, err error) {
-	prefix := key(presenceTable, id)
-	ownKey := prefix + s.replicaID + "/"
+	prefix := key(presenceTable, id) + "/"
+	ownKey := prefix + s.replicaID
 	err = s.transact(func(tx *transaction) error {
 		others = nil
 		now := time.Now()
@@ -48,7 +48,7 @@ func (s *store) ExchangePresence(id string, data []byte) (others [][]byte, err e
 			var r presenceRecord
 			switch err := json.Unmarshal(item.Value, &r); {
 			case err != nil || now.Sub(time.UnixMilli(r.PublishedAt)).Abs() >= storage.PresenceTTL:
-				tx.deletePrefix(item.Key)
+				tx.delete(item.Key)
 			case strings.HasPrefix(item.Key, prefix) && item.Key != ownKey && r.PublishedAt >= s.openedAt.UnixMilli():
 				others = append(others, r.Data)
 			}

@@ -184,8 +184,8 @@ func (s *store) Delete(id string) error {
 }
 
 func (tx *transaction) removeSession(r record) {
-	tx.deletePrefix(key(recordTable, r.id))
-	tx.deletePrefix(entryPrefix(r.id))
+	tx.delete(key(recordTable, r.id))
+	tx.delete(entryPrefix(r.id))
 	tx.totals.Sessions--
 	tx.totals.SessionBytes -= r.Bytes
 	tx.changed = append(tx.changed, r.id)

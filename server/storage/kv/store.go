@@ -56,9 +56,9 @@ func (s *store) transact(do func(*transaction) error) error {
 		var err error
 		scanned := map[string][]Item{}
 		failure := s.db.Transact(func(scan Scanner) []Write {
-			tx = s.begin(func(prefix string) []Item {
-				scanned[prefix] = scan(prefix)
-				return scanned[prefix]
+			tx = s.begin(func(path string) []Item {
+				scanned[path] = scan(path)
+				return scanned[path]
 			})
 			if err = do(tx); err != nil {
 				*tx = transaction{}
@@ -71,8 +71,8 @@ func (s *store) transact(do func(*transaction) error) error {
 			continue
 		}
 		if s.backup != nil {
-			for prefix, items := range scanned {
-				s.backup.replace(prefix, items)
+			for path, items := range scanned {
+				s.backup.replace(path, items)
 			}
 			s.backup.apply(tx.writes)
 		}
@@ -84,19 +84,24 @@ func (s *store) transact(do func(*transaction) error) error {
 	}
 }
 
-// switchToBackup replaces the database with a new one in memory, which holds the blobs and the
-// complete sessions of the backup. The backup can also hold parts of other tabs' sessions, because
-// eviction reads all session records.
+// switchToBackup replaces the database with a new one in memory, which holds the blobs and sessions
+// of the backup. The backup's records can be newer than its entries, because eviction reads the
+// records that other tabs have written, so each record is rebuilt from the entries.
 func (s *store) switchToBackup() {
 	tx := s.begin(s.backup.scan)
 	tx.totals = totals{Clock: tx.totals.Clock}
 	for _, r := range tx.allRecords() {
-		if entries := tx.scan(entryPrefix(r.id)); len(entries) == r.Entries+1 {
-			tx.totals.Sessions++
-			tx.totals.SessionBytes += r.Bytes
-			tx.putRecord(r)
-			tx.putItems(entries)
+		values, _ := tx.loadValues(r) // A mismatch with the record is expected.
+		if len(values) == 0 {
+			continue
 		}
+		r.Entries, r.Bytes, r.Sum = headIndex, 0, 0
+		for _, v := range values {
+			tx.appendValue(&r, v.data, &v)
+		}
+		tx.putRecord(r)
+		tx.totals.Sessions++
+		tx.totals.SessionBytes += r.Bytes
 	}
 	for _, item := range tx.scan(blobTable) {
 		tx.totals.Blobs++

@@ -6,26 +6,24 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
-	"strings"
 	"time"
 )
 
-// The keys and values in this file are a stored format. IDs are hexadecimal and end with a slash, so
-// the key of one ID is never a prefix of the key of another.
+// The keys and values in this file are a stored format. IDs are hexadecimal.
 const (
 	totalsKey     = "totals"    // totals, as JSON
-	recordTable   = "session/"  // session/ID/ is a record, as JSON
+	recordTable   = "session/"  // session/ID is a record, as JSON
 	entryTable    = "entry/"    // entry/ID/N is a value: the head if N is 0, and otherwise entry N-1
-	blobTable     = "blob/"     // blob/ID/ is a value
+	blobTable     = "blob/"     // blob/ID is a value
 	presenceTable = "presence/" // presence/ID/REPLICA is a presenceRecord, as JSON
 )
 
 // headIndex is the index of a session's head, which precedes entry 0.
 const headIndex = -1
 
-func key(table, id string) string { return table + hex.EncodeToString([]byte(id)) + "/" }
+func key(table, id string) string { return table + hex.EncodeToString([]byte(id)) }
 
-func entryPrefix(id string) string { return key(entryTable, id) }
+func entryPrefix(id string) string { return key(entryTable, id) + "/" }
 
 func entryKey(id string, index int) string { return fmt.Sprintf("%s%010d", entryPrefix(id), index+1) }
 
@@ -109,12 +107,8 @@ func (tx *transaction) getJSON(key string, v any) bool {
 	return len(items) == 1 && json.Unmarshal(items[0].Value, v) == nil
 }
 
-func (tx *transaction) put(key string, value []byte) { tx.putItems([]Item{{key, value}}) }
-
-func (tx *transaction) putItems(items []Item) {
-	for _, item := range items {
-		tx.writes = append(tx.writes, Write{Item: item})
-	}
+func (tx *transaction) put(key string, value []byte) {
+	tx.writes = append(tx.writes, Write{Item: Item{key, value}})
 }
 
 func (tx *transaction) putJSON(key string, v any) {
@@ -126,14 +120,14 @@ func (tx *transaction) putTotals() { tx.putJSON(totalsKey, tx.totals) }
 
 func (tx *transaction) putRecord(r record) { tx.putJSON(key(recordTable, r.id), r) }
 
-func (tx *transaction) deletePrefix(prefix string) {
-	tx.writes = append(tx.writes, Write{Item: Item{Key: prefix}, Delete: true})
+func (tx *transaction) delete(path string) {
+	tx.writes = append(tx.writes, Write{Item: Item{Key: path}, Delete: true})
 }
 
 // allRecords returns the valid records of all sessions.
 func (tx *transaction) allRecords() (records []record) {
 	for _, item := range tx.scan(recordTable) {
-		id, err := hex.DecodeString(strings.TrimSuffix(item.Key[len(recordTable):], "/"))
+		id, err := hex.DecodeString(item.Key[len(recordTable):])
 		if r := (record{id: string(id)}); err == nil && json.Unmarshal(item.Value, &r) == nil {
 			records = append(records, r)
 		}

@@ -5,7 +5,7 @@ import { h, patch } from './vdom.js'
 
 /** @typedef {import('../net/worker-transport.js').WorkerTransport} WorkerTransport */
 
-/** The sessionStorage key that records that this tab has shown the storage warning. */
+/** The sessionStorage key that holds the storage error that the user has dismissed in this tab. */
 const STORAGE_WARNING_KEY = 'raftplay.storageWarningDismissed'
 
 export class EngineNotice {
@@ -15,7 +15,7 @@ export class EngineNotice {
   #region = document.createElement('div')
   /** The crash whose message the user has dismissed. @type {object|null} */
   #dismissedCrash = null
-  #isStorageWarningDismissed = false
+  #dismissedStorageError = ''
   /** Whether the page is waiting for the engine without having sent it a request. */
   #isAwaited = false
 
@@ -24,7 +24,7 @@ export class EngineNotice {
     this.#engine = engine
     this.#savesRuns = savesRuns
     try {
-      this.#isStorageWarningDismissed = sessionStorage.getItem(STORAGE_WARNING_KEY) !== null
+      this.#dismissedStorageError = sessionStorage.getItem(STORAGE_WARNING_KEY) ?? ''
     } catch {
       // The warning then appears once for each page load.
     }
@@ -71,16 +71,17 @@ export class EngineNotice {
         this.#render()
       })
     }
-    if (!storageError || !this.#savesRuns || this.#isStorageWarningDismissed) return null
-    const text = `This browser is not letting Raftplay save your runs (${storageError}). Everything else works, but a run lasts only until you close or reload this tab. To keep one, choose Share and copy its link.`
-    return renderMessage('storage', text, 'Dismiss', () => this.#dismissStorageWarning())
+    if (!storageError || !this.#savesRuns || storageError === this.#dismissedStorageError) return null
+    const text = `Raftplay cannot save your runs, because ${storageError}. You can keep working, but new changes last only until you close or reload this tab. To keep a run, choose Share and copy its link.`
+    return renderMessage('storage', text, 'Dismiss', () => this.#dismissStorageWarning(storageError))
   }
 
-  #dismissStorageWarning() {
-    this.#isStorageWarningDismissed = true
+  /** @param {string} storageError */
+  #dismissStorageWarning(storageError) {
+    this.#dismissedStorageError = storageError
     this.#render()
     try {
-      sessionStorage.setItem(STORAGE_WARNING_KEY, '')
+      sessionStorage.setItem(STORAGE_WARNING_KEY, storageError)
     } catch {
       // See the constructor.
     }

@@ -11,7 +11,7 @@
  * @typedef {{id: number} & ({type: 'response', status: number, headers?: Record<string, string>}|{type: 'chunk', bytes: Uint8Array}|{type: 'end'}|{type: 'open'}|{type: 'message', text: string}|{type: 'closed', code: number, reason: string})} ChannelMessage
  */
 /**
- * @typedef {ChannelMessage|{type: 'ready', storageError?: string}|{type: 'needFile', id: number, name: 'handout'}|{type: 'crashed', message: string}} WorkerMessage
+ * @typedef {ChannelMessage|{type: 'ready', storageError?: string}|{type: 'storageFailed', storageError: string}|{type: 'needFile', id: number, name: 'handout'}|{type: 'crashed', message: string}} WorkerMessage
  */
 /**
  * A request or a connection. `opening` is the message that starts it in the worker.
@@ -275,6 +275,7 @@ export class WorkerTransport extends EventTarget {
   #handleMessage(message) {
     if (message.type === 'crashed') this.#handleCrash(message.message)
     else if (message.type === 'needFile') void this.#sendFile(message.id, message.name)
+    else if (message.type === 'storageFailed') this.#setStatus({ storageError: message.storageError })
     else if (message.type === 'ready') {
       for (const [id, { opening }] of this.#channels) this.#worker?.postMessage({ ...opening, id })
       this.#setStatus({ phase: 'ready', storageError: message.storageError ?? '' })
