@@ -504,8 +504,8 @@ func TestReloadModeRereadsAssets(t *testing.T) {
 		files["index.html"] = &fstest.MapFile{Data: []byte(text)}
 		resp := httptest.NewRecorder()
 		a.ServeHTTP(resp, httptest.NewRequest(http.MethodGet, "/", nil))
-		if resp.Body.String() != text {
-			t.Errorf("got %q, want %q", resp.Body, text)
+		if want := string(api.Site{}.InsertInto([]byte(text))); resp.Body.String() != want {
+			t.Errorf("got %q, want %q", resp.Body, want)
 		}
 	}
 }
