@@ -252,7 +252,7 @@ export class AppPage {
    */
   async startCluster({ Preset: preset, ...settings }) {
     await this.runCommand('New cluster…')
-    const before = this.page.url()
+    const before = await this.session()
     if (preset) {
       await this.dialog.getByRole('tab', { name: 'Rules' }).click()
       await this.dialog.getByLabel('Preset').selectOption({ label: String(preset) })
@@ -260,7 +260,7 @@ export class AppPage {
     await this.changeSettings(settings)
     await this.dialog.getByRole('button', { name: 'Start', exact: true }).click()
     await this.dialog.waitFor({ state: 'detached' })
-    await this.eventually(async () => assert.notEqual(this.page.url(), before))
+    await this.eventually(async () => assert.notDeepEqual(await this.session(), before))
     await this.page.locator('rp-playground').waitFor()
   }
 
@@ -352,6 +352,14 @@ export class AppPage {
     }
   }
 
+  /** Returns the ID and key of the open session, which the static site does not show in the address bar. */
+  session() {
+    return this.page.locator('rp-screen').evaluate(screen => {
+      const { session, key } = /** @type {import('../../static/js/components/component.js').Component} */ (screen).state
+      return { session, key }
+    })
+  }
+
   /** Returns the page's copy of the current branch's events. @returns {Promise<unknown[]>} */
   events() {
     return this.diagram.evaluate(element => {
@@ -372,10 +380,7 @@ export class AppPage {
    * @returns {Promise<string>}
    */
   async export(format, branch = 1) {
-    const { session, key } = await this.page.locator('rp-screen').evaluate(screen => {
-      const { session, key } = /** @type {import('../../static/js/components/component.js').Component} */ (screen).state
-      return { session, key }
-    })
+    const { session, key } = await this.session()
     return this.#callAPI({
       method: 'GET',
       path: `api/sessions/${session}/export?format=${format}&branch=${branch}`,

@@ -315,7 +315,7 @@ serverTest(
   { expected: /closed before the connection/ },
 )
 
-chromiumTest('the Teach page presents a lesson without a class', async (openPage, server) => {
+serverTest('the Teach page presents a lesson without a class', async (openPage, server) => {
   const app = await openPage({}, `${server.url}/#/class/new`)
   await app.page.getByLabel('Run to present', { exact: true }).selectOption('first-election')
   await assertAccessible(app, 'Teach page')

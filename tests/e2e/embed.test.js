@@ -109,7 +109,7 @@ crossBrowserTest(
       ])
       const opened = new AppPage(tab)
       await opened.waitForCursor(expected.position.at)
-      assert.match(tab.url(), /#\/s\//)
+      assert.ok((await opened.session()).key, 'the run should open in an editable session')
       assert.equal(await tab.evaluate(() => window.opener), null)
     })
   },

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
 import { chromiumTest, crossBrowserTest } from './harness.js'
+import { ON_SITE } from './server.js'
 
 const FRESH = { fresh: true }
 
@@ -88,8 +89,7 @@ chromiumTest(
     const screens = {
       Learn: 'rp-catalog main',
       Playground: 'rp-playground main',
-      Teach: 'rp-new-class',
-      'Join a class': 'rp-class-code-form',
+      ...(!ON_SITE && { Teach: 'rp-new-class', 'Join a class': 'rp-class-code-form' }),
     }
     for (const [name, screen] of Object.entries(screens)) {
       await app.page.locator('rp-home').getByRole('link', { name }).click()

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { deflateSync } from 'node:zlib'
 import { assertAccessible } from './axe.js'
 import { chromiumTest, fetchFromServer } from './harness.js'
+import { ON_SITE } from './server.js'
 
 /** Encodes arbitrary text as a link payload in format 1. @param {string|Buffer} text */
 const encodePayload = text => `1${deflateSync(text).toString('base64url')}`
@@ -64,11 +65,13 @@ chromiumTest(
     await other.page.evaluate(to => {
       location.hash = to
     }, `#/k/aaaaaaaaaaaaaaaa`)
-    await other.page
-      .getByRole('main')
-      .getByRole('alert')
-      .getByText(/short link not found/i)
-      .waitFor()
+    if (ON_SITE) await other.waitForText('This copy of Raftplay runs in your browser, without a server.')
+    else
+      await other.page
+        .getByRole('main')
+        .getByRole('alert')
+        .getByText(/short link not found/i)
+        .waitFor()
 
     await other.page.evaluate(to => {
       location.hash = to

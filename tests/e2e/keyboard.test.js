@@ -165,9 +165,9 @@ crossBrowserTest('a rule is turned off and the resulting violation is read by ke
   await page.keyboard.type('majority to win')
   await app.tabTo(app.dialog.getByRole('switch', { name: 'Require a majority to win an election' }))
   await page.keyboard.press('Space')
-  const before = page.url()
+  const before = await app.session()
   await activate(app, app.button(/^(Start a new run|New run)$/))
-  await app.eventually(async () => assert.notEqual(page.url(), before))
+  await app.eventually(async () => assert.notDeepEqual(await app.session(), before))
   await app.dialog.waitFor({ state: 'detached' })
   await page.locator('rp-playground:focus-within').waitFor()
 

@@ -26,7 +26,7 @@ const MIN_ACTIONS_ON_SCREEN = ACTIONS_PER_SCREEN / 10
 const BURST_LENGTH = 35
 
 /** A route that shows none of the screens under test. */
-const BLANK_ROUTE = '#/k/blank'
+const BLANK_ROUTE = '#/r/blank'
 
 const LESSONS = ['why-a-leader', 'first-election', 'leader-crash', 'log-repair', 'client-asks-again']
 const CHALLENGES = ['elect-n2', 'two-leaders', 'stale-read', 'figure-8-by-hand']

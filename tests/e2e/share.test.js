@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { assertDialogAccessible, assertAccessible } from './axe.js'
 import { chromiumTest, crossBrowserTest, serverTest } from './harness.js'
+import { ON_SITE } from './server.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
@@ -22,7 +23,7 @@ crossBrowserTest('a link opens an editable copy of the run at the same event', a
   await other.waitForText('Shared with you.')
   await other.eventually(async () => assert.deepEqual(await other.stableSnapshot(), expected))
   assert.deepEqual(await other.events(), await app.events())
-  assert.match(other.page.url(), /#\/s\//, 'the session URL should replace the link')
+  if (!ON_SITE) assert.match(other.page.url(), /#\/s\//, 'the session URL should replace the link')
   await other.chooseNodeAction(3, 'Crash')
   await other.waitForText('Created a new branch')
   await other.waitForRole(3, 'down', 1)
@@ -121,6 +122,7 @@ chromiumTest('if the clipboard is blocked, the link is selected for manual copyi
   await app.dialog.getByText(/^The browser blocked clipboard access/).waitFor()
   const selected = () => app.page.evaluate(() => getSelection()?.toString() ?? '')
   await app.eventually(async () => assert.match(await selected(), /\/#\/r\//))
+  if (ON_SITE) return // The static site has no live links.
   await app.dialog.getByRole('tab', { name: 'Live' }).click()
   await app.dialog.getByRole('button', { name: 'Copy Watch live' }).click()
   await app.eventually(async () => assert.match(await selected(), /\/#\/s\//))
@@ -164,7 +166,7 @@ chromiumTest(
   },
 )
 
-chromiumTest(
+serverTest(
   'the share dialog is accessible, works with the keyboard, and fits on a phone',
   async openPage => {
     const app = await openPage()

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { connect, createServer } from 'node:net'
 import { once } from 'node:events'
-import { startServer } from './server.js'
+import { ON_SITE, startServer } from './server.js'
 import { chromiumTest, serverTest } from './harness.js'
 
 serverTest('a read-only viewer sees live changes and can step back but cannot act', async openPage => {
@@ -55,7 +55,7 @@ serverTest('the server rejects an action that is sent with a view-only key', asy
 
 chromiumTest('an unknown session URL shows an error and a link to a new cluster', async (openPage, server) => {
   const app = await openPage({}, `${server.url}/#/s/nosuchsession/nosuchkey`)
-  await app.waitForText('This session is not available')
+  await app.waitForText(ON_SITE ? 'This run is not in this browser' : 'This session is not available')
   await app.page.getByRole('link', { name: 'Start a cluster' }).click()
   await app.waitForRole(1, 'follower', 0)
 })
