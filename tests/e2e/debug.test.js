@@ -8,7 +8,7 @@ import { fetchFromServer, serverTest } from './harness.js'
 serverTest(
   'the screen shows instructions, or a report that can be stepped through, shared and re-run',
   async (openPage, server) => {
-    const app = await openPage({}, server.url)
+    const app = await openPage({}, `${server.url}/`)
     const { page } = app
     await page.getByRole('link', { name: 'Debug your Raft' }).click()
     await app.waitForText('Raftplay is not a sandbox.')

@@ -106,7 +106,7 @@ export function crossBrowserTest(name, body, { expected, fullBrowser, fresh = fa
     let done = false
     try {
       await body(
-        async (options = {}, address = fresh ? url : `${url}/#/playground`, prepare) => {
+        async (options = {}, address = fresh ? `${url}/` : `${url}/#/playground`, prepare) => {
           const { viewport, colorScheme, ...contextOptions } = options // these two can be set per page in a reused context
           const reusable =
             !ON_SITE && // A site keeps its runs and its cache in the context.
