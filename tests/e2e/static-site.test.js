@@ -92,7 +92,7 @@ chromiumTest(
     await waitUntilCached(first).finally(site.stop)
 
     const app = await openTab(first, `${site.url}/?from=course#/scenario/first-election`)
-    await app.waitForText('Part 1 of 8')
+    await app.waitForStep()
     await startElection(app)
     await app.page.reload()
     await app.waitForRole(1, 'candidate', 1)
@@ -136,9 +136,9 @@ chromiumTest(
     })
     assert.ok((await listCaches(newTab)).includes(otherCache))
     await navigate(newTab, '#/scenario/week-1')
-    await newTab.waitForText('Part 1 of 2')
+    await newTab.waitForStep()
     await newTab.page.goto(`${host.url}/#/scenario/first-election`)
-    await newTab.waitForText('Part 1 of 8')
+    await newTab.waitForStep()
   },
   { expected: FAILED_UPDATE },
 )
@@ -149,7 +149,7 @@ chromiumTest('the single file works from disk without a network', async openPage
   const app = await openPage({ offline: true }, `${pathToFileURL(file)}#/learn`)
   await app.waitForText('Offline edition')
   await navigate(app, '#/scenario/week-1')
-  await app.waitForText('Part 1 of 2')
+  await app.waitForStep()
   await startElection(app)
   await app.page.reload()
   await app.waitForRole(1, 'candidate', 1)
