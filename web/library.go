@@ -41,7 +41,7 @@ func newLibraryCache(limits api.Limits) map[string]cachedScenario {
 			})
 		}
 		b.details, b.solution = memoize(scenarioDetails), memoize(solutionLink)
-		b.run = memoize(func(scenario *scenarios.Scenario) (any, error) { return replay.FromBuiltIn(scenario.Text, limits) })
+		b.run = memoize(func(scenario *scenarios.Scenario) (any, error) { return replay.FromBuiltIn(scenario, limits) })
 		cache[name] = b
 	}
 	return cache
@@ -128,7 +128,7 @@ func (s *Server) serveScenario(w http.ResponseWriter, r *http.Request, cached fu
 		case err != nil:
 			return nil, err
 		case compute == nil:
-			played, err := replay.FromFile(ctx, loaded.Text, job.Limits())
+			played, err := replay.FromFile(ctx, loaded, job.Limits())
 			if loaded.Private && !s.LocalOnly && len(played.Failures) > 0 { // A failure can quote the solution.
 				played.Failures = []string{"the challenge has errors: its author can list them with raftplay verify"}
 			}

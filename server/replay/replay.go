@@ -110,9 +110,9 @@ func fromRun(run *sim.Run, scenario *scenarios.Scenario, limits api.Limits) (Rep
 	return p.withDefaults(), nil
 }
 
-// FromBuiltIn plays the source of a built-in scenario and adds a share link to the resulting run.
-func FromBuiltIn(source string, limits api.Limits) (Replay, error) {
-	p, run, err := playSource(context.Background(), scenarios.Parse, source, limits)
+// FromBuiltIn plays a built-in scenario and adds a share link to the resulting run.
+func FromBuiltIn(scenario *scenarios.Scenario, limits api.Limits) (Replay, error) {
+	p, run, err := playScenario(context.Background(), scenario, limits)
 	if err == nil {
 		p.Link, err = link.FromRun(run, run.Journal().Len()).Pack()
 	}
@@ -123,24 +123,22 @@ func FromBuiltIn(source string, limits api.Limits) (Replay, error) {
 // with the steps that were played before them. FromSource returns an error only if the cluster
 // exceeds limits or ctx is done.
 func FromSource(ctx context.Context, source string, limits api.Limits) (Replay, error) {
-	p, _, err := playSource(ctx, scenarios.Parse, source, limits)
-	return p, err
-}
-
-// FromFile is like [FromSource] for the contents of a local file, which may be larger.
-func FromFile(ctx context.Context, source string, limits api.Limits) (Replay, error) {
-	p, _, err := playSource(ctx, scenarios.ParseFile, source, limits)
-	return p, err
-}
-
-// playSource parses and plays source. It also returns the run, which is nil if the source cannot be
-// parsed.
-func playSource(ctx context.Context, parse func(name string, text []byte) (*scenarios.Scenario, error), source string, limits api.Limits) (p Replay, run *sim.Run, err error) {
-	scenario, err := parse("scenario.yaml", []byte(source))
+	scenario, err := scenarios.Parse("scenario.yaml", []byte(source))
 	if err != nil {
-		p, err = Replay{}.withSourceErrors(err)
-		return p, nil, err
+		return Replay{}.withSourceErrors(err)
 	}
+	p, _, err := playScenario(ctx, scenario, limits)
+	return p, err
+}
+
+// FromFile is like [FromSource] for a local file that has been parsed, and keeps the scenario's name.
+func FromFile(ctx context.Context, scenario *scenarios.Scenario, limits api.Limits) (Replay, error) {
+	p, _, err := playScenario(ctx, scenario, limits)
+	return p, err
+}
+
+// playScenario plays scenario, and also returns the run.
+func playScenario(ctx context.Context, scenario *scenarios.Scenario, limits api.Limits) (p Replay, run *sim.Run, err error) {
 	if err := limits.ValidateConfig(scenario.Config, scenario.Actions()...); err != nil {
 		return Replay{}, nil, err
 	}

@@ -92,7 +92,7 @@ chromiumTest(
     await waitUntilCached(first).finally(site.stop)
 
     const app = await openTab(first, `${site.url}/?from=course#/scenario/first-election`)
-    await app.waitForStep()
+    await app.waitForText('Part 1 of 8')
     await startElection(app)
     await app.page.reload()
     await app.waitForRole(1, 'candidate', 1)

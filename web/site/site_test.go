@@ -102,9 +102,6 @@ func TestSiteCachesEveryFileThatItRefersTo(t *testing.T) {
 	for _, name := range d.Files {
 		cached[name] = files[name]
 	}
-	if !slices.ContainsFunc(d.Files, func(name string) bool { return bytes.Contains(files[name], []byte(`"api/scenarios/week%201/run":`)) }) {
-		t.Error("the run of the site's own lesson was not precomputed")
-	}
 	for _, name := range []string{indexFile, embedFile} {
 		document := files[name]
 		checkEngineFiles(t, document, cached)
@@ -130,6 +127,23 @@ func TestSiteAndSingleFileIncludeLicenseNotices(t *testing.T) {
 	for what, text := range map[string][]byte{"site": build(t, o)[noticesFile], "single file": page} {
 		if !bytes.Contains(text, []byte("wasm_exec.js (LICENSE)")) {
 			t.Errorf("the %s lacks the license of the Go runtime", what)
+		}
+	}
+}
+
+// The page creates a lesson's session from the name in the precomputed run.
+func TestPrecomputedRunsNameTheirLessons(t *testing.T) {
+	o := testOptions(t)
+	if got, want := lessonURLs(o), []string{"api/scenarios/week%201/run"}; !slices.Equal(got, want) {
+		t.Errorf("got the URLs %q, want %q", got, want)
+	}
+	responses, err := precomputeResponses(o, []string{runURL("week 1"), runURL("first-election")})
+	must(t, err)
+	for url, body := range responses {
+		var run struct{ Scenario struct{ Name string } }
+		must(t, json.Unmarshal(body, &run))
+		if runURL(run.Scenario.Name) != url {
+			t.Errorf("%s is a run of %q", url, run.Scenario.Name)
 		}
 	}
 }
