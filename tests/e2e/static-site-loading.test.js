@@ -1,0 +1,209 @@
+// Tests what a static site shows while its engine loads, and after the download fails or the engine crashes.
+
+import assert from 'node:assert/strict'
+import { after } from 'node:test'
+import { buildLessonPreview } from '../../static/js/app/lesson-preview.js'
+import { assertAccessible } from './axe.js'
+import { chromiumTest, serverTest } from './harness.js'
+import { startSite } from './site.js'
+
+/** @typedef {import('./app-page.js').AppPage} AppPage */
+/** @typedef {import('playwright-core').Page} Page */
+/** @typedef {import('../../static/js/components/component.js').Component} Component */
+
+const site = await startSite()
+after(() => site.stop())
+
+const ENGINE = /\/engine-.*\.wasm/
+
+/** Requests that a service worker handles cannot be intercepted. */
+const NO_CACHE = /** @type {const} */ ({ serviceWorkers: 'block' })
+const BLOCKED = { expected: /Service Worker registration blocked/ }
+const OFFLINE = { expected: /Service Worker registration blocked|net::ERR_FAILED/ }
+
+/** Returns a function that makes a page's download of the engine wait, and a function that lets it continue. */
+function holdEngine() {
+  let release = () => {}
+  const held = new Promise(resolve => (release = () => resolve(null)))
+  const hold = async (/** @type {Page} */ page) => {
+    await page.route(ENGINE, route => held.then(() => route.continue()))
+  }
+  return { hold, release }
+}
+
+/** @param {Page} page */
+const failEngine = async page => void (await page.route(ENGINE, route => route.abort()))
+
+/** @param {AppPage} app */
+const notice = app => app.page.getByRole('status', { name: 'Simulator' })
+
+/** @param {AppPage} app */
+const progressBar = app => notice(app).getByRole('progressbar', { name: 'Downloading the simulator…' })
+
+/** @param {AppPage} app */
+const waitForConnection = app =>
+  app.page.waitForFunction(
+    () => /** @type {Component} */ (document.querySelector('rp-screen')).state.connection === 'open',
+  )
+
+/** @param {string} url */
+const fetchJSON = async url => (await fetch(url)).json()
+
+/** Returns the catalog's lessons in order. @param {string} server */
+async function listLessons(server) {
+  /** @type {import('../../static/js/net/wire.js').ScenarioCard[]} */
+  const cards = await fetchJSON(`${server}/api/scenarios`)
+  return cards.filter(({ path }) => path)
+}
+
+chromiumTest(
+  'the home page, the catalog and the first step of a lesson appear without the engine, and the lesson continues with it',
+  async openPage => {
+    const { hold, release } = holdEngine()
+    let requested = Promise.resolve({})
+    const app = await openPage(NO_CACHE, `${site.url}/`, page => {
+      requested = page.waitForRequest(ENGINE)
+      return hold(page)
+    })
+    await app.button('Play the cluster').waitFor()
+    await requested // The engine loads in the background.
+    await app.page.getByRole('link', { name: 'Learn', exact: true }).click()
+    await app.page.locator('rp-catalog a[href^="#/scenario/"]').first().click()
+    await app.waitForStep()
+    assert.equal(await notice(app).textContent(), '', 'the user is not waiting yet')
+
+    const firstTitle = await app.page.locator('h1').textContent()
+    await app.primaryButton.click()
+    await progressBar(app).waitFor()
+    assert.notEqual(await app.page.locator('h1').textContent(), firstTitle)
+    await assertAccessible(app, 'a lesson that waits for the engine')
+    release()
+    await app.waitForStep()
+    assert.equal(await notice(app).textContent(), '')
+    assert.ok(await app.isFocused(app.primaryButton), 'the session should take over without replacing the player')
+
+    const title = await app.page.locator('h1').textContent()
+    await app.page.reload()
+    await app.waitForStep()
+    assert.equal(await app.page.locator('h1').textContent(), title)
+  },
+  BLOCKED,
+)
+
+chromiumTest(
+  '"Open in playground" waits for the engine, and the run has the events of the first step',
+  async openPage => {
+    const { hold, release } = holdEngine()
+    const app = await openPage(NO_CACHE, `${site.url}/#/learn`, hold)
+    await app.page.locator('rp-catalog a[href^="#/scenario/"]').first().click()
+    await app.waitForStep()
+    await app.button('Open in playground').click()
+    await progressBar(app).waitFor()
+    release()
+    await app.page.locator('rp-playground main').waitFor()
+    const shown = await app.page.locator('rp-screen').evaluate(screen => {
+      const { branch, length } = /** @type {Component} */ (screen).app.store
+      return branch?.journal.events(0, length)
+    })
+    assert.deepEqual(shown, await app.exportedEvents())
+  },
+  BLOCKED,
+)
+
+serverTest('the preview of every lesson has as many events as the session that takes over', async (_, server) => {
+  const lessons = await listLessons(server.url)
+  assert.ok(lessons.length > 5)
+  for (const { name } of lessons) {
+    const preview = buildLessonPreview(await fetchJSON(`${server.url}/api/scenarios/${name}/run`))
+    assert.ok(preview, name)
+    if (preview.position.section === 0) continue // Such a session has only the events of the cluster's startup.
+    const response = await fetch(`${server.url}/api/sessions`, {
+      method: 'POST',
+      headers: { 'Content-Type': 'application/json' },
+      body: JSON.stringify({ scenario: name, ...preview.position }),
+    })
+    assert.equal(preview.view.branches?.get(1)?.journal.length, (await response.json()).cursor, name)
+  }
+})
+
+chromiumTest(
+  'after a failed download, Retry opens the playground, and an embed does the same',
+  async openPage => {
+    const app = await openPage(NO_CACHE, `${site.url}/#/playground`, failEngine)
+    await notice(app).getByText('Could not download the simulator').waitFor()
+    await assertAccessible(app, 'a failed download')
+    await app.page.unroute(ENGINE)
+    await app.button('Retry').click()
+    await app.waitForRole(1, 'follower', 0)
+    assert.equal(await notice(app).textContent(), '')
+
+    await app.elect(1)
+    const src = /src="([^"]+)"/.exec(await app.share('Embed'))?.[1] ?? ''
+    const embed = await openPage(NO_CACHE, src, failEngine)
+    await notice(embed).getByText('Could not download the simulator').waitFor()
+    await embed.page.unroute(ENGINE)
+    await embed.button('Retry').click()
+    await embed.waitForRole(1, 'leader', 1)
+  },
+  OFFLINE,
+)
+
+chromiumTest(
+  'after the Go program panics, the page says so and the run continues from storage',
+  async openPage => {
+    const app = await openPage(NO_CACHE, `${site.url}/#/playground`)
+    await app.elect(1)
+    const events = await app.events()
+    const restarted = app.page.waitForEvent('worker')
+    // An exception in a JavaScript function that Go calls becomes a panic.
+    await app.page.workers()[0].evaluate(() => {
+      const { raftplayEngine } = /** @type {any} */ (globalThis)
+      raftplayEngine.post = () => {
+        throw new Error('injected fault')
+      }
+      setTimeout(() => raftplayEngine.receive({ type: 'request', id: 0, method: 'GET', path: 'api/none', headers: {} }))
+    })
+    await notice(app)
+      .getByText(/stopped unexpectedly \(panic: .*injected fault.*restarted it\. Your runs are saved/)
+      .waitFor()
+    await restarted
+    await waitForConnection(app)
+    await assertAccessible(app, 'a crash')
+    assert.deepEqual(await app.exportedEvents(), events)
+    await app.chooseNodeAction(2, 'Time out')
+    await app.waitForRole(2, 'candidate', 2)
+    await notice(app).getByRole('button', { name: 'Dismiss' }).click()
+    assert.equal(await notice(app).textContent(), '')
+  },
+  { expected: /Service Worker registration blocked|exit code: 2/ },
+)
+
+chromiumTest(
+  'blocked storage is explained once, and the playground still works',
+  async openPage => {
+    const app = await openPage(NO_CACHE, `${site.url}/#/playground`, async page => {
+      await page.route(/\/worker-.*\.js/, async route => {
+        const block = 'indexedDB.open = () => { throw new DOMException("Access is denied", "SecurityError") };'
+        await route.fulfill({ body: block + (await (await route.fetch()).text()) })
+      })
+    })
+    await notice(app).getByText('only until you close or reload this tab').waitFor()
+    await app.elect(1)
+    await notice(app).getByRole('button', { name: 'Dismiss' }).click()
+    await app.page.goto(`${site.url}/?again#/playground`)
+    await app.waitForRole(1, 'follower', 0)
+    assert.equal(await notice(app).textContent(), '')
+  },
+  BLOCKED,
+)
+
+serverTest('the pages of a server do not download the worker transport', async (openPage, server) => {
+  /** @type {Promise<string>[]} */
+  const scripts = []
+  const app = await openPage({}, `${server.url}/#/playground`, async page => {
+    page.on('response', response => response.url().endsWith('.js') && scripts.push(response.text()))
+  })
+  await app.waitForRole(1, 'follower', 0)
+  const code = (await Promise.all(scripts)).join()
+  assert.ok(code.includes('Cannot reach the server') && !code.includes('Could not download the simulator'))
+})
