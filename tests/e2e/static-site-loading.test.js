@@ -46,6 +46,13 @@ const waitForConnection = app =>
     () => /** @type {Component} */ (document.querySelector('rp-screen')).state.connection === 'open',
   )
 
+/** Returns the events of the branch that the page shows. @param {AppPage} app */
+const pageEvents = app =>
+  app.page.locator('rp-screen').evaluate(screen => {
+    const store = /** @type {Component} */ (screen).app?.store
+    return store?.branch?.journal.events(0, store.length) ?? []
+  })
+
 /** @param {string} url */
 const fetchJSON = async url => (await fetch(url)).json()
 
@@ -67,7 +74,7 @@ chromiumTest(
     })
     await app.button('Play the cluster').waitFor()
     await requested // The engine loads in the background.
-    await app.page.getByRole('link', { name: 'Learn', exact: true }).click()
+    await app.page.locator('a[href="#/learn"]').first().click()
     await app.page.locator('rp-catalog a[href^="#/scenario/"]').first().click()
     await app.waitForStep()
     assert.equal(await notice(app).textContent(), '', 'the user is not waiting yet')
@@ -101,11 +108,9 @@ chromiumTest(
     await progressBar(app).waitFor()
     release()
     await app.page.locator('rp-playground main').waitFor()
-    const shown = await app.page.locator('rp-screen').evaluate(screen => {
-      const { branch, length } = /** @type {Component} */ (screen).app.store
-      return branch?.journal.events(0, length)
-    })
-    assert.deepEqual(shown, await app.exportedEvents())
+    const previewed = await pageEvents(app)
+    await app.page.reload()
+    await app.eventually(async () => assert.deepEqual(await pageEvents(app), previewed))
   },
   BLOCKED,
 )
@@ -153,7 +158,7 @@ chromiumTest(
   async openPage => {
     const app = await openPage(NO_CACHE, `${site.url}/#/playground`)
     await app.elect(1)
-    const events = await app.events()
+    const events = await pageEvents(app)
     const restarted = app.page.waitForEvent('worker')
     // An exception in a JavaScript function that Go calls becomes a panic.
     await app.page.workers()[0].evaluate(() => {
@@ -169,9 +174,9 @@ chromiumTest(
     await restarted
     await waitForConnection(app)
     await assertAccessible(app, 'a crash')
-    assert.deepEqual(await app.exportedEvents(), events)
     await app.chooseNodeAction(2, 'Time out')
     await app.waitForRole(2, 'candidate', 2)
+    assert.deepEqual((await pageEvents(app)).slice(0, events.length), events)
     await notice(app).getByRole('button', { name: 'Dismiss' }).click()
     assert.equal(await notice(app).textContent(), '')
   },

@@ -218,6 +218,10 @@ test('waiting requests can be failed with the reason why the engine did not load
   transport.rejectWaitingRequests()
   await assert.rejects(response, /Could not download the simulator/)
   assert.equal(transport.status.isAwaited, false)
+
+  void transport.fetch('api/sessions', POST)
+  transport.rejectWaitingRequests()
+  assert.equal(transport.status.isAwaited, true, 'a new request should wait for a new attempt')
 })
 
 test('an engine that cannot start is not restarted, and a retry downloads it again', async () => {

@@ -94,6 +94,7 @@ export class WorkerTransport extends EventTarget {
 
   /** Fails the requests that are waiting for an engine that could not be loaded. Connections keep waiting. */
   rejectWaitingRequests() {
+    if (this.status.phase !== 'failed') return
     for (const [id, channel] of this.#channels) {
       if (!('method' in channel.opening)) continue
       this.#removeChannel(id)
