@@ -82,14 +82,15 @@ chromiumTest(
     const firstTitle = await app.page.locator('h1').textContent()
     await app.primaryButton.click()
     await progressBar(app).waitFor()
-    assert.notEqual(await app.page.locator('h1').textContent(), firstTitle)
+    const title = await app.page.locator('h1').textContent()
+    assert.notEqual(title, firstTitle)
     await assertAccessible(app, 'a lesson that waits for the engine')
     release()
     await app.waitForStep()
     assert.equal(await notice(app).textContent(), '')
     assert.ok(await app.isFocused(app.primaryButton), 'the session should take over without replacing the player')
 
-    const title = await app.page.locator('h1').textContent()
+    assert.equal(await app.page.locator('h1').textContent(), title)
     await app.page.reload()
     await app.waitForStep()
     assert.equal(await app.page.locator('h1').textContent(), title)
@@ -118,10 +119,11 @@ chromiumTest(
 serverTest('the preview of every lesson has as many events as the session that takes over', async (_, server) => {
   const lessons = await listLessons(server.url)
   assert.ok(lessons.length > 5)
-  for (const { name } of lessons) {
-    const preview = buildLessonPreview(await fetchJSON(`${server.url}/api/scenarios/${name}/run`))
+  for (const card of lessons) {
+    const { name } = card
+    const preview = buildLessonPreview(await fetchJSON(`${server.url}/api/scenarios/${name}/run`), card)
     assert.ok(preview, name)
-    if (preview.position.section === 0) continue // Such a session has only the events of the cluster's startup.
+    assert.equal(preview.position.section, 1, `the first step of ${name} should play without the engine`)
     const response = await fetch(`${server.url}/api/sessions`, {
       method: 'POST',
       headers: { 'Content-Type': 'application/json' },

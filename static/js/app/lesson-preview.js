@@ -14,10 +14,12 @@ import { branchesFromRecording } from './branches.js'
  * Cuts a recording down to the events of the player's first step. If that step asks a question, the preview ends after
  * the cluster's startup instead. It returns null for a challenge, which cannot start without a session.
  * @param {import('../net/wire.js').PlayedRun} recording
+ * @param {import('../net/wire.js').ScenarioCard} card  The catalog's entry. A recording lacks its name and position.
  * @returns {LessonPreview|null}
  */
-export function buildLessonPreview(recording) {
-  const { scenario, config } = recording
+export function buildLessonPreview(recording, { name, path, own }) {
+  const { config } = recording
+  const scenario = recording.scenario && { ...recording.scenario, name, path, own }
   const landmarks = branchesFromRecording(recording).get(1)?.landmarks
   if (!scenario || scenario.challenge || !landmarks) return null
   const [first, second] = scenario.sections

@@ -16,9 +16,13 @@ export function setUpStaticSite(app, files) {
   app.lessonPreviews = {
     async load(name) {
       if (engine.status.phase === 'ready') return null
-      const response = await engine.fetchPrecomputed(`api/scenarios/${encodeURIComponent(name)}/run`)
-      const recording = await response?.json().catch(() => null)
-      return recording ? buildLessonPreview(recording) : null
+      const read = async (/** @type {string} */ path) => (await engine.fetchPrecomputed(path))?.json().catch(() => null)
+      const [recording, cards] = await Promise.all([
+        read(`api/scenarios/${encodeURIComponent(name)}/run`),
+        read('api/scenarios'),
+      ])
+      const card = cards?.find((/** @type {{name: string}} */ card) => card.name === name)
+      return recording && card ? buildLessonPreview(recording, card) : null
     },
     waitForEngine: () => engine.waitUntilReady(),
   }

@@ -79,7 +79,8 @@ export class WorkerTransport extends EventTarget {
       try {
         this.#download = await this.#downloadEngine()
       } catch {
-        const error = 'Could not download the simulator. You may be offline, or this site may have been updated.'
+        const error =
+          'Could not download the simulator. Check your connection and retry. If that fails, reload the page.'
         return this.#setStatus({ phase: 'failed', error })
       }
     }
