@@ -123,7 +123,8 @@ serverTest('the preview of every lesson has as many events as the session that t
     const { name } = card
     const preview = buildLessonPreview(await fetchJSON(`${server.url}/api/scenarios/${name}/run`), card)
     assert.ok(preview, name)
-    assert.equal(preview.position.section, 1, `the first step of ${name} should play without the engine`)
+    assert.equal(preview.view.scenario?.path, card.path)
+    if (preview.position.section === 0) continue // The first step asks a question, so only its text is previewed.
     const response = await fetch(`${server.url}/api/sessions`, {
       method: 'POST',
       headers: { 'Content-Type': 'application/json' },
