@@ -137,7 +137,6 @@ export class App extends Viewer {
     this.playback.pause()
     this.#session?.stop()
     this.#session = null
-    this.#stopAwaitingSession()
     this.store.set({ preview: '' })
   }
 
@@ -392,8 +391,7 @@ export class App extends Viewer {
     this.store.set({ preview: 'blocked' })
     this.#stopAwaitingSession()
     this.#stopAwaitingSession = this.store.subscribe(() => {
-      // The welcome frame ends the preview, but the connection opens only after the session's events have arrived.
-      if (view.preview || (view.page === 'session' && view.connection === 'connecting')) return
+      if (view.preview) return
       this.#stopAwaitingSession()
       if (view.page === 'session' && view.connection === 'open') run()
     })
