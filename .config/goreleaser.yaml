@@ -20,7 +20,7 @@ builds:
     goos: [linux, darwin, windows]
     goarch: [amd64, arm64]
     tags: [release]
-    flags: [-trimpath]
+    flags: [-trimpath, -buildvcs=true] # Record the commit even if GOFLAGS turns that off.
     ldflags: ["-s -w -X main.releaseVersion=v{{ .Version }}"]
     mod_timestamp: "{{ .CommitTimestamp }}"
 
