@@ -15,7 +15,6 @@ const helpWidth = 80
 // screen.
 const rootHelpTemplate = `Raftplay is {{.Usage}}.
 Usage: raftplay [COMMAND] [FLAGS] [ARGUMENTS]
-
 Commands:{{range .Commands}}
   {{.Name}}{{"\t"}}{{.Usage}}{{end}}
 

@@ -62,6 +62,7 @@ const navigate = (app, hash) => app.page.evaluate(to => void (location.hash = to
 /** Starts an election in the playground, which needs the engine. @param {AppPage} app */
 async function startElection(app) {
   await navigate(app, '#/playground')
+  await app.page.locator('rp-playground main').waitFor()
   await app.chooseNodeAction(1, 'Time out')
   await app.waitForRole(1, 'candidate', 1)
 }
