@@ -6,8 +6,8 @@ import { createShareLink } from '../net/api.js'
 import { PLAYER_QUERY, currentHash, formatRoute } from './route.js'
 
 /**
- * The value of `history.state.run`. A cursor of 0 is the end of the branch.
- * @typedef {{session: string, key: string, branch: number, cursor: number}} SavedRun
+ * The value of `history.state.run`. A cursor of 0 is the end of the branch, and `length` is its number of events.
+ * @typedef {{session: string, key: string, branch: number, cursor: number, length: number}} SavedRun
  */
 
 /** The minimum time between two updates, in milliseconds. Safari allows 100 history updates in 30 seconds. */
@@ -72,7 +72,7 @@ function showsSession({ view: { page, connection, session, key }, branch }) {
 async function writeAddress(store) {
   const { session, key, branch, cursor, sessionScreen, scenario } = store.view
   /** @type {SavedRun} */
-  const run = { session, key, branch, cursor: store.atEnd ? 0 : cursor }
+  const run = { session, key, branch, cursor: store.atEnd ? 0 : cursor, length: store.branch?.info.length ?? 0 }
   /** @param {SavedRun|undefined} saved @param {string} hash */
   const replace = (saved, hash) => {
     if (store.view.session === session && showsSession(store))

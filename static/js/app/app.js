@@ -116,8 +116,8 @@ export class App extends Viewer {
   }
 
   /**
-   * Continues the session behind the link in a static site's address bar. If the browser no longer has the session, a
-   * new one starts from the link.
+   * Continues the session behind the link in a static site's address bar. If the browser no longer has the session, or
+   * failed to store its latest changes, a new one starts from the link.
    * @param {import('./address-bar.js').SavedRun} saved
    * @param {string} link
    */
@@ -125,8 +125,9 @@ export class App extends Viewer {
     this.openSession(saved.session, saved.key, 'playground', saved)
     this.#afterConnecting(() => {
       const { branches, connectionError } = this.store.view
+      const storedLength = branches?.get(saved.branch)?.info.length ?? -1
       // After any other failure, the history entry keeps the session for the next attempt.
-      if (branches ? branches.get(saved.branch) : !isSessionMissing(connectionError)) return
+      if (branches ? storedLength >= saved.length : !isSessionMissing(connectionError)) return
       history.replaceState(null, '')
       void this.openLink({ link })
     })
