@@ -29,18 +29,19 @@ import (
 	"raftplay/web"
 )
 
-// WebAssembly never returns memory, and phones end a tab that uses much more than heapBytes.
+// These limits are low because WebAssembly never returns memory to the browser, and phones kill a
+// tab that uses much more than heapBytes.
 const (
 	quotaBytes = 256 << 20 // memory for runs and searches
 	heapBytes  = 384 << 20 // size that the garbage collector tries to stay below
 )
 
-// browserLimits returns the limits for a single user. The limits on a run are the server's, so that
-// every link opens in both.
+// browserLimits returns the limits for a single user. A run has the same limits as on a default
+// server, so that every link opens both there and on a static site.
 func browserLimits() api.Limits {
 	limits := api.DefaultLimits()
 	limits.TotalEvents = quotaBytes / budget.EventBytes
-	limits.IdleTimeout = time.Minute // A page reloads a session that it returns to from the store.
+	limits.IdleTimeout = time.Minute // If the user returns to an idle session, it is reloaded from the store.
 	limits.RequestRate = 10_000
 	limits.SearchPause = time.Hour
 	return limits

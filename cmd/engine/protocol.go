@@ -99,7 +99,8 @@ func (e *engine) receive(m js.Value) {
 	}
 }
 
-// serveRequest posts the response to the request message m, except for the end message.
+// serveRequest handles the request message m, and posts the response and chunk messages. The caller
+// posts the end message.
 func (e *engine) serveRequest(ctx context.Context, id int, m js.Value) {
 	w := &responseWriter{engine: e, id: id, header: http.Header{}}
 	defer w.WriteHeader(http.StatusOK)

@@ -38,7 +38,7 @@ type Options struct {
 
 	// filterFrontier, if not nil, is called after each depth and returns the states to expand next.
 	filterFrontier  func(*search, []packedStates) []packedStates
-	startProgress   check.Progress // how much of the goal's past has happened before Start
+	startProgress   check.Progress // how much of Goal.Past was already matched before Start
 	countDeviations bool           // whether the number of steps that deviate from Raft is part of the state
 	ignoresGoals    bool           // whether the search continues past invariant violations and transition goals
 	promptResponses bool           // whether a response in flight is delivered before any other step
@@ -55,8 +55,8 @@ type Goal struct {
 
 	Requires check.Requirements // Requires lists facts that are true whenever Holds is. It is optional.
 
-	// Past adds to Holds a condition on the events since the start of the search. Only one goal of a
-	// search can have a past.
+	// Past is a condition on the events since the start of the search, which must be met in addition
+	// to Holds. At most one goal of a search can set Past.
 	Past check.Past
 	// IndependentOf lists the aspects of a run that affect neither Holds nor Past. The search keeps
 	// the reductions that change only those aspects.

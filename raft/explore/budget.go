@@ -24,7 +24,7 @@ type Budget struct {
 	Snapshots  int      `json:"snapshots"`
 	Transfers  int      `json:"transfers"`
 	Retries    int      `json:"retries"`  // times that the client resends an earlier request, to any node
-	Waits      int      `json:"waits"`    // times that the minimum election timeout passes although no step waits for a deadline
+	Waits      int      `json:"waits"`    // times that the minimum election timeout passes while nothing else happens
 	Commands   []string `json:"commands"` // Commands lists the commands that the client sends, in order. The search tries each command on every node.
 }
 

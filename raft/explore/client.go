@@ -180,9 +180,10 @@ func (w *worker) tryClientStep(st step, k int) {
 	}
 }
 
-// respond returns the history and all sent messages after a node takes the transition tr, given the
-// history hist that ignores the clients. Unless delivery is FIFO, it also adds the clients' messages
-// to the successor's fingerprints.
+// respond applies the clients' part of a step in which a node takes the transition tr. The argument
+// hist is the history without that part. It returns the updated history and all messages that the
+// step sends. Unless delivery is FIFO, it also adds the clients' messages to the successor's
+// fingerprints.
 func (w *worker) respond(st step, tr *transition, hist *history, usage budgetUsage) (*history, []*message) {
 	effect := w.clientEffectOf(clientInput{hist, st, tr})
 	w.recordOutcomes(st, violationIf(effect.violated, check.Linearizable))
@@ -320,7 +321,8 @@ func (w *worker) isDeadResponse(msg *message, hist *history, usage budgetUsage) 
 	}
 	m, operations, mayRetry := msg.raw, &hist.client.operations, usage.count(stepRetry) < w.budget[stepRetry]
 	if at, found := operations.findUnfinished(m.Serial); found {
-		// The result of a set command only orders it before the operations that start later.
+		// The response to a set command carries no value. It only orders the command before the
+		// operations that start later.
 		command := operations.unfinished[at].command
 		mayBegin := mayRetry || usage.count(stepRequest) < w.budget[stepRequest] || len(operations.edited) > 0
 		if m.Status == raft.Result && (mayBegin || dependsOnState(command)) || m.NotApplied && !raft.IsRead(command) {

@@ -12,8 +12,8 @@ import (
 //
 // Timers have lower bounds but no upper bounds, because any node or message can be slow. The only
 // thing that a delay can prevent is a read under a lease. It is therefore enough to take each step as
-// early as possible, and to start each lease as late as is useful. The search lets time pass before
-// three kinds of step:
+// early as possible, except for a step that starts a lease, which the search also tries after all
+// deadlines have passed. The search lets time pass before three kinds of step:
 //
 //   - An election timeout waits until the node's timer can expire.
 //   - A vote request may wait until its receiver no longer considers a leader active.
@@ -174,7 +174,8 @@ func (w *worker) tryLeasesAfterWait(only int) {
 	}
 	for k, msg := range w.inFlight {
 		// A follower resends ReadIndex in every heartbeat round. If each copy could wait for the lease to
-		// expire and start another round, the state space would be infinite, so that takes a wait step.
+		// expire and start another round, the state space would be infinite, so that delay needs a wait
+		// step from the budget.
 		if msg.raw.Type == raft.ReadIndex && leaseholders.Has(msg.to) {
 			continue
 		}

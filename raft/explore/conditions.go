@@ -10,8 +10,8 @@ import (
 	"raftplay/raft/trace"
 )
 
-// isMet reports whether the goal is a condition that is met in state, given the progress of its
-// past.
+// isMet reports whether the goal is a condition that is met in state, given how much of g.Past has
+// been matched.
 func (g *Goal) isMet(state *trace.State, progress check.Progress) bool {
 	return g.Holds != nil && g.Past.IsMet(progress) && g.Holds(state)
 }
@@ -45,7 +45,7 @@ func (t *internTable) matchEvents(prev, cur *nodeState, out *engine.Output) uint
 	return t.past.MatchEvents(check.Effect{Node: cur.id, Elected: elected, Notes: slices.Values(out.Notes)})
 }
 
-// withProgress returns hist with the given progress of the goal's past.
+// withProgress returns hist updated to record how much of [Goal.Past] has been matched.
 func (w *worker) withProgress(hist *history, progress check.Progress) *history {
 	if progress == hist.progress {
 		return hist

@@ -8,13 +8,14 @@ import (
 )
 
 // FitBudget returns opts.Budget, raised to cover both hint and the steps that the goals are known to
-// need. It leaves out the hint, and then the goals' needs, if the starting run does not support those
-// steps. The result may still be too small, because most goals have no known requirements.
+// need. If the starting run does not support those steps, FitBudget ignores hint and, if that is
+// not enough, the goals' needs too. The result may still be too small, because most goals have no
+// known requirements.
 func FitBudget(opts Options, hint Budget) Budget {
 	start := summarizeStart(opts.Start)
 	for _, b := range []Budget{opts.Budget.raisedTo(hint), opts.Budget} {
 		for _, goal := range opts.Goals {
-			if len(opts.Goals) == 1 || goal.Holds != nil { // A search for any violation does not get a client just for linearizability.
+			if len(opts.Goals) == 1 || goal.Holds != nil { // A search for any violation gets no extra requests, although linearizability needs them.
 				b = start.fitGoal(b, needsOf(goal))
 			}
 		}

@@ -91,7 +91,7 @@ func needsOf(g Goal) goalNeeds {
 	return needs
 }
 
-// startSummary describes the state in which a search starts. Its numbers are upper limits.
+// startSummary describes the state in which a search starts. Its numbers are upper bounds.
 type startSummary struct {
 	rules             raft.Rules
 	nodes             int
@@ -180,7 +180,7 @@ func (s *startSummary) findImpossibleLog(logs []check.RequiredLog) string {
 	return ""
 }
 
-// minTimeouts returns a lower limit on the election timeouts that the goal needs.
+// minTimeouts returns a lower bound on the election timeouts that the goal needs.
 func (s *startSummary) minTimeouts(needs goalNeeds) int {
 	elections := int(needs.Term) - s.term
 	if needs.election || !s.hasLeader && (needs.Leader || s.followsRaft && int(needs.Index) > s.index) {
@@ -189,7 +189,7 @@ func (s *startSummary) minTimeouts(needs goalNeeds) int {
 	return max(0, elections-s.candidates)
 }
 
-// minRequests returns a lower limit on the new entries that must come from client requests, given
+// minRequests returns a lower bound on the new entries that must come from client requests, given
 // the number of election timeouts. Each election adds at most one no-op entry.
 func (s *startSummary) minRequests(needs goalNeeds, timeouts int) (n int) {
 	if s.followsRaft {

@@ -24,7 +24,7 @@ type internTable struct {
 	initial           *trace.State    // initial is the state at the start of the search. Links that are cut in this state stay cut.
 	permutations      [][]raft.NodeID // the node permutations for symmetry reduction; the first is the identity
 	clearsDeadFields  bool            // whether the DeadFields reduction is active
-	past              *check.Past     // the past that a goal requires, or nil
+	past              *check.Past     // the Past field of the goal that sets it, or nil
 	initialNodes      []*nodeState    // the state of each node at the start of the search
 	nodes             appendOnlyList[nodeState]
 	messages          appendOnlyList[message]

@@ -117,7 +117,7 @@ type history struct {
 	machines     []machineRecord // machines replaces applied for nodes whose logs are not known. It is sorted by index.
 	client       *clientState    // nil unless the search tracks the client
 	votes        []vote          // votes lists the votes cast so far, in sorted order. It is empty unless a goal depends on votes.
-	progress     check.Progress  // progress records how much of the goal's past has happened.
+	progress     check.Progress  // progress records how much of Goal.Past has been matched.
 	fingerprints []fingerprint
 }
 
@@ -285,7 +285,8 @@ func (h *history) recordCommit(commit commitRecord) (violations outcomeSet) {
 }
 
 // recordEditedCommit records that an edit has committed the log of s through index. As in package
-// check, the commit binds the leaders that are elected afterward, in the node's term or a later one.
+// check, every leader that is elected afterward, in the node's term or a later one, must have those
+// entries.
 func (h *history) recordEditedCommit(s *nodeState, index int) {
 	term := max(s.observed.CurrentTerm, 1) - 1
 	if len(h.leaders) > 0 {

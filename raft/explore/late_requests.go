@@ -8,11 +8,12 @@ import (
 
 // This file implements the LateRequests reduction, a partial-order reduction.
 //
-// Sending a request changes no node. In any trace, that step can therefore move forward until it
-// directly precedes the delivery of the request or the sending of the next one, and it can be left out
-// if the trace has neither. The new trace is no longer, and it takes the nodes through the same states.
-// It also keeps any violation of linearizability, because an operation that starts later has fewer
-// places in a linearization. The search explores only traces of this form.
+// Sending a request changes no node. In any trace, that step can therefore be postponed until it
+// directly precedes the delivery of the request or the sending of the next one, and it can be left
+// out if the trace has neither. The new trace is not longer than the original, and it takes the
+// nodes through the same states. It also keeps any violation of linearizability, because an
+// operation that starts later has fewer places in a linearization. The search explores only traces
+// of this form.
 
 // canSendLate reports whether sending a request has no effect until the request is delivered, and
 // whether the request's content is independent of the time at which it is sent.
@@ -56,7 +57,7 @@ func (w *worker) expandAfterRequest(k int) {
 }
 
 // isFutileRequest reports whether the search can skip sending msg to node i, because it is the last
-// request and the node would only lose it or turn it away.
+// request and the node would only lose or reject it.
 func (w *worker) isFutileRequest(i int, msg *message) bool {
 	if !w.sendsLate || w.usage.count(stepRequest)+1 < w.budget[stepRequest] {
 		return false

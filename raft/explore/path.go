@@ -117,8 +117,8 @@ func (s *search) actionsForStep(st step, run *sim.Run) []sim.Action {
 }
 
 // findPendingMessage returns the ID of the first pending message that equals msg, or 0 if there is none.
-// The DeadFields reduction makes a follower forget its leader, so a redirect in the simulator can stand
-// for a request to retry in the search.
+// The DeadFields reduction makes a follower forget its leader, so a response that says "retry" in
+// the search can match a redirect in the simulator.
 func (s *search) findPendingMessage(state *trace.State, msg *message) (id trace.MessageID) {
 	for p := range inFlightPackets(state) {
 		if p.From != msg.from || p.To != msg.to {

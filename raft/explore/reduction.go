@@ -50,7 +50,8 @@ func (s *search) selectReductions(opts Options, c sim.Config, operations *operat
 	}
 	hasDeadFields := opts.allowsReduction(DeadFields) && !observes(check.Notes) && !s.tracksVotes && noOverrides && c.Clients.Timeout == 0
 	s.table.clearsDeadFields = hasDeadFields && !observes(check.KnownLeader)
-	// A dead message can change dead fields, but not the known leader.
+	// A dead message can change dead fields, but never a node's known leader, so it can be removed
+	// even if a goal reads that field.
 	s.dropsDeadMessages = opts.allowsReduction(DeadMessages) && hasDeadFields && !observes(check.PendingMessages) && !opts.InOrder && !s.goalsDependOnNoOps
 	s.dropsDeadResponses = opts.allowsReduction(DeadMessages) && s.tracksClient && !opts.InOrder && !s.goalsReadResponses && !s.clientsReact
 	s.sendsLate = opts.allowsReduction(LateRequests) && !observes(check.PendingMessages) && s.canSendLate(operations)

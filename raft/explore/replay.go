@@ -73,7 +73,7 @@ type replay struct {
 	run              *sim.Run
 	checker          *check.Checker
 	tracker          *journalTracker
-	progress         check.Progress // how much of the goal's past has happened in this replay
+	progress         check.Progress // how much of Goal.Past this replay has matched
 	checkedEvents    int            // number of events that the checker has processed
 	steps            []replayStep   // the steps applied so far
 	allowSubstitutes bool           // whether a missing message may be replaced by another of the same type, sender and receiver

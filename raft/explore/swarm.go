@@ -35,8 +35,8 @@ func Swarm(ctx context.Context, opts Options, seed uint64) (Result, error) {
 				return sampler.sample(s, s.keepClosest(frontier, logs))
 			}
 		}
-		// A delayed response rarely matters unless a request has several responses, and delays crowd out
-		// other states.
+		// A delayed response rarely matters unless a request has several responses, and the states with
+		// delayed responses would take the place of more useful ones in the sample.
 		attempt.promptResponses = attempt.Budget.Retries+attempt.Budget.Duplicates == 0
 		if opts.Bounds.States > 0 {
 			attempt.Bounds.States = opts.Bounds.States - total.States

@@ -45,10 +45,11 @@ func (p Puzzle) validateNode(id raft.NodeID) error {
 	return nil
 }
 
-// assumedTerms returns the current term of each node. A node whose term is not given is in the
-// leader's term or, without a leader, in the highest term of the puzzle, unless its log has an entry
-// from a later term. A leader whose term is not given is the latest leader, unless a majority is more
-// up-to-date. In both cases it has the lowest term that fits the logs.
+// assumedTerms returns the current term of each node. A node whose term is not given gets the
+// leader's term, or the puzzle's highest term if there is no leader. If its last entry is from a
+// later term, it gets that term instead. If the leader's own term is not given, assumedTerms picks
+// the lowest term whose entries are all in the leader's log. It starts from the puzzle's highest
+// term or, if the leader could not win an election now, from the term of the leader's last entry.
 func (p Puzzle) assumedTerms() []raft.Term {
 	terms := make([]raft.Term, len(p.Logs))
 	copy(terms, p.Terms)

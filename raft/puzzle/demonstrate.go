@@ -203,7 +203,8 @@ func setUp(p Puzzle, terms []raft.Term, maxEntries int) *script {
 	s.section("Set up the puzzle")
 	var voters raft.NodeSet
 	if p.isLeading(p.Leader) {
-		// An edit cannot make a leader, so the leader wins its term while the other logs are empty.
+		// An edit cannot turn a node into a leader, so the leader wins a real election while the other
+		// logs are still empty.
 		term, log := terms[p.Leader-1], p.Logs[p.Leader-1]
 		earlier, _ := slices.BinarySearch(log, term)
 		s.editNode(p.Leader, raft.Edit{Term: new(term - 1)}, log[:earlier])

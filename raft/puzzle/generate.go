@@ -83,7 +83,8 @@ func (g *generator) findPuzzle(flaw historyFlaw, taken []Puzzle, yield func()) P
 		if !isInstructive(p.Logs) || slices.ContainsFunc(taken, isTaken) {
 			continue
 		}
-		// Without current terms, a later leader could explain away almost any impossible election.
+		// The puzzle must state the current terms. Otherwise, almost any logs could be the work of a
+		// leader in a later term.
 		p.Terms = slices.Repeat([]raft.Term{slices.Max(slices.Concat(p.Logs...))}, g.nodes)
 		if flaw == noFlaw && CanOccur(p, yield).Verdict == Yes || flaw != noFlaw && findObstacle(p) != nil {
 			return p
@@ -118,7 +119,7 @@ func (g *generator) playHistory(flaw historyFlaw) [][]raft.Term {
 		}
 		reach := 1 + g.intN(3) // The leader reaches this many of every four followers, on average.
 		if breaks(staleWinner) {
-			reach = 1 // The logs of the nodes that should have refused their votes are the evidence.
+			reach = 1 // Overwrite few logs, because the logs of the nodes that should have refused to vote reveal the flaw.
 		} else if round == 0 {
 			reach = 4
 		}

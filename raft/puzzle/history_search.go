@@ -17,21 +17,23 @@ import (
 // given takes no part in later terms, and it can always reach its term by timing out.
 //
 // The search goes backward, from the last term to the first. Its state holds, for each node, the set
-// of all logs from which the node can play its part in the later terms and end with its given log.
-// So the search chooses leaders and voters, but never who receives which entries. It succeeds if
-// every set contains the empty log before term 1.
+// of all logs with which the node can lead or vote as the later terms require and still end with
+// its given log. The search therefore chooses leaders and voters, but never which node receives
+// which entries. It succeeds if every set contains the empty log before term 1.
 //
-// A relaxed copy of the search prunes it. In that copy, a node can discard entries at any time, so
-// it has far fewer states. It allows every real history, so a state from which it fails is hopeless.
+// To prune states, the search consults a second, relaxed search in which a node can discard entries
+// at any time. The relaxed search has far fewer states, and it allows every real history. If it
+// fails from a state, the main search can therefore skip that state.
 
-// requirement describes what must be true of a node at some point for the rest of the history to work.
+// requirement describes what must be true of a node at some point in a history, so that the later
+// terms can lead to the puzzle's state.
 type requirement struct {
 	logs logSet
 	// commit is the prefix that the node's commit index must cover exactly, or emptyLog for any
 	// commit index. Every member of logs extends it.
 	commit logID
-	// mustLead is true for the given leader until the search has chosen its term. It takes no part
-	// in the terms after that one.
+	// mustLead is true for the given leader until the search has chosen its term. That node takes no
+	// part in any later term.
 	mustLead bool
 }
 
@@ -52,7 +54,7 @@ const unbounded = math.MaxInt32
 
 func (s *span) hasEntries() bool { return s.era%2 == 0 }
 
-// A reign is a term with a leader, as the search describes it.
+// A reign is a term that has a leader, with the choices that the search has made for that term.
 type reign struct {
 	span      *span
 	leader    int
@@ -67,11 +69,13 @@ type reign struct {
 type searchOptions struct {
 	extraTerms int  // extraTerms limits the number of terms that have a leader but no entries in the puzzle.
 	withLost   bool // withLost allows entries that appear in none of the puzzle's logs.
-	// isExhaustive allows extra terms that help only nodes that could also have empty logs.
+	// isExhaustive makes the search try an extra term even if it loosens only requirements that an
+	// empty log already meets.
 	isExhaustive bool
-	// isOptimistic allows whatever the tree cannot rule out about lost entries. It also lets a leader
-	// send AppendEntries for any range of its log, which matters only for commit indexes. Some
-	// implementations do so, but the simulator always sends the entries from nextIndex on.
+	// isOptimistic makes the search assume the most favorable case wherever the logTree lacks
+	// information about lost entries. It also lets a leader send AppendEntries for any range of its
+	// log, which matters only for commit indexes. Some implementations do so, but the simulator always
+	// sends the entries from nextIndex on.
 	isOptimistic bool
 	// minLeaderTerm, if not 0, is the earliest term for the given leader, and no later term has a leader.
 	minLeaderTerm raft.Term
@@ -180,7 +184,7 @@ func (s *historySearch) divideTerms() {
 func (s *historySearch) enterSpan(k int, state requirements, extraTerms int) bool {
 	if k > 0 && s.puzzle.Leader != raft.None && state[s.puzzle.Leader-1].mustLead &&
 		s.spans[k-1].first <= max(1, s.minLeaderTerm, s.puzzle.leaderTerm()) {
-		return false // The given leader has missed its term.
+		return false // The search has passed the given leader's term without electing it.
 	}
 	after := s.through(0)
 	if k < len(s.spans) {
@@ -247,8 +251,9 @@ func (s *historySearch) expand(k int, state *requirements, left allowance) bool 
 	if left.inSpan == 0 || left.overall == 0 {
 		return false
 	}
-	// If terms are unlimited, a term that only loosens requirements costs nothing. Any history that
-	// leads to state also leads to the state before that term, so no alternative needs to be tried.
+	// If terms are unlimited, it is always safe to add a term that only loosens requirements. Any
+	// history that leads to state also leads to the state before that term, so no alternative needs to
+	// be tried.
 	if left == (allowance{unbounded, unbounded}) {
 		stop := false
 		if s.chooseLeader(sp, state, func(before *requirements) bool {
@@ -314,7 +319,7 @@ func (s *historySearch) chooseLeader(sp *span, state *requirements, next continu
 		return false
 	}
 	r := reign{span: sp, after: *state}
-	// Nodes that need entries come first, because they make the most natural leaders.
+	// Try the nodes whose logs cannot be empty first, because they are the most plausible leaders.
 	for _, canBeEmpty := range []bool{false, true} {
 		for k, i := range sp.nodes {
 			isRepeat := slices.ContainsFunc(sp.nodes[:k], func(j int) bool { return state[j] == state[i] })
@@ -360,9 +365,10 @@ func (s *historySearch) chooseLog(r *reign, next continuation) bool {
 	return false
 }
 
-// hasBetterLeader reports whether a relaxed search can skip r, whose leader could have any log, in
-// favor of a node that must have that leader's log or a longer one anyway. That node gets the same
-// votes and can send the same entries, and the other node then stays free to have any log.
+// hasBetterLeader reports whether a relaxed search can skip r. It can if r's leader is free to have
+// any log, while another node must have the log chosen for that leader or a longer one. The other
+// node gets the same votes and can send the same entries, and electing it places no requirement on
+// r's leader.
 func (s *historySearch) hasBetterLeader(r *reign) bool {
 	if own := r.after[r.leader]; !s.isRelaxed || s.puzzle.Commits != nil || own.mustLead || !own.logs.has(emptyLog) {
 		return false
@@ -375,9 +381,10 @@ func (s *historySearch) hasBetterLeader(r *reign) bool {
 }
 
 // chooseCommits tries the commit indexes that the leader of r can have at the start and at the end
-// of its term. A commit index that is not required of the leader matters only if a follower needs to
-// learn it, because the leader can forget its commit index by restarting before the election, and
-// it can avoid committing if the replies are lost. Lost entries are never committed.
+// of its term. If the leader's requirement has no commit index, its commit index matters only when
+// a follower needs to learn it. That is because the leader can forget its commit index by
+// restarting before the election, and it can avoid committing if the replies are lost. Lost entries
+// are never committed.
 func (s *historySearch) chooseCommits(r *reign, next continuation) bool {
 	base, end := s.withoutLost(r.base), s.withoutLost(r.end)
 	inherited, committed := logSet{}.with(emptyLog), logSet{}.with(emptyLog)
@@ -423,7 +430,7 @@ type part struct {
 	stopsAtCommit, goesPastCommit bool
 }
 
-// cast holds the parts that each follower of a reign can play.
+// cast holds, for each follower in a reign, the parts from which the search can choose.
 type cast struct {
 	nodes  [MaxNodes]int
 	parts  [MaxNodes][2]part // The second part is unused if its set of logs is empty.
@@ -491,7 +498,8 @@ func (s *historySearch) chooseFollowers(r *reign, next continuation) bool {
 	return s.assignParts(r, &c, 0, s.quorum-1, acks, next)
 }
 
-// asVoter returns what is left of the requirement before if the node votes in r.
+// asVoter narrows the requirement before to the logs with which a node can vote for the leader of
+// r.
 func (s *historySearch) asVoter(r *reign, before requirement) requirement {
 	before.logs = before.logs.and(s.votersOf(r.base))
 	return s.widen(before, r.span.before)

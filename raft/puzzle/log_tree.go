@@ -77,7 +77,8 @@ type treeLog struct {
 	voters     logSet // voters holds the logs that may be no more up to date than this one (§5.4.1).
 }
 
-// rank orders logs by how up to date they are. Logs that end in the same era between terms tie.
+// rank orders logs by how up to date they are. Logs whose last entries are in the same odd era have
+// the same rank.
 func (l *treeLog) rank() int {
 	length := len(l.terms)
 	if l.isLost {

@@ -156,11 +156,13 @@ func (l *lossPlanner) plan(prefix []raft.Term) (lossPlan, Verdict) {
 	return lossPlan{}, No
 }
 
-// mayLose reports false if every future leader has prefix. It maintains a floor below which the
-// logs of the electable nodes cannot fall. Every majority includes one of those nodes, so a node
-// below the floor cannot win. A leader replaces a follower's entries only from the index at which
-// their logs diverge, so the floor is the lowest entry that follows the common prefix of the
-// possible leaders. A lower floor admits more leaders, which can lower it again.
+// mayLose returns false only if the log of every future leader starts with prefix. It computes
+// floor, a lower bound on how up-to-date the logs of the electable nodes can ever be. Every
+// majority includes one of those nodes, so a node whose log is less up-to-date than floor cannot
+// win. A leader replaces a follower's entries only from the index at which their logs diverge, so
+// floor is the least up-to-date entry that directly follows the common prefix of the possible
+// leaders' logs. Lowering floor can make more nodes electable, so mayLose repeats the computation
+// until floor stops changing.
 func (l *lossPlanner) mayLose(s lossState, prefix []raft.Term) bool {
 	tips := make([]logTip, len(s.logs))
 	for i, log := range s.logs {

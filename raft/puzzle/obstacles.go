@@ -10,12 +10,13 @@ import (
 // This file holds the conditions that every reachable state meets. They settle most impossible
 // puzzles without a search, and each has a reason that a student can check by hand.
 
-// newNo returns a no with a formatted reason.
+// newNo returns an Occurrence with the verdict [No] and a formatted reason.
 func newNo(cells []Cell, format string, args ...any) *Occurrence {
 	return &Occurrence{Verdict: No, Reason: fmt.Sprintf(format, args...), Cells: cells}
 }
 
-// findObstacle returns a no for the first condition that p violates, or nil.
+// findObstacle returns the verdict [No] for the first condition that p violates, or nil if p meets
+// all of them.
 func findObstacle(p Puzzle) *Occurrence {
 	if o := findInconsistency(p); o != nil {
 		return o
@@ -88,12 +89,14 @@ func checkLogPair(p Puzzle, i, j int) *Occurrence {
 }
 
 // checkElection checks that a candidate with the log base could have received a majority in term.
-// The reason highlights cells, along with the entries that stood in the way.
+// If not, the result highlights the given cells and the entries that would have made nodes refuse
+// their votes.
 //
 // Entries of earlier terms are never created later, so if such an entry is in a log now, some node
 // held it during the election. That node refused its vote if the entry is more up to date than base.
-// Entries on different branches need different nodes. Moreover, a node that no leader from term on
-// can have sent its last entry has had the same log ever since the election.
+// Entries that conflict with each other must have been on different nodes. Moreover, if no leader
+// of term or a later term can have sent a node its last entry, that node's log has not changed
+// since the election.
 func checkElection(p Puzzle, tree *logTree, term raft.Term, base logID, cells []Cell) *Occurrence {
 	var absent, unchanged raft.NodeSet
 	var ahead [MaxNodes]logID // ahead holds the part of each log from before term, if it is more up to date than base.
@@ -205,7 +208,8 @@ func checkCommit(p Puzzle, tree *logTree, i int) *Occurrence {
 	if count := p.holders(prefix).Len(); count < p.votesNeeded() {
 		return newNo(cells, "%s's commit index is %d, but that entry is on only %d of the %d nodes. An entry is committed only after a majority has stored it, and it is never removed after that.", id, index, count, len(p.Logs))
 	}
-	// The entry's own term is a candidate, so the loop either succeeds or finds a later leader without it.
+	// The loop also tries the entry's own term, so it either succeeds or finds a later leader that
+	// lacks the entry.
 	var rival raft.Term
 	for _, term := range tree.terms {
 		end := tree.logs[tree.end[term]].terms
@@ -227,8 +231,8 @@ func checkCommit(p Puzzle, tree *logTree, i int) *Occurrence {
 }
 
 // explainFailure returns the reason for a puzzle that has no history although it meets all of the
-// conditions above. It blames a setting if the puzzle is possible without it. stuckTerm is the
-// earliest term with entries that the backward search reached.
+// conditions above. The reason names an optional setting if the state can occur without that
+// setting. stuckTerm is the earliest term with entries that the backward search reached.
 func explainFailure(p Puzzle, stuckTerm raft.Term, work *workLimit) Occurrence {
 	isPossible := func(q Puzzle) bool {
 		o, _ := decide(q, work)

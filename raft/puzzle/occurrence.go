@@ -27,8 +27,8 @@ type Cell struct {
 // Occurrence is the answer to the question "Can these logs occur in Raft?"
 type Occurrence struct {
 	Verdict Verdict `json:"verdict"`
-	Reason  string  `json:"reason"`          // Reason summarizes the history for a yes, and names the obstacle for a no.
-	Cells   []Cell  `json:"cells,omitempty"` // Cells holds the entries that the reason for a no refers to.
+	Reason  string  `json:"reason"`          // Reason summarizes the history if Verdict is Yes, and names the obstacle if it is No.
+	Cells   []Cell  `json:"cells,omitempty"` // Cells holds the entries that Reason refers to if Verdict is No.
 
 	puzzle  Puzzle
 	history []termPlan
@@ -77,8 +77,8 @@ func CanOccur(p Puzzle, yield func()) Occurrence {
 	return o
 }
 
-// decide searches for a history, starting with the simplest kinds. For a no, it returns the
-// earliest term with entries that the search reached, and no reason.
+// decide searches for a history, starting with the simplest kinds. If the verdict is [No], it
+// returns the earliest term with entries that the search reached, and no reason.
 func decide(p Puzzle, work *workLimit) (o Occurrence, stuckTerm raft.Term) {
 	var passes []searchOptions
 	if p.Leader != raft.None && p.leaderTerm() == 0 { // Prefer a history in which the leader has not been deposed.
@@ -128,7 +128,7 @@ func decide(p Puzzle, work *workLimit) (o Occurrence, stuckTerm raft.Term) {
 	return o, 0
 }
 
-// newYes returns a yes whose reason says which node led which term.
+// newYes returns an Occurrence with the verdict [Yes], whose reason says which node led which term.
 func newYes(p Puzzle, history []termPlan) Occurrence {
 	var leaders []raft.NodeID
 	var terms [MaxNodes + 1][]raft.Term

@@ -1,7 +1,7 @@
 // Package puzzle answers questions about a given set of Raft logs: which nodes can win the next
 // election, which entries are safe, whether the logs can occur, and how a leader repairs its
-// followers. It computes the answers directly, without a search of the state space, and it can
-// demonstrate them with runs of the simulator.
+// followers. It reasons about the logs instead of exploring the simulator's states as the model
+// checker does, and it can demonstrate the answers with runs of the simulator.
 //
 // The model is Raft as in Figure 2 of the paper, with fixed membership, no snapshots and no
 // mandatory entry at the start of a term. The package is pure and deterministic.

@@ -65,12 +65,14 @@ func newYesNoQuiz(prompt string, isYes bool, reason string) Quiz {
 	return Quiz{prompt, []Choice{{"Yes", isYes, reason}, {"No", !isYes, reason}}}
 }
 
-// pickPosition returns a number from 0 to n-1 that depends only on p. It places the correct choice.
+// pickPosition returns a number from 0 to n-1 that depends only on p. The number is the position of
+// the correct choice.
 func (p Puzzle) pickPosition(n int) int {
 	return int(crc32.ChecksumIEEE([]byte(p.String())) % uint32(n))
 }
 
-// askElection offers the winners and the sets that common misconceptions lead to.
+// askElection asks which nodes can win. The wrong choices are the sets of nodes that common
+// misconceptions lead to.
 func askElection(p Puzzle) Quiz {
 	winners := p.winners()
 	var byLength, mostRecent raft.NodeSet
@@ -88,7 +90,7 @@ func askElection(p Puzzle) Quiz {
 			mostRecent = mostRecent.With(id)
 		}
 	}
-	// The sets that differ from the answer in one node fill the remaining places.
+	// The sets that differ from the answer in one node provide the remaining choices.
 	candidates := []raft.NodeSet{byLength, mostRecent, raft.FirstNodes(len(p.Logs)) &^ p.Crashed}
 	for _, id := range p.nodeIDs() {
 		candidates = append(candidates, winners^raft.SetOf(id))
@@ -149,7 +151,8 @@ func askSafeEntry(p Puzzle, entry Cell, yield func()) (Quiz, error) {
 	return newYesNoQuiz(fmt.Sprintf("Is entry %d in %v's log safe from being overwritten?", index, entry.Node), safe == index, reason), err
 }
 
-// askSafePrefix offers consecutive lengths for the safe prefix of the longest log.
+// askSafePrefix asks how many entries of the longest log are safe. The choices are consecutive
+// lengths.
 func askSafePrefix(p Puzzle, yield func()) (Quiz, error) {
 	node := slices.MaxFunc(p.nodeIDs(), func(a, b raft.NodeID) int { return len(p.Logs[a-1]) - len(p.Logs[b-1]) })
 	log := p.Logs[node-1]

@@ -10,8 +10,8 @@ import (
 // Safety says which entries are safe. An entry is safe if the winner of every future election has
 // it. Any other entry can be lost, because a leader that lacks it can overwrite all of its copies.
 //
-// The futures include any number of elections, restarts of crashed nodes, partial replication, and
-// further actions of the puzzle's leader. They assume that no messages are in flight and that no
+// The answer considers any number of elections, restarts of crashed nodes, partial replication, and
+// further actions of the puzzle's leader. It assumes that no messages are in flight and that no
 // other node still acts as a leader. An entry can be safe without being committed.
 type Safety struct {
 	Answer  string `json:"answer"`

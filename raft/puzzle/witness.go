@@ -173,7 +173,8 @@ func (s *script) playTerm(p Puzzle, t termPlan) {
 	}) {
 		s.forgetCommitIndex(t.leader)
 	}
-	// The nodes that end in this term learn of it from the vote request, even if they refuse it.
+	// A node whose final term is this one learns the term from the vote request, even if it refuses to
+	// vote.
 	asked := t.voters
 	for i := range p.Logs {
 		if p.givenTerm(i) == t.term {

@@ -94,7 +94,8 @@ func (s *script) replicateWithCommits(t termPlan) {
 	c.setBatch(1)
 }
 
-// ackCost is higher for followers whose acknowledgment can spoil their commit index.
+// ackCost orders the followers' acknowledgments. It is higher if acknowledging can keep a follower
+// from ending with its planned commit index.
 func (c *commitScript) ackCost(f followerPlan) int {
 	switch {
 	case f.learns > c.inherited && f.learns <= c.base:
@@ -110,7 +111,8 @@ func (c *commitScript) matches(log *trace.Log, index raft.Index) bool {
 	return index == 0 || index <= log.LastIndex() && log.Entries[index-1].Term == c.cluster.Observe(c.leader).Log.Entries[index-1].Term
 }
 
-// findMatch delivers rejected requests until follower would accept the leader's next one.
+// findMatch exchanges requests and rejections between the leader and follower, until follower would
+// accept the next request.
 func (c *commitScript) findMatch(follower raft.NodeID) {
 	for c.err == nil {
 		if log := c.cluster.Observe(follower).Log; c.matches(&log, c.nextIndex(follower)-1) {

@@ -169,9 +169,10 @@ func (r Request) Search(ctx context.Context, opts explore.Options) (explore.Resu
 // guidedStates is the state limit of both searches in [BreadthFirst] for a goal that requires particular logs.
 const guidedStates = 200_000
 
-// BreadthFirst is like [explore.Search], but it gives up early on a goal that requires particular
-// logs if [explore.Swarm] reaches that goal quickly. Such a goal is often far too deep for a
-// breadth-first search, and the caller should continue with random search.
+// BreadthFirst is like [explore.Search], except for a goal that requires particular logs, which is
+// often far too deep for a breadth-first search. For such a goal, it first runs a short
+// [explore.Swarm]. If that finds a trace, BreadthFirst stops after guidedStates states, so that the
+// caller can continue with random search sooner.
 func BreadthFirst(ctx context.Context, opts explore.Options) (explore.Result, error) {
 	if len(opts.Goals) == 1 && opts.Goals[0].Requires.Logs != nil && opts.Bounds.States > guidedStates {
 		trial := opts

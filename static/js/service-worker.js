@@ -27,7 +27,7 @@ const worker = /** @type {WorkerScope} */ (/** @type {unknown} */ (self))
 const { version, documents, files } = worker.raftplayDeployment
 const { scope } = worker.registration
 
-/** The prefix of this site's caches. Other sites on the same origin have other scopes, and a URL has no spaces. */
+/** The prefix of this site's caches. The scope identifies the site, and the space keeps the prefix from matching a longer scope. */
 const CACHE_PREFIX = `raftplay ${scope} `
 const CACHE_NAME = CACHE_PREFIX + version
 

@@ -29,9 +29,9 @@ type Engine struct {
 var embeddedEngine *Engine
 
 // LoadEngine returns the engine that a release build embeds. Any other build compiles the engine
-// from its source checkout with the installed Go toolchain, and announces that on progress. It
-// returns an error if the checkout or the toolchain is missing, or if the checkout's front end is
-// no longer the one in this program.
+// from its source checkout with the installed Go toolchain, and writes a message to progress when
+// it does. It returns an error if the checkout or the toolchain is missing, or if the checkout's
+// front end is no longer the one in this program.
 func LoadEngine(ctx context.Context, progress io.Writer) (Engine, error) {
 	if embeddedEngine != nil {
 		return *embeddedEngine, nil
@@ -47,8 +47,8 @@ func LoadEngine(ctx context.Context, progress io.Writer) (Engine, error) {
 	return compileEngine(ctx, checkout)
 }
 
-// findCheckout returns the first of Raftplay's source checkouts that contains one of the given
-// directories and has the given front end. It ignores relative paths.
+// findCheckout looks for a Raftplay checkout in each of dirs and its parents, and returns the first
+// one whose static directory matches frontEnd. It ignores relative paths.
 func findCheckout(frontEnd fs.FS, dirs ...string) (string, error) {
 	err := errors.New("this program does not include the WebAssembly engine and cannot find the source code to compile it; " +
 		"run the command inside a Raftplay checkout, or use a release binary")

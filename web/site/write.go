@@ -25,7 +25,8 @@ func checksumLine(name string, content []byte) string { return hash(content) + "
 
 // WriteDir writes files to dir, which it creates if necessary, and removes the files of the site
 // that an earlier call wrote there. It never replaces or removes any other file, including one that
-// was edited since. If such a file is in the way, WriteDir returns an error and changes nothing.
+// was edited since. If it would have to replace such a file, WriteDir returns an error and changes
+// nothing.
 //
 // The documents are replaced after the files that they refer to, so dir may be served meanwhile.
 // After an interruption, the next call completes the work.

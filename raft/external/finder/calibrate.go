@@ -121,7 +121,8 @@ func (s *search) calibratePersistence() {
 	leader, lastIndex := r.currentLeader(r.all), r.oracle.lastAccepted
 	r.reboot(r.all.IDs()...)
 	keptTerm := slices.ContainsFunc(r.all.IDs(), func(id raft.NodeID) bool { return r.term(id) > 0 })
-	// A second leader in a forgotten term must not end the run before a command shows the log's length.
+	// Nodes that do not persist their term can elect a second leader in the same term. That violation
+	// must not end the run, because the index of the next command shows whether the log survived.
 	clear(r.oracle.leaders)
 	if leader != raft.None {
 		r.takeOver(leader)

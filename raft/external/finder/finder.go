@@ -253,9 +253,10 @@ func (s *search) retrySaved() {
 	}
 }
 
-// applicableSchedules returns the targeted schedules that need only the implemented parts. The
-// first schedule of every name comes before the second of any, so that a short check covers every rule.
-// The other schedules for snapshots follow, because most bugs in finished solutions involve snapshots.
+// applicableSchedules returns the targeted schedules that need only the implemented parts. Several
+// schedules can share a name. The result starts with one schedule for each name, so that a short
+// check covers every rule. The other schedules for snapshots follow, because most bugs in finished
+// solutions involve snapshots.
 func (s *search) applicableSchedules() []targetedSchedule {
 	implemented := longLogs | delays
 	f := s.result.Features
@@ -341,7 +342,7 @@ func (s *search) playWithDelays(t targetedSchedule, seed uint64) bool {
 			return false
 		}
 		t.play(r)
-		for _, id := range r.all.IDs() { // The delayed goroutines continue.
+		for _, id := range r.all.IDs() { // A tick lets the delayed goroutines continue.
 			if s.canTick {
 				r.perform(Move{Do: doTick, Node: id, Amount: pollMs})
 			}

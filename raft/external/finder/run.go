@@ -27,7 +27,8 @@ type Move struct {
 	Do   string      `json:"do"`
 	Node raft.NodeID `json:"node,omitempty"` // Node is the node that acts, or the receiver of the message.
 	// Amount is the duration of a tick in milliseconds, or the number of applied entries that a
-	// snapshot leaves in the log. The search leaves none, because the lab host ignores such a snapshot.
+	// snapshot leaves in the log. The search always uses 0 for a snapshot, because the lab host
+	// ignores a snapshot that leaves applied entries in the log.
 	Amount  int64      `json:"amount,omitempty"`
 	Message MessageRef `json:"message,omitzero"`
 }

@@ -15,7 +15,8 @@ const (
 	fruitlessSteps = 6_000
 	// shrinkPatienceMs shortens the liveness check while shrinking. The replay uses the full check.
 	shrinkPatienceMs = 3_000
-	// shrinkPatienceSteps does the same for nodes that flood the network, whose clocks barely advance.
+	// shrinkPatienceSteps limits the steps of the liveness check while shrinking. A time limit is not
+	// enough, because the clocks barely advance if the nodes flood the network.
 	shrinkPatienceSteps = 500
 )
 

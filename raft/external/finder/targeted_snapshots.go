@@ -71,7 +71,7 @@ var snapshotSchedules = []targetedSchedule{
 		r.lose(n2, n1)
 		r.replicate(n2, n1)
 	}},
-	{sendsSnapshots, 3, snapshots, func(r *run) { // A node with an empty log campaigns against snapshots.
+	{sendsSnapshots, 3, snapshots, func(r *run) { // A node with an empty log asks for votes from nodes that have compacted their logs.
 		r.lead(2, n1, n2)
 		r.snapshot(n1, n2)
 	}},
@@ -155,7 +155,7 @@ var snapshotSchedules = []targetedSchedule{
 		r.elect(n3, n2)
 		r.commit(1, n3, n1)
 	}},
-	{sendsSnapshots, 3, snapshots, func(r *run) { // A longer log from an earlier term campaigns against snapshots.
+	{sendsSnapshots, 3, snapshots, func(r *run) { // A node with a longer log from an earlier term asks for votes from nodes that have compacted their logs.
 		r.lead(1, n1, n2, n3)
 		r.propose(n1, 4)
 		r.lead(1, n2, n3)

@@ -74,8 +74,8 @@ func (tx *transaction) saveSession(r record, oldBytes int64) error {
 	return tx.enforceCapacity(&r)
 }
 
-// writeSession calls write to extend a session that must end at the given position, which it then
-// advances.
+// writeSession calls write to extend a session, which must currently end at the position at. It
+// then advances at to the new end.
 func (s *store) writeSession(id string, at *storage.Position, write func(*transaction, *record) error) error {
 	var r record
 	err := s.transact(func(tx *transaction) (err error) {

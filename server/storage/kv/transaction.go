@@ -51,7 +51,7 @@ type record struct {
 // value is a head, an entry or a blob with its checksums.
 type value struct {
 	sum      int64
-	firstSum int64 // checksum when the entry was first written, which positions hold
+	firstSum int64 // checksum when the entry was first written; a [storage.Position] holds this one
 	data     []byte
 }
 

@@ -1,4 +1,4 @@
-// Keeps the answer to a changing question up to date.
+// Keeps a request's result up to date while its input changes, as when the user edits a puzzle.
 
 /**
  * Sends at most one request at a time, and reports only the result for the latest question. Fast typing therefore

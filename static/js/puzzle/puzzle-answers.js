@@ -1,4 +1,4 @@
-// Renders the server's answers to a puzzle: the vote matrix and one card for each question.
+// Renders the solver's answers to a puzzle: the vote matrix and one card for each question.
 
 import { h } from '../components/vdom.js'
 import { icon } from '../components/icons.js'
