@@ -94,8 +94,8 @@ func (s *step) store(reply *protocol.Reply, t *tree) error {
 	return nil
 }
 
-// shareLog returns a log that equals log and shares its leading entries with the one in buffer, and
-// puts it in the buffer. It also returns the entries that are not shared.
+// shareLog returns a copy of log that shares its leading entries with the log in buffer, and stores
+// that copy in buffer. It also returns the entries that are not shared.
 func (s *step) shareLog(buffer *logBuffer, log *protocol.Log) (*protocol.Log, []protocol.Entry) {
 	if log == nil {
 		return nil, nil

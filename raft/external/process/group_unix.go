@@ -19,7 +19,8 @@ import (
 
 // group is a session that consists of a child and its descendants. On Linux, it also includes the
 // descendants that have left the session, as daemons do. They are recognized by a marker in the
-// environment that they inherit. A child subreaper would find them only while Raftplay is alive.
+// environment that they inherit. Making Raftplay a child subreaper (see prctl(2)) would also find
+// them, but only while Raftplay is running.
 type group struct {
 	pid  int
 	kill func() // kill ends every process in the group. Only the first call has an effect.

@@ -119,7 +119,8 @@ func Fatalf(format string, v ...any) { exit(fmt.Sprintf(format, v...)) }
 func Fatalln(v ...any) { exit(fmt.Sprintln(v...)) }
 
 // HookLogger turns l.Fatal, where l is a log.Logger, into HookLogger(l.Fatal).Fatal, and likewise for
-// Fatalf and Fatalln. It ignores its argument, which keeps l in use.
+// Fatalf and Fatalln. It ignores its argument, which is there only so that the compiler does not
+// report l as unused.
 func HookLogger(any) Logger { return Logger{Fatal, Fatalf, Fatalln} }
 
 // Logger holds the replacements for the methods of a log.Logger that end the process.

@@ -128,7 +128,7 @@ func (s *server) applySnapshot(msg reflect.Value) {
 			}
 		}
 	}
-	// The data of an empty snapshot stays empty, which the simulator reports.
+	// An empty snapshot is passed on without data, so that the simulator can report it.
 	snapshot, ok := decodeSnapshot(data.Bytes())
 	if !ok && data.Len() > 0 {
 		s.service.err = errRewrittenSnapshot
