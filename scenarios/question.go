@@ -91,7 +91,7 @@ func (s *scenarioReader) parseQuestion(v yamlValue) *Question {
 		}},
 		keySpec{"checkAfter", func(v yamlValue) { q.checkAfter = int(s.parseUint(v, 1, MaxSteps)) }},
 		keySpec{"puzzle", func(v yamlValue) { q.Puzzle = s.parsePuzzle(v) }},
-		keySpec{"ask", func(v yamlValue) { topic = s.parseKeyword(v, puzzle.Topics...) }},
+		keySpec{"ask", func(v yamlValue) { topic = s.parseKeyword(v, puzzle.QuizTopics...) }},
 		keySpec{"entry", func(v yamlValue) { entry = s.parsePuzzleEntry(v) }},
 	)
 	v.markRequiredUnless("prompt", "puzzle")

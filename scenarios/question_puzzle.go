@@ -75,7 +75,7 @@ func (s *scenarioReader) solvePuzzleQuestion(v yamlValue, q *Question, topic str
 		}
 	}
 	if topic == "" {
-		s.addError(v.at, "the question about a puzzle has no \"ask\": add one of %s", strings.Join(puzzle.Topics, ", "))
+		s.addError(v.at, "the question about a puzzle has no \"ask\": add one of %s", strings.Join(puzzle.QuizTopics, ", "))
 		return
 	}
 	if s.puzzles++; s.puzzles > maxPuzzleQuestions {

@@ -101,7 +101,7 @@ func FuzzAnswers(f *testing.F) {
 			return
 		}
 		Solve(p, nil)
-		for _, show := range []Topic{ShowWin, ShowLoss, ShowRepair} {
+		for _, show := range []DemonstrationKind{ShowWin, ShowLoss, ShowRepair} {
 			if _, err := Demonstrate(p, Demonstration{show, raft.NodeID(node), raft.Index(index)}, nil); err != nil && scriptFailure.MatchString(err.Error()) {
 				t.Errorf("the simulator rejects a step that shows a %s: %v", show, err)
 			}

@@ -9,22 +9,22 @@ import (
 	"raftplay/raft/sim"
 )
 
-// A Topic is the kind of answer that a [Demonstration] shows.
-type Topic string
+// A DemonstrationKind is the kind of answer that a [Demonstration] shows.
+type DemonstrationKind string
 
-// These are the topics of a demonstration.
+// These are the kinds of demonstration.
 const (
-	ShowWin        Topic = "win"        // ShowWin shows how Node wins the next election.
-	ShowLoss       Topic = "loss"       // ShowLoss shows how the entry at Index in Node's log is lost.
-	ShowOccurrence Topic = "occurrence" // ShowOccurrence shows how the logs arise from an empty cluster.
-	ShowRepair     Topic = "repair"     // ShowRepair shows how Node, or else the default leader, repairs its followers.
+	ShowWin        DemonstrationKind = "win"        // ShowWin shows how Node wins the next election.
+	ShowLoss       DemonstrationKind = "loss"       // ShowLoss shows how the entry at Index in Node's log is lost.
+	ShowOccurrence DemonstrationKind = "occurrence" // ShowOccurrence shows how the logs arise from an empty cluster.
+	ShowRepair     DemonstrationKind = "repair"     // ShowRepair shows how Node, or else the default leader, repairs its followers.
 )
 
 // A Demonstration selects the answer that [Demonstrate] shows.
 type Demonstration struct {
-	Show  Topic       `json:"show"`
-	Node  raft.NodeID `json:"node"`
-	Index raft.Index  `json:"index"`
+	Show  DemonstrationKind `json:"show"`
+	Node  raft.NodeID       `json:"node"`
+	Index raft.Index        `json:"index"`
 }
 
 // Demonstrate returns a run that shows an answer. Except for [ShowOccurrence], the run starts by

@@ -185,12 +185,12 @@ func TestInconsistentPuzzlesAreShownOrRefusedWithAReason(t *testing.T) {
 		}
 		a := Solve(p, nil)
 		for _, id := range p.nodeIDs() {
-			isOffered := map[Topic]bool{
+			isOffered := map[DemonstrationKind]bool{
 				ShowWin:    a.Election.CanShow && a.Election.Nodes[id-1].CanWin,
 				ShowLoss:   a.Safety.CanShow && a.Safety.Safe[id-1] < len(p.Logs[id-1]),
 				ShowRepair: solveRepair(p, id).CanShow,
 			}
-			for _, show := range []Topic{ShowWin, ShowLoss, ShowRepair} {
+			for _, show := range []DemonstrationKind{ShowWin, ShowLoss, ShowRepair} {
 				_, err := Demonstrate(p, Demonstration{show, id, raft.Index(len(p.Logs[id-1]))}, nil)
 				if err != nil && scriptFailure.MatchString(err.Error()) {
 					return fmt.Errorf("changed to %v, the %s of %s fails: %w", p, show, id, err)

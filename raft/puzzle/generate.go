@@ -86,7 +86,7 @@ func (g *generator) findPuzzle(flaw historyFlaw, taken []Puzzle, yield func()) P
 		// The puzzle must state the current terms. Otherwise, almost any logs could be the work of a
 		// leader in a later term.
 		p.Terms = slices.Repeat([]raft.Term{slices.Max(slices.Concat(p.Logs...))}, g.nodes)
-		if flaw == noFlaw && CanOccur(p, yield).Verdict == Yes || flaw != noFlaw && findObstacle(p) != nil {
+		if flaw == noFlaw && CanOccur(p, yield).Verdict == Yes || flaw != noFlaw && checkNecessaryConditions(p) != nil {
 			return p
 		}
 	}

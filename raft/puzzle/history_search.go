@@ -40,23 +40,23 @@ type requirement struct {
 // requirements holds the requirement of node i+1 at index i.
 type requirements [MaxNodes]requirement
 
-// A span is a term that has entries, or a range of terms without entries in which the same nodes
-// can take part.
-type span struct {
+// A termRange is a term that has entries, or consecutive terms without entries in which the same
+// nodes can take part.
+type termRange struct {
 	first, last raft.Term // last is unbounded for the terms after all those that the puzzle mentions.
-	era         era
+	group       termGroup
 	nodes       []int  // nodes holds the indexes of the nodes that can take part.
-	after       logSet // after holds the logs that can exist after a term of the span.
-	before      logSet // before holds the logs that can exist before a term of the span.
+	after       logSet // after holds the logs that can exist after a term of the range.
+	before      logSet // before holds the logs that can exist before a term of the range.
 }
 
 const unbounded = math.MaxInt32
 
-func (s *span) hasEntries() bool { return s.era%2 == 0 }
+func (s *termRange) hasEntries() bool { return s.group%2 == 0 }
 
-// A reign is a term that has a leader, with the choices that the search has made for that term.
-type reign struct {
-	span      *span
+// A termChoice holds the choices that the search has made for one term that has a leader.
+type termChoice struct {
+	termRange *termRange
 	leader    int
 	base, end logID // base and end are the leader's log when it is elected and when the term ends.
 	inherited logID // inherited is the prefix that the leader knows to be committed when it is elected.
@@ -89,15 +89,15 @@ type historySearch struct {
 	*logTree
 	puzzle  Puzzle
 	quorum  int
-	spans   []span // spans is in descending order.
+	ranges  []termRange // ranges is in descending order.
 	work    *workLimit
-	visited map[uint64]allowance
-	path    []reign // path holds the reigns chosen so far, latest first.
+	visited map[uint64]termBudget
+	path    []termChoice // path holds the choices made so far, latest first.
 	relaxed *historySearch
 
 	// A relaxed search answers many queries. solved holds the states from which it has succeeded, and
 	// unsettled holds the visited states that may have failed only because they led back to the path.
-	solved    map[uint64]allowance
+	solved    map[uint64]termBudget
 	unsettled []uint64
 
 	history      []termPlan // history is the result.
@@ -105,10 +105,12 @@ type historySearch struct {
 	stuckTerm    raft.Term  // stuckTerm is the earliest term with entries that the search has reached.
 }
 
-// allowance is the number of terms without entries that are left in the current span and overall.
-type allowance struct{ inSpan, overall int }
+// termBudget is the number of terms without entries that are left in the current range and overall.
+type termBudget struct{ inRange, overall int }
 
-func (a allowance) covers(b allowance) bool { return a.inSpan >= b.inSpan && a.overall >= b.overall }
+func (a termBudget) covers(b termBudget) bool {
+	return a.inRange >= b.inRange && a.overall >= b.overall
+}
 
 // newHistorySearch prepares a search. It returns nil if the puzzle is too large for the options.
 func newHistorySearch(p Puzzle, options searchOptions, work *workLimit) *historySearch {
@@ -116,11 +118,11 @@ func newHistorySearch(p Puzzle, options searchOptions, work *workLimit) *history
 	if tree == nil {
 		return nil
 	}
-	s := &historySearch{searchOptions: options, logTree: tree, puzzle: p, quorum: p.votesNeeded(), work: work, visited: map[uint64]allowance{}}
+	s := &historySearch{searchOptions: options, logTree: tree, puzzle: p, quorum: p.votesNeeded(), work: work, visited: map[uint64]termBudget{}}
 	s.divideTerms()
 	relaxed := *s
 	relaxed.isRelaxed, relaxed.isExhaustive = true, true
-	relaxed.visited, relaxed.solved = map[uint64]allowance{}, map[uint64]allowance{}
+	relaxed.visited, relaxed.solved = map[uint64]termBudget{}, map[uint64]termBudget{}
 	s.relaxed = &relaxed
 	return s
 }
@@ -131,13 +133,13 @@ func (s *historySearch) run() {
 	for i, log := range s.puzzle.Logs {
 		final[i] = requirement{logs: logSet{}.with(s.find(log)), commit: s.find(log[:s.puzzle.givenCommit(i)]), mustLead: s.puzzle.Leader == raft.NodeID(i+1)}
 	}
-	s.enterSpan(0, final, s.extraTerms)
+	s.enterRange(0, final, s.extraTerms)
 }
 
-// mayLeadTo reports whether the relaxed search s can reach state in span k, or has run out of steps.
-func (s *historySearch) mayLeadTo(k int, state requirements, left allowance) bool {
+// mayLeadTo reports whether the relaxed search s can reach state in range k, or has run out of steps.
+func (s *historySearch) mayLeadTo(k int, state requirements, left termBudget) bool {
 	for i := range s.puzzle.Logs {
-		state[i] = s.widen(state[i], s.spans[k].after)
+		state[i] = s.widen(state[i], s.ranges[k].after)
 	}
 	found := s.visit(k, &state, left)
 	if found {
@@ -158,44 +160,44 @@ func (s *historySearch) widen(r requirement, possible logSet) requirement {
 	return r
 }
 
-// divideTerms divides all terms into spans.
+// divideTerms divides all terms into ranges.
 func (s *historySearch) divideTerms() {
 	last := raft.Term(unbounded)
 	for term := s.puzzle.highestTerm() + 1; term >= 1; term-- {
-		e := s.eraOf(term)
-		if term > 1 && e == s.eraOf(term-1) && !slices.Contains(s.puzzle.Terms, term-1) && term != s.puzzle.leaderTerm() {
+		e := s.groupOf(term)
+		if term > 1 && e == s.groupOf(term-1) && !slices.Contains(s.puzzle.Terms, term-1) && term != s.puzzle.leaderTerm() {
 			continue
 		}
-		sp := span{first: term, last: last, era: e, after: s.through(e), before: s.through(e)}
-		if sp.hasEntries() {
-			sp.before = s.through(e - 1)
+		tr := termRange{first: term, last: last, group: e, after: s.logsThrough(e), before: s.logsThrough(e)}
+		if tr.hasEntries() {
+			tr.before = s.logsThrough(e - 1)
 		}
 		for i := range s.puzzle.Logs {
 			if s.puzzle.canReach(i, term) {
-				sp.nodes = append(sp.nodes, i)
+				tr.nodes = append(tr.nodes, i)
 			}
 		}
-		s.spans, last = append(s.spans, sp), term-1
+		s.ranges, last = append(s.ranges, tr), term-1
 	}
 }
 
-// enterSpan searches the terms of span k and the earlier ones. Like the other steps of the search,
+// enterRange searches the terms of range k and the earlier ones. Like the other steps of the search,
 // it returns true to stop, because it has found a history or reached the work limit.
-func (s *historySearch) enterSpan(k int, state requirements, extraTerms int) bool {
+func (s *historySearch) enterRange(k int, state requirements, extraTerms int) bool {
 	if k > 0 && s.puzzle.Leader != raft.None && state[s.puzzle.Leader-1].mustLead &&
-		s.spans[k-1].first <= max(1, s.minLeaderTerm, s.puzzle.leaderTerm()) {
+		s.ranges[k-1].first <= max(1, s.minLeaderTerm, s.puzzle.leaderTerm()) {
 		return false // The search has passed the given leader's term without electing it.
 	}
-	after := s.through(0)
-	if k < len(s.spans) {
-		after = s.spans[k].after
+	after := s.logsThrough(0)
+	if k < len(s.ranges) {
+		after = s.ranges[k].after
 	}
 	for i := range s.puzzle.Logs {
 		if state[i].logs = state[i].logs.and(after); state[i].logs.isEmpty() {
 			return false
 		}
 	}
-	if k == len(s.spans) {
+	if k == len(s.ranges) {
 		if s.isRelaxed {
 			return true
 		}
@@ -203,21 +205,21 @@ func (s *historySearch) enterSpan(k int, state requirements, extraTerms int) boo
 		s.history = s.planHistory()
 		return s.history != nil || s.isOptimistic || !s.work.spend(planCost)
 	}
-	inSpan := unbounded
-	if sp := &s.spans[k]; sp.last != unbounded {
-		inSpan = int(sp.last-sp.first) + 1
+	inRange := unbounded
+	if tr := &s.ranges[k]; tr.last != unbounded {
+		inRange = int(tr.last-tr.first) + 1
 	}
 	mark := len(s.unsettled)
-	if s.visit(k, &state, allowance{inSpan, extraTerms}) {
+	if s.visit(k, &state, termBudget{inRange, extraTerms}) {
 		return true
 	}
-	s.unsettled = s.unsettled[:mark] // No state of this span is on the path any more.
+	s.unsettled = s.unsettled[:mark] // No state of this range is on the path any more.
 	return false
 }
 
 // visit calls expand, unless the result for state is already known.
-func (s *historySearch) visit(k int, state *requirements, left allowance) bool {
-	key := hashState(k, &s.spans[k], state[:len(s.puzzle.Logs)], s.puzzle)
+func (s *historySearch) visit(k int, state *requirements, left termBudget) bool {
+	key := hashState(k, &s.ranges[k], state[:len(s.puzzle.Logs)], s.puzzle)
 	if old, ok := s.visited[key]; ok && old.covers(left) {
 		return false
 	}
@@ -236,27 +238,27 @@ func (s *historySearch) visit(k int, state *requirements, left allowance) bool {
 	return true
 }
 
-// expand searches for the terms that lead to state, starting in span k.
-func (s *historySearch) expand(k int, state *requirements, left allowance) bool {
-	sp := &s.spans[k]
-	if sp.hasEntries() {
-		if s.stuckTerm == 0 || sp.first < s.stuckTerm {
-			s.stuckTerm = sp.first
+// expand searches for the terms that lead to state, starting in range k.
+func (s *historySearch) expand(k int, state *requirements, left termBudget) bool {
+	tr := &s.ranges[k]
+	if tr.hasEntries() {
+		if s.stuckTerm == 0 || tr.first < s.stuckTerm {
+			s.stuckTerm = tr.first
 		}
-		return s.chooseLeader(sp, state, func(before *requirements) bool { return s.enterSpan(k+1, *before, left.overall) })
+		return s.chooseLeader(tr, state, func(before *requirements) bool { return s.enterRange(k+1, *before, left.overall) })
 	}
-	if s.enterSpan(k+1, *state, left.overall) {
+	if s.enterRange(k+1, *state, left.overall) {
 		return true
 	}
-	if left.inSpan == 0 || left.overall == 0 {
+	if left.inRange == 0 || left.overall == 0 {
 		return false
 	}
 	// If terms are unlimited, it is always safe to add a term that only loosens requirements. Any
 	// history that leads to state also leads to the state before that term, so no alternative needs to
 	// be tried.
-	if left == (allowance{unbounded, unbounded}) {
+	if left == (termBudget{unbounded, unbounded}) {
 		stop := false
-		if s.chooseLeader(sp, state, func(before *requirements) bool {
+		if s.chooseLeader(tr, state, func(before *requirements) bool {
 			if !isLooser(before, state) {
 				return false
 			}
@@ -266,12 +268,12 @@ func (s *historySearch) expand(k int, state *requirements, left allowance) bool 
 			return stop || !s.work.spend(0)
 		}
 	}
-	for _, count := range []*int{&left.inSpan, &left.overall} {
+	for _, count := range []*int{&left.inRange, &left.overall} {
 		if *count != unbounded {
 			*count--
 		}
 	}
-	return s.chooseLeader(sp, state, func(before *requirements) bool { return s.visit(k, before, left) })
+	return s.chooseLeader(tr, state, func(before *requirements) bool { return s.visit(k, before, left) })
 }
 
 // isLooser reports whether a allows everything that b allows, and more.
@@ -284,45 +286,45 @@ func isLooser(a, b *requirements) bool {
 	return *a != *b
 }
 
-// hashState returns a 64-bit fingerprint of a state in span k. It ignores the order of the nodes,
+// hashState returns a 64-bit fingerprint of a state in range k. It ignores the order of the nodes,
 // because two nodes differ only in their requirements and in the terms in which they can take part.
-func hashState(k int, sp *span, state []requirement, p Puzzle) (sum uint64) {
+func hashState(k int, tr *termRange, state []requirement, p Puzzle) (sum uint64) {
 	for i, r := range state {
 		h := uint64(k)<<32 | uint64(r.commit)<<16 | 1<<15
-		if !p.canReach(i, sp.first) {
+		if !p.canReach(i, tr.first) {
 			h |= uint64(p.givenTerm(i))
 		}
 		if r.mustLead {
 			h |= 1 << 8
 		}
 		for _, word := range r.logs {
-			h = scramble(scramble(h) ^ word)
+			h = mix64(mix64(h) ^ word)
 		}
 		sum += h
 	}
 	return sum
 }
 
-// scramble is the finalizer of the SplitMix64 generator.
-func scramble(h uint64) uint64 {
+// mix64 is the finalizer of the SplitMix64 generator.
+func mix64(h uint64) uint64 {
 	h = (h ^ h>>30) * 0xbf58476d1ce4e5b9
 	h = (h ^ h>>27) * 0x94d049bb133111eb
 	return h ^ h>>31
 }
 
-// continuation continues the search from the state before a reign.
+// continuation continues the search from the state before a term that has a leader.
 type continuation func(before *requirements) bool
 
-// chooseLeader tries each leader for a term of sp that ends in state.
-func (s *historySearch) chooseLeader(sp *span, state *requirements, next continuation) bool {
-	if len(sp.nodes) < s.quorum {
+// chooseLeader tries each leader for a term of tr that ends in state.
+func (s *historySearch) chooseLeader(tr *termRange, state *requirements, next continuation) bool {
+	if len(tr.nodes) < s.quorum {
 		return false
 	}
-	r := reign{span: sp, after: *state}
+	r := termChoice{termRange: tr, after: *state}
 	// Try the nodes whose logs cannot be empty first, because they are the most plausible leaders.
 	for _, canBeEmpty := range []bool{false, true} {
-		for k, i := range sp.nodes {
-			isRepeat := slices.ContainsFunc(sp.nodes[:k], func(j int) bool { return state[j] == state[i] })
+		for k, i := range tr.nodes {
+			isRepeat := slices.ContainsFunc(tr.nodes[:k], func(j int) bool { return state[j] == state[i] })
 			mustWait := s.minLeaderTerm != 0 && state[s.puzzle.Leader-1].mustLead && !state[i].mustLead
 			if r.leader = i; state[i].logs.has(emptyLog) == canBeEmpty && !isRepeat && !mustWait && s.chooseLog(&r, next) {
 				return true
@@ -333,17 +335,17 @@ func (s *historySearch) chooseLeader(sp *span, state *requirements, next continu
 }
 
 // chooseLog tries each log that the leader of r can have at the start and at the end of its term.
-func (s *historySearch) chooseLog(r *reign, next continuation) bool {
+func (s *historySearch) chooseLog(r *termChoice, next continuation) bool {
 	try := func(base, end logID) bool {
 		r.base, r.end = base, end
 		return r.after[r.leader].logs.has(end) && !s.hasBetterLeader(r) && s.chooseCommits(r, next)
 	}
-	if term := r.span.first; r.span.hasEntries() {
+	if term := r.termRange.first; r.termRange.hasEntries() {
 		// The one leader of the term created all of its entries, directly after its log at the election.
 		if try(s.base[term], s.end[term]) {
 			return true
 		}
-		for end := range s.logs[s.end[term]].lost.and(r.span.after).descending() {
+		for end := range s.logs[s.end[term]].lost.and(r.termRange.after).descending() {
 			if try(s.base[term], end) {
 				return true
 			}
@@ -354,7 +356,7 @@ func (s *historySearch) chooseLog(r *reign, next continuation) bool {
 		if try(end, end) {
 			return true
 		}
-		if l := &s.logs[end]; l.era == r.span.era { // The leader may have appended the lost entries itself.
+		if l := &s.logs[end]; l.group == r.termRange.group { // The leader may have appended the lost entries itself.
 			for base := range s.logs[l.parent].lost.with(l.parent).descending() {
 				if base < end && try(base, end) {
 					return true
@@ -369,11 +371,11 @@ func (s *historySearch) chooseLog(r *reign, next continuation) bool {
 // any log, while another node must have the log chosen for that leader or a longer one. The other
 // node gets the same votes and can send the same entries, and electing it places no requirement on
 // r's leader.
-func (s *historySearch) hasBetterLeader(r *reign) bool {
+func (s *historySearch) hasBetterLeader(r *termChoice) bool {
 	if own := r.after[r.leader]; !s.isRelaxed || s.puzzle.Commits != nil || own.mustLead || !own.logs.has(emptyLog) {
 		return false
 	}
-	return slices.ContainsFunc(r.span.nodes, func(i int) bool {
+	return slices.ContainsFunc(r.termRange.nodes, func(i int) bool {
 		other := r.after[i]
 		return !other.mustLead && !other.logs.has(emptyLog) &&
 			(other.logs.has(r.end) || !s.logs[r.end].isLost && !other.logs.and(s.logs[r.end].extensions).isEmpty())
@@ -385,10 +387,10 @@ func (s *historySearch) hasBetterLeader(r *reign) bool {
 // a follower needs to learn it. That is because the leader can forget its commit index by
 // restarting before the election, and it can avoid committing if the replies are lost. Lost entries
 // are never committed.
-func (s *historySearch) chooseCommits(r *reign, next continuation) bool {
+func (s *historySearch) chooseCommits(r *termChoice, next continuation) bool {
 	base, end := s.withoutLost(r.base), s.withoutLost(r.end)
 	inherited, committed := logSet{}.with(emptyLog), logSet{}.with(emptyLog)
-	for _, i := range r.span.nodes {
+	for _, i := range r.termRange.nodes {
 		switch c := r.after[i].commit; {
 		case i == r.leader || c == emptyLog || !s.extends(end, c):
 		case !s.extends(base, c):
@@ -421,8 +423,8 @@ func (s *historySearch) chooseCommits(r *reign, next continuation) bool {
 	return false
 }
 
-// A part is one way for a follower to meet its requirement at the end of a term.
-type part struct {
+// A followerOption is one way for a follower to meet its requirement at the end of a term.
+type followerOption struct {
 	before requirement
 	acks   bool // acks is true if the follower can acknowledge the entry that the leader commits.
 	// stopsAtCommit is true if the follower learns of that commit but must not receive a later entry.
@@ -430,21 +432,22 @@ type part struct {
 	stopsAtCommit, goesPastCommit bool
 }
 
-// cast holds, for each follower in a reign, the parts from which the search can choose.
-type cast struct {
-	nodes  [MaxNodes]int
-	parts  [MaxNodes][2]part // The second part is unused if its set of logs is empty.
-	chosen [MaxNodes]part
-	count  int
+// followerAssignment holds the options of each follower in a term, and the option that the search
+// has chosen for that follower.
+type followerAssignment struct {
+	nodes   [MaxNodes]int
+	options [MaxNodes][2]followerOption // The second option is unused if its set of logs is empty.
+	chosen  [MaxNodes]followerOption
+	count   int
 	// votesFrom[k] is the number of followers from k on that can vote, and freeFrom[k] is the number
 	// that can vote whichever log they have.
 	votesFrom, freeFrom [MaxNodes + 1]int
 }
 
-// canAnnounceCommit reports whether the simulator can play the chosen parts. If the leader has to
+// canAnnounceCommit reports whether the simulator can play the chosen options. If the leader has to
 // append a later entry before it commits, its next request to each follower that acknowledged the
 // commit carries that entry. The followers that must not receive it then cannot be in the majority.
-func (c *cast) canAnnounceCommit(quorum int) bool {
+func (c *followerAssignment) canAnnounceCommit(quorum int) bool {
 	acks, appendsFirst := 1, false
 	for _, p := range c.chosen[:c.count] {
 		if p.acks && !p.stopsAtCommit {
@@ -455,26 +458,26 @@ func (c *cast) canAnnounceCommit(quorum int) bool {
 	return !appendsFirst || acks >= quorum
 }
 
-// chooseFollowers tries each choice of parts and voters for the followers in r.
-func (s *historySearch) chooseFollowers(r *reign, next continuation) bool {
+// chooseFollowers tries each choice of options and voters for the followers in r.
+func (s *historySearch) chooseFollowers(r *termChoice, next continuation) bool {
 	if !s.work.spend(1) {
 		return true
 	}
 	r.before = r.after
-	r.before[r.leader] = s.widen(requirement{logs: logSet{}.with(r.base), commit: r.inherited}, r.span.before)
+	r.before[r.leader] = s.widen(requirement{logs: logSet{}.with(r.base), commit: r.inherited}, r.termRange.before)
 	// A term without entries can be left out unless it loosens some requirement.
-	isUseful := r.span.hasEntries() || s.loosens(r.before[r.leader], r.after[r.leader])
-	var c cast
-	for _, i := range r.span.nodes {
+	isUseful := r.termRange.hasEntries() || s.loosens(r.before[r.leader], r.after[r.leader])
+	var c followerAssignment
+	for _, i := range r.termRange.nodes {
 		if i == r.leader || r.after[i].mustLead {
 			continue
 		}
-		parts := s.listParts(r, r.after[i])
-		if parts[0].before.logs.isEmpty() {
+		options := s.listFollowerOptions(r, r.after[i])
+		if options[0].before.logs.isEmpty() {
 			return false
 		}
-		isUseful = isUseful || s.loosens(parts[0].before, r.after[i]) || s.loosens(parts[1].before, r.after[i])
-		c.nodes[c.count], c.parts[c.count] = i, parts
+		isUseful = isUseful || s.loosens(options[0].before, r.after[i]) || s.loosens(options[1].before, r.after[i])
+		c.nodes[c.count], c.options[c.count] = i, options
 		c.count++
 	}
 	if !isUseful {
@@ -483,11 +486,11 @@ func (s *historySearch) chooseFollowers(r *reign, next continuation) bool {
 	voters := s.votersOf(r.base)
 	for k := c.count - 1; k >= 0; k-- {
 		c.votesFrom[k], c.freeFrom[k] = c.votesFrom[k+1], c.freeFrom[k+1]
-		logs := c.parts[k][0].before.logs.or(c.parts[k][1].before.logs)
+		logs := c.options[k][0].before.logs.or(c.options[k][1].before.logs)
 		if !logs.and(voters).isEmpty() {
 			c.votesFrom[k]++
 		}
-		if !slices.ContainsFunc(c.parts[k][:], func(p part) bool { return s.asVoter(r, p.before) != p.before }) {
+		if !slices.ContainsFunc(c.options[k][:], func(p followerOption) bool { return s.asVoter(r, p.before) != p.before }) {
 			c.freeFrom[k]++
 		}
 	}
@@ -495,20 +498,20 @@ func (s *historySearch) chooseFollowers(r *reign, next continuation) bool {
 	if r.committed != emptyLog {
 		acks = s.quorum - 1
 	}
-	return s.assignParts(r, &c, 0, s.quorum-1, acks, next)
+	return s.assignFollowerOptions(r, &c, 0, s.quorum-1, acks, next)
 }
 
 // asVoter narrows the requirement before to the logs with which a node can vote for the leader of
 // r.
-func (s *historySearch) asVoter(r *reign, before requirement) requirement {
+func (s *historySearch) asVoter(r *termChoice, before requirement) requirement {
 	before.logs = before.logs.and(s.votersOf(r.base))
-	return s.widen(before, r.span.before)
+	return s.widen(before, r.termRange.before)
 }
 
 // votersOf returns the logs whose holders vote for a candidate with the given log.
 func (s *historySearch) votersOf(candidate logID) logSet {
-	if l := &s.logs[candidate]; l.era%2 == 1 && !s.isOptimistic {
-		return s.through(l.era - 1) // The order of the logs that end in this era is unknown.
+	if l := &s.logs[candidate]; l.group%2 == 1 && !s.isOptimistic {
+		return s.logsThrough(l.group - 1) // The order of the logs that end in this term group is unknown.
 	}
 	return s.logs[candidate].voters
 }
@@ -522,8 +525,8 @@ func (s *historySearch) loosens(before, after requirement) bool {
 		!before.logs.minus(after.logs).isEmpty() && (s.isExhaustive || !after.logs.has(emptyLog))
 }
 
-// listParts returns the ways in which a follower in r can meet the requirement after.
-func (s *historySearch) listParts(r *reign, after requirement) (parts [2]part) {
+// listFollowerOptions returns the ways in which a follower in r can meet the requirement after.
+func (s *historySearch) listFollowerOptions(r *termChoice, after requirement) (options [2]followerOption) {
 	// The follower can have received any prefix of the leader's log that is in after.logs, if its
 	// log did not start with that prefix. The longest such prefix allows the most logs.
 	prefix, sources := s.withoutLost(r.end), s.all
@@ -535,8 +538,8 @@ func (s *historySearch) listParts(r *reign, after requirement) (parts [2]part) {
 	}
 	count := 0
 	add := func(logs logSet, commit logID, acks bool) {
-		if logs = logs.and(r.span.before); !logs.isEmpty() {
-			parts[count] = part{before: s.widen(requirement{logs: logs, commit: commit}, r.span.before), acks: acks && s.extends(prefix, r.committed),
+		if logs = logs.and(r.termRange.before); !logs.isEmpty() {
+			options[count] = followerOption{before: s.widen(requirement{logs: logs, commit: commit}, r.termRange.before), acks: acks && s.extends(prefix, r.committed),
 				stopsAtCommit:  after.commit == r.committed && prefix == r.committed,
 				goesPastCommit: commit != emptyLog && !after.logs.has(r.committed) && after.logs.minus(s.logs[r.committed].extensions).isEmpty()}
 			count++
@@ -545,7 +548,7 @@ func (s *historySearch) listParts(r *reign, after requirement) (parts [2]part) {
 	logs, c := after.logs.or(sources), after.commit
 	if c == emptyLog {
 		add(logs, emptyLog, true)
-		return parts
+		return options
 	}
 
 	// The follower can learn its commit index in this term, as min(leaderCommit, index of last new
@@ -556,7 +559,7 @@ func (s *historySearch) listParts(r *reign, after requirement) (parts [2]part) {
 		switch {
 		case s.isOptimistic || !s.extends(r.base, c):
 			add(logs, emptyLog, true)
-			return parts
+			return options
 		case c == r.inherited: // The request is the first heartbeat, or it carries a missing entry.
 			add(sources.or(after.logs.and(s.logs[s.withoutLost(r.base)].extensions)), emptyLog, true)
 		case !sources.isEmpty(): // The request ends at c, so nextIndex must not pass c before the leader has committed it.
@@ -571,13 +574,13 @@ func (s *historySearch) listParts(r *reign, after requirement) (parts [2]part) {
 	} else {
 		add(logs.and(holders), c, true)
 	}
-	return parts
+	return options
 }
 
 // canReceiveLost reports whether logs may contain a prefix of the leader's log that includes lost
-// entries. The tree does not record the eras of all lost entries, so an optimistic search counts any
-// earlier era.
-func (s *historySearch) canReceiveLost(r *reign, logs logSet) bool {
+// entries. The tree does not record the term groups of all lost entries, so an optimistic search
+// counts any earlier group.
+func (s *historySearch) canReceiveLost(r *termChoice, logs logSet) bool {
 	end := &s.logs[r.end]
 	if !end.isLost || !s.isOptimistic {
 		return end.isLost && logs.has(r.end)
@@ -585,9 +588,10 @@ func (s *historySearch) canReceiveLost(r *reign, logs logSet) bool {
 	return !s.logs[end.parent].lost.and(s.logs[r.base].voters).with(r.end).and(logs).isEmpty()
 }
 
-// assignParts chooses the parts of the followers from k on, which must supply the given numbers of
-// votes and acknowledgments. Voting only restricts a follower, so no more followers vote than needed.
-func (s *historySearch) assignParts(r *reign, c *cast, k, votes, acks int, next continuation) bool {
+// assignFollowerOptions chooses an option for each follower from k on. Those followers must supply
+// the given numbers of votes and acknowledgments. Voting only restricts a follower, so no more
+// followers vote than needed.
+func (s *historySearch) assignFollowerOptions(r *termChoice, c *followerAssignment, k, votes, acks int, next continuation) bool {
 	if votes > c.votesFrom[k] || acks > c.count-k {
 		return false
 	}
@@ -600,7 +604,7 @@ func (s *historySearch) assignParts(r *reign, c *cast, k, votes, acks int, next 
 		s.path = s.path[:len(s.path)-1]
 		return stop
 	}
-	for _, p := range c.parts[k] {
+	for _, p := range c.options[k] {
 		if p.before.logs.isEmpty() {
 			break
 		}
@@ -611,11 +615,11 @@ func (s *historySearch) assignParts(r *reign, c *cast, k, votes, acks int, next 
 		}
 		voter := s.asVoter(r, p.before)
 		isFree := voter == p.before
-		if r.before[c.nodes[k]] = p.before; !isFree && s.assignParts(r, c, k+1, votes, acksLeft, next) {
+		if r.before[c.nodes[k]] = p.before; !isFree && s.assignFollowerOptions(r, c, k+1, votes, acksLeft, next) {
 			return true
 		}
 		isWanted := isFree || votes > c.freeFrom[k+1] && !voter.logs.isEmpty()
-		if r.before[c.nodes[k]] = voter; isWanted && s.assignParts(r, c, k+1, votes-1, acksLeft, next) {
+		if r.before[c.nodes[k]] = voter; isWanted && s.assignFollowerOptions(r, c, k+1, votes-1, acksLeft, next) {
 			return true
 		}
 	}

@@ -57,18 +57,18 @@ func (s logSet) descending() iter.Seq[logID] {
 	}
 }
 
-// An era is a term that has entries in the puzzle, or all the terms between two such terms. The
-// term t is era 2t, and the terms without entries that follow it are era 2t+1.
-type era int
+// A termGroup numbers a term that has entries in the puzzle, or all the terms between two such terms.
+// The term t is group 2t, and the terms without entries that follow it are group 2t+1.
+type termGroup int
 
 // treeLog is a log that a node can have at some point in a history. It is either a prefix of one of
 // the puzzle's logs, or such a prefix followed by lost entries, which appear in none of them.
 //
-// All logs with the same prefix whose lost entries end in the same era are one treeLog. That keeps
-// the tree finite, and it loses only the order and the conflicts among logs with lost entries.
+// All logs with the same prefix whose lost entries end in the same term group are one treeLog. That
+// keeps the tree finite, and it loses only the order and the conflicts among logs with lost entries.
 type treeLog struct {
 	terms  []raft.Term // terms holds the prefix, without the lost entries.
-	era    era         // era is the era of the last entry.
+	group  termGroup   // group is the term group of the last entry.
 	isLost bool        // isLost is true if lost entries follow the prefix.
 	parent logID       // parent is the prefix if isLost, and otherwise the log without its last entry.
 
@@ -77,14 +77,14 @@ type treeLog struct {
 	voters     logSet // voters holds the logs that may be no more up to date than this one (§5.4.1).
 }
 
-// rank orders logs by how up to date they are. Logs whose last entries are in the same odd era have
-// the same rank.
+// rank orders logs by how up to date they are. Logs whose last entries are in the same odd term
+// group have the same rank.
 func (l *treeLog) rank() int {
 	length := len(l.terms)
 	if l.isLost {
 		length = MaxEntries + 1
 	}
-	return int(l.era)*(MaxEntries+2) + length
+	return int(l.group)*(MaxEntries+2) + length
 }
 
 // logTree is the prefix tree of a puzzle's logs.
@@ -103,7 +103,7 @@ func newLogTree(logs [][]raft.Term, withLost bool) *logTree {
 	t := &logTree{logs: []treeLog{{}}}
 	for _, log := range logs {
 		for i, term := range log {
-			t.logs = append(t.logs, treeLog{terms: log[:i+1], era: era(2 * term)})
+			t.logs = append(t.logs, treeLog{terms: log[:i+1], group: termGroup(2 * term)})
 			t.terms = append(t.terms, term)
 		}
 	}
@@ -127,17 +127,17 @@ func newLogTree(logs [][]raft.Term, withLost bool) *logTree {
 // listLostLogs returns the logs with lost entries, given a tree that has only the prefixes.
 func (t *logTree) listLostLogs() (lost []treeLog) {
 	for i, last := range t.logs {
-		if i+1 < len(t.logs) && t.logs[i+1].era == last.era {
+		if i+1 < len(t.logs) && t.logs[i+1].group == last.group {
 			continue
 		}
 		// The leader of a term with entries can have appended more of them.
 		if i > 0 {
-			lost = append(lost, treeLog{terms: last.terms, era: last.era, isLost: true})
+			lost = append(lost, treeLog{terms: last.terms, group: last.group, isLost: true})
 		}
 		// The leader of a term without entries can have extended any earlier log.
-		if i+1 == len(t.logs) || t.logs[i+1].era > last.era+2 {
+		if i+1 == len(t.logs) || t.logs[i+1].group > last.group+2 {
 			for _, prefix := range t.logs[:i+1] {
-				lost = append(lost, treeLog{terms: prefix.terms, era: last.era + 1, isLost: true})
+				lost = append(lost, treeLog{terms: prefix.terms, group: last.group + 1, isLost: true})
 			}
 		}
 	}
@@ -158,10 +158,10 @@ func (t *logTree) link() {
 			t.logs[l.parent].lost = t.logs[l.parent].lost.with(id)
 		case id != emptyLog:
 			l.parent = t.find(l.terms[:len(l.terms)-1])
-			if t.end[l.era/2] == emptyLog {
-				t.base[l.era/2] = l.parent
+			if t.end[l.group/2] == emptyLog {
+				t.base[l.group/2] = l.parent
 			}
-			t.end[l.era/2] = id
+			t.end[l.group/2] = id
 		}
 		for a := id; a != emptyLog; a = t.logs[a].parent {
 			t.logs[a].extensions = t.logs[a].extensions.with(id)
@@ -184,7 +184,7 @@ func (t *logTree) classify(log []raft.Term) logID {
 	id := t.find(log)
 	if t.length(id) < len(log) {
 		for lost := range t.logs[id].lost.descending() {
-			if t.logs[lost].era <= t.eraOf(log[len(log)-1]) {
+			if t.logs[lost].group <= t.groupOf(log[len(log)-1]) {
 				return lost
 			}
 		}
@@ -192,22 +192,22 @@ func (t *logTree) classify(log []raft.Term) logID {
 	return id
 }
 
-// eraOf returns the era of term.
-func (t *logTree) eraOf(term raft.Term) era {
+// groupOf returns the term group of term.
+func (t *logTree) groupOf(term raft.Term) termGroup {
 	i, found := slices.BinarySearch(t.terms, term)
 	switch {
 	case found:
-		return era(2 * term)
+		return termGroup(2 * term)
 	case i == 0:
 		return 1
 	}
-	return era(2*t.terms[i-1] + 1)
+	return termGroup(2*t.terms[i-1] + 1)
 }
 
-// through returns the logs that end in era e or earlier.
-func (t *logTree) through(e era) logSet {
+// logsThrough returns the logs that end in term group e or earlier.
+func (t *logTree) logsThrough(e termGroup) logSet {
 	i := len(t.logs) - 1
-	for t.logs[i].era > e {
+	for t.logs[i].group > e {
 		i--
 	}
 	return t.logs[i].voters

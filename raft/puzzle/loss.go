@@ -109,10 +109,10 @@ func (l *lossPlanner) plan(prefix []raft.Term) (lossPlan, Verdict) {
 		moves []lossMove
 	}
 	type level struct {
-		height int
-		queue  []path
+		heuristic int
+		queue     []path
 	}
-	levels := []*level{{l.start.height(), []path{{state: l.start}}}}
+	levels := []*level{{l.start.heuristic(), []path{{state: l.start}}}}
 	visited := map[string]bool{l.start.key(): true}
 	for len(levels) > 0 {
 		top := levels[len(levels)-1]
@@ -128,7 +128,7 @@ func (l *lossPlanner) plan(prefix []raft.Term) (lossPlan, Verdict) {
 		}
 		current := top.queue[0]
 		top.queue = top.queue[1:]
-		lower := &level{height: top.height}
+		lower := &level{heuristic: top.heuristic}
 		for _, m := range l.candidateMoves(current.state) {
 			next, ok := l.apply(current.state, m)
 			if !ok {
@@ -140,36 +140,36 @@ func (l *lossPlanner) plan(prefix []raft.Term) (lossPlan, Verdict) {
 			}
 			visited[key] = true
 			moves := append(slices.Clip(current.moves), m)
-			switch height := next.height(); {
+			switch heuristic := next.heuristic(); {
 			case l.winnerWithout(next, prefix) != raft.None:
 				return l.shorten(moves, prefix), Yes
 			case !l.mayLose(next, prefix):
-			case height < top.height:
-				lower.height, lower.queue = min(lower.height, height), append(lower.queue, path{next, moves})
+			case heuristic < top.heuristic:
+				lower.heuristic, lower.queue = min(lower.heuristic, heuristic), append(lower.queue, path{next, moves})
 			default:
 				top.queue = append(top.queue, path{next, moves})
 			}
 		}
-		slices.SortStableFunc(lower.queue, func(a, b path) int { return a.state.height() - b.state.height() })
+		slices.SortStableFunc(lower.queue, func(a, b path) int { return a.state.heuristic() - b.state.heuristic() })
 		levels = append(levels, lower)
 	}
 	return lossPlan{}, No
 }
 
 // mayLose returns false only if the log of every future leader starts with prefix. It computes
-// floor, a lower bound on how up-to-date the logs of the electable nodes can ever be. Every
-// majority includes one of those nodes, so a node whose log is less up-to-date than floor cannot
+// lowerBound, a bound on how up-to-date the logs of the electable nodes can ever be. Every
+// majority includes one of those nodes, so a node whose log is less up-to-date than lowerBound cannot
 // win. A leader replaces a follower's entries only from the index at which their logs diverge, so
-// floor is the least up-to-date entry that directly follows the common prefix of the possible
-// leaders' logs. Lowering floor can make more nodes electable, so mayLose repeats the computation
-// until floor stops changing.
+// lowerBound is the least up-to-date entry that directly follows the common prefix of the possible
+// leaders' logs. Lowering lowerBound can make more nodes electable, so mayLose repeats the computation
+// until lowerBound stops changing.
 func (l *lossPlanner) mayLose(s lossState, prefix []raft.Term) bool {
 	tips := make([]logTip, len(s.logs))
 	for i, log := range s.logs {
 		tips[i] = endOf(log)
 	}
 	slices.SortFunc(tips, logTip.compare)
-	floor, logs := tips[l.puzzle.votesNeeded()-1], s.logs
+	lowerBound, logs := tips[l.puzzle.votesNeeded()-1], s.logs
 	if raised, ok := l.apply(s, lossMove{leader: l.puzzle.Leader, isIncumbent: true}); ok {
 		logs = raised.logs
 	}
@@ -177,7 +177,7 @@ func (l *lossPlanner) mayLose(s lossState, prefix []raft.Term) bool {
 		var leaders [][]raft.Term
 		common := MaxEntries + maxNewEntries + 1
 		for _, log := range logs {
-			if endOf(log).compare(floor) >= 0 {
+			if endOf(log).compare(lowerBound) >= 0 {
 				if sharedLength(log, prefix) < len(prefix) {
 					return true
 				}
@@ -185,13 +185,13 @@ func (l *lossPlanner) mayLose(s lossState, prefix []raft.Term) bool {
 				common = min(common, sharedLength(log, leaders[0]))
 			}
 		}
-		before := floor
+		before := lowerBound
 		for _, log := range leaders {
-			if tip := endOf(log[:min(common+1, len(log))]); tip.compare(floor) < 0 {
-				floor = tip
+			if tip := endOf(log[:min(common+1, len(log))]); tip.compare(lowerBound) < 0 {
+				lowerBound = tip
 			}
 		}
-		if floor == before {
+		if lowerBound == before {
 			return false
 		}
 	}
@@ -279,8 +279,9 @@ func (l *lossPlanner) shorten(moves []lossMove, prefix []raft.Term) lossPlan {
 	return lossPlan{moves, winnerAfter(moves)}
 }
 
-// height is a measure of how up-to-date the logs are in total.
-func (s lossState) height() (sum int) {
+// heuristic returns the value that the search minimizes, which measures how up-to-date the logs are
+// in total.
+func (s lossState) heuristic() (sum int) {
 	for _, log := range s.logs {
 		sum += int(endOf(log).term)*2*MaxEntries + len(log)
 	}

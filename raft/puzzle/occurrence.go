@@ -27,7 +27,7 @@ type Cell struct {
 // Occurrence is the answer to the question "Can these logs occur in Raft?"
 type Occurrence struct {
 	Verdict Verdict `json:"verdict"`
-	Reason  string  `json:"reason"`          // Reason summarizes the history if Verdict is Yes, and names the obstacle if it is No.
+	Reason  string  `json:"reason"`          // Reason summarizes the history if Verdict is Yes, and names the contradiction if it is No.
 	Cells   []Cell  `json:"cells,omitempty"` // Cells holds the entries that Reason refers to if Verdict is No.
 
 	puzzle  Puzzle
@@ -66,7 +66,7 @@ func (w *workLimit) spend(steps int) bool {
 // that the answer depends on details that the paper leaves open. CanOccur calls yield every few
 // milliseconds, unless it is nil.
 func CanOccur(p Puzzle, yield func()) Occurrence {
-	if o := findObstacle(p); o != nil {
+	if o := checkNecessaryConditions(p); o != nil {
 		return *o
 	}
 	work := &workLimit{yield: yield}
@@ -98,7 +98,7 @@ func decide(p Puzzle, work *workLimit) (o Occurrence, stuckTerm raft.Term) {
 	}
 	for _, options := range passes {
 		if s := search(options, maxSearchSteps/50); s != nil && s.history != nil {
-			return newYes(p, s.history), 0
+			return newPossibleOccurrence(p, s.history), 0
 		}
 	}
 
@@ -117,7 +117,7 @@ func decide(p Puzzle, work *workLimit) (o Occurrence, stuckTerm raft.Term) {
 	o = Occurrence{Verdict: Unknown}
 	switch {
 	case s.history != nil:
-		o = newYes(p, s.history)
+		o = newPossibleOccurrence(p, s.history)
 	case work.steps > work.limit:
 		o.Reason = "The search reached its limit of a million steps without finding a history or ruling one out."
 	case p.Commits != nil:
@@ -128,8 +128,9 @@ func decide(p Puzzle, work *workLimit) (o Occurrence, stuckTerm raft.Term) {
 	return o, 0
 }
 
-// newYes returns an Occurrence with the verdict [Yes], whose reason says which node led which term.
-func newYes(p Puzzle, history []termPlan) Occurrence {
+// newPossibleOccurrence returns an Occurrence with the verdict [Yes], whose reason says which node
+// led which term.
+func newPossibleOccurrence(p Puzzle, history []termPlan) Occurrence {
 	var leaders []raft.NodeID
 	var terms [MaxNodes + 1][]raft.Term
 	var unseen []raft.Term

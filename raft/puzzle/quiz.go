@@ -18,8 +18,8 @@ const (
 	OccurrencePrompt = "Can these logs occur in Raft?"
 )
 
-// Topics lists the questions that [Ask] can ask.
-var Topics = []string{"election", "safety", "occurrence"}
+// QuizTopics lists the questions that [Ask] can ask.
+var QuizTopics = []string{"election", "safety", "occurrence"}
 
 // A Quiz is a multiple-choice question about a puzzle.
 type Quiz struct {
@@ -36,13 +36,14 @@ type Choice struct {
 
 const maxQuizChoices = 4
 
-// Ask returns a multiple-choice question about p on one of the [Topics]. A question about safety asks
-// about entry or, if entry is zero, about the longest log. Ask calls yield from time to time unless it
-// is nil. It returns an error if the topic or the entry does not exist, or if the answer is unknown.
+// Ask returns a multiple-choice question about p on one of the [QuizTopics]. A question about safety
+// asks about entry or, if entry is zero, about the longest log. Ask calls yield from time to time
+// unless it is nil. It returns an error if the topic or the entry does not exist, or if the answer
+// is unknown.
 func Ask(p Puzzle, topic string, entry Cell, yield func()) (Quiz, error) {
 	switch {
-	case !slices.Contains(Topics, topic):
-		return Quiz{}, fmt.Errorf("unknown question %.20q; ask about one of %s", topic, strings.Join(Topics, ", "))
+	case !slices.Contains(QuizTopics, topic):
+		return Quiz{}, fmt.Errorf("unknown question %.20q; ask about one of %s", topic, strings.Join(QuizTopics, ", "))
 	case topic == "safety" && entry == Cell{}:
 		return askSafePrefix(p, yield)
 	case topic == "safety":

@@ -49,7 +49,7 @@ func TestQuizzesAreWellFormed(t *testing.T) {
 	for _, preset := range Presets {
 		puzzles = append(puzzles, preset.Puzzle)
 	}
-	for _, topic := range Topics {
+	for _, topic := range QuizTopics {
 		positions := map[int]int{}
 		for _, p := range puzzles {
 			q, err := Ask(p, topic, Cell{}, nil)

@@ -37,7 +37,7 @@ func (s *historySearch) planHistory() []termPlan {
 	logs := make([][]raft.Term, len(s.puzzle.Logs))
 	var term raft.Term
 	for _, r := range slices.Backward(s.path) {
-		term = max(term+1, r.span.first)
+		term = max(term+1, r.termRange.first)
 		plan, ok := s.planTerm(&r, term, logs)
 		if !ok {
 			return nil
@@ -52,11 +52,12 @@ func (s *historySearch) planHistory() []termPlan {
 	return history
 }
 
-// planTerm plans the reign r and updates logs. ok is false if the actual logs do not allow it.
-func (s *historySearch) planTerm(r *reign, term raft.Term, logs [][]raft.Term) (plan termPlan, ok bool) {
+// planTerm plans the term that r describes and updates logs. ok is false if the actual logs do not
+// allow it.
+func (s *historySearch) planTerm(r *termChoice, term raft.Term, logs [][]raft.Term) (plan termPlan, ok bool) {
 	base := logs[r.leader]
 	end := slices.Clone(base)
-	if r.span.hasEntries() {
+	if r.termRange.hasEntries() {
 		end = slices.Clone(s.logs[r.end].terms)
 	}
 	if s.logs[r.end].isLost && r.end != r.base {
@@ -67,7 +68,7 @@ func (s *historySearch) planTerm(r *reign, term raft.Term, logs [][]raft.Term) (
 		base: raft.Index(len(base)), end: raft.Index(len(end)), inherited: index(r.inherited), committed: index(r.committed),
 		hasCommits: r.inherited != emptyLog || r.committed != emptyLog}
 	logs[r.leader] = end
-	for _, i := range r.span.nodes {
+	for _, i := range r.termRange.nodes {
 		after := r.after[i]
 		if i == r.leader || after.mustLead {
 			continue
