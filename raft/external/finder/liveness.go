@@ -41,10 +41,10 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 		r.perform(Move{Do: doRestart, Node: id})
 	}
 	isConnected := func(m message) bool { return connected.Has(m.ref.From) && connected.Has(m.to) }
-	limit := cmp.Or(r.patienceMs, stuckMs+stuckPerCommandMs*int64(r.commands))
+	limit := cmp.Or(r.livenessTimeoutMs, stuckMs+stuckPerCommandMs*int64(r.commands))
 	var now, electedAt, proposedAt int64
 	var proposedTerm uint64
-	for now < limit && r.isActive() && len(r.steps) < healing.ID+cmp.Or(r.patienceSteps, maxHealingSteps) {
+	for now < limit && r.isActive() && len(r.steps) < healing.ID+cmp.Or(r.livenessStepLimit, maxHealingSteps) {
 		now += roundMs
 		for i, id := range connected.IDs() {
 			if r.search.canTick {

@@ -102,11 +102,11 @@ type run struct {
 	oracle   oracle
 	err      error // err is the failure of a host that ended the run.
 
-	patienceMs int64 // patienceMs, if not zero, shortens the liveness check.
-	// patienceSteps, if not zero, replaces maxHealingSteps.
-	patienceSteps int
-	isEssential   bool // isEssential lets the run finish after the time budget is spent.
-	keepDelayed   bool // keepDelayed makes goals leave old messages in flight instead of dropping them.
+	livenessTimeoutMs int64 // livenessTimeoutMs, if not zero, shortens the liveness check.
+	// livenessStepLimit, if not zero, replaces maxHealingSteps.
+	livenessStepLimit int
+	isEssential       bool // isEssential lets the run finish after the time budget is spent.
+	keepDelayed       bool // keepDelayed makes goals leave old messages in flight instead of dropping them.
 	// snapshotIntervals makes a node take a snapshot as soon as it has applied that many entries since
 	// its last one, as a service does. Zero means never.
 	snapshotIntervals [raft.MaxNodes + 1]uint64

@@ -10,14 +10,15 @@ import (
 const (
 	// shrinkSteps is the number of simulator actions that shrinking one problem may take.
 	shrinkSteps = 30_000
-	// fruitlessSteps is the number of simulator actions after which shrinking stops if none of them has
-	// led to a shorter run. That leaves the budget to the search when a long run cannot be shortened.
-	fruitlessSteps = 6_000
-	// shrinkPatienceMs shortens the liveness check while shrinking. The replay uses the full check.
-	shrinkPatienceMs = 3_000
-	// shrinkPatienceSteps limits the steps of the liveness check while shrinking. A time limit is not
+	// maxStepsWithoutImprovement is the number of simulator actions after which shrinking stops if none
+	// of them has led to a shorter run. That leaves the budget to the search when a long run cannot be
+	// shortened.
+	maxStepsWithoutImprovement = 6_000
+	// shrinkLivenessTimeoutMs shortens the liveness check while shrinking. The replay uses the full check.
+	shrinkLivenessTimeoutMs = 3_000
+	// shrinkLivenessStepLimit limits the steps of the liveness check while shrinking. A time limit is not
 	// enough, because the clocks barely advance if the nodes flood the network.
-	shrinkPatienceSteps = 500
+	shrinkLivenessStepLimit = 500
 )
 
 // shrinker removes moves from a run for as long as the run shows the same problem.
@@ -55,7 +56,7 @@ func (k *shrinker) report(fraction float64) {
 // try replays the moves, and keeps them if they show the problem in fewer steps.
 func (k *shrinker) try(moves []Move, substitute bool) bool {
 	spent := k.search.result.Steps - k.start
-	if spent >= shrinkSteps || k.search.result.Steps-k.improved >= fruitlessSteps || k.search.isOverdue() || slices.Equal(moves, k.best.Moves) {
+	if spent >= shrinkSteps || k.search.result.Steps-k.improved >= maxStepsWithoutImprovement || k.search.isOverdue() || slices.Equal(moves, k.best.Moves) {
 		return false
 	}
 	k.report(float64(spent) / shrinkSteps)
@@ -63,9 +64,9 @@ func (k *shrinker) try(moves []Move, substitute bool) bool {
 	if r == nil {
 		return false
 	}
-	r.patienceMs = shrinkPatienceMs + stuckPerCommandMs*int64(countMoves(moves, doPropose))
+	r.livenessTimeoutMs = shrinkLivenessTimeoutMs + stuckPerCommandMs*int64(countMoves(moves, doPropose))
 	if k.problem.kind == NoCommit && k.problem.severity == Warning {
-		r.patienceSteps = shrinkPatienceSteps
+		r.livenessStepLimit = shrinkLivenessStepLimit
 	}
 	r.replay(moves, substitute)
 	k.search.noteFailure(r.err)

@@ -188,8 +188,8 @@ var snapshotSchedules = []targetedSchedule{
 		r.commit(1, n1, n3)
 		r.reboot(n3)
 	}},
-	{ordersSnapshots, 3, snapshots | delays, func(r *run) { overtakeCommands(r, 0) }},
-	{ordersSnapshots, 3, snapshots | delays, func(r *run) { overtakeCommands(r, 1) }},
+	{ordersSnapshots, 3, snapshots | delays, func(r *run) { sendEntriesThenSnapshot(r, 0) }},
+	{ordersSnapshots, 3, snapshots | delays, func(r *run) { sendEntriesThenSnapshot(r, 1) }},
 	{ordersSnapshots, 3, snapshots | delays, func(r *run) { // Committed entries follow a snapshot at once.
 		r.lead(1, n1, n2)
 		r.snapshot(n1)
@@ -221,9 +221,9 @@ func (r *run) sendSnapshot(leader, follower raft.NodeID) {
 	r.hold(leader, follower)
 }
 
-// overtakeCommands sends N-3 a batch of committed entries and then, at once, a later snapshot. N-3
-// takes snapshots of its own at the given interval.
-func overtakeCommands(r *run, interval uint64) {
+// sendEntriesThenSnapshot sends N-3 a batch of committed entries and then, at once, a later
+// snapshot. N-3 takes snapshots of its own at the given interval.
+func sendEntriesThenSnapshot(r *run, interval uint64) {
 	r.snapshotIntervals[n3] = interval
 	r.lead(3, n1, n2)
 	r.sendAgain(n1, n3)
