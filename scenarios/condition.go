@@ -12,13 +12,13 @@ import (
 )
 
 // Condition is a goal for the model checker. It is met if Holds is true of the current state and
-// Past is met by the events since the start of the search.
+// EventCondition is met by the events since the start of the search.
 type Condition struct {
-	Text          string // readable form, such as "N-3 is leader"
-	Holds         func(*trace.State) bool
-	Past          check.Past
-	IndependentOf check.Aspects      // the aspects of a run that cannot change whether the condition is met
-	Requires      check.Requirements // facts that are true whenever Holds is
+	Text           string // readable form, such as "N-3 is leader"
+	Holds          func(*trace.State) bool
+	EventCondition check.EventCondition
+	IndependentOf  check.Aspects      // the aspects of a run that cannot change whether the condition is met
+	Requires       check.Requirements // facts that are true whenever Holds is
 }
 
 // ParseCondition parses text in the syntax of the expect step, such as "{roles: {N-3: leader},
@@ -58,7 +58,7 @@ func ParseCondition(text string, nodes int) (Condition, error) {
 		return Condition{}, errors.New("the goal is empty: give a condition, such as {roles: {N-3: leader}}")
 	}
 	c := newCondition(strings.Join(descriptions, "; "), expectations)
-	if len(c.Past.Events) > check.MaxEventPatterns || len(c.Past.Responses) > check.MaxResponsePatterns {
+	if len(c.EventCondition.Events) > check.MaxEventPatterns || len(c.EventCondition.Responses) > check.MaxResponsePatterns {
 		return Condition{}, fmt.Errorf("the goal can name at most %d events and %d lists of responses: remove some", check.MaxEventPatterns, check.MaxResponsePatterns)
 	}
 	return c, nil
@@ -79,9 +79,9 @@ func newCondition(text string, expectations []Expectation) Condition {
 		c.Requires = c.Requires.And(e.requires)
 		switch {
 		case e.effect != nil:
-			c.Past.Events = append(c.Past.Events, check.EventPattern{Matches: e.effect, Forbidden: e.negated})
+			c.EventCondition.Events = append(c.EventCondition.Events, check.EventPattern{Matches: e.effect, Forbidden: e.negated})
 		case e.responses != nil:
-			c.Past.Responses = append(c.Past.Responses, *e.responses)
+			c.EventCondition.Responses = append(c.EventCondition.Responses, *e.responses)
 		default:
 			onState = append(onState, e.predicate)
 		}

@@ -48,24 +48,24 @@ type ResponsePattern struct {
 	Matches []func(*raft.Message) bool // one test per response
 }
 
-// These constants limit the size of a [Past].
+// These constants limit the size of an [EventCondition].
 const (
 	MaxEventPatterns    = 16
 	MaxResponsePatterns = raft.MaxClients
 	MaxResponses        = 100 // per pattern
 )
 
-// Past is a condition on what has happened since some point of a run. The zero value is always met.
-// The functions in its patterns may be called concurrently.
-type Past struct {
+// EventCondition is a condition on what has happened since some point of a run. The zero value is
+// always met. The functions in its patterns may be called concurrently.
+type EventCondition struct {
 	Events    []EventPattern
 	Responses []ResponsePattern
 }
 
-// Progress records how much of a [Past] has happened. The zero value means that nothing has
+// Progress records how much of an [EventCondition] has happened. The zero value means that nothing has
 // happened yet.
 type Progress struct {
-	Events    uint16                     // bit i is set if an event has matched Past.Events[i]
+	Events    uint16                     // bit i is set if an event has matched EventCondition.Events[i]
 	Responses [MaxResponsePatterns]uint8 // the number of responses that have matched each pattern, or mismatch
 }
 
@@ -73,10 +73,10 @@ type Progress struct {
 const mismatch = MaxResponses + 1
 
 // IsEmpty reports whether p has no patterns.
-func (p *Past) IsEmpty() bool { return len(p.Events)+len(p.Responses) == 0 }
+func (p *EventCondition) IsEmpty() bool { return len(p.Events)+len(p.Responses) == 0 }
 
 // MatchEvents returns the bits of [Progress.Events] that an effect sets.
-func (p *Past) MatchEvents(e Effect) (matched uint16) {
+func (p *EventCondition) MatchEvents(e Effect) (matched uint16) {
 	for i, pattern := range p.Events {
 		if pattern.Matches(e) {
 			matched |= 1 << i
@@ -86,7 +86,7 @@ func (p *Past) MatchEvents(e Effect) (matched uint16) {
 }
 
 // AfterResponse returns the progress after a client receives m.
-func (p *Past) AfterResponse(progress Progress, m *raft.Message) Progress {
+func (p *EventCondition) AfterResponse(progress Progress, m *raft.Message) Progress {
 	if m.Status == raft.Result && m.Text == raft.Registered {
 		return progress
 	}
@@ -103,7 +103,7 @@ func (p *Past) AfterResponse(progress Progress, m *raft.Message) Progress {
 }
 
 // AfterEvent returns the progress after event e of journal j.
-func (p *Past) AfterEvent(progress Progress, j *trace.Journal, e *trace.Event) Progress {
+func (p *EventCondition) AfterEvent(progress Progress, j *trace.Journal, e *trace.Event) Progress {
 	if e.Kind == trace.Handle && e.Node.IsClient() {
 		return p.AfterResponse(progress, j.Message(e.Message).Message)
 	}
@@ -112,7 +112,7 @@ func (p *Past) AfterEvent(progress Progress, j *trace.Journal, e *trace.Event) P
 }
 
 // IsMet reports whether the condition is met at the given progress.
-func (p *Past) IsMet(progress Progress) bool {
+func (p *EventCondition) IsMet(progress Progress) bool {
 	for i, pattern := range p.Events {
 		if happened := progress.Events&(1<<i) != 0; happened == pattern.Forbidden {
 			return false

@@ -37,11 +37,11 @@ type Options struct {
 	Reserve func(bytes int64) bool
 
 	// filterFrontier, if not nil, is called after each depth and returns the states to expand next.
-	filterFrontier  func(*search, []packedStates) []packedStates
-	startProgress   check.Progress // how much of Goal.Past was already matched before Start
-	countDeviations bool           // whether the number of steps that deviate from Raft is part of the state
-	ignoresGoals    bool           // whether the search continues past invariant violations and transition goals
-	promptResponses bool           // whether a response in flight is delivered before any other step
+	filterFrontier         func(*search, []packedStates) []packedStates
+	startProgress          check.Progress // how much of Goal.EventCondition was already matched before Start
+	countDeviations        bool           // whether the number of steps that deviate from Raft is part of the state
+	ignoresGoals           bool           // whether the search continues past invariant violations and transition goals
+	deliversResponsesFirst bool           // whether a response in flight is delivered before any other step
 }
 
 // Goal is a condition to search for: an invariant violation, a kind of transition, or a predicate
@@ -55,11 +55,11 @@ type Goal struct {
 
 	Requires check.Requirements // Requires lists facts that are true whenever Holds is. It is optional.
 
-	// Past is a condition on the events since the start of the search, which must be met in addition
-	// to Holds. At most one goal of a search can set Past.
-	Past check.Past
-	// IndependentOf lists the aspects of a run that affect neither Holds nor Past. The search keeps
-	// the reductions that change only those aspects.
+	// EventCondition is a condition on the events since the start of the search, which must be met in
+	// addition to Holds. At most one goal of a search can set EventCondition.
+	EventCondition check.EventCondition
+	// IndependentOf lists the aspects of a run that affect neither Holds nor EventCondition. The search
+	// keeps the reductions that change only those aspects.
 	IndependentOf check.Aspects
 }
 
@@ -138,9 +138,9 @@ type search struct {
 	dropsDeadMessages      bool                 // whether the DeadMessages reduction is active
 	onlyTimeoutsStartTerms bool                 // whether only an election timeout can start a new term
 	skipsNoOps             bool                 // whether the NoOpSteps reduction is active
-	sendsLate              bool                 // whether the LateRequests reduction is active
+	postponesRequests      bool                 // whether the LateRequests reduction is active
 	countDeviations        bool                 // whether steps that deviate from Raft are counted in the state
-	promptResponses        bool                 // whether a response in flight is delivered before any other step
+	deliversResponsesFirst bool                 // whether a response in flight is delivered before any other step
 	hasStateGoal           bool                 // whether a goal is a state predicate
 	observedAspects        check.Aspects        // the aspects on which some state predicate depends
 	tracksVotes            bool                 // whether a goal depends on the votes cast

@@ -154,7 +154,7 @@ func (k stepKind) newStep(node raft.NodeID, arg uint32) step {
 }
 
 // isAutomatic reports whether s delivers a request that the simulator delivers without an action.
-// Such a step has no node. See clientState.agenda.
+// Such a step has no node. See clientState.pendingTasks.
 func (s step) isAutomatic() bool { return s>>24 == step(stepDeliver)<<4 }
 
 func (s step) kind() stepKind    { return stepKind(s >> 28) }

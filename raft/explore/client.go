@@ -19,10 +19,10 @@ type clientState struct {
 	hash       uint64 // hash of all other fields
 	clients    sim.DetachedClients
 	operations operationHistory // empty unless the search checks linearizability
-	// agenda is a stack of the things that the simulator does next without an action, because the
+	// pendingTasks is a stack of the tasks that the simulator runs next without an action, because the
 	// starting run did not hold a request or its responses. Between steps, the stack is empty or has a
 	// request on top, and delivering that request is the only enabled step.
-	agenda []clientTask
+	pendingTasks []clientTask
 }
 
 // clientTask is either the delivery of a request or response, or the sending of a queued command.
@@ -85,7 +85,7 @@ func dependsOnState(command string) bool {
 
 func (s *search) updateClientHash(c *clientState) {
 	c.hash = raft.Mix(c.clients.Fingerprint(s.table.keepsAttemptFlags), c.operations.fingerprint())
-	for _, task := range c.agenda {
+	for _, task := range c.pendingTasks {
 		if task.message != nil {
 			c.hash = raft.Mix(c.hash, task.message.hash[0])
 		} else {
@@ -105,10 +105,10 @@ func (s *search) holdMode() sim.HoldMode {
 
 // automaticRequest returns the request that the simulator delivers next without an action, or nil.
 func (h *history) automaticRequest() *message {
-	if h.client == nil || len(h.client.agenda) == 0 {
+	if h.client == nil || len(h.client.pendingTasks) == 0 {
 		return nil
 	}
-	return h.client.agenda[len(h.client.agenda)-1].message
+	return h.client.pendingTasks[len(h.client.pendingTasks)-1].message
 }
 
 // tryClientRequests tries sending the client's next command to each node, and retrying each earlier
@@ -152,7 +152,7 @@ func (w *worker) tryRequest(kind stepKind, k int, joining raft.NodeSet) {
 		} else {
 			msg = w.requests[k][i]
 		}
-		if !w.isFutileRequest(i, msg) {
+		if !w.canSkipRequest(i, msg) {
 			w.trySend(kind.newStep(s.id, msg.internID), msg, hist, joining, w.usage.increment(kind))
 		}
 	}
@@ -219,7 +219,7 @@ func (w *worker) clientEffectOf(in clientInput) clientEffect {
 func (w *worker) computeClientEffect(in clientInput) clientEffect {
 	u := clientUpdate{worker: w, next: *in.before.client, progress: in.before.progress}
 	c, st := &u.next, in.step
-	c.agenda = slices.Clone(c.agenda)
+	c.pendingTasks = slices.Clone(c.pendingTasks)
 	var request sim.SentRequest
 	switch {
 	case st.kind() == stepRequest:
@@ -229,20 +229,20 @@ func (w *worker) computeClientEffect(in clientInput) clientEffect {
 	case st.kind() == stepDuplicate:
 		c.operations.addAttempt(w.knownMessages[st.arg()].raw)
 	case st.isAutomatic():
-		c.agenda = c.agenda[:len(c.agenda)-1]
+		c.pendingTasks = c.pendingTasks[:len(c.pendingTasks)-1]
 	case in.transition == nil:
 		u.receive(w.knownMessages[st.arg()].raw)
 	}
 	u.send(request)
 	if in.transition != nil {
 		for _, msg := range slices.Backward(in.transition.responses) {
-			c.agenda = append(c.agenda, clientTask{message: msg})
+			c.pendingTasks = append(c.pendingTasks, clientTask{message: msg})
 			if revealsState(msg.raw) {
 				c.operations.observeEdits(in.transition.next)
 			}
 		}
 	}
-	u.followAgenda()
+	u.runPendingTasks()
 	w.updateClientHash(c)
 	h := *in.before
 	h.client, h.progress = c, u.progress
@@ -258,14 +258,14 @@ type clientUpdate struct {
 	effect   clientEffect
 }
 
-// followAgenda performs the tasks on the agenda until it is empty or a node must handle a request.
-func (u *clientUpdate) followAgenda() {
-	for c := &u.next; len(c.agenda) > 0; {
-		task := c.agenda[len(c.agenda)-1]
+// runPendingTasks performs the pending tasks until none is left or a node must handle a request.
+func (u *clientUpdate) runPendingTasks() {
+	for c := &u.next; len(c.pendingTasks) > 0; {
+		task := c.pendingTasks[len(c.pendingTasks)-1]
 		if task.message != nil && task.message.from.IsClient() {
 			return
 		}
-		c.agenda = c.agenda[:len(c.agenda)-1]
+		c.pendingTasks = c.pendingTasks[:len(c.pendingTasks)-1]
 		switch {
 		case task.queued != nil:
 			var request sim.SentRequest
@@ -279,8 +279,8 @@ func (u *clientUpdate) followAgenda() {
 	}
 }
 
-// send puts a request in flight, or on the agenda if the simulator delivers it immediately. It does
-// nothing if there is no request.
+// send puts a request in flight, or adds it to the pending tasks if the simulator delivers it
+// immediately. It does nothing if there is no request.
 func (u *clientUpdate) send(request sim.SentRequest) {
 	if request.Message == nil {
 		return
@@ -291,7 +291,7 @@ func (u *clientUpdate) send(request sim.SentRequest) {
 	if msg := u.worker.table.internMessage(request.Message); request.Held || u.worker.paused.Has(msg.to) {
 		u.effect.sent = append(u.effect.sent, msg)
 	} else {
-		u.next.agenda = append(u.next.agenda, clientTask{message: msg})
+		u.next.pendingTasks = append(u.next.pendingTasks, clientTask{message: msg})
 	}
 }
 
@@ -302,13 +302,13 @@ func (u *clientUpdate) receive(m *raft.Message) {
 		return
 	}
 	u.effect.violated = c.operations.receive(m) || u.effect.violated
-	if past := u.worker.table.past; past != nil {
-		u.progress = past.AfterResponse(u.progress, m)
+	if condition := u.worker.table.eventCondition; condition != nil {
+		u.progress = condition.AfterResponse(u.progress, m)
 	}
 	clients, redirected, queued := c.clients.Receive(m, u.worker.nodeCount)
 	c.clients = clients
 	for i := range slices.Backward(queued) {
-		c.agenda = append(c.agenda, clientTask{queued: &queued[i]})
+		c.pendingTasks = append(c.pendingTasks, clientTask{queued: &queued[i]})
 	}
 	u.send(redirected)
 }

@@ -10,10 +10,10 @@ import (
 	"raftplay/raft/trace"
 )
 
-// isMet reports whether the goal is a condition that is met in state, given how much of g.Past has
-// been matched.
+// isMet reports whether the goal is a condition that is met in state, given how much of
+// g.EventCondition has been matched.
 func (g *Goal) isMet(state *trace.State, progress check.Progress) bool {
-	return g.Holds != nil && g.Past.IsMet(progress) && g.Holds(state)
+	return g.Holds != nil && g.EventCondition.IsMet(progress) && g.Holds(state)
 }
 
 // prepareConditions determines what the search must preserve and record for the goals that are
@@ -25,12 +25,12 @@ func (s *search) prepareConditions() error {
 			continue
 		}
 		s.observedAspects |= check.AllAspects &^ g.IndependentOf
-		s.goalsReadResponses = s.goalsReadResponses || len(g.Past.Responses) > 0 || g.IndependentOf&check.PendingMessages == 0
-		if !g.Past.IsEmpty() {
-			if s.table.past != nil {
+		s.goalsReadResponses = s.goalsReadResponses || len(g.EventCondition.Responses) > 0 || g.IndependentOf&check.PendingMessages == 0
+		if !g.EventCondition.IsEmpty() {
+			if s.table.eventCondition != nil {
 				return errors.New("only one goal of a search can refer to past events or responses")
 			}
-			s.table.past = &g.Past
+			s.table.eventCondition = &g.EventCondition
 		}
 	}
 	return nil
@@ -38,14 +38,14 @@ func (s *search) prepareConditions() error {
 
 // matchEvents returns the event patterns of the goal that a step of one node matches.
 func (t *internTable) matchEvents(prev, cur *nodeState, out *engine.Output) uint16 {
-	if t.past == nil {
+	if t.eventCondition == nil {
 		return 0
 	}
 	elected := cur.observed.Role == raft.Leader && prev.observed.Role != raft.Leader
-	return t.past.MatchEvents(check.Effect{Node: cur.id, Elected: elected, Notes: slices.Values(out.Notes)})
+	return t.eventCondition.MatchEvents(check.Effect{Node: cur.id, Elected: elected, Notes: slices.Values(out.Notes)})
 }
 
-// withProgress returns hist updated to record how much of [Goal.Past] has been matched.
+// withProgress returns hist updated to record how much of [Goal.EventCondition] has been matched.
 func (w *worker) withProgress(hist *history, progress check.Progress) *history {
 	if progress == hist.progress {
 		return hist

@@ -35,7 +35,7 @@ func FindObstacle(opts Options) *Obstacle {
 		return nil
 	}
 	needs := needsOf(goal)
-	if needs.responses > 0 && len(opts.Budget.Commands) == 0 && !start.hasPastRequests && !start.hasUncountedEffects {
+	if needs.responses > 0 && len(opts.Budget.Commands) == 0 && !start.hasPastRequests && !start.mayActOutsideBudget {
 		return &Obstacle{"The goal needs a response to a client, but the budget has no client requests.", `Add a client request such as "set x 1".`}
 	}
 	if goal.Holds != nil && goal.Holds(initial) {
@@ -85,7 +85,7 @@ func needsOf(g Goal) goalNeeds {
 		return goalNeeds{read: true}
 	}
 	needs := goalNeeds{Requirements: g.Requires}
-	for _, pattern := range g.Past.Responses {
+	for _, pattern := range g.EventCondition.Responses {
 		needs.responses = max(needs.responses, len(pattern.Matches))
 	}
 	return needs
@@ -104,10 +104,10 @@ type startSummary struct {
 
 	unmodified  bool // whether every node runs package raft with the same rules, and no state was set by hand
 	followsRaft bool // whether all safety rules are on
-	// hasUncountedEffects is true if something other than a budgeted step may start an election or
+	// mayActOutsideBudget is true if something other than a budgeted step may start an election or
 	// create an entry, such as a membership change, a transfer, an unflushed write or a client that
 	// sends requests by itself.
-	hasUncountedEffects                              bool
+	mayActOutsideBudget                              bool
 	hasLeader, hasDown, hasSnapshot, hasPastRequests bool
 }
 
@@ -117,20 +117,20 @@ func summarizeStart(run *sim.Run) *startSummary {
 	s.baseTerm, s.baseLog = MaxTermAndIndex(state)
 	s.term, s.index = s.baseTerm, s.baseLog
 	clients := run.Cluster().DetachClients()
-	s.hasUncountedEffects = clients.MayReact()
+	s.mayActOutsideBudget = clients.MayReact()
 	for _, rule := range raft.RuleList {
 		s.followsRaft = s.followsRaft && (rule.Kind != raft.Safety || rule.IsEnabled(c.Rules))
-		s.hasUncountedEffects = s.hasUncountedEffects || rule.Kind == raft.Dialect && rule.IsEnabled(c.Rules)
+		s.mayActOutsideBudget = s.mayActOutsideBudget || rule.Kind == raft.Dialect && rule.IsEnabled(c.Rules)
 	}
 	for n := range run.ActionCount() {
 		switch a := run.Action(n + 1); a.Do {
 		case sim.EditNode, sim.Wipe, sim.Override, sim.ForceConfiguration:
 			s.unmodified = false
 		case sim.Transfer, sim.Join, sim.Leave:
-			s.hasUncountedEffects = true
+			s.mayActOutsideBudget = true
 		case sim.Request:
 			s.hasPastRequests = true
-			s.hasUncountedEffects = s.hasUncountedEffects || raft.IsMembershipCommand(a.Command)
+			s.mayActOutsideBudget = s.mayActOutsideBudget || raft.IsMembershipCommand(a.Command)
 		}
 	}
 	for i := range state.Nodes[1:] {
@@ -146,7 +146,7 @@ func (s *startSummary) addNode(n *trace.NodeState) {
 	}
 	s.members |= n.Configuration.Members()
 	s.hasLeader, s.hasDown, s.hasSnapshot = s.hasLeader || n.Role == raft.Leader, s.hasDown || !n.Up, s.hasSnapshot || n.Log.SnapshotIndex > 0
-	s.hasUncountedEffects = s.hasUncountedEffects || n.Disk.Writes > 0
+	s.mayActOutsideBudget = s.mayActOutsideBudget || n.Disk.Writes > 0
 	for _, p := range n.Inbox.All() {
 		m := p.Message.Message
 		s.term, s.index = max(s.term, int(m.Term)), max(s.index, int(m.PrevLogIndex)+len(m.Entries))
@@ -159,12 +159,12 @@ func (s *startSummary) addNode(n *trace.NodeState) {
 // hasOnlyCountedEffects reports whether every new term needs an election timeout, and every new
 // entry is a no-op or a client request.
 func (s *startSummary) hasOnlyCountedEffects(b Budget) bool {
-	return !s.hasUncountedEffects && b.Transfers == 0 && !slices.ContainsFunc(b.Commands, raft.IsMembershipCommand)
+	return !s.mayActOutsideBudget && b.Transfers == 0 && !slices.ContainsFunc(b.Commands, raft.IsMembershipCommand)
 }
 
 // findImpossibleLog returns the reason why Raft never produces the logs, or "" if it knows none.
 func (s *startSummary) findImpossibleLog(logs []check.RequiredLog) string {
-	if !s.followsRaft || s.hasUncountedEffects {
+	if !s.followsRaft || s.mayActOutsideBudget {
 		return ""
 	}
 	for _, log := range logs {

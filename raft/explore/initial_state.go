@@ -72,7 +72,7 @@ func newSearch(ctx context.Context, opts Options) (*search, error) {
 	hist.progress = opts.startProgress
 	s.table.timed = DependsOnClocks(cluster)
 	s.selectReductions(opts, config, &past.operations)
-	s.countDeviations, s.promptResponses = opts.countDeviations, opts.promptResponses && s.tracksClient && !s.goalsReadResponses
+	s.countDeviations, s.deliversResponsesFirst = opts.countDeviations, opts.deliversResponsesFirst && s.tracksClient && !s.goalsReadResponses
 	var first globalState
 	for id := raft.NodeID(1); int(id) <= s.nodeCount; id++ {
 		if int(id) <= len(nodes) {

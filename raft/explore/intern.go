@@ -20,12 +20,12 @@ type internTable struct {
 	startTime         int64 // startTime is the time of every input, because waiting moves the nodes' deadlines instead of the clock.
 	timed             bool  // timed is true if a rule depends on clocks, so that election timers must not fire early.
 	nodeConfigs       [raft.MaxNodes + 1]sim.NodeConfig
-	waitDuration      int64           // duration of a wait step in milliseconds
-	initial           *trace.State    // initial is the state at the start of the search. Links that are cut in this state stay cut.
-	permutations      [][]raft.NodeID // the node permutations for symmetry reduction; the first is the identity
-	clearsDeadFields  bool            // whether the DeadFields reduction is active
-	past              *check.Past     // the Past field of the goal that sets it, or nil
-	initialNodes      []*nodeState    // the state of each node at the start of the search
+	waitDuration      int64                 // duration of a wait step in milliseconds
+	initial           *trace.State          // initial is the state at the start of the search. Links that are cut in this state stay cut.
+	permutations      [][]raft.NodeID       // the node permutations for symmetry reduction; the first is the identity
+	clearsDeadFields  bool                  // whether the DeadFields reduction is active
+	eventCondition    *check.EventCondition // the EventCondition field of the goal that sets it, or nil
+	initialNodes      []*nodeState          // the state of each node at the start of the search
 	nodes             appendOnlyList[nodeState]
 	messages          appendOnlyList[message]
 	keepsAttemptFlags bool // whether messages keep their Resent and NotApplied flags, which matter only to the clients
@@ -114,7 +114,7 @@ type transition struct {
 	deviates          bool       // whether the node deviated from Raft because of a toggled rule
 	votes             []vote     // the votes that the node casts
 	responses         []*message // messages to clients
-	matchedEvents     uint16     // the event patterns of internTable.past that the transition matches
+	matchedEvents     uint16     // the event patterns of internTable.eventCondition that the transition matches
 	sourceTerm        raft.Term
 	delta             atomic.Pointer[[]fingerprint] // the change to a state's fingerprints, or nil until first needed
 }

@@ -117,7 +117,7 @@ type history struct {
 	machines     []machineRecord // machines replaces applied for nodes whose logs are not known. It is sorted by index.
 	client       *clientState    // nil unless the search tracks the client
 	votes        []vote          // votes lists the votes cast so far, in sorted order. It is empty unless a goal depends on votes.
-	progress     check.Progress  // progress records how much of Goal.Past has been matched.
+	progress     check.Progress  // progress records how much of Goal.EventCondition has been matched.
 	fingerprints []fingerprint
 }
 

@@ -15,9 +15,9 @@ import (
 // operation that starts later has fewer places in a linearization. The search explores only traces
 // of this form.
 
-// canSendLate reports whether sending a request has no effect until the request is delivered, and
-// whether the request's content is independent of the time at which it is sent.
-func (s *search) canSendLate(operations *operationHistory) bool {
+// canPostponeRequests reports whether sending a request has no effect until the request is
+// delivered, and whether the request's content is independent of the time at which it is sent.
+func (s *search) canPostponeRequests(operations *operationHistory) bool {
 	return !s.inOrder && s.budget[stepRetry]+s.budget[stepDuplicate] == 0 && !s.goalsReadResponses && !s.clientsReact && !s.acknowledges &&
 		len(operations.edited) == 0 && !slices.ContainsFunc(s.joiningNodes, func(nodes raft.NodeSet) bool { return nodes != 0 })
 }
@@ -56,10 +56,10 @@ func (w *worker) expandAfterRequest(k int) {
 	}
 }
 
-// isFutileRequest reports whether the search can skip sending msg to node i, because it is the last
+// canSkipRequest reports whether the search can skip sending msg to node i, because it is the last
 // request and the node would only lose or reject it.
-func (w *worker) isFutileRequest(i int, msg *message) bool {
-	if !w.sendsLate || w.usage.count(stepRequest)+1 < w.budget[stepRequest] {
+func (w *worker) canSkipRequest(i int, msg *message) bool {
+	if !w.postponesRequests || w.usage.count(stepRequest)+1 < w.budget[stepRequest] {
 		return false
 	}
 	if !w.isRunning(w.nodes[i]) {

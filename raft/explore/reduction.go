@@ -54,7 +54,7 @@ func (s *search) selectReductions(opts Options, c sim.Config, operations *operat
 	// even if a goal reads that field.
 	s.dropsDeadMessages = opts.allowsReduction(DeadMessages) && hasDeadFields && !observes(check.PendingMessages) && !opts.InOrder && !s.goalsDependOnNoOps
 	s.dropsDeadResponses = opts.allowsReduction(DeadMessages) && s.tracksClient && !opts.InOrder && !s.goalsReadResponses && !s.clientsReact
-	s.sendsLate = opts.allowsReduction(LateRequests) && !observes(check.PendingMessages) && s.canSendLate(operations)
+	s.postponesRequests = opts.allowsReduction(LateRequests) && !observes(check.PendingMessages) && s.canPostponeRequests(operations)
 	// Once the timeout budget is spent, no new term can begin, unless a node can start an election
 	// by another route. The conditions below exclude those routes.
 	s.onlyTimeoutsStartTerms = !c.Rules.PreVote && s.budget[stepTransfer] == 0 && !mayStartTermWithoutTimeout(s.table.initial) && !c.Rules.NodesRequestMembership && !c.Rules.OnlyFollowersSnapshot

@@ -73,7 +73,7 @@ type replay struct {
 	run              *sim.Run
 	checker          *check.Checker
 	tracker          *journalTracker
-	progress         check.Progress // how much of Goal.Past this replay has matched
+	progress         check.Progress // how much of Goal.EventCondition this replay has matched
 	checkedEvents    int            // number of events that the checker has processed
 	steps            []replayStep   // the steps applied so far
 	allowSubstitutes bool           // whether a missing message may be replaced by another of the same type, sender and receiver
@@ -105,7 +105,7 @@ func (p *replay) applyStep(d replayStep) (reached bool, err error) {
 	for ; p.checkedEvents < p.run.Journal().Len(); p.checkedEvents++ {
 		e := p.run.Journal().Event(p.checkedEvents + 1)
 		p.checker.Check(e)
-		p.progress = p.goal.Past.AfterEvent(p.progress, p.run.Journal(), e)
+		p.progress = p.goal.EventCondition.AfterEvent(p.progress, p.run.Journal(), e)
 		if p.tracker != nil {
 			outcomes |= p.tracker.processEvent(e)
 		}

@@ -18,13 +18,13 @@ func (w *worker) expandState() {
 		w.tryDelivery(stepDeliver.newStep(raft.None, msg.internID), -1, msg)
 		return
 	}
-	if w.promptResponses {
+	if w.deliversResponsesFirst {
 		if k := slices.IndexFunc(w.inFlight, func(msg *message) bool { return msg.to.IsClient() }); k >= 0 {
 			w.tryClientStep(stepDeliver.newStep(raft.Client, w.inFlight[k].internID), k)
 			return
 		}
 	}
-	if w.sendsLate {
+	if w.postponesRequests {
 		if k := w.findLatestRequest(); k >= 0 {
 			w.expandAfterRequest(k)
 			return

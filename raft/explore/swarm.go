@@ -37,7 +37,7 @@ func Swarm(ctx context.Context, opts Options, seed uint64) (Result, error) {
 		}
 		// A delayed response rarely matters unless a request has several responses, and the states with
 		// delayed responses would take the place of more useful ones in the sample.
-		attempt.promptResponses = attempt.Budget.Retries+attempt.Budget.Duplicates == 0
+		attempt.deliversResponsesFirst = attempt.Budget.Retries+attempt.Budget.Duplicates == 0
 		if opts.Bounds.States > 0 {
 			attempt.Bounds.States = opts.Bounds.States - total.States
 		}

@@ -139,7 +139,7 @@ func (w *worker) transitionFor(i int, in packedInput) *cachedTransition {
 	tr := w.table.applyInput(w.nodes[i], in)
 	slots := len(cache.slots)
 	entry := cache.add(cachedTransition{in: in, transition: tr, unchanged: tr.next == w.nodes[i],
-		skipChecks:  tr.outcomes&w.goalOutcomes == 0 && !tr.needsHistoryCheck && !w.needsGlobalCheck && w.table.past == nil && !w.tracksVotes,
+		skipChecks:  tr.outcomes&w.goalOutcomes == 0 && !tr.needsHistoryCheck && !w.needsGlobalCheck && w.table.eventCondition == nil && !w.tracksVotes,
 		outOfBounds: int(tr.next.term) > w.bounds.Terms || tr.next.log.length > w.bounds.Log})
 	w.chargeObjects((len(cache.slots) - slots) * sizeOf[cachedTransition]())
 	return entry

@@ -66,7 +66,7 @@ func ParseGoals(text string, nodes int) ([]explore.Goal, error) {
 }
 
 func conditionGoals(c scenarios.Condition) []explore.Goal {
-	return []explore.Goal{{Name: c.Text, Holds: c.Holds, Past: c.Past, IndependentOf: c.IndependentOf, Requires: c.Requires}}
+	return []explore.Goal{{Name: c.Text, Holds: c.Holds, EventCondition: c.EventCondition, IndependentOf: c.IndependentOf, Requires: c.Requires}}
 }
 
 // countNodes returns the size of the cluster once every node that the request's commands add has
