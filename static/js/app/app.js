@@ -125,7 +125,7 @@ export class App extends Viewer {
     this.openSession(saved.session, saved.key, 'playground', saved)
     this.#afterConnecting(() => {
       const { branches, connectionError } = this.store.view
-      const storedLength = branches?.get(saved.branch)?.info.length ?? -1
+      const storedLength = branches?.info(saved.branch)?.length ?? -1
       // After any other failure, the history entry keeps the session for the next attempt.
       if (branches ? storedLength >= saved.length : !isSessionMissing(connectionError)) return
       history.replaceState(null, '')

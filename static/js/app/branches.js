@@ -63,6 +63,11 @@ export class Branches {
     return this.#loadedBranches.get(id)
   }
 
+  /** Returns what the server reported about a branch, even if it is waiting for its parent's events. @param {number} id */
+  info(id) {
+    return (this.#loadedBranches.get(id) ?? this.#bufferedBranches.get(id))?.info
+  }
+
   /** Returns the branches, sorted by id. @returns {Branch[]} */
   list() {
     return [...this.#loadedBranches.values()].sort((a, b) => a.info.id - b.info.id)
