@@ -219,7 +219,8 @@ func TestDocumentsNameMinimumBrowserVersions(t *testing.T) {
 // Every file that a document or script references must be in the build output.
 func TestAllReferencedFilesExist(t *testing.T) {
 	files := buildFrontEnd(t)
-	links := regexp.MustCompile(`(?:href|src)="([^"#]+)"|(?:from|import)\(?"\./([^"]+)"|sourceMappingURL=(\S+)`)
+	// An attribute with "$" is a placeholder in a script's template literal, not a file name.
+	links := regexp.MustCompile(`(?:href|src)="([^"#$]+)"|(?:from|import)\(?"\./([^"]+)"|sourceMappingURL=(\S+)`)
 	seen := 0
 	for name, text := range files {
 		if path.Ext(name) == ".map" {
