@@ -1,12 +1,13 @@
-// Tests links that carry a user's own lesson to a server that does not have its file.
+// Tests links that carry a user's own lesson to a server or a static site that does not have its file.
 
 import assert from 'node:assert/strict'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { assertAccessible } from './axe.js'
-import { chromiumTest } from './harness.js'
+import { chromiumTest, serverTest } from './harness.js'
 import { startServer } from './server.js'
+import { startSite } from './site.js'
 
 const LESSON = `title: Leader election
 description: Written by a **teacher**. <b>This is not HTML.</b>
@@ -21,36 +22,42 @@ sections:
 /** @param {import('./app-page.js').AppPage} app */
 const readProgress = app => app.page.evaluate(() => localStorage.getItem('raftplay.progress'))
 
-chromiumTest(
-  'a lesson opens in the player on another server, and does not pose as a built-in one',
+serverTest(
+  'a lesson opens in the player on another server and on a static site, and does not pose as a built-in one',
   async (openPage, server) => {
     const directory = await mkdtemp(join(tmpdir(), 'lessons-'))
     await writeFile(join(directory, 'first-election.yaml'), LESSON)
-    const authorServer = await startServer(directory)
+    const [authorServer, site] = await Promise.all([startServer(directory), startSite()])
     try {
       const author = await openPage({}, `${authorServer.url}/#/scenario/first-election`)
-      await author.openInPlayground()
+      await author.skipAll()
       await author.button('Share').click()
       const field = author.page.getByRole('textbox', { name: 'Link', exact: true })
       await author.eventually(async () => assert.match(await field.inputValue(), /\?view=player$/))
       await assertAccessible(author, 'the share dialog')
+      const linkToEnd = await field.inputValue()
+      await author.button('the start').click()
+      await author.eventually(async () => assert.notEqual(await field.inputValue(), linkToEnd))
       const { hash } = new URL(await field.inputValue())
       await author.page.getByRole('checkbox', { name: 'Open in the player' }).uncheck()
       await author.eventually(async () => assert.match(await field.inputValue(), /#\/r\/[\w-]+$/))
       await author.page.close()
 
-      const reader = await openPage({}, `${server.url}/${hash}`)
-      await reader.page.locator('rp-player').getByText('Written by a teacher. <b>This is not HTML.</b>').waitFor()
-      assert.equal(await reader.page.locator('.player-title').innerText(), 'Custom Leader election')
-      await reader.button('Start').click()
-      await reader.page.getByText('The candidate', { exact: true }).click()
-      await reader.button('Check answer').click()
-      await reader.waitForText('It asks first.')
-      await reader.page.reload()
-      await reader.waitForText('It asks first.')
-      assert.equal(await readProgress(reader), null)
+      for (const { url } of [server, site]) {
+        const reader = await openPage({}, `${url}/${hash}`)
+        await reader.page.locator('rp-player').getByText('Written by a teacher. <b>This is not HTML.</b>').waitFor()
+        assert.equal(await reader.page.locator('.player-title').textContent(), 'Custom Leader election')
+        await reader.button('Start').click()
+        await reader.page.getByRole('radio', { name: 'The candidate' }).check()
+        await reader.button('Check answer').click()
+        await reader.waitForText('It asks first.')
+        await reader.waitForStep()
+        await reader.page.reload()
+        await reader.waitForText('It asks first.')
+        assert.equal(await readProgress(reader), null)
+      }
     } finally {
-      await authorServer.stop()
+      await Promise.all([authorServer.stop(), site.stop()])
       await rm(directory, { recursive: true })
     }
   },

@@ -1,0 +1,189 @@
+// Tests the address bar and the links of the static site, and how it treats features that need a server.
+
+import assert from 'node:assert/strict'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { after } from 'node:test'
+import { pathToFileURL } from 'node:url'
+import { assertAccessible } from './axe.js'
+import { chromiumTest, createSession, serverTest } from './harness.js'
+import { buildSite, serveDirectory, startSite } from './site.js'
+
+/** @typedef {import('./app-page.js').AppPage} AppPage */
+
+const site = await startSite()
+const directory = await mkdtemp(join(tmpdir(), 'site-links-'))
+after(async () => {
+  await site.stop()
+  await rm(directory, { recursive: true })
+})
+
+/** Waits until the address bar holds the link that the Share dialog offers, and returns it. @param {AppPage} app */
+async function waitForAddress(app) {
+  const link = await app.share()
+  await app.eventually(async () => assert.equal(app.page.url(), link))
+  return link
+}
+
+/** @param {AppPage} app @param {Awaited<ReturnType<AppPage['stableSnapshot']>>} expected */
+const waitForSnapshot = (app, { position, rows }) =>
+  app.eventually(async () => {
+    const actual = await app.stableSnapshot()
+    assert.deepEqual({ position: actual.position, rows: actual.rows }, { position, rows })
+  })
+
+/** @param {AppPage} app */
+async function stepBack(app) {
+  await app.page.evaluate(() => /** @type {HTMLElement|null} */ (document.activeElement)?.blur())
+  await app.page.keyboard.press('ArrowLeft')
+}
+
+/** @param {AppPage} app */
+const countHistoryEntries = app => app.page.evaluate(() => history.length)
+
+/** @param {AppPage} app */
+const listShareTabs = app => app.page.getByRole('dialog').getByRole('tab').allInnerTexts()
+
+chromiumTest('the address follows actions, branches and the cursor, and a reload keeps the session', async openPage => {
+  const app = await openPage({}, `${site.url}/#/playground`)
+  await app.elect(1)
+  const entries = await countHistoryEntries(app)
+  const addresses = [await waitForAddress(app)]
+  await stepBack(app)
+  addresses.push(await waitForAddress(app))
+  await app.chooseNodeAction(3, 'Crash')
+  await app.waitForText('Created a new branch')
+  addresses.push(await waitForAddress(app))
+  await stepBack(app)
+  addresses.push(await waitForAddress(app))
+  assert.equal(new Set(addresses).size, addresses.length)
+  assert.equal(await countHistoryEntries(app), entries)
+  const expected = await app.stableSnapshot()
+  await waitForSnapshot(await openPage({}, app.page.url()), expected)
+
+  await app.page.reload()
+  await app.button(/, 2 total$/).waitFor()
+  await waitForSnapshot(app, expected)
+  await app.page.getByRole('link', { name: 'Raftplay' }).click()
+  await app.waitForText('See how Raft works,')
+  await app.page.goBack()
+  await app.button(/, 2 total$/).waitFor()
+  await waitForSnapshot(app, expected)
+
+  // If the browser no longer has the session, the link still opens its run.
+  await app.page.evaluate(() => history.replaceState({ run: { ...history.state.run, session: 'DELETED' } }, ''))
+  await app.page.reload()
+  await app.button(/, 1 total$/).waitFor()
+  await waitForSnapshot(app, expected)
+})
+
+chromiumTest('Back and Forward switch between two sessions that have the same link', async openPage => {
+  const app = await openPage({}, `${site.url}/#/playground`)
+  const first = await waitForAddress(app)
+  await app.elect(1)
+  await app.page.keyboard.press('Home')
+  await app.chooseNodeAction(3, 'Crash')
+  await app.waitForText('Created a new branch')
+  const link = await waitForAddress(app)
+  await app.page.evaluate(url => location.assign(url), first)
+  await app.button(/, 1 total$/).waitFor()
+  await app.chooseNodeAction(3, 'Crash')
+  await app.waitForRole(3, 'down', 0)
+  assert.equal(await waitForAddress(app), link)
+  await app.page.goBack()
+  await app.button(/, 2 total$/).waitFor()
+  await app.page.goForward()
+  await app.button(/, 1 total$/).waitFor()
+})
+
+chromiumTest('a lesson keeps its address until it opens in the playground', async openPage => {
+  const lesson = `${site.url}/#/scenario/first-election`
+  const app = await openPage({}, lesson)
+  await app.button('Continue').click()
+  await app.waitForStep()
+  assert.equal(app.page.url(), lesson)
+  await app.openInPlayground()
+  await waitForAddress(app)
+  await app.button('Back to the lesson').click()
+  await app.page.locator('rp-player').waitFor()
+  assert.equal(app.page.url(), lesson)
+})
+
+serverTest('links are interchangeable between the site and a server', async (openPage, server) => {
+  const source = 'title: Mine\ndescription: My own words.\nsteps: [timeout: N-2, drain]\n'
+  const onServer = await openPage({}, await createSession(server, { source }))
+  await onServer.page.locator('rp-playground main').waitFor()
+  const onSite = await openPage({}, `${site.url}/${new URL(await onServer.share()).hash}?view=player`)
+  await onSite.page.locator('rp-player').getByText('My own words.').waitFor()
+  await onSite.page.waitForURL(/#\/r\/[\w-]+\?view=player$/)
+  await onSite.skipAll()
+  await onSite.chooseNodeAction(2, 'Crash')
+  await onSite.waitForRole(2, 'down', 1)
+  const { hash } = new URL(await waitForAddress(onSite))
+  const back = await openPage({}, `${server.url}/${hash}`)
+  await back.page.getByRole('heading', { level: 1, name: 'Mine' }).waitFor()
+  await waitForSnapshot(back, await onSite.stableSnapshot())
+})
+
+chromiumTest('features that need a server are hidden, and their links get an explanation', async openPage => {
+  const app = await openPage({}, `${site.url}/`)
+  const { page } = app
+  const classLinks = page.getByRole('link', { name: /^(Teach|Join a class)/ })
+  await app.waitForText('See how Raft works,')
+  assert.equal(await classLinks.count(), 0)
+  for (const [route, title] of [
+    ['k/abcdefgh', 'Short links need a server'],
+    ['c/ABCDEF', 'Classes need a server'],
+    ['s/ANOTHER/BROWSER', 'This run is not in this browser'],
+    ['debug', 'Debug your Raft'],
+  ]) {
+    await page.goto(`${site.url}/#/${route}`)
+    await page.getByRole('heading', { name: title }).waitFor()
+    assert.equal(await classLinks.count(), 0)
+    if (route.startsWith('k/')) await assertAccessible(app, title)
+  }
+  await page.goto(`${site.url}/#/playground`)
+  await app.button('Share').click()
+  await page.getByRole('textbox', { name: 'Link', exact: true }).waitFor()
+  assert.deepEqual(await listShareTabs(app), ['Link', 'Embed', 'Export'])
+  assert.equal(await app.button('Create a short link').count(), 0)
+})
+
+serverTest('features that need a server lead to the configured one', async (openPage, server) => {
+  await buildSite(join(directory, 'site'), '--server', server.url)
+  const linked = await serveDirectory(join(directory, 'site'))
+  try {
+    const app = await openPage({}, `${linked.url}/#/c/ABCDEF`)
+    /** @param {string} name @param {string|RegExp} hash */
+    const assertLeadsToServer = (name, hash) =>
+      app.eventually(async () => {
+        const url = new URL((await app.page.getByRole('link', { name }).getAttribute('href')) ?? '')
+        assert.equal(url.origin, server.url)
+        assert.match(url.hash, RegExp(hash))
+      })
+    await assertLeadsToServer('Open on', '^#/c/ABCDEF$')
+    await assertLeadsToServer('Teach', '^#/class/new$')
+    await assertLeadsToServer('Join a class', '^#/class$')
+    await app.page.goto(`${linked.url}/#/c/GHIJKL`)
+    await assertLeadsToServer('Open on', '^#/c/GHIJKL$')
+    await app.page.goto(`${linked.url}/#/playground`)
+    await app.button('Share').click()
+    await app.page.getByRole('tab', { name: 'Live' }).click()
+    await assertLeadsToServer('Open on the server', '^#/r/2')
+    await assertLeadsToServer('Create a class', /^#\/class\/new\?link=2/)
+  } finally {
+    await linked.stop()
+  }
+})
+
+chromiumTest('the single file says that its links open only on this computer', async openPage => {
+  const file = join(directory, 'raftplay.html')
+  await buildSite(file, '--single-file')
+  const app = await openPage({}, `${pathToFileURL(file)}#/playground`)
+  await app.elect(1)
+  await waitForAddress(app)
+  await app.button('Share').click()
+  await app.waitForText('This link points to a file on your computer')
+  assert.deepEqual(await listShareTabs(app), ['Link', 'Export'])
+})
