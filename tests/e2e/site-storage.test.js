@@ -17,10 +17,11 @@ const OPTIONS = { expected: /Service Worker registration blocked/ }
 /** Starts an election and waits until the address holds the new run. @param {AppPage} app @param {number} node */
 async function timeOut(app, node) {
   await app.page.waitForURL(/#\/r\//)
-  const previous = app.page.url()
   await app.chooseNodeAction(node, 'Time out')
   await app.waitForRole(node, 'candidate', 1)
-  await app.page.waitForURL(url => url.href !== previous)
+  // A change of the address is not enough, because an update that overlaps the action shows the previous event.
+  const { of } = await app.position()
+  await app.page.waitForFunction(length => history.state?.run?.length === length && history.state.run.cursor === 0, of)
 }
 
 /** Returns the address of the page's session, which the address bar does not show. @param {AppPage} app */
@@ -113,6 +114,52 @@ testStorageFailure('an upgraded database', 'a newer version of this site has tak
     const [{ name = '', version = 0 }] = await indexedDB.databases()
     await new Promise(resolve => (indexedDB.open(name, version + 1).onsuccess = resolve))
   }),
+)
+
+/**
+ * Makes all later writes fail. Chromium caches the free space for half a minute, so an overridden quota would not take
+ * effect in time.
+ * @param {AppPage} app
+ */
+const fillQuota = app =>
+  app.page.workers()[0].evaluate(() => {
+    IDBObjectStore.prototype.put = () => {
+      throw new DOMException('', 'QuotaExceededError')
+    }
+  })
+
+testStorageFailure('a full quota', 'the browser’s storage is full', fillQuota)
+
+chromiumTest(
+  'a reload keeps an unsaved change that overtook the request for the address’s link',
+  async openPage => {
+    const app = await openPage(NO_SERVICE_WORKER, PLAYGROUND)
+    await timeOut(app, 1)
+    const held = await app.page.evaluateHandle(() => {
+      /** @type {(() => void)[]} */
+      const requests = []
+      const { postMessage } = Worker.prototype
+      Worker.prototype.postMessage = function (message) {
+        const send = () => postMessage.call(this, message)
+        if (message.type === 'request') requests.push(send)
+        else send()
+      }
+      return requests
+    })
+    await app.chooseNodeAction(2, 'Time out')
+    await app.page.waitForFunction(requests => requests.length > 0, held)
+    await waitForCandidates(app, 2)
+    await fillQuota(app)
+    await app.chooseNodeAction(3, 'Time out')
+    await waitForCandidates(app, 3)
+    const { of } = await app.position()
+    const previous = app.page.url()
+    await held.evaluate(requests => requests.forEach(send => send()))
+    await app.page.waitForURL(url => url.href !== previous)
+    await app.page.reload()
+    await app.waitForText(new RegExp(`^Event \\d+ of ${of}$`))
+  },
+  OPTIONS,
 )
 
 chromiumTest(

@@ -16,6 +16,9 @@ const MIN_INTERVAL_MS = 400
 /** The link of a long run takes a while to encode, so the next update waits this many times as long. */
 const IDLE_FACTOR = 10
 
+/** An update is also slow while the engine or the device is busy, so the length of the run limits the wait. */
+const MAX_PAUSE_PER_EVENT_MS = 1
+
 /** @type {(keyof import('./store.js').View)[]} */
 const WATCHED_KEYS = ['session', 'sessionScreen', 'connection', 'revision', 'branch', 'cursor']
 
@@ -38,7 +41,7 @@ export function syncAddressBar(store, applyRoute) {
       const start = performance.now()
       await writeAddress(store)
       lastHash = location.hash
-      const pause = Math.max(MIN_INTERVAL_MS, IDLE_FACTOR * (performance.now() - start))
+      const pause = pauseAfterUpdate(performance.now() - start, store.length)
       await new Promise(resolve => setTimeout(resolve, pause))
     }
     isUpdating = false
@@ -59,6 +62,14 @@ export function syncAddressBar(store, applyRoute) {
 }
 
 /**
+ * Returns the time to wait before the next update, in milliseconds.
+ * @param {number} elapsedMs  How long the last update took.
+ * @param {number} events  The length of the run.
+ */
+export const pauseAfterUpdate = (elapsedMs, events) =>
+  Math.max(MIN_INTERVAL_MS, Math.min(IDLE_FACTOR * elapsedMs, MAX_PAUSE_PER_EVENT_MS * events))
+
+/**
  * Reports whether the run has loaded and the history entry belongs to its session. The entry of a lesson does not,
  * because it keeps the address #/scenario/NAME.
  * @param {import('./store.js').Store} store
@@ -71,8 +82,6 @@ function showsSession({ view: { page, connection, session, key }, branch }) {
 /** @param {import('./store.js').Store} store */
 async function writeAddress(store) {
   const { session, key, branch, cursor, sessionScreen, scenario } = store.view
-  /** @type {SavedRun} */
-  const run = { session, key, branch, cursor: store.atEnd ? 0 : cursor, length: store.branch?.info.length ?? 0 }
   /** @param {SavedRun|undefined} saved @param {string} hash */
   const replace = (saved, hash) => {
     if (store.view.session === session && showsSession(store))
@@ -81,6 +90,9 @@ async function writeAddress(store) {
   try {
     const { link } = await createShareLink(session, key, { branch, cursor, short: false })
     const query = sessionScreen === 'player' && scenario?.own ? PLAYER_QUERY : ''
+    // The link includes the events that arrived during the request, so the length is read afterward.
+    const length = store.view.branches?.get(branch)?.journal.length ?? 0
+    const run = { session, key, branch, cursor: cursor < length ? cursor : 0, length }
     replace(run, formatRoute({ page: 'link', payload: link }) + query)
   } catch {
     // The run may be too long for a link. The previous link would open a different run, so show the session instead.
