@@ -22,14 +22,13 @@ type Site struct {
 // SiteEngine lists the files from which a static site runs the server's code in a Web Worker.
 // Paths are relative to the page.
 type SiteEngine struct {
-	Worker        string `json:"worker"`                  // Worker is the worker's script.
-	Wasm          string `json:"wasm"`                    // Wasm is the gzipped WebAssembly module.
-	WasmBytes     int    `json:"wasmBytes"`               // WasmBytes is the size of that file.
-	Scenarios     string `json:"scenarios,omitempty"`     // Scenarios holds the site's own scenario files, if any.
-	NoLibrary     bool   `json:"noLibrary,omitempty"`     // NoLibrary hides the built-in scenarios.
-	Responses     string `json:"responses"`               // Responses is the index of precomputed GET responses.
-	Handout       string `json:"handout"`                 // Handout is the template of the HTML export.
-	ServiceWorker string `json:"serviceWorker,omitempty"` // ServiceWorker is empty in a single-file site.
+	Worker    string `json:"worker"`              // Worker is the worker's script.
+	Wasm      string `json:"wasm"`                // Wasm is the gzipped WebAssembly module.
+	WasmBytes int    `json:"wasmBytes"`           // WasmBytes is the size of that file.
+	Scenarios string `json:"scenarios,omitempty"` // Scenarios holds the site's own scenario files, if any.
+	NoLibrary bool   `json:"noLibrary,omitempty"` // NoLibrary hides the built-in scenarios.
+	Responses string `json:"responses"`           // Responses is the index of precomputed GET responses.
+	Handout   string `json:"handout"`             // Handout is the template of the HTML export.
 }
 
 // InsertInto returns a copy of an HTML document with s in a meta tag before the title, or at the

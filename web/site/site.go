@@ -66,7 +66,6 @@ func Build(o Options) (Files, error) {
 	if err != nil {
 		return nil, err
 	}
-	config.Engine.ServiceWorker = serviceWorkerFile
 	frontEnd, err := bundle.Build(o.Assets)
 	if err != nil {
 		return nil, err

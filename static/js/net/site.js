@@ -10,7 +10,6 @@
  * @property {boolean} [noLibrary]
  * @property {string} responses
  * @property {string} handout
- * @property {string} [serviceWorker]
  */
 
 /**
