@@ -122,6 +122,9 @@ chromiumTest(
 
     await deploy('Second edition')
     const newTab = await openTab(oldTab, `${course}#/learn`)
+    await navigate(newTab, '#/')
+    await newTab.page.getByRole('link', { name: 'Browse the lessons' }).click() // The site has no built-in lessons.
+    await newTab.page.getByRole('heading', { name: 'Course', exact: true }).waitFor()
     await newTab.waitForText('Second edition')
     await waitUntilCached(newTab)
     await navigate(oldTab, '#/learn') // The old catalog is no longer on the host.

@@ -2,6 +2,7 @@
 
 import { NOTES } from '../model/schema.js'
 import { clamp } from '../model/clamp.js'
+import { site } from '../net/site.js'
 
 /** @typedef {import('../net/wire.js').ScenarioCard} ScenarioCard */
 /** @typedef {import('../app/progress.js').Progress} Progress */
@@ -79,7 +80,12 @@ const bugAbout =
 
 /** The catalog's tabs, in display order. @type {CatalogTab[]} */
 export const CATALOG_TABS = [
-  { id: 'local', title: 'Local', about: 'Your own files, reloaded whenever you save them.', doneLabel: 'completed' },
+  {
+    id: 'local',
+    title: site.engine ? 'Course' : 'Local',
+    about: site.engine ? 'Added by the author of this site.' : 'Your own files, reloaded whenever you save them.',
+    doneLabel: 'completed',
+  },
   {
     id: 'lessons',
     title: 'Lessons',

@@ -37,10 +37,12 @@ const TABS = {
   export: 'Export',
 }
 
+const PUBLIC_URL_ADVICE = site.engine ? 'open this page there' : 'start Raftplay with --public-url'
+
 const LOCALHOST_NOTES = {
-  link: 'These links open only on this computer. To share runs through a published site, start Raftplay with --public-url.',
+  link: `These links open only on this computer. To share runs through a published site, ${PUBLIC_URL_ADVICE}.`,
   live: 'Live links open only on this computer, because the server runs on localhost.',
-  embed: 'This embed loads only on this computer. To load it from a published site, start Raftplay with --public-url.',
+  embed: `This embed loads only on this computer. To load it from a published site, ${PUBLIC_URL_ADVICE}.`,
 }
 
 const COPIED_MESSAGES = {
