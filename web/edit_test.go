@@ -70,7 +70,7 @@ func TestInvalidEditsAreRejected(t *testing.T) {
 		{editorSource + "  - restart: N-1\n", `{"do":"expect","step":2}`, 422, "already running"},
 		{editorSource, `{"do":"step","step":2,"text":"restart: N-1"}`, 422, `":"N-1 is already running"`},
 		{editorSource, `{"do":"step","step":2,"text":"crash: N-7"}`, 422, "(expected N-1 to N-3)"},
-		{"nodes: 5\n" + editorSource, `{"do":"expect","step":1}`, 422, "this server allows at most 3"},
+		{"nodes: 5\n" + editorSource, `{"do":"expect","step":1}`, 422, "the limit is 3"},
 		{editorSource + strings.Repeat("  - campaign: N-1\n  - drain\n", 30), `{"do":"expect","step":61}`, 422, "too long to be played here"},
 	} {
 		source, _ := json.Marshal(c.source)

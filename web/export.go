@@ -105,7 +105,7 @@ func documentExporter(job *session.Job, session *session.Session, key string, br
 		return nil, err
 	}
 	if n := doc.Journal.Len(); n > maxEvents && format != "json" && format != "csv" {
-		return nil, api.Errorf(api.Refused, "the run has %d events, but this server exports at most %d in this format: "+
+		return nil, api.Errorf(api.Refused, "the run has %d events, but the limit for this format is %d: "+
 			"export it as JSON or CSV, or pass its link to raftplay export", n, maxEvents)
 	}
 	return func(to io.Writer) error {

@@ -37,7 +37,7 @@ func TestSessionLimitIsEnforced(t *testing.T) {
 func TestNodeLimitIsEnforced(t *testing.T) {
 	s := newTestServer(t, func(l *api.Limits) { l.Nodes = 5 })
 	s.start(`{"config":{"nodes":5}}`)
-	s.expectCreateError(`{"config":{"nodes":6}}`, "this server allows at most 5", http.StatusUnprocessableEntity)
+	s.expectCreateError(`{"config":{"nodes":6}}`, "the limit is 5", http.StatusUnprocessableEntity)
 	s.expectCreateError(`{"config":{"nodes":0}}`, "from 1 to 15", http.StatusUnprocessableEntity)
 }
 
@@ -282,7 +282,7 @@ func TestTextExportsAreLimitedInLength(t *testing.T) {
 			r.Header.Set("Authorization", "Bearer "+keys.Key)
 			resp := httptest.NewRecorder()
 			s.ServeHTTP(resp, r)
-			if text := resp.Body.String(); resp.Code != want || want != 200 && !strings.Contains(text, "at most 8 in this format: export it as JSON") {
+			if text := resp.Body.String(); resp.Code != want || want != 200 && !strings.Contains(text, "the limit for this format is 8: export it as JSON") {
 				t.Errorf("%s for %s: status %d, %.200s", format, addr, resp.Code, text)
 			}
 		}

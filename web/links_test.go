@@ -210,7 +210,7 @@ func TestInvalidLinksAreRejected(t *testing.T) {
 		{`{"link":"` + good + `AAAA"}`, "corrupted", impossible},
 		{`{"link":"not a link"}`, "invalid link", impossible},
 		{`{"link":"3abc"}`, "open it with a newer raftplay", impossible},
-		{`{"link":"` + with(func(r *link.Run) { r.Config.Nodes = &seven }) + `"}`, "nodes is 7, but this server allows at most 5", impossible},
+		{`{"link":"` + with(func(r *link.Run) { r.Config.Nodes = &seven }) + `"}`, "nodes is 7, but the limit is 5", impossible},
 		{`{"link":"` + with(func(r *link.Run) { r.Source = "title: [" }) + `"}`, "", impossible},
 		{`{"run":"k7fzqdsbsm5onhrc"}`, "short link not found", none},
 		{`{"run":""}`, "short link not found", none},

@@ -85,7 +85,7 @@ func TestPlayReportsScenarioErrors(t *testing.T) {
 	if len(p.Errors) != 1 || p.Errors[0].Line != 3 || p.Errors[0].Column != 5 {
 		t.Errorf("%+v", p.Errors)
 	}
-	if status, text := s.request(http.MethodPost, "/api/play", "", `{"source":"title: T\nnodes: 5\nsteps: [drain]\n"}`); status != http.StatusUnprocessableEntity || !strings.Contains(text, "this server allows at most 3") {
+	if status, text := s.request(http.MethodPost, "/api/play", "", `{"source":"title: T\nnodes: 5\nsteps: [drain]\n"}`); status != http.StatusUnprocessableEntity || !strings.Contains(text, "the limit is 3") {
 		t.Errorf("status %d, %s", status, text)
 	}
 	for _, body := range []string{`{}`, `{"source":"x","link":"y"}`} {

@@ -57,7 +57,7 @@ func (s *Server) demonstratePuzzle(w http.ResponseWriter, r *http.Request) {
 				return nil, err
 			}
 			if limit := job.Limits().Events; run.Journal().Len() > limit {
-				return nil, api.Errorf(api.Refused, "the run has more than %d events, which is this server's limit: use fewer nodes, entries or terms", limit)
+				return nil, api.Errorf(api.Refused, "the run has more than %d events, which is the limit: use fewer nodes, entries or terms", limit)
 			}
 			if !job.Spend(run.Journal().Len() - before) {
 				return nil, job.Err()

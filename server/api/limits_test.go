@@ -25,7 +25,7 @@ func TestAllowLimitsNodesAndEntries(t *testing.T) {
 		t.Error(err)
 	}
 	config.Rules.MaxEntries = 65
-	if err := limits.ValidateConfig(config); CodeOf(err) != Refused || err.Error() != "maxEntries is 65, but this server allows at most 64" {
+	if err := limits.ValidateConfig(config); CodeOf(err) != Refused || err.Error() != "maxEntries is 65, but the limit is 64" {
 		t.Errorf("%v", err)
 	}
 	config.Rules.MaxEntries = 64
@@ -36,7 +36,7 @@ func TestAllowLimitsNodesAndEntries(t *testing.T) {
 		}
 	}
 	config.Nodes = 10
-	if err := limits.ValidateConfig(config); CodeOf(err) != Refused || err.Error() != "nodes is 10, but this server allows at most 9" {
+	if err := limits.ValidateConfig(config); CodeOf(err) != Refused || err.Error() != "nodes is 10, but the limit is 9" {
 		t.Errorf("%v", err)
 	}
 }

@@ -67,7 +67,7 @@ func (l Limits) NewBudget(run *sim.Run) *Budget {
 func (l Limits) ValidateConfig(c sim.Config, actions ...sim.Action) error {
 	maxNodes := min(l.Nodes, raft.MaxNodes)
 	if c.Nodes > maxNodes {
-		return fmt.Errorf("nodes is %d, but this server allows at most %d", c.Nodes, maxNodes)
+		return fmt.Errorf("nodes is %d, but the limit is %d", c.Nodes, maxNodes)
 	}
 	maxEntries := c.Rules.MaxEntries
 	for _, override := range c.Overrides {
@@ -75,14 +75,14 @@ func (l Limits) ValidateConfig(c sim.Config, actions ...sim.Action) error {
 	}
 	for _, a := range actions {
 		if excess := raft.NodesAddedBy(a.Command) &^ raft.FirstNodes(maxNodes); excess != 0 {
-			return fmt.Errorf("%q would grow the cluster beyond this server's limit of %d nodes", a.Command, maxNodes)
+			return fmt.Errorf("%q would grow the cluster beyond the limit of %d nodes", a.Command, maxNodes)
 		}
 		if a.Overrides != nil && a.Overrides.MaxEntries != nil {
 			maxEntries = max(maxEntries, *a.Overrides.MaxEntries)
 		}
 	}
 	if maxEntries > l.Entries {
-		return fmt.Errorf("maxEntries is %d, but this server allows at most %d", maxEntries, l.Entries)
+		return fmt.Errorf("maxEntries is %d, but the limit is %d", maxEntries, l.Entries)
 	}
 	return nil
 }

@@ -60,8 +60,8 @@ func TestPlayRejectsInvalidOrOversizedRuns(t *testing.T) {
 		{"no such rule", "configuration is invalid: unknown rule", func(r *Run) { r.Config.Rules = map[string]bool{"magic": true} }},
 		{"no such rule, from another behavior version", "created with behavior version 99, but this program has behavior version 4: open it with the raftplay that created it",
 			func(r *Run) { r.Engine, r.Config.Rules = "99", map[string]bool{"magic": true} }},
-		{"too many nodes", "nodes is 9, but this server allows at most 7", func(r *Run) { r.Config.Nodes = &nine }},
-		{"too many entries", "maxEntries is 500, but this server allows at most 64", func(r *Run) { r.Config.MaxEntries = &fast }},
+		{"too many nodes", "nodes is 9, but the limit is 7", func(r *Run) { r.Config.Nodes = &nine }},
+		{"too many entries", "maxEntries is 500, but the limit is 64", func(r *Run) { r.Config.MaxEntries = &fast }},
 		{"too many actions", "a link may have at most 50000", func(r *Run) { r.Actions = make([]sim.Action, MaxActions+1) }},
 		{"a policy that never ends", "the run is too long: action 1 of 1 exceeds the limit of 1000 events", func(r *Run) {
 			running := true

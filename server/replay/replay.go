@@ -198,7 +198,7 @@ func newReplay(run *sim.Run, limits api.Limits) Replay {
 	p := Replay{Config: &config, Events: writer.Buffer, Violations: api.ViolationsOf(checker), Warnings: api.WarningsOf(checker)}
 	p.Explanations = explain.Violations(journal, run.Config(), checker.Violations(), limits.Yield)
 	if n := journal.Len(); limits.ExportEvents > 0 && n > limits.ExportEvents {
-		p.Table = Lines{fmt.Sprintf("The run has %d events, but this server generates tables for at most %d.\n", n, limits.ExportEvents)}
+		p.Table = Lines{fmt.Sprintf("The run has %d events, but tables are limited to %d.\n", n, limits.ExportEvents)}
 	} else {
 		if limits.BeginUninterruptible != nil {
 			limits.BeginUninterruptible(n)

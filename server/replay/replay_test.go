@@ -94,7 +94,7 @@ func TestScenariosAreLimited(t *testing.T) {
 	if _, err := FromSource(context.Background(), "title: T\nsteps: [{request: {node: N-1, command: join N-4}}]\n", limits); api.CodeOf(err) != api.Refused || !strings.Contains(err.Error(), "limit of 3 nodes") {
 		t.Errorf("%v", err)
 	}
-	if _, err := FromSource(context.Background(), "title: T\nnodes: 5\nsteps: [drain]\n", limits); api.CodeOf(err) != api.Refused || !strings.Contains(err.Error(), "this server allows at most 3") {
+	if _, err := FromSource(context.Background(), "title: T\nnodes: 5\nsteps: [drain]\n", limits); api.CodeOf(err) != api.Refused || !strings.Contains(err.Error(), "the limit is 3") {
 		t.Errorf("five nodes: error = %v, want the node limit error", err)
 	}
 }
@@ -131,7 +131,7 @@ func TestTablesHaveALimit(t *testing.T) {
 	for limit, fits := range map[int]bool{events: true, events - 1: false} {
 		limits.ExportEvents = limit
 		p := mustReplay(t, source, limits)
-		if text := strings.Join(p.Table, ""); slices.Equal(p.Table, full.Table) != fits || !fits && !strings.Contains(text, fmt.Sprintf("%d events, but this server generates tables for at most %d", events, limit)) {
+		if text := strings.Join(p.Table, ""); slices.Equal(p.Table, full.Table) != fits || !fits && !strings.Contains(text, fmt.Sprintf("%d events, but tables are limited to %d", events, limit)) {
 			t.Errorf("%d events with a limit of %d: unexpected table: %s", events, limit, text)
 		}
 		if p.Events.Len() != events {

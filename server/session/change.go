@@ -115,7 +115,7 @@ func (s *Session) commitChange(b *branch, c storedChange, events int) error {
 		case errors.Is(err, storage.ErrAmbiguousCommit):
 			return api.Errorf(api.Internal, "the database did not respond, so the change may or may not have been saved; check the session after it reconnects")
 		case errors.Is(err, storage.ErrFull):
-			return api.Errorf(api.LimitReached, "the change was not saved because this session fills the server's storage; share the run and continue from that link")
+			return api.Errorf(api.LimitReached, "the change was not saved because this session fills the available storage; share the run and continue from that link")
 		}
 		return api.Errorf(api.Internal, "the change could not be saved: %v", err)
 	}

@@ -146,7 +146,7 @@ func (h *Hub) createSession(job *Job, head header) (*Session, error) {
 		}
 		if err := h.Store.Create(s.ID, h.OwnerID(job.Owner()), api.Encode(head)); err != nil {
 			h.Log.Error("failed to store new session", "error", err)
-			return nil, api.Errorf(api.LimitReached, "the server cannot save a new session right now; try again later (%v)", err)
+			return nil, api.Errorf(api.LimitReached, "a new session cannot be saved right now; try again later (%v)", err)
 		}
 		h.Metrics.Started.Inc()
 		return s, nil

@@ -48,7 +48,7 @@ func (h *Hub) RunJob(ctx context.Context, owner fairshare.Owner, do func(*Job) e
 	defer h.pendingJobs.Add(owner, -1)
 	task, err := h.scheduler.Begin(ctx, owner)
 	if err != nil {
-		return api.Errorf(api.LimitReached, "the server is busy; try again in a moment")
+		return api.Errorf(api.LimitReached, "the simulator is busy; try again in a moment")
 	}
 	job := &Job{hub: h, owner: owner, task: task}
 	defer h.trackJob(job)()

@@ -381,7 +381,7 @@ func TestSessionOpensAfterLimitsAreLowered(t *testing.T) {
 			t.Errorf("session %d: %v", i, err)
 			continue
 		}
-		if _, err := mustJoin(t, reloaded, s.Key, nil).ExecuteRequest(actRequest(1, branchInfos(t, reloaded)[0].Length, sim.Action{Do: sim.Campaign, Node: 1})); !errorContains(err, "this server allows at most") {
+		if _, err := mustJoin(t, reloaded, s.Key, nil).ExecuteRequest(actRequest(1, branchInfos(t, reloaded)[0].Length, sim.Action{Do: sim.Campaign, Node: 1})); !errorContains(err, "the limit is") {
 			t.Errorf("session %d: error = %v, want a limit error", i, err)
 		}
 	}

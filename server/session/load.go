@@ -133,7 +133,7 @@ func (h *Hub) readError(err error) error {
 		return errRestarting
 	}
 	h.Log.Error("failed to read session", "error", err)
-	return api.Errorf(api.LimitReached, "the server cannot read the session right now; try again later (%v)", err)
+	return api.Errorf(api.LimitReached, "the session cannot be read right now; try again later (%v)", err)
 }
 
 // markCorrupted makes the session read-only. lost is the number of trailing changes that could not
@@ -157,7 +157,7 @@ func (h *Hub) rebuildSession(job *Job, id string, rawHeader []byte, changes [][]
 		if cause := recover(); cause != nil {
 			h.Log.Error("panic while loading session", "cause", cause, "stack", string(debug.Stack()))
 			h.Metrics.Panics.Inc()
-			s, err = nil, api.Errorf(api.Internal, "an internal server error prevented the session from loading; please report this bug")
+			s, err = nil, api.Errorf(api.Internal, "an internal error prevented the session from loading; please report this bug")
 		}
 	}()
 	head, err := decodeHeader(job, rawHeader)

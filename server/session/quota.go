@@ -36,8 +36,8 @@ func scenarioBytes(s *scenarios.Scenario) int64 {
 // if necessary.
 func (job *Job) acquireMemory(bytes int64) error {
 	return job.acquireQuota(job.hub, job.hub.memory, bytes,
-		api.Errorf(api.RateLimited, "%s share of the server's memory; close some runs, or start a new run", job.owner.UsingFull()),
-		api.Errorf(api.LimitReached, "the server has no memory left for more events; try again later"))
+		api.Errorf(api.RateLimited, "%s share of the simulator's memory; close some runs, or start a new run", job.owner.UsingFull()),
+		api.Errorf(api.LimitReached, "the simulator has no memory left for more events; try again later"))
 }
 
 // acquireSessionSlot reserves a slot for a loaded session, evicting unwatched sessions if

@@ -34,7 +34,7 @@ func TestInvalidRequestIsRejected(t *testing.T) {
 		{campaignAt(4), api.Stale, "event 4 does not exist"},
 		{campaignAt(2), api.Stale, "the run has advanced to event 3"},
 		{actRequest(1, 3, sim.Action{Do: sim.Heartbeat, Node: 1}), api.Refused, "N-1 is not a leader"},
-		{actRequest(1, 3, sim.Action{Do: sim.Request, Node: 1, Command: "join N-10"}), api.Refused, "beyond this server's limit"},
+		{actRequest(1, 3, sim.Action{Do: sim.Request, Node: 1, Command: "join N-10"}), api.Refused, "beyond the limit"},
 		{PlayScript{Branch: 1, To: OneStep}, api.Refused, `branch "main" does not follow a scenario`},
 		{name(" \t"), api.Refused, "1 to 60 printable characters"},
 		{name(strings.Repeat("ä", 61)), api.Refused, "1 to 60 printable characters"},

@@ -134,7 +134,7 @@ func (s *Session) runEventLoop() {
 func (s *Session) shutDown() {
 	if cause := recover(); cause != nil {
 		s.hub.Log.Error("panic in session", "session", s.ID[:6], "cause", cause, "stack", string(debug.Stack()))
-		s.closeReason = &api.CloseReason{Code: api.CloseRestart, Message: "an internal server error interrupted the session; it will reload from its last saved state"}
+		s.closeReason = &api.CloseReason{Code: api.CloseRestart, Message: "an internal error interrupted the session; it will reload from its last saved state"}
 		s.hub.Metrics.Panics.Inc()
 	}
 	v := *s.view.Load()
@@ -185,7 +185,7 @@ func (s *Session) runInEventLoop(f func()) error {
 		case <-called:
 			return nil
 		default:
-			return api.Errorf(api.Internal, "an internal server error interrupted the session; it will reload from its last saved state")
+			return api.Errorf(api.Internal, "an internal error interrupted the session; it will reload from its last saved state")
 		}
 	}
 }

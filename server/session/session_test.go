@@ -98,7 +98,7 @@ func TestPanicEndsOneSession(t *testing.T) {
 		t.Error("the participant was not woken")
 	}
 	reader.Refresh()
-	if e := reader.CloseReason(); e == nil || e.Code != api.CloseRestart || !strings.Contains(e.Message, "internal server error") {
+	if e := reader.CloseReason(); e == nil || e.Code != api.CloseRestart || !strings.Contains(e.Message, "internal error") {
 		t.Errorf("unexpected close reason: %+v", e)
 	}
 	if reloaded, err := h.Session("", broken.ID); err != nil || reloaded == broken {

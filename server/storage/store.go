@@ -126,7 +126,7 @@ var (
 	ErrConflict        = errors.New("another writer appended to the session first")
 	ErrHistoryLost     = errors.New("the database has lost changes that it had acknowledged")
 	ErrTooLarge        = errors.New("the data is too large to store")
-	ErrFull            = errors.New("the server's storage is full; try again later, or save the run as a file")
+	ErrFull            = errors.New("the storage for runs is full; try again later, or save the run as a file")
 	ErrClosed          = errors.New("the store is closed")
 	ErrUnavailable     = errors.New("the store is unavailable")
 	ErrAmbiguousCommit = errors.New("the store did not respond, so the write may or may not have been committed")
