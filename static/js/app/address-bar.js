@@ -62,7 +62,7 @@ export function syncAddressBar(store, applyRoute) {
 }
 
 /**
- * Returns the time to wait before the next update, in milliseconds.
+ * Returns the time to wait before the next update, in milliseconds. @internal
  * @param {number} elapsedMs  How long the last update took.
  * @param {number} events  The length of the run.
  */
