@@ -446,7 +446,8 @@ type followerAssignment struct {
 
 // canAnnounceCommit reports whether the simulator can play the chosen options. If the leader has to
 // append a later entry before it commits, its next request to each follower that acknowledged the
-// commit carries that entry. The followers that must not receive it then cannot be in the majority.
+// commit carries that entry. In that case, a follower whose chosen log lacks that entry cannot be
+// part of the majority.
 func (c *followerAssignment) canAnnounceCommit(quorum int) bool {
 	acks, appendsFirst := 1, false
 	for _, p := range c.chosen[:c.count] {

@@ -59,8 +59,8 @@ func decodeChange(text []byte) (c storedChange, err error) {
 	return c, nil
 }
 
-// owningBranch returns the branch that produced the event numbered at. That is b itself, or an
-// ancestor with the same rules from which b inherits the event.
+// owningBranch returns the branch that produced an event, given the event's number. That is b
+// itself, or an ancestor with the same rules from which b inherits the event.
 func (s *Session) owningBranch(b *branch, at int) *branch {
 	for at < b.forkPoint && !s.isRerun(b) {
 		b = s.branches[b.parent-1]

@@ -102,7 +102,7 @@ func describeTreeDifference(path string, before, after any) string {
 		if after, ok := after.(map[string]any); ok {
 			keys := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
 			slices.Sort(keys)
-			// The hash comes last, because any other difference tells the author more.
+			// Compare the hash last, because a difference in any other field is easier to debug.
 			for _, key := range append(slices.DeleteFunc(keys, func(key string) bool { return key == "hash" }), "hash") {
 				if difference := describeTreeDifference(strings.TrimPrefix(path+"."+key, "."), before[key], after[key]); difference != "" {
 					return difference

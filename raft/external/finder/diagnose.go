@@ -124,7 +124,8 @@ func findElectionMistake(steps []step, nodes raft.NodeSet) diagnosis {
 	return diagnosis{}
 }
 
-// visibleState returns the vote, commit index and log that a reply reports or that its host infers.
+// visibleState returns the vote, commit index and log from a node's reply. For a value that
+// the node does not report, it returns the value that the node's host inferred.
 func visibleState(reply *protocol.Reply) protocol.State {
 	known, guess := reply.State, valueOf(reply.Inferred)
 	return protocol.State{VotedFor: cmp.Or(known.VotedFor, guess.VotedFor), CommitIndex: cmp.Or(known.CommitIndex, guess.CommitIndex), Log: cmp.Or(known.Log, guess.Log)}

@@ -150,9 +150,9 @@ func (f *Finding) isSafetyViolation() bool {
 	return slices.Contains([]Kind{TwoLeaders, DivergentApply, LostCommit, WrongIndex, NotLinearizable}, f.Kind)
 }
 
-// isSameBug reports whether two findings probably have one cause. A safety violation of unknown cause
-// counts as a repetition of any other, because reporting one bug twice misleads more than finding a
-// second bug only after the first is fixed.
+// isSameBug reports whether two findings probably have one cause. Two safety violations count as one
+// bug if the cause of either is unknown. This avoids reporting one bug twice, at the cost of
+// sometimes hiding a second bug until the first is fixed.
 func isSameBug(a, b *Finding) bool {
 	return a.ID == b.ID || a.isSafetyViolation() && b.isSafetyViolation() && (a.Cause == "" || b.Cause == "") ||
 		slices.ContainsFunc(relatedCauses, func(group []Cause) bool {
