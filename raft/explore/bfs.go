@@ -216,7 +216,7 @@ func (s *search) run(opts Options) Result {
 				result.Bytes = s.used.Load()
 				opts.OnProgress(result)
 			}
-			n := min(chunksPerRound(result.States), len(chunks))
+			n := min(chunksPerRound(result.States, s.bounds.States), len(chunks))
 			if !s.expandRound(workers, chunks[:n], &result) {
 				if s.unreachedGoals != 0 {
 					result.StopReason = s.stopReason()

@@ -15,8 +15,15 @@ import (
 
 // chunksPerRound returns how many chunks to expand in one round. The workers synchronize after each
 // round, so rounds grow with the number of visited states, which keeps their buffers a small share
-// of the total memory.
-func chunksPerRound(states int) int { return min(max(32, states>>14), 128) }
+// of the total memory. The search checks maxStates (0 for no limit) only between rounds, so rounds
+// shrink again near that limit. One chunk yields about 2,000 new states.
+func chunksPerRound(states, maxStates int) int {
+	chunks := min(max(32, states>>14), 128)
+	if maxStates > 0 {
+		chunks = min(chunks, max(8, (maxStates-states)>>11))
+	}
+	return chunks
+}
 
 // successorBatch holds the successors of one chunk of the frontier.
 type successorBatch struct {
