@@ -339,7 +339,8 @@ for (const theme of /** @type {const} */ (['light', 'dark'])) {
     await embed.nodeHeader(1).click()
     await assertAccessible(embed, 'an embed at an earlier event')
     // The static site has no short links.
-    const smallSrc = ON_SITE ? src : src.replace(/#.*/, `#k/${(await app.share('Short link')).split('/s/')[1]}`)
+    const shortId = ON_SITE ? '' : new URL(await app.share('Short link')).pathname.replace('/s/', '')
+    const smallSrc = shortId ? src.replace(/#.*/, `#k/${shortId}`) : src
     const small = await openPage({ viewport: { width: 320, height: 300 } }, smallSrc)
     await small.waitForRole(1, 'leader', 1)
     await assertAccessible(small, 'a small embed')
