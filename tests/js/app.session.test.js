@@ -83,9 +83,10 @@ test('a recording is read-only, and Play restarts it from the end', () => {
 test('the page discards its events and branches after the server loses changes', t => {
   /** @type {any[]} */
   const sockets = []
-  const { WebSocket } = globalThis
-  t.after(() => Object.assign(globalThis, { WebSocket }))
+  const { WebSocket, document } = globalThis
+  t.after(() => Object.assign(globalThis, { WebSocket, document }))
   Object.assign(globalThis, {
+    document: { baseURI: 'http://localhost/' },
     WebSocket: class {
       /** @param {string} url */
       constructor(url) {
