@@ -6,7 +6,7 @@
 // with [Server.WrapListener] and set ConnContext to [ConnContext].
 //
 // A [Worker] runs the same handlers in a browser. The files that only a network server needs have
-// the build constraint !js, which keeps their dependencies out of the WebAssembly engine.
+// the build constraint !js, which keeps their dependencies out of the WebAssembly module.
 //
 // The HTTP routes are specified in openapi.yaml, and the WebSocket protocols in docs/api.md.
 package web

@@ -1,7 +1,7 @@
 package web
 
 // A browser has one user and no classes, metrics or front-end files. This file takes the place of the code for
-// them, whose dependencies would enlarge the engine's download.
+// them, whose dependencies would enlarge the WebAssembly module.
 
 import (
 	"context"

@@ -21,7 +21,7 @@ import (
 )
 
 // Opcodes and close codes from RFC 6455. Only upgrade.go imports the WebSocket library, which the
-// browser's engine does not need.
+// WebAssembly module does not need.
 const (
 	textMessage  = 1
 	closeMessage = 8

@@ -18,7 +18,7 @@ import (
 	"raftplay/web/handout"
 )
 
-// Worker serves the API to a single user without a network, as the engine of a static site does. It
+// Worker serves the API to a single user without a network, as cmd/worker does on a static site. It
 // runs the same handlers as a [Server], but it has no front end, classes or per-client limits.
 type Worker struct {
 	server *Server

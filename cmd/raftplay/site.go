@@ -80,7 +80,7 @@ func (o *siteOptions) writeSite(ctx context.Context, cmd *cli.Command) (err erro
 			return err
 		}
 	}
-	if o.Engine, err = site.LoadEngine(ctx, cmd.ErrWriter); err != nil {
+	if o.Wasm, err = site.LoadWasm(ctx, cmd.ErrWriter); err != nil {
 		return err
 	}
 	if o.singleFile {

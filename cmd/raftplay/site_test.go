@@ -23,7 +23,7 @@ func TestSiteRefusesBadInputAndWritesNothing(t *testing.T) {
 		"published.yaml":  strings.Replace(string(challenge), "\nchallenge:\n", "\nchallenge:\n  publishSolution: true\n", 1),
 		"empty/notes.txt": "",
 	})
-	const accepted = "WebAssembly engine"
+	const accepted = "WebAssembly module"
 	for args, want := range map[string]string{
 		"":                                           "--output must name",
 		"-o good.yaml":                               "add --single-file",

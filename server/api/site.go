@@ -15,13 +15,13 @@ type Site struct {
 	PublicURL string `json:"publicURL,omitempty"`
 	// ServerURL is the server on which a static site's classes run. It ends with a slash.
 	ServerURL string `json:"serverURL,omitempty"`
-	// Engine is set only on a static site, which runs the server's code in the browser.
-	Engine *SiteEngine `json:"engine,omitempty"`
+	// Static is set only on a static site, which runs the server's code in the browser.
+	Static *StaticSite `json:"static,omitempty"`
 }
 
-// SiteEngine lists the files from which a static site runs the server's code in a Web Worker.
+// StaticSite lists the files from which a static site runs the server's code in a Web Worker.
 // Paths are relative to the page.
-type SiteEngine struct {
+type StaticSite struct {
 	Worker    string `json:"worker"`              // Worker is the worker's script.
 	Wasm      string `json:"wasm"`                // Wasm is the gzipped WebAssembly module.
 	WasmBytes int    `json:"wasmBytes"`           // WasmBytes is the size of that file.

@@ -6,7 +6,7 @@
 //
 // Package sqlite implements Store for a single server, in a file or in memory. Package postgres
 // implements it for several replicas that share a database. Package kv implements it for the
-// WebAssembly engine. Package storagetest is the conformance suite that all of them must pass.
+// WebAssembly module. Package storagetest is the conformance suite that all of them must pass.
 package storage
 
 import (

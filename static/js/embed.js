@@ -38,7 +38,7 @@ listenForKeys(() => listPlaybackShortcuts(viewer))
 addEventListener('hashchange', () => location.reload())
 
 try {
-  if (site.engine) (await import('./chunks/embed-engine.js')).useEngine(site.engine, { savesRuns: false })
+  if (site.static) (await import('./chunks/embed-simulator.js')).setUpSimulator(site.static, { savesRuns: false })
   const recording = await api.playRun(parseEmbed(location.hash))
   const { config, scenario, cursor } = recording
   // Clear the question positions, because embeds do not ask lesson questions.

@@ -75,13 +75,13 @@ document.querySelector('.skip-link')?.addEventListener('click', event => {
   const main = document.querySelector('main')
   if (main) moveFocusTo(main)
 })
-if (site.engine) void startStaticSite(site.engine)
+if (site.static) void startStaticSite(site.static)
 else {
   showFirstScreen()
   void watchLocalScenarios(app)
 }
 
-/** @param {import('./net/site.js').SiteEngine} files */
+/** @param {import('./net/site.js').StaticSite} files */
 async function startStaticSite(files) {
   const chunk = await import('./chunks/static-site.js').catch(() => null)
   if (!chunk) return patch(/** @type {Element} */ (document.querySelector('main')), [renderDownloadError()])
@@ -103,7 +103,7 @@ function applyRoute() {
   scrollTo(0, 0) // In a short window, the whole page scrolls.
   if (viewMode) store.set({ viewMode })
   if (route.page !== 'session') setPresenting(app, false)
-  if (site.engine && (route.page === 'run' || route.page === 'class')) {
+  if (site.static && (route.page === 'run' || route.page === 'class')) {
     app.closeSession() // The screen explains that the address needs a server, and it must render again for each address.
     store.set({ page: route.page === 'run' ? 'link' : 'class', revision: store.view.revision + 1 })
   } else if (

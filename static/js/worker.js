@@ -1,23 +1,23 @@
-// The entry point of the Web Worker that runs the engine on a static site. The site's worker script is Go's
+// The entry point of the Web Worker that runs cmd/worker on a static site. The site's worker script is Go's
 // wasm_exec.js followed by this module. It starts the Go program and relays messages between the program and
 // net/worker-transport.js.
 
 /**
  * The globals that wasm_exec.js defines, and the interface to the Go program, which adds `receive`.
- * @typedef {object} EngineGlobals
+ * @typedef {object} WorkerGlobals
  * @property {new () => {importObject: WebAssembly.Imports, run: (instance: WebAssembly.Instance) => Promise<void>}} Go
  * @property {{writeSync: (fd: number, bytes: Uint8Array) => number}} fs
- * @property {Record<string, unknown> & {receive?: (message: unknown) => void}} raftplayEngine
+ * @property {Record<string, unknown> & {receive?: (message: unknown) => void}} raftplayWorker
  */
 
-const globals = /** @type {EngineGlobals} */ (/** @type {unknown} */ (globalThis))
+const globals = /** @type {WorkerGlobals} */ (/** @type {unknown} */ (globalThis))
 
 /** The number of characters of the program's output to keep, which is enough for the start of a stack trace. */
 const MAX_OUTPUT_LENGTH = 64 << 10
 
 addEventListener('message', ({ data }) => {
   if (data.type === 'start') runProgram(data).then(reportCrash, reportCrash)
-  else globals.raftplayEngine.receive?.(data)
+  else globals.raftplayWorker.receive?.(data)
 })
 
 /** @param {unknown} reason */
@@ -31,7 +31,7 @@ async function runProgram({ bytes, scenarios, noLibrary, database }) {
   const readOutput = recordOutput()
   const go = new globals.Go()
   const { instance } = await WebAssembly.instantiate(await decompress(bytes), go.importObject)
-  globals.raftplayEngine = {
+  globals.raftplayWorker = {
     scenarios,
     noLibrary,
     database,

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict'
 import { isDeepStrictEqual } from 'node:util'
-import { requestFromEngine } from './engine-probe.js'
+import { requestFromWorker } from './worker-probe.js'
 import { ON_SITE } from './server.js'
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -400,12 +400,12 @@ export class AppPage {
   }
 
   /**
-   * Sends a request to the page's server, or to its engine on the static site, and returns the body of the response.
-   * @param {import('./engine-probe.js').ApiRequest} request
+   * Sends a request to the page's server, or to its worker on the static site, and returns the body of the response.
+   * @param {import('./worker-probe.js').ApiRequest} request
    */
   async #callAPI(request) {
     const { status, text } = ON_SITE
-      ? await requestFromEngine(this.page, request)
+      ? await requestFromWorker(this.page, request)
       : await fetch(new URL(request.path, this.page.url()), request).then(async response => ({
           status: response.status,
           text: await response.text(),

@@ -8,7 +8,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { chromium } from 'playwright-core'
 import { AppPage } from './app-page.js'
-import { installEngineProbe } from './engine-probe.js'
+import { installWorkerProbe } from './worker-probe.js'
 import { BROWSER, FULL_BROWSER, ON_SITE, startServer } from './server.js'
 import { startSite } from './site.js'
 
@@ -214,7 +214,7 @@ async function createContext(browser, options, serverUrl) {
   /** @type {UserContext} */
   const user = { context, host: '', report: () => {} }
   reportErrors(user)
-  if (ON_SITE) await context.addInitScript(installEngineProbe)
+  if (ON_SITE) await context.addInitScript(installWorkerProbe)
   if (serverUrl) {
     user.idlePage = await context.newPage()
     await user.idlePage.goto(`${serverUrl}/healthz`)

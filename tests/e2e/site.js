@@ -10,7 +10,7 @@
 //   })
 //
 // The default site is built once and shared by all test processes. It is cached under a hash of the binary and the
-// engine's compiled packages, so it is never stale. A test that needs other flags or changes the files calls buildSite
+// worker's compiled packages, so it is never stale. A test that needs other flags or changes the files calls buildSite
 // or copies the result of sharedSite, and then calls serveDirectory.
 
 import { execFile } from 'node:child_process'
@@ -92,9 +92,9 @@ async function buildSharedSite() {
   return directory
 }
 
-/** Hashes the inputs of the site: the binary, which embeds the front end, and the packages of the engine. */
+/** Hashes the inputs of the site: the binary, which embeds the front end, and the packages of the WebAssembly module. */
 async function hashInputs() {
-  const { stdout } = await run('go', ['list', '-trimpath', '-export', '-deps', '-f', '{{.BuildID}}', './cmd/engine'], {
+  const { stdout } = await run('go', ['list', '-trimpath', '-export', '-deps', '-f', '{{.BuildID}}', './cmd/worker'], {
     cwd: ROOT,
     env: { ...process.env, GOOS: 'js', GOARCH: 'wasm' },
   })

@@ -1,4 +1,4 @@
-// Tests what a static site shows while its engine loads, and after the download fails or the engine crashes.
+// Tests what a static site shows while its simulator loads, and after the download fails or the simulator crashes.
 
 import assert from 'node:assert/strict'
 import { after } from 'node:test'
@@ -14,25 +14,25 @@ import { startSite } from './site.js'
 const site = await startSite()
 after(() => site.stop())
 
-const ENGINE = /\/engine-.*\.wasm/
+const WASM_URL = /\/worker-.*\.wasm/
 
 /** Requests that a service worker handles cannot be intercepted. */
 const NO_CACHE = /** @type {const} */ ({ serviceWorkers: 'block' })
 const BLOCKED = { expected: /Service Worker registration blocked/ }
 const OFFLINE = { expected: /Service Worker registration blocked|net::ERR_FAILED/ }
 
-/** Returns a function that makes a page's download of the engine wait, and a function that lets it continue. */
-function holdEngine() {
+/** Returns a function that makes a page's download of the module wait, and a function that lets it continue. */
+function holdDownload() {
   let release = () => {}
   const held = new Promise(resolve => (release = () => resolve(null)))
   const hold = async (/** @type {Page} */ page) => {
-    await page.route(ENGINE, route => held.then(() => route.continue()))
+    await page.route(WASM_URL, route => held.then(() => route.continue()))
   }
   return { hold, release }
 }
 
 /** @param {Page} page */
-const failEngine = async page => void (await page.route(ENGINE, route => route.abort()))
+const failDownload = async page => void (await page.route(WASM_URL, route => route.abort()))
 
 /** @param {AppPage} app */
 const notice = app => app.page.getByRole('status', { name: 'Simulator' })
@@ -64,16 +64,16 @@ async function listLessons(server) {
 }
 
 chromiumTest(
-  'the home page, the catalog and the first step of a lesson appear without the engine, and the lesson continues with it',
+  'the home page, the catalog and the first step of a lesson appear without the simulator, and the lesson continues with it',
   async openPage => {
-    const { hold, release } = holdEngine()
+    const { hold, release } = holdDownload()
     let requested = Promise.resolve({})
     const app = await openPage(NO_CACHE, `${site.url}/`, page => {
-      requested = page.waitForRequest(ENGINE)
+      requested = page.waitForRequest(WASM_URL)
       return hold(page)
     })
     await app.button('Play the cluster').waitFor()
-    await requested // The engine loads in the background.
+    await requested // The simulator loads in the background.
     await app.page.locator('a[href="#/learn"]').first().click()
     await app.page.locator('rp-catalog a[href^="#/scenario/"]').first().click()
     await app.waitForStep()
@@ -84,7 +84,7 @@ chromiumTest(
     await progressBar(app).waitFor()
     const title = await app.page.locator('h1').textContent()
     assert.notEqual(title, firstTitle)
-    await assertAccessible(app, 'a lesson that waits for the engine')
+    await assertAccessible(app, 'a lesson that waits for the simulator')
     release()
     await app.waitForStep()
     assert.equal(await notice(app).textContent(), '')
@@ -99,9 +99,9 @@ chromiumTest(
 )
 
 chromiumTest(
-  '"Open in playground" waits for the engine, and the run has the events of the first step',
+  '"Open in playground" waits for the simulator, and the run has the events of the first step',
   async openPage => {
-    const { hold, release } = holdEngine()
+    const { hold, release } = holdDownload()
     const app = await openPage(NO_CACHE, `${site.url}/#/learn`, hold)
     await app.page.locator('rp-catalog a[href^="#/scenario/"]').first().click()
     await app.waitForStep()
@@ -137,19 +137,19 @@ serverTest('the preview of every lesson has as many events as the session that t
 chromiumTest(
   'after a failed download, Retry opens the playground, and an embed does the same',
   async openPage => {
-    const app = await openPage(NO_CACHE, `${site.url}/#/playground`, failEngine)
+    const app = await openPage(NO_CACHE, `${site.url}/#/playground`, failDownload)
     await notice(app).getByText('Could not download the simulator').waitFor()
     await assertAccessible(app, 'a failed download')
-    await app.page.unroute(ENGINE)
+    await app.page.unroute(WASM_URL)
     await app.button('Retry').click()
     await app.waitForRole(1, 'follower', 0)
     assert.equal(await notice(app).textContent(), '')
 
     await app.elect(1)
     const src = /src="([^"]+)"/.exec(await app.share('Embed'))?.[1] ?? ''
-    const embed = await openPage(NO_CACHE, src, failEngine)
+    const embed = await openPage(NO_CACHE, src, failDownload)
     await notice(embed).getByText('Could not download the simulator').waitFor()
-    await embed.page.unroute(ENGINE)
+    await embed.page.unroute(WASM_URL)
     await embed.button('Retry').click()
     await embed.waitForRole(1, 'leader', 1)
   },
@@ -165,11 +165,11 @@ chromiumTest(
     const restarted = app.page.waitForEvent('worker')
     // An exception in a JavaScript function that Go calls becomes a panic.
     await app.page.workers()[0].evaluate(() => {
-      const { raftplayEngine } = /** @type {any} */ (globalThis)
-      raftplayEngine.post = () => {
+      const { raftplayWorker } = /** @type {any} */ (globalThis)
+      raftplayWorker.post = () => {
         throw new Error('injected fault')
       }
-      setTimeout(() => raftplayEngine.receive({ type: 'request', id: 0, method: 'GET', path: 'api/none', headers: {} }))
+      setTimeout(() => raftplayWorker.receive({ type: 'request', id: 0, method: 'GET', path: 'api/none', headers: {} }))
     })
     await notice(app)
       .getByText(/stopped unexpectedly \(panic: .*injected fault.*restarted it\. Your runs are saved/)

@@ -59,7 +59,7 @@ async function openTab(app, address) {
 /** Changes the route without loading the document again. @param {AppPage} app @param {string} hash */
 const navigate = (app, hash) => app.page.evaluate(to => void (location.hash = to), hash)
 
-/** Starts an election in the playground, which needs the engine. @param {AppPage} app */
+/** Starts an election in the playground, which needs the worker. @param {AppPage} app */
 async function startElection(app) {
   await navigate(app, '#/playground')
   await app.page.locator('rp-playground main').waitFor()
@@ -67,7 +67,7 @@ async function startElection(app) {
   await app.waitForRole(1, 'candidate', 1)
 }
 
-/** Checks an export that the page draws and one that the engine fills in. @param {AppPage} app */
+/** Checks an export that the page draws and one that the worker fills in. @param {AppPage} app */
 async function assertExportsWork(app) {
   const download = async (/** @type {RegExp} */ name) => {
     const button = app.dialog.getByRole('button', { name })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { pauseAfterUpdate } from '../../static/js/app/address-bar.js'
 
-test('a busy engine does not delay the next address of a short run', () => {
+test('a busy worker does not delay the next address of a short run', () => {
   assert.equal(pauseAfterUpdate(5000, 100), pauseAfterUpdate(1, 100))
 })
 

@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { LiveConnection } from '../../static/js/net/live.js'
 import { WorkerTransport } from '../../static/js/net/worker-transport.js'
 
-/** @typedef {import('../../static/js/net/worker-transport.js').EngineStatus} EngineStatus */
+/** @typedef {import('../../static/js/net/worker-transport.js').WorkerStatus} WorkerStatus */
 
 class FakeWorker {
   /** @type {any[]} */
@@ -41,7 +41,7 @@ function setUp() {
   /** @type {Record<string, () => Response>} */
   const files = {
     'worker.js': () => new Response('script'),
-    'engine.wasm.gz': () => new Response('12345678'),
+    'worker.wasm.gz': () => new Response('12345678'),
     'scenarios.json': () => Response.json([{ name: 'a.yaml', text: 'title: A' }]),
     'responses.json': () => Response.json({ 'api/scenarios': 'catalog.json' }),
     'catalog.json': () => Response.json(['catalog']),
@@ -55,7 +55,7 @@ function setUp() {
   const transport = new WorkerTransport({
     files: {
       worker: 'worker.js',
-      wasm: 'engine.wasm.gz',
+      wasm: 'worker.wasm.gz',
       wasmBytes: 8,
       scenarios: 'scenarios.json',
       responses: 'responses.json',
@@ -69,7 +69,7 @@ function setUp() {
     createWorker: () => workers[workers.push(new FakeWorker()) - 1],
     now: () => clock.now,
   })
-  /** @param {(status: EngineStatus) => boolean} predicate */
+  /** @param {(status: WorkerStatus) => boolean} predicate */
   const waitFor = async predicate => {
     while (!predicate(transport.status))
       await new Promise(resolve => transport.addEventListener('change', resolve, { once: true }))
@@ -92,14 +92,14 @@ async function setUpRunning() {
 
 const POST = { method: 'POST', headers: { Authorization: 'Bearer k' }, body: '{}' }
 
-test('a precomputed response neither starts the engine nor waits for it', async () => {
+test('a precomputed response neither starts the worker nor waits for it', async () => {
   const { transport, fetched } = setUp()
   assert.deepEqual(await (await transport.fetch('api/scenarios')).json(), ['catalog'])
   assert.deepEqual(fetched, ['responses.json', 'catalog.json'])
   assert.equal(transport.status.phase, 'idle')
 })
 
-test('the engine answers if a precomputed response cannot be downloaded', async () => {
+test('the worker answers if a precomputed response cannot be downloaded', async () => {
   for (const missing of ['responses.json', 'catalog.json']) {
     const { transport, files, becomeReady } = setUp()
     files[missing] = () => new Response('', { status: 404 })
@@ -110,7 +110,7 @@ test('the engine answers if a precomputed response cannot be downloaded', async 
   }
 })
 
-test('a request starts the engine, waits until it is ready, and streams its response', async () => {
+test('a request starts the worker, waits until it is ready, and streams its response', async () => {
   const { transport, workers, waitFor, becomeReady } = setUp()
   const pending = transport.fetch('api/scenarios', POST)
   await waitFor(({ phase }) => phase === 'starting')
@@ -153,7 +153,7 @@ test('a download in the background reports its progress and is not awaited', asy
       controller.close()
     },
   })
-  files['engine.wasm.gz'] = () => new Response(body)
+  files['worker.wasm.gz'] = () => new Response(body)
   const progress = new Set()
   transport.addEventListener('change', () => {
     progress.add(transport.status.progress)
@@ -165,7 +165,7 @@ test('a download in the background reports its progress and is not awaited', asy
   assert.equal(transport.status.storageError, 'blocked')
 })
 
-test('aborting a request cancels it in the engine and ends its stream', async () => {
+test('aborting a request cancels it in the worker and ends its stream', async () => {
   const { transport, worker } = await setUpRunning()
   const abort = new AbortController()
   const pending = transport.fetch('api/search', { ...POST, signal: abort.signal })
@@ -177,7 +177,7 @@ test('aborting a request cancels it in the engine and ends its stream', async ()
   assert.deepEqual(worker.received.at(-1), { type: 'cancel', id: 1 })
 })
 
-test('the engine never sees a request or a connection that ended before it was ready', async () => {
+test('the worker never sees a request or a connection that ended before it was ready', async () => {
   const { transport, becomeReady } = setUp()
   const abort = new AbortController()
   const pending = transport.fetch('api/search', { ...POST, signal: abort.signal })
@@ -194,7 +194,7 @@ test('after any file fails to download, a retry continues the waiting request', 
     () => new Response(new ReadableStream({ pull: controller => controller.error(new Error('reset')) })),
     () => assert.fail('offline'),
   ]
-  for (const name of ['worker.js', 'engine.wasm.gz', 'scenarios.json']) {
+  for (const name of ['worker.js', 'worker.wasm.gz', 'scenarios.json']) {
     for (const failure of failures) {
       const { transport, files, waitFor, becomeReady } = setUp()
       const original = files[name]
@@ -210,7 +210,7 @@ test('after any file fails to download, a retry continues the waiting request', 
   }
 })
 
-test('waiting requests can be failed with the reason why the engine did not load', async () => {
+test('waiting requests can be failed with the reason why the worker did not load', async () => {
   const { transport, files, waitFor } = setUp()
   files['worker.js'] = () => assert.fail('offline')
   const response = transport.fetch('api/sessions', POST)
@@ -224,7 +224,7 @@ test('waiting requests can be failed with the reason why the engine did not load
   assert.equal(transport.status.isAwaited, true, 'a new request should wait for a new attempt')
 })
 
-test('an engine that cannot start is not restarted, and a retry downloads it again', async () => {
+test('a worker that cannot start is not restarted, and a retry downloads it again', async () => {
   const { transport, fetched, workers, waitFor, becomeReady } = setUp()
   void transport.start()
   await waitFor(({ phase }) => phase === 'starting')
@@ -233,10 +233,10 @@ test('an engine that cannot start is not restarted, and a retry downloads it aga
   assert.deepEqual([transport.status.phase, workers.length], ['failed', 1])
   void transport.start()
   await becomeReady()
-  assert.equal(fetched.filter(path => path === 'engine.wasm.gz').length, 2)
+  assert.equal(fetched.filter(path => path === 'worker.wasm.gz').length, 2)
 })
 
-test('a crash fails open requests and restarts the engine without a download', async () => {
+test('a crash fails open requests and restarts the worker without a download', async () => {
   const { transport, worker, workers, fetched, becomeReady } = await setUpRunning()
   const unanswered = transport.fetch('api/sessions', POST)
   const streaming = transport.fetch('api/search', POST)
@@ -277,7 +277,7 @@ test('a live connection resumes from its last event after a crash', async () => 
   assert.deepEqual(states, ['connecting', 'open', 'reconnecting', 'open', 'ended'])
 })
 
-test('closing a connection tells the engine, and reports the closure once and asynchronously', async () => {
+test('closing a connection tells the worker, and reports the closure once and asynchronously', async () => {
   const { transport, worker } = await setUpRunning()
   const socket = transport.connect('api/live')
   /** @type {number[]} */
@@ -293,7 +293,7 @@ test('closing a connection tells the engine, and reports the closure once and as
   assert.deepEqual(worker.received.at(-1), { type: 'close', id: 1 })
 })
 
-test('only the user restarts an engine that has crashed three times in a minute', async () => {
+test('only the user restarts a worker that has crashed three times in a minute', async () => {
   const { transport, workers, clock, becomeReady } = await setUpRunning()
   const crash = () => workers[workers.length - 1].send({ type: 'crashed', message: 'panic: bug' })
   for (const now of [0, 61_000, 62_000]) {

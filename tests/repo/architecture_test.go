@@ -68,11 +68,11 @@ var layers = map[string]int{
 	"web/worksheet":                        6,
 	"web/handout":                          11,
 	"web":                                  12,
-	"cmd/engine":                           13,
+	"cmd/worker":                           13,
 	"cmd/gendocs":                          13,
 	"cmd/genschema":                        13,
 	"cmd/raftplay":                         14,
-	"cmd/genengine":                        14,
+	"cmd/genworker":                        14,
 	"web/site":                             13,
 	"tests/bench/publish":                  13,
 	"tests/load":                           13,
@@ -90,9 +90,9 @@ var loadPackages = sync.OnceValues(func() (map[string]*packages.Package, error) 
 
 // loadBrowserPackages is like loadPackages for the packages that have code only for WebAssembly.
 var loadBrowserPackages = sync.OnceValues(func() (map[string]*packages.Package, error) {
-	// The engine is built with -trimpath, so the flag lets both share the build cache.
+	// The WebAssembly module is built with -trimpath, so the flag lets both share the build cache.
 	config := packages.Config{Env: append(os.Environ(), "GOOS=js", "GOARCH=wasm"), BuildFlags: []string{"-trimpath"}}
-	return loadMatching(config, "./cmd/engine", "./server/storage/indexeddb")
+	return loadMatching(config, "./cmd/worker", "./server/storage/indexeddb")
 })
 
 func loadMatching(config packages.Config, patterns ...string) (map[string]*packages.Package, error) {

@@ -52,7 +52,7 @@ func runURL(name string) string {
 }
 
 // precomputeResponses returns the bodies of the responses to GET requests, keyed by their relative
-// URLs. A server in this process computes them, so that the page need not wait for the engine.
+// URLs. A server in this process computes them, so that the page need not wait for the worker.
 func precomputeResponses(o Options, urls []string) (map[string][]byte, error) {
 	store, err := sqlite.Open("", storeBytes)
 	if err != nil {

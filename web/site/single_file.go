@@ -9,10 +9,10 @@ import (
 	"raftplay/web/bundle"
 )
 
-// BuildSingleFile returns one HTML document that contains the front end, the engine and the
-// scenarios. Its Content Security Policy blocks all network requests.
+// BuildSingleFile returns one HTML document that contains the front end, the WebAssembly module
+// and the scenarios. Its Content Security Policy blocks all network requests.
 func BuildSingleFile(o Options) ([]byte, error) {
-	files, config, err := buildEngineFiles(o, firstScreenURLs) // Lessons need no preview, because the engine is not downloaded.
+	files, config, err := buildWorkerFiles(o, firstScreenURLs) // Lessons need no preview, because the module is not downloaded.
 	if err != nil {
 		return nil, err
 	}

@@ -2,8 +2,8 @@
 // server's, and a Web Worker runs the server's code as WebAssembly.
 //
 // [Build] returns the files of a site for any static host, which [WriteDir] writes to a directory.
-// [BuildSingleFile] returns one HTML file that works from disk. Both need an [Engine] from
-// [LoadEngine], and their output depends only on their options.
+// [BuildSingleFile] returns one HTML file that works from disk. Both need a [Wasm] from
+// [LoadWasm], and their output depends only on their options.
 package site
 
 import (
@@ -28,7 +28,7 @@ import (
 // Options describes a site.
 type Options struct {
 	Assets fs.FS // Assets holds the front end's source files.
-	Engine Engine
+	Wasm   Wasm
 	// Scenarios provides the site's own scenarios and may be nil. Their full text is published,
 	// including the solutions of challenges. If NoLibrary is true, the catalog lists only them.
 	Scenarios *watch.Watcher
@@ -48,21 +48,21 @@ const (
 	noticesFile       = "third-party-notices.txt"
 )
 
-// notices holds the licenses of the third-party code in the engine and in this program. The script
-// .config/update-notices generates it.
+// notices holds the licenses of the third-party code in the WebAssembly module and in this program.
+// The script .config/update-notices generates it.
 //
 //go:embed third-party-notices.txt
 var notices string
 
 // contentPolicy is the server's Content Security Policy without WebSockets and with permission to
-// run the engine. It lacks frame-ancestors, which browsers ignore in a meta tag.
+// run the WebAssembly module. It lacks frame-ancestors, which browsers ignore in a meta tag.
 const contentPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self' blob:; style-src 'self'; " +
 	"connect-src 'self'; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'"
 
 // Build returns the files of a site. They refer to each other by relative URLs, so the site works
 // under any path. Errors in the front end include the source position.
 func Build(o Options) (Files, error) {
-	files, config, err := buildEngineFiles(o, slices.Concat(firstScreenURLs, lessonURLs(o)))
+	files, config, err := buildWorkerFiles(o, slices.Concat(firstScreenURLs, lessonURLs(o)))
 	if err != nil {
 		return nil, err
 	}
@@ -81,9 +81,9 @@ func Build(o Options) (Files, error) {
 	return files, nil
 }
 
-// buildEngineFiles returns the files that the page loads in order to work without a server, and the
+// buildWorkerFiles returns the files that the page loads in order to work without a server, and the
 // configuration that names them. They include the responses to GET requests for urls.
-func buildEngineFiles(o Options, urls []string) (Files, api.Site, error) {
+func buildWorkerFiles(o Options, urls []string) (Files, api.Site, error) {
 	worker, err := bundle.Script(o.Assets, "js/worker.js")
 	if err != nil {
 		return nil, api.Site{}, err
@@ -101,10 +101,10 @@ func buildEngineFiles(o Options, urls []string) (Files, api.Site, error) {
 	for url, body := range responses {
 		index[url] = files.addHashed("response", ".json", body)
 	}
-	engine := &api.SiteEngine{
-		Worker:    files.addHashed("worker", ".js", slices.Concat(o.Engine.Runtime, []byte("\n;"), worker)),
-		Wasm:      files.addHashed("engine", ".wasm.gz", o.Engine.Module),
-		WasmBytes: len(o.Engine.Module),
+	config := &api.StaticSite{
+		Worker:    files.addHashed("worker", ".js", slices.Concat(o.Wasm.Runtime, []byte("\n;"), worker)),
+		Wasm:      files.addHashed("worker", ".wasm.gz", o.Wasm.Module),
+		WasmBytes: len(o.Wasm.Module),
 		NoLibrary: o.NoLibrary,
 		Responses: files.addHashed("responses", ".json", encodeJSON(index)),
 		// The extension is not .html, because some hosts redirect such URLs or insert scripts.
@@ -120,9 +120,9 @@ func buildEngineFiles(o Options, urls []string) (Files, api.Site, error) {
 		for _, s := range all {
 			sources = append(sources, scenarioFile{s.File, string(scenarios.DecodeText([]byte(s.Text)))})
 		}
-		engine.Scenarios = files.addHashed("scenarios", ".json", encodeJSON(sources))
+		config.Scenarios = files.addHashed("scenarios", ".json", encodeJSON(sources))
 	}
-	return files, api.Site{PublicURL: o.PublicURL, ServerURL: o.ServerURL, Engine: engine}, nil
+	return files, api.Site{PublicURL: o.PublicURL, ServerURL: o.ServerURL, Static: config}, nil
 }
 
 // addHashed adds a file whose name includes a hash of its content, and returns its path.

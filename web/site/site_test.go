@@ -23,7 +23,7 @@ import (
 	"raftplay/web/bundle"
 )
 
-// testOptions returns the options of a site with one lesson. Its engine cannot run, because
+// testOptions returns the options of a site with one lesson. Its module cannot run, because
 // compiling the real one is left to the end-to-end tests.
 func testOptions(t *testing.T) Options {
 	t.Helper()
@@ -34,7 +34,7 @@ func testOptions(t *testing.T) Options {
 	local, err := watch.Open([]string{file}, slog.New(slog.DiscardHandler))
 	must(t, err)
 	local.Close()
-	return Options{Assets: static.Files, Engine: Engine{[]byte("module"), []byte("// runtime")}, Scenarios: local, NoLibrary: true, PublicURL: "https://example.edu/raft/"}
+	return Options{Assets: static.Files, Wasm: Wasm{[]byte("module"), []byte("// runtime")}, Scenarios: local, NoLibrary: true, PublicURL: "https://example.edu/raft/"}
 }
 
 func must(t *testing.T, err error) {
@@ -63,19 +63,19 @@ func submatches(t *testing.T, pattern string, text []byte) (found []string) {
 	return found
 }
 
-// checkEngineFiles checks that files has everything that the configuration in document names.
-func checkEngineFiles(t *testing.T, document []byte, files Files) {
+// checkWorkerFiles checks that files has everything that the configuration in document names.
+func checkWorkerFiles(t *testing.T, document []byte, files Files) {
 	t.Helper()
 	var config api.Site
 	must(t, json.Unmarshal([]byte(html.UnescapeString(submatches(t, `<meta name="raftplay-site" content="(.*?)"`, document)[0])), &config))
-	if config.PublicURL != "https://example.edu/raft/" || !config.Engine.NoLibrary {
+	if config.PublicURL != "https://example.edu/raft/" || !config.Static.NoLibrary {
 		t.Errorf("the configuration lacks the options: %+v", config)
 	}
 	var index map[string]string
-	must(t, json.Unmarshal(files[config.Engine.Responses], &index))
+	must(t, json.Unmarshal(files[config.Static.Responses], &index))
 	for name, want := range map[string]string{
-		config.Engine.Wasm: "module", config.Engine.Worker: "// runtime\n", config.Engine.Handout: `id="run"`,
-		config.Engine.Scenarios: `"name":"week 1.yaml"`, index["api/scenarios"]: `"name":"week 1"`, index["api/scenarios/opening/run"]: `"events"`,
+		config.Static.Wasm: "module", config.Static.Worker: "// runtime\n", config.Static.Handout: `id="run"`,
+		config.Static.Scenarios: `"name":"week 1.yaml"`, index["api/scenarios"]: `"name":"week 1"`, index["api/scenarios/opening/run"]: `"events"`,
 	} {
 		if !bytes.Contains(files[name], []byte(want)) {
 			t.Errorf("file %q does not contain %s", name, want)
@@ -104,7 +104,7 @@ func TestSiteCachesEveryFileThatItRefersTo(t *testing.T) {
 	}
 	for _, name := range []string{indexFile, embedFile} {
 		document := files[name]
-		checkEngineFiles(t, document, cached)
+		checkWorkerFiles(t, document, cached)
 		for _, url := range submatches(t, ` (?:src|href)="([^#].*?)"`, document) {
 			if cached[strings.TrimPrefix(url, "./")] == nil {
 				t.Errorf("%s refers to %s, which is not the relative URL of a cached file", name, url)
@@ -154,7 +154,7 @@ func TestOutputDependsOnlyOnOptions(t *testing.T) {
 		t.Error("two builds differ")
 	}
 	for what, change := range map[string]func(*Options){
-		"engine": func(o *Options) { o.Engine.Module = []byte("other") },
+		"module": func(o *Options) { o.Wasm.Module = []byte("other") },
 		"server": func(o *Options) { o.ServerURL = "https://raft.example.edu/" },
 	} {
 		o := testOptions(t)
@@ -181,7 +181,7 @@ func TestSingleFileContainsEverything(t *testing.T) {
 		files[name], err = base64.StdEncoding.DecodeString(encoded)
 		must(t, err)
 	}
-	checkEngineFiles(t, page, files)
+	checkWorkerFiles(t, page, files)
 	policy := submatches(t, `"Content-Security-Policy" content="(.*?)"`, page)[0]
 	scripts := submatches(t, `(?s)<script type="module">(.*?)</script>`, page)
 	markup := bytes.Replace(page, []byte(scripts[0]), nil, 1)
@@ -222,9 +222,9 @@ func TestFindCheckoutRequiresMatchingSources(t *testing.T) {
 	}
 }
 
-func TestCompileEngineExplainsMissingToolchain(t *testing.T) {
+func TestCompileWasmExplainsMissingToolchain(t *testing.T) {
 	t.Setenv("PATH", "")
-	if _, err := compileEngine(t.Context(), "."); err == nil || !strings.Contains(err.Error(), "install Go") {
+	if _, err := compileWasm(t.Context(), "."); err == nil || !strings.Contains(err.Error(), "install Go") {
 		t.Errorf("got error %v, want advice to install Go", err)
 	}
 }

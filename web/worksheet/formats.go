@@ -1,7 +1,7 @@
 package worksheet
 
 // This file does not use text/template or html/template. They look up methods by name, which stops
-// the linker from removing any unused method and makes the browser's engine much larger.
+// the linker from removing any unused method and makes the WebAssembly module much larger.
 
 import (
 	"bytes"

@@ -1,5 +1,5 @@
 // Package kv implements [storage.Store] on top of a small key-value [Database]. It is the store of
-// the WebAssembly engine, where package indexeddb supplies the database, and each browser tab acts
+// the WebAssembly module, where package indexeddb supplies the database, and each browser tab acts
 // as a replica.
 //
 // A browser can revoke its storage at any time. The store therefore keeps a copy of every session

@@ -16,7 +16,7 @@ const MIN_INTERVAL_MS = 400
 /** The link of a long run takes a while to encode, so the next update waits this many times as long. */
 const IDLE_FACTOR = 10
 
-/** An update is also slow while the engine or the device is busy, so the length of the run limits the wait. */
+/** An update is also slow while the worker or the device is busy, so the length of the run limits the wait. */
 const MAX_PAUSE_PER_EVENT_MS = 1
 
 /** @type {(keyof import('./store.js').View)[]} */

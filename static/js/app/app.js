@@ -47,8 +47,8 @@ export class App extends Viewer {
   /** Replaces the player's navigation. A class sets it to keep its students in the class. @type {PlayerHost|null} */
   playerHost = null
   /**
-   * Lets a lesson start before the engine has loaded. A static site sets it.
-   * @type {{load: (name: string) => Promise<LessonPreview|null>, waitForEngine: () => Promise<void>}|null}
+   * Lets a lesson start before the worker has loaded. A static site sets it.
+   * @type {{load: (name: string) => Promise<LessonPreview|null>, waitForWorker: () => Promise<void>}|null}
    */
   lessonPreviews = null
 
@@ -218,7 +218,7 @@ export class App extends Viewer {
   }
 
   /**
-   * Shows the start of a lesson in the player, and connects it to a new session once the engine has loaded.
+   * Shows the start of a lesson in the player, and connects it to a new session once the worker has loaded.
    * @param {LessonPreview} preview
    * @param {() => boolean} isCurrent  Reports whether the user is still on the lesson.
    */
@@ -235,7 +235,7 @@ export class App extends Viewer {
       followEnd: false,
       revision,
     })
-    await this.lessonPreviews?.waitForEngine()
+    await this.lessonPreviews?.waitForWorker()
     if (!isCurrent()) return
     const { session, key } = await api.createSession({ scenario: view.scenario?.name, ...position })
     if (!isCurrent()) return

@@ -1,4 +1,4 @@
-// Shows the first step of a lesson from a precomputed recording while a static site's engine loads. The simulator is
+// Shows the first step of a lesson from a precomputed recording while a static site's worker starts. The simulator is
 // deterministic, so the session that is created later has the same events and continues without a visible change.
 
 import { branchesFromRecording } from './branches.js'

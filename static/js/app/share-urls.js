@@ -31,7 +31,7 @@ export const shareBase = () => site.publicURL ?? pageUrl()
 export const sharesLocalFile = () => !site.publicURL && globalThis.location?.protocol === 'file:'
 
 /** Reports whether there is a server on which others can follow a run live. */
-export const canShareLive = () => !site.engine || Boolean(site.serverURL)
+export const canShareLive = () => !site.static || Boolean(site.serverURL)
 
 /** Returns a URL as it is shown for typing, without its scheme. @param {string} url */
 export const withoutScheme = url => url.replace(/^https?:\/\//, '')

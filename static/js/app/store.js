@@ -61,7 +61,7 @@
  *   question to the user's answer, or to null if the correct answer was revealed instead.
  * @property {import('./questions.js').Answer|null} pickedAnswer  The answer that the user has picked but not checked.
  * @property {''|'shown'|'blocked'} preview  Whether the player shows a lesson that has no session yet, because a static
- *   site's engine is loading. 'blocked' means that the user has asked for something that needs the session.
+ *   site's worker is loading. 'blocked' means that the user has asked for something that needs the session.
  * @property {number|null} playerStep  The index of the player's step, or null until the player has opened.
  * @property {number} revealedHints  The number of the challenge's hints that the user has asked for.
  * @property {number} comparedBranch  The id of the branch shown side by side with the current branch, or 0 for

@@ -2,21 +2,22 @@
 
 import './first-screen.js'
 import { buildLessonPreview } from '../app/lesson-preview.js'
-import { useEngine } from './engine.js'
+import { setUpSimulator } from './simulator.js'
 
 export { syncAddressBar } from '../app/address-bar.js'
 
 /**
- * Routes the page's requests to the engine, and loads the engine in the background after the first paint.
+ * Routes the page's requests to the worker, and loads the worker in the background after the first paint.
  * @param {import('../app/app.js').App} app
- * @param {import('../net/site.js').SiteEngine} files
+ * @param {import('../net/site.js').StaticSite} files
  */
 export function setUpStaticSite(app, files) {
-  const { engine, notice } = useEngine(files, { savesRuns: true })
+  const { transport, notice } = setUpSimulator(files, { savesRuns: true })
   app.lessonPreviews = {
     async load(name) {
-      if (engine.status.phase === 'ready') return null
-      const read = async (/** @type {string} */ path) => (await engine.fetchPrecomputed(path))?.json().catch(() => null)
+      if (transport.status.phase === 'ready') return null
+      const read = async (/** @type {string} */ path) =>
+        (await transport.fetchPrecomputed(path))?.json().catch(() => null)
       const [recording, cards] = await Promise.all([
         read(`api/scenarios/${encodeURIComponent(name)}/run`),
         read('api/scenarios'),
@@ -24,9 +25,9 @@ export function setUpStaticSite(app, files) {
       const card = cards?.find((/** @type {{name: string}} */ card) => card.name === name)
       return recording && card ? buildLessonPreview(recording, card) : null
     },
-    waitForEngine: () => engine.waitUntilReady(),
+    waitForWorker: () => transport.waitUntilReady(),
   }
   app.store.subscribe(() => notice.setAwaited(app.store.view.preview === 'blocked'))
-  addEventListener('online', () => void engine.start())
-  requestAnimationFrame(() => setTimeout(() => void engine.start()))
+  addEventListener('online', () => void transport.start())
+  requestAnimationFrame(() => setTimeout(() => void transport.start()))
 }

@@ -82,8 +82,8 @@ const bugAbout =
 export const CATALOG_TABS = [
   {
     id: 'local',
-    title: site.engine ? 'Course' : 'Local',
-    about: site.engine ? 'Added by the author of this site.' : 'Your own files, reloaded whenever you save them.',
+    title: site.static ? 'Course' : 'Local',
+    about: site.static ? 'Added by the author of this site.' : 'Your own files, reloaded whenever you save them.',
     doneLabel: 'completed',
   },
   {

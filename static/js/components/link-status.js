@@ -34,7 +34,7 @@ export function renderLinkStatus(error) {
  */
 export function renderConnectionStatus(error) {
   if (!error) return h('div', { class: 'empty', key: 'empty' }, h('p', { class: 'muted' }, 'Connecting…'))
-  if (site.engine && isSessionMissing(error))
+  if (site.static && isSessionMissing(error))
     return renderServerRequired(
       'This run is not in this browser',
       'The link names a session, which exists only in the browser or on the server that created it. Ask the sender to choose Share and send you that link, which contains the whole run.',

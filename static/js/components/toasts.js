@@ -31,7 +31,7 @@ class Toasts extends Component {
     return [
       page === 'session' &&
         connection === 'reconnecting' &&
-        (connectionError || !site.engine) && // A static site has its own notice about a crash of the engine.
+        (connectionError || !site.static) && // A static site has its own notice about a crash of the worker.
         h(
           'div',
           { class: 'toast', key: 'lost' },

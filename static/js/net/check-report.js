@@ -43,7 +43,7 @@ import { site } from './site.js'
 
 /** Fetches the latest report, or null if the server was not started with one. @returns {Promise<CheckStatus|null>} */
 export async function fetchCheckStatus() {
-  if (site.engine) return null
+  if (site.static) return null
   const response = await apiFetch('api/report')
   return response.status === 204 ? null : response.json()
 }

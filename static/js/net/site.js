@@ -1,8 +1,8 @@
 // How this page is deployed: on a server, on a static site, or as a single file.
 
 /**
- * The files from which a static site runs the server's code. See `SiteEngine` in server/api/site.go.
- * @typedef {object} SiteEngine
+ * The files from which a static site runs the server's code. See `StaticSite` in server/api/site.go.
+ * @typedef {object} StaticSite
  * @property {string} worker
  * @property {string} wasm
  * @property {number} wasmBytes
@@ -16,7 +16,7 @@
  * @typedef {object} Site
  * @property {string} [publicURL]  the base of shared links, with a trailing slash
  * @property {string} [serverURL]  the server on which a static site's classes run, with a trailing slash
- * @property {SiteEngine} [engine]  present only on a static site
+ * @property {StaticSite} [static]  present only on a static site
  */
 
 /**
@@ -32,10 +32,10 @@ export const site = JSON.parse(
  * configured server, and it is undefined if there is none.
  * @param {string} hash
  */
-export const serverHref = hash => (site.engine ? site.serverURL && site.serverURL + hash : hash)
+export const serverHref = hash => (site.static ? site.serverURL && site.serverURL + hash : hash)
 
 /**
- * Fetches one of the files that `site.engine` names. A single-file site holds them in the document, in base64.
+ * Fetches one of the files that `site.static` names. A single-file site holds them in the document, in base64.
  * @param {string} path  relative to the page
  * @returns {Promise<Response>}
  */

@@ -1,8 +1,8 @@
 // The transport of a static site. It answers requests from precomputed responses if it can, and otherwise from the
-// engine, which is the server's Go code running in a Web Worker. See worker.js and cmd/engine for the other side.
+// Web Worker that runs the server's Go code. See worker.js and cmd/worker for the other side.
 
 /** @typedef {import('./transport.js').Socket} Socket */
-/** @typedef {import('./site.js').SiteEngine} EngineFiles */
+/** @typedef {import('./site.js').StaticSite} StaticSite */
 /**
  * @typedef {{type: 'start', bytes: ArrayBuffer, scenarios: {name: string, text: string}[], noLibrary: boolean, database: string}} StartMessage
  */
@@ -18,24 +18,24 @@
  * @typedef {{opening: object, receive: (message: ChannelMessage) => void, fail: (error: Error) => void}} Channel
  */
 /**
- * @typedef {object} EngineStatus
+ * @typedef {object} WorkerStatus
  * @property {'idle'|'downloading'|'starting'|'ready'|'failed'} phase
- * @property {number} progress  The downloaded fraction of the engine, from 0 to 1.
- * @property {boolean} isAwaited  Whether a request or a connection is waiting for the engine.
+ * @property {number} progress  The downloaded fraction of the WebAssembly module, from 0 to 1.
+ * @property {boolean} isAwaited  Whether a request or a connection is waiting for the worker.
  * @property {string} error  In the 'failed' phase, the message for the user.
  * @property {string} storageError  Why runs are kept only in memory, or '' if they are stored.
  * @property {{message: string}|null} crash  The latest crash. Each crash is a new object.
  */
 /**
  * @typedef {object} WorkerTransportOptions
- * @property {EngineFiles} files
+ * @property {StaticSite} files
  * @property {string} database  The name of the IndexedDB database.
  * @property {(path: string) => Promise<Response>} fetchFile  Reads one of the site's files.
  * @property {(script: Blob) => Pick<Worker, 'postMessage'|'terminate'|'onmessage'|'onerror'>} createWorker
  * @property {() => number} [now]  Returns the time in milliseconds.
  */
 
-/** After this many crashes within CRASH_WINDOW_MS, the engine restarts only when the user asks. */
+/** After this many crashes within CRASH_WINDOW_MS, the worker restarts only when the user asks. */
 const MAX_CRASHES = 3
 const CRASH_WINDOW_MS = 60_000
 
@@ -49,16 +49,16 @@ const OUT_OF_MEMORY_PATTERN = /out of memory|allocat/i
 
 /** WorkerTransport implements Transport. It dispatches a 'change' event whenever `status` changes. */
 export class WorkerTransport extends EventTarget {
-  /** @type {EngineStatus} */
+  /** @type {WorkerStatus} */
   status = { phase: 'idle', progress: 0, isAwaited: false, error: '', storageError: '', crash: null }
   #options
   /** @type {ReturnType<WorkerTransportOptions['createWorker']>|null} */
   #worker = null
-  /** The downloaded engine, which is kept so that a restart needs no network. @type {{script: Blob, start: StartMessage}|null} */
+  /** The downloaded files, which are kept so that a restart needs no network. @type {{script: Blob, start: StartMessage}|null} */
   #download = null
   /** Maps paths to the files that hold their precomputed responses. @type {Promise<Map<string, string>>|null} */
   #responseIndex = null
-  /** The open channels by ID. Until the engine is ready, the worker knows none of them. @type {Map<number, Channel>} */
+  /** The open channels by ID. Until the worker is ready, it knows none of them. @type {Map<number, Channel>} */
   #channels = new Map()
   #lastId = 0
   /** @type {number[]} */
@@ -70,14 +70,14 @@ export class WorkerTransport extends EventTarget {
     this.#options = options
   }
 
-  /** Downloads and starts the engine, unless it is already loading or running. It also retries after a failure. */
+  /** Downloads and starts the worker, unless it is already loading or running. It also retries after a failure. */
   async start() {
     if (this.status.phase !== 'idle' && this.status.phase !== 'failed') return
     this.#crashTimes = []
     if (!this.#download) {
       this.#setStatus({ phase: 'downloading', progress: 0 })
       try {
-        this.#download = await this.#downloadEngine()
+        this.#download = await this.#downloadFiles()
       } catch {
         const error =
           'Could not download the simulator. Check your connection and retry. If that fails, reload the page.'
@@ -87,13 +87,13 @@ export class WorkerTransport extends EventTarget {
     this.#startWorker()
   }
 
-  /** Resolves when the engine is ready. Unlike a request, it does not set `status.isAwaited`. */
+  /** Resolves when the worker is ready. Unlike a request, it does not set `status.isAwaited`. */
   async waitUntilReady() {
     while (this.status.phase !== 'ready')
       await new Promise(resolve => this.addEventListener('change', resolve, { once: true }))
   }
 
-  /** Fails the requests that are waiting for an engine that could not be loaded. Connections keep waiting. */
+  /** Fails the requests that are waiting for a worker that could not be loaded. Connections keep waiting. */
   rejectWaitingRequests() {
     if (this.status.phase !== 'failed') return
     for (const [id, channel] of this.#channels) {
@@ -135,7 +135,7 @@ export class WorkerTransport extends EventTarget {
 
   /**
    * Returns the response to a GET request that was computed when the site was built. It returns null if there is none
-   * or it cannot be downloaded, in which case the engine can still compute it.
+   * or it cannot be downloaded, in which case the worker can still compute it.
    * @param {string} path
    */
   async fetchPrecomputed(path) {
@@ -186,14 +186,14 @@ export class WorkerTransport extends EventTarget {
     return /** @type {Socket} */ (/** @type {unknown} */ (socket))
   }
 
-  /** Sends a channel's opening message as soon as the engine is ready, and returns its ID. @param {Channel} channel */
+  /** Sends a channel's opening message as soon as the worker is ready, and returns its ID. @param {Channel} channel */
   #openChannel(channel) {
     const id = ++this.#lastId
     this.#channels.set(id, channel)
     if (this.status.phase === 'ready') this.#worker?.postMessage({ ...channel.opening, id })
     else {
       this.#setStatus({})
-      // After repeated crashes, automatic reconnections must not restart the engine.
+      // After repeated crashes, automatic reconnections must not restart the worker.
       if (!this.#download || this.status.phase === 'idle') void this.start()
     }
     return id
@@ -213,7 +213,7 @@ export class WorkerTransport extends EventTarget {
     if (this.status.isAwaited) this.#setStatus({})
   }
 
-  /** @param {Partial<EngineStatus>} changes */
+  /** @param {Partial<WorkerStatus>} changes */
   #setStatus(changes) {
     const status = { ...this.status, ...changes }
     this.status = { ...status, isAwaited: status.phase !== 'ready' && this.#channels.size > 0 }
@@ -227,7 +227,7 @@ export class WorkerTransport extends EventTarget {
     return response
   }
 
-  async #downloadEngine() {
+  async #downloadFiles() {
     const { files, database } = this.#options
     // Wait for all three even if one fails, so that a failed attempt cannot report progress during the next one.
     const downloads = /** @type {const} */ ([

@@ -22,7 +22,7 @@ const ENTRIES = [
     symbol: 'book',
     long: `Work through ${LESSONS.length} short lessons, from elections to the commit rule.`,
     short: `Take ${LESSONS.length} short lessons.`,
-    ...(site.engine?.noLibrary && { long: 'Work through the lessons of this course.', short: 'Take the lessons.' }),
+    ...(site.static?.noLibrary && { long: 'Work through the lessons of this course.', short: 'Take the lessons.' }),
   },
   {
     name: 'Playground',
@@ -88,7 +88,7 @@ defineComponent('rp-home', Home)
 
 /** Chooses the primary button, which opens the first lesson that the student has not finished. */
 function chooseNextStep() {
-  if (site.engine?.noLibrary) return { label: 'Browse the lessons', href: '#/learn', note: '' }
+  if (site.static?.noLibrary) return { label: 'Browse the lessons', href: '#/learn', note: '' }
   const { progress } = readProgress()
   const next = LESSONS.findIndex(name => !progress[name]?.done)
   if (next < 0)

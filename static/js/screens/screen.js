@@ -50,7 +50,7 @@ class Screen extends Component {
     if (page === 'debug') return this.#renderScreen('debug', 'Debug your Raft')
     if (page === 'puzzle') return this.#renderScreen('puzzle', 'Log puzzle')
     if (page === 'write') return this.#renderSitePage('Write a scenario', this.#renderLazy('editor', 'editor'))
-    if (page === 'class' && site.engine)
+    if (page === 'class' && site.static)
       return this.#renderSitePage(
         'Teach',
         renderServerRequired(
@@ -58,7 +58,7 @@ class Screen extends Component {
           'To join a class, open the address that your teacher gave you. To teach one, install Raftplay and run its server.',
         ),
       )
-    if (page === 'link' && site.engine && parseRoute(location.hash).page === 'run')
+    if (page === 'link' && site.static && parseRoute(location.hash).page === 'run')
       return this.#renderSitePage(
         'Shared link',
         renderServerRequired(

@@ -57,7 +57,7 @@ export function renderLinkSection(dialog, startPosition) {
         h(
           'span',
           { class: 'warn' },
-          `Some chat apps truncate links longer than 2,000 characters. ${site.engine || !dialog.sharing.offersShortLink ? 'Send it by email, or export an HTML file' : 'Use the short link'} instead.`,
+          `Some chat apps truncate links longer than 2,000 characters. ${site.static || !dialog.sharing.offersShortLink ? 'Send it by email, or export an HTML file' : 'Use the short link'} instead.`,
         ),
       ),
     omittedFile &&
@@ -347,7 +347,7 @@ export function renderClassSection(dialog) {
         'Create a class',
       ),
     ),
-    !site.engine &&
+    !site.static &&
       latestClass &&
       h('button', { class: 'btn', onclick: present }, `Present it in “${latestClass.title}”`),
   )

@@ -37,7 +37,7 @@ const TABS = {
   export: 'Export',
 }
 
-const PUBLIC_URL_ADVICE = site.engine ? 'open this page there' : 'start Raftplay with --public-url'
+const PUBLIC_URL_ADVICE = site.static ? 'open this page there' : 'start Raftplay with --public-url'
 
 const LOCALHOST_NOTES = {
   link: `These links open only on this computer. To share runs through a published site, ${PUBLIC_URL_ADVICE}.`,
@@ -140,7 +140,7 @@ export class ShareDialog extends Dialog {
       h('div', { class: 'share-panel', key: tab, role: 'tabpanel', 'aria-label': TABS[tab] }, this.#renderTab()),
       tab === 'link' && renderLocalFileNote(),
       tab !== 'export' &&
-        !(tab === 'live' && site.engine) &&
+        !(tab === 'live' && site.static) &&
         this.sharing.isLocal(tab === 'live' ? 'watch' : tab) &&
         h('p', { class: 'share-note', key: 'localhost' }, LOCALHOST_NOTES[tab]),
       h('p', { class: 'share-status', key: 'status', role: 'status' }, this.#renderStatus()),
@@ -164,11 +164,11 @@ export class ShareDialog extends Dialog {
       case 'link':
         return [
           renderLinkSection(this, startPosition),
-          !site.engine && this.sharing.publicSite && renderQrCodeSection(this),
-          !site.engine && this.sharing.offersShortLink && renderShortLinkSection(this, this.sharing.text('short')),
+          !site.static && this.sharing.publicSite && renderQrCodeSection(this),
+          !site.static && this.sharing.offersShortLink && renderShortLinkSection(this, this.sharing.text('short')),
         ]
       case 'live':
-        if (site.engine) return [renderServerSection(this), renderClassSection(this)]
+        if (site.static) return [renderServerSection(this), renderClassSection(this)]
         return [
           renderCopySection(
             this,

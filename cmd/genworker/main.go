@@ -1,7 +1,7 @@
-// Genengine compiles the WebAssembly engine into web/site/engine, from where a build with the tag
+// Genworker compiles the WebAssembly module into web/site/wasm, from where a build with the tag
 // "release" embeds it. Run it in the root of the repository:
 //
-//	go run ./cmd/genengine && go build -tags release ./cmd/raftplay
+//	go run ./cmd/genworker && go build -tags release ./cmd/raftplay
 package main
 
 import (
@@ -14,11 +14,11 @@ import (
 	"raftplay/web/site"
 )
 
-const outputDir = "web/site/engine"
+const outputDir = "web/site/wasm"
 
 func main() {
 	if err := generate(); err != nil {
-		fmt.Fprintln(os.Stderr, "genengine:", err)
+		fmt.Fprintln(os.Stderr, "genworker:", err)
 		os.Exit(1)
 	}
 }
@@ -27,11 +27,11 @@ func generate() error {
 	if err := os.Mkdir(outputDir, 0o755); err != nil && !errors.Is(err, fs.ErrExist) {
 		return fmt.Errorf("%w; run this command in the root of the repository", err)
 	}
-	engine, err := site.LoadEngine(context.Background(), os.Stderr)
+	wasm, err := site.LoadWasm(context.Background(), os.Stderr)
 	if err != nil {
 		return err
 	}
 	return errors.Join(
-		os.WriteFile(outputDir+"/engine.wasm.gz", engine.Module, 0o644),
-		os.WriteFile(outputDir+"/wasm_exec.js", engine.Runtime, 0o644))
+		os.WriteFile(outputDir+"/worker.wasm.gz", wasm.Module, 0o644),
+		os.WriteFile(outputDir+"/wasm_exec.js", wasm.Runtime, 0o644))
 }

@@ -1,4 +1,4 @@
-// Tells the user of a static site about the engine: its progress while the user waits for it, a failed download, a
+// Tells the user of a static site about the simulator: its progress while the user waits for it, a failed download, a
 // crash, and unavailable storage. The main page and the embed page share this module, so it does not use the app.
 
 import { h, patch } from './vdom.js'
@@ -8,35 +8,35 @@ import { h, patch } from './vdom.js'
 /** The sessionStorage key that holds the storage error that the user has dismissed in this tab. */
 const STORAGE_WARNING_KEY = 'raftplay.storageWarningDismissed'
 
-export class EngineNotice {
-  #engine
+export class SimulatorNotice {
+  #transport
   #savesRuns
   /** The live region, which must be in the document before its content changes. */
   #region = document.createElement('div')
   /** The crash whose message the user has dismissed. @type {object|null} */
   #dismissedCrash = null
   #dismissedStorageError = ''
-  /** Whether the page is waiting for the engine without having sent it a request. */
+  /** Whether the page is waiting for the simulator without having sent it a request. */
   #isAwaited = false
 
-  /** @param {WorkerTransport} engine @param {{savesRuns: boolean}} options  An embed saves no runs. */
-  constructor(engine, { savesRuns }) {
-    this.#engine = engine
+  /** @param {WorkerTransport} transport @param {{savesRuns: boolean}} options  An embed saves no runs. */
+  constructor(transport, { savesRuns }) {
+    this.#transport = transport
     this.#savesRuns = savesRuns
     try {
       this.#dismissedStorageError = sessionStorage.getItem(STORAGE_WARNING_KEY) ?? ''
     } catch {
       // The warning then appears once for each page load.
     }
-    document.querySelector('link.engine-chunk')?.removeAttribute('disabled')
-    this.#region.className = 'engine-notice'
+    document.querySelector('link.simulator-chunk')?.removeAttribute('disabled')
+    this.#region.className = 'simulator-notice'
     this.#region.setAttribute('role', 'status')
     this.#region.setAttribute('aria-label', 'Simulator')
     document.body.append(this.#region)
-    engine.addEventListener('change', () => this.#render())
+    transport.addEventListener('change', () => this.#render())
   }
 
-  /** Shows or hides the engine's progress when no request is waiting for it. @param {boolean} isAwaited */
+  /** Shows or hides the simulator's progress when no request is waiting for it. @param {boolean} isAwaited */
   setAwaited(isAwaited) {
     if (isAwaited === this.#isAwaited) return
     this.#isAwaited = isAwaited
@@ -45,9 +45,9 @@ export class EngineNotice {
 
   #render() {
     // A modal dialog makes the rest of the page inert, so its request fails instead, and the dialog can send it again.
-    const { phase, isAwaited } = this.#engine.status
+    const { phase, isAwaited } = this.#transport.status
     const modal = document.querySelector('dialog:modal')
-    if (modal && phase === 'failed' && isAwaited) queueMicrotask(() => this.#engine.rejectWaitingRequests())
+    if (modal && phase === 'failed' && isAwaited) queueMicrotask(() => this.#transport.rejectWaitingRequests())
     const content = this.#renderContent()
     patch(this.#region, [content])
     // Only a popover can appear above a modal dialog.
@@ -56,9 +56,9 @@ export class EngineNotice {
   }
 
   #renderContent() {
-    const { phase, progress, isAwaited, error, storageError, crash } = this.#engine.status
+    const { phase, progress, isAwaited, error, storageError, crash } = this.#transport.status
     if (phase !== 'ready' && (isAwaited || this.#isAwaited)) {
-      if (phase === 'failed') return renderMessage('failed', error, 'Retry', () => void this.#engine.start())
+      if (phase === 'failed') return renderMessage('failed', error, 'Retry', () => void this.#transport.start())
       if (!crash || crash === this.#dismissedCrash) return renderProgress(phase === 'starting' ? null : progress)
     }
     if (crash && crash !== this.#dismissedCrash && phase !== 'failed') {
@@ -92,14 +92,14 @@ export class EngineNotice {
 const renderProgress = progress =>
   h(
     'div',
-    { class: 'engine-progress', key: 'progress' },
+    { class: 'simulator-progress', key: 'progress' },
     h(
       'p',
-      { id: 'engine-progress-label' },
+      { id: 'simulator-progress-label' },
       progress === null ? 'Starting the simulator…' : 'Downloading the simulator…',
     ),
     h('progress', {
-      'aria-labelledby': 'engine-progress-label',
+      'aria-labelledby': 'simulator-progress-label',
       'aria-live': 'off',
       max: 100,
       value: progress === null ? null : Math.round(progress * 100),
@@ -110,7 +110,7 @@ const renderProgress = progress =>
 const renderMessage = (key, text, label, onclick) =>
   h(
     'div',
-    { class: 'engine-message', key },
+    { class: 'simulator-message', key },
     h('p', null, text),
     h('button', { class: label === 'Retry' ? 'btn primary' : 'btn', onclick }, label),
   )

@@ -4,8 +4,8 @@
 /** @typedef {{method: string, path: string, headers: Record<string, string>, body?: string}} ApiRequest */
 /** @typedef {{status: number, text: string}} ApiResponse */
 
-/** Defines `globalThis.probeEngine`. It runs in the page before the page's own scripts, so it must be self-contained. */
-export function installEngineProbe() {
+/** Defines `globalThis.probeWorker`. It runs in the page before the page's own scripts, so it must be self-contained. */
+export function installWorkerProbe() {
   /** @type {(worker: Worker) => void} */
   let onReady
   /** @type {Promise<Worker>} */
@@ -28,7 +28,7 @@ export function installEngineProbe() {
   }
 
   /** @param {ApiRequest} request @returns {Promise<ApiResponse>} */
-  const probeEngine = async request => {
+  const probeWorker = async request => {
     const worker = await ready
     const id = nextID++
     const decoder = new TextDecoder()
@@ -42,14 +42,14 @@ export function installEngineProbe() {
       worker.postMessage({ type: 'request', id, ...request })
     })
   }
-  Object.assign(globalThis, { probeEngine })
+  Object.assign(globalThis, { probeWorker })
 }
 
 /**
- * Waits until the page's engine is ready and sends it a request.
+ * Waits until the page's worker is ready and sends it a request.
  * @param {import('playwright-core').Page} page
  * @param {ApiRequest} request
  * @returns {Promise<ApiResponse>}
  */
-export const requestFromEngine = (page, request) =>
-  page.evaluate(request => /** @type {any} */ (globalThis).probeEngine(request), request)
+export const requestFromWorker = (page, request) =>
+  page.evaluate(request => /** @type {any} */ (globalThis).probeWorker(request), request)

@@ -1,23 +1,23 @@
-// Sets up the engine for both pages of a static site. A server's pages never download this code.
+// Sets up the simulator for both pages of a static site. A server's pages never download this code.
 
-import { EngineNotice } from '../components/engine-notice.js'
+import { SimulatorNotice } from '../components/simulator-notice.js'
 import { fetchSiteFile } from '../net/site.js'
 import { setTransport } from '../net/transport.js'
 import { WorkerTransport } from '../net/worker-transport.js'
 
 /**
- * Routes the page's requests to the engine, which starts when a request needs it.
- * @param {import('../net/site.js').SiteEngine} files
+ * Routes the page's requests to the worker, which starts when a request needs it.
+ * @param {import('../net/site.js').StaticSite} files
  * @param {{savesRuns: boolean}} options
  */
-export function useEngine(files, options) {
-  const engine = new WorkerTransport({
+export function setUpSimulator(files, options) {
+  const transport = new WorkerTransport({
     files,
     // Sites that share an origin, as project pages on one host do, must not share their runs.
     database: `raftplay:${new URL('.', location.href).pathname}`,
     fetchFile: fetchSiteFile,
     createWorker: script => new Worker(URL.createObjectURL(new Blob([script], { type: 'text/javascript' }))),
   })
-  setTransport(engine)
-  return { engine, notice: new EngineNotice(engine, options) }
+  setTransport(transport)
+  return { transport, notice: new SimulatorNotice(transport, options) }
 }

@@ -1,15 +1,15 @@
 //go:build js && wasm
 
-// Engine runs Raftplay's API in a Web Worker, for the sites that "raftplay site" writes.
+// Worker runs Raftplay's API in a Web Worker, for the sites that "raftplay site" writes.
 //
 // Before it starts the program, the host sets
 //
-//	globalThis.raftplayEngine = {scenarios, noLibrary, database, post(message)}
+//	globalThis.raftplayWorker = {scenarios, noLibrary, database, post(message)}
 //
 // where scenarios is an optional array of {name, text} and database names the IndexedDB database.
 // The program adds the function receive(message), which never blocks, and posts the message
 // {type: "ready", storageError}. If IndexedDB fails later, the program continues in memory and posts
-// {type: "storageFailed", storageError}. See [engine.receive] for the other messages.
+// {type: "storageFailed", storageError}. See [bridge.receive] for the other messages.
 package main
 
 import (
@@ -49,35 +49,35 @@ func browserLimits() api.Limits {
 
 func main() {
 	log := slog.New(slog.NewTextHandler(os.Stderr, nil))
-	if err := start(js.Global().Get("raftplayEngine"), log); err != nil {
-		log.Error("cannot start the engine", "error", err)
+	if err := start(js.Global().Get("raftplayWorker"), log); err != nil {
+		log.Error("cannot start the worker", "error", err)
 		os.Exit(1)
 	}
 	select {}
 }
 
-// start connects a new engine to host and posts the ready message.
+// start connects a new [web.Worker] to host and posts the ready message.
 func start(host js.Value, log *slog.Logger) error {
 	debug.SetMemoryLimit(heapBytes)
-	e := newEngine(host)
+	b := newBridge(host)
 	ready := message{"type": "ready"}
 	store, err := indexeddb.Open(stringField(host, "database"), func(err error) {
 		ready["storageError"] = err.Error() // The failure can precede the ready message.
-		e.post(message{"type": "storageFailed", "storageError": err.Error()})
+		b.post(message{"type": "storageFailed", "storageError": err.Error()})
 	})
 	if err != nil {
 		store, ready["storageError"] = kv.NewMemory(indexeddb.MaxBytes), err.Error()
 	}
 	hub := session.NewHub(browserLimits(), &session.Metrics{}, log, store)
 	options := web.Options{Hub: hub, Log: log, LocalScenarios: localScenarios(host.Get("scenarios"), log), NoLibrary: host.Get("noLibrary").Truthy()}
-	if e.worker, err = web.NewWorker(options, func() ([]byte, error) { return e.fetchFile("handout") }); err != nil {
+	if b.worker, err = web.NewWorker(options, func() ([]byte, error) { return b.fetchFile("handout") }); err != nil {
 		return err
 	}
 	host.Set("receive", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		e.receive(args[0])
+		b.receive(args[0])
 		return nil
 	}))
-	e.post(ready)
+	b.post(ready)
 	if err := hub.Prune(time.Duration(hub.Limits.Retention)); err != nil {
 		log.Warn("cannot delete expired sessions", "error", err)
 	}

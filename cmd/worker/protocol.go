@@ -21,9 +21,9 @@ type message = map[string]any
 // The page waits for responses, so only a faulty page reaches it.
 const maxQueuedFrames = 4096
 
-// engine translates between the page's messages and a [web.Worker]. Goroutines are never preempted
+// bridge translates between the page's messages and a [web.Worker]. Goroutines are never preempted
 // in WebAssembly, so its maps need no lock.
-type engine struct {
+type bridge struct {
 	host        js.Value
 	worker      *web.Worker
 	requests    map[int]context.CancelFunc
@@ -38,11 +38,11 @@ type connection struct {
 	close    context.CancelFunc
 }
 
-func newEngine(host js.Value) *engine {
-	return &engine{host: host, requests: map[int]context.CancelFunc{}, connections: map[int]connection{}, files: map[int]chan js.Value{}}
+func newBridge(host js.Value) *bridge {
+	return &bridge{host: host, requests: map[int]context.CancelFunc{}, connections: map[int]connection{}, files: map[int]chan js.Value{}}
 }
 
-func (e *engine) post(m message) { e.host.Call("post", m) }
+func (b *bridge) post(m message) { b.host.Call("post", m) }
 
 // receive handles a message from the page without blocking. Paths have no leading slash and include
 // the query. A message about a request or connection that has ended is ignored.
@@ -52,35 +52,35 @@ func (e *engine) post(m message) { e.host.Call("post", m) }
 //   - connect {id, path} is answered by open {id}. Frames then travel in send {id, text} and
 //     message {id, text}, until the page sends close {id} or the session ends the connection. The
 //     last message is always closed {id, code, reason}.
-//   - file {id, text} or file {id, error} answers the engine's needFile {id, name}.
-func (e *engine) receive(m js.Value) {
+//   - file {id, text} or file {id, error} answers the program's needFile {id, name}.
+func (b *bridge) receive(m js.Value) {
 	id := m.Get("id").Int()
 	switch stringField(m, "type") {
 	case "request":
 		ctx, cancel := context.WithCancel(context.Background())
-		e.requests[id] = cancel
+		b.requests[id] = cancel
 		go func() {
-			e.serveRequest(ctx, id, m)
+			b.serveRequest(ctx, id, m)
 			cancel()
-			delete(e.requests, id)
-			e.post(message{"type": "end", "id": id})
+			delete(b.requests, id)
+			b.post(message{"type": "end", "id": id})
 		}()
 	case "cancel":
-		if cancel, ok := e.requests[id]; ok {
+		if cancel, ok := b.requests[id]; ok {
 			cancel()
 		}
 	case "connect":
 		ctx, cancel := context.WithCancel(context.Background())
 		c := connection{make(chan []byte, maxQueuedFrames), cancel}
-		e.connections[id] = c
+		b.connections[id] = c
 		go func() {
-			code := e.serveConnection(ctx, id, stringField(m, "path"), c.incoming)
+			code := b.serveConnection(ctx, id, stringField(m, "path"), c.incoming)
 			cancel()
-			delete(e.connections, id)
-			e.post(message{"type": "closed", "id": id, "code": code, "reason": ""})
+			delete(b.connections, id)
+			b.post(message{"type": "closed", "id": id, "code": code, "reason": ""})
 		}()
 	case "send":
-		if c, ok := e.connections[id]; ok {
+		if c, ok := b.connections[id]; ok {
 			select {
 			case c.incoming <- []byte(stringField(m, "text")):
 			default:
@@ -88,12 +88,12 @@ func (e *engine) receive(m js.Value) {
 			}
 		}
 	case "close":
-		if c, ok := e.connections[id]; ok {
+		if c, ok := b.connections[id]; ok {
 			c.close()
 		}
 	case "file":
-		if answer, ok := e.files[id]; ok {
-			delete(e.files, id)
+		if answer, ok := b.files[id]; ok {
+			delete(b.files, id)
 			answer <- m
 		}
 	}
@@ -101,8 +101,8 @@ func (e *engine) receive(m js.Value) {
 
 // serveRequest handles the request message m, and posts the response and chunk messages. The caller
 // posts the end message.
-func (e *engine) serveRequest(ctx context.Context, id int, m js.Value) {
-	w := &responseWriter{engine: e, id: id, header: http.Header{}}
+func (b *bridge) serveRequest(ctx context.Context, id int, m js.Value) {
+	w := &responseWriter{bridge: b, id: id, header: http.Header{}}
 	defer w.WriteHeader(http.StatusOK)
 	r, err := http.NewRequestWithContext(ctx, stringField(m, "method"), "/"+stringField(m, "path"), strings.NewReader(stringField(m, "body")))
 	if err != nil {
@@ -116,27 +116,27 @@ func (e *engine) serveRequest(ctx context.Context, id int, m js.Value) {
 			r.Header.Set(name, stringField(headers, name))
 		}
 	}
-	e.worker.ServeHTTP(w, r)
+	b.worker.ServeHTTP(w, r)
 }
 
 // serveConnection runs a connection until it closes, and returns the close code.
-func (e *engine) serveConnection(ctx context.Context, id int, path string, incoming <-chan []byte) int {
+func (b *bridge) serveConnection(ctx context.Context, id int, path string, incoming <-chan []byte) int {
 	target, err := url.Parse("/" + path)
 	if err != nil {
 		return api.CloseNotFound
 	}
-	e.post(message{"type": "open", "id": id})
-	return e.worker.Connect(ctx, target, incoming, func(frame []byte) {
-		e.post(message{"type": "message", "id": id, "text": string(frame)})
+	b.post(message{"type": "open", "id": id})
+	return b.worker.Connect(ctx, target, incoming, func(frame []byte) {
+		b.post(message{"type": "message", "id": id, "text": string(frame)})
 	})
 }
 
 // fetchFile asks the page for one of the site's files and waits for the answer.
-func (e *engine) fetchFile(name string) ([]byte, error) {
-	e.lastFileID++
+func (b *bridge) fetchFile(name string) ([]byte, error) {
+	b.lastFileID++
 	answer := make(chan js.Value, 1)
-	e.files[e.lastFileID] = answer
-	e.post(message{"type": "needFile", "id": e.lastFileID, "name": name})
+	b.files[b.lastFileID] = answer
+	b.post(message{"type": "needFile", "id": b.lastFileID, "name": name})
 	m := <-answer
 	if problem := stringField(m, "error"); problem != "" {
 		return nil, errors.New(problem)
@@ -146,7 +146,7 @@ func (e *engine) fetchFile(name string) ([]byte, error) {
 
 // responseWriter is an [http.ResponseWriter] that posts every write at once, so it needs no flushing.
 type responseWriter struct {
-	engine  *engine
+	bridge  *bridge
 	id      int
 	header  http.Header
 	started bool
@@ -163,13 +163,13 @@ func (w *responseWriter) WriteHeader(status int) {
 	for name, values := range w.header {
 		headers[strings.ToLower(name)] = strings.Join(values, ", ")
 	}
-	w.engine.post(message{"type": "response", "id": w.id, "status": status, "headers": headers})
+	w.bridge.post(message{"type": "response", "id": w.id, "status": status, "headers": headers})
 }
 
 func (w *responseWriter) Write(text []byte) (int, error) {
 	w.WriteHeader(http.StatusOK)
 	bytes := js.Global().Get("Uint8Array").New(len(text))
 	js.CopyBytesToJS(bytes, text)
-	w.engine.post(message{"type": "chunk", "id": w.id, "bytes": bytes})
+	w.bridge.post(message{"type": "chunk", "id": w.id, "bytes": bytes})
 	return len(text), nil
 }

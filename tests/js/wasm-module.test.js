@@ -1,4 +1,4 @@
-// Runs the compiled WebAssembly engine in Node.js and talks to it as worker.js does.
+// Runs the compiled WebAssembly module in Node.js and talks to it as worker.js does.
 
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
@@ -11,29 +11,29 @@ import { gzipSync } from 'node:zlib'
 /** The limit on the download. A new dependency or a use of text/template can add a megabyte. */
 const MAX_GZIPPED_BYTES = 5_800_000
 
-const wasmPath = 'node_modules/.cache/raftplay/engine-test.wasm'
-execFileSync('go', ['build', '-trimpath', '-ldflags=-s -w', '-o', wasmPath, './cmd/engine'], {
+const wasmPath = 'node_modules/.cache/raftplay/worker-test.wasm'
+execFileSync('go', ['build', '-trimpath', '-ldflags=-s -w', '-o', wasmPath, './cmd/worker'], {
   env: { ...process.env, GOOS: 'js', GOARCH: 'wasm' },
 })
 const wasm = readFileSync(wasmPath)
 const goRoot = execFileSync('go', ['env', 'GOROOT'], { encoding: 'utf8' }).trim()
 createRequire(import.meta.url)(`${goRoot}/lib/wasm/wasm_exec.js`)
 
-/** Emits each message from the engine under its ID, or under its type if it has no ID. */
+/** Emits each message from the worker under its ID, or under its type if it has no ID. */
 const messages = new EventEmitter()
 const globals = /** @type {any} */ (globalThis)
-// Like postMessage, both directions go through the event loop, which a busy engine must let run.
-globals.raftplayEngine = {
+// Like postMessage, both directions go through the event loop, which a busy worker must let run.
+globals.raftplayWorker = {
   database: 'test',
   post: (/** @type {any} */ m) => setImmediate(() => messages.emit(String(m.id ?? m.type), m)),
 }
-const send = (/** @type {object} */ m) => setImmediate(() => globals.raftplayEngine.receive(m))
+const send = (/** @type {object} */ m) => setImmediate(() => globals.raftplayWorker.receive(m))
 
 const go = new globals.Go()
 void go.run((await WebAssembly.instantiate(wasm, go.importObject)).instance)
 const [ready] = await once(messages, 'ready')
 
-// The engine never exits, and its timers would keep Node.js running.
+// The worker never exits, and its timers would keep Node.js running.
 after(() => {
   for (const timer of go._scheduledTimeouts.values()) clearTimeout(timer)
 })
@@ -60,10 +60,10 @@ function request(method, path, body, key = '') {
 
 test('the download stays within its size limit', () => {
   const size = gzipSync(wasm).length
-  assert.ok(size <= MAX_GZIPPED_BYTES, `the engine has ${size} bytes when gzipped`)
+  assert.ok(size <= MAX_GZIPPED_BYTES, `the module has ${size} bytes when gzipped`)
 })
 
-test('the engine reports that IndexedDB is missing and keeps sessions in memory', async () => {
+test('the worker reports that IndexedDB is missing and keeps sessions in memory', async () => {
   assert.match(ready.storageError, /store data/)
   const { value: keys } = await request('POST', 'api/sessions', { config: { implementation: 'etcd' } }).lines.next()
   const id = ++lastId
