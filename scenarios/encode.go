@@ -120,23 +120,23 @@ func (w *scenarioEncoder) writeHeader(s *Scenario) {
 	w.writeText("", "description", s.Description)
 	w.writeOptionalLine("", "takeaway", s.Takeaway)
 	w.writeList("", "tags", s.Tags)
-	engine, err := sim.VersionByName(s.BehaviorVersion)
+	version, err := sim.VersionByName(s.BehaviorVersion)
 	if err != nil {
-		engine = sim.LatestVersion()
+		version = sim.LatestVersion()
 	}
-	if engine.Version != sim.LatestVersion().Version {
-		w.writeLine("behaviorVersion: %s", quoteIfNeeded(engine.Version))
+	if version.Version != sim.LatestVersion().Version {
+		w.writeLine("behaviorVersion: %s", quoteIfNeeded(version.Version))
 	}
-	c, defaults := s.Config, engine.Defaults
+	c, defaults := s.Config, version.Defaults
 	w.writeLine("nodes: %d", c.Nodes)
 	if c.Implementation != nil {
 		w.writeLine("implementation: %s", quoteIfNeeded(c.Implementation.Name()))
 	}
-	p, err := engine.Profile(s.Profile)
+	p, err := version.Profile(s.Profile)
 	if err != nil {
-		p = engine.Profiles[0]
+		p = version.Profiles[0]
 	}
-	if p.Name != engine.Profiles[0].Name {
+	if p.Name != version.Profiles[0].Name {
 		w.writeLine("profile: %s", p.Name)
 	}
 	var rules []string

@@ -416,7 +416,7 @@ const defaultTitle = "A Raft run"
 
 // ExportDocument combines run with the scenario's title, description and section texts for export.
 func (s *Scenario) ExportDocument(run *sim.Run) export.Document {
-	d := export.Document{Title: s.Title, About: s.Description, Engine: sim.LatestVersion().Version,
+	d := export.Document{Title: s.Title, About: s.Description, BehaviorVersion: sim.LatestVersion().Version,
 		Config: sim.SettingsOf(run.Config()), Actions: run.Actions(), Journal: run.Journal()}
 	for _, part := range s.Sections {
 		if part.Title != "" {

@@ -214,7 +214,7 @@ func TestGoldenFramesForDivergedLink(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := link.FromRun(run, 4)
-	r.Engine = "0"
+	r.BehaviorVersion = "0"
 	r.Digest.Checks[3]++
 	payload, err := r.Pack()
 	if err != nil {

@@ -251,7 +251,7 @@ func TestDivergedLinkOpensAndReportsDivergence(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Engine, r.Cursor = "0", 1000
+	r.BehaviorVersion, r.Cursor = "0", 1000
 	r.Actions = append(r.Actions[:2:2], sim.Action{Do: sim.Deliver, Message: 999})
 	payload, err := r.Pack()
 	if err != nil {

@@ -43,7 +43,7 @@ func (o *implementationOptions) flags() []cli.Flag {
 	}
 }
 
-// rejectEmpty keeps an unset shell variable from silently selecting Raftplay's own engine.
+// rejectEmpty keeps an unset shell variable from silently selecting Raftplay's own implementation.
 func rejectEmpty(value string) error {
 	if value == "" {
 		return errors.New("the value must not be empty")

@@ -83,7 +83,7 @@ func sendJSON(t *testing.T, method, url string, body any, headers ...string) (st
 	return response.StatusCode, string(data)
 }
 
-// shareLink returns a link to the run of a scenario on Raftplay's engine.
+// shareLink returns a link to the run of a scenario on Raftplay's own implementation.
 func shareLink(t *testing.T, scenario string) string {
 	result, err := loadAndPlay("-", strings.NewReader(scenario), nil)
 	if err != nil {
@@ -102,7 +102,7 @@ func TestCommandsRunTheSelectedImplementation(t *testing.T) {
 	testenv.SkipIfShort(t)
 	node := pythonNode(t)
 	const scenario = "title: T\nsteps:\n  - timeout: N-1\n  - drain\n  - request: {node: N-1, command: set x 1}\n  - drain\n  - expect: {responses: result x = 1}\n"
-	// The example appends no entry when it becomes the leader, unlike Raftplay's engine.
+	// The example appends no entry when it becomes the leader, unlike Raftplay's own implementation.
 	const withoutNoOp = scenario + "  - expect: {commit: {N-1: 1}}\n"
 	if _, _, status := raftplay(withoutNoOp, "verify", "-"); status != exitFailure {
 		t.Fatalf("the scenario does not tell the implementations apart: status %d", status)
@@ -206,7 +206,7 @@ func TestServerWithProgram(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, value := range []string{script, "sh " + script, "exec:" + script, filepath.Dir(script)} {
-			run := link.Run{Engine: sim.LatestVersion().Version, Config: sim.Settings{Implementation: value}, Digest: &trace.Digest{}}
+			run := link.Run{BehaviorVersion: sim.LatestVersion().Version, Config: sim.Settings{Implementation: value}, Digest: &trace.Digest{}}
 			payload, err := run.Pack()
 			if err != nil {
 				t.Fatal(err)

@@ -20,9 +20,9 @@ type Document struct {
 	About    string    // About describes the run in Markdown.
 	Sections []Section // Sections describes the run's sections in order. It can be shorter than the number of sections in the journal.
 
-	Engine  string // Engine is the behavior version. Only the JSON format uses it.
-	Config  any    // Config is the initial configuration. Only the JSON format uses it.
-	Actions any    // Actions is a slice of the applied actions. Only the JSON format uses it.
+	BehaviorVersion string // BehaviorVersion appears only in the JSON format.
+	Config          any    // Config is the initial configuration. Only the JSON format uses it.
+	Actions         any    // Actions is a slice of the applied actions. Only the JSON format uses it.
 	// IncludeDebug adds the debug output and stack traces of another implementation to the JSON format.
 	// They are private to its author, so a document that is meant to be shared must not include them.
 	IncludeDebug bool

@@ -134,11 +134,12 @@ func TestJSONExportCanBeReplayed(t *testing.T) {
 	d := smallRun(t)
 	out := mustExport(t, "json", d, 0)
 	var got struct {
-		Raftplay, Engine string
-		Config           sim.Settings
-		Actions          []sim.Action
-		Events           []struct{ N int }
-		Violations       []check.ViolationJSON
+		Raftplay        string
+		BehaviorVersion string `json:"engine"`
+		Config          sim.Settings
+		Actions         []sim.Action
+		Events          []struct{ N int }
+		Violations      []check.ViolationJSON
 	}
 	if err := json.Unmarshal([]byte(out), &got); err != nil {
 		t.Fatal(err)
@@ -148,8 +149,8 @@ func TestJSONExportCanBeReplayed(t *testing.T) {
 		t.Fatal(err)
 	}
 	want, _ := d.Config.(sim.Settings).Config()
-	if got.Raftplay != "journal" || got.Engine != "1" || config != want || got.Violations == nil || len(got.Violations) > 0 {
-		t.Errorf("unexpected header: %q %q %+v", got.Raftplay, got.Engine, config)
+	if got.Raftplay != "journal" || got.BehaviorVersion != "1" || config != want || got.Violations == nil || len(got.Violations) > 0 {
+		t.Errorf("unexpected header: %q %q %+v", got.Raftplay, got.BehaviorVersion, config)
 	}
 	if len(got.Events) != d.Journal.Len() {
 		t.Errorf("got %d events, want %d", len(got.Events), d.Journal.Len())

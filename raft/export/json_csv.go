@@ -29,11 +29,11 @@ func writeJSON(w *chunkWriter, d Document, first, last int, parts []runSection) 
 	if err := json.Unmarshal(marshaled, &actions); err != nil {
 		return fmt.Errorf("the actions must be a list: %w", err)
 	}
-	engine, err := json.Marshal(d.Engine)
+	version, err := json.Marshal(d.BehaviorVersion)
 	if err != nil {
 		return fmt.Errorf("cannot encode the behavior version as JSON: %w", err)
 	}
-	fmt.Fprintf(w, "{\"raftplay\":\"journal\",\"engine\":%s,\n\"config\":%s,\n\"actions\":[", engine, config)
+	fmt.Fprintf(w, "{\"raftplay\":\"journal\",\"engine\":%s,\n\"config\":%s,\n\"actions\":[", version, config)
 	for i, a := range actions {
 		w.buf = append(appendSeparator(w.buf, i), a...)
 		w.flushIfFull()

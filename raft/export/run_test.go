@@ -54,12 +54,12 @@ func smallRun(t *testing.T) Document {
 		}
 	}
 	return Document{
-		Title:   "A small run with_everything_; *and* `more`\n@enduml",
-		About:   "What `happens` is **seen**.\n\n1. first\n2. second, with a line\nthat goes on\n\n```\ncode *as it is*\n```\nNote::",
-		Engine:  "1",
-		Config:  sim.SettingsOf(run.Config()),
-		Actions: run.Actions(),
-		Journal: run.Journal(),
+		Title:           "A small run with_everything_; *and* `more`\n@enduml",
+		About:           "What `happens` is **seen**.\n\n1. first\n2. second, with a line\nthat goes on\n\n```\ncode *as it is*\n```\nNote::",
+		BehaviorVersion: "1",
+		Config:          sim.SettingsOf(run.Config()),
+		Actions:         run.Actions(),
+		Journal:         run.Journal(),
 		Sections: []Section{
 			{Prose: "N-1 campaigns.", Uses: []string{"leader election", "pre_vote_"}},
 			{Prose: "# Trouble\n- one\n- two", Tests: []string{"message loss"}},

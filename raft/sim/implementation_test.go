@@ -12,7 +12,7 @@ import (
 	"raftplay/raft/trace"
 )
 
-// bully is a non-Raft implementation that tests the engine interface. The live node with the lowest
+// bully is a non-Raft implementation that tests the node interface. The live node with the lowest
 // ID becomes leader, commits without a quorum and broadcasts its whole log. It emits free-text
 // notes, has no configurable rules and cannot be edited.
 type bully struct{}

@@ -14,13 +14,13 @@ import (
 
 // format1Run is the JSON form of a run in a format 1 payload.
 type format1Run struct {
-	Engine   string          `json:"engine"`
-	Config   sim.Settings    `json:"config"`
-	Scenario string          `json:"scenario,omitempty"`
-	Source   string          `json:"source,omitempty"`
-	Actions  json.RawMessage `json:"actions"`
-	Cursor   int             `json:"at"`
-	Hash     string          `json:"hash"`
+	BehaviorVersion string          `json:"engine"`
+	Config          sim.Settings    `json:"config"`
+	Scenario        string          `json:"scenario,omitempty"`
+	Source          string          `json:"source,omitempty"`
+	Actions         json.RawMessage `json:"actions"`
+	Cursor          int             `json:"at"`
+	Hash            string          `json:"hash"`
 }
 
 // format1Action is an action whose message IDs are delta-encoded with [encodeMessageID].
@@ -38,11 +38,13 @@ func decodeFormat1(text []byte) (Run, error) {
 	}
 	var p format1Run
 	if err := decodeStrict(text, &p); err != nil {
-		var header struct{ Engine string }
+		var header struct {
+			BehaviorVersion string `json:"engine"`
+		}
 		_ = json.Unmarshal(text, &header) // The version only improves the error message, so a failure here does not matter.
-		return Run{Engine: header.Engine}, err
+		return Run{BehaviorVersion: header.BehaviorVersion}, err
 	}
-	r := Run{Engine: p.Engine, Config: p.Config, Scenario: p.Scenario, Source: p.Source, Cursor: p.Cursor, Hash: p.Hash}
+	r := Run{BehaviorVersion: p.BehaviorVersion, Config: p.Config, Scenario: p.Scenario, Source: p.Source, Cursor: p.Cursor, Hash: p.Hash}
 	var rawActions []json.RawMessage // Count the actions before allocating the much larger decoded structs.
 	if err := json.Unmarshal(p.Actions, &rawActions); err != nil {
 		return r, err

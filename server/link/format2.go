@@ -39,7 +39,7 @@ func (n codeTable[T]) encode(value T) (uint64, error) {
 // encodeFormat2 returns the uncompressed fields of the run, without its digest.
 func (r Run) encodeFormat2() ([]byte, error) {
 	var w fieldWriter
-	w.writeString(1, r.Engine)
+	w.writeString(1, r.BehaviorVersion)
 	w.putRecord(2, func(w *fieldWriter) { writeSettings(w, r.Config) })
 	w.writeString(3, r.Scenario)
 	w.writeString(4, r.Source)

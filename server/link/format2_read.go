@@ -18,7 +18,7 @@ func decodeFormat2(text []byte) (r Run, err error) {
 	rest, err := forEachField(text, func(f *fieldReader) {
 		switch f.number {
 		case 1:
-			r.Engine = f.readString()
+			r.BehaviorVersion = f.readString()
 		case 2:
 			f.readRecord(func(f *fieldReader) { readSettings(f, &r.Config) })
 		case 3:

@@ -138,10 +138,10 @@ func UnpackCharged(payload string, charge func(bytes int64) error) (Run, error) 
 		return nil
 	})
 	switch {
-	case err == nil && r.Engine == "":
+	case err == nil && r.BehaviorVersion == "":
 		err = errors.New("the behavior version is missing")
-	case err == nil && !versionPattern.MatchString(r.Engine):
-		err = fmt.Errorf("%.20q is not a valid behavior version", r.Engine)
+	case err == nil && !versionPattern.MatchString(r.BehaviorVersion):
+		err = fmt.Errorf("%.20q is not a valid behavior version", r.BehaviorVersion)
 	case err == nil && r.Cursor < 0:
 		err = fmt.Errorf("invalid cursor position %d", r.Cursor)
 	case err == nil && len(r.Source) > scenarios.MaxSize:
@@ -155,9 +155,9 @@ func UnpackCharged(payload string, charge func(bytes int64) error) (Run, error) 
 		return r, nil
 	case errors.As(err, &payloadErr):
 		return Run{}, payloadErr
-	case versionPattern.MatchString(r.Engine) && r.Engine != sim.LatestVersion().Version:
+	case versionPattern.MatchString(r.BehaviorVersion) && r.BehaviorVersion != sim.LatestVersion().Version:
 		return Run{}, fmt.Errorf("this run was created with behavior version %s, which this program (behavior version %s) cannot read: open it with the raftplay that created it (%.300w)",
-			r.Engine, sim.LatestVersion().Version, err)
+			r.BehaviorVersion, sim.LatestVersion().Version, err)
 	}
 	return Run{}, fmt.Errorf("the link does not contain a valid run: %.300w", err)
 }

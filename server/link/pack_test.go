@@ -40,7 +40,7 @@ func runWithAllFields() Run {
 		Overrides: map[string]*sim.NodeSettings{"N-2": override, "N-4": {Heartbeat: &heartbeat}}, Clients: &sim.ClientSettings{Count: &entries, Timeout: &heartbeat},
 		Disk: &sim.DiskSettings{Buffered: &on, Latency: &[2]int64{3, 4}}}
 	term, vote := raft.Term(7), raft.None
-	return Run{Engine: "1", Config: config, Source: "title: \"<T> & ü\"\n", Cursor: 12, Digest: &trace.Digest{Events: 2, Sum: []byte("12345678"), Checks: []byte("ab")}, Actions: []sim.Action{
+	return Run{BehaviorVersion: "1", Config: config, Source: "title: \"<T> & ü\"\n", Cursor: 12, Digest: &trace.Digest{Events: 2, Sum: []byte("12345678"), Checks: []byte("ab")}, Actions: []sim.Action{
 		{Do: sim.Deliver, Message: 7},
 		{Do: sim.Reorder, Message: 7, After: 9},
 		{Do: sim.Reorder, Message: 1, After: 1},
@@ -226,7 +226,7 @@ func TestFixtureSetsEveryField(t *testing.T) {
 func TestPackRoundTripsMessageIDs(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	for range 300 {
-		run := Run{Engine: sim.LatestVersion().Version, Scenario: "x", Cursor: r.IntN(100), Actions: []sim.Action{}, Digest: runWithAllFields().Digest}
+		run := Run{BehaviorVersion: sim.LatestVersion().Version, Scenario: "x", Cursor: r.IntN(100), Actions: []sim.Action{}, Digest: runWithAllFields().Digest}
 		for range r.IntN(30) {
 			a := sim.Action{Do: sim.Deliver, Node: raft.NodeID(r.IntN(4)), Message: trace.MessageID(r.IntN(5))}
 			if r.IntN(3) == 0 {
@@ -257,7 +257,7 @@ func TestFourHundredActionsFitInAShortURL(t *testing.T) {
 // Playing with running timers repeats one action many times, which should add almost nothing to the
 // link.
 func TestRepeatedActionsCompressWell(t *testing.T) {
-	r := Run{Engine: sim.LatestVersion().Version, Digest: runWithAllFields().Digest}
+	r := Run{BehaviorVersion: sim.LatestVersion().Version, Digest: runWithAllFields().Digest}
 	for range 1000 {
 		r.Actions = append(r.Actions, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: 100}})
 	}

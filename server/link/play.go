@@ -34,7 +34,7 @@ func (r Run) Play(limits budget.Limits) (Outcome, error) {
 		}
 		if err != nil {
 			at := run.Journal().Len()
-			p.Divergence = sim.RejectedActionDivergence(r.findDivergence(run), r.Engine, at, i+1, string(a.Do), err)
+			p.Divergence = sim.RejectedActionDivergence(r.findDivergence(run), r.BehaviorVersion, at, i+1, string(a.Do), err)
 			p.Cursor = min(p.Cursor, at)
 			return p, nil
 		}
@@ -76,9 +76,9 @@ func applyWithinBudget(run *sim.Run, a sim.Action, hasBudget func() bool) (fits 
 func (r Run) findDivergence(run *sim.Run) *sim.Divergence {
 	switch {
 	case r.Digest != nil:
-		return run.FindDivergence(r.Engine, 0, *r.Digest)
+		return run.FindDivergence(r.BehaviorVersion, 0, *r.Digest)
 	case format1Hash(run.Journal()) != r.Hash:
-		return sim.UnverifiableDivergence(r.Engine)
+		return sim.UnverifiableDivergence(r.BehaviorVersion)
 	}
 	return nil
 }
@@ -87,8 +87,8 @@ func (r Run) findDivergence(run *sim.Run) *sim.Divergence {
 // first action.
 func (r Run) newRun(limits budget.Limits) (*sim.Run, error) {
 	settings := r.Config
-	if engine, err := sim.VersionByName(r.Engine); err == nil {
-		settings.Version = engine.Version
+	if version, err := sim.VersionByName(r.BehaviorVersion); err == nil {
+		settings.Version = version.Version
 	} // If the link's behavior version is unknown, the newest version is used.
 	if r.Recording != "" {
 		settings.Implementation = ""
@@ -112,8 +112,8 @@ func (r Run) newRun(limits budget.Limits) (*sim.Run, error) {
 // unknownVersionHint returns advice to append to an error if the run's behavior version is unknown,
 // and "" otherwise.
 func (r Run) unknownVersionHint() string {
-	if _, err := sim.VersionByName(r.Engine); err == nil {
+	if _, err := sim.VersionByName(r.BehaviorVersion); err == nil {
 		return ""
 	}
-	return fmt.Sprintf(" (the link was created with behavior version %.20s, but this program has behavior version %s: open it with the raftplay that created it)", r.Engine, sim.LatestVersion().Version)
+	return fmt.Sprintf(" (the link was created with behavior version %.20s, but this program has behavior version %s: open it with the raftplay that created it)", r.BehaviorVersion, sim.LatestVersion().Version)
 }

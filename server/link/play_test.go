@@ -59,7 +59,7 @@ func TestPlayRejectsInvalidOrOversizedRuns(t *testing.T) {
 		{"a rule with a long name", strings.Repeat("m", 200), func(r *Run) { r.Config.Rules = map[string]bool{strings.Repeat("m", 1000): true} }},
 		{"no such rule", "configuration is invalid: unknown rule", func(r *Run) { r.Config.Rules = map[string]bool{"magic": true} }},
 		{"no such rule, from another behavior version", "created with behavior version 99, but this program has behavior version 4: open it with the raftplay that created it",
-			func(r *Run) { r.Engine, r.Config.Rules = "99", map[string]bool{"magic": true} }},
+			func(r *Run) { r.BehaviorVersion, r.Config.Rules = "99", map[string]bool{"magic": true} }},
 		{"too many nodes", "nodes is 9, but the limit is 7", func(r *Run) { r.Config.Nodes = &nine }},
 		{"too many entries", "maxEntries is 500, but the limit is 64", func(r *Run) { r.Config.MaxEntries = &fast }},
 		{"too many actions", "a link may have at most 50000", func(r *Run) { r.Actions = make([]sim.Action, MaxActions+1) }},
@@ -109,18 +109,18 @@ func TestPlayReportsDivergences(t *testing.T) {
 		change func(*Run)
 	}{
 		{"nothing", good, sim.Divergence{}, 5, func(*Run) {}},
-		{"another behavior version with the same result", good, sim.Divergence{}, 5, func(r *Run) { r.Engine = "0" }},
+		{"another behavior version with the same result", good, sim.Divergence{}, 5, func(r *Run) { r.BehaviorVersion = "0" }},
 		{"a cursor beyond the end", good, sim.Divergence{}, length, func(r *Run) { r.Cursor = 100_000 }},
 		{"a missing action", good, sim.Divergence{Event: after(39) + 1, Text: altered}, 5, func(r *Run) { r.Actions = r.Actions[:39] }},
 		{"an extra action", good, sim.Divergence{Event: length + 1, Text: fmt.Sprintf("starting at event %d. The run was created with behavior version 4, ", length+1)}, 5,
 			func(r *Run) { r.Actions = append(r.Actions[:40:40], sim.Action{Do: sim.Campaign, Node: 1}) }},
 		{"an extra action from another behavior version", good, sim.Divergence{Event: length + 1, Text: "behavior version 0, which this program does not support; the current version is 4"}, 5,
 			func(r *Run) {
-				r.Engine, r.Actions = "0", append(r.Actions[:40:40], sim.Action{Do: sim.Campaign, Node: 1})
+				r.BehaviorVersion, r.Actions = "0", append(r.Actions[:40:40], sim.Action{Do: sim.Campaign, Node: 1})
 			}},
 		{"a behavior version with a long name", good, sim.Divergence{Event: 1, Text: "version 99999999999999999999, which"}, 5,
 			func(r *Run) {
-				r.Engine, r.Digest = strings.Repeat("9", 1000), &trace.Digest{Events: 3, Sum: []byte("12345678"), Checks: []byte("abc")}
+				r.BehaviorVersion, r.Digest = strings.Repeat("9", 1000), &trace.Digest{Events: 3, Sum: []byte("12345678"), Checks: []byte("abc")}
 			}},
 		{"an impossible action at the end", good, sim.Divergence{Event: length + 1, Action: 41, Text: "Action 41 (deliver) cannot be replayed, so the rest of the run is omitted: there is no message m999"}, length,
 			func(r *Run) {
@@ -149,7 +149,7 @@ func TestPlayReportsDivergences(t *testing.T) {
 			got = &sim.Divergence{}
 		}
 		if got.Event != c.want.Event || got.Action != c.want.Action || !strings.Contains(got.Text, c.want.Text) || len(got.Text) > 700 ||
-			(got.Text != "") != (c.want.Text != "") || got.Action > 0 && strings.Contains(got.Text, "The replay differs") || p.Divergence != nil && got.Version != r.Engine {
+			(got.Text != "") != (c.want.Text != "") || got.Action > 0 && strings.Contains(got.Text, "The replay differs") || p.Divergence != nil && got.Version != r.BehaviorVersion {
 			t.Errorf("%s: %+v, want %+v", c.name, got, c.want)
 		}
 	}
@@ -185,8 +185,8 @@ func TestLinksFromOlderBehaviorVersionsReplay(t *testing.T) {
 				t.Errorf("a link from an older behavior version replays differently: %+v", p.Divergence)
 			}
 			again := FromRun(play(t, payload).Run, 5)
-			if p := play(t, mustPack(t, again)); again.Engine != simtest.NextVersion || p.Divergence != nil || !bytes.Equal(journalJSON(p.Run), journalJSON(was.Run)) {
-				t.Errorf("the run replays differently after being shared again with behavior version %s: %+v", again.Engine, p.Divergence)
+			if p := play(t, mustPack(t, again)); again.BehaviorVersion != simtest.NextVersion || p.Divergence != nil || !bytes.Equal(journalJSON(p.Run), journalJSON(was.Run)) {
+				t.Errorf("the run replays differently after being shared again with behavior version %s: %+v", again.BehaviorVersion, p.Divergence)
 			}
 		})
 	}

@@ -19,14 +19,14 @@ import (
 // Run is the content of a link. It has no events, because replaying the actions from the
 // configuration reproduces them.
 type Run struct {
-	Engine   string        `json:"engine"`             // Engine is the behavior version that created the run. It defines the profiles and defaults.
-	Config   sim.Settings  `json:"config"`             // Config holds only the settings that differ from the profile and the defaults.
-	Scenario string        `json:"scenario,omitempty"` // Scenario is the name of the built-in scenario that describes the run, if any. See also [Run.LocalScenario].
-	Source   string        `json:"source,omitempty"`   // Source is the YAML of a custom scenario. A link has at most one of Scenario and Source.
-	Actions  []sim.Action  `json:"actions"`
-	Cursor   int           `json:"at"`               // Cursor is the event to show, or 0 for the state before the first event.
-	Digest   *trace.Digest `json:"digest,omitempty"` // Digest summarizes the original events, so that a replay can detect a divergence.
-	Hash     string        `json:"hash,omitempty"`   // Hash takes the place of Digest in format 1. See [format1Hash].
+	BehaviorVersion string        `json:"engine"`             // BehaviorVersion is the version that created the run. It defines the profiles and defaults.
+	Config          sim.Settings  `json:"config"`             // Config holds only the settings that differ from the profile and the defaults.
+	Scenario        string        `json:"scenario,omitempty"` // Scenario is the name of the built-in scenario that describes the run, if any. See also [Run.LocalScenario].
+	Source          string        `json:"source,omitempty"`   // Source is the YAML of a custom scenario. A link has at most one of Scenario and Source.
+	Actions         []sim.Action  `json:"actions"`
+	Cursor          int           `json:"at"`               // Cursor is the event to show, or 0 for the state before the first event.
+	Digest          *trace.Digest `json:"digest,omitempty"` // Digest summarizes the original events, so that a replay can detect a divergence.
+	Hash            string        `json:"hash,omitempty"`   // Hash takes the place of Digest in format 1. See [format1Hash].
 	// Recording holds the replies of nodes that ran another program, so that the run plays without
 	// that program. It is empty for built-in implementations. See [external.Record].
 	Recording string `json:"recording,omitempty"`
@@ -46,11 +46,11 @@ func FromRun(run *sim.Run, cursor int) Run { return FromRunYielding(run, cursor,
 func FromRunYielding(run *sim.Run, cursor int, yield func()) Run {
 	d := run.Journal().Digest(0, run.Journal().Len(), yield)
 	return Run{
-		Engine:  sim.LatestVersion().Version,
-		Config:  sim.MinimalSettings(run.Config()),
-		Actions: slices.Clone(run.Actions()),
-		Cursor:  cursor,
-		Digest:  &d,
+		BehaviorVersion: sim.LatestVersion().Version,
+		Config:          sim.MinimalSettings(run.Config()),
+		Actions:         slices.Clone(run.Actions()),
+		Cursor:          cursor,
+		Digest:          &d,
 
 		Recording: recordReplies(run),
 	}
@@ -91,7 +91,7 @@ func ID(payload string) string {
 // names a built-in scenario that no longer exists, and an error if Source cannot be parsed.
 func (r Run) LoadScenario() (*scenarios.Scenario, error) {
 	if r.Source != "" {
-		s, err := scenarios.ParseWithVersion(r.Engine, cmp.Or(r.Scenario, "scenario")+".yaml", []byte(r.Source))
+		s, err := scenarios.ParseWithVersion(r.BehaviorVersion, cmp.Or(r.Scenario, "scenario")+".yaml", []byte(r.Source))
 		if err == nil {
 			s.Private = r.Private
 		}
@@ -100,7 +100,7 @@ func (r Run) LoadScenario() (*scenarios.Scenario, error) {
 	if _, missing := scenarios.Source(r.Scenario); missing != nil {
 		return nil, nil
 	}
-	return scenarios.LoadWithVersion(r.Engine, r.Scenario)
+	return scenarios.LoadWithVersion(r.BehaviorVersion, r.Scenario)
 }
 
 // HasCustomScenario reports whether the run carries the source of a scenario that is not in the

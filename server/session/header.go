@@ -72,7 +72,7 @@ func decodeHeader(job *Job, text []byte) (h header, err error) {
 	}
 	version := h.BehaviorVersion
 	if h.Run != nil { // The scenario was written for the behavior version that recorded the run.
-		version = h.Run.Engine
+		version = h.Run.BehaviorVersion
 	}
 	if h.scenario, err = scenarios.ParseWithVersion(version, h.File, []byte(h.Source)); err == nil {
 		h.scenario.Private = h.Private

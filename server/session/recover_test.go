@@ -528,7 +528,7 @@ func TestSessionFromDivergedLinkReportsDivergence(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if p, err := reloaded.Play(h.Limits.Budget()); err != nil || p.Divergence != nil || reloaded.Engine != simtest.NextVersion {
+	if p, err := reloaded.Play(h.Limits.Budget()); err != nil || p.Divergence != nil || reloaded.BehaviorVersion != simtest.NextVersion {
 		t.Errorf("a new link to the run diverges: %+v, %v", p.Divergence, err)
 	}
 }

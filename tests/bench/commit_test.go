@@ -64,7 +64,7 @@ func TestImplementationsCommitTheSameWorkload(t *testing.T) {
 func BenchmarkCommit(b *testing.B) {
 	for _, l := range workloads {
 		for _, e := range implementations {
-			b.Run(l.String()+"/engine="+e.name, func(b *testing.B) {
+			b.Run(l.String()+"/impl="+e.name, func(b *testing.B) {
 				var total measurement
 				for range b.N {
 					total.add(measure(b, e, l))

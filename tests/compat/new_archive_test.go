@@ -79,7 +79,7 @@ func (a archive) versions(t *testing.T) []string {
 	found := map[string]bool{fmt.Sprint("data file version ", binary.BigEndian.Uint32(a.files[storeFile][userVersionOffset:])): true}
 	for _, payload := range a.readIndex(linksFile) {
 		found["link format "+payload[:1]] = true
-		found["behavior version "+must[link.Run](t)(link.Unpack(payload)).Engine] = true
+		found["behavior version "+must[link.Run](t)(link.Unpack(payload)).BehaviorVersion] = true
 	}
 	for _, file := range a.list(exportsDir) {
 		found["export format "+filepath.Ext(file)[1:]] = true

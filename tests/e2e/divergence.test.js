@@ -179,7 +179,7 @@ serverTest(
     const sockets = []
     /** @type {Record<string, number>[]} */
     const reportedCounts = []
-    let engine = '1'
+    let behaviorVersion = '1'
     const app = await openPage({}, `${server.url}/#/new`, async page => {
       await page.routeWebSocket(/\/live\b/, socket => {
         const upstream = socket.connectToServer()
@@ -191,7 +191,7 @@ serverTest(
         })
         upstream.onMessage(message => {
           const frame = JSON.parse(String(message))
-          socket.send(JSON.stringify(frame.is === 'welcome' ? { ...frame, engine } : frame))
+          socket.send(JSON.stringify(frame.is === 'welcome' ? { ...frame, engine: behaviorVersion } : frame))
         })
       })
     })
@@ -205,7 +205,7 @@ serverTest(
       'with the same version, the page should request only new events',
     )
     await app.button('Retry now').waitFor({ state: 'detached' })
-    engine = '2'
+    behaviorVersion = '2'
     await sockets[1].close({ code: 4005 })
     await app.eventually(async () => assert.equal(reportedCounts.length, 4))
     assert.deepEqual(reportedCounts[3], { 1: 0 })

@@ -1,4 +1,4 @@
-// Package externaltest provides a [protocol.Node] that is backed by Raftplay's own engine. Tests use
+// Package externaltest provides a [protocol.Node] that is backed by Raftplay's own implementation. Tests use
 // it in place of another implementation, and turn off one of its rules to give it a known bug.
 package externaltest
 
@@ -74,7 +74,7 @@ func Factory(o Options) func() (protocol.Node, error) {
 	return func() (protocol.Node, error) { return New(o), nil }
 }
 
-// commandPrefix keeps the engine from interpreting a proposed command.
+// commandPrefix keeps the Raft node from interpreting a proposed command.
 const commandPrefix = "#"
 
 // stopped is the start time of a timer that is not running.
@@ -88,7 +88,7 @@ type node struct {
 
 	now, electionStart, heartbeatStart int64 // milliseconds on the node's own clock
 
-	snapshot string   // snapshot is the simulator's data for the engine's current snapshot.
+	snapshot string   // snapshot is the simulator's data for the Raft node's current snapshot.
 	readIDs  []string // readIDs holds the ID of each read, indexed by its serial number minus 1.
 }
 
@@ -156,7 +156,7 @@ func (n *node) dispatch(request *protocol.Request, reply *protocol.Reply) error 
 		n.step(engine.Input{Kind: engine.Transfer, To: raft.NodeID(request.To)}, "", reply)
 	case protocol.Tick:
 		n.tick(request.Ms, reply)
-	case protocol.Lost: // The engine retries on its next heartbeat.
+	case protocol.Lost: // The Raft node retries on its next heartbeat.
 	default:
 		return fmt.Errorf("unknown operation %q", request.Op)
 	}
@@ -196,7 +196,7 @@ func (n *node) tick(ms int64, reply *protocol.Reply) {
 	}
 }
 
-// step passes an input to the engine and adds its effects to reply. snapshot is the data of the
+// step passes an input to the Raft node and adds its effects to reply. snapshot is the data of the
 // snapshot that the input takes or carries, if any.
 func (n *node) step(in engine.Input, snapshot string, reply *protocol.Reply) {
 	before := n.raft.Observe()
@@ -209,7 +209,7 @@ func (n *node) step(in engine.Input, snapshot string, reply *protocol.Reply) {
 	if after.Log.SnapshotIndex != before.Log.SnapshotIndex {
 		n.snapshot = snapshot
 	}
-	// The engine evicts its cached responses exactly when it replaces its state machine.
+	// The Raft node evicts its cached responses exactly when it replaces its state machine.
 	if m := in.Message; m != nil && m.Type == raft.InstallSnapshot && after.ResponsesEvicted {
 		reply.Applied = append(reply.Applied, protocol.Applied{Index: uint64(m.LastLogIndex), Snapshot: &snapshot})
 	}

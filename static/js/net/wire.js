@@ -9,7 +9,7 @@
 /**
  * The initial configuration of a run. Every field is optional in a request.
  * @typedef {object} Config
- * @property {string} [engine]  the version of the simulator's behavior, which lets old runs replay exactly
+ * @property {string} [engine]  the behavior version, which lets old runs replay exactly
  * @property {number} [nodes]
  * @property {string} [profile]
  * @property {Record<string, boolean>} [rules]
@@ -182,7 +182,7 @@
  * @typedef {object} WelcomeFrame
  * @property {'welcome'} is
  * @property {number} v
- * @property {string} engine
+ * @property {string} engine  the server's behavior version
  * @property {string} session
  * @property {'act'|'watch'} may
  * @property {string} [viewKey] the read-only key for sharing, which only participants with write access receive
@@ -220,7 +220,7 @@
 /**
  * A complete run that the server played without creating a session.
  * @typedef {object} PlayedRun
- * @property {string} engine
+ * @property {string} engine  the server's behavior version
  * @property {Config} config
  * @property {Scenario|null} scenario
  * @property {Event[]} events

@@ -22,7 +22,7 @@ const documentPath = "docs/performance.md"
 // benchmarks lists the arguments of each "go test" command that produces published figures.
 var benchmarks = [][]string{
 	{"./tests/bench", "-bench", "AgainstEtcd", "-benchtime", "60x", "-count", "5"},
-	{"./tests/bench", "-bench", "Commit/nodes=3/outstanding=64/engine=journal|Memory|Seek|Fork", "-benchtime", "300ms", "-count", "3"},
+	{"./tests/bench", "-bench", "Commit/nodes=3/outstanding=64/impl=journal|Memory|Seek|Fork", "-benchtime", "300ms", "-count", "3"},
 	{"./raft/explore", "-bench", "Throughput", "-benchtime", "1x", "-count", "3"},
 	{"./raft/puzzle", "-bench", "Figure7", "-benchtime", "300ms", "-count", "3"},
 }
@@ -124,7 +124,7 @@ func fillTables(document string, r results, label string) (_ string, err error) 
 	}
 	for name, rows := range map[string][][]string{"etcd": etcd, "checker": checker, "puzzle": puzzle, "journal": {
 		{"Measurement", "Result"},
-		{"Bytes allocated per message", cell("Commit/nodes=3/outstanding=64/engine=journal", "B/msg", 1, 0)},
+		{"Bytes allocated per message", cell("Commit/nodes=3/outstanding=64/impl=journal", "B/msg", 1, 0)},
 		{"Bytes retained per event", cell("Memory", "B/event", 1, 0)},
 		{"Milliseconds to seek to any event", cell("Seek", "ns/op", 1e6, 2)},
 		{"Milliseconds to create a branch at any event", cell("Fork", "ns/op", 1e6, 2)},

@@ -10,7 +10,7 @@ import (
 // sampleOutput returns benchmark output that has every published metric.
 func sampleOutput() string {
 	output := `goos: linux
-BenchmarkCommit/nodes=3/outstanding=64/engine=journal-2 	 100	 962.1 B/msg
+BenchmarkCommit/nodes=3/outstanding=64/impl=journal-2 	 100	 962.1 B/msg
 BenchmarkMemory-2 	 1	 290 B/event
 BenchmarkSeek-2 	 9	 90000 ns/op
 BenchmarkSeek-2 	 9	 50000 ns/op

@@ -1,5 +1,5 @@
 // Package labtest creates directories that look like a student's lab. They contain stand-ins for the
-// course's packages and an adapter over Raftplay's own engine, which is not a solution to the lab.
+// course's packages and an adapter over Raftplay's own implementation, which is not a solution to the lab.
 package labtest
 
 import (
@@ -25,7 +25,7 @@ func Course(t testing.TB) map[string]string {
 	return files
 }
 
-// Adapter returns a new lab directory whose Raft package runs Raftplay's engine with the named rules
+// Adapter returns a new lab directory whose Raft package runs Raftplay's own implementation with the named rules
 // turned off. The test's working directory must be inside Raftplay's module.
 func Adapter(t testing.TB, off ...string) string {
 	t.Helper()

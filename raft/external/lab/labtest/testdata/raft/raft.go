@@ -1,4 +1,4 @@
-// Package raft gives Raftplay's own engine the interface of a lab solution. It contains no part of
+// Package raft gives Raftplay's own implementation the interface of a lab solution. It contains no part of
 // the protocol, and it works only in the lab host, which runs one node in each process.
 package raft
 
@@ -27,8 +27,8 @@ const tickMs = 25
 // retryMs is the time after which the adapter may repeat a RequestVote that has no reply.
 const retryMs = 100
 
-// engine outlives a crash, because the engine itself decides which of its state is persistent.
-var engine protocol.Node
+// raftNode outlives a crash, because it decides which of its state is persistent.
+var raftNode protocol.Node
 
 var rules = externaltest.Rules(strings.Fields(disabledRules)...)
 
@@ -42,7 +42,7 @@ type ApplyMsg struct {
 	SnapshotIndex int
 }
 
-// Envelope carries one of the engine's messages. The engine reads only From and Payload.
+// Envelope carries one of the Raft node's messages. The Raft node reads only From and Payload.
 type Envelope struct {
 	From    int
 	Payload string
@@ -74,7 +74,7 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 				panic(err)
 			}
 		}
-		engine = externaltest.New(externaltest.Options{Rules: rules, NoInferred: true})
+		raftNode = externaltest.New(externaltest.Options{Rules: rules, NoInferred: true})
 		start := protocol.Request{Op: protocol.Start, ID: me + 1, Seed: rand.Uint32()}
 		for i := range peers {
 			start.Peers = append(start.Peers, i+1)
@@ -98,11 +98,11 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 	return rf
 }
 
-// step passes a request to the engine and carries out its effects, except for sending replies.
+// step passes a request to the Raft node and carries out its effects, except for sending replies.
 func (rf *Raft) step(request protocol.Request) *protocol.Reply {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	reply, err := engine.Handle(&request)
+	reply, err := raftNode.Handle(&request)
 	if err != nil {
 		panic(err)
 	}
