@@ -116,6 +116,20 @@ chromiumTest(
   BLOCKED,
 )
 
+chromiumTest(
+  'a command of the palette that needs a session waits for the simulator',
+  async openPage => {
+    const { hold, release } = holdDownload()
+    const app = await openPage(NO_CACHE, `${site.url}/#/scenario/first-election`, hold)
+    await app.waitForStep()
+    await app.runCommand('Open the model checker')
+    await progressBar(app).waitFor()
+    release()
+    await app.page.locator('rp-search form').waitFor()
+  },
+  BLOCKED,
+)
+
 serverTest('the preview of every lesson has as many events as the session that takes over', async (_, server) => {
   const lessons = await listLessons(server.url)
   assert.ok(lessons.length > 5)

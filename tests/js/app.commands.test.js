@@ -172,6 +172,32 @@ test('a lesson offers no actions, and opens the playground for a command that ne
   assert.deepEqual([calls, store.view.filter], [[['showSessionScreen', 'playground']], { node: 2 }])
 })
 
+test('the preview of a lesson postpones every command that needs a session or the playground', () => {
+  const scenario = /** @type {any} */ ({ sections: [] })
+  const { commands, calls, store } = getCommands({
+    cursor: electedAt,
+    sessionScreen: 'player',
+    scenario,
+    preview: 'shown',
+  })
+  const independent = ['Playback', 'View', 'Presentation', 'Settings', 'Go to', 'Help', 'Learn']
+  const postponed = commands.filter(({ group }) => !independent.includes(group))
+  for (const { run } of postponed) run()
+  assert.deepEqual(
+    calls.map(([method]) => method),
+    postponed.map(() => 'afterPreview'),
+  )
+
+  const [, resume] = calls[postponed.findIndex(({ label }) => label === 'Open the model checker')]
+  calls.length = 0
+  store.set({ preview: '' })
+  resume()
+  assert.deepEqual(calls, [
+    ['showSessionScreen', 'playground'],
+    ['showPanel', 'search'],
+  ])
+})
+
 test('highlighting keeps the text intact for any query', () => {
   assert.deepEqual(splitAtMatches('Crash N-2 of 12', '2 cra'), ['', 'Cra', 'sh N-', '2', ' of 12'])
   for (const query of ['', '(', '\\', '[a', '5.4.*', '$1', 'İ'])

@@ -32,7 +32,7 @@ export class App extends Viewer {
   #session = null
   /** Counts the calls to `openLink`, so that only the latest one opens its session. */
   #linkCount = 0
-  /** Cancels the pending call of `#afterPreview`. */
+  /** Cancels the pending call of `afterPreview`. */
   #stopAwaitingSession = () => {}
   #actionQueue = this.#createActionQueue(null)
   /** The session that was just created from a link, and how the link asks to show it. */
@@ -376,7 +376,7 @@ export class App extends Viewer {
    * @param {import('./store.js').SessionScreen} sessionScreen
    */
   showSessionScreen(sessionScreen) {
-    if (this.store.view.preview) return this.#afterPreview(() => this.showSessionScreen(sessionScreen))
+    if (this.store.view.preview) return this.afterPreview(() => this.showSessionScreen(sessionScreen))
     const { session, key } = this.store.view
     if (sessionScreen === 'player' && history.state?.openedFromPlayer) return history.back()
     if (sessionScreen === 'playground' && parseRoute(location.hash).page === 'scenario')
@@ -387,7 +387,7 @@ export class App extends Viewer {
   }
 
   /** Calls `run` when the previewed lesson has a session, in place of any earlier `run`. @param {() => void} run */
-  #afterPreview(run) {
+  afterPreview(run) {
     const { view } = this.store
     this.store.set({ preview: 'blocked' })
     this.#stopAwaitingSession()

@@ -57,6 +57,9 @@ const GROUPS = /** @type {const} */ ([
   'Learn',
 ])
 
+/** The groups whose commands need a session, or the playground, which needs one too. @type {CommandGroup[]} */
+const SESSION_GROUPS = ['Filter', 'Branches', 'Model checker', 'Share']
+
 /**
  * Lists the commands for the current state.
  * @param {App} app
@@ -86,12 +89,12 @@ export function listCommands(app, openDialog, scenarios = [], query = '') {
   ]
     .filter(({ hidden }) => !hidden)
     .map(command => (hasRun && needsPlayground(app, command) ? runInPlayground(app, command) : command))
+    .map(command => (SESSION_GROUPS.includes(command.group) ? runAfterPreview(app, command) : command))
 }
 
 /**
  * Reports whether the page must switch from the player to the playground before a command runs. The player has no
- * filter and no
- * branches, and except in a challenge, it shows only the scripted run, one step at a time.
+ * filter and no branches, and except in a challenge, it shows only the scripted run, one step at a time.
  * @param {App} app
  * @param {Command} command
  */
@@ -106,6 +109,15 @@ const runInPlayground = (app, command) => ({
     app.showSessionScreen('playground')
     command.run()
   },
+})
+
+/**
+ * Makes a command wait for the session if the player shows a lesson that does not have one yet.
+ * @param {App} app @param {Command} command @returns {Command}
+ */
+const runAfterPreview = (app, command) => ({
+  ...command,
+  run: () => (app.store.view.preview ? app.afterPreview(command.run) : command.run()),
 })
 
 /**
