@@ -5,6 +5,7 @@ import assert from 'node:assert/strict'
 import { crc32, deflateSync } from 'node:zlib'
 import { assertAccessible } from './axe.js'
 import { chromiumTest, serverTest } from './harness.js'
+import { EMBED_PAGE } from './server.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
@@ -119,7 +120,7 @@ chromiumTest('an embedded run also shows the divergence notice', async (openPage
   const payload = (await app.share()).split('#/r/')[1]
   const embed = await openPage(
     { viewport: { width: 640, height: 420 } },
-    `${server.url}/embed#${corruptEventCheck(payload, 9)}`,
+    `${server.url}/${EMBED_PAGE}#${corruptEventCheck(payload, 9)}`,
   )
   await embed.waitForText(/^The replay differs from the recorded run, starting/)
   await assertAccessible(embed, 'divergence notice in an embed')

@@ -238,6 +238,7 @@ chromiumTest(
     } finally {
       await rm(directory, { recursive: true })
     }
+    if (ON_SITE) return // An isolated page requires response headers that a plain file server does not send.
     const isolationHeaders = {
       'Cross-Origin-Opener-Policy': 'same-origin',
       'Cross-Origin-Embedder-Policy': 'require-corp',
