@@ -30,11 +30,14 @@ crossBrowserTest('a remote steps through a whole lesson in large type, with two 
   const { page } = app
   await present(app)
   await page.getByRole('heading', { name: 'A stale leader' }).waitFor()
-  const pressUntil = (/** @type {import('playwright-core').Locator} */ target) =>
-    app.eventually(async () => {
-      if (!(await target.isVisible())) await page.keyboard.press('PageDown')
-      await target.waitFor({ timeout: 150 })
-    })
+  // The limit counts presses rather than seconds, because a busy machine takes long to draw a whole lesson.
+  const pressUntil = async (/** @type {import('playwright-core').Locator} */ target) => {
+    for (let presses = 0; !(await target.isVisible()); presses++) {
+      assert.ok(presses < 300, `could not reach ${target} with Page Down`)
+      await page.keyboard.press('PageDown')
+      await target.waitFor({ timeout: 150 }).catch(() => {})
+    }
+  }
   await pressUntil(page.locator('.question'))
   await page.getByText('Network partition').waitFor()
   await assertLargeType(app)
