@@ -360,6 +360,14 @@ export class AppPage {
     })
   }
 
+  /** Opens the same session in another tab of the same browser. */
+  async openSecondTab() {
+    const { session, key } = await this.session()
+    const tab = new AppPage(await this.page.context().newPage())
+    await tab.page.goto(new URL(`#/s/${session}/${key}`, this.page.url()).href)
+    return tab
+  }
+
   /** Returns the page's copy of the current branch's events. @returns {Promise<unknown[]>} */
   events() {
     return this.diagram.evaluate(element => {

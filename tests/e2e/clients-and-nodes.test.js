@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
-import { chromiumTest, serverTest } from './harness.js'
+import { chromiumTest } from './harness.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
@@ -129,7 +129,7 @@ chromiumTest('the inspector shows a leader’s state, log and followers, and wor
   assert.ok(await app.isFocused(app.nodeHeader(1)))
 })
 
-serverTest('an open menu follows the state, and does not cover its node', async openPage => {
+chromiumTest('an open menu follows the state, and does not cover its node', async openPage => {
   const app = await openPage({ viewport: { width: 1366, height: 500 } })
   const node = app.page.locator('rp-cluster [data-node="1"]')
   await node.press('m')
@@ -137,7 +137,7 @@ serverTest('an open menu follows the state, and does not cover its node', async 
   const [a, b] = [await node.boundingBox(), await app.page.getByRole('menu').boundingBox()]
   assert.ok(a && b)
   assert.ok(a.x >= b.x + b.width || b.x >= a.x + a.width || a.y >= b.y + b.height || b.y >= a.y + a.height)
-  const other = await openPage({}, app.page.url())
+  const other = await app.openSecondTab()
   await other.elect(1)
   await app.menuItem('Time out').and(app.page.locator('[aria-disabled]')).waitFor()
   await app.menuItem('Transfer leadership to').click()
@@ -147,11 +147,11 @@ serverTest('an open menu follows the state, and does not cover its node', async 
   await app.waitForRole(1, 'follower', 1)
 })
 
-serverTest('the command dialog selects its suggestion and addresses the current leader', async openPage => {
+chromiumTest('the command dialog selects its suggestion and addresses the current leader', async openPage => {
   const app = await openPage()
   await app.button('Send a command').click()
   await app.dialog.waitFor()
-  await (await openPage({}, app.page.url())).elect(2)
+  await (await app.openSecondTab()).elect(2)
   await app.dialog.getByRole('option', { name: 'N-2 (leader)', selected: true }).waitFor({ state: 'attached' })
   await app.page.keyboard.type('set y 2')
   await assertAccessible(app, 'command dialog')

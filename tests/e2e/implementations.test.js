@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { fileURLToPath } from 'node:url'
-import { chromiumTest, serverTest } from './harness.js'
+import { chromiumTest } from './harness.js'
 import { startServer } from './server.js'
 
 chromiumTest('a run replays on etcd, with its own messages, output and limits', async openPage => {
@@ -40,7 +40,7 @@ chromiumTest('disk latency and per-node rules are unavailable for another implem
   await app.dialog.getByText('has rules and parameters to override').waitFor({ state: 'attached' })
 })
 
-serverTest(
+chromiumTest(
   'a recording disables every action, but can be replayed on another implementation',
   async (openPage, server) => {
     const example = fileURLToPath(new URL('../../docs/examples/node.py', import.meta.url))

@@ -156,7 +156,7 @@ chromiumTest('the actions stay while the pointer moves to them, and close when i
   assert.equal(await app.popover.isVisible(), false)
 })
 
-serverTest('the actions follow their message in the tab order, and close when it is gone', async openPage => {
+chromiumTest('the actions follow their message in the tab order, and close when it is gone', async openPage => {
   const app = await openPage()
   await startElection(app)
   const handle = app.messageHandle(TO_2)
@@ -172,7 +172,7 @@ serverTest('the actions follow their message in the tab order, and close when it
   await handle.press('Shift+F10')
   await app.popover.getByRole('button', { name: 'More actions' }).click()
   await app.menuItem('Duplicate').waitFor()
-  const other = await openPage({}, app.page.url())
+  const other = await app.openSecondTab()
   await other.messageHandle(TO_2).click()
   await app.menuItem('Duplicate').waitFor({ state: 'hidden' })
   await app.popover.getByText('RequestVote from N-1 to N-2').waitFor({ state: 'hidden' })
