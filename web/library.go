@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"net/http"
+	"net/url"
 	"strings"
 	"sync"
 
@@ -119,6 +120,9 @@ func (s *Server) getScenarioRun(w http.ResponseWriter, r *http.Request) {
 // response, or the scenario's run is sent if compute is nil.
 func (s *Server) serveScenario(w http.ResponseWriter, r *http.Request, cached func(cachedScenario) func() (*asset, error), compute func(*scenarios.Scenario) (any, error)) {
 	name := chi.URLParam(r, "name")
+	if r.URL.RawPath != "" { // The router then matches the escaped path, as it does for "Q%26A".
+		name, _ = url.PathUnescape(name) // The request's URL has been parsed, so its escapes are valid.
+	}
 	s.serveFromJob(w, r, func(ctx context.Context, job *session.Job) (*asset, error) {
 		if b, known := s.library[alias.Scenarios.Resolve(name)]; known && s.localScenario(name) == nil {
 			return cached(b)()

@@ -4,6 +4,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -148,5 +149,25 @@ func TestSwaggerUIHasStrictPolicy(t *testing.T) {
 	resp.Body.Close()
 	if policy := resp.Header.Get("Content-Security-Policy"); resp.StatusCode != http.StatusOK || !strings.Contains(policy, "script-src 'self' 'sha256-") || strings.Contains(policy, "http") {
 		t.Errorf("status %d, %s", resp.StatusCode, policy)
+	}
+}
+
+func TestScenarioNamesMayContainReservedCharacters(t *testing.T) {
+	s := newTestServer(t, nil)
+	names := []string{"week 1", "Q&A", "a+b,c;d=e@f", "100%", "a%26b", "a%26b&c", "what #1", "Wöche (1)"}
+	files := map[string]string{}
+	for _, name := range names {
+		files[name+".yaml"] = localLesson
+	}
+	s.addLocalScenarios(files)
+	for _, name := range names {
+		// Browsers escape more characters than PathEscape does.
+		for _, escaped := range []string{url.PathEscape(name), strings.ReplaceAll(url.QueryEscape(name), "+", "%20")} {
+			for _, path := range []string{"/api/scenarios/" + escaped, "/api/scenarios/" + escaped + "/run"} {
+				if status, text := s.request(http.MethodGet, path, "", nil); status != http.StatusOK {
+					t.Errorf("GET %s: status %d, %.100s", path, status, text)
+				}
+			}
+		}
 	}
 }
