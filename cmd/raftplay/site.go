@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/dustin/go-humanize"
@@ -66,6 +68,9 @@ func (o *siteOptions) writeSite(ctx context.Context, cmd *cli.Command) (err erro
 		return errors.New("--no-library requires at least one scenario file or directory")
 	case !o.singleFile && isFile(o.output):
 		return fmt.Errorf("%s is a file; pass a directory, or add --single-file", o.output)
+	case o.singleFile && isFile(o.output) && !slices.Contains([]string{".html", ".htm"}, strings.ToLower(filepath.Ext(o.output))):
+		// If the user forgets the value of -o, the first scenario takes its place.
+		return fmt.Errorf("%s exists and is not an HTML file; pass a name such as raftplay.html to --output", o.output)
 	}
 	if cmd.NArg() > 0 {
 		if o.Scenarios, err = watch.Open(cmd.Args().Slice(), slog.New(slog.DiscardHandler)); err != nil {

@@ -21,12 +21,15 @@ func TestSiteRefusesBadInputAndWritesNothing(t *testing.T) {
 		"failing.yaml":    "title: Failing\nnodes: 3\nsteps:\n  - timeout: N-1\n  - expect: {leaders: N-2}\n",
 		"private.yaml":    string(challenge),
 		"published.yaml":  strings.Replace(string(challenge), "\nchallenge:\n", "\nchallenge:\n  publishSolution: true\n", 1),
+		"old.html":        "",
 		"empty/notes.txt": "",
 	})
 	const accepted = "WebAssembly module"
 	for args, want := range map[string]string{
-		"":                                           "--output must name",
-		"-o good.yaml":                               "add --single-file",
+		"":             "--output must name",
+		"-o good.yaml": "add --single-file",
+		"--single-file -o good.yaml published.yaml":  "good.yaml exists and is not an HTML file",
+		"--single-file -o old.html":                  accepted,
 		"-o public --no-library":                     "requires at least one scenario",
 		"-o public --server raft.example.edu":        "expected an http or https URL",
 		"-o public missing.yaml":                     "missing.yaml",
