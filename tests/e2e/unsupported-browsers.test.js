@@ -38,6 +38,19 @@ chromiumTest(
   { expected: /^error: $/ }, // syntax errors from the replaced modules
 )
 
+chromiumTest(
+  'a current browser is not called outdated when the page’s files fail to load',
+  async (openPage, { url }) => {
+    for (const path of PATHS) {
+      const { page } = await openPage({}, `${url}/${path}`, async page => {
+        await page.route(/\.(css|js)$/, route => route.abort())
+      })
+      assert.doesNotMatch(await page.locator('body').innerText(), /newer browser/)
+    }
+  },
+  { expected: /net::ERR_FAILED/ },
+)
+
 chromiumTest('a browser with JavaScript disabled shows that the page needs it', async (openPage, { url }) => {
   for (const path of PATHS) {
     const { page } = await openPage({ javaScriptEnabled: false }, `${url}/${path}`)
