@@ -57,7 +57,7 @@ func newAssetServer(from fs.FS, reload, localOnly bool, site api.Site) (*assetSe
 // deployment. The embed page needs none of that, because it shares no links.
 func (a *assetServer) newFile(name string, content []byte) *asset {
 	if name == "index.html" {
-		content = bytes.Replace(a.site.InsertInto(content), []byte("<title>"), []byte("<script>"+trailingSlashScript+"</script>\n<title>"), 1)
+		content = bytes.Replace(a.site.InsertInto(content), []byte("<title>"), []byte("<script>"+TrailingSlashScript+"</script>\n<title>"), 1)
 	}
 	return newAsset(contentTypeOf(name), content)
 }

@@ -79,10 +79,12 @@ func (s *Server) pageURL(r *http.Request) string {
 	return scheme + "://" + r.Host + s.BasePath + "/"
 }
 
-// trailingSlashScript reloads the main page at /raft/ if it was opened at /raft, where its relative
-// URLs would miss the server. The server cannot redirect instead if a proxy removes the base path,
-// because both requests then arrive as "/".
-const trailingSlashScript = `/(\/|\.html)$/.test(location.pathname)||(location.pathname+="/")`
+// TrailingSlashScript reloads the main page at /raft/ if it was opened at /raft, where its relative
+// URLs would miss its files. Some static hosts do not redirect such a request, and the server cannot
+// if a proxy removes the base path, because both requests then arrive as "/". The script does nothing
+// after a redirect, which would otherwise loop on a host that removes trailing slashes.
+const TrailingSlashScript = `/(\/|\/index|\.html?)$/.test(location.pathname)||` +
+	`performance.getEntriesByType("navigation")[0]?.redirectCount||(location.pathname+="/")`
 
 // scriptHashSource returns the Content-Security-Policy source that allows an inline script.
 func scriptHashSource(script string) string {

@@ -123,13 +123,13 @@ func setCommonHeaders(h http.Header) {
 }
 
 // setDocumentHeaders sets the additional security headers of an HTML document. They forbid inline
-// scripts other than trailingSlashScript, resources from other origins and, unless framable is true,
+// scripts other than TrailingSlashScript, resources from other origins and, unless framable is true,
 // framing.
 func setDocumentHeaders(w http.ResponseWriter, r *http.Request, framable bool) {
 	// List the WebSocket URLs explicitly, because older browsers do not match them against 'self'.
 	// checkOrigin has already validated r.Host.
 	sockets := "ws://" + r.Host + " wss://" + r.Host
-	policy := "default-src 'none'; script-src 'self' " + scriptHashSource(trailingSlashScript) + "; style-src 'self'; connect-src 'self' " + sockets +
+	policy := "default-src 'none'; script-src 'self' " + scriptHashSource(TrailingSlashScript) + "; style-src 'self'; connect-src 'self' " + sockets +
 		"; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'"
 	if !framable { // a framable page omits the directive, because "*" does not match file: URLs
 		policy += "; frame-ancestors 'none'"

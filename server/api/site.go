@@ -29,6 +29,11 @@ type StaticSite struct {
 	NoLibrary bool   `json:"noLibrary,omitempty"` // NoLibrary hides the built-in scenarios.
 	Responses string `json:"responses"`           // Responses is the index of precomputed GET responses.
 	Handout   string `json:"handout"`             // Handout is the template of the HTML export.
+
+	// SingleFile is true if the page holds all of these files. Such a site has no embed page.
+	SingleFile bool `json:"singleFile,omitempty"`
+	// ScenarioHashes maps the name of each of the site's own scenarios to a hash of its text.
+	ScenarioHashes map[string]string `json:"scenarioHashes,omitempty"`
 }
 
 // InsertInto returns a copy of an HTML document with s in a meta tag before the title, or at the

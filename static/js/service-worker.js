@@ -9,7 +9,8 @@
  * The parts of ServiceWorkerGlobalScope that this file uses, which TypeScript cannot declare together with the DOM.
  * Package site puts the assignment of `raftplayDeployment` in front of this script.
  * @typedef {object} WorkerScope
- * @property {{version: string, documents: Record<string, string>, files: string[]}} raftplayDeployment
+ * @property {{version: string, documents: Record<string, string>, files: Record<string, string>}} raftplayDeployment
+ *   `files` maps each path to its Subresource Integrity metadata.
  * @property {ServiceWorkerRegistration} registration
  * @property {{claim: () => Promise<void>}} clients
  * @property {() => Promise<void>} skipWaiting
@@ -70,17 +71,21 @@ async function findCached(url) {
 async function fillCache() {
   const cache = await caches.open(CACHE_NAME)
   await Promise.all(
-    files.map(async file => {
+    Object.entries(files).map(async ([file, integrity]) => {
       const url = scope + file
       if (await cache.match(url, { ignoreVary: true })) return
-      const response = (await findCached(url)) ?? (await fetch(url))
-      // Some hosts answer a request for a missing file with their home page or a login page.
-      if (!response.ok || response.headers.get('Content-Type')?.startsWith('text/html'))
-        throw new Error(`${file} is missing from the site`)
-      await cache.put(url, response)
+      await cache.put(url, (await findCached(url)) ?? (await download(url, integrity)))
     }),
   )
 }
+
+/**
+ * Downloads a file and rejects any other content, which would stay in the cache for good. A host can send part of a file
+ * during an upload, or its home page in place of a missing file. The browser's HTTP cache may hold such a response too.
+ * @param {string} url
+ * @param {string} integrity
+ */
+const download = (url, integrity) => fetch(url, { integrity }).catch(() => fetch(url, { integrity, cache: 'reload' }))
 
 /** Deletes the caches of other versions that no open page uses. */
 async function deleteUnusedCaches() {

@@ -48,6 +48,8 @@ const run = promisify(execFile)
  * @typedef {{url: string, requests: string[], stop: () => Promise<void>}} TestSite
  */
 
+/** @typedef {{headers: Record<string, string>, body: Buffer}} FileResponse */
+
 /** Serves the default site. @returns {Promise<TestSite>} */
 export async function startSite() {
   return serveDirectory(await sharedSite())
@@ -139,9 +141,10 @@ async function removeOldSites() {
  * Serves a directory under a sub-path on a free port. Files are read for each request, so a test can replace them.
  * Any other path gets status 404, and any method other than GET or HEAD gets status 405.
  * @param {string} directory
+ * @param {(name: string, response: FileResponse) => void} [alter]  changes the response for a file, to imitate other hosts
  * @returns {Promise<TestSite>}
  */
-export async function serveDirectory(directory) {
+export async function serveDirectory(directory, alter) {
   /** @type {string[]} */
   const requests = []
   const server = createServer(async (request, response) => {
@@ -152,7 +155,10 @@ export async function serveDirectory(directory) {
     const body = pathname.startsWith(`${SUB_PATH}/`) && (await readFile(file).catch(() => null))
     if (!body) return void response.writeHead(404).end()
     const type = CONTENT_TYPES[path.extname(file)] ?? 'application/octet-stream'
-    response.writeHead(200, { 'Content-Type': type, 'Content-Length': body.length }).end(body)
+    /** @type {FileResponse} */
+    const reply = { headers: { 'Content-Type': type }, body }
+    alter?.(path.relative(directory, file), reply)
+    response.writeHead(200, { ...reply.headers, 'Content-Length': reply.body.length }).end(reply.body)
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const { port } = /** @type {import('node:net').AddressInfo} */ (server.address())

@@ -1,7 +1,7 @@
 // Tests the address bar and the links of the static site, and how it treats features that need a server.
 
 import assert from 'node:assert/strict'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after } from 'node:test'
@@ -18,6 +18,10 @@ after(async () => {
   await site.stop()
   await rm(directory, { recursive: true })
 })
+
+/** Stops the hosts, which must outlive the pages that use them. @type {(() => unknown)[]} */
+const cleanups = []
+after(() => Promise.all(cleanups.map(cleanup => cleanup())))
 
 /** Waits until the address bar holds the link that the Share dialog offers, and returns it. @param {AppPage} app */
 async function waitForAddress(app) {
@@ -177,13 +181,39 @@ serverTest('features that need a server lead to the configured one', async (open
   }
 })
 
-chromiumTest('the single file says that its links open only on this computer', async openPage => {
-  const file = join(directory, 'raftplay.html')
-  await buildSite(file, '--single-file')
-  const app = await openPage({}, `${pathToFileURL(file)}#/playground`)
-  await app.elect(1)
-  await waitForAddress(app)
-  await app.button('Share').click()
-  await app.waitForText('This link points to a file on your computer')
-  assert.deepEqual(await listShareTabs(app), ['Link', 'Export'])
-})
+chromiumTest(
+  'the single file offers no embeds, and says that links to a local file open only on this computer',
+  async openPage => {
+    const file = join(directory, 'raftplay.html')
+    await buildSite(file, '--single-file')
+    const app = await openPage({}, `${pathToFileURL(file)}#/playground`)
+    await app.elect(1)
+    await waitForAddress(app)
+    await app.button('Share').click()
+    await app.waitForText('This link points to a file on your computer')
+    assert.deepEqual(await listShareTabs(app), ['Link', 'Export'])
+
+    // A learning management system serves the file over HTTP, without an embed page.
+    const host = await serveDirectory(directory)
+    cleanups.push(host.stop)
+    const hosted = await openPage({}, `${host.url}/raftplay.html#/playground`)
+    await hosted.button('Share').click()
+    await hosted.page.getByRole('textbox', { name: 'Link', exact: true }).waitFor()
+    assert.deepEqual(await listShareTabs(hosted), ['Link', 'Export'])
+
+    // A mail program opens an attachment at a blob: URL.
+    await writeFile(
+      join(directory, 'mail.html'),
+      `<script type="module">
+      const file = await (await fetch('raftplay.html')).blob()
+      document.body.append(Object.assign(document.createElement('a'), {
+        href: URL.createObjectURL(file) + '#/playground', target: '_blank', textContent: 'Attachment',
+      }))
+    </script>`,
+    )
+    await hosted.page.goto(`${host.url}/mail.html`)
+    const [tab] = await Promise.all([hosted.page.context().waitForEvent('page'), hosted.page.getByRole('link').click()])
+    await tab.getByRole('button', { name: 'Share', exact: true }).click()
+    await tab.getByText('This link points to a file on your computer').waitFor()
+  },
+)

@@ -2,7 +2,9 @@
 
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
+import { once } from 'node:events'
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after } from 'node:test'
@@ -14,6 +16,10 @@ import { buildSite, serveDirectory, sharedSite, startSite } from './site.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'static-site-'))
 after(() => rmSync(folder, { recursive: true }))
+
+/** Stops the hosts, which must outlive the pages that use them. @type {(() => unknown)[]} */
+const cleanups = []
+after(() => Promise.all(cleanups.map(cleanup => cleanup())))
 
 /** The browser logs an error when it cannot check for a new service worker. */
 const FAILED_UPDATE = /fetching the script/
@@ -103,6 +109,91 @@ chromiumTest(
 )
 
 chromiumTest(
+  'files that arrive incomplete are not kept, even if the host marks them as immutable',
+  async openPage => {
+    let isUploading = true
+    const host = await serveDirectory(await sharedSite(), (name, response) => {
+      if (/^(assets|v)\//.test(name)) response.headers['Cache-Control'] = 'max-age=31536000, immutable'
+      if (isUploading && /\.wasm|lesson-player/.test(name)) response.body = response.body.subarray(0, 1000)
+      else if (name.endsWith('.gz')) response.headers['Content-Encoding'] = 'gzip'
+    })
+    cleanups.push(host.stop)
+    const app = await openPage({}, `${host.url}/#/playground`)
+    await app.waitForText('Could not download the simulator.')
+    await app.eventually(async () => {
+      const isInstalling = await app.page.evaluate(
+        async () => (await navigator.serviceWorker.getRegistration())?.installing,
+      )
+      assert.ok(host.requests.some(path => path.includes('lesson-player')) && !isInstalling)
+    })
+
+    isUploading = false
+    await app.button('Retry').click()
+    await app.page.locator('rp-playground main').waitFor()
+    await app.page.reload()
+    await waitUntilCached(app)
+    await host.stop()
+    await (await openTab(app, `${host.url}/#/scenario/first-election`)).waitForText('Part 1 of 8')
+  },
+  { expected: /integrity|Failed to fetch|fetching the script/ },
+)
+
+chromiumTest(
+  'the site opens without the trailing slash, and does not loop on a host that removes the slash',
+  async openPage => {
+    const site = await startSite()
+    cleanups.push(site.stop)
+    const { origin, pathname: base } = new URL(site.url)
+    let removesSlash = false
+    let redirects = 0
+    const host = createServer(async ({ url }, response) => {
+      if (removesSlash && url === `${base}/`) {
+        redirects++
+        return void response.writeHead(302, { Location: base }).end()
+      }
+      const file = await fetch(origin + (url === base ? `${base}/` : url)).catch(
+        () => new Response('', { status: 502 }),
+      )
+      response.writeHead(file.status, { 'Content-Type': file.headers.get('Content-Type') ?? '' })
+      response.end(await file.bytes().catch(() => ''))
+    })
+    await once(host.listen(0, '127.0.0.1'), 'listening')
+    cleanups.push(() => host.close().closeAllConnections())
+    const url = `http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (host.address()).port}${base}`
+
+    const app = await openPage({ serviceWorkers: 'block' }, `${url}#/learn`)
+    await app.page.getByRole('link', { name: 'Log puzzles' }).waitFor()
+    assert.equal(app.page.url(), `${url}/#/learn`)
+
+    removesSlash = true
+    await app.page.goto(url)
+    await app.waitForText('Check the address')
+    assert.equal(redirects, 1)
+  },
+  // The browser preloads the page's files before the page can correct its address.
+  { expected: /status of 404|MIME type|Service Worker registration blocked/ },
+)
+
+chromiumTest('a reload continues a lesson’s session unless the lesson has been edited', async openPage => {
+  const root = join(folder, 'edited')
+  await buildSite(root, '--no-library', writeLesson('First edition'))
+  const host = await serveDirectory(root)
+  cleanups.push(host.stop)
+  const app = await openPage({}, `${host.url}/#/scenario/week-1`)
+  await app.button('Start').click()
+  await app.page.waitForFunction(() => history.state?.player?.key)
+  const session = await app.session()
+  await app.page.reload()
+  await app.waitForStep()
+  assert.deepEqual(await app.session(), session)
+
+  await buildSite(root, '--no-library', writeLesson('Second edition'))
+  await app.page.reload()
+  await app.waitForText('Second edition')
+  await app.waitForText('How many more votes does it need?')
+})
+
+chromiumTest(
   'a new deployment replaces the cached one without breaking an open tab or another site',
   async openPage => {
     // The other site's path is a prefix of the course's path, so its service worker sees the course's first visit.
@@ -111,7 +202,7 @@ chromiumTest(
     const deploy = (/** @type {string} */ title) => buildSite(join(root, 'course'), '--no-library', writeLesson(title))
     await deploy('First edition')
     const host = await serveDirectory(root)
-    after(host.stop)
+    cleanups.push(host.stop)
     const course = `${host.url}/course/`
     const other = await openPage({}, `${host.url}/#/learn`)
     await waitUntilCached(other)

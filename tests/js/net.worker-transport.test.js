@@ -100,13 +100,20 @@ test('a precomputed response neither starts the worker nor waits for it', async 
 })
 
 test('the worker answers if a precomputed response cannot be downloaded', async () => {
+  const failures = [
+    () => new Response('', { status: 404 }),
+    () => new Response('<!doctype html>'),
+    () => new Response('["cat'),
+  ]
   for (const missing of ['responses.json', 'catalog.json']) {
-    const { transport, files, becomeReady } = setUp()
-    files[missing] = () => new Response('', { status: 404 })
-    const response = transport.fetch('api/scenarios')
-    const worker = await becomeReady()
-    worker.send({ type: 'response', id: 1, status: 200 })
-    assert.equal((await response).status, 200)
+    for (const failure of failures) {
+      const { transport, files, becomeReady } = setUp()
+      files[missing] = failure
+      const response = transport.fetch('api/scenarios')
+      const worker = await becomeReady()
+      worker.send({ type: 'response', id: 1, status: 201 })
+      assert.equal((await response).status, 201)
+    }
   }
 })
 
@@ -208,6 +215,14 @@ test('after any file fails to download, a retry continues the waiting request', 
       assert.equal((await response).status, 200)
     }
   }
+})
+
+test('an incomplete module counts as a failed download', async () => {
+  const { transport, files, workers } = setUp()
+  files['worker.wasm.gz'] = () => new Response('1234567')
+  await transport.start()
+  assert.match(transport.status.error, /^Could not download the simulator/)
+  assert.equal(workers.length, 0)
 })
 
 test('waiting requests can be failed with the reason why the worker did not load', async () => {

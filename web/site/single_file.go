@@ -16,6 +16,7 @@ func BuildSingleFile(o Options) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	config.Static.SingleFile = true
 	page, err := bundle.InlineDocument(o.Assets, indexFile)
 	if err != nil {
 		return nil, err
@@ -28,7 +29,7 @@ func BuildSingleFile(o Options) ([]byte, error) {
 	}
 	fmt.Fprintf(&embedded, "<template id=\"third-party-notices\">\n%s</template>\n", html.EscapeString(notices))
 	// The inlined script can contain the text of any tag, so search for the end of the body backward.
-	text := string(config.InsertInto(insertPolicy(page.HTML, policy)))
+	text := string(config.InsertInto(insertPolicy(replaceLoadingHint(page.HTML, singleFileLoadingHint), policy)))
 	end := strings.LastIndex(text, "</body>")
 	return []byte(text[:end] + embedded.String() + text[end:]), nil
 }

@@ -8,19 +8,24 @@ package site
 
 import (
 	"bytes"
+	"compress/gzip"
 	"crypto/sha256"
 	_ "embed"
+	"encoding/base64"
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"io"
 	"io/fs"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 
 	"raftplay/scenarios"
 	"raftplay/scenarios/watch"
 	"raftplay/server/api"
+	"raftplay/web"
 	"raftplay/web/bundle"
 	"raftplay/web/handout"
 )
@@ -46,6 +51,7 @@ const (
 	embedFile         = "embed.html"
 	serviceWorkerFile = "service-worker.js"
 	noticesFile       = "third-party-notices.txt"
+	schemaFile        = "schema/scenario.json" // The scenario files that the editor saves refer to it.
 )
 
 // notices holds the licenses of the third-party code in the WebAssembly module and in this program.
@@ -56,8 +62,8 @@ var notices string
 
 // contentPolicy is the server's Content Security Policy without WebSockets and with permission to
 // run the WebAssembly module. It lacks frame-ancestors, which browsers ignore in a meta tag.
-const contentPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self' blob:; style-src 'self'; " +
-	"connect-src 'self'; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'"
+var contentPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval' " + bundle.HashSource([]byte(web.TrailingSlashScript)) +
+	"; worker-src 'self' blob:; style-src 'self'; connect-src 'self'; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'"
 
 // Build returns the files of a site. They refer to each other by relative URLs, so the site works
 // under any path. Errors in the front end include the source position.
@@ -72,12 +78,14 @@ func Build(o Options) (Files, error) {
 	}
 	maps.Copy(files, frontEnd)
 	for _, name := range []string{indexFile, embedFile} {
-		files[name] = config.InsertInto(insertPolicy(files[name], contentPolicy))
+		files[name] = config.InsertInto(insertPolicy(replaceLoadingHint(files[name], siteLoadingHint), contentPolicy))
 	}
+	files[indexFile] = insertBefore(files[indexFile], "<title>", "<script>"+web.TrailingSlashScript+"</script>\n")
 	if err := addServiceWorker(files, o.Assets); err != nil {
 		return nil, err
 	}
-	files[noticesFile] = []byte(notices) // The page never loads this file, so the service worker omits it.
+	// The page never loads these files, so the service worker omits them.
+	files[noticesFile], files[schemaFile] = []byte(notices), scenarios.Schema()
 	return files, nil
 }
 
@@ -116,8 +124,10 @@ func buildWorkerFiles(o Options, urls []string) (Files, api.Site, error) {
 			Text string `json:"text"`
 		}
 		sources := []scenarioFile{}
+		config.ScenarioHashes = map[string]string{}
 		all, _ := o.Scenarios.All()
 		for _, s := range all {
+			config.ScenarioHashes[s.Name] = hash([]byte(s.Text))[:12]
 			sources = append(sources, scenarioFile{s.File, string(scenarios.DecodeText([]byte(s.Text)))})
 		}
 		config.Scenarios = files.addHashed("scenarios", ".json", encodeJSON(sources))
@@ -153,13 +163,13 @@ func addServiceWorker(files Files, assets fs.FS) error {
 	deployment := struct {
 		Version   string            `json:"version"`
 		Documents map[string]string `json:"documents"`
-		Files     []string          `json:"files"`
-	}{Documents: map[string]string{}}
+		Files     map[string]string `json:"files"` // Files maps each path to its integrity metadata.
+	}{Documents: map[string]string{}, Files: map[string]string{}}
 	checksums := hash(worker)
 	for _, name := range files.sortedNames() {
 		checksums += checksumLine(name, files[name])
 		if name != indexFile && name != embedFile && path.Ext(name) != ".map" {
-			deployment.Files = append(deployment.Files, name)
+			deployment.Files[name] = integrityMetadata(files[name])
 		}
 	}
 	deployment.Version = hash([]byte(checksums))[:12]
@@ -173,10 +183,37 @@ func addServiceWorker(files Files, assets fs.FS) error {
 	return nil
 }
 
+// integrityMetadata returns the Subresource Integrity metadata of a file. For a gzip file it also
+// allows the decompressed content, which the browser receives if the host sets Content-Encoding.
+func integrityMetadata(content []byte) string {
+	sum := sha256.Sum256(content)
+	metadata := "sha256-" + base64.StdEncoding.EncodeToString(sum[:])
+	if z, err := gzip.NewReader(bytes.NewReader(content)); err == nil {
+		if decompressed, err := io.ReadAll(z); err == nil {
+			metadata += " " + integrityMetadata(decompressed)
+		}
+	}
+	return metadata
+}
+
 // insertPolicy returns document with the meta tags that replace the server's security headers.
 func insertPolicy(document []byte, policy string) []byte {
 	return insertBefore(document, "<title>", `<meta http-equiv="Content-Security-Policy" content="`+policy+"\">\n"+
 		`<meta name="referrer" content="no-referrer">`+"\n")
+}
+
+// The hints that a document shows if its scripts have not started after a few seconds.
+const (
+	siteLoadingHint = "Still loading? Check the address and reload the page. This page does not work when opened as a local file. " +
+		"To preview the site, run <code>python3 -m http.server</code> in its directory."
+	singleFileLoadingHint = "Still loading? If this page does not start, download the file again and open it directly in a browser."
+)
+
+var loadingHintPattern = regexp.MustCompile(`Still loading\? .*?</p>`)
+
+// replaceLoadingHint returns document with hint in place of the advice to start a server.
+func replaceLoadingHint(document []byte, hint string) []byte {
+	return loadingHintPattern.ReplaceAllLiteral(document, []byte(hint+"</p>"))
 }
 
 // insertBefore returns a copy of document with text before the first occurrence of tag. It panics

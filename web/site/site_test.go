@@ -86,7 +86,7 @@ func checkWorkerFiles(t *testing.T, document []byte, files Files) {
 type deployment struct {
 	Version   string
 	Documents map[string]string
-	Files     []string
+	Files     map[string]string
 }
 
 func parseDeployment(t *testing.T, files Files) (d deployment) {
@@ -99,7 +99,7 @@ func TestSiteCachesEveryFileThatItRefersTo(t *testing.T) {
 	files := build(t, testOptions(t))
 	d := parseDeployment(t, files)
 	cached := Files{}
-	for _, name := range d.Files {
+	for name := range d.Files {
 		cached[name] = files[name]
 	}
 	for _, name := range []string{indexFile, embedFile} {
@@ -148,6 +148,29 @@ func TestPrecomputedRunsNameTheirLessons(t *testing.T) {
 	}
 }
 
+func TestSiteHasTheSchemaThatSavedScenariosName(t *testing.T) {
+	script, err := fs.ReadFile(static.Files, "js/editor/files.js")
+	must(t, err)
+	name := submatches(t, `pageUrl\('(.*?)'\)`, script)[0]
+	if !bytes.Equal(build(t, testOptions(t))[name], scenarios.Schema()) {
+		t.Errorf("the site lacks %s", name)
+	}
+}
+
+func TestLoadingHintsSuitTheDeployment(t *testing.T) {
+	files := build(t, testOptions(t))
+	page, err := BuildSingleFile(testOptions(t))
+	must(t, err)
+	for _, c := range []struct {
+		document []byte
+		want     string
+	}{{files[indexFile], siteLoadingHint}, {files[embedFile], siteLoadingHint}, {page, singleFileLoadingHint}} {
+		if got := submatches(t, `loading-hint">(.*?)</p>`, c.document)[0]; got != c.want {
+			t.Errorf("got the hint %q, want %q", got, c.want)
+		}
+	}
+}
+
 func TestOutputDependsOnlyOnOptions(t *testing.T) {
 	first, second := build(t, testOptions(t)), build(t, testOptions(t)) // The scenarios are in different directories.
 	if !maps.EqualFunc(first, second, bytes.Equal) {
@@ -164,7 +187,7 @@ func TestOutputDependsOnlyOnOptions(t *testing.T) {
 		if d.Version == parseDeployment(t, first).Version {
 			t.Errorf("a site with another %s has the same version", what)
 		}
-		for _, name := range d.Files {
+		for name := range d.Files {
 			if old, found := first[name]; found && !bytes.Equal(old, changed[name]) {
 				t.Errorf("with another %s, %s has the same name but different content", what, name)
 			}

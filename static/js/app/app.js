@@ -8,7 +8,7 @@ import { getDeliverAllCommand } from './keys.js'
 import { explainCause } from '../model/causes.js'
 import { Session, isSessionMissing } from './session.js'
 import { SESSION_DEFAULTS } from './store.js'
-import { readHistoryPosition } from './player-history.js'
+import { canResumeSession, readHistoryPosition } from './player-history.js'
 import { currentHash, formatRoute, navigate, parseRoute, selectsPlayer } from './route.js'
 import { Viewer } from './viewer.js'
 
@@ -168,14 +168,14 @@ export class App extends Viewer {
 
   /**
    * Opens a catalog scenario in the player. If the browser's history entry records a session for the scenario, that
-   * session continues, unless the server has discarded it.
+   * session continues, unless the server has discarded it or the scenario has changed.
    * @param {string} name
    */
   openScenario(name) {
     const saved = readHistoryPosition()
     const { view } = this.store
     if (this.#session && saved?.session === view.session) return this.store.set({ sessionScreen: 'player' })
-    if (!saved?.key) return void this.openLink({ scenario: name })
+    if (!saved || !canResumeSession(saved)) return void this.openLink({ scenario: name })
     this.openSession(saved.session, saved.key, 'player')
     this.#afterConnecting(() => view.branches || this.openLink({ scenario: name }))
   }

@@ -16,7 +16,7 @@ import { EXPORT_FORMATS, downloadExport } from './exports.js'
 import { applyFilter } from './filter-commands.js'
 import { listShortcuts } from './keys.js'
 import { navigate } from './route.js'
-import { canShareLive, sharesLocalFile } from './share-urls.js'
+import { canEmbed, canShareLive } from './share-urls.js'
 import { serverHref } from '../net/site.js'
 import { CONFIG_SETTINGS, listPreferences, resolveRules } from './settings.js'
 import { DEFAULT_SPEED, SPEED_FACTORS } from './store.js'
@@ -346,7 +346,7 @@ function listShareCommands(app, openDialog) {
       hidden: !canShareLive(),
       run: share('live'),
     },
-    { label: 'Embed this run…', keywords: 'iframe', hidden: sharesLocalFile(), run: share('embed') },
+    { label: 'Embed this run…', keywords: 'iframe', hidden: !canEmbed(), run: share('embed') },
     {
       label: 'Export an image…',
       keywords: 'SVG PNG animation picture',

@@ -1,6 +1,7 @@
 // Keeps the player's position in the browser's history entry, so that a reload or the Back and Forward buttons return
 // to the same step of the same session while the address stays #/scenario/NAME.
 
+import { site } from '../net/site.js'
 import { currentLocalScenario } from './local-scenarios.js'
 import { isValidAnswer } from './questions.js'
 
@@ -10,6 +11,7 @@ import { isValidAnswer } from './questions.js'
  * @property {string} session
  * @property {string} key  The session's key, or '' if a reload must start a new session to read the file again.
  * @property {string} scenario
+ * @property {string} [scenarioHash]  The version of the scenario, if it is one of a static site's own.
  * @property {number} step
  * @property {ReadonlyMap<string, Answer|null>} answers
  * @property {number} revealedHints
@@ -20,6 +22,15 @@ import { isValidAnswer } from './questions.js'
 /** Returns the position that the current history entry holds, if any. @returns {PlayerPosition|undefined} */
 export const readHistoryPosition = () => history.state?.player
 
+/** @param {string} name */
+const findScenarioHash = name => Object.entries(site.static?.scenarioHashes ?? {}).find(([key]) => key === name)?.[1]
+
+/**
+ * Reports whether the saved session can continue. It cannot if its scenario's file may have changed.
+ * @param {PlayerPosition} saved
+ */
+export const canResumeSession = saved => Boolean(saved.key) && saved.scenarioHash === findScenarioHash(saved.scenario)
+
 /** @param {import('./store.js').Store} store */
 export function savePlayerPosition(store) {
   const { session, key, scenario, playerStep, answers, revealedHints, branch, cursor } = store.view
@@ -29,6 +40,7 @@ export function savePlayerPosition(store) {
     session,
     key: currentLocalScenario(store) ? '' : key,
     scenario: scenario.name,
+    scenarioHash: findScenarioHash(scenario.name),
     step: playerStep,
     answers,
     revealedHints,

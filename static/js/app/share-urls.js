@@ -22,13 +22,22 @@ export const isLocalhost = hostname => /^(localhost|.*\.localhost|127(\.\d+){3}|
  * such as short links, live sessions and classes. Without an argument, it returns the page's URL without the route.
  * @param {string} [relative]
  */
-export const pageUrl = (relative = '') => new URL(relative, location.href.split(/[?#]/)[0]).href
+export function pageUrl(relative) {
+  const page = location.href.split(/[?#]/)[0]
+  return relative ? new URL(relative, page).href : page // A blob: URL cannot be a base.
+}
 
 /** Returns the base of self-contained links, which is the public URL if one is configured and otherwise this page. */
 export const shareBase = () => site.publicURL ?? pageUrl()
 
-/** Reports whether links point to a file on this computer, as they do in a single-file site without a public URL. */
-export const sharesLocalFile = () => !site.publicURL && globalThis.location?.protocol === 'file:'
+/**
+ * Reports whether links point to a file on this computer, as they do in a single-file site without a public URL. Mail
+ * programs and phones open such a file at a blob: or content: URL.
+ */
+export const sharesLocalFile = () => !site.publicURL && !/^https?:$/.test(globalThis.location?.protocol ?? 'https:')
+
+/** Reports whether links lead to a site with an embed page, which a single file does not have. */
+export const canEmbed = () => Boolean(site.publicURL) || !site.static?.singleFile
 
 /** Reports whether there is a server on which others can follow a run live. */
 export const canShareLive = () => !site.static || Boolean(site.serverURL)

@@ -14,7 +14,7 @@ export function setUpSimulator(files, options) {
   const transport = new WorkerTransport({
     files,
     // Sites that share an origin, as project pages on one host do, must not share their runs.
-    database: `raftplay:${new URL('.', location.href).pathname}`,
+    database: `raftplay:${location.pathname.replace(/[^/]*$/, '')}`,
     fetchFile: fetchSiteFile,
     createWorker: script => new Worker(URL.createObjectURL(new Blob([script], { type: 'text/javascript' }))),
   })

@@ -3,6 +3,7 @@
 
 import { pageUrl } from '../app/share-urls.js'
 import * as api from '../net/api.js'
+import { site } from '../net/site.js'
 import { openMenu } from '../components/menu.js'
 import { download } from '../app/exports.js'
 import { SCENARIO_TEMPLATE, loadDraftBackup } from '../app/drafts.js'
@@ -100,7 +101,8 @@ async function readFile(editor, file) {
 export async function downloadScenario(editor) {
   if (!(await editor.flushEdits())) return
   const { text } = editor.scenarioText
-  download(new Blob([withSchemaComment(text, pageUrl('schema/scenario.json'))]), `${baseFileName(editor)}.yaml`)
+  const saved = site.static?.singleFile ? text : withSchemaComment(text, pageUrl('schema/scenario.json'))
+  download(new Blob([saved]), `${baseFileName(editor)}.yaml`)
 }
 
 /** @param {Editor} editor */

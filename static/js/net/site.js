@@ -7,7 +7,9 @@
  * @property {string} wasm
  * @property {number} wasmBytes
  * @property {string} [scenarios]
+ * @property {Record<string, string>} [scenarioHashes]
  * @property {boolean} [noLibrary]
+ * @property {boolean} [singleFile]
  * @property {string} responses
  * @property {string} handout
  */
@@ -37,11 +39,12 @@ export const serverHref = hash => (site.static ? site.serverURL && site.serverUR
 /**
  * Fetches one of the files that `site.static` names. A single-file site holds them in the document, in base64.
  * @param {string} path  relative to the page
+ * @param {RequestInit} init
  * @returns {Promise<Response>}
  */
-export async function fetchSiteFile(path) {
+export async function fetchSiteFile(path, init) {
   const embedded = document.querySelector(`script[data-file="${CSS.escape(path)}"]`)
-  if (!embedded) return fetch(path)
+  if (!embedded) return fetch(path, init)
   const text = atob(embedded.textContent ?? '')
   const bytes = new Uint8Array(text.length)
   for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i)

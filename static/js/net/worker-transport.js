@@ -30,7 +30,7 @@
  * @typedef {object} WorkerTransportOptions
  * @property {StaticSite} files
  * @property {string} database  The name of the IndexedDB database.
- * @property {(path: string) => Promise<Response>} fetchFile  Reads one of the site's files.
+ * @property {(path: string, init: RequestInit) => Promise<Response>} fetchFile  Reads one of the site's files.
  * @property {(script: Blob) => Pick<Worker, 'postMessage'|'terminate'|'onmessage'|'onerror'>} createWorker
  * @property {() => number} [now]  Returns the time in milliseconds.
  */
@@ -75,9 +75,11 @@ export class WorkerTransport extends EventTarget {
     if (this.status.phase !== 'idle' && this.status.phase !== 'failed') return
     this.#crashTimes = []
     if (!this.#download) {
+      // The browser's cache may hold the damaged file that caused the last failure.
+      const cache = this.status.phase === 'failed' ? 'reload' : 'default'
       this.#setStatus({ phase: 'downloading', progress: 0 })
       try {
-        this.#download = await this.#downloadFiles()
+        this.#download = await this.#downloadFiles({ cache })
       } catch {
         const error =
           'Could not download the simulator. Check your connection and retry. If that fails, reload the page.'
@@ -143,7 +145,10 @@ export class WorkerTransport extends EventTarget {
     try {
       this.#responseIndex ??= this.#fetchFile(responses).then(async file => new Map(Object.entries(await file.json())))
       const file = (await this.#responseIndex).get(path)
-      return file ? await this.#fetchFile(file) : null
+      if (!file) return null
+      const response = await this.#fetchFile(file)
+      await response.clone().json() // The host may have sent part of the file, or its home page.
+      return response
     } catch {
       this.#responseIndex = null
       return null
@@ -220,20 +225,21 @@ export class WorkerTransport extends EventTarget {
     this.dispatchEvent(new Event('change'))
   }
 
-  /** @param {string} path */
-  async #fetchFile(path) {
-    const response = await this.#options.fetchFile(path)
+  /** @param {string} path @param {RequestInit} [init] */
+  async #fetchFile(path, init = {}) {
+    const response = await this.#options.fetchFile(path, init)
     if (!response.ok) throw new Error(`${path}: HTTP status ${response.status}`)
     return response
   }
 
-  async #downloadFiles() {
+  /** @param {RequestInit} init */
+  async #downloadFiles(init) {
     const { files, database } = this.#options
     // Wait for all three even if one fails, so that a failed attempt cannot report progress during the next one.
     const downloads = /** @type {const} */ ([
-      this.#fetchFile(files.worker).then(file => file.blob()),
-      this.#downloadProgram(),
-      files.scenarios ? this.#fetchFile(files.scenarios).then(file => file.json()) : [],
+      this.#fetchFile(files.worker, init).then(file => file.blob()),
+      this.#downloadProgram(init),
+      files.scenarios ? this.#fetchFile(files.scenarios, init).then(file => file.json()) : [],
     ])
     await Promise.allSettled(downloads)
     const [script, bytes, scenarios] = await Promise.all(downloads)
@@ -242,11 +248,11 @@ export class WorkerTransport extends EventTarget {
     return { script, start }
   }
 
-  /** Downloads the WebAssembly program and reports the progress. */
-  async #downloadProgram() {
+  /** Downloads the WebAssembly program and reports the progress. @param {RequestInit} init */
+  async #downloadProgram(init) {
     const { wasm, wasmBytes } = this.#options.files
     const reader = /** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (
-      (await this.#fetchFile(wasm)).body
+      (await this.#fetchFile(wasm, init)).body
     ).getReader()
     const chunks = []
     let received = 0
@@ -255,6 +261,7 @@ export class WorkerTransport extends EventTarget {
       received += read.value.length
       this.#setStatus({ progress: Math.min(1, received / wasmBytes) })
     }
+    if (received < wasmBytes) throw new Error(`${wasm} is incomplete`)
     return new Blob(chunks).arrayBuffer()
   }
 

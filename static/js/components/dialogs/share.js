@@ -1,7 +1,7 @@
 // The share dialog. It copies a self-contained link to the run as soon as it opens, and has the other ways to share
 // on further tabs.
 
-import { canShareLive, pageUrl, shareBase, sharesLocalFile } from '../../app/share-urls.js'
+import { canEmbed, canShareLive, pageUrl, shareBase } from '../../app/share-urls.js'
 import { copyToClipboard } from '../../app/clipboard.js'
 import { describeRetention } from '../../app/retention.js'
 import { Sharing } from '../../app/sharing.js'
@@ -33,7 +33,7 @@ const START_POSITION_LABELS = { start: 'the start', here: 'this event', end: 'th
 const TABS = {
   link: 'Link',
   ...(canShareLive() && { live: 'Live' }),
-  ...(!sharesLocalFile() && { embed: 'Embed' }),
+  ...(canEmbed() && { embed: 'Embed' }),
   export: 'Export',
 }
 
