@@ -50,6 +50,9 @@ async function electWithOneVote(app, node, voter) {
     await app.page.locator('#diagram, main:not(:has(#diagram)) rp-cluster').getByRole('button', { name }).click()
 }
 
+/** Returns an element's rectangle. @param {import('playwright-core').Locator} locator @returns {Promise<DOMRect>} */
+const boxOf = locator => locator.evaluate(element => element.getBoundingClientRect().toJSON())
+
 /** Asserts that the pending messages are in view and that the question overlaps none of them. @param {AppPage} app */
 async function assertMessagesUncovered(app) {
   await app.eventually(async () => {
@@ -83,6 +86,13 @@ serverTest(
     await assertAccessible(lynx, 'join form')
     await joinClass(lynx, 'Lynx')
     await lynx.waitForText('Following the teacher')
+    await lynx.eventually(async () => {
+      const ring = await boxOf(lynx.page.locator('rp-cluster'))
+      const caption = await boxOf(lynx.page.locator('.player-caption'))
+      const actions = await boxOf(lynx.page.locator('.player-actions'))
+      assert.ok(ring.height >= 240 && ring.bottom <= caption.top + 1, 'the caption should leave room for the ring')
+      assert.ok(actions.bottom > PHONE.viewport.height - 30, 'the buttons should be at the bottom of the screen')
+    })
     const other = await openPage({}, `${server.url}/#/c/${code}`)
     await joinClass(other, 'Lynx')
     await other.page.getByRole('heading', { name: /^Lynx 2/ }).waitFor()
@@ -194,6 +204,12 @@ serverTest(
     await question.getByRole('row', { name: 'N-2 term 1 term 1 term 1 term 3' }).waitFor()
     await question.getByRole('button', { name: 'N-1 and N-2' }).click()
     await teacher.waitForText('1 of 1 answered')
+    await teacher.page.setViewportSize(PHONE.viewport)
+    await teacher.eventually(async () => {
+      const results = await boxOf(teacher.page.locator('.class-result'))
+      const dashboard = await boxOf(teacher.page.locator('.class-dashboard'))
+      assert.ok(results.bottom <= dashboard.top + 1, 'on a phone, the results should not overlap the students')
+    })
     assert.equal(await question.locator('.correct').count(), 0)
     await teacher.button('Reveal answer').click()
     await question.locator('.correct', { hasText: 'N-1 and N-2' }).waitFor()
