@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { headerName, headerSize, nodeIconName, formatStatusLine } from '../../static/js/diagram/node-header.js'
 import { describeNodeState } from '../../static/js/model/format.js'
+import { STATE_PARTS } from '../../static/js/model/reported-state.js'
 import { LEADER } from '../../static/js/model/types.js'
 import { makeCluster } from './states.js'
 
@@ -15,6 +16,13 @@ test('a node’s status includes transfers, unflushed writes and non-voter statu
   assert.equal(describeNodeState(leader), 'leader, term 0, transferring leadership to N-2, 1 unflushed write')
   assert.equal(describeNodeState(node({}), 'catching up'), 'catching up, term 0')
   assert.deepEqual([nodeIconName(node({}), 'new node'), nodeIconName(node({}), '')], ['outside', 'follower'])
+})
+
+test('a node that does not report its role does not have the icon of a follower', () => {
+  const unknown = STATE_PARTS.role
+  assert.equal(nodeIconName(node({ unknown }), ''), 'unknown')
+  assert.equal(nodeIconName(node({ unknown, up: 0 }), ''), 'down')
+  assert.equal(nodeIconName(node({ inferred: unknown }), ''), 'follower')
 })
 
 test('a header shrinks from a single line to just the node’s number and term', () => {

@@ -88,6 +88,7 @@ export function drawRoleIcon(make, n, icon, y, size) {
     down: { ...NO_FILL, stroke: '--warn', 'stroke-width': 2.6 },
     paused: { ...NO_FILL, stroke: '--text', 'stroke-width': 2.6 },
     outside: { ...NO_FILL, stroke: '--text', 'stroke-width': 1.6 },
+    unknown: { ...NO_FILL, stroke: '--text', 'stroke-width': 1.6 },
   }
   const scaled = `translate(0 ${roundToTenth(y)}) scale(${size.toFixed(2)})`
   return make('path', { d: ROLE_ICONS[icon], transform: scaled, ...(styles[icon] ?? { fill: '--text' }) })

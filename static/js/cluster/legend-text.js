@@ -22,6 +22,7 @@ export const LEGEND_TEXT = {
   down: ['down', 'The node has crashed. The state on its disk survives.'],
   paused: ['paused', 'Incoming messages queue up until the node resumes.'],
   outside: ['non-voter', 'A learner, or a node that was removed from the cluster.'],
+  unknown: ['role unknown', 'The node runs another implementation, which does not report its role.'],
   client: ['client', 'Sends commands to the cluster.'],
   term: ['term', 'Each election starts a new term. Each term has its own color.'],
   timer: ['election timer', 'When the blue ring runs out, the node starts an election. The timeout is random.'],

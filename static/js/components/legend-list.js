@@ -19,6 +19,7 @@ export const LEGEND_SECTIONS = [
       'outside',
       'paused',
       'down',
+      'unknown',
       'client',
       'term',
       'timer',

@@ -14,6 +14,7 @@ import { computeMetrics } from '../diagram/metrics.js'
 import { DISK_ICON, OVERRIDES_ICON, nodeIconName } from '../diagram/node-header.js'
 import { tagStyle, termStyle, partitionStyle } from '../diagram/shape-styles.js'
 import { drawHandle } from '../export/pending-handles.js'
+import { STATE_PARTS } from '../model/reported-state.js'
 import { newState } from '../model/state.js'
 import { CANDIDATE, FREE, HELD, LEADER } from '../model/types.js'
 import { messageLabels } from '../model/format.js'
@@ -152,6 +153,7 @@ export function drawLegendSymbols(measure) {
     down: drawNode({ up: 0 }),
     paused: drawNode({ paused: 1 }),
     outside: drawNode({}, 'new node'),
+    unknown: drawNode({ unknown: STATE_PARTS.role }),
     client: renderSymbolSvg(...drawClient(createSvgNode, NODE_RADIUS)),
     term: chipSymbol('t1', termStyle(SAMPLE_TERM)),
     timer: drawNode({}, '', ...drawTimer(false)),

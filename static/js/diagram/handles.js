@@ -124,7 +124,7 @@ function renderHandle(button, { message: w, x, y, hint }, radius, readOnly, sele
   button.style.transform = `translate(${(x - radius).toFixed(1)}px, ${(y - radius).toFixed(1)}px)`
   button.style.width = button.style.height = `${2 * radius}px`
   const icon = handleIconName(w)
-  button.className = `diagram-handle ${messageFamily(w.m)} ${icon}${hint ? ' hint' : ''}${selected ? ' selected' : ''}`
+  button.className = `diagram-handle ${messageFamily(w.m)} ${icon}${hint && !readOnly ? ' hint' : ''}${selected ? ' selected' : ''}`
   const name = describePendingMessage(w)
   if (button.getAttribute('aria-label') !== name) {
     button.setAttribute('aria-label', name)

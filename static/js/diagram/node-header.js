@@ -8,11 +8,12 @@
 import { FOLLOWER, LEADER } from '../model/types.js'
 import { nodeName } from '../model/names.js'
 import { capitalize, nodeRoleName } from '../model/format.js'
-import { formatTerm } from '../model/reported-state.js'
+import { formatTerm, isUnknown } from '../model/reported-state.js'
 
 /**
- * SVG paths of the role icons, centered on the origin. 'outside' is the icon of a non-voter.
- * @type {Record<DisplayRole | 'paused' | 'outside', string>}
+ * SVG paths of the role icons, centered on the origin. 'outside' is the icon of a non-voter, and 'unknown' is a
+ * question mark for a node whose implementation does not report its role.
+ * @type {Record<DisplayRole | 'paused' | 'outside' | 'unknown', string>}
  */
 export const ROLE_ICONS = {
   leader: 'M-6 4.5v-8l3.6 3.4L0 -5.5L2.4 -.1L6 -3.5v8z',
@@ -21,6 +22,7 @@ export const ROLE_ICONS = {
   down: 'M-4.5 -4.5l9 9m0 -9l-9 9',
   paused: 'M-2.8 -4.5v9M2.8 -4.5v9',
   outside: 'M-3.6 0a3.6 3.6 0 1 0 7.2 0a3.6 3.6 0 1 0 -7.2 0',
+  unknown: 'M-3 -2.5a3 3 0 1 1 4.5 2.6Q0 1 0 2.2M0 4.2v2',
 }
 
 /** The SVG path of the sliders icon that marks a node with per-node overrides, centered on the origin. */
@@ -39,7 +41,7 @@ export const displayRole = n =>
  * @returns {keyof typeof ROLE_ICONS} the name of the icon for the node's current state
  */
 export const nodeIconName = (n, memberStatus) =>
-  !n.up ? 'down' : n.paused ? 'paused' : memberStatus ? 'outside' : displayRole(n)
+  !n.up ? 'down' : n.paused ? 'paused' : memberStatus ? 'outside' : isUnknown(n, 'role') ? 'unknown' : displayRole(n)
 
 /** @param {NodeState} n @param {string} memberStatus */
 const stateName = (n, memberStatus) => (n.up ? memberStatus || nodeRoleName(n) : 'down')

@@ -7,7 +7,16 @@
 import { changedValue } from './state.js'
 
 /** The bit of each part in a node's `unknown` and `inferred` fields. */
-const STATE_PARTS = { role: 1, term: 2, vote: 4, leader: 8, commit: 16, log: 32, progress: 64, configuration: 128 }
+export const STATE_PARTS = {
+  role: 1,
+  term: 2,
+  vote: 4,
+  leader: 8,
+  commit: 16,
+  log: 32,
+  progress: 64,
+  configuration: 128,
+}
 
 /** The placeholder for an unknown value where there is no room for a word. */
 export const UNKNOWN_SYMBOL = '?'
