@@ -110,9 +110,9 @@ func (r *replayer) explainStep(records []stepRecord, i int) string {
 	case missing != "":
 		return fmt.Sprintf("Without this step, %s (step %d).", missing, at)
 	case r.goal.Holds == nil && r.goal.Transition == nil:
-		return fmt.Sprintf("Without this step, the remaining steps still succeed, but %s holds.", r.goal.Name)
+		return fmt.Sprintf("Without this step, the other steps do not violate %s.", r.goal.Name)
 	}
-	return "Without this step, the remaining steps still succeed, but do not reach the goal."
+	return "Without this step, the other steps do not reach the goal."
 }
 
 // describeFinalStep returns the reason for the last step of a trace, which reaches the goal.

@@ -25,7 +25,7 @@ func TestExplainTitlesPhasesAndJustifiesSteps(t *testing.T) {
 			map[int]string{
 				1: "", // The step only sends the vote request that step 2 delivers.
 				3: "Without this step, N-1 does not append entry 2 from term 1 (step 5).",
-				5: "Without this step, the remaining steps still succeed, but do not reach the goal.",
+				5: "Without this step, the other steps do not reach the goal.",
 				9: "This step reaches the goal: A client command is removed from a log, whether or not it was committed.",
 			}},
 		"two votes in one term": {doubleVote, search(doubleVote, twoLeaders, Budget{Timeouts: 2}),

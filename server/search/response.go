@@ -125,7 +125,7 @@ func DescribeObstacle(o *explore.Obstacle) string {
 	if o.Fix == "" {
 		return "The goal is impossible with any budget. " + o.Reason
 	}
-	return "The goal is out of reach of this search. " + o.Reason + " " + o.Fix
+	return "Not possible with these settings. " + o.Reason + " " + o.Fix
 }
 
 // pluralize formats a count with its noun, such as "31,175 states".

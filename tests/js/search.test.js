@@ -54,7 +54,7 @@ test('only a liveness check that holds is presented as complete', () => {
 test('a goal that is out of reach shows the reason and the fix instead of "not found"', () => {
   const describe = (/** @type {{reason: string, fix?: string}} */ obstacle) =>
     Object.values(describeResult({ ...progress, cut: false, says: '', obstacle }, GOALS[0])).join(': ')
-  assert.equal(describe({ reason: 'Why.', fix: 'Fix.' }), 'inconclusive: Out of reach of this search: Why. Fix.')
+  assert.equal(describe({ reason: 'Why.', fix: 'Fix.' }), 'inconclusive: Not possible with these settings: Why. Fix.')
   assert.equal(describe({ reason: 'Why.' }), 'exhausted: Impossible with any bounds: Why.')
 })
 

@@ -131,7 +131,7 @@ export function describeResult(answer, goal) {
   if (obstacle?.fix)
     return {
       outcome: 'inconclusive',
-      heading: 'Out of reach of this search',
+      heading: 'Not possible with these settings',
       text: `${obstacle.reason} ${obstacle.fix}`,
     }
   if (obstacle) return { outcome: 'exhausted', heading: 'Impossible with any bounds', text: obstacle.reason }
