@@ -35,10 +35,7 @@ serverTest(
       const field = author.page.getByRole('textbox', { name: 'Link', exact: true })
       await author.eventually(async () => assert.match(await field.inputValue(), /\?view=player$/))
       await assertAccessible(author, 'the share dialog')
-      const linkToEnd = await field.inputValue()
-      await author.button('the start').click()
-      await author.eventually(async () => assert.notEqual(await field.inputValue(), linkToEnd))
-      const { hash } = new URL(await field.inputValue())
+      const { hash } = new URL(await field.inputValue()) // By default, the link opens at the start of the lesson.
       await author.page.getByRole('checkbox', { name: 'Open in the player' }).uncheck()
       await author.eventually(async () => assert.match(await field.inputValue(), /#\/r\/[\w-]+$/))
       await author.page.close()

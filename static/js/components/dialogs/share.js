@@ -88,6 +88,8 @@ export class ShareDialog extends Dialog {
     this.#tab = this.args.tab ?? 'link'
     const { view, branch, isFinding } = this.app.store
     this.sharing.opensInPlayer = Boolean(view.scenario?.own && branch?.info.script && !isFinding)
+    // A recipient who starts in the middle of a lesson would miss its text and questions.
+    if (this.sharing.opensInPlayer) this.sharing.startPosition = 'start'
     super.connectedCallback()
     const link = this.#createLink(false)
     if (this.#tab === 'link') void this.copy('link', link)
