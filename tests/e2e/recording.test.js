@@ -59,7 +59,7 @@ chromiumTest('a recorded run is edited into a scenario that passes verify and ca
   await editor.waitForStatus(/all \d+ expectations passed$/)
 
   const scenario = await editor.download('Download')
-  const table = await editor.download('Table')
+  const table = await editor.download('Download table')
   assert.deepEqual([scenario.name, table.name], ['my-run-a-lesson.yaml', 'my-run-a-lesson.table'])
   const { status, output } = await runVerify(scenario.name, scenario.text, table.text)
   assert.equal(status, 0, output)
@@ -75,7 +75,7 @@ chromiumTest('a recorded run is edited into a scenario that passes verify and ca
   await editor.openFile(scenario.name, scenario.text)
   await app.eventually(async () => assert.equal(await title.inputValue(), 'My “run”: a lesson'))
   await editor.waitForStatus(/all \d+ expectations passed$/)
-  assert.equal((await editor.download('Table')).text, table.text)
+  assert.equal((await editor.download('Download table')).text, table.text)
 
   await app.button('Play').click()
   await app.skipAll()

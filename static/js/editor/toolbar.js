@@ -53,7 +53,7 @@ export function renderToolbar(editor, phone) {
     !phone &&
       renderToolbarButton(
         editor,
-        'Table',
+        'Download table',
         tableUnavailableReason(scenarioText),
         () => void downloadTable(editor),
         'Download the trace table, which raftplay verify compares with the scenario’s output',
