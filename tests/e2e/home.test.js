@@ -80,10 +80,10 @@ crossBrowserTest(
 )
 
 chromiumTest(
-  'the home page leads to the docs, Learn, the playground and classes',
+  'the home page leads to the help, Learn, the playground and classes',
   async openPage => {
     const app = await openPage()
-    await app.button('Docs').click()
+    await app.button('Help').click()
     await app.dialog.getByText('Glossary').waitFor()
     await app.page.keyboard.press('Escape')
     const screens = {

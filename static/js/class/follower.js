@@ -4,6 +4,7 @@ import { CaptionThrottle } from '../components/caption-throttle.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'
 import { renderMarkdown } from '../components/markdown.js'
+import { noWrapNames } from '../components/nowrap.js'
 import { renderPanel } from '../components/side-panel.js'
 import { handleStageEvents } from '../components/stage-events.js'
 import { h } from '../components/vdom.js'
@@ -189,7 +190,11 @@ class Follower extends ClassComponent {
       h(
         'div',
         { class: 'player-caption', hidden: isPhone && Boolean(this.classroom.frame?.question) },
-        h('p', { role: 'status' }, !open && this.#captions.captionToShow(branch.journal, cursor, playing)?.text),
+        h(
+          'p',
+          { role: 'status' },
+          !open && noWrapNames(this.#captions.captionToShow(branch.journal, cursor, playing)?.text ?? ''),
+        ),
         !isPhone && this.#renderViewSwitch('btn ghost muted'),
       ),
     )

@@ -3,6 +3,7 @@
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { CaptionThrottle } from './caption-throttle.js'
+import { noWrapNames } from './nowrap.js'
 import { whyButton } from './why.js'
 
 class Caption extends Component {
@@ -27,8 +28,10 @@ class Caption extends Component {
       h(
         'p',
         { class: 'caption-body' },
-        h('span', { class: 'caption-text' }, caption.text),
-        captions === 'full' && caption.details && h('span', { class: 'caption-details' }, ` ${caption.details}`),
+        h('span', { class: 'caption-text' }, noWrapNames(caption.text)),
+        captions === 'full' &&
+          caption.details &&
+          h('span', { class: 'caption-details' }, noWrapNames(` ${caption.details}`)),
         ' ',
         caption.section && h('span', { class: 'caption-section' }, `${caption.section} `),
         caption.target && whyButton(this.app, caption.target, `Why did event ${caption.seq} happen?`),

@@ -6,6 +6,7 @@ import { CaptionThrottle } from './caption-throttle.js'
 import { renderDivergenceNotice } from './divergence-notice.js'
 import { loadComponent } from './lazy.js'
 import { renderInline } from './markdown.js'
+import { noWrapNames } from './nowrap.js'
 import { segmentedControl } from './segmented-control.js'
 import { renderPanel } from './side-panel.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from './view-model.js'
@@ -110,8 +111,12 @@ class RecordedRun extends Component {
         : h(
             'p',
             { class: 'embed-caption' },
-            event?.k === 'section' ? h('strong', null, event.text) : (caption?.text ?? 'Nothing has happened yet.'),
-            captions === 'full' && caption?.details && h('span', { class: 'muted' }, ` ${caption.details}`),
+            event?.k === 'section'
+              ? h('strong', null, event.text)
+              : noWrapNames(caption?.text ?? 'Nothing has happened yet.'),
+            captions === 'full' &&
+              caption?.details &&
+              h('span', { class: 'muted' }, noWrapNames(` ${caption.details}`)),
           ),
       scenario?.challenge &&
         h('p', { class: 'small' }, h('strong', null, 'Goal: '), renderInline(scenario.challenge.goal, scenario)),

@@ -5,7 +5,12 @@ import { serverHref } from '../net/site.js'
 
 /** @typedef {keyof typeof SITE_SECTIONS} SiteSection */
 
-const SITE_SECTIONS = { Learn: '#/learn', Playground: '#/playground', Teach: serverHref('#/class/new') }
+const SITE_SECTIONS = {
+  Learn: '#/learn',
+  Playground: '#/playground',
+  'Debug your Raft': '#/debug',
+  Teach: serverHref('#/class/new'),
+}
 
 /** Renders the logo and the product name, which link to the home page. */
 export function renderBrand() {

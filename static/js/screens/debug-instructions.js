@@ -7,7 +7,7 @@ import { renderSiteHeader } from '../components/site-header.js'
 const renderCommand = (title, text, command) => [h('h2', null, title), h('p', null, text), h('pre', null, command)]
 
 export const renderInstructions = () => [
-  renderSiteHeader(),
+  renderSiteHeader('Debug your Raft'),
   h(
     'main',
     { class: 'site-page', key: 'instructions', tabindex: 0 },

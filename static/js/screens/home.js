@@ -56,7 +56,7 @@ class Home extends Component {
         'header',
         { class: 'home-header' },
         renderBrand(),
-        h('button', { class: 'btn ghost muted', onclick: () => openDialog('rp-help-dialog') }, 'Docs'),
+        h('button', { class: 'btn ghost muted', onclick: () => openDialog('rp-help-dialog') }, 'Help'),
         joinHref && h('a', { class: 'btn', href: joinHref }, 'Join a class'),
       ),
       h(

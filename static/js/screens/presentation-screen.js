@@ -4,6 +4,7 @@ import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { CaptionThrottle } from '../components/caption-throttle.js'
 import { renderInline } from '../components/markdown.js'
+import { noWrapNames } from '../components/nowrap.js'
 import { handleStageEvents } from '../components/stage-events.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from '../components/view-model.js'
 import { getPresentedView } from '../app/presentation.js'
@@ -93,7 +94,7 @@ class Presentation extends Component {
       ]
     }
     const [headline, ...rest] = (caption?.text ?? 'Nothing has happened yet.').split(/(?<=\.) (?=[A-Z])/)
-    return [h('h2', null, headline), rest.length > 0 && h('p', null, rest.join(' ')), help]
+    return [h('h2', null, noWrapNames(headline)), rest.length > 0 && h('p', null, noWrapNames(rest.join(' '))), help]
   }
 }
 defineComponent('rp-presentation', Presentation)
