@@ -107,8 +107,8 @@ func (n *node) confirmReads(reads []protocol.ReadIndex) {
 	}
 }
 
-// settleRequests responds to the pending requests that the last input has decided, apart from
-// proposals that it has applied.
+// settleRequests responds to each pending request whose outcome is known after the last input.
+// [node.apply] has already responded to the proposals that the node applied.
 func (n *node) settleRequests() {
 	if n.down {
 		return

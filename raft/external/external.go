@@ -1,11 +1,13 @@
 // Package external runs nodes that speak the node protocol in the simulator. [New] turns them into
 // an [engine.Implementation].
 //
-// A protocol node cannot be copied, so the package records its replies in a tree, and a simulated
-// node is a pointer into that tree. Cloning a node and repeating a step therefore need no protocol
-// node. A new step needs one that has received the same requests. If there is none, the package
-// replays those requests and compares the replies, and it reports a mismatch as a
-// [NondeterminismError].
+// A protocol node is a [protocol.Node], such as a child process. A simulated node is the
+// [engine.Node] that the simulator drives. The simulator copies its nodes in order to branch, but a
+// protocol node cannot be copied. The package therefore records the replies in a tree, and a
+// simulated node is a pointer into that tree. Cloning a simulated node or repeating a step only
+// reads the tree. A new step needs a protocol node that has received all the earlier requests. If
+// there is none, the package replays those requests on another protocol node, and it reports a
+// reply that differs as a [NondeterminismError].
 //
 // A protocol node only orders commands. This package adds the state machine, answers the clients,
 // and decides when the simulator's timers restart. It validates every reply, and reports an invalid
@@ -45,13 +47,14 @@ type Implementation struct {
 	capabilities []protocol.Capability
 	recorded     bool                    // recorded is true if the implementation comes from [Play].
 	treeFor      func(raft.NodeID) *tree // treeFor returns the tree of a new simulated node.
-	// shared is the tree of all runs, which limits the number of processes. It is nil if each simulated
-	// node has its own tree.
+	// shared is the one tree that all runs use, so that they share a limited number of processes. It
+	// is nil if each simulated node has its own tree.
 	shared *tree
 }
 
-// These constants limit the protocol nodes of one tree. A shared tree needs one for each node of
-// the largest cluster, or else a straight run would have to replay requests.
+// These constants limit the number of protocol nodes that one tree keeps. A shared tree needs one
+// for each node of the largest cluster. Otherwise, even a run without branches would have to replay
+// requests.
 const (
 	maxSharedWorkers  = raft.MaxNodes + 1
 	maxPrivateWorkers = 4
@@ -117,9 +120,9 @@ func (impl *Implementation) New(o engine.Options) engine.Node {
 	return startNode(impl, impl.treeFor(o.ID), o)
 }
 
-// DelaysSeedBit is the bit of a run's seed that sets [protocol.Request.Delays]. As a part of the
-// seed, the choice travels with saved findings and links, and the small seeds that people pick give
-// runs without delays.
+// DelaysSeedBit is the bit of a run's seed that sets [protocol.Request.Delays]. The setting is part
+// of the seed so that saved findings and links preserve it. The bit is high so that the small seeds
+// that users choose give runs without delays.
 const DelaysSeedBit = 1 << 40
 
 func (impl *Implementation) startRequest(o engine.Options) *protocol.Request {

@@ -16,7 +16,7 @@ import (
 type node struct {
 	impl *Implementation
 	tree *tree
-	at   *step
+	at   *step // at is the latest step of the node's history.
 	err  error // err is the reason that the node could not be started.
 
 	initial raft.Configuration
@@ -118,8 +118,10 @@ func (n *node) loseVolatileState() {
 	n.machine, n.pending, n.lost = stateMachine{replaced: true}, nil, nil
 }
 
-// fireTimer reports the lost messages and then sends request, which lets time pass. An RPC takes
-// time to fail, and a node that retries at once would otherwise send without bound over a cut link.
+// fireTimer reports the lost messages to the protocol node, and then sends request, which lets time
+// pass. Losses are reported only then, because a real RPC takes time to fail. If they were reported
+// at once, a node that retries immediately would send an unlimited number of messages over a cut
+// link.
 func (n *node) fireTimer(request *protocol.Request) error {
 	lost := n.lost
 	n.lost = nil
@@ -214,8 +216,9 @@ func (n *node) updateTimers(in *engine.Input, before protocol.State) {
 	}
 }
 
-// mayPostponeElection reports whether m came from the node's leader or won its vote (§5.2). If the
-// node does not report its leader, that may be true of any request.
+// mayPostponeElection reports whether m may have reset the election timer, because it came from the
+// node's leader or the node granted it a vote (§5.2). If the node does not report its leader, the
+// result is true for every request.
 func mayPostponeElection(m *raft.Message, before, after *protocol.State) bool {
 	if m.Foreign == nil || m.Foreign.Reply {
 		return false

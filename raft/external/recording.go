@@ -27,8 +27,9 @@ type recording struct {
 // recordedStep is a reply and the hash of the request that it answers.
 type recordedStep struct {
 	Request uint32 `json:"q"`
-	// Kept holds the numbers of leading entries that the reported and the inferred log omit, because
-	// the previous such log has them too.
+	// Kept compresses the logs in Reply. Kept[0] is the number of leading entries that are omitted
+	// from the reported log because the previous reported log has them too. Kept[1] is the same for
+	// the inferred log.
 	Kept  [2]uint32       `json:"k,omitzero"`
 	Reply json.RawMessage `json:"r"` // Reply is decoded only when a run reaches it.
 }
@@ -42,8 +43,8 @@ const (
 )
 
 // Record returns the replies that the nodes of one run have given, as text for [Play]. The nodes
-// must be listed in the order of their IDs. Record returns "" if every Raftplay can run the nodes
-// itself.
+// must be listed in the order of their IDs. Record returns "" if the nodes run Raftplay's own Raft
+// code or a built-in implementation, because any copy of Raftplay can repeat such a run.
 //
 // The text contains nothing that is private to the implementation's author. It omits debug output,
 // variables, hashes and the details of faults, and it replaces each payload with a number.

@@ -98,7 +98,8 @@ func (m *stateMachine) execute(c appliedCommand) string {
 	return result
 }
 
-// share makes the next change copy the pairs, because the journal and clones are about to see them.
+// share marks the state machine's data as shared, so that the next change copies it. The journal
+// and clones of the node are about to refer to that data. Clone has this side effect.
 func (m *stateMachine) share() { m.Clone() }
 
 // apply passes an entry or a snapshot to the state machine, and responds to the clients that wait for
@@ -135,7 +136,8 @@ func (n *node) takeSnapshot(upTo raft.Index) error {
 		past.execute(m.commands[covered])
 	}
 	s := snapshot{Index: index, Digest: past.digest, Pairs: past.Pairs(), Responses: slices.Clip(past.Responses())}
-	// An inferred log must not influence a request, so its snapshots are matched only within the node.
+	// The snapshot becomes part of a request, which must not depend on a guess. It therefore includes
+	// the digest of the log only if the node reported that log itself.
 	if n.at.reply.State.Log != nil {
 		s.Log = n.log.prefixThrough(index)
 	}

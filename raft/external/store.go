@@ -38,15 +38,17 @@ type logBuffers struct{ reported, inferred logBuffer }
 // reply holds a whole log, so a history would otherwise need quadratic memory.
 type logBuffer struct {
 	log *protocol.Log
-	// spare is the unused capacity of the array. A step may append in place only if its own slice ends
-	// at the used part, which is true for at most one child of any step.
+	// spare is the unused capacity of the array, which all steps that share the array update. A step
+	// may append in place only if its own slice ends where the unused part begins, which is true for
+	// at most one child of any step.
 	spare *atomic.Int64
 }
 
-// store sets the step's reply to a copy of reply that shares memory with earlier steps, and whose
-// private text is truncated and printable. It returns an error if the reply has too many
-// messages or makes the history exceed the limit of t.
-func (s *step) store(reply *protocol.Reply, t *tree) error {
+// setReply sets the step's reply to a copy of reply that shares memory with earlier steps. It
+// truncates the debug output, fault details and variables, and removes their unprintable
+// characters. It returns an error if the reply has too many messages or makes the history exceed
+// the limit of t.
+func (s *step) setReply(reply *protocol.Reply, t *tree) error {
 	if len(reply.Messages) > maxMessages {
 		return fmt.Errorf("the node sent %d messages in one step, but the limit is %d", len(reply.Messages), maxMessages)
 	}
@@ -117,8 +119,9 @@ func (s *step) shareLog(buffer *logBuffer, log *protocol.Log) (*protocol.Log, []
 	return buffer.log, added
 }
 
-// alignLogs returns the entries of before that follow the snapshot of after, and the number of them
-// with which after begins. It returns no entries if before is nil or has a later snapshot.
+// alignLogs compares two successive logs of a node. old holds the entries of before that come after
+// the snapshot index of after, and common is the length of the common prefix of old and
+// after.Entries. old is nil if before is nil or has a later snapshot than after.
 func alignLogs(before, after *protocol.Log) (old []protocol.Entry, common int) {
 	if before == nil || after.Snapshot.Index < before.Snapshot.Index {
 		return nil, 0

@@ -140,8 +140,8 @@ func (t *tree) acquireWorker(target *step) (w *worker, at *step) {
 	return w, at
 }
 
-// execute replays the steps after at on w, and then fills in the reply of their descendant child.
-// If it fails, it closes the worker's node.
+// execute brings w from the step at to the parent of child by replaying the requests in between. It
+// then sends the request of child and stores the reply. If it fails, it closes the worker's node.
 func (t *tree) execute(w *worker, at, child *step, yield func()) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -174,7 +174,7 @@ func (t *tree) execute(w *worker, at, child *step, yield func()) (err error) {
 	if err != nil {
 		return err
 	}
-	return child.store(reply, t)
+	return child.setReply(reply, t)
 }
 
 func (w *worker) handle(request *protocol.Request) (*protocol.Reply, error) {

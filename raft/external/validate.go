@@ -60,7 +60,8 @@ func clearIf[T any](p *T, invalid bool) {
 	}
 }
 
-// validateIDs checks that each ID is at least lowest and names no node beyond the cluster.
+// validateIDs returns an error unless each ID is from lowest to n.maxID. The error refers to the
+// IDs as field.
 func (n *node) validateIDs(field string, lowest int, ids ...int) error {
 	for _, id := range ids {
 		if id < lowest || id > n.maxID {

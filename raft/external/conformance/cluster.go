@@ -134,8 +134,8 @@ func (c *cluster) drain() (delivered []envelope) {
 	return delivered
 }
 
-// reportLoss tells the node that is waiting for e that e was lost, if the node can handle that. It
-// discards any retries, which would be lost too.
+// reportLoss sends a Lost request to the node that made the RPC to which e belongs, if the nodes
+// declare that capability. It discards any retries, which would be lost too.
 func (c *cluster) reportLoss(e envelope) {
 	if !c.can(protocol.CanHandleLoss) {
 		return

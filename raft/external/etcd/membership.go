@@ -29,7 +29,8 @@ func (n *node) reconfigure(target *protocol.Configuration) {
 	}
 }
 
-// changeToReach returns the change that gives the node id the part that it has in c.
+// changeToReach returns the change that makes the node id a voter, a learner or a non-member,
+// according to its status in c.
 func changeToReach(c *protocol.Configuration, id int) pb.ConfChangeType {
 	switch {
 	case slices.Contains(c.Voters, id):

@@ -38,7 +38,7 @@ const (
 	maxPendingReads = 1024
 )
 
-// node plays the part of the application that embeds the library.
+// node is the application that embeds the library. It provides the storage and the transport.
 type node struct {
 	id      uint64
 	preVote bool
@@ -237,8 +237,9 @@ func (n *node) processReady() {
 			n.reply.Reads = append(n.reply.Reads, protocol.ReadIndex{ID: string(read.RequestCtx), Index: read.Index})
 		}
 		n.raft.Advance(ready)
-		// A leader sends a follower nothing but heartbeats until it learns the fate of a snapshot.
-		// After this report it probes the follower, and so repeats a snapshot that was lost.
+		// After it sends a snapshot, a leader sends the follower only heartbeats until the application
+		// reports the result. After this report, the leader probes the follower, so it sends the snapshot
+		// again if the first one was lost.
 		for _, m := range ready.Messages {
 			if m.GetType() == pb.MsgSnap {
 				n.raft.ReportSnapshot(m.GetTo(), etcdraft.SnapshotFinish)

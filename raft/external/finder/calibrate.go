@@ -33,7 +33,7 @@ func (s *search) calibrate() error {
 		if r.lastID == 0 && !r.hasFault() {
 			reason = "elections are not implemented"
 		} else {
-			s.examine(r)
+			s.collectFindings(r)
 		}
 		s.skip("Elections, replication, persistence and snapshots", reason)
 		return nil
@@ -62,14 +62,14 @@ func (r *run) hasFault() bool {
 	return slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.fault != nil })
 }
 
-// skipMissing records that a part did not work in the run r. A part that does nothing is unfinished,
-// but one that ends in a fault has a bug.
+// skipMissing lists the part of Raft named what as not checked, because it did not work in the run
+// r. If a node had a fault, that is a finding. Otherwise the part is assumed to be unimplemented.
 func (s *search) skipMissing(r *run, what string) {
-	switch s.noteFailure(r.err); {
+	switch s.recordFailure(r.err); {
 	case r.err != nil:
 		s.skip(what, "the host failed")
 	case r.hasFault():
-		s.examine(r)
+		s.collectFindings(r)
 		s.skip(what, "a node failed during calibration")
 	default:
 		s.skip(what, "not implemented")
@@ -96,12 +96,13 @@ func (s *search) calibrateReplication(r *run) {
 		committed = r.checkLiveness(raft.None)
 		s.result.Sample = r.replies[leader]
 	}
-	if s.examine(r) && committed {
+	if s.collectFindings(r) && committed {
 		s.result.Passed = append(s.result.Passed, "Commits a command")
 	}
 }
 
-// calibratePersistence restarts a whole cluster, and looks for any trace of its earlier state.
+// calibratePersistence restarts a whole cluster, and concludes that persistence is implemented if a
+// term or the log survives.
 func (s *search) calibratePersistence() {
 	features := &s.result.Features
 	if !s.impl.Can(protocol.CanRestart) {
@@ -148,7 +149,7 @@ func (s *search) calibrateSnapshots() {
 	r.checkLiveness(n3)
 	r.propose(r.currentLeader(r.all), calibrationCommands)
 	if !r.checkLiveness(n3) {
-		s.examine(r)
+		s.collectFindings(r)
 		s.skip("Snapshots", "a simpler run has already failed")
 		return
 	}
@@ -157,7 +158,8 @@ func (s *search) calibrateSnapshots() {
 	other := r.clone()
 	caughtUp := r.checkLiveness(raft.None)
 	if caughtUp && r.oracle.nodes[n3].installed == 0 {
-		// A leader that retries a lost request still has the compacted entries, but its successor does not.
+		// A leader that retries a lost request may still hold the compacted entries in that request.
+		// Elect another leader, which has to send the snapshot.
 		if other.isLeader(n1) {
 			other.elect(n2, n1)
 		} else {
@@ -172,12 +174,12 @@ func (s *search) calibrateSnapshots() {
 		s.skipMissing(r, "Snapshots")
 		features.Snapshots = false
 	case !caughtUp:
-		s.examine(r)
+		s.collectFindings(r)
 		s.skip("Other uses of snapshots", "the simplest one has already failed")
 		features.Snapshots = false
 	default:
 		r.reboot(n3)
 		s.restoresSnapshots = features.Persistence && r.oracle.nodes[n3].installed > 0
-		s.examine(r)
+		s.collectFindings(r)
 	}
 }

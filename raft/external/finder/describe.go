@@ -27,7 +27,7 @@ func (r *run) describeSteps(p *problem) (described []Step) {
 	}
 	if p.isLiveness() {
 		text := "The messages in flight are lost. From now on, all nodes run and the network is reliable."
-		if absent := p.healing.Node; absent != raft.None {
+		if absent := p.livenessMove.Node; absent != raft.None {
 			text = fmt.Sprintf("The messages in flight are lost. From now on, %s is unreachable, and the other nodes run on a reliable network.", absent)
 		}
 		described = append(described, Step{Number: len(described) + 1, Text: text, Action: p.step, Event: r.steps[p.step-1].event})

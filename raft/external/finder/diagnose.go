@@ -10,8 +10,8 @@ import (
 	"raftplay/raft/external/protocol"
 )
 
-// diagnosis is the likely mistake behind a problem. It explains a verdict and never makes one, so it
-// may rely on the views of messages and on inferred state.
+// diagnosis is the likely mistake behind a problem. It only explains a problem that the oracle has
+// already found, so it may rely on the views of messages and on inferred state.
 type diagnosis struct {
 	step  int
 	cause Cause
@@ -22,7 +22,8 @@ func blame(s *step, cause Cause, format string, args ...any) diagnosis {
 	return diagnosis{s.ID, cause, s.node.String() + " " + fmt.Sprintf(format, args...)}
 }
 
-// relatedCauses groups the causes that one mistake can appear as.
+// relatedCauses lists groups of causes that are hard to tell apart. One bug can be diagnosed as
+// several causes in a group.
 var relatedCauses = [][]Cause{
 	{"votesOncePerTerm", "keepsVoteOnStepDown"},
 	{"votesOncePerTerm", "persistsVote"},
@@ -162,8 +163,9 @@ type logModel struct {
 	committed termLog
 	// isVisible is true for a node whose visible log matched the model after its last step.
 	isVisible [raft.MaxNodes + 1]bool
-	// removed is each node's last step that might have removed entries that it had to keep, and kept is
-	// its last step that might have kept entries that it had to remove.
+	// For each node, removed blames the last step in which the node might have removed entries that it
+	// had to keep, and kept blames the last step in which it might have kept entries that it had to
+	// remove. Either becomes the diagnosis if the node's later behavior confirms it.
 	removed, kept [raft.MaxNodes + 1]diagnosis
 
 	mistake diagnosis
@@ -287,8 +289,8 @@ func (m *logModel) installSnapshot(s *step, v *protocol.View) {
 	}
 }
 
-// checkOwnEntries adds the entries that a leader creates, and compares what a node says about the end
-// of its log with the model.
+// checkOwnEntries adds the entries that a leader creates in s to the model. It also compares the
+// model with the end of the node's log, as its vote requests and accepted commands reveal it.
 func (m *logModel) checkOwnEntries(s *step) {
 	id, term := s.node, termOf(s.after)
 	compare := func(index, lastTerm uint64) {

@@ -7,6 +7,11 @@
 // Verdicts depend only on externally visible behavior, which consists of the state that a node
 // reports, the commands that it accepts and applies, its messages and its faults. They never depend
 // on [protocol.Reply.Inferred].
+//
+// In this package, a schedule is a sequence of moves, such as deliveries, timeouts and crashes. The
+// host is the code around the implementation that speaks the node protocol, and a host failure is
+// an error in that code or its process rather than a Raft bug. The course is MIT 6.5840, whose Raft
+// lab is the most common subject of a check.
 package finder
 
 import (
@@ -99,7 +104,8 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 }
 
 const (
-	// randomShare is the fraction of the budget after which random schedules give way to the model checker.
+	// randomShare is the fraction of the budget at which random schedules end and the model checker
+	// starts.
 	randomShare = 0.85
 	// overdueShare is the fraction of the time budget after which even shrinking and unfinished
 	// schedules stop.
@@ -157,14 +163,14 @@ func newConfig(impl *external.Implementation, nodes int, seed uint64) sim.Config
 func (s *search) start(nodes int, seed uint64) *run {
 	cluster, err := sim.New(newConfig(s.impl, nodes, seed))
 	if err != nil {
-		s.noteFailure(err)
+		s.recordFailure(err)
 		return nil
 	}
 	return newRun(s, cluster, cluster.Apply)
 }
 
-// noteFailure records err, unless it is nil, as nondeterminism or as a host failure.
-func (s *search) noteFailure(err error) {
+// recordFailure records err, unless it is nil, as nondeterminism or as a host failure.
+func (s *search) recordFailure(err error) {
 	if err == nil || s.ctx.Err() != nil {
 		return
 	}
@@ -242,7 +248,7 @@ func (s *search) retrySaved() {
 			continue
 		}
 		r.replay(schedule.Moves, true)
-		s.examine(r)
+		s.collectFindings(r)
 		if r.err == nil && !r.isInterrupted() {
 			fails := slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.kind == saved.Kind })
 			s.result.Retried = append(s.result.Retried, Retried{saved, fails})
@@ -253,10 +259,10 @@ func (s *search) retrySaved() {
 	}
 }
 
-// applicableSchedules returns the targeted schedules that need only the implemented parts. Several
-// schedules can share a name. The result starts with one schedule for each name, so that a short
-// check covers every rule. The other schedules for snapshots follow, because most bugs in finished
-// solutions involve snapshots.
+// applicableSchedules returns the targeted schedules that need only the parts of Raft that are
+// implemented. Several schedules can share a name. The result starts with one schedule for each
+// name, so that a short check covers every rule. The other schedules for snapshots follow, because
+// most bugs in finished solutions involve snapshots.
 func (s *search) applicableSchedules() []targetedSchedule {
 	implemented := longLogs | delays
 	f := s.result.Features
@@ -326,10 +332,10 @@ func (s *search) playTargeted(t targetedSchedule, seed uint64) bool {
 		if base.isActive() && t.needs != elections && t.name != repairsQuickly && s.result.Features.Replication && id != base.currentLeader(base.all) {
 			ending := base.clone()
 			ending.takeOver(id)
-			passed = s.examine(ending) && passed
+			passed = s.collectFindings(ending) && passed
 		}
 	}
-	return s.examine(r) && passed
+	return s.collectFindings(r) && passed
 }
 
 // playWithDelays plays a schedule that was written to expose a race, with several seeds for the delays.
@@ -347,7 +353,7 @@ func (s *search) playWithDelays(t targetedSchedule, seed uint64) bool {
 				r.perform(Move{Do: doTick, Node: id, Amount: pollMs})
 			}
 		}
-		if !s.examine(r) {
+		if !s.collectFindings(r) {
 			return false
 		}
 	}
@@ -388,7 +394,7 @@ func (s *search) runRandom() {
 		if len(r.oracle.problems) == 0 || !r.oracle.problems[len(r.oracle.problems)-1].isLiveness() {
 			r.checkLiveness(raft.None)
 		}
-		s.examine(r)
+		s.collectFindings(r)
 	}
 }
 

@@ -395,7 +395,7 @@ func TestModelCheckerTurnsAWarningIntoAViolation(t *testing.T) {
 	r.deliver(n1, n2)
 	r.reboot(n2)
 	r.deliver(n3, n2)
-	if s.examine(r); onlyFinding(t, &s.result).Severity != Warning {
+	if s.collectFindings(r); onlyFinding(t, &s.result).Severity != Warning {
 		t.Fatal(describe(&s.result))
 	}
 	if s.checkModel(); onlyFinding(t, &s.result).Kind != TwoLeaders {

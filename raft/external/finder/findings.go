@@ -11,10 +11,11 @@ import (
 )
 
 const (
-	// maxShrunkPerKind limits how many problems of one kind are shrunk in the hope of another cause.
+	// maxShrunkPerKind limits how many problems of one kind are shrunk. It is more than 1 because
+	// problems of one kind can have different causes.
 	maxShrunkPerKind = 4
 	// replayAttempts is the number of times that a finding is replayed on fresh nodes. A run of more
-	// than longRunSteps actions is replayed only until it succeeds.
+	// than longRunSteps actions is replayed only once.
 	replayAttempts = 3
 	longRunSteps   = 500
 )
@@ -32,10 +33,10 @@ func rank(s Severity) int {
 	return 0
 }
 
-// examine turns the new problems of a finished run into findings. It reports whether the run had
+// collectFindings turns the new problems of a finished run into findings. It reports whether the run had
 // neither a problem nor a failure.
-func (s *search) examine(r *run) bool {
-	s.noteFailure(r.err)
+func (s *search) collectFindings(r *run) bool {
+	s.recordFailure(r.err)
 	for i := range r.oracle.problems {
 		p := &r.oracle.problems[i]
 		cause := diagnose(r.stepsBefore(p), r.all, p).cause
@@ -81,13 +82,13 @@ func (s *search) isKnown(p *problem, cause Cause) bool {
 func (s *search) confirm(schedule Schedule, p *problem) (f *Finding) {
 	for attempt := 1; attempt <= replayAttempts && s.ctx.Err() == nil; attempt++ {
 		s.report(Progress{Phase: Replaying, Fraction: float64(attempt-1) / replayAttempts})
-		r, journal := s.replayOnFreshNodes(schedule)
+		r, recorded := s.replayOnFreshNodes(schedule)
 		if r == nil {
 			return f
 		}
 		if q := r.oracle.find(p); q != nil {
 			if f == nil {
-				f = newFinding(r, journal, q)
+				f = newFinding(r, recorded, q)
 			}
 			f.Replays++
 		}
@@ -105,28 +106,28 @@ func (s *search) confirm(schedule Schedule, p *problem) (f *Finding) {
 func (s *search) replayOnFreshNodes(schedule Schedule) (*run, *sim.Run) {
 	impl, err := s.open()
 	if err != nil {
-		s.noteFailure(err)
+		s.recordFailure(err)
 		return nil, nil
 	}
 	defer s.close(impl)
-	journal, err := sim.NewRun(newConfig(impl, schedule.Nodes, schedule.Seed))
+	recorded, err := sim.NewRun(newConfig(impl, schedule.Nodes, schedule.Seed))
 	if err != nil {
-		s.noteFailure(err)
+		s.recordFailure(err)
 		return nil, nil
 	}
-	r := newRun(s, journal.Cluster(), journal.Apply)
-	r.isEssential = true
+	r := newRun(s, recorded.Cluster(), recorded.Apply)
+	r.ignoresTimeBudget = true
 	r.replay(schedule.Moves, false)
-	journal.Cluster().OnStep(nil)
-	s.noteFailure(r.err)
-	return r, journal
+	recorded.Cluster().OnStep(nil)
+	s.recordFailure(r.err)
+	return r, recorded
 }
 
-func newFinding(r *run, journal *sim.Run, p *problem) *Finding {
+func newFinding(r *run, recorded *sim.Run, p *problem) *Finding {
 	d := diagnose(r.stepsBefore(p), r.all, p)
 	f := &Finding{
 		ID: cmp.Or(string(d.cause), string(p.kind)), Kind: p.kind, Severity: p.severity, Title: p.title,
-		Config: journal.Config(), Actions: journal.Actions(), Run: journal, Steps: r.describeSteps(p),
+		Config: recorded.Config(), Actions: recorded.Actions(), Run: recorded, Steps: r.describeSteps(p),
 		Cause: d.cause, CauseText: d.text, Fault: p.fault, BeyondCourse: r.conditionsBeyondCourse(p),
 	}
 	if p.fault != nil {
@@ -160,7 +161,9 @@ func isSameBug(a, b *Finding) bool {
 		})
 }
 
-// isClearer reports whether a is more severe than b, or else has a cause that b lacks, or else is shorter.
+// isClearer reports whether a is a better report of a bug than b. In order of priority, it prefers
+// the more severe finding, the one whose cause is known, the one that needs fewer conditions that
+// the course's tests never create, and the shorter one.
 func isClearer(a, b *Finding) bool {
 	return cmp.Or(rank(a.Severity)-rank(b.Severity), min(len(a.Cause), 1)-min(len(b.Cause), 1),
 		len(b.BeyondCourse)-len(a.BeyondCourse), len(b.Steps)-len(a.Steps)) > 0
@@ -199,7 +202,7 @@ func (r *run) conditionsBeyondCourse(p *problem) (conditions []string) {
 			continue
 		}
 		// The course's network delays a request by at most 27 ms, which is less than any timer interval.
-		timers, restarted, isUrgent := 0, false, false // isUrgent is true if the request could not have been sent later.
+		timers, restarted, isUrgent := 0, false, false // isUrgent is true if later steps rule out sending the request just before its delivery.
 		for _, earlier := range steps[s.Message.Origin-1 : i] {
 			if earlier.Do == doTimer && earlier.Node == s.Message.From {
 				timers++

@@ -18,24 +18,25 @@ const (
 	commitLimitMs   = 10_000
 	retryMs         = 2_000 // retryMs is the time after which a client proposes another command.
 
-	// A cluster counts as stuck after stuckMs, plus stuckPerCommandMs for each command so far. The
-	// second part allows for a leader that repairs one entry per heartbeat.
+	// A cluster counts as stuck after stuckMs, plus stuckPerCommandMs for each command proposed so
+	// far. The second part allows for a leader that repairs one entry per heartbeat.
 	stuckMs           = 20_000
 	stuckPerCommandMs = 300
 
-	maxHealingSteps = 10_000 // maxHealingSteps ends the check if the nodes flood the network.
+	maxLivenessSteps = 10_000 // maxLivenessSteps ends the check if the nodes flood the network.
 )
 
-// checkLiveness restarts and reconnects every node except absent, which may be None. It then runs the
-// nodes on a common clock until each has applied a new command, or until there is a leader if
-// replication is not implemented. It reports whether that happened.
+// checkLiveness drops the messages in flight, and restarts and reconnects every node except absent,
+// which may be None. It then runs the nodes on a common clock until each has applied a new command,
+// or until there is a leader if replication is not implemented. It reports whether that happened,
+// and records a problem if not.
 func (r *run) checkLiveness(absent raft.NodeID) bool {
 	if !r.isActive() || absent != raft.None && (!r.all.Has(absent) || r.all.Len() < 3) {
 		return false
 	}
 	clear(r.snapshotIntervals[:]) // A schedule records the whole check as one move, which takes no snapshots.
 	connected := r.all.Without(absent)
-	healing := Move{ID: len(r.steps) + 1, Do: doHeal, Node: absent}
+	livenessMove := Move{ID: len(r.steps) + 1, Do: doHeal, Node: absent}
 	r.performOnAll(doDrop, func(message) bool { return true })
 	for _, id := range connected.IDs() {
 		r.perform(Move{Do: doRestart, Node: id})
@@ -44,7 +45,7 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 	limit := cmp.Or(r.livenessTimeoutMs, stuckMs+stuckPerCommandMs*int64(r.commands))
 	var now, electedAt, proposedAt int64
 	var proposedTerm uint64
-	for now < limit && r.isActive() && len(r.steps) < healing.ID+cmp.Or(r.livenessStepLimit, maxHealingSteps) {
+	for now < limit && r.isActive() && len(r.steps) < livenessMove.ID+cmp.Or(r.livenessStepLimit, maxLivenessSteps) {
 		now += roundMs
 		for i, id := range connected.IDs() {
 			if r.search.canTick {
@@ -63,16 +64,16 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 				proposedAt, proposedTerm = now, r.term(leader)
 			}
 		}
-		if electedAt > 0 && (!r.search.result.Features.Replication || r.laggingNodes(connected, healing.ID) == 0) {
-			r.checkSpeed(healing, electedAt, now)
+		if electedAt > 0 && (!r.search.result.Features.Replication || r.laggingNodes(connected, livenessMove.ID) == 0) {
+			r.checkSpeed(livenessMove, electedAt, now)
 			return true
 		}
 	}
 	if !r.isActive() {
 		return false
 	}
-	p := problem{kind: NoCommit, severity: Violation, step: len(r.steps), healing: healing}
-	switch lagging := r.laggingNodes(connected, healing.ID); {
+	p := problem{kind: NoCommit, severity: Violation, step: len(r.steps), livenessMove: livenessMove}
+	switch lagging := r.laggingNodes(connected, livenessMove.ID); {
 	case now < limit:
 		p.severity = Warning
 		r.oracle.add(p, "The nodes exchanged thousands of messages, but did not all apply a new command.")
@@ -88,8 +89,8 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 }
 
 // checkSpeed compares the times of the first election and of the commit with the course's limits.
-func (r *run) checkSpeed(healing Move, electedAt, committedAt int64) {
-	switch p := (problem{kind: SlowProgress, severity: Warning, step: len(r.steps), healing: healing}); {
+func (r *run) checkSpeed(livenessMove Move, electedAt, committedAt int64) {
+	switch p := (problem{kind: SlowProgress, severity: Warning, step: len(r.steps), livenessMove: livenessMove}); {
 	case !r.search.canTick:
 	case electedAt > electionLimitMs:
 		r.oracle.add(p, "Electing a leader took %.1f s, and the course's tests allow %d s.", float64(electedAt)/1000, electionLimitMs/1000)
@@ -112,8 +113,8 @@ func (r *run) currentLeader(nodes raft.NodeSet) (leader raft.NodeID) {
 	return leader
 }
 
-// laggingNodes returns the nodes that have not applied any command that was proposed in the step
-// since or later.
+// laggingNodes returns the nodes that have not applied any command that was proposed in or after
+// the step with the number since.
 func (r *run) laggingNodes(nodes raft.NodeSet, since int) raft.NodeSet {
 	for command, p := range r.oracle.proposals {
 		if p.step < since || r.oracle.applied[p.index].command != command {

@@ -31,7 +31,7 @@ func (s *search) checkModel() {
 	for frontier := []*run{root}; len(frontier) > 0 && s.hasBudget(); frontier = frontier[1:] {
 		for _, next := range frontier[0].successors() {
 			if next.err != nil || len(next.oracle.problems) > len(frontier[0].oracle.problems) {
-				s.examine(next)
+				s.collectFindings(next)
 			}
 			if fingerprint := next.cluster.Fingerprint(); next.isActive() && !visited[fingerprint] {
 				visited[fingerprint] = true

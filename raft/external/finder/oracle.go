@@ -12,16 +12,16 @@ import (
 
 // problem is a violation or a warning in one run.
 type problem struct {
-	kind     Kind
-	severity Severity
-	title    string
-	step     int // step is the number of the step that showed the problem.
-	related  int // related is the number of the earlier step that it contradicts, or 0.
-	fault    *protocol.Fault
-	healing  Move // healing is the doHeal move that failed, if any. Its ID is the number of its first step.
+	kind         Kind
+	severity     Severity
+	title        string
+	step         int // step is the number of the step that showed the problem.
+	related      int // related is the number of the earlier step that it contradicts, or 0.
+	fault        *protocol.Fault
+	livenessMove Move // livenessMove is the doHeal move that failed, if any. Its ID is the number of its first step.
 }
 
-func (p *problem) isLiveness() bool { return p.healing.Do == doHeal }
+func (p *problem) isLiveness() bool { return p.livenessMove.Do == doHeal }
 
 // site returns the function in which the node panicked, or "" for any other problem. It omits the
 // line number, which changes whenever the author edits the file.
@@ -39,10 +39,10 @@ type oracle struct {
 	ended    bool      // ended is true after a violation or a fault.
 
 	nodes        [raft.MaxNodes + 1]nodeHistory
-	leaders      map[uint64]sighting // leaders is indexed by term.
-	votes        map[ballot]sighting
+	leaders      map[uint64]observation // leaders is indexed by term.
+	votes        map[ballot]observation
 	proposals    map[string]proposal // proposals is indexed by command.
-	applied      map[uint64]application
+	applied      map[uint64]appliedEntry
 	snapshots    map[protocol.Snapshot]bool // snapshots holds the snapshots that the simulator has taken.
 	reads        map[string]proposal
 	acknowledged proposal // acknowledged is the command with the highest index whose client has its response.
@@ -65,8 +65,9 @@ type nodeHistory struct {
 	installed   uint64 // installed is the index of the last snapshot applied since the node started.
 }
 
-// sighting records that a node was leader, or got a vote, in a step.
-type sighting struct {
+// observation identifies a node and the step in which the oracle saw it lead, receive a vote, or
+// accept or apply a command.
+type observation struct {
 	node raft.NodeID
 	step int
 }
@@ -78,21 +79,21 @@ type ballot struct {
 
 // proposal is a command that a leader has accepted.
 type proposal struct {
-	sighting
+	observation
 	index     uint64
 	text, key string
 }
 
-// application is the first time that an index was applied.
-type application struct {
-	sighting
+// appliedEntry records the first time that any node applied an index.
+type appliedEntry struct {
+	observation
 	command string
 	term    uint64 // term is an upper bound on the term in which the entry was committed.
 }
 
 func newOracle(restoresSnapshots bool) oracle {
-	return oracle{leaders: map[uint64]sighting{}, votes: map[ballot]sighting{}, proposals: map[string]proposal{},
-		applied: map[uint64]application{}, snapshots: map[protocol.Snapshot]bool{}, reads: map[string]proposal{}, restoresSnapshots: restoresSnapshots}
+	return oracle{leaders: map[uint64]observation{}, votes: map[ballot]observation{}, proposals: map[string]proposal{},
+		applied: map[uint64]appliedEntry{}, snapshots: map[protocol.Snapshot]bool{}, reads: map[string]proposal{}, restoresSnapshots: restoresSnapshots}
 }
 
 func (o *oracle) clone() oracle {
@@ -211,7 +212,7 @@ func (o *oracle) checkTerm(s *step) {
 		return
 	}
 	if first, found := o.leaders[term]; !found {
-		o.leaders[term] = sighting{s.node, s.ID}
+		o.leaders[term] = observation{s.node, s.ID}
 	} else if first.node != s.node {
 		o.add(violation(TwoLeaders, s, first.step), "Two leaders were elected in term %d.", term)
 	}
@@ -232,12 +233,13 @@ func votesIn(s *step) (candidates []raft.NodeID) {
 	return slices.Compact(candidates)
 }
 
-// checkVotes gives only a warning, because it depends on views and a second vote can be harmless.
+// checkVotes looks for a second vote in one term. That is only a warning, because the check depends
+// on the views of messages and a second vote can be harmless.
 func (o *oracle) checkVotes(s *step) {
 	for _, candidate := range votesIn(s) {
 		b := ballot{s.node, termOf(s.after)}
 		if first, found := o.votes[b]; !found {
-			o.votes[b] = sighting{candidate, s.ID}
+			o.votes[b] = observation{candidate, s.ID}
 		} else if first.node != candidate {
 			o.add(warning(DoubleVote, s, first.step), "%s voted for both %s and %s in term %d.", s.node, first.node, candidate, b.term)
 		}
@@ -247,7 +249,7 @@ func (o *oracle) checkVotes(s *step) {
 func (o *oracle) checkProposal(s *step) {
 	at := s.after.Accepted
 	o.lastAccepted = at.Index
-	o.proposals[s.request.Command] = proposal{sighting{s.node, s.ID}, at.Index, s.action.Command, strings.Fields(s.action.Command)[1]}
+	o.proposals[s.request.Command] = proposal{observation{s.node, s.ID}, at.Index, s.action.Command, strings.Fields(s.action.Command)[1]}
 	// A deposed leader may reuse a committed index, but the leader of a later term may not (§5.4).
 	if first, found := o.applied[at.Index]; found && first.term > 0 && termOf(s.after) > first.term && isLeader(s.after) {
 		o.add(violation(LostCommit, s, first.step), "%s, the leader of term %d, put a new command at index %d, where %s had already applied %s.",
@@ -291,7 +293,7 @@ func (o *oracle) checkCommand(s *step, a protocol.Applied) {
 	case isProposed && p.index != a.Index:
 		o.add(violation(WrongIndex, s, p.step), "%s applied %q at index %d, but %s had accepted it at index %d.", s.node, p.text, a.Index, p.node, p.index)
 	case !found:
-		o.applied[a.Index] = application{sighting{s.node, s.ID}, a.Command, o.nodes[s.node].maxTerm}
+		o.applied[a.Index] = appliedEntry{observation{s.node, s.ID}, a.Command, o.nodes[s.node].maxTerm}
 	}
 	if isProposed && p.node == s.node && p.index > o.acknowledged.index {
 		o.acknowledged, o.acknowledged.step = p, s.ID

@@ -10,8 +10,8 @@ import (
 // maxInFlight is the number of messages in flight above which a random schedule drops some.
 const maxInFlight = 24
 
-// randomMoves lists what a random schedule can do to a random node, with the usual weight of each
-// choice. Whole goals reach deep states quickly, and single messages explore the orders around them.
+// randomMoves lists the choices of a random schedule and their base weights. Compound moves reach
+// deep states quickly, whereas moves on single messages vary the order of events.
 var randomMoves = []struct {
 	weight   int
 	optional bool // An optional choice is off in half of the schedules, so that a frequent bug cannot hide others.
@@ -23,7 +23,7 @@ var randomMoves = []struct {
 	{3, false, func(r *run, rng *rand.Rand, _ raft.NodeID) { r.fireTimer(r.pickLeader(rng)) }},
 	{6, false, func(r *run, rng *rand.Rand, _ raft.NodeID) {
 		leader := r.pickLeader(rng)
-		r.store(leader, r.pickPeers(rng, leader, 1+rng.IntN(r.all.Len()-1))...)
+		r.sendEntries(leader, r.pickPeers(rng, leader, 1+rng.IntN(r.all.Len()-1))...)
 	}},
 	{6, false, func(r *run, rng *rand.Rand, _ raft.NodeID) { // Part of an exchange follows a new heartbeat.
 		leader, start := r.pickLeader(rng), r.lastID
@@ -37,7 +37,7 @@ var randomMoves = []struct {
 		}
 	}},
 	{3, true, func(r *run, rng *rand.Rand, id raft.NodeID) { r.deliver(r.pickPeers(rng, id, 1)[0], id) }},
-	{2, true, func(r *run, rng *rand.Rand, id raft.NodeID) { r.lose(id, r.pickPeers(rng, id, 1)...) }},
+	{2, true, func(r *run, rng *rand.Rand, id raft.NodeID) { r.dropBetween(id, r.pickPeers(rng, id, 1)...) }},
 	{1, true, func(r *run, rng *rand.Rand, _ raft.NodeID) { r.performOnAny(doDuplicate, rng) }},
 	{2, true, func(r *run, _ *rand.Rand, id raft.NodeID) { r.reboot(id) }},
 	{3, true, func(r *run, _ *rand.Rand, id raft.NodeID) { r.snapshot(id) }},

@@ -16,8 +16,8 @@ type Result struct {
 	Features   Features
 	Passed     []string // Passed lists the checks that found nothing, such as "Elects a leader".
 	NotChecked []string // NotChecked lists what was skipped and why, such as "Snapshots (not implemented)".
-	// HostFailures describes the times that a node could not be asked or understood, and
-	// Nondeterminism the times that it answered the same inputs differently. Neither is a Raft bug.
+	// HostFailures describes the requests to which a node gave no valid reply, and Nondeterminism
+	// describes the cases in which it answered the same inputs differently. Neither is a Raft bug.
 	HostFailures   []string
 	Nondeterminism []string
 	Abandoned      bool // Abandoned is true if the search stopped early because of too many host failures.

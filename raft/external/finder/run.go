@@ -53,7 +53,7 @@ const (
 	doCrash     = "crash"
 	doRestart   = "restart"
 	doSnapshot  = "snapshot"
-	doHeal      = "heal" // doHeal runs the liveness check without Move.Node. It stands for many other moves.
+	doHeal      = "heal" // doHeal stands for a whole liveness check, during which Move.Node, if set, is unreachable.
 )
 
 // message is a message that a node has sent.
@@ -63,7 +63,7 @@ type message struct {
 	id                trace.MessageID
 	to                raft.NodeID
 	term              uint64 // term is the sender's term when it sent the message.
-	held              bool   // held keeps goals from delivering or dropping the message.
+	held              bool   // held keeps compound moves from delivering or dropping the message.
 }
 
 // view returns the view of m, which is empty if m has none.
@@ -80,14 +80,15 @@ type step struct {
 	action  sim.Action
 	event   int
 	message message
-	// node is the node that processed an input, or None. The next three fields are set with it.
+	// node is the node that processed an input, or None. Unless it is None, request is that input,
+	// before is the node's previous reply, and after is its reply to request.
 	node          raft.NodeID
 	request       *protocol.Request
 	before, after *protocol.Reply
 }
 
 // run drives one cluster, and passes everything that its nodes do to an oracle. Once the run has
-// ended, its moves and goals do nothing, so a schedule does not have to check for errors.
+// ended, further moves do nothing, so a schedule does not have to check for errors.
 type run struct {
 	search  *search
 	cluster *sim.Cluster
@@ -103,10 +104,10 @@ type run struct {
 	err      error // err is the failure of a host that ended the run.
 
 	livenessTimeoutMs int64 // livenessTimeoutMs, if not zero, shortens the liveness check.
-	// livenessStepLimit, if not zero, replaces maxHealingSteps.
+	// livenessStepLimit, if not zero, replaces maxLivenessSteps.
 	livenessStepLimit int
-	isEssential       bool // isEssential lets the run finish after the time budget is spent.
-	keepDelayed       bool // keepDelayed makes goals leave old messages in flight instead of dropping them.
+	ignoresTimeBudget bool // ignoresTimeBudget lets the run finish after the time budget is spent.
+	keepDelayed       bool // keepDelayed makes compound moves leave old messages in flight instead of dropping them.
 	// snapshotIntervals makes a node take a snapshot as soon as it has applied that many entries since
 	// its last one, as a service does. Zero means never.
 	snapshotIntervals [raft.MaxNodes + 1]uint64
@@ -114,7 +115,7 @@ type run struct {
 
 func newRun(s *search, cluster *sim.Cluster, apply func(sim.Action) error) *run {
 	all := raft.FirstNodes(cluster.Config().Nodes)
-	r := &run{search: s, cluster: cluster, apply: apply, all: all, up: all, isEssential: !s.isCalibrated, oracle: newOracle(s.restoresSnapshots)}
+	r := &run{search: s, cluster: cluster, apply: apply, all: all, up: all, ignoresTimeBudget: !s.isCalibrated, oracle: newOracle(s.restoresSnapshots)}
 	for _, id := range all.IDs() {
 		r.replies[id] = cluster.Observe(id).Reply
 	}
@@ -136,7 +137,7 @@ func (r *run) isActive() bool {
 
 // isInterrupted reports whether the check has been canceled or has run far beyond its time budget.
 func (r *run) isInterrupted() bool {
-	return r.search.ctx.Err() != nil || !r.isEssential && r.search.isOverdue()
+	return r.search.ctx.Err() != nil || !r.ignoresTimeBudget && r.search.isOverdue()
 }
 
 func (r *run) isLeader(id raft.NodeID) bool { return r.up.Has(id) && isLeader(r.replies[id]) }
@@ -307,7 +308,7 @@ func (r *run) replay(moves []Move, substitute bool) {
 // stepsBefore returns the steps that lead to p, without those of a failed liveness check.
 func (r *run) stepsBefore(p *problem) []step {
 	if p.isLiveness() {
-		return r.steps[:p.healing.ID-1]
+		return r.steps[:p.livenessMove.ID-1]
 	}
 	return r.steps[:p.step]
 }
@@ -320,7 +321,7 @@ func (r *run) schedule(p *problem) Schedule {
 		s.Moves = append(s.Moves, step.Move)
 	}
 	if p.isLiveness() {
-		s.Moves = append(s.Moves, p.healing)
+		s.Moves = append(s.Moves, p.livenessMove)
 	}
 	return s
 }

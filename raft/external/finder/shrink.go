@@ -69,7 +69,7 @@ func (k *shrinker) try(moves []Move, substitute bool) bool {
 		r.livenessStepLimit = shrinkLivenessStepLimit
 	}
 	r.replay(moves, substitute)
-	k.search.noteFailure(r.err)
+	k.search.recordFailure(r.err)
 	p := r.oracle.find(k.problem)
 	if p == nil {
 		return false
@@ -98,7 +98,7 @@ func (k *shrinker) tryWithout(remove func(Move) bool) {
 // removeGroups tries the large simplifications that usually succeed.
 func (k *shrinker) removeGroups() {
 	k.removeUnrelated()
-	k.healEarlier()
+	k.checkLivenessEarlier()
 	k.replaceTicks()
 	for _, do := range []string{doDrop, doDuplicate, doSnapshot, doCrash, doRead, doTick} {
 		k.tryWithout(func(m Move) bool { return m.Do == do })
@@ -108,7 +108,8 @@ func (k *shrinker) removeGroups() {
 	}
 }
 
-// removeUnrelated removes the steps that did not happen before the problem, in Lamport's sense.
+// removeUnrelated removes the steps that cannot have caused the problem, according to Lamport's
+// happened-before relation.
 func (k *shrinker) removeUnrelated() {
 	if k.problem.isLiveness() {
 		return
@@ -124,9 +125,9 @@ func (k *shrinker) removeUnrelated() {
 	k.tryWithout(func(m Move) bool { return !needed[m.ID] })
 }
 
-// healEarlier moves the liveness check to an earlier point of the run, because a cluster that is stuck
+// checkLivenessEarlier moves the liveness check to an earlier point of the run, because a cluster that is stuck
 // usually stays stuck. It tries short runs first, since they cost the least.
-func (k *shrinker) healEarlier() {
+func (k *shrinker) checkLivenessEarlier() {
 	for n := 8; k.problem.isLiveness() && n < len(k.best.Moves)/2; n *= 2 {
 		k.try(k.without(n, len(k.best.Moves)-1), false)
 	}
@@ -155,7 +156,8 @@ func (k *shrinker) without(start, end int) []Move {
 	return slices.Concat(k.best.Moves[:start], k.best.Moves[end:])
 }
 
-// removeChunks is delta debugging. It never removes the last move, which shows the problem.
+// removeChunks removes ever smaller ranges of moves (delta debugging). It never removes the last
+// move, which shows the problem.
 func (k *shrinker) removeChunks() {
 	for size := len(k.best.Moves) / 2; size > 1; size /= 2 {
 		for end := len(k.best.Moves) - 1; end > 0; end = min(end-size, len(k.best.Moves)-1) {

@@ -39,12 +39,12 @@ func TestAFloodShrinksToAShortRunAtLittleCost(t *testing.T) {
 	r.deliverUntil(func(message) bool { return true }, 2000, nil)
 	r.checkLiveness(raft.None)
 	before := s.result.Steps
-	s.examine(r)
+	s.collectFindings(r)
 	if len(s.result.Findings) != 1 {
 		t.Fatalf("got %d findings and the failures %q, want one finding", len(s.result.Findings), s.result.HostFailures)
 	}
-	// The replay on fresh nodes takes maxHealingSteps.
-	if f, cost := s.result.Findings[0], s.result.Steps-before; f.OriginalSteps < 2000 || len(f.Steps) > 25 || cost > 3*maxHealingSteps/2 {
+	// The replay on fresh nodes takes maxLivenessSteps.
+	if f, cost := s.result.Findings[0], s.result.Steps-before; f.OriginalSteps < 2000 || len(f.Steps) > 25 || cost > 3*maxLivenessSteps/2 {
 		t.Errorf("%q was reduced from %d to %d steps in %d actions", f.Title, f.OriginalSteps, len(f.Steps), cost)
 	}
 }

@@ -15,7 +15,8 @@ type targetedSchedule struct {
 	play  func(*run)
 }
 
-// part is a part of Raft that a schedule needs.
+// part is a set of flags for the parts of Raft that a schedule needs, and for the special treatment
+// that it gets.
 type part uint8
 
 const (
@@ -59,8 +60,8 @@ var targetedSchedules = []targetedSchedule{
 		r.hold(n3, n1)
 		r.hold(n3, n2)
 		r.elect(n1, n2)
-		r.store(n1, n2)
-		r.lose(n1, n3)
+		r.sendEntries(n1, n2)
+		r.dropBetween(n1, n3)
 		r.release(n3, n2)
 		r.deliver(n2, n3)
 		r.release(n3, n1)
@@ -73,7 +74,7 @@ var targetedSchedules = []targetedSchedule{
 		for i := 0; i < 10 && r.search.canTick && r.isLeader(n1); i++ {
 			r.perform(Move{Do: doTick, Node: n1, Amount: 200})
 		}
-		r.lose(n1, n3)
+		r.dropBetween(n1, n3)
 		r.release(n3, n1)
 		r.deliver(n1, n3)
 	}},
@@ -81,9 +82,9 @@ var targetedSchedules = []targetedSchedule{
 		r.fireTimer(n2, n5)
 		r.hold(n5, n2)
 		r.hold(n5, n3)
-		r.lose(n2, n1, n3, n4, n5)
+		r.dropBetween(n2, n1, n3, n4, n5)
 		r.elect(n1, n3, n4)
-		r.store(n1, n2, n3)
+		r.sendEntries(n1, n2, n3)
 		r.release(n5, n2)
 		r.release(n5, n3)
 		r.exchange(n5, n2, n3)
@@ -112,29 +113,29 @@ var targetedSchedules = []targetedSchedule{
 		r.elect(n5, n3, n4)
 	}},
 	{countsVotes, 4, elections, func(r *run) { // Half of the nodes are not a majority.
-		r.lead(1, n1, n2)
-		r.lead(1, n3, n4)
+		r.electAndCommit(1, n1, n2)
+		r.electAndCommit(1, n3, n4)
 	}},
 	{"Steps down in a later term", 3, elections, func(r *run) {
 		r.elect(n1, n2)
 		r.elect(n3, n2)
 		r.depose(n1, n2)
-		r.store(n3, n1)
+		r.sendEntries(n3, n1)
 		r.elect(n2, n1)
-		r.store(n2, n3)
+		r.sendEntries(n2, n3)
 	}},
 	{comparesLogs, 3, replication, func(r *run) { // N-3 lacks a committed entry.
-		r.lead(1, n1, n2)
+		r.electAndCommit(1, n1, n2)
 	}},
 	{comparesLogs, 3, replication, func(r *run) { // N-1 has a longer log from an earlier term.
 		r.elect(n1, n2)
 		r.propose(n1, 3)
-		r.lead(1, n2, n3)
+		r.electAndCommit(1, n2, n3)
 	}},
 	{"Keeps its log when it becomes leader", 3, replication, func(r *run) { // N-2 does not know of the commit.
 		r.elect(n1, n2)
 		r.propose(n1, 1)
-		r.store(n1, n2)
+		r.sendEntries(n1, n2)
 	}},
 	{toleratesDelays, 3, replication, func(r *run) { // Old requests arrive after newer ones.
 		r.elect(n1, n2)
@@ -142,11 +143,11 @@ var targetedSchedules = []targetedSchedule{
 		r.fireTimer(n1)
 		r.hold(n1, n2)
 		r.propose(n1, 1)
-		r.store(n1, n2)
+		r.sendEntries(n1, n2)
 		r.release(n1, n2)
 	}},
 	{toleratesDelays, 3, replication, func(r *run) { // Old replies arrive after newer ones.
-		r.lead(1, n1, n2, n3)
+		r.electAndCommit(1, n1, n2, n3)
 		r.propose(n1, 1)
 		r.fireTimer(n1)
 		r.deliver(n1, n2)
@@ -158,38 +159,38 @@ var targetedSchedules = []targetedSchedule{
 	}},
 	{"Rejects a deposed leader", 3, replication, func(r *run) {
 		r.elect(n1, n2, n3)
-		r.store(n1, n2, n3)
+		r.sendEntries(n1, n2, n3)
 		r.propose(n1, 1)
 		r.fireTimer(n1)
 		r.hold(n1, n3)
 		r.elect(n2, n3)
 		r.propose(n2, 1)
-		r.store(n2, n3)
+		r.sendEntries(n2, n3)
 		r.release(n1, n3)
 		r.exchange(n1, n3)
 	}},
 	{repairsLog, 3, replication, func(r *run) { // The entry before the new ones conflicts.
-		r.lead(1, n1, n2, n3)
+		r.electAndCommit(1, n1, n2, n3)
 		r.propose(n1, 3)
-		r.lead(2, n2, n3)
+		r.electAndCommit(2, n2, n3)
 		r.elect(n3, n2)
 		r.commit(1, n3, n1)
 	}},
 	{repairsLog, 3, replication, func(r *run) { // A heartbeat carries a commit index beyond the matching entries.
-		r.lead(1, n1, n2, n3)
+		r.electAndCommit(1, n1, n2, n3)
 		r.propose(n1, 3)
-		r.lead(2, n2, n3)
-		r.lose(n2, n1)
+		r.electAndCommit(2, n2, n3)
+		r.dropBetween(n2, n1)
 		r.commit(1, n2, n1)
 	}},
 	{repairsLog, 3, replication, func(r *run) { backUpTooFar(r, 2) }},
 	{repairsLog, 5, replication, func(r *run) { // Stale entries follow the one that is replaced.
 		r.elect(n1, n2, n3)
 		r.propose(n1, 3)
-		r.store(n1, n2)
+		r.sendEntries(n1, n2)
 		r.elect(n3, n4, n5)
 		r.propose(n3, 1)
-		r.store(n3, n1, n4)
+		r.sendEntries(n3, n1, n4)
 	}},
 	{countsReplicas, 3, replication, func(r *run) { // The reply to a heartbeat arrives after a new command.
 		r.elect(n1, n2)
@@ -203,15 +204,15 @@ var targetedSchedules = []targetedSchedule{
 		r.elect(n1, n2)
 		r.propose(n1, 3)
 		r.elect(n2, n3)
-		r.lose(n1, n3)
+		r.dropBetween(n1, n3)
 		r.fireTimer(n2)
 		r.hold(n2, n1)
 		r.propose(n2, 1)
-		r.lose(n2, n1)
+		r.dropBetween(n2, n1)
 		r.release(n2, n1)
 		r.deliver(n1, n2)
 		r.letApply(n2)
-		r.lead(1, n1, n3)
+		r.electAndCommit(1, n1, n3)
 	}},
 	{countsReplicas, 3, replication, func(r *run) { backUpTooFar(r, 0) }},
 	{countsReplicas, 5, replication, func(r *run) { // Two of five nodes store an entry, and answer repeatedly.
@@ -228,7 +229,7 @@ var targetedSchedules = []targetedSchedule{
 		r.hold(n3, n2)
 		r.elect(n1, n2)
 		r.reboot(n2, n1)
-		r.lose(n1, n3)
+		r.dropBetween(n1, n3)
 		r.release(n3, n2)
 		r.deliver(n2, n3)
 		r.release(n3, n1)
@@ -245,12 +246,12 @@ var targetedSchedules = []targetedSchedule{
 		r.fireTimer(n1)
 		r.hold(n1, n3)
 		r.elect(n2, n1)
-		r.store(n2, n3)
+		r.sendEntries(n2, n3)
 		r.reboot(n3)
 		r.release(n1, n3)
 	}},
 	{keepsLog, 3, persistence | replication, func(r *run) {
-		r.lead(1, n1, n2)
+		r.electAndCommit(1, n1, n2)
 		r.reboot(n2, n1)
 	}},
 	{keepsLog, 3, persistence | replication, func(r *run) { // The follower has replaced an entry.
@@ -261,8 +262,8 @@ var targetedSchedules = []targetedSchedule{
 		r.reboot(n1)
 	}},
 	{readsLatest, 3, reads, func(r *run) { // A deposed leader gets a read.
-		r.lead(1, n1, n2)
-		r.lead(1, n2, n3)
+		r.electAndCommit(1, n1, n2)
+		r.electAndCommit(1, n2, n3)
 		r.perform(Move{Do: doRead, Node: n1})
 	}},
 	{readsLatest, 3, reads, func(r *run) { // A new leader does not know of the latest commit.
@@ -271,44 +272,44 @@ var targetedSchedules = []targetedSchedule{
 		r.deliverUntil(between(n1, n2), maxDeliveries, func() bool { return r.oracle.acknowledged.index > 0 })
 		r.elect(n2, n3)
 		r.perform(Move{Do: doRead, Node: n2})
-		r.store(n2, n3)
+		r.sendEntries(n2, n3)
 	}},
-	{repairsQuickly, 3, replication | longLogs, divergeAtLength},
+	{repairsQuickly, 3, replication | longLogs, createLongConflict},
 }
 
 // reelectWithAck lets N-2 acknowledge entries that N-1 then loses. N-1 is elected again, and must not
 // count that acknowledgment, whether it arrived in the earlier term or is delayed until now.
 func reelectWithAck(r *run, isDelayed bool) {
 	r.elect(n1, n2, n3)
-	r.store(n1, n2)
+	r.sendEntries(n1, n2)
 	r.propose(n1, 3)
 	r.fireTimer(n1)
 	r.deliver(n1, n2)
 	if isDelayed {
 		r.hold(n2, n1)
 	} else {
-		r.store(n1, n2)
+		r.sendEntries(n1, n2)
 	}
 	r.elect(n3, n4, n5)
 	r.propose(n3, 1)
-	r.store(n3, n1)
+	r.sendEntries(n3, n1)
 	r.elect(n1, n4, n5)
 	r.propose(n1, 1)
 	r.release(n2, n1)
-	r.store(n1, n4)
+	r.sendEntries(n1, n4)
 }
 
 // backUpTooFar lets N-1, which has stale entries, miss the first requests of the new leader N-2 and
 // reject later ones. N-2 may then back up further than necessary, and send a request that ends before
 // the conflict. N-2 first commits count commands on N-3.
 func backUpTooFar(r *run, count int) {
-	r.lead(2, n1, n2, n3)
+	r.electAndCommit(2, n1, n2, n3)
 	r.propose(n1, 4)
 	if r.elect(n2, n3); count > 0 {
 		r.commit(count, n2, n3)
 	}
 	r.propose(n2, 1)
-	r.lose(n2, n1)
+	r.dropBetween(n2, n1)
 	r.propose(n2, 1)
 	for range 2 {
 		if !slices.ContainsFunc(r.inFlight, onLink(n2, n1, false)) {
@@ -334,20 +335,20 @@ func playFigure8(r *run, count int) {
 	r.elect(n1, n2)
 	hasApplied := func() bool { return r.oracle.nodes[n1].applied > 0 }
 	for round := 0; round < 3 && !hasApplied(); round++ {
-		linked := r.currentLink(n1, []raft.NodeID{n2})
+		linked := r.resetLinks(n1, []raft.NodeID{n2})
 		r.fireTimer(n1)
 		r.deliverUntil(linked, 4*count+maxDeliveries, hasApplied)
 		r.letApply(n1)
 	}
 }
 
-// longConflictEntries is the number of conflicting log entries in divergeAtLength. The MIT lab's
+// longConflictEntries is the number of conflicting log entries in createLongConflict. The MIT lab's
 // Figure 8 test creates this many on an unreliable network.
 const longConflictEntries = 120
 
-// divergeAtLength gives N-1 a long run of entries that conflict with the log of a new leader. A leader
-// that backs up by one entry per heartbeat needs too long to repair it.
-func divergeAtLength(r *run) {
+// createLongConflict gives N-1 many entries that conflict with the log of a new leader. A leader
+// that lowers nextIndex by one per heartbeat takes too long to repair that log.
+func createLongConflict(r *run) {
 	r.keepDelayed = true
 	r.elect(n1, n2)
 	r.propose(n1, longConflictEntries)

@@ -19,12 +19,12 @@ const (
 // snapshotSchedules holds the targeted schedules for §7.
 var snapshotSchedules = []targetedSchedule{
 	{coveredEntries, 3, snapshots, func(r *run) { // The reply is lost, so the leader repeats entries that are now in a snapshot.
-		r.lead(1, n1, n2, n3)
+		r.electAndCommit(1, n1, n2, n3)
 		r.commit(3, n1, n2)
 		r.sendAgain(n1, n3)
 		r.deliver(n1, n3)
 		r.letApply(n3)
-		r.lose(n1, n3)
+		r.dropBetween(n1, n3)
 		r.snapshot(n3)
 		r.commit(2, n1, n3)
 	}},
@@ -54,7 +54,7 @@ var snapshotSchedules = []targetedSchedule{
 		r.release(n1, n3)
 	}},
 	{coveredEntries, 3, snapshots, func(r *run) { // AppendEntries refers to entries in the follower's snapshot.
-		r.lead(1, n1, n2, n3)
+		r.electAndCommit(1, n1, n2, n3)
 		r.propose(n1, 1)
 		r.fireTimer(n1)
 		r.hold(n1, n2)
@@ -66,17 +66,17 @@ var snapshotSchedules = []targetedSchedule{
 	{sendsSnapshots, 3, snapshots, func(r *run) { // The snapshot replaces a longer log that conflicts.
 		r.elect(n1, n2)
 		r.propose(n1, 4)
-		r.lead(2, n2, n3)
+		r.electAndCommit(2, n2, n3)
 		r.snapshot(n2, n3)
-		r.lose(n2, n1)
+		r.dropBetween(n2, n1)
 		r.replicate(n2, n1)
 	}},
 	{sendsSnapshots, 3, snapshots, func(r *run) { // A node with an empty log asks for votes from nodes that have compacted their logs.
-		r.lead(2, n1, n2)
+		r.electAndCommit(2, n1, n2)
 		r.snapshot(n1, n2)
 	}},
 	{keepsSnapshot, 3, snapshots | persistence, func(r *run) { // The nodes persist their state again after a snapshot.
-		r.lead(2, n1, n2)
+		r.electAndCommit(2, n1, n2)
 		r.snapshot(n1, n2)
 		r.commit(1, n1, n2)
 		r.reboot(n1, n2)
@@ -99,7 +99,7 @@ var snapshotSchedules = []targetedSchedule{
 		holdSnapshot(r)
 		r.release(n1, n3)
 		r.letApply(n3)
-		r.lose(n1, n3)
+		r.dropBetween(n1, n3)
 		r.commit(1, n1, n3)
 	}},
 	{lateSnapshots, 3, snapshots, func(r *run) { // A duplicate arrives after the follower has acknowledged more entries.
@@ -107,16 +107,16 @@ var snapshotSchedules = []targetedSchedule{
 		r.performOnAll(doDuplicate, onLink(n1, n3, true))
 		r.deliverUntil(onLink(n1, n3, true), 1, nil)
 		r.propose(n1, 1)
-		r.store(n1, n3)
+		r.sendEntries(n1, n3)
 		r.release(n1, n3)
 	}},
 	{lateSnapshots, 3, snapshots, func(r *run) { // The snapshot comes from a deposed leader.
 		holdSnapshot(r)
-		r.lead(2, n2, n3)
+		r.electAndCommit(2, n2, n3)
 		r.release(n1, n3)
 	}},
 	{lateReplies, 3, snapshots, func(r *run) { // A rejection refers to entries that the leader has since compacted.
-		r.lead(1, n1, n2, n3)
+		r.electAndCommit(1, n1, n2, n3)
 		r.commit(2, n1, n2)
 		r.elect(n2, n1)
 		r.sendAgain(n2, n3)
@@ -148,37 +148,37 @@ var snapshotSchedules = []targetedSchedule{
 		r.commit(1, n1, n3)
 	}},
 	{sendsSnapshots, 3, snapshots, func(r *run) { // The search for a conflict reaches the snapshots of both nodes.
-		r.lead(2, n1, n2, n3)
+		r.electAndCommit(2, n1, n2, n3)
 		r.snapshot(n1, n2, n3)
 		r.propose(n1, 3)
-		r.lead(2, n2, n3)
+		r.electAndCommit(2, n2, n3)
 		r.elect(n3, n2)
 		r.commit(1, n3, n1)
 	}},
 	{sendsSnapshots, 3, snapshots, func(r *run) { // A node with a longer log from an earlier term asks for votes from nodes that have compacted their logs.
-		r.lead(1, n1, n2, n3)
+		r.electAndCommit(1, n1, n2, n3)
 		r.propose(n1, 4)
-		r.lead(1, n2, n3)
+		r.electAndCommit(1, n2, n3)
 		r.snapshot(n2, n3)
 	}},
 	{sendsSnapshots, 5, snapshots, func(r *run) { // A node passes on a snapshot that it has installed.
-		r.lead(2, n1, n2, n3)
+		r.electAndCommit(2, n1, n2, n3)
 		r.snapshot(n1)
-		r.lose(n1, n4)
+		r.dropBetween(n1, n4)
 		r.replicate(n1, n4)
-		r.lead(1, n4, n2, n5)
+		r.electAndCommit(1, n4, n2, n5)
 	}},
 	{keepsSnapshot, 3, snapshots | persistence, func(r *run) { // The nodes persist their state between two restarts.
-		r.lead(2, n1, n2)
+		r.electAndCommit(2, n1, n2)
 		r.snapshot(n1, n2)
 		r.reboot(n1, n2)
-		r.lead(1, n2, n1)
+		r.electAndCommit(1, n2, n1)
 		r.reboot(n1, n2)
 	}},
 	{keepsSnapshot, 3, snapshots | persistence, func(r *run) { // The nodes restart right after a snapshot that leaves entries in the log.
-		r.lead(2, n1, n2)
+		r.electAndCommit(2, n1, n2)
 		r.propose(n1, 2)
-		r.store(n1, n2)
+		r.sendEntries(n1, n2)
 		r.snapshot(n1, n2)
 		r.reboot(n1, n2)
 	}},
@@ -191,21 +191,21 @@ var snapshotSchedules = []targetedSchedule{
 	{ordersSnapshots, 3, snapshots | delays, func(r *run) { sendEntriesThenSnapshot(r, 0) }},
 	{ordersSnapshots, 3, snapshots | delays, func(r *run) { sendEntriesThenSnapshot(r, 1) }},
 	{ordersSnapshots, 3, snapshots | delays, func(r *run) { // Committed entries follow a snapshot at once.
-		r.lead(1, n1, n2)
+		r.electAndCommit(1, n1, n2)
 		r.snapshot(n1)
 		r.commit(2, n1, n2)
-		r.lose(n1, n3)
+		r.dropBetween(n1, n3)
 		r.replicate(n1, n3)
 	}},
 	{ordersSnapshots, 3, snapshots | delays, func(r *run) { // The service takes snapshots in the middle of a batch.
 		r.snapshotIntervals[n1], r.snapshotIntervals[n2] = 1, 1
-		r.lead(3, n1, n2)
+		r.electAndCommit(3, n1, n2)
 	}},
 }
 
 // holdSnapshot makes the leader N-1 send a snapshot to N-3, and holds that message.
 func holdSnapshot(r *run) {
-	r.lead(2, n1, n2)
+	r.electAndCommit(2, n1, n2)
 	r.snapshot(n1)
 	r.sendSnapshot(n1, n3)
 }
@@ -225,7 +225,7 @@ func (r *run) sendSnapshot(leader, follower raft.NodeID) {
 // snapshot. N-3 takes snapshots of its own at the given interval.
 func sendEntriesThenSnapshot(r *run, interval uint64) {
 	r.snapshotIntervals[n3] = interval
-	r.lead(3, n1, n2)
+	r.electAndCommit(3, n1, n2)
 	r.sendAgain(n1, n3)
 	r.hold(n1, n3)
 	r.commit(1, n1, n2)

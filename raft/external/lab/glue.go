@@ -199,8 +199,9 @@ func (s *solution) testerBehavior() (conditional, restores bool) {
 	return conditional, s.raft.function("*", "ingestSnap") != nil
 }
 
-// testerAllowsGaps reports whether the student's copy of the tester checks applied commands, but has
-// lost its error message for a skipped index.
+// testerAllowsGaps reports whether the student has removed the tester's check for skipped indexes.
+// It assumes so if the tester has the error message for wrong commands, but not the one for a
+// skipped index.
 func (s *solution) testerAllowsGaps() bool {
 	var checksCommands, checksOrder bool
 	for _, file := range s.raft.files {

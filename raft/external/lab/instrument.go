@@ -45,7 +45,8 @@ type editor struct {
 	*solution
 	file  *sourceFile
 	edits []edit
-	// trailer holds declarations that keep an import in use after its names have been replaced.
+	// trailer holds declarations to append to the file. They prevent "imported and not used" errors
+	// for packages whose uses have all been replaced.
 	trailer []string
 	labeled ast.Stmt // labeled is the statement that follows the most recent label.
 }

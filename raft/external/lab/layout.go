@@ -68,7 +68,8 @@ func Detect(dir string) (*Layout, error) {
 	return l, nil
 }
 
-// findSolutions returns the solutions at or below start. If start is a solution, it hides the others.
+// findSolutions returns the directories at or below start that contain a solution. It does not
+// search inside a solution's directory.
 func findSolutions(start string) (found []string) {
 	// The callback skips unreadable directories, so the walk cannot fail.
 	_ = filepath.WalkDir(start, func(dir string, entry fs.DirEntry, err error) error {
@@ -110,8 +111,8 @@ func labrpcImport(dir string) string {
 // makeDeclaration matches the start of a Make function that takes the peers.
 var makeDeclaration = regexp.MustCompile(`(?m)^func\s+Make\s*\([^{]*\bClientEnd\b`)
 
-// findModule sets the root and the module. It ignores a go.mod file that does not explain how the
-// solution imports labrpc, because that file belongs to an enclosing project.
+// findModule sets the root and the module. It ignores a go.mod file whose module does not contain
+// the labrpc package that the solution imports, because that file belongs to an enclosing project.
 func (l *Layout) findModule() error {
 	labrpc := labrpcImport(l.RaftDir)
 	for dir := l.RaftDir; ; dir = filepath.Dir(dir) {

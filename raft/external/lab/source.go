@@ -28,7 +28,9 @@ type sourcePackage struct {
 	dir   string
 	files []*sourceFile
 	types *types.Package
-	// student is set if the Raft package depends on this package other than through a course package.
+	// student is true if the student wrote the package, so that it must be instrumented. That is
+	// assumed of the Raft package and of the packages that it imports without going through a course
+	// package.
 	student bool
 }
 

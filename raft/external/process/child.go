@@ -18,8 +18,8 @@ import (
 	"raftplay/raft/external/protocol"
 )
 
-// child is one running process. A round trip uses only the caller's goroutine, because handing it
-// to another goroutine would take longer than most requests do.
+// child is one running process. A round trip runs on the caller's goroutine, because switching to
+// another goroutine would take longer than most requests do.
 type child struct {
 	command               Command
 	cmd                   *exec.Cmd
@@ -147,7 +147,7 @@ func (c *child) exchange(request *protocol.Request) (*protocol.Reply, *Error) {
 }
 
 func unrequestedOutput(output []byte) *Error {
-	return garbage(output, "it wrote to standard output when no reply was due; write exactly one line for each request, and print everything else to standard error")
+	return invalidOutput(output, "it wrote to standard output when no reply was due; write exactly one line for each request, and print everything else to standard error")
 }
 
 // readLine returns the next line of standard output, which is valid until the next read.
@@ -170,7 +170,7 @@ func (c *child) readLine() ([]byte, *Error) {
 	// A process that closes its output but keeps running is ended by a time limit.
 	<-c.exited
 	if err == io.EOF && len(line) > 0 && c.cmd.ProcessState.Success() {
-		return nil, garbage(line, "the last line does not end with a newline")
+		return nil, invalidOutput(line, "the last line does not end with a newline")
 	}
 	return nil, failuref(ErrExited, "%v", c.cmd.ProcessState)
 }

@@ -17,7 +17,7 @@ import (
 // decodeReply parses one line of standard output and makes its text safe to display.
 func decodeReply(line []byte, strict bool) (*protocol.Reply, *Error) {
 	if !bytes.HasPrefix(bytes.TrimSpace(line), []byte("{")) {
-		return nil, garbage(line, "the line is not a JSON object; print debug output to standard error")
+		return nil, invalidOutput(line, "the line is not a JSON object; print debug output to standard error")
 	}
 	reply := new(protocol.Reply)
 	err := json.Unmarshal(line, reply)
@@ -27,7 +27,7 @@ func decodeReply(line []byte, strict bool) (*protocol.Reply, *Error) {
 		err = decoder.Decode(new(protocol.Reply))
 	}
 	if err != nil {
-		return nil, garbage(line, describeJSONError(err))
+		return nil, invalidOutput(line, describeJSONError(err))
 	}
 	if len(reply.Messages) > maxMessages {
 		return nil, failuref(ErrFlood, "a reply has %d messages, and the limit is %d", len(reply.Messages), maxMessages)
@@ -36,8 +36,8 @@ func decodeReply(line []byte, strict bool) (*protocol.Reply, *Error) {
 	return reply, nil
 }
 
-// garbage returns the failure for invalid output, with the beginning of the output as a debug line.
-func garbage(output []byte, detail string) *Error {
+// invalidOutput returns the failure for invalid output, with the beginning of the output as a debug line.
+func invalidOutput(output []byte, detail string) *Error {
 	return &Error{Kind: ErrGarbage, Detail: cleanText(detail, 300), Debug: []string{"standard output: " + cleanText(string(output), 300)}}
 }
 

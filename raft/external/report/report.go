@@ -52,8 +52,8 @@ const (
 	Incomplete  Outcome = "incomplete"  // The check found no violation, but it stopped early or nothing passed.
 )
 
-// Finding is one explained bug. Only Cause.State, Fault and the steps' Debug come from the source
-// code, and Link contains none of them.
+// Finding is one explained bug. Only Cause.State, Fault and the steps' Debug can reveal the
+// implementation's source code, and Link contains none of them.
 type Finding struct {
 	ID           string          `json:"id"`
 	Kind         finder.Kind     `json:"kind"`

@@ -14,7 +14,7 @@ const deadlockLimit = 20 * time.Second
 // detectDeadlock decides whether the blocked task t can ever continue, and records a fault if not.
 // Holding a lock while sleeping or during an RPC is slow but legal, so the only reliable test is to
 // let time pass and to let RPCs fail, as the course's network does in the end.
-func (s *server) detectDeadlock(t *task) {
+func (s *instance) detectDeadlock(t *task) {
 	if s.fault != nil || s.mayAwaitRPC(t) {
 		return
 	}
@@ -32,9 +32,10 @@ func (s *server) detectDeadlock(t *task) {
 	s.reportDeadlock(t, "goroutines are blocked forever")
 }
 
-// mayAwaitRPC reports whether an RPC is pending that began after the lock for which t waits was
-// taken. The lock's holder may be waiting for that RPC.
-func (s *server) mayAwaitRPC(t *task) bool {
+// mayAwaitRPC reports whether t may be blocked only because of a pending RPC. That is possible if t
+// is not waiting for a lock, or if the lock was taken before the RPC began, so that its holder may
+// be waiting for the reply.
+func (s *instance) mayAwaitRPC(t *task) bool {
 	if len(s.calls) == 0 {
 		return false
 	}
@@ -48,8 +49,8 @@ func (s *server) mayAwaitRPC(t *task) bool {
 	})
 }
 
-// blockers returns the acquisitions for which t waits, directly or through other locks. The result
-// stuck is true if each of their tasks has exited or is itself waiting for a lock.
+// blockers returns the holders of the locks for which t waits, directly or through other tasks.
+// stuck is true if each of those holders has exited or is itself waiting for a lock.
 func blockers(t *task) (holders []holder, stuck bool) {
 	stuck = true
 	for queue, i := []*task{t}, 0; i < len(queue); i++ {
@@ -78,7 +79,7 @@ func (s *scheduler) lockWaiters() []*task {
 }
 
 // detectLockCycle looks for a deadlock among locks that GetState does not take.
-func (s *server) detectLockCycle() {
+func (s *instance) detectLockCycle() {
 	for _, t := range s.lockWaiters() {
 		if _, stuck := blockers(t); stuck && t.blockedOn != nil {
 			s.detectDeadlock(t)
@@ -89,7 +90,7 @@ func (s *server) detectLockCycle() {
 
 // reportDeadlock records a fault whose stack lists the holders of the locks for which t waits, and
 // then the other blocked goroutines.
-func (s *server) reportDeadlock(t *task, message string) {
+func (s *instance) reportDeadlock(t *task, message string) {
 	holders, _ := blockers(t)
 	var involved []*task
 	var taken []string

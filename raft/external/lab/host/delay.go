@@ -40,7 +40,7 @@ func (t *task) maybeDelay(odds int) {
 	case <-timer.C:
 	case <-t.done:
 	}
-	await()
+	waitForTurn()
 	t.delays = slices.DeleteFunc(t.delays, func(other *delay) bool { return other == d })
 }
 
@@ -52,7 +52,7 @@ func (s *scheduler) endDelays() {
 		}
 		return d.due
 	})
-	s.settle()
+	s.runUntilIdle()
 }
 
 func (s *scheduler) isDelayed(t *task) bool {
@@ -60,7 +60,7 @@ func (s *scheduler) isDelayed(t *task) bool {
 }
 
 // reportDelays tells the user about the delays that outlast the current request.
-func (s *server) reportDelays() {
+func (s *instance) reportDelays() {
 	for _, d := range s.delays {
 		d.due = true
 		what := "the goroutine that reads applyCh"

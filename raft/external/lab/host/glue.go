@@ -19,6 +19,10 @@
 //	rand.Intn and so on                 Rand.Intn, or RandV2.IntN for math/rand/v2
 //
 // The course's own packages and its persister must not be instrumented.
+//
+// Some terms come from the lab. The solution is the student's Raft package, the tester is the
+// course's test harness, the persister is its simulated disk, and the service is the state machine
+// that receives committed commands on the channel applyCh.
 package host
 
 import "io"

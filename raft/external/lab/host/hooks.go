@@ -15,7 +15,8 @@ const (
 	// minSleep is the shortest sleep. It bounds the cost of a loop that polls every few nanoseconds.
 	minSleep = time.Millisecond
 	// A loop that runs spinIterations times without blocking is polling, which wastes CPU time but
-	// works in the course's tests. It then runs spinBurst times in each spinPause.
+	// works in the course's tests. From then on, the loop sleeps for spinPause after every spinBurst
+	// iterations.
 	spinIterations = 2000
 	spinBurst      = 50
 	spinPause      = 2 * time.Millisecond
@@ -26,7 +27,7 @@ const (
 
 // Go replaces the go statement.
 func Go(f func()) {
-	if t := await(); t != nil {
+	if t := waitForTurn(); t != nil {
 		t.spawn(f).background = true
 	} else {
 		go f()
@@ -35,7 +36,7 @@ func Go(f func()) {
 
 // Sleep replaces [time.Sleep].
 func Sleep(d time.Duration) {
-	t := await()
+	t := waitForTurn()
 	if t == nil {
 		time.Sleep(d)
 		return
@@ -45,18 +46,19 @@ func Sleep(d time.Duration) {
 	case <-timer.C:
 	case <-t.done:
 	}
-	await()
+	waitForTurn()
 }
 
 // AfterFunc replaces [time.AfterFunc].
 func AfterFunc(d time.Duration, f func()) *time.Timer {
 	mu.Lock()
 	defer mu.Unlock()
-	parent := enter()
+	parent := waitForTurnLocked()
 	if parent == nil {
 		return time.AfterFunc(d, f)
 	}
-	// The ID is reserved now, because timers that expire together fire in random order.
+	// The task's ID determines its scheduling order. It is assigned now, because timers that expire
+	// together fire in random order.
 	id := parent.newTask().id
 	return time.AfterFunc(d, func() { (&task{scheduler: parent.scheduler, id: id}).run(f) })
 }
@@ -74,7 +76,7 @@ func Loop() {
 func countIteration() *task {
 	mu.Lock()
 	defer mu.Unlock()
-	t := enter()
+	t := waitForTurnLocked()
 	if t == nil {
 		return nil
 	}
@@ -91,7 +93,7 @@ func countIteration() *task {
 // Select returns a nil channel, on which the last case of each select statement must receive. It
 // makes the statement's choice among ready cases depend only on the node's seed.
 func Select() <-chan struct{} {
-	if t := await(); t != nil {
+	if t := waitForTurn(); t != nil {
 		seedSelect(t.order.Uint64())
 	}
 	return nil
@@ -133,7 +135,7 @@ type Logger struct {
 func exit(message string) {
 	mu.Lock()
 	defer mu.Unlock()
-	t := enter()
+	t := waitForTurnLocked()
 	if t == nil {
 		fmt.Fprintln(os.Stderr, message)
 		os.Exit(1)
@@ -164,7 +166,7 @@ func (source) Seed(int64) {}
 func (s source) Int63() int64 { return int64(s.Uint64() >> 1) }
 
 func (source) Uint64() uint64 {
-	if t := await(); t != nil {
+	if t := waitForTurn(); t != nil {
 		return t.random.Uint64()
 	}
 	mu.Lock()

@@ -55,7 +55,7 @@ func (g *guesser) calibrate(raft reflect.Value) {
 
 // infer guesses the parts of the node's state that GetState does not report. A solution can replace
 // the guess with a method "RaftplayState() string" that returns a [protocol.State] as JSON.
-func (s *server) infer(reply *protocol.Reply) *protocol.State {
+func (s *instance) infer(reply *protocol.Reply) *protocol.State {
 	if state := s.declaredState(reply); state != nil {
 		return state
 	}
@@ -80,7 +80,7 @@ func (s *server) infer(reply *protocol.Reply) *protocol.State {
 		}
 	}
 	log := s.inferLog()
-	if log != nil && !agrees(log, reply, s.proposed) {
+	if log != nil && !logAgreesWithReply(log, reply, s.proposed) {
 		g.wrongLog = true
 	}
 	if !g.wrongLog {
@@ -112,14 +112,14 @@ func (s *server) infer(reply *protocol.Reply) *protocol.State {
 }
 
 // declaredState returns the result of the solution's optional RaftplayState method, or nil.
-func (s *server) declaredState(reply *protocol.Reply) *protocol.State {
+func (s *instance) declaredState(reply *protocol.Reply) *protocol.State {
 	declarer, ok := s.raft.Interface().(interface{ RaftplayState() string })
 	if !ok || reply.State.Role == "" || s.fault != nil {
 		return nil
 	}
 	var text string
 	t := s.spawn(func() { text = declarer.RaftplayState() })
-	s.settle()
+	s.runUntilIdle()
 	var state protocol.State
 	if !t.exited || json.Unmarshal([]byte(text), &state) != nil {
 		return nil
@@ -133,7 +133,7 @@ func (s *server) declaredState(reply *protocol.Reply) *protocol.State {
 }
 
 // inferLog reads the log's slice and works out the index of its first entry.
-func (s *server) inferLog() *protocol.Log {
+func (s *instance) inferLog() *protocol.Log {
 	slice := findLog(s.raft)
 	if !slice.IsValid() {
 		return nil
@@ -144,8 +144,9 @@ func (s *server) inferLog() *protocol.Log {
 		log.Snapshot.Index = s.service.snapshotIndex
 	}
 	log.Snapshot.Term, _ = toUint(snapshotTerm.in(s.raft))
-	// A solution that begins with a placeholder may drop it at its first snapshot, and one that begins
-	// without may then keep the snapshot's last entry.
+	// Decide whether the first element of the slice is a real entry. A solution whose log starts with
+	// a placeholder may drop it at its first snapshot. A solution without one may start to keep the
+	// snapshot's last entry there.
 	first := ""
 	if len(log.Entries) > 0 {
 		first = log.Entries[0].Command
@@ -166,9 +167,9 @@ func (s *server) inferLog() *protocol.Log {
 	return log
 }
 
-// agrees reports whether log has the commands that the node accepted or applied in reply at the
-// indexes that the node gave. The node has accepted the command proposed, if any.
-func agrees(log *protocol.Log, reply *protocol.Reply, proposed string) bool {
+// logAgreesWithReply reports whether log has each command that reply accepts or applies, at the
+// index that reply gives. proposed is the command to which reply.Accepted refers.
+func logAgreesWithReply(log *protocol.Log, reply *protocol.Reply, proposed string) bool {
 	known := reply.Applied
 	if reply.Accepted != nil {
 		known = append(slices.Clip(known), protocol.Applied{Index: reply.Accepted.Index, Command: proposed})

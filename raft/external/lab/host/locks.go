@@ -27,12 +27,12 @@ type holder struct {
 
 // acquire takes the lock and reports whether it succeeded, which it always does if block is set.
 func (l *lock) acquire(exclusive, block bool) bool {
-	if t := await(); t != nil && t.background {
+	if t := waitForTurn(); t != nil && t.background {
 		t.maybeDelay(lockDelayOdds)
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	t := enter()
+	t := waitForTurnLocked()
 	if l.scheduler != nil && l.scheduler.stopped {
 		*l = lock{} // A package-level lock outlives the node that held it.
 	}
@@ -85,7 +85,7 @@ func (l *lock) wait(t *task, exclusive bool) {
 func (l *lock) release(exclusive bool) {
 	mu.Lock()
 	defer mu.Unlock()
-	t := enter()
+	t := waitForTurnLocked()
 	if len(l.holders) == 0 || l.exclusive != exclusive {
 		const message = "sync: unlock of unlocked mutex"
 		if t == nil {
@@ -148,7 +148,7 @@ func NewCond(l sync.Locker) *Cond { return &Cond{L: l} }
 
 // Wait unlocks c.L, waits for Signal or Broadcast, and locks c.L again.
 func (c *Cond) Wait() {
-	w := newWaiter(await())
+	w := newWaiter(waitForTurn())
 	mu.Lock()
 	c.waiters = append(c.waiters, w)
 	mu.Unlock()
@@ -173,7 +173,7 @@ func (c *Cond) Broadcast() { c.wake(true) }
 func (c *Cond) wake(all bool) {
 	mu.Lock()
 	defer mu.Unlock()
-	enter()
+	waitForTurnLocked()
 	for len(c.waiters) > 0 {
 		w := c.waiters[0]
 		c.waiters = c.waiters[1:]

@@ -28,7 +28,8 @@ func NewNode(t *testing.T, glue Glue) protocol.Node { return &host{t: t, glue: g
 type host struct {
 	t    *testing.T
 	glue Glue
-	// These channels belong to no bubble, so the bubble's clock stands still between requests.
+	// These channels were created outside the synctest bubble. The bubble therefore does not count as
+	// idle while it waits for a request, so its clock does not advance between requests.
 	requests chan *protocol.Request
 	results  chan result
 }
@@ -74,19 +75,19 @@ func (h *host) runBubble(requests <-chan *protocol.Request, results chan<- resul
 		for request := range requests {
 			reply, err := n.handle(request)
 			if err == nil {
-				err = checkBlame(reply.Fault)
+				err = checkHostFault(reply.Fault)
 			}
 			results <- result{reply, err}
 		}
-		if n.server != nil {
-			n.server.stop()
+		if n.instance != nil {
+			n.instance.stop()
 		}
 	})
 }
 
-// checkBlame returns an error for a fault that the host may have caused, which must not be reported
-// as a bug in the solution.
-func checkBlame(fault *protocol.Fault) error {
+// checkHostFault returns an error if fault is a panic that the host may have caused. Such a panic
+// must not be reported as a bug in the solution.
+func checkHostFault(fault *protocol.Fault) error {
 	switch {
 	case fault == nil || fault.Kind != protocol.Panic:
 		return nil
@@ -108,7 +109,7 @@ type node struct {
 	persister reflect.Value
 	boots     int // boots counts the calls of Make.
 	guesser   guesser
-	server    *server // server is nil while the node is crashed.
+	instance  *instance // instance is nil while the node is crashed.
 }
 
 func (n *node) handle(request *protocol.Request) (*protocol.Reply, error) {
@@ -126,15 +127,15 @@ func (n *node) handle(request *protocol.Request) (*protocol.Reply, error) {
 			return nil, err
 		}
 	default:
-		if n.server == nil {
+		if n.instance == nil {
 			return nil, fmt.Errorf("a crashed node cannot handle %q", request.Op)
 		}
-		if err := n.server.handle(request); err != nil {
+		if err := n.instance.handle(request); err != nil {
 			return nil, err
 		}
 	}
-	reply := n.server.finish(began)
-	if err := n.server.service.err; err != nil {
+	reply := n.instance.finish(began)
+	if err := n.instance.service.err; err != nil {
 		return nil, err
 	}
 	return reply, nil
@@ -146,17 +147,18 @@ func (n *node) start(request *protocol.Request) (*protocol.Reply, error) {
 	if !slices.Contains(n.peers, n.id) {
 		return nil, errors.New("the lab has no membership changes, so each node must be one of the initial peers")
 	}
-	// Some solutions derive their timeouts from the time of day, so each node needs its own.
+	// Some solutions derive their timeouts from the time of day, so each node's clock must start at a
+	// different time.
 	time.Sleep(time.Duration(n.mixSeed() % uint64(time.Hour)))
 	began := time.Now()
 	n.persister = reflect.ValueOf(n.glue.NewPersister())
 	if err := n.boot(); err != nil {
 		return nil, err
 	}
-	reply := n.server.finish(began)
+	reply := n.instance.finish(began)
 	reply.Version, reply.Name = protocol.Version, "Your Raft"
 	reply.Capabilities = []protocol.Capability{protocol.CanRestart, protocol.CanTick, protocol.CanHandleLoss}
-	if n.server.snapshot.IsValid() {
+	if n.instance.snapshot.IsValid() {
 		reply.Capabilities = append(reply.Capabilities, protocol.CanSnapshot)
 	}
 	return reply, nil
@@ -168,7 +170,7 @@ func (n *node) mixSeed() uint64 {
 }
 
 func (n *node) crash() {
-	if n.server == nil {
+	if n.instance == nil {
 		return
 	}
 	// Like the course's tester, the host continues with a copy of the persister, because the old
@@ -176,12 +178,12 @@ func (n *node) crash() {
 	saved := reflect.New(n.persister.Type().Elem())
 	saved.Elem().Set(n.persister.Elem())
 	n.persister = saved
-	n.server.stop()
-	n.server = nil
+	n.instance.stop()
+	n.instance = nil
 }
 
-// server is the solution from one call of Make to the next crash.
-type server struct {
+// instance is one running copy of the solution, from a call of Make to the next crash.
+type instance struct {
 	*node
 	*scheduler
 	raft     reflect.Value // raft is the value that Make returned.
@@ -200,8 +202,8 @@ type server struct {
 // boot calls Make.
 func (n *node) boot() error {
 	n.boots++
-	s := &server{node: n, scheduler: newScheduler(n.mixSeed()), reply: &protocol.Reply{}, callCounts: map[int]int{}}
-	n.server = s
+	s := &instance{node: n, scheduler: newScheduler(n.mixSeed()), reply: &protocol.Reply{}, callCounts: map[int]int{}}
+	n.instance = s
 	constructor := reflect.ValueOf(n.glue.Make)
 	signature := constructor.Type()
 	if signature.NumIn() != 4 || signature.NumOut() != 1 || signature.In(3).Kind() != reflect.Chan {
@@ -218,7 +220,7 @@ func (n *node) boot() error {
 	s.startService(applyCh)
 	t := s.spawn(func() {
 		raft := constructor.Call([]reflect.Value{ends, me, n.persister, applyCh})[0]
-		await()
+		waitForTurn()
 		s.raft = reflect.ValueOf(raft.Interface())
 		if n.boots == 1 {
 			n.guesser.calibrate(s.raft)
@@ -242,7 +244,7 @@ func (n *node) boot() error {
 	return nil
 }
 
-func (s *server) handle(request *protocol.Request) error {
+func (s *instance) handle(request *protocol.Request) error {
 	if s.fault != nil {
 		return nil
 	}
@@ -273,7 +275,7 @@ func (s *server) handle(request *protocol.Request) error {
 
 // propose calls Start. It returns an error if Start waits for the network, because the reply could
 // then not say whether the node has accepted the command.
-func (s *server) propose(command string) error {
+func (s *instance) propose(command string) error {
 	if s.isQueryBlocked() {
 		s.endDelays()
 	}
@@ -284,7 +286,7 @@ func (s *server) propose(command string) error {
 	s.proposed = command
 	t := s.spawn(func() {
 		out := s.raft.MethodByName("Start").Call([]reflect.Value{reflect.ValueOf(commandPrefix + command)})
-		await()
+		waitForTurn()
 		if out[2].Bool() && reply == s.reply {
 			index, _ := toUint(out[0])
 			term, _ := toUint(out[1])
@@ -306,8 +308,8 @@ func (s *server) propose(command string) error {
 }
 
 // finish lets the node become idle and returns the reply to the current request.
-func (s *server) finish(began time.Time) *protocol.Reply {
-	s.settle()
+func (s *instance) finish(began time.Time) *protocol.Reply {
+	s.runUntilIdle()
 	s.endDelays()
 	s.readState()
 	s.reportDelays()
@@ -324,10 +326,10 @@ func (s *server) finish(began time.Time) *protocol.Reply {
 	return reply
 }
 
-func (s *server) isQueryBlocked() bool { return s.query != nil && !s.query.exited }
+func (s *instance) isQueryBlocked() bool { return s.query != nil && !s.query.exited }
 
 // readState sets the reply's state from GetState. The state stays unknown while GetState is blocked.
-func (s *server) readState() {
+func (s *instance) readState() {
 	// A result that had to wait may be out of date, so GetState is then called again.
 	for attempt := 0; attempt < 3 && s.fault == nil; attempt++ {
 		if s.isQueryBlocked() {
@@ -347,9 +349,9 @@ func (s *server) readState() {
 				state.Role = "leader"
 			}
 		})
-		s.settle()
-		// If a polling goroutine serves GetState, every call has to wait. The last result is then used,
-		// unless the node has sent a message since the call began.
+		s.runUntilIdle()
+		// In some solutions, GetState asks a goroutine that polls, so every call has to wait. The result
+		// of the last attempt is then used, unless the node has sent a message since the call began.
 		if sent := len(s.reply.Messages); attempt == 2 && s.isQueryBlocked() && s.query.blockedOn == nil {
 			if s.advance(spinPause, func() bool { return s.query.exited }); len(s.reply.Messages) > sent {
 				return

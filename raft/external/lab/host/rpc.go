@@ -58,8 +58,8 @@ type call struct {
 }
 
 // call implements labrpc's ClientEnd.Call.
-func (s *server) call(to int, method string, args, reply any) bool {
-	if await(); s.stopped || to == s.id && !s.raft.IsValid() {
+func (s *instance) call(to int, method string, args, reply any) bool {
+	if waitForTurn(); s.stopped || to == s.id && !s.raft.IsValid() {
 		return false
 	}
 	s.events++
@@ -78,12 +78,13 @@ func (s *server) call(to int, method string, args, reply any) bool {
 	case <-timeout.C:
 	case <-s.done:
 	}
-	await()
+	waitForTurn()
 	s.calls = slices.DeleteFunc(s.calls, func(other *call) bool { return other == c })
 	if answer == nil {
 		return false
 	}
-	// Decoding into the caller's value keeps gob's habit of not overwriting a field with a zero.
+	// As in labrpc, the reply is decoded into the caller's value. That matters because gob does not
+	// overwrite a field with a zero value, which is a common source of bugs.
 	if err := s.glue.Decode(bytes.NewReader(answer.body), reply); err != nil {
 		Fatalf("labrpc cannot decode the reply to %s: %v", method, err)
 	}
@@ -91,7 +92,7 @@ func (s *server) call(to int, method string, args, reply any) bool {
 }
 
 // send encodes value and sends it in e. For a reply, args holds the arguments of the call.
-func (s *server) send(to int, e envelope, value any, args reflect.Value) {
+func (s *instance) send(to int, e envelope, value any, args reflect.Value) {
 	var body bytes.Buffer
 	if err := s.glue.Encode(&body, value); err != nil && !e.reply {
 		panic(fmt.Sprintf("labrpc cannot encode the arguments of %s: %v", e.method, err))
@@ -104,7 +105,7 @@ func (s *server) send(to int, e envelope, value any, args reflect.Value) {
 	if len(s.reply.Messages) >= maxMessages {
 		mu.Lock()
 		defer mu.Unlock()
-		enter().fail(protocol.BusyLoop, fmt.Sprintf("the node sent %d RPCs without a pause", maxMessages))
+		waitForTurnLocked().fail(protocol.BusyLoop, fmt.Sprintf("the node sent %d RPCs without a pause", maxMessages))
 	}
 	message := protocol.Message{To: to, Payload: e.String(), Name: e.name(), Reply: e.reply}
 	if e.reply {
@@ -116,7 +117,7 @@ func (s *server) send(to int, e envelope, value any, args reflect.Value) {
 	s.reply.Messages = append(s.reply.Messages, message)
 }
 
-func (s *server) receive(from int, payload string) error {
+func (s *instance) receive(from int, payload string) error {
 	e, err := parseEnvelope(payload)
 	if err == nil {
 		s.deliver(from, e)
@@ -125,7 +126,7 @@ func (s *server) receive(from int, payload string) error {
 }
 
 // deliver completes a call, or runs a handler in a new goroutine as labrpc does.
-func (s *server) deliver(from int, e envelope) {
+func (s *instance) deliver(from int, e envelope) {
 	if e.reply {
 		s.complete(e.id, &e)
 		return
@@ -143,7 +144,7 @@ func (s *server) deliver(from int, e envelope) {
 		_ = s.glue.Decode(bytes.NewReader(e.body), args.Interface())
 		reply := reflect.New(handler.Type().In(1).Elem())
 		handler.Call([]reflect.Value{args.Elem(), reply})
-		await()
+		waitForTurn()
 		e.reply = true
 		s.send(from, e, reply.Interface(), args)
 	})
@@ -158,7 +159,7 @@ func isHandler(method reflect.Value) bool {
 }
 
 // complete ends the call with the given ID, unless it has already ended. A nil answer fails it.
-func (s *server) complete(id string, answer *envelope) {
+func (s *instance) complete(id string, answer *envelope) {
 	if i := slices.IndexFunc(s.calls, func(c *call) bool { return c.id == id }); i >= 0 {
 		s.calls[i].result <- answer
 		s.calls = slices.Delete(s.calls, i, i+1)
@@ -166,7 +167,7 @@ func (s *server) complete(id string, answer *envelope) {
 }
 
 // lose fails the call whose request or reply the network has lost, if this node made that call.
-func (s *server) lose(request *protocol.Request) error {
+func (s *instance) lose(request *protocol.Request) error {
 	e, err := parseEnvelope(request.Payload)
 	caller := request.From
 	if e.reply {
@@ -179,7 +180,7 @@ func (s *server) lose(request *protocol.Request) error {
 }
 
 // failCalls fails all pending calls.
-func (s *server) failCalls() {
+func (s *instance) failCalls() {
 	for len(s.calls) > 0 {
 		s.complete(s.calls[0].id, nil)
 	}
@@ -187,7 +188,7 @@ func (s *server) failCalls() {
 
 // registerTypes encodes the parameters of all handlers once. Gob numbers types in the order in which
 // a process first encodes them, so payloads would otherwise depend on the process's earlier runs.
-func (s *server) registerTypes() {
+func (s *instance) registerTypes() {
 	if _, done := registered.LoadOrStore(s.raft.Type(), true); done {
 		return
 	}

@@ -21,8 +21,8 @@ import (
 const maxSwitches = 100_000
 
 var (
-	// mu guards all schedulers, tasks and replacement locks. A goroutine that a channel has woken runs
-	// beside the scheduled one until it reaches a hook.
+	// mu guards all schedulers, tasks and replacement locks. It is needed because a goroutine that a
+	// channel wakes runs concurrently with the scheduled one until it reaches a hook.
 	mu sync.Mutex
 	// tasks maps a goroutine's profiler labels to its task, because Go has no goroutine-local storage.
 	tasks = map[unsafe.Pointer]*task{}
@@ -77,10 +77,11 @@ func newScheduler(seed uint64) *scheduler {
 	}
 }
 
-// enter returns the calling goroutine's task, or nil, when it is that task's turn to run. The caller
-// must hold mu, which enter releases while it waits. If the node has stopped, enter ends the
-// goroutine, so the caller must have deferred the release of mu.
-func enter() *task {
+// waitForTurnLocked blocks until the scheduler runs the calling goroutine's task, and returns that
+// task. It returns nil at once if the goroutine has no task. The caller must hold mu, which is
+// released during the wait. If the node has stopped, the goroutine exits, so the caller must have
+// deferred the release of mu.
+func waitForTurnLocked() *task {
 	t := tasks[profilerLabels()]
 	if t != nil && (t.running != t || t.stopped) {
 		t.iterations = 0
@@ -89,11 +90,11 @@ func enter() *task {
 	return t
 }
 
-// await waits for the calling goroutine's turn. The caller must not hold mu.
-func await() *task {
+// waitForTurn is like waitForTurnLocked, but the caller must not hold mu.
+func waitForTurn() *task {
 	mu.Lock()
 	defer mu.Unlock()
-	return enter()
+	return waitForTurnLocked()
 }
 
 // yield lets the scheduler choose the next task. The caller must hold mu.
@@ -170,7 +171,7 @@ func (t *task) run(f func()) {
 			t.setFault(fault)
 		}
 	}()
-	await()
+	waitForTurn()
 	f()
 }
 
@@ -192,8 +193,8 @@ func (t *task) fail(kind protocol.FaultKind, message string) {
 	newWaiter(t).wait()
 }
 
-// settle runs tasks until all of them are blocked or one has failed. No time passes.
-func (s *scheduler) settle() {
+// runUntilIdle runs tasks until all of them are blocked or one has failed. No time passes.
+func (s *scheduler) runUntilIdle() {
 	for switches := 0; ; switches++ {
 		synctest.Wait()
 		if !s.resumeNext(switches > maxSwitches) {
@@ -231,7 +232,7 @@ func (s *scheduler) resumeNext(livelocked bool) bool {
 // advance runs tasks and lets at most d pass, until finished returns true or a task fails. It
 // returns the last result of finished.
 func (s *scheduler) advance(d time.Duration, finished func() bool) bool {
-	s.settle()
+	s.runUntilIdle()
 	if finished() {
 		return true
 	}
@@ -243,7 +244,7 @@ func (s *scheduler) advance(d time.Duration, finished func() bool) bool {
 		case <-s.woken:
 		case <-timer.C:
 		}
-		s.settle()
+		s.runUntilIdle()
 		if finished() {
 			return true
 		}

@@ -38,7 +38,7 @@ type service struct {
 }
 
 // startService restores the stored snapshot, if there is one, and starts reading applyCh.
-func (s *server) startService(applyCh reflect.Value) {
+func (s *instance) startService(applyCh reflect.Value) {
 	if read := s.persister.MethodByName("ReadSnapshot"); read.IsValid() && read.Type() == reflect.TypeFor[func() []byte]() {
 		if stored, ok := decodeSnapshot(read.Call(nil)[0].Bytes()); ok {
 			s.install(stored)
@@ -56,7 +56,7 @@ func (s *server) startService(applyCh reflect.Value) {
 				s.callSnapshot(<-s.service.snapshots)
 			}
 			chosen, value, ok := reflect.Select(cases)
-			t := await()
+			t := waitForTurn()
 			switch {
 			case !ok:
 				return
@@ -75,7 +75,7 @@ func (s *server) startService(applyCh reflect.Value) {
 }
 
 // apply handles one ApplyMsg.
-func (s *server) apply(msg reflect.Value) {
+func (s *instance) apply(msg reflect.Value) {
 	msg = indirect(msg)
 	flag := func(name string) bool {
 		f := msg.FieldByName(name)
@@ -91,7 +91,7 @@ func (s *server) apply(msg reflect.Value) {
 	}
 }
 
-func (s *server) applyCommand(indexField, command reflect.Value) {
+func (s *instance) applyCommand(indexField, command reflect.Value) {
 	index, _ := toUint(indexField)
 	text := commandText(command)
 	// Index 0 is a placeholder in many solutions, and the tester accepts it before the first command.
@@ -110,7 +110,7 @@ func (s *server) applyCommand(indexField, command reflect.Value) {
 	s.reply.Applied = append(s.reply.Applied, protocol.Applied{Index: index, Command: text})
 }
 
-func (s *server) applySnapshot(msg reflect.Value) {
+func (s *instance) applySnapshot(msg reflect.Value) {
 	data := msg.FieldByName("Snapshot")
 	index, _ := toUint(msg.FieldByName("SnapshotIndex"))
 	if index == 0 && data.Len() == 0 {
@@ -123,7 +123,7 @@ func (s *server) applySnapshot(msg reflect.Value) {
 				msg.FieldByName("SnapshotIndex").Convert(method.Type().In(1)),
 				data,
 			})[0].Bool()
-			if await(); !accepted {
+			if waitForTurn(); !accepted {
 				return
 			}
 		}
@@ -138,14 +138,14 @@ func (s *server) applySnapshot(msg reflect.Value) {
 	s.install(snapshot)
 }
 
-func (s *server) install(snapshot protocol.Snapshot) {
+func (s *instance) install(snapshot protocol.Snapshot) {
 	s.service.lastApplied, s.service.snapshotIndex = snapshot.Index, snapshot.Index
 	s.reply.Applied = append(s.reply.Applied, protocol.Applied{Index: snapshot.Index, Snapshot: &snapshot.Data})
 }
 
 // takeSnapshot asks the reader to call Snapshot. The course's tester takes a snapshot only of the
 // command that it has just read, so any other request is ignored. A solution may rely on that.
-func (s *server) takeSnapshot(snapshot protocol.Snapshot) {
+func (s *instance) takeSnapshot(snapshot protocol.Snapshot) {
 	if !s.snapshot.IsValid() || snapshot.Index != s.service.lastApplied || snapshot.Index <= s.service.snapshotIndex {
 		return
 	}
@@ -155,13 +155,14 @@ func (s *server) takeSnapshot(snapshot protocol.Snapshot) {
 	}
 }
 
-func (s *server) callSnapshot(snapshot protocol.Snapshot) {
+func (s *instance) callSnapshot(snapshot protocol.Snapshot) {
 	if snapshot.Index != s.service.lastApplied {
 		return
 	}
 	// The service needs time to encode its state, so Raft may install a later snapshot before this call.
 	s.service.reader.maybeDelay(applyDelayOdds)
-	// The format is the tester's, an index and a list of commands, because some solutions decode it.
+	// The snapshot has the tester's format, which is an index and a list of commands, because some
+	// solutions decode it.
 	var data bytes.Buffer
 	text := fmt.Sprintf("%s%d:%d:%s", snapshotMarker, snapshot.Index, len(snapshot.Data), snapshot.Data)
 	for _, value := range []any{int(snapshot.Index), []any{text}} {

@@ -7,9 +7,10 @@ import (
 	"raftplay/raft/trace"
 )
 
-// This file holds the goals of which schedules are made. A goal says what should happen, such as
-// "N-1 is elected by N-2", and works out the moves from what the nodes do. It gives up silently if
-// the nodes do not cooperate, which is safe because the oracle's verdicts hold for any run.
+// This file holds the compound moves from which schedules are built. A compound move has an
+// intended outcome, such as "N-1 is elected by N-2", and chooses single moves according to how the
+// nodes react. It gives up silently if the nodes behave differently than it expects. That is safe,
+// because the oracle's verdicts hold for any run.
 
 const (
 	maxDeliveries = 100 // maxDeliveries ends an exchange between nodes that never stop sending.
@@ -91,15 +92,15 @@ func onLink(from, to raft.NodeID, held bool) filter {
 // deliver delivers the messages from one node to another, but not the replies.
 func (r *run) deliver(from, to raft.NodeID) { r.performOnAll(doDeliver, onLink(from, to, false)) }
 
-// lose drops the messages between hub and the peers.
-func (r *run) lose(hub raft.NodeID, peers ...raft.NodeID) {
+// dropBetween drops the messages between hub and the peers.
+func (r *run) dropBetween(hub raft.NodeID, peers ...raft.NodeID) {
 	r.performOnAll(doDrop, between(hub, peers...))
 }
 
 // sendAgain drops the messages between a leader and a follower, and waits for the leader's next request
 // to that follower. It fires the timer more than once for a leader that has a timer for each follower.
 func (r *run) sendAgain(leader, follower raft.NodeID) {
-	r.lose(leader, follower)
+	r.dropBetween(leader, follower)
 	for i := 0; i < r.all.Len() && r.isLeader(leader) && !slices.ContainsFunc(r.inFlight, onLink(leader, follower, false)); i++ {
 		r.fireTimer(leader)
 	}
@@ -115,9 +116,10 @@ func (r *run) hold(from, to raft.NodeID) {
 // release delivers the held messages from one node to another.
 func (r *run) release(from, to raft.NodeID) { r.performOnAll(doDeliver, onLink(from, to, true)) }
 
-// currentLink drops the messages between hub and the peers that were sent before hub's term, and
-// returns a filter for the rest. Dropping them matters to a node that waits for each RPC to return.
-func (r *run) currentLink(hub raft.NodeID, peers []raft.NodeID) filter {
+// resetLinks drops the messages between hub and the peers that were sent before hub's term, unless
+// r.keepDelayed is set. It returns a filter for the newer messages. Dropping the old ones unblocks
+// a node that waits for each RPC to return.
+func (r *run) resetLinks(hub raft.NodeID, peers []raft.NodeID) filter {
 	linked, term := between(hub, peers...), r.term(hub)
 	if !r.keepDelayed {
 		r.performOnAll(doDrop, func(m message) bool { return linked(m) && m.term < term })
@@ -136,7 +138,7 @@ func (r *run) elect(candidate raft.NodeID, voters ...raft.NodeID) {
 	hasWon := func() bool { return r.isLeader(candidate) }
 	for attempt := 0; attempt < 3 && !hasWon(); attempt++ {
 		if !r.keepDelayed {
-			r.lose(candidate, voters...)
+			r.dropBetween(candidate, voters...)
 		}
 		linked, start := between(candidate, voters...), r.lastID
 		r.fireTimer(candidate)
@@ -148,21 +150,21 @@ func (r *run) elect(candidate raft.NodeID, voters ...raft.NodeID) {
 func (r *run) depose(leader, other raft.NodeID) {
 	hasSteppedDown := func() bool { return !r.isLeader(leader) }
 	// Some implementations do not reply to a message from an earlier term, so the other node may have
-	// to speak first.
+	// to send the first message.
 	for _, id := range []raft.NodeID{leader, other} {
 		if r.isLeader(leader) {
-			r.lose(leader, other)
+			r.dropBetween(leader, other)
 			r.fireTimer(id)
 			r.deliverUntil(between(leader, other), maxDeliveries, hasSteppedDown)
 		}
 	}
 }
 
-// store makes the followers store the leader's log, and stops before a heartbeat tells them what has
+// sendEntries makes the followers store the leader's log, and stops before a heartbeat tells them what has
 // been committed.
-func (r *run) store(leader raft.NodeID, followers ...raft.NodeID) {
+func (r *run) sendEntries(leader raft.NodeID, followers ...raft.NodeID) {
 	for round, isRejected := 0, true; round < 10 && isRejected && r.isLeader(leader); round++ {
-		linked, start := r.currentLink(leader, followers), len(r.steps)
+		linked, start := r.resetLinks(leader, followers), len(r.steps)
 		r.fireTimer(leader)
 		r.deliverUntil(linked, maxDeliveries, nil)
 		isRejected = slices.ContainsFunc(r.steps[start:], func(s step) bool {
@@ -175,8 +177,8 @@ func (r *run) store(leader raft.NodeID, followers ...raft.NodeID) {
 
 // replicate makes the followers store the leader's log and apply its committed entries.
 func (r *run) replicate(leader raft.NodeID, followers ...raft.NodeID) {
-	r.store(leader, followers...)
-	r.store(leader, followers...)
+	r.sendEntries(leader, followers...)
+	r.sendEntries(leader, followers...)
 	r.letApply(followers...)
 }
 
@@ -186,8 +188,8 @@ func (r *run) commit(count int, leader raft.NodeID, followers ...raft.NodeID) {
 	r.replicate(leader, followers...)
 }
 
-// lead elects a leader, which then commits count commands on the nodes that elected it.
-func (r *run) lead(count int, leader raft.NodeID, followers ...raft.NodeID) {
+// electAndCommit elects a leader, which then commits count commands on the nodes that elected it.
+func (r *run) electAndCommit(count int, leader raft.NodeID, followers ...raft.NodeID) {
 	r.elect(leader, followers...)
 	r.commit(count, leader, followers...)
 }
@@ -203,4 +205,4 @@ func (r *run) letApply(ids ...raft.NodeID) {
 
 // takeOver lets a node try to become leader and to overwrite the other logs with its own. That
 // turns a committed entry that is missing from a majority into a visible violation.
-func (r *run) takeOver(id raft.NodeID) { r.lead(1, id, r.all.Without(id).IDs()...) }
+func (r *run) takeOver(id raft.NodeID) { r.electAndCommit(1, id, r.all.Without(id).IDs()...) }
