@@ -10,17 +10,18 @@ import (
 
 // This file models the passage of time.
 //
-// Timers have lower bounds but no upper bounds, because any node or message can be slow. The only
-// thing that a delay can prevent is a read under a lease. It is therefore enough to take each step as
-// early as possible, except for a step that starts a lease, which the search also tries after all
-// deadlines have passed. The search lets time pass before three kinds of step:
+// Timers have lower bounds but no upper bounds, because any node or message can be slow. Letting
+// more time pass enables timeouts and votes, and the only step that it can disable is a read under
+// a lease. It is therefore enough to take each step as early as possible. The exception is a step
+// that starts a lease, which the search also tries after all deadlines have passed. The search lets
+// time pass before three kinds of step:
 //
 //   - An election timeout waits until the node's timer can expire.
 //   - A vote request may wait until its receiver no longer considers a leader active.
 //   - A step that starts a lease may wait until every deadline in the cluster has passed.
 //
-// A state holds no clock. Waiting moves the deadlines of all nodes closer instead, so that states
-// that differ only in the absolute time are equal.
+// A state does not store the current time. To let time pass, the search instead subtracts it from
+// the deadlines of all nodes, so that states that differ only in the absolute time are equal.
 
 // DependsOnClocks reports whether any node of the cluster uses a rule that reads its clock, such as
 // lease reads. A search of such a cluster never fires an election timer early.
@@ -249,9 +250,11 @@ func (s *search) waitBefore(st step, cluster *sim.Cluster) (ms int64) {
 	return ms
 }
 
-// waitActions returns actions that advance the clock at the end of run by ms milliseconds and change
-// nothing else. If a message or a disk flush is scheduled, they run only the node that has the fewest
-// messages to delay and no write to flush.
+// waitActions returns actions that advance the clock at the end of run by ms milliseconds and
+// change nothing else. The simulator advances its clock by running nodes, which would also deliver
+// their messages and flush their writes. If any are pending, the actions therefore run only one
+// node that has no write to flush, after holding the messages in its inbox. They choose the node
+// with the fewest such messages.
 func waitActions(run *sim.Run, ms int64) []sim.Action {
 	state := run.Journal().Last()
 	wait := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: ms}}

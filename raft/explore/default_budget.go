@@ -7,10 +7,10 @@ import (
 	"raftplay/raft"
 )
 
-// FitBudget returns opts.Budget, raised to cover both hint and the steps that the goals are known to
-// need. If the starting run does not support those steps, FitBudget ignores hint and, if that is
-// not enough, the goals' needs too. The result may still be too small, because most goals have no
-// known requirements.
+// FitBudget returns opts.Budget, raised to cover both hint and the steps that the goals are known
+// to need. If the starting run cannot be searched with that budget, FitBudget tries again without
+// hint, and finally returns opts.Budget unchanged. The result may still be too small, because most
+// goals have no known requirements.
 func FitBudget(opts Options, hint Budget) Budget {
 	start := summarizeStart(opts.Start)
 	for _, b := range []Budget{opts.Budget.raisedTo(hint), opts.Budget} {
@@ -56,7 +56,7 @@ func (s *startSummary) fitGoal(b Budget, needs goalNeeds) Budget {
 	b = b.raisedTo(wanted)
 	commands := needs.Commands
 	switch {
-	case needs.read && !slices.ContainsFunc(b.Commands, func(c string) bool { return !isSet(c) }):
+	case needs.read && !slices.ContainsFunc(b.Commands, func(c string) bool { return !isSetCommand(c) }):
 		commands = []string{"set x 1", "get x"}
 	case needs.membership && !slices.ContainsFunc(b.Commands, raft.IsMembershipCommand):
 		commands = []string{s.membershipCommand()}

@@ -51,7 +51,7 @@ func FindObstacle(opts Options) *Obstacle {
 			add(fmt.Sprintf("The goal needs a node that breaks the rule %s, but that rule is on.", t.Rule), fmt.Sprintf("Turn off %s.", t.Rule))
 		}
 	}
-	if needs.read && !start.hasPastRequests && !slices.ContainsFunc(opts.Budget.Commands, func(c string) bool { return !isSet(c) }) {
+	if needs.read && !start.hasPastRequests && !slices.ContainsFunc(opts.Budget.Commands, func(c string) bool { return !isSetCommand(c) }) {
 		add("Only a request that reads a value can violate linearizability, but the budget has none.", `Add client requests such as "set x 1" and "get x".`)
 	}
 	if start.hasOnlyCountedEffects(opts.Budget) {
@@ -63,8 +63,8 @@ func FindObstacle(opts Options) *Obstacle {
 	return &Obstacle{strings.Join(reasons, " "), strings.Join(fixes, " ")}
 }
 
-// isSet reports whether a command is a plain write, whose result does not depend on the state machine.
-func isSet(command string) bool { return strings.HasPrefix(command, "set ") }
+// isSetCommand reports whether a command is a plain write, whose result does not depend on the state machine.
+func isSetCommand(command string) bool { return strings.HasPrefix(command, "set ") }
 
 // goalNeeds extends the requirements of a state with those that only an event can have.
 type goalNeeds struct {
@@ -91,7 +91,8 @@ func needsOf(g Goal) goalNeeds {
 	return needs
 }
 
-// startSummary describes the state in which a search starts. Its numbers are upper bounds.
+// startSummary describes the state in which a search starts. Its numbers may be too high but never
+// too low, so that an obstacle that is derived from them is real.
 type startSummary struct {
 	rules             raft.Rules
 	nodes             int
@@ -162,7 +163,8 @@ func (s *startSummary) hasOnlyCountedEffects(b Budget) bool {
 	return !s.mayActOutsideBudget && b.Transfers == 0 && !slices.ContainsFunc(b.Commands, raft.IsMembershipCommand)
 }
 
-// findImpossibleLog returns the reason why Raft never produces the logs, or "" if it knows none.
+// findImpossibleLog returns the reason why Raft can never produce one of the logs, or "" if it
+// finds no such reason.
 func (s *startSummary) findImpossibleLog(logs []check.RequiredLog) string {
 	if !s.followsRaft || s.mayActOutsideBudget {
 		return ""

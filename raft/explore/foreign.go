@@ -28,8 +28,8 @@ func validateCapabilities(c sim.Config, budget Budget) error {
 }
 
 // withoutUnknowns returns o with each unknown or inferred value replaced by one that cannot cause a
-// violation, as package check does. prev is the node's previous result, and up is false if the node
-// has stopped.
+// violation, as package check does. prev is the result of withoutUnknowns for the node's previous
+// state, and up is false if the node has stopped.
 func withoutUnknowns(o engine.Observation, prev *raft.Visible, up bool) engine.Observation {
 	if o.Unknown|o.Inferred == 0 && (up || o.Role == raft.Follower) {
 		return o

@@ -11,9 +11,9 @@ import (
 // Sending a request changes no node. In any trace, that step can therefore be postponed until it
 // directly precedes the delivery of the request or the sending of the next one, and it can be left
 // out if the trace has neither. The new trace is not longer than the original, and it takes the
-// nodes through the same states. It also keeps any violation of linearizability, because an
-// operation that starts later has fewer places in a linearization. The search explores only traces
-// of this form.
+// nodes through the same states. It also preserves any violation of linearizability, because an
+// operation that starts later has fewer possible linearization points. The search explores only
+// traces of this form.
 
 // canPostponeRequests reports whether sending a request has no effect until the request is
 // delivered, and whether the request's content is independent of the time at which it is sent.

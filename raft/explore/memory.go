@@ -96,8 +96,8 @@ func copiedBytes[T any](s, prev []T) int {
 	return 0
 }
 
-// indexBytes is the memory of a value's entries in a map and in a list. It allows for the unused
-// slots that both have after they grow.
+// indexBytes estimates the memory that it takes to add one value to both a map and a slice. It
+// allows for the unused slots that both have after they grow.
 const indexBytes = 72
 
 // forkBytes estimates the memory of a fork of run and its invariant checker. A fork shares the

@@ -49,8 +49,9 @@ func revealsState(m *raft.Message) bool {
 	return m.Type == raft.ClientReply && (m.Status == raft.Result || m.NotApplied)
 }
 
-// observeEdits records that the node s has revealed its state. No client sent the edited commands that
-// s has applied, so they take effect at this instant.
+// observeEdits records that the node s has revealed its state machine in a response. Commands that
+// a hand edit put into its log have no client request, so those that s has applied are added to the
+// history as operations that start and finish at this instant.
 func (h *operationHistory) observeEdits(s *nodeState) {
 	for ; len(h.edited) > 0 && h.edited[0].log.length <= min(int(s.observed.LastApplied), s.log.length); h.edited = h.edited[1:] {
 		if c := h.edited[0]; s.log.hasPrefix(c.log) && h.begin(check.Operation{Command: c.command}) {

@@ -45,11 +45,14 @@ func (p Puzzle) validateNode(id raft.NodeID) error {
 	return nil
 }
 
-// assumedTerms returns the current term of each node. A node whose term is not given gets the
-// leader's term, or the puzzle's highest term if there is no leader. If its last entry is from a
-// later term, it gets that term instead. If the leader's own term is not given, assumedTerms picks
-// the lowest term whose entries are all in the leader's log. It starts from the puzzle's highest
-// term or, if the leader could not win an election now, from the term of the leader's last entry.
+// assumedTerms returns the current term of each node, and fills in those that the puzzle does not
+// give. Such a node gets the leader's term, or the puzzle's highest term if there is no leader, but
+// never a term before that of its last entry.
+//
+// If the leader's own term is not given, it is the lowest term whose entries are all in the
+// leader's log. The search for that term starts at the puzzle's highest term. If the leader could
+// not win an election now, it must have been elected earlier, so the search starts at the term of
+// its last entry.
 func (p Puzzle) assumedTerms() []raft.Term {
 	terms := make([]raft.Term, len(p.Logs))
 	copy(terms, p.Terms)
@@ -59,7 +62,7 @@ func (p Puzzle) assumedTerms() []raft.Term {
 	} else if p.Leader != raft.None {
 		own := p.Logs[p.Leader-1]
 		if supporters(p.Logs, p.Leader).Len() < p.votesNeeded() {
-			common = endOf(own).term
+			common = tipOf(own).term
 		}
 		for common == 0 || !p.hasAllEntriesOf(own, common) {
 			common++
@@ -67,7 +70,7 @@ func (p Puzzle) assumedTerms() []raft.Term {
 	}
 	for i, log := range p.Logs {
 		if terms[i] == 0 {
-			terms[i] = max(common, endOf(log).term)
+			terms[i] = max(common, tipOf(log).term)
 		}
 	}
 	return terms

@@ -67,7 +67,7 @@ func (p Puzzle) validateNodeStates() error {
 		switch id := raft.NodeID(i + 1); {
 		case !slices.IsSorted(log):
 			return fmt.Errorf("the simulator cannot hold %s's log, because its terms decrease", id)
-		case endOf(log).term > terms[i]:
+		case tipOf(log).term > terms[i]:
 			return fmt.Errorf("the simulator cannot hold %s's log, because it has an entry from after its current term", id)
 		case int(p.givenCommit(i)) > len(log):
 			return fmt.Errorf("the simulator cannot hold %s's commit index, because it is beyond the end of the log", id)
@@ -100,9 +100,9 @@ func (p Puzzle) stateBeforeElection(leader raft.NodeID) (before Puzzle, terms []
 		if !p.winners().Has(leader) {
 			before.Crashed = 0
 		}
-		if own := terms[leader-1]; endOf(p.Logs[leader-1]).term < own {
+		if own := terms[leader-1]; tipOf(p.Logs[leader-1]).term < own {
 			for i, log := range p.Logs {
-				terms[i] = max(min(terms[i], own-1), endOf(log).term)
+				terms[i] = max(min(terms[i], own-1), tipOf(log).term)
 			}
 		}
 	}
@@ -191,7 +191,8 @@ func showLoss(p Puzzle, node raft.NodeID, index raft.Index, yield func()) (Run, 
 	return s.finish()
 }
 
-// wholeLog is a batch size with which a request carries all entries from nextIndex on.
+// wholeLog is a limit on the entries in an AppendEntries request that is never reached, so a
+// request carries all entries from nextIndex on.
 const wholeLog = 2 * MaxEntries
 
 // setUp returns a script that has put the cluster into the state of p, with the given current

@@ -33,7 +33,7 @@ type logTip struct {
 	index int
 }
 
-func endOf(log []raft.Term) logTip {
+func tipOf(log []raft.Term) logTip {
 	if len(log) == 0 {
 		return logTip{}
 	}
@@ -48,9 +48,9 @@ func (a logTip) compare(b logTip) int {
 
 // supporters returns the nodes whose logs are at most as up-to-date as the candidate's.
 func supporters(logs [][]raft.Term, candidate raft.NodeID) (set raft.NodeSet) {
-	own := endOf(logs[candidate-1])
+	own := tipOf(logs[candidate-1])
 	for i, log := range logs {
-		if own.compare(endOf(log)) >= 0 {
+		if own.compare(tipOf(log)) >= 0 {
 			set = set.With(raft.NodeID(i + 1))
 		}
 	}
@@ -111,7 +111,7 @@ func (p Puzzle) explainCandidacy(id raft.NodeID) string {
 	if p.Crashed.Has(id) {
 		return fmt.Sprintf("%s has crashed, so it neither runs nor votes.", id)
 	}
-	voters, own := p.votersFor(id), endOf(p.Logs[id-1])
+	voters, own := p.votersFor(id), tipOf(p.Logs[id-1])
 	var text string
 	switch {
 	case voters.Len() < p.votesNeeded():
@@ -124,7 +124,7 @@ func (p Puzzle) explainCandidacy(id raft.NodeID) string {
 	if refusers := raft.FirstNodes(len(p.Logs)) &^ voters &^ p.Crashed; refusers != 0 {
 		ending := fmt.Sprintf("Its last entry is from term %d", own.term)
 		for _, other := range refusers.IDs() {
-			if endOf(p.Logs[other-1]).term == own.term {
+			if tipOf(p.Logs[other-1]).term == own.term {
 				ending = fmt.Sprintf("Its last entry is from term %d at index %d", own.term, own.index)
 			}
 		}

@@ -17,7 +17,7 @@ const (
 // maxGeneratedEntries keeps a generated log short enough to work through by hand.
 const maxGeneratedEntries = 8
 
-// A historyFlaw is the rule that a generated history breaks once.
+// A historyFlaw is a violation of Raft's rules that occurs once in a generated history.
 type historyFlaw int
 
 const (
@@ -32,9 +32,9 @@ const (
 // be nil, at short intervals. It returns an error if nodes or count is out of range.
 //
 // Every puzzle has conflicting logs on which a common misconception gives a wrong answer, and
-// [CanOccur] decides it. All nodes are in the term of the latest entry.
-// Two of every five puzzles cannot occur. Their terms never decrease, so the
-// reader has to compare logs to find the contradiction.
+// [CanOccur] never returns [Unknown] for it. All nodes are in the term of the latest entry. Two of
+// every five puzzles cannot occur. The terms in their logs never decrease, so the reader has to
+// compare logs to find the contradiction.
 func Generate(seed uint64, nodes, count int, yield func()) ([]Puzzle, error) {
 	if nodes < MinGeneratedNodes || nodes > MaxNodes {
 		return nil, fmt.Errorf("a random puzzle needs %d to %d nodes, not %d", MinGeneratedNodes, MaxNodes, nodes)

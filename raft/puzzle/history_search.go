@@ -16,10 +16,11 @@ import (
 // keeps its log, and any other node is left with exactly the prefix. A node whose current term is
 // given takes no part in later terms, and it can always reach its term by timing out.
 //
-// The search goes backward, from the last term to the first. Its state holds, for each node, the set
-// of all logs with which the node can lead or vote as the later terms require and still end with
-// its given log. The search therefore chooses leaders and voters, but never which node receives
-// which entries. It succeeds if every set contains the empty log before term 1.
+// The search goes backward, from the last term to the first. For each node, its state holds a
+// requirement, which is the set of logs from which the node can still lead or vote as the later
+// terms need and end with its given log. Because these sets stand for all the ways to replicate
+// entries, the search has to choose only leaders and voters. It succeeds if, before term 1, every
+// set contains the empty log.
 //
 // To prune states, the search consults a second, relaxed search in which a node can discard entries
 // at any time. The relaxed search has far fewer states, and it allows every real history. If it
@@ -69,8 +70,9 @@ type termChoice struct {
 type searchOptions struct {
 	extraTerms int  // extraTerms limits the number of terms that have a leader but no entries in the puzzle.
 	withLost   bool // withLost allows entries that appear in none of the puzzle's logs.
-	// isExhaustive makes the search try an extra term even if it loosens only requirements that an
-	// empty log already meets.
+	// isExhaustive makes the search also try a term without entries whose only effect is to loosen
+	// requirements that an empty log already meets. Such a term is rarely useful, but a proof that no
+	// history exists must consider it.
 	isExhaustive bool
 	// isOptimistic makes the search assume the most favorable case wherever the logTree lacks
 	// information about lost entries. It also lets a leader send AppendEntries for any range of its
@@ -95,8 +97,10 @@ type historySearch struct {
 	path    []termChoice // path holds the choices made so far, latest first.
 	relaxed *historySearch
 
-	// A relaxed search answers many queries. solved holds the states from which it has succeeded, and
-	// unsettled holds the visited states that may have failed only because they led back to the path.
+	// The main search queries the relaxed search many times, so the relaxed search caches its results.
+	// solved holds the states from which it has succeeded. unsettled holds the visited states whose
+	// failure is not final, because they may have failed only by leading back to a state on the
+	// current path.
 	solved    map[uint64]termBudget
 	unsettled []uint64
 
@@ -105,7 +109,8 @@ type historySearch struct {
 	stuckTerm    raft.Term  // stuckTerm is the earliest term with entries that the search has reached.
 }
 
-// termBudget is the number of terms without entries that are left in the current range and overall.
+// termBudget is the number of terms without entries that the search may still give a leader, in the
+// current range and overall.
 type termBudget struct{ inRange, overall int }
 
 func (a termBudget) covers(b termBudget) bool {
@@ -136,7 +141,8 @@ func (s *historySearch) run() {
 	s.enterRange(0, final, s.extraTerms)
 }
 
-// mayLeadTo reports whether the relaxed search s can reach state in range k, or has run out of steps.
+// mayLeadTo reports whether some history of the relaxed search s leads to state in range k. It also
+// returns true if the search runs out of steps.
 func (s *historySearch) mayLeadTo(k int, state requirements, left termBudget) bool {
 	for i := range s.puzzle.Logs {
 		state[i] = s.widen(state[i], s.ranges[k].after)
@@ -151,8 +157,9 @@ func (s *historySearch) mayLeadTo(k int, state requirements, left termBudget) bo
 	return found
 }
 
-// widen returns r, unless the search is relaxed and the node can meet r by discarding its uncommitted
-// entries. Then the node can have any of the possible logs that hold its committed entries.
+// widen adapts r to the relaxed search, in which a node can discard its uncommitted entries at any
+// time. If doing so would meet r, the result allows every log in possible that contains the
+// committed entries. Otherwise, and in the main search, widen returns r unchanged.
 func (s *historySearch) widen(r requirement, possible logSet) requirement {
 	if s.isRelaxed && !r.mustLead && r.logs.has(r.commit) {
 		r.logs = s.logs[r.commit].extensions.and(possible)
@@ -439,8 +446,8 @@ type followerAssignment struct {
 	options [MaxNodes][2]followerOption // The second option is unused if its set of logs is empty.
 	chosen  [MaxNodes]followerOption
 	count   int
-	// votesFrom[k] is the number of followers from k on that can vote, and freeFrom[k] is the number
-	// that can vote whichever log they have.
+	// votesFrom[k] is the number of followers at positions k and later that can vote for the leader.
+	// freeFrom[k] is the number of them that can vote without restricting their requirements.
 	votesFrom, freeFrom [MaxNodes + 1]int
 }
 
@@ -509,7 +516,7 @@ func (s *historySearch) asVoter(r *termChoice, before requirement) requirement {
 	return s.widen(before, r.termRange.before)
 }
 
-// votersOf returns the logs whose holders vote for a candidate with the given log.
+// votersOf returns the logs with which a node would vote for a candidate that has the given log.
 func (s *historySearch) votersOf(candidate logID) logSet {
 	if l := &s.logs[candidate]; l.group%2 == 1 && !s.isOptimistic {
 		return s.logsThrough(l.group - 1) // The order of the logs that end in this term group is unknown.
@@ -517,7 +524,8 @@ func (s *historySearch) votersOf(candidate logID) logSet {
 	return s.logs[candidate].voters
 }
 
-// loosens reports whether the requirement before allows something useful that after does not.
+// loosens reports whether a node has an easier requirement before a term than after it, which is
+// the only reason to add a term without entries to a history.
 func (s *historySearch) loosens(before, after requirement) bool {
 	if before.logs.isEmpty() {
 		return false

@@ -57,15 +57,17 @@ func (s logSet) descending() iter.Seq[logID] {
 	}
 }
 
-// A termGroup numbers a term that has entries in the puzzle, or all the terms between two such terms.
-// The term t is group 2t, and the terms without entries that follow it are group 2t+1.
+// A termGroup identifies either one term that has entries in the puzzle, or all the terms between
+// two such terms. A term t with entries is group 2t, and the terms without entries that follow it
+// are group 2t+1.
 type termGroup int
 
 // treeLog is a log that a node can have at some point in a history. It is either a prefix of one of
 // the puzzle's logs, or such a prefix followed by lost entries, which appear in none of them.
 //
-// All logs with the same prefix whose lost entries end in the same term group are one treeLog. That
-// keeps the tree finite, and it loses only the order and the conflicts among logs with lost entries.
+// One treeLog stands for all logs that have the same prefix and whose lost entries end in the same
+// term group. That keeps the tree finite. The cost is that the tree cannot tell which of those logs
+// is more up to date, or whether they conflict.
 type treeLog struct {
 	terms  []raft.Term // terms holds the prefix, without the lost entries.
 	group  termGroup   // group is the term group of the last entry.

@@ -66,9 +66,9 @@ func newLossPlanner(p Puzzle, yield func()) *lossPlanner {
 	if p.isLeading(p.Leader) {
 		own := p.Logs[p.Leader-1]
 		l.leaderTerm = terms[p.Leader-1]
-		l.start.hasIncumbent = endOf(own).term <= l.leaderTerm && p.hasAllEntriesOf(own, l.leaderTerm)
+		l.start.hasIncumbent = tipOf(own).term <= l.leaderTerm && p.hasAllEntriesOf(own, l.leaderTerm)
 		for i, term := range terms {
-			if max(term, endOf(p.Logs[i]).term) <= l.leaderTerm {
+			if max(term, tipOf(p.Logs[i]).term) <= l.leaderTerm {
 				l.followers = l.followers.With(raft.NodeID(i + 1))
 			}
 		}
@@ -102,8 +102,9 @@ func (l *lossPlanner) plan(prefix []raft.Term) (lossPlan, Verdict) {
 	if !l.isWellFormed || !l.mayLose(l.start, prefix) {
 		return lossPlan{}, No
 	}
-	// The search is enforced hill climbing with backtracking: it proceeds breadth-first until the
-	// logs are less up-to-date than at the start of the current queue, and then starts a new queue.
+	// The search is enforced hill climbing with backtracking. It proceeds breadth-first until it finds
+	// states whose logs are less up-to-date than those at the start of the current level, and
+	// continues from those states on a new level. It returns to the previous level if that fails.
 	type path struct {
 		state lossState
 		moves []lossMove
@@ -156,17 +157,18 @@ func (l *lossPlanner) plan(prefix []raft.Term) (lossPlan, Verdict) {
 	return lossPlan{}, No
 }
 
-// mayLose returns false only if the log of every future leader starts with prefix. It computes
-// lowerBound, a bound on how up-to-date the logs of the electable nodes can ever be. Every
-// majority includes one of those nodes, so a node whose log is less up-to-date than lowerBound cannot
-// win. A leader replaces a follower's entries only from the index at which their logs diverge, so
-// lowerBound is the least up-to-date entry that directly follows the common prefix of the possible
-// leaders' logs. Lowering lowerBound can make more nodes electable, so mayLose repeats the computation
-// until lowerBound stops changing.
+// mayLose returns false only if the log of every future leader starts with prefix.
+//
+// It computes lowerBound, which is the least up-to-date log with which a node could ever win.
+// Initially, that is the log that is at least as up-to-date as a majority. Leaders can lower the
+// bound by overwriting entries, but only from the index at which the logs diverge, so the new bound
+// is the least up-to-date entry that directly follows the common prefix of the possible leaders'
+// logs. Lowering the bound can make more nodes electable, so mayLose repeats the computation until
+// lowerBound stops changing.
 func (l *lossPlanner) mayLose(s lossState, prefix []raft.Term) bool {
 	tips := make([]logTip, len(s.logs))
 	for i, log := range s.logs {
-		tips[i] = endOf(log)
+		tips[i] = tipOf(log)
 	}
 	slices.SortFunc(tips, logTip.compare)
 	lowerBound, logs := tips[l.puzzle.votesNeeded()-1], s.logs
@@ -177,7 +179,7 @@ func (l *lossPlanner) mayLose(s lossState, prefix []raft.Term) bool {
 		var leaders [][]raft.Term
 		common := MaxEntries + maxNewEntries + 1
 		for _, log := range logs {
-			if endOf(log).compare(lowerBound) >= 0 {
+			if tipOf(log).compare(lowerBound) >= 0 {
 				if sharedLength(log, prefix) < len(prefix) {
 					return true
 				}
@@ -187,7 +189,7 @@ func (l *lossPlanner) mayLose(s lossState, prefix []raft.Term) bool {
 		}
 		before := lowerBound
 		for _, log := range leaders {
-			if tip := endOf(log[:min(common+1, len(log))]); tip.compare(lowerBound) < 0 {
+			if tip := tipOf(log[:min(common+1, len(log))]); tip.compare(lowerBound) < 0 {
 				lowerBound = tip
 			}
 		}
@@ -246,7 +248,7 @@ func (l *lossPlanner) apply(s lossState, m lossMove) (lossState, bool) {
 			return s, false
 		}
 		target, log = m.follower, log[:shared+1]
-	case m.isIncumbent && endOf(log).term < l.leaderTerm:
+	case m.isIncumbent && tipOf(log).term < l.leaderTerm:
 		log = append(slices.Clip(log), l.leaderTerm)
 	case !m.isIncumbent && s.newEntries < maxNewEntries:
 		log = append(slices.Clip(log), l.freshTerm+raft.Term(s.newEntries))
@@ -279,11 +281,11 @@ func (l *lossPlanner) shorten(moves []lossMove, prefix []raft.Term) lossPlan {
 	return lossPlan{moves, winnerAfter(moves)}
 }
 
-// heuristic returns the value that the search minimizes, which measures how up-to-date the logs are
-// in total.
+// heuristic measures how up-to-date all the logs are together. The search minimizes it, because a
+// node with a less up-to-date log votes for more candidates.
 func (s lossState) heuristic() (sum int) {
 	for _, log := range s.logs {
-		sum += int(endOf(log).term)*2*MaxEntries + len(log)
+		sum += int(tipOf(log).term)*2*MaxEntries + len(log)
 	}
 	return sum
 }
@@ -293,7 +295,7 @@ func (s lossState) heuristic() (sum int) {
 func (s lossState) key() string {
 	tips := make([]logTip, len(s.logs))
 	for i, log := range s.logs {
-		tips[i] = endOf(log)
+		tips[i] = tipOf(log)
 	}
 	key := []byte{byte(s.newEntries)}
 	if s.hasIncumbent {

@@ -149,8 +149,9 @@ func checkElection(p Puzzle, tree *logTree, term raft.Term, base logID, cells []
 	return newImpossibleOccurrence(cells, "%s That leaves at most %d of the %d votes needed.", reason, votes, p.votesNeeded())
 }
 
-// canReceiveSince reports whether the leader of term, whose log was base, or a later leader may have
-// sent node i+1 the last entry of log. The leader of a later term without entries can have had any log.
+// canReceiveSince reports whether node i+1 may have received the last entry of log during term or
+// later. base is the log with which the leader of term was elected. The leader of a later term
+// without entries can have had any log.
 func canReceiveSince(p Puzzle, tree *logTree, i int, log logID, term raft.Term, base logID) bool {
 	for later := term + 1; p.canReach(i, later); later++ {
 		if !slices.Contains(tree.terms, later) || tree.extends(tree.end[later], log) {

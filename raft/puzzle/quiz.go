@@ -66,8 +66,8 @@ func newYesNoQuiz(prompt string, isYes bool, reason string) Quiz {
 	return Quiz{prompt, []Choice{{"Yes", isYes, reason}, {"No", !isYes, reason}}}
 }
 
-// pickPosition returns a number from 0 to n-1 that depends only on p. The number is the position of
-// the correct choice.
+// pickPosition returns the position of the correct choice, from 0 to n-1. It is a hash of p, so
+// that it varies among puzzles but stays the same for one puzzle.
 func (p Puzzle) pickPosition(n int) int {
 	return int(crc32.ChecksumIEEE([]byte(p.String())) % uint32(n))
 }

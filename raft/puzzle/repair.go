@@ -106,7 +106,7 @@ func repairFollower(leader, follower []raft.Term, id raft.NodeID) FollowerRepair
 	prev := len(leader)
 	for ; ; prev-- {
 		success := prev == 0 || prev <= len(follower) && follower[prev-1] == leader[prev-1]
-		f.Rounds = append(f.Rounds, Round{raft.Index(prev + 1), raft.Index(prev), endOf(leader[:prev]).term, success})
+		f.Rounds = append(f.Rounds, Round{raft.Index(prev + 1), raft.Index(prev), tipOf(leader[:prev]).term, success})
 		if success {
 			break
 		}

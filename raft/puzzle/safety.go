@@ -25,7 +25,7 @@ type Safety struct {
 func solveSafety(p Puzzle, yield func()) Safety {
 	planner := newLossPlanner(p, yield)
 	// All safe entries are in the most up-to-date log, because its node can win.
-	best := slices.MaxFunc(p.Logs, func(a, b []raft.Term) int { return endOf(a).compare(endOf(b)) })
+	best := slices.MaxFunc(p.Logs, func(a, b []raft.Term) int { return tipOf(a).compare(tipOf(b)) })
 	length := 0
 	for ; length < len(best); length++ {
 		if _, verdict := planner.plan(best[:length+1]); verdict != No {

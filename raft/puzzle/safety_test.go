@@ -50,7 +50,7 @@ func randomTreePuzzle(rng *rand.Rand, nodes, maxTerm int) Puzzle {
 		p.Leader = raft.NodeID(1 + rng.IntN(nodes))
 		p.Terms = make([]raft.Term, nodes)
 		for i, log := range p.Logs {
-			p.Terms[i] = max(1, endOf(log).term+raft.Term(rng.IntN(3)))
+			p.Terms[i] = max(1, tipOf(log).term+raft.Term(rng.IntN(3)))
 		}
 	}
 	return p

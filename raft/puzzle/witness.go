@@ -78,7 +78,7 @@ func (s *historySearch) planTerm(r *termChoice, term raft.Term, logs [][]raft.Te
 			f.learns = index(after.commit)
 		}
 		plan.hasCommits = plan.hasCommits || after.commit != emptyLog
-		if plan.voters.Len() < s.quorum && endOf(logs[i]).compare(endOf(base)) <= 0 {
+		if plan.voters.Len() < s.quorum && tipOf(logs[i]).compare(tipOf(base)) <= 0 {
 			plan.voters = plan.voters.With(f.node)
 		}
 		// The follower receives as little as possible, unless that keeps it from acknowledging the

@@ -47,11 +47,11 @@ func (s *script) replicateWithCommits(t termPlan) {
 		}
 		for _, stop := range stops {
 			if stop <= f.receives {
-				early[f.node][stop] = c.transfer(f.node, stop)
+				early[f.node][stop] = c.deliverEntries(f.node, stop)
 			}
 		}
 		if !slices.Contains(stops, f.receives) {
-			c.transfer(f.node, f.receives)
+			c.deliverEntries(f.node, f.receives)
 		}
 	}
 
@@ -66,7 +66,7 @@ func (s *script) replicateWithCommits(t termPlan) {
 			}
 			reply := early[f.node][stop]
 			if reply == 0 {
-				reply = c.transfer(f.node, stop)
+				reply = c.deliverEntries(f.node, stop)
 			}
 			s.apply(sim.Action{Do: sim.Deliver, Message: reply})
 		}
@@ -81,7 +81,7 @@ func (s *script) replicateWithCommits(t termPlan) {
 	s.appendThrough(t.leader, t.end)
 	for _, f := range t.followers {
 		if log := s.cluster.Observe(f.node).Log; f.receives != 0 && !c.matches(&log, f.receives) {
-			c.transfer(f.node, f.receives)
+			c.deliverEntries(f.node, f.receives)
 		}
 		if f.learns == 0 {
 			continue
@@ -94,8 +94,9 @@ func (s *script) replicateWithCommits(t termPlan) {
 	c.setBatch(1)
 }
 
-// ackCost orders the followers' acknowledgments. It is higher if acknowledging can keep a follower
-// from ending with its planned commit index.
+// ackCost returns the key by which followers are sorted before they acknowledge entries. A follower
+// gets a higher key, and so acknowledges later, if acknowledging could keep it from ending with its
+// planned commit index.
 func (c *commitScript) ackCost(f followerPlan) int {
 	switch {
 	case f.learns > c.inherited && f.learns <= c.base:
@@ -138,9 +139,9 @@ func (c *commitScript) send(follower raft.NodeID, index raft.Index) trace.Messag
 	return id
 }
 
-// transfer gives follower the entries through index, which the leader first appends if necessary.
-// It returns the reply without delivering it.
-func (c *commitScript) transfer(follower raft.NodeID, index raft.Index) trace.MessageID {
+// deliverEntries delivers the entries through index to follower. The leader first appends them if
+// necessary. It returns the follower's reply without delivering it.
+func (c *commitScript) deliverEntries(follower raft.NodeID, index raft.Index) trace.MessageID {
 	c.appendThrough(c.leader, index)
 	c.apply(sim.Action{Do: sim.Deliver, Message: c.send(follower, index)})
 	id, _ := c.pending(raft.AppendEntriesReply, follower, c.leader)

@@ -13,9 +13,9 @@ import (
 	"raftplay/scenarios"
 )
 
-// DescribeCaveat returns a warning for a search that found no violation, if that result is easy to
-// misread. This is the case if the starting run has already violated a goal's invariant, or if a safety
-// rule is off. The result is empty otherwise, and for goals that are not violations.
+// DescribeCaveat returns a warning to show if the search finds no violation and that result is easy
+// to misread. This is the case if the starting run has already violated a goal's invariant, or if a
+// safety rule is off. The result is empty otherwise, and for goals that are not violations.
 func DescribeCaveat(opts explore.Options) string {
 	if !slices.ContainsFunc(opts.Goals, isViolation) {
 		return ""

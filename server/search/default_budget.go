@@ -44,8 +44,9 @@ func budgetForDisabledRule(opts explore.Options) (budget explore.Budget) {
 // isViolation reports whether g is the violation of an invariant or a lemma.
 func isViolation(g explore.Goal) bool { return g.Holds == nil && g.Transition == nil || g.IsLemma() }
 
-// hasFeaturesOf reports whether c has the disk latency and the optimizations that other uses. A rule
-// about such a feature has no effect without it, so a larger budget would only slow the search down.
+// hasFeaturesOf reports whether c has the disk latency and the optimizations that other uses. A
+// safety rule that concerns such a feature makes no difference in a cluster without the feature, so
+// a larger budget would only slow the search down.
 func hasFeaturesOf(c, other sim.Config) bool {
 	return (c.Disk.Buffered || !other.Disk.Buffered) && !slices.ContainsFunc(raft.RuleList, func(r raft.Rule) bool {
 		return r.Kind == raft.Optimization && r.IsEnabled(other.Rules) && !r.IsEnabled(c.Rules)
