@@ -10,13 +10,13 @@ import { PLAYER_QUERY, currentHash, formatRoute } from './route.js'
  * @typedef {{session: string, key: string, branch: number, cursor: number, length: number}} SavedRun
  */
 
-/** The minimum time between two updates, in milliseconds. Safari allows 100 history updates in 30 seconds. */
+/** The minimum time between two updates, in milliseconds. Older Safari allows 100 history updates in 30 seconds. */
 const MIN_INTERVAL_MS = 400
 
-/** The link of a long run takes a while to encode, so the next update waits this many times as long. */
+/** Encoding the link of a long run is slow, so the pause after an update is this many times the update's duration. */
 const IDLE_FACTOR = 10
 
-/** An update is also slow while the worker or the device is busy, so the length of the run limits the wait. */
+/** The limit on that pause per event of the run, so that a busy device cannot cause long pauses in a short run. */
 const MAX_PAUSE_PER_EVENT_MS = 1
 
 /** @type {(keyof import('./store.js').View)[]} */

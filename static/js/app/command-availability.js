@@ -30,7 +30,7 @@ function getVerb({ action, dialog, submenu }) {
 }
 
 /**
- * Returns the key under which a branch's `unsupported` would list a command.
+ * Returns the key to look up in `branch.info.unsupported`, which lists the actions that the run's implementation lacks.
  * @param {MenuCommand} command
  * @returns {string}
  */
@@ -62,7 +62,8 @@ export function getDisabledReason(app, command) {
 }
 
 /**
- * Splits a subject's commands into buttons and the rest. In a challenge, the buttons are the actions that it allows.
+ * Splits the commands of a node, client or message into those shown as buttons and those in the "More actions" menu.
+ * In a challenge, the buttons are the actions that the challenge allows.
  * @param {App} app
  * @param {MenuCommand[]} commands
  */

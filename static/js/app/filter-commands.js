@@ -10,7 +10,8 @@ import { nameInSentence } from '../model/subject-text.js'
 /** @typedef {import('../model/run-filter.js').RunFilter} RunFilter */
 
 /**
- * Changes some conditions of the filter, and leaves the views that ignore it, which are the ring and the key events.
+ * Changes some conditions of the filter. The large cluster view and the key events ignore the filter, so it also
+ * switches from those views to the full sequence diagram.
  * @param {Store} store
  * @param {RunFilter} change
  */
@@ -32,7 +33,7 @@ export const canFilter = ({ view, isRecording }) =>
  * @param {Store} store
  * @param {keyof RunFilter} name
  * @param {RunFilter[keyof RunFilter]} value
- * @param {string} selected  Describes what passes the condition.
+ * @param {string} selected  A phrase for the events that pass the condition, such as "term 3".
  * @returns {MenuCommand}
  */
 function toggleCondition({ view }, name, value, selected) {

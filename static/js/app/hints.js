@@ -67,8 +67,7 @@ function explainStall({ branch, state, atEnd, config: { rules, timers } }) {
 
 /**
  * Returns a hint about what to do next. Suggestions about the cluster come from the server, and stop once the user has
- * completed a client request and
- * created a branch.
+ * completed a client request and created a branch.
  * @param {Store} store
  * @returns {Hint|null}
  */

@@ -121,7 +121,10 @@ export class Assignments {
     this.#saveOutbox([...this.#outbox, { challenge: this.current, session, key, branch, cursor }])
   }
 
-  /** Stores the waiting attempts. The notification leads to `update`, which sends the first. @param {Attempt[]} outbox */
+  /**
+   * Stores the attempts that wait to be submitted. The classroom then calls `update`, which sends the first of them.
+   * @param {Attempt[]} outbox
+   */
   #saveOutbox(outbox) {
     this.#classroom.saveKeys({ outbox })
     this.#classroom.notify()

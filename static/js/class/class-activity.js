@@ -54,9 +54,9 @@ class ClassActivity extends ClassComponent {
     if (viewedStudent) return [renderPrivateViewNotice(classroom)]
     const { question } = frame
     if (classroom.projector || this.state.presenting) {
-      // The remote works only once the run has loaded, so the question must not invite a press before then.
+      // Hide the question until the run has loaded, because the presentation remote does not work before then.
       if (this.state.page !== 'session' || !this.app.store.branch) return []
-      // The server always sends teachers the counts and the correct answer, which the room must not see yet.
+      // The server always sends teachers the counts and the correct answer, which the class must not see yet.
       const visible = question?.shown ? question : question && { ...question, counts: undefined, right: undefined }
       return visible
         ? [h('div', { 'aria-live': 'polite', tabindex: 0 }, renderQuestionResults(classroom, visible, false))]

@@ -73,7 +73,7 @@ export class PuzzleQuestionForm {
   }
 
   /**
-   * Has the server solve the puzzle. If that fails, the result is null and the form shows why.
+   * Asks the server to build the question. If that fails, the result is null and the form shows why.
    * @returns {Promise<import('./class-questions.js').QuestionRequest|null>}
    */
   async buildQuestion() {

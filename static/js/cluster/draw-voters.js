@@ -41,7 +41,7 @@ function voterIndicatorStyle(state, color) {
 }
 
 /**
- * Draws a pip, which is a small circle that shows one voter's response.
+ * Draws the small circle that shows one voter's response.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {VoterResponse} state

@@ -87,7 +87,7 @@ export class Stage extends HTMLElement {
     this.#logs.model = model
   }
 
-  /** Avoids measuring the page after every event, since most events move no rows. */
+  /** Arranges the side column only if its rows or partition line changed, because measuring the page is slow. */
   #arrangeIfChanged() {
     const rows = [...this.#logs.querySelectorAll('tr')].map(row => row.matches('.log-divided'))
     const key = [this.#lineY, this.#tintsTop, ...rows].join()

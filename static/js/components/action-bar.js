@@ -20,7 +20,8 @@ const ICONS = { deliver: 'play', delay: 'clock', release: 'clock', drop: 'close'
  * @param {App} app
  * @param {Selection} selection
  * @param {import('./context-menus.js').Subject} subject
- * @param {RunCommand} [run]  Runs a chosen command. The menu offers "Inspect" only if it is set.
+ * @param {RunCommand} [run]  Runs a chosen command. The popover passes it and the inspector does not, so the menu
+ *   offers "Inspect" only if it is set.
  */
 export function renderActionBar(app, selection, { commands, target, title }, run) {
   if (commands.length === 0) return null

@@ -26,8 +26,8 @@ const CLOSE_DELAY_MS = 300
 const MESSAGE_BUTTON = '[data-pending-message]'
 
 /**
- * Maps the selector of each element that the popover avoids covering to its cost, which placement.js defines. The
- * selectors apply within the screen's main area.
+ * The elements in the screen's main area that the popover avoids covering, as a map from CSS selector to cost. A cost
+ * is the extra distance from its anchor, in pixels, that the popover accepts to leave the element visible.
  */
 const OBSTACLE_COSTS = {
   [MESSAGE_BUTTON]: KEEP_VISIBLE,
@@ -149,7 +149,7 @@ class ActionPopover extends Component {
         h('span', { id: 'action-popover-title', hidden: true }, title),
         h('rp-inspector', { '.onClose': () => this.close() }),
       ]
-    const obstruction = isMessage ? getDisabledReason(this.app, commands[0]) : this.app.store.disabledReason
+    const disabledReason = isMessage ? getDisabledReason(this.app, commands[0]) : this.app.store.disabledReason
     return [
       h(
         'p',
@@ -161,7 +161,7 @@ class ActionPopover extends Component {
         'div',
         { id: 'action-popover-description', class: 'small' },
         description && h('p', { class: 'muted' }, noWrapNames(description)),
-        obstruction && h('p', { class: 'warn' }, noWrapNames(toSentence(obstruction))),
+        disabledReason && h('p', { class: 'warn' }, noWrapNames(toSentence(disabledReason))),
         h('span', { hidden: true }, ' Press Tab for its actions.'),
       ),
       renderActionBar(this.app, this.#open.selection, subject, command => this.#run(command)),

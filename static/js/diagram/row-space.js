@@ -52,7 +52,7 @@ export class RowSpace {
 
   /**
    * Places an event's tags on one side. Findings, such as violations, describe the whole row, so they can go on either
-   * side. If space is short, they cover the row's arrow, and then they replace the event's tags.
+   * side. If space is short, the findings may cover the row's arrow. If they still do not fit, they replace the tags.
    * @param {Tag[]} tags @param {Tag[]} findings @param {-1 | 1} [side]  It defaults to the side with more space.
    * @returns {PlacedTag[]}
    */

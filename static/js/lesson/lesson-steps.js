@@ -10,7 +10,8 @@ import { isAnswerable } from '../app/questions.js'
  * @typedef {object} Step
  * @property {'intro'|'section'|'challenge'|'end'} kind  A challenge's last section has the kind 'challenge'.
  * @property {number} section  The section's position in the scenario, starting at 1, or 0 if the step has no section.
- * @property {string} key  The key of the step's question, as "section.step", or '' if it has none.
+ * @property {string} key  The position of the step's question in the scenario file, such as "2.5" for the fifth item
+ *   of section 2, or '' if it has no question.
  * @property {import('../net/wire.js').Question} [question]
  * @property {'cluster'|'diagram'} stage
  */
@@ -172,7 +173,7 @@ export class LessonPlan {
     return this.#scenario.sections[section - 1].steps.slice(position).some(step => !step.expect && !step.question)
   }
 
-  /** Returns the event from which Replay plays a step. The last step replays the whole run. @param {number} index */
+  /** Returns the event at which a step starts. The final step replays the whole run. @param {number} index */
   #findStart(index) {
     const step = this.steps[index]
     if (!step.section) return this.#played.start

@@ -42,7 +42,7 @@ export class PlayerController {
   #moveCount = 0
   /** Settles when the previous move has no request in flight. @type {Promise<unknown>} */
   #previousLoad = Promise.resolve()
-  /** The last result of `visibleJournal`, which must stay the same object for the stage to animate. */
+  /** The journal that `visibleRun` last returned. The stage animates only while it stays the same object. */
   #prefix = /** @type {import('../model/journal.js').Journal|null} */ (null)
 
   /** @param {App} app */
@@ -59,7 +59,7 @@ export class PlayerController {
   get plan() {
     const { scenario, answers, session } = this.#app.store.view
     const branch = this.#scriptBranch
-    this.#session ||= session // A preview gets its session later.
+    this.#session ||= session // On a static site, a lesson can start before its session exists.
     if (!scenario || !branch || session !== this.#session || branch.journal.length < branch.info.length) return null
     // A shared run that diverged from the script has no position in it, so treat the script as done at the end of the
     // run.
@@ -178,7 +178,8 @@ export class PlayerController {
 
   /**
    * Returns the journal and cursor for the stage. While a question is open, the journal ends at the question, even if
-   * the run continues. A recording contains the later steps from the start, so its journal always ends with the step.
+   * the run continues. A recording already contains the later steps, so its journal is always cut at the end of the
+   * current step.
    * @param {import('../app/branches.js').Branch} branch
    */
   visibleRun({ journal }) {

@@ -20,6 +20,7 @@ const STEP_KINDS = /^(handle|timeout|heartbeat|tick|loss-report|crash|restart|co
 export const isForeignStep = (e, journal) => isForeignRun(journal) && STEP_KINDS.test(e.k) && !isClient(e.at ?? 0)
 
 /**
+ * Rates the importance of a step's caption, from 0 for a step that changes nothing to 2 for a key event.
  * @param {Event} e  a foreign step
  * @param {Journal} journal
  * @returns {import('./caption-templates.js').Weight}
@@ -49,7 +50,8 @@ export function describeForeignStep(e, journal) {
   const applied = changedValue(e, 'applied')
   const effects = [
     ...listEffects(e, node)
-      // A value that was unknown may have been the same before. Only a node that is not the leader has an unknown role.
+      // Omit a value that was unknown before, because it may not have changed. The role is an exception, because a
+      // node with an unknown role is known not to be the leader.
       .filter(([part]) => !isUnknown(node, part) && (part === 'role' || !isUnknown(before, part)))
       .map(([part, verb, object]) => `${isInferred(node, part) ? `appears to ${verb}` : `${verb}s`} ${object}`),
     ...(applied && (applied !== changedValue(e, 'commit') || isUnknown(before, 'commit') || isInferred(node, 'commit'))

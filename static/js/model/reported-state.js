@@ -1,5 +1,5 @@
 /**
- * Tells which parts of a node's state another Raft implementation has reported. It mirrors raft/foreign.go.
+ * Determines which parts of a node's state another Raft implementation has reported. It mirrors raft/foreign.go.
  *
  * @typedef {Pick<import('./types.js').NodeState, 'unknown'|'inferred'>} ReportedParts
  * @typedef {keyof typeof STATE_PARTS} StatePart
@@ -37,7 +37,7 @@ export const qualifyValue = (node, part, value) =>
   isUnknown(node, part) ? 'unknown' : isInferred(node, part) ? `${value} (inferred)` : value
 
 /**
- * Is like qualifyValue where there is no room for a word.
+ * A shorter form of qualifyValue, for places that have no room for a word.
  * @param {ReportedParts} node
  * @param {StatePart} part
  * @param {string|number} value
@@ -59,7 +59,8 @@ export const isForeignRun = journal => journal.length > 0 && Boolean(changedValu
 /**
  * @param {import('./types.js').Event} e
  * @param {import('./journal.js').Journal} journal
- * @returns {ReportedParts} what the event's node has reported after the event. It seeks only in a foreign run.
+ * @returns {ReportedParts} the unknown and inferred parts of the event's node after the event. Looking up the state is
+ *   slow, so it is skipped for Raftplay's own nodes, which report everything.
  */
 export const findReportedParts = (e, journal) =>
   (isForeignRun(journal) && journal.at(e.n).nodes[e.at ?? 0]) || { unknown: 0, inferred: 0 }

@@ -1,4 +1,4 @@
-// Client for the log puzzle API. A puzzle travels in its text form. See docs/api.md.
+// Client for the log puzzle API. Requests give a puzzle in its text form. See docs/api.md.
 
 import { apiFetch, authorization, postJSON } from './api.js'
 

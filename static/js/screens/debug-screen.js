@@ -24,7 +24,10 @@ const POLL_MS = 500
 const STEP_MS = 1200
 
 class DebugScreen extends Component {
-  /** It is undefined while loading, and null if the server has no report. @type {CheckStatus|null|undefined} */
+  /**
+   * The status of the check. It is undefined while loading, and null if the server has no report.
+   * @type {CheckStatus|null|undefined}
+   */
   #status
   #error = ''
   /** @type {Finding|undefined} */

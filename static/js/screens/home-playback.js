@@ -44,7 +44,7 @@ export function planPlayback(journal) {
       const startMs = frames.at(-1)?.endMs ?? 0
       frames.push({ ...narration, cursor, from, to, startMs, endMs: startMs + ms })
     }
-    // The pause after an election waits for the late votes, which would crowd the new leader's first messages.
+    // After an election, pause only once the late votes have arrived, so that they do not crowd the picture.
     const isNewOutcome = narration.settled && narration.headline !== heldHeadline
     if (isLast || (isNewOutcome && !pending.some(({ m }) => m.y === 'rvr'))) {
       add(from, HOLD_MS)

@@ -166,7 +166,7 @@ class Playground extends Component {
     ]
   }
 
-  /** Renders the invitation to start an election, which covers the unused part of an empty diagram. */
+  /** Renders the button that starts the first election, which covers the unused part of an empty diagram. */
   #renderFirstAction() {
     return h(
       'div',

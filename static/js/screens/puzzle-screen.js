@@ -35,7 +35,7 @@ const ADDRESS_INTERVAL_MS = 120
 const PASTE_ERROR = `Could not paste that text. Paste terms such as 1,1,2, with one line for each node. The limits are ${PUZZLE_LIMITS.nodes} nodes, ${PUZZLE_LIMITS.entries} entries and term ${PUZZLE_LIMITS.term}.`
 
 class PuzzleScreen extends Component {
-  /** It is null if the page cannot read the puzzle in the address. @type {Draft|null} */
+  /** The puzzle being edited, or null if the page cannot read the one in the address. @type {Draft|null} */
   #draft = null
   /** The drafts before each edit. @type {Draft[]} */
   #undoStack = []
