@@ -31,7 +31,7 @@ func newCheckCommand() *cli.Command {
 		Description: "Runs a Raft implementation under message loss, partitions and crashes, and explains each bug with a short counterexample. " +
 			"DIR holds a solution to the MIT 6.5840 (6.824) Raft lab and defaults to the current directory. Raftplay builds a copy and does not modify your files.\n\n" +
 			"Findings are saved in the user cache directory and retried first by the next check. " +
-			"The exit status is 0 if no violation was found, 1 if one was found, and 2 if the check could not run.\n\n" +
+			"The exit status is 0 if no violation was found, 1 if one was found, and 2 if the check could not run or was incomplete.\n\n" +
 			"This is not a sandbox, so check only code that you trust. Nothing is uploaded. Raftplay is not affiliated with the course; check your course's policy before you use it.",
 		Metadata: exampleMetadata(
 			"raftplay check ~/6.5840",
@@ -191,7 +191,8 @@ func (o *checkOptions) openHistory() (*report.History, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Without a lab directory, this is the working directory, on which the meaning of a command depends.
+	// Without a lab directory, dir is the working directory. It is part of the key because the same
+	// --exec command can run different programs in different directories.
 	dir, err := filepath.Abs(o.implementation.labDir)
 	if err != nil {
 		return nil, err

@@ -15,11 +15,12 @@ import (
 	"raftplay/server/api"
 )
 
-// serveReport shows first in a browser and serves it on the loopback interface until ctx is done. It
-// returns the latest report, which differs from first if the user has re-run the check.
-func (o *checkOptions) serveReport(ctx context.Context, first *report.Report, stdout, stderr io.Writer) (*report.Report, error) {
+// serveReport serves initialReport on the loopback interface until ctx is done, and opens it in a
+// browser. It returns the latest report, which differs from initialReport if the user has re-run
+// the check.
+func (o *checkOptions) serveReport(ctx context.Context, initialReport *report.Report, stdout, stderr io.Writer) (*report.Report, error) {
 	ctx, cancel := context.WithCancel(ctx)
-	c := &checker{status: checkStatus{Report: first}, check: func(setActivity func(string)) (*report.Report, error) {
+	c := &checker{status: checkStatus{Report: initialReport}, check: func(setActivity func(string)) (*report.Report, error) {
 		r, err := o.check(ctx, io.Discard, setActivity)
 		return r, cmp.Or(err, ctx.Err()) // An interrupted check must not replace a complete report.
 	}}

@@ -180,8 +180,9 @@ func (l *failureLog) add(op protocol.Op, failure *process.Error) {
 	}
 }
 
-// explain appends the reasons that the program printed to text, if text ends with the error for its
-// exit. The result is private to the program's author. A nil log returns text unchanged.
+// explain returns text, which describes a failure. If the failure is the exit of a program, explain
+// appends the reasons that the program printed before it exited. The result is private to the
+// program's author. A nil log returns text unchanged.
 func (l *failureLog) explain(text string) string {
 	if l == nil {
 		return text
