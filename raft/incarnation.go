@@ -7,9 +7,9 @@ import "math"
 // does not cover this case.
 
 // committedConfiguration identifies the latest configuration entry that a node knows to be
-// committed, whether or not its own log has that entry. Leaders include the index in their requests.
-// Unlike commitIndex it survives a crash, so that a restarted node does not take its removal or
-// demotion for uncommitted.
+// committed, whether or not its own log has that entry. Leaders include the index in their
+// requests. Unlike commitIndex, it survives a crash, so that a restarted node still knows that its
+// removal or demotion is committed.
 type committedConfiguration struct {
 	index Index // index of the entry, 0 for the initial configuration, or unknownIndex
 	term  Term  // term in which the node learned the index
@@ -19,7 +19,8 @@ type committedConfiguration struct {
 // cluster's membership had changed. No log reaches it.
 const unknownIndex = math.MaxUint64
 
-// admission is the highest incarnation number that the leader of a term has used for this node.
+// admission records the highest incarnation number that this node has seen in the requests of one
+// term's leader. Requests with a lower number were meant for an earlier incarnation.
 type admission struct {
 	term        Term
 	incarnation uint16

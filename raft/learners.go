@@ -8,14 +8,15 @@ package raft
 // unable to win without it: "servers process incoming RPC requests without consulting their current
 // configurations" (diss. §4.1).
 
-// isLearner reports whether the node is a learner that cannot be needed as a leader.
+// isLearner reports whether the node is a learner that never starts an election. A node whose
+// demotion may be uncommitted does not count; see [Node.mayBeNeeded].
 func (n *Node) isLearner() bool {
 	return n.Configuration.IsLearner(n.ID) && !n.mayBeNeeded()
 }
 
-// notifyDemoted tells the nodes that the committed entry at index at has demoted that the entry is
-// committed. Until they know that, they still start elections (diss. §4.2.2), so the leader does not
-// wait for its next heartbeat.
+// notifyDemoted sends a heartbeat to each node that config, the newly committed entry at the given
+// index, has demoted to a learner. Such a node still starts elections until it knows that the entry
+// is committed (diss. §4.2.2), so the leader does not wait for its next regular heartbeat.
 func (n *Node) notifyDemoted(at Index, config Configuration) {
 	if n.Role != Leader || config.Learners == 0 || config.Old != 0 || config != n.Configuration {
 		return

@@ -12,8 +12,8 @@ import (
 // This file keeps the checker from drawing conclusions from values that another implementation did
 // not report, or that its host only inferred.
 
-// trustedFields maps each field of the journal to the parts of the state that must be known for
-// the checker to use the field. The role, term, vote and commit index are handled by
+// trustedFields maps each field of the journal to the parts of the state that a node must report
+// for the checker to use that field. The role, term, vote and commit index are handled by
 // [node.applyReported] instead.
 var trustedFields = [256]raft.StateParts{
 	trace.NextIndex: raft.ProgressPart | raft.LogPart, trace.MatchIndex: raft.ProgressPart | raft.LogPart,
@@ -22,7 +22,8 @@ var trustedFields = [256]raft.StateParts{
 	trace.SnapshotVoters: raft.LogPart, trace.SnapshotOldVoters: raft.LogPart, trace.SnapshotLearners: raft.LogPart,
 }
 
-// reportedState holds a node's values as the journal gives them, whether or not they are known.
+// reportedState holds a node's values as they appear in the journal, including the placeholders for
+// values that the node did not report.
 type reportedState struct {
 	role              raft.Role
 	unknown, inferred raft.StateParts

@@ -9,16 +9,16 @@ import (
 	"raftplay/raft/trace"
 )
 
-func (a *analysis) analyzeStateMachineSafety(v check.Violation) account {
+func (a *analysis) analyzeStateMachineSafety(v check.Violation) diagnosis {
 	s, at := a.stateAt(v.Nodes[0], v.Event), v.Entries[0].Index
 	if len(v.Related) == 0 {
-		return a.analyzeForeignSnapshot(s, s.log.prefix(at))
+		return a.analyzeOrphanedSnapshot(s, s.log.prefix(at))
 	}
 	first := a.stateAt(v.Nodes[len(v.Nodes)-1], v.Related[0])
 	x, y := first.log.prefix(at), s.log.prefix(at)
 	applied := a.say(first.seq, "%s applies %s.", first.node, x.withContent())
 	conflicting := a.say(s.seq, "%s applies %s at the same index.", s.node, y.withContent())
-	return account{
+	return diagnosis{
 		evidence: []Statement{applied, conflicting},
 		logs:     []LogExcerpt{excerpt(first, at), excerpt(s, at)},
 		events:   []Statement{conflicting, applied, a.describeCreation(x), a.describeCreation(y)},
@@ -26,18 +26,18 @@ func (a *analysis) analyzeStateMachineSafety(v check.Violation) account {
 	}
 }
 
-// analyzeForeignSnapshot analyzes the state s, whose snapshot ends with an entry x that no node's
-// log has any longer.
-func (a *analysis) analyzeForeignSnapshot(s state, x *entry) account {
+// analyzeOrphanedSnapshot analyzes a node in the state s whose snapshot ends with the entry x,
+// although x is no longer in any node's log.
+func (a *analysis) analyzeOrphanedSnapshot(s state, x *entry) diagnosis {
 	m, _ := a.handledAt(s.seq)
 	if m.Type != raft.InstallSnapshot {
-		return account{}
+		return diagnosis{}
 	}
 	c, found := a.traceApplied(a.stateAt(m.From, m.created), x)
 	if found == nil && c != nil {
 		found = a.traceLoss(c, m.From, m.created, s.seq)
 	}
-	return account{events: []Statement{a.describeCreation(x)}, misstep: found}
+	return diagnosis{events: []Statement{a.describeCreation(x)}, misstep: found}
 }
 
 // traceDivergence finds out why a node in the state s had applied x while a node in the state other
@@ -54,9 +54,9 @@ func (a *analysis) traceDivergence(s state, x *entry, other state, y *entry) *mi
 	return cmp.Or(a.traceLeaderWithout(first, second.leader.node, second.seq, first.entry).with(a.describeCommit(first)), m)
 }
 
-// traceApplied finds out why a node in the state s had applied x. It follows the commit index from
-// node to node, and returns the leader's commit that it reaches and any misstep on the way. Both
-// results are nil if the trail ends.
+// traceApplied finds out why a node in the state s had applied x. It follows the commit index back
+// from each follower to the leader that sent it, and returns that leader's commit and any misstep
+// on the way. Both results are nil if it finds neither.
 func (a *analysis) traceApplied(s state, x *entry) (*commit, *misstep) {
 	if s.commit < x.index {
 		// Applying an entry early is harmless if the node goes on to commit it.
@@ -136,7 +136,7 @@ func (a *analysis) traceFalseCommit(m delivery, x, leaderLog *entry) *misstep {
 }
 
 // analyzeRollback analyzes a running node whose commit index or state machine went backward.
-func (a *analysis) analyzeRollback(v check.Violation) account {
+func (a *analysis) analyzeRollback(v check.Violation) diagnosis {
 	id := v.Nodes[0]
 	old, s := a.stateAt(id, v.Event-1), a.stateAt(id, v.Event)
 	change := fmt.Sprintf("lowers its commit index from %d to %d", old.commit, s.commit)
@@ -148,7 +148,7 @@ func (a *analysis) analyzeRollback(v check.Violation) account {
 		progress = a.say(reached.seq, "%s applies the log through index %d.", id, old.applied)
 	}
 	rollback := a.say(v.Event, "%s and %s.", a.trigger(v.Event), change)
-	found := account{
+	found := diagnosis{
 		evidence: []Statement{progress, rollback},
 		events:   []Statement{progress},
 		misstep:  blame(rollback, "The node thereby undoes progress that it had already made."),

@@ -11,10 +11,10 @@ import (
 
 // operation is a client request that received a result.
 type operation struct {
-	response delivery
-	command  string
-	invoked  int   // invoked is the event in which the client first sent the request.
-	server   state // server is the state of the responding node when it responded.
+	response  delivery
+	command   string
+	invoked   int   // invoked is the event in which the client first sent the request.
+	responder state // responder is the state of the responding node when it responded.
 }
 
 // maxEarlierOperations limits the earlier operations on a key that are compared with a response.
@@ -50,10 +50,10 @@ func (a *analysis) operationOf(response delivery, requests map[raft.RequestID]de
 
 func keyOf(command string) string { return check.Operation{Command: command}.Key() }
 
-// observedLog returns the part of the server's log that the operation's result reflects, and whether
+// observedLog returns the part of the responder's log that the operation's result reflects, and whether
 // the operation itself is the last entry of that part.
 func (a *analysis) observedLog(o operation) (log *entry, logged bool) {
-	applied := o.server.log.prefix(o.server.applied)
+	applied := o.responder.log.prefix(o.responder.applied)
 	for x := applied; x.origin > o.invoked && a.spend(1); x = x.parent {
 		if x.Serial == o.response.Serial {
 			return x, true
@@ -76,14 +76,15 @@ func (a *analysis) describeResponse(o operation) Statement {
 	return a.say(o.response.handled, "%s receives %q from %s in response to %q.", capitalize(name(o.response.To)), o.response.Text, o.response.From, o.command)
 }
 
-func (a *analysis) analyzeLinearizability(v check.Violation) account {
+func (a *analysis) analyzeLinearizability(v check.Violation) diagnosis {
 	requests := a.requestsBefore(v)
 	response, _ := a.handledAt(v.Event)
 	o, found := a.operationOf(response, requests)
 	if !found && a.isLogged(response.Serial, v.Event) {
 		return a.analyzeFalseRefusal(response)
 	}
-	// A correct refusal rules out the last explanation for an earlier result, so that result is wrong.
+	// If the response is a correct "not applied", the refused request can no longer explain an earlier
+	// result. Analyze that earlier result instead, because it is the wrong one.
 	for m := range a.deliveriesBackward(raft.Client, raft.ClientReply, 1, v.Event-1) {
 		if found {
 			break
@@ -92,7 +93,7 @@ func (a *analysis) analyzeLinearizability(v check.Violation) account {
 		found = found && slices.Contains(v.Requests, o.invoked)
 	}
 	if !found {
-		return account{}
+		return diagnosis{}
 	}
 	// The response that exposes a violation is usually the wrong one. Otherwise it proves that an
 	// earlier response, to one of the other requests in the violation, was wrong.
@@ -120,7 +121,7 @@ func (a *analysis) analyzeLinearizability(v check.Violation) account {
 			return found.endingWith(a.describeResponse(o))
 		}
 	}
-	result := account{events: []Statement{a.describeResponse(o)}, misstep: a.traceCorruptState(o, slices.Concat(suspects[1:], earlier))}
+	result := diagnosis{events: []Statement{a.describeResponse(o)}, misstep: a.traceCorruptState(o, slices.Concat(suspects[1:], earlier))}
 	for _, other := range slices.Concat(suspects[1:], earlier[:min(1, len(earlier))]) {
 		result.events = append(result.events, a.describeResponse(other))
 	}
@@ -139,13 +140,13 @@ func (a *analysis) isLogged(request raft.RequestID, last int) bool {
 
 // analyzeFalseRefusal analyzes a response that reports a request as not applied, although an earlier
 // result depends on that request.
-func (a *analysis) analyzeFalseRefusal(response delivery) account {
-	return account{misstep: blame(a.say(response.created, "%s tells %s that its request was not applied.", response.From, name(response.To)),
+func (a *analysis) analyzeFalseRefusal(response delivery) diagnosis {
+	return diagnosis{misstep: blame(a.say(response.created, "%s tells %s that its request was not applied.", response.From, name(response.To)),
 		"Another response shows that the request did take effect.")}
 }
 
-// endingWith returns the account with last as its most important event.
-func (c account) endingWith(last Statement) account {
+// endingWith returns the diagnosis with last as its most important event.
+func (c diagnosis) endingWith(last Statement) diagnosis {
 	if c.events[0].Event != last.Event {
 		c.events = append([]Statement{last}, c.events...)
 	}
@@ -154,7 +155,7 @@ func (c account) endingWith(last Statement) account {
 
 // analyzeMissedWrite looks for a write that an earlier operation had made visible before o began, but
 // that the result of o does not reflect. It returns false if there is none.
-func (a *analysis) analyzeMissedWrite(o operation, earlier []operation) (account, bool) {
+func (a *analysis) analyzeMissedWrite(o operation, earlier []operation) (diagnosis, bool) {
 	log, logged := a.observedLog(o)
 	for _, before := range earlier {
 		if before.response.handled > o.invoked {
@@ -166,21 +167,21 @@ func (a *analysis) analyzeMissedWrite(o operation, earlier []operation) (account
 			continue
 		}
 		invocation := a.say(o.invoked, "After that response, %s sends %q.", name(o.response.To), o.command)
-		found := account{
+		found := diagnosis{
 			evidence: []Statement{a.describeResponse(before), invocation,
 				a.say(o.response.handled, "%s receives %q from %s, which has not applied %s.", capitalize(name(o.response.To)), o.response.Text, o.response.From, write.withContent())},
 			events: []Statement{a.describeResponse(o), a.describeResponse(before),
-				a.say(o.response.created, "%s answers %q without having applied %s.", o.server.node, o.command, write.withContent())},
+				a.say(o.response.created, "%s answers %q without having applied %s.", o.responder.node, o.command, write.withContent())},
 		}
 		if logged || !seen.contains(log) {
-			found.misstep = a.traceConflictingResults(before.server, seen, o.server, log)
+			found.misstep = a.traceConflictingResults(before.responder, seen, o.responder, log)
 		}
 		if found.misstep == nil && !logged {
 			found.misstep = a.traceStaleRead(o, before, write)
 		}
 		return found, true
 	}
-	return account{}, false
+	return diagnosis{}, false
 }
 
 // traceConflictingResults finds out why two nodes responded from the logs x and y. It returns nil if
@@ -195,7 +196,7 @@ func (a *analysis) traceConflictingResults(s state, x *entry, other state, y *en
 
 // analyzeRepeatedWrite looks for a request that was applied twice and thereby changed the result of o.
 // It returns false if there is none.
-func (a *analysis) analyzeRepeatedWrite(o operation) (account, bool) {
+func (a *analysis) analyzeRepeatedWrite(o operation) (diagnosis, bool) {
 	log, logged := a.observedLog(o)
 	key := keyOf(o.command)
 	var writes []*entry
@@ -222,38 +223,38 @@ func (a *analysis) analyzeRepeatedWrite(o operation) (account, bool) {
 		_, resultOnce = raft.ApplyToKey(key, valueOnce, o.command)
 	}
 	if repeated == nil || result != o.response.Text || result == resultOnce {
-		return account{}, false
+		return diagnosis{}, false
 	}
-	id := o.server.node
-	applied, _ := a.lastChange(id, o.server.seq, func(old, _ state) bool { return old.applied < repeated.index })
+	id := o.responder.node
+	applied, _ := a.lastChange(id, o.responder.seq, func(old, _ state) bool { return old.applied < repeated.index })
 	again := a.say(applied.seq, "%s applies %s, although %s holds the same request.", id, repeated.withContent(), original)
 	appended := a.say(repeated.origin, "%s receives the request again and appends it as %s.", repeated.creator, repeated)
-	return account{
+	return diagnosis{
 		evidence: []Statement{
 			a.say(repeated.origin, "%s issued %q once, but the log holds that request as both %s and %s.", capitalize(name(repeated.Serial.Client())), repeated.Command, original, repeated),
 			a.say(o.response.handled, "%s With each request applied once, the result would be %q.", a.describeResponse(o).Text, resultOnce)},
-		logs:    []LogExcerpt{excerpt(o.server, repeated.index)},
+		logs:    []LogExcerpt{excerpt(o.responder, repeated.index)},
 		events:  []Statement{a.describeResponse(o), a.describeCreation(original), appended},
 		misstep: blame(again, "A retried or duplicated request therefore takes effect twice.", "exactlyOnce"),
 	}, true
 }
 
-// traceCorruptState finds out why the result of o is wrong although its server missed no completed
-// write. Either the server's log conflicts with that of another operation, or its state machine does
-// not correspond to its log.
+// traceCorruptState finds out why the result of o is wrong although the responder missed no
+// completed write. Either the responder's log conflicts with the log behind another operation's
+// result, or its state machine does not correspond to its log.
 func (a *analysis) traceCorruptState(o operation, others []operation) *misstep {
 	log, _ := a.observedLog(o)
 	for _, other := range others {
 		seen, _ := a.observedLog(other)
-		if m := a.traceConflictingResults(other.server, seen, o.server, log); m != nil {
+		if m := a.traceConflictingResults(other.responder, seen, o.responder, log); m != nil {
 			return m
 		}
 	}
 	if m := a.traceForgedWrite(log, keyOf(o.command)); m != nil {
 		return m
 	}
-	id := o.server.node
-	replaced, found := a.lastChange(id, o.server.seq, func(old, s state) bool {
+	id := o.responder.node
+	replaced, found := a.lastChange(id, o.responder.seq, func(old, s state) bool {
 		return s.applied >= old.applied && !s.log.contains(old.log.prefix(old.applied))
 	})
 	if found {
@@ -266,7 +267,7 @@ func (a *analysis) traceCorruptState(o operation, others []operation) *misstep {
 			return a.analyzeRollback(check.Violation{Invariant: check.StateNeverGoesBack, Finding: check.Finding{Event: m.handled, Nodes: []raft.NodeID{id}}}).misstep
 		}
 	}
-	// Another node may have exposed a write that never reached this server.
+	// Another node may have exposed a write that never reached the responder.
 	for _, other := range raft.FirstNodes(len(a.current.Nodes) - 1).IDs() {
 		s := a.stateAt(other, o.response.created)
 		if m := a.traceForgedWrite(s.log.prefix(s.applied), keyOf(o.command)); m != nil {
@@ -279,7 +280,7 @@ func (a *analysis) traceCorruptState(o operation, others []operation) *misstep {
 // traceForgedWrite returns the misstep that put a write of key into log without a leader, if any did.
 func (a *analysis) traceForgedWrite(log *entry, key string) *misstep {
 	for x := a.lastWrite(log, key); x != nil; x = a.lastWrite(x.parent, key) {
-		if !a.isAuthentic(x) {
+		if !a.isLeaderCreated(x) {
 			return a.traceForgedEntry(x)
 		}
 	}
@@ -297,9 +298,9 @@ type read struct {
 // readOf returns the leader's part in the read o. If a follower served the read, the leader supplied
 // the read index.
 func (a *analysis) readOf(o operation) read {
-	r := read{leader: o.server, answered: o.response.created, action: fmt.Sprintf("%s answers %q", o.server.node, o.command)}
-	for m := range a.deliveriesBackward(o.server.node, raft.ReadIndexReply, o.invoked, r.answered) {
-		if m.OK && m.Serial == o.response.Serial && o.server.role != raft.Leader {
+	r := read{leader: o.responder, answered: o.response.created, action: fmt.Sprintf("%s answers %q", o.responder.node, o.command)}
+	for m := range a.deliveriesBackward(o.responder.node, raft.ReadIndexReply, o.invoked, r.answered) {
+		if m.OK && m.Serial == o.response.Serial && o.responder.role != raft.Leader {
 			r.leader, r.answered = a.stateAt(m.From, m.created), m.created
 			r.action = fmt.Sprintf("%s gives %s read index %d", m.From, m.To, m.LastLogIndex)
 		}
@@ -313,9 +314,9 @@ func (a *analysis) readOf(o operation) read {
 	return r
 }
 
-// traceStaleRead finds out why the read o, which bypassed the log, missed a write that the operation
-// before had observed. A leader must know every committed entry, and must confirm that no other leader
-// has replaced it (diss. §6.4).
+// traceStaleRead finds out why the read o, which bypassed the log, missed a write that an earlier
+// operation (the argument before) had observed. A leader must know every committed entry, and must
+// confirm that no other leader has replaced it (diss. §6.4).
 func (a *analysis) traceStaleRead(o, before operation, write *entry) *misstep {
 	r := a.readOf(o)
 	leader := r.leader
@@ -323,15 +324,15 @@ func (a *analysis) traceStaleRead(o, before operation, write *entry) *misstep {
 		return blame(a.say(r.answered, "%s, although it is not the leader.", r.action), "Only a leader knows which entries are committed.")
 	}
 	// A deposed leader would miss the write even if the write had been committed properly.
-	if leader.term < before.server.term {
+	if leader.term < before.responder.term {
 		if m := a.traceDeposedReader(r); m != nil {
 			return m
 		}
 	}
-	if before.server.commit < write.index {
-		return a.blameEarlyApplication(before.server, write)
+	if before.responder.commit < write.index {
+		return a.blameEarlyApplication(before.responder, write)
 	}
-	c, m := a.traceApplied(before.server, write)
+	c, m := a.traceApplied(before.responder, write)
 	switch {
 	case m != nil || c == nil || leader.term < c.leader.term:
 		return m

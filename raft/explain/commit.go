@@ -37,6 +37,7 @@ func (a *analysis) commitByReplication(x *entry, leader raft.NodeID, seq int) *c
 	return a.findReplicas(&commit{entry: x, seq: seq, leader: s, basis: s})
 }
 
+// findReplicas fills in c.replicas and c.storedAt, and returns c.
 func (a *analysis) findReplicas(c *commit) *commit {
 	x := c.entry
 	for _, id := range (c.basis.config.AllVoters() | a.previous(c.leader).config.AllVoters()).IDs() {
@@ -195,7 +196,7 @@ func (a *analysis) describeAcknowledgment(ack delivery) Statement {
 	return a.say(ack.created, "%s acknowledges the log through index %d in term %d.", ack.From, ack.MatchIndex, ack.Term)
 }
 
-func (a *analysis) analyzeLeaderCompleteness(v check.Violation) account {
+func (a *analysis) analyzeLeaderCompleteness(v check.Violation) diagnosis {
 	committedAt, committer := v.Related[0], v.Nodes[len(v.Nodes)-1]
 	s := a.stateAt(a.journal.Event(committedAt).Node, committedAt)
 	x := s.log.prefix(v.Entries[0].Index)
@@ -212,7 +213,7 @@ func (a *analysis) analyzeLeaderCompleteness(v check.Violation) account {
 	if before := a.previous(winner); before.seq > 0 && before.log == a.logWhenElected(e) {
 		winner = before
 	}
-	return account{
+	return diagnosis{
 		evidence: []Statement{a.describeCommit(c), a.describeSuccess(x, v.Event), elected},
 		logs:     []LogExcerpt{excerpt(s, x.index), excerpt(winner, x.index)},
 		events:   []Statement{a.describeIncompleteLeader(e, x), a.describeCommit(c), a.describeCreation(x)},
@@ -367,7 +368,7 @@ func (a *analysis) traceNewerLog(c *commit, log, complete *entry) *misstep {
 		return a.traceMismatch(log.prefix(complete.index), complete)
 	case log.Term < c.leader.term && c.leader.log.prefix(c.leader.commit).Term < c.leader.term && x.Term < c.leader.term:
 		return a.blameOldTermCommit(c, log) // The commit is unsafe even if an edit created the rival log.
-	case !a.isAuthentic(log):
+	case !a.isLeaderCreated(log):
 		return a.traceForgedEntry(log)
 	case log.Term < c.leader.term:
 		return a.blameOldTermCommit(c, log)

@@ -83,11 +83,11 @@ func (a *analysis) describeVote(e *election, voter raft.NodeID) Statement {
 	return a.say(e.votedAt[voter], "%s votes for %s in term %d.", voter, e.node, e.term)
 }
 
-func (a *analysis) analyzeElectionSafety(v check.Violation) account {
+func (a *analysis) analyzeElectionSafety(v check.Violation) diagnosis {
 	first, second := a.electionOf(v.Nodes[1], v.Related[0]), a.electionOf(v.Nodes[0], v.Event)
 	again := a.describeElection(second)
 	again.Text = strings.Replace(again.Text, " becomes ", " also becomes ", 1)
-	return account{
+	return diagnosis{
 		evidence: []Statement{a.describeElection(first), again},
 		events:   []Statement{a.describeElection(second), a.describeElection(first)},
 		misstep:  a.traceTwoLeaders(first, second),
@@ -216,11 +216,11 @@ func (a *analysis) traceTermDecrease(id raft.NodeID, first, last int, t raft.Ter
 	return m
 }
 
-func (a *analysis) analyzeTermDecrease(v check.Violation) account {
+func (a *analysis) analyzeTermDecrease(v check.Violation) diagnosis {
 	s := a.stateAt(v.Nodes[0], v.Event)
 	old := a.previous(s)
 	entered, _ := a.lastChange(s.node, old.seq, func(before, after state) bool { return before.term != after.term })
-	return account{
+	return diagnosis{
 		evidence: []Statement{
 			a.say(entered.seq, "%s reaches term %d.", s.node, old.term),
 			a.say(s.seq, "%s and is then in term %d.", a.trigger(s.seq), s.term),

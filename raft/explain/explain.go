@@ -97,8 +97,8 @@ type analysis struct {
 	rules *raft.Rules // rules holds the cluster-wide rules, or nil if the implementation has none.
 }
 
-// account is the result of analyzing one violation.
-type account struct {
+// diagnosis is the result of analyzing one violation.
+type diagnosis struct {
 	evidence []Statement
 	logs     []LogExcerpt
 	events   []Statement // events lists the events that the evidence rests on, most important first.
@@ -145,9 +145,9 @@ func (a *analysis) describeDisturbance(v, first check.Violation) string {
 	return ""
 }
 
-func (a *analysis) analyze(v check.Violation) account {
+func (a *analysis) analyze(v check.Violation) diagnosis {
 	if !a.isComplete() {
-		var found account
+		var found diagnosis
 		for _, seq := range slices.Concat(v.Related, v.Requests) {
 			found.events = append(found.events, a.describe(seq))
 		}
@@ -173,12 +173,12 @@ func (a *analysis) analyze(v check.Violation) account {
 	case check.ConfigurationAgreement:
 		return a.analyzeConfigurationAgreement(v)
 	}
-	return account{}
+	return diagnosis{}
 }
 
-// selectKeyEvents picks the most important events of an account and returns them in order. If there
+// selectKeyEvents picks the most important events of a diagnosis and returns them in order. If there
 // are too few, it adds the events that led to them.
-func (a *analysis) selectKeyEvents(v check.Violation, found account) []Statement {
+func (a *analysis) selectKeyEvents(v check.Violation, found diagnosis) []Statement {
 	var selected []Statement
 	add := func(limit int, statements ...Statement) {
 		for _, s := range statements {
@@ -192,7 +192,7 @@ func (a *analysis) selectKeyEvents(v check.Violation, found account) []Statement
 		add(maxKeyEvents, m.Statement)
 		context = m.context
 	}
-	// The first two events of an account are the two sides of the contradiction.
+	// The first two events of a diagnosis are the two sides of the contradiction.
 	sides := min(2, len(found.events))
 	add(maxKeyEvents, found.events[:sides]...)
 	add(maxKeyEvents, a.describe(v.Event))

@@ -112,8 +112,9 @@ func (h *history) isComplete() bool {
 	return !h.hiddenFields && h.hidden&^(raft.LeaderPart|raft.ProgressPart) == 0
 }
 
-// recordState records the state of the event's node, if the event changed it. A value that is unknown
-// or inferred is replaced by one that no statement mentions.
+// recordState records the state of the event's node, if the event changed it. If the node did not
+// report a value itself, the state keeps the previous value or gets a neutral one, so that no
+// statement is based on a guess.
 func (h *history) recordState(e *trace.Event) {
 	n, states := &h.current.Nodes[e.Node], &h.states[e.Node]
 	old := (*states)[len(*states)-1]

@@ -73,8 +73,8 @@ func (a *analysis) checkTransfer(l lease, successor *election) *misstep {
 	return nil
 }
 
-// traceBrokenPromise finds out why voter took part in an election before the time promise, although it
-// had acknowledged the lease in event acked.
+// traceBrokenPromise finds out why voter took part in an election although it had acknowledged the
+// lease in event acked. promise is the time until which it had thereby promised not to vote.
 func (a *analysis) traceBrokenPromise(l lease, successor *election, voter raft.NodeID, acked int, promise int64) *misstep {
 	votedAt := successor.votedAt[voter]
 	assumption := fmt.Sprintf("The lease of %s lasts until %d ms, and assumes that the nodes that acknowledged it", l.leader.node, l.until)
@@ -115,7 +115,8 @@ func (a *analysis) isForced(e *election) bool {
 	return request.Forced
 }
 
-// traceLongLease finds out why a lease outlasted the time promise, at which voter became free to vote.
+// traceLongLease finds out why a lease was still valid after voter became free to vote. promise is
+// the time until which the voter had promised not to vote.
 func (a *analysis) traceLongLease(l lease, voter raft.NodeID, promise int64) *misstep {
 	leader := l.leader.node
 	overlap := fmt.Sprintf("%s is free to vote from %d ms, but %s trusts its lease until %d ms.", voter, promise, leader, l.until)

@@ -8,12 +8,12 @@ import (
 	"raftplay/raft/check"
 )
 
-func (a *analysis) analyzeLeaderAppendOnly(v check.Violation) account {
+func (a *analysis) analyzeLeaderAppendOnly(v check.Violation) diagnosis {
 	s := a.stateAt(v.Nodes[0], v.Event)
 	old := a.previous(s)
 	x := old.log.prefix(commonPrefix(old.log, s.log).index + 1)
 	stored, lost := a.describeStorage(s.node, x, old.seq), describeRange(old.log, x.index)
-	return account{
+	return diagnosis{
 		evidence: []Statement{stored, a.say(s.seq, "%s, the leader of term %d, removes %s from its log.", s.node, s.term, lost)},
 		logs:     []LogExcerpt{excerpt(old, x.index), excerpt(s, x.index)},
 		events:   []Statement{a.describeCreation(x), stored, a.describe(a.electionOf(s.node, s.seq).votedAt[s.node])},
@@ -21,15 +21,15 @@ func (a *analysis) analyzeLeaderAppendOnly(v check.Violation) account {
 	}
 }
 
-func (a *analysis) analyzeLogMatching(v check.Violation) account {
+func (a *analysis) analyzeLogMatching(v check.Violation) diagnosis {
 	s, other, at := a.stateAt(v.Nodes[0], v.Event), a.stateAt(v.Nodes[1], v.Event), v.Entries[0].Index
 	x, y := s.log.prefix(at), other.log.prefix(at)
 	if x == y || x.index != y.index {
-		return account{}
+		return diagnosis{}
 	}
 	differ := commonPrefix(x, y).index + 1
 	xFirst, yFirst := x.prefix(differ), y.prefix(differ)
-	return account{
+	return diagnosis{
 		evidence: []Statement{
 			a.say(v.Event, "%s and %s both have an entry of term %d at index %d.", s.node, other.node, x.Term, at),
 			a.say(v.Event, "Their logs differ at index %d, where %s has %s and %s has %s.", differ, s.node, xFirst.withContent(), other.node, yFirst.withContent()),
@@ -40,8 +40,8 @@ func (a *analysis) analyzeLogMatching(v check.Violation) account {
 	}
 }
 
-// isAuthentic reports whether the leader of x's term created the log that ends with x.
-func (h *history) isAuthentic(x *entry) bool {
+// isLeaderCreated reports whether the leader of x's term created the log that ends with x.
+func (h *history) isLeaderCreated(x *entry) bool {
 	if m, _ := h.handledAt(x.origin); h.isIntervention(x.origin) || m.Type == raft.AppendEntries || m.Type == raft.InstallSnapshot {
 		return false
 	}
@@ -61,9 +61,9 @@ func (a *analysis) traceMismatch(x, y *entry) *misstep {
 		x, y = y, x
 	}
 	switch {
-	case !a.isAuthentic(y) && (a.isAuthentic(x) || !a.isIntervention(y.origin) || a.isIntervention(x.origin)):
+	case !a.isLeaderCreated(y) && (a.isLeaderCreated(x) || !a.isIntervention(y.origin) || a.isIntervention(x.origin)):
 		return a.traceForgedEntry(y)
-	case !a.isAuthentic(x):
+	case !a.isLeaderCreated(x):
 		return a.traceForgedEntry(x)
 	}
 	first, second := a.electionOf(x.creator, x.origin), a.electionOf(y.creator, y.origin)
@@ -78,7 +78,8 @@ func (a *analysis) traceMismatch(x, y *entry) *misstep {
 		with(a.describeCreation(x), a.describeCreation(y))
 }
 
-// traceForgedEntry returns the misstep that produced the log x, which no leader created.
+// traceForgedEntry returns the misstep that produced the log that ends with x. The entry is forged
+// in the sense that no leader ever had that log: an edit or a faulty follower assembled it.
 func (a *analysis) traceForgedEntry(x *entry) *misstep {
 	m, _ := a.handledAt(x.origin)
 	consequence := "No leader ever had this log, so matching indexes and terms no longer imply matching logs."

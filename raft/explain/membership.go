@@ -8,12 +8,12 @@ import (
 	"raftplay/raft/trace"
 )
 
-func (a *analysis) analyzeConfigurationAgreement(v check.Violation) account {
+func (a *analysis) analyzeConfigurationAgreement(v check.Violation) diagnosis {
 	s, m := a.stateAt(v.Nodes[0], v.Event), a.traceWrongSnapshot(v.Nodes[0], v.Event)
 	if m == nil {
 		m = a.checkActiveConfig(s)
 	}
-	found := account{misstep: m}
+	found := diagnosis{misstep: m}
 	for _, id := range v.Entries {
 		if x := s.log.prefix(id.Index); x.Kind == raft.ConfigurationEntry {
 			found.events = append(found.events, a.describeCreation(x))
@@ -90,8 +90,9 @@ func (a *analysis) traceConfigurations(first, second state) *misstep {
 	return nil
 }
 
-// traceMissingConfig finds out why the leader in the state s lacks a configuration entry that log
-// builds on. The leader's election must have overlapped with the commit of the first such entry.
+// traceMissingConfig finds out why the leader in the state s lacks two or more configuration
+// entries of log. The first of them was committed before the second was appended, so the election
+// restriction should have kept that leader from winning.
 func (a *analysis) traceMissingConfig(log *entry, s state) *misstep {
 	var missing, next *entry
 	for x := log.lastConfig; x != nil && !s.log.contains(x) && a.spend(1); x = x.parent.lastConfig {
@@ -129,7 +130,7 @@ func (a *analysis) checkActiveConfig(s state) *misstep {
 
 // checkConfigChange returns a misstep if the configuration entry x should not have been appended.
 func (a *analysis) checkConfigChange(x *entry) *misstep {
-	if !a.isAuthentic(x) {
+	if !a.isLeaderCreated(x) {
 		return a.traceForgedEntry(x)
 	}
 	leader := a.stateAt(x.creator, x.origin)

@@ -97,7 +97,7 @@ func (h *history) describe(seq int) Statement {
 
 // describeCreation describes the event in which x was first appended to a log.
 func (h *history) describeCreation(x *entry) Statement {
-	if h.isAuthentic(x) {
+	if h.isLeaderCreated(x) {
 		return h.say(x.origin, "%s, the leader of term %d, appends %s.", x.creator, x.Term, x.inTerm(x.Term))
 	}
 	return h.say(x.origin, "%s and stores %s.", h.trigger(x.origin), x.withContent())

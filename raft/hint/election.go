@@ -181,9 +181,9 @@ func (a *advisor) stopDisruption() bool {
 	stable, leader := a.stabilize()
 	for _, id := range suspects.IDs() {
 		// The node's term may be behind, so it gets a second election.
-		attack := slices.Repeat([]sim.Action{{Do: sim.Timeout, Node: id}, a.deliverAll()}, maxTimeouts)
-		without := a.try(stable, attack...)
-		with := a.try(stable, slices.Concat(enableRule, []sim.Action{{Do: sim.Heartbeat, Node: leader}, a.deliverAll()}, attack)...)
+		elections := slices.Repeat([]sim.Action{{Do: sim.Timeout, Node: id}, a.deliverAll()}, maxTimeouts)
+		without := a.try(stable, elections...)
+		with := a.try(stable, slices.Concat(enableRule, []sim.Action{{Do: sim.Heartbeat, Node: leader}, a.deliverAll()}, elections)...)
 		if without != nil && with != nil && !a.leadsQuorum(without, leader) && a.leadsQuorum(with, leader) {
 			a.hint = Hint{Rule: disruptionRule, Text: fmt.Sprintf("%[1]s has been removed but does not know it. It receives no heartbeats, so it keeps "+
 				"starting elections, and its higher term deposes the leader each time (diss. §4.2.3). With the rule %[2]s, a node "+

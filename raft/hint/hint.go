@@ -53,8 +53,8 @@ func Suggest(run *sim.Run) Hint {
 // makes its nodes replay their whole history.
 const maxHistoryBytes = 1 << 20
 
-// historyBytesPerEvent converts the history that a trial replays to a part of maxTrialEvents. It is
-// about the size of one request and its reply.
+// historyBytesPerEvent is the amount of replayed history that counts as one event toward
+// maxTrialEvents. It is about the size of one request and its reply.
 const historyBytesPerEvent = 1 << 10
 
 // advisor holds the state of one call to [Suggest].

@@ -170,8 +170,8 @@ type loss struct {
 // node sent several messages for each failed one. A call whose loss is not reported never returns.
 const maxLosses = 256
 
-// noteLoss schedules a report of the lost packet p, if the implementation wants one.
-func (c *Cluster) noteLoss(p *packet, cause int) {
+// scheduleLossReport schedules a report of the lost packet p, if the implementation wants one.
+func (c *Cluster) scheduleLossReport(p *packet, cause int) {
 	caller := p.msg.From
 	if p.msg.Foreign.Reply {
 		caller = p.msg.To

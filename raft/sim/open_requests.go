@@ -14,7 +14,7 @@ type OpenRequests []openRequest
 
 type openRequest struct {
 	id       raft.RequestID
-	attempts int  // attempts counts the attempts that no node has reported as not applied.
+	attempts int  // attempts is the number of sends that may have been applied. A "not applied" response lowers it.
 	answered bool // answered is true if the client was told to retry and has stopped waiting.
 	command  string
 }

@@ -223,7 +223,7 @@ func (c *Cluster) discardMessage(pos queuePos, kind trace.Kind, cause int) {
 	p := c.removePacket(pos)
 	seq := c.recordEvent(event{kind: kind, node: packetAddress(pos, &p), message: p.id, cause: cause})
 	if p.msg.Foreign != nil {
-		c.noteLoss(&p, seq)
+		c.scheduleLossReport(&p, seq)
 	}
 }
 
