@@ -126,14 +126,15 @@ func describeMessage(m trace.Message) string {
 	return fmt.Sprintf("m%d (%s from %s to %s)", m.ID, m.Type, m.From, m.To)
 }
 
-// effectProbe holds what [Player.noteEffect] needs to know about the cluster before a step.
+// effectProbe holds what [Player.warnIfNoEffect] needs to know about the cluster before a step.
 type effectProbe struct {
 	events      int
 	fingerprint uint64
 }
 
-// alwaysHasEffect reports whether every event of step is an effect. Such a step needs no
-// fingerprint, whose cost grows with the number of pending messages.
+// alwaysHasEffect reports whether any event that the step records is enough to show that it had an
+// effect. The player then skips the cluster's fingerprint, whose cost grows with the number of
+// pending messages.
 func (s *Step) alwaysHasEffect() bool {
 	return s.message != nil || slices.Contains([]sim.Verb{sim.RunPolicy, sim.BeginSection, sim.Send, sim.Request, sim.Retry, sim.Abandon, sim.Override}, s.action.Do)
 }
@@ -147,9 +148,9 @@ func (p *Player) probeEffect(step *Step) effectProbe {
 	return probe
 }
 
-// noteEffect records a warning if step, which has just been played, changed nothing. A repeated
+// warnIfNoEffect records a warning if step, which has just been played, changed nothing. A repeated
 // step gets a warning only if none of its repetitions has an effect.
-func (p *Player) noteEffect(step *Step, before effectProbe) {
+func (p *Player) warnIfNoEffect(step *Step, before effectProbe) {
 	at, j := position{step.Line, step.Column}, p.run.Journal()
 	last := j.Event(j.Len())
 	effective := j.Len() > before.events

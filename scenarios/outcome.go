@@ -105,9 +105,10 @@ func (p *Player) scheduleOutcomes(at position, q AskedQuestion) {
 	}
 }
 
-// findCheckPoint returns the value of [prediction.due] for the question that is being played. The
-// outcomes are due after the given number of steps that act on the cluster, and ok is false if
-// there are fewer. If actions is 0, they are due at the next expect step or question, or at the end.
+// findCheckPoint returns the value of [prediction.due] for the question that is being played. If
+// actions is positive, the outcomes are due after that many further steps that act on the cluster,
+// and ok is false if the scenario has fewer. If actions is 0, they are due at the next expect step
+// or question, or at the end.
 func (p *Player) findCheckPoint(actions int) (due int, ok bool) {
 	remaining := actions
 	for i := p.next + 1; i < len(p.steps); i++ {

@@ -198,7 +198,7 @@ func (p *Player) performActions(step *Step) error {
 			return fmt.Errorf("still running after %d moves: add count or until, or wait for a shorter time", step.maxMoves)
 		}
 	}
-	p.noteEffect(step, before)
+	p.warnIfNoEffect(step, before)
 	return nil
 }
 

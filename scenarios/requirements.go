@@ -9,9 +9,9 @@ import (
 	"raftplay/raft/check"
 )
 
-// withRequirements returns a function that attaches to a predicate what its value under the given
-// key requires, and then calls add. The predicate must imply that at least one node has that value.
-// node is that node, or raft.None if the expectation names none.
+// withRequirements wraps add so that each predicate first gets the [check.Requirements] that follow
+// from its key and value. The predicate must imply that at least one node has that value. node is
+// that node, or raft.None if the expectation names none.
 func withRequirements(add addExpectationFunc, key string, node raft.NodeID) addExpectationFunc {
 	return func(v yamlValue, text string, c predicate) {
 		c.requires = requirementsOf(key, node, v)

@@ -20,11 +20,11 @@ func (s *Scenario) QuestionSteps() (indexes []int) {
 	return indexes
 }
 
-// WithoutAnswers returns a copy of s for a student who has seen the lesson continue past its first
-// passed questions. Every question keeps only its prompt and its puzzle. All steps and sections
-// after the next question are replaced by placeholders, because their titles, text, actions and expectations tell
-// what happens next, and the takeaway is removed for the same reason. The copy has no source, and it
-// is meant for display and cannot be played.
+// WithoutAnswers returns a copy of s to show to a student. passed is the number of questions that
+// the lesson has already continued past. Every question keeps only its prompt and its puzzle. All
+// steps and sections after the next question are replaced by placeholders, because they tell what
+// happens next, and the takeaway is removed for the same reason. The copy has no source, and it
+// cannot be played.
 func (s *Scenario) WithoutAnswers(passed int) *Scenario {
 	out := *s
 	out.Text, out.Sections = "", slices.Clone(s.Sections)
@@ -53,8 +53,9 @@ func (s *Scenario) WithoutAnswers(passed int) *Scenario {
 }
 
 // SharedText returns the source that a link may carry. That is Text, unless the scenario has an
-// unpublished solution. The result then has an empty solution and no wrong solution, no comments,
-// which could describe them, and no race, whose limits come from the solution.
+// unpublished solution. In that case, the result has an empty solution and omits wrongSolution. It
+// also omits the comments, which could describe the solution, and raceSeconds, because the limits
+// of a race come from the solution.
 //
 // SharedText returns "" if the result would exceed [MaxSize] or would be invalid, for example because
 // the goal names a node that only the solution adds. It can need the memory that [ParseCost] reports.

@@ -24,7 +24,7 @@ type yamlParser struct {
 	indent    int // number of spaces at the start of the current line
 	textStart int // offset of the current line's first byte that is not a space or a tab
 
-	counted, column int // the 0-based column of the offset counted, from which position continues counting
+	counted, column int // counted is the last offset whose column is known, and column is that 0-based column
 
 	values int  // number of values so far
 	failed bool // an error was reported, after which the parser behaves as if the source had ended

@@ -22,7 +22,7 @@ import (
 //go:embed openapi.yaml
 var openAPI []byte
 
-// These types are empty in a browser; see network_js.go.
+// In the WebAssembly build, these types are empty structs; see network_js.go.
 type (
 	metricsGatherer = prometheus.Gatherer
 	classRegistry   = *class.Registry

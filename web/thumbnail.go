@@ -126,11 +126,11 @@ func findThumbnail(journal *trace.Journal, kind thumbnailKind, first, last int) 
 		var score int
 		switch kind {
 		case ringThumbnail:
-			score = t.addLinks(state, recent)
+			score = t.drawRing(state, recent)
 		case logsThumbnail:
-			score = t.addLogs(state)
+			score = t.drawLogs(state)
 		case sequenceThumbnail:
-			score = t.addHistory(recent, roleChanged[1:])
+			score = t.drawSequence(recent, roleChanged[1:])
 		}
 		if best == nil || score > bestScore {
 			best, bestScore = t, score
@@ -160,9 +160,10 @@ func updateRecentArrows(recent []thumbnailArrow, e *trace.Event) []thumbnailArro
 	return recent[max(0, len(recent)-thumbnailArrows):]
 }
 
-// addLinks adds the partition and the recent messages that are still pending on open links. The score favors
-// several leaders or candidates, a partition and crashed nodes.
-func (t *thumbnail) addLinks(state *trace.State, recent []thumbnailArrow) (score int) {
+// drawRing marks the nodes that are cut off, and adds the recent messages that are still pending on
+// open links. It returns a score that favors several leaders or candidates, a partition and crashed
+// nodes.
+func (t *thumbnail) drawRing(state *trace.State, recent []thumbnailArrow) (score int) {
 	roles, cutOff, down := map[raft.Role]int{}, 0, 0
 	for i := range t.Nodes {
 		n := &t.Nodes[i]
@@ -186,9 +187,9 @@ func (t *thumbnail) addLinks(state *trace.State, recent []thumbnailArrow) (score
 	return 3*len(t.Nodes) + 5*roles[raft.Leader] + 3*min(roles[raft.Candidate], 2) + 6*cutOff + 8*down + min(len(t.Arrows), 2)
 }
 
-// addLogs adds the last columns of the logs. The score favors conflicts, logs of different lengths
+// drawLogs adds the last columns of the logs. The score favors conflicts, logs of different lengths
 // and several terms, and is 0 if all logs are empty.
-func (t *thumbnail) addLogs(state *trace.State) (score int) {
+func (t *thumbnail) drawLogs(state *trace.State) (score int) {
 	var end raft.Index
 	for i := range t.Nodes {
 		end = max(end, state.Nodes[i+1].Log.LastIndex())
@@ -216,9 +217,9 @@ func (t *thumbnail) addLogs(state *trace.State) (score int) {
 	return score + len(allTerms)
 }
 
-// addHistory adds the recent messages. The score favors client messages, lost messages and role
+// drawSequence adds the recent messages. The score favors client messages, lost messages and role
 // changes, and is 0 if there are no messages.
-func (t *thumbnail) addHistory(recent []thumbnailArrow, roleChanged []int) (score int) {
+func (t *thumbnail) drawSequence(recent []thumbnailArrow, roleChanged []int) (score int) {
 	t.Arrows = slices.Clone(recent)
 	for i := range t.Nodes {
 		n := &t.Nodes[i]

@@ -2,7 +2,7 @@
 
 // Worker runs Raftplay's API in a Web Worker, for the sites that "raftplay site" writes.
 //
-// Before it starts the program, the host sets
+// Before it starts this program, the worker's script (the host) sets
 //
 //	globalThis.raftplayWorker = {scenarios, noLibrary, database, post(message)}
 //

@@ -105,7 +105,7 @@ func loadClass(registry *Registry, job *session.Job, code string) (*Class, error
 	}
 	c := &Class{Code: code, registry: registry, corruption: corruptionMessage(damage), loadedAt: time.Now(), limiter: fairshare.NewRateLimiter(studentRequestRate, studentRequestBurst, time.Minute), requests: make(chan *pendingRequest, maxBatchSize), syncRequested: make(chan struct{}, 1),
 		stop: make(chan struct{}), done: make(chan struct{}), members: map[*Member]struct{}{}}
-	c.seating = seating{lastSeen: map[int]sighting{}, joins: map[string]int{}}
+	c.seating = seating{lastSeen: map[int]attendance{}, joins: map[string]int{}}
 	c.memory = registry.NewMemoryCharge(job.Owner())
 	cost := logCost(len(entries), 0)
 	for _, text := range entries {

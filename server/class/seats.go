@@ -27,13 +27,13 @@ const joinsPerSeat = 5
 
 // seating holds what a loaded class knows about its students' attendance. It is not stored.
 type seating struct {
-	lastSeen map[int]sighting // by student ID
-	joins    map[string]int   // number of joins by origin since the class was loaded
+	lastSeen map[int]attendance // by student ID
+	joins    map[string]int     // number of joins by origin since the class was loaded
 }
 
-// sighting is the last time at which a student was online. If online is false, the student has not
-// been seen, and at is when the class started to look for the student.
-type sighting struct {
+// attendance records when a student was last online. If online is false, the student has never been
+// seen, and at is when this replica first noticed that the student had joined.
+type attendance struct {
 	at     time.Time
 	online bool
 }
@@ -45,7 +45,7 @@ func (t *seating) recordAttendance(s *State, online map[int]bool) {
 		if _, known := t.lastSeen[i+1]; s.Students[i].Removed {
 			delete(t.lastSeen, i+1)
 		} else if online[i+1] || !known {
-			t.lastSeen[i+1] = sighting{now, online[i+1]}
+			t.lastSeen[i+1] = attendance{now, online[i+1]}
 		}
 	}
 }

@@ -32,8 +32,8 @@ func (u storageUsage) beyond(reserve int64) int64 {
 }
 
 // storagePlan divides the storage limit of a class, in bytes. Three eighths are reserved for
-// individual students, a quarter is shared by them, and an eighth holds data that waits for erasure.
-// The last quarter remains for the teacher.
+// individual students, a quarter is shared by them, and an eighth holds former students' data until
+// it is erased. The last quarter remains for the teacher.
 type storagePlan struct {
 	reserve    int64 // space that each student has for answers, and again for other changes
 	perStudent int64 // maximum that one student may use for each of those two kinds
@@ -163,8 +163,8 @@ func (c *Class) updateMemoryCharge() {
 	c.memory.Set(c.Owner(), bytes)
 }
 
-// recordOverheadBytes is the cost of reading or writing one record, expressed as the number of bytes
-// of its contents that cost as much.
+// recordOverheadBytes is the fixed cost of reading or writing one record. It costs as much as this
+// many bytes of content.
 const recordOverheadBytes = 256
 
 // logCost returns the cost of reading or rewriting a log, in bytes.

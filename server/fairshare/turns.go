@@ -8,7 +8,8 @@ import (
 )
 
 // TurnQueue limits how many long operations run at once. The others wait, in round-robin order
-// among accounts and then among the users of each account. An operation that has had its turn is
+// among accounts and then among the users of each account. The teachers and the students of an
+// account count as two accounts here; see [Owner.group]. An operation that has had its turn is
 // preempted if another needs its slot. Operations of [Local] neither wait nor take a slot.
 type TurnQueue struct {
 	slots  int // number of operations that can run at once; one account can use half of them

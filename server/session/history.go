@@ -9,12 +9,14 @@ import (
 	"raftplay/server/api"
 )
 
-// A database can go back in time, as after a failover to a lagging standby. The store detects a
-// replica that has lost changes in memory. A client can have them too, even if it was disconnected
-// at the time, so it presents a history ID when it reconnects.
+// A database can go back in time, as after a failover to a lagging standby. A replica may then hold
+// changes in memory that the database has lost, which the store detects. A client may also have
+// seen such changes, even if it was disconnected during the failover, so it presents a history ID
+// when it reconnects.
 
 // history holds the running checksum of a session's stored changes. Element i covers the first i+1
-// changes. It is append-only, so views can share it.
+// changes. It is append-only, so views can share it. It is unrelated to the past events that
+// [Session.releaseHistory] frees.
 type history []uint64
 
 var crcTable = crc64.MakeTable(crc64.ECMA)

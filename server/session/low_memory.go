@@ -31,9 +31,9 @@ const (
 // action that produces about 2,000 events.
 const cheapJobBytes = 1 << 20
 
-// A job that has run for longer than cheapJobTime is assumed to hold unchargedBytesPerSecond for
-// each further second, in addition to its reservation. Memory runs low only if some work holds more
-// than it was charged, so the reservation alone may not identify the job that is responsible.
+// Memory runs low only if some job holds more than it was charged for, so the charges alone may not
+// identify that job. A job that has run for longer than cheapJobTime is therefore assumed to hold
+// another unchargedBytesPerSecond for each further second.
 const (
 	cheapJobTime            = 500 * time.Millisecond
 	unchargedBytesPerSecond = 16 << 20
