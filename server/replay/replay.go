@@ -175,6 +175,7 @@ func playScenario(ctx context.Context, scenario *scenarios.Scenario, limits api.
 		p, err = p.withSourceErrors(err)
 		return p, run, err
 	}
+	p.Attempt = s.EvaluateAttempt(run)
 	p.Failures = append(p.Failures, scenario.VerifyChallenge(func(run *sim.Run) func() bool {
 		cost := limits.Budget().NewBudget(run)
 		return func() bool { return cost.HasRemaining() && ctx.Err() == nil }

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { after } from 'node:test'
 import { buildLessonPreview } from '../../static/js/app/lesson-preview.js'
 import { assertAccessible } from './axe.js'
-import { chromiumTest, serverTest } from './harness.js'
+import { chromiumTest, createSession, fetchFromServer, serverTest } from './harness.js'
 import { startSite } from './site.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
@@ -53,14 +53,12 @@ const pageEvents = app =>
     return store?.branch?.journal.events(0, store.length) ?? []
   })
 
-/** @param {string} url */
-const fetchJSON = async url => (await fetch(url)).json()
-
-/** Returns the catalog's lessons in order. @param {string} server */
-async function listLessons(server) {
+async function listLessonsAndChallenges() {
   /** @type {import('../../static/js/net/wire.js').ScenarioCard[]} */
-  const cards = await fetchJSON(`${server}/api/scenarios`)
-  return cards.filter(({ path }) => path)
+  const cards = await fetchFromServer('api/scenarios')
+  const [lessons, challenges] = [cards.filter(card => card.path), cards.filter(card => card.challengeNumber)]
+  assert.ok(lessons.length > 5 && challenges.length > 5)
+  return [...lessons, ...challenges]
 }
 
 chromiumTest(
@@ -130,21 +128,82 @@ chromiumTest(
   BLOCKED,
 )
 
-serverTest('the preview of every lesson has as many events as the session that takes over', async (_, server) => {
-  const lessons = await listLessons(server.url)
-  assert.ok(lessons.length > 5)
-  for (const card of lessons) {
+chromiumTest(
+  'the first step of every lesson and challenge appears without the simulator',
+  async openPage => {
+    const app = await openPage(NO_CACHE, `${site.url}/`, holdDownload().hold)
+    for (const { name, title, path } of await listLessonsAndChallenges()) {
+      await app.page.goto(`${site.url}/#/scenario/${name}`)
+      await app.page.locator('.player-title').getByText(title, { exact: true }).waitFor()
+      if (path) {
+        await app.waitForStep()
+        assert.equal(await notice(app).textContent(), '', name)
+      } else await app.page.getByRole('region', { name: 'Goal' }).waitFor()
+    }
+  },
+  BLOCKED,
+)
+
+chromiumTest(
+  'a question in the first step can be answered without the simulator, and its outcome plays with it',
+  async openPage => {
+    const { hold, release } = holdDownload()
+    const app = await openPage(NO_CACHE, `${site.url}/#/scenario/split-vote`, hold)
+    await app.waitForStep()
+    const asked = await pageEvents(app)
+    await app.page.getByRole('radio').first().press(' ')
+    await app.button('Check answer').click()
+    const verdict = await app.page.locator('.answer.correct').textContent()
+    await progressBar(app).waitFor()
+    release()
+    await app.waitForStep()
+    assert.equal(await app.page.locator('.answer.correct').textContent(), verdict)
+    const events = await pageEvents(app)
+    assert.ok(events.length > asked.length)
+    assert.deepEqual(events.slice(0, asked.length), asked)
+  },
+  BLOCKED,
+)
+
+chromiumTest(
+  'a challenge shows the progress of the download, and accepts moves when it ends',
+  async openPage => {
+    const { hold, release } = holdDownload()
+    const app = await openPage(NO_CACHE, `${site.url}/#/scenario/elect-n2`, hold)
+    await app.waitForText('You can start when the simulator has loaded.')
+    await progressBar(app).waitFor()
+    await assertAccessible(app, 'a challenge that waits for the simulator')
+    await app.page.keyboard.press('Control+k')
+    await app.dialog.getByRole('combobox').fill('Find a counterexample')
+    await app.waitForText('Find a counterexample')
+    assert.doesNotMatch((await app.dialog.textContent()) ?? '', /disabled on this server/i)
+    await app.page.keyboard.press('Escape')
+    release()
+    await app.waitForText('Your turn.')
+    await app.chooseNodeAction(1, 'Time out')
+    await app.waitForText('1 move used')
+  },
+  BLOCKED,
+)
+
+serverTest('every preview matches the session that takes over', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/learn`)
+  for (const card of await listLessonsAndChallenges()) {
     const { name } = card
-    const preview = buildLessonPreview(await fetchJSON(`${server.url}/api/scenarios/${name}/run`), card)
+    const preview = buildLessonPreview(await fetchFromServer(`api/scenarios/${name}/run`), card)
     assert.ok(preview, name)
-    assert.equal(preview.view.scenario?.path, card.path)
-    if (preview.position.section === 0) continue // The first step asks a question, so only its text is previewed.
-    const response = await fetch(`${server.url}/api/sessions`, {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/json' },
-      body: JSON.stringify({ scenario: name, ...preview.position }),
+    const address = await createSession(server, { scenario: name, ...preview.position })
+    await app.page.goto(address)
+    await app.page.locator('rp-playground main').waitFor()
+    /** @param {import('../../static/js/net/wire.js').BranchInfo|undefined} info */
+    const summarize = info => [name, info?.length, info?.script?.done, info?.script?.asked ?? [], info?.attempt]
+    await app.eventually(async () => {
+      assert.ok(address.includes((await app.session()).session))
+      const info = await app.page
+        .locator('rp-screen')
+        .evaluate(screen => /** @type {Component} */ (screen).app.store.branch?.info)
+      assert.deepEqual(summarize(preview.view.branches?.info(1)), summarize(info))
     })
-    assert.equal(preview.view.branches?.get(1)?.journal.length, (await response.json()).cursor, name)
   }
 })
 

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -25,17 +26,20 @@ const storeBytes = 16 << 20
 // firstScreenURLs are the requests of the home page and the catalog.
 var firstScreenURLs = []string{"api/scenarios", runURL("opening")}
 
-// lessonURLs returns the requests with which the page shows the first step of each lesson.
+// lessonURLs returns the requests with which the page shows the first step of each lesson
+// and challenge, and of each of the site's own scenarios.
 func lessonURLs(o Options) (urls []string) {
 	if !o.NoLibrary {
-		for _, name := range scenarios.Lessons() {
-			urls = append(urls, runURL(name))
+		for _, name := range scenarios.List() {
+			if slices.Contains(scenarios.Lessons(), name) || scenarios.ChallengePosition(name) > 0 {
+				urls = append(urls, runURL(name))
+			}
 		}
 	}
 	if o.Scenarios != nil {
 		all, _ := o.Scenarios.All()
 		for _, s := range all {
-			if s.Parsed != nil && s.Parsed.Challenge == nil {
+			if s.Parsed != nil {
 				urls = append(urls, runURL(s.Name))
 			}
 		}

@@ -1,5 +1,6 @@
-// Shows the first step of a lesson from a precomputed recording while a static site's worker starts. The simulator is
-// deterministic, so the session that is created later has the same events and continues without a visible change.
+// Shows the first step of a lesson or a challenge from a precomputed recording while a static site's worker starts. The
+// simulator is deterministic, so the session that is created later has the same events and continues without a visible
+// change.
 
 import { branchesFromRecording } from './branches.js'
 
@@ -11,30 +12,34 @@ import { branchesFromRecording } from './branches.js'
  */
 
 /**
- * Cuts a recording down to the events of the player's first step. If that step asks a question, the preview ends after
- * the cluster's startup instead. It returns null for a challenge, which cannot start without a session.
+ * Cuts a recording down to the events of the player's first step, which ends at its question if it has one.
  * @param {import('../net/wire.js').PlayedRun} recording
  * @param {import('../net/wire.js').ScenarioCard} card  The catalog's entry. A recording lacks its name and position.
- * @returns {LessonPreview|null}
+ * @returns {LessonPreview|null}  Null if the scenario has errors.
  */
 export function buildLessonPreview(recording, { name, path, own }) {
-  const { config } = recording
+  const { config, steps = [] } = recording
   const scenario = recording.scenario && { ...recording.scenario, name, path, own }
-  const landmarks = branchesFromRecording(recording).get(1)?.landmarks
-  if (!scenario || scenario.challenge || !landmarks) return null
-  const [first, second] = scenario.sections
-  const hasIntroStep = scenario.about && !scenario.path
-  const playsSection = !hasIntroStep && first?.title && second?.title && !first.steps.some(step => step.question)
-  const position = playsSection ? { section: 1, step: first.steps.length } : { section: 0, step: 0 }
-  const length = playsSection ? landmarks.sections[1].seq - 1 : landmarks.start
-  const hasHappened = (/** @type {{event: number}} */ { event }) => event <= length
+  const start = branchesFromRecording(recording).get(1)?.landmarks.start
+  if (!scenario || start === undefined || recording.mistakes.length > 0) return null
+  const hasIntroStep = scenario.about && !scenario.path && !scenario.challenge
+  const question = scenario.challenge ? undefined : recording.asked?.[0]
+  const isInFirstStep = (/** @type {{section: number, step: number}} */ { section, step }) =>
+    !hasIntroStep && section === 1 && (question?.section !== 1 || step <= question.step)
+  const last = steps.findLast(isInFirstStep)
+  const { section = 0, step = 0, seq = start } = last ?? {}
+  const done = last === steps.at(-1)
+  const hasHappened = (/** @type {{event: number}} */ { event }) => event <= seq
   const branches = branchesFromRecording({
     ...recording,
-    events: recording.events.slice(0, length),
+    events: recording.events.slice(0, seq),
     violations: recording.violations.filter(hasHappened),
     warnings: recording.warnings?.filter(hasHappened),
   })
-  const results = recording.results.filter(({ section }) => section <= position.section)
-  for (const { info } of branches.list()) info.script = { ...position, done: false, seq: length, results }
-  return { view: { branches, config, scenario, cursor: landmarks.start }, position }
+  for (const { info } of branches.list()) {
+    const results = recording.results.filter(isInFirstStep)
+    info.script = { section, step, done, seq, results, asked: recording.asked?.filter(isInFirstStep) }
+    if (done && recording.attempt) info.attempt = recording.attempt
+  }
+  return { view: { branches, config, scenario, cursor: start }, position: { section, step } }
 }

@@ -107,7 +107,7 @@ export class PlayerController {
       this.#app.switchBranch(saved.branch)
       this.#app.seek(saved.cursor)
     }
-    const isAttempting = plan.steps[index].kind === 'challenge' && getChallengeStatus(store)?.start
+    const isAttempting = plan.steps[index].kind === 'challenge' && !preview && getChallengeStatus(store)?.start
     if (isAttempting) store.set({ playerStep: index })
     else void this.#show(index, isNew ? 'play' : 'jump')
   }
@@ -214,7 +214,8 @@ export class PlayerController {
     const range = await load
     if (move !== this.#moveCount) return
     this.#isInterrupted = !range && app.store.view.connection !== 'open'
-    if (app.store.view.preview) app.store.set({ preview: range ? 'shown' : 'blocked' })
+    // The user can read a challenge in a preview, but needs the session to make a move.
+    if (app.store.view.preview) app.store.set({ preview: range && step.kind !== 'challenge' ? 'shown' : 'blocked' })
     if (!range) return
     const { scenario, cursor } = app.store.view
     if (scenario && !scenario.challenge && app.store.view.access === 'act' && isInCatalog(app.store.view))

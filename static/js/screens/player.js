@@ -381,7 +381,7 @@ class Player extends Component {
   /** @param {LessonPlan} plan @param {Scenario} scenario @param {import('../app/branches.js').Branch} branch */
   #renderStage(plan, scenario, branch) {
     const { index } = this.#controller
-    const { pickedAnswer, playing, breakpoint } = this.state
+    const { pickedAnswer, playing, preview, breakpoint } = this.state
     const range = plan.range(index)
     const isAttempt = plan.steps[index].kind === 'challenge'
     const conceals = range?.beforeQuestion ?? plan.isAsking(index)
@@ -408,7 +408,7 @@ class Player extends Component {
         class: 'player-stage',
         key: 'stage',
         'aria-label': 'Stage',
-        'aria-busy': String(!range || playing || this.#controller.isLoading),
+        'aria-busy': String(!range || playing || this.#controller.isLoading || (isAttempt && preview !== '')),
       },
       renderScenarioErrorNotice(this.app.store),
       this.#getStage(plan) === 'diagram' && h('rp-key-events-switch', { key: 'switch' }),
@@ -454,10 +454,12 @@ class Player extends Component {
     const { playing, breakpoint } = this.state
     const range = plan.range(index)
     const { journal, cursor } = this.#controller.visibleRun(branch)
-    if (this.#isAtChallengeStart(plan))
+    if (this.#isAtChallengeStart(plan)) {
+      if (this.state.preview) return 'You can start when the simulator has loaded.'
       return breakpoint === 'phone'
         ? 'Your turn. Tap a node or a message to act on it.'
         : 'Your turn. Click a node to act on it, or a message to deliver it.'
+    }
     if (range?.beforeQuestion ?? plan.isAsking(index)) {
       const { question } = plan.steps[plan.isAsking(index) ? index : index + 1]
       return range && !playing ? buildQuestionCaption(journal, cursor, !question?.choices && !question?.node) : ''
