@@ -49,7 +49,7 @@ registerChunk(['rp-player'], {
   label: 'the player',
   load: () => import('./chunks/lesson-player.js'),
 })
-registerChunk(['rp-class-page', 'rp-follower'], {
+registerChunk(['rp-class-page', 'rp-follower', 'rp-site-teach-page'], {
   name: 'class',
   label: 'the class page',
   load: () => import('./chunks/class.js'),

@@ -331,8 +331,9 @@ serverTest(
   { expected: /closed before the connection/ },
 )
 
-serverTest('the Teach page presents a lesson without a class', async (openPage, server) => {
-  const app = await openPage({}, `${server.url}/#/class/new`)
+chromiumTest('the Teach page presents a lesson without a class', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/`)
+  await app.page.getByRole('link', { name: /^Teach/ }).click()
   await app.page.getByLabel('Run to present', { exact: true }).selectOption('first-election')
   await assertAccessible(app, 'Teach page')
   await app.button('Present').click()

@@ -133,13 +133,14 @@ serverTest('links are interchangeable between the site and a server', async (ope
 chromiumTest('features that need a server are hidden, and their links get an explanation', async openPage => {
   const app = await openPage({}, `${site.url}/`)
   const { page } = app
-  const classLinks = page.getByRole('link', { name: /^(Teach|Join a class)/ })
+  const classLinks = page.getByRole('link', { name: /^(Create|Join) a class/ })
   await app.waitForText('See how Raft works,')
   assert.equal(await classLinks.count(), 0)
   for (const [route, title] of [
     ['k/abcdefgh', 'Short links need a server'],
     ['c/ABCDEF', 'Classes need a server'],
     ['s/ANOTHER/BROWSER', 'This run is not in this browser'],
+    ['class/new', 'Run a class'],
     ['debug', 'Debug your Raft'],
   ]) {
     await page.goto(`${site.url}/#/${route}`)
@@ -167,8 +168,9 @@ serverTest('features that need a server lead to the configured one', async (open
         assert.match(url.hash, RegExp(hash))
       })
     await assertLeadsToServer('Open on', '^#/c/ABCDEF$')
-    await assertLeadsToServer('Teach', '^#/class/new$')
     await assertLeadsToServer('Join a class', '^#/class$')
+    await app.page.getByRole('link', { name: 'Teach' }).click()
+    await assertLeadsToServer('Create a class on', '^#/class/new$')
     await app.page.goto(`${linked.url}/#/c/GHIJKL`)
     await assertLeadsToServer('Open on', '^#/c/GHIJKL$')
     await app.page.goto(`${linked.url}/#/playground`)

@@ -17,7 +17,7 @@ import { applyFilter } from './filter-commands.js'
 import { listShortcuts } from './keys.js'
 import { navigate } from './route.js'
 import { canEmbed, canShareLive } from './share-urls.js'
-import { serverHref } from '../net/site.js'
+import { site } from '../net/site.js'
 import { CONFIG_SETTINGS, listPreferences, resolveRules } from './settings.js'
 import { DEFAULT_SPEED, SPEED_FACTORS } from './store.js'
 
@@ -418,7 +418,7 @@ function listNavigationCommands(app, openDialog, scenarios) {
   const openRun = (route, request) => () => (app.startClassRun ? void app.startClassRun(request) : navigate(route))
   /** @param {string} tab */
   const help = tab => () => openDialog('rp-help-dialog', { tab })
-  const classHref = serverHref('#/class')
+  const teachHref = site.engine ? '#/class/new' : '#/class'
   return [
     ...inGroup('Go to', [
       { label: 'New cluster…', keywords: 'start reset run', run: () => openDialog('rp-new-cluster-dialog') },
@@ -426,7 +426,7 @@ function listNavigationCommands(app, openDialog, scenarios) {
       { label: 'Learn', keywords: 'catalog gallery lessons challenges', run: () => navigate({ page: 'learn' }) },
       { label: 'Log puzzles', keywords: 'exam question figure safe entries', run: () => navigate({ page: 'puzzle' }) },
       { label: 'Playground', detail: 'A new default cluster', run: openRun({ page: 'playground' }, {}) },
-      { label: 'Teach', keywords: 'join a class', hidden: !classHref, run: () => location.assign(classHref ?? '') },
+      { label: 'Teach', keywords: 'join a class', run: () => location.assign(teachHref) },
       { label: 'Debug your Raft', keywords: 'check report lab', run: () => navigate({ page: 'debug' }) },
       { label: 'Scenario editor', keywords: 'write', run: () => navigate({ page: 'write' }) },
     ]),

@@ -1,8 +1,20 @@
 // The Teach page, from which a teacher creates a class, returns to one, or presents a run without a class.
 
 import { h } from '../components/vdom.js'
+import { Component, defineComponent } from '../components/component.js'
 import { loadAllClassKeys } from '../app/class-keys.js'
+import { serverHref } from '../net/site.js'
 import { formatClassCode } from './class-code.js'
+
+/** @param {string} title */
+const renderPresentCard = title =>
+  h(
+    'section',
+    { class: 'surface-card', key: 'present' },
+    h('h2', null, title),
+    h('p', { class: 'muted' }, 'Show a run in large type and step through it with a clicker.'),
+    h('rp-run-selector'),
+  )
 
 export function renderTeachPage() {
   const classes = Object.entries(loadAllClassKeys()).reverse()
@@ -37,14 +49,38 @@ export function renderTeachPage() {
             ),
           ),
         ),
-      h(
-        'section',
-        { class: 'surface-card', key: 'present' },
-        h('h2', null, 'Present without a class'),
-        h('p', { class: 'muted' }, 'Show a run in large type and step through it with a clicker.'),
-        h('rp-run-selector'),
-      ),
+      renderPresentCard('Present without a class'),
       h('rp-class-code-form', { class: 'surface-card', key: 'join', secondary: true }),
     ),
   )
 }
+
+/** The Teach page of a static site, which can present a run but cannot hold a class. */
+class SiteTeachPage extends Component {
+  render() {
+    const href = serverHref(location.hash)
+    return [
+      h(
+        'header',
+        null,
+        h('h2', null, 'Teach Raft live'),
+        h('p', null, 'Present a lesson on a projector, and let your students predict what happens next.'),
+      ),
+      renderPresentCard('Present a lesson'),
+      h(
+        'section',
+        { class: 'surface-card' },
+        h('h2', null, 'Run a class'),
+        h(
+          'p',
+          { class: 'muted' },
+          'In a class, students follow your cluster on their phones, answer questions and solve challenges.',
+        ),
+        href
+          ? h('p', null, h('a', { class: 'btn', href }, `Create a class on ${new URL(href).host}`))
+          : h('p', { class: 'muted' }, 'Classes need a server. To teach one, install Raftplay and run it.'),
+      ),
+    ]
+  }
+}
+defineComponent('rp-site-teach-page', SiteTeachPage)

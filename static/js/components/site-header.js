@@ -9,7 +9,7 @@ const SITE_SECTIONS = {
   Learn: '#/learn',
   Playground: '#/playground',
   'Debug your Raft': '#/debug',
-  Teach: serverHref('#/class/new'),
+  Teach: '#/class/new',
 }
 
 /** Renders the logo and the product name, which link to the home page. */
@@ -34,7 +34,7 @@ export function renderSiteHeader(current) {
       'nav',
       { class: 'site-nav', 'aria-label': 'Site' },
       Object.entries(SITE_SECTIONS).map(
-        ([name, href]) => href && h('a', { href, 'aria-current': name === current ? 'page' : null }, name),
+        ([name, href]) => h('a', { href, 'aria-current': name === current ? 'page' : null }, name),
       ),
     ),
     joinHref && h('a', { class: 'btn join-class', href: joinHref }, 'Join a class'),

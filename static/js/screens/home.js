@@ -13,7 +13,7 @@ import './home-cluster.js'
 
 /**
  * The cards that link to the other screens. Phones show the `short` text instead of the `long` one.
- * @type {{name: string, href: string|undefined, symbol: import('../components/icons.js').IconName, long: string, short: string}[]}
+ * @type {{name: string, href: string, symbol: import('../components/icons.js').IconName, long: string, short: string}[]}
  */
 const ENTRIES = [
   {
@@ -33,10 +33,11 @@ const ENTRIES = [
   },
   {
     name: 'Teach',
-    href: serverHref('#/class/new'),
+    href: '#/class/new',
     symbol: 'people',
     long: 'Present live, poll your students, and assign challenges.',
     short: 'Run a live class.',
+    ...(!serverHref('#/class') && { long: 'Present a lesson on a projector, one step at a time.', short: 'Present a lesson.' }),
   },
   {
     name: 'Debug your Raft',
@@ -79,7 +80,7 @@ class Home extends Component {
           h('span', { class: 'muted' }, note),
         ),
         h('rp-home-cluster'),
-        h('nav', { class: 'home-entries', 'aria-label': 'Site' }, ENTRIES.filter(entry => entry.href).map(renderEntry)),
+        h('nav', { class: 'home-entries', 'aria-label': 'Site' }, ENTRIES.map(renderEntry)),
       ),
     ]
   }
