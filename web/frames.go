@@ -72,7 +72,7 @@ func decodeHello(text []byte) (key string, have map[int]int, err error) {
 		return "", nil, err
 	}
 	if h.Version != api.Version {
-		return "", nil, badRequest("this server uses protocol version %d, not %d: reload the page", api.Version, h.Version)
+		return "", nil, badRequest("the simulator uses protocol version %d, not %d: reload the page", api.Version, h.Version)
 	}
 	have = map[int]int{}
 	for name, length := range h.Have {

@@ -173,7 +173,7 @@ func (s *Server) recoverHandlerPanics(next http.Handler) http.Handler {
 			}
 			s.Log.Error("panic in HTTP handler", "method", r.Method, "path", loggedPath(r), "cause", cause, "stack", string(debug.Stack()))
 			if r.Header.Get("Connection") != "Upgrade" {
-				writeErrorStatus(w, http.StatusInternalServerError, api.Internal, "internal server error: please report this as a bug")
+				writeErrorStatus(w, http.StatusInternalServerError, api.Internal, "internal error: please report this as a bug")
 			}
 		}()
 		next.ServeHTTP(w, r)

@@ -87,7 +87,7 @@ func (h *Hub) Retention() api.Duration {
 // retentionText describes the retention period as a phrase that follows "It is stored".
 func (h *Hub) retentionText() string {
 	if h.inMemory {
-		return "until this server stops"
+		return "until the simulator restarts"
 	}
 	return "for " + h.Limits.Retention.String() + " after its last use"
 }

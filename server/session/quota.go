@@ -54,7 +54,7 @@ func (job *Job) acquireSessionSlot(h *Hub) error {
 	}
 	return job.acquireQuota(h, h.sessionSlots, 1,
 		api.Errorf(api.RateLimited, "%s share of sessions; close some or try again later", job.Owner().UsingFull()),
-		api.Errorf(api.LimitReached, "the server has reached its limit of %d open sessions; try again later", h.Limits.Sessions))
+		api.Errorf(api.LimitReached, "the simulator has reached its limit of %d open sessions; try again later", h.Limits.Sessions))
 }
 
 // acquireQuota takes n units from quota, evicting sessions without viewers to make room. If the

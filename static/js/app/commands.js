@@ -312,9 +312,9 @@ function listBranchCommands(app, openDialog) {
 
 /** @param {App} app */
 function listModelCheckerCommands(app) {
-  const disabledReason = app.store.view.limits.search
-    ? app.store.recordingNotice
-    : 'the model checker is disabled on this server'
+  const { limits, preview } = app.store.view
+  const unavailable = preview ? 'the simulator is still loading' : 'the model checker is disabled on this server'
+  const disabledReason = limits.search ? app.store.recordingNotice : unavailable
   /** @param {Partial<import('./store.js').View>} request */
   const open = request => {
     app.store.set(request)

@@ -64,7 +64,7 @@ export function renderLinkSection(dialog, startPosition) {
       h(
         'p',
         { class: 'small' },
-        `The text of ${omittedFile} is not included, because the file is a private challenge or is too large. On another server, the link opens the run without that text.`,
+        `The text of ${omittedFile} is not included, because the file is a private challenge or is too large. Anywhere else, the link opens the run without that text.`,
       ),
   )
 }
