@@ -131,6 +131,23 @@ const fillQuota = app =>
 testStorageFailure('a full quota', 'the browser’s storage is full', fillQuota)
 
 chromiumTest(
+  'a full quota deletes no stored run',
+  async openPage => {
+    const app = await openPage(NO_SERVICE_WORKER, PLAYGROUND)
+    await timeOut(app, 1)
+    const oldRun = await sessionAddress(app)
+    await app.page.goto(`${site.url}/?again#/playground`)
+    await timeOut(app, 2)
+    await fillQuota(app)
+    await timeOut(app, 3)
+    await app.waitForText('because the browser’s storage is full.')
+    await app.page.goto(oldRun)
+    await waitForCandidates(app, 1)
+  },
+  OPTIONS,
+)
+
+chromiumTest(
   'a reload keeps an unsaved change that overtook the request for the address’s link',
   async openPage => {
     const app = await openPage(NO_SERVICE_WORKER, PLAYGROUND)

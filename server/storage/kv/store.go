@@ -3,7 +3,9 @@
 // as a replica.
 //
 // A browser can revoke its storage at any time. The store therefore keeps a copy of every session
-// that it has read or written, and continues with that copy in memory if the database fails.
+// that it has read or written, and continues with that copy in memory if the database fails. It does
+// not evict sessions when the browser's own quota is full. Other data is then the likely cause, so
+// the store could delete every session and still be unable to write.
 package kv
 
 import (
