@@ -1,13 +1,20 @@
 package main
 
 import (
+	"bufio"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
+	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
+	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/kballard/go-shellquote"
@@ -84,6 +91,58 @@ func TestCheckReportsABugUntilItIsFixed(t *testing.T) {
 	}
 	if fixed := check("", exitOK); len(fixed.Fixed) == 0 || len(fixed.Findings) > 0 {
 		t.Errorf("the report after the fix is %+v", fixed)
+	}
+}
+
+func TestCheckLinksToLessonsAtThePublicURL(t *testing.T) {
+	testenv.SkipIfShort(t)
+	program, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	writeFiles(t, dir, map[string]string{"rules": "votesOncePerTerm"})
+	command := shellquote.Join(program, testNodeArgument, filepath.Join(dir, "rules"))
+	for flags, want := range map[string]string{
+		"":                                      ", run raftplay and open http://127.0.0.1:8080/#/scenario/",
+		"--public-url https://example.edu/raft": ", open https://example.edu/raft/#/scenario/",
+		"--public-url https://example.edu/raft --junit": ", open https://example.edu/raft/#/scenario/",
+	} {
+		out, stderr, status := raftplay("", append([]string{"check", "--no-save", "--steps", "300", "--exec", command}, strings.Fields(flags)...)...)
+		if status != exitFailure || !strings.Contains(out, want) {
+			t.Errorf("check %s: status %d, want %d and %q in\n%s%s", flags, status, exitFailure, want, out, stderr)
+		}
+	}
+}
+
+func TestTheReportPageSharesLinksAtThePublicURL(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("an empty PATH does not keep Windows from opening a browser")
+	}
+	t.Setenv("PATH", "")
+	o := checkOptions{publicURL: "https://example.edu/raft/"}
+	ctx, cancel := context.WithCancel(t.Context())
+	output, stdout := io.Pipe()
+	var serving sync.WaitGroup
+	defer serving.Wait()
+	defer cancel()
+	serving.Go(func() {
+		_, err := o.serveReport(ctx, &report.Report{}, stdout, io.Discard)
+		stdout.CloseWithError(err)
+	})
+	var address string
+	lines := bufio.NewScanner(output)
+	for address == "" && lines.Scan() {
+		address = regexp.MustCompile(`http://127\.0\.0\.1:\d+`).FindString(lines.Text())
+	}
+	output.Close()
+	response, err := http.Get(address)
+	if err != nil {
+		t.Fatal(err, lines.Err())
+	}
+	defer response.Body.Close()
+	if page, err := io.ReadAll(response.Body); err != nil || !strings.Contains(string(page), o.publicURL) {
+		t.Errorf("the page does not name %s: %v\n%s", o.publicURL, err, page)
 	}
 }
 
