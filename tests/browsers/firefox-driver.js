@@ -121,9 +121,22 @@ class Page extends Locator {
     return this.frame.title()
   }
 
-  /** @param {() => unknown} condition  runs in the page */
-  async waitForFunction(condition) {
-    await poll(() => this.frame.evaluate(condition), Boolean, condition)
+  async close() {
+    await this.tab.close()
+  }
+
+  /** @param {(arg: any) => unknown} condition  runs in the page @param {unknown} [arg] */
+  async waitForFunction(condition, arg) {
+    await poll(() => this.frame.evaluate(condition, arg), Boolean, condition)
+  }
+
+  /** @param {RegExp} pattern */
+  async waitForURL(pattern) {
+    await poll(
+      () => this.frame.evaluate(() => location.href),
+      address => pattern.test(address),
+      pattern,
+    )
   }
 
   url() {

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { after } from 'node:test'
 import { AppPage } from './app-page.js'
-import { chromiumTest } from './harness.js'
+import { chromiumTest, crossBrowserTest } from './harness.js'
 import { startSite } from './site.js'
 
 const site = await startSite()
@@ -40,8 +40,9 @@ const testStorageFailure = (
   /** @type {string} */ name,
   /** @type {string} */ reason,
   /** @type {(app: AppPage) => Promise<unknown>} */ damage,
+  declareTest = chromiumTest,
 ) =>
-  chromiumTest(
+  declareTest(
     `${name} shows a message and loses nothing`,
     async openPage => {
       const app = await openPage(NO_SERVICE_WORKER, PLAYGROUND)
@@ -56,7 +57,7 @@ const testStorageFailure = (
     OPTIONS,
   )
 
-chromiumTest(
+crossBrowserTest(
   'two tabs share a session, which survives a reload',
   async openPage => {
     const first = await openPage(NO_SERVICE_WORKER, PLAYGROUND)
@@ -97,11 +98,15 @@ chromiumTest(
   OPTIONS,
 )
 
-testStorageFailure('a deleted database', 'the browser’s data for this site was deleted', app =>
-  app.page.evaluate(async () => {
-    const [{ name = '' }] = await indexedDB.databases()
-    await new Promise(resolve => (indexedDB.deleteDatabase(name).onsuccess = resolve))
-  }),
+testStorageFailure(
+  'a deleted database',
+  'the browser’s data for this site was deleted',
+  app =>
+    app.page.evaluate(async () => {
+      const [{ name = '' }] = await indexedDB.databases()
+      await new Promise(resolve => (indexedDB.deleteDatabase(name).onsuccess = resolve))
+    }),
+  crossBrowserTest,
 )
 
 testStorageFailure('clearing the site’s data', 'the browser’s data for this site was deleted', async app => {
@@ -109,11 +114,15 @@ testStorageFailure('clearing the site’s data', 'the browser’s data for this 
   await devTools.send('Storage.clearDataForOrigin', { origin: new URL(site.url).origin, storageTypes: 'indexeddb' })
 })
 
-testStorageFailure('an upgraded database', 'a newer version of this site has taken over the browser’s storage', app =>
-  app.page.evaluate(async () => {
-    const [{ name = '', version = 0 }] = await indexedDB.databases()
-    await new Promise(resolve => (indexedDB.open(name, version + 1).onsuccess = resolve))
-  }),
+testStorageFailure(
+  'an upgraded database',
+  'a newer version of this site has taken over the browser’s storage',
+  app =>
+    app.page.evaluate(async () => {
+      const [{ name = '', version = 0 }] = await indexedDB.databases()
+      await new Promise(resolve => (indexedDB.open(name, version + 1).onsuccess = resolve))
+    }),
+  crossBrowserTest,
 )
 
 /**

@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { after } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { AppPage } from './app-page.js'
-import { chromiumTest } from './harness.js'
+import { chromiumTest, crossBrowserTest } from './harness.js'
 import { BINARY } from './server.js'
 import { buildSite, serveDirectory, sharedSite, startSite } from './site.js'
 
@@ -238,7 +238,7 @@ chromiumTest(
   { expected: FAILED_UPDATE },
 )
 
-chromiumTest('the single file works from disk without a network', async openPage => {
+crossBrowserTest('the single file works from disk without a network', async openPage => {
   const file = join(folder, 'raftplay.html')
   await buildSite(file, '--single-file', writeLesson('Offline edition'))
   const app = await openPage({ offline: true }, `${pathToFileURL(file)}#/learn`)

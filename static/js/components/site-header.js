@@ -33,8 +33,8 @@ export function renderSiteHeader(current) {
     h(
       'nav',
       { class: 'site-nav', 'aria-label': 'Site' },
-      Object.entries(SITE_SECTIONS).map(
-        ([name, href]) => h('a', { href, 'aria-current': name === current ? 'page' : null }, name),
+      Object.entries(SITE_SECTIONS).map(([name, href]) =>
+        h('a', { href, 'aria-current': name === current ? 'page' : null }, name),
       ),
     ),
     joinHref && h('a', { class: 'btn join-class', href: joinHref }, 'Join a class'),

@@ -37,7 +37,10 @@ const ENTRIES = [
     symbol: 'people',
     long: 'Present live, poll your students, and assign challenges.',
     short: 'Run a live class.',
-    ...(!serverHref('#/class') && { long: 'Present a lesson on a projector, one step at a time.', short: 'Present a lesson.' }),
+    ...(!serverHref('#/class') && {
+      long: 'Present a lesson on a projector, one step at a time.',
+      short: 'Present a lesson.',
+    }),
   },
   {
     name: 'Debug your Raft',
