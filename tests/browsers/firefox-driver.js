@@ -20,6 +20,7 @@ export async function launch() {
     executablePath: process.env.FIREFOX ?? '/usr/bin/firefox-esr',
     extraPrefsFirefox: {
       'ui.prefersReducedMotion': 1,
+      'javascript.options.wasm_optimizingjit': false, // optimizing the module does not pay off for short-lived pages
       'dom.events.testing.asyncClipboard': true, // allow clipboard access without a prompt
       'browser.download.folderList': 2, // save downloads in browser.download.dir
       'browser.download.dir': downloads,

@@ -418,7 +418,7 @@ function listNavigationCommands(app, openDialog, scenarios) {
   const openRun = (route, request) => () => (app.startClassRun ? void app.startClassRun(request) : navigate(route))
   /** @param {string} tab */
   const help = tab => () => openDialog('rp-help-dialog', { tab })
-  const teachHref = site.engine ? '#/class/new' : '#/class'
+  const teachHref = site.static ? '#/class/new' : '#/class'
   return [
     ...inGroup('Go to', [
       { label: 'New cluster…', keywords: 'start reset run', run: () => openDialog('rp-new-cluster-dialog') },

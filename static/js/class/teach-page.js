@@ -61,24 +61,28 @@ class SiteTeachPage extends Component {
     const href = serverHref(location.hash)
     return [
       h(
-        'header',
-        null,
-        h('h2', null, 'Teach Raft live'),
-        h('p', null, 'Present a lesson on a projector, and let your students predict what happens next.'),
-      ),
-      renderPresentCard('Present a lesson'),
-      h(
-        'section',
-        { class: 'surface-card' },
-        h('h2', null, 'Run a class'),
+        'div',
+        { class: 'teach-page' },
         h(
-          'p',
-          { class: 'muted' },
-          'In a class, students follow your cluster on their phones, answer questions and solve challenges.',
+          'header',
+          null,
+          h('h2', null, 'Teach Raft live'),
+          h('p', null, 'Present a lesson on a projector, and let your students predict what happens next.'),
         ),
-        href
-          ? h('p', null, h('a', { class: 'btn', href }, `Create a class on ${new URL(href).host}`))
-          : h('p', { class: 'muted' }, 'Classes need a server. To teach one, install Raftplay and run it.'),
+        renderPresentCard('Present a lesson'),
+        h(
+          'section',
+          { class: 'surface-card' },
+          h('h2', null, 'Run a class'),
+          h(
+            'p',
+            { class: 'muted' },
+            'In a class, students follow your cluster on their phones, answer questions and solve challenges.',
+          ),
+          href
+            ? h('p', null, h('a', { class: 'btn', href }, `Create a class on ${new URL(href).host}`))
+            : h('p', { class: 'muted' }, 'Classes need a server. To teach one, install Raftplay on your computer.'),
+        ),
       ),
     ]
   }

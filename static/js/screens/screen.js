@@ -51,7 +51,7 @@ class Screen extends Component {
     if (page === 'puzzle') return this.#renderScreen('puzzle', 'Log puzzle')
     if (page === 'write') return this.#renderSitePage('Write a scenario', this.#renderLazy('editor', 'editor'))
     if (page === 'class' && site.static && location.hash.startsWith('#/class/new'))
-      return this.#renderSitePage('Teach', this.#renderLazy('site-teach-page', 'teach-page'), 'Teach')
+      return this.#renderSitePage('Teach', this.#renderLazy('site-teach-page', 'class-page'), 'Teach')
     if (page === 'class' && site.static)
       return this.#renderSitePage(
         'Teach',
