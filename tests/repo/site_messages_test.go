@@ -20,6 +20,7 @@ var serverOnlyMessages = []string{
 	// A site offers no short links, live links or classes.
 	"belongs to this server", "the server’s storage is unavailable", "the server could not store the short link",
 	"This server stores the run", "the server runs on localhost", "until this server stops", "any other run on this server",
+	"on the same network as this server",
 	// A site has no network between the page and the simulator, and accepts every host.
 	"Cannot reach the server", "start the server with --host", "this server runs a program", "the server itself uses",
 	"a URL on this server", "concurrent requests from your IP address",
