@@ -13,6 +13,7 @@ import (
 	"raftplay/raft/engine"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
+	"raftplay/tests/testenv"
 )
 
 // timelessFingerprint returns the fingerprint of a node with its deadlines relative to now.
@@ -96,6 +97,7 @@ func expectStaleRead(t *testing.T, opts Options, want bool) {
 }
 
 func TestLeaseIsSafeExactlyWhenItsAssumptionsHold(t *testing.T) {
+	testenv.SkipIfShort(t)
 	const slowLeader = "overrides: {N-1: {clockSpeed: 0.7}}" // The lease lasts 175 ms, and the followers wait 150 ms.
 	once := Budget{Timeouts: 1}
 	for name, c := range map[string]struct {
@@ -191,6 +193,7 @@ func TestLeaseCanStartAfterAWait(t *testing.T) {
 // The simulator runs a failover with random clock speeds and timeouts, and with random pauses between
 // its stages. Whenever that produces a stale read, the search must find one too, with no budget for waits.
 func TestSearchFindsStaleReadsOfRandomlyTimedRuns(t *testing.T) {
+	testenv.SkipIfShort(t)
 	staleRuns := 0
 	for seed := uint64(0); staleRuns < 4; seed++ {
 		if seed == 1000 {

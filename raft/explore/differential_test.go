@@ -34,8 +34,11 @@ const (
 // with all reductions must then reach the goals that the end of the walk reached, with traces that
 // replay. If a rule depends on clocks, the simulator must wait for each election timeout.
 func TestModelCheckerMatchesSimulator(t *testing.T) {
-	covered := map[string]int{}
-	for seed := *firstSeed; seed < *firstSeed+*walkCount; seed++ {
+	count, covered := *walkCount, map[string]int{}
+	if testing.Short() {
+		count = min(count, 20)
+	}
+	for seed := *firstSeed; seed < *firstSeed+count; seed++ {
 		w := newWalk(t, seed, covered)
 		if err := w.compare(); err != nil {
 			t.Errorf("%v\n%s\nreplay it with: go test ./raft/explore -run %s -seed %d -walks 1", err, w, t.Name(), seed)
@@ -47,7 +50,7 @@ func TestModelCheckerMatchesSimulator(t *testing.T) {
 	t.Log(covered)
 	for _, feature := range []string{"timeout", "heartbeat", "ask", "retry", "crash", "restart", "flush", "compact", "transfer", "drop", "duplicate",
 		"deliver", "response", "automatic step", "wait for timeout", "wait for deliver", "wait for heartbeat", "new node", "trace", "Linearizable", "a leader is elected"} {
-		if covered[feature] == 0 && *walkCount >= 200 {
+		if covered[feature] == 0 && count >= 200 {
 			t.Errorf("no walk covers %q", feature)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"raftplay/raft/check"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
+	"raftplay/tests/testenv"
 )
 
 func liveHeap() int64 {
@@ -30,6 +31,7 @@ func newRunAfterTimeouts(t *testing.T, timeouts int, slowDisk bool) *sim.Run {
 
 // Every kind of search stops at its memory limit, and its count stays close to the live heap.
 func TestReservedMemoryMatchesHeap(t *testing.T) {
+	testenv.SkipIfShort(t)
 	const limit = 12 << 20
 	manyKeys := func(actions ...sim.Action) *sim.Run {
 		run := newRunWithLeader(t, nil)

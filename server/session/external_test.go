@@ -18,6 +18,7 @@ import (
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
 	"raftplay/server/link"
+	"raftplay/tests/testenv"
 )
 
 func TestHistoryOfAnotherImplementationIsChargedOnce(t *testing.T) {
@@ -85,6 +86,7 @@ func expectHeapIsCharged(t *testing.T, maxFactor int64, build func(*testing.T, *
 func mustJoinAsEditor(t *testing.T, s *Session) *Participant { return mustJoin(t, s, s.Key, nil) }
 
 func TestChargeCoversMeasuredHeapOnEtcd(t *testing.T) {
+	testenv.SkipIfShort(t)
 	skipOnPostgres(t, storeIndependent)
 	commands := func(count int, then ...sim.Action) (actions []sim.Action) {
 		for i := range count {

@@ -11,6 +11,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/server/api"
 	"raftplay/server/storage/storagetest"
+	"raftplay/tests/testenv"
 )
 
 func passTime(ms int64) sim.Action {
@@ -120,6 +121,7 @@ func liveHeap() int64 {
 
 // The charge for a session is close to the heap that it holds, with and without its history.
 func TestChargeCoversMeasuredHeap(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for name, actions := range map[string][]sim.Action{
 		"small steps": slices.Repeat([]sim.Action{{Do: sim.RunPolicy, Policy: sim.Timed, Count: 1}}, 1500),
 		"large steps": slices.Repeat([]sim.Action{passTime(250)}, 200),
