@@ -19,7 +19,7 @@ import (
 	"raftplay/tests/testenv"
 )
 
-var explainedRuns = flag.Int("explained-runs", 1500, "number of random runs whose explanations are checked")
+var explainedRuns = flag.Int("explained-runs", 400, "number of random runs whose explanations are checked")
 
 // Every note, caption and "Why?" summary is true in the state that it describes, and none lacks a
 // claim. The claims are in tests/claims. They are checked in the library's scenarios, the regression

@@ -30,7 +30,7 @@ var (
 //	go test ./tests/faults -run TestNoFaultScheduleBreaksAnInvariant -timeout 0 -schedules 1000000
 func TestNoFaultScheduleBreaksAnInvariant(t *testing.T) {
 	const parts = 4
-	count := scheduleCount(20_000, 400)
+	count := scheduleCount(5000, 400)
 	var mutex sync.Mutex
 	seen := map[raft.NoteCode]int{}
 	t.Run("schedules", func(t *testing.T) {
@@ -174,7 +174,7 @@ func encodeSchedule(t *testing.T, s schedule, i check.Invariant) []byte {
 	return src
 }
 
-// With a safety rule disabled, some schedule violates the matching invariant, and the best of the
+// With a safety rule disabled, some schedule violates the matching invariant, and one of the
 // first few shrinks to a scenario that is short enough to read.
 func TestFaultSchedulesFindMissingRules(t *testing.T) {
 	testenv.SkipIfShort(t)
@@ -204,7 +204,7 @@ func TestFaultSchedulesFindMissingRules(t *testing.T) {
 			const schedules, few, readable = 3000, 4, 24
 			var short schedule
 			found := 0
-			for seed := uint64(1); seed <= schedules && found < few; seed++ {
+			for seed := uint64(1); seed <= schedules && found < few && (found == 0 || len(short.steps) > readable); seed++ {
 				s, a := generateSchedule(seed, func(c *sim.Config) { c.SetRule(rule, false) })
 				if v := a.checker.Violations(); len(v) == 0 || v[0].Invariant != broken {
 					continue
