@@ -37,7 +37,7 @@ test('the page replays, describes and tabulates a message type that only its sch
   let probes = 0
   let state = newState(0)
   let journal = new Journal(0)
-  await streamParityRuns(['-runs', '0', '-tags', 'probe'], ({ nodes, event, sha, tables }) => {
+  await streamParityRuns(['-compare', '-runs', '0', '-tags', 'probe'], ({ nodes, event, sha, tables }) => {
     if (nodes) {
       state = newState(nodes)
       journal = new Journal(nodes)

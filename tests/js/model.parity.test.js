@@ -14,7 +14,7 @@ async function compareWithGo(flags) {
   let events = 0
   let state = newState(0)
   let journal = new Journal(0)
-  await streamParityRuns(flags, ({ nodes, event, sha, tables: golden }) => {
+  await streamParityRuns(['-compare', ...flags], ({ nodes, event, sha, tables: golden }) => {
     if (nodes) {
       runs++
       state = newState(nodes)

@@ -5,6 +5,8 @@
 //	{"nodes":3,"clients":1,"rules":…}  starts a run with these rules
 //	{"event":…,"sha":…}                the next event, and the SHA-1 of the state's JSON after it
 //	{"tables":[…]}                     ends the run and gives its trace tables
+//
+// The hashes and the tables are printed only with -compare, because most tests need only the events.
 package main
 
 import (
@@ -22,6 +24,8 @@ import (
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
 )
+
+var compare = flag.Bool("compare", false, "also print the hash of each state and the trace tables of each run")
 
 func main() {
 	runs := flag.Uint64("runs", 200, "number of random runs")
@@ -104,13 +108,20 @@ func snapshotJournal() *trace.Journal {
 }
 
 func writeRun(out *bufio.Writer, c sim.Config, j *trace.Journal) {
-	state := trace.NewState(j.Nodes())
 	rules, err := json.Marshal(sim.RulesByName(c.Rules))
 	if err != nil {
 		log.Fatal(err)
 	}
 	fmt.Fprintf(out, "{\"nodes\":%d,\"clients\":%d,\"rules\":%s}\n", j.Nodes(), c.Clients.Count, rules)
 	var event, after []byte
+	if !*compare {
+		for e := range j.Events(0) {
+			event = e.AppendJSON(event[:0])
+			fmt.Fprintf(out, "{\"event\":%s}\n", event)
+		}
+		return
+	}
+	state := trace.NewState(j.Nodes())
 	for e := range j.Events(0) {
 		state.Apply(e)
 		event, after = e.AppendJSON(event[:0]), state.AppendJSON(after[:0])
