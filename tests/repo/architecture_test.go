@@ -77,7 +77,6 @@ var layers = map[string]int{
 	"tests/bench/publish":                  13,
 	"tests/load":                           13,
 	"tests/parity":                         13,
-	"tests/stubdeps":                       13,
 	"tests/wasm":                           13,
 }
 
