@@ -267,6 +267,22 @@ func TestReplayMismatchIsNondeterminism(t *testing.T) {
 	}
 }
 
+func TestLongDebugOutputKeepsItsFirstAndLastLines(t *testing.T) {
+	var printed []string
+	for i := range 500 {
+		printed = append(printed, fmt.Sprint("line ", i+1))
+	}
+	node := newImplementation(t, externaltest.Options{Intercept: func(_ int, _ *protocol.Request, reply *protocol.Reply) error {
+		reply.Debug = printed
+		return nil
+	}}).New(engine.Options{ID: 1, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}})
+	node.Step(&engine.Input{Kind: engine.ElectionTimeout}) // The first step also reports the output of starting the node.
+	want := slices.Concat(printed[:100], []string{"(300 of 500 lines omitted)"}, printed[400:])
+	if got := node.Step(&engine.Input{Kind: engine.ElectionTimeout}).Diagnostics.Debug; !slices.Equal(got, want) {
+		t.Errorf("got the lines %q, want %q", got, want)
+	}
+}
+
 func TestLossesAreReportedWithTheNextTimer(t *testing.T) {
 	var ops []protocol.Op
 	run := newElectedRun(t, externaltest.Options{Intercept: func(_ int, request *protocol.Request, reply *protocol.Reply) error {

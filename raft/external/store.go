@@ -155,12 +155,14 @@ func entryBytes(entries []protocol.Entry) (n int) {
 	return n
 }
 
-// cleanLines returns a printable copy of the first lines, and adds its size to the step's.
+// cleanLines returns a printable copy of lines, and adds its size to the step's. If there are more
+// than maxLines, it omits the middle, because the last lines often explain a failure.
 func (s *step) cleanLines(lines []string) (clean []string) {
+	if omitted := len(lines) - maxLines; omitted > 0 {
+		notice := fmt.Sprintf("(%d of %d lines omitted)", omitted, len(lines))
+		lines = slices.Concat(lines[:maxLines/2], []string{notice}, lines[maxLines/2+omitted:])
+	}
 	for i, line := range lines {
-		if i == maxLines {
-			return append(clean, fmt.Sprintf("(%d more lines)", len(lines)-i))
-		}
 		clean = append(clean, cleanText(line))
 		s.bytes += elementBytes + len(clean[i])
 	}

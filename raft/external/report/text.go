@@ -151,7 +151,7 @@ func (w *textWriter) excerpt(heading string, lines []string) {
 		}
 	}
 	if omitted := len(lines) - maxDebugLines; omitted > 0 {
-		fmt.Fprintf(w, "    (%s omitted; --json and --open show all lines)\n", pluralize(omitted, "line"))
+		fmt.Fprintf(w, "    (%s omitted; --json and --open show more)\n", pluralize(omitted, "line"))
 	}
 }
 
