@@ -58,5 +58,10 @@ serverTest(
     await app.button('Re-run').click()
     await app.waitForText('Fixed since the last check')
     await app.waitForText('This does not prove that your code is correct.')
+    await app.waitForText('No violation was found')
+
+    report = Object.assign({ ...report }, { outcome: 'incomplete' })
+    await page.reload()
+    await app.waitForText('The check is incomplete')
   },
 )

@@ -32,6 +32,7 @@ import { site } from './site.js'
  * @property {string} subject
  * @property {boolean} [lab]  Whether the subject is a solution to the course's lab.
  * @property {string} checkedAt
+ * @property {'noViolation'|'violation'|'incomplete'} outcome
  * @property {Finding[]} findings
  * @property {string[]} fixed
  * @property {string[]} passed

@@ -304,11 +304,11 @@ const renderItems = (items, symbol) =>
   )
 
 /** @param {CheckReport} report */
-const renderNoFindings = ({ problems }) =>
+const renderNoFindings = ({ outcome }) =>
   h(
     'div',
     { class: 'empty', key: 'empty' },
-    h('h2', null, problems.length ? 'The check is incomplete' : 'No violation was found'),
+    h('h2', null, outcome === 'incomplete' ? 'The check is incomplete' : 'No violation was found'),
     h(
       'p',
       { class: 'muted' },
