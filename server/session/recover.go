@@ -239,7 +239,7 @@ func (r *changeReplayer) prepareRenumbering() {
 		c.Renumbering = append(c.Renumbering, branchMapping{r.storedID[b], b.length()})
 	}
 	s.pendingRenumbering = api.Encode(c)
-	s.hub.Log.Warn("session diverged from its stored history", "session", s.ID[:min(6, len(s.ID))], "engine", s.behaviorVersion)
+	s.hub.Log.Warn("session diverged from its stored history", "session", s.ID[:min(6, len(s.ID))], "behaviorVersion", s.behaviorVersion)
 }
 
 // replayChange executes the action or scenario steps of c on the branch's run. It returns a

@@ -10,7 +10,7 @@ import { PLAYER_QUERY, currentHash, formatRoute } from './route.js'
  * @typedef {{session: string, key: string, branch: number, cursor: number, length: number}} SavedRun
  */
 
-/** The minimum time between two updates, in milliseconds. Older Safari allows 100 history updates in 30 seconds. */
+/** The minimum time between two updates, in milliseconds. Safari limits a page to 100 history updates in 10 seconds, or 30 in older versions. */
 const MIN_INTERVAL_MS = 400
 
 /** Encoding the link of a long run is slow, so the pause after an update is this many times the update's duration. */
