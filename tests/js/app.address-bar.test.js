@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { pauseAfterUpdate } from '../../static/js/app/address-bar.js'
+import { pauseAfterUpdate, syncAddressBar } from '../../static/js/app/address-bar.js'
+import { setTransport } from '../../static/js/net/transport.js'
 
 test('a busy worker does not delay the next address of a short run', () => {
   assert.equal(pauseAfterUpdate(5000, 100), pauseAfterUpdate(1, 100))
@@ -8,4 +9,20 @@ test('a busy worker does not delay the next address of a short run', () => {
 
 test('a long run spends at most a tenth of the time on its address', () => {
   assert.ok(pauseAfterUpdate(500, 100_000) >= 5000)
+})
+
+test('a cursor at the end is saved as the end, even if events arrive while the link is created', async () => {
+  const branch = { journal: { length: 3 }, info: { length: 3 } }
+  const branches = new Map([[1, branch]])
+  const view = { page: 'session', connection: 'open', session: 'S', key: 'K', branch: 1, cursor: 3, branches }
+  const fetch = async () => {
+    branch.journal.length = branch.info.length = view.cursor = 6
+    return Response.json({ link: 'L' })
+  }
+  setTransport(/** @type {any} */ ({ fetch }))
+  const { run } = await new Promise(replaceState => {
+    Object.assign(globalThis, { location: { hash: '#/s/S/K' }, history: { replaceState }, addEventListener() {} })
+    syncAddressBar(/** @type {any} */ ({ view, branch, length: 3, subscribe() {} }), () => {})
+  })
+  assert.deepEqual(run, { session: 'S', key: 'K', branch: 1, cursor: 0, length: 6 })
 })

@@ -82,6 +82,7 @@ function showsSession({ view: { page, connection, session, key }, branch }) {
 /** @param {import('./store.js').Store} store */
 async function writeAddress(store) {
   const { session, key, branch, cursor, sessionScreen, scenario } = store.view
+  const isAtEnd = cursor >= store.length
   /** @param {SavedRun|undefined} saved @param {string} hash */
   const replace = (saved, hash) => {
     if (store.view.session === session && showsSession(store))
@@ -92,7 +93,7 @@ async function writeAddress(store) {
     const query = sessionScreen === 'player' && scenario?.own ? PLAYER_QUERY : ''
     // The link includes the events that arrived during the request, so the length is read afterward.
     const length = store.view.branches?.get(branch)?.journal.length ?? 0
-    const run = { session, key, branch, cursor: cursor < length ? cursor : 0, length }
+    const run = { session, key, branch, cursor: isAtEnd ? 0 : cursor, length }
     replace(run, formatRoute({ page: 'link', payload: link }) + query)
   } catch {
     // The run may be too long for a link. The previous link would open a different run, so show the session instead.
