@@ -124,7 +124,12 @@ serverTest('links are interchangeable between the site and a server', async (ope
   await onSite.skipAll()
   await onSite.chooseNodeAction(2, 'Crash')
   await onSite.waitForRole(2, 'down', 1)
-  const { hash } = new URL(await waitForAddress(onSite))
+  await onSite.button('Share').click()
+  await onSite.button('this event').click() // By default, Share links to the start of a user's lesson.
+  const field = onSite.page.getByRole('textbox', { name: 'Link', exact: true })
+  await onSite.eventually(async () => assert.equal((await field.inputValue()).split('?')[0], onSite.page.url()))
+  await onSite.page.keyboard.press('Escape')
+  const { hash } = new URL(onSite.page.url())
   const back = await openPage({}, `${server.url}/${hash}`)
   await back.page.getByRole('heading', { level: 1, name: 'Mine' }).waitFor()
   await waitForSnapshot(back, await onSite.stableSnapshot())
