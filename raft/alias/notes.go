@@ -1,9 +1,9 @@
 package alias
 
-// FormerNoteTexts has one map for each release that reworded notes, oldest first. A map leads from
-// the current name of a note to its text before that release, including the citation. The
-// placeholders are those of raft.NoteKind. Scenario files quote parts of these texts in "notes"
-// expectations. The texts are only matched and are never displayed.
+// FormerNoteTexts has one map for each release that reworded notes, oldest first. Each key is the
+// current name of a note. Its value is the note's text before that release, with placeholders such as
+// {0} (see raft.NoteKind) and any citation of the paper. Scenario files quote parts of these texts in
+// "notes" expectations. The texts are only matched and are never displayed.
 var FormerNoteTexts = []map[string]string{{
 	"crashed":                             "crashes: what is not on disk is lost, and what it has not sent, Figure 2",
 	"restarted":                           "restarts as a follower from its disk: term {0}, last entry {1}, Figure 2",

@@ -597,9 +597,9 @@ func (s *historySearch) canReceiveLost(r *termChoice, logs logSet) bool {
 	return !s.logs[end.parent].lost.and(s.logs[r.base].voters).with(r.end).and(logs).isEmpty()
 }
 
-// assignFollowerOptions chooses an option for each follower from k on. Those followers must supply
-// the given numbers of votes and acknowledgments. Voting only restricts a follower, so no more
-// followers vote than needed.
+// assignFollowerOptions chooses what each follower from k on did in the term, from c.options. Those
+// followers must supply the given numbers of votes and acknowledgments. A vote can only narrow the set
+// of logs that a follower may have had before the term, so the search never tries extra votes.
 func (s *historySearch) assignFollowerOptions(r *termChoice, c *followerAssignment, k, votes, acks int, next continuation) bool {
 	if votes > c.votesFrom[k] || acks > c.count-k {
 		return false

@@ -107,10 +107,10 @@ func (d *DetachedClients) MayReact() bool {
 	return d.config.Clients.Timeout > 0 && len(d.retryable) > 0 || slices.ContainsFunc(d.state.sessions[:], func(s clientSession) bool { return len(s.queued) > 0 })
 }
 
-// Fingerprint returns a hash of the state that determines the clients' future requests. It does not
-// depend on node IDs, and it distinguishes only values that derive from the same call to
-// [Cluster.DetachClients]. If withResent is false, it ignores differences that affect only
-// [raft.Message.Resent].
+// Fingerprint returns a hash of the state that determines the clients' future requests. The hash
+// does not depend on node IDs. Two hashes are comparable only if both DetachedClients derive from the
+// same call to [Cluster.DetachClients]. If withResent is false, the hash ignores differences that
+// affect only [raft.Message.Resent].
 func (d *DetachedClients) Fingerprint(withResent bool) (h uint64) {
 	for _, id := range d.state.held { // A sum does not depend on the order.
 		h += raft.Mix(1, uint64(id))

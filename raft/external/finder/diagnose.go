@@ -289,8 +289,9 @@ func (m *logModel) installSnapshot(s *step, v *protocol.View) {
 	}
 }
 
-// checkOwnEntries adds the entries that a leader creates in s to the model. It also compares the
-// model with the end of the node's log, as its vote requests and accepted commands reveal it.
+// checkOwnEntries adds the entries that a leader creates in s to the model. A node's vote
+// requests and accepted commands reveal where its log ends, so checkOwnEntries also compares them
+// with the model.
 func (m *logModel) checkOwnEntries(s *step) {
 	id, term := s.node, termOf(s.after)
 	compare := func(index, lastTerm uint64) {

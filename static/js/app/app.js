@@ -386,7 +386,10 @@ export class App extends Viewer {
     this.showPanel('cluster')
   }
 
-  /** Calls `run` when the previewed lesson has a session, in place of any earlier `run`. @param {() => void} run */
+  /**
+   * Calls `run` when the previewed lesson has a session. This cancels any earlier callback that is still waiting.
+   * @param {() => void} run
+   */
   afterPreview(run) {
     const { view } = this.store
     this.store.set({ preview: 'blocked' })
