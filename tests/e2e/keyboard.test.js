@@ -40,7 +40,9 @@ async function recordAnnouncements({ page }) {
         const parent = target instanceof Element ? target : target.parentElement
         const region = parent?.closest('[aria-live], [role="status"], [role="alert"]')
         if (!region || region.getAttribute('aria-live') === 'off') continue
-        for (const node of type === 'childList' ? addedNodes : [target]) announcements.push(node.textContent ?? '')
+        // A screen reader reads all of an atomic region, and only the changed nodes of any other.
+        const changed = region.ariaAtomic === 'true' ? [region] : type === 'childList' ? addedNodes : [target]
+        for (const node of changed) announcements.push(node.textContent ?? '')
       }
     }).observe(document.body, { subtree: true, childList: true, characterData: true })
   })

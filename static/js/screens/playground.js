@@ -137,6 +137,7 @@ class Playground extends Component {
                   h('rp-caption', {
                     class: 'caption',
                     'aria-live': this.#tab === 'diagram' || playing ? 'off' : 'polite',
+                    'aria-atomic': 'true',
                   }),
                   h('rp-hint', { class: isEmpty ? 'hint-line stalls-only' : 'hint-line', role: 'status' }),
                 ),

@@ -61,7 +61,7 @@ class Presentation extends Component {
           h(
             'div',
             { class: 'presentation-caption', key: 'caption' },
-            h('div', { class: 'grow' }, this.#renderCaption(branch)),
+            h('div', { class: 'grow', 'aria-atomic': 'true' }, this.#renderCaption(branch)),
             view !== 'cluster' && !hidesTally && h('rp-tally', { 'aria-live': 'off', '.model': model }),
           ),
       ),
