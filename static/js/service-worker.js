@@ -20,6 +20,7 @@
 /**
  * @typedef {object} WorkerEvent
  * @property {(work: Promise<unknown>) => void} waitUntil
+ * @property {unknown} data  Only a message event has data.
  * @property {Request} request  Only a fetch event has a request.
  * @property {(response: Promise<Response>) => void} respondWith
  */
@@ -45,7 +46,10 @@ const DOCUMENT_PATHS = new Map([
 
 worker.addEventListener('install', event => event.waitUntil(fillCache().then(() => worker.skipWaiting())))
 worker.addEventListener('activate', event => event.waitUntil(worker.clients.claim().then(deleteUnusedCaches)))
-worker.addEventListener('message', event => event.waitUntil(deleteUnusedCaches()))
+worker.addEventListener('message', event => {
+  if (event.data === 'take over') void worker.skipWaiting()
+  else event.waitUntil(deleteUnusedCaches())
+})
 worker.addEventListener('fetch', event => {
   const { request } = event
   if (request.method !== 'GET' || !request.url.startsWith(scope)) return
