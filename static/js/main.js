@@ -86,6 +86,7 @@ async function startStaticSite(files) {
   const chunk = await import('./chunks/static-site.js').catch(() => null)
   if (!chunk) return patch(/** @type {Element} */ (document.querySelector('main')), [renderDownloadError()])
   chunk.setUpStaticSite(app, files)
+  chunk.preserveEntryAcrossReload()
   showFirstScreen()
   chunk.syncAddressBar(store, applyRoute)
 }

@@ -141,7 +141,7 @@ async function removeOldSites() {
  * Serves a directory under a sub-path on a free port. Files are read for each request, so a test can replace them.
  * Any other path gets status 404, and any method other than GET or HEAD gets status 405.
  * @param {string} directory
- * @param {(name: string, response: FileResponse) => void} [alter]  changes the response for a file, to imitate other hosts
+ * @param {(name: string, response: FileResponse) => unknown} [alter]  changes or delays the response for a file, to imitate other hosts
  * @returns {Promise<TestSite>}
  */
 export async function serveDirectory(directory, alter) {
@@ -157,7 +157,7 @@ export async function serveDirectory(directory, alter) {
     const type = CONTENT_TYPES[path.extname(file)] ?? 'application/octet-stream'
     /** @type {FileResponse} */
     const reply = { headers: { 'Content-Type': type }, body }
-    alter?.(path.relative(directory, file), reply)
+    await alter?.(path.relative(directory, file), reply)
     response.writeHead(200, { ...reply.headers, 'Content-Length': reply.body.length }).end(reply.body)
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')

@@ -8,7 +8,7 @@ import { after } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { assertAccessible } from './axe.js'
 import { chromiumTest, createSession, serverTest } from './harness.js'
-import { buildSite, serveDirectory, startSite } from './site.js'
+import { buildSite, serveDirectory, sharedSite, startSite } from './site.js'
 
 /** @typedef {import('./app-page.js').AppPage} AppPage */
 
@@ -80,6 +80,33 @@ chromiumTest('the address follows actions, branches and the cursor, and a reload
   await app.page.reload()
   await app.button(/, 1 total$/).waitFor()
   await waitForSnapshot(app, expected)
+})
+
+chromiumTest('a reload keeps the session if the address changes while the page is being fetched', async openPage => {
+  /** @type {Promise<unknown>|undefined} */
+  let addressChange
+  const host = await serveDirectory(await sharedSite(), async name => {
+    if (name === 'index.html') await addressChange
+  })
+  cleanups.push(host.stop)
+  const app = await openPage({}, `${host.url}/#/playground`)
+  await app.elect(1)
+  await stepBack(app)
+  await app.chooseNodeAction(3, 'Crash')
+  await waitForAddress(app)
+
+  // The old page keeps running until the host responds, as it does during playback.
+  let release = () => {}
+  addressChange = new Promise(resolve => (release = () => resolve(undefined)))
+  await app.page.exposeFunction('reportAddressChange', release)
+  await app.page.evaluate(() => {
+    const { navigation, reportAddressChange } = /** @type {any} */ (window)
+    navigation.addEventListener('currententrychange', () => reportAddressChange())
+    const leftArrow = new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true })
+    addEventListener('beforeunload', () => setTimeout(() => document.body.dispatchEvent(leftArrow)))
+  })
+  await app.page.reload()
+  await app.button(/, 2 total$/).waitFor()
 })
 
 chromiumTest('Back and Forward switch between two sessions that have the same link', async openPage => {

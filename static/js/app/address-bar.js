@@ -22,6 +22,35 @@ const MAX_PAUSE_PER_EVENT_MS = 1
 /** @type {(keyof import('./store.js').View)[]} */
 const WATCHED_KEYS = ['session', 'sessionScreen', 'connection', 'revision', 'branch', 'cursor']
 
+/** The sessionStorage key that holds the history entry of the page that this tab last unloaded. */
+const UNLOADED_ENTRY_KEY = 'raftplay.unloadedEntry'
+
+/**
+ * Keeps the session in the history entry across a reload. If the address changes while a reload waits for the host,
+ * Chromium loads the earlier address and discards the entry's state. Call this function before the page reads its route.
+ */
+export function preserveEntryAcrossReload() {
+  const isReload = performance
+    .getEntriesByType('navigation')
+    .some(entry => /** @type {PerformanceNavigationTiming} */ (entry).type === 'reload')
+  try {
+    const entry = JSON.parse(sessionStorage.getItem(UNLOADED_ENTRY_KEY) ?? 'null')
+    sessionStorage.removeItem(UNLOADED_ENTRY_KEY)
+    if (entry && isReload && !history.state) history.replaceState(entry.state, '', entry.hash)
+  } catch {
+    // If storage is blocked, the page opens the link in the address bar.
+  }
+  addEventListener('pagehide', () => {
+    const { run, sessionScreen } = history.state ?? {}
+    const entry = run ? { state: { run, sessionScreen }, hash: location.hash } : null
+    try {
+      sessionStorage.setItem(UNLOADED_ENTRY_KEY, JSON.stringify(entry))
+    } catch {
+      // Storage is blocked or full.
+    }
+  })
+}
+
 /**
  * Updates the address whenever the run, the branch or the cursor changes, without adding history entries.
  * @param {import('./store.js').Store} store

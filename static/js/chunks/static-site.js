@@ -4,7 +4,7 @@ import './first-screen.js'
 import { buildLessonPreview } from '../app/lesson-preview.js'
 import { setUpSimulator } from './simulator.js'
 
-export { syncAddressBar } from '../app/address-bar.js'
+export { preserveEntryAcrossReload, syncAddressBar } from '../app/address-bar.js'
 
 /**
  * Routes the page's requests to the worker, and loads the worker in the background after the first paint.
