@@ -35,7 +35,7 @@ func (s *search) calibrate() error {
 		} else {
 			s.collectFindings(r)
 		}
-		s.skip("Elections, replication, persistence and snapshots", reason)
+		s.skip(AllParts, "Elections, replication, persistence and snapshots", reason)
 		return nil
 	}
 	s.result.Passed = append(s.result.Passed, "Elects a leader")
@@ -46,16 +46,13 @@ func (s *search) calibrate() error {
 	s.reportCount(Calibrating, 3, parts)
 	s.calibrateSnapshots()
 	if !s.canTick {
-		s.skip("Time limits", "the nodes have no clocks of their own")
+		s.skip(NoPart, "Time limits", "the nodes have no clocks of their own")
 	}
 	if s.impl.Can(protocol.CanReconfigure) || s.impl.Can(protocol.CanTransfer) {
-		s.skip("Membership changes and leadership transfer", "the check has no schedules for them")
+		s.skip(PartMembership, "Membership changes and leadership transfer", "the check has no schedules for them")
+		s.skip(PartTransfer, "Membership changes and leadership transfer", "the check has no schedules for them")
 	}
 	return nil
-}
-
-func (s *search) skip(what, reason string) {
-	s.result.NotChecked = append(s.result.NotChecked, what+" ("+reason+")")
 }
 
 func (r *run) hasFault() bool {
@@ -64,15 +61,15 @@ func (r *run) hasFault() bool {
 
 // skipMissing lists the part of Raft named what as not checked, because it did not work in the run
 // r. If a node had a fault, that is a finding. Otherwise the part is assumed to be unimplemented.
-func (s *search) skipMissing(r *run, what string) {
+func (s *search) skipMissing(r *run, part Part, what string) {
 	switch s.recordFailure(r.err); {
 	case r.err != nil:
-		s.skip(what, "the host failed")
+		s.skip(part, what, "the host failed")
 	case r.hasFault():
 		s.collectFindings(r)
-		s.skip(what, "a node failed during calibration")
+		s.skip(part, what, "a node failed during calibration")
 	default:
-		s.skip(what, "not implemented")
+		s.skip(part, what, "not implemented")
 	}
 }
 
@@ -82,7 +79,7 @@ func (s *search) calibrateReplication(r *run) {
 	features.Replication = true
 	committed := r.checkLiveness(raft.None)
 	if !slices.ContainsFunc(r.oracle.nodes[:], func(n nodeHistory) bool { return n.applied > 0 }) {
-		s.skipMissing(r, "Replication")
+		s.skipMissing(r, PartReplication, "Replication")
 		features.Replication = false
 		return
 	}
@@ -106,7 +103,7 @@ func (s *search) calibrateReplication(r *run) {
 func (s *search) calibratePersistence() {
 	features := &s.result.Features
 	if !s.impl.Can(protocol.CanRestart) {
-		s.skip("Crashes", "the nodes cannot restart")
+		s.skip(PartPersistence, "Crashes", "the nodes cannot restart")
 		return
 	}
 	r := s.start(3, s.opts.Seed)
@@ -115,7 +112,7 @@ func (s *search) calibratePersistence() {
 	}
 	r.checkLiveness(raft.None)
 	if !r.isActive() {
-		s.skip("Crashes", "a simpler run has already failed")
+		s.skip(PartPersistence, "Crashes", "a simpler run has already failed")
 		return
 	}
 	features.Persistence = true
@@ -130,7 +127,7 @@ func (s *search) calibratePersistence() {
 	}
 	keptLog := r.oracle.lastAccepted > lastIndex
 	if r.hasFault() || !keptTerm && !keptLog {
-		s.skipMissing(r, "Crashes and persistence")
+		s.skipMissing(r, PartPersistence, "Crashes and persistence")
 		features.Persistence = false
 	}
 }
@@ -139,7 +136,7 @@ func (s *search) calibratePersistence() {
 func (s *search) calibrateSnapshots() {
 	features := &s.result.Features
 	if !s.impl.Can(protocol.CanSnapshot) || !features.Replication {
-		s.skip("Snapshots", "not implemented")
+		s.skip(PartSnapshots, "Snapshots", "not implemented")
 		return
 	}
 	r := s.start(3, s.opts.Seed)
@@ -150,7 +147,7 @@ func (s *search) calibrateSnapshots() {
 	r.propose(r.currentLeader(r.all), calibrationCommands)
 	if !r.checkLiveness(n3) {
 		s.collectFindings(r)
-		s.skip("Snapshots", "a simpler run has already failed")
+		s.skip(PartSnapshots, "Snapshots", "a simpler run has already failed")
 		return
 	}
 	features.Snapshots = true
@@ -171,11 +168,11 @@ func (s *search) calibrateSnapshots() {
 	}
 	switch {
 	case r.oracle.nodes[n3].installed == 0 && (caughtUp || r.err != nil):
-		s.skipMissing(r, "Snapshots")
+		s.skipMissing(r, PartSnapshots, "Snapshots")
 		features.Snapshots = false
 	case !caughtUp:
 		s.collectFindings(r)
-		s.skip("Other uses of snapshots", "the simplest one has already failed")
+		s.skip(PartSnapshots, "Other uses of snapshots", "the simplest one has already failed")
 		features.Snapshots = false
 	default:
 		r.reboot(n3)

@@ -315,7 +315,7 @@ func (s *search) runTargeted() {
 		}
 	}
 	if skipped > 0 {
-		s.result.NotChecked = append(s.result.NotChecked, fmt.Sprintf("%d of %d targeted schedules (the check ended early)", skipped, len(schedules)))
+		s.skip(AllParts, fmt.Sprintf("%d of %d targeted schedules", skipped, len(schedules)), "the check ended early")
 	}
 }
 
@@ -415,6 +415,6 @@ func (s *search) finish() {
 	}
 	if s.hostFailures >= maxHostFailures {
 		result.Abandoned = true
-		result.NotChecked = append(result.NotChecked, "The remaining schedules (the host failed too often)")
+		s.skip(AllParts, "The remaining schedules", "the host failed too often")
 	}
 }

@@ -14,8 +14,8 @@ type Result struct {
 	Retried  []Retried // Retried has one element for each of [Options.Saved] that was retried.
 
 	Features   Features
-	Passed     []string // Passed lists the checks that found nothing, such as "Elects a leader".
-	NotChecked []string // NotChecked lists what was skipped and why, such as "Snapshots (not implemented)".
+	Passed     []string   // Passed lists the checks that found nothing, such as "Elects a leader".
+	NotChecked []Omission // NotChecked lists what was skipped and why.
 	// HostFailures describes the requests to which a node gave no valid reply, and Nondeterminism
 	// describes the cases in which it answered the same inputs differently. Neither is a Raft bug.
 	HostFailures   []string

@@ -109,12 +109,15 @@ func New(run Run, result *finder.Result) *Report {
 	r := &Report{
 		Subject: run.Subject, Lab: run.Lab, CheckedAt: run.Start, Seconds: run.Duration.Round(time.Millisecond).Seconds(),
 		Outcome: NoViolation, Findings: []Finding{}, Fixed: []string{}, Problems: []string{},
-		Passed: cleanLines(result.Passed), NotChecked: cleanLines(result.NotChecked),
+		Passed:    cleanLines(result.Passed),
 		Schedules: result.Schedules, Steps: result.Steps, States: result.States,
 	}
-	if !slices.ContainsFunc(r.NotChecked, func(s string) bool { return strings.HasPrefix(s, "Data races") }) {
-		r.NotChecked = append(r.NotChecked, "Data races and performance")
+	for _, omission := range result.NotChecked {
+		if text := cleanLine(omission.String()); !slices.Contains(r.NotChecked, text) {
+			r.NotChecked = append(r.NotChecked, text)
+		}
 	}
+	r.NotChecked = append(r.NotChecked, "Data races and performance")
 	for _, text := range result.HostFailures {
 		r.Problems = append(r.Problems, "Raftplay could not drive a node: "+cleanLine(text))
 	}
