@@ -50,7 +50,7 @@ func newCheckCommand() *cli.Command {
 // checkOptions holds the flags and arguments of the check command.
 type checkOptions struct {
 	implementation            implementationOptions
-	time                      time.Duration
+	time, commitLimit         time.Duration
 	steps                     int
 	seed                      uint64
 	json, junit, open, noSave bool
@@ -67,6 +67,8 @@ func (o *checkOptions) flags() []cli.Flag {
 			Usage: "search for `N` simulator steps instead of a duration, so that the result is repeatable"},
 		&cli.Uint64Flag{Name: "seed", Value: 1, Destination: &o.seed,
 			Usage: "choose the random schedules with the seed `N`"},
+		&cli.DurationFlag{Name: "commit-limit", Destination: &o.commitLimit, HideDefault: true,
+			Usage: "warn if electing a leader and applying a command takes more than `DURATION` of simulated time"},
 		&cli.BoolFlag{Name: "open", Destination: &o.open, Usage: "show the report in a browser, where you can re-run the check"},
 		&cli.BoolFlag{Name: "json", Destination: &o.json, Usage: "print the report as JSON"},
 		&cli.BoolFlag{Name: "junit", Destination: &o.junit, Usage: "print the report as JUnit XML"},
@@ -90,6 +92,8 @@ func (o *checkOptions) validate(cmd *cli.Command) error {
 		return errors.New("--open cannot be combined with --json or --junit")
 	case o.time <= 0:
 		return fmt.Errorf("--time must be positive, got %v", o.time)
+	case cmd.IsSet("commit-limit") && (o.commitLimit < time.Millisecond || o.commitLimit > time.Hour):
+		return fmt.Errorf("--commit-limit must be from 1ms to 1h, got %v", o.commitLimit)
 	case cmd.IsSet("steps") && o.steps <= 0:
 		return fmt.Errorf("--steps must be positive, got %d", o.steps)
 	}
@@ -150,11 +154,14 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 	}
 
 	printer.Start()
-	options := finder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed,
+	options := finder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed, CommitLimit: o.commitLimit,
 		OnProgress: func(p finder.Progress) {
 			printer.Update(p)
 			setActivity(strings.TrimSuffix(fmt.Sprintf("%s: %s", p.Phase, p.Detail), ": "))
 		}}
+	if run.Lab {
+		options.Course = finder.MIT
+	}
 	history, saveErr := o.openHistory()
 	if history != nil {
 		options.Saved = history.Saved

@@ -11,7 +11,7 @@
 // In this package, a schedule is a sequence of moves, such as deliveries, timeouts and crashes. The
 // host is the code around the implementation that speaks the node protocol, and a host failure is
 // an error in that code or its process rather than a Raft bug. The course is MIT 6.5840, whose Raft
-// lab is the most common subject of a check.
+// lab is the most common subject of a check. Its limits apply only if [Options.Course] says so.
 package finder
 
 import (
@@ -40,6 +40,13 @@ type Options struct {
 	// NodeOptions is passed to every node in [protocol.Request.Options].
 	NodeOptions map[string]string
 
+	// Course is the course whose assignment the implementation solves, or empty.
+	Course Course
+	// CommitLimit is the time on the nodes' clocks in which a cluster on a reliable network should elect a
+	// leader and apply a command on every node. A slower cluster gets a warning. Zero selects the limits
+	// of the course, if it has any.
+	CommitLimit time.Duration
+
 	// Time is the wall-clock budget of the search, and Steps is its budget of simulator actions. Zero
 	// means no limit, but if both are zero, Time is [DefaultTime]. A check without a time limit is
 	// deterministic.
@@ -50,6 +57,12 @@ type Options struct {
 	Saved      []Saved        // Saved holds the findings of an earlier check, which are retried first.
 	OnProgress func(Progress) // OnProgress, if not nil, is called often, on the goroutine that called Check.
 }
+
+// Course identifies a course whose tests Raftplay knows.
+type Course string
+
+// MIT is MIT 6.5840. Findings refer to the limits and the network of its tests.
+const MIT Course = "MIT 6.5840"
 
 // Phase is a stage of a check. Its value is the label of its progress bar.
 type Phase string

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftplay/raft"
 	"raftplay/raft/external/etcd"
@@ -54,7 +55,7 @@ func checkUntilViolation(t *testing.T, newNode func() (protocol.Node, error), st
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	opts := Options{Name: "test", NewNode: newNode, Steps: steps, OnProgress: func(p Progress) {
+	opts := Options{Name: "test", NewNode: newNode, Course: MIT, Steps: steps, OnProgress: func(p Progress) {
 		if p.Finding != nil && p.Finding.Severity == Violation {
 			cancel()
 		}
@@ -70,7 +71,7 @@ func checkUntilViolation(t *testing.T, newNode func() (protocol.Node, error), st
 func checkBuggy(t *testing.T, node externaltest.Options) *Result {
 	t.Helper()
 	if *long {
-		return mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: 5 * quickSteps})
+		return mustCheck(t, Options{NewNode: externaltest.Factory(node), Course: MIT, Steps: 5 * quickSteps})
 	}
 	return checkUntilViolation(t, externaltest.Factory(node), 5*quickSteps)
 }
@@ -172,7 +173,7 @@ func TestCorrectImplementationsAreNotAccused(t *testing.T) {
 			continue
 		}
 		t.Run(test.name, func(t *testing.T) {
-			opts := Options{NewNode: test.newNode, Steps: quickSteps}
+			opts := Options{NewNode: test.newNode, Course: MIT, Steps: quickSteps}
 			if *long {
 				opts.Steps *= 10
 			}
@@ -238,9 +239,23 @@ func TestMisbehaviorIsFound(t *testing.T) {
 func TestSlowElectionIsOnlyAWarning(t *testing.T) {
 	node := labNode()
 	node.ElectionMs = 6000
-	result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: 1})
-	if f := onlyFinding(t, result); f.Kind != SlowProgress || f.Severity != Warning {
-		t.Error(describe(result))
+	for _, test := range []struct {
+		opts Options
+		want string // want is the end of the warning's title, or empty if there is no warning.
+	}{
+		{Options{Course: MIT}, "and the course's tests allow 5 s."},
+		{Options{CommitLimit: 1500 * time.Millisecond}, "and the limit is 1.5 s."},
+		{Options{Course: MIT, CommitLimit: time.Minute}, ""},
+		{Options{}, ""},
+	} {
+		test.opts.NewNode, test.opts.Steps = externaltest.Factory(node), 1
+		result := mustCheck(t, test.opts)
+		if test.want == "" && len(result.Findings) == 0 {
+			continue
+		}
+		if f := onlyFinding(t, result); f.Kind != SlowProgress || f.Severity != Warning || test.want == "" || !strings.HasSuffix(f.Title, test.want) {
+			t.Error(describe(result))
+		}
 	}
 }
 

@@ -189,6 +189,9 @@ func (s *search) addFinding(f *Finding) bool {
 
 // conditionsBeyondCourse lists the conditions in the run to p that the course's tests never create.
 func (r *run) conditionsBeyondCourse(p *problem) (conditions []string) {
+	if r.search.opts.Course != MIT {
+		return nil
+	}
 	add := func(holds bool, condition string) {
 		if holds && !slices.Contains(conditions, condition) {
 			conditions = append(conditions, condition)

@@ -13,10 +13,11 @@ const (
 	// lack of progress.
 	roundMs = 50
 
-	// These are the limits in the course's tests.
-	electionLimitMs = 5_000
-	commitLimitMs   = 10_000
-	retryMs         = 2_000 // retryMs is the time after which a client proposes another command.
+	// These are the limits in the tests of [MIT].
+	courseElectionLimitMs = 5_000
+	courseCommitLimitMs   = 10_000
+
+	retryMs = 2_000 // retryMs is the time after which a client proposes another command.
 
 	// A cluster counts as stuck after stuckMs, plus stuckPerCommandMs for each command proposed so
 	// far. The second part allows for a leader that repairs one entry per heartbeat.
@@ -42,7 +43,7 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 		r.perform(Move{Do: doRestart, Node: id})
 	}
 	isConnected := func(m message) bool { return connected.Has(m.ref.From) && connected.Has(m.to) }
-	limit := cmp.Or(r.livenessTimeoutMs, stuckMs+stuckPerCommandMs*int64(r.commands))
+	limit := cmp.Or(r.livenessTimeoutMs, max(stuckMs, 2*r.search.opts.CommitLimit.Milliseconds())+stuckPerCommandMs*int64(r.commands))
 	var now, electedAt, proposedAt int64
 	var proposedTerm uint64
 	for now < limit && r.isActive() && len(r.steps) < livenessMove.ID+cmp.Or(r.livenessStepLimit, maxLivenessSteps) {
@@ -88,14 +89,18 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 	return false
 }
 
-// checkSpeed compares the times of the first election and of the commit with the course's limits.
+// checkSpeed compares the times of the first election and of the commit with the limits, if there are any.
 func (r *run) checkSpeed(livenessMove Move, electedAt, committedAt int64) {
+	electionLimit, commitLimit, source := r.search.opts.CommitLimit.Milliseconds(), r.search.opts.CommitLimit.Milliseconds(), "the limit is"
+	if commitLimit == 0 && r.search.opts.Course == MIT {
+		electionLimit, commitLimit, source = courseElectionLimitMs, courseCommitLimitMs, "the course's tests allow"
+	}
 	switch p := (problem{kind: SlowProgress, severity: Warning, step: len(r.steps), livenessMove: livenessMove}); {
-	case !r.search.canTick:
-	case electedAt > electionLimitMs:
-		r.oracle.add(p, "Electing a leader took %.1f s, and the course's tests allow %d s.", float64(electedAt)/1000, electionLimitMs/1000)
-	case committedAt > commitLimitMs:
-		r.oracle.add(p, "Applying a command on every node took %.1f s, and the course's tests allow %d s.", float64(committedAt)/1000, commitLimitMs/1000)
+	case !r.search.canTick || commitLimit == 0:
+	case electedAt > electionLimit:
+		r.oracle.add(p, "Electing a leader took %g s, and %s %g s.", float64(electedAt)/1000, source, float64(electionLimit)/1000)
+	case committedAt > commitLimit:
+		r.oracle.add(p, "Applying a command on every node took %g s, and %s %g s.", float64(committedAt)/1000, source, float64(commitLimit)/1000)
 	}
 }
 

@@ -64,7 +64,7 @@ const (
 	BusyLoop        Kind = "busyLoop"        // A node never becomes idle.
 	NoLeader        Kind = "noLeader"        // A connected majority elects no leader.
 	NoCommit        Kind = "noCommit"        // A connected majority does not apply a new command.
-	SlowProgress    Kind = "slowProgress"    // An election or a commit takes longer than the course's tests allow.
+	SlowProgress    Kind = "slowProgress"    // An election or a commit exceeds its time limit.
 )
 
 // Cause identifies the likely mistake behind a finding. If a rule in [raft.RuleList] forbids the
@@ -101,7 +101,7 @@ type Finding struct {
 	Fault *protocol.Fault
 
 	// BeyondCourse names the conditions that the run needs and that the course's tests never create,
-	// such as "a duplicated message". It is empty if there are none.
+	// such as "a duplicated message". It is empty unless the course is [MIT].
 	BeyondCourse []string
 
 	OriginalSteps int   // OriginalSteps is the number of steps before shrinking.

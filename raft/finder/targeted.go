@@ -37,7 +37,7 @@ const (
 	countsVotes     = "Counts only valid votes"
 	comparesLogs    = "Votes only for an up-to-date log"
 	repairsLog      = "Repairs a follower's log"
-	repairsQuickly  = "Repairs a long conflict within the course's time limit"
+	repairsQuickly  = "Repairs a long conflict between logs"
 	toleratesDelays = "Tolerates delayed AppendEntries"
 	countsReplicas  = "Commits only entries that a majority stores"
 	commitsOwnTerm  = "Commits only entries of its own term (Figure 8)"
