@@ -9,8 +9,8 @@ import (
 
 // This file holds the compound moves from which schedules are built. A compound move has an
 // intended outcome, such as "N-1 is elected by N-2", and chooses single moves according to how the
-// nodes react. It gives up silently if the nodes behave differently than it expects. That is safe,
-// because the oracle's verdicts hold for any run.
+// nodes react. If the nodes behave differently than it expects, it notes that with [run.expect], and the
+// run goes on. That is safe, because the oracle's verdicts hold for any run.
 
 const (
 	maxDeliveries = 100 // maxDeliveries ends an exchange between nodes that never stop sending.
@@ -25,7 +25,9 @@ func (r *run) fireTimer(ids ...raft.NodeID) {
 
 func (r *run) propose(leader raft.NodeID, count int) {
 	for range count {
+		accepted := len(r.oracle.proposals)
 		r.perform(Move{Do: doPropose, Node: leader})
+		r.expect(len(r.oracle.proposals) > accepted, "%s did not accept a command", leader)
 	}
 }
 
@@ -41,6 +43,7 @@ func (r *run) reboot(ids ...raft.NodeID) {
 func (r *run) snapshot(ids ...raft.NodeID) {
 	for _, id := range ids {
 		r.perform(Move{Do: doSnapshot, Node: id})
+		r.expect(r.oracle.nodes[id].snapshot > 0 || !r.search.result.Features.Snapshots, "%s had applied nothing to take a snapshot of", id)
 	}
 }
 
@@ -108,6 +111,7 @@ func (r *run) sendAgain(leader, follower raft.NodeID) {
 
 // hold delays the messages from one node to another until release.
 func (r *run) hold(from, to raft.NodeID) {
+	r.expect(slices.ContainsFunc(r.inFlight, onLink(from, to, false)), "%s sent %s no message that could be delayed", from, to)
 	for i, m := range r.inFlight {
 		r.inFlight[i].held = m.held || onLink(from, to, false)(m)
 	}
@@ -144,7 +148,11 @@ func (r *run) elect(candidate raft.NodeID, voters ...raft.NodeID) {
 		r.fireTimer(candidate)
 		r.deliverUntil(func(m message) bool { return linked(m) && m.id > start }, maxDeliveries, hasWon)
 	}
+	r.expect(hasWon() || !r.isMajority(voters), "%s was not elected by %s", candidate, raft.SetOf(voters...))
 }
+
+// isMajority reports whether a node and the given peers are a majority.
+func (r *run) isMajority(peers []raft.NodeID) bool { return 2*(len(peers)+1) > r.all.Len() }
 
 // depose makes a leader learn the later term of another node.
 func (r *run) depose(leader, other raft.NodeID) {
@@ -186,6 +194,7 @@ func (r *run) replicate(leader raft.NodeID, followers ...raft.NodeID) {
 func (r *run) commit(count int, leader raft.NodeID, followers ...raft.NodeID) {
 	r.propose(leader, count)
 	r.replicate(leader, followers...)
+	r.expect(r.oracle.nodes[leader].applied >= r.oracle.lastAccepted || !r.isMajority(followers), "%s did not commit a command", leader)
 }
 
 // electAndCommit elects a leader, which then commits count commands on the nodes that elected it.

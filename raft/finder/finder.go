@@ -15,6 +15,7 @@
 package finder
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -147,6 +148,7 @@ type search struct {
 	examined     map[string]bool // examined holds the signatures of the problems that have been shrunk.
 	shrunk       map[Kind]int    // shrunk counts those problems.
 	hostFailures int
+	evidence     []*evidence // evidence has one element for each rule that has an applicable targeted schedule.
 
 	phase *phase // phase is nil unless the current phase runs until a share of the budget is spent.
 }
@@ -307,54 +309,51 @@ func (s *search) applicableSchedules() []targetedSchedule {
 	return slices.Concat(rounds...)
 }
 
-// runTargeted plays each targeted schedule. It lists a name as passed only if all of its schedules
-// ran without a problem.
+// runTargeted plays each targeted schedule once.
 func (s *search) runTargeted() {
-	schedules := s.applicableSchedules()
-	failed, skipped := map[string]bool{}, 0
+	schedules, played := s.applicableSchedules(), 0
 	for i, t := range schedules {
-		s.reportCount(Targeted, i-skipped, len(schedules))
-		if !s.hasBudget() {
-			failed[t.name] = true
-			skipped++
-		} else if !s.playTargeted(t, s.opts.Seed+uint64(i)) {
-			failed[t.name] = true
+		s.reportCount(Targeted, played, len(schedules))
+		if e := s.evidenceFor(t); !s.hasBudget() {
+			e.doubt = cmp.Or(e.doubt, endedEarly)
+			continue
+		}
+		if s.playTargeted(t, s.opts.Seed+uint64(i)); !s.isOverdue() {
+			played++
 		}
 	}
-	s.report(Progress{Phase: Targeted, Fraction: 1, Detail: fmt.Sprintf("%d of %d", len(schedules)-skipped, len(schedules))})
-	for _, t := range schedules {
-		if !failed[t.name] && !slices.Contains(s.result.Passed, t.name) {
-			s.result.Passed = append(s.result.Passed, t.name)
-		}
-	}
-	if skipped > 0 {
-		s.skip(AllParts, fmt.Sprintf("%d of %d targeted schedules", skipped, len(schedules)), "the check ended early")
+	s.report(Progress{Phase: Targeted, Fraction: 1, Detail: fmt.Sprintf("%d of %d", played, len(schedules))})
+	if played < len(schedules) {
+		s.skip(AllParts, fmt.Sprintf("%d of %d targeted schedules", len(schedules)-played, len(schedules)), endedEarly)
 	}
 }
 
-// playTargeted plays a schedule that was written to expose one bug, continues it in several ways, and
-// reports whether it found no problem.
-func (s *search) playTargeted(t targetedSchedule, seed uint64) bool {
+// playTargeted plays a schedule that was written to expose one bug, and continues it in several ways.
+func (s *search) playTargeted(t targetedSchedule, seed uint64) {
 	if t.needs&delays != 0 {
-		return s.playWithDelays(t, seed)
-	}
-	r := s.start(t.nodes, seed)
-	if r == nil {
-		return false
-	}
-	s.result.Schedules++
-	t.play(r)
-	passed, base := true, r.clone()
-	r.checkLiveness(raft.None)
-	for _, id := range r.all.IDs() {
-		// The liveness check covers the current leader.
-		if base.isActive() && t.needs != elections && t.name != repairsQuickly && s.result.Features.Replication && id != base.currentLeader(base.all) {
-			ending := base.clone()
-			ending.takeOver(id)
-			passed = s.collectFindings(ending) && passed
+		s.playWithDelays(t, seed)
+	} else if r := s.start(t.nodes, seed); r != nil {
+		s.result.Schedules++
+		s.play(t, r)
+		for _, ending := range r.endings(t) {
+			s.conclude(t, ending)
 		}
 	}
-	return s.collectFindings(r) && passed
+}
+
+// endings continues copies of r, which has played t, by letting each node take over and by checking liveness.
+func (r *run) endings(t targetedSchedule) (endings []*run) {
+	for _, id := range r.all.IDs() {
+		// The liveness check covers the current leader.
+		if r.isActive() && t.needs != elections && t.name != repairsQuickly && r.search.result.Features.Replication && id != r.currentLeader(r.all) {
+			ending := r.clone()
+			ending.takeOver(id)
+			endings = append(endings, ending)
+		}
+	}
+	ending := r.clone()
+	ending.checkLiveness(raft.None)
+	return append(endings, ending)
 }
 
 // playWithDelays plays a schedule that was written to expose a race, with several seeds for the delays.
@@ -366,13 +365,13 @@ func (s *search) playWithDelays(t targetedSchedule, seed uint64) bool {
 		if r == nil {
 			return false
 		}
-		t.play(r)
+		s.play(t, r)
 		for _, id := range r.all.IDs() { // A tick lets the delayed goroutines continue.
 			if s.canTick {
 				r.perform(Move{Do: doTick, Node: id, Amount: pollMs})
 			}
 		}
-		if !s.collectFindings(r) {
+		if !s.conclude(t, r) {
 			return false
 		}
 	}
@@ -421,6 +420,7 @@ func (s *search) runRandom() {
 func (s *search) finish() {
 	result := &s.result
 	slices.SortStableFunc(result.Findings, func(a, b Finding) int { return rank(b.Severity) - rank(a.Severity) })
+	s.judgeRules()
 	for i, retried := range result.Retried {
 		if slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.ID == retried.ID }) {
 			result.Retried[i].StillFailing = true

@@ -139,6 +139,9 @@ func TestEachCoreRuleIsFoundAndNamed(t *testing.T) {
 			if f.Cause != Cause(rule) || f.Severity != Violation || f.FaultyStep == 0 || len(f.Steps) > 35 || f.Replays != replayAttempts {
 				t.Fatalf("want a short, reproduced violation that blames a step for %s, got:\n%s", rule, describe(result))
 			}
+			if name := ruleBrokenBy(Cause(rule)); name == "" || slices.Contains(result.Passed, name) {
+				t.Errorf("the rule %q is unknown or listed as passed", name)
+			}
 			run, err := sim.NewRun(f.Config)
 			for i := 0; err == nil && i < len(f.Actions); i++ {
 				err = run.Apply(f.Actions[i])

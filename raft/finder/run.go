@@ -101,7 +101,8 @@ type run struct {
 	lastID   trace.MessageID
 	commands int // commands is the number of commands proposed so far.
 	oracle   oracle
-	err      error // err is the failure of a host that ended the run.
+	err      error  // err is the failure of a host that ended the run.
+	missed   string // missed is the first reason that the run did not go as its schedule expected.
 
 	livenessTimeoutMs int64 // livenessTimeoutMs, if not zero, shortens the liveness check.
 	// livenessStepLimit, if not zero, replaces maxLivenessSteps.

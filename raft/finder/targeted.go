@@ -7,7 +7,8 @@ import (
 )
 
 // targetedSchedule sets up the situation in which one rule matters. The search then lets each node
-// try to take over, and checks liveness.
+// try to take over, and checks liveness. The compound moves confirm that they had their intended outcome,
+// and a schedule confirms anything else that it depends on with [run.expect].
 type targetedSchedule struct {
 	name  string // name states what a correct node does, and appears in [Result.Passed].
 	nodes int
@@ -31,10 +32,13 @@ const (
 
 const n1, n2, n3, n4, n5 raft.NodeID = 1, 2, 3, 4, 5
 
-// These are the names that several schedules share.
+// These are the names of the rules.
 const (
 	votesOnce       = "Votes once per term"
 	countsVotes     = "Counts only valid votes"
+	stepsDown       = "Steps down in a later term"
+	appendsOnly     = "Keeps its log when it becomes leader"
+	rejectsDeposed  = "Rejects a deposed leader"
 	comparesLogs    = "Votes only for an up-to-date log"
 	repairsLog      = "Repairs a follower's log"
 	repairsQuickly  = "Repairs a long conflict between logs"
@@ -113,14 +117,14 @@ var targetedSchedules = []targetedSchedule{
 		r.elect(n5, n3, n4)
 	}},
 	{countsVotes, 4, elections, func(r *run) { // Half of the nodes are not a majority.
-		r.electAndCommit(1, n1, n2)
-		r.electAndCommit(1, n3, n4)
+		r.elect(n1, n2)
+		r.elect(n3, n4)
 	}},
-	{"Steps down in a later term", 3, elections, func(r *run) {
+	{stepsDown, 3, elections, func(r *run) {
 		r.elect(n1, n2)
 		r.elect(n3, n2)
 		r.depose(n1, n2)
-		r.sendEntries(n3, n1)
+		r.sendEntries(n3, n1, n2)
 		r.elect(n2, n1)
 		r.sendEntries(n2, n3)
 	}},
@@ -132,7 +136,7 @@ var targetedSchedules = []targetedSchedule{
 		r.propose(n1, 3)
 		r.electAndCommit(1, n2, n3)
 	}},
-	{"Keeps its log when it becomes leader", 3, replication, func(r *run) { // N-2 does not know of the commit.
+	{appendsOnly, 3, replication, func(r *run) { // N-2 does not know of the commit.
 		r.elect(n1, n2)
 		r.propose(n1, 1)
 		r.sendEntries(n1, n2)
@@ -157,7 +161,7 @@ var targetedSchedules = []targetedSchedule{
 		r.release(n2, n1)
 		r.commit(1, n1, n2)
 	}},
-	{"Rejects a deposed leader", 3, replication, func(r *run) {
+	{rejectsDeposed, 3, replication, func(r *run) {
 		r.elect(n1, n2, n3)
 		r.sendEntries(n1, n2, n3)
 		r.propose(n1, 1)
@@ -243,7 +247,7 @@ var targetedSchedules = []targetedSchedule{
 	{keepsVote, 3, persistence | replication, func(r *run) { // A follower learns a term from a heartbeat.
 		r.elect(n1, n2)
 		r.propose(n1, 1)
-		r.fireTimer(n1)
+		r.sendEntries(n1, n2)
 		r.hold(n1, n3)
 		r.elect(n2, n1)
 		r.sendEntries(n2, n3)

@@ -1,0 +1,144 @@
+package finder
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+)
+
+// ruleCauses lists, by the name of a targeted schedule, the causes that show that its rule is broken.
+var ruleCauses = map[string][]raft.RuleID{
+	votesOnce:       {raft.RuleVotesOncePerTerm, raft.RuleKeepsVoteOnStepDown},
+	countsVotes:     {raft.RuleElectionNeedsMajority, raft.RuleCountsCurrentVotesOnly, raft.RuleCountsVotersOnce},
+	stepsDown:       {raft.RuleStepsDown},
+	comparesLogs:    {raft.RuleVoteComparesLogs, raft.RuleVoteComparesTerms, raft.RuleSendsLastEntryTerm},
+	appendsOnly:     {raft.RuleLeaderAppendOnly},
+	toleratesDelays: {raft.RuleKeepsMatchingEntries},
+	rejectsDeposed:  {raft.RuleRejectsStaleLeaders},
+	repairsLog:      {raft.RuleChecksPrevLog, raft.RuleTruncatesConflicts, raft.RuleTruncatesTail, raft.RuleClampsCommit},
+	countsReplicas: {raft.RuleCommitNeedsMajority, raft.RuleAppliesCommittedOnly, raft.RuleMatchIndexFromRequest,
+		raft.RuleReportsMatchedOnly, raft.RuleCountsCurrentAcksOnly},
+	commitsOwnTerm: {raft.RuleCommitsOwnTermOnly},
+	keepsVote:      {raft.RulePersistsTerm, raft.RulePersistsVote},
+	keepsLog:       {raft.RulePersistsLog},
+	lateSnapshots:  {raft.RuleIgnoresOldSnapshots, raft.RuleSnapshotKeepsSuffix},
+}
+
+// ruleBrokenBy returns the name of the rule that a cause shows to be broken, or "" if there is none.
+func ruleBrokenBy(cause Cause) string {
+	for name, rules := range ruleCauses {
+		if slices.ContainsFunc(rules, func(rule raft.RuleID) bool { return ruleCause(rule) == cause }) {
+			return name
+		}
+	}
+	return ""
+}
+
+// evidence is what the targeted schedules have shown about one rule.
+type evidence struct {
+	name      string
+	needs     part   // needs holds the parts that the rule's first schedule needs.
+	isReached bool   // isReached is true if a schedule reached its situation.
+	missed    string // missed is the first reason that a schedule did not.
+	doubt     string // doubt is the first reason that the rule cannot pass, however many schedules reached their situations.
+}
+
+// expect confirms that a schedule is on the way to its situation. If holds is false, the run goes on, but it
+// is no evidence for the schedule's rule. format and args give the reason, as a clause such as "N-1 was not elected".
+func (r *run) expect(holds bool, format string, args ...any) {
+	if !holds && r.missed == "" && r.isActive() {
+		r.missed = fmt.Sprintf(format, args...)
+	}
+}
+
+// evidenceFor returns the evidence for the rule of t.
+func (s *search) evidenceFor(t targetedSchedule) *evidence {
+	i := slices.IndexFunc(s.evidence, func(e *evidence) bool { return e.name == t.name })
+	if i < 0 {
+		i, s.evidence = len(s.evidence), append(s.evidence, &evidence{name: t.name, needs: t.needs})
+	}
+	return s.evidence[i]
+}
+
+// play plays t on r, and records whether it reached its situation.
+func (s *search) play(t targetedSchedule, r *run) {
+	t.play(r)
+	e := s.evidenceFor(t)
+	e.isReached, e.missed = e.isReached || r.missed == "" && r.isActive(), cmp.Or(e.missed, r.missed)
+}
+
+// conclude collects the findings of a finished run of t, and reports whether the run had neither a problem
+// nor a failure. Otherwise, the rule of t cannot pass.
+func (s *search) conclude(t targetedSchedule, r *run) bool {
+	if s.collectFindings(r) {
+		return true
+	}
+	doubt := "one of its schedules showed a problem, which another bug may have caused"
+	if r.err != nil {
+		doubt = "the host failed"
+	} else if len(r.oracle.problems) == 0 {
+		doubt = endedEarly
+	}
+	e := s.evidenceFor(t)
+	e.doubt = cmp.Or(e.doubt, doubt)
+	return false
+}
+
+const endedEarly = "the check ended early"
+
+// mayBreak reports whether f may be the result of breaking the rule of e, although its cause names no such rule.
+func (f *Finding) mayBreak(e *evidence) bool {
+	if ruleBrokenBy(f.Cause) != "" {
+		return slices.ContainsFunc(relatedCauses, func(group []Cause) bool {
+			return slices.Contains(group, f.Cause) && slices.ContainsFunc(group, func(c Cause) bool { return ruleBrokenBy(c) == e.name })
+		})
+	}
+	// Shrinking has removed the moves that do not matter, so the remaining ones show which parts are involved.
+	used := elections
+	for _, m := range f.Saved.Schedule.Moves {
+		used |= partOfMove[m.Do]
+	}
+	if used != elections {
+		used |= replication
+	}
+	needs, advanced := e.needs&^(delays|longLogs), used&^(elections|replication)
+	return f.Kind != SlowProgress && needs&^used == 0 && (f.isSafetyViolation() || advanced == 0 || needs&advanced != 0)
+}
+
+var partOfMove = map[string]part{doPropose: replication, doHeal: replication, doCrash: persistence, doSnapshot: snapshots, doRead: reads}
+
+// judgeRules lists each rule as passed or as not checked, unless a finding shows that it is broken.
+func (s *search) judgeRules() {
+	findings := s.result.Findings
+	for _, e := range s.evidence {
+		switch {
+		case slices.ContainsFunc(findings, func(f Finding) bool { return ruleBrokenBy(f.Cause) == e.name }):
+		case e.doubt == endedEarly: // runTargeted counts these schedules in one line.
+		case e.doubt != "":
+			s.skip(e.needs.public(), e.name, e.doubt)
+		case slices.ContainsFunc(findings, func(f Finding) bool { return f.mayBreak(e) }):
+			s.skip(e.needs.public(), e.name, "a finding may involve this rule")
+		case !e.isReached:
+			s.skip(e.needs.public(), e.name, "no schedule reached its situation, because "+cmp.Or(e.missed, "a run ended early"))
+		default:
+			s.result.Passed = append(s.result.Passed, e.name)
+		}
+	}
+}
+
+// public returns the most advanced part in p.
+func (p part) public() Part {
+	switch {
+	case p&reads != 0:
+		return PartReads
+	case p&snapshots != 0:
+		return PartSnapshots
+	case p&persistence != 0:
+		return PartPersistence
+	case p&replication != 0:
+		return PartReplication
+	}
+	return PartElections
+}
