@@ -60,7 +60,7 @@ func printProblemContext(w io.Writer, problem *conformance.Problem) {
 	}
 	if problem.Reply != nil {
 		reply := *problem.Reply
-		reply.Debug, reply.Variables = nil, nil
+		reply.Debug, reply.Variables, reply.Waiting = nil, nil, nil
 		fmt.Fprintf(w, "      node %d, reply %d:   %s\n", problem.Node, len(problem.Requests), formatProtocolLine(reply))
 	}
 	fmt.Fprint(w, formatProgramOutput("      ", problem.Debug))

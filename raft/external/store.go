@@ -71,6 +71,11 @@ func (s *step) setReply(reply *protocol.Reply, t *tree) error {
 		r.Variables[i] = protocol.Variable{Name: cleanText(v.Name), Value: cleanText(v.Value)}
 		s.bytes += elementBytes + len(v.Name) + len(v.Value)
 	}
+	r.Waiting = slices.Clone(r.Waiting[:min(len(r.Waiting), maxLines)])
+	for i, w := range r.Waiting {
+		r.Waiting[i].Position, r.Waiting[i].On = cleanText(w.Position), cleanText(w.On)
+		s.bytes += elementBytes + len(w.Position) + len(w.On)
+	}
 	s.bytes += len(r.Name) + len(r.Hash) + elementBytes*(len(r.Capabilities)+len(r.Reads)+len(r.Applied)+len(r.State.Progress))
 	for _, read := range r.Reads {
 		s.bytes += len(read.ID)

@@ -23,7 +23,7 @@ var (
 	}
 	hookedFunctions = map[string][]string{
 		"sync":                       {"NewCond"},
-		"time":                       {"Sleep", "AfterFunc"},
+		"time":                       {"Sleep", "After", "AfterFunc"},
 		"net/http":                   {"ListenAndServe"},
 		"os":                         {"Exit"},
 		"log":                        {"Fatal", "Fatalf", "Fatalln"},

@@ -118,6 +118,24 @@ type Reply struct {
 	// Variables shows the node's variables under their names in its source code. They are private
 	// to the node's author.
 	Variables []Variable `json:"variables,omitempty"`
+	// Waiting says where the node's goroutines are blocked, and is private to the node's author.
+	// Because it is expensive to collect, the lab host sets it only in the reply to a Tick of
+	// [ProbeMs] and together with a Deadlock.
+	Waiting []Wait `json:"waiting,omitempty"`
+}
+
+// ProbeMs is the duration of a Tick that asks for [Reply.Waiting].
+const ProbeMs = 1
+
+// Wait describes the goroutines that are blocked at one position.
+type Wait struct {
+	Position string `json:"position"` // Position has the form of an element of [Fault.Stack].
+	// On completes the phrase "waits for", as in "a lock", "a channel send", "a sleep" or "an RPC".
+	On         string `json:"on"`
+	Goroutines int    `json:"goroutines,omitempty"` // Goroutines is their number.
+	HoldsLock  bool   `json:"holdsLock,omitempty"`
+	WaitedMs   int64  `json:"waitedMs,omitempty"`   // WaitedMs is the longest time that one of them has waited so far.
+	DurationMs int64  `json:"durationMs,omitempty"` // DurationMs is the full duration of a sleep or of time.After, or 0.
 }
 
 // State is the state of a node in the terms of Figure 2.

@@ -11,7 +11,7 @@
 //	for k, v := range m { body }        see [OrderMap], if m is a map
 //	select { cases }                    select { cases; case <-Select(): panic(0) }
 //	sync.Mutex, RWMutex, Cond, NewCond  the same names in this package
-//	time.Sleep, AfterFunc               the same names in this package
+//	time.Sleep, After, AfterFunc        the same names in this package
 //	os.Exit, log.Fatal, Fatalf, Fatalln the same names in this package
 //	l.Fatal and so on, for a log.Logger see [HookLogger]
 //	http.ListenAndServe                 the same name in this package

@@ -41,12 +41,21 @@ func Sleep(d time.Duration) {
 		time.Sleep(d)
 		return
 	}
+	t.timeout = d
 	timer := time.NewTimer(max(d, minSleep))
 	select {
 	case <-timer.C:
 	case <-t.done:
 	}
 	waitForTurn()
+}
+
+// After replaces [time.After].
+func After(d time.Duration) <-chan time.Time {
+	if t := waitForTurn(); t != nil {
+		t.timeout = d
+	}
+	return time.After(d)
 }
 
 // AfterFunc replaces [time.AfterFunc].

@@ -561,3 +561,31 @@ func TestStateIsKnownIfGetStateAlwaysWaits(t *testing.T) {
 	glue.Make = func([]*clientEnd, int, *persister, chan applyMsg) any { return pollingToy{&toy{}} }
 	wantJSON(t, start(t, 1, glue).tick(1).State, `{"role":"leader","term":3}`)
 }
+
+func TestAProbeSaysWhereEachGoroutineWaits(t *testing.T) {
+	n := start(t, 1, newGlue(func(r *toy) {
+		var private host.Mutex
+		host.Go(func() { host.Sleep(300 * time.Hour) })
+		host.Go(func() { <-host.After(time.Minute) })
+		host.Go(func() { private.Lock(); make(chan int) <- 1 })
+		host.Go(func() { host.Sleep(time.Millisecond); private.Lock() })
+		host.Go(func() { r.mu.Lock(); host.NewCond(&r.mu).Wait() })
+		host.Go(r.ask)
+		host.Go(r.ask)
+	}))
+	n.propose()
+	wantJSON(t, n.tick(99).Waiting, "null")
+	var got []string
+	for _, w := range n.tick(protocol.ProbeMs).Waiting {
+		got = append(got, fmt.Sprintf("%.12s %s %d %t %d %d", w.Position, w.On, w.Goroutines, w.HoldsLock, w.WaitedMs, w.DurationMs))
+	}
+	slices.Sort(got)
+	wantJSON(t, got, toJSON([]string{
+		"host_test.go a channel receive 1 false 100 60000",
+		"host_test.go a channel send 1 true 100 0",
+		"host_test.go a condition variable 1 false 100 0",
+		"host_test.go a lock 1 false 99 0",
+		"host_test.go a sleep 1 false 100 1080000000",
+		"host_test.go an RPC 2 false 100 0",
+	}))
+}

@@ -138,7 +138,14 @@ func (n *node) handle(request *protocol.Request) (*protocol.Reply, error) {
 	if err := n.instance.service.err; err != nil {
 		return nil, err
 	}
+	if isProbe(request) || reply.Fault != nil && reply.Fault.Kind == protocol.Deadlock {
+		reply.Waiting = n.instance.waits()
+	}
 	return reply, nil
+}
+
+func isProbe(request *protocol.Request) bool {
+	return request.Op == protocol.Tick && request.Ms == protocol.ProbeMs
 }
 
 func (n *node) start(request *protocol.Request) (*protocol.Reply, error) {

@@ -58,6 +58,8 @@ type task struct {
 	iterations int   // iterations counts loop iterations since the task last blocked.
 	background bool  // background means that the solution started the goroutine.
 	exited     bool
+	resumedAt  time.Time     // resumedAt is the time at which the task last ran.
+	timeout    time.Duration // timeout is the argument of the task's call of Sleep or After since then, or 0.
 }
 
 // waiter is a blocked goroutine. Its task is nil if the goroutine does not belong to a node, for
@@ -224,7 +226,7 @@ func (s *scheduler) resumeNext(livelocked bool) bool {
 		return false
 	}
 	s.ready = slices.Delete(s.ready, i, i+1)
-	s.running = w.task
+	s.running, w.task.resumedAt, w.task.timeout = w.task, time.Now(), 0
 	close(w.resume)
 	return true
 }

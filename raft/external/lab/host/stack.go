@@ -2,14 +2,19 @@ package host
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"path"
 	"reflect"
+	"regexp"
 	"runtime"
 	"runtime/pprof"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
+
+	"raftplay/raft/external/protocol"
 )
 
 // maxPositions limits the length of a fault's stack.
@@ -52,35 +57,78 @@ func callerPositions() []string {
 	return positions(pcs[:runtime.Callers(2, pcs)])
 }
 
-// taskPositions returns the distinct positions in the solution at which the given tasks are blocked.
-func taskPositions(blocked []*task) []string {
+// taskStacks returns the call stack of each task, by its ID.
+func taskStacks() map[int][]uintptr {
 	var profile bytes.Buffer
-	if pprof.Lookup("goroutine").WriteTo(&profile, 1) != nil {
-		return nil
+	_ = pprof.Lookup("goroutine").WriteTo(&profile, 1) // Writing to a buffer cannot fail.
+	stacks := map[int][]uintptr{}
+	for _, record := range profileRecord.FindAllStringSubmatch(profile.String(), -1) {
+		var pcs []uintptr
+		for _, field := range strings.Fields(record[1]) {
+			pc, _ := strconv.ParseUint(field, 0, 64)
+			pcs = append(pcs, uintptr(pc))
+		}
+		// A goroutine that a library starts inherits the label of its parent.
+		if id, _ := strconv.Atoi(record[2]); len(positions(pcs)) > 0 {
+			stacks[id] = pcs
+		}
 	}
-	var found []string
+	return stacks
+}
+
+var profileRecord = regexp.MustCompile(`@ (.*)\n# labels: \{"task":"(\d+)"\}`)
+
+// taskPositions returns the distinct positions in the solution at which the given tasks are blocked.
+func taskPositions(blocked []*task) (found []string) {
+	stacks := taskStacks()
 	for _, t := range blocked {
-		_, record, _ := strings.Cut(profile.String(), fmt.Sprintf("{\"task\":\"%d\"}\n", t.id))
-		record, _, _ = strings.Cut(record, "\n\n")
-		for line := range strings.Lines(record) {
-			// A line has the form "#	0x4a3f1c	main.f+0x1c	/src/main.go:12".
-			fields := strings.FieldsFunc(strings.TrimSpace(line), func(r rune) bool { return r == '\t' })
-			if len(fields) != 4 {
-				continue
-			}
-			function, _, _ := strings.Cut(fields[2], "+0x")
-			colon := strings.LastIndex(fields[3], ":")
-			number, err := strconv.Atoi(fields[3][colon+1:])
-			if err != nil || colon < 0 {
-				continue
-			}
-			if p, ok := position(function, fields[3][:colon], number); ok {
-				if !slices.Contains(found, p) && len(found) < maxPositions {
-					found = append(found, p)
-				}
-				break
-			}
+		if at := positions(stacks[t.id]); len(at) > 0 && !slices.Contains(found, at[0]) && len(found) < maxPositions {
+			found = append(found, at[0])
 		}
 	}
 	return found
+}
+
+// blockingFunctions gives the value of [protocol.Wait.On] for each function that can block.
+var blockingFunctions = map[string]string{
+	"runtime.chansend": "a channel send", "runtime.chanrecv": "a channel receive", "runtime.selectgo": "a select statement",
+	"sync.(*WaitGroup).Wait": "a WaitGroup", "host.(*Cond).Wait": "a condition variable", "host.(*lock).wait": "a lock",
+	"host.Sleep": "a sleep", "host.Loop": "the next iteration of a busy loop", "host.(*instance).call": "an RPC",
+}
+
+// waitReason returns the reason that belongs to the outermost blocking function in a stack.
+func waitReason(pcs []uintptr) (reason string) {
+	frames := runtime.CallersFrames(pcs)
+	for more := true; more; {
+		var frame runtime.Frame
+		frame, more = frames.Next()
+		reason = cmp.Or(blockingFunctions[path.Base(frame.Function)], reason)
+	}
+	return reason
+}
+
+// waits describes the blocked tasks, in the order of their positions.
+func (s *scheduler) waits() (waits []protocol.Wait) {
+	stacks := taskStacks()
+	mu.Lock()
+	defer mu.Unlock()
+	for _, t := range tasks {
+		if t.scheduler != s || stacks[t.id] == nil {
+			continue
+		}
+		at, on := positions(stacks[t.id])[0], waitReason(stacks[t.id])
+		i := slices.IndexFunc(waits, func(w protocol.Wait) bool { return w.Position == at && w.On == on })
+		if i < 0 {
+			i, waits = len(waits), append(waits, protocol.Wait{Position: at, On: on})
+		}
+		w := &waits[i]
+		w.Goroutines++
+		w.HoldsLock = w.HoldsLock || t.locks > 0
+		w.WaitedMs = max(w.WaitedMs, time.Since(t.resumedAt).Milliseconds())
+		if t.blockedOn == nil && on != "an RPC" && on != "a channel send" {
+			w.DurationMs = max(w.DurationMs, t.timeout.Milliseconds())
+		}
+	}
+	slices.SortFunc(waits, func(a, b protocol.Wait) int { return cmp.Compare(a.Position+a.On, b.Position+b.On) })
+	return waits
 }
