@@ -125,6 +125,8 @@ type Step struct {
 	Request       *protocol.Request
 	Before, After *protocol.Reply
 	Message       trace.MessageID // Message is the message that the step delivers, drops or duplicates, or 0.
+	// Received is that message within its sender's reply, or nil if it is unknown.
+	Received *protocol.Message
 }
 
 // Saved is a finding in a form that survives changes to the implementation. It can be encoded as

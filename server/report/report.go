@@ -52,7 +52,7 @@ const (
 	Incomplete  Outcome = "incomplete"  // The check found no violation, but it stopped early or nothing passed.
 )
 
-// Finding is one explained bug. Only Cause.State, Fault and the steps' Debug can reveal the
+// Finding is one explained bug. Only Fault and the steps' State and Debug can reveal the
 // implementation's source code, and Link contains none of them.
 type Finding struct {
 	ID           string          `json:"id"`
@@ -83,14 +83,17 @@ type Step struct {
 	Event int         `json:"event"` // Event is the sequence number of the journal event that shows the step.
 	Node  raft.NodeID `json:"node,omitempty"`
 	Debug []string    `json:"debug,omitempty"` // Debug holds the lines that Node printed during the step.
+
+	Messages []string   `json:"messages,omitempty"` // Messages gives the fields of the messages that Node received and sent.
+	State    []Variable `json:"state,omitempty"`    // State holds Node's variables before and after the step.
+	Note     string     `json:"note,omitempty"`     // Note says how to read State, for example if nothing changed.
 }
 
 // Cause is the step that most likely went wrong.
 type Cause struct {
-	Step  int         `json:"step"` // Step counts from 1.
-	Node  raft.NodeID `json:"node,omitempty"`
-	Text  string      `json:"text"`
-	State []Change    `json:"state,omitempty"`
+	Step int         `json:"step"` // Step counts from 1.
+	Node raft.NodeID `json:"node,omitempty"`
+	Text string      `json:"text"`
 	// Unknown is true if no faulty step was identified. The other fields then describe the last step.
 	Unknown bool `json:"unknown,omitempty"`
 }
@@ -170,9 +173,10 @@ func explainFinding(found *finder.Finding, isLab bool) Finding {
 		}
 		f.Steps = append(f.Steps, step)
 	}
+	explainStates(&f, found)
 	if n := cmp.Or(found.FaultyStep, len(found.Steps)); n >= 1 && n <= len(found.Steps) {
 		s := found.Steps[n-1]
-		f.Cause = &Cause{Step: n, Node: s.Node, Text: cleanLine(cmp.Or(found.CauseText, s.Text)), State: compareStates(s.Before, s.After)}
+		f.Cause = &Cause{Step: n, Node: s.Node, Text: cleanLine(cmp.Or(found.CauseText, s.Text))}
 		if found.FaultyStep == 0 {
 			f.Cause.Unknown, f.Cause.Text = true, "The problem becomes visible in this step, but the mistake can be in an earlier one."
 		}

@@ -41,7 +41,7 @@ func TestTextExplainsAFinding(t *testing.T) {
 	text := strings.Join(strings.Fields(New(Run{Lab: true}, result).Text(Site{URL: "http://host/", IsLocal: true})), " ")
 	for _, want := range []string{
 		"VIOLATION Title a This violates Election Safety", "1. First. > 2. Second.", "Likely cause (step 2) N-3 voted twice.",
-		"After rf.term 1 1 * rf.votedFor 2 -1",
+		"After rf.term 1 (same) * rf.votedFor 2 -1",
 		"N-3's debug output in step 2 resetting The rule (§5.2) A node votes for at most one candidate per term, on a first-come",
 		"http://host/#/scenario/first-election", "needs a duplicated message, which the course's tests never create",
 		"Not checked Snapshots (not implemented) Data races", "Found 1 violation and 0 warnings",
@@ -104,18 +104,6 @@ func TestOutcomeAndJUnitAgree(t *testing.T) {
 		if r.Outcome != c.want || suites.Failures != c.failures || suites.Errors != c.errors {
 			t.Errorf("%s: the outcome is %s, with %d failures and %d errors", name, r.Outcome, suites.Failures, suites.Errors)
 		}
-	}
-}
-
-func TestStateWithoutVariablesShowsOnlyWhatIsKnown(t *testing.T) {
-	after := &protocol.Reply{State: protocol.State{
-		Term: new(uint64(2)),
-		Log:  &protocol.Log{Snapshot: protocol.Position{Index: 4, Term: 1}, Entries: []protocol.Entry{{Term: 2}}},
-	}}
-	got := compareStates(&protocol.Reply{State: protocol.State{VotedFor: new(3)}}, after)
-	want := []Change{{"votedFor", "N-3", "?"}, {"currentTerm", "?", "2"}, {"log", "?", "[snapshot through entry 4 from term 1, entry 5 from term 2]"}}
-	if !slices.Equal(got, want) {
-		t.Errorf("got %v, want %v", got, want)
 	}
 }
 

@@ -3,90 +3,283 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
 	"raftplay/raft"
 	"raftplay/raft/external/protocol"
+	"raftplay/raft/finder"
 )
 
-// Change is the value of one variable before and after a step.
-type Change struct {
+// Variable is the value of one of a node's variables before and after a step.
+type Variable struct {
 	Name   string `json:"name"`
 	Before string `json:"before"`
 	After  string `json:"after"`
+	// Short holds Before and After as a table shows them. Long values are abbreviated around their difference, and
+	// an unchanged value is not repeated.
+	Short   [2]string `json:"short"`
+	Changed bool      `json:"changed,omitempty"`
+	Minor   bool      `json:"minor,omitempty"` // Minor is true if the variable did not change and has no bearing on the step.
 }
 
-// unknown is shown in place of a value that a node did not report.
-const unknown = "?"
+const (
+	unknown        = "?" // unknown is shown in place of a value that a node did not report.
+	maxValueLength = 38
+)
 
-// compareStates pairs the variables in a node's replies before and after a step. Either reply may be
-// nil. It uses the names from the source code if the node reports them, and those of Figure 2 otherwise.
-func compareStates(before, after *protocol.Reply) []Change {
-	before, after = cmp.Or(before, &protocol.Reply{}), cmp.Or(after, &protocol.Reply{})
-	old, current := before.Variables, after.Variables
-	if len(old)+len(current) == 0 {
-		old, current = listState(before.State), listState(after.State)
-	}
-	var changes []Change
-	for _, v := range old {
-		changes = append(changes, Change{cleanLine(v.Name), cleanLine(v.Value), unknown})
-	}
-	for _, v := range current {
-		name := cleanLine(v.Name)
-		i := slices.IndexFunc(changes, func(c Change) bool { return c.Name == name })
-		if i < 0 {
-			i, changes = len(changes), append(changes, Change{Name: name, Before: unknown})
+// topics recognizes the parts of a node's state by the names that implementations give them. The first match counts.
+// A wrong match only shows or hides a variable that did not change.
+var topics = []struct {
+	name    string
+	pattern *regexp.Regexp
+}{
+	{"timer", regexp.MustCompile(`time|tick|interval|elapsed|deadline`)},
+	{"configuration", regexp.MustCompile(`conf|voters|learners|members`)},
+	{"progress", regexp.MustCompile(`next|match|progress|prs`)},
+	{"snapshot", regexp.MustCompile(`snap|include|offset|base|first|compact`)},
+	{"commit", regexp.MustCompile(`commit|appl`)},
+	{"vote", regexp.MustCompile(`vote|ballot`)},
+	{"log", regexp.MustCompile(`log|entries`)},
+	{"term", regexp.MustCompile(`term$`)},
+	{"role", regexp.MustCompile(`(role|state|status|identity|isleader)$`)},
+}
+
+// topicOf returns the part of the state that a variable belongs to, or "". The innermost field of a name such as
+// "rf.log.offset" that matches a topic decides.
+func topicOf(name string) string {
+	for _, field := range slices.Backward(strings.Split(strings.ToLower(name), ".")) {
+		for _, t := range topics {
+			if t.pattern.MatchString(field) {
+				return t.name
+			}
 		}
-		changes[i].After = cleanLine(v.Value)
 	}
-	return changes
+	return ""
 }
 
-// listState returns the known parts of s as variables.
-func listState(s protocol.State) (variables []protocol.Variable) {
-	add := func(name string, value any) {
-		variables = append(variables, protocol.Variable{Name: name, Value: fmt.Sprint(value)})
+// topicsReadIn returns the parts of the state, besides the role and the term, on which Figure 2 bases the outcome of s.
+func topicsReadIn(s *finder.Step) []string {
+	kind := ""
+	if s.Received != nil && s.Received.View != nil {
+		kind = s.Received.View.Type
+	} else if s.Request != nil {
+		kind = string(s.Request.Op)
 	}
+	switch kind {
+	case "RequestVote", "PreVote", string(protocol.ElectionTimeout):
+		return []string{"vote", "log", "snapshot"}
+	case "RequestVoteReply", "PreVoteReply":
+		return []string{"vote"}
+	case "AppendEntries", "InstallSnapshot", string(protocol.TakeSnapshot):
+		return []string{"log", "commit", "snapshot"}
+	case "AppendEntriesReply", "InstallSnapshotReply", string(protocol.HeartbeatTimeout), string(protocol.Propose):
+		return []string{"log", "commit", "snapshot", "progress"}
+	}
+	if s.Before != nil && s.Before.State.Role == "leader" {
+		return []string{"vote", "log", "commit", "snapshot", "progress"}
+	}
+	return []string{"vote", "log", "commit", "snapshot"}
+}
+
+// explainStates sets the variables, the messages and the note of each step of f.
+func explainStates(f *Finding, found *finder.Finding) {
+	var written [raft.MaxNodes + 1]map[string]int // written holds the last step that changed each variable of a node.
+	changesMembers := slices.ContainsFunc(found.Steps, func(s finder.Step) bool { return s.Request != nil && s.Request.Op == protocol.Reconfigure })
+	for i := range found.Steps {
+		s, step := &found.Steps[i], &f.Steps[i]
+		if s.After == nil || s.Request != nil && s.Request.Op == protocol.Crash {
+			continue
+		}
+		isCause := found.FaultyStep == i+1
+		relevant := append(topicsReadIn(s), "role", "term")
+		if changesMembers {
+			relevant = append(relevant, "configuration")
+		}
+		if written[s.Node] == nil {
+			written[s.Node] = map[string]int{}
+		}
+		step.State, step.Messages = compareStates(s.Before, s.After), describeMessages(found.Steps[:i+1])
+		for j := range step.State {
+			v := &step.State[j]
+			if v.Changed {
+				written[s.Node][v.Name] = i + 1
+				continue
+			}
+			v.Minor = !slices.Contains(relevant, topicOf(v.Name)) && !(isCause && strings.Contains(found.CauseText, v.Name))
+			if since := written[s.Node][v.Name]; since > 0 && v.After != unknown {
+				v.Short[1] = fmt.Sprintf("(set in step %d)", since)
+			}
+		}
+		step.Note = explainTable(s, step.State, isCause)
+	}
+}
+
+// explainTable says how to read a table of variables that does not speak for itself, or returns "".
+func explainTable(s *finder.Step, state []Variable, isCause bool) string {
+	switch {
+	case len(state) == 0:
+		return ""
+	case s.Request != nil && s.Request.Op == protocol.Restart:
+		return "Before is the state at the crash, and After is the state that the node recovered."
+	case slices.ContainsFunc(state, func(v Variable) bool { return v.Changed }):
+		return ""
+	case s.After.Fault != nil:
+		return fmt.Sprintf("%s had these values when it began the step in which it failed. If one is wrong, look at the step that set it.", s.Node)
+	case isCause:
+		return fmt.Sprintf("No visible variable changed, so look at what %s did with these values, or for an update that it left out.", s.Node)
+	}
+	return "No visible variable changed in this step."
+}
+
+// compareStates pairs the variables in a node's replies before and after a step. Either reply may be nil.
+func compareStates(before, after *protocol.Reply) (state []Variable) {
+	for _, v := range listVariables(before) {
+		state = append(state, Variable{Name: v.Name, Before: v.Value, After: unknown})
+	}
+	for _, v := range listVariables(after) {
+		i := slices.IndexFunc(state, func(old Variable) bool { return old.Name == v.Name })
+		if i < 0 {
+			i, state = len(state), append(state, Variable{Name: v.Name, Before: unknown})
+		}
+		state[i].After = v.Value
+	}
+	for i := range state {
+		v := &state[i]
+		v.Changed, v.Short = v.Before != v.After && v.After != unknown, [2]string{abbreviate(v.Before, v.After), abbreviate(v.After, v.Before)}
+		if v.Before == v.After {
+			v.Short[1] = "(same)"
+		}
+	}
+	return state
+}
+
+// listVariables returns the variables that a node reports under the names in its source code, followed by the parts
+// of its state that they do not cover, under the names of Figure 2. The reply may be nil.
+func listVariables(reply *protocol.Reply) (variables []protocol.Variable) {
+	reply = cmp.Or(reply, &protocol.Reply{})
+	covered := map[string]bool{}
+	for _, v := range reply.Variables {
+		variables = append(variables, protocol.Variable{Name: cleanLine(v.Name), Value: cleanLine(v.Value)})
+		covered[topicOf(v.Name)] = true
+	}
+	add := func(name string, value any) {
+		if !covered[topicOf(name)] {
+			variables = append(variables, protocol.Variable{Name: name, Value: cleanLine(fmt.Sprint(value))})
+		}
+	}
+	s := reply.State
 	if s.Role != "" {
 		add("role", s.Role)
 	}
 	if s.Term != nil {
 		add("currentTerm", *s.Term)
 	}
-	if s.VotedFor != nil && *s.VotedFor == 0 {
-		add("votedFor", "none")
-	} else if s.VotedFor != nil {
-		add("votedFor", raft.NodeID(*s.VotedFor))
+	if s.VotedFor != nil {
+		add("votedFor", formatNodes(*s.VotedFor))
 	}
 	if s.CommitIndex != nil {
 		add("commitIndex", *s.CommitIndex)
 	}
 	if s.Log != nil {
-		add("log", formatLog(s.Log))
+		add("log", formatEntries(s.Log.Snapshot, s.Log.Entries, true))
+	}
+	for _, p := range s.Progress {
+		add(fmt.Sprintf("nextIndex[N-%d]", p.ID), p.NextIndex)
+		add(fmt.Sprintf("matchIndex[N-%d]", p.ID), p.MatchIndex)
+	}
+	if c := s.Configuration; c != nil {
+		text := formatNodes(c.Voters...)
+		if len(c.OldVoters) > 0 {
+			text += ", old: " + formatNodes(c.OldVoters...)
+		}
+		if len(c.Learners) > 0 {
+			text += ", learners: " + formatNodes(c.Learners...)
+		}
+		add("configuration", text)
 	}
 	return variables
 }
 
-// formatLog lists the entries of each term, as in "[snapshot through entry 2 from term 1, entries 3
-// to 5 from term 2]".
-func formatLog(log *protocol.Log) string {
-	var parts []string
-	if log.Snapshot.Index > 0 {
-		parts = append(parts, fmt.Sprintf("snapshot through entry %d from term %d", log.Snapshot.Index, log.Snapshot.Term))
+// formatNodes lists node IDs, as in "N-1 N-3". The ID 0 stands for no node.
+func formatNodes(ids ...int) string {
+	var names []string
+	for _, id := range ids {
+		if id != 0 {
+			names = append(names, fmt.Sprintf("N-%d", id))
+		}
 	}
-	first := log.Snapshot.Index + 1
-	for i, e := range log.Entries {
-		if i+1 < len(log.Entries) && log.Entries[i+1].Term == e.Term {
+	return cmp.Or(strings.Join(names, " "), "none")
+}
+
+// formatEntries lists the indexes of each term among the entries that follow previous, as in "[snapshot to 2 (term 1),
+// 3-5 (term 2)]". It mentions previous only if isLog is true.
+func formatEntries(previous protocol.Position, entries []protocol.Entry, isLog bool) string {
+	var parts []string
+	if isLog && previous.Index > 0 {
+		parts = append(parts, fmt.Sprintf("snapshot to %d (term %d)", previous.Index, previous.Term))
+	}
+	first := previous.Index + 1
+	for i, e := range entries {
+		if i+1 < len(entries) && entries[i+1].Term == e.Term {
 			continue
 		}
-		last := log.Snapshot.Index + uint64(i) + 1
+		last := previous.Index + uint64(i) + 1
 		if first == last {
-			parts = append(parts, fmt.Sprintf("entry %d from term %d", last, e.Term))
+			parts = append(parts, fmt.Sprintf("%d (term %d)", last, e.Term))
 		} else {
-			parts = append(parts, fmt.Sprintf("entries %d to %d from term %d", first, last, e.Term))
+			parts = append(parts, fmt.Sprintf("%d-%d (term %d)", first, last, e.Term))
 		}
 		first = last + 1
 	}
 	return "[" + strings.Join(parts, ", ") + "]"
+}
+
+// elementPattern matches one element of a list with the separator that follows it. An element is a group in braces, a
+// part of the result of [formatEntries], or a word.
+var elementPattern = regexp.MustCompile(`(\{[^{}]*\}|\(\d+ more\)|(snapshot to )?[\d-]+ \(term \d+\)|[^ ]+),? *`)
+
+// abbreviate shortens value to about maxValueLength characters. It keeps the first element that differs from other, the
+// last element, and as many neighbors of the former as fit.
+func abbreviate(value, other string) string {
+	if len([]rune(value)) <= maxValueLength {
+		return value
+	}
+	split := func(text string) (open string, elements []string, end string) {
+		if inner, isList := strings.CutPrefix(text, "["); isList && strings.HasSuffix(inner, "]") {
+			open, text, end = "[", inner[:len(inner)-1], "]"
+		}
+		return open, elementPattern.FindAllString(text, -1), end
+	}
+	open, elements, end := split(value)
+	_, others, _ := split(other)
+	last, first := len(elements)-1, 0
+	for first < min(last, len(others)) && strings.TrimRight(elements[first], ", ") == strings.TrimRight(others[first], ", ") {
+		first++
+	}
+	join := func(from, to int) string {
+		text := strings.Join(elements[from:to+1], "")
+		if from > 0 {
+			text = "… " + text
+		}
+		if to+1 < last {
+			text += "… "
+		}
+		if to < last {
+			text += elements[last]
+		}
+		return open + text + end
+	}
+	if last < 0 {
+		return open + end
+	}
+	from, to := first, first
+	for from > 0 && len([]rune(join(from-1, to))) <= maxValueLength {
+		from--
+	}
+	for to < last && len([]rune(join(from, to+1))) <= maxValueLength {
+		to++
+	}
+	return truncate(join(from, to), 2*maxValueLength)
 }

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"text/tabwriter"
 
@@ -10,9 +11,8 @@ import (
 
 // These constants limit the text report. The JSON report has the complete values.
 const (
-	textWidth      = 100 // textWidth is the column at which prose wraps.
-	maxValueLength = 38
-	maxDebugLines  = 30
+	textWidth     = 100 // textWidth is the column at which prose wraps.
+	maxDebugLines = 30
 )
 
 // textWriter builds indented text.
@@ -122,8 +122,7 @@ func (f *Finding) text(site Site) string {
 		}
 		fmt.Fprintf(&w, "\n  %s (step %d)\n", label, c.Step)
 		w.paragraph("    ", c.Text)
-		w.stateTable(c.State)
-		w.excerpt(fmt.Sprintf("%s's debug output in step %d", c.Node, c.Step), f.Steps[c.Step-1].Debug)
+		w.stepDetails(c.Step, &f.Steps[c.Step-1])
 	}
 	fmt.Fprintf(&w, "\n  The rule (%s)\n", f.Rule.Source)
 	w.paragraph("    ", f.Rule.Text)
@@ -156,29 +155,33 @@ func (w *textWriter) excerpt(heading string, lines []string) {
 	}
 }
 
-// stateTable writes the variables before and after a step, and marks those that changed.
-func (w *textWriter) stateTable(changes []Change) {
-	if len(changes) == 0 {
-		return
+// stepDetails writes the messages, the variables and the debug output of the step with the given number. It marks the
+// variables that changed, and omits the minor ones.
+func (w *textWriter) stepDetails(number int, s *Step) {
+	if len(s.Messages) > 0 {
+		fmt.Fprintf(w, "\n  %s's messages in step %d\n", s.Node, number)
 	}
-	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
-	fmt.Fprint(table, "\n    Field\tBefore\tAfter\n")
-	for _, c := range changes {
-		marker := ' '
-		if c.Before != c.After {
-			marker = '*'
+	for _, line := range s.Messages {
+		label, fields, _ := strings.Cut(line, ": ")
+		w.paragraph("    "+label+": ", fields)
+	}
+	if shown := slices.DeleteFunc(slices.Clone(s.State), func(v Variable) bool { return v.Minor }); len(shown) > 0 {
+		fmt.Fprintf(w, "\n  %s's variables in step %d\n", s.Node, number)
+		if s.Note != "" {
+			w.paragraph("    ", s.Note)
 		}
-		fmt.Fprintf(table, "  %c %s\t%s\t%s\n", marker, keepEnd(c.Name), keepEnd(c.Before), keepEnd(c.After))
+		table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
+		fmt.Fprint(table, "    Field\tBefore\tAfter\n")
+		for _, v := range shown {
+			marker := ' '
+			if v.Changed {
+				marker = '*'
+			}
+			fmt.Fprintf(table, "  %c %s\t%s\t%s\n", marker, truncate(v.Name, maxValueLength), v.Short[0], v.Short[1])
+		}
+		_ = table.Flush() // Writing to a strings.Builder cannot fail.
 	}
-	_ = table.Flush() // Writing to a strings.Builder cannot fail.
-}
-
-// keepEnd shortens a value at its start, because logs usually differ at their end.
-func keepEnd(value string) string {
-	if runes := []rune(value); len(runes) > maxValueLength {
-		return "…" + string(runes[len(runes)-maxValueLength+1:])
-	}
-	return value
+	w.excerpt(fmt.Sprintf("%s's debug output in step %d", s.Node, number), s.Debug)
 }
 
 func pluralize(n int, noun string) string {
