@@ -143,16 +143,17 @@ func (s *step) answer() (ok, answered bool) {
 	return false, false
 }
 
-// describeMessage names a message in the terms of the paper. It never uses the implementation's own
-// name for the type, which comes from the source code.
+// describeMessage names a message in the terms of the paper. It uses the implementation's own name
+// only for a message whose type is unknown.
 func describeMessage(m message) string {
 	v := view(m.Message)
 	var details []string
 	if v.Term != nil && *v.Term == m.term { // Some nodes leave the term of a reply unset.
 		details = append(details, fmt.Sprintf("term %d", *v.Term))
 	}
-	name := cmp.Or(v.Type, "a message")
+	name := cmp.Or(v.Type, valueOf(m.Message).Name, "a message")
 	switch first, n := valueOf(v.PrevLogIndex)+1, uint64(len(v.Entries)); {
+	case v.Type == "":
 	case v.Type == "RequestVoteReply" && valueOf(v.OK):
 		name = "a vote"
 	case v.Type == "AppendEntriesReply" && valueOf(v.OK):

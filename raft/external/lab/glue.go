@@ -5,11 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"go/ast"
+	"go/constant"
+	"go/types"
 	"io/fs"
 	"maps"
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -170,8 +173,26 @@ func (s *solution) addHost(files tree) error {
 	}
 	conditional, restores := s.testerBehavior()
 	add("main.go", fmt.Sprintf(mainSource, s.hostPath(), s.packagePath(s.RaftDir), s.packagePath(s.labrpc.dir),
-		s.encoderPath(), conditional, restores, s.testerAllowsGaps(), s.testerExtendsSnapshots()))
+		s.encoderPath(), conditional, restores, s.testerAllowsGaps(), s.testerExtendsSnapshots(), s.roleNames()))
 	return nil
+}
+
+var roleConstant = regexp.MustCompile(`(?i)foll|candi|lead`)
+
+// roleNames returns the names of the integer constants that are named like roles, by their values. A value
+// that has several such names gets none.
+func (s *solution) roleNames() map[int64]string {
+	names, scope := map[int64]string{}, s.raft.types.Scope()
+	for _, name := range scope.Names() {
+		if c, ok := scope.Lookup(name).(*types.Const); ok && c.Val().Kind() == constant.Int && roleConstant.MatchString(name) {
+			value, _ := constant.Int64Val(c.Val())
+			if _, isTaken := names[value]; isTaken {
+				name = ""
+			}
+			names[value] = name
+		}
+	}
+	return names
 }
 
 // encoderPath returns the import path of the package with which labrpc encodes messages.
@@ -260,6 +281,7 @@ func main() {
 		RestoresSnapshot:    %t,
 		AllowsGaps:          %t,
 		ExtendsSnapshots:    %t,
+		Roles:               %#v,
 	})
 }
 `

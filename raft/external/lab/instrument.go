@@ -18,7 +18,7 @@ const hostName = "raftplayHost"
 // hookedTypes and hookedFunctions list, by import path, the names that the host replaces with its own.
 var (
 	hookedTypes = map[string][]string{
-		"sync":                           {"Mutex", "RWMutex", "Cond"},
+		"sync":                           {"Mutex", "RWMutex", "Cond", "Map"},
 		"github.com/sasha-s/go-deadlock": {"Mutex", "RWMutex"},
 	}
 	hookedFunctions = map[string][]string{
@@ -48,7 +48,7 @@ type editor struct {
 	// trailer holds declarations to append to the file. They prevent "imported and not used" errors
 	// for packages whose uses have all been replaced.
 	trailer []string
-	labeled ast.Stmt // labeled is the statement that follows the most recent label.
+	label   *ast.LabeledStmt // label is the most recent labeled statement.
 }
 
 type edit struct {
@@ -125,7 +125,7 @@ func (e *editor) visit(node ast.Node) bool {
 	case *ast.ForStmt:
 		e.insert(n.Body.Lbrace+1, hostName+".Loop();")
 	case *ast.LabeledStmt:
-		e.labeled = n.Stmt
+		e.label = n
 	case *ast.RangeStmt:
 		e.orderMapRange(n)
 	case *ast.BranchStmt:
@@ -138,15 +138,22 @@ func (e *editor) visit(node ast.Node) bool {
 	return true
 }
 
-// orderMapRange makes a loop over a map deterministic. It leaves a labeled loop as it is, because a
-// block cannot come between the label and the loop.
+// orderMapRange makes a loop over a map deterministic. It wraps the loop in a block, so it leaves the
+// target of a goto statement as it is.
 func (e *editor) orderMapRange(n *ast.RangeStmt) {
 	ranged := e.info.TypeOf(n.X)
-	if ranged == nil || n.Tok != token.DEFINE || n == e.labeled {
+	if ranged == nil || n.Key == nil {
 		return
 	}
 	if _, isMap := ranged.Underlying().(*types.Map); !isMap {
 		return
+	}
+	start, label := n.Pos(), ""
+	if e.label != nil && e.label.Stmt == n {
+		start, label = e.label.Pos(), e.label.Label.Name+": "
+		if bytes.Contains(e.file.text, []byte("goto "+e.label.Label.Name)) {
+			return
+		}
 	}
 	pointer := func(variable ast.Expr) string {
 		if variable == nil || types.ExprString(variable) == "_" {
@@ -155,10 +162,10 @@ func (e *editor) orderMapRange(n *ast.RangeStmt) {
 		return "&" + types.ExprString(variable)
 	}
 	variables := strings.Join(strings.Fields(e.source(n.Key.Pos(), n.TokPos)), " ")
-	e.replace(n.Pos(), n.X.Pos(), "{ raftplayMap := ")
+	e.replace(start, n.X.Pos(), "{ raftplayMap := ")
 	e.replace(n.X.End(), n.Body.Lbrace+1, fmt.Sprintf(
-		"; raftplayOrder := %s.OrderMap(&raftplayMap); for %s := range raftplayMap { if !raftplayOrder.Next(%s, %s) { continue };",
-		hostName, variables, pointer(n.Key), pointer(n.Value)))
+		"; raftplayOrder := %s.OrderMap(&raftplayMap); %sfor %s %s range raftplayMap { if !raftplayOrder.Next(%s, %s) { continue };",
+		hostName, label, variables, n.Tok, pointer(n.Key), pointer(n.Value)))
 	e.replace(n.Body.Rbrace, n.End(), "}}")
 }
 

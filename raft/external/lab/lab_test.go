@@ -25,6 +25,7 @@ import (
 	"log"
 	"math/rand"
 	. "fmt"
+	"sort"
 	locks "sync"
 	"time"
 
@@ -41,7 +42,10 @@ type Raft struct {
 	locks.Mutex
 	peers   []*labrpc.ClientEnd
 	applyCh chan ApplyMsg
+	role    int
 }
+
+const Leader, Follower = 0, 1
 
 type flag bool
 
@@ -90,10 +94,27 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 			m[i] = -i
 		}
 		for k, v := range m {
-			delete(m, k)
-			delete(m, k+1)
-			keys = append(keys, k, v)
+			delete(m, k^1)
+			keys = append(keys, k/2+v+k)
 		}
+		sort.Ints(keys)
+		go rf.apply(keys)
+	case "order":
+		var shared locks.Map
+		var k int
+		m, keys := map[int]time.Time{}, []interface{}{}
+		for i := 0; i < 20; i++ {
+			m[i] = time.Now()
+			shared.Store(i, i)
+		}
+	outer:
+		for k = range m {
+			for {
+				keys = append(keys, k)
+				continue outer
+			}
+		}
+		shared.Range(func(key, _ interface{}) bool { keys = append(keys, key); return true })
 		go rf.apply(keys)
 	case "random":
 		go rf.apply(rand.Int63(), rand.New(rand.NewSource(time.Now().UnixNano())).Int63())
@@ -206,14 +227,19 @@ func TestInstrumentedCodeKeepsItsMeaningAndItsLines(t *testing.T) {
 		"tuple":    "1 2",
 		"spread":   "3 4",
 		"scope":    "2",
-		"map":      "[0 0 2 -2 4 -4 6 -6 8 -8 10 -10 12 -12 14 -14 16 -16 18 -18]",
+		"map":      "[0 1 2 3 4 5 6 7 8 9]",
 	} {
 		if got := applied(t, node, command); got != want {
 			t.Errorf("%s: applied %q, want %q", command, got, want)
 		}
 	}
-	if first, second := applied(t, node, "random"), applied(t, node, "random"); first != second {
-		t.Errorf("the same seed gave %s and %s", first, second)
+	for _, command := range []string{"random", "order"} {
+		if first, second := applied(t, node, command), applied(t, node, command); first != second || strings.Contains(first, "0 1 2 3 4") {
+			t.Errorf("%s: the same seed gave %s and %s, want the same random result", command, first, second)
+		}
+	}
+	if got, want := propose(t, node, "tuple").Variables, (protocol.Variable{Name: "rf.role", Value: "Leader"}); !slices.Contains(got, want) {
+		t.Errorf("the variables are %v, want %v among them", got, want)
 	}
 	for _, command := range []string{"logger", "embeddedLogger", "defaultLogger"} {
 		if fault := propose(t, node, command).Fault; fault == nil || fault.Kind != protocol.Exit || fault.Message != command+" 7" {

@@ -78,13 +78,20 @@ func (s *scheduler) lockWaiters() []*task {
 	return waiters
 }
 
-// detectLockCycle looks for a deadlock among locks that GetState does not take.
+// detectLockCycle looks for a deadlock among locks that GetState does not take. A goroutine that waits
+// forever has merely leaked, unless the node stops responding. That is the case if the lock blocks the
+// service or a second RPC handler.
 func (s *instance) detectLockCycle() {
+	blocksHandler := map[*lock]bool{}
 	for _, t := range s.lockWaiters() {
-		if _, stuck := blockers(t); stuck && t.blockedOn != nil {
+		if _, stuck := blockers(t); !stuck || t.blockedOn == nil || t.background {
+			continue
+		}
+		if !t.isHandler || blocksHandler[t.blockedOn] {
 			s.detectDeadlock(t)
 			return
 		}
+		blocksHandler[t.blockedOn] = true
 	}
 }
 

@@ -11,6 +11,7 @@
 //	for k, v := range m { body }        see [OrderMap], if m is a map
 //	select { cases }                    select { cases; case <-Select(): panic(0) }
 //	sync.Mutex, RWMutex, Cond, NewCond  the same names in this package
+//	sync.Map                            the same name in this package
 //	time.Sleep, After, AfterFunc        the same names in this package
 //	os.Exit, log.Fatal, Fatalf, Fatalln the same names in this package
 //	l.Fatal and so on, for a log.Logger see [HookLogger]
@@ -52,4 +53,6 @@ type Glue struct {
 	// ExtendsSnapshots means that the student's tester puts extra values in a snapshot, usually for
 	// Raft to decode. The host's snapshots lack them, so it refuses to take any.
 	ExtendsSnapshots bool
+	// Roles holds the names of the solution's constants for the roles, by their values.
+	Roles map[int64]string
 }

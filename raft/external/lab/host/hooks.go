@@ -23,14 +23,22 @@ const (
 	// maxLockedIterations is the number of iterations after which a loop that holds a lock counts as
 	// endless.
 	maxLockedIterations = 2_000_000
+	// After one in goYieldOdds go statements, the new goroutine can run before its parent continues.
+	goYieldOdds = 16
 )
 
 // Go replaces the go statement.
 func Go(f func()) {
-	if t := waitForTurn(); t != nil {
-		t.spawn(f).background = true
-	} else {
+	t := waitForTurn()
+	if t == nil {
 		go f()
+		return
+	}
+	t.spawn(f).background = true
+	mu.Lock()
+	defer mu.Unlock()
+	if t.preempt && t.order.IntN(goYieldOdds) == 0 {
+		t.yield()
 	}
 }
 
@@ -69,7 +77,7 @@ func AfterFunc(d time.Duration, f func()) *time.Timer {
 	// The task's ID determines its scheduling order. It is assigned now, because timers that expire
 	// together fire in random order.
 	id := parent.newTask().id
-	return time.AfterFunc(d, func() { (&task{scheduler: parent.scheduler, id: id}).run(f) })
+	return time.AfterFunc(d, func() { (&task{scheduler: parent.scheduler, id: id, background: true}).run(f) })
 }
 
 // Loop must be called at the start of each iteration of a for loop. It lets time pass in a loop that

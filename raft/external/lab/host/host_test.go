@@ -55,10 +55,14 @@ type toy struct {
 	votedFor int
 	log      []entry
 	// onStart runs in Start, which has already appended the command and released the lock.
-	onStart func(*toy)
+	onStart  func(*toy)
+	onNotify func()
+	state    int
+	timeout  time.Duration
+	heardAt  time.Time
 }
 
-// VoteArgs is the request of the toy's only RPC.
+// VoteArgs is the request of RequestVote.
 type VoteArgs struct{ Term, LastLogIndex int }
 
 // VoteReply is the reply to VoteArgs.
@@ -69,6 +73,13 @@ type VoteReply struct {
 
 func (r *toy) RequestVote(args *VoteArgs, reply *VoteReply) {
 	*reply = VoteReply{Term: args.Term + 1, VoteGranted: true}
+}
+
+// RequestVoteReply is a one-way RPC.
+func (r *toy) RequestVoteReply(*VoteReply, *struct{}) {
+	if r.onNotify != nil {
+		r.onNotify()
+	}
 }
 
 func (r *toy) GetState() (int, bool) {
@@ -227,7 +238,6 @@ func TestFailuresBecomeFaultsWithSourceLines(t *testing.T) {
 		"double lock":    {protocol.Deadlock, func(r *toy) { r.mu.Lock(); r.mu.Lock() }},
 		"missing unlock": {protocol.Deadlock, func(r *toy) { r.mu.Lock() }},
 		"locked send":    {protocol.Deadlock, func(r *toy) { r.mu.Lock(); make(chan int) <- 1 }},
-		"second lock":    {protocol.Deadlock, func(*toy) { var m host.Mutex; m.Lock(); m.Lock() }},
 		"endless loop": {protocol.BusyLoop, func(r *toy) {
 			for r.mu.Lock(); ; {
 				host.Loop()
@@ -532,11 +542,11 @@ func TestGuessesAreSeparateFromStateAndDroppedWhenWrong(t *testing.T) {
 	}))
 	reply := n.propose()
 	wantJSON(t, reply.State, `{"role":"notLeader","term":0}`)
-	wantJSON(t, reply.Inferred, `{"votedFor":3,"log":{"entries":[{"term":1,"command":"x"}]}}`)
+	wantJSON(t, reply.Inferred, `{"role":"follower","votedFor":3,"log":{"entries":[{"term":1,"command":"x"}]}}`)
 	if !slices.Contains(reply.Variables, protocol.Variable{Name: "rf.log", Value: "[{0 nil} {1 x}]"}) {
 		t.Errorf("the variables are %v", reply.Variables)
 	}
-	wantJSON(t, n.propose().Inferred, `{"votedFor":3}`)
+	wantJSON(t, n.propose().Inferred, `{"role":"follower","votedFor":3}`)
 }
 
 type declaringToy struct{ *toy }
@@ -588,4 +598,126 @@ func TestAProbeSaysWhereEachGoroutineWaits(t *testing.T) {
 		"host_test.go a sleep 1 false 100 1080000000",
 		"host_test.go an RPC 2 false 100 0",
 	}))
+}
+
+// notify sends a one-way RPC to the second peer.
+func (r *toy) notify(method string, args any) {
+	host.Go(func() { r.peers[1].Call("Raft."+method, args, &struct{}{}) })
+}
+
+func TestAStuckLockIsADeadlockOnlyIfTheNodeStopsResponding(t *testing.T) {
+	leak := func(m *host.Mutex) {
+		host.Go(func() { m.Lock(); host.Go(m.Lock); host.Go(m.Lock); host.AfterFunc(0, m.Lock) })
+	}
+	n := start(t, 1, newGlue(func(r *toy) {
+		m := new(host.Mutex)
+		leak(m)
+		r.onNotify = m.Lock
+		r.notify("RequestVoteReply", &VoteReply{})
+	}))
+	reply := n.propose()
+	if reply.Fault != nil || reply.ElapsedMs != 0 {
+		t.Fatalf("leaked goroutines gave %s", toJSON(reply))
+	}
+	receive := protocol.Request{Op: protocol.Receive, From: 2, Payload: reply.Messages[0].Payload}
+	wantJSON(t, n.do(receive).Fault, "null")
+	if fault := n.do(receive).Fault; fault == nil || fault.Kind != protocol.Deadlock {
+		t.Errorf("a second blocked handler gave %s, want a deadlock", toJSON(fault))
+	}
+	fault := start(t, 1, newGlue(func(*toy) { var m host.Mutex; m.Lock(); m.Lock() })).propose().Fault
+	if fault == nil || fault.Kind != protocol.Deadlock || !strings.HasPrefix(fault.Stack[0], "host_test.go:") {
+		t.Errorf("a blocked call of Start gave %s, want a deadlock in this file", toJSON(fault))
+	}
+}
+
+func TestOrdersThatGoLeavesOpenVaryWithTheSeed(t *testing.T) {
+	both := func(first func(), log func(any)) {
+		for i := range 2 {
+			host.Go(func() { first(); log(i) })
+		}
+	}
+	for name, code := range map[string]func(r *toy, log func(any)){
+		"map": func(_ *toy, log func(any)) {
+			m := map[int]bool{0: true, 1: true}
+			order := host.OrderMap(&m)
+			for key := range m {
+				order.Next(&key, nil)
+				log(key)
+			}
+		},
+		"sync.Map": func(_ *toy, log func(any)) {
+			var m host.Map
+			m.Store(0, true)
+			m.Store(1, true)
+			m.Range(func(key, _ any) bool { log(key); return true })
+		},
+		"parent and child": func(_ *toy, log func(any)) { host.Go(func() { log(0) }); log(1) },
+		"new goroutines":   func(_ *toy, log func(any)) { both(func() {}, log) },
+		"timers": func(_ *toy, log func(any)) {
+			host.AfterFunc(time.Millisecond, func() { log(0) })
+			host.AfterFunc(time.Millisecond, func() { log(1) })
+		},
+		"broadcast": func(r *toy, log func(any)) {
+			cond := host.NewCond(&r.mu)
+			both(func() { r.mu.Lock(); cond.Wait(); r.mu.Unlock() }, log)
+			host.AfterFunc(time.Millisecond, cond.Broadcast)
+		},
+		"lock hand-off": func(_ *toy, log func(any)) {
+			var m host.RWMutex
+			m.Lock()
+			host.Go(func() { m.RLock(); log(0); m.RUnlock() })
+			host.AfterFunc(time.Millisecond, func() { m.Lock(); log(1); m.Unlock() })
+			host.AfterFunc(2*time.Millisecond, m.Unlock)
+		},
+	} {
+		var order string
+		n := start(t, 1, newGlue(func(r *toy) { code(r, func(v any) { order += fmt.Sprint(v) }) }))
+		run := func(seed uint32) string {
+			order = ""
+			n.reset(1, seed)
+			n.propose()
+			n.tick(5)
+			return order
+		}
+		seen := map[string]bool{}
+		for seed := uint32(0); seed < 300 && len(seen) < 2; seed++ {
+			first := run(seed)
+			if seen[first] = true; run(seed) != first {
+				t.Errorf("%s: seed %d gave two orders", name, seed)
+			}
+		}
+		if !seen["01"] || !seen["10"] {
+			t.Errorf("%s: got only the orders %v", name, seen)
+		}
+	}
+}
+
+func TestAnRPCThatCarriesAnAnswerKeepsItsOwnName(t *testing.T) {
+	for method, args := range map[string]any{
+		"RequestVoteReply": &VoteReply{}, "HandleVote": &VoteReply{}, "AppendEntriesResponse": &VoteArgs{}, "SnapshotAck": &VoteArgs{},
+	} {
+		n := start(t, 1, newGlue(func(r *toy) { r.notify(method, args) }))
+		call := n.propose().Messages[0]
+		if call.View.Type != "" || call.Name != method {
+			t.Errorf("%s was sent as %s", method, toJSON(call))
+		}
+		if method == "RequestVoteReply" {
+			reply := n.do(protocol.Request{Op: protocol.Receive, From: 2, Payload: call.Payload}).Messages[0]
+			wantJSON(t, []any{reply.Name, reply.View}, `["the reply to RequestVoteReply",{}]`)
+		}
+	}
+}
+
+func TestVariablesShowRolesDurationsAndTimes(t *testing.T) {
+	glue := newGlue(func(r *toy) {
+		r.state++
+		r.timeout, r.heardAt = 1500*time.Millisecond, time.Date(2000, 1, 1, 0, 2, 3, 4e6, time.UTC)
+	})
+	glue.Roles = map[int64]string{0: "Follower", 1: "Candidate", 2: "Leader"}
+	n := start(t, 1, glue)
+	last := func(reply *protocol.Reply) string { return fmt.Sprint(reply.Variables[len(reply.Variables)-3:]) }
+	wantJSON(t, last(n.tick(1)), `"[{rf.state Follower} {rf.timeout 0s} {rf.heardAt unset}]"`)
+	wantJSON(t, last(n.propose()), `"[{rf.state Candidate} {rf.timeout 1.5s} {rf.heardAt 00:02:03.004}]"`)
+	// GetState says that the toy is not the leader.
+	wantJSON(t, last(n.propose()), `"[{rf.state 2} {rf.timeout 1.5s} {rf.heardAt 00:02:03.004}]"`)
 }

@@ -15,6 +15,7 @@ type lock struct {
 	exclusive bool
 	waiters   []waiter
 	writers   int        // writers is the number of waiters that want exclusive access.
+	writes    int        // writes counts the releases of exclusive access.
 	scheduler *scheduler // scheduler belongs to the last task that used the lock.
 }
 
@@ -43,8 +44,8 @@ func (l *lock) acquire(exclusive, block bool) bool {
 			t.yield()
 		}
 	}
-	// As in sync.RWMutex, a waiting writer blocks new readers.
-	for len(l.holders) > 0 && (exclusive || l.exclusive || l.writers > 0) {
+	// As in sync.RWMutex, a waiting writer blocks new readers, but not those that have already waited for a writer.
+	for writes := l.writes; len(l.holders) > 0 && (exclusive || l.exclusive || l.writers > 0 && l.writes == writes); {
 		if !block {
 			return false
 		}
@@ -99,6 +100,9 @@ func (l *lock) release(exclusive bool) {
 		owner.locks--
 	}
 	l.holders = slices.Delete(l.holders, i, i+1)
+	if exclusive {
+		l.writes++
+	}
 	for _, w := range l.waiters {
 		w.wake()
 	}

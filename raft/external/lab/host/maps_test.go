@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestMapOrderSortsKeysAndSkipsDeletedOnes(t *testing.T) {
+func TestMapOrderSkipsDeletedKeys(t *testing.T) {
 	original := map[string]int{"d": 4, "b": 2, "a": 1, "c": 3, "e": 5}
 	m := original
 	order := OrderMap(&m)

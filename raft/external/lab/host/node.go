@@ -329,7 +329,7 @@ func (s *instance) finish(began time.Time) *protocol.Reply {
 	reply.Fault = s.fault
 	if s.raft.IsValid() {
 		reply.Inferred = s.infer(reply)
-		reply.Variables = variables(s.raft)
+		reply.Variables = s.variables(reply.State.Role)
 	}
 	return reply
 }

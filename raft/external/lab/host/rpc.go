@@ -110,7 +110,9 @@ func (s *instance) send(to int, e envelope, value any, args reflect.Value) {
 	message := protocol.Message{To: to, Payload: e.String(), Name: e.name(), Reply: e.reply}
 	if e.reply {
 		message.Name += "Reply"
-		message.View = viewReply(e.name(), args, reflect.ValueOf(value))
+		if message.View = viewReply(e.name(), args, reflect.ValueOf(value)); message.View.Type == "" {
+			message.Name = "the reply to " + e.name() // A method can have the name with the suffix.
+		}
 	} else {
 		message.View = viewCall(e.name(), reflect.ValueOf(value))
 	}
@@ -147,7 +149,7 @@ func (s *instance) deliver(from int, e envelope) {
 		waitForTurn()
 		e.reply = true
 		s.send(from, e, reply.Interface(), args)
-	})
+	}).isHandler = true
 }
 
 func isHandler(method reflect.Value) bool {

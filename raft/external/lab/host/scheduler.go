@@ -41,7 +41,7 @@ type scheduler struct {
 	fault   *protocol.Fault
 	// order makes scheduling decisions, and random serves the solution's random numbers.
 	order, random *rand.Rand
-	// preempt lets another task run before a task takes a lock.
+	// preempt lets another task run before a task takes a lock, or after it starts a goroutine.
 	preempt     bool
 	allowDelays bool
 	delays      []*delay
@@ -57,6 +57,7 @@ type task struct {
 	blockedOn  *lock // blockedOn is the lock for which the task waits.
 	iterations int   // iterations counts loop iterations since the task last blocked.
 	background bool  // background means that the solution started the goroutine.
+	isHandler  bool  // isHandler means that the goroutine handles an RPC.
 	exited     bool
 	resumedAt  time.Time     // resumedAt is the time at which the task last ran.
 	timeout    time.Duration // timeout is the argument of the task's call of Sleep or After since then, or 0.

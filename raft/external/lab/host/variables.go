@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"raftplay/raft/external/protocol"
 )
@@ -16,12 +17,26 @@ const (
 	maxText     = 40
 )
 
-// variables returns the fields of the solution's Raft struct that hold plain data.
-func variables(raft reflect.Value) []protocol.Variable {
-	return appendVariables(nil, "rf.", indirect(raft), 0)
+// variables returns the fields of the solution's Raft struct that hold plain data. It shows the role by
+// the name of its constant, unless that name contradicts the reported role.
+func (s *instance) variables(reported string) []protocol.Variable {
+	var roleName string
+	field := role.in(s.raft)
+	if n, ok := toInt(field); ok {
+		roleName = s.glue.Roles[n]
+	}
+	if reported != "" && (reported == "leader") != strings.Contains(strings.ToLower(roleName), "lead") {
+		roleName = ""
+	}
+	return appendVariables(nil, "rf.", indirect(s.raft), 0, func(v reflect.Value) string {
+		if roleName != "" && v.CanAddr() && field.CanAddr() && v.UnsafeAddr() == field.UnsafeAddr() {
+			return roleName
+		}
+		return format(v)
+	})
 }
 
-func appendVariables(list []protocol.Variable, prefix string, v reflect.Value, depth int) []protocol.Variable {
+func appendVariables(list []protocol.Variable, prefix string, v reflect.Value, depth int, format func(reflect.Value) string) []protocol.Variable {
 	if v.Kind() != reflect.Struct {
 		return list
 	}
@@ -32,7 +47,7 @@ func appendVariables(list []protocol.Variable, prefix string, v reflect.Value, d
 		switch {
 		case inner == t || inner.Name() == "Persister" || inner.Name() == "Raft":
 		case inner.Kind() == reflect.Struct && inner.PkgPath() == t.PkgPath() && depth < 2:
-			list = appendVariables(list, prefix+field.Name+".", indirect(v.Field(i)), depth+1)
+			list = appendVariables(list, prefix+field.Name+".", indirect(v.Field(i)), depth+1, format)
 		case isPlain(field.Type, t.PkgPath(), 0):
 			list = append(list, protocol.Variable{Name: prefix + field.Name, Value: format(v.Field(i))})
 		}
@@ -49,7 +64,7 @@ func isPlain(t reflect.Type, pkg string, depth int) bool {
 	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
 		return depth < maxDepth && isPlain(t.Elem(), pkg, depth+1)
 	case reflect.Struct:
-		return t.PkgPath() == pkg && t.Name() != "Persister" || t.PkgPath() == "sync/atomic"
+		return t.PkgPath() == pkg && t.Name() != "Persister" || t.PkgPath() == "sync/atomic" || t == reflect.TypeFor[time.Time]()
 	case reflect.Interface:
 		return t.NumMethod() == 0
 	default:
@@ -61,6 +76,12 @@ func isPlain(t reflect.Type, pkg string, depth int) bool {
 func format(v reflect.Value) string { return string(appendValue(nil, v, 0)) }
 
 func appendValue(b []byte, v reflect.Value, depth int) []byte {
+	switch v := indirect(v); {
+	case v.Kind() == reflect.Int64 && v.Type() == reflect.TypeFor[time.Duration]():
+		return append(b, time.Duration(v.Int()).String()...)
+	case v.CanAddr() && v.Type() == reflect.TypeFor[time.Time]():
+		return appendTime(b, *(*time.Time)(v.Addr().UnsafePointer()))
+	}
 	if n, ok := toInt(v); ok {
 		return strconv.AppendInt(b, n, 10)
 	}
@@ -100,6 +121,17 @@ func appendValue(b []byte, v reflect.Value, depth int) []byte {
 	default:
 		return append(b, '_')
 	}
+}
+
+// appendTime formats a time on the node's clock, with the date only if it is not today's.
+func appendTime(b []byte, t time.Time) []byte {
+	switch t = t.UTC(); {
+	case t.IsZero():
+		return append(b, "unset"...)
+	case t.Truncate(24 * time.Hour).Equal(time.Now().Truncate(24 * time.Hour)):
+		return t.AppendFormat(b, "15:04:05.000")
+	}
+	return t.AppendFormat(b, time.DateTime)
 }
 
 // appendList formats a list of n elements between the two characters of brackets. It shows only the

@@ -2,6 +2,7 @@ package host
 
 import (
 	"reflect"
+	"regexp"
 	"strings"
 
 	"raftplay/raft/external/protocol"
@@ -18,14 +19,20 @@ var (
 	snapshotIndex = newPattern(`(last)?(included?|snapshot|snap)(last|included?|log)*(index|idx)`, isInteger)
 	snapshotTerm  = newPattern(`(last)?(included?|snapshot|snap)(last|included?|log)*term`, isInteger)
 	accepted      = newPattern(`.*(grant|succe).*|ok|accept(ed)?|voted?`, isBool)
+	preVote       = newPattern(`(is)?prevote`, isBool)
 	entrySlice    = newPattern(`.*`, isEntrySlice)
 )
 
-// messageType returns the paper's name for an RPC, or "" if it is unrecognizable.
+// answerName matches the name of a one-way RPC that carries the answer to another RPC.
+var answerName = regexp.MustCompile(`(?i:reply|replies|resp|rsp|result|answer|grant|reject|callback)|Ack|ACK|Res$|Ret$`)
+
+// messageType returns the paper's name for an RPC, or "" if it is unrecognizable or is not a request.
 func messageType(method string, args reflect.Value) string {
 	name := strings.ToLower(method)
-	switch {
-	case strings.Contains(name, "prevote"):
+	switch isPreVote := preVote.in(args); {
+	case answerName.MatchString(method), accepted.in(args).IsValid():
+		return ""
+	case strings.Contains(name, "prevote"), isPreVote.IsValid() && isPreVote.Bool():
 		return "PreVote"
 	case strings.Contains(name, "vote"):
 		return "RequestVote"
@@ -54,7 +61,8 @@ func viewCall(method string, args reflect.Value) *protocol.View {
 
 func viewReply(method string, args, reply reflect.Value) *protocol.View {
 	view := &protocol.View{Term: optionalUint(messageTerm.in(reply))}
-	if name := messageType(method, args); name != "" {
+	// The reply to a one-way RPC has no fields.
+	if name, fields := messageType(method, args), indirect(reply); name != "" && fields.Kind() == reflect.Struct && fields.NumField() > 0 {
 		view.Type = name + "Reply"
 	}
 	if field := accepted.in(reply); field.IsValid() {
