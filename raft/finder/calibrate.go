@@ -41,6 +41,7 @@ func (s *search) calibrate() error {
 	s.result.Passed = append(s.result.Passed, "Elects a leader")
 	s.reportCount(Calibrating, 1, parts)
 	s.calibrateReplication(r)
+	s.calibrateMoves()
 	s.reportCount(Calibrating, 2, parts)
 	s.calibratePersistence()
 	s.reportCount(Calibrating, 3, parts)

@@ -117,6 +117,22 @@ func (r *run) hold(from, to raft.NodeID) {
 	}
 }
 
+// delayed makes some moves, and holds the messages that they create.
+func (r *run) delayed(moves func()) {
+	start := r.lastID
+	moves()
+	for i, m := range r.inFlight {
+		r.inFlight[i].held = m.held || m.id > start
+	}
+}
+
+// unheard makes some moves, and drops the messages that they create.
+func (r *run) unheard(moves func()) {
+	start := r.lastID
+	moves()
+	r.performOnAll(doDrop, func(m message) bool { return m.id > start && !m.held })
+}
+
 // release delivers the held messages from one node to another.
 func (r *run) release(from, to raft.NodeID) { r.performOnAll(doDeliver, onLink(from, to, true)) }
 
@@ -131,46 +147,13 @@ func (r *run) resetLinks(hub raft.NodeID, peers []raft.NodeID) filter {
 	return func(m message) bool { return linked(m) && m.term >= term }
 }
 
-// elect tries to make a candidate leader with the votes of the given nodes, and stops as soon as it
-// wins. The new leader's first messages stay in flight.
-func (r *run) elect(candidate raft.NodeID, voters ...raft.NodeID) {
-	for _, voter := range voters {
-		if r.isLeader(candidate) && r.term(voter) > r.term(candidate) {
-			r.depose(candidate, voter)
-		}
-	}
-	hasWon := func() bool { return r.isLeader(candidate) }
-	for attempt := 0; attempt < 3 && !hasWon(); attempt++ {
-		if !r.keepDelayed {
-			r.dropBetween(candidate, voters...)
-		}
-		linked, start := between(candidate, voters...), r.lastID
-		r.fireTimer(candidate)
-		r.deliverUntil(func(m message) bool { return linked(m) && m.id > start }, maxDeliveries, hasWon)
-	}
-	r.expect(hasWon() || !r.isMajority(voters), "%s was not elected by %s", candidate, raft.SetOf(voters...))
-}
-
 // isMajority reports whether a node and the given peers are a majority.
 func (r *run) isMajority(peers []raft.NodeID) bool { return 2*(len(peers)+1) > r.all.Len() }
-
-// depose makes a leader learn the later term of another node.
-func (r *run) depose(leader, other raft.NodeID) {
-	hasSteppedDown := func() bool { return !r.isLeader(leader) }
-	// Some implementations do not reply to a message from an earlier term, so the other node may have
-	// to send the first message.
-	for _, id := range []raft.NodeID{leader, other} {
-		if r.isLeader(leader) {
-			r.dropBetween(leader, other)
-			r.fireTimer(id)
-			r.deliverUntil(between(leader, other), maxDeliveries, hasSteppedDown)
-		}
-	}
-}
 
 // sendEntries makes the followers store the leader's log, and stops before a heartbeat tells them what has
 // been committed.
 func (r *run) sendEntries(leader raft.NodeID, followers ...raft.NodeID) {
+	followers = r.withAllies(leader, followers)
 	for round, isRejected := 0, true; round < 10 && isRejected && r.isLeader(leader); round++ {
 		linked, start := r.resetLinks(leader, followers), len(r.steps)
 		r.fireTimer(leader)
@@ -203,15 +186,15 @@ func (r *run) electAndCommit(count int, leader raft.NodeID, followers ...raft.No
 	r.commit(count, leader, followers...)
 }
 
-// letApply lets a little time pass on the nodes, if they need that to apply committed entries.
+// letApply lets the nodes apply committed entries, if they do not do so at once. A little time passes, and a
+// leader that advances its commit index only at a heartbeat sends one, which is lost.
 func (r *run) letApply(ids ...raft.NodeID) {
 	for _, id := range ids {
+		if r.search.commitsLate && r.isLeader(id) && r.oracle.nodes[id].applied < r.oracle.lastAccepted {
+			r.unheard(func() { r.fireTimer(id) })
+		}
 		if r.search.appliesLate {
 			r.perform(Move{Do: doTick, Node: id, Amount: pollMs})
 		}
 	}
 }
-
-// takeOver lets a node try to become leader and to overwrite the other logs with its own. That
-// turns a committed entry that is missing from a majority into a visible violation.
-func (r *run) takeOver(id raft.NodeID) { r.electAndCommit(1, id, r.all.Without(id).IDs()...) }

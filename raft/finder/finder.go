@@ -1,8 +1,8 @@
 // Package finder searches for bugs in another Raft implementation by running it in the simulator.
 //
 // [Check] first calibrates, to learn which parts of Raft the implementation has. It then runs
-// targeted schedules, random schedules and a model checker. It shrinks each problem that it finds,
-// and replays it on fresh nodes before it reports it.
+// targeted schedules, their variations, random schedules and a model checker. It shrinks each problem
+// that it finds, and replays it on fresh nodes before it reports it.
 //
 // Verdicts depend only on externally visible behavior, which consists of the state that a node
 // reports, the commands that it accepts and applies, its messages and its faults. They never depend
@@ -73,6 +73,7 @@ const (
 	Calibrating Phase = "Calibration"
 	Retrying    Phase = "Saved findings"
 	Targeted    Phase = "Targeted schedules"
+	Variations  Phase = "Variations"
 	Random      Phase = "Random schedules"
 	ModelCheck  Phase = "Model checker"
 	Shrinking   Phase = "Shrinking"
@@ -110,6 +111,7 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 	s.retrySaved()
 	if s.result.Features.Elections {
 		s.runTargeted()
+		s.runVariations()
 		s.runRandom()
 		s.checkModel()
 	}
@@ -121,6 +123,8 @@ const (
 	// randomShare is the fraction of the budget at which random schedules end and the model checker
 	// starts.
 	randomShare = 0.85
+	// variationShare is the fraction that variations get of the budget that they share with random schedules.
+	variationShare = 0.6
 	// overdueShare is the fraction of the time budget after which even shrinking and unfinished
 	// schedules stop.
 	overdueShare = 1.5
@@ -143,6 +147,8 @@ type search struct {
 	isCalibrated      bool
 	canTick, canRead  bool
 	appliesLate       bool // appliesLate is true if a node applies committed entries only after some time has passed.
+	commitsLate       bool // commitsLate is true if a leader advances its commit index only at its next heartbeat.
+	isSticky          bool // isSticky is true if a node refuses votes or pre-votes while it knows a leader.
 	restoresSnapshots bool // restoresSnapshots is true if a restarting node reports its stored snapshot.
 
 	examined     map[string]bool // examined holds the signatures of the problems that have been shrunk.
@@ -334,7 +340,9 @@ func (s *search) playTargeted(t targetedSchedule, seed uint64) {
 		s.playWithDelays(t, seed)
 	} else if r := s.start(t.nodes, seed); r != nil {
 		s.result.Schedules++
-		s.play(t, r)
+		if s.play(t, r); t.needs&longLogs == 0 && r.isActive() {
+			s.addVariations(t, r)
+		}
 		for _, ending := range r.endings(t) {
 			s.conclude(t, ending)
 		}

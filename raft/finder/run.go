@@ -104,6 +104,11 @@ type run struct {
 	err      error  // err is the failure of a host that ended the run.
 	missed   string // missed is the first reason that the run did not go as its schedule expected.
 
+	// A variation calls insert after insertAfter steps. hasAllies is true if it runs a schedule for three nodes on five.
+	insert      func(*run)
+	insertAfter int
+	hasAllies   bool
+
 	livenessTimeoutMs int64 // livenessTimeoutMs, if not zero, shortens the liveness check.
 	// livenessStepLimit, if not zero, replaces maxLivenessSteps.
 	livenessStepLimit int
@@ -239,6 +244,7 @@ func (r *run) execute(s step) {
 	if interval > 0 && len(s.after.Applied) > 0 && node.applied >= node.snapshot+interval {
 		r.snapshot(s.node)
 	}
+	r.insertIfDue()
 }
 
 // collectMessages adds the messages that s created to the messages in flight.

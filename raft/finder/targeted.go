@@ -52,7 +52,7 @@ const (
 
 var targetedSchedules = []targetedSchedule{
 	{votesOnce, 3, elections, func(r *run) { // Two candidates ask the same voter.
-		r.fireTimer(n1, n3)
+		r.campaign(n1, n3)
 		r.hold(n3, n2)
 		r.deliver(n1, n2)
 		r.release(n3, n2)
@@ -60,7 +60,7 @@ var targetedSchedules = []targetedSchedule{
 		r.deliver(n2, n3)
 	}},
 	{votesOnce, 3, elections, func(r *run) { // The loser's request arrives after the winner's heartbeat.
-		r.fireTimer(n3)
+		r.campaign(n3)
 		r.hold(n3, n1)
 		r.hold(n3, n2)
 		r.elect(n1, n2)
@@ -72,7 +72,7 @@ var targetedSchedules = []targetedSchedule{
 		r.deliver(n1, n3)
 	}},
 	{votesOnce, 3, elections, func(r *run) { // The request reaches a leader that has lost contact with its followers.
-		r.fireTimer(n3)
+		r.campaign(n3)
 		r.hold(n3, n1)
 		r.elect(n1, n2)
 		for i := 0; i < 10 && r.search.canTick && r.isLeader(n1); i++ {
@@ -82,8 +82,24 @@ var targetedSchedules = []targetedSchedule{
 		r.release(n3, n1)
 		r.deliver(n1, n3)
 	}},
+	{votesOnce, 3, elections, func(r *run) { // The voter learns the term from a reply, before either request arrives.
+		r.campaign(n2)
+		r.hold(n2, n1)
+		for range 2 { // The first round takes the candidates to the voter's term.
+			r.dropBetween(n2, n1, n3)
+			r.dropBetween(n1, n3)
+			r.campaign(n1, n3)
+		}
+		r.hold(n1, n2)
+		r.release(n2, n1)
+		r.deliver(n1, n2)
+		r.release(n1, n2)
+		r.deliver(n3, n2)
+		r.deliver(n2, n1)
+		r.deliver(n2, n3)
+	}},
 	{votesOnce, 5, elections, func(r *run) { // Candidates step down and are then asked for their votes.
-		r.fireTimer(n2, n5)
+		r.campaign(n2, n5)
 		r.hold(n5, n2)
 		r.hold(n5, n3)
 		r.dropBetween(n2, n1, n3, n4, n5)
@@ -94,24 +110,24 @@ var targetedSchedules = []targetedSchedule{
 		r.exchange(n5, n2, n3)
 	}},
 	{countsVotes, 3, elections, func(r *run) { // A vote arrives one term late.
-		r.fireTimer(n1)
+		r.campaign(n1)
 		r.deliver(n1, n2)
 		r.hold(n2, n1)
-		r.fireTimer(n1, n3)
+		r.campaign(n1, n3)
 		r.elect(n3, n2)
 		r.release(n2, n1)
 	}},
 	{countsVotes, 5, elections, func(r *run) { // One voter answers twice.
-		r.fireTimer(n1)
+		r.campaign(n1)
 		r.performOnAll(doDuplicate, onLink(n1, n2, false))
 		r.exchange(n1, n2)
 		r.elect(n5, n3, n4)
 	}},
 	{countsVotes, 5, elections, func(r *run) { // A candidate repeats its request, because the vote is late.
-		r.fireTimer(n1)
+		r.campaign(n1)
 		r.deliver(n1, n2)
 		r.hold(n2, n1)
-		r.fireTimer(n1)
+		r.campaign(n1)
 		r.exchange(n1, n2)
 		r.release(n2, n1)
 		r.elect(n5, n3, n4)
@@ -228,7 +244,7 @@ var targetedSchedules = []targetedSchedule{
 	{commitsOwnTerm, 3, replication, func(r *run) { playFigure8(r, 1) }},
 	{commitsOwnTerm, 3, replication | longLogs, func(r *run) { playFigure8(r, batchEntries) }},
 	{keepsVote, 3, persistence, func(r *run) { // A voter and then a leader restart before a second request.
-		r.fireTimer(n3)
+		r.campaign(n3)
 		r.hold(n3, n1)
 		r.hold(n3, n2)
 		r.elect(n1, n2)

@@ -43,6 +43,9 @@ type evidence struct {
 	isReached bool   // isReached is true if a schedule reached its situation.
 	missed    string // missed is the first reason that a schedule did not.
 	doubt     string // doubt is the first reason that the rule cannot pass, however many schedules reached their situations.
+
+	variations []variation // variations holds the variations that have not been played, by rank.
+	steps      int         // steps is the number of steps that the others took.
 }
 
 // expect confirms that a schedule is on the way to its situation. If holds is false, the run goes on, but it
