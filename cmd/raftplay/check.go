@@ -110,11 +110,13 @@ func (o *checkOptions) run(ctx context.Context, cmd *cli.Command) error {
 	if err := o.validate(cmd); err != nil {
 		return err
 	}
-	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
+	ctx, stop := watchInterrupts(ctx)
 	defer stop()
 	defer o.playground.close()
 	r, err := o.check(ctx, cmd.ErrWriter, func(string) {})
-	if err != nil {
+	if err != nil && ctx.Err() != nil {
+		return errors.New("the check was interrupted")
+	} else if err != nil {
 		return err
 	}
 	if err := o.print(r, cmd.Writer); err != nil {
@@ -126,6 +128,23 @@ func (o *checkOptions) run(ctx context.Context, cmd *cli.Command) error {
 		}
 	}
 	return exitWith(map[report.Outcome]int{report.NoViolation: exitOK, report.Violated: exitFailure, report.Incomplete: exitUsage}[r.Outcome])
+}
+
+// watchInterrupts returns a context that the first Ctrl+C or SIGTERM cancels, which kills the build and
+// the nodes. The second one ends the program, after a moment in which a canceled build can delete its files.
+func watchInterrupts(ctx context.Context) (_ context.Context, stop func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	signals := make(chan os.Signal, 2)
+	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
+	go func() {
+		<-signals
+		cancel()
+		if _, ok := <-signals; ok {
+			time.Sleep(300 * time.Millisecond)
+			os.Exit(exitUsage)
+		}
+	}()
+	return ctx, func() { signal.Stop(signals); close(signals) }
 }
 
 // check builds the implementation and checks it once. It prints its progress to log, and also

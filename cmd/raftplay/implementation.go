@@ -6,10 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
+	"os/signal"
 	"slices"
 	"strings"
 	"sync"
+	"syscall"
 
 	"github.com/kballard/go-shellquote"
 	"github.com/urfave/cli/v3"
@@ -84,7 +87,8 @@ type nodeSource struct {
 }
 
 // openNodes returns the source of the selected implementation's nodes, after building the
-// implementation if necessary. If a process fails, its last output is written to stderr.
+// implementation if necessary. If a process fails, its last output is written to stderr. The
+// processes end when ctx is done.
 func (o *implementationOptions) openNodes(ctx context.Context, stderr io.Writer) (*nodeSource, error) {
 	var command process.Command
 	name, err := "program", o.validate()
@@ -94,7 +98,9 @@ func (o *implementationOptions) openNodes(ctx context.Context, stderr io.Writer)
 		command, err = parseCommand(o.command)
 	case o.labDir != "":
 		name = "lab"
-		command, err = lab.Build(ctx, o.labDir)
+		buildCtx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM) // Ctrl+C must not leave the copy behind.
+		defer stop()
+		command, err = lab.Build(buildCtx, o.labDir)
 	case builtin.NodeConstructor(o.name) != nil:
 		return &nodeSource{name: o.name, newNode: builtin.NodeConstructor(o.name)}, nil
 	default:
@@ -103,7 +109,7 @@ func (o *implementationOptions) openNodes(ctx context.Context, stderr io.Writer)
 	if err != nil {
 		return nil, err
 	}
-	command.Strict = o.strict
+	command.Strict, command.Done = o.strict, ctx.Done()
 	failures := &failureLog{w: stderr, seen: map[string]bool{}, reasons: map[string][]string{}}
 	return &nodeSource{name: name, failures: failures, newNode: func() (protocol.Node, error) {
 		node, err := process.Start(command)
@@ -147,7 +153,7 @@ type failureLoggingNode struct {
 
 func (n failureLoggingNode) Handle(request *protocol.Request) (*protocol.Reply, error) {
 	reply, err := n.Node.Handle(request)
-	if failure, ok := errors.AsType[*process.Error](err); ok && len(failure.Debug) > 0 {
+	if failure, ok := errors.AsType[*process.Error](err); ok && len(failure.Debug) > 0 && !errors.Is(err, context.Canceled) {
 		n.log.add(request.Op, failure)
 	}
 	return reply, err

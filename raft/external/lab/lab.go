@@ -178,11 +178,14 @@ func (s *solution) compile(ctx context.Context, files tree, arguments ...string)
 // runGo runs the go command in dir and returns its combined output. It overrides the settings that
 // would select a workspace, another platform or the race detector.
 func runGo(ctx context.Context, dir string, arguments ...string) (string, error) {
-	command := exec.CommandContext(ctx, "go", arguments...)
+	command := exec.Command("go", arguments...)
 	command.Dir = dir
 	command.Env = append(command.Environ(), "GO111MODULE=on", "GOWORK=off", "GOFLAGS=-buildvcs=false", "GOOS=", "GOARCH=")
-	output, err := command.CombinedOutput()
-	return strings.TrimSpace(string(output)), err
+	command.Env = append(command.Env, "GOTMPDIR="+dir) // A killed go command does not delete its temporary files.
+	var output strings.Builder
+	command.Stdout, command.Stderr = &output, &output
+	err := process.Run(ctx, command)
+	return strings.TrimSpace(output.String()), err
 }
 
 // cacheEntry returns the directory for the program that is built from files. Its name is a hash of

@@ -3,6 +3,7 @@ package process
 import (
 	"bufio"
 	"bytes"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -67,7 +68,7 @@ func startChild(command Command) (*child, error) {
 		return nil, fmt.Errorf("cannot start the program: %w", err)
 	}
 	c.goroutines.Go(func() {
-		cmd.Wait()
+		waitForProcess(cmd)
 		c.group.kill()
 		close(c.exited)
 	})
@@ -197,7 +198,7 @@ func (c *child) readStderr() bool {
 // enforceLimits samples the resource usage until the process has exited. It measures wall-clock
 // time by counting samples, so that time during which the machine was asleep does not count.
 func (c *child) enforceLimits() {
-	limits := c.command.Limits
+	limits, done := c.command.Limits, c.command.Done
 	interval := min(sampleInterval, limits.CPUTime, limits.WallTime)
 	ticker := time.NewTicker(interval)
 	defer ticker.Stop()
@@ -211,6 +212,9 @@ func (c *child) enforceLimits() {
 			c.stdin.SetWriteDeadline(time.Now())
 			c.stdout.SetReadDeadline(time.Now().Add(5 * time.Second))
 			return
+		case <-done:
+			done = nil
+			c.abort(failuref(context.Canceled, "Raftplay is stopping"))
 		case <-ticker.C:
 		}
 		used := c.group.usage()

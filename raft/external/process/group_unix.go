@@ -19,8 +19,7 @@ import (
 
 // group is a session that consists of a child and its descendants. On Linux, it also includes the
 // descendants that have left the session, as daemons do. They are recognized by a marker in the
-// environment that they inherit. Making Raftplay a child subreaper (see prctl(2)) would also find
-// them, but only while Raftplay is running.
+// environment that they inherit. Unlike adopting them as orphans, that works even if Raftplay is killed.
 type group struct {
 	pid  int
 	kill func() // kill ends every process in the group. Only the first call has an effect.
@@ -60,17 +59,17 @@ func startGroup(cmd *exec.Cmd) (*group, error) {
 	watchdog.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // Ctrl-C must not end the watchdog.
 	input, err := watchdog.StdinPipe()
 	if err == nil {
-		err = watchdog.Start()
+		err = startProcess(watchdog)
 	}
 	if err != nil {
 		return nil, err
 	}
 	stopWatchdog := func() {
 		watchdog.Process.Kill()
-		watchdog.Wait()
+		waitForProcess(watchdog)
 	}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
-	if err := cmd.Start(); err != nil {
+	if err := startProcess(cmd); err != nil {
 		stopWatchdog()
 		return nil, err
 	}

@@ -39,7 +39,7 @@ func startGroup(cmd *exec.Cmd) (*group, error) {
 	_, err = windows.SetInformationJobObject(job, windows.JobObjectExtendedLimitInformation, uintptr(unsafe.Pointer(&limits)), uint32(unsafe.Sizeof(limits)))
 	if err == nil {
 		cmd.SysProcAttr = &syscall.SysProcAttr{CreationFlags: windows.CREATE_SUSPENDED | windows.CREATE_NO_WINDOW}
-		err = cmd.Start()
+		err = startProcess(cmd)
 	}
 	if err == nil {
 		if err = g.adopt(cmd.Process.Pid); err != nil {

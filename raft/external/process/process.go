@@ -8,9 +8,11 @@ package process
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"time"
 
 	"raftplay/raft/external/protocol"
@@ -25,6 +27,8 @@ type Command struct {
 	Limits Limits
 	// Strict rejects replies with fields that the protocol does not define. By default, they are ignored.
 	Strict bool
+	// Done, if not nil, is closed to end the process at once, even during a request.
+	Done <-chan struct{}
 }
 
 // Limits bounds the resources of a process and its children. A zero field selects the default.
@@ -62,7 +66,7 @@ var (
 
 // Error describes the failure of a process, which is no longer running.
 type Error struct {
-	Kind   error  // Kind is ErrExited, ErrHung, ErrFlood, ErrGarbage or ErrMemory.
+	Kind   error  // Kind is ErrExited, ErrHung, ErrFlood, ErrGarbage, ErrMemory or [context.Canceled].
 	Detail string // Detail gives the exit status, the limit or the mistake.
 	// Debug holds the last lines that the process printed, such as a stack trace or an invalid reply.
 	// They are private to the node's author, so the error's text does not include them.
@@ -90,6 +94,17 @@ func Start(command Command) (protocol.Node, error) {
 		return nil, err
 	}
 	return &node{command: command, child: child}, nil
+}
+
+// Run runs cmd like [exec.Cmd.Run], but ends it and its descendants as soon as ctx is done or Raftplay is killed.
+func Run(ctx context.Context, cmd *exec.Cmd) error {
+	group, err := startGroup(cmd)
+	if err != nil {
+		return err
+	}
+	defer group.kill()
+	defer context.AfterFunc(ctx, group.kill)()
+	return waitForProcess(cmd)
 }
 
 // node is a sequence of processes, of which at most one is running.

@@ -6,4 +6,5 @@ import "syscall"
 func init() {
 	descendants["process group"] = descendant{attributes: &syscall.SysProcAttr{Setpgid: true}}
 	descendants["daemon"] = descendant{attributes: &syscall.SysProcAttr{Setsid: true}, keepsEnvironment: true, forksTwice: true}
+	untraceable["daemon without an environment"] = descendant{attributes: &syscall.SysProcAttr{Setsid: true}, forksTwice: true}
 }

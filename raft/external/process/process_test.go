@@ -2,6 +2,7 @@ package process
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -44,6 +46,9 @@ type descendant struct {
 
 // descendants holds the kinds of process that must end with their node on this system.
 var descendants = map[string]descendant{"child": {}}
+
+// untraceable holds the kinds of process that end with the last node, but only if Raftplay is still running.
+var untraceable = map[string]descendant{}
 
 // spawn starts a process that holds a connection to address.
 func spawn(d descendant, address string) {
@@ -103,6 +108,10 @@ func serveRequests() {
 		case "allocate":
 			ballast = strings.Repeat("x", 96<<20)
 			continue
+		case "spawnUntraceable":
+			for _, d := range untraceable {
+				spawn(d, request.Payload)
+			}
 		case "spawn", "spawnAndReply":
 			for _, d := range descendants {
 				spawn(d, request.Payload)
@@ -270,6 +279,53 @@ func TestDescendantsEndWithTheNode(t *testing.T) {
 		node := startNode(t, testCommand())
 		handle(t, node, "spawnAndReply", address)
 		expectExits(len(descendants), func() { end(node) })
+	}
+}
+
+func TestUntraceableDaemonsEndWithTheLastNode(t *testing.T) {
+	address, expectExits := listen(t)
+	node, other := startNode(t, testCommand()), startNode(t, testCommand())
+	bystander := exec.Command(testCommand().Path)
+	bystander.Env = testCommand().Env
+	input, _ := bystander.StdinPipe()
+	if err := bystander.Start(); err != nil {
+		t.Fatal(err)
+	}
+	handle(t, node, "spawnUntraceable", address)
+	expectExits(len(untraceable), func() {
+		node.Close()
+		handle(t, other, protocol.Tick, "")
+		other.Close()
+	})
+	input.Close()
+	if err := bystander.Wait(); err != nil {
+		t.Errorf("a child that is not a node did not end by itself: %v", err)
+	}
+}
+
+func TestCancellationEndsAHungProcessAndItsDescendants(t *testing.T) {
+	for _, run := range []func(ctx context.Context, address string){
+		func(ctx context.Context, address string) {
+			command := testCommand()
+			command.Done = ctx.Done()
+			if _, err := startNode(t, command).Handle(&protocol.Request{Op: "spawn", Payload: address}); !errors.Is(err, context.Canceled) {
+				t.Errorf("the request returned %v", err)
+			}
+		},
+		func(ctx context.Context, address string) {
+			cmd := exec.Command(testCommand().Path)
+			cmd.Env, cmd.Stdin = testCommand().Env, strings.NewReader(fmt.Sprintf(`{"op":"spawn","payload":%q}`, address))
+			if Run(ctx, cmd) == nil {
+				t.Error("a canceled command succeeded")
+			}
+		},
+	} {
+		address, expectExits := listen(t)
+		ctx, cancel := context.WithCancel(t.Context())
+		var running sync.WaitGroup
+		running.Go(func() { run(ctx, address) })
+		expectExits(1+len(descendants), cancel)
+		running.Wait()
 	}
 }
 

@@ -32,13 +32,20 @@ func addUsage(total *usage, pid int) {
 	const clockTick = 10 * time.Millisecond // Linux reports times in this unit on every architecture that Go supports.
 	total.cpuTime += time.Duration(int(stat.UTime+stat.STime)+stat.CUTime+stat.CSTime) * clockTick
 	total.memoryBytes += int64(stat.RSS) * int64(os.Getpagesize())
+	for _, child := range listChildren(pid) {
+		addUsage(total, child)
+	}
+}
+
+func listChildren(pid int) (pids []int) {
 	files, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/children", pid))
 	for _, file := range files {
 		children, _ := os.ReadFile(file)
 		for field := range strings.FieldsSeq(string(children)) {
 			if child, err := strconv.Atoi(field); err == nil {
-				addUsage(total, child)
+				pids = append(pids, child)
 			}
 		}
 	}
+	return pids
 }
