@@ -73,8 +73,8 @@ func (s *Server) routes() chi.Router {
 	r := chi.NewRouter()
 	r.Use(guard.CommonHeaders, guard.LimitKeepAlive, s.logRequests, s.recoverHandlerPanics)
 	r.Use(guard.ResolveClientIP(s.BehindProxy, s.Log), s.Hosts.CheckOrigin, middleware.GetHead, s.identifyMember, s.guard.LimitRequests)
-	if s.RunsProgram {
-		r.Use(guard.RejectOtherSites)
+	if s.Token != "" {
+		r.Use(guard.RequireToken(s.Token))
 	}
 	r.Get("/healthz", s.serveHealth)
 	r.Method(http.MethodGet, "/metrics", promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{}))

@@ -51,9 +51,9 @@ type Options struct {
 	// Implementation, if not nil, is used by a new cluster whose settings name no implementation,
 	// profile or rules. It must be registered with package engine.
 	Implementation engine.Implementation
-	// RunsProgram indicates that requests can drive an external program, so that the server must
-	// reject every request that another site initiates.
-	RunsProgram bool
+	// Token, if not empty, is the secret that every API request must carry. It must be set if requests
+	// can drive an external program or read its report. See [guard.RequireToken].
+	Token string
 	// Checker provides the report of "raftplay check" and may be nil.
 	Checker Checker
 	// Children runs the untrusted work of all clients except the local user. If it is nil, that work

@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -42,8 +43,8 @@ func runProgram(t *testing.T, stdin string, args ...string) (out, stderr string,
 	return o.String(), e.String(), cmd.ProcessState.ExitCode()
 }
 
-// startProgramServer starts a server with args in a new process and returns its URL.
-func startProgramServer(t *testing.T, args ...string) string {
+// startProgramServer starts a server with args in a new process and returns its URL, and the query that holds its token.
+func startProgramServer(t *testing.T, args ...string) (address, query string) {
 	cmd := exec.Command(executable(t), append([]string{"serve", "--addr", "127.0.0.1:0"}, args...)...)
 	stdout, _ := cmd.StdoutPipe()
 	if err := cmd.Start(); err != nil {
@@ -54,11 +55,11 @@ func startProgramServer(t *testing.T, args ...string) string {
 		cmd.Wait()
 	})
 	line, _ := bufio.NewReader(stdout).ReadString('\n')
-	address, ok := strings.CutPrefix(strings.TrimSpace(line), "Raftplay is running at ")
-	if !ok {
+	match := regexp.MustCompile(`^Raftplay is running at (\S+)/(\?token=\w{26})#/playground\n`).FindStringSubmatch(line)
+	if match == nil {
 		t.Fatalf("the first line of output is %q, want the server's URL", line)
 	}
-	return address
+	return match[1], match[2]
 }
 
 // sendJSON sends body, if it is not nil, with headers that are given as name and value pairs.
@@ -195,7 +196,7 @@ func TestImplementationFlagsAreValidated(t *testing.T) {
 
 func TestServerWithProgram(t *testing.T) {
 	testenv.SkipIfShort(t)
-	address := startProgramServer(t, "--exec", pythonNode(t))
+	address, token := startProgramServer(t, "--exec", pythonNode(t))
 
 	t.Run("starts new sessions on it", func(t *testing.T) {
 		for body, want := range map[string]bool{
@@ -205,25 +206,48 @@ func TestServerWithProgram(t *testing.T) {
 			`{"scenario":"first-election"}`:       false,
 		} {
 			var keys struct{ Session, Key string }
-			_, created := sendJSON(t, "POST", address+"/api/sessions", json.RawMessage(body))
+			_, created := sendJSON(t, "POST", address+"/api/sessions"+token, json.RawMessage(body))
 			json.Unmarshal([]byte(created), &keys)
-			status, text := sendJSON(t, "GET", address+"/api/sessions/"+keys.Session, nil, "Authorization", "Bearer "+keys.Key)
+			status, text := sendJSON(t, "GET", address+"/api/sessions/"+keys.Session+token, nil, "Authorization", "Bearer "+keys.Key)
 			if status != http.StatusOK || strings.Contains(text, `"implementation":"program"`) != want || strings.Contains(text, "node.py") {
 				t.Errorf("%s: %s, then status %d: %.500s", body, created, status, text)
 			}
 		}
 	})
 
+	t.Run("rejects other users", func(t *testing.T) {
+		var keys struct{ Session, Key string }
+		_, created := sendJSON(t, "POST", address+"/api/sessions"+token, struct{}{})
+		json.Unmarshal([]byte(created), &keys)
+		session := "/api/sessions/" + keys.Session
+		for _, route := range [][2]string{{"GET", "/api/report"}, {"HEAD", "/api/report"}, {"GET", "/%61pi/report"}, {"POST", "/api/report/rerun"},
+			{"POST", "/api/sessions"}, {"POST", "/api/play"}, {"POST", "/api/classes"}, {"GET", "/api/local-scenarios"}, {"GET", session}, {"GET", session + "/live"}} {
+			for _, query := range []string{"", "?token=", token[:len(token)-1], token + "A"} {
+				if status, _ := sendJSON(t, route[0], address+route[1]+query, nil, "Authorization", "Bearer "+keys.Key); status != http.StatusForbidden {
+					t.Errorf("%s with the query %q: status %d", route, query, status)
+				}
+			}
+		}
+		secret := strings.TrimPrefix(token, "?token=")
+		if _, page := sendJSON(t, "GET", address+"/", nil); strings.Contains(page, secret) {
+			t.Error("the home page reveals the token")
+		}
+		// The file that opens the browser counts as another site.
+		if _, page := sendJSON(t, "GET", address+"/"+token, nil, "Sec-Fetch-Site", "cross-site"); !strings.Contains(page, secret) {
+			t.Errorf("the link with the token leads to %s", page)
+		}
+	})
+
 	t.Run("rejects other sites", func(t *testing.T) {
 		for _, header := range [][]string{{"Host", "rebound.example.org"}, {"Origin", "https://example.org"}, {"Origin", "http://127.0.0.1:1"},
 			{"Origin", "null"}, {"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Site", "same-site"}} {
-			for _, route := range [][2]string{{"POST", "/api/sessions"}, {"GET", "/embed"}, {"GET", "/"}, {"GET", "/api/scenarios/first-election/run"}} {
+			for _, route := range [][2]string{{"POST", "/api/sessions" + token}, {"GET", "/embed"}, {"GET", "/"}, {"GET", "/api/scenarios/first-election/run" + token}} {
 				if status, _ := sendJSON(t, route[0], address+route[1], struct{}{}, header...); status != http.StatusForbidden && status != http.StatusMisdirectedRequest {
 					t.Errorf("%s with %s: status %d", route, header, status)
 				}
 			}
 		}
-		if status, _ := sendJSON(t, "POST", address+"/api/sessions", struct{}{}, "Origin", address, "Sec-Fetch-Site", "same-origin"); status != http.StatusCreated {
+		if status, _ := sendJSON(t, "POST", address+"/api/sessions"+token, struct{}{}, "Origin", address, "Sec-Fetch-Site", "same-origin"); status != http.StatusCreated {
 			t.Errorf("the server's own page got status %d", status)
 		}
 	})
@@ -252,10 +276,10 @@ func TestServerWithProgram(t *testing.T) {
 				}
 			}
 			for _, body := range bodies {
-				if status, text := sendJSON(t, "POST", address+"/api/sessions", body); status < 400 || status == http.StatusTooManyRequests {
+				if status, text := sendJSON(t, "POST", address+"/api/sessions"+token, body); status < 400 || status == http.StatusTooManyRequests {
 					t.Errorf("the server did not reject %v: status %d, %s", body, status, text)
 				}
-				sendJSON(t, "POST", address+"/api/play", body)
+				sendJSON(t, "POST", address+"/api/play"+token, body)
 			}
 		}
 		if isFile(script + ".ran") {

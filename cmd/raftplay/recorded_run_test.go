@@ -17,11 +17,12 @@ func TestSharedRunOfAProgramIsPublicAndNeedsNoProgram(t *testing.T) {
 	const secret = "confidential"
 	addDebug := `while IFS= read -r line; do printf '{"debug":["` + secret + `"],%s\n' "${line#?}"; done`
 	program := shellquote.Join("sh", "-c", pythonNode(t)+" | "+addDebug)
-	address := startProgramServer(t, "--exec", program)
+	address, token := startProgramServer(t, "--exec", program)
 	var keys struct{ Session, Key string }
 	call := func(method, path string, body any) string {
 		t.Helper()
-		status, text := sendJSON(t, method, address+"/api/sessions"+path, body, "Authorization", "Bearer "+keys.Key)
+		path, query, _ := strings.Cut(path, "?")
+		status, text := sendJSON(t, method, address+"/api/sessions"+path+token+"&"+query, body, "Authorization", "Bearer "+keys.Key)
 		if status >= http.StatusBadRequest {
 			t.Fatalf("%s %s: status %d: %s", method, path, status, text)
 		}

@@ -3,8 +3,10 @@ package main
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
+	"html"
 	"io"
 	"io/fs"
 	"log/slog"
@@ -29,6 +31,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 	"github.com/urfave/cli/v3"
 
+	"raftplay/raft/external/process"
 	"raftplay/scenarios/watch"
 	"raftplay/server/api"
 	"raftplay/server/childpool"
@@ -307,6 +310,10 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 		defer pool.Close()
 		children = pool
 	}
+	token := ""
+	if o.implementation.startsProgram() || o.checker != nil {
+		token = rand.Text()
+	}
 	site, err := web.New(web.Options{
 		Children:       children,
 		Hub:            hub,
@@ -323,7 +330,7 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 		NoLibrary:      o.noLibrary,
 		Checker:        o.checker,
 		Implementation: implementation,
-		RunsProgram:    o.implementation.startsProgram() || o.checker != nil,
+		Token:          token,
 	})
 	if err != nil {
 		return err
@@ -335,17 +342,18 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 	httpServer := newHTTPServer(site, log)
 
 	baseURL := "http://" + browserAddress(listener.Addr().String(), o.hosts) + o.basePath
-	fmt.Fprintf(stdout, "Raftplay is running at %s\nPress Ctrl+C to stop it.\n", baseURL)
+	startURL := baseURL + o.startPath(local)
+	if token != "" {
+		startURL = baseURL + "/?token=" + token + o.startPath(local)[1:]
+		fmt.Fprintf(stdout, "Raftplay is running at %s\nKeep this link private, because it gives access to your program.\nPress Ctrl+C to stop it.\n", startURL)
+	} else {
+		fmt.Fprintf(stdout, "Raftplay is running at %s\nPress Ctrl+C to stop it.\n", baseURL)
+	}
 	if name := o.implementation.describe(implementation); name != "" {
 		fmt.Fprintf(stdout, "New playground clusters run %s.\n", name)
 	}
-	if o.checker != nil {
-		fmt.Fprintf(stdout, "The report is at %s%s\n", baseURL, o.startPath(local))
-	}
 	if o.openBrowser {
-		if err := browser.OpenURL(baseURL + o.startPath(local)); err != nil {
-			log.Warn("cannot open a browser; open the URL manually", "cause", err)
-		}
+		defer openBrowser(startURL, token != "", log)()
 	}
 	failed := make(chan error, 1)
 	go func() { failed <- httpServer.Serve(site.WrapListener(listener)) }()
@@ -372,6 +380,32 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 	go func() { stopped <- httpServer.Shutdown(shutdownCtx) }()
 	site.Close(shutdownCtx)
 	return cmp.Or(bundleErr, <-stopped)
+}
+
+// openBrowser opens address in the background, because some launchers return only when the browser exits.
+// Other users can read a process's arguments, so a secret address goes into a private file that redirects
+// to it. The returned function deletes that file.
+func openBrowser(address string, isSecret bool, log *slog.Logger) (cleanUp func()) {
+	process.KeepOrphans()
+	var dir string
+	var err error
+	open := browser.OpenURL
+	if isSecret {
+		page := fmt.Sprintf(`<!doctype html><meta http-equiv="refresh" content="0;url=%s">`, html.EscapeString(address))
+		if dir, err = os.MkdirTemp("", "raftplay-open-"); err == nil {
+			open, address = browser.OpenFile, filepath.Join(dir, "raftplay.html")
+			err = os.WriteFile(address, []byte(page), 0o600)
+		}
+	}
+	go func() {
+		if err == nil {
+			err = open(address)
+		}
+		if err != nil {
+			log.Warn("cannot open a browser; open the URL manually", "cause", err)
+		}
+	}()
+	return func() { os.RemoveAll(dir) }
 }
 
 // containerMemoryRatio is the share of a container's memory that the Go runtime

@@ -47,9 +47,12 @@ chromiumTest(
     const withProgram = await startServer('--exec', `python3 '${example}'`)
     let link
     try {
-      const author = await openPage({}, `${withProgram.url}/#/playground`)
+      const author = await openPage({}, withProgram.printedURL)
       await author.elect(1)
+      await author.page.reload()
+      await author.waitForRole(1, 'leader', 1)
       link = await author.share()
+      assert.doesNotMatch(link + author.page.url(), /token/)
       await author.page.goto('about:blank') // Otherwise the page would try to reconnect.
     } finally {
       await withProgram.stop()

@@ -39,8 +39,9 @@ export const BROWSER = {
 export const FULL_BROWSER = { ...BROWSER, executablePath: findChromium() }
 
 /**
- * @typedef {{url: string, stop: () => Promise<void>, kill: () => Promise<void>}} TestServer
- *   A running server. `stop` shuts it down gracefully, and `kill` sends SIGKILL.
+ * @typedef {{url: string, printedURL: string, stop: () => Promise<void>, kill: () => Promise<void>}} TestServer
+ *   A running server. `printedURL` includes its token, if it has one. `stop` shuts it down gracefully, and `kill` sends
+ *   SIGKILL.
  */
 
 /**
@@ -70,5 +71,6 @@ export async function startServer(...flags) {
     server.kill(signal)
     await closed
   }
-  return { url, stop: () => terminate('SIGTERM'), kill: () => terminate('SIGKILL') }
+  const printedURL = /http:\S+/.exec(output.find(line => line.includes(url)) ?? '')?.[0] ?? url
+  return { url, printedURL, stop: () => terminate('SIGTERM'), kill: () => terminate('SIGKILL') }
 }

@@ -36,18 +36,3 @@ func (h Hosts) CheckOrigin(next http.Handler) http.Handler {
 		}
 	})
 }
-
-// RejectOtherSites is middleware that rejects the requests that a browser makes on behalf of another
-// site without an Origin header, such as those for images, frames and links. A frame or a link would
-// load Raftplay's own page, which would then play a run that the other site has chosen.
-func RejectOtherSites(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		switch r.Header.Get("Sec-Fetch-Site") {
-		case "", "none", "same-origin":
-			next.ServeHTTP(w, r)
-		default:
-			err := api.Errorf(api.Forbidden, "this server runs a program, so it rejects requests from other sites: if you trust the link, paste it into the address bar")
-			writeError(w, http.StatusForbidden, err)
-		}
-	})
-}

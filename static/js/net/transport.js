@@ -13,13 +13,23 @@
  * @property {(path: string) => Socket} connect  Opens a live connection.
  */
 
+/** Adds the token of a server that runs the user's program. See web/guard/token.go. @param {string} path */
+function withToken(path) {
+  try {
+    const token = localStorage.getItem('raftplay.token')
+    return token ? `${path}${path.includes('?') ? '&' : '?'}token=${token}` : path
+  } catch {
+    return path // The browser blocks storage, as it may in an embed.
+  }
+}
+
 /** @type {Transport} */
 export let transport = {
   fetch: (path, init) =>
-    fetch(path, init).catch(() => {
+    fetch(withToken(path), init).catch(() => {
       throw new Error('Cannot reach the server. It may have stopped, or you may be offline. Please try again.')
     }),
-  connect: path => new WebSocket(new URL(path, document.baseURI).href.replace('http', 'ws')),
+  connect: path => new WebSocket(new URL(withToken(path), document.baseURI).href.replace('http', 'ws')),
 }
 
 /** Replaces the transport. Call it before the first request. @param {Transport} replacement */
