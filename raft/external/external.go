@@ -127,9 +127,21 @@ func (impl *Implementation) New(o engine.Options) engine.Node {
 // that users choose give runs without delays.
 const DelaysSeedBit = 1 << 40
 
+// The bits of a run's seed from PauseSeedShift on hold [protocol.Request.PausePoint], up to MaxPausePoint. They do
+// not affect the nodes' seeds, so runs that differ only in these bits number the pause points alike.
+const (
+	PauseSeedShift = 41
+	MaxPausePoint  = 63
+)
+
 func (impl *Implementation) startRequest(o engine.Options) *protocol.Request {
-	return &protocol.Request{Op: protocol.Start, Version: protocol.Version, ID: int(o.ID), Peers: nodeList(o.Configuration.Voters),
-		Seed: uint32(raft.Mix(o.Seed, uint64(o.ID))), Delays: o.Seed&DelaysSeedBit != 0, Options: impl.options.NodeOptions}
+	request := &protocol.Request{Op: protocol.Start, Version: protocol.Version, ID: int(o.ID), Peers: nodeList(o.Configuration.Voters),
+		Delays: o.Seed&DelaysSeedBit != 0, Options: impl.options.NodeOptions}
+	if point := o.Seed >> PauseSeedShift; point <= MaxPausePoint {
+		request.PausePoint, o.Seed = int(point), o.Seed&(1<<PauseSeedShift-1)
+	}
+	request.Seed = uint32(raft.Mix(o.Seed, uint64(o.ID)))
+	return request
 }
 
 // Close closes the protocol nodes, after waiting for those that are busy. Runs that are still in

@@ -72,7 +72,7 @@ func (n *node) Step(in *engine.Input) *engine.Output {
 		return &engine.Output{Diagnostics: &raft.Diagnostics{Err: err}}
 	}
 	if last := n.at.reply; n.reply == nil {
-		n.reply = &protocol.Reply{State: last.State, Inferred: last.Inferred, Hash: last.Hash, Variables: last.Variables, Waiting: last.Waiting}
+		n.reply = &protocol.Reply{State: last.State, Inferred: last.Inferred, Hash: last.Hash, Variables: last.Variables, Waiting: last.Waiting, Paused: last.Paused}
 	}
 	n.settleRequests()
 	n.updateTimers(in, before.at.reply.State)

@@ -76,6 +76,11 @@ func (s *step) setReply(reply *protocol.Reply, t *tree) error {
 		r.Waiting[i].Position, r.Waiting[i].On = cleanText(w.Position), cleanText(w.On)
 		s.bytes += elementBytes + len(w.Position) + len(w.On)
 	}
+	r.Paused = slices.Clone(r.Paused[:min(len(r.Paused), maxLines)])
+	for i, p := range r.Paused {
+		r.Paused[i] = protocol.Pause{Goroutine: cleanText(p.Goroutine), Where: cleanText(p.Where)}
+		s.bytes += elementBytes + len(p.Goroutine) + len(p.Where)
+	}
 	s.bytes += len(r.Name) + len(r.Hash) + elementBytes*(len(r.Capabilities)+len(r.Reads)+len(r.Applied)+len(r.State.Progress))
 	for _, read := range r.Reads {
 		s.bytes += len(read.ID)

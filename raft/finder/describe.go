@@ -18,7 +18,7 @@ func (r *run) describeSteps(p *problem) (described []Step) {
 			i++
 		}
 		s := &steps[i]
-		text := describeStep(s)
+		text := describeStep(s) + describePauses(s)
 		if s != first {
 			text = fmt.Sprintf("%s accepts %d commands, at indexes %d to %d.", s.Node, s.ID-first.ID+1, first.after.Accepted.Index, s.after.Accepted.Index)
 		}
@@ -37,7 +37,7 @@ func (r *run) describeSteps(p *problem) (described []Step) {
 
 // isPlainProposal reports whether a leader accepted a command in s and nothing else happened.
 func (s *step) isPlainProposal() bool {
-	return s.Do == doPropose && s.after != nil && s.after.Accepted != nil && len(s.after.Applied) == 0 && s.after.Fault == nil
+	return s.Do == doPropose && s.after != nil && s.after.Accepted != nil && len(s.after.Applied) == 0 && s.after.Fault == nil && describePauses(s) == ""
 }
 
 func describeStep(s *step) string {

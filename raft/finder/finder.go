@@ -74,6 +74,7 @@ const (
 	Retrying    Phase = "Saved findings"
 	Targeted    Phase = "Targeted schedules"
 	Variations  Phase = "Variations"
+	Pauses      Phase = "Paused goroutines"
 	Random      Phase = "Random schedules"
 	ModelCheck  Phase = "Model checker"
 	Shrinking   Phase = "Shrinking"
@@ -111,6 +112,7 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 	s.retrySaved()
 	if s.result.Features.Elections {
 		s.runTargeted()
+		s.runPauses()
 		s.runVariations()
 		s.runRandom()
 		s.checkModel()
@@ -280,11 +282,8 @@ func (s *search) retrySaved() {
 	}
 }
 
-// applicableSchedules returns the targeted schedules that need only the parts of Raft that are
-// implemented. Several schedules can share a name. The result starts with one schedule for each
-// name, so that a short check covers every rule. The other schedules for snapshots follow, because
-// most bugs in finished solutions involve snapshots.
-func (s *search) applicableSchedules() []targetedSchedule {
+// implementedParts returns the parts that a schedule may need.
+func (s *search) implementedParts() part {
 	implemented := longLogs | delays
 	f := s.result.Features
 	for p, has := range map[part]bool{
@@ -298,6 +297,15 @@ func (s *search) applicableSchedules() []targetedSchedule {
 			implemented |= p
 		}
 	}
+	return implemented
+}
+
+// applicableSchedules returns the targeted schedules that need only the parts of Raft that are
+// implemented. Several schedules can share a name. The result starts with one schedule for each
+// name, so that a short check covers every rule. The other schedules for snapshots follow, because
+// most bugs in finished solutions involve snapshots.
+func (s *search) applicableSchedules() []targetedSchedule {
+	implemented := s.implementedParts()
 	rounds, seen := make([][]targetedSchedule, len(targetedSchedules)), map[string]int{}
 	for _, t := range slices.Concat(targetedSchedules, snapshotSchedules) {
 		if t.needs&^implemented != 0 {

@@ -159,6 +159,8 @@ func (o *oracle) observe(s *step) {
 	}
 	if s.request.Op == protocol.Propose && s.after.Accepted != nil {
 		o.checkProposal(s)
+	} else if s.request.Op == protocol.Propose && len(s.after.Paused) > 0 { // The node may still accept the command, at any index.
+		o.proposals[s.request.Command] = proposal{observation: observation{s.node, s.ID}, text: s.action.Command}
 	}
 	for _, a := range s.after.Applied {
 		if a.Snapshot != nil {
@@ -291,7 +293,7 @@ func (o *oracle) checkCommand(s *step, a protocol.Applied) {
 	case found && first.command != a.Command:
 		o.add(violation(DivergentApply, s, first.step), "%s applied %s at index %d, where %s had applied %s.",
 			s.node, o.describeCommand(a.Command), a.Index, first.node, o.describeCommand(first.command))
-	case isProposed && p.index != a.Index:
+	case isProposed && p.index != 0 && p.index != a.Index:
 		o.add(violation(WrongIndex, s, p.step), "%s applied %q at index %d, but %s had accepted it at index %d.", s.node, p.text, a.Index, p.node, p.index)
 	case !found:
 		o.applied[a.Index] = appliedEntry{observation{s.node, s.ID}, a.Command, o.nodes[s.node].maxTerm}

@@ -72,6 +72,10 @@ type Request struct {
 	// Delays allows a node to hold back its own threads until a later request, as a busy machine
 	// would, in order to expose races. The delays must depend only on Seed.
 	Delays bool `json:"delays,omitempty"`
+	// PausePoint, if not zero, asks for one long pause. From the next Tick of [ProbeMs] on, the node numbers
+	// the places between critical sections that its threads reach, and pauses the threads at this one. They
+	// resume at the next such Tick, or once other ticks add up to [MaxPauseMs].
+	PausePoint int `json:"pausePoint,omitempty"`
 	// Options holds settings that are specific to the implementation, such as "preVote".
 	Options map[string]string `json:"options,omitempty"`
 
@@ -122,10 +126,23 @@ type Reply struct {
 	// Because it is expensive to collect, the lab host sets it only in the reply to a Tick of
 	// [ProbeMs] and together with a Deadlock.
 	Waiting []Wait `json:"waiting,omitempty"`
+	// Paused lists the goroutines that the node is holding back because of [Request.Delays] or
+	// [Request.PausePoint]. It is private to the node's author.
+	Paused []Pause `json:"paused,omitempty"`
 }
 
-// ProbeMs is the duration of a Tick that asks for [Reply.Waiting].
-const ProbeMs = 1
+const (
+	// ProbeMs is the duration of a Tick that asks for [Reply.Waiting].
+	ProbeMs = 1
+	// MaxPauseMs keeps a pause from stalling a cluster whose clocks run.
+	MaxPauseMs = 100
+)
+
+// Pause describes a goroutine that is held back.
+type Pause struct {
+	Goroutine string `json:"goroutine"` // Goroutine is a noun phrase, such as "the goroutine in (*Raft).ticker".
+	Where     string `json:"where"`     // Where is a clause, such as "before it takes a lock at raft.go:12".
+}
 
 // Wait describes the goroutines that are blocked at one position.
 type Wait struct {

@@ -15,7 +15,7 @@ const deadlockLimit = 20 * time.Second
 // Holding a lock while sleeping or during an RPC is slow but legal, so the only reliable test is to
 // let time pass and to let RPCs fail, as the course's network does in the end.
 func (s *instance) detectDeadlock(t *task) {
-	if s.fault != nil || s.mayAwaitRPC(t) {
+	if s.fault != nil || s.isPaused() || s.mayAwaitRPC(t) {
 		return
 	}
 	blockedOn := t.blockedOn

@@ -3,14 +3,18 @@ package host
 import (
 	"runtime"
 	"slices"
+	"strings"
 	"time"
+
+	"raftplay/raft/external/protocol"
 )
 
-// If the start request allows delays, the host sometimes holds a goroutine back until the node has
-// handled its next request, as a busy machine can. That exposes code that assumes that nothing
-// changes between two critical sections, or that the service reads applyCh at once.
+// The host can hold a goroutine back while it has no lock, as a busy machine can. That exposes code that
+// assumes that nothing changes between two critical sections, or that the service reads applyCh at once.
+// [protocol.Request.Delays] allows random delays until the node has handled its next request, and
+// [protocol.Request.PausePoint] selects one place for a long delay, which is called the pause.
 const (
-	// maxDelay ends a delay earlier if that much time passes on the node's clock.
+	// maxDelay ends a random delay earlier if that much time passes on the node's clock.
 	maxDelay = 10 * time.Millisecond
 	// One in lockDelayOdds calls of Lock is delayed, and one in applyDelayOdds reads of applyCh.
 	lockDelayOdds  = 8
@@ -19,38 +23,88 @@ const (
 
 // delay is a task that is being held back.
 type delay struct {
+	point
 	task    *task
 	release chan struct{}
-	pcs     [4]uintptr // pcs locates the delayed call.
-	due     bool       // due means that the delay began before the current request.
+	isPause bool
+	due     bool // due means that the delay ends with the current request.
 }
 
-// maybeDelay holds t back with a chance of one in odds. The caller must not hold mu.
-func (t *task) maybeDelay(odds int) {
-	if !t.allowDelays || t.locks > 0 || t.order.IntN(odds) != 0 {
+// point is a place at which a task can be held back.
+type point struct {
+	when string // when is the beginning of [protocol.Pause.Where].
+	pcs  [16]uintptr
+}
+
+// pause is the progress of the pause that the start request has asked for.
+type pause struct {
+	number  int     // number is the 1-based position in reached of the point to pause at, or 0.
+	isArmed bool    // isArmed is true from the probe to the end of the request in which the pause begins.
+	reached []point // reached holds the distinct points that tasks have reached since the probe.
+	ticked  int64   // ticked is the sum of the ticks since the pause began, in milliseconds.
+}
+
+// maybeDelay holds t back if it is at the pause point, and otherwise with a chance of one in odds, or
+// never if odds is 0. The caller must not hold mu.
+func (t *task) maybeDelay(when string, odds int) {
+	if t.locks > 0 || t.isObserver {
 		return
 	}
-	d := &delay{task: t, release: make(chan struct{})}
-	runtime.Callers(2, d.pcs[:])
+	isRandom := odds > 0 && t.allowDelays && t.order.IntN(odds) == 0
+	if !isRandom && !t.pause.isArmed {
+		return
+	}
+	d := &delay{point: point{when: when}, task: t, release: make(chan struct{})}
+	if runtime.Callers(3, d.pcs[:]); t.creator != 0 {
+		d.pcs = [len(d.pcs)]uintptr{t.creator}
+	}
+	if p := &t.pause; p.isArmed {
+		if !slices.Contains(p.reached, d.point) {
+			p.reached = append(p.reached, d.point)
+		}
+		d.isPause = slices.Index(p.reached, d.point)+1 == p.number
+	}
+	var timeout <-chan time.Time
+	if !d.isPause {
+		if !isRandom {
+			return
+		}
+		timeout = time.After(maxDelay)
+	}
 	t.delays = append(t.delays, d)
-	timer := time.NewTimer(maxDelay)
-	defer timer.Stop()
 	select {
 	case <-d.release:
-	case <-timer.C:
+	case <-timeout:
 	case <-t.done:
 	}
 	waitForTurn()
 	t.delays = slices.DeleteFunc(t.delays, func(other *delay) bool { return other == d })
 }
 
-// endDelays lets the tasks continue that were held back during an earlier request.
-func (s *scheduler) endDelays() {
+// updatePause arms or ends the pause before a tick.
+func (s *instance) updatePause(tick *protocol.Request) {
+	if s.isPaused() {
+		if s.pause.ticked += tick.Ms; isProbe(tick) || s.pause.ticked >= protocol.MaxPauseMs {
+			s.endDelays(func(d *delay) bool { return d.isPause })
+		}
+	} else if isProbe(tick) && s.pausePoint > 0 {
+		s.pause, s.pausePoint = pause{number: s.pausePoint, isArmed: true}, 0
+	}
+}
+
+func (s *scheduler) isPaused() bool {
+	return slices.ContainsFunc(s.delays, func(d *delay) bool { return d.isPause })
+}
+
+func (d *delay) isDue() bool { return d.due }
+
+// endDelays lets the tasks of the selected delays continue.
+func (s *scheduler) endDelays(selected func(*delay) bool) {
 	s.delays = slices.DeleteFunc(s.delays, func(d *delay) bool {
-		if d.due {
+		if selected(d) {
 			close(d.release)
 		}
-		return d.due
+		return selected(d)
 	})
 	s.runUntilIdle()
 }
@@ -59,14 +113,22 @@ func (s *scheduler) isDelayed(t *task) bool {
 	return slices.ContainsFunc(s.delays, func(d *delay) bool { return d.task == t })
 }
 
-// reportDelays tells the user about the delays that outlast the current request.
-func (s *instance) reportDelays() {
+// reportDelays describes the delays that outlast the current request.
+func (s *instance) reportDelays() (paused []protocol.Pause) {
 	for _, d := range s.delays {
-		d.due = true
-		what := "the goroutine that reads applyCh"
-		if at := positions(d.pcs[:]); len(at) > 0 {
-			what = "a goroutine before it takes the lock at " + at[0]
+		d.due, s.pause.isArmed = !d.isPause, s.pause.isArmed && !d.isPause
+		p := protocol.Pause{Goroutine: "the goroutine that reads applyCh", Where: d.when}
+		if stack := positions(d.pcs[:]); len(stack) > 0 {
+			line, _, _ := strings.Cut(stack[0], " ")
+			_, function, _ := strings.Cut(stack[len(stack)-1], " ")
+			p = protocol.Pause{Goroutine: "the goroutine in " + function, Where: d.when + " at " + line}
+			if d.task.creator != 0 {
+				p.Goroutine = "a new goroutine of " + function
+			}
 		}
-		s.reply.Debug = append(s.reply.Debug, "[Raftplay] Delaying "+what+", as a busy machine could.")
+		if !slices.Contains(paused, p) {
+			paused = append(paused, p)
+		}
 	}
+	return paused
 }

@@ -5,6 +5,7 @@ import (
 	randv1 "math/rand"
 	"math/rand/v2"
 	"os"
+	"runtime"
 	"strings"
 	"time"
 
@@ -34,7 +35,19 @@ func Go(f func()) {
 		go f()
 		return
 	}
-	t.spawn(f).background = true
+	var child *task
+	var creator [1]uintptr
+	if t.pause.isArmed {
+		runtime.Callers(2, creator[:])
+	}
+	child = t.spawn(func() {
+		if child.creator != 0 {
+			child.maybeDelay("right after the go statement", 0)
+			child.creator = 0
+		}
+		f()
+	})
+	child.background, child.creator = true, creator[0]
 	mu.Lock()
 	defer mu.Unlock()
 	if t.preempt && t.order.IntN(goYieldOdds) == 0 {

@@ -518,7 +518,7 @@ func TestDelaysExposeRacesOnlyIfAllowed(t *testing.T) {
 			found := false
 			for seed := range uint32(60) {
 				n.do(protocol.Request{Op: protocol.Start, ID: 1, Peers: []int{1}, Seed: seed, Delays: allowed})
-				announced := len(n.propose().Debug) > 0
+				announced := len(n.propose().Paused) > 0
 				if fault := n.do(test.next).Fault; fault != nil {
 					found = true
 					if fault.Kind != test.kind || !announced {
@@ -720,4 +720,28 @@ func TestVariablesShowRolesDurationsAndTimes(t *testing.T) {
 	wantJSON(t, last(n.propose()), `"[{rf.state Candidate} {rf.timeout 1.5s} {rf.heardAt 00:02:03.004}]"`)
 	// GetState says that the toy is not the leader.
 	wantJSON(t, last(n.propose()), `"[{rf.state 2} {rf.timeout 1.5s} {rf.heardAt 00:02:03.004}]"`)
+}
+
+func TestAPauseLastsUntilAProbeOrUntilTicksAddUp(t *testing.T) {
+	n := start(t, 1, newGlue(func(r *toy) { host.Go(func() { r.setTerm(1); host.Sleep(time.Millisecond); r.setTerm(2) }) }))
+	pause := func(point int) []protocol.Pause {
+		n.do(protocol.Request{Op: protocol.Start, ID: 1, Peers: []int{1}, PausePoint: point})
+		n.tick(protocol.ProbeMs)
+		return n.propose().Paused
+	}
+	for i, want := range []string{"after it releases a lock", "right after the go statement", "before it takes a lock", "after it releases a lock"} {
+		for _, end := range []int64{protocol.ProbeMs, protocol.MaxPauseMs / 2} {
+			if paused := pause(i + 1); len(paused) != 1 || !strings.HasPrefix(paused[0].Where, want+" at host_test.go:") {
+				t.Fatalf("point %d: got %v, want a pause %s", i+1, paused, want)
+			}
+			n.do(protocol.Request{Op: protocol.ElectionTimeout})
+			if reply := n.tick(protocol.MaxPauseMs / 2); len(reply.Paused) != 1 || *reply.State.Term == 2 {
+				t.Errorf("point %d: the pause ended early with %s", i+1, toJSON(reply))
+			}
+			if reply := n.tick(end); len(reply.Paused) != 0 || *reply.State.Term != 2 {
+				t.Errorf("point %d: a tick of %d ms gave %s, want the end of the pause", i+1, end, toJSON(reply))
+			}
+		}
+	}
+	wantJSON(t, pause(5), "null")
 }

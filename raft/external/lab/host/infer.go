@@ -119,6 +119,7 @@ func (s *instance) declaredState(reply *protocol.Reply) *protocol.State {
 	}
 	var text string
 	t := s.spawn(func() { text = declarer.RaftplayState() })
+	t.isObserver = true
 	s.runUntilIdle()
 	var state protocol.State
 	if !t.exited || json.Unmarshal([]byte(text), &state) != nil {

@@ -28,8 +28,11 @@ type holder struct {
 
 // acquire takes the lock and reports whether it succeeded, which it always does if block is set.
 func (l *lock) acquire(exclusive, block bool) bool {
+	// Delaying the first lock of a handler or of Start would be the same as delaying the request.
 	if t := waitForTurn(); t != nil && t.background {
-		t.maybeDelay(lockDelayOdds)
+		t.maybeDelay("before it takes a lock", lockDelayOdds)
+	} else if t != nil && t.hasLocked {
+		t.maybeDelay("before it takes a lock", 0)
 	}
 	mu.Lock()
 	defer mu.Unlock()
@@ -53,6 +56,7 @@ func (l *lock) acquire(exclusive, block bool) bool {
 	}
 	if t != nil {
 		t.locks++
+		t.hasLocked = true
 		t.events++
 		h.event = t.events
 		runtime.Callers(3, h.pc[:])
@@ -83,7 +87,15 @@ func (l *lock) wait(t *task, exclusive bool) {
 	}
 }
 
-func (l *lock) release(exclusive bool) {
+// unlock releases the lock, after which the task can be paused.
+func (l *lock) unlock(exclusive bool) {
+	if t := l.release(exclusive); t != nil && !t.awaitsCond {
+		t.maybeDelay("after it releases a lock", 0)
+	}
+}
+
+// release releases the lock and returns the calling task.
+func (l *lock) release(exclusive bool) *task {
 	mu.Lock()
 	defer mu.Unlock()
 	t := waitForTurnLocked()
@@ -107,6 +119,7 @@ func (l *lock) release(exclusive bool) {
 		w.wake()
 	}
 	l.waiters = nil
+	return t
 }
 
 // Mutex replaces [sync.Mutex].
@@ -119,7 +132,7 @@ func (m *Mutex) Lock() { m.state.acquire(true, true) }
 func (m *Mutex) TryLock() bool { return m.state.acquire(true, false) }
 
 // Unlock unlocks m.
-func (m *Mutex) Unlock() { m.state.release(true) }
+func (m *Mutex) Unlock() { m.state.unlock(true) }
 
 // RWMutex replaces [sync.RWMutex].
 type RWMutex struct{ Mutex }
@@ -131,7 +144,7 @@ func (m *RWMutex) RLock() { m.state.acquire(false, true) }
 func (m *RWMutex) TryRLock() bool { return m.state.acquire(false, false) }
 
 // RUnlock undoes one call of RLock.
-func (m *RWMutex) RUnlock() { m.state.release(false) }
+func (m *RWMutex) RUnlock() { m.state.unlock(false) }
 
 // RLocker returns a [sync.Locker] that locks m for reading.
 func (m *RWMutex) RLocker() sync.Locker { return readLocker{m} }
@@ -155,6 +168,9 @@ func (c *Cond) Wait() {
 	w := newWaiter(waitForTurn())
 	mu.Lock()
 	c.waiters = append(c.waiters, w)
+	if w.task != nil {
+		w.task.awaitsCond = true
+	}
 	mu.Unlock()
 	c.L.Unlock()
 	func() {
@@ -162,7 +178,7 @@ func (c *Cond) Wait() {
 		defer mu.Unlock()
 		w.wait()
 		if w.task != nil {
-			w.task.iterations = 0
+			w.task.iterations, w.task.awaitsCond = 0, false
 		}
 	}()
 	c.L.Lock()

@@ -101,15 +101,16 @@ func checkHostFault(fault *protocol.Fault) error {
 
 // node holds the state that survives a crash.
 type node struct {
-	glue      Glue
-	id        int
-	peers     []int // peers holds the node IDs in the order of the solution's peers slice.
-	seed      uint32
-	mayDelay  bool
-	persister reflect.Value
-	boots     int // boots counts the calls of Make.
-	guesser   guesser
-	instance  *instance // instance is nil while the node is crashed.
+	glue       Glue
+	id         int
+	peers      []int // peers holds the node IDs in the order of the solution's peers slice.
+	seed       uint32
+	mayDelay   bool
+	pausePoint int // pausePoint is 0 once the pause has been armed.
+	persister  reflect.Value
+	boots      int // boots counts the calls of Make.
+	guesser    guesser
+	instance   *instance // instance is nil while the node is crashed.
 }
 
 func (n *node) handle(request *protocol.Request) (*protocol.Reply, error) {
@@ -149,7 +150,7 @@ func isProbe(request *protocol.Request) bool {
 }
 
 func (n *node) start(request *protocol.Request) (*protocol.Reply, error) {
-	n.id, n.seed, n.mayDelay = request.ID, request.Seed, request.Delays
+	n.id, n.seed, n.mayDelay, n.pausePoint = request.ID, request.Seed, request.Delays, request.PausePoint
 	n.peers = slices.Sorted(slices.Values(request.Peers))
 	if !slices.Contains(n.peers, n.id) {
 		return nil, errors.New("the lab has no membership changes, so each node must be one of the initial peers")
@@ -261,8 +262,9 @@ func (s *instance) handle(request *protocol.Request) error {
 	case protocol.Lost:
 		return s.lose(request)
 	case protocol.ElectionTimeout, protocol.HeartbeatTimeout:
-		s.advance(timeoutLimit, func() bool { return len(s.reply.Messages) > 0 })
+		s.advance(timeoutLimit, func() bool { return len(s.reply.Messages) > 0 || s.pause.isArmed && s.isPaused() })
 	case protocol.Tick:
+		s.updatePause(request)
 		s.advance(time.Duration(request.Ms)*time.Millisecond, func() bool { return false })
 	case protocol.Propose:
 		return s.propose(request.Command)
@@ -285,7 +287,7 @@ func (s *instance) handle(request *protocol.Request) error {
 // then not say whether the node has accepted the command.
 func (s *instance) propose(command string) error {
 	if s.isQueryBlocked() {
-		s.endDelays()
+		s.endDelays((*delay).isDue)
 	}
 	if s.isQueryBlocked() {
 		return nil // Start would wait for the same lock as GetState.
@@ -301,12 +303,12 @@ func (s *instance) propose(command string) error {
 			reply.Accepted = &protocol.Position{Index: index, Term: term}
 		}
 	})
-	returned := func() bool { return t.exited }
+	returned := func() bool { return t.exited || s.isPaused() } // The outcome of a paused call is never reported.
 	if !s.advance(callLimit, returned) {
 		s.failCalls() // Start may be waiting for a goroutine that is in an RPC.
 		s.advance(callLimit, returned)
 	}
-	if t.exited {
+	if returned() {
 		return nil
 	}
 	if s.readState(); t.exited || s.fault != nil {
@@ -318,10 +320,10 @@ func (s *instance) propose(command string) error {
 // finish lets the node become idle and returns the reply to the current request.
 func (s *instance) finish(began time.Time) *protocol.Reply {
 	s.runUntilIdle()
-	s.endDelays()
+	s.endDelays((*delay).isDue)
 	s.readState()
-	s.reportDelays()
 	reply := s.reply
+	reply.Paused = s.reportDelays()
 	s.reply = &protocol.Reply{}
 	// The order in which a solution sends to different peers can depend on the iteration of a map.
 	slices.SortStableFunc(reply.Messages, func(a, b protocol.Message) int { return a.To - b.To })
@@ -357,6 +359,7 @@ func (s *instance) readState() {
 				state.Role = "leader"
 			}
 		})
+		s.query.isObserver = true
 		s.runUntilIdle()
 		// In some solutions, GetState asks a goroutine that polls, so every call has to wait. The result
 		// of the last attempt is then used, unless the node has sent a message since the call began.

@@ -45,6 +45,7 @@ type scheduler struct {
 	preempt     bool
 	allowDelays bool
 	delays      []*delay
+	pause       pause
 	// events counts lock acquisitions and RPCs, so that they can be ordered.
 	events int
 }
@@ -53,11 +54,15 @@ type scheduler struct {
 type task struct {
 	*scheduler
 	id         int
-	locks      int   // locks is the number of locks that the task holds.
-	blockedOn  *lock // blockedOn is the lock for which the task waits.
-	iterations int   // iterations counts loop iterations since the task last blocked.
-	background bool  // background means that the solution started the goroutine.
-	isHandler  bool  // isHandler means that the goroutine handles an RPC.
+	locks      int     // locks is the number of locks that the task holds.
+	hasLocked  bool    // hasLocked means that the task has held a lock.
+	blockedOn  *lock   // blockedOn is the lock for which the task waits.
+	awaitsCond bool    // awaitsCond means that the task waits for a signal.
+	iterations int     // iterations counts loop iterations since the task last blocked.
+	background bool    // background means that the solution started the goroutine.
+	isHandler  bool    // isHandler means that the goroutine handles an RPC.
+	isObserver bool    // isObserver means that the goroutine only reads the node's state for the host.
+	creator    uintptr // creator locates the go statement until the task begins, if the pause is armed.
 	exited     bool
 	resumedAt  time.Time     // resumedAt is the time at which the task last ran.
 	timeout    time.Duration // timeout is the argument of the task's call of Sleep or After since then, or 0.

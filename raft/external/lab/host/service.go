@@ -66,7 +66,7 @@ func (s *instance) startService(applyCh reflect.Value) {
 				// One delay for each request is enough, and more would slow down a long batch.
 				if s.service.delayedIn != s.reply {
 					s.service.delayedIn = s.reply
-					t.maybeDelay(applyDelayOdds)
+					t.maybeDelay("after it has read a message", applyDelayOdds)
 				}
 			default:
 				s.callSnapshot(value.Interface().(protocol.Snapshot))
@@ -161,7 +161,7 @@ func (s *instance) callSnapshot(snapshot protocol.Snapshot) {
 		return
 	}
 	// The service needs time to encode its state, so Raft may install a later snapshot before this call.
-	s.service.reader.maybeDelay(applyDelayOdds)
+	s.service.reader.maybeDelay("before it calls Snapshot", applyDelayOdds)
 	// The snapshot has the tester's format, which is an index and a list of commands, because some
 	// solutions decode it.
 	var data bytes.Buffer

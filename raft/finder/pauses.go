@@ -1,0 +1,164 @@
+package finder
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/external"
+	"raftplay/raft/external/protocol"
+)
+
+// This file pauses a goroutine of N-1 between two critical sections, changes the node's state, and resumes the
+// goroutine. It tries each activity with each of its pause points and each change.
+
+const (
+	rechecksState = "Checks its state again after a goroutine has been paused"
+	// pauseShare is the largest fraction of the budget that these schedules take.
+	pauseShare = 0.25
+)
+
+// activity is something that N-1 does, during which a goroutine can be paused.
+type activity struct {
+	needs          part
+	prepare, begin func(*run)
+	changes        []change // changes begins with the one that most often shows a bug.
+}
+
+// change alters the state of N-1 during the pause. After the pause, expose lets a mistake do visible harm.
+type change struct {
+	needs        part
+	play, expose func(*run)
+}
+
+var (
+	learnsTerm = change{replication, func(r *run) { // N-1 learns of a later term, but keeps its log.
+		r.electAndCommit(1, n2, n3)
+		r.performOnAll(doDeliver, func(m message) bool { return m.to == n1 && m.ref.Type == "RequestVote" })
+		if r.isLeader(n1) {
+			r.exchange(n1, n3)
+		}
+	}, electThird}
+	votesForRival = change{elections, func(r *run) { r.electAndCommit(1, n2, n1) }, electThird}
+	followsRival  = change{replication, followRival, commitOnAll}
+	timesOut      = change{elections, func(r *run) { r.campaign(n1) }, func(r *run) { r.elect(n2, n3) }}
+	isReelected   = change{replication, func(r *run) { followRival(r); r.elect(n1, n3); r.propose(n1, 1) }, func(r *run) {
+		r.exchange(n1, n2)
+		r.electAndCommit(1, n2, n3)
+		r.replicate(n2, n1)
+	}}
+	installsSnapshot = change{snapshots, func(r *run) {
+		r.electAndCommit(2, n2, n3)
+		r.snapshot(n2)
+		r.sendSnapshot(n2, n1)
+		r.release(n2, n1)
+	}, commitOnAll}
+	takesSnapshot = change{snapshots, func(r *run) { r.commit(1, n1, n2); r.snapshot(n1) }, func(r *run) { r.commit(1, n1, n2, n3) }}
+
+	leaderChanges = []change{learnsTerm, followsRival, installsSnapshot, takesSnapshot, isReelected}
+)
+
+func followRival(r *run) { r.elect(n2, n3); r.commit(1, n2, n1, n3) }
+
+// electThird lets N-3 hear from N-1 and then take over with its vote, which N-2 cannot prevent.
+func electThird(r *run) { r.exchange(n1, n3); r.electAndCommit(1, n3, n1) }
+
+func commitOnAll(r *run) { r.exchange(n1, n2, n3); r.commit(1, n2, n1, n3) }
+
+// lead makes N-1 a leader with one committed entry and one that no other node has.
+func lead(r *run) { r.electAndCommit(1, n1, n2, n3); r.propose(n1, 1) }
+
+var campaigns = activity{elections, func(*run) {}, func(r *run) { r.fireTimer(n1) }, []change{votesForRival, timesOut, followsRival}}
+
+var activities = []activity{
+	{replication, lead, func(r *run) { r.fireTimer(n1) }, leaderChanges}, // A leader sends heartbeats.
+	{replication, func(r *run) { r.electAndCommit(1, n1, n2, n3) }, func(r *run) { r.propose(n1, 1) }, // A leader accepts a command.
+		[]change{followsRival, learnsTerm, installsSnapshot, takesSnapshot, isReelected}},
+	{elections, func(r *run) { r.campaign(n1); r.deliver(n1, n3) }, func(r *run) { r.deliver(n3, n1) }, // A candidate receives a vote.
+		[]change{timesOut, votesForRival, followsRival}},
+	campaigns,
+	{replication, func(r *run) { r.elect(n2, n3); r.commit(2, n2, n3); r.sendAgain(n2, n1) }, // A follower applies entries.
+		func(r *run) { r.exchange(n2, n1); r.letApply(n1) }, []change{installsSnapshot, followsRival}},
+	{snapshots, func(r *run) { r.electAndCommit(2, n2, n3); r.snapshot(n2); r.sendSnapshot(n2, n1) }, // A follower installs a snapshot.
+		func(r *run) { r.release(n2, n1); r.letApply(n1) }, []change{followsRival, installsSnapshot}},
+	{replication, func(r *run) { r.electAndCommit(1, n3, n1, n2); r.propose(n3, 1); r.sendAgain(n3, n1) }, // A follower receives an entry.
+		func(r *run) { r.deliver(n3, n1) }, []change{votesForRival, installsSnapshot}},
+	{elections, func(r *run) { r.campaign(n3) }, func(r *run) { r.deliver(n3, n1) }, []change{votesForRival, timesOut}}, // A voter is asked.
+	{replication, func(r *run) { lead(r); r.sendAgain(n1, n2); r.deliver(n1, n2) }, // A leader receives an acknowledgment.
+		func(r *run) { r.deliver(n2, n1); r.letApply(n1) }, leaderChanges},
+}
+
+// runPauses plays the first change of every activity, then the second, and so on. It does nothing if the
+// nodes ignore [protocol.Request.PausePoint].
+func (s *search) runPauses() {
+	if !s.canTick || s.pauseAt(campaigns, 1) == nil {
+		return
+	}
+	played, t := 0, targetedSchedule{name: rechecksState, needs: elections}
+	e := s.evidenceFor(t)
+	s.beginPhase(Pauses, min(randomShare, s.spent()+pauseShare), func() string { return fmt.Sprintf("%d schedules", played) })
+	defer s.endPhase()
+	for round := range leaderChanges {
+		for _, a := range activities {
+			if round >= len(a.changes) || (a.needs|a.changes[round].needs)&^s.implementedParts() != 0 {
+				continue
+			}
+			for point := uint64(1); point <= external.MaxPausePoint; point++ {
+				if !s.hasBudget() {
+					if round == 0 {
+						e.doubt = cmp.Or(e.doubt, "the budget for its schedules ran out")
+					}
+					return
+				}
+				r := s.pauseAt(a, point)
+				if r == nil {
+					break
+				}
+				played++
+				s.result.Schedules++
+				s.play(targetedSchedule{name: t.name, play: a.changes[round].play}, r)
+				r.probe(n1)
+				r.letApply(n1)
+				a.changes[round].expose(r)
+				s.conclude(t, r)
+			}
+		}
+	}
+}
+
+// pauseAt returns a run in which N-1 has paused at one point of an activity, or nil if there are fewer points.
+func (s *search) pauseAt(a activity, point uint64) *run {
+	r := s.start(3, uint64(uint32(s.opts.Seed))|point<<external.PauseSeedShift)
+	if r == nil {
+		return nil
+	}
+	a.prepare(r)
+	r.probe(n1)
+	if a.begin(r); len(r.replies[n1].Paused) == 0 || !r.isActive() {
+		s.collectFindings(r)
+		return nil
+	}
+	return r
+}
+
+// probe arms the node's pause, or ends it.
+func (r *run) probe(id raft.NodeID) { r.perform(Move{Do: doTick, Node: id, Amount: protocol.ProbeMs}) }
+
+// describePauses returns a sentence for each goroutine that resumes or is paused in s. Each begins with a space.
+func describePauses(s *step) (text string) {
+	if s.before == nil || s.after == nil {
+		return ""
+	}
+	for _, p := range s.before.Paused {
+		if s.Do != doRestart && !slices.Contains(s.after.Paused, p) {
+			text += fmt.Sprintf(" In this step, %s resumes.", p.Goroutine)
+		}
+	}
+	for _, p := range s.after.Paused {
+		if !slices.Contains(s.before.Paused, p) {
+			text += fmt.Sprintf(" Raftplay pauses %s %s.", p.Goroutine, p.Where)
+		}
+	}
+	return text
+}
