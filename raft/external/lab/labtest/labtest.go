@@ -42,12 +42,18 @@ func Adapter(t testing.TB, off ...string) string {
 	files["go.mod"] = fmt.Sprintf("module course\n\ngo 1.26.0\n\nrequire raftplay v0.0.0\n\nreplace raftplay => %q\n", module)
 	files["go.sum"] = string(sums)
 	files["raft/raft.go"] = strings.Replace(read(t, "raft/raft.go"), `disabledRules = ""`, fmt.Sprintf("disabledRules = %q", strings.Join(off, " ")), 1)
+	files["raft/races.go"] = read(t, "raft/races.go")
 	return Write(t, files)
 }
 
 // RulesVariable names an environment variable that gives a built adapter other rules, so that one
 // build serves many tests. Its value is the JSON encoding of a raft.Rules.
 const RulesVariable = "LABTEST_RULES"
+
+// RaceVariable names an environment variable that makes a built adapter act on state that it has checked under an
+// earlier lock. Its value is AppendEntries, RequestVote, vote, Start, handler or applier. With the value "all", the
+// adapter splits its critical sections but checks the state again.
+const RaceVariable = "LABTEST_RACE"
 
 // Write writes files to the src directory of a new temporary directory, and returns the latter.
 func Write(t testing.TB, files map[string]string) string {

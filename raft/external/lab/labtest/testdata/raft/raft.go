@@ -64,6 +64,8 @@ type Raft struct {
 	state     protocol.State
 	snapshot  []byte
 	applied   chan ApplyMsg
+	// claimedTerm is a term in which a race has made the node claim to lead.
+	claimedTerm uint64
 }
 
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
@@ -86,6 +88,11 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 	}
 	go func() {
 		for message := range rf.applied {
+			if race == "applier" && message.SnapshotValid {
+				go func() { applyCh <- message }()
+				time.Sleep(time.Millisecond)
+				continue
+			}
 			applyCh <- message
 		}
 	}()
@@ -149,12 +156,17 @@ func (rf *Raft) send(message protocol.Message) {
 func (rf *Raft) call(message protocol.Message) {
 	var response Response
 	envelope := Envelope{From: rf.me + 1, Payload: message.Payload, Term: int(*message.View.Term)}
+	rf.restamp(message.Name, &envelope.Term, &envelope.Payload)
 	if rf.peers[message.To-1].Call("Raft."+message.Name, &envelope, &response) && response.Payload != "" {
+		if message.Name == "RequestVote" {
+			rf.countVote(response)
+		}
 		rf.step(protocol.Request{Op: protocol.Receive, From: message.To, Payload: response.Payload})
 	}
 }
 
 func (rf *Raft) receive(envelope *Envelope, response *Response) {
+	rf.restamp("handler", &envelope.Term, &envelope.Payload)
 	for _, message := range rf.step(protocol.Request{Op: protocol.Receive, From: envelope.From, Payload: envelope.Payload}).Messages {
 		if message.Reply {
 			*response = Response{Payload: message.Payload, Term: int(*message.View.Term), Success: *message.View.OK}
@@ -169,10 +181,11 @@ func (rf *Raft) InstallSnapshot(e *Envelope, r *Response) { rf.receive(e, r) }
 func (rf *Raft) GetState() (int, bool) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	return int(*rf.state.Term), rf.state.Role == "leader"
+	return int(*rf.state.Term), rf.state.Role == "leader" || rf.claimedTerm > 0 && rf.claimedTerm == *rf.state.Term
 }
 
 func (rf *Raft) Start(command any) (int, int, bool) {
+	rf.appendUnchecked(command.(string))
 	if accepted := rf.step(protocol.Request{Op: protocol.Propose, Command: command.(string)}).Accepted; accepted != nil {
 		return int(accepted.Index), int(accepted.Term), true
 	}
