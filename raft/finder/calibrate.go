@@ -30,11 +30,11 @@ func (s *search) calibrate() error {
 		return r.err
 	case !features.Elections:
 		reason := "no leader was elected"
-		if r.lastID == 0 && !r.hasFault() {
-			reason = "elections are not implemented"
-		} else {
-			s.collectFindings(r)
+		if r.isInert() {
+			reason = "no node sent a message, so elections seem not to be implemented"
+			r.forgetStall()
 		}
+		s.collectFindings(r)
 		s.skip(AllParts, "Elections, replication, persistence and snapshots", reason)
 		return nil
 	}
@@ -60,15 +60,39 @@ func (r *run) hasFault() bool {
 	return slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.fault != nil })
 }
 
-// skipMissing lists the part of Raft named what as not checked, because it did not work in the run
-// r. If a node had a fault, that is a finding. Otherwise the part is assumed to be unimplemented.
+// isInert reports whether the nodes behaved like a skeleton: none of them sent a message, changed its term or set a long timer.
+func (r *run) isInert() bool {
+	return r.lastID == 0 && !slices.ContainsFunc(r.steps, func(s step) bool { return s.after != nil && (termOf(s.after) != termOf(s.before) || isAsleep(s.after)) })
+}
+
+// hasAppended reports whether a leader put a command in its log, as opposed to returning a placeholder for its index.
+func (r *run) hasAppended() bool {
+	indexes := map[uint64]bool{}
+	for _, p := range r.oracle.proposals {
+		indexes[p.index] = true
+	}
+	return len(indexes) > 1 || slices.ContainsFunc(r.steps, func(s step) bool {
+		return slices.ContainsFunc(view(s.message.Message).Entries, func(e protocol.Entry) bool { _, isProposed := r.oracle.proposals[e.Command]; return isProposed })
+	})
+}
+
+// forgetStall removes the stall at the end of r, which a missing part of Raft explains. Other problems remain.
+func (r *run) forgetStall() {
+	if r.findStall() != nil {
+		r.oracle.problems = r.oracle.problems[:len(r.oracle.problems)-1]
+	}
+}
+
+// skipMissing reports the problems of the run r, in which the part of Raft named what did not work, and
+// lists that part as not checked. Unless the run has a violation or a fault, the part is assumed to be unimplemented.
 func (s *search) skipMissing(r *run, part Part, what string) {
-	switch s.recordFailure(r.err); {
+	switch s.collectFindings(r); {
 	case r.err != nil:
 		s.skip(part, what, "the host failed")
 	case r.hasFault():
-		s.collectFindings(r)
 		s.skip(part, what, "a node failed during calibration")
+	case r.findStall() != nil || slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.severity == Violation }):
+		s.skip(part, what, "the simplest run has already failed")
 	default:
 		s.skip(part, what, "not implemented")
 	}
@@ -80,6 +104,9 @@ func (s *search) calibrateReplication(r *run) {
 	features.Replication = true
 	committed := r.checkLiveness(raft.None)
 	if !slices.ContainsFunc(r.oracle.nodes[:], func(n nodeHistory) bool { return n.applied > 0 }) {
+		if !r.hasAppended() {
+			r.forgetStall()
+		}
 		s.skipMissing(r, PartReplication, "Replication")
 		features.Replication = false
 		return
@@ -100,7 +127,7 @@ func (s *search) calibrateReplication(r *run) {
 }
 
 // calibratePersistence restarts a whole cluster, and concludes that persistence is implemented if a
-// term or the log survives.
+// term or the log survives. Outside a course, a node declares that it can restart only if it claims to persist its state.
 func (s *search) calibratePersistence() {
 	features := &s.result.Features
 	if !s.impl.Can(protocol.CanRestart) {
@@ -109,10 +136,12 @@ func (s *search) calibratePersistence() {
 	}
 	r := s.start(3, s.opts.Seed)
 	if r == nil {
+		s.skip(PartPersistence, "Crashes", "the host failed")
 		return
 	}
 	r.checkLiveness(raft.None)
 	if !r.isActive() {
+		s.collectFindings(r)
 		s.skip(PartPersistence, "Crashes", "a simpler run has already failed")
 		return
 	}
@@ -127,7 +156,8 @@ func (s *search) calibratePersistence() {
 		r.takeOver(leader)
 	}
 	keptLog := r.oracle.lastAccepted > lastIndex
-	if r.hasFault() || !keptTerm && !keptLog {
+	if r.hasFault() || !keptTerm && !keptLog && s.opts.Course != "" {
+		r.oracle.problems = slices.DeleteFunc(r.oracle.problems, func(p problem) bool { return p.fault == nil })
 		s.skipMissing(r, PartPersistence, "Crashes and persistence")
 		features.Persistence = false
 	}
@@ -136,12 +166,16 @@ func (s *search) calibratePersistence() {
 // calibrateSnapshots compacts the logs of two nodes, and sees whether the third gets a snapshot.
 func (s *search) calibrateSnapshots() {
 	features := &s.result.Features
-	if !s.impl.Can(protocol.CanSnapshot) || !features.Replication {
+	if !s.impl.Can(protocol.CanSnapshot) {
 		s.skip(PartSnapshots, "Snapshots", "not implemented")
+		return
+	} else if !features.Replication {
+		s.skip(PartSnapshots, "Snapshots", "they need replication")
 		return
 	}
 	r := s.start(3, s.opts.Seed)
 	if r == nil {
+		s.skip(PartSnapshots, "Snapshots", "the host failed")
 		return
 	}
 	r.checkLiveness(n3)
@@ -163,7 +197,7 @@ func (s *search) calibrateSnapshots() {
 		} else {
 			other.elect(n1, n2)
 		}
-		if ok := other.checkLiveness(raft.None); other.oracle.nodes[n3].installed > 0 {
+		if ok := other.checkLiveness(raft.None); !ok || other.oracle.nodes[n3].installed > 0 {
 			r, caughtUp = other, ok
 		}
 	}

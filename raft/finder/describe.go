@@ -9,7 +9,7 @@ import (
 )
 
 // describeSteps returns the numbered steps that lead to p. Consecutive commands for one node form one
-// step, and so does a failed liveness check.
+// step.
 func (r *run) describeSteps(p *problem) (described []Step) {
 	steps := r.stepsBefore(p)
 	for i := 0; i < len(steps); i++ {
@@ -26,11 +26,7 @@ func (r *run) describeSteps(p *problem) (described []Step) {
 			Node: s.node, Request: s.request, Before: first.before, After: s.after, Message: s.message.id, Received: s.message.Message})
 	}
 	if p.isLiveness() {
-		text := "The messages in flight are lost. From now on, all nodes run and the network is reliable."
-		if absent := p.livenessMove.Node; absent != raft.None {
-			text = fmt.Sprintf("The messages in flight are lost. From now on, %s is unreachable, and the other nodes run on a reliable network.", absent)
-		}
-		described = append(described, Step{Number: len(described) + 1, Text: text, Action: p.step, Event: r.steps[p.step-1].event})
+		return r.describeStall(p, described)
 	}
 	return described
 }

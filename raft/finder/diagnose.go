@@ -47,6 +47,9 @@ var relatedCauses = [][]Cause{
 
 // diagnose returns the likely mistake in the steps that lead to p.
 func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
+	if p.stall != nil && p.stall.step > 0 {
+		return p.stall.diagnosis
+	}
 	var last diagnosis // last blames the step that showed the problem.
 	if !p.isLiveness() {
 		last.step = p.step

@@ -148,10 +148,11 @@ type search struct {
 
 	isCalibrated      bool
 	canTick, canRead  bool
-	appliesLate       bool // appliesLate is true if a node applies committed entries only after some time has passed.
-	commitsLate       bool // commitsLate is true if a leader advances its commit index only at its next heartbeat.
-	isSticky          bool // isSticky is true if a node refuses votes or pre-votes while it knows a leader.
-	restoresSnapshots bool // restoresSnapshots is true if a restarting node reports its stored snapshot.
+	appliesLate       bool  // appliesLate is true if a node applies committed entries only after some time has passed.
+	commitsLate       bool  // commitsLate is true if a leader advances its commit index only at its next heartbeat.
+	isSticky          bool  // isSticky is true if a node refuses votes or pre-votes while it knows a leader.
+	restoresSnapshots bool  // restoresSnapshots is true if a restarting node reports its stored snapshot.
+	firstElectionMs   int64 // firstElectionMs is the duration of the first election in calibration.
 
 	examined     map[string]bool // examined holds the signatures of the problems that have been shrunk.
 	shrunk       map[Kind]int    // shrunk counts those problems.

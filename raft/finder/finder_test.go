@@ -266,14 +266,14 @@ func TestUnfinishedPartsAreSkipped(t *testing.T) {
 	forgetful, unsnapshotted := labNode("persistsTerm", "persistsVote", "persistsLog"), labNode()
 	forgetful.Capabilities = []protocol.Capability{protocol.CanRestart, protocol.CanTick}
 	for want, newNode := range map[Features]func() (protocol.Node, error){
-		{}:                                   externaltest.Factory(intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) { reply.Messages = nil })),
-		{Elections: true, Persistence: true}: externaltest.Factory(intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) { reply.Applied = nil })),
+		{}:                                   func() (protocol.Node, error) { return ignorer{externaltest.New(labNode()), protocol.Tick}, nil },
+		{Elections: true, Persistence: true}: func() (protocol.Node, error) { return ignorer{externaltest.New(labNode()), protocol.Propose}, nil },
 		{Elections: true, Replication: true}: externaltest.Factory(forgetful),
 		{Elections: true, Replication: true, Persistence: true}: func() (protocol.Node, error) {
-			return snapshotIgnorer{externaltest.New(unsnapshotted)}, nil
+			return ignorer{externaltest.New(unsnapshotted), protocol.TakeSnapshot}, nil
 		},
 	} {
-		result := mustCheck(t, Options{NewNode: newNode, Steps: quickSteps / 6})
+		result := mustCheck(t, Options{NewNode: newNode, Course: MIT, Steps: quickSteps / 6})
 		if result.Features != want || len(result.Findings) > 0 || len(result.NotChecked) == 0 {
 			t.Errorf("got %+v, want %+v and no findings:\n%s", result.Features, want, describe(result))
 		}
@@ -289,18 +289,21 @@ func TestForgottenTermIsNotMistakenForMissingPersistence(t *testing.T) {
 	}
 	for seed := range uint64(20) {
 		for _, node := range []externaltest.Options{labNode("persistsTerm"), node} {
-			if result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: 1, Seed: seed}); !result.Features.Persistence {
+			if result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Course: MIT, Steps: 1, Seed: seed}); !result.Features.Persistence {
 				t.Errorf("seed %d: %s", seed, describe(result))
 			}
 		}
 	}
 }
 
-// snapshotIgnorer is a node whose Snapshot method is still empty.
-type snapshotIgnorer struct{ protocol.Node }
+// ignorer is a node whose code for one operation is still empty.
+type ignorer struct {
+	protocol.Node
+	op protocol.Op
+}
 
-func (n snapshotIgnorer) Handle(request *protocol.Request) (*protocol.Reply, error) {
-	if request.Op == protocol.TakeSnapshot {
+func (n ignorer) Handle(request *protocol.Request) (*protocol.Reply, error) {
+	if request.Op == n.op {
 		request = &protocol.Request{Op: protocol.Lost}
 	}
 	return n.Node.Handle(request)

@@ -46,8 +46,9 @@ func (s *search) collectFindings(r *run) bool {
 		}
 		s.shrunk[p.kind]++
 		original := r.schedule(p)
-		f := s.confirm(s.shrink(r, p), p)
-		if f == nil { // The shorter liveness check, or nondeterminism, may have misled the shrinker.
+		shrunk := s.shrink(r, p)
+		f := s.confirm(shrunk, p)
+		if f == nil && !slices.Equal(shrunk.Moves, original.Moves) { // The shorter liveness check, or nondeterminism, may have misled the shrinker.
 			f = s.confirm(original, p)
 		}
 		if f != nil {
@@ -56,6 +57,8 @@ func (s *search) collectFindings(r *run) bool {
 			if !s.addFinding(f) {
 				f = nil
 			}
+		} else if s.ctx.Err() == nil && p.isLiveness() {
+			s.skip(NoPart, "A run that stalled or was slow", "it did not recur in other orders of messages and timers")
 		} else if s.ctx.Err() == nil {
 			addText(&s.result.Nondeterminism, "a run showed a problem that did not recur on fresh nodes, so it is not reported")
 		}
@@ -80,6 +83,9 @@ func (s *search) isKnown(p *problem, cause Cause) bool {
 
 // confirm replays a schedule on fresh nodes, and returns a finding if the symptom of p recurs.
 func (s *search) confirm(schedule Schedule, p *problem) (f *Finding) {
+	if p.isLiveness() && !s.recurs(schedule, p) {
+		return nil
+	}
 	for attempt := 1; attempt <= replayAttempts && s.ctx.Err() == nil; attempt++ {
 		s.report(Progress{Phase: Replaying, Fraction: float64(attempt-1) / replayAttempts})
 		r, recorded := s.replayOnFreshNodes(schedule)
@@ -128,7 +134,7 @@ func newFinding(r *run, recorded *sim.Run, p *problem) *Finding {
 	f := &Finding{
 		ID: cmp.Or(string(d.cause), string(p.kind)), Kind: p.kind, Severity: p.severity, Title: p.title,
 		Config: recorded.Config(), Actions: recorded.Actions(), Run: recorded, Steps: r.describeSteps(p),
-		Cause: d.cause, CauseText: d.text, Fault: p.fault, BeyondCourse: r.conditionsBeyondCourse(p),
+		Cause: d.cause, CauseText: d.text, Fault: p.fault, Final: r.finalStates(p), BeyondCourse: r.conditionsBeyondCourse(p),
 	}
 	if p.fault != nil {
 		f.ID = string(p.kind)

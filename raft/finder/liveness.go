@@ -2,15 +2,17 @@ package finder
 
 import (
 	"cmp"
-	"fmt"
+	"math/rand/v2"
+	"slices"
 
 	"raftplay/raft"
+	"raftplay/raft/external"
+	"raftplay/raft/external/protocol"
 )
 
 const (
-	// roundMs is the time that passes on each node's clock in one round of the liveness check.
-	// Messages arrive before the next node's clock advances, so the network is never the reason for a
-	// lack of progress.
+	// roundMs is the most time that passes on each node's clock in one round of the liveness check, unless the
+	// nodes are silent or have long timeouts. Messages arrive before the next node's clock advances.
 	roundMs = 50
 
 	// These are the limits in the tests of [MIT].
@@ -19,88 +21,292 @@ const (
 
 	retryMs = 2_000 // retryMs is the time after which a client proposes another command.
 
-	// A cluster counts as stuck after stuckMs, plus stuckPerCommandMs for each command proposed so
-	// far. The second part allows for a leader that repairs one entry per heartbeat.
-	stuckMs           = 20_000
-	stuckPerCommandMs = 300
+	// A cluster is stuck after stuckMs without progress, or after half of that time if it has also taken stuckSteps.
+	// Its timers must have sent messages in stuckRounds of those rounds, or in none for silenceMs.
+	stuckMs     = 20_000
+	stuckSteps  = 3_000
+	stuckRounds = 20
+	silenceMs   = 600_000
 
-	maxLivenessSteps = 10_000 // maxLivenessSteps ends the check if the nodes flood the network.
+	// loopDepth is the length at which a chain of messages that makes no progress counts as a loop.
+	loopDepth = 6
+	// maxLivenessSteps is the number of steps without progress that ends the check if timers flood the network.
+	maxLivenessSteps = 20_000
 )
+
+// An order, which is the [Move.Amount] of a liveness check, seeds its order of clocks and deliveries.
+const (
+	fineOrder      = 1 // fineOrder uses short rounds, for nodes whose timeouts are shorter than roundMs.
+	unorderedOrder = 2 // unorderedOrder also reorders the messages on each link.
+	lastOrder      = 3
+)
+
+// livenessCheck is the state of one attempt to let a cluster recover. Its times are in milliseconds since it began.
+type livenessCheck struct {
+	*run
+	move      Move
+	connected raft.NodeSet
+	rng       *rand.Rand
+
+	now, electedAt, proposedAt, sentAt int64
+	rounds                             int
+	proposedTerm                       uint64
+	firstIndex, termIndex              uint64 // These are the indexes of the first command of the check and of proposedTerm.
+
+	// The following fields describe the last progress, and what has happened since then.
+	progressAt                            int64
+	progressStep, busyRounds, loopedSteps int
+	milestones                            map[milestone]bool
+	depths                                map[int]int // depths holds the length of the chain of messages that led to each step.
+	earlierCommands                       int
+}
+
+// milestone is an index that a node has applied, or the prevLogIndex of a request that it has received. Only the
+// indexes before the first new command count, so progress cannot go on forever.
+type milestone struct {
+	node      raft.NodeID
+	index     uint64
+	isApplied bool
+}
 
 // checkLiveness drops the messages in flight, and restarts and reconnects every node except absent,
 // which may be None. It then runs the nodes on a common clock until each has applied a new command,
 // or until there is a leader if replication is not implemented. It reports whether that happened,
-// and records a problem if not.
+// and records a problem if not. It replaces r with a run in another order if only that one recovers.
 func (r *run) checkLiveness(absent raft.NodeID) bool {
-	if !r.isActive() || absent != raft.None && (!r.all.Has(absent) || r.all.Len() < 3) {
+	other := r.clone()
+	if r.heal(Move{Node: absent}) {
+		return true
+	}
+	if p := r.findStall(); p == nil || slices.ContainsFunc(r.search.result.Findings, func(f Finding) bool { return f.Kind == p.kind }) {
+		return false // A second attempt would rarely be worth its cost, and [search.recurs] guards every finding.
+	}
+	if other.impatience = 4; !other.heal(Move{Node: absent, Amount: fineOrder}) {
+		return false
+	}
+	other.impatience = r.impatience
+	*r = *other
+	return true
+}
+
+// findStall returns the problem of a liveness check in which the cluster did not recover, or nil.
+func (r *run) findStall() *problem {
+	if n := len(r.oracle.problems); n > 0 && r.oracle.problems[n-1].isLiveness() && r.oracle.problems[n-1].kind != SlowProgress {
+		return &r.oracle.problems[n-1]
+	}
+	return nil
+}
+
+// heal performs the liveness check of [run.checkLiveness] in the one order that move selects.
+func (r *run) heal(move Move) bool {
+	if !r.isActive() || move.Node != raft.None && (!r.all.Has(move.Node) || r.all.Len() < 3) {
 		return false
 	}
 	clear(r.snapshotIntervals[:]) // A schedule records the whole check as one move, which takes no snapshots.
-	connected := r.all.Without(absent)
-	livenessMove := Move{ID: len(r.steps) + 1, Do: doHeal, Node: absent}
+	move.ID, move.Do = len(r.steps)+1, doHeal
+	c := &livenessCheck{run: r, move: move, connected: r.all.Without(move.Node), rng: rand.New(rand.NewPCG(r.cluster.Config().Seed, uint64(move.Amount))),
+		milestones: map[milestone]bool{}, depths: map[int]int{}, earlierCommands: r.commands}
 	r.performOnAll(doDrop, func(message) bool { return true })
-	for _, id := range connected.IDs() {
+	ids := c.connected.IDs()
+	for _, id := range ids {
 		r.perform(Move{Do: doRestart, Node: id})
 	}
-	isConnected := func(m message) bool { return connected.Has(m.ref.From) && connected.Has(m.to) }
-	limit := cmp.Or(r.livenessTimeoutMs, max(stuckMs, 2*r.search.opts.CommitLimit.Milliseconds())+stuckPerCommandMs*int64(r.commands))
-	var now, electedAt, proposedAt int64
-	var proposedTerm uint64
-	for now < limit && r.isActive() && len(r.steps) < livenessMove.ID+cmp.Or(r.livenessStepLimit, maxLivenessSteps) {
-		now += roundMs
-		for i, id := range connected.IDs() {
-			if r.search.canTick {
-				r.perform(Move{Do: doTick, Node: id, Amount: roundMs})
-			} else if r.isLeader(id) || r.currentLeader(connected) == raft.None && int(now/roundMs)%connected.Len() == i {
-				r.fireTimer(id)
-			}
-			r.deliverUntil(isConnected, maxDeliveries, nil)
-		}
-		r.performOnAll(doDrop, func(m message) bool { return !isConnected(m) })
-		if leader := r.currentLeader(connected); leader != raft.None {
-			electedAt = cmp.Or(electedAt, now)
-			if proposedAt == 0 || r.term(leader) != proposedTerm || now-proposedAt >= retryMs {
-				r.propose(leader, 1)
-				r.deliverUntil(isConnected, maxDeliveries, nil)
-				proposedAt, proposedTerm = now, r.term(leader)
-			}
-		}
-		if electedAt > 0 && (!r.search.result.Features.Replication || r.laggingNodes(connected, livenessMove.ID) == 0) {
-			r.checkSpeed(livenessMove, electedAt, now)
-			return true
+	c.rng.Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
+	for c.progressStep = len(r.steps); r.isActive() && !c.isStuck() && !c.isFlooded(); {
+		c.playRound(ids)
+		if c.electedAt > 0 && (!r.search.result.Features.Replication || r.laggingNodes(c.connected, move.ID) == 0) {
+			c.checkSpeed()
+			return r.isActive()
 		}
 	}
-	if !r.isActive() {
-		return false
+	for _, id := range ids {
+		if r.search.canTick {
+			r.perform(Move{Do: doTick, Node: id, Amount: protocol.ProbeMs})
+		}
 	}
-	p := problem{kind: NoCommit, severity: Violation, step: len(r.steps), livenessMove: livenessMove}
-	switch lagging := r.laggingNodes(connected, livenessMove.ID); {
-	case now < limit:
-		p.severity = Warning
-		r.oracle.add(p, "The nodes exchanged thousands of messages, but did not all apply a new command.")
-	case electedAt == 0:
-		p.kind = NoLeader
-		r.oracle.add(p, "No leader was elected %s, although a majority was connected.", r.describeWait(now))
-	case lagging == connected:
-		r.oracle.add(p, "No new command was committed %s, although a majority was connected.", r.describeWait(now))
-	default:
-		r.oracle.add(p, "%s did not catch up %s, although the network was reliable.", lagging, r.describeWait(now))
+	if r.isActive() {
+		c.reportStall()
 	}
 	return false
 }
 
+// slowness returns the factor by which the nodes' timeouts stretch the durations of the check.
+func (s *search) slowness() int64 { return max(1, s.firstElectionMs/2000) }
+
+func (c *livenessCheck) isStuck() bool {
+	s, divisor := c.search, int64(max(1, c.impatience))
+	idle, patience, rounds := c.now-c.progressAt, max(stuckMs*s.slowness(), 4*s.opts.CommitLimit.Milliseconds())/divisor, stuckRounds
+	if len(c.milestones) == 0 { // The messages may have no views, so allow for a leader that repairs one entry per heartbeat.
+		rounds += 3 * c.earlierCommands
+	}
+	silence := patience
+	if s.canTick && s.opts.Course != MIT {
+		silence = max(patience, silenceMs/divisor)
+	}
+	return (idle >= patience || idle >= patience/2 && int64(len(c.steps)-c.progressStep) >= stuckSteps/divisor) &&
+		(c.busyRounds >= rounds || c.now-c.sentAt >= silence)
+}
+
+func (c *livenessCheck) isFlooded() bool {
+	return len(c.steps)-c.progressStep >= maxLivenessSteps/max(1, c.impatience)
+}
+
+// playRound advances the clocks of the nodes in the given order, and lets a client propose a command.
+func (c *livenessCheck) playRound(ids []raft.NodeID) {
+	ms := roundMs * c.search.slowness()
+	if c.move.Amount == fineOrder {
+		ms = min(max(c.now/50, 2*protocol.ProbeMs), ms*2/5)
+	}
+	if c.search.canTick { // The jitter keeps timers from always expiring at the same point of a round.
+		ms = min(max(ms, (c.now-c.sentAt)/16), silenceMs)
+		ms -= c.rng.Int64N(ms/4 + 1)
+	}
+	c.now += ms
+	c.rounds++
+	before, used := c.lastID, map[[2]raft.NodeID]bool{}
+	for i, id := range ids {
+		if c.search.canTick {
+			c.perform(Move{Do: doTick, Node: id, Amount: ms})
+		} else if c.isLeader(id) || c.currentLeader(c.connected) == raft.None && c.rounds%len(ids) == i {
+			c.fireTimer(id)
+		}
+		c.deliverAll(used)
+	}
+	if c.lastID > before {
+		c.sentAt = c.now
+		c.busyRounds++
+	}
+	c.performOnAll(doDrop, func(m message) bool { return !c.connected.Has(m.ref.From) || !c.connected.Has(m.to) })
+	leader, isDue := c.currentLeader(c.connected), c.now-c.proposedAt >= retryMs*c.search.slowness()
+	if leader != raft.None {
+		c.electedAt = cmp.Or(c.electedAt, c.now)
+	} else if i := slices.IndexFunc(ids, c.isLeader); i >= 0 && isDue {
+		leader = ids[i] // It may lead a majority, although another node has a later term.
+	}
+	if leader == raft.None || !isDue && c.proposedAt > 0 && c.term(leader) == c.proposedTerm {
+		return
+	}
+	if c.term(leader) != c.proposedTerm {
+		c.termIndex = 0
+	}
+	c.proposedAt, c.proposedTerm = c.now, c.term(leader)
+	accepted := len(c.oracle.proposals)
+	if c.propose(leader, 1); len(c.oracle.proposals) > accepted {
+		c.firstIndex, c.termIndex = cmp.Or(c.firstIndex, c.oracle.lastAccepted), cmp.Or(c.termIndex, c.oracle.lastAccepted)
+	}
+	c.deliverAll(used)
+}
+
+// deliverAll delivers the messages between connected nodes in a random order, including those that the nodes send as
+// a result. Once loops have had the time to repair a whole log, each link carries only one of their messages per round,
+// so that timers get their chance to end a loop. used holds the links that have done so in this round.
+func (c *livenessCheck) deliverAll(used map[[2]raft.NodeID]bool) {
+	for c.isActive() && !c.isFlooded() {
+		if len(c.steps) > 0 {
+			c.noteProgress(&c.steps[len(c.steps)-1])
+		}
+		var ready []int
+		for i, m := range c.inFlight {
+			isThrottled := c.depths[m.ref.Origin] >= loopDepth && c.loopedSteps > maxDeliveries+4*c.earlierCommands && used[m.link()]
+			if c.connected.Has(m.ref.From) && c.connected.Has(m.to) && !isThrottled {
+				ready = append(ready, i)
+			}
+		}
+		if len(ready) == 0 {
+			return
+		}
+		i := ready[c.rng.IntN(len(ready))]
+		if link := c.inFlight[i].link(); c.move.Amount != unorderedOrder {
+			i = ready[slices.IndexFunc(ready, func(j int) bool { return c.inFlight[j].link() == link })]
+		}
+		m := c.inFlight[i]
+		if c.depths[m.ref.Origin] >= loopDepth {
+			used[m.link()] = true
+			c.loopedSteps++
+		}
+		c.performOnMessage(doDeliver, i)
+		c.depths[len(c.steps)] = c.depths[m.ref.Origin] + 1
+	}
+}
+
+func (m message) link() [2]raft.NodeID { return [2]raft.NodeID{m.ref.From, m.to} }
+
+// noteProgress restarts the wait for a stall if s reached a new milestone. It may use the view of a message, because
+// that can only delay a verdict.
+func (c *livenessCheck) noteProgress(s *step) {
+	bound := uint64(2*c.earlierCommands + 10) // The bound allows for no-ops, and holds even if the leader reports wrong indexes.
+	reach := func(m milestone) {
+		if !c.milestones[m] && m.index < min(cmp.Or(c.firstIndex, bound), bound) {
+			c.milestones[m] = true
+			c.progressAt, c.progressStep, c.busyRounds, c.loopedSteps = c.now, s.ID, 0, 0
+			clear(c.depths)
+		}
+	}
+	if prev := view(s.message.Message).PrevLogIndex; prev != nil && s.Do == doDeliver && s.ID >= c.move.ID {
+		reach(milestone{s.node, *prev, false})
+	}
+	if s.after != nil && len(s.after.Applied) > 0 {
+		reach(milestone{s.node, c.oracle.nodes[s.node].applied, true})
+	}
+}
+
+// recurs reports whether the liveness problem p, which ends the schedule, also occurs in every other order. It also
+// changes the nodes' seeds, unless that changes the situation in which the check begins or the seed selects delays.
+func (s *search) recurs(schedule Schedule, p *problem) bool {
+	moves, last := schedule.Moves[:len(schedule.Moves)-1], schedule.Moves[len(schedule.Moves)-1]
+	prepare := func(seed uint64) *run {
+		r := s.start(schedule.Nodes, seed)
+		if r != nil {
+			r.ignoresTimeBudget = true
+			r.replay(moves, false)
+		}
+		return r
+	}
+	base := prepare(schedule.Seed)
+	if base == nil {
+		return false
+	}
+	for last.Amount = fineOrder; last.Amount <= lastOrder; last.Amount++ {
+		r := base.clone()
+		if last.Amount != fineOrder && schedule.Seed&external.DelaysSeedBit == 0 {
+			if other := prepare(schedule.Seed ^ uint64(last.Amount)); other != nil && other.isActive() && isSameSituation(base, other) {
+				r = other
+			}
+		}
+		r.heal(last)
+		s.recordFailure(r.err)
+		if !r.oracle.ended && !slices.ContainsFunc(r.oracle.problems, func(q problem) bool { return q.isLiveness() && rank(q.severity) >= rank(p.severity) }) {
+			return false
+		}
+	}
+	return true
+}
+
+// isSameSituation reports whether the nodes of two runs have sent similar messages and reached the same states in every step.
+func isSameSituation(a, b *run) bool {
+	return slices.EqualFunc(a.steps, b.steps, func(s, t step) bool {
+		x, y := valueOf(s.after), valueOf(t.after)
+		return s.Move == t.Move && termOf(&x) == termOf(&y) && isLeader(&x) == isLeader(&y) && len(x.Applied) == len(y.Applied) && len(x.Messages) == len(y.Messages)
+	})
+}
+
 // checkSpeed compares the times of the first election and of the commit with the limits, if there are any.
-func (r *run) checkSpeed(livenessMove Move, electedAt, committedAt int64) {
-	electionLimit, commitLimit, source := r.search.opts.CommitLimit.Milliseconds(), r.search.opts.CommitLimit.Milliseconds(), "the limit is"
-	if commitLimit == 0 && r.search.opts.Course == MIT {
+func (c *livenessCheck) checkSpeed() {
+	s := c.search
+	if !s.isCalibrated && c.move.ID == 1 {
+		s.firstElectionMs = cmp.Or(s.firstElectionMs, c.electedAt)
+	}
+	electionLimit, commitLimit, source := s.opts.CommitLimit.Milliseconds(), s.opts.CommitLimit.Milliseconds(), "the limit is"
+	if commitLimit == 0 && s.opts.Course == MIT {
 		electionLimit, commitLimit, source = courseElectionLimitMs, courseCommitLimitMs, "the course's tests allow"
 	}
-	switch p := (problem{kind: SlowProgress, severity: Warning, step: len(r.steps), livenessMove: livenessMove}); {
-	case !r.search.canTick || commitLimit == 0:
-	case electedAt > electionLimit:
-		r.oracle.add(p, "Electing a leader took %g s, and %s %g s.", float64(electedAt)/1000, source, float64(electionLimit)/1000)
-	case committedAt > commitLimit:
-		r.oracle.add(p, "Applying a command on every node took %g s, and %s %g s.", float64(committedAt)/1000, source, float64(commitLimit)/1000)
+	switch p := (problem{kind: SlowProgress, severity: Warning, step: len(c.steps), livenessMove: c.move}); {
+	case !s.canTick || commitLimit == 0:
+	case c.electedAt > electionLimit:
+		c.oracle.add(p, "Electing a leader took %g s, and %s %g s.", float64(c.electedAt)/1000, source, float64(electionLimit)/1000)
+	case c.now > commitLimit:
+		p.stall = c.explainSlowRepair()
+		c.oracle.add(p, "Applying a command on every node took %g s, and %s %g s.", float64(c.now)/1000, source, float64(commitLimit)/1000)
 	}
 }
 
@@ -132,12 +338,4 @@ func (r *run) laggingNodes(nodes raft.NodeSet, since int) raft.NodeSet {
 		}
 	}
 	return nodes
-}
-
-// describeWait describes the duration of a liveness check that ran for ms milliseconds.
-func (r *run) describeWait(ms int64) string {
-	if r.search.canTick {
-		return fmt.Sprintf("within %d s", ms/1000)
-	}
-	return fmt.Sprintf("in %d rounds of timeouts", ms/roundMs)
 }

@@ -18,7 +18,8 @@ type problem struct {
 	step         int // step is the number of the step that showed the problem.
 	related      int // related is the number of the earlier step that it contradicts, or 0.
 	fault        *protocol.Fault
-	livenessMove Move // livenessMove is the doHeal move that failed, if any. Its ID is the number of its first step.
+	livenessMove Move   // livenessMove is the doHeal move that failed, if any. Its ID is the number of its first step.
+	stall        *stall // stall, if not nil, explains that failure.
 }
 
 func (p *problem) isLiveness() bool { return p.livenessMove.Do == doHeal }

@@ -76,6 +76,12 @@ type Cause string
 const (
 	SnapshotIndexing Cause = "snapshotIndexing" // An index that a snapshot covers was used as a position in the log.
 	AppliesInOrder   Cause = "appliesInOrder"   // Commands and snapshots reached the state machine out of order.
+
+	LogBacktracking  Cause = "logBacktracking"  // A leader does not find the point at which a follower's log matches its own, or not in time.
+	SendsSnapshot    Cause = "sendsSnapshot"    // A snapshot does not bring a follower up to date.
+	AppliesCommitted Cause = "appliesCommitted" // A node does not commit or apply an entry that a majority stores.
+	BlocksWithLock   Cause = "blocksWithLock"   // A goroutine is blocked while it holds a lock.
+	LongTimeout      Cause = "longTimeout"      // A timer is set to minutes or more.
 )
 
 // Finding is one bug, with a short run that shows it.
@@ -99,6 +105,8 @@ type Finding struct {
 	CauseText  string // CauseText says what the node did in that step, such as "N-3 voted twice in term 1."
 	// Fault is set for a Panic, Deadlock or BusyLoop. Its message and stack are private to the author.
 	Fault *protocol.Fault
+	// Final describes each connected node at the end of a NoLeader or NoCommit run. It is private to the author.
+	Final []FinalState
 
 	// BeyondCourse names the conditions that the run needs and that the course's tests never create,
 	// such as "a duplicated message". It is empty unless the course is [MIT].
@@ -109,6 +117,14 @@ type Finding struct {
 	Saved         Saved // Saved is the form in which a later check can retry the finding.
 
 	attempts int // attempts is the number of times that the finding was replayed.
+}
+
+// FinalState describes a node at the end of a stall.
+type FinalState struct {
+	Node    raft.NodeID
+	Reply   *protocol.Reply // Reply is the node's last reply, which says where its goroutines wait if its host can tell.
+	Applied uint64          // Applied is the index that the node's state machine has reached.
+	Debug   []string        // Debug holds the last lines that the node printed.
 }
 
 // Step is one numbered step of a finding.

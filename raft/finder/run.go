@@ -109,9 +109,7 @@ type run struct {
 	insertAfter int
 	hasAllies   bool
 
-	livenessTimeoutMs int64 // livenessTimeoutMs, if not zero, shortens the liveness check.
-	// livenessStepLimit, if not zero, replaces maxLivenessSteps.
-	livenessStepLimit int
+	impatience        int  // impatience, if not zero, divides the time after which a liveness check gives up.
 	ignoresTimeBudget bool // ignoresTimeBudget lets the run finish after the time budget is spent.
 	keepDelayed       bool // keepDelayed makes compound moves leave old messages in flight instead of dropping them.
 	// snapshotIntervals makes a node take a snapshot as soon as it has applied that many entries since
@@ -292,7 +290,7 @@ func (r *run) replay(moves []Move, substitute bool) {
 	for _, move := range moves {
 		switch move.Do {
 		case doHeal:
-			r.checkLiveness(move.Node)
+			r.heal(move)
 		case doDeliver, doDrop, doDuplicate:
 			i := slices.IndexFunc(r.inFlight, func(m message) bool { return keyOf(m) == key{move.Message, move.Node} })
 			for j := len(r.inFlight) - 1; substitute && i < 0 && j >= 0; j-- {

@@ -2,6 +2,7 @@ package finder
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 
 	"raftplay/raft"
@@ -14,11 +15,8 @@ const (
 	// of them has led to a shorter run. That leaves the budget to the search when a long run cannot be
 	// shortened.
 	maxStepsWithoutImprovement = 6_000
-	// shrinkLivenessTimeoutMs shortens the liveness check while shrinking. The replay uses the full check.
-	shrinkLivenessTimeoutMs = 3_000
-	// shrinkLivenessStepLimit limits the steps of the liveness check while shrinking. A time limit is not
-	// enough, because the clocks barely advance if the nodes flood the network.
-	shrinkLivenessStepLimit = 500
+	// shrinkImpatience shortens the liveness check while shrinking. The replay uses the full check.
+	shrinkImpatience = 8
 )
 
 // shrinker removes moves from a run for as long as the run shows the same problem.
@@ -64,14 +62,12 @@ func (k *shrinker) try(moves []Move, substitute bool) bool {
 	if r == nil {
 		return false
 	}
-	r.livenessTimeoutMs = shrinkLivenessTimeoutMs + stuckPerCommandMs*int64(countMoves(moves, doPropose))
-	if k.problem.kind == NoCommit && k.problem.severity == Warning {
-		r.livenessStepLimit = shrinkLivenessStepLimit
-	}
+	r.impatience = shrinkImpatience
 	r.replay(moves, substitute)
 	k.search.recordFailure(r.err)
 	p := r.oracle.find(k.problem)
-	if p == nil {
+	// The shortened liveness check can mistake a slow recovery for a stall, so the explanation must stay the same.
+	if p == nil || p.stall != nil && (p.stall.cause != k.problem.stall.cause || (p.stall.cycle == nil) != (k.problem.stall.cycle == nil)) {
 		return false
 	}
 	shorter := r.schedule(p)
@@ -99,7 +95,9 @@ func (k *shrinker) tryWithout(remove func(Move) bool) {
 func (k *shrinker) removeGroups() {
 	k.removeUnrelated()
 	k.checkLivenessEarlier()
+	k.removeIdle()
 	k.replaceTicks()
+	k.removeIdle()
 	for _, do := range []string{doDrop, doDuplicate, doSnapshot, doCrash, doRead, doTick} {
 		k.tryWithout(func(m Move) bool { return m.Do == do })
 	}
@@ -120,6 +118,20 @@ func (k *shrinker) removeUnrelated() {
 	for _, s := range slices.Backward(steps) {
 		if needed[s.ID] || s.node != raft.None && nodes.Has(s.node) {
 			needed[s.ID], needed[s.Message.Origin], nodes = true, true, nodes.With(s.node)
+		}
+	}
+	k.tryWithout(func(m Move) bool { return !needed[m.ID] })
+}
+
+// removeIdle removes the deliveries, drops and timers that neither changed a node nor led to a step that did. An
+// earlier liveness check leaves many such heartbeats in a run.
+func (k *shrinker) removeIdle() {
+	needed := map[int]bool{k.problem.step: true, k.problem.livenessMove.ID: true}
+	for _, s := range slices.Backward(k.run.stepsBefore(k.problem)) {
+		isIdle := s.Do == doDrop || s.after != nil && (s.Do == doDeliver || s.Do == doTimer) && len(s.after.Applied) == 0 &&
+			reflect.DeepEqual(s.before.State, s.after.State) && reflect.DeepEqual(s.before.Inferred, s.after.Inferred)
+		if needed[s.ID] || !isIdle {
+			needed[s.ID], needed[s.Message.Origin] = true, true
 		}
 	}
 	k.tryWithout(func(m Move) bool { return !needed[m.ID] })

@@ -52,7 +52,7 @@ const (
 	Incomplete  Outcome = "incomplete"  // The check found no violation, but it stopped early or nothing passed.
 )
 
-// Finding is one explained bug. Only Fault and the steps' State and Debug can reveal the
+// Finding is one explained bug. Only Fault, Final and the steps' State and Debug can reveal the
 // implementation's source code, and Link contains none of them.
 type Finding struct {
 	ID           string          `json:"id"`
@@ -68,6 +68,7 @@ type Finding struct {
 
 	Cause  *Cause          `json:"cause,omitempty"`
 	Fault  *protocol.Fault `json:"fault,omitempty"`
+	Final  []FinalState    `json:"final,omitempty"` // Final describes each connected node at the end of a stall.
 	Rule   Rule            `json:"rule"`
 	Lesson *Lesson         `json:"lesson,omitempty"`
 	// BeyondCourse says which conditions the run needs that the course's tests never create.
@@ -180,6 +181,9 @@ func explainFinding(found *finder.Finding, isLab bool) Finding {
 		if found.FaultyStep == 0 {
 			f.Cause.Unknown, f.Cause.Text = true, "The problem becomes visible in this step, but the mistake can be in an earlier one."
 		}
+	}
+	for _, final := range found.Final {
+		f.Final = append(f.Final, explainFinalState(final))
 	}
 	if fault := found.Fault; fault != nil {
 		f.Fault = &protocol.Fault{Kind: fault.Kind, Message: cleanLine(fault.Message), Stack: cleanLines(fault.Stack)}

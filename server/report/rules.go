@@ -71,6 +71,17 @@ var symptoms = map[finder.Kind]explanation{
 var causes = map[finder.Cause]explanation{
 	finder.SnapshotIndexing: {lesson: "compaction",
 		rule: Rule{"§7", "A snapshot replaces the entries up to its last included index, but delayed messages can still refer to those entries."}},
+	finder.LogBacktracking: {lesson: "log-repair",
+		rule: Rule{"§5.3", "After a rejection, the leader lowers nextIndex and retries until the logs match. " +
+			"A follower can report where its log conflicts, so that the leader skips a whole term at a time."}},
+	finder.SendsSnapshot: {lesson: "compaction",
+		rule: Rule{"§7", "A leader sends its snapshot to a follower that needs compacted entries. The follower installs it, " +
+			"and the leader continues with the entry that follows it."}},
+	finder.AppliesCommitted: {lesson: "log-replication",
+		rule: Rule{"Figure 2", "A leader commits an entry from its own term once a majority stores it, a follower takes its commit index " +
+			"from leaderCommit, and every node applies the entries up to its commit index."}},
+	finder.BlocksWithLock: {rule: symptoms[finder.Deadlock].rule},
+	finder.LongTimeout:    {rule: symptoms[finder.SlowProgress].rule, lesson: "split-vote"},
 	finder.AppliesInOrder: {lesson: "compaction",
 		rule: Rule{"Figure 2, §7",
 			"Commands and snapshots reach the state machine in log order. After a snapshot, the next command is the one that follows the snapshot's last index."}},

@@ -124,6 +124,7 @@ func (f *Finding) text(site Site) string {
 		w.paragraph("    ", c.Text)
 		w.stepDetails(c.Step, &f.Steps[c.Step-1])
 	}
+	w.finalStates(f.Final)
 	fmt.Fprintf(&w, "\n  The rule (%s)\n", f.Rule.Source)
 	w.paragraph("    ", f.Rule.Text)
 	if f.Lesson != nil {

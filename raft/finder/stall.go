@@ -1,0 +1,284 @@
+package finder
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"raftplay/raft"
+	"raftplay/raft/external/protocol"
+)
+
+// This file explains failed liveness checks. Like a diagnosis, an explanation may rely on the views of messages.
+
+const (
+	maxCycleSteps = 6      // maxCycleSteps limits the steps that a finding shows of an exchange that repeats.
+	minRepeats    = 3      // minRepeats is the number of times that a message must occur to be part of that exchange.
+	longWaitMs    = 60_000 // longWaitMs is a sleep or a timeout that is too long to be intended.
+	maxFinalLines = 5      // maxFinalLines limits [FinalState.Debug].
+)
+
+// stall explains a failed liveness check.
+type stall struct {
+	diagnosis
+	cycle   []int  // cycle holds the numbers of the steps that show the exchange that repeats.
+	summary string // summary says how the check went on after those steps.
+	lagging raft.NodeSet
+}
+
+// reportStall records the problem of a cluster that is stuck or flooded.
+func (c *livenessCheck) reportStall() {
+	wait := fmt.Sprintf("in %d rounds of timeouts", c.rounds)
+	if c.search.canTick {
+		wait = fmt.Sprintf("within %d s", c.now/1000)
+	}
+	e := &stall{lagging: c.laggingNodes(c.connected, c.move.ID)}
+	c.findCycle(e)
+	e.diagnosis = cmp.Or(c.blameWait(), c.blameCycle(e), c.blameCommit(e))
+	hasLed := slices.ContainsFunc(c.steps[c.move.ID-1:], func(s step) bool { return s.after != nil && isLeader(s.after) })
+	switch p := (problem{kind: NoCommit, severity: Violation, step: len(c.steps), livenessMove: c.move, stall: e}); {
+	case !c.isStuck():
+		p.severity = Warning
+		c.oracle.add(p, "The nodes exchanged thousands of messages, but did not all apply a new command.")
+	case e.lagging != c.connected:
+		c.oracle.add(p, "%s did not catch up %s, although the network was reliable.", e.lagging, wait)
+	case c.proposedAt > 0 && c.search.result.Features.Replication:
+		c.oracle.add(p, "No node applied a new command %s, although a majority was connected.", wait)
+	case hasLed:
+		p.kind = NoLeader
+		c.oracle.add(p, "The nodes did not agree on a leader %s, although a majority was connected.", wait)
+	default:
+		p.kind = NoLeader
+		c.oracle.add(p, "No leader was elected %s, although a majority was connected.", wait)
+	}
+}
+
+// cause returns the delivery in which a node sent the message of s, or nil if it sent that message on its own.
+func (r *run) cause(s *step) *step {
+	if origin := &r.steps[s.Message.Origin-1]; origin.Do == doDeliver {
+		return origin
+	}
+	return nil
+}
+
+// findCycle picks one example of each delivery that keeps recurring. If only some nodes lag, it follows the first of them.
+func (c *livenessCheck) findCycle(e *stall) {
+	type pattern struct {
+		link  [2]raft.NodeID
+		name  string
+		ok    bool
+		index uint64
+	}
+	patternOf := func(s *step) pattern {
+		v, request := view(s.message.Message), s
+		if cause := c.cause(s); cause != nil && valueOf(s.message.Message).Reply {
+			request = cause
+		}
+		// Requests for different new commands count as the same.
+		return pattern{s.message.link(), valueOf(s.message.Message).Name + v.Type, valueOf(v.OK), min(valueOf(view(request.message.Message).PrevLogIndex), c.firstIndex-1)}
+	}
+	var deliveries []*step
+	counts := map[pattern]int{}
+	for i, focus := c.progressStep, e.lagging.Next(raft.None); i < len(c.steps); i++ {
+		if s := &c.steps[i]; s.Do == doDeliver && (e.lagging == c.connected || s.Node == focus || s.Message.From == focus) {
+			deliveries = append(deliveries, s)
+			counts[patternOf(s)]++
+		}
+	}
+	repeats := len(deliveries)
+	for _, s := range deliveries[len(deliveries)/2:] {
+		isOrphan := valueOf(s.message.Message).Reply && !slices.Contains(e.cycle, s.Message.Origin)
+		if p := patternOf(s); counts[p] >= minRepeats && !isOrphan && len(e.cycle) < maxCycleSteps {
+			e.cycle, repeats, counts[p] = append(e.cycle, s.ID), min(repeats, counts[p]), 0
+		}
+	}
+	switch {
+	case len(e.cycle) > 0 && c.loopedSteps > maxDeliveries+4*c.earlierCommands:
+		e.summary = fmt.Sprintf("This exchange repeats at least %d times without progress, and without waiting for a timer (a livelock).", repeats)
+	case len(e.cycle) > 0:
+		e.summary = fmt.Sprintf("This exchange repeats at least %d times without progress.", repeats)
+	case c.search.canTick && c.now-c.sentAt >= retryMs:
+		e.summary = fmt.Sprintf("No node sends a message in the last %d s.", (c.now-c.sentAt)/1000)
+	default:
+		e.summary = "The check ends without further progress."
+	}
+}
+
+// isAsleep reports whether a goroutine of the node waits for a duration that is too long to be intended.
+func isAsleep(reply *protocol.Reply) bool {
+	return slices.ContainsFunc(reply.Waiting, func(w protocol.Wait) bool { return w.DurationMs >= longWaitMs })
+}
+
+// blameWait looks for a node that is blocked while it holds a lock, or that sleeps when it should send requests.
+func (c *livenessCheck) blameWait() diagnosis {
+	hasLeader := slices.ContainsFunc(c.connected.IDs(), c.isLeader)
+	for _, id := range c.connected.IDs() {
+		var blocked, sent *step // These are the first of the steps since the node last reported its role, and its last request.
+		for i := range c.steps {
+			if s := &c.steps[i]; s.node == id && s.Do != doCrash {
+				if blocked = cmp.Or(blocked, s); s.after.State.Role != "" {
+					blocked = nil
+				}
+				if slices.ContainsFunc(s.after.Messages, func(m protocol.Message) bool { return !m.Reply }) {
+					sent = s
+				}
+			}
+		}
+		waits := c.replies[id].Waiting
+		if blocked != nil && slices.ContainsFunc(waits, func(w protocol.Wait) bool { return w.HoldsLock && w.WaitedMs >= retryMs }) {
+			return blameCause(blocked, BlocksWithLock, "stopped responding in this step, and one of its goroutines is blocked while it holds a lock.")
+		}
+		if !isAsleep(c.replies[id]) || hasLeader && !c.isLeader(id) {
+			continue
+		}
+		longest := slices.MaxFunc(waits, func(a, b protocol.Wait) int { return cmp.Compare(a.DurationMs, b.DurationMs) })
+		text := fmt.Sprintf("and one of its goroutines waits for %v.", (time.Duration(longest.DurationMs) * time.Millisecond).Round(time.Second))
+		if sent == nil {
+			return diagnosis{step: c.move.ID, cause: LongTimeout, text: fmt.Sprintf("%s never sent a request, %s", id, text)}
+		} else if sent.ID < (c.progressStep+len(c.steps))/2 {
+			return blameCause(sent, LongTimeout, "sent no request after this step, %s", text)
+		}
+	}
+	return diagnosis{}
+}
+
+// isMismatch reports whether a follower rejects AppendEntries from its current leader in s.
+func (s *step) isMismatch() bool {
+	if s.Do != doDeliver || s.after == nil || view(s.message.Message).PrevLogIndex == nil {
+		return false
+	}
+	ok, answered := s.answer()
+	return answered && !ok && s.message.term == termOf(s.before)
+}
+
+// blameCycle looks for the first step of the repeating exchange that should have made progress.
+func (c *livenessCheck) blameCycle(e *stall) diagnosis {
+	for _, id := range e.cycle {
+		s := &c.steps[id-1]
+		v, leader, follower := view(s.message.Message), s.Message.From, &c.oracle.nodes[s.node]
+		prev, last := valueOf(v.PrevLogIndex), valueOf(v.LastLogIndex)
+		switch {
+		case s.isMismatch() && prev < follower.snapshot:
+			return blameCause(s, SnapshotIndexing, "rejected prevLogIndex %d, which its snapshot through index %d covers, and %s kept sending that index.",
+				prev, follower.snapshot, leader)
+		case s.isMismatch() && prev <= follower.applied:
+			return blameCause(s, LogBacktracking, "kept rejecting prevLogIndex %d, although it had applied that entry.", prev)
+		case s.isMismatch() && prev == c.oracle.nodes[leader].snapshot && !slices.ContainsFunc(e.cycle, func(id int) bool {
+			return c.steps[id-1].Message.Type == "InstallSnapshot"
+		}):
+			return blameCause(c.replyTo(s, e), SendsSnapshot, "did not send its snapshot, although %s rejected the snapshot's last index, %d.", s.node, prev)
+		case s.isMismatch():
+			return blameCause(s, LogBacktracking, "rejected prevLogIndex %d, and %s kept returning to that index. "+
+				"The log backtracking does not converge, so check both the hint in the rejection and how the leader uses it.", prev, leader)
+		case v.Type != "InstallSnapshot" || v.LastLogIndex == nil || s.message.term != termOf(s.before):
+		case follower.applied < last:
+			return blameCause(s, SendsSnapshot, "kept receiving the snapshot through index %d, but never passed it to its state machine.", last)
+		case !slices.ContainsFunc(e.cycle, func(id int) bool { return c.steps[id-1].isMismatch() }):
+			return blameCause(c.replyTo(s, e), SendsSnapshot, "kept sending the snapshot through index %d, although %s had reached that index.", last, s.node)
+		}
+	}
+	return diagnosis{}
+}
+
+// replyTo returns the step of the cycle that delivers the reply to the request in s, or else the step that sent the request.
+func (c *livenessCheck) replyTo(s *step, e *stall) *step {
+	if i := slices.IndexFunc(e.cycle, func(id int) bool { return c.steps[id-1].Message.Origin == s.ID && c.steps[id-1].Node == s.Message.From }); i >= 0 {
+		return &c.steps[e.cycle[i]-1]
+	}
+	return &c.steps[s.Message.Origin-1]
+}
+
+// blameCommit looks for the step that should have made a node commit or apply the current leader's first new command.
+func (c *livenessCheck) blameCommit(e *stall) diagnosis {
+	carries := func(s *step) bool {
+		v := view(s.message.Message)
+		return s.Do == doDeliver && s.message.term == c.proposedTerm && v.PrevLogIndex != nil && *v.PrevLogIndex+uint64(len(v.Entries)) >= c.termIndex
+	}
+	var acknowledged raft.NodeSet
+	for i := c.move.ID - 1; i < len(c.steps) && c.termIndex > 0; i++ {
+		s := &c.steps[i]
+		if s.Do != doDeliver || s.after == nil || !e.lagging.Has(s.node) || c.term(s.node) != c.proposedTerm {
+			continue
+		}
+		v := view(s.message.Message)
+		if ok, _ := s.answer(); ok && carries(s) && valueOf(v.LeaderCommit) >= c.termIndex {
+			return blameCause(s, AppliesCommitted, "learned that index %d is committed, but never applied it.", c.termIndex)
+		}
+		if request := c.cause(s); request == nil || !carries(request) || !valueOf(v.OK) || !c.isLeader(s.node) {
+			continue
+		}
+		if acknowledged = acknowledged.With(s.Message.From); 2*(acknowledged.Len()+1) > c.all.Len() {
+			return blameCause(s, AppliesCommitted, "learned that a majority stores index %d from its own term, but never applied it.", c.termIndex)
+		}
+	}
+	return diagnosis{}
+}
+
+// explainSlowRepair returns an explanation if a follower spent most of a slow check rejecting requests, and otherwise nil.
+func (c *livenessCheck) explainSlowRepair() *stall {
+	for _, id := range c.connected.IDs() {
+		var rejections []*step
+		for i := c.move.ID - 1; i < len(c.steps); i++ {
+			if s := &c.steps[i]; s.node == id && s.isMismatch() {
+				rejections = append(rejections, s)
+			}
+		}
+		if n := len(rejections); n >= stuckRounds && 2*(rejections[n-1].ID-rejections[0].ID) > len(c.steps)-c.move.ID {
+			s, prev := rejections[0], func(i int) uint64 { return *rejections[i].message.View.PrevLogIndex }
+			e := &stall{cycle: []int{s.ID, rejections[1].ID}, summary: fmt.Sprintf("%s rejects %d requests in all before its log is repaired.", id, n)}
+			if i := slices.IndexFunc(c.steps[s.ID:], func(t step) bool { return t.Do == doDeliver && t.Message.Origin == s.ID && t.node == s.Message.From }); i >= 0 {
+				e.diagnosis = blameCause(&c.steps[s.ID+i], LogBacktracking, "needed %d rejections to back up from prevLogIndex %d to %d, so its log backtracking is too slow.",
+					n, prev(0), prev(n-1))
+			}
+			return e
+		}
+	}
+	return nil
+}
+
+// describeStall appends the steps of the failed liveness check p: its start, the faulty step, the exchange that repeats and its end.
+func (r *run) describeStall(p *problem, described []Step) []Step {
+	add := func(s Step, action int) {
+		s.Number, s.Action, s.Event = len(described)+1, action, r.steps[action-1].event
+		described = append(described, s)
+	}
+	text := "The messages in flight are lost. From now on, all nodes run and the network is reliable."
+	if absent := p.livenessMove.Node; absent != raft.None {
+		text = fmt.Sprintf("The messages in flight are lost. From now on, %s is unreachable, and the other nodes run on a reliable network.", absent)
+	}
+	if p.stall == nil {
+		add(Step{Text: text}, p.step)
+		return described
+	}
+	add(Step{Text: text}, p.livenessMove.ID)
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(append([]int{p.stall.step}, p.stall.cycle...)))) {
+		if id > p.livenessMove.ID {
+			s, prefix := &r.steps[id-1], ""
+			if described[len(described)-1].Node == raft.None || len(p.stall.cycle) > 0 && id == p.stall.cycle[0] {
+				prefix = "Later, "
+			}
+			add(Step{Text: prefix + describeStep(s), Node: s.node, Request: s.request, Before: s.before, After: s.after,
+				Message: s.message.id, Received: s.message.Message}, id)
+		}
+	}
+	add(Step{Text: p.stall.summary}, p.step)
+	return described
+}
+
+// finalStates returns the state of each connected node at the end of r, if p is a stall.
+func (r *run) finalStates(p *problem) (states []FinalState) {
+	if !p.isLiveness() || p.kind == SlowProgress {
+		return nil
+	}
+	for _, id := range r.all.Without(p.livenessMove.Node).IDs() {
+		var debug []string
+		for _, s := range r.steps {
+			if s.node == id {
+				debug = append(debug, s.after.Debug...)
+			}
+		}
+		states = append(states, FinalState{id, r.replies[id], r.oracle.nodes[id].applied, debug[max(0, len(debug)-maxFinalLines):]})
+	}
+	return states
+}

@@ -1,0 +1,278 @@
+package finder
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/external/externaltest"
+	"raftplay/raft/external/protocol"
+)
+
+// wrapped is a node whose requests pass through a function.
+type wrapped struct {
+	protocol.Node
+	handle func(*protocol.Request) (*protocol.Reply, error)
+}
+
+func (n wrapped) Handle(request *protocol.Request) (*protocol.Reply, error) { return n.handle(request) }
+
+// rewriting returns nodes that see each message as changed by change, which also gets the node's log. If change returns
+// false, the node ignores the message.
+func rewriting(options externaltest.Options, change func(m *raft.Message, state *protocol.State) bool) func() (protocol.Node, error) {
+	return func() (protocol.Node, error) {
+		node, state := externaltest.New(options), new(protocol.State)
+		return wrapped{node, func(request *protocol.Request) (*protocol.Reply, error) {
+			var p struct {
+				raft.Message
+				Snapshot string
+			}
+			if changed := *request; json.Unmarshal([]byte(request.Payload), &p) == nil && request.Op == protocol.Receive {
+				if !change(&p.Message, state) {
+					changed.Op = protocol.Lost
+				}
+				data, _ := json.Marshal(&p)
+				changed.Payload, request = string(data), &changed
+			}
+			reply, err := node.Handle(request)
+			if err == nil {
+				state = reply.Inferred
+			}
+			return reply, err
+		}}, nil
+	}
+}
+
+// retrying returns leaders that answer a rejection by repeating their last request to that follower, at once or at the next
+// heartbeat, unless backsUp is set, in which case the next heartbeat carries the correct request.
+func retrying(options externaltest.Options, atOnce, backsUp bool) func() (protocol.Node, error) {
+	return func() (protocol.Node, error) {
+		node, last := externaltest.New(options), map[int]protocol.Message{}
+		return wrapped{node, func(request *protocol.Request) (*protocol.Reply, error) {
+			var m raft.Message
+			isRejection := request.Op == protocol.Receive && json.Unmarshal([]byte(request.Payload), &m) == nil && m.Type == raft.AppendEntriesReply && !m.OK
+			sent, found := last[request.From]
+			if isRejection = isRejection && found && *sent.View.Term == uint64(m.Term); isRejection && !backsUp {
+				request = &protocol.Request{Op: protocol.Lost}
+			}
+			reply, err := node.Handle(request)
+			if request.Op == protocol.Start || !isLeader(reply) {
+				clear(last)
+			}
+			if isRejection {
+				if reply.Messages = nil; atOnce && isLeader(reply) {
+					reply.Messages = []protocol.Message{sent}
+				}
+			}
+			for _, m := range reply.Messages {
+				if m.View.Type == "AppendEntries" {
+					last[m.To] = m
+				}
+			}
+			return reply, err
+		}}, nil
+	}
+}
+
+// newCalibrated returns a search of the MIT lab that is ready to play schedules.
+func newCalibrated(t *testing.T, newNode func() (protocol.Node, error)) *search {
+	s := &search{ctx: t.Context(), opts: Options{Name: "test", NewNode: newNode, Course: MIT}, canTick: true, isCalibrated: true,
+		examined: map[string]bool{}, shrunk: map[Kind]int{}, result: Result{Features: Features{true, true, true, true}}}
+	var err error
+	if s.impl, err = s.open(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { s.close(s.impl) })
+	return s
+}
+
+// leaveBehind makes N-3 miss entries and an election, after many steps that do not matter.
+func leaveBehind(r *run) {
+	for range 8 {
+		r.checkLiveness(raft.None)
+	}
+	r.electAndCommit(2, n1, n2)
+	r.elect(n2, n1)
+}
+
+func TestStallsAreShortViolationsWithACause(t *testing.T) {
+	dropping := func(drop func(*protocol.Reply, protocol.Message) bool) func() (protocol.Node, error) {
+		return externaltest.Factory(intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) {
+			reply.Messages = slices.DeleteFunc(reply.Messages, func(m protocol.Message) bool { return drop(reply, m) })
+		}))
+	}
+	compact := func(r *run) {
+		r.electAndCommit(2, n1, n2)
+		r.snapshot(n1, n2)
+	}
+	for name, test := range map[string]struct {
+		newNode          func() (protocol.Node, error)
+		play             func(*run)
+		cause            Cause
+		title, step, end string // These are parts of the title, the faulty step and the last step.
+	}{
+		"a wrong conflict hint":   {retrying(labNode(), false, false), leaveBehind, LogBacktracking, "N-3 did not catch up", "rejects it", "repeats at least"},
+		"a retry without a pause": {retrying(labNode(), true, false), leaveBehind, LogBacktracking, "N-3 did not catch up", "rejects it", "livelock"},
+		"a rejection below the snapshot": {rewriting(labNode(), func(m *raft.Message, state *protocol.State) bool {
+			if m.Type == raft.AppendEntries && uint64(m.PrevLogIndex) < state.Log.Snapshot.Index {
+				m.PrevLogIndex += 1000
+			}
+			if m.Type == raft.AppendEntriesReply && !m.OK {
+				return false
+			}
+			return true
+		}), func(r *run) {
+			r.elect(n1, n2)
+			r.propose(n1, 2)
+			r.sendEntries(n1, n2)
+			r.sendAgain(n1, n3)
+			r.deliver(n1, n3)
+			r.snapshot(n3)
+		}, SnapshotIndexing, "N-3 did not catch up", "rejects it", "repeats at least"},
+		"an ignored snapshot": {rewriting(labNode(), func(m *raft.Message, _ *protocol.State) bool {
+			if m.Type == raft.InstallSnapshot {
+				m.Type, m.PrevLogIndex = raft.AppendEntries, 1000
+			}
+			return true
+		}), compact, SendsSnapshot, "N-3 did not catch up", "receives InstallSnapshot", "repeats at least"},
+		"a follower that applies nothing": {externaltest.Factory(intercepted(func(id int, _ *protocol.Request, reply *protocol.Reply) {
+			if id == 3 {
+				reply.Applied = nil
+			}
+		})), func(r *run) { r.elect(n1, n2) }, AppliesCommitted, "N-3 did not catch up", "N-3 receives AppendEntries", "repeats at least"},
+		"unanswered vote requests": {dropping(func(_ *protocol.Reply, m protocol.Message) bool { return m.Reply }), func(*run) {},
+			"", "No leader was elected", "", "repeats at least"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newCalibrated(t, test.newNode)
+			r := s.start(3, 1)
+			test.play(r)
+			r.checkLiveness(raft.None)
+			s.collectFindings(r)
+			f := onlyFinding(t, &s.result)
+			t.Log(f.OriginalSteps, s.result.Steps, describe(&s.result))
+			if f.Severity != Violation || f.Cause != test.cause || !strings.Contains(f.Title, test.title) || len(f.Final) != 3 || len(f.Steps) > 25 ||
+				test.step != "" && !strings.Contains(f.Steps[f.FaultyStep-1].Text, test.step) || !strings.Contains(f.Steps[len(f.Steps)-1].Text, test.end) {
+				t.Error("the finding is not the expected one")
+			}
+		})
+	}
+}
+
+func TestBackingUpOncePerHeartbeatIsSlowButNotStuck(t *testing.T) {
+	node := labNode()
+	node.Rules.FastBackup, node.HeartbeatMs, node.ElectionMs = false, 900, 1900
+	s := newCalibrated(t, retrying(node, false, true))
+	r := s.start(3, 1)
+	r.electAndCommit(40, n1, n2)
+	r.elect(n2, n1)
+	r.checkLiveness(raft.None)
+	s.collectFindings(r)
+	if f := onlyFinding(t, &s.result); f.Kind != SlowProgress || f.Cause != LogBacktracking || f.FaultyStep == 0 {
+		t.Error(describe(&s.result))
+	}
+}
+
+func TestAStallMustRecurInOtherOrdersAndWithOtherSeeds(t *testing.T) {
+	var stuckSeed uint32
+	for name, isStuck := range map[string]func(seed uint32, longestTick int64) bool{
+		"only with long ticks": func(_ uint32, longestTick int64) bool { return longestTick > roundMs/2 },
+		"only with one seed":   func(seed uint32, _ int64) bool { return seed == stuckSeed },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newCalibrated(t, func() (protocol.Node, error) {
+				var seed uint32
+				var longestTick int64
+				return externaltest.New(intercepted(func(id int, request *protocol.Request, reply *protocol.Reply) {
+					if request.Op == protocol.Start {
+						seed, longestTick = request.Seed, 0
+					}
+					if longestTick = max(longestTick, request.Ms); id == 3 && isStuck(seed, longestTick) {
+						reply.Applied = nil
+					}
+				})), nil
+			})
+			stuckSeed = uint32(raft.Mix(1, 3))
+			r := s.start(3, 1)
+			if r.heal(Move{}); r.findStall() == nil {
+				t.Fatal("the first order did not stall")
+			}
+			if s.collectFindings(r); len(s.result.Findings)+len(s.result.Nondeterminism) > 0 || len(s.result.NotChecked) != 1 {
+				t.Error(describe(&s.result))
+			}
+		})
+	}
+}
+
+// A leader that ignores the replies of a round after the first, and voters that ignore a candidate with a stale log, leave
+// that candidate behind only if the replies always arrive in the same order.
+func TestAFixedOrderOfRepliesCausesNoStall(t *testing.T) {
+	s := newCalibrated(t, func() (protocol.Node, error) {
+		var hasMajority bool
+		node := intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) {
+			hasMajority = hasMajority && len(reply.Messages) < 2
+		})
+		return rewriting(node, func(m *raft.Message, state *protocol.State) bool {
+			if m.Type == raft.AppendEntriesReply {
+				defer func() { hasMajority = hasMajority || m.OK }()
+				return !hasMajority
+			}
+			return m.Type != raft.RequestVote || int(m.LastLogIndex) >= len(state.Log.Entries)
+		})()
+	})
+	for seed := range uint64(5) {
+		r := s.start(3, seed)
+		r.electAndCommit(1, n3, n1)
+		r.fireTimer(n2, n2)
+		if !r.heal(Move{}) {
+			t.Errorf("seed %d: %+v", seed, r.oracle.problems)
+		}
+	}
+}
+
+func TestTheTitleNamesTheLaggingNodeWhileALeaderCommits(t *testing.T) {
+	s := newCalibrated(t, rewriting(labNode(), func(m *raft.Message, _ *protocol.State) bool { return m.From != n2 }))
+	r := s.start(3, 1)
+	r.elect(n3, n1)
+	r.fireTimer(n2, n2)
+	if r.checkLiveness(raft.None) || !strings.HasPrefix(r.findStall().title, "N-2 did not catch up") {
+		t.Errorf("got %+v", r.oracle.problems)
+	}
+}
+
+func TestUnusualTimeoutsAreNotStalls(t *testing.T) {
+	for _, timeouts := range [][2]int64{{10, 2}, {150, 100}, {30_000, 1000}, {120_000, 30_000}} {
+		node := labNode()
+		node.ElectionMs, node.HeartbeatMs, node.Rules.PreVote = timeouts[0], timeouts[1], timeouts[0] == 30_000
+		result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: quickSteps / 4})
+		if len(result.Findings) > 0 || result.Features != (Features{true, true, true, true}) {
+			t.Errorf("timeouts %v: %+v\n%s", timeouts, result.Features, describe(result))
+		}
+	}
+}
+
+func TestBrokenPartsAreNotMistakenForMissingOnes(t *testing.T) {
+	for name, test := range map[string]struct {
+		node   externaltest.Options
+		course Course
+		id     string
+	}{
+		"entries are replicated but never applied": {intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) { reply.Applied = nil }),
+			MIT, string(AppliesCommitted)},
+		"candidates send nothing":             {intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) { reply.Messages = nil }), MIT, string(NoLeader)},
+		"a declared restart loses everything": {labNode("persistsTerm", "persistsVote", "persistsLog"), "", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			opts := Options{NewNode: externaltest.Factory(test.node), Course: test.course, Steps: 1}
+			if test.id == "" {
+				opts.Steps = quickSteps
+			}
+			result := mustCheck(t, opts)
+			if len(result.Findings) == 0 || result.Findings[0].Severity != Violation || test.id != "" && result.Findings[0].ID != test.id {
+				t.Error(describe(result))
+			}
+		})
+	}
+}
