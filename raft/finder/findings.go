@@ -45,8 +45,7 @@ func (s *search) collectFindings(r *run) bool {
 			continue
 		}
 		s.shrunk[p.kind]++
-		original := r.schedule(p)
-		shrunk := s.shrink(r, p)
+		shrunk, original := s.shrink(r, p)
 		f := s.confirm(shrunk, p)
 		if f == nil && !slices.Equal(shrunk.Moves, original.Moves) { // The shorter liveness check, or nondeterminism, may have misled the shrinker.
 			f = s.confirm(original, p)

@@ -102,7 +102,8 @@ func (r *run) heal(move Move) bool {
 	if !r.isActive() || move.Node != raft.None && (!r.all.Has(move.Node) || r.all.Len() < 3) {
 		return false
 	}
-	clear(r.snapshotIntervals[:]) // A schedule records the whole check as one move, which takes no snapshots.
+	clear(r.snapshotIntervals[:]) // A schedule records the whole check as one move, which takes no snapshots and has no insertions.
+	r.insert = nil
 	move.ID, move.Do = len(r.steps)+1, doHeal
 	c := &livenessCheck{run: r, move: move, connected: r.all.Without(move.Node), rng: rand.New(rand.NewPCG(r.cluster.Config().Seed, uint64(move.Amount))),
 		milestones: map[milestone]bool{}, depths: map[int]int{}, earlierCommands: r.commands}

@@ -30,10 +30,11 @@ type shrinker struct {
 	initial  int // initial is the number of moves when shrinking began.
 }
 
-// shrink returns a schedule that shows the same symptom as p in as few moves as it can find.
-func (s *search) shrink(r *run, p *problem) Schedule {
+// shrink returns a schedule that shows the same symptom as p in as few moves as it can find, and the schedule that it started from.
+func (s *search) shrink(r *run, p *problem) (shrunk, original Schedule) {
 	k := &shrinker{search: s, run: r, problem: p, best: r.schedule(p), start: s.result.Steps, improved: s.result.Steps}
-	k.initial = len(k.best.Moves)
+	k.fixLeader()
+	original, k.initial = k.best, len(k.best.Moves)
 	// A run that is barely too slow cannot be shortened, and each attempt would be expensive.
 	if p.kind != SlowProgress {
 		for size := k.initial + 1; len(k.best.Moves) < size; {
@@ -44,7 +45,7 @@ func (s *search) shrink(r *run, p *problem) Schedule {
 		}
 	}
 	k.report(1)
-	return k.best
+	return k.best, original
 }
 
 func (k *shrinker) report(fraction float64) {
@@ -58,16 +59,8 @@ func (k *shrinker) try(moves []Move, substitute bool) bool {
 		return false
 	}
 	k.report(float64(spent) / shrinkSteps)
-	r := k.search.start(k.best.Nodes, k.best.Seed)
-	if r == nil {
-		return false
-	}
-	r.impatience = shrinkImpatience
-	r.replay(moves, substitute)
-	k.search.recordFailure(r.err)
-	p := r.oracle.find(k.problem)
-	// The shortened liveness check can mistake a slow recovery for a stall, so the explanation must stay the same.
-	if p == nil || p.stall != nil && (p.stall.cause != k.problem.stall.cause || (p.stall.cycle == nil) != (k.problem.stall.cycle == nil)) {
+	r, p := k.play(moves, substitute)
+	if p == nil {
 		return false
 	}
 	shorter := r.schedule(p)
@@ -76,6 +69,41 @@ func (k *shrinker) try(moves []Move, substitute bool) bool {
 	}
 	k.run, k.problem, k.best, k.improved = r, p, shorter, k.search.result.Steps
 	return true
+}
+
+// play replays the moves, and returns the problem if it recurs.
+func (k *shrinker) play(moves []Move, substitute bool) (*run, *problem) {
+	r := k.search.start(k.best.Nodes, k.best.Seed)
+	if r == nil {
+		return nil, nil
+	}
+	r.impatience = shrinkImpatience
+	r.replay(moves, substitute)
+	k.search.recordFailure(r.err)
+	p := r.oracle.find(k.problem)
+	// The shortened liveness check can mistake a slow recovery for a stall, so the explanation must stay the same.
+	if old := k.problem.stall; p != nil && old != nil && p.stall != nil &&
+		(p.stall.cause != old.cause || (p.stall.cycle == nil) != (old.cycle == nil) || p.stall.election > 0 && old.election == 0) {
+		return nil, nil
+	}
+	return r, p
+}
+
+// fixLeader moves the election that precedes a stall from the liveness check into the schedule. In another order, another
+// node could win that election and never reach the stall.
+func (k *shrinker) fixLeader() {
+	if k.problem.stall == nil || k.problem.stall.election == 0 {
+		return
+	}
+	var moves []Move
+	for _, s := range k.run.steps[:k.problem.stall.election] {
+		moves = append(moves, s.Move)
+	}
+	heal := k.problem.livenessMove
+	heal.ID = len(moves) + 1
+	if r, p := k.play(append(moves, heal), false); p != nil {
+		k.run, k.problem, k.best = r, p, r.schedule(p)
+	}
 }
 
 func countMoves(moves []Move, do string) (n int) {

@@ -25,6 +25,8 @@ type stall struct {
 	cycle   []int  // cycle holds the numbers of the steps that show the exchange that repeats.
 	summary string // summary says how the check went on after those steps.
 	lagging raft.NodeSet
+	// election is the number of the step in which the final leader won, if that was early in the check, and otherwise 0.
+	election int
 }
 
 // reportStall records the problem of a cluster that is stuck or flooded.
@@ -34,6 +36,11 @@ func (c *livenessCheck) reportStall() {
 		wait = fmt.Sprintf("within %d s", c.now/1000)
 	}
 	e := &stall{lagging: c.laggingNodes(c.connected, c.move.ID)}
+	if leader := c.currentLeader(c.connected); leader != raft.None {
+		if won := c.oracle.leaders[c.term(leader)].step; won >= c.move.ID && won < (c.move.ID+len(c.steps))/2 {
+			e.election = won
+		}
+	}
 	c.findCycle(e)
 	e.diagnosis = cmp.Or(c.blameWait(), c.blameCycle(e), c.blameCommit(e))
 	hasLed := slices.ContainsFunc(c.steps[c.move.ID-1:], func(s step) bool { return s.after != nil && isLeader(s.after) })

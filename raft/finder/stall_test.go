@@ -113,8 +113,8 @@ func TestStallsAreShortViolationsWithACause(t *testing.T) {
 		cause            Cause
 		title, step, end string // These are parts of the title, the faulty step and the last step.
 	}{
-		"a wrong conflict hint":   {retrying(labNode(), false, false), leaveBehind, LogBacktracking, "N-3 did not catch up", "rejects it", "repeats at least"},
-		"a retry without a pause": {retrying(labNode(), true, false), leaveBehind, LogBacktracking, "N-3 did not catch up", "rejects it", "livelock"},
+		"a wrong conflict hint":   {retrying(labNode(), false, false), leaveBehind, LogBacktracking, "did not catch up", "rejects it", "repeats at least"},
+		"a retry without a pause": {retrying(labNode(), true, false), leaveBehind, LogBacktracking, "did not catch up", "rejects it", "livelock"},
 		"a rejection below the snapshot": {rewriting(labNode(), func(m *raft.Message, state *protocol.State) bool {
 			if m.Type == raft.AppendEntries && uint64(m.PrevLogIndex) < state.Log.Snapshot.Index {
 				m.PrevLogIndex += 1000
@@ -152,10 +152,9 @@ func TestStallsAreShortViolationsWithACause(t *testing.T) {
 			r.checkLiveness(raft.None)
 			s.collectFindings(r)
 			f := onlyFinding(t, &s.result)
-			t.Log(f.OriginalSteps, s.result.Steps, describe(&s.result))
 			if f.Severity != Violation || f.Cause != test.cause || !strings.Contains(f.Title, test.title) || len(f.Final) != 3 || len(f.Steps) > 25 ||
 				test.step != "" && !strings.Contains(f.Steps[f.FaultyStep-1].Text, test.step) || !strings.Contains(f.Steps[len(f.Steps)-1].Text, test.end) {
-				t.Error("the finding is not the expected one")
+				t.Error(describe(&s.result))
 			}
 		})
 	}
