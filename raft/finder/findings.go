@@ -45,14 +45,14 @@ func (s *search) collectFindings(r *run) bool {
 			continue
 		}
 		s.shrunk[p.kind]++
-		shrunk, original := s.shrink(r, p)
+		shrunk, fallback := s.shrink(r, p)
 		f := s.confirm(shrunk, p)
-		if f == nil && !slices.Equal(shrunk.Moves, original.Moves) { // The shorter liveness check, or nondeterminism, may have misled the shrinker.
-			f = s.confirm(original, p)
+		if f == nil && !slices.Equal(shrunk.Moves, fallback.Moves) { // The shorter liveness check, or nondeterminism, may have misled the shrinker.
+			f = s.confirm(fallback, p)
 		}
 		if f != nil {
 			s.examined[signature] = true
-			f.OriginalSteps = len(original.Moves)
+			f.OriginalSteps = len(r.schedule(p).Moves)
 			if !s.addFinding(f) {
 				f = nil
 			}

@@ -30,11 +30,15 @@ type shrinker struct {
 	initial  int // initial is the number of moves when shrinking began.
 }
 
-// shrink returns a schedule that shows the same symptom as p in as few moves as it can find, and the schedule that it started from.
-func (s *search) shrink(r *run, p *problem) (shrunk, original Schedule) {
+// shrink returns a schedule that shows the same symptom as p in as few moves as it can find, and a schedule that is
+// closer to r.
+func (s *search) shrink(r *run, p *problem) (shrunk, fallback Schedule) {
 	k := &shrinker{search: s, run: r, problem: p, best: r.schedule(p), start: s.result.Steps, improved: s.result.Steps}
-	k.fixLeader()
-	original, k.initial = k.best, len(k.best.Moves)
+	k.initial = len(k.best.Moves)
+	if k.fixLeader(); p.stall != nil && p.kind != SlowProgress {
+		k.replaceTicks() // Unlike ticks, timers lead to the same situation with other seeds.
+	}
+	fallback = k.best
 	// A run that is barely too slow cannot be shortened, and each attempt would be expensive.
 	if p.kind != SlowProgress {
 		for size := k.initial + 1; len(k.best.Moves) < size; {
@@ -45,7 +49,7 @@ func (s *search) shrink(r *run, p *problem) (shrunk, original Schedule) {
 		}
 	}
 	k.report(1)
-	return k.best, original
+	return k.best, fallback
 }
 
 func (k *shrinker) report(fraction float64) {

@@ -1,6 +1,7 @@
 package finder
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -176,25 +177,29 @@ func TestBackingUpOncePerHeartbeatIsSlowButNotStuck(t *testing.T) {
 
 func TestAStallMustRecurInOtherOrdersAndWithOtherSeeds(t *testing.T) {
 	var stuckSeed uint32
-	for name, isStuck := range map[string]func(seed uint32, longestTick int64) bool{
-		"only with long ticks": func(_ uint32, longestTick int64) bool { return longestTick > roundMs/2 },
+	for name, isStuck := range map[string]func(seed uint32, tick int64) bool{
+		"only with long ticks": func(_ uint32, tick int64) bool { return tick > roundMs/2 },
 		"only with one seed":   func(seed uint32, _ int64) bool { return seed == stuckSeed },
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newCalibrated(t, func() (protocol.Node, error) {
 				var seed uint32
-				var longestTick int64
-				return externaltest.New(intercepted(func(id int, request *protocol.Request, reply *protocol.Reply) {
-					if request.Op == protocol.Start {
-						seed, longestTick = request.Seed, 0
+				var tick int64
+				node := labNode()
+				node.Intercept = func(_ int, request *protocol.Request, reply *protocol.Reply) error {
+					seed, tick = cmp.Or(request.Seed, seed), cmp.Or(request.Ms, tick)
+					return nil
+				}
+				return rewriting(node, func(m *raft.Message, _ *protocol.State) bool {
+					if m.To == n3 && isStuck(seed, tick) {
+						m.Entries = nil
 					}
-					if longestTick = max(longestTick, request.Ms); id == 3 && isStuck(seed, longestTick) {
-						reply.Applied = nil
-					}
-				})), nil
+					return true
+				})()
 			})
 			stuckSeed = uint32(raft.Mix(1, 3))
 			r := s.start(3, 1)
+			r.elect(n1, n2)
 			if r.heal(Move{}); r.findStall() == nil {
 				t.Fatal("the first order did not stall")
 			}
