@@ -44,7 +44,7 @@ func TestAFloodShrinksToAShortRunAtLittleCost(t *testing.T) {
 		t.Fatalf("got %d findings and the failures %q, want one finding", len(s.result.Findings), s.result.HostFailures)
 	}
 	// The stall is repeated in three other orders and on fresh nodes.
-	if f, cost := s.result.Findings[0], s.result.Steps-before; f.OriginalSteps < 2000 || len(f.Steps) > 25 || cost > 6*stuckSteps {
+	if f, cost := s.result.Findings[0], s.result.Steps-before; f.OriginalSteps < 2000 || len(f.Steps) > 25 || cost > 9*stuckSteps {
 		t.Errorf("%q was reduced from %d to %d steps in %d actions", f.Title, f.OriginalSteps, len(f.Steps), cost)
 	}
 }

@@ -114,8 +114,8 @@ func TestStallsAreShortViolationsWithACause(t *testing.T) {
 		cause            Cause
 		title, step, end string // These are parts of the title, the faulty step and the last step.
 	}{
-		"a wrong conflict hint":   {retrying(labNode(), false, false), leaveBehind, LogBacktracking, "did not catch up", "rejects it", "repeats at least"},
-		"a retry without a pause": {retrying(labNode(), true, false), leaveBehind, LogBacktracking, "did not catch up", "rejects it", "livelock"},
+		"a wrong conflict hint":   {retrying(labNode(), false, false), leaveBehind, LogBacktracking, "within", "rejects it", "repeats at least"},
+		"a retry without a pause": {retrying(labNode(), true, false), leaveBehind, LogBacktracking, "within", "rejects it", "livelock"},
 		"a rejection below the snapshot": {rewriting(labNode(), func(m *raft.Message, state *protocol.State) bool {
 			if m.Type == raft.AppendEntries && uint64(m.PrevLogIndex) < state.Log.Snapshot.Index {
 				m.PrevLogIndex += 1000
