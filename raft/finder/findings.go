@@ -129,7 +129,7 @@ func (s *search) replayOnFreshNodes(schedule Schedule) (*run, *sim.Run) {
 }
 
 func newFinding(r *run, recorded *sim.Run, p *problem) *Finding {
-	d := diagnose(r.stepsBefore(p), r.all, p)
+	d := r.blamePause(p, diagnose(r.stepsBefore(p), r.all, p))
 	f := &Finding{
 		ID: cmp.Or(string(d.cause), string(p.kind)), Kind: p.kind, Severity: p.severity, Title: p.title,
 		Config: recorded.Config(), Actions: recorded.Actions(), Run: recorded, Steps: r.describeSteps(p),

@@ -117,10 +117,7 @@ func (s *search) runPauses() {
 				}
 				played++
 				s.result.Schedules++
-				s.play(targetedSchedule{name: t.name, play: a.changes[round].play}, r)
-				r.probe(n1)
-				r.letApply(n1)
-				a.changes[round].expose(r)
+				s.resumeAfter(a.changes[round], r)
 				s.conclude(t, r)
 			}
 		}
@@ -140,6 +137,48 @@ func (s *search) pauseAt(a activity, point uint64) *run {
 		return nil
 	}
 	return r
+}
+
+// resumeAfter finishes a run that comes from pauseAt.
+func (s *search) resumeAfter(c change, r *run) {
+	s.play(targetedSchedule{name: rechecksState, play: c.play}, r)
+	r.probe(n1)
+	r.letApply(n1)
+	c.expose(r)
+}
+
+// blamePause blames the step in which a goroutine resumed under another term or role, if p does not recur without
+// the pause. Otherwise it returns d, which it also prefers if d gives a cause for that step or a later one of that node.
+func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
+	steps, schedule := r.stepsBefore(p), r.schedule(p)
+	isPaused := func(s step) bool { return s.node == n1 && s.Do != doCrash && len(s.after.Paused) > 0 }
+	first := slices.IndexFunc(steps, isPaused)
+	if schedule.Seed>>external.PauseSeedShift == 0 || first < 0 || p.isLiveness() {
+		return d
+	}
+	i := slices.IndexFunc(steps[first:], func(s step) bool { return s.node == n1 && !isPaused(s) })
+	if i < 0 {
+		return d
+	}
+	resumed := &steps[first+i]
+	then, now := steps[first].after, resumed.before
+	if resumed.Do != doTick || then.State.Term == nil || now.State.Term == nil || termOf(then) == termOf(now) && isLeader(then) == isLeader(now) ||
+		d.cause != "" && d.step >= resumed.ID && steps[d.step-1].node == n1 {
+		return d
+	}
+	control := r.search.start(schedule.Nodes, uint64(uint32(schedule.Seed)))
+	if control == nil {
+		return d
+	}
+	control.ignoresTimeBudget = true
+	if control.replay(schedule.Moves, true); control.err != nil || control.oracle.find(p) != nil {
+		return d
+	}
+	changed := "its role had changed"
+	if termOf(then) != termOf(now) {
+		changed = fmt.Sprintf("its term had changed from %d to %d", termOf(then), termOf(now))
+	}
+	return blameCause(resumed, RechecksState, "resumed a goroutine after %s. The same steps show no problem if the goroutine is not paused.", changed)
 }
 
 // probe arms the node's pause, or ends it.

@@ -1,7 +1,6 @@
 package finder
 
 import (
-	"context"
 	"slices"
 	"strings"
 	"testing"
@@ -20,49 +19,74 @@ func TestPausesExposeStateThatIsNotCheckedAgain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// pause runs only the schedules with pauses, until the first violation.
-	pause := func(t *testing.T, race string, steps int) *Result {
-		ctx, cancel := context.WithCancel(t.Context())
-		defer cancel()
+	open := func(t *testing.T, race string) *search {
 		command := built
 		command.Env = append(slices.Clip(built.Env), labtest.RaceVariable+"="+race)
-		s := &search{ctx: ctx, examined: map[string]bool{}, shrunk: map[Kind]int{}, isCalibrated: true, canTick: true, restoresSnapshots: true}
-		s.result.Features = Features{Elections: true, Replication: true, Persistence: true, Snapshots: true}
+		s := newLabSearch(t, func() (protocol.Node, error) { return process.Start(command) })
 		s.appliesLate = race == "applier"
-		s.opts = Options{Name: "test", Steps: int(float64(steps) / pauseShare), NewNode: func() (protocol.Node, error) { return process.Start(command) },
-			OnProgress: func(p Progress) {
-				if p.Finding != nil && p.Finding.Severity == Violation {
-					cancel()
-				}
-			}}
-		if s.impl, err = s.open(); err != nil {
-			t.Fatal(err)
-		}
-		defer s.close(s.impl)
-		s.runPauses()
-		s.finish()
-		t.Logf("%d schedules, %d steps", s.result.Schedules, s.result.Steps)
-		return &s.result
+		return s
 	}
-	for _, race := range []string{"AppendEntries", "Start", "vote", "RequestVote", "applier", "handler"} {
+	for race, a := range map[string]activity{
+		"AppendEntries": activities[0], "Start": activities[1], "vote": activities[2], "RequestVote": campaigns, "applier": activities[5], "handler": activities[6],
+	} {
 		t.Run(race, func(t *testing.T) {
-			result := pause(t, race, 6000)
-			text := describe(result)
-			if len(result.Findings) == 0 || result.Findings[0].Severity != Violation ||
-				!strings.Contains(text, "Raftplay pauses ") || !strings.Contains(text, " resumes.") && race != "applier" {
-				t.Fatalf("want a violation whose steps describe the pause, got:\n%s", text)
+			s := open(t, race)
+			for point := uint64(1); ; point++ {
+				r := s.pauseAt(a, point)
+				if r == nil {
+					t.Fatalf("none of %d pause points showed a violation", point-1)
+				}
+				if s.resumeAfter(a.changes[0], r); !r.oracle.ended {
+					continue
+				}
+				p := &r.oracle.problems[len(r.oracle.problems)-1]
+				f := s.confirm(r.schedule(p), p)
+				if f == nil {
+					t.Fatalf("%q did not recur on fresh nodes", p.title)
+				}
+				text := describe(&Result{Findings: []Finding{*f}})
+				// The applier does harm while it is still paused.
+				if !strings.Contains(text, "Raftplay pauses ") || f.FaultyStep == 0 || race != "applier" && !strings.Contains(f.Steps[f.FaultyStep-1].Text, " resumes.") {
+					t.Errorf("want steps that describe the pause and blame its end, got:\n%s", text)
+				}
+				return
 			}
-			t.Log(text)
 		})
 	}
 	t.Run("a node that checks again", func(t *testing.T) {
-		steps := 4000
-		if *long {
-			steps = 100_000
+		s := open(t, "all")
+		if s.opts.Steps = 16_000; *long {
+			s.opts.Steps = 400_000
 		}
-		result := pause(t, "all", steps)
-		if len(result.Findings)+len(result.HostFailures)+len(result.Nondeterminism) > 0 || !slices.Contains(result.Passed, rechecksState) {
-			t.Error(describe(result))
+		s.runPauses()
+		s.finish()
+		if len(s.result.Findings)+len(s.result.HostFailures)+len(s.result.Nondeterminism) > 0 || !slices.Contains(s.result.Passed, rechecksState) {
+			t.Error(describe(&s.result))
 		}
 	})
+	t.Run("a pause that nothing ends", func(t *testing.T) {
+		s := open(t, "all")
+		for point := uint64(1); ; point++ {
+			r := s.pauseAt(campaigns, point)
+			if r == nil {
+				return
+			}
+			if !r.checkLiveness(n3) || len(r.oracle.problems) > 0 {
+				t.Errorf("pause point %d gave %+v", point, r.oracle.problems)
+			}
+		}
+	})
+}
+
+// newLabSearch returns a search that skips calibration, for nodes that implement the whole lab.
+func newLabSearch(t *testing.T, newNode func() (protocol.Node, error)) *search {
+	s := &search{ctx: t.Context(), opts: Options{Name: "test", NewNode: newNode, Course: MIT}, examined: map[string]bool{}, shrunk: map[Kind]int{},
+		isCalibrated: true, canTick: true, restoresSnapshots: true}
+	s.result.Features = Features{Elections: true, Replication: true, Persistence: true, Snapshots: true}
+	var err error
+	if s.impl, err = s.open(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { s.close(s.impl) })
+	return s
 }

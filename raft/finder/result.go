@@ -74,6 +74,7 @@ type Cause string
 
 // These are the causes that have no rule in [raft.RuleList].
 const (
+	RechecksState    Cause = "rechecksState"    // A goroutine acted on a term or role that had changed since it last held the lock.
 	SnapshotIndexing Cause = "snapshotIndexing" // An index that a snapshot covers was used as a position in the log.
 	AppliesInOrder   Cause = "appliesInOrder"   // Commands and snapshots reached the state machine out of order.
 

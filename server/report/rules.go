@@ -69,6 +69,8 @@ var symptoms = map[finder.Kind]explanation{
 
 // causes explains the causes that have no entry in [raft.RuleList].
 var causes = map[finder.Cause]explanation{
+	finder.RechecksState: {rule: Rule{"Figure 2, §5.1",
+		"Each rule applies to the node's current term and role. Both can change whenever a goroutine does not hold the lock, so an earlier check no longer counts."}},
 	finder.SnapshotIndexing: {lesson: "compaction",
 		rule: Rule{"§7", "A snapshot replaces the entries up to its last included index, but delayed messages can still refer to those entries."}},
 	finder.LogBacktracking: {lesson: "log-repair",
