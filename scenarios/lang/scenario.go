@@ -45,6 +45,7 @@ type Scenario struct {
 
 	Challenge *Challenge // an optional puzzle that starts after the scenario's last step, or nil
 	Fix       *Fix       // an optional change of rules that prevents the scenario's failure, or nil
+	Finding   *Finding   // the numbered steps of a finding of "raftplay check", or nil
 
 	// Private is true if a server must not send Text or the challenge's solution to its clients. The
 	// parser never sets it, because it depends on where the file comes from.
@@ -172,6 +173,7 @@ func (s *scenarioReader) parseScenario(v yaml.Value) *Scenario {
 		keySpec{"description", func(v yaml.Value) { out.Description = s.parseText(v, maxMarkdownBytes) }},
 		keySpec{"takeaway", func(v yaml.Value) { out.Takeaway = s.parseLine(v) }},
 		keySpec{"tags", func(v yaml.Value) { out.Tags = s.parseLines(v) }},
+		keySpec{"finding", func(v yaml.Value) { out.Finding = s.parseFinding(v) }},
 		hide, show,
 		keySpec{"behaviorVersion", parseForSchemaOnly(func(v yaml.Value) { reportSchema(v, enumSchema(versionNames()...)) })},
 		keySpec{"nodes", parseForSchemaOnly(func(v yaml.Value) { s.parseUint(v, 1, raft.MaxNodes) })},

@@ -90,6 +90,9 @@ func readmeTablesFor(what string) []string {
 // parentKey returns the scenario key that holds the given kind of mapping, such as "choices" for "a
 // choice". A mapping without its own README.md table uses that key's description.
 func parentKey(what string) string {
+	if what == "a finding's step" {
+		return "finding"
+	}
 	if what == "a choice" {
 		return "choices"
 	}

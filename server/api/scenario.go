@@ -3,6 +3,7 @@ package api
 import (
 	"crypto/sha256"
 	"encoding/base64"
+	"slices"
 
 	"raftplay/raft/explore"
 	"raftplay/raft/sim"
@@ -36,6 +37,7 @@ type Scenario struct {
 
 	Challenge *Challenge       `json:"challenge,omitempty"`
 	Fix       *Fix             `json:"fix,omitempty"`
+	Finding   *lang.Finding    `json:"finding,omitempty"`
 	Search    *SuggestedSearch `json:"search,omitempty"`
 
 	Markdown MarkdownTrees `json:"markdown,omitempty"` // Markdown holds the parsed form of the scenario's Markdown texts.
@@ -114,6 +116,12 @@ func NewScenario(s *lang.Scenario) *Scenario {
 	out.LessonNumber = scenarios.LessonPosition(s.Name)
 	if s.Fix != nil {
 		out.Fix = &Fix{s.Fix.Rules, sanitize.Clean(s.Fix.Text)}
+	}
+	if f := s.Finding; f != nil {
+		out.Finding = &lang.Finding{Warning: f.Warning, Cause: f.Cause, Steps: slices.Clone(f.Steps)}
+		for i, step := range f.Steps {
+			out.Finding.Steps[i].Text = sanitize.Clean(step.Text)
+		}
 	}
 	for _, from := range s.Sections {
 		to := Section{sanitize.Clean(from.Title), sanitize.Clean(from.Text), from.Stage, cleanTexts(from.Uses), cleanTexts(from.Tests), []Step{},

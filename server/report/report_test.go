@@ -41,7 +41,7 @@ func TestTextExplainsAFinding(t *testing.T) {
 	text := strings.Join(strings.Fields(New(Run{Lab: true}, result).Text(Site{URL: "http://host/", IsLocal: true})), " ")
 	for _, want := range []string{
 		"VIOLATION Title a This violates Election Safety", "1. First. > 2. Second.", "Likely cause (step 2) N-3 voted twice.",
-		"After rf.term 1 (same) * rf.votedFor 2 -1",
+		"After * rf.votedFor 2 -1 rf.term 1 same",
 		"N-3's debug output in step 2 resetting The rule (§5.2) A node votes for at most one candidate per term, on a first-come",
 		"http://host/#/scenario/first-election", "needs a duplicated message, which the course's tests never create",
 		"Not checked Snapshots (not implemented) Data races", "Found 1 violation and 0 warnings",

@@ -6,8 +6,9 @@ import (
 	"regexp"
 	"strings"
 
+	"raftplay/raft/finder"
 	"raftplay/raft/sim"
-	"raftplay/raft/trace"
+	"raftplay/scenarios/lang"
 	"raftplay/server/link"
 )
 
@@ -15,7 +16,7 @@ import (
 // a link.
 func packLink(f *Finding, run *sim.Run) string {
 	shared := link.FromRun(run, run.Journal().Len())
-	shared.Source = sharedScenario(f, run.Journal())
+	shared.Source = sharedScenario(f, run.Journal().Nodes())
 	payload, _ := shared.Pack() // The report is useful without a link.
 	return payload
 }
@@ -23,32 +24,40 @@ func packLink(f *Finding, run *sim.Run) string {
 // punctuationPattern matches the characters that can be markup, all of which CommonMark lets a backslash escape.
 var punctuationPattern = regexp.MustCompile(`[[:punct:]]`)
 
-// sharedScenario returns a scenario without steps whose title and description explain f. The page
+// sharedScenario returns a scenario without a script that explains f and numbers its steps. The page
 // recognizes it by its tag. It uses only sentences that Raftplay wrote, and never the
 // implementation's variables, faults or debug output.
-func sharedScenario(f *Finding, journal *trace.Journal) string {
+func sharedScenario(f *Finding, nodes int) string {
 	var paragraphs []string
 	add := func(text string) {
 		paragraphs = append(paragraphs, punctuationPattern.ReplaceAllString(text, `\$0`))
 	}
-	add(f.Title + " " + f.Summary)
+	finding := lang.Finding{Warning: f.Severity == finder.Warning, Steps: []lang.FindingStep{}}
+	for _, step := range f.Steps {
+		finding.Steps = append(finding.Steps, lang.FindingStep{Event: max(step.Event, 1), Text: shortenLine(step.Text)})
+	}
+	if len(f.Title) > sim.MaxTitle {
+		add(f.Title)
+	}
+	add(f.Summary)
 	if c := f.Cause; c != nil && !c.Unknown {
-		event := f.Steps[c.Step-1].Event
-		for event > 1 && journal.Event(event).Kind == trace.Send { // The diagram gives an immediate send no row of its own.
-			event--
-		}
-		add(fmt.Sprintf("Likely cause (event %d): %s", event, c.Text))
+		finding.Cause = c.Step
+		add(fmt.Sprintf("Likely cause (step %d): %s", c.Step, c.Text))
 	}
 	add(fmt.Sprintf("The rule (%s): %s", f.Rule.Source, f.Rule.Text))
 	if f.BeyondCourse != "" {
 		add(f.BeyondCourse)
 	}
-	title := strings.TrimSuffix(f.Title, ".")
-	for limit := sim.MaxTitle; len(title) > sim.MaxTitle; limit-- { // MaxTitle counts bytes, but truncate counts characters.
-		title = truncate(title, limit)
-	}
 	// JSON is valid YAML, and strings and numbers always encode.
-	text, _ := json.Marshal(map[string]any{"title": title, "description": strings.Join(paragraphs, "\n\n"), "nodes": journal.Nodes(),
-		"tags": []string{"finding"}, "steps": []any{}})
+	text, _ := json.Marshal(map[string]any{"title": shortenLine(strings.TrimSuffix(f.Title, ".")), "description": strings.Join(paragraphs, "\n\n"),
+		"nodes": nodes, "tags": []string{"finding"}, "finding": finding, "steps": []any{}})
 	return string(text)
+}
+
+// shortenLine makes text fit in a single-line value of a scenario.
+func shortenLine(text string) string {
+	for limit := sim.MaxTitle; len(text) > sim.MaxTitle; limit-- { // MaxTitle counts bytes, but truncate counts characters.
+		text = truncate(text, limit)
+	}
+	return text
 }

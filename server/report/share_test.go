@@ -30,8 +30,11 @@ func TestLinkExplainsTheFindingWithoutPrivateDetails(t *testing.T) {
 		if !slices.Contains(s.Tags, "finding") {
 			t.Errorf("the page cannot recognize the tags %q", s.Tags)
 		}
-		text := strings.ReplaceAll(s.Description, `\`, "")
-		for _, want := range []string{title, "Election Safety", "N-3 voted twice.", "The rule (§5.2)"} {
+		if f := s.Finding; f == nil || f.Warning || f.Cause != 2 || len(f.Steps) != 2 || f.Steps[1].Text != "Second." {
+			t.Errorf("the link has the steps %+v", f)
+		}
+		text := s.Title + ". " + strings.ReplaceAll(s.Description, `\`, "")
+		for _, want := range []string{title, "Election Safety", "(step 2): N-3 voted twice.", "The rule (§5.2)"} {
 			if !strings.Contains(text, want) {
 				t.Errorf("the description lacks %q:\n%s", want, text)
 			}

@@ -24,6 +24,14 @@ type Variable struct {
 	Minor   bool      `json:"minor,omitempty"` // Minor is true if the variable did not change and has no bearing on the step.
 }
 
+// rank orders the variables that changed before the others.
+func (v Variable) rank() int {
+	if v.Changed {
+		return 0
+	}
+	return 1
+}
+
 const (
 	unknown        = "?" // unknown is shown in place of a value that a node did not report.
 	maxValueLength = 38
@@ -69,24 +77,27 @@ func topicsReadIn(s *finder.Step) []string {
 	}
 	switch kind {
 	case "RequestVote", "PreVote", string(protocol.ElectionTimeout):
-		return []string{"vote", "log", "snapshot"}
+		return []string{"vote", "log"}
 	case "RequestVoteReply", "PreVoteReply":
 		return []string{"vote"}
 	case "AppendEntries", "InstallSnapshot", string(protocol.TakeSnapshot):
-		return []string{"log", "commit", "snapshot"}
+		return []string{"log", "commit"}
 	case "AppendEntriesReply", "InstallSnapshotReply", string(protocol.HeartbeatTimeout), string(protocol.Propose):
-		return []string{"log", "commit", "snapshot", "progress"}
+		return []string{"log", "commit", "progress"}
 	}
 	if s.Before != nil && s.Before.State.Role == "leader" {
-		return []string{"vote", "log", "commit", "snapshot", "progress"}
+		return []string{"vote", "log", "commit", "progress"}
 	}
-	return []string{"vote", "log", "commit", "snapshot"}
+	return []string{"vote", "log", "commit"}
 }
 
 // explainStates sets the variables, the messages and the note of each step of f.
 func explainStates(f *Finding, found *finder.Finding) {
 	var written [raft.MaxNodes + 1]map[string]int // written holds the last step that changed each variable of a node.
-	changesMembers := slices.ContainsFunc(found.Steps, func(s finder.Step) bool { return s.Request != nil && s.Request.Op == protocol.Reconfigure })
+	has := func(op protocol.Op) bool {
+		return slices.ContainsFunc(found.Steps, func(s finder.Step) bool { return s.Request != nil && s.Request.Op == op })
+	}
+	changesMembers, takesSnapshots := has(protocol.Reconfigure), has(protocol.TakeSnapshot)
 	for i := range found.Steps {
 		s, step := &found.Steps[i], &f.Steps[i]
 		if s.After == nil || s.Request != nil && s.Request.Op == protocol.Crash {
@@ -96,6 +107,9 @@ func explainStates(f *Finding, found *finder.Finding) {
 		relevant := append(topicsReadIn(s), "role", "term")
 		if changesMembers {
 			relevant = append(relevant, "configuration")
+		}
+		if takesSnapshots && slices.Contains(relevant, "log") {
+			relevant = append(relevant, "snapshot")
 		}
 		if written[s.Node] == nil {
 			written[s.Node] = map[string]int{}
@@ -109,9 +123,10 @@ func explainStates(f *Finding, found *finder.Finding) {
 			}
 			v.Minor = !slices.Contains(relevant, topicOf(v.Name)) && !(isCause && strings.Contains(found.CauseText, v.Name))
 			if since := written[s.Node][v.Name]; since > 0 && v.After != unknown {
-				v.Short[1] = fmt.Sprintf("(set in step %d)", since)
+				v.Short[1] = fmt.Sprintf("same since step %d", since)
 			}
 		}
+		slices.SortStableFunc(step.State, func(a, b Variable) int { return cmp.Compare(a.rank(), b.rank()) })
 		step.Note = explainTable(s, step.State, isCause)
 	}
 }
@@ -149,7 +164,7 @@ func compareStates(before, after *protocol.Reply) (state []Variable) {
 		v := &state[i]
 		v.Changed, v.Short = v.Before != v.After && v.After != unknown, [2]string{abbreviate(v.Before, v.After), abbreviate(v.After, v.Before)}
 		if v.Before == v.After {
-			v.Short[1] = "(same)"
+			v.Short[1] = "same"
 		}
 	}
 	return state

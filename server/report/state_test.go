@@ -38,7 +38,7 @@ func TestStateWithoutVariablesShowsOnlyWhatIsKnown(t *testing.T) {
 		Log:  &protocol.Log{Snapshot: protocol.Position{Index: 4, Term: 1}, Entries: []protocol.Entry{{Term: 2}}},
 	}}
 	assertReport(t, []finder.Step{{Node: 1, Before: &protocol.Reply{State: protocol.State{VotedFor: new(3)}}, After: after}},
-		[]string{"After votedFor N-3 ? * currentTerm ? 2 * log ? [snapshot to 4 (term 1), 5 (term 2)]"}, []string{"role", "commitIndex"})
+		[]string{"After * currentTerm ? 2 * log ? [snapshot to 4 (term 1), 5 (term 2)] votedFor N-3 ?"}, []string{"role", "commitIndex"})
 }
 
 func TestTableShowsTheMessageTheProgressAndTheConfiguration(t *testing.T) {
@@ -61,7 +61,7 @@ func TestTableShowsTheMessageTheProgressAndTheConfiguration(t *testing.T) {
 	}, []string{
 		"From N-2 (sent in step 2): AppendEntriesReply term=1 success=true matchIndex=7",
 		"To N-2, N-3: AppendEntries prevLogIndex=7 entries=[8-9 (term 3)] To N-2: Ping",
-		"r.term 3 (same) nextIndex[N-2] 8 (same) * matchIndex[N-2] 0 7 configuration N-1 N-2, old: N-1 N-3",
+		"* matchIndex[N-2] 0 7 r.term 3 same nextIndex[N-2] 8 same configuration N-1 N-2, old: N-1 N-3",
 	}, []string{"r.votedFor", "r.id", "No visible"})
 }
 
@@ -72,9 +72,9 @@ func TestATableWithoutChangesSaysWhyItMatters(t *testing.T) {
 	heartbeat := &protocol.Request{Op: protocol.HeartbeatTimeout}
 	steps := []finder.Step{{Node: 1, Before: state("[1 1]"), After: state("[1 9]")}, {Node: 1, Request: heartbeat, Before: state("[1 9]"), After: state("[1 9]")}}
 	minor := []string{"rf.me", "rf.heartbeatTimeout", "*"}
-	assertReport(t, steps, []string{"an update that it left out", "rf.nextIndex [1 9] (set in step 1)"}, minor)
+	assertReport(t, steps, []string{"an update that it left out", "rf.nextIndex [1 9] same since step 1"}, minor)
 	steps[1].After.Fault = &protocol.Fault{Kind: protocol.Panic}
-	assertReport(t, steps, []string{"look at the step that set it", "rf.nextIndex [1 9] (set in step 1)"}, minor)
+	assertReport(t, steps, []string{"look at the step that set it", "rf.nextIndex [1 9] same since step 1"}, minor)
 	steps[1].After.Variables = nil
 	assertReport(t, steps, []string{"look at the step that set it", "rf.nextIndex [1 9] ?"}, minor)
 }

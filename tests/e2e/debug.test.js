@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { assertAccessible } from './axe.js'
-import { fetchFromServer, serverTest } from './harness.js'
+import { createSession, fetchFromServer, serverTest } from './harness.js'
 
 serverTest(
   'the screen shows instructions, or a report that can be stepped through, shared and re-run',
@@ -15,21 +15,19 @@ serverTest(
 
     const { link, events } = await fetchFromServer('api/scenarios/two-leaders/run')
     const lists = { subject: '~/lab', lab: true, fixed: [], passed: ['Elects a leader'], notChecked: [], problems: [] }
+    const vote = { name: 'rf.votedFor', before: '2', after: '-1', short: ['2', '-1'], changed: true }
+    const id = { name: 'rf.me', before: '2', after: '2', short: ['2', 'same'], minor: true }
+    const term = { name: 'rf.term', before: '1', after: '1', short: ['1', 'same since step 1'] }
     const finding = {
       id: 'twoLeaders',
       severity: 'violation',
       title: 'Two leaders were elected.',
       summary: 'This violates Election Safety.',
       steps: [
-        { text: 'The first step.', event: 6, node: 3, debug: ['private output'] },
-        { text: 'The last step.', event: events.length },
+        { text: 'The first step.', event: 6, node: 3, state: [vote, id], debug: ['private output'] },
+        { text: 'The last step.', event: events.length, node: 2, state: [term], messages: ['From N-1: RequestVote'] },
       ],
-      cause: {
-        step: 1,
-        node: 3,
-        text: 'N-3 cleared its vote.',
-        state: [{ name: 'rf.votedFor', before: '2', after: '-1' }],
-      },
+      cause: { step: 1, node: 3, text: 'N-3 cleared its vote.' },
       rule: { source: '§5.2', text: 'A node votes once per term.' },
       link,
     }
@@ -43,7 +41,14 @@ serverTest(
     const diagram = page.locator('rp-diagram')
     await diagram.getByText('The last step.').first().waitFor()
     await page.getByRole('row', { name: 'rf.votedFor 2 -1' }).waitFor()
-    await page.getByRole('row', { name: 'Step 1 private output' }).waitFor()
+    await app.waitForText('private output')
+    assert.equal(await page.getByRole('row', { name: 'rf.me' }).count(), 0)
+    await page.getByText('All variables, in full').click()
+    await page.getByRole('row', { name: 'rf.me 2 same' }).waitFor()
+    await app.button('Next step').click()
+    await page.getByRole('row', { name: 'rf.term 1 same since step 1' }).waitFor()
+    await app.waitForText('From N-1: RequestVote')
+    assert.equal(await page.getByRole('row', { name: 'rf.votedFor' }).count(), 0)
     await assertAccessible(app, 'the report')
     await app.button('Previous step').click()
     await diagram.getByText('The last step.').first().waitFor({ state: 'detached' })
@@ -65,3 +70,29 @@ serverTest(
     await app.waitForText('The check is incomplete')
   },
 )
+
+serverTest('the playground shows a shared finding with its step numbers', async (openPage, server) => {
+  const finding = {
+    cause: 1,
+    steps: [
+      { event: 6, text: 'The faulty step.' },
+      { event: 8, text: 'The stall.' },
+    ],
+  }
+  const steps = [{ timeout: 'N-1' }, { deliver: { from: 'N-1', to: 'N-2' } }]
+  const source = JSON.stringify({ title: 'N-1 stalled', description: 'It waits.', tags: ['finding'], finding, steps })
+  const author = await openPage({}, await createSession(server, { source }))
+  const { page } = author
+  await author.button('Play').click()
+  await page.locator('rp-violation').waitFor()
+  const reader = await openPage({}, await author.share())
+  await reader.page.locator('rp-violation').getByText('It waits.').waitFor()
+  await reader.page.locator('rp-diagram').getByText('The faulty step.').first().waitFor()
+  await assertAccessible(reader, 'a shared finding')
+  await reader.button('Rewind to before the cause').click()
+  await reader.button('Violation in step 2').waitFor()
+  await reader.button('Step forward').click()
+  await reader.page.locator('rp-caption').getByText('Step 1:').waitFor()
+  await reader.button('Model checker').click()
+  await reader.page.locator('.invariant-report').getByText('Violation in step 2').waitFor()
+})

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { test } from 'node:test'
 import { branchesFromRecording } from '../../static/js/app/branches.js'
+import { findProblem, findStepNumber } from '../../static/js/app/finding.js'
 import { Store } from '../../static/js/app/store.js'
 import { Viewer } from '../../static/js/app/viewer.js'
 import { listKeyEvents, watchViolations } from '../../static/js/app/violations.js'
@@ -148,4 +149,61 @@ test('the log evidence marks the first entry that differs or is missing', () => 
   assert.equal(findConflictIndex([log(1, 1, 3), log(1, 2, 3)]), 2)
   assert.equal(findConflictIndex([log(1, 1, 1), log(1)]), 2)
   assert.equal(findConflictIndex([log(1, 1, 1)]), 3)
+})
+
+/** @param {object} [finding] @returns {any} */
+const findingScenario = finding => ({ tags: ['finding'], finding })
+
+/** @param {number[]} events */
+const stepsAt = events => events.map(event => ({ event, text: '' }))
+
+test('a finding that violates no invariant opens the card with the report’s step numbers', async () => {
+  const { viewer, view, set } = await openRun()
+  await set({ scenario: findingScenario({ warning: true, cause: 2, steps: stepsAt([2, 4, 7]) }) })
+  assert.deepEqual([view.panel, findProblem(viewer)?.label], ['cluster', 'Warning in step 3'])
+  assert.deepEqual(
+    [2, 3, 4, 7, 8].map(seq => findStepNumber(viewer.store, seq)),
+    [1, 2, 2, 3, 0],
+  )
+  await set({ cursor: 7 })
+  assert.deepEqual(
+    view.keyEvents?.map(({ seq, kind }) => `${seq} ${kind}`),
+    ['2 step', '4 cause', '7 violation'],
+  )
+  await set({ playing: true, cursor: 10 })
+  assert.deepEqual(
+    view.keyEvents?.map(({ seq }) => seq),
+    [8, 9, 10],
+    'a later violation has its own key events',
+  )
+})
+
+test('a violation within a finding keeps the report’s step numbers', async () => {
+  const { view, set } = await openRun()
+  await set({ scenario: findingScenario({ steps: stepsAt([3, 10]) }), cursor: 10 })
+  assert.deepEqual([view.violation?.invariant, view.keyEvents?.map(({ seq }) => seq)], ['Log Matching', [3, 10]])
+})
+
+test('a finding is reported for a link without steps, but not for another run', async () => {
+  const { viewer, view, set } = await openRun()
+  await set({ scenario: findingScenario() })
+  findProblem(viewer)?.show()
+  await set({})
+  assert.equal(view.panel, 'violation')
+  await set({ scenario: findingScenario({ steps: stepsAt([3, 21]) }) })
+  assert.equal(findProblem(viewer), null, 'the run ends before the finding')
+  await set({ scenario: findingScenario({ steps: stepsAt([3]) }) })
+  Object.assign(viewer.store.branch?.info ?? {}, { divergence: { event: 2 } })
+  assert.equal(findProblem(viewer), null, 'the replay differs')
+  Object.assign(viewer.store.branch?.info ?? {}, { parent: 9, forkPoint: 2 })
+  assert.equal(findProblem(viewer), null, 'the branch leaves the run before the finding')
+})
+
+test('a node’s failure is reported without a finding', async () => {
+  const { viewer, set } = await openRun()
+  Object.assign(viewer.store.branch?.journal.event(6) ?? {}, { k: 'fault', at: 2, text: 'deadlock' })
+  viewer.store.branch?.landmarks.crashes.push(6)
+  assert.equal(findProblem(viewer), null)
+  await set({ cursor: 6 })
+  assert.equal(findProblem(viewer)?.label, 'N-2 failed (deadlock)')
 })

@@ -16,6 +16,7 @@
 /**
  * @typedef {import('../net/wire.js').Violation & {explanation?: import('../net/wire.js').ViolationExplanation|null}} ShownViolation  The
  *   violation on the violation card. `explanation` is undefined while it is loading, and null if loading failed.
+ *   `invariant` is '' for a finding of "raftplay check" that violates no invariant.
  */
 /** @typedef {{id: number, text: string, tone: 'plain'|'warn'}} Toast */
 /** @typedef {'cluster'|'inspector'|'search'|'table'|'violation'|'why'} Panel */

@@ -3,7 +3,8 @@
 
 import { toSentence } from '../model/format.js'
 import { Playback } from './playback.js'
-import { listKeyEvents } from './violations.js'
+import { getFinding } from './finding.js'
+import { getShownKeyEvents } from './violations.js'
 import { setHiddenConcepts } from '../model/hidden.js'
 import { getDisplay } from './display.js'
 
@@ -113,24 +114,31 @@ export class Viewer {
   }
 
   /**
-   * Pauses the run, opens the violation card and collapses the diagram to the violation's key events.
-   * @param {string} [invariant]  The default is the current branch's first violated invariant.
+   * Pauses the run, opens the violation card and collapses the diagram to the violation's key events. In the run of a
+   * finding, the card shows that finding, even if it violates no invariant, and the key events are its steps.
+   * @param {string} [invariant]  The default is the finding, or the current branch's first violated invariant.
    */
   async explainViolation(invariant) {
     const { branch, view } = this.store
-    const violation = branch?.info.violations?.find(found => !invariant || found.invariant === invariant)
+    const finding = getFinding(this.store)
+    const violation =
+      branch?.info.violations?.find(found =>
+        invariant ? found.invariant === invariant : found.event <= (finding?.event || Infinity),
+      ) ??
+      (finding && !invariant && { invariant: '', section: '', text: '', event: finding.event })
     if (!branch || !violation) return
-    if (view.cursor < violation.event) this.seek(violation.event)
+    const end = (!invariant && finding?.event) || violation.event
+    if (view.cursor < end) this.seek(end)
     else this.playback.pause()
-    this.store.set({ violation, keyEvents: null, explanation: null, panel: 'violation' })
+    this.store.set({ violation, explanation: null, panel: 'violation' })
+    this.store.set({ keyEvents: getShownKeyEvents(this.store) })
+    if (!violation.invariant) return
     const explanation = (await this.loadExplanations(branch.info)).find(
       found => found.invariant === violation.invariant,
     )
     if (this.store.branch !== branch || view.violation !== violation) return
-    this.store.set({
-      violation: { ...violation, explanation: explanation ?? null },
-      keyEvents: explanation ? listKeyEvents(explanation) : null,
-    })
+    this.store.set({ violation: { ...violation, explanation: explanation ?? null } })
+    this.store.set({ keyEvents: getShownKeyEvents(this.store) })
   }
 
   /**

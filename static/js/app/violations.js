@@ -1,6 +1,8 @@
 // Opens the violation card when the cursor reaches an invariant violation, and closes the card and the "Why?" panel
 // when they no longer apply.
 
+import { getFinding } from './finding.js'
+
 /** @import { Branch } from './branches.js' */
 /** @import { Store } from './store.js' */
 
@@ -22,7 +24,7 @@ const shortenStatement = text =>
   OPTIONAL_CLAUSES.reduce((text, clause) => (text.length > MAX_BAND_LENGTH ? text.replace(clause, '') : text), text)
 
 /**
- * Returns the key events of a violation in the form that the diagram draws.
+ * Returns the key events of a violation in the form that the diagram draws. @internal
  * @param {import('../net/wire.js').ViolationExplanation} explanation
  * @returns {import('./store.js').KeyEvent[]}
  */
@@ -32,6 +34,23 @@ export const listKeyEvents = ({ keyEvents, event: violation, cause }) =>
     text: shortenStatement(text),
     kind: seq === violation ? 'violation' : seq === cause.event ? 'cause' : 'step',
   }))
+
+/**
+ * Returns the finding that the violation card shows, or null if the card is about an invariant alone.
+ * @param {Store} store
+ */
+export function getShownFinding(store) {
+  const { violation } = store.view
+  const finding = getFinding(store)
+  return violation && finding && violation.event <= (finding.event || Infinity) ? finding : null
+}
+
+/** Returns the key events of the violation card, or null if they are unknown. @param {Store} store */
+export function getShownKeyEvents(store) {
+  const steps = getShownFinding(store)?.steps
+  const explanation = store.view.violation?.explanation
+  return steps?.length ? steps : explanation ? listKeyEvents(explanation) : null
+}
 
 /**
  * Opens the violation card whenever the cursor reaches a violation. Playback always stops at a violation, but a user
@@ -56,7 +75,9 @@ export function watchViolations(viewer) {
     if (playing || (view.presenting && cursor !== previousCursor)) store.set({ keyEvents: null })
     previousCursor = cursor
     if (!branch) return
-    const reached = listViolationsThrough(branch, cursor)
+    const end = getFinding(store)?.event
+    const finding = end && end <= cursor ? [{ invariant: '', event: end }] : []
+    const reached = [...listViolationsThrough(branch, cursor), ...finding]
     const fresh = reached.find(({ event }) => event > passedFrom || !reported.has(branch.journal.event(event)))
     for (const { event } of reached) reported.add(branch.journal.event(event))
     // The player opens the card itself, in its last step.
@@ -82,9 +103,11 @@ export const listViolationsThrough = ({ info, journal }, seq) =>
 function closeStalePanels(store) {
   const { view } = store
   const { violation, panel } = view
-  const applies = store.branch?.info.violations?.some(
-    ({ invariant, event }) => invariant === violation?.invariant && event === violation.event,
-  )
+  const applies = violation?.invariant
+    ? store.branch?.info.violations?.some(
+        ({ invariant, event }) => invariant === violation.invariant && event === violation.event,
+      )
+    : getFinding(store)
   if (panel !== 'violation' || !applies) store.set({ violation: null, keyEvents: null })
   if (panel !== 'why') store.set({ explanation: null })
   if ((panel === 'violation' && !view.violation) || (panel === 'why' && !view.explanation))

@@ -59,7 +59,7 @@ export const drawBackground = (make, scene, m, cursorRow) => [
   make('g', { class: 'rows' }, ...scene.rows.map(r => drawRow(make, r, m, r.row === cursorRow))),
   ...scene.keyBands.map(b =>
     make('rect', {
-      class: 'key-band',
+      class: b.captions.some(caption => caption.isSelected) ? 'key-band selected' : 'key-band',
       'data-seq': b.seq,
       x: 0,
       y: b.y + 1,

@@ -1,11 +1,11 @@
 /**
  * Lays out the numbered bands of the key-events view, and summarizes the rows that are folded between them.
  *
- * @typedef {{seq: number, text: string, kind: 'step'|'cause'|'violation'}} KeyEvent
+ * @typedef {{seq: number, text: string, kind: 'step'|'cause'|'violation', isSelected?: boolean}} KeyEvent
  *
  * @typedef {object} KeyBand  The key events that share one row, with their text wrapped into lines.
  * @property {number} seq
- * @property {{number: number, kind: KeyEvent['kind'], lines: string[]}[]} captions
+ * @property {{number: number, kind: KeyEvent['kind'], lines: string[], isSelected?: boolean}[]} captions
  * @property {number} extraRows  The number of empty rows above the event's row that make space for the text.
  */
 import { formatList, nodeName } from '../model/names.js'
@@ -37,10 +37,10 @@ export function planKeyBands(keyEvents, rowOf, m) {
   const maxWidth = (m.captionWidth || m.width) - CAPTION_X * m.scale - 8
   /** @type {Map<number, KeyBand>} */
   const bandsByRow = new Map()
-  keyEvents.forEach(({ seq, text, kind }, i) => {
+  keyEvents.forEach(({ seq, text, kind, isSelected }, i) => {
     const band = bandsByRow.get(rowOf(seq)) ?? { seq, captions: [], extraRows: 0 }
     bandsByRow.set(rowOf(seq), band)
-    band.captions.push({ number: i + 1, kind, lines: wrapText(text, maxWidth, m.fontSize, m.measure) })
+    band.captions.push({ number: i + 1, kind, isSelected, lines: wrapText(text, maxWidth, m.fontSize, m.measure) })
     const rows = Math.ceil(captionsHeight(band.captions, m) / m.rowHeight)
     if (m.showsText) band.extraRows = m.captionWidth ? rows - 1 : rows
   })

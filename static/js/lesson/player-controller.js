@@ -308,9 +308,15 @@ export class PlayerController {
       return true
     }
     const violation = this.#scriptBranch?.info.violations?.[0]
-    if (step.kind === 'end' && scenario && !isLesson(scenario) && violation && entry !== 'replay') {
+    if (
+      step.kind === 'end' &&
+      scenario &&
+      !isLesson(scenario) &&
+      (violation || app.store.isFinding) &&
+      entry !== 'replay'
+    ) {
       this.#seek(range.to)
-      await app.explainViolation(violation.invariant)
+      await app.explainViolation(violation?.invariant)
       return true
     }
     const { start, disallowedAt } = app.store.branch?.info.attempt ?? {}

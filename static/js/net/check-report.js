@@ -4,15 +4,23 @@ import { apiFetch } from './api.js'
 import { site } from './site.js'
 
 /**
- * @typedef {{text: string, event: number, node?: number, debug?: string[]}} FindingStep  One input to the cluster.
- *   `event` is the journal event that shows it, and `debug` is the output of the node that handled it.
+ * @typedef {{name: string, before: string, after: string, short: string[], changed?: boolean, minor?: boolean}} Variable
+ *   `short` abbreviates the two values. A minor variable did not change and has no bearing on the step.
+ *
+ * @typedef {object} FindingStep  One input to the cluster.
+ * @property {string} text
+ * @property {number} event  The journal event that shows the step.
+ * @property {number} [node]  The node that handled the input, which the following properties describe.
+ * @property {string[]} [messages]
+ * @property {Variable[]} [state]
+ * @property {string} [note]  Says how to read `state`.
+ * @property {string[]} [debug]
  *
  * @typedef {object} FindingCause  The step that is most likely at fault.
  * @property {number} step  The step's number, starting at 1.
  * @property {number} [node]
  * @property {string} text
  * @property {boolean} [unknown]  Whether no faulty step was identified, so that this is the last step instead.
- * @property {{name: string, before: string, after: string}[]} [state]
  *
  * @typedef {object} Finding
  * @property {string} id

@@ -3,6 +3,7 @@
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { CaptionThrottle } from './caption-throttle.js'
+import { findStepNumber } from '../app/finding.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { whyButton, whyNotButton } from '../inspector/why.js'
 
@@ -24,11 +25,13 @@ class Caption extends Component {
     if (!caption) return [h('p', { class: 'caption-body muted' }, 'Nothing has happened yet.')]
     const event = branch.journal.event(caption.seq)
     if (event.k === 'section') return [h('p', { class: 'caption-body' }, h('strong', null, event.text))]
+    const step = findStepNumber(this.app.store, caption.seq)
     const blocked = Number(event.why?.find(([name]) => name === 'commit-old-term')?.[1] ?? 0)
     return [
       h(
         'p',
         { class: 'caption-body' },
+        step > 0 && h('strong', null, `Step ${step}: `),
         h('span', { class: 'caption-text' }, noWrapNames(caption.text)),
         captions === 'full' &&
           caption.details &&

@@ -3,6 +3,7 @@
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
+import { findStepNumber, getFinding } from '../app/finding.js'
 import { stopsNode } from '../model/event-kinds.js'
 import { termColor } from '../model/format.js'
 import { nodeName } from '../model/names.js'
@@ -11,6 +12,9 @@ import { TimelineLayout } from './timeline-layout.js'
 
 /** @typedef {(seq: number) => number} Scale  Maps an event to its position, as a percentage of the timeline's width. */
 
+/** The number of key events above which their numbers would hide the timeline. */
+const MAX_NUMBERS = 24
+
 class Timeline extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'branches', 'keyEvents')
 
@@ -18,7 +22,8 @@ class Timeline extends Component {
     const { branch, length } = this.app.store
     if (!branch) return []
     const { cursor } = this.state
-    const keyEvents = this.state.keyEvents ?? []
+    const finding = getFinding(this.app.store)
+    const keyEvents = this.state.keyEvents ?? finding?.steps ?? []
     const { info, landmarks, journal } = branch
     const { start } = landmarks
     const layout = new TimelineLayout(journal, start, length)
@@ -27,10 +32,15 @@ class Timeline extends Component {
     /** @param {string} kind @param {number} position */
     const mark = (kind, position) => h('span', { class: `timeline-mark ${kind}`, style: { left: `${position}%` } })
     const current = journal.event(cursor)
+    const step = findStepNumber(this.app.store, cursor)
     const descriptions = [
       `event ${cursor} of ${length}`,
-      ...keyEvents.flatMap(({ seq }, i) => (seq === cursor ? [`key event ${i + 1}`] : [])),
-      ...(current && stopsNode(current) ? [`${nodeName(current.at ?? 0)} crashes`] : []),
+      ...(step
+        ? [cursor === finding?.event ? finding.label : `step ${step}`]
+        : keyEvents.flatMap(({ seq }, i) => (seq === cursor ? [`key event ${i + 1}`] : []))),
+      ...(current && stopsNode(current)
+        ? [`${nodeName(current.at ?? 0)} ${current.k === 'fault' ? 'fails' : 'crashes'}`]
+        : []),
       ...describeFindings(cursor, info),
     ]
     return [
@@ -45,6 +55,7 @@ class Timeline extends Component {
         Boolean(info.divergence?.event) && mark('difference', scale(info.divergence?.event ?? 0)),
         info.warnings?.map(({ event }) => mark('warning', scale(event))),
         info.violations?.map(({ event }) => mark('violation', scale(event))),
+        finding?.event ? mark(finding.isWarning ? 'warning' : 'violation', scale(finding.event)) : null,
       ),
       // The range input serves the keyboard and screen readers, and its value is an event number. Pointer input goes
       // to the scrubber that covers it, whose axis is simulated time.
@@ -68,7 +79,7 @@ class Timeline extends Component {
           onpointermove: (/** @type {any} */ event) => this.#drag(event, layout),
         },
         mark('thumb', scale(cursor)),
-        renderKeyEvents(keyEvents, scale),
+        keyEvents.length <= MAX_NUMBERS && renderKeyEvents(keyEvents, scale),
       ),
     ]
   }

@@ -6,6 +6,7 @@ import { openCommandMenu, runCommand } from '../actions/context-menus.js'
 import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { getDisabledReason, getMembershipCommands } from '../app/command-availability.js'
+import { findProblem } from '../app/finding.js'
 import { listViolationsThrough } from '../app/violations.js'
 import { toSentence, pluralize } from '../model/format.js'
 import { describeNetwork, linkOverridesLabel, networkLabel } from '../model/network-text.js'
@@ -14,22 +15,27 @@ import { hidesState } from '../model/reported-state.js'
 /** @import { App } from '../app/app.js' */
 
 /**
- * Renders a button that opens the first violation up to the cursor, or the model checker if there is no violation.
+ * Renders a button that opens the first violation up to the cursor or another problem, or else the model checker.
  * @param {App} app
  */
 export function renderInvariantSummary(app) {
   const { branch, view } = app.store
   const violations = branch ? listViolationsThrough(branch, view.cursor) : []
   const warnings = branch?.info.warnings?.filter(({ event }) => event <= view.cursor) ?? []
-  if (violations.length > 0) {
-    const { invariant } = violations[0]
+  const invariant = violations[0]?.invariant
+  const problem = invariant
+    ? {
+        label: violations.length > 1 ? `${violations.length} invariants violated` : `${invariant} violated`,
+        show: () => app.explainViolation(invariant),
+      }
+    : findProblem(app)
+  if (problem)
     return h(
       'button',
-      { class: 'btn ghost invariant-summary violated', key: 'status', onclick: () => app.explainViolation(invariant) },
+      { class: 'btn ghost invariant-summary violated', key: 'status', onclick: problem.show },
       icon('deviation'),
-      h('span', null, violations.length > 1 ? `${violations.length} invariants violated` : `${invariant} violated`),
+      h('span', null, problem.label),
     )
-  }
   const isPartial = Boolean(branch && hidesState(branch.journal, view.cursor))
   const content = [
     icon('shield'),

@@ -6,6 +6,7 @@ import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { renderBrand } from '../components/site-header.js'
 import { branchesFromRecording } from '../app/branches.js'
+import { numberSteps } from '../app/finding.js'
 import { formatRoute } from '../app/route.js'
 import { pluralize } from '../model/format.js'
 import { errorMessage, playRun } from '../net/api.js'
@@ -35,16 +36,23 @@ class DebugScreen extends Component {
    * @type {{journal: import('../model/journal.js').Journal, config: import('../net/wire.js').PlayedRun['config']}|undefined}
    */
   #run
-  /** The number of the finding's steps that the diagram shows. */
+  /** The number of the step that the side panel describes. */
+  #selectedStep = 0
+  /** The number of steps that the diagram shows. It can include steps after the selected one. */
   #shownSteps = 0
   #pollTimer = 0
   #playTimer = 0
 
   constructor() {
     super()
-    this.addEventListener('rp-seek', event => {
-      const { seq } = /** @type {CustomEvent} */ (event).detail
-      this.#seek(this.#finding?.steps.filter(step => step.event <= seq).length ?? 0)
+    /** @param {number} seq */
+    const selectEvent = seq =>
+      this.#selectStep((this.#finding?.steps.findIndex(step => step.event >= seq) ?? 0) + 1 || Infinity)
+    this.addEventListener('rp-seek', event => selectEvent(/** @type {CustomEvent} */ (event).detail.seq))
+    this.addEventListener('rp-select', event => {
+      const { kind, id } = /** @type {CustomEvent} */ (event).detail ?? {}
+      const message = kind === 'message' && this.#run?.journal.message(id)
+      if (message) selectEvent(message.ended || message.created)
     })
   }
 
@@ -83,6 +91,7 @@ class DebugScreen extends Component {
     this.#finding = finding
     this.#run = undefined
     this.#seek(Infinity)
+    this.#selectStep(finding?.cause?.step ?? Infinity)
     if (!finding?.link) return
     this.app.ownLink = finding.link
     try {
@@ -93,13 +102,28 @@ class DebugScreen extends Component {
       this.#error = errorMessage(error)
     }
     this.refresh()
+    this.#revealStep()
   }
 
-  /** Stops playback and shows the first `count` steps. @param {number} count */
-  #seek(count) {
+  /** Stops playback, and selects the step with the given number without hiding later steps. @param {number} number */
+  #selectStep(number) {
     this.#pause()
-    this.#shownSteps = Math.max(1, Math.min(count, this.#finding?.steps.length ?? 0))
+    this.#selectedStep = Math.max(1, Math.min(number, this.#finding?.steps.length ?? 0))
+    this.#shownSteps = Math.max(this.#shownSteps, this.#selectedStep)
     this.refresh()
+    this.#revealStep()
+  }
+
+  #revealStep() {
+    const event = this.#finding?.steps[this.#selectedStep - 1]?.event
+    const diagram = /** @type {import('../diagram/diagram.js').Diagram|null} */ (this.querySelector('rp-diagram'))
+    if (event && this.#run) diagram?.reveal(event, event)
+  }
+
+  /** Stops playback, shows the first `count` steps and selects the last of them. @param {number} count */
+  #seek(count) {
+    this.#shownSteps = 0
+    this.#selectStep(count)
   }
 
   #pause() {
@@ -129,7 +153,10 @@ class DebugScreen extends Component {
         report && [
           this.#renderSummary(report),
           finding
-            ? [this.#renderFinding(finding), renderFindingDetails(finding, Boolean(report.lab))]
+            ? [
+                this.#renderFinding(finding),
+                renderFindingDetails(finding, this.#selectedStep, Boolean(report.lab), step => this.#selectStep(step)),
+              ]
             : renderNoFindings(report),
         ],
       ),
@@ -224,9 +251,10 @@ class DebugScreen extends Component {
   /** @param {Finding} finding */
   #renderFinding(finding) {
     const { title, summary, steps, link } = finding
-    const shown = this.#shownSteps
+    const shown = this.#selectedStep
     const isPlaying = this.#playTimer !== 0
-    const togglePlay = () => (isPlaying ? this.#seek(shown) : this.#playFrom(shown < steps.length ? shown + 1 : 1))
+    const togglePlay = () =>
+      isPlaying ? this.#seek(shown) : this.#playFrom(this.#shownSteps < steps.length ? shown + 1 : 1)
     return h(
       'section',
       { class: 'debug-run', key: 'run', 'aria-label': 'Counterexample' },
@@ -281,14 +309,12 @@ class DebugScreen extends Component {
     const next = steps[this.#shownSteps]
     return {
       ...this.#run,
-      cursor: next ? next.event - 1 : this.#run.journal.length,
+      cursor: next ? steps[this.#shownSteps - 1].event : this.#run.journal.length,
       access: 'look',
       isSilent: true,
-      keyEvents: steps.slice(0, this.#shownSteps).map(({ event, text }, i) => ({
-        seq: event,
-        text,
-        kind: i + 1 === steps.length ? 'violation' : i + 1 === cause?.step ? 'cause' : 'step',
-      })),
+      keyEvents: numberSteps(this.#run.journal, steps, cause?.step)
+        .slice(0, this.#shownSteps)
+        .map((step, i) => ({ ...step, isSelected: i + 1 === this.#selectedStep })),
     }
   }
 }

@@ -5,23 +5,32 @@ import { icon } from '../components/icons.js'
 import { formatRoute } from '../app/route.js'
 import { nodeName } from '../model/names.js'
 
-/** @import { Finding, FindingCause } from '../net/check-report.js' */
+/** @import { Finding, FindingStep, Variable } from '../net/check-report.js' */
 
-/** @param {Finding} finding @param {boolean} isLab  Whether the code numbers its nodes as the course's lab does. */
-export function renderFindingDetails(finding, isLab) {
+/**
+ * @param {Finding} finding
+ * @param {number} selected  The number of the step whose variables to show.
+ * @param {boolean} isLab  Whether the code numbers its nodes as the course's lab does.
+ * @param {(step: number) => void} select
+ */
+export function renderFindingDetails(finding, selected, isLab, select) {
   const { cause, fault, rule, lesson, beyondCourse } = finding
   return h(
     'section',
     { class: 'debug-details', key: `details ${finding.id}`, 'aria-label': 'Explanation', tabindex: 0 },
     cause && [
-      h('p', { class: 'debug-label warn' }, `${cause.unknown ? 'Cause unknown' : 'Likely cause'} (step ${cause.step})`),
+      h(
+        'button',
+        { class: 'link debug-label warn', onclick: () => select(cause.step) },
+        `${cause.unknown ? 'Cause unknown' : 'Likely cause'} (step ${cause.step})`,
+      ),
       h('h2', null, cause.text),
     ],
     fault && [
       h('h3', null, 'Where it failed'),
       h('pre', { class: 'debug-box' }, [fault.message ?? [], fault.stack ?? []].flat().join('\n')),
     ],
-    cause && [renderState(cause, isLab), renderDebugOutput(finding, cause)],
+    renderStep(finding.steps[selected - 1], selected, isLab),
     h('h3', null, `The rule (${rule.source})`),
     h('p', null, rule.text),
     beyondCourse && [h('h3', null, 'Why the course’s tests may pass'), h('p', null, beyondCourse)],
@@ -35,69 +44,71 @@ export function renderFindingDetails(finding, isLab) {
   )
 }
 
-/** Renders the node's variables before and after the faulty step. @param {FindingCause} cause @param {boolean} isLab */
-function renderState({ node, state }, isLab) {
-  if (!node || !state?.length) return null
-  return [
+/** Renders the messages, variables and output of a step. @param {FindingStep|undefined} step @param {number} number @param {boolean} isLab */
+function renderStep(step, number, isLab) {
+  if (!step) return null
+  const { text, node, messages, state = [], note, debug } = step
+  const shown = state.filter(({ minor }) => !minor)
+  const isAbbreviated = shown.length < state.length || shown.some(({ short }) => short.join().includes('…'))
+  return h(
+    'section',
+    { class: 'debug-step', key: 'step', 'aria-label': 'Selected step' },
     h(
       'div',
       { class: 'debug-heading' },
-      h('h3', null, `${nodeName(node)}’s state`),
-      isLab && h('span', { class: 'small muted' }, `${nodeName(node)} is peers[${node - 1}] in your code.`),
+      h('h3', null, `Step ${number}`, node && ` on ${nodeName(node)}`),
+      isLab && node && h('span', { class: 'small muted' }, `${nodeName(node)} is peers[${node - 1}] in your code.`),
     ),
-    h(
-      'table',
-      { class: 'debug-box' },
+    state.length === 0 && h('p', null, text),
+    messages &&
       h(
-        'thead',
-        null,
-        h(
-          'tr',
-          null,
-          ['Field', 'Before', 'After'].map(name => h('th', { scope: 'col' }, name)),
-        ),
+        'ul',
+        { class: 'debug-box', 'aria-label': 'Messages' },
+        messages.map(line => h('li', null, line)),
       ),
+    note && h('p', { class: 'small muted' }, note),
+    shown.length > 0 && renderVariables(shown, false),
+    isAbbreviated &&
       h(
-        'tbody',
-        null,
-        state.map(({ name, before, after }) =>
-          h(
-            'tr',
-            { class: before === after ? 'muted' : 'debug-marked' },
-            [name, before, after].map(text => h('td', null, text)),
-          ),
-        ),
+        'details',
+        { key: 'all' },
+        h('summary', { class: 'small muted' }, 'All variables, in full'),
+        renderVariables(state, true),
       ),
-    ),
-  ]
+    debug && [h('h4', null, 'Debug output'), h('pre', { class: 'debug-box' }, debug.join('\n'))],
+  )
 }
 
-/** Renders the node's output in the faulty step and in its steps just before and after. @param {Finding} finding @param {FindingCause} cause */
-function renderDebugOutput({ steps }, { node, step }) {
-  const printed = steps.flatMap((s, i) => (s.node === node && s.debug ? [{ number: i + 1, lines: s.debug }] : []))
-  const shown = [
-    printed.findLast(({ number }) => number < step),
-    printed.find(({ number }) => number === step),
-    printed.find(({ number }) => number > step),
-  ].filter(output => output !== undefined)
-  if (!node || !shown.length) return null
-  return [
-    h('h3', null, `${nodeName(node)}’s debug output`),
+/** @param {Variable[]} variables @param {boolean} inFull */
+const renderVariables = (variables, inFull) =>
+  h(
+    'table',
+    { class: 'debug-box' },
     h(
-      'table',
-      { class: 'debug-box' },
+      'thead',
+      null,
       h(
-        'tbody',
+        'tr',
         null,
-        shown.map(({ number, lines }) =>
+        ['Field', 'Before', 'After'].map(name => h('th', { scope: 'col' }, name)),
+      ),
+    ),
+    h(
+      'tbody',
+      null,
+      variables.map(({ name, before, after, short, changed }) =>
+        h(
+          'tr',
+          { class: changed ? 'debug-marked' : 'muted' },
           h(
-            'tr',
-            { class: number === step ? 'debug-marked' : 'muted' },
-            h('th', { scope: 'row' }, `Step ${number}`),
-            h('td', null, lines.join('\n')),
+            'td',
+            null,
+            name.split(/(?<=\.)/).map((part, i) => [i > 1 && h('wbr'), part]),
           ),
+          before === after
+            ? h('td', { colspan: 2 }, inFull ? before : short[0], ' ', h('i', null, short[1]))
+            : (inFull ? [before, after] : short).map(text => h('td', null, text)),
         ),
       ),
     ),
-  ]
-}
+  )

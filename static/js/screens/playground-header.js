@@ -167,6 +167,7 @@ const IMPLEMENTATION_LABELS = {
 /** Names the implementation that the nodes run, unless it is Raftplay's own. @param {import('../app/store.js').Store} store */
 export const renderImplementationName = ({ config: { implementation } }) =>
   implementation &&
+  implementation !== 'recording' && // A recording has its own label.
   h(
     'span',
     { class: 'chip implementation-name', key: 'implementation', title: 'The Raft implementation that the nodes run' },

@@ -13,6 +13,7 @@ import { getVisiblePanel, renderPanel } from '../components/side-panel.js'
 import { handleStageEvents } from '../playground/stage-events.js'
 import { findTabForKey } from '../components/tab-list.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from '../playground/view-model.js'
+import { findProblem } from '../app/finding.js'
 import { isEmptyRun } from '../app/hints.js'
 import { listViolationsThrough } from '../app/violations.js'
 import { pluralize } from '../model/format.js'
@@ -244,6 +245,7 @@ class Playground extends Component {
     const tabs = /** @type {Tab[]} */ (Object.keys(TAB_LABELS))
     const { branch, view } = this.app.store
     const isViolated = branch && listViolationsThrough(branch, view.cursor).length > 0
+    const problem = isViolated ? 'invariant violated' : findProblem(this.app)?.label
     /** @param {KeyboardEvent} event */
     const onkeydown = event => {
       const index = findTabForKey(event.key, tabs.indexOf(this.#tab), tabs.length)
@@ -266,8 +268,7 @@ class Playground extends Component {
             onclick: () => this.#selectTab(tab),
           },
           TAB_LABELS[tab],
-          tab === 'cluster' &&
-            isViolated && [icon('deviation'), h('span', { class: 'visually-hidden' }, ', invariant violated')],
+          tab === 'cluster' && problem && [icon('deviation'), h('span', { class: 'visually-hidden' }, `, ${problem}`)],
         ),
       ),
     )

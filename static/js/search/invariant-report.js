@@ -1,5 +1,6 @@
 // Renders the state of the invariants in the displayed run, at the top of the model checker's panel.
 
+import { findProblem } from '../app/finding.js'
 import { listViolationsThrough } from '../app/violations.js'
 import { icon } from '../components/icons.js'
 import { noWrapNames } from '../components/nowrap.js'
@@ -16,6 +17,7 @@ export function renderInvariantReport(app) {
   const { branch, view } = app.store
   const violations = branch ? listViolationsThrough(branch, view.cursor) : []
   const warnings = branch?.info.warnings?.filter(({ event }) => event <= view.cursor) ?? []
+  const problem = violations.length === 0 && findProblem(app)
   const eventLink = (/** @type {number} */ seq) =>
     h('button', { class: 'link', onclick: () => app.seek(seq) }, `event ${seq}`)
   return h(
@@ -29,10 +31,17 @@ export function renderInvariantReport(app) {
         ` ${invariant} is violated in this run`,
       ),
     ),
+    problem &&
+      h(
+        'button',
+        { class: 'link warn', key: 'problem', onclick: problem.show },
+        icon('deviation'),
+        ` ${problem.label}`,
+      ),
     h(
       'details',
       { key: 'list' },
-      violations.length > 0
+      violations.length > 0 || problem
         ? h('summary', { class: 'muted' }, 'What Raftplay checks')
         : branch && hidesState(branch.journal, view.cursor)
           ? h('summary', { class: 'muted' }, 'No violation is visible in the state that the nodes report')

@@ -2,7 +2,7 @@
 
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { segmentedControl } from '../components/segmented-control.js'
-import { listKeyEvents } from '../app/violations.js'
+import { getShownFinding, getShownKeyEvents } from '../app/violations.js'
 
 class KeyEventsSwitch extends Component {
   static watchedKeys = stateKeys('violation', 'keyEvents')
@@ -13,12 +13,15 @@ class KeyEventsSwitch extends Component {
   }
 
   render() {
-    const { violation, keyEvents } = this.state
-    const explanation = violation?.explanation
-    if (!explanation) return []
+    const { store } = this.app
+    const keyEvents = getShownKeyEvents(store)
+    if (!keyEvents) return []
+    const labels = getShownFinding(store)?.event
+      ? { key: 'Steps', all: 'All events' }
+      : { key: 'Key events', all: 'All steps' }
     return [
-      segmentedControl('Events shown', { key: 'Key events', all: 'All steps' }, keyEvents ? 'key' : 'all', choice =>
-        this.app.store.set({ keyEvents: choice === 'key' ? listKeyEvents(explanation) : null }),
+      segmentedControl('Events shown', labels, this.state.keyEvents ? 'key' : 'all', choice =>
+        store.set({ keyEvents: choice === 'key' ? keyEvents : null }),
       ),
     ]
   }

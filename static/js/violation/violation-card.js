@@ -1,4 +1,5 @@
 // The violation card, which states a violated invariant, the evidence, the root cause and the rule that prevents it.
+// In the run of a finding of "raftplay check", it shows the report's explanation and step numbers.
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
@@ -9,7 +10,7 @@ import { replayWithRules } from './replay-button.js'
 import { renderLogEvidence } from './violation-logs.js'
 import { modelCheckerBranches } from '../app/branches.js'
 import { formatRoute } from '../app/route.js'
-import { listKeyEvents, listViolationsThrough } from '../app/violations.js'
+import { getShownFinding, getShownKeyEvents, listViolationsThrough } from '../app/violations.js'
 import { toSentence } from '../model/format.js'
 import { nodeName } from '../model/names.js'
 import { LESSONS } from '../model/course.js'
@@ -23,22 +24,24 @@ class ViolationCard extends Component {
   static watchedKeys = stateKeys('violation', 'cursor', 'revision', 'branch', 'access', 'connection', 'scenario')
 
   render() {
-    const { violation } = this.state
+    const { violation, scenario } = this.state
     if (!violation) return []
     const { invariant, event, explanation } = violation
+    const finding = getShownFinding(this.app.store)
+    const label = finding?.label ?? `${invariant} is violated at event ${event}`
     return [
       h(
         'article',
-        { class: 'finding violated', 'aria-label': `${invariant} is violated at event ${event}`, key: 'card' },
+        { class: 'finding violated', 'aria-label': label, key: 'card' },
         h(
           'div',
           { class: 'finding-header' },
           h(
             'div',
             { role: 'alert', key: invariant },
-            h('p', { class: 'finding-kind' }, icon('deviation'), 'Invariant violated'),
-            h('h2', null, invariant),
-            h('p', null, INVARIANTS.find(({ name }) => name === invariant)?.statement),
+            h('p', { class: 'finding-kind' }, icon('deviation'), finding?.label ?? 'Invariant violated'),
+            h('h2', { class: finding && 'sentence' }, finding ? scenario?.title : invariant),
+            !finding && h('p', null, INVARIANTS.find(({ name }) => name === invariant)?.statement),
           ),
           h(
             'button',
@@ -54,7 +57,10 @@ class ViolationCard extends Component {
           'div',
           { class: 'finding-body', tabindex: 0, role: 'group', 'aria-label': 'Explanation' },
           this.#renderSearchLink(),
-          explanation ? this.#renderExplanation(explanation) : this.#renderUnexplained(violation),
+          finding && scenario && renderMarkdown(scenario.description, scenario),
+          explanation
+            ? this.#renderExplanation(explanation, Boolean(finding))
+            : !finding && this.#renderUnexplained(violation),
           this.#renderOtherViolations(invariant),
         ),
         this.#renderActions(violation),
@@ -62,28 +68,26 @@ class ViolationCard extends Component {
     ]
   }
 
-  /** @param {ViolationExplanation} explanation */
-  #renderExplanation(explanation) {
-    const { event, evidence, logs, cause } = explanation
-    const keyEvents = listKeyEvents(explanation)
-    const { scenario, branch } = this.state
+  /** @param {ViolationExplanation} explanation @param {boolean} isFinding  Whether the report has named the cause. */
+  #renderExplanation(explanation, isFinding) {
+    const { invariant, event, evidence, logs, cause } = explanation
+    const keyEvents = isFinding ? [] : (getShownKeyEvents(this.app.store) ?? [])
     const journal = this.app.store.branch?.journal
-    const report = this.app.store.isFinding && branch === 1 && cause.kind === 'unknown' && scenario
-    return [
-      h('h3', null, 'Evidence', renderNumber(keyEvents, event)),
+    const shownEvidence = [
+      h('h3', null, isFinding ? `Evidence that ${invariant} is violated` : 'Evidence', renderNumber(keyEvents, event)),
       h('p', null, noWrapNames(evidence.map(statement => statement.text).join(' '))),
       logs && journal && renderLogEvidence(logs, journal),
-      report
-        ? [h('h3', null, 'Report of raftplay check'), renderMarkdown(report.description, report)]
-        : [
-            h(
-              'h3',
-              null,
-              cause.kind === 'unknown' ? 'Root cause unknown' : 'Root cause',
-              renderNumber(keyEvents, cause.event),
-            ),
-            h('p', null, noWrapNames(cause.summary)),
-          ],
+    ]
+    if (isFinding) return shownEvidence
+    return [
+      shownEvidence,
+      h(
+        'h3',
+        null,
+        cause.kind === 'unknown' ? 'Root cause unknown' : 'Root cause',
+        renderNumber(keyEvents, cause.event),
+      ),
+      h('p', null, noWrapNames(cause.summary)),
       renderRules(cause),
       cause.rule?.effect && h('p', { class: 'violation-related' }, noWrapNames(cause.rule.effect)),
       h(
@@ -162,9 +166,10 @@ class ViolationCard extends Component {
   #renderActions({ invariant, explanation }) {
     const { store } = this.app
     if (store.isRecording) return null // A recording has no server to replay it or to open a lesson.
+    const faultyStep = getShownFinding(store)?.steps[(store.view.scenario?.finding?.cause ?? 0) - 1]
     const { rule, event = 0, kind = 'unknown', changes = [] } = explanation?.cause ?? {}
     const rules = changes.flatMap(change => (change.rule && !change.rule.overridden ? [change.rule] : []))
-    const lesson = findLessonForViolation(invariant, rule?.name)
+    const lesson = invariant && findLessonForViolation(invariant, rule?.name)
     const primary = (/** @type {string} */ label, /** @type {() => unknown} */ onclick) =>
       h('button', { class: 'btn primary', onclick }, icon('replay'), label)
     return h(
@@ -177,7 +182,8 @@ class ViolationCard extends Component {
               : `Replay with the rule ${rule.enable ? 'on' : 'off'}`,
             () => replayWithRules(this.app, Object.fromEntries(rules.map(({ name, enable }) => [name, enable]))),
           )
-        : kind !== 'unknown' && primary('Rewind to before the cause', () => this.#rewindBefore(event)),
+        : (faultyStep || kind !== 'unknown') &&
+            primary('Rewind to before the cause', () => this.#rewindBefore(faultyStep?.seq ?? event)),
       lesson &&
         lesson !== store.view.scenario?.name &&
         h(
