@@ -38,7 +38,7 @@ func (s *search) calibrate() error {
 		s.skip(AllParts, "Elections, replication, persistence and snapshots", reason)
 		return nil
 	}
-	s.result.Passed = append(s.result.Passed, "Elects a leader")
+	s.result.Passed = append(s.result.Passed, electsLeader)
 	s.reportCount(Calibrating, 1, parts)
 	s.calibrateReplication(r)
 	s.calibrateMoves()
@@ -122,7 +122,7 @@ func (s *search) calibrateReplication(r *run) {
 		s.result.Sample = r.replies[leader]
 	}
 	if s.collectFindings(r) && committed {
-		s.result.Passed = append(s.result.Passed, "Commits a command")
+		s.result.Passed = append(s.result.Passed, commitsCommand)
 	}
 }
 

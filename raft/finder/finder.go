@@ -157,7 +157,8 @@ type search struct {
 	examined     map[string]bool // examined holds the signatures of the problems that have been shrunk.
 	shrunk       map[Kind]int    // shrunk counts those problems.
 	hostFailures int
-	evidence     []*evidence // evidence has one element for each rule that has an applicable targeted schedule.
+	effects      map[effect]int // effects counts the steps of the targeted schedules by their effect.
+	evidence     []*evidence    // evidence has one element for each rule that has an applicable targeted schedule.
 
 	phase *phase // phase is nil unless the current phase runs until a share of the budget is spent.
 }
@@ -327,6 +328,7 @@ func (s *search) applicableSchedules() []targetedSchedule {
 // runTargeted plays each targeted schedule once.
 func (s *search) runTargeted() {
 	schedules, played := s.applicableSchedules(), 0
+	s.effects = map[effect]int{}
 	for i, t := range schedules {
 		s.reportCount(Targeted, played, len(schedules))
 		if e := s.evidenceFor(t); !s.hasBudget() {

@@ -34,6 +34,8 @@ const n1, n2, n3, n4, n5 raft.NodeID = 1, 2, 3, 4, 5
 
 // These are the names of the rules.
 const (
+	electsLeader    = "Elects a leader"
+	commitsCommand  = "Commits a command"
 	votesOnce       = "Votes once per term"
 	countsVotes     = "Counts only valid votes"
 	stepsDown       = "Steps down in a later term"
@@ -374,8 +376,10 @@ func createLongConflict(r *run) {
 	r.propose(n1, longConflictEntries)
 	r.elect(n2, n3)
 	r.propose(n2, longConflictEntries)
-	start := r.lastID
-	r.fireTimer(n2)
-	r.deliverUntil(func(m message) bool { return between(n2, n3)(m) && m.id > start }, maxDeliveries, nil)
+	for range 3 { // Some leaders send only one batch per heartbeat.
+		start := r.lastID
+		r.fireTimer(n2)
+		r.deliverUntil(func(m message) bool { return between(n2, n3)(m) && m.id > start }, maxDeliveries, nil)
+	}
 	r.elect(n3, n2)
 }

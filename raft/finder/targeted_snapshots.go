@@ -71,10 +71,6 @@ var snapshotSchedules = []targetedSchedule{
 		r.dropBetween(n2, n1)
 		r.replicate(n2, n1)
 	}},
-	{sendsSnapshots, 3, snapshots, func(r *run) { // A node with an empty log asks for votes from nodes that have compacted their logs.
-		r.electAndCommit(2, n1, n2)
-		r.snapshot(n1, n2)
-	}},
 	{keepsSnapshot, 3, snapshots | persistence, func(r *run) { // The nodes persist their state again after a snapshot.
 		r.electAndCommit(2, n1, n2)
 		r.snapshot(n1, n2)
@@ -181,12 +177,6 @@ var snapshotSchedules = []targetedSchedule{
 		r.sendEntries(n1, n2)
 		r.snapshot(n1, n2)
 		r.reboot(n1, n2)
-	}},
-	{keepsSnapshot, 3, snapshots | persistence, func(r *run) { // A follower appends to an installed snapshot and restarts.
-		holdSnapshot(r)
-		r.release(n1, n3)
-		r.commit(1, n1, n3)
-		r.reboot(n3)
 	}},
 	{ordersSnapshots, 3, snapshots | delays, func(r *run) { sendEntriesThenSnapshot(r, 0) }},
 	{ordersSnapshots, 3, snapshots | delays, func(r *run) { sendEntriesThenSnapshot(r, 1) }},

@@ -2,9 +2,11 @@ package finder
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
 	"raftplay/raft"
+	"raftplay/raft/external/protocol"
 )
 
 // variation is a targeted schedule with one change. The schedule's compound moves adapt to the change, so the
@@ -15,80 +17,122 @@ type variation struct {
 	base   *run
 	after  int        // after is the number of steps that precede the insertion.
 	insert func(*run) // insert is nil if the variation only has more nodes than base.
-	rank   int        // A variation with a lower rank runs earlier.
+	// The variation with the lowest cost runs first. The cost is the weight, multiplied by the number of
+	// steps in all targeted schedules that have the same effect as the step before the insertion, if that is set.
+	// Unusual steps thus come first, because they reach the code that other schedules rarely do.
+	weight int
+	effect *effect
 }
 
-// insertions lists the kinds of moves that a variation can insert. Each function returns the insertions that
-// are worth trying after the step s, which all act on the node that took the step. Acting on another node would
-// be much the same as doing so after that node's own latest step.
-var insertions = []func(base *run, s *step) []func(*run){
-	func(base *run, s *step) []func(*run) {
-		return onlyIf(base.search.result.Features.Persistence && s.Do != doRestart, func(r *run) { r.reboot(s.node) })
-	},
-	func(base *run, s *step) []func(*run) {
-		hasApplied := slices.ContainsFunc(base.steps[:s.ID], func(t step) bool { return t.node == s.node && len(t.after.Applied) > 0 })
-		return onlyIf(base.search.result.Features.Snapshots && hasApplied && s.Do != doSnapshot, func(r *run) { r.snapshot(s.node) })
-	},
-	func(_ *run, s *step) []func(*run) { // The step's messages arrive twice, with the copies at once or late.
-		duplicate := func(r *run) { r.performOnAll(doDuplicate, func(m message) bool { return m.ref.Origin == s.ID }) }
-		return onlyIf(len(s.after.Messages) > 0, func(r *run) { r.delayed(func() { duplicate(r) }) }, duplicate)
-	},
-	func(_ *run, s *step) []func(*run) { // A timer fires, and its messages arrive late.
-		return onlyIf(true, func(r *run) { r.delayed(func() { r.fireTimer(s.node) }) })
-	},
-	func(base *run, s *step) (inserts []func(*run)) { // A timer fires, and one peer answers at once or late.
-		for _, peer := range base.all.Without(s.node).IDs() {
-			request := func(r *run) filter {
-				start, linked := r.lastID, between(s.node, peer)
-				r.fireTimer(s.node)
-				return func(m message) bool { return linked(m) && m.id > start }
-			}
-			inserts = append(inserts, func(r *run) { r.deliverUntil(request(r), maxDeliveries, nil) }, func(r *run) {
-				sent := request(r)
-				r.delayed(func() { r.performOnAll(doDeliver, sent) })
-			})
-		}
-		return inserts
-	},
-	func(base *run, s *step) []func(*run) {
-		return onlyIf(base.search.result.Features.Replication && isLeader(s.after) && s.Do != doPropose, func(r *run) { r.propose(s.node, 1) })
-	},
+// effect classifies a step by what it did to its node. It only orders the search, so it may rely on views.
+type effect struct {
+	do, message                                    string
+	isStale, isAccepted, changesTerm, applies      bool
+	wasLeader, isLeader, hasSnapshot, hasRestarted bool
 }
 
-func onlyIf(applies bool, inserts ...func(*run)) []func(*run) {
-	if !applies {
-		return nil
+const (
+	// wideWeight is the weight of running a schedule on five nodes, and a factor in the weight of each insertion there.
+	wideWeight = 6
+	pastWeight = 12 // pastWeight is the weight of giving the cluster a past.
+)
+
+// insertionsAfter calls add for each insertion that is possible after the step s. All of them act on the node that took
+// the step, because acting on another node would be much the same as doing so after that node's latest step.
+// hasApplied tells whether the node has entries to take a snapshot of.
+func (r *run) insertionsAfter(s *step, hasApplied bool, add func(weight int, insert func(*run))) {
+	id, features := s.node, r.search.result.Features
+	if features.Persistence && s.Do != doRestart {
+		add(1, func(r *run) { r.reboot(id) })
 	}
-	return inserts
+	if features.Snapshots && hasApplied {
+		add(1, func(r *run) { r.snapshot(id) })
+	}
+	if features.Replication && isLeader(s.after) && s.Do != doPropose {
+		add(3, func(r *run) { r.propose(id, 1) })
+	}
+	if len(s.after.Messages) > 0 { // The step's messages arrive twice, with the copies at once or at the end.
+		duplicate := func(r *run) { r.performOnAll(doDuplicate, func(m message) bool { return m.ref.Origin == s.ID }) }
+		add(4, duplicate)
+		add(2, func(r *run) { r.delayed(func() { duplicate(r) }) })
+	}
+	add(3, func(r *run) { r.delayed(func() { r.fireTimer(id) }) })
+	for _, peer := range r.all.Without(id).IDs() { // A timer fires, and one peer answers at once or at the end.
+		fire := func(r *run) filter {
+			start, linked := r.lastID, between(id, peer)
+			r.fireTimer(id)
+			return func(m message) bool { return linked(m) && m.id > start }
+		}
+		add(5, func(r *run) { r.deliverUntil(fire(r), maxDeliveries, nil) })
+		add(5, func(r *run) {
+			sent := fire(r)
+			r.delayed(func() { r.performOnAll(doDeliver, sent) })
+		})
+	}
 }
 
-// addVariations queues the variations of t, which the run base has played. Within each kind, later steps rank
-// first, because they are closest to the schedule's situation.
+// addVariations queues the variations of t, which the run base has played.
 func (s *search) addVariations(t targetedSchedule, base *run) {
-	e, stride := s.evidenceFor(t), 1
-	add := func(rank, after int, insert func(*run)) {
-		e.variations = append(e.variations, variation{t, base, after, insert, stride*(rank+1) - 1})
+	rule, factor, features, all := s.evidenceFor(t), 1, s.result.Features, base.all.IDs()
+	add := func(weight, after int, e *effect, insert func(*run)) {
+		rule.variations = append(rule.variations, variation{t, base, after, insert, factor * weight, e})
 	}
 	if base.hasAllies {
-		stride = 4 // Runs on five nodes cost more, and show few bugs that runs on three do not.
+		factor = wideWeight
 	} else if t.nodes == 3 && t.needs&^(elections|replication|persistence|snapshots|reads) == 0 {
-		add(0, 0, nil)
+		add(wideWeight, 0, nil, nil)
 	}
-	for _, kind := range insertions {
-		rank := 0
-		for i := len(base.steps) - 1; i >= 0; i-- {
-			if step := &base.steps[i]; step.node != raft.None && step.Do != doCrash {
-				for _, insert := range kind(base, step) {
-					add(rank, step.ID, insert)
-					rank++
-				}
-			}
+	if features.Persistence && t.needs != elections { // The whole cluster restarts, with or without snapshots.
+		add(3, len(base.steps), nil, func(r *run) { r.reboot(all...) })
+		if features.Snapshots && len(base.oracle.applied) > 0 {
+			add(2, len(base.steps), nil, func(r *run) { r.snapshot(all...); r.reboot(all...) })
 		}
 	}
-	for i, id := range base.all.IDs() { // The cluster has a past, so that indexes and terms do not start at 1.
-		add(2*i, 0, func(r *run) { r.electAndCommit(2, id, r.all.Without(id).IDs()...) })
+	for _, id := range all { // In a cluster with a past, indexes and terms do not start at 1.
+		add(pastWeight, 0, nil, func(r *run) { r.electAndCommit(2, id, r.all.Without(id).IDs()...) })
 	}
-	slices.SortStableFunc(e.variations, func(a, b variation) int { return a.rank - b.rank })
+	var applied, compacted, restarted raft.NodeSet
+	for i := range base.steps {
+		step := &base.steps[i]
+		id, reply := step.node, step.after
+		if id == raft.None || step.Do == doCrash {
+			continue
+		}
+		e := effect{do: step.Do, message: step.Message.Type, isStale: step.Do == doDeliver && step.message.term < termOf(step.before),
+			isAccepted:  valueOf(view(step.message.Message).OK) || slices.ContainsFunc(reply.Messages, func(m protocol.Message) bool { return valueOf(view(&m).OK) }),
+			changesTerm: termOf(step.before) != termOf(reply), applies: len(reply.Applied) > 0,
+			wasLeader: isLeader(step.before), isLeader: isLeader(reply), hasSnapshot: compacted.Has(id), hasRestarted: restarted.Has(id)}
+		switch {
+		case step.Do == doRestart:
+			restarted = restarted.With(id)
+		case step.Do == doSnapshot || e.message == "InstallSnapshot":
+			applied, compacted = applied.Without(id), compacted.With(id)
+		case e.applies:
+			applied = applied.With(id)
+		}
+		if !base.hasAllies {
+			s.effects[e]++
+		}
+		base.insertionsAfter(step, applied.Has(id), func(weight int, insert func(*run)) { add(weight, step.ID, &e, insert) })
+	}
+}
+
+// takeVariation removes and returns the rule's variation with the lowest cost. Among equals, it prefers the last,
+// which is closest to the situation of its schedule.
+func (s *search) takeVariation(rule *evidence) variation {
+	best, lowest := 0, math.MaxInt
+	for i, v := range rule.variations {
+		cost := v.weight
+		if v.effect != nil {
+			cost *= max(1, s.effects[*v.effect])
+		}
+		if cost <= lowest {
+			best, lowest = i, cost
+		}
+	}
+	v := rule.variations[best]
+	rule.variations = slices.Delete(rule.variations, best, best+1)
+	return v
 }
 
 // runVariations plays variations until its share of the budget is spent. It always continues with the rule
@@ -103,9 +147,8 @@ func (s *search) runVariations() {
 			return
 		}
 		e := slices.MinFunc(rules, func(a, b *evidence) int { return a.steps - b.steps })
-		v, first := e.variations[0], s.result.Steps
-		e.variations = e.variations[1:]
-		endings := s.playVariation(v)
+		first := s.result.Steps
+		endings := s.playVariation(s.takeVariation(e))
 		e.steps += s.result.Steps - first
 		for _, ending := range endings { // Any rule may be at fault, so only the findings count against a rule.
 			s.collectFindings(ending)
@@ -114,7 +157,7 @@ func (s *search) runVariations() {
 }
 
 // playVariation returns the finished runs of v.
-func (s *search) playVariation(v variation) []*run {
+func (s *search) playVariation(v variation) (endings []*run) {
 	config := v.base.cluster.Config()
 	if v.insert == nil {
 		config.Nodes = 5
@@ -125,6 +168,13 @@ func (s *search) playVariation(v variation) []*run {
 	}
 	s.result.Schedules++
 	r.hasAllies, r.insertAfter, r.insert = config.Nodes > v.nodes, v.after, v.insert
+	if v.effect != nil { // The rest of the schedule may repair the damage, so the node also tries to take over at once.
+		r.insert = func(r *run) {
+			v.insert(r)
+			endings = append(endings, r.clone())
+			endings[0].takeOver(v.base.steps[v.after-1].node)
+		}
+	}
 	r.insertIfDue()
 	v.play(r)
 	if r.insert = nil; v.insert == nil {
@@ -133,7 +183,7 @@ func (s *search) playVariation(v variation) []*run {
 	last := r.lastID
 	r.performOnAll(doDeliver, func(m message) bool { return m.held })
 	r.performOnAll(doDeliver, func(m message) bool { return m.id > last })
-	return r.endings(v.targetedSchedule)
+	return append(endings, r.endings(v.targetedSchedule)...)
 }
 
 // insertIfDue makes the insertion of a variation once the run has enough steps.

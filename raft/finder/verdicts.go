@@ -44,7 +44,7 @@ type evidence struct {
 	missed    string // missed is the first reason that a schedule did not.
 	doubt     string // doubt is the first reason that the rule cannot pass, however many schedules reached their situations.
 
-	variations []variation // variations holds the variations that have not been played, by rank.
+	variations []variation // variations holds the variations that have not been played.
 	steps      int         // steps is the number of steps that the others took.
 }
 
@@ -73,41 +73,43 @@ func (s *search) play(t targetedSchedule, r *run) {
 }
 
 // conclude collects the findings of a finished run of t, and reports whether the run had neither a problem
-// nor a failure. Otherwise, the rule of t cannot pass.
+// nor a failure. Unless the run was merely slow, either keeps the rule of t from passing.
 func (s *search) conclude(t targetedSchedule, r *run) bool {
 	if s.collectFindings(r) {
 		return true
 	}
-	doubt := "one of its schedules showed a problem, which another bug may have caused"
-	if r.err != nil {
-		doubt = "the host failed"
-	} else if len(r.oracle.problems) == 0 {
-		doubt = endedEarly
+	switch e := s.evidenceFor(t); {
+	case r.err != nil:
+		e.doubt = cmp.Or(e.doubt, "the host failed")
+	case t.name == repairsQuickly && len(r.oracle.problems) > 0, slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.kind != SlowProgress }):
+		e.doubt = cmp.Or(e.doubt, "one of its schedules showed a problem, possibly because of another bug")
+	case r.isInterrupted():
+		e.doubt = cmp.Or(e.doubt, endedEarly)
 	}
-	e := s.evidenceFor(t)
-	e.doubt = cmp.Or(e.doubt, doubt)
 	return false
 }
 
 const endedEarly = "the check ended early"
 
-// mayBreak reports whether f may be the result of breaking the rule of e, although its cause names no such rule.
-func (f *Finding) mayBreak(e *evidence) bool {
-	if ruleBrokenBy(f.Cause) != "" {
-		return slices.ContainsFunc(relatedCauses, func(group []Cause) bool {
-			return slices.Contains(group, f.Cause) && slices.ContainsFunc(group, func(c Cause) bool { return ruleBrokenBy(c) == e.name })
-		})
+// mayBreak reports whether f may be the result of breaking the rule of e, although its cause names another rule or none.
+func (s *search) mayBreak(f *Finding, e *evidence) bool {
+	if f.Kind == SlowProgress {
+		return e.name == repairsQuickly
 	}
 	// Shrinking has removed the moves that do not matter, so the remaining ones show which parts are involved.
 	used := elections
 	for _, m := range f.Saved.Schedule.Moves {
 		used |= partOfMove[m.Do]
 	}
-	if used != elections {
-		used |= replication
+	isInvolved, advanced := e.needs&^(used|delays|longLogs) == 0, used&^(elections|replication)
+	blamed := slices.IndexFunc(s.evidence, func(e *evidence) bool { return e.name == ruleBrokenBy(f.Cause) })
+	if blamed < 0 {
+		return isInvolved && (f.isSafetyViolation() || advanced == 0 || e.needs&advanced != 0)
 	}
-	needs, advanced := e.needs&^(delays|longLogs), used&^(elections|replication)
-	return f.Kind != SlowProgress && needs&^used == 0 && (f.isSafetyViolation() || advanced == 0 || needs&advanced != 0)
+	// The diagnosis may have confused two related causes, or may show only the effect of a bug in another part.
+	return isInvolved && e.needs&advanced&^s.evidence[blamed].needs != 0 || slices.ContainsFunc(relatedCauses, func(group []Cause) bool {
+		return slices.Contains(group, f.Cause) && slices.ContainsFunc(group, func(c Cause) bool { return ruleBrokenBy(c) == e.name })
+	})
 }
 
 var partOfMove = map[string]part{doPropose: replication, doHeal: replication, doCrash: persistence, doSnapshot: snapshots, doRead: reads}
@@ -115,13 +117,18 @@ var partOfMove = map[string]part{doPropose: replication, doHeal: replication, do
 // judgeRules lists each rule as passed or as not checked, unless a finding shows that it is broken.
 func (s *search) judgeRules() {
 	findings := s.result.Findings
+	for _, f := range findings { // These passed during calibration, but a later run may have contradicted them.
+		s.result.Passed = slices.DeleteFunc(s.result.Passed, func(name string) bool {
+			return name == electsLeader && f.Kind == NoLeader || name == commitsCommand && f.Kind == NoCommit
+		})
+	}
 	for _, e := range s.evidence {
 		switch {
 		case slices.ContainsFunc(findings, func(f Finding) bool { return ruleBrokenBy(f.Cause) == e.name }):
 		case e.doubt == endedEarly: // runTargeted counts these schedules in one line.
 		case e.doubt != "":
 			s.skip(e.needs.public(), e.name, e.doubt)
-		case slices.ContainsFunc(findings, func(f Finding) bool { return f.mayBreak(e) }):
+		case slices.ContainsFunc(findings, func(f Finding) bool { return s.mayBreak(&f, e) }):
 			s.skip(e.needs.public(), e.name, "a finding may involve this rule")
 		case !e.isReached:
 			s.skip(e.needs.public(), e.name, "no schedule reached its situation, because "+cmp.Or(e.missed, "a run ended early"))
