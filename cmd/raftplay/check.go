@@ -29,12 +29,14 @@ func newCheckCommand() *cli.Command {
 		Usage:     "Find bugs in your own Raft implementation",
 		ArgsUsage: "[DIR]",
 		Description: "Runs a Raft implementation under message loss, partitions and crashes, and explains each bug with a short counterexample. " +
-			"DIR holds a solution to the MIT 6.5840 (6.824) Raft lab and defaults to the current directory. Raftplay builds a copy and does not modify your files.\n\n" +
+			"DIR holds a solution to the MIT 6.5840 (6.824) Raft lab or to TinyKV, and defaults to the current directory. " +
+			"Raftplay builds a copy and does not modify your files.\n\n" +
 			"Findings are saved in the user cache directory and retried first by the next check.\n\n" +
 			"This is not a sandbox, so check only code that you trust. Nothing is uploaded. " +
-			"Raftplay is not affiliated with the course; check your course's policy before you use it.",
+			"Raftplay is not affiliated with these courses; check your course's policy before you use it.",
 		Metadata: exampleMetadata(
 			"raftplay check ~/6.5840",
+			"raftplay check ~/tinykv",
 			"# Step through the findings in a browser.",
 			"raftplay check --open ~/6.5840",
 			"raftplay check --time 5m --exec 'python3 node.py'",
@@ -151,36 +153,39 @@ func watchInterrupts(ctx context.Context) (_ context.Context, stop func()) {
 // passes the current activity to setActivity.
 func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity func(string)) (*report.Report, error) {
 	selected := &o.implementation
-	run := report.Run{Subject: cmp.Or(selected.labDir, selected.command, selected.name), Lab: selected.labDir != "", Start: time.Now()}
-	if dir, err := filepath.Abs(run.Subject); err == nil && run.Lab && strings.Trim(run.Subject, `./\`) == "" {
+	run := report.Run{Subject: cmp.Or(selected.labDir, selected.command, selected.name), Start: time.Now()}
+	isBuilt, course := selected.labDir != "", finder.Course("")
+	if dir, err := filepath.Abs(run.Subject); err == nil && isBuilt && strings.Trim(run.Subject, `./\`) == "" {
 		run.Subject = filepath.Base(dir) // A path such as "." does not tell the reader what was checked.
 	}
-	if run.Lab {
+	if isBuilt {
 		setActivity("Building your code")
 		layout, err := lab.Detect(selected.labDir)
 		if err != nil {
 			return nil, err
 		}
-		fmt.Fprintf(log, "Found a Raft lab in %s. Your files will not be modified.\nBuilding your code...\n", layout.RaftDir)
+		found := "a Raft lab"
+		course, run.Lab, run.TinyKV = finder.MIT, !layout.TinyKV, layout.TinyKV
+		if layout.TinyKV {
+			found, course = "a TinyKV solution", finder.TinyKV
+		}
+		fmt.Fprintf(log, "Found %s in %s. Your files will not be modified.\nBuilding your code...\n", found, layout.RaftDir)
 	}
 	printer := report.NewProgressPrinter(log, func() int { return terminalColumns(log) })
 	nodes, err := selected.openNodes(ctx, printer)
 	if err != nil {
 		return nil, err
 	}
-	if run.Lab {
+	if isBuilt {
 		fmt.Fprintf(log, "Built in %.1fs.\n\n", time.Since(run.Start).Seconds())
 	}
 
 	printer.Start()
-	options := finder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed, CommitLimit: o.commitLimit,
+	options := finder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed, Course: course, CommitLimit: o.commitLimit,
 		OnProgress: func(p finder.Progress) {
 			printer.Update(p)
 			setActivity(strings.TrimSuffix(fmt.Sprintf("%s: %s", p.Phase, p.Detail), ": "))
 		}}
-	if run.Lab {
-		options.Course = finder.MIT
-	}
 	history, saveErr := o.openHistory()
 	if history != nil {
 		options.Saved = history.Saved

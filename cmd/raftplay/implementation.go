@@ -43,7 +43,7 @@ func (o *implementationOptions) flags() []cli.Flag {
 		&cli.StringFlag{Name: "exec", Destination: &o.command, Validator: rejectEmpty,
 			Usage: "start `COMMAND` for each node, such as 'python3 node.py'; it must speak the node protocol, and it runs with your permissions"},
 		&cli.StringFlag{Name: "lab", Destination: &o.labDir, Validator: rejectEmpty,
-			Usage: "build and run the solution to the MIT 6.5840 Raft lab in `DIR`; it runs with your permissions"},
+			Usage: "build and run the solution to the MIT 6.5840 Raft lab or to TinyKV in `DIR`; it runs with your permissions"},
 	}
 }
 

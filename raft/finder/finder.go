@@ -65,6 +65,9 @@ type Course string
 // MIT is MIT 6.5840. Findings refer to the limits and the network of its tests.
 const MIT Course = "MIT 6.5840"
 
+// TinyKV is PingCAP's course. Findings refer to the network of its tests.
+const TinyKV Course = "TinyKV"
+
 // Phase is a stage of a check. Its value is the label of its progress bar.
 type Phase string
 

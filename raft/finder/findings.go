@@ -194,7 +194,7 @@ func (s *search) addFinding(f *Finding) bool {
 
 // conditionsBeyondCourse lists the conditions in the run to p that the course's tests never create.
 func (r *run) conditionsBeyondCourse(p *problem) (conditions []string) {
-	if r.search.opts.Course != MIT {
+	if r.search.opts.Course == "" {
 		return nil
 	}
 	add := func(holds bool, condition string) {
@@ -202,11 +202,12 @@ func (r *run) conditionsBeyondCourse(p *problem) (conditions []string) {
 			conditions = append(conditions, condition)
 		}
 	}
-	add(r.all.Len()%2 == 0, "an even number of nodes")
+	isMIT := r.search.opts.Course == MIT
+	add(isMIT && r.all.Len()%2 == 0, "an even number of nodes")
 	steps := r.stepsBefore(p)
 	for i, s := range steps {
 		add(s.Do == doDuplicate, "a duplicated message")
-		if s.Do != doDeliver || s.message.Message == nil || s.message.Reply {
+		if !isMIT || s.Do != doDeliver || s.message.Message == nil || s.message.Reply {
 			continue
 		}
 		// The course's network delays a request by at most 27 ms, which is less than any timer interval.

@@ -110,7 +110,7 @@ type Finding struct {
 	Final []FinalState
 
 	// BeyondCourse names the conditions that the run needs and that the course's tests never create,
-	// such as "a duplicated message". It is empty unless the course is [MIT].
+	// such as "a duplicated message". It is empty if [Options.Course] is.
 	BeyondCourse []string
 
 	OriginalSteps int   // OriginalSteps is the number of steps before shrinking.

@@ -23,7 +23,7 @@ import (
 // Report is the explained result of one check. Its JSON form is the output of "raftplay check --json".
 type Report struct {
 	Subject   string    `json:"subject"`       // Subject is the directory, command or implementation that was checked.
-	Lab       bool      `json:"lab,omitempty"` // Lab is true if the subject is a solution to the course's lab.
+	Lab       bool      `json:"lab,omitempty"` // Lab is true if the subject is a solution to the MIT lab.
 	CheckedAt time.Time `json:"checkedAt"`
 	Seconds   float64   `json:"seconds"` // Seconds is the duration of the check.
 	Outcome   Outcome   `json:"outcome"`
@@ -102,7 +102,7 @@ type Cause struct {
 // Run describes the circumstances of a check.
 type Run struct {
 	Subject     string
-	Lab         bool
+	Lab, TinyKV bool // At most one is true, if the subject is a solution to the MIT lab or to TinyKV.
 	Start       time.Time
 	Duration    time.Duration
 	Interrupted bool
@@ -140,7 +140,7 @@ func New(run Run, result *finder.Result) *Report {
 		}
 	}
 	for i := range result.Findings {
-		f := explainFinding(&result.Findings[i], run.Lab)
+		f := explainFinding(&result.Findings[i], run.Lab || run.TinyKV)
 		f.StillFailing = slices.ContainsFunc(result.Retried, func(old finder.Retried) bool { return old.ID == f.ID })
 		r.Findings = append(r.Findings, f)
 		if f.Severity == finder.Violation {
@@ -161,7 +161,7 @@ func isFixed(id string, result *finder.Result) bool {
 		!slices.ContainsFunc(result.Findings, func(f finder.Finding) bool { return f.ID == id })
 }
 
-func explainFinding(found *finder.Finding, isLab bool) Finding {
+func explainFinding(found *finder.Finding, hasCourse bool) Finding {
 	f := Finding{
 		ID: found.ID, Kind: found.Kind, Severity: found.Severity, Title: cleanLine(found.Title),
 		Steps: []Step{}, OriginalSteps: found.OriginalSteps, Replays: found.Replays,
@@ -188,7 +188,7 @@ func explainFinding(found *finder.Finding, isLab bool) Finding {
 	if fault := found.Fault; fault != nil {
 		f.Fault = &protocol.Fault{Kind: fault.Kind, Message: cleanLine(fault.Message), Stack: cleanLines(fault.Stack)}
 	}
-	if isLab && len(found.BeyondCourse) > 0 {
+	if hasCourse && len(found.BeyondCourse) > 0 {
 		f.BeyondCourse = "This run needs " + strings.Join(found.BeyondCourse, " and ") + ", which the course's tests never create."
 	}
 	if found.Run != nil {

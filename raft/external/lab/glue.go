@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"golang.org/x/mod/modfile"
@@ -21,7 +22,7 @@ import (
 	"raftplay/raft/external/protocol"
 )
 
-//go:embed host/*.go
+//go:embed host/*.go tinykv/*.go
 var hostSource embed.FS
 
 // addedDir is the directory of the copy that holds the host, the protocol and the main package.
@@ -49,7 +50,7 @@ func (s *solution) copyFiles(instrumented bool) (tree, error) {
 			if instrumented && p.student {
 				e.instrument()
 			}
-			if instrumented && p == s.labrpc {
+			if instrumented && p == s.messages && !s.TinyKV {
 				e.hookCall()
 			}
 			name := file.name
@@ -109,7 +110,7 @@ func (s *solution) makeReplacementsAbsolute() error {
 
 // hookCall adds a function to labrpc.ClientEnd and makes the Call method delegate to it.
 func (e *editor) hookCall() {
-	call := e.labrpc.function("ClientEnd", "Call")
+	call := e.messages.function("ClientEnd", "Call")
 	ast.Inspect(e.file.syntax, func(node ast.Node) bool {
 		if node == call {
 			p := parameterNames(call.Type.Params)
@@ -137,10 +138,13 @@ func parameterNames(list *ast.FieldList) (names []string) {
 // checkInterface returns an error if the solution has changed a part of the lab's interface that the
 // host depends on.
 func (s *solution) checkInterface() error {
-	call := s.labrpc.function("ClientEnd", "Call")
+	if s.TinyKV {
+		return nil // The compiler checks the interface.
+	}
+	call := s.messages.function("ClientEnd", "Call")
 	if call == nil || len(parameterNames(call.Recv)) != 1 || len(parameterNames(call.Type.Params)) < 3 || call.Type.Results.NumFields() != 1 {
 		return fmt.Errorf("%s does not declare the method (*ClientEnd).Call(method, args, reply) bool, "+
-			"through which Raftplay intercepts RPCs; restore the course's labrpc", s.labrpc.dir)
+			"through which Raftplay intercepts RPCs; restore the course's labrpc", s.messages.dir)
 	}
 	constructor := s.raft.function("", "Make")
 	if constructor == nil || constructor.Type.Params.NumFields() != 4 || constructor.Type.Results.NumFields() != 1 {
@@ -154,13 +158,17 @@ func (s *solution) checkInterface() error {
 
 // addHost adds the host and a main package that connects it to the solution.
 func (s *solution) addHost(files tree) error {
+	adapt := strings.NewReplacer("//go:build ignore", "",
+		`"raftplay/raft/external/protocol"`, strconv.Quote(path.Join(s.module, addedDir, "protocol")),
+		`"raftplay/raft/external/lab/host"`, strconv.Quote(s.hostPath()),
+		`"tinykv/raft"`, "raft "+strconv.Quote(s.packagePath(s.RaftDir)),
+		`"tinykv/eraftpb"`, strconv.Quote(s.packagePath(s.messages.dir)))
 	add := func(name, source string) {
-		source = strings.ReplaceAll(source, `"raftplay/raft/external/protocol"`, fmt.Sprintf("%q", path.Join(s.module, addedDir, "protocol")))
-		files[path.Join(addedDir, name)] = []byte("//go:build " + hostGoVersion + "\n\n" + source)
+		files[path.Join(addedDir, name)] = []byte("//go:build " + hostGoVersion + "\n\n" + adapt.Replace(source))
 	}
 	add("protocol/protocol.go", protocol.Source)
 	add("host/scratch.go", scratchSource)
-	names, err := fs.Glob(hostSource, "host/*.go")
+	names, err := fs.Glob(hostSource, "*/*.go")
 	if err != nil {
 		return err
 	}
@@ -169,10 +177,15 @@ func (s *solution) addHost(files tree) error {
 		if err != nil {
 			return err
 		}
-		add(name, string(source))
+		if name, isTinyKV := strings.CutPrefix(name, "tinykv/"); s.TinyKV || !isTinyKV {
+			add(name, string(source))
+		}
+	}
+	if s.TinyKV {
+		return nil
 	}
 	conditional, restores := s.testerBehavior()
-	add("main.go", fmt.Sprintf(mainSource, s.hostPath(), s.packagePath(s.RaftDir), s.packagePath(s.labrpc.dir),
+	add("main.go", fmt.Sprintf(mainSource, s.hostPath(), s.packagePath(s.RaftDir), s.packagePath(s.messages.dir),
 		s.encoderPath(), conditional, restores, s.testerAllowsGaps(), s.testerExtendsSnapshots(), s.roleNames()))
 	return nil
 }

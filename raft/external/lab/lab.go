@@ -1,5 +1,5 @@
-// Package lab builds a solution to the MIT 6.5840 (formerly 6.824) Raft lab into a program that
-// speaks the node protocol.
+// Package lab builds a solution to the MIT 6.5840 (formerly 6.824) Raft lab, or to PingCAP's TinyKV
+// course, into a program that speaks the node protocol.
 //
 // [Build] copies the Raft package and the packages that it imports, inserts calls to package host
 // without changing any line number, and compiles the copy with the installed Go toolchain. It never
@@ -116,7 +116,8 @@ func (s *solution) buildInstrumented(ctx context.Context) (command process.Comma
 	// The go command skips the linker if the program is up to date.
 	err = s.compile(ctx, files, "-ldflags=-s -w", "-o", program, "./"+addedDir)
 	if failure := (*CompileError)(nil); errors.As(err, &failure) {
-		return command, fmt.Errorf("your code compiles, but Raftplay's instrumented copy of it does not; this is a limitation of Raftplay:\n%s", failure.Output)
+		return command, fmt.Errorf("your code compiles, but Raftplay's instrumented copy of it does not; "+
+			"unless you have changed the course's interfaces, this is a limitation of Raftplay:\n%s", failure.Output)
 	}
 	return process.Command{Path: program, Dir: dir, Env: []string{"GOMAXPROCS=1"}}, err
 }

@@ -21,8 +21,9 @@ import (
 
 // Layout describes where a solution is. Its paths are absolute.
 type Layout struct {
-	RaftDir string // RaftDir is the directory of the package that declares Make.
+	RaftDir string // RaftDir is the directory of the package that declares Make or NewRawNode.
 	Root    string // Root is the directory of go.mod, or the GOPATH src directory if there is none.
+	TinyKV  bool   // TinyKV is true for a solution to TinyKV, and false for one to the MIT lab.
 
 	module string        // module is the module path of the copy.
 	goMod  *modfile.File // goMod is nil in a layout without go.mod.
@@ -35,8 +36,8 @@ const maxSearchDepth = 6
 const gopathModule = "lab"
 
 // Detect finds the solution in dir, which may be the Raft package's directory or one above it, such
-// as src or the root of the repository. It recognizes the package by its Make function, not by its
-// name. It returns an error if there is no solution or more than one.
+// as src or the root of the repository. It recognizes the package by its Make or NewRawNode
+// function, not by its name. It returns an error if there is no solution or more than one.
 func Detect(dir string) (*Layout, error) {
 	start, err := filepath.Abs(dir)
 	if err == nil {
@@ -49,12 +50,12 @@ func Detect(dir string) (*Layout, error) {
 		start = filepath.Dir(start)
 	}
 	err = fmt.Errorf("%s contains no Raft lab: no Go package there imports labrpc and declares "+
-		"Make(peers, me, persister, applyCh); name the directory that contains your raft.go", dir)
+		"Make(peers, me, persister, applyCh), or imports eraftpb and declares NewRawNode; name the directory that contains your raft.go", dir)
 	// A stray copy of raft.go without the course's packages does not make the choice ambiguous.
 	var l *Layout
 	var complete []string
 	for _, found := range findSolutions(start) {
-		candidate := &Layout{RaftDir: found}
+		candidate := &Layout{RaftDir: found, TinyKV: path.Base(messagesImport(found)) == "eraftpb"}
 		if err = candidate.findModule(); err == nil {
 			l, complete = candidate, append(complete, found)
 		}
@@ -81,7 +82,7 @@ func findSolutions(start string) (found []string) {
 			strings.Count(dir[len(start):], string(filepath.Separator)) > maxSearchDepth) {
 			return fs.SkipDir
 		}
-		if labrpcImport(dir) != "" {
+		if messagesImport(dir) != "" {
 			found = append(found, dir)
 			return fs.SkipDir
 		}
@@ -90,17 +91,18 @@ func findSolutions(start string) (found []string) {
 	return found
 }
 
-// labrpcImport returns the path by which the solution in dir imports labrpc, or "" if dir does not
-// contain a solution. It tolerates syntax errors, so that the compiler gets to report them.
-func labrpcImport(dir string) string {
+// messagesImport returns the path by which the solution in dir imports the course's package for messages,
+// which is labrpc or eraftpb. It returns "" if dir does not contain a solution. It tolerates syntax
+// errors, so that the compiler gets to report them.
+func messagesImport(dir string) string {
 	for _, name := range goFiles(dir) {
 		source, err := os.ReadFile(filepath.Join(dir, name))
-		if err != nil || isTestFile(name) || !makeDeclaration.Match(source) {
+		if err != nil || isTestFile(name) {
 			continue
 		}
 		file, _ := parser.ParseFile(token.NewFileSet(), name, source, parser.ImportsOnly)
 		for _, spec := range file.Imports {
-			if imported := importPath(spec); path.Base(imported) == "labrpc" {
+			if imported := importPath(spec); constructors[path.Base(imported)] != nil && constructors[path.Base(imported)].Match(source) {
 				return imported
 			}
 		}
@@ -108,13 +110,16 @@ func labrpcImport(dir string) string {
 	return ""
 }
 
-// makeDeclaration matches the start of a Make function that takes the peers.
-var makeDeclaration = regexp.MustCompile(`(?m)^func\s+Make\s*\([^{]*\bClientEnd\b`)
+// constructors matches the start of the function that creates a node, for each package for messages.
+var constructors = map[string]*regexp.Regexp{
+	"labrpc":  regexp.MustCompile(`(?m)^func\s+Make\s*\([^{]*\bClientEnd\b`),
+	"eraftpb": regexp.MustCompile(`(?m)^func\s+NewRawNode\s*\(`),
+}
 
 // findModule sets the root and the module. It ignores a go.mod file whose module does not contain
-// the labrpc package that the solution imports, because that file belongs to an enclosing project.
+// the package for messages that the solution imports, because that file belongs to an enclosing project.
 func (l *Layout) findModule() error {
-	labrpc := labrpcImport(l.RaftDir)
+	messages := messagesImport(l.RaftDir)
 	for dir := l.RaftDir; ; dir = filepath.Dir(dir) {
 		name := filepath.Join(dir, "go.mod")
 		if data, err := os.ReadFile(name); err == nil {
@@ -122,9 +127,9 @@ func (l *Layout) findModule() error {
 			if err != nil {
 				return err
 			}
-			if file.Module != nil && strings.HasPrefix(labrpc, file.Module.Mod.Path+"/") {
+			if file.Module != nil && strings.HasPrefix(messages, file.Module.Mod.Path+"/") {
 				l.Root, l.module, l.goMod = dir, file.Module.Mod.Path, file
-				if _, ok := l.resolve(l.RaftDir, labrpc); ok {
+				if _, ok := l.resolve(l.RaftDir, messages); ok {
 					return nil
 				}
 			}
@@ -134,13 +139,16 @@ func (l *Layout) findModule() error {
 			break
 		}
 	}
+	if l.TinyKV {
+		return fmt.Errorf("%s imports %q, but no go.mod above it provides that package; Raftplay needs your whole TinyKV repository", l.RaftDir, messages)
+	}
 	l.Root, l.module, l.goMod = filepath.Dir(l.RaftDir), gopathModule, nil
-	if prefix := path.Dir(labrpc); prefix != "." && !build.IsLocalImport(labrpc) {
+	if prefix := path.Dir(messages); prefix != "." && !build.IsLocalImport(messages) {
 		l.module = prefix
 	}
-	if _, ok := l.resolve(l.RaftDir, labrpc); !ok {
+	if _, ok := l.resolve(l.RaftDir, messages); !ok {
 		return fmt.Errorf("%s imports %q, but that package is missing; Raftplay needs the course's whole src directory, not only your Raft package",
-			l.RaftDir, labrpc)
+			l.RaftDir, messages)
 	}
 	return nil
 }

@@ -19,7 +19,7 @@ type solution struct {
 	info     *types.Info
 	packages map[string]*sourcePackage // The key is the directory.
 	raft     *sourcePackage
-	labrpc   *sourcePackage
+	messages *sourcePackage // messages is labrpc or eraftpb.
 	// malformed is set if a file has a syntax error. Such a solution is not instrumented.
 	malformed bool
 }
@@ -43,6 +43,9 @@ type sourceFile struct {
 // coursePackages are the names of the course's directories, which are not instrumented.
 var coursePackages = []string{"labrpc", "labgob", "raftapi", "tester", "tester1"}
 
+// tinyKVDirs are TinyKV's top-level directories that are not instrumented. Its logger is, because it ends the process.
+var tinyKVDirs = []string{"kv", "proto", "scheduler"}
+
 // load parses the solution. If withTests is set, it includes the Raft package's test files.
 func load(l *Layout, withTests bool) (*solution, error) {
 	s := &solution{Layout: l, fset: token.NewFileSet(), packages: map[string]*sourcePackage{}, info: &types.Info{
@@ -51,8 +54,8 @@ func load(l *Layout, withTests bool) (*solution, error) {
 	if s.raft, err = s.loadPackage(l.RaftDir, withTests); err != nil {
 		return nil, err
 	}
-	labrpcDir, _ := l.resolve(l.RaftDir, labrpcImport(l.RaftDir))
-	if s.labrpc, err = s.loadPackage(labrpcDir, false); err != nil {
+	messagesDir, _ := l.resolve(l.RaftDir, messagesImport(l.RaftDir))
+	if s.messages, err = s.loadPackage(messagesDir, false); err != nil {
 		return nil, err
 	}
 	s.markStudent(s.raft)
@@ -131,7 +134,8 @@ func (local importer) Import(imported string) (*types.Package, error) {
 }
 
 func (s *solution) markStudent(p *sourcePackage) {
-	if p.student || slices.Contains(coursePackages, filepath.Base(p.dir)) {
+	top, _, _ := strings.Cut(s.relative(p.dir), "/")
+	if p.student || slices.Contains(coursePackages, filepath.Base(p.dir)) || s.TinyKV && p != s.raft && slices.Contains(tinyKVDirs, top) {
 		return
 	}
 	p.student = true

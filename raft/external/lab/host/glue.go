@@ -1,6 +1,7 @@
 // Package host runs one node of a solution to the MIT 6.5840 Raft lab and speaks the node protocol
 // for it. Package lab compiles it into an instrumented copy of the solution, so it imports only the
-// standard library and package protocol. It needs Go 1.25 or later.
+// standard library and package protocol. It needs Go 1.25 or later. The node for TinyKV uses its
+// hooks and scheduler too.
 //
 // The node runs in a [testing/synctest] bubble, whose clock advances only during timeouts and
 // ticks. A cooperative scheduler runs one of the node's goroutines at a time, so that a run does not
@@ -26,10 +27,18 @@
 // that receives committed commands on the channel applyCh.
 package host
 
-import "io"
+import (
+	"io"
+
+	"raftplay/raft/external/protocol"
+)
 
 // Glue connects the host to one solution and to the course's packages in the student's copy.
 type Glue struct {
+	// NewNode, if not nil, replaces the node for the MIT lab and all other fields. The host calls it for
+	// each run, inside the bubble, and the node runs the solution with a [Runner].
+	NewNode func() protocol.Node
+
 	// Make is the solution's Make function. The host calls it by reflection, and finds Start,
 	// GetState, Snapshot, the RPC handlers and the fields of ApplyMsg by name.
 	Make any

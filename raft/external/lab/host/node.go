@@ -71,17 +71,18 @@ func (h *host) runBubble(requests <-chan *protocol.Request, results chan<- resul
 	// Test panics if the solution leaves blocked goroutines behind, which the course allows.
 	defer func() { _ = recover() }()
 	synctest.Test(h.t, func(*testing.T) {
-		n := &node{glue: h.glue}
+		var n protocol.Node = &node{glue: h.glue}
+		if h.glue.NewNode != nil {
+			n = h.glue.NewNode()
+		}
 		for request := range requests {
-			reply, err := n.handle(request)
+			reply, err := n.Handle(request)
 			if err == nil {
 				err = checkHostFault(reply.Fault)
 			}
 			results <- result{reply, err}
 		}
-		if n.instance != nil {
-			n.instance.stop()
-		}
+		_ = n.Close() // The run has ended, so nobody could receive the error.
 	})
 }
 
@@ -92,7 +93,7 @@ func checkHostFault(fault *protocol.Fault) error {
 	case fault == nil || fault.Kind != protocol.Panic:
 		return nil
 	case len(fault.Stack) == 0:
-		return fmt.Errorf("the solution's methods or ApplyMsg differ from the skeleton's in a way that Raftplay does not support (%s)", fault.Message)
+		return fmt.Errorf("the solution's methods or types differ from the skeleton's in a way that Raftplay does not support (%s)", fault.Message)
 	case strings.Contains(fault.Message, "interface {} is string, not "):
 		return fmt.Errorf("%s assumes that commands have a particular type, but Raftplay proposes strings; treat commands as opaque", fault.Stack[0])
 	}
@@ -113,7 +114,12 @@ type node struct {
 	instance   *instance // instance is nil while the node is crashed.
 }
 
-func (n *node) handle(request *protocol.Request) (*protocol.Reply, error) {
+func (n *node) Close() error {
+	n.crash()
+	return nil
+}
+
+func (n *node) Handle(request *protocol.Request) (*protocol.Reply, error) {
 	began := time.Now()
 	switch request.Op {
 	case protocol.Start:

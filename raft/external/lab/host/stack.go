@@ -21,7 +21,7 @@ import (
 const maxPositions = 20
 
 // position formats a stack frame as "raft.go:312 (*Raft).AppendEntries". It returns false for a
-// frame of the host or of the standard library, which the student has not written.
+// frame of the host, a logger or the standard library, which the student has not written.
 func position(function, file string, line int) (string, bool) {
 	_, self, _, _ := runtime.Caller(0)
 	library, _ := runtime.FuncForPC(reflect.ValueOf(strings.Cut).Pointer()).FileLine(reflect.ValueOf(strings.Cut).Pointer())
@@ -30,7 +30,9 @@ func position(function, file string, line int) (string, bool) {
 	top, _, _ := strings.Cut(file, "/")
 	standard := root != "" && strings.HasPrefix(file, root) ||
 		root == "" && slices.Contains([]string{"runtime", "internal", "reflect", "sync", "time", "testing", "log", "fmt", "encoding", "math", "sort", "slices"}, top)
-	if standard || path.Dir(file) == path.Dir(self) && !strings.HasSuffix(file, "_test.go") || !strings.HasSuffix(file, ".go") {
+	// The node for TinyKV is in package main, and that course's logger panics on behalf of its caller.
+	if standard || strings.HasPrefix(function, "main.") || strings.HasSuffix(file, "/log/log.go") ||
+		path.Dir(file) == path.Dir(self) && !strings.HasSuffix(file, "_test.go") || !strings.HasSuffix(file, ".go") {
 		return "", false
 	}
 	_, name, _ := strings.Cut(path.Base(function), ".")

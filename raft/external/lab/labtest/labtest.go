@@ -55,6 +55,20 @@ const RulesVariable = "LABTEST_RULES"
 // adapter splits its critical sections but checks the state again.
 const RaceVariable = "LABTEST_RACE"
 
+// TinyKV returns a new directory with a small Raft that has the API of TinyKV and needs no other module.
+func TinyKV(t testing.TB) string {
+	t.Helper()
+	files := map[string]string{"go.mod": "module course\n\ngo 1.13\n"}
+	for _, name := range []string{"eraftpb/eraftpb.go", "raft/raft.go", "raft/storage.go"} {
+		files[name] = read(t, "tinykv/"+name)
+	}
+	return Write(t, files)
+}
+
+// SwitchesVariable names an environment variable that lists, separated by spaces, the mistakes and
+// unusual designs that a built [TinyKV] has.
+const SwitchesVariable = "LABTEST_SWITCHES"
+
 // Write writes files to the src directory of a new temporary directory, and returns the latter.
 func Write(t testing.TB, files map[string]string) string {
 	t.Helper()

@@ -1,0 +1,129 @@
+//go:build ignore
+
+//go:debug asynctimerchan=0
+//go:debug randseednop=0
+
+// Command tinykv runs one node of a solution to PingCAP's TinyKV course. It needs the student's types,
+// so it is built only by package lab, which adds it to an instrumented copy of the solution and
+// replaces the import paths that begin with "tinykv/".
+//
+// The program takes the place of the course's server, and must not use a RawNode in a way that the
+// server could not. The exceptions come from the course's Raft tests: the log starts at index 0
+// instead of 5, and a snapshot is available at once.
+package main
+
+import (
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"raftplay/raft/external/lab/host"
+	"raftplay/raft/external/protocol"
+	pb "tinykv/eraftpb"
+	"tinykv/raft"
+)
+
+func main() {
+	host.Main(host.Glue{NewNode: func() protocol.Node { return new(node) }})
+}
+
+// node holds the state that survives a crash.
+type node struct {
+	seed    uint64
+	storage *storage
+	runner  host.Runner
+	peer    *peer // peer is nil while the node is crashed.
+}
+
+func (n *node) Handle(request *protocol.Request) (*protocol.Reply, error) {
+	reply := &protocol.Reply{}
+	if request.Op == protocol.Start {
+		var err error
+		if reply.Capabilities, err = capabilities(); err != nil {
+			return nil, err
+		}
+		reply.Version, reply.Name = protocol.Version, "Your Raft"
+		n.seed, n.storage = uint64(request.Seed)<<32|uint64(request.ID)<<20, newStorage(request.ID, request.Peers)
+		// Some solutions derive their timeouts from the time of day.
+		time.Sleep(time.Duration(n.seed * 0x9e3779b97f4a7c15 % uint64(time.Hour)))
+	}
+	boots := request.Op == protocol.Start || request.Op == protocol.Restart
+	if boots || request.Op == protocol.Crash {
+		_ = n.Close()
+	}
+	switch {
+	case request.Op == protocol.Crash:
+		return reply, nil
+	case boots:
+		n.seed++
+		n.runner, n.peer = host.NewRunner(n.seed), &peer{storage: n.storage}
+	case n.peer == nil:
+		return nil, fmt.Errorf("a crashed node cannot handle %q", request.Op)
+	}
+	var err error
+	n.peer.reply = reply
+	if fault := n.runner.Run(2*time.Duration(request.Ms)*time.Millisecond, func() { err = n.peer.handle(request) }); fault != nil {
+		// The server sends nothing from a Ready loop that does not end.
+		reply.Fault, reply.Messages = fault, nil
+	}
+	n.peer.describeState()
+	return reply, err
+}
+
+func (n *node) Close() error {
+	if n.peer != nil {
+		n.runner.Stop()
+		n.peer = nil
+	}
+	return nil
+}
+
+// capabilities tries each optional part on a node of its own, so that a missing part is not reported
+// as a bug. It returns an error if RawNode is unfinished.
+var capabilities = sync.OnceValues(func() (list []protocol.Capability, err error) {
+	try := func(test func(*peer) bool) (passed bool) {
+		runner, p := host.NewRunner(0), &peer{storage: newStorage(1, []int{1, 2, 3}), reply: &protocol.Reply{}}
+		defer runner.Stop()
+		runner.Run(0, func() {
+			if err = p.boot(); err == nil {
+				passed = test(p)
+			}
+		})
+		return passed
+	}
+	if try(func(p *peer) bool {
+		_ = p.raw.Campaign()
+		return p.raw.Raft.State != raft.StateFollower && (!p.raw.HasReady() || len(p.raw.Ready().Messages) == 0)
+	}) {
+		err = errors.New("a candidate's messages do not appear in HasReady and Ready; " + needsRawNode)
+	}
+	if err != nil {
+		return nil, err
+	}
+	list = []protocol.Capability{protocol.CanRestart, protocol.CanTick}
+	if try(func(p *peer) bool {
+		_ = p.raw.Step(pb.Message{MsgType: pb.MessageType_MsgHeartbeat, From: 2, To: 1, Term: 1})
+		_ = p.raw.Step(pb.Message{MsgType: pb.MessageType_MsgTimeoutNow, From: 2, To: 1, Term: 1})
+		return p.raw.Raft.Term > 1
+	}) {
+		list = append(list, protocol.CanTransfer)
+	}
+	if !try(func(p *peer) bool {
+		metadata := &pb.SnapshotMetadata{Index: 2, Term: 1, ConfState: p.confState()}
+		_ = p.raw.Step(pb.Message{MsgType: pb.MessageType_MsgSnapshot, From: 2, To: 1, Term: 1, Snapshot: &pb.Snapshot{Metadata: metadata}})
+		return p.raw.Ready().Snapshot.Metadata != nil
+	}) {
+		return list, nil // A new member needs a snapshot.
+	}
+	if try(func(p *peer) bool {
+		p.raw.ApplyConfChange(pb.ConfChange{ChangeType: pb.ConfChangeType_AddNode, NodeId: 4})
+		p.raw.ApplyConfChange(pb.ConfChange{ChangeType: pb.ConfChangeType_RemoveNode, NodeId: 3})
+		return p.raw.Raft.Prs[4] != nil && p.raw.Raft.Prs[3] == nil
+	}) {
+		list = append(list, protocol.CanReconfigure)
+	}
+	return append(list, protocol.CanSnapshot), nil
+})
+
+const needsRawNode = "Raftplay drives your Raft through RawNode, so finish part 2AC (raft/rawnode.go) first"

@@ -1,0 +1,144 @@
+//go:build ignore
+
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	"raftplay/raft/external/lab/host"
+	"raftplay/raft/external/protocol"
+	pb "tinykv/eraftpb"
+	"tinykv/raft"
+)
+
+// field returns a private field of the struct at pointer, or nil if the student has changed its name or type.
+func field[T any](pointer any, name string) *T {
+	if v := reflect.ValueOf(pointer).Elem(); v.IsValid() {
+		if f := v.FieldByName(name); f.IsValid() && f.Type() == reflect.TypeFor[T]() {
+			return (*T)(f.Addr().UnsafePointer())
+		}
+	}
+	return nil
+}
+
+func pointerTo[T any](value T) *T { return &value }
+
+var roles = map[raft.StateType]string{raft.StateFollower: "follower", raft.StateCandidate: "candidate", raft.StateLeader: "leader"}
+
+// describeState completes the reply. It reads the state from memory, because the solution may fail
+// to persist it, and calls none of the solution's methods, because they may panic.
+func (p *peer) describeState() {
+	// The order in which a solution sends to different peers depends on the iteration of a map.
+	slices.SortStableFunc(p.reply.Messages, func(a, b protocol.Message) int { return a.To - b.To })
+	if !p.hasRaft() {
+		return
+	}
+	r, s := p.raw.Raft, &p.reply.State
+	*s = protocol.State{Role: roles[r.State], Term: pointerTo(r.Term), VotedFor: pointerTo(int(r.Vote)), Leader: pointerTo(int(r.Lead)),
+		Log: p.describeLog(), Configuration: &protocol.Configuration{Voters: p.Voters}}
+	if s.Role == "" || r.State == raft.StateLeader && !p.isRunning() {
+		s.Role, s.Leader = "notLeader", nil
+	}
+	if committed := field[uint64](r.RaftLog, "committed"); committed != nil && *committed <= maxIndex {
+		s.CommitIndex = pointerTo(*committed)
+	}
+	for _, v := range host.Variables("r.", r) {
+		if role := roles[r.State]; v.Name == "r.State" && role != "" {
+			v.Value = "State" + strings.ToUpper(role[:1]) + role[1:]
+		}
+		if v.Name != "r.Prs" { // Its fields follow one by one, so that a report can mark the one that changed.
+			p.reply.Variables = append(p.reply.Variables, v)
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(r.Prs)) {
+		progress := r.Prs[id]
+		p.reply.Variables = append(p.reply.Variables, host.Variables(fmt.Sprintf("r.Prs[%d].", id), progress)...)
+		if p.isLeader() && int(id) != p.id && slices.Contains(p.Voters, int(id)) && progress != nil && max(progress.Next, progress.Match) <= maxIndex {
+			s.Progress = append(s.Progress, protocol.Progress{ID: int(id), NextIndex: progress.Next, MatchIndex: progress.Match})
+		}
+	}
+}
+
+// maxIndex is the highest index that the protocol allows. A higher one comes from an underflow.
+const maxIndex = 1<<31 - 1
+
+// describeLog returns the entries in memory, preceded by those that are only in the storage. It
+// returns nil if they do not form a log.
+func (p *peer) describeLog() *protocol.Log {
+	memory := field[[]pb.Entry](p.raw.Raft.RaftLog, "entries")
+	if memory == nil || p.reply.Fault != nil { // A fault can leave the storage locked.
+		return nil
+	}
+	first, _ := p.FirstIndex()
+	last, _ := p.LastIndex()
+	term, _ := p.Term(first - 1)
+	entries, _ := p.Entries(first, last+1)
+	if i := slices.IndexFunc(*memory, func(e pb.Entry) bool { return e.Index >= first }); i >= 0 {
+		entries = append(entries[:min((*memory)[i].Index-first, uint64(len(entries)))], (*memory)[i:]...)
+	}
+	log := &protocol.Log{Snapshot: protocol.Position{Index: first - 1, Term: term}, Entries: []protocol.Entry{}}
+	for i := range entries {
+		if entries[i].Index != first+uint64(i) {
+			return nil
+		}
+		log.Entries = append(log.Entries, describeEntry(&entries[i]))
+	}
+	return log
+}
+
+func describeEntry(entry *pb.Entry) protocol.Entry {
+	if _, target := decodeChange(entry); target != nil {
+		return protocol.Entry{Term: entry.Term, Configuration: target}
+	}
+	return protocol.Entry{Term: entry.Term, Command: string(entry.Data)}
+}
+
+// decodeChange returns the change in entry and the resulting configuration, which is nil for other entries.
+func decodeChange(entry *pb.Entry) (change pb.ConfChange, target *protocol.Configuration) {
+	if entry.EntryType != pb.EntryType_EntryConfChange || change.Unmarshal(entry.Data) != nil || json.Unmarshal(change.Context, &target) != nil {
+		return change, nil
+	}
+	return change, target
+}
+
+// describeMessage describes a heartbeat as AppendEntries without a previous index. The view's term is
+// the one in the message, which a solution may have left unset.
+func describeMessage(m *pb.Message, payload string) protocol.Message {
+	name, v := m.MsgType.String(), &protocol.View{}
+	if m.Term != 0 {
+		v.Term = pointerTo(m.Term)
+	}
+	switch m.MsgType {
+	case pb.MessageType_MsgRequestVote:
+		v.Type, v.LastLogIndex, v.LastLogTerm = "RequestVote", pointerTo(m.Index), pointerTo(m.LogTerm)
+	case pb.MessageType_MsgRequestVoteResponse:
+		v.Type, v.OK = "RequestVoteReply", pointerTo(!m.Reject)
+	case pb.MessageType_MsgAppend:
+		v.Type, v.PrevLogIndex, v.PrevLogTerm, v.LeaderCommit = "AppendEntries", pointerTo(m.Index), pointerTo(m.LogTerm), pointerTo(m.Commit)
+		for _, entry := range m.Entries {
+			if entry != nil {
+				v.Entries = append(v.Entries, describeEntry(entry))
+			}
+		}
+	case pb.MessageType_MsgAppendResponse:
+		if v.Type, v.OK = "AppendEntriesReply", pointerTo(!m.Reject); !m.Reject {
+			v.MatchIndex = pointerTo(m.Index)
+		}
+	case pb.MessageType_MsgHeartbeat:
+		v.Type, v.LeaderCommit = "AppendEntries", pointerTo(m.Commit)
+	case pb.MessageType_MsgHeartbeatResponse:
+		v.Type = "AppendEntriesReply"
+	case pb.MessageType_MsgSnapshot:
+		if v.Type = "InstallSnapshot"; m.Snapshot != nil && m.Snapshot.Metadata != nil {
+			v.LastLogIndex, v.LastLogTerm = pointerTo(m.Snapshot.Metadata.Index), pointerTo(m.Snapshot.Metadata.Term)
+		}
+	case pb.MessageType_MsgTimeoutNow:
+		v.Type = "TimeoutNow"
+	}
+	return protocol.Message{To: int(m.To), Payload: payload, Name: name, Reply: strings.Contains(name, "Resp"), View: v}
+}

@@ -1,0 +1,173 @@
+package lab
+
+import (
+	"errors"
+	"maps"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplay/raft/external/lab/labtest"
+	"raftplay/raft/external/process"
+	"raftplay/raft/external/protocol"
+	"raftplay/tests/testenv"
+)
+
+func TestTinyKVIsDetectedFromItsRootOrItsRaftDirectory(t *testing.T) {
+	root := filepath.Join(labtest.TinyKV(t), "src")
+	for _, dir := range []string{root, filepath.Join(root, "raft")} {
+		if layout, err := Detect(dir); err != nil || !layout.TinyKV || layout.Root != root {
+			t.Errorf("Detect(%s) = %+v, %v", dir, layout, err)
+		}
+	}
+	if err := os.Remove(filepath.Join(root, "go.mod")); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := Detect(root); err == nil || !strings.Contains(err.Error(), "whole TinyKV repository") {
+		t.Errorf("without go.mod, the error is %v", err)
+	}
+}
+
+// tinyKVCluster is a set of nodes on a reliable network. N-1 leads the voters N-1 to N-3.
+type tinyKVCluster struct {
+	*testing.T
+	nodes   map[int]protocol.Node
+	last    map[int]*protocol.Reply
+	applied map[int][]protocol.Applied
+}
+
+// do sends a request to a node, and delivers the resulting messages.
+func (c *tinyKVCluster) do(id int, request protocol.Request) *protocol.Reply {
+	c.Helper()
+	reply, err := c.nodes[id].Handle(&request)
+	if err != nil {
+		c.Fatal(err)
+	}
+	c.last[id], c.applied[id] = reply, append(c.applied[id], reply.Applied...)
+	for _, m := range reply.Messages {
+		if c.nodes[m.To] != nil {
+			c.do(m.To, protocol.Request{Op: protocol.Receive, From: id, Payload: m.Payload})
+		}
+	}
+	return reply
+}
+
+func (c *tinyKVCluster) reconfigure(voters ...int) bool {
+	return c.do(1, protocol.Request{Op: protocol.Reconfigure, Configuration: &protocol.Configuration{Voters: voters}}).Accepted != nil
+}
+
+func TestTinyKVNode(t *testing.T) {
+	testenv.SkipIfShort(t)
+	t.Setenv(CacheVariable, t.TempDir())
+	dir := labtest.TinyKV(t)
+	before := readTree(t, dir)
+	built, err := Build(t.Context(), dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !maps.Equal(before, readTree(t, dir)) {
+		t.Error("the build modified the solution")
+	}
+	start := func(t *testing.T, switches string, id int) (protocol.Node, *protocol.Reply, error) {
+		command := built
+		command.Env = append(slices.Clip(built.Env), labtest.SwitchesVariable+"="+switches)
+		node, err := process.Start(command)
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { node.Close() })
+		reply, err := node.Handle(&protocol.Request{Op: protocol.Start, Version: protocol.Version, ID: id, Peers: []int{1, 2, 3}, Seed: 1})
+		return node, reply, err
+	}
+	newCluster := func(t *testing.T, switches string) *tinyKVCluster {
+		c := &tinyKVCluster{t, map[int]protocol.Node{}, map[int]*protocol.Reply{}, map[int][]protocol.Applied{}}
+		for id := 1; id <= 4; id++ {
+			if c.nodes[id], c.last[id], err = start(t, switches, id); err != nil {
+				t.Fatal(err)
+			}
+		}
+		c.do(1, protocol.Request{Op: protocol.ElectionTimeout})
+		return c
+	}
+	proposal, heartbeat := protocol.Request{Op: protocol.Propose, Command: "a"}, protocol.Request{Op: protocol.HeartbeatTimeout}
+
+	t.Run("an unfinished RawNode gets a clear message", func(t *testing.T) {
+		for _, switches := range []string{"noRawNode", "noReady"} {
+			var failure *process.Error
+			if _, _, err := start(t, switches, 1); !errors.As(err, &failure) || !strings.Contains(strings.Join(failure.Debug, " "), "finish part 2AC") {
+				t.Errorf("with %s, the error is %#v", switches, err)
+			}
+		}
+	})
+	t.Run("only implemented parts are capabilities", func(t *testing.T) {
+		for switches, want := range map[string]int{"": 5, "only2A": 2} {
+			if _, reply, err := start(t, switches, 1); err != nil || len(reply.Capabilities) != want || reply.Fault != nil {
+				t.Errorf("with %q, got %+v, %v", switches, reply, err)
+			}
+		}
+	})
+	t.Run("a failure is a fault in the student's file", func(t *testing.T) {
+		for switches, want := range map[string]protocol.FaultKind{"panics": protocol.Panic, "exits": protocol.Exit, "spins": protocol.BusyLoop} {
+			fault := newCluster(t, switches).do(1, proposal).Fault
+			if fault == nil || fault.Kind != want || len(fault.Stack) != 1 || !strings.HasSuffix(fault.Stack[0], " (*RawNode).Propose") {
+				t.Errorf("with %s, the fault is %+v", switches, fault)
+			}
+		}
+	})
+	t.Run("an endless Ready loop is reported", func(t *testing.T) {
+		if _, reply, err := start(t, "alwaysReady", 1); err != nil || reply.Fault == nil || !strings.Contains(reply.Fault.Message, "HasReady") {
+			t.Errorf("got %+v, %v", reply, err)
+		}
+	})
+	t.Run("a dropped proposal is not accepted", func(t *testing.T) {
+		if reply := newCluster(t, "dropsProposals").do(1, proposal); reply.Accepted != nil {
+			t.Errorf("got %+v", reply.Accepted)
+		}
+	})
+	t.Run("the state comes from memory", func(t *testing.T) {
+		c := newCluster(t, "withholdsHardState")
+		c.do(1, proposal)
+		if reply := c.last[1]; *reply.State.CommitIndex != 2 || len(reply.State.Log.Entries) != 2 ||
+			!slices.Contains(reply.Variables, protocol.Variable{Name: "r.Prs[2].Match", Value: "2"}) {
+			t.Errorf("got %+v", reply)
+		}
+	})
+	t.Run("a restart restores the state machine once", func(t *testing.T) {
+		c := newCluster(t, "ignoresApplied")
+		c.do(1, proposal)
+		want := c.applied[1]
+		c.do(1, protocol.Request{Op: protocol.Crash})
+		if got := c.do(1, protocol.Request{Op: protocol.Restart}).Applied; len(want) != 2 || !reflect.DeepEqual(got, want) {
+			t.Errorf("got %+v, want %+v", got, want)
+		}
+	})
+	t.Run("a new member waits, and then gets the voters from a snapshot", func(t *testing.T) {
+		c := newCluster(t, "")
+		if reply := c.do(4, protocol.Request{Op: protocol.ElectionTimeout}); *reply.State.Term != 0 {
+			t.Errorf("N-4 is in term %d before it has been added", *reply.State.Term)
+		}
+		c.do(1, proposal)
+		c.reconfigure(1, 2, 3, 4)
+		c.do(1, heartbeat)
+		if state := c.last[4].State; len(state.Configuration.Voters) != 4 || state.Log.Snapshot.Index != 3 || !reflect.DeepEqual(c.applied[4], c.applied[1]) {
+			t.Errorf("N-4 has the state %+v and has applied %+v", state, c.applied[4])
+		}
+		c.do(1, protocol.Request{Op: protocol.Transfer, To: 4})
+		if role := c.last[4].State.Role; role != "leader" {
+			t.Errorf("N-4 is a %s after the transfer", role)
+		}
+	})
+	t.Run("changes that a server can refuse are not proposed", func(t *testing.T) {
+		c := newCluster(t, "")
+		if got := []bool{c.reconfigure(1, 2, 4), c.reconfigure(1, 2), c.reconfigure(1, 2, 3), c.reconfigure(2)}; !slices.Equal(got, []bool{false, true, false, false}) {
+			t.Errorf("replacing, removing and readding N-3, and removing the leader of two nodes: got %v", got)
+		}
+		delete(c.nodes, 2)
+		if !c.reconfigure(1, 2, 4) || c.reconfigure(1) {
+			t.Error("want one pending change")
+		}
+	})
+}
