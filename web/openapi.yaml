@@ -778,9 +778,11 @@ paths:
   /api/report:
     get:
       summary: Get the report of `raftplay check --open`
+      description: Like every API route of a server that runs a program, it needs the query parameter `token` from the link that the server prints.
       responses:
         "200": {$ref: "#/components/responses/CheckStatus"}
         "204": {description: The server was not started by `raftplay check --open`.}
+        "403": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
   /api/report/rerun:
     post:

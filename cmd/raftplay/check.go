@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -19,6 +20,7 @@ import (
 
 	"raftplay/raft/external/lab"
 	"raftplay/raft/finder"
+	"raftplay/raft/spelling"
 	"raftplay/server/report"
 )
 
@@ -41,7 +43,7 @@ func newCheckCommand() *cli.Command {
 			"raftplay check --open ~/6.5840",
 			"raftplay check --time 5m --exec 'python3 node.py'",
 			"# Give every submission the same search.",
-			"raftplay check --steps 50000 --no-save --junit > report.xml",
+			"raftplay check --steps 50000 --require elections,replication --no-save --junit > report.xml",
 		),
 		Flags:         append(o.implementation.flags(), o.flags()...),
 		ShellComplete: newCompleter(nil, nil),
@@ -57,6 +59,7 @@ type checkOptions struct {
 	seed                      uint64
 	json, junit, open, noSave bool
 	publicURL                 string
+	required                  []finder.Part
 
 	playground latestProgram // The program that the playground runs with --open.
 }
@@ -71,12 +74,32 @@ func (o *checkOptions) flags() []cli.Flag {
 			Usage: "choose the random schedules with the seed `N`"},
 		&cli.DurationFlag{Name: "commit-limit", Destination: &o.commitLimit, HideDefault: true,
 			Usage: "warn if electing a leader and applying a command takes more than `DURATION` of simulated time"},
+		&cli.StringSliceFlag{Name: "require", Action: o.setRequired,
+			Usage: "fail unless the comma-separated `PARTS` were checked: elections, replication, persistence, snapshots, reads, membership, transfer or all"},
 		&cli.BoolFlag{Name: "open", Destination: &o.open, Usage: "show the report in a browser, where you can re-run the check"},
 		&cli.BoolFlag{Name: "json", Destination: &o.json, Usage: "print the report as JSON"},
 		&cli.BoolFlag{Name: "junit", Destination: &o.junit, Usage: "print the report as JUnit XML"},
 		&cli.BoolFlag{Name: "no-save", Destination: &o.noSave, Usage: "do not retry or save findings"},
 		publicURLFlag(&o.publicURL),
 	}
+}
+
+// setRequired parses the values of --require.
+func (o *checkOptions) setRequired(_ context.Context, cmd *cli.Command, values []string) error {
+	var names []string
+	for _, part := range finder.Parts {
+		names = append(names, string(part))
+	}
+	names = append(names, string(finder.AllParts))
+	for i, value := range values {
+		if values[i] = strings.TrimSpace(value); !slices.Contains(names, values[i]) {
+			return usageErrorf(cmd, "--require: unknown part %q%s; the parts are %s", value, spelling.Suggest(value, names), strings.Join(names, ", "))
+		}
+	}
+	o.required = slices.DeleteFunc(slices.Clone(finder.Parts), func(part finder.Part) bool {
+		return !slices.Contains(values, string(part)) && !slices.Contains(values, string(finder.AllParts))
+	})
+	return nil
 }
 
 // validate returns an error for invalid or conflicting arguments, and fills in the defaults that
@@ -153,7 +176,7 @@ func watchInterrupts(ctx context.Context) (_ context.Context, stop func()) {
 // passes the current activity to setActivity.
 func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity func(string)) (*report.Report, error) {
 	selected := &o.implementation
-	run := report.Run{Subject: cmp.Or(selected.labDir, selected.command, selected.name), Start: time.Now()}
+	run := report.Run{Subject: cmp.Or(selected.labDir, selected.command, selected.name), Start: time.Now(), Required: o.required}
 	isBuilt, course := selected.labDir != "", finder.Course("")
 	if dir, err := filepath.Abs(run.Subject); err == nil && isBuilt && strings.Trim(run.Subject, `./\`) == "" {
 		run.Subject = filepath.Base(dir) // A path such as "." does not tell the reader what was checked.
@@ -181,7 +204,19 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 	}
 
 	printer.Start()
+	if selected.command != "" {
+		setActivity("Conformance check")
+		var hasMistake bool
+		if run.Problems, hasMistake, err = checkAdapter(ctx, nodes, printer); err != nil {
+			return nil, err
+		} else if hasMistake {
+			run.Duration = time.Since(run.Start)
+			omission := finder.Omission{Part: finder.AllParts, What: "The whole implementation", Reason: "the adapter's mistakes could look like Raft bugs"}
+			return report.New(run, &finder.Result{NotChecked: []finder.Omission{omission}}), nil
+		}
+	}
 	options := finder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed, Course: course, CommitLimit: o.commitLimit,
+		Required: o.required,
 		OnProgress: func(p finder.Progress) {
 			printer.Update(p)
 			setActivity(strings.TrimSuffix(fmt.Sprintf("%s: %s", p.Phase, p.Detail), ": "))

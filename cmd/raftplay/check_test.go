@@ -35,11 +35,18 @@ const privateText = "private to the author"
 // exitReason and exits.
 const exitVariable, exitReason = "RAFTPLAY_TEST_EXIT", "the disk is on fire"
 
+// quirkVariable names the environment variable that selects a peculiarity of the test node's adapter.
+const quirkVariable = "RAFTPLAY_TEST_QUIRK"
+
 // serveTestNode speaks the node protocol on standard input and output. The node ignores the rules
 // that rulesFile names.
 func serveTestNode(rulesFile string) {
 	rules, _ := os.ReadFile(rulesFile)
-	node := externaltest.New(externaltest.Options{Rules: externaltest.Rules(strings.Fields(string(rules))...), Opaque: true})
+	options := externaltest.Options{Rules: externaltest.Rules(strings.Fields(string(rules))...), Opaque: true}
+	if os.Getenv(quirkVariable) == "no capabilities" {
+		options.Capabilities = []protocol.Capability{}
+	}
+	node := externaltest.New(options)
 	for in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout); ; {
 		var request protocol.Request
 		if in.Decode(&request) != nil {
@@ -52,6 +59,9 @@ func serveTestNode(rulesFile string) {
 		reply, err := node.Handle(&request)
 		if err != nil {
 			panic(err)
+		}
+		if os.Getenv(quirkVariable) == "omits no-ops" {
+			reply.Applied = slices.DeleteFunc(reply.Applied, func(a protocol.Applied) bool { return a.Command == "" })
 		}
 		reply.Debug, reply.Variables = []string{privateText}, []protocol.Variable{{Name: privateText, Value: "1"}}
 		if out.Encode(reply) != nil {
@@ -91,6 +101,41 @@ func TestCheckReportsABugUntilItIsFixed(t *testing.T) {
 	}
 	if fixed := check("", exitOK); len(fixed.Fixed) == 0 || len(fixed.Findings) > 0 {
 		t.Errorf("the report after the fix is %+v", fixed)
+	}
+}
+
+// checkTestNode checks the test node with a quirk and without a rule, either of which may be empty.
+func checkTestNode(t *testing.T, quirk, ignoredRule string, args ...string) (r report.Report, status int) {
+	t.Helper()
+	t.Setenv(quirkVariable, quirk)
+	program, _ := os.Executable()
+	dir := t.TempDir()
+	writeFiles(t, dir, map[string]string{"rules": ignoredRule})
+	command := shellquote.Join(program, testNodeArgument, filepath.Join(dir, "rules"))
+	out, stderr, status := raftplay("", append([]string{"check", "--json", "--no-save", "--exec", command}, args...)...)
+	if err := json.Unmarshal([]byte(out), &r); err != nil {
+		t.Fatalf("status %d; %v\n%s\n%s", status, err, stderr, out)
+	}
+	return r, status
+}
+
+func TestRequiringCrashesFailsANodeThatDoesNotDeclareRestarts(t *testing.T) {
+	testenv.SkipIfShort(t)
+	r, status := checkTestNode(t, "no capabilities", "persistsLog", "--steps", "300", "--require", "persistence, reads", "--require", "reads")
+	if status != exitUsage || len(r.Required) != 2 || r.Required[0].Checked || !strings.Contains(r.Required[0].Reason, `capability "restart"`) {
+		t.Errorf("status %d, with the requirements %+v", status, r.Required)
+	}
+}
+
+func TestOnlyAnAdaptersMistakePreventsTheSearch(t *testing.T) {
+	testenv.SkipIfShort(t)
+	r, status := checkTestNode(t, "omits no-ops", "", "--steps", "300")
+	if status != exitUsage || len(r.Findings) > 0 || len(r.Problems) != 1 || !strings.HasPrefix(r.Problems[0], "The adapter does not follow") {
+		t.Errorf("with a mistake in the adapter, the status is %d and the report is %+v", status, r)
+	}
+	r, status = checkTestNode(t, "", "persistsTerm", "--steps", "6000")
+	if status != exitFailure || len(r.Problems) == 0 || !strings.Contains(r.Problems[0], "either a Raft bug or the adapter") {
+		t.Errorf("with a Raft bug, the status is %d and the problems are %q", status, r.Problems)
 	}
 }
 
@@ -194,6 +239,8 @@ func TestCheckThatCannotRunExitsWithStatus2(t *testing.T) {
 		"--open cannot be combined":                {"--open", "--json"},
 		"--time must be positive":                  {"--time", "0s"},
 		"--steps must be positive":                 {"--steps", "0"},
+		`"snapshot" (did you mean snapshots?)`:     {"--require", "elections,snapshot"},
+		`unknown part ""`:                          {"--require", ""},
 		"no-such-program":                          {"--exec", "no-such-program"},
 	} {
 		out, stderr, status := raftplay("", append([]string{"check"}, args...)...)

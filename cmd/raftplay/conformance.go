@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -11,6 +12,8 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"raftplay/raft/external/conformance"
+	"raftplay/raft/finder"
+	"raftplay/server/report"
 )
 
 func newConformanceCommand() *cli.Command {
@@ -50,6 +53,29 @@ func newConformanceCommand() *cli.Command {
 			return exitWith(status)
 		},
 	}
+}
+
+// checkAdapter runs the conformance check before a search, and describes its problems for the report.
+// hasMistake is true if one of them is certainly the adapter's, so that a search could blame the wrong code.
+func checkAdapter(ctx context.Context, nodes *nodeSource, printer *report.ProgressPrinter) (problems []string, hasMistake bool, err error) {
+	const phase = "Conformance"
+	printer.Update(finder.Progress{Phase: phase})
+	defer printer.Update(finder.Progress{Phase: phase, Fraction: 1})
+	results, err := conformance.Check(nodes.newNode)
+	if err := cmp.Or(ctx.Err(), err); err != nil {
+		return nil, false, err
+	}
+	for _, result := range results {
+		if result.Problem == nil {
+			continue
+		}
+		format := "The conformance check %q failed, because of either a Raft bug or the adapter: %s"
+		if result.Problem.IsAdapterMistake {
+			format, hasMistake = `The adapter does not follow the node protocol in the check %q of "raftplay conformance": %s`, true
+		}
+		problems = append(problems, fmt.Sprintf(format, result.Name, nodes.failures.explain(result.Problem.Text)))
+	}
+	return problems, hasMistake, nil
 }
 
 // printProblemContext prints the last requests of the node at fault, its reply and its output.

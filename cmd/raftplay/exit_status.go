@@ -62,7 +62,7 @@ var exitStatusMeanings = map[string]map[int]string{
 	"check": {
 		exitOK:      "no violation was found",
 		exitFailure: "a violation was found",
-		exitUsage:   "invalid usage, or the check could not run or was incomplete",
+		exitUsage:   "the check could not run, was incomplete, or omitted a required part",
 	},
 	"conformance": {
 		exitOK:      "every check passed or was skipped",

@@ -131,7 +131,7 @@ func (s *search) calibrateReplication(r *run) {
 func (s *search) calibratePersistence() {
 	features := &s.result.Features
 	if !s.impl.Can(protocol.CanRestart) {
-		s.skip(PartPersistence, "Crashes", "the nodes cannot restart")
+		s.skip(PartPersistence, "Crashes", `the nodes do not declare the capability "restart"`)
 		return
 	}
 	r := s.start(3, s.opts.Seed)

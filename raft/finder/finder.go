@@ -55,6 +55,8 @@ type Options struct {
 	Steps int
 	Seed  uint64 // Seed selects the random schedules.
 
+	Required []Part // Required lists parts that must appear in [Result.NotChecked] if they are missing.
+
 	Saved      []Saved        // Saved holds the findings of an earlier check, which are retried first.
 	OnProgress func(Progress) // OnProgress, if not nil, is called often, on the goroutine that called Check.
 }
@@ -92,6 +94,8 @@ type Progress struct {
 	// Finding is set in the last report of Replaying if the finding was confirmed. A later finding
 	// that shows the same bug more clearly can replace it in the [Result].
 	Finding *Finding
+	// Retried is set as soon as a saved schedule has been played. The search can still find its problem again.
+	Retried *Retried
 }
 
 // Check searches the implementation for bugs until the budget is spent or ctx is done, and returns
@@ -112,6 +116,9 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 		return nil, err
 	}
 	s.isCalibrated = true
+	if ctx.Err() != nil { // An interrupted calibration makes parts look unimplemented.
+		s.result.NotChecked = []Omission{{AllParts, "The schedules", endedEarly}}
+	}
 	s.retrySaved()
 	if s.result.Features.Elections {
 		s.runTargeted()
@@ -261,30 +268,6 @@ func (s *search) report(p Progress) {
 // reportCount reports the progress of a phase that has a fixed number of schedules.
 func (s *search) reportCount(name Phase, done, total int) {
 	s.report(Progress{Phase: name, Fraction: float64(done) / float64(max(total, 1)), Detail: fmt.Sprintf("%d of %d", done, total)})
-}
-
-// retrySaved replays the findings of an earlier check.
-func (s *search) retrySaved() {
-	for i, saved := range s.opts.Saved {
-		s.reportCount(Retrying, i, len(s.opts.Saved))
-		schedule := saved.Schedule
-		if schedule.Nodes < 1 || schedule.Nodes > raft.MaxNodes || !s.hasBudget() {
-			continue
-		}
-		r := s.start(schedule.Nodes, schedule.Seed)
-		if r == nil {
-			continue
-		}
-		r.replay(schedule.Moves, true)
-		s.collectFindings(r)
-		if r.err == nil && !r.isInterrupted() {
-			fails := slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.kind == saved.Kind })
-			s.result.Retried = append(s.result.Retried, Retried{saved, fails})
-		}
-	}
-	if n := len(s.opts.Saved); n > 0 {
-		s.reportCount(Retrying, n, n)
-	}
 }
 
 // implementedParts returns the parts that a schedule may need.
@@ -444,10 +427,16 @@ func (s *search) finish() {
 	slices.SortStableFunc(result.Findings, func(a, b Finding) int { return rank(b.Severity) - rank(a.Severity) })
 	s.judgeRules()
 	for i, retried := range result.Retried {
-		if slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.ID == retried.ID }) {
-			result.Retried[i].StillFailing = true
+		if s.hasFinding(retried.ID) {
+			result.Retried[i] = Retried{Saved: retried.Saved, StillFailing: true}
 		}
 	}
+	for i, f := range result.Findings {
+		if f.FaultyStep > 0 {
+			result.Findings[i].Saved.FaultyMove = f.Steps[f.FaultyStep-1].Action
+		}
+	}
+	s.skipMissingParts()
 	if s.hostFailures >= maxHostFailures {
 		result.Abandoned = true
 		s.skip(AllParts, "The remaining schedules", "the host failed too often")

@@ -354,7 +354,7 @@ func TestSavedFindingIsRetried(t *testing.T) {
 			Steps:   1000,
 			Saved:   []Saved{saved, damaged, {Schedule: Schedule{Nodes: raft.MaxNodes + 1}}},
 		})
-		if want := []Retried{{saved, stillFailing}, {damaged, false}}; !reflect.DeepEqual(result.Retried, want) {
+		if want := []Retried{{Saved: saved, StillFailing: stillFailing}, {Saved: damaged}}; !reflect.DeepEqual(result.Retried, want) {
 			t.Errorf("got %+v, want %+v", result.Retried, want)
 		}
 	}

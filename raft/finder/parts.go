@@ -1,6 +1,12 @@
 package finder
 
-import "slices"
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftplay/raft/external/protocol"
+)
 
 // Part is a part of Raft that a check can cover. Its value is the name that "raftplay check --require" takes.
 type Part string
@@ -19,6 +25,9 @@ const (
 	NoPart   Part = ""    // NoPart marks an omission that cannot be required, such as the time limits.
 )
 
+// Parts lists the parts that [AllParts] stands for.
+var Parts = []Part{PartElections, PartReplication, PartPersistence, PartSnapshots, PartReads, PartMembership, PartTransfer}
+
 // Omission is something that a check did not cover.
 type Omission struct {
 	Part   Part
@@ -29,10 +38,31 @@ type Omission struct {
 // String returns text such as "Snapshots (not implemented)".
 func (o Omission) String() string { return o.What + " (" + o.Reason + ")" }
 
+// Affects reports whether o leaves some of the part p unchecked.
+func (o Omission) Affects(p Part) bool { return o.Part == p || o.Part == AllParts }
+
 // skip lists what as not checked, which fails a check that requires the part. To mark several parts,
 // call it once for each with the same text, which a report shows only once.
 func (s *search) skip(part Part, what, reason string) {
 	if o := (Omission{part, what, reason}); !slices.Contains(s.result.NotChecked, o) {
 		s.result.NotChecked = append(s.result.NotChecked, o)
+	}
+}
+
+var capabilityOfPart = map[Part]protocol.Capability{PartReads: protocol.CanRead, PartMembership: protocol.CanReconfigure, PartTransfer: protocol.CanTransfer}
+
+// skipMissingParts lists each required part for which no schedule has reached its situation, unless it is
+// already listed. A part therefore never counts as checked merely because nothing was said about it.
+func (s *search) skipMissingParts() {
+	for _, p := range s.opts.Required {
+		if slices.ContainsFunc(s.evidence, func(e *evidence) bool { return e.isReached && e.needs.public() == p }) ||
+			slices.ContainsFunc(s.result.NotChecked, func(o Omission) bool { return o.Affects(p) }) {
+			continue
+		}
+		reason := ""
+		if c := capabilityOfPart[p]; c != "" && !s.impl.Can(c) {
+			reason = fmt.Sprintf("the nodes do not declare the capability %q", c)
+		}
+		s.skip(p, "The schedules for "+string(p), cmp.Or(reason, "none could be played"))
 	}
 }

@@ -154,6 +154,8 @@ type Saved struct {
 	Severity Severity `json:"severity"`
 	Title    string   `json:"title"`
 	Schedule Schedule `json:"schedule"`
+	// FaultyMove is the ID of the move that most likely went wrong, or 0 if it is unknown.
+	FaultyMove int `json:"faultyMove,omitempty"`
 }
 
 // Retried is the outcome of retrying a saved finding.
@@ -161,4 +163,8 @@ type Retried struct {
 	Saved
 	// StillFailing is true if the schedule, or the search that followed, showed the problem again.
 	StillFailing bool
+	// Doubt is a clause that says why a finding that did not recur may not be fixed. It is empty if the
+	// finding is fixed or still failing.
+	Doubt      string
+	IsObsolete bool // IsObsolete is true if the schedule no longer leads to the faulty step, so it is not worth keeping.
 }

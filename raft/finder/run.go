@@ -273,7 +273,8 @@ func (r *run) collectMessages(s *step) {
 
 // replay performs the moves that are possible. If substitute is true and the message of a move does
 // not exist, the move uses the latest similar message that no other move refers to.
-func (r *run) replay(moves []Move, substitute bool) {
+// It returns the ID of the first move, other than a drop, that was impossible, or 0.
+func (r *run) replay(moves []Move, substitute bool) (impossible int) {
 	type key struct {
 		ref MessageRef
 		to  raft.NodeID
@@ -304,10 +305,14 @@ func (r *run) replay(moves []Move, substitute bool) {
 		default:
 			r.perform(move)
 		}
+		if impossible == 0 && len(moveIDs) > len(r.steps) && move.Do != doDrop {
+			impossible = move.ID
+		}
 		for len(moveIDs) <= len(r.steps) {
 			moveIDs = append(moveIDs, move.ID)
 		}
 	}
+	return impossible
 }
 
 // stepsBefore returns the steps that lead to p, without those of a failed liveness check.

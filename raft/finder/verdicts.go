@@ -79,7 +79,7 @@ func (s *search) conclude(t targetedSchedule, r *run) bool {
 		return true
 	}
 	switch e := s.evidenceFor(t); {
-	case r.err != nil:
+	case r.err != nil && s.ctx.Err() == nil:
 		e.doubt = cmp.Or(e.doubt, "the host failed")
 	case t.name == repairsQuickly && len(r.oracle.problems) > 0, slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.kind != SlowProgress }):
 		e.doubt = cmp.Or(e.doubt, "one of its schedules showed a problem, possibly because of another bug")

@@ -29,15 +29,16 @@ func OpenHistory(dir, key string) *History {
 	return h
 }
 
-// Update saves the findings in result and forgets those that are fixed. It keeps the earlier
-// findings that the check did not retry. It returns an error if the file cannot be written.
+// Update saves the findings in result and forgets those that are fixed or obsolete. It keeps the
+// earlier findings that the check did not retry. It returns an error if the file cannot be written.
 func (h *History) Update(result *finder.Result) error {
 	var open []finder.Saved
 	for _, f := range result.Findings {
 		open = append(open, f.Saved)
 	}
 	for _, old := range h.Saved {
-		if !isFixed(old.ID, result) && !slices.ContainsFunc(open, func(s finder.Saved) bool { return s.ID == old.ID }) {
+		isObsolete := slices.ContainsFunc(result.Retried, func(r finder.Retried) bool { return r.ID == old.ID && r.IsObsolete })
+		if !isFixed(old.ID, result) && !isObsolete && !slices.ContainsFunc(open, func(s finder.Saved) bool { return s.ID == old.ID }) {
 			open = append(open, old)
 		}
 	}

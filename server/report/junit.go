@@ -12,7 +12,7 @@ import (
 
 // WriteJUnit writes the report as JUnit XML. A violation is a failed test, a warning is a passed
 // test with output, a part that was not checked is a skipped test, and an incomplete check is an
-// error. Links to lessons lead to site.
+// error. Each required part is a test that fails if the part was not checked. Links to lessons lead to site.
 func (r *Report) WriteJUnit(w io.Writer, site Site) error {
 	suite := junit.Testsuite{Name: "raftplay check", Time: fmt.Sprintf("%.3f", r.Seconds)}
 	for _, f := range r.Findings {
@@ -29,6 +29,13 @@ func (r *Report) WriteJUnit(w io.Writer, site Site) error {
 	}
 	for _, name := range r.NotChecked {
 		suite.AddTestcase(junit.Testcase{Name: name, Classname: "checks", Skipped: &junit.Result{Message: "not checked"}})
+	}
+	for _, required := range r.Required {
+		test := junit.Testcase{Name: "Checks " + string(required.Part), Classname: "required"}
+		if !required.Checked {
+			test.Failure = &junit.Result{Message: "A required part was not checked.", Data: required.Reason}
+		}
+		suite.AddTestcase(test)
 	}
 	problems := strings.Join(r.Problems, "\n")
 	if r.Outcome == Incomplete {

@@ -21,7 +21,7 @@ const (
 
 const redrawInterval = 100 * time.Millisecond
 
-// ProgressPrinter prints one line for each finished phase and for each confirmed finding. On a
+// ProgressPrinter prints one line for each finished phase, retried schedule and confirmed finding. On a
 // terminal, it also draws a progress bar for the current phase. It is safe for concurrent use.
 type ProgressPrinter struct {
 	out     io.Writer
@@ -59,6 +59,15 @@ func (pp *ProgressPrinter) Update(p finder.Progress) {
 	case p.Finding != nil:
 		pp.eraseLine()
 		fmt.Fprintf(pp.out, "  Found after %.1fs: %s (%s)\n", now.Sub(pp.start).Seconds(), cleanLine(p.Finding.Title), pluralize(len(p.Finding.Steps), "step"))
+	case p.Retried != nil:
+		outcome := "Fixed"
+		if p.Retried.StillFailing {
+			outcome = "Still fails"
+		} else if p.Retried.Doubt != "" {
+			outcome = "Inconclusive, because " + p.Retried.Doubt
+		}
+		pp.eraseLine()
+		fmt.Fprintf(pp.out, "  %s: %s\n", outcome, cleanLine(p.Retried.Title))
 	case p.Fraction >= 1 && !isInterruption:
 		pp.eraseLine()
 		fmt.Fprintln(pp.out, formatProgress(p, now.Sub(pp.phaseStart), pp.columns()))

@@ -8,6 +8,7 @@ package report
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -32,6 +33,10 @@ type Report struct {
 	Fixed      []string  `json:"fixed"` // Fixed holds the titles of the saved findings that no longer occur.
 	Passed     []string  `json:"passed"`
 	NotChecked []string  `json:"notChecked"`
+	// Inconclusive describes the saved findings that did not recur, but that may not be fixed.
+	Inconclusive []string `json:"inconclusive,omitempty"`
+	// Required has one element for each part that the check was required to cover.
+	Required []Requirement `json:"required,omitempty"`
 	// Problems describes what limited the check without being a Raft bug, such as a failure of the
 	// host, nondeterminism or an interruption.
 	Problems []string `json:"problems"`
@@ -42,6 +47,13 @@ type Report struct {
 	States    int      `json:"states"`
 }
 
+// Requirement says whether a required part was checked.
+type Requirement struct {
+	Part    finder.Part `json:"part"`
+	Checked bool        `json:"checked"`
+	Reason  string      `json:"reason,omitempty"` // Reason names what was not checked, and why.
+}
+
 // Outcome summarizes a check.
 type Outcome string
 
@@ -49,7 +61,7 @@ type Outcome string
 const (
 	NoViolation Outcome = "noViolation" // The check found no violation, which does not show that there is none.
 	Violated    Outcome = "violation"   // The check found a violation.
-	Incomplete  Outcome = "incomplete"  // The check found no violation, but it stopped early or nothing passed.
+	Incomplete  Outcome = "incomplete"  // The check found no violation, but it stopped early, omitted a required part or passed nothing.
 )
 
 // Finding is one explained bug. Only Fault, Final and the steps' State and Debug can reveal the
@@ -106,13 +118,15 @@ type Run struct {
 	Start       time.Time
 	Duration    time.Duration
 	Interrupted bool
+	Required    []finder.Part
+	Problems    []string // Problems holds what limited the check before the search, for [Report.Problems].
 }
 
 // New explains result.
 func New(run Run, result *finder.Result) *Report {
 	r := &Report{
 		Subject: run.Subject, Lab: run.Lab, CheckedAt: run.Start, Seconds: run.Duration.Round(time.Millisecond).Seconds(),
-		Outcome: NoViolation, Findings: []Finding{}, Fixed: []string{}, Problems: []string{},
+		Outcome: NoViolation, Findings: []Finding{}, Fixed: []string{}, Problems: cleanLines(run.Problems),
 		Passed:    cleanLines(result.Passed),
 		Schedules: result.Schedules, Steps: result.Steps, States: result.States,
 	}
@@ -134,6 +148,20 @@ func New(run Run, result *finder.Result) *Report {
 	if run.Interrupted || result.Abandoned || len(r.Passed) == 0 {
 		r.Outcome = Incomplete
 	}
+	for _, part := range run.Required {
+		var reasons []string
+		for _, omission := range result.NotChecked {
+			if omission.Affects(part) {
+				reasons = append(reasons, cleanLine(omission.String()))
+			}
+		}
+		if run.Interrupted {
+			reasons = append(reasons, "The rest of the search (the check was interrupted)")
+		}
+		if r.Required = append(r.Required, Requirement{part, reasons == nil, strings.Join(reasons, "; ")}); reasons != nil {
+			r.Outcome = Incomplete
+		}
+	}
 	if result.Sample != nil {
 		for _, v := range result.Sample.Variables {
 			r.Variables = append(r.Variables, cleanLine(v.Name))
@@ -150,6 +178,8 @@ func New(run Run, result *finder.Result) *Report {
 	for _, old := range result.Retried {
 		if isFixed(old.ID, result) {
 			r.Fixed = append(r.Fixed, cleanLine(old.Title))
+		} else if old.Doubt != "" {
+			r.Inconclusive = append(r.Inconclusive, fmt.Sprintf("%s (%s)", cleanLine(old.Title), old.Doubt))
 		}
 	}
 	return r
@@ -157,7 +187,7 @@ func New(run Run, result *finder.Result) *Report {
 
 // isFixed reports whether the saved finding with the given ID was retried and did not occur again.
 func isFixed(id string, result *finder.Result) bool {
-	return slices.ContainsFunc(result.Retried, func(old finder.Retried) bool { return old.ID == id && !old.StillFailing }) &&
+	return slices.ContainsFunc(result.Retried, func(old finder.Retried) bool { return old.ID == id && !old.StillFailing && old.Doubt == "" }) &&
 		!slices.ContainsFunc(result.Findings, func(f finder.Finding) bool { return f.ID == id })
 }
 

@@ -77,22 +77,32 @@ func TestOutputOfTheImplementationCannotControlTheTerminal(t *testing.T) {
 }
 
 func TestOutcomeAndJUnitAgree(t *testing.T) {
-	passed := []string{"Elects a leader"}
+	passed, required := []string{"Elects a leader"}, Run{Required: []finder.Part{finder.PartElections, finder.PartReads}}
+	omit := func(part finder.Part) []finder.Omission {
+		return []finder.Omission{{Part: part, What: "Something", Reason: "why"}}
+	}
 	for name, c := range map[string]struct {
 		run              Run
 		result           finder.Result
 		want             Outcome
 		failures, errors int
 	}{
-		"nothing found":  {Run{}, finder.Result{Passed: passed}, NoViolation, 0, 0},
-		"a warning":      {Run{}, finder.Result{Passed: passed, Findings: []finder.Finding{newFinding("a", finder.Warning, "]]>")}}, NoViolation, 0, 0},
-		"nondeterminism": {Run{}, finder.Result{Passed: passed, Nondeterminism: []string{"N-1"}}, NoViolation, 0, 0},
-		"a violation":    {Run{Interrupted: true}, finder.Result{Findings: []finder.Finding{newFinding("a", finder.Violation, "]]>")}}, Violated, 1, 0},
-		"nothing passed": {Run{}, finder.Result{HostFailures: []string{"N-1"}}, Incomplete, 0, 1},
-		"abandoned":      {Run{}, finder.Result{Passed: passed, Abandoned: true}, Incomplete, 0, 1},
-		"interrupted":    {Run{Interrupted: true}, finder.Result{Passed: passed}, Incomplete, 0, 1},
+		"nothing found":             {Run{}, finder.Result{Passed: passed}, NoViolation, 0, 0},
+		"a warning":                 {Run{}, finder.Result{Passed: passed, Findings: []finder.Finding{newFinding("a", finder.Warning, "]]>")}}, NoViolation, 0, 0},
+		"nondeterminism":            {Run{}, finder.Result{Passed: passed, Nondeterminism: []string{"N-1"}}, NoViolation, 0, 0},
+		"a violation":               {Run{Interrupted: true}, finder.Result{Findings: []finder.Finding{newFinding("a", finder.Violation, "]]>")}}, Violated, 1, 0},
+		"nothing passed":            {Run{}, finder.Result{HostFailures: []string{"N-1"}}, Incomplete, 0, 1},
+		"abandoned":                 {Run{}, finder.Result{Passed: passed, Abandoned: true}, Incomplete, 0, 1},
+		"a required part":           {required, finder.Result{Passed: passed, NotChecked: omit(finder.PartReads)}, Incomplete, 1, 1},
+		"another part":              {required, finder.Result{Passed: passed, NotChecked: omit(finder.PartSnapshots)}, NoViolation, 0, 0},
+		"every part":                {required, finder.Result{Passed: passed, NotChecked: omit(finder.AllParts)}, Incomplete, 2, 1},
+		"required, but interrupted": {Run{Required: required.Required, Interrupted: true}, finder.Result{Passed: passed}, Incomplete, 2, 1},
+		"interrupted":               {Run{Interrupted: true}, finder.Result{Passed: passed}, Incomplete, 0, 1},
 	} {
 		r := New(c.run, &c.result)
+		if text := r.Text(Site{}); strings.Contains(text, "Required, but not checked") != (c.run.Required != nil && c.failures > 0) {
+			t.Errorf("%s: the text is\n%s", name, text)
+		}
 		var out strings.Builder
 		var suites junit.Testsuites
 		if err := r.WriteJUnit(&out, Site{}); err != nil {
@@ -142,6 +152,26 @@ func TestHistoryKeepsFindingsUntilTheyAreFixed(t *testing.T) {
 	}
 	if saved := OpenHistory(dir, "lab").Saved; saved != nil {
 		t.Errorf("a corrupt history holds %v", saved)
+	}
+}
+
+func TestAnInconclusiveRetryIsNeverCalledFixed(t *testing.T) {
+	h := OpenHistory(t.TempDir(), "lab")
+	h.Saved = []finder.Saved{{ID: "a", Title: "A"}, {ID: "b", Title: "B"}}
+	result := &finder.Result{Retried: []finder.Retried{{Saved: h.Saved[0], Doubt: "x"}, {Saved: h.Saved[1], Doubt: "y", IsObsolete: true}}}
+	if r := New(Run{}, result); len(r.Fixed) > 0 || !strings.Contains(r.Text(Site{}), "A (x)\n  B (y)") {
+		t.Errorf("the report is wrong:\n%s", r.Text(Site{}))
+	}
+	if err := h.Update(result); err != nil || len(h.Saved) != 1 || h.Saved[0].ID != "a" {
+		t.Errorf("the history holds %v: %v", h.Saved, err)
+	}
+	var out strings.Builder
+	printer := NewProgressPrinter(&out, func() int { return 0 })
+	for _, retried := range []finder.Retried{{Saved: h.Saved[0]}, {Saved: h.Saved[0], StillFailing: true}, result.Retried[0]} {
+		printer.Update(finder.Progress{Phase: finder.Retrying, Retried: &retried})
+	}
+	if want := "  Fixed: A\n  Still fails: A\n  Inconclusive, because x: A\n"; out.String() != want {
+		t.Errorf("the progress is %q, want %q", out.String(), want)
 	}
 }
 

@@ -66,9 +66,17 @@ func (r *Report) Text(site Site) string {
 		fixed = append(fixed, "FIXED  "+title)
 	}
 	w.list("No longer reproduced since the last check", fixed)
+	w.list("Not reproduced, but not shown to be fixed", r.Inconclusive)
 	w.list("Problems with the check (not counted as bugs)", r.Problems)
 	w.list("Passed in the schedules that were tried", r.Passed)
 	w.list("Not checked", r.NotChecked)
+	var unmet []string
+	for _, required := range r.Required {
+		if !required.Checked {
+			unmet = append(unmet, fmt.Sprintf("FAILED  %s: %s", required.Part, required.Reason))
+		}
+	}
+	w.list("Required, but not checked", unmet)
 	fmt.Fprintf(&w, "\n%s\n", r.conclusion())
 	return w.String()
 }

@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -17,8 +18,11 @@ type cluster struct {
 	inFlight []envelope
 	isolated int // isolated is the ID of a node whose messages are dropped, or 0.
 	problem  *Problem
+	// isFaultFree is true if no message is lost or repeated and no node crashes.
+	isFaultFree bool
 
 	proposed  map[string]bool   // proposed holds every command that was proposed.
+	accepted  map[uint64]bool   // accepted holds the indexes of those commands.
 	snapshots map[uint64]string // snapshots holds the data of every snapshot, by index.
 	readIDs   map[string]bool   // readIDs tells, for each requested read, whether it was answered.
 }
@@ -40,9 +44,10 @@ type envelope struct {
 	protocol.Message
 }
 
-// runCluster starts new nodes, calls run, and closes the nodes.
-func runCluster(newNode func() (protocol.Node, error), run func(*cluster)) (*cluster, error) {
-	c := &cluster{members: map[int]*member{}, proposed: map[string]bool{}, snapshots: map[uint64]string{}, readIDs: map[string]bool{}}
+// runCluster starts new nodes, runs check, and closes the nodes.
+func runCluster(newNode func() (protocol.Node, error), check check) (*cluster, error) {
+	c := &cluster{members: map[int]*member{}, proposed: map[string]bool{}, snapshots: map[uint64]string{}, readIDs: map[string]bool{},
+		accepted: map[uint64]bool{}, isFaultFree: check.required}
 	for _, id := range peers {
 		node, err := newNode()
 		if err != nil {
@@ -54,8 +59,10 @@ func runCluster(newNode func() (protocol.Node, error), run func(*cluster)) (*clu
 	for _, id := range peers {
 		c.send(id, protocol.Request{Op: protocol.Start, Version: protocol.Version, ID: id, Peers: peers, Seed: uint32(100 + id)})
 	}
-	if c.problem == nil {
-		run(c)
+	if c.problem != nil && (c.problem.Reply == nil || c.problem.Reply.Fault == nil) {
+		c.problem.IsAdapterMistake = true // No Raft has run yet.
+	} else if c.problem == nil {
+		check.run(c)
 	}
 	return c, nil
 }
@@ -82,6 +89,10 @@ func (c *cluster) send(id int, request protocol.Request) *protocol.Reply {
 	}
 	if err := c.validateReply(m, &request, reply); err != nil {
 		c.failf(id, "%v", err)
+		c.problem.IsAdapterMistake = errors.As(err, new(adapterError)) || c.isFaultFree && !errors.As(err, new(behaviorError))
+	}
+	if request.Op == protocol.Propose && reply.Accepted != nil {
+		c.accepted[reply.Accepted.Index] = true
 	}
 	for _, message := range reply.Messages {
 		c.inFlight = append(c.inFlight, envelope{id, message})

@@ -21,6 +21,9 @@ type Result struct {
 // Problem describes a departure from the protocol.
 type Problem struct {
 	Text string // Text says what is wrong and how to fix it.
+	// IsAdapterMistake is true if the problem lies in the code that speaks the protocol. Otherwise, a bug in
+	// the Raft implementation behind that code could cause it too.
+	IsAdapterMistake bool
 	// Node is the ID of the node at fault, or 0 if the problem concerns the whole cluster.
 	Node int
 	// Requests lists the node's requests since it was started. The problem appeared in the last one.
@@ -71,7 +74,7 @@ func Check(newNode func() (protocol.Node, error)) ([]Result, error) {
 		case check.capability != "" && !passed[0].can(check.capability):
 			result.SkipReason = fmt.Sprintf("the node does not declare the capability %q", check.capability)
 		default:
-			c, err := runCluster(newNode, check.run)
+			c, err := runCluster(newNode, check)
 			if err != nil {
 				return nil, err
 			}
@@ -96,5 +99,6 @@ func describeError(err error) *Problem {
 	if failure, ok := errors.AsType[*process.Error](err); ok {
 		problem.Debug = failure.Debug
 	}
+	problem.IsAdapterMistake = errors.Is(err, process.ErrGarbage)
 	return problem
 }

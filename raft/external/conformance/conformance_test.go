@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftplay/raft"
 	"raftplay/raft/external/etcd"
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/external/process"
@@ -98,6 +99,9 @@ func TestEachMistakeIsNamed(t *testing.T) {
 		})
 	}
 	silence := func(r *protocol.Reply) { r.Messages = nil }
+	possibleRaftBugs := []string{"sent no messages", `should be "leader"`, "still answering", `fault "panic"`, "did not set accepted", "has not applied",
+		"already applied", "state.term fell", "before the crash", "begin again with the snapshot", "pass the data on unchanged", "has not answered",
+		"no such read", "no leader", "the next index is 2"}
 	clock := 0
 	for _, test := range []struct {
 		check, text string
@@ -125,6 +129,10 @@ func TestEachMistakeIsNamed(t *testing.T) {
 		{"Replication", "has not applied", always(func(r *protocol.Reply) { r.Applied = nil })},
 		{"Election", "applied[0].index is 0", eachApplied(func(a *protocol.Applied) { a.Index-- })},
 		{"Election", "the next index is 1", eachApplied(func(a *protocol.Applied) { a.Index++ })},
+		{"Replication", "the next index is 1", always(func(r *protocol.Reply) {
+			r.Applied = slices.DeleteFunc(r.Applied, func(a protocol.Applied) bool { return a.Command == "" })
+		})},
+		{"Replication", "the next index is 2", eachApplied(func(a *protocol.Applied) { a.Index += a.Index / 2 })},
 		{"Replication", "never proposed", eachApplied(func(a *protocol.Applied) { a.Command = strings.ReplaceAll(a.Command, "é", "?") })},
 		{"Election", "already applied", func(n *brokenNode, r *protocol.Reply) { n.all = append(n.all, r.Applied...); r.Applied = n.all }},
 		{"Crash and restart", "state.term fell", on(protocol.Restart, func(r *protocol.Reply) { r.State.Term = new(uint64(0)) })},
@@ -151,6 +159,21 @@ func TestEachMistakeIsNamed(t *testing.T) {
 			t.Errorf("%q was not reported", test.text)
 		} else if got := results[i]; got.Name != test.check || !strings.Contains(got.Problem.Text, test.text) {
 			t.Errorf("got %s: %v; want %s: %s", got.Name, got.Problem, test.check, test.text)
+		} else if want := !slices.Contains(possibleRaftBugs, test.text); got.Problem.IsAdapterMistake != want {
+			t.Errorf("%q counts as the adapter's mistake: %v", test.text, !want)
+		}
+	}
+}
+
+func TestNoBrokenRaftRuleIsBlamedOnTheAdapter(t *testing.T) {
+	for _, rule := range raft.RuleList {
+		if rule.Set == nil {
+			continue
+		}
+		for _, result := range runChecks(t, externaltest.Factory(externaltest.Options{Rules: externaltest.Rules(rule.Name)})) {
+			if result.Problem != nil && result.Problem.IsAdapterMistake {
+				t.Errorf("without %s, %s: %v", rule.Name, result.Name, result.Problem)
+			}
 		}
 	}
 }

@@ -67,7 +67,7 @@ func (m *member) replay(node protocol.Node, format string) *Problem {
 			problem.Reply, problem.Debug = reply, reply.Debug
 		}
 		if problem != nil {
-			problem.Node, problem.Requests = m.id, m.requests[:i+1]
+			problem.Node, problem.Requests, problem.IsAdapterMistake = m.id, m.requests[:i+1], true
 			return problem
 		}
 	}

@@ -19,15 +19,22 @@ var (
 		"InstallSnapshot", "InstallSnapshotReply", "TimeoutNow"}
 )
 
+// An invalid reply in a run without faults is the adapter's mistake, and one in any other run may be a Raft
+// bug. These types mark the exceptions.
+type (
+	adapterError  struct{ error } // No Raft bug can cause the error.
+	behaviorError struct{ error } // A Raft bug can cause the error in any run.
+)
+
 // validateReply returns the first mistake in a reply, and updates what is known about the node.
 func (c *cluster) validateReply(m *member, request *protocol.Request, reply *protocol.Reply) error {
 	if fault := reply.Fault; fault != nil {
-		return fmt.Errorf("the node reported the fault %q in an ordinary run: %s", fault.Kind, strings.Join(append([]string{fault.Message}, fault.Stack...), "; "))
+		return behaviorError{fmt.Errorf("the node reported the fault %q in an ordinary run: %s", fault.Kind, strings.Join(append([]string{fault.Message}, fault.Stack...), "; "))}
 	}
 	if request.Op == protocol.Crash {
 		m.lastApplied = 0
 		if len(reply.Messages)+len(reply.Applied) > 0 {
-			return errors.New("the reply to crash has messages or applied entries, but a crashed node does nothing")
+			return adapterError{errors.New("the reply to crash has messages or applied entries, but a crashed node does nothing")}
 		}
 		return nil
 	}
@@ -67,17 +74,17 @@ func (m *member) validateState(s *protocol.State) error {
 	isInvalidID := func(id *int) bool { return id != nil && *id != 0 && !slices.Contains(peers, *id) }
 	switch {
 	case s.Role == "" || s.Term == nil:
-		return errors.New("state.role or state.term is missing; report both in every reply, even if they have not changed")
+		return adapterError{errors.New("state.role or state.term is missing; report both in every reply, even if they have not changed")}
 	case !slices.Contains(roles, s.Role):
-		return fmt.Errorf("state.role is %q; it must be one of %q", s.Role, roles)
+		return adapterError{fmt.Errorf("state.role is %q; it must be one of %q", s.Role, roles)}
 	case *s.Term < m.maxTerm:
-		return fmt.Errorf("state.term fell from %d to %d; the term never decreases, even across crash and restart", m.maxTerm, *s.Term)
+		return behaviorError{fmt.Errorf("state.term fell from %d to %d; the term never decreases, even across crash and restart", m.maxTerm, *s.Term)}
 	case isInvalidID(s.VotedFor):
 		return fmt.Errorf("state.votedFor is %d; it must be one of %v, or 0 for none", *s.VotedFor, peers)
 	case isInvalidID(s.Leader):
 		return fmt.Errorf("state.leader is %d; it must be one of %v, or 0 for none", *s.Leader, peers)
 	case s.Log != nil && s.CommitIndex != nil && *s.CommitIndex > lastIndex(s.Log):
-		return fmt.Errorf("state.commitIndex is %d, but state.log ends at index %d; report the whole log", *s.CommitIndex, lastIndex(s.Log))
+		return behaviorError{fmt.Errorf("state.commitIndex is %d, but state.log ends at index %d; report the whole log", *s.CommitIndex, lastIndex(s.Log))}
 	}
 	m.maxTerm = *s.Term
 	for i, p := range s.Progress {
@@ -97,11 +104,11 @@ func (m *member) validateMessages(messages []protocol.Message) error {
 		case !slices.Contains(peers, message.To):
 			return fmt.Errorf("messages[%d].to is %d; it must be one of %v, because node IDs start at 1", i, message.To, peers)
 		case message.Payload == "":
-			return fmt.Errorf("messages[%d].payload is missing; the receiver gets only the payload, not the view", i)
+			return adapterError{fmt.Errorf("messages[%d].payload is missing; the receiver gets only the payload, not the view", i)}
 		case view.Type != "" && !slices.Contains(viewTypes, view.Type):
-			return fmt.Errorf("messages[%d].view.type is %q; omit it, or use one of %q", i, view.Type, viewTypes)
+			return adapterError{fmt.Errorf("messages[%d].view.type is %q; omit it, or use one of %q", i, view.Type, viewTypes)}
 		case view.Type != "" && strings.HasSuffix(view.Type, "Reply") != message.Reply:
-			return fmt.Errorf("messages[%d].reply must be %t for the view type %s", i, !message.Reply, view.Type)
+			return adapterError{fmt.Errorf("messages[%d].reply must be %t for the view type %s", i, !message.Reply, view.Type)}
 		}
 	}
 	return nil
@@ -132,16 +139,22 @@ func (c *cluster) validateApplied(m *member, reply *protocol.Reply) error {
 		case applied.Index == 0:
 			return fmt.Errorf("applied[%d].index is 0; log indexes start at 1", i)
 		case applied.Snapshot != nil && !taken:
-			return fmt.Errorf("applied[%d] is a snapshot at index %d, but no snapshot was taken there; omit snapshot from an ordinary entry", i, applied.Index)
+			return behaviorError{fmt.Errorf("applied[%d] is a snapshot at index %d, but no snapshot was taken there; omit snapshot from an ordinary entry", i, applied.Index)}
 		case applied.Snapshot != nil && *applied.Snapshot != data:
 			return fmt.Errorf("applied[%d].snapshot is %.80q, but the snapshot's data was %q; pass the data on unchanged", i, *applied.Snapshot, data)
 		case applied.Snapshot != nil:
 		case applied.Index <= m.lastApplied:
-			return fmt.Errorf("applied[%d].index is %d, but the node has already applied index %d; list only the entries that were applied during this request",
-				i, applied.Index, m.lastApplied)
+			return behaviorError{fmt.Errorf("applied[%d].index is %d, but the node has already applied index %d; list only the entries that were applied during this request",
+				i, applied.Index, m.lastApplied)}
 		case applied.Index > m.lastApplied+1:
-			return fmt.Errorf("applied[%d].index is %d, but the next index is %d; list no-ops too, and after a restart begin again with the snapshot or index 1",
+			err := fmt.Errorf("applied[%d].index is %d, but the next index is %d; list no-ops too, and after a restart begin again with the snapshot or index 1",
 				i, applied.Index, m.lastApplied+1)
+			for index := range c.accepted {
+				if index > m.lastApplied && index < applied.Index { // The node skipped a command, not only no-ops.
+					return behaviorError{err}
+				}
+			}
+			return err
 		case applied.Command != "" && !c.proposed[applied.Command]:
 			return fmt.Errorf("applied[%d].command is %.80q, which was never proposed; pass commands on unchanged, and omit the command of a no-op", i, applied.Command)
 		case entry != nil && entry.Command != applied.Command:
@@ -171,7 +184,7 @@ func (m *member) validateHash(reply *protocol.Reply) error {
 		return nil
 	}
 	if difference := describeDifference("state", m.replies[i].State, reply.State); difference != "" {
-		return fmt.Errorf("hash is the same as in reply %d, although %s; hash all of the node's state, or omit hash", i+1, difference)
+		return adapterError{fmt.Errorf("hash is the same as in reply %d, although %s; hash all of the node's state, or omit hash", i+1, difference)}
 	}
 	return nil
 }

@@ -43,6 +43,8 @@ import { site } from './site.js'
  * @property {'noViolation'|'violation'|'incomplete'} outcome
  * @property {Finding[]} findings
  * @property {string[]} fixed
+ * @property {string[]} [inconclusive]  The saved findings that did not recur, but that may not be fixed.
+ * @property {{part: string, checked: boolean, reason?: string}[]} [required]
  * @property {string[]} passed
  * @property {string[]} notChecked
  * @property {string[]} problems

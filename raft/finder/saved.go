@@ -1,0 +1,74 @@
+package finder
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+)
+
+// retrySaved replays the findings of an earlier check. It reports every outcome before it spends time on shrinking.
+func (s *search) retrySaved() {
+	var runs []*run
+	for i, saved := range s.opts.Saved {
+		s.reportCount(Retrying, i, len(s.opts.Saved))
+		schedule := saved.Schedule
+		if schedule.Nodes < 1 || schedule.Nodes > raft.MaxNodes || s.isOverdue() {
+			continue
+		}
+		recorded, err := sim.NewRun(newConfig(s.impl, schedule.Nodes, schedule.Seed))
+		if err != nil {
+			s.recordFailure(err)
+			continue
+		}
+		r := newRun(s, recorded.Cluster(), recorded.Apply)
+		impossible := r.replay(schedule.Moves, true)
+		if runs = append(runs, r); !r.isInterrupted() {
+			retried := r.judgeSaved(saved, recorded, impossible)
+			s.result.Retried = append(s.result.Retried, retried)
+			s.report(Progress{Phase: Retrying, Retried: &retried})
+		}
+	}
+	for _, r := range runs {
+		s.collectFindings(r)
+	}
+	if n := len(s.opts.Saved); n > 0 {
+		s.reportCount(Retrying, n, n)
+	}
+}
+
+// judgeSaved returns the outcome of r, which has replayed saved. impossible is the result of [run.replay].
+func (r *run) judgeSaved(saved Saved, recorded *sim.Run, impossible int) Retried {
+	retried, problems := Retried{Saved: saved}, r.oracle.problems
+	retried.StillFailing = r.search.hasFinding(saved.ID) || slices.ContainsFunc(problems, func(p problem) bool {
+		return p.kind == saved.Kind && p.fault == nil || newFinding(r, recorded, &p).ID == saved.ID
+	})
+	var missing part
+	for _, m := range saved.Schedule.Moves {
+		needs := partOfMove[m.Do]
+		if needs == 0 || m.Do == doHeal && saved.Kind != NoCommit {
+			needs = elections
+		}
+		if needs&r.search.implementedParts() == 0 {
+			missing = cmp.Or(missing, needs)
+		}
+	}
+	switch {
+	case retried.StillFailing:
+	case r.err != nil:
+		retried.Doubt = "the host failed"
+	case slices.ContainsFunc(problems, func(p problem) bool { return p.severity == Violation }):
+		retried.Doubt = "its schedule now ends in another finding"
+	case missing != 0:
+		retried.Doubt = fmt.Sprintf("its schedule needs %s, which could not be checked", missing.public())
+	case impossible > 0 && impossible <= cmp.Or(saved.FaultyMove, impossible): // A fix is expected to change the later steps.
+		retried.Doubt, retried.IsObsolete = "the nodes no longer follow its schedule", true
+	}
+	return retried
+}
+
+func (s *search) hasFinding(id string) bool {
+	return slices.ContainsFunc(s.result.Findings, func(f Finding) bool { return f.ID == id })
+}
