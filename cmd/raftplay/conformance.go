@@ -61,7 +61,7 @@ func checkAdapter(ctx context.Context, nodes *nodeSource, printer *report.Progre
 	const phase = "Conformance"
 	printer.Update(finder.Progress{Phase: phase})
 	defer printer.Update(finder.Progress{Phase: phase, Fraction: 1})
-	results, err := conformance.Check(nodes.newNode)
+	results, err := conformance.CheckQuickly(nodes.newNode)
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		return nil, false, err
 	}

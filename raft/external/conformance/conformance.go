@@ -6,6 +6,7 @@ package conformance
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"raftplay/raft/external/process"
 	"raftplay/raft/external/protocol"
@@ -91,6 +92,39 @@ func Check(newNode func() (protocol.Node, error)) ([]Result, error) {
 	}
 	replayed, err := checkReplays(newNode, passed)
 	return append(results, replayed...), err
+}
+
+// CheckQuickly is like [Check], but reuses three nodes instead of creating dozens. It falls back on Check
+// to describe an adapter's mistake, because a reused node cannot tell leftover state from other mistakes.
+func CheckQuickly(newNode func() (protocol.Node, error)) ([]Result, error) {
+	var idle []protocol.Node
+	results, err := Check(func() (node protocol.Node, err error) {
+		if len(idle) == 0 {
+			node, err = newNode()
+		} else {
+			node, idle = idle[0], idle[1:]
+		}
+		return reusedNode{node, &idle}, err
+	})
+	for _, node := range idle {
+		node.Close()
+	}
+	// The first check always has new nodes.
+	if err == nil && slices.ContainsFunc(results[1:], func(r Result) bool { return r.Problem != nil && r.Problem.IsAdapterMistake }) {
+		return Check(newNode)
+	}
+	return results, err
+}
+
+// reusedNode is a node that Close only adds to a list.
+type reusedNode struct {
+	protocol.Node
+	idle *[]protocol.Node
+}
+
+func (n reusedNode) Close() error {
+	*n.idle = append(*n.idle, n.Node)
+	return nil
 }
 
 // describeError converts an error from [protocol.Node.Handle] to a problem.

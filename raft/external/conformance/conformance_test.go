@@ -166,6 +166,7 @@ func TestEachMistakeIsNamed(t *testing.T) {
 }
 
 func TestNoBrokenRaftRuleIsBlamedOnTheAdapter(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for _, rule := range raft.RuleList {
 		if rule.Set == nil {
 			continue
@@ -174,6 +175,24 @@ func TestNoBrokenRaftRuleIsBlamedOnTheAdapter(t *testing.T) {
 			if result.Problem != nil && result.Problem.IsAdapterMistake {
 				t.Errorf("without %s, %s: %v", rule.Name, result.Name, result.Problem)
 			}
+		}
+	}
+}
+
+func TestAQuickCheckReusesNodesAndStillNamesLeftoverState(t *testing.T) {
+	for _, leaks := range []bool{false, true} {
+		created := 0
+		results, err := CheckQuickly(func() (protocol.Node, error) {
+			created++
+			return &brokenNode{Node: externaltest.New(externaltest.Options{}), damage: func(n *brokenNode, r *protocol.Reply) {
+				if leaks {
+					r.Name = fmt.Sprint(n.starts)
+				}
+			}}, nil
+		})
+		i := slices.IndexFunc(results, func(r Result) bool { return r.Problem != nil })
+		if err != nil || !leaks && (i >= 0 || created != len(peers)) || leaks && (i < 0 || results[i].Name != reuseCheck) {
+			t.Errorf("with leaks=%v, %d nodes gave %v: %v", leaks, created, results, err)
 		}
 	}
 }

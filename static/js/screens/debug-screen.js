@@ -207,7 +207,8 @@ class DebugScreen extends Component {
   }
 
   /** Renders the list of findings, and the lists of what passed and what was not checked. @param {CheckReport} report */
-  #renderSummary({ findings, fixed, passed, notChecked, problems }) {
+  #renderSummary({ findings, fixed, inconclusive = [], required = [], passed, notChecked, problems }) {
+    const unmet = required.filter(({ checked }) => !checked).map(({ part, reason }) => `${part}: ${reason}`)
     /** @param {Finding} finding */
     const renderButton = finding =>
       h(
@@ -231,6 +232,8 @@ class DebugScreen extends Component {
       { class: 'debug-summary', key: 'summary', 'aria-label': 'Results', tabindex: 0 },
       findings.length > 0 && [h('h2', null, 'Findings'), findings.map(renderButton)],
       renderList('Fixed since the last check', fixed, 'check'),
+      renderList('Not reproduced, but not shown to be fixed', inconclusive, 'minus'),
+      renderList('Required, but not checked', unmet, 'bolt'),
       renderList('Problems with the check', problems, 'bolt'),
       renderList('Not checked', notChecked, 'minus'),
       passed.length > 0 &&
