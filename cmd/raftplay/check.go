@@ -59,6 +59,7 @@ type checkOptions struct {
 	seed                      uint64
 	json, junit, open, noSave bool
 	publicURL                 string
+	requireFlags              []string // The values of --require.
 	required                  []finder.Part
 
 	playground latestProgram // The program that the playground runs with --open.
@@ -74,7 +75,7 @@ func (o *checkOptions) flags() []cli.Flag {
 			Usage: "choose the random schedules with the seed `N`"},
 		&cli.DurationFlag{Name: "commit-limit", Destination: &o.commitLimit, HideDefault: true,
 			Usage: "warn if electing a leader and applying a command takes more than `DURATION` of simulated time"},
-		&cli.StringSliceFlag{Name: "require", Action: o.setRequired,
+		&cli.GenericFlag{Name: "require", Value: repeatedValue{&o.requireFlags, func(string) error { return nil }},
 			Usage: "fail unless the comma-separated `PARTS` were checked: elections, replication, persistence, snapshots, reads, membership, transfer or all"},
 		&cli.BoolFlag{Name: "open", Destination: &o.open, Usage: "show the report in a browser, where you can re-run the check"},
 		&cli.BoolFlag{Name: "json", Destination: &o.json, Usage: "print the report as JSON"},
@@ -84,22 +85,19 @@ func (o *checkOptions) flags() []cli.Flag {
 	}
 }
 
-// setRequired parses the values of --require.
-func (o *checkOptions) setRequired(_ context.Context, cmd *cli.Command, values []string) error {
-	var names []string
+// parseParts returns the parts in a comma-separated list, in the order of [finder.Parts].
+func parseParts(list string) ([]finder.Part, error) {
+	known, named := []string{string(finder.AllParts)}, map[finder.Part]bool{}
 	for _, part := range finder.Parts {
-		names = append(names, string(part))
+		known = append(known, string(part))
 	}
-	names = append(names, string(finder.AllParts))
-	for i, value := range values {
-		if values[i] = strings.TrimSpace(value); !slices.Contains(names, values[i]) {
-			return usageErrorf(cmd, "--require: unknown part %q%s; the parts are %s", value, spelling.Suggest(value, names), strings.Join(names, ", "))
+	for name := range strings.SplitSeq(list, ",") {
+		if name = strings.TrimSpace(name); !slices.Contains(known, name) {
+			return nil, fmt.Errorf("unknown part %q%s; expected one of %s", name, spelling.Suggest(name, known), strings.Join(known, ", "))
 		}
+		named[finder.Part(name)] = true
 	}
-	o.required = slices.DeleteFunc(slices.Clone(finder.Parts), func(part finder.Part) bool {
-		return !slices.Contains(values, string(part)) && !slices.Contains(values, string(finder.AllParts))
-	})
-	return nil
+	return slices.DeleteFunc(slices.Clone(finder.Parts), func(part finder.Part) bool { return !named[part] && !named[finder.AllParts] }), nil
 }
 
 // validate returns an error for invalid or conflicting arguments, and fills in the defaults that
@@ -121,6 +119,12 @@ func (o *checkOptions) validate(cmd *cli.Command) error {
 		return fmt.Errorf("--commit-limit must be from 1ms to 1h, got %v", o.commitLimit)
 	case cmd.IsSet("steps") && o.steps <= 0:
 		return fmt.Errorf("--steps must be positive, got %d", o.steps)
+	}
+	if len(o.requireFlags) > 0 {
+		var err error
+		if o.required, err = parseParts(strings.Join(o.requireFlags, ",")); err != nil {
+			return fmt.Errorf("--require: %w", err)
+		}
 	}
 	if len(selected) == 0 {
 		o.implementation.labDir = cmp.Or(cmd.Args().First(), ".")

@@ -25,8 +25,8 @@ func (s *search) retrySaved() {
 		}
 		r := newRun(s, recorded.Cluster(), recorded.Apply)
 		impossible := r.replay(schedule.Moves, true)
-		if runs = append(runs, r); !r.isInterrupted() {
-			retried := r.judgeSaved(saved, recorded, impossible)
+		runs = append(runs, r)
+		if retried := r.judgeSaved(saved, recorded, impossible); !r.isInterrupted() {
 			s.result.Retried = append(s.result.Retried, retried)
 			s.report(Progress{Phase: Retrying, Retried: &retried})
 		}
@@ -41,7 +41,8 @@ func (s *search) retrySaved() {
 
 // judgeSaved returns the outcome of r, which has replayed saved. impossible is the result of [run.replay].
 func (r *run) judgeSaved(saved Saved, recorded *sim.Run, impossible int) Retried {
-	retried, problems := Retried{Saved: saved}, r.oracle.problems
+	retried := Retried{Saved: saved}
+	problems := slices.DeleteFunc(slices.Clone(r.oracle.problems), func(p problem) bool { return p.isLiveness() && !r.search.recurs(r.schedule(&p), &p) })
 	retried.StillFailing = r.search.hasFinding(saved.ID) || slices.ContainsFunc(problems, func(p problem) bool {
 		return p.kind == saved.Kind && p.fault == nil || newFinding(r, recorded, &p).ID == saved.ID
 	})
