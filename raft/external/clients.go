@@ -34,7 +34,7 @@ func (n *node) handleClientRequest(m *raft.Message) error {
 	target, problem, changesMembership := n.visible.Configuration.MembershipTarget(m.Text)
 	readsIndex := raft.IsRead(m.Text) && n.impl.Can(protocol.CanRead)
 	switch {
-	case (readsIndex || changesMembership) && !mayLead:
+	case (readsIndex && !n.impl.Can(protocol.CanForwardReads) || changesMembership) && !mayLead:
 		n.redirect(m.Serial, !m.Resent)
 		return nil
 	case readsIndex:
@@ -117,7 +117,7 @@ func (n *node) settleRequests() {
 	for _, p := range n.pending {
 		switch {
 		case p.kind == unconfirmedRead:
-			if role == leaderRole || role == "" {
+			if role == leaderRole || role == "" || n.impl.Can(protocol.CanForwardReads) {
 				continue
 			}
 			n.redirect(p.id, true)

@@ -77,6 +77,8 @@ func New(name string, newNode func() (protocol.Node, error), options Options) (*
 	}
 	impl.capabilities = knownCapabilities(first.reply.Capabilities)
 	if options.BuiltIn {
+		// Links to these runs hold only actions, and rely on a follower redirecting a read.
+		impl.capabilities = slices.DeleteFunc(impl.capabilities, func(c protocol.Capability) bool { return c == protocol.CanForwardReads })
 		unstarted, _ := newNode() // If this fails, the trees call newNode themselves and report the error.
 		impl.treeFor = func(raft.NodeID) *tree {
 			private := newTree(newNode, maxPrivateWorkers, maxBuiltInBytes)
@@ -92,7 +94,7 @@ func New(name string, newNode func() (protocol.Node, error), options Options) (*
 // knownCapabilities returns the declared capabilities that this package uses, without duplicates.
 func knownCapabilities(declared []protocol.Capability) []protocol.Capability {
 	known := []protocol.Capability{protocol.CanRestart, protocol.CanTick, protocol.CanHandleLoss, protocol.CanRead,
-		protocol.CanSnapshot, protocol.CanTransfer, protocol.CanReconfigure}
+		protocol.CanSnapshot, protocol.CanTransfer, protocol.CanReconfigure, protocol.CanForwardReads}
 	return slices.DeleteFunc(known, func(c protocol.Capability) bool { return !slices.Contains(declared, c) })
 }
 

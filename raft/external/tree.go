@@ -231,7 +231,7 @@ func hashRequest(h uint64, r *protocol.Request) uint64 {
 		h = raft.Mix(h, r.Snapshot.Index)
 	}
 	if r.Configuration != nil {
-		h = raft.MixString(h, toConfiguration(r.Configuration).String())
+		h = raft.MixString(h, ToConfiguration(r.Configuration).String())
 	}
 	return h
 }

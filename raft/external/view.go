@@ -65,7 +65,7 @@ func (n *node) updateView(r *protocol.Reply) {
 	if reported.Configuration == nil && !n.impl.Can(protocol.CanReconfigure) {
 		v.Configuration = n.initial
 	} else if c := choose(&v, raft.ConfigurationPart, reported.Configuration, guess.Configuration); c != nil {
-		v.Configuration = toConfiguration(c)
+		v.Configuration = ToConfiguration(c)
 	}
 
 	n.log.update(choose(&v, raft.LogPart, reported.Log, guess.Log), &n.machine.base, n.initial)
@@ -181,7 +181,7 @@ func toEntry(e protocol.Entry) raft.Entry {
 	entry := raft.Entry{Term: raft.Term(e.Term)}
 	switch id, text, ok := parseCommand(e.Command); {
 	case e.Configuration != nil:
-		entry.Kind, entry.Command = raft.ConfigurationEntry, toConfiguration(e.Configuration).String()
+		entry.Kind, entry.Command = raft.ConfigurationEntry, ToConfiguration(e.Configuration).String()
 	case e.Command == "":
 		entry.Kind = raft.NoOpEntry
 	case ok:
@@ -192,7 +192,11 @@ func toEntry(e protocol.Entry) raft.Entry {
 	return entry
 }
 
-func toConfiguration(c *protocol.Configuration) raft.Configuration {
+// ToConfiguration converts a configuration from a valid reply. It returns an empty one for nil.
+func ToConfiguration(c *protocol.Configuration) raft.Configuration {
+	if c == nil {
+		return raft.Configuration{}
+	}
 	voters := nodeSet(c.Voters)
 	return raft.Configuration{Voters: voters, Old: nodeSet(c.OldVoters), Learners: nodeSet(c.Learners) &^ voters}
 }

@@ -46,12 +46,12 @@ func (s *search) calibrate() error {
 	s.calibratePersistence()
 	s.reportCount(Calibrating, 3, parts)
 	s.calibrateSnapshots()
+	if features.Replication {
+		s.calibrateMembership(r)
+		s.calibrateReads()
+	}
 	if !s.canTick {
 		s.skip(NoPart, "Time limits", "the nodes have no clocks of their own")
-	}
-	if s.impl.Can(protocol.CanReconfigure) || s.impl.Can(protocol.CanTransfer) {
-		s.skip(PartMembership, "Membership changes and leadership transfer", "the check has no schedules for them")
-		s.skip(PartTransfer, "Membership changes and leadership transfer", "the check has no schedules for them")
 	}
 	return nil
 }

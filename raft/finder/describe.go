@@ -67,6 +67,12 @@ func describeStep(s *step) string {
 		}
 	case doRead:
 		add("receives the read %q", s.action.Command)
+	case doRepeatRead:
+		add("receives the earlier read %q again", s.action.Command)
+	case doReconfigure:
+		add("%s", describeChange(s))
+	case doTransfer:
+		add("is asked to transfer leadership to %s", s.To)
 	case doSnapshot:
 		add("takes a snapshot through index %d", s.action.UpTo)
 	case doDeliver:
@@ -100,6 +106,12 @@ func describeEffects(s *step) (clauses []string) {
 		add("is in term %d", term)
 	case isLeader(s.before) && !isLeader(s.after) && s.after.State.Role != "":
 		add("steps down")
+	}
+	if before, after := configurationOf(s.before), configurationOf(s.after); after.Voters != 0 && (before.Voters != after.Voters || before.Old != after.Old) {
+		add("now has the voters %s", describeVoters(after))
+	}
+	if len(s.after.Reads) > 0 {
+		add("allows a read at index %d", s.after.Reads[0].Index)
 	}
 	switch ok, answered := s.answer(); {
 	case !answered:

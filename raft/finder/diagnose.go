@@ -50,6 +50,9 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 	if p.stall != nil && p.stall.step > 0 {
 		return p.stall.diagnosis
 	}
+	if d, ok := diagnoseExtension(steps, p); ok {
+		return d
+	}
 	var last diagnosis // last blames the step that showed the problem.
 	if !p.isLiveness() {
 		last.step = p.step
@@ -78,7 +81,7 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 			return d
 		}
 		return election
-	case SlowProgress, NoLeader, WrongSnapshot, Deadlock, BusyLoop:
+	case SlowProgress, NoLeader, WrongSnapshot, Deadlock, BusyLoop, WrongConfiguration, DisruptiveTransfer:
 	}
 	return last
 }

@@ -105,13 +105,11 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 	if opts.Time == 0 && opts.Steps == 0 {
 		opts.Time = DefaultTime
 	}
-	s := &search{ctx: ctx, opts: opts, began: time.Now(), examined: map[string]bool{}, shrunk: map[Kind]int{}}
-	impl, err := s.open()
+	s, err := newSearch(ctx, opts)
 	if err != nil {
 		return nil, err
 	}
-	defer s.close(impl)
-	s.impl, s.canTick, s.canRead = impl, impl.Can(protocol.CanTick), impl.Can(protocol.CanRead)
+	defer s.close(s.impl)
 	if err := s.calibrate(); err != nil {
 		return nil, err
 	}
@@ -158,6 +156,10 @@ type search struct {
 
 	isCalibrated      bool
 	canTick, canRead  bool
+	canForward        bool // canForward is true if a follower takes reads.
+	canTransfer       bool
+	canReconfigure    bool
+	hasLease          bool  // hasLease is true if a leader serves reads under a lease.
 	appliesLate       bool  // appliesLate is true if a node applies committed entries only after some time has passed.
 	commitsLate       bool  // commitsLate is true if a leader advances its commit index only at its next heartbeat.
 	isSticky          bool  // isSticky is true if a node refuses votes or pre-votes while it knows a leader.
@@ -178,6 +180,18 @@ type phase struct {
 	name     Phase
 	from, to float64 // from and to are the shares of the budget that are spent at the start and the end.
 	detail   func() string
+}
+
+// newSearch starts a node to learn its capabilities. The caller must close the search's implementation.
+func newSearch(ctx context.Context, opts Options) (*search, error) {
+	s := &search{ctx: ctx, opts: opts, began: time.Now(), examined: map[string]bool{}, shrunk: map[Kind]int{}}
+	impl, err := s.open()
+	if err != nil {
+		return nil, err
+	}
+	s.impl, s.canTick, s.canRead = impl, impl.Can(protocol.CanTick), impl.Can(protocol.CanRead)
+	s.canForward, s.canTransfer = impl.Can(protocol.CanForwardReads), impl.Can(protocol.CanTransfer)
+	return s, nil
 }
 
 // open returns an implementation whose nodes are all new.
@@ -280,6 +294,9 @@ func (s *search) implementedParts() part {
 		persistence: f.Persistence,
 		snapshots:   f.Snapshots,
 		reads:       f.Replication && s.canRead,
+		forwarding:  s.canForward,
+		membership:  s.canReconfigure,
+		transfers:   f.Replication && s.canTransfer,
 	} {
 		if has {
 			implemented |= p
@@ -295,7 +312,7 @@ func (s *search) implementedParts() part {
 func (s *search) applicableSchedules() []targetedSchedule {
 	implemented := s.implementedParts()
 	rounds, seen := make([][]targetedSchedule, len(targetedSchedules)), map[string]int{}
-	for _, t := range slices.Concat(targetedSchedules, snapshotSchedules) {
+	for _, t := range slices.Concat(targetedSchedules, snapshotSchedules, extensionSchedules) {
 		if t.needs&^implemented != 0 {
 			continue
 		}

@@ -102,6 +102,9 @@ func (r *run) heal(move Move) bool {
 	if !r.isActive() || move.Node != raft.None && (!r.all.Has(move.Node) || r.all.Len() < 3) {
 		return false
 	}
+	if move.Node != raft.None && r.isReconfigured && !r.mustProgress(r.all.Without(move.Node)) {
+		return false
+	}
 	clear(r.snapshotIntervals[:]) // A schedule records the whole check as one move, which takes no snapshots and has no insertions.
 	r.insert = nil
 	move.ID, move.Do = len(r.steps)+1, doHeal
@@ -125,7 +128,7 @@ func (r *run) heal(move Move) bool {
 			r.perform(Move{Do: doTick, Node: id, Amount: protocol.ProbeMs})
 		}
 	}
-	if r.isActive() {
+	if r.isActive() && r.mustProgress(c.connected) {
 		c.reportStall()
 	}
 	return false
@@ -302,7 +305,7 @@ func (c *livenessCheck) checkSpeed() {
 		electionLimit, commitLimit, source = courseElectionLimitMs, courseCommitLimitMs, "the course's tests allow"
 	}
 	switch p := (problem{kind: SlowProgress, severity: Warning, step: len(c.steps), livenessMove: c.move}); {
-	case !s.canTick || commitLimit == 0:
+	case !s.canTick || commitLimit == 0 || c.isReconfigured: // A removed node can delay an election (§6).
 	case c.electedAt > electionLimit:
 		c.oracle.add(p, "Electing a leader took %g s, and %s %g s.", float64(c.electedAt)/1000, source, float64(electionLimit)/1000)
 	case c.now > commitLimit:
@@ -311,9 +314,10 @@ func (c *livenessCheck) checkSpeed() {
 	}
 }
 
-// currentLeader returns the leader among the nodes if none of them has a later term, or None.
+// currentLeader returns the leader among the nodes if none of its members has a later term, or None.
 func (r *run) currentLeader(nodes raft.NodeSet) (leader raft.NodeID) {
 	var term uint64
+	nodes = r.members(nodes)
 	for id := nodes.Next(raft.None); id != raft.None; id = nodes.Next(id) {
 		if r.term(id) > term {
 			leader, term = raft.None, r.term(id)
@@ -325,9 +329,10 @@ func (r *run) currentLeader(nodes raft.NodeSet) (leader raft.NodeID) {
 	return leader
 }
 
-// laggingNodes returns the nodes that have not applied any command that was proposed in or after
+// laggingNodes returns the members that have not applied any command that was proposed in or after
 // the step with the number since.
 func (r *run) laggingNodes(nodes raft.NodeSet, since int) raft.NodeSet {
+	nodes = r.members(nodes)
 	for command, p := range r.oracle.proposals {
 		if p.step < since || r.oracle.applied[p.index].command != command {
 			continue

@@ -18,6 +18,8 @@ type problem struct {
 	step         int // step is the number of the step that showed the problem.
 	related      int // related is the number of the earlier step that it contradicts, or 0.
 	fault        *protocol.Fault
+	readID       string // readID identifies a stale read.
+	underLease   bool   // underLease is true if a deposed leader served that read under its lease.
 	livenessMove Move   // livenessMove is the doHeal move that failed, if any. Its ID is the number of its first step.
 	stall        *stall // stall, if not nil, explains that failure.
 }
@@ -45,12 +47,16 @@ type oracle struct {
 	proposals    map[string]proposal // proposals is indexed by command.
 	applied      map[uint64]appliedEntry
 	snapshots    map[protocol.Snapshot]bool // snapshots holds the snapshots that the simulator has taken.
-	reads        map[string]proposal
-	acknowledged proposal // acknowledged is the command with the highest index whose client has its response.
-	lastAccepted uint64   // lastAccepted is the index of the latest proposal.
+	reads        map[string]proposal        // reads holds the latest write that had completed when each read began.
+	acknowledged proposal                   // acknowledged is the command with the highest index whose client has its response.
+	lastAccepted uint64                     // lastAccepted is the index of the latest proposal.
 
 	// restoresSnapshots is true if a restarting node is known to report its stored snapshot.
 	restoresSnapshots bool
+
+	configurations map[uint64]usedConfiguration // configurations is indexed by log index.
+	hasLease       bool                         // hasLease is true if leaders serve reads under a lease.
+	lastExpiry     int                          // lastExpiry is the last step that may have ended a follower's promise not to vote.
 }
 
 // nodeHistory is what the oracle remembers about one node.
@@ -94,13 +100,14 @@ type appliedEntry struct {
 
 func newOracle(restoresSnapshots bool) oracle {
 	return oracle{leaders: map[uint64]observation{}, votes: map[ballot]observation{}, proposals: map[string]proposal{},
-		applied: map[uint64]appliedEntry{}, snapshots: map[protocol.Snapshot]bool{}, reads: map[string]proposal{}, restoresSnapshots: restoresSnapshots}
+		configurations: map[uint64]usedConfiguration{},
+		applied:        map[uint64]appliedEntry{}, snapshots: map[protocol.Snapshot]bool{}, reads: map[string]proposal{}, restoresSnapshots: restoresSnapshots}
 }
 
 func (o *oracle) clone() oracle {
 	c := *o
 	c.problems, c.leaders, c.votes, c.proposals = slices.Clip(o.problems), maps.Clone(o.leaders), maps.Clone(o.votes), maps.Clone(o.proposals)
-	c.applied, c.snapshots, c.reads = maps.Clone(o.applied), maps.Clone(o.snapshots), maps.Clone(o.reads)
+	c.applied, c.snapshots, c.reads, c.configurations = maps.Clone(o.applied), maps.Clone(o.snapshots), maps.Clone(o.reads), maps.Clone(o.configurations)
 	return c
 }
 
@@ -150,8 +157,6 @@ func (o *oracle) observe(s *step) {
 		taken := s.request.Snapshot
 		node.snapshot = max(node.snapshot, taken.Index)
 		o.snapshots[*taken] = true
-	case protocol.Read:
-		o.reads[s.request.ReadID] = o.acknowledged
 	default:
 	}
 	if s.after.State.Term != nil {
@@ -171,12 +176,8 @@ func (o *oracle) observe(s *step) {
 			o.checkCommand(s, a)
 		}
 	}
-	for _, read := range s.after.Reads {
-		if write := o.reads[read.ID]; max(read.Index, node.applied) < write.index {
-			o.add(violation(NotLinearizable, s, write.step),
-				"%s served a read that misses %q, although that command had completed before the read began.", s.node, write.text)
-		}
-	}
+	o.checkReads(s)
+	o.checkConfiguration(s)
 }
 
 func (o *oracle) addFault(s *step) {
@@ -186,7 +187,7 @@ func (o *oracle) addFault(s *step) {
 	case protocol.Panic:
 		o.add(p, "%s panicked.", s.node)
 	case protocol.Exit:
-		o.add(p, "%s tried to exit the process.", s.node)
+		o.add(p, "%s stopped with a fatal error.", s.node)
 	case protocol.Deadlock:
 		p.kind = Deadlock
 		o.add(p, "%s deadlocked.", s.node)

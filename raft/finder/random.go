@@ -10,13 +10,15 @@ import (
 // maxInFlight is the number of messages in flight above which a random schedule drops some.
 const maxInFlight = 24
 
-// randomMoves lists the choices of a random schedule and their base weights. Compound moves reach
-// deep states quickly, whereas moves on single messages vary the order of events.
-var randomMoves = []struct {
+type randomMove struct {
 	weight   int
 	optional bool // An optional choice is off in half of the schedules, so that a frequent bug cannot hide others.
 	play     func(r *run, rng *rand.Rand, id raft.NodeID)
-}{
+}
+
+// randomMoves lists the choices of a random schedule and their base weights. Compound moves reach
+// deep states quickly, whereas moves on single messages vary the order of events.
+var randomMoves = []randomMove{
 	{4, false, func(r *run, rng *rand.Rand, id raft.NodeID) { r.elect(id, r.pickPeers(rng, id, r.all.Len()/2)...) }},
 	{2, true, func(r *run, _ *rand.Rand, id raft.NodeID) { r.fireTimer(id) }},
 	{8, false, func(r *run, rng *rand.Rand, _ raft.NodeID) { r.propose(r.pickLeader(rng), 1+rng.IntN(3)) }},
@@ -53,18 +55,38 @@ var randomMoves = []struct {
 	{2, true, func(r *run, rng *rand.Rand, _ raft.NodeID) { r.perform(Move{Do: doRead, Node: r.pickLeader(rng)}) }},
 }
 
+// extensionMoves lists the further choices for nodes that can read, transfer leadership or change membership.
+var extensionMoves = []randomMove{
+	{2, true, func(r *run, _ *rand.Rand, id raft.NodeID) { r.read(id) }},
+	{2, true, func(r *run, rng *rand.Rand, id raft.NodeID) { r.repeatRead(id, 1+rng.IntN(1+len(r.oracle.reads))) }},
+	{2, true, func(r *run, rng *rand.Rand, id raft.NodeID) { r.transfer(r.pickLeader(rng), id) }},
+	{4, true, func(r *run, rng *rand.Rand, id raft.NodeID) {
+		next := raft.NodeID(min(r.all.Len()+1, maxRandomNodes)).String()
+		voters := raft.Configuration{Voters: raft.SetOf(r.pickPeers(rng, id, 2)...).With(r.pickNode(rng))}
+		commands := []string{"leave " + id.String(), "leave " + id.String(), "join " + id.String(), "join " + next, "learner " + next, "members " + voters.String()}
+		r.reconfigure(r.pickLeader(rng), commands[rng.IntN(len(commands))])
+	}},
+}
+
+// maxRandomNodes is the number of nodes up to which a random schedule adds new ones.
+const maxRandomNodes = 6
+
 // playRandomly extends the run by about the given number of steps. Each call draws its own weights,
 // as in swarm testing.
 func (r *run) playRandomly(rng *rand.Rand, steps int) {
 	var choices []int
-	for i, m := range randomMoves {
+	moves := randomMoves
+	if s := r.search; s.canRead || s.canTransfer || s.canReconfigure {
+		moves = slices.Concat(moves, extensionMoves)
+	}
+	for i, m := range moves {
 		if !m.optional || rng.IntN(2) == 0 {
 			choices = append(choices, slices.Repeat([]int{i}, m.weight<<rng.IntN(3))...)
 		}
 	}
 	r.keepDelayed = rng.IntN(3) > 0
 	for end, attempts := len(r.steps)+steps, 0; len(r.steps) < end && attempts < 4*steps && r.isActive(); attempts++ {
-		randomMoves[choices[rng.IntN(len(choices))]].play(r, rng, r.pickNode(rng))
+		moves[choices[rng.IntN(len(choices))]].play(r, rng, r.pickNode(rng))
 		for range len(r.inFlight) - maxInFlight {
 			r.performOnAny(doDrop, rng)
 		}

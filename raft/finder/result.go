@@ -49,22 +49,24 @@ type Kind string
 
 // These are the kinds of finding.
 const (
-	TwoLeaders      Kind = "twoLeaders"      // Two nodes were leaders in one term.
-	DivergentApply  Kind = "divergentApply"  // Different commands were applied at one index.
-	LostCommit      Kind = "lostCommit"      // A leader accepted a new command at the index of a committed one.
-	NotLinearizable Kind = "notLinearizable" // Clients received responses that are not linearizable.
-	WrongIndex      Kind = "wrongIndex"      // A command was applied at another index than the one at which it was accepted.
-	ApplyOrder      Kind = "applyOrder"      // A node skipped an index or went back to an earlier one.
-	StaleSnapshot   Kind = "staleSnapshot"   // A snapshot took a state machine backward.
-	WrongSnapshot   Kind = "wrongSnapshot"   // The contents of a snapshot do not belong to its index.
-	TermDecreased   Kind = "termDecreased"   // A node's term decreased, for example in a crash.
-	DoubleVote      Kind = "doubleVote"      // A node voted for two candidates in one term.
-	Panic           Kind = "panic"           // A node panicked or tried to exit.
-	Deadlock        Kind = "deadlock"        // A node waits for a lock forever.
-	BusyLoop        Kind = "busyLoop"        // A node never becomes idle.
-	NoLeader        Kind = "noLeader"        // A connected majority elects no leader.
-	NoCommit        Kind = "noCommit"        // A connected majority does not apply a new command.
-	SlowProgress    Kind = "slowProgress"    // An election or a commit exceeds its time limit.
+	TwoLeaders         Kind = "twoLeaders"         // Two nodes were leaders in one term.
+	DivergentApply     Kind = "divergentApply"     // Different commands were applied at one index.
+	LostCommit         Kind = "lostCommit"         // A leader accepted a new command at the index of a committed one.
+	NotLinearizable    Kind = "notLinearizable"    // Clients received responses that are not linearizable.
+	WrongIndex         Kind = "wrongIndex"         // A command was applied at another index than the one at which it was accepted.
+	ApplyOrder         Kind = "applyOrder"         // A node skipped an index or went back to an earlier one.
+	StaleSnapshot      Kind = "staleSnapshot"      // A snapshot took a state machine backward.
+	WrongSnapshot      Kind = "wrongSnapshot"      // The contents of a snapshot do not belong to its index.
+	TermDecreased      Kind = "termDecreased"      // A node's term decreased, for example in a crash.
+	DoubleVote         Kind = "doubleVote"         // A node voted for two candidates in one term.
+	WrongConfiguration Kind = "wrongConfiguration" // Two nodes with the same applied log have different voters.
+	DisruptiveTransfer Kind = "disruptiveTransfer" // A TimeoutNow starts a needless or hopeless election.
+	Panic              Kind = "panic"              // A node panicked or had a fatal error.
+	Deadlock           Kind = "deadlock"           // A node waits for a lock forever.
+	BusyLoop           Kind = "busyLoop"           // A node never becomes idle.
+	NoLeader           Kind = "noLeader"           // A connected majority elects no leader.
+	NoCommit           Kind = "noCommit"           // A connected majority does not apply a new command.
+	SlowProgress       Kind = "slowProgress"       // An election or a commit exceeds its time limit.
 )
 
 // Cause identifies the likely mistake behind a finding. If a rule in [raft.RuleList] forbids the
@@ -83,6 +85,9 @@ const (
 	AppliesCommitted Cause = "appliesCommitted" // A node does not commit or apply an entry that a majority stores.
 	BlocksWithLock   Cause = "blocksWithLock"   // A goroutine is blocked while it holds a lock.
 	LongTimeout      Cause = "longTimeout"      // A timer is set to minutes or more.
+
+	FreshConfirmation    Cause = "freshConfirmation"    // A read was confirmed by a message that is older than the read.
+	ConfigurationFromLog Cause = "configurationFromLog" // A node's configuration did not follow its log and snapshot.
 )
 
 // Finding is one bug, with a short run that shows it.

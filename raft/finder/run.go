@@ -29,8 +29,11 @@ type Move struct {
 	// Amount is the duration of a tick in milliseconds, or the number of applied entries that a
 	// snapshot leaves in the log. The search always uses 0 for a snapshot, because the lab host
 	// ignores a snapshot that leaves applied entries in the log.
-	Amount  int64      `json:"amount,omitempty"`
-	Message MessageRef `json:"message,omitzero"`
+	// For a repeated read, Amount is the position of the original among the run's reads, counting from 1.
+	Amount  int64       `json:"amount,omitempty"`
+	Message MessageRef  `json:"message,omitzero"`
+	To      raft.NodeID `json:"to,omitempty"`      // To is the target of a leadership transfer.
+	Command string      `json:"command,omitempty"` // Command is a membership change, such as "leave N-3".
 }
 
 // MessageRef identifies a message by the move that created it.
@@ -43,17 +46,20 @@ type MessageRef struct {
 
 // These are the values of [Move.Do]. They are stored in saved findings.
 const (
-	doTimer     = "timer" // doTimer fires a leader's heartbeat timer, or another node's election timer.
-	doTick      = "tick"
-	doPropose   = "propose"
-	doRead      = "read"
-	doDeliver   = "deliver"
-	doDrop      = "drop"
-	doDuplicate = "duplicate"
-	doCrash     = "crash"
-	doRestart   = "restart"
-	doSnapshot  = "snapshot"
-	doHeal      = "heal" // doHeal stands for a whole liveness check, during which Move.Node, if set, is unreachable.
+	doTimer       = "timer" // doTimer fires a leader's heartbeat timer, or another node's election timer.
+	doTick        = "tick"
+	doPropose     = "propose"
+	doRead        = "read"
+	doRepeatRead  = "repeatRead"
+	doReconfigure = "reconfigure"
+	doTransfer    = "transfer"
+	doDeliver     = "deliver"
+	doDrop        = "drop"
+	doDuplicate   = "duplicate"
+	doCrash       = "crash"
+	doRestart     = "restart"
+	doSnapshot    = "snapshot"
+	doHeal        = "heal" // doHeal stands for a whole liveness check, during which Move.Node, if set, is unreachable.
 )
 
 // message is a message that a node has sent.
@@ -96,6 +102,9 @@ type run struct {
 	all, up raft.NodeSet
 	replies [raft.MaxNodes + 1]*protocol.Reply // replies holds each node's latest reply.
 
+	isReconfigured bool         // isReconfigured is true once a leader has been asked for a membership change.
+	removed        raft.NodeSet // removed holds the nodes whose removal a leader has accepted.
+
 	steps    []step
 	inFlight []message // inFlight is in the order of sending.
 	lastID   trace.MessageID
@@ -120,6 +129,7 @@ type run struct {
 func newRun(s *search, cluster *sim.Cluster, apply func(sim.Action) error) *run {
 	all := raft.FirstNodes(cluster.Config().Nodes)
 	r := &run{search: s, cluster: cluster, apply: apply, all: all, up: all, ignoresTimeBudget: !s.isCalibrated, oracle: newOracle(s.restoresSnapshots)}
+	r.oracle.hasLease = s.hasLease
 	for _, id := range all.IDs() {
 		r.replies[id] = cluster.Observe(id).Reply
 	}
@@ -175,8 +185,15 @@ func (r *run) perform(m Move) {
 		// Each command writes its own key, so that no command hides the loss of another.
 		r.commands++
 		a.Do, a.Command = sim.Request, fmt.Sprintf("set k%d %[1]d", r.commands)
-	case m.Do == doRead && r.search.canRead && r.isLeader(m.Node) && r.oracle.acknowledged.index > 0:
-		a.Do, a.Command = sim.Request, "get "+r.oracle.acknowledged.key
+	case m.Do == doRead || m.Do == doRepeatRead:
+		var ok bool
+		if a, ok = r.readAction(m); !ok {
+			return
+		}
+	case m.Do == doReconfigure && r.isLeader(m.Node) && r.mayReconfigure(m.Node, m.Command):
+		a.Do, a.Command = sim.Request, m.Command
+	case m.Do == doTransfer && r.search.canTransfer && r.isLeader(m.Node):
+		a.Do, a.To = sim.Transfer, m.To
 	case m.Do == doCrash && features.Persistence:
 		a.Do = sim.Crash
 	case m.Do == doRestart:
@@ -219,7 +236,7 @@ func (r *run) execute(s step) {
 		}
 	})
 	r.search.result.Steps++
-	if err := r.apply(s.action); err != nil {
+	if err := r.apply(s.action.Normalize()); err != nil {
 		if errors.As(err, new(*sim.NodeError)) {
 			r.err = err
 		}
@@ -231,10 +248,13 @@ func (r *run) execute(s step) {
 		r.up = r.up.Without(s.Node)
 	case doRestart:
 		r.up = r.up.With(s.Node)
+	case doReconfigure:
+		r.trackMembers(&s)
 	}
 	if s.node != raft.None && s.Do != doCrash { // A restart is compared with the state before the crash.
 		r.replies[s.node] = s.after
 		r.oracle.observe(&s)
+		r.checkTransfer(&s)
 	}
 	r.steps = append(r.steps, s)
 	r.collectMessages(&s)

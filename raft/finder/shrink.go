@@ -130,7 +130,7 @@ func (k *shrinker) removeGroups() {
 	k.removeIdle()
 	k.replaceTicks()
 	k.removeIdle()
-	for _, do := range []string{doDrop, doDuplicate, doSnapshot, doCrash, doRead, doTick} {
+	for _, do := range []string{doDrop, doDuplicate, doSnapshot, doCrash, doRead, doReconfigure, doTransfer, doTick} {
 		k.tryWithout(func(m Move) bool { return m.Do == do })
 	}
 	for _, id := range k.run.all.IDs() {

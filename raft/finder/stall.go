@@ -48,7 +48,7 @@ func (c *livenessCheck) reportStall() {
 	case !c.isStuck():
 		p.severity = Warning
 		c.oracle.add(p, "The nodes exchanged thousands of messages, but did not all apply a new command.")
-	case e.lagging != c.connected:
+	case e.lagging != c.members(c.connected):
 		c.oracle.add(p, "%s did not catch up %s, although the network was reliable.", e.lagging, wait)
 	case c.proposedAt > 0 && c.search.result.Features.Replication:
 		c.oracle.add(p, "No node applied a new command %s, although a majority was connected.", wait)
@@ -215,7 +215,7 @@ func (c *livenessCheck) blameCommit(e *stall) diagnosis {
 		if request := c.cause(s); request == nil || !carries(request) || !valueOf(v.OK) || !c.isLeader(s.node) {
 			continue
 		}
-		if acknowledged = acknowledged.With(s.Message.From); 2*(acknowledged.Len()+1) > c.all.Len() {
+		if acknowledged = acknowledged.With(s.Message.From); 2*(acknowledged.Len()+1) > c.all.Len() && !c.isReconfigured {
 			return blameCause(s, AppliesCommitted, "learned that a majority stores index %d from its own term, but never applied it.", c.termIndex)
 		}
 	}

@@ -18,7 +18,7 @@ type targetedSchedule struct {
 
 // part is a set of flags for the parts of Raft that a schedule needs, and for the special treatment
 // that it gets.
-type part uint8
+type part uint16
 
 const (
 	elections part = 1 << iota
@@ -26,6 +26,9 @@ const (
 	persistence
 	snapshots
 	reads
+	forwarding // forwarding marks a schedule that sends reads to followers.
+	membership
+	transfers
 	delays   // delays marks a schedule that looks for a race, so the nodes may delay their goroutines.
 	longLogs // longLogs marks an expensive schedule, which runs last and has no random continuation.
 )

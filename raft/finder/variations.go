@@ -51,6 +51,17 @@ func (r *run) insertionsAfter(s *step, hasApplied bool, add func(weight int, ins
 	if features.Replication && isLeader(s.after) && s.Do != doPropose {
 		add(3, func(r *run) { r.propose(id, 1) })
 	}
+	if len(r.oracle.reads) > 0 {
+		add(3, func(r *run) { r.read(id) })
+		add(3, func(r *run) { r.repeatRead(id, 1) })
+	}
+	peer := r.all.Without(id).Next(raft.None)
+	if r.search.canTransfer && isLeader(s.after) {
+		add(5, func(r *run) { r.transfer(id, peer) })
+	}
+	if r.isReconfigured && isLeader(s.after) {
+		add(3, func(r *run) { r.reconfigure(id, "leave "+peer.String()) })
+	}
 	if len(s.after.Messages) > 0 { // The step's messages arrive twice, with the copies at once or at the end.
 		duplicate := func(r *run) { r.performOnAll(doDuplicate, func(m message) bool { return m.ref.Origin == s.ID }) }
 		add(4, duplicate)

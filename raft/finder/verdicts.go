@@ -23,6 +23,12 @@ var ruleCauses = map[string][]raft.RuleID{
 	commitsOwnTerm: {raft.RuleCommitsOwnTermOnly},
 	keepsVote:      {raft.RulePersistsTerm, raft.RulePersistsVote},
 	keepsLog:       {raft.RulePersistsLog},
+	readsLatest:    {raft.RuleConfirmsReads, raft.RuleReadsAfterTermCommit},
+	changesMembers: {raft.RuleNeedsBothMajorities, raft.RuleJointConsensus},
+	changesOnce:    {raft.RuleOneChangeAtATime},
+	commitsFirst:   {raft.RuleCommitsBeforeConfigChange},
+	handsOver:      {raft.RuleTransferCatchUp, raft.RuleLeaseEndsWithTransfer},
+	lateTransfers:  {raft.RuleIgnoresOldTimeoutNow},
 	lateSnapshots:  {raft.RuleIgnoresOldSnapshots, raft.RuleSnapshotKeepsSuffix},
 }
 
@@ -112,7 +118,8 @@ func (s *search) mayBreak(f *Finding, e *evidence) bool {
 	})
 }
 
-var partOfMove = map[string]part{doPropose: replication, doHeal: replication, doCrash: persistence, doSnapshot: snapshots, doRead: reads}
+var partOfMove = map[string]part{doPropose: replication, doHeal: replication, doCrash: persistence, doSnapshot: snapshots, doRead: reads | forwarding,
+	doReconfigure: membership, doTransfer: transfers}
 
 // judgeRules lists each rule as passed or as not checked, unless a finding shows that it is broken.
 func (s *search) judgeRules() {
@@ -141,6 +148,10 @@ func (s *search) judgeRules() {
 // public returns the most advanced part in p.
 func (p part) public() Part {
 	switch {
+	case p&membership != 0:
+		return PartMembership
+	case p&transfers != 0:
+		return PartTransfer
 	case p&reads != 0:
 		return PartReads
 	case p&snapshots != 0:

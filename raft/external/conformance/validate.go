@@ -13,7 +13,7 @@ import (
 // These are the values that the protocol defines for its enumerated fields.
 var (
 	capabilities = []protocol.Capability{protocol.CanRestart, protocol.CanSnapshot, protocol.CanRead, protocol.CanTransfer,
-		protocol.CanReconfigure, protocol.CanTick, protocol.CanHandleLoss}
+		protocol.CanReconfigure, protocol.CanTick, protocol.CanHandleLoss, protocol.CanForwardReads}
 	roles     = []string{"follower", "preCandidate", "candidate", "leader", "notLeader"}
 	viewTypes = []string{"RequestVote", "RequestVoteReply", "PreVote", "PreVoteReply", "AppendEntries", "AppendEntriesReply",
 		"InstallSnapshot", "InstallSnapshotReply", "TimeoutNow"}

@@ -142,7 +142,7 @@ func (n *node) start(req *protocol.Request) error {
 	n.id, n.disk = uint64(req.ID), newDisk(req.Peers)
 	n.reply.Version, n.reply.Name = protocol.Version, Name
 	n.reply.Capabilities = []protocol.Capability{
-		protocol.CanRestart, protocol.CanRead, protocol.CanSnapshot, protocol.CanTransfer, protocol.CanReconfigure,
+		protocol.CanRestart, protocol.CanRead, protocol.CanForwardReads, protocol.CanSnapshot, protocol.CanTransfer, protocol.CanReconfigure,
 	}
 	return n.boot()
 }

@@ -65,6 +65,9 @@ func New(o Options) protocol.Node {
 		if !o.Opaque {
 			o.Capabilities = append(o.Capabilities, protocol.CanRead, protocol.CanTransfer, protocol.CanReconfigure)
 		}
+		if !o.Opaque && r.FollowerReads {
+			o.Capabilities = append(o.Capabilities, protocol.CanForwardReads)
+		}
 	}
 	return &node{options: o}
 }
@@ -135,10 +138,11 @@ func (n *node) dispatch(request *protocol.Request, reply *protocol.Reply) error 
 	case protocol.HeartbeatTimeout:
 		n.step(engine.Input{Kind: engine.HeartbeatTimeout}, "", reply)
 	case protocol.Propose:
-		n.propose(commandPrefix+request.Command, reply)
+		n.propose(commandPrefix+request.Command, 0, reply)
 	case protocol.Reconfigure:
 		target := raft.Configuration{Voters: nodeSet(request.Configuration.Voters), Learners: nodeSet(request.Configuration.Learners)}
-		n.propose("members "+target.String(), reply)
+		log := n.raft.Observe().Log // Each change needs its own ID, or the Raft node would take it for a retry.
+		n.propose("members "+target.String(), raft.NewRequestID(raft.Client+1, uint32(log.LastIndex()+1)), reply)
 	case protocol.Read:
 		n.readIDs = append(n.readIDs, request.ReadID)
 		n.submit("get x", raft.RequestID(len(n.readIDs)), reply)
@@ -163,9 +167,9 @@ func (n *node) dispatch(request *protocol.Request, reply *protocol.Reply) error 
 	return nil
 }
 
-func (n *node) propose(command string, reply *protocol.Reply) {
+func (n *node) propose(command string, serial raft.RequestID, reply *protocol.Reply) {
 	before := n.raft.Observe().Log
-	n.submit(command, 0, reply)
+	n.submit(command, serial, reply)
 	if after := n.raft.Observe(); after.Log.LastIndex() > before.LastIndex() {
 		reply.Accepted = &protocol.Position{Index: uint64(before.LastIndex() + 1), Term: uint64(after.CurrentTerm)}
 	}
@@ -220,7 +224,7 @@ func (n *node) step(in engine.Input, snapshot string, reply *protocol.Reply) {
 		switch m := &out.Messages[i]; {
 		case m.Type != raft.ClientReply:
 			reply.Messages = append(reply.Messages, n.encode(m))
-		case m.Serial != 0 && m.Status == raft.Result:
+		case m.Serial != 0 && m.Serial.Client() == raft.Client && m.Status == raft.Result:
 			reply.Reads = append(reply.Reads, protocol.ReadIndex{ID: n.readIDs[m.Serial-1], Index: uint64(after.LastApplied)})
 		}
 	}

@@ -51,13 +51,14 @@ type Capability string
 
 // These are the capabilities that a node can declare in its reply to [Start].
 const (
-	CanRestart     Capability = "restart"     // The node handles Crash and Restart.
-	CanTick        Capability = "tick"        // The node has timers of its own and handles Tick.
-	CanHandleLoss  Capability = "lost"        // The node handles Lost, as an RPC library does by returning an error.
-	CanRead        Capability = "read"        // The node handles Read. Otherwise the simulator proposes reads as commands.
-	CanSnapshot    Capability = "snapshot"    // The node handles TakeSnapshot.
-	CanTransfer    Capability = "transfer"    // The node handles Transfer.
-	CanReconfigure Capability = "reconfigure" // The node handles Reconfigure.
+	CanRestart      Capability = "restart"     // The node handles Crash and Restart.
+	CanTick         Capability = "tick"        // The node has timers of its own and handles Tick.
+	CanHandleLoss   Capability = "lost"        // The node handles Lost, as an RPC library does by returning an error.
+	CanRead         Capability = "read"        // The node handles Read. Otherwise the simulator proposes reads as commands.
+	CanForwardReads Capability = "forwardRead" // The node also handles Read when it is not the leader.
+	CanSnapshot     Capability = "snapshot"    // The node handles TakeSnapshot.
+	CanTransfer     Capability = "transfer"    // The node handles Transfer.
+	CanReconfigure  Capability = "reconfigure" // The node handles Reconfigure.
 )
 
 // Request is one input to a node. Op determines which other fields are set.
@@ -255,7 +256,7 @@ type FaultKind string
 // These are the kinds of fault.
 const (
 	Panic    FaultKind = "panic"    // The code panicked.
-	Exit     FaultKind = "exit"     // The code tried to end the process.
+	Exit     FaultKind = "exit"     // The code tried to end the process, or returned an error that its caller must treat as fatal.
 	Deadlock FaultKind = "deadlock" // The code waits for a lock that will never be released.
 	BusyLoop FaultKind = "busyLoop" // The code runs without ever becoming idle.
 )

@@ -1,0 +1,139 @@
+package finder
+
+import (
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/external"
+	"raftplay/raft/external/protocol"
+)
+
+// configurationOf returns the configuration that a node reports, which is empty if it reports none.
+func configurationOf(reply *protocol.Reply) raft.Configuration {
+	return external.ToConfiguration(reply.State.Configuration)
+}
+
+// calibrateMembership decides whether the search changes the membership. It has to know each node's
+// configuration in order to tell which nodes are a majority.
+func (s *search) calibrateMembership(r *run) {
+	if !s.impl.Can(protocol.CanReconfigure) {
+		return
+	}
+	if s.canReconfigure = configurationOf(r.replies[n1]).Voters == r.all; !s.canReconfigure {
+		s.skip(PartMembership, "Membership changes", "the nodes do not report their voters in state.configuration")
+	}
+}
+
+// mayReconfigure reports whether a leader may be asked for the change that command names. A removed node never
+// returns, because some libraries forbid the reuse of an ID.
+func (r *run) mayReconfigure(leader raft.NodeID, command string) bool {
+	current := configurationOf(r.replies[leader])
+	target, problem, ok := current.MembershipTarget(command)
+	return r.search.canReconfigure && ok && problem == "" && current.Voters != 0 && target != current && (target.Members()&^current.Members())&r.removed == 0
+}
+
+// trackMembers records the nodes that the membership change s has started or is going to remove.
+func (r *run) trackMembers(s *step) {
+	for _, id := range (raft.NodesAddedBy(s.Command) &^ r.all).IDs() {
+		r.all, r.up, r.replies[id] = r.all.With(id), r.up.With(id), r.cluster.Observe(id).Reply
+	}
+	if r.isReconfigured = true; s.after != nil && s.after.Accepted != nil {
+		r.removed |= configurationOf(s.before).Members() &^ external.ToConfiguration(s.request.Configuration).Members()
+	}
+}
+
+// members returns those of the nodes that the latest leader among them has to keep up to date, or all of them
+// if none is a leader.
+func (r *run) members(nodes raft.NodeSet) raft.NodeSet {
+	if !r.isReconfigured {
+		return nodes
+	}
+	members, term := nodes, uint64(0)
+	for _, id := range nodes.IDs() {
+		if r.isLeader(id) && r.term(id) > term {
+			members, term = nodes&configurationOf(r.replies[id]).Members().With(id), r.term(id)
+		}
+	}
+	return members &^ r.awaitingSnapshot()
+}
+
+// awaitingSnapshot returns the new nodes that may need a snapshot from before they joined. Some libraries refuse
+// such a snapshot and rely on the service to take a newer one, which the liveness check does not do.
+func (r *run) awaitingSnapshot() (nodes raft.NodeSet) {
+	for _, id := range (r.all &^ raft.FirstNodes(r.cluster.Config().Nodes)).IDs() {
+		if len(r.oracle.snapshots) > 0 && r.oracle.nodes[id].applied == 0 {
+			nodes = nodes.With(id)
+		}
+	}
+	return nodes
+}
+
+// mustProgress reports whether every correct implementation would make progress from this state with the
+// connected nodes. After a membership change, the nodes that consider themselves voters must be a quorum in each
+// of their configurations. Other nodes do not count, because they may have the best log and yet never campaign.
+func (r *run) mustProgress(connected raft.NodeSet) bool {
+	leader := r.currentLeader(connected)
+	if !r.search.canTick && leader != raft.None &&
+		slices.ContainsFunc(r.steps, func(s step) bool { return s.Do == doTransfer && s.node == leader && termOf(s.before) == r.term(leader) }) {
+		return false // The leader may need a clock to abandon the transfer.
+	}
+	var voters raft.NodeSet
+	for _, id := range (connected &^ r.awaitingSnapshot()).IDs() {
+		if configurationOf(r.replies[id]).AllVoters().Has(id) {
+			voters = voters.With(id)
+		}
+	}
+	return !r.isReconfigured || voters != 0 &&
+		!slices.ContainsFunc(voters.IDs(), func(id raft.NodeID) bool { return !configurationOf(r.replies[id]).IsQuorum(voters) })
+}
+
+// checkConfiguration compares the voters of nodes that have applied their whole logs through the same index. Those
+// agree whether an entry takes effect when it is appended or when it is applied.
+func (o *oracle) checkConfiguration(s *step) {
+	c, index := configurationOf(s.after), o.nodes[s.node].applied
+	if last, isKnown := lastIndexOf(s.after); !isKnown || index == 0 || index != last || !c.AllVoters().Has(s.node) {
+		return
+	}
+	c.Learners = 0 // A leader may list the nodes that it is bringing up to date.
+	if first, found := o.configurations[index]; !found {
+		o.configurations[index] = usedConfiguration{observation{s.node, s.ID}, c}
+	} else if first.Configuration != c {
+		o.add(warning(WrongConfiguration, s, first.step), "At index %d, %s has the voters %s, but %s had the voters %s.",
+			index, s.node, describeVoters(c), first.node, describeVoters(first.Configuration))
+	}
+}
+
+// usedConfiguration records the first time that a node reported its configuration at an index.
+type usedConfiguration struct {
+	observation
+	raft.Configuration
+}
+
+// lastIndexOf returns the last index of the log that a node reports, if it reports one.
+func lastIndexOf(reply *protocol.Reply) (index uint64, isKnown bool) {
+	log := valueOf(reply.State.Log)
+	return log.Snapshot.Index + uint64(len(log.Entries)), reply.State.Log != nil
+}
+
+func describeVoters(c raft.Configuration) string {
+	if c.Old != 0 {
+		return "{" + c.Old.String() + "} jointly with {" + c.Voters.String() + "}"
+	}
+	return "{" + c.Voters.String() + "}"
+}
+
+// checkTransfer looks for a TimeoutNow that starts a needless or hopeless election (diss. §3.10). That is only a
+// warning, because an election is always safe.
+func (r *run) checkTransfer(s *step) {
+	if term := termOf(s.before); s.Do == doDeliver && s.Message.Type == "TimeoutNow" && s.message.term < term && termOf(s.after) > term {
+		r.oracle.add(warning(DisruptiveTransfer, s, 0), "%s started an election because of a TimeoutNow from an earlier term.", s.node)
+	}
+	for i := range s.after.Messages {
+		if m := &s.after.Messages[i]; view(m).Type == "TimeoutNow" && isLeader(s.after) && r.all.Has(raft.NodeID(m.To)) {
+			target := r.replies[m.To]
+			if last, isKnown := lastIndexOf(target); isKnown && last < r.oracle.nodes[s.node].applied && termOf(target) <= termOf(s.after) {
+				r.oracle.add(warning(DisruptiveTransfer, s, 0), "%s sent TimeoutNow to %s, which lacks committed entries.", s.node, raft.NodeID(m.To))
+			}
+		}
+	}
+}
