@@ -184,7 +184,7 @@ type phase struct {
 
 // newSearch starts a node to learn its capabilities. The caller must close the search's implementation.
 func newSearch(ctx context.Context, opts Options) (*search, error) {
-	s := &search{ctx: ctx, opts: opts, began: time.Now(), examined: map[string]bool{}, shrunk: map[Kind]int{}}
+	s := &search{ctx: ctx, opts: opts, began: time.Now(), examined: map[string]bool{}, shrunk: map[Kind]int{}, effects: map[effect]int{}}
 	impl, err := s.open()
 	if err != nil {
 		return nil, err
@@ -331,7 +331,6 @@ func (s *search) applicableSchedules() []targetedSchedule {
 // runTargeted plays each targeted schedule once.
 func (s *search) runTargeted() {
 	schedules, played := s.applicableSchedules(), 0
-	s.effects = map[effect]int{}
 	for i, t := range schedules {
 		s.reportCount(Targeted, played, len(schedules))
 		if e := s.evidenceFor(t); !s.hasBudget() {
