@@ -148,7 +148,7 @@ func (s *search) resumeAfter(c change, r *run) {
 }
 
 // blamePause blames the step in which a goroutine resumed under another term or role, if p does not recur without
-// the pause. Otherwise it returns d, which it also prefers if d gives a cause for that step or a later one of that node.
+// the pause. Otherwise it returns d, which it also prefers if d gives a cause for that step.
 func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
 	steps, schedule := r.stepsBefore(p), r.schedule(p)
 	isPaused := func(s step) bool { return s.node == n1 && s.Do != doCrash && len(s.after.Paused) > 0 }
@@ -163,7 +163,7 @@ func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
 	resumed := &steps[first+i]
 	then, now := steps[first].after, resumed.before
 	if resumed.Do != doTick || then.State.Term == nil || now.State.Term == nil || termOf(then) == termOf(now) && isLeader(then) == isLeader(now) ||
-		d.cause != "" && d.step >= resumed.ID && steps[d.step-1].node == n1 {
+		d.cause != "" && d.step == resumed.ID {
 		return d
 	}
 	control := r.search.start(schedule.Nodes, uint64(uint32(schedule.Seed)))

@@ -34,6 +34,9 @@ var ruleCauses = map[string][]raft.RuleID{
 
 // ruleBrokenBy returns the name of the rule that a cause shows to be broken, or "" if there is none.
 func ruleBrokenBy(cause Cause) string {
+	if cause == RechecksState {
+		return rechecksState
+	}
 	for name, rules := range ruleCauses {
 		if slices.ContainsFunc(rules, func(rule raft.RuleID) bool { return ruleCause(rule) == cause }) {
 			return name

@@ -123,7 +123,7 @@ func (s *instance) reportDelays() (paused []protocol.Pause) {
 			_, function, _ := strings.Cut(stack[len(stack)-1], " ")
 			p = protocol.Pause{Goroutine: "the goroutine in " + function, Where: d.when + " at " + line}
 			if d.task.creator != 0 {
-				p.Goroutine = "a new goroutine of " + function
+				p.Goroutine = "the goroutine started by " + function
 			}
 		}
 		if !slices.Contains(paused, p) {
