@@ -177,7 +177,13 @@ func (r *run) replicate(leader raft.NodeID, followers ...raft.NodeID) {
 func (r *run) commit(count int, leader raft.NodeID, followers ...raft.NodeID) {
 	r.propose(leader, count)
 	r.replicate(leader, followers...)
-	r.expect(r.oracle.nodes[leader].applied >= r.oracle.lastAccepted || !r.isMajority(followers), "%s did not commit a command", leader)
+	isDone := func() bool {
+		return r.oracle.nodes[leader].applied >= r.oracle.lastAccepted || !r.isMajority(followers)
+	}
+	if !isDone() { // Some leaders need several heartbeats to repair a log.
+		r.replicate(leader, followers...)
+	}
+	r.expect(isDone(), "%s did not commit a command", leader)
 }
 
 // electAndCommit elects a leader, which then commits count commands on the nodes that elected it.

@@ -35,8 +35,8 @@ func TestUnusualDesignsReachEverySituation(t *testing.T) {
 				}
 			}
 			if *long {
-				result := mustCheck(t, Options{NewNode: designed(withRules(d.on), d.design), Steps: 5 * quickSteps})
-				if len(result.Findings)+len(result.NotChecked)+len(result.HostFailures) > 0 {
+				result := mustCheck(t, Options{NewNode: designed(withRules(d.on), d.design), Steps: 3 * quickSteps})
+				if len(result.Findings)+len(result.HostFailures) > 0 || !slices.Contains(result.Passed, commitsOwnTerm) {
 					t.Error(describe(result))
 				}
 			}

@@ -75,7 +75,8 @@ func TestRuleDoesNotPassIfAnotherBugEndsItsSchedules(t *testing.T) {
 			s.playTargeted(schedule, 0)
 		}
 	}
-	if s.judgeRules(); slices.Contains(s.result.Passed, appendsOnly) || !slices.ContainsFunc(s.result.NotChecked, func(o Omission) bool { return o.What == appendsOnly }) {
+	s.judgeRules()
+	if slices.Contains(s.result.Passed, appendsOnly) || !slices.ContainsFunc(s.result.NotChecked, func(o Omission) bool { return o.What == appendsOnly }) {
 		t.Error(s.result.Passed, describe(&s.result))
 	}
 }
