@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -187,12 +188,14 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 	if dir, err := filepath.Abs(run.Subject); err == nil && isBuilt && strings.Trim(run.Subject, `./\`) == "" {
 		run.Subject = filepath.Base(dir) // A path such as "." does not tell the reader what was checked.
 	}
+	var source fs.FS
 	if isBuilt {
 		setActivity("Building your code")
 		layout, err := lab.Detect(selected.labDir)
 		if err != nil {
 			return nil, err
 		}
+		source = os.DirFS(layout.RaftDir)
 		found := "a Raft lab"
 		course, run.Lab, run.TinyKV = finder.MIT, !layout.TinyKV, layout.TinyKV
 		if layout.TinyKV {
@@ -222,7 +225,7 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 		}
 	}
 	options := finder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed, Course: course, CommitLimit: o.commitLimit,
-		Required: o.required,
+		Required: o.required, Source: source,
 		OnProgress: func(p finder.Progress) {
 			printer.Update(p)
 			setActivity(strings.TrimSuffix(fmt.Sprintf("%s: %s", p.Phase, p.Detail), ": "))

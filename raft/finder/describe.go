@@ -12,13 +12,14 @@ import (
 // step.
 func (r *run) describeSteps(p *problem) (described []Step) {
 	steps := r.stepsBefore(p)
+	normalized := newHistory(steps, r.all).steps
 	for i := 0; i < len(steps); i++ {
 		first := &steps[i]
 		for first.isPlainProposal() && i+1 < len(steps) && steps[i+1].isPlainProposal() && steps[i+1].Node == first.Node {
 			i++
 		}
 		s := &steps[i]
-		text := describeStep(s) + describePauses(s)
+		text := describeStep(&normalized[i]) + describePauses(s)
 		if s != first {
 			text = fmt.Sprintf("%s accepts %d commands, at indexes %d to %d.", s.Node, s.ID-first.ID+1, first.after.Accepted.Index, s.after.Accepted.Index)
 		}

@@ -4,18 +4,20 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftplay/raft"
 	"raftplay/raft/external/protocol"
 )
 
 // diagnosis is the likely mistake behind a problem. It only explains a problem that the oracle has
-// already found, so it may rely on the views of messages and on inferred state.
+// already found, so it may rely on the views of messages and on inferred state. The zero value means
+// that the mistake is unknown.
 type diagnosis struct {
 	step  int
 	cause Cause
 	text  string
+	// sender is the step that sent the message from which the faulty step took a bad value, or nil.
+	sender *step
 }
 
 // blame diagnoses that the node broke a rule in step s.
@@ -27,22 +29,180 @@ func blame(s *step, rule raft.RuleID, format string, args ...any) diagnosis {
 func ruleCause(rule raft.RuleID) Cause { return Cause(rule.String()) }
 
 func blameCause(s *step, cause Cause, format string, args ...any) diagnosis {
-	return diagnosis{s.ID, cause, s.node.String() + " " + fmt.Sprintf(format, args...)}
+	return diagnosis{step: s.ID, cause: cause, text: s.node.String() + " " + fmt.Sprintf(format, args...)}
 }
 
-// relatedCauses lists groups of causes that are hard to tell apart. One bug can be diagnosed as
-// several causes in a group.
-var relatedCauses = [][]Cause{
-	{ruleCause(raft.RuleVotesOncePerTerm), ruleCause(raft.RuleKeepsVoteOnStepDown)},
-	{ruleCause(raft.RuleVotesOncePerTerm), ruleCause(raft.RulePersistsVote)},
-	{ruleCause(raft.RuleVoteComparesLogs), ruleCause(raft.RuleVoteComparesTerms)},
-	{ruleCause(raft.RuleElectionNeedsMajority), ruleCause(raft.RuleCountsCurrentVotesOnly), ruleCause(raft.RuleCountsVotersOnce)},
-	{ruleCause(raft.RuleTruncatesConflicts), ruleCause(raft.RuleTruncatesTail)},
-	{
-		ruleCause(raft.RuleCommitNeedsMajority), ruleCause(raft.RuleAppliesCommittedOnly), ruleCause(raft.RuleMatchIndexFromRequest),
-		ruleCause(raft.RuleReportsMatchedOnly), ruleCause(raft.RuleCountsCurrentAcksOnly), ruleCause(raft.RuleCommitsOwnTermOnly),
-	},
-	{ruleCause(raft.RuleIgnoresOldSnapshots), AppliesInOrder},
+// history is the steps that lead to a problem, with their messages in the conventions of Figure 2.
+type history struct {
+	steps []step
+	nodes raft.NodeSet
+	shift uint64 // shift is 1 if the implementation's first entry has the index 0, and 0 otherwise.
+	// isMisread is true if the logs that the nodes show contradict the indexes at which they accepted commands.
+	isMisread bool
+}
+
+// newHistory works out how the implementation numbers its entries, by comparing the position of a command in
+// AppendEntries with the index at which the leader accepted it. A host omits a negative index from a view.
+func newHistory(steps []step, nodes raft.NodeSet) *history {
+	h := &history{steps: slices.Clone(steps), nodes: nodes}
+	accepted, isKnown := map[string]uint64{}, false
+	locate := func(v *protocol.View) (prev uint64, ok bool) {
+		for i, e := range v.Entries {
+			if index := accepted[e.Command]; index > uint64(i) {
+				return index - uint64(i) - 1, true
+			}
+		}
+		return 0, false
+	}
+	for s := range h.inputs {
+		if s.Do == doPropose && s.after.Accepted != nil {
+			accepted[s.request.Command] = s.after.Accepted.Index
+			log := visibleState(s.after).Log
+			h.isMisread = h.isMisread || log != nil && endOf(log) < s.after.Accepted.Index
+		}
+		for i := 0; i < len(s.after.Messages) && !isKnown; i++ {
+			v := view(&s.after.Messages[i])
+			var prev uint64
+			if prev, isKnown = locate(v); isKnown && (v.PrevLogIndex == nil && prev == 0 || v.PrevLogIndex != nil && *v.PrevLogIndex+1 == prev) {
+				h.shift = 1
+			}
+		}
+	}
+	normalize := func(m protocol.Message) protocol.Message {
+		v := *view(&m)
+		if prev, ok := locate(&v); v.PrevLogIndex != nil {
+			v.PrevLogIndex = new(*v.PrevLogIndex + h.shift)
+		} else if ok {
+			v.PrevLogIndex = &prev
+		}
+		if v.LastLogIndex != nil {
+			v.LastLogIndex = new(*v.LastLogIndex + h.shift)
+		}
+		m.View = &v
+		return m
+	}
+	for i := range h.steps {
+		s := &h.steps[i]
+		if s.message.Message != nil {
+			s.message.Message = new(normalize(*s.message.Message))
+		}
+		if s.after != nil {
+			s.after = new(*s.after)
+			s.after.Messages = slices.Clone(s.after.Messages)
+			for j, m := range s.after.Messages {
+				s.after.Messages[j] = normalize(m)
+			}
+		}
+	}
+	return h
+}
+
+// inputs yields the steps in which a node processed an input and did not fail.
+func (h *history) inputs(yield func(*step) bool) {
+	for i := range h.steps {
+		if s := &h.steps[i]; s.node != raft.None && s.Do != doCrash && s.after.Fault == nil && !yield(s) {
+			return
+		}
+	}
+}
+
+// latest returns the last step of the node of s, up to and including s, that matches, or nil.
+func (h *history) latest(s *step, matches func(*step) bool) *step {
+	for i := s.ID - 1; i >= 0; i-- {
+		if e := &h.steps[i]; e.node == s.node && e.Do != doCrash && matches(e) {
+			return e
+		}
+	}
+	return nil
+}
+
+// writer returns the last step up to s that brought the node of s into a state for which holds is true, or nil.
+func (h *history) writer(s *step, holds func(*protocol.Reply) bool) *step {
+	return h.latest(s, func(e *step) bool { return !holds(e.before) })
+}
+
+// sender returns the step that sent the message that s delivers, or nil if s delivers none.
+func (h *history) sender(s *step) *step {
+	if s.Do != doDeliver {
+		return nil
+	}
+	for s = &h.steps[s.Message.Origin-1]; s.Do == doDuplicate; {
+		s = &h.steps[s.Message.Origin-1]
+	}
+	return s
+}
+
+// received returns the view of the message that s delivers, which is empty if there is none.
+func (s *step) received() *protocol.View {
+	if s.Do != doDeliver {
+		return view(nil)
+	}
+	return view(s.message.Message)
+}
+
+// termOfExchange returns the term of the request that s delivers or whose reply it delivers. It does not trust the
+// term in a reply, which some nodes leave unset or fill in before they update their own.
+func (h *history) termOfExchange(s *step) uint64 {
+	request := s.received()
+	if sender := h.sender(s); sender != nil && sender.Message.From == s.node && sender.received().Type+"Reply" == request.Type {
+		request = sender.received()
+	} else if s.isReply() {
+		return s.message.term
+	}
+	return cmp.Or(valueOf(request.Term), s.message.term)
+}
+
+// isReply reports whether s delivers a reply.
+func (s *step) isReply() bool {
+	return s.Do == doDeliver && s.message.Message != nil && (s.message.Reply || s.received().OK != nil)
+}
+
+// isStaleReply reports whether s delivers the reply to a request from an earlier term.
+func (h *history) isStaleReply(s *step) bool {
+	return s.isReply() && h.termOfExchange(s) < termOf(s.before)
+}
+
+// isMajority reports whether the nodes are a majority in the view of the node of s. After a membership change,
+// it accepts any nodes unless the node reports its configuration.
+func (h *history) isMajority(s *step, nodes raft.NodeSet) bool {
+	isEnough := func(c *protocol.Configuration) bool {
+		return c != nil && 2*len(slices.DeleteFunc(slices.Clone(c.Voters), func(id int) bool { return nodes.Has(raft.NodeID(id)) })) < len(c.Voters)
+	}
+	if c := s.after.State.Configuration; c != nil {
+		return isEnough(c) || isEnough(s.before.State.Configuration)
+	}
+	return 2*nodes.Len() > h.nodes.Len() ||
+		slices.ContainsFunc(h.steps[:s.ID], func(e step) bool { return e.request != nil && e.request.Op == protocol.Reconfigure })
+}
+
+// visibleState returns the vote, commit index, log and progress from a node's reply. For a value that
+// the node does not report, it returns the value that the node's host inferred.
+func visibleState(reply *protocol.Reply) protocol.State {
+	known, guess := reply.State, valueOf(reply.Inferred)
+	if known.Progress == nil {
+		known.Progress = guess.Progress
+	}
+	return protocol.State{
+		VotedFor:    cmp.Or(known.VotedFor, guess.VotedFor),
+		CommitIndex: cmp.Or(known.CommitIndex, guess.CommitIndex),
+		Log:         cmp.Or(known.Log, guess.Log),
+		Progress:    known.Progress,
+	}
+}
+
+// progressOf returns a leader's record of a follower, and false if the reply does not show it.
+func progressOf(reply *protocol.Reply, follower raft.NodeID) (protocol.Progress, bool) {
+	for _, p := range visibleState(reply).Progress {
+		if raft.NodeID(p.ID) == follower && isLeader(reply) {
+			return p, true
+		}
+	}
+	return protocol.Progress{}, false
+}
+
+// hasWon reports whether the node became the leader of a term in s.
+func (s *step) hasWon() bool {
+	return isLeader(s.after) && (!isLeader(s.before) || termOf(s.before) != termOf(s.after))
 }
 
 // diagnose returns the likely mistake in the steps that lead to p.
@@ -53,375 +213,123 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 	if d, ok := diagnoseExtension(steps, p); ok {
 		return d
 	}
-	var last diagnosis // last blames the step that showed the problem.
-	if !p.isLiveness() {
-		last.step = p.step
+	if len(steps) == 0 {
+		return diagnosis{}
 	}
-	switch election := findElectionMistake(steps, nodes); p.kind {
+	h := newHistory(steps, nodes)
+	last := &h.steps[len(steps)-1]
+	switch p.kind {
 	case TwoLeaders, DoubleVote:
-		return election
+		return h.findElectionMistake(termOf(last.after))
 	case TermDecreased:
-		if s := &steps[p.step-1]; s.Do == doRestart {
-			return blame(s, raft.RulePersistsTerm, "did not recover its term after the crash.")
+		if last.Do == doRestart {
+			return blame(last, raft.RulePersistsTerm, "was in term %d before the crash, but restarted in term %d.", termOf(last.before), termOf(last.after))
 		}
+		return blameCause(last, TermOnlyIncreases, "lowered its term from %d to %d.", termOf(last.before), termOf(last.after))
 	case StaleSnapshot:
-		if d := findLogMistake(steps[:p.step-1], nodes); d.cause == ruleCause(raft.RuleAppliesCommittedOnly) {
-			return d // The snapshot is current, and the state machine had run ahead.
-		}
-		return blame(&steps[p.step-1], raft.RuleIgnoresOldSnapshots, "passed an outdated snapshot to its state machine.")
+		return h.traceStaleSnapshot(last)
+	case WrongSnapshot:
+		return h.traceWrongSnapshot(last)
 	case ApplyOrder:
-		return blameCause(&steps[p.step-1], AppliesInOrder, "did not continue with the index that follows the last one in its state machine.")
+		return h.traceApplyOrder(last)
 	case Panic:
-		isCompacted := slices.ContainsFunc(steps, func(s step) bool { return s.Do == doSnapshot })
-		if isCompacted && strings.Contains(p.fault.Message, "out of range") {
-			return blameCause(&steps[p.step-1], SnapshotIndexing, "used an index outside its log, in a run in which a log was compacted.")
-		}
+		return h.tracePanic(last)
 	case DivergentApply, LostCommit, WrongIndex, NotLinearizable, NoCommit:
-		if d := findLogMistake(steps, nodes); election.step == 0 || d.step > 0 && d.step < election.step {
-			return d
+		return h.findSafetyMistake()
+	case Deadlock, BusyLoop:
+		if !p.isLiveness() {
+			return diagnosis{step: p.step}
 		}
-		return election
-	case SlowProgress, NoLeader, WrongSnapshot, Deadlock, BusyLoop, WrongConfiguration, DisruptiveTransfer:
+	case SlowProgress, NoLeader, WrongConfiguration, DisruptiveTransfer:
 	}
-	return last
+	return diagnosis{}
 }
 
-// findElectionMistake returns the first step that breaks a rule of §5.2, if there is one.
-func findElectionMistake(steps []step, nodes raft.NodeSet) diagnosis {
-	type election struct {
-		term      uint64
-		candidate raft.NodeID  // candidate is the node that got the vote.
-		voters    raft.NodeSet // voters holds the nodes whose votes have arrived.
-		forgot    diagnosis    // forgot is the step in which the node may have lost its vote.
+// findSafetyMistake returns the first step that endangers a committed entry, if there is one.
+func (h *history) findSafetyMistake() diagnosis {
+	election, log := h.findElectionMistake(0), h.findLogMistake()
+	if election.step == 0 || log.step > 0 && log.step < election.step {
+		return log
 	}
+	return election
+}
+
+// election is what one node has done in its highest term.
+type election struct {
+	term      uint64
+	candidate raft.NodeID  // candidate is the node that got the vote.
+	voters    raft.NodeSet // voters holds the nodes whose votes have arrived.
+	isUnclear bool         // isUnclear is true if a message has arrived that may or may not be a vote.
+	// forgot is the step in which the node lost its vote, and miscounted is the last step that delivered an invalid vote.
+	// Each is a mistake only if the node goes on to vote again or to win without a majority.
+	forgot, miscounted diagnosis
+}
+
+// findElectionMistake returns the step behind the first second vote, or the first victory without a majority, in the given
+// term (§5.2). If the term is 0, it looks in all terms, but ignores a second vote, which is harmless without a second leader.
+func (h *history) findElectionMistake(inTerm uint64) diagnosis {
 	var elections [raft.MaxNodes + 1]election
 	var lostTerm [raft.MaxNodes + 1]diagnosis
-	for i := range steps {
-		s := &steps[i]
-		if s.node == raft.None || s.Do == doCrash || s.after.Fault != nil {
-			continue
-		}
-		e, term, v := &elections[s.node], termOf(s.after), view(s.message.Message)
+	for s := range h.inputs {
+		e, term, v := &elections[s.node], termOf(s.after), s.received()
 		if term > e.term {
-			*e = election{term: term}
-		}
-		hasWon := isLeader(s.after) && (!isLeader(s.before) || termOf(s.before) != term)
-		switch before, after := visibleState(s.before).VotedFor, visibleState(s.after).VotedFor; {
-		case term < e.term && s.Do == doRestart:
+			*e, lostTerm[s.node] = election{term: term}, diagnosis{}
+		} else if term < e.term && s.Do == doRestart && s.after.State.Term != nil {
 			lostTerm[s.node] = blame(s, raft.RulePersistsTerm, "restarted in term %d, although it had reached term %d.", term, e.term)
-		case e.candidate == raft.None || after != nil && *after != 0:
-		case s.Do == doRestart:
-			e.forgot = blame(s, raft.RulePersistsVote, "did not recover its vote for %s after the crash.", e.candidate)
-		case after != nil && valueOf(before) != 0 && hasWon:
-			e.forgot = blame(s, raft.RuleVotesOncePerTerm, "cleared its vote when it became leader.")
-		case after != nil && valueOf(before) != 0:
-			e.forgot = blame(s, raft.RuleKeepsVoteOnStepDown, "cleared its vote although its term did not change.")
 		}
+		matters := inTerm == 0 || inTerm == term
 		for _, candidate := range votesIn(s) {
-			if term < e.term || e.candidate != raft.None && e.candidate != candidate {
-				return cmp.Or(lostTerm[s.node], e.forgot, blame(s, raft.RuleVotesOncePerTerm,
-					"voted for %s in term %d, in which it had already voted for %s.", candidate, term, e.candidate))
+			isSecond := term == e.term && e.candidate != raft.None && e.candidate != candidate
+			switch {
+			case lostTerm[s.node].step > 0 && matters && (isSecond || term < e.term || candidate == e.candidate && candidate == s.node):
+				return lostTerm[s.node]
+			case isSecond && inTerm == term:
+				return cmp.Or(e.forgot, blame(s, raft.RuleVotesOncePerTerm, "voted for %s in term %d, in which it had already voted for %s.", candidate, term, e.candidate))
 			}
 			e.candidate = candidate
 		}
-		isVote, isRepeated := v.Type == "RequestVoteReply" && valueOf(v.OK), e.voters.Has(s.Message.From)
-		if isVote && s.message.term == term {
-			e.voters = e.voters.With(s.Message.From)
-		}
-		switch votes := e.voters.With(s.node).Len(); {
-		case !hasWon || 2*votes > nodes.Len():
-		case isLeader(s.before):
-			return blame(s, raft.RuleStepsDown, "adopted term %d but remained leader.", term)
-		case isVote && s.message.term < term:
-			return blame(s, raft.RuleCountsCurrentVotesOnly, "counted a vote from term %d in term %d.", s.message.term, term)
-		case isVote && isRepeated:
-			return blame(s, raft.RuleCountsVotersOnce, "counted the vote of %s twice.", s.Message.From)
-		case isVote || s.Do == doTimer:
-			return blame(s, raft.RuleElectionNeedsMajority, "became leader with %d of %d votes.", votes, nodes.Len())
-		}
-	}
-	return diagnosis{}
-}
-
-// visibleState returns the vote, commit index and log from a node's reply. For a value that
-// the node does not report, it returns the value that the node's host inferred.
-func visibleState(reply *protocol.Reply) protocol.State {
-	known, guess := reply.State, valueOf(reply.Inferred)
-	return protocol.State{
-		VotedFor:    cmp.Or(known.VotedFor, guess.VotedFor),
-		CommitIndex: cmp.Or(known.CommitIndex, guess.CommitIndex),
-		Log:         cmp.Or(known.Log, guess.Log),
-	}
-}
-
-// termLog is the term of each entry of a log, including those in a snapshot.
-type termLog []uint64
-
-// termAt returns the term of the entry at index, or 0 if there is none.
-func (l termLog) termAt(index uint64) uint64 {
-	if index == 0 || index > l.lastIndex() {
-		return 0
-	}
-	return l[index-1]
-}
-
-func (l termLog) lastIndex() uint64 { return uint64(len(l)) }
-func (l termLog) lastTerm() uint64  { return l.termAt(l.lastIndex()) }
-
-// matches reports whether the visible log v has the same length as l and the same terms.
-func (l termLog) matches(v *protocol.Log) bool {
-	if v == nil || v.Snapshot.Index+uint64(len(v.Entries)) != l.lastIndex() {
-		return false
-	}
-	return slices.EqualFunc(l[v.Snapshot.Index:], v.Entries, func(term uint64, e protocol.Entry) bool { return term == e.Term })
-}
-
-// logModel computes the logs that Figure 2 prescribes for the messages of a run, in order to find the
-// first step in which a node behaves as if it had another log.
-type logModel struct {
-	steps     []step
-	nodes     raft.NodeSet
-	logs      [raft.MaxNodes + 1]termLog
-	committed termLog
-	// isVisible is true for a node whose visible log matched the model after its last step.
-	isVisible [raft.MaxNodes + 1]bool
-	// removed and kept hold two tentative diagnoses per node, because a wrong log may have no visible
-	// effect until many steps later. If the node turns out to lack entries, removed names the last step
-	// that could have lost them. If the node turns out to have extra entries, kept names the last step
-	// that should have deleted them.
-	removed, kept [raft.MaxNodes + 1]diagnosis
-
-	mistake diagnosis
-	isDone  bool // isDone is true once there is a mistake, or the model no longer describes the nodes.
-}
-
-// findLogMistake returns the first step that breaks a rule of §5.3 or §5.4, if there is one.
-func findLogMistake(steps []step, nodes raft.NodeSet) diagnosis {
-	m := &logModel{steps: steps, nodes: nodes}
-	for i := 0; i < len(steps) && !m.isDone; i++ {
-		if s := &steps[i]; s.node != raft.None && s.Do != doCrash && s.after.Fault == nil {
-			m.update(s)
-		}
-	}
-	if last := len(steps) - 1; !m.isDone && last >= 0 { // The last node acted on entries that it should not have had.
-		return m.kept[steps[last].node]
-	}
-	return m.mistake
-}
-
-// conclude ends the analysis with d, which may be empty.
-func (m *logModel) conclude(d diagnosis) {
-	if !m.isDone {
-		m.mistake, m.isDone = d, true
-	}
-}
-
-func (m *logModel) update(s *step) {
-	id := s.node
-	removed, kept := m.removed[id], m.kept[id]
-	switch v := view(s.message.Message); {
-	case s.Do == doRestart && len(m.logs[id]) > 0:
-		m.removed[id] = blame(s, raft.RulePersistsLog, "did not recover its whole log after the crash.")
-		m.kept[id] = blame(s, raft.RulePersistsLog, "recovered an outdated log after the crash.")
-	case v.Type == "RequestVote":
-		m.checkVote(s, v)
-	case v.Type == "AppendEntries":
-		m.appendEntries(s, v)
-	case v.Type == "InstallSnapshot" && s.message.term >= termOf(s.before):
-		m.installSnapshot(s, v)
-	}
-	m.checkOwnEntries(s)
-	switch log := visibleState(s.after).Log; {
-	case m.logs[id].matches(log):
-		m.isVisible[id], m.removed[id], m.kept[id] = true, diagnosis{}, diagnosis{}
-	case !m.isVisible[id] || log == nil:
-	case m.kept[id] != kept && log.Snapshot.Index+uint64(len(log.Entries)) >= m.logs[id].lastIndex():
-		m.conclude(m.kept[id])
-	case m.removed[id] != removed:
-		m.conclude(m.removed[id])
-	case isLeader(s.after) && !isLeader(s.before) && log.Snapshot.Index+uint64(len(log.Entries)) < m.logs[id].lastIndex():
-		m.conclude(blame(s, raft.RuleLeaderAppendOnly, "removed entries from its log when it became leader."))
-	default:
-		m.isVisible[id] = false
-	}
-	m.checkCommit(s)
-}
-
-func (m *logModel) checkVote(s *step, v *protocol.View) {
-	log := m.logs[s.node]
-	if granted, _ := s.answer(); !granted || v.LastLogIndex == nil || v.LastLogTerm == nil {
-		return
-	}
-	switch index, term := *v.LastLogIndex, *v.LastLogTerm; {
-	case term > log.lastTerm() || term == log.lastTerm() && index >= log.lastIndex():
-	case index >= log.lastIndex():
-		m.conclude(cmp.Or(m.kept[s.node], m.removed[s.node], blame(s, raft.RuleVoteComparesTerms,
-			"voted for %s, whose log ends in term %d, although its own log ends in term %d.", s.Message.From, term, log.lastTerm())))
-	default:
-		m.conclude(cmp.Or(m.removed[s.node], blame(s, raft.RuleVoteComparesLogs, "voted for %s, whose log is behind its own.", s.Message.From)))
-	}
-}
-
-func (m *logModel) appendEntries(s *step, v *protocol.View) {
-	id, log := s.node, m.logs[s.node]
-	accepted, answered := s.answer()
-	if v.PrevLogIndex == nil || v.PrevLogTerm == nil || !answered {
-		if len(v.Entries) > 0 && s.message.term >= termOf(s.before) {
-			m.conclude(diagnosis{})
-		}
-		return
-	}
-	prev := *v.PrevLogIndex
-	end := prev + uint64(len(v.Entries))
-	switch {
-	case !accepted:
-		return
-	case s.message.term < termOf(s.before):
-		m.conclude(blame(s, raft.RuleRejectsStaleLeaders, "accepted AppendEntries from term %d, although it was in term %d.", s.message.term, termOf(s.before)))
-		return
-	case prev > log.lastIndex() || prev > 0 && log.termAt(prev) != *v.PrevLogTerm:
-		m.conclude(cmp.Or(m.kept[id], blame(s, raft.RuleChecksPrevLog,
-			"accepted AppendEntries, although it has no entry of term %d at index %d.", *v.PrevLogTerm, prev)))
-		return
-	}
-	for i, e := range v.Entries {
-		switch index := prev + uint64(i) + 1; {
-		case index > log.lastIndex():
-			log = append(slices.Clip(log), e.Term)
-		case log.termAt(index) != e.Term:
-			m.kept[id] = blame(s, raft.RuleTruncatesConflicts, "did not replace its conflicting entry at index %d.", index)
-			if visible := visibleState(s.after).Log; end < log.lastIndex() && !log.matches(visible) {
-				m.kept[id] = blame(s, raft.RuleTruncatesTail, "kept stale entries from the conflict at index %d on.", index)
-			}
-			log = append(log[:index-1:index-1], e.Term)
-		}
-	}
-	if end < log.lastIndex() {
-		m.removed[id] = blame(s, raft.RuleKeepsMatchingEntries, "removed the entries after index %d, although they did not conflict with the request.", end)
-	}
-	m.logs[id] = log
-}
-
-func (m *logModel) installSnapshot(s *step, v *protocol.View) {
-	id, index, source := s.node, valueOf(v.LastLogIndex), m.committed
-	switch {
-	case index == 0 || index > source.lastIndex():
-		m.conclude(diagnosis{})
-	case m.logs[id].termAt(index) != source.termAt(index):
-		m.logs[id] = source[:index:index]
-	case index < m.logs[id].lastIndex():
-		m.removed[id] = blame(s, raft.RuleSnapshotKeepsSuffix, "removed the entries that follow the snapshot through index %d.", index)
-	}
-}
-
-// checkOwnEntries adds the entries that a leader creates in s to the model. A node's vote
-// requests and accepted commands reveal where its log ends, so checkOwnEntries also compares them
-// with the model.
-func (m *logModel) checkOwnEntries(s *step) {
-	id, term := s.node, termOf(s.after)
-	compare := func(index, lastTerm uint64) {
-		switch log := m.logs[id]; {
-		case index < log.lastIndex():
-			m.conclude(m.removed[id])
-		case index > log.lastIndex() || lastTerm != log.lastTerm():
-			m.conclude(m.kept[id])
-		}
-	}
-	if at := s.after.Accepted; at != nil {
-		compare(at.Index-1, m.logs[id].lastTerm())
-		m.logs[id] = append(slices.Clip(m.logs[id]), term)
-	}
-	for i := range s.after.Messages {
-		switch v, log := view(&s.after.Messages[i]), m.logs[id]; {
-		case v.Type == "RequestVote" && v.LastLogIndex != nil && v.LastLogTerm != nil:
-			if *v.LastLogTerm == term && log.lastTerm() != term {
-				if len(log) > 0 {
-					m.conclude(blame(s, raft.RuleSendsLastEntryTerm, "claimed that its log ends in term %d, but it ends in term %d.", term, log.lastTerm()))
-				}
-			} else if len(log) > 0 {
-				compare(*v.LastLogIndex, *v.LastLogTerm)
-			}
-		case v.Type == "AppendEntries" && len(v.Entries) > 0 && v.PrevLogIndex != nil:
-			if e := v.Entries[len(v.Entries)-1]; e.Term == term && log.lastTerm() != term && *v.PrevLogIndex+uint64(len(v.Entries)) == log.lastIndex()+1 {
-				m.logs[id] = append(slices.Clip(log), term) // The new leader has added a no-op.
-			}
-		}
-	}
-}
-
-// checkCommit checks the entries that a node applies or announces as committed.
-func (m *logModel) checkCommit(s *step) {
-	var applied, announced uint64
-	for _, a := range s.after.Applied {
-		if a.Snapshot == nil {
-			applied = max(applied, a.Index)
-		}
-	}
-	for i := range s.after.Messages {
-		announced = max(announced, valueOf(view(&s.after.Messages[i]).LeaderCommit))
-	}
-	log, commit := m.logs[s.node], visibleState(s.after).CommitIndex
-	if isLeader(s.after) && m.isVisible[s.node] {
-		announced = max(announced, valueOf(commit))
-	}
-	switch index := max(applied, announced); {
-	case index > log.lastIndex():
-		m.conclude(m.kept[s.node])
-	case index <= m.committed.lastIndex():
-		if log.termAt(applied) != m.committed.termAt(applied) && !isLeader(s.after) {
-			m.conclude(blame(s, raft.RuleClampsCommit, "applied its own entry at index %d, which no request had shown to match the leader's.", applied))
-		}
-	case commit != nil && *commit < applied || !isLeader(s.after) && !isLeader(s.before):
-		m.conclude(blame(s, raft.RuleAppliesCommittedOnly, "applied index %d before it was committed.", applied))
-	default:
-		m.checkMajority(s, index)
-		m.committed = slices.Clip(log[:index])
-	}
-}
-
-// checkMajority checks a step in which a leader first treats index as committed.
-func (m *logModel) checkMajority(s *step, index uint64) {
-	log, term := m.logs[s.node], termOf(s.before)
-	replicas := func(index uint64) (n int) {
-		for _, id := range m.nodes.IDs() {
-			if m.logs[id].termAt(index) == log.termAt(index) {
-				n++
-			}
-		}
-		return n
-	}
-	if n := replicas(index); 2*n <= m.nodes.Len() {
-		m.conclude(cmp.Or(m.blameAcknowledgment(s, index), blame(s, raft.RuleCommitNeedsMajority,
-			"committed index %d, which only %d of %d nodes stored.", index, n, m.nodes.Len())))
-	} else if own := uint64(slices.Index(log, term) + 1); own == 0 || 2*replicas(max(own, index)) <= m.nodes.Len() {
-		m.conclude(blame(s, raft.RuleCommitsOwnTermOnly,
-			"committed an entry of term %d by counting replicas, although it was in term %d.", log.termAt(index), term))
-	}
-}
-
-// blameAcknowledgment looks for the acknowledgment that made a leader count a follower that does not
-// store index.
-func (m *logModel) blameAcknowledgment(commit *step, index uint64) diagnosis {
-	leader, term := commit.node, termOf(commit.before)
-	for i := commit.ID - 1; i >= 0; i-- {
-		s := &m.steps[i]
-		if s.node != leader {
-			continue
-		}
-		if termOf(s.before) != term {
-			break
-		}
-		follower, v := s.Message.From, view(s.message.Message)
-		switch {
-		case v.Type != "AppendEntriesReply" || !valueOf(v.OK) || m.logs[follower].termAt(index) == m.logs[leader].termAt(index):
-		case s.message.term < term:
-			return blame(s, raft.RuleCountsCurrentAcksOnly, "counted an acknowledgment from term %d in term %d.", s.message.term, term)
-		case m.logs[follower].lastIndex() >= index:
-			return blame(s, raft.RuleReportsMatchedOnly, "counted %s as a replica of index %d, where %[1]s has another entry.", follower, index)
+		e.checkVoteIsKept(s)
+		switch from := s.Message.From; {
+		case s.Do != doDeliver || v.Type != "" && v.Type != "RequestVoteReply":
+		case v.Type == "" || v.OK == nil:
+			e.isUnclear = true
+		case !*v.OK:
+		case h.termOfExchange(s) < term:
+			e.miscounted = blame(s, raft.RuleCountsCurrentVotesOnly, "counted a vote from term %d in term %d.", h.termOfExchange(s), term)
+		case e.voters.Has(from):
+			e.miscounted = blame(s, raft.RuleCountsVotersOnce, "counted the vote of %s twice.", from)
 		default:
-			return blame(s, raft.RuleMatchIndexFromRequest,
-				"counted %s as a replica of index %d, which the acknowledged request did not carry.", follower, index)
+			e.voters = e.voters.With(from)
+		}
+		switch voters := e.voters.With(s.node); {
+		case !s.hasWon() || !matters || s.before.State.Role == "" || h.isMajority(s, voters):
+		case isLeader(s.before) && s.Do == doDeliver:
+			return blame(s, raft.RuleStepsDown, "adopted term %d but remained leader.", term)
+		case e.miscounted.step > 0:
+			return e.miscounted
+		case !e.isUnclear:
+			return blame(s, raft.RuleElectionNeedsMajority, "became the leader of term %d with %d of %d votes.", term, voters.Len(), h.nodes.Len())
 		}
 	}
 	return diagnosis{}
+}
+
+// checkVoteIsKept remembers s if the node's state no longer shows its vote after s.
+func (e *election) checkVoteIsKept(s *step) {
+	switch vote := visibleState(s.after).VotedFor; {
+	case vote != nil && raft.NodeID(*vote) == e.candidate:
+		e.forgot = diagnosis{}
+	case e.candidate == raft.None || e.forgot.step > 0:
+	case s.Do == doRestart:
+		e.forgot = blame(s, raft.RulePersistsVote, "did not recover its vote for %s after the crash.", e.candidate)
+	case vote == nil:
+	case len(votesIn(s)) > 0:
+		e.forgot = blame(s, raft.RuleVotesOncePerTerm, "voted for %s in term %d, but did not record the vote.", e.candidate, e.term)
+	case *vote != 0:
+		e.forgot = blame(s, raft.RuleVotesOncePerTerm, "changed its vote from %s to %s although its term did not change.", e.candidate, raft.NodeID(*vote))
+	case s.hasWon():
+		e.forgot = blame(s, raft.RuleVotesOncePerTerm, "cleared its vote when it became leader.")
+	default:
+		e.forgot = blame(s, raft.RuleKeepsVoteOnStepDown, "cleared its vote although its term did not change.")
+	}
 }

@@ -19,6 +19,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -40,6 +41,8 @@ type Options struct {
 	NewNode func() (protocol.Node, error)
 	// NodeOptions is passed to every node in [protocol.Request.Options].
 	NodeOptions map[string]string
+	// Source, if not nil, holds the files that the stack of a fault names. It helps to tell two panics in one function apart.
+	Source fs.FS
 
 	// Course is the course whose assignment the implementation solves, or empty.
 	Course Course
@@ -442,11 +445,7 @@ func (s *search) finish() {
 	result := &s.result
 	slices.SortStableFunc(result.Findings, func(a, b Finding) int { return rank(b.Severity) - rank(a.Severity) })
 	s.judgeRules()
-	for i, retried := range result.Retried {
-		if s.hasFinding(retried.ID) {
-			result.Retried[i] = Retried{Saved: retried.Saved, StillFailing: true}
-		}
-	}
+	s.matchRetried()
 	for i, f := range result.Findings {
 		if f.FaultyStep > 0 {
 			result.Findings[i].Saved.FaultyMove = f.Steps[f.FaultyStep-1].Action

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"raftplay/raft"
 	"raftplay/raft/check"
 	"raftplay/raft/sim"
 )
@@ -39,9 +38,10 @@ func (s *search) collectFindings(r *run) bool {
 	s.recordFailure(r.err)
 	for i := range r.oracle.problems {
 		p := &r.oracle.problems[i]
-		cause := diagnose(r.stepsBefore(p), r.all, p).cause
-		signature := fmt.Sprint(p.kind, " ", p.severity, " ", cause, " ", p.site())
-		if s.examined[signature] || s.shrunk[p.kind] >= maxShrunkPerKind || s.isKnown(p, cause) {
+		d := diagnose(r.stepsBefore(p), r.all, p)
+		id := s.identify(r, p, d)
+		signature := fmt.Sprint(p.kind, " ", p.severity, " ", id)
+		if s.examined[signature] || s.shrunk[p.kind] >= maxShrunkPerKind || d.cause != "" && s.isKnown(p, id) {
 			continue
 		}
 		s.shrunk[p.kind]++
@@ -73,11 +73,9 @@ func describeReplays(f *Finding) string {
 	return fmt.Sprintf("reproduced %d of %d times", f.Replays, f.attempts)
 }
 
-// isKnown reports whether a finding that is at least as severe as p has the same cause.
-func (s *search) isKnown(p *problem, cause Cause) bool {
-	return cause != "" && p.fault == nil && slices.ContainsFunc(s.result.Findings, func(f Finding) bool {
-		return f.ID == string(cause) && rank(f.Severity) >= rank(p.severity)
-	})
+// isKnown reports whether a finding that is at least as severe as p has the given ID.
+func (s *search) isKnown(p *problem, id string) bool {
+	return slices.ContainsFunc(s.result.Findings, func(f Finding) bool { return f.ID == id && rank(f.Severity) >= rank(p.severity) })
 }
 
 // confirm replays a schedule on fresh nodes, and returns a finding if the symptom of p recurs.
@@ -131,39 +129,22 @@ func (s *search) replayOnFreshNodes(schedule Schedule) (*run, *sim.Run) {
 func newFinding(r *run, recorded *sim.Run, p *problem) *Finding {
 	d := r.blamePause(p, diagnose(r.stepsBefore(p), r.all, p))
 	f := &Finding{
-		ID: cmp.Or(string(d.cause), string(p.kind)), Kind: p.kind, Severity: p.severity, Title: p.title,
+		ID: r.search.identify(r, p, d), Kind: p.kind, Severity: p.severity, Title: p.title,
 		Config: recorded.Config(), Actions: recorded.Actions(), Run: recorded, Steps: r.describeSteps(p),
-		Cause: d.cause, CauseText: d.text, Fault: p.fault, Final: r.finalStates(p), BeyondCourse: r.conditionsBeyondCourse(p),
-	}
-	if p.fault != nil {
-		f.ID = string(p.kind)
-		if site := p.site(); site != "" {
-			f.ID += fmt.Sprintf("-%04x", uint16(raft.MixString(0, site)))
-		}
+		Cause: d.cause, CauseText: d.text, Fault: p.fault, Final: r.finalStates(p), BeyondCourse: r.conditionsBeyondCourse(p), site: p.site(),
 	}
 	if invariant, found := invariants[p.kind]; found {
 		f.Invariant = invariant.String()
 	}
+	number := func(id int) int { return 1 + slices.IndexFunc(f.Steps, func(s Step) bool { return s.Action >= id }) }
 	if d.step > 0 {
-		f.FaultyStep = 1 + slices.IndexFunc(f.Steps, func(s Step) bool { return s.Action >= d.step })
+		f.FaultyStep = number(d.step)
+	}
+	if d.sender != nil {
+		f.CauseText += fmt.Sprintf(" %s sent that message in step %d.", d.sender.node, number(d.sender.ID))
 	}
 	f.Saved = Saved{ID: f.ID, Kind: f.Kind, Severity: f.Severity, Title: f.Title, Schedule: r.schedule(p)}
 	return f
-}
-
-// isSafetyViolation reports whether f is one of the symptoms that almost any broken rule can lead to.
-func (f *Finding) isSafetyViolation() bool {
-	return slices.Contains([]Kind{TwoLeaders, DivergentApply, LostCommit, WrongIndex, NotLinearizable}, f.Kind)
-}
-
-// isSameBug reports whether two findings probably have one cause. Two safety violations count as one
-// bug if the cause of either is unknown. This avoids reporting one bug twice, at the cost of
-// sometimes hiding a second bug until the first is fixed.
-func isSameBug(a, b *Finding) bool {
-	return a.ID == b.ID || a.isSafetyViolation() && b.isSafetyViolation() && (a.Cause == "" || b.Cause == "") ||
-		slices.ContainsFunc(relatedCauses, func(group []Cause) bool {
-			return a.Fault == nil && b.Fault == nil && slices.Contains(group, a.Cause) && slices.Contains(group, b.Cause)
-		})
 }
 
 // isClearer reports whether a is a better report of a bug than b. In order of priority, it prefers

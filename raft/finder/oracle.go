@@ -26,16 +26,6 @@ type problem struct {
 
 func (p *problem) isLiveness() bool { return p.livenessMove.Do == doHeal }
 
-// site returns the function in which the node panicked, or "" for any other problem. It omits the
-// line number, which changes whenever the author edits the file.
-func (p *problem) site() string {
-	if p.kind != Panic || len(p.fault.Stack) == 0 {
-		return ""
-	}
-	_, function, _ := strings.Cut(p.fault.Stack[0], " ")
-	return function
-}
-
 // oracle decides whether the externally visible behavior of a run is correct.
 type oracle struct {
 	problems []problem // problems holds the first problem of each kind.

@@ -88,6 +88,15 @@ const (
 
 	FreshConfirmation    Cause = "freshConfirmation"    // A read was confirmed by a message that is older than the read.
 	ConfigurationFromLog Cause = "configurationFromLog" // A node's configuration did not follow its log and snapshot.
+
+	TermOnlyIncreases    Cause = "termOnlyIncreases"    // A running node lowered its term.
+	IgnoresStaleReplies  Cause = "ignoresStaleReplies"  // A leader acted on the reply to a request from an earlier term.
+	NextIndexInLog       Cause = "nextIndexInLog"       // A leader moved a nextIndex outside its log.
+	ResetsMatchIndex     Cause = "resetsMatchIndex"     // A new leader started with a matchIndex that no follower had confirmed.
+	OnlyLeaderReplicates Cause = "onlyLeaderReplicates" // A node sent AppendEntries for a term that it did not lead.
+	SendsOwnLog          Cause = "sendsOwnLog"          // A request disagreed with the log of the leader that sent it.
+	StoresAtIndex        Cause = "storesAtIndex"        // A follower stored an entry at another index than the leader.
+	PersistsSnapshot     Cause = "persistsSnapshot"     // A node lost its snapshot, or the snapshot's place in the log.
 )
 
 // Finding is one bug, with a short run that shows it.
@@ -122,7 +131,8 @@ type Finding struct {
 	Replays       int   // Replays is the number of times that the finding was reproduced on fresh nodes.
 	Saved         Saved // Saved is the form in which a later check can retry the finding.
 
-	attempts int // attempts is the number of times that the finding was replayed.
+	site     string // site identifies the statement that panicked, if any.
+	attempts int    // attempts is the number of times that the finding was replayed.
 }
 
 // FinalState describes a node at the end of a stall.

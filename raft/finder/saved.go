@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"raftplay/raft"
-	"raftplay/raft/sim"
 )
 
 // retrySaved replays the findings of an earlier check. It reports every outcome before it spends time on shrinking.
@@ -18,15 +17,13 @@ func (s *search) retrySaved() {
 		if schedule.Nodes < 1 || schedule.Nodes > raft.MaxNodes || s.isOverdue() {
 			continue
 		}
-		recorded, err := sim.NewRun(newConfig(s.impl, schedule.Nodes, schedule.Seed))
-		if err != nil {
-			s.recordFailure(err)
+		r := s.start(schedule.Nodes, schedule.Seed)
+		if r == nil {
 			continue
 		}
-		r := newRun(s, recorded.Cluster(), recorded.Apply)
 		impossible := r.replay(schedule.Moves, true)
 		runs = append(runs, r)
-		if retried := r.judgeSaved(saved, recorded, impossible); !r.isInterrupted() {
+		if retried := r.judgeSaved(saved, impossible); !r.isInterrupted() {
 			s.result.Retried = append(s.result.Retried, retried)
 			s.report(Progress{Phase: Retrying, Retried: &retried})
 		}
@@ -40,12 +37,10 @@ func (s *search) retrySaved() {
 }
 
 // judgeSaved returns the outcome of r, which has replayed saved. impossible is the result of [run.replay].
-func (r *run) judgeSaved(saved Saved, recorded *sim.Run, impossible int) Retried {
+func (r *run) judgeSaved(saved Saved, impossible int) Retried {
 	retried := Retried{Saved: saved}
 	problems := slices.DeleteFunc(slices.Clone(r.oracle.problems), func(p problem) bool { return p.isLiveness() && !r.search.recurs(r.schedule(&p), &p) })
-	retried.StillFailing = r.search.hasFinding(saved.ID) || slices.ContainsFunc(problems, func(p problem) bool {
-		return p.kind == saved.Kind && p.fault == nil || newFinding(r, recorded, &p).ID == saved.ID
-	})
+	retried.StillFailing = slices.ContainsFunc(problems, func(p problem) bool { return r.shows(saved, &p) })
 	var missing part
 	for _, m := range saved.Schedule.Moves {
 		needs := partOfMove[m.Do]
@@ -68,8 +63,4 @@ func (r *run) judgeSaved(saved Saved, recorded *sim.Run, impossible int) Retried
 		retried.Doubt, retried.IsObsolete = "the nodes no longer follow its schedule", true
 	}
 	return retried
-}
-
-func (s *search) hasFinding(id string) bool {
-	return slices.ContainsFunc(s.result.Findings, func(f Finding) bool { return f.ID == id })
 }

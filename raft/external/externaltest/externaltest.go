@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -26,6 +27,8 @@ type Options struct {
 	Opaque bool
 	// NoInferred omits [protocol.Reply.Inferred], and NoViews omits the views of messages.
 	NoInferred, NoViews bool
+	// MarksDeviations adds the line [Deviated] to the debug output of each step in which a rule that is off makes a difference.
+	MarksDeviations bool
 	// Capabilities, if not nil, replaces the capabilities that the node declares.
 	Capabilities []protocol.Capability
 	// ElectionMs is the minimum election timeout, which is half of the maximum, and HeartbeatMs is the
@@ -76,6 +79,9 @@ func New(o Options) protocol.Node {
 func Factory(o Options) func() (protocol.Node, error) {
 	return func() (protocol.Node, error) { return New(o), nil }
 }
+
+// Deviated is the debug output that [Options.MarksDeviations] adds.
+const Deviated = "deviated from Raft"
 
 // commandPrefix keeps the Raft node from interpreting a proposed command.
 const commandPrefix = "#"
@@ -208,6 +214,9 @@ func (n *node) step(in engine.Input, snapshot string, reply *protocol.Reply) {
 	in.Now = n.now
 	out := n.raft.Step(&in)
 	after := n.raft.Observe()
+	if n.options.MarksDeviations && slices.ContainsFunc(out.Notes, func(note raft.Note) bool { return note.Code.Kind().Flags&raft.Deviates != 0 }) {
+		reply.Debug = append(reply.Debug, Deviated)
+	}
 	n.updateTimer(&n.electionStart, out.Election)
 	n.updateTimer(&n.heartbeatStart, out.Heartbeat)
 	if after.Log.SnapshotIndex != before.Log.SnapshotIndex {

@@ -248,6 +248,8 @@ type View struct {
 	LeaderCommit *uint64 `json:"leaderCommit,omitempty"`
 	MatchIndex   *uint64 `json:"matchIndex,omitempty"`
 	Entries      []Entry `json:"entries,omitempty"`
+	// SnapshotBytes is the size of the data in InstallSnapshot, in any encoding.
+	SnapshotBytes *uint64 `json:"snapshotBytes,omitempty"`
 }
 
 // FaultKind classifies a failure of the Raft code.
@@ -269,6 +271,9 @@ type Fault struct {
 	// a deadlock, it lists the position of each blocked goroutine.
 	Stack []string `json:"stack,omitempty"`
 }
+
+// StoredSnapshot is the name of the variable that gives the size of the snapshot in stable storage, such as "80 bytes".
+const StoredSnapshot = "stored snapshot"
 
 // Variable is one variable of a node, such as "rf.votedFor", with its formatted value.
 type Variable struct {

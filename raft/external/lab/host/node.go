@@ -102,16 +102,17 @@ func checkHostFault(fault *protocol.Fault) error {
 
 // node holds the state that survives a crash.
 type node struct {
-	glue       Glue
-	id         int
-	peers      []int // peers holds the node IDs in the order of the solution's peers slice.
-	seed       uint32
-	mayDelay   bool
-	pausePoint int // pausePoint is 0 once the pause has been armed.
-	persister  reflect.Value
-	boots      int // boots counts the calls of Make.
-	guesser    guesser
-	instance   *instance // instance is nil while the node is crashed.
+	glue        Glue
+	id          int
+	peers       []int // peers holds the node IDs in the order of the solution's peers slice.
+	seed        uint32
+	mayDelay    bool
+	pausePoint  int // pausePoint is 0 once the pause has been armed.
+	persister   reflect.Value
+	boots       int  // boots counts the calls of Make.
+	hadSnapshot bool // hadSnapshot is true once the persister has held a snapshot.
+	guesser     guesser
+	instance    *instance // instance is nil while the node is crashed.
 }
 
 func (n *node) Close() error {
@@ -338,6 +339,10 @@ func (s *instance) finish(began time.Time) *protocol.Reply {
 	if s.raft.IsValid() {
 		reply.Inferred = s.infer(reply)
 		reply.Variables = s.variables(reply.State.Role)
+		if stored := s.storedSnapshot(); len(stored) > 0 || s.hadSnapshot {
+			s.hadSnapshot = true
+			reply.Variables = append(reply.Variables, protocol.Variable{Name: protocol.StoredSnapshot, Value: fmt.Sprintf("%d bytes", len(stored))})
+		}
 	}
 	return reply
 }

@@ -38,12 +38,18 @@ type service struct {
 	err           error  // err is set if the service could not understand a message on applyCh.
 }
 
+// storedSnapshot returns the snapshot in the persister, or nil.
+func (s *instance) storedSnapshot() []byte {
+	if read := s.persister.MethodByName("ReadSnapshot"); read.IsValid() && read.Type() == reflect.TypeFor[func() []byte]() {
+		return read.Call(nil)[0].Bytes()
+	}
+	return nil
+}
+
 // startService restores the stored snapshot, if there is one, and starts reading applyCh.
 func (s *instance) startService(applyCh reflect.Value) {
-	if read := s.persister.MethodByName("ReadSnapshot"); read.IsValid() && read.Type() == reflect.TypeFor[func() []byte]() {
-		if stored, ok := decodeSnapshot(read.Call(nil)[0].Bytes()); ok {
-			s.install(stored)
-		}
+	if stored, ok := decodeSnapshot(s.storedSnapshot()); ok {
+		s.install(stored)
 	}
 	s.service.snapshots = make(chan protocol.Snapshot, 1)
 	cases := []reflect.SelectCase{

@@ -20,6 +20,7 @@ var (
 	snapshotTerm  = newPattern(`(last)?(included?|snapshot|snap)(last|included?|log)*term`, isInteger)
 	accepted      = newPattern(`.*(grant|succe).*|ok|accept(ed)?|voted?`, isBool)
 	preVote       = newPattern(`(is)?prevote`, isBool)
+	snapshotData  = newPattern(`.*`, func(t reflect.Type) bool { return t == reflect.TypeFor[[]byte]() })
 	entrySlice    = newPattern(`.*`, isEntrySlice)
 )
 
@@ -51,6 +52,10 @@ func viewCall(method string, args reflect.Value) *protocol.View {
 		view.LastLogIndex, view.LastLogTerm = optionalUint(lastLogIndex.in(args)), optionalUint(lastLogTerm.in(args))
 	case "InstallSnapshot":
 		view.LastLogIndex, view.LastLogTerm = optionalUint(snapshotIndex.in(args)), optionalUint(snapshotTerm.in(args))
+		if data := snapshotData.in(args); data.IsValid() {
+			size := uint64(data.Len())
+			view.SnapshotBytes = &size
+		}
 	case "AppendEntries":
 		view.PrevLogIndex, view.PrevLogTerm = optionalUint(prevLogIndex.in(args)), optionalUint(prevLogTerm.in(args))
 		view.LeaderCommit = optionalUint(leaderCommit.in(args))

@@ -1,0 +1,315 @@
+package finder
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/external/etcd"
+	"raftplay/raft/external/externaltest"
+	"raftplay/raft/external/protocol"
+)
+
+// searchOf returns a search that can play schedules on the nodes without calibration.
+func searchOf(t *testing.T, newNode func() (protocol.Node, error)) *search {
+	t.Helper()
+	s := &search{ctx: t.Context(), opts: Options{Name: "test", NewNode: newNode}, restoresSnapshots: true,
+		examined: map[string]bool{}, shrunk: map[Kind]int{}}
+	s.result.Features = Features{Elections: true, Replication: true, Persistence: true, Snapshots: true}
+	var err error
+	if s.impl, err = s.open(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { s.close(s.impl) })
+	return s
+}
+
+// sampleRuns plays each short targeted schedule, and continues it at random with several seeds. Without -long, it plays
+// every third schedule once.
+func sampleRuns(s *search, visit func(*run)) {
+	seeds := uint64(1)
+	if *long {
+		seeds = 3
+	}
+	for i, schedule := range s.applicableSchedules() {
+		for seed := range seeds {
+			if schedule.needs&longLogs != 0 || !*long && i%3 > 0 {
+				break
+			}
+			r, rng := s.start(schedule.nodes, seed), rand.New(rand.NewPCG(seed, uint64(i)))
+			schedule.play(r)
+			r.playRandomly(rng, 20*rng.IntN(4))
+			r.takeOver(r.pickNode(rng))
+			visit(r)
+		}
+	}
+}
+
+func narrate(r *run, d diagnosis) string {
+	text := fmt.Sprintf("step %d, %s: %s\n", d.step, d.cause, d.text)
+	for i := range r.steps {
+		text += fmt.Sprintf("%d. %s %s\n", i+1, describeStep(&r.steps[i]), valueOf(r.steps[i].after).Debug)
+	}
+	return text
+}
+
+// conventions holds ways in which a correct node can differ in what it shows.
+var conventions = map[string]func(*protocol.Reply){
+	"usual":      func(*protocol.Reply) {},
+	"hidden log": func(reply *protocol.Reply) { reply.Inferred = nil },
+	"term -1 at index 0": eachView(func(v *protocol.View) {
+		for _, term := range []**uint64{&v.PrevLogTerm, &v.LastLogTerm} {
+			if valueOf(*term) == 0 {
+				*term = nil
+			}
+		}
+	}),
+	"indexes from 0": func(reply *protocol.Reply) {
+		decrement := func(index **uint64) {
+			if valueOf(*index) == 0 {
+				*index = nil
+			} else {
+				*index = new(**index - 1)
+			}
+		}
+		eachView(func(v *protocol.View) {
+			decrement(&v.PrevLogIndex)
+			decrement(&v.LastLogIndex)
+			decrement(&v.LeaderCommit)
+		})(reply)
+		reply.Inferred.CommitIndex = nil
+		for i, p := range reply.Inferred.Progress {
+			reply.Inferred.Progress[i] = protocol.Progress{ID: p.ID, NextIndex: p.NextIndex - 1, MatchIndex: max(p.MatchIndex, 1) - 1}
+		}
+	},
+	"separate heartbeats": eachView(func(v *protocol.View) {
+		if len(v.Entries) == 0 {
+			v.PrevLogIndex, v.PrevLogTerm = nil, nil
+		}
+	}),
+	"no term in replies": eachView(func(v *protocol.View) {
+		if v.OK != nil {
+			v.Term = new(uint64)
+		}
+	}),
+}
+
+func eachView(change func(*protocol.View)) func(*protocol.Reply) {
+	return func(reply *protocol.Reply) {
+		for _, m := range reply.Messages {
+			change(m.View)
+		}
+	}
+}
+
+func withConvention(node externaltest.Options, name string) func() (protocol.Node, error) {
+	node.MarksDeviations = true
+	node.Intercept = func(_ int, _ *protocol.Request, reply *protocol.Reply) error {
+		conventions[name](reply)
+		return nil
+	}
+	return externaltest.Factory(node)
+}
+
+func TestNoStepOfACorrectNodeIsBlamed(t *testing.T) {
+	blind, tuned := labNode(), labNode()
+	blind.NoInferred, blind.NoViews = true, true
+	tuned.Rules.PreVote, tuned.Rules.Pipelining, tuned.Rules.FastBackup, tuned.Rules.MaxEntries = true, true, true, 2
+	nodes := map[string]func() (protocol.Node, error){
+		"etcd":       func() (protocol.Node, error) { return etcd.New(), nil },
+		"full state": externaltest.Factory(externaltest.Options{}), "no views": externaltest.Factory(blind), "optimized": externaltest.Factory(tuned),
+		"misread log": externaltest.Factory(intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) { reply.Inferred.Log = &protocol.Log{} })),
+	}
+	for name := range conventions {
+		nodes[name] = withConvention(labNode(), name)
+	}
+	for name, newNode := range nodes {
+		t.Run(name, func(t *testing.T) {
+			sampleRuns(searchOf(t, newNode), func(r *run) {
+				h := newHistory(r.steps, r.all)
+				found := []diagnosis{h.findSafetyMistake()}
+				for term := range r.oracle.nodes[n1].maxTerm {
+					found = append(found, h.findElectionMistake(term+1))
+				}
+				for s := range h.inputs {
+					if !h.isMisread {
+						found = append(found, h.traceNextIndex(s, true, true), h.traceCommitIndex(s))
+					}
+				}
+				if i := slices.IndexFunc(found, func(d diagnosis) bool { return d.step > 0 }); i >= 0 {
+					t.Fatal(narrate(r, found[i]))
+				}
+			})
+		})
+	}
+}
+
+// TestBlamedStepRanTheFaultyCode diagnoses runs that have not been shrunk, which are full of irrelevant steps.
+func TestBlamedStepRanTheFaultyCode(t *testing.T) {
+	for name := range conventions {
+		rules := coreRules
+		if !*long {
+			if rules = []string{"keepsMatchingEntries"}; name == "usual" {
+				rules = quickRules
+			}
+		}
+		for _, rule := range rules {
+			t.Run(name+"/"+rule, func(t *testing.T) {
+				node := labNode()
+				node.Rules = without(rule, node.Rules)
+				known, unknown := 0, 0
+				sampleRuns(searchOf(t, withConvention(node, name)), func(r *run) {
+					for _, p := range r.oracle.problems {
+						d := diagnose(r.stepsBefore(&p), r.all, &p)
+						if d.step == 0 {
+							unknown++
+							continue
+						}
+						known++
+						s := &r.steps[d.step-1]
+						// State is lost in the crash, but the loss shows in the restart. An acknowledgment without an index
+						// does not show whether the follower or the leader chose the wrong one.
+						if s.Do == doRestart && strings.HasPrefix(rule, "persists") {
+							continue
+						} else if rule == "reportsMatchedOnly" && d.sender != nil {
+							s = d.sender
+						}
+						// The mark is missing if an old snapshot changes only what the node passes to the state machine.
+						isOld := rule == "ignoresOldSnapshots" && s.received().Type == "InstallSnapshot" && len(s.after.Applied) > 0
+						if !isOld && !slices.Contains(s.after.Debug, externaltest.Deviated) {
+							t.Fatal(p.title, "\n", narrate(r, d))
+						}
+					}
+				})
+				if name != "hidden log" && 4*unknown > known {
+					t.Errorf("%d of %d problems have no diagnosis", unknown, known+unknown)
+				}
+			})
+		}
+	}
+}
+
+// mutant returns a function that creates nodes whose replies pass through change. That function also gets the node's previous
+// reply, which is empty after a start.
+func mutant(node externaltest.Options, change func(request *protocol.Request, previous, reply *protocol.Reply)) func() (protocol.Node, error) {
+	return func() (protocol.Node, error) {
+		previous, node := &protocol.Reply{}, node
+		node.Intercept = func(_ int, request *protocol.Request, reply *protocol.Reply) error {
+			if request.Op == protocol.Start {
+				previous = &protocol.Reply{}
+			}
+			change(request, previous, reply)
+			previous = reply
+			return nil
+		}
+		return externaltest.New(node), nil
+	}
+}
+
+// panicsOnBadNextIndex makes a leader fail at its next heartbeat if it has counted entries beyond its log.
+func panicsOnBadNextIndex(request *protocol.Request, previous, reply *protocol.Reply) {
+	for i, p := range reply.Inferred.Progress {
+		reply.Inferred.Progress[i].NextIndex = max(p.NextIndex, p.MatchIndex+1)
+	}
+	for _, p := range visibleState(previous).Progress {
+		if request.Op == protocol.HeartbeatTimeout && p.NextIndex > endOf(previous.Inferred.Log)+1 {
+			reply.Fault = &protocol.Fault{Kind: protocol.Panic, Message: "index out of range [3] with length 3", Stack: []string{"raft.go:1 send"}}
+		}
+	}
+}
+
+// forgetsSnapshot makes a node keep its snapshot in a variable that a restart does not load.
+func forgetsSnapshot(receiverPanics bool) func(request *protocol.Request, previous, reply *protocol.Reply) {
+	return func(request *protocol.Request, previous, reply *protocol.Reply) {
+		if reply.Variables = previous.Variables; request.Op == protocol.TakeSnapshot {
+			reply.Variables = []protocol.Variable{{Name: "rf.snapshot", Value: "9 bytes"}}
+		} else if request.Op == protocol.Start || request.Op == protocol.Restart {
+			reply.Variables = []protocol.Variable{{Name: "rf.snapshot", Value: "0 bytes"}}
+		}
+		for i, m := range reply.Messages {
+			if m.View.Type == "InstallSnapshot" && reply.Variables[0].Value == "0 bytes" {
+				reply.Messages[i].Payload, m.View.SnapshotBytes = strings.Replace(m.Payload, `"Snapshot":`, `"Lost":`, 1), new(uint64)
+			}
+		}
+		if receiverPanics && strings.Contains(request.Payload, `"Lost":`) {
+			reply.Fault = &protocol.Fault{Kind: protocol.Panic, Message: "cannot decode the snapshot"}
+		}
+	}
+}
+
+func TestBadValueIsTracedToItsStep(t *testing.T) {
+	sendSnapshotAfterRestart := func(r *run) {
+		r.electAndCommit(2, n1, n2)
+		r.snapshot(n1)
+		r.reboot(n1)
+		r.elect(n1, n2)
+		r.commit(1, n1, n2, n3)
+	}
+	for name, test := range map[string]struct {
+		newNode    func() (protocol.Node, error)
+		nodes      int
+		play       func(*run)
+		kind       Kind
+		cause      Cause
+		step, text string
+	}{
+		"a stale reply makes a heartbeat panic": {mutant(labNode("countsCurrentAcksOnly"), panicsOnBadNextIndex), 5, func(r *run) { reelectWithAck(r, true) },
+			Panic, IgnoresStaleReplies, "N-1 receives an acknowledgment (term 1) from N-2", "nextIndex for N-2 to 4, although its own log ends at index 2"},
+		"a follower panics on an empty snapshot": {mutant(labNode(), forgetsSnapshot(true)), 3, sendSnapshotAfterRestart,
+			Panic, PersistsSnapshot, "N-1 restarts", "did not load its snapshot"},
+		"a follower installs an empty snapshot": {mutant(labNode(), forgetsSnapshot(false)), 3, sendSnapshotAfterRestart,
+			WrongSnapshot, PersistsSnapshot, "N-1 restarts", "did not load its snapshot"},
+		"truncation with the term -1 at index 0": {withConvention(labNode("keepsMatchingEntries"), "term -1 at index 0"), 3, func(r *run) {
+			r.elect(n1, n2)
+			r.hold(n1, n2)
+			r.commit(1, n1, n2)
+			r.release(n1, n2)
+			r.takeOver(n2)
+		}, LostCommit, "keepsMatchingEntries", "N-2 receives AppendEntries (term 1, no entries after index 0)", "removed the entries after index 0"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := searchOf(t, test.newNode).start(test.nodes, 0)
+			if test.play(r); len(r.oracle.problems) == 0 {
+				t.Fatal("no problem in ", narrate(r, diagnosis{}), r.err)
+			}
+			p := &r.oracle.problems[0]
+			d := diagnose(r.stepsBefore(p), r.all, p)
+			if p.kind != test.kind || d.cause != test.cause || !strings.Contains(d.text, test.text) || !strings.HasPrefix(describeStep(&r.steps[d.step-1]), test.step) {
+				t.Error(p.title, "\n", narrate(r, d))
+			}
+		})
+	}
+}
+
+func TestLogThatGrewIsNotSaidToHaveLostEntries(t *testing.T) {
+	r := searchOf(t, mutant(labNode(), func(request *protocol.Request, previous, reply *protocol.Reply) {
+		if log := reply.Inferred.Log; request.Op == protocol.Receive && !isLeader(reply) && log.Snapshot.Index > 0 && len(reply.Applied) == 0 {
+			log.Entries = append(log.Entries, protocol.Entry{Term: 1, Command: "set k1 1"})
+		}
+	})).start(3, 0)
+	r.elect(n1, n2)
+	r.propose(n1, 1)
+	r.fireTimer(n1)
+	r.hold(n1, n2)
+	r.commit(1, n1, n2)
+	r.snapshot(n2)
+	r.release(n1, n2)
+	if d := newHistory(r.steps, r.all).findLogMistake(); d.cause != StoresAtIndex || !strings.Contains(d.text, "N-2 stored an entry at index 3") {
+		t.Error(narrate(r, d))
+	}
+}
+
+func TestIndexesFromZeroAreDescribedFromOne(t *testing.T) {
+	r := searchOf(t, withConvention(labNode(), "indexes from 0")).start(3, 0)
+	r.electAndCommit(1, n1, n2)
+	r.commit(1, n1, n2)
+	steps := r.describeSteps(&problem{step: len(r.steps)})
+	for _, want := range []string{"(term 1, entry 1)", "(term 1, entry 2)"} {
+		if !slices.ContainsFunc(steps, func(s Step) bool { return s.Node == raft.NodeID(2) && strings.Contains(s.Text, want) }) {
+			t.Errorf("no step mentions %q: %v", want, steps)
+		}
+	}
+}

@@ -1,0 +1,280 @@
+package finder
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/external/protocol"
+)
+
+// This file traces a bad value, such as an index in a panic or an empty snapshot, back to the step that wrote it.
+
+var (
+	// rangeError matches the Go runtime's messages about a bad index or length, and captures the first index, if any.
+	rangeError      = regexp.MustCompile(`out of range(?: \[:*(-?\d+))?`)
+	lastAppliedName = regexp.MustCompile(`(?i)(last_?applied|applied_?(index|idx))\w*$|\.applied$`)
+	nextIndexName   = regexp.MustCompile(`(?i)next_?(ind|idx)`)
+	snapshotName    = regexp.MustCompile(`(?i)snap`)
+)
+
+// lastAppliedIn returns the value of the variable that is named like lastApplied, and false if there is none.
+func (h *history) lastAppliedIn(reply *protocol.Reply) (int64, bool) {
+	for _, v := range reply.Variables {
+		if n, err := strconv.ParseInt(v.Value, 10, 64); err == nil && lastAppliedName.MatchString(v.Name) {
+			return n + int64(h.shift), true
+		}
+	}
+	return 0, false
+}
+
+// tracePanic explains the panic in s. It blames an earlier step only if that step left a value that Figure 2
+// rules out and that fits the panic's message.
+func (h *history) tracePanic(s *step) diagnosis {
+	v, state, match := s.received(), visibleState(s.before), rangeError.FindStringSubmatch(s.after.Fault.Message)
+	if v.SnapshotBytes != nil && *v.SnapshotBytes == 0 && valueOf(v.LastLogIndex) > 0 {
+		return h.traceEmptySnapshot(h.sender(s), *v.LastLogIndex)
+	}
+	var index int64
+	hasIndex := match != nil && match[1] != ""
+	if hasIndex {
+		index, _ = strconv.ParseInt(match[1], 10, 64) // The pattern admits only numbers.
+	}
+	mayBeLow, mayBeHigh := !hasIndex || index < 0, index >= 0
+	isRequest := s.Do == doDeliver && !s.isReply()
+	if s.Do != doRestart && state.Log != nil && !h.isMisread {
+		if d := h.traceNextIndex(s, mayBeLow, mayBeHigh); d.step > 0 && !isRequest {
+			return d
+		}
+		if d := h.traceCommitIndex(s); d.step > 0 && mayBeHigh {
+			return d
+		}
+		isBehind := func(reply *protocol.Reply) bool {
+			applied, ok := h.lastAppliedIn(reply)
+			return ok && applied < int64(valueOf(visibleState(reply).Log).Snapshot.Index)
+		}
+		// The next entry to apply is at this position, or at the one before it if the log has no placeholder.
+		applied, _ := h.lastAppliedIn(s.before)
+		position := applied + 1 - int64(state.Log.Snapshot.Index)
+		isApplying := !isRequest && !isLeader(s.before) || strings.Contains(strings.ToLower(strings.Join(s.after.Fault.Stack, " ")), "appl")
+		if w := h.writer(s, isBehind); isBehind(s.before) && w != nil && isApplying && index < 0 && (index == position || index == position-1) {
+			return blameCause(w, AppliesInOrder, "left lastApplied at %d, although its log starts at index %d.", applied, state.Log.Snapshot.Index+1)
+		}
+	}
+	if w := h.writer(s, hasNegativeNextIndex); w != nil && w != s && index < 0 && isLeader(s.before) && !isRequest {
+		return h.blameNextIndex(w, "made a nextIndex negative")
+	}
+	if match == nil { // The node's own assertion may have noticed the effect of another mistake.
+		if d := h.findSafetyMistake(); d.step > 0 {
+			return d
+		}
+	}
+	base := valueOf(state.Log).Snapshot.Index
+	switch {
+	case h.isStaleReply(s) && isLeader(s.before):
+		d := blameCause(s, IgnoresStaleReplies, "failed on a reply to a request from term %d, although it was in term %d.", h.termOfExchange(s), termOf(s.before))
+		d.sender = h.sender(s)
+		return d
+	case match != nil && v.PrevLogIndex != nil && *v.PrevLogIndex < base:
+		return blameCause(s, SnapshotIndexing, "failed on a request with prevLogIndex %d, which its snapshot through index %d covers.", *v.PrevLogIndex, base)
+	case index < 0 && base > 0:
+		return blameCause(s, SnapshotIndexing, "used a position before the start of its log, which follows a snapshot through index %d.", base)
+	case s.Do != doTimer && s.Do != doTick:
+		d := blameCause(s, "", "failed on this input. Raftplay found no earlier mistake that explains the failure.")
+		d.sender = h.sender(s)
+		return d
+	}
+	return diagnosis{} // Without an input, the bad value was already in the node's state.
+}
+
+// traceNextIndex looks for the step that moved a nextIndex of the leader in s outside its log. It skips a value with
+// which the leader has since sent a request, because the leader evidently copes with that value.
+func (h *history) traceNextIndex(s *step, mayBeLow, mayBeHigh bool) diagnosis {
+	for _, follower := range h.nodes.IDs() {
+		isInvalid := func(reply *protocol.Reply) bool {
+			p, ok := progressOf(reply, follower)
+			log := visibleState(reply).Log
+			return ok && log != nil && (mayBeHigh && p.NextIndex+h.shift > endOf(log)+1 || mayBeLow && p.NextIndex+h.shift == 0)
+		}
+		p, _ := progressOf(s.before, follower)
+		w := h.writer(s, func(reply *protocol.Reply) bool {
+			q, _ := progressOf(reply, follower)
+			return isInvalid(reply) && q.NextIndex == p.NextIndex
+		})
+		if w == nil || w == s || h.latest(s, func(e *step) bool {
+			return e.ID > w.ID && e != s && slices.ContainsFunc(e.after.Messages, func(m protocol.Message) bool { return raft.NodeID(m.To) == follower && !m.Reply })
+		}) != nil {
+			continue
+		}
+		if p.NextIndex == 0 {
+			return h.blameNextIndex(w, fmt.Sprintf("set nextIndex for %s to less than 1", follower))
+		}
+		last := endOf(visibleState(w.after).Log) - h.shift
+		return h.blameNextIndex(w, fmt.Sprintf("set nextIndex for %s to %d, although its own log ends at index %d", follower, p.NextIndex, last))
+	}
+	return diagnosis{}
+}
+
+// hasNegativeNextIndex looks at the variables, because a [protocol.State] cannot hold a negative index.
+func hasNegativeNextIndex(reply *protocol.Reply) bool {
+	return slices.ContainsFunc(reply.Variables, func(v protocol.Variable) bool {
+		return nextIndexName.MatchString(v.Name) && strings.Contains(v.Value, "-")
+	})
+}
+
+// blameNextIndex blames s for the write that the clause describes, and names the message that caused it.
+func (h *history) blameNextIndex(s *step, clause string) diagnosis {
+	d := blameCause(s, NextIndexInLog, "%s.", clause)
+	if h.isStaleReply(s) {
+		d = blameCause(s, IgnoresStaleReplies, "%s. It was in term %d, but acted on a reply to a request from term %d.", clause, termOf(s.before), h.termOfExchange(s))
+	}
+	d.sender = h.sender(s)
+	return d
+}
+
+// traceCommitIndex looks for the step after which the commit index of the node in s was beyond the end of its log.
+func (h *history) traceCommitIndex(s *step) diagnosis {
+	w := h.writer(s, func(reply *protocol.Reply) bool {
+		state := visibleState(reply)
+		return state.Log != nil && valueOf(state.CommitIndex) > endOf(state.Log)
+	})
+	if w == nil || w == s {
+		return diagnosis{}
+	}
+	if d := h.findSafetyMistake(); d.step > 0 && d.step <= w.ID {
+		return d
+	}
+	state := visibleState(w.after)
+	if valueOf(visibleState(w.before).CommitIndex) == *state.CommitIndex {
+		return diagnosis{}
+	}
+	d := blame(w, raft.RuleClampsCommit, "set its commit index to %d, although its log ends at index %d.", *state.CommitIndex, endOf(state.Log))
+	d.sender = h.sender(w)
+	return d
+}
+
+// traceEmptySnapshot explains why the node had no data for its snapshot through index when it needed the data in s.
+func (h *history) traceEmptySnapshot(s *step, index uint64) diagnosis {
+	return cmp.Or(h.traceLostSnapshot(s), blameCause(s, PersistsSnapshot, "used an empty snapshot for index %d.", index))
+}
+
+// traceLostSnapshot looks for the step in which the node of s lost the data of its snapshot for good, either from stable storage
+// or in a restart. A variable that becomes empty in any other step may be a temporary one.
+func (h *history) traceLostSnapshot(s *step) (d diagnosis) {
+	hasData := func(reply *protocol.Reply, name string) bool {
+		return slices.ContainsFunc(reply.Variables, func(v protocol.Variable) bool {
+			return v.Name == name && strings.HasSuffix(v.Value, " bytes") && v.Value != "0 bytes"
+		})
+	}
+	for _, v := range s.after.Variables {
+		if !snapshotName.MatchString(v.Name) || v.Value != "0 bytes" {
+			continue
+		}
+		switch w := h.latest(s, func(e *step) bool { return hasData(e.before, v.Name) }); {
+		case w == nil || d.step > 0 && d.step < w.ID:
+		case v.Name == protocol.StoredSnapshot:
+			d = blameCause(w, PersistsSnapshot, "erased the snapshot in its stable storage, and later needed it.")
+		case w.Do == doRestart && d.step != w.ID:
+			d = blameCause(w, PersistsSnapshot, "did not load its snapshot when it restarted, and later used an empty one.")
+		}
+	}
+	return d
+}
+
+// deliveryOf returns the step since the node's last start that delivered the snapshot that s applies last, or nil.
+func (h *history) deliveryOf(s *step) (delivery *step, snapshot protocol.Applied) {
+	for _, a := range s.after.Applied {
+		if a.Snapshot != nil {
+			snapshot = a
+		}
+	}
+	delivery = h.latest(s, func(e *step) bool {
+		v := e.received()
+		return e.Do == doRestart || v.Type == "InstallSnapshot" && (v.LastLogIndex == nil || *v.LastLogIndex == snapshot.Index)
+	})
+	if delivery != nil && delivery.Do == doRestart {
+		return nil, snapshot
+	}
+	return delivery, snapshot
+}
+
+// traceWrongSnapshot explains why s passed a snapshot with the wrong data to the state machine.
+func (h *history) traceWrongSnapshot(s *step) diagnosis {
+	delivery, snapshot := h.deliveryOf(s)
+	switch isEmpty := valueOf(snapshot.Snapshot) == ""; {
+	case delivery == nil && isEmpty:
+		return h.traceEmptySnapshot(s, snapshot.Index)
+	case s.Do == doRestart:
+		return blameCause(s, PersistsSnapshot, "recovered a snapshot whose data does not belong to index %d.", snapshot.Index)
+	case delivery == nil || !isEmpty:
+		return diagnosis{}
+	case delivery.received().SnapshotBytes == nil:
+		return h.traceLostSnapshot(h.sender(delivery))
+	case *delivery.received().SnapshotBytes == 0:
+		return h.traceEmptySnapshot(h.sender(delivery), snapshot.Index)
+	}
+	return cmp.Or(h.traceLostSnapshot(s), blameCause(s, "", "received a snapshot with data, but passed an empty one to its state machine."))
+}
+
+// appliedBefore returns the index that the state machine of the node of s had reached before s.
+func (h *history) appliedBefore(s *step) uint64 {
+	e := h.latest(s, func(e *step) bool { return e != s && len(e.after.Applied) > 0 || e.Do == doRestart })
+	if e == nil || e == s || len(e.after.Applied) == 0 {
+		return 0
+	}
+	return e.after.Applied[len(e.after.Applied)-1].Index
+}
+
+// traceStaleSnapshot explains why s took the state machine back to an earlier snapshot.
+func (h *history) traceStaleSnapshot(s *step) diagnosis {
+	if d := h.findLogMistake(); d.cause == ruleCause(raft.RuleAppliesCommittedOnly) {
+		return d // The snapshot is current, and the state machine had run ahead.
+	}
+	delivery, snapshot := h.deliveryOf(s)
+	if delivery == nil && s.Do == doDeliver && s.received().Type == "" {
+		delivery = s
+	}
+	if delivery != nil {
+		if known := max(h.appliedBefore(delivery), valueOf(visibleState(delivery.before).CommitIndex)); known > snapshot.Index {
+			return blame(delivery, raft.RuleIgnoresOldSnapshots,
+				"accepted a snapshot through index %d, although it had already committed index %d.", snapshot.Index, known)
+		}
+	}
+	return blameCause(s, AppliesInOrder, "passed a snapshot through index %d to its state machine after later entries had overtaken it.", snapshot.Index)
+}
+
+// traceApplyOrder explains why s skipped or repeated an index.
+func (h *history) traceApplyOrder(s *step) diagnosis {
+	reached := h.appliedBefore(s)
+	if len(s.after.Applied) > 0 && s.after.Applied[0].Snapshot == nil {
+		first := s.after.Applied[0].Index
+		restart := h.latest(s, func(e *step) bool { return e.Do == doRestart })
+		if restart != nil && reached == 0 && first > 1 && h.isSnapshotIndex(first-1) {
+			return cmp.Or(h.traceLostSnapshot(s), blameCause(restart, PersistsSnapshot, "restarted without its snapshot through index %d.", first-1))
+		}
+		w := h.writer(s, func(reply *protocol.Reply) bool {
+			applied, ok := h.lastAppliedIn(reply)
+			return ok && applied == int64(first)-1
+		})
+		if install := h.latest(s, func(e *step) bool {
+			return slices.ContainsFunc(e.after.Applied, func(a protocol.Applied) bool { return a.Snapshot != nil && a.Index >= first })
+		}); w != nil && w != s && first <= reached {
+			if old, _ := h.lastAppliedIn(w.before); install != nil && install != s && install.ID >= w.ID {
+				return blameCause(install, AppliesInOrder, "left lastApplied at %d, although it gave its state machine a later snapshot.", first-1)
+			} else if old >= int64(first) && w.Do != doRestart {
+				return blameCause(w, AppliesInOrder, "lowered lastApplied from %d to %d.", old, first-1)
+			}
+		}
+		if w := h.latest(s, func(e *step) bool {
+			before, after := visibleState(e.before).CommitIndex, visibleState(e.after).CommitIndex
+			return e.Do == doRestart || after != nil && *after < first && valueOf(before) >= first
+		}); w != nil && w.Do != doRestart && first <= reached {
+			return blameCause(w, AppliesInOrder, "lowered its commit index to %d, and later applied index %d again.", *visibleState(w.after).CommitIndex, first)
+		}
+	}
+	return blameCause(s, AppliesInOrder, "did not continue with the index that follows the last one in its state machine.")
+}

@@ -1,0 +1,142 @@
+package finder
+
+import (
+	"cmp"
+	"fmt"
+	"io/fs"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftplay/raft"
+)
+
+// relatedCauses lists groups of causes that are hard to tell apart. One bug can be diagnosed as
+// several causes in a group.
+var relatedCauses = [][]Cause{
+	{ruleCause(raft.RuleVotesOncePerTerm), ruleCause(raft.RuleKeepsVoteOnStepDown)},
+	{ruleCause(raft.RuleVotesOncePerTerm), ruleCause(raft.RulePersistsVote)},
+	{ruleCause(raft.RuleVoteComparesLogs), ruleCause(raft.RuleVoteComparesTerms)},
+	{ruleCause(raft.RuleElectionNeedsMajority), ruleCause(raft.RuleCountsCurrentVotesOnly), ruleCause(raft.RuleCountsVotersOnce)},
+	{ruleCause(raft.RuleTruncatesConflicts), ruleCause(raft.RuleTruncatesTail)},
+	{
+		ruleCause(raft.RuleCommitNeedsMajority), ruleCause(raft.RuleAppliesCommittedOnly), ruleCause(raft.RuleMatchIndexFromRequest),
+		ruleCause(raft.RuleReportsMatchedOnly), ruleCause(raft.RuleCommitsOwnTermOnly),
+	},
+	{ruleCause(raft.RuleCountsCurrentAcksOnly), IgnoresStaleReplies},
+	{RechecksState, OnlyLeaderReplicates},
+	{ruleCause(raft.RuleIgnoresOldSnapshots), AppliesInOrder},
+}
+
+func areRelated(a, b Cause) bool {
+	return slices.ContainsFunc(relatedCauses, func(group []Cause) bool { return slices.Contains(group, a) && slices.Contains(group, b) })
+}
+
+// These patterns match what varies between occurrences of one panic: the values in its message, and the numbers that
+// the compiler gives to function literals.
+var (
+	valuePattern   = regexp.MustCompile(`(?s)\[-|0x[[:xdigit:]]+|\d+|\{.*`)
+	literalPattern = regexp.MustCompile(`\.(func|gowrap)\d[\d.]*`)
+)
+
+// site identifies the statement at which the node panicked within one check. It is empty for any other problem.
+func (p *problem) site() string {
+	if p.kind != Panic {
+		return ""
+	}
+	return fmt.Sprint(p.fault.Stack[:min(1, len(p.fault.Stack))], p.faultShape())
+}
+
+// faultShape returns the message of a panic without its values, except for the sign of an index.
+func (p *problem) faultShape() string {
+	return valuePattern.ReplaceAllStringFunc(p.fault.Message, func(value string) string {
+		if value == "[-" {
+			return value
+		}
+		return ""
+	})
+}
+
+// identify returns the ID of the finding for p. That is its cause, or else its kind. A panic that no earlier step explains
+// is instead identified by hashes of its function, of its message, and of the text of the failing line and of its caller.
+// Unlike line numbers, those survive edits elsewhere in the file.
+func (s *search) identify(r *run, p *problem, d diagnosis) string {
+	if p.site() == "" || d.step > 0 && (d.step < p.step || d.cause == IgnoresStaleReplies || d.cause == RechecksState) {
+		return cmp.Or(string(d.cause), string(p.kind))
+	}
+	var function, statement string
+	for _, position := range slices.Backward(p.fault.Stack[:min(2, len(p.fault.Stack))]) {
+		_, function, _ = strings.Cut(position, " ")
+		statement += s.sourceLine(position)
+	}
+	statement = cmp.Or(statement, r.steps[p.step-1].received().Type)
+	hash := func(text string) uint16 { return uint16(raft.MixString(0, text)) }
+	return fmt.Sprintf("%s-%04x-%04x.%04x", p.kind, hash(literalPattern.ReplaceAllString(function, "")), hash(p.faultShape()), hash(statement))
+}
+
+// sourceLine returns the text at a position such as "raft.go:312 (*Raft).Start" without its spaces and its comment, or ""
+// if the source is not available.
+func (s *search) sourceLine(position string) string {
+	position, _, _ = strings.Cut(position, " ")
+	name, number, _ := strings.Cut(position, ":")
+	n, err := strconv.Atoi(number)
+	if err != nil || s.opts.Source == nil {
+		return ""
+	}
+	text, _ := fs.ReadFile(s.opts.Source, name) // A missing file has no lines.
+	lines := strings.Split(string(text), "\n")
+	if n < 1 || n > len(lines) {
+		return ""
+	}
+	line, _, _ := strings.Cut(lines[n-1], "//")
+	return strings.Join(strings.Fields(line), "")
+}
+
+// shows reports whether p, a problem in the replay of the saved finding's own schedule, is the same failure.
+func (r *run) shows(saved Saved, p *problem) bool {
+	id := r.search.identify(r, p, r.blamePause(p, diagnose(r.stepsBefore(p), r.all, p)))
+	return saved.isAbout(id) || saved.resembles(p.kind, id)
+}
+
+// resembles reports whether a finding has the saved symptom, and an ID that does not rule out the saved bug. The cause of
+// either may be unknown, and an unsuccessful fix changes the text of the line that panics.
+func (saved Saved) resembles(kind Kind, id string) bool {
+	prefix, _, _ := strings.Cut(saved.ID, ".")
+	return kind == saved.Kind && (id == string(kind) || saved.ID == string(kind) || strings.HasPrefix(id, prefix))
+}
+
+// matchRetried gives each finding that shows a saved bug the saved ID, and marks that bug as still failing.
+func (s *search) matchRetried() {
+	findings, retried := s.result.Findings, s.result.Retried
+	for i := range retried {
+		old := &retried[i]
+		j := slices.IndexFunc(findings, func(f Finding) bool { return f.ID == old.ID })
+		if j < 0 {
+			j = slices.IndexFunc(findings, func(f Finding) bool {
+				return (old.isAbout(f.ID) || old.StillFailing && old.resembles(f.Kind, f.ID)) &&
+					!slices.ContainsFunc(retried, func(other Retried) bool { return other.ID == f.ID })
+			})
+		}
+		if j >= 0 {
+			*old, findings[j].ID, findings[j].Saved.ID = Retried{Saved: old.Saved, StillFailing: true}, old.ID, old.ID
+		}
+	}
+}
+
+// isAbout reports whether the finding with the given ID shows the bug that was saved.
+func (saved Saved) isAbout(id string) bool {
+	return saved.ID == id || areRelated(Cause(saved.ID), Cause(id))
+}
+
+// isSafetyViolation reports whether f is one of the symptoms that almost any broken rule can lead to.
+func (f *Finding) isSafetyViolation() bool {
+	return slices.Contains([]Kind{TwoLeaders, DivergentApply, LostCommit, WrongIndex, NotLinearizable}, f.Kind)
+}
+
+// isSameBug reports whether two findings probably have one cause. Two safety violations count as one
+// bug if the cause of either is unknown, and so do two panics at one statement. This avoids reporting one
+// bug twice, at the cost of sometimes hiding a second bug until the first is fixed.
+func isSameBug(a, b *Finding) bool {
+	return a.Saved.isAbout(b.ID) || a.isSafetyViolation() && b.isSafetyViolation() && (a.Cause == "" || b.Cause == "") || a.site != "" && a.site == b.site
+}
