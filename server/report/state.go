@@ -94,6 +94,7 @@ func topicsReadIn(s *finder.Step) []string {
 // explainStates sets the variables, the messages and the note of each step of f.
 func explainStates(f *Finding, found *finder.Finding) {
 	var written [raft.MaxNodes + 1]map[string]int // written holds the last step that changed each variable of a node.
+	var latest [raft.MaxNodes + 1]*protocol.Reply
 	has := func(op protocol.Op) bool {
 		return slices.ContainsFunc(found.Steps, func(s finder.Step) bool { return s.Request != nil && s.Request.Op == op })
 	}
@@ -111,9 +112,10 @@ func explainStates(f *Finding, found *finder.Finding) {
 		if takesSnapshots && slices.Contains(relevant, "log") {
 			relevant = append(relevant, "snapshot")
 		}
-		if written[s.Node] == nil {
+		if written[s.Node] == nil || s.Before != latest[s.Node] { // The report of a stall omits steps, which may have changed anything.
 			written[s.Node] = map[string]int{}
 		}
+		latest[s.Node] = s.After
 		step.State, step.Messages = compareStates(s.Before, s.After), describeMessages(found.Steps[:i+1])
 		for j := range step.State {
 			v := &step.State[j]

@@ -72,6 +72,8 @@ func TestATableWithoutChangesSaysWhyItMatters(t *testing.T) {
 	heartbeat := &protocol.Request{Op: protocol.HeartbeatTimeout}
 	steps := []finder.Step{{Node: 1, Before: state("[1 1]"), After: state("[1 9]")}, {Node: 1, Request: heartbeat, Before: state("[1 9]"), After: state("[1 9]")}}
 	minor := []string{"rf.me", "rf.heartbeatTimeout", "*"}
+	assertReport(t, steps, []string{"rf.nextIndex [1 9] same"}, []string{"since step"}) // Steps between the two are missing.
+	steps[1].Before = steps[0].After
 	assertReport(t, steps, []string{"an update that it left out", "rf.nextIndex [1 9] same since step 1"}, minor)
 	steps[1].After.Fault = &protocol.Fault{Kind: protocol.Panic}
 	assertReport(t, steps, []string{"look at the step that set it", "rf.nextIndex [1 9] same since step 1"}, minor)

@@ -163,7 +163,7 @@ test('a finding that violates no invariant opens the card with the report’s st
   assert.deepEqual([view.panel, findProblem(viewer)?.label], ['cluster', 'Warning in step 3'])
   assert.deepEqual(
     [2, 3, 4, 7, 8].map(seq => findStepNumber(viewer.store, seq)),
-    [1, 2, 2, 3, 0],
+    [1, 0, 2, 3, 0],
   )
   await set({ cursor: 7 })
   assert.deepEqual(

@@ -49,8 +49,10 @@ export function getFinding({ isFinding, branch, view: { scenario, branches } }) 
  * @param {number} seq
  */
 export function findStepNumber(store, seq) {
-  if (!getFinding(store) || seq <= (store.branch?.landmarks.start ?? 0)) return 0
-  return (store.view.scenario?.finding?.steps.findIndex(({ event }) => event >= seq) ?? -1) + 1
+  const { branch, view } = store
+  if (!branch || !getFinding(store) || seq <= branch.landmarks.start) return 0
+  const end = branch.landmarks.nextStepBoundary(seq - 1) // The steps of a stall omit most of its events.
+  return (view.scenario?.finding?.steps.findIndex(({ event }) => event === end) ?? -1) + 1
 }
 
 /**

@@ -11,6 +11,7 @@ import { site } from './site.js'
  * @property {string} text
  * @property {number} event  The journal event that shows the step.
  * @property {number} [node]  The node that handled the input, which the following properties describe.
+ * @property {boolean} [repeats]  Whether the step is part of the exchange that repeats in a stall.
  * @property {string[]} [messages]
  * @property {Variable[]} [state]
  * @property {string} [note]  Says how to read `state`.
@@ -22,6 +23,9 @@ import { site } from './site.js'
  * @property {string} text
  * @property {boolean} [unknown]  Whether no faulty step was identified, so that this is the last step instead.
  *
+ * @typedef {{summary: string, state?: string[], waiting?: string[], debug?: string[]}} FinalState  A node at the end of
+ *   a stall. `waiting` says where its goroutines wait, with the suspicious ones first.
+ *
  * @typedef {object} Finding
  * @property {string} id
  * @property {'violation'|'warning'} severity
@@ -31,6 +35,7 @@ import { site } from './site.js'
  * @property {FindingStep[]} steps
  * @property {FindingCause} [cause]
  * @property {{message?: string, stack?: string[]}} [fault]
+ * @property {FinalState[]} [final]
  * @property {{source: string, text: string}} rule
  * @property {{name: string, title: string}} [lesson]
  * @property {string} [beyondCourse]  Names the conditions that the course's tests never create.

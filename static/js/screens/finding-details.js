@@ -5,7 +5,7 @@ import { icon } from '../components/icons.js'
 import { formatRoute } from '../app/route.js'
 import { nodeName } from '../model/names.js'
 
-/** @import { Finding, FindingStep, Variable } from '../net/check-report.js' */
+/** @import { FinalState, Finding, FindingStep, Variable } from '../net/check-report.js' */
 
 /**
  * @param {Finding} finding
@@ -14,7 +14,7 @@ import { nodeName } from '../model/names.js'
  * @param {(step: number) => void} select
  */
 export function renderFindingDetails(finding, selected, isLab, select) {
-  const { cause, fault, rule, lesson, beyondCourse } = finding
+  const { cause, fault, final, rule, lesson, beyondCourse } = finding
   return h(
     'section',
     { class: 'debug-details', key: `details ${finding.id}`, 'aria-label': 'Explanation', tabindex: 0 },
@@ -31,6 +31,8 @@ export function renderFindingDetails(finding, selected, isLab, select) {
       h('pre', { class: 'debug-box' }, [fault.message ?? [], fault.stack ?? []].flat().join('\n')),
     ],
     renderStep(finding.steps[selected - 1], selected, isLab),
+    renderExchange(finding.steps, select),
+    final && [h('h3', null, 'At the end'), final.map(renderFinalState)],
     h('h3', null, `The rule (${rule.source})`),
     h('p', null, rule.text),
     beyondCourse && [h('h3', null, 'Why the course’s tests may pass'), h('p', null, beyondCourse)],
@@ -60,12 +62,7 @@ function renderStep(step, number, isLab) {
       isLab && node && h('span', { class: 'small muted' }, `${nodeName(node)} is peers[${node - 1}] in your code.`),
     ),
     state.length === 0 && h('p', null, text),
-    messages &&
-      h(
-        'ul',
-        { class: 'debug-box', 'aria-label': 'Messages' },
-        messages.map(line => h('li', null, line)),
-      ),
+    renderLines(messages, 'Messages'),
     note && h('p', { class: 'small muted' }, note),
     shown.length > 0 && renderVariables(shown, false),
     isAbbreviated &&
@@ -75,9 +72,43 @@ function renderStep(step, number, isLab) {
         h('summary', { class: 'small muted' }, 'All variables, in full'),
         renderVariables(state, true),
       ),
-    debug && [h('h4', null, 'Debug output'), h('pre', { class: 'debug-box' }, debug.join('\n'))],
+    renderDebugOutput(debug),
   )
 }
+
+/** Renders a button for each step of the exchange that repeats in a stall. @param {FindingStep[]} steps @param {(step: number) => void} select */
+function renderExchange(steps, select) {
+  const items = steps.flatMap(({ repeats, text }, i) =>
+    repeats
+      ? [h('li', null, h('button', { class: 'link', onclick: () => select(i + 1) }, `Step ${i + 1}`), `: ${text}`)]
+      : [],
+  )
+  return items.length > 0 && [h('h3', null, 'The exchange that repeats'), h('ul', { class: 'debug-step small' }, items)]
+}
+
+/** @param {FinalState} state */
+const renderFinalState = ({ summary, state, waiting, debug }) =>
+  h(
+    'div',
+    { class: 'debug-step debug-final' },
+    h('p', null, summary),
+    renderLines(waiting, 'Goroutines'),
+    renderLines(state, 'Variables'),
+    renderDebugOutput(debug),
+  )
+
+/** @param {string[]|undefined} lines @param {string} label */
+const renderLines = (lines, label) =>
+  lines &&
+  h(
+    'ul',
+    { class: 'debug-box', 'aria-label': label },
+    lines.map(line => h('li', null, line)),
+  )
+
+/** @param {string[]|undefined} lines */
+const renderDebugOutput = lines =>
+  lines && [h('h4', null, 'Debug output'), h('pre', { class: 'debug-box' }, lines.join('\n'))]
 
 /** @param {Variable[]} variables @param {boolean} inFull */
 const renderVariables = (variables, inFull) =>
