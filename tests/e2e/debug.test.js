@@ -24,10 +24,11 @@ serverTest(
       title: 'Two leaders were elected.',
       summary: 'This violates Election Safety.',
       steps: [
-        { text: 'The first step.', event: 6, node: 3, state: [vote, id], debug: ['private output'] },
+        { text: 'The first step.', event: 6, node: 3, repeats: true, state: [vote, id], debug: ['private output'] },
         { text: 'The last step.', event: events.length, node: 2, state: [term], messages: ['From N-1: RequestVote'] },
       ],
       cause: { step: 1, node: 3, text: 'N-3 cleared its vote.' },
+      final: [{ summary: 'N-2 is the leader.', waiting: ['raft.go:7: waiting for a lock'] }],
       rule: { source: '§5.2', text: 'A node votes once per term.' },
       link,
     }
@@ -49,7 +50,10 @@ serverTest(
     await page.getByRole('row', { name: 'rf.term 1 same since step 1' }).waitFor()
     await app.waitForText('From N-1: RequestVote')
     assert.equal(await page.getByRole('row', { name: 'rf.votedFor' }).count(), 0)
+    await app.waitForText('raft.go:7: waiting for a lock')
     await assertAccessible(app, 'the report')
+    await app.button('Step 1').click()
+    await page.getByRole('row', { name: 'rf.votedFor 2 -1' }).waitFor()
     await app.button('Previous step').click()
     await diagram.getByText('The last step.').first().waitFor({ state: 'detached' })
 

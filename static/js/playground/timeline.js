@@ -12,11 +12,11 @@ import { TimelineLayout } from './timeline-layout.js'
 
 /** @typedef {(seq: number) => number} Scale  Maps an event to its position, as a percentage of the timeline's width. */
 
-/** The number of key events above which their numbers would hide the timeline. */
-const MAX_NUMBERS = 24
+/** The number of a finding's steps above which the timeline numbers only the likely cause and the last step. */
+const MAX_NUMBERS = { wide: 20, other: 5 }
 
 class Timeline extends Component {
-  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'branches', 'keyEvents')
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'branches', 'keyEvents', 'breakpoint')
 
   render() {
     const { branch, length } = this.app.store
@@ -33,6 +33,7 @@ class Timeline extends Component {
     const mark = (kind, position) => h('span', { class: `timeline-mark ${kind}`, style: { left: `${position}%` } })
     const current = journal.event(cursor)
     const step = findStepNumber(this.app.store, cursor)
+    const isCrowded = finding && keyEvents.length > MAX_NUMBERS[this.state.breakpoint === 'wide' ? 'wide' : 'other']
     const descriptions = [
       `event ${cursor} of ${length}`,
       ...(step
@@ -79,7 +80,12 @@ class Timeline extends Component {
           onpointermove: (/** @type {any} */ event) => this.#drag(event, layout),
         },
         mark('thumb', scale(cursor)),
-        keyEvents.length <= MAX_NUMBERS && renderKeyEvents(keyEvents, scale),
+        renderKeyEvents(
+          keyEvents
+            .map((event, i) => ({ ...event, number: i + 1 }))
+            .filter(({ kind }) => !isCrowded || kind !== 'step'),
+          scale,
+        ),
       ),
     ]
   }
@@ -118,15 +124,15 @@ function renderPeriod({ term, left, right }) {
 
 /**
  * Renders the numbers of the key events. Numbers that would overlap move to the right, as far as the end allows.
- * @param {import('../app/store.js').KeyEvent[]} keyEvents
+ * @param {(import('../app/store.js').KeyEvent & {number: number})[]} keyEvents
  * @param {Scale} scale
  */
 function renderKeyEvents(keyEvents, scale) {
   const spacing = `min(1.7em, ${100 / keyEvents.length}%)`
-  return keyEvents.map(({ kind }, i) => {
+  return keyEvents.map(({ kind, number }, i) => {
     const minimums = keyEvents.slice(0, i + 1).map(({ seq }, j) => `${scale(seq)}% + ${i - j} * ${spacing}`)
     const left = `min(max(${minimums.join(', ')}), 100% - ${keyEvents.length - 1 - i} * ${spacing})`
-    return h('span', { class: `event-number ${kind}`, style: { left } }, i + 1)
+    return h('span', { class: `event-number ${kind}`, style: { left } }, number)
   })
 }
 

@@ -235,14 +235,8 @@ class DebugScreen extends Component {
       renderList('Not reproduced, but not shown to be fixed', inconclusive, 'minus'),
       renderList('Required, but not checked', unmet, 'bolt'),
       renderList('Problems with the check', problems, 'bolt'),
-      renderList('Not checked', notChecked, 'minus'),
-      passed.length > 0 &&
-        h(
-          'details',
-          { key: 'passed', open: findings.length === 0 },
-          h('summary', null, `Passed ${pluralize(passed.length, 'check')}`),
-          renderItems(passed, 'check'),
-        ),
+      renderFoldedList('Not checked', notChecked, 'minus', findings.length === 0),
+      renderFoldedList('Passed in the schedules that were tried', passed, 'check', findings.length === 0),
       h(
         'p',
         { class: 'small muted' },
@@ -325,6 +319,11 @@ defineComponent('rp-debug', DebugScreen)
 
 /** @param {string} title @param {string[]} items @param {import('../components/icons.js').IconName} symbol */
 const renderList = (title, items, symbol) => items.length > 0 && [h('h2', null, title), renderItems(items, symbol)]
+
+/** @param {string} title @param {string[]} items @param {import('../components/icons.js').IconName} symbol @param {boolean} open */
+const renderFoldedList = (title, items, symbol, open) =>
+  items.length > 0 &&
+  h('details', { key: title, open }, h('summary', null, `${title} (${items.length})`), renderItems(items, symbol))
 
 /** @param {string[]} items @param {import('../components/icons.js').IconName} symbol */
 const renderItems = (items, symbol) =>

@@ -93,7 +93,7 @@ const renderFinalState = ({ summary, state, waiting, debug }) =>
     { class: 'debug-step debug-final' },
     h('p', null, summary),
     renderLines(waiting, 'Goroutines'),
-    renderLines(state, 'Variables'),
+    state && h('pre', { class: 'debug-box' }, state.join('\n')),
     renderDebugOutput(debug),
   )
 
