@@ -242,6 +242,23 @@ func TestCorrectDesignsForMembershipTransfersAndReadsPass(t *testing.T) {
 	}
 }
 
+func TestFatalErrorIsAViolationUnlessTheNodeWasRemoved(t *testing.T) {
+	for findings, fails := range []func(id int, c raft.Configuration) bool{
+		func(id int, c raft.Configuration) bool { return id <= 3 && !c.Members().Has(raft.NodeID(id)) },
+		func(id int, c raft.Configuration) bool { return id == 2 && c.Learners != 0 },
+	} {
+		result := checkExtensions(t, externaltest.Factory(externaltest.Options{Intercept: func(id int, _ *protocol.Request, reply *protocol.Reply) error {
+			if fails(id, configurationOf(reply)) {
+				reply.Fault = &protocol.Fault{Kind: protocol.Exit, Message: "shut down"}
+			}
+			return nil
+		}}))
+		if len(result.Findings) != findings || findings > 0 && result.Findings[0].Title != "N-2 stopped with a fatal error." {
+			t.Errorf("want %d findings, got:\n%s", findings, describe(result))
+		}
+	}
+}
+
 func TestMembershipIsNotCheckedWithoutAReportedConfiguration(t *testing.T) {
 	result := checkExtensions(t, externaltest.Factory(externaltest.Options{Intercept: func(_ int, _ *protocol.Request, reply *protocol.Reply) error {
 		reply.State.Configuration = nil

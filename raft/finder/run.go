@@ -253,6 +253,9 @@ func (r *run) execute(s step) {
 	}
 	if s.node != raft.None && s.Do != doCrash { // A restart is compared with the state before the crash.
 		r.replies[s.node] = s.after
+		if f := s.after.Fault; f != nil && f.Kind == protocol.Exit && r.removed.Has(s.node) {
+			r.oracle.ended = true // A removed node may shut down, but the run cannot continue without it.
+		}
 		r.oracle.observe(&s)
 		r.checkTransfer(&s)
 	}
