@@ -241,7 +241,8 @@ func TestServerWithProgram(t *testing.T) {
 	t.Run("rejects other sites", func(t *testing.T) {
 		for _, header := range [][]string{{"Host", "rebound.example.org"}, {"Origin", "https://example.org"}, {"Origin", "http://127.0.0.1:1"},
 			{"Origin", "null"}, {"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Site", "same-site"}} {
-			for _, route := range [][2]string{{"POST", "/api/sessions" + token}, {"GET", "/embed"}, {"GET", "/"}, {"GET", "/api/scenarios/first-election/run" + token}} {
+			for _, route := range [][2]string{{"POST", "/api/sessions" + token}, {"GET", "/embed"}, {"GET", "/"},
+				{"GET", "/api/scenarios/first-election/run" + token}} {
 				if status, _ := sendJSON(t, route[0], address+route[1], struct{}{}, header...); status != http.StatusForbidden && status != http.StatusMisdirectedRequest {
 					t.Errorf("%s with %s: status %d", route, header, status)
 				}

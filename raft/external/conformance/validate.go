@@ -29,7 +29,8 @@ type (
 // validateReply returns the first mistake in a reply, and updates what is known about the node.
 func (c *cluster) validateReply(m *member, request *protocol.Request, reply *protocol.Reply) error {
 	if fault := reply.Fault; fault != nil {
-		return behaviorError{fmt.Errorf("the node reported the fault %q in an ordinary run: %s", fault.Kind, strings.Join(append([]string{fault.Message}, fault.Stack...), "; "))}
+		return behaviorError{fmt.Errorf("the node reported the fault %q in an ordinary run: %s",
+			fault.Kind, strings.Join(append([]string{fault.Message}, fault.Stack...), "; "))}
 	}
 	if request.Op == protocol.Crash {
 		m.lastApplied = 0
@@ -139,12 +140,14 @@ func (c *cluster) validateApplied(m *member, reply *protocol.Reply) error {
 		case applied.Index == 0:
 			return fmt.Errorf("applied[%d].index is 0; log indexes start at 1", i)
 		case applied.Snapshot != nil && !taken:
-			return behaviorError{fmt.Errorf("applied[%d] is a snapshot at index %d, but no snapshot was taken there; omit snapshot from an ordinary entry", i, applied.Index)}
+			return behaviorError{fmt.Errorf("applied[%d] is a snapshot at index %d, but no snapshot was taken there; omit snapshot from an ordinary entry",
+				i, applied.Index)}
 		case applied.Snapshot != nil && *applied.Snapshot != data:
 			return fmt.Errorf("applied[%d].snapshot is %.80q, but the snapshot's data was %q; pass the data on unchanged", i, *applied.Snapshot, data)
 		case applied.Snapshot != nil:
 		case applied.Index <= m.lastApplied:
-			return behaviorError{fmt.Errorf("applied[%d].index is %d, but the node has already applied index %d; list only the entries that were applied during this request",
+			return behaviorError{fmt.Errorf("applied[%d].index is %d, but the node has already applied index %d; "+
+				"list only the entries that were applied during this request",
 				i, applied.Index, m.lastApplied)}
 		case applied.Index > m.lastApplied+1:
 			err := fmt.Errorf("applied[%d].index is %d, but the next index is %d; list no-ops too, and after a restart begin again with the snapshot or index 1",
