@@ -23,7 +23,7 @@ func (r *run) describeSteps(p *problem) (described []Step) {
 		if s != first {
 			text = fmt.Sprintf("%s accepts %d commands, at indexes %d to %d.", s.Node, s.ID-first.ID+1, first.after.Accepted.Index, s.after.Accepted.Index)
 		}
-		described = append(described, Step{Number: len(described) + 1, Text: text, Action: s.ID, Event: s.event,
+		described = append(described, Step{Number: len(described) + 1, Text: text, Private: describePauses(s), Action: s.ID, Event: s.event,
 			Node: s.node, Request: s.request, Before: first.before, After: s.after, Message: s.message.id, Received: s.message.Message})
 	}
 	if p.isLiveness() {

@@ -64,8 +64,8 @@ const (
 	Incomplete  Outcome = "incomplete"  // The check found no violation, but it stopped early, omitted a required part or passed nothing.
 )
 
-// Finding is one explained bug. Only Fault, Final and the steps' State and Debug can reveal the
-// implementation's source code, and Link contains none of them.
+// Finding is one explained bug. Only Fault, Final and the steps can reveal the implementation's
+// source code, and Link contains none of those details.
 type Finding struct {
 	ID           string          `json:"id"`
 	Kind         finder.Kind     `json:"kind"`
@@ -222,7 +222,7 @@ func explainFinding(found *finder.Finding, hasCourse bool) Finding {
 		f.BeyondCourse = "This run needs " + strings.Join(found.BeyondCourse, " and ") + ", which the course's tests never create."
 	}
 	if found.Run != nil {
-		f.Link = packLink(&f, found.Run)
+		f.Link = packLink(&f, found)
 	}
 	return f
 }

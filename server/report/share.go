@@ -12,11 +12,12 @@ import (
 	"raftplay/server/link"
 )
 
-// packLink returns the payload of a link that plays run and explains f, or "" if the run does not fit in
-// a link.
-func packLink(f *Finding, run *sim.Run) string {
+// packLink returns the payload of a link that plays the run of found and explains it as f does, or "" if the
+// run does not fit in a link.
+func packLink(f *Finding, found *finder.Finding) string {
+	run := found.Run
 	shared := link.FromRun(run, run.Journal().Len())
-	shared.Source = sharedScenario(f, run.Journal().Nodes())
+	shared.Source = sharedScenario(f, found.Steps, run.Journal().Nodes())
 	payload, _ := shared.Pack() // The report is useful without a link.
 	return payload
 }
@@ -27,14 +28,18 @@ var punctuationPattern = regexp.MustCompile(`[[:punct:]]`)
 // sharedScenario returns a scenario without a script that explains f and numbers its steps. The page
 // recognizes it by its tag. It uses only sentences that Raftplay wrote, and never the
 // implementation's variables, faults or debug output.
-func sharedScenario(f *Finding, nodes int) string {
+func sharedScenario(f *Finding, steps []finder.Step, nodes int) string {
 	var paragraphs []string
 	add := func(text string) {
 		paragraphs = append(paragraphs, punctuationPattern.ReplaceAllString(text, `\$0`))
 	}
 	finding := lang.Finding{Warning: f.Severity == finder.Warning, Steps: []lang.FindingStep{}}
-	for _, step := range f.Steps {
-		finding.Steps = append(finding.Steps, lang.FindingStep{Event: max(step.Event, 1), Text: shortenLine(step.Text)})
+	for _, step := range steps {
+		text := cleanLine(strings.TrimSuffix(step.Text, step.Private))
+		if step.Private != "" {
+			text += " A goroutine is paused or resumes."
+		}
+		finding.Steps = append(finding.Steps, lang.FindingStep{Event: max(step.Event, 1), Text: shortenLine(text)})
 	}
 	if len(f.Title) > sim.MaxTitle {
 		add(f.Title)

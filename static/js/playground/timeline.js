@@ -82,7 +82,7 @@ class Timeline extends Component {
         mark('thumb', scale(cursor)),
         renderKeyEvents(
           keyEvents
-            .map((event, i) => ({ ...event, number: i + 1 }))
+            .map((event, i) => ({ ...event, number: i + 1, isCurrent: i + 1 === step }))
             .filter(({ kind }) => !isCrowded || kind !== 'step'),
           scale,
         ),
@@ -124,15 +124,15 @@ function renderPeriod({ term, left, right }) {
 
 /**
  * Renders the numbers of the key events. Numbers that would overlap move to the right, as far as the end allows.
- * @param {(import('../app/store.js').KeyEvent & {number: number})[]} keyEvents
+ * @param {(import('../app/store.js').KeyEvent & {number: number, isCurrent: boolean})[]} keyEvents
  * @param {Scale} scale
  */
 function renderKeyEvents(keyEvents, scale) {
   const spacing = `min(1.7em, ${100 / keyEvents.length}%)`
-  return keyEvents.map(({ kind, number }, i) => {
+  return keyEvents.map(({ kind, number, isCurrent }, i) => {
     const minimums = keyEvents.slice(0, i + 1).map(({ seq }, j) => `${scale(seq)}% + ${i - j} * ${spacing}`)
     const left = `min(max(${minimums.join(', ')}), 100% - ${keyEvents.length - 1 - i} * ${spacing})`
-    return h('span', { class: `event-number ${kind}`, style: { left } }, number)
+    return h('span', { class: `event-number ${kind}${isCurrent ? ' current' : ''}`, style: { left } }, number)
   })
 }
 
