@@ -95,7 +95,7 @@ func (s *step) setReply(reply *protocol.Reply, t *tree) error {
 		}
 	}
 	for _, m := range r.Messages {
-		if s.bytes += 8*elementBytes + len(m.Payload) + len(m.Name); m.View != nil {
+		if s.bytes += 8*elementBytes + len(m.Payload) + len(m.Name) + len(m.Detail); m.View != nil {
 			s.bytes += entryBytes(m.View.Entries)
 		}
 		lasting += max(0, len(m.Payload)-2*elementBytes) // The charge for an event covers a short payload.

@@ -127,7 +127,8 @@ func (s *search) calibrateReplication(r *run) {
 }
 
 // calibratePersistence restarts a whole cluster, and concludes that persistence is implemented if a
-// term or the log survives. Outside a course, a node declares that it can restart only if it claims to persist its state.
+// term or the log survives. Otherwise it is broken rather than missing if the nodes have written to their
+// disks, or if their author and not a course's host has declared that they can restart.
 func (s *search) calibratePersistence() {
 	features := &s.result.Features
 	if !s.impl.Can(protocol.CanRestart) {
@@ -149,6 +150,7 @@ func (s *search) calibratePersistence() {
 	leader, lastIndex := r.currentLeader(r.all), r.oracle.lastAccepted
 	r.reboot(r.all.IDs()...)
 	keptTerm := slices.ContainsFunc(r.all.IDs(), func(id raft.NodeID) bool { return r.term(id) > 0 })
+	mayBeMissing := s.opts.Course != "" && !slices.ContainsFunc(r.all.IDs(), func(id raft.NodeID) bool { return r.replies[id].Stored })
 	// Nodes that do not persist their term can elect a second leader in the same term. That violation
 	// must not end the run, because the index of the next command shows whether the log survived.
 	clear(r.oracle.leaders)
@@ -156,7 +158,7 @@ func (s *search) calibratePersistence() {
 		r.takeOver(leader)
 	}
 	keptLog := r.oracle.lastAccepted > lastIndex
-	if r.hasFault() || !keptTerm && !keptLog && s.opts.Course != "" {
+	if r.hasFault() || !keptTerm && !keptLog && mayBeMissing {
 		r.oracle.problems = slices.DeleteFunc(r.oracle.problems, func(p problem) bool { return p.fault == nil })
 		s.skipMissing(r, PartPersistence, "Crashes and persistence")
 		features.Persistence = false

@@ -120,7 +120,8 @@ type Finding struct {
 	CauseText  string // CauseText says what the node did in that step, such as "N-3 voted twice in term 1."
 	// Fault is set for a Panic, Deadlock or BusyLoop. Its message and stack are private to the author.
 	Fault *protocol.Fault
-	// Final describes each connected node at the end of a NoLeader or NoCommit run. It is private to the author.
+	// Final describes each connected node at the end of a NoLeader or NoCommit run, or the node in a Deadlock.
+	// It is private to the author.
 	Final []FinalState
 
 	// BeyondCourse names the conditions that the run needs and that the course's tests never create,
@@ -158,6 +159,7 @@ type Step struct {
 	Node          raft.NodeID
 	Request       *protocol.Request
 	Before, After *protocol.Reply
+	Repeats       bool            // Repeats is true if the step is part of the exchange that repeats in a stall.
 	Message       trace.MessageID // Message is the message that the step delivers, drops or duplicates, or 0.
 	// Received is that message within its sender's reply, or nil if it is unknown.
 	Received *protocol.Message

@@ -266,19 +266,22 @@ func (r *run) describeStall(p *problem, described []Step) []Step {
 				prefix = "Later, "
 			}
 			add(Step{Text: prefix + describeStep(s), Node: s.node, Request: s.request, Before: s.before, After: s.after,
-				Message: s.message.id, Received: s.message.Message}, id)
+				Message: s.message.id, Received: s.message.Message, Repeats: slices.Contains(p.stall.cycle, id)}, id)
 		}
 	}
 	add(Step{Text: p.stall.summary}, p.step)
 	return described
 }
 
-// finalStates returns the state of each connected node at the end of r, if p is a stall.
+// finalStates returns the state of each connected node at the end of r, if p is a stall, or of the node that deadlocked.
 func (r *run) finalStates(p *problem) (states []FinalState) {
-	if !p.isLiveness() || p.kind == SlowProgress {
+	ids := r.all.Without(p.livenessMove.Node).IDs()
+	if p.kind == Deadlock {
+		ids = []raft.NodeID{r.steps[p.step-1].node}
+	} else if p.kind != NoLeader && p.kind != NoCommit {
 		return nil
 	}
-	for _, id := range r.all.Without(p.livenessMove.Node).IDs() {
+	for _, id := range ids {
 		var debug []string
 		for _, s := range r.steps {
 			if s.node == id {

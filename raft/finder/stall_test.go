@@ -9,7 +9,11 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/external/externaltest"
+	"raftplay/raft/external/lab"
+	"raftplay/raft/external/lab/labtest"
+	"raftplay/raft/external/process"
 	"raftplay/raft/external/protocol"
+	"raftplay/tests/testenv"
 )
 
 // wrapped is a node whose requests pass through a function.
@@ -276,6 +280,39 @@ func TestBrokenPartsAreNotMistakenForMissingOnes(t *testing.T) {
 			result := mustCheck(t, opts)
 			if len(result.Findings) == 0 || result.Findings[0].Severity != Violation || test.id != "" && result.Findings[0].ID != test.id {
 				t.Error(describe(result))
+			}
+		})
+	}
+}
+
+func TestStallsInTheLabAreExplained(t *testing.T) {
+	testenv.SkipIfShort(t)
+	t.Setenv(lab.CacheVariable, t.TempDir())
+	built, err := lab.Build(t.Context(), labtest.Adapter(t, "leaderNoOp"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	check := func(t *testing.T, stall string) *Result {
+		command := built
+		command.Env = append(slices.Clip(built.Env), labtest.StallVariable+"="+stall)
+		return mustCheck(t, Options{NewNode: func() (protocol.Node, error) { return process.Start(command) }, Course: MIT, Steps: 1})
+	}
+	for stall, isCulprit := range map[string]func(protocol.Wait) bool{
+		"channel": func(w protocol.Wait) bool { return w.On == "a channel send" && w.HoldsLock },
+		"ticker":  func(w protocol.Wait) bool { return w.DurationMs == 25_000_000 },
+	} {
+		t.Run(stall, func(t *testing.T) {
+			result := check(t, stall)
+			f := onlyFinding(t, result)
+			if f.Severity != Violation || f.FaultyStep == 0 || !slices.ContainsFunc(f.Final, func(s FinalState) bool { return slices.ContainsFunc(s.Reply.Waiting, isCulprit) }) {
+				t.Error(describe(result))
+			}
+		})
+	}
+	for _, stall := range []string{"forgets", "impatient"} {
+		t.Run(stall, func(t *testing.T) {
+			if result := check(t, stall); !result.Features.Persistence || stall == "impatient" && len(result.Findings) > 0 {
+				t.Error(result.Features, describe(result))
 			}
 		})
 	}

@@ -79,5 +79,5 @@ func formatMessage(m *protocol.Message) string {
 	}
 	add("leaderCommit", v.LeaderCommit)
 	add("matchIndex", v.MatchIndex)
-	return text
+	return strings.TrimSpace(text + " " + m.Detail)
 }

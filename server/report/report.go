@@ -97,6 +97,7 @@ type Step struct {
 	Node  raft.NodeID `json:"node,omitempty"`
 	Debug []string    `json:"debug,omitempty"` // Debug holds the lines that Node printed during the step.
 
+	Repeats  bool       `json:"repeats,omitempty"`  // Repeats is true if the step is part of the exchange that repeats in a stall.
 	Messages []string   `json:"messages,omitempty"` // Messages gives the fields of the messages that Node received and sent.
 	State    []Variable `json:"state,omitempty"`    // State holds Node's variables before and after the step.
 	Note     string     `json:"note,omitempty"`     // Note says how to read State, for example if nothing changed.
@@ -198,7 +199,7 @@ func explainFinding(found *finder.Finding, hasCourse bool) Finding {
 	}
 	f.Summary, f.Rule, f.Lesson = explainRule(found)
 	for _, s := range found.Steps {
-		step := Step{Text: cleanLine(s.Text), Event: s.Event, Node: s.Node}
+		step := Step{Text: cleanLine(s.Text), Repeats: s.Repeats, Event: s.Event, Node: s.Node}
 		if s.After != nil {
 			step.Debug = cleanLines(s.After.Debug)
 		}

@@ -66,9 +66,17 @@ func suspicion(w protocol.Wait) int {
 
 func formatMs(ms int64) string { return (time.Duration(ms) * time.Millisecond).String() }
 
-// finalStates writes the state of each node at the end of a stall.
-func (w *textWriter) finalStates(states []FinalState) {
-	for _, s := range states {
+// stall writes the messages of the exchange that repeats and the final state of each node, if f has them.
+func (w *textWriter) stall(f *Finding) {
+	heading := "\n  The exchange that repeats\n"
+	for i, s := range f.Steps {
+		if s.Repeats && len(s.Messages) > 0 {
+			w.WriteString(heading)
+			w.paragraph(fmt.Sprintf("    %d. ", i+1), fmt.Sprintf("To %s, from%s", s.Node, strings.TrimPrefix(s.Messages[0], "From")))
+			heading = ""
+		}
+	}
+	for _, s := range f.Final {
 		fmt.Fprintf(w, "\n  At the end, %s\n", s.Summary)
 		if len(s.State) > 0 {
 			w.paragraph("    ", strings.Join(s.State, "; "))

@@ -132,7 +132,7 @@ func (f *Finding) text(site Site) string {
 		w.paragraph("    ", c.Text)
 		w.stepDetails(c.Step, &f.Steps[c.Step-1])
 	}
-	w.finalStates(f.Final)
+	w.stall(f)
 	fmt.Fprintf(&w, "\n  The rule (%s)\n", f.Rule.Source)
 	w.paragraph("    ", f.Rule.Text)
 	if f.Lesson != nil {

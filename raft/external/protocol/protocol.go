@@ -103,6 +103,8 @@ type Reply struct {
 	// Accepted is set if the node accepted a Propose or Reconfigure request.
 	Accepted *Position   `json:"accepted,omitempty"`
 	Reads    []ReadIndex `json:"reads,omitempty"`
+	// Stored is true in a reply to Restart if the host knows that the node had written state to its disk.
+	Stored bool `json:"stored,omitempty"`
 	// ElapsedMs is the time that passed on the node's own clock during the request.
 	ElapsedMs int64 `json:"elapsedMs,omitempty"`
 
@@ -231,6 +233,8 @@ type Message struct {
 	Name    string `json:"name,omitempty"` // Name is the implementation's own name for the message type, such as "MsgApp".
 	Reply   bool   `json:"reply,omitempty"`
 	View    *View  `json:"view,omitempty"`
+	// Detail shows fields that View lacks, such as the hint in a rejection. It is private to the node's author.
+	Detail string `json:"detail,omitempty"`
 }
 
 // View describes a message in the terms of Figure 2, for drawing and explaining it. A wrong view

@@ -131,9 +131,11 @@ func (n *node) Handle(request *protocol.Request) (*protocol.Reply, error) {
 	case protocol.Restart:
 		n.crash()
 		began = time.Now()
+		stored := n.hasStoredState()
 		if err := n.boot(); err != nil {
 			return nil, err
 		}
+		n.instance.reply.Stored = stored
 	default:
 		if n.instance == nil {
 			return nil, fmt.Errorf("a crashed node cannot handle %q", request.Op)
@@ -150,6 +152,13 @@ func (n *node) Handle(request *protocol.Request) (*protocol.Reply, error) {
 		reply.Waiting = n.instance.waits()
 	}
 	return reply, nil
+}
+
+// hasStoredState reports whether the solution has saved Raft state in its persister. It reads the field, because
+// a solution may have changed the persister's methods.
+func (n *node) hasStoredState() bool {
+	state := n.persister.Elem().FieldByName("raftstate")
+	return state.Kind() == reflect.Slice && state.Len() > 0
 }
 
 func isProbe(request *protocol.Request) bool {

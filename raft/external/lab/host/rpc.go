@@ -112,6 +112,8 @@ func (s *instance) send(to int, e envelope, value any, args reflect.Value) {
 		message.Name += "Reply"
 		if message.View = viewReply(e.name(), args, reflect.ValueOf(value)); message.View.Type == "" {
 			message.Name = "the reply to " + e.name() // A method can have the name with the suffix.
+		} else if v := message.View; v.Type == "AppendEntriesReply" && v.OK != nil && !*v.OK {
+			message.Detail = formatHint(reflect.ValueOf(value))
 		}
 	} else {
 		message.View = viewCall(e.name(), reflect.ValueOf(value))

@@ -89,3 +89,14 @@ func readEntries(slice reflect.Value) []protocol.Entry {
 	}
 	return entries
 }
+
+// formatHint lists the fields of a rejection other than its term and its verdict, as in "XTerm=2 XIndex=5".
+func formatHint(reply reflect.Value) string {
+	var fields []string
+	for _, v := range appendVariables(nil, "", indirect(reply), 0, format) {
+		if name := strings.ToLower(v.Name); name != "term" && name != "success" {
+			fields = append(fields, v.Name+"="+v.Value)
+		}
+	}
+	return strings.Join(fields, " ")
+}

@@ -69,6 +69,11 @@ func TinyKV(t testing.TB) string {
 // unusual designs that a built [TinyKV] has.
 const SwitchesVariable = "LABTEST_SWITCHES"
 
+// StallVariable names an environment variable that makes a built adapter block on a channel while it holds its lock
+// ("channel"), multiply its tick interval by time.Millisecond twice ("ticker"), never read its persisted state ("forgets"),
+// or ignore replies that take 5 ms or more ("impatient"), which is legal.
+const StallVariable = "LABTEST_STALL"
+
 // Write writes files to the src directory of a new temporary directory, and returns the latter.
 func Write(t testing.TB, files map[string]string) string {
 	t.Helper()

@@ -70,7 +70,7 @@ type Raft struct {
 
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
 	rf := &Raft{peers: peers, me: me, persister: persister, snapshot: persister.ReadSnapshot(), applied: make(chan ApplyMsg, 1024)}
-	if len(persister.ReadRaftState()) == 0 {
+	if len(persister.ReadRaftState()) == 0 || stall == "forgets" {
 		if changes := os.Getenv("LABTEST_RULES"); changes != "" {
 			if err := json.Unmarshal([]byte(changes), &rules); err != nil {
 				panic(err)
@@ -98,11 +98,22 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 	}()
 	go func() {
 		for {
-			time.Sleep(tickMs * time.Millisecond)
+			time.Sleep(rf.tickInterval())
 			rf.step(protocol.Request{Op: protocol.Tick, Ms: tickMs})
 		}
 	}()
 	return rf
+}
+
+// stall is the value of labtest.StallVariable.
+var stall = os.Getenv("LABTEST_STALL")
+
+func (rf *Raft) tickInterval() time.Duration {
+	interval := tickMs * time.Millisecond
+	if stall == "ticker" {
+		return interval * time.Millisecond
+	}
+	return interval
 }
 
 // step passes a request to the Raft node and carries out its effects, except for sending replies.
@@ -120,6 +131,9 @@ func (rf *Raft) step(request protocol.Request) *protocol.Reply {
 		rf.snapshot, _ = hex.DecodeString(request.Snapshot.Data)
 	}
 	rf.state = reply.State
+	if stall == "channel" && len(reply.Applied) > 0 {
+		make(chan bool) <- true
+	}
 	for _, a := range reply.Applied {
 		message := ApplyMsg{CommandValid: true, CommandIndex: int(a.Index)}
 		if a.Snapshot != nil {
@@ -157,7 +171,8 @@ func (rf *Raft) call(message protocol.Message) {
 	var response Response
 	envelope := Envelope{From: rf.me + 1, Payload: message.Payload, Term: int(*message.View.Term)}
 	rf.restamp(message.Name, &envelope.Term, &envelope.Payload)
-	if rf.peers[message.To-1].Call("Raft."+message.Name, &envelope, &response) && response.Payload != "" {
+	began := time.Now()
+	if rf.peers[message.To-1].Call("Raft."+message.Name, &envelope, &response) && (stall != "impatient" || time.Since(began) < 5*time.Millisecond) && response.Payload != "" {
 		if message.Name == "RequestVote" {
 			rf.countVote(response)
 		}

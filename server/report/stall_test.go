@@ -1,0 +1,35 @@
+package report
+
+import (
+	"strings"
+	"testing"
+
+	"raftplay/raft/external/protocol"
+	"raftplay/raft/finder"
+)
+
+func TestAStallShowsItsExchangeAndTheSuspiciousWaitsFirst(t *testing.T) {
+	rejection := &protocol.Message{Detail: "XIndex=7", View: &protocol.View{Type: "AppendEntriesReply", OK: new(false)}}
+	reply := &protocol.Reply{
+		State:     protocol.State{Role: "leader", Term: new(uint64(2))},
+		Variables: []protocol.Variable{{Name: "rf.nextIndex", Value: "[1 7]"}, {Name: "rf.me", Value: "0"}},
+		Waiting: []protocol.Wait{
+			{Position: "raft.go:1 ticker", On: "a sleep", Goroutines: 1, WaitedMs: 20, DurationMs: 50},
+			{Position: "raft.go:2 Start", On: "a lock", Goroutines: 3, WaitedMs: 18_000},
+			{Position: "raft.go:3 apply", On: "a channel send", Goroutines: 1, WaitedMs: 19_500, HoldsLock: true},
+		},
+	}
+	r := New(Run{}, &finder.Result{Findings: []finder.Finding{{
+		Kind: finder.NoCommit, Severity: finder.Violation,
+		Steps: []finder.Step{{Node: 1, Repeats: true, Received: rejection, Request: &protocol.Request{Op: protocol.Receive, From: 2}, After: reply}},
+		Final: []finder.FinalState{{Node: 1, Reply: reply, Applied: 4, Debug: []string{"retry\x1b[0m"}}},
+	}}})
+	want := "The exchange that repeats 1. To N-1, from N-2: AppendEntriesReply success=false XIndex=7 " +
+		"At the end, N-1 is the leader in term 2, and its state machine is at index 4. rf.nextIndex = [1 7]; role = leader; currentTerm = 2 " +
+		"- raft.go:3 apply: waiting for a channel send (1 goroutine, 19.5s so far), holding a lock " +
+		"- raft.go:2 Start: waiting for a lock (3 goroutines, 18s so far) " +
+		"- raft.go:1 ticker: waiting for a sleep that lasts 50ms (1 goroutine, 20ms so far) Debug output: retry The rule"
+	if text := r.Text(Site{}); !strings.Contains(strings.Join(strings.Fields(text), " "), want) {
+		t.Errorf("got:\n%s", text)
+	}
+}
