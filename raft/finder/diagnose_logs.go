@@ -61,6 +61,9 @@ type logModel struct {
 	// unchecked holds the steps in which a follower accepted a heartbeat that does not match its log. That is
 	// a mistake only if the follower or the leader then relies on the match.
 	unchecked map[int]diagnosis
+	// missent holds the steps in which a leader sent entries at other positions than they have in its log. That is a mistake
+	// only if a follower stores them there, because an entry may carry its own index.
+	missent map[int]diagnosis
 
 	mistake diagnosis
 	isDone  bool // isDone is true once there is a mistake, or the model no longer describes the nodes.
@@ -68,7 +71,8 @@ type logModel struct {
 
 // findLogMistake returns the first step that breaks a rule of §5.3, §5.4 or §7, if there is one.
 func (h *history) findLogMistake() diagnosis {
-	m := &logModel{history: h, logsAfter: map[int]fullLog{}, leaderLogs: map[uint64]fullLog{}, leaders: map[uint64]raft.NodeID{}, unchecked: map[int]diagnosis{}}
+	m := &logModel{history: h, logsAfter: map[int]fullLog{}, leaderLogs: map[uint64]fullLog{}, leaders: map[uint64]raft.NodeID{},
+		unchecked: map[int]diagnosis{}, missent: map[int]diagnosis{}}
 	for s := range h.inputs {
 		if m.update(s); m.isDone {
 			break
@@ -141,10 +145,11 @@ func (m *logModel) checkVote(s *step, v *protocol.View) {
 func (m *logModel) appendEntries(s *step, v *protocol.View) {
 	id, log, term := s.node, m.logs[s.node], m.termOfExchange(s)
 	accepted, answered := s.answer()
-	if len(v.Entries) > 0 && (!answered || v.PrevLogIndex == nil) && (m.isMisread || visibleState(s.after).Log == nil) {
+	_, isMissent := m.missent[m.sender(s).ID]
+	if len(v.Entries) > 0 && (!answered || v.PrevLogIndex == nil || isMissent) && (m.isMisread || visibleState(s.after).Log == nil) {
 		m.conclude(diagnosis{})
 	}
-	if !accepted || v.PrevLogIndex == nil {
+	if !accepted || v.PrevLogIndex == nil || isMissent {
 		return
 	}
 	prev, source := *v.PrevLogIndex, m.leaderLogs[term]
@@ -260,6 +265,8 @@ func (m *logModel) readLog(s *step, before fullLog) bool {
 		if isLost || foreign <= log.lastIndex() {
 			return false
 		}
+	case foreign <= log.lastIndex() && m.missent[m.sender(s).ID].step > 0:
+		m.conclude(m.missent[m.sender(s).ID])
 	case isAccepted && keepsStale && stale <= valueOf(v.PrevLogIndex)+uint64(len(v.Entries)) && stale > valueOf(v.PrevLogIndex):
 		m.conclude(blame(s, raft.RuleTruncatesConflicts, "did not replace its conflicting entry at index %d.", stale))
 	case foreign <= log.lastIndex():
@@ -326,7 +333,8 @@ func (m *logModel) checkRequests(s *step) {
 			case m.isHidden[s.node]:
 				m.conclude(cmp.Or(m.kept[s.node], m.removed[s.node]))
 			default:
-				m.conclude(blameCause(s, SendsOwnLog, "sent an entry for index %d that it did not have at that index as the leader of term %d.", index, *v.Term))
+				m.missent[s.ID] = cmp.Or(m.missent[s.ID],
+					blameCause(s, SendsOwnLog, "sent an entry for index %d that it did not have at that index as the leader of term %d.", index, *v.Term))
 			}
 		}
 	}
@@ -368,6 +376,11 @@ func (m *logModel) checkCommit(s *step) {
 	case !leads && (wrong <= m.committed.lastIndex() || !m.isMajority(s, replicas)):
 		w := cmp.Or(m.latest(s, func(e *step) bool { return e.received().Type == "AppendEntries" }), s)
 		if leader := m.leaderLogs[m.termOfExchange(w)]; w.Do == doDeliver && !log.shares(leader, index) {
+			if sender := m.sender(w); w.received().PrevLogIndex == nil { // The follower cannot check such a heartbeat, so the leader limits it to matchIndex.
+				if counted := m.countedSince(sender, s.node, index); counted != nil {
+					m.conclude(m.blameMatchIndex(counted, s.node, index))
+				}
+			}
 			m.conclude(cmp.Or(m.unchecked[w.ID], m.kept[s.node], blame(w, raft.RuleClampsCommit,
 				"treated its own entry at index %d as committed, although the leader does not have that entry.", log.commonPrefix(leader)+1)))
 		}
@@ -390,10 +403,6 @@ func (m *logModel) checkCommit(s *step) {
 func (m *logModel) traceMatchIndex(s *step, index uint64) diagnosis {
 	term := termOf(s.after)
 	for _, follower := range m.nodes.IDs() {
-		counts := func(reply *protocol.Reply) bool {
-			p, ok := progressOf(reply, follower)
-			return ok && termOf(reply) == term && p.MatchIndex+m.shift >= index
-		}
 		var w *step
 		switch _, isVisible := progressOf(s.after, follower); {
 		case m.logs[follower].shares(m.logs[s.node], index):
@@ -401,14 +410,26 @@ func (m *logModel) traceMatchIndex(s *step, index uint64) diagnosis {
 			w = m.latest(s, func(e *step) bool {
 				return termOf(e.before) == term && e.Message.From == follower && e.received().Type == "AppendEntriesReply" && valueOf(e.received().OK)
 			})
-		case counts(s.after):
-			w = m.writer(s, counts)
+		default:
+			w = m.countedSince(s, follower, index)
 		}
 		if w != nil {
 			return m.blameMatchIndex(w, follower, index)
 		}
 	}
 	return diagnosis{}
+}
+
+// countedSince returns the step since which the leader in s has had a matchIndex of at least index for follower, or nil.
+func (h *history) countedSince(s *step, follower raft.NodeID, index uint64) *step {
+	counts := func(reply *protocol.Reply) bool {
+		p, ok := progressOf(reply, follower)
+		return ok && termOf(reply) == termOf(s.after) && p.MatchIndex+h.shift >= index
+	}
+	if !counts(s.after) {
+		return nil
+	}
+	return h.writer(s, counts)
 }
 
 // blameMatchIndex explains why the leader wrongly counted follower as a replica of index from step s on.

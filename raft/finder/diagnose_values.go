@@ -39,6 +39,13 @@ func (h *history) tracePanic(s *step) diagnosis {
 	if v.SnapshotBytes != nil && *v.SnapshotBytes == 0 && valueOf(v.LastLogIndex) > 0 {
 		return h.traceEmptySnapshot(h.sender(s), *v.LastLogIndex)
 	}
+	if sender := h.sender(s); len(v.Entries) > 0 && v.PrevLogIndex != nil && h.shift == 0 && !h.isMisread {
+		before, after := visibleState(sender.before).Log, visibleState(sender.after).Log
+		if before != nil && after != nil && (*v.PrevLogIndex < before.Snapshot.Index || *v.PrevLogIndex > max(endOf(before), endOf(after))) {
+			return blameCause(sender, SendsOwnLog, "sent entries with a prevLogIndex outside its own log, which starts after index %d and ends at index %d.",
+				after.Snapshot.Index, endOf(after))
+		}
+	}
 	var index int64
 	hasIndex := match != nil && match[1] != ""
 	if hasIndex {
