@@ -137,7 +137,8 @@ func hasNegativeNextIndex(reply *protocol.Reply) bool {
 func (h *history) blameNextIndex(s *step, clause string) diagnosis {
 	d := blameCause(s, NextIndexInLog, "%s.", clause)
 	if h.isStaleReply(s) {
-		d = blameCause(s, IgnoresStaleReplies, "%s. It was in term %d, but acted on a reply to a request from term %d.", clause, termOf(s.before), h.termOfExchange(s))
+		d = blameCause(s, IgnoresStaleReplies,
+			"%s. It was in term %d, but acted on a reply to a request from term %d.", clause, termOf(s.before), h.termOfExchange(s))
 	}
 	d.sender = h.sender(s)
 	return d
