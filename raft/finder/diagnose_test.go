@@ -10,7 +10,11 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/external/etcd"
 	"raftplay/raft/external/externaltest"
+	"raftplay/raft/external/lab"
+	"raftplay/raft/external/lab/labtest"
+	"raftplay/raft/external/process"
 	"raftplay/raft/external/protocol"
+	"raftplay/tests/testenv"
 )
 
 // searchOf returns a search that can play schedules on the nodes without calibration.
@@ -279,6 +283,56 @@ func TestBadValueIsTracedToItsStep(t *testing.T) {
 			d := diagnose(r.stepsBefore(p), r.all, p)
 			if p.kind != test.kind || d.cause != test.cause || !strings.Contains(d.text, test.text) || !strings.HasPrefix(describeStep(&r.steps[d.step-1]), test.step) {
 				t.Error(p.title, "\n", narrate(r, d))
+			}
+		})
+	}
+}
+
+func TestMistakesInTinyKVAreBlamedOnTheirStep(t *testing.T) {
+	testenv.SkipIfShort(t)
+	t.Setenv(lab.CacheVariable, t.TempDir())
+	built, err := lab.Build(t.Context(), labtest.TinyKV(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for mistake, test := range map[string]struct {
+		nodes int
+		play  func(*run)
+		cause Cause
+		step  string
+	}{
+		"keepsMatchIndexes": {5, func(r *run) { reelectWithAck(r, false) }, ResetsMatchIndex, "becomes the leader of term 3"},
+		"countsOldAcks":     {5, func(r *run) { reelectWithAck(r, true) }, "countsCurrentAcksOnly", "receives an acknowledgment (term 1)"},
+		"withholdsHardState": {3, func(r *run) {
+			r.elect(n1, n2)
+			r.reboot(n2)
+		}, "persistsTerm", "N-2 restarts"},
+		"forgetsOwnVote": {3, func(r *run) {
+			r.fireTimer(n1, n3)
+			r.deliver(n3, n1)
+		}, "votesOncePerTerm", "N-1 times out"},
+		"grantsOldVotes": {3, func(r *run) {
+			r.fireTimer(n1, n1, n3)
+			r.deliver(n3, n1)
+		}, TermOnlyIncreases, "N-1 receives RequestVote (term 1)"},
+		"countsVoterTwice": {5, func(r *run) {
+			r.fireTimer(n1)
+			r.performOnAll(doDuplicate, onLink(n1, n2, false))
+			r.exchange(n1, n2)
+			r.elect(n5, n3, n4)
+		}, "countsVotersOnce", "N-1 receives a vote (term 1) from N-2 and becomes"},
+	} {
+		t.Run(mistake, func(t *testing.T) {
+			command := built
+			command.Env = append(slices.Clip(built.Env), labtest.SwitchesVariable+"="+mistake)
+			r := searchOf(t, func() (protocol.Node, error) { return process.Start(command) }).start(test.nodes, 0)
+			test.play(r)
+			d := newHistory(r.steps, r.all).findSafetyMistake()
+			if len(r.oracle.problems) > 0 {
+				d = diagnose(r.stepsBefore(&r.oracle.problems[0]), r.all, &r.oracle.problems[0])
+			}
+			if d.cause != test.cause || !strings.Contains(describeStep(&r.steps[d.step-1]), test.step) {
+				t.Error(narrate(r, d))
 			}
 		})
 	}
