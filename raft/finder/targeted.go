@@ -64,6 +64,12 @@ var targetedSchedules = []targetedSchedule{
 		r.deliver(n2, n1)
 		r.deliver(n2, n3)
 	}},
+	{votesOnce, 3, elections, func(r *run) { // A candidate is asked for its vote, and then wins with the vote of the third node.
+		r.campaign(n1, n2)
+		r.deliver(n1, n2)
+		r.deliver(n2, n1)
+		r.exchange(n2, n3)
+	}},
 	{votesOnce, 3, elections, func(r *run) { // The loser's request arrives after the winner's heartbeat.
 		r.campaign(n3)
 		r.hold(n3, n1)

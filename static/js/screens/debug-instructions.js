@@ -21,7 +21,7 @@ export const renderInstructions = () => [
         'Raftplay runs your own Raft code under message loss, partitions and crashes. It reduces each failure to a few steps that you can replay. Install Raftplay on your computer, and run one of these commands.',
       ),
       renderCommand(
-        'The MIT 6.5840 (6.824) lab',
+        'The MIT 6.5840 (6.824) lab, or TinyKV',
         'Pass the directory of your solution. Raftplay builds a copy with your Go toolchain and does not modify your files.',
         'raftplay check --open ~/6.5840',
       ),

@@ -148,9 +148,9 @@ func (p *peer) propose(entry protocol.Entry, submit func() error) {
 	before := p.raw.Raft.RaftLog.LastIndex()
 	_ = submit()
 	p.handleReadies()
-	if added, _ := p.Entries(before+1, before+2); len(added) == 1 {
-		if e := describeEntry(&added[0]); e.Command == entry.Command && (e.Configuration == nil) == (entry.Configuration == nil) {
-			p.reply.Accepted = &protocol.Position{Index: added[0].Index, Term: e.Term}
+	for _, added := range p.logEntries() {
+		if e := describeEntry(&added); added.Index > before && e.Command == entry.Command && (e.Configuration == nil) == (entry.Configuration == nil) {
+			p.reply.Accepted = &protocol.Position{Index: added.Index, Term: added.Term}
 		}
 	}
 }
@@ -159,9 +159,8 @@ func (p *peer) propose(entry protocol.Entry, submit func() error) {
 // to its server to refuse: a second change before the first is applied, and the removal of the leader
 // of two nodes, which the other node might never learn about.
 func (p *peer) reconfigure(target *protocol.Configuration) {
-	last, _ := p.LastIndex()
-	unapplied, _ := p.Entries(p.Applied+1, last+1)
-	if target == nil || len(target.Learners) > 0 || slices.ContainsFunc(unapplied, func(e pb.Entry) bool { return e.EntryType == pb.EntryType_EntryConfChange }) {
+	isPending := func(e pb.Entry) bool { return e.Index > p.Applied && e.EntryType == pb.EntryType_EntryConfChange }
+	if target == nil || len(target.Learners) > 0 || slices.ContainsFunc(p.logEntries(), isPending) {
 		return
 	}
 	changed := slices.DeleteFunc(slices.Concat(p.Voters, target.Voters), func(id int) bool {

@@ -67,20 +67,28 @@ func (p *peer) describeState() {
 // maxIndex is the highest index that the protocol allows. A higher one comes from an underflow.
 const maxIndex = 1<<31 - 1
 
-// describeLog returns the entries in memory, preceded by those that are only in the storage. It
-// returns nil if they do not form a log.
+// logEntries returns the entries in memory that the storage has not discarded, preceded by those that
+// are only in the storage.
+func (p *peer) logEntries() []pb.Entry {
+	first, _ := p.FirstIndex()
+	last, _ := p.LastIndex()
+	entries, _ := p.Entries(first, last+1)
+	if memory := field[[]pb.Entry](p.raw.Raft.RaftLog, "entries"); memory != nil {
+		if i := slices.IndexFunc(*memory, func(e pb.Entry) bool { return e.Index >= first }); i >= 0 {
+			return append(entries[:min((*memory)[i].Index-first, uint64(len(entries)))], (*memory)[i:]...)
+		}
+	}
+	return entries
+}
+
+// describeLog returns nil if the indexes of the entries are not consecutive.
 func (p *peer) describeLog() *protocol.Log {
-	memory := field[[]pb.Entry](p.raw.Raft.RaftLog, "entries")
-	if memory == nil || p.reply.Fault != nil { // A fault can leave the storage locked.
+	if p.reply.Fault != nil { // A fault can leave the storage locked.
 		return nil
 	}
 	first, _ := p.FirstIndex()
-	last, _ := p.LastIndex()
 	term, _ := p.Term(first - 1)
-	entries, _ := p.Entries(first, last+1)
-	if i := slices.IndexFunc(*memory, func(e pb.Entry) bool { return e.Index >= first }); i >= 0 {
-		entries = append(entries[:min((*memory)[i].Index-first, uint64(len(entries)))], (*memory)[i:]...)
-	}
+	entries := p.logEntries()
 	log := &protocol.Log{Snapshot: protocol.Position{Index: first - 1, Term: term}, Entries: []protocol.Entry{}}
 	for i := range entries {
 		if entries[i].Index != first+uint64(i) {
