@@ -163,6 +163,10 @@ func describeMessage(m message) string {
 	name := cmp.Or(v.Type, valueOf(m.Message).Name, "a message")
 	switch first, n := valueOf(v.PrevLogIndex)+1, uint64(len(v.Entries)); {
 	case v.Type == "":
+	case m.Name == "MsgHeartbeat": // TinyKV and etcd handle heartbeats apart from AppendEntries.
+		name = "a heartbeat"
+	case strings.HasPrefix(m.Name, "MsgHeartbeatResp"):
+		name = "the reply to a heartbeat"
 	case v.Type == "RequestVoteReply" && valueOf(v.OK):
 		name = "a vote"
 	case v.Type == "AppendEntriesReply" && valueOf(v.OK):
