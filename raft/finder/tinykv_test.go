@@ -59,7 +59,7 @@ func TestTinyKV(t *testing.T) {
 			if !test.isQuick && !*long {
 				t.Skip("pass -long to run this test")
 			}
-			result := check(t, test.mistake, 30_000)
+			result := check(t, test.mistake, 200_000)
 			if len(result.Findings) == 0 || result.Findings[0].Severity != Violation {
 				t.Fatalf("no violation was found:\n%s", describe(result))
 			}

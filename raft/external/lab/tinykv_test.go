@@ -162,7 +162,8 @@ func TestTinyKVNode(t *testing.T) {
 	})
 	t.Run("changes that a server can refuse are not proposed", func(t *testing.T) {
 		c := newCluster(t, "")
-		if got := []bool{c.reconfigure(1, 2, 4), c.reconfigure(1, 2), c.reconfigure(1, 2, 3), c.reconfigure(2)}; !slices.Equal(got, []bool{false, true, false, false}) {
+		got := []bool{c.reconfigure(1, 2, 4), c.reconfigure(1, 2), c.reconfigure(1, 2, 3), c.reconfigure(2)}
+		if !slices.Equal(got, []bool{false, true, false, false}) {
 			t.Errorf("replacing, removing and readding N-3, and removing the leader of two nodes: got %v", got)
 		}
 		delete(c.nodes, 2)
