@@ -62,7 +62,9 @@ func (r *run) hasFault() bool {
 
 // isInert reports whether the nodes behaved like a skeleton: none of them sent a message, changed its term or set a long timer.
 func (r *run) isInert() bool {
-	return r.lastID == 0 && !slices.ContainsFunc(r.steps, func(s step) bool { return s.after != nil && (termOf(s.after) != termOf(s.before) || isAsleep(s.after)) })
+	return r.lastID == 0 && !slices.ContainsFunc(r.steps, func(s step) bool {
+		return s.after != nil && (termOf(s.after) != termOf(s.before) || isAsleep(s.after))
+	})
 }
 
 // hasAppended reports whether a leader put a command in its log, as opposed to returning a placeholder for its index.
@@ -72,7 +74,10 @@ func (r *run) hasAppended() bool {
 		indexes[p.index] = true
 	}
 	return len(indexes) > 1 || slices.ContainsFunc(r.steps, func(s step) bool {
-		return slices.ContainsFunc(view(s.message.Message).Entries, func(e protocol.Entry) bool { _, isProposed := r.oracle.proposals[e.Command]; return isProposed })
+		return slices.ContainsFunc(view(s.message.Message).Entries, func(e protocol.Entry) bool {
+			_, isProposed := r.oracle.proposals[e.Command]
+			return isProposed
+		})
 	})
 }
 

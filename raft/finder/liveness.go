@@ -290,7 +290,8 @@ func (s *search) recurs(schedule Schedule, p *problem) bool {
 func isSameSituation(a, b *run) bool {
 	return slices.EqualFunc(a.steps, b.steps, func(s, t step) bool {
 		x, y := valueOf(s.after), valueOf(t.after)
-		return s.Move == t.Move && termOf(&x) == termOf(&y) && isLeader(&x) == isLeader(&y) && len(x.Applied) == len(y.Applied) && len(x.Messages) == len(y.Messages)
+		return s.Move == t.Move && termOf(&x) == termOf(&y) && isLeader(&x) == isLeader(&y) &&
+			len(x.Applied) == len(y.Applied) && len(x.Messages) == len(y.Messages)
 	})
 }
 

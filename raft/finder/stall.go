@@ -83,7 +83,8 @@ func (c *livenessCheck) findCycle(e *stall) {
 			request = cause
 		}
 		// Requests for different new commands count as the same.
-		return pattern{s.message.link(), valueOf(s.message.Message).Name + v.Type, valueOf(v.OK), min(valueOf(view(request.message.Message).PrevLogIndex), c.firstIndex-1)}
+		return pattern{s.message.link(), valueOf(s.message.Message).Name + v.Type, valueOf(v.OK),
+			min(valueOf(view(request.message.Message).PrevLogIndex), c.firstIndex-1)}
 	}
 	var deliveries []*step
 	counts := map[pattern]int{}
@@ -234,8 +235,10 @@ func (c *livenessCheck) explainSlowRepair() *stall {
 		if n := len(rejections); n >= stuckRounds && 2*(rejections[n-1].ID-rejections[0].ID) > len(c.steps)-c.move.ID {
 			s, prev := rejections[0], func(i int) uint64 { return *rejections[i].message.View.PrevLogIndex }
 			e := &stall{cycle: []int{s.ID, rejections[1].ID}, summary: fmt.Sprintf("%s rejects %d requests in all before its log is repaired.", id, n)}
-			if i := slices.IndexFunc(c.steps[s.ID:], func(t step) bool { return t.Do == doDeliver && t.Message.Origin == s.ID && t.node == s.Message.From }); i >= 0 {
-				e.diagnosis = blameCause(&c.steps[s.ID+i], LogBacktracking, "needed %d rejections to back up from prevLogIndex %d to %d, so its log backtracking is too slow.",
+			isReply := func(t step) bool { return t.Do == doDeliver && t.Message.Origin == s.ID && t.node == s.Message.From }
+			if i := slices.IndexFunc(c.steps[s.ID:], isReply); i >= 0 {
+				e.diagnosis = blameCause(&c.steps[s.ID+i], LogBacktracking,
+					"needed %d rejections to back up from prevLogIndex %d to %d, so its log backtracking is too slow.",
 					n, prev(0), prev(n-1))
 			}
 			return e

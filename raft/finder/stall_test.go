@@ -269,7 +269,8 @@ func TestBrokenPartsAreNotMistakenForMissingOnes(t *testing.T) {
 	}{
 		"entries are replicated but never applied": {intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) { reply.Applied = nil }),
 			MIT, string(AppliesCommitted)},
-		"candidates send nothing":             {intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) { reply.Messages = nil }), MIT, string(NoLeader)},
+		"candidates send nothing": {intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) { reply.Messages = nil }),
+			MIT, string(NoLeader)},
 		"a declared restart loses everything": {labNode("persistsTerm", "persistsVote", "persistsLog"), "", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -304,7 +305,8 @@ func TestStallsInTheLabAreExplained(t *testing.T) {
 		t.Run(stall, func(t *testing.T) {
 			result := check(t, stall)
 			f := onlyFinding(t, result)
-			if f.Severity != Violation || f.FaultyStep == 0 || !slices.ContainsFunc(f.Final, func(s FinalState) bool { return slices.ContainsFunc(s.Reply.Waiting, isCulprit) }) {
+			if f.Severity != Violation || f.FaultyStep == 0 ||
+				!slices.ContainsFunc(f.Final, func(s FinalState) bool { return slices.ContainsFunc(s.Reply.Waiting, isCulprit) }) {
 				t.Error(describe(result))
 			}
 		})

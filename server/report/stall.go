@@ -23,12 +23,14 @@ type FinalState struct {
 
 func explainFinalState(final finder.FinalState) FinalState {
 	state := final.Reply.State
-	role := map[string]string{"": "does not report its role", "leader": "is the leader", "notLeader": "is not the leader", "preCandidate": "is a pre-candidate"}[state.Role]
+	role := map[string]string{"": "does not report its role", "leader": "is the leader",
+		"notLeader": "is not the leader", "preCandidate": "is a pre-candidate"}[state.Role]
 	summary := fmt.Sprintf("%s %s", final.Node, cmp.Or(role, "is a "+state.Role))
 	if state.Term != nil {
 		summary += fmt.Sprintf(" in term %d", *state.Term)
 	}
-	f := FinalState{Node: final.Node, Summary: cleanLine(fmt.Sprintf("%s, and its state machine is at index %d.", summary, final.Applied)), Debug: cleanLines(final.Debug)}
+	f := FinalState{Node: final.Node, Summary: cleanLine(fmt.Sprintf("%s, and its state machine is at index %d.", summary, final.Applied)),
+		Debug: cleanLines(final.Debug)}
 	for _, v := range listVariables(final.Reply) {
 		if topicOf(v.Name) != "" {
 			f.State = append(f.State, v.Name+" = "+abbreviate(v.Value, v.Value))
