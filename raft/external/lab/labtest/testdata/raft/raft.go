@@ -172,7 +172,8 @@ func (rf *Raft) call(message protocol.Message) {
 	envelope := Envelope{From: rf.me + 1, Payload: message.Payload, Term: int(*message.View.Term)}
 	rf.restamp(message.Name, &envelope.Term, &envelope.Payload)
 	began := time.Now()
-	if rf.peers[message.To-1].Call("Raft."+message.Name, &envelope, &response) && (stall != "impatient" || time.Since(began) < 5*time.Millisecond) && response.Payload != "" {
+	if rf.peers[message.To-1].Call("Raft."+message.Name, &envelope, &response) &&
+		(stall != "impatient" || time.Since(began) < 5*time.Millisecond) && response.Payload != "" {
 		if message.Name == "RequestVote" {
 			rf.countVote(response)
 		}
