@@ -44,7 +44,7 @@ var topics = []struct {
 	pattern *regexp.Regexp
 }{
 	{"timer", regexp.MustCompile(`time|tick|interval|elapsed|deadline`)},
-	{"configuration", regexp.MustCompile(`conf|voters|learners|members`)},
+	{"configuration", regexp.MustCompile(`conf|voters|learners|members|transfer`)},
 	{"progress", regexp.MustCompile(`next|match|progress|prs`)},
 	{"snapshot", regexp.MustCompile(`snap|include|offset|base|first|compact`)},
 	{"commit", regexp.MustCompile(`commit|appl`)},
