@@ -188,14 +188,14 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 	if dir, err := filepath.Abs(run.Subject); err == nil && isBuilt && strings.Trim(run.Subject, `./\`) == "" {
 		run.Subject = filepath.Base(dir) // A path such as "." does not tell the reader what was checked.
 	}
-	var source fs.FS
+	var readSource func(string) ([]byte, error)
 	if isBuilt {
 		setActivity("Building your code")
 		layout, err := lab.Detect(selected.labDir)
 		if err != nil {
 			return nil, err
 		}
-		source = os.DirFS(layout.RaftDir)
+		readSource = func(name string) ([]byte, error) { return fs.ReadFile(os.DirFS(layout.RaftDir), name) }
 		found := "a Raft lab"
 		course, run.Lab, run.TinyKV = finder.MIT, !layout.TinyKV, layout.TinyKV
 		if layout.TinyKV {
@@ -225,7 +225,7 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 		}
 	}
 	options := finder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed, Course: course, CommitLimit: o.commitLimit,
-		Required: o.required, Source: source,
+		Required: o.required, ReadSource: readSource,
 		OnProgress: func(p finder.Progress) {
 			printer.Update(p)
 			setActivity(strings.TrimSuffix(fmt.Sprintf("%s: %s", p.Phase, p.Detail), ": "))

@@ -19,7 +19,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -41,8 +40,8 @@ type Options struct {
 	NewNode func() (protocol.Node, error)
 	// NodeOptions is passed to every node in [protocol.Request.Options].
 	NodeOptions map[string]string
-	// Source, if not nil, holds the files that the stack of a fault names. It helps to tell two panics in one function apart.
-	Source fs.FS
+	// ReadSource, if not nil, returns a file that the stack of a fault names. It helps to tell two panics in one function apart.
+	ReadSource func(name string) ([]byte, error)
 
 	// Course is the course whose assignment the implementation solves, or empty.
 	Course Course

@@ -3,7 +3,6 @@ package finder
 import (
 	"cmp"
 	"fmt"
-	"io/fs"
 	"regexp"
 	"slices"
 	"strconv"
@@ -81,10 +80,10 @@ func (s *search) sourceLine(position string) string {
 	position, _, _ = strings.Cut(position, " ")
 	name, number, _ := strings.Cut(position, ":")
 	n, err := strconv.Atoi(number)
-	if err != nil || s.opts.Source == nil {
+	if err != nil || s.opts.ReadSource == nil {
 		return ""
 	}
-	text, _ := fs.ReadFile(s.opts.Source, name) // A missing file has no lines.
+	text, _ := s.opts.ReadSource(name) // A missing file has no lines.
 	lines := strings.Split(string(text), "\n")
 	if n < 1 || n > len(lines) {
 		return ""

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"testing/fstest"
 
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/external/protocol"
@@ -20,7 +19,7 @@ func TestSavedPanicIsFixedOnlyIfItsOwnFailureIsGone(t *testing.T) {
 				reply.Fault = &protocol.Fault{Kind: protocol.Panic, Message: message, Stack: []string{position}}
 			}
 		})))
-		s.opts.Source = fstest.MapFS{"raft.go": {Data: []byte(source)}}
+		s.opts.ReadSource = func(string) ([]byte, error) { return []byte(source), nil }
 		r := s.start(5, 0)
 		r.fireTimer(n5)
 		for _, old := range saved {
