@@ -89,7 +89,7 @@ func (c *livenessCheck) findCycle(e *stall) {
 	var deliveries []*step
 	counts := map[pattern]int{}
 	for i, focus := c.progressStep, e.lagging.Next(raft.None); i < len(c.steps); i++ {
-		if s := &c.steps[i]; s.Do == doDeliver && (e.lagging == c.connected || s.Node == focus || s.Message.From == focus) {
+		if s := &c.steps[i]; s.Do == doDeliver && s.after != nil && (e.lagging == c.connected || s.Node == focus || s.Message.From == focus) {
 			deliveries = append(deliveries, s)
 			counts[patternOf(s)]++
 		}
@@ -167,6 +167,10 @@ func (c *livenessCheck) blameCycle(e *stall) diagnosis {
 		v, leader, follower := view(s.message.Message), s.Message.From, &c.oracle.nodes[s.node]
 		prev, last := valueOf(v.PrevLogIndex), valueOf(v.LastLogIndex)
 		switch {
+		case len(s.after.Messages) == 0 && !valueOf(s.message.Message).Reply && slices.ContainsFunc(c.replies[s.node].Waiting, func(w protocol.Wait) bool {
+			return w.On == "a lock" && w.Goroutines >= minRepeats && w.WaitedMs >= retryMs
+		}):
+			return blameCause(s, BlocksWithLock, "did not answer this request, and its goroutines pile up behind a lock that is not released.")
 		case s.isMismatch() && prev < follower.snapshot:
 			return blameCause(s, SnapshotIndexing, "rejected prevLogIndex %d, which its snapshot through index %d covers, and %s kept sending that index.",
 				prev, follower.snapshot, leader)

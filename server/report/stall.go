@@ -54,7 +54,7 @@ func explainFinalState(final finder.FinalState) FinalState {
 func suspicion(w protocol.Wait) int {
 	isLong := w.WaitedMs >= time.Second.Milliseconds()
 	switch {
-	case isLong && w.HoldsLock:
+	case w.HoldsLock:
 		return 4
 	case w.DurationMs >= time.Minute.Milliseconds():
 		return 3
