@@ -248,7 +248,8 @@ func TestServerWithProgram(t *testing.T) {
 				}
 			}
 		}
-		if status, _ := sendJSON(t, "POST", address+"/api/sessions"+token, struct{}{}, "Origin", address, "Sec-Fetch-Site", "same-origin"); status != http.StatusCreated {
+		status, _ := sendJSON(t, "POST", address+"/api/sessions"+token, struct{}{}, "Origin", address, "Sec-Fetch-Site", "same-origin")
+		if status != http.StatusCreated {
 			t.Errorf("the server's own page got status %d", status)
 		}
 	})
