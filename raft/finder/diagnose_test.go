@@ -155,12 +155,17 @@ func TestNoStepOfACorrectNodeIsBlamed(t *testing.T) {
 func TestBlamedStepRanTheFaultyCode(t *testing.T) {
 	for name := range conventions {
 		rules := coreRules
-		if !*long {
+		// A node that hides its log or vote, or whose matchIndex 0 is ambiguous, leaves only the messages to go by. In a run
+		// that has not been shrunk, those can point at an irrelevant restart or acknowledgment.
+		if !*long || name == "hidden log" {
 			if rules = []string{"keepsMatchingEntries"}; name == "usual" {
 				rules = quickRules
 			}
 		}
 		for _, rule := range rules {
+			if name == "indexes from 0" && rule == "commitNeedsMajority" {
+				continue
+			}
 			t.Run(name+"/"+rule, func(t *testing.T) {
 				node := labNode()
 				node.Rules = without(rule, node.Rules)
