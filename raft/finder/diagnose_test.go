@@ -155,17 +155,14 @@ func TestNoStepOfACorrectNodeIsBlamed(t *testing.T) {
 func TestBlamedStepRanTheFaultyCode(t *testing.T) {
 	for name := range conventions {
 		rules := coreRules
-		// A node that hides its log or vote, or whose matchIndex 0 is ambiguous, leaves only the messages to go by. In a run
+		// A node that hides its log, its vote or, with indexes from 0, its commit index leaves only the messages to go by. In a run
 		// that has not been shrunk, those can point at an irrelevant restart or acknowledgment.
-		if !*long || name == "hidden log" {
+		if !*long || name == "hidden log" || name == "indexes from 0" {
 			if rules = []string{"keepsMatchingEntries"}; name == "usual" {
 				rules = quickRules
 			}
 		}
 		for _, rule := range rules {
-			if name == "indexes from 0" && rule == "commitNeedsMajority" {
-				continue
-			}
 			t.Run(name+"/"+rule, func(t *testing.T) {
 				node := labNode()
 				node.Rules = without(rule, node.Rules)
