@@ -63,6 +63,17 @@ test('unknown state, guesses and faults are described as such', () => {
   assert.equal(buildEventTags(journal.event(3), rows.nodeAt(3), rows.contextAt(3))[0].texts[0], 'Stops: deadlock')
 })
 
+test('a leader whose code fails is not said to step down', () => {
+  const journal = new Journal(1)
+  // prettier-ignore
+  journal.append([
+    { n: 1, k: 'start', at: 1, c: [['up', 1], ['foreign', 1], ['role', 3]] },
+    { n: 2, k: 'heartbeat', at: 1, c: [['role', 0]] },
+    { n: 3, k: 'fault', at: 1, by: 2, text: 'panic', c: [['up', 0]] },
+  ])
+  assert.doesNotMatch(captionSentence(journal.event(2), journal), /follower/)
+})
+
 test('runs of different implementations are aligned by action and by move', async () => {
   const { journal: own } = await playScenario(STEPS)
   const align = (/** @type {number} */ seq) =>

@@ -29,10 +29,11 @@ export function chooseHint(store) {
         ? `That is how ${view.puzzleOutcome}. Your browser’s Back button returns to the puzzle.`
         : `Press Play to see how ${view.puzzleOutcome}.`,
     }
-  if (view.openedFromLink && store.recordingNotice) return { prefix: 'Shared with you.', text: store.recordingNotice }
+  const prefix = store.isFinding ? 'Finding of raftplay check.' : 'Shared with you.'
+  if (view.openedFromLink && store.recordingNotice) return { prefix, text: store.recordingNotice }
   if (view.openedFromLink)
     return {
-      prefix: 'Shared with you.',
+      prefix,
       text: atEnd
         ? 'This is your own copy, so you can continue from here.'
         : 'This is your own copy. Step forward, or try something else from here.',

@@ -2,7 +2,7 @@
  * Lays out one row of the diagram: the event number, the message label on the sender's side of the lifeline, and
  * tags for the state changes on the other side.
  */
-import { stopsNode } from '../model/event-kinds.js'
+import { omitRoleOfFault, stopsNode } from '../model/event-kinds.js'
 import { REGISTER_COMMAND } from '../model/entries.js'
 import { CLIENT } from '../model/types.js'
 import { changedValue } from '../model/state.js'
@@ -71,7 +71,9 @@ export function layoutRow(scene, view, row) {
   const node = findEventLane(e, message, view)
   const band = scene.keyBands.find(b => b.row === row)
   const space = new RowSpace(m, m.x(node), y)
-  const tags = m.showsText ? buildEventTags(e, rows.nodeAt(e.n), rows.contextAt(e.n), view) : []
+  const tags = m.showsText
+    ? buildEventTags(omitRoleOfFault(e, journal), rows.nodeAt(e.n), rows.contextAt(e.n), view)
+    : []
   if (m.showsText && message) addMessageTag(e, tags)
   const rowColor = violated ? '--warn-soft' : row === view.currentRow ? '--surface-subtle' : '--bg'
   const background = band ? keyBandColor(band.captions) : rowColor

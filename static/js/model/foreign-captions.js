@@ -5,6 +5,7 @@
  * @typedef {[part: import('./reported-state.js').StatePart, verb: string, object: string]} Effect
  */
 import { classifyCommit } from './commits.js'
+import { omitRoleOfFault } from './event-kinds.js'
 import { describeEvent } from './event-text.js'
 import { messageLabels, messageName, roleName } from './format.js'
 import { formatList, nodeName, nodeNames } from './names.js'
@@ -52,7 +53,7 @@ export function describeForeignStep(e, journal) {
   const applied = changedValue(e, 'applied')
   const commitCause = classifyCommit(e, before)
   const effects = [
-    ...listEffects(e, node, commitCause)
+    ...listEffects(omitRoleOfFault(e, journal), node, commitCause)
       // Omit a value that was unknown before, because it may not have changed. The role is an exception, because a
       // node with an unknown role is known not to be the leader.
       .filter(([part]) => !isUnknown(node, part) && (part === 'role' || !isUnknown(before, part)))
