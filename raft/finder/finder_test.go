@@ -184,6 +184,9 @@ func TestCorrectImplementationsAreNotAccused(t *testing.T) {
 			if len(result.Findings)+len(result.HostFailures)+len(result.Nondeterminism) > 0 {
 				t.Error(describe(result))
 			}
+			if slices.ContainsFunc(result.NotChecked, func(o Omission) bool { return strings.HasPrefix(o.Reason, "no schedule reached") }) {
+				t.Errorf("a schedule missed its situation: %v", result.NotChecked)
+			}
 			if result.Features != (Features{true, true, true, true}) || result.States == 0 || !slices.Contains(result.Passed, repairsQuickly) {
 				t.Errorf("the check skipped some work: %+v", result)
 			}

@@ -150,6 +150,7 @@ var targetedSchedules = []targetedSchedule{
 	{stepsDown, 3, elections, func(r *run) {
 		r.elect(n1, n2)
 		r.elect(n3, n2)
+		r.sendEntries(n3, n2) // With no-op entries, N-2 needs the later one to win the last election.
 		r.depose(n1, n2)
 		r.sendEntries(n3, n1, n2)
 		r.elect(n2, n1)
