@@ -197,7 +197,7 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 		}
 		readSource = func(name string) ([]byte, error) { return fs.ReadFile(os.DirFS(layout.RaftDir), name) }
 		found := "a Raft lab"
-		course, run.Lab, run.TinyKV = finder.MIT, !layout.TinyKV, layout.TinyKV
+		course, run.Lab = finder.MIT, !layout.TinyKV
 		if layout.TinyKV {
 			found, course = "a TinyKV solution", finder.TinyKV
 		}

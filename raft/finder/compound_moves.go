@@ -23,6 +23,20 @@ func (r *run) fireTimer(ids ...raft.NodeID) {
 	}
 }
 
+// fireTimerAmong fires the timer of hub, and returns a filter for the messages that hub and the peers exchange from then on.
+func (r *run) fireTimerAmong(hub raft.NodeID, peers ...raft.NodeID) filter {
+	linked, start := between(hub, peers...), r.lastID
+	r.fireTimer(hub)
+	return func(m message) bool { return linked(m) && m.id > start }
+}
+
+// tick lets ms milliseconds pass on the clock of each of the nodes, if they have clocks.
+func (r *run) tick(ms int64, ids ...raft.NodeID) {
+	for i := 0; i < len(ids) && r.search.canTick; i++ {
+		r.perform(Move{Do: doTick, Node: ids[i], Amount: ms})
+	}
+}
+
 func (r *run) propose(leader raft.NodeID, count int) {
 	for range count {
 		accepted := len(r.oracle.proposals)
@@ -117,8 +131,8 @@ func (r *run) hold(from, to raft.NodeID) {
 	}
 }
 
-// delayed makes some moves, and holds the messages that they create.
-func (r *run) delayed(moves func()) {
+// holdSentDuring makes some moves, and holds the messages that they create.
+func (r *run) holdSentDuring(moves func()) {
 	start := r.lastID
 	moves()
 	for i, m := range r.inFlight {
@@ -126,8 +140,8 @@ func (r *run) delayed(moves func()) {
 	}
 }
 
-// unheard makes some moves, and drops the messages that they create.
-func (r *run) unheard(moves func()) {
+// dropSentDuring makes some moves, and drops the messages that they create.
+func (r *run) dropSentDuring(moves func()) {
 	start := r.lastID
 	moves()
 	r.performOnAll(doDrop, func(m message) bool { return m.id > start && !m.held })
@@ -197,10 +211,10 @@ func (r *run) electAndCommit(count int, leader raft.NodeID, followers ...raft.No
 func (r *run) letApply(ids ...raft.NodeID) {
 	for _, id := range ids {
 		if r.search.commitsLate && r.isLeader(id) && r.oracle.nodes[id].applied < r.oracle.lastAccepted {
-			r.unheard(func() { r.fireTimer(id) })
+			r.dropSentDuring(func() { r.fireTimer(id) })
 		}
 		if r.search.appliesLate {
-			r.perform(Move{Do: doTick, Node: id, Amount: pollMs})
+			r.tick(pollMs, id)
 		}
 	}
 }

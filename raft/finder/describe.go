@@ -99,7 +99,7 @@ func describeEffects(s *step) (clauses []string) {
 	switch {
 	case isLeader(s.after) && s.before.State.Role == "":
 		add("is the leader of term %d", term)
-	case isLeader(s.after) && (!isLeader(s.before) || term != termOf(s.before)):
+	case s.hasWon():
 		add("becomes the leader of term %d", term)
 	case len(votes) > 0 && votes[0] == s.node:
 		add("becomes a candidate in term %d", term)

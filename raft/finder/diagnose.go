@@ -32,6 +32,12 @@ func blameCause(s *step, cause Cause, format string, args ...any) diagnosis {
 	return diagnosis{step: s.ID, cause: cause, text: s.node.String() + " " + fmt.Sprintf(format, args...)}
 }
 
+// withSender returns d with the step that sent the bad value.
+func (d diagnosis) withSender(sender *step) diagnosis {
+	d.sender = sender
+	return d
+}
+
 // history is the steps that lead to a problem, with their messages in the conventions of Figure 2.
 type history struct {
 	steps []step

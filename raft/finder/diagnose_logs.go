@@ -455,6 +455,5 @@ func (m *logModel) blameMatchIndex(s *step, follower raft.NodeID, index uint64) 
 		}
 		d = blame(s, rule, "counted %s as a replica of index %d, which the acknowledged request did not carry.", follower, index)
 	}
-	d.sender = sender
-	return d
+	return d.withSender(sender)
 }

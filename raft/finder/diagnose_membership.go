@@ -22,7 +22,7 @@ func diagnoseExtension(steps []step, p *problem) (d diagnosis, ok bool) {
 		return blame(s, raft.RuleIgnoresOldTimeoutNow, "obeyed a TimeoutNow from term %d in term %d.", s.message.term, termOf(s.before)), true
 	}
 	isReconfigured := p.fault == nil && slices.ContainsFunc(steps, func(s step) bool { return s.Do == doReconfigure })
-	if isReconfigured && (p.kind == WrongConfiguration || p.isLiveness() || (&Finding{Kind: p.kind}).isSafetyViolation()) {
+	if isReconfigured && (p.kind == WrongConfiguration || p.isLiveness() || p.kind.isSafetyViolation()) {
 		d = findMembershipMistake(steps, p.kind == WrongConfiguration || p.isLiveness())
 	}
 	if p.kind == NotLinearizable && d.step == 0 {
@@ -76,7 +76,7 @@ func configurationEntries(reply *protocol.Reply) (indexes []uint64, entries []ra
 // entryTerm returns the term of the entry at index in the log that a node reports, or 0 if it has none.
 func entryTerm(reply *protocol.Reply, index uint64) uint64 {
 	log := valueOf(reply.State.Log)
-	if last, _ := lastIndexOf(reply); index > log.Snapshot.Index && index <= last {
+	if index > log.Snapshot.Index && index <= endOf(&log) {
 		return log.Entries[index-log.Snapshot.Index-1].Term
 	} else if index == log.Snapshot.Index {
 		return log.Snapshot.Term

@@ -83,17 +83,14 @@ func (h *history) tracePanic(s *step) diagnosis {
 	base := valueOf(state.Log).Snapshot.Index
 	switch {
 	case h.isStaleReply(s) && isLeader(s.before):
-		d := blameCause(s, IgnoresStaleReplies, "failed on a reply to a request from term %d, although it was in term %d.", h.termOfExchange(s), termOf(s.before))
-		d.sender = h.sender(s)
-		return d
+		return blameCause(s, IgnoresStaleReplies, "failed on a reply to a request from term %d, although it was in term %d.",
+			h.termOfExchange(s), termOf(s.before)).withSender(h.sender(s))
 	case match != nil && v.PrevLogIndex != nil && *v.PrevLogIndex < base:
 		return blameCause(s, SnapshotIndexing, "failed on a request with prevLogIndex %d, which its snapshot through index %d covers.", *v.PrevLogIndex, base)
 	case index < 0 && base > 0:
 		return blameCause(s, SnapshotIndexing, "used a position before the start of its log, which follows a snapshot through index %d.", base)
 	case s.Do != doTimer && s.Do != doTick:
-		d := blameCause(s, "", "failed on this input. Raftplay found no earlier mistake that explains the failure.")
-		d.sender = h.sender(s)
-		return d
+		return blameCause(s, "", "failed on this input. Raftplay found no earlier mistake that explains the failure.").withSender(h.sender(s))
 	}
 	return diagnosis{} // Without an input, the bad value was already in the node's state.
 }
@@ -140,8 +137,7 @@ func (h *history) blameNextIndex(s *step, clause string) diagnosis {
 		d = blameCause(s, IgnoresStaleReplies,
 			"%s. It was in term %d, but acted on a reply to a request from term %d.", clause, termOf(s.before), h.termOfExchange(s))
 	}
-	d.sender = h.sender(s)
-	return d
+	return d.withSender(h.sender(s))
 }
 
 // traceCommitIndex looks for the step after which the commit index of the node in s was beyond the end of its log.
@@ -160,9 +156,8 @@ func (h *history) traceCommitIndex(s *step) diagnosis {
 	if valueOf(visibleState(w.before).CommitIndex) == *state.CommitIndex {
 		return diagnosis{}
 	}
-	d := blame(w, raft.RuleClampsCommit, "set its commit index to %d, although its log ends at index %d.", *state.CommitIndex, endOf(state.Log))
-	d.sender = h.sender(w)
-	return d
+	return blame(w, raft.RuleClampsCommit, "set its commit index to %d, although its log ends at index %d.",
+		*state.CommitIndex, endOf(state.Log)).withSender(h.sender(w))
 }
 
 // traceEmptySnapshot explains why the node had no data for its snapshot through index when it needed the data in s.

@@ -36,14 +36,12 @@ func (s *search) calibrateMoves() {
 // a pre-vote round (diss. §9.6) if the node needs one.
 func (r *run) campaign(candidates ...raft.NodeID) {
 	for _, id := range candidates {
-		term, start := r.term(id), r.lastID
+		term := r.term(id)
 		peers := slices.DeleteFunc(r.all.Without(id).IDs(), func(peer raft.NodeID) bool { return r.term(peer) > term })
 		if !r.isMajority(peers) { // The node has to learn a later term first.
 			peers = r.all.IDs()
 		}
-		linked := between(id, peers...)
-		r.fireTimer(id)
-		r.deliverUntil(func(m message) bool { return linked(m) && m.id > start }, maxDeliveries, func() bool { return r.term(id) > term })
+		r.deliverUntil(r.fireTimerAmong(id, peers...), maxDeliveries, func() bool { return r.term(id) > term })
 		r.expect(r.term(id) > term, "%s did not start an election", id)
 		r.exchange(id, r.withAllies(id, nil)...)
 	}
@@ -73,9 +71,7 @@ func (r *run) elect(candidate raft.NodeID, voters ...raft.NodeID) {
 		if !r.keepDelayed {
 			r.dropBetween(candidate, voters...)
 		}
-		linked, start := between(candidate, voters...), r.lastID
-		r.fireTimer(candidate)
-		r.deliverUntil(func(m message) bool { return linked(m) && m.id > start }, maxDeliveries, hasWon)
+		r.deliverUntil(r.fireTimerAmong(candidate, voters...), maxDeliveries, hasWon)
 	}
 	r.expect(hasWon() || !r.isMajority(voters), "%s was not elected by %s", candidate, raft.SetOf(voters...))
 }
@@ -87,10 +83,10 @@ func (r *run) forgetLeader(voter, candidate raft.NodeID, waits bool) {
 	if r.isLeader(voter) && r.term(candidate) > r.term(voter) {
 		r.depose(voter, candidate)
 	}
-	r.unheard(func() {
+	r.dropSentDuring(func() {
 		term := r.term(voter)
 		for ms := 0; ms < leaseMs && r.search.canTick && (r.isLeader(voter) || waits && r.term(voter) == term); ms += leaseTickMs {
-			r.perform(Move{Do: doTick, Node: voter, Amount: leaseTickMs})
+			r.tick(leaseTickMs, voter)
 		}
 		if r.isLeader(voter) {
 			r.reboot(voter)

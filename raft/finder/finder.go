@@ -220,6 +220,16 @@ func (s *search) start(nodes int, seed uint64) *run {
 	return newRun(s, cluster, cluster.Apply)
 }
 
+// rerun replays a schedule to its end, even if the time budget is spent. It returns nil if the cluster could not be started.
+func (s *search) rerun(schedule Schedule, substitute bool) *run {
+	r := s.start(schedule.Nodes, schedule.Seed)
+	if r != nil {
+		r.ignoresTimeBudget = true
+		r.replay(schedule.Moves, substitute)
+	}
+	return r
+}
+
 // recordFailure records err, unless it is nil, as nondeterminism or as a host failure.
 func (s *search) recordFailure(err error) {
 	if err == nil || s.ctx.Err() != nil {
@@ -287,10 +297,10 @@ func (s *search) reportCount(name Phase, done, total int) {
 }
 
 // implementedParts returns the parts that a schedule may need.
-func (s *search) implementedParts() part {
+func (s *search) implementedParts() partSet {
 	implemented := longLogs | delays
 	f := s.result.Features
-	for p, has := range map[part]bool{
+	for p, has := range map[partSet]bool{
 		elections:   f.Elections,
 		replication: f.Replication,
 		persistence: f.Persistence,
@@ -389,11 +399,7 @@ func (s *search) playWithDelays(t targetedSchedule, seed uint64) bool {
 			return false
 		}
 		s.play(t, r)
-		for _, id := range r.all.IDs() { // A tick lets the delayed goroutines continue.
-			if s.canTick {
-				r.perform(Move{Do: doTick, Node: id, Amount: pollMs})
-			}
-		}
+		r.tick(pollMs, r.all.IDs()...) // A tick lets the delayed goroutines continue.
 		if !s.conclude(t, r) {
 			return false
 		}
@@ -432,7 +438,7 @@ func (s *search) runRandom() {
 		if rng.IntN(2) == 0 {
 			r.checkLiveness(r.pickNode(rng))
 		}
-		if len(r.oracle.problems) == 0 || !r.oracle.problems[len(r.oracle.problems)-1].isLiveness() {
+		if n := len(r.oracle.problems); n == 0 || !r.oracle.problems[n-1].isLiveness() {
 			r.checkLiveness(raft.None)
 		}
 		s.collectFindings(r)
@@ -445,11 +451,6 @@ func (s *search) finish() {
 	slices.SortStableFunc(result.Findings, func(a, b Finding) int { return rank(b.Severity) - rank(a.Severity) })
 	s.judgeRules()
 	s.matchRetried()
-	for i, f := range result.Findings {
-		if f.FaultyStep > 0 {
-			result.Findings[i].Saved.FaultyMove = f.Steps[f.FaultyStep-1].Action
-		}
-	}
 	s.skipMissingParts()
 	if s.hostFailures >= maxHostFailures {
 		result.Abandoned = true

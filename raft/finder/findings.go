@@ -137,13 +137,16 @@ func newFinding(r *run, recorded *sim.Run, p *problem) *Finding {
 		f.Invariant = invariant.String()
 	}
 	number := func(id int) int { return 1 + slices.IndexFunc(f.Steps, func(s Step) bool { return s.Action >= id }) }
+	f.Saved = Saved{ID: f.ID, Kind: f.Kind, Severity: f.Severity, Title: f.Title, Schedule: r.schedule(p)}
 	if d.step > 0 {
 		f.FaultyStep = number(d.step)
+	}
+	if f.FaultyStep > 0 {
+		f.Saved.FaultyMove = f.Steps[f.FaultyStep-1].Action
 	}
 	if d.sender != nil {
 		f.CauseText += fmt.Sprintf(" %s sent that message in step %d.", d.sender.node, number(d.sender.ID))
 	}
-	f.Saved = Saved{ID: f.ID, Kind: f.Kind, Severity: f.Severity, Title: f.Title, Schedule: r.schedule(p)}
 	return f
 }
 

@@ -128,14 +128,15 @@ func (saved Saved) isAbout(id string) bool {
 	return saved.ID == id || areRelated(Cause(saved.ID), Cause(id))
 }
 
-// isSafetyViolation reports whether f is one of the symptoms that almost any broken rule can lead to.
-func (f *Finding) isSafetyViolation() bool {
-	return slices.Contains([]Kind{TwoLeaders, DivergentApply, LostCommit, WrongIndex, NotLinearizable}, f.Kind)
+// isSafetyViolation reports whether k is one of the symptoms that almost any broken rule can lead to.
+func (k Kind) isSafetyViolation() bool {
+	return slices.Contains([]Kind{TwoLeaders, DivergentApply, LostCommit, WrongIndex, NotLinearizable}, k)
 }
 
 // isSameBug reports whether two findings probably have one cause. Two safety violations count as one
 // bug if the cause of either is unknown, and so do two panics at one statement. This avoids reporting one
 // bug twice, at the cost of sometimes hiding a second bug until the first is fixed.
 func isSameBug(a, b *Finding) bool {
-	return a.Saved.isAbout(b.ID) || a.isSafetyViolation() && b.isSafetyViolation() && (a.Cause == "" || b.Cause == "") || a.site != "" && a.site == b.site
+	return a.Saved.isAbout(b.ID) || a.Kind.isSafetyViolation() && b.Kind.isSafetyViolation() && (a.Cause == "" || b.Cause == "") ||
+		a.site != "" && a.site == b.site
 }

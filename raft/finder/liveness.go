@@ -123,11 +123,7 @@ func (r *run) heal(move Move) bool {
 			return r.isActive()
 		}
 	}
-	for _, id := range ids {
-		if r.search.canTick {
-			r.perform(Move{Do: doTick, Node: id, Amount: protocol.ProbeMs})
-		}
-	}
+	r.tick(protocol.ProbeMs, ids...) // The replies say where the goroutines wait.
 	if r.isActive() && r.mustProgress(c.connected) {
 		c.reportStall()
 	}
@@ -155,6 +151,9 @@ func (c *livenessCheck) isFlooded() bool {
 	return len(c.steps)-c.progressStep >= maxLivenessSteps/max(1, c.impatience)
 }
 
+// isLivelocked reports whether loops of messages have taken more steps than the repair of a whole log needs.
+func (c *livenessCheck) isLivelocked() bool { return c.loopedSteps > maxDeliveries+4*c.earlierCommands }
+
 // playRound advances the clocks of the nodes in the given order, and lets a client propose a command.
 func (c *livenessCheck) playRound(ids []raft.NodeID) {
 	ms := roundMs * c.search.slowness()
@@ -170,7 +169,7 @@ func (c *livenessCheck) playRound(ids []raft.NodeID) {
 	before, used := c.lastID, map[[2]raft.NodeID]bool{}
 	for i, id := range ids {
 		if c.search.canTick {
-			c.perform(Move{Do: doTick, Node: id, Amount: ms})
+			c.tick(ms, id)
 		} else if c.isLeader(id) || c.currentLeader(c.connected) == raft.None && c.rounds%len(ids) == i {
 			c.fireTimer(id)
 		}
@@ -202,8 +201,8 @@ func (c *livenessCheck) playRound(ids []raft.NodeID) {
 }
 
 // deliverAll delivers the messages between connected nodes in a random order, including those that the nodes send as
-// a result. Once loops have had the time to repair a whole log, each link carries only one of their messages per round,
-// so that timers get their chance to end a loop. used holds the links that have done so in this round.
+// a result. In a livelock, each link carries only one of the loop's messages per round, so that timers
+// get their chance to end the loop. used holds the links that have done so in this round.
 func (c *livenessCheck) deliverAll(used map[[2]raft.NodeID]bool) {
 	for c.isActive() && !c.isFlooded() {
 		if len(c.steps) > 0 {
@@ -211,7 +210,7 @@ func (c *livenessCheck) deliverAll(used map[[2]raft.NodeID]bool) {
 		}
 		var ready []int
 		for i, m := range c.inFlight {
-			isThrottled := c.depths[m.ref.Origin] >= loopDepth && c.loopedSteps > maxDeliveries+4*c.earlierCommands && used[m.link()]
+			isThrottled := c.depths[m.ref.Origin] >= loopDepth && c.isLivelocked() && used[m.link()]
 			if c.connected.Has(m.ref.From) && c.connected.Has(m.to) && !isThrottled {
 				ready = append(ready, i)
 			}
@@ -246,7 +245,7 @@ func (c *livenessCheck) noteProgress(s *step) {
 			clear(c.depths)
 		}
 	}
-	if prev := view(s.message.Message).PrevLogIndex; prev != nil && s.Do == doDeliver && s.ID >= c.move.ID {
+	if prev := s.received().PrevLogIndex; prev != nil && s.ID >= c.move.ID {
 		reach(milestone{s.node, *prev, false})
 	}
 	if s.after != nil && len(s.after.Applied) > 0 {
@@ -258,14 +257,7 @@ func (c *livenessCheck) noteProgress(s *step) {
 // changes the nodes' seeds, unless that changes the situation in which the check begins or the seed selects delays.
 func (s *search) recurs(schedule Schedule, p *problem) bool {
 	moves, last := schedule.Moves[:len(schedule.Moves)-1], schedule.Moves[len(schedule.Moves)-1]
-	prepare := func(seed uint64) *run {
-		r := s.start(schedule.Nodes, seed)
-		if r != nil {
-			r.ignoresTimeBudget = true
-			r.replay(moves, false)
-		}
-		return r
-	}
+	prepare := func(seed uint64) *run { return s.rerun(Schedule{schedule.Nodes, seed, moves}, false) }
 	base := prepare(schedule.Seed)
 	if base == nil {
 		return false

@@ -91,7 +91,7 @@ func (r *run) mustProgress(connected raft.NodeSet) bool {
 // agree whether an entry takes effect when it is appended or when it is applied.
 func (o *oracle) checkConfiguration(s *step) {
 	c, index := configurationOf(s.after), o.nodes[s.node].applied
-	if last, isKnown := lastIndexOf(s.after); !isKnown || index == 0 || index != last || !c.AllVoters().Has(s.node) {
+	if log := s.after.State.Log; log == nil || index == 0 || index != endOf(log) || !c.AllVoters().Has(s.node) {
 		return
 	}
 	c.Learners = 0 // A leader may list the nodes that it is bringing up to date.
@@ -107,12 +107,6 @@ func (o *oracle) checkConfiguration(s *step) {
 type usedConfiguration struct {
 	observation
 	raft.Configuration
-}
-
-// lastIndexOf returns the last index of the log that a node reports, if it reports one.
-func lastIndexOf(reply *protocol.Reply) (index uint64, isKnown bool) {
-	log := valueOf(reply.State.Log)
-	return log.Snapshot.Index + uint64(len(log.Entries)), reply.State.Log != nil
 }
 
 func describeVoters(c raft.Configuration) string {
@@ -131,7 +125,7 @@ func (r *run) checkTransfer(s *step) {
 	for i := range s.after.Messages {
 		if m := &s.after.Messages[i]; view(m).Type == "TimeoutNow" && isLeader(s.after) && r.all.Has(raft.NodeID(m.To)) {
 			target := r.replies[m.To]
-			if last, isKnown := lastIndexOf(target); isKnown && last < r.oracle.nodes[s.node].applied && termOf(target) <= termOf(s.after) {
+			if log := target.State.Log; log != nil && endOf(log) < r.oracle.nodes[s.node].applied && termOf(target) <= termOf(s.after) {
 				r.oracle.add(warning(DisruptiveTransfer, s, 0), "%s sent TimeoutNow to %s, which lacks committed entries.", s.node, raft.NodeID(m.To))
 			}
 		}

@@ -1,7 +1,6 @@
 package finder
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -55,14 +54,14 @@ var capabilityOfPart = map[Part]protocol.Capability{PartReads: protocol.CanRead,
 // already listed. A part therefore never counts as checked merely because nothing was said about it.
 func (s *search) skipMissingParts() {
 	for _, p := range s.opts.Required {
-		if slices.ContainsFunc(s.evidence, func(e *evidence) bool { return e.isReached && e.needs.public() == p }) ||
+		if slices.ContainsFunc(s.evidence, func(e *evidence) bool { return e.isReached && e.needs.mostAdvanced() == p }) ||
 			slices.ContainsFunc(s.result.NotChecked, func(o Omission) bool { return o.Affects(p) }) {
 			continue
 		}
-		reason := ""
+		reason := "none could be played"
 		if c := capabilityOfPart[p]; c != "" && !s.impl.Can(c) {
 			reason = fmt.Sprintf("the nodes do not declare the capability %q", c)
 		}
-		s.skip(p, "The schedules for "+string(p), cmp.Or(reason, "none could be played"))
+		s.skip(p, "The schedules for "+string(p), reason)
 	}
 }

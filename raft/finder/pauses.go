@@ -21,14 +21,14 @@ const (
 
 // activity is something that N-1 does, during which a goroutine can be paused.
 type activity struct {
-	needs          part
+	needs          partSet
 	prepare, begin func(*run)
 	changes        []change // changes begins with the one that most often shows a bug.
 }
 
 // change alters the state of N-1 during the pause. After the pause, expose lets a mistake do visible harm.
 type change struct {
-	needs        part
+	needs        partSet
 	play, expose func(*run)
 }
 
@@ -166,12 +166,8 @@ func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
 		d.cause != "" && d.step == resumed.ID {
 		return d
 	}
-	control := r.search.start(schedule.Nodes, uint64(uint32(schedule.Seed)))
-	if control == nil {
-		return d
-	}
-	control.ignoresTimeBudget = true
-	if control.replay(schedule.Moves, true); control.err != nil || control.oracle.find(p) != nil {
+	schedule.Seed = uint64(uint32(schedule.Seed)) // The higher bits select the pause.
+	if control := r.search.rerun(schedule, true); control == nil || control.err != nil || control.oracle.find(p) != nil {
 		return d
 	}
 	changed := "its role had changed"
@@ -182,7 +178,7 @@ func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
 }
 
 // probe arms the node's pause, or ends it.
-func (r *run) probe(id raft.NodeID) { r.perform(Move{Do: doTick, Node: id, Amount: protocol.ProbeMs}) }
+func (r *run) probe(id raft.NodeID) { r.tick(protocol.ProbeMs, id) }
 
 // describePauses returns a sentence for each goroutine that resumes or is paused in s. Each begins with a space.
 func describePauses(s *step) (text string) {

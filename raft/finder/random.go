@@ -28,10 +28,8 @@ var randomMoves = []randomMove{
 		r.sendEntries(leader, r.pickPeers(rng, leader, 1+rng.IntN(r.all.Len()-1))...)
 	}},
 	{6, false, func(r *run, rng *rand.Rand, _ raft.NodeID) { // Part of an exchange follows a new heartbeat.
-		leader, start := r.pickLeader(rng), r.lastID
-		linked := between(leader, r.pickPeers(rng, leader, 1)...)
-		r.fireTimer(leader)
-		r.deliverUntil(func(m message) bool { return linked(m) && m.id > start }, 1+rng.IntN(5), nil)
+		leader := r.pickLeader(rng)
+		r.deliverUntil(r.fireTimerAmong(leader, r.pickPeers(rng, leader, 1)...), 1+rng.IntN(5), nil)
 	}},
 	{8, true, func(r *run, rng *rand.Rand, _ raft.NodeID) {
 		for range 1 + rng.IntN(4) {
@@ -49,7 +47,7 @@ var randomMoves = []randomMove{
 	}},
 	{2, true, func(r *run, rng *rand.Rand, id raft.NodeID) {
 		if r.search.canTick {
-			r.perform(Move{Do: doTick, Node: id, Amount: 10 << rng.IntN(6)})
+			r.tick(10<<rng.IntN(6), id)
 		}
 	}},
 	{2, true, func(r *run, rng *rand.Rand, _ raft.NodeID) { r.perform(Move{Do: doRead, Node: r.pickLeader(rng)}) }},

@@ -66,9 +66,7 @@ func (s *search) calibrateReads() {
 		return
 	}
 	for range maxLeaseSeconds {
-		if s.canTick {
-			r.perform(Move{Do: doTick, Node: leader, Amount: 1000})
-		}
+		r.tick(1000, leader)
 		for i := 0; i < 10 && !s.canTick && r.isLeader(leader); i++ {
 			r.fireTimer(leader)
 		}

@@ -30,6 +30,7 @@ type Move struct {
 	// snapshot leaves in the log. The search always uses 0 for a snapshot, because the lab host
 	// ignores a snapshot that leaves applied entries in the log.
 	// For a repeated read, Amount is the position of the original among the run's reads, counting from 1.
+	// For a liveness check, it selects the order of clocks and deliveries.
 	Amount  int64       `json:"amount,omitempty"`
 	Message MessageRef  `json:"message,omitzero"`
 	To      raft.NodeID `json:"to,omitempty"`      // To is the target of a leadership transfer.

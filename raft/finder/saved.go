@@ -41,7 +41,7 @@ func (r *run) judgeSaved(saved Saved, impossible int) Retried {
 	retried := Retried{Saved: saved}
 	problems := slices.DeleteFunc(slices.Clone(r.oracle.problems), func(p problem) bool { return p.isLiveness() && !r.search.recurs(r.schedule(&p), &p) })
 	retried.StillFailing = slices.ContainsFunc(problems, func(p problem) bool { return r.shows(saved, &p) })
-	var missing part
+	var missing partSet
 	for _, m := range saved.Schedule.Moves {
 		needs := partOfMove[m.Do]
 		if needs == 0 || m.Do == doHeal && saved.Kind != NoCommit {
@@ -58,7 +58,7 @@ func (r *run) judgeSaved(saved Saved, impossible int) Retried {
 	case slices.ContainsFunc(problems, func(p problem) bool { return p.severity == Violation }):
 		retried.Doubt = "its schedule now ends in another finding"
 	case missing != 0:
-		retried.Doubt = fmt.Sprintf("its schedule needs %s, which could not be checked", missing.public())
+		retried.Doubt = fmt.Sprintf("its schedule needs %s, which could not be checked", missing.mostAdvanced())
 	case impossible > 0 && impossible <= cmp.Or(saved.FaultyMove, impossible): // A fix is expected to change the later steps.
 		retried.Doubt, retried.IsObsolete = "the nodes no longer follow its schedule", true
 	}

@@ -61,8 +61,8 @@ func (c *livenessCheck) reportStall() {
 	}
 }
 
-// cause returns the delivery in which a node sent the message of s, or nil if it sent that message on its own.
-func (r *run) cause(s *step) *step {
+// trigger returns the delivery in which a node sent the message of s, or nil if it sent that message on its own.
+func (r *run) trigger(s *step) *step {
 	if origin := &r.steps[s.Message.Origin-1]; origin.Do == doDeliver {
 		return origin
 	}
@@ -78,13 +78,13 @@ func (c *livenessCheck) findCycle(e *stall) {
 		index uint64
 	}
 	patternOf := func(s *step) pattern {
-		v, request := view(s.message.Message), s
-		if cause := c.cause(s); cause != nil && valueOf(s.message.Message).Reply {
-			request = cause
+		v, request := s.received(), s
+		if trigger := c.trigger(s); trigger != nil && valueOf(s.message.Message).Reply {
+			request = trigger
 		}
 		// Requests for different new commands count as the same.
 		return pattern{s.message.link(), valueOf(s.message.Message).Name + v.Type, valueOf(v.OK),
-			min(valueOf(view(request.message.Message).PrevLogIndex), c.firstIndex-1)}
+			min(valueOf(request.received().PrevLogIndex), c.firstIndex-1)}
 	}
 	var deliveries []*step
 	counts := map[pattern]int{}
@@ -102,7 +102,7 @@ func (c *livenessCheck) findCycle(e *stall) {
 		}
 	}
 	switch {
-	case len(e.cycle) > 0 && c.loopedSteps > maxDeliveries+4*c.earlierCommands:
+	case len(e.cycle) > 0 && c.isLivelocked():
 		e.summary = fmt.Sprintf("This exchange repeats at least %d times without progress, and without waiting for a timer (a livelock).", repeats)
 	case len(e.cycle) > 0:
 		e.summary = fmt.Sprintf("This exchange repeats at least %d times without progress.", repeats)
@@ -153,7 +153,7 @@ func (c *livenessCheck) blameWait() diagnosis {
 
 // isMismatch reports whether a follower rejects AppendEntries from its current leader in s.
 func (s *step) isMismatch() bool {
-	if s.Do != doDeliver || s.after == nil || view(s.message.Message).PrevLogIndex == nil {
+	if s.after == nil || s.received().PrevLogIndex == nil {
 		return false
 	}
 	ok, answered := s.answer()
@@ -164,7 +164,7 @@ func (s *step) isMismatch() bool {
 func (c *livenessCheck) blameCycle(e *stall) diagnosis {
 	for _, id := range e.cycle {
 		s := &c.steps[id-1]
-		v, leader, follower := view(s.message.Message), s.Message.From, &c.oracle.nodes[s.node]
+		v, leader, follower := s.received(), s.Message.From, &c.oracle.nodes[s.node]
 		prev, last := valueOf(v.PrevLogIndex), valueOf(v.LastLogIndex)
 		switch {
 		case len(s.after.Messages) == 0 && !valueOf(s.message.Message).Reply && slices.ContainsFunc(c.replies[s.node].Waiting, func(w protocol.Wait) bool {
@@ -204,8 +204,8 @@ func (c *livenessCheck) replyTo(s *step, e *stall) *step {
 // blameCommit looks for the step that should have made a node commit or apply the current leader's first new command.
 func (c *livenessCheck) blameCommit(e *stall) diagnosis {
 	carries := func(s *step) bool {
-		v := view(s.message.Message)
-		return s.Do == doDeliver && s.message.term == c.proposedTerm && v.PrevLogIndex != nil && *v.PrevLogIndex+uint64(len(v.Entries)) >= c.termIndex
+		v := s.received()
+		return s.message.term == c.proposedTerm && v.PrevLogIndex != nil && *v.PrevLogIndex+uint64(len(v.Entries)) >= c.termIndex
 	}
 	var acknowledged raft.NodeSet
 	for i := c.move.ID - 1; i < len(c.steps) && c.termIndex > 0; i++ {
@@ -213,11 +213,11 @@ func (c *livenessCheck) blameCommit(e *stall) diagnosis {
 		if s.Do != doDeliver || s.after == nil || !e.lagging.Has(s.node) || c.term(s.node) != c.proposedTerm {
 			continue
 		}
-		v := view(s.message.Message)
+		v := s.received()
 		if ok, _ := s.answer(); ok && carries(s) && valueOf(v.LeaderCommit) >= c.termIndex {
 			return blameCause(s, AppliesCommitted, "learned that index %d is committed, but never applied it.", c.termIndex)
 		}
-		if request := c.cause(s); request == nil || !carries(request) || !valueOf(v.OK) || !c.isLeader(s.node) {
+		if request := c.trigger(s); request == nil || !carries(request) || !valueOf(v.OK) || !c.isLeader(s.node) {
 			continue
 		}
 		if acknowledged = acknowledged.With(s.Message.From); 2*(acknowledged.Len()+1) > c.all.Len() && !c.isReconfigured {

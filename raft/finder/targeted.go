@@ -12,16 +12,16 @@ import (
 type targetedSchedule struct {
 	name  string // name states what a correct node does, and appears in [Result.Passed].
 	nodes int
-	needs part
+	needs partSet
 	play  func(*run)
 }
 
-// part is a set of flags for the parts of Raft that a schedule needs, and for the special treatment
+// partSet is a set of flags for the parts of Raft that a schedule needs, and for the special treatment
 // that it gets.
-type part uint16
+type partSet uint16
 
 const (
-	elections part = 1 << iota
+	elections partSet = 1 << iota
 	replication
 	persistence
 	snapshots
@@ -86,8 +86,8 @@ var targetedSchedules = []targetedSchedule{
 		r.campaign(n3)
 		r.hold(n3, n1)
 		r.elect(n1, n2)
-		for i := 0; i < 10 && r.search.canTick && r.isLeader(n1); i++ {
-			r.perform(Move{Do: doTick, Node: n1, Amount: 200})
+		for i := 0; i < leaseMs/leaseTickMs && r.isLeader(n1); i++ {
+			r.tick(leaseTickMs, n1)
 		}
 		r.dropBetween(n1, n3)
 		r.release(n3, n1)
@@ -387,9 +387,7 @@ func createLongConflict(r *run) {
 	r.elect(n2, n3)
 	r.propose(n2, longConflictEntries)
 	for range 3 { // Some leaders send only one batch per heartbeat.
-		start := r.lastID
-		r.fireTimer(n2)
-		r.deliverUntil(func(m message) bool { return between(n2, n3)(m) && m.id > start }, maxDeliveries, nil)
+		r.deliverUntil(r.fireTimerAmong(n2, n3), maxDeliveries, nil)
 	}
 	r.elect(n3, n2)
 }

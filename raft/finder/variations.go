@@ -32,9 +32,9 @@ type effect struct {
 }
 
 const (
-	// wideWeight is the weight of running a schedule on five nodes, and a factor in the weight of each insertion there.
-	wideWeight = 6
-	pastWeight = 12 // pastWeight is the weight of giving the cluster a past.
+	// fiveNodesWeight is the weight of running a schedule on five nodes, and a factor in the weight of each insertion there.
+	fiveNodesWeight = 6
+	historyWeight   = 12 // historyWeight is the weight of starting from a cluster that has already committed entries.
 )
 
 // insertionsAfter calls add for each insertion that is possible after the step s. All of them act on the node that took
@@ -65,19 +65,14 @@ func (r *run) insertionsAfter(s *step, hasApplied bool, add func(weight int, ins
 	if len(s.after.Messages) > 0 { // The step's messages arrive twice, with the copies at once or at the end.
 		duplicate := func(r *run) { r.performOnAll(doDuplicate, func(m message) bool { return m.ref.Origin == s.ID }) }
 		add(4, duplicate)
-		add(2, func(r *run) { r.delayed(func() { duplicate(r) }) })
+		add(2, func(r *run) { r.holdSentDuring(func() { duplicate(r) }) })
 	}
-	add(3, func(r *run) { r.delayed(func() { r.fireTimer(id) }) })
+	add(3, func(r *run) { r.holdSentDuring(func() { r.fireTimer(id) }) })
 	for _, peer := range r.all.Without(id).IDs() { // A timer fires, and one peer answers at once or at the end.
-		fire := func(r *run) filter {
-			start, linked := r.lastID, between(id, peer)
-			r.fireTimer(id)
-			return func(m message) bool { return linked(m) && m.id > start }
-		}
-		add(5, func(r *run) { r.deliverUntil(fire(r), maxDeliveries, nil) })
+		add(5, func(r *run) { r.deliverUntil(r.fireTimerAmong(id, peer), maxDeliveries, nil) })
 		add(5, func(r *run) {
-			sent := fire(r)
-			r.delayed(func() { r.performOnAll(doDeliver, sent) })
+			sent := r.fireTimerAmong(id, peer)
+			r.holdSentDuring(func() { r.performOnAll(doDeliver, sent) })
 		})
 	}
 }
@@ -89,9 +84,9 @@ func (s *search) addVariations(t targetedSchedule, base *run) {
 		rule.variations = append(rule.variations, variation{t, base, after, insert, factor * weight, e})
 	}
 	if base.hasAllies {
-		factor = wideWeight
+		factor = fiveNodesWeight
 	} else if t.nodes == 3 && t.needs&^(elections|replication|persistence|snapshots|reads) == 0 {
-		add(wideWeight, 0, nil, nil)
+		add(fiveNodesWeight, 0, nil, nil)
 	}
 	if features.Persistence && t.needs != elections { // The whole cluster restarts, with or without snapshots.
 		add(3, len(base.steps), nil, func(r *run) { r.reboot(all...) })
@@ -99,8 +94,8 @@ func (s *search) addVariations(t targetedSchedule, base *run) {
 			add(2, len(base.steps), nil, func(r *run) { r.snapshot(all...); r.reboot(all...) })
 		}
 	}
-	for _, id := range all { // In a cluster with a past, indexes and terms do not start at 1.
-		add(pastWeight, 0, nil, func(r *run) { r.electAndCommit(2, id, r.all.Without(id).IDs()...) })
+	for _, id := range all { // After these commits, the schedule's indexes and terms do not start at 1.
+		add(historyWeight, 0, nil, func(r *run) { r.electAndCommit(2, id, r.all.Without(id).IDs()...) })
 	}
 	var applied, compacted, restarted raft.NodeSet
 	for i := range base.steps {

@@ -48,10 +48,10 @@ func ruleBrokenBy(cause Cause) string {
 // evidence is what the targeted schedules have shown about one rule.
 type evidence struct {
 	name      string
-	needs     part   // needs holds the parts that the rule's first schedule needs.
-	isReached bool   // isReached is true if a schedule reached its situation.
-	missed    string // missed is the first reason that a schedule did not.
-	doubt     string // doubt is the first reason that the rule cannot pass, however many schedules reached their situations.
+	needs     partSet // needs holds the parts that the rule's first schedule needs.
+	isReached bool    // isReached is true if a schedule reached its situation.
+	missed    string  // missed is the first reason that a schedule did not.
+	doubt     string  // doubt is the first reason that the rule cannot pass, however many schedules reached their situations.
 
 	variations []variation // variations holds the variations that have not been played.
 	steps      int         // steps is the number of steps that the others took.
@@ -113,7 +113,7 @@ func (s *search) mayBreak(f *Finding, e *evidence) bool {
 	isInvolved, advanced := e.needs&^(used|delays|longLogs) == 0, used&^(elections|replication)
 	blamed := slices.IndexFunc(s.evidence, func(e *evidence) bool { return e.name == ruleBrokenBy(f.Cause) })
 	if blamed < 0 {
-		return isInvolved && (f.isSafetyViolation() || advanced == 0 || e.needs&advanced != 0)
+		return isInvolved && (f.Kind.isSafetyViolation() || advanced == 0 || e.needs&advanced != 0)
 	}
 	// The diagnosis may have confused two related causes, or may show only the effect of a bug in another part.
 	return isInvolved && e.needs&advanced&^s.evidence[blamed].needs != 0 || slices.ContainsFunc(relatedCauses, func(group []Cause) bool {
@@ -121,7 +121,7 @@ func (s *search) mayBreak(f *Finding, e *evidence) bool {
 	})
 }
 
-var partOfMove = map[string]part{doPropose: replication, doHeal: replication, doCrash: persistence, doSnapshot: snapshots, doRead: reads | forwarding,
+var partOfMove = map[string]partSet{doPropose: replication, doHeal: replication, doCrash: persistence, doSnapshot: snapshots, doRead: reads | forwarding,
 	doReconfigure: membership, doTransfer: transfers}
 
 // judgeRules lists each rule as passed or as not checked, unless a finding shows that it is broken.
@@ -137,19 +137,19 @@ func (s *search) judgeRules() {
 		case slices.ContainsFunc(findings, func(f Finding) bool { return ruleBrokenBy(f.Cause) == e.name }):
 		case e.doubt == endedEarly: // runTargeted counts these schedules in one line.
 		case e.doubt != "":
-			s.skip(e.needs.public(), e.name, e.doubt)
+			s.skip(e.needs.mostAdvanced(), e.name, e.doubt)
 		case slices.ContainsFunc(findings, func(f Finding) bool { return s.mayBreak(&f, e) }):
-			s.skip(e.needs.public(), e.name, "a finding may involve this rule")
+			s.skip(e.needs.mostAdvanced(), e.name, "a finding may involve this rule")
 		case !e.isReached:
-			s.skip(e.needs.public(), e.name, "no schedule reached its situation, because "+cmp.Or(e.missed, "a run ended early"))
+			s.skip(e.needs.mostAdvanced(), e.name, "no schedule reached its situation, because "+cmp.Or(e.missed, "a run ended early"))
 		default:
 			s.result.Passed = append(s.result.Passed, e.name)
 		}
 	}
 }
 
-// public returns the most advanced part in p.
-func (p part) public() Part {
+// mostAdvanced returns the most advanced part in p.
+func (p partSet) mostAdvanced() Part {
 	switch {
 	case p&membership != 0:
 		return PartMembership

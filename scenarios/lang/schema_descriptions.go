@@ -90,16 +90,14 @@ func readmeTablesFor(what string) []string {
 // parentKey returns the scenario key that holds the given kind of mapping, such as "choices" for "a
 // choice". A mapping without its own README.md table uses that key's description.
 func parentKey(what string) string {
-	if what == "a finding's step" {
+	switch what {
+	case "a finding's step":
 		return "finding"
-	}
-	if what == "a choice" {
+	case "a choice":
 		return "choices"
-	}
-	if what == "a puzzle's entry" {
+	case "a puzzle's entry":
 		return "entry"
-	}
-	if what == "a node's disk" {
+	case "a node's disk":
 		return "disk"
 	}
 	return what

@@ -24,14 +24,6 @@ type Variable struct {
 	Minor   bool      `json:"minor,omitempty"` // Minor is true if the variable did not change and has no bearing on the step.
 }
 
-// rank orders the variables that changed before the others.
-func (v Variable) rank() int {
-	if v.Changed {
-		return 0
-	}
-	return 1
-}
-
 const (
 	unknown        = "?" // unknown is shown in place of a value that a node did not report.
 	maxValueLength = 38
@@ -128,7 +120,8 @@ func explainStates(f *Finding, found *finder.Finding) {
 				v.Short[1] = fmt.Sprintf("same since step %d", since)
 			}
 		}
-		slices.SortStableFunc(step.State, func(a, b Variable) int { return cmp.Compare(a.rank(), b.rank()) })
+		changedFirst := map[bool]int{true: 0, false: 1}
+		slices.SortStableFunc(step.State, func(a, b Variable) int { return changedFirst[a.Changed] - changedFirst[b.Changed] })
 		step.Note = explainTable(s, step.State, isCause)
 	}
 }
