@@ -184,7 +184,7 @@ func watchInterrupts(ctx context.Context) (_ context.Context, stop func()) {
 func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity func(string)) (*report.Report, error) {
 	selected := &o.implementation
 	run := report.Run{Subject: cmp.Or(selected.labDir, selected.command, selected.name), Start: time.Now(), Required: o.required}
-	isBuilt, course := selected.labDir != "", finder.Course("")
+	isBuilt := selected.labDir != ""
 	if dir, err := filepath.Abs(run.Subject); err == nil && isBuilt && strings.Trim(run.Subject, `./\`) == "" {
 		run.Subject = filepath.Base(dir) // A path such as "." does not tell the reader what was checked.
 	}
@@ -197,9 +197,9 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 		}
 		readSource = func(name string) ([]byte, error) { return fs.ReadFile(os.DirFS(layout.RaftDir), name) }
 		found := "a Raft lab"
-		course, run.Lab = finder.MIT, !layout.TinyKV
+		run.Course = finder.MIT
 		if layout.TinyKV {
-			found, course = "a TinyKV solution", finder.TinyKV
+			found, run.Course = "a TinyKV solution", finder.TinyKV
 		}
 		fmt.Fprintf(log, "Found %s in %s. Your files will not be modified.\nBuilding your code...\n", found, layout.RaftDir)
 	}
@@ -224,8 +224,8 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 			return report.New(run, &finder.Result{NotChecked: []finder.Omission{omission}}), nil
 		}
 	}
-	options := finder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed, Course: course, CommitLimit: o.commitLimit,
-		Required: o.required, ReadSource: readSource,
+	options := finder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed,
+		Course: run.Course, CommitLimit: o.commitLimit, Required: o.required, ReadSource: readSource,
 		OnProgress: func(p finder.Progress) {
 			printer.Update(p)
 			setActivity(strings.TrimSuffix(fmt.Sprintf("%s: %s", p.Phase, p.Detail), ": "))

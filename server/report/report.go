@@ -115,7 +115,7 @@ type Cause struct {
 // Run describes the circumstances of a check.
 type Run struct {
 	Subject     string
-	Lab         bool // Lab is true if the subject is a solution to the MIT lab.
+	Course      finder.Course // Course is the course whose assignment the subject solves, or empty.
 	Start       time.Time
 	Duration    time.Duration
 	Interrupted bool
@@ -126,7 +126,7 @@ type Run struct {
 // New explains result.
 func New(run Run, result *finder.Result) *Report {
 	r := &Report{
-		Subject: run.Subject, Lab: run.Lab, CheckedAt: run.Start, Seconds: run.Duration.Round(time.Millisecond).Seconds(),
+		Subject: run.Subject, Lab: run.Course == finder.MIT, CheckedAt: run.Start, Seconds: run.Duration.Round(time.Millisecond).Seconds(),
 		Outcome: NoViolation, Findings: []Finding{}, Fixed: []string{}, Problems: cleanLines(run.Problems),
 		Passed:    cleanLines(result.Passed),
 		Schedules: result.Schedules, Steps: result.Steps, States: result.States,
@@ -169,7 +169,7 @@ func New(run Run, result *finder.Result) *Report {
 		}
 	}
 	for i := range result.Findings {
-		f := explainFinding(&result.Findings[i])
+		f := explainFinding(&result.Findings[i], run.Course != "")
 		f.StillFailing = slices.ContainsFunc(result.Retried, func(old finder.Retried) bool { return old.ID == f.ID })
 		r.Findings = append(r.Findings, f)
 		if f.Severity == finder.Violation {
@@ -192,7 +192,7 @@ func isFixed(id string, result *finder.Result) bool {
 		!slices.ContainsFunc(result.Findings, func(f finder.Finding) bool { return f.ID == id })
 }
 
-func explainFinding(found *finder.Finding) Finding {
+func explainFinding(found *finder.Finding, hasCourse bool) Finding {
 	f := Finding{
 		ID: found.ID, Kind: found.Kind, Severity: found.Severity, Title: cleanLine(found.Title),
 		Steps: []Step{}, OriginalSteps: found.OriginalSteps, Replays: found.Replays,
@@ -219,7 +219,7 @@ func explainFinding(found *finder.Finding) Finding {
 	if fault := found.Fault; fault != nil {
 		f.Fault = &protocol.Fault{Kind: fault.Kind, Message: cleanLine(fault.Message), Stack: cleanLines(fault.Stack)}
 	}
-	if len(found.BeyondCourse) > 0 {
+	if hasCourse && len(found.BeyondCourse) > 0 {
 		f.BeyondCourse = "This run needs " + strings.Join(found.BeyondCourse, " and ") + ", which the course's tests never create."
 	}
 	if found.Run != nil {

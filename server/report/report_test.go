@@ -38,7 +38,7 @@ func newFinding(id string, severity finder.Severity, debug string) finder.Findin
 func TestTextExplainsAFinding(t *testing.T) {
 	result := &finder.Result{Findings: []finder.Finding{newFinding("a", finder.Violation, "resetting")}}
 	result.NotChecked = []finder.Omission{{Part: finder.PartSnapshots, What: "Snapshots", Reason: "not implemented"}}
-	text := strings.Join(strings.Fields(New(Run{Lab: true}, result).Text(Site{URL: "http://host/", IsLocal: true})), " ")
+	text := strings.Join(strings.Fields(New(Run{Course: finder.MIT}, result).Text(Site{URL: "http://host/", IsLocal: true})), " ")
 	for _, want := range []string{
 		"VIOLATION Title a This violates Election Safety", "1. First. > 2. Second.", "Likely cause (step 2) N-3 voted twice.",
 		"After * rf.votedFor 2 -1 rf.term 1 same",
