@@ -303,6 +303,7 @@ func TestAdapterRequestsVotesAfterATimeout(t *testing.T) {
 func TestDetectAcceptsAnyEnclosingDirectory(t *testing.T) {
 	files := probeFiles(t)
 	files["../stray/raft.go"] = probe
+	files["paxos/paxos.go"] = "package paxos\nimport \"course/labrpc\"\nfunc Make(peers []*labrpc.ClientEnd, me int) *Paxos { return New(make(chan int)) }"
 	dir := labtest.Write(t, files)
 	for _, name := range []string{".", "src", "src/raft", "src/raft/raft.go"} {
 		layout, err := Detect(filepath.Join(dir, name))

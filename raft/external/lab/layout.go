@@ -112,7 +112,7 @@ func messagesImport(dir string) string {
 
 // constructors matches the start of the function that creates a node, for each package for messages.
 var constructors = map[string]*regexp.Regexp{
-	"labrpc":  regexp.MustCompile(`(?m)^func\s+Make\s*\([^{]*\bClientEnd\b`),
+	"labrpc":  regexp.MustCompile(`(?m)^func\s+Make\s*\([^{]*\bClientEnd\b[^{]*\b(chan|applyCh)\b`),
 	"eraftpb": regexp.MustCompile(`(?m)^func\s+NewRawNode\s*\(`),
 }
 
