@@ -65,7 +65,7 @@ func (r *Report) Text(site Site) string {
 	for _, title := range r.Fixed {
 		fixed = append(fixed, "FIXED  "+title)
 	}
-	w.list("No longer reproduced since the last check", fixed)
+	w.list("Fixed since the last check", fixed)
 	w.list("Not reproduced, but not shown to be fixed", r.Inconclusive)
 	w.list("Problems with the check (not counted as bugs)", r.Problems)
 	w.list("Passed in the schedules that were tried", r.Passed)

@@ -234,7 +234,7 @@ class DebugScreen extends Component {
       renderList('Fixed since the last check', fixed, 'check'),
       renderList('Not reproduced, but not shown to be fixed', inconclusive, 'minus'),
       renderList('Required, but not checked', unmet, 'bolt'),
-      renderList('Problems with the check', problems, 'bolt'),
+      renderList('Problems with the check (not counted as bugs)', problems, 'bolt'),
       renderFoldedList('Not checked', notChecked, 'minus', findings.length === 0),
       renderFoldedList('Passed in the schedules that were tried', passed, 'check', findings.length === 0),
       h(
