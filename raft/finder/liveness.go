@@ -194,7 +194,7 @@ func (c *livenessCheck) playRound(ids []raft.NodeID) {
 	}
 	c.proposedAt, c.proposedTerm = c.now, c.term(leader)
 	accepted := len(c.oracle.proposals)
-	if c.propose(leader, 1); len(c.oracle.proposals) > accepted {
+	if c.propose(leader, 1); len(c.oracle.proposals) > accepted && c.replies[leader].Accepted != nil {
 		c.firstIndex, c.termIndex = cmp.Or(c.firstIndex, c.oracle.lastAccepted), cmp.Or(c.termIndex, c.oracle.lastAccepted)
 	}
 	c.deliverAll(used)
@@ -326,12 +326,12 @@ func (r *run) currentLeader(nodes raft.NodeSet) (leader raft.NodeID) {
 // the step with the number since.
 func (r *run) laggingNodes(nodes raft.NodeSet, since int) raft.NodeSet {
 	nodes = r.members(nodes)
-	for command, p := range r.oracle.proposals {
-		if p.step < since || r.oracle.applied[p.index].command != command {
+	for index, entry := range r.oracle.applied {
+		if r.oracle.proposals[entry.command].step < since {
 			continue
 		}
 		for _, id := range nodes.IDs() {
-			if r.oracle.nodes[id].applied >= p.index {
+			if r.oracle.nodes[id].applied >= index {
 				nodes = nodes.Without(id)
 			}
 		}

@@ -85,7 +85,7 @@ type proposal struct {
 type appliedEntry struct {
 	observation
 	command string
-	term    uint64 // term is an upper bound on the term in which the entry was committed.
+	term    uint64 // term is an upper bound on the term in which the entry was committed, or 0 if that is unknown.
 }
 
 func newOracle(restoresSnapshots bool) oracle {
@@ -155,7 +155,8 @@ func (o *oracle) observe(s *step) {
 	}
 	if s.request.Op == protocol.Propose && s.after.Accepted != nil {
 		o.checkProposal(s)
-	} else if s.request.Op == protocol.Propose && len(s.after.Paused) > 0 { // The node may still accept the command, at any index.
+	} else if s.request.Op == protocol.Propose && (len(s.after.Paused) > 0 || s.after.State.Role == "") {
+		// The node may still accept the command, at any index.
 		o.proposals[s.request.Command] = proposal{observation: observation{s.node, s.ID}, text: s.action.Command}
 	}
 	for _, a := range s.after.Applied {
@@ -287,6 +288,8 @@ func (o *oracle) checkCommand(s *step, a protocol.Applied) {
 			s.node, o.describeCommand(a.Command), a.Index, first.node, o.describeCommand(first.command))
 	case isProposed && p.index != 0 && p.index != a.Index:
 		o.add(violation(WrongIndex, s, p.step), "%s applied %q at index %d, but %s had accepted it at index %d.", s.node, p.text, a.Index, p.node, p.index)
+	case !found && s.after.State.Term == nil:
+		o.applied[a.Index] = appliedEntry{observation{s.node, s.ID}, a.Command, 0}
 	case !found:
 		o.applied[a.Index] = appliedEntry{observation{s.node, s.ID}, a.Command, o.nodes[s.node].maxTerm}
 	}

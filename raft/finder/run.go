@@ -102,6 +102,8 @@ type run struct {
 	apply   func(sim.Action) error
 	all, up raft.NodeSet
 	replies [raft.MaxNodes + 1]*protocol.Reply // replies holds each node's latest reply.
+	// observed holds the latest reply in which each node reported its role, because a busy node may not do so every time.
+	observed [raft.MaxNodes + 1]*protocol.Reply
 
 	isReconfigured bool         // isReconfigured is true once a leader has been asked for a membership change.
 	removed        raft.NodeSet // removed holds the nodes whose removal a leader has accepted.
@@ -134,6 +136,7 @@ func newRun(s *search, cluster *sim.Cluster, apply func(sim.Action) error) *run 
 	for _, id := range all.IDs() {
 		r.replies[id] = cluster.Observe(id).Reply
 	}
+	r.observed = r.replies
 	return r
 }
 
@@ -155,8 +158,8 @@ func (r *run) isInterrupted() bool {
 	return r.search.ctx.Err() != nil || !r.ignoresTimeBudget && r.search.isOverdue()
 }
 
-func (r *run) isLeader(id raft.NodeID) bool { return r.up.Has(id) && isLeader(r.replies[id]) }
-func (r *run) term(id raft.NodeID) uint64   { return termOf(r.replies[id]) }
+func (r *run) isLeader(id raft.NodeID) bool { return r.up.Has(id) && isLeader(r.observed[id]) }
+func (r *run) term(id raft.NodeID) uint64   { return termOf(r.observed[id]) }
 
 func isLeader(reply *protocol.Reply) bool { return reply.State.Role == "leader" }
 func termOf(reply *protocol.Reply) uint64 { return valueOf(reply.State.Term) }
@@ -176,7 +179,7 @@ func (r *run) perform(m Move) {
 	}
 	a, features := sim.Action{Node: m.Node}, r.search.result.Features
 	switch {
-	case m.Do == doTimer && r.isLeader(m.Node):
+	case m.Do == doTimer && isLeader(r.replies[m.Node]):
 		a.Do = sim.Heartbeat
 	case m.Do == doTimer:
 		a.Do = sim.Timeout
@@ -253,7 +256,9 @@ func (r *run) execute(s step) {
 		r.trackMembers(&s)
 	}
 	if s.node != raft.None && s.Do != doCrash { // A restart is compared with the state before the crash.
-		r.replies[s.node] = s.after
+		if r.replies[s.node] = s.after; s.after.State.Role != "" || s.after.State.Term != nil || s.Do == doRestart {
+			r.observed[s.node] = s.after
+		}
 		if f := s.after.Fault; f != nil && f.Kind == protocol.Exit && r.removed.Has(s.node) {
 			r.oracle.ended = true // A removed node may shut down, but the run cannot continue without it.
 		}
@@ -281,7 +286,7 @@ func (r *run) collectMessages(s *step) {
 			m := s.message // A duplicate equals its original.
 			if s.Do != doDuplicate {
 				reply := r.replies[sent.From]
-				m = message{to: to, term: termOf(reply)}
+				m = message{to: to, term: r.term(sent.From)}
 				if i := slices.IndexFunc(reply.Messages, func(m protocol.Message) bool { return m.To == int(to) && m.Payload == sent.Foreign.Payload }); i >= 0 {
 					m.Message = &reply.Messages[i]
 				}

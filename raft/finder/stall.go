@@ -44,10 +44,19 @@ func (c *livenessCheck) reportStall() {
 	c.findCycle(e)
 	e.diagnosis = cmp.Or(c.blameWait(), c.blameCycle(e), c.blameCommit(e))
 	hasLed := slices.ContainsFunc(c.steps[c.move.ID-1:], func(s step) bool { return s.after != nil && isLeader(s.after) })
+	unobserved := c.connected
+	for _, s := range c.steps[(c.progressStep+len(c.steps))/2:] {
+		if s.after != nil && s.after.State.Role != "" {
+			unobserved = unobserved.Without(s.node)
+		}
+	}
 	switch p := (problem{kind: NoCommit, severity: Violation, step: len(c.steps), livenessMove: c.move, stall: e}); {
 	case !c.isStuck():
 		p.severity = Warning
 		c.oracle.add(p, "The nodes exchanged thousands of messages, but did not all apply a new command.")
+	case unobserved != 0 && c.proposedAt == 0:
+		p.severity = Warning
+		c.oracle.add(p, "%s stopped reporting a role, so Raftplay could not observe whether a leader was elected.", unobserved)
 	case e.lagging != c.members(c.connected):
 		c.oracle.add(p, "%s did not catch up %s, although the network was reliable.", e.lagging, wait)
 	case c.proposedAt > 0 && c.search.result.Features.Replication:

@@ -250,6 +250,26 @@ func TestTheTitleNamesTheLaggingNodeWhileALeaderCommits(t *testing.T) {
 	}
 }
 
+func TestANodeThatDoesNotReportItsRoleIsNotAccusedOfLosingElections(t *testing.T) {
+	for _, reportsOnce := range []bool{true, false} {
+		s := newCalibrated(t, func() (protocol.Node, error) {
+			var hasLed bool
+			return externaltest.New(intercepted(func(_ int, _ *protocol.Request, reply *protocol.Reply) {
+				if isLeader(reply) {
+					if hasLed || !reportsOnce {
+						reply.State, reply.Inferred = protocol.State{}, nil
+					}
+					hasLed = true
+				}
+			})), nil
+		})
+		r := s.start(3, 1)
+		if r.heal(Move{}) != reportsOnce || !reportsOnce && (r.findStall().severity != Warning || !strings.Contains(r.findStall().title, "could not observe")) {
+			t.Errorf("reportsOnce=%t: got %+v", reportsOnce, r.oracle.problems)
+		}
+	}
+}
+
 func TestUnusualTimeoutsAreNotStalls(t *testing.T) {
 	for _, timeouts := range [][2]int64{{10, 2}, {150, 100}, {30_000, 1000}, {120_000, 30_000}} {
 		node := labNode()
@@ -311,9 +331,9 @@ func TestStallsInTheLabAreExplained(t *testing.T) {
 			}
 		})
 	}
-	for _, stall := range []string{"forgets", "impatient"} {
+	for _, stall := range []string{"forgets", "impatient", "busy"} {
 		t.Run(stall, func(t *testing.T) {
-			if result := check(t, stall); !result.Features.Persistence || stall == "impatient" && len(result.Findings) > 0 {
+			if result := check(t, stall); !result.Features.Persistence || stall != "forgets" && len(result.Findings) > 0 {
 				t.Error(result.Features, describe(result))
 			}
 		})

@@ -319,6 +319,29 @@ func TestACallThatHoldsTheLockIsLeftPending(t *testing.T) {
 	}
 }
 
+func TestANodeThatAlmostAlwaysHoldsItsLockStillAnswers(t *testing.T) {
+	n := start(t, 1, newGlue(func(r *toy) {
+		if len(r.log) > 2 {
+			return
+		}
+		host.Go(func() {
+			for {
+				r.mu.Lock()
+				host.Go(func() { r.peers[1].Call("Raft.RequestVote", &VoteArgs{}, &VoteReply{}) })
+				host.Sleep(100 * time.Millisecond)
+				r.mu.Unlock()
+			}
+		})
+	}))
+	n.propose()
+	if reply := n.tick(1050); reply.State.Role == "" {
+		t.Errorf("got %s, want the answer that GetState gave during the tick", toJSON(reply))
+	}
+	if reply := n.propose(); reply.Accepted == nil {
+		t.Errorf("got %s, want Start to wait for the lock", toJSON(reply))
+	}
+}
+
 func TestOnlyTheSeedDeterminesARun(t *testing.T) {
 	n := start(t, 1, newGlue(func(r *toy) {
 		for i := range 8 {

@@ -300,13 +300,10 @@ func (s *instance) handle(request *protocol.Request) error {
 }
 
 // propose calls Start. It returns an error if Start waits for the network, because the reply could
-// then not say whether the node has accepted the command.
+// then not say whether the node has accepted the command. A call that waits behind GetState stays pending.
 func (s *instance) propose(command string) error {
 	if s.isQueryBlocked() {
 		s.endDelays((*delay).isDue)
-	}
-	if s.isQueryBlocked() {
-		return nil // Start would wait for the same lock as GetState.
 	}
 	reply := s.reply
 	s.proposed = command
@@ -321,6 +318,9 @@ func (s *instance) propose(command string) error {
 	})
 	returned := func() bool { return t.exited || s.isPaused() } // The outcome of a paused call is never reported.
 	if !s.advance(callLimit, returned) {
+		if s.isQueryBlocked() {
+			return nil
+		}
 		s.failCalls() // Start may be waiting for a goroutine that is in an RPC.
 		s.advance(callLimit, returned)
 	}
@@ -358,7 +358,8 @@ func (s *instance) finish(began time.Time) *protocol.Reply {
 
 func (s *instance) isQueryBlocked() bool { return s.query != nil && !s.query.exited }
 
-// readState sets the reply's state from GetState. The state stays unknown while GetState is blocked.
+// readState sets the reply's state from GetState. While GetState is blocked, the state is its last answer
+// during this request, or unknown if there is none or the node has since answered an RPC or used applyCh.
 func (s *instance) readState() {
 	// A result that had to wait may be out of date, so GetState is then called again.
 	for attempt := 0; attempt < 3 && s.fault == nil; attempt++ {
@@ -371,25 +372,21 @@ func (s *instance) readState() {
 				return
 			}
 		}
-		var state protocol.State
 		s.query = s.spawn(func() {
 			out := s.getState.Call(nil)
-			state = protocol.State{Role: "notLeader", Term: optionalUint(out[0])}
+			waitForTurn()
+			s.reply.State = protocol.State{Role: "notLeader", Term: optionalUint(out[0])}
 			if out[1].Bool() {
-				state.Role = "leader"
+				s.reply.State.Role = "leader"
 			}
 		})
 		s.query.isObserver = true
 		s.runUntilIdle()
-		// In some solutions, GetState asks a goroutine that polls, so every call has to wait. The result
-		// of the last attempt is then used, unless the node has sent a message since the call began.
-		if sent := len(s.reply.Messages); attempt == 2 && s.isQueryBlocked() && s.query.blockedOn == nil {
-			if s.advance(spinPause, func() bool { return s.query.exited }); len(s.reply.Messages) > sent {
-				return
-			}
+		// In some solutions, GetState asks a goroutine that polls, so every call has to wait.
+		if attempt == 2 && s.isQueryBlocked() && s.query.blockedOn == nil {
+			s.advance(spinPause, func() bool { return s.query.exited })
 		}
 		if s.query.exited {
-			s.reply.State = state
 			s.detectLockCycle()
 			return
 		}

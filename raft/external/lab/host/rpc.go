@@ -109,6 +109,7 @@ func (s *instance) send(to int, e envelope, value any, args reflect.Value) {
 	}
 	message := protocol.Message{To: to, Payload: e.String(), Name: e.name(), Reply: e.reply}
 	if e.reply {
+		s.reply.State = protocol.State{} // The handler may have changed it.
 		message.Name += "Reply"
 		if message.View = viewReply(e.name(), args, reflect.ValueOf(value)); message.View.Type == "" {
 			message.Name = "the reply to " + e.name() // A method can have the name with the suffix.

@@ -83,7 +83,7 @@ func (s *instance) startService(applyCh reflect.Value) {
 
 // apply handles one ApplyMsg.
 func (s *instance) apply(msg reflect.Value) {
-	msg = indirect(msg)
+	msg, s.reply.State = indirect(msg), protocol.State{} // The message may belong to a later term.
 	flag := func(name string) bool {
 		f := msg.FieldByName(name)
 		return f.Kind() == reflect.Bool && f.Bool()

@@ -71,7 +71,7 @@ const SwitchesVariable = "LABTEST_SWITCHES"
 
 // StallVariable names an environment variable that makes a built adapter block on a channel while it holds its lock
 // ("channel"), multiply its tick interval by time.Millisecond twice ("ticker"), never read its persisted state ("forgets"),
-// or ignore replies that take 5 ms or more ("impatient"), which is legal.
+// ignore replies that take 5 ms or more ("impatient"), or hold its lock between ticks while it leads ("busy"). The last two are legal.
 const StallVariable = "LABTEST_STALL"
 
 // Write writes files to the src directory of a new temporary directory, and returns the latter.

@@ -98,7 +98,7 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 	}()
 	go func() {
 		for {
-			time.Sleep(rf.tickInterval())
+			rf.sleep()
 			rf.step(protocol.Request{Op: protocol.Tick, Ms: tickMs})
 		}
 	}()
@@ -107,6 +107,22 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 
 // stall is the value of labtest.StallVariable.
 var stall = os.Getenv("LABTEST_STALL")
+
+// sleep waits for the next tick.
+func (rf *Raft) sleep() {
+	if stall == "busy" {
+		rf.mu.Lock()
+		if rf.state.Role == "leader" {
+			defer rf.mu.Unlock()
+			go rf.peers[(rf.me+1)%len(rf.peers)].Call("Raft.Ping", &Envelope{}, &Response{})
+		} else {
+			rf.mu.Unlock()
+		}
+	}
+	time.Sleep(rf.tickInterval())
+}
+
+func (rf *Raft) Ping(*Envelope, *Response) {}
 
 func (rf *Raft) tickInterval() time.Duration {
 	interval := tickMs * time.Millisecond
