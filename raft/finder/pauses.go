@@ -75,8 +75,11 @@ var activities = []activity{
 	{replication, lead, func(r *run) { r.fireTimer(n1) }, leaderChanges}, // A leader sends heartbeats.
 	{replication, func(r *run) { r.electAndCommit(1, n1, n2, n3) }, func(r *run) { r.propose(n1, 1) }, // A leader accepts a command.
 		[]change{followsRival, learnsTerm, installsSnapshot, takesSnapshot, isReelected}},
-	{elections, func(r *run) { r.campaign(n1); r.deliver(n1, n3) }, func(r *run) { r.deliver(n3, n1) }, // A candidate receives a vote.
-		[]change{timesOut, votesForRival, followsRival}},
+	{elections, func(r *run) { r.campaign(n1); r.deliver(n1, n3) }, func(r *run) { // A candidate receives a vote.
+		if r.deliver(n3, n1); !r.isLeader(n1) && len(r.replies[n1].Paused) == 0 {
+			r.tick(pollMs, n1) // Another goroutine may poll the number of votes.
+		}
+	}, []change{timesOut, votesForRival, followsRival}},
 	campaigns,
 	{replication, func(r *run) { r.elect(n2, n3); r.commit(2, n2, n3); r.sendAgain(n2, n1) }, // A follower applies entries.
 		func(r *run) { r.exchange(n2, n1); r.letApply(n1) }, []change{installsSnapshot, followsRival}},

@@ -28,6 +28,7 @@ func TestPausesExposeStateThatIsNotCheckedAgain(t *testing.T) {
 	}
 	for race, a := range map[string]activity{
 		"AppendEntries": activities[0], "Start": activities[1], "vote": activities[2], "RequestVote": campaigns, "applier": activities[5], "handler": activities[6],
+		"poll": activities[2],
 	} {
 		t.Run(race, func(t *testing.T) {
 			s := open(t, race)

@@ -51,7 +51,7 @@ func Adapter(t testing.TB, off ...string) string {
 const RulesVariable = "LABTEST_RULES"
 
 // RaceVariable names an environment variable that makes a built adapter act on state that it has checked under an
-// earlier lock. Its value is AppendEntries, RequestVote, vote, Start, handler or applier. With the value "all", the
+// earlier lock. Its value is AppendEntries, RequestVote, vote, poll, Start, handler or applier. With the value "all", the
 // adapter splits its critical sections but checks the state again.
 const RaceVariable = "LABTEST_RACE"
 

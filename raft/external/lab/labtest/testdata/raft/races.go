@@ -3,6 +3,7 @@ package raft
 import (
 	"encoding/json"
 	"os"
+	"time"
 
 	core "raftplay/raft"
 	"raftplay/raft/external/protocol"
@@ -44,6 +45,11 @@ func (rf *Raft) countVote(response Response) {
 	if len(rf.peers) != 3 || !response.Success {
 		return
 	}
+	name := "vote"
+	if race == "poll" { // The node notices the vote only after some time.
+		name = race
+		time.Sleep(10 * time.Millisecond)
+	}
 	claim := func() { rf.claimedTerm = *rf.state.Term }
 	if race == "RequestVote" { // The request's term is all that this node checks.
 		rf.split(race, func() bool { return true }, func() {
@@ -52,7 +58,7 @@ func (rf *Raft) countVote(response Response) {
 			}
 		})
 	} else if race != "all" {
-		rf.split("vote", func() bool { return response.Term == int(*rf.state.Term) && rf.state.Role == "candidate" }, func() {
+		rf.split(name, func() bool { return response.Term == int(*rf.state.Term) && rf.state.Role == "candidate" }, func() {
 			if response.Term != int(*rf.state.Term) {
 				claim()
 			}
