@@ -166,7 +166,7 @@ func (c *livenessCheck) playRound(ids []raft.NodeID) {
 	}
 	c.now += ms
 	c.rounds++
-	before, used := c.lastID, map[[2]raft.NodeID]bool{}
+	before, used := c.lastID, map[pattern]bool{}
 	for i, id := range ids {
 		if c.search.canTick {
 			c.tick(ms, id)
@@ -201,16 +201,16 @@ func (c *livenessCheck) playRound(ids []raft.NodeID) {
 }
 
 // deliverAll delivers the messages between connected nodes in a random order, including those that the nodes send as
-// a result. In a livelock, each link carries only one of the loop's messages per round, so that timers
-// get their chance to end the loop. used holds the links that have done so in this round.
-func (c *livenessCheck) deliverAll(used map[[2]raft.NodeID]bool) {
+// a result. In a livelock, timers must get their chance to end the loop, so a message of the loop waits for the next
+// round if one like it has been delivered in this round. used holds the patterns of those messages.
+func (c *livenessCheck) deliverAll(used map[pattern]bool) {
 	for c.isActive() && !c.isFlooded() {
 		if len(c.steps) > 0 {
 			c.noteProgress(&c.steps[len(c.steps)-1])
 		}
 		var ready []int
 		for i, m := range c.inFlight {
-			isThrottled := c.depths[m.ref.Origin] >= loopDepth && c.isLivelocked() && used[m.link()]
+			isThrottled := c.depths[m.ref.Origin] >= loopDepth && c.isLivelocked() && used[c.patternOf(m, c.term(m.to))]
 			if c.connected.Has(m.ref.From) && c.connected.Has(m.to) && !isThrottled {
 				ready = append(ready, i)
 			}
@@ -222,11 +222,17 @@ func (c *livenessCheck) deliverAll(used map[[2]raft.NodeID]bool) {
 		if link := c.inFlight[i].link(); c.move.Amount != unorderedOrder {
 			i = ready[slices.IndexFunc(ready, func(j int) bool { return c.inFlight[j].link() == link })]
 		}
-		m := c.inFlight[i]
-		if c.depths[m.ref.Origin] >= loopDepth {
-			used[m.link()] = true
+		if m := c.inFlight[i]; c.depths[m.ref.Origin] >= loopDepth {
+			p := c.patternOf(m, c.term(m.to))
+			for _, j := range ready { // The newest copy goes first, because a node may ignore a message that is late.
+				if c.isLivelocked() && c.patternOf(c.inFlight[j], c.term(m.to)) == p {
+					i = j
+				}
+			}
+			used[p] = true
 			c.loopedSteps++
 		}
+		m := c.inFlight[i]
 		c.performOnMessage(doDeliver, i)
 		c.depths[len(c.steps)] = c.depths[m.ref.Origin] + 1
 	}

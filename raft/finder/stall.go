@@ -22,9 +22,11 @@ const (
 // stall explains a failed liveness check.
 type stall struct {
 	diagnosis
-	cycle   []int  // cycle holds the numbers of the steps that show the exchange that repeats.
-	summary string // summary says how the check went on after those steps.
-	lagging raft.NodeSet
+	// repeating holds the number of one step for each delivery that keeps recurring.
+	repeating []int
+	cycle     []int  // cycle holds the numbers of the steps that show the exchange that repeats.
+	summary   string // summary says how the check went on after those steps.
+	lagging   raft.NodeSet
 	// election is the number of the step in which the final leader won, if that was early in the check, and otherwise 0.
 	election int
 }
@@ -78,43 +80,65 @@ func (r *run) trigger(s *step) *step {
 	return nil
 }
 
+// pattern holds what the deliveries that count as repeats of each other have in common.
+type pattern struct {
+	link         [2]raft.NodeID
+	name         string
+	ok, sameTerm bool
+	index        uint64
+}
+
+func (c *livenessCheck) patternOf(m message, receiverTerm uint64) pattern {
+	v, request := view(m.Message), m
+	if origin := &c.steps[m.ref.Origin-1]; origin.Do == doDeliver && valueOf(m.Message).Reply {
+		request = origin.message
+	}
+	// Requests for different new commands count as the same.
+	return pattern{m.link(), valueOf(m.Message).Name + v.Type, valueOf(v.OK), m.term == receiverTerm,
+		min(valueOf(view(request.Message).PrevLogIndex), c.firstIndex-1)}
+}
+
 // findCycle picks one example of each delivery that keeps recurring. If only some nodes lag, it follows the first of them.
 func (c *livenessCheck) findCycle(e *stall) {
-	type pattern struct {
-		link  [2]raft.NodeID
-		name  string
-		ok    bool
-		index uint64
-	}
-	patternOf := func(s *step) pattern {
-		v, request := s.received(), s
-		if trigger := c.trigger(s); trigger != nil && valueOf(s.message.Message).Reply {
-			request = trigger
-		}
-		// Requests for different new commands count as the same.
-		return pattern{s.message.link(), valueOf(s.message.Message).Name + v.Type, valueOf(v.OK),
-			min(valueOf(request.received().PrevLogIndex), c.firstIndex-1)}
-	}
+	patternOf := func(s *step) pattern { return c.patternOf(s.message, termOf(s.before)) }
 	var deliveries []*step
-	counts := map[pattern]int{}
-	for i, focus := c.progressStep, e.lagging.Next(raft.None); i < len(c.steps); i++ {
-		if s := &c.steps[i]; s.Do == doDeliver && s.after != nil && (e.lagging == c.connected || s.Node == focus || s.Message.From == focus) {
+	counts, loops := map[pattern]int{}, map[pattern]bool{} // A loop causes its own repeat while no time passes on any node.
+	for i, focus, waited := c.progressStep, e.lagging.Next(raft.None), c.progressStep; i < len(c.steps); i++ {
+		s := &c.steps[i]
+		if s.Do != doDeliver || s.after == nil || s.after.ElapsedMs > 0 {
+			waited = s.ID
+		}
+		if s.Do == doDeliver && s.after != nil && (e.lagging == c.connected || s.Node == focus || s.Message.From == focus) {
+			p := patternOf(s)
 			deliveries = append(deliveries, s)
-			counts[patternOf(s)]++
+			counts[p]++
+			for t := c.trigger(s); t != nil && t.ID > waited && !loops[p]; t = c.trigger(t) {
+				loops[p] = patternOf(t) == p
+			}
 		}
 	}
-	repeats := len(deliveries)
+	hasRequest, seen := false, map[pattern]bool{}
 	for _, s := range deliveries[len(deliveries)/2:] {
+		p, isReply := patternOf(s), valueOf(s.message.Message).Reply
+		if counts[p] >= minRepeats && !seen[p] && (!isReply || slices.Contains(e.repeating, s.Message.Origin)) {
+			e.repeating, seen[p], hasRequest = append(e.repeating, s.ID), true, hasRequest || p.sameTerm && !isReply
+		}
+	}
+	// The elections that a lagging node starts are usually a consequence of an exchange within one term.
+	repeats, isLoop := len(deliveries), false
+	for _, id := range e.repeating {
+		s := &c.steps[id-1]
 		isOrphan := valueOf(s.message.Message).Reply && !slices.Contains(e.cycle, s.Message.Origin)
-		if p := patternOf(s); counts[p] >= minRepeats && !isOrphan && len(e.cycle) < maxCycleSteps {
-			e.cycle, repeats, counts[p] = append(e.cycle, s.ID), min(repeats, counts[p]), 0
+		if p := patternOf(s); (p.sameTerm || !hasRequest || c.proposedAt == 0) && !isOrphan && len(e.cycle) < maxCycleSteps {
+			e.cycle, repeats, isLoop = append(e.cycle, id), min(repeats, counts[p]), isLoop || loops[p]
 		}
 	}
 	switch {
-	case len(e.cycle) > 0 && c.isLivelocked():
-		e.summary = fmt.Sprintf("This exchange repeats at least %d times without progress, and without waiting for a timer (a livelock).", repeats)
 	case len(e.cycle) > 0:
 		e.summary = fmt.Sprintf("This exchange repeats at least %d times without progress.", repeats)
+		if isLoop && c.isLivelocked() {
+			e.summary += " It also repeats without waiting for a timer (a livelock), so Raftplay delays some of its copies to let timers fire."
+		}
 	case c.search.canTick && c.now-c.sentAt >= retryMs:
 		e.summary = fmt.Sprintf("No node sends a message in the last %d s.", (c.now-c.sentAt)/1000)
 	default:
@@ -169,9 +193,9 @@ func (s *step) isMismatch() bool {
 	return answered && !ok && s.message.term == termOf(s.before)
 }
 
-// blameCycle looks for the first step of the repeating exchange that should have made progress.
+// blameCycle looks for the first step of any repeating exchange that should have made progress.
 func (c *livenessCheck) blameCycle(e *stall) diagnosis {
-	for _, id := range e.cycle {
+	for _, id := range e.repeating {
 		s := &c.steps[id-1]
 		v, leader, follower := s.received(), s.Message.From, &c.oracle.nodes[s.node]
 		prev, last := valueOf(v.PrevLogIndex), valueOf(v.LastLogIndex)
@@ -185,7 +209,7 @@ func (c *livenessCheck) blameCycle(e *stall) diagnosis {
 				prev, follower.snapshot, leader)
 		case s.isMismatch() && prev <= follower.applied:
 			return blameCause(s, LogBacktracking, "kept rejecting prevLogIndex %d, although it had applied that entry.", prev)
-		case s.isMismatch() && prev == c.oracle.nodes[leader].snapshot && !slices.ContainsFunc(e.cycle, func(id int) bool {
+		case s.isMismatch() && prev == c.oracle.nodes[leader].snapshot && !slices.ContainsFunc(e.repeating, func(id int) bool {
 			return c.steps[id-1].Message.Type == "InstallSnapshot"
 		}):
 			return blameCause(c.replyTo(s, e), SendsSnapshot, "did not send its snapshot, although %s rejected the snapshot's last index, %d.", s.node, prev)
@@ -195,7 +219,7 @@ func (c *livenessCheck) blameCycle(e *stall) diagnosis {
 		case v.Type != "InstallSnapshot" || v.LastLogIndex == nil || s.message.term != termOf(s.before):
 		case follower.applied < last:
 			return blameCause(s, SendsSnapshot, "kept receiving the snapshot through index %d, but never passed it to its state machine.", last)
-		case !slices.ContainsFunc(e.cycle, func(id int) bool { return c.steps[id-1].isMismatch() }):
+		case !slices.ContainsFunc(e.repeating, func(id int) bool { return c.steps[id-1].isMismatch() }):
 			return blameCause(c.replyTo(s, e), SendsSnapshot, "kept sending the snapshot through index %d, although %s had reached that index.", last, s.node)
 		}
 	}
@@ -204,8 +228,8 @@ func (c *livenessCheck) blameCycle(e *stall) diagnosis {
 
 // replyTo returns the step of the cycle that delivers the reply to the request in s, or else the step that sent the request.
 func (c *livenessCheck) replyTo(s *step, e *stall) *step {
-	if i := slices.IndexFunc(e.cycle, func(id int) bool { return c.steps[id-1].Message.Origin == s.ID && c.steps[id-1].Node == s.Message.From }); i >= 0 {
-		return &c.steps[e.cycle[i]-1]
+	if i := slices.IndexFunc(e.repeating, func(id int) bool { return c.steps[id-1].Message.Origin == s.ID && c.steps[id-1].Node == s.Message.From }); i >= 0 {
+		return &c.steps[e.repeating[i]-1]
 	}
 	return &c.steps[s.Message.Origin-1]
 }

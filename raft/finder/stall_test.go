@@ -165,6 +165,65 @@ func TestStallsAreShortViolationsWithACause(t *testing.T) {
 	}
 }
 
+// playLivelock returns the failed run of a leader that repeats a rejected request at once, and whose requests pass through change.
+func playLivelock(t *testing.T, change func(protocol.Node, *protocol.Request) (*protocol.Reply, error)) (*run, *stall) {
+	s := newCalibrated(t, func() (protocol.Node, error) {
+		node, err := retrying(labNode(), true, false)()
+		return wrapped{node, func(request *protocol.Request) (*protocol.Reply, error) { return change(node, request) }}, err
+	})
+	r := s.start(3, 1)
+	r.electAndCommit(2, n1, n2)
+	r.elect(n2, n1)
+	if r.heal(Move{}); r.findStall() == nil {
+		t.Fatalf("got %+v, want a stall", r.oracle.problems)
+	}
+	return r, r.findStall().stall
+}
+
+func TestAnExchangeThatTakesTimeIsNotALivelock(t *testing.T) {
+	_, e := playLivelock(t, func(node protocol.Node, request *protocol.Request) (*protocol.Reply, error) {
+		reply, err := node.Handle(request)
+		if request.Op == protocol.Receive {
+			reply.ElapsedMs = 1
+		}
+		return reply, err
+	})
+	if !strings.Contains(e.summary, "repeats") || strings.Contains(e.summary, "livelock") {
+		t.Error(e.summary)
+	}
+}
+
+func TestALivelockDoesNotMakeMessagesArriveLate(t *testing.T) {
+	r, _ := playLivelock(t, protocol.Node.Handle)
+	var ticks []int // ticks holds the number of ticks before each step.
+	count := 0
+	for _, s := range r.steps {
+		if ticks = append(ticks, count); s.Do == doTick {
+			count++
+		} else if s.Do == doDeliver && count-ticks[s.Message.Origin-1] > 2*r.all.Len() {
+			t.Fatalf("step %d delivers a message after %d ticks", s.ID, count-ticks[s.Message.Origin-1])
+		}
+	}
+}
+
+func TestAStallShowsTheExchangeWithinATermAndNotTheElectionsThatItCauses(t *testing.T) {
+	ticks := 0
+	r, e := playLivelock(t, func(node protocol.Node, request *protocol.Request) (*protocol.Reply, error) {
+		reply, err := node.Handle(request)
+		if request.Op == protocol.Tick && len(reply.Inferred.Log.Entries) == 0 { // The lagging node keeps timing out.
+			if ticks++; ticks%20 == 0 {
+				return node.Handle(&protocol.Request{Op: protocol.ElectionTimeout})
+			}
+		}
+		return reply, err
+	})
+	if e.cause != LogBacktracking || len(e.cycle) == 0 || slices.ContainsFunc(e.cycle, func(id int) bool {
+		return r.steps[id-1].message.term != termOf(r.steps[id-1].before)
+	}) {
+		t.Errorf("got %+v", e)
+	}
+}
+
 func TestBackingUpOncePerHeartbeatIsSlowButNotStuck(t *testing.T) {
 	node := labNode()
 	node.Rules.FastBackup, node.HeartbeatMs, node.ElectionMs = false, 900, 1900
