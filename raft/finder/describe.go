@@ -27,7 +27,16 @@ func (r *run) describeSteps(p *problem) (described []Step) {
 			Node: s.node, Request: s.request, Before: first.before, After: s.after, Message: s.message.id, Received: s.message.Message})
 	}
 	if p.isLiveness() {
-		return r.describeStall(p, described)
+		described = r.describeStall(p, described)
+	}
+	var campaigners raft.NodeSet
+	for _, id := range r.all.IDs() {
+		if sent := r.booted[id].Messages; len(sent) > 0 && view(&sent[0]).Type == "RequestVote" {
+			campaigners = campaigners.With(id)
+		}
+	}
+	if campaigners != 0 && len(described) > 0 {
+		described[0].Text = fmt.Sprintf("At startup, %s began an election without waiting for a timeout. %s", campaigners, described[0].Text)
 	}
 	return described
 }

@@ -183,8 +183,11 @@ func (o *oracle) addFault(s *step) {
 		p.kind = Deadlock
 		o.add(p, "%s deadlocked.", s.node)
 	case protocol.BusyLoop:
-		// The loop might end with a real clock, so it does not prove a bug.
-		p.kind, p.severity = BusyLoop, Warning
+		const unresponsiveMs = 20_000
+		// Unless the node's clock ran while it did not respond, the loop might end with a real clock.
+		if p.kind = BusyLoop; s.after.ElapsedMs < unresponsiveMs {
+			p.severity = Warning
+		}
 		o.add(p, "%s runs a loop that never sleeps or waits.", s.node)
 	}
 }

@@ -71,6 +71,10 @@ func lead(r *run) { r.electAndCommit(1, n1, n2, n3); r.propose(n1, 1) }
 
 var campaigns = activity{elections, func(*run) {}, func(r *run) { r.fireTimer(n1) }, []change{votesForRival, timesOut, followsRival}}
 
+var receivesSnapshot = activity{snapshots, func(r *run) { r.electAndCommit(2, n2, n3); r.snapshot(n2); r.sendSnapshot(n2, n1) },
+	func(r *run) { r.release(n2, n1); r.letApply(n1) },
+	[]change{{replication, func(r *run) { r.commit(4, n2, n1, n3) }, commitOnAll}, followsRival, installsSnapshot}}
+
 var activities = []activity{
 	{replication, lead, func(r *run) { r.fireTimer(n1) }, leaderChanges}, // A leader sends heartbeats.
 	{replication, func(r *run) { r.electAndCommit(1, n1, n2, n3) }, func(r *run) { r.propose(n1, 1) }, // A leader accepts a command.
@@ -83,8 +87,7 @@ var activities = []activity{
 	campaigns,
 	{replication, func(r *run) { r.elect(n2, n3); r.commit(2, n2, n3); r.sendAgain(n2, n1) }, // A follower applies entries.
 		func(r *run) { r.exchange(n2, n1); r.letApply(n1) }, []change{installsSnapshot, followsRival}},
-	{snapshots, func(r *run) { r.electAndCommit(2, n2, n3); r.snapshot(n2); r.sendSnapshot(n2, n1) }, // A follower installs a snapshot.
-		func(r *run) { r.release(n2, n1); r.letApply(n1) }, []change{followsRival, installsSnapshot}},
+	receivesSnapshot,
 	{replication, func(r *run) { r.electAndCommit(1, n3, n1, n2); r.propose(n3, 1); r.sendAgain(n3, n1) }, // A follower receives an entry.
 		func(r *run) { r.deliver(n3, n1) }, []change{votesForRival, installsSnapshot}},
 	{elections, func(r *run) { r.campaign(n3) }, func(r *run) { r.deliver(n3, n1) }, []change{votesForRival, timesOut}}, // A voter is asked.
@@ -98,6 +101,7 @@ func (s *search) runPauses() {
 	if !s.canTick || s.pauseAt(campaigns, 1) == nil {
 		return
 	}
+	s.crashBetweenWrites()
 	played, t := 0, targetedSchedule{name: rechecksState, needs: elections}
 	e := s.evidenceFor(t)
 	s.beginPhase(Pauses, min(randomShare, s.spent()+pauseShare), func() string { return fmt.Sprintf("%d schedules", played) })
@@ -107,7 +111,7 @@ func (s *search) runPauses() {
 			if round >= len(a.changes) || (a.needs|a.changes[round].needs)&^s.implementedParts() != 0 {
 				continue
 			}
-			for point := uint64(1); point <= external.MaxPausePoint; point++ {
+			for point := uint64(1); point <= protocol.WritePoints; point++ {
 				if !s.hasBudget() {
 					if round == 0 {
 						e.doubt = cmp.Or(e.doubt, "the budget for its schedules ran out")
@@ -123,6 +127,25 @@ func (s *search) runPauses() {
 				s.resumeAfter(a.changes[round], r)
 				s.conclude(t, r)
 			}
+		}
+	}
+}
+
+// crashBetweenWrites crashes N-1 between any two writes to stable storage with which it takes or installs a snapshot.
+func (s *search) crashBetweenWrites() {
+	t := targetedSchedule{name: keepsSnapshot, needs: snapshots | persistence}
+	compacts := activity{prepare: func(r *run) { r.electAndCommit(2, n1, n2, n3) }, begin: func(r *run) { r.snapshot(n1) }}
+	for _, a := range []activity{compacts, receivesSnapshot} {
+		for point := uint64(protocol.WritePoints + 1); point <= external.MaxPausePoint && t.needs&^s.implementedParts() == 0; point++ {
+			r := s.pauseAt(a, point)
+			if r == nil {
+				break
+			}
+			s.result.Schedules++
+			r.reboot(n1)
+			followRival(r)
+			r.checkLiveness(raft.None)
+			s.conclude(t, r)
 		}
 	}
 }
@@ -150,13 +173,14 @@ func (s *search) resumeAfter(c change, r *run) {
 	c.expose(r)
 }
 
-// blamePause blames the step in which a goroutine resumed under another term or role, if p does not recur without
-// the pause. Otherwise it returns d, which it also prefers if d gives a cause for that step.
+// blamePause blames the step in which a goroutine resumed under another term or role, or the write that a crash
+// interrupted, if p does not recur without the pause. Otherwise it returns d, which it also prefers if d gives a cause for that step.
 func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
 	steps, schedule := r.stepsBefore(p), r.schedule(p)
 	isPaused := func(s step) bool { return s.node == n1 && s.Do != doCrash && len(s.after.Paused) > 0 }
 	first := slices.IndexFunc(steps, isPaused)
-	if schedule.Seed>>external.PauseSeedShift == 0 || first < 0 || p.isLiveness() {
+	point := schedule.Seed >> external.PauseSeedShift
+	if point == 0 || first < 0 || p.isLiveness() && point <= protocol.WritePoints {
 		return d
 	}
 	i := slices.IndexFunc(steps[first:], func(s step) bool { return s.node == n1 && !isPaused(s) })
@@ -165,13 +189,17 @@ func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
 	}
 	resumed := &steps[first+i]
 	then, now := steps[first].after, resumed.before
-	if resumed.Do != doTick || then.State.Term == nil || now.State.Term == nil || termOf(then) == termOf(now) && isLeader(then) == isLeader(now) ||
-		d.cause != "" && d.step == resumed.ID {
+	isTorn := point > protocol.WritePoints && resumed.Do == doCrash
+	if !isTorn && (resumed.Do != doTick || then.State.Term == nil || now.State.Term == nil ||
+		termOf(then) == termOf(now) && isLeader(then) == isLeader(now) || d.cause != "" && d.step == resumed.ID) {
 		return d
 	}
 	schedule.Seed = uint64(uint32(schedule.Seed)) // The higher bits select the pause.
 	if control := r.search.rerun(schedule, true); control == nil || control.err != nil || control.oracle.find(p) != nil {
 		return d
+	}
+	if isTorn {
+		return blameCause(&steps[first], PersistsSnapshot, "saved its state and its snapshot in separate writes, and crashed between them. Save both in one call.")
 	}
 	changed := "its role had changed"
 	if termOf(then) != termOf(now) {
@@ -185,7 +213,7 @@ func (r *run) probe(id raft.NodeID) { r.tick(protocol.ProbeMs, id) }
 
 // describePauses returns a sentence for each goroutine that resumes or is paused in s. Each begins with a space.
 func describePauses(s *step) (text string) {
-	if s.before == nil || s.after == nil {
+	if s.before == nil || s.after == nil || s.Do == doCrash {
 		return ""
 	}
 	for _, p := range s.before.Paused {

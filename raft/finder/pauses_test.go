@@ -21,7 +21,7 @@ func TestPausesExposeStateThatIsNotCheckedAgain(t *testing.T) {
 	}
 	open := func(t *testing.T, race string) *search {
 		command := built
-		command.Env = append(slices.Clip(built.Env), labtest.RaceVariable+"="+race)
+		command.Env = append(slices.Clip(built.Env), labtest.SwitchesVariable+"="+race)
 		s := newLabSearch(t, func() (protocol.Node, error) { return process.Start(command) })
 		s.appliesLate = race == "applier"
 		return s
@@ -54,6 +54,43 @@ func TestPausesExposeStateThatIsNotCheckedAgain(t *testing.T) {
 			}
 		})
 	}
+	t.Run("an applier that skips a command after a snapshot", func(t *testing.T) {
+		s := open(t, "skips")
+		for point := uint64(1); ; point++ {
+			r := s.pauseAt(receivesSnapshot, point)
+			if r == nil {
+				t.Fatalf("none of %d pause points showed a violation", point-1)
+			}
+			goroutine := r.replies[n1].Paused[0].Goroutine
+			if s.resumeAfter(receivesSnapshot.changes[0], r); r.oracle.ended {
+				if p := r.oracle.problems[0]; p.kind != ApplyOrder || goroutine != "the goroutine in (*Raft).applier" {
+					t.Errorf("got %q after a pause of %s", p.title, goroutine)
+				}
+				return
+			}
+		}
+	})
+	t.Run("a crash between two writes", func(t *testing.T) {
+		torn, twice := open(t, "torn"), open(t, "twice")
+		torn.crashBetweenWrites()
+		torn.finish()
+		if f := onlyFinding(t, &torn.result); f.Cause != PersistsSnapshot || !strings.Contains(f.Steps[f.FaultyStep-1].Text, "between two writes") {
+			t.Error(describe(&torn.result))
+		}
+		twice.crashBetweenWrites()
+		if twice.finish(); twice.result.Schedules < 2 || len(twice.result.Findings)+len(twice.result.HostFailures) > 0 {
+			t.Error(twice.result.Schedules, describe(&twice.result))
+		}
+	})
+	t.Run("an election at startup", func(t *testing.T) {
+		r := open(t, "eager").start(3, 1)
+		r.fireTimer(n1)
+		r.deliver(n1, n2)
+		steps := r.describeSteps(&problem{step: 2})
+		if !strings.HasPrefix(steps[0].Text, "At startup, N-1, N-2, N-3 began an election") || !strings.Contains(steps[1].Text, "RequestVote (term 1)") {
+			t.Errorf("got %q and %q", steps[0].Text, steps[1].Text)
+		}
+	})
 	t.Run("a node that checks again", func(t *testing.T) {
 		s := open(t, "all")
 		if s.opts.Steps = 16_000; *long {

@@ -65,7 +65,7 @@ const (
 
 // message is a message that a node has sent.
 type message struct {
-	*protocol.Message // Message is nil if the node sent the message while it started.
+	*protocol.Message // Message is nil in a step that has no message.
 	ref               MessageRef
 	id                trace.MessageID
 	to                raft.NodeID
@@ -104,6 +104,7 @@ type run struct {
 	replies [raft.MaxNodes + 1]*protocol.Reply // replies holds each node's latest reply.
 	// observed holds the latest reply in which each node reported its role, because a busy node may not do so every time.
 	observed [raft.MaxNodes + 1]*protocol.Reply
+	booted   [raft.MaxNodes + 1]*protocol.Reply // booted holds each node's first reply.
 
 	isReconfigured bool         // isReconfigured is true once a leader has been asked for a membership change.
 	removed        raft.NodeSet // removed holds the nodes whose removal a leader has accepted.
@@ -136,7 +137,7 @@ func newRun(s *search, cluster *sim.Cluster, apply func(sim.Action) error) *run 
 	for _, id := range all.IDs() {
 		r.replies[id] = cluster.Observe(id).Reply
 	}
-	r.observed = r.replies
+	r.observed, r.booted = r.replies, r.replies
 	return r
 }
 
@@ -285,9 +286,12 @@ func (r *run) collectMessages(s *step) {
 			}
 			m := s.message // A duplicate equals its original.
 			if s.Do != doDuplicate {
-				reply := r.replies[sent.From]
+				reply, isSent := r.replies[sent.From], func(m protocol.Message) bool { return m.To == int(to) && m.Payload == sent.Foreign.Payload }
 				m = message{to: to, term: r.term(sent.From)}
-				if i := slices.IndexFunc(reply.Messages, func(m protocol.Message) bool { return m.To == int(to) && m.Payload == sent.Foreign.Payload }); i >= 0 {
+				if first := r.booted[sent.From]; s.ID == 1 && slices.ContainsFunc(first.Messages, isSent) {
+					reply, m.term = first, termOf(first)
+				}
+				if i := slices.IndexFunc(reply.Messages, isSent); i >= 0 {
 					m.Message = &reply.Messages[i]
 				}
 			}

@@ -374,12 +374,13 @@ func TestStallsInTheLabAreExplained(t *testing.T) {
 	}
 	check := func(t *testing.T, stall string) *Result {
 		command := built
-		command.Env = append(slices.Clip(built.Env), labtest.StallVariable+"="+stall)
+		command.Env = append(slices.Clip(built.Env), labtest.SwitchesVariable+"="+stall)
 		return mustCheck(t, Options{NewNode: func() (protocol.Node, error) { return process.Start(command) }, Course: MIT, Steps: 1})
 	}
 	for stall, isCulprit := range map[string]func(protocol.Wait) bool{
 		"channel": func(w protocol.Wait) bool { return w.On == "a channel send" && w.HoldsLock },
 		"ticker":  func(w protocol.Wait) bool { return w.DurationMs == 25_000_000 },
+		"timer":   func(w protocol.Wait) bool { return w.On == "a timer" && w.DurationMs == 25_000_000 },
 	} {
 		t.Run(stall, func(t *testing.T) {
 			result := check(t, stall)
@@ -390,6 +391,17 @@ func TestStallsInTheLabAreExplained(t *testing.T) {
 			}
 		})
 	}
+	t.Run("spins", func(t *testing.T) {
+		result := check(t, "spins")
+		if f := onlyFinding(t, result); f.Kind != BusyLoop || f.Severity != Violation {
+			t.Error(describe(result))
+		}
+	})
+	t.Run("a leader that sends through a captured loop variable", func(t *testing.T) {
+		if result := check(t, "captured"); !result.Features.Replication || slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.Kind != SlowProgress }) {
+			t.Error(describe(result))
+		}
+	})
 	for _, stall := range []string{"forgets", "impatient", "busy"} {
 		t.Run(stall, func(t *testing.T) {
 			if result := check(t, stall); !result.Features.Persistence || stall != "forgets" && len(result.Findings) > 0 {

@@ -193,14 +193,16 @@ func (s *solution) addHost(files tree) error {
 var roleConstant = regexp.MustCompile(`(?i)foll|candi|lead`)
 
 // roleNames returns the names of the integer constants that are named like roles, by their values. A value
-// that has several such names gets none.
+// that has several such names gets the shortest, or none if they name different roles.
 func (s *solution) roleNames() map[int64]string {
 	names, scope := map[int64]string{}, s.raft.types.Scope()
 	for _, name := range scope.Names() {
 		if c, ok := scope.Lookup(name).(*types.Const); ok && c.Val().Kind() == constant.Int && roleConstant.MatchString(name) {
 			value, _ := constant.Int64Val(c.Val())
-			if _, isTaken := names[value]; isTaken {
+			if other, isTaken := names[value]; isTaken && !strings.EqualFold(roleConstant.FindString(other), roleConstant.FindString(name)) {
 				name = ""
+			} else if isTaken && len(other) < len(name) {
+				name = other
 			}
 			names[value] = name
 		}

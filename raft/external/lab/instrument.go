@@ -119,6 +119,17 @@ func (e *editor) visit(node ast.Node) bool {
 			e.insert(n.Pos(), hostName+".HookLogger(")
 			e.insert(n.End(), ")."+n.Sel.Name)
 		}
+	case *ast.CallExpr:
+		if strings.HasPrefix(strings.TrimPrefix(e.callee(n), "(*"), "time.") && len(n.Args) == 1 { // Only the functions in declarations have names.
+			e.insert(n.Args[0].Pos(), hostName+".Timeout(")
+			e.insert(n.Args[0].End(), ")")
+		}
+	case *ast.BlockStmt:
+		for _, statement := range n.List {
+			if s, ok := statement.(*ast.ExprStmt); ok && strings.Contains(e.callee(s.X), ".Persister).Save") {
+				e.insert(s.Pos(), hostName+".Persist();")
+			}
+		}
 	case *ast.GoStmt:
 		e.rewriteGo(n)
 		return false
@@ -136,6 +147,18 @@ func (e *editor) visit(node ast.Node) bool {
 		e.insert(n.Body.Rbrace, selectSeparator(n)+"case <-"+hostName+".Select(): panic(0)")
 	}
 	return true
+}
+
+// callee returns the full name of the function that x calls through a selector, or "".
+func (e *editor) callee(x ast.Expr) string {
+	if call, ok := x.(*ast.CallExpr); ok {
+		if selector, ok := call.Fun.(*ast.SelectorExpr); ok {
+			if function, ok := e.info.Uses[selector.Sel].(*types.Func); ok {
+				return function.FullName()
+			}
+		}
+	}
+	return ""
 }
 
 // orderMapRange makes a loop over a map deterministic. It wraps the loop in a block, so it leaves the

@@ -45,7 +45,7 @@ type Raft struct {
 	role    int
 }
 
-const Leader, Follower = 0, 1
+const Leader, Follower, BecomeLeader, ToLeader = 0, 1, 0, 0
 
 type flag bool
 
@@ -118,6 +118,11 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 		go rf.apply(keys)
 	case "random":
 		go rf.apply(rand.Int63(), rand.New(rand.NewSource(time.Now().UnixNano())).Int63())
+	case "timers":
+		timer, ticker := time.NewTimer(time.Hour), time.NewTicker(time.Duration(rand.Intn(n)+1)*time.Second)
+		timer.Reset(time.Second)
+		ticker.Reset(time.Millisecond * time.Millisecond)
+		go func(c <-chan time.Time) { <-c }(timer.C)
 	case "call":
 		go rf.peers[1].Call("Raft.Ping", &n, &n)
 	case "panic":
@@ -240,6 +245,16 @@ func TestInstrumentedCodeKeepsItsMeaningAndItsLines(t *testing.T) {
 	}
 	if got, want := propose(t, node, "tuple").Variables, (protocol.Variable{Name: "rf.role", Value: "Leader"}); !slices.Contains(got, want) {
 		t.Errorf("the variables are %v, want %v among them", got, want)
+	}
+	propose(t, node, "call")
+	if reply, err := node.Handle(&protocol.Request{Op: protocol.Tick, Ms: protocol.ProbeMs}); err != nil ||
+		len(reply.Waiting) != 1 || !strings.HasPrefix(reply.Waiting[0].Position, "raft.go:") {
+		t.Errorf("got %+v and %v, want one goroutine that waits in raft.go", reply, err)
+	}
+	propose(t, node, "timers")
+	if reply, err := node.Handle(&protocol.Request{Op: protocol.Tick, Ms: protocol.ProbeMs}); err != nil ||
+		!slices.ContainsFunc(reply.Waiting, func(w protocol.Wait) bool { return w.DurationMs == 1_000_000 }) {
+		t.Errorf("got %+v and %v, want a timer of 1000 s", reply, err)
 	}
 	for _, command := range []string{"logger", "embeddedLogger", "defaultLogger"} {
 		if fault := propose(t, node, command).Fault; fault == nil || fault.Kind != protocol.Exit || fault.Message != command+" 7" {

@@ -102,27 +102,31 @@ func (s *solution) loadPackage(dir string, withTests bool) (*sourcePackage, erro
 	return p, nil
 }
 
-// logDeclarations is the part of package log that is needed to recognize the methods of its Logger
-// that end the process.
-const logDeclarations = `package log
+// declarations holds the parts of standard packages that are needed to recognize the methods of a Logger
+// that end the process, and the calls that set a timer or a ticker.
+var declarations = map[string]string{"time": `package time
+type (Timer struct{}; Ticker = Timer)
+func NewTimer(any) *Timer
+func NewTicker(any) *Timer
+func (*Timer) Reset(any) bool`, "log": `package log
 type Logger struct{}
 func New(any, string, int) *Logger
 func Default() *Logger
 func (*Logger) Fatal(...any)
 func (*Logger) Fatalf(string, ...any)
-func (*Logger) Fatalln(...any)`
+func (*Logger) Fatalln(...any)`}
 
 // importer holds the local packages by import path. For any other path, it returns a package that is
-// empty except for [logDeclarations].
+// empty except for [declarations].
 type importer map[string]*types.Package
 
 func (local importer) Import(imported string) (*types.Package, error) {
 	if p := local[imported]; p != nil {
 		return p, nil
 	}
-	if imported == "log" {
+	if source := declarations[imported]; source != "" {
 		fset := token.NewFileSet()
-		file, err := parser.ParseFile(fset, "log.go", logDeclarations, 0)
+		file, err := parser.ParseFile(fset, imported+".go", source, 0)
 		if err != nil {
 			return nil, err
 		}

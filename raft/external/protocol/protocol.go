@@ -75,7 +75,7 @@ type Request struct {
 	Delays bool `json:"delays,omitempty"`
 	// PausePoint, if not zero, asks for one long pause. From the next Tick of [ProbeMs] on, the node numbers
 	// the places between critical sections that its threads reach, and pauses the threads at this one. They
-	// resume at the next such Tick, or once other ticks add up to [MaxPauseMs].
+	// resume at the next such Tick, or once other ticks add up to [MaxPauseMs]. See also [WritePoints].
 	PausePoint int `json:"pausePoint,omitempty"`
 	// Options holds settings that are specific to the implementation, such as "preVote".
 	Options map[string]string `json:"options,omitempty"`
@@ -139,6 +139,8 @@ const (
 	ProbeMs = 1
 	// MaxPauseMs keeps a pause from stalling a cluster whose clocks run.
 	MaxPauseMs = 100
+	// A PausePoint of WritePoints+n selects the n-th place between two writes to stable storage, even in a critical section.
+	WritePoints = 48
 )
 
 // Pause describes a goroutine that is held back.
@@ -153,9 +155,9 @@ type Wait struct {
 	// On completes the phrase "waits for", as in "a lock", "a channel send", "a sleep" or "an RPC".
 	On         string `json:"on"`
 	Goroutines int    `json:"goroutines,omitempty"` // Goroutines is their number.
-	HoldsLock  bool   `json:"holdsLock,omitempty"`
+	HoldsLock  bool   `json:"holdsLock,omitempty"`  // HoldsLock means that one of them holds a lock for which a goroutine waits.
 	WaitedMs   int64  `json:"waitedMs,omitempty"`   // WaitedMs is the longest time that one of them has waited so far.
-	DurationMs int64  `json:"durationMs,omitempty"` // DurationMs is the full duration of a sleep or of time.After, or 0.
+	DurationMs int64  `json:"durationMs,omitempty"` // DurationMs is the full duration of a sleep or a timer, or 0.
 }
 
 // State is the state of a node in the terms of Figure 2.

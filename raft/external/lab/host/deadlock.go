@@ -113,6 +113,9 @@ func (s *instance) reportDeadlock(t *task, message string) {
 	}
 	involved = append(append(append(involved, s.service.reader), s.lockWaiters()...), t)
 	fault := &protocol.Fault{Kind: protocol.Deadlock, Message: message, Stack: taskPositions(involved)}
+	if slices.ContainsFunc(involved, (*task).spinsWithLock) {
+		fault.Kind, fault.Message = protocol.BusyLoop, "a loop holds a lock and does not end"
+	}
 	mu.Lock()
 	defer mu.Unlock()
 	s.setFault(fault)

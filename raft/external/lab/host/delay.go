@@ -19,6 +19,8 @@ const (
 	// One in lockDelayOdds calls of Lock is delayed, and one in applyDelayOdds reads of applyCh.
 	lockDelayOdds  = 8
 	applyDelayOdds = 2
+
+	betweenWrites = "between two writes to the persister"
 )
 
 // delay is a task that is being held back.
@@ -39,6 +41,7 @@ type point struct {
 // pause is the progress of the pause that the start request has asked for.
 type pause struct {
 	number  int     // number is the 1-based position in reached of the point to pause at, or 0.
+	atWrite bool    // atWrite means that only the points between two writes count, instead of all the others.
 	isArmed bool    // isArmed is true from the probe to the end of the request in which the pause begins.
 	reached []point // reached holds the distinct points that tasks have reached since the probe.
 	ticked  int64   // ticked is the sum of the ticks since the pause began, in milliseconds.
@@ -47,7 +50,7 @@ type pause struct {
 // maybeDelay holds t back if it is at the pause point, and otherwise with a chance of one in odds, or
 // never if odds is 0. The caller must not hold mu.
 func (t *task) maybeDelay(when string, odds int) {
-	if t.locks > 0 || t.isObserver {
+	if t.pause.atWrite != (when == betweenWrites) || t.locks > 0 && !t.pause.atWrite || t.isObserver {
 		return
 	}
 	isRandom := odds > 0 && t.allowDelays && t.order.IntN(odds) == 0
@@ -81,6 +84,16 @@ func (t *task) maybeDelay(when string, odds int) {
 	t.delays = slices.DeleteFunc(t.delays, func(other *delay) bool { return other == d })
 }
 
+// Persist must be called before each write to the persister.
+func Persist() {
+	if t := waitForTurn(); t != nil && t.pause.isArmed {
+		if t.hasWritten {
+			t.maybeDelay(betweenWrites, 0)
+		}
+		t.hasWritten = true
+	}
+}
+
 // updatePause arms or ends the pause before a tick.
 func (s *instance) updatePause(tick *protocol.Request) {
 	if s.isPaused() {
@@ -88,7 +101,7 @@ func (s *instance) updatePause(tick *protocol.Request) {
 			s.endDelays(func(d *delay) bool { return d.isPause })
 		}
 	} else if isProbe(tick) && s.pausePoint > 0 {
-		s.pause, s.pausePoint = pause{number: s.pausePoint, isArmed: true}, 0
+		s.pause, s.pausePoint = pause{number: (s.pausePoint-1)%protocol.WritePoints + 1, atWrite: s.pausePoint > protocol.WritePoints, isArmed: true}, 0
 	}
 }
 
@@ -122,8 +135,8 @@ func (s *instance) reportDelays() (paused []protocol.Pause) {
 			line, _, _ := strings.Cut(stack[0], " ")
 			_, function, _ := strings.Cut(stack[len(stack)-1], " ")
 			p = protocol.Pause{Goroutine: "the goroutine in " + function, Where: d.when + " at " + line}
-			if d.task.creator != 0 {
-				p.Goroutine = "the goroutine started by " + function
+			if name, _, isLiteral := strings.Cut(function, ".func"); isLiteral || d.task.creator != 0 {
+				p.Goroutine = "the goroutine started in " + name
 			}
 		}
 		if !slices.Contains(paused, p) {

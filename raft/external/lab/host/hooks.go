@@ -22,7 +22,7 @@ const (
 	spinBurst      = 50
 	spinPause      = 2 * time.Millisecond
 	// maxLockedIterations is the number of iterations after which a loop that holds a lock counts as
-	// endless.
+	// polling too.
 	maxLockedIterations = 2_000_000
 	// After one in goYieldOdds go statements, the new goroutine can run before its parent continues.
 	goYieldOdds = 16
@@ -79,8 +79,20 @@ func After(d time.Duration) <-chan time.Time {
 	return time.After(d)
 }
 
+// Timeout returns d, which is the duration of a timer. It remembers a duration that looks as if it had been multiplied
+// by its unit twice, as opposed to one such as time.Hour, with which some solutions disable a timer.
+func Timeout(d time.Duration) time.Duration {
+	if d >= time.Minute && d%time.Millisecond == 0 && (d%(1000*time.Second) == 0 || d%time.Second != 0) {
+		if t, at := waitForTurn(), callerPositions(); t != nil && len(at) > 0 {
+			t.longTimer, t.longTimerAt = protocol.Wait{Position: at[0], On: "a timer", DurationMs: d.Milliseconds()}, time.Now()
+		}
+	}
+	return d
+}
+
 // AfterFunc replaces [time.AfterFunc].
 func AfterFunc(d time.Duration, f func()) *time.Timer {
+	Timeout(d)
 	mu.Lock()
 	defer mu.Unlock()
 	parent := waitForTurnLocked()
@@ -94,13 +106,17 @@ func AfterFunc(d time.Duration, f func()) *time.Timer {
 }
 
 // Loop must be called at the start of each iteration of a for loop. It lets time pass in a loop that
-// polls without sleeping, and reports an endless loop that holds a lock.
+// polls without sleeping.
 func Loop() {
 	if t := countIteration(); t != nil {
 		Sleep(spinPause)
-		t.iterations = spinIterations - spinBurst
+		if t.iterations = spinIterations - spinBurst; t.locks > 0 {
+			t.iterations = maxLockedIterations - spinBurst
+		}
 	}
 }
+
+func (t *task) spinsWithLock() bool { return t.iterations >= maxLockedIterations }
 
 // countIteration returns the calling task if it must pause.
 func countIteration() *task {
@@ -110,11 +126,7 @@ func countIteration() *task {
 	if t == nil {
 		return nil
 	}
-	t.iterations++
-	if t.iterations > maxLockedIterations {
-		t.fail(protocol.BusyLoop, "a loop holds a lock and does not end")
-	}
-	if t.locks > 0 || t.iterations < spinIterations {
+	if t.iterations++; t.iterations < spinIterations || t.locks > 0 && !t.spinsWithLock() {
 		return nil
 	}
 	return t

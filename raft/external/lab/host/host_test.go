@@ -572,6 +572,13 @@ func TestGuessesAreSeparateFromStateAndDroppedWhenWrong(t *testing.T) {
 	wantJSON(t, n.propose().Inferred, `{"role":"follower","votedFor":3}`)
 }
 
+func TestVariablesQuoteCommandsThatContainSpaces(t *testing.T) {
+	reply := start(t, 1, newGlue(func(*toy) {})).do(protocol.Request{Op: protocol.Propose, Command: "set k 1"})
+	if !slices.Contains(reply.Variables, protocol.Variable{Name: "rf.log", Value: `[{0 nil} {1 "set k 1"}]`}) {
+		t.Errorf("the variables are %v", reply.Variables)
+	}
+}
+
 type declaringToy struct{ *toy }
 
 func (declaringToy) RaftplayState() string { return `{"commitIndex": 8}` }
@@ -604,7 +611,8 @@ func TestAProbeSaysWhereEachGoroutineWaits(t *testing.T) {
 		host.Go(func() { host.Sleep(time.Millisecond); private.Lock() })
 		host.Go(func() { r.mu.Lock(); host.NewCond(&r.mu).Wait() })
 		host.Go(r.ask)
-		host.Go(r.ask)
+		host.Go(func() { new(host.Mutex).Lock(); r.ask() }) // No goroutine waits for this lock.
+		host.Timeout(time.Hour)
 	}))
 	n.propose()
 	wantJSON(t, n.tick(99).Waiting, "null")

@@ -324,6 +324,9 @@ func (s *instance) propose(command string) error {
 		s.failCalls() // Start may be waiting for a goroutine that is in an RPC.
 		s.advance(callLimit, returned)
 	}
+	if t.spinsWithLock() && !s.advance(deadlockLimit, returned) {
+		s.reportDeadlock(t, "Start does not return")
+	}
 	if returned() {
 		return nil
 	}

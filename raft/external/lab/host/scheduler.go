@@ -48,6 +48,9 @@ type scheduler struct {
 	pause       pause
 	// events counts lock acquisitions and RPCs, so that they can be ordered.
 	events int
+	// longTimer is the last timer that was set, at longTimerAt, to a duration that is too long to be intended.
+	longTimer   protocol.Wait
+	longTimerAt time.Time
 }
 
 // task is one goroutine of a node.
@@ -56,6 +59,7 @@ type task struct {
 	id         int
 	locks      int     // locks is the number of locks that the task holds.
 	hasLocked  bool    // hasLocked means that the task has held a lock.
+	hasWritten bool    // hasWritten means that the task has written to the persister since the pause was armed.
 	blockedOn  *lock   // blockedOn is the lock for which the task waits.
 	awaitsCond bool    // awaitsCond means that the task waits for a signal.
 	iterations int     // iterations counts loop iterations since the task last blocked.

@@ -21,7 +21,7 @@ import (
 const maxPositions = 20
 
 // position formats a stack frame as "raft.go:312 (*Raft).AppendEntries". It returns false for a
-// frame of the host, a logger or the standard library, which the student has not written.
+// frame of the host, labrpc, a logger or the standard library, which the student has not written.
 func position(function, file string, line int) (string, bool) {
 	_, self, _, _ := runtime.Caller(0)
 	library, _ := runtime.FuncForPC(reflect.ValueOf(strings.Cut).Pointer()).FileLine(reflect.ValueOf(strings.Cut).Pointer())
@@ -31,7 +31,7 @@ func position(function, file string, line int) (string, bool) {
 	standard := root != "" && strings.HasPrefix(file, root) ||
 		root == "" && slices.Contains([]string{"runtime", "internal", "reflect", "sync", "time", "testing", "log", "fmt", "encoding", "math", "sort", "slices"}, top)
 	// The node for TinyKV is in package main, and that course's logger panics on behalf of its caller.
-	if standard || strings.HasPrefix(function, "main.") || strings.HasSuffix(file, "/log/log.go") ||
+	if standard || strings.HasPrefix(function, "main.") || strings.HasSuffix(file, "/log/log.go") || path.Base(path.Dir(file)) == "labrpc" ||
 		path.Dir(file) == path.Dir(self) && !strings.HasSuffix(file, "_test.go") || !strings.HasSuffix(file, ".go") {
 		return "", false
 	}
@@ -48,6 +48,8 @@ func positions(pcs []uintptr) []string {
 		frame, more = frames.Next()
 		if p, ok := position(frame.Function, frame.File, frame.Line); ok {
 			found = append(found, p)
+		} else if strings.HasSuffix(frame.Function, "/host.Go.func1") && len(found) > 1 {
+			return found[:len(found)-1] // The last one is the function literal in which a go statement was wrapped.
 		}
 	}
 	return found
@@ -125,11 +127,17 @@ func (s *scheduler) waits() (waits []protocol.Wait) {
 		}
 		w := &waits[i]
 		w.Goroutines++
-		w.HoldsLock = w.HoldsLock || t.locks > 0
+		w.HoldsLock = w.HoldsLock || slices.ContainsFunc(s.blocked, func(other *task) bool {
+			return slices.ContainsFunc(other.blockedOn.holders, func(h holder) bool { return h.task == t })
+		})
 		w.WaitedMs = max(w.WaitedMs, time.Since(t.resumedAt).Milliseconds())
 		if t.blockedOn == nil && on != "an RPC" && on != "a channel send" {
 			w.DurationMs = max(w.DurationMs, t.timeout.Milliseconds())
 		}
+	}
+	if w := s.longTimer; w.DurationMs > 0 {
+		w.WaitedMs = time.Since(s.longTimerAt).Milliseconds()
+		waits = append(waits, w)
 	}
 	slices.SortFunc(waits, func(a, b protocol.Wait) int { return cmp.Compare(a.Position+a.On, b.Position+b.On) })
 	return waits

@@ -100,6 +100,9 @@ func appendValue(b []byte, v reflect.Value, depth int) []byte {
 		if len(text) > maxText {
 			text = strings.ToValidUTF8(text[:maxText], "") + "…"
 		}
+		if depth > 0 && strings.Contains(text, " ") { // Spaces also separate fields and elements.
+			return strconv.AppendQuote(b, text)
+		}
 		return append(b, text...)
 	case reflect.Slice, reflect.Array:
 		if v.Type().Elem().Kind() == reflect.Uint8 {

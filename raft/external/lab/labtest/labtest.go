@@ -42,18 +42,13 @@ func Adapter(t testing.TB, off ...string) string {
 	files["go.mod"] = fmt.Sprintf("module course\n\ngo 1.26.0\n\nrequire raftplay v0.0.0\n\nreplace raftplay => %q\n", module)
 	files["go.sum"] = string(sums)
 	files["raft/raft.go"] = strings.Replace(read(t, "raft/raft.go"), `disabledRules = ""`, fmt.Sprintf("disabledRules = %q", strings.Join(off, " ")), 1)
-	files["raft/races.go"] = read(t, "raft/races.go")
+	files["raft/races.go"], files["raft/captured.go"] = read(t, "raft/races.go"), read(t, "raft/captured.go")
 	return Write(t, files)
 }
 
 // RulesVariable names an environment variable that gives a built adapter other rules, so that one
 // build serves many tests. Its value is the JSON encoding of a raft.Rules.
 const RulesVariable = "LABTEST_RULES"
-
-// RaceVariable names an environment variable that makes a built adapter act on state that it has checked under an
-// earlier lock. Its value is AppendEntries, RequestVote, vote, poll, Start, handler or applier. With the value "all", the
-// adapter splits its critical sections but checks the state again.
-const RaceVariable = "LABTEST_RACE"
 
 // TinyKV returns a new directory with a small Raft that has the API of TinyKV and needs no other module.
 func TinyKV(t testing.TB) string {
@@ -66,13 +61,8 @@ func TinyKV(t testing.TB) string {
 }
 
 // SwitchesVariable names an environment variable that lists, separated by spaces, the mistakes and
-// unusual designs that a built [TinyKV] has.
+// unusual designs that a built [Adapter] or [TinyKV] has. Their sources in testdata describe the switches.
 const SwitchesVariable = "LABTEST_SWITCHES"
-
-// StallVariable names an environment variable that makes a built adapter block on a channel while it holds its lock
-// ("channel"), multiply its tick interval by time.Millisecond twice ("ticker"), never read its persisted state ("forgets"),
-// ignore replies that take 5 ms or more ("impatient"), or hold its lock between ticks while it leads ("busy"). The last two are legal.
-const StallVariable = "LABTEST_STALL"
 
 // Write writes files to the src directory of a new temporary directory, and returns the latter.
 func Write(t testing.TB, files map[string]string) string {

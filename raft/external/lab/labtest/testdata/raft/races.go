@@ -2,20 +2,16 @@ package raft
 
 import (
 	"encoding/json"
-	"os"
 	"time"
 
 	core "raftplay/raft"
 	"raftplay/raft/external/protocol"
 )
 
-// race names the activity that the adapter splits into two critical sections, or is "all". The second
-// section trusts what the first one has checked, unless race is "all".
-var race = os.Getenv("LABTEST_RACE")
-
-// split runs act under a second lock if the race has the given name and holds is true under a first lock.
+// split runs act under a second lock if the named switch is on and holds is true under a first lock. The second
+// section trusts what the first one has checked. The switch "all" splits every activity, but checks again.
 func (rf *Raft) split(name string, holds func() bool, act func()) {
-	if race != name && race != "all" {
+	if !on(name) && !on("all") {
 		return
 	}
 	rf.mu.Lock()
@@ -23,7 +19,7 @@ func (rf *Raft) split(name string, holds func() bool, act func()) {
 	rf.mu.Unlock()
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	if held && (race != "all" || holds() && *rf.state.Term == term) {
+	if held && (!on("all") || holds() && *rf.state.Term == term) {
 		act()
 	}
 }
@@ -46,18 +42,18 @@ func (rf *Raft) countVote(response Response) {
 		return
 	}
 	name := "vote"
-	if race == "poll" { // The node notices the vote only after some time.
-		name = race
+	if on("poll") { // The node notices the vote only after some time.
+		name = "poll"
 		time.Sleep(10 * time.Millisecond)
 	}
 	claim := func() { rf.claimedTerm = *rf.state.Term }
-	if race == "RequestVote" { // The request's term is all that this node checks.
-		rf.split(race, func() bool { return true }, func() {
+	if on("RequestVote") { // The request's term is all that this node checks.
+		rf.split("RequestVote", func() bool { return true }, func() {
 			if response.Term == int(*rf.state.Term) && rf.state.Role == "follower" {
 				claim()
 			}
 		})
-	} else if race != "all" {
+	} else if !on("all") {
 		rf.split(name, func() bool { return response.Term == int(*rf.state.Term) && rf.state.Role == "candidate" }, func() {
 			if response.Term != int(*rf.state.Term) {
 				claim()

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math/rand"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -70,7 +71,7 @@ type Raft struct {
 
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
 	rf := &Raft{peers: peers, me: me, persister: persister, snapshot: persister.ReadSnapshot(), applied: make(chan ApplyMsg, 1024)}
-	if len(persister.ReadRaftState()) == 0 || stall == "forgets" {
+	if len(persister.ReadRaftState()) == 0 || on("forgets") {
 		if changes := os.Getenv("LABTEST_RULES"); changes != "" {
 			if err := json.Unmarshal([]byte(changes), &rules); err != nil {
 				panic(err)
@@ -82,22 +83,19 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 			start.Peers = append(start.Peers, i+1)
 		}
 		rf.step(start)
+		if on("eager") {
+			rf.step(protocol.Request{Op: protocol.ElectionTimeout})
+		}
 	} else {
 		rf.step(protocol.Request{Op: protocol.Crash})
 		rf.step(protocol.Request{Op: protocol.Restart})
 	}
-	go func() {
-		for message := range rf.applied {
-			if race == "applier" && message.SnapshotValid {
-				go func() { applyCh <- message }()
-				time.Sleep(time.Millisecond)
-				continue
-			}
-			applyCh <- message
-		}
-	}()
+	go rf.applier(applyCh)
 	go func() {
 		for {
+			if on("timer") {
+				<-time.NewTimer(rf.tickInterval() * time.Millisecond).C
+			}
 			rf.sleep()
 			rf.step(protocol.Request{Op: protocol.Tick, Ms: tickMs})
 		}
@@ -105,12 +103,46 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 	return rf
 }
 
-// stall is the value of labtest.StallVariable.
-var stall = os.Getenv("LABTEST_STALL")
+func (rf *Raft) applier(applyCh chan ApplyMsg) {
+	for message := range rf.applied {
+		if on("applier") && message.SnapshotValid {
+			go func() { applyCh <- message }()
+			time.Sleep(time.Millisecond)
+			continue
+		}
+		if on("skips") && message.SnapshotValid {
+			rf.mu.Lock()
+			if len(rf.applied) > 2 {
+				<-rf.applied
+			}
+			rf.mu.Unlock()
+		}
+		applyCh <- message
+	}
+}
+
+// on reports whether labtest.SwitchesVariable lists the named switch. Besides the races of [Raft.split], there are these:
+//
+//	applier    sends a snapshot to applyCh from another goroutine
+//	skips      skips the command after a snapshot if several are waiting
+//	channel    blocks on a channel while it holds its lock
+//	spins      loops forever while it holds its lock
+//	ticker     multiplies the duration of a sleep by time.Millisecond twice
+//	timer      does the same for a timer
+//	forgets    never reads its persisted state
+//	torn       saves its state before its snapshot, and cannot restart without the latter
+//	twice      saves everything twice, which is legal
+//	impatient  ignores replies that take 5 ms or more, which is legal
+//	busy       holds its lock between ticks while it leads, which is legal
+//	eager      starts an election in Make, which is legal
+//	captured   see [Raft.sendCaptured]
+func on(name string) bool { return slices.Contains(switches, name) }
+
+var switches = strings.Fields(os.Getenv("LABTEST_SWITCHES"))
 
 // sleep waits for the next tick.
 func (rf *Raft) sleep() {
-	if stall == "busy" {
+	if on("busy") {
 		rf.mu.Lock()
 		if rf.state.Role == "leader" {
 			defer rf.mu.Unlock()
@@ -126,7 +158,7 @@ func (rf *Raft) Ping(*Envelope, *Response) {}
 
 func (rf *Raft) tickInterval() time.Duration {
 	interval := tickMs * time.Millisecond
-	if stall == "ticker" {
+	if on("ticker") {
 		return interval * time.Millisecond
 	}
 	return interval
@@ -147,10 +179,15 @@ func (rf *Raft) step(request protocol.Request) *protocol.Reply {
 		rf.snapshot, _ = hex.DecodeString(request.Snapshot.Data)
 	}
 	rf.state = reply.State
-	if stall == "channel" && len(reply.Applied) > 0 {
+	if on("channel") && len(reply.Applied) > 0 {
 		make(chan bool) <- true
 	}
+	for on("spins") && len(reply.Applied) > 0 {
+	}
 	for _, a := range reply.Applied {
+		if on("torn") && request.Op == protocol.Restart && a.Snapshot != nil && len(rf.snapshot) == 0 {
+			continue
+		}
 		message := ApplyMsg{CommandValid: true, CommandIndex: int(a.Index)}
 		if a.Snapshot != nil {
 			rf.snapshot, _ = hex.DecodeString(*a.Snapshot)
@@ -160,12 +197,22 @@ func (rf *Raft) step(request protocol.Request) *protocol.Reply {
 		}
 		rf.applied <- message
 	}
-	rf.persister.Save(fmt.Append(nil, *rf.state.Term, *rf.state.VotedFor, *rf.state.Log), rf.snapshot)
+	state := fmt.Append(nil, *rf.state.Term, *rf.state.VotedFor, *rf.state.Log)
+	if on("torn") {
+		rf.persister.Save(state, rf.persister.ReadSnapshot())
+	} else if on("twice") {
+		rf.persister.Save(state, rf.snapshot)
+	}
+	rf.persister.Save(state, rf.snapshot)
+	requests := map[int]protocol.Message{}
 	for _, message := range reply.Messages {
-		if !message.Reply {
+		if on("captured") && message.Name == "AppendEntries" {
+			requests[message.To] = message
+		} else if !message.Reply {
 			go rf.send(message)
 		}
 	}
+	rf.sendCaptured(requests)
 	return reply
 }
 
@@ -189,7 +236,7 @@ func (rf *Raft) call(message protocol.Message) {
 	rf.restamp(message.Name, &envelope.Term, &envelope.Payload)
 	began := time.Now()
 	if rf.peers[message.To-1].Call("Raft."+message.Name, &envelope, &response) &&
-		(stall != "impatient" || time.Since(began) < 5*time.Millisecond) && response.Payload != "" {
+		(!on("impatient") || time.Since(began) < 5*time.Millisecond) && response.Payload != "" {
 		if message.Name == "RequestVote" {
 			rf.countVote(response)
 		}

@@ -1,0 +1,13 @@
+//go:build go1.21
+
+package raft
+
+import "raftplay/raft/external/protocol"
+
+// sendCaptured captures a loop variable that all iterations share, because of this file's Go version. Usually only the
+// last request in the map's order is sent, but that order varies, so every follower catches up.
+func (rf *Raft) sendCaptured(requests map[int]protocol.Message) {
+	for _, message := range requests {
+		go func() { rf.send(message) }()
+	}
+}
