@@ -97,7 +97,7 @@ func (s *search) skipMissing(r *run, part Part, what string) {
 	case r.hasFault():
 		s.skip(part, what, "a node failed during calibration")
 	case r.findStall() != nil || slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.severity == Violation }):
-		s.skip(part, what, "the simplest run has already failed")
+		s.skip(part, what, "a simple run has already failed")
 	default:
 		s.skip(part, what, "not implemented")
 	}
@@ -145,16 +145,18 @@ func (s *search) calibratePersistence() {
 		s.skip(PartPersistence, "Crashes", "the host failed")
 		return
 	}
-	r.checkLiveness(raft.None)
-	if !r.isActive() {
-		s.collectFindings(r)
-		s.skip(PartPersistence, "Crashes", "a simpler run has already failed")
+	if r.checkLiveness(raft.None); !r.isActive() {
+		s.skipMissing(r, PartPersistence, "Crashes")
 		return
 	}
 	features.Persistence = true
 	leader, lastIndex := r.currentLeader(r.all), r.oracle.lastAccepted
 	r.reboot(r.all.IDs()...)
-	keptTerm := slices.ContainsFunc(r.all.IDs(), func(id raft.NodeID) bool { return r.term(id) > 0 })
+	// A node may start in a term other than 0, and may begin an election as it starts.
+	initialTerm := func(reply *protocol.Reply) uint64 {
+		return termOf(reply) - min(termOf(reply), uint64(len(reply.Messages)), 1)
+	}
+	keptTerm := slices.ContainsFunc(r.all.IDs(), func(id raft.NodeID) bool { return initialTerm(r.replies[id]) > initialTerm(r.booted[id]) })
 	mayBeMissing := s.opts.Course != "" && !slices.ContainsFunc(r.all.IDs(), func(id raft.NodeID) bool { return r.replies[id].Stored })
 	// Nodes that do not persist their term can elect a second leader in the same term. That violation
 	// must not end the run, because the index of the next command shows whether the log survived.
@@ -168,6 +170,13 @@ func (s *search) calibratePersistence() {
 		s.skipMissing(r, PartPersistence, "Crashes and persistence")
 		features.Persistence = false
 	}
+}
+
+// showsSnapshot reports whether a node stores or sends a snapshot in s, or fails as it takes one.
+func showsSnapshot(s step) bool {
+	return s.after != nil && (s.Do == doSnapshot && s.after.Fault != nil || valueOf(s.after.State.Log).Snapshot.Index > 0 || s.Message.Type == "InstallSnapshot" ||
+		s.Do == doSnapshot && valueOf(valueOf(s.after.Inferred).Log).Snapshot.Index > valueOf(valueOf(s.before.Inferred).Log).Snapshot.Index ||
+		slices.ContainsFunc(s.after.Variables, func(v protocol.Variable) bool { return v.Name == protocol.StoredSnapshot }))
 }
 
 // calibrateSnapshots compacts the logs of two nodes, and sees whether the third gets a snapshot.
@@ -188,8 +197,7 @@ func (s *search) calibrateSnapshots() {
 	r.checkLiveness(n3)
 	r.propose(r.currentLeader(r.all), calibrationCommands)
 	if !r.checkLiveness(n3) {
-		s.collectFindings(r)
-		s.skip(PartSnapshots, "Snapshots", "a simpler run has already failed")
+		s.skipMissing(r, PartSnapshots, "Snapshots")
 		return
 	}
 	features.Snapshots = true
@@ -213,8 +221,11 @@ func (s *search) calibrateSnapshots() {
 		s.skipMissing(r, PartSnapshots, "Snapshots")
 		features.Snapshots = false
 	case !caughtUp:
-		s.collectFindings(r)
-		s.skip(PartSnapshots, "Other uses of snapshots", "the simplest one has already failed")
+		if s.collectFindings(r); slices.ContainsFunc(r.steps, showsSnapshot) {
+			s.skip(PartSnapshots, "Other uses of snapshots", "the simplest one has already failed")
+		} else {
+			s.skip(PartSnapshots, "Snapshots", "no node showed a sign of compacting its log, so they seem not to be implemented")
+		}
 		features.Snapshots = false
 	default:
 		r.reboot(n3)

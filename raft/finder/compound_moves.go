@@ -165,14 +165,14 @@ func (r *run) resetLinks(hub raft.NodeID, peers []raft.NodeID) filter {
 func (r *run) isMajority(peers []raft.NodeID) bool { return 2*(len(peers)+1) > r.all.Len() }
 
 // sendEntries makes the followers store the leader's log, and stops before a heartbeat tells them what has
-// been committed.
+// been committed, or after an exchange that does not end.
 func (r *run) sendEntries(leader raft.NodeID, followers ...raft.NodeID) {
 	followers = r.withAllies(leader, followers)
 	for round, isRejected := 0, true; round < 10 && isRejected && r.isLeader(leader); round++ {
 		linked, start := r.resetLinks(leader, followers), len(r.steps)
 		r.fireTimer(leader)
 		r.deliverUntil(linked, maxDeliveries, nil)
-		isRejected = slices.ContainsFunc(r.steps[start:], func(s step) bool {
+		isRejected = len(r.steps)-start < maxDeliveries && slices.ContainsFunc(r.steps[start:], func(s step) bool {
 			ok := view(s.message.Message).OK
 			return ok != nil && !*ok
 		})

@@ -12,7 +12,7 @@ import (
 // step.
 func (r *run) describeSteps(p *problem) (described []Step) {
 	steps := r.stepsBefore(p)
-	normalized := newHistory(steps, r.all).steps
+	normalized := newHistory(r.steps[:p.step], r.all).steps
 	for i := 0; i < len(steps); i++ {
 		first := &steps[i]
 		for first.isPlainProposal() && i+1 < len(steps) && steps[i+1].isPlainProposal() && steps[i+1].Node == first.Node {
@@ -27,7 +27,7 @@ func (r *run) describeSteps(p *problem) (described []Step) {
 			Node: s.node, Request: s.request, Before: first.before, After: s.after, Message: s.message.id, Received: s.message.Message})
 	}
 	if p.isLiveness() {
-		described = r.describeStall(p, described)
+		described = r.describeStall(p, described, normalized)
 	}
 	var campaigners raft.NodeSet
 	for _, id := range r.all.IDs() {

@@ -112,6 +112,7 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 		return nil, err
 	}
 	defer s.close(s.impl)
+	s.defersStalls = true
 	if err := s.calibrate(); err != nil {
 		return nil, err
 	}
@@ -120,9 +121,16 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 		s.result.NotChecked = []Omission{{AllParts, "The schedules", endedEarly}}
 	}
 	s.retrySaved()
-	if s.result.Features.Elections {
+	features := s.result.Features
+	if features.Elections {
 		s.runTargeted()
 		s.runPauses()
+	}
+	s.defersStalls = false
+	for _, examine := range s.deferred {
+		examine()
+	}
+	if s.result.Features = features; features.Elections {
 		s.runVariations()
 		s.runRandom()
 		s.checkModel()
@@ -170,6 +178,9 @@ type search struct {
 
 	examined     map[string]bool // examined holds the signatures of the problems that have been shrunk.
 	shrunk       map[Kind]int    // shrunk counts those problems.
+	stalls       []*problem      // stalls holds one example of each stall that has occurred, unless it failed to recur.
+	defersStalls bool            // defersStalls makes stalls wait in deferred, because examining one costs as much as all targeted schedules.
+	deferred     []func()
 	hostFailures int
 	effects      map[effect]int // effects counts the steps of the targeted schedules by their effect.
 	evidence     []*evidence    // evidence has one element for each rule that has an applicable targeted schedule.
@@ -354,9 +365,6 @@ func (s *search) runTargeted() {
 		}
 	}
 	s.report(Progress{Phase: Targeted, Fraction: 1, Detail: fmt.Sprintf("%d of %d", played, len(schedules))})
-	if played < len(schedules) {
-		s.skip(AllParts, fmt.Sprintf("%d of %d targeted schedules", len(schedules)-played, len(schedules)), endedEarly)
-	}
 }
 
 // playTargeted plays a schedule that was written to expose one bug, and continues it in several ways.

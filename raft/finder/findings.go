@@ -38,6 +38,14 @@ func (s *search) collectFindings(r *run) bool {
 	s.recordFailure(r.err)
 	for i := range r.oracle.problems {
 		p := &r.oracle.problems[i]
+		isSame := func(q *problem) bool { return p.isStall() && p.kind == q.kind && p.stall.cause == q.stall.cause }
+		if p.isStall() {
+			if s.stalls = append(slices.DeleteFunc(s.stalls, isSame), p); s.defersStalls {
+				features := s.result.Features // Calibration may go on to turn off a part that the run uses.
+				s.deferred = append(s.deferred, func() { s.result.Features = features; s.collectFindings(r) })
+				continue
+			}
+		}
 		d := diagnose(r.stepsBefore(p), r.all, p)
 		id := s.identify(r, p, d)
 		signature := fmt.Sprint(p.kind, " ", p.severity, " ", id)
@@ -57,6 +65,7 @@ func (s *search) collectFindings(r *run) bool {
 				f = nil
 			}
 		} else if s.ctx.Err() == nil && p.isLiveness() {
+			s.stalls = slices.DeleteFunc(s.stalls, isSame)
 			s.skip(NoPart, "A run that stalled or was slow", "it did not recur in other orders of messages and timers")
 		} else if s.ctx.Err() == nil {
 			addText(&s.result.Nondeterminism, "a run showed a problem that did not recur on fresh nodes, so it is not reported")

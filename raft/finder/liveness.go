@@ -27,6 +27,8 @@ const (
 	stuckSteps  = 3_000
 	stuckRounds = 20
 	silenceMs   = 600_000
+	// repeatImpatience divides the wait for a cluster that repeats one failing exchange. The replay of a finding waits in full.
+	repeatImpatience = 4
 
 	// loopDepth is the length at which a chain of messages that makes no progress counts as a loop.
 	loopDepth = 6
@@ -50,6 +52,7 @@ type livenessCheck struct {
 
 	now, electedAt, proposedAt, sentAt int64
 	rounds                             int
+	isCutShort                         bool // isCutShort is true if the check has recognized a stall before its full wait.
 	proposedTerm                       uint64
 	firstIndex, termIndex              uint64 // These are the indexes of the first command of the check and of proposedTerm.
 
@@ -74,11 +77,12 @@ type milestone struct {
 // or until there is a leader if replication is not implemented. It reports whether that happened,
 // and records a problem if not. It replaces r with a run in another order if only that one recovers.
 func (r *run) checkLiveness(absent raft.NodeID) bool {
+	r.endsEarly, r.knownStalls = r.search.isCalibrated, r.search.stalls
 	other := r.clone()
 	if r.heal(Move{Node: absent}) {
 		return true
 	}
-	if p := r.findStall(); p == nil || slices.ContainsFunc(r.search.result.Findings, func(f Finding) bool { return f.Kind == p.kind }) {
+	if p := r.findStall(); p == nil || slices.ContainsFunc(r.knownStalls, func(q *problem) bool { return q.kind == p.kind }) {
 		return false // A second attempt would rarely be worth its cost, and [search.recurs] guards every finding.
 	}
 	if other.impatience = 4; !other.heal(Move{Node: absent, Amount: fineOrder}) {
@@ -91,7 +95,7 @@ func (r *run) checkLiveness(absent raft.NodeID) bool {
 
 // findStall returns the problem of a liveness check in which the cluster did not recover, or nil.
 func (r *run) findStall() *problem {
-	if n := len(r.oracle.problems); n > 0 && r.oracle.problems[n-1].isLiveness() && r.oracle.problems[n-1].kind != SlowProgress {
+	if n := len(r.oracle.problems); n > 0 && r.oracle.problems[n-1].isStall() {
 		return &r.oracle.problems[n-1]
 	}
 	return nil
@@ -122,6 +126,7 @@ func (r *run) heal(move Move) bool {
 			c.checkSpeed()
 			return r.isActive()
 		}
+		c.isCutShort = r.endsEarly && c.rounds%8 == 0 && c.recognizesStall()
 	}
 	r.tick(protocol.ProbeMs, ids...) // The replies say where the goroutines wait.
 	if r.isActive() && r.mustProgress(c.connected) {
@@ -133,8 +138,25 @@ func (r *run) heal(move Move) bool {
 // slowness returns the factor by which the nodes' timeouts stretch the durations of the check.
 func (s *search) slowness() int64 { return max(1, s.firstElectionMs/2000) }
 
-func (c *livenessCheck) isStuck() bool {
-	s, divisor := c.search, int64(max(1, c.impatience))
+func (c *livenessCheck) isStuck() bool { return c.isCutShort || c.hasWaited(max(1, c.impatience)) }
+
+// recognizesStall reports whether the cluster repeats an exchange that cannot succeed, or is in a stall that the search has
+// already seen. It may use the views of messages, because a finding must also survive the full wait.
+func (c *livenessCheck) recognizesStall() bool {
+	if !c.hasWaited(shrinkImpatience) {
+		return false
+	}
+	if len(c.knownStalls) > 0 {
+		c.tick(protocol.ProbeMs, c.connected.IDs()...)
+	}
+	e := c.explainStall()
+	isKnown := slices.ContainsFunc(c.knownStalls, func(p *problem) bool { return p.stall.cause == e.cause })
+	return isKnown && e.cause != "" || (isKnown || e.isFutile) && c.hasWaited(repeatImpatience)
+}
+
+// hasWaited reports whether the cluster has made no progress for the usual wait divided by impatience.
+func (c *livenessCheck) hasWaited(impatience int) bool {
+	s, divisor := c.search, int64(impatience)
 	idle, patience, rounds := c.now-c.progressAt, max(stuckMs*s.slowness(), 4*s.opts.CommitLimit.Milliseconds())/divisor, stuckRounds
 	if len(c.milestones) == 0 { // The messages may have no views, so allow for a leader that repairs one entry per heartbeat.
 		rounds += 3 * c.earlierCommands
@@ -275,6 +297,7 @@ func (s *search) recurs(schedule Schedule, p *problem) bool {
 				r = other
 			}
 		}
+		r.endsEarly = true
 		r.heal(last)
 		s.recordFailure(r.err)
 		if !r.oracle.ended && !slices.ContainsFunc(r.oracle.problems, func(q problem) bool { return q.isLiveness() && rank(q.severity) >= rank(p.severity) }) {

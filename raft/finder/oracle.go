@@ -25,6 +25,7 @@ type problem struct {
 }
 
 func (p *problem) isLiveness() bool { return p.livenessMove.Do == doHeal }
+func (p *problem) isStall() bool    { return p.stall != nil && p.kind != SlowProgress }
 
 // oracle decides whether the externally visible behavior of a run is correct.
 type oracle struct {

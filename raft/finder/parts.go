@@ -50,10 +50,14 @@ func (s *search) skip(part Part, what, reason string) {
 
 var capabilityOfPart = map[Part]protocol.Capability{PartReads: protocol.CanRead, PartMembership: protocol.CanReconfigure, PartTransfer: protocol.CanTransfer}
 
-// skipMissingParts lists each required part for which no schedule has reached its situation, unless it is
-// already listed. A part therefore never counts as checked merely because nothing was said about it.
+// skipMissingParts lists each part that is required or belongs to the course and for which no schedule has reached its situation,
+// unless it is already listed. A part therefore never counts as checked merely because nothing was said about it.
 func (s *search) skipMissingParts() {
-	for _, p := range s.opts.Required {
+	probed := map[Course][]Part{TinyKV: {PartMembership, PartTransfer}}[s.opts.Course] // The host declares these only if an attempt works.
+	for _, p := range slices.Concat(s.opts.Required, probed) {
+		if slices.Contains(probed, p) && !s.impl.Can(capabilityOfPart[p]) {
+			s.skip(p, "The schedules for "+string(p), "the simplest attempt did not work, so it may not be implemented")
+		}
 		if slices.ContainsFunc(s.evidence, func(e *evidence) bool { return e.isReached && e.needs.mostAdvanced() == p }) ||
 			slices.ContainsFunc(s.result.NotChecked, func(o Omission) bool { return o.Affects(p) }) {
 			continue

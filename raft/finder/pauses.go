@@ -114,7 +114,7 @@ func (s *search) runPauses() {
 			for point := uint64(1); point <= protocol.WritePoints; point++ {
 				if !s.hasBudget() {
 					if round == 0 {
-						e.doubt = cmp.Or(e.doubt, "the budget for its schedules ran out")
+						e.doubt = cmp.Or(e.doubt, endedEarly)
 					}
 					return
 				}
@@ -156,6 +156,7 @@ func (s *search) pauseAt(a activity, point uint64) *run {
 	if r == nil {
 		return nil
 	}
+	r.ignoresTimeBudget = true // An unfinished run would look as if the activity had no more points.
 	a.prepare(r)
 	r.probe(n1)
 	if a.begin(r); len(r.replies[n1].Paused) == 0 || !r.isActive() {

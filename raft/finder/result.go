@@ -20,7 +20,7 @@ type Result struct {
 	// describes the cases in which it answered the same inputs differently. Neither is a Raft bug.
 	HostFailures   []string
 	Nondeterminism []string
-	Abandoned      bool // Abandoned is true if the search stopped early because of too many host failures.
+	Abandoned      bool // Abandoned is true if host failures or nondeterminism stopped the search or kept it from checking a rule.
 
 	// Sample is a reply of a leader that has committed commands. It shows which variables the host reads.
 	Sample *protocol.Reply

@@ -123,6 +123,8 @@ type run struct {
 	hasAllies   bool
 
 	impatience        int  // impatience, if not zero, divides the time after which a liveness check gives up.
+	endsEarly         bool // endsEarly lets a liveness check give up as soon as it recognizes a stall, such as one of knownStalls.
+	knownStalls       []*problem
 	ignoresTimeBudget bool // ignoresTimeBudget lets the run finish after the time budget is spent.
 	keepDelayed       bool // keepDelayed makes compound moves leave old messages in flight instead of dropping them.
 	// snapshotIntervals makes a node take a snapshot as soon as it has applied that many entries since

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// shrinkSteps is the number of simulator actions that shrinking one problem may take.
+	// shrinkSteps is the number of simulator actions that shrinking one problem may take. A stall gets a third of that.
 	shrinkSteps = 30_000
 	// maxStepsWithoutImprovement is the number of simulator actions after which shrinking stops if none
 	// of them has led to a shorter run. That leaves the budget to the search when a long run cannot be
@@ -59,7 +59,8 @@ func (k *shrinker) report(fraction float64) {
 // try replays the moves, and keeps them if they show the problem in fewer steps.
 func (k *shrinker) try(moves []Move, substitute bool) bool {
 	spent := k.search.result.Steps - k.start
-	if spent >= shrinkSteps || k.search.result.Steps-k.improved >= maxStepsWithoutImprovement || k.search.isOverdue() || slices.Equal(moves, k.best.Moves) {
+	if spent >= shrinkSteps || k.problem.isStall() && spent >= shrinkSteps/3 ||
+		k.search.result.Steps-k.improved >= maxStepsWithoutImprovement || k.search.isOverdue() || slices.Equal(moves, k.best.Moves) {
 		return false
 	}
 	k.report(float64(spent) / shrinkSteps)

@@ -27,16 +27,14 @@ type stall struct {
 	cycle     []int  // cycle holds the numbers of the steps that show the exchange that repeats.
 	summary   string // summary says how the check went on after those steps.
 	lagging   raft.NodeSet
+	isFutile  bool // isFutile is true if a step of the cycle should have made progress.
 	// election is the number of the step in which the final leader won, if that was early in the check, and otherwise 0.
 	election int
 }
 
-// reportStall records the problem of a cluster that is stuck or flooded.
-func (c *livenessCheck) reportStall() {
-	wait := fmt.Sprintf("in %d rounds of timeouts", c.rounds)
-	if c.search.canTick {
-		wait = fmt.Sprintf("within %d s", c.now/1000)
-	}
+func (c *livenessCheck) explainStall() *stall {
+	defer func(steps []step) { c.steps = steps }(c.steps)
+	c.steps = newHistory(c.steps, c.all).steps // The explanation numbers entries from 1.
 	e := &stall{lagging: c.laggingNodes(c.connected, c.move.ID)}
 	if leader := c.currentLeader(c.connected); leader != raft.None {
 		if won := c.oracle.leaders[c.term(leader)].step; won >= c.move.ID && won < (c.move.ID+len(c.steps))/2 {
@@ -44,7 +42,17 @@ func (c *livenessCheck) reportStall() {
 		}
 	}
 	c.findCycle(e)
-	e.diagnosis = cmp.Or(c.blameWait(), c.blameCycle(e), c.blameCommit(e))
+	repeated := c.blameCycle(e)
+	e.diagnosis, e.isFutile = cmp.Or(c.blameWait(), repeated, c.blameCommit(e)), repeated.cause != ""
+	return e
+}
+
+// reportStall records the problem of a cluster that is stuck or flooded.
+func (c *livenessCheck) reportStall() {
+	e, wait := c.explainStall(), fmt.Sprintf("in %d rounds of timeouts", c.rounds)
+	if c.search.canTick {
+		wait = fmt.Sprintf("within %d s", c.now/1000)
+	}
 	hasLed := slices.ContainsFunc(c.steps[c.move.ID-1:], func(s step) bool { return s.after != nil && isLeader(s.after) })
 	unobserved := c.connected
 	for _, s := range c.steps[(c.progressStep+len(c.steps))/2:] {
@@ -262,19 +270,20 @@ func (c *livenessCheck) blameCommit(e *stall) diagnosis {
 
 // explainSlowRepair returns an explanation if a follower spent most of a slow check rejecting requests, and otherwise nil.
 func (c *livenessCheck) explainSlowRepair() *stall {
+	steps := newHistory(c.steps, c.all).steps
 	for _, id := range c.connected.IDs() {
 		var rejections []*step
-		for i := c.move.ID - 1; i < len(c.steps); i++ {
-			if s := &c.steps[i]; s.node == id && s.isMismatch() {
+		for i := c.move.ID - 1; i < len(steps); i++ {
+			if s := &steps[i]; s.node == id && s.isMismatch() {
 				rejections = append(rejections, s)
 			}
 		}
-		if n := len(rejections); n >= stuckRounds && 2*(rejections[n-1].ID-rejections[0].ID) > len(c.steps)-c.move.ID {
+		if n := len(rejections); n >= stuckRounds && 2*(rejections[n-1].ID-rejections[0].ID) > len(steps)-c.move.ID {
 			s, prev := rejections[0], func(i int) uint64 { return *rejections[i].message.View.PrevLogIndex }
 			e := &stall{cycle: []int{s.ID, rejections[1].ID}, summary: fmt.Sprintf("%s rejects %d requests in all before its log is repaired.", id, n)}
 			isReply := func(t step) bool { return t.Do == doDeliver && t.Message.Origin == s.ID && t.node == s.Message.From }
-			if i := slices.IndexFunc(c.steps[s.ID:], isReply); i >= 0 {
-				e.diagnosis = blameCause(&c.steps[s.ID+i], LogBacktracking,
+			if i := slices.IndexFunc(steps[s.ID:], isReply); i >= 0 {
+				e.diagnosis = blameCause(&steps[s.ID+i], LogBacktracking,
 					"needed %d rejections to back up from prevLogIndex %d to %d, so its log backtracking is too slow.",
 					n, prev(0), prev(n-1))
 			}
@@ -285,7 +294,7 @@ func (c *livenessCheck) explainSlowRepair() *stall {
 }
 
 // describeStall appends the steps of the failed liveness check p: its start, the faulty step, the exchange that repeats and its end.
-func (r *run) describeStall(p *problem, described []Step) []Step {
+func (r *run) describeStall(p *problem, described []Step, normalized []step) []Step {
 	add := func(s Step, action int) {
 		s.Number, s.Action, s.Event = len(described)+1, action, r.steps[action-1].event
 		described = append(described, s)
@@ -305,8 +314,8 @@ func (r *run) describeStall(p *problem, described []Step) []Step {
 			if described[len(described)-1].Node == raft.None || len(p.stall.cycle) > 0 && id == p.stall.cycle[0] {
 				prefix = "Later, "
 			}
-			add(Step{Text: prefix + describeStep(s), Node: s.node, Request: s.request, Before: s.before, After: s.after,
-				Message: s.message.id, Received: s.message.Message, Repeats: slices.Contains(p.stall.cycle, id)}, id)
+			add(Step{Text: prefix + describeStep(&normalized[id-1]) + describePauses(s), Private: describePauses(s), Node: s.node, Request: s.request,
+				Before: s.before, After: s.after, Message: s.message.id, Received: s.message.Message, Repeats: slices.Contains(p.stall.cycle, id)}, id)
 		}
 	}
 	add(Step{Text: p.stall.summary}, p.step)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftplay/raft"
 )
@@ -89,7 +90,7 @@ func (s *search) conclude(t targetedSchedule, r *run) bool {
 	}
 	switch e := s.evidenceFor(t); {
 	case r.err != nil && s.ctx.Err() == nil:
-		e.doubt = cmp.Or(e.doubt, "the host failed")
+		e.doubt, s.result.Abandoned = cmp.Or(e.doubt, "the host failed"), true
 	case t.name == repairsQuickly && len(r.oracle.problems) > 0, slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.kind != SlowProgress }):
 		e.doubt = cmp.Or(e.doubt, "one of its schedules showed a problem, possibly because of another bug")
 	case r.isInterrupted():
@@ -99,6 +100,10 @@ func (s *search) conclude(t targetedSchedule, r *run) bool {
 }
 
 const endedEarly = "the check ended early"
+
+// likelyRules gives the rule that a broader cause breaks, provided that one of the rule's own schedules showed a problem.
+var likelyRules = map[Cause]string{SnapshotIndexing: coveredEntries, SendsSnapshot: sendsSnapshots, LogBacktracking: repairsLog,
+	PersistsSnapshot: keepsSnapshot, AppliesInOrder: ordersSnapshots}
 
 // mayBreak reports whether f may be the result of breaking the rule of e, although its cause names another rule or none.
 func (s *search) mayBreak(f *Finding, e *evidence) bool {
@@ -126,7 +131,7 @@ var partOfMove = map[string]partSet{doPropose: replication, doHeal: replication,
 
 // judgeRules lists each rule as passed or as not checked, unless a finding shows that it is broken.
 func (s *search) judgeRules() {
-	findings := s.result.Findings
+	findings, unfinished := s.result.Findings, []string{}
 	for _, f := range findings { // These passed during calibration, but a later run may have contradicted them.
 		s.result.Passed = slices.DeleteFunc(s.result.Passed, func(name string) bool {
 			return name == electsLeader && f.Kind == NoLeader || name == commitsCommand && f.Kind == NoCommit
@@ -135,7 +140,9 @@ func (s *search) judgeRules() {
 	for _, e := range s.evidence {
 		switch {
 		case slices.ContainsFunc(findings, func(f Finding) bool { return ruleBrokenBy(f.Cause) == e.name }):
-		case e.doubt == endedEarly: // runTargeted counts these schedules in one line.
+		case e.doubt != "" && e.doubt != endedEarly && slices.ContainsFunc(findings, func(f Finding) bool { return likelyRules[f.Cause] == e.name }):
+		case e.doubt == endedEarly:
+			unfinished = append(unfinished, e.name)
 		case e.doubt != "":
 			s.skip(e.needs.mostAdvanced(), e.name, e.doubt)
 		case slices.ContainsFunc(findings, func(f Finding) bool { return s.mayBreak(&f, e) }):
@@ -145,6 +152,10 @@ func (s *search) judgeRules() {
 		default:
 			s.result.Passed = append(s.result.Passed, e.name)
 		}
+	}
+	if len(unfinished) > 0 {
+		reason := map[bool]string{true: "the budget ran out", false: endedEarly}[s.ctx.Err() == nil && s.hostFailures < maxHostFailures]
+		s.skip(AllParts, "Rules with schedules left to play: "+strings.Join(unfinished, "; "), reason)
 	}
 }
 
