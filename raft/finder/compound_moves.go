@@ -207,10 +207,10 @@ func (r *run) electAndCommit(count int, leader raft.NodeID, followers ...raft.No
 }
 
 // letApply lets the nodes apply committed entries, if they do not do so at once. A little time passes, and a
-// leader that advances its commit index only at a heartbeat sends one, which is lost.
+// leader that advances its commit index only at a heartbeat, or is too busy to report its role, sends one, which is lost.
 func (r *run) letApply(ids ...raft.NodeID) {
 	for _, id := range ids {
-		if r.search.commitsLate && r.isLeader(id) && r.oracle.nodes[id].applied < r.oracle.lastAccepted {
+		if (r.search.commitsLate || r.replies[id].State.Role == "") && r.isLeader(id) && r.oracle.nodes[id].applied < r.oracle.lastAccepted {
 			r.dropSentDuring(func() { r.fireTimer(id) })
 		}
 		if r.search.appliesLate {

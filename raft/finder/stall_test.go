@@ -329,6 +329,27 @@ func TestANodeThatDoesNotReportItsRoleIsNotAccusedOfLosingElections(t *testing.T
 	}
 }
 
+func TestALeaderThatIsTooBusyToReportItsRoleGetsTimeToCommit(t *testing.T) {
+	s := newCalibrated(t, func() (protocol.Node, error) {
+		var late []protocol.Applied
+		return externaltest.New(intercepted(func(_ int, request *protocol.Request, reply *protocol.Reply) {
+			if request.Op == protocol.Receive && isLeader(reply) && len(reply.Applied) > 0 {
+				late, reply.Applied, reply.State, reply.Inferred = reply.Applied, nil, protocol.State{}, nil
+			} else if request.Op != protocol.Receive {
+				late, reply.Applied = nil, append(late, reply.Applied...)
+			}
+		})), nil
+	})
+	r := s.start(3, 1)
+	r.elect(n1, n2)
+	r.sendEntries(n1, n2)
+	r.propose(n1, 1)
+	r.exchange(n1, n2)
+	if r.letApply(n1); r.oracle.nodes[n1].applied != 1 {
+		t.Errorf("N-1 applied index %d, want 1", r.oracle.nodes[n1].applied)
+	}
+}
+
 func TestUnusualTimeoutsAreNotStalls(t *testing.T) {
 	for _, timeouts := range [][2]int64{{10, 2}, {150, 100}, {30_000, 1000}, {120_000, 30_000}} {
 		node := labNode()
