@@ -739,6 +739,15 @@ func TestAnRPCThatCarriesAnAnswerKeepsItsOwnName(t *testing.T) {
 	}
 }
 
+func TestEntriesMayBeSentAsSeparateSlicesOfTermsAndCommands(t *testing.T) {
+	args := struct {
+		Logs  []any
+		Terms []int
+	}{[]any{"cmd:x"}, []int{3}}
+	n := start(t, 1, newGlue(func(r *toy) { r.notify("AppendEntries", &args) }))
+	wantJSON(t, n.propose().Messages[0].View.Entries, `[{"term":3,"command":"x"}]`)
+}
+
 func TestVariablesShowRolesDurationsAndTimes(t *testing.T) {
 	glue := newGlue(func(r *toy) {
 		r.state++

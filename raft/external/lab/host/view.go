@@ -22,6 +22,8 @@ var (
 	preVote       = newPattern(`(is)?prevote`, isBool)
 	snapshotData  = newPattern(`.*`, func(t reflect.Type) bool { return t == reflect.TypeFor[[]byte]() })
 	entrySlice    = newPattern(`.*`, isEntrySlice)
+	termSlice     = newPattern(`.*terms?`, func(t reflect.Type) bool { return t.Kind() == reflect.Slice && isInteger(t.Elem()) })
+	commandSlice  = newPattern(`.*`, func(t reflect.Type) bool { return t == reflect.TypeFor[[]any]() })
 )
 
 // answerName matches the name of a one-way RPC that carries the answer to another RPC.
@@ -60,6 +62,13 @@ func viewCall(method string, args reflect.Value) *protocol.View {
 		view.PrevLogIndex, view.PrevLogTerm = optionalUint(prevLogIndex.in(args)), optionalUint(prevLogTerm.in(args))
 		view.LeaderCommit = optionalUint(leaderCommit.in(args))
 		view.Entries = readEntries(entrySlice.in(args))
+		// Some solutions send the terms and the commands in separate slices.
+		if terms, commands := termSlice.in(args), commandSlice.in(args); view.Entries == nil && terms.IsValid() && commands.IsValid() {
+			for i := range min(terms.Len(), commands.Len()) {
+				term, _ := toUint(terms.Index(i))
+				view.Entries = append(view.Entries, protocol.Entry{Term: term, Command: commandText(commands.Index(i))})
+			}
+		}
 	}
 	return view
 }
