@@ -206,6 +206,14 @@ func progressOf(reply *protocol.Reply, follower raft.NodeID) (protocol.Progress,
 	return protocol.Progress{}, false
 }
 
+// ifObserved returns d, or no diagnosis if the node did not report its role and term before the step that d blames.
+func (h *history) ifObserved(d diagnosis) diagnosis {
+	if d.step > 0 && valueOf(h.steps[d.step-1].before).State.Role == "" {
+		return diagnosis{}
+	}
+	return d
+}
+
 // hasWon reports whether the node became the leader of a term in s.
 func (s *step) hasWon() bool {
 	return isLeader(s.after) && (!isLeader(s.before) || termOf(s.before) != termOf(s.after))
@@ -226,7 +234,7 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 	last := &h.steps[len(steps)-1]
 	switch p.kind {
 	case TwoLeaders, DoubleVote:
-		return h.findElectionMistake(termOf(last.after))
+		return h.ifObserved(h.findElectionMistake(termOf(last.after)))
 	case TermDecreased:
 		if last.Do == doRestart {
 			return blame(last, raft.RulePersistsTerm, "was in term %d before the crash, but restarted in term %d.", termOf(last.before), termOf(last.after))
@@ -241,7 +249,7 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 	case Panic:
 		return h.tracePanic(last)
 	case DivergentApply, LostCommit, WrongIndex, NotLinearizable, NoCommit:
-		return h.findSafetyMistake()
+		return h.ifObserved(h.findSafetyMistake())
 	case Deadlock, BusyLoop:
 		if !p.isLiveness() {
 			return diagnosis{step: p.step}

@@ -350,6 +350,17 @@ func TestALeaderThatIsTooBusyToReportItsRoleGetsTimeToCommit(t *testing.T) {
 	}
 }
 
+func TestAStepIsNotBlamedIfTheStateBeforeItIsUnknown(t *testing.T) {
+	r := newCalibrated(t, externaltest.Factory(labNode("votesOncePerTerm"))).start(3, 1)
+	targetedSchedules[0].play(r)
+	p := &r.oracle.problems[0]
+	d := diagnose(r.stepsBefore(p), r.all, p)
+	r.steps[d.step-1].before = &protocol.Reply{}
+	if d = diagnose(r.stepsBefore(p), r.all, p); d.step > 0 {
+		t.Error(narrate(r, d))
+	}
+}
+
 func TestUnusualTimeoutsAreNotStalls(t *testing.T) {
 	for _, timeouts := range [][2]int64{{10, 2}, {150, 100}, {30_000, 1000}, {120_000, 30_000}} {
 		node := labNode()
