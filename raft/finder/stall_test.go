@@ -323,7 +323,8 @@ func TestANodeThatDoesNotReportItsRoleIsNotAccusedOfLosingElections(t *testing.T
 			})), nil
 		})
 		r := s.start(3, 1)
-		if r.heal(Move{}) != reportsOnce || !reportsOnce && (r.findStall().severity != Warning || !strings.Contains(r.findStall().title, "could not observe")) {
+		if r.heal(Move{}) != reportsOnce ||
+			!reportsOnce && (r.findStall().severity != Warning || !strings.Contains(r.findStall().title, "could not observe")) {
 			t.Errorf("reportsOnce=%t: got %+v", reportsOnce, r.oracle.problems)
 		}
 	}
