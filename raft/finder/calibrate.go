@@ -207,6 +207,9 @@ func (s *search) calibrateSnapshots() {
 	if caughtUp && r.oracle.nodes[n3].installed == 0 {
 		// A leader that retries a lost request may still hold the compacted entries in that request.
 		// Elect another leader, which has to send the snapshot.
+		if s.opts.Course == TinyKV && features.Persistence {
+			other.reboot(n1, n2) // A solution may keep compacted entries in memory until its next commit, or for good.
+		}
 		if other.isLeader(n1) {
 			other.elect(n2, n1)
 		} else {

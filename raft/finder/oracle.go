@@ -189,7 +189,11 @@ func (o *oracle) addFault(s *step) {
 		if p.kind = BusyLoop; s.after.ElapsedMs < unresponsiveMs {
 			p.severity = Warning
 		}
-		o.add(p, "%s runs a loop that never sleeps or waits.", s.node)
+		if len(p.fault.Stack) == 0 { // The loop may be the host's, which calls the node for as long as it has work.
+			o.add(p, "%s never becomes idle.", s.node)
+		} else {
+			o.add(p, "%s runs a loop that never sleeps or waits.", s.node)
+		}
 	}
 }
 

@@ -73,11 +73,16 @@ func TestTinyKV(t *testing.T) {
 			}
 		})
 	}
+	t.Run("does not blame the solution for the Ready loop", func(t *testing.T) {
+		if result := check(t, "keepsMessages", 100); len(result.Findings) == 0 || !strings.Contains(describe(result), "never becomes idle") {
+			t.Error(describe(result))
+		}
+	})
 	steps := 1_000
 	if *long {
 		steps = 20_000
 	}
-	for _, design := range []string{"", "ignoresApplied clockAsRandom", "only2A"} {
+	for _, design := range []string{"", "ignoresApplied clockAsRandom compactsLate alwaysReady", "only2A"} {
 		t.Run("finds nothing in "+design, func(t *testing.T) {
 			result := check(t, design, steps)
 			if f := result.Features; len(result.Findings) > 0 || !f.Replication || !f.Persistence || f.Snapshots == strings.Contains(design, "only2A") {

@@ -147,6 +147,8 @@ func (s *search) judgeRules() {
 			s.skip(e.needs.mostAdvanced(), e.name, e.doubt)
 		case slices.ContainsFunc(findings, func(f Finding) bool { return s.mayBreak(&f, e) }):
 			s.skip(e.needs.mostAdvanced(), e.name, "a finding may involve this rule")
+		case e.name == changesOnce && s.opts.Course == TinyKV:
+			s.skip(NoPart, e.name, "TinyKV's server may enforce this rule, so Raftplay never proposes a second change")
 		case !e.isReached:
 			s.skip(e.needs.mostAdvanced(), e.name, "no schedule reached its situation, because "+cmp.Or(e.missed, "a run ended early"))
 		default:

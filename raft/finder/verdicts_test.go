@@ -80,3 +80,10 @@ func TestRuleDoesNotPassIfAnotherBugEndsItsSchedules(t *testing.T) {
 		t.Error(s.result.Passed, describe(&s.result))
 	}
 }
+
+func TestRuleThatTheTinyKVHostEnforcesIsNotChecked(t *testing.T) {
+	s := &search{opts: Options{Course: TinyKV}, evidence: []*evidence{{name: changesOnce, isReached: true}}}
+	if s.judgeRules(); len(s.result.Passed) > 0 || len(s.result.NotChecked) != 1 {
+		t.Error(s.result.Passed, s.result.NotChecked)
+	}
+}

@@ -37,7 +37,7 @@ var topics = []struct {
 }{
 	{"timer", regexp.MustCompile(`time|tick|interval|elapsed|deadline`)},
 	{"configuration", regexp.MustCompile(`conf|voters|learners|members|transfer`)},
-	{"progress", regexp.MustCompile(`next|match|progress|prs`)},
+	{"progress", regexp.MustCompile(`next|match|progress|prs$`)},
 	{"snapshot", regexp.MustCompile(`snap|include|offset|base|first|compact`)},
 	{"commit", regexp.MustCompile(`commit|appl`)},
 	{"vote", regexp.MustCompile(`vote|ballot`)},
@@ -123,6 +123,9 @@ func explainStates(f *Finding, found *finder.Finding) {
 		changedFirst := map[bool]int{true: 0, false: 1}
 		slices.SortStableFunc(step.State, func(a, b Variable) int { return changedFirst[a.Changed] - changedFirst[b.Changed] })
 		step.Note = explainTable(s, step.State, isCause)
+		if slices.ContainsFunc(step.State, func(v Variable) bool { return strings.HasPrefix(v.After, "5+") }) {
+			step.Note = strings.TrimSpace(step.Note + " TinyKV starts at index 5 and term 5. This report counts from there, so its 2 is 5+2 in your code.")
+		}
 	}
 }
 

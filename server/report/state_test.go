@@ -104,3 +104,9 @@ func TestLongValuesAreAbbreviatedAroundTheirDifference(t *testing.T) {
 		}
 	}
 }
+
+func TestTinyKVTableExplainsItsNumbersAndHidesOtherProgressFields(t *testing.T) {
+	reply := newReply("r.Prs[2].Match=5+2", "r.Prs[2].Buffer.size=9")
+	assertReport(t, []finder.Step{{Node: 1, Request: &protocol.Request{Op: protocol.Propose}, Before: reply, After: reply}},
+		[]string{"r.Prs[2].Match 5+2", "starts at index 5"}, []string{"Buffer"})
+}

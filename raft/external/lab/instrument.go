@@ -33,11 +33,11 @@ var (
 )
 
 // generators maps each package of random numbers to the host's generator that replaces its global one.
-var generators = map[string]string{"math/rand": "Rand", "math/rand/v2": "RandV2"}
+var generators = map[string]string{"math/rand": "Rand", "math/rand/v2": "RandV2", "golang.org/x/exp/rand": "RandExp"}
 
-// generatorMethods are the functions of those packages that are also methods of their Rand types.
+// generatorMethods are the functions of those packages that are also methods of the host's generators.
 var generatorMethods = strings.Fields(`ExpFloat64 Float32 Float64 Int Int31 Int31n Int32 Int32N Int63 Int63n Int64
-	Int64N IntN Intn NormFloat64 Perm Read Shuffle Uint Uint32 Uint32N Uint64 Uint64N UintN`)
+	Int64N IntN Intn NormFloat64 Perm Read Shuffle Uint Uint32 Uint32N Uint64 Uint64N UintN NewSource Seed`)
 
 // editor collects changes to the text of one file. No change adds or removes a line, so positions in
 // panics and compile errors match the student's file.

@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"raftplay/raft/external/process"
+	"raftplay/raft/external/protocol"
 )
 
 // CompileError means that the student's code does not compile, even without Raftplay's changes.
@@ -42,7 +43,7 @@ const cacheLifetime = 24 * time.Hour
 
 // Build compiles the solution that [Detect] finds in dir, and returns the command that runs one node.
 // It returns a [*CompileError] if the solution does not compile. The go command may download the
-// modules that the solution requires, unless they are in its vendor directory.
+// modules that the solution requires, unless they are in its vendor directory. For TinyKV, Build also starts one node.
 func Build(ctx context.Context, dir string) (process.Command, error) {
 	layout, err := Detect(dir)
 	if err != nil {
@@ -61,7 +62,26 @@ func Build(ctx context.Context, dir string) (process.Command, error) {
 	if ctx.Err() != nil {
 		return process.Command{}, ctx.Err()
 	}
+	if err == nil && layout.TinyKV {
+		err = checkSetup(command)
+	}
 	return command, err
+}
+
+// checkSetup starts a node, and returns the host's advice if it cannot drive the solution. It leaves other failures to the first real start.
+func checkSetup(command process.Command) error {
+	node, err := process.Start(command)
+	if err != nil {
+		return err
+	}
+	defer node.Close()
+	_, err = node.Handle(&protocol.Request{Op: protocol.Start, Version: protocol.Version, ID: 1, Peers: []int{1, 2, 3}})
+	if failure := (*process.Error)(nil); errors.As(err, &failure) && len(failure.Debug) > 0 {
+		if _, advice, found := strings.Cut(failure.Debug[len(failure.Debug)-1], "lab host: "); found {
+			return errors.New("your code compiles, but is not ready for Raftplay: " + advice)
+		}
+	}
+	return nil
 }
 
 func checkToolchain(ctx context.Context) error {

@@ -1,7 +1,7 @@
 package lab
 
 import (
-	"errors"
+	"encoding/json"
 	"maps"
 	"os"
 	"path/filepath"
@@ -28,6 +28,50 @@ func TestTinyKVIsDetectedFromItsRootOrItsRaftDirectory(t *testing.T) {
 	}
 	if _, err := Detect(root); err == nil || !strings.Contains(err.Error(), "whole TinyKV repository") {
 		t.Errorf("without go.mod, the error is %v", err)
+	}
+}
+
+func instrumentTinyKV(t *testing.T, dir string) (*solution, tree) {
+	t.Helper()
+	layout, err := Detect(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := load(layout, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, err := s.copyFiles(true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s, files
+}
+
+// TestTinyKVProgramPassesVet covers the files that a build constraint hides from "go vet ./...".
+func TestTinyKVProgramPassesVet(t *testing.T) {
+	testenv.SkipIfShort(t)
+	s, files := instrumentTinyKV(t, labtest.TinyKV(t))
+	if err := s.addHost(files); err != nil {
+		t.Fatal(err)
+	}
+	texts := map[string]string{}
+	for name, data := range files {
+		texts[name] = string(data)
+	}
+	if output, err := runGo(t.Context(), filepath.Join(labtest.Write(t, texts), "src"), "vet", "-trimpath", "./"+addedDir); err != nil {
+		t.Errorf("%v:\n%s", err, output)
+	}
+}
+
+func TestExperimentalRandomNumbersComeFromTheHost(t *testing.T) {
+	dir := labtest.TinyKV(t)
+	source := "package raft\n\nimport \"golang.org/x/exp/rand\"\n\nvar generator = rand.New(rand.NewSource(1))\n"
+	if err := os.WriteFile(filepath.Join(dir, "src", "raft", "random.go"), []byte(source), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, files := instrumentTinyKV(t, dir); !strings.Contains(string(files["raft/random.go"]), ".RandExp.NewSource(1)") {
+		t.Errorf("got %s", files["raft/random.go"])
 	}
 }
 
@@ -95,11 +139,49 @@ func TestTinyKVNode(t *testing.T) {
 	proposal, heartbeat := protocol.Request{Op: protocol.Propose, Command: "a"}, protocol.Request{Op: protocol.HeartbeatTimeout}
 
 	t.Run("an unfinished RawNode gets a clear message", func(t *testing.T) {
-		for _, switches := range []string{"noRawNode", "noReady"} {
-			var failure *process.Error
-			if _, _, err := start(t, switches, 1); !errors.As(err, &failure) || !strings.Contains(strings.Join(failure.Debug, " "), "finish part 2AC") {
-				t.Errorf("with %s, the error is %#v", switches, err)
+		for switches, want := range map[string]string{"noRawNode": "finish part 2AC", "noReady": "finish part 2AC", "noVoters": "no voters"} {
+			t.Setenv(labtest.SwitchesVariable, switches)
+			if _, err := Build(t.Context(), dir); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "exit") {
+				t.Errorf("with %s, the error is %v", switches, err)
 			}
+		}
+	})
+	t.Run("the log starts where the server's does, if the solution allows it", func(t *testing.T) {
+		for switches, origin := range map[string]int{"": 5, "startsAtZero": 0} {
+			c := newCluster(t, switches)
+			reply := c.do(1, proposal)
+			var sent struct{ Message struct{ Term, Index int } }
+			if err := json.Unmarshal([]byte(reply.Messages[0].Payload), &sent); err != nil || sent.Message.Term != origin+1 || sent.Message.Index != origin+1 {
+				t.Errorf("with %q, the leader sent %+v, %v", switches, sent, err)
+			}
+			if v := reply.Messages[0].View; *v.Term != 1 || *v.PrevLogIndex != 1 || *reply.Accepted != (protocol.Position{Index: 2, Term: 1}) ||
+				!slices.Equal(c.applied[1], []protocol.Applied{{Index: 1}, {Index: 2, Command: "a"}}) {
+				t.Errorf("with %q, got %+v and applied %+v", switches, reply, c.applied[1])
+			}
+		}
+	})
+	t.Run("the storage survives a next index below the log", func(t *testing.T) {
+		for switches, term := range map[string]string{"backsUpBlindly": "6", "backsUpBlindly startsAtZero": "1"} {
+			c := newCluster(t, switches)
+			delete(c.nodes, 2)
+			delete(c.nodes, 3)
+			c.do(1, protocol.Request{Op: protocol.Start, Version: protocol.Version, ID: 1, Peers: []int{1, 2, 3}})
+			c.do(1, protocol.Request{Op: protocol.ElectionTimeout})
+			receive := func(fields string) *protocol.Reply {
+				return c.do(1, protocol.Request{Op: protocol.Receive, From: 2, Payload: `{"Message":{"From":2,"Term":` + term + "," + fields + "}}"})
+			}
+			receive(`"MsgType":3`) // This is a vote, and the other message is a rejection of entries.
+			for range 7 {
+				if reply := receive(`"MsgType":1,"Reject":true`); reply.Fault != nil || reply.State.Role != "leader" {
+					t.Fatalf("with %q, got %+v and the fault %+v", switches, reply.State, reply.Fault)
+				}
+			}
+		}
+	})
+	t.Run("entries do not create a new member", func(t *testing.T) {
+		c := newCluster(t, "")
+		if reply := c.do(4, protocol.Request{Op: protocol.Receive, From: 1, Payload: c.do(1, proposal).Messages[0].Payload}); len(reply.Messages) > 0 {
+			t.Errorf("got %+v", reply.Messages)
 		}
 	})
 	t.Run("only implemented parts are capabilities", func(t *testing.T) {
@@ -118,8 +200,21 @@ func TestTinyKVNode(t *testing.T) {
 		}
 	})
 	t.Run("an endless Ready loop is reported", func(t *testing.T) {
-		if _, reply, err := start(t, "alwaysReady", 1); err != nil || reply.Fault == nil || !strings.Contains(reply.Fault.Message, "HasReady") {
-			t.Errorf("got %+v, %v", reply, err)
+		if fault := newCluster(t, "keepsMessages").last[1].Fault; fault == nil || !strings.Contains(fault.Message, "HasReady") {
+			t.Errorf("got %+v", fault)
+		}
+		if fault := newCluster(t, "alwaysReady repeatsEntries").do(1, proposal).Fault; fault == nil || !strings.HasSuffix(fault.Message, "consecutive: 1 0 1") {
+			t.Errorf("got %+v", fault)
+		}
+	})
+	t.Run("a gap in the stored log is not the solution's panic", func(t *testing.T) {
+		if fault := newCluster(t, "skipsEntries").do(1, proposal).Fault; fault == nil || !strings.Contains(fault.Message, "gap after index 0") {
+			t.Errorf("got %+v", fault)
+		}
+	})
+	t.Run("an empty Ready is not a fault", func(t *testing.T) {
+		if reply := newCluster(t, "alwaysReady").do(1, proposal); reply.Fault != nil || reply.Accepted == nil {
+			t.Errorf("got %+v", reply)
 		}
 	})
 	t.Run("a dropped proposal is not accepted", func(t *testing.T) {
@@ -131,7 +226,7 @@ func TestTinyKVNode(t *testing.T) {
 		c := newCluster(t, "withholdsHardState")
 		c.do(1, proposal)
 		if reply := c.last[1]; *reply.State.CommitIndex != 2 || len(reply.State.Log.Entries) != 2 ||
-			!slices.Contains(reply.Variables, protocol.Variable{Name: "r.Prs[2].Match", Value: "2"}) {
+			!slices.Contains(reply.Variables, protocol.Variable{Name: "r.Prs[2].Match", Value: "5+2"}) {
 			t.Errorf("got %+v", reply)
 		}
 	})

@@ -199,6 +199,14 @@ func Seed(int64) {}
 // usually the time, and returns a source that draws from the node's seed.
 func NewSource(int64) randv1.Source { return source{} }
 
+// RandExp replaces the top-level functions of golang.org/x/exp/rand, whose seeds are unsigned.
+var RandExp = expSource{Rand}
+
+type expSource struct{ *randv1.Rand }
+
+func (expSource) Seed(uint64)                  {}
+func (s expSource) NewSource(uint64) expSource { return s }
+
 // source draws from the generator of the calling goroutine's node. It has no state of its own, so a
 // package-level generator carries nothing from one run to the next.
 type source struct{}

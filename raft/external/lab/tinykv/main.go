@@ -8,8 +8,8 @@
 // replaces the import paths that begin with "tinykv/".
 //
 // The program takes the place of the course's server, and must not use a RawNode in a way that the
-// server could not. The exceptions come from the course's Raft tests: the log starts at index 0
-// instead of 5, and a snapshot is available at once.
+// server could not. The exceptions come from the course's Raft tests: a snapshot is available at once,
+// the log can be compacted at any time, and an unfinished solution's log starts at index 0.
 package main
 
 import (
@@ -80,10 +80,10 @@ func (n *node) Close() error {
 }
 
 // capabilities tries each optional part on a node of its own, so that a missing part is not reported
-// as a bug. It returns an error if RawNode is unfinished.
+// as a bug. It also sets [origin]. It returns an error if RawNode is unfinished or has no voters.
 var capabilities = sync.OnceValues(func() (list []protocol.Capability, err error) {
-	try := func(test func(*peer) bool) (passed bool) {
-		runner, p := host.NewRunner(0), &peer{storage: newStorage(1, []int{1, 2, 3}), reply: &protocol.Reply{}}
+	try := func(test func(*peer) bool, others ...int) (passed bool) {
+		runner, p := host.NewRunner(0), &peer{storage: newStorage(1, append(others, 1)), reply: &protocol.Reply{}}
 		defer runner.Stop()
 		runner.Run(0, func() {
 			if err = p.boot(); err == nil {
@@ -94,33 +94,44 @@ var capabilities = sync.OnceValues(func() (list []protocol.Capability, err error
 	}
 	if try(func(p *peer) bool {
 		_ = p.raw.Campaign()
-		return p.raw.Raft.State != raft.StateFollower && (!p.raw.HasReady() || len(p.raw.Ready().Messages) == 0)
-	}) {
+		isSilent := !p.raw.HasReady() || len(p.raw.Ready().Messages) == 0
+		if isSilent && len(p.raw.Raft.Prs) == 0 {
+			err = errors.New("a new node has no voters in Raft.Prs; Raftplay passes them in the ConfState of Storage.InitialState, or else in Config.peers")
+		}
+		return isSilent && p.raw.Raft.State != raft.StateFollower
+	}, 2, 3) && err == nil {
 		err = errors.New("a candidate's messages do not appear in HasReady and Ready; " + needsRawNode)
 	}
 	if err != nil {
 		return nil, err
 	}
+	if origin = 5; !try(func(p *peer) bool {
+		_ = p.raw.Campaign()
+		p.propose(protocol.Entry{}, func() error { return p.raw.Propose([]byte("x")) })
+		return p.raw.Raft.Term == origin+1 && p.Applied > origin
+	}) {
+		origin = 0
+	}
 	list = []protocol.Capability{protocol.CanRestart, protocol.CanTick}
 	if try(func(p *peer) bool {
-		_ = p.raw.Step(pb.Message{MsgType: pb.MessageType_MsgHeartbeat, From: 2, To: 1, Term: 1})
-		_ = p.raw.Step(pb.Message{MsgType: pb.MessageType_MsgTimeoutNow, From: 2, To: 1, Term: 1})
-		return p.raw.Raft.Term > 1
-	}) {
+		_ = p.raw.Step(pb.Message{MsgType: pb.MessageType_MsgHeartbeat, From: 2, To: 1, Term: origin + 1})
+		_ = p.raw.Step(pb.Message{MsgType: pb.MessageType_MsgTimeoutNow, From: 2, To: 1, Term: origin + 1})
+		return p.raw.Raft.Term > origin+1
+	}, 2, 3) {
 		list = append(list, protocol.CanTransfer)
 	}
 	if !try(func(p *peer) bool {
-		metadata := &pb.SnapshotMetadata{Index: 2, Term: 1, ConfState: p.confState()}
-		_ = p.raw.Step(pb.Message{MsgType: pb.MessageType_MsgSnapshot, From: 2, To: 1, Term: 1, Snapshot: &pb.Snapshot{Metadata: metadata}})
+		metadata := &pb.SnapshotMetadata{Index: origin + 2, Term: origin + 1, ConfState: p.confState()}
+		_ = p.raw.Step(pb.Message{MsgType: pb.MessageType_MsgSnapshot, From: 2, To: 1, Term: origin + 1, Snapshot: &pb.Snapshot{Metadata: metadata}})
 		return p.raw.Ready().Snapshot.Metadata != nil
-	}) {
+	}, 2, 3) {
 		return list, nil // A new member needs a snapshot.
 	}
 	if try(func(p *peer) bool {
 		p.raw.ApplyConfChange(pb.ConfChange{ChangeType: pb.ConfChangeType_AddNode, NodeId: 4})
 		p.raw.ApplyConfChange(pb.ConfChange{ChangeType: pb.ConfChangeType_RemoveNode, NodeId: 3})
 		return p.raw.Raft.Prs[4] != nil && p.raw.Raft.Prs[3] == nil
-	}) {
+	}, 2, 3) {
 		list = append(list, protocol.CanReconfigure)
 	}
 	return append(list, protocol.CanSnapshot), nil

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"time"
 
@@ -42,6 +43,10 @@ type envelope struct {
 }
 
 func (p *peer) boot() (err error) {
+	if p.Applied < origin && len(p.Voters) > 0 {
+		p.Applied, p.hardState = origin, pb.HardState{Term: origin, Commit: origin}
+		_ = p.ApplySnapshot(pb.Snapshot{Metadata: &pb.SnapshotMetadata{Index: origin, Term: origin, ConfState: p.confState()}})
+	}
 	config := raft.Config{ID: uint64(p.id), ElectionTick: electionTicks, HeartbeatTick: heartbeatTicks, Storage: p.storage, Applied: p.Applied}
 	retry := config
 	p.bootApplied, p.reply.Applied = p.Applied, p.replay(0)
@@ -63,7 +68,7 @@ func (p *peer) boot() (err error) {
 func (p *peer) hasRaft() bool { return p.raw != nil && p.raw.Raft != nil }
 
 // isRunning reports whether the server would have this peer. It creates a new member when the first
-// message arrives, and destroys a member that has applied its own removal.
+// heartbeat or RequestVote arrives, and destroys a member that has applied its own removal.
 func (p *peer) isRunning() bool {
 	return len(p.Voters)+len(p.senders) > 0 && !slices.Contains(p.Removed, p.id)
 }
@@ -99,10 +104,10 @@ func (p *peer) handle(request *protocol.Request) error {
 			p.raw.TransferLeader(uint64(request.To))
 		}
 	case protocol.TakeSnapshot:
-		if s := request.Snapshot; s != nil && s.Index > p.Base.Index && s.Index <= p.Applied && p.isRunning() {
-			p.Base, p.Recent = *s, entriesAfter(p.Recent, s.Index)
+		if s := request.Snapshot; s != nil && s.Index > relative(p.Base.Index) && s.Index <= relative(p.Applied) && p.isRunning() {
+			p.Base, p.Recent = protocol.Snapshot{Index: origin + s.Index, Data: s.Data}, entriesAfter(p.Recent, origin+s.Index)
 			// The server compacts between Ready and Advance, and always keeps the last applied entry.
-			p.handleReady(s.Index - 1)
+			p.handleReady(p.raw.Ready(), p.Base.Index-1)
 		}
 	default:
 		return fmt.Errorf("TinyKV does not support %q", request.Op)
@@ -119,7 +124,9 @@ func (p *peer) receive(from int, e envelope) {
 		e.Epoch < p.Epoch && !slices.Contains(p.Voters, from) {
 		return
 	}
-	if !slices.Contains(p.senders, from) {
+	// The course's server also requires the heartbeat's Commit to be 0. A solution that sends another value must change that.
+	isInitial := e.Message.MsgType == pb.MessageType_MsgRequestVote || e.Message.MsgType == pb.MessageType_MsgHeartbeat
+	if (isInitial || p.isRunning()) && !slices.Contains(p.senders, from) {
 		p.senders = append(p.senders, from)
 	}
 	if p.isRunning() {
@@ -150,7 +157,7 @@ func (p *peer) propose(entry protocol.Entry, submit func() error) {
 	p.handleReadies()
 	for _, added := range p.logEntries() {
 		if e := describeEntry(&added); added.Index > before && e.Command == entry.Command && (e.Configuration == nil) == (entry.Configuration == nil) {
-			p.reply.Accepted = &protocol.Position{Index: added.Index, Term: added.Term}
+			p.reply.Accepted = &protocol.Position{Index: relative(added.Index), Term: relative(added.Term)}
 		}
 	}
 }
@@ -176,27 +183,43 @@ func (p *peer) reconfigure(target *protocol.Configuration) {
 	p.propose(protocol.Entry{Configuration: target}, func() error { return p.raw.ProposeConfChange(change) })
 }
 
+// handleReadies stops at a Ready that brings nothing new. The server takes only one Ready for each batch
+// of inputs, so it tolerates a HasReady that stays true.
 func (p *peer) handleReadies() {
+	var previous raft.Ready
 	for idle := 0; p.isRunning() && p.raw.HasReady(); idle++ {
-		if idle > maxReadies {
-			host.Fail(protocol.BusyLoop, fmt.Sprintf("HasReady is still true after %d calls of Ready and Advance", maxReadies))
-		}
-		applied := p.Applied
-		if p.handleReady(0); p.Applied > applied {
+		applied, ready := p.Applied, p.raw.Ready()
+		if p.handleReady(ready, 0); p.Applied > applied {
 			idle = 0
+		}
+		isRepeated := idle > 0 && len(ready.Messages) == 0 && reflect.DeepEqual(ready, previous)
+		switch previous = ready; {
+		case isRepeated && len(ready.Entries) > 0 && p.describeLog() == nil:
+			message := "Ready keeps returning the same entries, and the indexes in the log are not consecutive:"
+			for _, e := range p.logEntries() {
+				message += fmt.Sprint(" ", relative(e.Index))
+			}
+			host.Fail(protocol.BusyLoop, message)
+		case isRepeated:
+			return
+		case idle > maxReadies:
+			host.Fail(protocol.BusyLoop, fmt.Sprintf("HasReady is still true, and Ready still returns messages or changes, after %d calls of Advance", maxReadies))
 		}
 	}
 }
 
 // handleReady persists, sends and applies the contents of one Ready, and nothing else. It also
 // discards the log through the index compactTo.
-func (p *peer) handleReady(compactTo uint64) {
-	ready := p.raw.Ready()
+func (p *peer) handleReady(ready raft.Ready, compactTo uint64) {
 	if !raft.IsEmptySnap(&ready.Snapshot) {
 		p.reply.Applied = append(p.reply.Applied, p.install(ready.Snapshot)...)
 	}
 	if !raft.IsEmptyHardState(ready.HardState) {
 		p.hardState = ready.HardState
+	}
+	if last, _ := p.LastIndex(); len(ready.Entries) > 0 && ready.Entries[0].Index > last+1 {
+		host.Fail(protocol.Exit, fmt.Sprintf("Raftplay stopped the node, because Ready.Entries would leave a gap after index %d in the stored log; "+
+			"a snapshot in a Ready replaces all stored entries", relative(last)))
 	}
 	_ = p.Append(ready.Entries) // Append reports failures by panicking.
 	var local []envelope
@@ -216,7 +239,7 @@ func (p *peer) handleReady(compactTo uint64) {
 	if !p.isRunning() {
 		return
 	}
-	// A new member learns the voters only from a snapshot. The server's logs never have index 1, so it always gets one.
+	// A new member learns the voters only from a snapshot. It gets one only if the leader lacks index 1, even if origin is 0.
 	p.compact(max(compactTo, min(p.Epoch, 1)))
 	p.raw.Advance(ready)
 	for _, e := range local {

@@ -4,12 +4,19 @@ package main
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 
 	"raftplay/raft/external/protocol"
 	pb "tinykv/eraftpb"
 	"tinykv/raft"
 )
+
+// origin is the index and the term at which a founding member starts. It is 5, as in the server, or 0 if the solution cannot start there yet.
+var origin uint64
+
+// relative converts an index or a term of the solution to one of the protocol, which counts from origin.
+func relative(n uint64) uint64 { return max(n, origin) - origin }
 
 // storage is a node's disk. It changes the student's MemoryStorage to behave like the server's storage.
 type storage struct {
@@ -52,15 +59,39 @@ func (s *storage) InitialState() (pb.HardState, pb.ConfState, error) {
 
 // Entries returns a copy, so that the solution cannot change the disk without a Ready.
 func (s *storage) Entries(low, high uint64) ([]pb.Entry, error) {
-	if last, _ := s.LastIndex(); low > high || high > last+1 {
-		return nil, raft.ErrUnavailable
+	if err := s.checkRange(low, high); err != nil || low == high {
+		return nil, err
 	}
 	entries, err := s.MemoryStorage.Entries(low, high)
 	return slices.Clone(entries), err
 }
 
+func (s *storage) Term(index uint64) (uint64, error) {
+	if first, _ := s.FirstIndex(); index != first-1 && s.checkRange(index, index+1) != nil {
+		return 0, s.checkRange(index, index+1)
+	}
+	return s.MemoryStorage.Term(index)
+}
+
+// checkRange returns the server's errors, in some cases of which MemoryStorage panics.
+func (s *storage) checkRange(low, high uint64) error {
+	first, _ := s.FirstIndex()
+	switch last, _ := s.LastIndex(); {
+	case low <= high && low < first:
+		return raft.ErrCompacted
+	case low <= high && high <= last+1:
+		return nil
+	case origin == 0: // The solution may know only the errors of MemoryStorage.
+		return raft.ErrUnavailable
+	}
+	return fmt.Errorf("the range from %d to %d is out of bounds", low, high)
+}
+
 // Snapshot returns the current state machine, because the server creates a new snapshot for each request.
 func (s *storage) Snapshot() (pb.Snapshot, error) {
+	if s.Applied == 0 { // The server never returns an empty snapshot.
+		return pb.Snapshot{}, raft.ErrSnapshotTemporarilyUnavailable
+	}
 	term, _ := s.Term(s.Applied)
 	return pb.Snapshot{Data: encode(s.machine), Metadata: &pb.SnapshotMetadata{Index: s.Applied, Term: term, ConfState: s.confState()}}, nil
 }

@@ -7,7 +7,9 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftplay/raft/external/lab/host"
@@ -16,10 +18,10 @@ import (
 	"tinykv/raft"
 )
 
-// field returns a private field of the struct at pointer, or nil if the student has changed its name or type.
+// field returns a private field of the struct at pointer, which the student may have exported, or nil if it has another name or type.
 func field[T any](pointer any, name string) *T {
 	if v := reflect.ValueOf(pointer).Elem(); v.IsValid() {
-		if f := v.FieldByName(name); f.IsValid() && f.Type() == reflect.TypeFor[T]() {
+		if f := v.FieldByNameFunc(func(s string) bool { return strings.EqualFold(s, name) }); f.IsValid() && f.Type() == reflect.TypeFor[T]() {
 			return (*T)(f.Addr().UnsafePointer())
 		}
 	}
@@ -28,6 +30,8 @@ func field[T any](pointer any, name string) *T {
 
 func pointerTo[T any](value T) *T { return &value }
 
+func position(n uint64) *uint64 { return pointerTo(relative(n)) }
+
 var roles = map[raft.StateType]string{raft.StateFollower: "follower", raft.StateCandidate: "candidate", raft.StateLeader: "leader"}
 
 // describeState completes the reply. It reads the state from memory, because the solution may fail
@@ -35,17 +39,20 @@ var roles = map[raft.StateType]string{raft.StateFollower: "follower", raft.State
 func (p *peer) describeState() {
 	// The order in which a solution sends to different peers depends on the iteration of a map.
 	slices.SortStableFunc(p.reply.Messages, func(a, b protocol.Message) int { return a.To - b.To })
+	for i, applied := range p.reply.Applied {
+		p.reply.Applied[i].Index = relative(applied.Index)
+	}
 	if !p.hasRaft() {
 		return
 	}
 	r, s := p.raw.Raft, &p.reply.State
-	*s = protocol.State{Role: roles[r.State], Term: pointerTo(r.Term), VotedFor: pointerTo(int(r.Vote)), Leader: pointerTo(int(r.Lead)),
+	*s = protocol.State{Role: roles[r.State], Term: position(r.Term), VotedFor: pointerTo(int(r.Vote)), Leader: pointerTo(int(r.Lead)),
 		Log: p.describeLog(), Configuration: &protocol.Configuration{Voters: p.Voters}}
 	if s.Role == "" || r.State == raft.StateLeader && !p.isRunning() {
 		s.Role, s.Leader = "notLeader", nil
 	}
 	if committed := field[uint64](r.RaftLog, "committed"); committed != nil && *committed <= maxIndex {
-		s.CommitIndex = pointerTo(*committed)
+		s.CommitIndex = position(*committed)
 	}
 	for _, v := range host.Variables("r.", r) {
 		if role := roles[r.State]; v.Name == "r.State" && role != "" {
@@ -59,10 +66,18 @@ func (p *peer) describeState() {
 		progress := r.Prs[id]
 		p.reply.Variables = append(p.reply.Variables, host.Variables(fmt.Sprintf("r.Prs[%d].", id), progress)...)
 		if p.isLeader() && int(id) != p.id && slices.Contains(p.Voters, int(id)) && progress != nil && max(progress.Next, progress.Match) <= maxIndex {
-			s.Progress = append(s.Progress, protocol.Progress{ID: int(id), NextIndex: progress.Next, MatchIndex: progress.Match})
+			s.Progress = append(s.Progress, protocol.Progress{ID: int(id), NextIndex: relative(progress.Next), MatchIndex: relative(progress.Match)})
+		}
+	}
+	for i, v := range p.reply.Variables {
+		if n, _ := strconv.ParseUint(v.Value, 10, 31); origin > 0 && n >= origin && n < maxIndex && positionPattern.MatchString(v.Name) {
+			p.reply.Variables[i].Value = fmt.Sprintf("%d+%d", origin, relative(n))
 		}
 	}
 }
+
+// positionPattern matches the variables that hold an index or a term. A value such as "5+2" is true, and agrees with the report's 2.
+var positionPattern = regexp.MustCompile(`(?i)(term|index|\.(committed|applied|stabled|match|next))$`)
 
 // maxIndex is the highest index that the protocol allows. A higher one comes from an underflow.
 const maxIndex = 1<<31 - 1
@@ -89,7 +104,7 @@ func (p *peer) describeLog() *protocol.Log {
 	first, _ := p.FirstIndex()
 	term, _ := p.Term(first - 1)
 	entries := p.logEntries()
-	log := &protocol.Log{Snapshot: protocol.Position{Index: first - 1, Term: term}, Entries: []protocol.Entry{}}
+	log := &protocol.Log{Snapshot: protocol.Position{Index: relative(first - 1), Term: relative(term)}, Entries: []protocol.Entry{}}
 	for i := range entries {
 		if entries[i].Index != first+uint64(i) {
 			return nil
@@ -101,9 +116,9 @@ func (p *peer) describeLog() *protocol.Log {
 
 func describeEntry(entry *pb.Entry) protocol.Entry {
 	if _, target := decodeChange(entry); target != nil {
-		return protocol.Entry{Term: entry.Term, Configuration: target}
+		return protocol.Entry{Term: relative(entry.Term), Configuration: target}
 	}
-	return protocol.Entry{Term: entry.Term, Command: string(entry.Data)}
+	return protocol.Entry{Term: relative(entry.Term), Command: string(entry.Data)}
 }
 
 // decodeChange returns the change in entry and the resulting configuration, which is nil for other entries.
@@ -119,15 +134,15 @@ func decodeChange(entry *pb.Entry) (change pb.ConfChange, target *protocol.Confi
 func describeMessage(m *pb.Message, payload string) protocol.Message {
 	name, v := m.MsgType.String(), &protocol.View{}
 	if m.Term != 0 {
-		v.Term = pointerTo(m.Term)
+		v.Term = position(m.Term)
 	}
 	switch m.MsgType {
 	case pb.MessageType_MsgRequestVote:
-		v.Type, v.LastLogIndex, v.LastLogTerm = "RequestVote", pointerTo(m.Index), pointerTo(m.LogTerm)
+		v.Type, v.LastLogIndex, v.LastLogTerm = "RequestVote", position(m.Index), position(m.LogTerm)
 	case pb.MessageType_MsgRequestVoteResponse:
 		v.Type, v.OK = "RequestVoteReply", pointerTo(!m.Reject)
 	case pb.MessageType_MsgAppend:
-		v.Type, v.PrevLogIndex, v.PrevLogTerm, v.LeaderCommit = "AppendEntries", pointerTo(m.Index), pointerTo(m.LogTerm), pointerTo(m.Commit)
+		v.Type, v.PrevLogIndex, v.PrevLogTerm, v.LeaderCommit = "AppendEntries", position(m.Index), position(m.LogTerm), position(m.Commit)
 		for _, entry := range m.Entries {
 			if entry != nil {
 				v.Entries = append(v.Entries, describeEntry(entry))
@@ -135,15 +150,15 @@ func describeMessage(m *pb.Message, payload string) protocol.Message {
 		}
 	case pb.MessageType_MsgAppendResponse:
 		if v.Type, v.OK = "AppendEntriesReply", pointerTo(!m.Reject); !m.Reject {
-			v.MatchIndex = pointerTo(m.Index)
+			v.MatchIndex = position(m.Index)
 		}
 	case pb.MessageType_MsgHeartbeat:
-		v.Type, v.LeaderCommit = "AppendEntries", pointerTo(m.Commit)
+		v.Type, v.LeaderCommit = "AppendEntries", position(m.Commit)
 	case pb.MessageType_MsgHeartbeatResponse:
 		v.Type = "AppendEntriesReply"
 	case pb.MessageType_MsgSnapshot:
 		if v.Type = "InstallSnapshot"; m.Snapshot != nil && m.Snapshot.Metadata != nil {
-			v.LastLogIndex, v.LastLogTerm = pointerTo(m.Snapshot.Metadata.Index), pointerTo(m.Snapshot.Metadata.Term)
+			v.LastLogIndex, v.LastLogTerm = position(m.Snapshot.Metadata.Index), position(m.Snapshot.Metadata.Term)
 		}
 	case pb.MessageType_MsgTimeoutNow:
 		v.Type = "TimeoutNow"

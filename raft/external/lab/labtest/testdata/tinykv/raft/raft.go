@@ -29,7 +29,7 @@ type Config struct {
 	ID, Applied                 uint64
 	ElectionTick, HeartbeatTick int
 	Storage                     Storage
-	peers                       []uint64
+	Peers                       []uint64 // Peers is private in the course's skeleton.
 }
 
 type Progress struct{ Match, Next uint64 }
@@ -87,7 +87,13 @@ func NewRawNode(c *Config) (*RawNode, error) {
 		r.RaftLog.applied = first - 1
 	}
 	if on("only2A") {
-		members.Nodes = c.peers
+		members.Nodes = c.Peers
+	}
+	if on("noVoters") {
+		members.Nodes = nil
+	}
+	if on("startsAtZero") && first > 1 {
+		panic("the log does not start at index 0")
 	}
 	r.setMembers(members.Nodes)
 	r.resetTimer()
@@ -181,6 +187,9 @@ func (r *Raft) propose(e pb.Entry) error {
 func (r *Raft) broadcast() {
 	r.ticksLeft = r.config.HeartbeatTick
 	for id := range r.Prs {
+		if r.Prs[id].Next == 1 && r.RaftLog.entries[0].Index > 0 { // The server creates a new member for this message.
+			r.send(id, pb.Message{MsgType: pb.MessageType_MsgHeartbeat})
+		}
 		if id != r.config.ID {
 			r.replicate(id)
 		}
@@ -189,11 +198,18 @@ func (r *Raft) broadcast() {
 
 func (r *Raft) replicate(to uint64) {
 	previous := r.Prs[to].Next - 1
-	if last := r.RaftLog.LastIndex(); previous > last {
+	if on("backsUpBlindly") {
+		r.config.Storage.Term(previous)
+	} else if last := r.RaftLog.LastIndex(); previous > last {
 		previous = last
 	}
 	if !r.RaftLog.all().has(previous) {
-		snapshot, _ := r.config.Storage.Snapshot()
+		snapshot, err := r.config.Storage.Snapshot()
+		if err != nil {
+			return
+		} else if snapshot.Metadata.Index == 0 {
+			panic("the snapshot is empty")
+		}
 		r.send(to, pb.Message{MsgType: pb.MessageType_MsgSnapshot, Snapshot: &snapshot})
 		return
 	}
@@ -229,6 +245,10 @@ func (n *RawNode) Propose(data []byte) error {
 		log.Fatal("marker")
 	}
 	for on("spins") {
+	}
+	if l := n.Raft.RaftLog; on("repeatsEntries") {
+		l.entries = append(l.entries, l.entries...)
+		return nil
 	}
 	return n.Raft.propose(pb.Entry{Data: data})
 }
@@ -290,7 +310,11 @@ func (n *RawNode) Step(m pb.Message) error {
 		switch p := r.Prs[m.From]; {
 		case r.State != StateLeader || p == nil:
 		case m.Reject && isCurrent:
-			p.Next = m.Index + 1
+			if on("backsUpBlindly") {
+				p.Next--
+			} else {
+				p.Next = m.Index + 1
+			}
 			r.replicate(m.From)
 		case !m.Reject && m.Index >= p.Match && (isCurrent || on("countsOldAcks")):
 			p.Match, p.Next = m.Index, m.Index+1
@@ -351,7 +375,15 @@ func (n *RawNode) Ready() Ready {
 	if l.applied < l.committed {
 		ready.CommittedEntries = l.all().from(l.applied + 1)[:l.committed-l.applied]
 	}
-	n.Raft.output, n.saved = Ready{}, n.Raft.hardState()
+	if on("skipsEntries") && len(l.entries) == 2 {
+		ready.Entries = nil
+	}
+	if on("repeatsEntries") && len(l.entries) > 3 {
+		ready.Entries = l.entries[len(l.entries)-1:]
+	}
+	if n.Raft.output, n.saved = (Ready{}), n.Raft.hardState(); on("keepsMessages") {
+		n.Raft.output.Messages = ready.Messages
+	}
 	return ready
 }
 
@@ -359,5 +391,7 @@ func (n *RawNode) Advance(ready Ready) {
 	l := n.Raft.RaftLog
 	first, _ := n.Raft.config.Storage.FirstIndex()
 	l.applied += uint64(len(ready.CommittedEntries))
-	l.entries = l.all().from(first - 1)
+	if !on("compactsLate") || len(ready.CommittedEntries) > 0 {
+		l.entries = l.all().from(first - 1)
+	}
 }

@@ -6,7 +6,11 @@ import (
 	pb "course/eraftpb"
 )
 
-var ErrUnavailable = errors.New("the entry is unavailable")
+var (
+	ErrUnavailable                    = errors.New("the entry is unavailable")
+	ErrCompacted                      = errors.New("the entry is compacted")
+	ErrSnapshotTemporarilyUnavailable = errors.New("the snapshot is unavailable")
+)
 
 type Storage interface {
 	InitialState() (pb.HardState, pb.ConfState, error)
@@ -40,9 +44,6 @@ func (s *MemoryStorage) Entries(low, high uint64) ([]pb.Entry, error) {
 }
 
 func (s *MemoryStorage) Term(index uint64) (uint64, error) {
-	if !s.log.has(index) {
-		return 0, ErrUnavailable
-	}
 	return s.log[index-s.log[0].Index].Term, nil
 }
 
