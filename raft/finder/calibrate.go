@@ -175,7 +175,6 @@ func (s *search) calibratePersistence() {
 // showsSnapshot reports whether a node stores or sends a snapshot in s, or fails as it takes one.
 func showsSnapshot(s step) bool {
 	return s.after != nil && (s.Do == doSnapshot && s.after.Fault != nil || valueOf(s.after.State.Log).Snapshot.Index > 0 || s.Message.Type == "InstallSnapshot" ||
-		s.Do == doSnapshot && valueOf(valueOf(s.after.Inferred).Log).Snapshot.Index > valueOf(valueOf(s.before.Inferred).Log).Snapshot.Index ||
 		slices.ContainsFunc(s.after.Variables, func(v protocol.Variable) bool { return v.Name == protocol.StoredSnapshot }))
 }
 
@@ -224,7 +223,7 @@ func (s *search) calibrateSnapshots() {
 		s.skipMissing(r, PartSnapshots, "Snapshots")
 		features.Snapshots = false
 	case !caughtUp:
-		if s.collectFindings(r); slices.ContainsFunc(r.steps, showsSnapshot) {
+		if s.collectFindings(r); s.opts.Course != MIT || slices.ContainsFunc(r.steps, showsSnapshot) { // Only the lab shows what a node stores.
 			s.skip(PartSnapshots, "Other uses of snapshots", "the simplest one has already failed")
 		} else {
 			s.skip(PartSnapshots, "Snapshots", "no node showed a sign of compacting its log, so they seem not to be implemented")
