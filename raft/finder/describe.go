@@ -3,9 +3,11 @@ package finder
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/external/protocol"
 )
 
 // describeSteps returns the numbered steps that lead to p. Consecutive commands for one node form one
@@ -15,7 +17,8 @@ func (r *run) describeSteps(p *problem) (described []Step) {
 	normalized := newHistory(r.steps[:p.step], r.all).steps
 	for i := 0; i < len(steps); i++ {
 		first := &steps[i]
-		for first.isPlainProposal() && i+1 < len(steps) && steps[i+1].isPlainProposal() && steps[i+1].Node == first.Node {
+		for first.isPlainProposal() && i+1 < len(steps) && steps[i+1].isPlainProposal() && steps[i+1].Node == first.Node &&
+			steps[i+1].after.Accepted.Index == steps[i].after.Accepted.Index+1 {
 			i++
 		}
 		s := &steps[i]
@@ -60,9 +63,9 @@ func describeStep(s *step) string {
 		add("restarts")
 	case doTimer:
 		switch {
-		case s.before != nil && isLeader(s.before):
+		case s.before != nil && isLeader(s.before) && slices.ContainsFunc(s.after.Messages, func(m protocol.Message) bool { return view(&m).Type != "RequestVote" }):
 			add("sends heartbeats")
-		case s.before != nil && s.before.State.Role == "":
+		case s.before != nil && (s.before.State.Role == "" || isLeader(s.before)):
 			add("waits for its next timer")
 		default:
 			add("times out")

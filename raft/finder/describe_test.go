@@ -1,6 +1,7 @@
 package finder
 
 import (
+	"strings"
 	"testing"
 
 	"raftplay/raft/external/protocol"
@@ -9,6 +10,7 @@ import (
 func TestUnknownRoleIsNotDescribedAsAChange(t *testing.T) {
 	for _, test := range []struct{ before, after, want string }{
 		{"leader", "notLeader", "N-1 sends heartbeats and steps down."},
+		{"leader", "notLeader", "N-1 waits for its next timer and steps down."},
 		{"leader", "", "N-1 sends heartbeats."},
 		{"notLeader", "leader", "N-1 times out and becomes the leader of term 2."},
 		{"", "leader", "N-1 waits for its next timer and is the leader of term 2."},
@@ -20,6 +22,9 @@ func TestUnknownRoleIsNotDescribedAsAChange(t *testing.T) {
 			return &protocol.Reply{State: protocol.State{Role: role, Term: new(uint64(2))}}
 		}
 		s := step{Move: Move{Do: doTimer, Node: n1}, node: n1, before: reply(test.before), after: reply(test.after)}
+		if strings.Contains(test.want, "heartbeats") {
+			s.after.Messages = []protocol.Message{{To: 2}}
+		}
 		if got := describeStep(&s); got != test.want {
 			t.Errorf("from %q to %q: got %q, want %q", test.before, test.after, got, test.want)
 		}

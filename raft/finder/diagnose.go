@@ -214,6 +214,11 @@ func (h *history) ifObserved(d diagnosis) diagnosis {
 	return d
 }
 
+// hasLed reports whether a node has led the term of the node of s before s.
+func (h *history) hasLed(id raft.NodeID, s *step) bool {
+	return slices.ContainsFunc(h.steps[:s.ID-1], func(e step) bool { return e.node == id && isLeader(e.after) && termOf(e.after) == termOf(s.after) })
+}
+
 // hasWon reports whether the node became the leader of a term in s.
 func (s *step) hasWon() bool {
 	return isLeader(s.after) && (!isLeader(s.before) || termOf(s.before) != termOf(s.after))
@@ -241,20 +246,20 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 		}
 		return blameCause(last, TermOnlyIncreases, "lowered its term from %d to %d.", termOf(last.before), termOf(last.after))
 	case StaleSnapshot:
-		return h.traceStaleSnapshot(last)
+		return cmp.Or(h.traceOvertaken(last), h.traceStaleSnapshot(last))
 	case WrongSnapshot:
 		return h.traceWrongSnapshot(last)
 	case ApplyOrder:
-		return h.traceApplyOrder(last)
+		return cmp.Or(h.traceOvertaken(last), h.traceApplyOrder(last))
 	case Panic:
 		return h.tracePanic(last)
 	case DivergentApply, LostCommit, WrongIndex, NotLinearizable, NoCommit:
 		return h.ifObserved(h.findSafetyMistake())
-	case Deadlock, BusyLoop:
-		if !p.isLiveness() {
-			return diagnosis{step: p.step}
+	case Deadlock:
+		if i := slices.IndexFunc(valueOf(last.after).Waiting, func(w protocol.Wait) bool { return w.HoldsLock }); i >= 0 && !p.isLiveness() {
+			return blameCause(last, BlocksWithLock, "holds a lock while it waits for %s, which blocks every goroutine that needs the lock.", last.after.Waiting[i].On)
 		}
-	case SlowProgress, NoLeader, WrongConfiguration, DisruptiveTransfer:
+	case BusyLoop, SlowProgress, NoLeader, WrongConfiguration, DisruptiveTransfer:
 	}
 	return diagnosis{}
 }
@@ -277,6 +282,7 @@ type election struct {
 	// forgot is the step in which the node lost its vote, and miscounted is the last step that delivered an invalid vote.
 	// Each is a mistake only if the node goes on to vote again or to win without a majority.
 	forgot, miscounted diagnosis
+	mayHaveForgotten   bool // mayHaveForgotten is true if a node that hides its vote has since become a follower.
 }
 
 // findElectionMistake returns the step behind the first second vote, or the first victory without a majority, in the given
@@ -295,14 +301,18 @@ func (h *history) findElectionMistake(inTerm uint64) diagnosis {
 		for _, candidate := range votesIn(s) {
 			isSecond := term == e.term && e.candidate != raft.None && e.candidate != candidate
 			switch {
+			case isSecond && h.hasLed(candidate, s):
+				continue
 			case lostTerm[s.node].step > 0 && matters && (isSecond || term < e.term || candidate == e.candidate && candidate == s.node):
 				return lostTerm[s.node]
+			case isSecond && inTerm == term && e.mayHaveForgotten:
+				return e.forgot
 			case isSecond && inTerm == term:
 				return cmp.Or(e.forgot, blame(s, raft.RuleVotesOncePerTerm, "voted for %s in term %d, in which it had already voted for %s.", candidate, term, e.candidate))
 			}
 			e.candidate = candidate
 		}
-		e.checkVoteIsKept(s)
+		h.checkVoteIsKept(e, s)
 		switch from := s.Message.From; {
 		case s.Do != doDeliver || v.Type != "" && v.Type != "RequestVoteReply":
 		case v.Type == "" || v.OK == nil:
@@ -328,15 +338,17 @@ func (h *history) findElectionMistake(inTerm uint64) diagnosis {
 	return diagnosis{}
 }
 
-// checkVoteIsKept remembers s if the node's state no longer shows its vote after s.
-func (e *election) checkVoteIsKept(s *step) {
+// checkVoteIsKept records s in e if the node's state no longer shows its vote after s.
+func (h *history) checkVoteIsKept(e *election, s *step) {
 	switch vote := visibleState(s.after).VotedFor; {
 	case vote != nil && raft.NodeID(*vote) == e.candidate:
 		e.forgot = diagnosis{}
 	case e.candidate == raft.None || e.forgot.step > 0:
+	case valueOf(vote) != 0 && h.hasLed(raft.NodeID(*vote), s): // A node may replace its vote with the winner.
 	case s.Do == doRestart:
 		e.forgot = blame(s, raft.RulePersistsVote, "did not recover its vote for %s after the crash.", e.candidate)
 	case vote == nil:
+		e.mayHaveForgotten = e.mayHaveForgotten || s.received().Type == "AppendEntries" || isLeader(s.before) && !isLeader(s.after)
 	case len(votesIn(s)) > 0:
 		e.forgot = blame(s, raft.RuleVotesOncePerTerm, "voted for %s in term %d, but did not record the vote.", e.candidate, e.term)
 	case *vote != 0:

@@ -133,6 +133,8 @@ func (m *logModel) checkVote(s *step, v *protocol.View) {
 			blame(sender, raft.RuleSendsLastEntryTerm, "claimed that its log ends in term %d, but it ends in term %d.", *v.LastLogTerm, theirs.lastTerm())))
 	case valueOf(v.LastLogTerm) >= log.lastTerm() && len(theirs) == 0:
 		m.conclude(blame(sender, raft.RuleSendsLastEntryTerm, "claimed that its log ends in term %d, but it is empty.", *v.LastLogTerm))
+	case m.isHidden[s.node] && valueOf(m.latest(s, func(e *step) bool { return e.hasWon() || e.after.Accepted != nil })).Do == doDeliver:
+		m.conclude(diagnosis{}) // The voter has not revealed its log since it won an election, in which it may have lost entries.
 	case len(theirs) >= len(log):
 		m.conclude(cmp.Or(m.kept[s.node], m.removed[s.node], blame(s, raft.RuleVoteComparesTerms,
 			"voted for %s, whose log ends in term %d, although its own log ends in term %d.", sender.node, theirs.lastTerm(), log.lastTerm())))
@@ -204,6 +206,9 @@ func (m *logModel) addOwnEntries(s *step) {
 	log, term := m.logs[s.node], termOf(s.after)
 	if s.after.Accepted != nil {
 		log = append(slices.Clip(log), protocol.Entry{Term: term, Command: s.request.Command})
+		if m.latest(s, func(e *step) bool { return e != s && e.after.Accepted != nil && *e.after.Accepted == *s.after.Accepted }) != nil {
+			m.conclude(blameCause(s, "", "returned index %d for this command, as it had for another command in the same term.", s.after.Accepted.Index))
+		}
 	}
 	for i := range s.after.Messages {
 		if v := view(&s.after.Messages[i]); len(v.Entries) > 0 && v.PrevLogIndex != nil && *v.PrevLogIndex+uint64(len(v.Entries)) == log.lastIndex()+1 {
@@ -230,7 +235,7 @@ func (m *logModel) readLog(s *step, before fullLog) bool {
 	if len(log) == len(expected) && log.commonPrefix(expected) == log.lastIndex() {
 		return true
 	}
-	if m.isHidden[s.node] || m.shift > 0 && base > 0 {
+	if m.isHidden[s.node] || m.shift > 0 && base > 0 && !s.hasWon() {
 		return false
 	}
 	v, source := s.received(), m.leaderLogs[termOf(s.after)]
@@ -250,7 +255,7 @@ func (m *logModel) readLog(s *step, before fullLog) bool {
 		m.conclude(m.kept[s.node])
 	case s.Do == doRestart:
 		if m.replicas(before, common+1).Without(s.node) != 0 { // A node may lose an entry that it has told no other node about.
-			m.conclude(blame(s, raft.RulePersistsLog, "restarted without the entries after index %d, which it had stored before the crash.", common))
+			m.conclude(blame(s, raft.RulePersistsLog, "restarted without the entries after index %d, which it had before the crash.", common))
 		}
 	case base != oldBase && !m.isSnapshotIndex(base) || base == oldBase && (v.Type == "InstallSnapshot" || s.Do == doSnapshot) && common < before.lastIndex():
 		return false
@@ -311,6 +316,7 @@ func (m *logModel) checkHiddenLog(s *step, before fullLog) {
 	for i := range s.after.Messages {
 		if v := view(&s.after.Messages[i]); v.Type == "RequestVote" && len(before) > 0 && v.LastLogIndex != nil && valueOf(v.LastLogTerm) != termOf(s.after) {
 			compare(*v.LastLogIndex, cmp.Or(valueOf(v.LastLogTerm), before.lastTerm()))
+			m.removed[s.node] = diagnosis{} // The node still has its whole log, or the analysis has ended.
 		}
 	}
 }
@@ -372,7 +378,7 @@ func (m *logModel) checkCommit(s *step) {
 		m.conclude(m.kept[s.node])
 	case index < wrong:
 	case commit != nil && *commit+m.shift < applied:
-		m.conclude(blame(s, raft.RuleAppliesCommittedOnly, "applied index %d although its commit index was %d.", applied, *commit))
+		m.conclude(blame(s, raft.RuleAppliesCommittedOnly, "applied index %d although its commit index was %d.", applied, *commit+m.shift))
 	case !leads && (wrong <= m.committed.lastIndex() || !m.isMajority(s, replicas)):
 		w := cmp.Or(m.latest(s, func(e *step) bool { return e.received().Type == "AppendEntries" }), s)
 		if leader := m.leaderLogs[m.termOfExchange(w)]; w.Do == doDeliver && !log.shares(leader, index) {
@@ -406,6 +412,7 @@ func (m *logModel) traceMatchIndex(s *step, index uint64) diagnosis {
 		var w *step
 		switch _, isVisible := progressOf(s.after, follower); {
 		case m.logs[follower].shares(m.logs[s.node], index):
+		case !isVisible && s.received().Type == "InstallSnapshotReply": // This reply, not an earlier one, led to the commit.
 		case !isVisible || index <= m.shift:
 			w = m.latest(s, func(e *step) bool {
 				return termOf(e.before) == term && e.Message.From == follower && e.received().Type == "AppendEntriesReply" && valueOf(e.received().OK)
@@ -439,7 +446,7 @@ func (m *logModel) blameMatchIndex(s *step, follower raft.NodeID, index uint64) 
 	switch p, _ := progressOf(s.after, follower); {
 	case s.hasWon():
 		return blameCause(s, ResetsMatchIndex,
-			"started its term with matchIndex %d for %s, and later counted %[2]s as a replica of index %d.", p.MatchIndex, follower, index)
+			"started its term with matchIndex %d for %s, and later counted %[2]s as a replica of index %d.", p.MatchIndex+m.shift, follower, index)
 	case m.isStaleReply(s):
 		d = blame(s, raft.RuleCountsCurrentAcksOnly, "counted a reply from term %d in term %d.", m.termOfExchange(s), termOf(s.before))
 	case !isAck:

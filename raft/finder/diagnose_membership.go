@@ -102,7 +102,7 @@ func checkKeptConfiguration(steps []step, s *step) diagnosis {
 	if i := slices.Index(removed, kept); i >= 0 && indexes[i] > snapshot {
 		return blameCause(s, ConfigurationFromLog, "removed the configuration entry at index %d, but kept its voters %s.", indexes[i], describeVoters(kept))
 	}
-	sender := steps[s.Message.Origin-1].after
+	sender := (&history{steps: steps}).sender(s).after
 	if sender == nil || snapshot <= valueOf(s.before.State.Log).Snapshot.Index || valueOf(sender.State.Log).Snapshot.Index != snapshot {
 		return diagnosis{}
 	}

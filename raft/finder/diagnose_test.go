@@ -151,13 +151,12 @@ func TestNoStepOfACorrectNodeIsBlamed(t *testing.T) {
 	}
 }
 
-// TestBlamedStepRanTheFaultyCode diagnoses runs that have not been shrunk, which are full of irrelevant steps.
+// TestBlamedStepRanTheFaultyCode diagnoses runs that have not been shrunk, which are full of irrelevant steps. A node that
+// hides part of its state leaves only the messages to go by, so there the blame has to be right once the run has been shrunk.
 func TestBlamedStepRanTheFaultyCode(t *testing.T) {
 	for name := range conventions {
 		rules := coreRules
-		// A node that hides its log, its vote or, with indexes from 0, its commit index leaves only the messages to go by. In a run
-		// that has not been shrunk, those can point at an irrelevant restart or acknowledgment.
-		if !*long || name == "hidden log" || name == "indexes from 0" {
+		if !*long {
 			if rules = []string{"keepsMatchingEntries"}; name == "usual" {
 				rules = quickRules
 			}
@@ -175,17 +174,14 @@ func TestBlamedStepRanTheFaultyCode(t *testing.T) {
 							continue
 						}
 						known++
-						s := &r.steps[d.step-1]
-						// State is lost in the crash, but the loss shows in the restart. An acknowledgment without an index
-						// does not show whether the follower or the leader chose the wrong one.
-						if s.Do == doRestart && strings.HasPrefix(rule, "persists") {
-							continue
-						} else if rule == "reportsMatchedOnly" && d.sender != nil {
-							s = d.sender
+						r := r
+						if !isGuilty(r, d, rule) && (name == "hidden log" || name == "indexes from 0") {
+							shrunk, _ := r.search.shrink(r, &p)
+							r = r.search.rerun(shrunk, false)
+							p = *r.oracle.find(&p)
+							d = diagnose(r.stepsBefore(&p), r.all, &p)
 						}
-						// The mark is missing if an old snapshot changes only what the node passes to the state machine.
-						isOld := rule == "ignoresOldSnapshots" && s.received().Type == "InstallSnapshot" && len(s.after.Applied) > 0
-						if !isOld && !slices.Contains(s.after.Debug, externaltest.Deviated) {
+						if d.step > 0 && !isGuilty(r, d, rule) {
 							t.Fatal(p.title, "\n", narrate(r, d))
 						}
 					}
@@ -196,6 +192,21 @@ func TestBlamedStepRanTheFaultyCode(t *testing.T) {
 			})
 		}
 	}
+}
+
+// isGuilty reports whether the step that d blames ran the code that breaks rule.
+func isGuilty(r *run, d diagnosis, rule string) bool {
+	s := &r.steps[d.step-1]
+	// State is lost in the crash, but the loss shows in the restart. An acknowledgment without an index
+	// does not show whether the follower or the leader chose the wrong one.
+	if s.Do == doRestart && strings.HasPrefix(rule, "persists") {
+		return true
+	} else if rule == "reportsMatchedOnly" && d.sender != nil {
+		s = d.sender
+	}
+	// The mark is missing if an old snapshot changes only what the node passes to the state machine.
+	isOld := rule == "ignoresOldSnapshots" && s.received().Type == "InstallSnapshot" && len(s.after.Applied) > 0
+	return isOld || slices.Contains(s.after.Debug, externaltest.Deviated)
 }
 
 // mutant returns a function that creates nodes whose replies pass through change. That function also gets the node's previous

@@ -114,11 +114,11 @@ func (h *history) traceNextIndex(s *step, mayBeLow, mayBeHigh bool) diagnosis {
 		}) != nil {
 			continue
 		}
-		if p.NextIndex == 0 {
+		if p.NextIndex+h.shift == 0 {
 			return h.blameNextIndex(w, fmt.Sprintf("set nextIndex for %s to less than 1", follower))
 		}
-		last := endOf(visibleState(w.after).Log) - h.shift
-		return h.blameNextIndex(w, fmt.Sprintf("set nextIndex for %s to %d, although its own log ends at index %d", follower, p.NextIndex, last))
+		return h.blameNextIndex(w, fmt.Sprintf("set nextIndex for %s to %d, although its own log ends at index %d%s", follower, p.NextIndex+h.shift,
+			endOf(visibleState(w.after).Log), strings.Repeat(" (counting from 1, unlike its variables)", int(h.shift))))
 	}
 	return diagnosis{}
 }
@@ -157,7 +157,7 @@ func (h *history) traceCommitIndex(s *step) diagnosis {
 		return diagnosis{}
 	}
 	return blame(w, raft.RuleClampsCommit, "set its commit index to %d, although its log ends at index %d.",
-		*state.CommitIndex, endOf(state.Log)).withSender(h.sender(w))
+		*state.CommitIndex+h.shift, endOf(state.Log)).withSender(h.sender(w))
 }
 
 // traceEmptySnapshot explains why the node had no data for its snapshot through index when it needed the data in s.
@@ -250,6 +250,18 @@ func (h *history) traceStaleSnapshot(s *step) diagnosis {
 	return blameCause(s, AppliesInOrder, "passed a snapshot through index %d to its state machine after later entries had overtaken it.", snapshot.Index)
 }
 
+// traceOvertaken blames s if a goroutine resumes in it and applies something that the state machine has passed during the pause.
+func (h *history) traceOvertaken(s *step) diagnosis {
+	other := h.latest(s, func(e *step) bool { return e != s && len(e.after.Applied) > 0 })
+	if other == nil || s.received().Type == "InstallSnapshot" || s.after.Applied[0].Index > h.appliedBefore(s) ||
+		len(s.after.Paused) >= len(s.before.Paused) || !slices.Equal(other.before.Paused, s.before.Paused) {
+		return diagnosis{}
+	}
+	held, later, names := s.after.Applied[0], other.after.Applied[0], map[bool]string{false: "the command at", true: "the snapshot through"}
+	return blameCause(s, SerializesApplies, "applied %s index %d, which a paused goroutine held while %s index %d overtook it.",
+		names[held.Snapshot != nil], held.Index, names[later.Snapshot != nil], later.Index)
+}
+
 // traceApplyOrder explains why s skipped or repeated an index.
 func (h *history) traceApplyOrder(s *step) diagnosis {
 	reached := h.appliedBefore(s)
@@ -276,8 +288,41 @@ func (h *history) traceApplyOrder(s *step) diagnosis {
 			before, after := visibleState(e.before).CommitIndex, visibleState(e.after).CommitIndex
 			return e.Do == doRestart || after != nil && *after < first && valueOf(before) >= first
 		}); w != nil && w.Do != doRestart && first <= reached {
-			return blameCause(w, AppliesInOrder, "lowered its commit index to %d, and later applied index %d again.", *visibleState(w.after).CommitIndex, first)
+			return blameCause(w, AppliesInOrder, "lowered its commit index to %d, and later applied index %d again.", *visibleState(w.after).CommitIndex+h.shift, first)
 		}
 	}
 	return blameCause(s, AppliesInOrder, "did not continue with the index that follows the last one in its state machine.")
+}
+
+// blameUnstored moves the blame for state that a restart lost to the step that created the state, if that state never reached stable storage.
+func (r *run) blameUnstored(d diagnosis) diagnosis {
+	if d.step == 0 || r.steps[d.step-1].Do != doRestart || r.steps[d.step-1].before.StoredHash == "" {
+		return d
+	}
+	h, restart := &history{steps: r.steps}, &r.steps[d.step-1]
+	logEnd := func(reply *protocol.Reply) uint64 { return endOf(cmp.Or(visibleState(reply).Log, &protocol.Log{})) }
+	w := map[Cause]*step{
+		ruleCause(raft.RulePersistsTerm): h.writer(restart, func(reply *protocol.Reply) bool { return termOf(reply) > termOf(restart.after) }),
+		ruleCause(raft.RulePersistsVote): h.latest(restart, func(e *step) bool { return len(votesIn(e)) > 0 }),
+		ruleCause(raft.RulePersistsLog):  h.writer(restart, func(reply *protocol.Reply) bool { return logEnd(reply) > logEnd(restart.after) }),
+	}[d.cause]
+	what := strings.ToLower(strings.TrimPrefix(string(d.cause), "persists"))
+	// A step that stores a new term may still leave out the vote. The stored state is then the same for any candidate.
+	if last := restart.before.StoredHash; w == nil || w.Do == doRestart || w.before.StoredHash != last &&
+		(what != "vote" || termOf(w.before) == termOf(w.after) || w.after.StoredHash != last || r.storeVote(n1, w) != r.storeVote(n3, w)) {
+		return d
+	}
+	return blameCause(w, d.cause, "did not persist the change to its %s in this step, and lost it in the crash.", what)
+}
+
+// storeVote returns the stored state of a new node that has voted for candidate in the same role as in w. If that fails, it returns the candidate's name.
+func (r *run) storeVote(candidate raft.NodeID, w *step) string {
+	voter := map[bool]raft.NodeID{false: candidate, true: n2}[w.Do == doDeliver]
+	if r = r.search.start(3, 0); r != nil {
+		r.campaign(candidate)
+		if r.deliver(candidate, voter); r.oracle.votes[ballot{voter, r.term(voter)}].node == candidate {
+			return r.replies[voter].StoredHash
+		}
+	}
+	return candidate.String()
 }

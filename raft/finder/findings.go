@@ -136,9 +136,9 @@ func (s *search) replayOnFreshNodes(schedule Schedule) (*run, *sim.Run) {
 }
 
 func newFinding(r *run, recorded *sim.Run, p *problem) *Finding {
-	d := r.blamePause(p, diagnose(r.stepsBefore(p), r.all, p))
+	d := r.blameUnstored(r.blamePause(p, diagnose(r.stepsBefore(p), r.all, p)))
 	f := &Finding{
-		ID: r.search.identify(r, p, d), Kind: p.kind, Severity: p.severity, Title: p.title,
+		ID: r.search.identify(r, p, d), Kind: p.kind, Severity: p.severity, Title: p.title, isRace: r.needsPause(p),
 		Config: recorded.Config(), Actions: recorded.Actions(), Run: recorded, Steps: r.describeSteps(p),
 		Cause: d.cause, CauseText: d.text, Fault: p.fault, Final: r.finalStates(p), BeyondCourse: r.conditionsBeyondCourse(p), site: p.site(),
 	}
@@ -203,16 +203,17 @@ func (r *run) conditionsBeyondCourse(p *problem) (conditions []string) {
 		if !isMIT || s.Do != doDeliver || s.message.Message == nil || s.message.Reply {
 			continue
 		}
-		// The course's network delays a request by at most 27 ms, which is less than any timer interval.
-		timers, restarted, isUrgent := 0, false, false // isUrgent is true if later steps rule out sending the request just before its delivery.
+		// The course's network delays a request by at most 27 ms. The sender's first timer could fire right after the request was sent.
+		var timers, delayMs int64
+		restarted, isUrgent := false, false // isUrgent is true if later steps rule out sending the request just before its delivery.
 		for _, earlier := range steps[s.Message.Origin-1 : i] {
 			if earlier.Do == doTimer && earlier.Node == s.Message.From {
-				timers++
+				timers, delayMs = timers+1, delayMs+min(timers, 1)*valueOf(earlier.after).ElapsedMs
 			}
 			isUrgent = isUrgent || earlier.ID > s.Message.Origin && (earlier.Node == s.Message.From || earlier.Message.Origin == s.Message.Origin)
 			restarted = restarted || earlier.Do == doRestart && earlier.Node == s.Node
 		}
-		add(timers > 1, "a request that is delayed for longer than a heartbeat interval")
+		add(delayMs > 27, "a request that is delayed for longer than 27 ms")
 		add(restarted && isUrgent, "a request that is still in flight when its receiver restarts")
 	}
 	return conditions

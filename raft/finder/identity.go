@@ -26,6 +26,7 @@ var relatedCauses = [][]Cause{
 	{ruleCause(raft.RuleCountsCurrentAcksOnly), IgnoresStaleReplies},
 	{RechecksState, OnlyLeaderReplicates},
 	{ruleCause(raft.RuleIgnoresOldSnapshots), AppliesInOrder},
+	{AppliesInOrder, SerializesApplies},
 }
 
 func areRelated(a, b Cause) bool {
@@ -134,9 +135,9 @@ func (k Kind) isSafetyViolation() bool {
 }
 
 // isSameBug reports whether two findings probably have one cause. Two safety violations count as one
-// bug if the cause of either is unknown, and so do two panics at one statement. This avoids reporting one
-// bug twice, at the cost of sometimes hiding a second bug until the first is fixed.
+// bug if the cause of either is unknown, and so do two panics at one statement. This avoids reporting one bug twice, at the cost of
+// sometimes hiding a second bug until the first is fixed. A race needs a different fix from a bug that shows without a pause.
 func isSameBug(a, b *Finding) bool {
-	return a.Saved.isAbout(b.ID) || a.Kind.isSafetyViolation() && b.Kind.isSafetyViolation() && (a.Cause == "" || b.Cause == "") ||
-		a.site != "" && a.site == b.site
+	isAlike := a.Saved.isAbout(b.ID) || a.Kind.isSafetyViolation() && b.Kind.isSafetyViolation() && (a.Cause == "" || b.Cause == "")
+	return isAlike && a.isRace == b.isRace || a.site != "" && a.site == b.site
 }

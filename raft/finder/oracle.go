@@ -238,13 +238,13 @@ func votesIn(s *step) (candidates []raft.NodeID) {
 }
 
 // checkVotes looks for a second vote in one term. That is only a warning, because the check depends
-// on the views of messages and a second vote can be harmless.
+// on the views of messages and a second vote can be harmless. It always is if its candidate has already won.
 func (o *oracle) checkVotes(s *step) {
 	for _, candidate := range votesIn(s) {
 		b := ballot{s.node, termOf(s.after)}
 		if first, found := o.votes[b]; !found {
 			o.votes[b] = observation{candidate, s.ID}
-		} else if first.node != candidate {
+		} else if first.node != candidate && o.leaders[b.term].node != candidate {
 			o.add(warning(DoubleVote, s, first.step), "%s voted for both %s and %s in term %d.", s.node, first.node, candidate, b.term)
 		}
 	}

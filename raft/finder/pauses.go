@@ -192,11 +192,7 @@ func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
 	then, now := steps[first].after, resumed.before
 	isTorn := point > protocol.WritePoints && resumed.Do == doCrash
 	if !isTorn && (resumed.Do != doTick || then.State.Term == nil || now.State.Term == nil ||
-		termOf(then) == termOf(now) && isLeader(then) == isLeader(now) || d.cause != "" && d.step == resumed.ID) {
-		return d
-	}
-	schedule.Seed = uint64(uint32(schedule.Seed)) // The higher bits select the pause.
-	if control := r.search.rerun(schedule, true); control == nil || control.err != nil || control.oracle.find(p) != nil {
+		termOf(then) == termOf(now) && isLeader(then) == isLeader(now) || d.cause != "" && d.step == resumed.ID) || !r.needsPause(p) {
 		return d
 	}
 	if isTorn {
@@ -207,6 +203,16 @@ func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
 		changed = fmt.Sprintf("its term had changed from %d to %d", termOf(then), termOf(now))
 	}
 	return blameCause(resumed, RechecksState, "resumed a goroutine after %s. The same steps show no problem if the goroutine is not paused.", changed)
+}
+
+// needsPause reports whether a goroutine is paused on the way to p, and p does not recur without pauses.
+func (r *run) needsPause(p *problem) bool {
+	if !slices.ContainsFunc(r.stepsBefore(p), func(s step) bool { return len(valueOf(s.after).Paused) > 0 }) {
+		return false
+	}
+	schedule := r.schedule(p)
+	control := r.search.rerun(Schedule{schedule.Nodes, uint64(uint32(schedule.Seed)), schedule.Moves}, true) // The seed's higher bits select the pause.
+	return control != nil && control.err == nil && control.oracle.find(p) == nil
 }
 
 // probe arms the node's pause, or ends it.

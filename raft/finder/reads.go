@@ -102,8 +102,9 @@ func findReadMistake(steps []step, p *problem) diagnosis {
 		return s.request != nil && s.request.Op == protocol.Read && s.request.ReadID == p.readID
 	})
 	s, write := &steps[p.step-1], &steps[p.related-1]
-	if s.Do == doDeliver && !isLeader(s.before) && s.Message.Origin > began {
-		s = &steps[s.Message.Origin-1] // A follower only passes on the leader's answer.
+	h := &history{steps: steps}
+	if s.Do == doDeliver && !isLeader(s.before) && h.sender(s).ID > began {
+		s = h.sender(s) // A follower only passes on the leader's answer.
 	}
 	if s.node == raft.None {
 		return diagnosis{}
@@ -112,7 +113,7 @@ func findReadMistake(steps []step, p *problem) diagnosis {
 	switch isDeposed := termOf(s.after) < termOf(write.after); {
 	case p.underLease && slices.ContainsFunc(steps, func(t step) bool { return t.Do == doTransfer && t.node == s.node }):
 		return blame(s, raft.RuleLeaseEndsWithTransfer, "relied on its lease after it had started a leadership transfer.")
-	case s.Do == doDeliver && s.Message.Origin < began && (isDeposed || !isLeader(s.before)):
+	case s.Do == doDeliver && h.sender(s).ID < began && (isDeposed || !isLeader(s.before)):
 		return blameCause(s, FreshConfirmation, "confirmed the read with a message that %s had sent before the read began.", s.Message.From)
 	case !isLeader(s.after):
 	case isDeposed:

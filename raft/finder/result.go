@@ -76,9 +76,10 @@ type Cause string
 
 // These are the causes that have no rule in [raft.RuleList].
 const (
-	RechecksState    Cause = "rechecksState"    // A goroutine acted on a term or role that had changed since it last held the lock.
-	SnapshotIndexing Cause = "snapshotIndexing" // An index that a snapshot covers was used as a position in the log.
-	AppliesInOrder   Cause = "appliesInOrder"   // Commands and snapshots reached the state machine out of order.
+	RechecksState     Cause = "rechecksState"     // A goroutine acted on a term or role that had changed since it last held the lock.
+	SnapshotIndexing  Cause = "snapshotIndexing"  // An index that a snapshot covers was used as a position in the log.
+	AppliesInOrder    Cause = "appliesInOrder"    // Commands and snapshots reached the state machine out of order.
+	SerializesApplies Cause = "serializesApplies" // A goroutine was overtaken while it held a command or snapshot for the state machine.
 
 	LogBacktracking  Cause = "logBacktracking"  // A leader does not find the point at which a follower's log matches its own, or not in time.
 	SendsSnapshot    Cause = "sendsSnapshot"    // A snapshot does not bring a follower up to date.
@@ -133,6 +134,7 @@ type Finding struct {
 	Saved         Saved // Saved is the form in which a later check can retry the finding.
 
 	site     string // site identifies the statement that panicked, if any.
+	isRace   bool   // isRace is true if the run needs a paused goroutine.
 	attempts int    // attempts is the number of times that the finding was replayed.
 }
 

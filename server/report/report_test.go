@@ -239,3 +239,9 @@ func TestEveryKindAndCauseIsExplained(t *testing.T) {
 		t.Errorf("package finder has %d kinds and causes, but %d are explained", explained, len(symptoms)+len(causes))
 	}
 }
+
+func TestRuleForAClearedVoteAppliesToFollowers(t *testing.T) {
+	if _, rule, _ := explainRule(&finder.Finding{Kind: finder.TwoLeaders, Cause: "keepsVoteOnStepDown"}); !strings.HasPrefix(rule.Text, "A node keeps its vote") {
+		t.Errorf("got %q", rule.Text)
+	}
+}

@@ -72,6 +72,8 @@ var symptoms = map[finder.Kind]explanation{
 
 // causes explains the causes that have no entry in [raft.RuleList].
 var causes = map[finder.Cause]explanation{
+	finder.SerializesApplies: {lesson: "compaction",
+		rule: Rule{"Figure 2, §7", "Commands and snapshots reach the state machine in log order. Two goroutines that deliver them can overtake each other."}},
 	finder.RechecksState: {rule: Rule{"Figure 2, §5.1",
 		"Each rule applies to the node's current term and role. Both can change whenever a goroutine does not hold the lock, so an earlier check no longer counts."}},
 	finder.SnapshotIndexing: {lesson: "compaction",
@@ -124,6 +126,9 @@ func explainRule(f *finder.Finding) (summary string, rule Rule, lesson *Lesson) 
 		e.rule, e.lesson = cause.rule, cause.lesson
 	} else if r, err := raft.RuleByName(string(f.Cause)); err == nil {
 		e.rule, e.lesson = Rule{r.Section, r.Description}, cmp.Or(r.Lesson, e.lesson)
+	}
+	if string(f.Cause) == raft.RuleKeepsVoteOnStepDown.String() { // In other implementations, a follower can break this rule too.
+		e.rule.Text = "A node keeps its vote until its term changes, even if it hears from a leader or becomes a follower."
 	}
 	if s, err := lang.Load(e.lesson); err == nil {
 		lesson = &Lesson{e.lesson, s.Title}

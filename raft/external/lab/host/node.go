@@ -3,6 +3,7 @@ package host
 import (
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"reflect"
 	"slices"
 	"strings"
@@ -348,6 +349,9 @@ func (s *instance) finish(began time.Time) *protocol.Reply {
 	slices.SortStableFunc(reply.Messages, func(a, b protocol.Message) int { return a.To - b.To })
 	reply.ElapsedMs = time.Since(began).Milliseconds()
 	reply.Fault = s.fault
+	if state := s.persister.Elem().FieldByName("raftstate"); state.IsValid() && state.Type() == reflect.TypeFor[[]byte]() {
+		reply.StoredHash = fmt.Sprint(crc32.ChecksumIEEE(state.Bytes()))
+	}
 	if s.raft.IsValid() {
 		reply.Inferred = s.infer(reply)
 		reply.Variables = s.variables(reply.State.Role)
