@@ -203,7 +203,7 @@ func (p *peer) handleReadies() {
 		case isRepeated:
 			return
 		case idle > maxReadies:
-			host.Fail(protocol.BusyLoop, fmt.Sprintf("HasReady is still true, and Ready still returns messages or changes, after %d calls of Advance", maxReadies))
+			host.Fail(protocol.BusyLoop, fmt.Sprintf("after %d calls of Advance, HasReady is true and Ready still has messages or changes", maxReadies))
 		}
 	}
 }
