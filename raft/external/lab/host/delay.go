@@ -19,8 +19,7 @@ const (
 	// One in lockDelayOdds calls of Lock is delayed, and one in applyDelayOdds reads of applyCh.
 	lockDelayOdds  = 8
 	applyDelayOdds = 2
-
-	betweenWrites = "between two writes to the persister"
+	betweenWrites  = "between two writes to the persister"
 )
 
 // delay is a task that is being held back.

@@ -82,10 +82,8 @@ func After(d time.Duration) <-chan time.Time {
 // Timeout returns d, which is the duration of a timer. It remembers a duration that looks as if it had been multiplied
 // by its unit twice, as opposed to one such as time.Hour, with which some solutions disable a timer.
 func Timeout(d time.Duration) time.Duration {
-	if d >= time.Minute && d%time.Millisecond == 0 && (d%(1000*time.Second) == 0 || d%time.Second != 0) {
-		if t, at := waitForTurn(), callerPositions(); t != nil && len(at) > 0 {
-			t.longTimer, t.longTimerAt = protocol.Wait{Position: at[0], On: "a timer", DurationMs: d.Milliseconds()}, time.Now()
-		}
+	if t := waitForTurn(); t != nil && d >= time.Minute && d%time.Millisecond == 0 && (d%(1000*time.Second) == 0 || d%time.Second != 0) {
+		t.longTimer, t.longTimerAt = protocol.Wait{Position: callerPositions()[0], On: "a timer", DurationMs: d.Milliseconds()}, time.Now()
 	}
 	return d
 }
