@@ -431,7 +431,8 @@ func TestStallsInTheLabAreExplained(t *testing.T) {
 		}
 	})
 	t.Run("a leader that sends through a captured loop variable", func(t *testing.T) {
-		if result := check(t, "captured"); !result.Features.Replication || slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.Kind != SlowProgress }) {
+		result := check(t, "captured")
+		if !result.Features.Replication || slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.Kind != SlowProgress }) {
 			t.Error(describe(result))
 		}
 	})
