@@ -245,6 +245,8 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 			return blame(last, raft.RulePersistsTerm, "was in term %d before the crash, but restarted in term %d.", termOf(last.before), termOf(last.after))
 		}
 		return blameCause(last, TermOnlyIncreases, "lowered its term from %d to %d.", termOf(last.before), termOf(last.after))
+	case IgnoredTerm:
+		return blame(last, raft.RuleStepsDown, "did not adopt term %d.", last.message.term)
 	case StaleSnapshot:
 		return cmp.Or(h.traceOvertaken(last), h.traceStaleSnapshot(last))
 	case WrongSnapshot:

@@ -182,8 +182,10 @@ type search struct {
 	defersStalls bool            // defersStalls makes stalls wait in deferred, because examining one costs as much as all targeted schedules.
 	deferred     []func()
 	hostFailures int
-	effects      map[effect]int // effects counts the steps of the targeted schedules by their effect.
-	evidence     []*evidence    // evidence has one element for each rule that has an applicable targeted schedule.
+	effects      map[effect]int    // effects counts the steps of the targeted schedules by their effect.
+	evidence     []*evidence       // evidence has one element for each rule that has an applicable targeted schedule.
+	suspected    map[string]string // suspected says, by the name of a rule, how a step seemed to break it.
+	pursued      map[Cause]int     // pursued counts the runs that were continued from such a step.
 
 	phase *phase // phase is nil unless the current phase runs until a share of the budget is spent.
 }
@@ -390,6 +392,12 @@ func (r *run) endings(t targetedSchedule) (endings []*run) {
 			ending := r.clone()
 			ending.takeOver(id)
 			endings = append(endings, ending)
+		}
+	}
+	for i, m := range r.inFlight {
+		if t.name == stepsDown && m.to == n1 && m.term > r.term(n1) { // Each message gets to be the first with the later term.
+			endings = append(endings, r.clone())
+			endings[len(endings)-1].performOnMessage(doDeliver, i)
 		}
 	}
 	ending := r.clone()

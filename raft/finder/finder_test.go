@@ -22,7 +22,7 @@ import (
 var long = flag.Bool("long", false, "check every core rule, and search correct implementations for longer")
 
 // quickSteps is enough for calibration, the targeted schedules and a few random ones.
-const quickSteps = 16_000
+const quickSteps = 20_000
 
 // labNode returns the options of a node that resembles a solution to the lab, with the named rules
 // turned off. It hides its state and appends no no-ops.
@@ -378,7 +378,7 @@ func TestHostFailureIsNotAFinding(t *testing.T) {
 		}
 		return nil
 	}
-	result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: quickSteps / 4})
+	result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: quickSteps / 3})
 	if len(result.Findings) > 0 || len(result.HostFailures) == 0 || slices.Contains(result.Passed, votesOnce) {
 		t.Error(result.Passed, describe(result))
 	}

@@ -93,6 +93,7 @@ var activities = []activity{
 	{elections, func(r *run) { r.campaign(n3) }, func(r *run) { r.deliver(n3, n1) }, []change{votesForRival, timesOut}}, // A voter is asked.
 	{replication, func(r *run) { lead(r); r.sendAgain(n1, n2); r.deliver(n1, n2) }, // A leader receives an acknowledgment.
 		func(r *run) { r.deliver(n2, n1); r.letApply(n1) }, leaderChanges},
+	{elections, func(r *run) { r.elect(n1, n2, n3) }, func(r *run) { r.fireTimer(n1) }, []change{votesForRival}}, // A leader without a log sends heartbeats.
 }
 
 // runPauses plays the first change of every activity, then the second, and so on. It does nothing if the

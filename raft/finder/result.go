@@ -59,6 +59,7 @@ const (
 	WrongSnapshot      Kind = "wrongSnapshot"      // The contents of a snapshot do not belong to its index.
 	TermDecreased      Kind = "termDecreased"      // A node's term decreased, for example in a crash.
 	DoubleVote         Kind = "doubleVote"         // A node voted for two candidates in one term.
+	IgnoredTerm        Kind = "ignoredTerm"        // A node acted on a message from a later term without adopting that term.
 	WrongConfiguration Kind = "wrongConfiguration" // Two nodes with the same applied log have different voters.
 	DisruptiveTransfer Kind = "disruptiveTransfer" // A TimeoutNow starts a needless or hopeless election.
 	Panic              Kind = "panic"              // A node panicked or had a fatal error.

@@ -267,6 +267,7 @@ func (r *run) execute(s step) {
 		}
 		r.oracle.observe(&s)
 		r.checkTransfer(&s)
+		r.checkRules(&s)
 	}
 	r.steps = append(r.steps, s)
 	r.collectMessages(&s)

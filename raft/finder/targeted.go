@@ -70,6 +70,7 @@ var targetedSchedules = []targetedSchedule{
 		r.deliver(n2, n1)
 		r.exchange(n2, n3)
 	}},
+	{votesOnce, 3, elections, func(r *run) { askTwice(r, func() { r.sendAgain(n1, n2); r.deliver(n1, n2) }) }}, // Only a heartbeat comes between.
 	{votesOnce, 3, elections, func(r *run) { // The loser's request arrives after the winner's heartbeat.
 		r.campaign(n3)
 		r.hold(n3, n1)
@@ -93,22 +94,7 @@ var targetedSchedules = []targetedSchedule{
 		r.release(n3, n1)
 		r.deliver(n1, n3)
 	}},
-	{votesOnce, 3, elections, func(r *run) { // The voter learns the term from a reply, before either request arrives.
-		r.campaign(n2)
-		r.hold(n2, n1)
-		for range 2 { // The first round takes the candidates to the voter's term.
-			r.dropBetween(n2, n1, n3)
-			r.dropBetween(n1, n3)
-			r.campaign(n1, n3)
-		}
-		r.hold(n1, n2)
-		r.release(n2, n1)
-		r.deliver(n1, n2)
-		r.release(n1, n2)
-		r.deliver(n3, n2)
-		r.deliver(n2, n1)
-		r.deliver(n2, n3)
-	}},
+	{votesOnce, 3, elections, func(r *run) { learnTermFirst(r) }},
 	{votesOnce, 5, elections, func(r *run) { // Candidates step down and are then asked for their votes.
 		r.campaign(n2, n5)
 		r.hold(n5, n2)
@@ -147,6 +133,15 @@ var targetedSchedules = []targetedSchedule{
 		r.elect(n1, n2)
 		r.elect(n3, n4)
 	}},
+	{stepsDown, 3, elections, func(r *run) { // N-1 is a leader.
+		r.elect(n1, n2, n3)
+		r.dropBetween(n1, n3)
+		r.sendAgain(n1, n2)
+		r.perform(Move{Do: doPropose, Node: n1})
+		overtake(r)
+	}},
+	{stepsDown, 3, elections, func(r *run) { r.campaign(n1); r.deliver(n1, n3); overtake(r) }}, // N-1 is a candidate.
+	{stepsDown, 3, elections, overtake}, // N-1 is a follower.
 	{stepsDown, 3, elections, func(r *run) {
 		r.elect(n1, n2)
 		r.elect(n3, n2)
@@ -282,6 +277,7 @@ var targetedSchedules = []targetedSchedule{
 		r.reboot(n3)
 		r.release(n1, n3)
 	}},
+	{keepsVote, 3, persistence, func(r *run) { learnTermFirst(r, n2) }},
 	{keepsLog, 3, persistence | replication, func(r *run) {
 		r.electAndCommit(1, n1, n2)
 		r.reboot(n2, n1)
@@ -307,6 +303,47 @@ var targetedSchedules = []targetedSchedule{
 		r.sendEntries(n2, n3)
 	}},
 	{repairsQuickly, 3, replication | longLogs, createLongConflict},
+}
+
+// learnTermFirst lets N-2 learn a term from a reply, before the requests of two candidates arrive. The given nodes restart between the requests.
+func learnTermFirst(r *run, rebooted ...raft.NodeID) {
+	r.campaign(n2)
+	r.hold(n2, n1)
+	for range 2 { // The first round takes the candidates to the voter's term.
+		r.dropBetween(n2, n1, n3)
+		r.dropBetween(n1, n3)
+		r.campaign(n1, n3)
+	}
+	r.hold(n1, n2)
+	r.release(n2, n1)
+	r.deliver(n1, n2)
+	r.release(n1, n2)
+	r.reboot(rebooted...)
+	r.deliver(n3, n2)
+	r.deliver(n2, n1)
+	r.deliver(n2, n3)
+}
+
+// askTwice lets N-2 vote for N-1, and then receive the request of N-3 for the same term. It calls between in the meantime.
+func askTwice(r *run, between func()) {
+	r.campaign(n3)
+	r.hold(n3, n2)
+	r.elect(n1, n2)
+	between()
+	r.release(n3, n2)
+	r.deliver(n2, n3)
+}
+
+// overtake elects N-2 in a later term than that of N-1, and leaves every kind of message from that term in flight
+// to N-1, including the replies to its requests.
+func overtake(r *run) {
+	if r.elect(n2, n3); r.search.result.Features.Snapshots {
+		r.commit(1, n2, n3)
+		r.snapshot(n2)
+		r.perform(Move{Do: doPropose, Node: n2})
+	}
+	r.fireTimer(n2)
+	r.deliver(n1, n2)
 }
 
 // reelectWithAck lets N-2 acknowledge entries that N-1 then loses. N-1 is elected again, and must not

@@ -26,8 +26,19 @@ var snapshotSchedules = []targetedSchedule{
 		r.letApply(n3)
 		r.dropBetween(n1, n3)
 		r.snapshot(n3)
-		r.commit(2, n1, n3)
+		r.propose(n1, 2)
+		r.sendAgain(n1, n3)
+		r.deliver(n1, n3)
+		r.deliver(n3, n1) // This answer decides the commit, and no later request can make up for it.
+		r.letApply(n1)
 	}},
+	{votesOnce, 3, snapshots | persistence, func(r *run) { // A snapshot comes between the requests.
+		r.electAndCommit(2, n1, n3)
+		r.snapshot(n1)
+		r.reboot(n1)
+		askTwice(r, func() { r.sendSnapshot(n1, n2); r.release(n1, n2) })
+	}},
+	{stepsDown, 3, snapshots, func(r *run) { holdSnapshot(r); r.elect(n2, n3); r.release(n1, n3) }}, // A deposed leader's snapshot is needed.
 	{lateSnapshots, 3, snapshots, func(r *run) { // A snapshot arrives after later entries were applied.
 		holdSnapshot(r)
 		r.commit(2, n1, n3)

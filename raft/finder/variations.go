@@ -154,10 +154,12 @@ func (s *search) runVariations() {
 		}
 		e := slices.MinFunc(rules, func(a, b *evidence) int { return a.steps - b.steps })
 		first := s.result.Steps
-		endings := s.playVariation(s.takeVariation(e))
+		v := s.takeVariation(e)
+		endings := s.playVariation(v)
 		e.steps += s.result.Steps - first
-		for _, ending := range endings { // Any rule may be at fault, so only the findings count against a rule.
+		for _, ending := range endings { // Any rule may be at fault, so only findings and suspicious steps count against a rule.
 			s.collectFindings(ending)
+			s.inspect(v.targetedSchedule, ending)
 		}
 	}
 }

@@ -1,0 +1,146 @@
+package finder
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/external/etcd"
+	"raftplay/raft/external/externaltest"
+	"raftplay/raft/external/protocol"
+)
+
+// judgeRule plays the schedules for one rule, and returns the result.
+func judgeRule(t *testing.T, newNode func() (protocol.Node, error), name string) *Result {
+	t.Helper()
+	s := newCalibratedSearch(t, newNode)
+	for _, schedule := range s.applicableSchedules() {
+		if schedule.name == name {
+			s.playTargeted(schedule, 0)
+		}
+	}
+	s.judgeRules()
+	return &s.result
+}
+
+func TestIgnoredTermKeepsItsRuleFromPassing(t *testing.T) {
+	requests := []raft.MessageType{raft.AppendEntries, raft.InstallSnapshot}
+	for role, types := range map[string][]raft.MessageType{
+		"follower":  requests,
+		"candidate": append(requests, raft.RequestVoteReply),
+		"leader":    append(requests, raft.AppendEntriesReply, raft.InstallSnapshotReply),
+	} {
+		for _, ignored := range types {
+			t.Run(role+"/"+ignored.String(), func(t *testing.T) {
+				result := judgeRule(t, designed(labNode(), func(n *designedNode, request *protocol.Request, m *raft.Message) *protocol.Reply {
+					if m.Type == ignored && m.Term > n.term() && n.last.Inferred.Role == role {
+						return n.ignore()
+					}
+					return n.pass(request)
+				}), stepsDown)
+				// A node may drop any message, so there is no warning.
+				if slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.Kind == IgnoredTerm }) ||
+					!slices.ContainsFunc(result.NotChecked, func(o Omission) bool { return o.What == stepsDown && strings.Contains(o.Reason, "stayed in term") }) {
+					t.Error(result.Passed, describe(result))
+				}
+			})
+		}
+	}
+}
+
+func TestVisibleMistakesKeepTheirRulesFromPassing(t *testing.T) {
+	// forgetsVote returns a design that grants a second vote after it has received a message of the given type.
+	forgetsVote := func(cause raft.MessageType) design {
+		return func(n *designedNode, request *protocol.Request, m *raft.Message) *protocol.Reply {
+			if previous := n.history[len(n.history)-1]; m.Type == raft.RequestVote && m.Term == n.term() && n.knowsLeader && previous.Op == protocol.Receive {
+				n.rewind(n.saved)
+			}
+			if n.knowsLeader = m.Type == cause && m.Term == n.term(); m.Type == raft.RequestVote {
+				n.saved = len(n.history)
+			}
+			return n.pass(request)
+		}
+	}
+	for name, test := range map[string]struct {
+		newNode func() (protocol.Node, error)
+		rule    string
+		kind    Kind
+	}{
+		"accepts entries without their term": {designed(labNode(), func(n *designedNode, request *protocol.Request, m *raft.Message) *protocol.Reply {
+			if m.Type == raft.AppendEntries && m.Term > n.term() && !isLeader(n.last) {
+				m.Term = n.term()
+				return n.passChanged(request, m)
+			}
+			return n.pass(request)
+		}), stepsDown, IgnoredTerm},
+		"a heartbeat clears the vote": {designed(withRules("leaderNoOp"), forgetsVote(raft.AppendEntries)), votesOnce, TwoLeaders},
+		"a snapshot clears the vote":  {designed(labNode(), forgetsVote(raft.InstallSnapshot)), votesOnce, TwoLeaders},
+		"acknowledges a request that begins in its snapshot": {designed(labNode(), func(n *designedNode, request *protocol.Request, m *raft.Message) *protocol.Reply {
+			count, base := len(n.history), n.last.Inferred.Log.Snapshot.Index
+			reply := n.pass(request)
+			if m.Type == raft.AppendEntries && uint64(m.PrevLogIndex) < base {
+				n.rewind(count)
+				reply.Inferred, reply.Applied = n.last.Inferred, nil
+			}
+			return reply
+		}), coveredEntries, LostCommit},
+	} {
+		t.Run(name, func(t *testing.T) {
+			result := judgeRule(t, test.newNode, test.rule)
+			if slices.Contains(result.Passed, test.rule) || !slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.Kind == test.kind }) {
+				t.Error(result.Passed, describe(result))
+			}
+		})
+	}
+}
+
+func TestHeartbeatOfAFollowerIsSuspicious(t *testing.T) {
+	r := searchOf(t, mutant(labNode(), func(_ *protocol.Request, previous, reply *protocol.Reply) {
+		if isLeader(previous) && !isLeader(reply) {
+			reply.Messages = append(reply.Messages, protocol.Message{To: 3, Payload: "{}", View: &protocol.View{Type: "AppendEntries", Term: reply.State.Term}})
+		}
+	})).start(3, 0)
+	r.elect(n1, n2)
+	r.elect(n2, n1)
+	if found := r.suspicions(); len(found) != 1 || found[0].cause != OnlyLeaderReplicates {
+		t.Error(found)
+	}
+}
+
+func TestSuspiciousStepIsPursuedToAViolation(t *testing.T) {
+	s := newCalibratedSearch(t, externaltest.Factory(labNode("commitNeedsMajority")))
+	s.result.Findings, s.examined = nil, map[string]bool{}
+	r := s.start(5, 0)
+	r.elect(n1, n2, n3)
+	r.commit(1, n1, n2)
+	r.replicate(n1, n3, n4, n5) // This repairs the damage.
+	s.conclude(targetedSchedule{name: repairsLog}, r)
+	if len(r.oracle.problems) > 0 || onlyFinding(t, &s.result).Severity != Violation {
+		t.Error(describe(&s.result))
+	}
+}
+
+func TestCorrectNodesAreNotSuspected(t *testing.T) {
+	nodes := map[string]func() (protocol.Node, error){"etcd": func() (protocol.Node, error) { return etcd.NewWithPreVote(), nil }}
+	for _, d := range unusualDesigns {
+		nodes[d.name] = designed(withRules(d.on), d.design)
+	}
+	for name, newNode := range nodes {
+		t.Run(name, func(t *testing.T) {
+			s := newCalibratedSearch(t, newNode)
+			for _, schedule := range s.applicableSchedules() {
+				if schedule.needs&longLogs != 0 || !*long && schedule.name != stepsDown && schedule.name != votesOnce {
+					continue
+				}
+				r := s.start(schedule.nodes, 0)
+				schedule.play(r)
+				for _, ending := range r.endings(schedule) {
+					if found := ending.suspicions(); len(found) > 0 && !ending.isReconfigured {
+						t.Fatal(narrate(ending, found[0]))
+					}
+				}
+			}
+		})
+	}
+}
