@@ -36,7 +36,7 @@ func (r *run) mayReconfigure(leader raft.NodeID, command string) bool {
 func (r *run) trackMembers(s *step) {
 	for _, id := range (raft.NodesAddedBy(s.Command) &^ r.all).IDs() {
 		r.all, r.up, r.replies[id] = r.all.With(id), r.up.With(id), r.cluster.Observe(id).Reply
-		r.observed[id] = r.replies[id]
+		r.observed[id], r.booted[id] = r.replies[id], r.replies[id]
 	}
 	if r.isReconfigured = true; s.after != nil && s.after.Accepted != nil {
 		r.removed |= configurationOf(s.before).Members() &^ external.ToConfiguration(s.request.Configuration).Members()
