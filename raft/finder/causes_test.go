@@ -144,7 +144,7 @@ func TestCauseSaysMoreThanItsStep(t *testing.T) {
 		if test.play(r); len(r.oracle.problems) == 0 {
 			t.Fatal("no problem in ", narrate(r, diagnosis{}), r.err)
 		}
-		if d := diagnose(r.stepsBefore(&r.oracle.problems[0]), r.all, &r.oracle.problems[0]); !strings.Contains(d.text, want) {
+		if d := diagnose(r.stepsBefore(&r.oracle.problems[0]), r.all, &r.oracle.problems[0]); d.cause == "" || !strings.Contains(d.text, want) {
 			t.Errorf("want %q, got %s", want, narrate(r, d))
 		}
 	}

@@ -207,7 +207,7 @@ func (m *logModel) addOwnEntries(s *step) {
 	if s.after.Accepted != nil {
 		log = append(slices.Clip(log), protocol.Entry{Term: term, Command: s.request.Command})
 		if m.latest(s, func(e *step) bool { return e != s && e.after.Accepted != nil && *e.after.Accepted == *s.after.Accepted }) != nil {
-			m.conclude(blameCause(s, "", "returned index %d for this command, as it had for another command in the same term.", s.after.Accepted.Index))
+			m.conclude(blameCause(s, ReturnsNewIndex, "returned index %d for this command, as it had for another one in this term.", s.after.Accepted.Index))
 		}
 	}
 	for i := range s.after.Messages {

@@ -98,6 +98,7 @@ const (
 	OnlyLeaderReplicates Cause = "onlyLeaderReplicates" // A node sent AppendEntries for a term that it did not lead.
 	SendsOwnLog          Cause = "sendsOwnLog"          // A request disagreed with the log of the leader that sent it.
 	StoresAtIndex        Cause = "storesAtIndex"        // A follower stored an entry at another index than the leader.
+	ReturnsNewIndex      Cause = "returnsNewIndex"      // A leader accepted two commands at one index in one term.
 	PersistsSnapshot     Cause = "persistsSnapshot"     // A node lost its snapshot, or the snapshot's place in the log.
 )
 

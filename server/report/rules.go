@@ -74,6 +74,7 @@ var symptoms = map[finder.Kind]explanation{
 
 // causes explains the causes that have no entry in [raft.RuleList].
 var causes = map[finder.Cause]explanation{
+	finder.ReturnsNewIndex: {lesson: "log-replication", rule: Rule{"§5.3", "A leader appends each command to its log, so each one gets a new index."}},
 	finder.SerializesApplies: {lesson: "compaction",
 		rule: Rule{"Figure 2, §7", "Commands and snapshots reach the state machine in log order. Two goroutines that deliver them can overtake each other."}},
 	finder.RechecksState: {rule: Rule{"Figure 2, §5.1",

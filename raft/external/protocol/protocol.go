@@ -104,9 +104,8 @@ type Reply struct {
 	Accepted *Position   `json:"accepted,omitempty"`
 	Reads    []ReadIndex `json:"reads,omitempty"`
 	// Stored is true in a reply to Restart if the host knows that the node had written state to its disk.
-	Stored bool `json:"stored,omitempty"`
-	// StoredHash identifies the term, vote and log on the node's disk, or is empty. No verdict depends on it.
-	StoredHash string `json:"storedHash,omitempty"`
+	Stored     bool   `json:"stored,omitempty"`
+	StoredHash string `json:"storedHash,omitempty"` // StoredHash identifies the term, vote and log on the node's disk, or is empty.
 	// ElapsedMs is the time that passed on the node's own clock during the request.
 	ElapsedMs int64 `json:"elapsedMs,omitempty"`
 
