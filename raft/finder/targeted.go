@@ -140,8 +140,8 @@ var targetedSchedules = []targetedSchedule{
 		r.perform(Move{Do: doPropose, Node: n1})
 		overtake(r)
 	}},
-	{stepsDown, 3, elections, func(r *run) { r.campaign(n1); r.deliver(n1, n3); overtake(r) }}, // N-1 is a candidate.
-	{stepsDown, 3, elections, overtake}, // N-1 is a follower.
+	{stepsDown, 3, elections, func(r *run) { r.campaign(n1); r.deliver(n1, n3); overtake(r) }},          // N-1 is a candidate.
+	{stepsDown, 3, elections, func(r *run) { r.elect(n3, n1); r.sendEntries(n3, n1, n2); overtake(r) }}, // N-1 is a follower, even if it campaigns at boot.
 	{stepsDown, 3, elections, func(r *run) {
 		r.elect(n1, n2)
 		r.elect(n3, n2)
