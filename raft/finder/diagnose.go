@@ -247,6 +247,8 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 		return blameCause(last, TermOnlyIncreases, "lowered its term from %d to %d.", termOf(last.before), termOf(last.after))
 	case IgnoredTerm:
 		return blame(last, raft.RuleStepsDown, "did not adopt term %d.", last.message.term)
+	case WrongLastTerm:
+		return cmp.Or(h.findLogMistake(), h.traceLastTerm(last))
 	case StaleSnapshot:
 		return cmp.Or(h.traceOvertaken(last), h.traceStaleSnapshot(last))
 	case WrongSnapshot:

@@ -325,7 +325,7 @@ func (m *logModel) checkHiddenLog(s *step, before fullLog) {
 func (m *logModel) checkRequests(s *step) {
 	for i := range s.after.Messages {
 		v := view(&s.after.Messages[i])
-		if v.Type != "AppendEntries" || v.Term == nil {
+		if v.Type != "AppendEntries" || v.Term == nil || v.PrevLogIndex == nil && v.LeaderCommit == nil {
 			continue
 		}
 		if s.after.State.Role == "" {

@@ -78,8 +78,8 @@ type ballot struct {
 // proposal is a command that a leader has accepted.
 type proposal struct {
 	observation
-	index     uint64
-	text, key string
+	index, term uint64
+	text, key   string
 }
 
 // appliedEntry records the first time that any node applied an index.
@@ -253,7 +253,8 @@ func (o *oracle) checkVotes(s *step) {
 func (o *oracle) checkProposal(s *step) {
 	at := s.after.Accepted
 	o.lastAccepted = at.Index
-	o.proposals[s.request.Command] = proposal{observation{s.node, s.ID}, at.Index, s.action.Command, strings.Fields(s.action.Command)[1]}
+	o.proposals[s.request.Command] = proposal{observation{s.node, s.ID}, at.Index, min(at.Term, termOf(s.after)),
+		s.action.Command, strings.Fields(s.action.Command)[1]}
 	// A deposed leader may reuse a committed index, but the leader of a later term may not (§5.4).
 	if first, found := o.applied[at.Index]; found && first.term > 0 && termOf(s.after) > first.term && isLeader(s.after) {
 		o.add(violation(LostCommit, s, first.step), "%s, the leader of term %d, put a new command at index %d, where %s had already applied %s.",

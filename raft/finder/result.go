@@ -60,6 +60,7 @@ const (
 	TermDecreased      Kind = "termDecreased"      // A node's term decreased, for example in a crash.
 	DoubleVote         Kind = "doubleVote"         // A node voted for two candidates in one term.
 	IgnoredTerm        Kind = "ignoredTerm"        // A node acted on a message from a later term without adopting that term.
+	WrongLastTerm      Kind = "wrongLastTerm"      // A candidate's log ends in an earlier term than its snapshot.
 	WrongConfiguration Kind = "wrongConfiguration" // Two nodes with the same applied log have different voters.
 	DisruptiveTransfer Kind = "disruptiveTransfer" // A TimeoutNow starts a needless or hopeless election.
 	Panic              Kind = "panic"              // A node panicked or had a fatal error.

@@ -75,7 +75,14 @@ func TestVisibleMistakesKeepTheirRulesFromPassing(t *testing.T) {
 			return n.pass(request)
 		}), stepsDown, IgnoredTerm},
 		"a heartbeat clears the vote": {designed(withRules("leaderNoOp"), forgetsVote(raft.AppendEntries)), votesOnce, TwoLeaders},
+		"a rejection clears the vote": {designed(labNode(), forgetsVote(raft.RequestVoteReply)), votesOnce, TwoLeaders},
 		"a snapshot clears the vote":  {designed(labNode(), forgetsVote(raft.InstallSnapshot)), votesOnce, TwoLeaders},
+		"keeps a conflicting suffix": {mutant(labNode(), func(_ *protocol.Request, previous, reply *protocol.Reply) {
+			if old, log := visibleState(previous).Log, reply.Inferred.Log; old != nil && log.Snapshot.Index > 0 && endOf(old) > endOf(log) {
+				log.Entries = old.Entries[log.Snapshot.Index-old.Snapshot.Index:]
+				eachView(func(v *protocol.View) { v.LastLogIndex, v.LastLogTerm = new(endOf(log)), &log.Entries[0].Term })(reply)
+			}
+		}), sendsSnapshots, WrongLastTerm},
 		"acknowledges a request that begins in its snapshot": {designed(labNode(), func(n *designedNode, request *protocol.Request, m *raft.Message) *protocol.Reply {
 			count, base := len(n.history), n.last.Inferred.Log.Snapshot.Index
 			reply := n.pass(request)

@@ -70,7 +70,32 @@ var targetedSchedules = []targetedSchedule{
 		r.deliver(n2, n1)
 		r.exchange(n2, n3)
 	}},
-	{votesOnce, 3, elections, func(r *run) { askTwice(r, func() { r.sendAgain(n1, n2); r.deliver(n1, n2) }) }}, // Only a heartbeat comes between.
+	{votesOnce, 3, elections, func(r *run) { // Only a heartbeat comes between the requests, so the voter's log stays empty.
+		askTwice(r, func() { r.sendAgain(n1, n2); r.deliver(n1, n2) })
+	}},
+	{votesOnce, 3, elections, func(r *run) { // The rejection of the voter's own request comes between the requests.
+		r.campaign(n2)
+		r.hold(n2, n1)
+		r.dropBetween(n2, n3)
+		r.campaign(n1, n3)
+		r.dropBetween(n2, n1, n3)
+		askTwice(r, func() { r.dropBetween(n1, n2); r.release(n2, n1); r.deliver(n1, n2) })
+	}},
+	{votesOnce, 3, replication, func(r *run) { // The voter has been a leader, and a rejection of its entries comes between the requests.
+		r.elect(n2, n1, n3)
+		r.exchange(n2, n1, n3)
+		r.propose(n2, 1)
+		r.fireTimer(n2)
+		r.deliver(n2, n1)
+		r.deliver(n2, n3)
+		r.sendAgain(n2, n1)
+		r.hold(n2, n1)
+		if r.search.isSticky {
+			r.forgetLeader(n1, n3, false)
+			r.forgetLeader(n2, n3, false)
+		}
+		askTwice(r, func() { r.dropBetween(n1, n2); r.release(n2, n1); r.deliver(n1, n2) })
+	}},
 	{votesOnce, 3, elections, func(r *run) { // The loser's request arrives after the winner's heartbeat.
 		r.campaign(n3)
 		r.hold(n3, n1)
@@ -114,6 +139,13 @@ var targetedSchedules = []targetedSchedule{
 		r.elect(n3, n2)
 		r.release(n2, n1)
 	}},
+	{countsVotes, 3, elections, func(r *run) { // No rival's pre-vote ends the second candidacy before the late vote arrives.
+		r.campaign(n1)
+		r.deliver(n1, n2)
+		r.hold(n2, n1)
+		r.campaign(n1)
+		r.release(n2, n1)
+	}},
 	{countsVotes, 5, elections, func(r *run) { // One voter answers twice.
 		r.campaign(n1)
 		r.performOnAll(doDuplicate, onLink(n1, n2, false))
@@ -142,6 +174,14 @@ var targetedSchedules = []targetedSchedule{
 	}},
 	{stepsDown, 3, elections, func(r *run) { r.campaign(n1); r.deliver(n1, n3); overtake(r) }},          // N-1 is a candidate.
 	{stepsDown, 3, elections, func(r *run) { r.elect(n3, n1); r.sendEntries(n3, n1, n2); overtake(r) }}, // N-1 is a follower, even if it campaigns at boot.
+	{stepsDown, 3, elections, func(r *run) { // A rejection arrives after the leader has won an even later term.
+		r.elect(n1, n2)
+		r.elect(n3, n2)
+		r.sendAgain(n1, n2)
+		r.holdSentDuring(func() { r.deliver(n1, n2) })
+		r.elect(n1, n2)
+		r.release(n2, n1)
+	}},
 	{stepsDown, 3, elections, func(r *run) {
 		r.elect(n1, n2)
 		r.elect(n3, n2)

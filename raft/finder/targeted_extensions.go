@@ -102,6 +102,14 @@ var extensionSchedules = []targetedSchedule{
 		r.exchange(n2, n1, n3)
 		r.expect(r.isLeader(n2), "N-2 did not take over")
 	}},
+	{handsOver, 3, transfers, func(r *run) { // The old leader votes for the new one, and times out before its first heartbeat.
+		r.electAndCommit(1, n1, n2, n3)
+		r.transfer(n1, n2)
+		r.deliver(n1, n2)
+		r.deliver(n2, n1)
+		r.exchange(n2, n3)
+		r.fireTimer(n1)
+	}},
 	{handsOver, 3, transfers | reads, func(r *run) { // The old leader has reads from before and after the transfer.
 		r.electAndCommit(1, n1, n2, n3)
 		r.read(n1)

@@ -26,11 +26,32 @@ var snapshotSchedules = []targetedSchedule{
 		r.letApply(n3)
 		r.dropBetween(n1, n3)
 		r.snapshot(n3)
-		r.propose(n1, 2)
+		r.commit(2, n1, n3)
+	}},
+	{coveredEntries, 3, snapshots, func(r *run) { // The answer to a request that begins in the snapshot decides a commit.
+		r.electAndCommit(1, n1, n2, n3)
+		r.commit(1, n1, n2)
 		r.sendAgain(n1, n3)
 		r.deliver(n1, n3)
-		r.deliver(n3, n1) // This answer decides the commit, and no later request can make up for it.
+		r.letApply(n3)
+		r.dropBetween(n1, n3)
+		r.snapshot(n3)
+		r.propose(n1, 1)
+		r.sendAgain(n1, n3)
+		r.deliver(n1, n3)
+		r.deliver(n3, n1)
 		r.letApply(n1)
+		r.dropBetween(n1, n2, n3)
+	}},
+	{sendsSnapshots, 3, snapshots, func(r *run) { // An election follows at once on a snapshot that conflicts with a longer log.
+		r.elect(n1, n2)
+		r.propose(n1, 4)
+		r.electAndCommit(2, n2, n3)
+		r.snapshot(n2)
+		r.sendSnapshot(n2, n1)
+		r.release(n2, n1)
+		r.letApply(n1)
+		r.dropBetween(n1, n2, n3)
 	}},
 	{votesOnce, 3, snapshots | persistence, func(r *run) { // A snapshot comes between the requests.
 		r.electAndCommit(2, n1, n3)
@@ -38,7 +59,11 @@ var snapshotSchedules = []targetedSchedule{
 		r.reboot(n1)
 		askTwice(r, func() { r.sendSnapshot(n1, n2); r.release(n1, n2) })
 	}},
-	{stepsDown, 3, snapshots, func(r *run) { holdSnapshot(r); r.elect(n2, n3); r.release(n1, n3) }}, // A deposed leader's snapshot is needed.
+	{stepsDown, 3, snapshots, func(r *run) { // A follower that needs a snapshot gets it from a deposed leader, and answers.
+		holdSnapshot(r)
+		r.elect(n2, n3)
+		r.release(n1, n3)
+	}},
 	{lateSnapshots, 3, snapshots, func(r *run) { // A snapshot arrives after later entries were applied.
 		holdSnapshot(r)
 		r.commit(2, n1, n3)

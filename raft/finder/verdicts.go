@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/external"
 )
 
 // ruleCauses lists, by the name of a targeted schedule, the causes that show that its rule is broken.
@@ -184,102 +183,4 @@ func (p partSet) mostAdvanced() Part {
 		return PartReplication
 	}
 	return PartElections
-}
-
-// maxPursuits is the number of runs that the search continues from a suspicious step, for each cause.
-const maxPursuits = 2
-
-// missesTerm reports whether s delivers a later term, other than that of a pre-vote, and the node does not adopt it.
-func (s *step) missesTerm() bool {
-	v := s.received()
-	return v.Type != "" && !strings.HasPrefix(v.Type, "PreVote") && s.after.State.Term != nil &&
-		valueOf(v.Term) == s.message.term && s.message.term > termOf(s.after)
-}
-
-// isSettled reports whether each step shows the whole effect of its input, and every node has to heed every other.
-func (r *run) isSettled() bool {
-	seed := r.cluster.Config().Seed
-	return seed&external.DelaysSeedBit == 0 && seed>>external.PauseSeedShift == 0 && !r.isReconfigured
-}
-
-// checkRules warns about a node that acts on a later term without adopting it.
-func (r *run) checkRules(s *step) {
-	// A node may drop any message, and may refuse a vote without adopting the term (diss. §4.2.3).
-	if accepted, _ := s.answer(); s.after.Fault == nil && r.isSettled() && s.missesTerm() && (accepted || isLeader(s.before) && !isLeader(s.after)) {
-		r.oracle.add(warning(IgnoredTerm, s, 0), "%s acted on a message from term %d, but stayed in term %d.", s.node, s.message.term, termOf(s.after))
-	}
-}
-
-// findTermMistake returns the first step in which a node ignores a later term, or installs a snapshot from an earlier one.
-func (h *history) findTermMistake(isSticky bool) diagnosis {
-	for s := range h.inputs {
-		v, term := s.received(), termOf(s.before)
-		switch {
-		case v.Type == "InstallSnapshot" && h.termOfExchange(s) < term &&
-			valueOf(visibleState(s.after).Log).Snapshot.Index > valueOf(visibleState(s.before).Log).Snapshot.Index && visibleState(s.before).Log != nil:
-			return blame(s, raft.RuleRejectsStaleLeaders, "installed a snapshot from term %d, although it was in term %d.", h.termOfExchange(s), term)
-		case !s.missesTerm() || v.Type == "RequestVote" && isSticky || s.isReply() && !h.isAwaited(s):
-		default:
-			return blame(s, raft.RuleStepsDown, "stayed in term %d after %s from term %d.", termOf(s.after), cmp.Or(s.message.Name, v.Type), s.message.term)
-		}
-	}
-	return diagnosis{}
-}
-
-// isAwaited reports whether s delivers a reply for which the node must still be waiting, because little has happened to it since the request.
-func (h *history) isAwaited(s *step) bool {
-	request := h.sender(h.sender(s))
-	return request != nil && request.node == s.node && h.termOfExchange(s) == termOf(s.before) && h.latest(s, func(e *step) bool {
-		return e.ID > request.ID && e != s && (e.Do == doTimer || e.Do == doRestart || e.Amount > pollMs || e.before.State.Role != e.after.State.Role ||
-			e.Do == doDeliver && !isLeader(e.after))
-	}) == nil
-}
-
-// suspicions returns the steps of r that seem to break a rule. They may rely on inferred state, because they accuse no node.
-func (r *run) suspicions() []diagnosis {
-	h := newHistory(r.steps, r.all)
-	found := []diagnosis{h.findSafetyMistake()}
-	if r.isSettled() {
-		found = append(found, h.findTermMistake(r.search.isSticky))
-	}
-	return slices.DeleteFunc(found, func(d diagnosis) bool { return d.cause == "" })
-}
-
-// inspect keeps each rule that a step of r seems to break from passing, and tries to turn that step into a violation.
-// A cause that belongs to no rule counts against the rule of t.
-func (s *search) inspect(t targetedSchedule, r *run) {
-	if r.oracle.ended || r.isReconfigured {
-		return
-	}
-	if s.suspected == nil {
-		s.suspected, s.pursued = map[string]string{}, map[Cause]int{}
-	}
-	for _, d := range r.suspicions() {
-		name := cmp.Or(ruleBrokenBy(d.cause), t.name)
-		s.suspected[name] = cmp.Or(s.suspected[name], "no violation followed, but "+strings.TrimSuffix(d.text, "."))
-		isKnown := slices.ContainsFunc(s.result.Findings, func(f Finding) bool { return f.Severity == Violation && f.Saved.isAbout(string(d.cause)) })
-		if !isKnown && s.pursued[d.cause] < maxPursuits {
-			s.pursued[d.cause]++
-			s.pursue(r, d.step)
-		}
-	}
-}
-
-// pursue repeats r up to a suspicious step, and lets each node take over before anything can repair the damage. It does
-// so at once, and again after the step's messages have arrived and its node has been cut off.
-func (s *search) pursue(r *run, step int) {
-	base := s.rerun(r.schedule(&problem{step: step}), false)
-	if base == nil {
-		return
-	}
-	heard := base.clone()
-	heard.performOnAll(doDeliver, func(m message) bool { return m.ref.Origin == step })
-	heard.letApply(r.all.IDs()...)
-	for _, id := range r.all.IDs() {
-		with, without := base.clone(), heard.clone()
-		with.takeOver(id)
-		without.electAndCommit(1, id, r.all.Without(id).Without(r.steps[step-1].node).IDs()...)
-		s.collectFindings(with)
-		s.collectFindings(without)
-	}
 }

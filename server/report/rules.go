@@ -53,6 +53,8 @@ var symptoms = map[finder.Kind]explanation{
 		Rule{"§5.2", "A node votes for at most one candidate per term, even if it restarts or changes its role."}, "first-election"},
 	finder.IgnoredTerm: {"A node that stays in an old term can follow a deposed leader, or vote in an election that is over.",
 		Rule{"§5.1", "If a request or a reply has a later term, the node adopts that term and becomes a follower."}, "stale-leader"},
+	finder.WrongLastTerm: {"Elections compare logs by their last term, so a wrong one can elect a node that lacks committed entries.",
+		Rule{"§5.4.1, §7", "A log with no entries ends in the term of its snapshot, and a snapshot replaces a log that conflicts with it."}, "compaction"},
 	finder.WrongConfiguration: {"Nodes that disagree about the voters can form majorities that do not overlap.",
 		Rule{"§6", "A node's configuration is determined by the configuration entries in its log and by its snapshot."}, "joint-consensus"},
 	finder.DisruptiveTransfer: {"The election interrupts a working cluster.",
