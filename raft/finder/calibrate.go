@@ -131,9 +131,9 @@ func (s *search) calibrateReplication(r *run) {
 	}
 }
 
-// calibratePersistence restarts a whole cluster, and concludes that persistence is implemented if a
-// term or the log survives. Otherwise it is broken rather than missing if the nodes have written to their
-// disks, or if their author and not a course's host has declared that they can restart.
+// calibratePersistence restarts a whole cluster, and concludes that persistence is implemented if a term or the log survives.
+// If neither survives, persistence counts as broken rather than missing in two cases: the nodes have written to their disks, or
+// their author (not a course's host) has declared that they can restart.
 func (s *search) calibratePersistence() {
 	features := &s.result.Features
 	if !s.impl.Can(protocol.CanRestart) {

@@ -206,8 +206,9 @@ func (r *run) electAndCommit(count int, leader raft.NodeID, followers ...raft.No
 	r.commit(count, leader, followers...)
 }
 
-// letApply lets the nodes apply committed entries, if they do not do so at once. A little time passes, and a
-// leader that advances its commit index only at a heartbeat, or is too busy to report its role, sends one, which is lost.
+// letApply lets the nodes apply committed entries, if they do not do so at once. A leader sends a heartbeat, which is dropped,
+// if it advances its commit index only at heartbeats or is too busy to report its role. Nodes that apply entries on a timer get
+// a short tick.
 func (r *run) letApply(ids ...raft.NodeID) {
 	for _, id := range ids {
 		if (r.search.commitsLate || r.replies[id].State.Role == "") && r.isLeader(id) && r.oracle.nodes[id].applied < r.oracle.lastAccepted {

@@ -112,7 +112,7 @@ func (h *history) inputs(yield func(*step) bool) {
 	}
 }
 
-// latest returns the last step of the node of s, up to and including s, that matches, or nil.
+// latest searches backward from s, inclusive, and returns the first matching step of the same node, or nil.
 func (h *history) latest(s *step, matches func(*step) bool) *step {
 	for i := s.ID - 1; i >= 0; i-- {
 		if e := &h.steps[i]; e.node == s.node && e.Do != doCrash && matches(e) {
@@ -122,7 +122,8 @@ func (h *history) latest(s *step, matches func(*step) bool) *step {
 	return nil
 }
 
-// writer returns the last step up to s that brought the node of s into a state for which holds is true, or nil.
+// writer returns the step that made holds true for the node that took s. That is the node's last step, up to and including s,
+// before which holds was false. It returns nil if there is no such step.
 func (h *history) writer(s *step, holds func(*protocol.Reply) bool) *step {
 	return h.latest(s, func(e *step) bool { return !holds(e.before) })
 }
@@ -168,8 +169,8 @@ func (h *history) isStaleReply(s *step) bool {
 	return s.isReply() && h.termOfExchange(s) < termOf(s.before)
 }
 
-// isMajority reports whether the nodes are a majority in the view of the node of s. After a membership change,
-// it accepts any nodes unless the node reports its configuration.
+// isMajority reports whether the nodes are a majority in the configuration of s.node. After a membership change, it always
+// returns true if s.node does not report its configuration.
 func (h *history) isMajority(s *step, nodes raft.NodeSet) bool {
 	isEnough := func(c *protocol.Configuration) bool {
 		return c != nil && 2*len(slices.DeleteFunc(slices.Clone(c.Voters), func(id int) bool { return nodes.Has(raft.NodeID(id)) })) < len(c.Voters)
@@ -214,7 +215,7 @@ func (h *history) ifObserved(d diagnosis) diagnosis {
 	return d
 }
 
-// hasLed reports whether a node has led the term of the node of s before s.
+// hasLed reports whether the node id was the leader, before s, of the term that s.node is in after s.
 func (h *history) hasLed(id raft.NodeID, s *step) bool {
 	return slices.ContainsFunc(h.steps[:s.ID-1], func(e step) bool { return e.node == id && isLeader(e.after) && termOf(e.after) == termOf(s.after) })
 }

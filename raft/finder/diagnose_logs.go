@@ -177,7 +177,7 @@ func (m *logModel) appendEntries(s *step, v *protocol.View) {
 	for i, e := range v.Entries {
 		if index := prev + uint64(i) + 1; !log.has(index, e) {
 			if index <= log.lastIndex() {
-				m.kept[id] = blame(s, raft.RuleTruncatesConflicts, "did not remove the entries from the conflict at index %d on.", index)
+				m.kept[id] = blame(s, raft.RuleTruncatesConflicts, "did not remove its conflicting entry at index %d and the entries after it.", index)
 			}
 			log = append(log[:index-1:index-1], v.Entries[i:]...)
 			break

@@ -223,7 +223,7 @@ func (h *history) traceWrongSnapshot(s *step) diagnosis {
 	return cmp.Or(h.traceLostSnapshot(s), blameCause(s, "", "received a snapshot with data, but passed an empty one to its state machine."))
 }
 
-// appliedBefore returns the index that the state machine of the node of s had reached before s.
+// appliedBefore returns the last index that s.node had applied before s.
 func (h *history) appliedBefore(s *step) uint64 {
 	e := h.latest(s, func(e *step) bool { return e != s && len(e.after.Applied) > 0 || e.Do == doRestart })
 	if e == nil || e == s || len(e.after.Applied) == 0 {

@@ -21,8 +21,9 @@ const (
 
 	retryMs = 2_000 // retryMs is the time after which a client proposes another command.
 
-	// A cluster is stuck after stuckMs without progress, or after half of that time if it has also taken stuckSteps.
-	// Its timers must have sent messages in stuckRounds of those rounds, or in none for silenceMs.
+	// A cluster is stuck after stuckMs without progress, or after half of that time if it has also taken stuckSteps steps. In
+	// addition, its timers must have sent messages in stuckRounds rounds since the last progress, or the nodes must have been
+	// silent for the whole wait. Outside the MIT lab, nodes with clocks may stay silent for silenceMs.
 	stuckMs     = 20_000
 	stuckSteps  = 3_000
 	stuckRounds = 20
@@ -36,7 +37,8 @@ const (
 	maxLivenessSteps = 20_000
 )
 
-// An order, which is the [Move.Amount] of a liveness check, seeds its order of clocks and deliveries.
+// These are the orders in which a liveness check can advance clocks and deliver messages. The order is the check's
+// [Move.Amount], and seeds its random choices.
 const (
 	fineOrder      = 1 // fineOrder uses short rounds, for nodes whose timeouts are shorter than roundMs.
 	unorderedOrder = 2 // unorderedOrder also reorders the messages on each link.
@@ -281,8 +283,9 @@ func (c *livenessCheck) noteProgress(s *step) {
 	}
 }
 
-// recurs reports whether the liveness problem p, which ends the schedule, also occurs in every other order. It also
-// changes the nodes' seeds, unless that changes the situation in which the check begins or the seed selects delays.
+// recurs reports whether the liveness problem p, which ends the schedule, also occurs in all the other orders of clocks and
+// deliveries. It also varies the nodes' seeds, except if the seed selects delays or if another seed would change the steps
+// before the check.
 func (s *search) recurs(schedule Schedule, p *problem) bool {
 	moves, last := schedule.Moves[:len(schedule.Moves)-1], schedule.Moves[len(schedule.Moves)-1]
 	prepare := func(seed uint64) *run { return s.rerun(Schedule{schedule.Nodes, seed, moves}, false) }

@@ -185,7 +185,7 @@ func (o *oracle) addFault(s *step) {
 		o.add(p, "%s deadlocked.", s.node)
 	case protocol.BusyLoop:
 		const unresponsiveMs = 20_000
-		// Unless the node's clock ran while it did not respond, the loop might end with a real clock.
+		// With a real clock, the loop might end. It is a violation only if the node stayed unresponsive while its clock advanced.
 		if p.kind = BusyLoop; s.after.ElapsedMs < unresponsiveMs {
 			p.severity = Warning
 		}
@@ -237,8 +237,8 @@ func votesIn(s *step) (candidates []raft.NodeID) {
 	return slices.Compact(candidates)
 }
 
-// checkVotes looks for a second vote in one term. That is only a warning, because the check depends
-// on the views of messages and a second vote can be harmless. It always is if its candidate has already won.
+// checkVotes looks for a second vote in one term. That is only a warning, because the check depends on the views of messages
+// and a second vote can be harmless. It ignores a second vote for a candidate that has already won.
 func (o *oracle) checkVotes(s *step) {
 	for _, candidate := range votesIn(s) {
 		b := ballot{s.node, termOf(s.after)}

@@ -40,8 +40,8 @@ func (o Omission) String() string { return o.What + " (" + o.Reason + ")" }
 // Affects reports whether o leaves some of the part p unchecked.
 func (o Omission) Affects(p Part) bool { return o.Part == p || o.Part == AllParts }
 
-// skip lists what as not checked, which fails a check that requires the part. To mark several parts,
-// call it once for each with the same text, which a report shows only once.
+// skip lists the item named by what as not checked, which fails a check that requires its part. To mark several parts, call
+// skip once for each with the same text. A report shows that text only once.
 func (s *search) skip(part Part, what, reason string) {
 	if o := (Omission{part, what, reason}); !slices.Contains(s.result.NotChecked, o) {
 		s.result.NotChecked = append(s.result.NotChecked, o)
@@ -50,8 +50,8 @@ func (s *search) skip(part Part, what, reason string) {
 
 var capabilityOfPart = map[Part]protocol.Capability{PartReads: protocol.CanRead, PartMembership: protocol.CanReconfigure, PartTransfer: protocol.CanTransfer}
 
-// skipMissingParts lists each part that is required or belongs to the course and for which no schedule has reached its situation,
-// unless it is already listed. A part therefore never counts as checked merely because nothing was said about it.
+// skipMissingParts lists a required part as not checked if no schedule reached the situation that it tests, unless the part is
+// already listed. It does the same for TinyKV's optional parts. A part therefore never counts as checked by default.
 func (s *search) skipMissingParts() {
 	probed := map[Course][]Part{TinyKV: {PartMembership, PartTransfer}}[s.opts.Course] // The host declares these only if an attempt works.
 	for _, p := range slices.Concat(s.opts.Required, probed) {

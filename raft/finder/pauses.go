@@ -175,8 +175,9 @@ func (s *search) resumeAfter(c change, r *run) {
 	c.expose(r)
 }
 
-// blamePause blames the step in which a goroutine resumed under another term or role, or the write that a crash
-// interrupted, if p does not recur without the pause. Otherwise it returns d, which it also prefers if d gives a cause for that step.
+// blamePause diagnoses a problem p that does not recur without the pause. It blames the step in which a goroutine resumed in
+// another term or role, or the write that a crash interrupted. It returns d instead if the pause is not to blame, or if d
+// already gives a cause for the step in which the goroutine resumed.
 func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
 	steps, schedule := r.stepsBefore(p), r.schedule(p)
 	isPaused := func(s step) bool { return s.node == n1 && s.Do != doCrash && len(s.after.Paused) > 0 }

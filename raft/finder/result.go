@@ -129,7 +129,7 @@ type Finding struct {
 	Final []FinalState
 
 	// BeyondCourse names the conditions that the run needs and that the course's tests never create,
-	// such as "a duplicated message". It is empty if [Options.Course] is.
+	// such as "a duplicated message". It is empty if there are none, or if [Options.Course] is not set.
 	BeyondCourse []string
 
 	OriginalSteps int   // OriginalSteps is the number of steps before shrinking.

@@ -30,8 +30,8 @@ type shrinker struct {
 	initial  int // initial is the number of moves when shrinking began.
 }
 
-// shrink returns a schedule that shows the same symptom as p in as few moves as it can find, and a schedule that is
-// closer to r.
+// shrink returns the shortest schedule that it can find with the same symptom as p. fallback is the schedule from before any
+// moves were removed, which is closer to r.
 func (s *search) shrink(r *run, p *problem) (shrunk, fallback Schedule) {
 	k := &shrinker{search: s, run: r, problem: p, best: r.schedule(p), start: s.result.Steps, improved: s.result.Steps}
 	k.initial = len(k.best.Moves)

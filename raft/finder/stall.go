@@ -201,7 +201,7 @@ func (s *step) isMismatch() bool {
 	return answered && !ok && s.message.term == termOf(s.before)
 }
 
-// blameCycle looks for the first step of any repeating exchange that should have made progress.
+// blameCycle blames the first step in the repeating exchange that should have led to progress but did not.
 func (c *livenessCheck) blameCycle(e *stall) diagnosis {
 	for _, id := range e.repeating {
 		s := &c.steps[id-1]
@@ -280,7 +280,7 @@ func (c *livenessCheck) explainSlowRepair() *stall {
 		}
 		if n := len(rejections); n >= stuckRounds && 2*(rejections[n-1].ID-rejections[0].ID) > len(steps)-c.move.ID {
 			s, prev := rejections[0], func(i int) uint64 { return *rejections[i].message.View.PrevLogIndex }
-			e := &stall{cycle: []int{s.ID, rejections[1].ID}, summary: fmt.Sprintf("%s rejects %d requests in all before its log is repaired.", id, n)}
+			e := &stall{cycle: []int{s.ID, rejections[1].ID}, summary: fmt.Sprintf("%s rejects a total of %d requests before its log is repaired.", id, n)}
 			isReply := func(t step) bool { return t.Do == doDeliver && t.Message.Origin == s.ID && t.node == s.Message.From }
 			if i := slices.IndexFunc(steps[s.ID:], isReply); i >= 0 {
 				e.diagnosis = blameCause(&steps[s.ID+i], LogBacktracking,

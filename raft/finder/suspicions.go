@@ -23,7 +23,8 @@ func (s *step) missesTerm() bool {
 		valueOf(v.Term) == s.message.term && s.message.term > termOf(s.after)
 }
 
-// isSettled reports whether each step shows the whole effect of its input, and every node has to heed every other.
+// isSettled reports whether r has no delays, pauses or membership changes. Each step of such a run shows the whole effect of
+// its input, and no node may ignore another as a nonmember.
 func (r *run) isSettled() bool {
 	seed := r.cluster.Config().Seed
 	return seed&external.DelaysSeedBit == 0 && seed>>external.PauseSeedShift == 0 && !r.isReconfigured
@@ -121,8 +122,8 @@ func (r *run) suspicions() []diagnosis {
 	return slices.DeleteFunc(found, func(d diagnosis) bool { return d.cause == "" })
 }
 
-// inspect keeps each rule that a step of r seems to break from passing, and tries to turn that step into a violation.
-// A cause that belongs to no rule counts against the rule of t.
+// inspect looks for steps of r that seem to break a rule. It keeps each such rule from passing, and tries to continue from the
+// step to a violation. A cause that belongs to no rule counts against the rule of t.
 func (s *search) inspect(t targetedSchedule, r *run) {
 	if r.oracle.ended || r.isReconfigured {
 		return

@@ -17,8 +17,8 @@ type variation struct {
 	base   *run
 	after  int        // after is the number of steps that precede the insertion.
 	insert func(*run) // insert is nil if the variation only has more nodes than base.
-	// The variation with the lowest cost runs first. The cost is the weight, multiplied by the number of
-	// steps in all targeted schedules that have the same effect as the step before the insertion, if that is set.
+	// The variation with the lowest cost runs first. The cost is weight, multiplied by the number of steps in all targeted
+	// schedules that have the same effect. effect belongs to the step before the insertion; if it is nil, the cost is weight.
 	// Unusual steps thus come first, because they reach the code that other schedules rarely do.
 	weight int
 	effect *effect
@@ -77,7 +77,7 @@ func (r *run) insertionsAfter(s *step, hasApplied bool, add func(weight int, ins
 	}
 }
 
-// addVariations queues the variations of t, which the run base has played.
+// addVariations queues the variations of t. base is a run of t without changes.
 func (s *search) addVariations(t targetedSchedule, base *run) {
 	rule, factor, features, all := s.evidenceFor(t), 1, s.result.Features, base.all.IDs()
 	add := func(weight, after int, e *effect, insert func(*run)) {

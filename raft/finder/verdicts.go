@@ -83,8 +83,8 @@ func (s *search) play(t targetedSchedule, r *run) {
 	e.isReached, e.missed = e.isReached || r.missed == "" && r.isActive(), cmp.Or(e.missed, r.missed)
 }
 
-// conclude collects the findings of a finished run of t, and reports whether the run had neither a problem
-// nor a failure. Unless the run was merely slow, either keeps the rule of t from passing.
+// conclude collects the findings of a finished run of t, and reports whether the run had neither a problem nor a failure. A
+// problem or a failure keeps the rule of t from passing, unless the run was merely slow.
 func (s *search) conclude(t targetedSchedule, r *run) bool {
 	isClean := s.collectFindings(r)
 	if s.inspect(t, r); isClean {
@@ -104,7 +104,8 @@ func (s *search) conclude(t targetedSchedule, r *run) bool {
 
 const endedEarly = "the check ended early"
 
-// likelyRules gives the rule that a broader cause breaks, provided that one of the rule's own schedules showed a problem.
+// likelyRules maps a cause that can break several rules to the most likely one. That rule counts as broken only if one of its
+// own schedules showed a problem.
 var likelyRules = map[Cause]string{SnapshotIndexing: coveredEntries, SendsSnapshot: sendsSnapshots, LogBacktracking: repairsLog,
 	PersistsSnapshot: keepsSnapshot, AppliesInOrder: ordersSnapshots}
 
@@ -155,7 +156,7 @@ func (s *search) judgeRules() {
 		case e.name == changesOnce && s.opts.Course == TinyKV:
 			s.skip(NoPart, e.name, "TinyKV's server may enforce this rule, so Raftplay never proposes a second change")
 		case !e.isReached:
-			s.skip(e.needs.mostAdvanced(), e.name, "no schedule reached its situation, because "+cmp.Or(e.missed, "a run ended early"))
+			s.skip(e.needs.mostAdvanced(), e.name, "no schedule reached the situation that tests it, because "+cmp.Or(e.missed, "a run ended early"))
 		default:
 			s.result.Passed = append(s.result.Passed, e.name)
 		}

@@ -50,7 +50,8 @@ func explainFinalState(final finder.FinalState) FinalState {
 	return f
 }
 
-// suspicion ranks a wait by how likely it is to explain a stall. An idle goroutine can wait for long, but only to receive.
+// suspicion ranks a wait by how likely it is to explain a stall. A long wait to receive is normal for an idle goroutine, but a
+// long wait to send or for a lock is not.
 func suspicion(w protocol.Wait) int {
 	isLong := w.WaitedMs >= time.Second.Milliseconds()
 	switch {

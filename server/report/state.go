@@ -124,7 +124,7 @@ func explainStates(f *Finding, found *finder.Finding) {
 		slices.SortStableFunc(step.State, func(a, b Variable) int { return changedFirst[a.Changed] - changedFirst[b.Changed] })
 		step.Note = explainTable(s, step.State, isCause)
 		if slices.ContainsFunc(step.State, func(v Variable) bool { return strings.HasPrefix(v.After, "5+") }) {
-			step.Note = strings.TrimSpace(step.Note + " TinyKV starts at index 5 and term 5. This report counts from there, so its 2 is 5+2 in your code.")
+			step.Note = strings.TrimSpace(step.Note + " TinyKV starts at index 5 and term 5. This report counts from there, so 2 in the report is 5+2 in your code.")
 		}
 	}
 }

@@ -19,8 +19,8 @@ var (
 		"InstallSnapshot", "InstallSnapshotReply", "TimeoutNow"}
 )
 
-// An invalid reply in a run without faults is the adapter's mistake, and one in any other run may be a Raft
-// bug. These types mark the exceptions.
+// By default, an invalid reply counts as the adapter's mistake in a run without faults, and as a possible Raft bug in any other
+// run. These types mark the errors to which that default does not apply.
 type (
 	adapterError  struct{ error } // No Raft bug can cause the error.
 	behaviorError struct{ error } // A Raft bug can cause the error in any run.

@@ -43,7 +43,8 @@ type sourceFile struct {
 // coursePackages are the names of the course's directories, which are not instrumented.
 var coursePackages = []string{"labrpc", "labgob", "raftapi", "tester", "tester1"}
 
-// tinyKVDirs are TinyKV's top-level directories that are not instrumented. Its logger is, because it ends the process.
+// tinyKVDirs are TinyKV's top-level directories that are not instrumented. The logger's directory is not among them, because
+// its calls that end the process must be replaced.
 var tinyKVDirs = []string{"kv", "proto", "scheduler"}
 
 // load parses the solution. If withTests is set, it includes the Raft package's test files.

@@ -365,8 +365,8 @@ func (s *instance) finish(began time.Time) *protocol.Reply {
 
 func (s *instance) isQueryBlocked() bool { return s.query != nil && !s.query.exited }
 
-// readState sets the reply's state from GetState. While GetState is blocked, the state is its last answer
-// during this request, or unknown if there is none or the node has since answered an RPC or used applyCh.
+// readState sets the reply's state from GetState. If GetState is blocked, the reply keeps its last answer during this request.
+// The state is unknown if there was no such answer, or if the node has since answered an RPC or used applyCh.
 func (s *instance) readState() {
 	// A result that had to wait may be out of date, so GetState is then called again.
 	for attempt := 0; attempt < 3 && s.fault == nil; attempt++ {

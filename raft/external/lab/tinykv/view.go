@@ -76,7 +76,8 @@ func (p *peer) describeState() {
 	}
 }
 
-// positionPattern matches the variables that hold an index or a term. A value such as "5+2" is true, and agrees with the report's 2.
+// positionPattern matches the variables that hold an index or a term. They are shown as sums such as "5+2", which give both the
+// value in the solution (7) and the number in the report (2).
 var positionPattern = regexp.MustCompile(`(?i)(term|index|\.(committed|applied|stabled|match|next))$`)
 
 // maxIndex is the highest index that the protocol allows. A higher one comes from an underflow.
