@@ -61,7 +61,7 @@ type Outcome string
 const (
 	NoViolation Outcome = "noViolation" // The check found no violation, which does not show that there is none.
 	Violated    Outcome = "violation"   // The check found a violation.
-	Incomplete  Outcome = "incomplete"  // The check found no violation, but it stopped early, omitted a required part or passed nothing.
+	Incomplete  Outcome = "incomplete"  // The check found no violation, but it stopped early, omitted a required part, failed conformance or passed nothing.
 )
 
 // Finding is one explained bug. Only Fault, Final and the steps can reveal the implementation's
@@ -120,7 +120,7 @@ type Run struct {
 	Duration    time.Duration
 	Interrupted bool
 	Required    []finder.Part
-	Problems    []string // Problems holds what limited the check before the search, for [Report.Problems].
+	Problems    []string // Problems holds the failed conformance checks, which make the outcome at best [Incomplete].
 }
 
 // New explains result.
@@ -146,7 +146,7 @@ func New(run Run, result *finder.Result) *Report {
 	if run.Interrupted {
 		r.Problems = append(r.Problems, "The check was interrupted.")
 	}
-	if run.Interrupted || result.Abandoned || len(r.Passed) == 0 {
+	if run.Interrupted || result.Abandoned || len(run.Problems) > 0 || len(r.Passed) == 0 {
 		r.Outcome = Incomplete
 	}
 	for _, part := range run.Required {

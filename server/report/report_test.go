@@ -245,3 +245,13 @@ func TestRuleForAClearedVoteAppliesToFollowers(t *testing.T) {
 		t.Errorf("got %q", rule.Text)
 	}
 }
+
+func TestAFailedConformanceCheckNeverPasses(t *testing.T) {
+	result := &finder.Result{Passed: []string{"Elects a leader"}}
+	if got := New(Run{}, result).Outcome; got != NoViolation {
+		t.Errorf("without a problem, the outcome is %q", got)
+	}
+	if got := New(Run{Problems: []string{"applied[0].index is 2"}}, result).Outcome; got != Incomplete {
+		t.Errorf("with a problem, the outcome is %q", got)
+	}
+}

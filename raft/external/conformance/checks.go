@@ -107,8 +107,10 @@ func checkReconfiguration(c *cluster) {
 }
 
 func checkTimers(c *cluster) {
-	const stepMs, limitMs = 25, 30_000
-	for now := 0; now < limitMs && c.problem == nil; now += stepMs {
+	const limitMs = 600_000
+	// The protocol does not limit the election timeout, so the ticks grow to reach a long one quickly.
+	for now, stepMs := int64(0), int64(0); now < limitMs && c.problem == nil; now += stepMs {
+		stepMs = max(25, now/100)
 		for _, id := range peers {
 			c.send(id, protocol.Request{Op: protocol.Tick, Ms: stepMs})
 			if c.drain(); c.state(id).Role == "leader" {
