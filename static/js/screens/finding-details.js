@@ -134,7 +134,7 @@ const renderVariables = (variables, inFull) =>
           h(
             'td',
             null,
-            name.split(/(?<=\.)/).map((part, i) => [i > 1 && h('wbr'), part]),
+            name.split(/(?<=\.)/).map((part, i) => [i > 1 && h('wbr'), h('span', null, part)]),
           ),
           before === after
             ? h('td', { colspan: 2 }, inFull ? before : short[0], ' ', h('i', null, short[1]))
