@@ -19,12 +19,12 @@ const (
 var extensionSchedules = []targetedSchedule{
 	{changesMembers, 3, membership, func(r *run) { // Two of four voters store a command.
 		r.electAndCommit(1, n1, n2, n3)
-		r.change(n1, "join N-4", n2, n4)
+		r.change("join N-4", n2, n4)
 		r.commit(2, n1, n4)
 	}},
 	{changesMembers, 3, membership, func(r *run) { // Only a removed node stores a command.
 		r.electAndCommit(1, n1, n2, n3)
-		r.change(n1, "leave N-3", n2)
+		r.change("leave N-3", n2)
 		r.propose(n1, 2)
 		r.replicate(n1, n3)
 	}},
@@ -37,7 +37,7 @@ var extensionSchedules = []targetedSchedule{
 	}},
 	{changesMembers, 3, membership, func(r *run) { // Only a learner stores a command, and is then promoted.
 		r.electAndCommit(1, n1, n2, n3)
-		r.change(n1, "learner N-4", n2, n3, n4)
+		r.change("learner N-4", n2, n3, n4)
 		r.commit(2, n1, n4)
 		r.reconfigure(n1, "join N-4")
 		r.replicate(n1, n4)
@@ -188,13 +188,13 @@ func (r *run) reconfigure(leader raft.NodeID, command string) bool {
 	return r.replies[leader] != before && r.replies[leader].Accepted != nil
 }
 
-// change completes a membership change with the help of the followers.
-func (r *run) change(leader raft.NodeID, command string, followers ...raft.NodeID) {
-	target, _, _ := configurationOf(r.replies[leader]).MembershipTarget(command)
-	r.reconfigure(leader, command)
-	r.replicate(leader, followers...)
-	r.sendEntries(leader, followers...) // Joint consensus takes another round.
-	r.expect(configurationOf(r.replies[leader]) == target, "%s did not complete the change %q", leader, command)
+// change makes N-1, which must be the leader, complete a membership change with the help of the followers.
+func (r *run) change(command string, followers ...raft.NodeID) {
+	target, _, _ := configurationOf(r.replies[n1]).MembershipTarget(command)
+	r.reconfigure(n1, command)
+	r.replicate(n1, followers...)
+	r.sendEntries(n1, followers...) // Joint consensus takes another round.
+	r.expect(configurationOf(r.replies[n1]) == target, "%s did not complete the change %q", n1, command)
 }
 
 func (r *run) transfer(leader, target raft.NodeID) {
@@ -222,8 +222,8 @@ func changeTwice(r *run, first, second string, isHelped bool, followers ...raft.
 // removeTwo shrinks five voters to three with the help of N-2 and another node, which then misses two commands.
 func removeTwo(r *run, other raft.NodeID) {
 	r.electAndCommit(1, n1, n2, other)
-	r.change(n1, "leave N-5", n2, other)
-	r.change(n1, "leave N-4", n2, other)
+	r.change("leave N-5", n2, other)
+	r.change("leave N-4", n2, other)
 	r.commit(2, n1, n2)
 }
 

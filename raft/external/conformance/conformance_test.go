@@ -168,9 +168,6 @@ func TestEachMistakeIsNamed(t *testing.T) {
 func TestNoBrokenRaftRuleIsBlamedOnTheAdapter(t *testing.T) {
 	testenv.SkipIfShort(t)
 	for _, rule := range raft.RuleList {
-		if rule.Set == nil {
-			continue
-		}
 		for _, result := range runChecks(t, externaltest.Factory(externaltest.Options{Rules: externaltest.Rules(rule.Name)})) {
 			if result.Problem != nil && result.Problem.IsAdapterMistake {
 				t.Errorf("without %s, %s: %v", rule.Name, result.Name, result.Problem)

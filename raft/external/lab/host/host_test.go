@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"raftplay/raft/external/lab/host"
@@ -397,7 +398,8 @@ func TestASolutionCannotChangeItsSeed(t *testing.T) {
 	draw := func(nodeSeed uint32, ownSeed int64) string {
 		n := start(t, 1, newGlue(func(r *toy) {
 			host.Seed(ownSeed)
-			r.setTerm(host.Rand.Intn(1000) + int(host.NewSource(ownSeed).Int63()%1000))
+			host.RandExp.Seed(uint64(ownSeed))
+			r.setTerm(host.Rand.Intn(1000) + int(host.NewSource(ownSeed).Int63()%1000) + host.RandExp.NewSource(uint64(ownSeed)).Intn(1000))
 		}))
 		n.reset(1, nodeSeed)
 		return toJSON(n.propose().State.Term)
@@ -784,4 +786,30 @@ func TestAPauseLastsUntilAProbeOrUntilTicksAddUp(t *testing.T) {
 		}
 	}
 	wantJSON(t, pause(5), "null")
+}
+
+func TestAWritePointLiesBetweenTwoWritesToThePersister(t *testing.T) {
+	n := start(t, 1, newGlue(func(r *toy) {
+		host.Go(func() { host.Persist(); r.setTerm(1); host.Persist(); r.setTerm(2) })
+	}))
+	n.do(protocol.Request{Op: protocol.Start, ID: 1, Peers: []int{1}, PausePoint: protocol.WritePoints + 1})
+	n.tick(protocol.ProbeMs)
+	if reply := n.propose(); len(reply.Paused) != 1 || *reply.State.Term != 1 {
+		t.Errorf("got %s, want a pause after the first write", toJSON(reply))
+	}
+}
+
+func TestARunnerCallsNothingAfterAFault(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		runner, state := host.NewRunner(1), struct{ Calls int }{}
+		defer runner.Stop()
+		if fault := runner.Run(0, func() { state.Calls++ }); fault != nil {
+			t.Errorf("a call that returns gave %+v", fault)
+		}
+		runner.Run(0, func() { host.Fail(protocol.Exit, "the log has a gap") })
+		if fault := runner.Run(0, func() { state.Calls++ }); fault == nil || fault.Message != "the log has a gap" {
+			t.Errorf("got %+v, want the earlier fault", fault)
+		}
+		wantJSON(t, host.Variables("r.", &state), `[{"name":"r.Calls","value":"1"}]`)
+	})
 }
