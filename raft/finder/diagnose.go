@@ -258,6 +258,8 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 		return cmp.Or(h.traceOvertaken(last), h.traceApplyOrder(last))
 	case Panic:
 		return h.tracePanic(last)
+	case StorageGap:
+		return h.traceStorageGap(last)
 	case DivergentApply, LostCommit, WrongIndex, NotLinearizable, NoCommit:
 		return h.ifObserved(h.findSafetyMistake())
 	case Deadlock:

@@ -95,6 +95,21 @@ func (h *history) tracePanic(s *step) diagnosis {
 	return diagnosis{} // Without an input, the bad value was already in the node's state.
 }
 
+// traceStorageGap looks for an already committed snapshot at which the stored log ends, although the node kept later entries in memory.
+func (h *history) traceStorageGap(s *step) diagnosis {
+	var end uint64
+	_, err := fmt.Sscanf(s.after.Fault.Message, protocol.StorageGap+" %d", &end)
+	w := h.latest(s, func(e *step) bool {
+		v, log := e.received(), visibleState(e.after).Log
+		return v.Type == "InstallSnapshot" && valueOf(v.LastLogIndex) == end && log != nil && log.Snapshot.Index == end && endOf(log) > end
+	})
+	if err != nil || w == nil || valueOf(visibleState(w.before).CommitIndex) < end {
+		return diagnosis{}
+	}
+	return blame(w, raft.RuleIgnoresOldSnapshots, "installed the snapshot through index %d, although it had already committed that index. "+
+		"The snapshot replaced its stored log, and it did not store the later entries again.", end)
+}
+
 // traceNextIndex looks for the step that moved a nextIndex of the leader in s outside its log. It skips a value with
 // which the leader has since sent a request, because the leader evidently copes with that value.
 func (h *history) traceNextIndex(s *step, mayBeLow, mayBeHigh bool) diagnosis {

@@ -269,3 +269,49 @@ func TestMembershipIsNotCheckedWithoutAReportedConfiguration(t *testing.T) {
 		t.Error(describe(result))
 	}
 }
+
+// neverAborts returns leaders that take no more commands after they are asked for a transfer. If onlyIfLagging is true, they do
+// abort a transfer after TimeoutNow.
+func neverAborts(onlyIfLagging bool) func() (protocol.Node, error) {
+	return wrapping(fullNode(), func(next handler) handler {
+		var target int
+		return func(request *protocol.Request) (*protocol.Reply, error) {
+			if target != 0 && request.Op == protocol.Propose {
+				request = idle
+			} else if request.Op == protocol.Transfer {
+				target = request.To
+			}
+			reply, err := next(request)
+			if !isLeader(reply) || onlyIfLagging && slices.ContainsFunc(reply.Messages, func(m protocol.Message) bool { return view(&m).Type == "TimeoutNow" }) {
+				target = 0
+			}
+			return reply, err
+		}
+	})
+}
+
+func TestTransferThatIsNeverAbortedIsBlamed(t *testing.T) {
+	for _, onlyIfLagging := range []bool{false, true} {
+		result := checkExtensions(t, neverAborts(onlyIfLagging))
+		f := onlyFinding(t, result)
+		if f.Cause != AbortsTransfer || !strings.Contains(f.Steps[f.FaultyStep-1].Text, "transfer") || slices.Contains(result.Passed, handsOver) ||
+			!slices.ContainsFunc(f.Steps, func(s Step) bool { return strings.Contains(s.Text, "rejects that command") }) {
+			t.Errorf("with onlyIfLagging %t:\n%s", onlyIfLagging, describe(result))
+		}
+	}
+}
+
+func TestTransferIsBlamedForAnUnappliedCommandOnlyIfItsTargetRemains(t *testing.T) {
+	s := newCalibratedSearch(t, fullNode())
+	s.canTransfer = true
+	r := s.start(3, 0)
+	r.electAndCommit(1, n1, n3)
+	r.transfer(n1, n2)
+	c := &livenessCheck{run: r, connected: r.all.Without(n2)}
+	for target, want := range map[string]Cause{"2": AbortsTransfer, "0": ""} {
+		r.replies[n1] = &protocol.Reply{Variables: []protocol.Variable{{Name: "r.leadTransferee", Value: target}}}
+		if d := c.blameTransfer(&stall{lagging: c.connected}); d.cause != want {
+			t.Errorf("with the target %s, got %+v", target, d)
+		}
+	}
+}

@@ -179,7 +179,11 @@ func (o *oracle) addFault(s *step) {
 	case protocol.Panic:
 		o.add(p, "%s panicked.", s.node)
 	case protocol.Exit:
-		o.add(p, "%s stopped with a fatal error.", s.node)
+		text := "stopped with a fatal error"
+		if strings.HasPrefix(p.fault.Message, protocol.StorageGap) {
+			p.kind, text = StorageGap, "tried to store entries after a gap in its stored log"
+		}
+		o.add(p, "%s %s.", s.node, text)
 	case protocol.Deadlock:
 		p.kind = Deadlock
 		o.add(p, "%s deadlocked.", s.node)

@@ -64,6 +64,7 @@ const (
 	WrongConfiguration Kind = "wrongConfiguration" // Two nodes with the same applied log have different voters.
 	DisruptiveTransfer Kind = "disruptiveTransfer" // A TimeoutNow starts a needless or hopeless election.
 	Panic              Kind = "panic"              // A node panicked or had a fatal error.
+	StorageGap         Kind = "storageGap"         // A node's host stopped it, because its stored log would have had a gap.
 	Deadlock           Kind = "deadlock"           // A node waits for a lock forever.
 	BusyLoop           Kind = "busyLoop"           // A node never becomes idle.
 	NoLeader           Kind = "noLeader"           // A connected majority elects no leader.
@@ -88,6 +89,7 @@ const (
 	AppliesCommitted Cause = "appliesCommitted" // A node does not commit or apply an entry that a majority stores.
 	BlocksWithLock   Cause = "blocksWithLock"   // A goroutine is blocked while it holds a lock.
 	LongTimeout      Cause = "longTimeout"      // A timer is set to minutes or more.
+	AbortsTransfer   Cause = "abortsTransfer"   // A leader waits forever for a leadership transfer to complete.
 
 	FreshConfirmation    Cause = "freshConfirmation"    // A read was confirmed by a message that is older than the read.
 	ConfigurationFromLog Cause = "configurationFromLog" // A node's configuration did not follow its log and snapshot.
@@ -122,7 +124,7 @@ type Finding struct {
 	FaultyStep int    // FaultyStep is the number of the step that most likely went wrong, or 0 if unknown.
 	Cause      Cause  // Cause is the likely mistake in that step.
 	CauseText  string // CauseText says what the node did in that step, such as "N-3 voted twice in term 1."
-	// Fault is set for a Panic, Deadlock or BusyLoop. Its message and stack are private to the author.
+	// Fault is set for a Panic, StorageGap, Deadlock or BusyLoop. Its message and stack are private to the author.
 	Fault *protocol.Fault
 	// Final describes each connected node at the end of a NoLeader or NoCommit run, or the node in a Deadlock.
 	// It is private to the author.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"raftplay/raft"
@@ -29,7 +30,8 @@ type stall struct {
 	lagging   raft.NodeSet
 	isFutile  bool // isFutile is true if a step of the cycle should have made progress.
 	// election is the number of the step in which the final leader won, if that was early in the check, and otherwise 0.
-	election int
+	election  int
+	rejection int // rejection is the number of a step in which a leader rejected a command during an unfinished transfer, or 0.
 }
 
 func (c *livenessCheck) explainStall() *stall {
@@ -43,7 +45,7 @@ func (c *livenessCheck) explainStall() *stall {
 	}
 	c.findCycle(e)
 	repeated := c.blameCycle(e)
-	e.diagnosis, e.isFutile = cmp.Or(c.blameWait(), repeated, c.blameCommit(e)), repeated.cause != ""
+	e.diagnosis, e.isFutile = cmp.Or(c.blameWait(), repeated, c.blameTransfer(e), c.blameCommit(e)), repeated.cause != ""
 	return e
 }
 
@@ -242,6 +244,35 @@ func (c *livenessCheck) replyTo(s *step, e *stall) *step {
 	return &c.steps[s.Message.Origin-1]
 }
 
+// blameTransfer looks for a leadership transfer that the current leader has neither completed nor aborted (diss. §3.10).
+func (c *livenessCheck) blameTransfer(e *stall) diagnosis {
+	leader := c.currentLeader(c.connected)
+	var transfer *step
+	var rejected, accepted []int
+	for i := range c.steps {
+		switch s := &c.steps[i]; {
+		case leader == raft.None || s.node != leader || termOf(s.before) != c.term(leader):
+		case s.Do == doTransfer:
+			transfer, rejected, accepted = s, nil, nil
+		case s.Do == doPropose && c.oracle.proposals[s.request.Command].step > 0:
+			accepted = append(accepted, s.ID)
+		case s.Do == doPropose && s.ID >= c.move.ID:
+			rejected = append(rejected, s.ID)
+		}
+	}
+	switch {
+	case transfer == nil || !e.lagging.Has(leader):
+	case len(rejected) > 1 && len(accepted) == 0:
+		e.rejection = rejected[1] // A correct leader may reject the first, and the later ones would follow the exchange that repeats.
+		return blameCause(transfer, AbortsTransfer, "never completed or aborted this transfer to %s, and rejected %d commands in a row.", transfer.To, len(rejected))
+	case slices.ContainsFunc(c.replies[leader].Variables, func(v protocol.Variable) bool {
+		return strings.HasSuffix(strings.ToLower(v.Name), "transferee") && v.Value == fmt.Sprint(int(transfer.To))
+	}):
+		return blameCause(transfer, AbortsTransfer, "never completed or aborted this transfer, and still had %s as its target at the end.", transfer.To)
+	}
+	return diagnosis{}
+}
+
 // blameCommit looks for the step that should have made a node commit or apply the current leader's first new command.
 func (c *livenessCheck) blameCommit(e *stall) diagnosis {
 	carries := func(s *step) bool {
@@ -308,13 +339,14 @@ func (r *run) describeStall(p *problem, described []Step, normalized []step) []S
 		return described
 	}
 	add(Step{Text: text}, p.livenessMove.ID)
-	for _, id := range slices.Compact(slices.Sorted(slices.Values(append([]int{p.stall.step}, p.stall.cycle...)))) {
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(append([]int{p.stall.step, p.stall.rejection}, p.stall.cycle...)))) {
 		if id > p.livenessMove.ID {
 			s, prefix := &r.steps[id-1], ""
-			if described[len(described)-1].Node == raft.None || len(p.stall.cycle) > 0 && id == p.stall.cycle[0] {
+			if described[len(described)-1].Node == raft.None || len(p.stall.cycle) > 0 && id == p.stall.cycle[0] || id == p.stall.rejection {
 				prefix = "Later, "
 			}
-			add(Step{Text: prefix + describeStep(&normalized[id-1]) + describePauses(s), Private: describePauses(s), Node: s.node, Request: s.request,
+			text = prefix + describeStep(&normalized[id-1]) + map[bool]string{true: " It rejects that command."}[id == p.stall.rejection]
+			add(Step{Text: text + describePauses(s), Private: describePauses(s), Node: s.node, Request: s.request,
 				Before: s.before, After: s.after, Message: s.message.id, Received: s.message.Message, Repeats: slices.Contains(p.stall.cycle, id)}, id)
 		}
 	}

@@ -102,6 +102,11 @@ var extensionSchedules = []targetedSchedule{
 		r.exchange(n2, n1, n3)
 		r.expect(r.isLeader(n2), "N-2 did not take over")
 	}},
+	{handsOver, 3, transfers, func(r *run) { // The target lags behind and is unreachable, so the leader must give up before it sends TimeoutNow.
+		r.electAndCommit(1, n1, n3)
+		r.transfer(n1, n2)
+		r.checkLiveness(n2)
+	}},
 	{handsOver, 3, transfers, func(r *run) { // The old leader votes for the new one, and times out before its first heartbeat.
 		r.electAndCommit(1, n1, n2, n3)
 		r.transfer(n1, n2)

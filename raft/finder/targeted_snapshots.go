@@ -53,6 +53,18 @@ var snapshotSchedules = []targetedSchedule{
 		r.letApply(n1)
 		r.dropBetween(n1, n2, n3)
 	}},
+	{countsReplicas, 3, snapshots, func(r *run) { // Only a follower with a longer, conflicting log answers, and it has received only the snapshot.
+		r.elect(n1, n2)
+		r.propose(n1, 3)
+		r.electAndCommit(1, n2, n3)
+		r.snapshot(n2)
+		r.propose(n2, 2)
+		r.sendSnapshot(n2, n1)
+		r.release(n2, n1)
+		r.deliver(n1, n2)
+		r.letApply(n2)
+		r.dropBetween(n2, n1, n3)
+	}},
 	{votesOnce, 3, snapshots | persistence, func(r *run) { // A snapshot comes between the requests.
 		r.electAndCommit(2, n1, n3)
 		r.snapshot(n1)

@@ -1,8 +1,12 @@
 package finder
 
 import (
+	"encoding/json"
+	"fmt"
+	"slices"
 	"testing"
 
+	"raftplay/raft"
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/external/protocol"
 )
@@ -77,5 +81,62 @@ func TestTargetedSchedulesReachEachSnapshotSituation(t *testing.T) {
 	}
 	for name := range situations {
 		t.Errorf("no early schedule delivers %s", name)
+	}
+}
+
+func TestSnapshotThatIsAcknowledgedWithTheOldLastIndexIsFound(t *testing.T) {
+	s := newCalibratedSearch(t, designed(externaltest.Options{}, func(n *designedNode, request *protocol.Request, m *raft.Message) *protocol.Reply {
+		before := n.last
+		reply := n.pass(request)
+		if m.Type == raft.InstallSnapshot && m.Term == n.term() {
+			last, sent := endOf(before.State.Log), &reply.Messages[0]
+			var ack raft.Message
+			if err := json.Unmarshal([]byte(sent.Payload), &ack); err != nil {
+				t.Fatal(err)
+			}
+			ack.MatchIndex, sent.View.Type, sent.View.MatchIndex = raft.Index(last), "AppendEntriesReply", &last
+			payload, _ := json.Marshal(ack)
+			sent.Payload = string(payload)
+		}
+		return reply
+	}))
+	for _, schedule := range snapshotSchedules {
+		if schedule.name == countsReplicas {
+			s.playTargeted(schedule, 0)
+		}
+	}
+	if f := onlyFinding(t, &s.result); f.Severity != Violation || f.Cause != ruleCause(raft.RuleReportsMatchedOnly) {
+		t.Error(describe(&s.result))
+	}
+}
+
+func TestGapInTheStoredLogIsTracedToACommittedSnapshot(t *testing.T) {
+	s := newCalibratedSearch(t, wrapping(fullNode(), func(next handler) handler {
+		var hasGap bool
+		var before *protocol.Reply
+		return func(request *protocol.Request) (*protocol.Reply, error) {
+			reply, err := next(request)
+			var m raft.Message
+			_ = json.Unmarshal([]byte(request.Payload), &m) // Other requests leave m empty.
+			switch log := reply.State.Log; {
+			case request.Op == protocol.Start:
+				hasGap = false
+			case m.Type == raft.InstallSnapshot:
+				hasGap = before.State.Log.Snapshot.Index > 0 && len(log.Entries) > 0
+			case hasGap && endOf(log) > endOf(before.State.Log):
+				reply.Fault = &protocol.Fault{Kind: protocol.Exit, Message: fmt.Sprintf("%s %d; details", protocol.StorageGap, log.Snapshot.Index)}
+			}
+			before = reply
+			return reply, err
+		}
+	}))
+	s.playTargeted(snapshotSchedules[slices.IndexFunc(snapshotSchedules, func(t targetedSchedule) bool { return t.name == lateSnapshots })], 0)
+	f := onlyFinding(t, &s.result)
+	if f.Kind != StorageGap || ruleBrokenBy(f.Cause) != lateSnapshots || f.Steps[f.FaultyStep-1].Received.View.Type != "InstallSnapshot" {
+		t.Error(describe(&s.result))
+	}
+	f.Cause, f.Saved.Schedule.Moves = "", slices.DeleteFunc(f.Saved.Schedule.Moves, func(m Move) bool { return m.Do == doSnapshot })
+	if !s.mayBreak(f, &evidence{name: lateSnapshots, needs: snapshots}) {
+		t.Error("a finding that delivers a snapshot does not involve snapshots")
 	}
 }

@@ -36,8 +36,8 @@ var ruleCauses = map[string][]raft.RuleID{
 
 // ruleBrokenBy returns the name of the rule that a cause shows to be broken, or "" if there is none.
 func ruleBrokenBy(cause Cause) string {
-	if cause == RechecksState {
-		return rechecksState
+	if name := map[Cause]string{RechecksState: rechecksState, AbortsTransfer: handsOver}[cause]; name != "" {
+		return name
 	}
 	for name, rules := range ruleCauses {
 		if slices.ContainsFunc(rules, func(rule raft.RuleID) bool { return ruleCause(rule) == cause }) {
@@ -117,7 +117,7 @@ func (s *search) mayBreak(f *Finding, e *evidence) bool {
 	// Shrinking has removed the moves that do not matter, so the remaining ones show which parts are involved.
 	used := elections
 	for _, m := range f.Saved.Schedule.Moves {
-		used |= partOfMove[m.Do]
+		used |= partOfMove[m.Do] | partOfMove[m.Message.Type] // Some leaders send a snapshot without being asked to take one.
 	}
 	isInvolved, advanced := e.needs&^(used|delays|longLogs) == 0, used&^(elections|replication)
 	blamed := slices.IndexFunc(s.evidence, func(e *evidence) bool { return e.name == ruleBrokenBy(f.Cause) })
@@ -131,7 +131,7 @@ func (s *search) mayBreak(f *Finding, e *evidence) bool {
 }
 
 var partOfMove = map[string]partSet{doPropose: replication, doHeal: replication, doCrash: persistence, doSnapshot: snapshots, doRead: reads | forwarding,
-	doReconfigure: membership, doTransfer: transfers}
+	doReconfigure: membership, doTransfer: transfers, "InstallSnapshot": snapshots}
 
 // judgeRules lists each rule as passed or as not checked, unless a finding shows that it is broken.
 func (s *search) judgeRules() {

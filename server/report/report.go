@@ -132,7 +132,7 @@ func New(run Run, result *finder.Result) *Report {
 		Schedules: result.Schedules, Steps: result.Steps, States: result.States,
 	}
 	for _, omission := range result.NotChecked {
-		if text := cleanLine(omission.String()); !slices.Contains(r.NotChecked, text) {
+		if text := cleanText(omission.String()); !slices.Contains(r.NotChecked, text) {
 			r.NotChecked = append(r.NotChecked, text)
 		}
 	}
@@ -153,7 +153,7 @@ func New(run Run, result *finder.Result) *Report {
 		var reasons []string
 		for _, omission := range result.NotChecked {
 			if omission.Affects(part) {
-				reasons = append(reasons, cleanLine(omission.String()))
+				reasons = append(reasons, cleanText(omission.String()))
 			}
 		}
 		if run.Interrupted {
@@ -235,14 +235,17 @@ const maxLineLength = 500
 var colorPattern = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 
 // cleanLine returns text as one line of limited length that cannot control a terminal.
-func cleanLine(text string) string {
+func cleanLine(text string) string { return truncate(cleanText(text), maxLineLength) }
+
+// cleanText is like [cleanLine], but does not limit the length. It is for Raftplay's own text.
+func cleanText(text string) string {
 	text = strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) {
 			return ' '
 		}
 		return r
 	}, colorPattern.ReplaceAllString(text, ""))
-	return truncate(strings.TrimRight(sanitize.Clean(text), " "), maxLineLength)
+	return strings.TrimRight(sanitize.Clean(text), " ")
 }
 
 // cleanLines applies [cleanLine] to each line. The result is never nil.

@@ -255,3 +255,10 @@ func TestAFailedConformanceCheckNeverPasses(t *testing.T) {
 		t.Errorf("with a problem, the outcome is %q", got)
 	}
 }
+
+func TestALongListOfUnplayedRulesIsComplete(t *testing.T) {
+	what := strings.Repeat("A rule; ", maxLineLength) + "The last rule"
+	if r := New(Run{}, &finder.Result{NotChecked: []finder.Omission{{What: what, Reason: "the budget ran out"}}}); !strings.Contains(r.NotChecked[0], what) {
+		t.Error(r.NotChecked)
+	}
+}

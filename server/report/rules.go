@@ -61,6 +61,8 @@ var symptoms = map[finder.Kind]explanation{
 		Rule{"diss. §3.10", "A leader sends TimeoutNow only when the target's log is up to date, and the message is valid only in that leader's term."}, ""},
 	finder.Panic: {"The node stopped on an input that a correct cluster can produce.",
 		Rule{"§2", "A node must keep working in every run of a correct cluster, even if messages are delayed, lost, duplicated or reordered."}, ""},
+	finder.StorageGap: {"The node would lose the missing entries in a restart, so Raftplay stopped it.",
+		Rule{"Figure 2", "A node's whole log is on stable storage before the node responds to an RPC."}, "leader-crash"},
 	finder.Deadlock: {"The node waits forever, so it no longer responds.",
 		Rule{"§2", "A cluster stays available while a majority is running, so a node must keep responding while it waits for a peer or for the state machine."}, ""},
 	finder.BusyLoop: {"The node keeps running without waiting for a message or a timer.",
@@ -94,6 +96,7 @@ var causes = map[finder.Cause]explanation{
 			"from leaderCommit, and every node applies the entries up to its commit index."}},
 	finder.BlocksWithLock: {rule: symptoms[finder.Deadlock].rule},
 	finder.LongTimeout:    {rule: symptoms[finder.SlowProgress].rule, lesson: "split-vote"},
+	finder.AbortsTransfer: {rule: Rule{"diss. §3.10", "A leader aborts an unfinished transfer after about an election timeout, and accepts commands again."}},
 	finder.FreshConfirmation: {lesson: "stale-leader",
 		rule: Rule{"diss. §6.4", "Only replies to heartbeats that were sent after a read arrived can confirm it. A client can repeat a read, " +
 			"so the read's ID does not identify a round of heartbeats."}},

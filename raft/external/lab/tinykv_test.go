@@ -178,6 +178,14 @@ func TestTinyKVNode(t *testing.T) {
 			}
 		}
 	})
+	t.Run("a rejection shows its hint", func(t *testing.T) {
+		c := newCluster(t, "")
+		delete(c.nodes, 1)
+		reply := c.do(2, protocol.Request{Op: protocol.Receive, From: 1, Payload: `{"Message":{"MsgType":0,"From":1,"Term":6,"Index":9,"LogTerm":6}}`})
+		if len(reply.Messages) != 1 || !strings.HasPrefix(reply.Messages[0].Detail, "Index=5+") || !strings.HasSuffix(reply.Messages[0].Detail, " LogTerm=0") {
+			t.Errorf("got %+v", reply.Messages)
+		}
+	})
 	t.Run("entries do not create a new member", func(t *testing.T) {
 		c := newCluster(t, "")
 		if reply := c.do(4, protocol.Request{Op: protocol.Receive, From: 1, Payload: c.do(1, proposal).Messages[0].Payload}); len(reply.Messages) > 0 {

@@ -279,6 +279,9 @@ type Fault struct {
 	Stack []string `json:"stack,omitempty"`
 }
 
+// StorageGap and an index begin the message of an [Exit] fault that comes from the node's host rather than from the Raft code.
+const StorageGap = "Raftplay stopped the node, because its stored log would have a gap after index"
+
 // StoredSnapshot is the name of the variable that gives the size of the snapshot in stable storage, such as "80 bytes".
 const StoredSnapshot = "stored snapshot"
 

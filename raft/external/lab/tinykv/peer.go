@@ -218,8 +218,8 @@ func (p *peer) handleReady(ready raft.Ready, compactTo uint64) {
 		p.hardState = ready.HardState
 	}
 	if last, _ := p.LastIndex(); len(ready.Entries) > 0 && ready.Entries[0].Index > last+1 {
-		host.Fail(protocol.Exit, fmt.Sprintf("Raftplay stopped the node, because Ready.Entries would leave a gap after index %d in the stored log; "+
-			"a snapshot in a Ready replaces all stored entries", relative(last)))
+		host.Fail(protocol.Exit, fmt.Sprintf("%s %d; Ready.Entries starts at index %d, and a snapshot in a Ready replaces all stored entries",
+			protocol.StorageGap, relative(last), relative(ready.Entries[0].Index)))
 	}
 	_ = p.Append(ready.Entries) // Append reports failures by panicking.
 	var local []envelope

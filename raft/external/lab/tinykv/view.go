@@ -70,14 +70,21 @@ func (p *peer) describeState() {
 		}
 	}
 	for i, v := range p.reply.Variables {
-		if n, _ := strconv.ParseUint(v.Value, 10, 31); origin > 0 && n >= origin && n < maxIndex && positionPattern.MatchString(v.Name) {
-			p.reply.Variables[i].Value = fmt.Sprintf("%d+%d", origin, relative(n))
+		if n, err := strconv.ParseUint(v.Value, 10, 31); err == nil && positionPattern.MatchString(v.Name) {
+			p.reply.Variables[i].Value = formatPosition(n)
 		}
 	}
 }
 
-// positionPattern matches the variables that hold an index or a term. They are shown as sums such as "5+2", which give both the
-// value in the solution (7) and the number in the report (2).
+// formatPosition shows an index or a term as a sum such as "5+2", which gives both the value in the solution (7) and the number in the report (2).
+func formatPosition(n uint64) string {
+	if origin > 0 && n >= origin && n < maxIndex {
+		return fmt.Sprintf("%d+%d", origin, relative(n))
+	}
+	return fmt.Sprint(n)
+}
+
+// positionPattern matches the variables that hold an index or a term.
 var positionPattern = regexp.MustCompile(`(?i)(term|index|\.(committed|applied|stabled|match|next))$`)
 
 // maxIndex is the highest index that the protocol allows. A higher one comes from an underflow.
@@ -133,7 +140,7 @@ func decodeChange(entry *pb.Entry) (change pb.ConfChange, target *protocol.Confi
 // describeMessage describes a heartbeat as AppendEntries without a previous index. The view's term is
 // the one in the message, which a solution may have left unset.
 func describeMessage(m *pb.Message, payload string) protocol.Message {
-	name, v := m.MsgType.String(), &protocol.View{}
+	name, v, detail := m.MsgType.String(), &protocol.View{}, ""
 	if m.Term != 0 {
 		v.Term = position(m.Term)
 	}
@@ -152,6 +159,8 @@ func describeMessage(m *pb.Message, payload string) protocol.Message {
 	case pb.MessageType_MsgAppendResponse:
 		if v.Type, v.OK = "AppendEntriesReply", pointerTo(!m.Reject); !m.Reject {
 			v.MatchIndex = position(m.Index)
+		} else { // Solutions differ in what the hint means.
+			detail = fmt.Sprintf("Index=%s LogTerm=%s", formatPosition(m.Index), formatPosition(m.LogTerm))
 		}
 	case pb.MessageType_MsgHeartbeat:
 		v.Type, v.LeaderCommit = "AppendEntries", position(m.Commit)
@@ -164,5 +173,5 @@ func describeMessage(m *pb.Message, payload string) protocol.Message {
 	case pb.MessageType_MsgTimeoutNow:
 		v.Type = "TimeoutNow"
 	}
-	return protocol.Message{To: int(m.To), Payload: payload, Name: name, Reply: strings.Contains(name, "Resp"), View: v}
+	return protocol.Message{To: int(m.To), Payload: payload, Name: name, Reply: strings.Contains(name, "Resp"), View: v, Detail: detail}
 }
