@@ -127,6 +127,7 @@ func (s *search) calibrateReplication(r *run) {
 		s.result.Sample = r.replies[leader]
 	}
 	if s.collectFindings(r) && committed {
+		s.findMisreadings(r)
 		s.result.Passed = append(s.result.Passed, commitsCommand)
 	}
 }
@@ -230,8 +231,49 @@ func (s *search) calibrateSnapshots() {
 		}
 		features.Snapshots = false
 	default:
+		s.findMisreadings(r)
 		r.reboot(n3)
 		s.restoresSnapshots = features.Persistence && r.oracle.nodes[n3].installed > 0
 		s.collectFindings(r)
 	}
+}
+
+// misreadings holds the guesses of a host that calibration has disproved: the inferred log, that log only once there
+// are snapshots, the entries in the view of AppendEntries, and the index in the view of InstallSnapshot.
+type misreadings struct{ log, compactedLog, entries, snapshots bool }
+
+// omitFrom returns a copy of reply that has no misread log.
+func (m misreadings) omitFrom(reply protocol.Reply) *protocol.Reply {
+	if m.log && reply.Inferred != nil {
+		reply.Inferred = new(*reply.Inferred)
+		reply.Inferred.Log = nil
+	}
+	return &reply
+}
+
+// findMisreadings compares the host's guesses with the commands that were accepted and the snapshots that were taken in r. The nodes
+// have agreed on every command in r, so a difference is far more likely to be the host's mistake than theirs.
+func (s *search) findMisreadings(r *run) {
+	h, m, hasRequests, hasCommands := newHistory(r.steps, r.all), &s.misread, false, false
+	isWrong := &m.log
+	for e := range h.inputs {
+		if e.Do == doSnapshot {
+			isWrong = &m.compactedLog
+		}
+		if log := valueOf(e.after.Inferred).Log; log != nil {
+			*isWrong = *isWrong || endOf(log) < valueOf(e.after.Accepted).Index || log.Snapshot.Index > 0 && !h.isSnapshotIndex(log.Snapshot.Index)
+			for i, entry := range log.Entries {
+				p := r.oracle.proposals[entry.Command]
+				*isWrong = *isWrong || p.index > 0 && (p.index != log.Snapshot.Index+uint64(i)+1 || p.term != entry.Term)
+			}
+		}
+		v := e.received()
+		m.snapshots = m.snapshots || v.Type == "InstallSnapshot" && !h.isSnapshotIndex(valueOf(v.LastLogIndex))
+		hasRequests = hasRequests || v.Type == "AppendEntries"
+		for _, entry := range v.Entries {
+			p := r.oracle.proposals[entry.Command]
+			m.entries, hasCommands = m.entries || p.index > 0 && p.term != entry.Term, hasCommands || p.index > 0 || entry.Command == ""
+		}
+	}
+	m.entries = m.entries || hasRequests && !hasCommands
 }

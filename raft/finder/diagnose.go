@@ -74,7 +74,7 @@ func newHistory(steps []step, nodes raft.NodeSet) *history {
 			}
 		}
 	}
-	normalize := func(m protocol.Message) protocol.Message {
+	normalize := func(m protocol.Message, misread misreadings) protocol.Message {
 		v := *view(&m)
 		if prev, ok := locate(&v); v.PrevLogIndex != nil {
 			v.PrevLogIndex = new(*v.PrevLogIndex + h.shift)
@@ -84,19 +84,24 @@ func newHistory(steps []step, nodes raft.NodeSet) *history {
 		if v.LastLogIndex != nil {
 			v.LastLogIndex = new(*v.LastLogIndex + h.shift)
 		}
+		if v.Type == "AppendEntries" && misread.entries {
+			v.Entries, v.PrevLogIndex = nil, nil // Without its position, the request is not described as empty.
+		} else if v.Type == "InstallSnapshot" && misread.snapshots {
+			v.LastLogIndex, v.LastLogTerm = nil, nil
+		}
 		m.View = &v
 		return m
 	}
 	for i := range h.steps {
 		s := &h.steps[i]
 		if s.message.Message != nil {
-			s.message.Message = new(normalize(*s.message.Message))
+			s.message.Message = new(normalize(*s.message.Message, s.misread))
 		}
 		if s.after != nil {
-			s.after = new(*s.after)
+			s.before, s.after = s.misread.omitFrom(*s.before), s.misread.omitFrom(*s.after)
 			s.after.Messages = slices.Clone(s.after.Messages)
 			for j, m := range s.after.Messages {
-				s.after.Messages[j] = normalize(m)
+				s.after.Messages[j] = normalize(m, s.misread)
 			}
 		}
 	}
@@ -225,6 +230,9 @@ func (s *step) hasWon() bool {
 	return isLeader(s.after) && (!isLeader(s.before) || termOf(s.before) != termOf(s.after))
 }
 
+// followsTornWrite reports whether s restarts a node that crashed during a pause, so that it may not have finished saving its state.
+func (s *step) followsTornWrite() bool { return s.Do == doRestart && len(s.before.Paused) > 0 }
+
 // diagnose returns the likely mistake in the steps that lead to p.
 func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 	if p.stall != nil && p.stall.step > 0 {
@@ -301,7 +309,7 @@ func (h *history) findElectionMistake(inTerm uint64) diagnosis {
 		e, term, v := &elections[s.node], termOf(s.after), s.received()
 		if term > e.term {
 			*e, lostTerm[s.node] = election{term: term}, diagnosis{}
-		} else if term < e.term && s.Do == doRestart && s.after.State.Term != nil {
+		} else if term < e.term && s.Do == doRestart && s.after.State.Term != nil && !s.followsTornWrite() {
 			lostTerm[s.node] = blame(s, raft.RulePersistsTerm, "restarted in term %d, although it had reached term %d.", term, e.term)
 		}
 		matters := inTerm == 0 || inTerm == term

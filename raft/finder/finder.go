@@ -176,16 +176,18 @@ type search struct {
 	restoresSnapshots bool  // restoresSnapshots is true if a restarting node reports its stored snapshot.
 	firstElectionMs   int64 // firstElectionMs is the duration of the first election in calibration.
 
+	misread misreadings
+
 	examined     map[string]bool // examined holds the signatures of the problems that have been shrunk.
 	shrunk       map[Kind]int    // shrunk counts those problems.
 	stalls       []*problem      // stalls holds one example of each stall that has occurred, unless it failed to recur.
 	defersStalls bool            // defersStalls makes stalls wait in deferred, because examining one costs as much as all targeted schedules.
 	deferred     []func()
 	hostFailures int
-	effects      map[effect]int    // effects counts the steps of the targeted schedules by their effect.
-	evidence     []*evidence       // evidence has one element for each rule that has an applicable targeted schedule.
-	suspected    map[string]string // suspected says, by the name of a rule, how a step seemed to break it.
-	pursued      map[Cause]int     // pursued counts the runs that were continued from such a step.
+	effects      map[effect]int       // effects counts the steps of the targeted schedules by their effect.
+	evidence     []*evidence          // evidence has one element for each rule that has an applicable targeted schedule.
+	suspected    map[string]diagnosis // suspected says, by the name of a rule, how a step seemed to break it.
+	pursued      map[Cause]int        // pursued counts the runs that were continued from such a step.
 
 	phase *phase // phase is nil unless the current phase runs until a share of the budget is spent.
 }

@@ -92,6 +92,7 @@ type step struct {
 	node          raft.NodeID
 	request       *protocol.Request
 	before, after *protocol.Reply
+	misread       misreadings // misread holds the parts of the replies that a diagnosis must ignore.
 }
 
 // run drives one cluster, and passes everything that its nodes do to an oracle. Once the run has
@@ -236,7 +237,8 @@ func (r *run) execute(s step) {
 	if !r.isActive() {
 		return
 	}
-	s.ID = len(r.steps) + 1
+	s.ID, s.misread = len(r.steps)+1, r.search.misread
+	s.misread.log = s.misread.log || s.misread.compactedLog && (s.Do == doSnapshot || len(r.oracle.snapshots) > 0)
 	r.cluster.OnStep(func(_ *engine.Input, node engine.Observation) {
 		if node.Request != nil {
 			s.node, s.request, s.before, s.after = node.ID, node.Request, r.replies[node.ID], node.Reply

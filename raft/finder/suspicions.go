@@ -42,7 +42,9 @@ func (r *run) checkRules(s *step) {
 	node := &r.oracle.nodes[s.node]
 	last, found := r.oracle.proposals[r.oracle.applied[node.snapshot].command]
 	for i := 0; i < len(s.after.Messages) && found && last.index > 0 && node.applied >= node.snapshot; i++ {
-		if v := view(&s.after.Messages[i]); (v.Type == "RequestVote" || v.Type == "PreVote") && v.LastLogTerm != nil && *v.LastLogTerm < last.term {
+		v := view(&s.after.Messages[i])
+		isNew := valueOf(v.Term) > termOf(s.before) && *v.Term >= termOf(s.after) // A node may retry a request that it made before the snapshot.
+		if (v.Type == "RequestVote" || v.Type == "PreVote") && isNew && v.LastLogTerm != nil && *v.LastLogTerm < last.term {
 			r.oracle.add(warning(WrongLastTerm, s, 0), "%s requested votes for a log that ends in term %d, although its snapshot ends in term %d.",
 				s.node, *v.LastLogTerm, last.term)
 		}
@@ -129,11 +131,11 @@ func (s *search) inspect(t targetedSchedule, r *run) {
 		return
 	}
 	if s.suspected == nil {
-		s.suspected, s.pursued = map[string]string{}, map[Cause]int{}
+		s.suspected, s.pursued = map[string]diagnosis{}, map[Cause]int{}
 	}
 	for _, d := range r.suspicions() {
 		name := cmp.Or(ruleBrokenBy(d.cause), t.name)
-		s.suspected[name] = cmp.Or(s.suspected[name], "no violation followed, but "+strings.TrimSuffix(d.text, "."))
+		s.suspected[name] = cmp.Or(s.suspected[name], d)
 		isKnown := slices.ContainsFunc(s.result.Findings, func(f Finding) bool { return f.Severity == Violation && f.Saved.isAbout(string(d.cause)) })
 		if !isKnown && s.pursued[d.cause] < maxPursuits {
 			s.pursued[d.cause]++

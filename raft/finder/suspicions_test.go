@@ -1,6 +1,7 @@
 package finder
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -149,5 +150,95 @@ func TestCorrectNodesAreNotSuspected(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestMisreadStateRaisesNoSuspicion(t *testing.T) {
+	for name, test := range map[string]struct {
+		misread func(*protocol.Reply)
+		want    misreadings
+	}{
+		"nothing":         {conventions["usual"], misreadings{}},
+		"indexes from 0":  {conventions["indexes from 0"], misreadings{}},
+		"no entries":      {eachView(func(v *protocol.View) { v.Entries = nil }), misreadings{entries: true}},
+		"nested position": {eachView(func(v *protocol.View) { v.LastLogIndex = nil }), misreadings{snapshots: true}},
+		"placeholder": {func(reply *protocol.Reply) {
+			if log := reply.Inferred.Log; log.Snapshot.Index > 0 {
+				log.Entries = slices.Insert(log.Entries, 0, protocol.Entry{Term: log.Snapshot.Term})
+				log.Snapshot.Index--
+			}
+		}, misreadings{compactedLog: true}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newCalibratedSearch(t, mutant(labNode(), func(_ *protocol.Request, _, reply *protocol.Reply) { test.misread(reply) }))
+			if s.misread != test.want {
+				t.Errorf("calibration found %+v, want %+v", s.misread, test.want)
+			}
+			for _, schedule := range s.applicableSchedules() {
+				if schedule.name == lateSnapshots {
+					s.playTargeted(schedule, 0)
+				}
+			}
+			if len(s.suspected) > 0 {
+				t.Error(s.suspected)
+			}
+		})
+	}
+}
+
+func TestRetriedVoteRequestMayPredateTheSnapshot(t *testing.T) {
+	for _, term := range []uint64{0, 1} {
+		r := searchOf(t, mutant(labNode(), func(_ *protocol.Request, _, reply *protocol.Reply) {
+			if reply.Inferred.Log.Snapshot.Index > 0 && !isLeader(reply) {
+				retry := &protocol.View{Type: "RequestVote", Term: &term, LastLogTerm: new(uint64)}
+				reply.Messages = append(reply.Messages, protocol.Message{To: 2, Payload: "{}", View: retry})
+			}
+		})).start(3, 0)
+		r.elect(n1, n2, n3)
+		holdSnapshot(r)
+		r.release(n1, n3)
+		if r.fireTimer(n3); r.oracle.nodes[n3].installed == 0 || len(r.oracle.problems) > 0 {
+			t.Error(term, r.oracle.nodes[n3], r.oracle.problems)
+		}
+	}
+}
+
+func TestUnfinishedWriteMayBeLostInACrash(t *testing.T) {
+	for _, paused := range [][]protocol.Pause{nil, {{Goroutine: "Snapshot"}}} {
+		r := searchOf(t, mutant(labNode(), func(request *protocol.Request, _, reply *protocol.Reply) {
+			if request.Op == protocol.TakeSnapshot {
+				reply.Paused = paused
+			} else if request.Op == protocol.Restart { // The node had compacted its log in memory only.
+				reply.Inferred.Log = &protocol.Log{Entries: []protocol.Entry{{Term: 1}}}
+			}
+		})).start(3, 0)
+		r.electAndCommit(1, n1, n2)
+		r.snapshot(n2)
+		r.reboot(n2)
+		if found := r.suspicions(); (len(found) == 0) != (paused != nil) {
+			t.Error(paused, found)
+		}
+	}
+}
+
+func TestSuspicionDoesNotContradictAFinding(t *testing.T) {
+	for cause, want := range map[Cause]string{OnlyLeaderReplicates: mayBeInvolved, SendsOwnLog: "no violation followed, but it seems that N-1 erred"} {
+		s := &search{evidence: []*evidence{{name: rechecksState}}, suspected: map[string]diagnosis{rechecksState: {cause: OnlyLeaderReplicates, text: "N-1 erred."}}}
+		s.result.Findings = []Finding{{Cause: cause}}
+		if s.judgeRules(); s.result.NotChecked[0].Reason != want {
+			t.Error(s.result.NotChecked)
+		}
+	}
+}
+
+func TestLateRejectionThatLowersTheTermIsFound(t *testing.T) {
+	result := judgeRule(t, mutant(labNode(), func(request *protocol.Request, previous, reply *protocol.Reply) {
+		var m raft.Message
+		if json.Unmarshal([]byte(request.Payload), &m) == nil && m.Type == raft.AppendEntriesReply && termOf(reply) > termOf(previous) && !isLeader(previous) {
+			reply.State.Term = new(termOf(previous) - 1)
+		}
+	}), stepsDown)
+	if !slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.Kind == TermDecreased }) {
+		t.Error(describe(result))
 	}
 }

@@ -182,6 +182,18 @@ var targetedSchedules = []targetedSchedule{
 		r.elect(n1, n2)
 		r.release(n2, n1)
 	}},
+	{stepsDown, 3, elections, func(r *run) { // A rejection brings a later term to a node that has already left the term of its request.
+		r.elect(n1, n2, n3)
+		r.sendEntries(n1, n2, n3)
+		r.sendAgain(n1, n2)
+		r.hold(n1, n2)
+		r.elect(n3, n1)
+		r.sendEntries(n3, n2)
+		r.elect(n2, n3)
+		r.dropBetween(n1, n2)
+		r.release(n1, n2)
+		r.deliver(n2, n1)
+	}},
 	{stepsDown, 3, elections, func(r *run) {
 		r.elect(n1, n2)
 		r.elect(n3, n2)

@@ -102,7 +102,7 @@ func (s *search) conclude(t targetedSchedule, r *run) bool {
 	return false
 }
 
-const endedEarly = "the check ended early"
+const endedEarly, mayBeInvolved = "the check ended early", "a finding may involve this rule"
 
 // likelyRules maps a cause that can break several rules to the most likely one. That rule counts as broken only if one of its
 // own schedules showed a problem.
@@ -142,17 +142,21 @@ func (s *search) judgeRules() {
 		})
 	}
 	for _, e := range s.evidence {
-		switch {
+		switch suspicion := s.suspected[e.name]; {
 		case slices.ContainsFunc(findings, func(f Finding) bool { return ruleBrokenBy(f.Cause) == e.name }):
 		case e.doubt != "" && e.doubt != endedEarly && slices.ContainsFunc(findings, func(f Finding) bool { return likelyRules[f.Cause] == e.name }):
-		case s.suspected[e.name] != "":
-			s.skip(e.needs.mostAdvanced(), e.name, s.suspected[e.name])
+		case suspicion.cause != "":
+			reason := "no violation followed, but it seems that " + strings.TrimSuffix(suspicion.text, ".")
+			if slices.ContainsFunc(findings, func(f Finding) bool { return f.Cause == suspicion.cause || areRelated(f.Cause, suspicion.cause) }) {
+				reason = mayBeInvolved
+			}
+			s.skip(e.needs.mostAdvanced(), e.name, reason)
 		case e.doubt == endedEarly:
 			unfinished = append(unfinished, e.name)
 		case e.doubt != "":
 			s.skip(e.needs.mostAdvanced(), e.name, e.doubt)
 		case slices.ContainsFunc(findings, func(f Finding) bool { return s.mayBreak(&f, e) }):
-			s.skip(e.needs.mostAdvanced(), e.name, "a finding may involve this rule")
+			s.skip(e.needs.mostAdvanced(), e.name, mayBeInvolved)
 		case e.name == changesOnce && s.opts.Course == TinyKV:
 			s.skip(NoPart, e.name, "TinyKV's server may enforce this rule, so Raftplay never proposes a second change")
 		case !e.isReached:

@@ -813,3 +813,28 @@ func TestARunnerCallsNothingAfterAFault(t *testing.T) {
 		wantJSON(t, host.Variables("r.", &state), `[{"name":"r.Calls","value":"1"}]`)
 	})
 }
+
+type compactingToy struct {
+	*toy
+	lastIncludedIndex int
+}
+
+func (r *compactingToy) Snapshot(index int, _ []byte) {
+	r.log, r.lastIncludedIndex = r.log[index:], index
+}
+
+func TestPlaceholderMayKeepACommandThatWasNeverApplied(t *testing.T) {
+	glue := newGlue(nil)
+	glue.Make = func(_ []*clientEnd, _ int, disk *persister, _ chan applyMsg) any {
+		r := &compactingToy{toy: &toy{disk: disk, log: []entry{{}}}}
+		r.onStart = func(*toy) {
+			if len(r.log) > 2 {
+				r.Snapshot(1, nil)
+			}
+		}
+		return r
+	}
+	n := start(t, 1, glue)
+	n.propose()
+	wantJSON(t, n.do(protocol.Request{Op: protocol.Propose, Command: "y"}).Inferred.Log, `{"snapshot":{"index":1,"term":1},"entries":[{"term":1,"command":"y"}]}`)
+}

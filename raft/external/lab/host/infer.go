@@ -33,7 +33,7 @@ type guesser struct {
 	follower string // follower is the formatted value of the role field after the first Make.
 	// placeholder is true if the log's slice begins with an entry that is not part of the log.
 	placeholder bool
-	// indexes holds the index at which the node has applied each command.
+	// indexes holds the index at which the node has applied each command, or else first stored it.
 	indexes map[string]uint64
 	// A guess is dropped for the rest of the run once it disagrees with external behavior.
 	wrongVote, wrongLog, wrongCommit bool
@@ -85,6 +85,12 @@ func (s *instance) infer(reply *protocol.Reply) *protocol.State {
 	}
 	if !g.wrongLog {
 		state.Log = log
+	}
+	// A snapshot from the leader can turn an unapplied entry into the placeholder.
+	for i := 0; g.placeholder && state.Log != nil && i < len(log.Entries); i++ {
+		if command := log.Entries[i].Command; command != "" && g.indexes[command] == 0 {
+			g.indexes[command] = log.Snapshot.Index + uint64(i) + 1
+		}
 	}
 	commit := optionalUint(commitIndex.in(s.raft))
 	if commit != nil && slices.ContainsFunc(reply.Applied, func(a protocol.Applied) bool { return a.Snapshot == nil && a.Index > *commit }) {
