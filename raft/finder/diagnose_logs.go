@@ -74,7 +74,7 @@ func (h *history) findLogMistake() diagnosis {
 	m := &logModel{history: h, logsAfter: map[int]fullLog{}, leaderLogs: map[uint64]fullLog{}, leaders: map[uint64]raft.NodeID{},
 		unchecked: map[int]diagnosis{}, missent: map[int]diagnosis{}}
 	for s := range h.inputs {
-		if v := s.received(); s.misread.entries || s.followsTornWrite() || v.Type == "InstallSnapshot" && v.LastLogIndex == nil {
+		if v := s.received(); s.misread.log || s.misread.entries || s.followsTornWrite() || v.Type == "InstallSnapshot" && v.LastLogIndex == nil {
 			break // The model cannot tell what the node's log should be.
 		}
 		if m.update(s); m.isDone {

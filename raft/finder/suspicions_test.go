@@ -208,8 +208,8 @@ func TestUnfinishedWriteMayBeLostInACrash(t *testing.T) {
 		r := searchOf(t, mutant(labNode(), func(request *protocol.Request, _, reply *protocol.Reply) {
 			if request.Op == protocol.TakeSnapshot {
 				reply.Paused = paused
-			} else if request.Op == protocol.Restart { // The node had compacted its log in memory only.
-				reply.Inferred.Log = &protocol.Log{Entries: []protocol.Entry{{Term: 1}}}
+			} else if request.Op == protocol.Restart { // The node had stored its entry and its snapshot in memory only.
+				reply.Inferred.Log = &protocol.Log{}
 			}
 		})).start(3, 0)
 		r.electAndCommit(1, n1, n2)
