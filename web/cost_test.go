@@ -52,6 +52,9 @@ const (
 	// maxFreeCollections is the number of garbage collections whose CPU time an input is not blamed
 	// for. Their cost depends on the states that the test has built and not on the input.
 	maxFreeCollections = 10
+	// sampleCPU is the CPU time that the test itself spends on waking up to sample the heap. On a busy
+	// machine, an input can wait for a child process during a thousand samples.
+	sampleCPU = 90 * time.Microsecond
 	// runawayBytes is the heap growth at which the test ends the process to protect the machine.
 	runawayBytes = 1 << 30
 )
@@ -130,9 +133,9 @@ func readHeapCounters() (allocated, collections int64) {
 }
 
 // watchPeakHeap samples the live heap until the returned function is called, which returns the
-// largest sample. A missed sample can only lower the result.
-func watchPeakHeap(name string, baseline int64) (stop func() int64) {
-	result := make(chan int64)
+// largest sample and the number of samples. A missed sample can only lower the result.
+func watchPeakHeap(name string, baseline int64) (stop func() (peak int64, samples int)) {
+	result, samples := make(chan int64), 0
 	go func() {
 		tick := time.NewTicker(5 * time.Millisecond)
 		defer tick.Stop()
@@ -142,12 +145,16 @@ func watchPeakHeap(name string, baseline int64) (stop func() int64) {
 			}
 			select {
 			case <-tick.C:
+				samples++
 			case result <- peak:
 				return
 			}
 		}
 	}()
-	return func() int64 { return max(<-result, session.LiveHeap(false)) }
+	return func() (int64, int) {
+		peak := max(<-result, session.LiveHeap(false))
+		return peak, samples
+	}
 }
 
 // measure runs an input once. Unless exact is true, it does not force garbage collections, so it
@@ -162,7 +169,8 @@ func (w *costWorld) measure(in costInput, exact bool) (c cost) {
 	w.rejection = api.ErrorDetail{}
 	c.transferred = int64(run())
 	c.cpu = processCPUTime() - start
-	peak := stop()
+	peak, samples := stop()
+	c.cpu -= time.Duration(samples) * sampleCPU
 	allocatedAfter, collectionsAfter := readHeapCounters()
 	c.peak, c.scanned = min(peak-baseline, allocatedAfter-allocated), min(collectionsAfter-collections, maxFreeCollections)*peak
 	c.jobBytes, c.held = int64(testutil.ToFloat64(hub.Metrics.JobBytes)-jobBytes), hub.ChargedMemory()-held
