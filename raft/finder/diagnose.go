@@ -288,7 +288,7 @@ func (h *history) findSafetyMistake() diagnosis {
 	return election
 }
 
-// election is what one node has done in its highest term.
+// election records the vote that one node has cast and the votes that it has received in its highest term.
 type election struct {
 	term      uint64
 	candidate raft.NodeID  // candidate is the node that got the vote.

@@ -108,7 +108,8 @@ func (c *livenessCheck) patternOf(m message, receiverTerm uint64) pattern {
 		min(valueOf(view(request.Message).PrevLogIndex), c.firstIndex-1)}
 }
 
-// findCycle picks one example of each delivery that keeps recurring. If only some nodes lag, it follows the first of them.
+// findCycle records in e one example of each delivery that keeps recurring. If only some nodes lag, it
+// follows the messages of the first lagging node.
 func (c *livenessCheck) findCycle(e *stall) {
 	patternOf := func(s *step) pattern { return c.patternOf(s.message, termOf(s.before)) }
 	var deliveries []*step
