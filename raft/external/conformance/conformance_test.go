@@ -47,6 +47,33 @@ func TestCorrectNodesPass(t *testing.T) {
 	expectPasses(t, runChecks(t, func() (protocol.Node, error) { return etcd.New(), nil }), 2)
 }
 
+// slowClockNode has a clock that runs 400 times slower than its ticks, so its election timeout is about a minute or more.
+type slowClockNode struct {
+	protocol.Node
+	elapsedMs int64
+}
+
+func (n *slowClockNode) Handle(request *protocol.Request) (*protocol.Reply, error) {
+	const slowdown = 400
+	if request.Op != protocol.Tick {
+		return n.Node.Handle(request)
+	}
+	n.elapsedMs += request.Ms
+	scaled := protocol.Request{Op: protocol.Tick, Ms: n.elapsedMs / slowdown}
+	n.elapsedMs %= slowdown
+	return n.Node.Handle(&scaled)
+}
+
+func TestLongElectionTimeoutPassesTheTimerCheck(t *testing.T) {
+	results := runChecks(t, func() (protocol.Node, error) {
+		return &slowClockNode{Node: externaltest.New(externaltest.Options{})}, nil
+	})
+	timers := results[slices.IndexFunc(results, func(r Result) bool { return r.Name == "Timers" })]
+	if timers.Problem != nil || timers.SkipReason != "" {
+		t.Errorf("got %+v, with the problem %v", timers, timers.Problem)
+	}
+}
+
 func TestPythonExamplePasses(t *testing.T) {
 	testenv.SkipIfShort(t)
 	testenv.RequireTool(t, "python3", "python3")
