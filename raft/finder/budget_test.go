@@ -52,7 +52,7 @@ func isOmitted(result *Result, text string) bool {
 func TestAStallLeavesTheBudgetToTheTargetedSchedules(t *testing.T) {
 	result := mustCheck(t, Options{NewNode: rejectingCovered, Course: MIT, Steps: 25_000})
 	if !slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.Cause == SnapshotIndexing && len(f.Steps) < 25 }) ||
-		isOmitted(result, "did not all run") || isOmitted(result, coveredEntries) || slices.Contains(result.Passed, coveredEntries) {
+		isOmitted(result, "the budget ran out") || isOmitted(result, coveredEntries) || slices.Contains(result.Passed, coveredEntries) {
 		t.Error(result.Steps, describe(result))
 	}
 }
@@ -112,7 +112,7 @@ func TestAStallIsNotBlamedOnMissingSnapshots(t *testing.T) {
 
 func TestUncheckedRulesAndPartsAreNamed(t *testing.T) {
 	result := mustCheck(t, Options{NewNode: externaltest.Factory(labNode()), Course: TinyKV, Steps: 1})
-	if !isOmitted(result, commitsOwnTerm) || !isOmitted(result, "(the budget ran out)") ||
+	if !slices.Contains(result.NotChecked, Omission{Part: AllParts, What: commitsOwnTerm, Reason: "the budget ran out", IsRule: true}) ||
 		!isOmitted(result, "schedules for membership") || !isOmitted(result, "schedules for transfer") {
 		t.Error(describe(result))
 	}

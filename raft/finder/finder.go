@@ -120,7 +120,7 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 	}
 	s.isCalibrated = true
 	if ctx.Err() != nil { // An interrupted calibration makes parts look unimplemented.
-		s.result.NotChecked = []Omission{{AllParts, "The schedules", endedEarly}}
+		s.result.NotChecked = []Omission{{Part: AllParts, What: "The schedules", Reason: endedEarly}}
 	}
 	s.retrySaved()
 	features := s.result.Features
@@ -498,6 +498,7 @@ func (s *search) finish() {
 	s.reportLogConflict()
 	s.reportSuspicions()
 	slices.SortStableFunc(result.Findings, func(a, b Finding) int { return rank(b.Severity) - rank(a.Severity) })
+	s.replayRacesAsLateMessages()
 	s.judgeRules()
 	s.assignSavedIDs()
 	distinguishSavedTitles(result.Findings)

@@ -66,16 +66,22 @@ func (f *Finding) Handler() string {
 	return valueOf(f.Steps[f.FaultyStep-1].After).Handler
 }
 
+// locatedCause is a cause and the [Finding.Handler] of its step.
+type locatedCause struct {
+	cause   Cause
+	handler string
+}
+
 // SharesCause reports whether f and g blame the same mistake in the same function. The search keeps
 // such findings apart if, for example, they panic at different statements, so that each is retried.
 func (f *Finding) SharesCause(g *Finding) bool {
 	if f.Cause == "" || g.Cause == "" {
 		return false
 	}
-	if f.Cause != g.Cause && !areRelated(f.Cause, g.Cause) {
-		return false
+	if f.isRace != g.isRace { // A race needs a different fix, unless a late message turns it into the other finding.
+		return f.asLateMessage == locatedCause{g.Cause, g.Handler()} || g.asLateMessage == locatedCause{f.Cause, f.Handler()}
 	}
-	if f.isRace != g.isRace { // A race needs a different fix.
+	if f.Cause != g.Cause && !areRelated(f.Cause, g.Cause) {
 		return false
 	}
 	_, function, _ := strings.Cut(f.Handler(), " ")

@@ -51,6 +51,7 @@ type Omission struct {
 	Part   Part
 	What   string // What names a whole part or one of its rules, such as "Snapshots".
 	Reason string // Reason is a clause in lowercase, such as "not implemented".
+	IsRule bool   // IsRule is true if What names a rule. Reason then also suits a list of rules.
 }
 
 // String returns text such as "Snapshots (not implemented)".
@@ -62,9 +63,14 @@ func (o Omission) Affects(p Part) bool { return o.Part&p != 0 }
 // skip lists the item named by what as not checked, which fails a check that requires its part. To mark several parts, call
 // skip once for each with the same text. A report shows that text only once.
 func (s *search) skip(part Part, what, reason string) {
-	if o := (Omission{part, what, reason}); !slices.Contains(s.result.NotChecked, o) {
+	if o := (Omission{Part: part, What: what, Reason: reason}); !slices.Contains(s.result.NotChecked, o) {
 		s.result.NotChecked = append(s.result.NotChecked, o)
 	}
+}
+
+// skipRule is like [search.skip] for the rule with the given name. It must be called at most once for each rule.
+func (s *search) skipRule(part Part, name, reason string) {
+	s.result.NotChecked = append(s.result.NotChecked, Omission{Part: part, What: name, Reason: reason, IsRule: true})
 }
 
 var capabilityOfPart = map[Part]protocol.Capability{reads: protocol.CanRead, membership: protocol.CanReconfigure, transfers: protocol.CanTransfer}

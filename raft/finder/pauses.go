@@ -180,21 +180,16 @@ func (s *search) resumeAfter(c change, r *run) {
 // already gives a cause for the step in which the goroutine resumed.
 func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
 	steps, schedule := r.stepsBefore(p), r.schedule(p)
-	isPaused := func(s step) bool { return s.node == n1 && s.Do != doCrash && len(s.after.Paused) > 0 }
-	first := slices.IndexFunc(steps, isPaused)
+	first, end, found := findPause(steps)
 	point := schedule.Seed >> external.PauseSeedShift
-	if point == 0 || first < 0 {
+	if point == 0 || !found {
 		return d
 	}
 	isBetweenWrites := point > protocol.WritePoints
 	if p.isLiveness() && !isBetweenWrites {
 		return d
 	}
-	i := slices.IndexFunc(steps[first:], func(s step) bool { return s.node == n1 && !isPaused(s) })
-	if i < 0 {
-		return d
-	}
-	resumed := &steps[first+i]
+	resumed := &steps[end]
 	then, now := steps[first].after, resumed.before
 	isTorn := isBetweenWrites && resumed.Do == doCrash
 	isExplained := d.cause != "" && d.step == resumed.ID
@@ -213,6 +208,60 @@ func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
 		changed = fmt.Sprintf("its term had changed from %d to %d", termOf(then), termOf(now))
 	}
 	return blameCause(resumed, RechecksState, "resumed a goroutine after %s. The same steps show no problem if the goroutine is not paused.", changed)
+}
+
+// findPause returns the indexes of the steps in which the first pause of N-1 begins and ends. found is false unless both exist.
+func findPause(steps []step) (first, end int, found bool) {
+	isPaused := func(s step) bool { return s.node == n1 && s.Do != doCrash && len(s.after.Paused) > 0 }
+	if first = slices.IndexFunc(steps, isPaused); first < 0 {
+		return 0, 0, false
+	}
+	length := slices.IndexFunc(steps[first:], func(s step) bool { return s.node == n1 && !isPaused(s) })
+	return first, first + length, length >= 0
+}
+
+// replayRacesAsLateMessages sets [Finding.asLateMessage] for each race that is paused at the first pause point. A later point
+// can lie between two critical sections, and a late message cannot stand for that.
+func (s *search) replayRacesAsLateMessages() {
+	for i := range s.result.Findings {
+		if f := &s.result.Findings[i]; f.isRace && f.Saved.Schedule.Seed>>external.PauseSeedShift == 1 {
+			f.asLateMessage = s.replayAsLateMessage(f.Saved.Schedule, f.Kind)
+		}
+	}
+}
+
+// replayAsLateMessage plays a schedule without its pause, and delivers the message that led to the pause when the pause would end.
+// It returns the cause of the problem of the given kind in that run, or the zero value if there is none.
+func (s *search) replayAsLateMessage(schedule Schedule, kind Kind) locatedCause {
+	paused := s.rerun(schedule, false)
+	if paused == nil {
+		return locatedCause{}
+	}
+	first, end, found := findPause(paused.steps)
+	if !found || paused.steps[first].Do != doDeliver || paused.steps[end].Do != doTick {
+		return locatedCause{}
+	}
+	var moves []Move
+	for _, step := range paused.steps {
+		moves = append(moves, step.Move)
+	}
+	delivery := moves[first]
+	delivery.ID = moves[end].ID // Later moves refer to the goroutine's messages by the step in which it resumed.
+	moves[end] = delivery
+	late := s.rerun(Schedule{schedule.Nodes, uint64(uint32(schedule.Seed)), slices.Delete(moves, first, first+1)}, false)
+	if late == nil {
+		return locatedCause{}
+	}
+	i := slices.IndexFunc(late.oracle.problems, func(p problem) bool { return p.kind == kind })
+	if i < 0 {
+		return locatedCause{}
+	}
+	p := &late.oracle.problems[i]
+	d := diagnose(late.stepsBefore(p), late.all, p)
+	if d.step == 0 {
+		return locatedCause{}
+	}
+	return locatedCause{d.cause, valueOf(late.steps[d.step-1].after).Handler}
 }
 
 // differInTermOrRole reports whether both replies show a term, and either the terms differ or only one reply is from a leader.

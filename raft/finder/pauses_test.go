@@ -1,6 +1,7 @@
 package finder
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -19,9 +20,9 @@ func TestPausesExposeStateThatIsNotCheckedAgain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	open := func(t *testing.T, race string) *search {
+	open := func(t *testing.T, race string, env ...string) *search {
 		command := built
-		command.Env = append(slices.Clip(built.Env), labtest.SwitchesVariable+"="+race)
+		command.Env = slices.Concat(built.Env, env, []string{labtest.SwitchesVariable + "=" + race})
 		s := newLabSearch(t, func() (protocol.Node, error) { return process.Start(command) })
 		s.appliesLate = race == "applier"
 		return s
@@ -67,6 +68,34 @@ func TestPausesExposeStateThatIsNotCheckedAgain(t *testing.T) {
 					t.Errorf("got %q after a pause of %s", p.title, goroutine)
 				}
 				return
+			}
+		}
+	})
+	t.Run("a late vote and a race are one bug only if the pause just delays the vote", func(t *testing.T) {
+		rules, err := json.Marshal(withRules("leaderNoOp", "countsCurrentVotesOnly").Rules)
+		if err != nil {
+			t.Fatal(err)
+		}
+		// With the switch "vote", the second point lies between the check of the term and its use.
+		for point, race := range map[uint64]string{1: "", 2: "vote"} {
+			s := open(t, race, labtest.RulesVariable+"="+string(rules))
+			late := s.start(3, 1)
+			late.campaign(n1)
+			late.deliver(n1, n3)
+			late.campaign(n1)
+			late.deliver(n3, n1)
+			late.elect(n2, n3)
+			s.collectFindings(late)
+			paused := s.pauseAt(activities[2], point)
+			s.resumeAfter(timesOut, paused)
+			s.collectFindings(paused)
+			s.finish()
+			findings := s.result.Findings
+			if len(findings) != 2 {
+				t.Fatalf("pause point %d gave:\n%s", point, describe(&s.result))
+			}
+			if want := race == ""; findings[0].SharesCause(&findings[1]) != want || findings[1].SharesCause(&findings[0]) != want {
+				t.Errorf("at pause point %d, SharesCause is not %t:\n%s", point, want, describe(&s.result))
 			}
 		}
 	})

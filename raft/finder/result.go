@@ -158,7 +158,9 @@ type Finding struct {
 	site       string   // site identifies the statement that panicked, if any.
 	isRace     bool     // isRace is true if the run needs a paused goroutine.
 	otherRules []string // otherRules names the rules that any step of the run breaks or seems to break.
-	attempts   int      // attempts is the number of times that the finding was replayed.
+	// asLateMessage is the mistake that a race shows if its message arrives late and no goroutine is paused. It is zero if there is none.
+	asLateMessage locatedCause
+	attempts      int // attempts is the number of times that the finding was replayed.
 }
 
 // FinalState describes a node at the end of a stall.

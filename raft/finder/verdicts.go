@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftplay/raft"
 )
@@ -190,7 +189,7 @@ func (s *search) conclude(t targetedSchedule, r *run) bool {
 	case r.err != nil && s.ctx.Err() == nil:
 		e.doubt, s.result.Abandoned = cmp.Or(e.doubt, "the host failed"), true
 	case slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.severity == Violation || p.fault != nil }):
-		e.doubt = cmp.Or(e.doubt, "one of its schedules showed a problem, possibly because of another bug")
+		e.doubt = cmp.Or(e.doubt, "a schedule showed a problem, possibly because of another bug")
 	case r.isInterrupted():
 		e.doubt = cmp.Or(e.doubt, endedEarly)
 	case t.name == repairsQuickly && slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.kind == SlowProgress }):
@@ -199,7 +198,7 @@ func (s *search) conclude(t targetedSchedule, r *run) bool {
 	return false
 }
 
-const endedEarly, mayBeInvolved = "the check ended early", "a finding may involve this rule"
+const endedEarly, mayBeInvolved = "the check ended early", "possibly involved in a finding"
 
 // mayStemFrom reports whether f may be the result of breaking the rule of e, although the cause of f does not name that rule. That is
 // the case if the run needs the rule's parts of Raft, and the cause does not explain why.
@@ -230,7 +229,7 @@ var partOfMove = map[string]Part{doPropose: replication, doHeal: replication, do
 // finding may break passes. Only a gap in the rule's own schedules counts against a required part, because the rules of a finding
 // depend on its cause, which may be inferred.
 func (s *search) judgeRules() {
-	findings, unfinished := s.result.Findings, []string{}
+	findings := s.result.Findings
 	for i := range findings {
 		s.implicateRulesOf(&findings[i])
 	}
@@ -243,22 +242,26 @@ func (s *search) judgeRules() {
 		switch {
 		case isBrokenIn(Violation):
 		case e.doubt == endedEarly:
-			unfinished = append(unfinished, e.name)
+			s.skipRule(AllParts, e.name, s.explainEarlyEnd())
 		case e.doubt != "":
-			s.skip(e.needs.mostAdvanced(), e.name, e.doubt)
+			s.skipRule(e.needs.mostAdvanced(), e.name, e.doubt)
 		case e.name == changesOnce && s.opts.Course == TinyKV:
-			s.skip(NoPart, e.name, "TinyKV's server may enforce this rule, so Raftplay never proposes a second change")
+			s.skipRule(NoPart, e.name, "TinyKV's server may enforce this rule, so Raftplay never proposes a second change")
 		case !e.isReached:
-			s.skip(e.needs.mostAdvanced(), e.name, "no schedule reached the situation that tests it, because "+cmp.Or(e.missed, "a run ended early"))
+			s.skipRule(e.needs.mostAdvanced(), e.name, "no schedule reached the situation to test, because "+cmp.Or(e.missed, "a run ended early"))
 		case isBrokenIn(Warning):
 		case s.implicated[e.name] || slices.ContainsFunc(findings, func(f Finding) bool { return s.mayStemFrom(&f, e) }):
-			s.skip(NoPart, e.name, mayBeInvolved)
+			s.skipRule(NoPart, e.name, mayBeInvolved)
 		default:
 			s.result.Passed = append(s.result.Passed, e.name)
 		}
 	}
-	if len(unfinished) > 0 {
-		reason := map[bool]string{true: "the budget ran out", false: endedEarly}[s.ctx.Err() == nil && s.hostFailures < maxHostFailures]
-		s.skip(AllParts, "Rules whose schedules did not all run: "+strings.Join(unfinished, "; "), reason)
+}
+
+// explainEarlyEnd returns the reason that some of a rule's schedules were not played.
+func (s *search) explainEarlyEnd() string {
+	if s.ctx.Err() != nil || s.hostFailures >= maxHostFailures {
+		return endedEarly
 	}
+	return "the budget ran out"
 }

@@ -44,13 +44,15 @@ type Report struct {
 	Variables []string `json:"variables,omitempty"` // Variables names the implementation's variables that the report can show.
 	Schedules int      `json:"schedules"`
 	Steps     int      `json:"steps"`
+
+	briefNotChecked []string // briefNotChecked is the summary of NotChecked that a short text report prints.
 }
 
 // Requirement says whether a required part was checked.
 type Requirement struct {
 	Part    string `json:"part"`
 	Checked bool   `json:"checked"`
-	Reason  string `json:"reason,omitempty"` // Reason names what was not checked, and why.
+	Reason  string `json:"reason,omitempty"` // Reason summarizes what was not checked, and why. [Report.NotChecked] names every rule.
 }
 
 // Outcome summarizes a check.
@@ -145,12 +147,8 @@ func New(run Run, result *finder.Result) *Report {
 		Passed:    cleanLines(result.Passed),
 		Schedules: result.Schedules, Steps: result.Steps,
 	}
-	for _, omission := range result.NotChecked {
-		if text := cleanText(omission.String()); !slices.Contains(r.NotChecked, text) {
-			r.NotChecked = append(r.NotChecked, text)
-		}
-	}
-	r.NotChecked = append(r.NotChecked, neverChecked)
+	r.NotChecked = append(listOmissions(result.NotChecked), neverChecked)
+	r.briefNotChecked = summarizeOmissions(result.NotChecked)
 	for _, text := range result.HostFailures {
 		r.Problems = append(r.Problems, "Raftplay could not drive a node: "+cleanLine(text))
 	}
@@ -192,14 +190,39 @@ func New(run Run, result *finder.Result) *Report {
 	return r
 }
 
-// checkRequirement says whether the check covered all of a required part.
-func checkRequirement(part finder.Part, run Run, result *finder.Result) Requirement {
-	var reasons []string
-	for _, omission := range result.NotChecked {
-		if omission.Affects(part) {
-			reasons = append(reasons, cleanText(omission.String()))
+// listOmissions returns the text of each omission, without duplicates.
+func listOmissions(omissions []finder.Omission) (texts []string) {
+	for _, omission := range omissions {
+		if text := cleanText(omission.String()); !slices.Contains(texts, text) {
+			texts = append(texts, text)
 		}
 	}
+	return texts
+}
+
+// maxNamedRules is the largest number of rules with one reason that a summary names.
+const maxNamedRules = 2
+
+// summarizeOmissions is like [listOmissions], but counts the rules that share a reason if there are more than maxNamedRules.
+func summarizeOmissions(omissions []finder.Omission) []string {
+	rulesByReason := map[string]int{}
+	for _, omission := range omissions {
+		if omission.IsRule {
+			rulesByReason[omission.Reason]++
+		}
+	}
+	summarized := slices.Clone(omissions)
+	for i, omission := range summarized {
+		if count := rulesByReason[omission.Reason]; omission.IsRule && count > maxNamedRules {
+			summarized[i].What = pluralize(count, "rule")
+		}
+	}
+	return listOmissions(summarized)
+}
+
+// checkRequirement says whether the check covered all of a required part.
+func checkRequirement(part finder.Part, run Run, result *finder.Result) Requirement {
+	reasons := summarizeOmissions(slices.DeleteFunc(slices.Clone(result.NotChecked), func(o finder.Omission) bool { return !o.Affects(part) }))
 	if run.Interrupted {
 		reasons = append(reasons, "The rest of the search (the check was interrupted)")
 	}

@@ -290,10 +290,26 @@ func TestAFailedConformanceCheckNeverPasses(t *testing.T) {
 	}
 }
 
-func TestALongListOfUnplayedRulesIsComplete(t *testing.T) {
-	what := strings.Repeat("A rule; ", maxLineLength) + "The last rule"
-	if r := New(Run{}, &finder.Result{NotChecked: []finder.Omission{{What: what, Reason: "the budget ran out"}}}); !strings.Contains(r.NotChecked[0], what) {
-		t.Error(r.NotChecked)
+func TestManyUncheckedRulesAreCountedInASummaryAndNamedElsewhere(t *testing.T) {
+	result := &finder.Result{NotChecked: []finder.Omission{{What: "Snapshots", Reason: "no time"}}}
+	for _, rule := range [][2]string{{"A", "no time"}, {"B", "no luck"}, {"C", "no time"}, {"D", "no time"}, {"E", "no luck"}} {
+		result.NotChecked = append(result.NotChecked, finder.Omission{Part: finder.AllParts, What: rule[0], Reason: rule[1], IsRule: true})
+	}
+	r := New(Run{Required: []finder.Part{findPart("elections")}}, result)
+	if text := r.Text(Site{}, false); !strings.Contains(text, "Not checked\n  Snapshots (no time)\n  3 rules (no time)\n  B (no luck)\n  E (no luck)\n\n") {
+		t.Errorf("the short report is\n%s", text)
+	}
+	if got, want := r.Required[0].Reason, "3 rules (no time); B (no luck); E (no luck)"; got != want {
+		t.Errorf("the required part's reason is %q, want %q", got, want)
+	}
+	var junitXML strings.Builder
+	if err := r.WriteJUnit(&junitXML, Site{}); err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"A (no time)", "C (no time)", "D (no time)"} {
+		if !strings.Contains(r.Text(Site{}, true), "\n  "+name+"\n") || !strings.Contains(junitXML.String(), `name="`+name+`"`) {
+			t.Errorf("the verbose report or the JUnit report does not list %q", name)
+		}
 	}
 }
 

@@ -76,7 +76,7 @@ func (r *Report) Text(site Site, isVerbose bool) string {
 		w.list(Headings.Passed, r.Passed)
 		w.list(Headings.NotChecked, r.NotChecked)
 	} else if len(r.Findings) == 0 { // A report without findings must not suggest that a skipped part works.
-		w.list(Headings.NotChecked, slices.DeleteFunc(slices.Clone(r.NotChecked), func(text string) bool { return text == neverChecked }))
+		w.list(Headings.NotChecked, r.briefNotChecked)
 	}
 	var fixed []string
 	for _, title := range r.Fixed {
@@ -117,7 +117,7 @@ func (r *Report) caveat() string {
 // moreDetail returns the line that says how to see what a short report omits.
 func (r *Report) moreDetail(site Site) string {
 	if len(r.Findings) == 0 {
-		return "Add --verbose to list what was checked."
+		return "Add --verbose to list what was checked and what was not."
 	}
 	if site.ShowsReport {
 		return "The browser shows the steps of every finding and what was checked."
