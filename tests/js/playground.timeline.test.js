@@ -25,6 +25,15 @@ test('a manual run gives every step the same width, and shows who leads', async 
   positions.forEach((position, i) => assert.ok(Math.abs(position - (100 * i) / (positions.length - 1)) < 1e-9))
 })
 
+test('if the steps are numbered, a crash, a term and a partition begin at the number of their own step', async () => {
+  const { find, journal } = await layOut('{timeout: N-1}, drain, {crash: N-1}, {isolate: N-2}, {timeout: N-2}')
+  const layout = new TimelineLayout(journal, 3, journal.length, true)
+  const [crash] = find('crash')
+  assert.equal(layout.startOf(crash), layout.positionOf(crash))
+  assert.equal(layout.listPeriods()[2].left, layout.positionOf(crash))
+  assert.equal(layout.listPartitions()[0].left, layout.positionOf(find('network')[0]))
+})
+
 test('a timed run is drawn by time, and an action during a pause still has a width', async () => {
   const { layout, find } = await layOut('{timers: running}, {wait: 3000}, {crash: leader}, {wait: 1000}')
   const [crash] = find('crash')

@@ -86,9 +86,14 @@ export class TimelineLayout {
   #start
   #end
   #stepMs
+  #isNumbered
 
-  /** @param {Journal} journal @param {number} start  The event at the left end. @param {number} end  The event at the right end. */
-  constructor(journal, start, end) {
+  /**
+   * @param {Journal} journal @param {number} start  The event at the left end. @param {number} end  The event at the right end.
+   * @param {boolean} [isNumbered]  Whether every step has a number at its end. The step's effects then begin there too.
+   */
+  constructor(journal, start, end, isNumbered) {
+    this.#isNumbered = isNumbered
     this.#index = indexCache.get(journal) ?? new TimelineIndex()
     indexCache.set(journal, this.#index)
     this.#index.extend(journal)
@@ -121,10 +126,11 @@ export class TimelineLayout {
   /**
    * @param {number} seq
    * @returns {number} the position at which the event begins. It equals `positionOf(seq)` unless the event starts a
-   *   manual step.
+   *   manual step that has no number.
    */
   startOf(seq) {
-    return this.positionOf(this.#timeOf(seq - 1) === this.#timeOf(seq) ? seq - 1 : seq)
+    const beginsEarlier = !this.#isNumbered && this.#timeOf(seq - 1) === this.#timeOf(seq)
+    return this.positionOf(beginsEarlier ? seq - 1 : seq)
   }
 
   /** @param {number} position @returns {number} the last event at or before the position */

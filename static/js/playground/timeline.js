@@ -34,7 +34,7 @@ class Timeline extends Component {
     const keyEvents = this.state.keyEvents ?? finding?.steps ?? []
     const { info, landmarks, journal } = branch
     const { start } = landmarks
-    const layout = new TimelineLayout(journal, start, length)
+    const layout = new TimelineLayout(journal, start, length, Boolean(finding?.event))
     /** @type {Scale} */
     const scale = seq => layout.positionOf(seq)
     /** @param {string} kind @param {number} position */
