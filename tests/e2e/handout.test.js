@@ -101,6 +101,8 @@ chromiumTest('on a phone, a handout shows the whole run, the player and a challe
   await app.button('Diagram').tap()
   await app.nodeHeader(1).waitFor()
   assert.equal(await app.page.evaluate(() => document.documentElement.scrollWidth), 390)
+  const titleWidth = await app.page.locator('.handout-title').evaluate(title => title.clientWidth)
+  assert.ok(titleWidth > 340, `the title is ${titleWidth} pixels wide`)
   await assertAccessible(app, 'a handout on a phone')
   await app.button('Steps').tap()
   await app.button('Back').tap()
