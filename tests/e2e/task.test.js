@@ -83,7 +83,7 @@ chromiumTest(
     await waitForFeedback(app, 'Not yet. N-3 has the entry too. Undo to try again.')
     await app.button('Undo').click()
     await act(app, 'from N-1 to N-2', 'Deliver')
-    await waitForFeedback(app, 'Keep going. Two of three nodes store it.')
+    await waitForFeedback(app, 'Two of three nodes store it.')
     assert.equal(await card(app).locator('.icon-check').count(), 0)
     await app.button('Get a hint').click()
     await waitForFeedback(app, 'Hint 2 of 2. N-1 counts only what it has heard.')

@@ -31,7 +31,7 @@ test('feedback is only about the last action', () => {
   assert.equal(describeFeedback({ actions: [MISTAKE] }), 'mistake: Not yet. Late.')
   assert.equal(describeFeedback({ actions: [MISTAKE] }, { cursor: 17 }), null)
   assert.equal(describeFeedback({ actions: [MISTAKE, { event: 19, do: 'crash' }] }), null)
-  assert.equal(describeFeedback({ actions: [{ event: 11, do: 'run' }] }), 'progress: Keep going. Two leaders.')
+  assert.equal(describeFeedback({ actions: [{ event: 11, do: 'run' }] }), 'progress: Two leaders.')
 })
 
 test('a hint replaces the feedback only where the user asked for it', () => {

@@ -120,7 +120,7 @@ export function chooseFeedback(status, { taskHint, branch, cursor }) {
   const { mistake = 0, mistakeAt = Infinity } = status.actions.at(-1) ?? {}
   if (mistakeAt <= cursor) return { kind: 'mistake', lead: 'Not yet.', texts: [mistakes[mistake - 1]], advice }
   if (status.isDeadEnd) return { kind: 'mistake', lead: 'The goal can no longer be reached.', texts: [], advice }
-  if (successTexts.length > 0)
-    return { kind: 'progress', lead: advice ? '' : 'Keep going.', texts: successTexts, advice }
+  // The server's search is bounded, so the goal may be out of reach even without advice. The card only reports the progress.
+  if (successTexts.length > 0) return { kind: 'progress', lead: '', texts: successTexts, advice }
   return advice ? { kind: 'mistake', lead: '', texts: [], advice } : null
 }
