@@ -104,9 +104,17 @@ test('routine deliveries have no stop, and a single delivery has one unless it o
 test('a notable decision has a stop, and so does an action after the last key moment', async () => {
   assert.deepEqual(await listCaptions(`{timeout: N-2}, drain, {request: {node: N-2, command: set x 1}}`), [
     'N-1 sees that N-2 is in term 2 and steps down. N-1 votes for N-2 in term 2 because their logs are equally up to date.',
-    'N-2 has 3 of 5 votes, a majority, and becomes leader of term 2. N-4 and N-5 voted for it too.',
+    'N-2 has 3 of 5 votes, a majority, and becomes leader of term 2. It did not need the extra votes from N-4 and N-5.',
     'N-2 appends “set x 1” as entry 3 and replicates it. It needs 3 of 5 nodes to commit.',
   ])
+})
+
+test('the captions of two failed elections name their terms', async () => {
+  const [, ...elections] = await listCaptions('{isolate: N-5}, {timeout: N-5}, {timeout: N-5}')
+  assert.deepEqual(
+    elections.map(caption => caption.match(/N-5 has [^.]+/)?.[0]),
+    ['N-5 has 1 of 5 votes in term 2', 'N-5 has 1 of 5 votes in term 3'],
+  )
 })
 
 test('the messages that are in flight together arrive in one wave, which the ring animates within its duration', async () => {
@@ -149,7 +157,7 @@ test('an election in which two candidates share all votes equally is a tie', asy
   assert.doesNotMatch(listLabels(await play(`${race}, drain`)).join(), /ties/)
 })
 
-test('two solutions are the same if their key moments or their pictures are', async () => {
+test('two solutions are the same if their key moments and commands, or their pictures, are', async () => {
   const { length: start } = await play(`${ELECT}, ${WRITE}`)
   const compare = async (/** @type {string[]} */ ...solutions) => {
     const journals = await Promise.all(solutions.map(steps => play(`${ELECT}, ${WRITE}, ${steps}`)))
@@ -159,5 +167,7 @@ test('two solutions are the same if their key moments or their pictures are', as
   assert.ok(await compare('{crash: N-2}, {crash: N-5}', '{crash: N-5}, {crash: N-2}, {deliver: {to: N-3}}'))
   assert.ok(await compare('{deliver: {to: N-2}}', '{drop: {to: N-3}}, {deliver: {to: N-2}}'))
   assert.ok(!(await compare('{crash: N-2}', '{crash: N-3}')))
+  const commit = (/** @type {string} */ command) => `{request: {node: N-1, command: ${command}}}, drain`
+  assert.ok(!(await compare(commit('set x 2'), commit('set x 7'))))
   assert.ok(!(await compare('{deliver: {to: N-2}}', '{deliver: {to: N-3}}')))
 })

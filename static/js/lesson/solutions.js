@@ -1,5 +1,6 @@
 // Compares the reader's solution of a task with the script's, and finds what remains to be shown after the goal.
 
+import { commandOf } from '../model/entries.js'
 import { labelKeyMoment } from '../model/key-moment-text.js'
 import { listKeyMoments } from '../model/key-moments.js'
 
@@ -15,6 +16,12 @@ const summarizeMoments = ({ journal, solved }, start) =>
     .sort()
     .join()
 
+/** Returns the distinct commands in the logs at the goal, without their order. @param {Solution} solution */
+function summarizeCommands({ journal, solved }) {
+  const commands = journal.at(solved).nodes.flatMap(({ log }) => log.slice().map(commandOf))
+  return JSON.stringify([...new Set(commands)].filter(Boolean).sort())
+}
+
 /** Returns the picture at the goal, without the details that depend on the order of deliveries. @param {Solution} solution */
 function summarizePicture({ journal, solved }) {
   const { nodes, links } = journal.at(solved)
@@ -22,13 +29,15 @@ function summarizePicture({ journal, solved }) {
 }
 
 /**
- * Reports whether two solutions have the same key moments, or end with the same roles, terms, logs and links.
+ * Reports whether two solutions have the same key moments and commands, or end with the same roles, terms, logs and links.
  * @param {Solution} a @param {Solution} b
  * @param {number} start  The event at which the task starts.
  */
 export function isSameSolution(a, b, start) {
   const moments = summarizeMoments(a, start)
-  if (moments !== '' && moments === summarizeMoments(b, start)) return true
+  const hasSameMoments = moments !== '' && moments === summarizeMoments(b, start)
+  // A key moment does not name its commands, but the rest of the lesson depends on their values.
+  if (hasSameMoments && summarizeCommands(a) === summarizeCommands(b)) return true
   return summarizePicture(a) === summarizePicture(b)
 }
 

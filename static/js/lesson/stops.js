@@ -150,7 +150,9 @@ function describeExtraVotes(journal, seq, cursor) {
     .at(cursor)
     .nodes.filter(node => node.term === term && node.vote === e.at && node.id !== e.at)
     .filter(node => counted.every(({ id }) => id !== node.id))
-  return extra.length > 0 ? ` ${formatList(extra.map(({ id }) => nodeName(id)))} voted for it too.` : ''
+  if (extra.length === 0) return ''
+  const names = formatList(extra.map(({ id }) => nodeName(id)))
+  return ` It did not need the extra ${extra.length > 1 ? 'votes' : 'vote'} from ${names}.`
 }
 
 /** @param {Journal} journal @param {Stop} stop @returns {string} */

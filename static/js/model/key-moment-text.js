@@ -139,7 +139,7 @@ function analyzeDefeat(journal, { node, seq }) {
   const isRefused = tallies.some(({ voters, needed }) => voters.filter(({ status }) => status !== 'no').length < needed)
   const isPreVote = candidate.role === PRE_CANDIDATE
   const contest = isPreVote ? 'its pre-vote' : unlessHidden('terms', `term ${candidate.term}`, 'the election')
-  return { givesUp, isRefused, tallies, contest, votes: isPreVote ? 'pre-votes' : 'votes' }
+  return { givesUp, isRefused, isPreVote, tallies, contest, votes: isPreVote ? 'pre-votes' : 'votes' }
 }
 
 /** Reports whether every node has voted in a candidate's term, and its strongest rival has as many votes. @param {State} state @param {number} id */
@@ -162,15 +162,16 @@ function labelDefeat(journal, defeat) {
 
 /** @param {Journal} journal @param {KeyMoment} defeat */
 function captionDefeat(journal, defeat) {
-  const { givesUp, tallies, contest, votes } = analyzeDefeat(journal, defeat)
+  const { givesUp, isPreVote, tallies, contest, votes } = analyzeDefeat(journal, defeat)
   const name = nodeName(defeat.node)
   if (givesUp) return `${name} loses ${contest} and becomes a follower.`
   const counts = tallies.map(({ count, voters, group }) => `${count} of ${voters.length} ${group || votes}`)
   const refusers = tallies.flatMap(({ voters }) => voters.filter(({ status }) => status === 'no').map(({ id }) => id))
   const unreached = listUnreached(journal, defeat)
   const [requests, were] = unreached.length > 1 ? ['requests', 'were'] : ['request', 'was']
+  const inTerm = isPreVote ? '' : unlessHidden('terms', ` in ${contest}`)
   return [
-    `${name} has ${formatList(counts) || `no ${votes}`}.`,
+    `${name} has ${formatList(counts) || `no ${votes}`}${inTerm}.`,
     refusers.length > 0 && `${listNames(refusers)} rejected it.`,
     unreached.length > 0 && `Its ${requests} to ${listNames(unreached)} ${were} lost.`,
   ]
