@@ -66,7 +66,11 @@ func Ask(p Puzzle, topic string, entry Cell, yield func()) (Quiz, error) {
 	if occurrence.Verdict == Unknown {
 		return Quiz{}, errUndecidedQuiz
 	}
-	return newYesNoQuiz(OccurrencePrompt, occurrence.Verdict == Yes, occurrence.Reason), nil
+	if occurrence.Verdict == No {
+		return newYesNoQuiz(OccurrencePrompt, false, occurrence.Reason), nil
+	}
+	// The reason only summarizes a history, and a quiz has no heading that states the verdict.
+	return newYesNoQuiz(OccurrencePrompt, true, "These logs can occur. "+occurrence.Reason), nil
 }
 
 var errUndecidedQuiz = errors.New("the solver reached its limit before it found the answer; use fewer nodes or terms")

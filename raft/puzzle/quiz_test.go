@@ -49,6 +49,22 @@ func TestQuizzesHaveTheKnownAnswers(t *testing.T) {
 	}
 }
 
+func TestFeedbackOnPossibleLogsStatesTheVerdict(t *testing.T) {
+	p, err := Resolve("1,1,3 1,1,2 1,1")
+	if err != nil {
+		t.Fatal(err)
+	}
+	q, err := Ask(p, "occurrence", Cell{}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range q.Choices {
+		if !strings.HasPrefix(c.Explanation, "These logs can occur. In one such history") {
+			t.Errorf("the feedback on %q is %q", c.Text, c.Explanation)
+		}
+	}
+}
+
 // Every quiz fits the limits of lessons and classes, and the position of its answer is not predictable.
 func TestQuizzesAreWellFormed(t *testing.T) {
 	puzzles := slices.Concat(mustGenerate(t, 1, 3, 30), mustGenerate(t, 1, 5, 30), mustGenerate(t, 1, 9, 30))

@@ -252,7 +252,7 @@ export class AppPage {
     const { page, primaryButton } = this
     await this.skipCaptions()
     if ((await primaryButton.textContent()) === 'Check answer') {
-      const asksForNode = await page.getByText('Select a node').isVisible()
+      const asksForNode = await page.getByText(/(Select|Tap) a node/).isVisible()
       const option = asksForNode
         ? this.nodeButton(1)
         : page.locator('.question input, main:not(:has(.question input)) [data-pending-message]')

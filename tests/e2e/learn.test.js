@@ -88,7 +88,7 @@ chromiumTest('the final test ends with a score, the lessons to review and the pl
   }
   await app.page.getByRole('heading', { name: 'One rule is missing' }).waitFor()
   await app.leaveStep()
-  await app.waitForText('9 of 10 first answers correct')
+  await app.waitForText('Test complete · 9 of 10 first answers correct')
   assert.deepEqual(await app.page.locator('.player-text a').allTextContents(), ['lesson 8'])
   await app.button('Open playground').click()
   await app.page.locator('rp-playground').waitFor()

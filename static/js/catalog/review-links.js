@@ -20,7 +20,7 @@ export function renderReviewLinks(scenario, missed) {
   if (lessons.length === 0 || site.static?.noLibrary) return null
   const links = lessons.map((name, i) => [
     i > 0 && ', ',
-    h('a', { href: formatRoute({ page: 'scenario', name }) }, `lesson ${LESSONS.indexOf(name) + 1}`),
+    h('a', { class: 'nowrap', href: formatRoute({ page: 'scenario', name }) }, `lesson ${LESSONS.indexOf(name) + 1}`),
   ])
   return h('p', { key: 'review' }, 'For the puzzles that you missed, review ', links, '.')
 }

@@ -113,12 +113,13 @@ export function getAnswerAction(store, key, submit) {
 
 /** Renders the state of a question that has no choices. @param {Store} store @param {Pick<OpenQuestion, 'question'|'message'>} open */
 function renderPrompt(store, open) {
-  const { pickedAnswer } = store.view
+  const { pickedAnswer, breakpoint } = store.view
+  const gesture = breakpoint === 'phone' ? 'Tap' : 'Select'
   const text = !isAnswerable(open.question)
     ? 'Your teacher will ask this question in class.'
     : pickedAnswer
       ? `Your answer: ${judgeAnswer(store, open, pickedAnswer).text}`
-      : `Select a ${open.question.message ? 'message' : 'node'} in the picture to answer.`
+      : `${gesture} a ${open.question.message ? 'message' : 'node'} in the picture to answer.`
   return h('p', { class: `answer ${pickedAnswer ? 'picked' : 'prompt'}` }, text)
 }
 

@@ -19,6 +19,7 @@ import { renderReviewLinks } from '../catalog/review-links.js'
 import { listClusterActions } from './goal-view.js'
 import { renderQuestion } from './question-view.js'
 import { renderFinishedTask, renderTask, renderTaskGoal } from './task-card.js'
+import { FINAL_TEST } from '../model/course.js'
 import { VIOLATION_QUESTIONS } from '../model/schema.js'
 
 /** @import { App } from '../app/app.js' */
@@ -253,12 +254,18 @@ const listFirstAnswers = ({ store }, { scenario, plan }) =>
     return open && answer ? [{ question: open.question, isCorrect: checkAnswer(open, answer).right }] : []
   })
 
+/** @param {StepContext['scenario']} scenario */
+function labelCompletion(scenario) {
+  if (scenario.name === FINAL_TEST) return 'Test complete'
+  return isLesson(scenario) ? 'Lesson complete' : 'Scenario complete'
+}
+
 /** Returns a summary of the student's first answers for the last step. @param {App} app @param {StepContext} context */
 function describeScore(app, context) {
   const completion = app.playerHost?.describeCompletion?.()
   if (completion) return completion
   const results = listFirstAnswers(app, context).map(({ isCorrect }) => isCorrect)
-  const label = isLesson(context.scenario) ? 'Lesson complete' : 'Scenario complete'
+  const label = labelCompletion(context.scenario)
   return results.length > 0
     ? `${label} · ${results.filter(Boolean).length} of ${results.length} first answers correct`
     : label
