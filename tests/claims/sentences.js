@@ -224,6 +224,10 @@ const CAPTION_CLAIMS = {
   'it will be sent once the earlier entries are acknowledged': restates('entry-queued'),
   '{at} deletes (entr.*) without checking for a conflict': (f, [range]) =>
     String(f.note('log-truncated')) === String(parseRange(range)),
+  'it then stores (entr.*) from the request': (f, [range]) => {
+    const [first, last] = parseRange(range)
+    return f.after.log.lastIndex === last && stores(f.after, first, f.m.e.at(first - last - 1)?.[0] ?? 0)
+  },
   '{at} hears from its leader, {from}, but receives nothing new': f =>
     f.after.leader === f.m.f && f.after.commit === f.before.commit && f.after.log.lastIndex === f.before.log.lastIndex,
   '{at} (?=recognizes|stores|learns that entry)(?:recognizes {from} as leader of term {n})?(?:, | and )?(?:stores (?:“{text}” as )?(entry \\d+|entries \\d+ \\w+ \\d+))?(?: and )?(?:learns that entry {n} is committed)?(, which (?:is|are) already committed)?':

@@ -31,6 +31,16 @@ test('captions narrate an election vote by vote until the candidate has a majori
   ])
 })
 
+test('a caption mentions the entry that a node adds in the same step as a more notable decision', async () => {
+  /** @param {string} lesson */
+  const narrate = async lesson => {
+    const source = readFileSync(new URL(`../../scenarios/lessons/${lesson}.yaml`, import.meta.url), 'utf8')
+    return (await playCaptions(source)).map(({ text }) => text).join('\n')
+  }
+  assert.match(await narrate('final-test'), /^N-2 deletes entries 2 and 3 [^.]+\. It then stores entry 2 from/m)
+  assert.match(await narrate('old-entries'), /^N-1 appends entry 3\. A majority has stored entry 2, but/m)
+})
+
 test('a caption has a citation and details', async () => {
   const elected = (await playCaptions(ELECTION)).find(caption => /a majority, and becomes leader/.test(caption.text))
   assert.equal(elected?.section, '§5.2')

@@ -158,10 +158,7 @@ export const CAPTION_TEMPLATES = {
     2,
     '{n0} rejects entries that {at} had recorded as stored, so {at} discards that node’s acknowledgments.',
   ],
-  'log-truncated': [
-    2,
-    t => `${t.at} deletes ${formatEntryRange(t.args[0], t.args[1])} without checking for a conflict.`,
-  ],
+  'log-truncated': [2, describeTruncation],
   conflict: [2, '{at}’s entry {0} conflicts with {from}’s, so it deletes that entry and all that follow it.'],
   'conflict-ignored': [
     2,
@@ -471,9 +468,22 @@ function describeOldTermEntry(context) {
   if (isHidden('terms') || isHidden('roles') || isHidden('commits')) return ''
   const [index, term, currentTerm] = context.args
   const reason = `cannot commit it yet because it is from term ${term}, not term ${currentTerm}.`
+  const [appended] = findNoteArgs(context.e, 'appended') ?? []
+  const append = appended ? `${context.at} appends entry ${appended}. ` : ''
   return countReplicas(context, term).accurate
-    ? `A majority has stored entry ${index}, but ${context.at} ${reason}`
-    : `${context.at} believes that a majority has stored entry ${index}, but it ${reason}`
+    ? `${append}A majority has stored entry ${index}, but ${context.at} ${reason}`
+    : `${append}${context.at} believes that a majority has stored entry ${index}, but it ${reason}`
+}
+
+/**
+ * Returns the caption for a node that deletes entries because a rule deviates from Raft.
+ * @param {CaptionContext} context
+ * @returns {string}
+ */
+function describeTruncation({ e, at, args }) {
+  const [count, last] = findNoteArgs(e, 'stored') ?? []
+  const stored = count ? ` It then stores ${formatEntryRange(last - count + 1, last)} from the request.` : ''
+  return `${at} deletes ${formatEntryRange(args[0], args[1])} without checking for a conflict.${stored}`
 }
 
 /**
