@@ -3,14 +3,16 @@ import { test } from 'node:test'
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { Journal } from '../../static/js/model/journal.js'
+import { STATE_PARTS } from '../../static/js/model/reported-state.js'
 import { drawPicture, defaultWidth } from '../../static/js/export/picture.js'
 import { MAX_MARKS, resolveEventRange } from '../../static/js/export/excerpt.js'
 import { choosePngScale, parseSvgSize } from '../../static/js/export/png.js'
+import { printWidth } from '../../static/js/export/pagination.js'
 import { drawSlide } from '../../static/js/export/slide.js'
 import { FONT, THEMES } from '../../static/js/export/themes.js'
 import { truncateText } from '../../static/js/diagram/text-fit.js'
 import { estimateTextWidth } from '../../static/js/export/text-width.js'
-import { randomJournals } from './journals.js'
+import { playScenario, randomJournals } from './journals.js'
 import { textBoxes, assertNoOverlaps, loadScenarioRun, runRaftplay, root, parseAndValidate } from './pictures.js'
 
 const randomRuns = await randomJournals('-runs', '28', '-actions', '90')
@@ -125,6 +127,38 @@ test('a single section can be exported', () => {
     /there is no section 3: the run has 2 \(use 0 for the whole run\)/,
   )
   assertNoOverlaps(parseAndValidate(drawPicture(journal, { section: 1, config, legend: true })), 'section 1')
+})
+
+test('a picture before a question says that a dashed entry is only not known to be committed', async () => {
+  const write = '{timeout: N-1}, drain, {request: {node: N-1, command: set x 1}}'
+  for (const [steps, conceals, hasNote] of /** @type {const} */ ([
+    [`${write}, drain, {crash: N-1}`, true, true],
+    [write, true, true],
+    [write, false, false],
+  ])) {
+    const { journal } = await playScenario(`title: A handout\nsteps: [${steps}]`)
+    const elements = parseAndValidate(drawPicture(journal, { conceals, width: printWidth(journal.nodes) }))
+    assertNoOverlaps(elements, steps)
+    assert.equal(
+      elements.some(({ text }) => text === 'Dashed: not known to be committed'),
+      hasNote,
+      steps,
+    )
+  }
+})
+
+test('the legend does not call an entry uncommitted if the nodes do not report their commit indexes', () => {
+  const journal = new Journal(1)
+  // prettier-ignore
+  journal.append([
+    { n: 1, k: 'start', at: 1, c: [['up', 1], ['foreign', 1], ['unknown', STATE_PARTS.commit]] },
+    { n: 2, k: 'timeout', at: 1, c: [['term', 1]], log: [[1]] },
+  ])
+  const texts = parseAndValidate(drawPicture(journal, { legend: true })).map(({ text }) => text)
+  assert.deepEqual(
+    texts.filter(text => text.includes('committed')),
+    ['not known to be committed'],
+  )
 })
 
 test('the legend lists only the symbols that appear in the image', () => {

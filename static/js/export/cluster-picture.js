@@ -19,6 +19,7 @@ import { nodeIconName } from '../diagram/node-header.js'
 import { termColorVar } from '../diagram/shape-styles.js'
 import { truncateText } from '../diagram/text-fit.js'
 import { findLatestComparison } from '../model/comparison-choice.js'
+import { isHidden } from '../model/hidden.js'
 import { nodeName } from '../model/names.js'
 import { drawComparisonBelowLogs, measureComparison, outlineComparedCell } from './comparison-picture.js'
 import { element as make } from './markup.js'
@@ -35,6 +36,9 @@ import { drawViolationMarks } from './draw-violation-marks.js'
 const [FONT_SIZE, MARGIN] = [12, 14]
 /** The height of the rows above the logs, in pixels at scale 1. */
 export const HEADING_HEIGHT = 46
+
+/** Explains the dashed entries of a picture that leaves out the commits that no node knows of. */
+const CONCEALED_NOTE = 'Dashed: not known to be committed'
 
 const CELL_FONT_SIZE = roundToTenth(TEXT_FONT_SCALE * FONT_SIZE)
 const CENTERED = { 'text-anchor': 'middle' }
@@ -213,7 +217,13 @@ export function drawLogs(journal, { state, memberStatuses, quorums, violated, me
     logs.push(drawComparisonBelowLogs(comparison, frame, rowShapes[receiver], HEADING_HEIGHT + rows.length * rowHeight))
   }
   const { tints, outlines } = drawViolationMarks(table, { edges, top: HEADING_HEIGHT, rowHeight })
-  return [drawText(make, 'Logs', 0, 12, 13, BOLD), ...tints, ...indexes, ...logs, ...outlines]
+  // The note appears whether or not a commit is left out, because its presence would otherwise answer the question.
+  const hasDashedCell = rows.some(({ cells }) => cells.some(({ status }) => status === 'uncommitted'))
+  const needsNote = conceals && hasDashedCell && !isHidden('commits')
+  const note = needsNote
+    ? [drawText(make, CONCEALED_NOTE, width, 12, FONT_SIZE, { fill: '--muted', 'text-anchor': 'end' })]
+    : []
+  return [drawText(make, 'Logs', 0, 12, 13, BOLD), ...note, ...tints, ...indexes, ...logs, ...outlines]
 }
 
 /**

@@ -8,6 +8,7 @@ import { drawRoleIcon } from '../cluster/draw-nodes.js'
 import { drawMatchLine, drawNextTriangle } from '../cluster/draw-progress.js'
 import { listProgress } from '../cluster/log-progress.js'
 import { getCommitStatus } from '../model/commit-history.js'
+import { hidesState } from '../model/reported-state.js'
 import { LEGEND_TEXT } from '../cluster/legend-text.js'
 import {
   drawArrow,
@@ -221,7 +222,9 @@ function logCellItems(journal, { n: seq, nodes }, { measure }) {
     /** @type {Parameters<typeof drawLogCell>[0]} */
     const cell = { text: '', term: 0, status: 'known', kind: 'entry', ...overrides(node) }
     const w = 17 + Math.ceil(measure(`${cell.term}${cell.text}`, 13, 700))
-    return [{ w, text: symbolName(symbol), draw: (x, y) => drawLogCell(cell, { x, y, w, h: 20 }, measure) }]
+    const mayBeCommitted = symbol === 'uncommitted' && hidesState(journal, seq)
+    const text = mayBeCommitted ? 'not known to be committed' : symbolName(symbol)
+    return [{ w, text, draw: (x, y) => drawLogCell(cell, { x, y, w, h: 20 }, measure) }]
   }
   return [
     ...itemFor(
