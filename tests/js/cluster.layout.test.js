@@ -232,6 +232,15 @@ test('a client’s line does not run through “Waiting” beside a small ring',
   assert.ok(sampleCurve(scene.waits[0], 100).every(([x, y]) => distanceFromBox(label, x, y) > 0))
 })
 
+test('a client is still waiting when its request or its response has just been dropped', async () => {
+  const write = '{timeout: N-1}, drain, {request: {node: N-1, command: set x 1, hold: both}}'
+  for (const loss of ['{drop: {from: C-1}}', '{deliver: {from: C-1}}, drain, {drop: {to: client}}']) {
+    const { scene } = await layoutEnd(`steps: [${write}, ${loss}]`, { width: 560, height: 480, nodes: 3 })
+    const labels = scene.annotations.filter(({ text }) => text === 'Waiting')
+    assert.deepEqual([labels.length, scene.drops.length, scene.waits.length], [1, 1, 0], loss)
+  }
+})
+
 test('a reply’s arrow does not run through the text beside a node', async () => {
   const source = `steps: [{timeout: N-1}, drain, {request: {node: N-1, command: set x 1}}, drain,
     {heartbeat: N-1}, drain, {crash: N-1}, {restart: N-1}, {timeout: N-1}, {deliver: {to: N-2}}]`

@@ -177,3 +177,13 @@ steps: [{timeout: N-3}, {wait: 45}, {request: {node: N-3, command: set x 1}}, {w
   t.diagnostic(`${nowY} pixels`)
   assert.ok(nowY <= HISTORY_HEIGHT, `${nowY} pixels`)
 })
+
+test('a pending reply uses a shorter name before it gives up its name', async () => {
+  const { journal } = await playScenario('title: A vote\nsteps: [{timeout: N-1}, {deliver: {to: N-2}}]')
+  const texts = new Set()
+  for (let width = 1400; width >= 600; width -= 20) {
+    const { handles } = layoutModel({ journal, cursor: journal.length }, width).scene
+    texts.add(handles.find(({ message }) => message.m.y === 'rvr')?.text)
+  }
+  assert.deepEqual([...texts], ['N-2: Vote granted', 'N-2: Granted', 'N-2'])
+})

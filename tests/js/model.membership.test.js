@@ -71,7 +71,7 @@ test('every label of a configuration entry says something about its voters', () 
   /** @param {string} members */
   const abbreviate = members => entryLabels([1, 1, members, 'members']).slice(1)
   assert.deepEqual(abbreviate('N-1 N-3'), ['N-1 N-3'])
-  assert.deepEqual(abbreviate('N-1 N-2 N-3 learners N-4'), ['N-1 N-2 N-3', '3 voters'])
+  assert.deepEqual(abbreviate('N-1 N-2 N-3 learners N-4'), ['N-1 N-2 N-3', 'voters: 3'])
   assert.deepEqual(abbreviate('N-1 N-2 + N-2 N-3'), ['joint'])
 })
 

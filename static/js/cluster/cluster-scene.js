@@ -83,10 +83,13 @@ export function layoutCluster(model, ring, measure) {
   const pending = flights.flatMap(flight => flight.messages.map(({ m }) => m))
   const dropped = findDroppedMessages(journal, cursor)
   const activity = ring.clients.map(client => {
-    const hasMessages = [...pending, ...dropped].some(({ f, o }) => f === client.id || o === client.id)
-    const waitsFor = hasMessages ? undefined : ring.nodes[findAwaitedNode(journal, cursor, client.id) - 1]
+    const [hasPending, hasDropped] = [pending, dropped].map(messages =>
+      messages.some(({ f, o }) => f === client.id || o === client.id),
+    )
+    const waitsFor = hasPending ? undefined : ring.nodes[findAwaitedNode(journal, cursor, client.id) - 1]
     const hasJustActed = cursor && journal.event(cursor).at === client.id
-    return { client, waitsFor, isActive: hasMessages || waitsFor || hasJustActed }
+    const hasMessages = hasPending || hasDropped
+    return { client, waitsFor, hasDropped, isActive: hasMessages || waitsFor || hasJustActed }
   })
   const clients = activity.filter(({ isActive }) => isActive || ring.nodes.length === 1).map(({ client }) => client)
   const occupied = mapOccupancy(ring)
@@ -100,8 +103,9 @@ export function layoutCluster(model, ring, measure) {
   const timers = computeTimers(journal, state, config)
   const values = formatNodeValues(state.nodes, lessonKey)
   const surroundings = { ring, barriers, occupied, measure }
-  const waits = activity.flatMap(({ client, waitsFor }) =>
-    waitsFor ? [connectAroundDiscs(client, waitsFor, ring.nodes)] : [],
+  // A waiting client's line would cover the line of its dropped message.
+  const waits = activity.flatMap(({ client, waitsFor, hasDropped }) =>
+    waitsFor && !hasDropped ? [connectAroundDiscs(client, waitsFor, ring.nodes)] : [],
   )
   const drops = dropped.flatMap(m => {
     const [curve] = findPath(ring, m)

@@ -121,13 +121,16 @@ function fitHandle(message, { left, right }, { m, heights, cursor }) {
   const label = labelMessage(sent, { showsCommand })
   const named = [...labelMessage(sent, { term, showsCommand }).choices.filter(({ text }) => text), ...label.choices]
   const peer = outbox ? sent.o : sent.f
-  const { text: name } = label.choices[0]
   const isPeerReply = isReply(sent) && !isClient(sent.o)
-  const withPeer = outbox ? `${name} → ${nodeName(peer)}` : `${nodeName(peer)}: ${name}`
+  const withPeer = outbox
+    ? [`${label.choices[0].text} → ${nodeName(peer)}`]
+    : label.choices.map(({ text }) => `${nodeName(peer)}: ${text}`)
   const peerNames = isClient(peer) ? [] : [nodeName(peer), String(peer)]
   // After a play icon, a bare name or number could be the receiver or an entry.
   const choices =
-    outbox || isPeerReply ? toChoices([withPeer, ...peerNames]) : [...named, ...toChoices([`from ${nodeName(peer)}`])]
+    outbox || isPeerReply
+      ? toChoices([...withPeer, ...peerNames])
+      : [...named, ...toChoices([`from ${nodeName(peer)}`])]
   const padding = (HANDLE_PADDING + ICON_WIDTH) * m.scale
   const sized = choices.map(choice => measureChoice(choice, m))
   const fitting = sized.find(({ w }) => w + padding <= right - left) ?? measureChoice({ text: '', entries: '' }, m)

@@ -44,7 +44,8 @@ function abbreviateConfiguration(members) {
   if (members.includes('+')) return ['joint']
   const [voters] = members.match(/^(N-\d+ ?)*/) ?? ['']
   const names = voters.trim().split(' ')
-  return names.length > MAX_NAMED_VOTERS ? [names.join(' '), `${names.length} voters`] : [names.join(' ')]
+  // A label follows the entry's term, so a number at its start would read as part of the term.
+  return names.length > MAX_NAMED_VOTERS ? [names.join(' '), `voters: ${names.length}`] : [names.join(' ')]
 }
 
 /**
