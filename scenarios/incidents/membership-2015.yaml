@@ -52,8 +52,8 @@ sections:
   - title: Find a second majority
     stage: cluster
     text: |
-      N-2 has committed the removal and the write. N-1 has heard of term 2 and stepped down, but it does not know that it has left. N-1 and N-5 still count
-      five voters, and N-4 the original four.
+      N-2 has committed the removal (entry 3) and the write. N-1 has heard of term 2 and stepped down, but does not know that it has left. N-1 and N-5 still
+      count five voters, and N-4 the original four.
     steps:
       - heartbeat: N-1
       - drain
