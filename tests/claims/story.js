@@ -7,7 +7,8 @@
  * @typedef {(s: Subject, args: any[]) => unknown} StoryClaim
  */
 import { captionOf } from '../../static/js/model/captions.js'
-import { captionKeyMoment, labelKeyMoment } from '../../static/js/model/key-moment-text.js'
+import { captionKeyMoment } from '../../static/js/model/key-moment-captions.js'
+import { labelKeyMoment } from '../../static/js/model/key-moment-text.js'
 import { listKeyMoments } from '../../static/js/model/key-moments.js'
 import { describeNetwork } from '../../static/js/model/network-text.js'
 import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/types.js'

@@ -13,7 +13,7 @@ import {
 } from '../model/captions.js'
 import { deviationTexts } from '../model/format.js'
 import { isHidden } from '../model/hidden.js'
-import { captionKeyMoment } from '../model/key-moment-text.js'
+import { captionKeyMoment } from '../model/key-moment-captions.js'
 import { holdsRequest, isFault, listKeyMoments } from '../model/key-moments.js'
 import { electionTallies } from '../model/majorities.js'
 import { formatList, nodeName } from '../model/names.js'

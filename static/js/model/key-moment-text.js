@@ -1,14 +1,12 @@
-// Describes a key moment with a label of a few words, for its chip, and with a caption.
+// Describes a key moment with a label of a few words, for its chip.
 
-import { captionOf } from './captions.js'
 import { commandOf } from './entries.js'
-import { describeEvent, endpointName, messageNoun } from './event-text.js'
+import { describeEvent } from './event-text.js'
 import { capitalize } from './format.js'
 import { isHidden, unlessHidden } from './hidden.js'
-import { findCandidate } from './key-moments.js'
 import { tallyQuorums } from './majorities.js'
-import { formatList, nodeName, nodeNames } from './names.js'
-import { describeNetwork, partitionGroups } from './network-text.js'
+import { nodeName, nodeNames } from './names.js'
+import { partitionGroups } from './network-text.js'
 import { changedValue, linkStatus } from './state.js'
 import { CANDIDATE, FOLLOWER, PRE_CANDIDATE } from './types.js'
 
@@ -77,20 +75,6 @@ export function labelKeyMoment(journal, moment) {
   }
 }
 
-/**
- * Returns one or two sentences that describe the cluster at the end of a key moment.
- * @param {Journal} journal @param {KeyMoment} moment
- * @returns {string}
- */
-export function captionKeyMoment(journal, moment) {
-  const { kind, first, seq } = moment
-  const changesSeveralLinks = (kind === 'partition' || kind === 'heal') && first < seq
-  if (changesSeveralLinks) return `The network is ${describeNetwork(journal.at(seq)) || 'healed'}.`
-  if (kind === 'loss') return captionLoss(journal, moment)
-  if (kind === 'defeat') return captionDefeat(journal, moment)
-  return captionOf(journal, seq)?.text ?? ''
-}
-
 /** @param {State} state @returns {number[][]} the sender and the receiver of each link that is cut */
 function listCutLinks(state) {
   const ids = state.nodes.slice(1).map(({ id }) => id)
@@ -111,27 +95,15 @@ function labelPartition(state) {
   return `${links[0].map(nodeName).join(links.length > 1 ? ' ⇄ ' : ' → ')} is cut`
 }
 
-/** @param {Journal} journal @param {KeyMoment} loss */
-const listDropped = (journal, { first, seq }) =>
+/** Returns the messages that a loss drops. @param {Journal} journal @param {KeyMoment} loss */
+export const listDropped = (journal, { first, seq }) =>
   journal.events(first - 1, seq).flatMap(({ k, m = 0 }) => (k === 'drop' ? [journal.message(m).message] : []))
-
-/** @param {number[]} ids @returns {string} the distinct names, in order */
-const listNames = ids => formatList([...new Set(ids)].sort((a, b) => a - b).map(endpointName))
-
-/** @param {Journal} journal @param {KeyMoment} loss */
-function captionLoss(journal, loss) {
-  const dropped = listDropped(journal, loss)
-  const route = `from ${listNames(dropped.map(m => m.f))} to ${listNames(dropped.map(m => m.o))}`
-  if (dropped.length === 1) return `The ${messageNoun(dropped[0])} ${route} is lost.`
-  const hasOneEnd = dropped.every(m => m.f === dropped[0].f) || dropped.every(m => m.o === dropped[0].o)
-  return `The network loses ${dropped.length} messages${hasOneEnd ? ` ${route}` : ''}.`
-}
 
 /**
  * Returns the state of a candidate at its defeat. If it became a follower in that event, its votes are those that it had before.
  * @param {Journal} journal @param {KeyMoment} defeat
  */
-function analyzeDefeat(journal, { node, seq }) {
+export function analyzeDefeat(journal, { node, seq }) {
   const e = journal.event(seq)
   const givesUp = e.at === node && changedValue(e, 'role') === FOLLOWER
   const candidate = journal.at(givesUp ? seq - 1 : seq).nodes[node]
@@ -158,40 +130,6 @@ function labelDefeat(journal, defeat) {
   if (givesUp || isRefused) return `${name} loses ${contest}`
   if (tallies.length !== 1) return `${name} has not won ${contest}`
   return `${name} gets ${tallies[0].count} of ${tallies[0].voters.length} ${votes}`
-}
-
-/** @param {Journal} journal @param {KeyMoment} defeat */
-function captionDefeat(journal, defeat) {
-  const { givesUp, isPreVote, tallies, contest, votes } = analyzeDefeat(journal, defeat)
-  const name = nodeName(defeat.node)
-  if (givesUp) return `${name} loses ${contest} and becomes a follower.`
-  const counts = tallies.map(({ count, voters, group }) => `${count} of ${voters.length} ${group || votes}`)
-  const refusers = tallies.flatMap(({ voters }) => voters.filter(({ status }) => status === 'no').map(({ id }) => id))
-  const unreached = listUnreached(journal, defeat)
-  const [requests, were] = unreached.length > 1 ? ['requests', 'were'] : ['request', 'was']
-  const inTerm = isPreVote ? '' : unlessHidden('terms', ` in ${contest}`)
-  return [
-    `${name} has ${formatList(counts) || `no ${votes}`}${inTerm}.`,
-    refusers.length > 0 && `${listNames(refusers)} rejected it.`,
-    unreached.length > 0 && `Its ${requests} to ${listNames(unreached)} ${were} lost.`,
-  ]
-    .filter(Boolean)
-    .join(' ')
-}
-
-/**
- * Lists the nodes that received none of the copies of a candidate's latest request for their votes.
- * @param {Journal} journal @param {KeyMoment} defeat
- */
-function listUnreached(journal, { node, seq }) {
-  const requests = []
-  for (let n = seq; n > 0; n--) {
-    const e = journal.event(n)
-    requests.push(...(e.new ?? []).filter(m => m.f === node && findCandidate(m) === node))
-    if (e.at === node && (e.k === 'timeout' || changedValue(e, 'role') !== undefined)) break
-  }
-  const reached = requests.filter(({ id }) => journal.message(id).outcome === 'handle').map(({ o }) => o)
-  return [...new Set(requests.map(({ o }) => o))].filter(id => !reached.includes(id))
 }
 
 /** @param {Journal} journal @param {KeyMoment} commit */
