@@ -547,6 +547,9 @@ func (n *Node) finishMembershipRequest() {
 		return
 	}
 	if id != n.ID {
+		if n.Progress[id].NextIndex == 0 { // The request is from an earlier term, so becomeLeader did not initialize this node.
+			n.Progress[id].NextIndex = n.Log.LastIndex() + 1
+		}
 		n.recordNote(NoteRemovalSent, uint64(id))
 		n.sendHeartbeat(id)
 	}

@@ -1,6 +1,9 @@
 package raft
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 // withRule returns the rules of Figure 2 with maxEntries set to 10 and the named rule on or off.
 // The tests in this file use it to compare each raftengine behavior with the paper's.
@@ -228,6 +231,19 @@ func TestDialect_DeferredSnapshotOfEmptyLog(t *testing.T) {
 	n.ApplyEdit(Edit{TruncateFrom: 1})
 	deliver(n, Message{Type: AppendEntries, From: 2, Term: 3})
 	expect(t, "snapshot's last index", n.Log.Snapshot().LastIndex, 0)
+}
+
+// A request to leave outlives the leader's term, but the leader's nextIndex for that node does not.
+func TestDialect_ReelectedLeaderNotifiesRemovedNode(t *testing.T) {
+	n := leaderOf(withRule(t, "nodesRequestMembership", true), 2, 1, 1)
+	deliver(n, Message{Type: ChangeMembers, From: 3, Text: "3", Done: true})
+	n.StepDown(0)
+	n.ElectionTimeout(0)
+	deliver(n, Message{Type: RequestVoteReply, From: 2, Term: 3, OK: true})
+	deliver(n, Message{Type: ClientRequest, From: Client, Serial: 1, Text: "set x 1"})
+	out := deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 3, OK: true, MatchIndex: n.Log.LastIndex()})
+	first := out[slices.IndexFunc(out, func(m Message) bool { return m.To == 3 })]
+	expect(t, "first message to the removed node", first.Type, AppendEntries)
 }
 
 // A joining node must have the entire current log, not just the log as of its request.
