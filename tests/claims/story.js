@@ -124,6 +124,7 @@ const STORY_CLAIMS = {
   '@ times out': happens('timeout'),
   '@ sends a heartbeat': happens('heartbeat'),
   '@ is told to take a snapshot': happens('compact'),
+  '@ is told to step down': happens('stepdown'),
   '@ is told to hand over': happens('transfer'),
   '@ flushes a write': happens('flush'),
   '@ starts': happens('arrive'),

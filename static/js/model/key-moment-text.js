@@ -25,7 +25,7 @@ const EVENT_LABELS = {
   wipe: '{at}’s disk is wiped',
   pause: '{at} is paused',
   resume: '{at} resumes',
-  stepdown: '{at} steps down',
+  stepdown: '{at} is told to step down',
   edit: '{at} is edited',
   delay: 'A message is delayed',
   duplicate: 'A message is duplicated',
