@@ -32,8 +32,8 @@ var explainedRuns = flag.Int("explained-runs", defaultExplainedRuns, "number of 
 
 // Every note, caption, "Why?" summary and line of pseudocode is true in the state that it describes,
 // and none lacks a claim. The claims are in tests/claims. They are checked in the library's scenarios,
-// the regression scenarios and random runs that also break the assumptions of Raft. Unless it is shortened,
-// the test also fails for each sentence that no run reaches. For a longer run, use:
+// the regression scenarios and random runs that also break the assumptions of Raft. Unless it is shortened
+// or given another seed, the test also fails for each sentence that no run reaches. For a longer run, use:
 //
 //	go test ./tests/faults -run TestEveryExplanationIsTrue -timeout 0 -explained-runs 100000 -v
 func TestEveryExplanationIsTrue(t *testing.T) {
@@ -47,6 +47,9 @@ func TestEveryExplanationIsTrue(t *testing.T) {
 	played := count
 	if count >= defaultExplainedRuns {
 		played += searchedRuns
+	}
+	// Other seeds can miss a rare sentence by chance, which says nothing about the code.
+	if count >= defaultExplainedRuns && *firstSeed == defaultSeed {
 		checker.Args = append(checker.Args, "--coverage")
 	}
 	checker.Stdout, checker.Stderr = &report, &report

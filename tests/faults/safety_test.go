@@ -18,10 +18,12 @@ import (
 	"raftplay/tests/testenv"
 )
 
+const defaultSeed = 1
+
 var (
 	schedules = flag.Int("schedules", 0,
 		"number of random fault schedules that the safety and response tests play (the default depends on the test and on -short)")
-	firstSeed = flag.Uint64("seed", 1, "seed of the first schedule; the others use consecutive seeds")
+	firstSeed = flag.Uint64("seed", defaultSeed, "seed of the first schedule; the others use consecutive seeds")
 )
 
 // No random fault schedule violates an invariant, causes a checker warning or breaks a promise to a
