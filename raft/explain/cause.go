@@ -48,7 +48,7 @@ type Change struct {
 	Kind  CauseKind   `json:"kind"`
 	Event int         `json:"event,omitempty"` // Event is the first event of the action that is changed or left out, if any.
 	Rule  *RuleChange `json:"rule,omitempty"`  // Rule is set only if Kind is RuleSetting.
-	Text  string      `json:"text"`            // Text is an imperative phrase, such as "turn persistsVote on".
+	Text  string      `json:"text"`            // Text is an imperative phrase, such as "turn “Persist the vote” on".
 }
 
 // RuleChange is the change of setting that removes a root cause.

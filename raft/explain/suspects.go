@@ -92,7 +92,7 @@ func (a *analysis) suspectRules(settings []raft.Rules, isStale, usesLeases bool)
 			continue
 		}
 		if slices.ContainsFunc(settings, func(r raft.Rules) bool { return rule.IsEnabled(r) != enable }) {
-			s.Change = Change{Kind: RuleSetting, Text: fmt.Sprintf("turn %s %s", rule.Name, onOff(enable)), Rule: &RuleChange{Name: rule.Name,
+			s.Change = Change{Kind: RuleSetting, Text: fmt.Sprintf("turn “%s” %s", rule.Title, onOff(enable)), Rule: &RuleChange{Name: rule.Name,
 				Enable: enable, Section: rule.Section, Description: rule.Description, Overridden: rule.IsEnabled(config.Rules) == enable}}
 			suspects = append(suspects, s)
 		}

@@ -52,8 +52,8 @@ func FindObstacle(opts Options) *Obstacle {
 	var reasons, fixes []string
 	add := func(reason, fix string) { reasons, fixes = append(reasons, reason), append(fixes, fix) }
 	if t := goal.Transition; t != nil && t.needsDeviation {
-		if t.Rule.Rule().IsEnabled(start.rules) {
-			add(fmt.Sprintf("The goal needs a node that breaks the rule %s, but that rule is on.", t.Rule), fmt.Sprintf("Turn off %s.", t.Rule))
+		if rule := t.Rule.Rule(); rule.IsEnabled(start.rules) {
+			add(fmt.Sprintf("The goal needs a node that breaks the rule “%s”, but that rule is on.", rule.Title), "Turn off that rule.")
 		}
 	}
 	if needs.read && !start.hasPastRequests && !slices.ContainsFunc(opts.Budget.Commands, func(c string) bool { return !isSetCommand(c) }) {

@@ -87,14 +87,15 @@ func TestLivenessVerdictsGiveReasons(t *testing.T) {
 		actions actions // what happens after N-1 is elected
 		reason  string  // part of the reason, or empty if liveness holds
 	}{
-		"deaf leader":                   {3, "", deaf, blocked},
-		"deaf leader, sticky followers": {3, "preVote leaderStickiness", deaf, "The copy also reaches it if you turn on checkQuorum."},
-		"deaf leader, check-quorum":     {3, "preVote leaderStickiness checkQuorum", deaf, ""},
-		"half-deaf leader":              {3, "", deaf[:1], ""},
-		"mute leader":                   {3, "preVote leaderStickiness", actions{cut(1, 2), cut(1, 3)}, ""},
-		"one follower is free":          {3, "", append(actions{cut(1, 3)}, deaf...), ""},
+		"deaf leader": {3, "", deaf, blocked},
+		"deaf leader, sticky followers": {3, "preVote leaderStickiness", deaf,
+			"The copy also reaches it if you turn on “Step down without a majority (check quorum)”."},
+		"deaf leader, check-quorum": {3, "preVote leaderStickiness checkQuorum", deaf, ""},
+		"half-deaf leader":          {3, "", deaf[:1], ""},
+		"mute leader":               {3, "preVote leaderStickiness", actions{cut(1, 2), cut(1, 3)}, ""},
+		"one follower is free":      {3, "", append(actions{cut(1, 3)}, deaf...), ""},
 		"one follower is free, pre-vote": {3, "preVote", append(actions{cut(1, 3)}, deaf...),
-			"turn on checkQuorum"},
+			"turn on “Step down without a majority (check quorum)”"},
 		"one-way ring":                {3, "checkQuorum", actions{cut(1, 2), cut(2, 3), cut(3, 1)}, "If you reconnect the link from N-1 to N-2,"},
 		"paused majority":             {3, "", actions{at(sim.Pause, 2), at(sim.Pause, 3)}, "If you resume N-2,"},
 		"crashed majority":            {3, "", actions{at(sim.Crash, 2), at(sim.Crash, 3)}, ""},

@@ -177,7 +177,9 @@ func newRemedy(d stall.Diagnosis) Hint {
 		h.Fix.Label = fmt.Sprintf("Make these %d changes", len(d.Changes))
 		return h
 	}
-	h.Rule = d.Changes[0].Rule
+	if h.Rule = d.Changes[0].Rule; h.Rule != "" {
+		h.Fix.Label = "Turn on the rule" // A rule's title is too long for a button on a phone.
+	}
 	return h
 }
 

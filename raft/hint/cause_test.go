@@ -153,17 +153,19 @@ func TestStallsAreExplainedByTheSmallestChange(t *testing.T) {
 		remedy          string
 		want            []string // want holds parts of the answer.
 	}{
-		"disabled rule": {withoutTermInReply, preVoteDeadlock, leaderQuestion, "Turn on termInPreVoteReply", []string{"There has been no leader for 8000 ms.",
-			"The rule termInPreVoteReply is off.", "The copy also reaches it if you restart N-3.", "times in the last 8000 ms.", "(PreVoteReply)"}},
+		"disabled rule": {withoutTermInReply, preVoteDeadlock, leaderQuestion, "Turn on “Include the term in pre-vote rejections”", []string{
+			"There has been no leader for 8000 ms.", "The rule “Include the term in pre-vote rejections” (termInPreVoteReply) is off.",
+			"The copy also reaches it if you restart N-3.", "times in the last 8000 ms.", "(PreVoteReply)"}},
 		"removed node": {"timers: {mode: running}\nrules: {notifyRemoved: false}\noverrides: {N-1: {electionTimeout: 140}}",
-			"wait: 200, isolate: N-3, request: {node: N-1, command: leave N-3}, wait: 100, heal, wait: 3000", leaderQuestion, "Turn on leaderStickiness",
+			"wait: 200, isolate: N-3, request: {node: N-1, command: leave N-3}, wait: 100, heal, wait: 3000", leaderQuestion,
+			"Turn on “Stick with an active leader”",
 			[]string{"N-3 has been removed but does not know it.", "N-1 receives RequestVote from N-3 and steps down.", "N-1 becomes leader."}},
 		"stale leader": {"", elected + ", isolate: N-1, timeout: N-2, drain, crash: N-2, reconnect: {from: N-1, to: N-3}, timers: running, wait: 1000",
 			leaderQuestion, "Restart N-2", []string{"The leader, N-1, exchanges messages with no other voter"}},
 		"running learner": {"", elected + ", request: {node: N-1, command: learner N-4}, drain, crash: N-2, crash: N-3", leaderQuestion, "Restart N-2",
 			[]string{"N-1 is the only running voter", "The copy also reaches it if you restart N-3."}},
 		"snapshot over a stale log": {"rules: {snapshotDiscardsLog: false}", staleLog, hint.Question{Topic: hint.Entry, Node: 1, Index: 4},
-			"Turn on snapshotDiscardsLog", []string{"N-1 receives InstallSnapshot from N-2.", "N-2 receives a rejection from N-1"}},
+			"Turn on “Discard a log that conflicts with a snapshot”", []string{"N-1 receives InstallSnapshot from N-2.", "N-2 receives a rejection from N-1"}},
 		"total loss": {"", elected + ", network: {lossPercent: 100}, request: {node: N-1, command: set x 1}", leaderQuestion,
 			"Stop the message loss on the network", []string{"The network loses 100% of its messages."}},
 		"loss on one link": {"", elected + ", crash: N-2, network: {from: N-1, to: N-3, lossPercent: 100}, request: {node: N-1, command: set x 1}",
@@ -214,9 +216,9 @@ func TestEveryLivenessBugInTheLibraryHasARemedyOrEndsByItself(t *testing.T) {
 		q      hint.Question
 		remedy string
 	}{
-		"strictTimerReset":    {leaderQuestion, "Turn on strictTimerReset"},
-		"termInPreVoteReply":  {leaderQuestion, "Turn on termInPreVoteReply"},
-		"snapshotDiscardsLog": {hint.Question{Topic: hint.Entry, Node: 3, Index: 4}, "Turn on snapshotDiscardsLog"},
+		"strictTimerReset":    {leaderQuestion, "Turn on “Reset the election timer sparingly”"},
+		"termInPreVoteReply":  {leaderQuestion, "Turn on “Include the term in pre-vote rejections”"},
+		"snapshotDiscardsLog": {hint.Question{Topic: hint.Entry, Node: 3, Index: 4}, "Turn on “Discard a log that conflicts with a snapshot”"},
 		"learnerCatchUp":      {leaderQuestion, "Restart N-3"}, // The rule can no longer help, because N-4 is already a voter.
 	}
 	for _, rule := range raft.RuleList {

@@ -74,7 +74,7 @@ func suspectRules(c *sim.Cluster) (basic, extensions []Change) {
 		if rule.Kind != raft.Liveness {
 			continue
 		}
-		change := Change{Kind: RuleChange, Rule: rule.Name, Instruction: "turn on " + rule.Name, isOptional: !rule.IsEnabled(defaults),
+		change := Change{Kind: RuleChange, Rule: rule.Name, Instruction: "turn on “" + rule.Title + "”", isOptional: !rule.IsEnabled(defaults),
 			actions: editNodes(func(n *sim.NodeConfig) { rule.Set(&n.Rules, true) })}
 		var off raft.NodeSet
 		for _, action := range change.actions(c) {
@@ -84,7 +84,8 @@ func suspectRules(c *sim.Cluster) (basic, extensions []Change) {
 		if off.Len() < c.Size() {
 			where = " on " + off.String()
 		}
-		change.Fact = fmt.Sprintf("The rule %s is off%s. When it is on, %s (%s).", rule.Name, where, toClause(rule.Summary), rule.Section)
+		// The command line prints this sentence too, and its flags need the rule's name.
+		change.Fact = fmt.Sprintf("The rule “%s” (%s) is off%s. When it is on, %s (%s).", rule.Title, rule.Name, where, toClause(rule.Summary), rule.Section)
 		switch {
 		case off == 0:
 		case change.isOptional:

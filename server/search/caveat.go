@@ -40,7 +40,8 @@ func describeDisabledRule(config sim.Config) string {
 		if rule.Kind != raft.Safety || rule.IsEnabled(config.Rules) {
 			continue
 		}
-		text := fmt.Sprintf("This does not mean that the rule %s is unnecessary. The library scenario of the same name shows what goes wrong without it", rule.Name)
+		text := fmt.Sprintf("This does not mean that the rule “%s” is unnecessary. The library scenario %s shows what goes wrong without it",
+			rule.Title, rule.Name)
 		if missing := describeUnmetNeeds(rule, config); len(missing) > 0 {
 			text += ", using " + english.WordSeries(missing, "and")
 		}

@@ -54,19 +54,19 @@ func findIneffectiveRules(opts explore.Options) *explore.Obstacle {
 		return nil
 	}
 	config := opts.Start.Config()
-	var names, reasons []string
+	var titles, reasons []string
 	for _, rule := range off {
 		if !slices.ContainsFunc(needs.Of(rule.ID), func(n needs.Need) bool { return n.IsEssential && !n.IsMetBy(config) }) {
 			return nil
 		}
-		names = append(names, rule.Name)
-		reasons = append(reasons, fmt.Sprintf("The bug of %s needs %s.", rule.Name, english.WordSeries(describeUnmetNeeds(rule, config), "and")))
+		titles = append(titles, "“"+rule.Title+"”")
+		reasons = append(reasons, fmt.Sprintf("The bug of “%s” needs %s.", rule.Title, english.WordSeries(describeUnmetNeeds(rule, config), "and")))
 	}
 	return &explore.Obstacle{
-		Heading: fmt.Sprintf("Turning off %s makes no difference with these settings", english.WordSeries(names, "and")),
+		Heading: fmt.Sprintf("Turning off %s makes no difference with these settings", english.WordSeries(titles, "and")),
 		Reason:  strings.Join(reasons, " "),
 		Fix: fmt.Sprintf("Change the settings, or search from the start of the library scenario %s. "+
-			"To search this cluster anyway, choose a fixed budget.", names[0]),
+			"To search this cluster anyway, choose a fixed budget.", off[0].Name),
 	}
 }
 
@@ -81,8 +81,8 @@ func DescribeNotice(opts explore.Options) string {
 	off, _ := explore.ListUnsafeRules(opts.Start)
 	for _, rule := range off {
 		if missing := describeUnmetNeeds(rule, config); len(missing) > 0 {
-			sentences = append(sentences, fmt.Sprintf("The library scenario %s uses %s, so this search may not find that rule's bug.",
-				rule.Name, english.WordSeries(missing, "and")))
+			sentences = append(sentences, fmt.Sprintf("The library scenario for “%s” uses %s, so this search may not find that rule's bug.",
+				rule.Title, english.WordSeries(missing, "and")))
 		}
 	}
 	return strings.Join(sentences, " ")

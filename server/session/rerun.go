@@ -3,6 +3,7 @@ package session
 import (
 	"fmt"
 	"strings"
+	"unicode/utf8"
 
 	"raftplay/raft"
 	"raftplay/raft/sim"
@@ -67,17 +68,17 @@ func (r Rerun) apply(w *Job, s *Session, b *branch) (*branch, storedChange, erro
 	return f, c, nil
 }
 
-// rerunBranchName returns a branch name that describes how the rules changed, such as "with
-// preVote".
+// rerunBranchName returns a branch name that describes how the rules changed, such as
+// "without “Vote once per term”".
 func rerunBranchName(oldRules, newRules raft.Rules) string {
 	prefix := map[bool]string{true: "with ", false: "without "}
 	var changed []string
 	for _, rule := range raft.RuleList {
 		if on := rule.IsEnabled(newRules); on != rule.IsEnabled(oldRules) {
-			changed = append(changed, prefix[on]+rule.Name)
+			changed = append(changed, prefix[on]+"“"+rule.Title+"”")
 		}
 	}
-	if name := strings.Join(changed, ", "); len(name) <= link.MaxBranchName {
+	if name := strings.Join(changed, ", "); utf8.RuneCountInString(name) <= link.MaxBranchName {
 		return name
 	}
 	return fmt.Sprintf("with %d rules changed", len(changed))

@@ -54,7 +54,8 @@ func TestRerunReplaysActionsUnderOtherRules(t *testing.T) {
 	if len(main.Violations) == 0 || main.Config != nil || main.StopReason != "" {
 		t.Errorf("unexpected original branch: %+v", main)
 	}
-	if fixed.Name != "with voteComparesLogs" || fixed.Parent != 1 || !fixed.Last || len(fixed.Violations) > 0 || !fixed.Config.Rules["voteComparesLogs"] {
+	const name = "with “Vote only for an up-to-date log”"
+	if fixed.Name != name || fixed.Parent != 1 || !fixed.Last || len(fixed.Violations) > 0 || !fixed.Config.Rules["voteComparesLogs"] {
 		t.Errorf("unexpected rerun branch: %+v", fixed)
 	}
 	want := "The replay stopped at action 9 (heartbeat: N-3), which is not possible under these rules: N-3 is not a leader: only a leader can send heartbeats."
@@ -146,7 +147,7 @@ func TestRerunDivergesUnderNewerVersion(t *testing.T) {
 	simtest.AddVersionWithFix(t)
 	s = reopen(t, h, s)
 	all := branchInfos(t, s)
-	rerunBranch := all[slices.IndexFunc(all, func(b api.BranchInfo) bool { return b.Name == "with preVote" })]
+	rerunBranch := all[slices.IndexFunc(all, func(b api.BranchInfo) bool { return b.Name == "with “Hold a pre-vote before an election”" })]
 	if rerunBranch.Divergence == nil || rerunBranch.Config == nil || !rerunBranch.Config.Rules["preVote"] {
 		t.Errorf("unexpected rerun branch: %+v", rerunBranch)
 	}
@@ -261,7 +262,7 @@ func TestRerunWithIrrelevantRuleSharesAllEvents(t *testing.T) {
 	if _, err := rerun(t, s, 1, map[string]bool{"persistsVote": false}); err != nil {
 		t.Fatal(err)
 	}
-	if all := branchInfos(t, s); all[1].ForkPoint != all[0].Length || all[1].Length != all[0].Length || all[1].Name != "without persistsVote" {
+	if all := branchInfos(t, s); all[1].ForkPoint != all[0].Length || all[1].Length != all[0].Length || all[1].Name != "without “Persist the vote”" {
 		t.Errorf("unexpected rerun branch: %+v", all[1])
 	}
 	mustAct(t, s, 2, sim.Action{Do: sim.Crash, Node: 2})
@@ -281,9 +282,10 @@ func TestRerunCountsCopiedEvents(t *testing.T) {
 
 func TestRerunBranchNameListsChangedRules(t *testing.T) {
 	for want, change := range map[string]map[string]bool{
-		"with preVote":                           {"preVote": true},
-		"without votesOncePerTerm, with preVote": {"preVote": true, "votesOncePerTerm": false},
-		"with 4 rules changed":                   {"preVote": true, "checkQuorum": true, "leaderStickiness": true, "fastBackup": true},
+		"with “Hold a pre-vote before an election”":                   {"preVote": true},
+		"without “Vote once per term”, with “Pipeline AppendEntries”": {"pipelining": true, "votesOncePerTerm": false},
+		"without “Use a configuration as soon as it is appended”":     {"appliesConfigOnAppend": false},
+		"with 4 rules changed": {"preVote": true, "checkQuorum": true, "leaderStickiness": true, "fastBackup": true},
 	} {
 		original := sim.DefaultConfig()
 		current, err := original.WithRules(change)

@@ -175,7 +175,7 @@ chromiumTest('per-node overrides can be set, viewed and removed', async openPage
   const header = app.diagram.getByRole('button', { name: 'N-2, follower, term 0, has overrides' })
   await header.waitFor()
   await app.chooseNodeAction(2, 'Inspect')
-  await app.waitForText('Overrides: preVote on, clock speed 50%.')
+  await app.waitForText('Overrides: “Hold a pre-vote before an election” on, clock speed 50%.')
 
   await app.nodeHeader(2).press('s')
   assert.equal(await app.dialog.getByLabel('Clock speed (%)').inputValue(), '50.0')

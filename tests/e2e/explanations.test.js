@@ -91,7 +91,7 @@ chromiumTest(
     await app.skipAll()
     await app.waitForRole(1, 'follower', 2)
     await app.waitForText(/^N-3 has been removed but does not know it\./)
-    const replay = app.button('Replay with leaderStickiness on')
+    const replay = app.button('Replay with the rule on')
     await replay.click()
     await app.waitForRole(1, 'leader', 1)
     await replay.waitFor({ state: 'detached' })

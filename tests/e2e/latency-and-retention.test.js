@@ -41,7 +41,9 @@ chromiumTest(
     await app.dialog.getByRole('button', { name: 'Take snapshot' }).click()
     await app.dialog.waitFor({ state: 'detached' })
     await app.inspectNode(1)
-    await app.page.getByText('Overrides: retainEntries 2, disk latency 500 ms.', { exact: true }).waitFor()
+    await app.page
+      .getByText('Overrides: entries retained behind a snapshot 2, disk latency 500 ms.', { exact: true })
+      .waitFor()
     await app.page.getByText('entries 1 to 2 retained').waitFor()
   },
 )

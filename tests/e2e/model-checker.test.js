@@ -128,7 +128,9 @@ chromiumTest(
     await app.openPanel('Model checker')
     await app.button('Small').click()
     await app.button('Run model checker').click()
-    await app.waitForText(/^This does not mean that the rule acksAfterFlush is unnecessary\..* using disk latency\.$/)
+    await app.waitForText(
+      /^This does not mean that the rule “Flush entries before acknowledging them” is unnecessary\..* using disk latency\.$/,
+    )
   },
 )
 

@@ -72,7 +72,7 @@ for (const [device, viewport, colorScheme] of /** @type {const} */ ([
     // Each branch keeps its own rules after a reload.
     await app.page.reload()
     await openBranchMenu(app)
-    await app.page.getByRole('menuitemradio', { name: /^with preVote\b/ }).click()
+    await app.page.getByRole('menuitemradio', { name: /^with “Hold a pre-vote before an election”/ }).click()
     await assertRule(app, PRE_VOTE, 'on')
     await openBranchMenu(app)
     await app.page.getByRole('menuitemradio', { name: /^main\b/ }).click()

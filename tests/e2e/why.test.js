@@ -122,6 +122,7 @@ chromiumTest('the checklist of a livelock shows one round and offers the missing
   await app.button('Why is there no progress?').click()
   await heading(app, 'What repeats').waitFor()
   assert.ok((await answer(app).locator('.repeated-round > li').count()) > 1)
-  await answer(app).getByRole('button', { name: 'Replay with termInPreVoteReply on' }).waitFor()
+  await answer(app).getByText(/^Turn on “Include the term in pre-vote rejections”/).waitFor()
+  await answer(app).getByRole('button', { name: 'Replay with the rule on' }).waitFor()
   await assertAccessible(app, 'the checklist of a livelock')
 })

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Journal } from '../../static/js/model/journal.js'
 import { eventSentence } from '../../static/js/model/event-text.js'
+import '../../static/js/model/setting-titles.js'
 import { CLIENT, CUT, HOLDING } from '../../static/js/model/types.js'
 import { makeChanges } from './states.js'
 
@@ -43,6 +44,13 @@ test('node events are described', () => {
   )
   assert.equal(sentenceFor({ k: 'configure', text: 'election 400 ms' }), 'N-1 now has overrides: election 400 ms')
   assert.equal(sentenceFor({ k: 'configure' }), 'N-1 returns to the cluster-wide settings')
+})
+
+test('overridden rules and parameters are called by their titles', () => {
+  assert.equal(
+    sentenceFor({ k: 'configure', text: 'confirmsReads on, maxEntries 5, clock at 500 ‰' }),
+    'N-1 now has overrides: “Confirm leadership before a read” on, batch size 5, clock speed 50%',
+  )
 })
 
 test('a pause mentions the clock only if the clock is frozen', () => {

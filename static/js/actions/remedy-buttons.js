@@ -11,5 +11,5 @@ import { replayButton } from './replay-button.js'
 export function renderRemedyButtons(app, { fix, rule }) {
   if (app.store.disabledReason) return null
   const onclick = () => fix?.actions.forEach(action => void app.act(action))
-  return [fix && h('button', { class: 'btn', onclick }, fix.label), rule && replayButton(app, rule, true)]
+  return [fix && h('button', { class: 'btn', onclick }, fix.label), rule && replayButton(app, rule)]
 }

@@ -16,18 +16,14 @@ export async function replayWithRules(app, rules) {
 }
 
 /**
- * Renders a button that replays with one rule changed, or returns false if the user cannot change the session.
+ * Renders a button that replays with one rule turned on, or returns false if the user cannot change the session. The
+ * text beside the button must name the rule.
  * @param {App} app
  * @param {string} rule
- * @param {boolean} enable
  */
-export function replayButton(app, rule, enable) {
+export function replayButton(app, rule) {
   return (
     !app.store.disabledReason &&
-    h(
-      'button',
-      { class: 'btn', onclick: () => replayWithRules(app, { [rule]: enable }) },
-      `Replay with ${rule} ${enable ? 'on' : 'off'}`,
-    )
+    h('button', { class: 'btn', onclick: () => replayWithRules(app, { [rule]: true }) }, 'Replay with the rule on')
   )
 }

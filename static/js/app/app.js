@@ -593,7 +593,7 @@ export class App extends Viewer {
         const showsBranches = frame.do !== 'task' && this.store.view.sessionScreen !== 'player'
         if (done?.branch && done.branch !== frame.branch && showsBranches) {
           const name = this.store.view.branches?.get(done.branch)?.info.name
-          this.showToast(`Created a new branch${name ? `, “${name}”` : ''}. The original run is unchanged.`)
+          this.showToast(`Created a new branch${name ? `: ${name}` : ''}. The original run is unchanged.`)
         }
         return done
       },

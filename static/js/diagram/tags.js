@@ -245,7 +245,7 @@ function buildActionTags(e) {
     case 'configure': {
       if (!e.text) return makeTag('edit', 'Overrides cleared', 'Overrides')
       const overrides = formatOverrides(e.text)
-      return makeTag('edit', overrides && `Overrides: ${overrides}`, 'Overrides')
+      return makeTag('edit', overrides && `Overrides: ${overrides}`, capitalize(overrides), 'Overrides')
     }
     case 'arrive':
       return makeTag('plain', 'New node')

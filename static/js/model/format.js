@@ -227,21 +227,31 @@ export function formatClientReason(e) {
 }
 
 /**
- * The concept that a setting is about, keyed by the first word of its name.
+ * The concept that a setting is about, keyed by a word in its text.
  * @type {Record<string, import('./hidden.js').Concept>}
  */
 const SETTING_CONCEPTS = { election: 'roles', leader: 'roles', vote: 'roles', term: 'terms', commit: 'commits' }
 
-/** @param {string} setting  a name and a value, such as "leaderStickiness on" */
+/** @param {string} setting  a title and a value, such as "election timeout 300 ms" */
 const isHiddenSetting = setting =>
-  Object.entries(SETTING_CONCEPTS).some(([word, concept]) => isHidden(concept) && setting.startsWith(word))
+  Object.entries(SETTING_CONCEPTS).some(([word, concept]) => isHidden(concept) && setting.toLowerCase().includes(word))
+
+/** The display text for each setting's name. See setting-titles.js. @type {Map<string, string>} */
+const settingTitles = new Map()
+
+/** @param {[name: string, title: string][]} titles */
+export function registerSettingTitles(titles) {
+  for (const [name, title] of titles) settingTitles.set(name, title)
+}
 
 /**
  * Returns the display text for a node's overrides, except those that are about a hidden concept. The journal stores
- * the clock speed in parts per thousand, but the page shows it as a percentage.
+ * the clock speed in parts per thousand, but the page shows it as a percentage. A setting whose title is not registered
+ * keeps its name.
  * @param {string} overrides  the node's overrides, as the journal stores them
  */
 export function formatOverrides(overrides) {
-  const shown = overrides.split(', ').filter(setting => !isHiddenSetting(setting))
+  const settings = overrides.split(', ').map(setting => setting.replace(/\w+/, name => settingTitles.get(name) ?? name))
+  const shown = settings.filter(setting => !isHiddenSetting(setting))
   return shown.join(', ').replace(/clock at (\d+) ‰/, (_, perMille) => `clock speed ${Number(perMille) / 10}%`)
 }
