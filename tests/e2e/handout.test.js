@@ -132,6 +132,11 @@ chromiumTest('a handout’s playback controls stay in one row at every window si
   }
 })
 
+chromiumTest('a handout labels a section’s text, which can describe an earlier state', async openPage => {
+  const app = await openPage(offline, exportHandout('failover', '--at', 'end'))
+  await app.waitForText('Introduction to this section: N-1 has reloaded its log')
+})
+
 chromiumTest('HTML in a scenario is escaped in its handout', async openPage => {
   const hostile = fileURLToPath(new URL('../diagrams/hostile.yaml', import.meta.url))
   const app = await openPage(offline, exportHandout(hostile, '--at', '50')) // within the first section

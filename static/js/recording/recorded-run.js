@@ -109,6 +109,8 @@ class RecordedRun extends Component {
     const caption = this.#throttle.captionToShow(journal, cursor, playing)
     const sectionText = section?.first && section.section.text
     const prose = sectionText || (page === 'handout' && scenario?.description)
+    // The text stays for the whole section, so without a label it would seem to describe the current event.
+    const proseLabel = sectionText ? h('strong', null, 'Introduction to this section: ') : null
     const goal = getGoalAtCursor(this.app.store)
     const event = caption && journal.event(caption.seq)
     return h(
@@ -129,7 +131,7 @@ class RecordedRun extends Component {
           ),
       heading?.note && h('p', { class: 'small' }, heading.note),
       goal && h('p', { class: 'small' }, h('strong', null, 'Goal: '), renderInline(goal, scenario)),
-      prose && h('p', { class: 'small muted' }, renderInline(prose, scenario)),
+      prose && h('p', { class: 'small muted' }, proseLabel, renderInline(prose, scenario)),
     )
   }
 }
