@@ -69,19 +69,22 @@ func (r Rerun) apply(w *Job, s *Session, b *branch) (*branch, storedChange, erro
 }
 
 // rerunBranchName returns a branch name that describes how the rules changed, such as
-// "without “Vote once per term”".
+// "without “Vote once per term”". If the rules' titles are too long, it uses their names.
 func rerunBranchName(oldRules, newRules raft.Rules) string {
 	prefix := map[bool]string{true: "with ", false: "without "}
-	var changed []string
+	var titles, names []string
 	for _, rule := range raft.RuleList {
 		if on := rule.IsEnabled(newRules); on != rule.IsEnabled(oldRules) {
-			changed = append(changed, prefix[on]+"“"+rule.Title+"”")
+			titles = append(titles, prefix[on]+"“"+rule.Title+"”")
+			names = append(names, prefix[on]+rule.Name)
 		}
 	}
-	if name := strings.Join(changed, ", "); utf8.RuneCountInString(name) <= link.MaxBranchName {
-		return name
+	for _, changes := range [][]string{titles, names} {
+		if name := strings.Join(changes, ", "); utf8.RuneCountInString(name) <= link.MaxBranchName {
+			return name
+		}
 	}
-	return fmt.Sprintf("with %d rules changed", len(changed))
+	return fmt.Sprintf("with %d rules changed", len(names))
 }
 
 // newRerunBranch returns a child of b for run, which replays b's actions under different rules.

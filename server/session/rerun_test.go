@@ -285,7 +285,8 @@ func TestRerunBranchNameListsChangedRules(t *testing.T) {
 		"with “Hold a pre-vote before an election”":                   {"preVote": true},
 		"without “Vote once per term”, with “Pipeline AppendEntries”": {"pipelining": true, "votesOncePerTerm": false},
 		"without “Use a configuration as soon as it is appended”":     {"appliesConfigOnAppend": false},
-		"with 4 rules changed": {"preVote": true, "checkQuorum": true, "leaderStickiness": true, "fastBackup": true},
+		"with preVote, with checkQuorum":                              {"preVote": true, "checkQuorum": true},
+		"with 4 rules changed":                                        {"preVote": true, "checkQuorum": true, "leaderStickiness": true, "fastBackup": true},
 	} {
 		original := sim.DefaultConfig()
 		current, err := original.WithRules(change)
