@@ -429,7 +429,7 @@ class SettingsDrawer extends Dialog {
     if (!edited) return 'Your current run is kept, whatever you change here.'
     const name = this.state.branches?.get(this.#branch)?.info.name
     return canReplay
-      ? `Your current run stays on the branch ${name}.`
+      ? `Your current run stays on its own branch (${name}).`
       : 'The browser’s Back button returns to your current run.'
   }
 
@@ -471,7 +471,7 @@ class SettingsDrawer extends Dialog {
     if (this.state.sessionScreen !== 'playground') app.showSessionScreen('playground')
     app.switchBranch(response.branch)
     if (implementation || findFirstDifference(original.journal, replayed.journal) > 0) app.compareWith(this.#branch)
-    else app.showToast(`You are now on the branch ${replayed.info.name}. The new rules make no difference so far.`)
+    else app.showToast(`You are now on a new branch (${replayed.info.name}). The new rules make no difference so far.`)
     return true
   }
 }
