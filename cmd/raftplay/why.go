@@ -28,8 +28,8 @@ func newWhyCommand() *cli.Command {
 			"It prints the reason in one sentence, followed by the events that led to it. " +
 			"If the fact does not hold, it prints a checklist whose last condition is the one that fails.\n\n" +
 			scenarioArgumentHelp + " TARGET is one of the following:\n\n" +
-			"    violation [N]      the first or Nth invariant violation: its evidence, root cause and key events\n" +
-			"    EVENT              the decision made, or the invariant violated, in the event with this number\n" +
+			"    violation [N]      the first or Nth invariant violation and its root cause\n" +
+			"    EVENT              the decision or violation in the event with this number\n" +
 			"    commit NODE/INDEX  why the node considers the entry committed, or why not\n" +
 			"    entry NODE/INDEX   why the node has the entry in its log, or why not\n" +
 			"    apply NODE/INDEX   why the node has not applied the entry\n" +
