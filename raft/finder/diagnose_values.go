@@ -248,8 +248,8 @@ func (h *history) traceEmptySnapshot(s *step, index uint64) diagnosis {
 	return cmp.Or(h.traceLostSnapshot(s), blameCause(s, PersistsSnapshot, "used an empty snapshot for index %d.", index))
 }
 
-// traceLostSnapshot looks for the step in which the node of s lost the data of its snapshot for good, either from stable storage
-// or in a restart. A variable that becomes empty in any other step may be a temporary one.
+// traceLostSnapshot looks for the step in which the node of s permanently lost its snapshot's data, by erasing it from stable
+// storage or by not loading it after a restart. It ignores other steps that empty a variable, because that variable may be temporary.
 func (h *history) traceLostSnapshot(s *step) (d diagnosis) {
 	hasData := func(reply *protocol.Reply, name string) bool {
 		return slices.ContainsFunc(reply.Variables, func(v protocol.Variable) bool {

@@ -311,8 +311,8 @@ func (c *livenessCheck) noteProgress(s *step) {
 }
 
 // recurs reports whether the liveness problem p, which ends the schedule, also occurs in all the other orders of clocks and
-// deliveries. It also varies the nodes' seeds, except if the seed selects delays or if another seed would change the steps
-// before the check.
+// deliveries. It also varies the nodes' seed. It keeps the original seed if that seed selects delays, or if a new seed would
+// change the steps before the liveness check.
 func (s *search) recurs(schedule Schedule, p *problem) bool {
 	moves, last := schedule.Moves[:len(schedule.Moves)-1], schedule.Moves[len(schedule.Moves)-1]
 	prepare := func(seed uint64) *run { return s.rerun(Schedule{schedule.Nodes, seed, moves}, false) }

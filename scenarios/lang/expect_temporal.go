@@ -21,7 +21,7 @@ const (
 	never             // the expectation must not hold at any point in its time window
 )
 
-// prefix returns the words that precede the text of an expectation whose time window is implied.
+// prefix returns "always: ", "never: " or "", which precedes an expectation's text if that text does not state its time window.
 func (q quantifier) prefix() string {
 	return map[quantifier]string{always: "always: ", never: "never: "}[q]
 }

@@ -103,7 +103,7 @@ func (p *Student) setAdjustment(columnID string, a Adjustment) {
 	p.adjustments = adjustments
 }
 
-// absorbAdjustments copies the adjustments of from for the columns in which p has none.
+// absorbAdjustments copies another student's adjustments to p, except in the columns for which p already has one.
 func (p *Student) absorbAdjustments(from *Student) {
 	for columnID, a := range from.adjustments {
 		if _, hasOwn := p.adjustments[columnID]; !hasOwn {

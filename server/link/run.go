@@ -37,8 +37,8 @@ type Run struct {
 	View       string      `json:"view,omitempty"`
 	Comparison *Comparison `json:"comparison,omitempty"` // Comparison is the branch to show beside the run, if any.
 
-	// Private is true if Source is that of the private local scenario named Scenario, so that the
-	// server must omit it before it packs the run. See [lang.Scenario.Private].
+	// Private is true if Scenario names a private local scenario and Source is its text. The
+	// server must then remove Source before it packs the run. See [lang.Scenario.Private].
 	Private bool `json:"-"`
 }
 

@@ -151,8 +151,9 @@ func (s *instance) install(snapshot protocol.Snapshot) {
 	s.reply.Applied = append(s.reply.Applied, protocol.Applied{Index: snapshot.Index, Snapshot: &snapshot.Data})
 }
 
-// takeSnapshot asks the reader to call Snapshot. The course's tester takes a snapshot only of the
-// command that it has just read, so any other request is ignored. A solution may rely on that.
+// takeSnapshot asks the goroutine that reads applied commands to call Snapshot. It ignores a request
+// for any index but the last applied one, because the course's tester never makes such a request
+// and a solution may rely on that.
 func (s *instance) takeSnapshot(snapshot protocol.Snapshot) {
 	if !s.snapshot.IsValid() || snapshot.Index != s.service.lastApplied || snapshot.Index <= s.service.snapshotIndex {
 		return
