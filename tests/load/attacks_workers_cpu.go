@@ -70,9 +70,14 @@ func (a *attacker) playSlowChallenge(ctx context.Context, client *apiClient, pat
 	if a.record(ctx, "goals", err) != nil {
 		return nil, err
 	}
+	return s, playSlowMoves(l, patience)
+}
+
+// playSlowMoves requests the moves of [attacker.playSlowChallenge] on l, and then disconnects.
+func playSlowMoves(l *liveConn, patience time.Duration) error {
 	defer l.disconnect()
 	l.timeout = patience
-	return s, l.act(timedAction(20_000))
+	return l.act(timedAction(20_000))
 }
 
 func (a *attacker) checkSlowGoals(ctx context.Context) {
@@ -126,11 +131,21 @@ func (a *attacker) pileUpLinks(ctx context.Context) {
 		l.disconnect()
 		link, err = a.createLink(ctx, s)
 	}
+	// The first challenge opens before the links, because they use up the attacker's rate limit.
+	var firstChallenge *liveConn
+	if err == nil {
+		_, firstChallenge, err = a.playScenario(ctx, slowChallenge)
+	}
 	if err != nil {
 		a.count("setup failed: "+err.Error(), 1)
 		return
 	}
+	a.count("goals", 1)
 	runWorkers(ctx, 1+300, func(worker int) error {
+		if worker == 0 && firstChallenge != nil {
+			defer func() { firstChallenge = nil }()
+			return playSlowMoves(firstChallenge, time.Hour)
+		}
 		if worker == 0 {
 			_, err := a.playSlowChallenge(ctx, a.apiClient, time.Hour)
 			return err
