@@ -81,8 +81,8 @@ func DescribeNotice(opts explore.Options) string {
 	off, _ := explore.ListUnsafeRules(opts.Start)
 	for _, rule := range off {
 		if missing := describeUnmetNeeds(rule, config); len(missing) > 0 {
-			sentences = append(sentences, fmt.Sprintf("The library scenario for “%s” uses %s, so this search may not find that rule's bug.",
-				rule.Title, english.WordSeries(missing, "and")))
+			sentences = append(sentences, fmt.Sprintf("The library scenario %s uses %s, so this search may not find that rule's bug.",
+				rule.Name, english.WordSeries(missing, "and")))
 		}
 	}
 	return strings.Join(sentences, " ")
