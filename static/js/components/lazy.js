@@ -2,7 +2,6 @@
 // an element that is already in the document is upgraded when its chunk arrives.
 
 import { getApp } from './component.js'
-import { h } from './vdom.js'
 
 /**
  * A lazily loaded bundle of components.
@@ -52,19 +51,6 @@ export async function loadComponent(element) {
     getApp().showToast(`Could not load ${chunk.label}. Reload the page to try again.`, 'warn')
     return false
   }
-}
-
-/** Renders the notice that stands in for content that is still loading. */
-export const renderLoadingNotice = () =>
-  h('p', { class: 'empty muted loading-notice', key: 'loading', role: 'status' }, 'Loading…')
-
-/**
- * Renders a custom element and loads its chunk. Until the element is defined, a notice follows it.
- * @param {string} element @param {Record<string, string>} attributes
- */
-export function renderLazily(element, attributes) {
-  void loadComponent(element)
-  return [h(element, attributes), !customElements.get(element) && renderLoadingNotice()]
 }
 
 /** True while a dialog is loading, so that a double click does not open it twice. */

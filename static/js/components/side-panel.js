@@ -1,7 +1,7 @@
 // Renders the panel that the store's `panel` key selects, and the heading that all panels share.
 
 import { h } from './vdom.js'
-import { renderLazily } from './lazy.js'
+import { loadComponent } from './lazy.js'
 import { viewerIcon } from './viewer-icons.js'
 
 /** @import { App } from '../app/app.js' */
@@ -28,10 +28,11 @@ export function renderPanel(app) {
   const panel = getVisiblePanel(app.store.view)
   if (panel === 'cluster') return null
   const [element, label] = PANELS[panel]
+  void loadComponent(element)
   return h(
     'section',
     { class: `panel panel-${panel}`, id: 'panel', key: panel, tabindex: '-1', 'aria-label': label },
-    renderLazily(element, { key: element }),
+    h(element, { key: element }),
   )
 }
 

@@ -5,7 +5,6 @@
 import { getComparedBranches, getComparedCursors } from '../app/compared-runs.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'
-import { renderLoadingNotice } from '../components/lazy.js'
 import { h } from '../components/vdom.js'
 import { alignHeights } from '../diagram/aligned-heights.js'
 import { nowLineY } from '../diagram/layout.js'
@@ -115,7 +114,7 @@ class Comparison extends Component {
 
   render() {
     const runs = this.#runs
-    if (!runs) return [renderLoadingNotice()]
+    if (!runs) return [h('p', { class: 'empty muted loading-notice', key: 'loading', role: 'status' }, 'Loading…')]
     const sides = runs[0].branch.info.id < runs[1].branch.info.id ? [0, 1] : [1, 0]
     const isPhone = this.state.breakpoint === 'phone'
     const shownSides = isPhone ? [this.#shownFixSide] : sides

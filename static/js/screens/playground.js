@@ -10,7 +10,7 @@ import { renderRecorderBar } from '../components/recorder-bar.js'
 import { renderDivergenceNotice } from '../playground/divergence-notice.js'
 import '../diagram/filter-bar.js'
 import { icon } from '../components/icons.js'
-import { renderLazily } from '../components/lazy.js'
+import { loadComponent } from '../components/lazy.js'
 import { renderScenarioErrorNotice } from '../components/scenario-errors.js'
 import { getVisiblePanel, renderPanel } from '../components/side-panel.js'
 import { handleStageEvents } from '../playground/stage-events.js'
@@ -95,6 +95,7 @@ class Playground extends Component {
     const model = buildViewModel(app, branch, cursor, true)
     const hasTabs = breakpoint !== 'wide' && !comparedBranch
     const isPlain = showsSharedComparison(this.state)
+    if (comparedBranch) void loadComponent('rp-comparison')
     return [
       h(
         'header',
@@ -117,7 +118,7 @@ class Playground extends Component {
           renderDivergenceNotice(app, branch, id => app.switchBranch(id)),
           renderScenarioErrorNotice(app.store),
           comparedBranch
-            ? renderLazily('rp-comparison', { class: 'comparison', key: 'comparison' })
+            ? h('rp-comparison', { class: 'comparison', key: 'comparison' })
             : this.#renderRun(model, hasTabs),
         ),
         this.#renderSideColumn(model, hasTabs),
