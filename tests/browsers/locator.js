@@ -291,16 +291,19 @@ export class Locator {
 
   /** @param {string | {label: string}} option  A string matches an option's value or its label. */
   async selectOption(option) {
-    const select = /** @type {import('puppeteer-core').ElementHandle<HTMLSelectElement>} */ (await this.handle())
-    return this.fill(
-      await select.evaluate(
+    const findValue = async () => {
+      const select = /** @type {import('puppeteer-core').ElementHandle<HTMLSelectElement>} */ (await this.handle())
+      return select.evaluate(
         ({ options }, wanted) =>
           [...options].find(({ value, label }) =>
             typeof wanted === 'string' ? [value, label].includes(wanted) : label === wanted.label,
-          )?.value ?? '',
+          )?.value,
         option,
-      ),
-    )
+      )
+    }
+    // Like Playwright, wait for an option that is still loading.
+    const value = await poll(findValue, found => found !== undefined, `${this} to offer ${JSON.stringify(option)}`)
+    return this.fill(value ?? '')
   }
 
   toString() {
