@@ -127,6 +127,35 @@ chromiumTest('if the clipboard is blocked, the link is selected for manual copyi
   await app.eventually(async () => assert.match(await selected(), /\/#\/s\//))
 })
 
+chromiumTest('a clipboard that is blocked late does not take the focus from the user', async openPage => {
+  const app = await openPage()
+  await app.waitForRole(1, 'follower', 0)
+  await app.page.evaluate(() => {
+    navigator.clipboard.write = () => new Promise((_, reject) => addEventListener('block', reject, { once: true }))
+  })
+  const link = app.dialog.locator('[data-share-method="link"]')
+  const controls = [
+    app.dialog.getByLabel('Title (optional)'),
+    app.dialog.getByLabel('Note (optional)'),
+    app.dialog.getByRole('button', { name: /^Markdown/ }),
+    app.dialog.getByRole('tab', { name: 'Export' }),
+  ]
+  for (const control of controls) {
+    await app.button('Share').click()
+    await app.eventually(async () => assert.match(await link.inputValue(), /#\/r\//))
+    await control.focus()
+    const keepsFocus = await control.evaluate(async element => {
+      dispatchEvent(new Event('block'))
+      await new Promise(requestAnimationFrame)
+      return element === document.activeElement
+    })
+    assert.ok(keepsFocus, `${control} lost the focus`)
+    assert.doesNotMatch(await app.dialog.innerText(), /The text is selected|Link copied/)
+    await app.page.keyboard.press('Escape')
+    await app.dialog.waitFor({ state: 'detached' })
+  }
+})
+
 serverTest(
   'the share dialog reports an unreachable server and can retry',
   async openPage => {

@@ -55,6 +55,9 @@ const COPIED_MESSAGES = {
   act: 'Edit link copied.',
 }
 
+/** @param {ShareMethod} method */
+const findCopyButton = method => document.getElementById(`copy-${method}`)
+
 /** The optional argument `tab` selects the first tab. With `isSolution`, the dialog has only the link to submit. */
 export class ShareDialog extends Dialog {
   /** @type {keyof typeof TABS} */
@@ -138,11 +141,14 @@ export class ShareDialog extends Dialog {
    */
   async copy(method, text, mayMoveFocus = true) {
     const count = ++this.#copyCount
+    const focused = document.activeElement
     const done = await copyToClipboard(text)
     if (count !== this.#copyCount) return
     this.copied = done ? method : ''
     const isBlocked = !done && !this.sharing.error
-    this.manualCopy = isBlocked && mayMoveFocus ? method : ''
+    // The link can take a while, and the user may be about to type a title by now.
+    const hasUserMovedFocus = ![focused, document.body, findCopyButton(method)].includes(document.activeElement)
+    this.manualCopy = isBlocked && mayMoveFocus && !hasUserMovedFocus ? method : ''
     this.refresh()
     if (!this.manualCopy) return
     const field = /** @type {HTMLInputElement|null} */ (this.querySelector(`[data-share-method="${method}"]`))
@@ -259,7 +265,7 @@ export class ShareDialog extends Dialog {
     // and by then `watchFocus` would have moved the focus elsewhere.
     const link = this.#createLink(method === 'short').then(text => {
       if (document.activeElement === focused || document.activeElement === document.body)
-        document.getElementById(`copy-${method}`)?.focus()
+        findCopyButton(method)?.focus()
       return text
     })
     await this.copy(method, link)
