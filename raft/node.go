@@ -288,7 +288,9 @@ func (n *Node) ElectionTimeout(now int64) {
 			return
 		}
 		if n.TransferTarget != None {
-			if n.abortTransfer(); !n.Rules.CheckQuorum {
+			n.abortTransfer()
+			// Aborting resumes a membership change, which can remove the leader itself.
+			if !n.Rules.CheckQuorum || n.Role != Leader {
 				return
 			}
 		}
