@@ -425,8 +425,7 @@ func (n *Node) noteBecomingFollower(code NoteCode, args ...uint64) {
 // None if the leader is unknown.
 func (n *Node) becomeFollower(t Term, leader NodeID) {
 	oldRole, oldTerm, change, inherited := n.Role, n.CurrentTerm, n.Change, n.Inherited
-	if n.raftengineStopsInsteadOfFollowing() {
-		n.shutDown()
+	if n.raftengineStopLeavingCandidate() {
 		return
 	}
 	if oldRole == Leader {

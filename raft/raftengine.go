@@ -567,10 +567,24 @@ func (n *Node) finishMembershipRequest() {
 	n.shutDown()
 }
 
-// raftengineStopsInsteadOfFollowing reports whether the node is a candidate that has asked to leave
-// the cluster. Such a node shuts down when it would otherwise become a follower.
-func (n *Node) raftengineStopsInsteadOfFollowing() bool {
+// isLeavingCandidate reports whether the node is a candidate that has asked to leave the cluster.
+func (n *Node) isLeavingCandidate() bool {
 	return n.leaving && (n.Role == Candidate || n.Role == PreCandidate)
+}
+
+// raftengineStopsInsteadOfFollowing reports whether the node shuts down, with its role and term
+// unchanged, when it would otherwise become a follower.
+func (n *Node) raftengineStopsInsteadOfFollowing() bool {
+	return n.Rules.StopsBeforeHandling && n.isLeavingCandidate()
+}
+
+// raftengineStopLeavingCandidate shuts down a leaving candidate that is about to become a follower.
+// It reports whether the node must also keep its role and term.
+func (n *Node) raftengineStopLeavingCandidate() (keepsRole bool) {
+	if n.isLeavingCandidate() {
+		n.shutDown()
+	}
+	return n.raftengineStopsInsteadOfFollowing()
 }
 
 // raftengineStopIfLeaving shuts the node down if it has asked to leave the cluster.

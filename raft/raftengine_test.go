@@ -1,6 +1,7 @@
 package raft
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 )
@@ -244,6 +245,29 @@ func TestDialect_ReelectedLeaderNotifiesRemovedNode(t *testing.T) {
 	out := deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 3, OK: true, MatchIndex: n.Log.LastIndex()})
 	first := out[slices.IndexFunc(out, func(m Message) bool { return m.To == 3 })]
 	expect(t, "first message to the removed node", first.Type, AppendEntries)
+}
+
+// Without stopsBeforeHandling, a leaving candidate processes the message like any other candidate,
+// and then shuts down.
+func TestDialect_LeavingCandidateAdoptsTermBeforeShutdown(t *testing.T) {
+	for _, m := range []Message{
+		{Type: RequestVote, Term: 5},
+		{Type: RequestVoteReply, Term: 5},
+		{Type: AppendEntries, Term: 5},
+		{Type: AppendEntries, Term: 2},
+		{Type: AppendEntriesReply, Term: 5},
+	} {
+		t.Run(fmt.Sprint(m.Type, " of term ", m.Term), func(t *testing.T) {
+			n := candidateOf(withRule(t, "nodesRequestMembership", true), 2)
+			n.leaving, m.From = true, 2
+			for _, reply := range deliver(n, m) {
+				expect(t, "reply's term", reply.Term, m.Term)
+			}
+			expect(t, "term", n.CurrentTerm, m.Term)
+			expect(t, "role", n.Role, Follower)
+			expect(t, "has shut down", n.Output().ShutDown, true)
+		})
+	}
 }
 
 // A joining node must have the entire current log, not just the log as of its request.
