@@ -297,7 +297,7 @@ func (n *Node) finishMembershipChange() {
 		n.proposeConfiguration(config.withVoters(config.Voters), n.StateMachine.jointRequest)
 		return
 	}
-	leaving := n.Leaving.Without(n.ID)
+	leaving := n.Leaving.Without(n.ID) &^ config.Members() // An edit can undo a removal.
 	n.Leaving = 0
 	for id := leaving.Next(None); id != None; id = leaving.Next(id) {
 		n.recordNote(NoteRemovalSent, uint64(id))
