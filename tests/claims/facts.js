@@ -144,7 +144,10 @@ export class Facts {
     const isNew = (/** @type {Message} */ m) =>
       this.e.k !== 'flush' || (this.before.role === CANDIDATE && m.t === this.before.term)
     const replicates = this.e.new?.some(m => m.y === 'ae' && isNew(m))
-    return this.before.role !== LEADER && Boolean(this.after.role === LEADER || namesItself || replicates)
+    // TimeoutNow can make a stale leader step down and campaign in the same event.
+    const hasCampaigned = this.handles('tn') && this.after.term > Math.max(this.before.term, this.m.t)
+    const wasChallenger = this.before.role !== LEADER || hasCampaigned
+    return wasChallenger && Boolean(this.after.role === LEADER || namesItself || replicates)
   }
 
   /** Whether the event lost its message as it was sent, or because the links changed. */
