@@ -125,5 +125,8 @@ export const isSoleVoter = (tallies, id) => tallies.every(({ voters }) => voters
  * @param {number} index
  * @param {number} term
  */
-export const hasEntry = (node, index, term) =>
-  !!node && (node.log.snapshotIndex > index || node.log.term(index) === term)
+export function hasEntry(node, index, term) {
+  // A missing entry has term 0, but so does an entry of a leader whose term was edited.
+  if (!node || index > node.log.lastIndex) return false
+  return node.log.snapshotIndex > index || node.log.term(index) === term
+}
