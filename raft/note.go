@@ -351,7 +351,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteLogTruncated, "log-truncated", "deletes entries {0} to {1} without checking for a conflict", "", Explains},
 	{NoteConflictIgnored, "conflict-ignored", "keeps entry {0} although its term {1} conflicts with the leader's term {2}", "", Explains},
 	{NoteCommittedWithoutQuorum, "committed-without-quorum", "commits through index {0} without waiting for the required majority", "", Explains},
-	{NoteCommittedOldTerm, "committed-old-term", "commits entry {0} from the earlier term {1} by counting replicas", "", Explains},
+	{NoteCommittedOldTerm, "committed-old-term", "commits entry {0} by counting replicas, although it is from term {1}, not the current term", "", Explains},
 
 	{NoteFreeText, "free-text", "{0}", "", Explains},
 

@@ -316,7 +316,7 @@ export const NOTE_CLAIMS = {
     f.before.commit < index &&
     isReplicated(f, index),
   'committed-old-term': (f, [index, term]) =>
-    f.commits(index) && stores(f.after, index, term) && term < f.after.term && isReplicated(f, index),
+    f.commits(index) && stores(f.after, index, term) && term !== f.after.term && isReplicated(f, index),
   'committed-without-quorum': (f, [index]) => f.commits(index) && isReplicated(f, index, false),
 
   // Replication, at a follower.

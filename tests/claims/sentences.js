@@ -266,13 +266,13 @@ const WHY_CLAIMS = {
   '{node} committed (?:the entry|entry {n}) after counting {text}, which is less than Raft requires': atLeaderCommit(
     (g, [leader, last, text], index) => g.id === leader && countsReplicas(g, text, last ?? index, false),
   ),
-  '{node} committed (?:the entry|entry {n}) after counting {text}, although it is from the earlier term {n}':
+  '{node} committed (?:the entry|entry {n}) after counting {text}, although it is from term {n}, not the current term':
     atLeaderCommit(
       (g, [leader, last, text, term], index) =>
         g.id === leader &&
         countsReplicas(g, text, last ?? index) &&
         stores(g.after, last ?? index, term) &&
-        term < g.after.term,
+        term !== g.after.term,
     ),
   '{node} is (a learner|not in the configuration), so only {nodes} counts? toward a majority': (
     f,

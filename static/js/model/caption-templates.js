@@ -100,7 +100,7 @@ export const CAPTION_TEMPLATES = {
   'committed-without-quorum': [2],
   'committed-old-term': [
     2,
-    '{at} [commits:commits][!commits:may apply] entry {0} by counting replicas[terms:, even though it is from the earlier term {1}].',
+    '{at} [commits:commits][!commits:may apply] entry {0} by counting replicas[terms:, even though it is from term {1}, not the current term].',
   ],
   'commit-old-term': [2, describeOldTermEntry],
 

@@ -91,7 +91,7 @@ export const NOTES = {
   "log-truncated": {"text":"deletes entries {0} to {1} without checking for a conflict"},
   "conflict-ignored": {"text":"[roles,terms:keeps entry {0} although its term {1} conflicts with the leader's term {2}]"},
   "committed-without-quorum": {"text":"[commits,roles:commits through index {0} without waiting for the required majority]"},
-  "committed-old-term": {"text":"[commits,terms:commits entry {0} from the earlier term {1} by counting replicas]"},
+  "committed-old-term": {"text":"[commits,terms:commits entry {0} by counting replicas, although it is from term {1}, not the current term]"},
   "free-text": {"text":"{0}"},
   "forced-pre-vote": {"text":"[roles:is told to start an election and requests pre-votes[terms: for term {0} without incrementing its term]]","section":"diss. §9.6","forced":true},
   "forced-election": {"text":"[roles:is told to start an election, becomes a candidate[terms: in term {0}] and votes for itself]","section":"diss. §3.10","forced":true},

@@ -162,7 +162,7 @@ function explainLeaderCommit(journal, index, seq) {
   if (decision[0] === 'committed-without-quorum')
     return `${at} committed ${entry} after counting ${formatSupporters(tallies)}, which is less than Raft requires`
   if (decision[0] === 'committed-old-term')
-    return `${at} committed ${entry} after counting ${formatSupporters(tallies)}, although it is from the earlier term ${decision[2]}`
+    return `${at} committed ${entry} after counting ${formatSupporters(tallies)}, although it is from term ${decision[2]}, not the current term`
   const belief = supporters.every(peer => hasEntry(nodes[peer], commitIndex, term)) ? '' : `${at} believes that `
   const stores = isSoleVoter(tallies, id)
     ? `${at}, which is a majority on its own, has stored`
