@@ -11,6 +11,7 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 	"raftplay/server/session"
 	"raftplay/server/storage/sqlite"
 	"raftplay/tests/testenv"
@@ -31,10 +32,12 @@ const (
 	commandInterval = 10 * time.Minute       // time between a member's commands
 )
 
-// These constants mirror deploy/compose.yaml.
 const (
-	composeEvents      = 1_500_000
-	composeMemoryLimit = 1300 << 20
+	lectureCachedEvents = 1_500_000 // less than a tenth of the events of 500 students
+	maxLectureHeap      = 910 << 20 // bytes
+	// concurrentReloads stands in for the front, which paces the replays of long runs. A hub alone would
+	// restore every run at once. The lecture in tests/load measures the memory with the real front.
+	concurrentReloads = 8
 )
 
 // The teacher and every student play a cluster with timers on for a whole lecture, and no request
@@ -42,7 +45,7 @@ const (
 // then at the end, together with all other pages.
 func TestLectureWithTimersRunning(t *testing.T) {
 	limits, storageBytes := api.DefaultLimits(), int64(256<<20) // A server without --data has the least storage.
-	limits.CachedEvents = composeEvents
+	limits.CachedEvents = lectureCachedEvents
 	students, duration := *lectureStudents, 90*time.Minute
 	if students == 0 { // The runs together are much larger than this cache, so the hub releases their histories.
 		students, duration = 12, 12*time.Minute
@@ -61,6 +64,7 @@ func TestLectureWithTimersRunning(t *testing.T) {
 			t.Fatal(err)
 		}
 		var members sync.WaitGroup
+		reloadSlots := make(chan struct{}, concurrentReloads)
 		end := time.Now().Add(duration + time.Duration(students)*arrivalInterval)
 		for i := range students + 1 {
 			members.Go(func() {
@@ -69,18 +73,19 @@ func TestLectureWithTimersRunning(t *testing.T) {
 				if i == 0 {
 					key = teacherKey
 				}
-				if err := attendLecture(t, reg, hub, code, key, time.Now().Add(duration*time.Duration(i+1)/time.Duration(students+2)), end); err != nil {
+				firstReload := time.Now().Add(duration * time.Duration(i+1) / time.Duration(students+2))
+				if err := attendLecture(t, reg, hub, code, key, reloadSlots, firstReload, end); err != nil {
 					t.Errorf("member %d: %v", i, err)
 				}
 			})
 		}
 		heap, peak := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}, uint64(0)
-		for ; time.Since(end) < time.Minute; time.Sleep(time.Second) {
+		for ; time.Since(end) < time.Minute || len(reloadSlots) > 0; time.Sleep(time.Second) {
 			metrics.Read(heap)
 			peak = max(peak, heap[0].Value.Uint64())
 		}
 		members.Wait()
-		if testenv.IsLong && peak > composeMemoryLimit*7/10 {
+		if testenv.IsLong && peak > maxLectureHeap {
 			t.Errorf("the live heap reached %d MB", peak>>20)
 		}
 		stats, err := store.Stats()
@@ -96,7 +101,8 @@ const lectureHall = "192.0.2.1"
 
 // attendLecture connects to the class with key, or joins it as a student if key is empty. It then
 // plays a run until the last of the times at which it reloads the page, and returns the first error.
-func attendLecture(t *testing.T, reg *Registry, hub *session.Hub, code, key string, reloads ...time.Time) error {
+// Each reload occupies one of reloadSlots.
+func attendLecture(t *testing.T, reg *Registry, hub *session.Hub, code, key string, reloadSlots chan struct{}, reloads ...time.Time) error {
 	isStudent := key == ""
 	if isStudent {
 		err := reg.WithClass(lectureHall, code, func(c *Class) error {
@@ -136,17 +142,30 @@ func attendLecture(t *testing.T, reg *Registry, hub *session.Hub, code, key stri
 			return err
 		}
 		page.Leave()
-		if s, err = hub.Session(t.Context(), member.Owner(), s.ID); err == nil {
-			page, _, err = s.Join(t.Context(), member.Owner(), s.Key, nil)
-		}
+		reloadSlots <- struct{}{}
+		page, err = loadPage(t, hub, member.Owner(), s.ID)
+		<-reloadSlots
 		if err != nil {
 			return fmt.Errorf("reloading the page: %w", err)
 		}
-		time.Sleep(time.Second) // The download takes time, during which the server must keep the run's history.
-		readFrames(page)
 	}
 	page.Leave()
 	return nil
+}
+
+// loadPage joins the session with the given ID and downloads its whole run.
+func loadPage(t *testing.T, hub *session.Hub, owner fairshare.Owner, id string) (*session.Participant, error) {
+	s, err := hub.Session(t.Context(), owner, id)
+	if err != nil {
+		return nil, err
+	}
+	page, _, err := s.Join(t.Context(), owner, s.Key, nil)
+	if err != nil {
+		return nil, err
+	}
+	time.Sleep(time.Second) // The download takes time, during which the server must keep the run's history.
+	readFrames(page)
+	return page, nil
 }
 
 // playRun sends the requests of a page that plays a run of the given length for duration.
