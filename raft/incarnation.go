@@ -60,6 +60,14 @@ func (n *Node) firstIncarnation() uint16 {
 	return n.wipes * incarnationsPerWipe
 }
 
+// keepIncarnationRange keeps firstIncarnation unchanged for a leader that is about to move to term t
+// without stepping down. Otherwise, it would take its followers for later incarnations.
+func (n *Node) keepIncarnationRange(t Term) {
+	if n.CurrentTerm <= n.wipedTerm {
+		n.wipedTerm = max(n.wipedTerm, t)
+	}
+}
+
 // incarnationOf returns the incarnation number that the leader sends to the follower id.
 func (n *Node) incarnationOf(id NodeID) uint16 {
 	return n.firstIncarnation() + n.Replication[id].Incarnation

@@ -174,3 +174,12 @@ func TestNodeWithOutdatedConfigurationRespondsToReads(t *testing.T) {
 	n.ElectionTimeout(testTimeout)
 	expect(t, "has NoteReadExpired", hasNote(n, NoteReadExpired), true)
 }
+
+// A wiped leader that breaks the rule stepsDown still recognizes the replies to its own requests.
+func TestIncarnationsSurviveTermChangeOfLeader(t *testing.T) {
+	n := leaderOf(withRule(t, "stepsDown", false), 2)
+	n.wipes, n.wipedTerm = 1, 2
+	deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 4, Stale: true, Incarnation: n.incarnationOf(2)})
+	expect(t, "has NoteStaysLeader", hasNote(n, NoteStaysLeader), true)
+	expect(t, "has NoteReplyFromEarlierIncarnation", hasNote(n, NoteReplyFromEarlierIncarnation), false)
+}

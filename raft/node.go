@@ -150,7 +150,8 @@ type Node struct {
 	// wipes counts how often the node's disk has been wiped. It stands for the random ID that a real
 	// node would write to a new disk.
 	wipes uint16
-	// wipedTerm is the highest term that a wipe has erased from the node's disk.
+	// wipedTerm is the highest term that a wipe has erased from the node's disk, or a later term
+	// that keepIncarnationRange has set.
 	wipedTerm Term
 
 	membershipRequestState
@@ -402,6 +403,7 @@ func (n *Node) maybeStepDown(m *Message) {
 	}
 	if n.Role == Leader && !n.Rules.StepsDown {
 		n.recordNote(NoteStaysLeader, uint64(m.Term), uint64(n.CurrentTerm))
+		n.keepIncarnationRange(m.Term)
 		n.CurrentTerm, n.VotedFor = m.Term, None
 		return
 	}
