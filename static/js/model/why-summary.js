@@ -513,7 +513,8 @@ function explainUndelivered(e, journal) {
   const state = journal.at(e.n)
   if (!isClient(message.f) && linkStatus(state, message.f, message.o)) return `the link from ${from} to ${to} is cut`
   if (!state.nodes[message.o].up) return `${to} is down`
-  const isLostInTransit = !isClient(message.f) && (e.n === sent + 1 || journal.event(e.by ?? e.n).net)
+  const isLostAsSent = e.n === sent + 1 && journal.event(sent).k === 'send'
+  const isLostInTransit = !isClient(message.f) && (isLostAsSent || journal.event(e.by ?? e.n).net)
   if (e.k === 'lose' && !isLostInTransit) return `${to} has shut down`
   return 'the network can lose messages, and Raft is designed to tolerate that'
 }
