@@ -147,7 +147,9 @@ export class Facts {
     // TimeoutNow can make a stale leader step down and campaign in the same event.
     const hasCampaigned = this.handles('tn') && this.after.term > Math.max(this.before.term, this.m.t)
     const wasChallenger = this.before.role !== LEADER || hasCampaigned
-    return wasChallenger && Boolean(this.after.role === LEADER || namesItself || replicates)
+    // The winner can step down again while its requests still wait for the disk.
+    const appends = this.handles('rvr') && Boolean(this.e.log)
+    return wasChallenger && Boolean(this.after.role === LEADER || namesItself || replicates || appends)
   }
 
   /** Whether the event lost its message as it was sent, or because the links changed. */
@@ -168,7 +170,10 @@ export class Facts {
     const earlier = this.has('log-truncated')
       ? [{ voters, oldVoters, learners }, ...log.slice().flatMap(configurationsIn)]
       : []
-    return [this.before, ...earlier, ...(this.e.log ?? []).flatMap(configurationsIn), this.after]
+    const applied = this.rule('appliesConfigOnAppend')
+      ? []
+      : log.slice(this.before.applied + 1, this.after.applied).flatMap(configurationsIn)
+    return [this.before, ...earlier, ...applied, ...(this.e.log ?? []).flatMap(configurationsIn), this.after]
   }
 
   /** The index of the latest configuration entry in the node's log before the event, or 0 if there is none. */

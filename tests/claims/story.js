@@ -149,16 +149,15 @@ const STORY_CLAIMS = {
     }),
   '@ has not won (term \\d+|its pre-vote)': whenStalled((node, [contest]) => runsIn(node, contest)),
   '@ gets (\\d+ of \\d+ (?:pre-)?votes)': whenStalled((node, [votes]) => hasVotes(node, votes)),
-  '@ has (\\d[^.]+?)(?: in term %)?\\.(?: ([^.]+) rejected it\\.)?(?: Its requests? to ([^.]+) (?:was|were) lost\\.)?':
+  '@ has (\\d[^.]+?|no (?:pre-)?votes)(?: in term %)?\\.(?: ([^.]+) rejected it\\.)?(?: Its requests? to ([^.]+) (?:was|were) lost\\.)?':
     (s, args) => {
       const [id, votes, term, refusers = '', unreached = ''] = args
       const node = s.f.nodes[id]
       const namesRefusers = parseNodes(refusers) === (node.refused & ~node.granted & allVoters(node))
       const isInTerm = !term || term === node.term
       const isStalled = campaigns(node) && isInTerm && hasNoBallots(s.f, id)
-      return [isStalled, hasVotes(node, votes), namesRefusers, lostRequests(s.f, id, parseNodes(unreached))].every(
-        Boolean,
-      )
+      const countsVotes = votes.startsWith('no ') ? allVoters(node) === 0 : hasVotes(node, votes)
+      return [isStalled, countsVotes, namesRefusers, lostRequests(s.f, id, parseNodes(unreached))].every(Boolean)
     },
 
   'Entry % commits': ({ span }, [index]) => span.some(f => leaderCommits(f, index) && f.after.commit === index),
