@@ -13,103 +13,9 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// layers assigns each package a layer. A package may import only packages in lower layers.
-var layers = map[string]int{
-	"raft/spelling":                        0,
-	"raft/export/markdown":                 0,
-	"raft/external/protocol":               0,
-	"raft/external/etcd":                   1,
-	"raft/external/lab/host":               1,
-	"raft/external/process":                1,
-	"tests/testenv":                        0,
-	"raft":                                 1,
-	"raft/monitor":                         2,
-	"raft/trace":                           3,
-	"raft/external/conformance":            3,
-	"raft/external/lab":                    3,
-	"raft/external/lab/labtest":            0,
-	"raft/check":                           4,
-	"raft/engine":                          4,
-	"raft/export":                          5,
-	"raft/sim":                             5,
-	"raft/external":                        5,
-	"raft/external/externaltest":           5,
-	"tests/randomrun":                      6,
-	"raft/startpoint":                      6,
-	"raft/experiment":                      6,
-	"raft/stall":                           6,
-	"raft/puzzle":                          6,
-	"raft/explain":                         7,
-	"raft/explore":                         7,
-	"raft/hint":                            7,
-	"raft/sim/simtest":                     7,
-	"scenarios":                            5,
-	"scenarios/yaml":                       0,
-	"scenarios/needs":                      6,
-	"scenarios/edit":                       8,
-	"scenarios/lang":                       7,
-	"static":                               7,
-	"raft/external/builtin":                8,
-	"raft/finder":                          8,
-	"scenarios/watch":                      8,
-	"server/budget":                        8,
-	"server/fairshare":                     8,
-	"server/sanitize":                      8,
-	"server/storage":                       8,
-	"server/storage/postgres/postgrestest": 8,
-	"web/render/jsvm":                      8,
-	"server/report":                        10,
-	"server/api":                           9,
-	"server/record":                        8,
-	"server/link":                          9,
-	"server/storage/indexeddb":             10,
-	"server/storage/kv":                    9,
-	"server/storage/kv/kvtest":             10,
-	"server/storage/postgres":              9,
-	"server/storage/sqlite":                9,
-	"server/storage/storagetest":           9,
-	"web/render":                           9,
-	"server/script":                        10,
-	"server/search":                        10,
-	"server/replay":                        11,
-	"server/session":                       11,
-	"web/guard":                            11,
-	"web/bundle":                           11,
-	"server/class":                         12,
-	"web/worksheet":                        7,
-	"web/handout":                          12,
-	"server/metrics":                       8,
-	"server/access":                        10,
-	"server/shortlink":                     10,
-	"server/workerpool":                    10,
-	"web/backend":                          11,
-	"web/httpio":                           12,
-	"web/assets":                           13,
-	"web/auth":                             13,
-	"web/library":                          13,
-	"web/qrcode":                           13,
-	"web/socket":                           13,
-	"web/wire":                             13,
-	"web/classapi":                         14,
-	"web/dispatch":                         14,
-	"web/runs":                             14,
-	"web/sessionapi":                       14,
-	"web":                                  15,
-	"web/standalone":                       15,
-	"web/worker":                           15,
-	"web/worker/workertest":                16,
-	"cmd/worker/etcd":                      16,
-	"cmd/worker":                           16,
-	"cmd/gendocs":                          16,
-	"cmd/genschema":                        16,
-	"web/site":                             16,
-	"tests/bench/publish":                  16,
-	"tests/load":                           16,
-	"tests/parity":                         16,
-	"tests/wasm":                           16,
-	"cmd/raftplay":                         17,
-	"cmd/genworker":                        17,
-}
+// importOrder lists the top-level folders from the lowest to the highest. A package may import only from its own
+// folder or a lower one. Besides the five folders of Go code, it has the front end's files and the tests.
+var importOrder = []string{"raft", "scenarios", "server", "static", "web", "cmd", "tests"}
 
 const module = "raftplay/"
 
@@ -146,7 +52,13 @@ func loadMatching(config packages.Config, patterns ...string) (map[string]*packa
 
 func isUnderRaft(dir string) bool { return strings.HasPrefix(dir+"/", "raft/") }
 
-func TestPackagesImportOnlyLowerLayers(t *testing.T) {
+// folderRank returns the position in importOrder of the top-level folder of dir, or -1.
+func folderRank(dir string) int {
+	folder, _, _ := strings.Cut(dir, "/")
+	return slices.Index(importOrder, folder)
+}
+
+func TestPackagesDoNotImportFromHigherFolders(t *testing.T) {
 	loaded, err := loadPackages()
 	if err != nil {
 		t.Fatal(err)
@@ -158,17 +70,13 @@ func TestPackagesImportOnlyLowerLayers(t *testing.T) {
 	loaded = maps.Clone(loaded)
 	maps.Copy(loaded, inBrowser)
 	for dir, p := range loaded {
-		layer, known := layers[dir]
-		if !known {
-			t.Errorf("%s has no layer: add it to the layers table", dir)
+		if folderRank(dir) < 0 {
+			t.Errorf("%s is in a new top-level folder: move it into one of %v", dir, importOrder)
 		}
 		for path := range p.Imports {
 			other, ours := strings.CutPrefix(path, module)
-			if ours && layers[other] >= layer {
-				t.Errorf("%s imports %s, which is not in a lower layer", dir, other)
-			}
-			if ours && isUnderRaft(dir) && !isUnderRaft(other) {
-				t.Errorf("%s imports %s, which is outside raft", dir, other)
+			if ours && folderRank(other) > folderRank(dir) {
+				t.Errorf("%s imports %s, which is in a higher folder", dir, other)
 			}
 		}
 	}

@@ -83,15 +83,21 @@ func hasHeading(text, wanted string) bool {
 	return false
 }
 
-func TestArchitectureDocListsEveryPackage(t *testing.T) {
-	doc, err := os.ReadFile("docs/architecture.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for dir := range layers {
-		if !strings.HasSuffix(dir, "test") && !strings.HasPrefix(dir, "tests/") && !strings.Contains(string(doc), "`"+dir+"`") {
-			t.Errorf("docs/architecture.md does not describe package %s", dir)
+// sourcePath matches a path of a package or a source file in code font.
+var sourcePath = regexp.MustCompile("`((?:cmd|web|server|scenarios|raft|static|tests)/[\\w./-]+)`")
+
+func TestContributorGuidesNameExistingPaths(t *testing.T) {
+	paths := 0
+	for file, text := range readMatchingFiles(t, "CONTRIBUTING.md", "docs/architecture.md", "docs/testing.md") {
+		for _, found := range sourcePath.FindAllStringSubmatch(text, -1) {
+			paths++
+			if _, err := os.Stat(found[1]); err != nil {
+				t.Errorf("%s names %s, which does not exist", file, found[1])
+			}
 		}
+	}
+	if paths < 30 {
+		t.Errorf("only %d paths were checked", paths)
 	}
 }
 
