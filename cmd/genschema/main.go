@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftplay/cmd/internal/bugfinder/report"
 	"raftplay/raft"
 	"raftplay/raft/check"
 	"raftplay/raft/puzzle"
@@ -26,7 +27,6 @@ import (
 	"raftplay/scenarios/lang"
 	"raftplay/scenarios/needs"
 	"raftplay/server/api"
-	"raftplay/server/report"
 	"raftplay/server/search"
 	"raftplay/web/worksheet"
 )

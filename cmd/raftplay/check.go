@@ -18,10 +18,10 @@ import (
 	"github.com/urfave/cli/v3"
 	"golang.org/x/term"
 
-	"raftplay/raft/external/lab"
-	"raftplay/raft/finder"
+	"raftplay/cmd/internal/bugfinder"
+	"raftplay/cmd/internal/bugfinder/lab"
+	"raftplay/cmd/internal/bugfinder/report"
 	"raftplay/raft/spelling"
-	"raftplay/server/report"
 )
 
 func newCheckCommand() *cli.Command {
@@ -64,14 +64,14 @@ type checkOptions struct {
 	output            outputOptions
 	publicURL         string
 	requireFlags      []string // The values of --require.
-	required          []finder.Part
+	required          []bugfinder.Part
 
 	playground latestProgram // The program that the playground runs with --open.
 }
 
 func (o *checkOptions) flags() []cli.Flag {
 	return []cli.Flag{
-		&cli.DurationFlag{Name: "max-time", Value: finder.DefaultTime, Destination: &o.time,
+		&cli.DurationFlag{Name: "max-time", Value: bugfinder.DefaultTime, Destination: &o.time,
 			Usage: "stop the search after `DURATION`"},
 		&cli.IntFlag{Name: "max-steps", Destination: &o.steps, HideDefault: true,
 			Usage: "stop the search after `N` simulator steps instead of a duration, so that the result is repeatable"},
@@ -89,14 +89,14 @@ func (o *checkOptions) flags() []cli.Flag {
 	}
 }
 
-// parseParts returns the parts in a comma-separated list, in the order of [finder.Parts].
-func parseParts(list string) ([]finder.Part, error) {
-	choices := slices.Concat([]finder.Part{finder.AllParts}, finder.Parts)
+// parseParts returns the parts in a comma-separated list, in the order of [bugfinder.Parts].
+func parseParts(list string) ([]bugfinder.Part, error) {
+	choices := slices.Concat([]bugfinder.Part{bugfinder.AllParts}, bugfinder.Parts)
 	var known []string
 	for _, part := range choices {
 		known = append(known, part.String())
 	}
-	var named finder.Part
+	var named bugfinder.Part
 	for name := range strings.SplitSeq(list, ",") {
 		name = strings.TrimSpace(name)
 		i := slices.Index(known, name)
@@ -105,7 +105,7 @@ func parseParts(list string) ([]finder.Part, error) {
 		}
 		named |= choices[i]
 	}
-	return slices.DeleteFunc(slices.Clone(finder.Parts), func(part finder.Part) bool { return named&part == 0 }), nil
+	return slices.DeleteFunc(slices.Clone(bugfinder.Parts), func(part bugfinder.Part) bool { return named&part == 0 }), nil
 }
 
 // validate returns an error for invalid or conflicting arguments, and fills in the defaults that
@@ -151,7 +151,7 @@ func (o *checkOptions) run(ctx context.Context, cmd *cli.Command) error {
 	ctx, stop := watchInterrupts(ctx)
 	defer stop()
 	defer o.playground.close()
-	r, err := o.check(ctx, cmd.ErrWriter, func(string) {}, func(finder.Retried) {})
+	r, err := o.check(ctx, cmd.ErrWriter, func(string) {}, func(bugfinder.Retried) {})
 	if err != nil && ctx.Err() != nil {
 		return errors.New("the check was interrupted")
 	} else if err != nil {
@@ -187,7 +187,7 @@ func watchInterrupts(ctx context.Context) (_ context.Context, stop func()) {
 
 // check builds the implementation and checks it once. It prints its progress to log, and also
 // passes the current activity to setActivity and the outcome of each saved finding to setRetried.
-func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity func(string), setRetried func(finder.Retried)) (*report.Report, error) {
+func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity func(string), setRetried func(bugfinder.Retried)) (*report.Report, error) {
 	selected := &o.implementation
 	run := report.Run{Subject: cmp.Or(selected.labDir, selected.command, selected.name), Start: time.Now(), Required: o.required}
 	isBuilt := selected.labDir != ""
@@ -203,9 +203,9 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 		}
 		readSource = func(name string) ([]byte, error) { return fs.ReadFile(os.DirFS(layout.RaftDir), name) }
 		found := "a Raft lab"
-		run.Course = finder.MIT
+		run.Course = bugfinder.MIT
 		if layout.TinyKV {
-			found, run.Course = "a TinyKV solution", finder.TinyKV
+			found, run.Course = "a TinyKV solution", bugfinder.TinyKV
 		}
 		fmt.Fprintf(log, "Found %s in %s. Your files will not be modified.\nBuilding your code...\n", found, layout.RaftDir)
 	}
@@ -226,13 +226,13 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 			return nil, err
 		} else if hasMistake {
 			run.Duration = time.Since(run.Start)
-			omission := finder.Omission{Part: finder.AllParts, What: "The whole implementation", Reason: "the adapter's mistakes could look like Raft bugs"}
-			return report.New(run, &finder.Result{NotChecked: []finder.Omission{omission}}), nil
+			omission := bugfinder.Omission{Part: bugfinder.AllParts, What: "The whole implementation", Reason: "the adapter's mistakes could look like Raft bugs"}
+			return report.New(run, &bugfinder.Result{NotChecked: []bugfinder.Omission{omission}}), nil
 		}
 	}
-	options := finder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed,
+	options := bugfinder.Options{Name: nodes.name, NewNode: nodes.newNode, Time: o.time, Steps: o.steps, Seed: o.seed,
 		Course: run.Course, CommitLimit: o.commitLimit, Required: o.required, ReadSource: readSource,
-		OnProgress: func(p finder.Progress) {
+		OnProgress: func(p bugfinder.Progress) {
 			printer.Update(p)
 			if p.Retried != nil {
 				setRetried(*p.Retried)
@@ -243,7 +243,7 @@ func (o *checkOptions) check(ctx context.Context, log io.Writer, setActivity fun
 	if history != nil {
 		options.Saved = history.Saved
 	}
-	result, err := finder.Check(ctx, options)
+	result, err := bugfinder.Check(ctx, options)
 	printer.Clear()
 	if err != nil {
 		return nil, errors.New(nodes.failures.explain(err.Error()))

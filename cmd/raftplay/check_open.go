@@ -10,11 +10,11 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"raftplay/cmd/internal/bugfinder"
+	"raftplay/cmd/internal/bugfinder/report"
 	"raftplay/raft/engine"
 	"raftplay/raft/external"
-	"raftplay/raft/finder"
 	"raftplay/server/api"
-	"raftplay/server/report"
 )
 
 // serveReport serves initialReport on the loopback interface until ctx is done, and opens it in a
@@ -130,7 +130,7 @@ func (c *checker) Rerun() {
 	})
 }
 
-func (c *checker) setRetried(retried finder.Retried) {
+func (c *checker) setRetried(retried bugfinder.Retried) {
 	outcome := "fixed"
 	switch {
 	case retried.FoundAgain:

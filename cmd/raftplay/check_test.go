@@ -20,10 +20,10 @@ import (
 
 	"github.com/kballard/go-shellquote"
 
+	"raftplay/cmd/internal/bugfinder"
+	"raftplay/cmd/internal/bugfinder/report"
 	"raftplay/raft/external/externaltest"
-	"raftplay/raft/external/protocol"
-	"raftplay/raft/finder"
-	"raftplay/server/report"
+	"raftplay/raft/nodeproto"
 	"raftplay/tests/testenv"
 )
 
@@ -46,11 +46,11 @@ func serveTestNode(rulesFile string) {
 	rules, _ := os.ReadFile(rulesFile)
 	options := externaltest.Options{Rules: externaltest.Rules(strings.Fields(string(rules))...), Opaque: true}
 	if os.Getenv(quirkVariable) == "no capabilities" {
-		options.Capabilities = []protocol.Capability{}
+		options.Capabilities = []nodeproto.Capability{}
 	}
 	node := externaltest.New(options)
 	for in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout); ; {
-		var request protocol.Request
+		var request nodeproto.Request
 		if in.Decode(&request) != nil {
 			return
 		}
@@ -63,10 +63,10 @@ func serveTestNode(rulesFile string) {
 			panic(err)
 		}
 		if os.Getenv(quirkVariable) == "omits no-ops" {
-			reply.Applied = slices.DeleteFunc(reply.Applied, func(a protocol.Applied) bool { return a.Command == "" })
+			reply.Applied = slices.DeleteFunc(reply.Applied, func(a nodeproto.Applied) bool { return a.Command == "" })
 		}
 		reply.Handler = privateText
-		reply.Debug, reply.Variables = []string{privateText}, []protocol.Variable{{Name: privateText, Value: "1"}}
+		reply.Debug, reply.Variables = []string{privateText}, []nodeproto.Variable{{Name: privateText, Value: "1"}}
 		if out.Encode(reply) != nil {
 			return
 		}
@@ -204,7 +204,7 @@ func TestTheSummarySaysWhyAProgramExited(t *testing.T) {
 		t.Fatal(err)
 	}
 	// The first failure prevents the check, and the second is listed in its report.
-	for _, op := range []protocol.Op{protocol.Start, protocol.Propose} {
+	for _, op := range []nodeproto.Op{nodeproto.Start, nodeproto.Propose} {
 		t.Setenv(exitVariable, string(op))
 		out, stderr, _ := raftplay("", "check", "--format", "json", "--no-save", "--max-steps", "50",
 			"--exec", shellquote.Join(program, testNodeArgument, os.DevNull))
@@ -229,11 +229,11 @@ func TestTheExitReasonIsNotALineOfAStackTrace(t *testing.T) {
 func TestThePlaygroundRunsTheLatestBuild(t *testing.T) {
 	var p latestProgram
 	defer p.close()
-	for _, capabilities := range [][]protocol.Capability{{}, {protocol.CanRestart}} {
+	for _, capabilities := range [][]nodeproto.Capability{{}, {nodeproto.CanRestart}} {
 		if err := p.replace(&nodeSource{name: "program", newNode: externaltest.Factory(externaltest.Options{Capabilities: capabilities})}); err != nil {
 			t.Fatal(err)
 		}
-		if got := p.current.Load().Can(protocol.CanRestart); got != (len(capabilities) > 0) {
+		if got := p.current.Load().Can(nodeproto.CanRestart); got != (len(capabilities) > 0) {
 			t.Errorf("after a build with the capabilities %v, the program can restart: %v", capabilities, got)
 		}
 	}
@@ -268,9 +268,9 @@ func TestRerunRunsOneCheckAtATimeAndKeepsTheReportAfterAnError(t *testing.T) {
 		t.Errorf("during the check, the status is %+v", status)
 	}
 	for _, step := range []struct {
-		retried finder.Retried
+		retried bugfinder.Retried
 		want    string
-	}{{finder.Retried{}, "fixed"}, {finder.Retried{StillFailing: true, FoundAgain: true}, "foundAgain"}, {finder.Retried{Doubt: "x"}, "inconclusive"}} {
+	}{{bugfinder.Retried{}, "fixed"}, {bugfinder.Retried{StillFailing: true, FoundAgain: true}, "foundAgain"}, {bugfinder.Retried{Doubt: "x"}, "inconclusive"}} {
 		c.setRetried(step.retried)
 		if got := c.Status().(checkStatus).Retried[""]; got != step.want {
 			t.Errorf("during the check, the outcome is %q, want %q", got, step.want)

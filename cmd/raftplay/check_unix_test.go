@@ -16,7 +16,7 @@ import (
 
 	"github.com/kballard/go-shellquote"
 
-	"raftplay/raft/external/lab/labtest"
+	"raftplay/cmd/internal/bugfinder/lab/labtest"
 )
 
 // newPipe creates a named pipe in dir, and returns its path and a function that waits for a line from it.

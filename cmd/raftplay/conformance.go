@@ -11,9 +11,9 @@ import (
 
 	"github.com/urfave/cli/v3"
 
-	"raftplay/raft/external/conformance"
-	"raftplay/raft/finder"
-	"raftplay/server/report"
+	"raftplay/cmd/internal/bugfinder"
+	"raftplay/cmd/internal/bugfinder/conformance"
+	"raftplay/cmd/internal/bugfinder/report"
 )
 
 func newConformanceCommand() *cli.Command {
@@ -59,8 +59,8 @@ func newConformanceCommand() *cli.Command {
 // hasMistake is true if one of them is certainly the adapter's, so that a search could blame the wrong code.
 func checkAdapter(ctx context.Context, nodes *nodeSource, printer *report.ProgressPrinter) (problems []string, hasMistake bool, err error) {
 	const phase = "Conformance"
-	printer.Update(finder.Progress{Phase: phase})
-	defer printer.Update(finder.Progress{Phase: phase, Fraction: 1})
+	printer.Update(bugfinder.Progress{Phase: phase})
+	defer printer.Update(bugfinder.Progress{Phase: phase, Fraction: 1})
 	results, err := conformance.CheckQuickly(nodes.newNode)
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		return nil, false, err

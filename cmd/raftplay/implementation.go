@@ -17,12 +17,12 @@ import (
 	"github.com/kballard/go-shellquote"
 	"github.com/urfave/cli/v3"
 
+	"raftplay/cmd/internal/bugfinder/lab"
+	"raftplay/cmd/internal/bugfinder/process"
 	"raftplay/raft/engine"
 	"raftplay/raft/external"
 	"raftplay/raft/external/builtin"
-	"raftplay/raft/external/lab"
-	"raftplay/raft/external/process"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
 	"raftplay/raft/startpoint"
 )
@@ -82,7 +82,7 @@ func (o *implementationOptions) validate() error {
 // nodeSource creates the nodes of the implementation that the flags select.
 type nodeSource struct {
 	name     string // The implementation's name. It contains no command or path, because links include it.
-	newNode  func() (protocol.Node, error)
+	newNode  func() (nodeproto.Node, error)
 	failures *failureLog // failures is nil if the nodes are not processes.
 }
 
@@ -111,7 +111,7 @@ func (o *implementationOptions) openNodes(ctx context.Context, stderr io.Writer)
 	}
 	command.Strict, command.Done = o.strict, ctx.Done()
 	failures := &failureLog{w: stderr, seen: map[string]bool{}, reasons: map[string][]string{}}
-	return &nodeSource{name: name, failures: failures, newNode: func() (protocol.Node, error) {
+	return &nodeSource{name: name, failures: failures, newNode: func() (nodeproto.Node, error) {
 		node, err := process.Start(command)
 		if err != nil {
 			return nil, err
@@ -147,11 +147,11 @@ func (o *implementationOptions) open(ctx context.Context, stderr io.Writer) (_ e
 // failureLoggingNode logs the last output of a failed process. That output is private, so it is not
 // part of the error, which can reach a journal or a browser.
 type failureLoggingNode struct {
-	protocol.Node
+	nodeproto.Node
 	log *failureLog
 }
 
-func (n failureLoggingNode) Handle(request *protocol.Request) (*protocol.Reply, error) {
+func (n failureLoggingNode) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 	reply, err := n.Node.Handle(request)
 	if failure, ok := errors.AsType[*process.Error](err); ok && len(failure.Debug) > 0 && !errors.Is(err, context.Canceled) {
 		n.log.add(request.Op, failure)
@@ -173,7 +173,7 @@ const maxExitReasons = 3
 
 // add prints the output of failure unless earlier output ended with the same line, because a search
 // can repeat one failure many times.
-func (l *failureLog) add(op protocol.Op, failure *process.Error) {
+func (l *failureLog) add(op nodeproto.Op, failure *process.Error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	output := failure.Debug

@@ -17,8 +17,8 @@ import (
 
 	"github.com/kballard/go-shellquote"
 
-	"raftplay/raft/external/lab"
-	"raftplay/raft/external/lab/labtest"
+	"raftplay/cmd/internal/bugfinder/lab"
+	"raftplay/cmd/internal/bugfinder/lab/labtest"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/server/link"

@@ -27,7 +27,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 	"github.com/urfave/cli/v3"
 
-	"raftplay/raft/external/process"
+	"raftplay/cmd/internal/bugfinder/process"
 	"raftplay/scenarios/watch"
 	"raftplay/server/api"
 	"raftplay/server/fairshare"

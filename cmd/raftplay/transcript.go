@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strconv"
 
+	"raftplay/cmd/internal/bugfinder/report"
 	"raftplay/raft/check"
 	"raftplay/raft/trace"
-	"raftplay/server/report"
 	"raftplay/web/render/jsvm"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"raftplay/raft/engine"
 	"raftplay/raft/external"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // registerEtcd registers the same implementations as package builtin, but their nodes run in the
@@ -21,7 +21,7 @@ func registerEtcd(b *bridge) {
 	loadModule := sync.OnceFunc(func() { _, _ = b.fetchFile("etcd") }) // The page answers only when it succeeds.
 	lastID := 0
 	for _, name := range []string{"etcd", "etcd-prevote"} {
-		newNode := func() (protocol.Node, error) {
+		newNode := func() (nodeproto.Node, error) {
 			lastID++
 			n := &etcdNode{host: b.host, id: lastID, preVote: name != "etcd"}
 			// Built-in nodes are not closed, and the other module cannot see that they are garbage.
@@ -49,15 +49,15 @@ func (l *lazyImplementation) Name() string                      { return l.name 
 func (l *lazyImplementation) Capabilities() engine.Capabilities { return l.load().Capabilities() }
 func (l *lazyImplementation) New(o engine.Options) engine.Node  { return l.load().New(o) }
 
-// etcdNode is a [protocol.Node] whose state is in the other module.
+// etcdNode is a [nodeproto.Node] whose state is in the other module.
 type etcdNode struct {
 	host    js.Value
 	id      int
 	preVote bool
-	entries []protocol.Entry // the last log that the node reported
+	entries []nodeproto.Entry // the last log that the node reported
 }
 
-func (n *etcdNode) Handle(request *protocol.Request) (*protocol.Reply, error) {
+func (n *etcdNode) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 	text, err := json.Marshal(request)
 	if err != nil {
 		return nil, err
@@ -66,7 +66,7 @@ func (n *etcdNode) Handle(request *protocol.Request) (*protocol.Reply, error) {
 	if problem := stringField(result, "error"); problem != "" {
 		return nil, errors.New(problem)
 	}
-	reply := new(protocol.Reply)
+	reply := new(nodeproto.Reply)
 	if err := json.Unmarshal([]byte(stringField(result, "reply")), reply); err != nil {
 		return nil, err
 	}

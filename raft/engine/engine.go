@@ -25,7 +25,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 	"raftplay/raft/trace"
 )
 
@@ -174,9 +174,9 @@ type Observation struct {
 	ResponsesEvicted bool                  // the last input discarded cached responses
 
 	// Reply is the last reply of a node that speaks the node protocol, or nil. It must not be modified.
-	Reply *protocol.Reply
+	Reply *nodeproto.Reply
 	// Request is the last request that the node's last input caused, or nil. It must not be modified.
-	Request *protocol.Request
+	Request *nodeproto.Request
 	// HistoryBytes estimates the memory of the inputs and replies that such a node retains in order to
 	// be cloned. Stepping a clone can take time in proportion to it.
 	HistoryBytes int

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftplay/raft"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // requestKind distinguishes the ways in which a client's request completes.
@@ -30,10 +30,10 @@ type pendingRequest struct {
 func (n *node) handleClientRequest(m *raft.Message) error {
 	role := n.at.reply.State.Role
 	mayLead := role == leaderRole || role == ""
-	request, pending := &protocol.Request{Op: protocol.Propose, Command: formatCommand(m.Serial, m.Text)}, pendingRequest{id: m.Serial, kind: proposal}
+	request, pending := &nodeproto.Request{Op: nodeproto.Propose, Command: formatCommand(m.Serial, m.Text)}, pendingRequest{id: m.Serial, kind: proposal}
 	target, problem, changesMembership := n.visible.Configuration.MembershipTarget(m.Text)
-	readsIndex := raft.IsRead(m.Text) && n.impl.Can(protocol.CanRead)
-	isLeaderOnlyRead := readsIndex && !n.impl.Can(protocol.CanForwardReads)
+	readsIndex := raft.IsRead(m.Text) && n.impl.Can(nodeproto.CanRead)
+	isLeaderOnlyRead := readsIndex && !n.impl.Can(nodeproto.CanForwardReads)
 	needsLeader := isLeaderOnlyRead || changesMembership
 	switch {
 	case needsLeader && !mayLead:
@@ -43,7 +43,7 @@ func (n *node) handleClientRequest(m *raft.Message) error {
 		// A retry has the same ID. The read index of an earlier attempt is also valid, because it was
 		// obtained after the client began the read.
 		n.addPending(pendingRequest{id: m.Serial, kind: unconfirmedRead, text: m.Text})
-		return n.send(&protocol.Request{Op: protocol.Read, ReadID: readID(m.Serial)})
+		return n.send(&nodeproto.Request{Op: nodeproto.Read, ReadID: readID(m.Serial)})
 	case problem != "":
 		n.respond(m.Serial, raft.Message{Status: raft.Rejected, Text: problem, NotApplied: !m.Resent})
 		return nil
@@ -53,8 +53,8 @@ func (n *node) handleClientRequest(m *raft.Message) error {
 			n.addPending(pending)
 			return nil
 		}
-		request = &protocol.Request{Op: protocol.Reconfigure,
-			Configuration: &protocol.Configuration{Voters: nodeList(target.Voters), Learners: nodeList(target.Learners)}}
+		request = &nodeproto.Request{Op: nodeproto.Reconfigure,
+			Configuration: &nodeproto.Configuration{Voters: nodeList(target.Voters), Learners: nodeList(target.Learners)}}
 	}
 	// The request must be pending first, because a single node applies a command in the same step.
 	earlier := slices.ContainsFunc(n.pending, func(p pendingRequest) bool { return p.id == m.Serial })
@@ -97,7 +97,7 @@ func (n *node) removePending(id raft.RequestID) bool {
 func readID(id raft.RequestID) string { return fmt.Sprint(uint32(id)) }
 
 // confirmReads records the read indexes in a reply (diss. §6.4).
-func (n *node) confirmReads(reads []protocol.ReadIndex) {
+func (n *node) confirmReads(reads []nodeproto.ReadIndex) {
 	for _, read := range reads {
 		for _, p := range n.pending {
 			if p.kind == unconfirmedRead && readID(p.id) == read.ID {
@@ -119,7 +119,7 @@ func (n *node) settleRequests() {
 	for _, p := range n.pending {
 		switch {
 		case p.kind == unconfirmedRead:
-			if role == leaderRole || role == "" || n.impl.Can(protocol.CanForwardReads) {
+			if role == leaderRole || role == "" || n.impl.Can(nodeproto.CanForwardReads) {
 				continue
 			}
 			n.redirect(p.id, true)

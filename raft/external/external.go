@@ -1,7 +1,7 @@
 // Package external runs nodes that speak the node protocol in the simulator. [New] turns them into
 // an [engine.Implementation].
 //
-// A protocol node is a [protocol.Node], such as a child process. A simulated node is the
+// A protocol node is a [nodeproto.Node], such as a child process. A simulated node is the
 // [engine.Node] that the simulator drives. The simulator copies its nodes in order to branch, but a
 // process cannot be copied. The package therefore records the replies in a tree, and a
 // simulated node is a pointer into that tree. Cloning a simulated node or repeating a step only
@@ -27,12 +27,12 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/engine"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // Options configures an implementation. The zero value suits nodes that are processes.
 type Options struct {
-	// NodeOptions is passed to every node in [protocol.Request.Options].
+	// NodeOptions is passed to every node in [nodeproto.Request.Options].
 	NodeOptions map[string]string
 	// BuiltIn declares that the nodes are part of this program and hold no resource except memory.
 	// Each simulated node then has protocol nodes of its own, which are never closed and become
@@ -46,7 +46,7 @@ type Options struct {
 type Implementation struct {
 	name         string
 	options      Options
-	capabilities []protocol.Capability
+	capabilities []nodeproto.Capability
 	recorded     bool                    // recorded is true if the implementation comes from [Play].
 	treeFor      func(raft.NodeID) *tree // treeFor returns the tree of a new simulated node.
 	// shared is the one tree that all runs use, so that they share a limited number of processes. It
@@ -65,12 +65,12 @@ const (
 // New returns an implementation that calls newNode, possibly from several goroutines, whenever it
 // needs another protocol node. New starts one node to learn its capabilities, and returns an error
 // if that fails. The caller must call [Implementation.Close] unless the nodes are built in.
-func New(name string, newNode func() (protocol.Node, error), options Options) (*Implementation, error) {
+func New(name string, newNode func() (nodeproto.Node, error), options Options) (*Implementation, error) {
 	impl := &Implementation{name: name, options: options}
 	t := newTree(newNode, maxSharedWorkers, maxHistoryBytes)
 	first, err := t.next(t.root, impl.startRequest(engine.Options{ID: 1, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}}), nil)
-	if err == nil && first.reply.Version != protocol.Version {
-		err = fmt.Errorf("the node speaks version %d of the node protocol, but Raftplay speaks version %d", first.reply.Version, protocol.Version)
+	if err == nil && first.reply.Version != nodeproto.Version {
+		err = fmt.Errorf("the node speaks version %d of the node protocol, but Raftplay speaks version %d", first.reply.Version, nodeproto.Version)
 	}
 	if err != nil {
 		_ = t.close() // The first error is the cause.
@@ -79,7 +79,7 @@ func New(name string, newNode func() (protocol.Node, error), options Options) (*
 	impl.capabilities = knownCapabilities(first.reply.Capabilities)
 	if options.BuiltIn {
 		// Links to these runs hold only actions, and rely on a follower redirecting a read.
-		impl.capabilities = slices.DeleteFunc(impl.capabilities, func(c protocol.Capability) bool { return c == protocol.CanForwardReads })
+		impl.capabilities = slices.DeleteFunc(impl.capabilities, func(c nodeproto.Capability) bool { return c == nodeproto.CanForwardReads })
 		unstarted, _ := newNode() // If this fails, the trees call newNode themselves and report the error.
 		impl.treeFor = func(raft.NodeID) *tree {
 			private := newTree(newNode, maxPrivateWorkers, maxBuiltInBytes)
@@ -93,26 +93,26 @@ func New(name string, newNode func() (protocol.Node, error), options Options) (*
 }
 
 // knownCapabilities returns the declared capabilities that this package uses, without duplicates.
-func knownCapabilities(declared []protocol.Capability) []protocol.Capability {
-	known := []protocol.Capability{protocol.CanRestart, protocol.CanTick, protocol.CanHandleLoss, protocol.CanRead,
-		protocol.CanSnapshot, protocol.CanTransfer, protocol.CanReconfigure, protocol.CanForwardReads}
-	return slices.DeleteFunc(known, func(c protocol.Capability) bool { return !slices.Contains(declared, c) })
+func knownCapabilities(declared []nodeproto.Capability) []nodeproto.Capability {
+	known := []nodeproto.Capability{nodeproto.CanRestart, nodeproto.CanTick, nodeproto.CanHandleLoss, nodeproto.CanRead,
+		nodeproto.CanSnapshot, nodeproto.CanTransfer, nodeproto.CanReconfigure, nodeproto.CanForwardReads}
+	return slices.DeleteFunc(known, func(c nodeproto.Capability) bool { return !slices.Contains(declared, c) })
 }
 
 // Name returns the name that was passed to [New].
 func (impl *Implementation) Name() string { return impl.name }
 
 // Can reports whether the nodes have declared the capability.
-func (impl *Implementation) Can(c protocol.Capability) bool {
+func (impl *Implementation) Can(c nodeproto.Capability) bool {
 	return slices.Contains(impl.capabilities, c)
 }
 
 // Capabilities translates the capabilities that the nodes have declared.
 func (impl *Implementation) Capabilities() engine.Capabilities {
 	return engine.Capabilities{
-		Restart: impl.Can(protocol.CanRestart), Snapshots: impl.Can(protocol.CanSnapshot), Transfer: impl.Can(protocol.CanTransfer),
-		Membership: impl.Can(protocol.CanReconfigure), Tick: impl.Can(protocol.CanTick), Loss: impl.Can(protocol.CanHandleLoss),
-		Wipe: impl.options.BuiltIn && impl.Can(protocol.CanRestart), Recorded: impl.recorded,
+		Restart: impl.Can(nodeproto.CanRestart), Snapshots: impl.Can(nodeproto.CanSnapshot), Transfer: impl.Can(nodeproto.CanTransfer),
+		Membership: impl.Can(nodeproto.CanReconfigure), Tick: impl.Can(nodeproto.CanTick), Loss: impl.Can(nodeproto.CanHandleLoss),
+		Wipe: impl.options.BuiltIn && impl.Can(nodeproto.CanRestart), Recorded: impl.recorded,
 	}
 }
 
@@ -125,20 +125,20 @@ func (impl *Implementation) New(o engine.Options) engine.Node {
 	return startNode(impl, impl.treeFor(o.ID), o)
 }
 
-// DelaysSeedBit is the bit of a run's seed that sets [protocol.Request.Delays]. The setting is part
+// DelaysSeedBit is the bit of a run's seed that sets [nodeproto.Request.Delays]. The setting is part
 // of the seed so that saved findings and links preserve it. The bit is high so that the small seeds
 // that users choose give runs without delays.
 const DelaysSeedBit = 1 << 40
 
-// The bits of a run's seed from PauseSeedShift on hold [protocol.Request.PausePoint], up to MaxPausePoint. They do
+// The bits of a run's seed from PauseSeedShift on hold [nodeproto.Request.PausePoint], up to MaxPausePoint. They do
 // not affect the nodes' seeds, so runs that differ only in these bits number the pause points alike.
 const (
 	PauseSeedShift = 41
 	MaxPausePoint  = 63
 )
 
-func (impl *Implementation) startRequest(o engine.Options) *protocol.Request {
-	request := &protocol.Request{Op: protocol.Start, Version: protocol.Version, ID: int(o.ID), Peers: nodeList(o.Configuration.Voters),
+func (impl *Implementation) startRequest(o engine.Options) *nodeproto.Request {
+	request := &nodeproto.Request{Op: nodeproto.Start, Version: nodeproto.Version, ID: int(o.ID), Peers: nodeList(o.Configuration.Voters),
 		Delays: o.Seed&DelaysSeedBit != 0, Options: impl.options.NodeOptions}
 	if point := o.Seed >> PauseSeedShift; point <= MaxPausePoint {
 		request.PausePoint, o.Seed = int(point), o.Seed&(1<<PauseSeedShift-1)
@@ -160,15 +160,15 @@ func (impl *Implementation) Close() error {
 // NondeterminismError reports that a node answered the same requests differently when they were
 // replayed. It says nothing about the correctness of the node's Raft.
 type NondeterminismError struct {
-	Number        int               // Number is the position of Request among the node's requests, counting from 1.
-	Request       *protocol.Request // Request is the first request that got a different reply.
-	First, Replay *protocol.Reply
+	Number        int                // Number is the position of Request among the node's requests, counting from 1.
+	Request       *nodeproto.Request // Request is the first request that got a different reply.
+	First, Replay *nodeproto.Reply
 }
 
 func (e *NondeterminismError) Error() string {
 	advice := "a node must not depend on the wall clock, the order of map iteration, global variables from an earlier run or randomness other than its seed"
 	for _, v := range slices.Concat(e.First.Variables, e.Replay.Variables) {
-		if v.Name == protocol.LeftoverState {
+		if v.Name == nodeproto.LeftoverState {
 			advice = v.Value
 		}
 	}

@@ -20,13 +20,13 @@ import (
 	"raftplay/raft/explain"
 	"raftplay/raft/external"
 	"raftplay/raft/external/externaltest"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/tests/randomrun"
 )
 
-type interceptor = func(id int, request *protocol.Request, reply *protocol.Reply) error
+type interceptor = func(id int, request *nodeproto.Request, reply *nodeproto.Reply) error
 
 var drain = sim.Action{Do: sim.RunPolicy, Policy: sim.Drain}
 
@@ -194,7 +194,7 @@ func TestRunningTimersKeepOneLeaderAndReplaceIt(t *testing.T) {
 
 func TestStraightRunCostsOneRequestPerStepAndGoingBackCostsNone(t *testing.T) {
 	requests, steps := 0, 0
-	impl := newImplementation(t, externaltest.Options{Intercept: func(int, *protocol.Request, *protocol.Reply) error { requests++; return nil }})
+	impl := newImplementation(t, externaltest.Options{Intercept: func(int, *nodeproto.Request, *nodeproto.Reply) error { requests++; return nil }})
 	run := newRun(t, impl)
 	requests = 0
 	run.Cluster().OnStep(func(*engine.Input, engine.Observation) { steps++ })
@@ -235,17 +235,17 @@ func TestReplayYieldsBeforeEachRequest(t *testing.T) {
 }
 
 func TestReplayMismatchIsNondeterminism(t *testing.T) {
-	for field, change := range map[string]func(r *protocol.Reply, n int){
-		"": func(r *protocol.Reply, n int) {
-			r.Debug, r.Variables = []string{fmt.Sprint(n)}, []protocol.Variable{{Value: fmt.Sprint(n)}}
+	for field, change := range map[string]func(r *nodeproto.Reply, n int){
+		"": func(r *nodeproto.Reply, n int) {
+			r.Debug, r.Variables = []string{fmt.Sprint(n)}, []nodeproto.Variable{{Value: fmt.Sprint(n)}}
 		},
-		"messages": func(r *protocol.Reply, n int) { r.Messages[0].Payload += strings.Repeat(" ", n) },
-		"applied":  func(r *protocol.Reply, n int) { r.Applied = []protocol.Applied{{Index: uint64(n)}} },
-		"state":    func(r *protocol.Reply, n int) { r.State.Log.Entries = []protocol.Entry{{Term: uint64(n)}} },
+		"messages": func(r *nodeproto.Reply, n int) { r.Messages[0].Payload += strings.Repeat(" ", n) },
+		"applied":  func(r *nodeproto.Reply, n int) { r.Applied = []nodeproto.Applied{{Index: uint64(n)}} },
+		"state":    func(r *nodeproto.Reply, n int) { r.State.Log.Entries = []nodeproto.Entry{{Term: uint64(n)}} },
 	} {
 		calls := 0
-		run := newRun(t, newImplementation(t, externaltest.Options{Intercept: func(_ int, request *protocol.Request, reply *protocol.Reply) error {
-			if request.Op == protocol.ElectionTimeout {
+		run := newRun(t, newImplementation(t, externaltest.Options{Intercept: func(_ int, request *nodeproto.Request, reply *nodeproto.Reply) error {
+			if request.Op == nodeproto.ElectionTimeout {
 				calls++
 				change(reply, calls)
 			}
@@ -265,7 +265,7 @@ func TestLongDebugOutputKeepsItsFirstAndLastLines(t *testing.T) {
 	for i := range 500 {
 		printed = append(printed, fmt.Sprint("line ", i+1))
 	}
-	node := newImplementation(t, externaltest.Options{Intercept: func(_ int, _ *protocol.Request, reply *protocol.Reply) error {
+	node := newImplementation(t, externaltest.Options{Intercept: func(_ int, _ *nodeproto.Request, reply *nodeproto.Reply) error {
 		reply.Debug = printed
 		return nil
 	}}).New(engine.Options{ID: 1, Configuration: raft.Configuration{Voters: raft.FirstNodes(3)}})
@@ -277,16 +277,16 @@ func TestLongDebugOutputKeepsItsFirstAndLastLines(t *testing.T) {
 }
 
 func TestLossesAreReportedWithTheNextTimer(t *testing.T) {
-	var ops []protocol.Op
-	run := newElectedRun(t, externaltest.Options{Intercept: func(_ int, request *protocol.Request, reply *protocol.Reply) error {
-		if ops = append(ops, request.Op); request.Op == protocol.Lost { // Retry at once.
-			reply.Messages = []protocol.Message{{To: request.To, Payload: request.Payload}}
+	var ops []nodeproto.Op
+	run := newElectedRun(t, externaltest.Options{Intercept: func(_ int, request *nodeproto.Request, reply *nodeproto.Reply) error {
+		if ops = append(ops, request.Op); request.Op == nodeproto.Lost { // Retry at once.
+			reply.Messages = []nodeproto.Message{{To: request.To, Payload: request.Payload}}
 		}
 		return nil
 	}}, at(1, sim.Isolate))
 	ops = nil
 	apply(t, run, at(1, sim.Heartbeat), sim.Action{Do: sim.Heal}, at(1, sim.Heartbeat))
-	if want := []protocol.Op{protocol.HeartbeatTimeout, protocol.Lost, protocol.Lost, protocol.HeartbeatTimeout}; !slices.Equal(ops, want) {
+	if want := []nodeproto.Op{nodeproto.HeartbeatTimeout, nodeproto.Lost, nodeproto.Lost, nodeproto.HeartbeatTimeout}; !slices.Equal(ops, want) {
 		t.Errorf("the requests are %v, want %v", ops, want)
 	}
 }
@@ -325,7 +325,7 @@ func TestHistoryGrowsLinearlyWithTheLog(t *testing.T) {
 
 // countedNode tracks the number of open nodes.
 type countedNode struct {
-	protocol.Node
+	nodeproto.Node
 	open *atomic.Int32
 }
 
@@ -333,7 +333,7 @@ func (n countedNode) Close() error { n.open.Add(-1); return nil }
 
 func TestParallelBranchesMatchSerialRuns(t *testing.T) {
 	var open atomic.Int32
-	impl, err := external.New("double", func() (protocol.Node, error) {
+	impl, err := external.New("double", func() (nodeproto.Node, error) {
 		if open.Add(1) > raft.MaxNodes+1 {
 			t.Error("too many nodes are open")
 		}
@@ -377,18 +377,18 @@ func TestFingerprintUsesTheNodesHash(t *testing.T) {
 }
 
 func TestInvalidRepliesAreErrors(t *testing.T) {
-	for want, change := range map[string]func(*protocol.Reply){
-		"messages.to is 4":      func(r *protocol.Reply) { r.Messages[0].To = 4 },
-		"1001 messages":         func(r *protocol.Reply) { r.Messages = make([]protocol.Message, 1001) },
-		"state.role":            func(r *protocol.Reply) { r.State.Role = "king" },
-		"state.term":            func(r *protocol.Reply) { r.State.Term = new(uint64(1 << 40)) },
-		"state.votedFor is -1":  func(r *protocol.Reply) { r.State.VotedFor = new(-1) },
-		"the maximum index":     func(r *protocol.Reply) { r.State.Log.Snapshot.Index = math.MaxUint64 },
-		"fault.kind":            func(r *protocol.Reply) { r.Fault = &protocol.Fault{} },
-		"exceed the limit":      func(r *protocol.Reply) { r.Messages[0].Payload = strings.Repeat("x", 64<<20) },
-		"host panicked: defect": func(*protocol.Reply) { panic("defect") },
+	for want, change := range map[string]func(*nodeproto.Reply){
+		"messages.to is 4":      func(r *nodeproto.Reply) { r.Messages[0].To = 4 },
+		"1001 messages":         func(r *nodeproto.Reply) { r.Messages = make([]nodeproto.Message, 1001) },
+		"state.role":            func(r *nodeproto.Reply) { r.State.Role = "king" },
+		"state.term":            func(r *nodeproto.Reply) { r.State.Term = new(uint64(1 << 40)) },
+		"state.votedFor is -1":  func(r *nodeproto.Reply) { r.State.VotedFor = new(-1) },
+		"the maximum index":     func(r *nodeproto.Reply) { r.State.Log.Snapshot.Index = math.MaxUint64 },
+		"fault.kind":            func(r *nodeproto.Reply) { r.Fault = &nodeproto.Fault{} },
+		"exceed the limit":      func(r *nodeproto.Reply) { r.Messages[0].Payload = strings.Repeat("x", 64<<20) },
+		"host panicked: defect": func(*nodeproto.Reply) { panic("defect") },
 	} {
-		run := newRun(t, newImplementation(t, externaltest.Options{Intercept: on(protocol.ElectionTimeout, change)}))
+		run := newRun(t, newImplementation(t, externaltest.Options{Intercept: on(nodeproto.ElectionTimeout, change)}))
 		if err := run.Apply(at(1, sim.Timeout)); !errors.As(err, new(*sim.NodeError)) || !strings.Contains(err.Error(), want) {
 			t.Errorf("the error is %v, want %q", err, want)
 		}
@@ -397,8 +397,8 @@ func TestInvalidRepliesAreErrors(t *testing.T) {
 }
 
 // on returns an interceptor that changes the replies to one operation.
-func on(op protocol.Op, change func(*protocol.Reply)) interceptor {
-	return func(_ int, request *protocol.Request, reply *protocol.Reply) error {
+func on(op nodeproto.Op, change func(*nodeproto.Reply)) interceptor {
+	return func(_ int, request *nodeproto.Request, reply *nodeproto.Reply) error {
 		if request.Op == op {
 			change(reply)
 		}
@@ -448,10 +448,10 @@ func corrupt(v reflect.Value, random *rand.Rand) {
 func TestCorruptRepliesCauseNoPanic(t *testing.T) {
 	for seed := range uint64(150) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			factory := func() (protocol.Node, error) {
+			factory := func() (nodeproto.Node, error) {
 				var history uint64 // The corruption depends only on the node's requests, so that it is deterministic.
-				return externaltest.New(externaltest.Options{Opaque: seed%3 == 0, Intercept: func(id int, request *protocol.Request, reply *protocol.Reply) error {
-					if history = raft.MixString(history+uint64(id), string(request.Op)+request.Payload); request.Op == protocol.Start {
+				return externaltest.New(externaltest.Options{Opaque: seed%3 == 0, Intercept: func(id int, request *nodeproto.Request, reply *nodeproto.Reply) error {
+					if history = raft.MixString(history+uint64(id), string(request.Op)+request.Payload); request.Op == nodeproto.Start {
 						history = 0
 					} else {
 						corrupt(reflect.ValueOf(reply).Elem(), rand.New(rand.NewPCG(seed, history)))
@@ -472,15 +472,15 @@ func TestCorruptRepliesCauseNoPanic(t *testing.T) {
 
 func TestRecordingHoldsNothingPrivateAndCannotBeExtended(t *testing.T) {
 	const secret = "confidential"
-	run := newElectedRun(t, externaltest.Options{Opaque: true, Intercept: func(_ int, request *protocol.Request, r *protocol.Reply) error {
-		r.Name, r.Hash, r.Debug, r.Variables = secret, secret, []string{secret}, []protocol.Variable{{Name: secret, Value: secret}}
+	run := newElectedRun(t, externaltest.Options{Opaque: true, Intercept: func(_ int, request *nodeproto.Request, r *nodeproto.Reply) error {
+		r.Name, r.Hash, r.Debug, r.Variables = secret, secret, []string{secret}, []nodeproto.Variable{{Name: secret, Value: secret}}
 		for i := range r.Messages {
 			r.Messages[i].Payload = `{"` + secret + `":1,` + r.Messages[i].Payload[1:]
 		}
-		if request.Op == protocol.Tick {
-			r.Applied = []protocol.Applied{{Index: 2, Command: secret}, {Index: 3, Snapshot: new(secret)}}
-			r.Inferred.Log.Entries = []protocol.Entry{{Term: 1, Command: secret}}
-			r.Fault = &protocol.Fault{Kind: protocol.Panic, Message: secret, Stack: []string{secret}}
+		if request.Op == nodeproto.Tick {
+			r.Applied = []nodeproto.Applied{{Index: 2, Command: secret}, {Index: 3, Snapshot: new(secret)}}
+			r.Inferred.Log.Entries = []nodeproto.Entry{{Term: 1, Command: secret}}
+			r.Fault = &nodeproto.Fault{Kind: nodeproto.Panic, Message: secret, Stack: []string{secret}}
 		}
 		return nil
 	}}, ask(1, "set x 1"), drain, sim.Action{Do: sim.Tick, Node: 2, Ms: 1}, at(2, sim.Restart))
@@ -535,8 +535,8 @@ func TestRecordingThatCopiesItsLogInEveryStepIsRejected(t *testing.T) {
 	for range 100 {
 		timeouts = append(timeouts, at(1, sim.Timeout))
 	}
-	recording, err := external.Play(recordRun(newRun(t, newImplementation(t, externaltest.Options{Intercept: on(protocol.ElectionTimeout, func(r *protocol.Reply) {
-		r.State.Log.Entries = append(make([]protocol.Entry, 2000), protocol.Entry{Term: *r.State.Term})
+	recording, err := external.Play(recordRun(newRun(t, newImplementation(t, externaltest.Options{Intercept: on(nodeproto.ElectionTimeout, func(r *nodeproto.Reply) {
+		r.State.Log.Entries = append(make([]nodeproto.Entry, 2000), nodeproto.Entry{Term: *r.State.Term})
 	})}), timeouts...)))
 	if err != nil {
 		t.Fatal(err)

@@ -14,24 +14,24 @@ import (
 	"raftplay/raft/export"
 	"raftplay/raft/external"
 	"raftplay/raft/external/externaltest"
-	"raftplay/raft/external/protocol"
 	"raftplay/raft/hint"
+	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
 	"raftplay/tests/randomrun"
 )
 
 // forgeLog makes reply report a random log whose snapshot has an invented digest.
-func forgeLog(reply *protocol.Reply, random *rand.Rand) {
-	log := &protocol.Log{Snapshot: protocol.Position{Index: random.Uint64N(6), Term: random.Uint64N(3)}}
+func forgeLog(reply *nodeproto.Reply, random *rand.Rand) {
+	log := &nodeproto.Log{Snapshot: nodeproto.Position{Index: random.Uint64N(6), Term: random.Uint64N(3)}}
 	for range random.IntN(5) {
-		log.Entries = append(log.Entries, protocol.Entry{Term: random.Uint64N(2)})
+		log.Entries = append(log.Entries, nodeproto.Entry{Term: random.Uint64N(2)})
 	}
 	reply.State.Log, reply.State.CommitIndex = log, new(random.Uint64N(9))
 	if random.IntN(3) == 0 {
 		reply.State.Role = "leader"
 	}
 	data := fmt.Sprintf(`{"index":%d,"log":{"digest":%d}}`, log.Snapshot.Index, 1+random.IntN(2))
-	reply.Applied = []protocol.Applied{{Index: random.Uint64N(9), Snapshot: &data}}
+	reply.Applied = []nodeproto.Applied{{Index: random.Uint64N(9), Snapshot: &data}}
 }
 
 func searchOneStep(t *testing.T, run *sim.Run) error {
@@ -43,10 +43,10 @@ func searchOneStep(t *testing.T, run *sim.Run) error {
 func TestForgedSnapshotsCauseNoPanic(t *testing.T) {
 	for seed := range uint64(40) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			run := newRunOf(t, func() (protocol.Node, error) {
+			run := newRunOf(t, func() (nodeproto.Node, error) {
 				var history uint64 // The forgery depends only on the node's requests, so that it is deterministic.
-				return externaltest.New(externaltest.Options{Intercept: func(id int, request *protocol.Request, reply *protocol.Reply) error {
-					if history = raft.MixString(history+uint64(id), string(request.Op)+request.Payload); request.Op == protocol.Start {
+				return externaltest.New(externaltest.Options{Intercept: func(id int, request *nodeproto.Request, reply *nodeproto.Reply) error {
+					if history = raft.MixString(history+uint64(id), string(request.Op)+request.Payload); request.Op == nodeproto.Start {
 						history = 0
 					} else {
 						forgeLog(reply, rand.New(rand.NewPCG(seed, history)))
@@ -69,13 +69,13 @@ func TestForgedSnapshotsCauseNoPanic(t *testing.T) {
 
 func TestRecordingWithLargeSnapshotsIsRejected(t *testing.T) {
 	timeouts := slices.Repeat([]sim.Action{at(1, sim.Timeout)}, 50)
-	for name, change := range map[string]func(*protocol.Reply){
-		"moving snapshot": func(r *protocol.Reply) { r.State.Log.Snapshot.Index = 3000 + *r.State.Term },
-		"truncation": func(r *protocol.Reply) {
-			r.State.Log = &protocol.Log{Snapshot: protocol.Position{Index: 3000}, Entries: []protocol.Entry{{Term: *r.State.Term}}}
+	for name, change := range map[string]func(*nodeproto.Reply){
+		"moving snapshot": func(r *nodeproto.Reply) { r.State.Log.Snapshot.Index = 3000 + *r.State.Term },
+		"truncation": func(r *nodeproto.Reply) {
+			r.State.Log = &nodeproto.Log{Snapshot: nodeproto.Position{Index: 3000}, Entries: []nodeproto.Entry{{Term: *r.State.Term}}}
 		},
 	} {
-		implementation := newImplementation(t, externaltest.Options{Intercept: on(protocol.ElectionTimeout, change)})
+		implementation := newImplementation(t, externaltest.Options{Intercept: on(nodeproto.ElectionTimeout, change)})
 		recording, err := external.Play(recordRun(newRun(t, implementation, timeouts...)))
 		if err != nil {
 			t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/engine"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // node is a simulated node. It consists of a position in a tree of replies and the state that this
@@ -19,7 +19,7 @@ type node struct {
 	at   *step // at is the latest step of the node's history.
 	err  error // err is the reason that the node could not be started.
 
-	start   *protocol.Request // start is the request that created the node.
+	start   *nodeproto.Request // start is the request that created the node.
 	initial raft.Configuration
 	maxID   int  // maxID is the highest node ID that a reply may mention.
 	down    bool // down is true from a crash or a fault until the restart.
@@ -33,8 +33,8 @@ type node struct {
 	yield func() // yield is the [engine.Input.Yield] of the step in progress, and otherwise nil.
 
 	// The following fields describe the last input.
-	request *protocol.Request
-	reply   *protocol.Reply
+	request *nodeproto.Request
+	reply   *nodeproto.Reply
 	out     engine.Output
 	// unreported is true if out holds the effects of the Start request. Creating a node has no output,
 	// so they become part of the first step.
@@ -43,7 +43,7 @@ type node struct {
 
 func startNode(impl *Implementation, t *tree, o engine.Options) *node {
 	n := &node{impl: impl, tree: t, at: t.root, start: impl.startRequest(o), initial: o.Configuration, maxID: raft.MaxNodes, unreported: true}
-	if !impl.Can(protocol.CanReconfigure) {
+	if !impl.Can(nodeproto.CanReconfigure) {
 		n.maxID = max(int(o.ID), o.Configuration.Voters.Len())
 	}
 	n.visible.ID, n.log.prefix.Configuration = o.ID, o.Configuration
@@ -73,7 +73,7 @@ func (n *node) Step(in *engine.Input) *engine.Output {
 		return &engine.Output{Diagnostics: &raft.Diagnostics{Err: err}}
 	}
 	if last := n.at.reply; n.reply == nil {
-		n.reply = &protocol.Reply{State: last.State, Inferred: last.Inferred, Hash: last.Hash, Variables: last.Variables, Waiting: last.Waiting, Paused: last.Paused}
+		n.reply = &nodeproto.Reply{State: last.State, Inferred: last.Inferred, Hash: last.Hash, Variables: last.Variables, Waiting: last.Waiting, Paused: last.Paused}
 	}
 	n.settleRequests()
 	n.updateTimers(in, before.at.reply.State)
@@ -86,33 +86,33 @@ func (n *node) dispatch(in *engine.Input) error {
 	switch in.Kind {
 	case engine.Receive:
 		if m := in.Message; m.Foreign != nil {
-			return n.send(&protocol.Request{Op: protocol.Receive, From: int(m.From), Payload: m.Foreign.Payload})
+			return n.send(&nodeproto.Request{Op: nodeproto.Receive, From: int(m.From), Payload: m.Foreign.Payload})
 		}
 		return n.handleClientRequest(in.Message)
 	case engine.Lost:
 		n.lost = append(n.lost, in.Message)
 		return nil
 	case engine.ElectionTimeout:
-		return n.fireTimer(&protocol.Request{Op: protocol.ElectionTimeout})
+		return n.fireTimer(&nodeproto.Request{Op: nodeproto.ElectionTimeout})
 	case engine.HeartbeatTimeout:
-		return n.fireTimer(&protocol.Request{Op: protocol.HeartbeatTimeout})
+		return n.fireTimer(&nodeproto.Request{Op: nodeproto.HeartbeatTimeout})
 	case engine.Tick:
-		return n.fireTimer(&protocol.Request{Op: protocol.Tick, Ms: in.Ms})
+		return n.fireTimer(&nodeproto.Request{Op: nodeproto.Tick, Ms: in.Ms})
 	case engine.Crash:
 		n.addNote(raft.NoteCrashed)
 		n.loseVolatileState()
 		n.down = true
-		return n.send(&protocol.Request{Op: protocol.Crash})
+		return n.send(&nodeproto.Request{Op: nodeproto.Crash})
 	case engine.Boot:
 		n.loseVolatileState() // A fault is not followed by a Crash input.
 		n.down = false
-		return n.send(&protocol.Request{Op: protocol.Restart})
+		return n.send(&nodeproto.Request{Op: nodeproto.Restart})
 	case engine.Wipe:
 		return n.wipe()
 	case engine.Compact:
 		return n.takeSnapshot(in.UpTo)
 	case engine.Transfer:
-		return n.send(&protocol.Request{Op: protocol.Transfer, To: int(in.To)})
+		return n.send(&nodeproto.Request{Op: nodeproto.Transfer, To: int(in.To)})
 	}
 	return fmt.Errorf("the node protocol has no request for input kind %d", in.Kind)
 }
@@ -127,7 +127,7 @@ func (n *node) wipe() error {
 	n.out, n.reply, n.down = engine.Output{}, nil, true
 	n.addNote(raft.NoteWiped)
 	n.loseVolatileState()
-	return n.send(&protocol.Request{Op: protocol.Crash})
+	return n.send(&nodeproto.Request{Op: nodeproto.Crash})
 }
 
 func (n *node) loseVolatileState() {
@@ -138,11 +138,11 @@ func (n *node) loseVolatileState() {
 // pass. Losses are reported only then, because a real RPC takes time to fail. If they were reported
 // at once, a node that retries immediately would send an unlimited number of messages over a cut
 // link.
-func (n *node) fireTimer(request *protocol.Request) error {
+func (n *node) fireTimer(request *nodeproto.Request) error {
 	lost := n.lost
 	n.lost = nil
 	for _, m := range lost {
-		if err := n.send(&protocol.Request{Op: protocol.Lost, From: int(m.From), To: int(m.To), Payload: m.Foreign.Payload}); err != nil || n.down {
+		if err := n.send(&nodeproto.Request{Op: nodeproto.Lost, From: int(m.From), To: int(m.To), Payload: m.Foreign.Payload}); err != nil || n.down {
 			return err
 		}
 	}
@@ -150,7 +150,7 @@ func (n *node) fireTimer(request *protocol.Request) error {
 }
 
 // send passes a request to the protocol node, and adds the reply to the node's state and output.
-func (n *node) send(request *protocol.Request) error {
+func (n *node) send(request *nodeproto.Request) error {
 	s, err := n.tree.next(n.at, request, n.yield)
 	if err != nil {
 		return err
@@ -160,7 +160,7 @@ func (n *node) send(request *protocol.Request) error {
 		return fmt.Errorf("the reply to %s is invalid: %w", request.Op, err)
 	}
 	n.at, n.request, n.reply = s, request, combineReplies(n.reply, r)
-	if request.Op != protocol.Crash {
+	if request.Op != nodeproto.Crash {
 		for i := range r.Messages {
 			n.out.Messages = append(n.out.Messages, n.toMessage(&r.Messages[i]))
 		}
@@ -176,7 +176,7 @@ func (n *node) send(request *protocol.Request) error {
 
 // combineReplies returns a reply that has the effects of both replies and the state of the second.
 // The first may be nil.
-func combineReplies(first, second *protocol.Reply) *protocol.Reply {
+func combineReplies(first, second *nodeproto.Reply) *nodeproto.Reply {
 	if first == nil {
 		return second
 	}
@@ -188,9 +188,9 @@ func combineReplies(first, second *protocol.Reply) *protocol.Reply {
 }
 
 // faultNames maps each kind of fault to its text in journals.
-var faultNames = map[protocol.FaultKind]string{protocol.Panic: "panic", protocol.Exit: "exit", protocol.Deadlock: "deadlock", protocol.BusyLoop: "busy loop"}
+var faultNames = map[nodeproto.FaultKind]string{nodeproto.Panic: "panic", nodeproto.Exit: "exit", nodeproto.Deadlock: "deadlock", nodeproto.BusyLoop: "busy loop"}
 
-func (n *node) addDiagnostics(r *protocol.Reply) {
+func (n *node) addDiagnostics(r *nodeproto.Reply) {
 	if len(r.Debug) == 0 && r.Fault == nil {
 		return
 	}
@@ -218,7 +218,7 @@ func (n *node) addNote(code raft.NoteCode, args ...uint64) {
 
 // updateTimers derives the timer operations of Figure 2 from an input and the states before and
 // after it. It uses neither views nor inferred values, because they must not change the run.
-func (n *node) updateTimers(in *engine.Input, before protocol.State) {
+func (n *node) updateTimers(in *engine.Input, before nodeproto.State) {
 	after := &n.at.reply.State
 	wasLeader := before.Role == leaderRole && in.Kind != engine.Boot
 	switch {
@@ -238,7 +238,7 @@ func (n *node) updateTimers(in *engine.Input, before protocol.State) {
 // mayPostponeElection reports whether m may have reset the election timer, because it came from the
 // node's leader or the node granted it a vote (§5.2). If the node does not report its leader, the
 // result is true for every request.
-func mayPostponeElection(m *raft.Message, before, after *protocol.State) bool {
+func mayPostponeElection(m *raft.Message, before, after *nodeproto.State) bool {
 	if m.Foreign == nil || m.Foreign.Reply {
 		return false
 	}

@@ -8,7 +8,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/engine"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // recordingName is the name of every implementation that [Play] returns.
@@ -20,8 +20,8 @@ var ErrNotRecorded = errors.New("this run is a recording of another implementati
 
 // recording is the JSON form of the replies of one run. Links hold it, so it must remain readable.
 type recording struct {
-	Capabilities []protocol.Capability `json:"capabilities"`
-	Nodes        [][]recordedStep      `json:"nodes"` // Nodes[i] is the history of the node with ID i+1.
+	Capabilities []nodeproto.Capability `json:"capabilities"`
+	Nodes        [][]recordedStep       `json:"nodes"` // Nodes[i] is the history of the node with ID i+1.
 }
 
 // recordedStep is a reply and the hash of the request that it answers.
@@ -57,18 +57,18 @@ func Record(nodes []engine.Node) string {
 			return ""
 		}
 		var history []recordedStep
-		var previous [2]*protocol.Log
+		var previous [2]*nodeproto.Log
 		for _, s := range n.at.since(n.tree.root) {
 			request, reply := *s.request, redactReply(s.reply, tokens)
-			if request.Op == protocol.Receive || request.Op == protocol.Lost {
+			if request.Op == nodeproto.Receive || request.Op == nodeproto.Lost {
 				request.Payload = tokens.lookUp(request.Payload)
 			}
 			recorded := recordedStep{Request: uint32(hashRequest(0, &request))}
-			for i, state := range [...]*protocol.State{&reply.State, reply.Inferred} {
+			for i, state := range [...]*nodeproto.State{&reply.State, reply.Inferred} {
 				if state != nil && state.Log != nil {
 					_, kept := alignLogs(previous[i], state.Log)
 					previous[i], recorded.Kept[i] = state.Log, uint32(kept)
-					state.Log = &protocol.Log{Snapshot: state.Log.Snapshot, Entries: redactEntries(state.Log.Entries[kept:])}
+					state.Log = &nodeproto.Log{Snapshot: state.Log.Snapshot, Entries: redactEntries(state.Log.Entries[kept:])}
 				}
 			}
 			recorded.Reply, _ = json.Marshal(reply) // A reply holds only numbers and strings.
@@ -92,8 +92,8 @@ func (t payloadTokens) lookUp(payload string) string {
 
 // redactReply returns a copy of the public fields of r, which still shares the logs with r. It names
 // each field that it keeps, so that a new field is private by default.
-func redactReply(r *protocol.Reply, tokens payloadTokens) *protocol.Reply {
-	public := &protocol.Reply{Accepted: r.Accepted, Reads: r.Reads, ElapsedMs: r.ElapsedMs, State: r.State}
+func redactReply(r *nodeproto.Reply, tokens payloadTokens) *nodeproto.Reply {
+	public := &nodeproto.Reply{Accepted: r.Accepted, Reads: r.Reads, ElapsedMs: r.ElapsedMs, State: r.State}
 	if r.Inferred != nil {
 		public.Inferred = new(*r.Inferred)
 		if _, known := roles[r.Inferred.Role]; !known {
@@ -101,14 +101,14 @@ func redactReply(r *protocol.Reply, tokens payloadTokens) *protocol.Reply {
 		}
 	}
 	if r.Fault != nil {
-		public.Fault = &protocol.Fault{Kind: r.Fault.Kind}
+		public.Fault = &nodeproto.Fault{Kind: r.Fault.Kind}
 	}
 	for _, m := range r.Messages {
 		if m.View != nil {
 			m.View = new(*m.View)
 			m.View.Entries = redactEntries(m.View.Entries)
 		}
-		public.Messages = append(public.Messages, protocol.Message{To: m.To, Payload: tokens.lookUp(m.Payload), Name: m.Name, Reply: m.Reply, View: m.View})
+		public.Messages = append(public.Messages, nodeproto.Message{To: m.To, Payload: tokens.lookUp(m.Payload), Name: m.Name, Reply: m.Reply, View: m.View})
 	}
 	for _, a := range r.Applied {
 		if a.Snapshot != nil {
@@ -116,14 +116,14 @@ func redactReply(r *protocol.Reply, tokens payloadTokens) *protocol.Reply {
 				a.Snapshot = new("")
 			}
 		}
-		public.Applied = append(public.Applied, protocol.Applied{Index: a.Index, Command: redactCommand(a.Command), Snapshot: a.Snapshot})
+		public.Applied = append(public.Applied, nodeproto.Applied{Index: a.Index, Command: redactCommand(a.Command), Snapshot: a.Snapshot})
 	}
 	return public
 }
 
-func redactEntries(entries []protocol.Entry) (public []protocol.Entry) {
+func redactEntries(entries []nodeproto.Entry) (public []nodeproto.Entry) {
 	for _, e := range entries {
-		public = append(public, protocol.Entry{Term: e.Term, Command: redactCommand(e.Command), Configuration: e.Configuration})
+		public = append(public, nodeproto.Entry{Term: e.Term, Command: redactCommand(e.Command), Configuration: e.Configuration})
 	}
 	return public
 }
@@ -160,7 +160,7 @@ func Play(text string) (*Implementation, error) {
 		return nil, fmt.Errorf("the logs in the recorded replies have %d entries in total, but the limit is %d", kept, maxKeptEntries)
 	}
 	return &Implementation{name: recordingName, recorded: true, capabilities: knownCapabilities(r.Capabilities), treeFor: func(id raft.NodeID) *tree {
-		newPlayer := func() (protocol.Node, error) {
+		newPlayer := func() (nodeproto.Node, error) {
 			return &player{history: histories[id], maxCovered: uint64(baseCoveredEntries + sizes[id])}, nil
 		}
 		return newTree(newPlayer, maxPrivateWorkers, min(maxHistoryBytes, baseBytes+bytesPerByte*sizes[id]))
@@ -171,26 +171,26 @@ func Play(text string) (*Implementation, error) {
 type player struct {
 	history []recordedStep
 	next    int
-	logs    [2]protocol.Log // logs holds the latest reported and inferred logs.
+	logs    [2]nodeproto.Log // logs holds the latest reported and inferred logs.
 	// covered is the sum of the snapshot indexes of the replies that have truncated the reported log or
 	// replaced its snapshot. Such a reply can make the invariant checker copy every entry that the
 	// snapshot covers, although the recording does not contain those entries.
 	covered, maxCovered uint64
 }
 
-func (p *player) Handle(request *protocol.Request) (*protocol.Reply, error) {
-	if request.Op == protocol.Start {
+func (p *player) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
+	if request.Op == nodeproto.Start {
 		*p = player{history: p.history, maxCovered: p.maxCovered}
 	}
 	if p.next == len(p.history) || p.history[p.next].Request != uint32(hashRequest(0, request)) {
 		return nil, ErrNotRecorded
 	}
-	s, reply := &p.history[p.next], new(protocol.Reply)
+	s, reply := &p.history[p.next], new(nodeproto.Reply)
 	p.next++
 	if err := json.Unmarshal(s.Reply, reply); err != nil {
 		return nil, fmt.Errorf("recorded reply %d is invalid: %.200w", p.next, err)
 	}
-	for i, state := range [...]*protocol.State{&reply.State, reply.Inferred} {
+	for i, state := range [...]*nodeproto.State{&reply.State, reply.Inferred} {
 		if state == nil || state.Log == nil {
 			continue
 		}

@@ -9,14 +9,14 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // unknownCommand is displayed in place of a command that no client sent. The node made up such a
 // command itself, so its text could reveal source code to the reader of a shared run.
 const unknownCommand = "(not a client's command)"
 
-// formatCommand returns the [protocol.Request.Command] that proposes the command text of a client's
+// formatCommand returns the [nodeproto.Request.Command] that proposes the command text of a client's
 // request, such as "7 set x 1".
 func formatCommand(id raft.RequestID, text string) string {
 	return strconv.FormatUint(uint64(id), 10) + " " + text
@@ -53,7 +53,7 @@ type appliedCommand struct {
 	text  string
 }
 
-// snapshot is the decoded form of [protocol.Snapshot.Data]. Share links contain it, so its JSON
+// snapshot is the decoded form of [nodeproto.Snapshot.Data]. Share links contain it, so its JSON
 // format must stay backward compatible.
 type snapshot struct {
 	Index     raft.Index            `json:"index"`
@@ -107,7 +107,7 @@ func (m *stateMachine) share() { m.Clone() }
 
 // apply passes an entry or a snapshot to the state machine, and responds to the clients that wait for
 // it. It applies whatever the node says, even out of order, so that clients observe the node's bugs.
-func (n *node) apply(a protocol.Applied) {
+func (n *node) apply(a nodeproto.Applied) {
 	index := raft.Index(min(a.Index, maxNumber))
 	if a.Snapshot != nil {
 		s, _ := parseSnapshot(*a.Snapshot)
@@ -149,5 +149,5 @@ func (n *node) takeSnapshot(upTo raft.Index) error {
 		return fmt.Errorf("cannot encode the snapshot: %w", err)
 	}
 	m.base, m.commands = s, m.commands[covered:]
-	return n.send(&protocol.Request{Op: protocol.TakeSnapshot, Snapshot: &protocol.Snapshot{Index: uint64(index), Data: string(data)}})
+	return n.send(&nodeproto.Request{Op: nodeproto.TakeSnapshot, Snapshot: &nodeproto.Snapshot{Index: uint64(index), Data: string(data)}})
 }

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 
 	"raftplay/raft"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // These constants limit what a node can make the simulator store.
@@ -36,7 +36,7 @@ type logBuffers struct{ reported, inferred logBuffer }
 // logBuffer is a log whose entries may share an array with those of earlier and later steps. Every
 // reply holds a whole log, so a history would otherwise need quadratic memory.
 type logBuffer struct {
-	log *protocol.Log
+	log *nodeproto.Log
 	// spare is the unused capacity of the array, which all steps that share the array update. A step
 	// may append in place only if its own slice ends where the unused part begins, which is true for
 	// at most one child of any step.
@@ -47,13 +47,13 @@ type logBuffer struct {
 // truncates the debug output, fault details and variables, and removes their unprintable
 // characters. It returns an error if the reply has too many messages or makes the history exceed
 // the limit of t.
-func (s *step) setReply(reply *protocol.Reply, t *tree) error {
+func (s *step) setReply(reply *nodeproto.Reply, t *tree) error {
 	if len(reply.Messages) > maxMessages {
 		return fmt.Errorf("the node sent %d messages in one step, but the limit is %d", len(reply.Messages), maxMessages)
 	}
 	r := *reply
 	s.reply, s.logs, s.bytes = &r, s.parent.logs, s.parent.bytes+stepBytes
-	var added []protocol.Entry
+	var added []nodeproto.Entry
 	r.State.Log, added = s.shareLog(&s.logs.reported, r.State.Log)
 	lasting := cloneEntryFactor * entryBytes(added) // This is the memory that outlives the step of a cloner.
 	if r.Inferred != nil {
@@ -65,11 +65,11 @@ func (s *step) setReply(reply *protocol.Reply, t *tree) error {
 	r.Debug, r.Handler = s.cleanLines(r.Debug), cleanText(r.Handler)
 	s.bytes += len(r.Handler)
 	if r.Fault != nil {
-		r.Fault = &protocol.Fault{Kind: r.Fault.Kind, Message: cleanText(r.Fault.Message), Stack: s.cleanLines(r.Fault.Stack)}
+		r.Fault = &nodeproto.Fault{Kind: r.Fault.Kind, Message: cleanText(r.Fault.Message), Stack: s.cleanLines(r.Fault.Stack)}
 	}
 	r.Variables = slices.Clone(r.Variables[:min(len(r.Variables), maxLines)])
 	for i, v := range r.Variables {
-		r.Variables[i] = protocol.Variable{Name: cleanText(v.Name), Value: cleanText(v.Value)}
+		r.Variables[i] = nodeproto.Variable{Name: cleanText(v.Name), Value: cleanText(v.Value)}
 		s.bytes += elementBytes + len(v.Name) + len(v.Value)
 	}
 	r.Waiting = slices.Clone(r.Waiting[:min(len(r.Waiting), maxLines)])
@@ -79,7 +79,7 @@ func (s *step) setReply(reply *protocol.Reply, t *tree) error {
 	}
 	r.Paused = slices.Clone(r.Paused[:min(len(r.Paused), maxLines)])
 	for i, p := range r.Paused {
-		r.Paused[i] = protocol.Pause{Goroutine: cleanText(p.Goroutine), Where: cleanText(p.Where)}
+		r.Paused[i] = nodeproto.Pause{Goroutine: cleanText(p.Goroutine), Where: cleanText(p.Where)}
 		s.bytes += elementBytes + len(p.Goroutine) + len(p.Where)
 	}
 	s.bytes += len(r.Name) + len(r.Hash) + elementBytes*(len(r.Capabilities)+len(r.Reads)+len(r.Applied)+len(r.State.Progress))
@@ -112,7 +112,7 @@ func (s *step) setReply(reply *protocol.Reply, t *tree) error {
 
 // shareLog returns a copy of log that shares its leading entries with the log in buffer, and stores
 // that copy in buffer. It also returns the entries that are not shared.
-func (s *step) shareLog(buffer *logBuffer, log *protocol.Log) (*protocol.Log, []protocol.Entry) {
+func (s *step) shareLog(buffer *logBuffer, log *nodeproto.Log) (*nodeproto.Log, []nodeproto.Entry) {
 	if log == nil {
 		return nil, nil
 	}
@@ -130,13 +130,13 @@ func (s *step) shareLog(buffer *logBuffer, log *protocol.Log) (*protocol.Log, []
 		buffer.spare = new(atomic.Int64)
 		buffer.spare.Store(int64(cap(entries) - len(log.Entries)))
 	}
-	buffer.log = &protocol.Log{Snapshot: log.Snapshot, Entries: append(entries, added...)}
+	buffer.log = &nodeproto.Log{Snapshot: log.Snapshot, Entries: append(entries, added...)}
 	return buffer.log, added
 }
 
 // claimSpare reserves the n elements that follow entries in their array, and reports whether it succeeded. It fails if entries
 // is empty, if the array is too short, or if another log already uses those elements.
-func (b *logBuffer) claimSpare(entries []protocol.Entry, n int) bool {
+func (b *logBuffer) claimSpare(entries []nodeproto.Entry, n int) bool {
 	spare := int64(cap(entries) - len(entries))
 	if len(entries) == 0 || spare < int64(n) {
 		return false
@@ -147,7 +147,7 @@ func (b *logBuffer) claimSpare(entries []protocol.Entry, n int) bool {
 // alignLogs compares two successive logs of a node. old holds the entries of before that come after
 // the snapshot index of after, and common is the length of the common prefix of old and
 // after.Entries. old is nil if before is nil or has a later snapshot than after.
-func alignLogs(before, after *protocol.Log) (old []protocol.Entry, common int) {
+func alignLogs(before, after *nodeproto.Log) (old []nodeproto.Entry, common int) {
 	if before == nil || after.Snapshot.Index < before.Snapshot.Index {
 		return nil, 0
 	}
@@ -168,7 +168,7 @@ func alignLogs(before, after *protocol.Log) (old []protocol.Entry, common int) {
 	return old, common
 }
 
-func isSameLog(a, b *protocol.Log) bool {
+func isSameLog(a, b *nodeproto.Log) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
@@ -176,7 +176,7 @@ func isSameLog(a, b *protocol.Log) bool {
 	return a.Snapshot == b.Snapshot && common == len(a.Entries) && common == len(b.Entries)
 }
 
-func entryBytes(entries []protocol.Entry) (n int) {
+func entryBytes(entries []nodeproto.Entry) (n int) {
 	for i := range entries {
 		n += elementBytes + len(entries[i].Command)
 	}

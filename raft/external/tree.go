@@ -9,16 +9,16 @@ import (
 	"weak"
 
 	"raftplay/raft"
-	"raftplay/raft/external/protocol"
 	"raftplay/raft/monitor"
+	"raftplay/raft/nodeproto"
 )
 
 // step is a request and its reply, following the requests of its ancestors. A step refers to its
 // children weakly, so a branch is freed as soon as no simulated node points into it.
 type step struct {
 	parent  *step
-	request *protocol.Request
-	reply   *protocol.Reply
+	request *nodeproto.Request
+	reply   *nodeproto.Reply
 	number  int    // number is the position of the request in the node's history, counting from 1.
 	history uint64 // history is the hash of this request and all earlier ones.
 	bytes   int    // bytes estimates the memory of this step and its ancestors.
@@ -31,11 +31,11 @@ type step struct {
 }
 
 // cloner is a protocol node that can be copied, so that its requests never have to be replayed.
-type cloner interface{ Clone() protocol.Node }
+type cloner interface{ Clone() nodeproto.Node }
 
 // worker is a pooled protocol node.
 type worker struct {
-	node protocol.Node      // node is nil until the worker is first used.
+	node nodeproto.Node     // node is nil until the worker is first used.
 	at   weak.Pointer[step] // at is the step that refers to this worker, if any.
 }
 
@@ -43,7 +43,7 @@ type worker struct {
 // the missing ones. It is safe for concurrent use.
 type tree struct {
 	root       *step // root is the empty history. Its children are Start requests.
-	newNode    func() (protocol.Node, error)
+	newNode    func() (nodeproto.Node, error)
 	maxWorkers int
 	maxBytes   int // maxBytes limits the memory of any one history.
 
@@ -56,7 +56,7 @@ type tree struct {
 
 var errClosed = errors.New("the implementation has been shut down")
 
-func newTree(newNode func() (protocol.Node, error), maxWorkers, maxBytes int) *tree {
+func newTree(newNode func() (nodeproto.Node, error), maxWorkers, maxBytes int) *tree {
 	t := &tree{root: &step{bytes: workerBytes}, newNode: newNode, maxWorkers: maxWorkers, maxBytes: maxBytes}
 	t.released.L = &t.mu
 	return t
@@ -65,7 +65,7 @@ func newTree(newNode func() (protocol.Node, error), maxWorkers, maxBytes int) *t
 // next returns the step that sends request after parent. The caller must not modify the request
 // afterward. Errors are not cached, because they may be transient. If yield is not nil, next calls it
 // before each request that it has to replay.
-func (t *tree) next(parent *step, request *protocol.Request, yield func()) (*step, error) {
+func (t *tree) next(parent *step, request *nodeproto.Request, yield func()) (*step, error) {
 	history := hashRequest(parent.history, request)
 	child := &step{parent: parent, request: request, number: parent.number + 1, history: history}
 	if parent.node != nil {
@@ -118,7 +118,7 @@ func (t *tree) next(parent *step, request *protocol.Request, yield func()) (*ste
 }
 
 // findChild returns the child that has the given request and history hash, or nil.
-func (s *step) findChild(history uint64, request *protocol.Request) *step {
+func (s *step) findChild(history uint64, request *nodeproto.Request) *step {
 	for _, p := range s.children {
 		if child := p.Value(); child != nil && child.history == history && reflect.DeepEqual(child.request, request) {
 			return child
@@ -188,7 +188,7 @@ func (t *tree) execute(w *worker, at, child *step, yield func()) (err error) {
 	return child.setReply(reply, t)
 }
 
-func (w *worker) handle(request *protocol.Request) (*protocol.Reply, error) {
+func (w *worker) handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
 	reply, err := w.node.Handle(request)
 	if err == nil && reply == nil {
 		err = fmt.Errorf("the node did not reply to %s", request.Op)
@@ -221,7 +221,7 @@ func (t *tree) close() (err error) {
 // hashRequest folds a request into the running hash h. It omits the options and the contents of a
 // snapshot, which do not vary among the requests that can follow one history. Links store these
 // hashes, so the function must not change.
-func hashRequest(h uint64, r *protocol.Request) uint64 {
+func hashRequest(h uint64, r *nodeproto.Request) uint64 {
 	for _, text := range [...]string{string(r.Op), r.Payload, r.Command, r.ReadID} {
 		h = raft.MixString(h, text)
 	}
@@ -239,7 +239,7 @@ func hashRequest(h uint64, r *protocol.Request) uint64 {
 
 // firstDifference names the first field in which two replies differ, or returns "" if they are
 // equivalent. It ignores the fields that are only displayed, which may hold addresses and times.
-func firstDifference(a, b *protocol.Reply) string {
+func firstDifference(a, b *nodeproto.Reply) string {
 	stateA, stateB := a.State, b.State
 	stateA.Log, stateB.Log = nil, nil
 	switch {
@@ -247,7 +247,7 @@ func firstDifference(a, b *protocol.Reply) string {
 		return "fault"
 	case a.Fault != nil && a.Fault.Kind != b.Fault.Kind:
 		return "fault"
-	case !slices.EqualFunc(a.Messages, b.Messages, func(a, b protocol.Message) bool { return a.To == b.To && a.Payload == b.Payload && a.Reply == b.Reply }):
+	case !slices.EqualFunc(a.Messages, b.Messages, func(a, b nodeproto.Message) bool { return a.To == b.To && a.Payload == b.Payload && a.Reply == b.Reply }):
 		return "messages"
 	case len(a.Applied)+len(b.Applied) > 0 && !reflect.DeepEqual(a.Applied, b.Applied):
 		return "applied"

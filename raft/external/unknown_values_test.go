@@ -17,8 +17,8 @@ import (
 	"raftplay/raft/external"
 	"raftplay/raft/external/etcd"
 	"raftplay/raft/external/externaltest"
-	"raftplay/raft/external/protocol"
 	"raftplay/raft/hint"
+	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
 	"raftplay/tests/randomrun"
@@ -26,14 +26,14 @@ import (
 
 // misguess replaces the inferred state with values that would violate most invariants. The term of
 // each inferred entry is 77.
-func misguess(id int, _ *protocol.Request, reply *protocol.Reply) error {
+func misguess(id int, _ *nodeproto.Request, reply *nodeproto.Reply) error {
 	n := len(reply.Messages) + id
-	log := &protocol.Log{}
+	log := &nodeproto.Log{}
 	for i := range n % 3 {
-		log.Entries = append(log.Entries, protocol.Entry{Term: 77, Command: fmt.Sprint(id+i, " set guess 1")})
+		log.Entries = append(log.Entries, nodeproto.Entry{Term: 77, Command: fmt.Sprint(id+i, " set guess 1")})
 	}
-	reply.Inferred = &protocol.State{Role: "candidate", VotedFor: new(n%3 + 1), CommitIndex: new(uint64(n % 3)), Log: log,
-		Progress: []protocol.Progress{{ID: id%3 + 1, NextIndex: 1, MatchIndex: 2}}}
+	reply.Inferred = &nodeproto.State{Role: "candidate", VotedFor: new(n%3 + 1), CommitIndex: new(uint64(n % 3)), Log: log,
+		Progress: []nodeproto.Progress{{ID: id%3 + 1, NextIndex: 1, MatchIndex: 2}}}
 	return nil
 }
 
@@ -47,7 +47,7 @@ func hidingRun(t *testing.T, o externaltest.Options) *sim.Run {
 }
 
 // newRunOf starts a run of three nodes of an implementation named "standin".
-func newRunOf(t *testing.T, newNode func() (protocol.Node, error)) *sim.Run {
+func newRunOf(t *testing.T, newNode func() (nodeproto.Node, error)) *sim.Run {
 	t.Helper()
 	impl, err := external.New("standin", newNode, external.Options{BuiltIn: true})
 	if err != nil {
@@ -83,7 +83,7 @@ func TestWrongGuessesCauseNoFindingOrHint(t *testing.T) {
 func TestEtcdMembershipChangesViolateNoInvariant(t *testing.T) {
 	commands := []string{"join N-4", "leave N-3", "join N-3", "learner N-4"}
 	for seed := range uint64(40) {
-		run := newRunOf(t, func() (protocol.Node, error) { return etcd.New(), nil })
+		run := newRunOf(t, func() (nodeproto.Node, error) { return etcd.New(), nil })
 		for round := range uint64(4) {
 			randomrun.New(4*seed+round, crashes).Try(run, 80)
 			for node := range raft.NodeID(3) {
@@ -105,7 +105,7 @@ func TestModelCheckerIgnoresWrongGuesses(t *testing.T) {
 }
 
 func TestDivergentStateMachinesAreFoundWithoutLogs(t *testing.T) {
-	run := hidingRun(t, externaltest.Options{Intercept: func(id int, request *protocol.Request, reply *protocol.Reply) error {
+	run := hidingRun(t, externaltest.Options{Intercept: func(id int, request *nodeproto.Request, reply *nodeproto.Reply) error {
 		for i := range reply.Applied {
 			if id == 2 {
 				reply.Applied[i].Command = strings.Replace(reply.Applied[i].Command, "set x 1", "set x 2", 1)
@@ -153,7 +153,7 @@ func TestExportsMarkUnknownAndInferredValues(t *testing.T) {
 		want    string // want is escaped for Mermaid, which writes ~ as #126; and ? as #63;.
 	}{
 		{externaltest.Options{}, "Log: #126;"},
-		{externaltest.Options{NoViews: true, NoInferred: true, Intercept: func(int, *protocol.Request, *protocol.Reply) error { return nil }}, "Log: #63;"},
+		{externaltest.Options{NoViews: true, NoInferred: true, Intercept: func(int, *nodeproto.Request, *nodeproto.Reply) error { return nil }}, "Log: #63;"},
 	} {
 		run := hidingRun(t, c.options)
 		randomrun.New(1, crashes).Try(run, 80)
@@ -226,8 +226,8 @@ func TestModelCheckerUsesNoReductionsAndReportsHostFailures(t *testing.T) {
 	if want, _ := search(externaltest.Options{}, true); err != nil || got.States != want.States {
 		t.Errorf("got %d states and the error %v, want %d states", got.States, err, want.States)
 	}
-	_, err = search(externaltest.Options{Intercept: func(_ int, request *protocol.Request, _ *protocol.Reply) error {
-		if request.Op == protocol.Receive {
+	_, err = search(externaltest.Options{Intercept: func(_ int, request *nodeproto.Request, _ *nodeproto.Reply) error {
+		if request.Op == nodeproto.Receive {
 			return errors.New("the host died")
 		}
 		return nil

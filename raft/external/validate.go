@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"math"
 
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 const (
@@ -18,7 +18,7 @@ const (
 
 // validateReply returns an error if the simulator cannot represent a reply. Values that are only
 // wrong, such as an applied index that skips an entry, are valid, because they are evidence of a bug.
-func (n *node) validateReply(r *protocol.Reply) error {
+func (n *node) validateReply(r *nodeproto.Reply) error {
 	for i := range r.Messages {
 		if err := n.validateIDs("messages.to", 1, r.Messages[i].To); err != nil {
 			return err
@@ -42,7 +42,7 @@ func (n *node) validateReply(r *protocol.Reply) error {
 
 // usableGuess returns the valid parts of an inferred state, which may be nil. A bad guess must not
 // stop a run.
-func (n *node) usableGuess(inferred *protocol.State) protocol.State {
+func (n *node) usableGuess(inferred *nodeproto.State) nodeproto.State {
 	s := valueOf(inferred)
 	clearIf(&s.Term, valueOf(s.Term) > maxNumber)
 	clearIf(&s.CommitIndex, valueOf(s.CommitIndex) > maxNumber)
@@ -78,7 +78,7 @@ func validateNumber(field string, v uint64) error {
 	return nil
 }
 
-func (n *node) validateLog(log *protocol.Log) error {
+func (n *node) validateLog(log *nodeproto.Log) error {
 	if log == nil || log == n.log.source {
 		return nil
 	}
@@ -89,7 +89,7 @@ func (n *node) validateLog(log *protocol.Log) error {
 	return cmp.Or(validateNumber("state.log.snapshot.term", log.Snapshot.Term), n.validateEntries(log.Entries[validated:]))
 }
 
-func (n *node) validateEntries(entries []protocol.Entry) error {
+func (n *node) validateEntries(entries []nodeproto.Entry) error {
 	for _, e := range entries {
 		if err := cmp.Or(validateNumber("the term of an entry", e.Term), n.validateConfiguration(e.Configuration)); err != nil {
 			return err
@@ -98,7 +98,7 @@ func (n *node) validateEntries(entries []protocol.Entry) error {
 	return nil
 }
 
-func (n *node) validateProgress(progress []protocol.Progress) error {
+func (n *node) validateProgress(progress []nodeproto.Progress) error {
 	for _, p := range progress {
 		err := cmp.Or(n.validateIDs("state.progress.id", 1, p.ID),
 			validateNumber("state.progress.nextIndex", p.NextIndex), validateNumber("state.progress.matchIndex", p.MatchIndex))
@@ -109,7 +109,7 @@ func (n *node) validateProgress(progress []protocol.Progress) error {
 	return nil
 }
 
-func (n *node) validateConfiguration(c *protocol.Configuration) error {
+func (n *node) validateConfiguration(c *nodeproto.Configuration) error {
 	if c == nil {
 		return nil
 	}

@@ -13,25 +13,25 @@ import (
 	"raftplay/raft/explore"
 	"raftplay/raft/external/etcd"
 	"raftplay/raft/external/externaltest"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
 	"raftplay/tests/randomrun"
 )
 
 // changing returns an opaque node without no-ops whose replies pass through change.
-func changing(change func(id int, request *protocol.Request, reply *protocol.Reply), off ...string) externaltest.Options {
+func changing(change func(id int, request *nodeproto.Request, reply *nodeproto.Reply), off ...string) externaltest.Options {
 	return externaltest.Options{Opaque: true, Rules: externaltest.Rules(append(off, "leaderNoOp")...),
-		Intercept: func(id int, request *protocol.Request, reply *protocol.Reply) error {
+		Intercept: func(id int, request *nodeproto.Request, reply *nodeproto.Reply) error {
 			change(id, request, reply)
 			return nil
 		}}
 }
 
-func keepReply(int, *protocol.Request, *protocol.Reply) {}
+func keepReply(int, *nodeproto.Request, *nodeproto.Reply) {}
 
-func skipFirstIndex(id int, _ *protocol.Request, reply *protocol.Reply) {
-	reply.Applied = slices.DeleteFunc(reply.Applied, func(a protocol.Applied) bool { return id == 2 && a.Index == 1 })
+func skipFirstIndex(id int, _ *nodeproto.Request, reply *nodeproto.Reply) {
+	reply.Applied = slices.DeleteFunc(reply.Applied, func(a nodeproto.Applied) bool { return id == 2 && a.Index == 1 })
 }
 
 // playOn plays a scenario on the given nodes.
@@ -83,16 +83,16 @@ func TestRunReportsEachKindOfMisbehavior(t *testing.T) {
 	const scenario = `title: T
 steps: [timeout: N-1, drain, isolate: N-3, request: {node: N-1, command: set x 1}, request: {node: N-1, command: set x 2}, drain,
   heartbeat: N-1, drain, compact: N-1, heal, heartbeat: N-1, drain, heartbeat: N-1, drain, crash: N-2, restart: N-2]`
-	type change = func(int, *protocol.Request, *protocol.Reply)
-	applying := func(node int, replace func([]protocol.Applied) []protocol.Applied) change {
-		return func(id int, _ *protocol.Request, reply *protocol.Reply) {
+	type change = func(int, *nodeproto.Request, *nodeproto.Reply)
+	applying := func(node int, replace func([]nodeproto.Applied) []nodeproto.Applied) change {
+		return func(id int, _ *nodeproto.Request, reply *nodeproto.Reply) {
 			if id == node && len(reply.Applied) > 0 {
 				reply.Applied = replace(reply.Applied)
 			}
 		}
 	}
-	on := func(op protocol.Op, modify func(*protocol.Reply)) change {
-		return func(_ int, request *protocol.Request, reply *protocol.Reply) {
+	on := func(op nodeproto.Op, modify func(*nodeproto.Reply)) change {
+		return func(_ int, request *nodeproto.Request, reply *nodeproto.Reply) {
 			if request.Op == op {
 				modify(reply)
 			}
@@ -107,23 +107,23 @@ steps: [timeout: N-1, drain, isolate: N-3, request: {node: N-1, command: set x 1
 		"skipped index": {failure: "State Never Goes Back",
 			change: skipFirstIndex},
 		"repeated index": {warning: []check.Lemma{check.AppliedOnce},
-			change: applying(2, func(a []protocol.Applied) []protocol.Applied { return append(a, a[0]) })},
+			change: applying(2, func(a []nodeproto.Applied) []nodeproto.Applied { return append(a, a[0]) })},
 		"wrong snapshot": {failure: "N-3 installed an empty snapshot",
-			change: applying(3, func(a []protocol.Applied) []protocol.Applied {
-				return []protocol.Applied{{Index: 2, Snapshot: new("")}}
+			change: applying(3, func(a []nodeproto.Applied) []nodeproto.Applied {
+				return []nodeproto.Applied{{Index: 2, Snapshot: new("")}}
 			})},
 		"stale snapshot": {failure: "when its state machine was already at index 2",
-			change: applying(3, func(a []protocol.Applied) []protocol.Applied {
-				return append(a, protocol.Applied{Index: 1, Snapshot: a[0].Snapshot})
+			change: applying(3, func(a []nodeproto.Applied) []nodeproto.Applied {
+				return append(a, nodeproto.Applied{Index: 1, Snapshot: a[0].Snapshot})
 			})},
-		"wrong index":    {failure: "had accepted it at index 2", change: on(protocol.Propose, func(r *protocol.Reply) { r.Accepted.Index++ })},
-		"lower term":     {failure: "Terms Never Go Back", change: on(protocol.TakeSnapshot, func(r *protocol.Reply) { r.State.Term = new(uint64) })},
-		"forgotten term": {warning: []check.Lemma{check.SentTermIsStored}, change: on(protocol.Restart, func(r *protocol.Reply) { r.State.Term = new(uint64) })},
-		"two leaders":    {failure: "Election Safety", change: on(protocol.Restart, func(r *protocol.Reply) { r.State.Role = "leader" })},
+		"wrong index":    {failure: "had accepted it at index 2", change: on(nodeproto.Propose, func(r *nodeproto.Reply) { r.Accepted.Index++ })},
+		"lower term":     {failure: "Terms Never Go Back", change: on(nodeproto.TakeSnapshot, func(r *nodeproto.Reply) { r.State.Term = new(uint64) })},
+		"forgotten term": {warning: []check.Lemma{check.SentTermIsStored}, change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.State.Term = new(uint64) })},
+		"two leaders":    {failure: "Election Safety", change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.State.Role = "leader" })},
 		"panic": {failure: "N-2 panicked",
-			change: on(protocol.Restart, func(r *protocol.Reply) { r.Fault = &protocol.Fault{Kind: protocol.Panic} })},
+			change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.Fault = &nodeproto.Fault{Kind: nodeproto.Panic} })},
 		"short busy loop": {warning: []check.Lemma{check.BecomesIdle},
-			change: on(protocol.Restart, func(r *protocol.Reply) { r.Fault = &protocol.Fault{Kind: protocol.BusyLoop} })},
+			change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.Fault = &nodeproto.Fault{Kind: nodeproto.BusyLoop} })},
 	} {
 		t.Run(name, func(t *testing.T) {
 			player := playOn(t, changing(test.change), scenario)
@@ -139,7 +139,7 @@ steps: [timeout: N-1, drain, isolate: N-3, request: {node: N-1, command: set x 1
 }
 
 // repliesWithOldTerm imitates a correct node that fills in the term of its reply before it adopts the candidate's term.
-func repliesWithOldTerm(_ int, _ *protocol.Request, reply *protocol.Reply) {
+func repliesWithOldTerm(_ int, _ *nodeproto.Request, reply *nodeproto.Reply) {
 	for _, m := range reply.Messages {
 		if m.View.Type == "RequestVoteReply" && *m.View.OK {
 			*m.View.Term--
@@ -162,13 +162,13 @@ func TestCorrectNodesAreNotAccusedInRandomRuns(t *testing.T) {
 	// Unlike the bug finder, a user retries commands, so one command can be at several indexes.
 	mix := crashes.Verbs(2, sim.Retry, sim.Duplicate).Verbs(1, sim.Drop).Moves(3, randomrun.Request("add x 1", "get x", "get y").AtLeader()).
 		Moves(3, randomrun.Policy(sim.Drain, 30))
-	for name, newNode := range map[string]func() (protocol.Node, error){
+	for name, newNode := range map[string]func() (nodeproto.Node, error){
 		"full state":           externaltest.Factory(externaltest.Options{}),
 		"no views":             externaltest.Factory(externaltest.Options{NoViews: true}),
 		"lab":                  externaltest.Factory(changing(keepReply)),
 		"old term in its vote": externaltest.Factory(changing(repliesWithOldTerm)),
-		"etcd":                 func() (protocol.Node, error) { return etcd.New(), nil },
-		"etcd with pre-vote":   func() (protocol.Node, error) { return etcd.NewWithPreVote(), nil },
+		"etcd":                 func() (nodeproto.Node, error) { return etcd.New(), nil },
+		"etcd with pre-vote":   func() (nodeproto.Node, error) { return etcd.NewWithPreVote(), nil },
 	} {
 		applied := 0
 		for seed := range uint64(15) {

@@ -5,14 +5,14 @@ import (
 	"slices"
 
 	"raftplay/raft"
-	"raftplay/raft/external/protocol"
 	"raftplay/raft/monitor"
+	"raftplay/raft/nodeproto"
 	"raftplay/raft/trace"
 )
 
 // This file converts states and messages of the node protocol to the types that journals record.
 
-// These are the roles that have a special meaning in [protocol.State].
+// These are the roles that have a special meaning in [nodeproto.State].
 const (
 	leaderRole    = "leader"
 	notLeaderRole = "notLeader"
@@ -23,7 +23,7 @@ var roles = map[string]raft.Role{"follower": raft.Follower, "preCandidate": raft
 
 // updateView sets the node's visible state from a reply. Each part comes from the reported state
 // if possible, and otherwise from the inferred one.
-func (n *node) updateView(r *protocol.Reply) {
+func (n *node) updateView(r *nodeproto.Reply) {
 	reported, guess := &r.State, n.usableGuess(r.Inferred)
 	if n.down { // A stopped node may report nothing, so keep showing what its disk should hold.
 		if old := &n.visible; old.Unknown&raft.TermPart == 0 && guess.Term == nil {
@@ -63,7 +63,7 @@ func (n *node) updateView(r *protocol.Reply) {
 		}
 	}
 
-	if reported.Configuration == nil && !n.impl.Can(protocol.CanReconfigure) {
+	if reported.Configuration == nil && !n.impl.Can(nodeproto.CanReconfigure) {
 		v.Configuration = n.initial
 	} else if c := choose(&v, raft.ConfigurationPart, reported.Configuration, guess.Configuration); c != nil {
 		v.Configuration = monitor.ToConfiguration(c)
@@ -95,9 +95,9 @@ type logView struct {
 	trace.Log
 	Changed raft.Index // Changed is the lowest index that the current input has added or removed, or 0.
 
-	source  *protocol.Log // source is the log that the view was converted from, or nil if it is unknown.
-	prefix  logPrefix     // prefix summarizes the entries that the snapshot covers.
-	digests []uint64      // digests[i] is the hash of the log up to and including Entries[i].
+	source  *nodeproto.Log // source is the log that the view was converted from, or nil if it is unknown.
+	prefix  logPrefix      // prefix summarizes the entries that the snapshot covers.
+	digests []uint64       // digests[i] is the hash of the log up to and including Entries[i].
 }
 
 // logPrefix summarizes a log through some index, so that a snapshot can be matched with the logs of
@@ -128,13 +128,13 @@ func (l *logView) prefixThrough(index raft.Index) logPrefix {
 
 // update makes the view show source, which is nil if the log is unknown. latest is the last snapshot
 // that the state machine took or received, and initial is the cluster's first configuration.
-func (l *logView) update(source *protocol.Log, latest *snapshot, initial raft.Configuration) {
+func (l *logView) update(source *nodeproto.Log, latest *snapshot, initial raft.Configuration) {
 	before := l.source
 	if source == before {
 		return
 	}
 	if l.source = source; source == nil {
-		source = new(protocol.Log)
+		source = new(nodeproto.Log)
 	}
 	old, common := alignLogs(before, source)
 	if index := raft.Index(source.Snapshot.Index); index != l.SnapshotIndex {
@@ -178,7 +178,7 @@ func (l *logView) update(source *protocol.Log, latest *snapshot, initial raft.Co
 	}
 }
 
-func toEntry(e protocol.Entry) raft.Entry {
+func toEntry(e nodeproto.Entry) raft.Entry {
 	entry := raft.Entry{Term: raft.Term(e.Term)}
 	switch id, text, ok := parseCommand(e.Command); {
 	case e.Configuration != nil:
@@ -200,7 +200,7 @@ func nodeList(s raft.NodeSet) (ids []int) {
 	return ids
 }
 
-// viewTypes maps the values of [protocol.View.Type] to message types.
+// viewTypes maps the values of [nodeproto.View.Type] to message types.
 var viewTypes = map[string]raft.MessageType{
 	"PreVote": raft.PreVote, "PreVoteReply": raft.PreVoteReply,
 	"RequestVote": raft.RequestVote, "RequestVoteReply": raft.RequestVoteReply,
@@ -210,7 +210,7 @@ var viewTypes = map[string]raft.MessageType{
 }
 
 // toMessage converts a message that the node sends. It treats the invalid parts of a view as unknown.
-func (n *node) toMessage(from *protocol.Message) raft.Message {
+func (n *node) toMessage(from *nodeproto.Message) raft.Message {
 	v := valueOf(from.View)
 	f := &raft.Foreign{Payload: from.Payload, Name: cleanText(from.Name), Reply: from.Reply}
 	m := raft.Message{Type: cmp.Or(viewTypes[v.Type], raft.OtherMessage), From: n.visible.ID, To: raft.NodeID(from.To), Foreign: f}

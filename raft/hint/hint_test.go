@@ -11,8 +11,8 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/external"
 	"raftplay/raft/external/externaltest"
-	"raftplay/raft/external/protocol"
 	"raftplay/raft/hint"
+	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/lang"
@@ -127,7 +127,7 @@ func TestLongRunOfAnotherImplementationGetsNoHint(t *testing.T) {
 
 func TestTrialsReplayALimitedNumberOfRequests(t *testing.T) {
 	requests := 0
-	count := func(int, *protocol.Request, *protocol.Reply) error { requests++; return nil }
+	count := func(int, *nodeproto.Request, *nodeproto.Reply) error { requests++; return nil }
 	impl, err := external.New("double", externaltest.Factory(externaltest.Options{Intercept: count}), external.Options{BuiltIn: true})
 	if err != nil {
 		t.Fatal(err)

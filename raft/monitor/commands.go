@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 func (c *stepCheck) trackRestart() {
@@ -68,7 +68,7 @@ func (c *stepCheck) checkOrder(index uint64) {
 	}
 }
 
-func (c *stepCheck) checkCommand(a protocol.Applied) {
+func (c *stepCheck) checkCommand(a nodeproto.Applied) {
 	if _, wasProposed := c.commands.lookUp(textKey(a.Command)); !wasProposed {
 		a.Command = "" // Any other value is the implementation's own form of a no-op.
 	}
@@ -112,9 +112,9 @@ func (c *stepCheck) checkSnapshot(index uint64, data string) {
 // checkReads checks that each read that the step allows reflects the writes that completed before its first attempt.
 func (c *stepCheck) checkReads() {
 	switch c.Request.Op {
-	case protocol.ElectionTimeout, protocol.Tick, protocol.Restart:
+	case nodeproto.ElectionTimeout, nodeproto.Tick, nodeproto.Restart:
 		c.lastExpiry = c.ID
-	case protocol.Read:
+	case nodeproto.Read:
 		if _, isRepeated := c.reads.lookUp(textKey(c.Request.ReadID)); !isRepeated {
 			c.reads.set(textKey(c.Request.ReadID), c.Acknowledged)
 		}

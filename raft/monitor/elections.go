@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftplay/raft"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 func (c *stepCheck) checkTerm() {
@@ -12,7 +12,7 @@ func (c *stepCheck) checkTerm() {
 	switch {
 	case c.term < node.term:
 		c.report(violation(TermDecreased), "The term of %s decreased from %d to %d.", c.Node, node.term, c.term)
-	case c.Request.Op == protocol.Restart && c.term < node.sentTerm:
+	case c.Request.Op == nodeproto.Restart && c.term < node.sentTerm:
 		// A node may forget a term as long as no other node has heard from it in that term.
 		c.report(warning(TermDecreased), "%s sent messages in term %d, but it restarted in term %d.", c.Node, node.sentTerm, c.term)
 	}
@@ -64,7 +64,7 @@ func (c *stepCheck) findVotes() {
 
 // deliversVoteRequest reports whether the step delivers a RequestVote from candidate for the node's term after the step.
 func (c *stepCheck) deliversVoteRequest(candidate raft.NodeID) bool {
-	if c.Request.Op != protocol.Receive || raft.NodeID(c.Request.From) != candidate {
+	if c.Request.Op != nodeproto.Receive || raft.NodeID(c.Request.From) != candidate {
 		return false
 	}
 	term, found := c.voteRequests.lookUp(messageKey(candidate, c.Node, c.Request.Payload))

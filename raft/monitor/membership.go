@@ -2,7 +2,7 @@ package monitor
 
 import (
 	"raftplay/raft"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // usedConfiguration records the first time that a node reported its configuration at an index.
@@ -13,7 +13,7 @@ type usedConfiguration struct {
 
 // trackRemovals records the nodes that an accepted membership change is going to remove.
 func (c *stepCheck) trackRemovals() {
-	if c.Request.Op == protocol.Reconfigure && c.Reply.Accepted != nil {
+	if c.Request.Op == nodeproto.Reconfigure && c.Reply.Accepted != nil {
 		c.Removed |= c.history.members &^ ToConfiguration(c.Request.Configuration).Members()
 	}
 	c.history.members = ToConfiguration(c.Reply.State.Configuration).Members()
@@ -46,7 +46,7 @@ func DescribeVoters(c raft.Configuration) string {
 }
 
 // ToConfiguration converts a configuration from a valid reply. It returns an empty one for nil.
-func ToConfiguration(c *protocol.Configuration) raft.Configuration {
+func ToConfiguration(c *nodeproto.Configuration) raft.Configuration {
 	if c == nil {
 		return raft.Configuration{}
 	}

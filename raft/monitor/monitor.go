@@ -1,5 +1,5 @@
 // Package monitor checks the externally visible behavior of another Raft implementation: the requests that its nodes
-// get through the node protocol, and their replies. It never reads [protocol.Reply.Inferred].
+// get through the node protocol, and their replies. It never reads [nodeproto.Reply.Inferred].
 //
 // Every tool uses these checks. The simulator records their problems in the journal, from which package check reports
 // them, and the bug finder and the model checker run a [Monitor] along each path that they search.
@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // Kind identifies the symptom of a problem. Its value is stored in saved findings.
@@ -53,8 +53,8 @@ type Problem struct {
 type Step struct {
 	ID      int // ID is a positive number that grows from step to step, such as the number of an event.
 	Node    raft.NodeID
-	Request *protocol.Request
-	Reply   *protocol.Reply
+	Request *nodeproto.Request
+	Reply   *nodeproto.Reply
 }
 
 // Observation identifies a node and the step in which it led, received a vote, or accepted or applied a command.
@@ -134,7 +134,7 @@ func (m *Monitor) Vote(voter raft.NodeID, term uint64) Observation {
 	return m.votes.at(ballotKey(voter, term))
 }
 
-// Proposal returns the latest proposal of a [protocol.Request.Command], or the zero value if no node can have accepted it.
+// Proposal returns the latest proposal of a [nodeproto.Request.Command], or the zero value if no node can have accepted it.
 func (m *Monitor) Proposal(command string) Proposal { return m.proposals.at(textKey(command)) }
 
 // Proposals returns the commands that a node has accepted or may yet accept, with arbitrary keys.
@@ -217,13 +217,13 @@ type stepCheck struct {
 // Observe checks the next step of the run. The reply must be valid. The steps that start nodes should be passed too, although
 // they show no problem.
 func (m *Monitor) Observe(s Step) Outcome {
-	if s.Request.Op == protocol.Crash {
+	if s.Request.Op == nodeproto.Crash {
 		return Outcome{} // The restart is compared with the state before the crash.
 	}
 	state := &s.Reply.State
 	c := stepCheck{Monitor: m, Step: s, history: &m.Nodes[s.Node], term: valueOf(state.Term), isLeader: state.Role == "leader"}
 	c.trackRemovals()
-	if s.Request.Op != protocol.Start {
+	if s.Request.Op != nodeproto.Start {
 		c.findVotes()
 		c.check()
 	}
@@ -238,9 +238,9 @@ func (c *stepCheck) check() {
 		return
 	}
 	switch c.Request.Op {
-	case protocol.Restart:
+	case nodeproto.Restart:
 		c.trackRestart()
-	case protocol.TakeSnapshot:
+	case nodeproto.TakeSnapshot:
 		taken := c.Request.Snapshot
 		c.history.Snapshot = max(c.history.Snapshot, taken.Index)
 		c.snapshots.set(snapshotKey(taken.Index, taken.Data), true)
@@ -251,7 +251,7 @@ func (c *stepCheck) check() {
 		c.checkLeader()
 		c.checkVotes()
 	}
-	if c.Request.Op == protocol.Propose {
+	if c.Request.Op == nodeproto.Propose {
 		c.checkProposal()
 	}
 	for _, a := range c.Reply.Applied {
@@ -289,21 +289,21 @@ func (p Problem) contradicting(earlier Observation, format string, args ...any) 
 // here returns the step's node and ID.
 func (c *stepCheck) here() Observation { return Observation{c.Node, c.ID} }
 
-func (c *stepCheck) checkFault(fault *protocol.Fault) {
+func (c *stepCheck) checkFault(fault *nodeproto.Fault) {
 	switch fault.Kind {
-	case protocol.Panic:
+	case nodeproto.Panic:
 		c.report(violation(Panic), "%s panicked.", c.Node)
-	case protocol.Exit:
+	case nodeproto.Exit:
 		switch {
 		case c.Removed.Has(c.Node): // A removed node may shut down.
-		case strings.HasPrefix(fault.Message, protocol.StorageGap):
+		case strings.HasPrefix(fault.Message, nodeproto.StorageGap):
 			c.report(violation(StorageGap), "%s tried to store entries after a gap in its stored log.", c.Node)
 		default:
 			c.report(violation(Panic), "%s stopped with a fatal error.", c.Node)
 		}
-	case protocol.Deadlock:
+	case nodeproto.Deadlock:
 		c.report(violation(Deadlock), "%s deadlocked.", c.Node)
-	case protocol.BusyLoop:
+	case nodeproto.BusyLoop:
 		const unresponsiveMs = 20_000
 		// With a real clock, the loop might end. It is a violation only if the node stayed unresponsive while its clock advanced.
 		p := Problem{Kind: BusyLoop, IsWarning: c.Reply.ElapsedMs < unresponsiveMs}

@@ -7,8 +7,8 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/engine"
-	"raftplay/raft/external/protocol"
 	"raftplay/raft/monitor"
+	"raftplay/raft/nodeproto"
 	"raftplay/raft/trace"
 )
 
@@ -158,7 +158,7 @@ func (c *Cluster) Monitor() monitor.Monitor {
 
 // monitorStart passes the start of n to the monitor if n is about to take its first step, which sends the messages of that start.
 func (c *Cluster) monitorStart(n engine.Node) {
-	if o := n.Observe(); o.Request != nil && o.Request.Op == protocol.Start {
+	if o := n.Observe(); o.Request != nil && o.Request.Op == nodeproto.Start {
 		c.monitor = new(c.Monitor())
 		c.monitor.Observe(monitor.Step{Node: o.ID, Request: o.Request, Reply: o.Reply})
 	}

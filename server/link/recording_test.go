@@ -14,7 +14,7 @@ import (
 	"raftplay/raft/external"
 	_ "raftplay/raft/external/builtin"
 	"raftplay/raft/external/externaltest"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/server/budget"
@@ -27,7 +27,7 @@ const privateOutput = "confidential"
 func newProgram(t *testing.T, name string, options external.Options, rulesOff ...string) engine.Implementation {
 	t.Helper()
 	impl, err := external.New(name, externaltest.Factory(externaltest.Options{Opaque: true, Rules: externaltest.Rules(rulesOff...),
-		Intercept: func(_ int, _ *protocol.Request, reply *protocol.Reply) error {
+		Intercept: func(_ int, _ *nodeproto.Request, reply *nodeproto.Reply) error {
 			reply.Debug = []string{privateOutput}
 			return nil
 		}}), options)

@@ -9,7 +9,7 @@ import (
 	"raftplay/raft/external"
 	_ "raftplay/raft/external/builtin"
 	"raftplay/raft/external/externaltest"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
@@ -117,8 +117,8 @@ func TestFailedStepLeavesNoTraceAfterTheHistoryIsReleased(t *testing.T) {
 	runWithFakeClock(t, func(t *testing.T) {
 		config := sim.DefaultConfig()
 		config.Implementation = must[*external.Implementation](t)(external.New("fragile", externaltest.Factory(externaltest.Options{
-			Intercept: func(_ int, request *protocol.Request, _ *protocol.Reply) error {
-				if request.Op == protocol.Crash {
+			Intercept: func(_ int, request *nodeproto.Request, _ *nodeproto.Reply) error {
+				if request.Op == nodeproto.Crash {
 					return errors.New("the host failed")
 				}
 				return nil

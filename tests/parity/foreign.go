@@ -6,23 +6,23 @@ import (
 	"raftplay/raft/external"
 	"raftplay/raft/external/etcd"
 	"raftplay/raft/external/externaltest"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
 	"raftplay/tests/randomrun"
 )
 
 // foreignNodes create the nodes of implementations that report different amounts of their state.
-var foreignNodes = []func() (protocol.Node, error){
-	func() (protocol.Node, error) { return etcd.New(), nil },
+var foreignNodes = []func() (nodeproto.Node, error){
+	func() (nodeproto.Node, error) { return etcd.New(), nil },
 	externaltest.Factory(externaltest.Options{Opaque: true}),
 	externaltest.Factory(externaltest.Options{Opaque: true, NoInferred: true, NoViews: true}),
 	externaltest.Factory(externaltest.Options{Intercept: hideStateAfterHeartbeat}),
 }
 
 // hideStateAfterHeartbeat makes values that were known become unknown for one step.
-func hideStateAfterHeartbeat(_ int, request *protocol.Request, reply *protocol.Reply) error {
-	if request.Op == protocol.HeartbeatTimeout {
-		reply.State = protocol.State{Role: reply.State.Role, Term: reply.State.Term}
+func hideStateAfterHeartbeat(_ int, request *nodeproto.Request, reply *nodeproto.Reply) error {
+	if request.Op == nodeproto.HeartbeatTimeout {
+		reply.State = nodeproto.State{Role: reply.State.Role, Term: reply.State.Term}
 	}
 	return nil
 }

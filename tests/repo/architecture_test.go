@@ -95,7 +95,7 @@ const modelChecker = module + "raft/explore"
 
 // bugFinder has a time limit and draws its schedules from a seeded generator. It ranges over maps only
 // to compute sets, which do not depend on the order.
-const bugFinder = module + "raft/finder"
+const bugFinder = module + "cmd/internal/bugfinder"
 
 // allowedImpureImports lists the impure packages that a core package may import.
 var allowedImpureImports = map[string][]string{
@@ -103,7 +103,7 @@ var allowedImpureImports = map[string][]string{
 	bugFinder:    {"context", "math/rand/v2", "time"},
 }
 
-// corePackages returns raft and the packages below it, except those that run other implementations.
+// corePackages returns the bug finder, raft and the packages below it, except those that run other implementations.
 func corePackages(t *testing.T) []*packages.Package {
 	t.Helper()
 	loaded, err := loadPackages()
@@ -112,7 +112,8 @@ func corePackages(t *testing.T) []*packages.Package {
 	}
 	var found []*packages.Package
 	for dir, p := range loaded {
-		if isUnderRaft(dir) && !strings.HasPrefix(dir+"/", "raft/external/") {
+		isCore := isUnderRaft(dir) && !strings.HasPrefix(dir+"/", "raft/external/")
+		if isCore || p.PkgPath == bugFinder {
 			found = append(found, p)
 		}
 	}

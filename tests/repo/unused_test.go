@@ -14,22 +14,22 @@ import (
 // it exists. Only tests or unexported library interfaces use them. The deadcode linter in ./check
 // finds code that not even tests use.
 var allowedUnused = map[string]string{
-	"raft/external/process.Error.Unwrap": "errors.Is calls it",
-	"raft.Node.HeldMessages":             "sim.Replay calls it through an interface on the engine that embeds the node",
-	"raft/sim.Cluster.RequestCount":      "random tests choose a request to retry",
-	"raft/sim.NodeError.Unwrap":          "errors.Is calls it",
-	"raft/trace.NotesOf":                 "tests construct events",
-	"scenarios/lang.Player.Results":      "tests inspect the results of expectations",
-	"web/guard.rateLimitedWriter.Unwrap": "net/http calls it to reach the underlying writer",
-	"web/guard.reservingWriter.Unwrap":   "net/http calls it to reach the underlying writer",
-	"web/wire.StoreError.Unwrap":         "errors.Is calls it",
-	"web/runs.loadError.Unwrap":          "errors.Is calls it",
-	"web/guard.trackedConn.CloseWrite":   "net/http calls it to half-close a connection",
+	"cmd/internal/bugfinder/process.Error.Unwrap": "errors.Is calls it",
+	"raft.Node.HeldMessages":                      "sim.Replay calls it through an interface on the engine that embeds the node",
+	"raft/sim.Cluster.RequestCount":               "random tests choose a request to retry",
+	"raft/sim.NodeError.Unwrap":                   "errors.Is calls it",
+	"raft/trace.NotesOf":                          "tests construct events",
+	"scenarios/lang.Player.Results":               "tests inspect the results of expectations",
+	"web/guard.rateLimitedWriter.Unwrap":          "net/http calls it to reach the underlying writer",
+	"web/guard.reservingWriter.Unwrap":            "net/http calls it to reach the underlying writer",
+	"web/wire.StoreError.Unwrap":                  "errors.Is calls it",
+	"web/runs.loadError.Unwrap":                   "errors.Is calls it",
+	"web/guard.trackedConn.CloseWrite":            "net/http calls it to half-close a connection",
 }
 
 // labHost is the package whose exported API is called by the instrumented copy of a lab solution,
 // which is not part of this module.
-const labHost = module + "raft/external/lab/host"
+const labHost = module + "cmd/internal/bugfinder/lab/host"
 
 // rpcService starts the names of the methods that net/rpc calls by reflection.
 const rpcService = "web/dispatch.service."

@@ -16,7 +16,7 @@ import (
 	"syscall/js"
 
 	"raftplay/raft/external/etcd"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 func main() {
@@ -44,14 +44,14 @@ func main() {
 }
 
 type node struct {
-	protocol.Node
-	entries []protocol.Entry // the last log that the node reported
+	nodeproto.Node
+	entries []nodeproto.Entry // the last log that the node reported
 }
 
 // handleJSON handles one request. Its reply omits the unchanged entries, because
 // encoding the whole log would dominate the cost of a step.
 func (n *node) handleJSON(text string) (_ []byte, kept int, _ error) {
-	var request protocol.Request
+	var request nodeproto.Request
 	if err := json.Unmarshal([]byte(text), &request); err != nil {
 		return nil, 0, err
 	}
@@ -64,12 +64,12 @@ func (n *node) handleJSON(text string) (_ []byte, kept int, _ error) {
 			kept++
 		}
 		n.entries = append(n.entries[:kept], log.Entries[kept:]...)
-		reply.State.Log = &protocol.Log{Snapshot: log.Snapshot, Entries: log.Entries[kept:]}
+		reply.State.Log = &nodeproto.Log{Snapshot: log.Snapshot, Entries: log.Entries[kept:]}
 	}
 	encoded, err := json.Marshal(reply)
 	return encoded, kept, err
 }
 
-func isSameEntry(a, b protocol.Entry) bool {
+func isSameEntry(a, b nodeproto.Entry) bool {
 	return a == b || a.Configuration != nil && reflect.DeepEqual(a, b)
 }

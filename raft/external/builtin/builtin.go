@@ -7,7 +7,7 @@ import (
 	"raftplay/raft/engine"
 	"raftplay/raft/external"
 	"raftplay/raft/external/etcd"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 func init() {
@@ -16,14 +16,14 @@ func init() {
 }
 
 // constructors maps the name of each built-in implementation to the function that creates its nodes.
-var constructors = map[string]func() (protocol.Node, error){}
+var constructors = map[string]func() (nodeproto.Node, error){}
 
 // NodeConstructor returns the function that creates the nodes of the named implementation, or nil if
 // that implementation is not built in.
-func NodeConstructor(name string) func() (protocol.Node, error) { return constructors[name] }
+func NodeConstructor(name string) func() (nodeproto.Node, error) { return constructors[name] }
 
-func register(name string, newNode func() protocol.Node) {
-	constructors[name] = func() (protocol.Node, error) { return newNode(), nil }
+func register(name string, newNode func() nodeproto.Node) {
+	constructors[name] = func() (nodeproto.Node, error) { return newNode(), nil }
 	impl, err := external.New(name, constructors[name], external.Options{BuiltIn: true})
 	if err != nil {
 		panic(err) // Starting a built-in node depends on no input, so only a bug can make it fail.

@@ -7,7 +7,7 @@ import (
 
 	pb "go.etcd.io/raft/v3/raftpb"
 
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // tickHeartbeat is the function that RawNode.Tick calls on a leader. A clone cannot call Tick, which
@@ -18,7 +18,7 @@ func tickHeartbeat(raft unsafe.Pointer)
 
 // Clone returns an independent copy of the node. The library cannot copy its state, so Clone does
 // that by reflection. It only reads n, so several goroutines may call it at once.
-func (n *node) Clone() protocol.Node {
+func (n *node) Clone() nodeproto.Node {
 	c := *n
 	if n.disk != nil {
 		c.disk = new(*n.disk)

@@ -8,7 +8,7 @@ import (
 	etcdraft "go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // entryOverheadBytes is roughly the memory that a log entry needs in addition to its command.
@@ -19,17 +19,17 @@ const entryOverheadBytes = 200
 type disk struct {
 	*etcdraft.MemoryStorage
 	// base is the configuration at the snapshot, or the initial configuration if there is none.
-	base *protocol.Configuration
+	base *nodeproto.Configuration
 
 	// Replies share log.Entries, so its elements are never overwritten.
-	log      protocol.Log
-	latest   *protocol.Configuration // latest is the configuration at the end of the log.
+	log      nodeproto.Log
+	latest   *nodeproto.Configuration // latest is the configuration at the end of the log.
 	logBytes int
 	logHash  [sha256.Size]byte // logHash covers the snapshot and the entries.
 }
 
 func newDisk(voters []int) *disk {
-	d := &disk{MemoryStorage: etcdraft.NewMemoryStorage(), base: &protocol.Configuration{Voters: slices.Sorted(slices.Values(voters))}}
+	d := &disk{MemoryStorage: etcdraft.NewMemoryStorage(), base: &nodeproto.Configuration{Voters: slices.Sorted(slices.Values(voters))}}
 	d.reloadLog()
 	return d
 }
@@ -64,7 +64,7 @@ func (d *disk) save(ready *etcdraft.Ready) {
 
 // compact replaces the entries up to snapshot.Index, which the node must have applied. It ignores a
 // snapshot that is not newer than the current one.
-func (d *disk) compact(snapshot *protocol.Snapshot) {
+func (d *disk) compact(snapshot *nodeproto.Snapshot) {
 	if snapshot.Index <= d.log.Snapshot.Index {
 		return
 	}
@@ -76,7 +76,7 @@ func (d *disk) compact(snapshot *protocol.Snapshot) {
 
 // configurationAt returns the configuration after the entry at index, which must be in the log or be
 // the last entry of the snapshot.
-func (d *disk) configurationAt(index uint64) *protocol.Configuration {
+func (d *disk) configurationAt(index uint64) *nodeproto.Configuration {
 	c := d.base
 	for _, entry := range d.log.Entries[:index-d.log.Snapshot.Index] {
 		if entry.Configuration != nil {
@@ -89,8 +89,8 @@ func (d *disk) configurationAt(index uint64) *protocol.Configuration {
 // reloadLog rebuilds the copy of the log after entries have been removed.
 func (d *disk) reloadLog() {
 	snapshot := must(d.Snapshot())
-	position := protocol.Position{Index: snapshot.GetMetadata().GetIndex(), Term: snapshot.GetMetadata().GetTerm()}
-	d.log, d.latest, d.logBytes = protocol.Log{Snapshot: position, Entries: []protocol.Entry{}}, d.base, 0
+	position := nodeproto.Position{Index: snapshot.GetMetadata().GetIndex(), Term: snapshot.GetMetadata().GetTerm()}
+	d.log, d.latest, d.logBytes = nodeproto.Log{Snapshot: position, Entries: []nodeproto.Entry{}}, d.base, 0
 	d.logHash = sha256.Sum256(fmt.Appendf(nil, "%v %v %s", position, *d.base, snapshot.GetData()))
 	if last := must(d.LastIndex()); last > position.Index {
 		d.extendLog(must(d.Entries(position.Index+1, last+1, ^uint64(0))))
@@ -99,7 +99,7 @@ func (d *disk) reloadLog() {
 
 func (d *disk) extendLog(entries []*pb.Entry) {
 	for _, stored := range entries {
-		entry := protocol.Entry{Term: stored.GetTerm()}
+		entry := nodeproto.Entry{Term: stored.GetTerm()}
 		if stored.GetType() == pb.EntryConfChangeV2 {
 			d.latest = configurationAfter(d.latest, decodeChange(stored))
 			entry.Configuration = d.latest
@@ -114,6 +114,6 @@ func (d *disk) extendLog(entries []*pb.Entry) {
 
 // entriesAfter returns the count entries that follow the one at index prev. It copies them, because a
 // reply would otherwise keep the whole log alive after reloadLog has replaced it.
-func (d *disk) entriesAfter(prev uint64, count int) []protocol.Entry {
-	return append([]protocol.Entry{}, d.log.Entries[prev-d.log.Snapshot.Index:][:count]...)
+func (d *disk) entriesAfter(prev uint64, count int) []nodeproto.Entry {
+	return append([]nodeproto.Entry{}, d.log.Entries[prev-d.log.Snapshot.Index:][:count]...)
 }

@@ -6,7 +6,7 @@ import (
 	"runtime"
 	"strings"
 
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // maxDebugLines limits the log output in one reply.
@@ -37,8 +37,8 @@ func (l logger) Panicf(format string, v ...any)   { l.Panic(fmt.Sprintf(format, 
 
 // newFault describes the panic that the caller has just recovered. The stack lists only the
 // library's frames, without directories, so that it is the same on every machine.
-func newFault(cause any) *protocol.Fault {
-	fault := &protocol.Fault{Kind: protocol.Panic, Message: fmt.Sprint(cause)}
+func newFault(cause any) *nodeproto.Fault {
+	fault := &nodeproto.Fault{Kind: nodeproto.Panic, Message: fmt.Sprint(cause)}
 	callers := make([]uintptr, 32)
 	frames := runtime.CallersFrames(callers[:runtime.Callers(0, callers)])
 	for more := true; more; {

@@ -6,13 +6,13 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // reconfigure proposes the changes that lead to target. The library applies a single change
 // directly. For several changes, it enters a joint configuration and later leaves it by itself. In
 // contrast to §6, a configuration takes effect when a node applies its entry.
-func (n *node) reconfigure(target *protocol.Configuration) {
+func (n *node) reconfigure(target *nodeproto.Configuration) {
 	current := n.configuration()
 	change := &pb.ConfChangeV2{}
 	for _, id := range sortedSet(current.Voters, current.Learners, target.Voters, target.Learners) {
@@ -37,7 +37,7 @@ func (n *node) reconfigure(target *protocol.Configuration) {
 
 // changeToReach returns the change that makes the node id a voter, a learner or a non-member,
 // according to its status in c.
-func changeToReach(c *protocol.Configuration, id int) pb.ConfChangeType {
+func changeToReach(c *nodeproto.Configuration, id int) pb.ConfChangeType {
 	switch {
 	case slices.Contains(c.Voters, id):
 		return pb.ConfChangeAddNode
@@ -48,7 +48,7 @@ func changeToReach(c *protocol.Configuration, id int) pb.ConfChangeType {
 }
 
 // configuration returns the configuration that a running node uses.
-func (n *node) configuration() *protocol.Configuration {
+func (n *node) configuration() *nodeproto.Configuration {
 	config := n.raft.Status().Config
 	state := &pb.ConfState{Voters: config.Voters[0].Slice(), VotersOutgoing: config.Voters[1].Slice()}
 	for _, learners := range []map[uint64]struct{}{config.Learners, config.LearnersNext} {
@@ -65,8 +65,8 @@ func (n *node) configuration() *protocol.Configuration {
 }
 
 // configurationAfter returns the result of applying change to before.
-func configurationAfter(before *protocol.Configuration, change *pb.ConfChangeV2) *protocol.Configuration {
-	after := &protocol.Configuration{Voters: slices.Clone(before.Voters), Learners: slices.Clone(before.Learners)}
+func configurationAfter(before *nodeproto.Configuration, change *pb.ConfChangeV2) *nodeproto.Configuration {
+	after := &nodeproto.Configuration{Voters: slices.Clone(before.Voters), Learners: slices.Clone(before.Learners)}
 	if _, isJoint := change.EnterJoint(); isJoint {
 		after.OldVoters = before.Voters
 	}
@@ -102,7 +102,7 @@ func decodeChange(entry *pb.Entry) *pb.ConfChangeV2 {
 	return change
 }
 
-func toConfState(c *protocol.Configuration) *pb.ConfState {
+func toConfState(c *nodeproto.Configuration) *pb.ConfState {
 	state := &pb.ConfState{Voters: convertIDs[uint64](c.Voters), VotersOutgoing: convertIDs[uint64](c.OldVoters), AutoLeave: new(len(c.OldVoters) > 0)}
 	for _, id := range c.Learners {
 		// A demoted voter becomes a learner only when the joint configuration ends.
@@ -115,8 +115,8 @@ func toConfState(c *protocol.Configuration) *pb.ConfState {
 	return state
 }
 
-func fromConfState(state *pb.ConfState) *protocol.Configuration {
-	return &protocol.Configuration{
+func fromConfState(state *pb.ConfState) *nodeproto.Configuration {
+	return &nodeproto.Configuration{
 		Voters:    sortedSet(convertIDs[int](state.GetVoters())),
 		OldVoters: sortedSet(convertIDs[int](state.GetVotersOutgoing())),
 		Learners:  sortedSet(convertIDs[int](state.GetLearners()), convertIDs[int](state.GetLearnersNext())),

@@ -8,7 +8,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // viewTypes maps the library's message types to those of Figure 2. MsgReadIndex and its response,
@@ -28,7 +28,7 @@ var viewTypes = map[pb.MessageType]string{
 
 // send adds m to the reply. The payload is the library's protocol buffer in base64.
 func (n *node) send(m *pb.Message) {
-	n.reply.Messages = append(n.reply.Messages, protocol.Message{
+	n.reply.Messages = append(n.reply.Messages, nodeproto.Message{
 		To:      int(m.GetTo()),
 		Payload: base64.StdEncoding.EncodeToString(must(proto.MarshalOptions{Deterministic: true}.Marshal(m))),
 		Name:    m.GetType().String(),
@@ -51,8 +51,8 @@ func decodePayload(payload string) (*pb.Message, error) {
 
 // describeMessage returns the view of a message that the node is sending. Values that the message
 // does not carry, such as the previous index of a heartbeat, stay unknown.
-func (n *node) describeMessage(m *pb.Message) *protocol.View {
-	view := &protocol.View{Type: viewTypes[m.GetType()]}
+func (n *node) describeMessage(m *pb.Message) *nodeproto.View {
+	view := &nodeproto.View{Type: viewTypes[m.GetType()]}
 	if m.GetTerm() != 0 {
 		view.Term = new(m.GetTerm())
 	}

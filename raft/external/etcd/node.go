@@ -19,7 +19,7 @@ import (
 	etcdraft "go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // Name selects this implementation in a scenario or on the command line.
@@ -44,31 +44,31 @@ type node struct {
 	preVote bool
 	disk    *disk             // disk is nil before Start.
 	raft    *etcdraft.RawNode // raft is nil while the node is down.
-	reply   *protocol.Reply   // reply collects the effects of the current request.
+	reply   *nodeproto.Reply  // reply collects the effects of the current request.
 
 	// snapshotConfiguration is the configuration in the last MsgSnap that the node received.
-	snapshotConfiguration *protocol.Configuration
+	snapshotConfiguration *nodeproto.Configuration
 }
 
 // New returns a node that is waiting for its Start request.
-func New() protocol.Node { return &node{} }
+func New() nodeproto.Node { return &node{} }
 
 // NewWithPreVote is like [New], but the node checks that it could win before it starts an election
 // (diss. §9.6).
-func NewWithPreVote() protocol.Node { return &node{preVote: true} }
+func NewWithPreVote() nodeproto.Node { return &node{preVote: true} }
 
-// Close implements [protocol.Node].
+// Close implements [nodeproto.Node].
 func (n *node) Close() error {
 	*n = node{preVote: n.preVote}
 	return nil
 }
 
-// Handle implements [protocol.Node].
-func (n *node) Handle(req *protocol.Request) (reply *protocol.Reply, err error) {
-	if n.disk == nil && req.Op != protocol.Start {
-		return nil, fmt.Errorf("etcd: received %q before %q", req.Op, protocol.Start)
+// Handle implements [nodeproto.Node].
+func (n *node) Handle(req *nodeproto.Request) (reply *nodeproto.Reply, err error) {
+	if n.disk == nil && req.Op != nodeproto.Start {
+		return nil, fmt.Errorf("etcd: received %q before %q", req.Op, nodeproto.Start)
 	}
-	n.reply = &protocol.Reply{}
+	n.reply = &nodeproto.Reply{}
 	defer func() {
 		if cause := recover(); cause != nil {
 			n.raft = nil
@@ -85,46 +85,46 @@ func (n *node) Handle(req *protocol.Request) (reply *protocol.Reply, err error) 
 	return n.reply, nil
 }
 
-func (n *node) dispatch(req *protocol.Request) error {
+func (n *node) dispatch(req *nodeproto.Request) error {
 	switch req.Op {
-	case protocol.Start:
+	case nodeproto.Start:
 		return n.start(req)
-	case protocol.Crash:
+	case nodeproto.Crash:
 		n.raft = nil
 		return nil
-	case protocol.Restart:
+	case nodeproto.Restart:
 		return n.boot()
 	}
 	if n.raft == nil {
 		return errors.New("the node is down; restart it first")
 	}
 	switch req.Op {
-	case protocol.Receive:
+	case nodeproto.Receive:
 		return n.receive(req.Payload)
-	case protocol.ElectionTimeout:
+	case nodeproto.ElectionTimeout:
 		return n.raft.Campaign()
-	case protocol.HeartbeatTimeout:
+	case nodeproto.HeartbeatTimeout:
 		if n.isLeader() {
 			tickHeartbeat(n.internals().Addr().UnsafePointer())
 		}
-	case protocol.Propose:
+	case nodeproto.Propose:
 		if n.disk.logBytes+len(req.Command) <= maxLogBytes && n.raft.Propose([]byte(req.Command)) == nil {
 			n.reply.Accepted = n.persistProposal()
 		}
-	case protocol.Read:
+	case nodeproto.Read:
 		if n.pendingReads() < maxPendingReads {
 			n.raft.ReadIndex([]byte(req.ReadID))
 		}
-	case protocol.TakeSnapshot:
+	case nodeproto.TakeSnapshot:
 		if req.Snapshot == nil || req.Snapshot.Index > n.raft.BasicStatus().Applied {
 			return errors.New("the request needs a snapshot of entries that the node has applied")
 		}
 		n.disk.compact(req.Snapshot)
-	case protocol.Transfer:
+	case nodeproto.Transfer:
 		if n.isLeader() {
 			n.raft.TransferLeader(uint64(req.To))
 		}
-	case protocol.Reconfigure:
+	case nodeproto.Reconfigure:
 		if req.Configuration == nil {
 			return errors.New("the request has no configuration")
 		}
@@ -135,14 +135,14 @@ func (n *node) dispatch(req *protocol.Request) error {
 	return nil
 }
 
-func (n *node) start(req *protocol.Request) error {
+func (n *node) start(req *nodeproto.Request) error {
 	if req.ID < 1 || slices.ContainsFunc(req.Peers, func(id int) bool { return id < 1 }) {
 		return errors.New("node IDs must be at least 1")
 	}
 	n.id, n.disk = uint64(req.ID), newDisk(req.Peers)
-	n.reply.Version, n.reply.Name = protocol.Version, Name
-	n.reply.Capabilities = []protocol.Capability{
-		protocol.CanRestart, protocol.CanRead, protocol.CanForwardReads, protocol.CanSnapshot, protocol.CanTransfer, protocol.CanReconfigure,
+	n.reply.Version, n.reply.Name = nodeproto.Version, Name
+	n.reply.Capabilities = []nodeproto.Capability{
+		nodeproto.CanRestart, nodeproto.CanRead, nodeproto.CanForwardReads, nodeproto.CanSnapshot, nodeproto.CanTransfer, nodeproto.CanReconfigure,
 	}
 	return n.boot()
 }
@@ -210,8 +210,8 @@ func (n *node) receive(payload string) error {
 }
 
 // persistProposal persists the entry that a leader has just appended, and returns its position.
-func (n *node) persistProposal() *protocol.Position {
-	position := protocol.Position{Index: must(n.disk.LastIndex()) + 1, Term: n.raft.BasicStatus().GetTerm()}
+func (n *node) persistProposal() *nodeproto.Position {
+	position := nodeproto.Position{Index: must(n.disk.LastIndex()) + 1, Term: n.raft.BasicStatus().GetTerm()}
 	n.processReady()
 	return &position
 }
@@ -234,7 +234,7 @@ func (n *node) processReady() {
 			n.applyEntry(entry)
 		}
 		for _, read := range ready.ReadStates {
-			n.reply.Reads = append(n.reply.Reads, protocol.ReadIndex{ID: string(read.RequestCtx), Index: read.Index})
+			n.reply.Reads = append(n.reply.Reads, nodeproto.ReadIndex{ID: string(read.RequestCtx), Index: read.Index})
 		}
 		n.raft.Advance(ready)
 		// After it sends a snapshot, a leader sends the follower only heartbeats until the application
@@ -249,12 +249,12 @@ func (n *node) processReady() {
 }
 
 func (n *node) applySnapshot(snapshot *pb.Snapshot) {
-	applied := protocol.Applied{Index: snapshot.GetMetadata().GetIndex(), Snapshot: new(string(snapshot.GetData()))}
+	applied := nodeproto.Applied{Index: snapshot.GetMetadata().GetIndex(), Snapshot: new(string(snapshot.GetData()))}
 	n.reply.Applied = append(n.reply.Applied, applied)
 }
 
 func (n *node) applyEntry(entry *pb.Entry) {
-	applied := protocol.Applied{Index: entry.GetIndex()}
+	applied := nodeproto.Applied{Index: entry.GetIndex()}
 	if entry.GetType() == pb.EntryConfChangeV2 {
 		n.raft.ApplyConfChange(decodeChange(entry))
 	} else {

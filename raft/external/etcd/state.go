@@ -11,7 +11,7 @@ import (
 	etcdraft "go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/tracker"
 
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 var roles = map[etcdraft.StateType]string{
@@ -26,13 +26,13 @@ var roles = map[etcdraft.StateType]string{
 func (n *node) reportState() {
 	hard, _, _ := n.disk.MemoryStorage.InitialState()
 	state := &n.reply.State
-	*state = protocol.State{
+	*state = nodeproto.State{
 		Role:          roles[etcdraft.StateFollower],
 		Term:          new(hard.GetTerm()),
 		VotedFor:      new(int(hard.GetVote())),
 		Leader:        new(0),
 		CommitIndex:   new(hard.GetCommit()),
-		Log:           &protocol.Log{Snapshot: n.disk.log.Snapshot, Entries: slices.Clip(n.disk.log.Entries)},
+		Log:           &nodeproto.Log{Snapshot: n.disk.log.Snapshot, Entries: slices.Clip(n.disk.log.Entries)},
 		Configuration: n.disk.base,
 	}
 	data := fmt.Appendf(nil, "%s %d %t %d %d %d", n.disk.logHash[:], n.id, n.preVote, hard.GetTerm(), hard.GetVote(), hard.GetCommit())
@@ -41,7 +41,7 @@ func (n *node) reportState() {
 		state.Role, state.Leader, state.Configuration = roles[status.RaftState], new(int(status.Lead)), n.configuration()
 		n.raft.WithProgress(func(id uint64, _ etcdraft.ProgressType, progress tracker.Progress) {
 			if status.RaftState == etcdraft.StateLeader && id != n.id {
-				state.Progress = append(state.Progress, protocol.Progress{ID: int(id), NextIndex: progress.Next, MatchIndex: progress.Match})
+				state.Progress = append(state.Progress, nodeproto.Progress{ID: int(id), NextIndex: progress.Next, MatchIndex: progress.Match})
 			}
 		})
 		data = appendValue(data, n.internals())

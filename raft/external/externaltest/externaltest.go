@@ -1,4 +1,4 @@
-// Package externaltest provides a [protocol.Node] that is backed by Raftplay's own implementation. Tests use
+// Package externaltest provides a [nodeproto.Node] that is backed by Raftplay's own implementation. Tests use
 // it in place of another implementation, and turn off one of its rules to give it a known bug.
 package externaltest
 
@@ -13,7 +13,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/engine"
-	"raftplay/raft/external/protocol"
+	"raftplay/raft/nodeproto"
 )
 
 // Options configures a node. The zero value describes a correct node that reports all of its state.
@@ -22,21 +22,21 @@ type Options struct {
 	// machine or automatic snapshots are ignored, because the simulator owns those.
 	Rules raft.Rules
 	// Opaque hides what a solution to the lab hides. The node reports only its term and whether it is
-	// the leader, offers the rest as [protocol.Reply.Inferred], and has no hash. It cannot read,
+	// the leader, offers the rest as [nodeproto.Reply.Inferred], and has no hash. It cannot read,
 	// transfer leadership or change membership.
 	Opaque bool
-	// NoInferred omits [protocol.Reply.Inferred], and NoViews omits the views of messages.
+	// NoInferred omits [nodeproto.Reply.Inferred], and NoViews omits the views of messages.
 	NoInferred, NoViews bool
 	// MarksDeviations adds the line [Deviated] to the debug output of each step in which a rule that is off makes a difference.
 	MarksDeviations bool
 	// Capabilities, if not nil, replaces the capabilities that the node declares.
-	Capabilities []protocol.Capability
+	Capabilities []nodeproto.Capability
 	// ElectionMs is the minimum election timeout, which is half of the maximum, and HeartbeatMs is the
-	// heartbeat interval. They default to 300 and 100, and matter only for [protocol.Tick].
+	// heartbeat interval. They default to 300 and 100, and matter only for [nodeproto.Tick].
 	ElectionMs, HeartbeatMs int64
 	// Intercept, if not nil, is called with every request and its reply. It may modify the reply, for
 	// example to add a fault, and its error is returned by Handle.
-	Intercept func(id int, request *protocol.Request, reply *protocol.Reply) error
+	Intercept func(id int, request *nodeproto.Request, reply *nodeproto.Reply) error
 }
 
 // Rules returns the rules of the paper profile with larger batches, and with the named rules turned
@@ -54,8 +54,8 @@ func Rules(off ...string) raft.Rules {
 	return rules
 }
 
-// New returns a node that waits for its [protocol.Start] request.
-func New(o Options) protocol.Node {
+// New returns a node that waits for its [nodeproto.Start] request.
+func New(o Options) nodeproto.Node {
 	if o.Rules == (raft.Rules{}) {
 		o.Rules = Rules()
 	}
@@ -64,20 +64,20 @@ func New(o Options) protocol.Node {
 	r.LearnerCatchUp = false // A node must append a configuration in the step that accepts it.
 	o.ElectionMs, o.HeartbeatMs = cmp.Or(o.ElectionMs, 300), cmp.Or(o.HeartbeatMs, 100)
 	if o.Capabilities == nil {
-		o.Capabilities = []protocol.Capability{protocol.CanRestart, protocol.CanTick, protocol.CanHandleLoss, protocol.CanSnapshot}
+		o.Capabilities = []nodeproto.Capability{nodeproto.CanRestart, nodeproto.CanTick, nodeproto.CanHandleLoss, nodeproto.CanSnapshot}
 		if !o.Opaque {
-			o.Capabilities = append(o.Capabilities, protocol.CanRead, protocol.CanTransfer, protocol.CanReconfigure)
+			o.Capabilities = append(o.Capabilities, nodeproto.CanRead, nodeproto.CanTransfer, nodeproto.CanReconfigure)
 		}
 		if !o.Opaque && r.FollowerReads {
-			o.Capabilities = append(o.Capabilities, protocol.CanForwardReads)
+			o.Capabilities = append(o.Capabilities, nodeproto.CanForwardReads)
 		}
 	}
 	return &node{options: o}
 }
 
 // Factory returns a function that calls [New], as package external expects.
-func Factory(o Options) func() (protocol.Node, error) {
-	return func() (protocol.Node, error) { return New(o), nil }
+func Factory(o Options) func() (nodeproto.Node, error) {
+	return func() (nodeproto.Node, error) { return New(o), nil }
 }
 
 // Deviated is the debug output that [Options.MarksDeviations] adds.
@@ -109,11 +109,11 @@ type payload struct {
 
 func (n *node) Close() error { return nil }
 
-func (n *node) Handle(request *protocol.Request) (*protocol.Reply, error) {
-	if n.raft == nil && request.Op != protocol.Start {
+func (n *node) Handle(request *nodeproto.Request) (*nodeproto.Reply, error) {
+	if n.raft == nil && request.Op != nodeproto.Start {
 		return nil, errors.New("the node has not been started")
 	}
-	reply := new(protocol.Reply)
+	reply := new(nodeproto.Reply)
 	if err := n.dispatch(request, reply); err != nil {
 		return nil, err
 	}
@@ -126,68 +126,68 @@ func (n *node) Handle(request *protocol.Request) (*protocol.Reply, error) {
 	return reply, nil
 }
 
-func (n *node) dispatch(request *protocol.Request, reply *protocol.Reply) error {
+func (n *node) dispatch(request *nodeproto.Request, reply *nodeproto.Reply) error {
 	switch request.Op {
-	case protocol.Start:
+	case nodeproto.Start:
 		*n = node{options: n.options, id: request.ID, seed: request.Seed, heartbeatStart: stopped}
 		n.raft = engine.Raftplay{}.New(engine.Options{ID: raft.NodeID(request.ID), Rules: n.options.Rules,
 			Configuration: raft.Configuration{Voters: nodeSet(request.Peers)}, MinElectionTimeout: n.options.ElectionMs})
-		reply.Version, reply.Name, reply.Capabilities = protocol.Version, "test double", n.options.Capabilities
-	case protocol.Receive:
+		reply.Version, reply.Name, reply.Capabilities = nodeproto.Version, "test double", n.options.Capabilities
+	case nodeproto.Receive:
 		var p payload
 		if err := json.Unmarshal([]byte(request.Payload), &p); err != nil {
 			return fmt.Errorf("invalid payload: %w", err)
 		}
 		n.step(engine.Input{Kind: engine.Receive, Message: &p.Message}, p.Snapshot, reply)
-	case protocol.ElectionTimeout:
+	case nodeproto.ElectionTimeout:
 		n.step(engine.Input{Kind: engine.ElectionTimeout}, "", reply)
-	case protocol.HeartbeatTimeout:
+	case nodeproto.HeartbeatTimeout:
 		n.step(engine.Input{Kind: engine.HeartbeatTimeout}, "", reply)
-	case protocol.Propose:
+	case nodeproto.Propose:
 		n.propose(commandPrefix+request.Command, 0, reply)
-	case protocol.Reconfigure:
+	case nodeproto.Reconfigure:
 		target := raft.Configuration{Voters: nodeSet(request.Configuration.Voters), Learners: nodeSet(request.Configuration.Learners)}
 		log := n.raft.Observe().Log // Each change needs its own ID, or the Raft node would take it for a retry.
 		n.propose("members "+target.String(), raft.NewRequestID(raft.Client+1, uint32(log.LastIndex()+1)), reply)
-	case protocol.Read:
+	case nodeproto.Read:
 		n.readIDs = append(n.readIDs, request.ReadID)
 		n.submit("get x", raft.RequestID(len(n.readIDs)), reply)
-	case protocol.Crash:
+	case nodeproto.Crash:
 		n.step(engine.Input{Kind: engine.Crash}, "", reply)
-	case protocol.Restart:
+	case nodeproto.Restart:
 		if index := n.raft.Observe().Log.SnapshotIndex; index > 0 {
 			data := n.snapshot
-			reply.Applied = append(reply.Applied, protocol.Applied{Index: uint64(index), Snapshot: &data})
+			reply.Applied = append(reply.Applied, nodeproto.Applied{Index: uint64(index), Snapshot: &data})
 		}
 		n.step(engine.Input{Kind: engine.Boot}, "", reply)
-	case protocol.TakeSnapshot:
+	case nodeproto.TakeSnapshot:
 		n.step(engine.Input{Kind: engine.Compact, UpTo: raft.Index(request.Snapshot.Index)}, request.Snapshot.Data, reply)
-	case protocol.Transfer:
+	case nodeproto.Transfer:
 		n.step(engine.Input{Kind: engine.Transfer, To: raft.NodeID(request.To)}, "", reply)
-	case protocol.Tick:
+	case nodeproto.Tick:
 		n.tick(request.Ms, reply)
-	case protocol.Lost: // The Raft node retries on its next heartbeat.
+	case nodeproto.Lost: // The Raft node retries on its next heartbeat.
 	default:
 		return fmt.Errorf("unknown operation %q", request.Op)
 	}
 	return nil
 }
 
-func (n *node) propose(command string, serial raft.RequestID, reply *protocol.Reply) {
+func (n *node) propose(command string, serial raft.RequestID, reply *nodeproto.Reply) {
 	before := n.raft.Observe().Log
 	n.submit(command, serial, reply)
 	if after := n.raft.Observe(); after.Log.LastIndex() > before.LastIndex() {
-		reply.Accepted = &protocol.Position{Index: uint64(before.LastIndex() + 1), Term: uint64(after.CurrentTerm)}
+		reply.Accepted = &nodeproto.Position{Index: uint64(before.LastIndex() + 1), Term: uint64(after.CurrentTerm)}
 	}
 }
 
-func (n *node) submit(command string, serial raft.RequestID, reply *protocol.Reply) {
+func (n *node) submit(command string, serial raft.RequestID, reply *nodeproto.Reply) {
 	m := &raft.Message{Type: raft.ClientRequest, From: raft.Client, To: raft.NodeID(n.id), Serial: serial, Text: command}
 	n.step(engine.Input{Kind: engine.Receive, Message: m}, "", reply)
 }
 
 // tick advances the node's clock by ms milliseconds and fires the timers that expire on the way.
-func (n *node) tick(ms int64, reply *protocol.Reply) {
+func (n *node) tick(ms int64, reply *nodeproto.Reply) {
 	for end := n.now + ms; ; {
 		due, kind, timer := end+1, engine.ElectionTimeout, &n.electionStart
 		if n.electionStart != stopped {
@@ -208,7 +208,7 @@ func (n *node) tick(ms int64, reply *protocol.Reply) {
 
 // step passes an input to the Raft node and adds its effects to reply. snapshot is the data of the
 // snapshot that the input takes or carries, if any.
-func (n *node) step(in engine.Input, snapshot string, reply *protocol.Reply) {
+func (n *node) step(in engine.Input, snapshot string, reply *nodeproto.Reply) {
 	before := n.raft.Observe()
 	applied := before.LastApplied
 	in.Now = n.now
@@ -224,17 +224,17 @@ func (n *node) step(in engine.Input, snapshot string, reply *protocol.Reply) {
 	}
 	// The Raft node evicts its cached responses exactly when it replaces its state machine.
 	if m := in.Message; m != nil && m.Type == raft.InstallSnapshot && after.ResponsesEvicted {
-		reply.Applied = append(reply.Applied, protocol.Applied{Index: uint64(m.LastLogIndex), Snapshot: &snapshot})
+		reply.Applied = append(reply.Applied, nodeproto.Applied{Index: uint64(m.LastLogIndex), Snapshot: &snapshot})
 	}
 	for i := max(applied, after.Log.SnapshotIndex) + 1; i <= min(after.LastApplied, after.Log.LastIndex()); i++ {
-		reply.Applied = append(reply.Applied, protocol.Applied{Index: uint64(i), Command: viewEntry(after.Log.EntriesFrom(i)[0]).Command})
+		reply.Applied = append(reply.Applied, nodeproto.Applied{Index: uint64(i), Command: viewEntry(after.Log.EntriesFrom(i)[0]).Command})
 	}
 	for i := range out.Messages {
 		switch m := &out.Messages[i]; {
 		case m.Type != raft.ClientReply:
 			reply.Messages = append(reply.Messages, n.encode(m))
 		case m.Serial != 0 && m.Serial.Client() == raft.Client && m.Status == raft.Result:
-			reply.Reads = append(reply.Reads, protocol.ReadIndex{ID: n.readIDs[m.Serial-1], Index: uint64(after.LastApplied)})
+			reply.Reads = append(reply.Reads, nodeproto.ReadIndex{ID: n.readIDs[m.Serial-1], Index: uint64(after.LastApplied)})
 		}
 	}
 }
@@ -249,22 +249,22 @@ func (n *node) updateTimer(start *int64, op raft.TimerOp) {
 	}
 }
 
-func (n *node) encode(m *raft.Message) protocol.Message {
+func (n *node) encode(m *raft.Message) nodeproto.Message {
 	p := payload{Message: *m}
 	if m.Type == raft.InstallSnapshot {
 		p.Snapshot = n.snapshot
 	}
 	data, _ := json.Marshal(&p) // A message holds only numbers and strings.
 	kind := m.Type.Kind()
-	encoded := protocol.Message{To: int(m.To), Payload: string(data), Name: kind.Name, Reply: kind.Reply}
+	encoded := nodeproto.Message{To: int(m.To), Payload: string(data), Name: kind.Name, Reply: kind.Reply}
 	if !n.options.NoViews {
 		encoded.View = viewMessage(m)
 	}
 	return encoded
 }
 
-func viewMessage(m *raft.Message) *protocol.View {
-	v := &protocol.View{Type: m.Type.Kind().Name, Term: number(m.Term)}
+func viewMessage(m *raft.Message) *nodeproto.View {
+	v := &nodeproto.View{Type: m.Type.Kind().Name, Term: number(m.Term)}
 	switch m.Type {
 	case raft.PreVote, raft.RequestVote, raft.InstallSnapshot:
 		v.LastLogIndex, v.LastLogTerm = number(m.LastLogIndex), number(m.LastLogTerm)
@@ -281,14 +281,14 @@ func viewMessage(m *raft.Message) *protocol.View {
 	return v
 }
 
-func (n *node) reportState(reply *protocol.Reply) {
+func (n *node) reportState(reply *nodeproto.Reply) {
 	o := n.raft.Observe()
 	vote, leader := int(o.VotedFor), int(o.Leader)
-	state := protocol.State{
+	state := nodeproto.State{
 		Role: [...]string{"follower", "preCandidate", "candidate", "leader"}[o.Role],
 		Term: number(o.CurrentTerm), VotedFor: &vote, Leader: &leader, CommitIndex: number(o.CommitIndex),
-		Log: &protocol.Log{
-			Snapshot: protocol.Position{Index: uint64(o.Log.SnapshotIndex), Term: uint64(o.Log.SnapshotTerm)},
+		Log: &nodeproto.Log{
+			Snapshot: nodeproto.Position{Index: uint64(o.Log.SnapshotIndex), Term: uint64(o.Log.SnapshotTerm)},
 			Entries:  viewEntries(o.Log.Entries),
 		},
 		Configuration: viewConfiguration(o.Configuration),
@@ -296,7 +296,7 @@ func (n *node) reportState(reply *protocol.Reply) {
 	if o.Role == raft.Leader {
 		for _, id := range o.Configuration.Members().Without(o.ID).IDs() {
 			p := o.Progress[id]
-			state.Progress = append(state.Progress, protocol.Progress{ID: int(id), NextIndex: uint64(p.NextIndex), MatchIndex: uint64(p.MatchIndex)})
+			state.Progress = append(state.Progress, nodeproto.Progress{ID: int(id), NextIndex: uint64(p.NextIndex), MatchIndex: uint64(p.MatchIndex)})
 		}
 	}
 	if !n.options.Opaque {
@@ -305,7 +305,7 @@ func (n *node) reportState(reply *protocol.Reply) {
 		reply.State, reply.Hash = state, strconv.FormatUint(h, 16)
 		return
 	}
-	reply.State = protocol.State{Role: "notLeader", Term: state.Term}
+	reply.State = nodeproto.State{Role: "notLeader", Term: state.Term}
 	if o.Role == raft.Leader {
 		reply.State.Role = state.Role
 	}
@@ -315,23 +315,23 @@ func (n *node) reportState(reply *protocol.Reply) {
 	}
 }
 
-func viewEntries(entries []raft.Entry) []protocol.Entry {
-	views := make([]protocol.Entry, len(entries))
+func viewEntries(entries []raft.Entry) []nodeproto.Entry {
+	views := make([]nodeproto.Entry, len(entries))
 	for i, e := range entries {
 		views[i] = viewEntry(e)
 	}
 	return views
 }
 
-func viewEntry(e raft.Entry) protocol.Entry {
+func viewEntry(e raft.Entry) nodeproto.Entry {
 	if e.Kind == raft.ConfigurationEntry {
-		return protocol.Entry{Term: uint64(e.Term), Configuration: viewConfiguration(raft.ConfigurationOf(e))}
+		return nodeproto.Entry{Term: uint64(e.Term), Configuration: viewConfiguration(raft.ConfigurationOf(e))}
 	}
-	return protocol.Entry{Term: uint64(e.Term), Command: strings.TrimPrefix(e.Command, commandPrefix)}
+	return nodeproto.Entry{Term: uint64(e.Term), Command: strings.TrimPrefix(e.Command, commandPrefix)}
 }
 
-func viewConfiguration(c raft.Configuration) *protocol.Configuration {
-	return &protocol.Configuration{Voters: nodeList(c.Voters), OldVoters: nodeList(c.Old), Learners: nodeList(c.Learners)}
+func viewConfiguration(c raft.Configuration) *nodeproto.Configuration {
+	return &nodeproto.Configuration{Voters: nodeList(c.Voters), OldVoters: nodeList(c.Old), Learners: nodeList(c.Learners)}
 }
 
 func nodeList(s raft.NodeSet) (ids []int) {

@@ -1,4 +1,4 @@
-// Client for the report that "raftplay check --open" serves. Package server/report defines the format.
+// Client for the report that "raftplay check --open" serves. Package cmd/internal/bugfinder/report defines the format.
 
 import { apiFetch } from './api.js'
 import { site } from './site.js'

@@ -1,0 +1,510 @@
+// Package bugfinder searches for bugs in another Raft implementation by running it in the simulator.
+//
+// [Check] first calibrates, to learn which parts of Raft the implementation has. It then runs
+// targeted schedules, schedules that pause goroutines, variations and random schedules. It shrinks each
+// problem that it finds, and replays it on fresh nodes before it reports it.
+//
+// Verdicts depend only on externally visible behavior, which consists of the state that a node
+// reports, the commands that it accepts and applies, its messages and its faults. They never depend
+// on [nodeproto.Reply.Inferred].
+//
+// In this package, a schedule is a sequence of moves, such as deliveries, timeouts and crashes. The
+// host is the code around the implementation that speaks the node protocol, and a host failure is
+// an error in that code or its process rather than a Raft bug. A course is a class with a Raft
+// assignment, such as MIT 6.5840. A check applies the limits of a course's tests only if
+// [Options.Course] names that course.
+package bugfinder
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"raftplay/raft"
+	"raftplay/raft/external"
+	"raftplay/raft/nodeproto"
+	"raftplay/raft/sim"
+)
+
+// DefaultTime is the time budget of a check whose options set no budget.
+const DefaultTime = 30 * time.Second
+
+// Options configures a check.
+type Options struct {
+	Name string // Name is the implementation's name.
+	// NewNode creates a node that shares no state with earlier nodes, such as a new process. Check
+	// closes every node that it creates.
+	NewNode func() (nodeproto.Node, error)
+	// NodeOptions is passed to every node in [nodeproto.Request.Options].
+	NodeOptions map[string]string
+	// ReadSource, if not nil, returns a file that the stack of a fault names. It helps to tell two panics in one function apart.
+	ReadSource func(name string) ([]byte, error)
+
+	// Course is the course whose assignment the implementation solves, or empty.
+	Course Course
+	// CommitLimit is the time on the nodes' clocks in which a cluster on a reliable network should elect a
+	// leader and apply a command on every node. A slower cluster gets a warning. Zero selects the limits
+	// of the course, if it has any.
+	CommitLimit time.Duration
+
+	// Time is the wall-clock budget of the search, and Steps is its budget of simulator actions. Zero
+	// means no limit, but if both are zero, Time is [DefaultTime]. A check without a time limit is
+	// deterministic. A check can exceed its budget, because [Targeted], [Pauses] and [FiveNodes] get their
+	// shares of it however much shrinking has cost.
+	Time  time.Duration
+	Steps int
+	Seed  uint64 // Seed selects the random schedules.
+
+	Required []Part // Required lists parts that must appear in [Result.NotChecked] if they are missing.
+
+	Saved      []Saved        // Saved holds the findings of an earlier check, which are retried first.
+	OnProgress func(Progress) // OnProgress, if not nil, is called often, on the goroutine that called Check.
+}
+
+// Course identifies a course whose tests Raftplay knows.
+type Course string
+
+// MIT is MIT 6.5840. Findings refer to the limits and the network of its tests.
+const MIT Course = "MIT 6.5840"
+
+// TinyKV is PingCAP's course. Findings refer to the network of its tests.
+const TinyKV Course = "TinyKV"
+
+// Phase is a stage of a check. Its value is the label of its progress bar.
+type Phase string
+
+// These are the phases. Shrinking and Replaying interrupt the others whenever they find a problem.
+const (
+	Calibrating Phase = "Calibration"
+	Retrying    Phase = "Saved findings"
+	Targeted    Phase = "Targeted schedules"
+	Pauses      Phase = "Paused goroutines"
+	FiveNodes   Phase = "Five nodes"
+	Variations  Phase = "Variations"
+	Random      Phase = "Random schedules"
+	Shrinking   Phase = "Shrinking"
+	Replaying   Phase = "Replaying"
+)
+
+// Progress describes how far a phase has come.
+type Progress struct {
+	Phase    Phase
+	Fraction float64 // Fraction is from 0 to 1. The last report of a phase has the value 1.
+	Detail   string  // Detail counts the work so far, such as "12 of 24" or "10000 steps".
+	// Finding is set in the last report of Replaying if the finding was confirmed. A later finding
+	// that shows the same bug more clearly can replace it in the [Result].
+	Finding *Finding
+	// Retried is set as soon as a saved schedule has been played, and once more if it passed but the search finds its problem again.
+	Retried *Retried
+}
+
+// Check searches the implementation for bugs until the budget is spent or ctx is done, and returns
+// what it has found by then. It returns an error only if the check could not run, for example
+// because no node could be started.
+func Check(ctx context.Context, opts Options) (*Result, error) {
+	if opts.Time == 0 && opts.Steps == 0 {
+		opts.Time = DefaultTime
+	}
+	s, err := newSearch(ctx, opts)
+	if err != nil {
+		return nil, err
+	}
+	defer s.close(s.impl)
+	s.defersStalls = true
+	if err := s.calibrate(); err != nil {
+		return nil, err
+	}
+	s.isCalibrated = true
+	if ctx.Err() != nil { // An interrupted calibration makes parts look unimplemented.
+		s.result.NotChecked = []Omission{{Part: AllParts, What: "The schedules", Reason: endedEarly}}
+	}
+	s.retrySaved()
+	features := s.result.Features
+	if features.Elections {
+		s.runTargeted()
+		s.runPauses()
+		s.runOnFiveNodes()
+	}
+	s.defersStalls = false
+	for _, examine := range s.deferred {
+		examine()
+	}
+	if s.result.Features = features; features.Elections {
+		s.runVariations()
+		s.runRandom()
+	}
+	s.finish()
+	return &s.result, nil
+}
+
+const (
+	// fiveNodesShare is the fraction of the budget that is reserved for playing the schedules for three nodes on five.
+	fiveNodesShare = 0.15
+	// variationShare is the fraction that variations get of the budget that they share with random schedules.
+	variationShare = 0.6
+	// overdueShare is the fraction of the time budget after which even shrinking and unfinished
+	// schedules stop.
+	overdueShare = 1.5
+	// delayAttempts is the number of seeds with which a targeted schedule looks for a race.
+	delayAttempts = 8
+	// maxHostFailures is the number of host failures after which the search stops.
+	maxHostFailures = 20
+	// maxFailureTexts limits each list of failures in a result.
+	maxFailureTexts = 5
+)
+
+// search is the state of one check.
+type search struct {
+	ctx    context.Context
+	opts   Options
+	began  time.Time
+	impl   *external.Implementation
+	result Result
+
+	isCalibrated      bool
+	canTick, canRead  bool
+	canForward        bool // canForward is true if a follower takes reads.
+	canTransfer       bool
+	canReconfigure    bool
+	hasLease          bool  // hasLease is true if a leader serves reads under a lease.
+	appliesLate       bool  // appliesLate is true if a node applies committed entries only after some time has passed.
+	repliesLate       bool  // repliesLate is true if a node may answer a request only after some time has passed.
+	commitsLate       bool  // commitsLate is true if a leader advances its commit index only at its next heartbeat.
+	isSticky          bool  // isSticky is true if a node refuses votes or pre-votes while it knows a leader.
+	restoresSnapshots bool  // restoresSnapshots is true if a restarting node reports its stored snapshot.
+	firstElectionMs   int64 // firstElectionMs is the duration of the first election in calibration.
+
+	misread    misreadings
+	logSuspect *suspect // logSuspect is the first run whose reported logs contradict an invariant, or nil.
+
+	examined     map[string]bool // examined holds the signatures of the problems that have been shrunk.
+	shrunk       map[Kind]int    // shrunk counts those problems.
+	stalls       []*problem      // stalls holds one example of each stall that has occurred, unless it failed to recur.
+	defersStalls bool            // defersStalls makes stalls wait in deferred, because examining one costs as much as all targeted schedules.
+	deferred     []func()
+	hostFailures int
+	effects      map[effect]int      // effects counts the steps of the targeted schedules by their effect.
+	evidence     []*evidence         // evidence has one element for each rule that has an applicable targeted schedule.
+	implicated   map[string]bool     // implicated holds the names of the rules that a problem may break, even one that another finding stands for.
+	suspects     map[Cause][]suspect // suspects holds runs with suspicious steps, by the cause that they suggest.
+	pursuitSteps int                 // pursuitSteps counts the steps that continued such runs, which the budget does not include.
+
+	phase          *phase  // phase is nil unless the current phase runs until a share of the budget is spent.
+	spentExamining float64 // spentExamining is the fraction of the budget that shrinking and replaying have used.
+}
+
+// phase is a stage of the search that ends when a share of the budget is spent.
+type phase struct {
+	name     Phase
+	spent    func() float64 // spent is [search.spent] or [search.spentSearching].
+	from, to float64        // from and to are the values of spent at the start and the end.
+	detail   func() string
+}
+
+// newSearch starts a node to learn its capabilities. The caller must close the search's implementation.
+func newSearch(ctx context.Context, opts Options) (*search, error) {
+	s := &search{ctx: ctx, opts: opts, began: time.Now(), examined: map[string]bool{}, shrunk: map[Kind]int{}, effects: map[effect]int{}}
+	impl, err := s.open()
+	if err != nil {
+		return nil, err
+	}
+	s.impl, s.canTick, s.canRead = impl, impl.Can(nodeproto.CanTick), impl.Can(nodeproto.CanRead)
+	s.canForward, s.canTransfer = impl.Can(nodeproto.CanForwardReads), impl.Can(nodeproto.CanTransfer)
+	return s, nil
+}
+
+// open returns an implementation whose nodes are all new.
+func (s *search) open() (*external.Implementation, error) {
+	return external.New(s.opts.Name, s.opts.NewNode, external.Options{NodeOptions: s.opts.NodeOptions})
+}
+
+// close closes the nodes of impl. An error cannot affect the runs, which have all ended.
+func (s *search) close(impl *external.Implementation) { _ = impl.Close() }
+
+func newConfig(impl *external.Implementation, nodes int, seed uint64) sim.Config {
+	config := sim.DefaultConfig()
+	config.Implementation, config.Nodes, config.Seed = impl, nodes, seed
+	return config
+}
+
+// start returns a run on a new cluster, or nil if the cluster could not be started.
+func (s *search) start(nodes int, seed uint64) *run {
+	cluster, err := sim.New(newConfig(s.impl, nodes, seed))
+	if err != nil {
+		s.recordFailure(err)
+		return nil
+	}
+	return newRun(s, cluster, cluster.Apply)
+}
+
+// rerun replays a schedule to its end, even if the time budget is spent. It returns nil if the cluster could not be started.
+func (s *search) rerun(schedule Schedule, substitute bool) *run {
+	r := s.start(schedule.Nodes, schedule.Seed)
+	if r != nil {
+		r.ignoresTimeBudget = true
+		r.replay(schedule.Moves, substitute)
+	}
+	return r
+}
+
+// recordFailure records err, unless it is nil, as nondeterminism or as a host failure.
+func (s *search) recordFailure(err error) {
+	if err == nil || s.ctx.Err() != nil {
+		return
+	}
+	if errors.As(err, new(*external.NondeterminismError)) {
+		addText(&s.result.Nondeterminism, err.Error())
+		return
+	}
+	addText(&s.result.HostFailures, err.Error())
+	s.hostFailures++
+}
+
+// addText adds a description of a failure to a list, unless the list has it or is full.
+func addText(list *[]string, text string) {
+	if len(*list) < maxFailureTexts && !slices.Contains(*list, text) {
+		*list = append(*list, text)
+	}
+}
+
+// spent returns the fraction of the budget that has been used.
+func (s *search) spent() (fraction float64) {
+	if s.opts.Time > 0 {
+		fraction = float64(time.Since(s.began)) / float64(s.opts.Time)
+	}
+	if s.opts.Steps > 0 {
+		fraction = max(fraction, float64(s.result.Steps-s.pursuitSteps)/float64(s.opts.Steps))
+	}
+	return fraction
+}
+
+// spentSearching is like [search.spent], but leaves out shrinking and replaying.
+func (s *search) spentSearching() float64 { return s.spent() - s.spentExamining }
+
+// hasBudget reports whether the current phase may start another schedule.
+func (s *search) hasBudget() bool {
+	p := s.phase
+	if p == nil {
+		return s.spentSearching() < 1 && !s.isOverdue()
+	}
+	s.report(Progress{Phase: p.name, Fraction: min(0.99, max(0, (p.spent()-p.from)/max(0.01, p.to-p.from))), Detail: p.detail()})
+	return p.spent() < p.to && !s.isOverdue()
+}
+
+// isOverdue reports whether everything except the replay of a finding must stop.
+func (s *search) isOverdue() bool {
+	if s.ctx.Err() != nil || s.hostFailures >= maxHostFailures {
+		return true
+	}
+	return s.opts.Time > 0 && float64(time.Since(s.began)) > overdueShare*float64(s.opts.Time)
+}
+
+// beginPhase begins a phase that gets a share of the budget that is left, including the cost of examining its problems.
+func (s *search) beginPhase(name Phase, share float64, detail func() string) {
+	from := s.spent()
+	s.phase = &phase{name, s.spent, from, from + share*(1-from), detail}
+}
+
+// beginReservedPhase begins a phase that gets a share of the whole budget for its own schedules, even if no budget is left.
+func (s *search) beginReservedPhase(name Phase, share float64, detail func() string) {
+	from := s.spentSearching()
+	s.phase = &phase{name, s.spentSearching, from, from + share, detail}
+}
+
+func (s *search) endPhase() {
+	s.report(Progress{Phase: s.phase.name, Fraction: 1, Detail: s.phase.detail()})
+	s.phase = nil
+}
+
+func (s *search) report(p Progress) {
+	if s.opts.OnProgress != nil {
+		s.opts.OnProgress(p)
+	}
+}
+
+// reportCount reports the progress of a phase that has a fixed number of schedules.
+func (s *search) reportCount(name Phase, done, total int) {
+	s.report(Progress{Phase: name, Fraction: float64(done) / float64(max(total, 1)), Detail: fmt.Sprintf("%d of %d", done, total)})
+}
+
+// implementedParts returns the parts that a schedule may need.
+func (s *search) implementedParts() Part {
+	implemented := longLogs | delays
+	f := s.result.Features
+	for p, has := range map[Part]bool{
+		elections:   f.Elections,
+		replication: f.Replication,
+		persistence: f.Persistence,
+		snapshots:   f.Snapshots,
+		reads:       f.Replication && s.canRead,
+		forwarding:  s.canForward,
+		membership:  s.canReconfigure,
+		transfers:   f.Replication && s.canTransfer,
+	} {
+		if has {
+			implemented |= p
+		}
+	}
+	return implemented
+}
+
+// applicableSchedules returns the targeted schedules that need only the parts of Raft that are
+// implemented. Several schedules can share a name. The result starts with one schedule for each
+// name, so that a short check covers every rule. The other schedules for snapshots follow, because
+// most bugs in finished solutions involve snapshots.
+func (s *search) applicableSchedules() []targetedSchedule {
+	implemented := s.implementedParts()
+	rounds, seen := make([][]targetedSchedule, len(targetedSchedules)), map[string]int{}
+	for _, t := range slices.Concat(targetedSchedules, snapshotSchedules, extensionSchedules) {
+		if t.needs&^implemented != 0 {
+			continue
+		}
+		round := 2 * seen[t.name]
+		switch seen[t.name]++; {
+		case t.needs&longLogs != 0:
+			round = len(rounds) - 1
+		case t.needs&snapshots != 0:
+			round = min(round, 1)
+		}
+		rounds[round] = append(rounds[round], t)
+	}
+	return slices.Concat(rounds...)
+}
+
+// runTargeted plays each targeted schedule once.
+func (s *search) runTargeted() {
+	schedules, played := s.applicableSchedules(), 0
+	for i, t := range schedules {
+		s.reportCount(Targeted, played, len(schedules))
+		if e := s.evidenceFor(t); !s.hasBudget() {
+			e.doubt = cmp.Or(e.doubt, endedEarly)
+			continue
+		}
+		if s.playTargeted(t, s.opts.Seed+uint64(i)); !s.isOverdue() {
+			played++
+		}
+	}
+	s.report(Progress{Phase: Targeted, Fraction: 1, Detail: fmt.Sprintf("%d of %d", played, len(schedules))})
+}
+
+// playTargeted plays a schedule that was written to expose one bug, and continues it in several ways.
+func (s *search) playTargeted(t targetedSchedule, seed uint64) {
+	if t.needs&delays != 0 {
+		s.playWithDelays(t, seed)
+	} else if r := s.start(t.nodes, seed); r != nil {
+		s.result.Schedules++
+		if s.play(t, r); t.needs&longLogs == 0 && r.isActive() {
+			s.addVariations(t, r)
+		}
+		for _, ending := range r.endings(t) {
+			s.conclude(t, ending)
+		}
+	}
+}
+
+// endings continues copies of r, which has played t, by letting each node take over and by checking liveness.
+func (r *run) endings(t targetedSchedule) (endings []*run) {
+	triesTakeovers := r.search.result.Features.Replication && t.needs != elections && t.name != repairsQuickly
+	for _, id := range r.all.IDs() {
+		// The liveness check covers the current leader.
+		if triesTakeovers && r.isActive() && id != r.currentLeader(r.all) {
+			ending := r.clone()
+			ending.takeOver(id)
+			endings = append(endings, ending)
+		}
+	}
+	for i, m := range r.inFlight {
+		if t.name == stepsDown && m.to == n1 && m.term > r.term(n1) { // Each message gets to be the first with the later term.
+			endings = append(endings, r.clone())
+			endings[len(endings)-1].performOnMessage(doDeliver, i)
+		}
+	}
+	if t.nodes == 5 && countsMajority(t.name) { // With three nodes, a majority is the same as all but one.
+		unreachable := Move{Node: n4, To: n5} // N-1 stays the leader, because a stall that needs no election shrinks better.
+		if t.name == countsVotes {
+			unreachable.Node = n1
+		}
+		endings = append(endings, r.clone())
+		endings[len(endings)-1].checkRecovery(unreachable)
+	}
+	ending := r.clone()
+	ending.checkLiveness(raft.None)
+	return append(endings, ending)
+}
+
+// playWithDelays plays a schedule that was written to expose a race, with several seeds for the delays.
+// It reports whether it found no problem.
+func (s *search) playWithDelays(t targetedSchedule, seed uint64) bool {
+	s.result.Schedules++
+	for attempt := range uint64(delayAttempts) {
+		r := s.start(t.nodes, (seed*delayAttempts+attempt)|external.DelaysSeedBit)
+		if r == nil {
+			return false
+		}
+		s.play(t, r)
+		r.tick(pollMs, r.all.IDs()...) // A tick lets the delayed goroutines continue.
+		if !s.conclude(t, r) {
+			return false
+		}
+	}
+	return true
+}
+
+// runRandom plays random schedules, some of which continue a targeted schedule.
+func (s *search) runRandom() {
+	first := s.result.Steps
+	s.beginPhase(Random, 1, func() string { return fmt.Sprintf("%d steps", s.result.Steps-first) })
+	defer s.endPhase()
+	openings := slices.DeleteFunc(s.applicableSchedules(), func(t targetedSchedule) bool { return t.needs&longLogs != 0 })
+	for i := uint64(0); s.hasBudget(); i++ {
+		rng := rand.New(rand.NewPCG(s.opts.Seed, i))
+		opening := targetedSchedule{nodes: 3 + 2*(rng.IntN(4)/3), play: func(*run) {}}
+		if rng.IntN(3) == 0 {
+			opening = openings[rng.IntN(len(openings))]
+		}
+		seed := uint64(rng.Uint32())
+		if i%3 == 2 || opening.needs&delays != 0 {
+			seed |= external.DelaysSeedBit
+		}
+		r := s.start(opening.nodes, seed)
+		if r == nil {
+			continue
+		}
+		s.result.Schedules++
+		if opening.play(r); i%2 == 0 {
+			r.pickSnapshotIntervals(rng)
+		}
+		r.playRandomly(rng, 40<<rng.IntN(4))
+		if rng.IntN(2) == 0 {
+			r.takeOver(r.pickNode(rng))
+		}
+		if rng.IntN(2) == 0 {
+			r.checkLiveness(r.pickNode(rng))
+		}
+		if n := len(r.oracle.problems); n == 0 || !r.oracle.problems[n-1].isLiveness() {
+			r.checkLiveness(raft.None)
+		}
+		s.collectFindings(r)
+	}
+}
+
+// finish orders the findings and completes the result.
+func (s *search) finish() {
+	result := &s.result
+	s.reportLogConflict()
+	s.reportSuspicions()
+	slices.SortStableFunc(result.Findings, func(a, b Finding) int { return rank(b.Severity) - rank(a.Severity) })
+	s.replayRacesAsLateMessages()
+	s.judgeRules()
+	s.assignSavedIDs()
+	distinguishSavedTitles(result.Findings)
+	s.skipMissingParts()
+	if s.hostFailures >= maxHostFailures {
+		result.Abandoned = true
+		s.skip(AllParts, "The remaining schedules", "the host failed too often")
+	}
+}

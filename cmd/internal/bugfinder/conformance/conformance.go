@@ -1,0 +1,138 @@
+// Package conformance checks that a node follows the protocol in docs/node-protocol.md. It takes
+// three nodes through ordinary runs, validates every reply, and replays the requests to find
+// nondeterminism. It does not search for Raft bugs, which is the job of package bugfinder.
+package conformance
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftplay/cmd/internal/bugfinder/process"
+	"raftplay/raft/nodeproto"
+)
+
+// Result is the outcome of one check. The check has passed if Problem is nil and SkipReason is empty.
+type Result struct {
+	Name       string
+	Problem    *Problem
+	SkipReason string
+}
+
+// Problem describes a departure from the protocol.
+type Problem struct {
+	Text string // Text says what is wrong and how to fix it.
+	// IsAdapterMistake is true if the problem lies in the code that speaks the protocol. Otherwise, a bug in
+	// the Raft implementation behind that code could cause it too.
+	IsAdapterMistake bool
+	// Node is the ID of the node at fault, or 0 if the problem concerns the whole cluster.
+	Node int
+	// Requests lists the node's requests since it was started. The problem appeared in the last one.
+	Requests []nodeproto.Request
+	Reply    *nodeproto.Reply // Reply is the reply to the last request, or nil if there was no valid one.
+	Debug    []string         // Debug holds what the node printed during the last request.
+}
+
+func (p *Problem) Error() string { return p.Text }
+
+func problemf(format string, args ...any) *Problem {
+	return &Problem{Text: fmt.Sprintf(format, args...)}
+}
+
+// check is one run on newly started nodes.
+type check struct {
+	name       string
+	capability nodeproto.Capability // The check is skipped unless the nodes declare this capability.
+	required   bool                 // The remaining checks are skipped if this one fails.
+	run        func(*cluster)
+}
+
+var checks = []check{
+	{name: "Start", required: true, run: func(*cluster) {}},
+	{name: "Election", required: true, run: (*cluster).electFirstNode},
+	{name: "Replication", required: true, run: checkReplication},
+	{name: "Duplicated and late messages", run: checkUnreliableNetwork},
+	{name: "Crash and restart", capability: nodeproto.CanRestart, run: checkRestart},
+	{name: "Snapshots", capability: nodeproto.CanSnapshot, run: checkSnapshots},
+	{name: "Reads", capability: nodeproto.CanRead, run: checkReads},
+	{name: "Leadership transfer", capability: nodeproto.CanTransfer, run: checkTransfer},
+	{name: "Membership changes", capability: nodeproto.CanReconfigure, run: checkReconfiguration},
+	{name: "Timers", capability: nodeproto.CanTick, run: checkTimers},
+	{name: "Lost messages", capability: nodeproto.CanHandleLoss, run: checkLoss},
+}
+
+// Check runs every check on nodes from newNode, which it closes, and returns one result for each.
+// It returns an error only if a node cannot be created.
+func Check(newNode func() (nodeproto.Node, error)) ([]Result, error) {
+	var results []Result
+	var passed []*cluster
+	var failed string
+	for _, check := range checks {
+		result := Result{Name: check.name}
+		switch {
+		case failed != "":
+			result.SkipReason = failed
+		case check.capability != "" && !passed[0].can(check.capability):
+			result.SkipReason = fmt.Sprintf("the node does not declare the capability %q", check.capability)
+		default:
+			c, err := runCluster(newNode, check)
+			if err != nil {
+				return nil, err
+			}
+			if result.Problem = c.problem; c.problem == nil {
+				passed = append(passed, c)
+			} else if check.required {
+				failed = fmt.Sprintf("the check %q failed", check.name)
+			}
+		}
+		results = append(results, result)
+	}
+	if failed != "" {
+		return append(results, Result{Name: determinismCheck, SkipReason: failed}, Result{Name: reuseCheck, SkipReason: failed}), nil
+	}
+	replayed, err := checkReplays(newNode, passed)
+	return append(results, replayed...), err
+}
+
+// CheckQuickly is like [Check], but reuses three nodes instead of creating dozens. It falls back on Check
+// to describe an adapter's mistake, because a reused node cannot tell leftover state from other mistakes.
+func CheckQuickly(newNode func() (nodeproto.Node, error)) ([]Result, error) {
+	var idle []nodeproto.Node
+	results, err := Check(func() (node nodeproto.Node, err error) {
+		if len(idle) == 0 {
+			node, err = newNode()
+		} else {
+			node, idle = idle[0], idle[1:]
+		}
+		return reusedNode{node, &idle}, err
+	})
+	for _, node := range idle {
+		node.Close()
+	}
+	// The first check always has new nodes.
+	if err == nil && slices.ContainsFunc(results[1:], func(r Result) bool { return r.Problem != nil && r.Problem.IsAdapterMistake }) {
+		return Check(newNode)
+	}
+	return results, err
+}
+
+// reusedNode is a node that Close only adds to a list.
+type reusedNode struct {
+	nodeproto.Node
+	idle *[]nodeproto.Node
+}
+
+func (n reusedNode) Close() error {
+	*n.idle = append(*n.idle, n.Node)
+	return nil
+}
+
+// describeError converts an error from [nodeproto.Node.Handle] to a problem.
+func describeError(err error) *Problem {
+	problem := problemf("%v", err)
+	if failure, ok := errors.AsType[*process.Error](err); ok {
+		problem.Debug = failure.Debug
+	}
+	problem.IsAdapterMistake = errors.Is(err, process.ErrGarbage)
+	return problem
+}

@@ -1,0 +1,250 @@
+package host
+
+import (
+	"fmt"
+	randv1 "math/rand"
+	"math/rand/v2"
+	"os"
+	"runtime"
+	"strings"
+	"time"
+
+	"raftplay/raft/nodeproto"
+)
+
+const (
+	// minSleep is the shortest sleep. It bounds the cost of a loop that polls every few nanoseconds.
+	minSleep = time.Millisecond
+	// A loop that runs spinIterations times without blocking is polling, which wastes CPU time but
+	// works in the course's tests. From then on, the loop sleeps for spinPause after every spinBurst
+	// iterations.
+	spinIterations = 2000
+	spinBurst      = 50
+	spinPause      = 2 * time.Millisecond
+	// maxLockedIterations is the number of iterations after which a loop that holds a lock counts as
+	// polling too.
+	maxLockedIterations = 2_000_000
+	// After one in goYieldOdds go statements, the new goroutine can run before its parent continues.
+	goYieldOdds = 16
+)
+
+// Go replaces the go statement.
+func Go(f func()) {
+	t := waitForTurn()
+	if t == nil {
+		go runInitGoroutine(f)
+		return
+	}
+	var child *task
+	var creator [1]uintptr
+	if t.pause.isArmed {
+		runtime.Callers(2, creator[:])
+	}
+	child = t.spawn(func() {
+		if child.creator != 0 {
+			child.maybeDelay("right after the go statement", 0)
+			child.creator = 0
+		}
+		f()
+	})
+	child.background, child.creator, child.origin = true, creator[0], t.currentOrigin()
+	mu.Lock()
+	defer mu.Unlock()
+	if t.preempt && t.order.IntN(goYieldOdds) == 0 {
+		t.yield()
+	}
+}
+
+// Sleep replaces [time.Sleep].
+func Sleep(d time.Duration) {
+	t := waitForTurn()
+	if t == nil {
+		time.Sleep(d)
+		waitForTurn()
+		return
+	}
+	t.timeout = d
+	timer := time.NewTimer(max(d, minSleep))
+	select {
+	case <-timer.C:
+	case <-t.done:
+	}
+	waitForTurn()
+}
+
+// After replaces [time.After].
+func After(d time.Duration) <-chan time.Time {
+	if t := waitForTurn(); t != nil {
+		t.timeout = d
+	}
+	return time.After(d)
+}
+
+// Timeout returns d, which is the duration of a timer. It remembers a duration that looks as if it had been multiplied
+// by its unit twice, as opposed to one such as time.Hour, with which some solutions disable a timer.
+func Timeout(d time.Duration) time.Duration {
+	if t := waitForTurn(); t != nil && looksMultipliedTwice(d) {
+		t.longTimer, t.longTimerAt = nodeproto.Wait{Position: callerPositions()[0], On: "a timer", DurationMs: d.Milliseconds()}, time.Now()
+	}
+	return d
+}
+
+// looksMultipliedTwice reports whether d is long, and is either a multiple of 1000 seconds or a whole number of milliseconds
+// that is not a whole number of seconds.
+func looksMultipliedTwice(d time.Duration) bool {
+	if d < time.Minute || d%time.Millisecond != 0 {
+		return false
+	}
+	return d%(1000*time.Second) == 0 || d%time.Second != 0
+}
+
+// AfterFunc replaces [time.AfterFunc].
+func AfterFunc(d time.Duration, f func()) *time.Timer {
+	Timeout(d)
+	mu.Lock()
+	defer mu.Unlock()
+	parent := waitForTurnLocked()
+	if parent == nil {
+		return time.AfterFunc(d, f)
+	}
+	// The task's ID determines its scheduling order. It is assigned now, because timers that expire
+	// together fire in random order.
+	id := parent.newTask().id
+	return time.AfterFunc(d, func() { (&task{scheduler: parent.scheduler, id: id, background: true}).run(f) })
+}
+
+// Loop must be called at the start of each iteration of a for loop. It lets time pass in a loop that
+// polls without sleeping.
+func Loop() {
+	if t := countIteration(); t != nil {
+		Sleep(spinPause)
+		if t.iterations = spinIterations - spinBurst; t.locks > 0 {
+			t.iterations = maxLockedIterations - spinBurst
+		}
+	}
+}
+
+func (t *task) spinsWithLock() bool { return t.iterations >= maxLockedIterations }
+
+// countIteration returns the calling task if it must pause.
+func countIteration() *task {
+	mu.Lock()
+	defer mu.Unlock()
+	t := waitForTurnLocked()
+	if t == nil {
+		return nil
+	}
+	if t.iterations++; t.iterations < spinIterations {
+		return nil
+	}
+	if t.locks > 0 && !t.spinsWithLock() {
+		return nil
+	}
+	return t
+}
+
+// Select returns a nil channel, on which the last case of each select statement must receive. It
+// makes the statement's choice among ready cases depend only on the node's seed.
+func Select() <-chan struct{} {
+	if t := waitForTurn(); t != nil {
+		seedSelect(t.order.Uint64())
+	}
+	return nil
+}
+
+// ListenAndServe replaces the function of that name in net/http, with which some solutions serve
+// profiles or metrics. It opens no port and blocks forever, because a goroutine that waits for the
+// network is never idle.
+func ListenAndServe(string, any) error {
+	for {
+		Sleep(time.Hour)
+	}
+}
+
+// Exit replaces [os.Exit].
+func Exit(code int) { exit(fmt.Sprintf("os.Exit(%d)", code)) }
+
+// Fatal replaces log.Fatal.
+func Fatal(v ...any) { exit(fmt.Sprint(v...)) }
+
+// Fatalf replaces log.Fatalf.
+func Fatalf(format string, v ...any) { exit(fmt.Sprintf(format, v...)) }
+
+// Fatalln replaces log.Fatalln.
+func Fatalln(v ...any) { exit(fmt.Sprintln(v...)) }
+
+// HookLogger turns l.Fatal, where l is a log.Logger, into HookLogger(l.Fatal).Fatal, and likewise for
+// Fatalf and Fatalln. It ignores its argument, which is there only so that the compiler does not
+// report l as unused.
+func HookLogger(any) Logger { return Logger{Fatal, Fatalf, Fatalln} }
+
+// Logger holds the replacements for the methods of a log.Logger that end the process.
+type Logger struct {
+	Fatal   func(...any)
+	Fatalf  func(string, ...any)
+	Fatalln func(...any)
+}
+
+func exit(message string) {
+	mu.Lock()
+	defer mu.Unlock()
+	t := waitForTurnLocked()
+	if t == nil {
+		fmt.Fprintln(os.Stderr, message)
+		os.Exit(1)
+	}
+	if t.isInitializing {
+		panic(message) // An initializer that fails only when it runs again has no bug.
+	}
+	t.fail(nodeproto.Exit, strings.TrimSpace(message))
+}
+
+// Rand and RandV2 replace the top-level functions of math/rand and math/rand/v2.
+var (
+	Rand   = randv1.New(source{})
+	RandV2 = rand.New(source{})
+)
+
+// Seed replaces the function of that name in math/rand. It does nothing, because the node's seed
+// comes from the start request.
+func Seed(int64) {}
+
+// NewSource replaces the function of that name in math/rand. It ignores its argument, which is
+// usually the time, and returns a source that draws from the node's seed.
+func NewSource(int64) randv1.Source { return source{} }
+
+// RandExp replaces the top-level functions of golang.org/x/exp/rand, whose seeds are unsigned.
+var RandExp = expSource{Rand}
+
+type expSource struct{ *randv1.Rand }
+
+func (expSource) Seed(uint64)                  {}
+func (s expSource) NewSource(uint64) expSource { return s }
+
+// source draws from the generator of the calling goroutine's node. It has no state of its own, so a
+// package-level generator carries nothing from one run to the next.
+type source struct{}
+
+func (source) Seed(int64) {}
+
+func (s source) Int63() int64 { return int64(s.Uint64() >> 1) }
+
+func (source) Uint64() uint64 {
+	if t := waitForTurn(); t != nil {
+		return t.random.Uint64()
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	return initRandom.Uint64()
+}
+
+// initRandom serves package initializers, which must get the same numbers in every process.
+var initRandom = rand.NewPCG(0, 0)
+
+// Read implements crypto/rand.Reader.
+func (s source) Read(p []byte) (int, error) {
+	for i := range p {
+		p[i] = byte(s.Uint64())
+	}
+	return len(p), nil
+}

@@ -1,0 +1,225 @@
+package host
+
+import (
+	"bytes"
+	"encoding/base64"
+	"encoding/gob"
+	"fmt"
+	"io"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"raftplay/raft/nodeproto"
+)
+
+const (
+	// rpcTimeout is the time after which the course's network fails a call that has no reply.
+	rpcTimeout = 7 * time.Second
+	// maxMessages is the number of RPCs for one request that counts as a busy loop.
+	maxMessages = 2000
+)
+
+// envelope is the payload of a message.
+type envelope struct {
+	reply  bool
+	id     string // id identifies the call among all calls of the node that made it.
+	method string // method has the form "Raft.RequestVote".
+	body   []byte // body holds the arguments or the reply in the lab's encoding.
+}
+
+func (e envelope) String() string {
+	kind := "call"
+	if e.reply {
+		kind = "reply"
+	}
+	return kind + " " + e.id + " " + base64.StdEncoding.EncodeToString(e.body) + " " + e.method
+}
+
+func parseEnvelope(payload string) (envelope, error) {
+	if parts := strings.SplitN(payload, " ", 4); len(parts) == 4 {
+		if body, err := base64.StdEncoding.DecodeString(parts[2]); err == nil {
+			return envelope{reply: parts[0] == "reply", id: parts[1], method: parts[3], body: body}, nil
+		}
+	}
+	return envelope{}, fmt.Errorf("the payload %.40q does not come from a lab host", payload)
+}
+
+// name returns the method's name without the service's.
+func (e envelope) name() string { return e.method[strings.LastIndex(e.method, ".")+1:] }
+
+// call is an outgoing RPC.
+type call struct {
+	id     string
+	event  int            // event is the value of scheduler.events when the call began.
+	result chan *envelope // result receives the reply, or nil if the call has failed.
+}
+
+// call implements labrpc's ClientEnd.Call.
+func (s *instance) call(to int, method string, args, reply any) bool {
+	t := waitForTurn()
+	callsItselfInMake := to == s.id && !s.raft.IsValid()
+	if s.stopped || callsItselfInMake {
+		return false
+	}
+	if t != nil && !s.handler.isKnown { // A timer has woken t, or the goroutine that started t.
+		s.noteHandler(handler{stack: t.currentOrigin().stack})
+	}
+	s.events++
+	c := &call{event: s.events, result: make(chan *envelope, 1)}
+	// Calls are numbered per peer, so that their IDs do not depend on the order of sending.
+	s.callCounts[to]++
+	c.id = fmt.Sprintf("%d.%d.%d", s.boots, to, s.callCounts[to])
+	s.calls = append(s.calls, c)
+	s.send(to, envelope{id: c.id, method: method}, args, reflect.Value{})
+
+	timeout := time.NewTimer(rpcTimeout)
+	defer timeout.Stop()
+	var answer *envelope
+	select {
+	case answer = <-c.result:
+	case <-timeout.C:
+	case <-s.done:
+	}
+	waitForTurn()
+	s.calls = slices.DeleteFunc(s.calls, func(other *call) bool { return other == c })
+	if answer == nil {
+		return false
+	}
+	s.noteHandler(handler{stack: currentStack(), receiver: t})
+	// As in labrpc, the reply is decoded into the caller's value. That matters because gob does not
+	// overwrite a field with a zero value, which is a common source of bugs.
+	if err := s.glue.Decode(bytes.NewReader(answer.body), reply); err != nil {
+		Fatalf("labrpc cannot decode the reply to %s: %v", method, err)
+	}
+	return true
+}
+
+// send encodes value and sends it in e. For a reply, args holds the arguments of the call.
+func (s *instance) send(to int, e envelope, value any, args reflect.Value) {
+	var body bytes.Buffer
+	if err := s.glue.Encode(&body, value); err != nil && !e.reply {
+		panic(fmt.Sprintf("labrpc cannot encode the arguments of %s: %v", e.method, err))
+	}
+	e.body = body.Bytes()
+	if to == s.id {
+		s.deliver(to, e)
+		return
+	}
+	if len(s.reply.Messages) >= maxMessages {
+		mu.Lock()
+		defer mu.Unlock()
+		waitForTurnLocked().fail(nodeproto.BusyLoop, fmt.Sprintf("the node sent %d RPCs without a pause", maxMessages))
+	}
+	message := nodeproto.Message{To: to, Payload: e.String(), Name: e.name(), Reply: e.reply}
+	if e.reply {
+		s.reply.State = nodeproto.State{} // The handler may have changed it.
+		message.Name += "Reply"
+		if message.View = viewReply(e.name(), args, reflect.ValueOf(value)); message.View.Type == "" {
+			message.Name = "the reply to " + e.name() // A method can have the name with the suffix.
+		} else if v := message.View; v.Type == "AppendEntriesReply" && v.OK != nil && !*v.OK {
+			message.Detail = formatHint(reflect.ValueOf(value))
+		}
+	} else {
+		message.View = viewCall(e.name(), reflect.ValueOf(value))
+	}
+	s.reply.Messages = append(s.reply.Messages, message)
+}
+
+func (s *instance) receive(from int, payload string) error {
+	e, err := parseEnvelope(payload)
+	if err == nil {
+		s.deliver(from, e)
+	}
+	return err
+}
+
+// deliver completes a call, or runs a handler in a new goroutine as labrpc does.
+func (s *instance) deliver(from int, e envelope) {
+	if e.reply {
+		s.complete(e.id, &e)
+		return
+	}
+	s.spawn(func() {
+		handler := s.raft.MethodByName(e.name())
+		if !isHandler(handler) {
+			Fatalf("labrpc cannot call %s, because there is no exported method of that name with two parameters and no result", e.method)
+		}
+		// Like labrpc, the host ignores a decoding error, and the handler gets what was decoded.
+		args := reflect.New(handler.Type().In(0))
+		if args.Elem().Kind() == reflect.Pointer {
+			args.Elem().Set(reflect.New(args.Type().Elem().Elem()))
+		}
+		_ = s.glue.Decode(bytes.NewReader(e.body), args.Interface())
+		reply := reflect.New(handler.Type().In(1).Elem())
+		s.noteMethod(e.name())
+		handler.Call([]reflect.Value{args.Elem(), reply})
+		waitForTurn()
+		e.reply = true
+		s.send(from, e, reply.Interface(), args)
+	}).isHandler = true
+}
+
+func isHandler(method reflect.Value) bool {
+	if !method.IsValid() {
+		return false
+	}
+	t := method.Type()
+	return t.NumIn() == 2 && t.NumOut() == 0 && t.In(1).Kind() == reflect.Pointer
+}
+
+// complete ends the call with the given ID, unless it has already ended. A nil answer fails it.
+func (s *instance) complete(id string, answer *envelope) {
+	if i := slices.IndexFunc(s.calls, func(c *call) bool { return c.id == id }); i >= 0 {
+		s.calls[i].result <- answer
+		s.calls = slices.Delete(s.calls, i, i+1)
+	}
+}
+
+// lose fails the call whose request or reply the network has lost, if this node made that call.
+func (s *instance) lose(request *nodeproto.Request) error {
+	e, err := parseEnvelope(request.Payload)
+	caller := request.From
+	if e.reply {
+		caller = request.To
+	}
+	if err == nil && caller == s.id {
+		s.complete(e.id, nil)
+	}
+	return err
+}
+
+// failCalls fails all pending calls.
+func (s *instance) failCalls() {
+	for len(s.calls) > 0 {
+		s.complete(s.calls[0].id, nil)
+	}
+}
+
+// registerTypes encodes the parameters of all handlers once. Gob numbers types in the order in which
+// a process first encodes them, so payloads would otherwise depend on the process's earlier runs.
+func (s *instance) registerTypes() {
+	if _, done := registered.LoadOrStore(s.raft.Type(), true); done {
+		return
+	}
+	for i := range s.raft.NumMethod() {
+		if method := s.raft.Method(i); isHandler(method) {
+			for k := range 2 {
+				t := method.Type().In(k)
+				if t.Kind() == reflect.Pointer {
+					t = t.Elem()
+				}
+				// The result is irrelevant, and a method that merely looks like a handler may fail.
+				if t.Kind() == reflect.Struct {
+					_ = gob.NewEncoder(io.Discard).Encode(reflect.New(t).Interface())
+				}
+			}
+		}
+	}
+	_ = gob.NewEncoder(io.Discard).Encode([]any{}) // Snapshots use this type.
+}
+
+// registered holds the types of solutions for which registerTypes has run.
+var registered sync.Map

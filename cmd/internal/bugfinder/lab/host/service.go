@@ -1,0 +1,211 @@
+package host
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"reflect"
+	"strconv"
+	"strings"
+
+	"raftplay/raft/nodeproto"
+)
+
+const (
+	// commandPrefix distinguishes the simulator's commands from a solution's own no-op entries.
+	commandPrefix = "cmd:"
+	// snapshotMarker precedes the index, the length and the data in a snapshot. The host searches
+	// for it, because a solution may wrap the stored snapshot in a format of its own.
+	snapshotMarker = "raftplay-snapshot:"
+	// maxGap bounds a gap in the applied indexes that can consist of no-op entries.
+	maxGap = 1000
+)
+
+// errRewrittenSnapshot is not a fault, because a solution that decodes snapshots and encodes them again
+// can be correct for the format of its own tester.
+var errRewrittenSnapshot = errors.New("a snapshot on applyCh does not contain the bytes that were passed to Snapshot, " +
+	"so Raftplay cannot read it; store and send snapshots unchanged")
+
+// service stands in for the part of the course's tester that reads applyCh.
+type service struct {
+	reader *task
+	// snapshots passes a snapshot to the reader, because the tester calls Snapshot from the goroutine
+	// that reads applyCh.
+	snapshots     chan nodeproto.Snapshot
+	delayedIn     *nodeproto.Reply // delayedIn is the last reply during which the reader could be delayed.
+	lastApplied   uint64
+	snapshotIndex uint64 // snapshotIndex belongs to the last snapshot that was taken or installed.
+	err           error  // err is set if the service could not understand a message on applyCh.
+}
+
+// storedSnapshot returns the snapshot in the persister, or nil.
+func (s *instance) storedSnapshot() []byte {
+	if read := s.persister.MethodByName("ReadSnapshot"); read.IsValid() && read.Type() == reflect.TypeFor[func() []byte]() {
+		return read.Call(nil)[0].Bytes()
+	}
+	return nil
+}
+
+// startService restores the stored snapshot, if there is one, and starts reading applyCh.
+func (s *instance) startService(applyCh reflect.Value) {
+	if stored, ok := decodeSnapshot(s.storedSnapshot()); ok {
+		s.install(stored)
+	}
+	s.service.snapshots = make(chan nodeproto.Snapshot, 1)
+	cases := []reflect.SelectCase{
+		{Dir: reflect.SelectRecv, Chan: applyCh},
+		{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.service.snapshots)},
+		{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.done)},
+	}
+	s.service.reader = s.spawn(func() {
+		for {
+			if len(s.service.snapshots) > 0 {
+				s.callSnapshot(<-s.service.snapshots)
+			}
+			chosen, value, ok := reflect.Select(cases)
+			t := waitForTurn()
+			switch {
+			case !ok:
+				return
+			case chosen == 0:
+				s.apply(value)
+				// One delay for each request is enough, and more would slow down a long batch.
+				if s.service.delayedIn != s.reply {
+					s.service.delayedIn = s.reply
+					t.maybeDelay("after it has read a message", applyDelayOdds)
+				}
+			default:
+				s.callSnapshot(value.Interface().(nodeproto.Snapshot))
+			}
+		}
+	})
+}
+
+// apply handles one ApplyMsg.
+func (s *instance) apply(msg reflect.Value) {
+	msg, s.reply.State = indirect(msg), nodeproto.State{} // The message may belong to a later term.
+	flag := func(name string) bool {
+		f := msg.FieldByName(name)
+		return f.Kind() == reflect.Bool && f.Bool()
+	}
+	switch {
+	case flag("SnapshotValid"):
+		s.applySnapshot(msg)
+	case flag("CommandValid"):
+		s.applyCommand(msg.FieldByName("CommandIndex"), msg.FieldByName("Command"))
+	case !msg.FieldByName("CommandValid").IsValid() && !flag("UseSnapshot"):
+		s.applyCommand(msg.FieldByName("Index"), msg.FieldByName("Command")) // The skeletons of 2016 and 2017.
+	}
+}
+
+func (s *instance) applyCommand(indexField, command reflect.Value) {
+	index, _ := toUint(indexField)
+	text := commandText(command)
+	// Index 0 is a placeholder in many solutions, and the tester accepts it before the first command.
+	if index == 0 && text == "" && s.service.lastApplied == 0 {
+		return
+	}
+	if !s.glue.RestoresSnapshot && s.service.snapshotIndex > 0 && index <= s.service.lastApplied {
+		return
+	}
+	if s.glue.AllowsGaps && index < s.service.lastApplied+maxGap {
+		for skipped := s.service.lastApplied + 1; skipped < index; skipped++ {
+			s.reply.Applied = append(s.reply.Applied, nodeproto.Applied{Index: skipped})
+		}
+	}
+	s.service.lastApplied = index
+	s.reply.Applied = append(s.reply.Applied, nodeproto.Applied{Index: index, Command: text})
+}
+
+func (s *instance) applySnapshot(msg reflect.Value) {
+	data := msg.FieldByName("Snapshot")
+	index, _ := toUint(msg.FieldByName("SnapshotIndex"))
+	if index == 0 && data.Len() == 0 {
+		return
+	}
+	if s.glue.CondInstallSnapshot && s.raft.IsValid() {
+		if method := s.raft.MethodByName("CondInstallSnapshot"); method.IsValid() {
+			accepted := method.Call([]reflect.Value{
+				msg.FieldByName("SnapshotTerm").Convert(method.Type().In(0)),
+				msg.FieldByName("SnapshotIndex").Convert(method.Type().In(1)),
+				data,
+			})[0].Bool()
+			if waitForTurn(); !accepted {
+				return
+			}
+			s.replaceHandler("CondInstallSnapshot") // That method changes the log, and the RPC handler only passes the snapshot on.
+		}
+	}
+	// An empty snapshot is passed on without data, so that the simulator can report it.
+	snapshot, ok := decodeSnapshot(data.Bytes())
+	if !ok && data.Len() > 0 {
+		s.service.err = errRewrittenSnapshot
+		return
+	}
+	snapshot.Index = index
+	s.install(snapshot)
+}
+
+func (s *instance) install(snapshot nodeproto.Snapshot) {
+	s.service.lastApplied, s.service.snapshotIndex = snapshot.Index, snapshot.Index
+	s.reply.Applied = append(s.reply.Applied, nodeproto.Applied{Index: snapshot.Index, Snapshot: &snapshot.Data})
+}
+
+// takeSnapshot asks the goroutine that reads applied commands to call Snapshot. It ignores a request
+// for any index but the last applied one, because the course's tester never makes such a request
+// and a solution may rely on that.
+func (s *instance) takeSnapshot(snapshot nodeproto.Snapshot) {
+	if !s.snapshot.IsValid() || snapshot.Index != s.service.lastApplied || snapshot.Index <= s.service.snapshotIndex {
+		return
+	}
+	select {
+	case s.service.snapshots <- snapshot:
+	default:
+	}
+}
+
+func (s *instance) callSnapshot(snapshot nodeproto.Snapshot) {
+	if snapshot.Index != s.service.lastApplied {
+		return
+	}
+	// The service needs time to encode its state, so Raft may install a later snapshot before this call.
+	s.service.reader.maybeDelay("before it calls Snapshot", applyDelayOdds)
+	// The snapshot has the tester's format, which is an index and a list of commands, because some
+	// solutions decode it.
+	var data bytes.Buffer
+	text := fmt.Sprintf("%s%d:%d:%s", snapshotMarker, snapshot.Index, len(snapshot.Data), snapshot.Data)
+	for _, value := range []any{int(snapshot.Index), []any{text}} {
+		_ = s.glue.Encode(&data, value) // Encoding built-in types into a buffer cannot fail.
+	}
+	s.service.snapshotIndex = snapshot.Index
+	s.noteMethod("Snapshot")
+	s.snapshot.Call([]reflect.Value{
+		reflect.ValueOf(snapshot.Index).Convert(s.snapshot.Type().In(0)),
+		reflect.ValueOf(data.Bytes()),
+	})
+}
+
+// decodeSnapshot finds the snapshot that callSnapshot encoded in data.
+func decodeSnapshot(data []byte) (nodeproto.Snapshot, bool) {
+	_, rest, _ := strings.Cut(string(data), snapshotMarker)
+	parts := strings.SplitN(rest, ":", 3)
+	if len(parts) != 3 {
+		return nodeproto.Snapshot{}, false
+	}
+	index, indexErr := strconv.ParseUint(parts[0], 10, 64)
+	length, lengthErr := strconv.ParseUint(parts[1], 10, 64)
+	if indexErr != nil || lengthErr != nil || length > uint64(len(parts[2])) {
+		return nodeproto.Snapshot{}, false
+	}
+	return nodeproto.Snapshot{Index: index, Data: parts[2][:length]}, true
+}
+
+// commandText returns the simulator's command that v holds, or "" if v holds anything else.
+func commandText(v reflect.Value) string {
+	if v = indirect(v); v.Kind() == reflect.String {
+		if command, ok := strings.CutPrefix(v.String(), commandPrefix); ok {
+			return command
+		}
+	}
+	return ""
+}

@@ -1,0 +1,164 @@
+package host
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"path"
+	"reflect"
+	"regexp"
+	"runtime"
+	"runtime/pprof"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftplay/raft/nodeproto"
+)
+
+// maxPositions limits the length of a fault's stack.
+const maxPositions = 20
+
+// position formats a stack frame as "raft.go:312 (*Raft).AppendEntries". It returns false for a
+// frame of the host, labrpc, a logger or the standard library, which the student has not written.
+func position(function, file string, line int) (string, bool) {
+	if !isStudentFrame(function, file) {
+		return "", false
+	}
+	_, name, _ := strings.Cut(path.Base(function), ".")
+	return fmt.Sprintf("%s:%d %s", path.Base(file), line, name), true
+}
+
+// isStudentFrame reports whether the student has written the function, which is declared in file.
+func isStudentFrame(function, file string) bool {
+	_, self, _, _ := runtime.Caller(0)
+	switch {
+	case !strings.HasSuffix(file, ".go") || isStandardLibrary(file):
+		return false
+	case path.Dir(file) == path.Dir(self) && !strings.HasSuffix(file, "_test.go"): // The host's tests stand in for a solution.
+		return false
+	case path.Base(path.Dir(file)) == "labrpc":
+		return false
+	case strings.HasPrefix(function, "main."): // The node for TinyKV is in package main.
+		return false
+	case strings.HasSuffix(file, "/log/log.go"): // TinyKV's logger panics on behalf of its caller.
+		return false
+	}
+	return true
+}
+
+// isStandardLibrary reports whether file, which comes from a stack frame, belongs to the standard library.
+func isStandardLibrary(file string) bool {
+	library, _ := runtime.FuncForPC(reflect.ValueOf(strings.Cut).Pointer()).FileLine(reflect.ValueOf(strings.Cut).Pointer())
+	if root := strings.TrimSuffix(library, "strings/strings.go"); root != "" {
+		return strings.HasPrefix(file, root)
+	}
+	// With -trimpath, the standard library's files have no common prefix.
+	top, _, _ := strings.Cut(file, "/")
+	return slices.Contains([]string{"runtime", "internal", "reflect", "sync", "time", "testing", "log", "fmt", "encoding", "math", "sort", "slices"}, top)
+}
+
+// positions formats the solution's frames among pcs.
+func positions(pcs []uintptr) []string {
+	var found []string
+	frames := runtime.CallersFrames(pcs)
+	for more := len(pcs) > 0; more && len(found) < maxPositions; {
+		var frame runtime.Frame
+		frame, more = frames.Next()
+		if p, ok := position(frame.Function, frame.File, frame.Line); ok {
+			found = append(found, p)
+		} else if strings.HasSuffix(frame.Function, "/host.Go.func1") && len(found) > 1 {
+			return found[:len(found)-1] // The last one is the function literal in which a go statement was wrapped.
+		}
+	}
+	return found
+}
+
+// callerPositions returns the solution's frames on the calling goroutine's stack, innermost first.
+func callerPositions() []string {
+	pcs := make([]uintptr, 64)
+	return positions(pcs[:runtime.Callers(2, pcs)])
+}
+
+// taskStacks returns the call stack of each task, by its ID.
+func taskStacks() map[int][]uintptr {
+	var profile bytes.Buffer
+	_ = pprof.Lookup("goroutine").WriteTo(&profile, 1) // Writing to a buffer cannot fail.
+	stacks := map[int][]uintptr{}
+	for _, record := range profileRecord.FindAllStringSubmatch(profile.String(), -1) {
+		var pcs []uintptr
+		for _, field := range strings.Fields(record[1]) {
+			pc, _ := strconv.ParseUint(field, 0, 64)
+			pcs = append(pcs, uintptr(pc))
+		}
+		// A goroutine that a library starts inherits the label of its parent.
+		if id, _ := strconv.Atoi(record[2]); len(positions(pcs)) > 0 {
+			stacks[id] = pcs
+		}
+	}
+	return stacks
+}
+
+var profileRecord = regexp.MustCompile(`@ (.*)\n# labels: \{"task":"(\d+)"\}`)
+
+// taskPositions returns the distinct positions in the solution at which the given tasks are blocked.
+func taskPositions(blocked []*task) (found []string) {
+	stacks := taskStacks()
+	for _, t := range blocked {
+		if at := positions(stacks[t.id]); len(at) > 0 && !slices.Contains(found, at[0]) && len(found) < maxPositions {
+			found = append(found, at[0])
+		}
+	}
+	return found
+}
+
+// blockingFunctions gives the value of [nodeproto.Wait.On] for each function that can block.
+var blockingFunctions = map[string]string{
+	"runtime.chansend": "a channel send", "runtime.chanrecv": "a channel receive", "runtime.selectgo": "a select statement",
+	"sync.(*WaitGroup).Wait": "a WaitGroup", "host.(*Cond).Wait": "a condition variable", "host.(*lock).wait": "a lock",
+	"host.Sleep": "a sleep", "host.Loop": "the next iteration of a busy loop", "host.(*instance).call": "an RPC",
+}
+
+// waitReason returns the reason that belongs to the outermost blocking function in a stack.
+func waitReason(pcs []uintptr) (reason string) {
+	frames := runtime.CallersFrames(pcs)
+	for more := true; more; {
+		var frame runtime.Frame
+		frame, more = frames.Next()
+		reason = cmp.Or(blockingFunctions[path.Base(frame.Function)], reason)
+	}
+	return reason
+}
+
+// waits describes the blocked tasks, in the order of their positions.
+func (s *scheduler) waits() (waits []nodeproto.Wait) {
+	stacks := taskStacks()
+	mu.Lock()
+	defer mu.Unlock()
+	for _, t := range tasks {
+		if t.scheduler != s || stacks[t.id] == nil {
+			continue
+		}
+		at, on := positions(stacks[t.id])[0], waitReason(stacks[t.id])
+		i := slices.IndexFunc(waits, func(w nodeproto.Wait) bool { return w.Position == at && w.On == on })
+		if i < 0 {
+			i, waits = len(waits), append(waits, nodeproto.Wait{Position: at, On: on})
+		}
+		w := &waits[i]
+		w.Goroutines++
+		w.HoldsLock = w.HoldsLock || slices.ContainsFunc(s.blocked, func(other *task) bool {
+			return slices.ContainsFunc(other.blockedOn.holders, func(h holder) bool { return h.task == t })
+		})
+		w.WaitedMs = max(w.WaitedMs, time.Since(t.resumedAt).Milliseconds())
+		if t.blockedOn == nil && on != "an RPC" && on != "a channel send" {
+			w.DurationMs = max(w.DurationMs, t.timeout.Milliseconds())
+		}
+	}
+	if w := s.longTimer; w.DurationMs > 0 {
+		w.WaitedMs = time.Since(s.longTimerAt).Milliseconds()
+		waits = append(waits, w)
+	}
+	slices.SortFunc(waits, func(a, b nodeproto.Wait) int { return cmp.Compare(a.Position+a.On, b.Position+b.On) })
+	return waits
+}

@@ -1,0 +1,304 @@
+package bugfinder
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/external"
+	"raftplay/raft/nodeproto"
+)
+
+// This file pauses a goroutine of N-1 between two critical sections, changes the node's state, and resumes the
+// goroutine. It tries each activity with each of its pause points and each change.
+
+const (
+	rechecksState = "Checks its state again after a goroutine has been paused"
+	// pauseShare is the fraction of the budget that is reserved for these schedules.
+	pauseShare = 0.3
+)
+
+// activity is something that N-1 does, during which a goroutine can be paused.
+type activity struct {
+	needs          Part
+	prepare, begin func(*run)
+	changes        []change // changes begins with the one that most often shows a bug.
+}
+
+// change alters the state of N-1 during the pause. After the pause, expose lets a mistake do visible harm.
+type change struct {
+	needs        Part
+	play, expose func(*run)
+}
+
+var (
+	learnsTerm = change{replication, func(r *run) { // N-1 learns of a later term, but keeps its log.
+		r.electAndCommit(1, n2, n3)
+		r.performOnAll(doDeliver, func(m message) bool { return m.to == n1 && m.ref.Type == "RequestVote" })
+		if r.isLeader(n1) {
+			r.exchange(n1, n3)
+		}
+	}, electThird}
+	votesForRival = change{elections, func(r *run) { r.electAndCommit(1, n2, n1) }, electThird}
+	followsRival  = change{replication, followRival, commitOnAll}
+	timesOut      = change{elections, func(r *run) { r.campaign(n1) }, func(r *run) { r.elect(n2, n3) }}
+	isReelected   = change{replication, func(r *run) { followRival(r); r.elect(n1, n3); r.propose(n1, 1) }, func(r *run) {
+		r.exchange(n1, n2)
+		r.electAndCommit(1, n2, n3)
+		r.replicate(n2, n1)
+	}}
+	installsSnapshot = change{snapshots, func(r *run) {
+		r.electAndCommit(2, n2, n3)
+		r.snapshot(n2)
+		r.sendSnapshot(n2, n1)
+		r.release(n2, n1)
+	}, commitOnAll}
+	takesSnapshot = change{snapshots, func(r *run) { r.commit(1, n1, n2); r.snapshot(n1) }, func(r *run) { r.commit(1, n1, n2, n3) }}
+
+	leaderChanges = []change{learnsTerm, followsRival, installsSnapshot, takesSnapshot, isReelected}
+)
+
+func followRival(r *run) { r.elect(n2, n3); r.commit(1, n2, n1, n3) }
+
+// electThird lets N-3 hear from N-1 and then take over with its vote, which N-2 cannot prevent.
+func electThird(r *run) { r.exchange(n1, n3); r.electAndCommit(1, n3, n1) }
+
+func commitOnAll(r *run) { r.exchange(n1, n2, n3); r.commit(1, n2, n1, n3) }
+
+// lead makes N-1 a leader with one committed entry and one that no other node has.
+func lead(r *run) { r.electAndCommit(1, n1, n2, n3); r.propose(n1, 1) }
+
+var campaigns = activity{elections, func(*run) {}, func(r *run) { r.fireTimer(n1) }, []change{votesForRival, timesOut, followsRival}}
+
+var receivesSnapshot = activity{snapshots, func(r *run) { r.electAndCommit(2, n2, n3); r.snapshot(n2); r.sendSnapshot(n2, n1) },
+	func(r *run) { r.release(n2, n1); r.letApply(n1) },
+	[]change{{replication, func(r *run) { r.commit(4, n2, n1, n3) }, commitOnAll}, followsRival, installsSnapshot}}
+
+var activities = []activity{
+	{replication, lead, func(r *run) { r.fireTimer(n1) }, leaderChanges}, // A leader sends heartbeats.
+	{replication, func(r *run) { r.electAndCommit(1, n1, n2, n3) }, func(r *run) { r.propose(n1, 1) }, // A leader accepts a command.
+		[]change{followsRival, learnsTerm, installsSnapshot, takesSnapshot, isReelected}},
+	{elections, func(r *run) { r.campaign(n1); r.deliver(n1, n3) }, func(r *run) { // A candidate receives a vote.
+		if r.deliver(n3, n1); !r.isLeader(n1) && len(r.replies[n1].Paused) == 0 {
+			r.tick(pollMs, n1) // Another goroutine may poll the number of votes.
+		}
+	}, []change{timesOut, votesForRival, followsRival}},
+	campaigns,
+	{replication, func(r *run) { r.elect(n2, n3); r.commit(2, n2, n3); r.sendAgain(n2, n1) }, // A follower applies entries.
+		func(r *run) { r.exchange(n2, n1); r.letApply(n1) }, []change{installsSnapshot, followsRival}},
+	receivesSnapshot,
+	{replication, func(r *run) { r.electAndCommit(1, n3, n1, n2); r.propose(n3, 1); r.sendAgain(n3, n1) }, // A follower receives an entry.
+		func(r *run) { r.deliver(n3, n1) }, []change{votesForRival, installsSnapshot}},
+	{elections, func(r *run) { r.campaign(n3) }, func(r *run) { r.deliver(n3, n1) }, []change{votesForRival, timesOut}}, // A voter is asked.
+	{replication, func(r *run) { lead(r); r.sendAgain(n1, n2); r.deliver(n1, n2) }, // A leader receives an acknowledgment.
+		func(r *run) { r.deliver(n2, n1); r.letApply(n1) }, leaderChanges},
+	{elections, func(r *run) { r.elect(n1, n2, n3) }, func(r *run) { r.fireTimer(n1) }, []change{votesForRival}}, // A leader without a log sends heartbeats.
+}
+
+// runPauses plays the first change of every activity, then the second, and so on. It does nothing if the
+// nodes ignore [nodeproto.Request.PausePoint].
+func (s *search) runPauses() {
+	if !s.canTick || s.pauseAt(campaigns, 1) == nil {
+		return
+	}
+	s.crashBetweenWrites()
+	t := targetedSchedule{name: rechecksState, needs: elections}
+	e := s.evidenceFor(t)
+	s.beginReservedPhase(Pauses, pauseShare, s.countSchedules())
+	defer s.endPhase()
+	for round := range leaderChanges {
+		for _, a := range activities {
+			if round >= len(a.changes) || (a.needs|a.changes[round].needs)&^s.implementedParts() != 0 {
+				continue
+			}
+			for point := uint64(1); point <= nodeproto.WritePoints; point++ {
+				if !s.hasBudget() {
+					if round == 0 {
+						e.doubt = cmp.Or(e.doubt, endedEarly)
+					}
+					return
+				}
+				r := s.pauseAt(a, point)
+				if r == nil {
+					break
+				}
+				s.result.Schedules++
+				s.resumeAfter(a.changes[round], r)
+				s.conclude(t, r)
+			}
+		}
+	}
+}
+
+// crashBetweenWrites crashes N-1 between any two writes to stable storage with which it takes or installs a snapshot.
+func (s *search) crashBetweenWrites() {
+	t := targetedSchedule{name: keepsSnapshot, needs: snapshots | persistence}
+	compacts := activity{prepare: func(r *run) { r.electAndCommit(2, n1, n2, n3) }, begin: func(r *run) { r.snapshot(n1) }}
+	for _, a := range []activity{compacts, receivesSnapshot} {
+		for point := uint64(nodeproto.WritePoints + 1); point <= external.MaxPausePoint && t.needs&^s.implementedParts() == 0; point++ {
+			r := s.pauseAt(a, point)
+			if r == nil {
+				break
+			}
+			s.result.Schedules++
+			r.reboot(n1)
+			followRival(r)
+			r.checkLiveness(raft.None)
+			s.conclude(t, r)
+		}
+	}
+}
+
+// pauseAt returns a run in which N-1 has paused at one point of an activity, or nil if there are fewer points.
+func (s *search) pauseAt(a activity, point uint64) *run {
+	r := s.start(3, uint64(uint32(s.opts.Seed))|point<<external.PauseSeedShift)
+	if r == nil {
+		return nil
+	}
+	r.ignoresTimeBudget = true // An unfinished run would look as if the activity had no more points.
+	a.prepare(r)
+	r.probe(n1)
+	if a.begin(r); len(r.replies[n1].Paused) == 0 || !r.isActive() {
+		s.collectFindings(r)
+		return nil
+	}
+	return r
+}
+
+// resumeAfter plays the change c on the run r, which pauseAt has paused. It then lets N-1 continue, and
+// plays the steps that expose a mistake by the resumed goroutine.
+func (s *search) resumeAfter(c change, r *run) {
+	s.play(targetedSchedule{name: rechecksState, play: c.play}, r)
+	r.probe(n1)
+	r.letApply(n1)
+	c.expose(r)
+}
+
+// blamePause diagnoses a problem p that does not recur without the pause. It blames the step in which a goroutine resumed in
+// another term or role, or the write that a crash interrupted. It returns d instead if the pause is not to blame, or if d
+// already gives a cause for the step in which the goroutine resumed.
+func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
+	steps, schedule := r.stepsBefore(p), r.schedule(p)
+	first, end, found := findPause(steps)
+	point := schedule.Seed >> external.PauseSeedShift
+	if point == 0 || !found {
+		return d
+	}
+	isBetweenWrites := point > nodeproto.WritePoints
+	if p.isLiveness() && !isBetweenWrites {
+		return d
+	}
+	resumed := &steps[end]
+	then, now := steps[first].after, resumed.before
+	isTorn := isBetweenWrites && resumed.Do == doCrash
+	isExplained := d.cause != "" && d.step == resumed.ID
+	mayBeRace := resumed.Do == doTick && differInTermOrRole(then, now) && !isExplained
+	if !isTorn && !mayBeRace {
+		return d
+	}
+	if !r.needsPause(p) {
+		return d
+	}
+	if isTorn {
+		return blameCause(&steps[first], PersistsSnapshot, "saved its state and its snapshot in separate writes, and crashed between them. Save both in one call.")
+	}
+	changed := "its role had changed"
+	if termOf(then) != termOf(now) {
+		changed = fmt.Sprintf("its term had changed from %d to %d", termOf(then), termOf(now))
+	}
+	return blameCause(resumed, RechecksState, "resumed a goroutine after %s. The same steps show no problem if the goroutine is not paused.", changed)
+}
+
+// findPause returns the indexes of the steps in which the first pause of N-1 begins and ends. found is false unless both exist.
+func findPause(steps []step) (first, end int, found bool) {
+	isPaused := func(s step) bool { return s.node == n1 && s.Do != doCrash && len(s.after.Paused) > 0 }
+	if first = slices.IndexFunc(steps, isPaused); first < 0 {
+		return 0, 0, false
+	}
+	length := slices.IndexFunc(steps[first:], func(s step) bool { return s.node == n1 && !isPaused(s) })
+	return first, first + length, length >= 0
+}
+
+// replayRacesAsLateMessages sets [Finding.asLateMessage] for each race that is paused at the first pause point. A later point
+// can lie between two critical sections, and a late message cannot stand for that.
+func (s *search) replayRacesAsLateMessages() {
+	for i := range s.result.Findings {
+		if f := &s.result.Findings[i]; f.isRace && f.Saved.Schedule.Seed>>external.PauseSeedShift == 1 {
+			f.asLateMessage = s.replayAsLateMessage(f.Saved.Schedule, f.Kind)
+		}
+	}
+}
+
+// replayAsLateMessage plays a schedule without its pause, and delivers the message that led to the pause when the pause would end.
+// It returns the cause of the problem of the given kind in that run, or the zero value if there is none.
+func (s *search) replayAsLateMessage(schedule Schedule, kind Kind) locatedCause {
+	paused := s.rerun(schedule, false)
+	if paused == nil {
+		return locatedCause{}
+	}
+	first, end, found := findPause(paused.steps)
+	if !found || paused.steps[first].Do != doDeliver || paused.steps[end].Do != doTick {
+		return locatedCause{}
+	}
+	var moves []Move
+	for _, step := range paused.steps {
+		moves = append(moves, step.Move)
+	}
+	delivery := moves[first]
+	delivery.ID = moves[end].ID // Later moves refer to the goroutine's messages by the step in which it resumed.
+	moves[end] = delivery
+	late := s.rerun(Schedule{schedule.Nodes, uint64(uint32(schedule.Seed)), slices.Delete(moves, first, first+1)}, false)
+	if late == nil {
+		return locatedCause{}
+	}
+	i := slices.IndexFunc(late.oracle.problems, func(p problem) bool { return p.kind == kind })
+	if i < 0 {
+		return locatedCause{}
+	}
+	p := &late.oracle.problems[i]
+	d := diagnose(late.stepsBefore(p), late.all, p)
+	if d.step == 0 {
+		return locatedCause{}
+	}
+	return locatedCause{d.cause, valueOf(late.steps[d.step-1].after).Handler}
+}
+
+// differInTermOrRole reports whether both replies show a term, and either the terms differ or only one reply is from a leader.
+func differInTermOrRole(a, b *nodeproto.Reply) bool {
+	if a.State.Term == nil || b.State.Term == nil {
+		return false
+	}
+	return termOf(a) != termOf(b) || isLeader(a) != isLeader(b)
+}
+
+// needsPause reports whether a goroutine is paused on the way to p, and p does not recur without pauses.
+func (r *run) needsPause(p *problem) bool {
+	if !slices.ContainsFunc(r.stepsBefore(p), func(s step) bool { return len(valueOf(s.after).Paused) > 0 }) {
+		return false
+	}
+	schedule := r.schedule(p)
+	control := r.search.rerun(Schedule{schedule.Nodes, uint64(uint32(schedule.Seed)), schedule.Moves}, true) // The seed's higher bits select the pause.
+	return control != nil && control.err == nil && control.find(p) == nil
+}
+
+// probe arms the node's pause, or ends it.
+func (r *run) probe(id raft.NodeID) { r.tick(nodeproto.ProbeMs, id) }
+
+// describePauses returns a sentence for each goroutine that resumes or is paused in s. Each begins with a space.
+func describePauses(s *step) (text string) {
+	if s.before == nil || s.after == nil || s.Do == doCrash {
+		return ""
+	}
+	for _, p := range s.before.Paused {
+		if s.Do != doRestart && !slices.Contains(s.after.Paused, p) {
+			text += fmt.Sprintf(" In this step, %s resumes.", p.Goroutine)
+		}
+	}
+	for _, p := range s.after.Paused {
+		if !slices.Contains(s.before.Paused, p) {
+			text += fmt.Sprintf(" Raftplay pauses %s %s.", p.Goroutine, p.Where)
+		}
+	}
+	return text
+}

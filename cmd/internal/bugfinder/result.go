@@ -1,0 +1,218 @@
+package bugfinder
+
+import (
+	"raftplay/raft"
+	"raftplay/raft/monitor"
+	"raftplay/raft/nodeproto"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// Result is the outcome of a check. A result without findings does not show that the implementation
+// is correct.
+type Result struct {
+	Findings []Finding // Findings lists each bug once, violations before warnings.
+	Retried  []Retried // Retried has one element for each of [Options.Saved] that was retried.
+
+	Features   Features
+	Passed     []string   // Passed lists the rules that were tested and that no finding may break, such as "Elects a leader".
+	NotChecked []Omission // NotChecked lists what was skipped and why.
+	// HostFailures describes the requests to which a node gave no valid reply, and Nondeterminism
+	// describes the cases in which it answered the same inputs differently. Neither is a Raft bug.
+	HostFailures   []string
+	Nondeterminism []string
+	Abandoned      bool // Abandoned is true if host failures or nondeterminism stopped the search or kept it from checking a rule.
+
+	// Sample is a reply of a leader that has committed commands. It shows which variables the host reads.
+	Sample *nodeproto.Reply
+
+	Schedules int // Schedules is the number of targeted and random schedules that were run.
+	Steps     int // Steps is the number of simulator actions in all phases.
+}
+
+// Features lists the parts of Raft that calibration found to be implemented.
+type Features struct {
+	Elections, Replication, Persistence, Snapshots bool
+}
+
+// Severity separates proven violations from suspicious behavior.
+type Severity string
+
+// These are the severities.
+const (
+	Violation Severity = "violation" // The run breaks a guarantee of Raft, or a node fails.
+	Warning   Severity = "warning"   // The run breaks a rule or a time limit, but shows no harm.
+)
+
+// Kind identifies the symptom of a finding. Its value is stored in saved findings.
+type Kind string
+
+// These are the kinds of finding that package monitor detects and defines.
+const (
+	TwoLeaders         = Kind(monitor.TwoLeaders)
+	DivergentApply     = Kind(monitor.DivergentApply)
+	LostCommit         = Kind(monitor.LostCommit)
+	NotLinearizable    = Kind(monitor.NotLinearizable)
+	WrongIndex         = Kind(monitor.WrongIndex)
+	ApplyOrder         = Kind(monitor.ApplyOrder)
+	StaleSnapshot      = Kind(monitor.StaleSnapshot)
+	WrongSnapshot      = Kind(monitor.WrongSnapshot)
+	TermDecreased      = Kind(monitor.TermDecreased)
+	DoubleVote         = Kind(monitor.DoubleVote)
+	WrongConfiguration = Kind(monitor.WrongConfiguration)
+	Panic              = Kind(monitor.Panic)
+	StorageGap         = Kind(monitor.StorageGap)
+	Deadlock           = Kind(monitor.Deadlock)
+	BusyLoop           = Kind(monitor.BusyLoop)
+)
+
+// These are the other kinds of finding.
+const (
+	IgnoredTerm        Kind = "ignoredTerm"        // A node acted on a message from a later term without adopting that term.
+	ConflictingLogs    Kind = "conflictingLogs"    // The logs that the nodes report contradict an invariant.
+	WrongLastTerm      Kind = "wrongLastTerm"      // A candidate's log ends in an earlier term than its snapshot.
+	DisruptiveTransfer Kind = "disruptiveTransfer" // A TimeoutNow starts a needless or hopeless election.
+	NoLeader           Kind = "noLeader"           // A connected majority elects no leader.
+	NoCommit           Kind = "noCommit"           // A connected majority does not apply a new command.
+	SlowProgress       Kind = "slowProgress"       // An election or a commit exceeds its time limit.
+	SuspectedMistake   Kind = "suspectedMistake"   // A step seems to break a rule, judging by state that may be inferred. It is always a warning.
+)
+
+// Cause identifies the likely mistake behind a finding. If a rule in [raft.RuleList] forbids the
+// mistake, the value is that rule's name, such as "votesOncePerTerm". Otherwise it is one of the
+// constants below, or empty if the cause is unknown.
+type Cause string
+
+// These are the causes that have no rule in [raft.RuleList].
+const (
+	RechecksState     Cause = "rechecksState"     // A goroutine acted on a term or role that had changed since it last held the lock.
+	SnapshotIndexing  Cause = "snapshotIndexing"  // An index that a snapshot covers was used as a position in the log.
+	AppliesInOrder    Cause = "appliesInOrder"    // Commands and snapshots reached the state machine out of order.
+	SerializesApplies Cause = "serializesApplies" // A goroutine was overtaken while it held a command or snapshot for the state machine.
+
+	LogBacktracking  Cause = "logBacktracking"  // A leader does not find the point at which a follower's log matches its own, or not in time.
+	SendsSnapshot    Cause = "sendsSnapshot"    // A leader does not send its snapshot to a follower that needs it.
+	AppliesCommitted Cause = "appliesCommitted" // A node does not commit or apply an entry that a majority stores.
+	BlocksWithLock   Cause = "blocksWithLock"   // A goroutine is blocked while it holds a lock.
+	LongTimeout      Cause = "longTimeout"      // A timer is set to minutes or more.
+	AbortsTransfer   Cause = "abortsTransfer"   // A leader waits forever for a leadership transfer to complete.
+
+	AcceptsMatchingLog    Cause = "acceptsMatchingLog"    // A follower rejects a request although it has the entry at prevLogIndex.
+	ConflictHint          Cause = "conflictHint"          // The hint in a rejection does not let the leader back up.
+	InstallsSnapshot      Cause = "installsSnapshot"      // A follower does not install a snapshot that it needs.
+	AdvancesAfterSnapshot Cause = "advancesAfterSnapshot" // A leader keeps sending a snapshot that the follower has.
+	RepliesWithTerm       Cause = "repliesWithTerm"       // A reply is ignored because it does not carry its sender's term.
+	GrantsVote            Cause = "grantsVote"            // A node rejects a candidate for which it must vote.
+	CountsGrantedVotes    Cause = "countsGrantedVotes"    // A candidate with the votes of a majority does not become leader.
+
+	FreshConfirmation    Cause = "freshConfirmation"    // A read was confirmed by a message that is older than the read.
+	ConfigurationFromLog Cause = "configurationFromLog" // A node's configuration did not follow its log and snapshot.
+
+	TermOnlyIncreases    Cause = "termOnlyIncreases"    // A running node lowered its term.
+	IgnoresStaleReplies  Cause = "ignoresStaleReplies"  // A leader acted on the reply to a request from an earlier term.
+	NextIndexInLog       Cause = "nextIndexInLog"       // A leader moved a nextIndex outside its log.
+	ResetsMatchIndex     Cause = "resetsMatchIndex"     // A new leader started with a matchIndex that no follower had confirmed.
+	OnlyLeaderReplicates Cause = "onlyLeaderReplicates" // A node sent AppendEntries for a term that it did not lead.
+	SendsOwnLog          Cause = "sendsOwnLog"          // A request disagreed with the log of the leader that sent it.
+	StoresAtIndex        Cause = "storesAtIndex"        // A follower stored an entry at another index than the leader.
+	ReturnsNewIndex      Cause = "returnsNewIndex"      // A leader accepted two commands at one index in one term.
+	PersistsSnapshot     Cause = "persistsSnapshot"     // A node lost its snapshot, or the snapshot's place in the log.
+)
+
+// Finding is one bug, with a short run that shows it.
+type Finding struct {
+	// ID identifies the bug within a result and across checks. It reveals nothing about the source code.
+	ID        string
+	Kind      Kind
+	Severity  Severity
+	Title     string // Title is the symptom in one sentence, such as "Two leaders were elected in term 1."
+	Invariant string // Invariant is the name of the violated [check.Invariant], or empty if none applies.
+
+	// Config and Actions reproduce the run, and Run is the result of applying them to fresh nodes.
+	// Those nodes are closed, so Config.Implementation can repeat the run but cannot extend it.
+	Config  sim.Config
+	Actions []sim.Action
+	Run     *sim.Run
+	Steps   []Step
+
+	FaultyStep int    // FaultyStep is the number of the step that most likely went wrong, or 0 if unknown.
+	Cause      Cause  // Cause is the likely mistake in that step.
+	CauseText  string // CauseText says what the node did in that step, such as "N-3 voted twice in term 1."
+	// Fault is set for a Panic, StorageGap, Deadlock or BusyLoop. Its message and stack are private to the author.
+	Fault *nodeproto.Fault
+	// Final describes each connected node at the end of a NoLeader or NoCommit run, or the node in a Deadlock.
+	// It is private to the author.
+	Final []FinalState
+
+	// OtherSymptoms lists the other failures that have the same or a related cause.
+	OtherSymptoms []Symptom
+
+	// BeyondCourse names the conditions that the run needs and that the course's tests never create,
+	// such as "a duplicated message". It is empty if there are none, or if [Options.Course] is not set.
+	BeyondCourse []string
+
+	OriginalSteps int   // OriginalSteps is the number of steps before shrinking.
+	Replays       int   // Replays is the number of times that the finding was reproduced on fresh nodes.
+	Saved         Saved // Saved is the form in which a later check can retry the finding.
+
+	site       string   // site identifies the statement that panicked, if any.
+	isRace     bool     // isRace is true if the run needs a paused goroutine.
+	otherRules []string // otherRules names the rules that any step of the run breaks or seems to break.
+	// asLateMessage is the mistake that a race shows if its message arrives late and no goroutine is paused. It is zero if there is none.
+	asLateMessage locatedCause
+	attempts      int // attempts is the number of times that the finding was replayed.
+}
+
+// FinalState describes a node at the end of a stall.
+type FinalState struct {
+	Node    raft.NodeID
+	Reply   *nodeproto.Reply // Reply is the node's last reply, which says where its goroutines wait if its host can tell.
+	Applied uint64           // Applied is the index that the node's state machine has reached.
+	Debug   []string         // Debug holds the last lines that the node printed.
+}
+
+// Step is one numbered step of a finding.
+type Step struct {
+	Number int    // Number counts from 1.
+	Text   string // Text is one sentence, such as "N-1 receives RequestVote from N-3 and grants its vote."
+	// Private is the suffix of Text that refers to the user's source code, such as the line at which a
+	// goroutine was paused. It can be empty. Callers must remove it from Text before they share the step.
+	Private string
+	// Action is the 1-based position in [Finding.Actions] of the step's last action, and Event is the
+	// sequence number of its last event in [Finding.Run].
+	Action int
+	Event  int
+	// Node is the node that took the step, or [raft.None] if the step involves the whole cluster. If it
+	// is set, Request is the node's input, Before is its previous reply and After is its reply to Request.
+	Node          raft.NodeID
+	Request       *nodeproto.Request
+	Before, After *nodeproto.Reply
+	Repeats       bool            // Repeats is true if the step is part of the exchange that repeats in a stall.
+	Message       trace.MessageID // Message is the message that the step delivers, drops or duplicates, or 0.
+	// Received is that message within its sender's reply, or nil if it is unknown.
+	Received *nodeproto.Message
+}
+
+// Saved is a finding in a form that survives changes to the implementation. It can be encoded as
+// JSON, and contains nothing from the source code.
+type Saved struct {
+	ID       string   `json:"id"`
+	Kind     Kind     `json:"kind"`
+	Severity Severity `json:"severity"`
+	Title    string   `json:"title"`
+	Schedule Schedule `json:"schedule"`
+	// FaultyMove is the ID of the move that most likely went wrong, or 0 if it is unknown.
+	FaultyMove int `json:"faultyMove,omitempty"`
+}
+
+// Retried is the outcome of retrying a saved finding.
+type Retried struct {
+	Saved
+	// StillFailing is true if the schedule, or the search that followed, showed the problem again.
+	StillFailing bool
+	FoundAgain   bool // FoundAgain is true if the schedule passed, but another run showed the problem.
+	// Doubt is a clause that says why a finding that did not recur may not be fixed. It is empty if the
+	// finding is fixed or still failing.
+	Doubt      string
+	IsObsolete bool // IsObsolete is true if the schedule no longer leads to the faulty step, so it is not worth keeping.
+}

@@ -1,0 +1,364 @@
+package bugfinder
+
+import (
+	"cmp"
+	"maps"
+	"reflect"
+	"slices"
+	"sort"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/external"
+	"raftplay/raft/nodeproto"
+)
+
+// This file handles steps that break a rule in a run without a violation. Such a step gets a warning. If the node's messages and
+// reported state do not prove the mistake, the step is only a suspicion, and its warning has the kind SuspectedMistake. A suspicion
+// may rely on inferred state, so it must never affect which parts count as checked, not even by using up the budget.
+
+const (
+	// maxPursuits is the number of runs that the search continues from a suspicious step, for each cause.
+	maxPursuits = 2
+	// maxSuspects is the number of runs that the search keeps for each cause, in case some of them do not lead to a warning.
+	maxSuspects = 3
+)
+
+// suspect is a run with a step that seems to break a rule.
+type suspect struct {
+	run     *run
+	problem *problem
+}
+
+// missesTerm reports whether s delivers a later term, other than that of a pre-vote, and the node does not adopt it.
+func (s *step) missesTerm() bool {
+	v := s.received()
+	if v.Type == "" || strings.HasPrefix(v.Type, "PreVote") {
+		return false
+	}
+	carriesSendersTerm := valueOf(v.Term) == s.message.term
+	return carriesSendersTerm && s.after.State.Term != nil && s.message.term > termOf(s.after)
+}
+
+// isSettled reports whether r has no delays, pauses or membership changes. Each step of such a run shows the whole effect of
+// its input, and no node may ignore another as a nonmember.
+func (r *run) isSettled() bool {
+	seed := r.cluster.Config().Seed
+	return seed&external.DelaysSeedBit == 0 && seed>>external.PauseSeedShift == 0 && !r.isReconfigured
+}
+
+// checkRules warns about a node that acts on a later term without adopting it, or whose log ends in an earlier term than its snapshot.
+func (r *run) checkRules(s *step) {
+	if s.after.Fault != nil || !r.isSettled() {
+		return
+	}
+	// A node may drop any message, and may refuse a vote without adopting the term (diss. §4.2.3).
+	accepted, _ := s.answer()
+	hasActed := accepted || s.hasSteppedDown()
+	if hasActed && s.missesTerm() {
+		r.oracle.add(warning(IgnoredTerm, s), "%s acted on a message from term %d, but stayed in term %d.", s.node, s.message.term, termOf(s.after))
+	}
+	node := &r.oracle.Nodes[s.node]
+	last := r.oracle.Proposal(r.oracle.Applied(node.Snapshot).Command)
+	if last.Index == 0 || node.Applied < node.Snapshot {
+		return // The term of the snapshot's last entry is unknown.
+	}
+	for i := range s.after.Messages {
+		v := view(&s.after.Messages[i])
+		if v.Type != "RequestVote" && v.Type != "PreVote" {
+			continue
+		}
+		isNew := valueOf(v.Term) > termOf(s.before) && *v.Term >= termOf(s.after) // A node may retry a request that it made before the snapshot.
+		if isNew && v.LastLogTerm != nil && *v.LastLogTerm < last.Term {
+			r.oracle.add(warning(WrongLastTerm, s), "%s requested votes for a log that ends in term %d, although its snapshot ends in term %d.",
+				s.node, *v.LastLogTerm, last.Term)
+		}
+	}
+}
+
+// traceLastTerm explains why s requested votes with a term that is earlier than that of the node's snapshot.
+func (h *history) traceLastTerm(s *step) diagnosis {
+	install := h.latest(s, func(e *step) bool { return e.received().Type == "InstallSnapshot" })
+	if install != nil && install.received().LastLogIndex != nil && valueOf(view(&s.after.Messages[0]).LastLogIndex) > *install.received().LastLogIndex {
+		return blame(install, raft.RuleSnapshotDiscardsLog, "kept the entries after the snapshot, although they are from an earlier term.")
+	}
+	return blame(s, raft.RuleSendsLastEntryTerm, "claimed that its log ends in an earlier term than its snapshot.")
+}
+
+// findTermMistake returns the first step in which a node ignores a later term, or installs a snapshot from an earlier one.
+func (h *history) findTermMistake(isSticky bool) diagnosis {
+	for s := range h.inputs {
+		v, term := s.received(), termOf(s.before)
+		switch {
+		case v.Type == "InstallSnapshot" && h.termOfExchange(s) < term && s.advancesSnapshot():
+			return blame(s, raft.RuleRejectsStaleLeaders, "installed a snapshot from term %d, although it was in term %d.", h.termOfExchange(s), term)
+		case !s.missesTerm():
+		case v.Type == "RequestVote" && isSticky: // The node may ignore a candidate while it knows a leader (diss. §4.2.3).
+		case s.isReply() && !h.isAwaited(s):
+		default:
+			return blame(s, raft.RuleStepsDown, "stayed in term %d after %s from term %d.", termOf(s.after), cmp.Or(s.message.Name, v.Type), s.message.term)
+		}
+	}
+	return diagnosis{}
+}
+
+// advancesSnapshot reports whether the node's visible log has a later snapshot after s than before.
+func (s *step) advancesSnapshot() bool {
+	before, after := visibleState(s.before).Log, visibleState(s.after).Log
+	return before != nil && after != nil && after.Snapshot.Index > before.Snapshot.Index
+}
+
+// isAwaited reports whether s delivers a reply for which the node must still be waiting, because little has happened to it since the request.
+func (h *history) isAwaited(s *step) bool {
+	request := h.sender(h.sender(s))
+	if request == nil || request.node != s.node {
+		return false
+	}
+	if request.mayOutlast(h.sender(s).Message, s.Message.From) {
+		return false
+	}
+	return h.termOfExchange(s) == termOf(s.before) && h.latestBetween(request, s, (*step).mayAbandonRequests) == nil
+}
+
+// mayOutlast reports whether a request that s sends to peer may already have timed out by the end of s. A node that retries a lost
+// request does so at the start of its next step, and a timer in that step then sends a newer request.
+func (s *step) mayOutlast(request MessageRef, peer raft.NodeID) bool {
+	if s.Do != doTimer {
+		return s.Amount > pollMs
+	}
+	toPeer := slices.DeleteFunc(slices.Clone(s.after.Messages), func(m nodeproto.Message) bool { return raft.NodeID(m.To) != peer })
+	return request.Ordinal < len(toPeer)-1
+}
+
+// mayAbandonRequests reports whether a node may stop waiting for the replies to its earlier requests in s.
+func (s *step) mayAbandonRequests() bool {
+	switch {
+	case s.Do == doRestart:
+		return true
+	case s.Do == doTimer || s.Amount > pollMs:
+		return true
+	case s.before.State.Role != s.after.State.Role:
+		return true
+	}
+	return s.Do == doDeliver && !isLeader(s.after) // A candidate that reports only whether it leads may have become a follower.
+}
+
+// findClearedVote returns the first step in which a running node clears its vote within a term.
+func (h *history) findClearedVote() diagnosis {
+	for s := range h.inputs {
+		if s.Do != doDeliver || termOf(s.before) != termOf(s.after) {
+			continue
+		}
+		before, after := visibleState(s.before).VotedFor, visibleState(s.after).VotedFor
+		clearsVote := valueOf(before) != 0 && after != nil && *after == 0
+		if !clearsVote {
+			continue
+		}
+		castsVote := func(e *step) bool {
+			return termOf(e.after) == termOf(s.after) && slices.Contains(e.votes, raft.NodeID(*before))
+		}
+		if h.latest(s, castsVote) != nil {
+			return blame(s, raft.RuleKeepsVoteOnStepDown, "cleared its vote although its term did not change.")
+		}
+	}
+	return diagnosis{}
+}
+
+// findFalseLeader returns the first step that sends a heartbeat for a term that the node has never led. Unlike the
+// log model, it also covers nodes that have no log.
+func (h *history) findFalseLeader() diagnosis {
+	for s := range h.inputs {
+		term := termOf(s.after)
+		isHeartbeat := func(m nodeproto.Message) bool {
+			return view(&m).Type == "AppendEntries" && valueOf(view(&m).Term) == term
+		}
+		if s.after.State.Role != "" && slices.ContainsFunc(s.after.Messages, isHeartbeat) &&
+			h.latest(s, func(e *step) bool { return isLeader(e.after) && termOf(e.after) == term }) == nil {
+			return blameCause(s, OnlyLeaderReplicates, "sent AppendEntries for term %d, although it is not the leader of that term.", term)
+		}
+	}
+	return diagnosis{}
+}
+
+// suspicions returns the steps of r that seem to break a rule.
+func (r *run) suspicions() []diagnosis { return r.suspicionsIn(r.steps) }
+
+// suspicionsIn returns the suspicious steps among steps, which begin at the start of r. It stops at the first node that is too busy to
+// report its term, because that node's variables are in the middle of a change, and its inputs may take effect in any later step.
+func (r *run) suspicionsIn(steps []step) []diagnosis {
+	if r.isReconfigured {
+		return nil
+	}
+	if i := slices.IndexFunc(steps, r.leavesNodeBusy); i >= 0 {
+		steps = steps[:i]
+	}
+	h := newHistory(steps, r.all)
+	found := []diagnosis{h.findSafetyMistake(), h.findClearedVote(), h.findFalseLeader()}
+	if r.isSettled() {
+		found = append(found, h.findTermMistake(r.search.isSticky))
+	}
+	return slices.DeleteFunc(found, func(d diagnosis) bool { return d.cause == "" })
+}
+
+// leavesNodeBusy reports whether a node that normally reports its term does not do so after s.
+func (r *run) leavesNodeBusy(s step) bool {
+	if s.node == raft.None || s.Do == doCrash {
+		return false
+	}
+	return s.after.State.Term == nil && r.booted[s.node].State.Term != nil
+}
+
+// suspicionOf returns the suspicion with the given cause among steps, or no diagnosis.
+func (r *run) suspicionOf(cause Cause, steps []step) diagnosis {
+	for _, d := range r.suspicionsIn(steps) {
+		if d.cause == cause {
+			return d
+		}
+	}
+	return diagnosis{}
+}
+
+// suspectedProblem returns the problem for the suspicion with the given cause, or nil if r has none. The problem's step is the one that
+// gives the mistake away, which can be later than the faulty step.
+func (r *run) suspectedProblem(cause Cause) *problem {
+	if r.oracle.ended || r.suspicionOf(cause, r.steps).cause == "" {
+		return nil
+	}
+	last := sort.Search(len(r.steps), func(n int) bool { return r.suspicionOf(cause, r.steps[:n]).cause != "" })
+	d := r.suspicionOf(cause, r.steps[:last])
+	return &problem{kind: SuspectedMistake, severity: Warning, title: "It seems that " + d.text, step: last, related: d.step, suspicion: d}
+}
+
+// find returns the problem of r that has the same symptom as p, or nil.
+func (r *run) find(p *problem) *problem {
+	if p.kind == SuspectedMistake {
+		return r.suspectedProblem(p.suspicion.cause)
+	}
+	if p.kind == ConflictingLogs {
+		return r.findLogConflict()
+	}
+	return r.oracle.find(p)
+}
+
+// inspect keeps r for [search.reportSuspicions] if it has a suspicious step, and tries to continue from that step to a violation.
+func (s *search) inspect(r *run) {
+	if r.oracle.ended {
+		return
+	}
+	if s.suspects == nil {
+		s.suspects = map[Cause][]suspect{}
+	}
+	for _, d := range r.suspicions() {
+		isKnown := slices.ContainsFunc(s.result.Findings, func(f Finding) bool { return f.Severity == Violation && f.Saved.isAbout(string(d.cause)) })
+		kept := s.suspects[d.cause]
+		if isKnown || len(kept) >= maxSuspects {
+			continue
+		}
+		p := r.suspectedProblem(d.cause)
+		// The endings of one schedule share the steps before them.
+		isCopy := func(other suspect) bool { return reflect.DeepEqual(other.run.schedule(other.problem), r.schedule(p)) }
+		if slices.ContainsFunc(kept, isCopy) {
+			continue
+		}
+		s.suspects[d.cause] = append(kept, suspect{r, p})
+		if len(kept) < maxPursuits {
+			s.pursue(r, d.step)
+		}
+	}
+}
+
+// reportSuspicions adds a warning for each suspicion that no finding explains. It runs after the search, because the search usually
+// finds a violation with the same cause.
+func (s *search) reportSuspicions() {
+	for _, cause := range slices.Sorted(maps.Keys(s.suspects)) {
+		for _, candidate := range s.suspects[cause] {
+			if s.ctx.Err() != nil {
+				s.implicate(ruleBrokenBy(cause))
+			} else if !s.hasFindingAbout(cause) {
+				s.examineSuspect(candidate)
+			}
+		}
+	}
+}
+
+// hasFindingAbout reports whether a finding has the given cause or a related one.
+func (s *search) hasFindingAbout(cause Cause) bool {
+	return slices.ContainsFunc(s.result.Findings, func(f Finding) bool { return f.Cause == cause || areRelated(f.Cause, cause) })
+}
+
+// examineSuspect shrinks a suspicious run, and adds a warning if the suspicion outlasts waiting and recurs on fresh nodes.
+func (s *search) examineSuspect(candidate suspect) {
+	r, p := candidate.run, candidate.problem
+	shrunk, _ := s.shrink(r, p)
+	var f *Finding
+	if s.outlastsWaiting(shrunk, p.suspicion.cause) {
+		f = s.confirm(shrunk, p)
+	}
+	if f != nil {
+		f.OriginalSteps = p.step
+		if !s.addFinding(f) {
+			f = nil
+		}
+	}
+	s.report(Progress{Phase: Replaying, Fraction: 1, Detail: describeReplays(f), Finding: f})
+}
+
+// outlastsWaiting reports whether a schedule still raises a suspicion if each node gets pollMs to finish each step. A correct node
+// may sleep in a handler, leave an input to another goroutine, or batch its writes. Its state right after a step then only looks wrong.
+func (s *search) outlastsWaiting(schedule Schedule, cause Cause) bool {
+	if !s.canTick {
+		return true
+	}
+	var moves []Move
+	for _, m := range schedule.Moves {
+		moves = append(moves, m)
+		if m.Do != doTick && m.Do != doDrop && m.Do != doDuplicate {
+			moves = append(moves, Move{ID: m.ID, Do: doTick, Node: m.Node, Amount: pollMs}) // The shared ID lets later moves find late messages.
+		}
+	}
+	schedule.Moves = moves
+	r := s.rerun(schedule, true)
+	return r != nil && r.suspicionOf(cause, mergeWaits(r.steps)).cause != ""
+}
+
+// mergeWaits returns a copy of steps in which each wait of pollMs is merged into the same node's step just before it, as if the node
+// had finished that step at once. The wait remains as a step without a node, so that the step numbers do not change.
+func mergeWaits(steps []step) []step {
+	merged := slices.Clone(steps)
+	owners := map[int]int{} // owners maps the number of each merged tick to that of the step before it.
+	for i := 1; i < len(merged); i++ {
+		s, previous := &merged[i], &merged[i-1]
+		s.Message.Origin = cmp.Or(owners[s.Message.Origin], s.Message.Origin)
+		isWait := s.Do == doTick && s.Amount == pollMs
+		if !isWait || s.node == raft.None || s.node != previous.node {
+			continue
+		}
+		after := *s.after
+		after.Messages, after.Applied = slices.Concat(previous.after.Messages, after.Messages), slices.Concat(previous.after.Applied, after.Applied)
+		after.Accepted = previous.after.Accepted
+		previous.after, owners[s.ID] = &after, previous.ID
+		*s = step{Move: s.Move}
+	}
+	return merged
+}
+
+// pursue repeats r up to a suspicious step, and lets each node take over before anything can repair the damage. It does
+// so at once, and again after the step's messages have arrived and its node has been cut off.
+func (s *search) pursue(r *run, step int) {
+	first := s.result.Steps
+	defer func() { s.pursuitSteps += s.result.Steps - first }()
+	base := s.rerun(r.schedule(&problem{step: step}), false)
+	if base == nil {
+		return
+	}
+	heard := base.clone()
+	heard.performOnAll(doDeliver, func(m message) bool { return m.ref.Origin == step })
+	heard.letApply(r.all.IDs()...)
+	for _, id := range r.all.IDs() {
+		with, without := base.clone(), heard.clone()
+		with.takeOver(id)
+		without.electAndCommit(1, id, r.all.Without(id).Without(r.steps[step-1].node).IDs()...)
+		s.collectFindings(with)
+		s.collectFindings(without)
+	}
+}
