@@ -32,7 +32,7 @@
 //  4. Run go generate ./... to update the front end's schema, the scenario schema, the table in
 //     scenarios/bugs/README.md and the list of numbers in raft/trace/testdata.
 //
-// Package explain finds root causes by replay, so it needs no code for a rule that has a CorrectAction.
+// Package violation finds root causes by replay, so it needs no code for a rule that has a CorrectAction.
 // Some random tests draw rules from [RuleList], so a new rule also changes their runs.
 //
 // Earlier behavior versions inherit the new rule's defaults. That is correct if the defaults

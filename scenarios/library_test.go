@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/raft/check"
 	"raftplay/raft/export"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
 	"raftplay/scenarios/lang"
@@ -96,7 +96,7 @@ func TestFigure8NeedsTheCommitRule(t *testing.T) {
 	}
 	s.Config.Rules.CommitsOwnTermOnly = false
 	broken := play(t, s).Violations()
-	if len(broken) == 0 || broken[0].Invariant != check.LeaderCompleteness {
+	if len(broken) == 0 || broken[0].Invariant != invariant.LeaderCompleteness {
 		t.Fatalf("without the rule, want a Leader Completeness violation, got %v", broken)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 )
 
 // LessonTopics lists the rules and invariants that one built-in scenario teaches.
@@ -14,17 +14,17 @@ type LessonTopics struct {
 }
 
 // invariantLessons names the scenario that teaches each invariant.
-var invariantLessons = map[check.Invariant]string{
-	check.ElectionSafety:         "first-election",
-	check.LeaderAppendOnly:       "log-repair",
-	check.StateMachineSafety:     "log-replication",
-	check.CommitNeverGoesBack:    "log-replication",
-	check.TermsNeverGoBack:       "leader-crash",
-	check.LeaderCompleteness:     "who-may-win",
-	check.LogMatching:            "slow-follower",
-	check.Linearizability:        "stale-leader",
-	check.ConfigurationAgreement: "new-node",
-	check.StateNeverGoesBack:     "compaction",
+var invariantLessons = map[invariant.Invariant]string{
+	invariant.ElectionSafety:         "first-election",
+	invariant.LeaderAppendOnly:       "log-repair",
+	invariant.StateMachineSafety:     "log-replication",
+	invariant.CommitNeverGoesBack:    "log-replication",
+	invariant.TermsNeverGoBack:       "leader-crash",
+	invariant.LeaderCompleteness:     "who-may-win",
+	invariant.LogMatching:            "slow-follower",
+	invariant.Linearizability:        "stale-leader",
+	invariant.ConfigurationAgreement: "new-node",
+	invariant.StateNeverGoesBack:     "compaction",
 }
 
 // Topics lists the invariants and rules that each scenario teaches. Topics that no lesson covers, such
@@ -41,7 +41,7 @@ func collectTopics() []LessonTopics {
 		}
 		lessons[i].Topics = append(lessons[i].Topics, topic)
 	}
-	for _, invariant := range check.Invariants {
+	for _, invariant := range invariant.Invariants {
 		add(invariantLessons[invariant], invariant.String())
 	}
 	for _, rule := range raft.RuleList {

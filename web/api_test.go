@@ -17,11 +17,11 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
-	"raftplay/raft/explain"
-	"raftplay/raft/explore"
 	"raftplay/raft/export"
+	"raftplay/raft/invariant"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
+	"raftplay/raft/why/violation"
 	"raftplay/scenarios"
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
@@ -129,11 +129,11 @@ func TestOpenAPIHasEveryField(t *testing.T) {
 		"Config.clients": {slices.Collect(maps.Keys(inner("clients"))), sim.ClientSettings{}},
 		"Config.disk":    {slices.Collect(maps.Keys(inner("disk"))), sim.DiskSettings{}},
 		"NodeOverrides":  {slices.Collect(maps.Keys(schemas["NodeOverrides"].Properties)), sim.NodeSettings{}},
-		"SearchBudget":   {slices.Collect(maps.Keys(schemas["SearchBudget"].Properties)), explore.Budget{}},
-		"SearchBounds":   {slices.Collect(maps.Keys(schemas["SearchBounds"].Properties)), explore.Bounds{}},
+		"SearchBudget":   {slices.Collect(maps.Keys(schemas["SearchBudget"].Properties)), modelcheck.Budget{}},
+		"SearchBounds":   {slices.Collect(maps.Keys(schemas["SearchBounds"].Properties)), modelcheck.Bounds{}},
 		"SearchProgress": {slices.Collect(maps.Keys(schemas["SearchProgress"].Properties)), search.Progress{}},
 		"Branch":         {slices.Collect(maps.Keys(schemas["Branch"].Properties)), api.BranchInfo{}},
-		"Explanation":    {slices.Collect(maps.Keys(schemas["Explanation"].Properties)), explain.Explanation{}},
+		"Explanation":    {slices.Collect(maps.Keys(schemas["Explanation"].Properties)), violation.Explanation{}},
 		"Question":       {slices.Collect(maps.Keys(schemas["Question"].Properties)), api.Question{}},
 		"Task":           {slices.Collect(maps.Keys(schemas["Task"].Properties)), api.Task{}},
 		"Limits":         {slices.Collect(maps.Keys(schemas["Limits"].Properties)), api.Limits{}},
@@ -170,8 +170,8 @@ func TestVocabularyIsComplete(t *testing.T) {
 		t.Fatal(err)
 	}
 	if len(v.Notes) != len(raft.NoteKinds) || len(v.Rules) != len(raft.RuleList) || len(v.Profiles) != len(raft.Profiles) ||
-		len(v.Messages) != len(raft.MessageKinds) || len(v.Invariants) != len(check.Invariants) ||
-		len(v.Lemmas) != len(check.Lemmas) || v.BehaviorVersion != sim.LatestVersion().Version || v.Limits.Nodes != s.config.Limits.Nodes {
+		len(v.Messages) != len(raft.MessageKinds) || len(v.Invariants) != len(invariant.Invariants) ||
+		len(v.Lemmas) != len(invariant.Lemmas) || v.BehaviorVersion != sim.LatestVersion().Version || v.Limits.Nodes != s.config.Limits.Nodes {
 		t.Errorf("%d notes, %d rules, %d profiles, %d messages", len(v.Notes), len(v.Rules), len(v.Profiles), len(v.Messages))
 	}
 	for _, p := range v.Profiles {

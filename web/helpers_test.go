@@ -19,8 +19,8 @@ import (
 	"github.com/gorilla/websocket"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"raftplay/raft/explain"
 	_ "raftplay/raft/external/builtin"
+	"raftplay/raft/why/violation"
 	"raftplay/scenarios/watch"
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
@@ -237,7 +237,7 @@ type frame struct {
 	Viewers    int               `json:"viewers"`
 	Scenario   *api.Scenario     `json:"scenario"`
 
-	Explanations []explain.Explanation `json:"explanations"`
+	Explanations []violation.Explanation `json:"explanations"`
 }
 
 func (f frame) branch() int {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 	"raftplay/server/api"
 	"raftplay/server/budget"
@@ -38,7 +38,7 @@ func TestPuzzleLinkOpensAfterTheSetupAndReplays(t *testing.T) {
 	if e := journal.Event(played.Cursor); e.Kind != trace.Edit || e.Node != 3 {
 		t.Errorf("the link opens at %+v, want the last edit", e)
 	}
-	if len(check.Journal(journal).Violations()) == 0 {
+	if len(invariant.CheckJournal(journal).Violations()) == 0 {
 		t.Error("losing the committed entry is not a violation")
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/raft/startpoint"
+	"raftplay/raft/sim/startpoint"
 	"raftplay/server/api"
 )
 

@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"testing"
 
-	"raftplay/raft/explain"
+	"raftplay/raft/why/violation"
 )
 
 // The HTTP route, the live session and a recording give the same explanation, even to a viewer.
@@ -20,7 +20,7 @@ func TestViolationIsExplainedByEveryRoute(t *testing.T) {
 	owner := s.open(keys.Session, keys.Key, nil)
 	owner.requireDone(owner.call(map[string]any{"do": "script", "branch": 1, "to": "end"}))
 
-	var want []explain.Explanation
+	var want []violation.Explanation
 	_, text := s.request(http.MethodGet, route+"?branch=1", keys.ViewKey, nil)
 	if err := json.Unmarshal([]byte(text), &want); err != nil || len(want) != 1 || want[0].Cause.Rule == nil || want[0].Cause.Rule.Name != "votesOncePerTerm" {
 		t.Fatalf("got %s, error %v", text, err)

@@ -17,10 +17,10 @@ import (
 
 	"raftplay/cmd/internal/bugfinder/report"
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/puzzle"
 	"raftplay/raft/sim"
-	"raftplay/raft/startpoint"
+	"raftplay/raft/sim/startpoint"
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
 	"raftplay/scenarios/edit"
@@ -284,11 +284,11 @@ func (m *moduleWriter) writeJournalTables() {
 
 // writeFindingTitles writes the text that introduces a violation or a warning.
 func (m *moduleWriter) writeFindingTitles() {
-	invariants, lemmas := check.Invariants[:], slices.Concat(check.Lemmas[:], check.ForeignLemmas[:])
+	invariants, lemmas := invariant.Invariants[:], slices.Concat(invariant.Lemmas[:], invariant.ForeignLemmas[:])
 	m.writeTable("The question that asks for the cause of a violation, keyed by the invariant's name.", "VIOLATION_QUESTIONS", "Record<string, string>",
-		mapToStrings(invariants, check.Invariant.String), toAnySlice(mapToStrings(invariants, check.Invariant.Question)))
+		mapToStrings(invariants, invariant.Invariant.String), toAnySlice(mapToStrings(invariants, invariant.Invariant.Question)))
 	m.writeTable("The lowercase title of a warning, keyed by the lemma's name.", "WARNING_TITLES", "Record<string, string>",
-		mapToStrings(lemmas, check.Lemma.String), toAnySlice(mapToStrings(lemmas, check.Lemma.ViolationClause)))
+		mapToStrings(lemmas, invariant.Lemma.String), toAnySlice(mapToStrings(lemmas, invariant.Lemma.ViolationClause)))
 }
 
 // safetyProperty is the JSON form of an invariant or a lemma.
@@ -377,13 +377,13 @@ func generateRulesSchema() []byte {
 		"{name: import('./node-config.js').ParamName, title: string, min: number, max: number, description: string}[]", nil, rows)
 
 	rows = nil
-	for _, i := range check.Invariants {
+	for _, i := range invariant.Invariants {
 		rows = append(rows, safetyProperty{i.String(), i.Section(), i.Statement()})
 	}
 	m.writeTable("The safety invariants that are checked in every run.", "INVARIANTS", "{name: string, section: string, statement: string}[]", nil, rows)
 
 	rows = nil
-	for _, l := range check.Lemmas {
+	for _, l := range invariant.Lemmas {
 		rows = append(rows, safetyProperty{l.String(), l.Section(), l.Statement()})
 	}
 	m.writeTable("The lemmas that the proofs of the invariants depend on.", "LEMMAS", "{name: string, section: string, statement: string}[]", nil, rows)

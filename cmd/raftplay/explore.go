@@ -14,12 +14,12 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
 	"raftplay/raft/engine"
-	"raftplay/raft/explain"
-	"raftplay/raft/explore"
+	"raftplay/raft/invariant"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
+	"raftplay/raft/why/violation"
 	"raftplay/scenarios"
 	"raftplay/scenarios/lang"
 	"raftplay/server/search"
@@ -147,9 +147,9 @@ func (o *exploreOptions) runModelChecker(ctx context.Context, cmd *cli.Command) 
 	if notice := search.DescribeNotice(query); notice != "" {
 		fmt.Fprintln(cmd.ErrWriter, notice)
 	}
-	var widening *explore.Widening
+	var widening *modelcheck.Widening
 	if !cmd.IsSet("budget") && !o.liveness {
-		widening = &explore.Widening{KeepsCommands: len(o.requests) > 0, KeepsBounds: cmd.IsSet("bounds")}
+		widening = &modelcheck.Widening{KeepsCommands: len(o.requests) > 0, KeepsBounds: cmd.IsSet("bounds")}
 	}
 	result, err := o.search(query, widening, cmd.ErrWriter)
 	if err != nil {
@@ -186,7 +186,7 @@ func (o *exploreOptions) exitWithoutCounterexample(cmd *cli.Command, result sear
 	if wasWidened || result.exhaustive.StopReason != "" {
 		return exitWith(exitIncomplete)
 	}
-	if o.liveness && result.exhaustive.LivenessVerdict() == explore.Unknown {
+	if o.liveness && result.exhaustive.LivenessVerdict() == modelcheck.Unknown {
 		return exitWith(exitIncomplete)
 	}
 	if !cmd.IsSet("budget") {
@@ -268,17 +268,17 @@ func (o *exploreOptions) playUpToStart(name string, stdin io.Reader, implementat
 
 // buildQuery converts the flags into the model checker's input for a search
 // that starts at the end of run.
-func (o *exploreOptions) buildQuery(run *sim.Run, scenario *lang.Scenario) (explore.Options, error) {
-	query, err := search.Request{Goal: o.goal, Budget: explore.Budget{Commands: o.requests}, InOrder: o.inOrder, Challenge: scenario.Challenge}.Options(run)
+func (o *exploreOptions) buildQuery(run *sim.Run, scenario *lang.Scenario) (modelcheck.Options, error) {
+	query, err := search.Request{Goal: o.goal, Budget: modelcheck.Budget{Commands: o.requests}, InOrder: o.inOrder, Challenge: scenario.Challenge}.Options(run)
 	if err != nil {
 		return query, fmt.Errorf("--goal: %w", err)
 	}
 	if o.liveness = o.liveness || query.Goals == nil; o.liveness {
 		query.Goals = nil
 	}
-	query.MaxTraces, query.Bounds = 1, explore.Bounds{States: o.maxStates, Depth: o.maxDepth}
+	query.MaxTraces, query.Bounds = 1, modelcheck.Bounds{States: o.maxStates, Depth: o.maxDepth}
 	if o.coverage {
-		query.DisabledReductions = explore.PooledMessages
+		query.DisabledReductions = modelcheck.PooledMessages
 	}
 	bounds := map[string]*int{"terms": &query.Bounds.Terms, "log": &query.Bounds.Log}
 	if err := parseCounts("--bounds", o.bounds, bounds); err != nil {
@@ -290,7 +290,7 @@ func (o *exploreOptions) buildQuery(run *sim.Run, scenario *lang.Scenario) (expl
 
 // withDefaults returns query with the budget and bounds that the user did not give raised to what the
 // goal and the rules need.
-func withDefaults(cmd *cli.Command, query explore.Options) explore.Options {
+func withDefaults(cmd *cli.Command, query modelcheck.Options) modelcheck.Options {
 	if !cmd.IsSet("budget") {
 		requests := query.Budget.Commands
 		if query.Budget = search.DefaultBudget(query); len(requests) > 0 {
@@ -298,7 +298,7 @@ func withDefaults(cmd *cli.Command, query explore.Options) explore.Options {
 		}
 	}
 	if !cmd.IsSet("bounds") {
-		query.Bounds = explore.FitBounds(query)
+		query.Bounds = modelcheck.FitBounds(query)
 	}
 	return query
 }
@@ -322,8 +322,8 @@ func parseCounts(flag, value string, targets map[string]*int) error {
 // applyCounterexample appends the steps of found to run, with one section for
 // each phase of the trace. It prints the phases and the reasons for their steps to w,
 // followed by the explanation of the violation, if the goal is one.
-func applyCounterexample(run *sim.Run, scenario *lang.Scenario, found explore.Counterexample, w io.Writer) (runResult, error) {
-	explained, err := explore.Explain(run, found)
+func applyCounterexample(run *sim.Run, scenario *lang.Scenario, found modelcheck.Counterexample, w io.Writer) (runResult, error) {
+	explained, err := modelcheck.Explain(run, found)
 	if err != nil {
 		return runResult{}, err
 	}
@@ -358,17 +358,17 @@ func applyCounterexample(run *sim.Run, scenario *lang.Scenario, found explore.Co
 // printGoalViolation explains the violation that a counterexample reaches, as the page's violation
 // card does. The trace begins after event start of run. Nothing is printed for other goals, or if
 // the trace repeats an earlier violation, because only the first one can be explained.
-func printGoalViolation(w io.Writer, run *sim.Run, found explore.Counterexample, start int) {
+func printGoalViolation(w io.Writer, run *sim.Run, found modelcheck.Counterexample, start int) {
 	if found.Goal.Holds != nil || found.Goal.Transition != nil {
 		return
 	}
-	violations := check.Journal(run.Journal()).Violations()
-	i := slices.IndexFunc(violations, func(v check.Violation) bool { return v.Invariant == found.Goal.Invariant })
+	violations := invariant.CheckJournal(run.Journal()).Violations()
+	i := slices.IndexFunc(violations, func(v invariant.Violation) bool { return v.Invariant == found.Goal.Invariant })
 	if i < 0 || found.Steps > 0 && violations[i].Event <= start {
 		return
 	}
 	fmt.Fprintln(w)
-	printViolations(w, explain.Violations(explain.RunOf(run), violations[:i+1], nil)[i:])
+	printViolations(w, violation.Explain(violation.RunOf(run), violations[:i+1], nil)[i:])
 	fmt.Fprintln(w)
 }
 

@@ -10,18 +10,18 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"raftplay/raft"
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
 )
 
 // allRulesBudget is the step budget of --all-rules unless --budget or --request
 // is given.
-var allRulesBudget = explore.Budget{Timeouts: 3, Heartbeats: 1, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}
+var allRulesBudget = modelcheck.Budget{Timeouts: 3, Heartbeats: 1, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}
 
 // checkAllRules implements --all-rules. For each safety rule, it prints a table
 // row with the invariant that is violated when the rule is disabled.
-func (o *exploreOptions) checkAllRules(cmd *cli.Command, query explore.Options) error {
+func (o *exploreOptions) checkAllRules(cmd *cli.Command, query modelcheck.Options) error {
 	if query.Start.ActionCount() > 0 {
 		return errors.New("--all-rules starts from a new cluster; omit the scenario")
 	}
@@ -61,7 +61,7 @@ func (o *exploreOptions) checkAllRules(cmd *cli.Command, query explore.Options) 
 // the cluster and step budget in query. If that finds nothing, it retries with the configuration
 // and budget of the library scenario that demonstrates the rule. Only the final attempt falls back
 // to random search.
-func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query explore.Options) (searchResult, error) {
+func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query modelcheck.Options) (searchResult, error) {
 	config := query.Start.Config()
 	rule.Set(&config.Rules, !rule.IsEnabled(config.Rules))
 	exhaustiveOnly := *o
@@ -75,7 +75,7 @@ func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query explore.Options)
 		return result, err
 	}
 	maxStates := query.Bounds.States
-	query.Budget, query.Bounds = explore.BudgetForActions(bug.Actions())
+	query.Budget, query.Bounds = modelcheck.BudgetForActions(bug.Actions())
 	query.Bounds.States = maxStates
 	// A smaller cluster has far fewer states and is enough for most rules. Its
 	// search may fail because the scenario names a missing node, so errors are ignored.
@@ -90,7 +90,7 @@ func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query explore.Options)
 }
 
 // searchNewCluster runs query on a new cluster with the given configuration.
-func (o *exploreOptions) searchNewCluster(config sim.Config, query explore.Options) (result searchResult, err error) {
+func (o *exploreOptions) searchNewCluster(config sim.Config, query modelcheck.Options) (result searchResult, err error) {
 	if query.Start, err = sim.NewRun(config); err != nil {
 		return result, err
 	}

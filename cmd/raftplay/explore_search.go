@@ -11,21 +11,21 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"raftplay/raft"
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/server/search"
 )
 
 // searchResult holds the results of one model checker query, which can involve a breadth-first
 // search, a random search and a liveness check.
 type searchResult struct {
-	scope            search.Scope    // The scope of the last search.
-	exhaustive       explore.Result  // The result of the breadth-first search or the liveness check.
-	random           *explore.Result // The result of the random search, or nil if it did not run.
-	shrinkIncomplete bool            // True if time ran out before the random search's counterexample was fully minimized.
+	scope            search.Scope       // The scope of the last search.
+	exhaustive       modelcheck.Result  // The result of the breadth-first search or the liveness check.
+	random           *modelcheck.Result // The result of the random search, or nil if it did not run.
+	shrinkIncomplete bool               // True if time ran out before the random search's counterexample was fully minimized.
 }
 
 // counterexample returns the first trace that a search found, or nil.
-func (r searchResult) counterexample() *explore.Counterexample {
+func (r searchResult) counterexample() *modelcheck.Counterexample {
 	switch {
 	case len(r.exhaustive.Counterexamples) > 0:
 		return &r.exhaustive.Counterexamples[0]
@@ -42,9 +42,9 @@ const progressInterval = 2 * time.Second
 // breadth-first search runs out of time or states without a result, it continues
 // with random search. If widening is not nil, the breadth-first search widens its
 // budget. search writes progress lines to progress.
-func (o *exploreOptions) search(query explore.Options, widening *explore.Widening, progress io.Writer) (searchResult, error) {
+func (o *exploreOptions) search(query modelcheck.Options, widening *modelcheck.Widening, progress io.Writer) (searchResult, error) {
 	nextReport := time.Now().Add(progressInterval)
-	query.OnProgress = func(partial explore.Result) {
+	query.OnProgress = func(partial modelcheck.Result) {
 		if now := time.Now(); now.After(nextReport) {
 			fmt.Fprintf(progress, "depth %d, %s\n", partial.Depth, formatStates(partial.States))
 			nextReport = now.Add(progressInterval)
@@ -53,16 +53,16 @@ func (o *exploreOptions) search(query explore.Options, widening *explore.Widenin
 	ctx, cancel := context.WithTimeout(context.Background(), o.maxTime)
 	defer cancel()
 	if o.liveness {
-		liveness, err := explore.CheckLiveness(ctx, query)
+		liveness, err := modelcheck.CheckLiveness(ctx, query)
 		return searchResult{scope: search.DescribeScope(query), exhaustive: liveness}, err
 	}
 	var result searchResult
-	searchOnce := func(opts explore.Options) (explore.Result, error) {
+	searchOnce := func(opts modelcheck.Options) (modelcheck.Result, error) {
 		if result.scope = search.DescribeScope(opts); widening != nil {
 			result.scope.Exhausted = search.DescribeExhausted(*widening)
 		}
 		if o.randomTime == 0 {
-			return explore.Search(ctx, opts)
+			return modelcheck.Search(ctx, opts)
 		}
 		return search.BreadthFirst(ctx, opts)
 	}
@@ -91,7 +91,7 @@ func (o *exploreOptions) search(query explore.Options, widening *explore.Widenin
 	if err != nil || len(random.Counterexamples) == 0 {
 		return result, err
 	}
-	explained, err := explore.Explain(query.Start, random.Counterexamples[0])
+	explained, err := modelcheck.Explain(query.Start, random.Counterexamples[0])
 	result.shrinkIncomplete = explained.HasRedundantStep
 	return result, err
 }
@@ -100,10 +100,10 @@ func (o *exploreOptions) search(query explore.Options, widening *explore.Widenin
 // then searches for a shorter trace, with a third of the time per attempt, until
 // an attempt fails. No trace of exhaustedDepth steps or fewer exists, because the
 // breadth-first search has covered those.
-func (o *exploreOptions) searchRandomly(query explore.Options, exhaustedDepth int) (best explore.Result, err error) {
+func (o *exploreOptions) searchRandomly(query modelcheck.Options, exhaustedDepth int) (best modelcheck.Result, err error) {
 	for seed, timeout := o.seed, o.randomTime; ; seed, timeout = seed+1, o.randomTime/3 {
 		ctx, cancel := context.WithTimeout(context.Background(), timeout)
-		attempt, err := explore.Swarm(ctx, query, seed)
+		attempt, err := modelcheck.Swarm(ctx, query, seed)
 		cancel()
 		if err != nil || len(attempt.Counterexamples) == 0 {
 			if len(best.Counterexamples) == 0 {
@@ -112,7 +112,7 @@ func (o *exploreOptions) searchRandomly(query explore.Options, exhaustedDepth in
 			return best, err
 		}
 		ctx, cancel = context.WithTimeout(context.Background(), o.randomTime/3)
-		attempt.Counterexamples[0], err = explore.Shrink(ctx, query, attempt.Counterexamples[0], 100_000)
+		attempt.Counterexamples[0], err = modelcheck.Shrink(ctx, query, attempt.Counterexamples[0], 100_000)
 		cancel()
 		if err != nil {
 			return attempt, err
@@ -185,7 +185,7 @@ func formatStates(n int) string { return english.Plural(n, "state", "") }
 
 // describeGoal returns a clause that says that goal was reached, such as
 // "Election Safety is violated".
-func describeGoal(goal explore.Goal) string {
+func describeGoal(goal modelcheck.Goal) string {
 	switch {
 	case goal.IsLemma():
 		return goal.Name + " no longer holds"

@@ -24,7 +24,7 @@ import (
 	"raftplay/raft/external/builtin"
 	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
-	"raftplay/raft/startpoint"
+	"raftplay/raft/sim/startpoint"
 )
 
 // implementationOptions holds the flags that select a Raft implementation. They are the only way to

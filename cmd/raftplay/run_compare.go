@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 )
 
@@ -97,7 +97,7 @@ func (r *comparedRun) formatLines(sign string, lines []transcriptLine, columns i
 
 // formatViolations lists the invariants that the run violates, one per line.
 func (r *comparedRun) formatViolations() string {
-	checker, label := check.Journal(r.journal), r.sign+" "+r.name
+	checker, label := invariant.CheckJournal(r.journal), r.sign+" "+r.name
 	var b strings.Builder
 	if event := checker.UncheckedSince(); event > 0 {
 		fmt.Fprintf(&b, "%s: too many concurrent requests to check linearizability from event %d on\n", label, event)

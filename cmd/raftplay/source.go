@@ -11,9 +11,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftplay/raft/check"
 	"raftplay/raft/engine"
 	"raftplay/raft/export"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/spelling"
 	"raftplay/scenarios"
@@ -278,7 +278,7 @@ func playLink(payload string) (runResult, error) {
 
 // addCheckerFailures adds the unexpected violations and the first failure of a node's code to the failures of a run that no player has judged.
 func (r *runResult) addCheckerFailures() {
-	checker := check.Journal(r.run.Journal())
+	checker := invariant.CheckJournal(r.run.Journal())
 	for _, v := range r.scenario.UnexpectedViolations(checker.Violations()) {
 		r.failures = append(r.failures, fmt.Sprintf("%s: %s", lang.UnexpectedViolation, v))
 	}

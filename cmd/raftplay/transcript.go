@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"raftplay/cmd/internal/bugfinder/report"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 	"raftplay/web/render/jsvm"
 )
@@ -34,7 +34,7 @@ type transcriptLine struct {
 // describeEvents passes the lines for the events of journal from the given one on to emit, in batches.
 func describeEvents(journal *trace.Journal, from int, emit func([]transcriptLine) error) error {
 	var violations []transcriptLine
-	for _, v := range check.Journal(journal).Violations() {
+	for _, v := range invariant.CheckJournal(journal).Violations() {
 		if v.Event >= from {
 			violations = append(violations, transcriptLine{Seq: v.Event, Text: v.String(), isViolation: true})
 		}

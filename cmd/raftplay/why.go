@@ -11,9 +11,9 @@ import (
 
 	"github.com/urfave/cli/v3"
 
-	"raftplay/raft/check"
-	"raftplay/raft/explain"
-	"raftplay/raft/hint"
+	"raftplay/raft/invariant"
+	"raftplay/raft/why/checklist"
+	"raftplay/raft/why/violation"
 	"raftplay/scenarios"
 	"raftplay/web/render/jsvm"
 )
@@ -88,16 +88,16 @@ func explainTarget(cmd *cli.Command, result runResult) error {
 	if event == 0 {
 		event = journal.Nodes() // The run begins with the events that start its nodes.
 	}
-	checker := check.Journal(journal)
+	checker := invariant.CheckJournal(journal)
 	violations := checker.Violations()
 	selected, err := selectViolations(violations, cmd.Args().Tail(), event)
 	if err != nil {
 		return err
 	}
 	if len(selected) > 0 {
-		explanations := explain.Violations(explain.RunOf(result.run), violations, nil)
-		printViolations(cmd.Writer, slices.DeleteFunc(explanations, func(e explain.Explanation) bool {
-			return !slices.ContainsFunc(selected, func(v check.Violation) bool { return v.Invariant.String() == e.Invariant })
+		explanations := violation.Explain(violation.RunOf(result.run), violations, nil)
+		printViolations(cmd.Writer, slices.DeleteFunc(explanations, func(e violation.Explanation) bool {
+			return !slices.ContainsFunc(selected, func(v invariant.Violation) bool { return v.Invariant.String() == e.Invariant })
 		}))
 		return nil
 	}
@@ -113,11 +113,11 @@ func explainTarget(cmd *cli.Command, result runResult) error {
 	}
 	target, err := parseWhyTarget(cmd.Args().Tail(), journal.Len(), len(journal.StateAt(event).Nodes)-1)
 	question, isQuestion := parseQuestion(cmd.Args().Tail())
-	var checklist hint.Answer
+	var whyNot checklist.Answer
 	// Other implementations have no checklists. For them, skip WhyNot if the arguments also name a target to
 	// explain, and otherwise let WhyNot return its error.
 	if isQuestion && (target == nil || result.run.Config().Implementation == nil) {
-		checklist, err = hint.WhyNot(result.run, event, question, nil)
+		whyNot, err = checklist.WhyNot(result.run, event, question, nil)
 	}
 	if err != nil {
 		return err
@@ -128,8 +128,8 @@ func explainTarget(cmd *cli.Command, result runResult) error {
 			return err
 		}
 	}
-	if len(checklist.Conditions) > 0 || checklist.Fact != "" && len(answer.Steps) == 0 {
-		printChecklist(cmd.Writer, checklist)
+	if len(whyNot.Conditions) > 0 || whyNot.Fact != "" && len(answer.Steps) == 0 {
+		printChecklist(cmd.Writer, whyNot)
 		if len(answer.Steps) == 0 {
 			return nil
 		}

@@ -8,22 +8,22 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/hint"
+	"raftplay/raft/why/checklist"
 )
 
 // whyNotPatterns maps each topic to the form of its TARGET argument.
-var whyNotPatterns = map[hint.Topic]*regexp.Regexp{
-	hint.Entry:   regexp.MustCompile(`^entry N-(?<node>\d{1,2})/(?<index>\d{1,9})$`),
-	hint.Commit:  regexp.MustCompile(`^commit N-(?<node>\d{1,2})/(?<index>\d{1,9})$`),
-	hint.Apply:   regexp.MustCompile(`^apply N-(?<node>\d{1,2})/(?<index>\d{1,9})$`),
-	hint.Win:     regexp.MustCompile(`^role N-(?<node>\d{1,2})$`),
-	hint.Vote:    regexp.MustCompile(`^vote N-(?<node>\d{1,2}) N-(?<candidate>\d{1,2})$`),
-	hint.Leader:  regexp.MustCompile(`^leader$`),
-	hint.Request: regexp.MustCompile(`^request (?:C-(?<client>[1-9])/)?(?<request>\d{1,7})$`),
+var whyNotPatterns = map[checklist.Topic]*regexp.Regexp{
+	checklist.Entry:   regexp.MustCompile(`^entry N-(?<node>\d{1,2})/(?<index>\d{1,9})$`),
+	checklist.Commit:  regexp.MustCompile(`^commit N-(?<node>\d{1,2})/(?<index>\d{1,9})$`),
+	checklist.Apply:   regexp.MustCompile(`^apply N-(?<node>\d{1,2})/(?<index>\d{1,9})$`),
+	checklist.Win:     regexp.MustCompile(`^role N-(?<node>\d{1,2})$`),
+	checklist.Vote:    regexp.MustCompile(`^vote N-(?<node>\d{1,2}) N-(?<candidate>\d{1,2})$`),
+	checklist.Leader:  regexp.MustCompile(`^leader$`),
+	checklist.Request: regexp.MustCompile(`^request (?:C-(?<client>[1-9])/)?(?<request>\d{1,7})$`),
 }
 
 // parseQuestion converts the TARGET arguments of "raftplay why" into a "Why not?" question, if they are one.
-func parseQuestion(args []string) (q hint.Question, ok bool) {
+func parseQuestion(args []string) (q checklist.Question, ok bool) {
 	for topic, pattern := range whyNotPatterns {
 		match := pattern.FindStringSubmatch(strings.Join(args, " "))
 		if match == nil {
@@ -35,13 +35,13 @@ func parseQuestion(args []string) (q hint.Question, ok bool) {
 			}
 			return n
 		}
-		return hint.Question{Topic: topic, Node: raft.NodeID(number("node")), Index: raft.Index(number("index")), Candidate: raft.NodeID(number("candidate")),
+		return checklist.Question{Topic: topic, Node: raft.NodeID(number("node")), Index: raft.Index(number("index")), Candidate: raft.NodeID(number("candidate")),
 			Request: raft.NewRequestID(raft.Client+raft.NodeID(max(number("client"), 1)-1), uint32(number("request")))}, true
 	}
 	return q, false
 }
 
-func printChecklist(w io.Writer, answer hint.Answer) {
+func printChecklist(w io.Writer, answer checklist.Answer) {
 	if answer.Fact != "" {
 		fmt.Fprintln(w, answer.Fact)
 		return

@@ -113,7 +113,7 @@ func TestWhyRejectsInvalidTargets(t *testing.T) {
 }
 
 func TestVerifyNamesTheSameRootCauseAsWhy(t *testing.T) {
-	const file, cause = "../../raft/explain/testdata/repaired-wipe.yaml", "leave out the wipe of N-2 at event 58"
+	const file, cause = "../../raft/why/violation/testdata/repaired-wipe.yaml", "leave out the wipe of N-2 at event 58"
 	for _, args := range [][]string{{"verify", file}, {"why", file, "violation"}} {
 		if out, _, _ := raftplay("", args...); !strings.Contains(out, cause) || strings.Contains(out, "event 22") {
 			t.Errorf("%s printed:\n%s", args[0], out)

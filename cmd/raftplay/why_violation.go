@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftplay/raft/check"
-	"raftplay/raft/explain"
+	"raftplay/raft/invariant"
+	"raftplay/raft/why/violation"
 )
 
 // violationTarget is the TARGET of "raftplay why" that selects an invariant violation.
@@ -17,9 +17,9 @@ const violationTarget = "violation"
 // selectViolations returns the violations that the TARGET arguments of "raftplay why" refer to. For
 // an event number, those are the violations in that event. For "violation", it is one of the
 // violations up to event upTo, or none if the run has none.
-func selectViolations(violations []check.Violation, args []string, upTo int) ([]check.Violation, error) {
-	violationsWhere := func(match func(event int) bool) []check.Violation {
-		return slices.DeleteFunc(slices.Clone(violations), func(v check.Violation) bool { return !match(v.Event) })
+func selectViolations(violations []invariant.Violation, args []string, upTo int) ([]invariant.Violation, error) {
+	violationsWhere := func(match func(event int) bool) []invariant.Violation {
+		return slices.DeleteFunc(slices.Clone(violations), func(v invariant.Violation) bool { return !match(v.Event) })
 	}
 	if event, err := strconv.Atoi(args[0]); err == nil && len(args) == 1 {
 		return violationsWhere(func(at int) bool { return at == event }), nil
@@ -50,7 +50,7 @@ func selectViolations(violations []check.Violation, args []string, upTo int) ([]
 }
 
 // printViolations prints explanations of invariant violations, separated by blank lines.
-func printViolations(w io.Writer, explanations []explain.Explanation) {
+func printViolations(w io.Writer, explanations []violation.Explanation) {
 	for i, e := range explanations {
 		if i > 0 {
 			fmt.Fprintln(w)
@@ -59,7 +59,7 @@ func printViolations(w io.Writer, explanations []explain.Explanation) {
 		for _, s := range e.Evidence {
 			fmt.Fprintf(w, "%6d  %s\n", s.Event, s.Text)
 		}
-		if e.Cause.Kind == explain.Unknown {
+		if e.Cause.Kind == violation.Unknown {
 			fmt.Fprintf(w, "\nRoot cause (unknown):\n        %s\n", e.Cause.Text)
 		} else {
 			fmt.Fprintf(w, "\nRoot cause:\n%6d  %s\n", e.Cause.Event, e.Cause.Text)
@@ -79,10 +79,10 @@ func (r *runResult) addRootCauses() {
 	if len(r.failures) == 0 {
 		return
 	}
-	violations := r.scenario.UnexpectedViolations(check.Journal(r.run.Journal()).Violations())
-	for i, e := range explain.Violations(explain.RunOf(r.run), violations, nil) {
+	violations := r.scenario.UnexpectedViolations(invariant.CheckJournal(r.run.Journal()).Violations())
+	for i, e := range violation.Explain(violation.RunOf(r.run), violations, nil) {
 		at := slices.IndexFunc(r.failures, func(failure string) bool { return strings.HasSuffix(failure, violations[i].String()) })
-		if at >= 0 && e.Cause.Kind != explain.Unknown {
+		if at >= 0 && e.Cause.Kind != violation.Unknown {
 			r.failures[at] += fmt.Sprintf(". Root cause at event %d: %s", e.Cause.Event, e.Cause.Text)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 )
 
@@ -164,7 +164,7 @@ type runSection struct {
 	number     int // number counts sections from 1. It is 0 for the events before the first section.
 	table      trace.Table
 	last       int // last is the number of the section's last event.
-	violations []check.Violation
+	violations []invariant.Violation
 	warnings   []string // warnings describes the violations, with the section of each event that they cite.
 	cited      []int    // cited holds the section's events that a violation cites and that are not violations themselves.
 }
@@ -181,7 +181,7 @@ func (p *runSection) heading() string {
 func splitIntoSections(d Document, tables []trace.Table) []runSection {
 	parts := numberSections(tables)
 	setLastEvents(parts, d.Journal)
-	violations := check.Journal(d.Journal).Violations()
+	violations := invariant.CheckJournal(d.Journal).Violations()
 	for i := range parts {
 		p := &parts[i]
 		p.violations = violationsBetween(violations, p.table.First, p.last)

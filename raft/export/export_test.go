@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
@@ -118,7 +118,7 @@ func TestJSONExportCanBeReplayed(t *testing.T) {
 		Config          sim.Settings
 		Actions         []sim.Action
 		Events          []struct{ N int }
-		Violations      []check.ViolationJSON
+		Violations      []invariant.ViolationJSON
 	}
 	if err := json.Unmarshal([]byte(out), &got); err != nil {
 		t.Fatal(err)

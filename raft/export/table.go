@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 )
 
@@ -24,7 +24,7 @@ func FormatTables(tables []trace.Table) string {
 }
 
 func tableLines(parts []runSection) (text []string) {
-	violationLine := func(v check.Violation) string {
+	violationLine := func(v invariant.Violation) string {
 		return padRight(violationMarker, len("N-10")) + "   " + v.String() + "\n"
 	}
 	for i := range parts {

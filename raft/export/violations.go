@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 )
 
@@ -16,7 +16,7 @@ import (
 // row. A table without violations is a single segment.
 type tableSegment struct {
 	rows       []trace.Row
-	violations []check.Violation
+	violations []invariant.Violation
 }
 
 // splitAtViolations splits the section's table after each event that violates an invariant. If the
@@ -87,8 +87,8 @@ func (w *diagramBuilder) addCitation(e *trace.Event, cited []int) {
 }
 
 // violationsBetween returns the violations at events first through last.
-func violationsBetween(all []check.Violation, first, last int) []check.Violation {
-	var out []check.Violation
+func violationsBetween(all []invariant.Violation, first, last int) []invariant.Violation {
+	var out []invariant.Violation
 	for _, v := range all {
 		if v.Event >= first && v.Event <= last {
 			out = append(out, v)
@@ -98,7 +98,7 @@ func violationsBetween(all []check.Violation, first, last int) []check.Violation
 }
 
 // addViolations adds a note over the involved nodes for each invariant that e violates.
-func (w *diagramBuilder) addViolations(e *trace.Event, violations []check.Violation) {
+func (w *diagramBuilder) addViolations(e *trace.Event, violations []invariant.Violation) {
 	for _, v := range violations {
 		if v.Event == e.Seq {
 			// The first line names the invariant, and the second explains the violation.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
@@ -91,11 +91,11 @@ func TestViolationIsReportedInSectionWithoutRows(t *testing.T) {
 
 // The JSON export lists violations in the same form as the HTTP API.
 func TestJSONListsViolations(t *testing.T) {
-	var got struct{ Violations []check.ViolationJSON }
+	var got struct{ Violations []invariant.ViolationJSON }
 	if err := json.Unmarshal([]byte(mustExport(t, "json", twoLeadersRun(t, false), 1)), &got); err != nil {
 		t.Fatal(err)
 	}
-	want := check.ViolationJSON{Invariant: "Election Safety", FindingJSON: check.FindingJSON{
+	want := invariant.ViolationJSON{Invariant: "Election Safety", FindingJSON: invariant.FindingJSON{
 		Section: "§5.2",
 		Event:   8,
 		Nodes:   []int{2, 1},

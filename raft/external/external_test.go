@@ -15,14 +15,14 @@ import (
 	"weak"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
 	"raftplay/raft/engine"
-	"raftplay/raft/explain"
 	"raftplay/raft/external"
 	"raftplay/raft/external/externaltest"
+	"raftplay/raft/invariant"
 	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
+	"raftplay/raft/why/violation"
 	"raftplay/tests/randomrun"
 )
 
@@ -123,7 +123,7 @@ func TestClientsGetResponses(t *testing.T) {
 			if got := responses(run); !slices.EqualFunc(got, test.want, strings.HasPrefix) {
 				t.Errorf("the responses are %q, want %q", got, test.want)
 			}
-			if violations := check.Journal(run.Journal()).Violations(); len(violations) > 0 {
+			if violations := invariant.CheckJournal(run.Journal()).Violations(); len(violations) > 0 {
 				t.Errorf("unexpected violation: %s", violations[0].Text)
 			}
 		})
@@ -149,7 +149,7 @@ func TestRandomRunsAreSafeAndMatchTheirJournalsAndRecordings(t *testing.T) {
 		o := externaltest.Options{Opaque: seed%2 == 1, NoInferred: seed%8 == 3, NoViews: seed%8 >= 6}
 		run := newElectedRun(t, o)
 		randomrun.New(seed, faults).Try(run, 200)
-		if violations := check.Journal(run.Journal()).Violations(); len(violations) > 0 {
+		if violations := invariant.CheckJournal(run.Journal()).Violations(); len(violations) > 0 {
 			t.Errorf("seed %d: %s", seed, violations[0].Text)
 		}
 		live, recorded := run.Cluster().State(), run.Journal().Last()
@@ -465,7 +465,7 @@ func TestCorruptRepliesCauseNoPanic(t *testing.T) {
 			}
 			run := newRun(t, impl)
 			randomrun.New(seed, faults).Try(run, 100)
-			explain.Violations(explain.RunOf(run), check.Journal(run.Journal()).Violations(), func() {})
+			violation.Explain(violation.RunOf(run), invariant.CheckJournal(run.Journal()).Violations(), func() {})
 		})
 	}
 }

@@ -8,15 +8,15 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
-	"raftplay/raft/explain"
-	"raftplay/raft/explore"
 	"raftplay/raft/export"
 	"raftplay/raft/external"
 	"raftplay/raft/external/externaltest"
-	"raftplay/raft/hint"
+	"raftplay/raft/invariant"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
+	"raftplay/raft/why/checklist"
+	"raftplay/raft/why/violation"
 	"raftplay/tests/randomrun"
 )
 
@@ -35,8 +35,8 @@ func forgeLog(reply *nodeproto.Reply, random *rand.Rand) {
 }
 
 func searchOneStep(t *testing.T, run *sim.Run) error {
-	_, err := explore.Search(t.Context(), explore.Options{Start: run, Goals: explore.ViolationGoals(check.Invariants[:]...),
-		Budget: explore.Budget{Timeouts: 1}, Bounds: explore.Bounds{Depth: 1}})
+	_, err := modelcheck.Search(t.Context(), modelcheck.Options{Start: run, Goals: modelcheck.ViolationGoals(invariant.Invariants[:]...),
+		Budget: modelcheck.Budget{Timeouts: 1}, Bounds: modelcheck.Bounds{Depth: 1}})
 	return err
 }
 
@@ -55,8 +55,8 @@ func TestForgedSnapshotsCauseNoPanic(t *testing.T) {
 				}}), nil
 			})
 			randomrun.New(seed, faults).Try(run, 30)
-			explain.Violations(explain.RunOf(run), check.Journal(run.Journal()).Violations(), nil)
-			hint.Suggest(run)
+			violation.Explain(violation.RunOf(run), invariant.CheckJournal(run.Journal()).Violations(), nil)
+			checklist.Suggest(run)
 			for _, format := range export.Formats {
 				if _, err := export.Export(format, export.Document{Journal: run.Journal()}, 0); err != nil {
 					t.Errorf("%s: %v", format, err)

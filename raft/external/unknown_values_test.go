@@ -9,17 +9,17 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
 	"raftplay/raft/engine"
-	"raftplay/raft/explain"
-	"raftplay/raft/explore"
 	"raftplay/raft/export"
 	"raftplay/raft/external"
 	"raftplay/raft/external/etcd"
 	"raftplay/raft/external/externaltest"
-	"raftplay/raft/hint"
+	"raftplay/raft/invariant"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
+	"raftplay/raft/why/checklist"
+	"raftplay/raft/why/violation"
 	"raftplay/scenarios/lang"
 	"raftplay/tests/randomrun"
 )
@@ -70,10 +70,10 @@ func TestWrongGuessesCauseNoFindingOrHint(t *testing.T) {
 	for seed := range uint64(30) {
 		run := hidingRun(t, externaltest.Options{NoViews: seed%2 == 0})
 		randomrun.New(seed, crashes).Try(run, 80)
-		if c := check.Journal(run.Journal()); len(c.Violations())+len(c.Warnings()) > 0 {
+		if c := invariant.CheckJournal(run.Journal()); len(c.Violations())+len(c.Warnings()) > 0 {
 			t.Errorf("seed %d: %v %v", seed, c.Violations(), c.Warnings())
 		}
-		if h := hint.Suggest(run); h.Text != "" {
+		if h := checklist.Suggest(run); h.Text != "" {
 			t.Errorf("seed %d: hint %q", seed, h.Text)
 		}
 	}
@@ -90,15 +90,15 @@ func TestEtcdMembershipChangesViolateNoInvariant(t *testing.T) {
 				_ = run.Apply(sim.Action{Do: sim.Request, Node: node + 1, Command: commands[(seed+round)%4]})
 			}
 		}
-		if violations := check.Journal(run.Journal()).Violations(); len(violations) > 0 {
+		if violations := invariant.CheckJournal(run.Journal()).Violations(); len(violations) > 0 {
 			t.Errorf("seed %d: %v", seed, violations)
 		}
 	}
 }
 
 func TestModelCheckerIgnoresWrongGuesses(t *testing.T) {
-	result, err := explore.Search(t.Context(), explore.Options{Start: hidingRun(t, externaltest.Options{}), Goals: explore.ViolationGoals(check.Invariants[:]...),
-		Budget: explore.Budget{Timeouts: 1, Crashes: 1, Commands: []string{"set x 1"}}, Bounds: explore.Bounds{Depth: 8}})
+	result, err := modelcheck.Search(t.Context(), modelcheck.Options{Start: hidingRun(t, externaltest.Options{}), Goals: modelcheck.ViolationGoals(invariant.Invariants[:]...),
+		Budget: modelcheck.Budget{Timeouts: 1, Crashes: 1, Commands: []string{"set x 1"}}, Bounds: modelcheck.Bounds{Depth: 8}})
 	if err != nil || len(result.Counterexamples) > 0 || result.States < 100 {
 		t.Errorf("got %d states, the counterexamples %v and the error %v", result.States, result.Counterexamples, err)
 	}
@@ -119,10 +119,10 @@ func TestDivergentStateMachinesAreFoundWithoutLogs(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	result, err := explore.Search(t.Context(), explore.Options{
+	result, err := modelcheck.Search(t.Context(), modelcheck.Options{
 		Start:  run,
-		Goals:  explore.ViolationGoals(check.StateMachineSafety),
-		Budget: explore.Budget{Heartbeats: 1},
+		Goals:  modelcheck.ViolationGoals(invariant.StateMachineSafety),
+		Budget: modelcheck.Budget{Heartbeats: 1},
 	})
 	if err != nil || len(result.Counterexamples) != 1 {
 		t.Fatalf("got the counterexamples %v and the error %v", result.Counterexamples, err)
@@ -132,11 +132,11 @@ func TestDivergentStateMachinesAreFoundWithoutLogs(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	violations := check.Journal(run.Journal()).Violations()
-	if len(violations) != 1 || violations[0].Invariant != check.StateMachineSafety {
+	violations := invariant.CheckJournal(run.Journal()).Violations()
+	if len(violations) != 1 || violations[0].Invariant != invariant.StateMachineSafety {
 		t.Fatalf("violations = %v", violations)
 	}
-	e := explain.Violations(explain.RunOf(run), violations, nil)[0]
+	e := violation.Explain(violation.RunOf(run), violations, nil)[0]
 	for _, s := range append(e.Evidence, e.KeyEvents...) {
 		if strings.Contains(s.Text, "guess") || strings.Contains(s.Text, "77") || strings.Contains(s.Text, "commits") {
 			t.Errorf("a statement uses an inferred value: %s", s.Text)
@@ -218,9 +218,9 @@ func TestScenarioSelectsOnlyRegisteredImplementations(t *testing.T) {
 }
 
 func TestModelCheckerUsesNoReductionsAndReportsHostFailures(t *testing.T) {
-	search := func(o externaltest.Options, noReductions bool) (explore.Result, error) {
-		return explore.Search(t.Context(), explore.Options{Start: newRunOf(t, externaltest.Factory(o)), Goals: explore.ViolationGoals(check.ElectionSafety),
-			Budget: explore.Budget{Timeouts: 1}, Bounds: explore.Bounds{Depth: 7}, NoReductions: noReductions})
+	search := func(o externaltest.Options, noReductions bool) (modelcheck.Result, error) {
+		return modelcheck.Search(t.Context(), modelcheck.Options{Start: newRunOf(t, externaltest.Factory(o)), Goals: modelcheck.ViolationGoals(invariant.ElectionSafety),
+			Budget: modelcheck.Budget{Timeouts: 1}, Bounds: modelcheck.Bounds{Depth: 7}, NoReductions: noReductions})
 	}
 	got, err := search(externaltest.Options{}, false)
 	if want, _ := search(externaltest.Options{}, true); err != nil || got.States != want.States {

@@ -8,13 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/raft/check"
-	"raftplay/raft/explain"
-	"raftplay/raft/explore"
 	"raftplay/raft/external/etcd"
 	"raftplay/raft/external/externaltest"
+	"raftplay/raft/invariant"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
+	"raftplay/raft/why/violation"
 	"raftplay/scenarios/lang"
 	"raftplay/tests/randomrun"
 )
@@ -63,8 +63,8 @@ func TestOverwrittenCommandViolatesStateMachineSafety(t *testing.T) {
 	if failures := player.Failures(); len(failures) != 1 || !strings.Contains(failures[0], want) {
 		t.Fatalf("failures = %q", failures)
 	}
-	e := explain.Violations(explain.RunOf(player.Run()), check.Journal(player.Run().Journal()).Violations(), nil)[0]
-	if e.Invariant != check.StateMachineSafety.String() || len(e.Evidence) != 2 || e.Evidence[0].Text != `N-1 applied "set x 1" at index 1.` {
+	e := violation.Explain(violation.RunOf(player.Run()), invariant.CheckJournal(player.Run().Journal()).Violations(), nil)[0]
+	if e.Invariant != invariant.StateMachineSafety.String() || len(e.Evidence) != 2 || e.Evidence[0].Text != `N-1 applied "set x 1" at index 1.` {
 		t.Errorf("the explanation is %+v", e)
 	}
 }
@@ -72,7 +72,7 @@ func TestOverwrittenCommandViolatesStateMachineSafety(t *testing.T) {
 func TestEvidenceOfTwoLeadersNamesBoth(t *testing.T) {
 	player := playOn(t, changing(keepReply, "votesOncePerTerm"),
 		"title: T\nsteps: [{cut: {from: N-1, to: N-3}}, {cut: {from: N-3, to: N-1}}, timeout: N-1, timeout: N-3, drain]\n")
-	e := explain.Violations(explain.RunOf(player.Run()), check.Journal(player.Run().Journal()).Violations(), nil)[0]
+	e := violation.Explain(violation.RunOf(player.Run()), invariant.CheckJournal(player.Run().Journal()).Violations(), nil)[0]
 	const second = "N-1 also became leader, so two leaders were elected in term 1."
 	if len(e.Evidence) != 2 || e.Evidence[0].Text != "N-3 became leader of term 1." || e.Evidence[1].Text != second {
 		t.Errorf("the evidence is %+v", e.Evidence)
@@ -101,12 +101,12 @@ steps: [timeout: N-1, drain, isolate: N-3, request: {node: N-1, command: set x 1
 	for name, test := range map[string]struct {
 		change  change
 		failure string
-		warning []check.Lemma
+		warning []invariant.Lemma
 	}{
 		"correct": {change: keepReply},
 		"skipped index": {failure: "State Never Goes Back",
 			change: skipFirstIndex},
-		"repeated index": {warning: []check.Lemma{check.AppliedOnce},
+		"repeated index": {warning: []invariant.Lemma{invariant.AppliedOnce},
 			change: applying(2, func(a []nodeproto.Applied) []nodeproto.Applied { return append(a, a[0]) })},
 		"wrong snapshot": {failure: "N-3 installed an empty snapshot",
 			change: applying(3, func(a []nodeproto.Applied) []nodeproto.Applied {
@@ -118,11 +118,11 @@ steps: [timeout: N-1, drain, isolate: N-3, request: {node: N-1, command: set x 1
 			})},
 		"wrong index":    {failure: "had accepted it at index 2", change: on(nodeproto.Propose, func(r *nodeproto.Reply) { r.Accepted.Index++ })},
 		"lower term":     {failure: "Terms Never Go Back", change: on(nodeproto.TakeSnapshot, func(r *nodeproto.Reply) { r.State.Term = new(uint64) })},
-		"forgotten term": {warning: []check.Lemma{check.SentTermIsStored}, change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.State.Term = new(uint64) })},
+		"forgotten term": {warning: []invariant.Lemma{invariant.SentTermIsStored}, change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.State.Term = new(uint64) })},
 		"two leaders":    {failure: "Election Safety", change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.State.Role = "leader" })},
 		"panic": {failure: "N-2 panicked",
 			change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.Fault = &nodeproto.Fault{Kind: nodeproto.Panic} })},
-		"short busy loop": {warning: []check.Lemma{check.BecomesIdle},
+		"short busy loop": {warning: []invariant.Lemma{invariant.BecomesIdle},
 			change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.Fault = &nodeproto.Fault{Kind: nodeproto.BusyLoop} })},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -130,8 +130,8 @@ steps: [timeout: N-1, drain, isolate: N-3, request: {node: N-1, command: set x 1
 			if got := strings.Join(player.Failures(), "\n"); (got == "") != (test.failure == "") || !strings.Contains(got, test.failure) {
 				t.Errorf("the failures are %q, want %q", got, test.failure)
 			}
-			warnings := check.Journal(player.Run().Journal()).Warnings()
-			if !slices.EqualFunc(warnings, test.warning, func(w check.Warning, l check.Lemma) bool { return w.Lemma == l }) {
+			warnings := invariant.CheckJournal(player.Run().Journal()).Warnings()
+			if !slices.EqualFunc(warnings, test.warning, func(w invariant.Warning, l invariant.Lemma) bool { return w.Lemma == l }) {
 				t.Errorf("the warnings are %v, want %v", warnings, test.warning)
 			}
 		})
@@ -152,7 +152,7 @@ func TestSecondVoteIsAWarningUnlessItIsForTheWinner(t *testing.T) {
 	for steps, want := range map[string]int{"deliver: {from: N-1, to: N-2}, deliver: {from: N-3, to: N-2}]": 1,
 		"deliver: {from: N-1, to: N-2}, deliver: {from: N-2, to: N-1}, deliver: {from: N-1, to: N-3, type: RequestVote}]": 0} {
 		journal := playOn(t, changing(keepReply, "votesOncePerTerm"), start+steps).Run().Journal()
-		if warnings := check.Journal(journal).Warnings(); len(warnings) != want {
+		if warnings := invariant.CheckJournal(journal).Warnings(); len(warnings) != want {
 			t.Errorf("%s: the warnings are %v, want %d", steps, warnings, want)
 		}
 	}
@@ -174,7 +174,7 @@ func TestCorrectNodesAreNotAccusedInRandomRuns(t *testing.T) {
 		for seed := range uint64(15) {
 			run := newRunOf(t, newNode)
 			randomrun.New(seed, mix).Try(run, 200)
-			if c := check.Journal(run.Journal()); len(c.Violations())+len(c.Warnings()) > 0 || c.Fault() != nil {
+			if c := invariant.CheckJournal(run.Journal()); len(c.Violations())+len(c.Warnings()) > 0 || c.Fault() != nil {
 				t.Errorf("%s, seed %d: %v %v %v", name, seed, c.Violations(), c.Warnings(), c.Fault())
 			}
 			applied += new(run.Cluster().Monitor()).AppliedCount()
@@ -188,18 +188,18 @@ func TestCorrectNodesAreNotAccusedInRandomRuns(t *testing.T) {
 func TestModelCheckerFindsASkippedIndex(t *testing.T) {
 	player := playOn(t, changing(skipFirstIndex),
 		"title: T\nsteps: [timeout: N-1, drain, request: {node: N-1, command: set x 1}, drain, request: {node: N-1, command: set x 2}]")
-	result, err := explore.Search(t.Context(), explore.Options{Start: player.Run(), Goals: explore.ViolationGoals(check.StateNeverGoesBack),
-		Budget: explore.Budget{Heartbeats: 1}})
+	result, err := modelcheck.Search(t.Context(), modelcheck.Options{Start: player.Run(), Goals: modelcheck.ViolationGoals(invariant.StateNeverGoesBack),
+		Budget: modelcheck.Budget{Heartbeats: 1}})
 	if err != nil || len(player.Failures()) > 0 || len(result.Counterexamples) != 1 {
 		t.Errorf("got the failures %q, the counterexamples %v and the error %v", player.Failures(), result.Counterexamples, err)
 	}
 }
 
 func TestModelCheckerDoesNotCountVotesThatItCannotSee(t *testing.T) {
-	for _, lemma := range []check.Lemma{check.OneVote, check.ElectedByMajority} {
-		i := slices.IndexFunc(explore.TransitionGoals, func(g *explore.TransitionGoal) bool { return g.Name == lemma.String() })
-		result, err := explore.Search(t.Context(), explore.Options{Start: newRunOf(t, externaltest.Factory(changing(repliesWithOldTerm))),
-			Goals: explore.WrapTransitionGoals(explore.TransitionGoals[i]), Budget: explore.Budget{Timeouts: 1}})
+	for _, lemma := range []invariant.Lemma{invariant.OneVote, invariant.ElectedByMajority} {
+		i := slices.IndexFunc(modelcheck.TransitionGoals, func(g *modelcheck.TransitionGoal) bool { return g.Name == lemma.String() })
+		result, err := modelcheck.Search(t.Context(), modelcheck.Options{Start: newRunOf(t, externaltest.Factory(changing(repliesWithOldTerm))),
+			Goals: modelcheck.WrapTransitionGoals(modelcheck.TransitionGoals[i]), Budget: modelcheck.Budget{Timeouts: 1}})
 		if err == nil || !strings.Contains(err.Error(), "cannot count the votes") {
 			t.Errorf("%s: got %d counterexamples and the error %v", lemma, len(result.Counterexamples), err)
 		}

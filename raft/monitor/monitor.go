@@ -1,7 +1,7 @@
 // Package monitor checks the externally visible behavior of another Raft implementation: the requests that its nodes
 // get through the node protocol, and their replies. It never reads [nodeproto.Reply.Inferred].
 //
-// Every tool uses these checks. The simulator records their problems in the journal, from which package check reports
+// Every tool uses these checks. The simulator records their problems in the journal, from which package invariant reports
 // them, and the bug finder and the model checker run a [Monitor] along each path that they search.
 package monitor
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
@@ -142,8 +142,8 @@ func TestLosingAnEntryIsAViolationOnlyIfItIsGivenAsCommitted(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", text, err)
 		}
-		got := check.Journal(run.Journal()).Violations()
-		if want != (len(got) > 0) || want && got[0].Invariant != check.LeaderCompleteness {
+		got := invariant.CheckJournal(run.Journal()).Violations()
+		if want != (len(got) > 0) || want && got[0].Invariant != invariant.LeaderCompleteness {
 			t.Errorf("%s: the violations are %v; want Leader Completeness: %t", text, got, want)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 )
 
@@ -67,7 +67,7 @@ func replayWitness(t testing.TB, p Puzzle, o Occurrence) *sim.Run {
 	for _, id := range (raft.FirstNodes(len(p.Logs)) &^ crashed).IDs() {
 		checkState(id)
 	}
-	if v := check.Journal(run.Journal()).Violations(); len(v) > 0 {
+	if v := invariant.CheckJournal(run.Journal()).Violations(); len(v) > 0 {
 		t.Fatalf("%v: the run has the violation %v", p, v[0])
 	}
 	return run

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/scenarios/lang"
 )
 
@@ -63,20 +63,20 @@ func prescribedRules() []raft.Rule {
 // If a bug breaks a lemma of the safety proof, the checker warns no later than the violation. With
 // the rule enabled there are no warnings.
 func TestWarningPrecedesViolation(t *testing.T) {
-	for rule, want := range map[string]check.Lemma{
-		"votesOncePerTerm":       check.OneVote,
-		"electionNeedsMajority":  check.ElectedByMajority,
-		"countsCurrentVotesOnly": check.ElectedByMajority,
-		"stepsDown":              check.ElectedByMajority,
-		"rejectsStaleLeaders":    check.MatchIsStored,
-		"keepsMatchingEntries":   check.MatchIsStored,
-		"clampsCommit":           check.CommittedIsStored,
-		"reportsMatchedOnly":     check.MatchIsStored,
-		"matchIndexFromRequest":  check.MatchIsStored,
-		"countsCurrentAcksOnly":  check.MatchIsStored,
-		"commitNeedsMajority":    check.CommittedIsStored,
-		"persistsVote":           check.OneVote,
-		"persistsLog":            check.MatchIsStored,
+	for rule, want := range map[string]invariant.Lemma{
+		"votesOncePerTerm":       invariant.OneVote,
+		"electionNeedsMajority":  invariant.ElectedByMajority,
+		"countsCurrentVotesOnly": invariant.ElectedByMajority,
+		"stepsDown":              invariant.ElectedByMajority,
+		"rejectsStaleLeaders":    invariant.MatchIsStored,
+		"keepsMatchingEntries":   invariant.MatchIsStored,
+		"clampsCommit":           invariant.CommittedIsStored,
+		"reportsMatchedOnly":     invariant.MatchIsStored,
+		"matchIndexFromRequest":  invariant.MatchIsStored,
+		"countsCurrentAcksOnly":  invariant.MatchIsStored,
+		"commitNeedsMajority":    invariant.CommittedIsStored,
+		"persistsVote":           invariant.OneVote,
+		"persistsLog":            invariant.MatchIsStored,
 	} {
 		d, err := raft.RuleByName(rule)
 		if err != nil {
@@ -89,9 +89,9 @@ func TestWarningPrecedesViolation(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			checker := check.Journal(p.Run().Journal())
+			checker := invariant.CheckJournal(p.Run().Journal())
 			warned := checker.Warnings()
-			switch at := slices.IndexFunc(warned, func(w check.Warning) bool { return w.Lemma == want }); {
+			switch at := slices.IndexFunc(warned, func(w invariant.Warning) bool { return w.Lemma == want }); {
 			case on && len(warned) > 0:
 				t.Errorf("with %s: %s", rule, warned[0])
 			case !on && (at < 0 || warned[at].Event > checker.Violations()[0].Event):

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
@@ -151,7 +151,7 @@ func (a *Attempt) clearLastMistake() {
 
 // Update processes the events that were added to run since the last call. The violations argument
 // lists all invariant violations of the run so far. Update calls [sim.Cluster.Yield] frequently.
-func (a *Attempt) Update(run *sim.Run, violations []check.Violation) {
+func (a *Attempt) Update(run *sim.Run, violations []invariant.Violation) {
 	j := run.Journal()
 	if a.solvedAt > 0 || a.conditionChanges != nil && a.eventsSeen == j.Len() {
 		return
@@ -160,7 +160,7 @@ func (a *Attempt) Update(run *sim.Run, violations []check.Violation) {
 }
 
 // updateFrom is like [Attempt.Update], given the state after the last processed event, which it modifies.
-func (a *Attempt) updateFrom(state *trace.State, run *sim.Run, violations []check.Violation) {
+func (a *Attempt) updateFrom(state *trace.State, run *sim.Run, violations []invariant.Violation) {
 	j := run.Journal()
 	m := &evalContext{state: state, journal: j, responses: a.responses, yieldFunc: run.Cluster().Yield}
 	m.violations = violationsUntil(violations, a.eventsSeen)
@@ -190,8 +190,8 @@ func (a *Attempt) updateFrom(state *trace.State, run *sim.Run, violations []chec
 }
 
 // violationsUntil returns the violations that were detected at or before the given event.
-func violationsUntil(violations []check.Violation, event int) []check.Violation {
-	return slices.DeleteFunc(slices.Clone(violations), func(v check.Violation) bool { return v.Event > event })
+func violationsUntil(violations []invariant.Violation, event int) []invariant.Violation {
+	return slices.DeleteFunc(slices.Clone(violations), func(v invariant.Violation) bool { return v.Event > event })
 }
 
 // evaluateConditions records which goal conditions hold after event e, or at the end of the setup

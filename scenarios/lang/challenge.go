@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/yaml"
 )
@@ -222,7 +222,7 @@ func (s *scenarioReader) parseAttempt(v yaml.Value, what string) []Step {
 }
 
 // invariantsToViolate returns the invariants that the user must violate to reach the goal.
-func (t *Task) invariantsToViolate() (list []check.Invariant) {
+func (t *Task) invariantsToViolate() (list []invariant.Invariant) {
 	for _, p := range t.Conditions {
 		for _, e := range p.expect {
 			list = append(list, e.invariants...)
@@ -233,8 +233,8 @@ func (t *Task) invariantsToViolate() (list []check.Invariant) {
 
 // SearchGoal is the goal of a challenge in a form that the model checker can search for.
 type SearchGoal struct {
-	Condition                    // conjunction of all goal conditions; unset if Violations is set
-	Violations []check.Invariant // the invariant to violate, if that is the whole goal
+	Condition                        // conjunction of all goal conditions; unset if Violations is set
+	Violations []invariant.Invariant // the invariant to violate, if that is the whole goal
 }
 
 // SearchGoal converts the goal for the model checker. It returns nil if the goal depends on history

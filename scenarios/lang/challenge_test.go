@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
 )
@@ -154,7 +154,7 @@ func attemptChallenge(t *testing.T, source string, actions ...sim.Action) (*sim.
 }
 
 func updateAttempt(a *lang.Attempt, run *sim.Run) {
-	a.Update(run, check.Journal(run.Journal()).Violations())
+	a.Update(run, invariant.CheckJournal(run.Journal()).Violations())
 }
 
 var (

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/yaml"
 )
@@ -17,9 +17,9 @@ import (
 type Condition struct {
 	Text           string // readable form, such as "N-3 is leader"
 	Holds          func(*trace.State) bool
-	EventCondition check.EventCondition
-	IndependentOf  check.Aspects      // the aspects of a run that cannot change whether the condition is met
-	Requires       check.Requirements // facts that are true whenever Holds is
+	EventCondition invariant.EventCondition
+	IndependentOf  invariant.Aspects      // the aspects of a run that cannot change whether the condition is met
+	Requires       invariant.Requirements // facts that are true whenever Holds is
 }
 
 // ParseCondition parses text in the syntax of the expect step, such as "{roles: {N-3: leader},
@@ -35,8 +35,8 @@ func ParseCondition(text string, nodes int) (Condition, error) {
 		if c.modelCheckError != "" {
 			s.addError(v.At, "%s: the model checker cannot search for this, because %s", text, c.modelCheckError)
 		}
-		if c.responses != nil && len(c.responses.Matches) > check.MaxResponses {
-			s.addError(v.At, "the list has too many responses (maximum %d)", check.MaxResponses)
+		if c.responses != nil && len(c.responses.Matches) > invariant.MaxResponses {
+			s.addError(v.At, "the list has too many responses (maximum %d)", invariant.MaxResponses)
 		}
 		text = strings.Replace(text, inThisSection, "", 1)
 		expectations, descriptions = append(expectations, Expectation{Text: text, predicate: c}), append(descriptions, text)
@@ -58,9 +58,9 @@ func ParseCondition(text string, nodes int) (Condition, error) {
 		return Condition{}, errors.New("the goal is empty: give a condition, such as {roles: {N-3: leader}}")
 	}
 	c := newCondition(strings.Join(descriptions, "; "), expectations)
-	if len(c.EventCondition.Events) > check.MaxEventPatterns || len(c.EventCondition.Responses) > check.MaxResponsePatterns {
+	if len(c.EventCondition.Events) > invariant.MaxEventPatterns || len(c.EventCondition.Responses) > invariant.MaxResponsePatterns {
 		return Condition{}, fmt.Errorf("the goal can name at most %d events and %d lists of responses: remove some",
-			check.MaxEventPatterns, check.MaxResponsePatterns)
+			invariant.MaxEventPatterns, invariant.MaxResponsePatterns)
 	}
 	return c, nil
 }
@@ -71,16 +71,16 @@ var nodeName = regexp.MustCompile(`N-\d`)
 
 // newCondition returns the condition that all expectations are met.
 func newCondition(text string, expectations []Expectation) Condition {
-	c := Condition{Text: text, IndependentOf: check.AllAspects}
+	c := Condition{Text: text, IndependentOf: invariant.AllAspects}
 	var onState []predicate
 	for _, e := range expectations {
 		if c.IndependentOf &^= e.reads; nodeName.MatchString(e.Text) {
-			c.IndependentOf &^= check.NodeNames
+			c.IndependentOf &^= invariant.NodeNames
 		}
 		c.Requires = c.Requires.And(e.requires)
 		switch {
 		case e.effect != nil:
-			c.EventCondition.Events = append(c.EventCondition.Events, check.EventPattern{Matches: e.effect, Forbidden: e.negated})
+			c.EventCondition.Events = append(c.EventCondition.Events, invariant.EventPattern{Matches: e.effect, Forbidden: e.negated})
 		case e.responses != nil:
 			c.EventCondition.Responses = append(c.EventCondition.Responses, *e.responses)
 		default:

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/raft/check"
 	"raftplay/raft/export"
+	"raftplay/raft/invariant"
 	"raftplay/scenarios/lang"
 )
 
@@ -35,7 +35,7 @@ func TestEditedCommandsCauseNoViolation(t *testing.T) {
 			for _, failure := range player.Failures() {
 				t.Error(failure)
 			}
-			if at := check.Journal(player.Run().Journal()).UncheckedSince(); at != 0 {
+			if at := invariant.CheckJournal(player.Run().Journal()).UncheckedSince(); at != 0 {
 				t.Errorf("the linearizability check gave up at event %d", at)
 			}
 		})
@@ -43,14 +43,14 @@ func TestEditedCommandsCauseNoViolation(t *testing.T) {
 }
 
 func TestEditedCommandsDoNotHideViolations(t *testing.T) {
-	for want, steps := range map[check.Invariant]string{
-		check.Linearizability: editAll("append: [1 add x 1], commit: 2") + `request: {node: N-1, command: add x 1, hold: response}
+	for want, steps := range map[invariant.Invariant]string{
+		invariant.Linearizability: editAll("append: [1 add x 1], commit: 2") + `request: {node: N-1, command: add x 1, hold: response}
 			heartbeat: N-1
 			drain
 			drop: {type: ClientReply}
 			retry: N-1
 			drain`,
-		check.LeaderCompleteness: `edit: {node: N-1, append: [1 add x 1], commit: 2}
+		invariant.LeaderCompleteness: `edit: {node: N-1, append: [1 add x 1], commit: 2}
 			edit: {node: N-2, append: [1 add x 1], commit: 2}
 			override: {node: N-2, rules: {voteComparesLogs: false}}
 			campaign: N-3

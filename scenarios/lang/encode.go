@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/yaml"
@@ -291,7 +291,7 @@ func (w *scenarioEncoder) writeSteps(indent string, actions []sim.Action) {
 // any. The flag hasSteps says whether the last section already has a "steps" key.
 func (w *scenarioEncoder) writeViolations(indent string, hasSteps bool) {
 	var names []string
-	for _, v := range check.Journal(w.run.Journal()).Violations() {
+	for _, v := range invariant.CheckJournal(w.run.Journal()).Violations() {
 		names = append(names, v.Invariant.String())
 	}
 	if len(names) == 0 {

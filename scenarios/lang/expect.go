@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/yaml"
@@ -34,17 +34,17 @@ type predicate struct {
 	extraCost int // the number of checks that one evaluation needs if the predicate has variables
 
 	// The following fields describe the predicate to the model checker, which has no journal.
-	effect    func(check.Effect) bool // equivalent to happens, if that needs only the event's effect
-	responses *check.ResponsePattern  // set if the predicate tests past client responses instead of the state
-	reads     check.Aspects           // the aspects on which the predicate depends, apart from the nodes that its text names
+	effect    func(invariant.Effect) bool // equivalent to happens, if that needs only the event's effect
+	responses *invariant.ResponsePattern  // set if the predicate tests past client responses instead of the state
+	reads     invariant.Aspects           // the aspects on which the predicate depends, apart from the nodes that its text names
 	// modelCheckError explains why the model checker cannot evaluate this predicate. It is empty if
 	// the model checker can.
 	modelCheckError string
 
-	invariants      []check.Invariant // invariants that are expected to be violated
-	readsViolations bool              // the predicate depends on the invariant checker
+	invariants      []invariant.Invariant // invariants that are expected to be violated
+	readsViolations bool                  // the predicate depends on the invariant checker
 
-	requires check.Requirements // facts that are true whenever the predicate holds; see withRequirements
+	requires invariant.Requirements // facts that are true whenever the predicate holds; see withRequirements
 }
 
 // Result is the outcome of evaluating an [Expectation].
@@ -69,7 +69,7 @@ type evalContext struct {
 	state      *trace.State
 	journal    *trace.Journal
 	since      int // expectations over time examine only the events after this event number
-	violations []check.Violation
+	violations []invariant.Violation
 	cluster    *sim.Cluster              // the cluster at the end of the run
 	responses  *responseLog              // client responses in the current section, computed on first use
 	bindings   [maxVariables]raft.NodeID // the node that each variable currently stands for
@@ -127,7 +127,7 @@ func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
 			if v.Kind == yaml.Mapping {
 				s.parseNodeTests(k, v, add)
 			} else {
-				s.parseNodeTest(k, v).addForNodes(everyNodeKeyword, v, s.withRequirements(add, k.name, check.EveryNode))
+				s.parseNodeTest(k, v).addForNodes(everyNodeKeyword, v, s.withRequirements(add, k.name, invariant.EveryNode))
 			}
 		}}
 	}
@@ -159,7 +159,7 @@ func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
 		number("term", "currentTerm", func(n *trace.NodeState) uint64 { return uint64(n.CurrentTerm) }),
 		node(nodeKey{name: "vote", valueText: "has votedFor %s",
 			nodeValue: func(n *trace.NodeState) raft.NodeID { return n.VotedFor }}, "votedFor", "has votedFor none"),
-		node(nodeKey{name: "leaderId", reads: check.KnownLeader, valueText: "recognizes %s as leader",
+		node(nodeKey{name: "leaderId", reads: invariant.KnownLeader, valueText: "recognizes %s as leader",
 			nodeValue: func(n *trace.NodeState) raft.NodeID { return n.Leader }}, "leader", "knows of no leader"),
 		number("commit", "commitIndex", func(n *trace.NodeState) uint64 { return uint64(n.CommitIndex) }),
 		number("applied", "lastApplied", func(n *trace.NodeState) uint64 { return uint64(n.LastApplied) }),
@@ -215,7 +215,7 @@ type nodeTest struct {
 	text           string // readable form without a subject
 	holds          func(*evalContext, *trace.NodeState) bool
 	describeActual func(*evalContext, *trace.NodeState) string
-	reads          check.Aspects
+	reads          invariant.Aspects
 	comparedWith   *nodeRef // the second node of a comparison, or nil
 }
 
@@ -231,10 +231,10 @@ func (s *scenarioReader) parseNodeTests(k nodeKey, v yaml.Value, add addExpectat
 		})
 	},
 		keySpec{"all", func(v yaml.Value) {
-			s.parseNodeTest(k, v).addForNodes(everyNodeKeyword, v, s.withRequirements(add, k.name, check.EveryNode))
+			s.parseNodeTest(k, v).addForNodes(everyNodeKeyword, v, s.withRequirements(add, k.name, invariant.EveryNode))
 		}},
 		keySpec{anyNodeKeyword, func(v yaml.Value) {
-			s.parseNodeTest(k, v).addForNodes(anyNodeKeyword, v, s.withRequirements(add, k.name, check.Subject{}))
+			s.parseNodeTest(k, v).addForNodes(anyNodeKeyword, v, s.withRequirements(add, k.name, invariant.Subject{}))
 		}})
 }
 
@@ -287,14 +287,14 @@ func (s *scenarioReader) parseLeaders(v yaml.Value, add addExpectationFunc) {
 		add(v, "exactly one node is leader", predicate{
 			holds:          func(m *evalContext) bool { return currentLeaders(m.state).Len() == 1 },
 			describeActual: got,
-			requires:       check.Requirements{Leader: true},
+			requires:       invariant.Requirements{Leader: true},
 		})
 		return
 	case isKeyword(v, anyNodeKeyword):
 		add(v, "at least one node is leader", predicate{
 			holds:          func(m *evalContext) bool { return currentLeaders(m.state) != 0 },
 			describeActual: got,
-			requires:       check.Requirements{Leader: true},
+			requires:       invariant.Requirements{Leader: true},
 		})
 		return
 	}
@@ -304,7 +304,7 @@ func (s *scenarioReader) parseLeaders(v yaml.Value, add addExpectationFunc) {
 		add(v, many.String()+" nodes are leaders", predicate{
 			holds:          func(m *evalContext) bool { return many.contains(uint64(currentLeaders(m.state).Len())) },
 			describeActual: got,
-			requires:       check.Requirements{Leader: many.min > 0, MinLeaders: int(many.min)},
+			requires:       invariant.Requirements{Leader: many.min > 0, MinLeaders: int(many.min)},
 		})
 		return
 	}
@@ -313,9 +313,9 @@ func (s *scenarioReader) parseLeaders(v yaml.Value, add addExpectationFunc) {
 	if want != 0 {
 		text = formatNodeSet(want) + map[bool]string{true: " is the only leader", false: " are the only leaders"}[want.Len() == 1]
 	}
-	requires := check.Requirements{Leader: want != 0, Winners: want}
+	requires := invariant.Requirements{Leader: want != 0, Winners: want}
 	for _, id := range want.IDs() {
-		requires.Facts = append(requires.Facts, check.NodeFact{Subject: s.subjectNamed(id.String()), Role: raft.Leader.String()})
+		requires.Facts = append(requires.Facts, invariant.NodeFact{Subject: s.subjectNamed(id.String()), Role: raft.Leader.String()})
 	}
 	add(v, text, predicate{
 		holds:          func(m *evalContext) bool { return currentLeaders(m.state) == want },

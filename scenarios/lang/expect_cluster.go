@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/yaml"
 )
@@ -26,7 +26,7 @@ func (s *scenarioReader) parsePendingMessageCount(v yaml.Value, add addExpectati
 		add(v, fmt.Sprintf("pending messages%s: %s", at, want), predicate{
 			holds:          func(m *evalContext) bool { return want.contains(uint64(count(m.state))) },
 			describeActual: func(m *evalContext) string { return fmt.Sprintf("%d; %s", count(m.state), describePending(m.state)) },
-			reads:          check.PendingMessages,
+			reads:          invariant.PendingMessages,
 		})
 	}
 	if v.Kind != yaml.Mapping {
@@ -70,8 +70,8 @@ func (s *scenarioReader) parseViolations(v yaml.Value, add addExpectationFunc) {
 	add(v, "invariants violated so far: "+formatInvariants(want), violationsInclude(want))
 }
 
-func (s *scenarioReader) parseInvariants(v yaml.Value) []check.Invariant {
-	var out []check.Invariant
+func (s *scenarioReader) parseInvariants(v yaml.Value) []invariant.Invariant {
+	var out []invariant.Invariant
 	if isKeyword(v, raft.None.String()) {
 		return nil
 	}
@@ -79,7 +79,7 @@ func (s *scenarioReader) parseInvariants(v yaml.Value) []check.Invariant {
 		if !s.requireScalar(item, "the name of an invariant") || reportSchema(item, enumSchema(InvariantNames()...)) {
 			return
 		}
-		i, err := check.InvariantByName(item.Text)
+		i, err := invariant.ByName(item.Text)
 		if err != nil {
 			s.addError(item.At, "%s", err)
 		}
@@ -91,8 +91,8 @@ func (s *scenarioReader) parseInvariants(v yaml.Value) []check.Invariant {
 // violationsInclude returns the predicate that all invariants in want have been violated. Other
 // violations are reported separately, at the end of the run. An empty want requires that there are
 // no violations.
-func violationsInclude(want []check.Invariant) predicate {
-	violated := func(m *evalContext) (got []check.Invariant) {
+func violationsInclude(want []invariant.Invariant) predicate {
+	violated := func(m *evalContext) (got []invariant.Invariant) {
 		for _, v := range m.violations {
 			got = append(got, v.Invariant)
 		}
@@ -114,7 +114,7 @@ func violationsInclude(want []check.Invariant) predicate {
 	}
 }
 
-func formatInvariants(list []check.Invariant) string {
+func formatInvariants(list []invariant.Invariant) string {
 	texts := make([]string, len(list))
 	for i := range list {
 		texts[i] = list[i].String()
@@ -125,7 +125,7 @@ func formatInvariants(list []check.Invariant) string {
 // InvariantNames returns the names that a "violations" expectation accepts.
 func InvariantNames() []string {
 	var names []string
-	for _, i := range check.Invariants {
+	for _, i := range invariant.Invariants {
 		names = append(names, i.String())
 	}
 	return names

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/yaml"
 )
@@ -61,7 +61,7 @@ const comparisonPattern = `^[a-z]+ [a-z]+ \S+$`
 // nodeKey describes an expectation key that tests one value of a node.
 type nodeKey struct {
 	name        string
-	reads       check.Aspects
+	reads       invariant.Aspects
 	parse       func(yaml.Value) nodePredicate
 	format      func(*trace.NodeState) string // formats the value for a comparison's failure message
 	comparisons []comparison

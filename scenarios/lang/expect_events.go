@@ -9,21 +9,21 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/yaml"
 )
 
 // effectPredicate returns the predicate that an event has a matching effect.
-func effectPredicate(reads check.Aspects, matches func(check.Effect) bool, describeActual func(*evalContext) string) predicate {
+func effectPredicate(reads invariant.Aspects, matches func(invariant.Effect) bool, describeActual func(*evalContext) string) predicate {
 	return predicate{effect: matches, reads: reads, describeActual: describeActual,
-		happens: func(_ *evalContext, e *trace.Event) bool { return matches(check.EffectOf(e)) }}
+		happens: func(_ *evalContext, e *trace.Event) bool { return matches(invariant.EffectOf(e)) }}
 }
 
 // hasNote returns a test for a matching note of the given node, or of any node if node is
 // [raft.None].
-func hasNote(node raft.NodeID, matches func(raft.Note) bool) func(check.Effect) bool {
-	return func(e check.Effect) bool {
+func hasNote(node raft.NodeID, matches func(raft.Note) bool) func(invariant.Effect) bool {
+	return func(e invariant.Effect) bool {
 		if node == raft.None || e.Node == node {
 			for n := range e.Notes {
 				if matches(n) {
@@ -38,7 +38,7 @@ func hasNote(node raft.NodeID, matches func(raft.Note) bool) func(check.Effect) 
 // parseElected parses the "elected" expectation, which names the nodes that become leader.
 func (s *scenarioReader) parseElected(v yaml.Value, add addExpectationFunc) {
 	electionOf := func(matches func(raft.NodeID) bool) predicate {
-		return effectPredicate(0, func(e check.Effect) bool { return e.Elected && matches(e.Node) },
+		return effectPredicate(0, func(e invariant.Effect) bool { return e.Elected && matches(e.Node) },
 			func(m *evalContext) string { return "leaders: " + formatNodeSet(currentLeaders(m.state)) })
 	}
 	anyElection := electionOf(func(raft.NodeID) bool { return true })
@@ -117,7 +117,7 @@ func (s *scenarioReader) parseNote(v yaml.Value, node raft.NodeID, add addExpect
 		}
 		return ""
 	}
-	p := effectPredicate(check.Notes, hasNote(node, matches), func(m *evalContext) string {
+	p := effectPredicate(invariant.Notes, hasNote(node, matches), func(m *evalContext) string {
 		return cmp.Or(matchingNote(m.journal.Event(m.state.Seq)), recentNotes(m, from))
 	})
 	add(v, subject+" reports “"+description+"”", p)
@@ -164,7 +164,7 @@ func (s *scenarioReader) parseDeviations(v yaml.Value, add addExpectationFunc) {
 
 func (s *scenarioReader) parseDeviation(v yaml.Value, node raft.NodeID, add addExpectationFunc) {
 	happens := func(matches func(raft.Note) bool) predicate {
-		return effectPredicate(check.Notes, hasNote(node, matches), func(m *evalContext) string {
+		return effectPredicate(invariant.Notes, hasNote(node, matches), func(m *evalContext) string {
 			return recentNotes(m, func(e *trace.Event) bool { return node == raft.None || e.Node == node })
 		})
 	}

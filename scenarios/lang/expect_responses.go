@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/yaml"
 )
@@ -35,8 +35,8 @@ func (s *scenarioReader) parseResponses(v yaml.Value, add addExpectationFunc) {
 // section. The to argument is the client's ID, or raft.None for all clients.
 func (s *scenarioReader) parseResponseList(v yaml.Value, to raft.NodeID, add addExpectationFunc) {
 	var want []string
-	var reads check.Aspects
-	pattern := &check.ResponsePattern{Client: to}
+	var reads invariant.Aspects
+	pattern := &invariant.ResponsePattern{Client: to}
 	if !isKeyword(v, raft.None.String()) {
 		s.forEachItem(v, func(item yaml.Value) {
 			if item.Kind == yaml.Scalar && reportSchema(item, refTo("response")) {
@@ -58,7 +58,7 @@ func (s *scenarioReader) parseResponseList(v yaml.Value, to raft.NodeID, add add
 				text = status + " " + s.parseResponseCode(item.At, rest) + text[len(response):]
 			}
 			if status != raft.Result.String() {
-				reads = check.KnownLeader // A node that knows the leader redirects the client instead.
+				reads = invariant.KnownLeader // A node that knows the leader redirects the client instead.
 			}
 			want = append(want, text)
 			pattern.Matches = append(pattern.Matches, func(m *raft.Message) bool { return matchesResponse(formatResponse(m), text) })

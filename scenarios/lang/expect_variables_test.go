@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 )
 
@@ -86,23 +86,23 @@ func TestInvalidVariablesAreRejected(t *testing.T) {
 }
 
 func TestConditionsKnowWhatTheyRead(t *testing.T) {
-	for text, want := range map[string]check.Aspects{
+	for text, want := range map[string]invariant.Aspects{
 		"{leaders: at least 2, term: {some: 2}, elected: some}": 0,
 		"{some: [A, B], vote: {A: B}}":                          0,
 		"responses: [result x = 1]":                             0,
-		"leaders: 3":                                            check.NodeNames,
-		"log: {some: [1 members N-1 N-2]}":                      check.NodeNames,
-		"term: {all: less than N-2}":                            check.NodeNames,
-		"{some: A, leaderId: {all: A}}":                         check.KnownLeader,
-		"responses: [retry]":                                    check.KnownLeader,
-		"responses: [redirect N-2]":                             check.KnownLeader | check.NodeNames,
-		"pending: 0":                                            check.PendingMessages,
-		"notes: vote-log-behind":                                check.Notes,
-		"notes: vote-counted 2":                                 check.Notes,
-		"deviations: {N-1: votesOncePerTerm}":                   check.Notes | check.NodeNames,
+		"leaders: 3":                                            invariant.NodeNames,
+		"log: {some: [1 members N-1 N-2]}":                      invariant.NodeNames,
+		"term: {all: less than N-2}":                            invariant.NodeNames,
+		"{some: A, leaderId: {all: A}}":                         invariant.KnownLeader,
+		"responses: [retry]":                                    invariant.KnownLeader,
+		"responses: [redirect N-2]":                             invariant.KnownLeader | invariant.NodeNames,
+		"pending: 0":                                            invariant.PendingMessages,
+		"notes: vote-log-behind":                                invariant.Notes,
+		"notes: vote-counted 2":                                 invariant.Notes,
+		"deviations: {N-1: votesOncePerTerm}":                   invariant.Notes | invariant.NodeNames,
 	} {
-		if c, err := ParseCondition(text, 3); err != nil || check.AllAspects&^c.IndependentOf != want {
-			t.Errorf("%s reads %b, want %b (error: %v)", text, check.AllAspects&^c.IndependentOf, want, err)
+		if c, err := ParseCondition(text, 3); err != nil || invariant.AllAspects&^c.IndependentOf != want {
+			t.Errorf("%s reads %b, want %b (error: %v)", text, invariant.AllAspects&^c.IndependentOf, want, err)
 		}
 	}
 }

@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
 	"raftplay/raft/engine"
 	"raftplay/raft/export"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/yaml"
@@ -20,7 +20,7 @@ import (
 type Player struct {
 	scenario      *Scenario
 	run           *sim.Run
-	checker       *check.Checker
+	checker       *invariant.Checker
 	checked       int // number of events passed to the checker
 	steps         []Step
 	sections      []int
@@ -60,7 +60,7 @@ func (s *Scenario) NewPlayer() (*Player, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Player{scenario: s, run: run, checker: check.New(s.Config.Nodes), stepStart: run.Journal().Len(), sectionStart: run.Journal().Len()}
+	p := &Player{scenario: s, run: run, checker: invariant.NewChecker(s.Config.Nodes), stepStart: run.Journal().Len(), sectionStart: run.Journal().Len()}
 	p.steps, p.sections = s.Steps()
 	p.actionSteps, p.effective, p.reported, p.timingAt = map[int]*Step{}, map[yaml.Position]bool{}, map[resultKey]bool{}, s.timingAt
 	p.enterLoops()
@@ -90,7 +90,7 @@ func (p *Player) Results() []Result { return p.results }
 func (p *Player) AskedQuestions() []AskedQuestion { return p.asked }
 
 // Violations returns the invariant violations of the run so far.
-func (p *Player) Violations() []check.Violation { return p.checker.Violations() }
+func (p *Player) Violations() []invariant.Violation { return p.checker.Violations() }
 
 // Done reports whether all steps have been played.
 func (p *Player) Done() bool { return p.next == len(p.steps) }
@@ -358,7 +358,7 @@ func (p *Player) checkExpectations(step *Step) ([]Result, error) {
 func (p *Player) newEvalContext(run *sim.Run, since int) *evalContext {
 	j, checker := run.Journal(), p.checker
 	if run != p.run {
-		checker = check.Journal(j)
+		checker = invariant.CheckJournal(j)
 	}
 	return &evalContext{state: j.Last(), journal: j, since: since, violations: checker.Violations(), cluster: run.Cluster(), yieldFunc: p.run.Cluster().Yield}
 }
@@ -439,7 +439,7 @@ func (s *Scenario) formatError(at yaml.Position, format string, args ...any) str
 
 // ExpectedViolations returns the invariants that the scenario's steps expect to be violated, in
 // step order.
-func (s *Scenario) ExpectedViolations() (expected []check.Invariant) {
+func (s *Scenario) ExpectedViolations() (expected []invariant.Invariant) {
 	steps, _ := s.Steps()
 	for step := range AllSteps(steps) {
 		for _, e := range step.Expect {
@@ -453,12 +453,12 @@ func (s *Scenario) ExpectedViolations() (expected []check.Invariant) {
 }
 
 // UnexpectedViolations returns the violations that neither a step nor the challenge's goal expects.
-func (s *Scenario) UnexpectedViolations(violations []check.Violation) []check.Violation {
+func (s *Scenario) UnexpectedViolations(violations []invariant.Violation) []invariant.Violation {
 	expected := s.ExpectedViolations()
 	if s.Challenge != nil {
 		expected = append(expected, s.Challenge.invariantsToViolate()...)
 	}
-	return slices.DeleteFunc(slices.Clone(violations), func(v check.Violation) bool { return slices.Contains(expected, v.Invariant) })
+	return slices.DeleteFunc(slices.Clone(violations), func(v invariant.Violation) bool { return slices.Contains(expected, v.Invariant) })
 }
 
 // Untitled returns a placeholder scenario for a run that was not started from a scenario.

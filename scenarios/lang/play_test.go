@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/lang"
@@ -159,7 +159,7 @@ steps:
 		if c.failure == "" && failures != "" || !strings.Contains(failures, c.failure) {
 			t.Errorf("%q: want %q, got %q", c.expect, c.failure, failures)
 		}
-		if v := p.Violations(); len(v) == 0 || v[0].Invariant != check.ElectionSafety {
+		if v := p.Violations(); len(v) == 0 || v[0].Invariant != invariant.ElectionSafety {
 			t.Errorf("%q: want an Election Safety violation, got %v", c.expect, v)
 		}
 	}

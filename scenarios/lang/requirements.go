@@ -6,21 +6,21 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/scenarios/yaml"
 )
 
-// withRequirements wraps add so that each predicate first gets the [check.Requirements] that follow
+// withRequirements wraps add so that each predicate first gets the [invariant.Requirements] that follow
 // from its key and value. The predicate must imply that at least one node has that value. subject is
 // that node.
-func (s *scenarioReader) withRequirements(add addExpectationFunc, key string, subject check.Subject) addExpectationFunc {
+func (s *scenarioReader) withRequirements(add addExpectationFunc, key string, subject invariant.Subject) addExpectationFunc {
 	return func(v yaml.Value, text string, c predicate) {
 		node, isNode := raft.ParseNodeID(subject.Name)
 		if !isNode {
 			node = raft.None
 		}
 		c.requires = requirementsOf(key, node, v)
-		fact := check.NodeFact{Subject: subject}
+		fact := invariant.NodeFact{Subject: subject}
 		switch key {
 		case "roles":
 			fact.Role = v.Text
@@ -36,26 +36,26 @@ func (s *scenarioReader) withRequirements(add addExpectationFunc, key string, su
 				fact.Log = c.requires.Logs[0].Terms
 			}
 		}
-		c.requires.Facts = []check.NodeFact{fact}
+		c.requires.Facts = []invariant.NodeFact{fact}
 		add(v, text, c)
 	}
 }
 
 // subjectNamed returns the subject for the name of a node or of a variable in the current scope. For any other text,
 // it returns an unnamed node.
-func (s *scenarioReader) subjectNamed(name string) check.Subject {
+func (s *scenarioReader) subjectNamed(name string) invariant.Subject {
 	if variableName.MatchString(name) {
-		return check.Subject{Name: name, Scope: s.variables.id}
+		return invariant.Subject{Name: name, Scope: s.variables.id}
 	}
 	if id, isNode := raft.ParseNodeID(name); isNode {
-		return check.Subject{Name: id.String()}
+		return invariant.Subject{Name: id.String()}
 	}
-	return check.Subject{}
+	return invariant.Subject{}
 }
 
 // requirementsOf returns what is true of every state in which some node has the value v for an
 // expectation key. A key or value that it does not recognize requires nothing.
-func requirementsOf(key string, node raft.NodeID, v yaml.Value) (r check.Requirements) {
+func requirementsOf(key string, node raft.NodeID, v yaml.Value) (r invariant.Requirements) {
 	switch key {
 	case "term":
 		r.Term = raft.Term(minimumOf(v.Text))
@@ -100,7 +100,7 @@ func nodesListedIn(v yaml.Value) (nodes raft.NodeSet) {
 }
 
 // responseRequirements suggests a write for each response that reports the value of a key.
-func responseRequirements(responses []string) (r check.Requirements) {
+func responseRequirements(responses []string) (r invariant.Requirements) {
 	for _, response := range responses {
 		assignment, isResult := strings.CutPrefix(response, raft.Result.String()+" ")
 		if command := "set " + strings.Replace(assignment, " = ", " ", 1); isResult && raft.CheckCommand(command) == nil {
@@ -127,12 +127,12 @@ func maximumOf(text string) uint64 {
 }
 
 // logRequirements returns the requirements of a "log" expectation.
-func logRequirements(node raft.NodeID, v yaml.Value) (r check.Requirements) {
+func logRequirements(node raft.NodeID, v yaml.Value) (r invariant.Requirements) {
 	items := v.Items
 	if v.Kind == yaml.Scalar {
 		items = []yaml.Value{v}
 	}
-	log, exact := check.RequiredLog{Node: node}, true
+	log, exact := invariant.RequiredLog{Node: node}, true
 	for _, item := range items {
 		if covered, ok := strings.CutPrefix(item.Text, snapshotPrefix); ok {
 			index, term, _ := strings.Cut(covered, "/t")
@@ -141,7 +141,7 @@ func logRequirements(node raft.NodeID, v yaml.Value) (r check.Requirements) {
 		}
 		entry, ok := parseExpectedEntry(item.Text)
 		if !ok {
-			return check.Requirements{}
+			return invariant.Requirements{}
 		}
 		r.Index, r.Term = r.Index+1, max(r.Term, raft.Term(entry.term.min))
 		log.Terms, exact = append(log.Terms, raft.Term(entry.term.min)), exact && entry.term.min == entry.term.max
@@ -150,13 +150,13 @@ func logRequirements(node raft.NodeID, v yaml.Value) (r check.Requirements) {
 		}
 	}
 	if exact && !r.Snapshot && len(log.Terms) > 0 {
-		r.Logs = []check.RequiredLog{log}
+		r.Logs = []invariant.RequiredLog{log}
 	}
 	return r
 }
 
 // requirementsOfAll returns the requirements of a state in which every predicate holds.
-func requirementsOfAll(predicates []predicate) (r check.Requirements) {
+func requirementsOfAll(predicates []predicate) (r invariant.Requirements) {
 	for _, p := range predicates {
 		r = r.And(p.requires)
 	}

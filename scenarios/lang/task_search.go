@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
@@ -46,7 +46,7 @@ type TaskSearch struct {
 // taskState is a run together with its invariant checker and the attempt that tracks it.
 type taskState struct {
 	run     *sim.Run
-	checker *check.Checker
+	checker *invariant.Checker
 	attempt *Attempt
 }
 
@@ -58,7 +58,7 @@ type solutionAction struct {
 
 // NewSearch returns a search that starts at the end of run. The attempt and checker must have processed
 // all of the run's events. The search modifies none of the three, and it calls yield frequently.
-func (a *Attempt) NewSearch(run *sim.Run, checker *check.Checker, yield func()) *TaskSearch {
+func (a *Attempt) NewSearch(run *sim.Run, checker *invariant.Checker, yield func()) *TaskSearch {
 	s := &TaskSearch{root: taskState{run, checker, a}, yield: yield, workLeft: maxPlanWork}
 	if start, err := run.Fork(a.setupEvents); err == nil {
 		s.recordSolution(start)
@@ -109,7 +109,7 @@ func (s *TaskSearch) LastSolvableEvent() int {
 		if err != nil || !s.spend(action.Event) {
 			break
 		}
-		checker := check.New(run.Config().Nodes)
+		checker := invariant.NewChecker(run.Config().Nodes)
 		for e := range run.Journal().Events(0) {
 			checker.Check(e)
 			s.yield()

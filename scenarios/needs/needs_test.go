@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
-	"raftplay/raft/startpoint"
+	"raftplay/raft/sim/startpoint"
 	"raftplay/scenarios/lang"
 	"raftplay/scenarios/needs"
 )
@@ -120,7 +120,7 @@ func violatesInvariant(t *testing.T, bug *lang.Scenario, s sim.Settings) bool {
 			t.Fatal(err)
 		}
 	}
-	return slices.ContainsFunc(check.Journal(run.Journal()).Violations(), func(v check.Violation) bool {
+	return slices.ContainsFunc(invariant.CheckJournal(run.Journal()).Violations(), func(v invariant.Violation) bool {
 		return v.Invariant == bug.ExpectedViolations()[0]
 	})
 }

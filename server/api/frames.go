@@ -3,10 +3,10 @@ package api
 import (
 	"encoding/json"
 
-	"raftplay/raft/check"
-	"raftplay/raft/explain"
-	"raftplay/raft/hint"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
+	"raftplay/raft/why/checklist"
+	"raftplay/raft/why/violation"
 	"raftplay/scenarios/lang"
 )
 
@@ -51,33 +51,33 @@ type Welcome struct {
 
 // BranchInfo is the metadata of a branch, without its events.
 type BranchInfo struct {
-	ID            int                   `json:"id"`
-	Name          string                `json:"name"`
-	Parent        int                   `json:"parent"`    // ID of the parent branch, or 0 for the first branch
-	ForkPoint     int                   `json:"forkPoint"` // number of leading events shared with the parent
-	Length        int                   `json:"length"`
-	Script        *Progress             `json:"script,omitempty"`
-	Violations    []check.ViolationJSON `json:"violations"`
-	Warnings      []check.WarningJSON   `json:"warnings"`
-	UncheckedFrom int                   `json:"uncheckedFrom,omitempty"` // first event from which linearizability could not be checked, or 0
-	Last          bool                  `json:"last"`                    // Last is true for the branch that received the most recent action.
-	Divergence    *sim.Divergence       `json:"divergence,omitempty"`    // where a replay diverged from the recording, if it did
-	Config        *sim.Settings         `json:"config,omitempty"`        // set only if the branch's rules or implementation differ from the session's
-	StopReason    string                `json:"stopReason,omitempty"`    // StopReason explains why a rerun could not replay all of the parent branch's actions.
+	ID            int                       `json:"id"`
+	Name          string                    `json:"name"`
+	Parent        int                       `json:"parent"`    // ID of the parent branch, or 0 for the first branch
+	ForkPoint     int                       `json:"forkPoint"` // number of leading events shared with the parent
+	Length        int                       `json:"length"`
+	Script        *Progress                 `json:"script,omitempty"`
+	Violations    []invariant.ViolationJSON `json:"violations"`
+	Warnings      []invariant.WarningJSON   `json:"warnings"`
+	UncheckedFrom int                       `json:"uncheckedFrom,omitempty"` // first event from which linearizability could not be checked, or 0
+	Last          bool                      `json:"last"`                    // Last is true for the branch that received the most recent action.
+	Divergence    *sim.Divergence           `json:"divergence,omitempty"`    // where a replay diverged from the recording, if it did
+	Config        *sim.Settings             `json:"config,omitempty"`        // set only if the branch's rules or implementation differ from the session's
+	StopReason    string                    `json:"stopReason,omitempty"`    // StopReason explains why a rerun could not replay all of the parent branch's actions.
 	// ChangedRules holds the rules whose values differ from those of the closest profile.
 	ChangedRules map[string]bool `json:"changedRules,omitempty"`
 	// Shifts aligns the actions of a rerun with those of its parent.
 	Shifts      [][2]int          `json:"shifts,omitempty"`
 	Unsupported map[string]string `json:"unsupported,omitempty"` // Unsupported is the result of [sim.Config.UnsupportedActions].
-	Hint        hint.Hint         `json:"hint,omitzero"`         // Hint suggests the next action at the end of the branch.
+	Hint        checklist.Hint    `json:"hint,omitzero"`         // Hint suggests the next action at the end of the branch.
 	// Attempt is the progress toward a goal. It is nil unless the branch is an attempt at a challenge or a task.
 	Attempt *lang.Evaluation `json:"attempt,omitempty"`
 }
 
 // ViolationsOf returns the wire form of the invariant violations that c has found. The result is
 // never nil.
-func ViolationsOf(c *check.Checker) []check.ViolationJSON {
-	list := make([]check.ViolationJSON, len(c.Violations()))
+func ViolationsOf(c *invariant.Checker) []invariant.ViolationJSON {
+	list := make([]invariant.ViolationJSON, len(c.Violations()))
 	for i, v := range c.Violations() {
 		list[i] = v.ToJSON()
 	}
@@ -85,8 +85,8 @@ func ViolationsOf(c *check.Checker) []check.ViolationJSON {
 }
 
 // WarningsOf returns the wire form of the warnings that c has raised. The result is never nil.
-func WarningsOf(c *check.Checker) []check.WarningJSON {
-	list := make([]check.WarningJSON, len(c.Warnings()))
+func WarningsOf(c *invariant.Checker) []invariant.WarningJSON {
+	list := make([]invariant.WarningJSON, len(c.Warnings()))
 	for i, w := range c.Warnings() {
 		list[i] = w.ToJSON()
 	}
@@ -130,8 +130,8 @@ type DoneFrame struct {
 // ExplanationsFrame is the response to a successful explain request.
 type ExplanationsFrame struct {
 	DoneFrame
-	Explanations []explain.Explanation `json:"explanations,omitzero"` // Explanations has one element for each of the branch's violations.
-	Answer       *hint.Answer          `json:"answer,omitempty"`      // Answer replaces Explanations if the request has a question.
+	Explanations []violation.Explanation `json:"explanations,omitzero"` // Explanations has one element for each of the branch's violations.
+	Answer       *checklist.Answer       `json:"answer,omitempty"`      // Answer replaces Explanations if the request has a question.
 }
 
 // LookaheadFrame is the response to a successful lookahead request.

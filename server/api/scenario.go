@@ -5,7 +5,7 @@ import (
 	"encoding/base64"
 	"slices"
 
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 	"raftplay/scenarios/lang"
@@ -52,9 +52,9 @@ type Fix struct {
 // SuggestedSearch holds model checker settings that find the problem a scenario demonstrates,
 // starting from the initial state.
 type SuggestedSearch struct {
-	Goal   string         `json:"goal"`
-	Budget explore.Budget `json:"budget"`
-	Bounds explore.Bounds `json:"bounds"`
+	Goal   string            `json:"goal"`
+	Budget modelcheck.Budget `json:"budget"`
+	Bounds modelcheck.Bounds `json:"bounds"`
 }
 
 // suggestSearch returns model checker settings that look for the first invariant violation that the
@@ -64,12 +64,12 @@ func suggestSearch(s *lang.Scenario) *SuggestedSearch {
 	search := SuggestedSearch{}
 	if violations := s.ExpectedViolations(); len(violations) > 0 {
 		search.Goal = violations[0].String()
-	} else if cost := explore.RuleEffectGoal(s.Config.Rules); cost != nil {
+	} else if cost := modelcheck.RuleEffectGoal(s.Config.Rules); cost != nil {
 		search.Goal = cost.Name
 	} else {
 		return nil
 	}
-	search.Budget, search.Bounds = explore.BudgetForActions(s.ActionsWithoutMistakes())
+	search.Budget, search.Bounds = modelcheck.BudgetForActions(s.ActionsWithoutMistakes())
 	return &search
 }
 

@@ -13,9 +13,9 @@ import (
 	"io"
 	"slices"
 
-	"raftplay/raft/check"
-	"raftplay/raft/explain"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
+	"raftplay/raft/why/violation"
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/link"
@@ -38,14 +38,14 @@ type Replay struct {
 	Questions       []api.AskedQuestion     `json:"questions"`       // questions that the run reached, if it follows the scenario
 	Tasks           []api.ReachedTask       `json:"tasks,omitempty"` // tasks that the run reached, if it follows the scenario
 	// Attempt is the progress toward the challenge's goal. It is nil unless the run is an attempt at a challenge.
-	Attempt        *lang.Evaluation      `json:"attempt"`
-	Failures       []string              `json:"failures"`                 // messages for failed expectations and unexpected violations
-	Violations     []check.ViolationJSON `json:"violations"`               // violations of safety invariants
-	Explanations   []explain.Explanation `json:"explanations"`             // explanation of each violation, in the same order
-	Warnings       []check.WarningJSON   `json:"warnings"`                 // conditions that can lead to a violation
-	Steps          []Step                `json:"steps"`                    // scenario steps that were played
-	Errors         []SourceError         `json:"errors"`                   // errors in the scenario's source
-	SourceWarnings []SourceError         `json:"sourceWarnings,omitempty"` // likely mistakes in the source that do not fail the scenario
+	Attempt        *lang.Evaluation          `json:"attempt"`
+	Failures       []string                  `json:"failures"`                 // messages for failed expectations and unexpected violations
+	Violations     []invariant.ViolationJSON `json:"violations"`               // violations of safety invariants
+	Explanations   []violation.Explanation   `json:"explanations"`             // explanation of each violation, in the same order
+	Warnings       []invariant.WarningJSON   `json:"warnings"`                 // conditions that can lead to a violation
+	Steps          []Step                    `json:"steps"`                    // scenario steps that were played
+	Errors         []SourceError             `json:"errors"`                   // errors in the scenario's source
+	SourceWarnings []SourceError             `json:"sourceWarnings,omitempty"` // likely mistakes in the source that do not fail the scenario
 	// Link is a share link to the end of the run, without the lesson text. Only built-in scenarios have one.
 	Link string `json:"link,omitempty"`
 }
@@ -224,7 +224,7 @@ func newTimeoutError() error {
 func newReplay(run *sim.Run, limits api.Limits) Replay {
 	config := sim.SettingsOf(run.Config())
 	journal := run.Journal()
-	checker := check.New(journal.Nodes())
+	checker := invariant.NewChecker(journal.Nodes())
 	var writer api.EventWriter
 	var definitions api.Definitions
 	for i := range journal.Len() {
@@ -236,7 +236,7 @@ func newReplay(run *sim.Run, limits api.Limits) Replay {
 	}
 	writer.Flush()
 	p := Replay{Config: &config, Events: writer.Buffer, Definitions: definitions, Violations: api.ViolationsOf(checker), Warnings: api.WarningsOf(checker)}
-	p.Explanations = explain.Violations(explain.RunOf(run), checker.Violations(), limits.Yield)
+	p.Explanations = violation.Explain(violation.RunOf(run), checker.Violations(), limits.Yield)
 	return p.withDefaults()
 }
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
@@ -116,7 +116,7 @@ func playAttempt(setup *Script, actions []sim.Action, limits budget.Limits) (e *
 		// An evaluation reads the whole run, so it happens only when the number of actions has doubled.
 		hasDoubled := n&(n-1) == 0
 		if mustStop || hasDoubled {
-			attempt.Update(run, check.Journal(run.Journal()).Violations())
+			attempt.Update(run, invariant.CheckJournal(run.Journal()).Violations())
 			switch e = attempt.Evaluation(); {
 			case e.SolvedAt > 0 || e.DisallowedAt > 0:
 				return e, nil

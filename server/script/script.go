@@ -9,7 +9,7 @@ package script
 import (
 	"slices"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
@@ -170,7 +170,7 @@ func (s *Script) EvaluateAttempt(run *sim.Run) *lang.Evaluation {
 	if attempt == nil {
 		return nil
 	}
-	attempt.Update(run, check.Journal(run.Journal()).Violations())
+	attempt.Update(run, invariant.CheckJournal(run.Journal()).Violations())
 	return attempt.Evaluation()
 }
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
@@ -26,7 +26,7 @@ func bugRequest(t *testing.T, rule raft.Rule) (Request, sim.Config) {
 }
 
 // searchNewCluster runs the request on a new cluster with the given configuration.
-func searchNewCluster(t *testing.T, config sim.Config, q Request) explore.Result {
+func searchNewCluster(t *testing.T, config sim.Config, q Request) modelcheck.Result {
 	t.Helper()
 	run, err := sim.NewRun(config)
 	if err != nil {

@@ -7,8 +7,8 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
-	"raftplay/raft/explore"
+	"raftplay/raft/invariant"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/needs"
 )
@@ -17,12 +17,12 @@ import (
 // to misread. This is the case if the starting run has already violated a goal's invariant, or if a
 // safety rule is off. For a goal that is not a violation, it names an invariant that forbids the goal.
 // The result is empty otherwise.
-func DescribeCaveat(opts explore.Options) string {
+func DescribeCaveat(opts modelcheck.Options) string {
 	if !slices.ContainsFunc(opts.Goals, isViolation) {
 		return describeForbiddenGoal(opts)
 	}
-	for _, v := range check.Journal(opts.Start.Journal()).Violations() {
-		if slices.ContainsFunc(opts.Goals, func(g explore.Goal) bool { return isViolation(g) && !g.IsLemma() && g.Invariant == v.Invariant }) {
+	for _, v := range invariant.CheckJournal(opts.Start.Journal()).Violations() {
+		if slices.ContainsFunc(opts.Goals, func(g modelcheck.Goal) bool { return isViolation(g) && !g.IsLemma() && g.Invariant == v.Invariant }) {
 			return fmt.Sprintf("The starting run already violates %s at event %d, and the search looks only for new violations. "+
 				"To find a trace to that violation, start from an earlier event.", v.Invariant, v.Event)
 		}

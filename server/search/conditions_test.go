@@ -8,14 +8,14 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 )
 
 var conditionSeeds = flag.Uint64("conditions", 80, "number of random conditions in TestReductionsPreserveConditions")
 
 // searchWithConfig searches for the request's goal from a new cluster.
-func searchWithConfig(t *testing.T, config sim.Config, r Request, noReductions bool) (*sim.Run, explore.Result) {
+func searchWithConfig(t *testing.T, config sim.Config, r Request, noReductions bool) (*sim.Run, modelcheck.Result) {
 	t.Helper()
 	run, err := sim.NewRun(config)
 	if err != nil {
@@ -26,7 +26,7 @@ func searchWithConfig(t *testing.T, config sim.Config, r Request, noReductions b
 		t.Fatalf("%s: %v", r.Goal, err)
 	}
 	opts.MaxTraces, opts.NoReductions = 1, noReductions
-	result, err := explore.Search(t.Context(), opts)
+	result, err := modelcheck.Search(t.Context(), opts)
 	if err != nil {
 		t.Fatalf("%s: %v", r.Goal, err)
 	}
@@ -34,7 +34,7 @@ func searchWithConfig(t *testing.T, config sim.Config, r Request, noReductions b
 }
 
 // stepsOf returns the length of the result's trace, or -1 if it has none.
-func stepsOf(result explore.Result) int {
+func stepsOf(result modelcheck.Result) int {
 	if len(result.Counterexamples) == 0 {
 		return -1
 	}
@@ -45,7 +45,7 @@ func stepsOf(result explore.Result) int {
 // names a node loses only symmetry.
 func TestConditionsKeepReductions(t *testing.T) {
 	states := func(goal string) int {
-		_, result := searchWithConfig(t, sim.DefaultConfig(), Request{Goal: goal, Budget: explore.Budget{Timeouts: 2}}, false)
+		_, result := searchWithConfig(t, sim.DefaultConfig(), Request{Goal: goal, Budget: modelcheck.Budget{Timeouts: 2}}, false)
 		return result.States
 	}
 	invariant := states("")
@@ -76,13 +76,13 @@ func TestConditionsOnEventsResponsesAndNewNodes(t *testing.T) {
 		{"{term: {N-4: 1}}", 1, []string{"join N-4"}, 8},
 		{"{term: 1}", 1, []string{"join N-4"}, 3}, // A node that has not joined is not one of "all" nodes.
 	} {
-		r := Request{Goal: c.goal, Budget: explore.Budget{Timeouts: c.timeouts, Commands: c.commands}}
+		r := Request{Goal: c.goal, Budget: modelcheck.Budget{Timeouts: c.timeouts, Commands: c.commands}}
 		run, result := searchWithConfig(t, sim.DefaultConfig(), r, false)
 		if got := stepsOf(result); got != c.steps {
 			t.Errorf("%s takes %d steps, want %d", c.goal, got, c.steps)
 		}
 		for _, found := range result.Counterexamples {
-			if shrunk, err := explore.Shrink(t.Context(), explore.Options{Start: run}, found, 1000); err != nil || shrunk.Steps != found.Steps {
+			if shrunk, err := modelcheck.Shrink(t.Context(), modelcheck.Options{Start: run}, found, 1000); err != nil || shrunk.Steps != found.Steps {
 				t.Errorf("%s: shrinking %d steps gives %d steps and the error %v", c.goal, found.Steps, shrunk.Steps, err)
 			}
 		}
@@ -127,7 +127,7 @@ func randomCondition(rng *rand.Rand) string {
 }
 
 // With random conditions, rules and budgets, the search finds equally long traces with and without
-// reductions. Package explore has the same test for the other kinds of goal.
+// reductions. Package modelcheck has the same test for the other kinds of goal.
 func TestReductionsPreserveConditions(t *testing.T) {
 	compared, reached := 0, 0
 	for seed := range *conditionSeeds {
@@ -136,8 +136,8 @@ func TestReductionsPreserveConditions(t *testing.T) {
 			config := sim.DefaultConfig()
 			rule := raft.RuleList[rng.IntN(len(raft.RuleList))]
 			rule.Set(&config.Rules, !rule.IsEnabled(config.Rules))
-			r := Request{Goal: randomCondition(rng), Budget: explore.Budget{Timeouts: 1 + rng.IntN(2), Crashes: rng.IntN(4) / 3, Heartbeats: rng.IntN(4) / 3},
-				Bounds: explore.Bounds{Depth: 9, States: 20_000}}
+			r := Request{Goal: randomCondition(rng), Budget: modelcheck.Budget{Timeouts: 1 + rng.IntN(2), Crashes: rng.IntN(4) / 3, Heartbeats: rng.IntN(4) / 3},
+				Bounds: modelcheck.Bounds{Depth: 9, States: 20_000}}
 			if strings.Contains(r.Goal, "responses") {
 				r.Budget.Commands = []string{"set x 1"}
 			}

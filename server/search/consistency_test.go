@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 )
 
@@ -26,9 +26,9 @@ func newCluster(t *testing.T, nodes int, toggled ...raft.RuleID) *sim.Run {
 }
 
 // autoOptions returns the options of a search with an automatic budget.
-func autoOptions(t *testing.T, run *sim.Run, goal string) explore.Options {
+func autoOptions(t *testing.T, run *sim.Run, goal string) modelcheck.Options {
 	t.Helper()
-	opts, err := Request{Goal: goal, Auto: true, Budget: explore.Budget{Timeouts: 2}}.Options(run)
+	opts, err := Request{Goal: goal, Auto: true, Budget: modelcheck.Budget{Timeouts: 2}}.Options(run)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -117,7 +117,7 @@ func TestRuleThatNeedsOtherSettingsIsReportedAtOnce(t *testing.T) {
 		raft.RuleAcksAfterFlush: "disk latency", raft.RuleVotesAfterFlush: "disk latency", raft.RuleAcksInOrder: "disk latency",
 		raft.RuleConfirmsReads: "readIndex=true", raft.RuleLeaseEndsWithTransfer: "leaseReads=true",
 	} {
-		resp := respond(t, newCluster(t, 3, rule), Request{Auto: true, Bounds: explore.Bounds{States: 100}})
+		resp := respond(t, newCluster(t, 3, rule), Request{Auto: true, Bounds: modelcheck.Bounds{States: 100}})
 		if resp.States > 0 || !strings.Contains(resp.Summary, "makes no difference") || !strings.Contains(resp.Summary, want) {
 			t.Errorf("%s: %d states: %s", rule, resp.States, resp.Summary)
 		}
@@ -132,7 +132,7 @@ func TestRuleThatNeedsOtherSettingsIsReportedAtOnce(t *testing.T) {
 		if obstacle := FindObstacle(opts, true); obstacle != nil {
 			t.Errorf("%v: %+v", toggled, obstacle)
 		}
-		if notice := NewProgressTracker(opts).Progress(explore.Result{}).Notice; !strings.Contains(notice, want) {
+		if notice := NewProgressTracker(opts).Progress(modelcheck.Result{}).Notice; !strings.Contains(notice, want) {
 			t.Errorf("%v: the notice %q lacks %q", toggled, notice, want)
 		}
 	}
@@ -158,7 +158,7 @@ func TestShortestTraceHasOneStepCount(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		resp := respond(t, run, Request{Goal: c.goal, InOrder: c.inOrder, Budget: explore.Budget{Timeouts: 2}})
+		resp := respond(t, run, Request{Goal: c.goal, InOrder: c.inOrder, Budget: modelcheck.Budget{Timeouts: 2}})
 		if resp.Trace == nil {
 			t.Fatal(resp.Summary)
 		}
@@ -182,9 +182,9 @@ func TestShortestTraceHasOneStepCount(t *testing.T) {
 }
 
 func TestRandomTraceJustBeyondTheExhaustiveSearchIsShortest(t *testing.T) {
-	exhaustive := explore.Result{Depth: 12, StopReason: "time"}
+	exhaustive := modelcheck.Result{Depth: 12, StopReason: "time"}
 	for steps, want := range map[int]bool{13: false, 14: true} {
-		if got := MayHaveShorterTrace(exhaustive, explore.Counterexample{Steps: steps}); got != want {
+		if got := MayHaveShorterTrace(exhaustive, modelcheck.Counterexample{Steps: steps}); got != want {
 			t.Errorf("%d steps: got %t", steps, got)
 		}
 	}
@@ -195,8 +195,8 @@ func TestLivenessVerdictSaysWhetherItNeedsRestarts(t *testing.T) {
 		nodes, crashes int
 		needsRestart   bool
 	}{{1, 1, true}, {2, 0, false}, {2, 1, true}, {3, 1, false}, {3, 2, true}} {
-		resp := respond(t, newCluster(t, c.nodes), Request{Goal: livenessGoal, Budget: explore.Budget{Timeouts: 1, Crashes: c.crashes}})
-		if resp.Liveness.Verdict != explore.Holds || strings.Contains(resp.Liveness.Heading, "assumed to restart") != c.needsRestart {
+		resp := respond(t, newCluster(t, c.nodes), Request{Goal: livenessGoal, Budget: modelcheck.Budget{Timeouts: 1, Crashes: c.crashes}})
+		if resp.Liveness.Verdict != modelcheck.Holds || strings.Contains(resp.Liveness.Heading, "assumed to restart") != c.needsRestart {
 			t.Errorf("%+v: %s", c, resp.Liveness)
 		}
 	}

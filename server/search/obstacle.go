@@ -7,29 +7,29 @@ import (
 
 	"github.com/dustin/go-humanize/english"
 
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/scenarios/needs"
 )
 
-// FindObstacle returns the reason for not running a search, or nil. It extends [explore.FindObstacle] for an
+// FindObstacle returns the reason for not running a search, or nil. It extends [modelcheck.FindObstacle] for an
 // automatic budget, which would otherwise be widened in vain until time runs out. With a fixed budget, the
 // search runs anyway, and [DescribeCaveat] gives the reason.
-func FindObstacle(opts explore.Options, isAuto bool) *explore.Obstacle {
+func FindObstacle(opts modelcheck.Options, isAuto bool) *modelcheck.Obstacle {
 	if !isAuto {
-		return explore.FindObstacle(opts)
+		return modelcheck.FindObstacle(opts)
 	}
 	if reason := describeForbiddenGoal(opts); reason != "" {
-		return &explore.Obstacle{Reason: reason}
+		return &modelcheck.Obstacle{Reason: reason}
 	}
 	if obstacle := findIneffectiveRules(opts); obstacle != nil {
 		return obstacle
 	}
-	return explore.FindObstacle(opts)
+	return modelcheck.FindObstacle(opts)
 }
 
 // describeForbiddenGoal names an invariant that forbids the goal. It returns "" if it finds none, and if the
 // cluster differs from Raft in a way that may violate an invariant.
-func describeForbiddenGoal(opts explore.Options) string {
+func describeForbiddenGoal(opts modelcheck.Options) string {
 	if len(opts.Goals) != 1 {
 		return ""
 	}
@@ -37,7 +37,7 @@ func describeForbiddenGoal(opts explore.Options) string {
 	if reason == "" {
 		return ""
 	}
-	if off, isOnlyCause := explore.ListUnsafeRules(opts.Start); len(off) > 0 || !isOnlyCause {
+	if off, isOnlyCause := modelcheck.ListUnsafeRules(opts.Start); len(off) > 0 || !isOnlyCause {
 		return ""
 	}
 	return fmt.Sprintf("The goal needs %s, which %s forbids while every safety rule is on.", reason, invariant)
@@ -45,11 +45,11 @@ func describeForbiddenGoal(opts explore.Options) string {
 
 // findIneffectiveRules returns an obstacle if the search is for a violation, and safety rules are off,
 // but none of them makes a difference with the cluster's settings.
-func findIneffectiveRules(opts explore.Options) *explore.Obstacle {
+func findIneffectiveRules(opts modelcheck.Options) *modelcheck.Obstacle {
 	if !slices.ContainsFunc(opts.Goals, isViolation) {
 		return nil
 	}
-	off, isOnlyCause := explore.ListUnsafeRules(opts.Start)
+	off, isOnlyCause := modelcheck.ListUnsafeRules(opts.Start)
 	if len(off) == 0 || !isOnlyCause {
 		return nil
 	}
@@ -62,7 +62,7 @@ func findIneffectiveRules(opts explore.Options) *explore.Obstacle {
 		titles = append(titles, "“"+rule.Title+"”")
 		reasons = append(reasons, fmt.Sprintf("The bug of “%s” needs %s.", rule.Title, english.WordSeries(describeUnmetNeeds(rule, config), "and")))
 	}
-	return &explore.Obstacle{
+	return &modelcheck.Obstacle{
 		Heading: fmt.Sprintf("Turning off %s makes no difference with these settings", english.WordSeries(titles, "and")),
 		Reason:  strings.Join(reasons, " "),
 		Fix: fmt.Sprintf("Change the settings, or search from the start of the library scenario %s. "+
@@ -72,13 +72,13 @@ func findIneffectiveRules(opts explore.Options) *explore.Obstacle {
 
 // DescribeNotice returns a warning to show as soon as a search for a violation starts. It names the settings that the
 // library scenarios of the disabled safety rules use and the cluster lacks. It is empty if there are none.
-func DescribeNotice(opts explore.Options) string {
+func DescribeNotice(opts modelcheck.Options) string {
 	config := opts.Start.Config()
 	if config.Implementation != nil || !slices.ContainsFunc(opts.Goals, isViolation) {
 		return ""
 	}
 	var sentences []string
-	off, _ := explore.ListUnsafeRules(opts.Start)
+	off, _ := modelcheck.ListUnsafeRules(opts.Start)
 	for _, rule := range off {
 		if missing := describeUnmetNeeds(rule, config); len(missing) > 0 {
 			sentences = append(sentences, fmt.Sprintf("The library scenario %s uses %s, so this search may not find that rule's bug.",

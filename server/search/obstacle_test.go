@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/tests/randomrun"
 )
@@ -29,25 +29,25 @@ func TestObstaclesAgreeWithSearches(t *testing.T) {
 		rng := rand.New(rand.NewPCG(seed, 0))
 		run := randomStart(t, rng)
 		rarely := func() int { return rng.IntN(5) / 4 }
-		request := Request{Bounds: explore.Bounds{Terms: rng.IntN(4), Log: rng.IntN(4), States: 500},
-			Budget: explore.Budget{
+		request := Request{Bounds: modelcheck.Bounds{Terms: rng.IntN(4), Log: rng.IntN(4), States: 500},
+			Budget: modelcheck.Budget{
 				Timeouts: rng.IntN(3), Heartbeats: rarely(), Crashes: rarely(), Duplicates: rarely(), Snapshots: rarely(),
 				Transfers: rarely(), Retries: rarely(), Commands: []string{"set x 1", "get x"}[:rng.IntN(3)],
 			}}
-		var all explore.Options
-		blocked := map[string]*explore.Obstacle{}
+		var all modelcheck.Options
+		blocked := map[string]*modelcheck.Obstacle{}
 		for _, request.Goal = range goals {
 			opts, err := request.Options(run)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if obstacle := explore.FindObstacle(opts); obstacle != nil {
+			if obstacle := modelcheck.FindObstacle(opts); obstacle != nil {
 				blocked[opts.Goals[0].Name] = obstacle
 			}
 			opts.Goals, opts.AnyGoal, opts.Workers = append(all.Goals, opts.Goals...), false, 1
 			all = opts
 		}
-		result, err := explore.Search(t.Context(), all)
+		result, err := modelcheck.Search(t.Context(), all)
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
@@ -92,11 +92,11 @@ func TestDerivedBudgetReachesRequiredLog(t *testing.T) {
 		t.Fatal(err)
 	}
 	opts, err := Request{Goal: "{log: {N-1: [1,1,3,3,5]}}", Auto: true, Budget: Presets[0].Budget, Bounds: Presets[0].Bounds}.Options(run)
-	if err != nil || explore.FindObstacle(opts) != nil {
-		t.Fatal(err, explore.FindObstacle(opts))
+	if err != nil || modelcheck.FindObstacle(opts) != nil {
+		t.Fatal(err, modelcheck.FindObstacle(opts))
 	}
 	opts.Bounds.States = 300_000
-	result, err := explore.Swarm(t.Context(), opts, 1)
+	result, err := modelcheck.Swarm(t.Context(), opts, 1)
 	if err != nil || len(result.Counterexamples) == 0 {
 		t.Fatalf("no trace in %d states: %v", result.States, err)
 	}

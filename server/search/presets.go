@@ -1,8 +1,8 @@
 package search
 
 import (
-	"raftplay/raft/check"
-	"raftplay/raft/explore"
+	"raftplay/raft/invariant"
+	"raftplay/raft/modelcheck"
 )
 
 // GoalOption is a predefined goal that the page offers in its goal selector.
@@ -18,11 +18,11 @@ type GoalOption struct {
 func GoalOptions() []GoalOption {
 	const violationGroup, eventGroup, stateGroup = "Invariant violations", "Events", "Conditions"
 	options := []GoalOption{{violationGroup, anyViolationLabel, "", ""}}
-	for _, i := range check.Invariants {
+	for _, i := range invariant.Invariants {
 		options = append(options, GoalOption{violationGroup, i.ViolationClause(), i.String(), i.String() + ": " + i.Statement()})
 	}
-	for _, h := range explore.TransitionGoals {
-		options = append(options, GoalOption{eventGroup, describeGoal(explore.WrapTransitionGoals(h)[0]), h.Name, h.Description})
+	for _, h := range modelcheck.TransitionGoals {
+		options = append(options, GoalOption{eventGroup, describeGoal(modelcheck.WrapTransitionGoals(h)[0]), h.Name, h.Description})
 	}
 	return append(options, []GoalOption{
 		{eventGroup, livenessGoal, livenessGoal,
@@ -46,11 +46,11 @@ const anyViolationLabel = "an invariant is violated"
 
 // describeGoal returns a clause that can follow "Is it possible that", such as "a leader is
 // elected".
-func describeGoal(g explore.Goal) string {
+func describeGoal(g modelcheck.Goal) string {
 	if g.Transition == nil && g.Holds == nil {
 		return g.Invariant.ViolationClause()
 	}
-	for _, lemma := range check.Lemmas {
+	for _, lemma := range invariant.Lemmas {
 		if lemma.String() == g.Name {
 			return lemma.ViolationClause()
 		}
@@ -60,10 +60,10 @@ func describeGoal(g explore.Goal) string {
 
 // Preset is a named search size, such as "small", that limits the steps and states to explore.
 type Preset struct {
-	Name        string         `json:"name"`
-	Description string         `json:"description"` // a short description of the budget
-	Budget      explore.Budget `json:"budget"`
-	Bounds      explore.Bounds `json:"bounds"`
+	Name        string            `json:"name"`
+	Description string            `json:"description"` // a short description of the budget
+	Budget      modelcheck.Budget `json:"budget"`
+	Bounds      modelcheck.Bounds `json:"bounds"`
 }
 
 // AutoPreset is the name of the preset that the page sends with [Request.Auto].
@@ -73,18 +73,18 @@ const AutoPreset = "auto"
 // promises no size or running time, because both vary by orders of magnitude with the rules and the goal.
 var Presets = []Preset{
 	{AutoPreset, "starts small, and allows more timeouts, commands and failures until it finds a trace or time runs out",
-		explore.Budget{Timeouts: 2, Commands: []string{"set x 1"}}, explore.Bounds{Terms: 2, Log: 6}},
-	{"small", "two election timeouts and one command", explore.Budget{Timeouts: 2, Commands: []string{"set x 1"}}, explore.Bounds{Terms: 2, Log: 6}},
+		modelcheck.Budget{Timeouts: 2, Commands: []string{"set x 1"}}, modelcheck.Bounds{Terms: 2, Log: 6}},
+	{"small", "two election timeouts and one command", modelcheck.Budget{Timeouts: 2, Commands: []string{"set x 1"}}, modelcheck.Bounds{Terms: 2, Log: 6}},
 	{"medium", "adds a crash and a heartbeat, up to 13 steps",
-		explore.Budget{Timeouts: 2, Heartbeats: 1, Crashes: 1, Commands: []string{"set x 1"}}, explore.Bounds{Depth: 13, Terms: 3, Log: 6}},
+		modelcheck.Budget{Timeouts: 2, Heartbeats: 1, Crashes: 1, Commands: []string{"set x 1"}}, modelcheck.Bounds{Depth: 13, Terms: 3, Log: 6}},
 	{"large", "three election timeouts, two commands, two heartbeats and a crash",
-		explore.Budget{Timeouts: 3, Heartbeats: 2, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}, explore.Bounds{Terms: 4, Log: 8}},
+		modelcheck.Budget{Timeouts: 3, Heartbeats: 2, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}, modelcheck.Bounds{Terms: 4, Log: 8}},
 }
 
-// BudgetKind describes one kind of step, such as a crash, whose count [explore.Budget] limits
+// BudgetKind describes one kind of step, such as a crash, whose count [modelcheck.Budget] limits
 // during a search.
 type BudgetKind struct {
-	Name     string `json:"name"`     // the key in [explore.Budget.ByName]
+	Name     string `json:"name"`     // the key in [modelcheck.Budget.ByName]
 	Singular string `json:"singular"` // the display name of one step
 	Plural   string `json:"plural"`
 }

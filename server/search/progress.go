@@ -3,7 +3,7 @@ package search
 import (
 	"time"
 
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 )
 
 // Progress is a status report of a running or finished search.
@@ -32,15 +32,15 @@ type ProgressTracker struct {
 }
 
 // NewProgressTracker returns a ProgressTracker for a search with the given options that starts now.
-func NewProgressTracker(opts explore.Options) *ProgressTracker {
+func NewProgressTracker(opts modelcheck.Options) *ProgressTracker {
 	t := &ProgressTracker{start: time.Now(), notice: DescribeNotice(opts), earlier: map[string][]int{}}
-	t.StartBudget(opts, explore.Widening{})
+	t.StartBudget(opts, modelcheck.Widening{})
 	return t
 }
 
 // StartBudget records the start of a search with opts. Later reports describe that search and list the budgets
 // that w has exhausted. The elapsed time is not reset.
-func (t *ProgressTracker) StartBudget(opts explore.Options, w explore.Widening) {
+func (t *ProgressTracker) StartBudget(opts modelcheck.Options, w modelcheck.Widening) {
 	scope := DescribeScope(opts)
 	scope.Exhausted = DescribeExhausted(w)
 	if t.scope != nil {
@@ -50,8 +50,8 @@ func (t *ProgressTracker) StartBudget(opts explore.Options, w explore.Widening) 
 }
 
 // Progress returns the report for a partial or final result. Call it on every
-// [explore.Options.OnProgress] callback, so that the tracker sees the state count at each depth.
-func (t *ProgressTracker) Progress(result explore.Result) Progress {
+// [modelcheck.Options.OnProgress] callback, so that the tracker sees the state count at each depth.
+func (t *ProgressTracker) Progress(result modelcheck.Result) Progress {
 	for len(t.statesByDepth) <= result.Depth {
 		t.statesByDepth = append(t.statesByDepth, result.States)
 	}

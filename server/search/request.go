@@ -16,8 +16,8 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
-	"raftplay/raft/explore"
+	"raftplay/raft/invariant"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/raft/spelling"
 	"raftplay/raft/trace"
@@ -26,11 +26,11 @@ import (
 
 // Request asks whether a goal is reachable from the end of a run.
 type Request struct {
-	Goal    string         `json:"goal"` // the goal text; see [ParseGoals]
-	Budget  explore.Budget `json:"budget"`
-	Bounds  explore.Bounds `json:"bounds"`
-	InOrder bool           `json:"inOrder"` // whether messages between each pair of nodes are delivered in FIFO order
-	Auto    bool           `json:"auto"`    // whether to raise Budget and Bounds to what the goal and the rules need, and then widen them
+	Goal    string            `json:"goal"` // the goal text; see [ParseGoals]
+	Budget  modelcheck.Budget `json:"budget"`
+	Bounds  modelcheck.Bounds `json:"bounds"`
+	InOrder bool              `json:"inOrder"` // whether messages between each pair of nodes are delivered in FIFO order
+	Auto    bool              `json:"auto"`    // whether to raise Budget and Bounds to what the goal and the rules need, and then widen them
 
 	Challenge *lang.Challenge `json:"-"` // Challenge is the run's challenge, or nil. It is needed only to search for a solution to that challenge.
 }
@@ -42,18 +42,18 @@ const maxGoalBytes = 4 << 10
 // invariant to violate, the name of a transition goal such as "a command is removed", or a
 // condition in the syntax of an expect step such as "{leaders: N-3}". Empty text selects a
 // violation of any invariant.
-func ParseGoals(text string, nodes int) ([]explore.Goal, error) {
+func ParseGoals(text string, nodes int) ([]modelcheck.Goal, error) {
 	if text == "" {
-		return explore.ViolationGoals(check.Invariants[:]...), nil
+		return modelcheck.ViolationGoals(invariant.Invariants[:]...), nil
 	}
 	if len(text) > maxGoalBytes {
 		return nil, fmt.Errorf("the goal has %d bytes (maximum %d): use fewer conditions", len(text), maxGoalBytes)
 	}
-	if invariant, err := check.InvariantByName(text); err == nil {
-		return explore.ViolationGoals(invariant), nil
+	if invariant, err := invariant.ByName(text); err == nil {
+		return modelcheck.ViolationGoals(invariant), nil
 	}
-	if goal, err := explore.TransitionGoalByName(text); err == nil {
-		return explore.WrapTransitionGoals(goal), nil
+	if goal, err := modelcheck.TransitionGoalByName(text); err == nil {
+		return modelcheck.WrapTransitionGoals(goal), nil
 	}
 	if !strings.ContainsAny(text, ":{") {
 		return nil, unknownGoalError(text)
@@ -65,8 +65,8 @@ func ParseGoals(text string, nodes int) ([]explore.Goal, error) {
 	return conditionGoals(c), nil
 }
 
-func conditionGoals(c lang.Condition) []explore.Goal {
-	return []explore.Goal{{Name: c.Text, Holds: c.Holds, EventCondition: c.EventCondition, IndependentOf: c.IndependentOf, Requires: c.Requires}}
+func conditionGoals(c lang.Condition) []modelcheck.Goal {
+	return []modelcheck.Goal{{Name: c.Text, Holds: c.Holds, EventCondition: c.EventCondition, IndependentOf: c.IndependentOf, Requires: c.Requires}}
 }
 
 // countNodes returns the size of the cluster once every node that the request's commands add has
@@ -90,18 +90,18 @@ func unknownGoalError(text string) error {
 		text = string(runes[:maxRunes]) + "…"
 	}
 	names := []string{livenessGoal}
-	for _, i := range check.Invariants {
+	for _, i := range invariant.Invariants {
 		names = append(names, i.String())
 	}
-	for _, h := range explore.TransitionGoals {
+	for _, h := range modelcheck.TransitionGoals {
 		names = append(names, h.Name)
 	}
 	return fmt.Errorf("unknown goal %q%s; use a condition such as {leaders: N-3}, or one of: %s", text, spelling.Suggest(text, names), strings.Join(names, "; "))
 }
 
 // livenessGoal is the value of Request.Goal that asks whether the cluster can get
-// stuck. It selects [explore.CheckLiveness] instead of a safety search.
-const livenessGoal = explore.LivenessGoalName
+// stuck. It selects [modelcheck.CheckLiveness] instead of a safety search.
+const livenessGoal = modelcheck.LivenessGoalName
 
 // isLivenessCheck reports whether the request's goal is livenessGoal.
 func (r Request) isLivenessCheck() bool { return r.Goal == livenessGoal }
@@ -118,7 +118,7 @@ func (r Request) SolvesChallenge() bool { return r.Goal == challengeGoal }
 
 // parseGoals extends [ParseGoals] with the goals that depend on the run: the removal of a log entry
 // and the solution of the challenge.
-func (r Request) parseGoals(run *sim.Run) ([]explore.Goal, error) {
+func (r Request) parseGoals(run *sim.Run) ([]modelcheck.Goal, error) {
 	state := run.Journal().Last()
 	if goal, err := parseEntryRemovedGoal(r.Goal, state); goal != nil || err != nil {
 		return goal, err
@@ -134,7 +134,7 @@ func (r Request) parseGoals(run *sim.Run) ([]explore.Goal, error) {
 	case target == nil:
 		return nil, errors.New("the model checker cannot search for this challenge's goal")
 	case target.Violations != nil:
-		return explore.ViolationGoals(target.Violations...), nil
+		return modelcheck.ViolationGoals(target.Violations...), nil
 	}
 	return conditionGoals(target.Condition), nil
 }
@@ -142,38 +142,38 @@ func (r Request) parseGoals(run *sim.Run) ([]explore.Goal, error) {
 // Options returns the model checker's options for a search from the end of run. The search stops as
 // soon as it reaches any of the goals. For a liveness request, the list of goals is nil. Options
 // returns an error if the goal text is invalid.
-func (r Request) Options(run *sim.Run) (opts explore.Options, err error) {
-	opts = explore.Options{Start: run, AnyGoal: true, MaxTraces: maxTraces, Budget: r.Budget, Bounds: r.Bounds, InOrder: r.InOrder}
+func (r Request) Options(run *sim.Run) (opts modelcheck.Options, err error) {
+	opts = modelcheck.Options{Start: run, AnyGoal: true, MaxTraces: maxTraces, Budget: r.Budget, Bounds: r.Bounds, InOrder: r.InOrder}
 	if !r.isLivenessCheck() {
 		opts.Goals, err = r.parseGoals(run)
 	}
 	if r.Auto && err == nil {
 		opts.Budget = DefaultBudget(opts)
-		opts.Bounds = explore.FitBounds(opts)
+		opts.Bounds = modelcheck.FitBounds(opts)
 	}
 	return opts, err
 }
 
 // Search runs the exhaustive search or the liveness check with the options from [Request.Options].
 // It visits no states if [FindObstacle] finds a reason not to search.
-func (r Request) Search(ctx context.Context, opts explore.Options) (explore.Result, error) {
+func (r Request) Search(ctx context.Context, opts modelcheck.Options) (modelcheck.Result, error) {
 	switch {
 	case r.isLivenessCheck():
-		return explore.CheckLiveness(ctx, opts)
+		return modelcheck.CheckLiveness(ctx, opts)
 	case FindObstacle(opts, r.Auto) != nil:
-		return explore.Result{}, nil
+		return modelcheck.Result{}, nil
 	}
 	return BreadthFirst(ctx, opts)
 }
 
-// SearchWidening is like [Request.Search], but uses [explore.Widening] if r.Auto is set. It tells
+// SearchWidening is like [Request.Search], but uses [modelcheck.Widening] if r.Auto is set. It tells
 // tracker about each budget, and sets opts to the options that the result belongs to.
-func (r Request) SearchWidening(ctx context.Context, opts *explore.Options, tracker *ProgressTracker) (result explore.Result, err error) {
+func (r Request) SearchWidening(ctx context.Context, opts *modelcheck.Options, tracker *ProgressTracker) (result modelcheck.Result, err error) {
 	if !r.Auto || FindObstacle(*opts, true) != nil {
 		return r.Search(ctx, *opts)
 	}
-	var w explore.Widening
-	*opts, result, err = w.Search(*opts, func(wider explore.Options) (explore.Result, error) {
+	var w modelcheck.Widening
+	*opts, result, err = w.Search(*opts, func(wider modelcheck.Options) (modelcheck.Result, error) {
 		tracker.StartBudget(wider, w)
 		return r.Search(ctx, wider)
 	})
@@ -183,19 +183,19 @@ func (r Request) SearchWidening(ctx context.Context, opts *explore.Options, trac
 // guidedStates is the state limit of both searches in [BreadthFirst] for a goal that requires particular logs.
 const guidedStates = 200_000
 
-// BreadthFirst is like [explore.Search], except for a goal that requires particular logs, which is
+// BreadthFirst is like [modelcheck.Search], except for a goal that requires particular logs, which is
 // often far too deep for a breadth-first search. For such a goal, it first runs a short
-// [explore.Swarm]. If that finds a trace, BreadthFirst stops after guidedStates states, so that the
+// [modelcheck.Swarm]. If that finds a trace, BreadthFirst stops after guidedStates states, so that the
 // caller can continue with random search sooner.
-func BreadthFirst(ctx context.Context, opts explore.Options) (explore.Result, error) {
+func BreadthFirst(ctx context.Context, opts modelcheck.Options) (modelcheck.Result, error) {
 	if len(opts.Goals) == 1 && opts.Goals[0].Requires.Logs != nil && opts.Bounds.States > guidedStates {
 		trial := opts
 		trial.Bounds.States, trial.OnProgress = guidedStates, nil
-		if result, err := explore.Swarm(ctx, trial, 1); err == nil && len(result.Counterexamples) > 0 {
+		if result, err := modelcheck.Swarm(ctx, trial, 1); err == nil && len(result.Counterexamples) > 0 {
 			opts.Bounds.States = guidedStates
 		}
 	}
-	return explore.Search(ctx, opts)
+	return modelcheck.Search(ctx, opts)
 }
 
 // entryRemovedPattern matches a goal about one log entry, such as "entry 2 of N-1 is removed". The
@@ -206,7 +206,7 @@ var entryRemovedPattern = regexp.MustCompile(`^entry ([0-9]{1,6}) of N-([1-9][0-
 // that log entry is deleted or overwritten, but not when it is compacted into a snapshot. The
 // result is nil if text has another form. It is an error if the entry does not exist in the initial
 // state.
-func parseEntryRemovedGoal(text string, initial *trace.State) ([]explore.Goal, error) {
+func parseEntryRemovedGoal(text string, initial *trace.State) ([]modelcheck.Goal, error) {
 	match := entryRemovedPattern.FindStringSubmatch(text)
 	if match == nil {
 		return nil, nil
@@ -225,7 +225,7 @@ func parseEntryRemovedGoal(text string, initial *trace.State) ([]explore.Goal, e
 		return nil, fmt.Errorf("there is no entry %d in the log of N-%d in the initial state; start the search from an event at which the entry exists", index, id)
 	}
 	original := entry(initial).Digest()
-	return []explore.Goal{{Name: text, IndependentOf: check.AllAspects &^ check.NodeNames, Holds: func(state *trace.State) bool {
+	return []modelcheck.Goal{{Name: text, IndependentOf: invariant.AllAspects &^ invariant.NodeNames, Holds: func(state *trace.State) bool {
 		current := entry(state)
 		if current == nil {
 			return index > state.Nodes[id].Log.SnapshotIndex

@@ -8,7 +8,7 @@ import (
 	"github.com/dustin/go-humanize"
 	"github.com/dustin/go-humanize/english"
 
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/server/link"
 )
@@ -17,13 +17,13 @@ import (
 type Response struct {
 	Progress
 	// StopReason is why the search stopped early: "depth", "time", "memory", or "busy" if others were waiting.
-	StopReason string            `json:"stopReason,omitempty"`
-	Truncated  bool              `json:"truncated"` // Truncated is true if the search skipped states that exceed the maximum term or log length.
-	Summary    string            `json:"summary"`   // Summary states the search's question, answer and scope in sentences that the user can share.
-	Trace      *Trace            `json:"trace,omitempty"`
-	Obstacle   *explore.Obstacle `json:"obstacle,omitempty"` // why the goal is out of reach, if that is clear without a search
-	Liveness   *Liveness         `json:"liveness,omitempty"` // the verdict of a liveness check
-	Caveat     string            `json:"caveat,omitempty"`   // a warning against misreading a result without a trace; see [DescribeCaveat]
+	StopReason string               `json:"stopReason,omitempty"`
+	Truncated  bool                 `json:"truncated"` // Truncated is true if the search skipped states that exceed the maximum term or log length.
+	Summary    string               `json:"summary"`   // Summary states the search's question, answer and scope in sentences that the user can share.
+	Trace      *Trace               `json:"trace,omitempty"`
+	Obstacle   *modelcheck.Obstacle `json:"obstacle,omitempty"` // why the goal is out of reach, if that is clear without a search
+	Liveness   *Liveness            `json:"liveness,omitempty"` // the verdict of a liveness check
+	Caveat     string               `json:"caveat,omitempty"`   // a warning against misreading a result without a trace; see [DescribeCaveat]
 	// Alternatives holds further traces that are as short as Trace. The list may be incomplete.
 	Alternatives []*Trace `json:"alternatives,omitempty"`
 }
@@ -32,7 +32,7 @@ type Response struct {
 type Trace struct {
 	Goal  string `json:"goal"`  // description of the goal that the trace reaches
 	Steps int    `json:"steps"` // Steps is the number of model checker steps. A step that waits for a timer can consist of several actions.
-	explore.Explanation
+	modelcheck.Explanation
 	Actions   []Action `json:"actions"`   // Actions holds the simulator actions of the trace, including those that start a titled section.
 	GoalEvent int      `json:"goalEvent"` // sequence number of the event that reaches the goal
 	Link      string   `json:"link"`      // packed share link of the whole run, with the cursor at GoalEvent
@@ -47,7 +47,7 @@ type Action struct {
 // NewResponse converts the result of a search with the given options. If the search found
 // traces, NewResponse appends the first trace to opts.Start. It returns an error if a trace cannot be
 // replayed. It frequently calls yield, which may be nil.
-func (r Request) NewResponse(opts explore.Options, result explore.Result, p Progress, yield func()) (resp Response, err error) {
+func (r Request) NewResponse(opts modelcheck.Options, result modelcheck.Result, p Progress, yield func()) (resp Response, err error) {
 	resp = Response{
 		Progress:   p,
 		StopReason: result.StopReason,
@@ -82,10 +82,10 @@ func (r Request) NewResponse(opts explore.Options, result explore.Result, p Prog
 }
 
 // newTrace explains a counterexample and appends its actions to run.
-func newTrace(run *sim.Run, f explore.Counterexample, yield func()) (*Trace, error) {
+func newTrace(run *sim.Run, f modelcheck.Counterexample, yield func()) (*Trace, error) {
 	result := Trace{Goal: describeGoal(f.Goal), Steps: f.Steps, Actions: []Action{}, GoalEvent: run.Journal().Len()}
 	var err error
-	if result.Explanation, err = explore.ExplainYielding(run, f, yield); err != nil {
+	if result.Explanation, err = modelcheck.ExplainYielding(run, f, yield); err != nil {
 		return nil, err
 	}
 	for _, action := range result.ActionsWithSections(f) {
@@ -103,7 +103,7 @@ func newTrace(run *sim.Run, f explore.Counterexample, yield func()) (*Trace, err
 }
 
 // summarizeResult states the search's question and its answer in a few sentences.
-func summarizeResult(opts explore.Options, result explore.Result, resp Response) string {
+func summarizeResult(opts modelcheck.Options, result modelcheck.Result, resp Response) string {
 	if resp.Liveness != nil {
 		return fmt.Sprintf("Is it possible that %s? %s", livenessGoal, resp.Liveness)
 	}
@@ -134,12 +134,12 @@ func summarizeResult(opts explore.Options, result explore.Result, resp Response)
 }
 
 // MayHaveShorterTrace reports whether a shorter trace than found may exist, given the result of the exhaustive search.
-func MayHaveShorterTrace(exhaustive explore.Result, found explore.Counterexample) bool {
+func MayHaveShorterTrace(exhaustive modelcheck.Result, found modelcheck.Counterexample) bool {
 	return exhaustive.StopReason != "" && found.Steps > exhaustive.Depth+1
 }
 
 // DescribeShorterTraces says what an exhaustive search that stopped early has shown about shorter traces.
-func DescribeShorterTraces(exhaustive explore.Result) string {
+func DescribeShorterTraces(exhaustive modelcheck.Result) string {
 	if exhaustive.Depth == 0 {
 		return "A shorter trace may exist."
 	}
@@ -147,7 +147,7 @@ func DescribeShorterTraces(exhaustive explore.Result) string {
 }
 
 // DescribeDepth says how long the traces of a complete search were, as in "up to 18 steps".
-func DescribeDepth(result explore.Result) string {
+func DescribeDepth(result modelcheck.Result) string {
 	if result.Pooled {
 		return "covering traces of any length"
 	}
@@ -155,7 +155,7 @@ func DescribeDepth(result explore.Result) string {
 }
 
 // DescribeObstacle says that a goal is out of reach, why, and how to fix that if it can be fixed.
-func DescribeObstacle(o *explore.Obstacle) string {
+func DescribeObstacle(o *modelcheck.Obstacle) string {
 	if o.Fix == "" {
 		return "The goal is impossible with any budget. " + o.Reason
 	}

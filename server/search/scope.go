@@ -8,7 +8,7 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"raftplay/raft"
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
@@ -31,13 +31,13 @@ func (s Scope) String() string {
 }
 
 // DescribeScope returns the scope of a search with the options from [Request.Options].
-func DescribeScope(opts explore.Options) Scope {
+func DescribeScope(opts modelcheck.Options) Scope {
 	return Scope{Bounds: describeBounds(opts), Assumptions: describeAssumptions(opts)}
 }
 
 // DescribeExhausted returns the text for [Scope.Exhausted]. It gives each widened budget as an
 // addition to the initial one.
-func DescribeExhausted(w explore.Widening) string {
+func DescribeExhausted(w modelcheck.Widening) string {
 	if len(w.Exhausted) == 0 {
 		return ""
 	}
@@ -63,7 +63,7 @@ func DescribeExhausted(w explore.Widening) string {
 }
 
 // describeBudget returns a phrase for each kind of step that b allows.
-func describeBudget(b explore.Budget) (parts []string) {
+func describeBudget(b modelcheck.Budget) (parts []string) {
 	counts := b.CountsByName()
 	for _, kind := range BudgetKinds {
 		if n := *counts[kind.Name]; n > 0 {
@@ -77,15 +77,15 @@ func describeBudget(b explore.Budget) (parts []string) {
 }
 
 // describeBounds lists the budget and bounds. The term and log bounds are given as absolute values.
-func describeBounds(opts explore.Options) string {
+func describeBounds(opts modelcheck.Options) string {
 	initial := opts.Start.Journal().Last()
 	parts := append([]string{pluralize(len(initial.Nodes)-1, "node")}, describeBudget(opts.Budget)...)
-	term, log := explore.MaxTermAndIndex(initial)
+	term, log := modelcheck.MaxTermAndIndex(initial)
 	if opts.Bounds.Terms > 0 {
 		parts = append(parts, fmt.Sprintf("terms up to %d", term+opts.Bounds.Terms))
 	}
 	if opts.Bounds.Log > 0 {
-		parts = append(parts, "logs of up to "+pluralize(min(log+opts.Bounds.Log, explore.MaxLogLength), "entry"))
+		parts = append(parts, "logs of up to "+pluralize(min(log+opts.Bounds.Log, modelcheck.MaxLogLength), "entry"))
 	}
 	if opts.Bounds.Depth > 0 {
 		parts = append(parts, "traces of up to "+pluralize(opts.Bounds.Depth, "step"))
@@ -98,7 +98,7 @@ func describeBounds(opts explore.Options) string {
 }
 
 // describeAssumptions states the rules, and what the search assumes about the network and about faults.
-func describeAssumptions(opts explore.Options) string {
+func describeAssumptions(opts modelcheck.Options) string {
 	config, initial := opts.Start.Config(), opts.Start.Journal().Last()
 	sentences := []string{describeRules(config), "Messages between nodes can be delayed, reordered or lost, but not corrupted."}
 	if opts.InOrder {
@@ -138,7 +138,7 @@ func describeAssumptions(opts explore.Options) string {
 // describeTiming states what the search assumes about timers and clocks.
 func describeTiming(run *sim.Run) string {
 	cluster := run.Cluster()
-	if !explore.DependsOnClocks(cluster) {
+	if !modelcheck.DependsOnClocks(cluster) {
 		return "Timers can fire at any time."
 	}
 	var speeds []string

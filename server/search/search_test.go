@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
-	"raftplay/raft/explore"
+	"raftplay/raft/invariant"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/edit"
 	"raftplay/scenarios/lang"
@@ -37,7 +37,7 @@ func runRequest(t *testing.T, rule string, q Request) (Response, *sim.Run) {
 		t.Fatal(err)
 	}
 	tracker, last := NewProgressTracker(opts), Progress{}
-	opts.OnProgress = func(a explore.Result) { last = tracker.Progress(a) }
+	opts.OnProgress = func(a modelcheck.Result) { last = tracker.Progress(a) }
 	result, err := q.Search(t.Context(), opts)
 	if err != nil {
 		t.Fatal(err)
@@ -54,11 +54,11 @@ func runRequest(t *testing.T, rule string, q Request) (Response, *sim.Run) {
 
 // The response contains actions that violate the invariant, and a link that opens at the violation.
 func TestResponseContainsReplayableTrace(t *testing.T) {
-	resp, run := runRequest(t, "votesOncePerTerm", Request{Goal: "Election Safety", Budget: explore.Budget{Timeouts: 2}, Bounds: explore.Bounds{Terms: 2}})
-	if resp.Trace == nil || resp.Trace.Goal != check.ElectionSafety.ViolationClause() || resp.StopReason != "" {
+	resp, run := runRequest(t, "votesOncePerTerm", Request{Goal: "Election Safety", Budget: modelcheck.Budget{Timeouts: 2}, Bounds: modelcheck.Bounds{Terms: 2}})
+	if resp.Trace == nil || resp.Trace.Goal != invariant.ElectionSafety.ViolationClause() || resp.StopReason != "" {
 		t.Fatalf("%+v", resp)
 	}
-	checker := check.New(3)
+	checker := invariant.NewChecker(3)
 	for e := range run.Journal().Events(0) {
 		checker.Check(e)
 	}
@@ -73,7 +73,7 @@ func TestResponseContainsReplayableTrace(t *testing.T) {
 	if err != nil || len(shared.Actions) != len(resp.Trace.Actions) || shared.Cursor != resp.Trace.GoalEvent {
 		t.Errorf("the link does not match the trace (error %v): %+v", err, shared)
 	}
-	want := "Is it possible that " + check.ElectionSafety.ViolationClause() +
+	want := "Is it possible that " + invariant.ElectionSafety.ViolationClause() +
 		"? Yes, in 6 steps. No shorter trace exists within these bounds.\nBounds: 3 nodes, 2 election timeouts, terms up to 2, starting from the beginning.\n" +
 		"Assumptions: The nodes follow the paper profile with votesOncePerTerm=false. "
 	if !strings.HasPrefix(resp.Summary, want) {
@@ -83,7 +83,7 @@ func TestResponseContainsReplayableTrace(t *testing.T) {
 
 // Alternative traces are distinct, and each is explained from the initial state like the first.
 func TestResponseListsAlternativeTraces(t *testing.T) {
-	resp, _ := runRequest(t, "votesOncePerTerm", Request{Goal: "Election Safety", Budget: explore.Budget{Timeouts: 2}, Bounds: explore.Bounds{Terms: 2}})
+	resp, _ := runRequest(t, "votesOncePerTerm", Request{Goal: "Election Safety", Budget: modelcheck.Budget{Timeouts: 2}, Bounds: modelcheck.Bounds{Terms: 2}})
 	links := map[string]bool{}
 	for _, f := range append(resp.Alternatives, resp.Trace) {
 		if links[f.Link] = true; f.Steps != 6 || len(f.Reasons) != 6 || len(f.Actions) <= 6 {
@@ -105,7 +105,7 @@ func TestChallengeAndEntryGoals(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	q := Request{Goal: "the challenge is solved", Budget: explore.Budget{Timeouts: 2}, Bounds: explore.Bounds{Terms: 2, Log: 1}, Challenge: s.Challenge}
+	q := Request{Goal: "the challenge is solved", Budget: modelcheck.Budget{Timeouts: 2}, Bounds: modelcheck.Bounds{Terms: 2, Log: 1}, Challenge: s.Challenge}
 	for text, holds := range map[string]map[int]bool{
 		q.Goal:                      {start: false, solution.Journal().Len(): true},
 		"entry 2 of N-1 is removed": {start: false, solution.Journal().Len(): false},
@@ -147,7 +147,7 @@ func TestSearchFindsEntryRemoval(t *testing.T) {
 		t.Fatal(err)
 	}
 	last := run.Journal().Last().Nodes[1].Log.LastIndex()
-	q := Request{Goal: fmt.Sprintf("entry %d of N-1 is removed", last), Budget: explore.Budget{Timeouts: 1}, Bounds: explore.Bounds{Terms: 2}}
+	q := Request{Goal: fmt.Sprintf("entry %d of N-1 is removed", last), Budget: modelcheck.Budget{Timeouts: 1}, Bounds: modelcheck.Bounds{Terms: 2}}
 	opts, err := q.Options(run)
 	if err != nil {
 		t.Fatal(err)
@@ -166,7 +166,7 @@ func TestSearchFindsEntryRemoval(t *testing.T) {
 
 // A response without a trace states its bounds and whether the search was complete.
 func TestResponseWithoutTraceStatesBounds(t *testing.T) {
-	q := Request{Budget: explore.Budget{Timeouts: 1, Commands: []string{"set x 1"}}, Bounds: explore.Bounds{Terms: 2, Log: 3}, InOrder: true}
+	q := Request{Budget: modelcheck.Budget{Timeouts: 1, Commands: []string{"set x 1"}}, Bounds: modelcheck.Bounds{Terms: 2, Log: 3}, InOrder: true}
 	resp, _ := runRequest(t, "", q)
 	if resp.Trace != nil || resp.StopReason != "" ||
 		!strings.HasPrefix(resp.Summary, "Is it possible that an invariant is violated? Not within these bounds. All ") ||
@@ -191,19 +191,19 @@ func TestResponseWithoutTraceStatesBounds(t *testing.T) {
 
 // A liveness request has the same response format as other requests.
 func TestLivenessRequest(t *testing.T) {
-	resp, _ := runRequest(t, "", Request{Goal: livenessGoal, Budget: explore.Budget{Timeouts: 2}, Bounds: explore.Bounds{Terms: 3}})
-	if resp.Trace != nil || resp.StopReason != "" || resp.Liveness.Verdict != explore.Holds ||
+	resp, _ := runRequest(t, "", Request{Goal: livenessGoal, Budget: modelcheck.Budget{Timeouts: 2}, Bounds: modelcheck.Bounds{Terms: 3}})
+	if resp.Trace != nil || resp.StopReason != "" || resp.Liveness.Verdict != modelcheck.Holds ||
 		!strings.Contains(resp.Summary, "? Liveness holds within these bounds.") {
 		t.Errorf("%+v", resp)
 	}
-	resp, _ = runRequest(t, "", Request{Goal: livenessGoal, Budget: explore.Budget{Timeouts: 2}, Bounds: explore.Bounds{Depth: 2}})
-	if resp.Liveness.Verdict != explore.Unknown || !strings.Contains(resp.Summary, "? Liveness is unknown.") {
+	resp, _ = runRequest(t, "", Request{Goal: livenessGoal, Budget: modelcheck.Budget{Timeouts: 2}, Bounds: modelcheck.Bounds{Depth: 2}})
+	if resp.Liveness.Verdict != modelcheck.Unknown || !strings.Contains(resp.Summary, "? Liveness is unknown.") {
 		t.Errorf("%+v", resp)
 	}
 }
 
 func TestParseGoals(t *testing.T) {
-	for text, want := range map[string]int{"": len(check.Invariants), "Log Matching": 1, "a command is removed": 1, "leaders: one": 1, "{term: 3}": 1} {
+	for text, want := range map[string]int{"": len(invariant.Invariants), "Log Matching": 1, "a command is removed": 1, "leaders: one": 1, "{term: 3}": 1} {
 		if goals, err := ParseGoals(text, 3); err != nil || len(goals) != want {
 			t.Errorf("%q: %v, %v", text, goals, err)
 		}
@@ -220,7 +220,7 @@ func TestParseGoals(t *testing.T) {
 	}
 }
 
-// Every predefined goal and preset is valid, and BudgetKinds covers every field of explore.Budget.
+// Every predefined goal and preset is valid, and BudgetKinds covers every field of modelcheck.Budget.
 func TestGoalOptionsAndPresetsAreValid(t *testing.T) {
 	var placeholders []string
 	for _, b := range edit.Placeholders {
@@ -231,14 +231,14 @@ func TestGoalOptionsAndPresetsAreValid(t *testing.T) {
 		if strings.Contains(text, "<") || o.Label == "" {
 			t.Errorf("%+v", o)
 		}
-		runRequest(t, "", Request{Goal: text, Bounds: explore.Bounds{Depth: 1}})
+		runRequest(t, "", Request{Goal: text, Bounds: modelcheck.Bounds{Depth: 1}})
 	}
 	var names []string
 	for _, b := range BudgetKinds {
 		names = append(names, b.Name)
 	}
 	slices.Sort(names)
-	if all := slices.Sorted(maps.Keys(new(explore.Budget).CountsByName())); !slices.Equal(names, all) {
+	if all := slices.Sorted(maps.Keys(new(modelcheck.Budget).CountsByName())); !slices.Equal(names, all) {
 		t.Errorf("BudgetKinds has %v, but explore.Budget has %v", names, all)
 	}
 	for _, preset := range Presets {
@@ -250,7 +250,7 @@ func TestGoalOptionsAndPresetsAreValid(t *testing.T) {
 
 // A goal that holds in a new run, which has no actions, is reached in 0 steps.
 func TestGoalThatAlreadyHolds(t *testing.T) {
-	resp, run := runRequest(t, "", Request{Goal: "{leaders: none}", Budget: explore.Budget{Timeouts: 1}})
+	resp, run := runRequest(t, "", Request{Goal: "{leaders: none}", Budget: modelcheck.Budget{Timeouts: 1}})
 	if resp.Trace == nil || resp.Trace.Steps != 0 || len(resp.Trace.Actions) != 0 || resp.Trace.GoalEvent != run.Journal().Len() || resp.Trace.Link == "" {
 		t.Errorf("got the trace %+v, want an empty trace that ends at event %d", resp.Trace, run.Journal().Len())
 	}

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/tests/testenv"
 )
@@ -18,7 +18,7 @@ func searchAuto(t *testing.T, nodes int, goal string, maxStates int) Response {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := Request{Goal: goal, Auto: true, Budget: explore.Budget{Timeouts: 2}, Bounds: explore.Bounds{Terms: 2, Log: 6, States: maxStates}}
+	r := Request{Goal: goal, Auto: true, Budget: modelcheck.Budget{Timeouts: 2}, Bounds: modelcheck.Bounds{Terms: 2, Log: 6, States: maxStates}}
 	opts, err := r.Options(run)
 	if err != nil {
 		t.Fatal(err)

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"fmt"
 
-	"raftplay/raft/check"
-	"raftplay/raft/hint"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
+	"raftplay/raft/why/checklist"
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/link"
@@ -25,14 +25,14 @@ type branch struct {
 	parent      int
 	forkPoint   int // number of leading events shared with the parent
 	run         *sim.Run
-	checker     *check.Checker
-	checkpoints []*check.Checker // checkpoints[k] is the checker's state after event (k+1)*checkpointInterval
-	script      *script.Script   // player of the session's scenario; nil if this branch does not follow the scenario
-	divergence  *sim.Divergence  // where a replay of the branch diverged from its recording; nil if it did not
-	linkSize    link.SizeCounter // running estimate of the size of the run's share link
-	attempt     *lang.Attempt    // attempt at the scenario's challenge or at a task, or nil
-	stopReason  string           // why a rerun stopped early, if it did; see [script.RerunResult]
-	shifts      [][2]int         // set for a rerun; see [script.RerunResult]
+	checker     *invariant.Checker
+	checkpoints []*invariant.Checker // checkpoints[k] is the checker's state after event (k+1)*checkpointInterval
+	script      *script.Script       // player of the session's scenario; nil if this branch does not follow the scenario
+	divergence  *sim.Divergence      // where a replay of the branch diverged from its recording; nil if it did not
+	linkSize    link.SizeCounter     // running estimate of the size of the run's share link
+	attempt     *lang.Attempt        // attempt at the scenario's challenge or at a task, or nil
+	stopReason  string               // why a rerun stopped early, if it did; see [script.RerunResult]
+	shifts      [][2]int             // set for a rerun; see [script.RerunResult]
 
 	sharedWeight   int   // weight of the journal's events that belong to the parent
 	releasedWeight int   // weight of the branch's own events that it has released
@@ -43,8 +43,8 @@ type branch struct {
 	// their replies cached, because they would otherwise replay their whole history when the moves are applied.
 	lookahead *sim.Cluster
 
-	hint       hint.Hint // hint is the cached result of [branch.currentHint].
-	hintLength int       // hintLength is the number of events that the branch had when hint was computed.
+	hint       checklist.Hint // hint is the cached result of [branch.currentHint].
+	hintLength int            // hintLength is the number of events that the branch had when hint was computed.
 
 	revision    int // incremented whenever the branch's metadata changes
 	events      api.EventBuffer
@@ -53,7 +53,7 @@ type branch struct {
 }
 
 func newBranch(job *Job, id int, run *sim.Run, script *script.Script) *branch {
-	b := &branch{id: id, name: "main", run: run, script: script, checker: check.New(run.Config().Nodes)}
+	b := &branch{id: id, name: "main", run: run, script: script, checker: invariant.NewChecker(run.Config().Nodes)}
 	b.processNewEvents(job)
 	return b
 }
@@ -86,7 +86,7 @@ func (b *branch) fork(id, at int) (*branch, error) {
 // of b must be a prefix of the events of other.
 func (b *branch) restoreChecker(other *branch) {
 	k := b.length() / checkpointInterval
-	b.checkpoints, b.checker = other.checkpoints[:k:k], check.New(b.run.Config().Nodes)
+	b.checkpoints, b.checker = other.checkpoints[:k:k], invariant.NewChecker(b.run.Config().Nodes)
 	if k > 0 {
 		b.checker = b.checkpoints[k-1].Clone()
 	}
@@ -206,15 +206,15 @@ func (b *branch) encodeNewEvents(job *Job) {
 
 // currentHint returns the suggested next action at the end of the branch. A suggestion could give away an
 // answer, so a branch has no hint while it follows a scenario, and only reports stalls during a challenge.
-func (b *branch) currentHint() hint.Hint {
+func (b *branch) currentHint() checklist.Hint {
 	if b.followsScript() {
-		return hint.Hint{}
+		return checklist.Hint{}
 	}
 	if b.hintLength != b.length() {
-		b.hint, b.hintLength = hint.Suggest(b.run), b.length()
+		b.hint, b.hintLength = checklist.Suggest(b.run), b.length()
 	}
 	if b.attempt != nil {
-		return hint.Hint{Stall: b.hint.Stall}
+		return checklist.Hint{Stall: b.hint.Stall}
 	}
 	return b.hint
 }

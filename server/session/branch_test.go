@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/tests/testenv"
@@ -30,7 +30,7 @@ func TestForkRestoresCheckerState(t *testing.T) {
 				t.Fatal(err)
 			}
 			for _, b := range []*branch{fork, nested} {
-				want := check.New(main.run.Config().Nodes)
+				want := invariant.NewChecker(main.run.Config().Nodes)
 				for i := range b.forkPoint {
 					want.Check(b.run.Journal().Event(i + 1))
 				}

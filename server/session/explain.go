@@ -3,10 +3,10 @@ package session
 import (
 	"slices"
 
-	"raftplay/raft/check"
-	"raftplay/raft/explain"
-	"raftplay/raft/hint"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
+	"raftplay/raft/why/checklist"
+	"raftplay/raft/why/violation"
 	"raftplay/server/api"
 )
 
@@ -14,14 +14,14 @@ import (
 // question. It changes nothing, so it is not a [Request], and read-only participants may send it too.
 type ExplainRequest struct {
 	api.FrameHead
-	Branch   int            `json:"branch"`
-	Question *hint.Question `json:"question,omitempty"`
-	At       int            `json:"at,omitempty"` // At is the event after which Question is asked.
+	Branch   int                 `json:"branch"`
+	Question *checklist.Question `json:"question,omitempty"`
+	At       int                 `json:"at,omitempty"` // At is the event after which Question is asked.
 }
 
 // ExplainViolations explains the invariant violations of branch id, in the order of the branch's
 // list of violations. key may be the edit key or the view key.
-func (s *Session) ExplainViolations(job *Job, key string, id int) ([]explain.Explanation, error) {
+func (s *Session) ExplainViolations(job *Job, key string, id int) ([]violation.Explanation, error) {
 	frame, err := s.explainBranch(job, key, id)
 	return frame.Explanations, err
 }
@@ -41,7 +41,7 @@ func (s *Session) answerQuestion(job *Job, key string, r ExplainRequest) (frame 
 	err = s.withBranch(job, key, r.Branch, func(b *branch) error {
 		frame.DoneFrame, isChallenge = api.DoneFrame{Type: "done", Branch: b.id, Length: b.length()}, b.attempt != nil
 		if b.run.Config().Implementation != nil { // Forks of such a run share nodes, so they cannot be used outside the event loop.
-			return api.Errorf(api.Refused, "%v", hint.ErrOtherImplementation)
+			return api.Errorf(api.Refused, "%v", checklist.ErrOtherImplementation)
 		}
 		run = b.run.Clone()
 		return nil
@@ -50,12 +50,12 @@ func (s *Session) answerQuestion(job *Job, key string, r ExplainRequest) (frame 
 		return frame, err
 	}
 	run.Cluster().SetYield(job.Yield)
-	answer, err := hint.WhyNot(run, r.At, *r.Question, job.Yield)
+	answer, err := checklist.WhyNot(run, r.At, *r.Question, job.Yield)
 	if err != nil {
 		return frame, api.Errorf(api.Refused, "%v", err)
 	}
 	if frame.Answer = &answer; isChallenge {
-		answer.Cause, answer.Remedy = nil, hint.Hint{} // They could give away the solution.
+		answer.Cause, answer.Remedy = nil, checklist.Hint{} // They could give away the solution.
 	}
 	return frame, nil
 }
@@ -63,7 +63,7 @@ func (s *Session) answerQuestion(job *Job, key string, r ExplainRequest) (frame 
 // explainBranch analyzes a snapshot of the branch, so that the session can continue meanwhile.
 func (s *Session) explainBranch(job *Job, key string, id int) (frame api.ExplanationsFrame, err error) {
 	var run *sim.Run
-	var violations []check.Violation
+	var violations []invariant.Violation
 	err = s.withBranch(job, key, id, func(b *branch) error {
 		frame.DoneFrame = api.DoneFrame{Type: "done", Branch: b.id, Length: b.length()}
 		if violations = slices.Clone(b.checker.Violations()); len(violations) > 0 {
@@ -71,9 +71,9 @@ func (s *Session) explainBranch(job *Job, key string, id int) (frame api.Explana
 		}
 		return nil
 	})
-	if frame.Explanations = []explain.Explanation{}; err != nil || len(violations) == 0 {
+	if frame.Explanations = []violation.Explanation{}; err != nil || len(violations) == 0 {
 		return frame, err
 	}
-	frame.Explanations = explain.Violations(explain.RunOf(run), violations, job.Yield)
+	frame.Explanations = violation.Explain(violation.RunOf(run), violations, job.Yield)
 	return frame, nil
 }

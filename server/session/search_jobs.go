@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/server/access"
 	"raftplay/server/api"
@@ -61,7 +61,7 @@ func (s *Session) Search(
 // runSearch runs a breadth-first search for up to half of the time
 // limit. If that search runs out of time or memory, it switches to randomized search.
 func (h *Hub) runSearch(
-	ctx context.Context, job *Job, request search.Request, q explore.Options, preempted <-chan struct{}, onProgress func(search.Progress),
+	ctx context.Context, job *Job, request search.Request, q modelcheck.Options, preempted <-chan struct{}, onProgress func(search.Progress),
 ) (answer search.Response, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -87,9 +87,9 @@ func (h *Hub) runSearch(
 		q.Bounds.States = h.Limits.SearchStates
 	}
 	watch := search.NewProgressTracker(q)
-	q.OnProgress = func(a explore.Result) { onProgress(watch.Progress(a)) }
+	q.OnProgress = func(a modelcheck.Result) { onProgress(watch.Progress(a)) }
 	timeout := time.Duration(h.Limits.SearchTime)
-	found, err := withTimeout(ctx, timeout/2, func(ctx context.Context) (explore.Result, error) { return request.SearchWidening(ctx, &q, watch) })
+	found, err := withTimeout(ctx, timeout/2, func(ctx context.Context) (modelcheck.Result, error) { return request.SearchWidening(ctx, &q, watch) })
 	if err != nil {
 		return answer, api.Errorf(api.Refused, "%v", err)
 	}
@@ -99,7 +99,7 @@ func (h *Hub) runSearch(
 	case cause == errPreempted && found.StopReason == "time":
 		found.StopReason = "busy"
 	case cause == nil && q.Goals != nil && reachedLimit:
-		q.OnProgress = func(explore.Result) { onProgress(watch.RandomProgress(progress)) }
+		q.OnProgress = func(modelcheck.Result) { onProgress(watch.RandomProgress(progress)) }
 		if found.Counterexamples, err = randomSearch(ctx, q, timeout/4); err != nil {
 			return answer, api.Errorf(api.Internal, "%v", err)
 		}
@@ -123,15 +123,15 @@ const maxShrinkStates = 20_000
 
 // randomSearch runs a randomized search for a deep counterexample and then shrinks the
 // counterexample. Each of the two phases runs for at most timeout.
-func randomSearch(ctx context.Context, q explore.Options, timeout time.Duration) ([]explore.Counterexample, error) {
-	result, err := withTimeout(ctx, timeout, func(ctx context.Context) (explore.Result, error) { return explore.Swarm(ctx, q, 1) })
+func randomSearch(ctx context.Context, q modelcheck.Options, timeout time.Duration) ([]modelcheck.Counterexample, error) {
+	result, err := withTimeout(ctx, timeout, func(ctx context.Context) (modelcheck.Result, error) { return modelcheck.Swarm(ctx, q, 1) })
 	if err != nil || len(result.Counterexamples) == 0 {
 		return nil, err
 	}
-	shrunk, err := withTimeout(ctx, timeout, func(ctx context.Context) (explore.Counterexample, error) {
-		return explore.Shrink(ctx, q, result.Counterexamples[0], maxShrinkStates)
+	shrunk, err := withTimeout(ctx, timeout, func(ctx context.Context) (modelcheck.Counterexample, error) {
+		return modelcheck.Shrink(ctx, q, result.Counterexamples[0], maxShrinkStates)
 	})
-	return []explore.Counterexample{shrunk}, err
+	return []modelcheck.Counterexample{shrunk}, err
 }
 
 // progressInterval is the minimum time between progress reports of a search.

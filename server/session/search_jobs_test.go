@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/explore"
+	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
@@ -18,13 +18,13 @@ import (
 // twoLeadersSearch finds a counterexample quickly if nodes can vote twice in a term.
 var twoLeadersSearch = SearchRequest{
 	Branch:  1,
-	Request: search.Request{Goal: "Election Safety", Budget: explore.Budget{Timeouts: 2}, Bounds: explore.Bounds{Terms: 2}},
+	Request: search.Request{Goal: "Election Safety", Budget: modelcheck.Budget{Timeouts: 2}, Bounds: modelcheck.Bounds{Terms: 2}},
 }
 
 // endlessSearch is a search that does not finish within the duration of a test.
 var endlessSearch = SearchRequest{
 	Branch:  1,
-	Request: search.Request{Goal: "Log Matching", Budget: explore.Budget{Timeouts: 9, Heartbeats: 9, Crashes: 9, Commands: []string{"set x 1"}}},
+	Request: search.Request{Goal: "Log Matching", Budget: modelcheck.Budget{Timeouts: 9, Heartbeats: 9, Crashes: 9, Commands: []string{"set x 1"}}},
 }
 
 // searchAs runs a search as a job for clientIP.
@@ -155,7 +155,7 @@ func TestSearchFallsBackToRandomSearch(t *testing.T) {
 	h := newHub(func(l *api.Limits) { l.SearchStates = 60_000 })
 	defer closeHub(h)
 	request := SearchRequest{Branch: 1, Request: search.Request{Goal: "Leader Completeness",
-		Budget: explore.Budget{Timeouts: 2, Duplicates: 1, Commands: []string{"set x 1", "set x 2"}}, Bounds: explore.Bounds{Terms: 2, Log: 4}}}
+		Budget: modelcheck.Budget{Timeouts: 2, Duplicates: 1, Commands: []string{"set x 1", "set x 2"}}, Bounds: modelcheck.Bounds{Terms: 2, Log: 4}}}
 	s := startWithoutRule(t, h, "keepsMatchingEntries")
 	answer, err := searchAs(t.Context(), s, "a", s.Key, request, ignoreProgress)
 	if err != nil || answer.StopReason != "memory" || !answer.Random || answer.Trace == nil || answer.Trace.Steps <= answer.Depth || answer.Trace.Steps > 16 {

@@ -9,10 +9,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftplay/raft/check"
 	"raftplay/raft/engine"
-	"raftplay/raft/hint"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
+	"raftplay/raft/why/checklist"
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/storage"
@@ -265,8 +265,8 @@ func TestWelcomeDescribesSessionAndPermission(t *testing.T) {
 			Session:         s.ID,
 			Permission:      api.MayWatch,
 			Config:          sim.SettingsOf(sim.DefaultConfig()),
-			Branches: []api.BranchInfo{{ID: 1, Name: "main", Length: 3, Violations: []check.ViolationJSON{}, Warnings: []check.WarningJSON{}, Last: true,
-				Hint: hint.Hint{Text: "Click N-1 and choose Time out, or press Play."}}},
+			Branches: []api.BranchInfo{{ID: 1, Name: "main", Length: 3, Violations: []invariant.ViolationJSON{}, Warnings: []invariant.WarningJSON{}, Last: true,
+				Hint: checklist.Hint{Text: "Click N-1 and choose Time out, or press Play."}}},
 			Viewers:         i + 1,
 			Limits:          limits,
 			Implementations: engine.Names(),

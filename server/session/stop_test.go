@@ -9,8 +9,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftplay/raft/hint"
 	"raftplay/raft/sim"
+	"raftplay/raft/why/checklist"
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 )
@@ -174,7 +174,7 @@ func TestReplayForAQuestionYieldsInItsJob(t *testing.T) {
 	const replayed = 400
 	s := startPauses(t, h, 2*replayed)
 	yields := countYields(t, h, func(job *Job) error {
-		_, err := s.answerQuestion(job, s.ViewKey, ExplainRequest{Branch: 1, At: 1 + replayed, Question: &hint.Question{Topic: hint.Leader}})
+		_, err := s.answerQuestion(job, s.ViewKey, ExplainRequest{Branch: 1, At: 1 + replayed, Question: &checklist.Question{Topic: checklist.Leader}})
 		return err
 	})
 	if yields < replayed {
@@ -193,7 +193,7 @@ func TestCopyingABranchReplaysNothing(t *testing.T) {
 	}
 	shareComparison(t, s, 1, 2)
 	must[[]byte](t)(s.ExportScenario(nil, s.ViewKey, 1))
-	must[api.ExplanationsFrame](t)(s.answerQuestion(nil, s.ViewKey, ExplainRequest{Branch: 1, At: 5, Question: &hint.Question{Topic: hint.Leader}}))
+	must[api.ExplanationsFrame](t)(s.answerQuestion(nil, s.ViewKey, ExplainRequest{Branch: 1, At: 5, Question: &checklist.Question{Topic: checklist.Leader}}))
 	if replayed > 0 {
 		t.Errorf("the session's own runs replayed %d steps", replayed)
 	}

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 )
 
@@ -29,7 +29,7 @@ var implementations = []implementation{
 	{"nodes", newNodeCluster},
 	{"cluster", newPlainCluster},
 	{"journal", func(tb testing.TB, nodes int) cluster { return newJournaledCluster(tb, nodes, nil) }},
-	{"invariants", func(tb testing.TB, nodes int) cluster { return newJournaledCluster(tb, nodes, check.New(nodes)) }},
+	{"invariants", func(tb testing.TB, nodes int) cluster { return newJournaledCluster(tb, nodes, invariant.NewChecker(nodes)) }},
 }
 
 // nodeCluster runs bare Raft nodes, each with an inbox, without the simulator.
@@ -162,11 +162,11 @@ func (c *plainCluster) deliverAll(tb testing.TB) { c.mustApply(tb, drain) }
 type journaledCluster struct {
 	simCluster
 	run     *sim.Run
-	checker *check.Checker
+	checker *invariant.Checker
 	checked int // number of events that the checker has processed
 }
 
-func newJournaledCluster(tb testing.TB, nodes int, checker *check.Checker) *journaledCluster {
+func newJournaledCluster(tb testing.TB, nodes int, checker *invariant.Checker) *journaledCluster {
 	run, err := sim.NewRun(benchConfig(nodes))
 	must(tb, err)
 	r := &journaledCluster{simCluster: simCluster{Cluster: run.Cluster()}, run: run, checker: checker}

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
-	"raftplay/raft/explain"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
+	"raftplay/raft/why/violation"
 )
 
 // playChurnSchedule plays a random schedule in which nodes keep leaving, losing their disks and
@@ -298,8 +298,8 @@ func checkChurnSchedule(seed uint64, covered map[string]int) error {
 	// A wiped node can forget a vote or an entry that an outdated configuration still relies on, so
 	// a violation whose root cause is a wipe is excused, and the run is checked only up to that violation.
 	if v := a.checker.Violations(); len(v) > 0 {
-		cause := explain.Violations(explain.RunOf(a.run), v[:1], nil)[0].Cause
-		if cause.Kind != explain.WipedDisk || v[0].Invariant == check.ConfigurationAgreement {
+		cause := violation.Explain(violation.RunOf(a.run), v[:1], nil)[0].Cause
+		if cause.Kind != violation.WipedDisk || v[0].Invariant == invariant.ConfigurationAgreement {
 			return fmt.Errorf("%s\n%s", v[0], cause.Text)
 		}
 		end = v[0].Event

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
@@ -32,7 +32,7 @@ type harness struct {
 	run      *sim.Run
 	rules    raft.Rules   // cluster-wide rules
 	state    *trace.State // current state of the run
-	checker  *check.Checker
+	checker  *invariant.Checker
 	requests requestOracle
 	applied  []sim.Action // actions that the simulator accepted
 	notes    map[raft.NoteCode]int
@@ -48,7 +48,7 @@ func newHarness(config sim.Config) *harness {
 		run:      run,
 		rules:    config.Rules,
 		state:    run.Journal().Last(),
-		checker:  check.New(config.Nodes),
+		checker:  invariant.NewChecker(config.Nodes),
 		requests: newRequestOracle(),
 		notes:    map[raft.NoteCode]int{},
 	}

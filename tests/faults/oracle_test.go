@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
 	"raftplay/tests/testenv"
 )
@@ -109,7 +109,7 @@ func TestCheckerAgreesWithOracleOnLeaderCompleteness(t *testing.T) {
 			}
 			want, got := oracleViolation(g.run.Journal()), 0
 			for _, v := range g.checker.Violations() {
-				if v.Invariant == check.LeaderCompleteness {
+				if v.Invariant == invariant.LeaderCompleteness {
 					got = v.Event
 				}
 			}

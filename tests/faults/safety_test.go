@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
 	"raftplay/tests/testenv"
@@ -156,7 +156,7 @@ func checkCoverage(t *testing.T, seen map[raft.NoteCode]int, count int) {
 }
 
 // encodeSchedule returns s as a scenario file and checks that the file violates i.
-func encodeSchedule(t *testing.T, s schedule, i check.Invariant) []byte {
+func encodeSchedule(t *testing.T, s schedule, i invariant.Invariant) []byte {
 	t.Helper()
 	frame := &lang.Scenario{Title: "A schedule that violates " + i.String(), Profile: raft.Profiles[0].Name, Config: s.config}
 	src, err := lang.Encode(frame, s.play().applied)
@@ -181,22 +181,22 @@ func encodeSchedule(t *testing.T, s schedule, i check.Invariant) []byte {
 // first few shrinks to a scenario that is short enough to read.
 func TestFaultSchedulesFindMissingRules(t *testing.T) {
 	testenv.SkipIfShort(t)
-	for name, broken := range map[string]check.Invariant{
-		"votesOncePerTerm":      check.ElectionSafety,
-		"voteComparesLogs":      check.LeaderCompleteness,
-		"electionNeedsMajority": check.ElectionSafety,
-		"stepsDown":             check.ElectionSafety,
-		"rejectsStaleLeaders":   check.LeaderCompleteness,
-		"truncatesConflicts":    check.StateMachineSafety,
-		"keepsMatchingEntries":  check.LeaderCompleteness,
-		"matchIndexFromRequest": check.LeaderCompleteness,
-		"commitNeedsMajority":   check.LeaderCompleteness,
-		"leaderAppendOnly":      check.LeaderAppendOnly,
-		"persistsTerm":          check.TermsNeverGoBack,
-		"persistsLog":           check.LeaderCompleteness,
-		"ignoresOldSnapshots":   check.StateNeverGoesBack,
-		"oneChangeAtATime":      check.LeaderCompleteness,
-		"readsAfterTermCommit":  check.Linearizability,
+	for name, broken := range map[string]invariant.Invariant{
+		"votesOncePerTerm":      invariant.ElectionSafety,
+		"voteComparesLogs":      invariant.LeaderCompleteness,
+		"electionNeedsMajority": invariant.ElectionSafety,
+		"stepsDown":             invariant.ElectionSafety,
+		"rejectsStaleLeaders":   invariant.LeaderCompleteness,
+		"truncatesConflicts":    invariant.StateMachineSafety,
+		"keepsMatchingEntries":  invariant.LeaderCompleteness,
+		"matchIndexFromRequest": invariant.LeaderCompleteness,
+		"commitNeedsMajority":   invariant.LeaderCompleteness,
+		"leaderAppendOnly":      invariant.LeaderAppendOnly,
+		"persistsTerm":          invariant.TermsNeverGoBack,
+		"persistsLog":           invariant.LeaderCompleteness,
+		"ignoresOldSnapshots":   invariant.StateNeverGoesBack,
+		"oneChangeAtATime":      invariant.LeaderCompleteness,
+		"readsAfterTermCommit":  invariant.Linearizability,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

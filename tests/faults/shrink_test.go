@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
@@ -22,7 +22,7 @@ func (s schedule) play() *harness {
 }
 
 // violates reports whether the schedule's first violation is of invariant i.
-func (s schedule) violates(i check.Invariant) bool {
+func (s schedule) violates(i invariant.Invariant) bool {
 	v := s.play().checker.Violations()
 	return len(v) > 0 && v[0].Invariant == i
 }
@@ -30,7 +30,7 @@ func (s schedule) violates(i check.Invariant) bool {
 // shrink returns a shorter schedule that still violates i. It expands policies into single steps,
 // removes ever smaller chunks of steps (delta debugging) and simplifies the configuration, until no
 // more steps can be removed.
-func shrink(s schedule, i check.Invariant) schedule {
+func shrink(s schedule, i invariant.Invariant) schedule {
 	isExpanded := false
 	for before := -1; before != len(s.steps); {
 		if by := s.expanded(); !isExpanded && by.violates(i) {
@@ -45,7 +45,7 @@ func shrink(s schedule, i check.Invariant) schedule {
 }
 
 // removeChunks deletes every chunk of steps that is not needed to violate i.
-func removeChunks(s schedule, i check.Invariant) schedule {
+func removeChunks(s schedule, i invariant.Invariant) schedule {
 	for size := len(s.steps) / 2; size > 0; size /= 2 {
 		for at := len(s.steps) - size; at >= 0; at -= size {
 			t := schedule{s.config, slices.Delete(slices.Clone(s.steps), at, at+size)}
@@ -58,7 +58,7 @@ func removeChunks(s schedule, i check.Invariant) schedule {
 }
 
 // simplifyConfig resets every setting that is not needed to violate i.
-func simplifyConfig(s schedule, i check.Invariant) schedule {
+func simplifyConfig(s schedule, i invariant.Invariant) schedule {
 	try := func(change func(*sim.Config)) {
 		t := s
 		change(&t.config)
@@ -87,7 +87,7 @@ func simplifyConfig(s schedule, i check.Invariant) schedule {
 }
 
 // reduceMoveCounts halves the counts of the remaining steps as long as i is still violated.
-func reduceMoveCounts(s schedule, i check.Invariant) schedule {
+func reduceMoveCounts(s schedule, i invariant.Invariant) schedule {
 	for at := range s.steps {
 		for s.steps[at].Count > 1 {
 			t := schedule{s.config, slices.Clone(s.steps)}

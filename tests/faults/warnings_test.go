@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/tests/testenv"
@@ -33,12 +33,12 @@ func (g *generator) intervene() []step {
 
 // replayWithoutInterventions replays the schedule of run without its wipes and edits, and returns
 // a checker that has seen the replay's events.
-func replayWithoutInterventions(t *testing.T, run *sim.Run) *check.Checker {
+func replayWithoutInterventions(t *testing.T, run *sim.Run) *invariant.Checker {
 	replay, err := sim.NewReplay(run.Config(), run.Actions(), run.Journal())
 	if err != nil {
 		t.Fatal(err)
 	}
-	checker := check.New(run.Journal().Nodes())
+	checker := invariant.NewChecker(run.Journal().Nodes())
 	for seq := 1; seq <= replay.Seq(); seq++ {
 		checker.Check(run.Journal().Event(seq))
 	}
@@ -56,7 +56,7 @@ func replayWithoutInterventions(t *testing.T, run *sim.Run) *check.Checker {
 // edit, and must disappear in a replay without them.
 func TestOnlyInterventionsCauseWarnings(t *testing.T) {
 	testenv.SkipIfShort(t)
-	seen := map[check.Lemma]int{}
+	seen := map[invariant.Lemma]int{}
 	for seed := range uint64(1000) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		config := randomConfig(r)
@@ -83,7 +83,7 @@ func TestOnlyInterventionsCauseWarnings(t *testing.T) {
 			t.Errorf("seed %d: a replay without wipes and edits still warns: %s", seed, w)
 		}
 	}
-	for _, lemma := range []check.Lemma{check.OneVote, check.ElectedByMajority, check.CommittedIsStored, check.MatchIsStored} {
+	for _, lemma := range []invariant.Lemma{invariant.OneVote, invariant.ElectedByMajority, invariant.CommittedIsStored, invariant.MatchIsStored} {
 		if seen[lemma] < 5 {
 			t.Errorf("%s: only %d warnings, too few for a meaningful test", lemma, seen[lemma])
 		}

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
 	"raftplay/raft/export"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/lang"
@@ -26,7 +26,7 @@ import (
 func TestNewMessageTypeIsSimulated(t *testing.T) {
 	run := probeRun()
 	j := run.Journal()
-	checker := check.New(3)
+	checker := invariant.NewChecker(3)
 	handled, lost := 0, 0
 	var noted string
 	for e := range j.Events(0) {

@@ -91,7 +91,7 @@ var impurePackages = []string{"time", "math/rand", "crypto/rand", "os", "io", "n
 
 // modelChecker is the only core package that uses goroutines. Its own tests check that results do
 // not depend on the number of workers.
-const modelChecker = module + "raft/explore"
+const modelChecker = module + "raft/modelcheck"
 
 // bugFinder has a time limit and draws its schedules from a seeded generator. It ranges over maps only
 // to compute sets, which do not depend on the order.

@@ -20,7 +20,7 @@ var workerPackages = []string{"server/replay", "server/script", "server/session"
 
 // simulationPackages parse or simulate. The front may use their types, but may call only their functions in allowedInFront.
 var simulationPackages = []string{
-	"raft/engine", "raft/experiment", "raft/explain", "raft/explore", "raft/hint", "raft/puzzle", "raft/sim", "raft/stall", "raft/startpoint",
+	"raft/engine", "raft/experiment", "raft/why/violation", "raft/modelcheck", "raft/why/checklist", "raft/puzzle", "raft/sim", "raft/why/stall", "raft/sim/startpoint",
 	"scenarios/edit", "scenarios/lang", "scenarios/yaml", "server/link", "server/search",
 }
 

@@ -2,7 +2,7 @@ package library
 
 import (
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/server/api"
 )
@@ -64,10 +64,10 @@ func newVocabulary(limits api.Limits) vocabulary {
 	for _, p := range raft.Profiles {
 		v.Profiles = append(v.Profiles, profileInfo{p.Name, p.Description, sim.RulesByName(p.Rules), sim.ParamsOf(p.Rules)})
 	}
-	for _, i := range check.Invariants {
+	for _, i := range invariant.Invariants {
 		v.Invariants = append(v.Invariants, propertyInfo{i.String(), i.Section(), i.Statement()})
 	}
-	for _, l := range check.Lemmas {
+	for _, l := range invariant.Lemmas {
 		v.Lemmas = append(v.Lemmas, propertyInfo{l.String(), l.Section(), l.Statement()})
 	}
 	for _, k := range raft.MessageKinds {

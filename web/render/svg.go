@@ -3,8 +3,8 @@
 package render
 
 import (
-	"raftplay/raft/check"
 	"raftplay/raft/export"
+	"raftplay/raft/invariant"
 	"raftplay/web/render/jsvm"
 )
 
@@ -23,12 +23,12 @@ type Options struct {
 // drawRequest is the argument passed to the JavaScript drawing function.
 type drawRequest struct {
 	Options
-	Only       string                `json:"only,omitempty"`
-	At         int                   `json:"at,omitempty"`
-	Title      string                `json:"title,omitempty"`
-	Config     any                   `json:"config,omitempty"`
-	Violations []check.ViolationJSON `json:"violations,omitempty"`
-	Warnings   []warning             `json:"warnings,omitempty"`
+	Only       string                    `json:"only,omitempty"`
+	At         int                       `json:"at,omitempty"`
+	Title      string                    `json:"title,omitempty"`
+	Config     any                       `json:"config,omitempty"`
+	Violations []invariant.ViolationJSON `json:"violations,omitempty"`
+	Warnings   []warning                 `json:"warnings,omitempty"`
 }
 
 // warning names a lemma and the event that violated it.
@@ -72,8 +72,8 @@ func Slide(d export.Document, only string, at int, o Options) (svg []byte, omitt
 }
 
 // checkRun returns the run's invariant violations and lemma warnings.
-func checkRun(d export.Document) (violations []check.ViolationJSON, warnings []warning) {
-	checker := check.Journal(d.Journal)
+func checkRun(d export.Document) (violations []invariant.ViolationJSON, warnings []warning) {
+	checker := invariant.CheckJournal(d.Journal)
 	for _, v := range checker.Violations() {
 		violations = append(violations, v.ToJSON())
 	}

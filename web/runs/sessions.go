@@ -5,9 +5,9 @@ import (
 	"net/http"
 	"slices"
 
-	"raftplay/raft/explain"
 	"raftplay/raft/sim"
-	"raftplay/raft/startpoint"
+	"raftplay/raft/sim/startpoint"
+	"raftplay/raft/why/violation"
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
@@ -233,7 +233,7 @@ func (a *API) explainViolations(w http.ResponseWriter, r *http.Request, call bac
 	if err != nil {
 		return err
 	}
-	explanations, err := inSessionJob(r.Context(), a, call, func(job *session.Job, sess *session.Session) ([]explain.Explanation, error) {
+	explanations, err := inSessionJob(r.Context(), a, call, func(job *session.Job, sess *session.Session) ([]violation.Explanation, error) {
 		return sess.ExplainViolations(job, call.Key, branch)
 	})
 	if err != nil {

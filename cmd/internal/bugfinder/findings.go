@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/monitor"
 	"raftplay/raft/sim"
 )
@@ -163,7 +163,7 @@ func newFinding(r *run, recorded *sim.Run, p *problem) *Finding {
 		Config: recorded.Config(), Actions: recorded.Actions(), Run: recorded, Steps: r.describeSteps(p),
 		Cause: d.cause, CauseText: d.text, Fault: p.fault, Final: r.finalStates(p), BeyondCourse: r.conditionsBeyondCourse(p), site: p.site(),
 	}
-	if invariant, found := check.InvariantOf(monitor.Kind(p.kind)); found {
+	if invariant, found := invariant.InvariantOf(monitor.Kind(p.kind)); found {
 		f.Invariant = invariant.String()
 	}
 	number := func(id int) int { return 1 + slices.IndexFunc(f.Steps, func(s Step) bool { return s.Action >= id }) }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 )
 
@@ -50,8 +50,8 @@ func (r *run) findLogConflict() *problem {
 	stepOf := func(event int) int {
 		return 1 + slices.IndexFunc(r.steps, func(s step) bool { return s.event >= event })
 	}
-	for _, v := range check.Journal(recorded.Journal()).Violations() {
-		if v.Symptom == "" && v.Invariant != check.Linearizability {
+	for _, v := range invariant.CheckJournal(recorded.Journal()).Violations() {
+		if v.Symptom == "" && v.Invariant != invariant.Linearizability {
 			title := fmt.Sprintf("The logs that the nodes report contradict %s, because %s.", v.Invariant, v.Invariant.ViolationClause())
 			return &problem{kind: ConflictingLogs, severity: Warning, title: title, step: stepOf(v.Event)}
 		}

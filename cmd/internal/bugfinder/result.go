@@ -126,7 +126,7 @@ type Finding struct {
 	Kind      Kind
 	Severity  Severity
 	Title     string // Title is the symptom in one sentence, such as "Two leaders were elected in term 1."
-	Invariant string // Invariant is the name of the violated [check.Invariant], or empty if none applies.
+	Invariant string // Invariant is the name of the violated [invariant.Invariant], or empty if none applies.
 
 	// Config and Actions reproduce the run, and Run is the result of applying them to fresh nodes.
 	// Those nodes are closed, so Config.Implementation can repeat the run but cannot extend it.

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
 	"raftplay/raft/engine"
 	"raftplay/raft/external"
 	"raftplay/raft/external/externaltest"
+	"raftplay/raft/invariant"
 	"raftplay/raft/monitor"
 	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
@@ -69,8 +69,8 @@ func requireVerdictOf(t *testing.T, f *Finding, journal *trace.Journal) {
 			isShown = isShown || isSameSymptom && e.Action == lastAction
 		}
 	}
-	checker := check.Journal(journal)
-	isReported := slices.ContainsFunc(checker.Violations(), func(v check.Violation) bool { return v.Invariant.String() == f.Invariant })
+	checker := invariant.CheckJournal(journal)
+	isReported := slices.ContainsFunc(checker.Violations(), func(v invariant.Violation) bool { return v.Invariant.String() == f.Invariant })
 	if f.Severity == Warning {
 		isReported = len(checker.Warnings()) > 0
 	} else if f.Fault != nil {
@@ -92,11 +92,11 @@ func TestReportedLogsAreChecked(t *testing.T) {
 		return nil
 	}}
 	result := mustCheck(t, Options{NewNode: externaltest.Factory(node), Steps: 1500})
-	i := slices.IndexFunc(result.Findings, func(f Finding) bool { return strings.Contains(f.Title, check.LogMatching.String()) })
+	i := slices.IndexFunc(result.Findings, func(f Finding) bool { return strings.Contains(f.Title, invariant.LogMatching.String()) })
 	if i < 0 || result.Findings[0].Severity != Warning || len(result.Findings[i].Steps) > 15 {
 		t.Fatalf("want a short warning about Log Matching, and no violation:\n%s", describe(result))
 	}
-	if violations := check.Journal(result.Findings[i].Run.Journal()).Violations(); len(violations) == 0 || violations[0].Invariant != check.LogMatching {
+	if violations := invariant.CheckJournal(result.Findings[i].Run.Journal()).Violations(); len(violations) == 0 || violations[0].Invariant != invariant.LogMatching {
 		t.Errorf("the finding's run has the violations %v", violations)
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/lang"
@@ -88,7 +88,7 @@ func TestWipeEmptiesTheDiskInRandomSchedules(t *testing.T) {
 				t.Fatalf("seed %d: %v", seed, nodeErr)
 			}
 		}
-		check.Journal(run.Journal())
+		invariant.CheckJournal(run.Journal())
 		for e := range run.Journal().Events(0) {
 			hasPanicked = hasPanicked || strings.HasPrefix(e.Text, "panic: tocommit(")
 			if e.Kind != trace.Wipe {
@@ -138,7 +138,7 @@ func playRandomSchedule(seed uint64, sent map[string]bool) error {
 			return nodeErr
 		}
 	}
-	checker := check.New(config.Nodes)
+	checker := invariant.NewChecker(config.Nodes)
 	for seq := 1; seq <= run.Journal().Len(); seq++ {
 		e := run.Journal().Event(seq)
 		if e.Kind == trace.Fault {

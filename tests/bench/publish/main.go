@@ -23,7 +23,7 @@ const documentPath = "docs/performance.md"
 var benchmarks = [][]string{
 	{"./tests/bench", "-bench", "AgainstEtcd", "-benchtime", "60x", "-count", "5"},
 	{"./tests/bench", "-bench", "Commit/nodes=3/outstanding=64/impl=journal|Memory|Seek|Fork", "-benchtime", "300ms", "-count", "3"},
-	{"./raft/explore", "-bench", "Throughput", "-benchtime", "1x", "-count", "3"},
+	{"./raft/modelcheck", "-bench", "Throughput", "-benchtime", "1x", "-count", "3"},
 	{"./raft/puzzle", "-bench", "Figure7", "-benchtime", "300ms", "-count", "3"},
 }
 

@@ -6,7 +6,7 @@ import (
 
 	"raftplay/cmd/internal/bugfinder"
 	"raftplay/raft"
-	"raftplay/raft/check"
+	"raftplay/raft/invariant"
 	"raftplay/scenarios/lang"
 )
 
@@ -149,7 +149,7 @@ var causes = map[bugfinder.Cause]explanation{
 // apply, and the lesson for that rule or nil.
 func explainRule(f *bugfinder.Finding) (summary string, rule Rule, lesson *Lesson) {
 	e := symptoms[f.Kind]
-	if invariant, err := check.InvariantByName(f.Invariant); err == nil {
+	if invariant, err := invariant.ByName(f.Invariant); err == nil {
 		e.summary = fmt.Sprintf("This violates %s (%s): %s", invariant, invariant.Section(), invariant.Statement())
 	}
 	if cause, ok := causes[f.Cause]; ok {

@@ -1,0 +1,182 @@
+package invariant
+
+import (
+	"fmt"
+	"slices"
+	"sort"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+)
+
+// leaderRecord records a node that won a term, and its log at the time of the election.
+type leaderRecord struct {
+	term  raft.Term
+	node  raft.NodeID
+	event int
+	log   entryLog
+
+	config raft.Configuration // config is the latest configuration that the node used while it was leader.
+}
+
+// commitRecord records the longest log prefix that was committed in or before a term. Leader Completeness
+// depends on the term in which an entry was committed, which may be later than the entry's own
+// term.
+type commitRecord struct {
+	term          raft.Term
+	log           entryLog    // log ends with the last committed entry.
+	node          raft.NodeID // node is the leader of the term.
+	event         int
+	byReplication bool // byReplication is true if the entry counts as committed because a majority stored it, before the leader advanced its commitIndex.
+	byEdit        bool // byEdit is true if an edit set the commitIndex of node, which then need not be a leader.
+}
+
+// appendTermRange gives the term of a range of AppendEntries messages. The range starts at the message
+// ID in from and ends where the next appendTermRange starts.
+type appendTermRange struct {
+	from trace.MessageID
+	term raft.Term
+}
+
+// recordAppendTerms records the terms of the AppendEntries messages that the event created or
+// duplicated.
+func (c *Checker) recordAppendTerms(e *trace.Event) {
+	for i := range e.Created {
+		m, last := &e.Created[i], len(c.appendTerms)-1
+		if m.Type == raft.AppendEntries && (last < 0 || c.appendTerms[last].term != m.Term) {
+			c.appendTerms = append(c.appendTerms, appendTermRange{m.ID, m.Term})
+		}
+	}
+}
+
+// sourceTerm returns the term of the leader that supplied the event's entries. That leader is
+// either the node itself or the sender of the AppendEntries being handled. It returns 0 if the
+// entries did not come from a leader.
+func (c *Checker) sourceTerm(e *trace.Event, n *node) raft.Term {
+	switch {
+	case e.Kind == trace.Edit:
+		return 0
+	case n.role == raft.Leader:
+		return n.term
+	}
+	after := sort.Search(len(c.appendTerms), func(i int) bool { return c.appendTerms[i].from > e.Message })
+	if after == 0 {
+		return 0
+	}
+	return c.appendTerms[after-1].term
+}
+
+// checkNewLeader records that the event's node became leader. It checks that no other node has led
+// the same term (Election Safety) and that the new leader has every entry committed in earlier
+// terms (Leader Completeness).
+func (c *Checker) checkNewLeader(e *trace.Event, n *node) {
+	if first := c.leaderOf(n.term); first != nil && first.node != e.Node && !c.foreign {
+		c.reportViolation(ElectionSafety, e, func(f *Finding) {
+			f.Nodes, f.Related = append(f.Nodes, first.node), []int{first.event}
+			f.Text = fmt.Sprintf("%s becomes leader of term %d, but %s already won that term at event %d", e.Node, n.term, first.node, first.event)
+		})
+	}
+	c.checkElection(e, n)
+	elected := leaderRecord{n.term, e.Node, e.Seq, n.log, n.config}
+	c.leaders = insertCopyOnWrite(c.leaders, sort.Search(len(c.leaders), func(i int) bool { return c.leaders[i].term > n.term }), elected)
+	earlier := sort.Search(len(c.commits), func(i int) bool { return c.commits[i].term >= n.term })
+	if earlier > 0 {
+		c.checkCompleteness(e, &elected, &c.commits[earlier-1])
+	}
+	if c.conflictingCommit != nil && c.conflictingCommit.term < n.term {
+		c.checkCompleteness(e, &elected, c.conflictingCommit)
+	}
+}
+
+// updateLeaderConfig records the new configuration of the leader n, which determines its quorums
+// from now on.
+func (c *Checker) updateLeaderConfig(n *node) {
+	c.leaders = slices.Clone(c.leaders) // Copy the slice, because clones share it.
+	if l := c.leaderOf(n.term); l != nil {
+		l.config = n.config
+	}
+}
+
+// leaderOf returns the first leader of term t, or nil if the term has had no leader.
+func (c *Checker) leaderOf(t raft.Term) *leaderRecord {
+	i := sort.Search(len(c.leaders), func(i int) bool { return c.leaders[i].term >= t })
+	if i == len(c.leaders) || c.leaders[i].term != t {
+		return nil
+	}
+	return &c.leaders[i]
+}
+
+// insertCopyOnWrite inserts v at index at without shifting elements in place, because clones may share
+// the list.
+func insertCopyOnWrite[T any](list []T, at int, v T) []T {
+	if at == len(list) {
+		return append(list, v)
+	}
+	return slices.Insert(slices.Clip(list), at, v)
+}
+
+// recordCommit records a newly committed log prefix. It checks Leader Completeness for the leaders
+// of later terms that were elected before this commit happened.
+func (c *Checker) recordCommit(e *trace.Event, committed commitRecord) {
+	from := sort.Search(len(c.commits), func(i int) bool { return c.commits[i].term > committed.term })
+	switch {
+	case from > 0 && hasPrefix(c.commits[from-1].log, committed.log):
+		return // An earlier commit already covers this prefix.
+	case from > 0 && !hasPrefix(committed.log, c.commits[from-1].log):
+		if c.conflictingCommit == nil || c.conflictingCommit.term > committed.term {
+			conflicting := committed
+			c.conflictingCommit = &conflicting
+		}
+	default:
+		to := from
+		for to < len(c.commits) && hasPrefix(committed.log, c.commits[to].log) {
+			to++
+		}
+		if from > 0 && c.commits[from-1].term == committed.term {
+			from--
+		}
+		c.commits = slices.Replace(c.commits, from, to, committed)
+	}
+	for i := len(c.leaders) - 1; i >= 0 && c.leaders[i].term > committed.term; i-- {
+		c.checkCompleteness(e, &c.leaders[i], &committed)
+	}
+}
+
+// hasPrefix reports whether log begins with prefix.
+func hasPrefix(log, prefix entryLog) bool {
+	n := prefix.len
+	return n == 0 || n <= log.len && log.at(n-1).prefixDigest == prefix.at(n-1).prefixDigest
+}
+
+// checkCompleteness reports a Leader Completeness violation unless the leader l had the committed
+// entries when it was elected. Later versions of its log need no check, because a leader appends
+// only entries of its own term.
+func (c *Checker) checkCompleteness(e *trace.Event, l *leaderRecord, committed *commitRecord) {
+	if hasPrefix(l.log, committed.log) {
+		return
+	}
+	c.reportViolation(LeaderCompleteness, e, func(f *Finding) {
+		f.Nodes, f.Related = []raft.NodeID{l.node}, []int{committed.event, l.event}
+		if committed.node != l.node {
+			f.Nodes = append(f.Nodes, committed.node)
+		}
+		at := committed.log.len - 1
+		entry := EntryID{raft.Index(at + 1), committed.log.at(at).term}
+		f.Entries = []EntryID{entry}
+		missing := "is missing entry " + entry.String()
+		if at < l.log.len && l.log.at(at).digest == committed.log.at(at).digest {
+			missing = fmt.Sprintf("has entry %s but is missing an earlier entry", entry)
+		}
+		if committed.byEdit {
+			f.Text = fmt.Sprintf("%s, leader of term %d, %s, which an edit marked as committed on %s at event %d",
+				l.node, l.term, missing, committed.node, committed.event)
+			return
+		}
+		verb := "committed"
+		if committed.byReplication {
+			verb = "replicated to a majority"
+		}
+		f.Text = fmt.Sprintf("%s, leader of term %d, %s, which %s %s in term %d at event %d",
+			l.node, l.term, missing, committed.node, verb, committed.term, committed.event)
+	})
+}

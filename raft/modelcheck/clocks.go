@@ -1,0 +1,313 @@
+package modelcheck
+
+import (
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// This file models the passage of time.
+//
+// Timers have lower bounds but no upper bounds, because any node or message can be slow. Letting
+// more time pass enables timeouts and votes, and the only step that it can disable is a read under
+// a lease. It is therefore enough to take each step as early as possible. The exception is a step
+// that starts a lease, which the search also tries after all deadlines have passed. The search lets
+// time pass before three kinds of step:
+//
+//   - An election timeout waits until the node's timer can expire.
+//   - A RequestVote may wait until its receiver no longer considers a leader active.
+//   - A step that starts a lease may wait until every deadline in the cluster has passed.
+//
+// A state does not store the current time. To let time pass, the search instead subtracts it from
+// the deadlines of all nodes, so that states that differ only in the absolute time are equal.
+
+// DependsOnClocks reports whether any node of the cluster uses a rule that reads its clock, such as
+// lease reads. A search of such a cluster never fires an election timer early.
+func DependsOnClocks(cluster *sim.Cluster) bool {
+	c := cluster.Config()
+	if !c.Capabilities().Rules {
+		return false
+	}
+	for id := raft.NodeID(1); int(id) <= cluster.Size(); id++ {
+		if cluster.NodeConfig(id).Rules.ReadsClock() {
+			return true
+		}
+	}
+	return c.Rules.ReadsClock() // A node that joins has these rules.
+}
+
+// timeUntilTimeoutAfter returns how many milliseconds must pass before the election timer of s can
+// fire, after the node has applied op to the timer.
+func (t *internTable) timeUntilTimeoutAfter(s *nodeState, op raft.TimerOp) int32 {
+	if !t.timed || op == raft.Keep {
+		return s.timeUntilTimeout
+	}
+	return int32(t.nodeConfigs[s.id].ShortestElectionTimeout(op))
+}
+
+// elapseLocked returns the state of s after the time that the input encodes has passed. The caller
+// must hold the lock.
+func (t *internTable) elapseLocked(s *nodeState, in packedInput) *nodeState {
+	if s.reducer == nil { // Another implementation notices time only through its timers.
+		return s
+	}
+	ms, node := int32(in-inputElapse), s.node.Clone()
+	reducer := t.reduceNode(node)
+	reducer.Elapse(t.startTime, int64(ms))
+	next := &nodeState{id: s.id, up: s.up, shutDown: s.shutDown, node: node, reducer: reducer, observed: withoutUnknowns(node.Observe(), s.observed.Visible, s.up),
+		log: s.log, fromLeaderMask: s.fromLeaderMask, timeUntilTimeout: max(0, s.timeUntilTimeout-ms), parent: s, cause: in}
+	interned := t.internNodeLocked(next)
+	if interned == next {
+		t.monitor.chargeObjects(node.UnsharedBytes(s.node))
+	}
+	return interned
+}
+
+// withoutDeadlines clears the fields of v that hold times, which differ between the search and the
+// simulator once time has passed.
+func withoutDeadlines(v raft.Visible) raft.Visible {
+	v.ContactUntil, v.LeaseUntil = 0, 0
+	return v
+}
+
+// timeUntilLastDeadline returns how many milliseconds after now a node's election timer, contact with
+// its leader and lease have all expired.
+func timeUntilLastDeadline(v *raft.Visible, timeUntilTimeout, now int64) int64 {
+	return max(timeUntilTimeout, v.ContactUntil-now, v.LeaseUntil-now)
+}
+
+// isVoteRequest reports whether m is a request that a node rejects while it has an active leader.
+func isVoteRequest(m *raft.Message) bool {
+	return (m.Type == raft.RequestVote || m.Type == raft.PreVote) && !m.Forced
+}
+
+// canWait reports whether time can pass in the current state. The simulator can advance its clock only
+// by running a node, which would flush that node's writes.
+func (w *worker) canWait() bool {
+	return slices.ContainsFunc(w.nodes, func(s *nodeState) bool { return s != nil && (s.pendingWrites == 0 || w.paused.Has(s.id)) })
+}
+
+// tryWaits tries the steps before which time passes.
+func (w *worker) tryWaits() {
+	if !w.canWait() {
+		return
+	}
+	if w.table.timed {
+		w.tryTimeoutsAfterWait()
+		w.tryVotesAfterWait()
+		w.tryLeasesAfterWait(-1)
+	}
+	if w.hasBudget(stepWait) {
+		w.wait(w.table.waitDuration)
+		w.tryNetworkStep(stepWait.newStep(raft.None, 0), -1, w.usage.increment(stepWait))
+		w.undoWait()
+	}
+}
+
+// tryTimeoutsAfterWait tries each election timer that cannot fire yet, at the earliest time that it can.
+func (w *worker) tryTimeoutsAfterWait() {
+	if !w.hasBudget(stepTimeout) {
+		return
+	}
+	for i, s := range w.nodes {
+		if w.isRunning(s) && s.timeUntilTimeout > 0 && s.canTimeOut() {
+			w.wait(int64(s.timeUntilTimeout))
+			w.tryTransition(stepTimeout.newStep(s.id, 0)|afterWait, i, w.transitionFor(i, inputElectionTimeout), -1, w.usage.increment(stepTimeout))
+			w.undoWait()
+		}
+	}
+}
+
+// tryVotesAfterWait tries delivering each RequestVote at the time when its receiver stops
+// considering a leader active.
+func (w *worker) tryVotesAfterWait() {
+	for k, msg := range w.inFlight {
+		if !isVoteRequest(msg.raw) || !w.canDeliver(k) {
+			continue
+		}
+		i := int(msg.to) - 1
+		if ms := w.nodes[i].observed.ContactUntil - w.table.startTime; ms > 0 && msg.term >= w.nodes[i].term {
+			w.wait(ms)
+			w.tryTransition(stepDeliver.newStep(msg.to, msg.internID)|afterWait, i, w.transitionFor(i, inputMessage+packedInput(msg.internID)), k, w.usage)
+			w.undoWait()
+		}
+	}
+}
+
+// tryLeasesAfterWait tries each step that starts a lease, at the time when every deadline has passed.
+// If only is not negative, it tries just the delivery of the in-flight message at that position.
+func (w *worker) tryLeasesAfterWait(only int) {
+	ms, leaseholders := w.findLeaseWait()
+	if ms == 0 {
+		return
+	}
+	w.wait(ms)
+	try := func(st step, in packedInput, k int, usage budgetUsage) {
+		i := int(st.node()) - 1
+		if tr := w.transitionFor(i, in); tr.next.reducer.LeaseRound() > w.nodes[i].reducer.LeaseRound() {
+			w.tryTransition(st|afterWait, i, tr, k, usage)
+		}
+	}
+	for k, msg := range w.inFlight {
+		// A follower resends ReadIndex in every heartbeat round. If each copy could wait for the lease to
+		// expire and start another round, the state space would be infinite, so that delay needs a wait
+		// step from the budget.
+		if msg.raw.Type == raft.ReadIndex && leaseholders.Has(msg.to) {
+			continue
+		}
+		if only >= 0 && k != only {
+			continue
+		}
+		if !isVoteRequest(msg.raw) && w.canDeliver(k) && w.nodes[msg.to-1].role != raft.Follower {
+			try(stepDeliver.newStep(msg.to, msg.internID), inputMessage+packedInput(msg.internID), k, w.usage)
+		}
+	}
+	triesHeartbeats := only < 0 && w.hasBudget(stepHeartbeat)
+	for _, s := range w.nodes {
+		if triesHeartbeats && w.isRunning(s) && s.role == raft.Leader {
+			try(stepHeartbeat.newStep(s.id, 0), inputHeartbeat, -1, w.usage.increment(stepHeartbeat))
+		}
+	}
+	w.undoWait()
+}
+
+// findLeaseWait returns the time until every deadline has passed, and the nodes that hold a lease now. The
+// time is 0 if no node can start a lease.
+func (w *worker) findLeaseWait() (ms int64, leaseholders raft.NodeSet) {
+	usesLeases := false
+	for _, s := range w.nodes {
+		if s == nil {
+			continue
+		}
+		ms = max(ms, timeUntilLastDeadline(s.observed.Visible, int64(s.timeUntilTimeout), w.table.startTime))
+		if s.role != raft.Follower && w.table.nodeConfigs[s.id].Rules.LeaseReads {
+			usesLeases = true
+		}
+		if s.observed.LeaseUntil > w.table.startTime {
+			leaseholders = leaseholders.With(s.id)
+		}
+	}
+	if !usesLeases {
+		return 0, 0
+	}
+	return ms, leaseholders
+}
+
+// isRunning reports whether s, which may be nil, is a node that can take a step.
+func (w *worker) isRunning(s *nodeState) bool {
+	return s != nil && s.canStep(w.paused)
+}
+
+// canStep reports whether the node is up, has not shut down, and is not among the paused nodes.
+func (s *nodeState) canStep(paused raft.NodeSet) bool {
+	return s.up && !s.shutDown && !paused.Has(s.id)
+}
+
+// canDeliver reports whether the k-th in-flight message can reach a running node next, and is the
+// first of its copies.
+func (w *worker) canDeliver(k int) bool {
+	to := w.inFlight[k].to
+	if to.IsClient() || !w.isRunning(w.nodes[to-1]) || w.isDuplicateMessage(k) {
+		return false
+	}
+	return !w.inOrder || !w.wouldOvertake(k)
+}
+
+// wait replaces the current state with the state ms milliseconds later, until undoWait is called.
+func (w *worker) wait(ms int64) {
+	w.beforeWait = append(w.beforeWait[:0], w.state.nodes...)
+	for i, s := range w.nodes {
+		if s != nil {
+			w.replaceNode(i, w.transitionFor(i, inputElapse+packedInput(ms)).next)
+		}
+	}
+}
+
+// undoWait restores the state that the last call of wait replaced.
+func (w *worker) undoWait() {
+	for i, n := range w.beforeWait {
+		if n > 0 {
+			w.replaceNode(i, w.knownNodes[n-1])
+		}
+	}
+}
+
+// replaceNode sets node i of the current state to s, which must differ from it only in its deadlines.
+func (w *worker) replaceNode(i int, s *nodeState) {
+	if s == w.nodes[i] {
+		return
+	}
+	if int(s.internID) >= len(w.knownNodes) {
+		w.syncInternTable()
+	}
+	subtractFingerprints(w.base, w.table.nodeFingerprints(w.nodes[i]))
+	addFingerprints(w.base, w.table.nodeFingerprints(s))
+	w.nodes[i], w.state.nodes[i] = s, s.internID+1
+}
+
+// waitBefore returns how many milliseconds pass in cluster before st, which has the afterWait flag.
+func (s *search) waitBefore(st step, cluster *sim.Cluster) (ms int64) {
+	switch {
+	case st.kind() == stepTimeout:
+		return cluster.TimeUntilElectionTimeout(st.node())
+	case st.kind() == stepDeliver && isVoteRequest(s.table.messages.get()[st.arg()].raw):
+		return cluster.Observe(st.node()).ContactUntil - cluster.Now()
+	}
+	for id := raft.NodeID(1); int(id) <= cluster.Size(); id++ {
+		ms = max(ms, timeUntilLastDeadline(cluster.Observe(id).Visible, cluster.TimeUntilElectionTimeout(id), cluster.Now()))
+	}
+	return ms
+}
+
+// waitActions returns actions that advance the clock at the end of run by ms milliseconds and
+// change nothing else. The simulator advances its clock by running nodes, which would also deliver
+// their messages and flush their writes. If any are pending, the actions therefore run only one
+// node that has no write to flush, after holding the messages in its inbox. They choose the node
+// with the fewest such messages.
+func waitActions(run *sim.Run, ms int64) []sim.Action {
+	state := run.Journal().Last()
+	wait := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: ms}}
+	var fewest []sim.Action
+	idle := true
+	for id := 1; id < len(state.Nodes); id++ {
+		n := &state.Nodes[id]
+		var delays []sim.Action
+		if n.Paused == trace.NotPaused {
+			if n.Disk.Writes > 0 {
+				idle = false
+				continue
+			}
+			delays = delayActions(&n.Inbox)
+		}
+		idle = idle && len(delays) == 0
+		if wait.Nodes == 0 || len(delays) < len(fewest) {
+			wait.Nodes, fewest = raft.SetOf(raft.NodeID(id)), delays
+		}
+	}
+	if idle {
+		wait.Nodes = 0
+	}
+	return append(append(fewest, delayActions(&state.Client)...), wait)
+}
+
+// delayActions returns the actions that hold every message in an inbox.
+func delayActions(inbox *trace.Queue[trace.Packet]) (actions []sim.Action) {
+	for _, p := range inbox.All() {
+		if p.Hold == trace.NotHeld {
+			actions = append(actions, sim.Action{Do: sim.Delay, Message: p.ID})
+		}
+	}
+	return actions
+}
+
+// firesEarly reports whether a fires an election timer at the end of run before its minimum timeout
+// has passed, although a rule depends on clocks.
+func firesEarly(run *sim.Run, a sim.Action) bool {
+	if a.Do != sim.Timeout {
+		return false
+	}
+	cluster := run.Cluster()
+	return int(a.Node) <= cluster.Size() && cluster.TimeUntilElectionTimeout(a.Node) > 0 && DependsOnClocks(cluster)
+}

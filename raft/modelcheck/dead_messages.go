@@ -1,0 +1,176 @@
+package modelcheck
+
+import (
+	"math/bits"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+)
+
+// highestTerms holds the highest term in the cluster, the index of one node that has this term, and
+// the highest term among the remaining nodes.
+type highestTerms struct {
+	highest, highestOfOthers raft.Term
+	highestNode              int
+}
+
+func findHighestTerms(nodes nodeStates) (t highestTerms) {
+	for i, s := range nodes {
+		switch {
+		case s == nil:
+		case s.term > t.highest:
+			t = highestTerms{s.term, t.highest, i}
+		default:
+			t.highestOfOthers = max(t.highestOfOthers, s.term)
+		}
+	}
+	return t
+}
+
+// mayStartTermWithoutTimeout reports whether the highest term of any node can rise after state although
+// no election timer fires, because of a leadership transfer, a pre-vote or a message in flight.
+func mayStartTermWithoutTimeout(state *trace.State) bool {
+	var highest raft.Term
+	for i := range state.Nodes {
+		n := &state.Nodes[i]
+		if n.TransferTarget != raft.None || n.Role == raft.PreCandidate || n.Disk.Writes > 0 {
+			return true
+		}
+		highest = max(highest, n.CurrentTerm)
+	}
+	for p := range inFlightPackets(state) {
+		if p.Type == raft.TimeoutNow || p.Term > highest {
+			return true
+		}
+	}
+	return false
+}
+
+// maxReachableTerm returns the highest term that any node can still reach after node i moves to the
+// state cur.
+func (w *worker) maxReachableTerm(i int, cur *nodeState, usage budgetUsage) raft.Term {
+	maxTerm := raft.Term(w.bounds.Terms)
+	if !w.onlyTimeoutsStartTerms || usage.count(stepTimeout) < w.budget[stepTimeout] {
+		return maxTerm
+	}
+	highest := w.terms.highest
+	if i == w.terms.highestNode {
+		highest = w.terms.highestOfOthers
+	}
+	return min(maxTerm, max(highest, cur.term))
+}
+
+// isDeadMessage reports whether a message can have no effect, no matter when it arrives. Either the
+// receiver will ignore it, or the receiver will reject it with a term that the sender already
+// knows.
+func (w *worker) isDeadMessage(msg *message, from, to *nodeState, maxTerm raft.Term) bool {
+	if to == nil || msg.term > to.term || to.reducer == nil { // A higher term always affects the receiver.
+		return false
+	}
+	flags := w.reactionTo(to, msg)
+	if flags&reactionIgnores != 0 {
+		return true
+	}
+	return flags&reactionRejects != 0 && from != nil && from.term >= maxTerm
+}
+
+// messageReaction is a cache entry that records whether a node state ignores or rejects a message.
+// It packs the node state's intern ID, the message's intern ID and the reaction flags into one
+// word.
+type messageReaction uint64
+
+const (
+	reactionIgnores messageReaction = 1 << iota
+	reactionRejects
+	reactionValid // reactionValid distinguishes a filled cache entry from an empty one.
+)
+
+// reactionTo returns how a node state treats a message. The result is cached, because the same pair
+// recurs in many states.
+func (w *worker) reactionTo(to *nodeState, msg *message) messageReaction {
+	entry := messageReaction(to.internID)<<32 | messageReaction(msg.internID)<<8 | reactionValid
+	slot := &w.reactionCache[(to.internID*0x9e3779b1^msg.internID*0x85ebca6b)>>19]
+	if *slot&^(reactionIgnores|reactionRejects) != entry {
+		if to.reducer.Ignores(msg.raw) {
+			entry |= reactionIgnores
+		}
+		if to.reducer.Rejects(msg.raw) {
+			entry |= reactionRejects
+		}
+		*slot = entry
+	}
+	return *slot
+}
+
+// nodeStateAfterStep returns the state of node id after a step in which one node moved to the state
+// cur. It returns nil for clients and for nodes that have not joined.
+func (w *worker) nodeStateAfterStep(id raft.NodeID, cur *nodeState) *nodeState {
+	switch {
+	case id == cur.id:
+		return cur
+	case int(id) <= len(w.nodes):
+		return w.nodes[id-1]
+	}
+	return nil
+}
+
+// messageMasks holds bit masks of the positions of the in-flight messages to and from one node.
+// Only the first 64 messages are covered, and a state rarely has more.
+type messageMasks struct{ to, from uint64 }
+
+// indexMessages computes the messageMasks of every node and client in the current state.
+func (w *worker) indexMessages() {
+	clear(w.masks[:])
+	for at, msg := range w.inFlight {
+		w.masks[msg.to].to |= 1 << at
+		w.masks[msg.from].from |= 1 << at
+	}
+}
+
+// dropDeadMessages finds the in-flight messages that can no longer have any effect once node i
+// moves to the state cur, skipping the message at position k. It subtracts them from the successor
+// state's fingerprints and returns a bit mask of their positions.
+func (w *worker) dropDeadMessages(i int, cur *nodeState, k int, maxTerm raft.Term) (dead uint64) {
+	prev, candidates := w.nodes[i], w.masks[cur.id].to
+	switch {
+	case maxTerm != w.maxReachableTerm(i, prev, w.usage):
+		candidates = 1<<len(w.inFlight) - 1
+	case prev.term == cur.term && prev.role == cur.role:
+		return 0
+	case cur.term >= maxTerm:
+		candidates |= w.masks[cur.id].from
+	}
+	if k >= 0 {
+		candidates &^= 1 << k
+	}
+	for ; candidates != 0; candidates &= candidates - 1 {
+		at := bits.TrailingZeros64(candidates)
+		if msg := w.inFlight[at]; w.isDeadMessage(msg, w.nodeStateAfterStep(msg.from, cur), w.nodeStateAfterStep(msg.to, cur), maxTerm) {
+			subtractFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(msg))
+			dead |= 1 << at
+		}
+	}
+	return dead
+}
+
+// deadSentMask returns a bit mask of the newly sent messages that can never have any effect.
+func (w *worker) deadSentMask(from *nodeState, sent []*message, maxTerm raft.Term) (deadSent uint64) {
+	for at, msg := range sent {
+		if w.isDeadMessage(msg, from, w.nodes[msg.to-1], maxTerm) {
+			deadSent |= 1 << at
+		}
+	}
+	return deadSent
+}
+
+// isNoOp reports whether the search can skip a transition of node i, because it leaves the node
+// unchanged and sends no message that could have an effect.
+func (w *worker) isNoOp(tr *cachedTransition, i int) bool {
+	if !w.skipsNoOps || !tr.unchanged || tr.matchedEvents&^w.history.progress.Events != 0 {
+		return false
+	}
+	if len(tr.sent) == 0 {
+		return true
+	}
+	return w.dropsDeadMessages && w.deadSentMask(tr.next, tr.sent, w.maxReachableTerm(i, tr.next, w.usage)) == 1<<len(tr.sent)-1
+}

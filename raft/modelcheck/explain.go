@@ -1,0 +1,242 @@
+package modelcheck
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// Phase is a run of consecutive steps that serve one purpose, such as an election.
+type Phase struct {
+	Title string `json:"title"` // a summary of the outcome, such as "N-1 commits entry 2"
+	Steps int    `json:"steps"`
+}
+
+// Explanation describes a counterexample in prose.
+type Explanation struct {
+	Phases []Phase `json:"phases"` // the phases in order; every step belongs to exactly one
+	// Reasons holds, for each step, a sentence that says why the step is necessary, or "" if the step just sends a
+	// message that a later step needs.
+	Reasons []string `json:"reasons"`
+	// StepEnds holds, for each step, the number of the counterexample's actions that have been applied when the step ends.
+	StepEnds []int `json:"stepEnds"`
+	// HasRedundantStep is true if the trace has an unnecessary step, which can happen if shrinking ran out of time.
+	HasRedundantStep bool `json:"hasRedundantStep"`
+}
+
+// Explain replays a counterexample from the end of the given run, groups its steps into titled
+// phases, and gives the reasons for its steps. It does not modify the run. It returns an error that
+// names the first step that cannot be applied.
+func Explain(from *sim.Run, ce Counterexample) (Explanation, error) {
+	return ExplainYielding(from, ce, nil)
+}
+
+// ExplainYielding is like [Explain], but frequently calls yield if it is not nil.
+func ExplainYielding(from *sim.Run, ce Counterexample, yield func()) (Explanation, error) {
+	if yield == nil {
+		yield = func() {}
+	}
+	r := newReplayer(from, yield, ce.Goal)
+	records, err := r.recordCounterexample(ce)
+	if err != nil {
+		return Explanation{}, err
+	}
+	explanation := Explanation{Phases: splitIntoPhases(records), Reasons: []string{}, StepEnds: []int{}}
+	var sentences []string // the sentences about the current step so far
+	for i := range records {
+		if records[i].steps == 0 {
+			sentences = append(sentences, r.explainPreparation(records, i)...)
+			continue
+		}
+		reason, isNeeded := r.explainAction(records, i, "this step")
+		if !isNeeded && ce.isShortest {
+			reason = "The trace needs this step only to stay within the search's bounds and assumptions, such as the order of messages."
+		} else if !isNeeded {
+			reason, explanation.HasRedundantStep = "This step can be removed.", true
+		}
+		// The reason is about the action with all of its automatic steps, so it belongs to the last of them.
+		for n := records[i].steps; n > 0; n-- {
+			if n == 1 {
+				sentences = append(sentences, reason)
+			}
+			explanation.Reasons = append(explanation.Reasons, strings.TrimSpace(strings.Join(sentences, " ")))
+			explanation.StepEnds, sentences = append(explanation.StepEnds, i+1), nil
+		}
+	}
+	return explanation, nil
+}
+
+// splitIntoPhases groups consecutive steps that have the same purpose.
+func splitIntoPhases(records []stepRecord) []Phase {
+	phases := []Phase{}
+	records = slices.DeleteFunc(slices.Clone(records), func(s stepRecord) bool { return s.steps == 0 })
+	for first := 0; first < len(records); {
+		last := first + 1
+		for last < len(records) && phaseKeyOf(&records[last]) == phaseKeyOf(&records[first]) {
+			last++
+		}
+		phases = append(phases, Phase{phaseTitle(records[first:last]), sumSteps(records[first:last])})
+		first = last
+	}
+	return phases
+}
+
+// sumSteps returns the number of model checker steps that records complete.
+func sumSteps(records []stepRecord) (n int) {
+	for i := range records {
+		n += records[i].steps
+	}
+	return n
+}
+
+// ActionsWithSections returns the counterexample's actions with a section action before each phase,
+// so that the phase titles appear wherever the run is displayed.
+func (e Explanation) ActionsWithSections(ce Counterexample) (actions []sim.Action) {
+	start, step := 0, 0
+	for _, p := range e.Phases {
+		step += p.Steps
+		end := e.StepEnds[step-1]
+		actions = append(append(actions, sim.Action{Do: sim.BeginSection, Title: p.Title}), ce.Actions[start:end]...)
+		start = end
+	}
+	return actions
+}
+
+// explainPreparation returns the sentences about records[i], which is only the first part of a step.
+func (r *replayer) explainPreparation(records []stepRecord, i int) []string {
+	if records[i].Do == sim.SetTimers {
+		return []string{"The timers first switch to manual, so nothing happens on its own afterward."}
+	}
+	if !isWait(records[i].Action) {
+		return nil
+	}
+	sentences := []string{fmt.Sprintf("This step begins with a wait of %d ms.", records[i].Until.Ms)}
+	if reason, _ := r.explainAction(records, i, "the wait"); reason != "" {
+		sentences = append(sentences, reason)
+	}
+	return sentences
+}
+
+// explainAction returns why records[i], which the reason calls subject, is necessary. It replays the trace without that
+// action, and reports the first later step that becomes impossible or loses one of its effects. The reason is "" if that
+// later step lacks its message, because a reader of the trace can already see that, and if the action is not needed.
+func (r *replayer) explainAction(records []stepRecord, i int, subject string) (reason string, isNeeded bool) {
+	if i == len(records)-1 {
+		return r.goal.describeFinalStep(), true
+	}
+	p := r.newReplay()
+	missing, at := "", 0 // The first missing effect, and the number of the step that should have had it.
+	lacksMessage := false
+	for k := range records {
+		if k == i {
+			continue
+		}
+		before := slices.Clone(p.run.Journal().Last().Nodes)
+		reached, err := p.applyToVariant(records[k].replayStep)
+		switch {
+		case reached:
+			return "", false
+		case missing != "" || lacksMessage || k < i:
+		case records[k].steps == 0: // A preparation has no effect of its own.
+		case err == nil:
+			missing = describeMissingEffect(records[k].before, records[k].after, before, p.run.Journal().Last().Nodes)
+		case errors.Is(err, errMessageMissing):
+			lacksMessage = true
+		case records[k].msg != nil || firesEarly(p.run, records[k].Action):
+			// Report only failed message steps and early timeouts. Another step can fail harmlessly, such as restarting a
+			// node that never crashed.
+			missing = err.Error()
+		}
+		if missing != "" && at == 0 {
+			at = sumSteps(records[:k]) + 1
+		}
+	}
+	switch {
+	case lacksMessage:
+		return "", true
+	case missing != "" && at == sumSteps(records[:i])+1: // The action prepares the step that needs it.
+		return fmt.Sprintf("Without %s, %s.", subject, missing), true
+	case missing != "":
+		return fmt.Sprintf("Without %s, %s (step %d).", subject, missing, at), true
+	case r.goal.Holds == nil && r.goal.Transition == nil:
+		return fmt.Sprintf("Without %s, the other steps do not violate %s.", subject, r.goal.Name), true
+	}
+	return fmt.Sprintf("Without %s, the other steps do not reach the goal.", subject), true
+}
+
+// describeFinalStep returns the reason for the last step of a trace, which reaches the goal.
+func (g *Goal) describeFinalStep() string {
+	switch {
+	case g.IsLemma():
+		return "After this step, the following no longer holds: " + g.Transition.Description
+	case g.Transition != nil:
+		return "This step reaches the goal: " + g.Transition.Description
+	case g.Holds != nil:
+		return fmt.Sprintf("After this step, the goal holds: %s.", g.Name)
+	}
+	return fmt.Sprintf("This step violates %s: %s", g.Invariant, g.Invariant.Statement())
+}
+
+// effectDescribers holds one function for each effect that a step can have on a node, most
+// significant first. If the change from prev to cur has the effect, the function returns the
+// negated clause, such as "N-1 does not crash". Otherwise it returns "".
+var effectDescribers = []func(prev, cur *trace.NodeState) string{
+	func(prev, cur *trace.NodeState) string {
+		return sprintfIf(prev.Role != raft.Leader && cur.Role == raft.Leader, "%s is not elected in term %d", cur.ID, cur.CurrentTerm)
+	},
+	func(prev, cur *trace.NodeState) string {
+		return sprintfIf(prev.Up && !cur.Up, "%s does not crash", cur.ID)
+	},
+	func(prev, cur *trace.NodeState) string {
+		return sprintfIf(!hasLastEntryOf(&cur.Log, &prev.Log), "%s does not overwrite any log entry", cur.ID)
+	},
+	func(prev, cur *trace.NodeState) string {
+		return sprintfIf(cur.CommitIndex > prev.CommitIndex, "%s does not commit entry %d", cur.ID, cur.CommitIndex)
+	},
+	func(prev, cur *trace.NodeState) string {
+		return sprintfIf(cur.Log.LastIndex() > prev.Log.LastIndex(), "%s does not append entry %d from term %d", cur.ID, cur.Log.LastIndex(), cur.Log.LastTerm())
+	},
+	func(prev, cur *trace.NodeState) string {
+		return sprintfIf(cur.VotedFor == cur.ID && cur.CurrentTerm != prev.CurrentTerm, "%s does not start an election in term %d", cur.ID, cur.CurrentTerm)
+	},
+	func(prev, cur *trace.NodeState) string {
+		votedForOther := cur.VotedFor != raft.None && cur.VotedFor != cur.ID
+		isNewVote := cur.VotedFor != prev.VotedFor || cur.CurrentTerm != prev.CurrentTerm
+		return sprintfIf(votedForOther && isNewVote, "%s does not vote for %s in term %d", cur.ID, cur.VotedFor, cur.CurrentTerm)
+	},
+	func(prev, cur *trace.NodeState) string {
+		return sprintfIf(cur.Up && prev.Role == raft.Leader && cur.Role != raft.Leader, "%s does not step down", cur.ID)
+	},
+	func(prev, cur *trace.NodeState) string {
+		return sprintfIf(cur.CurrentTerm > prev.CurrentTerm, "%s does not enter term %d", cur.ID, cur.CurrentTerm)
+	},
+	func(prev, cur *trace.NodeState) string {
+		return sprintfIf(cur.Up && !prev.Up, "%s does not restart", cur.ID)
+	},
+}
+
+// sprintfIf formats its arguments if cond is true, and returns "" otherwise.
+func sprintfIf(cond bool, format string, args ...any) string {
+	if !cond {
+		return ""
+	}
+	return fmt.Sprintf(format, args...)
+}
+
+// describeMissingEffect describes an effect that a step had in the original trace (prev to cur) but
+// not in the replay (replayPrev to replayCur). It returns "" if the replay had every effect.
+func describeMissingEffect(prev, cur, replayPrev, replayCur []trace.NodeState) string {
+	for _, describe := range effectDescribers {
+		for id := 1; id < min(len(prev), len(replayPrev)); id++ { // A node may not have joined in the replay.
+			if text := describe(&prev[id], &cur[id]); text != "" && text != describe(&replayPrev[id], &replayCur[id]) {
+				return text
+			}
+		}
+	}
+	return ""
+}

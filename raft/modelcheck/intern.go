@@ -1,0 +1,482 @@
+package modelcheck
+
+import (
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"raftplay/raft"
+	"raftplay/raft/engine"
+	"raftplay/raft/invariant"
+	safety "raftplay/raft/monitor"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// internTable gives each distinct node state, message and history an ID, and memoizes node
+// transitions. Many global states share few node states, so a global state is just a list of IDs,
+// and the Raft code runs only once per transition. The table is safe for concurrent use.
+type internTable struct {
+	monitor           *monitor
+	startTime         int64 // startTime is the time of every input, because waiting moves the nodes' deadlines instead of the clock.
+	timed             bool  // timed is true if a rule depends on clocks, so that election timers must not fire early.
+	nodeConfigs       [raft.MaxNodes + 1]sim.NodeConfig
+	waitDuration      int64                     // duration of a wait step in milliseconds
+	initial           *trace.State              // initial is the state at the start of the search. Links that are cut in this state stay cut.
+	permutations      [][]raft.NodeID           // the node permutations for symmetry reduction; the first is the identity
+	clearsDeadFields  bool                      // whether the DeadFields reduction is active
+	eventCondition    *invariant.EventCondition // the EventCondition field of the goal that sets it, or nil
+	initialNodes      []*nodeState              // the state of each node at the start of the search
+	nodes             appendOnlyList[nodeState]
+	messages          appendOnlyList[message]
+	keepsAttemptFlags bool // whether messages keep their Resent and NotApplied flags, which matter only to the clients
+
+	mu              sync.Mutex
+	coverage        Coverage
+	histories       appendOnlyList[history]
+	nodesByHash     map[hash128]*nodeState
+	historiesByHash map[hash128]*history
+	messagesByHash  map[hash128]*message
+	transitions     map[transitionKey]*transition
+	logs            logTable
+	chargedLogs     int // number of log prefixes whose memory has been charged
+}
+
+// hash128 identifies an interned value. It is wide enough that collisions are ignored.
+type hash128 [2]uint64
+
+// transitionKey identifies a transition by its node state and input.
+type transitionKey struct {
+	node uint32
+	in   packedInput
+}
+
+// appendOnlyList holds interned values, indexed by intern ID. Readers need no lock.
+type appendOnlyList[T any] struct{ items atomic.Pointer[[]*T] }
+
+func (list *appendOnlyList[T]) get() []*T {
+	if all := list.items.Load(); all != nil {
+		return *all
+	}
+	return nil
+}
+
+// add appends a value and returns its index. Calls to add must not be concurrent.
+func (list *appendOnlyList[T]) add(item *T) uint32 {
+	all := append(list.get(), item)
+	list.items.Store(&all)
+	return uint32(len(all) - 1)
+}
+
+// nodeState is an interned state of one node. The most frequently read fields come first, so that
+// they share a cache line.
+type nodeState struct {
+	internID         uint32
+	id               raft.NodeID
+	role             raft.Role
+	up               bool
+	shutDown         bool // whether the node has left the cluster permanently and ignores all input
+	term             raft.Term
+	timeUntilTimeout int32       // milliseconds before the election timer can fire; always 0 unless the search is timed
+	pendingWrites    packedInput // number of unflushed writes, capped at maxPendingWrites
+	// logHash is a hash of the node's log state. It is part of the cache key for invariant checks that compare the
+	// logs of several nodes.
+	logHash      uint64
+	fingerprints atomic.Pointer[[]fingerprint] // fingerprints caches the state's hash under each permutation of node IDs. It is nil until first needed.
+	reducer      engine.Reducer                // reducer is the node field as an engine.Reducer, or nil if the node does not implement that interface.
+	log          *logPrefix                    // the full log, including entries compacted into a snapshot
+
+	fromLeaderMask uint64      // bit i is set if entry i+1 came directly from the leader of its own term
+	hash           hash128     // identifies the state in the intern table
+	node           engine.Node // node is the Raft node in this state. It is shared, so it must be cloned before it is stepped.
+	observed       engine.Observation
+
+	parent *nodeState // the state and input that first produced this state; nil for an initial state
+	cause  packedInput
+}
+
+// message is an interned message. Messages with the same sender, receiver and content share one
+// instance.
+type message struct {
+	internID     uint32
+	hash         hash128
+	from         raft.NodeID
+	to           raft.NodeID
+	term         raft.Term
+	raw          *raft.Message
+	singleton    []*message // a preallocated slice that holds only this message
+	fingerprints atomic.Pointer[[]fingerprint]
+}
+
+// transition is the memoized result of giving one input to one node state.
+type transition struct {
+	next                *nodeState
+	sent                []*message
+	outcomes            outcomeSet   // outcomes holds the violations and goals that can be detected from this node alone.
+	needsHistoryCheck   bool         // needsHistoryCheck is true if the transition must be checked against past leaders, commits and applied entries.
+	deviates            bool         // whether the node deviated from Raft because of a toggled rule
+	votes               []vote       // the votes that the node casts
+	responses           []*message   // messages to clients
+	matchedEvents       uint16       // the event patterns of internTable.eventCondition that the transition matches
+	election, heartbeat raft.TimerOp // what the node does to its timers
+	sourceTerm          raft.Term
+	step                *safety.Step                  // step is the request and the reply of another implementation's node, or nil.
+	delta               atomic.Pointer[[]fingerprint] // the change to a state's fingerprints, or nil until first needed
+}
+
+func newInternTable(m *monitor, c sim.Config, state *trace.State) *internTable {
+	first := raft.Configuration{Voters: raft.FirstNodes(c.Nodes)}
+	return &internTable{
+		monitor:         m,
+		startTime:       state.Time,
+		waitDuration:    c.Timers.ElectionMin,
+		initial:         state,
+		coverage:        Coverage{},
+		nodesByHash:     map[hash128]*nodeState{},
+		historiesByHash: map[hash128]*history{},
+		messagesByHash:  map[hash128]*message{},
+		transitions:     map[transitionKey]*transition{},
+		logs:            newLogTable(first),
+	}
+}
+
+// addInitialNode interns the state of a node at the start of the search. The tracked argument
+// identifies the node in cluster and supplies the fields that were derived from the journal.
+func (t *internTable) addInitialNode(cluster *sim.Cluster, tracked *nodeState) *nodeState {
+	node, shutDown := cluster.CloneNode(tracked.id), cluster.Stopped().Has(tracked.id)
+	t.nodeConfigs[tracked.id] = cluster.NodeConfig(tracked.id)
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	reducer := t.reduceNode(node)
+	prev := tracked.observed.Visible
+	if prev == nil { // The node has not joined yet.
+		prev = &raft.Visible{}
+	}
+	s := &nodeState{
+		id:             tracked.id,
+		node:           node,
+		reducer:        reducer,
+		up:             tracked.up,
+		shutDown:       shutDown,
+		observed:       withoutUnknowns(node.Observe(), prev, tracked.up),
+		log:            tracked.log,
+		fromLeaderMask: tracked.fromLeaderMask,
+	}
+	if t.timed {
+		s.timeUntilTimeout = int32(cluster.TimeUntilElectionTimeout(s.id))
+	}
+	s = t.internNodeLocked(s)
+	t.monitor.chargeObjects(node.UnsharedBytes(node))
+	t.initialNodes = append(t.initialNodes, s)
+	return s
+}
+
+// internNodeLocked returns the interned node state that equals s, adding s if there is none. The
+// caller must hold the lock.
+func (t *internTable) internNodeLocked(s *nodeState) *nodeState {
+	h := raft.Mix(s.node.Fingerprint(), uint64(s.timeUntilTimeout)<<8|uint64(s.id)<<1|boolToBit(s.up))
+	s.hash = hash128{raft.Mix(h, s.fromLeaderMask), raft.Mix(s.fromLeaderMask+0x51ed270b, raft.Mix(h, s.log.chainDigest))}
+	if existing := t.nodesByHash[s.hash]; existing != nil {
+		return existing
+	}
+	s.role, s.term, s.pendingWrites = s.observed.Role, s.observed.CurrentTerm, packedInput(min(s.observed.Disk.Writes, maxPendingWrites))
+	s.logHash = raft.Mix(raft.Mix(s.log.chainDigest, s.fromLeaderMask), uint64(s.durableLength())<<8|uint64(s.id))
+	s.internID = t.nodes.add(s)
+	t.nodesByHash[s.hash] = s
+	t.monitor.chargeObjects(sizeOf[nodeState]() + indexBytes)
+	return s
+}
+
+// internMessageLocked is like internMessage, but the caller must hold the lock.
+func (t *internTable) internMessageLocked(m *raft.Message) *message {
+	if !t.keepsAttemptFlags {
+		m = withoutAttemptFlags(m)
+	}
+	h := messageDigest(m)
+	hash := hash128{raft.Mix(h, uint64(m.From)<<8|uint64(m.To)), raft.Mix(uint64(m.To)<<8|uint64(m.From), h^0x2545f491)}
+	if existing := t.messagesByHash[hash]; existing != nil {
+		return existing
+	}
+	msg := &message{hash: hash, from: m.From, to: m.To, term: m.Term, raw: m}
+	msg.singleton = []*message{msg}
+	msg.internID = t.messages.add(msg)
+	t.messagesByHash[hash] = msg
+	t.monitor.chargeObjects(sizeOf[message]() + sizeOf[raft.Message]() + indexBytes)
+	return msg
+}
+
+// messageDigest hashes a message's content. It includes the digest of the log that a snapshot
+// covers, because different logs can produce the same snapshot data.
+func messageDigest(m *raft.Message) uint64 {
+	if m.Data == nil {
+		return m.Digest()
+	}
+	return raft.Mix(m.Digest(), m.Data.Digest)
+}
+
+// withoutAttemptFlags returns m, or a copy of m with its Resent and NotApplied flags cleared.
+func withoutAttemptFlags(m *raft.Message) *raft.Message {
+	if !m.Resent && !m.NotApplied {
+		return m
+	}
+	plain := *m
+	plain.Resent, plain.NotApplied = false, false
+	return &plain
+}
+
+// internHistory returns the interned history that equals h, adding h if there is none. h must be
+// derived from prev.
+func (t *internTable) internHistory(h history, prev *history) *history {
+	h.hash = h.permutedHash(t.permutations[0])
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if existing := t.historiesByHash[h.hash]; existing != nil {
+		return existing
+	}
+	h.fingerprints = make([]fingerprint, len(t.permutations))
+	for i, perm := range t.permutations {
+		h.fingerprints[i] = h.permutedHash(perm).fingerprint()
+	}
+	interned := &h
+	interned.internID = t.histories.add(interned)
+	t.historiesByHash[h.hash] = interned
+	t.monitor.chargeObjects(h.unsharedBytes(prev) + indexBytes)
+	return interned
+}
+
+// internMessage returns the interned message that equals m, adding m if there is none.
+func (t *internTable) internMessage(m *raft.Message) *message {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.internMessageLocked(m)
+}
+
+// applyInput returns the transition of node state s on an input, computing it on first use.
+func (t *internTable) applyInput(s *nodeState, in packedInput) *transition {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.applyInputLocked(s, in)
+}
+
+func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition {
+	key := transitionKey{s.internID, in}
+	if existing := t.transitions[key]; existing != nil {
+		return existing
+	}
+	if in >= inputElapse {
+		t.transitions[key] = &transition{next: t.elapseLocked(s, in)}
+		t.monitor.chargeObjects(sizeOf[transition]() + indexBytes)
+		return t.transitions[key]
+	}
+	node := s.node.Clone()
+	decoded := t.decodeInput(in)
+	out := node.Step(&decoded)
+	up := !in.isKind(inputCrash) && (s.up || in == inputBoot)
+	if d := out.Diagnostics; d != nil && d.Err != nil {
+		t.monitor.fail(&sim.NodeError{Node: s.id, Err: d.Err})
+		return &transition{next: s}
+	} else if d != nil && d.Fault != nil {
+		up = false
+	}
+	reducer := t.reduceNode(node)
+	next := &nodeState{
+		id:       s.id,
+		reducer:  reducer,
+		up:       up,
+		shutDown: out.ShutDown,
+		node:     node,
+		observed: withoutUnknowns(node.Observe(), s.observed.Visible, up),
+		parent:   s,
+		cause:    in,
+	}
+	next.timeUntilTimeout = t.timeUntilTimeoutAfter(s, out.Election)
+	tr := &transition{election: out.Election, heartbeat: out.Heartbeat}
+	if m := decoded.Message; m != nil && m.Type == raft.AppendEntries {
+		tr.sourceTerm = m.Term
+	}
+	if next.observed.Role == raft.Leader {
+		tr.sourceTerm = next.observed.CurrentTerm
+	}
+	next.log = t.logs.intern(s.log, next.observed.Log)
+	next.fromLeaderMask = fromLeaderMaskAfter(s, next, tr.sourceTerm)
+	tr.outcomes = localViolations(s, next, in) | localTransitionOutcomes(s, next, decoded.Message, slices.Values(out.Notes))
+	tr.matchedEvents = t.matchEvents(s, next, out)
+	tr.votes = votesCast(s, next, out.Messages)
+	tr.next = t.internNodeLocked(next)
+	knownMessages := len(t.messagesByHash)
+	for i := range out.Messages {
+		switch m := &out.Messages[i]; {
+		case m.To.IsClient():
+			response := *m // The copy does not retain the node's output buffer.
+			tr.responses = append(tr.responses, t.internMessageLocked(&response))
+		case t.initial.Links[m.From][m.To] == trace.Open:
+			tr.sent = append(tr.sent, t.internMessageLocked(m))
+		}
+	}
+	for _, n := range out.Notes {
+		kind := n.Code.Kind()
+		tr.deviates = tr.deviates || kind.Flags&raft.Deviates != 0
+		t.coverage[kind.Name]++
+	}
+	tr.needsHistoryCheck = needsHistoryCheck(s, tr.next)
+	if next.observed.Reply != nil {
+		t.monitorTransition(tr, next.observed)
+	}
+	t.transitions[key] = tr
+	bytes := sizeOf[transition]() + indexBytes + sliceBytes(tr.sent) + sliceBytes(tr.votes) + sliceBytes(tr.responses)
+	if tr.next == next || len(t.messagesByHash) > knownMessages { // A new message retains the buffers of its sender.
+		bytes += node.UnsharedBytes(s.node)
+	}
+	t.monitor.chargeObjects(bytes)
+	t.chargeLogsLocked()
+	return tr
+}
+
+// chargeLogsLocked charges for the log prefixes added since the last call. The caller must hold the
+// lock.
+func (t *internTable) chargeLogsLocked() {
+	t.monitor.chargeObjects((len(t.logs.byChain) - t.chargedLogs) * (sizeOf[logPrefix]() + indexBytes))
+	t.chargedLogs = len(t.logs.byChain)
+}
+
+// nodeFingerprints returns the node state's contribution to a global state's fingerprint under each
+// permutation.
+func (t *internTable) nodeFingerprints(s *nodeState) []fingerprint {
+	if existing := s.fingerprints.Load(); existing != nil {
+		return *existing
+	}
+	return t.computeFingerprints(&s.fingerprints, func(perm []raft.NodeID) hash128 { return t.permuteNode(s, perm).hash })
+}
+
+// messageFingerprints returns the message's contribution to a global state's fingerprint under each
+// permutation.
+func (t *internTable) messageFingerprints(msg *message) []fingerprint {
+	if existing := msg.fingerprints.Load(); existing != nil {
+		return *existing
+	}
+	return t.computeFingerprints(&msg.fingerprints, func(perm []raft.NodeID) hash128 { return t.internMessageLocked(permuteMessage(msg.raw, perm)).hash })
+}
+
+// computeFingerprints evaluates hashUnder for each permutation and stores the fingerprints in
+// cache.
+func (t *internTable) computeFingerprints(cache *atomic.Pointer[[]fingerprint], hashUnder func(perm []raft.NodeID) hash128) []fingerprint {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	fingerprints := make([]fingerprint, len(t.permutations))
+	for i, perm := range t.permutations {
+		fingerprints[i] = hashUnder(perm).fingerprint()
+	}
+	cache.Store(&fingerprints)
+	t.monitor.chargeObjects(sizeOf[[]fingerprint]() + sliceBytes(fingerprints))
+	return fingerprints
+}
+
+// permuteNode returns the state that s would have if the node IDs were mapped through perm. Node
+// states are opaque, so it replays the permuted inputs that produced s. The caller must hold the
+// lock.
+func (t *internTable) permuteNode(s *nodeState, perm []raft.NodeID) *nodeState {
+	if s.parent == nil {
+		return t.initialNodes[perm[s.id]-1]
+	}
+	return t.applyInputLocked(t.permuteNode(s.parent, perm), t.permuteInput(s.cause, perm)).next
+}
+
+// permuteMessage returns a copy of m with its node IDs mapped through perm.
+func permuteMessage(m *raft.Message, perm []raft.NodeID) *raft.Message {
+	r := *m
+	for _, id := range []*raft.NodeID{&r.From, &r.To, &r.Leader} {
+		if int(*id) < len(perm) {
+			*id = perm[*id]
+		}
+	}
+	return &r
+}
+
+func boolToBit(b bool) uint64 {
+	if b {
+		return 1
+	}
+	return 0
+}
+
+// logPrefix is a log up to a given entry, stored as a linked list. Prefixes are interned, so two
+// logs are equal up to an index exactly when their prefixes at that index are the same pointer.
+type logPrefix struct {
+	parent      *logPrefix
+	length      int
+	term        raft.Term
+	kind        raft.EntryKind
+	entryDigest uint64 // digest of the last entry
+	chainDigest uint64 // chained digest of all entries
+
+	config raft.Configuration // the configuration in the last entry, if it is a configuration entry
+}
+
+// logTable interns the prefixes of every log that a search has seen.
+type logTable struct {
+	empty      *logPrefix
+	byChain    map[uint64]*logPrefix
+	bySnapshot map[uint64]*logPrefix // keyed by the digest of a snapshot that covers the prefix
+}
+
+func newLogTable(first raft.Configuration) logTable {
+	empty := &logPrefix{config: first}
+	return logTable{empty: empty, byChain: map[uint64]*logPrefix{}, bySnapshot: map[uint64]*logPrefix{0: empty}}
+}
+
+// intern returns the full log that corresponds to a node's observed log. It recovers the compacted
+// entries from the node's previous log, or else from any interned log with the same snapshot
+// digest.
+func (t *logTable) intern(prev *logPrefix, observed trace.Log) *logPrefix {
+	p := t.empty
+	if covered := int(observed.SnapshotIndex); covered > 0 {
+		if prev != nil && prev.length >= covered && trace.TruncateDigest(prev.prefixOfLength(covered).chainDigest) == observed.SnapshotDigest {
+			p = prev.prefixOfLength(covered)
+		} else if other := t.bySnapshot[observed.SnapshotDigest]; other != nil && other.length == covered {
+			p = other
+		} else { // The snapshot matches no known log, so use a placeholder.
+			p = &logPrefix{length: covered, term: observed.SnapshotTerm, chainDigest: observed.SnapshotDigest}
+		}
+	}
+	for _, e := range observed.Entries {
+		p = t.append(p, e)
+	}
+	return p
+}
+
+func (t *logTable) append(p *logPrefix, e raft.Entry) *logPrefix {
+	chain := e.DigestAfter(p.chainDigest)
+	if existing := t.byChain[chain]; existing != nil {
+		return existing
+	}
+	next := &logPrefix{parent: p, length: p.length + 1, term: e.Term, kind: e.Kind, entryDigest: e.Digest(), chainDigest: chain}
+	if e.Kind == raft.ConfigurationEntry {
+		next.config = raft.ConfigurationOf(e)
+	}
+	t.byChain[chain], t.bySnapshot[trace.TruncateDigest(chain)] = next, next
+	return next
+}
+
+// prefixOfLength returns the prefix with the given length, which must not exceed the length of p.
+// If that prefix is hidden behind a snapshot that matches no log, it returns the snapshot's placeholder.
+func (p *logPrefix) prefixOfLength(length int) *logPrefix {
+	for p.length > length && p.parent != nil {
+		p = p.parent
+	}
+	return p
+}
+
+// configEntryAt returns the prefix that ends with the configuration in effect at index, which is
+// the empty prefix for the initial configuration. It returns nil if the entries are unknown.
+func (p *logPrefix) configEntryAt(index int) *logPrefix {
+	p = p.prefixOfLength(index)
+	for p != nil && p.length > 0 && p.kind != raft.ConfigurationEntry {
+		p = p.parent
+	}
+	return p
+}
+
+// hasPrefix reports whether the log p starts with other.
+func (p *logPrefix) hasPrefix(other *logPrefix) bool {
+	return other != nil && p.length >= other.length && p.prefixOfLength(other.length) == other
+}

@@ -1,0 +1,205 @@
+package modelcheck
+
+import (
+	"context"
+	"encoding/binary"
+	"slices"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/invariant"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+	"raftplay/raft/why/stall"
+)
+
+// LivenessGoalName is the name of the goal in a counterexample from [CheckLiveness].
+const LivenessGoalName = "the cluster gets stuck"
+
+// LivenessReport says how many states [CheckLiveness] examined, and why the cluster is stuck.
+type LivenessReport struct {
+	Checked int    // number of distinct combinations of node states checked, ignoring in-flight messages
+	Unknown int    // number of checked combinations that neither passed nor were found stuck
+	Reason  string // why the cluster of the counterexample is stuck, in complete sentences; empty without a counterexample
+	// MustRestart holds the crashed nodes of the first checked state from which a recovery commits
+	// nothing if they stay down. It is empty if there is no such state.
+	MustRestart raft.NodeSet
+}
+
+// Verdict is the answer of a liveness check.
+type Verdict string
+
+// These are the verdicts of a liveness check.
+const (
+	Holds    Verdict = "holds"    // a command can be committed from every state within the budget and bounds
+	Violated Verdict = "violated" // the counterexample ends in a state from which no recovery committed a command in its limited time
+	Unknown  Verdict = "unknown"  // the check found no such state, but left some states undecided or unvisited
+)
+
+// LivenessVerdict returns the verdict of a result from [CheckLiveness].
+func (r Result) LivenessVerdict() Verdict {
+	switch {
+	case len(r.Counterexamples) > 0:
+		return Violated
+	case r.StopReason != "" || r.Liveness.Checked == 0 || r.Liveness.Unknown > 0:
+		return Unknown
+	}
+	return Holds
+}
+
+// CheckLiveness checks that the cluster can still commit a command from every state that is reachable
+// within the budget and bounds, even if all in-flight messages are lost. It ignores opts.Goals and
+// invariant violations, and returns the same errors as [Search]. See [Result.LivenessVerdict].
+//
+// From each state, the check simulates fair recoveries. Crashed nodes restart, every timer starts over
+// and fires on time, every message on an open link arrives, and each leader receives a command. Cut
+// links stay cut, and paused nodes stay paused. There is one recovery for each node, in which that node
+// starts with the shortest election timeout.
+//
+// A state passes if every recovery commits the command. It is stuck if no recovery does in its limited time,
+// and if the simulator also gets no stable leader from it. Package stall then explains it. Otherwise it is unknown.
+// With another implementation, a state is never reported as stuck, because its own timers may be slower.
+func CheckLiveness(ctx context.Context, opts Options) (Result, error) {
+	c := livenessChecker{checked: map[string]bool{}}
+	// Search requires at least one goal.
+	opts.Goals, opts.ignoresGoals, opts.filterFrontier = ViolationGoals(invariant.ElectionSafety), true, c.checkFrontier
+	// Disable these reductions, because they discard state that a later election may depend on.
+	opts.DisabledReductions |= DeadFields | DeadMessages
+	result, err := Search(ctx, opts)
+	if result.Liveness = &c.LivenessReport; c.stuck != nil && err == nil {
+		result.Counterexamples = []Counterexample{groupStepsByPhase(opts.Start, newMonitor(ctx, opts).yield, *c.stuck)}
+	}
+	return result, err
+}
+
+// livenessChecker checks every state that a breadth-first search reaches.
+type livenessChecker struct {
+	LivenessReport
+	checked map[string]bool // the combinations of node states already checked, keyed by their intern IDs
+	cluster *sim.Cluster    // the cluster at the start of the search
+	stuck   *Counterexample
+}
+
+// checkFrontier checks the states at one depth. It returns the frontier unchanged, or nil to end
+// the search once it finds a stuck state.
+func (c *livenessChecker) checkFrontier(s *search, frontier []packedStates) []packedStates {
+	if c.Checked == 0 {
+		c.cluster = s.startRun.Cluster()
+		if root := s.table.initialNodes[:c.cluster.Size()]; c.isStuck(s, root) && c.confirm(s, Counterexample{Goal: stuckGoal(root)}) {
+			return nil
+		}
+	}
+	knownNodes := s.table.nodes.get()
+	s.forEachState(frontier, func(st *globalState, _ packedStates) {
+		if c.stuck != nil || !s.mayContinue() {
+			return
+		}
+		var nodes nodeStates
+		for _, n := range st.nodes {
+			if n > 0 {
+				nodes = append(nodes, knownNodes[n-1])
+			}
+		}
+		if !c.isStuck(s, nodes) {
+			return
+		}
+		path := s.buildCounterexample(s.parents.get(st.id))
+		path.Goal, path.isShortest = stuckGoal(nodes), true
+		c.confirm(s, path)
+	})
+	if c.stuck != nil {
+		return nil
+	}
+	return frontier
+}
+
+// isStuck reports whether every recovery from the given node states runs out of time without committing the command.
+func (c *livenessChecker) isStuck(s *search, nodes nodeStates) bool {
+	var key []byte
+	for _, n := range nodes {
+		key = binary.LittleEndian.AppendUint32(key, n.internID)
+	}
+	if c.checked[string(key)] {
+		return false
+	}
+	c.checked[string(key)] = true
+	c.Checked++
+	c.checkWithoutRestarts(s, nodes)
+	s.chargeObjects(len(key) + indexBytes)
+	commits := 0
+	for first := range nodes {
+		r := newRecovery(s, c.cluster, nodes, first)
+		finished := r.run()
+		if r.committed {
+			commits++
+		}
+		mayCommitLater := !r.committed && (!finished || c.cluster.Config().Implementation != nil)
+		dependsOnOrder := commits > 0 && commits <= first
+		if mayCommitLater || dependsOnOrder {
+			c.Unknown++
+			return false
+		}
+	}
+	return commits == 0
+}
+
+// maxDiagnosisEvents limits the number of events in the trials that explain a stuck state.
+const maxDiagnosisEvents = 400_000
+
+// confirm replays a trace to a stuck state in the simulator, and starts a recovery there. If that cluster is stuck too, confirm
+// records the trace and its cause, and returns true. Otherwise the state counts as unknown.
+func (c *livenessChecker) confirm(s *search, stuck Counterexample) bool {
+	cluster := s.originalRun.Cluster().Clone()
+	for _, action := range stuck.Actions {
+		_ = cluster.Apply(action) // The search has already replayed these actions.
+	}
+	state := cluster.State()
+	for p := range inFlightPackets(state) {
+		_ = cluster.Apply(sim.Action{Do: sim.Drop, Message: p.ID}) // Any pending message can be dropped.
+	}
+	for _, n := range state.Nodes[1:] {
+		if !n.Up {
+			_ = cluster.Apply(sim.Action{Do: sim.Restart, Node: n.ID}) // Any node that is down can restart.
+		}
+	}
+	d := stall.Diagnose(cluster, stall.Options{Goal: stall.StableLeader, MaxEvents: maxDiagnosisEvents, Yield: s.yield})
+	if !d.MissesGoal() {
+		c.Unknown++
+		return false
+	}
+	c.stuck, c.Reason = &stuck, strings.Join(d.Describe(stall.StableLeaderClause), " ")
+	return true
+}
+
+// checkWithoutRestarts tries the recoveries without the crashed nodes, and sets c.MustRestart if one commits nothing.
+func (c *livenessChecker) checkWithoutRestarts(s *search, nodes nodeStates) {
+	var crashed raft.NodeSet
+	var others nodeStates
+	for _, n := range nodes {
+		if n.up || n.shutDown {
+			others = append(others, n)
+		} else {
+			crashed = crashed.With(n.id)
+		}
+	}
+	if crashed == 0 || c.MustRestart != 0 {
+		return
+	}
+	for first := range max(1, len(others)) {
+		if r := newRecovery(s, c.cluster, others, first); r.run() && !r.committed {
+			c.MustRestart = crashed
+			return
+		}
+	}
+}
+
+// stuckGoal returns a goal that holds when the nodes are in the given stuck states.
+func stuckGoal(nodes nodeStates) Goal {
+	return Goal{Name: LivenessGoalName, Holds: func(state *trace.State) bool {
+		return !slices.ContainsFunc(nodes, func(s *nodeState) bool {
+			n := &state.Nodes[s.id]
+			return n.Up != s.up || withoutDeadlines(n.Visible) != withoutDeadlines(*s.observed.Visible) ||
+				!slices.EqualFunc(n.Log.Entries, s.observed.Log.Entries, func(a, b raft.Entry) bool { return a.Digest() == b.Digest() })
+		})
+	}}
+}

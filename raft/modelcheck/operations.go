@@ -1,0 +1,137 @@
+package modelcheck
+
+import (
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/invariant"
+)
+
+// operationHistory holds the client operations that are needed to check linearizability. It mirrors
+// the history of package invariant. Its methods never modify a slice in place, so copies are
+// independent.
+type operationHistory struct {
+	operations []invariant.Operation
+	round      int                     // round is a logical clock that orders the operations. It advances when a client sends the first request after a result.
+	responded  bool                    // whether a result has arrived in the current round
+	latest     [raft.MaxClients]uint32 // the highest request number of each client
+	unfinished []attemptCount          // the operations that have no result, sorted by request
+	violated   []string                // violated lists the keys whose history is not linearizable. They are not checked again.
+	edited     []editedCommand         // edited holds the commands from hand edits that no client could observe yet, sorted by index.
+}
+
+// attemptCount counts the copies of a request that no node has reported as not applied. If there are
+// none, the request's operation is not part of the history.
+type attemptCount struct {
+	request  raft.RequestID
+	command  string
+	attempts int
+}
+
+// editedCommand is a command that a hand edit has appended to a log.
+type editedCommand struct {
+	log     *logPrefix // the log up to and including the command
+	command string
+}
+
+// addEditedCommand records that an edit has appended a command, unless another node has received the
+// same edit.
+func (h *operationHistory) addEditedCommand(c editedCommand) {
+	if !slices.Contains(h.edited, c) {
+		h.edited = append(slices.Clip(h.edited), c)
+		slices.SortStableFunc(h.edited, func(a, b editedCommand) int { return a.log.length - b.log.length })
+	}
+}
+
+// revealsState reports whether m is a response that package invariant counts as an observation of its
+// sender's state machine.
+func revealsState(m *raft.Message) bool {
+	return m.Type == raft.ClientReply && (m.Status == raft.Result || m.NotApplied)
+}
+
+// observeEdits records that the node s has revealed its state machine in a response. Commands that
+// a hand edit put into its log have no client request, so those that s has applied are added to the
+// history as operations that start and finish at this instant.
+func (h *operationHistory) observeEdits(s *nodeState) {
+	for ; len(h.edited) > 0 && h.edited[0].log.length <= min(int(s.observed.LastApplied), s.log.length); h.edited = h.edited[1:] {
+		if c := h.edited[0]; s.log.hasPrefix(c.log) && h.begin(invariant.Operation{Command: c.command}) {
+			h.operations[len(h.operations)-1].Returned, h.responded = 2*h.round+2, true
+		}
+	}
+}
+
+// findUnfinished returns the position in h.unfinished that the request has or would have.
+func (h *operationHistory) findUnfinished(request raft.RequestID) (at int, found bool) {
+	return slices.BinarySearchFunc(h.unfinished, request, func(a attemptCount, id raft.RequestID) int { return int(a.request) - int(id) })
+}
+
+// addAttempt records that a copy of the request m is in flight.
+func (h *operationHistory) addAttempt(m *raft.Message) {
+	op := invariant.Operation{Request: m.Serial, Command: m.Text}
+	at, found := h.findUnfinished(m.Serial)
+	if latest := &h.latest[m.From-raft.Client]; m.Serial.Number() > *latest {
+		if *latest = m.Serial.Number(); op.Key() == "" {
+			return
+		}
+		h.unfinished = slices.Insert(slices.Clip(h.unfinished), at, attemptCount{request: m.Serial, command: m.Text})
+	} else if !found {
+		return
+	}
+	h.unfinished = slices.Clone(h.unfinished)
+	if h.unfinished[at].attempts++; h.unfinished[at].attempts == 1 {
+		h.begin(op)
+	}
+}
+
+// begin adds a pending operation, unless its key is not checked. It reports whether it did.
+func (h *operationHistory) begin(op invariant.Operation) bool {
+	if op.Key() == "" || slices.Contains(h.violated, op.Key()) {
+		return false
+	}
+	if h.responded {
+		h.round, h.responded = h.round+1, false
+	}
+	op.Invoked = 2*h.round + 1
+	h.operations = append(slices.Clip(h.operations), op)
+	return true
+}
+
+// receive records that a client received the response m. It reports whether the response makes the
+// history non-linearizable.
+func (h *operationHistory) receive(m *raft.Message) (violated bool) {
+	at, found := h.findUnfinished(m.Serial)
+	i := slices.IndexFunc(h.operations, func(o invariant.Operation) bool { return o.Request == m.Serial && o.Returned == 0 })
+	if !found || i < 0 || !revealsState(m) {
+		return false
+	}
+	key := h.operations[i].Key()
+	h.unfinished, h.operations = slices.Clone(h.unfinished), slices.Clone(h.operations)
+	if m.Status == raft.Result {
+		h.unfinished, h.responded = slices.Delete(h.unfinished, at, at+1), true
+		h.operations[i].Result, h.operations[i].Returned = m.Text, 2*h.round+2
+	} else if h.unfinished[at].attempts--; h.unfinished[at].attempts == 0 {
+		h.operations = slices.Delete(h.operations, i, i+1)
+	}
+	var holds bool
+	if h.operations, holds = invariant.CheckHistory(h.operations); !holds {
+		h.violated = append(slices.Clip(h.violated), key)
+		h.operations = slices.DeleteFunc(h.operations, func(o invariant.Operation) bool { return o.Key() == key })
+	}
+	return !holds
+}
+
+// fingerprint returns a hash of the history.
+func (h *operationHistory) fingerprint() uint64 {
+	hash := uint64(h.round)<<1 | boolToBit(h.responded)
+	for _, o := range h.operations {
+		hash = raft.MixString(raft.Mix(raft.Mix(hash, uint64(o.Request)), uint64(o.Invoked)<<32|uint64(o.Returned)), o.Command+o.Result)
+	}
+	for _, a := range h.unfinished {
+		hash = raft.Mix(hash, uint64(a.request)<<32|uint64(a.attempts))
+	}
+	hash = raft.Mix(hash, uint64(len(h.edited))) // A search only removes commands from the front.
+	for _, key := range h.violated {
+		hash = raft.MixString(hash, key)
+	}
+	return hash
+}

@@ -1,0 +1,206 @@
+package modelcheck
+
+import (
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+const (
+	RecoveryTimeouts  = 40     // RecoveryTimeouts is the duration of a recovery, as a multiple of the longest election timeout.
+	WarmUpTimeouts    = 5      // WarmUpTimeouts is the initial period, in the same unit, in which commits are ignored if a link is cut or too slow.
+	maxRecoveryEvents = 20_000 // maxRecoveryEvents is the number of timeouts and deliveries after which a recovery gives up.
+)
+
+// probeCommand is the command that a recovery tries to commit. probeSerial is its request ID, which is too high
+// to collide with the ID of a client's request.
+const probeCommand = "set liveness 1"
+
+var probeSerial = raft.NewRequestID(raft.Client, 1<<20)
+
+// recovery is a fair, timed execution that starts with no messages in flight. Unlike a simulated run,
+// it can start from any combination of node states, and it reuses the search's memoized transitions.
+type recovery struct {
+	*search
+	cluster          *sim.Cluster // cluster supplies the latency of each link.
+	nodes            []recoveryNode
+	events           []recoveryEvent // the pending timeouts and deliveries, earliest first
+	now, warmUp, end int64           // milliseconds since the start of the recovery
+	seed             uint64          // the state of the generator of election timeouts
+	committed        bool            // whether a leader has committed the probe command
+}
+
+// recoveryNode is a node in a recovery. Its times are in milliseconds of cluster time.
+type recoveryNode struct {
+	*nodeState
+	config       *sim.NodeConfig
+	position     int64          // where the next election timeout lies in the node's range, from 0 to 1000
+	lastStep     int64          // the time up to which the node's deadlines have elapsed
+	probedTerm   raft.Term      // the last term in which the node received a command
+	probedSerial raft.RequestID // the request ID of that command
+}
+
+// recoveryEvent is an input that the node id receives at the given time.
+type recoveryEvent struct {
+	time int64
+	id   raft.NodeID
+	in   packedInput
+}
+
+// newRecovery returns a recovery from the given states. The first election timeouts are spread evenly
+// over each node's range, starting with the shortest one for states[first]. Later ones are pseudorandom.
+func newRecovery(s *search, cluster *sim.Cluster, states nodeStates, first int) *recovery {
+	r, count, hasBadLink := &recovery{search: s, cluster: cluster, seed: uint64(first)}, len(states), false
+	for i, state := range states {
+		c := &s.table.nodeConfigs[state.id]
+		r.nodes = append(r.nodes, recoveryNode{nodeState: state, config: c, position: int64(1000 * ((i + count - first) % count) / max(1, count-1))})
+		r.end = max(r.end, RecoveryTimeouts*c.ShortestElectionTimeout(raft.RestartMax))
+		for _, to := range states {
+			hasBadLink = hasBadLink || s.table.initial.Links[state.id][to.id] != trace.Open || r.mayMissHeartbeat(state.id, to.id)
+		}
+	}
+	if hasBadLink { // Ignore early commits, because the cluster can still get stuck if the leader then loses its followers or is removed.
+		r.warmUp = r.end / RecoveryTimeouts * WarmUpTimeouts
+	}
+	return r
+}
+
+// mayMissHeartbeat reports whether the follower can time out between two heartbeats from the leader.
+func (r *recovery) mayMissHeartbeat(leader, follower raft.NodeID) bool {
+	c := &r.table.nodeConfigs[leader]
+	return c.ToClusterTime(c.Heartbeat)+r.cluster.MaxLatency(leader, follower) >= r.table.nodeConfigs[follower].ShortestElectionTimeout(raft.Restart)
+}
+
+// run plays the recovery until the probe command is committed or the time is up. It returns false if
+// a limit stopped it earlier.
+func (r *recovery) run() bool {
+	for i := range r.nodes {
+		n := &r.nodes[i]
+		if n.shutDown || r.paused.Has(n.id) {
+			continue
+		}
+		if !n.up {
+			r.step(n, inputBoot)
+		} else if n.observed.ElectionTimer {
+			r.setTimer(n, inputElectionTimeout, raft.Restart)
+		}
+		if n.observed.HeartbeatTimer {
+			r.setTimer(n, inputHeartbeat, raft.Restart)
+		}
+		r.flushAndProbe(n)
+	}
+	for count := 0; !r.committed && len(r.events) > 0 && r.events[0].time <= r.end; count++ {
+		if count == maxRecoveryEvents || !r.mayContinue() {
+			return false
+		}
+		e := r.events[0]
+		r.events, r.now = r.events[1:], e.time
+		if n := r.findRunning(e.id); n != nil {
+			r.step(n, e.in)
+			r.flushAndProbe(n)
+		}
+	}
+	return !r.isStopped()
+}
+
+// findRunning returns the node with the given ID, or nil if that node cannot take a step.
+func (r *recovery) findRunning(id raft.NodeID) *recoveryNode {
+	for i := range r.nodes {
+		if n := &r.nodes[i]; n.id == id && n.canStep(r.paused) {
+			return n
+		}
+	}
+	return nil
+}
+
+// flushAndProbe flushes the node's pending writes, and gives a leader the probe command once per term.
+// During the warm-up, the leader receives another command instead.
+func (r *recovery) flushAndProbe(n *recoveryNode) {
+	serial, command := probeSerial, probeCommand
+	if r.now < r.warmUp {
+		serial, command = probeSerial-1, "set liveness 0"
+	}
+	for n.up && !n.shutDown && r.mayContinue() {
+		isProbed := n.probedTerm == n.term && n.probedSerial == serial
+		switch {
+		case n.pendingWrites > 0:
+			r.step(n, inputFlush)
+		case n.role == raft.Leader && !isProbed && n.observed.TransferTarget == raft.None:
+			n.probedTerm, n.probedSerial = n.term, serial
+			r.step(n, r.table.internMessage(&raft.Message{Type: raft.ClientRequest, From: raft.Client, To: n.id, Serial: serial, Text: command}).input())
+		default:
+			return
+		}
+	}
+}
+
+// step gives the node an input, and schedules its timers and the messages that it sends. Each message
+// takes its link's maximum latency, plus the disk's if the message had to wait for a flush.
+func (r *recovery) step(n *recoveryNode, in packedInput) {
+	if r.table.timed && r.now > n.lastStep {
+		n.nodeState, n.lastStep = r.table.applyInput(n.nodeState, inputElapse+packedInput(r.now-n.lastStep)).next, r.now
+	}
+	tr, sentAt := r.table.applyInput(n.nodeState, in), r.now
+	r.committed = r.committed || commitsProbe(n.nodeState, tr.next)
+	n.nodeState = tr.next
+	r.setTimer(n, inputElectionTimeout, tr.election)
+	r.setTimer(n, inputHeartbeat, tr.heartbeat)
+	if in == inputFlush {
+		sentAt += n.config.DiskLatency[1]
+	}
+	for _, msg := range tr.sent {
+		r.schedule(recoveryEvent{sentAt + r.cluster.MaxLatency(n.id, msg.to), msg.to, msg.input()})
+	}
+}
+
+// setTimer applies op to the timer that gives the node the input in.
+func (r *recovery) setTimer(n *recoveryNode, in packedInput, op raft.TimerOp) {
+	if op == raft.Keep {
+		return
+	}
+	r.events = slices.DeleteFunc(r.events, func(e recoveryEvent) bool { return e.id == n.id && e.in == in })
+	switch {
+	case op == raft.Stop:
+	case in == inputHeartbeat:
+		r.schedule(recoveryEvent{r.now + n.config.ToClusterTime(n.config.Heartbeat), n.id, in})
+	default:
+		shortest, longest := n.config.ShortestElectionTimeout(op), n.config.ShortestElectionTimeout(raft.RestartMax)
+		r.schedule(recoveryEvent{r.now + shortest + (longest-shortest)*n.position/1000, n.id, in})
+		r.seed = raft.Mix(r.seed, 1)
+		n.position = int64(r.seed % 1001)
+	}
+}
+
+// schedule adds e after the other events that are due by then.
+func (r *recovery) schedule(e recoveryEvent) {
+	at := len(r.events)
+	for at > 0 && r.events[at-1].time > e.time {
+		at--
+	}
+	r.events = slices.Insert(r.events, at, e)
+}
+
+// input returns the input that delivers the message.
+func (msg *message) input() packedInput { return inputMessage + packedInput(msg.internID) }
+
+// commitsProbe reports whether a leader has committed the probe command, given its states before and
+// after a step. A node may compact the entry in the step that commits it, so prev's log counts too.
+func commitsProbe(prev, cur *nodeState) bool {
+	if cur.role != raft.Leader {
+		return false
+	}
+	for _, log := range []*trace.Log{&prev.observed.Log, &cur.observed.Log} {
+		for i, e := range log.Entries {
+			if e.Serial == probeSerial && log.FirstIndex()+raft.Index(i) <= cur.observed.CommitIndex {
+				return true
+			}
+		}
+	}
+	// Another implementation may report only its state machine.
+	hasProbe := func(s *nodeState) bool {
+		return slices.ContainsFunc(s.observed.Pairs, func(p raft.Pair) bool { return "set "+p.Key+" "+p.Value == probeCommand })
+	}
+	return cur.reducer == nil && hasProbe(cur) && !hasProbe(prev)
+}

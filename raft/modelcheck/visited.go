@@ -1,0 +1,182 @@
+package modelcheck
+
+import (
+	"math/bits"
+	"slices"
+)
+
+// shardCount is the number of shards in the visited set. Workers update different shards in
+// parallel.
+const shardCount = 16
+
+// visitedShard is one shard of the set of visited states. It is an ordered hash table of
+// fingerprints with linear probing. A state takes at most 40 bytes including its parent edge, even
+// while the table grows. Growth reuses the old pages, because leaving them to the garbage collector
+// could double the memory use.
+type visitedShard struct {
+	// pages holds the slots of the hash table. Each fingerprint is in the slot that it hashes to,
+	// or in the nearest possible slot after it, and empty slots are zero. Fingerprints are sorted
+	// by their second word and then their first, so a failed lookup can stop early.
+	pages []fingerprintPage
+	// homeSlots is the number of slots that fingerprints can hash to. Overflow slots follow them,
+	// and the very last slot is always empty.
+	homeSlots    uint64
+	len          uint32
+	yield        func()   // called periodically while the table grows
+	prefetchSink uint64   // never read; prevents the compiler from removing the loads in prefetch
+	_            [64]byte // padding against false sharing with the next shard
+}
+
+const (
+	slotsPerPage  = 1 << 12
+	overflowSlots = 64 // overflowSlots is the number of extra slots at the end of the table, into which linear probing can spill.
+)
+
+// fingerprintPage is a slice rather than a pointer to an array. Indexing through such a pointer
+// loads the start of the array as a nil check, which costs a cache miss.
+type fingerprintPage []fingerprint
+
+// bytes returns the memory that the shard's pages take.
+func (v *visitedShard) bytes() int { return len(v.pages) * slotsPerPage * sizeOf[fingerprint]() }
+
+func (v *visitedShard) slotAt(slot uint64) *fingerprint {
+	return &v.pages[slot/slotsPerPage][slot%slotsPerPage]
+}
+
+func (v *visitedShard) homeSlot(fp fingerprint) uint64 {
+	home, _ := bits.Mul64(fp.second, v.homeSlots)
+	return home
+}
+
+// prefetchBatch is the number of fingerprints that are prefetched at once.
+const prefetchBatch = 64
+
+// addAll adds the fingerprints to the set, and zeroes those in the slice that were already present.
+func (v *visitedShard) addAll(fingerprints []fingerprint) {
+	for batch := range slices.Chunk(fingerprints, prefetchBatch) {
+		v.prefetch(batch)
+		for i, fp := range batch {
+			if !v.add(fp) {
+				batch[i] = fingerprint{}
+			}
+		}
+	}
+}
+
+// prefetch loads the home slots of a batch of fingerprints into the CPU cache. It computes all
+// addresses first and then reads them in a tight loop, so that the cache misses overlap.
+func (v *visitedShard) prefetch(fingerprints []fingerprint) {
+	if v.len == 0 {
+		return
+	}
+	var slots [2 * prefetchBatch]*fingerprint
+	for i, fp := range fingerprints {
+		home := v.homeSlot(fp)
+		slots[2*i], slots[2*i+1] = v.slotAt(home), v.slotAt(home+3) // A cache line holds four fingerprints.
+	}
+	fetched := uint64(0)
+	for _, slot := range slots[:2*len(fingerprints)] {
+		fetched += slot.second
+	}
+	v.prefetchSink = fetched
+}
+
+// find returns the slot where a fingerprint is stored or belongs, and whether it is present.
+func (v *visitedShard) find(fp fingerprint) (slot uint64, present bool) {
+	for slot = v.homeSlot(fp); ; slot++ {
+		entry := v.slotAt(slot)
+		isAtOrAfter := entry.second > fp.second || entry.second == fp.second && entry.first >= fp.first
+		if isAtOrAfter || *entry == (fingerprint{}) {
+			return slot, *entry == fp
+		}
+	}
+}
+
+// has reports whether the set contains the fingerprint.
+func (v *visitedShard) has(fp fingerprint) bool {
+	if v.len == 0 {
+		return false
+	}
+	_, present := v.find(fp)
+	return present
+}
+
+// add inserts a fingerprint and reports whether it was new.
+func (v *visitedShard) add(fp fingerprint) (added bool) {
+	if uint64(v.len) >= v.homeSlots/5*4 {
+		v.grow()
+	}
+	slot, present := v.find(fp)
+	if present {
+		return false
+	}
+	for ; fp != (fingerprint{}); slot++ { // Shift the following entries up by one slot.
+		entry := v.slotAt(slot)
+		fp, *entry = *entry, fp
+	}
+	if v.isFull() {
+		v.grow()
+	}
+	v.len++
+	return true
+}
+
+// isFull reports whether the last slot is occupied.
+func (v *visitedShard) isFull() bool {
+	return *v.slotAt(uint64(len(v.pages))*slotsPerPage - 1) != (fingerprint{})
+}
+
+// grow enlarges the table by about 40%. The fingerprints stay in order, so one pass is enough, and
+// each old page is reused as soon as it has been read.
+func (v *visitedShard) grow() {
+	old := v.pages
+	pageCount := len(old) + max(1, 2*len(old)/5)
+	v.pages, v.homeSlots = make([]fingerprintPage, 0, pageCount+1), uint64(pageCount)*slotsPerPage-overflowSlots
+	var free []fingerprintPage
+	addPage := func() {
+		if last := len(free) - 1; last >= 0 {
+			v.pages, free = append(v.pages, free[last]), free[:last]
+		} else {
+			v.pages = append(v.pages, make(fingerprintPage, slotsPerPage))
+		}
+	}
+	next, read := uint64(0), make(fingerprintPage, slotsPerPage)
+	for _, page := range old {
+		v.yield()
+		copy(read, page)
+		clear(page)
+		free = append(free, page)
+		for _, fp := range read {
+			if fp == (fingerprint{}) {
+				continue
+			}
+			next = max(next, v.homeSlot(fp))
+			for next >= uint64(len(v.pages))*slotsPerPage {
+				addPage()
+			}
+			*v.slotAt(next) = fp
+			next++
+		}
+	}
+	for len(v.pages) < pageCount || v.isFull() {
+		addPage()
+	}
+}
+
+// recentCache is a direct-mapped cache of the states that one worker generated most recently.
+// Independent steps often reach the same state in quick succession, so this cache avoids most
+// lookups in the much larger visited set.
+type recentCache []fingerprint
+
+const recentCacheSize = 1 << 13
+
+// checkAndAdd adds a fingerprint to the cache and reports whether it was already there. A nil cache
+// always reports false.
+func (c recentCache) checkAndAdd(fp fingerprint) (present bool) {
+	if len(c) == 0 {
+		return false
+	}
+	last := &c[fp.first%recentCacheSize]
+	present, *last = *last == fp, fp
+	return present
+}

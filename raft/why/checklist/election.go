@@ -1,0 +1,112 @@
+package checklist
+
+import (
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// maxTimeouts is the number of consecutive timeouts that a hint may suggest for one node. A node
+// whose term is behind loses its first election, and learns the current term from the rejections.
+const maxTimeouts = 2
+
+// preparation is what the user must do before an election can succeed.
+type preparation struct {
+	phrase  string // phrase describes the actions, such as "advance time by 150 ms".
+	actions []sim.Action
+}
+
+// sentence returns an instruction to perform p, followed by a final step whose text is last.
+func (p preparation) sentence(last string) string {
+	text := last
+	if p.phrase != "" {
+		text = p.phrase + ", then " + last
+	}
+	return capitalize(text) + "."
+}
+
+// electLeader suggests how to get a leader that a quorum follows, without repairing any fault.
+func (a *advisor) electLeader() bool {
+	if a.state.Running {
+		return a.waitForElection()
+	}
+	return a.timeOutWinner(preparation{}, a.cluster) || a.timeOutAfterContactExpires()
+}
+
+// waitForElection suggests letting the timers run, if some node then leads a quorum.
+func (a *advisor) waitForElection() bool {
+	wait := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elected}, Count: maxMovesPerTrial}
+	elected := func(after *sim.Cluster) bool {
+		return a.selectNodes(a.members, func(n *trace.NodeState) bool {
+			return after.Observe(n.ID).CurrentTerm > n.CurrentTerm && a.leadsQuorum(after, n.ID)
+		}) != 0
+	}
+	return a.offer("Press Play to advance time until a timer expires.", elected, wait, a.deliverAll())
+}
+
+// timeOutAfterContactExpires is like timeOutWinner, but first lets time pass until no node still
+// considers its leader active (diss. §4.2.3).
+func (a *advisor) timeOutAfterContactExpires() bool {
+	var ms int64
+	for _, n := range a.nodesByLog() {
+		ms = max(ms, n.ContactUntil-a.state.Time)
+	}
+	if ms == 0 {
+		return false
+	}
+	wait := advanceTime(ms)
+	if !a.timeOutWinner(preparation{fmt.Sprintf("advance time by %d ms", ms), []sim.Action{wait}}, a.try(a.cluster, wait)) {
+		return false
+	}
+	if waiting := a.selectWaiting(); waiting != 0 {
+		text, _ := a.describeWaiting(waiting)
+		a.hint.Stall = []string{text}
+	}
+	return true
+}
+
+// timeOutWinner suggests p followed by timing out a node that then wins the election. prepared is
+// the cluster after p, or nil if p failed.
+func (a *advisor) timeOutWinner(p preparation, prepared *sim.Cluster) bool {
+	trials := map[raft.NodeID]*sim.Cluster{}
+	for _, id := range a.members.IDs() {
+		trials[id] = prepared
+	}
+	for timeouts := 1; timeouts <= maxTimeouts; timeouts++ {
+		for _, n := range a.nodesByLog() {
+			if before := trials[n.ID]; before == nil || before.Observe(n.ID).Role == raft.Leader {
+				continue // The page does not offer to time out a leader.
+			}
+			election := []sim.Action{{Do: sim.Timeout, Node: n.ID}, a.deliverAll()}
+			after := a.try(trials[n.ID], election...)
+			if trials[n.ID] = after; after != nil && after.Observe(n.ID).CurrentTerm > n.CurrentTerm && a.leadsQuorum(after, n.ID) {
+				a.setHint(a.describeTimeout(p, n, timeouts), slices.Concat(p.actions, slices.Repeat(election, timeouts)))
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// describeTimeout returns the instruction to perform p and then to time out n the given number of
+// times.
+func (a *advisor) describeTimeout(p preparation, n *trace.NodeState, timeouts int) string {
+	instruction := fmt.Sprintf("click %s and choose Time out", n.ID)
+	switch stopped := a.members &^ a.running; {
+	case timeouts > 1:
+		return p.sentence(instruction) + " Its first election will fail, so deliver the messages and time it out again."
+	case len(p.actions) > 0:
+	case n.Role != raft.Follower:
+		return fmt.Sprintf("%s has no majority and no messages are in flight. %s", n.ID, p.sentence(instruction+" again"))
+	case stopped != 0:
+		instruction += " to hold an election without " + listNodes(stopped)
+	case a.leader != nil:
+		return fmt.Sprintf("%s cannot commit. %s", a.leader.ID, p.sentence(instruction+" to replace it"))
+	case n.CurrentTerm == 0:
+		instruction += ", or press Play"
+	}
+	return p.sentence(instruction)
+}

@@ -1,0 +1,157 @@
+package checklist_test
+
+import (
+	"strings"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+	"raftplay/raft/why/checklist"
+)
+
+const (
+	setX      = ", request: {node: N-1, command: set x 1}"
+	proposed  = elected + setX
+	informed  = committed + ", heartbeat: N-1, drain"
+	readAtN1  = ", request: {node: N-1, command: get x}"
+	readAtN2  = ", request: {node: N-2, command: get x}"
+	reads     = "rules: {readIndex: true, followerReads: true}"
+	toN2      = ", deliver: {from: N-1, to: N-2}"
+	fromN2    = ", deliver: {from: N-2, to: N-1}"
+	transfer  = ", transfer: {node: N-1, to: N-2}"
+	overtaken = elected + ", isolate: N-1" + setX + setX + ", timeout: N-2, drain"
+)
+
+func heartbeatFrom(id raft.NodeID) sim.Action { return sim.Action{Do: sim.Heartbeat, Node: id} }
+
+func entry(id raft.NodeID, index raft.Index) checklist.Question {
+	return checklist.Question{Topic: checklist.Entry, Node: id, Index: index}
+}
+
+func commit(id raft.NodeID, index raft.Index) checklist.Question {
+	return checklist.Question{Topic: checklist.Commit, Node: id, Index: index}
+}
+
+func win(id raft.NodeID) checklist.Question {
+	return checklist.Question{Topic: checklist.Win, Node: id}
+}
+
+func request(number uint32) checklist.Question {
+	return checklist.Question{Topic: checklist.Request, Request: raft.NewRequestID(raft.Client, number)}
+}
+
+// examples are questions and the sentences that their answers must contain.
+var examples = []struct {
+	settings, steps string
+	question        checklist.Question
+	want            string
+}{
+	// These examples show the fates of a message.
+	{"", proposed + ", drop: {from: N-1, to: N-3}" + toN2 + ", delay: {from: N-2, to: N-1}", commit(1, 2),
+		"N-2 has stored entry 2, but that copy counts only once N-1 receives its acknowledgment. The AppendEntriesReply from N-2 to N-1 is being held. " +
+			"The AppendEntries from N-1 to N-3 was dropped."},
+	{"", elected + ", network: {lossPercent: 100}" + setX, entry(3, 2), "The AppendEntries from N-1 to N-3 was lost on a lossy link."},
+	{"", elected + ", isolate: N-3" + setX + ", heal", entry(3, 2), "was lost on a cut link. N-1 will send to N-3 again at its next heartbeat."},
+	{"", elected + ", isolate: {node: N-3, mode: hold}" + setX, entry(3, 2), "The AppendEntries from N-1 to N-3 is held on a cut link."},
+	{"", elected + ", crash: N-3" + setX + ", drain, restart: N-3", entry(3, 2), "was lost while its receiver was down."},
+	{"", proposed + ", drop: {all: true}, heartbeat: N-1", entry(3, 2), "was dropped. Another AppendEntries from N-1 to N-3 is in flight."},
+	{"network: {latency: 40}", elected + ", timers: running" + setX + ", wait: 45", entry(3, 2), "is in flight and is due in"},
+	{"sendMode: manual", "timeout: N-1", win(1), "The RequestVote from N-1 to N-2 is still in the outbox."},
+	{"sendMode: manual", "timeout: N-1, crash: N-1, restart: N-1", win(1), "was lost because its sender crashed before sending it."},
+	{"profile: raftengine\nrules: {receivesAfterShutdown: false}", elected + ", leave: N-1, drain" + readAtN1, request(1), "its receiver had left the cluster."},
+	{"disk: buffered", proposed + ", flush: N-1" + toN2 + ", crash: N-2, restart: N-2", commit(1, 2), "N-2 crashed while its reply was waiting for its disk."},
+
+	// These examples are about replication and commitment.
+	{"", proposed + ", drop: {all: true}" + setX, entry(2, 3), "N-1 has not sent entry 3 to N-2, which has yet to acknowledge entry 2. The AppendEntries from"},
+	{"disk: buffered\nrules: {parallelLeaderWrite: false}", proposed, entry(2, 2), "N-1 has not sent entry 2 to N-2 in this term. N-1 is waiting for its disk."},
+	{"disk: buffered", proposed, commit(1, 2), "N-1 counts its own copy of entry 2 only once that copy is on its disk"},
+	{"", "isolate: N-3, " + committed + ", heal, timeout: N-2, drain: {until: {elected: N-2}}, drop: {type: RequestVote}, deliver: {from: N-2, to: N-3}",
+		entry(3, 2), "N-3 rejected the AppendEntries from N-2: entry 2 is missing because the log ends at 0 (§5.3)."},
+	{"rules: {snapshotDiscardsLog: false}", overtaken + ", request: {node: N-2, command: set x 1}, drain, compact: N-2, rejoin: N-1, " +
+		"request: {node: N-2, command: set x 2}, timers: running, wait: 1000", entry(1, 4), "N-1 departed from Raft because snapshotDiscardsLog is off"},
+	{"", "isolate: N-3, " + committed + ", compact: N-1, heal, heartbeat: N-1", entry(3, 1), "N-3 needs a snapshot, because N-1 has compacted entry 1"},
+	{"", committed + ", crash: N-3, wipe: N-3, restart: N-3", entry(3, 2), "N-3 had an entry at index 2, but lost it: it loses its disk"},
+	{"", committed, commit(2, 2), "N-1 has sent no AppendEntries to N-2 since it committed entry 2"},
+	{"", committed + ", heartbeat: N-1, drop: {to: N-2}", checklist.Question{Topic: checklist.Apply, Node: 2, Index: 2}, "The AppendEntries from N-1 to N-2 was dropped."},
+	{"", elected + ", isolate: N-1" + setX + ", timeout: N-2, drain: {until: {elected: N-2}}", commit(1, 2),
+		"N-1 is a stale leader, because N-2 has been elected in the later term 2. N-1 is cut off from a majority."},
+	{"rules: {jointConsensus: false}", elected + ", request: {node: N-1, command: leave N-1}", request(1),
+		"N-1 is not a voter in the leader’s latest configuration, so its copy does not count"},
+	{"rules: {maxEntries: 1, pipelining: true}", proposed + setX + toN2 + toN2 + ", drop: {from: N-2, all: true}, drain, heartbeat: N-1" + toN2, commit(2, 3),
+		"The last request that N-2 handled reached only index 2"},
+	{"", overtaken + ", heal, override: {node: N-1, rules: {truncatesConflicts: false}}, heartbeat: N-2, deliver: {from: N-2, to: N-1}", entry(1, 2),
+		"N-1 handled the AppendEntries from N-2: it keeps entry 2 although its term 1 conflicts"},
+	{"", elected + ", crash: N-3" + setX + ", drain", entry(3, 2), "N-3 is down. The AppendEntries from N-1 to N-3 was lost while its receiver was down."},
+
+	// These examples are about empty cells.
+	{"", "", entry(1, 1), "No node has an entry at index 1 Every log is empty."},
+	{"", committed, commit(2, 1000000), "The longest log ends at index 2."},
+	{"", elected + ", request: {node: N-2, command: set x 1}", entry(2, 2), "it is not the leader and redirects the client to N-1"},
+	{"", overtaken + ", heal, heartbeat: N-2, drain", entry(1, 3), "N-1 had an entry at index 3, but deleted it when it handled the AppendEntries from N-2."},
+	{"", overtaken, entry(2, 3), "Only the log of N-1 reaches index 3"},
+
+	// These examples are about reads and membership changes.
+	{reads, informed + readAtN1 + ", drop: {to: N-3}" + toN2 + ", delay: {from: N-2}", request(2),
+		"The AppendEntriesReply from N-2 to N-1 is being held. The AppendEntries from N-1 to N-3 was dropped."},
+	{reads, "timeout: N-1, drain: {until: {elected: N-1}}" + readAtN1, request(1), "N-1 serves no reads until it has committed an entry from term 1"},
+	{reads, informed + readAtN2 + ", drop: {from: N-2}", request(2), "The ReadIndex from N-2 to N-1 was dropped."},
+	{reads, informed + readAtN2 + fromN2, request(2), "No majority has answered the leader’s latest heartbeat round"},
+	{reads, committed + readAtN2 + fromN2 + ", drop: {to: N-2}, drain", request(2), "N-2 has not applied the log through read index 2"},
+	{"rules: {learnerCatchUp: true}", elected + ", request: {node: N-1, command: join N-4}, drop: {to: N-4}", request(1),
+		"The AppendEntries from N-1 to N-4 was dropped."},
+	{"rules: {jointConsensus: true}", elected + ", request: {node: N-1, command: leave N-3}", request(1), "The cluster is in joint consensus"},
+	{"rules: {learnerCatchUp: true}", elected + ", request: {node: N-1, command: join N-4}" + transfer, request(1), "N-1 is transferring leadership to N-2"},
+	{"", elected + ", request: {node: N-1, command: leave N-3}, request: {node: N-1, command: leave N-2}", request(2), "another membership change is in progress"},
+	{"rules: {failPendingOnStepDown: false}", overtaken + ", heal, heartbeat: N-2, drain", request(1),
+		"N-1 stepped down when the AppendEntries from N-2 showed it the later term 2"},
+	{"nodes: 2\nrules: {readIndex: true, jointConsensus: false}", elected + readAtN1 + ", request: {node: N-1, command: leave N-2}", request(1),
+		"N-1 counts the answers again only when"},
+	{"", proposed + ", edit: {node: N-1, truncate: 2}", request(1), "The leader has no uncommitted entry for the request"},
+	{"", proposed + ", crash: N-1", request(1), "N-1 is down. A node forgets its waiting clients"},
+
+	// These examples are about elections and leadership transfers.
+	{"nodes: 4", "timeout: N-1, timeout: N-2, deliver: {from: N-1, to: N-3}, deliver: {from: N-2, to: N-4}, drain", win(1),
+		"Term 1 has a split vote, which only an election in a later term can resolve (§5.2): N-1 and N-3 voted for N-1; N-2 and N-4 voted for N-2."},
+	{"rules: {leaderStickiness: true}", elected + ", timeout: N-2, deliver: {from: N-2, to: N-3}", win(2), "N-3 ignored the RequestVote from N-2: leader N-1"},
+	{"", elected + ", timeout: N-2, deliver: {from: N-2, to: N-3}, crash: N-2, restart: N-2", win(2), "N-2 crashed in term 2."},
+	{"", elected + ", request: {node: N-1, command: learner N-4}, drain", win(4), "N-4 is a learner, which receives entries"},
+	{"", "timeout: N-1, timeout: N-2, drain", win(2), "N-1 won the election for term 1."},
+	{"", elected + ", request: {node: N-1, command: leave N-3}, drain", win(3), "N-3 is not in the configuration of the leader, N-1"},
+	{"", elected + ", timers: running, wait: 100", win(2), "Each heartbeat from the leader, N-1, resets that timer"},
+	{"", elected + transfer + ", drop: {to: N-2}", win(2), "The TimeoutNow from N-1 to N-2 was dropped."},
+	{"", proposed + transfer + ", drop: {all: true}", win(2), "acknowledged its whole log (diss. §3.10). The AppendEntries from N-1 to N-2 was dropped."},
+	{"", elected + transfer + ", drop: {to: N-2}, timeout: N-1", win(2), "The transfer has ended: N-1 aborts the leadership transfer"},
+}
+
+// flatten returns the sentences of an answer as one string.
+func flatten(answer checklist.Answer) string {
+	sentences := []string{answer.Fact}
+	for _, c := range answer.Conditions {
+		sentences = append(append(sentences, c.Text), c.Details...)
+	}
+	return strings.Join(sentences, " ")
+}
+
+// checkExamples checks that the answer to each example has the expected sentences, and that all of its sentences are true.
+func (a *auditor) checkExamples(t *testing.T) {
+	for _, c := range examples {
+		t.Run("example", func(t *testing.T) {
+			run := play(t, c.settings, c.steps)
+			answer, err := checklist.WhyNot(run, run.Journal().Len(), c.question, nil)
+			if err == nil {
+				err = a.checkAnswer(world{State: run.Journal().Last(), run: run, events: listEvents(run), q: c.question}, answer)
+			}
+			if got := flatten(answer); err != nil || !strings.Contains(got, c.want) {
+				t.Errorf("settings %q, steps [%s], %+v: error %v\n got %s\nwant %s", c.settings, c.steps, c.question, err, got, c.want)
+			}
+		})
+	}
+}
+
+func listEvents(run *sim.Run) (events []*trace.Event) {
+	for seq := range run.Journal().Len() {
+		events = append(events, run.Journal().Event(seq+1))
+	}
+	return events
+}

@@ -1,0 +1,238 @@
+// Package checklist explains why something has not happened in a run, and suggests the user's next action.
+// [WhyNot] answers a question with a checklist of facts, and [Suggest] reports a stalled cluster. Both get
+// the cause and the remedy from package stall. Each suggestion is tried on a copy of the cluster, and is offered
+// only if it has the effect that its text promises.
+package checklist
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/dustin/go-humanize/english"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+	"raftplay/raft/why/stall"
+)
+
+// These constants bound the cost of one call to [Suggest], which a server makes after every action.
+const (
+	maxLogEntries    = 500  // maxLogEntries limits the length of each log, because a trial may copy it.
+	maxPending       = 200  // maxPending limits the number of pending messages, for the same reason.
+	maxMovesPerTrial = 600  // maxMovesPerTrial limits each automatic delivery in a trial.
+	maxTrialEvents   = 6000 // maxTrialEvents limits the number of events in all trials of suggestions together.
+)
+
+// Hint is a suggested next step. The zero value means that there is no suggestion.
+type Hint struct {
+	Text string `json:"text"`
+	// Stall holds sentences that say why the cluster cannot make progress until the user acts. They describe the
+	// symptom, and Text gives the cause and the remedy.
+	Stall []string `json:"stall,omitempty"`
+	// Rule is the name of the rule that Fix turns on, if that is the whole remedy.
+	Rule string `json:"rule,omitempty"`
+	// Fix is the part of the suggestion that ends a stall or lets time pass. The page offers a button for it.
+	Fix *Fix `json:"fix,omitempty"`
+	// Actions carry out the suggestion, and deliver the messages that result from it.
+	Actions []sim.Action `json:"-"`
+}
+
+// Fix is a list of actions and the label of their button.
+type Fix struct {
+	Label   string       `json:"label"`
+	Actions []sim.Action `json:"actions"`
+}
+
+// Suggest returns a hint for the end of run, which it does not modify. It returns the zero Hint if
+// no suggestion works or if the nodes hide their state. If the cluster is too large to copy cheaply,
+// it reports only stalls. Its trials call the cluster's yield function.
+func Suggest(run *sim.Run) Hint {
+	a := newAdvisor(run, run.Journal().Last())
+	a.yield = run.Cluster().Yield
+	if a.selectNodes(^raft.NodeSet(0), func(n *trace.NodeState) bool { return !n.Knows(^(raft.VotePart | raft.ProgressPart)) }) != 0 {
+		return Hint{}
+	}
+	electWhenIdle := func() bool { return len(a.deliverable) == 0 && a.electLeader() }
+	for _, suggest := range []func() bool{a.reportStall, a.reportWaitingVoters, a.deliverPending, a.useLeader, electWhenIdle} {
+		if suggest() {
+			break
+		}
+	}
+	return a.hint
+}
+
+// setHint suggests actions, which text describes.
+func (a *advisor) setHint(text string, actions []sim.Action) {
+	a.hint = Hint{Text: text, Actions: actions}
+	if len(actions) == 0 {
+		return
+	}
+	if until := actions[0].Until; until != nil && until.When == sim.Elapsed && !a.state.Running {
+		a.hint.Fix = &Fix{fmt.Sprintf("Advance %d ms", until.Ms), actions[:1]}
+	}
+}
+
+// maxHistoryBytes limits hints to the start of a run with another implementation, because each trial
+// makes its nodes replay their whole history.
+const maxHistoryBytes = 1 << 20
+
+// advisor holds the state of one call to [Suggest] or [WhyNot].
+type advisor struct {
+	run         *sim.Run
+	cluster     *sim.Cluster
+	state       *trace.State
+	members     raft.NodeSet     // members is the configuration of the node with the most up-to-date log.
+	running     raft.NodeSet     // running holds the nodes that are neither crashed nor paused.
+	leader      *trace.NodeState // leader is the running leader with the highest term, or nil.
+	deliverable []*trace.Packet  // deliverable lists the messages that running nodes can send or handle.
+	trialEvents int              // trialEvents is the number of events in all trials so far.
+	isTooLarge  bool             // isTooLarge is true if the cluster is too expensive to copy.
+	hint        Hint
+	yield       func() // yield lets the caller cancel the work. It may be nil.
+}
+
+// newAdvisor returns an advisor for a state of run. If the cluster is too large for trials, they all fail.
+func newAdvisor(run *sim.Run, state *trace.State) *advisor {
+	a := &advisor{run: run, cluster: run.Cluster(), state: state}
+	pending := a.state.Client.Len()
+	for _, n := range a.nodesByLog() {
+		pending += n.Inbox.Len() + n.Outbox.Len()
+		if pending > maxPending || len(n.Log.Entries) > maxLogEntries || a.cluster.HistoryBytes() > maxHistoryBytes {
+			a.isTooLarge = true
+		}
+		if a.members == 0 {
+			a.members = n.Configuration.Members()
+		}
+		if !n.Up || n.Paused != trace.NotPaused {
+			continue
+		}
+		a.running = a.running.With(n.ID)
+		if n.Role == raft.Leader && (a.leader == nil || n.CurrentTerm > a.leader.CurrentTerm) {
+			a.leader = n
+		}
+		for _, queue := range [][]trace.Packet{n.Outbox.All(), n.Inbox.All()} {
+			for i := range queue[:min(len(queue), maxPending)] {
+				if queue[i].Hold == trace.NotHeld {
+					a.deliverable = append(a.deliverable, &queue[i])
+				}
+			}
+		}
+	}
+	return a
+}
+
+func (a *advisor) node(id raft.NodeID) *trace.NodeState { return &a.state.Nodes[id] }
+
+// quorumConfig returns the configuration that n uses to compute quorums.
+func (a *advisor) quorumConfig(n *trace.NodeState) raft.Configuration {
+	config := n.Configuration
+	if !a.cluster.NodeConfig(n.ID).Rules.NeedsBothMajorities {
+		config.Old = 0
+	}
+	return config
+}
+
+// compareLogs returns a positive number if the log of x is more up to date than that of y (§5.4.1).
+func compareLogs(x, y *trace.NodeState) int {
+	return cmp.Or(cmp.Compare(x.Log.LastTerm(), y.Log.LastTerm()), cmp.Compare(x.Log.LastIndex(), y.Log.LastIndex()))
+}
+
+// nodesByLog returns all nodes, starting with the one whose log is the most up to date (§5.4.1).
+func (a *advisor) nodesByLog() []*trace.NodeState {
+	var nodes []*trace.NodeState
+	for id := 1; id < len(a.state.Nodes); id++ {
+		nodes = append(nodes, &a.state.Nodes[id])
+	}
+	slices.SortStableFunc(nodes, func(x, y *trace.NodeState) int { return compareLogs(y, x) })
+	return nodes
+}
+
+// selectNodes returns the members of set whose state satisfies matches.
+func (a *advisor) selectNodes(set raft.NodeSet, matches func(*trace.NodeState) bool) (selected raft.NodeSet) {
+	for id := 1; id < len(a.state.Nodes); id++ {
+		if n := &a.state.Nodes[id]; set.Has(n.ID) && matches(n) {
+			selected = selected.With(n.ID)
+		}
+	}
+	return selected
+}
+
+func anyNode(*trace.NodeState) bool { return true }
+
+// goal reports whether a trial had the intended effect on its copy of the cluster.
+type goal func(after *sim.Cluster) bool
+
+func anyOutcome(*sim.Cluster) bool { return true }
+
+// deliverAll returns the action behind the page's "Deliver all" button, which by default delivers
+// messages in order of arrival. With running timers, that policy would never run out of messages, so
+// trials drain the queues instead.
+func (a *advisor) deliverAll() sim.Action {
+	policy := sim.Timed
+	if a.state.Running {
+		policy = sim.Drain
+	}
+	return sim.Action{Do: sim.RunPolicy, Policy: policy, Count: maxMovesPerTrial}
+}
+
+// advanceTime returns the action that lets ms simulated milliseconds pass.
+func advanceTime(ms int64) sim.Action {
+	return sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: ms}, Count: maxMovesPerTrial}
+}
+
+// try applies actions to a copy of the cluster from, and returns the copy. It returns nil if from is
+// nil, if an action fails, or if the trials have used up their budget.
+func (a *advisor) try(from *sim.Cluster, actions ...sim.Action) *sim.Cluster {
+	if from == nil || a.isTooLarge || a.trialEvents >= maxTrialEvents {
+		return nil
+	}
+	c := from.Clone()
+	c.SetYield(a.yield)
+	defer func() { a.trialEvents += stall.CopyCost(from) + c.Seq() - from.Seq() }()
+	for _, action := range actions {
+		if err := c.Apply(action); err != nil && !errors.Is(err, sim.ErrNothingToDo) {
+			return nil
+		}
+	}
+	return c
+}
+
+// offer makes text the hint if actions achieve the goal on a copy of the cluster, and reports
+// whether they did.
+func (a *advisor) offer(text string, achieved goal, actions ...sim.Action) bool {
+	if after := a.try(a.cluster, actions...); after == nil || !achieved(after) {
+		return false
+	}
+	a.setHint(text, actions)
+	return true
+}
+
+// leadsQuorum reports whether the node id is a leader that a quorum of its configuration follows in
+// its term.
+func (a *advisor) leadsQuorum(c *sim.Cluster, id raft.NodeID) bool {
+	leader := *c.Observe(id).Visible
+	followers := a.selectNodes(leader.Configuration.Members(), func(n *trace.NodeState) bool {
+		follower := c.Observe(n.ID)
+		return follower.CurrentTerm == leader.CurrentTerm && (n.ID == id || follower.Leader == id)
+	})
+	return leader.Role == raft.Leader && leader.Configuration.IsQuorum(followers)
+}
+
+// listNodes formats a set as a phrase, such as "N-1, N-2 and N-3" or "none".
+func listNodes(set raft.NodeSet) string {
+	if set == 0 {
+		return "none"
+	}
+	return english.WordSeries(strings.Split(set.String(), ", "), "and")
+}
+
+// clickAndChoose returns the instruction to choose one of a node's actions.
+func clickAndChoose(id raft.NodeID, item string) string {
+	return fmt.Sprintf("Click %s and choose %s", id, item)
+}
+
+func capitalize(text string) string { return strings.ToUpper(text[:1]) + text[1:] }

@@ -1,0 +1,400 @@
+package checklist_test
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+	"raftplay/raft/why/checklist"
+)
+
+// This file has the claims of the sentences that follow messages and quote notes.
+
+func init() { maps.Copy(claims, messageClaims) }
+
+func (w *world) before(e *trace.Event) *trace.State { return w.run.Journal().StateAt(e.Seq - 1) }
+
+// wasDiscarded reports whether an event of the given kind discarded a message that the sentence names, in a state that satisfies why.
+func (w *world) wasDiscarded(kind trace.Kind, why func(m trace.Message, e *trace.Event, then *trace.State) bool) bool {
+	return w.last(func(e *trace.Event) bool {
+		if e.Kind != kind {
+			return false
+		}
+		m := w.run.Journal().Message(e.Message)
+		return w.isNamed(m) && why(m, e, w.before(e))
+	}) != nil
+}
+
+func (w *world) isQueued(hold trace.Hold, matches func(trace.Packet) bool) bool {
+	return w.pending(func(p trace.Packet) bool { return w.isNamed(p.Message) && p.Hold == hold && matches(p) })
+}
+
+func anyPacket(trace.Packet) bool { return true }
+
+// says reports whether e has a note whose text, including its citation, ends with quote. The notes have their own claims in tests/claims.
+func says(e *trace.Event, verdict, quote string) bool {
+	plain := strings.NewReplacer(" (", ", ", ")", "")
+	return slices.ContainsFunc(slices.Collect(e.Notes.All()), func(n raft.Note) bool {
+		return strings.HasSuffix(plain.Replace(n.String()), verdict+plain.Replace(quote))
+	})
+}
+
+// noted reports whether the node in argument i has recorded the note in argument quote.
+func (w *world) noted(i, quote int) bool {
+	return w.last(func(e *trace.Event) bool { return e.Node == w.node(i).ID && says(e, "", w.args[quote]) }) != nil
+}
+
+// lastHandling returns the latest event in which the node in argument 0 handled a message whose type and sender are the arguments
+// kind and kind+1, and that satisfies matches.
+func (w *world) lastHandling(kind int, matches func(*trace.Event) bool) *trace.Event {
+	return w.last(func(e *trace.Event) bool {
+		if e.Kind != trace.Handle || e.Node != w.node(0).ID {
+			return false
+		}
+		m := w.run.Journal().Message(e.Message)
+		return m.Type.String() == w.args[kind] && m.From.String() == w.args[kind+1] && matches(e)
+	})
+}
+
+func handledWith(verdict string) func(*world) bool {
+	return func(w *world) bool {
+		return w.lastHandling(1, func(e *trace.Event) bool { return says(e, verdict, w.args[3]) }) != nil
+	}
+}
+
+// sent returns the original messages that satisfy matches.
+func (w *world) sent(matches func(trace.Message) bool) (all []trace.Message) {
+	for _, e := range w.events {
+		for _, m := range e.Created {
+			if m.Parent == 0 && matches(m) {
+				all = append(all, m)
+			}
+		}
+	}
+	return all
+}
+
+// appends returns the replication requests that leader has sent to follower in its current term.
+func (w *world) appends(leader, follower *trace.NodeState) []trace.Message {
+	return w.sent(func(m trace.Message) bool {
+		isReplication := m.Type == raft.AppendEntries || m.Type == raft.InstallSnapshot
+		return isReplication && m.From == leader.ID && m.To == follower.ID && m.Term == leader.CurrentTerm
+	})
+}
+
+func reach(m trace.Message) raft.Index {
+	return max(m.PrevLogIndex+raft.Index(len(m.Entries)), m.LastLogIndex)
+}
+
+func hasNotSentEntry(w *world) bool {
+	return !slices.ContainsFunc(w.appends(w.node(0), w.node(2)), func(m trace.Message) bool { return reach(m) >= w.index(1) })
+}
+
+func (w *world) longestLog() (longest raft.Index) {
+	for i := range w.Nodes {
+		longest = max(longest, w.Nodes[i].Log.LastIndex())
+	}
+	return longest
+}
+
+func (w *world) lastNote(code raft.NoteCode, matches func(*trace.Event, raft.Note) bool) *trace.Event {
+	return w.last(func(e *trace.Event) bool {
+		return slices.ContainsFunc(slices.Collect(e.Notes.All()), func(n raft.Note) bool { return n.Code == code && matches(e, n) })
+	})
+}
+
+func (w *world) lastElected() *trace.Event {
+	return w.lastNote(raft.NoteElected, func(*trace.Event, raft.Note) bool { return true })
+}
+
+func (w *world) transfer() *trace.Event {
+	return w.lastNote(raft.NoteTransferStarted, func(_ *trace.Event, n raft.Note) bool { return n.Args[0] == uint64(w.q.Node) })
+}
+
+func (w *world) hasReadIndex() bool {
+	return w.lastNote(raft.NoteReadIndex, func(e *trace.Event, n raft.Note) bool {
+		return e.Seq > w.arrival().Seq && e.Node == w.arrival().Node && n.Args[0] == uint64(w.q.Request)
+	}) != nil
+}
+
+func (w *world) hasOwnEntry() bool {
+	return w.leader.Log.LastTerm() == w.leader.CurrentTerm && w.leader.Log.LastIndex() > w.leader.CommitIndex
+}
+
+// hasResponse reports whether the client has received a response with the given status from the node in argument i.
+func (w *world) hasResponse(status string, i int) bool {
+	return w.handled(w.attempt().Seq, func(m trace.Message) bool {
+		return w.isResponse(m) && m.Status.String() == status && m.From == w.node(i).ID
+	}) != nil
+}
+
+// answeredRound tallies the nodes whose replies to the leader's latest heartbeat round it has handled.
+func (w *world) answeredRound() bool {
+	var round uint32
+	for _, m := range w.sent(func(m trace.Message) bool {
+		return m.From == w.leader.ID && m.Type == raft.AppendEntries && m.Term == w.leader.CurrentTerm
+	}) {
+		round = max(round, m.Confirm)
+	}
+	w.config, w.counted = w.leader.Configuration, w.where(func(n *trace.NodeState) bool {
+		return n == w.leader || round != 0 && w.handled(1, func(m trace.Message) bool {
+			return m.From == n.ID && m.To == w.leader.ID && m.Term == w.leader.CurrentTerm && m.Confirm == round
+		}) != nil
+	})
+	return w.config.IsQuorum(w.counted)
+}
+
+// isSplit checks the tallies of a split vote against the nodes' votedFor, and that no node has won the term.
+func isSplit(w *world) bool {
+	var ballots [raft.MaxNodes + 1]raft.NodeSet
+	state := trace.NewState(w.run.Config().Nodes)
+	for _, e := range w.events {
+		state.Apply(e)
+		for _, n := range state.Nodes {
+			if n.CurrentTerm != w.term(0) {
+				continue
+			}
+			if ballots[n.VotedFor] = ballots[n.VotedFor].With(n.ID); n.Role == raft.Leader {
+				return false
+			}
+		}
+	}
+	tallies := strings.Split(w.args[1], "; ")
+	for _, tally := range tallies {
+		if w.args = strings.Split(tally, " voted for "); ballots[w.node(1).ID] != w.set(0) || w.electorate().IsQuorum(w.set(0)) {
+			return false
+		}
+	}
+	return len(tallies) > 1
+}
+
+var messageClaims = map[string]func(w *world) bool{
+	"%s from %s to %s was dropped.": func(w *world) bool {
+		return w.wasDiscarded(trace.Drop, func(trace.Message, *trace.Event, *trace.State) bool { return true })
+	},
+	"%s from %s to %s was lost because its sender crashed before sending it.": func(w *world) bool {
+		return w.wasDiscarded(trace.Lose, func(m trace.Message, _ *trace.Event, then *trace.State) bool {
+			return !then.Nodes[m.From].Up && then.FindPending(m.ID).Due == 0
+		})
+	},
+	"%s from %s to %s was lost on a cut link.": func(w *world) bool {
+		return w.wasDiscarded(trace.Lose, func(m trace.Message, _ *trace.Event, then *trace.State) bool {
+			return then.Links[m.From][m.To] == trace.Cut || then.FindPending(m.ID).Hold == trace.HeldOnLink
+		})
+	},
+	"%s from %s to %s was lost while its receiver was down.": func(w *world) bool {
+		return w.wasDiscarded(trace.Lose, func(m trace.Message, _ *trace.Event, then *trace.State) bool { return !then.Nodes[m.To].Up })
+	},
+	"%s from %s to %s was lost on a lossy link.": func(w *world) bool {
+		return w.run.Cluster().HasUnreliableLinks() &&
+			w.wasDiscarded(trace.Lose, func(m trace.Message, _ *trace.Event, then *trace.State) bool {
+				return then.Links[m.From][m.To] == trace.Open
+			})
+	},
+	"%s from %s to %s was lost because its receiver had left the cluster.": func(w *world) bool {
+		return w.wasDiscarded(trace.Lose, func(m trace.Message, loss *trace.Event, _ *trace.State) bool {
+			return w.lastNote(raft.NoteStops, func(e *trace.Event, _ raft.Note) bool { return e.Node == m.To && e.Seq < loss.Seq }) != nil
+		})
+	},
+	"%s from %s to %s is held on a cut link.": func(w *world) bool { return w.isQueued(trace.HeldOnLink, anyPacket) },
+	"%s from %s to %s is being held.":         func(w *world) bool { return w.isQueued(trace.HeldManually, anyPacket) },
+	"%s from %s to %s is still in the outbox.": func(w *world) bool {
+		return slices.ContainsFunc(w.node(1).Outbox.All(), func(p trace.Packet) bool { return w.isNamed(p.Message) })
+	},
+	"%s from %s to %s is in flight.": func(w *world) bool { return w.isQueued(trace.NotHeld, anyPacket) },
+	"%s from %s to %s is in flight and is due in %d ms.": func(w *world) bool {
+		return w.isQueued(trace.NotHeld, func(p trace.Packet) bool { return p.Due == w.Time+int64(w.number(3)) })
+	},
+	"%s rejected the %s from %s: %s.":   handledWith("rejected: "),
+	"%s ignored the %s from %s: %s.":    handledWith("ignored: "),
+	"%s handled the %s from %s: it %s.": handledWith(""),
+	"%s departed from Raft because %s.": func(w *world) bool { return w.noted(0, 1) && strings.Contains(w.args[1], "Raft would have") },
+	"%s crashed while its reply was waiting for its disk.": func(w *world) bool {
+		return w.last(func(e *trace.Event) bool {
+			return e.Kind == trace.Crash && e.Node == w.node(0).ID && w.before(e).Nodes[e.Node].Disk.Writes > 0
+		}) != nil
+	},
+
+	"%s has made %d attempts with %s.": func(w *world) bool { return len(w.appends(w.node(0), w.node(2))) >= w.number(1) },
+	"%s will send to %s again at its next heartbeat.": func(w *world) bool {
+		after, err := applyAsOnPage(w.run, heartbeatFrom(w.node(0).ID))
+		if err != nil {
+			return false
+		}
+		return slices.ContainsFunc(slices.Concat(after.Nodes[w.node(0).ID].Outbox.All(), after.Nodes[w.node(1).ID].Inbox.All()), func(p trace.Packet) bool {
+			return p.From == w.node(0).ID && p.To == w.node(1).ID
+		}) || w.run.Cluster().HasUnreliableLinks() || after.Nodes[w.node(0).ID].Disk.Writes > 0 || after.Nodes[w.node(0).ID].Joining != w.node(0).Joining
+	},
+	"%s has stored entry %d, but that copy counts only once %s receives its acknowledgment.": func(w *world) bool {
+		return agree(w.node(0), w.node(2), w.index(1)) && w.node(2).Progress[w.node(0).ID].MatchIndex < w.index(1)
+	},
+	"%s believes that %s has the entry, because its matchIndex is %d.": func(w *world) bool {
+		return w.node(0).Progress[w.node(1).ID].MatchIndex == w.index(2) && w.index(2) >= w.q.Index
+	},
+	"%s needs a snapshot, because %s has compacted entry %d (§7).": func(w *world) bool {
+		return w.node(1).Progress[w.node(0).ID].NextIndex == w.index(2) && w.node(1).Log.SnapshotIndex >= w.index(2)
+	},
+	"%s has not sent entry %d to %s in this term.": hasNotSentEntry,
+	"%s has not sent entry %d to %s, which has yet to acknowledge entry %d.": func(w *world) bool {
+		return hasNotSentEntry(w) && w.node(0).Progress[w.node(2).ID].MatchIndex < w.index(3)
+	},
+	"%s had an entry at index %d, but deleted it when it handled the %s from %s.": func(w *world) bool {
+		return w.node(0).Log.LastIndex() < w.index(1) &&
+			w.lastHandling(2, func(e *trace.Event) bool { return w.before(e).Nodes[e.Node].Log.LastIndex() >= w.index(1) }) != nil
+	},
+	"%s had an entry at index %d, but lost it: it %s.": func(w *world) bool {
+		return w.node(0).Log.LastIndex() < w.index(1) && w.last(func(e *trace.Event) bool {
+			return e.Node == w.node(0).ID && says(e, "", w.args[2]) && w.before(e).Nodes[e.Node].Log.LastIndex() >= w.index(1)
+		}) != nil
+	},
+	"%s has sent no AppendEntries to %s since it committed entry %d, and only that message carries the commit index (§5.3).": func(w *world) bool {
+		return w.node(0).CommitIndex >= w.index(2) &&
+			!slices.ContainsFunc(w.appends(w.node(0), w.node(1)), func(m trace.Message) bool { return m.LeaderCommit >= w.index(2) })
+	},
+	"The last request that %s handled reached only index %d, and a follower commits no further than that (Figure 2).": func(w *world) bool {
+		return w.handled(1, func(m trace.Message) bool {
+			return m.To == w.node(0).ID && reach(m) == w.index(1) && m.LeaderCommit > reach(m)
+		}) != nil
+	},
+	"%s is a stale leader, because %s has been elected in the later term %d.": func(w *world) bool {
+		return leads(w.node(0)) && leads(w.node(1)) && w.node(1).CurrentTerm == w.term(2) && w.node(0).CurrentTerm < w.term(2)
+	},
+	"Too few voters are running to form a majority.": func(w *world) bool {
+		return w.where(func(n *trace.NodeState) bool { return leads(n) && !n.Configuration.IsQuorum(w.where(runs)) }) != 0
+	},
+	"%s is cut off from a majority.": func(w *world) bool { return w.connected()&w.set(0) == 0 },
+
+	"A leader replicates and commits only the entries in its own log, and overwrites entries that conflict with them (§5.3).": func(w *world) bool {
+		return !agree(w.leader, &w.Nodes[w.q.Node], w.q.Index)
+	},
+	"%s applies the commit rule only when it receives an acknowledgment, appends an entry or flushes a write.": func(w *world) bool { return leads(w.node(0)) },
+	"Because leaderNoOp is off, %s has no such entry until a client sends a command (§8).": func(w *world) bool {
+		return !w.rules(w.node(0)).LeaderNoOp && !w.hasOwnEntry()
+	},
+	"%s is not a voter in the leader’s latest configuration, so its copy does not count (§6).": func(w *world) bool {
+		return w.leader.Configuration.AllVoters()&w.set(0) == 0 && w.node(0).Log.LastIndex() > w.leader.CommitIndex
+	},
+	"%s counts its own copy of entry %d only once that copy is on its disk (diss. §10.2.1).": func(w *world) bool {
+		return w.node(0).Disk.Writes > 0 && w.node(0).Disk.LastIndex < w.index(1)
+	},
+	"%s was the first to commit it.": func(w *world) bool {
+		first, _ := slices.BinarySearchFunc(w.events, 0, func(e *trace.Event, _ int) int { return min(w.knowers(e.Seq).Len(), 1) - 1 })
+		return w.knowers(first+1) == w.set(0)
+	},
+	"%s does not know that entry %d is committed, so it must commit the entry again.": func(w *world) bool {
+		return leads(w.node(0)) && w.node(0).CommitIndex < w.index(1)
+	},
+	"No node has an entry at index %d":  func(w *world) bool { return w.longestLog() < w.index(0) },
+	"Every log is empty.":               func(w *world) bool { return w.longestLog() == 0 },
+	"The longest log ends at index %d.": func(w *world) bool { return w.longestLog() == w.index(0) },
+	"Only a leader creates entries, usually one for each command that a client sends (§5.3).": func(w *world) bool { return w.longestLog() < w.q.Index },
+	"Only the log of %s reaches index %d, and entries flow only from the leader to its followers (§5.3).": func(w *world) bool {
+		return w.set(0) == w.where(func(n *trace.NodeState) bool { return n.Log.LastIndex() >= w.index(1) })
+	},
+	"%s replicates its log only to the members of its configuration, which are %s (§6).": func(w *world) bool {
+		return w.set(1) == w.node(0).Configuration.Members()
+	},
+
+	"The client received a result from %s.":                func(w *world) bool { return w.hasResponse("result", 0) },
+	"The client received a %s response from %s, which %s.": func(w *world) bool { return w.hasResponse(w.args[0], 1) && w.noted(1, 2) },
+	"The client abandoned the request, so it ignores any response. The command may still take effect.": func(w *world) bool {
+		return w.last(func(e *trace.Event) bool { return e.Kind == trace.Abandon && e.Seq > w.attempt().Seq }) != nil
+	},
+	"A node forgets its waiting clients when it crashes, so the client must send the request again (§8).": func(w *world) bool {
+		return w.last(func(e *trace.Event) bool {
+			return e.Kind == trace.Crash && e.Seq > w.arrival().Seq && e.Node == w.arrival().Node
+		}) != nil
+	},
+	"A leader responds only to the commands of its current term, so the client must send the request again (§8).": func(w *world) bool {
+		return !leads(w.leader) || w.leader.CurrentTerm > w.before(w.arrival()).Nodes[w.leader.ID].CurrentTerm
+	},
+	"The leader has appended the request as entry %d": func(w *world) bool { return w.leader.Log.EntriesFrom(w.index(0))[0].Serial == w.q.Request },
+	"The cluster is in joint consensus, so an entry needs majorities of both the old voters, %s, and the new voters, %s (§6).": func(w *world) bool {
+		return w.leader.Configuration.Old == w.set(0) && w.leader.Configuration.Voters == w.set(1)
+	},
+	"A leadership transfer is in progress": func(w *world) bool { return w.leader.TransferTarget != raft.None },
+	"%s is transferring leadership to %s, and continues the membership change only if that fails (diss. §3.10).": func(w *world) bool {
+		return w.node(0).TransferTarget == w.node(1).ID && (w.node(0).Joining != 0 || w.node(0).Configuration.Old != 0)
+	},
+	"The new nodes have not caught up": func(w *world) bool { return w.leader.Joining != 0 },
+	"The leader has no uncommitted entry for the request": func(w *world) bool {
+		return !slices.ContainsFunc(w.leader.Log.EntriesFrom(w.leader.CommitIndex+1), func(e raft.Entry) bool { return e.Serial == w.q.Request })
+	},
+	"%s serves no reads until it has committed an entry from term %d, because its commit index may be out of date (diss. §6.4).": func(w *world) bool {
+		return w.isRead() && w.node(0).CurrentTerm == w.term(1) && termOf(w.node(0), w.node(0).CommitIndex) != w.term(1)
+	},
+	"The leader has no uncommitted entry from term %d":                                func(w *world) bool { return !w.hasOwnEntry() },
+	"A majority has answered the leader’s latest heartbeat round":                     (*world).answeredRound,
+	"No majority has answered the leader’s latest heartbeat round":                    func(w *world) bool { return !w.answeredRound() },
+	"%s counts the answers again only when it receives a reply or sends a heartbeat.": func(w *world) bool { return leads(w.node(0)) },
+	"%s has received a read index": func(w *world) bool {
+		w.leader = nil // The checklist goes on to name the leader.
+		return w.hasReadIndex()
+	},
+	"%s has not received a read index": func(w *world) bool { return !w.hasReadIndex() },
+	"The ReadIndex has reached the leader, %s": func(w *world) bool {
+		w.leader = w.node(0)
+		return leads(w.leader) && w.handled(w.arrival().Seq, func(m trace.Message) bool {
+			return m.Type == raft.ReadIndex && m.To == w.leader.ID && m.Serial == w.q.Request
+		}) != nil
+	},
+	"%s has not applied the log through read index %d": func(w *world) bool { return w.node(0).LastApplied < w.index(1) },
+
+	"%s is a learner, which receives entries but cannot campaign until it is promoted (diss. §4.2.1).": func(w *world) bool {
+		return w.node(0).Configuration.Learners&w.set(0) != 0
+	},
+	"%s has not received a configuration from a leader yet.": func(w *world) bool { return w.node(0).Configuration.Members() == 0 },
+	"Only voters take part in an election, and %s counts %s as voters (§6).": func(w *world) bool {
+		if w.node(0).Configuration.AllVoters() == w.set(1) {
+			return true
+		}
+		return w.q.Topic == checklist.Vote && w.electorate().AllVoters() == w.set(1)
+	},
+	"%s has timed out, but it %s.":                               func(w *world) bool { return w.noted(0, 1) },
+	"The timers are stopped, so %s does not time out by itself.": func(w *world) bool { return !w.Running },
+	"The election timer of %s expires in %d ms.": func(w *world) bool {
+		return w.Running && max(w.node(0).ElectionDue-w.Time, 0) == int64(w.number(1))
+	},
+	"Each heartbeat from the leader, %s, resets that timer (§5.2).": func(w *world) bool { return leads(w.node(0)) },
+	"%s crashed in term %d.": func(w *world) bool {
+		return w.last(func(e *trace.Event) bool {
+			return e.Kind == trace.Crash && e.Node == w.node(0).ID && w.before(e).Nodes[e.Node].CurrentTerm == w.term(1)
+		}) != nil
+	},
+	"%s stepped down when the %s from %s showed it the later term %d (§5.1).": func(w *world) bool {
+		return w.lastHandling(1, func(e *trace.Event) bool {
+			n := &w.before(e).Nodes[e.Node]
+			return n.Role != raft.Follower && n.CurrentTerm < w.term(3) && w.run.Journal().Message(e.Message).Term == w.term(3)
+		}) != nil
+	},
+	"%s became a follower: it %s.":          func(w *world) bool { return w.noted(0, 1) },
+	"No node has won an election yet.":      func(w *world) bool { return w.lastElected() == nil },
+	"The last leader to be elected was %s.": func(w *world) bool { return w.lastElected().Node == w.node(0).ID },
+	"%s won the election for term %d.": func(w *world) bool {
+		return w.lastNote(raft.NoteElected, func(e *trace.Event, n raft.Note) bool {
+			return e.Node == w.node(0).ID && n.Args[0] == uint64(w.term(1))
+		}) != nil
+	},
+	"Term %d has a split vote, which only an election in a later term can resolve (§5.2): %s.": isSplit,
+
+	"%s has begun to transfer leadership to %s": func(w *world) bool { return w.transfer().Node == w.node(0).ID },
+	"%s has sent TimeoutNow": func(w *world) bool {
+		return w.lastNote(raft.NoteTimeoutNow, func(e *trace.Event, n raft.Note) bool {
+			return e.Seq >= w.transfer().Seq && e.Node == w.node(0).ID && n.Args[0] == uint64(w.q.Node)
+		}) != nil
+	},
+	"TimeoutNow has not made %s start an election": func(w *world) bool {
+		w.candidate = w.node(0).ID
+		start, _, _ := w.election()
+		return start == nil || start.Seq < w.transfer().Seq
+	},
+	"A leader sends TimeoutNow only to a voter that has acknowledged its whole log (diss. §3.10).": func(w *world) bool {
+		return w.rules(&w.Nodes[w.transfer().Node]).TransferCatchUp
+	},
+	"The transfer has ended: %s %s.": func(w *world) bool {
+		w.args = strings.SplitN(w.args[0]+" "+w.args[1], " ", 2)
+		return w.noted(0, 1) && w.node(0).TransferTarget != w.q.Node
+	},
+}

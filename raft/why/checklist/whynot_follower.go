@@ -1,0 +1,162 @@
+package checklist
+
+import (
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+)
+
+// This file explains why a leader and one of its followers have not completed an exchange of AppendEntries or
+// InstallSnapshot messages.
+
+// becomesLeader reports whether a node becomes the leader in the event e.
+func becomesLeader(e *trace.Event) bool {
+	role, changed := e.Value(trace.Role)
+	return changed && raft.Role(role) == raft.Leader
+}
+
+// findElection returns the event in which leader was last elected, or 0 if there is none.
+func (a *advisor) findElection(leader *trace.NodeState) int {
+	if e := a.findLastEvent(func(e *trace.Event) bool { return e.Node == leader.ID && becomesLeader(e) }); e != nil {
+		return e.Seq
+	}
+	return 0
+}
+
+// isAppend reports whether m is an AppendEntries or InstallSnapshot that leader has sent in its current term.
+func isAppend(m *raft.Message, leader *trace.NodeState) bool {
+	isReplication := m.Type == raft.AppendEntries || m.Type == raft.InstallSnapshot
+	return isReplication && m.From == leader.ID && m.Term == leader.CurrentTerm
+}
+
+// isAppendReply reports whether m answers an AppendEntries or InstallSnapshot from leader, and is not from an earlier term.
+func isAppendReply(m *raft.Message, leader *trace.NodeState) bool {
+	isReplication := m.Type == raft.AppendEntriesReply || m.Type == raft.InstallSnapshotReply
+	return isReplication && m.To == leader.ID && m.Term >= leader.CurrentTerm
+}
+
+// lastIndexIn returns the index through which a follower matches the leader's log if it accepts the request m.
+func lastIndexIn(m *raft.Message) raft.Index {
+	if m.Type == raft.InstallSnapshot {
+		return m.LastLogIndex
+	}
+	return m.PrevLogIndex + raft.Index(len(m.Entries))
+}
+
+// trackAppends follows the requests from leader to the follower id and the replies that the filters select.
+func (a *advisor) trackAppends(leader *trace.NodeState, id raft.NodeID, isRequest, isReply messageFilter) exchange {
+	return a.trackExchange(a.findElection(leader),
+		func(m *raft.Message) bool { return isAppend(m, leader) && m.To == id && isRequest(m) },
+		func(m *raft.Message) bool { return isAppendReply(m, leader) && m.From == id && isReply(m) })
+}
+
+// manyAttempts is the smallest number of requests for which a checklist reports how often the leader has tried.
+const manyAttempts = 3
+
+// describeAppends says what became of the messages in x, and what keeps leader and the follower id from completing the exchange.
+func (a *advisor) describeAppends(leader *trace.NodeState, id raft.NodeID, x exchange) []string {
+	details := a.describeExchange(x)
+	if obstacle := a.describeFollower(leader, id); obstacle != nil {
+		return append(details, obstacle...)
+	}
+	if len(x.requests) >= manyAttempts {
+		details = append(details, say("%s has made %d attempts with %s.", leader.ID, len(x.requests), id))
+	}
+	isTarget := (leader.Configuration.Members() | leader.Joining).Has(id)
+	if x.findPending().message == nil && isTarget {
+		details = append(details, say("%s will send to %s again at its next heartbeat.", leader.ID, id))
+	}
+	return details
+}
+
+// describeReplication says why the follower id has not stored or not acknowledged the leader's entry at index.
+func (a *advisor) describeReplication(leader *trace.NodeState, id raft.NodeID, index raft.Index) []string {
+	n, progress := a.node(id), leader.Progress[id]
+	details := a.describeLostEntry(n, index)
+	switch isStored := storesEntry(&n.Log, &leader.Log, index); {
+	case isStored:
+		details = append(details, say("%s has stored entry %d, but that copy counts only once %s receives its acknowledgment.", id, index, leader.ID))
+	case progress.MatchIndex >= index:
+		details = append(details, say("%s believes that %s has the entry, because its matchIndex is %d.", leader.ID, id, progress.MatchIndex))
+	case progress.NextIndex > 0 && progress.NextIndex+raft.Index(leader.Log.Retained) <= leader.Log.SnapshotIndex:
+		details = append(details, say("%s needs a snapshot, because %s has compacted entry %d (§7).", id, leader.ID, progress.NextIndex))
+	}
+	acknowledged := min(progress.MatchIndex, index-1)
+	x := a.trackAppends(leader, id,
+		func(m *raft.Message) bool { return lastIndexIn(m) > acknowledged },
+		func(m *raft.Message) bool { return !m.OK || m.MatchIndex > acknowledged })
+	if !slices.ContainsFunc(x.requests, func(d delivery) bool { return lastIndexIn(d.message) >= index }) {
+		details = append(details, a.describeUnsentEntry(leader, id, index)...)
+	}
+	return append(details, a.describeAppends(leader, id, x)...)
+}
+
+// storesEntry reports whether log is known to have the entry that the leader's log has at index.
+func storesEntry(log, leader *trace.Log, index raft.Index) bool {
+	term := termAt(leader, index)
+	return index <= log.SnapshotIndex || term != 0 && termAt(log, index) == term
+}
+
+func (a *advisor) describeUnsentEntry(leader *trace.NodeState, id raft.NodeID, index raft.Index) []string {
+	if next := leader.Progress[id].NextIndex; next > 0 && next < index {
+		return []string{say("%s has not sent entry %d to %s, which has yet to acknowledge entry %d.", leader.ID, index, id, next)}
+	}
+	return append([]string{say("%s has not sent entry %d to %s in this term.", leader.ID, index, id)}, a.describeDisk(leader.ID)...)
+}
+
+// describeLostEntry says how n lost the entry that it once had at index, if its log is now shorter than that.
+func (a *advisor) describeLostEntry(n *trace.NodeState, index raft.Index) []string {
+	if n.Log.LastIndex() >= index {
+		return nil
+	}
+	journal := a.run.Journal()
+	e := a.findLastEvent(func(e *trace.Event) bool {
+		last, isTruncated := e.Value(trace.LastLogIndex)
+		if e.Node != n.ID || !isTruncated || raft.Index(last) >= index {
+			return false
+		}
+		return journal.StateAt(e.Seq - 1).Nodes[n.ID].Log.LastIndex() >= index
+	})
+	if e == nil {
+		return nil
+	}
+	if e.Kind == trace.Handle {
+		m := journal.Message(e.Message)
+		return []string{say("%s had an entry at index %d, but deleted it when it handled the %s from %s.", n.ID, index, m.Type, m.From)}
+	}
+	if note := findKeyNote(e); note.Code != 0 {
+		return []string{say("%s had an entry at index %d, but lost it: it %s.", n.ID, index, quoteNote(note))}
+	}
+	return nil
+}
+
+// describeCommitNotice says why the follower id has not learned from leader that the entry at index is committed.
+func (a *advisor) describeCommitNotice(leader *trace.NodeState, id raft.NodeID, index raft.Index) (details []string) {
+	x := a.trackAppends(leader, id,
+		func(m *raft.Message) bool { return max(m.LeaderCommit, m.LastLogIndex) >= index },
+		func(m *raft.Message) bool { return !m.OK })
+	if len(x.requests) == 0 {
+		return append([]string{say("%s has sent no AppendEntries to %s since it committed entry %d, and only that message carries the commit index (§5.3).",
+			leader.ID, id, index)}, a.describeAppends(leader, id, x)...)
+	}
+	if last := findLastSettled(x.requests); last.handled != 0 && lastIndexIn(last.message) < index {
+		details = append(details, say("The last request that %s handled reached only index %d, and a follower commits no further than that (Figure 2).",
+			id, lastIndexIn(last.message)))
+	}
+	return append(details, a.describeAppends(leader, id, x)...)
+}
+
+// describeStanding names the situation of a leader that cannot hear from a majority, if it is a familiar one.
+func (a *advisor) describeStanding(leader *trace.NodeState) (details []string) {
+	if newest := a.leader; newest != nil && newest.CurrentTerm > leader.CurrentTerm {
+		details = append(details, say("%s is a stale leader, because %s has been elected in the later term %d.", leader.ID, newest.ID, newest.CurrentTerm))
+	}
+	switch config := a.quorumConfig(leader); {
+	case !config.IsQuorum(a.running):
+		details = append(details, say("Too few voters are running to form a majority."))
+	case !config.IsQuorum(a.reachable(leader)):
+		details = append(details, say("%s is cut off from a majority.", leader.ID))
+	}
+	return details
+}

@@ -1,0 +1,180 @@
+package violation
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/dustin/go-humanize/english"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+)
+
+// say returns a statement about event seq. If seq is 0, the statement is empty.
+func (h *history) say(seq int, format string, args ...any) Statement {
+	if seq < 1 {
+		return Statement{}
+	}
+	return Statement{seq, h.journal.Event(seq).Node, fmt.Sprintf(format, args...)}
+}
+
+// trigger describes the input of event seq as a clause, such as "N-2 crashes".
+func (h *history) trigger(seq int) string {
+	if seq < 1 {
+		return ""
+	}
+	e := h.journal.Event(seq)
+	subject := capitalize(name(e.Node))
+	if m, ok := h.deliveryOf(e); ok {
+		return fmt.Sprintf("%s receives %s from %s", subject, m.TypeName(), name(m.From))
+	}
+	if h.interventionAt(seq) == ForcedConfiguration {
+		return subject + " is forced into a new configuration"
+	}
+	if phrase, found := triggerPhrases[e.Kind]; found {
+		return subject + " " + phrase
+	}
+	if e.Kind == trace.Request && len(e.Created) > 0 {
+		m := e.Created[0]
+		return fmt.Sprintf("%s sends %q to %s", capitalize(name(m.From)), m.Text, m.To)
+	}
+	if e.Kind == trace.Send {
+		m := h.journal.Message(e.Message)
+		return fmt.Sprintf("%s sends %s to %s", subject, m.TypeName(), name(m.To))
+	}
+	if e.Node == raft.None {
+		return capitalize(e.Kind.Info().Description)
+	}
+	return fmt.Sprintf("At %s, %s", name(e.Node), e.Kind.Info().Description)
+}
+
+// triggerPhrases describes the kinds of event that often matter. The others use the general
+// description of their kind.
+var triggerPhrases = map[trace.Kind]string{
+	trace.Start:      "starts",
+	trace.AddNode:    "starts",
+	trace.Timeout:    "times out",
+	trace.Heartbeat:  "sends a heartbeat",
+	trace.Crash:      "crashes",
+	trace.Resume:     "resumes",
+	trace.Restart:    "restarts",
+	trace.Wipe:       "has its disk wiped",
+	trace.Edit:       "is edited manually",
+	trace.StepDown:   "is forced to step down",
+	trace.Compact:    "takes a snapshot",
+	trace.Flush:      "flushes a write to disk",
+	trace.Tick:       "lets time pass",
+	trace.LossReport: "learns that a message was lost",
+	trace.Fault:      "stops because its code failed",
+}
+
+// describe describes event seq by its input and its most important effect.
+func (h *history) describe(seq int) Statement {
+	if seq < 1 {
+		return Statement{}
+	}
+	s := h.stateAt(h.journal.Event(seq).Node, seq)
+	old := h.previous(s)
+	isInitialMember := old.seq == 0 && s.config.Voters != 0 && s.term == 0
+	castsVote := s.vote != raft.None && (s.vote != old.vote || s.term != old.term)
+	effect := ""
+	switch {
+	case s.seq != seq:
+	case isInitialMember && h.isComplete():
+		effect = " as a follower in a cluster of " + list(s.config.AllVoters())
+	case becomesLeader(old, s):
+		effect = fmt.Sprintf(" and becomes leader of term %d", s.term)
+	case s.role == raft.Candidate && s.term != old.term:
+		effect = fmt.Sprintf(" and becomes a candidate in term %d", s.term)
+	case castsVote && h.kindAt(seq) == trace.Handle:
+		effect = fmt.Sprintf(" and votes for it in term %d", s.term)
+		if m, _ := h.handledAt(seq); m.Type != raft.RequestVote || m.From != s.vote {
+			effect = fmt.Sprintf(" and moves to term %d", s.term)
+		}
+	case !old.log.contains(s.log):
+		effect = " and stores " + s.log.withContent()
+	case s.commit > old.commit && h.kindAt(seq) != trace.Crash && h.kindAt(seq) != trace.Restart:
+		effect = " and " + h.describeCommitAdvance(old, s)
+	case s.term != old.term:
+		effect = fmt.Sprintf(" and moves to term %d", s.term)
+	}
+	return h.say(seq, "%s%s.", h.trigger(seq), effect)
+}
+
+// describeCommitAdvance returns a verb phrase for the step from the state old to s, which raised the
+// node's commit index. Only a leader commits an entry; any other node learns of the commit.
+func (h *history) describeCommitAdvance(old, s state) string {
+	switch h.kindAt(s.seq) {
+	case trace.Edit, trace.Crash, trace.Restart, trace.Start:
+		return fmt.Sprintf("has commit index %d", s.commit)
+	}
+	wasLeaderOfTerm := old.role == raft.Leader && old.term == s.term
+	if s.role == raft.Leader || wasLeaderOfTerm {
+		return fmt.Sprintf("commits through index %d", s.commit)
+	}
+	return fmt.Sprintf("learns that entry %d is committed", s.commit)
+}
+
+// describeCreation describes the event in which x was first appended to a log.
+func (h *history) describeCreation(x *entry) Statement {
+	if h.isLeaderCreated(x) {
+		return h.say(x.origin, "%s, the leader of term %d, appends %s.", x.creator, x.Term, x.inTerm(x.Term))
+	}
+	return h.say(x.origin, "%s and stores %s.", h.trigger(x.origin), x.withContent())
+}
+
+// describeStorage describes the latest event, through last, in which a node added x to its log.
+func (h *history) describeStorage(id raft.NodeID, x *entry, last int) Statement {
+	s := h.lastChange(id, last, func(old, s state) bool { return s.log.contains(x) && !old.log.contains(x) })
+	if s.seq == x.origin {
+		return h.describeCreation(x)
+	}
+	return h.say(s.seq, "%s stores %s.", id, x.withContent())
+}
+
+// name returns the name of a node or client for use in a sentence.
+func name(id raft.NodeID) string {
+	if id == raft.Client {
+		return "the client"
+	}
+	return id.String()
+}
+
+// list formats a set of nodes, such as "N-1, N-2 and N-3".
+func list(nodes raft.NodeSet) string {
+	if nodes == 0 {
+		return "no node"
+	}
+	return english.WordSeries(strings.Split(nodes.String(), ", "), "and")
+}
+
+// describeAbsence describes what log has in place of x, as a predicate such as "ends at index 2".
+func describeAbsence(log, x *entry) string {
+	switch other := log.prefix(x.index); {
+	case log.index == 0:
+		return "is empty"
+	case other.index < x.index:
+		return fmt.Sprintf("ends at index %d", log.index)
+	case other.Entry == x.Entry:
+		return fmt.Sprintf("has different entries before index %d", x.index)
+	case other.Term == x.Term:
+		return fmt.Sprintf("has a different entry (%s) with that index and term", other.content())
+	default:
+		return fmt.Sprintf("has %s instead", other)
+	}
+}
+
+// describeRange names the entries of log from index first on.
+func describeRange(log *entry, first raft.Index) string {
+	if first >= log.index {
+		return log.withContent()
+	}
+	return fmt.Sprintf("entries %d to %d", first, log.index)
+}
+
+func capitalize(text string) string {
+	if text == "" || text[0] < 'a' || text[0] > 'z' {
+		return text
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}
