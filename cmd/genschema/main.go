@@ -23,9 +23,9 @@ import (
 	"raftplay/raft/sim/startpoint"
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
-	"raftplay/scenarios/edit"
+	"raftplay/scenarios/bugsettings"
 	"raftplay/scenarios/lang"
-	"raftplay/scenarios/needs"
+	"raftplay/scenarios/lang/edit"
 	"raftplay/server/api"
 	"raftplay/server/search"
 	"raftplay/web/worksheet"
@@ -394,14 +394,14 @@ func generateRulesSchema() []byte {
 
 // writeNeeds writes the table of the settings that the bugs of the safety rules need.
 func (m *moduleWriter) writeNeeds() {
-	m.writeUnionType("NeedKind", mapToStrings(needs.Kinds, func(k needs.Kind) string { return string(k) }))
-	m.writeObjectType("Need", "A condition on one setting. Package scenarios/needs defines the kinds.", []string{
+	m.writeUnionType("NeedKind", mapToStrings(bugsettings.Kinds, func(k bugsettings.Kind) string { return string(k) }))
+	m.writeObjectType("Need", "A condition on one setting. Package scenarios/bugsettings defines the kinds.", []string{
 		"{NeedKind} kind", "{string} [rule]", "{number} [min]", "{number} [max]", "{string} [reason]",
 	})
 	var keys []string
 	var rows []any
 	for _, r := range raft.RuleList {
-		if list := needs.Of(r.ID); len(list) > 0 {
+		if list := bugsettings.Of(r.ID); len(list) > 0 {
 			keys, rows = append(keys, r.Name), append(rows, list)
 		}
 	}

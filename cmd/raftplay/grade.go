@@ -19,7 +19,7 @@ import (
 	"raftplay/scenarios"
 	"raftplay/scenarios/lang"
 	"raftplay/server/budget"
-	"raftplay/server/script"
+	"raftplay/server/player"
 )
 
 var gradeFormats = []string{textFormat, "csv", "gradescope"}
@@ -81,12 +81,12 @@ func gradeHomework(cmd *cli.Command, output outputOptions) error {
 }
 
 // grade returns the grade of the student's best link. Its explanation says why if there is none.
-func (s *submitter) grade(scenario *lang.Scenario) script.Grade {
-	best := script.Grade{Explanation: cmp.Or(s.problem, "no link was submitted")}
+func (s *submitter) grade(scenario *lang.Scenario) player.Grade {
+	best := player.Grade{Explanation: cmp.Or(s.problem, "no link was submitted")}
 	for i, payload := range s.payloads {
 		limits, deadline := budget.DefaultLimits(), time.Now().Add(linkTimeLimit)
 		limits.Continue = func() bool { return time.Now().Before(deadline) }
-		g, err := script.GradeLink(scenario, payload, limits)
+		g, err := player.GradeLink(scenario, payload, limits)
 		if err != nil {
 			g.Explanation = cleanLine(err.Error(), 300)
 		}

@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 	"raftplay/server/link"
 	"raftplay/server/sanitize"
 )

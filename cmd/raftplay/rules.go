@@ -10,7 +10,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
 	"raftplay/server/budget"
-	"raftplay/server/script"
+	"raftplay/server/player"
 )
 
 // applyRulesFlag returns config with the changes in a --rules value, which has
@@ -45,7 +45,7 @@ func ruleCompletions() []string {
 
 // replayWithConfig replays the actions of a run on a cluster with another configuration.
 func replayWithConfig(original runResult, config sim.Config) (runResult, error) {
-	replay, err := script.Rerun(original.run, original.scenario, config, budget.Limits{Events: lang.MaxEvents})
+	replay, err := player.Rerun(original.run, original.scenario, config, budget.Limits{Events: lang.MaxEvents})
 	if err != nil {
 		return runResult{}, err
 	}

@@ -18,10 +18,10 @@ import (
 	"raftplay/raft/spelling"
 	"raftplay/scenarios"
 	"raftplay/scenarios/lang"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 	"raftplay/server/budget"
 	"raftplay/server/link"
-	"raftplay/server/script"
+	"raftplay/server/player"
 )
 
 // scenarioSource is the input that a SCENARIO argument names. It is either a scenario file with its
@@ -261,7 +261,7 @@ func playLink(payload string) (runResult, error) {
 	}
 	result := runResult{run: played.Run, scenario: scenario, missingFile: missingFile, link: &unchanged, heading: linked.Heading}
 	if scenario.Challenge != nil {
-		if g, err := script.GradeLink(scenario, payload, budget.DefaultLimits()); err == nil && !g.StartDiffers && g.ActionCount > 0 {
+		if g, err := player.GradeLink(scenario, payload, budget.DefaultLimits()); err == nil && !g.StartDiffers && g.ActionCount > 0 {
 			result.verdict = fmt.Sprintf("judged by %s: %s", origin, g.Explanation)
 		}
 	}

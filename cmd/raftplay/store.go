@@ -12,7 +12,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/urfave/cli/v3"
 
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 	"raftplay/server/metrics"
 	"raftplay/server/storage"
 	"raftplay/server/storage/postgres"

@@ -15,7 +15,7 @@ import (
 	"raftplay/raft/export"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // verifyAgainstDocument compares the run that cmd's argument names with the trace tables of the document

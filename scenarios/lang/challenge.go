@@ -7,7 +7,7 @@ import (
 
 	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Challenge is a puzzle that starts where a scenario's steps (the setup) end. The user must reach a

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftplay/raft/sim"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // VerifyAttempts checks the sample attempts that playing the scenario does not cover: the mistakes of its

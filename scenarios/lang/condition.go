@@ -9,7 +9,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Condition is a goal for the model checker. It is met if Holds is true of the current state and

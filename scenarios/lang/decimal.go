@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // decimalScale converts between a decimal number in a scenario file and the integer in

@@ -7,7 +7,7 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // explainError returns err, which step caused, with the whereabouts of the message that the step

@@ -6,7 +6,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Display selects what the player draws. README.md describes the items. In a section, a nil list

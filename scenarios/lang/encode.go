@@ -11,7 +11,7 @@ import (
 	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Encode writes a scenario file that plays actions from the configuration of s and so reproduces

@@ -9,7 +9,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // formatStep formats an action as a scenario step. It uses the cluster state to describe the

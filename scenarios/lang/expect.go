@@ -10,7 +10,7 @@ import (
 	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Expectation is a single assertion of an expect step or a goal condition.

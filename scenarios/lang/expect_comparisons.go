@@ -8,7 +8,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // comparison relates the states of two nodes, as in term: {N-1: less than N-2}.

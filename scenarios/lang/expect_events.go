@@ -11,7 +11,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // effectPredicate returns the predicate that an event has a matching effect.

@@ -7,7 +7,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // maxDetailedLog is the longest log for which a generated expectation includes commands. For longer

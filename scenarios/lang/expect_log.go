@@ -10,7 +10,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // expectedEntry is a log entry in a "log" expectation.

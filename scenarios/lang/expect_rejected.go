@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"raftplay/raft/sim"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // parseRejected parses the "rejected" expectation: steps that the cluster must refuse, each with an

@@ -8,7 +8,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // parseResponses parses the "responses" expectation, either for all clients together or per client.

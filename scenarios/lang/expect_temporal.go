@@ -7,7 +7,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // quantifier specifies when an expectation must hold: now, or once, always or never within a time

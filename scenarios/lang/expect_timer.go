@@ -5,7 +5,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // timerKind describes the election timer or the heartbeat timer for use in expectations.

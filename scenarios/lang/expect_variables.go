@@ -7,7 +7,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // The keys "some" and "every" declare node variables, as in

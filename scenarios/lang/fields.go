@@ -8,7 +8,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/spelling"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // keySpec is a key that a mapping accepts, with the function that parses its value.

@@ -3,7 +3,7 @@ package lang
 import (
 	"math"
 
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Finding numbers the steps of a run as the report of "raftplay check" does. Only the scenario in a finding's link has one.

@@ -5,7 +5,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/sim"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Fix is a change of rules that prevents the failure that a scenario shows. The player replays the

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/scenarios/edit"
 	"raftplay/scenarios/lang"
+	"raftplay/scenarios/lang/edit"
 )
 
 // Every short combination of YAML's special characters is parsed without a panic, and yields either

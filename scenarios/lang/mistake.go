@@ -5,7 +5,7 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Mistake is a tempting wrong approach to a task, together with its feedback. An action triggers it if

@@ -7,7 +7,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/sim"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // parseOverrides parses the top-level per-node overrides, such as {N-2: {electionTimeout: 400}}.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftplay/raft"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // A step with a list of nodes stands for one step for each node, in the order of the list. This file

@@ -11,7 +11,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // A node selector is a word that stands for a node which is known only when the step is played.

@@ -8,7 +8,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // outcome is the value of an "outcome" key, which states what must happen in the run for an answer

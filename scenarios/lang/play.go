@@ -12,7 +12,7 @@ import (
 	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Player plays a scenario step by step. The caller may stop at any point and continue the run with

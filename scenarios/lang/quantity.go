@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // quantity is an expected number or an inclusive range of numbers.

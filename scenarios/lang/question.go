@@ -9,7 +9,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/puzzle"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Question is a quiz question that is shown to the reader before the next step is played. The

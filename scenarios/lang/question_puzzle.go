@@ -8,7 +8,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/puzzle"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Parsing a scenario includes solving its puzzles, and a server cannot interrupt it. These constants

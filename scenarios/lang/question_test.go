@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"raftplay/scenarios"
-	"raftplay/scenarios/edit"
 	"raftplay/scenarios/lang"
+	"raftplay/scenarios/lang/edit"
 )
 
 // questionStep returns a question step with a fixed prompt and the given additional keys.

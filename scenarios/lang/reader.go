@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Size limits for a scenario, in bytes.

@@ -5,7 +5,7 @@ import (
 	"iter"
 	"strings"
 
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // repetition is the content of a repeat step.

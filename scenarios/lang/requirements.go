@@ -7,7 +7,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/invariant"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // withRequirements wraps add so that each predicate first gets the [invariant.Requirements] that follow

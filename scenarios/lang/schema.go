@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 //go:generate go run ../../cmd/raftplay schema -o ../schema.json

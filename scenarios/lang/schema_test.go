@@ -16,7 +16,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"raftplay/scenarios"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 	"raftplay/tests/testenv"
 )
 

@@ -9,7 +9,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // queueScope restricts the queues in which a selector looks for messages.

@@ -6,7 +6,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/sim"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Step is one item in a scenario's list of steps: an action, a set of expectations, a question, a task or a

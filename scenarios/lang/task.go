@@ -7,7 +7,7 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Task is a goal that the user must reach with the allowed kinds of action. It is either a

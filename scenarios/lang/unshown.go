@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"raftplay/raft/export/markdown"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // textFormat is the markup that a text for the reader may contain.

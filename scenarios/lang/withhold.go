@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // QuestionSteps returns the indexes in [Scenario.Steps] of a lesson's questions.

@@ -9,8 +9,8 @@ import (
 
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
-	"raftplay/server/record"
 	"raftplay/server/storage"
+	"raftplay/server/storage/record"
 )
 
 // HeaderVersion is the format version of stored session headers.

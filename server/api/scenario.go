@@ -9,7 +9,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 	"raftplay/scenarios/lang"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 	"raftplay/server/sanitize"
 )
 

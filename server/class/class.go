@@ -10,8 +10,8 @@ import (
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
 	"raftplay/server/metrics"
-	"raftplay/server/record"
 	"raftplay/server/storage"
+	"raftplay/server/storage/record"
 )
 
 // refreshInterval is the minimum time between updates of the attendance counts, the answer count

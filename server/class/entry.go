@@ -6,7 +6,7 @@ import (
 	"errors"
 	"time"
 
-	"raftplay/server/record"
+	"raftplay/server/storage/record"
 )
 
 // headerVersion is the format version of stored classes.

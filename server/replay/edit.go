@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"raftplay/scenarios/edit"
 	"raftplay/scenarios/lang"
+	"raftplay/scenarios/lang/edit"
 	"raftplay/server/api"
 )
 

@@ -19,7 +19,7 @@ import (
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/link"
-	"raftplay/server/script"
+	"raftplay/server/player"
 )
 
 // Replay is a finished run with its events, invariant violations and scenario results, in the form
@@ -98,7 +98,7 @@ func playUnplayed(run *sim.Run, scenario *lang.Scenario, limits api.Limits) *sim
 	if len(run.Actions()) > 0 && (hasIntro || len(sections) != 1) {
 		return nil
 	}
-	s, err := script.New(scenario)
+	s, err := player.New(scenario)
 	if err != nil {
 		return nil
 	}
@@ -125,7 +125,7 @@ func fromRun(run *sim.Run, scenario *lang.Scenario, limits api.Limits) (Replay, 
 		return p, nil
 	}
 	p.Scenario = api.NewScenario(scenario)
-	s, err := script.New(scenario)
+	s, err := player.New(scenario)
 	if err != nil {
 		return Replay{}, err
 	}
@@ -171,7 +171,7 @@ func playScenario(ctx context.Context, scenario *lang.Scenario, limits api.Limit
 	if err := limits.ValidateConfig(scenario.Config, scenario.Actions()...); err != nil {
 		return Replay{}, nil, err
 	}
-	s, err := script.New(scenario)
+	s, err := player.New(scenario)
 	if err != nil {
 		return Replay{}, nil, err
 	}

@@ -10,7 +10,7 @@ import (
 	"raftplay/raft/invariant"
 	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
-	"raftplay/scenarios/needs"
+	"raftplay/scenarios/bugsettings"
 )
 
 // DescribeCaveat returns a warning to show if the search finds no violation and that result is easy
@@ -52,7 +52,7 @@ func describeDisabledRule(config sim.Config) string {
 
 // describeUnmetNeeds lists the settings that the bug of rule needs and config lacks.
 func describeUnmetNeeds(rule raft.Rule, config sim.Config) (settings []string) {
-	for _, need := range needs.Of(rule.ID) {
+	for _, need := range bugsettings.Of(rule.ID) {
 		if !need.IsMetBy(config) {
 			settings = append(settings, need.String())
 		}

@@ -8,7 +8,7 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"raftplay/raft/modelcheck"
-	"raftplay/scenarios/needs"
+	"raftplay/scenarios/bugsettings"
 )
 
 // FindObstacle returns the reason for not running a search, or nil. It extends [modelcheck.FindObstacle] for an
@@ -56,7 +56,7 @@ func findIneffectiveRules(opts modelcheck.Options) *modelcheck.Obstacle {
 	config := opts.Start.Config()
 	var titles, reasons []string
 	for _, rule := range off {
-		if !slices.ContainsFunc(needs.Of(rule.ID), func(n needs.Need) bool { return n.IsEssential && !n.IsMetBy(config) }) {
+		if !slices.ContainsFunc(bugsettings.Of(rule.ID), func(n bugsettings.Need) bool { return n.IsEssential && !n.IsMetBy(config) }) {
 			return nil
 		}
 		titles = append(titles, "“"+rule.Title+"”")

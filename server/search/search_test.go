@@ -11,8 +11,8 @@ import (
 	"raftplay/raft/invariant"
 	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
-	"raftplay/scenarios/edit"
 	"raftplay/scenarios/lang"
+	"raftplay/scenarios/lang/edit"
 	"raftplay/server/link"
 )
 

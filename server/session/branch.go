@@ -10,7 +10,7 @@ import (
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/link"
-	"raftplay/server/script"
+	"raftplay/server/player"
 )
 
 // checkpointInterval is the number of events between saved copies of a branch's invariant checker.
@@ -27,12 +27,12 @@ type branch struct {
 	run         *sim.Run
 	checker     *invariant.Checker
 	checkpoints []*invariant.Checker // checkpoints[k] is the checker's state after event (k+1)*checkpointInterval
-	script      *script.Script       // player of the session's scenario; nil if this branch does not follow the scenario
+	script      *player.Script       // player of the session's scenario; nil if this branch does not follow the scenario
 	divergence  *sim.Divergence      // where a replay of the branch diverged from its recording; nil if it did not
 	linkSize    link.SizeCounter     // running estimate of the size of the run's share link
 	attempt     *lang.Attempt        // attempt at the scenario's challenge or at a task, or nil
-	stopReason  string               // why a rerun stopped early, if it did; see [script.RerunResult]
-	shifts      [][2]int             // set for a rerun; see [script.RerunResult]
+	stopReason  string               // why a rerun stopped early, if it did; see [player.RerunResult]
+	shifts      [][2]int             // set for a rerun; see [player.RerunResult]
 
 	sharedWeight   int   // weight of the journal's events that belong to the parent
 	releasedWeight int   // weight of the branch's own events that it has released
@@ -52,7 +52,7 @@ type branch struct {
 	latestFrom  int    // number of events that precede latestFrame
 }
 
-func newBranch(job *Job, id int, run *sim.Run, script *script.Script) *branch {
+func newBranch(job *Job, id int, run *sim.Run, script *player.Script) *branch {
 	b := &branch{id: id, name: "main", run: run, script: script, checker: invariant.NewChecker(run.Config().Nodes)}
 	b.processNewEvents(job)
 	return b

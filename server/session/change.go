@@ -9,8 +9,8 @@ import (
 	"raftplay/server/api"
 	"raftplay/server/link"
 	"raftplay/server/metrics"
-	"raftplay/server/record"
 	"raftplay/server/storage"
+	"raftplay/server/storage/record"
 )
 
 // changeVersion is the format version of stored changes.
@@ -39,7 +39,7 @@ type storedChange struct {
 	Name       string        `json:"name,omitempty"`
 	Run        *link.Run     `json:"run,omitempty"`        // result of a rerun, which becomes a new branch called Name
 	StopReason string        `json:"stopReason,omitempty"` // why the rerun stopped early, if it did
-	Shifts     [][2]int      `json:"shifts,omitempty"`     // set for a rerun; see [script.RerunResult]
+	Shifts     [][2]int      `json:"shifts,omitempty"`     // set for a rerun; see [player.RerunResult]
 	Length     int           `json:"length"`               // number of events in the branch after the change
 	Digest     *trace.Digest `json:"digest,omitempty"`     // digest of the events that the change added
 	// Renumbering lists all branches after a replay diverged. Later changes identify a branch by its position in

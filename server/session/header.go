@@ -11,8 +11,8 @@ import (
 	"raftplay/server/api"
 	"raftplay/server/budget"
 	"raftplay/server/link"
-	"raftplay/server/record"
-	"raftplay/server/script"
+	"raftplay/server/player"
+	"raftplay/server/storage/record"
 )
 
 // header is the first stored record of a session. It holds the access keys and the starting point,
@@ -65,8 +65,8 @@ func decodeHeader(text []byte) (h header, err error) {
 }
 
 // newScript returns a player for the header's scenario, positioned before the first step.
-func (h *header) newScript() (*script.Script, error) {
-	return script.NewWithLimit(h.scenario, cmp.Or(h.MaxEvents, lang.MaxEvents))
+func (h *header) newScript() (*player.Script, error) {
+	return player.NewWithLimit(h.scenario, cmp.Or(h.MaxEvents, lang.MaxEvents))
 }
 
 // buildBranches builds the session's first branch from the starting point in the header, and the second
@@ -163,7 +163,7 @@ func (h *header) branchesFromComparison(limits api.Limits, job *Job) ([]*branch,
 // the first steps of the scenario, the branch continues to follow the scenario.
 func (h *header) branchFromReplay(played link.Outcome, job *Job) (_ *branch, err error) {
 	run := played.Run
-	var player *script.Script
+	var player *player.Script
 	if h.scenario != nil && h.scenario.Config == run.Config() {
 		if player, err = h.newScript(); err != nil {
 			return nil, err

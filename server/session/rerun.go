@@ -10,7 +10,7 @@ import (
 	"raftplay/raft/trace"
 	"raftplay/server/api"
 	"raftplay/server/link"
-	"raftplay/server/script"
+	"raftplay/server/player"
 )
 
 // Rerun is a request to replay a branch's actions with some rules changed or on another
@@ -46,7 +46,7 @@ func (r Rerun) apply(w *Job, s *Session, b *branch) (*branch, storedChange, erro
 	if err = s.checkSessionEvents(b.run.Journal().Weight()); err != nil { // A rerun has its own copy of every event.
 		return nil, c, err
 	}
-	result, err := script.Rerun(b.run, scenarioFor(s.scenario, b.run), config, s.hub.runLimits(w))
+	result, err := player.Rerun(b.run, scenarioFor(s.scenario, b.run), config, s.hub.runLimits(w))
 	if err == nil {
 		err = w.Err()
 	}

@@ -29,7 +29,9 @@ var implementations = []implementation{
 	{"nodes", newNodeCluster},
 	{"cluster", newPlainCluster},
 	{"journal", func(tb testing.TB, nodes int) cluster { return newJournaledCluster(tb, nodes, nil) }},
-	{"invariants", func(tb testing.TB, nodes int) cluster { return newJournaledCluster(tb, nodes, invariant.NewChecker(nodes)) }},
+	{"invariants", func(tb testing.TB, nodes int) cluster {
+		return newJournaledCluster(tb, nodes, invariant.NewChecker(nodes))
+	}},
 }
 
 // nodeCluster runs bare Raft nodes, each with an inbox, without the simulator.

@@ -31,7 +31,7 @@ function rewrite(expect) {
     const found = findTemplate(CONDITIONS, part.expect)
     assert.ok(
       found,
-      `no sentence writes ${JSON.stringify(part.expect)}: add one to ConditionTemplates in scenarios/edit`,
+      `no sentence writes ${JSON.stringify(part.expect)}: add one to ConditionTemplates in scenarios/lang/edit`,
     )
     return { expect: fillBlanks(found.template.pattern, found.blanks) }
   })

@@ -18,9 +18,9 @@ import (
 
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
+	"raftplay/server/link/shortlink"
 	"raftplay/server/metrics"
 	"raftplay/server/session"
-	"raftplay/server/shortlink"
 	"raftplay/server/storage/sqlite"
 	"raftplay/static"
 	"raftplay/web"

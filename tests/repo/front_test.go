@@ -10,23 +10,23 @@ import (
 // frontPackages run in the front of a hosted server, where nothing can stop a parser or a simulation that a
 // client has started. Package web/library runs there too, but handles only the operator's content.
 var frontPackages = []string{
-	"server/access", "server/class", "server/shortlink", "server/workerpool",
+	"server/access", "server/class", "server/link/shortlink", "server/workerpool",
 	"web", "web/assets", "web/auth", "web/backend", "web/classapi", "web/dispatch", "web/guard", "web/httpio",
 	"web/qrcode", "web/sessionapi", "web/socket", "web/wire",
 }
 
 // workerPackages are the packages that the front must not import.
-var workerPackages = []string{"server/replay", "server/script", "server/session", "web/runs", "web/standalone", "web/worker"}
+var workerPackages = []string{"server/replay", "server/player", "server/session", "web/runs", "web/standalone", "web/worker"}
 
 // simulationPackages parse or simulate. The front may use their types, but may call only their functions in allowedInFront.
 var simulationPackages = []string{
 	"raft/engine", "raft/experiment", "raft/why/violation", "raft/modelcheck", "raft/why/checklist", "raft/puzzle", "raft/sim", "raft/why/stall", "raft/sim/startpoint",
-	"scenarios/edit", "scenarios/lang", "scenarios/yaml", "server/link", "server/search",
+	"scenarios/lang/edit", "scenarios/lang", "scenarios/lang/yaml", "server/link", "server/search",
 }
 
 // allowedInFront maps a package and a function that it calls to the reason why a client cannot make that call expensive.
 var allowedInFront = map[string]string{
-	"server/shortlink calls server/link.ID":              "it hashes the payload without decoding it",
+	"server/link/shortlink calls server/link.ID":         "it hashes the payload without decoding it",
 	"web/httpio calls (scenarios/lang.ParseError).Error": "it formats an error",
 
 	"server/class calls raft/puzzle.Parse":           "it reads a teacher's lists of terms from one frame, and solves nothing",

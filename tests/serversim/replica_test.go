@@ -16,8 +16,8 @@ import (
 
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
+	"raftplay/server/link/shortlink"
 	"raftplay/server/session"
-	"raftplay/server/shortlink"
 	"raftplay/server/storage"
 	"raftplay/web"
 	"raftplay/web/guard"

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"raftplay/scenarios/lang"
+	"raftplay/scenarios/lang/yaml"
 	"raftplay/scenarios/watch"
-	"raftplay/scenarios/yaml"
 	"raftplay/server/api"
 	"raftplay/server/link"
 	"raftplay/server/replay"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/http"
 
-	"raftplay/scenarios/edit"
+	"raftplay/scenarios/lang/edit"
 	"raftplay/server/api"
 	"raftplay/server/replay"
 	"raftplay/server/session"

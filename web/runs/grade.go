@@ -7,7 +7,7 @@ import (
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
 	"raftplay/server/link"
-	"raftplay/server/script"
+	"raftplay/server/player"
 	"raftplay/server/session"
 	"raftplay/web/backend"
 )
@@ -36,7 +36,7 @@ func gradeLink(job *session.Job, challenge *lang.Scenario, payload string) (back
 			return backend.Grade{}, err
 		}
 	}
-	g, err := script.GradeLink(challenge, payload, job.Limits().Budget())
+	g, err := player.GradeLink(challenge, payload, job.Limits().Budget())
 	if err != nil {
 		return backend.Grade{}, err
 	}

@@ -12,7 +12,7 @@ import (
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
 	"raftplay/server/link"
-	"raftplay/server/script"
+	"raftplay/server/player"
 	"raftplay/server/session"
 	"raftplay/web/backend"
 	"raftplay/web/httpio"
@@ -148,7 +148,7 @@ func playToStep(job *session.Job, scenario *lang.Scenario, section, step int) (r
 	if err := job.Limits().ValidateConfig(scenario.Config, scenario.Actions()...); err != nil {
 		return run, err
 	}
-	playing, err := script.New(scenario)
+	playing, err := player.New(scenario)
 	if err != nil {
 		return run, err
 	}

@@ -23,8 +23,8 @@ import (
 	"slices"
 
 	"raftplay/scenarios/lang"
+	"raftplay/scenarios/lang/yaml"
 	"raftplay/scenarios/watch"
-	"raftplay/scenarios/yaml"
 	"raftplay/server/api"
 	"raftplay/web/assets"
 	"raftplay/web/bundle"

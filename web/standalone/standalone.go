@@ -14,8 +14,8 @@ import (
 
 	"raftplay/server/access"
 	"raftplay/server/fairshare"
+	"raftplay/server/link/shortlink"
 	"raftplay/server/session"
-	"raftplay/server/shortlink"
 	"raftplay/server/storage"
 	"raftplay/web/backend"
 	"raftplay/web/guard"

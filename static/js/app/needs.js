@@ -1,5 +1,5 @@
 // Describes and applies the settings that the scenario of a safety rule needs in addition to the rule being off.
-// Package scenarios/needs defines them.
+// Package scenarios/bugsettings defines them.
 
 import { formatList } from '../model/names.js'
 import { NEEDS } from '../model/schema-rules.js'

@@ -1,4 +1,4 @@
-// Converts between the values in a scenario and sentences with blanks. The templates come from package scenarios/edit.
+// Converts between the values in a scenario and sentences with blanks. The templates come from package scenarios/lang/edit.
 
 import { capitalize } from '../model/format.js'
 import { formatList } from '../model/names.js'

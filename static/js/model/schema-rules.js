@@ -173,7 +173,7 @@ export const TOPICS = [
 /** @typedef {'nodes' | 'batchSize' | 'ruleOn' | 'ruleOff' | 'bufferedDisk' | 'slowClock'} NeedKind */
 
 /**
- * @typedef {object} Need  A condition on one setting. Package scenarios/needs defines the kinds.
+ * @typedef {object} Need  A condition on one setting. Package scenarios/bugsettings defines the kinds.
  * @property {NeedKind} kind
  * @property {string} [rule]
  * @property {number} [min]

@@ -12,7 +12,7 @@ import (
 	"slices"
 
 	"raftplay/cmd/internal/bugfinder"
-	"raftplay/server/record"
+	"raftplay/server/storage/record"
 )
 
 // History stores the open findings of one implementation between checks.

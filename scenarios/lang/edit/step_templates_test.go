@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/scenarios/edit"
 	"raftplay/scenarios/lang"
+	"raftplay/scenarios/lang/edit"
 )
 
 // Every template produces a valid step, and every kind of step has a template.

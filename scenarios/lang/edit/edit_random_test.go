@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/scenarios/edit"
 	"raftplay/scenarios/lang"
+	"raftplay/scenarios/lang/edit"
 )
 
 // piece is a fragment of a generated file. Edits that do not concern its owner must leave it

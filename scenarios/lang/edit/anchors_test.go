@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/scenarios/edit"
 	"raftplay/scenarios/lang"
+	"raftplay/scenarios/lang/edit"
 )
 
 const withAnchors = `title: &title T

@@ -1,4 +1,4 @@
-package needs_test
+package bugsettings_test
 
 import (
 	"slices"

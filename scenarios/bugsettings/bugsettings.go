@@ -1,8 +1,8 @@
-// Package needs lists the settings that a safety rule's bug needs in addition to the rule being off.
+// Package bugsettings lists the settings that a safety rule's bug needs in addition to the rule being off.
 //
 // For example, the bug in Figure 8 of the paper needs a small batch size. The bug of a rule is the
 // run in its scenario in scenarios/bugs. Other runs may violate an invariant with other settings.
-package needs
+package bugsettings
 
 import (
 	"fmt"

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"raftplay/scenarios"
-	"raftplay/scenarios/edit"
 	"raftplay/scenarios/lang"
+	"raftplay/scenarios/lang/edit"
 	"raftplay/tests/testenv"
 )
 

@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"raftplay/scenarios/lang"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // StepTemplate is an entry in one of the editor's menus: a plain-English sentence and the YAML

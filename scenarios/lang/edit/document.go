@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"raftplay/scenarios/lang"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // appendJSON appends v as JSON. Every scalar is a string without final newlines, and an empty value is null.

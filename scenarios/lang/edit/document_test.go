@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/scenarios/edit"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/edit"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // documentEdit returns the edit that makes the given replacements in the JSON document of src.

@@ -1,4 +1,4 @@
-package needs_test
+package bugsettings_test
 
 import (
 	"maps"
@@ -9,8 +9,8 @@ import (
 	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/sim/startpoint"
+	"raftplay/scenarios/bugsettings"
 	"raftplay/scenarios/lang"
-	"raftplay/scenarios/needs"
 )
 
 // forEachSafetyRule runs a subtest for each safety rule, with the rule's bug scenario.
@@ -46,20 +46,20 @@ func configOf(t *testing.T, s sim.Settings) sim.Config {
 // meet changes s as little as possible to meet the needs of rule, as the page does when the user accepts its offer.
 func meet(t *testing.T, s *sim.Settings, rule raft.Rule) {
 	t.Helper()
-	for _, need := range needs.Of(rule.ID) {
+	for _, need := range bugsettings.Of(rule.ID) {
 		if need.IsMetBy(configOf(t, *s)) {
 			continue
 		}
 		switch need.Kind {
-		case needs.Nodes:
+		case bugsettings.Nodes:
 			s.Nodes = &need.Min
-		case needs.BatchSize:
+		case bugsettings.BatchSize:
 			s.MaxEntries = &need.Min
-		case needs.RuleOn, needs.RuleOff:
-			s.Rules[need.Rule] = need.Kind == needs.RuleOn
-		case needs.BufferedDisk:
+		case bugsettings.RuleOn, bugsettings.RuleOff:
+			s.Rules[need.Rule] = need.Kind == bugsettings.RuleOn
+		case bugsettings.BufferedDisk:
 			s.Disk = &sim.DiskSettings{Mode: "buffered"}
-		case needs.SlowClock:
+		case bugsettings.SlowClock:
 			s.Overrides = map[string]*sim.NodeSettings{"N-1": {ClockSpeed: new(sim.ClockSpeedOf(10 * int64(need.Max)))}}
 		}
 		if !need.IsMetBy(configOf(t, *s)) {
@@ -69,23 +69,23 @@ func meet(t *testing.T, s *sim.Settings, rule raft.Rule) {
 }
 
 // miss changes s so that it does not meet need.
-func miss(s *sim.Settings, need needs.Need) {
+func miss(s *sim.Settings, need bugsettings.Need) {
 	switch need.Kind {
-	case needs.Nodes:
+	case bugsettings.Nodes:
 		s.Nodes = new(3)
 		if need.Max > 0 {
 			s.Nodes = new(5)
 		}
-	case needs.BatchSize:
+	case bugsettings.BatchSize:
 		s.MaxEntries = new(1)
 		if need.Max > 0 {
 			s.MaxEntries = new(startpoint.BatchSize)
 		}
-	case needs.RuleOn, needs.RuleOff:
-		s.Rules[need.Rule] = need.Kind == needs.RuleOff
-	case needs.BufferedDisk:
+	case bugsettings.RuleOn, bugsettings.RuleOff:
+		s.Rules[need.Rule] = need.Kind == bugsettings.RuleOff
+	case bugsettings.BufferedDisk:
 		s.Disk = nil
-	case needs.SlowClock:
+	case bugsettings.SlowClock:
 		s.Overrides = nil
 	}
 }
@@ -133,7 +133,7 @@ func TestEveryBugIsReachableOnceItsNeedsAreMet(t *testing.T) {
 				s := settingsWithout(rule, nodes, batchSize)
 				meet(t, &s, rule)
 				if !reachesBug(t, rule, bug, s) {
-					t.Errorf("from %d nodes and a batch size of %d, the needs %v do not lead to the bug", nodes, batchSize, needs.Of(rule.ID))
+					t.Errorf("from %d nodes and a batch size of %d, the needs %v do not lead to the bug", nodes, batchSize, bugsettings.Of(rule.ID))
 				}
 			}
 		}
@@ -142,7 +142,7 @@ func TestEveryBugIsReachableOnceItsNeedsAreMet(t *testing.T) {
 
 func TestNoBugIsReachedWithoutOneOfItsNeeds(t *testing.T) {
 	forEachSafetyRule(t, func(t *testing.T, rule raft.Rule, bug *lang.Scenario) {
-		for _, need := range needs.Of(rule.ID) {
+		for _, need := range bugsettings.Of(rule.ID) {
 			s := settingsWithout(rule, bug.Config.Nodes, startpoint.BatchSize)
 			meet(t, &s, rule)
 			miss(&s, need)
@@ -158,7 +158,7 @@ func TestNoBugIsReachedWithoutOneOfItsNeeds(t *testing.T) {
 
 func TestEveryScenarioMeetsTheNeedsOfItsBug(t *testing.T) {
 	forEachSafetyRule(t, func(t *testing.T, rule raft.Rule, bug *lang.Scenario) {
-		for _, need := range needs.Of(rule.ID) {
+		for _, need := range bugsettings.Of(rule.ID) {
 			if !need.IsMetBy(bug.Config) {
 				t.Errorf("the scenario does not use %s", need)
 			}

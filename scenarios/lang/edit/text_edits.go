@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"raftplay/scenarios/lang"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // textEditor collects byte-range replacements in a scenario file, leaving all other bytes

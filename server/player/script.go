@@ -1,10 +1,10 @@
-// Package script plays a scenario step by step and tracks its progress in the form that clients
+// Package player plays a scenario step by step and tracks its progress in the form that clients
 // display.
 //
 // Sessions use a [Script] to advance a lesson on request, and replays use it to match a recorded
 // run against its scenario. [Rerun] replays a run under different rules, and [GradeLink]
 // grades an attempt at a challenge.
-package script
+package player
 
 import (
 	"slices"

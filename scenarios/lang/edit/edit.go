@@ -11,7 +11,7 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
-	"raftplay/scenarios/yaml"
+	"raftplay/scenarios/lang/yaml"
 )
 
 // Kind identifies the operation of an [Edit].

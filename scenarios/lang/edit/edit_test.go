@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/scenarios/edit"
 	"raftplay/scenarios/lang"
+	"raftplay/scenarios/lang/edit"
 )
 
 const twoSections = `# A lesson
