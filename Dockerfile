@@ -7,7 +7,7 @@ COPY . .
 ENV CGO_ENABLED=0
 # The release tag embeds the WebAssembly module, so that "raftplay site" works in the image.
 RUN --mount=type=cache,target=/go/pkg/mod --mount=type=cache,target=/root/.cache/go-build \
-    go run -trimpath ./cmd/genworker && \
+    go run -trimpath ./cmd/genwasm && \
     go build -trimpath -tags release -ldflags="-s -w" -o /out/raftplay ./cmd/raftplay
 RUN mkdir /out/data
 

@@ -10,7 +10,7 @@ env:
 before:
   hooks:
     # The flags match those of the builds below, so that the host's packages are compiled only once.
-    - go run -trimpath ./cmd/genworker
+    - go run -trimpath ./cmd/genwasm
     - rm -rf dist/site
     - go run -trimpath -tags release ./cmd/raftplay site -o dist/site
     - go run -trimpath -tags release ./cmd/raftplay site --single-file -o dist/raftplay.html

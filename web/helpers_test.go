@@ -29,13 +29,13 @@ import (
 	"raftplay/server/session"
 	"raftplay/server/storage/sqlite"
 	"raftplay/web/backend"
-	"raftplay/web/dispatch"
 	"raftplay/web/guard"
 	"raftplay/web/handout"
+	"raftplay/web/isolation/dispatch"
+	"raftplay/web/isolation/wire"
+	"raftplay/web/isolation/worker/workertest"
 	"raftplay/web/library"
-	"raftplay/web/runs"
-	"raftplay/web/wire"
-	"raftplay/web/worker/workertest"
+	"raftplay/web/runapi"
 )
 
 var useWorkers = flag.Bool("workers", false, "pass requests to workers, as a hosted server does")
@@ -151,7 +151,7 @@ func newTestBackend(t testing.TB, c testConfig) backend.Backend {
 			Store: c.Store, Links: links, Local: c.Local, Handout: template, Metrics: c.Metrics, Log: c.Log,
 		})
 	}
-	return runs.New(runs.Options{
+	return runapi.New(runapi.Options{
 		Hub:     session.NewHub(session.Options{Limits: c.Limits, Metrics: c.Metrics, Log: c.Log, Store: c.Store, Pseudonyms: c.Pseudonyms}),
 		Library: c.Library,
 		Links:   links,

@@ -16,14 +16,14 @@ import (
 	"raftplay/server/metrics"
 	"raftplay/server/session"
 	"raftplay/server/storage"
-	"raftplay/server/workerpool"
 	"raftplay/web/backend"
-	"raftplay/web/dispatch"
 	"raftplay/web/handout"
+	"raftplay/web/isolation/dispatch"
+	"raftplay/web/isolation/pool"
+	"raftplay/web/isolation/wire"
+	"raftplay/web/isolation/worker"
 	"raftplay/web/library"
-	"raftplay/web/runs"
-	"raftplay/web/wire"
-	"raftplay/web/worker"
+	"raftplay/web/runapi"
 )
 
 // serverParts holds what a server's front and its backend share.
@@ -47,7 +47,7 @@ func (o *serveOptions) newBackend(parts serverParts, isLocalOnly bool) (backend.
 	template := handoutTemplate(o.assets(), o.staticDir != "")
 	if isLocalOnly {
 		hub := session.NewHub(session.Options{Limits: o.limits, Metrics: parts.metrics, Log: parts.log, Store: parts.store, Pseudonyms: parts.pseudonyms})
-		return runs.New(runs.Options{
+		return runapi.New(runapi.Options{
 			Hub: hub, Library: parts.library, Links: links, Implementation: parts.implementation, Handout: template, Log: parts.log,
 		}), nil
 	}
@@ -57,7 +57,7 @@ func (o *serveOptions) newBackend(parts serverParts, isLocalOnly bool) (backend.
 	}
 	_, _ = memlimit.Set(memlimit.WithRatio(frontMemoryRatio)) // It fails on systems without cgroups, which need no limit.
 	return dispatch.New(dispatch.Options{
-		Settings: settings, Launch: workerpool.LaunchSelf, MemoryBytes: o.workerBytes(),
+		Settings: settings, Launch: pool.LaunchSelf, MemoryBytes: o.workerBytes(),
 		Store: parts.store, Links: links, Local: parts.local, Handout: template, Metrics: parts.metrics, Log: parts.log,
 	}), nil
 }
@@ -95,7 +95,7 @@ func (o *serveOptions) workerBytes() int64 {
 // runWorker runs this process as a worker of a hosted server, and returns the exit status.
 func runWorker() int {
 	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError}))
-	if err := worker.Serve(workerpool.Attach(), log); err != nil {
+	if err := worker.Serve(pool.Attach(), log); err != nil {
 		fmt.Fprintln(os.Stderr, "raftplay:", err)
 		return 1
 	}

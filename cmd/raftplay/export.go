@@ -13,6 +13,7 @@ import (
 
 	"github.com/urfave/cli/v3"
 
+	"raftplay/cmd/internal/render"
 	"raftplay/raft/export"
 	"raftplay/scenarios"
 	"raftplay/scenarios/lang"
@@ -21,7 +22,6 @@ import (
 	"raftplay/server/replay"
 	"raftplay/static"
 	"raftplay/web/handout"
-	"raftplay/web/render"
 )
 
 // exportFormats lists every format that the export command can write.

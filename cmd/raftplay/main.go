@@ -17,11 +17,11 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"raftplay/raft/spelling"
-	"raftplay/server/workerpool"
+	"raftplay/web/isolation/pool"
 )
 
 func main() {
-	if workerpool.IsWorker() {
+	if pool.IsWorker() {
 		os.Exit(runWorker())
 	}
 	os.Exit(runCLI(context.Background(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr))

@@ -9,14 +9,14 @@ import (
 	"testing"
 
 	"raftplay/scenarios"
-	"raftplay/server/workerpool"
 	"raftplay/tests/testenv"
+	"raftplay/web/isolation/pool"
 )
 
 // TestMain makes the test binary act as the real program when it is invoked under the name
 // "raftplay". See executable.
 func TestMain(m *testing.M) {
-	if filepath.Base(os.Args[0]) == "raftplay" || workerpool.IsWorker() {
+	if filepath.Base(os.Args[0]) == "raftplay" || pool.IsWorker() {
 		main()
 	}
 	if len(os.Args) == 3 && os.Args[1] == testNodeArgument {

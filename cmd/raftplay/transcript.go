@@ -8,9 +8,9 @@ import (
 	"strconv"
 
 	"raftplay/cmd/internal/bugfinder/report"
+	"raftplay/cmd/internal/render/jsvm"
 	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
-	"raftplay/web/render/jsvm"
 )
 
 // extendTranscriptJS uses the front end's Transcript class, so that the terminal and the page describe

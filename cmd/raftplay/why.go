@@ -11,11 +11,11 @@ import (
 
 	"github.com/urfave/cli/v3"
 
+	"raftplay/cmd/internal/render/jsvm"
 	"raftplay/raft/invariant"
 	"raftplay/raft/why/checklist"
 	"raftplay/raft/why/violation"
 	"raftplay/scenarios"
-	"raftplay/web/render/jsvm"
 )
 
 func newWhyCommand() *cli.Command {

@@ -1,4 +1,4 @@
-// The entry point of the Web Worker that runs cmd/worker on a static site. The site's worker script is Go's
+// The entry point of the Web Worker that runs cmd/wasm on a static site. The site's worker script is Go's
 // wasm_exec.js followed by this module. It starts the Go program and relays messages between the program and
 // net/worker-transport.js.
 
@@ -27,7 +27,7 @@ const reportCrash = reason => postMessage({ type: 'crashed', message: String(rea
 const readOutput = recordOutput()
 
 /**
- * Runs cmd/worker.
+ * Runs cmd/wasm.
  * @param {import('./net/worker-transport.js').StartMessage} start
  */
 function runProgram({ bytes, scenarios, noLibrary, database }) {
@@ -40,7 +40,7 @@ function runProgram({ bytes, scenarios, noLibrary, database }) {
   return runModule(bytes)
 }
 
-/** Runs cmd/worker/etcd beside cmd/worker, and answers the request for it. @param {{id: number, bytes: ArrayBuffer}} message */
+/** Runs cmd/wasm/etcd beside cmd/wasm, and answers the request for it. @param {{id: number, bytes: ArrayBuffer}} message */
 const runEtcd = ({ id, bytes }) => runModule(bytes, () => globals.raftplayWorker.receive?.({ type: 'file', id }))
 
 /**

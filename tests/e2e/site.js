@@ -98,7 +98,7 @@ async function buildSharedSite() {
 async function hashInputs() {
   const { stdout } = await run(
     'go',
-    ['list', '-trimpath', '-export', '-deps', '-f', '{{.BuildID}}', './cmd/worker/...'],
+    ['list', '-trimpath', '-export', '-deps', '-f', '{{.BuildID}}', './cmd/wasm/...'],
     {
       cwd: ROOT,
       env: { ...process.env, GOOS: 'js', GOARCH: 'wasm' },

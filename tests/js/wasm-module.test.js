@@ -13,7 +13,7 @@ const MAX_GZIPPED_BYTES = { worker: 5_100_000, etcd: 1_950_000 }
 
 const directory = 'node_modules/.cache/raftplay/wasm-test'
 mkdirSync(directory, { recursive: true })
-execFileSync('go', ['run', './cmd/genworker', directory], { stdio: 'pipe' })
+execFileSync('go', ['run', './cmd/genwasm', directory], { stdio: 'pipe' })
 /** Returns a module as a site publishes it. @param {string} name */
 const readGzipped = name => readFileSync(`${directory}/${name}.wasm.gz`)
 const goRoot = execFileSync('go', ['env', 'GOROOT'], { encoding: 'utf8' }).trim()
@@ -86,7 +86,7 @@ test('the downloads stay within their size limits', () => {
 })
 
 test('merging the data segments leaves the initial memory unchanged', async () => {
-  execFileSync('go', ['build', '-trimpath', '-buildvcs=false', '-ldflags=-s -w', '-o', directory, './cmd/worker/...'], {
+  execFileSync('go', ['build', '-trimpath', '-buildvcs=false', '-ldflags=-s -w', '-o', directory, './cmd/wasm/...'], {
     env: { ...process.env, GOOS: 'js', GOARCH: 'wasm' },
   })
   const readMemory = async (/** @type {Uint8Array<ArrayBuffer>} */ wasm) =>

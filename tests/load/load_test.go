@@ -27,7 +27,7 @@ import (
 	"raftplay/web/guard"
 	"raftplay/web/handout"
 	"raftplay/web/library"
-	"raftplay/web/runs"
+	"raftplay/web/runapi"
 )
 
 // startTestServer starts an in-process server that has no worker processes and trusts X-Forwarded-For, and returns its URL.
@@ -57,7 +57,7 @@ func startServerWithEventLimit(t *testing.T, events int) *url.URL {
 	hub := session.NewHub(session.Options{Limits: limits, Metrics: recorder, Log: log, Store: store, Pseudonyms: pseudonyms})
 	template := sync.OnceValues(func() ([]byte, error) { return handout.Template(static.Files) })
 	site := web.New(web.Options{
-		Backend: runs.New(runs.Options{Hub: hub, Library: lessons, Links: links, Handout: template, Log: log}),
+		Backend: runapi.New(runapi.Options{Hub: hub, Library: lessons, Links: links, Handout: template, Log: log}),
 		Library: lessons, Store: store, Limits: limits, Metrics: recorder, Gatherer: registry, Pseudonyms: pseudonyms, Log: log,
 		Hosts: guard.NewHosts(server.Listener.Addr(), nil), Assets: static.Files, BehindProxy: true, OperatorSecret: operatorSecret,
 	})

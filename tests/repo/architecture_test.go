@@ -29,7 +29,7 @@ var loadPackages = sync.OnceValues(func() (map[string]*packages.Package, error) 
 var loadBrowserPackages = sync.OnceValues(func() (map[string]*packages.Package, error) {
 	// The WebAssembly module is built with -trimpath, so the flag lets both share the build cache.
 	config := packages.Config{Env: append(os.Environ(), "GOOS=js", "GOARCH=wasm"), BuildFlags: []string{"-trimpath"}}
-	return loadMatching(config, "./cmd/worker/...", "./server/storage/indexeddb")
+	return loadMatching(config, "./cmd/wasm/...", "./server/storage/indexeddb")
 })
 
 func loadMatching(config packages.Config, patterns ...string) (map[string]*packages.Package, error) {

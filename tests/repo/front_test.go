@@ -10,13 +10,13 @@ import (
 // frontPackages run in the front of a hosted server, where nothing can stop a parser or a simulation that a
 // client has started. Package web/library runs there too, but handles only the operator's content.
 var frontPackages = []string{
-	"server/access", "server/class", "server/link/shortlink", "server/workerpool",
-	"web", "web/assets", "web/auth", "web/backend", "web/classapi", "web/dispatch", "web/guard", "web/httpio",
-	"web/qrcode", "web/sessionapi", "web/socket", "web/wire",
+	"server/access", "server/class", "server/link/shortlink", "web/isolation/pool",
+	"web", "web/assets", "web/auth", "web/backend", "web/classapi", "web/isolation/dispatch", "web/guard", "web/httpio",
+	"web/qrcode", "web/sessionapi", "web/socket", "web/isolation/wire",
 }
 
 // workerPackages are the packages that the front must not import.
-var workerPackages = []string{"server/replay", "server/player", "server/session", "web/runs", "web/standalone", "web/worker"}
+var workerPackages = []string{"server/replay", "server/player", "server/session", "web/runapi", "web/standalone", "web/isolation/worker"}
 
 // simulationPackages parse or simulate. The front may use their types, but may call only their functions in allowedInFront.
 var simulationPackages = []string{

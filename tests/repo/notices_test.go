@@ -15,7 +15,7 @@ func TestNoticesCoverEveryLinkedModule(t *testing.T) {
 		{"linux", "amd64", "./cmd/raftplay"},
 		{"darwin", "arm64", "./cmd/raftplay"},
 		{"windows", "amd64", "./cmd/raftplay"},
-		{"js", "wasm", "./cmd/worker/..."},
+		{"js", "wasm", "./cmd/wasm/..."},
 	} {
 		program, err := packages.Load(&packages.Config{
 			Mode: packages.NeedImports | packages.NeedDeps | packages.NeedModule,

@@ -62,7 +62,7 @@ func TestMessagesOfAStaticSiteDoNotBlameAServer(t *testing.T) {
 // core, where a server is a member of a Raft cluster.
 func listSiteSources(t *testing.T) (files []string) {
 	t.Helper()
-	list := exec.Command("go", "list", "-deps", "-f", `{{range .GoFiles}}{{$.ImportPath}}/{{.}} {{end}}`, "./cmd/worker")
+	list := exec.Command("go", "list", "-deps", "-f", `{{range .GoFiles}}{{$.ImportPath}}/{{.}} {{end}}`, "./cmd/wasm")
 	list.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	out, err := list.Output()
 	if err != nil {

@@ -22,8 +22,8 @@ var allowedUnused = map[string]string{
 	"scenarios/lang.Player.Results":               "tests inspect the results of expectations",
 	"web/guard.rateLimitedWriter.Unwrap":          "net/http calls it to reach the underlying writer",
 	"web/guard.reservingWriter.Unwrap":            "net/http calls it to reach the underlying writer",
-	"web/wire.StoreError.Unwrap":                  "errors.Is calls it",
-	"web/runs.loadError.Unwrap":                   "errors.Is calls it",
+	"web/isolation/wire.StoreError.Unwrap":        "errors.Is calls it",
+	"web/runapi.loadError.Unwrap":                 "errors.Is calls it",
 	"web/guard.trackedConn.CloseWrite":            "net/http calls it to half-close a connection",
 }
 
@@ -32,7 +32,7 @@ var allowedUnused = map[string]string{
 const labHost = module + "cmd/internal/bugfinder/lab/host"
 
 // rpcService starts the names of the methods that net/rpc calls by reflection.
-const rpcService = "web/dispatch.service."
+const rpcService = "web/isolation/dispatch.service."
 
 // declarations returns the package-level objects and methods of p, keyed by qualified name.
 func declarations(p *packages.Package) map[string]types.Object {

@@ -22,7 +22,7 @@ import (
 	"raftplay/web"
 	"raftplay/web/guard"
 	"raftplay/web/library"
-	"raftplay/web/runs"
+	"raftplay/web/runapi"
 )
 
 // faultyStore is one replica's view of the shared store. It can delay or fail that replica's
@@ -184,7 +184,7 @@ func startReplica(store storage.Store, n *network) (*replica, error) {
 	hub := session.NewHub(session.Options{Limits: limits, Log: log, Store: s.store, Pseudonyms: pseudonyms})
 	l := n.listen()
 	s.web = web.New(web.Options{
-		Backend:      runs.New(runs.Options{Hub: hub, Library: scenarios, Links: links, Log: log}),
+		Backend:      runapi.New(runapi.Options{Hub: hub, Library: scenarios, Links: links, Log: log}),
 		Library:      scenarios,
 		Store:        s.store,
 		Limits:       limits,

@@ -1,7 +1,7 @@
 // Package backend defines the boundary between a server's front and the API of runs.
 //
 // The front identifies a client, checks its keys and applies the rules of its class. It then passes
-// the request to a [Backend] without decoding it. Package runs implements Backend in the same process,
+// the request to a [Backend] without decoding it. Package runapi implements Backend in the same process,
 // and package dispatch implements it with worker processes.
 package backend
 

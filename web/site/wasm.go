@@ -21,8 +21,8 @@ import (
 
 // Wasm holds the WebAssembly modules and their support script.
 type Wasm struct {
-	Module  []byte // Module is the gzipped .wasm file of cmd/worker.
-	Etcd    []byte // Etcd is the gzipped .wasm file of cmd/worker/etcd.
+	Module  []byte // Module is the gzipped .wasm file of cmd/wasm.
+	Etcd    []byte // Etcd is the gzipped .wasm file of cmd/wasm/etcd.
 	Runtime []byte // Runtime is wasm_exec.js from the toolchain that compiled them.
 }
 
@@ -118,7 +118,7 @@ func compileWasm(ctx context.Context, checkout string) (Wasm, error) {
 		return Wasm{}, err
 	}
 	defer os.RemoveAll(scratch)
-	if _, err := runGo("build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", scratch, "./cmd/worker/..."); err != nil {
+	if _, err := runGo("build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", scratch, "./cmd/wasm/..."); err != nil {
 		return Wasm{}, err
 	}
 	module, moduleErr := compressModule(filepath.Join(scratch, "worker"))

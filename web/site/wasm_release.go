@@ -4,7 +4,7 @@ package site
 
 import _ "embed"
 
-// "go run ./cmd/genworker" writes these files, which are never committed.
+// "go run ./cmd/genwasm" writes these files, which are never committed.
 var (
 	//go:embed wasm/worker.wasm.gz
 	releaseModule []byte

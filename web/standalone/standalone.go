@@ -1,4 +1,4 @@
-// Package standalone serves the API to a single user without a network, as cmd/worker does on a static
+// Package standalone serves the API to a single user without a network, as cmd/wasm does on a static
 // site. It runs the same handlers as a server, but it has no front end, classes or per-client limits.
 package standalone
 
@@ -23,7 +23,7 @@ import (
 	"raftplay/web/httpio"
 	"raftplay/web/library"
 	"raftplay/web/qrcode"
-	"raftplay/web/runs"
+	"raftplay/web/runapi"
 	"raftplay/web/socket"
 )
 
@@ -40,7 +40,7 @@ type Options struct {
 // Server is the API for the local user.
 type Server struct {
 	router  chi.Router
-	runs    *runs.API
+	runs    *runapi.API
 	sockets *socket.Server
 }
 
@@ -53,7 +53,7 @@ func New(o Options) (*Server, error) {
 	limits := o.Hub.Limits
 	s := &Server{
 		router:  chi.NewRouter(),
-		runs:    runs.New(runs.Options{Hub: o.Hub, Library: o.Library, Links: links, Handout: cacheHandout(o.LoadHandout), Log: o.Log}),
+		runs:    runapi.New(runapi.Options{Hub: o.Hub, Library: o.Library, Links: links, Handout: cacheHandout(o.LoadHandout), Log: o.Log}),
 		sockets: socket.NewServer(limits, guard.New(limits, nil), nil, o.Log),
 	}
 	s.router.Use(httpio.RecoverPanics(o.Log))
@@ -94,7 +94,7 @@ func (s *Server) serveRuns(w http.ResponseWriter, r *http.Request) {
 	s.runs.Serve(w, r, localCall(chi.URLParam(r, "id"), httpio.BearerToken(r)))
 }
 
-// localCall returns the local user's call for a session. It leaves the check of key to package runs.
+// localCall returns the local user's call for a session. It leaves the check of key to package runapi.
 func localCall(id, key string) backend.Call {
 	return backend.Call{Owner: fairshare.Local, Session: access.Session{ID: id}, Key: key}
 }

@@ -1,5 +1,5 @@
 // The transport of a static site. It answers requests from precomputed responses if it can, and otherwise from the
-// Web Worker that runs the server's Go code. See worker.js and cmd/worker for the other side.
+// Web Worker that runs the server's Go code. See worker.js and cmd/wasm for the other side.
 
 /** @import { StaticSite } from './site.js' */
 /** @import { EventsFrame } from './wire.js' */

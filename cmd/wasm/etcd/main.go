@@ -1,0 +1,75 @@
+//go:build js && wasm
+
+// Etcd runs etcd's Raft library for cmd/wasm. It is a separate WebAssembly module, so that a static
+// site loads the library only for the runs that use it. Both modules run in the same Web Worker.
+//
+// The program adds two functions to globalThis.raftplayWorker. callEtcd(id, preVote, request) passes
+// a request of the node protocol to the node with that ID, which it creates if necessary, and returns
+// {reply, kept} or {error}. The request and the reply are JSON text. The number kept says how many entries
+// are omitted from the start of the reply's log, because they have not changed since the node last
+// reported its log. closeEtcd(id) discards a node.
+package main
+
+import (
+	"encoding/json"
+	"reflect"
+	"syscall/js"
+
+	"raftplay/raft/external/etcd"
+	"raftplay/raft/nodeproto"
+)
+
+func main() {
+	nodes := map[int]*node{}
+	host := js.Global().Get("raftplayWorker")
+	host.Set("callEtcd", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		id, newNode := args[0].Int(), etcd.New
+		if args[1].Bool() {
+			newNode = etcd.NewWithPreVote
+		}
+		if nodes[id] == nil {
+			nodes[id] = &node{Node: newNode()}
+		}
+		reply, kept, err := nodes[id].handleJSON(args[2].String())
+		if err != nil {
+			return map[string]any{"error": err.Error()}
+		}
+		return map[string]any{"reply": string(reply), "kept": kept}
+	}))
+	host.Set("closeEtcd", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		delete(nodes, args[0].Int())
+		return nil
+	}))
+	select {}
+}
+
+type node struct {
+	nodeproto.Node
+	entries []nodeproto.Entry // the last log that the node reported
+}
+
+// handleJSON handles one request. Its reply omits the unchanged entries, because
+// encoding the whole log would dominate the cost of a step.
+func (n *node) handleJSON(text string) (_ []byte, kept int, _ error) {
+	var request nodeproto.Request
+	if err := json.Unmarshal([]byte(text), &request); err != nil {
+		return nil, 0, err
+	}
+	reply, err := n.Handle(&request)
+	if err != nil {
+		return nil, 0, err
+	}
+	if log := reply.State.Log; log != nil {
+		for kept < min(len(n.entries), len(log.Entries)) && isSameEntry(n.entries[kept], log.Entries[kept]) {
+			kept++
+		}
+		n.entries = append(n.entries[:kept], log.Entries[kept:]...)
+		reply.State.Log = &nodeproto.Log{Snapshot: log.Snapshot, Entries: log.Entries[kept:]}
+	}
+	encoded, err := json.Marshal(reply)
+	return encoded, kept, err
+}
+
+func isSameEntry(a, b nodeproto.Entry) bool {
+	return a == b || a.Configuration != nil && reflect.DeepEqual(a, b)
+}

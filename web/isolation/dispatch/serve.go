@@ -1,0 +1,84 @@
+package dispatch
+
+import (
+	"context"
+	"io"
+	"maps"
+	"net/http"
+
+	"raftplay/web/backend"
+	"raftplay/web/httpio"
+	"raftplay/web/isolation/pool"
+	"raftplay/web/isolation/wire"
+)
+
+// forwardedHeaders lists the only request headers that a worker sees.
+var forwardedHeaders = []string{"Content-Type", "Accept-Encoding"}
+
+// Serve implements [backend.Backend].
+func (d *Dispatcher) Serve(w http.ResponseWriter, r *http.Request, call backend.Call) {
+	if err := d.forward(w, r, call); err != nil {
+		httpio.WriteError(w, err)
+	}
+}
+
+// forward passes r to a worker, and copies the response to w. It returns an error only if it has not responded.
+func (d *Dispatcher) forward(w http.ResponseWriter, r *http.Request, call backend.Call) error {
+	if r.ContentLength > wire.MaxMessageBytes {
+		return httpio.BadRequest("the request body has %d bytes, but a hosted server accepts at most %d", r.ContentLength, wire.MaxMessageBytes)
+	}
+	request := wire.HTTPRequest{Method: r.Method, URL: r.URL.RequestURI(), Header: http.Header{}, IsSearch: call.Preempted != nil}
+	for _, name := range forwardedHeaders {
+		request.Header[name] = r.Header[name]
+	}
+	sender, target := tenantOf(call.Owner), d.homes.tenantForRequest(r, call)
+	if request.IsSearch {
+		select {
+		case slot := <-d.searchSlots:
+			defer func() { d.searchSlots <- slot }()
+			target = d.searchTenant(slot)
+			sender = target // A search can take a minute, and must not keep the client's other requests waiting.
+		case <-r.Context().Done():
+			return context.Cause(r.Context())
+		}
+	}
+	stream, err := d.open(r.Context(), sender, target, wire.Opening{Operation: wire.OpServe, Call: call}, request)
+	if err != nil {
+		return err
+	}
+	defer finish(stream)
+	// The body is already in memory, so a slow client cannot hold a turn. A request that waits for a turn must not hold a second copy.
+	body, err := io.ReadAll(r.Body)
+	if err != nil {
+		return err
+	}
+	_ = wire.Write(stream, wire.Value, body) // The next read reveals a failure.
+	defer closeWriteWhenDone(r.Context(), stream, call.Preempted)()
+
+	head, err := wire.ReadValue[wire.HTTPResponse](stream)
+	if err != nil {
+		return stream.Failure().Err
+	}
+	maps.Copy(w.Header(), head.Header)
+	w.WriteHeader(head.Status)
+	if request.IsSearch {
+		copySearch(w, stream)
+		return nil
+	}
+	stream.EndRequest()       // The worker has finished, and only the client decides how long the rest takes.
+	_, _ = io.Copy(w, stream) // After a failure, the client sees that the body is shorter than its Content-Length.
+	return nil
+}
+
+// closeWriteWhenDone cancels the operation on stream when ctx ends or preempted is closed, until stop is called.
+func closeWriteWhenDone(ctx context.Context, stream *pool.Stream, preempted <-chan struct{}) (stop func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	go func() {
+		select {
+		case <-ctx.Done():
+		case <-preempted:
+		}
+		stream.CloseWrite()
+	}()
+	return cancel
+}

@@ -1,0 +1,164 @@
+package runapi
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+
+	"raftplay/raft/export"
+	"raftplay/scenarios/lang"
+	"raftplay/server/api"
+	"raftplay/server/link"
+	"raftplay/server/session"
+	"raftplay/web/backend"
+	"raftplay/web/handout"
+	"raftplay/web/httpio"
+)
+
+// exportContentTypes maps export formats to media types. Formats that are not listed are plain
+// text.
+var exportContentTypes = map[string]string{
+	"json":     "application/json",
+	"csv":      "text/csv; charset=utf-8",
+	"markdown": "text/markdown; charset=utf-8",
+	"scenario": "application/yaml",
+	"html":     "text/html; charset=utf-8",
+}
+
+// extraExtensions holds the file extensions of the formats that package export does not implement.
+var extraExtensions = map[string]string{"scenario": "yaml", "html": "html"}
+
+// sendFile responds with a download in one of the export formats. name has no extension.
+func sendFile(w http.ResponseWriter, body *httpio.Buffer, name, format string) {
+	w.Header().Set("Content-Disposition", fmt.Sprintf(`attachment; filename="%s.%s"`, name, cmp.Or(export.Extensions[format], extraExtensions[format])))
+	body.Send(w, cmp.Or(exportContentTypes[format], "text/plain; charset=utf-8"))
+}
+
+// exportRequest is the query of GET /api/sessions/{id}/export.
+type exportRequest struct {
+	format                  string
+	branch, section, cursor int
+	heading                 link.Heading
+}
+
+func parseExportRequest(r *http.Request) (exportRequest, error) {
+	branch, branchErr := queryInt(r, "branch", 1)
+	section, sectionErr := queryInt(r, "section", 0)
+	cursor, cursorErr := queryInt(r, "cursor", 0)
+	heading, headingErr := queryHeading(r)
+	req := exportRequest{r.URL.Query().Get("format"), branch, section, cursor, heading}
+	if err := cmp.Or(branchErr, sectionErr, cursorErr, headingErr); err != nil {
+		return req, err
+	}
+	if req.format == "html" && section != 0 {
+		return req, httpio.BadRequest("the html format always includes every section: omit section, and use cursor to set the initial event")
+	}
+	return req, nil
+}
+
+func (a *API) exportSession(w http.ResponseWriter, r *http.Request, call backend.Call) error {
+	req, err := parseExportRequest(r)
+	if err != nil {
+		return err
+	}
+	write := req.writeText
+	if req.format == "html" {
+		generator, err := a.loadHandoutGenerator() // This precedes the job, because the Web Worker has to download the template.
+		if err != nil {
+			return err
+		}
+		write = func(to io.Writer, job *session.Job, sess *session.Session, key string) error {
+			return req.writeHandout(to, job, sess, key, generator)
+		}
+	}
+	body, err := inSessionJob(r.Context(), a, call, func(job *session.Job, sess *session.Session) (*httpio.Buffer, error) {
+		return httpio.NewBuffer(r, job.Yield, func(to io.Writer) error { return write(to, job, sess, call.Key) })
+	})
+	if err != nil {
+		return err
+	}
+	sendFile(w, body, "raftplay", req.format)
+	return nil
+}
+
+func (a *API) loadHandoutGenerator() (generator *handout.Generator, err error) {
+	template, err := a.handout()
+	if err == nil {
+		generator, err = handout.FromTemplate(template)
+	}
+	if err != nil {
+		return nil, api.Errorf(api.LimitReached, "the HTML export could not be loaded: check your connection and try again (%v)", err)
+	}
+	return generator, nil
+}
+
+// writeHandout writes a branch as a standalone HTML page.
+func (req exportRequest) writeHandout(to io.Writer, job *session.Job, sess *session.Session, key string, generator *handout.Generator) error {
+	shared, err := sess.ExportLink(job, key, req.branch, req.cursor)
+	if err != nil {
+		return err
+	}
+	shared.Heading = req.heading
+	played, err := playLink(job, shared)
+	if err != nil {
+		return err
+	}
+	return generator.Write(to, played)
+}
+
+// writeText writes a branch in any format but HTML. Package export's formats, except for JSON and CSV,
+// fail if the run has more than [api.Limits.ExportEvents] events.
+func (req exportRequest) writeText(to io.Writer, job *session.Job, sess *session.Session, key string) error {
+	run, scenario, err := sess.CopyBranch(job, key, req.branch)
+	if err != nil {
+		return err
+	}
+	limits := job.Limits()
+	scenario = req.heading.ApplyTo(scenario)
+	var writeErr error
+	emit := func(page []byte) {
+		if writeErr == nil {
+			_, writeErr = to.Write(page)
+		}
+	}
+	switch n := run.Journal().Len(); {
+	case req.format == "scenario":
+		var source []byte
+		source, err = lang.Encode(scenario, run.Actions())
+		emit(source)
+	case n > limits.ExportEvents && req.format != "json" && req.format != "csv":
+		err = fmt.Errorf("the run has %d events, but the limit for this format is %d: "+
+			"export it as JSON or CSV, or pass its link to raftplay export", n, limits.ExportEvents)
+	default:
+		err = export.Write(emit, req.format, scenario.ExportDocument(run), req.section)
+	}
+	if err != nil {
+		return api.Errorf(api.Refused, "%v", err)
+	}
+	return writeErr
+}
+
+// queryHeading returns the query parameters title and note.
+func queryHeading(r *http.Request) (link.Heading, error) {
+	heading := link.Heading{Title: r.URL.Query().Get("title"), Note: r.URL.Query().Get("note")}
+	if err := heading.Validate(); err != nil {
+		return heading, httpio.BadRequest("%v", err)
+	}
+	return heading, nil
+}
+
+// queryInt parses a query parameter as a non-negative integer. It returns fallback if the parameter
+// is missing.
+func queryInt(r *http.Request, name string, fallback int) (int, error) {
+	text := r.URL.Query().Get(name)
+	if text == "" {
+		return fallback, nil
+	}
+	n, err := strconv.Atoi(text)
+	if err != nil || n < 0 {
+		return 0, httpio.BadRequest("invalid %s %q: expected a non-negative integer", name, text)
+	}
+	return n, nil
+}

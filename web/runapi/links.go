@@ -1,0 +1,105 @@
+package runapi
+
+import (
+	"net/http"
+
+	"raftplay/server/api"
+	"raftplay/server/fairshare"
+	"raftplay/server/link"
+	"raftplay/server/session"
+	"raftplay/web/backend"
+	"raftplay/web/httpio"
+)
+
+// sharedRun identifies a shared run, either by its link payload or by the ID of a short link.
+type sharedRun struct {
+	Link *string `json:"link"`
+	Run  *string `json:"run"`
+}
+
+// decodeSharedRun decodes a shared run and restores the source of a local scenario or stored
+// lesson that it refers to.
+func (a *API) decodeSharedRun(owner fairshare.Owner, p sharedRun) (r link.Run, err error) {
+	payload, err := a.resolvePayload(p)
+	if err != nil {
+		return r, err
+	}
+	if r, err = link.Unpack(payload); err != nil {
+		return r, api.Errorf(api.Refused, "%v", err)
+	}
+	a.library.RestoreLocalSource(&r)
+	a.restoreStoredLesson(owner, &r)
+	return r, nil
+}
+
+// resolvePayload returns the link payload of a shared run, loading it from the store for a short
+// link.
+func (a *API) resolvePayload(p sharedRun) (string, error) {
+	if p.Run != nil {
+		return a.links.Load(*p.Run)
+	}
+	return *p.Link, nil
+}
+
+// linkRequest is the body of POST /api/sessions/{id}/link. If Short is true, the server also stores
+// the run as a short link.
+type linkRequest struct {
+	Branch int  `json:"branch"`
+	Cursor int  `json:"cursor"`
+	Short  bool `json:"short"`
+	link.Heading
+	ComparedBranch int    `json:"comparedBranch"` // branch to show beside Branch, or 0 for none
+	View           string `json:"view"`           // see [link.Run.View]
+}
+
+// linkResponse holds a link payload and, for a short link, its ID.
+type linkResponse struct {
+	Link      string `json:"link"`
+	Run       string `json:"run,omitempty"`
+	LocalFile string `json:"localFile,omitempty"` // file name of the local scenario whose source the link omits
+}
+
+func (a *API) createLink(w http.ResponseWriter, r *http.Request, call backend.Call) error {
+	var req linkRequest
+	if err := a.readJSON(w, r, &req); err != nil {
+		return err
+	}
+	resp, err := inSessionJob(r.Context(), a, call, func(job *session.Job, sess *session.Session) (linkResponse, error) {
+		return a.encodeLink(job, sess, call.Key, req)
+	})
+	if err != nil {
+		return err
+	}
+	if req.Short {
+		resp.Run, err = a.links.Save(call.Owner, resp.Link)
+	}
+	if api.CodeOf(err) == api.RateLimited {
+		w.Header().Set("Retry-After", "3600")
+	}
+	if err != nil {
+		return err
+	}
+	httpio.WriteJSON(w, http.StatusOK, resp)
+	return nil
+}
+
+// encodeLink returns the link to the requested branch.
+func (a *API) encodeLink(job *session.Job, sess *session.Session, key string, req linkRequest) (linkResponse, error) {
+	run, err := sess.ExportLink(job, key, req.Branch, req.Cursor)
+	if err != nil {
+		return linkResponse{}, err
+	}
+	if req.ComparedBranch != 0 {
+		if run.Comparison, err = sess.ExportComparison(job, key, req.Branch, req.ComparedBranch); err != nil {
+			return linkResponse{}, err
+		}
+	}
+	run.Heading, run.View = req.Heading, req.View
+	localFile := a.library.OmitLocalSource(&run)
+	job.Yield()
+	payload, err := run.Pack()
+	if err != nil {
+		return linkResponse{}, api.Errorf(api.Refused, "%v", err)
+	}
+	return linkResponse{Link: payload, LocalFile: localFile}, nil
+}
