@@ -23,7 +23,7 @@
 //     inAllProfiles. It also needs a CorrectAction, a WhyUnsafe, a Lesson, and a WhenOff that names the
 //     invariants that its scenario violates.
 //  2. Check the field where the protocol makes the decision. If the page shows that handler as
-//     pseudocode, check the rule in static/js/model/pseudocode-handlers.js too.
+//     pseudocode, check the rule in static/js/model/pseudocode/pseudocode-handlers.js too.
 //  3. If the rule has a CorrectAction, demonstrate the bug in scenarios/bugs/NAME.yaml. The scenario
 //     must violate no invariant when the rule is set correctly. Write its trace table with
 //     go run ./cmd/raftplay verify --update scenarios/bugs/NAME.yaml. Then find a shortest trace with

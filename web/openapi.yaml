@@ -363,7 +363,7 @@ paths:
                 comparedBranch: {type: integer, minimum: 0, default: 0, description: "The branch to show beside `branch`, or 0 for none. Both branches count toward the limits on one run's events and actions."}
                 title: {type: string, maxLength: 100, description: One line of plain text that the recipient sees as the title of the run.}
                 note: {type: string, maxLength: 300, description: One line of plain text that the recipient sees below the title.}
-                view: {type: string, maxLength: 500, description: "What the page shows at the cursor, such as the open panel. The server stores it without interpreting it. See static/js/app/shared-view.js."}
+                view: {type: string, maxLength: 500, description: "What the page shows at the cursor, such as the open panel. The server stores it without interpreting it. See static/js/app/sharing/shared-view.js."}
       responses:
         "200":
           description: The link payload and, if requested, the ID of the short link.

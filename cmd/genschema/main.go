@@ -1,4 +1,4 @@
-// Genschema generates the front end's schema modules (static/js/model/schema*.js) from the Go
+// Genschema generates the front end's schema modules (static/js/model/schema/*.js) from the Go
 // tables that define messages, events, notes, rules, step templates and model checker goals.
 //
 // Run "go generate ./..." after changing one of those tables. An optional argument names the output
@@ -32,7 +32,7 @@ import (
 )
 
 func main() {
-	dir := "js/model" // go generate runs this program in the static directory.
+	dir := "js/model/schema" // go generate runs this program in the static directory.
 	if len(os.Args) > 1 {
 		dir = os.Args[1]
 	}
@@ -204,11 +204,11 @@ func messageProperties() []string {
 		case raft.UnitText:
 			jsType = "string"
 		case raft.UnitEntries:
-			jsType = "import('./types.js').Entry[]"
+			jsType = "import('../journal/types.js').Entry[]"
 		case raft.UnitStatus:
 			jsType = "'" + strings.Join(raft.ResponseStatuses[1:], "'|'") + "'"
 		case raft.UnitNode:
-			jsType = "import('./types.js').NodeId"
+			jsType = "import('../journal/types.js').NodeId"
 		}
 		if f.Key == "f" || f.Key == "o" {
 			key = f.Key
@@ -361,7 +361,7 @@ func generateRulesSchema() []byte {
 		}{p.Name, p.Description, sim.RulesByName(p.Rules), sizes})
 	}
 	m.writeTable("The profiles, which are named sets of rules and parameters. The first profile is the default.", "PROFILES",
-		"{name: string, description: string, rules: Record<string, boolean>, sizes: Record<import('./node-config.js').ParamName, number>}[]", nil, rows)
+		"{name: string, description: string, rules: Record<string, boolean>, sizes: Record<import('../rules/node-config.js').ParamName, number>}[]", nil, rows)
 
 	rows = nil
 	for _, size := range raft.Params {
@@ -374,7 +374,7 @@ func generateRulesSchema() []byte {
 		}{size.Name, size.Title, size.Min, size.Max, size.Description})
 	}
 	m.writeTable("The numeric protocol parameters. `min` and `max` are inclusive.", "SIZES",
-		"{name: import('./node-config.js').ParamName, title: string, min: number, max: number, description: string}[]", nil, rows)
+		"{name: import('../rules/node-config.js').ParamName, title: string, min: number, max: number, description: string}[]", nil, rows)
 
 	rows = nil
 	for _, i := range invariant.Invariants {

@@ -10,9 +10,9 @@ import (
 // The committed JavaScript modules must match the current Go tables.
 func TestGeneratedModulesAreCurrent(t *testing.T) {
 	for name, want := range generateModules() {
-		got, err := os.ReadFile(filepath.Join("../../static/js/model", name))
+		got, err := os.ReadFile(filepath.Join("../../static/js/model/schema", name))
 		if err != nil || !bytes.Equal(got, want) {
-			t.Errorf("static/js/model/%s is out of date (error: %v); run go generate ./...", name, err)
+			t.Errorf("static/js/model/schema/%s is out of date (error: %v); run go generate ./...", name, err)
 		}
 	}
 }

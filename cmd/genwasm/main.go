@@ -1,4 +1,4 @@
-// Genworker compiles the WebAssembly modules into web/site/wasm, from where a build with the tag
+// Genwasm compiles the WebAssembly modules into web/site/wasm, from where a build with the tag
 // "release" embeds it. Run it in the root of the repository:
 //
 //	go run ./cmd/genwasm && go build -tags release ./cmd/raftplay
@@ -22,7 +22,7 @@ func main() {
 		outputDir = os.Args[1]
 	}
 	if err := generate(outputDir); err != nil {
-		fmt.Fprintln(os.Stderr, "genworker:", err)
+		fmt.Fprintln(os.Stderr, "genwasm:", err)
 		os.Exit(1)
 	}
 }

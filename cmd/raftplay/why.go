@@ -64,7 +64,7 @@ func newWhyCommand() *cli.Command {
 // explainCauseJS calls the front end's explainCause JavaScript function, so that the CLI and the
 // playground give the same explanations.
 var explainCauseJS = jsvm.Function{
-	Module: "js/model/causes.js",
+	Module: "js/model/why/causes.js",
 	Call:   `(journal, { target, upTo }, { explainCause }) => explainCause(journal, target, { upTo })`,
 }
 

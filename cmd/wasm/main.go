@@ -1,6 +1,6 @@
 //go:build js && wasm
 
-// Worker runs Raftplay's API in a Web Worker, for the sites that "raftplay site" writes.
+// Wasm runs Raftplay's API in a Web Worker, for the sites that "raftplay site" writes.
 //
 // Before it starts this program, the worker's script (the host) sets
 //

@@ -9,7 +9,7 @@ import (
 
 // A scenario can hide terms, roles, timers and commits. This file marks the parts of the templates
 // of notes and messages that the page must then leave out. "[terms:text]" is shown unless terms are
-// hidden, and "[!terms:text]" only if they are. See static/js/model/hidden.js for the details.
+// hidden, and "[!terms:text]" only if they are. See static/js/model/teaching/hidden.js for the details.
 // tests/js/model.hidden.test.js fails if a template mentions a concept that is not marked here.
 
 // notesByConcept lists the notes that make no sense without a concept, so that the page omits them entirely.

@@ -19,7 +19,7 @@ import (
 
 var lectureStudents = flag.Int("lecture-students", 0, "simulate this many students for 90 minutes with the limits in compose.yaml, instead of a short lecture")
 
-// These constants mirror playback of five nodes at normal speed in static/js/app/live-run.js. The
+// These constants mirror playback of five nodes at normal speed in static/js/app/playback/live-run.js. The
 // page saves the moves that it has shown, and requests a lookahead when a quarter of the last one remains.
 const (
 	lectureNodes    = 5

@@ -1,17 +1,17 @@
 // The entry point of a handout, a single HTML file that contains the viewer and one recorded run. It makes no network
 // requests.
 
-import { branchesFromRecording } from './app/branches.js'
-import { listViewerShortcuts, listenForKeys } from './app/keys.js'
-import { holdTimeForOverlays } from './app/overlay-hold.js'
-import { clearPlayerPosition } from './app/player-history.js'
+import { branchesFromRecording } from './app/session/branches.js'
+import { listViewerShortcuts, listenForKeys } from './app/commands/shortcuts.js'
+import { holdTimeForOverlays } from './app/playback/overlay-hold.js'
+import { clearPlayerPosition } from './app/navigation/player-history.js'
 import { Store } from './app/store.js'
 import { Viewer } from './app/viewer.js'
-import { watchViolations } from './app/violations.js'
+import { watchViolations } from './app/diagnosis/violations.js'
 import { watchBreakpoint } from './app/breakpoints.js'
 import { setApp } from './components/component.js'
-import { explainCause } from './model/causes.js'
-import { phraseWhyQuestion } from './model/why-question.js'
+import { explainCause } from './model/why/causes.js'
+import { phraseWhyQuestion } from './model/why/why-question.js'
 import { canUsePlayer } from './screens/handout-screen.js'
 import './inspector/why-panel.js'
 import './recording/print.js'
@@ -19,7 +19,7 @@ import './components/toasts.js'
 
 /** HandoutViewer extends Viewer with the App features that a handout needs. */
 class HandoutViewer extends Viewer {
-  /** @param {import('./model/causes.js').WhyTarget} target @param {string} [title] */
+  /** @param {import('./model/why/causes.js').WhyTarget} target @param {string} [title] */
   explain(target, title = phraseWhyQuestion(this.store.state, target)) {
     this.showExplanation(explainCause, target, title)
   }

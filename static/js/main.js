@@ -1,18 +1,18 @@
 // The entry point of the main page. It creates the store and the app, registers the components, and routes the URL.
 
 import { App } from './app/app.js'
-import { keepBranchesInAddress } from './app/branch-address.js'
-import { loadAllClassKeys } from './app/class-keys.js'
+import { keepBranchesInAddress } from './app/navigation/branch-address.js'
+import { loadAllClassKeys } from './app/teaching/class-keys.js'
 import { moveFocusTo, watchFocus } from './app/focus.js'
-import { listShortcuts, listenForKeys } from './app/keys.js'
-import { holdTimeForOverlays } from './app/overlay-hold.js'
-import { findPosition, isReload, keepPositionsAcrossReload } from './app/last-run.js'
-import { loadPrefs } from './app/prefs.js'
-import { setPresenting } from './app/presentation.js'
-import { currentHash, parseBranchQuery, parseRoute, parseViewMode } from './app/route.js'
-import { watchLocalScenarios } from './app/local-scenarios.js'
+import { listShortcuts, listenForKeys } from './app/commands/shortcuts.js'
+import { holdTimeForOverlays } from './app/playback/overlay-hold.js'
+import { findPosition, isReload, keepPositionsAcrossReload } from './app/navigation/last-run.js'
+import { loadPrefs } from './app/settings/prefs.js'
+import { setPresenting } from './app/playback/presentation.js'
+import { currentHash, parseBranchQuery, parseRoute, parseViewMode } from './app/navigation/route.js'
+import { watchLocalScenarios } from './app/teaching/local-scenarios.js'
 import { Store } from './app/store.js'
-import { watchViolations } from './app/violations.js'
+import { watchViolations } from './app/diagnosis/violations.js'
 import { watchBreakpoint } from './app/breakpoints.js'
 import { setApp } from './components/component.js'
 import { openDialog, registerChunk } from './components/lazy.js'
@@ -174,8 +174,8 @@ function openSession(session, key) {
 
 /**
  * Returns the position at which a session opens.
- * @param {import('./app/last-run.js').Position|undefined} saved  The position at which the user left the session.
- * @param {import('./app/route.js').ShownBranches|null} named  The branches in the address.
+ * @param {import('./app/navigation/last-run.js').Position|undefined} saved  The position at which the user left the session.
+ * @param {import('./app/navigation/route.js').ShownBranches|null} named  The branches in the address.
  */
 function choosePosition(saved, named) {
   // A reload loads the address that the page had when it was requested, and the user may have acted since.
@@ -184,7 +184,7 @@ function choosePosition(saved, named) {
   return { ...saved, ...named, cursor: saved?.branch === named.branch ? saved.cursor : 0 }
 }
 
-/** Shows the branches in the open session's address, if they exist. @param {import('./app/route.js').ShownBranches|null} named */
+/** Shows the branches in the open session's address, if they exist. @param {import('./app/navigation/route.js').ShownBranches|null} named */
 function showBranches(named) {
   const { branches, branch } = store.view
   if (!named || !branches?.get(named.branch)) return

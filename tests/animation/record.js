@@ -9,7 +9,7 @@ import { AppPage } from '../e2e/app-page.js'
 import { BROWSER, startServer } from '../e2e/server.js'
 import { FRAME_MS, Recorder } from './recorder.js'
 
-/** @import { Event } from '../../static/js/model/types.js' */
+/** @import { Event } from '../../static/js/model/journal/types.js' */
 
 /** The narrowest window that shows both the diagram and the ring, so that text stays legible when GitHub scales it. */
 const VIEWPORT = { width: 1100, height: 580 }

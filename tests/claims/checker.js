@@ -1,20 +1,20 @@
 /**
  * Checks every note, caption, "Why?" summary, preview of a delivery, line of pseudocode and chip of a run against its claim.
  *
- * @typedef {{name: string, nodes: number, rules: Record<string, boolean>, events: import('../../static/js/model/types.js').Event[]}} Run
+ * @typedef {{name: string, nodes: number, rules: Record<string, boolean>, events: import('../../static/js/model/journal/types.js').Event[]}} Run
  */
-import { CAPTION_TEMPLATES } from '../../static/js/model/caption-templates.js'
-import { buildCaption, captionSentence, findPrimaryNote } from '../../static/js/model/captions.js'
-import { traceCause } from '../../static/js/model/causes.js'
-import { previewDelivery } from '../../static/js/model/delivery-preview.js'
-import { describeEvent } from '../../static/js/model/event-text.js'
-import { capitalize, formatNoteTemplate } from '../../static/js/model/format.js'
-import { selectWording } from '../../static/js/model/hidden.js'
-import { Journal } from '../../static/js/model/journal.js'
-import { nodeName, nodeNames } from '../../static/js/model/names.js'
-import { NOTES } from '../../static/js/model/schema.js'
-import { describeMessageContents } from '../../static/js/model/subject-text.js'
-import { NOTE_RATIONALES } from '../../static/js/model/why-summary.js'
+import { CAPTION_TEMPLATES } from '../../static/js/model/captions/caption-templates.js'
+import { buildCaption, captionSentence, findPrimaryNote } from '../../static/js/model/captions/captions.js'
+import { traceCause } from '../../static/js/model/why/causes.js'
+import { previewDelivery } from '../../static/js/model/messages/delivery-preview.js'
+import { describeEvent } from '../../static/js/model/text/event-text.js'
+import { capitalize, formatNoteTemplate } from '../../static/js/model/text/format.js'
+import { selectWording } from '../../static/js/model/teaching/hidden.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { nodeName, nodeNames } from '../../static/js/model/text/names.js'
+import { NOTES } from '../../static/js/model/schema/schema.js'
+import { describeMessageContents } from '../../static/js/model/text/subject-text.js'
+import { NOTE_RATIONALES } from '../../static/js/model/why/why-summary.js'
 import { collectFacts, members, parseNodes } from './facts.js'
 import { FOREIGN_CLAIMS } from './foreign.js'
 import { NOTE_CLAIMS, UNREACHABLE_NOTES } from './notes.js'
@@ -23,7 +23,7 @@ import { PseudocodeChecker } from './pseudocode.js'
 import { SENTENCE_CLAIMS } from './sentences.js'
 import { checkStory } from './story.js'
 
-/** @import { WhyTarget } from '../../static/js/model/causes.js' */
+/** @import { WhyTarget } from '../../static/js/model/why/causes.js' */
 /** @import { Facts } from './facts.js' */
 
 /** The regular expression of each placeholder in a sentence's pattern. @type {Record<string, string>} */

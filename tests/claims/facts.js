@@ -4,11 +4,11 @@
  *
  * @typedef {{voters: number, oldVoters: number, learners: number}} Configuration  Sets of nodes are bitsets.
  */
-import { applyEvent, newState } from '../../static/js/model/state.js'
-import { CANDIDATE, LEADER } from '../../static/js/model/types.js'
+import { applyEvent, newState } from '../../static/js/model/journal/state.js'
+import { CANDIDATE, LEADER } from '../../static/js/model/journal/types.js'
 
-/** @import { Message } from '../../static/js/model/schema.js' */
-/** @import { Event, NodeState } from '../../static/js/model/types.js' */
+/** @import { Message } from '../../static/js/model/schema/schema.js' */
+/** @import { Event, NodeState } from '../../static/js/model/journal/types.js' */
 
 /** @param {number} set @param {number} id */
 export const includes = (set, id) => id < 16 && (set & (1 << id)) !== 0
@@ -48,7 +48,7 @@ export const isTally = (c, set, counts) =>
 export const stores = ({ log }, index, term) =>
   index < log.snapshotIndex || (index <= log.lastIndex && log.term(index) === term)
 
-/** @param {import('../../static/js/model/types.js').Entry|undefined} entry @returns {Configuration[]} zero or one */
+/** @param {import('../../static/js/model/journal/types.js').Entry|undefined} entry @returns {Configuration[]} zero or one */
 export function configurationsIn(entry) {
   if (entry?.[3] !== 'members') return []
   const [all, learners = ''] = String(entry[2]).split(' learners ')

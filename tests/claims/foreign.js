@@ -2,11 +2,11 @@
  * The claims of the sentences in runs of other Raft implementations. The patterns have the same form as those in
  * sentences.js, and take precedence over them in such a run.
  */
-import { MESSAGES, ROLES } from '../../static/js/model/schema.js'
-import { LEADER, isClient } from '../../static/js/model/types.js'
+import { MESSAGES, ROLES } from '../../static/js/model/schema/schema.js'
+import { LEADER, isClient } from '../../static/js/model/journal/types.js'
 import { parseNodes } from './facts.js'
 
-/** @import { Message } from '../../static/js/model/schema.js' */
+/** @import { Message } from '../../static/js/model/schema/schema.js' */
 /** @import { Facts } from './facts.js' */
 /** @import { Claim } from './sentences.js' */
 

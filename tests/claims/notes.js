@@ -7,10 +7,10 @@
  *
  * @typedef {(f: Facts, args: number[]) => unknown} Claim  It returns a truthy value if the statement is true.
  */
-import { RULES } from '../../static/js/model/schema-rules.js'
-import { selectWording } from '../../static/js/model/hidden.js'
-import { NOTES } from '../../static/js/model/schema.js'
-import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/types.js'
+import { RULES } from '../../static/js/model/schema/schema-rules.js'
+import { selectWording } from '../../static/js/model/teaching/hidden.js'
+import { NOTES } from '../../static/js/model/schema/schema.js'
+import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/journal/types.js'
 import {
   allVoters,
   configurationsIn,

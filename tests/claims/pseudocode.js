@@ -2,13 +2,13 @@
  * Checks the pseudocode of every event in a run. The notes and the state must select the same path, each condition
  * must follow from the values shown in it, and each action that ran must be visible in the journal.
  */
-import { HANDLERS } from '../../static/js/model/pseudocode-handlers.js'
-import { joinTokens, traceHandler } from '../../static/js/model/pseudocode.js'
-import { PROFILES, RULES } from '../../static/js/model/schema-rules.js'
-import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/types.js'
+import { HANDLERS } from '../../static/js/model/pseudocode/pseudocode-handlers.js'
+import { joinTokens, traceHandler } from '../../static/js/model/pseudocode/pseudocode.js'
+import { PROFILES, RULES } from '../../static/js/model/schema/schema-rules.js'
+import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/journal/types.js'
 import { parseNodes } from './facts.js'
 
-/** @import { Line, Statement } from '../../static/js/model/pseudocode.js' */
+/** @import { Line, Statement } from '../../static/js/model/pseudocode/pseudocode.js' */
 /** @import { Facts } from './facts.js' */
 
 /** The most lines that a handler may have with a built-in profile other than raftengine. */
@@ -27,7 +27,7 @@ const findProfile = active =>
 /** @param {Facts} f @param {boolean} ok */
 const replies = (f, ok) => f.sends(m => m.y === `${f.m.y}r` && m.o === f.m.f && Boolean(m.ok) === ok)
 
-/** @param {Facts} f @param {string} names @param {(m: import('../../static/js/model/schema.js').Message) => unknown} matches */
+/** @param {Facts} f @param {string} names @param {(m: import('../../static/js/model/schema/schema.js').Message) => unknown} matches */
 const sendsExactly = (f, names, matches) =>
   parseNodes(names) === (f.e.new ?? []).reduce((set, m) => (matches(m) ? set | (1 << m.o) : set), 0)
 
@@ -122,7 +122,7 @@ export class PseudocodeChecker {
 
   /**
    * @param {Facts} f
-   * @param {import('../../static/js/model/journal.js').Journal} journal
+   * @param {import('../../static/js/model/journal/journal.js').Journal} journal
    * @param {(key: string, holds: unknown, describe: () => string) => void} record  receives the result of each check
    */
   checkEvent(f, journal, record) {

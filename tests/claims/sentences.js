@@ -14,7 +14,7 @@
  * @typedef {(f: Facts, args: any[], indexes: number[]) => unknown} Claim  It returns a truthy value if the sentence is
  *   true. `indexes` lists the log indexes that "the entry" can refer to.
  */
-import { CANDIDATE, FOLLOWER, LEADER, isClient } from '../../static/js/model/types.js'
+import { CANDIDATE, FOLLOWER, LEADER, isClient } from '../../static/js/model/journal/types.js'
 import { allVoters, includes, isQuorum, isTally, members, parseNodes, size, stores } from './facts.js'
 
 /** @import { Facts } from './facts.js' */

@@ -6,16 +6,16 @@
  * @typedef {{f: Facts, span: Facts[]}} Subject  `span` has the events that the text is about, and `f` is the last of them.
  * @typedef {(s: Subject, args: any[]) => unknown} StoryClaim
  */
-import { captionOf } from '../../static/js/model/captions.js'
-import { captionKeyMoment } from '../../static/js/model/key-moment-captions.js'
-import { labelKeyMoment } from '../../static/js/model/key-moment-text.js'
-import { listKeyMoments } from '../../static/js/model/key-moments.js'
-import { describeNetwork } from '../../static/js/model/network-text.js'
-import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/types.js'
+import { captionOf } from '../../static/js/model/captions/captions.js'
+import { captionKeyMoment } from '../../static/js/model/key-moments/key-moment-captions.js'
+import { labelKeyMoment } from '../../static/js/model/key-moments/key-moment-text.js'
+import { listKeyMoments } from '../../static/js/model/key-moments/key-moments.js'
+import { describeNetwork } from '../../static/js/model/text/network-text.js'
+import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/journal/types.js'
 import { listMoveChips } from '../../static/js/lesson/move-chips.js'
 import { allVoters, includes, isQuorum, isTally, members, parseNodes, size } from './facts.js'
 
-/** @import { Journal } from '../../static/js/model/journal.js' */
+/** @import { Journal } from '../../static/js/model/journal/journal.js' */
 /** @import { Facts } from './facts.js' */
 
 /** @param {string} kind @returns {StoryClaim} a claim that the named node has an event of that kind */

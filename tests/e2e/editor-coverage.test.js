@@ -4,8 +4,8 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { draftExpectation, joinParts } from '../../static/js/editor/expectation-form.js'
 import { fillBlanks, findTemplate } from '../../static/js/editor/sentences.js'
-import { FINAL_TEST } from '../../static/js/model/course.js'
-import { CONDITIONS } from '../../static/js/model/schema-steps.js'
+import { FINAL_TEST } from '../../static/js/model/teaching/course.js'
+import { CONDITIONS } from '../../static/js/model/schema/schema-steps.js'
 import { startServer } from './server.js'
 
 const server = await startServer()

@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { checkAnswer, findCorrectAnswer } from '../../static/js/app/questions.js'
-import { Journal } from '../../static/js/model/journal.js'
-import { listPendingMessages } from '../../static/js/model/pending.js'
+import { checkAnswer, findCorrectAnswer } from '../../static/js/app/teaching/questions.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { startServer } from './server.js'
 
-/** @import { Answer } from '../../static/js/app/questions.js' */
+/** @import { Answer } from '../../static/js/app/teaching/questions.js' */
 /** @import { ScenarioCard } from '../../static/js/net/wire.js' */
 
 const server = await startServer()

@@ -7,9 +7,9 @@ import { test } from 'node:test'
 import { chromiumTest, fetchFromServer } from './harness.js'
 import { BINARY } from './server.js'
 import { performByPointer } from './task-pointer.js'
-import { FINAL_TEST, INCIDENTS } from '../../static/js/model/course.js'
+import { FINAL_TEST, INCIDENTS } from '../../static/js/model/teaching/course.js'
 
-/** @import { Action } from '../../static/js/model/types.js' */
+/** @import { Action } from '../../static/js/model/journal/types.js' */
 /** @import { ScenarioCard } from '../../static/js/net/wire.js' */
 
 /** The number of scenarios in one test. */

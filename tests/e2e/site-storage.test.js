@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { after } from 'node:test'
-import { pauseAfterUpdate } from '../../static/js/app/address-bar.js'
+import { pauseAfterUpdate } from '../../static/js/app/navigation/address-bar.js'
 import { AppPage } from './app-page.js'
 import { chromiumTest, crossBrowserTest } from './harness.js'
 import { startSite } from './site.js'

@@ -1,9 +1,9 @@
 // Performs the actions of a lesson's task as a student does, with the mouse or by touch.
 
-import { CLIENT } from '../../static/js/model/types.js'
+import { CLIENT } from '../../static/js/model/journal/types.js'
 
 /** @import { Locator } from 'playwright-core' */
-/** @import { Action } from '../../static/js/model/types.js' */
+/** @import { Action } from '../../static/js/model/journal/types.js' */
 /** @import { AppPage } from './app-page.js' */
 
 /** The labels of the commands that differ from their action's name. @type {Record<string, string>} */

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { ActionQueue } from '../../static/js/app/action-queue.js'
-import { Branches } from '../../static/js/app/branches.js'
+import { ActionQueue } from '../../static/js/app/session/action-queue.js'
+import { Branches } from '../../static/js/app/session/branches.js'
 import { Store } from '../../static/js/app/store.js'
 
 /** @import { DoneFrame } from '../../static/js/net/wire.js' */
 
-/** @param {number} from @param {number} to @returns {import('../../static/js/model/types.js').Event[]} */
+/** @param {number} from @param {number} to @returns {import('../../static/js/model/journal/types.js').Event[]} */
 const events = (from, to) =>
   Array.from({ length: to - from }, (_, i) => ({ n: from + i + 1, t: from + i, k: 'clock', a: 1 }))
 

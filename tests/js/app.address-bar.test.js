@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { pauseAfterUpdate, syncAddressBar } from '../../static/js/app/address-bar.js'
+import { pauseAfterUpdate, syncAddressBar } from '../../static/js/app/navigation/address-bar.js'
 import { setTransport } from '../../static/js/net/transport.js'
 
 test('a busy worker does not delay the next address of a short run', () => {

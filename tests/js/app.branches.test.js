@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Branches } from '../../static/js/app/branches.js'
+import { Branches } from '../../static/js/app/session/branches.js'
 
-/** @import { Event } from '../../static/js/model/types.js' */
+/** @import { Event } from '../../static/js/model/journal/types.js' */
 
 /**
  * Returns clock events with sequence numbers `from + 1` through `to`.

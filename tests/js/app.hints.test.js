@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { branchesFromRecording } from '../../static/js/app/branches.js'
-import { chooseHint } from '../../static/js/app/hints.js'
+import { branchesFromRecording } from '../../static/js/app/session/branches.js'
+import { chooseHint } from '../../static/js/app/diagnosis/hints.js'
 import { Store } from '../../static/js/app/store.js'
 import { playScenario } from './journals.js'
 

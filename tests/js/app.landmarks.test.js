@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Landmarks, findLastRoleChange } from '../../static/js/app/landmarks.js'
-import { Journal } from '../../static/js/model/journal.js'
+import { Landmarks, findLastRoleChange } from '../../static/js/app/playback/landmarks.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
 
-/** @type {import('../../static/js/model/types.js').Event[]} */
+/** @type {import('../../static/js/model/journal/types.js').Event[]} */
 const EVENTS = [
   { n: 1, k: 'start', at: 1, c: [['up', 1]] },
   { n: 2, k: 'section', a: 1, text: 'An election' },

@@ -1,8 +1,8 @@
 // Tests lesson questions, challenge status and saved progress.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { getGoalRestriction, getChallengeStatus, computeStars } from '../../static/js/app/goal-status.js'
-import { saveItem } from '../../static/js/app/prefs.js'
+import { getGoalRestriction, getChallengeStatus, computeStars } from '../../static/js/app/teaching/goal-status.js'
+import { saveItem } from '../../static/js/app/settings/prefs.js'
 import {
   exportProgress,
   importProgress,
@@ -10,8 +10,13 @@ import {
   readProgress,
   recordSolution,
   recordStep,
-} from '../../static/js/app/progress.js'
-import { checkAnswer, answerFromClick, getQuestionAtCursor, findCorrectAnswer } from '../../static/js/app/questions.js'
+} from '../../static/js/app/teaching/progress.js'
+import {
+  checkAnswer,
+  answerFromClick,
+  getQuestionAtCursor,
+  findCorrectAnswer,
+} from '../../static/js/app/teaching/questions.js'
 
 /** @import { Question } from '../../static/js/net/wire.js' */
 

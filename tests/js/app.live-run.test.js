@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Branches } from '../../static/js/app/branches.js'
-import { LiveRun } from '../../static/js/app/live-run.js'
-import { computePace } from '../../static/js/app/pace.js'
+import { Branches } from '../../static/js/app/session/branches.js'
+import { LiveRun } from '../../static/js/app/playback/live-run.js'
+import { computePace } from '../../static/js/app/playback/pace.js'
 import { Store } from '../../static/js/app/store.js'
-import { Journal } from '../../static/js/model/journal.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
 
-/** @import { Event } from '../../static/js/model/types.js' */
+/** @import { Event } from '../../static/js/model/journal/types.js' */
 
 const settle = () => new Promise(resolve => setImmediate(resolve))
 

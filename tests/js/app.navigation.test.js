@@ -14,7 +14,7 @@ const fakeFetch = () => new Promise(resolve => (respond = body => resolve(new Re
 Object.assign(globalThis, { window: globalThis })
 const { App } = await import('../../static/js/app/app.js')
 const { Store } = await import('../../static/js/app/store.js')
-const { editScenarioCopy } = await import('../../static/js/app/drafts.js')
+const { editScenarioCopy } = await import('../../static/js/app/teaching/drafts.js')
 
 const app = new App(new Store())
 const createdSession = { session: 'S', key: 'K', viewKey: 'V' }

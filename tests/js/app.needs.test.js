@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { explainNeeds, listUnmetNeeds, meetNeeds } from '../../static/js/app/needs.js'
-import { buildConfig, createDraft } from '../../static/js/app/settings.js'
-import { SAFETY_RULES } from '../../static/js/model/schema-safety.js'
-import { BATCH_SIZE } from '../../static/js/model/schema-start.js'
+import { explainNeeds, listUnmetNeeds, meetNeeds } from '../../static/js/app/settings/bug-settings.js'
+import { buildConfig, createDraft } from '../../static/js/app/settings/settings.js'
+import { SAFETY_RULES } from '../../static/js/model/schema/schema-safety.js'
+import { BATCH_SIZE } from '../../static/js/model/schema/schema-start.js'
 import { playScenario } from './journals.js'
 
 /** @param {string} rule @param {import('../../static/js/net/wire.js').Config} [config] */

@@ -7,15 +7,15 @@ import {
   nodeCommands,
   membershipCommands,
   splitCommands,
-} from '../../static/js/app/menu-commands.js'
-import { Playback, nextTick, nextTimerAction } from '../../static/js/app/playback.js'
+} from '../../static/js/app/commands/menu-commands.js'
+import { Playback, nextTick, nextTimerAction } from '../../static/js/app/playback/playback.js'
 import { countDeliverable } from '../../static/js/app/store.js'
-import { NODE_KEYS } from '../../static/js/model/action-keys.js'
-import { newState } from '../../static/js/model/state.js'
-import { listPendingMessages } from '../../static/js/model/pending.js'
+import { NODE_KEYS } from '../../static/js/model/keyboard/action-keys.js'
+import { newState } from '../../static/js/model/journal/state.js'
+import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { makeLog } from './states.js'
 
-/** @import { State } from '../../static/js/model/types.js' */
+/** @import { State } from '../../static/js/model/journal/types.js' */
 
 /** Returns the state of three running nodes. @returns {State} */
 function cluster() {
@@ -206,7 +206,7 @@ test('a node’s menu enables the commands that fit its state and explains the d
 
 test('the buttons of a node are the most useful commands for its state', () => {
   const state = cluster()
-  /** @param {Partial<import('../../static/js/model/types.js').NodeState>} change @param {string} [forbidden] */
+  /** @param {Partial<import('../../static/js/model/journal/types.js').NodeState>} change @param {string} [forbidden] */
   const buttonsAfter = (change, forbidden = '') => {
     Object.assign(state.nodes[1], change)
     const commands = nodeCommands(state, 1, true)
@@ -251,7 +251,7 @@ test('a node’s keyboard shortcuts are unique, and are the ones that the help d
 
 /**
  * Finds a command by the labels along its menu path.
- * @param {import('../../static/js/app/menu-commands.js').MenuCommand[]} commands
+ * @param {import('../../static/js/app/commands/menu-commands.js').MenuCommand[]} commands
  * @param {...string} path
  */
 function findCommand(commands, ...path) {
@@ -357,7 +357,7 @@ test('a message’s menu lists its commands in order', () => {
   )
   state.nodes[2].in.push({ m: { id: 2, y: 'rv', f: 3, o: 2, t: 1 }, due: 0, hold: 0 })
   const [first, second] = listPendingMessages(state)
-  /** @param {import('../../static/js/model/pending.js').PendingMessage} item */
+  /** @param {import('../../static/js/model/messages/pending.js').PendingMessage} item */
   const behind = item =>
     messageCommands(item, listPendingMessages(state)).find(command => command.label === 'Move behind next message')
       ?.action

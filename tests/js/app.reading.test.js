@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { currentSection, getSectionStatuses } from '../../static/js/app/scenario-progress.js'
-import { formatRoute, parseRoute } from '../../static/js/app/route.js'
+import { currentSection, getSectionStatuses } from '../../static/js/app/teaching/scenario-progress.js'
+import { formatRoute, parseRoute } from '../../static/js/app/navigation/route.js'
 import { noWrapNames } from '../../static/js/components/nowrap.js'
 
 /** @import { Child } from '../../static/js/components/vdom.js' */

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { listRestoringActions, summarizeRules } from '../../static/js/app/restore-rules.js'
-import { listChangedRules, listDisabledRules } from '../../static/js/model/disabled-rules.js'
-import { RULES } from '../../static/js/model/schema-rules.js'
+import { listRestoringActions, summarizeRules } from '../../static/js/app/settings/restore-rules.js'
+import { listChangedRules, listDisabledRules } from '../../static/js/model/rules/disabled-rules.js'
+import { RULES } from '../../static/js/model/schema/schema-rules.js'
 import { playScenario } from './journals.js'
 
 /** Plays three nodes with the given settings, and returns the last state. @param {string} settings */

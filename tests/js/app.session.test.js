@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Session } from '../../static/js/app/session.js'
+import { Session } from '../../static/js/app/session/session.js'
 import { Store } from '../../static/js/app/store.js'
 import { Viewer } from '../../static/js/app/viewer.js'
 

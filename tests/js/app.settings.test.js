@@ -11,13 +11,13 @@ import {
   needsNewRun,
   validateDraft,
   listOfferedRules,
-} from '../../static/js/app/settings.js'
-import { PROFILES, RULES } from '../../static/js/model/schema-rules.js'
+} from '../../static/js/app/settings/settings.js'
+import { PROFILES, RULES } from '../../static/js/model/schema/schema-rules.js'
 import { playScenario } from './journals.js'
 
 const defaults = createDraft({})
 
-/** @param {import('../../static/js/app/settings.js').Draft['values']} values */
+/** @param {import('../../static/js/app/settings/settings.js').Draft['values']} values */
 const withValues = values => ({ ...defaults, values: { ...defaults.values, ...values } })
 
 test('the defaults of each profile are those of the simulator', async () => {

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { branchesFromRecording } from '../../static/js/app/branches.js'
-import { captureView, getViewMode, parseView, restoreView } from '../../static/js/app/shared-view.js'
+import { branchesFromRecording } from '../../static/js/app/session/branches.js'
+import { captureView, getViewMode, parseView, restoreView } from '../../static/js/app/sharing/shared-view.js'
 import { Store } from '../../static/js/app/store.js'
 import { playScenario } from './journals.js'
 

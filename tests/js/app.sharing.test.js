@@ -1,13 +1,26 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { isLocalhost, embedUrl, iframeHtml, runUrl, sessionUrl, shortUrl } from '../../static/js/app/share-urls.js'
-import { parseCaptions, formatRoute, parseEmbed, parseRoute, parseViewMode } from '../../static/js/app/route.js'
-import { Sharing } from '../../static/js/app/sharing.js'
+import {
+  isLocalhost,
+  embedUrl,
+  iframeHtml,
+  runUrl,
+  sessionUrl,
+  shortUrl,
+} from '../../static/js/app/sharing/share-urls.js'
+import {
+  parseCaptions,
+  formatRoute,
+  parseEmbed,
+  parseRoute,
+  parseViewMode,
+} from '../../static/js/app/navigation/route.js'
+import { Sharing } from '../../static/js/app/sharing/sharing.js'
 
 const ORIGIN = 'https://raft.example.org'
 
 test('every route survives formatting and parsing', () => {
-  for (const route of /** @type {import('../../static/js/app/route.js').Route[]} */ ([
+  for (const route of /** @type {import('../../static/js/app/navigation/route.js').Route[]} */ ([
     { page: 'session', session: 'abc', key: 'def' },
     { page: 'link', payload: '1aZ_-9' },
     { page: 'run', id: 'k7d2m4xaq5zt6wbn' },

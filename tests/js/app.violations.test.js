@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { test } from 'node:test'
-import { branchesFromRecording } from '../../static/js/app/branches.js'
-import { findProblem, findStepNumber } from '../../static/js/app/finding.js'
+import { branchesFromRecording } from '../../static/js/app/session/branches.js'
+import { findProblem, findStepNumber } from '../../static/js/app/diagnosis/finding.js'
 import { Store } from '../../static/js/app/store.js'
 import { Viewer } from '../../static/js/app/viewer.js'
-import { listKeyEvents, watchViolations } from '../../static/js/app/violations.js'
+import { listKeyEvents, watchViolations } from '../../static/js/app/diagnosis/violations.js'
 import { findConflictIndex } from '../../static/js/violation/violation-logs.js'
-import { INVARIANTS, RULES, TOPICS } from '../../static/js/model/schema-rules.js'
-import { findLessonForViolation } from '../../static/js/model/violation-lessons.js'
+import { INVARIANTS, RULES, TOPICS } from '../../static/js/model/schema/schema-rules.js'
+import { findLessonForViolation } from '../../static/js/model/teaching/violation-lessons.js'
 
 /** @import { ViolationExplanation } from '../../static/js/net/wire.js' */
 

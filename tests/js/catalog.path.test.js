@@ -5,8 +5,8 @@ import { test } from 'node:test'
 import { getNextAction } from '../../static/js/catalog/next-action.js'
 import { buildPath, findNextCard } from '../../static/js/catalog/path.js'
 import { SUMMARY_RULES } from '../../static/js/catalog/summary-rules.js'
-import { LESSONS, findNextItem, findNextOfKind } from '../../static/js/model/course.js'
-import { COURSE } from '../../static/js/model/schema-course.js'
+import { LESSONS, findNextItem, findNextOfKind } from '../../static/js/model/teaching/course.js'
+import { COURSE } from '../../static/js/model/schema/schema-course.js'
 
 const items = COURSE.flatMap(unit => unit.items)
 /** @type {any[]} */
@@ -15,7 +15,7 @@ const catalog = COURSE.flatMap(({ items, practice = [] }) => [...items, ...pract
 )
 const cards = buildPath(catalog).flatMap(unit => unit.cards)
 
-/** @param {import('../../static/js/app/progress.js').Progress} progress */
+/** @param {import('../../static/js/app/teaching/progress.js').Progress} progress */
 const next = progress => findNextCard(cards, progress)?.name
 /** @param {string[]} names */
 const completed = (...names) => Object.fromEntries(names.map(name => [name, { done: true }]))

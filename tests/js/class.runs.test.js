@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { studentRuns } from '../../static/js/app/class-keys.js'
+import { studentRuns } from '../../static/js/app/teaching/class-keys.js'
 import { describeRun, moveToFront } from '../../static/js/class/student-runs.js'
 
 /** @param {string} session */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Branches } from '../../static/js/app/branches.js'
+import { Branches } from '../../static/js/app/session/branches.js'
 import { Store } from '../../static/js/app/store.js'
 import { TeacherView } from '../../static/js/class/teacher-view.js'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { describeRetention } from '../../static/js/app/retention.js'
+import { describeRetention } from '../../static/js/app/sharing/retention.js'
 import {
   parseClassRoute,
   parseClassCode,

@@ -9,12 +9,12 @@ import { boxesOverlap, distanceFromBox } from '../../static/js/cluster/occupancy
 import { advancePills, pillBox, placePills } from '../../static/js/cluster/pill-layout.js'
 import { clientBox, findPosition, layoutRing } from '../../static/js/cluster/ring-layout.js'
 import { listRingTallies } from '../../static/js/cluster/ring-tallies.js'
-import { captionAt } from '../../static/js/model/captions.js'
-import { messageLabels } from '../../static/js/model/format.js'
-import { nodeName } from '../../static/js/model/names.js'
-import { listPendingMessages } from '../../static/js/model/pending.js'
-import { changedValue } from '../../static/js/model/state.js'
-import { LEADER } from '../../static/js/model/types.js'
+import { captionAt } from '../../static/js/model/captions/captions.js'
+import { messageLabels } from '../../static/js/model/text/format.js'
+import { nodeName } from '../../static/js/model/text/names.js'
+import { listPendingMessages } from '../../static/js/model/messages/pending.js'
+import { changedValue } from '../../static/js/model/journal/state.js'
+import { LEADER } from '../../static/js/model/journal/types.js'
 import { playScenario, randomRuns } from './journals.js'
 
 /** @import { Pill } from '../../static/js/cluster/pill-layout.js' */

@@ -10,12 +10,12 @@ import {
 } from '../../static/js/cluster/log-events.js'
 import { fitLogTable } from '../../static/js/cluster/log-layout.js'
 import { listProgress } from '../../static/js/cluster/log-progress.js'
-import { Log } from '../../static/js/model/log.js'
-import { NOTES } from '../../static/js/model/schema.js'
+import { Log } from '../../static/js/model/journal/log.js'
+import { NOTES } from '../../static/js/model/schema/schema.js'
 import { playScenario, randomJournals } from './journals.js'
 import { makeCluster, makeLog } from './states.js'
 
-/** @import { NodeState } from '../../static/js/model/types.js' */
+/** @import { NodeState } from '../../static/js/model/journal/types.js' */
 
 /**
  * Creates a log whose entries all have term 1.
@@ -225,7 +225,7 @@ test('an explanation also highlights the entries that its events stored', () => 
 })
 
 test('entries are marked as new, committed or removed by the latest event', () => {
-  /** @param {import('../../static/js/model/types.js').Event} e */
+  /** @param {import('../../static/js/model/journal/types.js').Event} e */
   const changedCells = e => {
     const nodes = journal.at(e.n).nodes.slice(1)
     const { rows } = fitTable(nodes, 1200, { change: computeLogChange(e, journal) })

@@ -1,16 +1,16 @@
 // Tests which quorum outlines are drawn, and checks every claim of their labels against a separate replay of the run.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { getDisplay } from '../../static/js/app/display.js'
+import { getDisplay } from '../../static/js/app/teaching/display.js'
 import { describeQuorums, findQuorums } from '../../static/js/cluster/quorums.js'
-import { applyEvent, newState } from '../../static/js/model/state.js'
-import { CANDIDATE, LEADER } from '../../static/js/model/types.js'
+import { applyEvent, newState } from '../../static/js/model/journal/state.js'
+import { CANDIDATE, LEADER } from '../../static/js/model/journal/types.js'
 import { playScenario, randomRuns } from './journals.js'
 
 /** @import { DiagramModel } from '../../static/js/diagram/diagram.js' */
 /** @import { QuorumGroup } from '../../static/js/cluster/quorum-groups.js' */
-/** @import { Journal } from '../../static/js/model/journal.js' */
-/** @import { Event, NodeState, State } from '../../static/js/model/types.js' */
+/** @import { Journal } from '../../static/js/model/journal/journal.js' */
+/** @import { Event, NodeState, State } from '../../static/js/model/journal/types.js' */
 
 const show = ['quorums']
 

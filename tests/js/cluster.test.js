@@ -1,7 +1,7 @@
 // Tests the contents of the cluster view: message positions, tallies, partition barriers and timers.
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
-import { computeTimers, remainingTime } from '../../static/js/model/election-timers.js'
+import { computeTimers, remainingTime } from '../../static/js/model/history/election-timers.js'
 import { groupPendingMessages, travelFraction } from '../../static/js/cluster/flights.js'
 import { findHighlightedNodes } from '../../static/js/cluster/node-buttons.js'
 import { buildRemarks } from '../../static/js/cluster/annotations.js'
@@ -44,7 +44,7 @@ sections:
 `)
 
 /**
- * @param {{journal: import('../../static/js/model/journal.js').Journal}} run
+ * @param {{journal: import('../../static/js/model/journal/journal.js').Journal}} run
  * @param {string} title  The title of a section.
  * @returns {number} the sequence number of the section's last event
  */

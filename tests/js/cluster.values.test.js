@@ -6,7 +6,7 @@ import { formatNodeValues } from '../../static/js/cluster/node-values.js'
 import { placePills } from '../../static/js/cluster/pill-layout.js'
 import { layoutRing } from '../../static/js/cluster/ring-layout.js'
 import { estimateTextWidth } from '../../static/js/export/text-width.js'
-import { Log } from '../../static/js/model/log.js'
+import { Log } from '../../static/js/model/journal/log.js'
 import { playScenario } from './journals.js'
 import { makeCluster } from './states.js'
 

@@ -2,10 +2,10 @@
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
 import { EventIndex } from '../../static/js/diagram/event-index.js'
-import { Journal } from '../../static/js/model/journal.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
 import { randomJournals } from './journals.js'
 
-/** @import { Event } from '../../static/js/model/types.js' */
+/** @import { Event } from '../../static/js/model/journal/types.js' */
 
 /** @param {number} nodes @param {Event[]} events */
 function indexEvents(nodes, events) {

@@ -1,14 +1,19 @@
 // Tests filtering a run by node, message type and term, and how the diagram shows a filtered run.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { messageLabels } from '../../static/js/model/format.js'
-import { listPendingMessages } from '../../static/js/model/pending.js'
-import { REQUEST_TYPES, describeFilter, matchesMessage, updateFilter } from '../../static/js/model/run-filter.js'
-import { MESSAGES } from '../../static/js/model/schema.js'
+import { messageLabels } from '../../static/js/model/text/format.js'
+import { listPendingMessages } from '../../static/js/model/messages/pending.js'
+import {
+  REQUEST_TYPES,
+  describeFilter,
+  matchesMessage,
+  updateFilter,
+} from '../../static/js/model/journal/run-filter.js'
+import { MESSAGES } from '../../static/js/model/schema/schema.js'
 import { assertLifelinesMatchState, layoutModel, listTexts } from './diagrams.js'
 import { playScenario, randomJournals } from './journals.js'
 
-/** @import { RunFilter } from '../../static/js/model/run-filter.js' */
+/** @import { RunFilter } from '../../static/js/model/journal/run-filter.js' */
 
 const { journal } = await playScenario(`
 title: Two elections

@@ -1,7 +1,7 @@
 // Tests which events the diagram folds, and how the user expands them.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { getRepeatIndex } from '../../static/js/model/repeats.js'
+import { getRepeatIndex } from '../../static/js/model/history/repeats.js'
 import { layoutModel } from './diagrams.js'
 import { randomJournals, playScenario } from './journals.js'
 

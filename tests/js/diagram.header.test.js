@@ -2,15 +2,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { headerName, headerSize, nodeIconName, formatStatusLine } from '../../static/js/diagram/node-header.js'
-import { computeTimers, remainingFraction } from '../../static/js/model/election-timers.js'
-import { Journal } from '../../static/js/model/journal.js'
-import { cloneState } from '../../static/js/model/state.js'
-import { describeNodeState } from '../../static/js/model/format.js'
-import { STATE_PARTS } from '../../static/js/model/reported-state.js'
-import { CLOCK_FROZEN, LEADER } from '../../static/js/model/types.js'
+import { computeTimers, remainingFraction } from '../../static/js/model/history/election-timers.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { cloneState } from '../../static/js/model/journal/state.js'
+import { describeNodeState } from '../../static/js/model/text/format.js'
+import { STATE_PARTS } from '../../static/js/model/journal/reported-state.js'
+import { CLOCK_FROZEN, LEADER } from '../../static/js/model/journal/types.js'
 import { makeCluster } from './states.js'
 
-/** @param {Partial<import('../../static/js/model/types.js').NodeState>} values */
+/** @param {Partial<import('../../static/js/model/journal/types.js').NodeState>} values */
 const node = values => makeCluster(3, { 1: values }).nodes[1]
 
 test('a node’s status includes transfers, unflushed writes and non-voter status', () => {

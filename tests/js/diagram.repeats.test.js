@@ -5,9 +5,9 @@ import { EventIndex } from '../../static/js/diagram/event-index.js'
 import { FoldState } from '../../static/js/diagram/fold-state.js'
 import { describeRepeats } from '../../static/js/diagram/fold-labels.js'
 import { computeMetrics } from '../../static/js/diagram/metrics.js'
-import { isReply } from '../../static/js/model/format.js'
-import { Journal } from '../../static/js/model/journal.js'
-import { LEADER } from '../../static/js/model/types.js'
+import { isReply } from '../../static/js/model/text/format.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { LEADER } from '../../static/js/model/journal/types.js'
 import { assertLifelinesMatchState, assertReadable, layoutModel } from './diagrams.js'
 import { playScenario, randomJournals } from './journals.js'
 import { PATTERNS, playPattern } from './steady-runs.js'
@@ -31,7 +31,7 @@ const randomRuns = [
   ...(await randomJournals('-foreign', '-runs', '10', '-actions', '120')),
 ]
 
-/** @param {Journal} journal @param {import('../../static/js/model/run-filter.js').RunFilter | null} [filter] */
+/** @param {Journal} journal @param {import('../../static/js/model/journal/run-filter.js').RunFilter | null} [filter] */
 function foldAll(journal, filter = null) {
   return new FoldState(new EventIndex(journal, filter)).update({ cursor: journal.length }, METRICS)
 }

@@ -3,14 +3,14 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { EventIndex } from '../../static/js/diagram/event-index.js'
 import { buildEventTags } from '../../static/js/diagram/tags.js'
-import { formatOverrides } from '../../static/js/model/format.js'
-import { messageOutcome, termToShow } from '../../static/js/model/message-notation.js'
-import { nodeIdsInSet, nodeName } from '../../static/js/model/names.js'
-import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/types.js'
+import { formatOverrides } from '../../static/js/model/text/format.js'
+import { messageOutcome, termToShow } from '../../static/js/model/messages/message-notation.js'
+import { nodeIdsInSet, nodeName } from '../../static/js/model/text/names.js'
+import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/journal/types.js'
 import { playScenario, randomJournals } from './journals.js'
 
-/** @import { Message } from '../../static/js/model/schema.js' */
-/** @import { Event, NodeState } from '../../static/js/model/types.js' */
+/** @import { Message } from '../../static/js/model/schema/schema.js' */
+/** @import { Event, NodeState } from '../../static/js/model/journal/types.js' */
 /** @typedef {{e: Event, m: Message, before: NodeState, after: NodeState}} Facts  `m` is the event's message, if it has one. */
 
 /** Reports whether the node's own code decided what happened. @param {Facts} f */
@@ -110,7 +110,7 @@ const RESTATEMENTS = new RegExp(
 
 const PATTERNS = Object.keys(CLAIMS).map(key => ({ key, pattern: new RegExp(`^${key.replaceAll('%', '(\\d+)')}$`) }))
 
-/** Returns each event with its facts and its tags. @param {import('../../static/js/model/journal.js').Journal} journal */
+/** Returns each event with its facts and its tags. @param {import('../../static/js/model/journal/journal.js').Journal} journal */
 function* listTaggedEvents(journal, view = { isAlone: true, conceals: false }) {
   const index = new EventIndex(journal)
   for (const e of journal.events()) {

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { buildEventTags, buildFindingTags } from '../../static/js/diagram/tags.js'
-import { CANDIDATE } from '../../static/js/model/types.js'
-import { CUT, HOLDING } from '../../static/js/model/types.js'
+import { CANDIDATE } from '../../static/js/model/journal/types.js'
+import { CUT, HOLDING } from '../../static/js/model/journal/types.js'
 import { randomJournals } from './journals.js'
 import { makeChanges } from './states.js'
 
-/** @import { Event } from '../../static/js/model/types.js' */
+/** @import { Event } from '../../static/js/model/journal/types.js' */
 
 /** @typedef {Partial<Event> & Pick<Event, 'k'>} PartialEvent */
 

@@ -7,7 +7,7 @@ import { computeMetrics } from '../../static/js/diagram/metrics.js'
 import { displayRole } from '../../static/js/diagram/node-header.js'
 import { planPendingTargets } from '../../static/js/diagram/pending-targets.js'
 import { estimateTextWidth } from '../../static/js/export/text-width.js'
-import { CLIENT } from '../../static/js/model/types.js'
+import { CLIENT } from '../../static/js/model/journal/types.js'
 
 /** @import { DiagramModel } from '../../static/js/diagram/diagram.js' */
 /** @import { View } from '../../static/js/diagram/layout.js' */
@@ -67,7 +67,7 @@ export function assertReadable({ m, scene }, name) {
 
 /**
  * Asserts that each node's lifeline shows the node's actual role just below every mark.
- * @param {import('../../static/js/model/journal.js').Journal} journal @param {Layout} layout
+ * @param {import('../../static/js/model/journal/journal.js').Journal} journal @param {Layout} layout
  */
 export function assertLifelinesMatchState(journal, { scene, view }) {
   for (const { y } of scene.marks) {

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { SCENARIO_TEMPLATE, listDrafts, loadDraft } from '../../static/js/app/drafts.js'
+import { SCENARIO_TEMPLATE, listDrafts, loadDraft } from '../../static/js/app/teaching/drafts.js'
 import { fileName, tooLargeMessage, withSchemaComment } from '../../static/js/editor/scenario-file.js'
-import { LARGEST } from '../../static/js/model/schema-steps.js'
+import { LARGEST } from '../../static/js/model/schema/schema-steps.js'
 import { ScenarioText, statusText } from '../../static/js/editor/scenario-text.js'
 import { ApiError } from '../../static/js/net/api.js'
 

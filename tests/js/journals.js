@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
-import { Journal } from '../../static/js/model/journal.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
 
 const root = new URL('../..', import.meta.url)
 
@@ -13,7 +13,7 @@ export const binaryPath = name => fileURLToPath(new URL(`node_modules/.cache/raf
 
 /**
  * @typedef {{Title: string, First: number, Nodes: number, Rows: {Event: number, Node: number, Op: string, Roles: string[], Deltas: string[]}[]}} GoTable
- * @typedef {{nodes?: number, clients?: number, rules?: Record<string, boolean>, event?: import('../../static/js/model/types.js').Event, sha?: string,
+ * @typedef {{nodes?: number, clients?: number, rules?: Record<string, boolean>, event?: import('../../static/js/model/journal/types.js').Event, sha?: string,
  *   tables?: GoTable[]}} ParityLine
  * @param {string[]} flags  flags for tests/parity; "-tags probe" rebuilds it with a test-only message type
  * @param {(line: ParityLine) => void} onLine  called with each line of the program's JSON output

@@ -1,15 +1,15 @@
 // Checks that the built-in lessons, and the incidents on the path, play their story in sight and in small parts.
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { branchesFromRecording } from '../../static/js/app/branches.js'
+import { branchesFromRecording } from '../../static/js/app/session/branches.js'
 import { LessonPlan } from '../../static/js/lesson/lesson-steps.js'
 import { listStops } from '../../static/js/lesson/stops.js'
-import { setHiddenConcepts } from '../../static/js/model/hidden.js'
-import { labelKeyMoment } from '../../static/js/model/key-moment-text.js'
-import { findRoutineEnd } from '../../static/js/model/key-moments.js'
-import { COURSE } from '../../static/js/model/schema-course.js'
-import { changedValue } from '../../static/js/model/state.js'
-import { LEADER } from '../../static/js/model/types.js'
+import { setHiddenConcepts } from '../../static/js/model/teaching/hidden.js'
+import { labelKeyMoment } from '../../static/js/model/key-moments/key-moment-text.js'
+import { findRoutineEnd } from '../../static/js/model/key-moments/key-moments.js'
+import { COURSE } from '../../static/js/model/schema/schema-course.js'
+import { changedValue } from '../../static/js/model/journal/state.js'
+import { LEADER } from '../../static/js/model/journal/types.js'
 import { binaryPath } from './journals.js'
 
 const MAX_MOMENTS = 5
@@ -51,7 +51,7 @@ async function listScreens(name) {
 
 /**
  * Lists the crashes, restarts, changes to links, lost messages and wins after the first, without the key moments' help.
- * @param {import('../../static/js/model/journal.js').Journal} journal @param {boolean} hidesElections
+ * @param {import('../../static/js/model/journal/journal.js').Journal} journal @param {boolean} hidesElections
  */
 function listMustSee(journal, hidesElections) {
   const events = journal.events()

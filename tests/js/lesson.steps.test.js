@@ -1,7 +1,7 @@
 // Tests the player's model, which divides a scenario into steps and finds the events of each.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { isValidAnswer } from '../../static/js/app/questions.js'
+import { isValidAnswer } from '../../static/js/app/teaching/questions.js'
 import { LessonPlan, listSteps } from '../../static/js/lesson/lesson-steps.js'
 
 /** @import { Scenario, ScriptProgress } from '../../static/js/net/wire.js' */

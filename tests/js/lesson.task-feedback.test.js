@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { chooseFeedback, describeStageActions } from '../../static/js/lesson/task-feedback.js'
 
-/** @import { TaskStatus } from '../../static/js/app/goal-status.js' */
+/** @import { TaskStatus } from '../../static/js/app/teaching/goal-status.js' */
 
 const FIRST = { description: 'Two leaders', held: true, changedAt: 12 }
 const SECOND = { description: 'One leader', successMessage: 'It stepped down.', held: false, changedAt: 0 }

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { captionAt, buildCaption, getCaptionIndex } from '../../static/js/model/captions.js'
-import { CAPTION_TEMPLATES } from '../../static/js/model/caption-templates.js'
-import { Journal } from '../../static/js/model/journal.js'
-import { NOTES } from '../../static/js/model/schema.js'
-import { CLIENT } from '../../static/js/model/types.js'
+import { captionAt, buildCaption, getCaptionIndex } from '../../static/js/model/captions/captions.js'
+import { CAPTION_TEMPLATES } from '../../static/js/model/captions/caption-templates.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { NOTES } from '../../static/js/model/schema/schema.js'
+import { CLIENT } from '../../static/js/model/journal/types.js'
 import { randomRuns, playScenario } from './journals.js'
 
 /** Plays a scenario and returns its captions in order. @param {string} source the scenario's YAML */
@@ -69,7 +69,7 @@ test('commit captions cover several entries at once and both majorities of joint
 
 /**
  * Returns the caption of an event in which N-1 handles a message from N-2 and records the given note.
- * @param {import('../../static/js/model/types.js').Note} note
+ * @param {import('../../static/js/model/journal/types.js').Note} note
  * @param {'ae'|'aer'} y
  */
 function captionForNote(note, y) {

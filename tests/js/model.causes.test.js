@@ -2,11 +2,11 @@
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { buildCaption } from '../../static/js/model/captions.js'
-import { explainCause } from '../../static/js/model/causes.js'
-import { Journal } from '../../static/js/model/journal.js'
-import { nodeName } from '../../static/js/model/names.js'
-import { messageDisplayName } from '../../static/js/model/format.js'
+import { buildCaption } from '../../static/js/model/captions/captions.js'
+import { explainCause } from '../../static/js/model/why/causes.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { nodeName } from '../../static/js/model/text/names.js'
+import { messageDisplayName } from '../../static/js/model/text/format.js'
 import { randomJournals, playScenario } from './journals.js'
 
 // In this journal, N-2 elects N-1, N-1 appends a client command as entry 2, and N-2 stores both entries.
@@ -154,7 +154,7 @@ const playNineNodes = async (...steps) =>
  * Lists the messages in the target's explanation that `node` handled.
  * @param {Journal} run
  * @param {number} node
- * @param {import('../../static/js/model/causes.js').WhyTarget} target
+ * @param {import('../../static/js/model/why/causes.js').WhyTarget} target
  */
 function handledMessages(run, node, target) {
   const handledEvents = explainCause(run, target)
@@ -257,7 +257,7 @@ const playLesson = async (name, directory = 'lessons') =>
 
 test('the summary states the facts and cites the rule', async () => {
   const run = await playLesson('failover', 'examples')
-  /** @param {import('../../static/js/model/causes.js').WhyTarget} target @param {number} [upTo] */
+  /** @param {import('../../static/js/model/why/causes.js').WhyTarget} target @param {number} [upTo] */
   const because = (target, upTo) => explainCause(run, target, { upTo }).reason
   const store = 'N-1 and N-2 (2 of 3) have stored the entry, and it is from the leader’s current term (§5.4.2).'
   assert.equal(because({ commit: 1, index: 2 }, 42), `Because ${store}`)

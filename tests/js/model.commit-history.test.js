@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { buildCommitView, buildLogCell } from '../../static/js/cluster/log-cell.js'
-import { hidesState } from '../../static/js/model/reported-state.js'
-import { LEADER } from '../../static/js/model/types.js'
+import { hidesState } from '../../static/js/model/journal/reported-state.js'
+import { LEADER } from '../../static/js/model/journal/types.js'
 import { playScenario, randomJournals } from './journals.js'
 
-/** @import { Journal } from '../../static/js/model/journal.js' */
+/** @import { Journal } from '../../static/js/model/journal/journal.js' */
 
 const LETTERS = { known: 'K', unaware: 'u', uncommitted: '-' }
 

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { findFirstDifference, describeDivergence } from '../../static/js/model/compare.js'
-import { Journal } from '../../static/js/model/journal.js'
+import { findFirstDifference, describeDivergence } from '../../static/js/model/comparison/divergence.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
 
 const frame = new URL('../../web/testdata/frames/events-start.json', import.meta.url)
 const { events: start } = JSON.parse(readFileSync(frame, 'utf8'))

@@ -1,13 +1,13 @@
 // Tests the sentence that describes each kind of event.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Journal } from '../../static/js/model/journal.js'
-import { eventSentence } from '../../static/js/model/event-text.js'
-import '../../static/js/model/setting-titles.js'
-import { CLIENT, CUT, HOLDING } from '../../static/js/model/types.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { eventSentence } from '../../static/js/model/text/event-text.js'
+import '../../static/js/model/rules/setting-titles.js'
+import { CLIENT, CUT, HOLDING } from '../../static/js/model/journal/types.js'
 import { makeChanges } from './states.js'
 
-/** @import { Event } from '../../static/js/model/types.js' */
+/** @import { Event } from '../../static/js/model/journal/types.js' */
 
 /** @typedef {Partial<Event> & Pick<Event, 'k'>} PartialEvent */
 

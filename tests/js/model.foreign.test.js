@@ -2,22 +2,22 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { nodeCommands } from '../../static/js/app/menu-commands.js'
+import { nodeCommands } from '../../static/js/app/commands/menu-commands.js'
 import { EventIndex } from '../../static/js/diagram/event-index.js'
 import { buildEventTags } from '../../static/js/diagram/tags.js'
-import { captionSentence } from '../../static/js/model/captions.js'
-import { explainCause } from '../../static/js/model/causes.js'
-import { alignCursor } from '../../static/js/model/moments.js'
-import { describeChanges } from '../../static/js/model/event-text.js'
-import { describeNodeState, messageText } from '../../static/js/model/format.js'
-import { Journal } from '../../static/js/model/journal.js'
-import { messageFields } from '../../static/js/model/message-format.js'
-import { MESSAGE_FIELD_NUMBERS } from '../../static/js/model/schema.js'
-import { describeInferredParts, isInferred, isUnknown } from '../../static/js/model/reported-state.js'
+import { captionSentence } from '../../static/js/model/captions/captions.js'
+import { explainCause } from '../../static/js/model/why/causes.js'
+import { alignCursor } from '../../static/js/model/comparison/alignment.js'
+import { describeChanges } from '../../static/js/model/text/event-text.js'
+import { describeNodeState, messageText } from '../../static/js/model/text/format.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { messageFields } from '../../static/js/model/messages/message-format.js'
+import { MESSAGE_FIELD_NUMBERS } from '../../static/js/model/schema/schema.js'
+import { describeInferredParts, isInferred, isUnknown } from '../../static/js/model/journal/reported-state.js'
 import { Checker } from '../claims/checker.js'
 import { playScenario, randomJournals } from './journals.js'
 
-/** @import { Message } from '../../static/js/model/schema.js' */
+/** @import { Message } from '../../static/js/model/schema/schema.js' */
 
 /** @param {Journal} journal */
 const listEvents = journal => Array.from({ length: journal.length }, (_, i) => journal.event(i + 1))
@@ -108,7 +108,7 @@ test('runs stay aligned if the replay skips an action or stops early', async () 
   const play = async (/** @type {string[]} */ list) =>
     (await playScenario(`title: T\nsteps: [${list.join(', ')}]`)).journal
   const original = { journal: await play(steps), shifts: [] }
-  /** @type {import('../../static/js/model/moments.js').ComparedRun} */
+  /** @type {import('../../static/js/model/comparison/alignment.js').ComparedRun} */
   const replay = { journal: await play([steps[0], steps[2]]), shifts: [[[2, 1]]] }
   const endOf = (/** @type {Journal} */ journal, /** @type {number} */ action) =>
     listEvents(journal).findLast(({ a }) => a === action)?.n ?? 0
@@ -139,7 +139,7 @@ test('every caption and explanation of another implementation is true', () => {
 })
 
 test('tags and event lists omit unknown values and leave the inferred ones to the run’s notice', () => {
-  /** @type {[import('../../static/js/model/reported-state.js').StatePart, RegExp][]} */
+  /** @type {[import('../../static/js/model/journal/reported-state.js').StatePart, RegExp][]} */
   const subjects = [
     ['role', /^(candidate|follower)/i],
     ['vote', /^votes for/i],

@@ -1,7 +1,7 @@
 // Tests the display names of nodes, messages, entries and notes.
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
-import { nodeName, nodeNames, nodeIdsInSet, requestName } from '../../static/js/model/names.js'
+import { nodeName, nodeNames, nodeIdsInSet, requestName } from '../../static/js/model/text/names.js'
 import {
   hadNoEffect,
   describePendingMessage,
@@ -13,19 +13,19 @@ import {
   roleName,
   toSentence,
   termColor,
-} from '../../static/js/model/format.js'
-import { eventSentence } from '../../static/js/model/event-text.js'
-import { Journal } from '../../static/js/model/journal.js'
-import { formatMessageTemplate, messageFields } from '../../static/js/model/message-format.js'
-import { formatEntry } from '../../static/js/model/entries.js'
-import { CANDIDATE, CLIENT, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/types.js'
+} from '../../static/js/model/text/format.js'
+import { eventSentence } from '../../static/js/model/text/event-text.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { formatMessageTemplate, messageFields } from '../../static/js/model/messages/message-format.js'
+import { formatEntry } from '../../static/js/model/journal/entries.js'
+import { CANDIDATE, CLIENT, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/journal/types.js'
 import { randomJournals } from './journals.js'
 
-/** @import { Message } from '../../static/js/model/schema.js' */
+/** @import { Message } from '../../static/js/model/schema/schema.js' */
 
 /** @type {Message} */
 const preVote = { id: 1, y: 'pv', f: 1, o: 2, t: 2, li: 3, lt: 1 }
-/** Returns the text of a single note. @param {import('../../static/js/model/types.js').Note} note */
+/** Returns the text of a single note. @param {import('../../static/js/model/journal/types.js').Note} note */
 const formatNote = note => noteTexts({ n: 1, k: 'handle', why: [note] })[0]
 
 test('a pending message is described by its type, sender, receiver and status', () => {

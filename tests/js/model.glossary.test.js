@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { GLOSSARY, findGlossaryTerms } from '../../static/js/model/glossary.js'
-import { traceTableLegend } from '../../static/js/model/trace-table-legend.js'
-import { TraceTableBuilder } from '../../static/js/model/trace-table.js'
+import { GLOSSARY, findGlossaryTerms } from '../../static/js/model/text/glossary.js'
+import { traceTableLegend } from '../../static/js/model/trace-table/trace-table-legend.js'
+import { TraceTableBuilder } from '../../static/js/model/trace-table/trace-table.js'
 import { randomJournals } from './journals.js'
 
 /** Returns the text with each glossary match written as [match=name]. @param {string} text @param {Set<any>} [seen] */

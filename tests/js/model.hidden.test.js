@@ -4,17 +4,17 @@ import { readFileSync, readdirSync } from 'node:fs'
 import { afterEach, test } from 'node:test'
 import { EventIndex } from '../../static/js/diagram/event-index.js'
 import { buildEventTags, buildFindingTags } from '../../static/js/diagram/tags.js'
-import { CAPTION_TEMPLATES } from '../../static/js/model/caption-templates.js'
-import { buildCaption, captionSentence } from '../../static/js/model/captions.js'
-import { previewDelivery } from '../../static/js/model/delivery-preview.js'
-import { eventSentence } from '../../static/js/model/event-text.js'
-import { describeMessage, deviationTexts, messageText } from '../../static/js/model/format.js'
-import { selectWording, setHiddenConcepts } from '../../static/js/model/hidden.js'
-import { MESSAGES, NOTES, VIOLATION_QUESTIONS, WARNING_TITLES } from '../../static/js/model/schema.js'
-import { describeMessageContents } from '../../static/js/model/subject-text.js'
+import { CAPTION_TEMPLATES } from '../../static/js/model/captions/caption-templates.js'
+import { buildCaption, captionSentence } from '../../static/js/model/captions/captions.js'
+import { previewDelivery } from '../../static/js/model/messages/delivery-preview.js'
+import { eventSentence } from '../../static/js/model/text/event-text.js'
+import { describeMessage, deviationTexts, messageText } from '../../static/js/model/text/format.js'
+import { selectWording, setHiddenConcepts } from '../../static/js/model/teaching/hidden.js'
+import { MESSAGES, NOTES, VIOLATION_QUESTIONS, WARNING_TITLES } from '../../static/js/model/schema/schema.js'
+import { describeMessageContents } from '../../static/js/model/text/subject-text.js'
 import { playScenario } from './journals.js'
 
-/** @import { Event } from '../../static/js/model/types.js' */
+/** @import { Event } from '../../static/js/model/journal/types.js' */
 
 afterEach(() => setHiddenConcepts([]))
 

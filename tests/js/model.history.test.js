@@ -1,10 +1,10 @@
 // Tests the layout of the clients' operation history.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { layoutHistory } from '../../static/js/model/history.js'
-import { Journal } from '../../static/js/model/journal.js'
+import { layoutHistory } from '../../static/js/model/history/operation-history.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
 
-/** @import { Event } from '../../static/js/model/types.js' */
+/** @import { Event } from '../../static/js/model/journal/types.js' */
 
 const SECOND_CLIENT_BASE = 1 << 24 // the base of C-2's request IDs
 

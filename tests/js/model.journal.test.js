@@ -1,11 +1,11 @@
 // Tests seeking, branching and message tracking in the journal.
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
-import { applyEvent, newState } from '../../static/js/model/state.js'
+import { applyEvent, newState } from '../../static/js/model/journal/state.js'
 import { stateJSON } from './statejson.js'
-import { listPendingMessages } from '../../static/js/model/pending.js'
-import { findFirstDifference } from '../../static/js/model/compare.js'
-import { Journal } from '../../static/js/model/journal.js'
+import { listPendingMessages } from '../../static/js/model/messages/pending.js'
+import { findFirstDifference } from '../../static/js/model/comparison/divergence.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
 import { randomJournals } from './journals.js'
 
 const runs = await randomJournals('-runs', '40', '-actions', '300')
@@ -75,7 +75,7 @@ test('a message is pending exactly when it has been created and has not ended', 
 
 test('the journal records when a message is created, sent, held and ended', () => {
   const journal = new Journal(2)
-  /** @type {import('../../static/js/model/schema.js').Message} */
+  /** @type {import('../../static/js/model/schema/schema.js').Message} */
   const vote = { id: 1, y: 'rv', f: 1, o: 2 }
   journal.append([
     { n: 1, k: 'timeout', at: 1, new: [vote] },

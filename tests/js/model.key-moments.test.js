@@ -1,18 +1,18 @@
 // Tests which events form a key moment, and how the player stops at them. tests/claims checks their texts over many runs.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Landmarks } from '../../static/js/app/landmarks.js'
+import { Landmarks } from '../../static/js/app/playback/landmarks.js'
 import { planMessageAnimations } from '../../static/js/cluster/moves.js'
 import { drawPicture } from '../../static/js/export/picture.js'
 import { isSameSolution } from '../../static/js/lesson/solutions.js'
 import { captionStop, listStops } from '../../static/js/lesson/stops.js'
 import { listWaves } from '../../static/js/lesson/wave-animation.js'
-import { setHiddenConcepts } from '../../static/js/model/hidden.js'
-import { findRoutineEnd, listKeyMoments } from '../../static/js/model/key-moments.js'
+import { setHiddenConcepts } from '../../static/js/model/teaching/hidden.js'
+import { findRoutineEnd, listKeyMoments } from '../../static/js/model/key-moments/key-moments.js'
 import { listMomentChips } from '../../static/js/story/chips.js'
 import { playScenario, randomJournals } from './journals.js'
 
-/** @import { Journal } from '../../static/js/model/journal.js' */
+/** @import { Journal } from '../../static/js/model/journal/journal.js' */
 
 const ELECT = '{timeout: N-1}, drain'
 const WRITE = '{request: {node: N-1, command: set x 1}}'

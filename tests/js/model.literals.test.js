@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { isLiteral, splitAtLiterals } from '../../static/js/model/literals.js'
+import { isLiteral, splitAtLiterals } from '../../static/js/model/text/literals.js'
 
 test('names, commands and identifiers are literals, and ordinary words are not', () => {
   const literals = [

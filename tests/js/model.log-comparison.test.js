@@ -3,15 +3,15 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { findLatestComparison, listComparisons } from '../../static/js/model/comparison-choice.js'
-import { setHiddenConcepts } from '../../static/js/model/hidden.js'
-import { compareMessage, describeComparison } from '../../static/js/model/log-comparison.js'
-import { LEADER, FOLLOWER } from '../../static/js/model/types.js'
+import { findLatestComparison, listComparisons } from '../../static/js/model/messages/comparison-choice.js'
+import { setHiddenConcepts } from '../../static/js/model/teaching/hidden.js'
+import { compareMessage, describeComparison } from '../../static/js/model/messages/log-comparison.js'
+import { LEADER, FOLLOWER } from '../../static/js/model/journal/types.js'
 import { playScenario, randomJournals } from './journals.js'
 
-/** @import { Journal } from '../../static/js/model/journal.js' */
-/** @import { Message } from '../../static/js/model/schema.js' */
-/** @import { Entry, NodeState } from '../../static/js/model/types.js' */
+/** @import { Journal } from '../../static/js/model/journal/journal.js' */
+/** @import { Message } from '../../static/js/model/schema/schema.js' */
+/** @import { Entry, NodeState } from '../../static/js/model/journal/types.js' */
 
 /**
  * What happened when a request was delivered.

@@ -1,9 +1,9 @@
 // Tests compaction and copy-on-write cloning of a node's log.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Log } from '../../static/js/model/log.js'
+import { Log } from '../../static/js/model/journal/log.js'
 
-/** @import { Entry } from '../../static/js/model/types.js' */
+/** @import { Entry } from '../../static/js/model/journal/types.js' */
 
 /** @param {...number} terms @returns {Entry[]} */
 const entries = (...terms) => terms.map(term => [term])

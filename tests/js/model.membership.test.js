@@ -1,13 +1,13 @@
 // Tests cluster membership, quorums and explanations across membership changes.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { electionTallies, tallyQuorums, replicationTallies } from '../../static/js/model/majorities.js'
-import { newestLeader, nonVoterStatus } from '../../static/js/model/membership.js'
-import { entryLabels } from '../../static/js/model/entries.js'
-import { findMinorityNodes } from '../../static/js/model/minorities.js'
-import { nodeIdsInSet } from '../../static/js/model/names.js'
-import { explainCause } from '../../static/js/model/causes.js'
-import { LEADER } from '../../static/js/model/types.js'
+import { electionTallies, tallyQuorums, replicationTallies } from '../../static/js/model/quorum/majorities.js'
+import { newestLeader, nonVoterStatus } from '../../static/js/model/quorum/membership.js'
+import { entryLabels } from '../../static/js/model/journal/entries.js'
+import { findMinorityNodes } from '../../static/js/model/quorum/minorities.js'
+import { nodeIdsInSet } from '../../static/js/model/text/names.js'
+import { explainCause } from '../../static/js/model/why/causes.js'
+import { LEADER } from '../../static/js/model/journal/types.js'
 import { layoutModel } from './diagrams.js'
 import { playScenario } from './journals.js'
 import { cutLinks, makeCluster, makeLog } from './states.js'
@@ -126,7 +126,7 @@ test('a leader’s tallies count its votes and acknowledgments, but not its own 
   )
   const match = [0, 0, 2, 1]
   const leader = { role: LEADER, log: makeLog(1, 1), match }
-  const had = (/** @type {Partial<import('../../static/js/model/types.js').NodeState>} */ more) =>
+  const had = (/** @type {Partial<import('../../static/js/model/journal/types.js').NodeState>} */ more) =>
     replicationTallies(makeCluster(3, { 1: { ...leader, ...more } }).nodes[1], 2)[0].count
   assert.deepEqual([had({}), had({ writes: 1, diskLast: 1 })], [2, 1])
 })

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { listMessageChoices } from '../../static/js/model/message-choices.js'
-import { HELD } from '../../static/js/model/types.js'
+import { listMessageChoices } from '../../static/js/model/messages/message-choices.js'
+import { HELD } from '../../static/js/model/journal/types.js'
 
-/** @param {number} id @param {Partial<import('../../static/js/model/schema.js').Message>} [fields] */
+/** @param {number} id @param {Partial<import('../../static/js/model/schema/schema.js').Message>} [fields] */
 const append = (id, fields, hold = 0) => ({
   m: { id, y: /** @type {const} */ ('ae'), f: 1, o: 2, t: 1, pi: 1, ...fields },
   hold,

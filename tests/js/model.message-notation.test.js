@@ -1,10 +1,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { describeNotation, entryChips, messageOutcome, termToShow } from '../../static/js/model/message-notation.js'
-import { STATE_PARTS } from '../../static/js/model/reported-state.js'
-import { MESSAGE_FIELD_NUMBERS } from '../../static/js/model/schema.js'
+import {
+  describeNotation,
+  entryChips,
+  messageOutcome,
+  termToShow,
+} from '../../static/js/model/messages/message-notation.js'
+import { STATE_PARTS } from '../../static/js/model/journal/reported-state.js'
+import { MESSAGE_FIELD_NUMBERS } from '../../static/js/model/schema/schema.js'
 
-/** @import { Message } from '../../static/js/model/schema.js' */
+/** @import { Message } from '../../static/js/model/schema/schema.js' */
 
 /** @param {Message['y']} y @param {Partial<Message>} fields @returns {Message} */
 const message = (y, fields) => ({ id: 1, y, f: 1, o: 2, t: 3, ...fields })

@@ -1,11 +1,11 @@
 // Tests the text that describes partitions and cut links.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { newState } from '../../static/js/model/state.js'
-import { Journal } from '../../static/js/model/journal.js'
-import { networkLabel, describeNetwork } from '../../static/js/model/network-text.js'
-import { eventSentence } from '../../static/js/model/event-text.js'
-import { CUT, HOLDING } from '../../static/js/model/types.js'
+import { newState } from '../../static/js/model/journal/state.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { networkLabel, describeNetwork } from '../../static/js/model/text/network-text.js'
+import { eventSentence } from '../../static/js/model/text/event-text.js'
+import { CUT, HOLDING } from '../../static/js/model/journal/types.js'
 
 /**
  * Returns a state in which the given links are cut or holding.

@@ -16,7 +16,7 @@ const PAGE = mkdtempSync(join(tmpdir(), 'raftplay-page-'))
 after(() => rmSync(PAGE, { recursive: true }))
 
 cpSync(join(ROOT, 'static/js'), join(PAGE, 'js'), { recursive: true })
-execFileSync('go', ['run', '-tags', 'probe', './cmd/genschema', join(PAGE, 'js/model')], { cwd: ROOT })
+execFileSync('go', ['run', '-tags', 'probe', './cmd/genschema', join(PAGE, 'js/model/schema')], { cwd: ROOT })
 
 /** @param {string} file @returns {Promise<any>} the module from the temporary copy of the page */
 const load = file => import(pathToFileURL(join(PAGE, 'js', file)).href)
@@ -30,10 +30,17 @@ test('the page replays, describes and tabulates a message type that only its sch
     { eventSentence },
     { listPendingMessages },
   ] = await Promise.all(
-    ['state', 'journal', 'trace-table', 'format', 'event-text', 'pending'].map(name => load(`model/${name}.js`)),
+    [
+      'journal/state',
+      'journal/journal',
+      'trace-table/trace-table',
+      'text/format',
+      'text/event-text',
+      'messages/pending',
+    ].map(name => load(`model/${name}.js`)),
   )
-  const { entryLabels, formatEntry } = await load('model/entries.js')
-  const { messageFields } = await load('model/message-format.js')
+  const { entryLabels, formatEntry } = await load('model/journal/entries.js')
+  const { messageFields } = await load('model/messages/message-format.js')
   let probes = 0
   let state = newState(0)
   let journal = new Journal(0)

@@ -2,10 +2,10 @@
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
-import { applyEvent, newState } from '../../static/js/model/state.js'
+import { applyEvent, newState } from '../../static/js/model/journal/state.js'
 import { stateJSON } from './statejson.js'
-import { TraceTableBuilder } from '../../static/js/model/trace-table.js'
-import { Journal } from '../../static/js/model/journal.js'
+import { TraceTableBuilder } from '../../static/js/model/trace-table/trace-table.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
 import { streamParityRuns } from './journals.js'
 
 /** @param {string[]} flags  flags for tests/parity @returns {Promise<{runs: number, events: number}>} how much was compared */

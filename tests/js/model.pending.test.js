@@ -1,11 +1,11 @@
 // Tests which actions are available for each pending message, and the reasons given for unavailable ones.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { newState } from '../../static/js/model/state.js'
-import { listPendingMessages } from '../../static/js/model/pending.js'
-import { CLIENT, CUT, FREE, HELD, HELD_AT_LINK } from '../../static/js/model/types.js'
+import { newState } from '../../static/js/model/journal/state.js'
+import { listPendingMessages } from '../../static/js/model/messages/pending.js'
+import { CLIENT, CUT, FREE, HELD, HELD_AT_LINK } from '../../static/js/model/journal/types.js'
 
-/** @import { Message } from '../../static/js/model/schema.js' */
+/** @import { Message } from '../../static/js/model/schema/schema.js' */
 
 /** Returns a RequestVote from N-1 to N-2. @param {number} id @param {number} [hold] @param {number} [due] */
 const request = (id, hold = FREE, due = 0) => ({ m: /** @type {Message} */ ({ id, y: 'rv', f: 1, o: 2 }), hold, due })

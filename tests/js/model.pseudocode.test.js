@@ -1,8 +1,8 @@
 // Tests the pseudocode of particular events. tests/claims/pseudocode.js checks every event of random runs.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Journal } from '../../static/js/model/journal.js'
-import { joinTokens, traceHandler } from '../../static/js/model/pseudocode.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { joinTokens, traceHandler } from '../../static/js/model/pseudocode/pseudocode.js'
 import { playScenario } from './journals.js'
 
 /**
@@ -98,7 +98,7 @@ test('a node’s own rules take precedence', async () => {
 test('there is no pseudocode unless the notes and the state agree on a described path', async () => {
   const { journal, event, rules } = await play(DIVERGED, 'prev-conflict')
   const [higherTerm] = event.why ?? []
-  /** @param {import('../../static/js/model/types.js').Note} note */
+  /** @param {import('../../static/js/model/journal/types.js').Note} note */
   const withNote = note => traceHandler(journal, { ...event, why: [higherTerm, note] }, rules)
   assert.equal(withNote(['prev-missing', 2, 2]), 'contradicted')
   assert.equal(withNote(['prev-conflict', 2, 1, 3]), 'contradicted')

@@ -1,8 +1,8 @@
 // Tests which nodes can reply to a node.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { listResponders } from '../../static/js/model/reachability.js'
-import { HELD_AT_LINK } from '../../static/js/model/types.js'
+import { listResponders } from '../../static/js/model/quorum/reachability.js'
+import { HELD_AT_LINK } from '../../static/js/model/journal/types.js'
 import { cutLinks, makeCluster, makePacket } from './states.js'
 
 test('in a connected network every running node can reply', () => {

@@ -1,9 +1,9 @@
 // Tests the detection of events that change something, and of events that repeat a pattern.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { changesState } from '../../static/js/model/changes.js'
-import { getRepeatIndex } from '../../static/js/model/repeats.js'
-import { LEADER } from '../../static/js/model/types.js'
+import { changesState } from '../../static/js/model/history/changes.js'
+import { getRepeatIndex } from '../../static/js/model/history/repeats.js'
+import { LEADER } from '../../static/js/model/journal/types.js'
 import { randomJournals, playScenario } from './journals.js'
 
 const ELECTED = `
@@ -57,11 +57,11 @@ test('while the timers run, what the user does by hand is not a repeat', async (
 })
 
 test('in random runs, changes are recognized, and a repeat changes at most the term, vote and role of a non-leader', async () => {
-  /** @param {import('../../static/js/model/types.js').State} state */
+  /** @param {import('../../static/js/model/journal/types.js').State} state */
   const elections = state => state.nodes.map(n => [n.role, n.term, n.vote])
-  /** @param {import('../../static/js/model/types.js').State} state */
+  /** @param {import('../../static/js/model/journal/types.js').State} state */
   const data = state => [state.links, state.nodes.map(n => [n.commit, n.applied, n.up, n.log.slice(), n.kv, n.voters])]
-  /** @param {import('../../static/js/model/types.js').State} state */
+  /** @param {import('../../static/js/model/journal/types.js').State} state */
   const leaders = state => state.nodes.map(n => [n.role === LEADER && n.term, n.leader, n.next, n.match])
   let repeatCount = 0
   for (const journal of await randomJournals('-runs', '60', '-actions', '120')) {

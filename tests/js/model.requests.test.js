@@ -1,19 +1,19 @@
 // Tests how client requests and per-node overrides are read from the journal.
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
-import { Journal } from '../../static/js/model/journal.js'
-import { parseNodeOverrides } from '../../static/js/model/node-config.js'
-import { listClientRequests } from '../../static/js/model/requests.js'
-import { clientCommands } from '../../static/js/app/menu-commands.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { parseNodeOverrides } from '../../static/js/model/rules/node-config.js'
+import { listClientRequests } from '../../static/js/model/history/requests.js'
+import { clientCommands } from '../../static/js/app/commands/menu-commands.js'
 
-/** @import { Event } from '../../static/js/model/types.js' */
+/** @import { Event } from '../../static/js/model/journal/types.js' */
 
 const SECOND_CLIENT_BASE = 1 << 24 // the base of C-2's request IDs
 
 /**
  * Returns a journal in which the first client's request is lost, redirected and finally answered, while C-2 sends a
  * request and abandons it.
- * @param {Partial<import('../../static/js/model/schema.js').Message>} redirect  the response to the second attempt
+ * @param {Partial<import('../../static/js/model/schema/schema.js').Message>} redirect  the response to the second attempt
  * @param {boolean} resent  whether the client marks its retries as possibly applied
  */
 function journalWithRequests(redirect = { st: 'redirect', ld: 1 }, resent = false) {
@@ -29,7 +29,7 @@ function journalWithRequests(redirect = { st: 'redirect', ld: 1 }, resent = fals
   /**
    * @param {number} n
    * @param {number} id
-   * @param {Partial<import('../../static/js/model/schema.js').Message>} answer
+   * @param {Partial<import('../../static/js/model/schema/schema.js').Message>} answer
    * @returns {Event[]}
    */
   const answer = (n, id, answer) => [

@@ -1,7 +1,7 @@
 // Tests edge cases of applyEvent that random runs rarely reach.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { applyEvent, newState } from '../../static/js/model/state.js'
+import { applyEvent, newState } from '../../static/js/model/journal/state.js'
 
 test('the state machine sorts its keys as Go does and removes deleted keys', () => {
   const state = newState(1)

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { messageLabels } from '../../static/js/model/format.js'
-import { MESSAGES } from '../../static/js/model/schema.js'
-import { describeMessageContents, messageTitle } from '../../static/js/model/subject-text.js'
+import { messageLabels } from '../../static/js/model/text/format.js'
+import { MESSAGES } from '../../static/js/model/schema/schema.js'
+import { describeMessageContents, messageTitle } from '../../static/js/model/text/subject-text.js'
 
-/** @import { Message } from '../../static/js/model/schema.js' */
+/** @import { Message } from '../../static/js/model/schema/schema.js' */
 
 test('an AppendEntries request is described by the entries that it carries', () => {
-  /** @param {...import('../../static/js/model/types.js').Entry} entries */
+  /** @param {...import('../../static/js/model/journal/types.js').Entry} entries */
   const describe = (...entries) =>
     describeMessageContents({ id: 1, y: 'ae', f: 1, o: 2, t: 2, pi: 2, lc: 1, e: entries.length ? entries : undefined })
   assert.equal(describe(), 'It is a heartbeat, and it carries commit index 1.')

@@ -1,8 +1,8 @@
 // Tests which sections get a trace table.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Journal } from '../../static/js/model/journal.js'
-import { TraceTableBuilder } from '../../static/js/model/trace-table.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
+import { TraceTableBuilder } from '../../static/js/model/trace-table/trace-table.js'
 
 /** @param {...string} titles the titles of the sections, all of which are empty */
 function tableTitles(...titles) {

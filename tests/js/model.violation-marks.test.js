@@ -6,8 +6,8 @@ import { buildCommitView } from '../../static/js/cluster/log-cell.js'
 import { fitLogTable } from '../../static/js/cluster/log-layout.js'
 import { drawSlide } from '../../static/js/export/slide.js'
 import { estimateTextWidth } from '../../static/js/export/text-width.js'
-import { LEADER, isClient } from '../../static/js/model/types.js'
-import { findViolationMarks } from '../../static/js/model/violation-marks.js'
+import { LEADER, isClient } from '../../static/js/model/journal/types.js'
+import { findViolationMarks } from '../../static/js/model/why/violation-marks.js'
 import { playBugs } from './bug-runs.js'
 
 const bugs = await playBugs()

@@ -57,9 +57,12 @@ function importsOf(module) {
   )
 }
 
+/** Returns the top-level directory of a module, or "." for an entry point. @param {string} module */
+const layerOf = module => dirname(module).split('/')[0]
+
 test('every module belongs to a known layer', () => {
   assert.deepEqual(
-    modules.filter(module => !LAYERS.includes(dirname(module))),
+    modules.filter(module => !LAYERS.includes(layerOf(module))),
     [],
   )
   assert.ok(modules.length > 100, 'expected to find more than 100 modules')
@@ -70,7 +73,7 @@ test('no module imports from a higher layer', () => {
   assert.ok(imports.length > 500, 'expected to find more than 500 imports')
   assert.deepEqual(
     imports
-      .filter(({ from, to }) => LAYERS.indexOf(dirname(to)) > LAYERS.indexOf(dirname(from)))
+      .filter(({ from, to }) => LAYERS.indexOf(layerOf(to)) > LAYERS.indexOf(layerOf(from)))
       .map(({ from, to }) => `${from} imports ${to}`),
     [],
   )
@@ -88,8 +91,8 @@ test('only labels and the catalog depend on a scenario’s place on the learning
   const readers = readdirSync(ROOT, { recursive: true, encoding: 'utf8' }).filter(
     file => file.endsWith('.js') && /\b(lesson|challenge)Number\b/.test(readFileSync(join(ROOT, file), 'utf8')),
   )
-  // A teacher's file has no such place. To decide how to show a scenario, use app/scenario-kind.js.
-  const allowed = /^(catalog\/.*|app\/commands|app\/lesson-preview|net\/wire|screens\/player)\.js$/
+  // A teacher's file has no such place. To decide how to show a scenario, use app/teaching/scenario-kind.js.
+  const allowed = /^(catalog\/.*|app\/commands\/commands|app\/teaching\/lesson-preview|net\/wire|screens\/player)\.js$/
   assert.deepEqual(
     readers.filter(file => !allowed.test(file)),
     [],

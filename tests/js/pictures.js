@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { Journal } from '../../static/js/model/journal.js'
+import { Journal } from '../../static/js/model/journal/journal.js'
 import { binaryPath } from './journals.js'
 import { estimateTextWidth } from '../../static/js/export/text-width.js'
 

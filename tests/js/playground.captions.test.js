@@ -1,15 +1,15 @@
 // Tests which captions a viewer sees while a run plays. The runs are played frame by frame, at the page's own pace.
 import assert from 'node:assert/strict'
 import { mock, test } from 'node:test'
-import { computePace } from '../../static/js/app/pace.js'
-import { linkStatus } from '../../static/js/model/state.js'
-import { listPendingMessages } from '../../static/js/model/pending.js'
-import { CANDIDATE, FOLLOWER, HELD, LEADER } from '../../static/js/model/types.js'
+import { computePace } from '../../static/js/app/playback/pace.js'
+import { linkStatus } from '../../static/js/model/journal/state.js'
+import { listPendingMessages } from '../../static/js/model/messages/pending.js'
+import { CANDIDATE, FOLLOWER, HELD, LEADER } from '../../static/js/model/journal/types.js'
 import { CaptionThrottle } from '../../static/js/playground/caption-throttle.js'
 import { playScenario, randomJournals } from './journals.js'
 
-/** @import { Journal } from '../../static/js/model/journal.js' */
-/** @import { Event, NodeState, State } from '../../static/js/model/types.js' */
+/** @import { Journal } from '../../static/js/model/journal/journal.js' */
+/** @import { Event, NodeState, State } from '../../static/js/model/journal/types.js' */
 
 /** @typedef {{cursor: number, seq: number, text: string}} Frame */
 

@@ -4,18 +4,18 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { alignHeights } from '../../static/js/diagram/aligned-heights.js'
 import { layoutDiagram } from '../../static/js/diagram/layout.js'
-import { Log } from '../../static/js/model/log.js'
-import { newestLeader } from '../../static/js/model/membership.js'
-import { alignCursor } from '../../static/js/model/moments.js'
-import { compareOutcomes, findCursorAfter } from '../../static/js/model/outcome.js'
-import { isClient, LEADER } from '../../static/js/model/types.js'
+import { Log } from '../../static/js/model/journal/log.js'
+import { newestLeader } from '../../static/js/model/quorum/membership.js'
+import { alignCursor } from '../../static/js/model/comparison/alignment.js'
+import { compareOutcomes, findCursorAfter } from '../../static/js/model/comparison/outcome.js'
+import { isClient, LEADER } from '../../static/js/model/journal/types.js'
 import { chooseIndexes } from '../../static/js/playground/lane-logs.js'
 import { assertReadable, layoutModel } from './diagrams.js'
 import { playScenario, randomRuns } from './journals.js'
 
 /** @import { Heights } from '../../static/js/diagram/heights.js' */
-/** @import { Journal } from '../../static/js/model/journal.js' */
-/** @import { JudgedRun } from '../../static/js/model/outcome.js' */
+/** @import { Journal } from '../../static/js/model/journal/journal.js' */
+/** @import { JudgedRun } from '../../static/js/model/comparison/outcome.js' */
 
 /** The width of each diagram on a laptop. */
 const WIDTH = 683

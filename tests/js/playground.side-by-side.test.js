@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { captionSentence } from '../../static/js/model/captions.js'
-import { runsTimers } from '../../static/js/model/moments.js'
-import { nodeName } from '../../static/js/model/names.js'
+import { captionSentence } from '../../static/js/model/captions/captions.js'
+import { runsTimers } from '../../static/js/model/comparison/alignment.js'
+import { nodeName } from '../../static/js/model/text/names.js'
 import { compareResponses, judgeSides } from '../../static/js/playground/compared-results.js'
 import { findMomentAt, getComparedStory } from '../../static/js/playground/compared-story.js'
 import { playBugs } from './bug-runs.js'

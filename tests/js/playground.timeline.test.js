@@ -1,7 +1,7 @@
 // Tests the geometry of the timeline.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { LEADER } from '../../static/js/model/types.js'
+import { LEADER } from '../../static/js/model/journal/types.js'
 import { TimelineLayout } from '../../static/js/playground/timeline-layout.js'
 import { playScenario, randomJournals } from './journals.js'
 

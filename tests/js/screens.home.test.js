@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { listPendingMessages } from '../../static/js/model/pending.js'
+import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { planPlayback, sampleFrames } from '../../static/js/screens/home-playback.js'
 import { playScenario } from './journals.js'
 

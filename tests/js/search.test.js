@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { INVARIANTS } from '../../static/js/model/schema-rules.js'
-import { GOALS } from '../../static/js/model/schema-search.js'
+import { INVARIANTS } from '../../static/js/model/schema/schema-rules.js'
+import { GOALS } from '../../static/js/model/schema/schema-search.js'
 import { streamSearch } from '../../static/js/net/search.js'
 import {
   describeResult,

@@ -2,9 +2,9 @@
  * Serializes a state exactly as Go's State.AppendJSON does, so that the two implementations can be compared byte for
  * byte.
  */
-import { FIELDS } from '../../static/js/model/schema.js'
+import { FIELDS } from '../../static/js/model/schema/schema.js'
 
-/** @import { NodeState, Packet, State } from '../../static/js/model/types.js' */
+/** @import { NodeState, Packet, State } from '../../static/js/model/journal/types.js' */
 
 /** A node's numeric fields, in the order in which Go writes them. */
 const NUMERIC_FIELDS = ['id', ...Object.entries(FIELDS).flatMap(([name, scope]) => (scope === 'node' ? [name] : []))]

@@ -1,10 +1,10 @@
 // Test helpers that build states and events by hand, for cases that random runs rarely reach.
-import { newState } from '../../static/js/model/state.js'
-import { Log } from '../../static/js/model/log.js'
-import { CUT } from '../../static/js/model/types.js'
+import { newState } from '../../static/js/model/journal/state.js'
+import { Log } from '../../static/js/model/journal/log.js'
+import { CUT } from '../../static/js/model/journal/types.js'
 
-/** @import { Message } from '../../static/js/model/schema.js' */
-/** @import { NodeState, State } from '../../static/js/model/types.js' */
+/** @import { Message } from '../../static/js/model/schema/schema.js' */
+/** @import { NodeState, State } from '../../static/js/model/journal/types.js' */
 
 /**
  * Returns a state with `nodes` running nodes and optional field overrides for each node ID.
@@ -40,7 +40,7 @@ export const makePacket = (message, hold = 0) => ({ m: { id: 1, ...message }, ho
 
 /**
  * Converts an object of field values into an event's list of changes.
- * @param {Partial<Record<import('../../static/js/model/schema.js').Field, number>>} fields
+ * @param {Partial<Record<import('../../static/js/model/schema/schema.js').Field, number>>} fields
  */
 export const makeChanges = fields =>
-  /** @type {import('../../static/js/model/types.js').Change[]} */ (Object.entries(fields))
+  /** @type {import('../../static/js/model/journal/types.js').Change[]} */ (Object.entries(fields))

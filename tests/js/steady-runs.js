@@ -37,7 +37,7 @@ export const PATTERNS = {
  * @param {string} pattern  A key of PATTERNS.
  * @param {number} nodes
  * @param {number} seconds  The real duration of the playback at the default speed.
- * @returns {Promise<{journal: import('../../static/js/model/journal.js').Journal, start: number}>} the run, and the
+ * @returns {Promise<{journal: import('../../static/js/model/journal/journal.js').Journal, start: number}>} the run, and the
  *   number of events before the fault
  */
 export async function playPattern(pattern, nodes, seconds) {

@@ -33,7 +33,7 @@ func TestClaimsAboutOtherProjectsAreDated(t *testing.T) {
 	claim := regexp.MustCompile(`raftengine library|[a-z]#\d{2,}\b`)
 	year := regexp.MustCompile(`\b20\d\d\b`)
 	sentenceEnd := regexp.MustCompile(`\.[ "]`)
-	for file, text := range readMatchingFiles(t, "README.md", "docs/*.md", "scenarios/README.md", "scenarios/*/*.yaml", "static/js/model/schema*.js") {
+	for file, text := range readMatchingFiles(t, "README.md", "docs/*.md", "scenarios/README.md", "scenarios/*/*.yaml", "static/js/model/schema/*.js") {
 		for _, sentence := range sentenceEnd.Split(strings.Join(strings.Fields(text), " "), -1) {
 			if claim.MatchString(sentence) && !year.MatchString(sentence) {
 				t.Errorf("%s: this claim has no date: %.300s", file, sentence)

@@ -41,8 +41,8 @@ var minBrowsers = []api.Engine{
 // Its reader cannot act, so it has no goals either.
 var replacedModules = map[string]map[string]string{
 	"embed.html": {
-		"/js/model/schema-definitions.js": "export const MESSAGES = {}, NOTES = {}",
-		"/js/app/goal-status.js":          "export const SCRIPT_BRANCH = 1, getTaskStatus = () => null, getGoalRestriction = () => ''",
+		"/js/model/schema/schema-definitions.js": "export const MESSAGES = {}, NOTES = {}",
+		"/js/app/teaching/goal-status.js":        "export const SCRIPT_BRANCH = 1, getTaskStatus = () => null, getGoalRestriction = () => ''",
 	},
 }
 

@@ -3,14 +3,14 @@
 import { h } from '../components/vdom.js'
 import { activateCommand, getSubject, openCommandMenu } from './context-menus.js'
 import { icon } from '../components/icons.js'
-import { chooseButtons, getDisabledReason } from '../app/command-availability.js'
-import { findCommandByKey } from '../app/menu-commands.js'
-import { MENU_KEY } from '../model/action-keys.js'
-import { toSentence } from '../model/format.js'
-import { hasModifier } from '../model/modifier-keys.js'
+import { chooseButtons, getDisabledReason } from '../app/commands/command-availability.js'
+import { findCommandByKey } from '../app/commands/menu-commands.js'
+import { MENU_KEY } from '../model/keyboard/action-keys.js'
+import { toSentence } from '../model/text/format.js'
+import { hasModifier } from '../model/keyboard/modifier-keys.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { MenuCommand } from '../app/menu-commands.js' */
+/** @import { MenuCommand } from '../app/commands/menu-commands.js' */
 /** @import { Selection } from '../app/store.js' */
 
 /** @typedef {(command: MenuCommand) => void} RunCommand */

@@ -4,10 +4,10 @@ import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
-import { getTaskStatus } from '../app/goal-status.js'
-import { newestLeader } from '../model/membership.js'
-import { nodeName } from '../model/names.js'
-import { CLIENT, clientIds } from '../model/types.js'
+import { getTaskStatus } from '../app/teaching/goal-status.js'
+import { newestLeader } from '../model/quorum/membership.js'
+import { nodeName } from '../model/text/names.js'
+import { CLIENT, clientIds } from '../model/journal/types.js'
 
 const EXAMPLE_COMMANDS = ['set x 1', 'add x 1', 'get x', 'delete x']
 const HOLD_LABELS = { '': 'Nothing', request: 'Request', response: 'Response', both: 'Both' }

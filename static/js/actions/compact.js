@@ -4,8 +4,8 @@ import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
-import { nodeName } from '../model/names.js'
-import { lastCompactableIndex } from '../model/reported-state.js'
+import { nodeName } from '../model/text/names.js'
+import { lastCompactableIndex } from '../model/journal/reported-state.js'
 
 class CompactDialog extends Dialog {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch')

@@ -2,22 +2,22 @@
 
 import { openMenu } from '../components/menu.js'
 import { openDialog } from '../components/lazy.js'
-import { messageCommands, nodeCommands, clientCommands } from '../app/menu-commands.js'
-import { getDisabledReason, getMembershipCommands, listGoalOnlyCommands } from '../app/command-availability.js'
-import { applyFilter, canFilter, messageFilterCommands } from '../app/filter-commands.js'
-import { getQuestionAtCursor } from '../app/questions.js'
-import { previewDelivery } from '../model/delivery-preview.js'
-import { listPendingMessages } from '../model/pending.js'
-import { listClientRequests } from '../model/requests.js'
-import { HELD, isClient } from '../model/types.js'
-import { describeMessageContents, describeRole, messageTitle } from '../model/subject-text.js'
-import { capitalize, describeDeliveryStatus } from '../model/format.js'
-import { nodeName } from '../model/names.js'
+import { messageCommands, nodeCommands, clientCommands } from '../app/commands/menu-commands.js'
+import { getDisabledReason, getMembershipCommands, listGoalOnlyCommands } from '../app/commands/command-availability.js'
+import { applyFilter, canFilter, messageFilterCommands } from '../app/commands/filter-commands.js'
+import { getQuestionAtCursor } from '../app/teaching/questions.js'
+import { previewDelivery } from '../model/messages/delivery-preview.js'
+import { listPendingMessages } from '../model/messages/pending.js'
+import { listClientRequests } from '../model/history/requests.js'
+import { HELD, isClient } from '../model/journal/types.js'
+import { describeMessageContents, describeRole, messageTitle } from '../model/text/subject-text.js'
+import { capitalize, describeDeliveryStatus } from '../model/text/format.js'
+import { nodeName } from '../model/text/names.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { MenuCommand } from '../app/menu-commands.js' */
+/** @import { MenuCommand } from '../app/commands/menu-commands.js' */
 /** @import { Selection } from '../app/store.js' */
-/** @import { ClientRequest } from '../model/requests.js' */
+/** @import { ClientRequest } from '../model/history/requests.js' */
 
 /**
  * @typedef {{node?: number, client?: number, message?: number}} CommandTarget  The node, client or message that a
@@ -89,8 +89,8 @@ export function getSubject(app, { kind, id }) {
 
 /**
  * @param {App} app
- * @param {import('../model/types.js').State} state
- * @param {import('../model/journal.js').Journal} journal
+ * @param {import('../model/journal/types.js').State} state
+ * @param {import('../model/journal/journal.js').Journal} journal
  * @param {number} id
  * @returns {Subject|null} Null if the message does not exist at the cursor.
  */

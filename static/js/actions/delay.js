@@ -4,7 +4,7 @@ import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
-import { listPendingMessages } from '../model/pending.js'
+import { listPendingMessages } from '../model/messages/pending.js'
 
 class DelayDialog extends Dialog {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch')

@@ -4,7 +4,7 @@ import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
-import { nodeName } from '../model/names.js'
+import { nodeName } from '../model/text/names.js'
 
 class EditStateDialog extends Dialog {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch')

@@ -3,8 +3,8 @@
 import { h } from '../components/vdom.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
-import { toNodeSet } from '../model/membership.js'
-import { nodeName } from '../model/names.js'
+import { toNodeSet } from '../model/quorum/membership.js'
+import { nodeName } from '../model/text/names.js'
 
 class ForceConfigurationDialog extends Dialog {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch')

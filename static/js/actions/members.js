@@ -3,8 +3,8 @@
 import { h } from '../components/vdom.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
-import { getVoterSets, newestLeader } from '../model/membership.js'
-import { nodeName, nodeIdsInSet } from '../model/names.js'
+import { getVoterSets, newestLeader } from '../model/quorum/membership.js'
+import { nodeName, nodeIdsInSet } from '../model/text/names.js'
 
 class MembersDialog extends Dialog {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch')

@@ -5,13 +5,13 @@ import { labeledField } from '../components/labeled-field.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { openDialog } from '../components/lazy.js'
-import { getGoalRestriction, getTaskStatus } from '../app/goal-status.js'
-import { linkStatus } from '../model/state.js'
-import { partitionGroups, describeNetwork, listLinkOverrides } from '../model/network-text.js'
-import { dropsByDefault } from '../app/menu-commands.js'
-import { CUT, HOLDING } from '../model/types.js'
-import { nodeName } from '../model/names.js'
-import { capitalize, toSentence } from '../model/format.js'
+import { getGoalRestriction, getTaskStatus } from '../app/teaching/goal-status.js'
+import { linkStatus } from '../model/journal/state.js'
+import { partitionGroups, describeNetwork, listLinkOverrides } from '../model/text/network-text.js'
+import { dropsByDefault } from '../app/commands/menu-commands.js'
+import { CUT, HOLDING } from '../model/journal/types.js'
+import { nodeName } from '../model/text/names.js'
+import { capitalize, toSentence } from '../model/text/format.js'
 import { percentInput } from '../settings/percent.js'
 
 /**
@@ -126,7 +126,7 @@ class NetworkDialog extends Dialog {
 
   /** @param {string} faults */
   #renderHealing(faults) {
-    /** @param {import('../model/types.js').Action} action */
+    /** @param {import('../model/journal/types.js').Action} action */
     const heal = action => async () => {
       if (await this.app.act(action)) this.close()
     }
@@ -207,7 +207,7 @@ class LinksDialog extends Dialog {
     if (!state) return []
     const faults = describeNetwork(state)
     const blockedReason = this.app.store.disabledReason
-    /** @param {string} label @param {import('../model/types.js').Action} action @param {string} [disabledReason] */
+    /** @param {string} label @param {import('../model/journal/types.js').Action} action @param {string} [disabledReason] */
     const button = (label, action, disabledReason = blockedReason) =>
       h(
         'button',
@@ -270,7 +270,7 @@ class LinksDialog extends Dialog {
     return Object.keys(this.#link).length > 0 ? '' : 'enter a latency or a loss rate'
   }
 
-  /** @param {import('../model/types.js').State} state */
+  /** @param {import('../model/journal/types.js').State} state */
   #renderLinkFields(state) {
     /** @param {string} label @param {'from'|'to'} field */
     const nodeField = (label, field) =>
@@ -308,7 +308,7 @@ class LinksDialog extends Dialog {
     )
   }
 
-  /** @param {import('../model/types.js').State} state @param {string} blockedReason */
+  /** @param {import('../model/journal/types.js').State} state @param {string} blockedReason */
   #renderLinkMatrix(state, blockedReason) {
     const ids = state.nodes.slice(1).map(node => node.id)
     return h(
@@ -336,7 +336,7 @@ class LinksDialog extends Dialog {
               if (from === to) return h('td', { class: 'muted' }, '·')
               const linkState = linkStatus(state, from, to)
               const status = linkState === CUT ? 'cut' : linkState === HOLDING ? 'holding' : 'open'
-              /** @type {import('../model/types.js').Action} */
+              /** @type {import('../model/journal/types.js').Action} */
               const action = {
                 do: linkState ? 'reconnect' : 'cut',
                 node: from,

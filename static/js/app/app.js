@@ -3,34 +3,34 @@
 
 import * as api from '../net/api.js'
 import { site } from '../net/site.js'
-import { ActionQueue } from './action-queue.js'
-import { findChecklistQuestion } from './checklist-question.js'
-import { findOpeningCursor, getComparedBranches, getComparedCursors } from './compared-runs.js'
-import { findRecorder } from './drafts.js'
-import { getGoalRestriction, getTaskStatus } from './goal-status.js'
-import { chooseHint } from './hints.js'
-import { getSkipCommand, getSkipRestriction } from './keys.js'
-import { findPosition, loadLastRun, rememberRun } from './last-run.js'
-import { getResumeAction } from './playback.js'
-import { explainCause } from '../model/causes.js'
-import { changesState, endsWithPause } from '../model/changes.js'
-import { formatClock } from '../model/format.js'
-import { FREE } from '../model/types.js'
-import { phraseWhyQuestion } from '../model/why-question.js'
-import { Session, isSessionMissing } from './session.js'
+import { ActionQueue } from './session/action-queue.js'
+import { findChecklistQuestion } from './diagnosis/checklist-question.js'
+import { findOpeningCursor, getComparedBranches, getComparedCursors } from './session/compared-runs.js'
+import { findRecorder } from './teaching/drafts.js'
+import { getGoalRestriction, getTaskStatus } from './teaching/goal-status.js'
+import { chooseHint } from './diagnosis/hints.js'
+import { getSkipCommand, getSkipRestriction } from './commands/shortcuts.js'
+import { findPosition, loadLastRun, rememberRun } from './navigation/last-run.js'
+import { getResumeAction } from './playback/playback.js'
+import { explainCause } from '../model/why/causes.js'
+import { changesState, endsWithPause } from '../model/history/changes.js'
+import { formatClock } from '../model/text/format.js'
+import { FREE } from '../model/journal/types.js'
+import { phraseWhyQuestion } from '../model/why/why-question.js'
+import { Session, isSessionMissing } from './session/session.js'
 import { AUTHOR_NOTICE, SESSION_DEFAULTS, countDeliverable } from './store.js'
-import { canResumeSession, readHistoryPosition } from './player-history.js'
-import { currentHash, formatRoute, navigate, parseRoute, parseViewMode, selectsPlayer } from './route.js'
-import { getViewMode, parseView, restoreView } from './shared-view.js'
+import { canResumeSession, readHistoryPosition } from './navigation/player-history.js'
+import { currentHash, formatRoute, navigate, parseRoute, parseViewMode, selectsPlayer } from './navigation/route.js'
+import { getViewMode, parseView, restoreView } from './sharing/shared-view.js'
 import { Viewer } from './viewer.js'
 
 /** @import { WhyNotQuestion } from '../net/wire.js' */
-/** @import { WhyTarget } from '../model/causes.js' */
-/** @import { Action } from '../model/types.js' */
+/** @import { WhyTarget } from '../model/why/causes.js' */
+/** @import { Action } from '../model/journal/types.js' */
 /** @import { DoneFrame, Scenario, SessionRequest } from '../net/wire.js' */
-/** @import { Position } from './last-run.js' */
-/** @import { LessonPreview } from './lesson-preview.js' */
-/** @import { Step } from './scenario-kind.js' */
+/** @import { Position } from './navigation/last-run.js' */
+/** @import { LessonPreview } from './teaching/lesson-preview.js' */
+/** @import { Step } from './teaching/scenario-kind.js' */
 /** @import { Store } from './store.js' */
 
 /** @typedef {{label: string, run: () => void}} PlayerAction */
@@ -78,7 +78,7 @@ export class App extends Viewer {
   #linkTarget = {
     session: '',
     position: /** @type {Position} */ ({ branch: 1, cursor: 0 }),
-    view: /** @type {import('./shared-view.js').SharedView|null} */ (null),
+    view: /** @type {import('./sharing/shared-view.js').SharedView|null} */ (null),
     puzzleOutcome: '',
     inPlayer: false,
   }
@@ -91,7 +91,7 @@ export class App extends Viewer {
   startClassRun = null
   /** Replaces the player's navigation. A class sets it to keep its students in the class. @type {PlayerHost|null} */
   playerHost = null
-  /** Returns the shortcuts that a class adds. @type {(() => import('./keys.js').Shortcut[])|null} */
+  /** Returns the shortcuts that a class adds. @type {(() => import('./commands/shortcuts.js').Shortcut[])|null} */
   listClassShortcuts = null
   /**
    * Lets a lesson start before the worker has loaded. A static site sets it.
@@ -187,7 +187,7 @@ export class App extends Viewer {
   /**
    * Continues the session behind the link in a static site's address bar. If the browser no longer has the session, or
    * failed to store its latest changes, a new one starts from the link.
-   * @param {import('./address-bar.js').SavedRun} saved
+   * @param {import('./navigation/address-bar.js').SavedRun} saved
    * @param {string} link
    */
   restoreSession(saved, link) {
@@ -380,7 +380,7 @@ export class App extends Viewer {
    * @param {string} session @param {string} key
    */
   #openSessionBehindLink(session, key) {
-    /** @type {import('./address-bar.js').SavedRun} */
+    /** @type {import('./navigation/address-bar.js').SavedRun} */
     const run = { session, key, ...this.#linkTarget.position, length: 0 }
     history.replaceState({ run }, '')
     this.openSession(session, key)

@@ -1,9 +1,9 @@
 // The store holds all UI state. Components subscribe to it and render again when the keys that they watch change.
 
-/** @import { State } from '../model/types.js' */
+/** @import { State } from '../model/journal/types.js' */
 /** @import { ConnectionState } from '../net/live.js' */
 /** @import { Config, Scenario } from '../net/wire.js' */
-/** @import { Branch, Branches } from './branches.js' */
+/** @import { Branch, Branches } from './session/branches.js' */
 
 /**
  * @typedef {{kind: 'node'|'message'|'event', id: number}} Selection  The id of an event is its sequence number. While
@@ -11,7 +11,7 @@
  */
 /**
  * @typedef {{title: string, reason: string, steps: {seq: number, text: string}[], events: Set<number>,
- *   target?: import('../model/causes.js').WhyTarget, askedAt?: number, question?: import('../net/wire.js').WhyNotQuestion}} Explanation  The
+ *   target?: import('../model/why/causes.js').WhyTarget, askedAt?: number, question?: import('../net/wire.js').WhyNotQuestion}} Explanation  The
  *   causes are those of `target` at the cursor `askedAt`. If `question` is set, its checklist precedes them.
  */
 /**
@@ -41,7 +41,7 @@
  * @property {boolean} openedFromLink  Whether the run was just opened from a shared link.
  * @property {{title?: string, note?: string}|null} heading  The title and the note for links and exports. They are null
  *   until the session has reported those of its link.
- * @property {import('./shared-view.js').SharedView|null} pendingView  The view of a link, until its run has loaded.
+ * @property {import('./sharing/shared-view.js').SharedView|null} pendingView  The view of a link, until its run has loaded.
  * @property {boolean} isSharedComparison  Whether a link opened a comparison, and the user has not chosen to edit it.
  * @property {string} puzzleOutcome  The answer to a log puzzle that this link demonstrates, such as "N-2 wins", or ''.
  * @property {readonly number[]} dismissedNotices  AUTHOR_NOTICE, and the IDs of the branches for which the user
@@ -63,19 +63,19 @@
  * @property {number} branch  The id of the current branch.
  * @property {number} cursor  The sequence number of the event being viewed. Zero is before the first event.
  * @property {boolean} followEnd  Whether the cursor moves to the end of the run as new events arrive.
- * @property {import('../model/types.js').Event|null} undoneEvent  The first event of the action that the user has
+ * @property {import('../model/journal/types.js').Event|null} undoneEvent  The first event of the action that the user has
  *   undone, until the user moves the cursor again.
  * @property {Selection|null} selection
  * @property {{node: number, index: number}[]|null} highlightedEntries  The log entries that the pseudocode on screen compared.
  * @property {Explanation|null} explanation
  * @property {ShownViolation|null} violation
- * @property {import('../model/run-filter.js').RunFilter|null} filter  Selects the events that the playground's diagram shows.
+ * @property {import('../model/journal/run-filter.js').RunFilter|null} filter  Selects the events that the playground's diagram shows.
  * @property {KeyEvent[]|null} keyEvents  The events that the diagram and the timeline number, or null for none.
- * @property {ReadonlyMap<string, import('./questions.js').Answer|null>} answers  Maps the key of each closed lesson
+ * @property {ReadonlyMap<string, import('./teaching/questions.js').Answer|null>} answers  Maps the key of each closed lesson
  *   question to the user's correct answer, or to null if the correct answer was revealed instead. A finished task maps to null.
- * @property {ReadonlyMap<string, import('./questions.js').Answer[]>} wrongAnswers  Maps the key of a lesson question to
+ * @property {ReadonlyMap<string, import('./teaching/questions.js').Answer[]>} wrongAnswers  Maps the key of a lesson question to
  *   the wrong answers that the user has checked, in order. They leave the question open.
- * @property {import('./questions.js').Answer|null} pickedAnswer  The answer that the user has picked for the open question.
+ * @property {import('./teaching/questions.js').Answer|null} pickedAnswer  The answer that the user has picked for the open question.
  * @property {''|'shown'|'blocked'} preview  Whether the player shows a lesson that has no session yet, because a static
  *   site's worker is loading. 'blocked' means that the user has asked for something that needs the session.
  * @property {number|null} playerStep  The index of the player's step, or null until the player has opened.
@@ -103,7 +103,7 @@
  * @property {Panel} panel  The content of the side column. 'cluster' means that no panel is open.
  * @property {boolean} [autoStartSearch]  Whether the model checker starts looking for a violation as soon as its
  *   panel opens.
- * @property {import('../model/schema-search.js').Goal} [requestedGoal]  The goal that the model checker searches for
+ * @property {import('../model/schema/schema-search.js').Goal} [requestedGoal]  The goal that the model checker searches for
  *   as soon as its panel opens.
  * @property {ViewMode} viewMode
  * @property {ViewMode|null} presentedView  The view that the presenter chose in presentation mode, if any.

@@ -1,12 +1,12 @@
 // Viewer is the read-only controller for a run. It handles navigation, playback, selection and toasts; App extends it
 // with actions.
 
-import { toSentence } from '../model/format.js'
-import { Playback } from './playback.js'
-import { getFinding } from './finding.js'
-import { getShownKeyEvents } from './violations.js'
-import { setHiddenConcepts } from '../model/hidden.js'
-import { getDisplay } from './display.js'
+import { toSentence } from '../model/text/format.js'
+import { Playback } from './playback/playback.js'
+import { getFinding } from './diagnosis/finding.js'
+import { getShownKeyEvents } from './diagnosis/violations.js'
+import { setHiddenConcepts } from '../model/teaching/hidden.js'
+import { getDisplay } from './teaching/display.js'
 
 /** @import { Selection, Store } from './store.js' */
 
@@ -21,7 +21,7 @@ export class Viewer {
 
   /**
    * @param {Store} store
-   * @param {Partial<import('./playback.js').PlaybackControls>} [controls] The callbacks that let playback extend
+   * @param {Partial<import('./playback/playback.js').PlaybackControls>} [controls] The callbacks that let playback extend
    *   the run past its last event.
    */
   constructor(store, controls = {}) {
@@ -118,8 +118,8 @@ export class Viewer {
   /**
    * Finds the causes of `target` and highlights them. The caller passes in the analysis function so that embeds do
    * not have to bundle it. An event that violates an invariant gets the server's explanation of the violation instead.
-   * @param {typeof import('../model/causes.js').explainCause} findCauses
-   * @param {import('../model/causes.js').WhyTarget} target
+   * @param {typeof import('../model/why/causes.js').explainCause} findCauses
+   * @param {import('../model/why/causes.js').WhyTarget} target
    * @param {string} title
    * @param {import('../net/wire.js').WhyNotQuestion} [question]  The checklist that precedes the causes.
    */

@@ -1,8 +1,8 @@
 // Groups, sorts and searches the scenarios in the catalog.
 
-import { selectWording } from '../model/hidden.js'
-import { NOTES } from '../model/schema.js'
-import { FINAL_TEST, INCIDENTS } from '../model/course.js'
+import { selectWording } from '../model/teaching/hidden.js'
+import { NOTES } from '../model/schema/schema.js'
+import { FINAL_TEST, INCIDENTS } from '../model/teaching/course.js'
 import { site } from '../net/site.js'
 
 /** @import { ScenarioCard } from '../net/wire.js' */

@@ -1,10 +1,16 @@
 // The Learn screen: the path through the course, a searchable library of the other scenarios, and the student's
 // progress. The URL holds the tab and the search query, as in #/learn/bugs?q=vote.
 
-import { loadAllClassKeys } from '../app/class-keys.js'
-import { download } from '../app/exports.js'
-import { MAX_PROGRESS_FILE_BYTES, exportProgress, importProgress, readProgress, recordStep } from '../app/progress.js'
-import { formatRoute } from '../app/route.js'
+import { loadAllClassKeys } from '../app/teaching/class-keys.js'
+import { download } from '../app/sharing/exports.js'
+import {
+  MAX_PROGRESS_FILE_BYTES,
+  exportProgress,
+  importProgress,
+  readProgress,
+  recordStep,
+} from '../app/teaching/progress.js'
+import { formatRoute } from '../app/navigation/route.js'
 import * as api from '../net/api.js'
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
@@ -17,11 +23,11 @@ import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
 import { renderErrorList } from '../components/scenario-errors.js'
 import { renderSiteHeader } from '../components/site-header.js'
-import { SUMMARY } from '../model/course.js'
+import { SUMMARY } from '../model/teaching/course.js'
 import { renderSummaryPage } from './summary-page.js'
 import { starRating } from './stars.js'
 import { renderThumbnail } from './thumbnail.js'
-import { pluralize } from '../model/format.js'
+import { pluralize } from '../model/text/format.js'
 
 /** @import { ScenarioCard } from '../net/wire.js' */
 /** @import { CardGroup, CatalogTab } from './catalog-groups.js' */
@@ -51,7 +57,7 @@ class Catalog extends Component {
   #cards = null
   #loadError = ''
   #query = ''
-  /** @type {import('../app/progress.js').Progress} */
+  /** @type {import('../app/teaching/progress.js').Progress} */
   #progress = {}
   /** The card that the student should open next. @type {Card|undefined} */
   #next

@@ -1,7 +1,7 @@
 // The button at the end of a lesson or an exercise, which leads along the course's path.
 
-import { formatRoute, navigate } from '../app/route.js'
-import { FINAL_TEST, findNextItem } from '../model/course.js'
+import { formatRoute, navigate } from '../app/navigation/route.js'
+import { FINAL_TEST, findNextItem } from '../model/teaching/course.js'
 
 /** The labels of the buttons that open the items of which the course has only one. @type {Record<string, string>} */
 const ENDING_LABELS = { summary: 'Summary', test: 'Final test' }

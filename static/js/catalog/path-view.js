@@ -2,9 +2,9 @@
 
 import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
-import { pluralize } from '../model/format.js'
+import { pluralize } from '../model/text/format.js'
 
-/** @import { Progress } from '../app/progress.js' */
+/** @import { Progress } from '../app/teaching/progress.js' */
 /** @import { Child } from '../components/vdom.js' */
 /** @import { Card, Unit } from './path.js' */
 

@@ -1,10 +1,10 @@
 // Combines the course with the catalog's cards, and finds the student's place on the path.
 
-import { SUMMARY } from '../model/course.js'
-import { COURSE } from '../model/schema-course.js'
+import { SUMMARY } from '../model/teaching/course.js'
+import { COURSE } from '../model/schema/schema-course.js'
 
-/** @import { Progress } from '../app/progress.js' */
-/** @import { CourseItem } from '../model/schema-course.js' */
+/** @import { Progress } from '../app/teaching/progress.js' */
+/** @import { CourseItem } from '../model/schema/schema-course.js' */
 /** @import { ScenarioCard } from '../net/wire.js' */
 
 /**

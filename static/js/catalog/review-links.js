@@ -1,9 +1,9 @@
 // The links from the end of a lesson back to the lessons that the student should review.
 
-import { formatRoute } from '../app/route.js'
+import { formatRoute } from '../app/navigation/route.js'
 import { h } from '../components/vdom.js'
-import { LESSONS } from '../model/course.js'
-import { PUZZLE_LESSONS } from '../model/schema-course.js'
+import { LESSONS } from '../model/teaching/course.js'
+import { PUZZLE_LESSONS } from '../model/schema/schema-course.js'
 import { site } from '../net/site.js'
 
 /** @import { Question, Scenario } from '../net/wire.js' */

@@ -2,7 +2,7 @@
 
 import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
-import { SUMMARY } from '../model/course.js'
+import { SUMMARY } from '../model/teaching/course.js'
 import { formatItemUrl, getNextAction } from './next-action.js'
 import { SUMMARY_RULES } from './summary-rules.js'
 

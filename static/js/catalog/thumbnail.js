@@ -1,7 +1,7 @@
 // Draws the small picture on a catalog card from the server's description of one moment of the scenario's run.
 
-import { termColor } from '../model/format.js'
-import { MESSAGES, ROLES } from '../model/schema.js'
+import { termColor } from '../model/text/format.js'
+import { MESSAGES, ROLES } from '../model/schema/schema.js'
 import { h } from '../components/vdom.js'
 
 /** @import { Thumbnail } from '../net/wire.js' */

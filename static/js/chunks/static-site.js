@@ -1,11 +1,11 @@
 // The lazily loaded chunk that adapts the main page to a static site.
 
 import './first-screen.js'
-import { writeAddressAhead } from '../app/address-bar.js'
-import { buildLessonPreview } from '../app/lesson-preview.js'
+import { writeAddressAhead } from '../app/navigation/address-bar.js'
+import { buildLessonPreview } from '../app/teaching/lesson-preview.js'
 import { setUpSimulator } from './simulator.js'
 
-export { preserveEntryAcrossReload, syncAddressBar } from '../app/address-bar.js'
+export { preserveEntryAcrossReload, syncAddressBar } from '../app/navigation/address-bar.js'
 
 /**
  * Routes the page's requests to the worker, and loads the worker in the background after the first paint.

@@ -2,7 +2,7 @@
 // the inspector, the trace table, the command palette, Settings, image export and most dialogs.
 
 import './first-screen.js'
-import '../model/setting-titles.js'
+import '../model/rules/setting-titles.js'
 import '../inspector/inspector.js'
 import '../inspector/client.js'
 import '../inspector/why-not.js'

@@ -1,7 +1,7 @@
 // The editor's dialog that assigns the open draft to one of the classes that this browser teaches.
 
-import { loadAllClassKeys } from '../app/class-keys.js'
-import { listDrafts } from '../app/drafts.js'
+import { loadAllClassKeys } from '../app/teaching/class-keys.js'
+import { listDrafts } from '../app/teaching/drafts.js'
 import { defineComponent } from '../components/component.js'
 import { labeledField } from '../components/labeled-field.js'
 import { h } from '../components/vdom.js'

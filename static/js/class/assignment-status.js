@@ -1,7 +1,7 @@
 // Computes and describes a student's progress in an assignment, from the class's record and the work that is not sent
 // yet. A lesson's questions and tasks are its exercises.
 
-/** @import { Attempt, DoneExercise } from '../app/class-keys.js' */
+/** @import { Attempt, DoneExercise } from '../app/teaching/class-keys.js' */
 /** @import { Assignment, CurrentStudent } from '../net/classes.js' */
 
 /**

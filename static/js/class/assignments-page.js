@@ -1,6 +1,6 @@
 // The Assignments tab, and the dialog that assigns a lesson or challenge or changes its deadline.
 
-import { isStoredLesson, listDrafts, openInEditor, saveDraft } from '../app/drafts.js'
+import { isStoredLesson, listDrafts, openInEditor, saveDraft } from '../app/teaching/drafts.js'
 import { groupCatalog } from '../catalog/catalog-groups.js'
 import { defineComponent } from '../components/component.js'
 import { labeledField } from '../components/labeled-field.js'

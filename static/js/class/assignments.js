@@ -4,16 +4,16 @@
 import { ApiError, createShareLink, errorMessage, isTransientError } from '../net/api.js'
 import { fetchGradebook } from '../net/classes.js'
 import { RequestRejectedError } from '../net/live.js'
-import { modelCheckerBranches } from '../app/branches.js'
-import { loadClassKeys } from '../app/class-keys.js'
-import { getChallengeStatus, getTaskStatus } from '../app/goal-status.js'
-import { toSentence } from '../model/format.js'
+import { modelCheckerBranches } from '../app/session/branches.js'
+import { loadClassKeys } from '../app/teaching/class-keys.js'
+import { getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
+import { toSentence } from '../model/text/format.js'
 import { computeStatus, isFinished, listDoneExercises } from './assignment-status.js'
 import { getLifetime } from './gradebook-model.js'
 
-/** @import { Attempt, DoneExercise } from '../app/class-keys.js' */
+/** @import { Attempt, DoneExercise } from '../app/teaching/class-keys.js' */
 /** @import { Assignment } from '../net/classes.js' */
-/** @import { Step } from '../app/scenario-kind.js' */
+/** @import { Step } from '../app/teaching/scenario-kind.js' */
 
 /** The delay, in milliseconds, before a submission that failed for a temporary reason is sent again. */
 const RETRY_DELAY_MS = 3000

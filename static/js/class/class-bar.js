@@ -1,7 +1,7 @@
 // The top bar in a class. Students see their name and whether they are following the teacher; the teacher sees the
 // tabs, the class code and class-wide controls.
 
-import { pageUrl, withoutScheme } from '../app/share-urls.js'
+import { pageUrl, withoutScheme } from '../app/sharing/share-urls.js'
 import { openDialog } from '../components/lazy.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'

@@ -1,6 +1,6 @@
 // Parses and formats six-letter class codes and the URLs that contain them.
 
-import { isLocalhost } from '../app/share-urls.js'
+import { isLocalhost } from '../app/sharing/share-urls.js'
 
 const CODE_ALPHABET = 'BCDFGHJKMNPQRSTVWXZ'
 

@@ -3,9 +3,9 @@
 
 import { h } from '../components/vdom.js'
 import { defineComponent, stateKeys } from '../components/component.js'
-import { deleteClassKeys, saveClassKeys, loadClassKeys } from '../app/class-keys.js'
-import { navigate } from '../app/route.js'
-import { toSentence } from '../model/format.js'
+import { deleteClassKeys, saveClassKeys, loadClassKeys } from '../app/teaching/class-keys.js'
+import { navigate } from '../app/navigation/route.js'
+import { toSentence } from '../model/text/format.js'
 import { setClassMember } from '../net/api.js'
 import { parseClassRoute } from './class-code.js'
 import { ClassComponent, currentClassroom } from './class-component.js'

@@ -4,8 +4,8 @@ import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
 import { renderPuzzleLogs } from '../components/puzzle-logs.js'
 import { h } from '../components/vdom.js'
-import { listPendingMessages } from '../model/pending.js'
-import { isClient } from '../model/types.js'
+import { listPendingMessages } from '../model/messages/pending.js'
+import { isClient } from '../model/journal/types.js'
 import { buildAnswerRows, explainAnswer } from './class-questions.js'
 
 /** @import { Store } from '../app/store.js' */

@@ -1,10 +1,10 @@
 // Builds class questions from lesson questions or pending messages, and tallies the answers.
 
-import { nodeName } from '../model/names.js'
-import { isClient } from '../model/types.js'
-import { isReply, messageDisplayName } from '../model/format.js'
+import { nodeName } from '../model/text/names.js'
+import { isClient } from '../model/journal/types.js'
+import { isReply, messageDisplayName } from '../model/text/format.js'
 
-/** @import { Message } from '../model/schema.js' */
+/** @import { Message } from '../model/schema/schema.js' */
 /** @import { ClassQuestion } from '../net/classes.js' */
 
 /**
@@ -28,7 +28,7 @@ function guessSubjectNode(text) {
 
 /**
  * Converts a lesson's question to a request that asks it of the whole class.
- * @param {Omit<import('../app/questions.js').OpenQuestion, 'seq'>} open
+ * @param {Omit<import('../app/teaching/questions.js').OpenQuestion, 'seq'>} open
  * @returns {QuestionRequest}
  */
 export function questionFromLesson({ key, question, message }) {

@@ -1,11 +1,11 @@
 // The class that this page has joined, and the actions that a teacher or student can take in it.
 
 import { createSession, createShareLink, errorMessage, setClassMember } from '../net/api.js'
-import { findNextOfKind } from '../model/course.js'
-import { saveClassKeys, loadClassKeys, studentRuns } from '../app/class-keys.js'
-import { navigate } from '../app/route.js'
-import { getTaskStatus } from '../app/goal-status.js'
-import { clearPlayerPosition, readHistoryPosition } from '../app/player-history.js'
+import { findNextOfKind } from '../model/teaching/course.js'
+import { saveClassKeys, loadClassKeys, studentRuns } from '../app/teaching/class-keys.js'
+import { navigate } from '../app/navigation/route.js'
+import { getTaskStatus } from '../app/teaching/goal-status.js'
+import { clearPlayerPosition, readHistoryPosition } from '../app/navigation/player-history.js'
 import { Assignments } from './assignments.js'
 import { ClassConnection } from './class-connection.js'
 import { QuestionFlow } from './question-flow.js'
@@ -13,7 +13,7 @@ import { restorePosition, copyRunWithCurrentCursor, moveToFront } from './studen
 import { TeacherView, seekWhenLoaded } from './teacher-view.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { RunKey } from '../app/class-keys.js' */
+/** @import { RunKey } from '../app/teaching/class-keys.js' */
 /** @import { ClassFrame, Student } from '../net/classes.js' */
 /** @import { SessionRequest } from '../net/wire.js' */
 
@@ -201,7 +201,7 @@ export class Classroom extends ClassConnection {
     this.saveKeys({ runs: moveToFront(studentRuns(loadClassKeys(this.code)), run) }) // The runs are reloaded from localStorage, because another window may have added some.
   }
 
-  /** Updates the class's data in this page and in localStorage. @param {Partial<import('../app/class-keys.js').ClassKeys>} changes */
+  /** Updates the class's data in this page and in localStorage. @param {Partial<import('../app/teaching/class-keys.js').ClassKeys>} changes */
   saveKeys(changes) {
     Object.assign(this.keys, changes)
     saveClassKeys(this.code, changes)

@@ -1,10 +1,10 @@
 // What the new device, the student's other devices and the teacher see while a device waits for approval.
 
-import { deleteClassKeys } from '../app/class-keys.js'
+import { deleteClassKeys } from '../app/teaching/class-keys.js'
 import { defineComponent } from '../components/component.js'
 import { openDialog } from '../components/lazy.js'
 import { h } from '../components/vdom.js'
-import { pluralize } from '../model/format.js'
+import { pluralize } from '../model/text/format.js'
 import { ClassComponent } from './class-component.js'
 import { listDeviceRequests } from './device-requests.js'
 

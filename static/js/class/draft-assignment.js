@@ -1,10 +1,10 @@
 // The part of the Assign dialog that stores one of the editor's drafts with a class.
 
-import { loadClassKeys } from '../app/class-keys.js'
-import { saveDraft } from '../app/drafts.js'
+import { loadClassKeys } from '../app/teaching/class-keys.js'
+import { saveDraft } from '../app/teaching/drafts.js'
 import { labeledField } from '../components/labeled-field.js'
 import { h } from '../components/vdom.js'
-import { toSentence } from '../model/format.js'
+import { toSentence } from '../model/text/format.js'
 import { errorMessage } from '../net/api.js'
 import { assignLesson, fetchLessons } from '../net/classes.js'
 

@@ -11,9 +11,9 @@ import { handleStageEvents } from '../playground/stage-events.js'
 import { h } from '../components/vdom.js'
 import { renderInferredNotice } from '../components/inferred-notice.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from '../playground/view-model.js'
-import { getTaskStatus } from '../app/goal-status.js'
-import { isAtQuestion } from '../app/questions.js'
-import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
+import { getTaskStatus } from '../app/teaching/goal-status.js'
+import { isAtQuestion } from '../app/teaching/questions.js'
+import { currentSection, getSectionStatuses } from '../app/teaching/scenario-progress.js'
 import { renderWatchedTask } from '../lesson/task-card.js'
 import { ClassComponent, currentClassroom } from './class-component.js'
 import { renderStudentQuestion, sendAnswer } from './class-question.js'
@@ -133,7 +133,7 @@ class Follower extends ClassComponent {
     )
   }
 
-  /** @param {import('../app/branches.js').Branch} branch */
+  /** @param {import('../app/session/branches.js').Branch} branch */
   #renderStage(branch) {
     const { cursor, playing, breakpoint, viewMode, scenario } = this.state
     const open = this.#openQuestion

@@ -1,10 +1,10 @@
 // What the Assignments and Gradebook tabs share: the current gradebook, its export, and the notice of how it is stored.
 
-import { download } from '../app/exports.js'
-import { describeRetention } from '../app/retention.js'
+import { download } from '../app/sharing/exports.js'
+import { describeRetention } from '../app/sharing/retention.js'
 import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
-import { toSentence } from '../model/format.js'
+import { toSentence } from '../model/text/format.js'
 import { errorMessage } from '../net/api.js'
 import { fetchGradebook, fetchGradebookCSV } from '../net/classes.js'
 import { confirmOmissions } from './roster-notices.js'

@@ -1,6 +1,6 @@
 // Renders the invitation to a class: the QR code, the address and the class code.
 
-import { pageUrl, withoutScheme } from '../app/share-urls.js'
+import { pageUrl, withoutScheme } from '../app/sharing/share-urls.js'
 import { qrCode } from '../share/short-link.js'
 import { h } from '../components/vdom.js'
 import { site } from '../net/site.js'

@@ -1,7 +1,7 @@
 // Finds the next question or task of the lesson that a teacher presents, and moves the run there.
 
-import { SCRIPT_BRANCH } from '../app/goal-status.js'
-import { isAskedInClass } from '../app/questions.js'
+import { SCRIPT_BRANCH } from '../app/teaching/goal-status.js'
+import { isAskedInClass } from '../app/teaching/questions.js'
 
 /** @import { Store } from '../app/store.js' */
 

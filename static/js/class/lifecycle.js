@@ -1,8 +1,8 @@
 // Enters and leaves a class. Entering adds the class bar, the activity panel and the teacher's tabs to the page.
 
-import { setPresenting } from '../app/presentation.js'
+import { setPresenting } from '../app/playback/presentation.js'
 import { measureBreakpoint } from '../app/breakpoints.js'
-import { loadClassKeys } from '../app/class-keys.js'
+import { loadClassKeys } from '../app/teaching/class-keys.js'
 import { loadComponent } from '../components/lazy.js'
 import { parseClassRoute } from './class-code.js'
 import { currentClassroom, setCurrentClassroom } from './class-component.js'

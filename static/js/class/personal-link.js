@@ -1,7 +1,7 @@
 // A student's personal link, which holds the student's key and so opens the class as that student on any device.
 
-import { copyLink } from '../app/clipboard.js'
-import { pageUrl } from '../app/share-urls.js'
+import { copyLink } from '../app/sharing/clipboard.js'
+import { pageUrl } from '../app/sharing/share-urls.js'
 import { Component, defineComponent } from '../components/component.js'
 import { h } from '../components/vdom.js'
 import { post } from '../net/api.js'

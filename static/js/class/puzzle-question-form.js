@@ -3,8 +3,8 @@
 import { labeledField } from '../components/labeled-field.js'
 import { renderPuzzleLogs } from '../components/puzzle-logs.js'
 import { h } from '../components/vdom.js'
-import { toSentence } from '../model/format.js'
-import { PUZZLE_PRESETS } from '../model/schema-puzzle.js'
+import { toSentence } from '../model/text/format.js'
+import { PUZZLE_PRESETS } from '../model/schema/schema-puzzle.js'
 import { errorMessage } from '../net/api.js'
 import { QUIZ_TOPICS, fetchPuzzleQuestion } from '../net/puzzles.js'
 

@@ -1,7 +1,7 @@
 // Moves a class through its questions: it asks a lesson's next question, reveals the answer and ends the question.
 
-import { SCRIPT_BRANCH } from '../app/goal-status.js'
-import { getQuestion } from '../app/questions.js'
+import { SCRIPT_BRANCH } from '../app/teaching/goal-status.js'
+import { getQuestion } from '../app/teaching/questions.js'
 import { questionFromLesson } from './class-questions.js'
 import { isAtStop, listStops, listUpcomingStops, skipToStop } from './lesson-stops.js'
 

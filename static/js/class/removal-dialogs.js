@@ -2,7 +2,7 @@
 
 import { errorMessage } from '../net/api.js'
 import { deleteClass } from '../net/classes.js'
-import { deleteClassKeys } from '../app/class-keys.js'
+import { deleteClassKeys } from '../app/teaching/class-keys.js'
 import { defineComponent } from '../components/component.js'
 import { h } from '../components/vdom.js'
 import { ClassDialog } from './class-dialogs.js'

@@ -3,7 +3,7 @@
 import { defineComponent } from '../components/component.js'
 import { labeledField } from '../components/labeled-field.js'
 import { h } from '../components/vdom.js'
-import { pluralize, toSentence } from '../model/format.js'
+import { pluralize, toSentence } from '../model/text/format.js'
 import { errorMessage } from '../net/api.js'
 import { importRoster } from '../net/classes.js'
 import { ClassDialog } from './class-dialogs.js'

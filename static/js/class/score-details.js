@@ -1,13 +1,13 @@
 // The popover that explains one score in the gradebook, and leads to its corrections.
 
-import { isStoredLesson } from '../app/drafts.js'
-import { formatRoute } from '../app/route.js'
+import { isStoredLesson } from '../app/teaching/drafts.js'
+import { formatRoute } from '../app/navigation/route.js'
 import { Component, defineComponent } from '../components/component.js'
 import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { findArrow, placeMenu } from '../components/placement.js'
 import { h } from '../components/vdom.js'
-import { pluralize, toSentence } from '../model/format.js'
+import { pluralize, toSentence } from '../model/text/format.js'
 import { errorMessage } from '../net/api.js'
 import { fetchGradebook } from '../net/classes.js'
 import { currentClassroom } from './class-component.js'

@@ -1,9 +1,9 @@
 // A student's dialogs for their own scores, for continuing on another device and for signing out or leaving.
 
-import { deleteClassKeys } from '../app/class-keys.js'
+import { deleteClassKeys } from '../app/teaching/class-keys.js'
 import { defineComponent } from '../components/component.js'
 import { h } from '../components/vdom.js'
-import { pluralize } from '../model/format.js'
+import { pluralize } from '../model/text/format.js'
 import { ClassDialog } from './class-dialogs.js'
 import { formatPoints, stripMarkup } from './gradebook-model.js'
 import { renderPersonalLink } from './personal-link.js'

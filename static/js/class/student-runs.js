@@ -1,7 +1,7 @@
 // Tracks a student's own runs and their last position in each, so that they can resume a run later.
 
 /** @import { App } from '../app/app.js' */
-/** @import { RunKey } from '../app/class-keys.js' */
+/** @import { RunKey } from '../app/teaching/class-keys.js' */
 
 /** The maximum number of runs remembered per class. The least recently opened runs are dropped. */
 const MAX_RECENT_RUNS = 20

@@ -2,8 +2,8 @@
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent } from '../components/component.js'
-import { loadAllClassKeys } from '../app/class-keys.js'
-import { listDrafts, openInEditor, recordNewScenario, saveDraft } from '../app/drafts.js'
+import { loadAllClassKeys } from '../app/teaching/class-keys.js'
+import { listDrafts, openInEditor, recordNewScenario, saveDraft } from '../app/teaching/drafts.js'
 import { serverHref, site } from '../net/site.js'
 import { formatClassCode } from './class-code.js'
 import { formatMoment } from './deadline.js'

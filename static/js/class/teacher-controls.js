@@ -1,8 +1,8 @@
 // The teacher's controls for asking questions, the live results, and notices about whose
 // run is displayed.
 
-import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
-import { isAskedInClass } from '../app/questions.js'
+import { currentSection, getSectionStatuses } from '../app/teaching/scenario-progress.js'
+import { isAskedInClass } from '../app/teaching/questions.js'
 import { renderInline, renderMarkdown } from '../components/markdown.js'
 import { openDialog } from '../components/lazy.js'
 import { h } from '../components/vdom.js'

@@ -1,6 +1,6 @@
 // The instructions that a teacher saves together with the teacher link.
 
-import { describeRetention } from '../app/retention.js'
+import { describeRetention } from '../app/sharing/retention.js'
 import { formatClassCode } from './class-code.js'
 
 /** @typedef {{code: string, title: string, link: string, retention: number}} LinkDetails  `retention` is in seconds. */

@@ -1,9 +1,9 @@
 // The teacher link: the reminder and the dialog for saving it, and the form that opens a class with it at any address.
 
-import { copyLink } from '../app/clipboard.js'
-import { loadClassKeys } from '../app/class-keys.js'
-import { download } from '../app/exports.js'
-import { pageUrl } from '../app/share-urls.js'
+import { copyLink } from '../app/sharing/clipboard.js'
+import { loadClassKeys } from '../app/teaching/class-keys.js'
+import { download } from '../app/sharing/exports.js'
+import { pageUrl } from '../app/sharing/share-urls.js'
 import { Component, defineComponent } from '../components/component.js'
 import { icon } from '../components/icons.js'
 import { labeledField } from '../components/labeled-field.js'

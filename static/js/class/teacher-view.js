@@ -1,7 +1,7 @@
 // Synchronizes the page with the teacher's view, which is the run, branch, event and layout that the whole class
 // sees. A teacher's page broadcasts its position, and students' pages follow it.
 
-import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
+import { currentSection, getSectionStatuses } from '../app/teaching/scenario-progress.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { TeacherViewFrame } from '../net/classes.js' */
@@ -196,7 +196,7 @@ export class TeacherView {
 
   /**
    * Presents a run that the teacher owns, by default at the position where it was last presented.
-   * @param {import('../app/class-keys.js').RunKey} run
+   * @param {import('../app/teaching/class-keys.js').RunKey} run
    * @param {{branch?: number, at?: number}} [position]
    */
   async present({ session, key, viewKey }, position = this.#lastPositions.get(session)) {

@@ -6,17 +6,17 @@
  *   such as "down". `tone` names a theme color.
  * @typedef {NodeRemark & Box & {font: number}} Annotation  The text displayed beside a node.
  */
-import { capitalize, nodeRoleName, pluralize } from '../model/format.js'
-import { nonVoterStatus } from '../model/membership.js'
-import { nodeName, nodeNames } from '../model/names.js'
-import { CANDIDATE, CLOCK_FROZEN, PRE_CANDIDATE, isClient } from '../model/types.js'
+import { capitalize, nodeRoleName, pluralize } from '../model/text/format.js'
+import { nonVoterStatus } from '../model/quorum/membership.js'
+import { nodeName, nodeNames } from '../model/text/names.js'
+import { CANDIDATE, CLOCK_FROZEN, PRE_CANDIDATE, isClient } from '../model/journal/types.js'
 import { findBarrierCrossing } from './barriers.js'
 import { distanceFromBox } from './occupancy.js'
 import { LINE_HEIGHT, sideMargin } from './ring-layout.js'
-import { isHidden } from '../model/hidden.js'
+import { isHidden } from '../model/teaching/hidden.js'
 
-/** @import { Journal } from '../model/journal.js' */
-/** @import { State } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { State } from '../model/journal/types.js' */
 /** @import { Point } from './curves.js' */
 /** @import { Box } from './occupancy.js' */
 /** @import { NodePosition } from './ring-layout.js' */

@@ -7,11 +7,11 @@
  * @typedef {{from: number, to: number, holds: boolean}} CutLink  A cut link that needs its own marker because it
  *   does not cross a partition boundary.
  */
-import { linkStatus } from '../model/state.js'
-import { findMinorityNodes } from '../model/minorities.js'
-import { HOLDING } from '../model/types.js'
+import { linkStatus } from '../model/journal/state.js'
+import { findMinorityNodes } from '../model/quorum/minorities.js'
+import { HOLDING } from '../model/journal/types.js'
 
-/** @import { State } from '../model/types.js' */
+/** @import { State } from '../model/journal/types.js' */
 /** @import { Point } from './curves.js' */
 /** @import { Ring } from './ring-layout.js' */
 

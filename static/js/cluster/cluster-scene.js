@@ -22,17 +22,17 @@
  * @property {import('./occupancy.js').Box} overflowBox  The corner for the button that lists the unplaced messages.
  * @property {boolean} hasTimerLegend
  * @property {boolean} hasLinkHint
- * @property {(import('../model/election-timers.js').NodeTimer | null)[]} timers
+ * @property {(import('../model/history/election-timers.js').NodeTimer | null)[]} timers
  * @property {[number, number] | null} timePosition  The position of the time display, or null if timers are stopped or it
  *   does not fit.
  * @property {string[]} memberStatuses  Each node's non-voter status, indexed by node ID, or '' for a voter.
  * @property {import('./flights.js').Flight[]} flights
  * @property {OccupancyMap} occupied  The areas that messages must avoid.
- * @property {import('../model/violation-marks.js').ViolationMarks} violated
+ * @property {import('../model/why/violation-marks.js').ViolationMarks} violated
  * @property {TextMeasurer} measure
  */
-import { messageFamily } from '../model/format.js'
-import { nonVoterStatus } from '../model/membership.js'
+import { messageFamily } from '../model/text/format.js'
+import { nonVoterStatus } from '../model/quorum/membership.js'
 import { buildRemarks, placeAnnotation, placeValue } from './annotations.js'
 import { analyzePartition, findBarrierCrossing, layoutBarriers } from './barriers.js'
 import { connectAroundDiscs, sampleCurve, sliceCurve } from './curves.js'
@@ -52,14 +52,14 @@ import {
 } from './ring-layout.js'
 import { listRingTallies, placeTally } from './ring-tallies.js'
 import { computeTallies } from './tallies.js'
-import { computeTimers } from '../model/election-timers.js'
-import { isHidden } from '../model/hidden.js'
-import { findViolationMarks } from '../model/violation-marks.js'
+import { computeTimers } from '../model/history/election-timers.js'
+import { isHidden } from '../model/teaching/hidden.js'
+import { findViolationMarks } from '../model/why/violation-marks.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
 /** @import { TextMeasurer } from '../diagram/metrics.js' */
-/** @import { Journal } from '../model/journal.js' */
-/** @import { State } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { State } from '../model/journal/types.js' */
 /** @import { Curve } from './curves.js' */
 /** @import { OccupancyMap } from './occupancy.js' */
 /** @import { NodePosition, Ring } from './ring-layout.js' */
@@ -208,7 +208,7 @@ function findOverflowBox({ width, height, scale }, { labels, tags }, occupied) {
 
 /**
  * Reports whether a remark would only crowd the quorum outlines, because the node's icon or an outline says the same.
- * @param {import('./annotations.js').NodeRemark} remark @param {import('../model/types.js').NodeState} node
+ * @param {import('./annotations.js').NodeRemark} remark @param {import('../model/journal/types.js').NodeState} node
  * @param {ClusterScene['quorums']} quorums
  */
 function isRedundant({ text }, { id, vote }, { groups }) {
@@ -218,7 +218,7 @@ function isRedundant({ text }, { id, vote }, { groups }) {
 }
 
 /**
- * @param {Ring} ring @param {import('../model/schema.js').Message} message
+ * @param {Ring} ring @param {import('../model/schema/schema.js').Message} message
  * @returns {Curve[]} the most direct path of the message, or none unless it connects two places in the view
  */
 function findPath(ring, { f, o }) {
@@ -241,7 +241,7 @@ function isCrossed(box, barriers, points) {
 
 /**
  * @param {Journal} journal @param {number} cursor
- * @returns {import('../model/schema.js').Message[]} the messages dropped since a node last acted, at most one per link
+ * @returns {import('../model/schema/schema.js').Message[]} the messages dropped since a node last acted, at most one per link
  */
 function findDroppedMessages(journal, cursor) {
   const byLink = new Map()

@@ -11,7 +11,7 @@
 import { createFrameScheduler, emit, html, measureText, setText, svg } from '../diagram/elements.js'
 import { createDeliverAllButton, offersDeliverAll } from '../diagram/deliver-all.js'
 import { watchGestures } from '../diagram/gestures.js'
-import { formatClock } from '../model/format.js'
+import { formatClock } from '../model/text/format.js'
 import { MessageAnimator } from './animator.js'
 import { layoutCluster } from './cluster-scene.js'
 import { drawBackdrop } from './draw-backdrop.js'
@@ -22,7 +22,7 @@ import { NodeButtons } from './node-buttons.js'
 import { PillButtons } from './pill-buttons.js'
 import { advancePills, placePills } from './pill-layout.js'
 import { describeQuorums } from './quorums.js'
-import { hasModifier } from '../model/modifier-keys.js'
+import { hasModifier } from '../model/keyboard/modifier-keys.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
 /** @import { ClusterScene } from './cluster-scene.js' */

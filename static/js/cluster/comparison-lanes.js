@@ -8,8 +8,8 @@
  */
 import { measureText, svg } from '../diagram/elements.js'
 import { clamp } from '../model/clamp.js'
-import { listComparisons } from '../model/comparison-choice.js'
-import { compareMessage, describeComparison } from '../model/log-comparison.js'
+import { listComparisons } from '../model/messages/comparison-choice.js'
+import { compareMessage, describeComparison } from '../model/messages/log-comparison.js'
 import {
   COMPARISON_FONT_SIZE,
   LANE_HEIGHT,
@@ -19,7 +19,7 @@ import {
 } from './draw-comparison.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
-/** @import { LogComparison } from '../model/log-comparison.js' */
+/** @import { LogComparison } from '../model/messages/log-comparison.js' */
 /** @import { TableLine } from './log-table.js' */
 
 /** The height of a node's facts, of the index row and of the legend, in em. They match logs.css. */

@@ -3,8 +3,8 @@
  * quorum outlines, tallies and annotations.
  */
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
-import { capitalize } from '../model/format.js'
-import { nodeName } from '../model/names.js'
+import { capitalize } from '../model/text/format.js'
+import { nodeName } from '../model/text/names.js'
 import { ANNOTATION_LINE_SPACING } from './annotations.js'
 import { curvePath, formatPoints } from './curves.js'
 import { drawBox, drawQuorumLabels, drawQuorumOutlines } from './draw-quorums.js'

@@ -16,14 +16,14 @@ import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { termColorVar } from '../diagram/shape-styles.js'
 import { truncateText, wrapText } from '../diagram/text-fit.js'
 import { clamp } from '../model/clamp.js'
-import { entryLabels } from '../model/entries.js'
-import { messageFamily, messageName } from '../model/format.js'
-import { isHidden } from '../model/hidden.js'
-import { asksForVote } from '../model/log-comparison.js'
-import { OUTCOME_ICONS } from '../model/message-notation.js'
-import { nodeName } from '../model/names.js'
+import { entryLabels } from '../model/journal/entries.js'
+import { messageFamily, messageName } from '../model/text/format.js'
+import { isHidden } from '../model/teaching/hidden.js'
+import { asksForVote } from '../model/messages/log-comparison.js'
+import { OUTCOME_ICONS } from '../model/messages/message-notation.js'
+import { nodeName } from '../model/text/names.js'
 
-/** @import { LogComparison, Verdict } from '../model/log-comparison.js' */
+/** @import { LogComparison, Verdict } from '../model/messages/log-comparison.js' */
 /** @template T @typedef {import('../diagram/draw-shapes.js').ElementFactory<T>} ElementFactory */
 
 export const COMPARISON_FONT_SIZE = 12

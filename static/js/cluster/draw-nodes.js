@@ -1,20 +1,20 @@
 /**
  * Draws the nodes and clients of the cluster view as SVG, centered on the origin.
  */
-import { formatTerm } from '../model/reported-state.js'
+import { formatTerm } from '../model/journal/reported-state.js'
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { DISK_ICON, OVERRIDES_ICON, ROLE_ICONS, displayRole, nodeIconName } from '../diagram/node-header.js'
 import { termColorVar, termStyle } from '../diagram/shape-styles.js'
-import { nodeName } from '../model/names.js'
+import { nodeName } from '../model/text/names.js'
 import { outerRadius } from './ring-layout.js'
-import { remainingTime } from '../model/election-timers.js'
-import { isHidden } from '../model/hidden.js'
+import { remainingTime } from '../model/history/election-timers.js'
+import { isHidden } from '../model/teaching/hidden.js'
 
 /** @import { ElementFactory } from '../diagram/draw-shapes.js' */
 /** @import { Style } from '../diagram/shape-styles.js' */
-/** @import { NodeState } from '../model/types.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
 /** @import { Ring } from './ring-layout.js' */
-/** @import { NodeTimer } from '../model/election-timers.js' */
+/** @import { NodeTimer } from '../model/history/election-timers.js' */
 
 const NO_FILL = { fill: 'none' }
 

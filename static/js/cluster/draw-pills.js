@@ -4,8 +4,8 @@
  */
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { messageColor, termColorVar, termStyle } from '../diagram/shape-styles.js'
-import { isReply, messageFamily } from '../model/format.js'
-import { OUTCOME_ICONS } from '../model/message-notation.js'
+import { isReply, messageFamily } from '../model/text/format.js'
+import { OUTCOME_ICONS } from '../model/messages/message-notation.js'
 import { curvePath, endDirection, formatPoints } from './curves.js'
 import { isHeld } from './flights.js'
 import { CHIP_HEIGHT, OUTCOME_ICON_WIDTH, PAUSE_ICON_WIDTH } from './pill-labels.js'

@@ -12,14 +12,14 @@
  * @property {string} key  Identifies the group from one event to the next.
  * @property {boolean} isBundle  Whether the messages differ in their senders, receivers or terms.
  */
-import { flightProgress, listPendingMessages } from '../model/pending.js'
-import { FREE, HELD_AT_LINK } from '../model/types.js'
-import { isReply, messageLabels } from '../model/format.js'
+import { flightProgress, listPendingMessages } from '../model/messages/pending.js'
+import { FREE, HELD_AT_LINK } from '../model/journal/types.js'
+import { isReply, messageLabels } from '../model/text/format.js'
 
-/** @import { MessageLabel } from '../model/format.js' */
-/** @import { Journal } from '../model/journal.js' */
-/** @import { PendingMessage } from '../model/pending.js' */
-/** @import { State } from '../model/types.js' */
+/** @import { MessageLabel } from '../model/text/format.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { PendingMessage } from '../model/messages/pending.js' */
+/** @import { State } from '../model/journal/types.js' */
 
 /**
  * @param {Journal} journal

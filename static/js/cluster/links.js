@@ -1,8 +1,8 @@
 /**
  * Draws the links between the nodes of the playground's ring, and the targets through which the user cuts them.
  */
-import { nodeName } from '../model/names.js'
-import { linkStatus } from '../model/state.js'
+import { nodeName } from '../model/text/names.js'
+import { linkStatus } from '../model/journal/state.js'
 import { connectDiscs, curvePath, sliceCurve } from './curves.js'
 
 /** @import { ElementFactory } from '../diagram/draw-shapes.js' */

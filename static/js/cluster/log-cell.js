@@ -18,17 +18,17 @@
  * @property {boolean} isPartial  Whether an entry that fails the test may be committed nevertheless.
  */
 
-import { getCommitStatus, knownCommitIndex, limitToKnownCommits } from '../model/commit-history.js'
-import { hidesState, isUnknown } from '../model/reported-state.js'
+import { getCommitStatus, knownCommitIndex, limitToKnownCommits } from '../model/history/commit-history.js'
+import { hidesState, isUnknown } from '../model/journal/reported-state.js'
 import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
-import { entryLabels, formatEntry } from '../model/entries.js'
-import { isHidden } from '../model/hidden.js'
+import { entryLabels, formatEntry } from '../model/journal/entries.js'
+import { isHidden } from '../model/teaching/hidden.js'
 
-/** @import { CommitStatus, CommitTest } from '../model/commit-history.js' */
-/** @import { NodeState } from '../model/types.js' */
+/** @import { CommitStatus, CommitTest } from '../model/history/commit-history.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
 
 /**
- * @param {import('../model/journal.js').Journal} journal
+ * @param {import('../model/journal/journal.js').Journal} journal
  * @param {number} seq
  * @param {boolean} [conceals]  Whether to leave out the commits that no node knows of, which could answer a question.
  * @returns {CommitView}
@@ -84,7 +84,7 @@ export const describeLogCell = ({ index, term, fullText, statusText, unflushed }
 
 /**
  * Formats the index and term of a log's snapshot, such as "snapshot 5/t2". Scenario files use the same notation.
- * @param {import('../model/log.js').Log} log
+ * @param {import('../model/journal/log.js').Log} log
  * @returns {string[]} alternative labels, from longest to shortest
  */
 export const snapshotLabels = ({ snapshotIndex, snapshotTerm }) => {

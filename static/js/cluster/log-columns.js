@@ -7,7 +7,7 @@
 
 import { clamp } from '../model/clamp.js'
 
-/** @import { Log } from '../model/log.js' */
+/** @import { Log } from '../model/journal/log.js' */
 
 /** The width of a hidden column, as a fraction of the narrowest entry column's width. */
 export const HIDDEN_COLUMN_RATIO = 0.65

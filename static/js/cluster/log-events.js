@@ -6,11 +6,11 @@
  *   A change to one node's log. `added` is the first new index, and `oldCommit` and `newCommit` are the commit
  *   index before and after the event.
  */
-import { changedValue } from '../model/state.js'
+import { changedValue } from '../model/journal/state.js'
 
-/** @import { Journal } from '../model/journal.js' */
-/** @import { Log } from '../model/log.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Log } from '../model/journal/log.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 /**
  * Maps a note (a node's recorded reason for a decision) to the arguments that hold the relevant log indexes. The

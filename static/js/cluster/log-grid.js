@@ -5,10 +5,10 @@
  * after its rows have changed, and rp-point-entry when the pointer or the focus reaches or leaves an entry. It shows log comparisons if `reservedLanes` is set, or if the model has a `focusedMessage`.
  */
 import { createFrameScheduler, emit, html, measureText } from '../diagram/elements.js'
-import { nonVoterStatus } from '../model/membership.js'
+import { nonVoterStatus } from '../model/quorum/membership.js'
 import { chooseLanes, insertLanes } from './comparison-lanes.js'
 import { COMPARISON_FONT_SIZE, listComparedCells, measureVerdictColumn } from './draw-comparison.js'
-import { findViolationMarks } from '../model/violation-marks.js'
+import { findViolationMarks } from '../model/why/violation-marks.js'
 import { buildCommitView } from './log-cell.js'
 import { listProgress } from './log-progress.js'
 import { renderLogLegend, renderLogTable, watchTableKeys } from './log-table.js'
@@ -174,7 +174,7 @@ export class LogGrid extends HTMLElement {
 
   /**
    * Returns the nodes in the order of their rows. A partition groups the rows by side, unless they show a log comparison.
-   * @param {import('../model/types.js').State} state
+   * @param {import('../model/journal/types.js').State} state
    * @param {import('./comparison-lanes.js').Lanes} lanes
    */
   #listShownNodes({ nodes }, { layout, comparisons }) {

@@ -11,7 +11,7 @@
  * @property {number} term  The term of the entry or snapshot, or 0 if the cell has none.
  * @property {string} text  The text displayed beside the term.
  * @property {string} name  The cell's label for screen readers.
- * @property {import('../model/commit-history.js').CommitStatus} status
+ * @property {import('../model/history/commit-history.js').CommitStatus} status
  * @property {boolean} unflushed  Whether the entry has not been flushed to disk yet.
  * @property {EntryChange} change
  * @property {boolean} decided  Whether the entry at this index, or its absence, determined the outcome of the
@@ -25,7 +25,7 @@
  * @property {import('./log-progress.js').Progress[]} [progress]
  * @property {LogChange | null} [change]
  * @property {LogPosition[]} [decisive]
- * @property {import('../model/violation-marks.js').ViolationMarks} [violated]
+ * @property {import('../model/why/violation-marks.js').ViolationMarks} [violated]
  *
  * @typedef {import('./log-progress.js').Progress & {matchX: number, nextX: number}} ProgressMarks  Where the line for
  *   matchIndex ends and the triangle for nextIndex points, in pixels from the left edge of the first column.
@@ -48,13 +48,13 @@
  */
 
 import { clamp } from '../model/clamp.js'
-import { isUnknown } from '../model/reported-state.js'
-import { nodeName } from '../model/names.js'
+import { isUnknown } from '../model/journal/reported-state.js'
+import { nodeName } from '../model/text/names.js'
 import { describeLogCell, buildLogCell, snapshotLabels } from './log-cell.js'
 import { HIDDEN_COLUMN_RATIO, hasConflict, selectColumns } from './log-columns.js'
-import { isHidden, unlessHidden } from '../model/hidden.js'
+import { isHidden, unlessHidden } from '../model/teaching/hidden.js'
 
-/** @import { NodeState } from '../model/types.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
 /** @import { EntryChange } from './log-cell.js' */
 /** @import { Column } from './log-columns.js' */
 /** @import { LogChange, LogPosition } from './log-events.js' */

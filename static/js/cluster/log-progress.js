@@ -3,11 +3,11 @@
  *
  * @typedef {{node: number, match: number, next: number}} Progress  The leader's matchIndex and nextIndex for a node.
  */
-import { isInferred, isUnknown } from '../model/reported-state.js'
-import { LEADER } from '../model/types.js'
+import { isInferred, isUnknown } from '../model/journal/reported-state.js'
+import { LEADER } from '../model/journal/types.js'
 import { findFirstDifference } from './log-columns.js'
 
-/** @import { NodeState, State } from '../model/types.js' */
+/** @import { NodeState, State } from '../model/journal/types.js' */
 
 /**
  * @param {State} state
@@ -40,7 +40,7 @@ function isRepairing(state) {
 }
 
 /**
- * @param {import('../model/journal.js').Journal} journal
+ * @param {import('../model/journal/journal.js').Journal} journal
  * @param {number} seq
  * @param {boolean} [always]  Whether to return the progress even if no log is being repaired.
  * @returns {Progress[]} the progress of each follower after event `seq`, during a repair and at the event that ends it

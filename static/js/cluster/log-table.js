@@ -8,18 +8,18 @@
  *   node, or 0. A lane holds a log comparison.
  */
 
-import { isUnknown } from '../model/reported-state.js'
+import { isUnknown } from '../model/journal/reported-state.js'
 import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
 import { ROLE_ICONS, displayRole, nodeIconName } from '../diagram/node-header.js'
 import { html, setText, svg } from '../diagram/elements.js'
-import { nodeName } from '../model/names.js'
-import { describeNodeState, termColor } from '../model/format.js'
+import { nodeName } from '../model/text/names.js'
+import { describeNodeState, termColor } from '../model/text/format.js'
 import { sharesOutline } from './log-layout.js'
 import { abbreviateFact } from './node-facts.js'
-import { hiddenKey, isHidden } from '../model/hidden.js'
-import { hasModifier } from '../model/modifier-keys.js'
+import { hiddenKey, isHidden } from '../model/teaching/hidden.js'
+import { hasModifier } from '../model/keyboard/modifier-keys.js'
 
-/** @import { NodeState } from '../model/types.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
 /** @import { Fact } from './node-facts.js' */
 /** @import { Column } from './log-columns.js' */
 /** @import { GridCell, LogTable, ProgressMarks } from './log-layout.js' */

@@ -23,7 +23,7 @@
  * @property {MessageAnimation[]} moves
  */
 
-/** @import { Journal } from '../model/journal.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 /** @import { Pill } from './pill-layout.js' */
 
 const FLIGHT_MS = 250

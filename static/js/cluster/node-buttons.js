@@ -1,13 +1,13 @@
 /**
  * Renders each node and client of the cluster view as a button that contains its SVG drawing.
  */
-import { listHighlightedNodes } from '../model/highlights.js'
+import { listHighlightedNodes } from '../model/teaching/highlights.js'
 import { html, svg } from '../diagram/elements.js'
-import { captionAt } from '../model/captions.js'
-import { nodeName } from '../model/names.js'
-import { isClient } from '../model/types.js'
-import { describeNodeState } from '../model/format.js'
-import { remainingTime } from '../model/election-timers.js'
+import { captionAt } from '../model/captions/captions.js'
+import { nodeName } from '../model/text/names.js'
+import { isClient } from '../model/journal/types.js'
+import { describeNodeState } from '../model/text/format.js'
+import { remainingTime } from '../model/history/election-timers.js'
 import { drawClient, drawNode } from './draw-nodes.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */

@@ -4,21 +4,21 @@
  * @typedef {{text: string, tone?: 'good'|'warn'}} Fact
  * @typedef {{journal: Journal, state: State, config: DiagramModel['config'], progress: import('./log-progress.js').Progress[]}} FactContext
  */
-import { computeTimers, remainingTime } from '../model/election-timers.js'
-import { formatTime } from '../model/format.js'
-import { isHidden } from '../model/hidden.js'
-import { isUpToDate, tallyQuorums } from '../model/majorities.js'
-import { toNodeSet } from '../model/membership.js'
-import { truncate } from '../model/message-format.js'
-import { formatIndexRange } from '../model/message-notation.js'
-import { nodeIdsInSet, nodeName, requestName } from '../model/names.js'
-import { parseNodeOverrides } from '../model/node-config.js'
-import { changedValue } from '../model/state.js'
-import { LEADER } from '../model/types.js'
+import { computeTimers, remainingTime } from '../model/history/election-timers.js'
+import { formatTime } from '../model/text/format.js'
+import { isHidden } from '../model/teaching/hidden.js'
+import { isUpToDate, tallyQuorums } from '../model/quorum/majorities.js'
+import { toNodeSet } from '../model/quorum/membership.js'
+import { truncate } from '../model/messages/message-format.js'
+import { formatIndexRange } from '../model/messages/message-notation.js'
+import { nodeIdsInSet, nodeName, requestName } from '../model/text/names.js'
+import { parseNodeOverrides } from '../model/rules/node-config.js'
+import { changedValue } from '../model/journal/state.js'
+import { LEADER } from '../model/journal/types.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
-/** @import { Journal } from '../model/journal.js' */
-/** @import { NodeState, State } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { NodeState, State } from '../model/journal/types.js' */
 
 /** The maximum number of keys or requests in a fact, and the maximum length of each in characters. */
 const [MAX_ITEMS, MAX_ITEM_LENGTH] = [3, 24]

@@ -6,10 +6,10 @@
  * @property {string} description  The text for screen readers.
  * @property {boolean} isUnset  Whether the state machine has no keys.
  */
-import { commandOf } from '../model/entries.js'
-import { truncate } from '../model/message-format.js'
+import { commandOf } from '../model/journal/entries.js'
+import { truncate } from '../model/messages/message-format.js'
 
-/** @import { NodeState } from '../model/types.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
 
 /** The number of entries at the end of each log that are searched for the keys in use. */
 const RECENT_ENTRIES = 8

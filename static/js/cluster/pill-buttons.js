@@ -6,14 +6,14 @@
  *   `track` is an invisible, wide copy of the arrows, which lets the user point at a moving message.
  */
 import { html, setText, svg } from '../diagram/elements.js'
-import { describePendingMessage, messageFamily } from '../model/format.js'
-import { listMessageChoices } from '../model/message-choices.js'
-import { nodeNames } from '../model/names.js'
+import { describePendingMessage, messageFamily } from '../model/text/format.js'
+import { listMessageChoices } from '../model/messages/message-choices.js'
+import { nodeNames } from '../model/text/names.js'
 import { arrowPaths, drawArrows, drawPill } from './draw-pills.js'
-import { isHighlighted } from '../model/highlights.js'
+import { isHighlighted } from '../model/teaching/highlights.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
-/** @import { PendingMessage } from '../model/pending.js' */
+/** @import { PendingMessage } from '../model/messages/pending.js' */
 /** @import { Pill } from './pill-layout.js' */
 /** @import { Ring } from './ring-layout.js' */
 

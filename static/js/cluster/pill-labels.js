@@ -6,7 +6,7 @@
  *   left edge, and the y offsets from its center.
  * @property {string} word  The message's name, or '' if the label has only entries or is a dot.
  * @property {number} term  The term number to show in a chip, or -1 to show no chip.
- * @property {import('../model/message-notation.js').Outcome} outcome
+ * @property {import('../model/messages/message-notation.js').Outcome} outcome
  * @property {boolean} hasIcon  Whether the outcome has an icon. Otherwise only the word and the label's style show it.
  * @property {{text: string, term: number, x: number, w: number}[]} entries  The chips of the entries.
  * @property {number} wordX
@@ -19,7 +19,7 @@
  * @property {number} w
  * @property {number} h
  */
-import { entryChips, messageOutcome, termToShow } from '../model/message-notation.js'
+import { entryChips, messageOutcome, termToShow } from '../model/messages/message-notation.js'
 import { isHeld } from './flights.js'
 
 /** @import { TextMeasurer } from '../diagram/metrics.js' */
@@ -82,7 +82,7 @@ export function buildCompactLabels(flight, scale, measure, length) {
 
 /**
  * @param {Flight} flight @param {number} scale @param {TextMeasurer} measure
- * @param {import('../model/types.js').NodeState[]} nodes  The nodes. A label omits a term that its receiver has.
+ * @param {import('../model/journal/types.js').NodeState[]} nodes  The nodes. A label omits a term that its receiver has.
  * @returns {PillLabel[]} the possible labels for the messages, from largest to smallest. Only the first two have a term.
  */
 export function buildPillLabels(flight, scale, measure, nodes) {

@@ -9,15 +9,15 @@
  * @property {{index: number, term: number, isContested: boolean}} [entry]  It is contested if a log has an entry from
  *   another term at its index.
  */
-import { isSameEntry, knownCommitIndex } from '../model/commit-history.js'
-import { findElection, findProposal } from '../model/election-history.js'
-import { countNodes, toNodeSet } from '../model/membership.js'
-import { isInferred, isUnknown } from '../model/reported-state.js'
-import { CANDIDATE, LEADER } from '../model/types.js'
+import { isSameEntry, knownCommitIndex } from '../model/history/commit-history.js'
+import { findElection, findProposal } from '../model/history/election-history.js'
+import { countNodes, toNodeSet } from '../model/quorum/membership.js'
+import { isInferred, isUnknown } from '../model/journal/reported-state.js'
+import { CANDIDATE, LEADER } from '../model/journal/types.js'
 
-/** @import { Election } from '../model/election-history.js' */
-/** @import { Journal } from '../model/journal.js' */
-/** @import { NodeState, State } from '../model/types.js' */
+/** @import { Election } from '../model/history/election-history.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { NodeState, State } from '../model/journal/types.js' */
 
 /** @param {NodeState} node @returns {boolean} whether the node is running as a candidate or a leader */
 export const isContender = ({ up, role }) => Boolean(up) && (role === CANDIDATE || role === LEADER)

@@ -8,12 +8,12 @@
  *
  * @typedef {[blue: QuorumGroup | undefined, purple: QuorumGroup | undefined]} GroupPair
  */
-import { capitalize } from '../model/format.js'
-import { isHidden } from '../model/hidden.js'
-import { hasEntry } from '../model/majorities.js'
-import { countNodes, getVoterSets, toNodeSet } from '../model/membership.js'
-import { nodeName, nodeNames } from '../model/names.js'
-import { LEADER } from '../model/types.js'
+import { capitalize } from '../model/text/format.js'
+import { isHidden } from '../model/teaching/hidden.js'
+import { hasEntry } from '../model/quorum/majorities.js'
+import { countNodes, getVoterSets, toNodeSet } from '../model/quorum/membership.js'
+import { nodeName, nodeNames } from '../model/text/names.js'
+import { LEADER } from '../model/journal/types.js'
 import { buildIdleGroup, buildSupportGroup, buildVoterGroup } from './quorum-groups.js'
 import {
   findCopies,
@@ -25,8 +25,8 @@ import {
 } from './quorum-support.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
-/** @import { Journal } from '../model/journal.js' */
-/** @import { NodeState, State } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { NodeState, State } from '../model/journal/types.js' */
 /** @import { QuorumGroup } from './quorum-groups.js' */
 /** @import { Support } from './quorum-support.js' */
 

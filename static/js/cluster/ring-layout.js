@@ -32,7 +32,7 @@
  * @property {NodePosition[]} clients
  */
 import { clamp } from '../model/clamp.js'
-import { clientIds } from '../model/types.js'
+import { clientIds } from '../model/journal/types.js'
 import { OccupancyMap, boxesOverlap } from './occupancy.js'
 
 /** @import { Box } from './occupancy.js' */

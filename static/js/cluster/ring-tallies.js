@@ -9,17 +9,17 @@
  * @typedef {RingTally & import('./occupancy.js').Box} PlacedTally
  */
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
-import { findElection } from '../model/election-history.js'
-import { electionTallies } from '../model/majorities.js'
-import { FOLLOWER, LEADER } from '../model/types.js'
+import { findElection } from '../model/history/election-history.js'
+import { electionTallies } from '../model/quorum/majorities.js'
+import { FOLLOWER, LEADER } from '../model/journal/types.js'
 import { placeBox } from './annotations.js'
 import { drawVoterIndicator } from './draw-voters.js'
 import { LINE_HEIGHT } from './ring-layout.js'
 import { candidateTallies } from './tallies.js'
 
 /** @import { ElementFactory } from '../diagram/draw-shapes.js' */
-/** @import { Journal } from '../model/journal.js' */
-/** @import { NodeState, State } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { NodeState, State } from '../model/journal/types.js' */
 /** @import { VoterResponse } from './tallies.js' */
 
 /** The size of a tally's text, and the distance between its circles, in pixels at scale 1. */

@@ -18,17 +18,17 @@
  * @property {boolean} [hasRival]  Whether another node also acts as a leader.
  */
 
-import { knowsReplication } from '../model/reported-state.js'
-import { capitalize } from '../model/format.js'
-import { electionTallies, hasEntry, replicationTallies, tallyQuorums } from '../model/majorities.js'
-import { nodeName, nodeNames } from '../model/names.js'
-import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
-import { changedValue } from '../model/state.js'
-import { isHidden } from '../model/hidden.js'
+import { knowsReplication } from '../model/journal/reported-state.js'
+import { capitalize } from '../model/text/format.js'
+import { electionTallies, hasEntry, replicationTallies, tallyQuorums } from '../model/quorum/majorities.js'
+import { nodeName, nodeNames } from '../model/text/names.js'
+import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/journal/types.js'
+import { changedValue } from '../model/journal/state.js'
+import { isHidden } from '../model/teaching/hidden.js'
 
-/** @import { Journal } from '../model/journal.js' */
-/** @import { QuorumTally } from '../model/majorities.js' */
-/** @import { NodeState, State } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { QuorumTally } from '../model/quorum/majorities.js' */
+/** @import { NodeState, State } from '../model/journal/types.js' */
 
 /** @type {VoterResponse[]} */
 const RESPONSE_ORDER = ['yes', 'yesInFlight', 'pending', 'noInFlight', 'no']
@@ -61,7 +61,7 @@ export function candidateTallies(state, node) {
 
 /**
  * Reports whether a reply applies to the candidate's current election.
- * @param {import('../model/schema.js').Message} m
+ * @param {import('../model/schema/schema.js').Message} m
  * @param {NodeState} node
  */
 const isCurrentReply = (m, node) => node.role !== CANDIDATE || m.t === node.term

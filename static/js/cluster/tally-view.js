@@ -4,7 +4,7 @@
  * `compact`, it shows only the circles of the highest term's tally.
  */
 import { html, svg } from '../diagram/elements.js'
-import { nodeName } from '../model/names.js'
+import { nodeName } from '../model/text/names.js'
 import { drawVoterIndicator } from './draw-voters.js'
 import { computeTallies, describeTally, formatTallyTitle } from './tallies.js'
 

@@ -1,6 +1,6 @@
 // The notice on a scenario that is not in the catalog. Anyone can write one and give it the title of a built-in lesson.
 
-import { isInCatalog } from '../app/progress.js'
+import { isInCatalog } from '../app/teaching/progress.js'
 import { AUTHOR_NOTICE } from '../app/store.js'
 import { h } from './vdom.js'
 

@@ -1,4 +1,4 @@
-import { splitAtLiterals } from '../model/literals.js'
+import { splitAtLiterals } from '../model/text/literals.js'
 import { h } from './vdom.js'
 
 /**

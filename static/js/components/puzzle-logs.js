@@ -1,9 +1,9 @@
 // Renders the logs of a puzzle as a read-only table that reveals none of the answers.
 
 import { h } from './vdom.js'
-import { termColor } from '../model/format.js'
-import { nodeName } from '../model/names.js'
-import { describeNodeState, parsePuzzle } from '../model/puzzle-text.js'
+import { termColor } from '../model/text/format.js'
+import { nodeName } from '../model/text/names.js'
+import { describeNodeState, parsePuzzle } from '../model/teaching/puzzle-text.js'
 
 /** Returns the style that gives an entry the color of its term. @param {number} term */
 export const termStyle = term => ({ '--term-color': `var(--term-${termColor(term)})` })

@@ -1,7 +1,7 @@
 // The bar that the playground shows while it records steps for the scenario editor.
 
-import { findRecorder, finishRecorder } from '../app/drafts.js'
-import { navigate } from '../app/route.js'
+import { findRecorder, finishRecorder } from '../app/teaching/drafts.js'
+import { navigate } from '../app/navigation/route.js'
 import { h } from './vdom.js'
 
 /** @param {import('../app/app.js').App} app */

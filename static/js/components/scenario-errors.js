@@ -1,6 +1,6 @@
 // Shows the errors in a local scenario file, each with its line and column.
 
-import { currentLocalScenario } from '../app/local-scenarios.js'
+import { currentLocalScenario } from '../app/teaching/local-scenarios.js'
 import { h } from './vdom.js'
 
 /** @import { Store } from '../app/store.js' */

@@ -2,7 +2,7 @@
 
 import { h } from './vdom.js'
 import { icon } from './icons.js'
-import { splitAtMatches } from '../model/text-search.js'
+import { splitAtMatches } from '../model/text/text-search.js'
 
 /** @import { Child } from './vdom.js' */
 

@@ -4,7 +4,7 @@ import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { icon } from './icons.js'
 import { openDialog } from './lazy.js'
-import { toSentence } from '../model/format.js'
+import { toSentence } from '../model/text/format.js'
 import { site } from '../net/site.js'
 
 class Toasts extends Component {

@@ -5,7 +5,7 @@
 // new children with a record of the previous ones, not with the DOM. It leaves an unchanged sentence alone, and it
 // restores a changed sentence as a whole, which the browser then translates again.
 
-import { isLiteral } from '../model/literals.js'
+import { isLiteral } from '../model/text/literals.js'
 
 /** @typedef {Record<string, unknown>} Props */
 /** @typedef {{tag: string, props: Props, children: Child[], key: string|number|undefined}} VNode */

@@ -3,9 +3,9 @@
  * event is above an earlier event of the other run and simultaneous events are level.
  */
 import { upperBound } from '../model/binary-search.js'
-import { compareMoments, momentOf } from '../model/moments.js'
+import { compareMoments, momentOf } from '../model/comparison/alignment.js'
 
-/** @import { ComparedRun, Moment } from '../model/moments.js' */
+/** @import { ComparedRun, Moment } from '../model/comparison/alignment.js' */
 /** @import { Fold, HeightLookup, Heights } from './heights.js' */
 
 /**

@@ -2,11 +2,11 @@
  * Describes the sequence diagram to screen readers. It lists recent events and announces the latest caption,
  * debounced so that announcements do not pile up.
  */
-import { captionAt } from '../model/captions.js'
-import { eventSentence } from '../model/event-text.js'
+import { captionAt } from '../model/captions/captions.js'
+import { eventSentence } from '../model/text/event-text.js'
 import { html, setText } from './elements.js'
 
-/** @import { Journal } from '../model/journal.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 
 const MAX_LISTED_EVENTS = 30
 const DEBOUNCE_MS = 350

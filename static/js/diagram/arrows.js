@@ -2,10 +2,10 @@
  * Lays out the lines of messages. Each line starts on the sender's lifeline at the event that sent the message, even if
  * that event is folded, hidden by the filter or out of view.
  */
-import { isReply, messageFamily } from '../model/format.js'
-import { messageOutcome } from '../model/message-notation.js'
-import { listPendingMessages } from '../model/pending.js'
-import { isClient } from '../model/types.js'
+import { isReply, messageFamily } from '../model/text/format.js'
+import { messageOutcome } from '../model/messages/message-notation.js'
+import { listPendingMessages } from '../model/messages/pending.js'
+import { isClient } from '../model/journal/types.js'
 import { MARK_HEIGHTS } from './heights.js'
 import { NOW_GAP, toPixels } from './layout.js'
 import { findMarkBox } from './mark-layout.js'

@@ -1,7 +1,7 @@
 /**
  * Creates the "Deliver all" button of the diagram and of the large cluster view.
  */
-import { listPendingMessages } from '../model/pending.js'
+import { listPendingMessages } from '../model/messages/pending.js'
 import { emit, html, svg } from './elements.js'
 
 /** @returns {HTMLButtonElement} a hidden button that emits rp-deliver-all */
@@ -19,7 +19,7 @@ export function createDeliverAllButton() {
 /**
  * Reports whether the run is paused with a message to deliver or a write to flush.
  * @param {import('./diagram.js').DiagramModel} model
- * @param {import('../model/types.js').State} state
+ * @param {import('../model/journal/types.js').State} state
  */
 export const offersDeliverAll = ({ isWorkbench, playing }, state) =>
   Boolean(isWorkbench && !playing) &&

@@ -37,7 +37,7 @@
  * @property {boolean} [isHeld]  Whether playback is running but time is held.
  * @property {boolean} [isWorkbench]  Whether the user controls the run in the playground. The views then keep moving
  *   messages easy to hit, and offer "Deliver all" while the run is paused.
- * @property {import('../model/violation-marks.js').Violation[]} [violations]
+ * @property {import('../model/why/violation-marks.js').Violation[]} [violations]
  * @property {{lemma: string, event: number}[]} [warnings]
  * @property {import('./metrics.js').RunConfig} [config]
  * @property {number | null} [virtualNow]  The virtual time in milliseconds while timed playback is running.
@@ -49,7 +49,7 @@
  * @property {Comparison} [comparison]  It is set if the diagram shows one of two compared runs.
  * @property {import('./key-events.js').KeyEvent[] | null} [keyEvents]  The events to draw as numbered bands. All other
  *   events are folded.
- * @property {import('../model/run-filter.js').RunFilter | null} [filter]  Selects the events to show. The diagram has a
+ * @property {import('../model/journal/run-filter.js').RunFilter | null} [filter]  Selects the events to show. The diagram has a
  *   Filter control unless this property is undefined. The key-events view ignores the filter.
  *
  * @typedef {object} Comparison  A compared diagram reports its scroll position and metrics in rp-view events.
@@ -57,7 +57,7 @@
  * @property {boolean} isCurrent  Whether this diagram follows the cursor. The other one moves only through `showAt`.
  * @property {() => Pick<View, 'heights' | 'minNowY'> | undefined} align  Returns the heights on the axis of both runs.
  */
-import { describeMessage } from '../model/format.js'
+import { describeMessage } from '../model/text/format.js'
 import { createFrameScheduler, createShape, emit, html, patchShapes, setText, svg } from './elements.js'
 import { offersDeliverAll } from './deliver-all.js'
 import { watchGestures, watchRovingFocus, watchZoom } from './gestures.js'
@@ -77,9 +77,9 @@ import { HistoryCursor } from './history-cursor.js'
 import { pickShape } from './picking.js'
 import { Announcer } from './announcer.js'
 import { Viewport, chooseRenderRange } from './viewport.js'
-import { hiddenKey } from '../model/hidden.js'
+import { hiddenKey } from '../model/teaching/hidden.js'
 
-/** @import { Journal } from '../model/journal.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 /** @import { FilterBar } from './filter-bar.js' */
 /** @import { View } from './layout.js' */
 /** @import { Scene } from './scene.js' */
@@ -386,7 +386,7 @@ export class Diagram extends HTMLElement {
 
   /**
    * Draws a view and updates the controls on top of it.
-   * @param {View} view @param {DiagramModel} model @param {import('../model/types.js').State} state
+   * @param {View} view @param {DiagramModel} model @param {import('../model/journal/types.js').State} state
    */
   #paint(view, model, state) {
     const viewport = this.#viewport

@@ -6,8 +6,8 @@
  * @template T
  * @typedef {(name: string, attributes?: Style, ...children: (T | string)[]) => T} ElementFactory
  */
-import { isHidden } from '../model/hidden.js'
-import { FREE } from '../model/types.js'
+import { isHidden } from '../model/teaching/hidden.js'
+import { FREE } from '../model/journal/types.js'
 import { ICON_WIDTH } from './mark-layout.js'
 import { colorOf } from './marks.js'
 import { FOLD_TEXT_INDENT, splitFoldText } from './scene.js'

@@ -14,16 +14,16 @@
  */
 
 import { upperBound } from '../model/binary-search.js'
-import { messageOutcome, termToShow } from '../model/message-notation.js'
-import { matchesEvent } from '../model/run-filter.js'
-import { changedValue } from '../model/state.js'
-import { CANDIDATE, isClient } from '../model/types.js'
+import { messageOutcome, termToShow } from '../model/messages/message-notation.js'
+import { matchesEvent } from '../model/journal/run-filter.js'
+import { changedValue } from '../model/journal/state.js'
+import { CANDIDATE, isClient } from '../model/journal/types.js'
 import { MilestoneIndex } from './milestones.js'
 import { PartitionIndex } from './partitions.js'
 
-/** @import { Journal } from '../model/journal.js' */
-/** @import { Kind, Message } from '../model/schema.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Kind, Message } from '../model/schema/schema.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 /** The fields that determine how a node's lifeline is drawn. @type {Set<string>} */
 const LIFELINE_FIELDS = new Set(['role', 'term', 'up', 'paused'])
@@ -62,7 +62,7 @@ export class EventIndex {
   #delays = new Map()
   milestones = new MilestoneIndex()
 
-  /** @param {Journal} journal @param {import('../model/run-filter.js').RunFilter | null} [filter] @param {boolean} [hidesSections] */
+  /** @param {Journal} journal @param {import('../model/journal/run-filter.js').RunFilter | null} [filter] @param {boolean} [hidesSections] */
   constructor(journal, filter = null, hidesSections = false) {
     this.journal = journal
     this.filter = filter

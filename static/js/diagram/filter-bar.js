@@ -2,13 +2,13 @@
  * Defines <rp-diagram-filter>, the form of the diagram's filter, which the command palette opens. While a filter is
  * active, a bar names it and has buttons to change and clear it. Changes are reported through the rp-filter event.
  */
-import { nodeName } from '../model/names.js'
-import { REQUEST_TYPES, describeFilter, updateFilter } from '../model/run-filter.js'
-import { MESSAGES } from '../model/schema.js'
-import { clientIds } from '../model/types.js'
+import { nodeName } from '../model/text/names.js'
+import { REQUEST_TYPES, describeFilter, updateFilter } from '../model/journal/run-filter.js'
+import { MESSAGES } from '../model/schema/schema.js'
+import { clientIds } from '../model/journal/types.js'
 import { emit, html, setText, svg } from './elements.js'
 
-/** @import { RunFilter } from '../model/run-filter.js' */
+/** @import { RunFilter } from '../model/journal/run-filter.js' */
 /** @import { DiagramModel } from './diagram.js' */
 
 export class FilterBar extends HTMLElement {

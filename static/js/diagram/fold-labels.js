@@ -2,14 +2,14 @@
  * Writes the labels of folds. Each function returns alternative labels, from longest to shortest. A label may have a
  * title, which is its first sentence.
  */
-import { pluralize } from '../model/format.js'
-import { formatList, nodeNames } from '../model/names.js'
-import { countInRange, findLastInRange, getRepeatIndex } from '../model/repeats.js'
-import { changedValue } from '../model/state.js'
-import { isHidden } from '../model/hidden.js'
+import { pluralize } from '../model/text/format.js'
+import { formatList, nodeNames } from '../model/text/names.js'
+import { countInRange, findLastInRange, getRepeatIndex } from '../model/history/repeats.js'
+import { changedValue } from '../model/journal/state.js'
+import { isHidden } from '../model/teaching/hidden.js'
 
-/** @import { Journal } from '../model/journal.js' */
-/** @import { RepeatIndex } from '../model/repeats.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { RepeatIndex } from '../model/history/repeats.js' */
 
 /** The number of unanswered heartbeat rounds after which a node is said not to respond. One may still be in flight. */
 const MIN_UNANSWERED_ROUNDS = 2
@@ -22,7 +22,7 @@ const MIN_UNANSWERED_ROUNDS = 2
  */
 export function describeRepeats(journal, first, last) {
   const repeats = getRepeatIndex(journal)
-  /** @param {import('../model/repeats.js').Tally} tally @param {string} noun @param {string} [plural] */
+  /** @param {import('../model/history/repeats.js').Tally} tally @param {string} noun @param {string} [plural] */
   const counted = (tally, noun, plural) => {
     const count = repeats.count(tally, first, last)
     return count ? [pluralize(count, noun, plural)] : []

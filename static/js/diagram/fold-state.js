@@ -2,8 +2,8 @@
  * Decides which events are folded, from the folds that the user has expanded and the events that must stay visible. It
  * places the events again whenever that changes.
  */
-import { getRepeatIndex } from '../model/repeats.js'
-import { isForeignRun } from '../model/reported-state.js'
+import { getRepeatIndex } from '../model/history/repeats.js'
+import { isForeignRun } from '../model/journal/reported-state.js'
 import { Heights } from './heights.js'
 import { planKeyBands } from './key-events.js'
 import { buildFindingTags } from './tags.js'

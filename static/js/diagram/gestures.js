@@ -7,12 +7,12 @@
  *   ID.
  */
 
-import { MESSAGE_KEYS } from '../model/action-keys.js'
-import { HELD } from '../model/types.js'
+import { MESSAGE_KEYS } from '../model/keyboard/action-keys.js'
+import { HELD } from '../model/journal/types.js'
 import { emit, html } from './elements.js'
-import { hasModifier } from '../model/modifier-keys.js'
+import { hasModifier } from '../model/keyboard/modifier-keys.js'
 
-/** @import { PendingMessage } from '../model/pending.js' */
+/** @import { PendingMessage } from '../model/messages/pending.js' */
 
 const LONG_PRESS_MS = 500
 const DRAG_THRESHOLD_PX = 8

@@ -1,13 +1,13 @@
 /**
  * Manages the handles of pending messages, which are transparent HTML buttons over their shapes in the diagram.
  */
-import { describePendingMessage, messageFamily } from '../model/format.js'
-import { describeNotation } from '../model/message-notation.js'
-import { isHighlighted } from '../model/highlights.js'
+import { describePendingMessage, messageFamily } from '../model/text/format.js'
+import { describeNotation } from '../model/messages/message-notation.js'
+import { isHighlighted } from '../model/teaching/highlights.js'
 import { html, setText } from './elements.js'
 import { toPixels } from './layout.js'
 
-/** @import { PendingMessage } from '../model/pending.js' */
+/** @import { PendingMessage } from '../model/messages/pending.js' */
 /** @import { Handle } from './scene.js' */
 
 /** The durations of the animations for a delivered and for a lost message, in milliseconds. */

@@ -10,11 +10,11 @@
  * @property {number[]} held
  * @property {string[]} memberStatuses
  */
-import { listHighlightedNodes } from '../model/highlights.js'
-import { computeTimers, remainingFraction } from '../model/election-timers.js'
-import { nonVoterStatus } from '../model/membership.js'
-import { nodeName } from '../model/names.js'
-import { describeNodeState, termColor, formatOverrides } from '../model/format.js'
+import { listHighlightedNodes } from '../model/teaching/highlights.js'
+import { computeTimers, remainingFraction } from '../model/history/election-timers.js'
+import { nonVoterStatus } from '../model/quorum/membership.js'
+import { nodeName } from '../model/text/names.js'
+import { describeNodeState, termColor, formatOverrides } from '../model/text/format.js'
 import { html, measureText, setText, svg } from './elements.js'
 import {
   DISK_ICON,
@@ -29,9 +29,9 @@ import {
   nodeIconName,
   formatStatusLine,
 } from './node-header.js'
-import { hiddenKey, isHidden } from '../model/hidden.js'
+import { hiddenKey, isHidden } from '../model/teaching/hidden.js'
 
-/** @import { NodeState, State } from '../model/types.js' */
+/** @import { NodeState, State } from '../model/journal/types.js' */
 /** @import { Metrics } from './metrics.js' */
 
 /** Font sizes and reserved widths, in pixels, that determine whether the role text fits in a header. */

@@ -39,14 +39,14 @@
  * @typedef {Omit<Heights, 'extendTo'>} HeightLookup  The heights of events that are already placed.
  */
 import { upperBound } from '../model/binary-search.js'
-import { isReply } from '../model/format.js'
-import { getRepeatIndex } from '../model/repeats.js'
-import { changedValue } from '../model/state.js'
-import { LEADER, isClient } from '../model/types.js'
+import { isReply } from '../model/text/format.js'
+import { getRepeatIndex } from '../model/history/repeats.js'
+import { changedValue } from '../model/journal/state.js'
+import { LEADER, isClient } from '../model/journal/types.js'
 import { describeMark } from './marks.js'
 import { RelayGuard } from './relay-guard.js'
 
-/** @import { Event } from '../model/types.js' */
+/** @import { Event } from '../model/journal/types.js' */
 /** @import { EventIndex } from './event-index.js' */
 /** @import { Mark } from './marks.js' */
 

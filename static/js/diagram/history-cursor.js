@@ -1,8 +1,8 @@
 /**
  * Lets the keyboard move through the diagram's past events in journal order, and select one or its message.
  */
-import { eventSentence } from '../model/event-text.js'
-import { hasModifier } from '../model/modifier-keys.js'
+import { eventSentence } from '../model/text/event-text.js'
+import { hasModifier } from '../model/keyboard/modifier-keys.js'
 import { emit, html, setText } from './elements.js'
 
 /** @import { View } from './layout.js' */

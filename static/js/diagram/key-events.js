@@ -8,14 +8,14 @@
  * @property {{number: number, kind: KeyEvent['kind'], lines: string[], isSelected?: boolean}[]} captions
  * @property {{above: number, below: number}} space  The band's extent around the center of the mark, in pixels at scale 1.
  */
-import { formatList, nodeName } from '../model/names.js'
-import { formatTerm, isInferred } from '../model/reported-state.js'
-import { changedValue } from '../model/state.js'
-import { CANDIDATE, LEADER } from '../model/types.js'
+import { formatList, nodeName } from '../model/text/names.js'
+import { formatTerm, isInferred } from '../model/journal/reported-state.js'
+import { changedValue } from '../model/journal/state.js'
+import { CANDIDATE, LEADER } from '../model/journal/types.js'
 import { wrapText } from './text-fit.js'
-import { isHidden } from '../model/hidden.js'
+import { isHidden } from '../model/teaching/hidden.js'
 
-/** @import { Event } from '../model/types.js' */
+/** @import { Event } from '../model/journal/types.js' */
 /** @import { Metrics } from './metrics.js' */
 
 /** The left edge, line height and vertical padding of a key event's caption, in pixels at scale 1. */

@@ -2,9 +2,9 @@
  * Lays out the lifelines, which show each node's role and term over time, along with the partitions and the highlights
  * that connect the events of an explanation.
  */
-import { findLastInRange, getRepeatIndex } from '../model/repeats.js'
-import { isUnknown } from '../model/reported-state.js'
-import { changedValue } from '../model/state.js'
+import { findLastInRange, getRepeatIndex } from '../model/history/repeats.js'
+import { isUnknown } from '../model/journal/reported-state.js'
+import { changedValue } from '../model/journal/state.js'
 import { toPixels } from './layout.js'
 
 /** @import { View } from './layout.js' */

@@ -3,16 +3,16 @@
  * and an event that needs more has a row of its own.
  */
 import { clamp } from '../model/clamp.js'
-import { describeMessage, formatClock } from '../model/format.js'
-import { nodeName } from '../model/names.js'
-import { isClient } from '../model/types.js'
+import { describeMessage, formatClock } from '../model/text/format.js'
+import { nodeName } from '../model/text/names.js'
+import { isClient } from '../model/journal/types.js'
 import { LABEL_HEIGHT, LABEL_LIFT, MARK_HEIGHTS, liftsLabels } from './heights.js'
 import { toPixels } from './layout.js'
 import { describeMark } from './marks.js'
 import { keyBandColor } from './shape-styles.js'
 import { truncateText } from './text-fit.js'
 
-/** @import { Event } from '../model/types.js' */
+/** @import { Event } from '../model/journal/types.js' */
 /** @import { PlacedEvent } from './heights.js' */
 /** @import { View } from './layout.js' */
 /** @import { Label, Mark } from './marks.js' */

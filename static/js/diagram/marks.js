@@ -29,8 +29,8 @@
  *
  * @typedef {{index: EventIndex, options: MarkOptions, isDrawn: (seq: number) => boolean}} MarkSource
  */
-import { REGISTER_COMMAND } from '../model/entries.js'
-import { omitRoleOfFault } from '../model/event-kinds.js'
+import { REGISTER_COMMAND } from '../model/journal/entries.js'
+import { omitRoleOfFault } from '../model/journal/event-kinds.js'
 import {
   deviationTexts,
   formatClientReason,
@@ -39,16 +39,16 @@ import {
   messageFamily,
   messageLabels,
   messageTerm,
-} from '../model/format.js'
-import { entryChips, messageOutcome } from '../model/message-notation.js'
-import { nodeName, nodeNames } from '../model/names.js'
-import { matchesMessage } from '../model/run-filter.js'
-import { CLIENT, LEADER, isClient } from '../model/types.js'
+} from '../model/text/format.js'
+import { entryChips, messageOutcome } from '../model/messages/message-notation.js'
+import { nodeName, nodeNames } from '../model/text/names.js'
+import { matchesMessage } from '../model/journal/run-filter.js'
+import { CLIENT, LEADER, isClient } from '../model/journal/types.js'
 import { messageColor } from './shape-styles.js'
 import { buildEventTags } from './tags.js'
 
-/** @import { Message } from '../model/schema.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { Message } from '../model/schema/schema.js' */
+/** @import { Event } from '../model/journal/types.js' */
 /** @import { EventIndex } from './event-index.js' */
 /** @import { Tag } from './tags.js' */
 

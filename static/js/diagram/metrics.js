@@ -29,7 +29,7 @@
  *   two IDs stands for the gap between their lanes.
  * @property {TextMeasurer} measure
  */
-import { clientIds, isClient } from '../model/types.js'
+import { clientIds, isClient } from '../model/journal/types.js'
 import { clamp } from '../model/clamp.js'
 
 /** The vertical scale at each zoom step. Only step 0 shows text. */

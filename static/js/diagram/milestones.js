@@ -4,14 +4,14 @@
  *
  * @typedef {{seq: number, kind: 'leader'|'crash'|'network'|'commit', text: string, term: number}} Milestone
  */
-import { resetsState } from '../model/commits.js'
-import { stopsNode } from '../model/event-kinds.js'
-import { changedValue } from '../model/state.js'
-import { nodeName } from '../model/names.js'
-import { LEADER } from '../model/types.js'
-import { isHidden } from '../model/hidden.js'
+import { resetsState } from '../model/history/commits.js'
+import { stopsNode } from '../model/journal/event-kinds.js'
+import { changedValue } from '../model/journal/state.js'
+import { nodeName } from '../model/text/names.js'
+import { LEADER } from '../model/journal/types.js'
+import { isHidden } from '../model/teaching/hidden.js'
 
-/** @import { Event } from '../model/types.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 /** The priority of each kind of milestone when two would overlap. The higher number wins. */
 const MILESTONE_PRIORITY = { leader: 3, crash: 2, network: 2, commit: 1 }

@@ -3,13 +3,13 @@
  *
  * @typedef {'leader'|'candidate'|'follower'|'down'} DisplayRole
  */
-import { FOLLOWER, LEADER } from '../model/types.js'
-import { nodeName } from '../model/names.js'
-import { capitalize, nodeRoleName } from '../model/format.js'
-import { formatTerm, isUnknown } from '../model/reported-state.js'
-import { isHidden } from '../model/hidden.js'
+import { FOLLOWER, LEADER } from '../model/journal/types.js'
+import { nodeName } from '../model/text/names.js'
+import { capitalize, nodeRoleName } from '../model/text/format.js'
+import { formatTerm, isUnknown } from '../model/journal/reported-state.js'
+import { isHidden } from '../model/teaching/hidden.js'
 
-/** @import { NodeState } from '../model/types.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
 /** @import { Metrics } from './metrics.js' */
 
 /**

@@ -6,7 +6,7 @@ import { createDeliverAllButton } from './deliver-all.js'
 import { emit, html, setText } from './elements.js'
 import { findEventRange, toPixels } from './layout.js'
 import { formatNowLabel } from './pending-targets.js'
-import { pluralize } from '../model/format.js'
+import { pluralize } from '../model/text/format.js'
 
 /** @import { View } from './layout.js' */
 /** @import { Scene } from './scene.js' */

@@ -18,12 +18,12 @@
  * @property {number} nodeCount
  */
 import { upperBound } from '../model/binary-search.js'
-import { changedValue, linkStatus, newNode, newState } from '../model/state.js'
-import { findMinorityNodes } from '../model/minorities.js'
-import { CUT } from '../model/types.js'
+import { changedValue, linkStatus, newNode, newState } from '../model/journal/state.js'
+import { findMinorityNodes } from '../model/quorum/minorities.js'
+import { CUT } from '../model/journal/types.js'
 
-/** @import { Message } from '../model/schema.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { Message } from '../model/schema/schema.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 export class PartitionIndex {
   /** @type {Partition[]} */

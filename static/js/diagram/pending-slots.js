@@ -4,11 +4,11 @@
  * @typedef {{row: number, left: number, right: number}} Slot  A row below the now line, and a range of x coordinates.
  */
 import { clamp } from '../model/clamp.js'
-import { isReply } from '../model/format.js'
-import { isClient } from '../model/types.js'
+import { isReply } from '../model/text/format.js'
+import { isClient } from '../model/journal/types.js'
 import { findDirection } from './marks.js'
 
-/** @import { PendingMessage } from '../model/pending.js' */
+/** @import { PendingMessage } from '../model/messages/pending.js' */
 /** @import { Metrics } from './metrics.js' */
 
 /** The space between two slots, and the minimum width of a client's slot, in pixels at scale 1. */

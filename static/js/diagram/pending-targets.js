@@ -9,20 +9,20 @@
  * @property {number} omitted  The number of messages that are left out until the user asks for them.
  * @property {number} rows
  */
-import { isReply } from '../model/format.js'
-import { termToShow } from '../model/message-notation.js'
-import { nodeName } from '../model/names.js'
-import { flightProgress, listPendingMessages } from '../model/pending.js'
-import { getRepeatIndex } from '../model/repeats.js'
-import { matchesMessage } from '../model/run-filter.js'
-import { FREE, isClient } from '../model/types.js'
+import { isReply } from '../model/text/format.js'
+import { termToShow } from '../model/messages/message-notation.js'
+import { nodeName } from '../model/text/names.js'
+import { flightProgress, listPendingMessages } from '../model/messages/pending.js'
+import { getRepeatIndex } from '../model/history/repeats.js'
+import { matchesMessage } from '../model/journal/run-filter.js'
+import { FREE, isClient } from '../model/journal/types.js'
 import { describeArrow, traceLine } from './arrows.js'
 import { placeStrip } from './fold-layout.js'
 import { ICON_WIDTH, measureChoice } from './mark-layout.js'
 import { labelMessage, toChoices } from './marks.js'
 import { PendingSlots } from './pending-slots.js'
 
-/** @import { PendingMessage } from '../model/pending.js' */
+/** @import { PendingMessage } from '../model/messages/pending.js' */
 /** @import { View } from './layout.js' */
 /** @import { Metrics } from './metrics.js' */
 /** @import { Slot } from './pending-slots.js' */

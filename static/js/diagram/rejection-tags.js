@@ -1,10 +1,10 @@
 /**
  * Builds the tag that says why a node rejected or ignored a request, from the notes that the node recorded.
  */
-import { deviationTexts, formatNoteTemplate } from '../model/format.js'
-import { messageOutcome } from '../model/message-notation.js'
+import { deviationTexts, formatNoteTemplate } from '../model/text/format.js'
+import { messageOutcome } from '../model/messages/message-notation.js'
 
-/** @import { Event } from '../model/types.js' */
+/** @import { Event } from '../model/journal/types.js' */
 /** @import { Tag } from './tags.js' */
 
 /** @type {Omit<Tag, 'texts'>} */

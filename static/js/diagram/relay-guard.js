@@ -6,7 +6,7 @@
  * @typedef {{x: number, y: number, halfWidth: number, halfHeight: number}} Box
  * @typedef {{x1: number, y1: number, x2: number, y2: number}} Line
  */
-import { isClient } from '../model/types.js'
+import { isClient } from '../model/journal/types.js'
 
 /** @import { Mark } from './marks.js' */
 

@@ -81,7 +81,7 @@
  * @property {number} height  The height of the whole diagram.
  */
 
-/** @import { PendingMessage } from '../model/pending.js' */
+/** @import { PendingMessage } from '../model/messages/pending.js' */
 
 /** @returns {Scene} */
 export function emptyScene() {

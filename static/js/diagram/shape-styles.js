@@ -5,7 +5,7 @@
  * @typedef {Record<string, string | number>} Style
  * @typedef {import('./tags.js').Tag['style']} TagStyle
  */
-import { termColor } from '../model/format.js'
+import { termColor } from '../model/text/format.js'
 
 /** @import { Arrow } from './scene.js' */
 

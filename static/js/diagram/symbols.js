@@ -1,8 +1,8 @@
 /**
  * Defines the icons of marks and message handles, and the text symbols that annotate log entries.
  */
-import { OUTCOME_ICONS, messageOutcome } from '../model/message-notation.js'
-import { FREE } from '../model/types.js'
+import { OUTCOME_ICONS, messageOutcome } from '../model/messages/message-notation.js'
+import { FREE } from '../model/journal/types.js'
 
 /** SVG paths in relative coordinates that start at the icon's center. An icon is about 10 units wide. */
 export const ICONS = {
@@ -21,7 +21,7 @@ export const ICONS = {
 }
 
 /**
- * @param {import('../model/pending.js').PendingMessage} message
+ * @param {import('../model/messages/pending.js').PendingMessage} message
  * @param {boolean} canAct  If it is false, a deliverable request has a dot, because a play icon would invite a click.
  * @returns {keyof typeof ICONS}
  */

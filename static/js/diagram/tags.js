@@ -13,27 +13,27 @@
  *   broadcast has already spelled it out.
  */
 
-import { formatIndexRange } from '../model/message-notation.js'
-import { classifyCommit, resetsState } from '../model/commits.js'
-import { isForcedConfiguration } from '../model/membership.js'
-import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
-import { parseFault, throwUnknownKind } from '../model/event-kinds.js'
-import { changedValue } from '../model/state.js'
-import { nodeIdsInSet, nodeName } from '../model/names.js'
-import { capitalize, hadNoEffect, isForcedElection, formatOverrides, pluralize } from '../model/format.js'
-import { formatTerm, isUnknown } from '../model/reported-state.js'
-import { WARNING_TITLES } from '../model/schema.js'
+import { formatIndexRange } from '../model/messages/message-notation.js'
+import { classifyCommit, resetsState } from '../model/history/commits.js'
+import { isForcedConfiguration } from '../model/quorum/membership.js'
+import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/journal/types.js'
+import { parseFault, throwUnknownKind } from '../model/journal/event-kinds.js'
+import { changedValue } from '../model/journal/state.js'
+import { nodeIdsInSet, nodeName } from '../model/text/names.js'
+import { capitalize, hadNoEffect, isForcedElection, formatOverrides, pluralize } from '../model/text/format.js'
+import { formatTerm, isUnknown } from '../model/journal/reported-state.js'
+import { WARNING_TITLES } from '../model/schema/schema.js'
 import { buildRejectionTags } from './rejection-tags.js'
 import { UNFLUSHED_SYMBOL } from './symbols.js'
-import { isHidden, selectWording, unlessHidden } from '../model/hidden.js'
+import { isHidden, selectWording, unlessHidden } from '../model/teaching/hidden.js'
 
-/** @import { StatePart } from '../model/reported-state.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { StatePart } from '../model/journal/reported-state.js' */
+/** @import { Event } from '../model/journal/types.js' */
 /** @import { IndexedNode, EventContext } from './event-index.js' */
 
 /**
  * The concepts that the name of an invariant or the title of a lemma mentions.
- * @type {Record<string, import('../model/hidden.js').Concept[]>}
+ * @type {Record<string, import('../model/teaching/hidden.js').Concept[]>}
  */
 const FINDING_CONCEPTS = {
   'Election Safety': ['roles'],
@@ -127,7 +127,7 @@ function buildEffectTags(e, node, context, { isAlone, conceals }) {
   return out
 }
 
-/** @param {import('../model/hidden.js').Concept} concept @param {string[]} texts  Texts that mention the concept. */
+/** @param {import('../model/teaching/hidden.js').Concept} concept @param {string[]} texts  Texts that mention the concept. */
 const about = (concept, ...texts) => texts.map(text => unlessHidden(concept, text))
 
 /** @param {Event} e @param {string} name */

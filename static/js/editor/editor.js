@@ -16,7 +16,7 @@ import { highlightsByLine, stepAtLine } from './outline.js'
 import { renderErrorList } from './error-list.js'
 import { ScenarioText } from './scenario-text.js'
 import { renderToolbar } from './toolbar.js'
-import { loadDraft, loadRecorder, saveRecorder } from '../app/drafts.js'
+import { loadDraft, loadRecorder, saveRecorder } from '../app/teaching/drafts.js'
 import '../diagram/diagram.js'
 import './source.js'
 

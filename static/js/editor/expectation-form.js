@@ -1,7 +1,7 @@
 // The editor's fields for the value of an `expect` key, which they show as a list of sentences that must all hold.
 
 import { h } from '../components/vdom.js'
-import { CONDITIONS } from '../model/schema-steps.js'
+import { CONDITIONS } from '../model/schema/schema-steps.js'
 import { describeCondition, splitCondition } from './sentences.js'
 
 /** @import { ScenarioFields } from './scenario-fields.js' */

@@ -1,13 +1,13 @@
 // The editor's file operations: opening files, templates and catalog scenarios, and downloading or assigning the scenario.
 
-import { pageUrl } from '../app/share-urls.js'
+import { pageUrl } from '../app/sharing/share-urls.js'
 import * as api from '../net/api.js'
 import { site } from '../net/site.js'
 import { openMenu } from '../components/menu.js'
 import { openDialog } from '../components/lazy.js'
-import { download } from '../app/exports.js'
-import { SCENARIO_TEMPLATE, listDrafts, recordNewScenario } from '../app/drafts.js'
-import { LARGEST } from '../model/schema-steps.js'
+import { download } from '../app/sharing/exports.js'
+import { SCENARIO_TEMPLATE, listDrafts, recordNewScenario } from '../app/teaching/drafts.js'
+import { LARGEST } from '../model/schema/schema-steps.js'
 import { fileName, tooLargeMessage, withSchemaComment } from './scenario-file.js'
 
 /** @import { MenuItem } from '../components/menu.js' */

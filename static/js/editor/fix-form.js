@@ -7,7 +7,7 @@
  * @property {import('./expectation-form.js').ExpectationDraft} expect
  */
 import { h } from '../components/vdom.js'
-import { RULES } from '../model/schema-rules.js'
+import { RULES } from '../model/schema/schema-rules.js'
 import { draftExpectation, finishExpectation, renderExpectationFields } from './expectation-form.js'
 
 /** @import { ScenarioFields } from './scenario-fields.js' */

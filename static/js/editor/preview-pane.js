@@ -3,7 +3,7 @@
 
 import { segmentedControl } from '../components/segmented-control.js'
 import { h } from '../components/vdom.js'
-import { NO_STEP_EXPECTS } from '../model/schema-steps.js'
+import { NO_STEP_EXPECTS } from '../model/schema/schema-steps.js'
 import { otherFailures } from './scenario-text.js'
 
 /** @import { Editor } from './editor.js' */

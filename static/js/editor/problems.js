@@ -1,7 +1,7 @@
 // Restates the server's errors, failures and warnings for the outline. The server's messages quote keys and steps, which
 // an author who uses only the forms has never seen.
 
-import { toSentence } from '../model/format.js'
+import { toSentence } from '../model/text/format.js'
 import { stepAtLine, stepKey } from './outline.js'
 
 /** @import { StepPosition } from './outline.js' */

@@ -2,15 +2,15 @@
 
 import { renderChoiceFields } from '../components/choice-fields.js'
 import { h } from '../components/vdom.js'
-import { listMessageChoices } from '../model/message-choices.js'
-import { nodeName } from '../model/names.js'
-import { listPendingMessages } from '../model/pending.js'
-import { MESSAGES } from '../model/schema-definitions.js'
+import { listMessageChoices } from '../model/messages/message-choices.js'
+import { nodeName } from '../model/text/names.js'
+import { listPendingMessages } from '../model/messages/pending.js'
+import { MESSAGES } from '../model/schema/schema-definitions.js'
 import { listOf } from './document.js'
 import { spellOut } from './sentences.js'
 
 /** @import { ScenarioFields } from './scenario-fields.js' */
-/** @import { State } from '../model/types.js' */
+/** @import { State } from '../model/journal/types.js' */
 
 const ANSWER_KINDS = { choices: 'Multiple choice', node: 'Pick a node', message: 'Pick a message' }
 const CHOICE_RULES = { maxChoices: 5, allowsPoll: false, hasFeedback: true }

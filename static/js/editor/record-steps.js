@@ -1,8 +1,8 @@
 // Records steps or a solution in the playground, starting from a position in the editor's scenario.
 
 import * as api from '../net/api.js'
-import { saveRecorder } from '../app/drafts.js'
-import { currentHash, parseRoute } from '../app/route.js'
+import { saveRecorder } from '../app/teaching/drafts.js'
+import { currentHash, parseRoute } from '../app/navigation/route.js'
 import { allowSteps, buildRecordingSource, listRecordedSteps, setSolution, spliceSteps } from './document.js'
 
 /** @import { Editor } from './editor.js' */
@@ -20,7 +20,7 @@ export async function recordSteps(editor, position) {
   if (route.page === 'session') saveRecorder({ draft: scenarioText.text, session: route.session, position, form })
 }
 
-/** Restores the form that was open before the recording, and inserts the recorded steps. @param {Editor} editor @param {import('../app/drafts.js').Recorder} recorder */
+/** Restores the form that was open before the recording, and inserts the recorded steps. @param {Editor} editor @param {import('../app/teaching/drafts.js').Recorder} recorder */
 export async function resumeAfterRecording(editor, { session, position, form, run }) {
   await editor.scenarioText.check()
   if (!session) {

@@ -3,10 +3,10 @@
 
 import { FormFields } from '../components/form-fields.js'
 import { h } from '../components/vdom.js'
-import { capitalize } from '../model/format.js'
+import { capitalize } from '../model/text/format.js'
 import { fillBlanks, findBlank, findTemplate, inflect, listValues } from './sentences.js'
 
-/** @import { Offer as Template } from '../model/schema-steps.js' */
+/** @import { Offer as Template } from '../model/schema/schema-steps.js' */
 
 export class ScenarioFields extends FormFields {
   /** The template chosen for each value. A value may be incomplete or match several templates. @type {WeakMap<object, ReturnType<typeof findTemplate>>} */

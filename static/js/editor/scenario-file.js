@@ -1,6 +1,6 @@
 // Helpers for scenario files: the size limit message, the file name and the schema comment.
 
-import { LARGEST, SCHEMA_COMMENT } from '../model/schema-steps.js'
+import { LARGEST, SCHEMA_COMMENT } from '../model/schema/schema-steps.js'
 
 /**
  * Returns the error message for a scenario of `size` bytes that exceeds the limit.

@@ -1,14 +1,14 @@
 // The editor's model: the scenario's YAML text, its outline, its undo history and its preview run. The server parses
 // and runs the text after each pause in typing.
 
-import { NO_STEP_EXPECTS } from '../model/schema-steps.js'
-import { Journal } from '../model/journal.js'
-import { saveDraft } from '../app/drafts.js'
+import { NO_STEP_EXPECTS } from '../model/schema/schema-steps.js'
+import { Journal } from '../model/journal/journal.js'
+import { saveDraft } from '../app/teaching/drafts.js'
 import { isTransientError } from '../net/api.js'
 import { EditQueue } from './edit-queue.js'
-import { LARGEST } from '../model/schema-steps.js'
+import { LARGEST } from '../model/schema/schema-steps.js'
 import { tooLargeMessage } from './scenario-file.js'
-import { pluralize } from '../model/format.js'
+import { pluralize } from '../model/text/format.js'
 
 /** @import { EditResult, Outline, ParseError, PlayedRun } from '../net/wire.js' */
 

@@ -1,10 +1,10 @@
 // Converts between the values in a scenario and sentences with blanks. The templates come from package scenarios/lang/edit.
 
-import { capitalize } from '../model/format.js'
-import { formatList } from '../model/names.js'
-import { BLANKS, CONDITIONS, OFFERS } from '../model/schema-steps.js'
+import { capitalize } from '../model/text/format.js'
+import { formatList } from '../model/text/names.js'
+import { BLANKS, CONDITIONS, OFFERS } from '../model/schema/schema-steps.js'
 
-/** @import { Blank, Offer as Template } from '../model/schema-steps.js' */
+/** @import { Blank, Offer as Template } from '../model/schema/schema-steps.js' */
 
 /** @typedef {Record<string, string>} Blanks  The value of each placeholder, by name. Commas separate the nodes of a list. */
 

@@ -2,7 +2,7 @@
 // its mistakes or its stars.
 
 import { h } from '../components/vdom.js'
-import { capitalize, pluralize } from '../model/format.js'
+import { capitalize, pluralize } from '../model/text/format.js'
 import { getActionKind, listOf, setSolution } from './document.js'
 import { draftExpectation, finishExpectation, renderExpectationFields } from './expectation-form.js'
 import { TIMINGS, describeGoalCondition, describeStep, spellOut } from './sentences.js'

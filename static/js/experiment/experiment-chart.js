@@ -3,7 +3,7 @@
 
 import { createShape as shape } from '../diagram/elements.js'
 import { estimateTextWidth } from '../export/text-width.js'
-import { formatClock } from '../model/format.js'
+import { formatClock } from '../model/text/format.js'
 
 /** @import { Shape } from '../diagram/elements.js' */
 /**

@@ -2,7 +2,7 @@
 
 import { createShape as shape } from '../diagram/elements.js'
 import { serializePicture } from '../export/picture.js'
-import { toSentence } from '../model/format.js'
+import { toSentence } from '../model/text/format.js'
 import { errorMessage, isTransientError } from '../net/api.js'
 import { drawBars } from './experiment-bars.js'
 import { drawChart, drawSample, drawText } from './experiment-chart.js'

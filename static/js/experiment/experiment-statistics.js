@@ -1,6 +1,6 @@
 // Summarizes the runs of one value as text. The rounding and wording match those of raft/experiment/summary.go.
 
-import { formatClock } from '../model/format.js'
+import { formatClock } from '../model/text/format.js'
 import { percentile } from './experiment-chart.js'
 
 /** @import { Detail, Experiment, RunResult } from '../net/experiments.js' */

@@ -18,9 +18,9 @@ import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { nodeIconName } from '../diagram/node-header.js'
 import { termColorVar } from '../diagram/shape-styles.js'
 import { truncateText } from '../diagram/text-fit.js'
-import { findLatestComparison } from '../model/comparison-choice.js'
-import { isHidden } from '../model/hidden.js'
-import { nodeName } from '../model/names.js'
+import { findLatestComparison } from '../model/messages/comparison-choice.js'
+import { isHidden } from '../model/teaching/hidden.js'
+import { nodeName } from '../model/text/names.js'
 import { drawComparisonBelowLogs, measureComparison, outlineComparedCell } from './comparison-picture.js'
 import { element as make } from './markup.js'
 import { drawViolationMarks } from './draw-violation-marks.js'
@@ -29,7 +29,7 @@ import { drawViolationMarks } from './draw-violation-marks.js'
 /** @import { Point } from '../cluster/curves.js' */
 /** @import { GridCell } from '../cluster/log-layout.js' */
 /** @import { Metrics } from '../diagram/metrics.js' */
-/** @import { Journal } from '../model/journal.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 /** @import { SvgNode } from './markup.js' */
 
 /** The font size of the log grid, and the margin around it, in pixels at scale 1. */

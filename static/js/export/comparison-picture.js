@@ -2,11 +2,11 @@
 
 import { LANE_HEIGHT, RECEIVER_ROW_HEIGHT, drawComparison } from '../cluster/draw-comparison.js'
 import { roundToTenth } from '../diagram/draw-shapes.js'
-import { findLatestComparison } from '../model/comparison-choice.js'
-import { describeComparison } from '../model/log-comparison.js'
+import { findLatestComparison } from '../model/messages/comparison-choice.js'
+import { describeComparison } from '../model/messages/log-comparison.js'
 import { element as make } from './markup.js'
 
-/** @import { LogComparison } from '../model/log-comparison.js' */
+/** @import { LogComparison } from '../model/messages/log-comparison.js' */
 /** @import { SvgNode } from './markup.js' */
 
 /** The room for the bracket, and for the verdict of a narrow table, in pixels. */
@@ -16,7 +16,7 @@ const FOOTER_HEIGHT = 54
 export const measureComparison = comparison => (comparison ? LANE_HEIGHT + RECEIVER_ROW_HEIGHT + FOOTER_HEIGHT : 0)
 
 /**
- * @param {import('../model/journal.js').Journal} journal @param {number} seq
+ * @param {import('../model/journal/journal.js').Journal} journal @param {number} seq
  * @returns {string} the sentences that the comparison adds to an image's description, with a leading space, or ''
  */
 export function describeLatestComparison(journal, seq) {

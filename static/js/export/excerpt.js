@@ -11,7 +11,7 @@ import { computeMetrics } from '../diagram/metrics.js'
 import { pendingHeight, planPendingTargets } from '../diagram/pending-targets.js'
 import { clamp } from '../model/clamp.js'
 
-/** @import { Journal } from '../model/journal.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 /** @import { PictureOptions } from './picture.js' */
 
 /** The maximum number of marks in an image. A taller image would be unreadable. @internal */

@@ -7,8 +7,8 @@
 import { drawRoleIcon } from '../cluster/draw-nodes.js'
 import { drawMatchLine, drawNextTriangle } from '../cluster/draw-progress.js'
 import { listProgress } from '../cluster/log-progress.js'
-import { getCommitStatus } from '../model/commit-history.js'
-import { hidesState } from '../model/reported-state.js'
+import { getCommitStatus } from '../model/history/commit-history.js'
+import { hidesState } from '../model/journal/reported-state.js'
 import { LEGEND_TEXT } from '../cluster/legend-text.js'
 import {
   drawArrow,
@@ -32,8 +32,8 @@ import { element as make } from './markup.js'
 /** @import { GridCell } from '../cluster/log-layout.js' */
 /** @import { Metrics } from '../diagram/metrics.js' */
 /** @import { Arrow, Scene } from '../diagram/scene.js' */
-/** @import { Journal } from '../model/journal.js' */
-/** @import { NodeState, State } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { NodeState, State } from '../model/journal/types.js' */
 /** @import { SvgNode } from './markup.js' */
 
 const LINE_HEIGHT = 28

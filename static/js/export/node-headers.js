@@ -19,7 +19,7 @@ import { element as make } from './markup.js'
 
 /** @import { Metrics } from '../diagram/metrics.js' */
 /** @import { Style } from '../diagram/shape-styles.js' */
-/** @import { NodeState, State } from '../model/types.js' */
+/** @import { NodeState, State } from '../model/journal/types.js' */
 /** @import { SvgNode } from './markup.js' */
 
 const OVERRIDES_ICON_STYLE = { fill: 'none', stroke: '--accent', 'stroke-width': 1.6, 'stroke-linecap': 'round' }

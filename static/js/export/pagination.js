@@ -14,7 +14,7 @@ const MAX_SHRINK_FACTOR = 1.15
 export const printWidth = nodes => Math.max(720, 140 + 115 * nodes)
 
 /**
- * @param {import('../model/journal.js').Journal} journal
+ * @param {import('../model/journal/journal.js').Journal} journal
  * @param {import('./picture.js').PictureOptions & {from: number, to: number, width: number}} options
  * @param {number} pageHeight  The height of a page, in image pixels.
  * @param {number} firstPageHeight  The height that remains on the first page, in image pixels.

@@ -7,7 +7,7 @@ import { element as make } from './markup.js'
 
 /** @import { Metrics } from '../diagram/metrics.js' */
 /** @import { Scene } from '../diagram/scene.js' */
-/** @import { State } from '../model/types.js' */
+/** @import { State } from '../model/journal/types.js' */
 /** @import { SvgNode } from './markup.js' */
 
 /**

@@ -15,7 +15,7 @@
  * @property {boolean} [allHeartbeats]  Whether to show repeating patterns, such as idle heartbeat rounds, in full instead of folding them.
  * @property {boolean} [nameMessages]  Whether to name every message and number every event.
  * @property {boolean} [conceals]  Whether a question follows the last event, so that verdicts must not give away its answer.
- * @property {import('../model/violation-marks.js').Violation[]} [violations]
+ * @property {import('../model/why/violation-marks.js').Violation[]} [violations]
  * @property {{lemma: string, event: number}[]} [warnings]
  * @property {import('../diagram/metrics.js').TextMeasurer} [measure]
  */
@@ -23,9 +23,9 @@ import { drawScene } from '../diagram/draw-scene.js'
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { layoutDiagram } from '../diagram/layout.js'
 import { truncateText } from '../diagram/text-fit.js'
-import { computeTimers, remainingFraction } from '../model/election-timers.js'
-import { pluralize } from '../model/format.js'
-import { nonVoterStatus } from '../model/membership.js'
+import { computeTimers, remainingFraction } from '../model/history/election-timers.js'
+import { pluralize } from '../model/text/format.js'
+import { nonVoterStatus } from '../model/quorum/membership.js'
 import { ClusterPicture } from './cluster-picture.js'
 import { describeLatestComparison } from './comparison-picture.js'
 import { drawHeaders, headersHeight } from './node-headers.js'
@@ -37,7 +37,7 @@ import { FONT, THEMES } from './themes.js'
 import { estimateTextWidth } from './text-width.js'
 import { drawPendingCount } from './pending-count.js'
 
-/** @import { Journal } from '../model/journal.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 /** @import { SvgNode } from './markup.js' */
 
 export const WIDTH_LIMITS = { min: 480, max: 2400 }

@@ -12,13 +12,13 @@
  * @property {string} description
  * @property {number} [omittedTo]  The last event that had to be left out at the start of the range.
  *
- * @typedef {(journal: import('../model/journal.js').Journal, options: PictureOptions & {to: number}) => Canvas} PartDrawer
+ * @typedef {(journal: import('../model/journal/journal.js').Journal, options: PictureOptions & {to: number}) => Canvas} PartDrawer
  */
 import { layoutCluster } from '../cluster/cluster-scene.js'
 import { layoutRing } from '../cluster/ring-layout.js'
 import { roundToTenth } from '../diagram/draw-shapes.js'
 import { clamp } from '../model/clamp.js'
-import { findLatestComparison } from '../model/comparison-choice.js'
+import { findLatestComparison } from '../model/messages/comparison-choice.js'
 import { HEADING_HEIGHT, drawLogs, drawRing } from './cluster-picture.js'
 import { describeLatestComparison, measureComparison } from './comparison-picture.js'
 import { resolveEventRange, selectExcerpt } from './excerpt.js'
@@ -100,7 +100,7 @@ function drawDiagramPart(journal, options) {
 const PARTS = { cluster: drawClusterPart, logs: drawLogsPart, diagram: drawDiagramPart }
 
 /**
- * @param {import('../model/journal.js').Journal} journal
+ * @param {import('../model/journal/journal.js').Journal} journal
  * @param {SlideOptions} options
  * @returns {{svg: string, omittedTo: number}} the SVG document, and the last event that a long diagram leaves out at its
  *   start, or 0. It throws a RangeError if an option is invalid.

@@ -1,8 +1,8 @@
 // Draws the story strip of an exported image.
 
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
-import { labelKeyMoment } from '../model/key-moment-text.js'
-import { VISIBLE_MOMENTS, isFault, listKeyMoments } from '../model/key-moments.js'
+import { labelKeyMoment } from '../model/key-moments/key-moment-text.js'
+import { VISIBLE_MOMENTS, isFault, listKeyMoments } from '../model/key-moments/key-moments.js'
 import { element as make } from './markup.js'
 import { estimateTextWidth } from './text-width.js'
 
@@ -18,7 +18,7 @@ const measureChip = label => estimateTextWidth(label, FONT_SIZE) + 2 * PADDING
 
 /**
  * Draws the latest key moments through event `to` that fit. The result is empty if there are none.
- * @param {import('../model/journal.js').Journal} journal
+ * @param {import('../model/journal/journal.js').Journal} journal
  * @param {number} to
  * @param {{width: number}} m
  * @param {number} top

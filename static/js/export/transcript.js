@@ -4,11 +4,11 @@
  * @typedef {{seq: number, text: string}} Line  Describes an event, or summarizes the repeats that start with it.
  */
 import { describeRepeats } from '../diagram/fold-labels.js'
-import { captionOf } from '../model/captions.js'
-import { getRepeatIndex } from '../model/repeats.js'
-import { changedValue } from '../model/state.js'
+import { captionOf } from '../model/captions/captions.js'
+import { getRepeatIndex } from '../model/history/repeats.js'
+import { changedValue } from '../model/journal/state.js'
 
-/** @import { Journal } from '../model/journal.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 
 /** The number of lines from which a stretch of repeats is summarized. One heartbeat round of three nodes has five. */
 const MIN_SUMMARIZED_LINES = 6
@@ -56,7 +56,7 @@ export class Transcript {
 
 /**
  * Reports whether an event says anything that the lines of the other events, their times and the headings do not.
- * @param {import('../model/types.js').Event} e @param {Journal} journal
+ * @param {import('../model/journal/types.js').Event} e @param {Journal} journal
  */
 function hasLine(e, journal) {
   if (e.k === 'start') return e.n === journal.initialNodeCount

@@ -3,9 +3,9 @@
 import { noWrapNames } from '../components/nowrap.js'
 import { GLOSSARY_POPOVER_ID, showDefinition } from './glossary-popover.js'
 import { h } from '../components/vdom.js'
-import { findGlossaryTerms } from '../model/glossary.js'
+import { findGlossaryTerms } from '../model/text/glossary.js'
 
-/** @import { GlossaryEntry } from '../model/glossary.js' */
+/** @import { GlossaryEntry } from '../model/text/glossary.js' */
 /** @import { Child } from '../components/vdom.js' */
 
 /**

@@ -24,7 +24,7 @@ document.body.append(popover)
 
 /**
  * Fills the popover with a term's definition, and positions it once the browser has opened it.
- * @param {import('../model/glossary.js').GlossaryEntry} term
+ * @param {import('../model/text/glossary.js').GlossaryEntry} term
  * @param {HTMLElement} anchor
  */
 export function showDefinition({ name, definition: definition, section }, anchor) {

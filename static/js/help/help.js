@@ -6,10 +6,10 @@ import { defineComponent } from '../components/component.js'
 import { openDialog } from '../components/lazy.js'
 import { renderTabList } from '../components/tab-list.js'
 import { fullLegend } from './legend-list.js'
-import { listShortcuts } from '../app/keys.js'
-import { CLIENT_KEYS, MENU_KEY, MESSAGE_KEYS, NODE_KEYS } from '../model/action-keys.js'
-import { capitalize } from '../model/format.js'
-import { GLOSSARY } from '../model/glossary.js'
+import { listShortcuts } from '../app/commands/shortcuts.js'
+import { CLIENT_KEYS, MENU_KEY, MESSAGE_KEYS, NODE_KEYS } from '../model/keyboard/action-keys.js'
+import { capitalize } from '../model/text/format.js'
+import { GLOSSARY } from '../model/text/glossary.js'
 
 const TABS = { legend: 'Legend', shortcuts: 'Shortcuts', glossary: 'Glossary' }
 
@@ -17,7 +17,7 @@ const TABS = { legend: 'Legend', shortcuts: 'Shortcuts', glossary: 'Glossary' }
 const listKeys = table => Object.values(table).map(({ key, description }) => [capitalize(key), description])
 
 /**
- * The keys that work while an element has the focus. app/keys.js defines the global shortcuts.
+ * The keys that work while an element has the focus. app/commands/shortcuts.js defines the global shortcuts.
  * @type {{title: string, keys: [key: string, description: string][]}[]}
  */
 const FOCUS_SHORTCUTS = [

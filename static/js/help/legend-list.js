@@ -3,7 +3,7 @@
 import { h } from '../components/vdom.js'
 import { LEGEND_TEXT } from '../cluster/legend-text.js'
 import { measureText } from '../diagram/elements.js'
-import { toSentence } from '../model/format.js'
+import { toSentence } from '../model/text/format.js'
 import { drawLegendSymbols } from './legend-symbols.js'
 
 /** @import { LegendSymbol } from '../cluster/legend-text.js' */

@@ -23,15 +23,15 @@ import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
 import { computeMetrics } from '../diagram/metrics.js'
 import { DISK_ICON, OVERRIDES_ICON, nodeIconName } from '../diagram/node-header.js'
 import { tagStyle, termStyle } from '../diagram/shape-styles.js'
-import { STATE_PARTS } from '../model/reported-state.js'
-import { newState } from '../model/state.js'
-import { CANDIDATE, FREE, HELD, LEADER } from '../model/types.js'
-import { messageLabels } from '../model/format.js'
+import { STATE_PARTS } from '../model/journal/reported-state.js'
+import { newState } from '../model/journal/state.js'
+import { CANDIDATE, FREE, HELD, LEADER } from '../model/journal/types.js'
+import { messageLabels } from '../model/text/format.js'
 
 /** @import { LegendSymbol } from '../cluster/legend-text.js' */
 /** @import { Arrow, PlacedMark } from '../diagram/scene.js' */
 /** @import { TextMeasurer } from '../diagram/metrics.js' */
-/** @import { Message } from '../model/schema.js' */
+/** @import { Message } from '../model/schema/schema.js' */
 /** @import { VNode } from '../components/vdom.js' */
 
 /**
@@ -58,7 +58,7 @@ const SAMPLE_VALUE = { text: 'x = 2', tone: 'text', x: 0, y: 0, w: 44, h: 20, fo
 
 /**
  * Draws a node with its role symbol and no name.
- * @param {Partial<import('../model/types.js').NodeState>} [state]
+ * @param {Partial<import('../model/journal/types.js').NodeState>} [state]
  * @param {string} [memberStatus]
  * @param {...VNode} more
  */
@@ -82,7 +82,7 @@ const highlightRing = createSvgNode('circle', {
 
 /** @param {Message} m @param {number} hold @param {TextMeasurer} measure */
 function drawMessage(m, hold, measure) {
-  const waiting = /** @type {import('../model/pending.js').PendingMessage[]} */ ([{ m, hold }])
+  const waiting = /** @type {import('../model/messages/pending.js').PendingMessage[]} */ ([{ m, hold }])
   const labels = messageLabels(m)
   /** @type {import('../cluster/flights.js').Flight} */
   const flight = { messages: waiting, location: 'atReceiver', sent: 0, due: 0, labels, key: '', isBundle: false }
@@ -149,7 +149,7 @@ export function drawLegendSymbols(measure) {
     )
   /** @param {import('../cluster/tallies.js').VoterResponse} state */
   const voterSymbol = state => renderSymbolSvg(...drawVoterIndicator(createSvgNode, state, '--vote', 0, 0, 10))
-  const waiting = /** @type {import('../model/pending.js').PendingMessage} */ ({
+  const waiting = /** @type {import('../model/messages/pending.js').PendingMessage} */ ({
     m: SAMPLE_MESSAGES.ask,
     hold: FREE,
     deliverable: true,

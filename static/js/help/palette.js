@@ -1,8 +1,8 @@
 // The command palette, a combobox that searches every command. The focus stays in the search field, and
 // aria-activedescendant names the highlighted option.
 
-import { listCommands, searchCommands } from '../app/commands.js'
-import { capitalize, pluralize } from '../model/format.js'
+import { listCommands, searchCommands } from '../app/commands/commands.js'
+import { capitalize, pluralize } from '../model/text/format.js'
 import { fetchScenarios } from '../net/api.js'
 import { h } from '../components/vdom.js'
 import { defineComponent, stateKeys } from '../components/component.js'
@@ -11,7 +11,7 @@ import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { highlightMatches } from '../components/setting-row.js'
 
-/** @import { Command, CommandGroup } from '../app/commands.js' */
+/** @import { Command, CommandGroup } from '../app/commands/commands.js' */
 
 /** @typedef {Command & {id: string, keepsOpen?: boolean}} Option  `id` stays the same while the run changes. */
 

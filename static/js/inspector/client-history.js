@@ -2,11 +2,11 @@
 
 import { whyViolatedButton } from './why.js'
 import { h } from '../components/vdom.js'
-import { layoutHistory } from '../model/history.js'
-import { nodeName } from '../model/names.js'
+import { layoutHistory } from '../model/history/operation-history.js'
+import { nodeName } from '../model/text/names.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { Operation } from '../model/history.js' */
+/** @import { Operation } from '../model/history/operation-history.js' */
 
 /** @param {App} app @param {number} clients  The number of clients. @param {boolean} retriesOnTimeout */
 export function renderClientHistory(app, clients, retriesOnTimeout) {

@@ -6,12 +6,12 @@ import { renderCommandButton } from '../actions/action-bar.js'
 import { renderClientHistory } from './client-history.js'
 import { activateCommand, clientRequests } from '../actions/context-menus.js'
 import { whyButton, whyNotButton } from './why.js'
-import { requestCommands } from '../app/menu-commands.js'
-import { formatClientReason, formatEventTime } from '../model/format.js'
-import { nodeName, requestName } from '../model/names.js'
-import { CLIENT, isClient } from '../model/types.js'
+import { requestCommands } from '../app/commands/menu-commands.js'
+import { formatClientReason, formatEventTime } from '../model/text/format.js'
+import { nodeName, requestName } from '../model/text/names.js'
+import { CLIENT, isClient } from '../model/journal/types.js'
 
-/** @import { ClientRequest } from '../model/requests.js' */
+/** @import { ClientRequest } from '../model/history/requests.js' */
 
 class ClientDetails extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'access', 'connection', 'config')

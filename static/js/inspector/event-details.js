@@ -8,16 +8,16 @@ import { renderPanelHeading } from '../components/side-panel.js'
 import { findPseudocode, renderNote, renderPseudocode } from './event-reasons.js'
 import { renderMessageDetails } from './message.js'
 import { renderNodeDetails } from './node.js'
-import { endsWithPause } from '../model/changes.js'
-import { describeEvent } from '../model/event-text.js'
-import { capitalize, formatEventTime, noteTexts } from '../model/format.js'
-import { nodeName } from '../model/names.js'
-import { findHandler } from '../model/pseudocode.js'
+import { endsWithPause } from '../model/history/changes.js'
+import { describeEvent } from '../model/text/event-text.js'
+import { capitalize, formatEventTime, noteTexts } from '../model/text/format.js'
+import { nodeName } from '../model/text/names.js'
+import { findHandler } from '../model/pseudocode/pseudocode.js'
 
-/** @import { Branch } from '../app/branches.js' */
+/** @import { Branch } from '../app/session/branches.js' */
 /** @import { NodeDetailsView } from './node.js' */
-/** @import { Pseudocode } from '../model/pseudocode.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { Pseudocode } from '../model/pseudocode/pseudocode.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 class EventDetails extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'config', 'access', 'playing')

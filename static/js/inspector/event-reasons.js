@@ -2,11 +2,11 @@
 
 import { h } from '../components/vdom.js'
 import { noWrapNames } from '../components/nowrap.js'
-import { capitalize, deviationTexts, toSentence } from '../model/format.js'
-import { joinTokens, traceHandler } from '../model/pseudocode.js'
+import { capitalize, deviationTexts, toSentence } from '../model/text/format.js'
+import { joinTokens, traceHandler } from '../model/pseudocode/pseudocode.js'
 
-/** @import { Line, Pseudocode, Token } from '../model/pseudocode.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { Line, Pseudocode, Token } from '../model/pseudocode/pseudocode.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 /** Screen readers skip or misread these symbols. @type {Record<string, string>} */
 const SPOKEN_SYMBOLS = {

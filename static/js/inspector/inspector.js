@@ -11,9 +11,9 @@ import { renderMessageDetails } from './message.js'
 import { renderNodeDetails } from './node.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { renderPanelHeading } from '../components/side-panel.js'
-import { canFilter, nodeFilterCommand } from '../app/filter-commands.js'
-import { nodeName } from '../model/names.js'
-import { isClient } from '../model/types.js'
+import { canFilter, nodeFilterCommand } from '../app/commands/filter-commands.js'
+import { nodeName } from '../model/text/names.js'
+import { isClient } from '../model/journal/types.js'
 
 /** @import { Selection } from '../app/store.js' */
 

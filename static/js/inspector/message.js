@@ -2,12 +2,12 @@
 
 import { h } from '../components/vdom.js'
 import { whyButton } from './why.js'
-import { formatEntry } from '../model/entries.js'
-import { isUnknownField, messageFields } from '../model/message-format.js'
-import { capitalize, formatEventTime, messageName } from '../model/format.js'
+import { formatEntry } from '../model/journal/entries.js'
+import { isUnknownField, messageFields } from '../model/messages/message-format.js'
+import { capitalize, formatEventTime, messageName } from '../model/text/format.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { Journal, MessageLifecycle } from '../model/journal.js' */
+/** @import { Journal, MessageLifecycle } from '../model/journal/journal.js' */
 /** @import { Child } from '../components/vdom.js' */
 
 /** @param {App} app @param {number} id @returns {Child[]} */

@@ -5,14 +5,14 @@ import { linkGlossaryTerms } from '../help/glossary-links.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { h } from '../components/vdom.js'
 import { whyButton } from './why.js'
-import { getVoterSets } from '../model/membership.js'
-import { nodeName, nodeIdsInSet } from '../model/names.js'
-import { LEADER } from '../model/types.js'
-import { nodeRoleName, pluralize } from '../model/format.js'
-import { formatTerm, isInferred, qualifyValue } from '../model/reported-state.js'
+import { getVoterSets } from '../model/quorum/membership.js'
+import { nodeName, nodeIdsInSet } from '../model/text/names.js'
+import { LEADER } from '../model/journal/types.js'
+import { nodeRoleName, pluralize } from '../model/text/format.js'
+import { formatTerm, isInferred, qualifyValue } from '../model/journal/reported-state.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { NodeState } from '../model/types.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
 /** @import { Child } from '../components/vdom.js' */
 
 /** @param {number} set */
@@ -66,7 +66,7 @@ export function renderStateFields(node, before) {
 
 /**
  * Renders a leader's nextIndex and matchIndex for each follower, or returns null if it has no followers.
- * @param {import('../model/types.js').State} state
+ * @param {import('../model/journal/types.js').State} state
  * @param {NodeState} leader
  * @param {NodeState} before  The leader's state before the current step.
  */

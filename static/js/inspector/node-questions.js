@@ -2,9 +2,9 @@
 
 import { h } from '../components/vdom.js'
 import { whyNotButton } from './why.js'
-import { nodeName } from '../model/names.js'
-import { FOLLOWER, LEADER } from '../model/types.js'
-import { phraseWhyQuestion } from '../model/why-question.js'
+import { nodeName } from '../model/text/names.js'
+import { FOLLOWER, LEADER } from '../model/journal/types.js'
+import { phraseWhyQuestion } from '../model/why/why-question.js'
 
 /**
  * Renders a button for each question about node `id` that the run can answer.

@@ -6,17 +6,17 @@ import { renderFollowers, renderNodeFields, renderStateFields } from './node-fie
 import { renderPendingList } from './pending-list.js'
 import { renderQuorum } from './quorum.js'
 import { renderNodeQuestions } from './node-questions.js'
-import { findLastEvent } from '../model/backtrack.js'
-import { describeEvent } from '../model/event-text.js'
-import { nonVoterStatus } from '../model/membership.js'
-import { nodeName, requestName } from '../model/names.js'
-import { formatOverrides } from '../model/format.js'
-import { listPendingMessages } from '../model/pending.js'
-import { isUnknown } from '../model/reported-state.js'
-import { FOLLOWER, LEADER } from '../model/types.js'
+import { findLastEvent } from '../model/history/backtrack.js'
+import { describeEvent } from '../model/text/event-text.js'
+import { nonVoterStatus } from '../model/quorum/membership.js'
+import { nodeName, requestName } from '../model/text/names.js'
+import { formatOverrides } from '../model/text/format.js'
+import { listPendingMessages } from '../model/messages/pending.js'
+import { isUnknown } from '../model/journal/reported-state.js'
+import { FOLLOWER, LEADER } from '../model/journal/types.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { NodeState } from '../model/types.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
 /** @import { Child } from '../components/vdom.js' */
 
 /**
@@ -77,7 +77,7 @@ const MAX_DEBUG_EVENTS = 5
 
 /**
  * Renders what a node printed in its latest events up to the cursor, newest first.
- * @param {App} app @param {import('../model/journal.js').Journal} journal @param {number} id
+ * @param {App} app @param {import('../model/journal/journal.js').Journal} journal @param {number} id
  */
 function renderDebugOutput(app, journal, id) {
   if (app.store.recordingNotice) return h('p', { class: 'small muted' }, 'A recording contains no debug output.')
@@ -94,7 +94,7 @@ function renderDebugOutput(app, journal, id) {
   ])
 }
 
-/** @param {App} app @param {import('../model/types.js').State} state @param {NodeState} node @param {NodeState} before */
+/** @param {App} app @param {import('../model/journal/types.js').State} state @param {NodeState} node @param {NodeState} before */
 function renderAdvanced(app, state, node, before) {
   const pending = listPendingMessages(state)
   /** @param {[string, string][]} pairs */

@@ -3,11 +3,11 @@
 import { h } from '../components/vdom.js'
 import { openCommandMenu, getSubject } from '../actions/context-menus.js'
 import { icon } from '../components/icons.js'
-import { nodeName } from '../model/names.js'
-import { describePendingMessage, messageText, describeDeliveryStatus } from '../model/format.js'
+import { nodeName } from '../model/text/names.js'
+import { describePendingMessage, messageText, describeDeliveryStatus } from '../model/text/format.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { PendingMessage } from '../model/pending.js' */
+/** @import { PendingMessage } from '../model/messages/pending.js' */
 
 /** @param {App} app @param {PendingMessage[]} list @param {string} emptyText The text to show if the list is empty. */
 export function renderPendingList(app, list, emptyText) {

@@ -3,15 +3,15 @@
 
 import { h } from '../components/vdom.js'
 import { linkGlossaryTerms } from '../help/glossary-links.js'
-import { findLastRoleChange } from '../app/landmarks.js'
-import { electionTallies, tallyQuorums, replicationTallies } from '../model/majorities.js'
-import { nodeName } from '../model/names.js'
-import { knowsReplication } from '../model/reported-state.js'
-import { FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
+import { findLastRoleChange } from '../app/playback/landmarks.js'
+import { electionTallies, tallyQuorums, replicationTallies } from '../model/quorum/majorities.js'
+import { nodeName } from '../model/text/names.js'
+import { knowsReplication } from '../model/journal/reported-state.js'
+import { FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/journal/types.js'
 
-/** @import { QuorumTally } from '../model/majorities.js' */
+/** @import { QuorumTally } from '../model/quorum/majorities.js' */
 
-/** @param {import('../app/app.js').App} app @param {import('../model/types.js').NodeState} node */
+/** @param {import('../app/app.js').App} app @param {import('../model/journal/types.js').NodeState} node */
 export function renderQuorum(app, node) {
   const { branch, view } = app.store
   if (!branch || !node.up || node.role === FOLLOWER) return []
@@ -52,7 +52,7 @@ export function renderQuorum(app, node) {
 /**
  * @param {string} title
  * @param {QuorumTally[]} tallies
- * @param {Record<import('../model/majorities.js').VoterStatus, string>} labels
+ * @param {Record<import('../model/quorum/majorities.js').VoterStatus, string>} labels
  */
 function renderTally(title, tallies, labels) {
   return [

@@ -3,13 +3,13 @@
 import { h } from '../components/vdom.js'
 import { renderPanelHeading } from '../components/side-panel.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
-import { TraceTableBuilder } from '../model/trace-table.js'
-import { traceTableLegend } from '../model/trace-table-legend.js'
-import { LEGEND } from '../model/schema-legend.js'
-import { nodeName } from '../model/names.js'
+import { TraceTableBuilder } from '../model/trace-table/trace-table.js'
+import { traceTableLegend } from '../model/trace-table/trace-table-legend.js'
+import { LEGEND } from '../model/schema/schema-legend.js'
+import { nodeName } from '../model/text/names.js'
 
-/** @import { Journal } from '../model/journal.js' */
-/** @import { TraceTable } from '../model/trace-table.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { TraceTable } from '../model/trace-table/trace-table.js' */
 
 /** The maximum number of rows to display per section. Copy and Export include all rows. */
 const MAX_ROWS = 100

@@ -8,12 +8,12 @@ import { h } from '../components/vdom.js'
 import { findPseudocode, renderPseudocode } from './event-reasons.js'
 import { renderNodeQuestions } from './node-questions.js'
 import { whyNotButton } from './why.js'
-import { captionSentence } from '../model/captions.js'
-import { deviationTexts, formatEventTime, pluralize } from '../model/format.js'
+import { captionSentence } from '../model/captions/captions.js'
+import { deviationTexts, formatEventTime, pluralize } from '../model/text/format.js'
 
 /** @import { Explanation } from '../app/store.js' */
-/** @import { Journal } from '../model/journal.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 class WhyPanel extends Component {
   static watchedKeys = stateKeys('explanation', 'cursor')

@@ -1,12 +1,12 @@
 // The buttons that ask a question. The answer opens in the "Why?" panel (see why-panel.js).
 
 import { h } from '../components/vdom.js'
-import { isStalled } from '../app/hints.js'
-import { VIOLATION_QUESTIONS } from '../model/schema.js'
-import { phraseWhyQuestion } from '../model/why-question.js'
+import { isStalled } from '../app/diagnosis/hints.js'
+import { VIOLATION_QUESTIONS } from '../model/schema/schema.js'
+import { phraseWhyQuestion } from '../model/why/why-question.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { WhyTarget } from '../model/causes.js' */
+/** @import { WhyTarget } from '../model/why/causes.js' */
 
 /**
  * Renders a "Why?" button that explains `target`.

@@ -4,12 +4,12 @@ import { h } from '../components/vdom.js'
 import { openDialog } from '../components/lazy.js'
 import { renderInline } from '../components/markdown.js'
 import { starRating } from '../catalog/stars.js'
-import { computeStars } from '../app/goal-status.js'
-import { capitalize, pluralize } from '../model/format.js'
+import { computeStars } from '../app/teaching/goal-status.js'
+import { capitalize, pluralize } from '../model/text/format.js'
 import { listClusterActions, renderConditions } from './goal-view.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { ChallengeStatus } from '../app/goal-status.js' */
+/** @import { ChallengeStatus } from '../app/teaching/goal-status.js' */
 /** @import { Scenario } from '../net/wire.js' */
 
 /** The labels in the list of allowed actions that differ from the action's name. @type {Record<string, string>} */

@@ -1,19 +1,19 @@
 // Finds the two runs that the step of a fix shows side by side: the script's run and its replay with the fix.
 
-import { getComparedBranches } from '../app/compared-runs.js'
-import { SCRIPT_BRANCH } from '../app/goal-status.js'
-import { findFix } from '../app/scenario-kind.js'
-import { alignCursor } from '../model/moments.js'
+import { getComparedBranches } from '../app/session/compared-runs.js'
+import { SCRIPT_BRANCH } from '../app/teaching/goal-status.js'
+import { findFix } from '../app/teaching/scenario-kind.js'
+import { alignCursor } from '../model/comparison/alignment.js'
 import { findMomentAt, getComparedStory } from '../playground/compared-story.js'
 import { findPlayerCaption } from './stops.js'
 
-/** @import { ComparedBranch } from '../app/compared-runs.js' */
-/** @import { Journal } from '../model/journal.js' */
+/** @import { ComparedBranch } from '../app/session/compared-runs.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 
 /**
  * Reports whether a replay has reached action number `action` of the original run, or has stopped at an impossible one. The
  * reader may have made a shorter replay in the playground, before the script got that far.
- * @param {import('../app/branches.js').Branch} replay @param {number} action
+ * @param {import('../app/session/branches.js').Branch} replay @param {number} action
  */
 function reachesAction({ info, journal }, action) {
   if (info.stopReason || journal.length < info.length) return true

@@ -4,12 +4,12 @@ import { h } from '../components/vdom.js'
 import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { renderInline } from '../components/markdown.js'
-import { getTaskStatus } from '../app/goal-status.js'
-import { listPendingMessages } from '../model/pending.js'
-import { HELD_AT_LINK } from '../model/types.js'
+import { getTaskStatus } from '../app/teaching/goal-status.js'
+import { listPendingMessages } from '../model/messages/pending.js'
+import { HELD_AT_LINK } from '../model/journal/types.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { GoalStatus } from '../app/goal-status.js' */
+/** @import { GoalStatus } from '../app/teaching/goal-status.js' */
 /** @import { Scenario } from '../net/wire.js' */
 
 /** How much simulated time one click lets pass, in milliseconds. */
@@ -28,7 +28,7 @@ export function listClusterActions(app, verb) {
   const policy = running || getTaskStatus(app.store) ? 'drain' : view.policy // A task's outcome must not depend on chance.
   const isHolding = state && listPendingMessages(state).some(({ hold }) => hold === HELD_AT_LINK)
   const openLinks = () => openDialog('rp-links-dialog')
-  /** @param {string} label @param {import('../model/types.js').Action} action */
+  /** @param {string} label @param {import('../model/journal/types.js').Action} action */
   const control = (label, action) => ({ label, run: () => app.act(action) })
   const controls = {
     run: [

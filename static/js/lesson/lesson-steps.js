@@ -1,10 +1,10 @@
 // The player's model. It divides a scenario into steps, each of which is one screen, and finds the events that a step
 // plays. It depends on neither the DOM nor the store.
 
-import { isAnswerable } from '../app/questions.js'
-import { countSetupSections, getDefaultStage, isPlainChallenge } from '../app/scenario-kind.js'
+import { isAnswerable } from '../app/teaching/questions.js'
+import { countSetupSections, getDefaultStage, isPlainChallenge } from '../app/teaching/scenario-kind.js'
 
-/** @import { Step } from '../app/scenario-kind.js' */
+/** @import { Step } from '../app/teaching/scenario-kind.js' */
 /** @import { Scenario, ScriptProgress } from '../net/wire.js' */
 
 /**

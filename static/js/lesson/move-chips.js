@@ -1,16 +1,16 @@
 // Builds the chips of the story strip from the user's moves in a task or a challenge.
 
-import { leaderStepsDown } from '../model/captions.js'
-import { endpointName } from '../model/event-text.js'
-import { capitalize, pluralize } from '../model/format.js'
-import { isHidden } from '../model/hidden.js'
-import { labelEvent } from '../model/key-moment-text.js'
-import { isFault, listKeyMoments } from '../model/key-moments.js'
-import { nodeName } from '../model/names.js'
+import { leaderStepsDown } from '../model/captions/captions.js'
+import { endpointName } from '../model/text/event-text.js'
+import { capitalize, pluralize } from '../model/text/format.js'
+import { isHidden } from '../model/teaching/hidden.js'
+import { labelEvent } from '../model/key-moments/key-moment-text.js'
+import { isFault, listKeyMoments } from '../model/key-moments/key-moments.js'
+import { nodeName } from '../model/text/names.js'
 import { getChip } from '../story/chips.js'
 
-/** @import { Journal } from '../model/journal.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Event } from '../model/journal/types.js' */
 /** @import { Chip } from '../story/chips.js' */
 
 /**
@@ -31,7 +31,7 @@ export function listMoveChips(journal, { start, actions }, cursor) {
 
 /**
  * Reports whether a moment is a delay. A delivery can cause one, if the script holds a response, but it is not the move's outcome.
- * @param {Journal} journal @param {import('../model/key-moments.js').KeyMoment} moment
+ * @param {Journal} journal @param {import('../model/key-moments/key-moments.js').KeyMoment} moment
  */
 const isDelay = (journal, { seq }) => journal.event(seq).k === 'delay'
 

@@ -1,13 +1,13 @@
 // Moves the player from step to step. The server plays the scenario only as far as the current step needs, so that the
 // run holds no events that could reveal an answer.
 
-import { SCRIPT_BRANCH, getChallengeStatus } from '../app/goal-status.js'
-import { clearPlayerPosition, loadPlayerPosition, savePlayerPosition } from '../app/player-history.js'
-import { isInCatalog, readProgress, recordStep } from '../app/progress.js'
-import { getQuestion, submitAnswer } from '../app/questions.js'
-import { parseRoute } from '../app/route.js'
-import { findFix, isLesson, isPlainChallenge } from '../app/scenario-kind.js'
-import { findRoutineEnd } from '../model/key-moments.js'
+import { SCRIPT_BRANCH, getChallengeStatus } from '../app/teaching/goal-status.js'
+import { clearPlayerPosition, loadPlayerPosition, savePlayerPosition } from '../app/navigation/player-history.js'
+import { isInCatalog, readProgress, recordStep } from '../app/teaching/progress.js'
+import { getQuestion, submitAnswer } from '../app/teaching/questions.js'
+import { parseRoute } from '../app/navigation/route.js'
+import { findFix, isLesson, isPlainChallenge } from '../app/teaching/scenario-kind.js'
+import { findRoutineEnd } from '../model/key-moments/key-moments.js'
 import { findFixReplay, getFixRuns, listFixStops } from './fix-runs.js'
 import { LessonPlan } from './lesson-steps.js'
 import { isSameSolution, listStopsAfterGoal } from './solutions.js'
@@ -15,7 +15,7 @@ import { listStops } from './stops.js'
 import { WaveAnimation } from './wave-animation.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { Journal } from '../model/journal.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 
 /**
  * Where a step opens: at its first stop or at its end. In an open task, 'end' keeps the reader's own attempt.
@@ -312,7 +312,7 @@ export class PlayerController {
 
   /**
    * Submits an answer, and starts the explanation if that closes the question.
-   * @param {import('../app/questions.js').Answer|null} answer  Null reveals the correct answer.
+   * @param {import('../app/teaching/questions.js').Answer|null} answer  Null reveals the correct answer.
    */
   submitAnswer(answer) {
     const { question } = this
@@ -383,7 +383,7 @@ export class PlayerController {
    * Returns the journal and cursor for the stage. While a question is open, the journal ends at the question, even if
    * the run continues. A recording already contains the later steps, so its journal is always cut at the end of the
    * current step. In a task, it ends at the cursor, which hides the solution and the actions that were undone.
-   * @param {import('../app/branches.js').Branch} branch
+   * @param {import('../app/session/branches.js').Branch} branch
    */
   visibleRun({ journal }) {
     const { cursor, openTask } = this.#app.store.view

@@ -2,14 +2,14 @@
 
 import { h } from '../components/vdom.js'
 import { noWrapNames } from '../components/nowrap.js'
-import { getChallengeStatus, getTaskStatus } from '../app/goal-status.js'
+import { getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
 import { listMomentChips } from '../story/chips.js'
 import { renderStoryStrip } from '../story/story-strip.js'
 import { listMoveChips } from './move-chips.js'
 import { captionStop } from './stops.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { Branch } from '../app/branches.js' */
+/** @import { Branch } from '../app/session/branches.js' */
 /** @import { PlayerController } from './player-controller.js' */
 
 /** The number of captions that a setup lists. More would not fit on a phone. */

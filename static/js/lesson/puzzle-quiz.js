@@ -1,9 +1,9 @@
 // A multiple-choice question about a log puzzle, which the student answers like a question in a lesson.
 
-import { submitAnswer } from '../app/questions.js'
+import { submitAnswer } from '../app/teaching/questions.js'
 import { h } from '../components/vdom.js'
 import { getAnswerAction, renderQuestion } from './question-view.js'
-import { toSentence } from '../model/format.js'
+import { toSentence } from '../model/text/format.js'
 import { ApiError, errorMessage } from '../net/api.js'
 import { fetchPuzzleQuestion } from '../net/puzzles.js'
 import { LatestRequest } from '../puzzle/latest-request.js'
@@ -59,7 +59,7 @@ export class PuzzleQuiz {
       number: 1,
       total: 1,
     }
-    const check = (/** @type {import('../app/questions.js').Answer} */ answer) => {
+    const check = (/** @type {import('../app/teaching/questions.js').Answer} */ answer) => {
       if (open) submitAnswer(store, open, answer)
     }
     const canRetry = Boolean(error) && !(error instanceof ApiError && error.status === 400)

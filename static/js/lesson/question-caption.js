@@ -1,16 +1,16 @@
 // Builds the caption that the player shows while a question is open. Ordinary captions give reasons and count
 // majorities, which could reveal the answer, so this one only restates the messages on the stage.
 
-import { isReply, messageLabels } from '../model/format.js'
-import { nodeName, nodeNames } from '../model/names.js'
-import { listPendingMessages } from '../model/pending.js'
-import { isClient } from '../model/types.js'
+import { isReply, messageLabels } from '../model/text/format.js'
+import { nodeName, nodeNames } from '../model/text/names.js'
+import { listPendingMessages } from '../model/messages/pending.js'
+import { isClient } from '../model/journal/types.js'
 
 /** The kinds of events that can follow a node's step without another node acting. */
 const TRANSPORT_EVENTS = new Set(['send', 'park', 'lose', 'drop', 'section'])
 
 /**
- * @param {import('../model/journal.js').Journal} journal
+ * @param {import('../model/journal/journal.js').Journal} journal
  * @param {number} cursor
  * @param {boolean} asksForMessage  Whether the answer is a message, so that the caption must not single one out.
  * @returns {string}

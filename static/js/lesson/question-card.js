@@ -3,8 +3,8 @@
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'
-import { getTaskStatus } from '../app/goal-status.js'
-import { findQuestionAtCursor, getQuestionAtCursor, submitAnswer } from '../app/questions.js'
+import { getTaskStatus } from '../app/teaching/goal-status.js'
+import { findQuestionAtCursor, getQuestionAtCursor, submitAnswer } from '../app/teaching/questions.js'
 import { findUndoTarget } from './goal-view.js'
 import { getAnswerAction, pickChoiceByLetter, renderQuestion } from './question-view.js'
 import { renderTask, renderTaskHelp, renderWatchedTask } from './task-card.js'
@@ -39,7 +39,7 @@ class QuestionCard extends Component {
     if (open && !this.state.playing) pickChoiceByLetter(this.app.store, open.question, event)
   }
 
-  /** @param {import('../app/goal-status.js').TaskStatus} status */
+  /** @param {import('../app/teaching/goal-status.js').TaskStatus} status */
   #renderTask(status) {
     const { app } = this
     if (app.store.disabledReason) return renderWatchedTask(app, status)

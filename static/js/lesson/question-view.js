@@ -5,12 +5,12 @@ import { h } from '../components/vdom.js'
 import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
 import { renderPuzzleLogs } from '../components/puzzle-logs.js'
-import { checkAnswer, findCorrectAnswer, isAnswerable, isRuledOut } from '../app/questions.js'
-import { formatMessageLabel, messageLabels } from '../model/format.js'
-import { nodeName } from '../model/names.js'
-import { hasModifier } from '../model/modifier-keys.js'
+import { checkAnswer, findCorrectAnswer, isAnswerable, isRuledOut } from '../app/teaching/questions.js'
+import { formatMessageLabel, messageLabels } from '../model/text/format.js'
+import { nodeName } from '../model/text/names.js'
+import { hasModifier } from '../model/keyboard/modifier-keys.js'
 
-/** @import { Answer, OpenQuestion } from '../app/questions.js' */
+/** @import { Answer, OpenQuestion } from '../app/teaching/questions.js' */
 /** @import { Store } from '../app/store.js' */
 
 const CHOICE_LETTERS = 'ABCDE'

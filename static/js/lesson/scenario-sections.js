@@ -4,7 +4,7 @@ import { h } from '../components/vdom.js'
 import { renderInline } from '../components/markdown.js'
 import { noWrapNames } from '../components/nowrap.js'
 
-/** @import { SectionStatus } from '../app/scenario-progress.js' */
+/** @import { SectionStatus } from '../app/teaching/scenario-progress.js' */
 /** @import { Viewer } from '../app/viewer.js' */
 
 const EXPECTATION_MARKS = { pending: '○', passed: '✓', failed: '✗' }
@@ -29,7 +29,7 @@ export function renderSectionDetails({ store }, { section, number, expectations 
   )
 }
 
-/** @param {import('../app/scenario-progress.js').Expectation} item */
+/** @param {import('../app/teaching/scenario-progress.js').Expectation} item */
 const renderExpectation = item =>
   h(
     'li',

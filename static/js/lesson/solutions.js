@@ -1,10 +1,10 @@
 // Compares the reader's solution of a task with the script's, and finds what remains to be shown after the goal.
 
-import { commandOf } from '../model/entries.js'
-import { labelKeyMoment } from '../model/key-moment-text.js'
-import { listKeyMoments } from '../model/key-moments.js'
+import { commandOf } from '../model/journal/entries.js'
+import { labelKeyMoment } from '../model/key-moments/key-moment-text.js'
+import { listKeyMoments } from '../model/key-moments/key-moments.js'
 
-/** @import { Journal } from '../model/journal.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 /** @import { Stop } from './stops.js' */
 
 /** @typedef {{journal: Journal, solved: number}} Solution  A run that reaches a task's goal at event `solved`. */

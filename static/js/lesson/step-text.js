@@ -6,21 +6,27 @@ import { counterexampleButton } from '../violation/counterexample-button.js'
 import { createGlossaryLinker } from '../help/glossary-links.js'
 import { renderInline, renderMarkdown } from '../components/markdown.js'
 import { renderSectionDetails } from './scenario-sections.js'
-import { modelCheckerBranches } from '../app/branches.js'
-import { SCRIPT_BRANCH, getChallengeStatus, getTaskStatus } from '../app/goal-status.js'
-import { canEditScenarioCopy, editScenarioCopy } from '../app/drafts.js'
-import { checkAnswer, getQuestion } from '../app/questions.js'
-import { getSectionStatuses } from '../app/scenario-progress.js'
-import { listViolationsThrough } from '../app/violations.js'
+import { modelCheckerBranches } from '../app/session/branches.js'
+import { SCRIPT_BRANCH, getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
+import { canEditScenarioCopy, editScenarioCopy } from '../app/teaching/drafts.js'
+import { checkAnswer, getQuestion } from '../app/teaching/questions.js'
+import { getSectionStatuses } from '../app/teaching/scenario-progress.js'
+import { listViolationsThrough } from '../app/diagnosis/violations.js'
 import { renderGoal, renderHints, renderLimits, renderSolved } from './challenge-view.js'
 import { findFixReplay } from './fix-runs.js'
-import { countSetupSections, findFix, findStagePuzzle, isLesson, isPlainChallenge } from '../app/scenario-kind.js'
+import {
+  countSetupSections,
+  findFix,
+  findStagePuzzle,
+  isLesson,
+  isPlainChallenge,
+} from '../app/teaching/scenario-kind.js'
 import { renderReviewLinks } from '../catalog/review-links.js'
 import { listClusterActions } from './goal-view.js'
 import { renderQuestion } from './question-view.js'
 import { renderFinishedTask, renderTask, renderTaskGoal } from './task-card.js'
-import { FINAL_TEST } from '../model/course.js'
-import { VIOLATION_QUESTIONS } from '../model/schema.js'
+import { FINAL_TEST } from '../model/teaching/course.js'
+import { VIOLATION_QUESTIONS } from '../model/schema/schema.js'
 
 /** @import { App } from '../app/app.js' */
 
@@ -29,7 +35,7 @@ import { VIOLATION_QUESTIONS } from '../model/schema.js'
  * @property {import('../net/wire.js').Scenario} scenario
  * @property {import('./lesson-steps.js').LessonPlan} plan
  * @property {number} index
- * @property {import('../app/questions.js').OpenQuestion|null} question  The step's question, once the run has reached it.
+ * @property {import('../app/teaching/questions.js').OpenQuestion|null} question  The step's question, once the run has reached it.
  * @property {boolean} isInSetup  Whether the step has yet to reach its question or task, whose text describes the end of the setup.
  * @property {import('../components/vdom.js').Child} captions  The list of captions of a setup, or of what follows a task's goal.
  * @property {import('./player-controller.js').Sequel} sequel
@@ -125,7 +131,7 @@ const renderIntro = (app, { scenario }) => [
 
 /**
  * Counts the controls of a step's question or task, including the one that shows the answer or a hint.
- * @param {App} app @param {import('../app/scenario-kind.js').Step} step
+ * @param {App} app @param {import('../app/teaching/scenario-kind.js').Step} step
  */
 function countOwnControls(app, { question, task }) {
   if (task) return 1 + task.allowed.flatMap(({ do: verb }) => listClusterActions(app, verb)).length
@@ -174,7 +180,7 @@ function renderStepTask(app, task, { plan, index, sequel, restartTask }) {
   return isRevisited ? renderFinishedTask(app, task, false) : renderTaskGoal(app, task, false)
 }
 
-/** @param {App} app @param {StepContext} context @param {import('../app/goal-status.js').ChallengeStatus} status */
+/** @param {App} app @param {StepContext} context @param {import('../app/teaching/goal-status.js').ChallengeStatus} status */
 function renderAttempt(app, { scenario, plan, index }, status) {
   const { store } = app
   const prose =

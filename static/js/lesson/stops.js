@@ -1,7 +1,7 @@
 // Divides the events of a player's step into stops, each of which takes one press of Next.
 
-import { CAPTION_TEMPLATES } from '../model/caption-templates.js'
-import { outdatesCaption } from '../model/caption-validity.js'
+import { CAPTION_TEMPLATES } from '../model/captions/caption-templates.js'
+import { outdatesCaption } from '../model/captions/caption-validity.js'
 import {
   buildCaption,
   captionAt,
@@ -10,18 +10,18 @@ import {
   findPrimaryNote,
   getCaptionIndex,
   leaderStepsDown,
-} from '../model/captions.js'
-import { deviationTexts } from '../model/format.js'
-import { isHidden } from '../model/hidden.js'
-import { captionKeyMoment } from '../model/key-moment-captions.js'
-import { holdsRequest, isFault, listKeyMoments } from '../model/key-moments.js'
-import { electionTallies } from '../model/majorities.js'
-import { formatList, nodeName } from '../model/names.js'
-import { isClient } from '../model/types.js'
+} from '../model/captions/captions.js'
+import { deviationTexts } from '../model/text/format.js'
+import { isHidden } from '../model/teaching/hidden.js'
+import { captionKeyMoment } from '../model/key-moments/key-moment-captions.js'
+import { holdsRequest, isFault, listKeyMoments } from '../model/key-moments/key-moments.js'
+import { electionTallies } from '../model/quorum/majorities.js'
+import { formatList, nodeName } from '../model/text/names.js'
+import { isClient } from '../model/journal/types.js'
 
-/** @import { Journal } from '../model/journal.js' */
-/** @import { KeyMoment } from '../model/key-moments.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { KeyMoment } from '../model/key-moments/key-moments.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 /**
  * @typedef {object} Stop
@@ -29,7 +29,7 @@ import { isClient } from '../model/types.js'
  * @property {KeyMoment[]} moments  The key moments that the stop shows.
  * @property {number} event  The event that the caption describes if there are no moments, or 0 for the latest caption.
  */
-/** @typedef {Pick<import('../app/branches.js').Branch, 'journal'|'landmarks'>} Run */
+/** @typedef {Pick<import('../app/session/branches.js').Branch, 'journal'|'landmarks'>} Run */
 
 /** Matches the notes of the decisions that an election or a commit consists of. */
 const ROUTINE_NOTES = /^(election-started|forced-election|forced-pre-vote|pre-vote-|vote-|already-voted|committed)/

@@ -3,16 +3,16 @@
 import { h } from '../components/vdom.js'
 import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
-import { getGoalRestriction } from '../app/goal-status.js'
-import { toSentence } from '../model/format.js'
-import { describeNetwork } from '../model/network-text.js'
-import { listPendingMessages } from '../model/pending.js'
+import { getGoalRestriction } from '../app/teaching/goal-status.js'
+import { toSentence } from '../model/text/format.js'
+import { describeNetwork } from '../model/text/network-text.js'
+import { listPendingMessages } from '../model/messages/pending.js'
 import { countDeliverable } from '../app/store.js'
 import { listClusterActions } from './goal-view.js'
 import { chooseFeedback, countRevealedHints, describeStageActions } from './task-feedback.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { TaskStatus } from '../app/goal-status.js' */
+/** @import { TaskStatus } from '../app/teaching/goal-status.js' */
 /** @import { Child } from '../components/vdom.js' */
 /** @import { Feedback } from './task-feedback.js' */
 

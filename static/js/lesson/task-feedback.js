@@ -1,9 +1,9 @@
 // Chooses the words of a task's card: the line about its actions, and the feedback on the last one. It depends on
 // neither the DOM nor the store.
 
-import { capitalize } from '../model/format.js'
+import { capitalize } from '../model/text/format.js'
 
-/** @import { TaskStatus } from '../app/goal-status.js' */
+/** @import { TaskStatus } from '../app/teaching/goal-status.js' */
 /** @import { View } from '../app/store.js' */
 
 /**

@@ -1,7 +1,7 @@
 // Animates the player's stage from one stop to the next. The cursor moves at once, and only the picture passes through the
 // events in between. It does so in waves, in each of which all the messages in flight arrive together.
 
-/** @import { Journal } from '../model/journal.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 
 /** The duration of the whole animation, in milliseconds. */
 const TOTAL_MS = 900

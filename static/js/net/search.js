@@ -37,7 +37,7 @@ import { ApiError, authorization, post } from './api.js'
  * }} SearchResult
  */
 /**
- * @typedef {{goal: string, budget: import('../model/schema-search.js').Moves, bounds: import('../model/schema-search.js').Bounds}} SearchSpec  The
+ * @typedef {{goal: string, budget: import('../model/schema/schema-search.js').Moves, bounds: import('../model/schema/schema-search.js').Bounds}} SearchSpec  The
  *   parameters of a model checker search: the goal, the allowed kinds of step and the bounds.
  */
 /** @typedef {SearchSpec & {branch: number, at: number, inOrder: boolean, auto?: boolean}} SearchRequest */

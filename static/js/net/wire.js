@@ -1,8 +1,8 @@
 // Types of the WebSocket frames and HTTP bodies that the server and the page exchange. docs/api.md and
 // web/openapi.yaml document them.
 
-/** @import { NodeOverrides } from '../model/node-config.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { NodeOverrides } from '../model/rules/node-config.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 /** @typedef {{latency?: [number, number], lossPercent?: number, duplicatePercent?: number, reorder?: boolean}} NetworkConfig */
 /**
@@ -48,7 +48,7 @@
  * @typedef {object} Thumbnail
  * @property {'ring'|'logs'|'sequence'} kind
  * @property {{role: number, term: number, down?: boolean, cutOff?: boolean, log?: number[], committed?: number, roleSince?: number}[]} nodes
- * @property {{from: number, to: number, type: import('../model/schema.js').MessageType, lost?: boolean}[]} [arrows]
+ * @property {{from: number, to: number, type: import('../model/schema/schema.js').MessageType, lost?: boolean}[]} [arrows]
  */
 /**
  * A local scenario file. `contentHash` is a token that changes whenever the file's content changes.
@@ -98,7 +98,7 @@
 /**
  * @typedef {object} TaskSupport
  * @property {string[]} [mistakes]  the feedback for each wrong approach that the server detects
- * @property {import('../model/types.js').Action[]} [requests]  the client requests to suggest, without a node
+ * @property {import('../model/journal/types.js').Action[]} [requests]  the client requests to suggest, without a node
  * @property {boolean} [holdsMessages]  whether a partition holds the messages that it blocks instead of dropping them
  */
 /**
@@ -108,7 +108,7 @@
  */
 /**
  * A section's `hide` and `show` replace the scenario's.
- * @typedef {import('../model/highlights.js').Highlight} Highlight
+ * @typedef {import('../model/teaching/highlights.js').Highlight} Highlight
  * @typedef {{
  *   title: string, text?: string, stage?: 'cluster'|'diagram', hide?: string[], show?: string[], highlights?: Highlight[],
  *   uses?: string[], tests?: string[], steps: ScenarioStep[], fix?: {rules: Record<string, boolean>, text: string}
@@ -172,7 +172,7 @@
  *   fields that invariant violations and warnings have in common. For a linearizability violation, `requests` lists
  *   the request events involved.
  */
-/** @typedef {Finding & import('../model/violation-marks.js').Violation} Violation */
+/** @typedef {Finding & import('../model/why/violation-marks.js').Violation} Violation */
 /** @typedef {Finding & {lemma: string}} Warning */
 /** @typedef {{event: number, node: number, text: string}} Statement  A description of one event. */
 /**
@@ -232,7 +232,7 @@
  * @property {string} text  the suggested next action, or the cause of a stall and its remedy
  * @property {string} [rule]
  * @property {string[]} [stall]  sentences that say why the cluster cannot make progress
- * @property {{label: string, actions: import('../model/types.js').Action[]}} [fix]  the actions that end a stall
+ * @property {{label: string, actions: import('../model/journal/types.js').Action[]}} [fix]  the actions that end a stall
  */
 /**
  * @typedef {{topic: 'entry'|'commit'|'apply'|'win'|'vote'|'leader'|'request', node?: number, index?: number,

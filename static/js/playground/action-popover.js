@@ -10,15 +10,15 @@ import { icon } from '../components/icons.js'
 import { loadComponent } from '../components/lazy.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { KEEP_VISIBLE, distanceBetween, findArrow, overlaps, placePopover } from '../components/placement.js'
-import { getTaskStatus } from '../app/goal-status.js'
-import { chooseButtons, getDisabledReason, listTaskCommands } from '../app/command-availability.js'
-import { getQuestionAtCursor } from '../app/questions.js'
+import { getTaskStatus } from '../app/teaching/goal-status.js'
+import { chooseButtons, getDisabledReason, listTaskCommands } from '../app/commands/command-availability.js'
+import { getQuestionAtCursor } from '../app/teaching/questions.js'
 import { emit } from '../diagram/elements.js'
 import { findMessageButton } from '../diagram/gestures.js'
-import { listMessageChoices } from '../model/message-choices.js'
-import { listPendingMessages } from '../model/pending.js'
-import { toSentence } from '../model/format.js'
-import { isClient } from '../model/types.js'
+import { listMessageChoices } from '../model/messages/message-choices.js'
+import { listPendingMessages } from '../model/messages/pending.js'
+import { toSentence } from '../model/text/format.js'
+import { isClient } from '../model/journal/types.js'
 
 /** @import { Selection } from '../app/store.js' */
 /** @import { Obstacle } from '../components/placement.js' */
@@ -262,7 +262,7 @@ class ActionPopover extends Component {
 
   /**
    * Returns the reason why the open task offers none of `commands`, or '' if it offers one.
-   * @param {import('../app/menu-commands.js').MenuCommand[]} commands
+   * @param {import('../app/commands/menu-commands.js').MenuCommand[]} commands
    */
   #explainNoTaskAction(commands) {
     if (chooseButtons(this.app, commands).buttons.length > 0) return ''
@@ -316,7 +316,7 @@ class ActionPopover extends Component {
     this.refresh()
   }
 
-  /** @param {import('../app/menu-commands.js').MenuCommand} command */
+  /** @param {import('../app/commands/menu-commands.js').MenuCommand} command */
   #run(command) {
     const subject = this.#open && getSubject(this.app, this.#open.selection)
     if (!this.#open || !subject) return

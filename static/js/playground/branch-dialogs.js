@@ -4,8 +4,8 @@ import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent } from '../components/component.js'
-import { describeMoment } from '../model/captions.js'
-import { findFirstDifference } from '../model/compare.js'
+import { describeMoment } from '../model/captions/captions.js'
+import { findFirstDifference } from '../model/comparison/divergence.js'
 
 class RenameDialog extends Dialog {
   name = ''

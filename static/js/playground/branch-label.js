@@ -1,12 +1,12 @@
 // Names a compared branch by what sets it apart, which is its rules or else its own name.
 
-import { getRuleTitle } from '../app/restore-rules.js'
-import { diffRules, findProfile, resolveRules } from '../app/settings.js'
+import { getRuleTitle } from '../app/settings/restore-rules.js'
+import { diffRules, findProfile, resolveRules } from '../app/settings/settings.js'
 import { icon } from '../components/icons.js'
-import { SAFETY_RULES } from '../model/schema-safety.js'
+import { SAFETY_RULES } from '../model/schema/schema-safety.js'
 import { h } from '../components/vdom.js'
 
-/** @import { ComparedBranch } from '../app/compared-runs.js' */
+/** @import { ComparedBranch } from '../app/session/compared-runs.js' */
 
 /**
  * @param {ComparedBranch} run @param {ComparedBranch} other

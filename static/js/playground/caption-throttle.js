@@ -1,15 +1,15 @@
 // Chooses the caption to show during playback, when events happen faster than anyone can read. A caption stays long
 // enough to be read, unless a more important event happens or the caption stops being true.
 
-import { captionAt, captionOf, getCaptionIndex } from '../model/captions.js'
-import { outdatesCaption, reachesQuorum } from '../model/caption-validity.js'
+import { captionAt, captionOf, getCaptionIndex } from '../model/captions/captions.js'
+import { outdatesCaption, reachesQuorum } from '../model/captions/caption-validity.js'
 import { upperBound } from '../model/binary-search.js'
-import { changedValue } from '../model/state.js'
-import { LEADER } from '../model/types.js'
+import { changedValue } from '../model/journal/state.js'
+import { LEADER } from '../model/journal/types.js'
 
-/** @import { Caption } from '../model/captions.js' */
-/** @import { Journal } from '../model/journal.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { Caption } from '../model/captions/captions.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 /** @typedef {{event: Event, importance: number}} Candidate */
 

@@ -3,8 +3,8 @@
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { CaptionThrottle } from './caption-throttle.js'
-import { findStepNumber } from '../app/finding.js'
-import { isStalled } from '../app/hints.js'
+import { findStepNumber } from '../app/diagnosis/finding.js'
+import { isStalled } from '../app/diagnosis/hints.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { whyCaptionButton } from '../inspector/why.js'
 
@@ -12,7 +12,7 @@ class Caption extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'branches', 'playing', 'captions', 'comparedBranch')
 
   #throttle = new CaptionThrottle(() => this.refresh())
-  /** The caption on screen, and its cursor. @type {{caption: import('../model/captions.js').Caption|null, cursor: number}|null} */
+  /** The caption on screen, and its cursor. @type {{caption: import('../model/captions/captions.js').Caption|null, cursor: number}|null} */
   #shown = null
 
   constructor() {
@@ -33,7 +33,7 @@ class Caption extends Component {
     return this.querySelector('[data-pointed-at]')
   }
 
-  /** Keeps waiting captions from moving the link while it holds time. @param {import('../model/journal.js').Journal} journal */
+  /** Keeps waiting captions from moving the link while it holds time. @param {import('../model/journal/journal.js').Journal} journal */
   #chooseCaption(journal) {
     const { cursor, playing } = this.state
     if (!playing) this.#pointedLink?.removeAttribute('data-pointed-at')

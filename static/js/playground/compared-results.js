@@ -5,13 +5,13 @@
  * @typedef {{client: number, command: string, response: string, isViolated: boolean}} ShownResponse
  * @typedef {{title: string, detail: string, tone: 'good'|'bad'|'', invariant?: string}} SideVerdict
  */
-import { capitalize, toSentence } from '../model/format.js'
-import { nodeName } from '../model/names.js'
-import { compareOutcomes } from '../model/outcome.js'
-import { listClientRequests } from '../model/requests.js'
+import { capitalize, toSentence } from '../model/text/format.js'
+import { nodeName } from '../model/text/names.js'
+import { compareOutcomes } from '../model/comparison/outcome.js'
+import { listClientRequests } from '../model/history/requests.js'
 
-/** @import { Journal } from '../model/journal.js' */
-/** @import { ClientRequest } from '../model/requests.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { ClientRequest } from '../model/history/requests.js' */
 
 /** @param {ClientRequest|undefined} request */
 function describeResponse(request) {
@@ -49,7 +49,7 @@ export function compareResponses(runs, cursors) {
 
 /**
  * Describes a violation in one sentence. The checker's own text cites event numbers, which this view does not show.
- * @param {Journal} journal @param {import('../model/violation-marks.js').Violation} violation
+ * @param {Journal} journal @param {import('../model/why/violation-marks.js').Violation} violation
  */
 function describeViolation(journal, { invariant, event, nodes = [], entries = [], text = '' }) {
   const [offender, other] = nodes.map(id => nodeName(id))

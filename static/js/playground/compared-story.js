@@ -1,7 +1,7 @@
 /**
  * Finds the moments at which the side-by-side view shows two runs.
  *
- * @typedef {import('../model/outcome.js').JudgedRun & Pick<ComparedBranch, 'config'>} Run
+ * @typedef {import('../model/comparison/outcome.js').JudgedRun & Pick<ComparedBranch, 'config'>} Run
  * @typedef {Chip & {cursors: number[]}} ComparedMoment  A chip of the story strip, and the cursor of each run at it.
  *
  * @typedef {object} ComparedStory
@@ -10,15 +10,15 @@
  * @property {ComparedMoment[]} moments  In order. There is at least one.
  * @property {ComparedMoment} opening  The first violation, or else the end of the runs.
  */
-import { findDivergence } from '../app/compared-runs.js'
-import { findPrimaryNote } from '../model/captions.js'
-import { alignCursor, findEventAtMoment, momentOf } from '../model/moments.js'
-import { isClient } from '../model/types.js'
+import { findDivergence } from '../app/session/compared-runs.js'
+import { findPrimaryNote } from '../model/captions/captions.js'
+import { alignCursor, findEventAtMoment, momentOf } from '../model/comparison/alignment.js'
+import { isClient } from '../model/journal/types.js'
 import { listMomentChips } from '../story/chips.js'
 import { findDifferingDecisions } from './first-difference.js'
 
-/** @import { ComparedBranch } from '../app/compared-runs.js' */
-/** @import { Journal } from '../model/journal.js' */
+/** @import { ComparedBranch } from '../app/session/compared-runs.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
 /** @typedef {ReturnType<typeof listMomentChips>[number]} Chip */
 
 /** The number of key moments, counted from the end of a run, that the story includes. */
@@ -30,7 +30,7 @@ const MAX_MOMENTS = 200
  */
 function findStepEdge(journal, seq, direction) {
   const { a: action, v: move } = journal.event(seq)
-  /** @param {import('../model/types.js').Event|undefined} event */
+  /** @param {import('../model/journal/types.js').Event|undefined} event */
   const isInStep = event => event !== undefined && event.a === action && event.v === move
   while (isInStep(journal.event(seq + direction))) seq += direction
   return seq

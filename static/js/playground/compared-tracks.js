@@ -1,16 +1,16 @@
 // The two rows that the timeline has during a comparison. Each shows the leaders' terms in one branch, on the axis of
 // the current branch.
 
-import { getComparedBranches } from '../app/compared-runs.js'
+import { getComparedBranches } from '../app/session/compared-runs.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { h } from '../components/vdom.js'
-import { alignCursor, momentOf } from '../model/moments.js'
+import { alignCursor, momentOf } from '../model/comparison/alignment.js'
 import { describeComparedBranch } from './branch-label.js'
 import { getComparedStory } from './compared-story.js'
 import { TimelineLayout } from './timeline-layout.js'
 import { renderPeriod } from './timeline.js'
 
-/** @import { ComparedRun } from '../model/moments.js' */
+/** @import { ComparedRun } from '../model/comparison/alignment.js' */
 
 /**
  * Returns the periods of the other run at their positions on the timeline of the current run.

@@ -2,13 +2,13 @@
 // logs, responses and verdict below one story strip. A phone shows the headings as tabs above one run. In the playground,
 // the runs are the current and the compared branch. The player supplies the runs of a fix.
 
-import { getComparedBranches, getComparedCursors } from '../app/compared-runs.js'
+import { getComparedBranches, getComparedCursors } from '../app/session/compared-runs.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
 import { alignHeights } from '../diagram/aligned-heights.js'
 import { nowLineY } from '../diagram/layout.js'
-import { compareOutcomes } from '../model/outcome.js'
+import { compareOutcomes } from '../model/comparison/outcome.js'
 import { renderStoryStrip } from '../story/story-strip.js'
 import { renderComparedLogs, renderFirstDifference } from './compared-logs.js'
 import { compareResponses, judgeSides } from './compared-results.js'
@@ -18,10 +18,10 @@ import { describeComparedBranch, renderBranchLabel } from './branch-label.js'
 import './compared-tracks.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from './view-model.js'
 
-/** @import { ComparedBranch } from '../app/compared-runs.js' */
+/** @import { ComparedBranch } from '../app/session/compared-runs.js' */
 /** @import { Diagram } from '../diagram/diagram.js' */
 /** @import { HeightLookup } from '../diagram/heights.js' */
-/** @import { Verdict } from '../model/outcome.js' */
+/** @import { Verdict } from '../model/comparison/outcome.js' */
 /** @import { ComparedMoment } from './compared-story.js' */
 
 /** The element IDs of the diagrams of the current branch and of the other branch. */

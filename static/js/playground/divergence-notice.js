@@ -3,7 +3,7 @@
 
 import { h } from '../components/vdom.js'
 
-/** @import { Branch } from '../app/branches.js' */
+/** @import { Branch } from '../app/session/branches.js' */
 /** @import { Viewer } from '../app/viewer.js' */
 /** @import { ReplayDivergence } from '../net/wire.js' */
 /** @import { Child } from '../components/vdom.js' */

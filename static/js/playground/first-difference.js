@@ -1,11 +1,11 @@
 // Finds the first difference between two runs that a reader cares about. Runs with different rules often differ at first
 // only in a detail, such as what a node writes to its disk, and much later in what a node decides.
 
-import { buildCaption, captionSentence } from '../model/captions.js'
-import { describeDivergence } from '../model/compare.js'
+import { buildCaption, captionSentence } from '../model/captions/captions.js'
+import { describeDivergence } from '../model/comparison/divergence.js'
 
-/** @import { Journal } from '../model/journal.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 /** The kinds of events that only carry out what a node has decided. @type {Set<Event['k']>} */
 const MECHANICAL_KINDS = new Set(['send', 'clock', 'park', 'lose', 'flush'])

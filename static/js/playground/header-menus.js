@@ -2,8 +2,8 @@
 
 import { openMenu } from '../components/menu.js'
 import { openDialog } from '../components/lazy.js'
-import { setTheme } from '../app/prefs.js'
-import { describeMoment } from '../model/captions.js'
+import { setTheme } from '../app/settings/prefs.js'
+import { describeMoment } from '../model/captions/captions.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { BranchInfo } from '../net/wire.js' */
@@ -12,7 +12,7 @@ import { describeMoment } from '../model/captions.js'
 /**
  * Returns the description of a branch in the branch menu.
  * @param {BranchInfo} info
- * @param {import('../model/journal.js').Journal} journal
+ * @param {import('../model/journal/journal.js').Journal} journal
  * @param {string} [parent] The name of the parent branch.
  */
 function describeBranch({ parent: id, forkPoint: at, script, divergence, stopReason }, journal, parent = '') {

@@ -6,7 +6,7 @@ import { icon } from '../components/icons.js'
 import { renderInline } from '../components/inline-markdown.js'
 import { renderRemedyButtons } from '../actions/remedy-buttons.js'
 import { whyNotButton } from '../inspector/why.js'
-import { chooseHint, isStalled } from '../app/hints.js'
+import { chooseHint, isStalled } from '../app/diagnosis/hints.js'
 
 class HintLine extends Component {
   static watchedKeys = stateKeys(

@@ -3,13 +3,13 @@
 import { buildCommitView, buildLogCell, describeLogCell } from '../cluster/log-cell.js'
 import { hasConflict } from '../cluster/log-columns.js'
 import { h } from '../components/vdom.js'
-import { termColor } from '../model/format.js'
-import { nodeName } from '../model/names.js'
-import { isUnknown } from '../model/reported-state.js'
-import { findViolationMarks } from '../model/violation-marks.js'
+import { termColor } from '../model/text/format.js'
+import { nodeName } from '../model/text/names.js'
+import { isUnknown } from '../model/journal/reported-state.js'
+import { findViolationMarks } from '../model/why/violation-marks.js'
 
 /** @import { CommitView } from '../cluster/log-cell.js' */
-/** @import { NodeState } from '../model/types.js' */
+/** @import { NodeState } from '../model/journal/types.js' */
 
 const SHOWN_ENTRIES = 3
 /** The number of indexes at the end of the logs that are searched for a conflict. */
@@ -18,7 +18,7 @@ const SEARCHED_INDEXES = 100
 /**
  * Returns the indexes to show. They surround `markedIndex`, or else the first conflict, or else they are the last ones.
  * @internal
- * @param {import('../model/log.js').Log[]} logs @param {number} [markedIndex]
+ * @param {import('../model/journal/log.js').Log[]} logs @param {number} [markedIndex]
  */
 export function chooseIndexes(logs, markedIndex) {
   const end = Math.max(0, ...logs.map(log => log.lastIndex))

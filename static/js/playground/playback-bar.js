@@ -3,7 +3,7 @@
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { viewerIcon } from '../components/viewer-icons.js'
-import { formatClock, toSentence } from '../model/format.js'
+import { formatClock, toSentence } from '../model/text/format.js'
 import { DEFAULT_SPEED, SPEED_FACTORS } from '../app/store.js'
 import './timeline.js'
 

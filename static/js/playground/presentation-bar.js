@@ -2,8 +2,8 @@
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
-import { advancePresentation, isScenarioFinished, setPresenting } from '../app/presentation.js'
-import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
+import { advancePresentation, isScenarioFinished, setPresenting } from '../app/playback/presentation.js'
+import { currentSection, getSectionStatuses } from '../app/teaching/scenario-progress.js'
 import { renderDisabledRules } from '../settings/disabled-rules-slot.js'
 
 class PresentationBar extends Component {

@@ -5,12 +5,12 @@ import { isPlainLetter, runShortcut } from '../actions/action-bar.js'
 import { getActionPopover, hasPanels } from './action-popover.js'
 import { runCommand, showInPanel } from '../actions/context-menus.js'
 import { loadComponent } from '../components/lazy.js'
-import { getTaskStatus } from '../app/goal-status.js'
-import { getDeliverAllCommand } from '../app/keys.js'
-import { toggleLinkCommand } from '../app/menu-commands.js'
-import { isClient } from '../model/types.js'
+import { getTaskStatus } from '../app/teaching/goal-status.js'
+import { getDeliverAllCommand } from '../app/commands/shortcuts.js'
+import { toggleLinkCommand } from '../app/commands/menu-commands.js'
+import { isClient } from '../model/journal/types.js'
 import { findMessageButton } from '../diagram/gestures.js'
-import { answerFromClick, getQuestionAtCursor } from '../app/questions.js'
+import { answerFromClick, getQuestionAtCursor } from '../app/teaching/questions.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { Selection } from '../app/store.js' */

@@ -7,11 +7,11 @@
  *   if no running node is a leader, and the highest term if several are.
  */
 import { upperBound } from '../model/binary-search.js'
-import { changedValue } from '../model/state.js'
-import { LEADER } from '../model/types.js'
+import { changedValue } from '../model/journal/state.js'
+import { LEADER } from '../model/journal/types.js'
 
-/** @import { Journal } from '../model/journal.js' */
-/** @import { Event } from '../model/types.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Event } from '../model/journal/types.js' */
 
 /** The smallest distance between two periods or marks, in percent. Closer ones would be indistinguishable. */
 const RESOLUTION = 0.75

@@ -3,11 +3,11 @@
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
-import { findStepNumber, getFinding } from '../app/finding.js'
-import { stopsNode } from '../model/event-kinds.js'
-import { termColor } from '../model/format.js'
-import { nodeName } from '../model/names.js'
-import { WARNING_TITLES } from '../model/schema.js'
+import { findStepNumber, getFinding } from '../app/diagnosis/finding.js'
+import { stopsNode } from '../model/journal/event-kinds.js'
+import { termColor } from '../model/text/format.js'
+import { nodeName } from '../model/text/names.js'
+import { WARNING_TITLES } from '../model/schema/schema.js'
 import { TimelineLayout } from './timeline-layout.js'
 
 /** @typedef {(seq: number) => number} Scale  Maps an event to its position, as a percentage of the timeline's width. */
@@ -160,7 +160,7 @@ function describeFindings(seq, { violations = [], warnings = [] }) {
   ]
 }
 
-/** @param {import('../model/types.js').Event|undefined} e @returns {string[]} a phrase if the event stops a node */
+/** @param {import('../model/journal/types.js').Event|undefined} e @returns {string[]} a phrase if the event stops a node */
 function describeStop(e) {
   if (!e || !stopsNode(e)) return []
   return [`${nodeName(e.at ?? 0)} ${e.k === 'fault' ? 'fails' : 'crashes'}`]

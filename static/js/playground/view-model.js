@@ -1,12 +1,12 @@
 // Builds the model that the cluster view and the sequence diagram render, and registers the diagram.
 
 import '../diagram/diagram.js'
-import { findFirstPartitionedGroup } from '../app/scenario-progress.js'
-import { isLesson } from '../app/scenario-kind.js'
-import { getDisplay } from '../app/display.js'
+import { findFirstPartitionedGroup } from '../app/teaching/scenario-progress.js'
+import { isLesson } from '../app/teaching/scenario-kind.js'
+import { getDisplay } from '../app/teaching/display.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { Branch } from '../app/branches.js' */
+/** @import { Branch } from '../app/session/branches.js' */
 
 /**
  * The store keys that `buildViewModel` depends on. A component that calls it must watch them.

@@ -1,7 +1,7 @@
 // Converts between a puzzle and its URL fragment, such as #/puzzle/1,1,2/1,1/-/leader=1?answers=hidden.
 
-import { safeDecode } from '../app/route.js'
-import { PUZZLE_PRESETS } from '../model/schema-puzzle.js'
+import { safeDecode } from '../app/navigation/route.js'
+import { PUZZLE_PRESETS } from '../model/schema/schema-puzzle.js'
 
 const DEFAULT_PRESET = 'figure-7'
 

@@ -3,7 +3,7 @@
 import { h } from '../components/vdom.js'
 import { icon } from '../components/icons.js'
 import { noWrapNames } from '../components/nowrap.js'
-import { nodeName } from '../model/names.js'
+import { nodeName } from '../model/text/names.js'
 import { mayOccur, renderNodeHeader, rowProps } from './puzzle-grid.js'
 
 /** @import { Child } from '../components/vdom.js' */

@@ -1,11 +1,11 @@
 // The edits that the puzzle's grid supports. Every function returns a new value and leaves its arguments unchanged.
 
 import { clamp } from '../model/clamp.js'
-import { parsePuzzle } from '../model/puzzle-text.js'
-import { PUZZLE_LIMITS } from '../model/schema-puzzle.js'
+import { parsePuzzle } from '../model/teaching/puzzle-text.js'
+import { PUZZLE_LIMITS } from '../model/schema/schema-puzzle.js'
 import { parsePuzzleAddress } from './puzzle-address.js'
 
-/** @import { Puzzle } from '../model/puzzle-text.js' */
+/** @import { Puzzle } from '../model/teaching/puzzle-text.js' */
 
 /**
  * A puzzle with the position of its cursor.

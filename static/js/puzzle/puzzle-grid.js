@@ -3,11 +3,11 @@
 import { h } from '../components/vdom.js'
 import { termStyle } from '../components/puzzle-logs.js'
 import { clamp } from '../model/clamp.js'
-import { nodeName } from '../model/names.js'
-import { PUZZLE_LIMITS } from '../model/schema-puzzle.js'
+import { nodeName } from '../model/text/names.js'
+import { PUZZLE_LIMITS } from '../model/schema/schema-puzzle.js'
 import { appendEntry, placeCursor, pressKey, setNodeStatus, typeCharacter } from './puzzle-edits.js'
 
-/** @import { Puzzle } from '../model/puzzle-text.js' */
+/** @import { Puzzle } from '../model/teaching/puzzle-text.js' */
 /** @import { PuzzleAnswers } from '../net/puzzles.js' */
 /** @import { Draft } from './puzzle-edits.js' */
 

@@ -3,7 +3,7 @@
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { renderViewSwitch } from './recorded-run.js'
-import { formatRoute, parseEmbed } from '../app/route.js'
+import { formatRoute, parseEmbed } from '../app/navigation/route.js'
 
 class EmbedBar extends Component {
   static watchedKeys = stateKeys('branches', 'breakpoint', 'toasts', 'viewMode')

@@ -1,10 +1,10 @@
 // Divides a handout into the parts to print. The events after a question or a task show its answer, so a part's diagram
 // stops there, and those events go to the answer key.
 
-import { checkAnswer, findCorrectAnswer } from '../app/questions.js'
-import { findStagePuzzle } from '../app/scenario-kind.js'
-import { formatMessageLabel, messageLabels } from '../model/format.js'
-import { nodeName } from '../model/names.js'
+import { checkAnswer, findCorrectAnswer } from '../app/teaching/questions.js'
+import { findStagePuzzle } from '../app/teaching/scenario-kind.js'
+import { formatMessageLabel, messageLabels } from '../model/text/format.js'
+import { nodeName } from '../model/text/names.js'
 
 /** @import { Question, Scenario, ScriptProgress, Task } from '../net/wire.js' */
 
@@ -81,7 +81,7 @@ function listExercises({ sections }, script) {
 /**
  * Returns the correct answer to an exercise's question as inline Markdown, or null if the handout does not contain it.
  * @param {Exercise} exercise
- * @param {import('../model/journal.js').Journal} journal
+ * @param {import('../model/journal/journal.js').Journal} journal
  * @returns {{text: string, explanation: string}|null}
  */
 export function describeAnswer({ question, message }, journal) {

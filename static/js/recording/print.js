@@ -4,7 +4,7 @@
 import { h, patch } from '../components/vdom.js'
 import { Component, defineComponent } from '../components/component.js'
 import { renderInline, renderMarkdown } from '../components/markdown.js'
-import { getSectionStatuses } from '../app/scenario-progress.js'
+import { getSectionStatuses } from '../app/teaching/scenario-progress.js'
 import { drawPages, printWidth } from '../export/pagination.js'
 import { renderPuzzleLogs } from '../components/puzzle-logs.js'
 import { describeAnswer, planHandout } from './print-plan.js'

@@ -12,11 +12,11 @@ import { noWrapNames } from '../components/nowrap.js'
 import { segmentedControl } from '../components/segmented-control.js'
 import { renderPanel } from '../components/side-panel.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from '../playground/view-model.js'
-import { currentSection, getGoalAtCursor, getSectionStatuses } from '../app/scenario-progress.js'
-import { toSentence } from '../model/format.js'
+import { currentSection, getGoalAtCursor, getSectionStatuses } from '../app/teaching/scenario-progress.js'
+import { toSentence } from '../model/text/format.js'
 import '../cluster/tally-view.js'
 
-/** @import { Branch } from '../app/branches.js' */
+/** @import { Branch } from '../app/session/branches.js' */
 
 class RecordedRun extends Component {
   static watchedKeys = stateKeys(...VIEW_MODEL_KEYS, 'linkError', 'dismissedNotices', 'viewMode', 'panel')

@@ -4,16 +4,16 @@ import { h } from '../components/vdom.js'
 import { runCommand } from '../actions/context-menus.js'
 import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
-import { getDisabledReason, getMembershipCommands } from '../app/command-availability.js'
-import { findProblem } from '../app/finding.js'
-import { sendToLeaderCommand } from '../app/menu-commands.js'
-import { listViolationsThrough } from '../app/violations.js'
-import { toSentence, pluralize } from '../model/format.js'
-import { describeNetwork, linkOverridesLabel, networkLabel } from '../model/network-text.js'
-import { isForeignRun } from '../model/reported-state.js'
+import { getDisabledReason, getMembershipCommands } from '../app/commands/command-availability.js'
+import { findProblem } from '../app/diagnosis/finding.js'
+import { sendToLeaderCommand } from '../app/commands/menu-commands.js'
+import { listViolationsThrough } from '../app/diagnosis/violations.js'
+import { toSentence, pluralize } from '../model/text/format.js'
+import { describeNetwork, linkOverridesLabel, networkLabel } from '../model/text/network-text.js'
+import { isForeignRun } from '../model/journal/reported-state.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { MenuCommand } from '../app/menu-commands.js' */
+/** @import { MenuCommand } from '../app/commands/menu-commands.js' */
 
 /**
  * Renders a button that opens the first violation up to the cursor or another problem, or else the model checker.

@@ -6,11 +6,11 @@ import { icon } from '../components/icons.js'
 import { renderInferredNotice } from '../components/inferred-notice.js'
 import { openDialog } from '../components/lazy.js'
 import { renderBrand } from '../components/site-header.js'
-import { branchesFromRecording } from '../app/branches.js'
-import { numberSteps } from '../app/finding.js'
-import { formatRoute } from '../app/route.js'
-import { pluralize } from '../model/format.js'
-import { HEADINGS } from '../model/schema-report.js'
+import { branchesFromRecording } from '../app/session/branches.js'
+import { numberSteps } from '../app/diagnosis/finding.js'
+import { formatRoute } from '../app/navigation/route.js'
+import { pluralize } from '../model/text/format.js'
+import { HEADINGS } from '../model/schema/schema-report.js'
 import { errorMessage, playRun } from '../net/api.js'
 import { fetchCheckStatus, rerunCheck } from '../net/check-report.js'
 import { renderInstructions } from './debug-instructions.js'
@@ -43,7 +43,7 @@ class DebugScreen extends Component {
   #finding
   /**
    * The selected finding's run, once it has loaded.
-   * @type {{journal: import('../model/journal.js').Journal, config: import('../net/wire.js').PlayedRun['config']}|undefined}
+   * @type {{journal: import('../model/journal/journal.js').Journal, config: import('../net/wire.js').PlayedRun['config']}|undefined}
    */
   #run
   /** The number of the step that the side panel describes. */

@@ -2,9 +2,9 @@
 
 import { h } from '../components/vdom.js'
 import { icon } from '../components/icons.js'
-import { formatRoute } from '../app/route.js'
-import { nodeName } from '../model/names.js'
-import { HEADINGS } from '../model/schema-report.js'
+import { formatRoute } from '../app/navigation/route.js'
+import { nodeName } from '../model/text/names.js'
+import { HEADINGS } from '../model/schema/schema-report.js'
 
 /** @import { FinalState, Finding, FindingStep, Variable } from '../net/check-report.js' */
 

@@ -1,13 +1,13 @@
 // Paces and narrates the recording on the home page. Time passes slowly while votes and entries are in flight, and
 // quickly while the nodes only wait.
 
-import { commandOf } from '../model/entries.js'
-import { replicationTallies, tallyQuorums } from '../model/majorities.js'
-import { nodeName } from '../model/names.js'
-import { listPendingMessages } from '../model/pending.js'
-import { CANDIDATE, LEADER } from '../model/types.js'
+import { commandOf } from '../model/journal/entries.js'
+import { replicationTallies, tallyQuorums } from '../model/quorum/majorities.js'
+import { nodeName } from '../model/text/names.js'
+import { listPendingMessages } from '../model/messages/pending.js'
+import { CANDIDATE, LEADER } from '../model/journal/types.js'
 
-/** @import { State } from '../model/types.js' */
+/** @import { State } from '../model/journal/types.js' */
 
 /**
  * @typedef {{headline: string, detail: string, isReplicated?: boolean, settled?: boolean}} Narration  `settled` is true
@@ -28,7 +28,7 @@ const FAST_SCALE = 4
 /** The pause at each outcome and at the end of the recording, in real milliseconds. */
 const HOLD_MS = 1200
 
-/** Returns one frame for each simulated instant of a recording. @param {import('../model/journal.js').Journal} journal */
+/** Returns one frame for each simulated instant of a recording. @param {import('../model/journal/journal.js').Journal} journal */
 export function planPlayback(journal) {
   /** @type {Frame[]} */
   const frames = []

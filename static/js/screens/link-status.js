@@ -1,8 +1,8 @@
 // The placeholders that are shown while a shared link or a session loads, or after it has failed to open.
 
 import { h } from '../components/vdom.js'
-import { isSessionMissing } from '../app/session.js'
-import { toSentence } from '../model/format.js'
+import { isSessionMissing } from '../app/session/session.js'
+import { toSentence } from '../model/text/format.js'
 import { serverHref, site } from '../net/site.js'
 
 /**

@@ -12,15 +12,15 @@ import { renderPanel } from '../components/side-panel.js'
 import { MESSAGE_FAULTS, handleStageEvents } from '../playground/stage-events.js'
 import '../playground/comparison.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from '../playground/view-model.js'
-import { modelCheckerBranches } from '../app/branches.js'
-import { getChallengeStatus, getTaskStatus } from '../app/goal-status.js'
-import { isInCatalog, recordSolution } from '../app/progress.js'
-import { answerFromClick, selectionFromAnswer } from '../app/questions.js'
-import { parseViewMode } from '../app/route.js'
+import { modelCheckerBranches } from '../app/session/branches.js'
+import { getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
+import { isInCatalog, recordSolution } from '../app/teaching/progress.js'
+import { answerFromClick, selectionFromAnswer } from '../app/teaching/questions.js'
+import { parseViewMode } from '../app/navigation/route.js'
 import { getNextAction } from '../catalog/next-action.js'
 import { countSolutionMoves } from '../lesson/challenge-view.js'
 import { findUndoTarget, listClusterActions } from '../lesson/goal-view.js'
-import { findStagePuzzle, isLesson, isPlainChallenge, isReference } from '../app/scenario-kind.js'
+import { findStagePuzzle, isLesson, isPlainChallenge, isReference } from '../app/teaching/scenario-kind.js'
 import { describeFixMoment } from '../lesson/fix-runs.js'
 import { PlayerController } from '../lesson/player-controller.js'
 import { renderCaptionList, renderPlayerStrip } from '../lesson/player-story.js'
@@ -29,12 +29,12 @@ import { getAnswerAction, pickChoiceByLetter } from '../lesson/question-view.js'
 import { renderStepText } from '../lesson/step-text.js'
 import { findPlayerCaption, captionStop } from '../lesson/stops.js'
 import { renderTaskHelp } from '../lesson/task-card.js'
-import { listViolationsThrough } from '../app/violations.js'
-import { isActivatedBySpace } from '../app/keys.js'
-import { captionAt } from '../model/captions.js'
-import { FINAL_TEST, INCIDENTS } from '../model/course.js'
-import { labelKeyMoment } from '../model/key-moment-text.js'
-import { hasModifier } from '../model/modifier-keys.js'
+import { listViolationsThrough } from '../app/diagnosis/violations.js'
+import { isActivatedBySpace } from '../app/commands/shortcuts.js'
+import { captionAt } from '../model/captions/captions.js'
+import { FINAL_TEST, INCIDENTS } from '../model/teaching/course.js'
+import { labelKeyMoment } from '../model/key-moments/key-moment-text.js'
+import { hasModifier } from '../model/keyboard/modifier-keys.js'
 import { renderPuzzleLogs } from '../components/puzzle-logs.js'
 
 /** @import { IconName } from '../components/icons.js' */
@@ -58,7 +58,7 @@ const renderControl = ({ label, icon: name, run }, classes) =>
 /**
  * Returns the caption beside an open question. It names the key moments that lead to the question by their labels, which
  * give no reason that could reveal the answer.
- * @param {import('../model/journal.js').Journal} journal
+ * @param {import('../model/journal/journal.js').Journal} journal
  * @param {number} cursor
  * @param {import('../net/wire.js').Question} [question]
  * @param {import('../lesson/stops.js').Stop} [stop]  The stop at the cursor.
@@ -431,7 +431,7 @@ class Player extends Component {
 
   /**
    * Returns the control that undoes the last action of an attempt, or null if there is no action to undo.
-   * @param {import('../app/goal-status.js').GoalStatus|null} status
+   * @param {import('../app/teaching/goal-status.js').GoalStatus|null} status
    * @returns {Control|null}
    */
   #getUndoControl(status) {
@@ -514,7 +514,7 @@ class Player extends Component {
     return tools.map(tool => tool && renderControl(tool, tool === unused ? `${classes} unused` : classes))
   }
 
-  /** @param {LessonPlan} plan @param {Scenario} scenario @param {import('../app/branches.js').Branch} branch */
+  /** @param {LessonPlan} plan @param {Scenario} scenario @param {import('../app/session/branches.js').Branch} branch */
   #renderStage(plan, scenario, branch) {
     const { index } = this.#controller
     const { playing, preview, breakpoint } = this.state
@@ -553,7 +553,7 @@ class Player extends Component {
     return h('rp-stage', { id: 'stage', key: 'cluster', '.model': { ...model, conceals } })
   }
 
-  /** @param {LessonPlan} plan @param {Scenario} scenario @param {import('../app/branches.js').Branch} branch */
+  /** @param {LessonPlan} plan @param {Scenario} scenario @param {import('../app/session/branches.js').Branch} branch */
   #buildStageModel(plan, scenario, branch) {
     const { index } = this.#controller
     const { pickedAnswer, breakpoint } = this.state
@@ -587,14 +587,14 @@ class Player extends Component {
 
   /**
    * Reports whether the stop at the cursor describes another event than the latest caption, whose node the ring would highlight.
-   * @param {import('../model/journal.js').Journal} journal @param {number} cursor
+   * @param {import('../model/journal/journal.js').Journal} journal @param {number} cursor
    */
   #captionsEarlierEvent(journal, cursor) {
     const stop = this.#controller.stops.find(({ seq }) => seq === cursor)
     return Boolean(stop?.event) && stop?.event !== captionAt(journal, cursor)?.seq
   }
 
-  /** @param {LessonPlan} plan @param {Scenario} scenario @param {import('../app/branches.js').Branch} branch */
+  /** @param {LessonPlan} plan @param {Scenario} scenario @param {import('../app/session/branches.js').Branch} branch */
   #renderCaption(plan, scenario, branch) {
     const { index, isInSetup, fixRuns } = this.#controller
     const stops = plan.isOpen(index) && !isInSetup ? [] : this.#controller.stops
@@ -636,7 +636,7 @@ class Player extends Component {
     return `Your turn. ${breakpoint === 'phone' ? 'Tap' : 'Click'} ${target} to act on it.`
   }
 
-  /** @param {LessonPlan} plan @param {import('../app/branches.js').Branch} branch */
+  /** @param {LessonPlan} plan @param {import('../app/session/branches.js').Branch} branch */
   #getCaption(plan, branch) {
     const { scenario } = this.state
     if (this.#controller.isMoving) return '' // A screen reader would announce a caption of the earlier screen.

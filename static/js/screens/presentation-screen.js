@@ -9,16 +9,16 @@ import { renderInline, renderMarkdown } from '../components/markdown.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { handleStageEvents } from '../playground/stage-events.js'
 import { VIEW_MODEL_KEYS, buildViewModel } from '../playground/view-model.js'
-import { getTaskStatus } from '../app/goal-status.js'
-import { getPresentedView, isScenarioFinished } from '../app/presentation.js'
-import { findQuestionAtCursor, isAtQuestion, selectionFromAnswer } from '../app/questions.js'
-import { currentSection, getGoalAtCursor, getSectionStatuses } from '../app/scenario-progress.js'
+import { getTaskStatus } from '../app/teaching/goal-status.js'
+import { getPresentedView, isScenarioFinished } from '../app/playback/presentation.js'
+import { findQuestionAtCursor, isAtQuestion, selectionFromAnswer } from '../app/teaching/questions.js'
+import { currentSection, getGoalAtCursor, getSectionStatuses } from '../app/teaching/scenario-progress.js'
 import { renderStorySoFar } from '../story/story-strip.js'
 import '../cluster/stage.js'
 import '../lesson/question-card.js'
 import '../playground/presentation-bar.js'
 
-/** @import { Branch } from '../app/branches.js' */
+/** @import { Branch } from '../app/session/branches.js' */
 /** @import { DiagramModel as Model } from '../diagram/diagram.js' */
 
 class Presentation extends Component {

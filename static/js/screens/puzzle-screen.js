@@ -5,10 +5,10 @@ import { h } from '../components/vdom.js'
 import { Component, defineComponent } from '../components/component.js'
 import { openDialog } from '../components/lazy.js'
 import { renderSiteHeader } from '../components/site-header.js'
-import { parseRoute } from '../app/route.js'
-import { pluralize, toSentence } from '../model/format.js'
-import { formatPuzzle, parsePuzzle } from '../model/puzzle-text.js'
-import { PUZZLE_LIMITS, PUZZLE_PRESETS } from '../model/schema-puzzle.js'
+import { parseRoute } from '../app/navigation/route.js'
+import { pluralize, toSentence } from '../model/text/format.js'
+import { formatPuzzle, parsePuzzle } from '../model/teaching/puzzle-text.js'
+import { PUZZLE_LIMITS, PUZZLE_PRESETS } from '../model/schema/schema-puzzle.js'
 import { ApiError, errorMessage } from '../net/api.js'
 import { QUIZ_TOPICS, demonstrateAnswer, fetchRandomPuzzle, solvePuzzle } from '../net/puzzles.js'
 import { LatestRequest } from '../puzzle/latest-request.js'
@@ -26,7 +26,7 @@ import {
 import { describeUnsafe, mayOccur, renderLogGrid, renderNodeState } from '../puzzle/puzzle-grid.js'
 import { PuzzleQuiz, QUIZ_KEYS } from '../lesson/puzzle-quiz.js'
 
-/** @import { Puzzle } from '../model/puzzle-text.js' */
+/** @import { Puzzle } from '../model/teaching/puzzle-text.js' */
 /** @import { PuzzleAnswers } from '../net/puzzles.js' */
 /** @import { Draft } from '../puzzle/puzzle-edits.js' */
 

@@ -12,8 +12,8 @@ import {
 } from './link-status.js'
 import { renderScenarioErrorPage } from '../components/scenario-errors.js'
 import { renderSiteHeader } from '../components/site-header.js'
-import { currentLocalScenario } from '../app/local-scenarios.js'
-import { parseRoute } from '../app/route.js'
+import { currentLocalScenario } from '../app/teaching/local-scenarios.js'
+import { parseRoute } from '../app/navigation/route.js'
 import { site } from '../net/site.js'
 
 /** @import { Child } from '../components/vdom.js' */

@@ -3,10 +3,10 @@
 
 import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
-import { nodeName } from '../model/names.js'
+import { nodeName } from '../model/text/names.js'
 import { STATE_GOAL_GROUP } from './search-text.js'
 
-/** @import { Goal } from '../model/schema-search.js' */
+/** @import { Goal } from '../model/schema/schema-search.js' */
 /** @import { SearchState } from './search-state.js' */
 
 /**
@@ -57,7 +57,7 @@ export function renderGoalSelector(searchState, goals, selected) {
 
 /**
  * Renders the fields that choose the node and the log entry that the suggested goals are about.
- * @param {import('../model/types.js').State} state
+ * @param {import('../model/journal/types.js').State} state
  * @param {number} node
  * @param {number} index  The index of the log entry, or 0 for none.
  * @param {(node: number, index: number) => void} choose

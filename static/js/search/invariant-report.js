@@ -1,14 +1,14 @@
 // Renders the state of the invariants in the displayed run, at the top of the model checker's panel.
 
-import { findProblem } from '../app/finding.js'
-import { listViolationsThrough } from '../app/violations.js'
+import { findProblem } from '../app/diagnosis/finding.js'
+import { listViolationsThrough } from '../app/diagnosis/violations.js'
 import { icon } from '../components/icons.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { h } from '../components/vdom.js'
-import { toSentence } from '../model/format.js'
-import { isForeignRun } from '../model/reported-state.js'
-import { INVARIANTS, LEMMAS } from '../model/schema-rules.js'
-import { WARNING_TITLES } from '../model/schema.js'
+import { toSentence } from '../model/text/format.js'
+import { isForeignRun } from '../model/journal/reported-state.js'
+import { INVARIANTS, LEMMAS } from '../model/schema/schema-rules.js'
+import { WARNING_TITLES } from '../model/schema/schema.js'
 
 /** @import { App } from '../app/app.js' */
 

@@ -5,9 +5,9 @@ import { labeledField } from '../components/labeled-field.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { segmentedControl } from '../components/segmented-control.js'
 import { renderPanelHeading } from '../components/side-panel.js'
-import { BUDGETS, SIZES } from '../model/schema-search.js'
-import { nodeName } from '../model/names.js'
-import { capitalize, toSentence } from '../model/format.js'
+import { BUDGETS, SIZES } from '../model/schema/schema-search.js'
+import { nodeName } from '../model/text/names.js'
+import { capitalize, toSentence } from '../model/text/format.js'
 import { renderInvariantReport } from './invariant-report.js'
 import { renderGoalSelector, renderSubjectFields } from './goal-selector.js'
 import { ANY_VIOLATION, getSearchState } from './search-state.js'
@@ -62,7 +62,7 @@ class ModelCheckerPanel extends Component {
     ]
   }
 
-  /** @param {import('../model/types.js').State} state */
+  /** @param {import('../model/journal/types.js').State} state */
   #renderSearch(state) {
     const searchState = this.#searchState
     const { selection } = this.state
@@ -142,7 +142,7 @@ class ModelCheckerPanel extends Component {
     this.#lastScrolledTo = latest
   }
 
-  /** @param {import('../model/types.js').State} state @param {number} node @param {number} index */
+  /** @param {import('../model/journal/types.js').State} state @param {number} node @param {number} index */
   #renderAdvancedOptions(state, node, index) {
     const searchState = this.#searchState
     const { moves, bounds } = searchState.budgets

@@ -1,7 +1,7 @@
 // Renders the model checker's progress and result, with buttons for replaying and copying a trace.
 
-import { copyToClipboard } from '../app/clipboard.js'
-import { runUrl, shareBase } from '../app/share-urls.js'
+import { copyToClipboard } from '../app/sharing/clipboard.js'
+import { runUrl, shareBase } from '../app/sharing/share-urls.js'
 import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
 import {

@@ -1,13 +1,13 @@
 // The state of the model checker in one session: the goal and bounds, the progress and the result. It survives
 // switching panels and is discarded with the session.
 
-import { modelCheckerBranches } from '../app/branches.js'
-import { sessionScoped } from '../app/session-scoped.js'
-import { AUTO_SIZE, GOALS } from '../model/schema-search.js'
+import { modelCheckerBranches } from '../app/session/branches.js'
+import { sessionScoped } from '../app/session/session-scoped.js'
+import { AUTO_SIZE, GOALS } from '../model/schema/schema-search.js'
 import { errorMessage } from '../net/api.js'
 import { streamSearch } from '../net/search.js'
 import { getPresetBudgets, isViolationGoal } from './search-text.js'
-import { pluralize } from '../model/format.js'
+import { pluralize } from '../model/text/format.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { SearchProgress, SearchResult } from '../net/search.js' */

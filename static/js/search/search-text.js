@@ -1,12 +1,12 @@
 // Builds the model checker's goals and bounds, and formats its progress and results as text.
 
-import { GOALS, SIZES } from '../model/schema-search.js'
-import { BLANKS } from '../model/schema-steps.js'
-import { nodeName } from '../model/names.js'
-import { pluralize } from '../model/format.js'
+import { GOALS, SIZES } from '../model/schema/schema-search.js'
+import { BLANKS } from '../model/schema/schema-steps.js'
+import { nodeName } from '../model/text/names.js'
+import { pluralize } from '../model/text/format.js'
 
-/** @import { Goal } from '../model/schema-search.js' */
-/** @import { State } from '../model/types.js' */
+/** @import { Goal } from '../model/schema/schema-search.js' */
+/** @import { State } from '../model/journal/types.js' */
 /** @import { SearchProgress, SearchResult } from '../net/search.js' */
 
 /**

@@ -1,16 +1,16 @@
 // The chips that name the safety rules that are off, and the other rules that differ from the profile. Their labels
 // lead to the rules' switches, and the cross turns the safety rules back on.
 
-import { couldRevealAnswer, getRuleTitle, restoreRules, summarizeRules } from '../app/restore-rules.js'
+import { couldRevealAnswer, getRuleTitle, restoreRules, summarizeRules } from '../app/settings/restore-rules.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { openMenu } from '../components/menu.js'
 import { h } from '../components/vdom.js'
-import { listDisabledRules } from '../model/disabled-rules.js'
+import { listDisabledRules } from '../model/rules/disabled-rules.js'
 import { listShownChanges } from './disabled-rules-slot.js'
 
-/** @import { ChangedRule } from '../model/disabled-rules.js' */
+/** @import { ChangedRule } from '../model/rules/disabled-rules.js' */
 /** @import { Child } from '../components/vdom.js' */
 
 class RulesChip extends Component {

@@ -1,10 +1,10 @@
 // Adds the chips for disabled safety rules and for other changed rules to a screen. Their code loads only when there
 // is such a rule.
 
-import { hasOpenQuestion } from '../app/questions.js'
+import { hasOpenQuestion } from '../app/teaching/questions.js'
 import { h } from '../components/vdom.js'
 import { loadComponent } from '../components/lazy.js'
-import { listChangedRules, listDisabledRules } from '../model/disabled-rules.js'
+import { listChangedRules, listDisabledRules } from '../model/rules/disabled-rules.js'
 
 /** Renders the chip, or returns null if every safety rule is on at the cursor. @param {import('../app/store.js').Store} store */
 export function renderDisabledRules({ config, state }) {

@@ -6,10 +6,10 @@ import {
   describeMajority,
   explainTooFewNodes,
   getNodeBounds,
-} from '../app/new-cluster.js'
-import { buildConfig, hasRules, listImplementations } from '../app/settings.js'
-import { pluralize } from '../model/format.js'
-import { STARTING_POINTS } from '../model/schema-start.js'
+} from '../app/settings/new-cluster.js'
+import { buildConfig, hasRules, listImplementations } from '../app/settings/settings.js'
+import { pluralize } from '../model/text/format.js'
+import { STARTING_POINTS } from '../model/schema/schema-start.js'
 import { h } from '../components/vdom.js'
 import { defineComponent } from '../components/component.js'
 import { Dialog } from '../components/dialog.js'
@@ -19,7 +19,7 @@ import { segmentedControl } from '../components/segmented-control.js'
 import { renderSelect, renderSettingRow } from '../components/setting-row.js'
 import { renderStartingPointPicture } from './starting-point-picture.js'
 
-/** @import { SettingValue } from '../app/settings.js' */
+/** @import { SettingValue } from '../app/settings/settings.js' */
 
 /**
  * Returns the labels of the two common profiles, and of the open run's profile if that is another one.

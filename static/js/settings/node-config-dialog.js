@@ -1,16 +1,16 @@
 // The dialog for changing one node's overrides of rules, timers and clock speed during a run.
 
-import { meetNeeds } from '../app/needs.js'
-import { createDraft } from '../app/settings.js'
+import { meetNeeds } from '../app/settings/bug-settings.js'
+import { createDraft } from '../app/settings/settings.js'
 import { openDialog } from '../components/lazy.js'
 import { h } from '../components/vdom.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent } from '../components/component.js'
 import { renderNodeConfigForm } from './node-config-form.js'
-import { nodeName } from '../model/names.js'
-import { parseNodeOverrides } from '../model/node-config.js'
+import { nodeName } from '../model/text/names.js'
+import { parseNodeOverrides } from '../model/rules/node-config.js'
 
-/** @import { NodeOverrides } from '../model/node-config.js' */
+/** @import { NodeOverrides } from '../model/rules/node-config.js' */
 
 class NodeConfigDialog extends Dialog {
   /** @type {NodeOverrides} */

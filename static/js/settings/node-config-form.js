@@ -4,13 +4,13 @@
 import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { icon } from '../components/icons.js'
-import { OWN_IMPLEMENTATION, buildConfig, diffRules, findProfile, resolveRules } from '../app/settings.js'
-import { nodeName } from '../model/names.js'
-import { SIZES } from '../model/schema-rules.js'
+import { OWN_IMPLEMENTATION, buildConfig, diffRules, findProfile, resolveRules } from '../app/settings/settings.js'
+import { nodeName } from '../model/text/names.js'
+import { SIZES } from '../model/schema/schema-rules.js'
 import { percentInput } from './percent.js'
 import './rule-list.js'
 
-/** @import { NodeOverrides } from '../model/node-config.js' */
+/** @import { NodeOverrides } from '../model/rules/node-config.js' */
 /** @import { Config } from '../net/wire.js' */
 
 /** Returns the cluster-wide values that apply to a node without overrides. @param {Config} config */
@@ -143,7 +143,7 @@ export function renderNodeConfigForm(overrides, config, onChange, offer) {
 
 /**
  * Renders the "Per-node overrides" section, which has a node selector and the selected node's override fields.
- * @param {import('../app/settings.js').Draft} draft @param {string} chosen  the name of the selected node
+ * @param {import('../app/settings/settings.js').Draft} draft @param {string} chosen  the name of the selected node
  * @param {(values: {selectedNode: string}|{overrides: Record<string, NodeOverrides>}) => void} onChange
  * @param {(rule: string) => void} onMeetNeeds
  */

@@ -1,13 +1,13 @@
 // The grouped, searchable list of protocol rules, which appears wherever the user chooses rules.
 
-import { explainNeeds, listUnmetNeeds } from '../app/needs.js'
-import { createDraft, listOfferedRules } from '../app/settings.js'
+import { explainNeeds, listUnmetNeeds } from '../app/settings/bug-settings.js'
+import { createDraft, listOfferedRules } from '../app/settings/settings.js'
 import { h } from '../components/vdom.js'
 import { Component, defineComponent } from '../components/component.js'
 import { icon } from '../components/icons.js'
 import { renderSearchField, renderSettingRow, renderSwitch } from '../components/setting-row.js'
-import { PROFILES, RULE_GROUPS, RULES } from '../model/schema-rules.js'
-import { scoreMatch } from '../model/text-search.js'
+import { PROFILES, RULE_GROUPS, RULES } from '../model/schema/schema-rules.js'
+import { scoreMatch } from '../model/text/text-search.js'
 
 /** @typedef {(typeof RULES)[number]} Rule */
 /**
@@ -15,7 +15,7 @@ import { scoreMatch } from '../model/text-search.js'
  * @property {Record<string, boolean>} rules  Whether each rule is on.
  * @property {Record<string, boolean>} baseline  The values before the user's changes.
  * @property {(rules: Record<string, boolean>) => void} onChange
- * @property {import('../app/settings.js').Draft} draft  The configuration that the rules are part of.
+ * @property {import('../app/settings/settings.js').Draft} draft  The configuration that the rules are part of.
  * @property {(rule: string) => void} onMeetNeeds  Changes the other settings that a rule's scenario needs.
  * @property {string} [query]  The search query. Without it, the list has a search field of its own.
  */

@@ -14,15 +14,15 @@ import {
   listPreferences,
   needsNewRun,
   validateDraft,
-} from '../app/settings.js'
-import { meetNeeds } from '../app/needs.js'
-import { applyPlaygroundProfile, createClusterDraft, explainTooFewNodes } from '../app/new-cluster.js'
-import { findFirstDifference } from '../model/compare.js'
-import { toSentence, pluralize } from '../model/format.js'
-import { describeNetwork } from '../model/network-text.js'
-import { PROFILES, RULES, SIZES } from '../model/schema-rules.js'
-import { STARTING_POINTS } from '../model/schema-start.js'
-import { scoreMatch } from '../model/text-search.js'
+} from '../app/settings/settings.js'
+import { meetNeeds } from '../app/settings/bug-settings.js'
+import { applyPlaygroundProfile, createClusterDraft, explainTooFewNodes } from '../app/settings/new-cluster.js'
+import { findFirstDifference } from '../model/comparison/divergence.js'
+import { toSentence, pluralize } from '../model/text/format.js'
+import { describeNetwork } from '../model/text/network-text.js'
+import { PROFILES, RULES, SIZES } from '../model/schema/schema-rules.js'
+import { STARTING_POINTS } from '../model/schema/schema-start.js'
+import { scoreMatch } from '../model/text/text-search.js'
 import { h, patch } from '../components/vdom.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { Dialog } from '../components/dialog.js'
@@ -35,7 +35,7 @@ import { authorization, postJSON } from '../net/api.js'
 import { renderNodeOverridesSection } from './node-config-form.js'
 import { percentInput } from './percent.js'
 
-/** @import { ConfigSetting, Draft, SettingValue, SettingsTab } from '../app/settings.js' */
+/** @import { ConfigSetting, Draft, SettingValue, SettingsTab } from '../app/settings/settings.js' */
 /** @import { Child } from '../components/vdom.js' */
 
 /** @type {Record<string, string>} */
@@ -301,7 +301,7 @@ class SettingsDrawer extends Dialog {
     ].filter(Boolean)
   }
 
-  /** @param {import('../app/settings.js').Preference} preference */
+  /** @param {import('../app/settings/settings.js').Preference} preference */
   #renderPreference({ title, summary, value, choices, set, disabledReason }) {
     const id = `setting-${title.replaceAll(' ', '-')}`
     const note = disabledReason && h('p', { class: 'setting-note' }, toSentence(disabledReason))

@@ -1,7 +1,7 @@
 // The dialog that shares an address, such as that of a puzzle or an experiment.
 
-import { copyLink } from '../app/clipboard.js'
-import { shareBase } from '../app/share-urls.js'
+import { copyLink } from '../app/sharing/clipboard.js'
+import { shareBase } from '../app/sharing/share-urls.js'
 import { h } from '../components/vdom.js'
 import { defineComponent } from '../components/component.js'
 import { Dialog } from '../components/dialog.js'

@@ -1,7 +1,7 @@
 // The warning in the share dialogs of a single-file site that was opened from disk.
 
 import { h } from '../components/vdom.js'
-import { sharesLocalFile } from '../app/share-urls.js'
+import { sharesLocalFile } from '../app/sharing/share-urls.js'
 
 /** Renders a warning if links point to a file on this computer, and otherwise nothing. */
 export const renderLocalFileNote = () =>

@@ -4,13 +4,13 @@ import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent } from '../components/component.js'
-import { download } from '../app/exports.js'
+import { download } from '../app/sharing/exports.js'
 import { WIDTH_LIMITS, drawPicture, defaultWidth } from '../export/picture.js'
 import { convertToPng, choosePngScale, parseSvgSize } from '../export/png.js'
 import { SLIDE_WIDTH, drawSlide } from '../export/slide.js'
 import { errorMessage } from '../net/api.js'
 
-/** @import { Branch } from '../app/branches.js' */
+/** @import { Branch } from '../app/session/branches.js' */
 /** @import { PictureOptions } from '../export/picture.js' */
 
 /** For a run with more events than this, the dialog exports only the visible events by default. */

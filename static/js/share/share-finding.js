@@ -3,9 +3,9 @@
 import { h } from '../components/vdom.js'
 import { defineComponent } from '../components/component.js'
 import { Dialog } from '../components/dialog.js'
-import { copyLink } from '../app/clipboard.js'
-import { download } from '../app/exports.js'
-import { runUrl, shareBase } from '../app/share-urls.js'
+import { copyLink } from '../app/sharing/clipboard.js'
+import { download } from '../app/sharing/exports.js'
+import { runUrl, shareBase } from '../app/sharing/share-urls.js'
 import { apiFetch, authorization, createSession, errorMessage, exportRun } from '../net/api.js'
 
 /** Its arguments are `link`, the payload of the finding's share link, and `cursor`, the event at which the file opens. */

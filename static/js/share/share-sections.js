@@ -1,21 +1,21 @@
 // The sections of the share dialog. Each section describes one way to share a run and has a button that copies its
 // link or embed code.
 
-import { isStoredLesson } from '../app/drafts.js'
-import { loadAllClassKeys, saveClassKeys } from '../app/class-keys.js'
-import { MAX_QR_URL_LENGTH, MAX_SAFE_URL_LENGTH } from '../app/share-urls.js'
-import { HEADING_LIMITS } from '../app/sharing.js'
-import { formatRoute } from '../app/route.js'
+import { isStoredLesson } from '../app/teaching/drafts.js'
+import { loadAllClassKeys, saveClassKeys } from '../app/teaching/class-keys.js'
+import { MAX_QR_URL_LENGTH, MAX_SAFE_URL_LENGTH } from '../app/sharing/share-urls.js'
+import { HEADING_LIMITS } from '../app/sharing/sharing.js'
+import { formatRoute } from '../app/navigation/route.js'
 import { serverHref, site } from '../net/site.js'
-import { saveAsScenario } from '../app/drafts.js'
-import { EXPORT_FORMATS, downloadExport } from '../app/exports.js'
-import { capitalize } from '../model/format.js'
+import { saveAsScenario } from '../app/teaching/drafts.js'
+import { EXPORT_FORMATS, downloadExport } from '../app/sharing/exports.js'
+import { capitalize } from '../model/text/format.js'
 import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { openDialog } from '../components/lazy.js'
 import { qrCode, shortLinkText } from './short-link.js'
 
-/** @import { ShareMethod } from '../app/sharing.js' */
+/** @import { ShareMethod } from '../app/sharing/sharing.js' */
 /** @import { Child } from '../components/vdom.js' */
 /** @import { ShareDialog } from './share.js' */
 
@@ -228,7 +228,7 @@ const embedSelect = (dialog, option, title, labels) =>
 
 /**
  * @param {ShareDialog} dialog
- * @param {keyof import('../app/sharing.js').Sharing['embedOptions']} option
+ * @param {keyof import('../app/sharing/sharing.js').Sharing['embedOptions']} option
  * @returns {(event: any) => void}
  */
 function embedOptionHandler(dialog, option) {

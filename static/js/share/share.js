@@ -1,11 +1,11 @@
 // The share dialog. It copies a self-contained link to the run as soon as it opens, and has the other ways to share
 // on further tabs.
 
-import { canEmbed, canShareLive, pageUrl, shareBase } from '../app/share-urls.js'
-import { copyToClipboard } from '../app/clipboard.js'
-import { describeRetention } from '../app/retention.js'
-import { Sharing } from '../app/sharing.js'
-import { captureView } from '../app/shared-view.js'
+import { canEmbed, canShareLive, pageUrl, shareBase } from '../app/sharing/share-urls.js'
+import { copyToClipboard } from '../app/sharing/clipboard.js'
+import { describeRetention } from '../app/sharing/retention.js'
+import { Sharing } from '../app/sharing/sharing.js'
+import { captureView } from '../app/sharing/shared-view.js'
 import { h } from '../components/vdom.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent } from '../components/component.js'
@@ -14,7 +14,7 @@ import { qrCode, shortLinkText } from './short-link.js'
 import { renderTabList } from '../components/tab-list.js'
 import { renderLocalFileNote } from './local-file-note.js'
 import { site } from '../net/site.js'
-import { toSentence } from '../model/format.js'
+import { toSentence } from '../model/text/format.js'
 import {
   renderClassSection,
   embedOptions,
@@ -27,9 +27,9 @@ import {
   renderShortLinkSection,
 } from './share-sections.js'
 
-/** @import { ShareMethod } from '../app/sharing.js' */
+/** @import { ShareMethod } from '../app/sharing/sharing.js' */
 
-/** @type {Record<import('../app/sharing.js').StartPosition, string>} */
+/** @type {Record<import('../app/sharing/sharing.js').StartPosition, string>} */
 const START_POSITION_LABELS = { start: 'the start', here: 'this event', end: 'the end' }
 
 const TABS = {
@@ -277,7 +277,7 @@ export class ShareDialog extends Dialog {
 
   /**
    * Regenerates the links so that they open at a different event.
-   * @param {import('../app/sharing.js').StartPosition} opens
+   * @param {import('../app/sharing/sharing.js').StartPosition} opens
    */
   async setStartPosition(opens) {
     const short = this.sharing.runId !== ''

@@ -1,6 +1,6 @@
 // Renders a short link for display on a projector, as a QR code and as text that is easy to type.
 
-import { withoutScheme } from '../app/share-urls.js'
+import { withoutScheme } from '../app/sharing/share-urls.js'
 import { h } from '../components/vdom.js'
 
 /**

@@ -7,12 +7,12 @@
  * @property {KeyMoment['kind']|'fork'|'violation'|''} kind  Selects the icon.
  * @property {number} [term]  The term whose color the icon of a won election has.
  */
-import { hiddenKey } from '../model/hidden.js'
-import { labelKeyMoment } from '../model/key-moment-text.js'
-import { listKeyMoments } from '../model/key-moments.js'
+import { hiddenKey } from '../model/teaching/hidden.js'
+import { labelKeyMoment } from '../model/key-moments/key-moment-text.js'
+import { listKeyMoments } from '../model/key-moments/key-moments.js'
 
-/** @import { Journal } from '../model/journal.js' */
-/** @import { KeyMoment } from '../model/key-moments.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { KeyMoment } from '../model/key-moments/key-moments.js' */
 
 /** A label needs the state at its event, and playback asks for the same ones in every frame. @type {WeakMap<KeyMoment, {key: string, chip: Chip}>} */
 const chipCache = new WeakMap()

@@ -2,8 +2,8 @@
 
 import { h } from '../components/vdom.js'
 import { drawIcon } from '../components/viewer-icons.js'
-import { termColor } from '../model/format.js'
-import { VISIBLE_MOMENTS } from '../model/key-moments.js'
+import { termColor } from '../model/text/format.js'
+import { VISIBLE_MOMENTS } from '../model/key-moments/key-moments.js'
 import { listMomentChips } from './chips.js'
 
 /** @import { Chip } from './chips.js' */
@@ -86,7 +86,7 @@ export function renderStoryStrip({ title, chips, current = chips.length - 1, onS
 /**
  * Renders the latest key moments up to the cursor. It takes constant time, however long the run is.
  * @param {import('../app/app.js').App} app
- * @param {import('../app/branches.js').Branch} branch
+ * @param {import('../app/session/branches.js').Branch} branch
  */
 export function renderStorySoFar(app, { journal, landmarks }) {
   return renderStoryStrip({

@@ -2,7 +2,7 @@
 
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { segmentedControl } from '../components/segmented-control.js'
-import { getShownFinding, getShownKeyEvents } from '../app/violations.js'
+import { getShownFinding, getShownKeyEvents } from '../app/diagnosis/violations.js'
 
 class KeyEventsSwitch extends Component {
   static watchedKeys = stateKeys('violation', 'keyEvents')

@@ -2,8 +2,8 @@
 
 import { h } from '../components/vdom.js'
 import { buildCommitView, buildLogCell } from '../cluster/log-cell.js'
-import { termColor } from '../model/format.js'
-import { nodeName } from '../model/names.js'
+import { termColor } from '../model/text/format.js'
+import { nodeName } from '../model/text/names.js'
 
 /** @import { LogExcerpt } from '../net/wire.js' */
 
@@ -22,7 +22,7 @@ export function findConflictIndex([first, second = first]) {
 
 /**
  * Renders one row for each log, and outlines the entries that conflict.
- * @param {LogExcerpt[]} logs @param {import('../model/journal.js').Journal} journal
+ * @param {LogExcerpt[]} logs @param {import('../model/journal/journal.js').Journal} journal
  * @param {number} violation  The event that violates the invariant.
  */
 export function renderLogEvidence(logs, journal, violation) {

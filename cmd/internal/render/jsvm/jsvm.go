@@ -28,7 +28,7 @@ const (
 
 // Function describes a call into a front-end module.
 type Function struct {
-	Module string // path of the module relative to static/, such as "js/model/causes.js"
+	Module string // path of the module relative to static/, such as "js/model/why/causes.js"
 	// Call is a JavaScript function expression that takes the journal, the request and the module's
 	// exports. It throws a RangeError to report an invalid request.
 	Call string
@@ -37,7 +37,7 @@ type Function struct {
 // bootstrapScript imports the module and defines the global function that Go calls. That function
 // returns JSON with either the result or an error message.
 const bootstrapScript = `
-Promise.all([import('./js/model/journal.js'), import('./%s')]).then(
+Promise.all([import('./js/model/journal/journal.js'), import('./%s')]).then(
   ([{ Journal }, module]) => {
     const call = %s
     let journal

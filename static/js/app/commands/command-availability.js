@@ -1,0 +1,133 @@
+// Decides which commands the user may run, given the session's access level, its limits and the current challenge or task.
+
+import { getGoalRestriction, getChallengeStatus, getTaskStatus } from '../teaching/goal-status.js'
+import { membershipCommands, splitCommands } from './menu-commands.js'
+import { newestLeader } from '../../model/quorum/membership.js'
+import { LEADER } from '../../model/journal/types.js'
+
+/** @import { App } from '../app.js' */
+/** @import { MenuCommand } from './menu-commands.js' */
+
+/**
+ * Maps a dialog's name to the kind of action that the dialog submits. Dialogs that are named after their action are
+ * omitted.
+ * @type {Record<string, string>}
+ */
+const DIALOG_ACTIONS = {
+  command: 'request',
+  members: 'request',
+  'edit-state': 'edit',
+  'force-configuration': 'force',
+  'node-config': 'override',
+}
+
+/**
+ * Returns the kind of action that a command, or the first command of its submenu, performs.
+ * @param {MenuCommand} command
+ * @returns {string}
+ */
+function getVerb({ action, dialog, submenu }) {
+  if (submenu?.length) return getVerb(submenu[0])
+  return dialog ? (DIALOG_ACTIONS[dialog] ?? dialog) : (action?.do ?? '')
+}
+
+/**
+ * Returns the key to look up in `branch.info.unsupported`, which lists the actions that the run's implementation lacks.
+ * @param {MenuCommand} command
+ * @returns {string}
+ */
+function getFeature(command) {
+  const { action, dialog, submenu } = command
+  if (submenu?.length) return submenu.map(getFeature).reduce((a, b) => (a === b ? a : ''))
+  if (dialog === 'members' || /^(join|leave|learner|promote|demote) /.test(action?.command ?? '')) return 'membership'
+  if (action?.do === 'heartbeat' && action.to) return 'heartbeat-to'
+  return action?.freezeClock ? 'freeze' : getVerb(command)
+}
+
+/**
+ * Returns the reason why a command is unavailable right now, or '' if it is available.
+ * @param {App} app
+ * @param {MenuCommand} command
+ * @returns {string}
+ */
+export function getDisabledReason(app, command) {
+  const { opens, filter, submenu, disabledReason } = command
+  const { store } = app
+  if (opens || filter) return ''
+  const unsupported = store.branch?.info.unsupported?.[getFeature(command)]
+  if (unsupported) return unsupported
+  if (submenu && !disabledReason) {
+    const reasons = submenu.map(item => getDisabledReason(app, item))
+    return store.disabledReason || !reasons.every(Boolean) ? '' : reasons[0] // A submenu is disabled only if all of its items are disabled.
+  }
+  return disabledReason || store.disabledReason || getGoalRestriction(store, getVerb(command))
+}
+
+/**
+ * Splits the commands of a node, client or message into those shown as buttons and those in the "More actions" menu.
+ * In a challenge, the buttons are actions that the challenge allows. A task offers only the commands that it allows and
+ * that are possible now, with one button for each kind of action.
+ * @param {App} app
+ * @param {MenuCommand[]} commands
+ * @param {number} [limit]  The maximum number of buttons outside a task.
+ */
+export function chooseButtons(app, commands, limit) {
+  if (getTaskStatus(app.store)) {
+    const possible = listTaskCommands(app, commands).filter(command => !getDisabledReason(app, command))
+    const buttons = possible.filter(command => command === possible.find(other => getVerb(other) === getVerb(command)))
+    return { buttons, more: possible.filter(command => !buttons.includes(command)) }
+  }
+  const status = getChallengeStatus(app.store)
+  return splitCommands(
+    commands,
+    command => !status?.start || status.allowed.some(allowed => allowed.do === getVerb(command)),
+    limit,
+  )
+}
+
+/** Returns the commands of the kinds that the open task allows, including advanced ones. @param {App} app @param {MenuCommand[]} commands */
+export function listTaskCommands({ store }, commands) {
+  const task = getTaskStatus(store)?.task
+  const allowed = task?.allowed.map(entry => entry.do) ?? []
+  /** @param {MenuCommand} command */
+  const blocksOtherwise = ({ action }) =>
+    action?.do === 'isolate' && Boolean(action.keep) !== Boolean(task?.holdsMessages)
+  return commands
+    .flatMap(command =>
+      command.submenu?.some(item => getVerb(item) !== getVerb(command)) ? command.submenu : [command],
+    )
+    .filter(command => allowed.includes(getVerb(command)) && !blocksOtherwise(command))
+}
+
+/**
+ * Returns a node's commands that exist only while a challenge or task allows them. Otherwise only scripts use these actions.
+ * @param {App} app
+ * @param {import('../../model/journal/types.js').State} state
+ * @param {number} node
+ * @returns {MenuCommand[]}
+ */
+export function listGoalOnlyCommands({ store }, state, node) {
+  const { allowed = [] } = getTaskStatus(store) ?? getChallengeStatus(store) ?? {}
+  const { up, role, out } = state.nodes[node]
+  const to = newestLeader(state)?.id
+  const noLeaderReason = to ? '' : 'there is no leader'
+  return [
+    ['campaign', 'Start an election', role === LEADER ? 'a leader does not start elections' : ''],
+    ['send', 'Send its messages', out.length > 0 ? '' : 'its outbox is empty'],
+    ['join', 'Ask to join', noLeaderReason],
+    ['leave', 'Ask to leave', noLeaderReason],
+  ]
+    .filter(([verb]) => allowed.some(entry => entry.do === verb))
+    .map(([verb, label, reason]) => ({
+      label,
+      key: '',
+      disabledReason: up ? reason : 'this node is down',
+      action: { do: verb, node, ...((verb === 'join' || verb === 'leave') && { to }) },
+      rank: 1,
+    }))
+}
+
+/** Returns the commands that change the cluster's membership. @param {App} app @returns {MenuCommand[]} */
+export function getMembershipCommands({ store: { state, view } }) {
+  return state ? membershipCommands(state, Math.min(15, view.limits.nodes || 15)) : []
+}

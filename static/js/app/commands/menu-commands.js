@@ -1,0 +1,619 @@
+// Lists the commands for nodes, clients, pending messages and the cluster's membership, in menu order.
+
+import { formatOverrides } from '../../model/text/format.js'
+import { FOLLOWER, HELD, LEADER, CLIENT } from '../../model/journal/types.js'
+import { lastCompactableIndex } from '../../model/journal/reported-state.js'
+import { linkStatus } from '../../model/journal/state.js'
+import { nodeName, nodeIdsInSet, requestName } from '../../model/text/names.js'
+import { getVoterSets, newestLeader } from '../../model/quorum/membership.js'
+import { CLIENT_KEYS, MESSAGE_KEYS, NODE_KEYS } from '../../model/keyboard/action-keys.js'
+
+/** @import { PendingMessage } from '../../model/messages/pending.js' */
+/** @import { ClientRequest } from '../../model/history/requests.js' */
+/** @import { Action, NodeState, State } from '../../model/journal/types.js' */
+
+/**
+ * @typedef {'command'|'compact'|'delay'|'edit-state'|'force-configuration'|'members'|'node-config'} DialogName A dialog that collects more input before performing an action.
+ */
+/**
+ * @typedef {object} MenuCommand
+ * @property {string} label
+ * @property {string} key  The keyboard shortcut while the node or message has focus, or '' if there is none.
+ * @property {string} disabledReason  The reason why the command is unavailable, or '' if it is available.
+ * @property {Action} [action]
+ * @property {DialogName} [dialog]  The dialog to open instead of performing an action.
+ * @property {'inspect'|'why'} [opens]  The panel to open instead of performing an action.
+ * @property {import('../../model/journal/run-filter.js').RunFilter} [filter]  The change of the diagram's filter to make instead of performing an action.
+ * @property {MenuCommand[]} [submenu]  The commands of a submenu to open instead of performing an action.
+ * @property {string} [note]  Secondary text shown below the label.
+ * @property {number} [rank]  If set, the command may be shown as a button. Commands with lower ranks get the buttons
+ *   first.
+ * @property {boolean} [separatorBefore]  Whether to draw a separator above the command.
+ */
+
+/** Returns why a node cannot take a step, or '' if it can. @param {State['nodes'][number]} node */
+function explainNotRunning({ id, up, paused }) {
+  if (!up) return `${nodeName(id)} is down; restart it first`
+  return paused ? `${nodeName(id)} is paused; resume it first` : ''
+}
+
+/** @param {State['nodes'][number]} node @returns {MenuCommand} */
+function crashOrRestartCommand({ id, up, writes }) {
+  const command = { key: NODE_KEYS.crash.key, disabledReason: '', rank: 3 }
+  if (!up) return { ...command, label: 'Restart', action: { do: 'restart', node: id } }
+  return {
+    ...command,
+    label: 'Crash',
+    note: writes ? 'loses the unflushed writes' : '',
+    action: { do: 'crash', node: id },
+  }
+}
+
+/**
+ * @param {State} state
+ * @param {number} id
+ * @param {boolean} [hasDiskLatency]  Whether disk latency is simulated.
+ * @returns {MenuCommand[]}
+ */
+export function nodeCommands(state, id, hasDiskLatency = false) {
+  const node = state.nodes[id]
+  const downReason = explainNotRunning(node)
+  const isLeader = node.role === LEADER
+  const isRunning = !downReason
+  return [
+    {
+      label: 'Time out',
+      key: NODE_KEYS.timeOut.key,
+      disabledReason: downReason || (isLeader && !node.target ? 'a leader does not start elections' : ''),
+      note: isLeader && node.target ? `aborts the leadership transfer to ${nodeName(node.target)}` : '',
+      action: { do: 'timeout', node: id },
+      rank: isRunning && !isLeader ? 2 : undefined,
+    },
+    {
+      label: 'Send heartbeat',
+      key: NODE_KEYS.heartbeat.key,
+      disabledReason: downReason || (isLeader ? '' : 'only a leader sends heartbeats'),
+      action: { do: 'heartbeat', node: id },
+      rank: isRunning && isLeader ? 2 : undefined,
+    },
+    {
+      label: 'Send a command…',
+      key: NODE_KEYS.command.key,
+      disabledReason: '',
+      dialog: 'command',
+      rank: isRunning ? 5 : undefined,
+    },
+    ...(hasDiskLatency ? [flushCommand(node, downReason)] : []),
+    crashOrRestartCommand(node),
+    node.paused
+      ? { label: 'Resume', key: NODE_KEYS.pause.key, disabledReason: '', action: { do: 'resume', node: id }, rank: 1 }
+      : { label: 'Pause', key: NODE_KEYS.pause.key, disabledReason: downReason, action: { do: 'pause', node: id } },
+    { ...isolationCommand(state, id, true), key: NODE_KEYS.isolate.key, rank: 4 },
+    ...linkMenus(state, id),
+    transferCommand(state, id, downReason),
+    {
+      label: 'Step down',
+      key: NODE_KEYS.stepDown.key,
+      disabledReason: downReason || (node.role === FOLLOWER ? 'this node is already a follower' : ''),
+      action: { do: 'stepdown', node: id },
+    },
+    {
+      label: 'Take a snapshot',
+      key: NODE_KEYS.snapshot.key,
+      disabledReason: downReason || explainNoSnapshot(node),
+      action: { do: 'compact', node: id },
+    },
+    {
+      label: 'Advanced',
+      key: '',
+      disabledReason: '',
+      submenu: advancedCommands(state, id, downReason),
+      separatorBefore: true,
+    },
+    { label: 'Inspect', key: '', disabledReason: '', opens: 'inspect' },
+  ]
+}
+
+/** The default number of commands that are shown as buttons. */
+const MAX_BUTTONS = 3
+
+/**
+ * Splits commands into the few most useful ones, which are shown as buttons, and the rest, which go in a menu.
+ * @param {MenuCommand[]} commands
+ * @param {(command: MenuCommand) => boolean} isAllowed  Reports whether a command may be shown as a button.
+ * @param {number} [limit]  The maximum number of buttons.
+ * @returns {{buttons: MenuCommand[], more: MenuCommand[]}}
+ */
+export function splitCommands(commands, isAllowed, limit = MAX_BUTTONS) {
+  const buttons = commands
+    .filter(command => command.rank && isAllowed(command))
+    .sort((a, b) => Number(a.rank) - Number(b.rank))
+    .slice(0, limit)
+  return { buttons, more: commands.filter(command => !buttons.includes(command)) }
+}
+
+/**
+ * Reports whether a new partition drops the messages that it blocks, unless the user chooses to hold them. While timers
+ * run, held heartbeats would pile up without limit and flood the cluster when the network heals.
+ * @param {State} [state]
+ */
+export const dropsByDefault = state => Boolean(state?.run)
+
+/**
+ * Returns the command that isolates a node, or reconnects it if it is already isolated.
+ * @param {State} state
+ * @param {number} id
+ * @param {boolean} isDefault  Whether blocked messages get the default treatment. The other command holds them if the
+ *   default drops them, and vice versa.
+ * @returns {MenuCommand}
+ */
+function isolationCommand(state, id, isDefault) {
+  const reconnects = isIsolated(state, id)
+  const keep = isDefault === (reconnects || !dropsByDefault(state))
+  const [verb, label, note] = reconnects
+    ? ['rejoin', 'Reconnect', 'releases any held messages']
+    : ['isolate', 'Isolate', `${keep ? 'holds' : 'drops'} its messages until it reconnects`]
+  return {
+    label: isDefault ? label : `${label} and ${keep ? 'hold' : 'drop'} messages`,
+    key: '',
+    disabledReason: state.nodes.length <= 2 ? 'this is the only node' : '',
+    note: isDefault ? note : '',
+    action: { do: verb, node: id, ...(keep ? { keep } : {}) },
+  }
+}
+
+/**
+ * Returns the command that cuts the link from one node to another, or restores it if it is cut. The opposite direction
+ * does not change.
+ * @param {State} state @param {number} from @param {number} to @returns {MenuCommand}
+ */
+export function toggleLinkCommand(state, from, to) {
+  const isCut = Boolean(linkStatus(state, from, to))
+  const keep = isCut || !dropsByDefault(state)
+  return {
+    label: isCut ? 'Restore the link' : 'Cut the link',
+    key: '',
+    disabledReason: '',
+    action: { do: isCut ? 'reconnect' : 'cut', node: from, to, ...(keep && { keep }) },
+  }
+}
+
+/**
+ * Returns the submenus that cut and restore the links that leave a node.
+ * @param {State} state @param {number} id @returns {MenuCommand[]}
+ */
+function linkMenus(state, id) {
+  const links = state.nodes
+    .filter(other => other.id > 0 && other.id !== id)
+    .map(other => ({ ...toggleLinkCommand(state, id, other.id), label: nodeName(other.id) }))
+  /** @param {string} label @param {string} key @param {string} verb @param {string} emptyReason */
+  const menu = (label, key, verb, emptyReason) => {
+    const submenu = links.filter(({ action }) => action?.do === verb)
+    return { label, key, disabledReason: submenu.length > 0 ? '' : emptyReason, submenu }
+  }
+  return [
+    menu('Cut the link to', NODE_KEYS.cut.key, 'cut', `no link from ${nodeName(id)} is up`),
+    menu('Restore the link to', NODE_KEYS.restore.key, 'reconnect', `no link from ${nodeName(id)} is cut`),
+  ]
+}
+
+/** @param {State} state @param {number} id @param {string} downReason @returns {MenuCommand} */
+function transferCommand(state, id, downReason) {
+  const node = state.nodes[id]
+  const targets = nodeIdsInSet(node.voters & ~(1 << id))
+  const noTargetReason = targets.length ? '' : 'there are no other voters'
+  return {
+    label: 'Transfer leadership to',
+    key: NODE_KEYS.transfer.key,
+    disabledReason: downReason || (node.role === LEADER ? noTargetReason : 'only a leader can transfer leadership'),
+    submenu: targets.map(to => ({
+      label: nodeName(to),
+      key: '',
+      disabledReason: '',
+      note: state.nodes[to].up ? '' : 'this node is down',
+      action: { do: 'transfer', node: id, to },
+    })),
+  }
+}
+
+/** Returns the reason why a running node cannot take a snapshot, or '' if it can. @param {NodeState} node */
+function explainNoSnapshot(node) {
+  const { snapshotIndex } = node.log
+  if (lastCompactableIndex(node) > snapshotIndex) return ''
+  return snapshotIndex ? 'the snapshot already covers all applied entries' : 'no entries have been applied yet'
+}
+
+/** @param {NodeState} node @param {string} downReason @returns {MenuCommand} */
+const flushCommand = ({ id, writes }, downReason) => ({
+  label: 'Flush to disk',
+  key: NODE_KEYS.flush.key,
+  disabledReason: downReason || (writes ? '' : 'all writes are already on disk'),
+  note: writes > 1 ? `the first of ${writes} pending writes` : '',
+  action: { do: 'flush', node: id },
+  rank: writes && !downReason ? 1 : undefined,
+})
+
+/**
+ * Returns the command that lets time pass for one node of an implementation that has timers of its own.
+ * @param {number} id @param {string} downReason @returns {MenuCommand}
+ */
+const tickCommand = (id, downReason) => ({
+  label: 'Advance its own clock',
+  key: '',
+  disabledReason: downReason,
+  submenu: [10, 100, 1000].map(ms => ({
+    label: `by ${ms} ms`,
+    key: '',
+    disabledReason: '',
+    action: { do: 'tick', node: id, ms },
+  })),
+})
+
+/**
+ * Returns the commands that flush a node's pending writes out of order, or crash it with only some of them on disk.
+ * @param {NodeState} node
+ * @returns {MenuCommand[]}
+ */
+function diskCommands({ id, writes }) {
+  const numbers = Array.from({ length: Math.min(writes, 9) }, (_, i) => i + 1)
+  /** @param {string} label @param {Action} action @returns {MenuCommand} */
+  const leaf = (label, action) => ({ label, key: '', disabledReason: '', action })
+  /** @type {MenuCommand[]} */
+  const commands = []
+  if (writes > 1)
+    commands.push({
+      label: 'Flush a later write first',
+      key: '',
+      disabledReason: '',
+      submenu: numbers.slice(1).map(count => leaf(`write ${count} of ${writes}`, { do: 'flush', node: id, count })),
+    })
+  if (writes > 0)
+    commands.push({
+      label: 'Crash and keep some writes',
+      key: '',
+      disabledReason: '',
+      submenu: [
+        ...numbers.map(count =>
+          leaf(
+            count === writes ? 'all pending writes' : count === 1 ? 'the first write' : `the first ${count} writes`,
+            {
+              do: 'crash',
+              node: id,
+              count,
+            },
+          ),
+        ),
+        leaf('a random number of writes', { do: 'crash', node: id, count: -1 }),
+      ],
+    })
+  return commands
+}
+
+/**
+ * @param {State} state
+ * @param {number} id
+ * @param {string} downReason  The reason why the node cannot act, or '' if it is running.
+ * @returns {MenuCommand[]}
+ */
+function advancedCommands(state, id, downReason) {
+  const node = state.nodes[id]
+  const others = state.nodes.filter(other => other.id > 0 && other.id !== id)
+  return [
+    {
+      label: 'Send heartbeat to',
+      key: '',
+      disabledReason:
+        downReason ||
+        (node.role !== LEADER ? 'only a leader sends heartbeats' : others.length ? '' : 'this is the only node'),
+      submenu: others.map(other => ({
+        label: nodeName(other.id),
+        key: '',
+        disabledReason: '',
+        action: { do: 'heartbeat', node: id, to: other.id },
+      })),
+    },
+    isolationCommand(state, id, false),
+    {
+      label: 'Snapshot up to an index…',
+      key: '',
+      disabledReason: downReason || explainNoSnapshot(node),
+      dialog: 'compact',
+    },
+    ...diskCommands(node),
+    ...(node.foreign ? [tickCommand(id, downReason)] : []),
+    {
+      label: 'Freeze (clock included)',
+      key: '',
+      disabledReason: downReason,
+      action: { do: 'pause', node: id, freezeClock: true },
+    },
+    {
+      label: 'Wipe disk',
+      key: '',
+      disabledReason: node.up ? 'crash the node first' : '',
+      action: { do: 'wipe', node: id },
+    },
+    promoteOrDemoteCommand(state, id),
+    removeNodeCommand(state, id),
+    {
+      label: 'Override settings…',
+      key: NODE_KEYS.override.key,
+      disabledReason: '',
+      note: formatOverrides(node.own),
+      dialog: 'node-config',
+      separatorBefore: true,
+    },
+    { label: 'Edit state…', key: NODE_KEYS.edit.key, disabledReason: '', dialog: 'edit-state' },
+    { label: 'Force a new configuration…', key: '', disabledReason: '', dialog: 'force-configuration' },
+  ]
+}
+
+/**
+ * Finds the command with the given keyboard shortcut, searching the first level of submenus too.
+ * @param {MenuCommand[]} commands
+ * @param {string} key
+ * @returns {MenuCommand|undefined}
+ */
+export function findCommandByKey(commands, key) {
+  return commands
+    .flatMap(command => [command, ...(command.submenu ?? [])])
+    .find(command => command.key === key.toLowerCase())
+}
+
+/**
+ * Reports whether every link to and from a node is cut or holding messages.
+ * @param {State} state
+ * @param {number} id
+ * @returns {boolean}
+ * @internal
+ */
+export function isIsolated(state, id) {
+  const others = state.nodes.filter(node => node.id > 0 && node.id !== id)
+  return others.length > 0 && others.every(other => linkStatus(state, id, other.id) && linkStatus(state, other.id, id))
+}
+
+/**
+ * @param {PendingMessage} waiting
+ * @param {PendingMessage[]} all  All pending messages, used to find the next message in the same queue.
+ * @returns {MenuCommand[]}
+ */
+export function messageCommands(waiting, all) {
+  const message = waiting.m.id
+  const { whyNot } = waiting
+  /** @type {MenuCommand[]} */
+  const commands = [
+    {
+      label: 'Deliver',
+      key: MESSAGE_KEYS.deliver.key,
+      disabledReason: whyNot.deliver,
+      action: { do: 'deliver', message },
+      rank: 1,
+    },
+    waiting.hold === HELD
+      ? {
+          label: 'Release',
+          key: MESSAGE_KEYS.delay.key,
+          disabledReason: '',
+          action: { do: 'release', message },
+          rank: 2,
+        }
+      : {
+          label: 'Delay',
+          key: MESSAGE_KEYS.delay.key,
+          disabledReason: whyNot.delay,
+          note: 'holds the message until you release it',
+          action: { do: 'delay', message },
+          rank: 2,
+        },
+    {
+      label: 'Drop',
+      key: MESSAGE_KEYS.drop.key,
+      disabledReason: whyNot.drop,
+      action: { do: 'drop', message },
+      rank: 3,
+    },
+    { label: 'Delay for a fixed time…', key: '', disabledReason: whyNot.delay, dialog: 'delay' },
+  ]
+  const next = all.find(
+    other => other.at === waiting.at && other.outbox === waiting.outbox && other.position === waiting.position + 1,
+  )
+  if (next)
+    commands.push({
+      label: 'Move behind next message',
+      key: MESSAGE_KEYS.reorder.key,
+      disabledReason: whyNot.reorder,
+      action: { do: 'reorder', message, after: next.m.id },
+    })
+  commands.push(
+    {
+      label: 'Duplicate',
+      key: MESSAGE_KEYS.duplicate.key,
+      disabledReason: whyNot.duplicate,
+      action: { do: 'duplicate', message },
+    },
+    { label: 'Inspect', key: MESSAGE_KEYS.inspect.key, disabledReason: '', opens: 'inspect', separatorBefore: true },
+  )
+  return commands
+}
+
+/**
+ * @param {State} state
+ * @param {ClientRequest[]} requests  The requests that this client has sent.
+ * @returns {MenuCommand[]}
+ */
+export function clientCommands(state, requests) {
+  const last = requests[requests.length - 1]
+  /** @type {MenuCommand[]} */
+  const lastRequestCommands = last
+    ? requestCommands(state, last).map(command => ({
+        ...command,
+        note: `${requestName(last.serial)}: ${last.command}`,
+      }))
+    : ['Retry', 'Abandon'].map(label => ({ label, key: '', disabledReason: 'no request sent yet' }))
+  return [
+    { label: 'Send a command…', key: CLIENT_KEYS.command.key, disabledReason: '', dialog: 'command', rank: 1 },
+    ...lastRequestCommands,
+    { label: 'Inspect', key: '', disabledReason: '', opens: 'inspect', separatorBefore: true },
+  ]
+}
+
+/**
+ * Returns the commands that retry or abandon a client request.
+ * @param {State} state
+ * @param {ClientRequest} request
+ * @returns {MenuCommand[]}
+ */
+export function requestCommands(state, { serial, node: lastTarget, ended }) {
+  const requestId = { client: CLIENT + (serial >>> 24), request: serial & 0xffffff }
+  const retries = state.nodes.slice(1).map(({ id }) => ({
+    label: `to ${nodeName(id)}`,
+    key: '',
+    disabledReason: '',
+    note: id === lastTarget ? 'target of the last attempt' : '',
+    action: { do: 'retry', node: id, ...requestId },
+  }))
+  return [
+    { label: 'Retry', key: CLIENT_KEYS.retry.key, disabledReason: '', submenu: retries, rank: 2 },
+    {
+      label: 'Abandon',
+      key: CLIENT_KEYS.abandon.key,
+      disabledReason: ended ? 'this request is not awaiting a response' : '',
+      action: { do: 'abandon', ...requestId },
+    },
+  ]
+}
+
+/** Returns the command that sends a client command to the leader. @param {State} state @param {string} command @returns {MenuCommand} */
+export const sendToLeaderCommand = (state, command) => ({
+  label: 'Send',
+  key: '',
+  disabledReason: newestLeader(state) ? '' : 'there is no leader to send the command to',
+  action: askLeader(state, command),
+})
+
+const NO_LEADER_REASON = 'a membership change needs a leader'
+
+/** @param {State} state @param {string} command @returns {Action} the action that sends `command` to the leader */
+const askLeader = (state, command) => ({ do: 'request', node: newestLeader(state)?.id, command })
+
+/**
+ * Returns the IDs of the voters according to the leader with the highest term. During joint consensus, it includes
+ * both the old and the new voters.
+ * @param {State} state
+ * @returns {number[]}
+ */
+function currentVoters(state) {
+  const leader = newestLeader(state)
+  return leader ? nodeIdsInSet(getVoterSets(leader).reduce((all, voters) => all | voters, 0)) : []
+}
+
+/** @param {State} state @returns {number[]} the IDs of the learners according to the leader with the highest term */
+function currentLearners(state) {
+  const leader = newestLeader(state)
+  return leader ? nodeIdsInSet(leader.learners & ~leader.oldVoters) : []
+}
+
+/**
+ * Returns the command that asks the leader to promote a learner or to demote any other node (diss. §4.2.1).
+ * @param {State} state
+ * @param {number} id
+ * @returns {MenuCommand}
+ */
+function promoteOrDemoteCommand(state, id) {
+  const isLearner = currentLearners(state).includes(id)
+  return {
+    label: isLearner ? 'Promote to voter' : 'Demote to learner',
+    key: '',
+    disabledReason: explainFixedMembership(state, id, 'the last voter cannot be demoted'),
+    action: askLeader(state, `${isLearner ? 'promote' : 'demote'} ${nodeName(id)}`),
+  }
+}
+
+/**
+ * Returns the reason why the leader cannot change a node's membership, or '' if it can.
+ * @param {State} state
+ * @param {number} id
+ * @param {string} lastVoterReason  The reason to return if the node is the only voter.
+ * @returns {string}
+ */
+function explainFixedMembership(state, id, lastVoterReason) {
+  if (!newestLeader(state)) return NO_LEADER_REASON
+  if (currentLearners(state).includes(id)) return ''
+  const voters = currentVoters(state)
+  if (!voters.includes(id)) return 'this node is not a member'
+  return voters.length === 1 ? lastVoterReason : ''
+}
+
+/**
+ * Returns the command that asks the leader to remove a node from the cluster (§6).
+ * @param {State} state
+ * @param {number} id
+ * @returns {MenuCommand}
+ */
+function removeNodeCommand(state, id) {
+  return {
+    label: 'Remove from the cluster',
+    key: NODE_KEYS.remove.key,
+    disabledReason: explainFixedMembership(state, id, 'the last node cannot be removed'),
+    action: askLeader(state, `leave ${nodeName(id)}`),
+  }
+}
+
+/**
+ * Returns the commands that ask the leader to change the cluster's membership.
+ * @param {State} state
+ * @param {number} maxNodes  The maximum number of nodes in a cluster.
+ * @returns {MenuCommand[]}
+ */
+export function membershipCommands(state, maxNodes) {
+  const members = currentVoters(state)
+  const next = state.nodes.length
+  const learners = currentLearners(state)
+  const leader = newestLeader(state)
+  const outsiders = state.nodes
+    .slice(1)
+    .map(({ id }) => id)
+    .filter(id => leader && !members.includes(id) && !learners.includes(id))
+  const dispensableVoters = members.length > 1 ? members : []
+  /**
+   * Returns a submenu that sends the command `verb` for one of the nodes `ids`.
+   * @param {string} label @param {string} verb @param {number[]} ids @param {string} emptyReason
+   * @returns {MenuCommand}
+   */
+  const chooseNode = (label, verb, ids, emptyReason) => ({
+    label,
+    key: '',
+    disabledReason: ids.length ? '' : emptyReason,
+    submenu: ids.map(id => ({
+      label: nodeName(id),
+      key: '',
+      disabledReason: '',
+      note: id === next ? 'a new node' : '',
+      action: askLeader(state, `${verb} ${nodeName(id)}`),
+    })),
+  })
+  const fullReason = `a cluster can have at most ${maxNodes} nodes`
+  /** @type {MenuCommand[]} */
+  const commands = [
+    {
+      label: `Add ${nodeName(next)}`,
+      key: '',
+      disabledReason: next > maxNodes ? fullReason : '',
+      note: 'a new node',
+      action: askLeader(state, `join ${nodeName(next)}`),
+    },
+    ...outsiders.map(id => ({
+      label: `Add ${nodeName(id)}`,
+      key: '',
+      disabledReason: '',
+      note: 'an existing non-voting node',
+      action: askLeader(state, `join ${nodeName(id)}`),
+    })),
+    chooseNode('Remove', 'leave', [...dispensableVoters, ...learners], 'the last node cannot be removed'),
+    chooseNode('Add a learner', 'learner', next > maxNodes ? outsiders : [next, ...outsiders], fullReason),
+    chooseNode('Promote to voter', 'promote', learners, 'there are no learners'),
+    chooseNode('Demote to learner', 'demote', dispensableVoters, 'the last voter cannot be demoted'),
+    { label: 'Choose members…', key: '', disabledReason: '', dialog: 'members' },
+  ]
+  return leader ? commands : commands.map(command => ({ ...command, disabledReason: NO_LEADER_REASON }))
+}

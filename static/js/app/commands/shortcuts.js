@@ -1,0 +1,250 @@
+// Defines the commands that have a global keyboard shortcut, and runs them when their keys are pressed. The command
+// palette and the help dialog list the same commands.
+
+import { getGoalRestriction } from '../teaching/goal-status.js'
+import { advancePresentation, setPresenting, switchPresentedView } from '../playback/presentation.js'
+import { countDeliverable } from '../store.js'
+
+/** @import { Command, OpenDialog } from './commands.js' */
+/** @import { Viewer } from '../viewer.js' */
+
+/** @typedef {Command & {shortcut: string}} Shortcut */
+
+/** Matches the elements that keep every key for themselves, except for the shortcut of the command palette. */
+const FORM_ELEMENTS = 'input:not([type="range"]), textarea, dialog, [role="menu"], [contenteditable]'
+/** Matches the elements that handle the arrow keys or letters themselves. */
+const NAVIGABLE_ELEMENTS = 'input, select, [role="tablist"]'
+/** Matches the elements that a browser activates when the user presses Space. */
+const BUTTON_ELEMENTS = 'button, a, summary, select'
+
+/** Whether the user has used the pointer since last moving the focus with the keyboard. */
+let usesPointer = false
+
+/** The names of keys in shortcuts, where they differ from KeyboardEvent.key. @type {Record<string, string>} */
+const KEY_NAMES = { ' ': 'Space', ArrowLeft: '←', ArrowRight: '→', Escape: 'Esc', PageDown: 'PgDn', PageUp: 'PgUp' }
+
+/** @param {import('../store.js').Store} store */
+const hasRun = ({ view, isRecording, branch }) => (view.page === 'session' || isRecording) && Boolean(branch)
+
+/**
+ * Returns the shortcuts that work wherever a run is shown, including embeds and handouts.
+ * @param {Viewer} app
+ * @returns {Shortcut[]}
+ */
+export function listPlaybackShortcuts(app) {
+  const { store } = app
+  const { cursor, playing, presenting, panel } = store.view
+  const atStart = cursor <= (store.branch?.landmarks.start ?? 0) ? 'this is the start of the run' : ''
+  const atEnd = store.atEnd ? 'this is the end of the run' : ''
+  /** @type {(label: string, shortcut: string, run: () => void, rest?: Partial<Command>) => Shortcut} */
+  const define = (label, shortcut, run, rest) => ({
+    group: 'Playback',
+    label,
+    shortcut,
+    run,
+    hidden: !hasRun(store) || store.isGuided,
+    ...rest,
+  })
+  return [
+    define('Play or pause', 'Space', () => app.togglePlay(), { detail: playing ? 'Playing' : '', keywords: 'stop' }),
+    define('Step back', '←', () => app.step(-1), { disabledReason: atStart, keywords: 'previous' }),
+    define('Step forward', '→', () => app.step(1), {
+      disabledReason: store.canStepPastEnd ? '' : atEnd,
+      keywords: 'next redo',
+    }),
+    define('Previous key event', 'Shift ←', () => app.seekKeyEvent(-1), { disabledReason: atStart }),
+    define('Next key event', 'Shift →', () => app.seekKeyEvent(1), { disabledReason: atEnd }),
+    define('Go to start', 'Home', () => app.seek(0), { disabledReason: atStart, keywords: 'first rewind' }),
+    define('Go to end', 'End', () => void app.skipToEnd(), {
+      disabledReason: store.followsScript ? '' : atEnd,
+      keywords: 'last skip all scenario',
+    }),
+    define('Close the panel', 'Esc', () => app.showPanel('cluster'), {
+      group: 'View',
+      hidden: panel === 'cluster' || presenting,
+    }),
+  ]
+}
+
+/**
+ * Returns the shortcuts of playback and of presentation mode, which the main page and handouts share.
+ * @param {Viewer} app
+ * @returns {Shortcut[]}
+ */
+export function listViewerShortcuts(app) {
+  const { store } = app
+  const { presenting } = store.view
+  /** @type {(label: string, shortcut: string, run: () => void) => Shortcut} */
+  const define = (label, shortcut, run) => ({
+    group: 'Presentation',
+    label,
+    shortcut,
+    run,
+    hidden: !hasRun(store) || !presenting,
+  })
+  return [
+    // The first match wins, so the arrow keys act like a presentation remote while presenting.
+    define('Next in the presentation', '→', () => advancePresentation(app)),
+    define('Previous in the presentation', '←', () => app.seekKeyEvent(-1)),
+    define('Step forward in the presentation', 'Shift →', () => app.step(1)),
+    define('Step back in the presentation', 'Shift ←', () => app.step(-1)),
+    define('Switch the presented view', 'V', () => switchPresentedView(store)),
+    ...listPlaybackShortcuts(app),
+    {
+      ...define('Present', 'P', () => setPresenting(app, !presenting)),
+      group: 'View',
+      hidden: !hasRun(store),
+      keywords: 'presentation mode projector',
+    },
+    define('Advance the presentation', 'PgDn', () => advancePresentation(app)),
+    define('Go back in the presentation', 'PgUp', () => app.seekKeyEvent(-1)),
+    define('Exit the presentation', 'Esc', () => setPresenting(app, false)),
+  ]
+}
+
+/**
+ * Returns the command that delivers every pending message. If it is unavailable, running it shows the reason.
+ * @param {import('../app.js').App} app
+ * @returns {Shortcut}
+ */
+export function getDeliverAllCommand(app) {
+  const { store } = app
+  const count = store.state ? countDeliverable(store.state) : 0
+  const disabledReason =
+    store.disabledReason || (count === 0 ? 'no messages can be delivered' : getGoalRestriction(store, 'run'))
+  return {
+    group: 'Playback',
+    label: 'Deliver all',
+    keywords: 'messages drain',
+    shortcut: 'G',
+    hidden: store.view.page !== 'session' || !store.branch || store.isGuided,
+    disabledReason,
+    run: () => (disabledReason ? app.showToast(disabledReason, 'warn') : void app.deliverAll()),
+  }
+}
+
+/** Returns the reason why time cannot pass at the end of the run, or ''. @param {import('../store.js').Store} store */
+export function getSkipRestriction(store) {
+  const hasManualTimers = store.keepsManualTimers && !store.state?.run
+  return (
+    store.disabledReason ||
+    (hasManualTimers ? 'timers fire only on your command here' : getGoalRestriction(store, 'run'))
+  )
+}
+
+/**
+ * Returns the command that skips to the next change. If it is unavailable, running it shows the reason.
+ * @param {import('../app.js').App} app
+ * @returns {Shortcut}
+ */
+export function getSkipCommand(app) {
+  const { store } = app
+  const disabledReason = store.atEnd && (!store.followsScript || store.disabledReason) ? getSkipRestriction(store) : ''
+  return {
+    group: 'Playback',
+    label: 'Skip to next change',
+    keywords: 'fast forward heartbeats wait',
+    shortcut: '.',
+    hidden: store.view.page !== 'session' || !store.branch || store.isGuided,
+    disabledReason,
+    run: () => (disabledReason ? app.showToast(disabledReason, 'warn') : void app.skipToNextChange()),
+  }
+}
+
+/**
+ * Returns every global shortcut of the main page.
+ * @param {import('../app.js').App} app
+ * @param {OpenDialog} openDialog
+ * @returns {Shortcut[]}
+ */
+export function listShortcuts(app, openDialog) {
+  const { view } = app.store
+  return [
+    { group: 'View', label: 'Search actions and settings', shortcut: 'Ctrl K', run: () => openDialog('rp-palette') },
+    getDeliverAllCommand(app),
+    getSkipCommand(app),
+    {
+      group: 'Playback',
+      label: 'Undo the last action',
+      keywords: 'revert back',
+      shortcut: 'Ctrl Z',
+      hidden: !hasRun(app.store) || app.store.isWatching,
+      run: () => void app.undo(),
+    },
+    ...(app.listClassShortcuts?.() ?? []),
+    ...listViewerShortcuts(app),
+    {
+      group: 'View',
+      label: 'Show the pseudocode of this step',
+      keywords: 'inspect event handler rule code why',
+      shortcut: 'W',
+      hidden: !hasRun(app.store) || view.sessionScreen !== 'playground' || view.presenting,
+      run: () => {
+        app.playback.pause()
+        app.select({ kind: 'event', id: 0 })
+        app.showPanel('inspector')
+        app.store.flush()
+        document.getElementById('panel')?.focus()
+      },
+    },
+    {
+      group: 'Help',
+      label: 'Keyboard shortcuts',
+      keywords: 'keys',
+      shortcut: '?',
+      run: () => openDialog('rp-help-dialog', { tab: 'shortcuts' }),
+    },
+  ]
+}
+
+/** Returns a key press in the notation of `Command.shortcut`. The Command key counts as Ctrl. @param {KeyboardEvent} event */
+function formatKeyPress({ key = '', ctrlKey, metaKey, altKey, shiftKey }) {
+  const name = KEY_NAMES[key] ?? (key.length === 1 ? key.toUpperCase() : key)
+  const shift = shiftKey && key !== '?' // Most keyboard layouts need Shift to type a question mark.
+  return [(ctrlKey || metaKey) && 'Ctrl', altKey && 'Alt', shift && 'Shift', name].filter(Boolean).join(' ')
+}
+
+/**
+ * Reports whether Space activates the focused element. A button that has the focus only because it was clicked does
+ * not count, because the user does not mean to press it again.
+ * @param {Element} focused
+ */
+export const isActivatedBySpace = focused => !usesPointer && Boolean(focused.closest(BUTTON_ELEMENTS))
+
+/** Reports whether a key press is meant for the focused element. @param {string} pressed @param {Element} focused */
+function isForFocusedElement(pressed, focused) {
+  if (pressed === 'Ctrl K') return false
+  if (focused.closest(FORM_ELEMENTS)) return true
+  if (pressed === 'Space') return isActivatedBySpace(focused)
+  return pressed !== 'Ctrl Z' && Boolean(focused.closest(NAVIGABLE_ELEMENTS))
+}
+
+/** Keeps `usesPointer` up to date. `:focus-visible` cannot replace it, because any key press makes that match. */
+function watchInputDevice() {
+  let lastKey = ''
+  /** @param {string} key  The key that was pressed, or '' for the pointer. */
+  const recordInput = key => {
+    lastKey = key
+    if (key === '' || key === 'Tab') usesPointer = key === ''
+  }
+  addEventListener('pointerdown', () => recordInput(''), true)
+  addEventListener('keydown', event => recordInput(event.key), true)
+  addEventListener('focusin', () => (usesPointer &&= !/^Arrow/.test(lastKey)), true)
+}
+
+/**
+ * Runs a command whenever the user presses its shortcut.
+ * @param {() => Shortcut[]} list  Returns the current shortcuts.
+ */
+export function listenForKeys(list) {
+  watchInputDevice()
+  document.addEventListener('keydown', event => {
+    const target = /** @type {Element} */ (event.target)
+    const pressed = formatKeyPress(event)
+    if (event.defaultPrevented || isForFocusedElement(pressed, target)) return
+    const command = list().find(({ shortcut, hidden }) => shortcut === pressed && !hidden)
+    if (!command) return
+    event.preventDefault()
+    if (pressed !== 'Space' || !event.repeat) command.run()
+  })
+}

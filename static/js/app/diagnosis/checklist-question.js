@@ -1,0 +1,20 @@
+// Finds the checklist that belongs to a "Why?" question.
+
+import { LEADER } from '../../model/journal/types.js'
+
+/**
+ * Returns the question about the next thing that has not happened to a log cell or a node, if there is one.
+ * @param {import('../../model/journal/types.js').State} state
+ * @param {import('../../model/why/causes.js').WhyTarget} target
+ * @returns {import('../../net/wire.js').WhyNotQuestion|undefined}
+ */
+export function findChecklistQuestion({ nodes }, target) {
+  if ('role' in target) {
+    const { id, up, role } = nodes[target.role]
+    return up && role !== LEADER ? { topic: 'win', node: id } : undefined
+  }
+  if (!('entry' in target)) return undefined
+  const { entry: node, index } = target
+  if (index > nodes[node].log.lastIndex) return { topic: 'entry', node, index }
+  return index > nodes[node].commit ? { topic: 'commit', node, index } : undefined
+}

@@ -1,0 +1,88 @@
+// Chooses the one line of advice that the playground shows below the caption.
+
+import { getSectionStatuses } from '../teaching/scenario-progress.js'
+
+/** @import { Store } from '../store.js' */
+
+/**
+ * @typedef {object} Hint
+ * @property {string} text
+ * @property {string} [prefix]  The words that introduce the text.
+ * @property {boolean} [isOptional]  Whether the hint may be left out if the caption needs its space.
+ * @property {boolean} [isStall]  Whether the text explains why the cluster cannot make progress.
+ * @property {import('../../net/wire.js').ServerHint['fix']} [quickFix]  The actions that end the stall.
+ * @property {string} [rule]  A rule that would have prevented the stall.
+ */
+
+/**
+ * Returns the hint for the cursor, or null if there is none. A stall is explained even if hints are turned off.
+ * @param {Store} store
+ * @returns {Hint|null}
+ */
+export function chooseHint(store) {
+  const { view, atEnd } = store
+  const stall = explainStall(store)
+  if (stall) return stall
+  if (view.openedFromLink && view.puzzleOutcome)
+    return {
+      prefix: 'Log puzzle.',
+      text: atEnd
+        ? `That is how ${view.puzzleOutcome}. Your browser’s Back button returns to the puzzle.`
+        : `Press Play to see how ${view.puzzleOutcome}.`,
+    }
+  const prefix = store.isFinding ? 'Finding of raftplay check.' : 'Shared with you.'
+  if (view.openedFromLink && store.recordingNotice) return { prefix, text: store.recordingNotice }
+  if (view.openedFromLink)
+    return {
+      prefix,
+      text: atEnd
+        ? 'This is your own copy, so you can continue from here.'
+        : 'This is your own copy. Step forward, or try something else from here.',
+    }
+  return view.hints ? suggestNextAction(store) : null
+}
+
+/** Reports whether nothing has happened in a run that the user can act on. @param {Store} store */
+export function isEmptyRun({ branch, length, followsScript, disabledReason, challenge, view }) {
+  if (length !== branch?.landmarks.start || view.playing) return false
+  return !followsScript && !disabledReason && !challenge
+}
+
+/** Reports whether the cursor is at the end of a run that cannot make progress. @param {Store} store */
+export const isStalled = store => explainStall(store) !== null
+
+/** @param {Store} store @returns {Hint|null} */
+function explainStall({ branch, atEnd, view }) {
+  const { text = '', stall = [], rule, fix } = (atEnd && branch?.info.hint) || {}
+  if (stall.length === 0 && !rule) return null
+  const remedy = view.playing ? text.replace(', then press Play.', '.') : text
+  return { isStall: true, text: [...stall, remedy].join(' '), quickFix: fix, rule }
+}
+
+/**
+ * Returns a hint about what to do next in a paused run. Suggestions about the cluster come from the server.
+ * They stop once the user has let time pass, or has completed a client request and created a branch.
+ * @param {Store} store
+ * @returns {Hint|null}
+ */
+function suggestNextAction(store) {
+  const { branch, atEnd, followsScript, challenge } = store
+  const { playing, access, branches } = store.view
+  if (!branch) return null
+  if (atEnd && !followsScript && challenge) return { prefix: 'Goal:', text: challenge.goal }
+  if (playing) return null
+  if (access !== 'act') return { text: 'This session is read-only. Use Share to get your own copy.' }
+  if (!atEnd)
+    return {
+      prefix: 'Viewing history.',
+      text: 'Press Play to continue. Any action here creates a branch.',
+      isOptional: true,
+    }
+  if (followsScript) {
+    const next = getSectionStatuses(store).find(({ state }) => state === 'current' || state === 'upcoming')
+    return { prefix: 'Next:', text: `Press Play to watch ${next?.title ? `“${next.title}”` : 'the next section'}.` }
+  }
+  const isExperienced = branch.landmarks.responseCount > 0 && (branches?.list().length ?? 1) > 1
+  const suggestion = !isExperienced && !store.state?.run && branch.info.hint?.text
+  return { prefix: 'Paused.', text: suggestion || 'Nothing happens until you act or press Play.', isOptional: true }
+}

@@ -1,0 +1,118 @@
+// Opens the violation card when the cursor reaches an invariant violation, and closes the card and the "Why?" panel
+// when they no longer apply.
+
+import { getFinding } from './finding.js'
+
+/** @import { Branch } from '../session/branches.js' */
+/** @import { Store } from '../store.js' */
+
+/** The number of characters that fit on about three lines beside a key event in the diagram. */
+const MAX_BAND_LENGTH = 64
+
+/**
+ * Patterns for the clauses that can be removed from a key event's text without making it false, least important first.
+ */
+const OPTIONAL_CLAUSES = [
+  / with (only )?its own vote( and the votes? of (N-\d+(, | and )?)*N-\d+)?/,
+  /(?<=^N-\d+), the leader of term \d+,/,
+  /(?<=becomes leader) of term \d+(?=, although)/,
+  /(,? because|,? although|, without) [^"]*(?=\.$)/,
+]
+
+/** Removes clauses from a statement until it fits in the diagram. The card shows the full text. @param {string} text */
+const shortenStatement = text =>
+  OPTIONAL_CLAUSES.reduce((text, clause) => (text.length > MAX_BAND_LENGTH ? text.replace(clause, '') : text), text)
+
+/**
+ * Returns the key events of a violation in the form that the diagram draws. @internal
+ * @param {import('../../net/wire.js').ViolationExplanation} explanation
+ * @returns {import('../store.js').KeyEvent[]}
+ */
+export const listKeyEvents = ({ keyEvents, event: violation, cause }) =>
+  keyEvents.map(({ event: seq, text }) => ({
+    seq,
+    text: shortenStatement(text),
+    kind: seq === violation ? 'violation' : seq === cause.event ? 'cause' : 'step',
+  }))
+
+/**
+ * Returns the finding that the violation card shows, or null if the card is about an invariant alone.
+ * @param {Store} store
+ */
+export function getShownFinding(store) {
+  const { violation } = store.view
+  const finding = getFinding(store)
+  return violation && finding && violation.event <= (finding.event || Infinity) ? finding : null
+}
+
+/** Returns the key events of the violation card, or null if they are unknown. @param {Store} store */
+export function getShownKeyEvents(store) {
+  const steps = getShownFinding(store)?.steps
+  const explanation = store.view.violation?.explanation
+  return steps?.length ? steps : explanation ? listKeyEvents(explanation) : null
+}
+
+/**
+ * Opens the violation card whenever the cursor reaches a violation. Playback always stops at a violation, but a user
+ * who steps back and forth in the playground is interrupted only once.
+ * @param {import('../viewer.js').Viewer} viewer
+ */
+export function watchViolations(viewer) {
+  const { store } = viewer
+  /**
+   * The events whose violations the user has seen. A branch shares its event objects with its parent, so a fork
+   * after a violation does not report it again.
+   * @type {WeakSet<object>}
+   */
+  const reported = new WeakSet()
+  let previousCursor = 0
+  const update = () => {
+    closeStalePanels(store)
+    const { branch, view } = store
+    const { cursor, playing } = view
+    const passedFrom = playing ? previousCursor : cursor
+    // Presentation mode has no control that expands the diagram, so moving the cursor expands it.
+    if (playing || (view.presenting && cursor !== previousCursor)) store.set({ keyEvents: null })
+    previousCursor = cursor
+    if (!branch) return
+    const end = getFinding(store)?.event
+    const finding = end && end <= cursor ? [{ invariant: '', event: end }] : []
+    const reached = [...listViolationsThrough(branch, cursor), ...finding]
+    const fresh = reached.find(({ event }) => event > passedFrom || !reported.has(branch.journal.event(event)))
+    for (const { event } of reached) reported.add(branch.journal.event(event))
+    // The player opens the card itself, in its last step.
+    if (view.sessionScreen === 'player' && !view.presenting) return
+    // The card would cover one branch of a comparison, whose heading already names the violation.
+    if (store.isComparing) return
+    if (view.pendingView?.panel) return // The link decides whether the card is open.
+    if (fresh && (playing || !view.violation)) void viewer.explainViolation(fresh.invariant)
+  }
+  store.subscribe(update)
+  update()
+}
+
+/**
+ * Returns the violations of a branch that occur at or before event `seq`, earliest first.
+ * @param {Branch} branch
+ * @param {number} seq
+ */
+export const listViolationsThrough = ({ info, journal }, seq) =>
+  info.violations?.filter(({ event }) => event <= Math.min(seq, journal.length)) ?? []
+
+/**
+ * Discards the violation or the "Why?" explanation if its panel is closed, and closes a panel that has nothing to show.
+ * @param {Store} store
+ */
+function closeStalePanels(store) {
+  const { view } = store
+  const { violation, panel } = view
+  const applies = violation?.invariant
+    ? store.branch?.info.violations?.some(
+        ({ invariant, event }) => invariant === violation.invariant && event === violation.event,
+      )
+    : getFinding(store)
+  if (panel !== 'violation' || !applies) store.set({ violation: null, keyEvents: null })
+  if (panel !== 'why') store.set({ explanation: null })
+  if (panel === 'violation' && !view.violation) store.set({ panel: 'cluster' })
+  if (panel === 'why' && !view.explanation) store.set({ panel: 'cluster' })
+}

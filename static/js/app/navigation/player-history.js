@@ -1,0 +1,83 @@
+// Keeps the player's position in the browser's history entry, so that a reload or the Back and Forward buttons return
+// to the same step of the same session while the address stays #/scenario/NAME.
+
+import { site } from '../../net/site.js'
+import { currentLocalScenario } from '../teaching/local-scenarios.js'
+import { isValidAnswer } from '../teaching/questions.js'
+
+/** @import { Answer } from '../teaching/questions.js' */
+
+/**
+ * @typedef {object} PlayerPosition
+ * @property {string} session
+ * @property {string} key  The session's key, or '' if a reload must start a new session to read the file again.
+ * @property {string} scenario
+ * @property {string} [scenarioHash]  The version of the scenario, if it is one of a static site's own.
+ * @property {number} step
+ * @property {ReadonlyMap<string, Answer|null>} answers
+ * @property {ReadonlyMap<string, Answer[]>} [wrongAnswers]
+ * @property {number} revealedHints
+ * @property {import('../store.js').View['taskHint']} [taskHint]
+ * @property {number} branch
+ * @property {number} cursor
+ */
+
+/** Returns the position that the current history entry holds, if any. @returns {PlayerPosition|undefined} */
+export const readHistoryPosition = () => history.state?.player
+
+/** @param {string} name */
+const findScenarioHash = name => Object.entries(site.static?.scenarioHashes ?? {}).find(([key]) => key === name)?.[1]
+
+/**
+ * Reports whether the saved session can continue. It cannot if its scenario's file may have changed.
+ * @param {PlayerPosition} saved
+ */
+export const canResumeSession = saved => Boolean(saved.key) && saved.scenarioHash === findScenarioHash(saved.scenario)
+
+/** @param {import('../store.js').Store} store */
+export function savePlayerPosition(store) {
+  const { session, key, scenario, playerStep, answers, wrongAnswers, revealedHints, branch, cursor } = store.view
+  if (!scenario || playerStep === null) return
+  const isAttempt = store.challenge || store.branch?.info.attempt
+  /** @type {PlayerPosition} */
+  const player = {
+    session,
+    key: currentLocalScenario(store) ? '' : key,
+    scenario: scenario.name,
+    scenarioHash: findScenarioHash(scenario.name),
+    step: playerStep,
+    answers,
+    wrongAnswers,
+    revealedHints,
+    taskHint: store.view.taskHint,
+    branch: isAttempt ? branch : 0,
+    cursor: isAttempt ? cursor : 0,
+  }
+  // Browsers limit the rate of history updates, so skip those that change nothing.
+  if (serialize(player) !== serialize(readHistoryPosition())) history.replaceState({ ...history.state, player }, '')
+}
+
+export function clearPlayerPosition() {
+  history.replaceState({ ...history.state, player: undefined }, '')
+}
+
+/** @param {PlayerPosition|undefined} position */
+const serialize = position =>
+  JSON.stringify([position, ...(position?.answers ?? []), ...(position?.wrongAnswers ?? [])])
+
+/**
+ * Returns the saved position in `scenario`, without the answers that an edit to its file has made invalid.
+ * @param {import('../../net/wire.js').Scenario|null} scenario
+ * @returns {PlayerPosition & Pick<import('../store.js').View, 'wrongAnswers'>|null}
+ */
+export function loadPlayerPosition(scenario) {
+  const saved = readHistoryPosition()
+  if (!scenario || saved?.scenario !== scenario.name) return null
+  return {
+    ...saved,
+    answers: new Map([...saved.answers].filter(([key, answer]) => isValidAnswer(scenario, key, answer))),
+    wrongAnswers: new Map(
+      [...(saved.wrongAnswers ?? [])].filter(([key, all]) => all.every(answer => isValidAnswer(scenario, key, answer))),
+    ),
+  }
+}

@@ -1,0 +1,30 @@
+// Suspends simulated time while the user has a menu, dialog or popover open, or points at a message or the caption's link.
+
+/**
+ * Matches the elements that hold time: open dialogs, popovers and drop-down lists, the buttons of other open popups,
+ * and a message or link that the user points at or drags. `:is` lets a browser skip a selector that it does not support.
+ */
+const HOLDS_TIME = `:is(dialog[open], :popover-open, select:open, [aria-haspopup][aria-expanded="true"],
+  [data-pointed-at], .diagram-handle.dragged)`
+
+/**
+ * Suspends simulated time while any element matches HOLDS_TIME. It checks the document on every frame of playback
+ * instead of relying on components to release a hold, so time resumes no matter how the element is closed or removed.
+ * @param {Pick<import('../viewer.js').Viewer, 'store'|'playback'>} app
+ */
+export function holdTimeForOverlays({ store, playback }) {
+  /** @type {(() => void)|null} */
+  let release = null
+  let frame = 0
+  const update = () => {
+    cancelAnimationFrame(frame)
+    const { playing } = store.view
+    if (playing && document.querySelector(HOLDS_TIME)) release ??= playback.hold()
+    else {
+      release?.()
+      release = null
+    }
+    if (playing) frame = requestAnimationFrame(update)
+  }
+  store.subscribe(changed => changed.has('playing') && update())
+}

@@ -1,0 +1,98 @@
+// Presentation mode shows only the run, in large type, and lets a presentation remote advance from one key event to
+// the next.
+
+import { SCRIPT_BRANCH, getTaskStatus } from '../teaching/goal-status.js'
+import { getQuestionAtCursor, submitAnswer } from '../teaching/questions.js'
+import { getDefaultStage } from '../teaching/scenario-kind.js'
+import { currentSection, getSectionStatuses } from '../teaching/scenario-progress.js'
+import { countDeliverable } from '../store.js'
+
+/** @import { App } from '../app.js' */
+/** @import { Store, ViewMode } from '../store.js' */
+/** @import { Viewer } from '../viewer.js' */
+
+/**
+ * The window size, in pixels, at which presentation mode would use a scale factor of 1. This makes the smallest text
+ * 24 px high in a 1920 × 1080 window.
+ */
+const [BASE_WINDOW_WIDTH_PX, BASE_WINDOW_HEIGHT_PX] = [860, 490]
+
+/** Enters or leaves presentation mode. @param {Viewer} app @param {boolean} presenting */
+export function setPresenting({ store }, presenting) {
+  const root = document.documentElement
+  root.toggleAttribute('data-presentation', presenting)
+  removeEventListener('resize', updateScale)
+  if (presenting) addEventListener('resize', updateScale)
+  updateScale()
+  store.set({ presenting, presentedView: null })
+}
+
+/** Sets the `--scale` CSS variable from the window size, or removes it outside presentation mode. */
+function updateScale() {
+  const { dataset, style } = document.documentElement
+  const scale = Math.min(Math.max(innerHeight / BASE_WINDOW_HEIGHT_PX, 1.5), innerWidth / BASE_WINDOW_WIDTH_PX)
+  if (dataset.presentation === undefined) style.removeProperty('--scale')
+  else style.setProperty('--scale', Math.max(1, scale).toFixed(2))
+}
+
+/**
+ * Returns the view to present: 'cluster' is the ring with the logs, and 'both' is the ring with the sequence diagram.
+ * If the presenter has not chosen a view, a section with `stage: cluster` uses 'cluster'.
+ * @param {Store} store
+ * @returns {ViewMode}
+ */
+export function getPresentedView(store) {
+  const { presentedView, viewMode, cursor, scenario } = store.view
+  if (presentedView || viewMode !== 'both') return presentedView ?? viewMode
+  const section = currentSection(getSectionStatuses(store), cursor)?.section ?? scenario?.sections[0]
+  return scenario && !store.isFinding && (section?.stage ?? getDefaultStage(scenario)) === 'cluster'
+    ? 'cluster'
+    : 'both'
+}
+
+/** Presents the next of the three views. @param {Store} store */
+export function switchPresentedView(store) {
+  const next = /** @type {const} */ ({ cluster: 'both', both: 'diagram', diagram: 'cluster' })[getPresentedView(store)]
+  store.set({ presentedView: next, viewMode: next })
+}
+
+/**
+ * Reports whether the cursor is at the end of a finished script with nothing left to deliver or to answer.
+ * @param {Store} store
+ */
+export function isScenarioFinished(store) {
+  const { atEnd, branch, state } = store
+  if (!atEnd || !state || !branch?.info.script?.done) return false
+  return !countDeliverable(state) && !getQuestionAtCursor(store)
+}
+
+/**
+ * Reveals the answer to the open question, or plays to the next key event, or jumps straight to that event if playback
+ * is already running. At the end of a run without a script, it jumps to the next change. At a task, it plays
+ * the lesson's own solution, even if the presenter has acted. A class can take over by
+ * canceling the document's rp-advance event.
+ * @param {Viewer} app
+ */
+export function advancePresentation(app) {
+  if (!document.dispatchEvent(new Event('rp-advance', { cancelable: true }))) return
+  const { store } = app
+  const { playing, cursor, pickedAnswer } = store.view
+  const question = playing ? null : getQuestionAtCursor(store)
+  const task = getTaskStatus(store)
+  if (question) submitAnswer(store, question, pickedAnswer)
+  else if (task && store.view.branch !== SCRIPT_BRANCH) {
+    store.set({ branch: SCRIPT_BRANCH })
+    app.seek(task.start)
+    app.togglePlay()
+  } else if (playing && store.branch && !store.atEnd) {
+    const { questions = [], tasks = [] } = store.branch.info.script ?? {}
+    const stops = [
+      store.branch.landmarks.keyEventAfter(cursor),
+      ...[...questions, ...tasks].map(({ event: seq }) => seq),
+    ]
+    app.seek(Math.min(store.length, ...stops.filter(seq => seq > cursor)))
+  } else if (playing && !store.branch?.info.script) {
+    app.playback.pause()
+    if (!store.disabledReason) void (/** @type {App} */ (app).skipToNextChange()) // Only an App can extend a run.
+  } else if (!playing && !isScenarioFinished(store)) app.togglePlay()
+}

@@ -1,0 +1,177 @@
+// The browser's copy of a session's branches. Each branch has its own journal, which starts with a prefix of its
+// parent's events.
+
+import { Journal } from '../../model/journal/journal.js'
+import { Landmarks } from '../playback/landmarks.js'
+
+/** @import { Event } from '../../model/journal/types.js' */
+/** @import { BranchInfo } from '../../net/wire.js' */
+
+/**
+ * A branch and its events. The first `storedLength` events came from the server. Any later ones have been shown by a
+ * playing run, and have not been saved yet.
+ * @typedef {{info: BranchInfo, journal: Journal, landmarks: Landmarks, storedLength: number}} Branch
+ */
+
+/**
+ * Builds the single branch of a recorded run, such as an embed or a handout.
+ * @param {import('../../net/wire.js').PlayedRun} played
+ * @returns {Branches}
+ */
+export function branchesFromRecording({
+  config,
+  scenario,
+  events,
+  violations,
+  explanations,
+  warnings,
+  divergence,
+  results,
+  questions,
+  tasks,
+  attempt,
+}) {
+  const branches = new Branches(config.nodes ?? 3)
+  branches.update({
+    id: 1,
+    name: '',
+    parent: 0,
+    forkPoint: 0,
+    length: events.length,
+    violations,
+    explanations,
+    warnings,
+    divergence: divergence ?? undefined,
+    attempt: attempt ?? undefined,
+    script: scenario
+      ? {
+          section: scenario.sections.length,
+          step: Infinity,
+          done: true,
+          events: events.length,
+          results,
+          questions,
+          tasks,
+        }
+      : undefined,
+  })
+  branches.append(1, 0, events)
+  return branches
+}
+
+export class Branches {
+  #nodes
+  /** @type {Map<number, Branch>} */
+  #loadedBranches = new Map()
+  /**
+   * Holds branches that cannot be built yet, because their parent's events up to the fork point have not arrived.
+   * @type {Map<number, {info: BranchInfo, events: Event[]}>}
+   */
+  #bufferedBranches = new Map()
+
+  /** @param {number} nodes The initial number of nodes. */
+  constructor(nodes) {
+    this.#nodes = nodes
+  }
+
+  /** @param {number} id @returns {Branch|undefined} */
+  get(id) {
+    return this.#loadedBranches.get(id)
+  }
+
+  /** Returns what the server reported about a branch, even if it is waiting for its parent's events. @param {number} id */
+  info(id) {
+    return (this.#loadedBranches.get(id) ?? this.#bufferedBranches.get(id))?.info
+  }
+
+  /** Returns the branches, sorted by id. @returns {Branch[]} */
+  list() {
+    return [...this.#loadedBranches.values()].sort((a, b) => a.info.id - b.info.id)
+  }
+
+  /**
+   * Returns the number of events received for each branch, so that a resumed connection can skip them.
+   * @returns {Record<string, number>}
+   */
+  eventCounts() {
+    return Object.fromEntries([...this.#loadedBranches].map(([id, branch]) => [String(id), branch.storedLength]))
+  }
+
+  /** Adds a branch or updates its metadata. @param {BranchInfo} info */
+  update(info) {
+    const branch = this.#loadedBranches.get(info.id)
+    if (branch) branch.info = info
+    else this.#bufferedBranches.set(info.id, { info, events: this.#bufferedBranches.get(info.id)?.events ?? [] })
+    this.#buildBufferedBranches()
+  }
+
+  /**
+   * Appends events to branch `id`. The first event has sequence number `from + 1`, and events that the branch
+   * already has are skipped. They replace any unsaved events that differ. Returns false if earlier events are missing.
+   * @param {number} id @param {number} from @param {Event[]} events @returns {boolean}
+   */
+  append(id, from, events) {
+    const buffered = this.#bufferedBranches.get(id)
+    if (buffered) {
+      const next = buffered.events.length > 0 ? buffered.events[buffered.events.length - 1].n : buffered.info.forkPoint
+      if (from > next) return false
+      buffered.events.push(...events.slice(next - from))
+      return true
+    }
+    const branch = this.#loadedBranches.get(id)
+    if (!branch || from > branch.storedLength) return false
+    const stored = events.slice(branch.storedLength - from)
+    const unsaved = branch.journal.events(branch.storedLength, branch.storedLength + stored.length)
+    if (unsaved.some((event, i) => JSON.stringify(event) !== JSON.stringify(stored[i]))) {
+      this.discardUnsaved(id)
+      return this.append(id, from, events)
+    }
+    this.appendUnsaved(id, stored.slice(unsaved.length))
+    branch.storedLength += stored.length
+    this.#buildBufferedBranches()
+    return true
+  }
+
+  /** Appends events that the server has not stored yet to branch `id`. @param {number} id @param {Event[]} events */
+  appendUnsaved(id, events) {
+    const branch = this.#loadedBranches.get(id)
+    if (!branch || events.length === 0) return
+    branch.journal.append(events)
+    branch.landmarks.extend(branch.journal)
+  }
+
+  /** Replaces branch `id` with one that has only the stored events, because journals only grow. @param {number} id */
+  discardUnsaved(id) {
+    const branch = this.#loadedBranches.get(id)
+    if (branch) this.#loadBranch(branch.info, branch.journal.prefix(branch.storedLength))
+  }
+
+  /** @param {BranchInfo} info @param {Journal} journal  The branch's stored events. */
+  #loadBranch(info, journal) {
+    const landmarks = new Landmarks()
+    landmarks.extend(journal)
+    this.#loadedBranches.set(info.id, { info, journal, landmarks, storedLength: journal.length })
+  }
+
+  /** Creates the journal of each buffered branch whose parent now has all events up to the fork point. */
+  #buildBufferedBranches() {
+    for (let progressed = true; progressed;) {
+      progressed = false
+      for (const [id, { info, events }] of this.#bufferedBranches) {
+        const parent = this.#loadedBranches.get(info.parent)
+        if (info.parent !== 0 && (!parent || parent.storedLength < info.forkPoint)) continue
+        const journal = parent ? parent.journal.prefix(info.forkPoint) : new Journal(this.#nodes)
+        journal.append(events)
+        this.#loadBranch(info, journal)
+        this.#bufferedBranches.delete(id)
+        progressed = true
+      }
+    }
+  }
+}
+
+/**
+ * The branches that replay a result of the model checker. They do not count as the user's solutions to a challenge.
+ * @type {WeakSet<Branch>}
+ */
+export const modelCheckerBranches = new WeakSet()

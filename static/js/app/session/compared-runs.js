@@ -1,0 +1,73 @@
+// Finds the two branches of the open comparison, and the moments at which to show them.
+
+import { findFirstDifference } from '../../model/comparison/divergence.js'
+import { alignCursor, runsTimers } from '../../model/comparison/alignment.js'
+import { compareOutcomes, findCursorAfter } from '../../model/comparison/outcome.js'
+
+/** @import { Branch } from './branches.js' */
+/** @import { Store } from '../store.js' */
+
+/**
+ * @typedef {import('../../model/comparison/outcome.js').JudgedRun & {branch: Branch, config: import('../../net/wire.js').Config, stopReason?: string}} ComparedBranch
+ *   `stopReason` says why a replay stopped early.
+ */
+
+/**
+ * @param {Store} store
+ * @returns {ComparedBranch[] | null} the current branch and the branch beside it, or null unless both have loaded
+ */
+export function getComparedBranches({ view, branch }) {
+  const other = view.branches?.get(view.comparedBranch)
+  if (!branch || !other) return null
+  // A link or a reload opens a comparison before its events have arrived, and a verdict needs all of them.
+  if ([branch, other].some(({ info, journal }) => journal.length < info.length)) return null
+  const ignoresTime = !runsTimers(branch.journal) && !runsTimers(other.journal)
+  return [branch, other].map(side => {
+    const { info, journal } = side
+    const shifts = []
+    for (let b = view.branches?.get(info.id); b; b = view.branches?.get(b.info.parent)) shifts.push(b.info.shifts ?? [])
+    return {
+      branch: side,
+      journal,
+      shifts,
+      ignoresTime,
+      violations: info.violations ?? [],
+      config: info.config ?? view.config,
+      stopReason: info.stopReason,
+    }
+  })
+}
+
+/** Returns the cursors of both branches. @param {Store} store @param {ComparedBranch[]} runs */
+export function getComparedCursors({ view }, [current, other]) {
+  const cursor = Math.min(view.cursor, current.journal.length)
+  return [cursor, alignCursor(current, cursor, other, view.clock ?? 0)]
+}
+
+/** For each pair of journals, the first event that was not found to be equal. @type {WeakMap<object, WeakMap<object, number>>} */
+const searchStarts = new WeakMap()
+
+/**
+ * Returns the first event at which the branches differ, or 0 if there is none. Runs of different implementations differ
+ * from their first event on, which says nothing, so the result for them is also 0.
+ * @param {Pick<ComparedBranch, 'journal'|'config'>[]} runs
+ */
+export function findDivergence([a, b]) {
+  if (a.config.implementation !== b.config.implementation) return 0
+  // Playback calls this function in every frame, so it resumes the previous search.
+  const starts = searchStarts.get(a.journal) ?? new WeakMap()
+  const seq = findFirstDifference(a.journal, b.journal, starts.get(b.journal))
+  searchStarts.set(a.journal, starts.set(b.journal, seq || Math.min(a.journal.length, b.journal.length) + 1))
+  return seq
+}
+
+/**
+ * Returns the cursor at which a comparison opens. It shows where the outcomes differ, or else the first difference, or
+ * else the end of the current branch.
+ * @param {ComparedBranch[]} runs
+ */
+export function findOpeningCursor(runs) {
+  const { journal, landmarks } = runs[0].branch
+  const event = compareOutcomes(runs).decisive ?? { side: 0, seq: findDivergence(runs) || journal.length }
+  return landmarks.nextStepBoundary(findCursorAfter(runs, event) - 1)
+}

@@ -1,0 +1,97 @@
+// Describes the safety rules that are off, and turns them back on.
+
+import { listDisabledRules } from '../../model/rules/disabled-rules.js'
+import { nodeName } from '../../model/text/names.js'
+import { parseNodeOverrides } from '../../model/rules/node-config.js'
+import { RULES } from '../../model/schema/schema-rules.js'
+import { SCRIPT_BRANCH } from '../teaching/goal-status.js'
+import { hasOpenQuestion } from '../teaching/questions.js'
+
+/** @import { ChangedRule } from '../../model/rules/disabled-rules.js' */
+/** @import { Action, State } from '../../model/journal/types.js' */
+/** @import { App } from '../app.js' */
+/** @import { View } from '../store.js' */
+
+/** Returns the title of a rule. @param {string} name */
+export const getRuleTitle = name => RULES.find(rule => rule.name === name)?.title ?? name
+
+/**
+ * Returns a label such as "Rule off", "Rule off on N-2", "3 rules on" or "2 rules changed". It names nodes only if every
+ * rule is changed on exactly those nodes.
+ * @param {ChangedRule[]} rules
+ * @param {number} nodeCount  The size of the cluster.
+ */
+export function summarizeRules(rules, nodeCount) {
+  const { nodes, isOn } = rules[0]
+  const value = rules.some(rule => rule.isOn !== isOn) ? 'changed' : isOn ? 'on' : 'off'
+  const summary = rules.length === 1 ? `Rule ${value}` : `${rules.length} rules ${value}`
+  const haveSameNodes = rules.every(rule => String(rule.nodes) === String(nodes))
+  if (!haveSameNodes || nodes.length === nodeCount) return summary
+  return `${summary} ${value === 'on' ? 'for' : 'on'} ${nodes.length > 2 ? `${nodes.length} nodes` : nodes.map(nodeName).join(' and ')}`
+}
+
+/**
+ * Reports whether naming the rules could give away an answer. That is so if the scenario itself turns one of them off,
+ * and has a question that neither the user nor the user's class has been through.
+ * @param {ChangedRule[]} rules
+ * @param {View} view
+ */
+export function couldRevealAnswer(rules, view) {
+  const { branches } = view
+  const script = branches?.get(SCRIPT_BRANCH)
+  if (!script) return false
+  if (!hasOpenQuestion(view)) return false
+  const scriptEnd = Math.min(script.info.script?.events ?? 0, script.journal.length)
+  const scripted = listDisabledRules(view.config.rules ?? {}, script.journal.at(scriptEnd))
+  return rules.some(({ name }) => scripted.some(rule => rule.name === name))
+}
+
+/**
+ * Returns the actions that remove the overrides that turn off the named rules. A node keeps its other overrides. @internal
+ * @param {string[]} names
+ * @param {State} state
+ * @returns {Action[]}
+ */
+export function listRestoringActions(names, state) {
+  return state.nodes.slice(1).flatMap(({ id, own }) => {
+    const overrides = parseNodeOverrides(own)
+    const rules = Object.entries(overrides.rules ?? {})
+    const kept = rules.filter(([name, on]) => on || !names.includes(name))
+    if (kept.length === rules.length) return []
+    return [{ do: 'override', node: id, overrides: { ...overrides, rules: Object.fromEntries(kept) } }]
+  })
+}
+
+/**
+ * Turns rules back on for every node. A cluster's rules cannot change during a run, so the run is replayed on a new
+ * branch. Overrides are removed by ordinary actions.
+ * @param {App} app
+ * @param {ChangedRule[]} rules
+ */
+export async function restoreRules(app, rules) {
+  const { store } = app
+  const clusterWide = rules.filter(rule => rule.isClusterWide)
+  if (clusterWide.length > 0 && !(await replayWithRulesOn(app, clusterWide))) return
+  const names = rules.map(rule => rule.name)
+  for (const action of store.state ? listRestoringActions(names, store.state) : []) if (!(await app.act(action))) return
+}
+
+/**
+ * Replays the current branch with the rules on, and switches to the result. A run that was playing goes on playing.
+ * @param {App} app
+ * @param {ChangedRule[]} rules
+ * @returns {Promise<boolean>} False if the replay failed.
+ */
+async function replayWithRulesOn(app, rules) {
+  const { branch, playing } = app.store.view
+  app.playback.pause()
+  const changes = Object.fromEntries(rules.map(({ name }) => [name, true]))
+  const response = await app.request({ do: 'replay', branch, rules: changes })
+  if (!response?.branch) return false
+  app.switchBranch(response.branch)
+  app.showToast(
+    `Replayed on a new branch with the ${rules.length > 1 ? 'rules' : 'rule'} on. The original run is unchanged.`,
+  )
+  if (playing) app.playback.play()
+  return true
+}

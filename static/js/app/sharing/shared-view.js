@@ -1,0 +1,186 @@
+// Records what the playground shows, so that a link can open on the same view, and restores that view. The view is
+// untrusted, so any part that does not fit the run is ignored. It holds no text that the page would display.
+
+import { REQUEST_TYPES } from '../../model/journal/run-filter.js'
+import { clientIds } from '../../model/journal/types.js'
+
+/** @import { App } from '../app.js' */
+/** @import { Store, View } from '../store.js' */
+/** @import { WhyTarget } from '../../model/why/causes.js' */
+/** @import { Journal } from '../../model/journal/journal.js' */
+/** @import { WhyNotQuestion } from '../../net/wire.js' */
+
+/**
+ * The view in a link, which holds it as JSON. An absent key has its default value, except that a view without `panel`
+ * lets the violation card open by itself.
+ * @typedef {object} SharedView
+ * @property {View['viewMode']} [viewMode]
+ * @property {NonNullable<View['filter']>} [filter]
+ * @property {boolean} [comparesLogs]  Whether a comparison shows the logs instead of the diagrams.
+ * @property {View['panel']} [panel]
+ * @property {NonNullable<View['selection']>} [selection]
+ * @property {number} [time]  The simulated time on screen, if it is later than that of the event at the cursor.
+ * @property {WhyTarget} [why]  The open "Why?" question.
+ * @property {number} [askedAt]  The cursor at which that question was asked.
+ * @property {WhyNotQuestion} [whyNot]
+ * @property {string} [invariant]  The invariant on the violation card.
+ * @property {boolean} [showsAllEvents]  Whether the diagram beside that card is expanded.
+ */
+
+/** The store keys that `captureView` reads, apart from the cursor and the time. @type {(keyof View)[]} */
+export const SHARED_VIEW_KEYS = [
+  'viewMode',
+  'filter',
+  'comparesLogs',
+  'panel',
+  'selection',
+  'explanation',
+  'keyEvents',
+  'playing',
+]
+
+const WHY_NOT_TOPICS = ['entry', 'commit', 'apply', 'win', 'vote', 'leader', 'request']
+
+/** Returns the view of the playground, or null if another screen is open. @param {Store} store @returns {SharedView|null} */
+export function captureView({ view, state }) {
+  if (view.sessionScreen !== 'playground') return null
+  const { viewMode, explanation, violation, clock } = view
+  const isBetweenEvents = !view.playing && (clock ?? 0) > (state?.t ?? 0)
+  return {
+    viewMode: viewMode === 'both' ? undefined : viewMode,
+    filter: view.filter ?? undefined,
+    comparesLogs: view.comparedBranch && view.comparesLogs ? true : undefined,
+    panel: view.panel,
+    selection: view.selection ?? undefined,
+    time: isBetweenEvents ? Number(clock) : undefined,
+    why: explanation?.target,
+    askedAt: explanation?.askedAt,
+    whyNot: explanation?.question,
+    invariant: violation?.invariant,
+    showsAllEvents: violation ? !view.keyEvents : undefined,
+  }
+}
+
+/**
+ * Returns the parts of a request for a link that describe how its run is shown.
+ * @param {Pick<View, 'comparedBranch'|'heading'>} view
+ * @param {SharedView|null} shared
+ */
+export const describeDisplay = ({ comparedBranch, heading }, shared) => ({
+  ...heading,
+  ...(shared && { comparedBranch, view: JSON.stringify(shared) }),
+})
+
+/** Returns the view in a link, or null if it has none. Its values are not validated. @param {string} [text] @returns {SharedView|null} */
+export function parseView(text = '') {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return null
+  }
+}
+
+/** @param {unknown} value @param {number} min @param {number} [max] @returns {value is number} */
+const isBetween = (value, min, max = 2 ** 32 - 1) =>
+  Number.isInteger(value) && Number(value) >= min && Number(value) <= max
+
+/** Returns the view mode of a link's view. @param {SharedView} shared @returns {View['viewMode']} */
+export const getViewMode = ({ viewMode }) => (viewMode === 'cluster' || viewMode === 'diagram' ? viewMode : 'both')
+
+/**
+ * Shows a link's view, apart from its view mode. The link's branch must have loaded.
+ * @param {App} app
+ * @param {SharedView} shared
+ */
+export function restoreView(app, shared) {
+  const { store } = app
+  const { cursor, followEnd } = store.view
+  if (!store.branch) return
+  const { journal } = store.branch
+  const ids = [
+    ...Array.from({ length: journal.at(journal.length).nodes.length - 1 }, (_, i) => i + 1),
+    ...clientIds(store.config.clients?.count ?? 1),
+  ]
+  store.set({ filter: readFilter(shared, ids), selection: readSelection(shared, ids, journal) })
+  restorePanel(app, shared, journal)
+  store.set({ cursor, followEnd }) // Opening a panel can move the cursor.
+  if (store.view.comparedBranch) store.set({ comparesLogs: shared.comparesLogs === true })
+  const { time } = shared
+  const isBetweenEvents = isBetween(time, (store.state?.t ?? 0) + 1, journal.event(cursor + 1)?.t ?? 0)
+  // Playback forgets the time when it learns of the new cursor, so the time is set after that.
+  if (isBetweenEvents) queueMicrotask(() => store.set({ virtualNow: time, clock: time }))
+}
+
+/** @param {SharedView} shared @param {number[]} ids  The run's nodes and clients. @returns {View['filter']} */
+function readFilter({ filter }, ids) {
+  const { node, type, term } = filter ?? {}
+  const valid = {
+    ...(ids.some(id => id === node) && { node }),
+    ...(REQUEST_TYPES.some(known => known === type) && { type }),
+    ...(isBetween(term, 0) && { term }),
+  }
+  return Object.keys(valid).length > 0 ? valid : null
+}
+
+/** @param {SharedView} shared @param {number[]} ids @param {Journal} journal @returns {View['selection']} */
+function readSelection({ selection }, ids, journal) {
+  const { kind, id } = selection ?? {}
+  if (!isBetween(id, 1)) return null
+  if (kind === 'node') return ids.includes(id) ? { kind, id } : null
+  if (kind === 'message') return journal.message(id) ? { kind, id } : null
+  return kind === 'event' && id <= journal.length ? { kind, id } : null
+}
+
+/** @param {App} app @param {SharedView} shared @param {Journal} journal */
+function restorePanel(app, shared, journal) {
+  const { panel } = shared
+  if (panel === 'why') return restoreQuestion(app, shared, journal)
+  if (panel === 'violation') return void restoreViolation(app, shared)
+  if (panel === 'inspector' || panel === 'table' || panel === 'search') app.showPanel(panel)
+}
+
+/** @param {App} app @param {SharedView} shared */
+async function restoreViolation(app, { invariant, showsAllEvents }) {
+  await app.explainViolation(invariant)
+  if (showsAllEvents) app.store.set({ keyEvents: null })
+}
+
+/** @param {App} app @param {SharedView} shared @param {Journal} journal */
+function restoreQuestion(app, { why, askedAt, whyNot }, journal) {
+  const question = app.answersWhyNot ? readQuestion(whyNot) : undefined
+  if (!isBetween(askedAt, 1, journal.length)) return question && app.askWhyNot(question)
+  const target = readTarget(why, journal, askedAt)
+  if (!target) return
+  app.store.set({ cursor: askedAt })
+  app.explain(target, undefined, question)
+}
+
+/**
+ * Returns the valid parts of a checklist's question. The server rejects a number that does not fit the run.
+ * @param {WhyNotQuestion} [question]
+ * @returns {WhyNotQuestion|undefined}
+ */
+function readQuestion(question) {
+  if (!question || !WHY_NOT_TOPICS.includes(question.topic)) return undefined
+  const { topic, node, index, candidate, request } = question
+  const numbers = Object.entries({ node, index, candidate, request }).filter(([, value]) => isBetween(value, 1))
+  return { topic, ...Object.fromEntries(numbers) }
+}
+
+/**
+ * Returns the target of a "Why?" question if the fact that it asks about holds after event `seq`, and otherwise null.
+ * @param {any} why @param {Journal} journal @param {number} seq
+ * @returns {WhyTarget|null}
+ */
+function readTarget(why, journal, seq) {
+  const { event, commit, entry, vote, term, role, index } = why ?? {}
+  if (isBetween(event, 1, journal.length)) return { event }
+  const { nodes } = journal.at(seq)
+  /** @param {unknown} id */
+  const isNode = id => isBetween(id, 1, nodes.length - 1)
+  if (isNode(commit)) return isBetween(index, 1, nodes[commit].commit) ? { commit, index } : null
+  if (isNode(entry)) return isBetween(index, 1) ? { entry, index } : null
+  if (isNode(vote)) return nodes[vote].vote ? { vote } : null
+  if (isNode(term)) return { term }
+  return isNode(role) ? { role } : null
+}

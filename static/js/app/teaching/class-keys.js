@@ -1,0 +1,62 @@
+// Stores the user's class keys and recent runs in localStorage, so that entering a class code again restores their
+// access.
+
+import { saveItem, loadJSON } from '../settings/prefs.js'
+
+/**
+ * @typedef {{session: string, key: string, viewKey: string, title?: string, scenario?: string, hash?: string, goal?: string, begun?: number,
+ *   left?: {branch: number, cursor: number, length?: number}}} RunKey
+ *   The credentials of a run that the user can act on. `title` is the title of its scenario, `scenario` is the name of the scenario if the run opens in the
+ *   player, and `begun` is its start time in Unix milliseconds. `left` records the position that the user last viewed and the branch's length at that time.
+ *   `goal` is the goal of the task at which the run was copied. `hash` identifies the text of the assignment that the run started from.
+ */
+/** @typedef {{challenge: string, session: string, key: string, branch: number, cursor: number}} Attempt */
+/** @typedef {{name: string, exercise: number}} DoneExercise  A question or task of the lesson `name`, by its position, starting at 1. */
+/**
+ * @typedef {object} ClassKeys
+ * @property {string} key
+ * @property {string} title
+ * @property {boolean} leads
+ * @property {import('../../net/wire.js').SessionRequest|null} [begins]  The request for the first run of a newly
+ *   created class. The teacher's page sends it after connecting.
+ * @property {RunKey|null} [stage]  The run that the teacher is presenting.
+ * @property {RunKey[]} [runs]  The user's own runs, most recent first.
+ * @property {string[]} [announced]  The assignments that the student has been told about.
+ * @property {string[]} [unfinished]  The assignments that the student has not finished, which open in the class.
+ * @property {(Attempt|DoneExercise)[]} [outbox]  The attempts and exercises that the server has not confirmed yet.
+ * @property {string[]} [seenSolutions]  The solved branches that need no further submission, as "session/branch".
+ */
+
+const STORAGE_KEY = 'raftplay.classes'
+/** The maximum number of classes to remember. The least recently saved classes are dropped first. */
+const MAX_CLASSES = 30
+
+/** @returns {Record<string, ClassKeys>} The stored keys by class code, oldest first. */
+export function loadAllClassKeys() {
+  const all = loadJSON(STORAGE_KEY)
+  return all && typeof all === 'object' ? all : {}
+}
+
+/** @param {string} code @returns {ClassKeys|undefined} */
+export const loadClassKeys = code => loadAllClassKeys()[code]
+
+/**
+ * Returns the runs that the user started in a class, most recent first.
+ * @param {ClassKeys|undefined} keys
+ * @returns {RunKey[]}
+ */
+export const studentRuns = keys => keys?.runs ?? []
+
+/** Merges changes into the stored keys of a class. @param {string} code @param {Partial<ClassKeys>} changes */
+export function saveClassKeys(code, changes) {
+  const { [code]: old, ...others } = loadAllClassKeys()
+  const all = Object.entries(others).slice(1 - MAX_CLASSES)
+  const merged = { ...(old ?? { key: '', title: '', leads: false }), ...changes }
+  saveItem(STORAGE_KEY, JSON.stringify(Object.fromEntries([...all, [code, merged]])))
+}
+
+/** @param {string} code */
+export function deleteClassKeys(code) {
+  const { [code]: _, ...others } = loadAllClassKeys()
+  saveItem(STORAGE_KEY, JSON.stringify(others))
+}

@@ -1,0 +1,72 @@
+/**
+ * Determines what a scenario's `hide`, `show` and `highlight` keys ask for at the cursor.
+ *
+ * @typedef {Required<Pick<DiagramModel, 'show'|'highlights'|'lessonKey'|'needsRing'|'hidesValues'|'usesQuorums'|'narratesCommits'>> & {hide: string[]}} Display
+ */
+
+import { isLesson } from './scenario-kind.js'
+
+/** @import { DiagramModel } from '../../diagram/diagram.js' */
+
+/** Returns the first key that a scenario's steps write, or x. @param {import('../../net/wire.js').Scenario} scenario */
+const findFirstKey = ({ sections }) =>
+  sections.flatMap(({ steps }) => steps.flatMap(({ text }) => /\bset (\w+) /.exec(text)?.[1] ?? []))[0] ?? 'x'
+
+/** @param {import('../../net/wire.js').Scenario['sections'][number]['steps'][number]} step */
+const isAnsweredOnRing = ({ task, question }) => (question ? !question.choices && !question.puzzle : task)
+
+/**
+ * Reports whether a section's text, questions or goals mention a key other than as part of a command, such as `set x 1`.
+ * @param {import('../../net/wire.js').Scenario['sections'][number] | undefined} section @param {string} key
+ */
+function mentionsKey(section, key) {
+  const prompts = section?.steps.map(({ question, task }) => question?.prompt ?? task?.goal) ?? []
+  return new RegExp(`(?<!\\b(set|add|delete) )\\b${key}\\b`).test([section?.text, ...prompts].join(' '))
+}
+
+/**
+ * Reports whether a section or the next one has a puzzle, which asks what the logs alone prove.
+ * @param {import('../../net/wire.js').Scenario['sections']} sections @param {number} index
+ */
+const leadsToPuzzle = (sections, index) =>
+  sections.slice(index, index + 2).some(({ steps }) => steps.some(({ question }) => question?.puzzle))
+
+/** The items that a run shows unless it is a lesson or has its own list. */
+const DEFAULT_SHOW = ['quorums']
+
+/** @type {Display} */
+const PLAIN_DISPLAY = {
+  hide: [],
+  show: [],
+  highlights: [],
+  lessonKey: '',
+  needsRing: false,
+  hidesValues: false,
+  usesQuorums: false,
+  narratesCommits: false,
+}
+
+/** @param {import('../store.js').Store} store @returns {Display} a display with empty lists in the playground, which ignores these keys */
+export function getDisplay({ view, branch, isRecording }) {
+  const isPlayground = view.sessionScreen === 'playground' && !view.presenting && !isRecording
+  const { scenario } = view
+  if (isPlayground) return PLAIN_DISPLAY
+  if (!scenario) return { ...PLAIN_DISPLAY, show: DEFAULT_SHOW, usesQuorums: true }
+  const reached = branch?.landmarks.sections.findLastIndex(({ seq }) => seq <= view.cursor) ?? -1
+  const current = scenario.sections.filter(({ title }) => title)[reached]
+  const section = current ?? scenario.sections[0]
+  const lessonKey = isLesson(scenario) ? findFirstKey(scenario) : ''
+  /** @param {typeof current} any */
+  const listShown = any => any?.show ?? scenario.show ?? (lessonKey ? [] : DEFAULT_SHOW)
+  const show = listShown(section)
+  return {
+    hide: section?.hide ?? scenario.hide ?? [],
+    show,
+    highlights: current?.highlights ?? [],
+    needsRing: Boolean(scenario.challenge) || (section?.steps.some(isAnsweredOnRing) ?? false),
+    lessonKey,
+    hidesValues: lessonKey !== '' && show.includes('quorums') && !mentionsKey(section, lessonKey),
+    usesQuorums: [section, ...scenario.sections].some(any => listShown(any).includes('quorums')),
+    narratesCommits: lessonKey !== '' && !leadsToPuzzle(scenario.sections, scenario.sections.indexOf(section)),
+  }
+}

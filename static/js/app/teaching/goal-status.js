@@ -1,0 +1,126 @@
+// Computes the status of a challenge or a lesson's task at the cursor from the server's evaluation of the branch.
+
+/** @import { Attempt, Challenge, GoalCondition, Task } from '../../net/wire.js' */
+/** @import { Store } from '../store.js' */
+
+/**
+ * @typedef {object} GoalStatus
+ * @property {string} goal
+ * @property {number} start  The last event of the scripted setup, or 0 while the setup is still running.
+ * @property {(GoalCondition & {held: boolean, changedAt: number})[]} parts  `changedAt` is the last event at which
+ *   `held` changed, or 0.
+ * @property {{do: string, used: number, limit: number}[]} allowed  The allowed kinds of action and how often each
+ *   was used. A limit of 0 means unlimited.
+ * @property {Attempt['userActions']} actions  The user's actions up to the cursor.
+ * @property {number} solvedAt  The event that reached the goal, or 0 if it is not reached at the cursor.
+ * @property {boolean} isDeadEnd  Whether the server has proven that the goal is unreachable from the cursor.
+ */
+/**
+ * @typedef {object} ChallengeScore
+ * @property {Challenge} challenge
+ * @property {number} actionCount  The number of actions that count toward the score.
+ * @property {number} stars
+ * @property {string} ruleViolation  Describes the disallowed action that the user took, or is '' if there was none.
+ */
+/** @typedef {GoalStatus & ChallengeScore} ChallengeStatus */
+/**
+ * `isStuck` says that the server found no way to the goal from the cursor, without proving that there is none.
+ * @typedef {GoalStatus & {task: Task, isStuck: boolean}} TaskStatus
+ */
+
+/** The ID of the branch that follows the scenario's script. */
+export const SCRIPT_BRANCH = 1
+
+/** @param {Task} task @param {Partial<Attempt>} attempt @param {number} cursor @returns {GoalStatus} */
+function computeGoalStatus({ goal, conditions, allowed }, attempt, cursor) {
+  const { start = 0, userActions = [], solvedAt = 0, deadEndAt = Infinity } = attempt
+  const actions = userActions.filter(action => action.event <= cursor)
+  return {
+    goal,
+    start,
+    parts: conditions.map((condition, i) => {
+      const changes = (attempt.conditions?.[i] ?? []).filter(seq => seq <= cursor)
+      return { ...condition, held: changes.length % 2 === 1, changedAt: changes.at(-1) ?? 0 }
+    }),
+    allowed: allowed.map(({ do: verb, maxUses: limit = 0 }) => ({
+      do: verb,
+      used: actions.filter(action => action.do === verb).length,
+      limit,
+    })),
+    actions,
+    solvedAt: solvedAt <= cursor ? solvedAt : 0,
+    isDeadEnd: deadEndAt <= cursor,
+  }
+}
+
+/** Returns the task that starts after event `seq`, if the script has reached one. @param {Store['view']} view @param {number} [seq] */
+const findTaskAt = ({ branches }, seq) =>
+  branches?.info(SCRIPT_BRANCH)?.script?.tasks?.find(({ event }) => event === seq)
+
+/** @param {Store} store @returns {ChallengeStatus|null} */
+export function getChallengeStatus({ branch, challenge, view }) {
+  if (!challenge || !branch) return null
+  const { cursor } = view
+  const attempt = findTaskAt(view, branch.info.attempt?.start) ? undefined : branch.info.attempt
+  const status = computeGoalStatus(challenge, attempt ?? {}, cursor)
+  const { actionCount = 0, stars = 0, disallowedAt = Infinity, disallowedReason = '' } = attempt ?? {}
+  return {
+    ...status,
+    challenge,
+    actionCount: cursor >= branch.journal.length ? actionCount : status.actions.length,
+    stars,
+    ruleViolation: disallowedAt <= cursor ? disallowedReason : '',
+  }
+}
+
+/**
+ * Returns the status of the task that is being attempted, or null if there is none. In the player, `view.openTask`
+ * identifies the task. A presentation and a class have no steps, so they use the task at the cursor. The playground has no tasks.
+ * @param {Store} store
+ * @returns {TaskStatus|null}
+ */
+export function getTaskStatus({ branch, view }) {
+  const { scenario, cursor, openTask } = view
+  const showsTask = openTask || view.presenting || view.sessionScreen === 'follower'
+  if (!scenario || !branch || !showsTask) return null
+  const attempt = view.branch === SCRIPT_BRANCH ? undefined : branch.info.attempt // The script's attempt is at the challenge.
+  const start = attempt?.start ?? (view.branch === SCRIPT_BRANCH ? cursor : -1)
+  const reached = findTaskAt(view, start)
+  if (!reached || cursor < start) return null
+  if (openTask && openTask !== `${reached.section}.${reached.step}`) return null
+  const task = scenario.sections[reached.section - 1]?.steps[reached.step - 1]?.task
+  const untouched = { start, conditions: reached.met.map(met => (met ? [start] : [])) }
+  if (!task) return null
+  const isStuck = Boolean(attempt?.stuckAt?.includes(cursor))
+  return { ...computeGoalStatus(task, attempt ?? untouched, cursor), task, isStuck }
+}
+
+/**
+ * Returns the number of stars, from 0 to 3, that a solution with the given number of actions earns.
+ * @param {Challenge} challenge
+ * @param {number} actions
+ */
+export const computeStars = ({ stars }, actions) => 3 - stars.filter(threshold => actions > threshold).length
+
+/**
+ * Returns the reason why the current challenge or task forbids an action, or '' if the action is allowed.
+ * @param {Store} store
+ * @param {string} verb
+ * @returns {string}
+ */
+export function getGoalRestriction(store, verb) {
+  const task = getTaskStatus(store)
+  const { allowed = [], start = 0, actions = [] } = task ?? getChallengeStatus(store) ?? {}
+  if (!start) return ''
+  if (task?.solvedAt) return 'the goal is already reached'
+  if (verb === 'run' && actions.at(-1)?.do === verb) return '' // Repeated "Deliver all" actions count as one action, so they do not use up the limit.
+  const kind = task ? 'task' : 'challenge'
+  const allowance = allowed.find(entry => entry.do === verb)
+  if (!allowance) return `not allowed in this ${kind}`
+  return allowance.limit > 0 && allowance.used >= allowance.limit
+    ? `this ${kind} allows this action only ${formatTimes(allowance.limit)}`
+    : ''
+}
+
+/** @param {number} n */
+const formatTimes = n => (n === 1 ? 'once' : `${n} times`)

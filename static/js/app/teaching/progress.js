@@ -1,0 +1,185 @@
+// Stores the student's progress through lessons and challenges in localStorage, and moves it between browsers as a file.
+
+import { saveItem, loadItem } from '../settings/prefs.js'
+
+const STORAGE_KEY = 'raftplay.progress'
+
+/**
+ * The progress in one scenario.
+ * @typedef {object} ScenarioProgress
+ * @property {Record<string, boolean>} [answers]  whether the first answer to each question was correct, by the
+ *   question's 1-based number
+ * @property {boolean} [done]
+ * @property {number} [stars]  the stars of the best solution to a challenge
+ * @property {number} [actions]  the number of actions in that solution
+ * @property {{step: number, total: number, time: number}} [position]  the 1-based step that the student viewed last,
+ *   the number of steps, and the time of that visit in milliseconds since the Unix epoch
+ */
+/** @typedef {Record<string, ScenarioProgress>} Progress  The progress in each scenario, by scenario name. */
+
+/** The name that the server gives to a scenario that is not in the catalog, such as one that a link carries. */
+const CUSTOM_SCENARIO_NAME = 'scenario'
+
+/**
+ * Reports whether the open scenario is in the catalog. The others all have the same name, so they have no saved
+ * progress. A local file can also have that name, so the text must match too. Only a session reports its hash.
+ * @param {import('../store.js').View} view
+ */
+export const isInCatalog = ({ scenario, localScenarios }) =>
+  scenario?.name !== CUSTOM_SCENARIO_NAME ||
+  Boolean(
+    localScenarios?.scenarios.some(
+      ({ name, contentHash }) => name === scenario.name && contentHash === (scenario.contentHash ?? contentHash),
+    ),
+  )
+
+/**
+ * Returns the saved progress. If the saved data is corrupted, it is reset and `corrupted` is true.
+ * @returns {{progress: Progress, corrupted: boolean}}
+ */
+export function readProgress() {
+  const saved = loadItem(STORAGE_KEY)
+  if (saved === null) return { progress: {}, corrupted: false }
+  try {
+    const progress = JSON.parse(saved)
+    if (isRecord(progress) && Object.values(progress).every(isScenarioProgress)) return { progress, corrupted: false }
+  } catch {
+    // Invalid JSON is reset below, like any other corrupted value.
+  }
+  saveItem(STORAGE_KEY, '{}')
+  return { progress: {}, corrupted: true }
+}
+
+/** @param {unknown} value @returns {value is Record<string, any>} */
+const isRecord = value => typeof value === 'object' && value !== null && !Array.isArray(value)
+
+/** @param {unknown} value */
+function isScenarioProgress(value) {
+  if (!isRecord(value)) return false
+  const { answers = {}, done = false, stars = 0, actions = 0, position = { step: 1, total: 1, time: 0 } } = value
+  /** @param {any} n */
+  const isCount = n => Number.isInteger(n) && n >= 0
+  if (!isRecord(answers) || !isRecord(position)) return false
+  if (![done, ...Object.values(answers)].every(flag => typeof flag === 'boolean')) return false
+  return [0, 1, 2, 3].includes(stars) && [actions, position.step, position.total, position.time].every(isCount)
+}
+
+/**
+ * Merges the result of `change` into a scenario's progress and saves it.
+ * @param {string} name
+ * @param {(before: ScenarioProgress) => ScenarioProgress} change
+ * @returns {Progress}
+ */
+function updateProgress(name, change) {
+  const { progress } = readProgress()
+  const updated = { ...progress, [name]: { ...progress[name], ...change(progress[name] ?? {}) } }
+  saveItem(STORAGE_KEY, JSON.stringify(updated))
+  return updated
+}
+
+/**
+ * Records the answer to a question unless it was answered before. The scenario is complete once all `total`
+ * questions are answered.
+ * @param {string} name
+ * @param {number} number  the question's position among the scenario's questions, starting at 1
+ * @param {boolean} correct
+ * @param {number} total
+ */
+export const recordAnswer = (name, number, correct, total) =>
+  updateProgress(name, ({ answers = {}, done = false }) => {
+    const all = { [number]: correct, ...answers }
+    return { answers: all, done: done || Object.keys(all).length >= total }
+  })
+
+/**
+ * Records the step of a lesson or walkthrough that the student is viewing, for "Continue" on the Learn page. The
+ * scenario is complete once the student reaches its last step. Do not call it for a challenge.
+ * @param {string} name
+ * @param {number} step  from 1 to `total`
+ * @param {number} total
+ * @param {number} [time]  in milliseconds since the Unix epoch
+ */
+export const recordStep = (name, step, total, time = Date.now()) =>
+  updateProgress(name, ({ done = false }) => ({ position: { step, total, time }, done: done || step >= total }))
+
+/**
+ * Marks a challenge as solved, and records the score if it is the best so far.
+ * @param {string} name
+ * @param {number} stars
+ * @param {number} actions
+ */
+export const recordSolution = (name, stars, actions) =>
+  updateProgress(name, before => ({ done: true, ...bestScore(before, { stars, actions }) }))
+
+/**
+ * Returns the score with more stars, or with fewer actions if the stars are equal.
+ * @param {ScenarioProgress} a
+ * @param {ScenarioProgress} b
+ * @returns {ScenarioProgress}
+ */
+function bestScore(a, b) {
+  const margin = (b.stars ?? -1) - (a.stars ?? -1)
+  const { stars, actions } = margin > 0 || (margin === 0 && (b.actions ?? Infinity) < (a.actions ?? Infinity)) ? b : a
+  return stars === undefined ? {} : { stars, actions }
+}
+
+const FILE_FORMAT = 'raftplay-progress'
+const FILE_VERSION = 1
+
+/** The size of the largest progress file that is imported. Complete progress in the library takes about 15 KB. */
+export const MAX_PROGRESS_FILE_BYTES = 1 << 20
+
+/** Returns the saved progress as the content of a file that {@link importProgress} reads. */
+export const exportProgress = () =>
+  `${JSON.stringify({ format: FILE_FORMAT, version: FILE_VERSION, progress: readProgress().progress }, null, 2)}\n`
+
+/**
+ * Merges the content of a progress file into the saved progress. Nothing that is completed is lost, the better score
+ * and the more recent position win, and a question that was answered in this browser keeps that answer.
+ * @param {string} text
+ * @returns {number} The number of scenarios whose progress changed.
+ * @throws {Error} If the text is not a valid progress file. The saved progress is then unchanged.
+ */
+export function importProgress(text) {
+  const merged = new Map(Object.entries(readProgress().progress))
+  let changed = 0
+  for (const [name, imported] of Object.entries(parseProgressFile(text))) {
+    const saved = merged.get(name) ?? {}
+    const combined = mergeScenarioProgress(saved, imported)
+    if (JSON.stringify(combined) === JSON.stringify(mergeScenarioProgress(saved, {}))) continue
+    merged.set(name, combined)
+    changed++
+  }
+  saveItem(STORAGE_KEY, JSON.stringify(Object.fromEntries(merged)))
+  return changed
+}
+
+/** @param {string} text @returns {Progress} */
+function parseProgressFile(text) {
+  const fix = 'Choose a file that was saved with “Export progress”.'
+  let file
+  try {
+    file = JSON.parse(text)
+  } catch {
+    throw new Error(`The file is not valid JSON. ${fix}`)
+  }
+  if (!isRecord(file) || file.format !== FILE_FORMAT) throw new Error(`The file is not a progress file. ${fix}`)
+  if (file.version > FILE_VERSION)
+    throw new Error('The file is from a newer release of Raftplay. Import it on the site that exported it.')
+  const damaged = 'Export the file again.'
+  if (file.version !== FILE_VERSION || !isRecord(file.progress)) throw new Error(`The file is damaged. ${damaged}`)
+  const invalid = Object.keys(file.progress).find(name => !isScenarioProgress(file.progress[name]))
+  if (invalid !== undefined) throw new Error(`The entry for “${invalid.slice(0, 60)}” is damaged. ${damaged}`)
+  return file.progress
+}
+
+/** @param {ScenarioProgress} saved @param {ScenarioProgress} imported @returns {ScenarioProgress} */
+function mergeScenarioProgress(saved, imported) {
+  const latest = (imported.position?.time ?? -1) > (saved.position?.time ?? -1) ? imported.position : saved.position
+  return {
+    answers: { ...imported.answers, ...saved.answers },
+    done: Boolean(saved.done || imported.done),
+    ...bestScore(saved, imported),
+    ...(latest && { position: { step: latest.step, total: latest.total, time: latest.time } }),
+  }
+}

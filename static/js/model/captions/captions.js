@@ -1,0 +1,348 @@
+/**
+ * Builds the captions that narrate a run in plain language. It also finds the key events, such as elections and
+ * commits, that the user can jump between.
+ *
+ * @typedef {object} Caption
+ * @property {number} seq  the sequence number of the captioned event
+ * @property {string} text  one or two short sentences that describe the event
+ * @property {string} details  the full text of the node's notes, or '' if it recorded none
+ * @property {string} section  the relevant section of the paper, such as "§5.2", or '' if there is none
+ * @property {1|2} weight  the caption's importance: 2 for a key event such as an election or a commit, otherwise 1
+ */
+import { CAPTION_TEMPLATES } from './caption-templates.js'
+import { outdatesCaption } from './caption-validity.js'
+import { upperBound } from '../binary-search.js'
+import { changedValue } from '../journal/state.js'
+import { nodeName, nodeNames, nodeIdsInSet } from '../text/names.js'
+import { NOTES } from '../schema/schema.js'
+import { describeEvent } from '../text/event-text.js'
+import { describeForeignStep, isForeignStep, weighForeignStep } from './foreign-captions.js'
+import { isForeignRun } from '../journal/reported-state.js'
+import { FOLLOWER, LEADER, isClient } from '../journal/types.js'
+import { formatEventTime, formatNoteTemplate, isReply, noteTexts, toSentence } from '../text/format.js'
+import { hiddenKey, selectWording, unlessHidden } from '../teaching/hidden.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+/** @import { Event } from '../journal/types.js' */
+
+/**
+ * Caption priorities, from lowest to highest. When one step produces several events, a later caption replaces an
+ * earlier one unless its priority is lower.
+ */
+const HIDDEN = 0
+const LOW = 1
+const NORMAL = 2
+const KEY_EVENT = 3
+
+/**
+ * Maps each note name to its position in CAPTION_TEMPLATES. If an event has several notes, the earliest one supplies
+ * the caption.
+ */
+const NOTE_RANKS = new Map(Object.keys(CAPTION_TEMPLATES).map((name, i) => [name, i]))
+
+/**
+ * The caption priority of event kinds that have no notes. Unlisted kinds have NORMAL priority.
+ * @type {Map<import('../schema/schema.js').Kind, number>}
+ */
+const KIND_PRIORITIES = new Map([
+  ['send', HIDDEN],
+  ['clock', HIDDEN],
+  ['lose', LOW],
+  ['park', LOW],
+  ['network', KEY_EVENT],
+  ['pause', KEY_EVENT],
+  ['arrive', KEY_EVENT],
+])
+
+/** The kinds of events that do not describe a routine step, even if they are its first event. */
+const BOOKKEEPING_KINDS = new Set(['send', 'start', 'clock'])
+
+/** @param {Event} e @returns {import('../journal/types.js').Note|undefined} the note that supplies the event's caption */
+export function findPrimaryNote(e) {
+  /** @param {string} name */
+  const rank = name => NOTE_RANKS.get(name) ?? NOTE_RANKS.size + (NOTES[name]?.deviates ? 1 : 0)
+  return e.why?.reduce((a, b) => (rank(b[0]) < rank(a[0]) ? b : a))
+}
+
+/**
+ * @param {string} name  the name of the note that supplies the event's caption
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {typeof CAPTION_TEMPLATES[string]}
+ */
+function findTemplate(name, e, journal) {
+  const ignoredReply = NOTES[name]?.noEffect && e.m && isReply(journal.message(e.m).message)
+  return CAPTION_TEMPLATES[name] ?? (ignoredReply ? [0, '{at} ignores {from}’s reply.'] : [1])
+}
+
+/**
+ * @param {Event} e
+ * @returns {import('../journal/types.js').Note|undefined} the note that says that the node deviated from standard Raft
+ *   because a rule was changed, or undefined if it did not
+ */
+const findDeviation = e => e.why?.find(([name]) => NOTES[name]?.deviates)
+
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {boolean} whether a message makes a leader step down in this event
+ */
+export function leaderStepsDown(e, journal) {
+  if (e.k !== 'handle' || changedValue(e, 'role') !== FOLLOWER) return false
+  for (let seq = e.n - 1; seq > 0; seq--) {
+    const before = journal.event(seq)
+    const role = before.at === e.at ? changedValue(before, 'role') : undefined
+    if (role !== undefined) return role === LEADER
+  }
+  return false
+}
+
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {boolean} whether this event is the first in which any follower recognizes a newly elected leader
+ */
+function isFirstLeaderContact(e, journal) {
+  const leader = e.k === 'handle' && changedValue(e, 'leader')
+  if (!leader || leader === e.at) return false
+  for (let seq = e.n - 1; seq > 0; seq--) {
+    const before = journal.event(seq)
+    if (before.at === leader) {
+      if (changedValue(before, 'role') === LEADER) return true
+    } else if (changedValue(before, 'leader') === leader) return false
+  }
+  return false
+}
+
+/** @param {Event} e @param {Journal} journal @returns {number} */
+function getCaptionPriority(e, journal) {
+  if (isForeignStep(e, journal)) return [e.v ? HIDDEN : NORMAL, NORMAL, KEY_EVENT][weighForeignStep(e, journal)]
+  if (findDeviation(e) || leaderStepsDown(e, journal) || isFirstLeaderContact(e, journal)) return KEY_EVENT
+  const note = findPrimaryNote(e)
+  if (note) {
+    const weight = findTemplate(note[0], e, journal)[0]
+    return weight ? weight + 1 : e.v && !changedValue(e, 'leader') ? HIDDEN : NORMAL
+  }
+  if (e.k === 'start') return e.n === journal.initialNodeCount ? NORMAL : HIDDEN
+  if (e.k === 'handle' && isClient(e.at ?? 0)) return KEY_EVENT
+  const priority = KIND_PRIORITIES.get(e.k) ?? NORMAL
+  return priority === LOW && e.v ? HIDDEN : priority
+}
+
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {Caption|null} the event's caption, or null if the event is too routine to have one
+ */
+export function buildCaption(e, journal) {
+  const priority = getCaptionPriority(e, journal)
+  return priority === HIDDEN ? null : composeCaption(e, journal, priority)
+}
+
+/** @param {Event} e @param {Journal} journal @param {number} priority @returns {Caption} */
+function composeCaption(e, journal, priority) {
+  const note = findCaptionNote(e, journal)
+  const deviation = findDeviation(e)
+  const section = NOTES[(deviation ?? note)?.[0] ?? '']?.section ?? ''
+  const flushRemark = e.why?.some(([name]) => name === 'awaiting-flush')
+    ? ' Its messages are held until the write is durable.'
+    : ''
+  const outsiderRemark = e.why?.some(([name]) => name === 'own-vote-not-counted')
+    ? unlessHidden('roles', ' Its own vote does not count, because it is not a voter.')
+    : ''
+  const deviationRemark = deviation ? describeStandardBehavior(deviation) : ''
+  const text = captionSentence(e, journal) + outsiderRemark + flushRemark + deviationRemark
+  return {
+    seq: e.n,
+    text,
+    details: noteTexts(e)
+      .map(detail => toSentence(detail.replace(`, ${section}`, '')))
+      .join(' '),
+    section,
+    weight: priority === KEY_EVENT ? 2 : 1,
+  }
+}
+
+/**
+ * @param {import('../journal/types.js').Note} deviation
+ * @returns {string} a remark such as " Raft would have stepped down.", or '' if it is about a hidden concept
+ */
+function describeStandardBehavior([name]) {
+  const [, behavior] = selectWording(NOTES[name].text).split('Raft would ')
+  return behavior ? ` Raft would ${behavior}.` : ''
+}
+
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {string} the event's main caption sentence, without the remark on what standard Raft would have done
+ */
+export function captionSentence(e, journal) {
+  if (e.k === 'start') return describeStart(e, journal)
+  if (isForeignStep(e, journal)) return toSentence(describeForeignStep(e, journal))
+  return toSentence(describeDecision(e, journal) || describeEvent(e, journal))
+}
+
+/**
+ * @param {Journal} journal
+ * @param {number} seq
+ * @returns {string} a phrase that identifies the moment after event `seq` by its time or, if no time has passed, by
+ *   its caption, such as "at 1,200 ms" or "after “N-1 crashes”"
+ */
+export function describeMoment(journal, seq) {
+  const caption = captionAt(journal, Math.min(seq, journal.length))
+  if (!caption) return 'at the start'
+  return formatEventTime(journal.event(seq) ?? {}).trim() || `after “${caption.text.replace(/\.( .*)?$/, '')}”`
+}
+
+/** @param {Event} e  the event in which the last node starts @param {Journal} journal */
+function describeStart({ n }, journal) {
+  const [start, role] = n === 1 ? ['The node starts', 'a follower'] : [`All ${n} nodes start`, 'followers']
+  if (isForeignRun(journal)) return `${start}.`
+  return `${start}${unlessHidden('roles', ` as ${role}. There is no leader yet`)}.`
+}
+
+/**
+ * Returns the event's primary note, unless that note says that the node ignores a reply whose term it has adopted. A
+ * leader's step-down is described separately.
+ * @param {Event} e
+ * @param {Journal} journal
+ */
+function findCaptionNote(e, journal) {
+  const note = findPrimaryNote(e)
+  const adoption = e.why?.find(([name]) => name === 'higher-term')
+  if (!note || !adoption || leaderStepsDown(e, journal)) return note
+  return NOTES[note[0]]?.noEffect && isReply(journal.message(e.m ?? 0).message) ? adoption : note
+}
+
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {string} the caption of the event's primary note, or '' if it has none or the note is about a hidden concept
+ */
+export function describeDecision(e, journal) {
+  const note = findCaptionNote(e, journal)
+  if (!note || NOTES[note[0]]?.deviates) return ''
+  const [name, ...args] = note
+  const at = nodeName(e.at ?? 0)
+  const m = e.m ? journal.message(e.m).message : undefined
+  const from = nodeName(m?.f ?? 0)
+  const noteTemplate = selectWording(NOTES[name]?.text ?? name.replaceAll('-', ' '))
+  const [weight, template = noteTemplate && `{at} ${noteTemplate}`] = findTemplate(name, e, journal)
+  const text =
+    typeof template === 'string'
+      ? formatNoteTemplate(
+          template
+            .replaceAll('{at}', at)
+            .replaceAll('{from}', from)
+            .replace('{s0}', () => nodeNames(nodeIdsInSet(Number(args[0]))) || 'no nodes'),
+          args,
+        )
+      : template({ e, journal, m, at, from, note, args })
+  const deposed = leaderStepsDown(e, journal) && e.why?.some(candidate => candidate[0] === 'higher-term')
+  if (!deposed) return text
+  const cause = unlessHidden('terms', ` sees that ${describeSenderTerm(e, journal)} and`)
+  return `${at}${cause} steps down.${weight && text ? ` ${text}` : ''}`
+}
+
+/**
+ * @param {Event} e  an event that handles a message
+ * @param {Journal} journal
+ * @returns {string} a clause such as "N-2 is in term 3", in the past tense if the sender has left that term since
+ */
+export function describeSenderTerm(e, journal) {
+  const { f, t = 0 } = journal.message(e.m ?? 0).message
+  return `${nodeName(f)} ${journal.at(e.n).nodes[f].term === t ? 'is' : 'was'} in term ${t}`
+}
+
+/**
+ * An incrementally updated index of the events whose captions are shown. Within a step, an event is skipped if an
+ * earlier event has a higher caption priority. An event that makes the latest caption false is never skipped.
+ */
+class CaptionIndex {
+  /** @type {{key: string, caption: Caption | null}} The caption that `captionOf` built most recently. */
+  latest = { key: '', caption: null }
+  #length = 0
+  #maxPriority = HIDDEN
+  /** The sequence numbers of the events whose captions are shown, in ascending order. @type {number[]} */
+  captions = []
+  /** Like `captions`, but with the first event of each routine step, such as a heartbeat. @type {number[]} */
+  captionsWithRoutine = []
+  #isStepDescribed = false
+  /** The sequence numbers of the key events, in ascending order. @type {number[]} */
+  keyEvents = []
+
+  /** Indexes the events that were appended to the journal since the last call. @param {Journal} journal */
+  extend(journal) {
+    for (let seq = this.#length + 1; seq <= journal.length; seq++) {
+      const e = journal.event(seq)
+      const before = journal.event(seq - 1)
+      if (before?.a !== e.a || before?.v !== e.v) {
+        this.#maxPriority = HIDDEN
+        this.#isStepDescribed = false
+      }
+      this.#add(e, getCaptionPriority(e, journal), journal)
+    }
+    this.#length = journal.length
+  }
+
+  /** @param {Event} e @param {number} priority @param {Journal} journal */
+  #add(e, priority, journal) {
+    const latest = journal.event(this.captions.at(-1) ?? 0)
+    const isNotable = priority > HIDDEN && priority >= this.#maxPriority
+    const isShown = isNotable || (latest && outdatesCaption(e, latest, journal))
+    const describesRoutineStep = !this.#isStepDescribed && !BOOKKEEPING_KINDS.has(e.k)
+    if (!isShown && !describesRoutineStep) return
+    this.#isStepDescribed = true
+    this.#maxPriority = Math.max(this.#maxPriority, priority)
+    this.captionsWithRoutine.push(e.n)
+    if (isShown) this.captions.push(e.n)
+    if (priority === KEY_EVENT) this.keyEvents.push(e.n)
+  }
+
+  /** @param {number} seq @returns {number} the first key event after `seq`, or 0 if there is none yet */
+  nextKeyEvent(seq) {
+    return this.keyEvents[upperBound(this.keyEvents, seq)] ?? 0
+  }
+
+  /** @param {number} seq @returns {number} the last key event before `seq`, or 0 if there is none */
+  previousKeyEvent(seq) {
+    return this.keyEvents[upperBound(this.keyEvents, seq - 1) - 1] ?? 0
+  }
+}
+
+/** @type {WeakMap<Journal, CaptionIndex>} */
+const indexCache = new WeakMap()
+
+/** @param {Journal} journal @returns {CaptionIndex} the journal's cached caption index, brought up to date */
+export function getCaptionIndex(journal) {
+  const index = indexCache.get(journal) ?? new CaptionIndex()
+  indexCache.set(journal, index)
+  index.extend(journal)
+  return index
+}
+
+/**
+ * @param {Journal} journal
+ * @param {number} cursor
+ * @param {boolean} [describesRoutine]  whether routine steps, such as heartbeats, are captioned too
+ * @returns {Caption|null} the caption of the latest captioned event at or before `cursor`, or null if there is none
+ */
+export function captionAt(journal, cursor, describesRoutine = false) {
+  const index = getCaptionIndex(journal)
+  const captions = describesRoutine ? index.captionsWithRoutine : index.captions
+  const seq = captions[upperBound(captions, cursor) - 1]
+  return seq ? captionOf(journal, seq) : null
+}
+
+/** @param {Journal} journal @param {number} seq @returns {Caption|null} the caption of an event, even of a routine one */
+export function captionOf(journal, seq) {
+  const index = getCaptionIndex(journal)
+  // Building a caption may search far back, and playback asks for the same one in every frame.
+  const key = `${seq} ${hiddenKey()}`
+  if (index.latest.key !== key) {
+    const e = journal.event(seq)
+    index.latest = { key, caption: composeCaption(e, journal, getCaptionPriority(e, journal)) }
+  }
+  return index.latest.caption
+}

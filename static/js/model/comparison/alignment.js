@@ -1,0 +1,77 @@
+/**
+ * Aligns two runs by time. While time stands still, the runs are aligned by action, and by move within an action that
+ * delivers several messages, because the same action can take different numbers of events.
+ *
+ * @typedef {[time: number, action: number, move: number]} Moment  The time is in simulated milliseconds.
+ *
+ * @typedef {object} ComparedRun
+ * @property {Journal} journal
+ * @property {[original: number, replayed: number][][]} shifts  The `shifts` of the run's branch and of each of its
+ *   ancestors, in that order.
+ * @property {boolean} [ignoresTime]  Whether to treat all events as simultaneous. With manual timers, time depends only on
+ *   how the user delivered the messages.
+ */
+import { changedValue } from '../journal/state.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+
+/**
+ * @param {ComparedRun} run
+ * @param {number} seq
+ * @returns {number} the number that the event's action has in the run that was replayed first
+ */
+const findOriginalAction = ({ journal, shifts }, seq) =>
+  shifts.reduce(
+    (action, counts) => {
+      const i = counts.findLastIndex(([, replayed]) => replayed < action)
+      const [original, replayed] = counts[i] ?? [0, 0]
+      return Math.min(action + original - replayed, counts[i + 1]?.[0] ?? Infinity)
+    },
+    journal.event(seq).a ?? 0,
+  )
+
+/** @param {ComparedRun} run @param {number} seq  An event from 1 to the run's length. @returns {Moment} */
+export function momentOf(run, seq) {
+  const { t = 0, v = 0 } = run.journal.event(seq)
+  return [run.ignoresTime ? 0 : t, findOriginalAction(run, seq), v]
+}
+
+/** For each journal, the last event that is known to precede the start of the timers. @type {WeakMap<Journal, number>} */
+const untimedLengths = new WeakMap()
+
+/** Reports whether the timers run at any point of a run. @param {Journal} journal */
+export function runsTimers(journal) {
+  let seq = untimedLengths.get(journal) ?? 0
+  while (seq < journal.length && !changedValue(journal.event(seq + 1), 'timers')) seq++
+  untimedLengths.set(journal, seq)
+  return seq < journal.length
+}
+
+/** @param {Moment} a @param {Moment} b @returns {number} a negative number if `a` is earlier, and 0 if they are equal */
+export const compareMoments = (a, b) => a[0] - b[0] || a[1] - b[1] || a[2] - b[2]
+
+/** @param {ComparedRun} run @param {Moment} moment @returns {number} the last event at or before the moment, or 0 */
+export function findEventAtMoment(run, moment) {
+  let [low, high] = [0, run.journal.length]
+  while (low < high) {
+    const middle = (low + high + 1) >> 1
+    if (compareMoments(momentOf(run, middle), moment) > 0) high = middle - 1
+    else low = middle
+  }
+  return low
+}
+
+/**
+ * Finds the event in one run that corresponds to a cursor in another. If the cursor completes its action or its
+ * millisecond, so does the result.
+ * @param {ComparedRun} from @param {number} cursor @param {ComparedRun} to
+ * @param {number} [now]  The time on screen, if playback has moved it past the event at the cursor.
+ * @returns {number} the last event in `to` that is not later than the cursor
+ */
+export function alignCursor(from, cursor, to, now = 0) {
+  if (cursor === 0) return 0
+  const [time, action, move] = momentOf(from, cursor)
+  const [nextTime, nextAction] = cursor < from.journal.length ? momentOf(from, cursor + 1) : []
+  if (nextTime !== time) return findEventAtMoment(to, [Math.max(time, now), Infinity, 0])
+  return findEventAtMoment(to, [time, action, nextAction === action && move ? move : Infinity])
+}

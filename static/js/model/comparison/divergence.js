@@ -1,0 +1,77 @@
+// Compares two runs to find the first event at which they diverge and to describe the difference.
+
+import { nodeName, requestName } from '../text/names.js'
+import { describeChanges } from '../text/event-text.js'
+import { messageText, noteTexts } from '../text/format.js'
+import { findReportedParts, qualifyValue } from '../journal/reported-state.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+
+/**
+ * The part of a node's state that each field belongs to.
+ * @type {Record<string, import('../journal/reported-state.js').StatePart>}
+ */
+// prettier-ignore
+const FIELD_PARTS = {
+  role: 'role', term: 'term', vote: 'vote', leader: 'leader', commit: 'commit', last: 'log', snapshot: 'log',
+  snapshotTerm: 'log', next: 'progress', match: 'progress', voters: 'configuration', oldVoters: 'configuration',
+  learners: 'configuration',
+}
+
+/**
+ * @param {Journal} a
+ * @param {Journal} b
+ * @param {number} [from]  The first event to compare. The earlier ones must be equal.
+ * @returns {number} the first event at which the runs differ, or 0 if they are equal or one is a prefix of the
+ *   other. Section titles do not count, because a replay changes them.
+ */
+export function findFirstDifference(a, b, from = 1) {
+  const commonLength = Math.min(a.length, b.length)
+  for (let seq = from; seq <= commonLength; seq++) {
+    const x = a.event(seq)
+    const y = b.event(seq)
+    if (x.k === 'section' && y.k === 'section') continue
+    if (x !== y && JSON.stringify({ ...x, a: 0, v: 0 }) !== JSON.stringify({ ...y, a: 0, v: 0 })) return seq
+  }
+  return 0
+}
+
+/**
+ * Describes what a node does at event `seq` in run `here` that it does not do in run `there`. It compares the node's
+ * notes, then its sent messages, then its state changes, and reports the first difference.
+ * @param {Journal} here @param {Journal} there @param {number} seq
+ * @returns {string} the node's name and the difference, such as "N-1: votes for N-3"
+ */
+export function describeDivergence(here, there, seq) {
+  if (seq > here.length) return 'the run ends here'
+  const event = here.event(seq)
+  if (event.k === 'section') return event.text ?? ''
+  const other = seq <= there.length ? describeByCategory(there, seq) : []
+  const own = describeByCategory(here, seq)
+  const differs = own.findIndex((texts, i) => texts.join() !== other[i]?.join())
+  const only = own[Math.max(0, differs)].filter(text => !other[differs]?.includes(text))
+  return `${nodeName(event.at ?? 0)}: ${only.join('; ') || 'does not do this'}`
+}
+
+/**
+ * @param {Journal} journal
+ * @param {number} seq
+ * @returns {string[][]} four lists that describe the event: its notes, its sent messages, its readable state
+ *   changes and its raw field changes
+ */
+function describeByCategory(journal, seq) {
+  const event = journal.event(seq)
+  const node = findReportedParts(event, journal)
+  return [
+    noteTexts(event),
+    (event.new ?? []).map(message => `sends ${messageText(message)}`),
+    describeChanges(event, journal),
+    [
+      ...(event.c ?? []).map(([field, value]) => {
+        const part = FIELD_PARTS[field]
+        return `${field} becomes ${part ? qualifyValue(node, part, value) : value}`
+      }),
+      ...(event.done ?? []).map(([request]) => `saves its response to request ${requestName(request)}`),
+    ],
+  ]
+}

@@ -1,0 +1,62 @@
+// Searches the journal backward for the event in which a node's state changed.
+
+import { changedValue } from '../journal/state.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+
+/**
+ * @param {Journal} journal
+ * @param {number} node
+ * @param {number} upTo
+ * @param {(e: import('../journal/types.js').Event) => boolean} predicate
+ * @returns {number} the sequence number of the node's last event at or before `upTo` that satisfies `predicate`, or
+ *   0 if there is none
+ */
+export function findLastEvent(journal, node, upTo, predicate) {
+  for (let seq = upTo; seq > 0; seq--) {
+    const e = journal.event(seq)
+    if (e.at === node && predicate(e)) return seq
+  }
+  return 0
+}
+
+/**
+ * @param {Journal} journal
+ * @param {import('../journal/types.js').Event} e
+ * @returns {number} the latest event that wiped the disk of the node whose code fails in `e`, or 0 if there is none or
+ *   `e` is not a fault
+ */
+export const findWipeBeforeFault = (journal, e) =>
+  e.k === 'fault' ? findLastEvent(journal, e.at ?? 0, e.n, ({ k }) => k === 'wipe') : 0
+
+/**
+ * @param {Journal} journal
+ * @param {number} node
+ * @param {number} upTo
+ * @param {(e: import('../journal/types.js').Event) => number|undefined} value  returns the tracked value, such as the commit
+ *   index, that an event sets, or undefined if the event does not change it
+ * @param {number} min
+ * @returns {number} the sequence number of the event that raised the tracked value to `min` or higher, or 0 if the
+ *   value is below `min` after event `upTo`
+ */
+export function findThresholdEvent(journal, node, upTo, value, min) {
+  let first = 0
+  for (let seq = upTo; seq > 0; seq--) {
+    const e = journal.event(seq)
+    const current = e.at === node ? value(e) : undefined
+    if (current === undefined) continue
+    if (current < min) break
+    first = seq
+  }
+  return first
+}
+
+/**
+ * @param {Journal} journal
+ * @param {number} node
+ * @param {number} index
+ * @param {number} upTo
+ * @returns {number} the event in which the node committed the entry at `index`, or 0 if it has not
+ */
+export const findCommitEvent = (journal, node, index, upTo) =>
+  findThresholdEvent(journal, node, upTo, e => changedValue(e, 'commit'), index)

@@ -1,0 +1,53 @@
+/**
+ * Classifies events by what they change. Folding and "Skip to next change" both use this classification.
+ */
+
+/** @import { Field } from '../schema/schema.js' */
+/** @import { Event } from '../journal/types.js' */
+
+/**
+ * The fields that record timers, the delivery of messages, and which nodes were heard from. They change all the time
+ * in a cluster in which nothing happens.
+ * @type {Set<Field>}
+ */
+const TIMING_FIELDS = new Set(['electionDue', 'heartbeatDue', 'diskDue', 'contact', 'active', 'lease', 'due', 'after'])
+
+/**
+ * The fields that record a node's progress toward a change, such as a candidate's votes and a leader's matchIndex.
+ * @type {Set<Field>}
+ */
+const PROGRESS_FIELDS = new Set([
+  'leader',
+  'granted',
+  'refused',
+  'next',
+  'match',
+  'writes',
+  'diskTerm',
+  'diskVote',
+  'diskLast',
+  'unknown',
+  'inferred',
+  'timers',
+])
+
+/**
+ * Reports whether an event changes a node's role, term, vote, log, commit index, state machine or configuration,
+ * starts or stops a node, or cuts or restores a link.
+ * @param {Event} e
+ * @returns {boolean}
+ */
+export function changesState(e) {
+  if (e.log || e.kv || e.done) return true
+  if (e.net) return true
+  return (e.c ?? []).some(([field]) => !TIMING_FIELDS.has(field) && !PROGRESS_FIELDS.has(field))
+}
+
+/**
+ * Reports whether the last event only records that time passed after the previous one, as it does after Pause.
+ * @param {import('../journal/journal.js').Journal} journal  A journal with at least one event.
+ */
+export function endsWithPause(journal) {
+  const { k, at, v } = journal.event(journal.length)
+  return k === 'clock' && !at && Boolean(v)
+}

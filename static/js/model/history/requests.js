@@ -1,0 +1,59 @@
+/**
+ * Reconstructs the clients' requests and their outcomes from the journal.
+ *
+ * @typedef {object} ClientRequest
+ * @property {number} serial
+ * @property {string} command
+ * @property {number} node  the node to which the request was last sent
+ * @property {number[]} sent  the events in which the request was sent, including retries
+ * @property {number} ended  the event in which the client received a response or abandoned the request, or 0 while
+ *   it is still waiting
+ * @property {string} response  the text of the response, or '' if there is none. Unless the response is a result, the
+ *   text says whether the request was not applied or its outcome is unknown.
+ * @property {boolean} succeeded  whether the response is a result, as opposed to a redirect, retry or rejection
+ */
+import { isClient } from '../journal/types.js'
+import { messageText } from '../text/format.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+
+/**
+ * @param {Journal} journal
+ * @param {number} upTo  the last event to include
+ * @param {number} client  the client's ID, or 0 for all clients
+ * @param {boolean} autoRetry  whether clients retry automatically, so that a redirect or a retry response does not
+ *   end the request
+ * @returns {ClientRequest[]} the requests in the order in which they were first sent
+ */
+export function listClientRequests(journal, upTo, client, autoRetry) {
+  /** @type {Map<number, ClientRequest>} */
+  const all = new Map()
+  /** @param {number} [id] */
+  const message = id => journal.message(id ?? 0).message
+  /** Ends the request that a response answers. @param {import('../schema/schema.js').Message} response @param {number} seq */
+  const receive = (response, seq) => {
+    const request = all.get(response.s ?? 0)
+    const willRetry = autoRetry && (response.st === 'redirect' || response.st === 'retry')
+    if (!request || request.ended || willRetry) return
+    // A late response to an earlier attempt says nothing about a retry that the client has sent since.
+    const resent = message(journal.event(request.sent[request.sent.length - 1]).m).rs
+    const text = messageText(resent ? { ...response, na: undefined } : response)
+    Object.assign(request, { ended: seq, response: text, succeeded: response.st === 'result' })
+  }
+  for (let seq = 1; seq <= upTo; seq++) {
+    const e = journal.event(seq)
+    if (e.k === 'ask') {
+      const { f, s = 0, o, x = '' } = message(e.m)
+      const before = all.get(s)
+      const sent = [...(before?.sent ?? []), seq]
+      if (!client || f === client)
+        all.set(s, { serial: s, command: x, node: o, sent, ended: 0, response: '', succeeded: false })
+    } else if (e.k === 'forget') {
+      const request = all.get(message(journal.event(e.by ?? 0).m).s ?? 0)
+      if (request) request.ended = seq
+    } else if (e.k === 'handle' && isClient(e.at ?? 0)) {
+      receive(message(e.m), seq)
+    }
+  }
+  return [...all.values()]
+}

@@ -1,0 +1,73 @@
+// Describes a key moment with a caption. Only the player needs captions, so the home page does not load this module.
+
+import { captionOf } from '../captions/captions.js'
+import { endpointName, messageNoun } from '../text/event-text.js'
+import { unlessHidden } from '../teaching/hidden.js'
+import { analyzeDefeat, listDropped } from './key-moment-text.js'
+import { findCandidate } from './key-moments.js'
+import { formatList, nodeName } from '../text/names.js'
+import { describeNetwork } from '../text/network-text.js'
+import { changedValue } from '../journal/state.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+/** @import { KeyMoment } from './key-moments.js' */
+
+/**
+ * Returns one or two sentences that describe the cluster at the end of a key moment.
+ * @param {Journal} journal @param {KeyMoment} moment
+ * @returns {string}
+ */
+export function captionKeyMoment(journal, moment) {
+  const { kind, first, seq } = moment
+  const changesSeveralLinks = (kind === 'partition' || kind === 'heal') && first < seq
+  if (changesSeveralLinks) return `The network is ${describeNetwork(journal.at(seq)) || 'healed'}.`
+  if (kind === 'loss') return captionLoss(journal, moment)
+  if (kind === 'defeat') return captionDefeat(journal, moment)
+  return captionOf(journal, seq)?.text ?? ''
+}
+
+/** @param {number[]} ids @returns {string} the distinct names, in order */
+const listNames = ids => formatList([...new Set(ids)].sort((a, b) => a - b).map(endpointName))
+
+/** @param {Journal} journal @param {KeyMoment} loss */
+function captionLoss(journal, loss) {
+  const dropped = listDropped(journal, loss)
+  const route = `from ${listNames(dropped.map(m => m.f))} to ${listNames(dropped.map(m => m.o))}`
+  if (dropped.length === 1) return `The ${messageNoun(dropped[0])} ${route} is lost.`
+  const hasOneEnd = dropped.every(m => m.f === dropped[0].f) || dropped.every(m => m.o === dropped[0].o)
+  return `The network loses ${dropped.length} messages${hasOneEnd ? ` ${route}` : ''}.`
+}
+
+/** @param {Journal} journal @param {KeyMoment} defeat */
+function captionDefeat(journal, defeat) {
+  const { givesUp, isPreVote, tallies, contest, votes } = analyzeDefeat(journal, defeat)
+  const name = nodeName(defeat.node)
+  if (givesUp) return `${name} loses ${contest} and becomes a follower.`
+  const counts = tallies.map(({ count, voters, group }) => `${count} of ${voters.length} ${group || votes}`)
+  const refusers = tallies.flatMap(({ voters }) => voters.filter(({ status }) => status === 'no').map(({ id }) => id))
+  const unreached = listUnreached(journal, defeat)
+  const [requests, were] = unreached.length > 1 ? ['requests', 'were'] : ['request', 'was']
+  const inTerm = isPreVote ? '' : unlessHidden('terms', ` in ${contest}`)
+  return [
+    `${name} has ${formatList(counts) || `no ${votes}`}${inTerm}.`,
+    refusers.length > 0 && `${listNames(refusers)} rejected it.`,
+    unreached.length > 0 && `Its ${requests} to ${listNames(unreached)} ${were} lost.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+/**
+ * Lists the nodes that received none of the copies of a candidate's latest request for their votes.
+ * @param {Journal} journal @param {KeyMoment} defeat
+ */
+function listUnreached(journal, { node, seq }) {
+  const requests = []
+  for (let n = seq; n > 0; n--) {
+    const e = journal.event(n)
+    requests.push(...(e.new ?? []).filter(m => m.f === node && findCandidate(m) === node))
+    if (e.at === node && (e.k === 'timeout' || changedValue(e, 'role') !== undefined)) break
+  }
+  const reached = requests.filter(({ id }) => journal.message(id).outcome === 'handle').map(({ o }) => o)
+  return [...new Set(requests.map(({ o }) => o))].filter(id => !reached.includes(id))
+}

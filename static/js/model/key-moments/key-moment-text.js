@@ -1,0 +1,143 @@
+// Describes a key moment with a label of a few words, for its chip.
+
+import { commandOf } from '../journal/entries.js'
+import { describeEvent } from '../text/event-text.js'
+import { capitalize } from '../text/format.js'
+import { isHidden, unlessHidden } from '../teaching/hidden.js'
+import { tallyQuorums } from '../quorum/majorities.js'
+import { nodeName, nodeNames } from '../text/names.js'
+import { partitionGroups } from '../text/network-text.js'
+import { changedValue, linkStatus } from '../journal/state.js'
+import { CANDIDATE, FOLLOWER, PRE_CANDIDATE } from '../journal/types.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+/** @import { KeyMoment } from './key-moments.js' */
+/** @import { Event, State } from '../journal/types.js' */
+
+/**
+ * The labels of the events that need no state to describe them. {at} is the node's name.
+ * @type {Partial<Record<import('../schema/schema.js').Kind, string>>}
+ */
+const EVENT_LABELS = {
+  crash: '{at} crashes',
+  fault: '{at} fails',
+  restart: '{at} restarts',
+  wipe: '{at}’s disk is wiped',
+  pause: '{at} is paused',
+  resume: '{at} resumes',
+  stepdown: '{at} is told to step down',
+  edit: '{at} is edited',
+  delay: 'A message is delayed',
+  duplicate: 'A message is duplicated',
+  release: 'A message is released',
+  timeout: '{at} times out',
+  heartbeat: '{at} sends a heartbeat',
+  compact: '{at} is told to take a snapshot',
+  transfer: '{at} is told to hand over',
+  flush: '{at} flushes a write',
+  arrive: '{at} starts',
+}
+
+/** Returns a label for an event, or undefined if its kind has none. @param {Event} e */
+export const labelEvent = e => EVENT_LABELS[e.k]?.replace('{at}', nodeName(e.at ?? 0))
+
+/**
+ * Returns a label such as "N-2 wins term 3". It gives no reasons, so it can be shown beside a question.
+ * @param {Journal} journal @param {KeyMoment} moment
+ * @returns {string}
+ */
+export function labelKeyMoment(journal, moment) {
+  const { kind, node, seq } = moment
+  const e = journal.event(seq)
+  switch (kind) {
+    case 'crash':
+    case 'restart':
+    case 'interference':
+      return labelEvent(e) ?? describeEvent(e, journal)
+    case 'timeout':
+      return `${nodeName(node)} ${e.k === 'timeout' ? 'times out' : 'starts an election'}`
+    case 'partition':
+      return labelPartition(journal.at(seq))
+    case 'heal':
+      return listCutLinks(journal.at(seq)).length > 0 ? 'The network partly heals' : 'The network heals'
+    case 'loss': {
+      const { length } = listDropped(journal, moment)
+      return length > 1 ? `${length} messages are lost` : 'A message is lost'
+    }
+    case 'win': {
+      const prize = unlessHidden('terms', `term ${journal.at(seq).nodes[node].term}`, 'the election')
+      return `${nodeName(node)} wins ${prize}`
+    }
+    case 'defeat':
+      return labelDefeat(journal, moment)
+    case 'commit':
+      return labelCommit(journal, moment)
+  }
+}
+
+/** @param {State} state @returns {number[][]} the sender and the receiver of each link that is cut */
+function listCutLinks(state) {
+  const ids = state.nodes.slice(1).map(({ id }) => id)
+  return ids.flatMap(from => ids.filter(to => linkStatus(state, from, to)).map(to => [from, to]))
+}
+
+/** @param {State} state */
+function labelPartition(state) {
+  const groups = partitionGroups(state).sort((a, b) => a.length - b.length)
+  if (groups.length > 1) {
+    const [smaller, larger] = groups
+    const hasMinority = groups.length === 2 && smaller.length < larger.length
+    if (!hasMinority || smaller.length > 2) return 'The network splits'
+    return `${nodeNames(smaller)} ${smaller.length > 1 ? 'are' : 'is'} cut off`
+  }
+  const links = listCutLinks(state)
+  if (new Set(links.flat()).size > 2) return 'Several links are cut'
+  return `${links[0].map(nodeName).join(links.length > 1 ? ' ⇄ ' : ' → ')} is cut`
+}
+
+/** Returns the messages that a loss drops. @param {Journal} journal @param {KeyMoment} loss */
+export const listDropped = (journal, { first, seq }) =>
+  journal.events(first - 1, seq).flatMap(({ k, m = 0 }) => (k === 'drop' ? [journal.message(m).message] : []))
+
+/**
+ * Returns the state of a candidate at its defeat. If it became a follower in that event, its votes are those that it had before.
+ * @param {Journal} journal @param {KeyMoment} defeat
+ */
+export function analyzeDefeat(journal, { node, seq }) {
+  const e = journal.event(seq)
+  const givesUp = e.at === node && changedValue(e, 'role') === FOLLOWER
+  const candidate = journal.at(givesUp ? seq - 1 : seq).nodes[node]
+  const tallies = tallyQuorums(candidate, candidate.granted, candidate.refused)
+  const isRefused = tallies.some(({ voters, needed }) => voters.filter(({ status }) => status !== 'no').length < needed)
+  const isPreVote = candidate.role === PRE_CANDIDATE
+  const contest = isPreVote ? 'its pre-vote' : unlessHidden('terms', `term ${candidate.term}`, 'the election')
+  return { givesUp, isRefused, isPreVote, tallies, contest, votes: isPreVote ? 'pre-votes' : 'votes' }
+}
+
+/** Reports whether every node has voted in a candidate's term, and its strongest rival has as many votes. @param {State} state @param {number} id */
+function isTied({ nodes }, id) {
+  const votes = nodes.slice(1).map(({ term, vote }) => (term === nodes[id].term ? vote : 0))
+  if (nodes[id].role !== CANDIDATE || votes.includes(0)) return false
+  const count = (/** @type {number} */ candidate) => votes.filter(vote => vote === candidate).length
+  return count(id) === Math.max(...votes.filter(vote => vote !== id).map(count))
+}
+
+/** @param {Journal} journal @param {KeyMoment} defeat */
+function labelDefeat(journal, defeat) {
+  const name = nodeName(defeat.node)
+  const { givesUp, isRefused, tallies, contest, votes } = analyzeDefeat(journal, defeat)
+  if (isRefused && isTied(journal.at(defeat.seq), defeat.node)) return `${name} ties in ${contest}`
+  if (givesUp || isRefused) return `${name} loses ${contest}`
+  if (tallies.length !== 1) return `${name} has not won ${contest}`
+  return `${name} gets ${tallies[0].count} of ${tallies[0].voters.length} ${votes}`
+}
+
+/** @param {Journal} journal @param {KeyMoment} commit */
+function labelCommit(journal, { node, seq, entries: [first, last] = [0, 0] }) {
+  const range = first < last ? `entries ${first}–${last}` : `entry ${last}`
+  if (!isHidden('commits')) return `${capitalize(range)} ${first < last ? 'commit' : 'commits'}`
+  const { log, applied } = journal.at(seq).nodes[node]
+  const entry = first === last ? log.at(last) : undefined
+  const command = entry && commandOf(entry)
+  return `${nodeName(node)} ${applied >= last ? 'applies' : 'may apply'} ${command ? `“${command}”` : range}`
+}

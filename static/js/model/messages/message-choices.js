@@ -1,0 +1,39 @@
+// Names the messages behind a merged label, such as "AppendEntries ×2", so that the user can tell them apart.
+
+import { describeDeliveryStatus, messageLabels, messageTerm } from '../text/format.js'
+import { entryChips } from './message-notation.js'
+import { nodeName } from '../text/names.js'
+import { FREE } from '../journal/types.js'
+
+/**
+ * @param {Pick<import('./pending.js').PendingMessage, 'm'|'hold'|'outbox'>[]} messages
+ * @returns {{id: number, name: string, detail: string}[]} one choice for each message, oldest first. No two are equal.
+ *   An example is the name "AppendEntries #2–3" with the detail "N-1 → N-2, newer".
+ */
+export function listMessageChoices(messages) {
+  const sorted = messages.toSorted((a, b) => a.m.id - b.m.id)
+  const hasSeveralTerms = new Set(sorted.map(({ m }) => messageTerm(m)).filter(term => term >= 0)).size > 1
+  return sorted.map(pending => {
+    const { m, hold, outbox } = pending
+    const onLink = sorted.filter(other => other.m.f === m.f && other.m.o === m.o)
+    const name = [
+      messageLabels(m)[0].word,
+      hasSeveralTerms && messageTerm(m) >= 0 && `t${messageTerm(m)}`,
+      entryChips(m, 1)[0]?.text,
+      m.y === 'aer' && m.mi && `through #${m.mi}`,
+    ]
+    const detail = [
+      `${nodeName(m.f)} → ${nodeName(m.o)}`,
+      describeAge(onLink.indexOf(pending), onLink.length),
+      m.of && 'copy',
+      (hold !== FREE || outbox) && describeDeliveryStatus(pending),
+    ]
+    return { id: m.id, name: name.filter(Boolean).join(' '), detail: detail.filter(Boolean).join(', ') }
+  })
+}
+
+/** @param {number} index  The message's position among the `count` messages on its link, oldest first. @param {number} count */
+function describeAge(index, count) {
+  if (count <= 2) return count === 1 ? '' : ['older', 'newer'][index]
+  return index === 0 ? 'oldest' : index === count - 1 ? 'newest' : `${index + 1} of ${count}`
+}

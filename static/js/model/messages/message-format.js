@@ -1,0 +1,150 @@
+/**
+ * Formats messages and their fields by filling in the schema's templates. It mirrors raft/message_format.go.
+ */
+import { nodeIdsInSet, nodeName, requestName } from '../text/names.js'
+import { UNKNOWN_SYMBOL } from '../journal/reported-state.js'
+import { MESSAGES, MESSAGE_FIELDS, MESSAGE_FIELD_NUMBERS } from '../schema/schema.js'
+import { selectWording } from '../teaching/hidden.js'
+
+/** @import { Message } from '../schema/schema.js' */
+
+/** @param {Message} m @returns {import('../schema/schema.js').MessageForm} */
+export function findMessageFormat(m) {
+  const form = MESSAGES[m.y].forms.find(({ when }) => !when || matchesCondition(when, m))
+  if (!form) throw new Error(`no display format matches this message of type ${m.y}`)
+  return (m.fn || m.uk) && m.y !== 'om' ? adaptToForeignMessage(form, m) : form
+}
+
+/**
+ * Reports whether another implementation left a field of its message unreported.
+ * @param {Message} m
+ * @param {string} key
+ */
+export const isUnknownField = (m, key) => Math.floor((m.uk ?? 0) / 2 ** MESSAGE_FIELD_NUMBERS[key]) % 2 === 1
+
+/**
+ * Returns a format that uses another implementation's own name for a message, and states nothing that is unknown.
+ * @param {import('../schema/schema.js').MessageForm} form  the format of the equivalent message in Figure 2
+ * @param {Message} m
+ * @returns {import('../schema/schema.js').MessageForm}
+ */
+function adaptToForeignMessage(form, m) {
+  const { name: standardName, family, fields } = MESSAGES[m.y]
+  const hasField = (/** @type {string} */ key) => fields.some(([other]) => other === key)
+  const isUncertain = hasField('ok') && isUnknownField(m, 'ok')
+  const isKnown = (template = '') =>
+    !isUncertain && ![...template.matchAll(/\{(\w+)/g)].some(([, key]) => isUnknownField(m, key))
+  const name = m.fn ? '{fn 32}' : standardName
+  const outcome = family === 'vote' ? ' ({ok granted|rejected})' : m.ok ? '' : ' (rejected)'
+  const detail = m.e ? ' ({e entry|entries})' : hasField('ok') && !isUncertain ? outcome : ''
+  const more = isKnown(form.detail) ? selectWording(form.detail ?? '') : undefined
+  return {
+    ...form,
+    spokenName: m.fn ?? standardName,
+    sentence: isKnown(form.sentence) ? form.sentence : `It corresponds to ${standardName} in the paper.`,
+    summary: `${name}${detail}[terms: t{t}]${more ? ` · ${more}` : ''}`,
+    labels: [name + detail, name, ...(m.fn ? ['{fn 16}'] : [])],
+    detail: more,
+  }
+}
+
+/**
+ * @param {Message} m
+ * @param {string} key
+ * @returns {any} the value of the message's field `key`, or undefined if the field was omitted because it is zero
+ */
+const fieldValue = (m, key) => /** @type {Record<string, any>} */ (m)[key]
+
+/**
+ * @param {string} when
+ * @param {Message} m
+ * @returns {boolean} whether the message satisfies every space-separated condition in `when`, each of which is "key", "!key", "?key" or "key=value"
+ */
+function matchesCondition(when, m) {
+  return when.split(' ').every(condition => {
+    if (condition.startsWith('?')) return isUnknownField(m, condition.slice(1))
+    const [, not, key, status] = /** @type {RegExpMatchArray} */ (condition.match(/^(!?)(\w+)(?:=(\w+))?$/))
+    return (status ? fieldValue(m, key) === status : Boolean(fieldValue(m, key))) !== Boolean(not)
+  })
+}
+
+/**
+ * @param {string} template  text with placeholders: {t} is a field's value, {ok yes|no} chooses by a flag, {e
+ *   entry|entries} is a count with its noun, and {x 24} is text truncated to 24 characters. It can have optional
+ *   parts (see selectWording).
+ * @param {Message} m
+ * @returns {string}
+ */
+export function formatMessageTemplate(template, m) {
+  return selectWording(template).replace(/\{(\w+)(?: ([^}]*))?\}/g, (_, key, format = '') =>
+    formatField(m, key, format),
+  )
+}
+
+/**
+ * @param {Message} m
+ * @param {string} key
+ * @param {string} [format]
+ * @returns {string} the field's value, formatted according to its unit and the placeholder's `format`
+ */
+function formatField(m, key, format = '') {
+  const value = fieldValue(m, key)
+  const [first, second] = format.split('|')
+  if (isUnknownField(m, key))
+    return MESSAGE_FIELDS[key] === 'entries' && second !== undefined ? `${UNKNOWN_SYMBOL} ${second}` : UNKNOWN_SYMBOL
+  switch (MESSAGE_FIELDS[key]) {
+    case 'entries':
+      return formatCount(value?.length ?? 0, first, second)
+    case 'text':
+      return format ? truncate(value ?? '', Number(format)) : (value ?? '')
+    case 'node':
+      return nodeName(value ?? 0)
+    case 'nodes':
+      return (
+        nodeIdsInSet(value ?? 0)
+          .map(nodeName)
+          .join(', ') || nodeName(0)
+      )
+    case 'status':
+      return value ?? ''
+    case 'request':
+      return requestName(value ?? 0)
+    default:
+      if (second !== undefined) return value ? first : second
+      return `${value ?? 0}`
+  }
+}
+
+/** @param {number} count @param {string} singular @param {string} [plural]  If it is omitted, so is the noun. */
+function formatCount(count, singular, plural) {
+  if (plural === undefined) return `${count}`
+  return `${count} ${count === 1 ? singular : plural}`
+}
+
+/** @param {string} text @param {number} width  The most characters to keep, including the ellipsis. @returns {string} */
+export function truncate(text, width) {
+  const chars = Array.from(text)
+  return chars.length > width
+    ? `${chars
+        .slice(0, width - 1)
+        .join('')
+        .replace(/ +$/, '')}…`
+    : text
+}
+
+/** Display formats for fields that are not plain numbers, keyed by the field's unit. @type {Record<string, string>} */
+const FIELD_FORMATS = { flag: 'true|false', entries: 'entry|entries' }
+
+/**
+ * Returns the name and value of each field that applies to the message, including zero values. The names are those
+ * of Figure 2 in the Raft paper.
+ * @param {Message} m
+ * @returns {[name: string, value: string][]}
+ */
+export const messageFields = m =>
+  MESSAGES[m.y].fields
+    .filter(([, , when]) => !when || matchesCondition(when, m))
+    .map(([key, name]) => [
+      name,
+      isUnknownField(m, key) ? 'unknown' : formatField(m, key, FIELD_FORMATS[MESSAGE_FIELDS[key]]),
+    ])

@@ -1,0 +1,95 @@
+/**
+ * Describes what the diagram and the ring show beside a message's name: the entries that it carries, its outcome and
+ * its term.
+ *
+ * @typedef {object} EntryChip  One entry, or a range of consecutive entries.
+ * @property {string} text  The indexes, such as "#4" or "#4–9".
+ * @property {number} term  The term that determines the chip's color. It is 0 if the entries can be from several terms.
+ * @property {string} command  The entry as text, such as "set x 2" or "no-op". It is '' for a range.
+ *
+ * @typedef {'success' | 'rejected' | ''} Outcome
+ */
+import { formatEntry } from '../journal/entries.js'
+import { isReply, messageTerm } from '../text/format.js'
+import { isUnknownField } from './message-format.js'
+import { isUnknown } from '../journal/reported-state.js'
+import { isHidden } from '../teaching/hidden.js'
+
+/** @import { Message } from '../schema/schema.js' */
+
+/** SVG paths of the check mark and of ⊘, centered on the origin. They are 10 units wide and are meant to be stroked. */
+export const OUTCOME_ICONS = {
+  success: 'm-4 0l3 3l5 -6',
+  rejected: 'm-3.3 3.3a4.6 4.6 0 0 0 6.6 -6.6a4.6 4.6 0 0 0 -6.6 6.6l6.6 -6.6',
+}
+
+/** @param {number} first @param {number} last @returns {string} a range of indexes, such as "4" or "4–9" */
+export const formatIndexRange = (first, last) => (first === last ? `${last}` : `${first}–${last}`)
+
+/**
+ * Returns one chip for each entry that a message carries. A batch of more than `limit` entries has one chip for each
+ * term instead, and if those are still too many, the oldest are merged. A complete snapshot is one range.
+ * @param {Message} m
+ * @param {number} [limit]  The maximum number of chips, which must be at least 1.
+ * @returns {EntryChip[]} the chips in log order, or none if the implementation does not report the indexes
+ */
+export function entryChips(m, limit = 3) {
+  const isWholeSnapshot = m.y === 'is' && m.dn && !m.os
+  if (isWholeSnapshot && m.li) return [{ text: `#${formatIndexRange(1, m.li)}`, term: 0, command: '' }]
+  if (!m.e || isUnknownField(m, 'pi')) return []
+  /** @type {{first: number, last: number, term: number, command: string}[]} */
+  const ranges = []
+  for (const [i, entry] of m.e.entries()) {
+    const [index, previous] = [(m.pi ?? 0) + 1 + i, ranges.at(-1)]
+    if (m.e.length > limit && previous?.term === entry[0]) Object.assign(previous, { last: index, command: '' })
+    else ranges.push({ first: index, last: index, term: entry[0], command: formatEntry(entry) })
+  }
+  if (ranges.length > limit) {
+    const oldest = ranges.splice(0, ranges.length - limit + 1)
+    ranges.unshift({ first: oldest[0].first, last: oldest[oldest.length - 1].last, term: 0, command: '' })
+  }
+  return ranges.map(({ first, last, term, command }) => ({ text: `#${formatIndexRange(first, last)}`, term, command }))
+}
+
+/**
+ * @param {Message} m
+ * @returns {Outcome} whether a reply accepts or rejects its request. It is '' for a request, for a reply that carries a
+ *   value or acknowledges a snapshot chunk, and if the outcome is unknown.
+ */
+export function messageOutcome(m) {
+  if (!isReply(m) || isUnknownField(m, 'ok')) return ''
+  // A redirect without the notApplied flag does not reject the command, which a later leader may still commit (§8).
+  if (m.y === 'ca') return m.st === 'rejected' || m.na ? 'rejected' : ''
+  if (m.ok) return 'success'
+  const isForeign = m.fn || m.uk
+  const acknowledgesChunk = m.y === 'isr' && !m.sl && !isForeign
+  return acknowledgesChunk ? '' : 'rejected'
+}
+
+/**
+ * @param {Message} m
+ * @returns {string} the message's outcome or chips in words, for screen readers, or '' if it has neither
+ */
+export function describeNotation(m) {
+  const chips = entryChips(m).map(({ text, term, command }) =>
+    [
+      `${text.includes('–') ? 'entries' : 'entry'} ${text.slice(1).replace('–', ' to ')}`,
+      term && !isHidden('terms') && `from term ${term}`,
+      command && `(${command})`,
+    ]
+      .filter(Boolean)
+      .join(' '),
+  )
+  return chips.length ? `carries ${chips.join(', ')}` : messageOutcome(m)
+}
+
+/**
+ * @param {Message} m
+ * @param {{term: number, unknown: number, inferred: number} | undefined} receiver  The receiver's state just before the
+ *   message arrives or, if it is pending, now. It is undefined for a client.
+ * @returns {number} the message's term, or -1 if it has none or the receiver is known to have the same term
+ */
+export function termToShow(m, receiver) {
+  const term = messageTerm(m)
+  return receiver && !isUnknown(receiver, 'term') && receiver.term === term ? -1 : term
+}

@@ -1,0 +1,227 @@
+// The variables of the pseudocode in pseudocode-handlers.js. A condition and the values shown beside it read the same
+// properties, so they cannot contradict each other.
+
+import { countNodes, getVoterSets, majoritySize } from '../quorum/membership.js'
+import { nodeIdsInSet } from '../text/names.js'
+import { parseNodeOverrides } from '../rules/node-config.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+/** @import { Entry, Event } from '../journal/types.js' */
+
+/** @typedef {{node: number, index: number}} LogPosition */
+
+/** The journal omits the fields of a message that are zero. */
+const EMPTY_MESSAGE = { f: 0, t: 0, li: 0, lt: 0, pi: 0, pt: 0, lc: 0, mi: 0, ci: 0, ct: 0, s: 0, x: '' }
+
+/**
+ * The variables of one node while it handles one event. They start as the state before the event, and a line of
+ * pseudocode updates those that later lines read. Sets of nodes are bitsets.
+ */
+export class Variables {
+  /** @param {Journal} journal @param {Event} e @param {Record<string, boolean>} rules  the cluster-wide rules */
+  constructor(journal, e, rules) {
+    this.e = e
+    this.id = e.at ?? 0
+    this.nodes = journal.at(e.n - 1).nodes
+    this.before = this.nodes[this.id]
+    /** The node's state after the event. */
+    this.after = journal.at(e.n).nodes[this.id]
+    this.rules = { ...rules, ...parseNodeOverrides(this.before.own).rules }
+    this.rules.nodesRequestMembership = rules.nodesRequestMembership // An override of this rule has no effect.
+    this.m = { ...EMPTY_MESSAGE, ...(e.m ? journal.message(e.m).message : undefined) }
+    /** @type {Entry[]} */
+    this.entries = this.m.e ?? []
+
+    this.role = this.before.role
+    this.currentTerm = this.before.term
+    this.votedFor = this.before.vote
+    this.votes = this.before.granted
+    this.commitIndex = this.before.commit
+    this.match = this.before.match.slice()
+    this.nextIndex = this.before.next[this.m.f] ?? 0
+    this.log = this.before.log.clone()
+  }
+
+  /** @param {...string} names @returns {number[]|undefined} the arguments of the first note with one of the names */
+  note(...names) {
+    return this.e.why
+      ?.find(([name]) => names.includes(name))
+      ?.slice(1)
+      .map(Number)
+  }
+
+  get nextTerm() {
+    return this.currentTerm + 1
+  }
+
+  get hasActiveLeader() {
+    return (this.e.t ?? 0) < this.before.contact
+  }
+
+  /** The groups of voters that must each provide a majority. */
+  get voterSets() {
+    return this.rules.needsBothMajorities ? getVoterSets(this.before) : [this.before.voters]
+  }
+
+  /** @param {number} set @returns {[count: number, of: number][]} how many voters of each group are in `set` */
+  tally(set) {
+    return this.voterSets.map(voters => [countNodes(set & voters), countNodes(voters)])
+  }
+
+  /** The tally of votes. A count that includes duplicates is not part of the journal's state, so it comes from a note. */
+  get voteTally() {
+    const [counted, , of] = this.note('votes-miscounted') ?? []
+    return counted ? [[counted, of]] : this.tally(this.votes)
+  }
+
+  /** The tally of the voters that a leader has heard from since its last quorum check. */
+  get activeTally() {
+    return this.tally(this.before.active)
+  }
+
+  get committedTerm() {
+    return this.log.term(this.commitIndex)
+  }
+
+  /** The term of this node's entry at prevLogIndex. */
+  get ownPrevTerm() {
+    return this.log.term(this.m.pi)
+  }
+
+  /** The index of the last entry in an AppendEntries, or its prevLogIndex if it has none. */
+  get lastSent() {
+    return this.m.pi + this.entries.length
+  }
+
+  /** The first entry of this node's log whose term differs from the one in an AppendEntries. */
+  get conflict() {
+    const all = this.entries.map(([newTerm], i) => ({ index: this.m.pi + 1 + i, newTerm }))
+    const found = all.find(({ index, newTerm }) => this.log.at(index) && this.log.term(index) !== newTerm)
+    return found && { ...found, term: this.log.term(found.index) }
+  }
+
+  /** The number of entries in an AppendEntries that extend this node's log. */
+  get newCount() {
+    return Math.max(0, Math.min(this.entries.length, this.lastSent - this.log.lastIndex))
+  }
+
+  /** The first and last index at which this node stores those entries. */
+  get newRange() {
+    return [this.log.lastIndex + 1, this.log.lastIndex + this.newCount]
+  }
+
+  /** The highest index that an AppendEntries lets a follower treat as committed. */
+  get learnedIndex() {
+    return Math.min(this.m.lc, this.log.lastIndex, this.rules.clampsCommit ? this.lastSent : Infinity)
+  }
+
+  /** The leader's matchIndex for the sender of a reply. */
+  get matchIndex() {
+    return this.match[this.m.f]
+  }
+
+  /** The last entry of the leader's log that the sender of a reply has acknowledged. */
+  get acknowledgedIndex() {
+    return Math.min(this.matchIndex, this.log.lastIndex)
+  }
+
+  /** The prevLogIndex of a request that starts at nextIndex. */
+  get latestPrevIndex() {
+    return this.nextIndex - 1
+  }
+
+  /** The nextIndex with which a leader retries after a rejection. */
+  get retryIndex() {
+    const { pi, li, ct, ci } = this.m
+    if (this.rules.retriesFromLastLog) return Math.max(1, Math.min(li + 1, pi))
+    const last = this.log.firstIndex + this.log.slice().findLastIndex(([term]) => term <= ct)
+    const hinted = ct && this.log.at(last)?.[0] === ct ? last + 1 : ci
+    return Math.max(this.matchIndex + 1, Math.min(this.rules.fastBackup ? hinted : this.nextIndex - 1, pi))
+  }
+
+  /** The index that each voter has reached, in descending order for each group. The leader counts only what is on its disk. */
+  get reached() {
+    const own = Math.min(this.log.lastIndex, this.after.writes ? this.after.diskLast : Infinity)
+    return this.voterSets.map(voters =>
+      nodeIdsInSet(voters)
+        .map(id => (id === this.id ? own : this.match[id]))
+        .sort((a, b) => b - a),
+    )
+  }
+
+  /** The index that a leader tries to commit. */
+  get majorityIndex() {
+    if (!this.rules.commitNeedsMajority) return this.log.lastIndex
+    const indexes = this.reached.map((reached, i) => reached[majoritySize(this.voterSets[i]) - 1] ?? 0)
+    return indexes.length ? Math.min(this.log.lastIndex, ...indexes) : 0
+  }
+
+  get majorityTerm() {
+    return this.log.term(this.majorityIndex)
+  }
+
+  /** The followers to which a leader sends heartbeats in this event. */
+  get followers() {
+    const [only] = this.note('heartbeat-to') ?? []
+    if (only) return 1 << only
+    const { voters, oldVoters, learners, joining } = this.before
+    // The state does not list the removed nodes that the leader still has to notify.
+    return (
+      (voters | oldVoters | learners | joining | this.receiversOf(m => m.y === 'ae' || m.y === 'is')) & ~(1 << this.id)
+    )
+  }
+
+  /** The nextIndex of each of those followers, as a single group. */
+  get nextIndexes() {
+    return [nodeIdsInSet(this.followers).map(id => this.before.next[id])]
+  }
+
+  /** The same for the followers that need no snapshot. */
+  get storedNextIndexes() {
+    return [nodeIdsInSet(this.followers & ~this.needSnapshot).map(id => this.before.next[id])]
+  }
+
+  /** The followers whose next entry the leader has discarded. */
+  get needSnapshot() {
+    return this.#followersWithNextIndex(1, this.log.snapshotIndex - this.before.retained)
+  }
+
+  /** The followers whose next entry is in the leader's log. */
+  get needEntries() {
+    return this.#followersWithNextIndex(this.log.firstIndex - this.before.retained, this.log.lastIndex)
+  }
+
+  get needNothing() {
+    return this.followers & ~this.needSnapshot & ~this.needEntries
+  }
+
+  /** @param {number} from @param {number} to  the bounds of nextIndex, inclusive */
+  #followersWithNextIndex(from, to) {
+    if (this.rules.emptyHeartbeats) return 0
+    const isInRange = (/** @type {number} */ id) => from <= this.before.next[id] && this.before.next[id] <= to
+    return nodeIdsInSet(this.followers).reduce((set, id) => (isInRange(id) ? set | (1 << id) : set), 0)
+  }
+
+  /** @param {(m: import('../schema/schema.js').Message) => unknown} matches @returns {number} the receivers of the event's matching messages */
+  receiversOf(matches) {
+    return (this.e.new ?? []).reduce((set, m) => (matches(m) ? set | (1 << m.o) : set), 0)
+  }
+
+  /**
+   * Returns this node's entry at `index`, and the sender's entry that the message describes, unless the sender has
+   * replaced it since.
+   * @param {number} index @param {number} senderIndex @param {number} senderTerm
+   * @returns {LogPosition[]}
+   */
+  compareWithSender(index, senderIndex, senderTerm) {
+    const isUnchanged = this.nodes[this.m.f].log.term(senderIndex) === senderTerm
+    return [{ node: this.id, index }, ...(isUnchanged ? [{ node: this.m.f, index: senderIndex }] : [])]
+  }
+
+  /** @param {number} index @returns {LogPosition[]} the copies of an entry that the leader knows of */
+  replicasOf(index) {
+    return nodeIdsInSet(this.before.voters | this.before.oldVoters)
+      .filter(node => node === this.id || this.match[node] >= index)
+      .map(node => ({ node, index }))
+  }
+}

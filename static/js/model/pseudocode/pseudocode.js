@@ -1,0 +1,229 @@
+/**
+ * Runs the pseudocode of an event's handler. The node's notes select the path, and the state before the event must
+ * lead to the same path. Otherwise there is no result, so a branch is never shown without both confirming it.
+ *
+ * @typedef {string | ((v: Variables) => string)} Template  Text with placeholders. `{m.t}` is a property of the
+ *   variables, and `{m.f:node}` also names one of FORMATS. Code that did not run has no values, and `[a|b]` reads `a`
+ *   if the code ran and `b` if not.
+ *
+ * @typedef {object} Statement  A line of a handler's table, which is either an action or a condition with a branch.
+ * @property {(v: Variables) => unknown} [when]  Whether the handler has this statement, which depends on the rules.
+ * @property {boolean} [isRare]  The statement is listed only in the events in which it applies.
+ * @property {Template} [if]
+ * @property {Template | Statement[]} do
+ * @property {(v: Variables) => unknown} [test]  Whether the statement applies, according to the state. The default is true.
+ * @property {string[]} [notes]  The node applied the statement if its next note is one of these. Each is a name,
+ *   followed by the variables that the note's arguments must equal. A block also has the notes of its statements.
+ * @property {string[]} [elseNotes]  The notes that the node may record if the statement does not apply.
+ * @property {string[]} [laterNotes]  The names of any further notes that the statement accounts for.
+ * @property {(v: Variables, args?: number[]) => unknown} [recorded]  Whether the node applied the statement, where a
+ *   note's name does not tell. `args` are the arguments of the next note if it is one of `notes`.
+ * @property {(v: Variables) => unknown} [isUndescribed]  Whether the node did something here that the table leaves out.
+ * @property {(v: Variables) => unknown} [update]  Updates the variables if the statement applies.
+ * @property {boolean} [stops]  The handler ends if the statement applies.
+ * @property {Template} [question]  Makes this the deciding statement if it applies and no earlier one has decided.
+ * @property {Template} [elseQuestion]  Does the same if the statement does not apply.
+ * @property {(v: Variables) => LogPosition[]} [compares]  The log entries on which the decision rests.
+ *
+ * @typedef {{subtitle: Template, statements: Statement[]}} Handler
+ *
+ * @typedef {{text: string, isValue?: boolean}} Token
+ *
+ * @typedef {object} Line  A numbered line, as it is shown.
+ * @property {Statement} statement
+ * @property {number} depth  the level of indentation
+ * @property {Token[]} condition  empty if the line is only an action
+ * @property {Token[]} action  empty if the branch is on the following lines
+ * @property {boolean} isReached
+ * @property {boolean} applies  whether the line was reached and its condition, if any, was true
+ * @property {boolean} decides
+ * @property {boolean} stops  whether the handler ended here, before its last line
+ *
+ * @typedef {{subtitle: string, question: string, lines: Line[], compared: LogPosition[]}} Pseudocode
+ *
+ * @typedef {'no handler' | 'undescribed' | 'contradicted'} Fallback  Why an event has no pseudocode. 'contradicted'
+ *   means that the notes and the state disagree, which is a mistake in the table.
+ */
+import { nodeIdsInSet, nodeName, requestName } from '../text/names.js'
+import { HANDLERS, SIDE_EFFECT_NOTES } from './pseudocode-handlers.js'
+import { Variables } from './pseudocode-values.js'
+import { NOTES, ROLES } from '../schema/schema.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+/** @import { LogPosition } from './pseudocode-values.js' */
+/** @import { Event, Note } from '../journal/types.js' */
+
+/** @param {string[]} groups  one text, or one each for the old and the new voters */
+const joinGroups = groups => (groups.length > 1 ? `old: ${groups[0]}; new: ${groups[1]}` : groups[0])
+
+/** @type {Record<string, (value: any) => string>} */
+const FORMATS = {
+  plain: String,
+  node: nodeName,
+  nodes: set => nodeIdsInSet(set).map(nodeName).join(', ') || 'none',
+  role: role => ROLES[role].name,
+  request: requestName,
+  time: ms => `${ms.toLocaleString('en-US')} ms`,
+  range: ([first, last]) => (last < first ? 'none' : last > first ? `#${first}–${last}` : `#${first}`),
+  tally: (/** @type {number[][]} */ tallies) => joinGroups(tallies.map(([count, of]) => `${count} of ${of}`)),
+  indexes: (/** @type {number[][]} */ groups) => joinGroups(groups.map(indexes => indexes.join(', ') || 'none')),
+}
+
+/** @param {Variables} v @param {string} path  property names separated by periods @returns {any} */
+const lookUp = (v, path) => path.split('.').reduce((/** @type {any} */ value, name) => value[name], v)
+
+/** @param {Template} template @param {Variables} v @param {boolean} hasValues @returns {Token[]} */
+function fillTemplate(template, v, hasValues) {
+  const text = (typeof template === 'string' ? template : template(v)).replace(
+    /\[(.*?)\|(.*?)\]/g,
+    hasValues ? '$1' : '$2',
+  )
+  if (!hasValues) return [{ text: text.replace(/ \{.*?\}/g, '') }]
+  return text.split(/\{(.*?)\}/).flatMap((part, i) => {
+    if (i % 2 === 0) return part ? { text: part } : []
+    const [path, format = 'plain'] = part.split(':')
+    return { text: FORMATS[format](lookUp(v, path)), isValue: true }
+  })
+}
+
+/** @param {Token[]} tokens */
+export const joinTokens = tokens => tokens.map(({ text }) => text).join('')
+
+/** @param {string} pattern  an element of `Statement.notes` */
+const noteName = pattern => pattern.split(' ')[0]
+
+/** @param {Statement} s @returns {Statement[]} */
+const getBlock = s => (Array.isArray(s.do) ? s.do : [])
+
+/** @param {Statement} s @returns {string[]} the notes that show that the node applied the statement */
+const listNotes = s => [...(s.notes ?? []), ...getBlock(s).flatMap(t => [...listNotes(t), ...(t.elseNotes ?? [])])]
+
+/** @param {Statement} s @returns {string[]} the names of all notes that the statement accounts for */
+const listKnownNotes = s =>
+  [s.notes, s.elseNotes, s.laterNotes, getBlock(s).flatMap(listKnownNotes)].flatMap(notes => notes ?? []).map(noteName)
+
+/** @param {Note} note */
+const isSideEffect = ([name]) => SIDE_EFFECT_NOTES.includes(name) || Boolean(NOTES[name]?.deviates)
+
+/** Follows a handler's statements and the event's notes in step. */
+class Interpreter {
+  /** @type {Line[]} */
+  lines = []
+  question = ''
+  /** @type {LogPosition[]} */
+  compared = []
+  /** @type {Fallback|undefined} */
+  fallback
+  /** The notes that no statement has accounted for yet. @type {Note[]} */
+  notes
+  #hasStopped = false
+  #v
+
+  /** @param {Variables} v */
+  constructor(v) {
+    this.#v = v
+    this.notes = v.e.why ?? []
+  }
+
+  /** @param {Statement[]} statements @param {number} depth @param {boolean} isEntered @param {boolean} isDeciding */
+  runBlock(statements, depth, isEntered, isDeciding) {
+    for (const s of statements) {
+      if (s.when && !s.when(this.#v)) continue
+      const isReached = isEntered && !this.#hasStopped && !this.fallback
+      if (s.isRare && !(isReached && this.#wasRecorded(s))) continue
+      this.#runStatement(s, depth, isReached, isDeciding && isReached && !s.if)
+    }
+  }
+
+  /** @param {Statement} s @param {number} depth @param {boolean} isReached @param {boolean} inDecidingBranch */
+  #runStatement(s, depth, isReached, inDecidingBranch) {
+    const v = this.#v
+    const applies = isReached && this.#confirm(s)
+    const question = isReached && !this.question && (applies ? s.question : s.elseQuestion)
+    if (question) this.#ask(question, s)
+    const decides = Boolean(question) || inDecidingBranch
+    const line = { statement: s, depth, isReached, applies: applies || (isReached && !s.if), decides, stops: false }
+    const condition = s.if ? fillTemplate(s.if, v, isReached) : []
+    const action = Array.isArray(s.do) ? [] : fillTemplate(s.do, v, line.applies)
+    // The deciding branch gets its own line, which leaves room for its values.
+    const isDecidingBranch = s.if && applies && decides
+    if (isDecidingBranch && action.length > 0)
+      this.lines.push({ ...line, condition, action: [] }, { ...line, depth: depth + 1, condition: [], action })
+    else this.lines.push({ ...line, condition, action })
+    if (applies) s.update?.(v)
+    this.runBlock(getBlock(s), depth + 1, applies, decides)
+    if (applies && s.stops) this.#stop()
+  }
+
+  /** Sets the question that statement `s` answers. @param {NonNullable<Statement['question']>} question @param {Statement} s */
+  #ask(question, s) {
+    this.question = joinTokens(fillTemplate(question, this.#v, true))
+    this.compared = s.compares?.(this.#v).filter(({ index }) => index > 0) ?? []
+  }
+
+  /** Marks the last line that was reached as the one at which the handler returns. */
+  #stop() {
+    if (this.#hasStopped) return
+    this.#hasStopped = true
+    const last = this.lines.findLast(({ isReached }) => isReached)
+    if (last) last.stops = true
+  }
+
+  /** @param {string[]} patterns @returns {Note|undefined} the next note that is not a side effect, if a pattern names it */
+  #findNext(patterns) {
+    const names = patterns.map(noteName)
+    const next = this.notes.find(note => names.includes(note[0]) || !isSideEffect(note))
+    return next && names.includes(next[0]) ? next : undefined
+  }
+
+  /** @param {Statement} s */
+  #wasRecorded(s) {
+    const patterns = listNotes(s)
+    const note = this.#findNext(patterns)
+    return Boolean(s.recorded ? s.recorded(this.#v, note?.slice(1).map(Number)) : note || patterns.length === 0)
+  }
+
+  /** Consumes the statement's notes and checks them against the state. @param {Statement} s @returns {boolean} whether it applies */
+  #confirm(s) {
+    const v = this.#v
+    const applies = this.#wasRecorded(s)
+    if (s.isUndescribed?.(v)) this.fallback = 'undescribed'
+    else if (applies !== Boolean(s.test ? s.test(v) : true)) this.fallback = 'contradicted'
+    else this.#consume((applies ? s.notes : s.elseNotes) ?? [])
+    while (applies && this.#consume(s.laterNotes ?? []));
+    return applies
+  }
+
+  /** @param {string[]} patterns @returns {boolean} whether the next note was one of them */
+  #consume(patterns) {
+    const note = this.#findNext(patterns)
+    if (!note) return false
+    this.notes = this.notes.slice(this.notes.indexOf(note) + 1)
+    const paths = patterns.find(pattern => noteName(pattern) === note[0])?.split(' ') ?? []
+    if (paths.some((path, i) => i > 0 && lookUp(this.#v, path) !== note[i])) this.fallback ??= 'contradicted'
+    return true
+  }
+}
+
+/** @param {Journal} journal @param {Event} e @returns {Handler|undefined} */
+export const findHandler = (journal, e) => HANDLERS[e.k === 'handle' ? journal.message(e.m ?? 0).message.y : e.k]
+
+/**
+ * Returns the pseudocode of an event's handler with the values and the path of that event, or the reason why it has none.
+ * @param {Journal} journal
+ * @param {Event} e
+ * @param {Record<string, boolean>} rules  the cluster-wide rules, which the node's own overrides take precedence over
+ * @returns {Pseudocode|Fallback}
+ */
+export function traceHandler(journal, e, rules) {
+  const handler = findHandler(journal, e)
+  if (!handler || journal.at(e.n).nodes[e.at ?? 0].foreign) return 'no handler'
+  const known = handler.statements.flatMap(listKnownNotes)
+  if (!e.why?.every(note => known.includes(note[0]) || isSideEffect(note))) return 'undescribed'
+  const v = new Variables(journal, e, rules)
+  const subtitle = joinTokens(fillTemplate(handler.subtitle, v, true))
+  const interpreter = new Interpreter(v)
+  interpreter.runBlock(handler.statements, 0, true, false)
+  const { fallback, notes, question, lines, compared } = interpreter
+  return fallback ?? (notes.every(isSideEffect) ? { subtitle, question, lines, compared } : 'contradicted')
+}

@@ -1,0 +1,132 @@
+/**
+ * Tallies progress toward a majority, both for an election (§5.2) and for committing an entry (§5.3). During joint
+ * consensus there is one tally for each configuration (§6).
+ *
+ * @typedef {'yes'|'pending'|'no'} VoterStatus
+ * @typedef {{group: ''|'old voters'|'new voters', needed: number, count: number, voters: {id: number, status: VoterStatus}[]}} QuorumTally
+ *   A count of the nodes that agree, toward a majority. `voters` lists the nodes that agreed first, then those that
+ *   have not replied, then those that refused.
+ */
+
+import { getVoterSets, majoritySize, countNodes } from './membership.js'
+import { nodeIdsInSet } from '../text/names.js'
+import { changedValue } from '../journal/state.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+/** @import { NodeState } from '../journal/types.js' */
+
+/** @type {VoterStatus[]} */
+const STATUS_ORDER = ['yes', 'pending', 'no']
+
+/**
+ * @param {Pick<NodeState, 'voters'|'oldVoters'>} node
+ * @param {number} yes  the nodes that agreed, as a bitset in which bit i represents node i
+ * @param {number} [no]
+ * @returns {QuorumTally[]} one tally, or two during joint consensus (old voters, then new voters)
+ */
+export function tallyQuorums(node, yes, no = 0) {
+  return getVoterSets(node).map((set, i, { length }) => {
+    const voters = nodeIdsInSet(set).map(id => {
+      const bit = 1 << id
+      return { id, status: STATUS_ORDER[yes & bit ? 0 : no & bit ? 2 : 1] }
+    })
+    return {
+      group: length < 2 ? '' : i ? 'new voters' : 'old voters',
+      needed: majoritySize(set),
+      count: countNodes(set & yes),
+      voters: voters.sort((a, b) => STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status)),
+    }
+  })
+}
+
+/**
+ * Reports whether a log that ends at `lastIndex` and `lastTerm` is up to date enough for a vote from `voter` (§5.4.1).
+ * It mirrors isUpToDate in raft/election.go.
+ * @param {number} lastIndex @param {number} lastTerm @param {NodeState} voter
+ * @param {Record<string, boolean>} [rules]  the voter's rules, which default to the paper's
+ */
+export function isUpToDate(lastIndex, lastTerm, { log, commit }, rules = {}) {
+  if (rules.voteComparesLogs === false) return true
+  if (rules.voteComparesCommitIndex) return lastIndex >= commit && lastTerm >= log.term(commit)
+  const comparesTerms = lastTerm !== log.lastTerm && rules.voteComparesTerms !== false
+  return comparesTerms ? lastTerm > log.lastTerm : lastIndex >= log.lastIndex
+}
+
+/**
+ * Returns the vote tallies with which a node won its election.
+ * @param {Journal} journal
+ * @param {number} elected  the event in which the node became leader
+ * @returns {QuorumTally[]}
+ */
+export function electionTallies(journal, elected) {
+  const e = journal.event(elected)
+  const { at = 0, m } = e
+  const before = journal.at(elected - 1).nodes[at]
+  if (changedValue(e, 'term')) return tallyQuorums(before, 1 << at) // The node won as soon as it became a candidate.
+  const last = m ? journal.message(m).message : undefined
+  return tallyQuorums(before, before.granted | (1 << at) | (last?.ok ? 1 << last.f : 0), before.refused)
+}
+
+/**
+ * Returns tallies of the nodes that the leader knows to have stored its log through `index`. The leader counts itself
+ * only for entries that are on its disk.
+ * @param {NodeState} leader
+ * @param {number} index
+ * @returns {QuorumTally[]}
+ */
+export function replicationTallies(leader, index) {
+  const leaderLast = leader.writes > 0 ? leader.diskLast : leader.log.lastIndex
+  const stored = leader.match.map((match, id) => (id === leader.id ? leaderLast : match))
+  return tallyQuorums(
+    leader,
+    stored.reduce((set, last, id) => (id && last >= index ? set | (1 << id) : set), 0),
+  )
+}
+
+/**
+ * Returns the replication tallies at the moment of a leader's decision about an entry. The state after the event
+ * does not show them, because a commit can make the leader switch its configuration or step down.
+ * @param {Journal} journal
+ * @param {import('../journal/types.js').Event} e
+ * @param {import('../journal/types.js').Note} decision  the note of `e` that records the decision; its first argument is the
+ *   entry's index
+ * @returns {QuorumTally[]}
+ */
+export function commitTallies(journal, e, decision) {
+  const { match, voters, oldVoters } = journal.at(e.n - 1).nodes[e.at ?? 0]
+  const leader = { ...journal.at(e.n).nodes[e.at ?? 0], match: match.slice(), voters, oldVoters }
+  for (const note of e.why?.slice(0, e.why.indexOf(decision)) ?? []) {
+    const [first, second] = note.slice(1).map(Number)
+    if (/^(matched|match-assumed|match-index-lowered)$/.test(note[0])) leader.match[first] = second
+    // If a new leader kept its old progress, that progress appears in the journal only after the election event.
+    if (note[0] === 'progress-kept') leader.match = journal.at(e.n).nodes[e.at ?? 0].match.slice()
+    if (note[0] === 'joint') Object.assign(leader, { oldVoters: first, voters: second })
+    if (note[0] === 'membership-changed' || note[0] === 'learners')
+      Object.assign(leader, { oldVoters: 0, voters: first })
+  }
+  return replicationTallies(leader, Number(decision[1]))
+}
+
+/** @param {QuorumTally[]} tallies @returns {number[]} the voters that agreed, in ascending order */
+export const listSupporters = tallies =>
+  listVoters(tallies.map(tally => ({ ...tally, voters: tally.voters.filter(({ status }) => status === 'yes') })))
+
+/** @param {QuorumTally[]} tallies @returns {number[]} the old and the new voters, in ascending order */
+export const listVoters = tallies =>
+  [...new Set(tallies.flatMap(({ voters }) => voters.map(({ id }) => id)))].sort((a, b) => a - b)
+
+/** @param {QuorumTally[]} tallies @param {number} id @returns {boolean} whether node `id` is the only voter */
+export const isSoleVoter = (tallies, id) => tallies.every(({ voters }) => voters.every(voter => voter.id === id))
+
+/**
+ * Reports whether a node's log or snapshot has an entry. After a wiped disk or an edit, or with a safety rule off, a
+ * leader can count a node that lost the entry or never had it.
+ * @param {NodeState|undefined} node
+ * @param {number} index
+ * @param {number} term
+ */
+export function hasEntry(node, index, term) {
+  // A missing entry has term 0, but so does an entry of a leader whose term was edited.
+  if (!node || index > node.log.lastIndex) return false
+  return node.log.snapshotIndex > index || node.log.term(index) === term
+}

@@ -1,0 +1,257 @@
+/**
+ * Formats node states, message labels and notes for display.
+ */
+import { nodeName, nodeIdsInSet, requestName } from './names.js'
+import { MESSAGES, NOTES, ROLES } from '../schema/schema.js'
+import { formatMessageTemplate, findMessageFormat, isUnknownField } from '../messages/message-format.js'
+import { formatTerm, isUnknown } from '../journal/reported-state.js'
+import { changedValue } from '../journal/state.js'
+import { HELD, HELD_AT_LINK, isClient } from '../journal/types.js'
+import { isHidden, selectWording } from '../teaching/hidden.js'
+
+/** @import { Message } from '../schema/schema.js' */
+/** @import { Event, Note } from '../journal/types.js' */
+
+/** The number of colors that terms cycle through. It must match the style sheet. */
+const TERM_COLOR_COUNT = 8
+
+/** @param {number} term a term number @returns {number} the term's color from 1 to TERM_COLOR_COUNT, or 0 for term 0 */
+export const termColor = term => (isHidden('terms') ? 1 : term > 0 ? ((term - 1) % TERM_COLOR_COUNT) + 1 : 0)
+
+/** @param {number} role */
+export const roleName = role => ROLES[role].name
+
+/** @param {import('../journal/types.js').NodeState} n @returns {string} the name of the node's role, or "role unknown" */
+export const nodeRoleName = n =>
+  isHidden('roles') ? 'running' : isUnknown(n, 'role') ? 'role unknown' : roleName(n.role)
+
+/**
+ * @param {import('../journal/types.js').NodeState} n
+ * @param {string} [nonVoterStatus]  a status such as "catching up" to show instead of the role, if the node is not
+ *   a voter
+ * @returns {string} a summary such as "leader, term 2, paused"
+ */
+export function describeNodeState(n, nonVoterStatus) {
+  const details = [
+    n.target && `transferring leadership to ${nodeName(n.target)}`,
+    n.writes && pluralize(n.writes, 'unflushed write'),
+    n.paused && 'paused',
+    n.own && 'has overrides',
+  ].filter(Boolean)
+  const term = isHidden('terms') ? [] : [`term ${formatTerm(n)}`]
+  return [n.up ? nonVoterStatus || nodeRoleName(n) : 'down', ...term, ...details].join(', ')
+}
+
+/**
+ * @param {number} count
+ * @param {string} word
+ * @param {string} [plural]
+ * @returns {string} the count and the noun, such as "1 write" or "2 writes"
+ */
+export const pluralize = (count, word, plural = `${word}s`) => `${count} ${count === 1 ? word : plural}`
+
+/** @param {Message} m @returns {string} the message's RPC name, such as "RequestVote" */
+export const messageName = m => m.fn ?? MESSAGES[m.y].name
+
+/** @param {Message} m @returns {'vote'|'append'|'client'} the message's family, which determines its color */
+export const messageFamily = m => MESSAGES[m.y].family
+
+/** @param {Message} m */
+export const isReply = m => MESSAGES[m.y].reply ?? false
+
+/** @param {Message} m @returns {string} the message's name for use in a sentence, such as "PreVote reply" */
+export const messageDisplayName = m => findMessageFormat(m).spokenName
+
+/** @param {Message} m @returns {number} the term that the message carries, or -1 if it is unknown or hidden, or the type has none */
+export function messageTerm(m) {
+  if (isHidden('terms') || isUnknownField(m, 't')) return -1
+  if (isClient(m.f) || isClient(m.o)) return -1
+  return MESSAGES[m.y].fields.some(([key]) => key === 't') ? (m.t ?? 0) : -1
+}
+
+/**
+ * The label of a message's arrow. `term` is -1 if the message has no term.
+ * @typedef {{word: string, term: number}} MessageLabel
+ */
+
+/**
+ * @param {Message} m
+ * @returns {MessageLabel[]} the message's readable names, such as "Vote granted" and "Granted", from longest to
+ *   shortest. The list is never empty.
+ */
+export function messageLabels(m) {
+  const words = findMessageFormat(m)
+    .labels.filter(selectWording)
+    .map(word => formatMessageTemplate(word, m))
+  return [...new Set(words)].map(word => ({ word, term: messageTerm(m) }))
+}
+
+/** @param {MessageLabel} label @returns {string} the label as text, such as "RequestVote t2" */
+export const formatMessageLabel = ({ word, term }) => (term < 0 ? word : `${word} t${term}`)
+
+/** @param {Message} m @returns {string} the message's longest label and its details, such as "RequestVote t2 · last 3/t1" */
+export function messageText(m) {
+  const { detail } = findMessageFormat(m)
+  const details = detail && formatMessageTemplate(detail, m)
+  return formatMessageLabel(messageLabels(m)[0]) + (details ? ` · ${details}` : '')
+}
+
+/**
+ * @param {Message} m
+ * @returns {string} a full description, such as "RequestVote from N-1 to N-2: RequestVote t2 last 3/t1"
+ */
+export function describeMessage(m) {
+  const name = `${messageDisplayName(m)} from ${nodeName(m.f)} to ${nodeName(m.o)}`
+  return `${name}: ${formatMessageTemplate(findMessageFormat(m).summary, m)}`
+}
+
+/** @param {{hold: number, outbox?: boolean}} p @returns {string} the delivery status of a pending message */
+export function describeDeliveryStatus(p) {
+  if (p.hold === HELD) return 'delayed until released'
+  if (p.hold === HELD_AT_LINK) return 'held on a cut link'
+  return p.outbox ? 'in the outbox' : 'pending'
+}
+
+/**
+ * @param {{m: Message, hold: number, outbox?: boolean}} p
+ * @returns {string} the accessible name of a pending message's button
+ */
+export function describePendingMessage(p) {
+  const spoken = messageDisplayName(p.m)
+  const copy = p.m.of ? `copy of ${/^[aeiou]/i.test(spoken) ? 'an' : 'a'} ` : ''
+  return `${copy}${spoken} from ${nodeName(p.m.f)} to ${nodeName(p.m.o)}, ${describeDeliveryStatus(p)}`
+}
+
+/**
+ * Returns the text of each note in an event, followed by its section of the Raft paper. If the node deviated from a
+ * section, the event's other notes omit that section number. It mirrors Explain in raft/note.go, except that it omits
+ * the notes that are about a hidden concept.
+ * @param {Event} e @returns {string[]}
+ */
+export function noteTexts(e) {
+  const notes = e.why ?? []
+  const deviatedSections = notes.flatMap(([name]) => (NOTES[name]?.deviates ? noteSections(name) : []))
+  return notes.map(note => formatNote(note, deviatedSections)).filter(Boolean)
+}
+
+/** @param {string} name the name of a note */
+const noteSections = name => (NOTES[name]?.section ?? '').split(', ')
+
+/**
+ * @param {Note} note
+ * @param {string[]} deviatedSections  the sections of the Raft paper that the node violated in this event
+ * @returns {string}
+ */
+function formatNote([name, ...args], deviatedSections) {
+  const definition = NOTES[name]
+  if (!definition) return name.replaceAll('-', ' ')
+  const text = formatNoteTemplate(definition.text, args)
+  if (!text) return ''
+  const cited =
+    definition.section &&
+    (definition.deviates || !noteSections(name).some(section => deviatedSections.includes(section)))
+  return cited ? `${text}, ${definition.section}` : text
+}
+
+/**
+ * @param {string} template  text with placeholders: {0} is a number or string, {n0} a node, {s0} a set of nodes, and {r0} a request.
+ *   It can have optional parts (see selectWording).
+ * @param {(number|string)[]} args  the note's arguments
+ * @returns {string}
+ */
+export const formatNoteTemplate = (template, args) =>
+  selectWording(template).replace(/\{([nrs]?)([0-3])\}/g, (_, kind, i) => {
+    if (kind === 'n') return nodeName(Number(args[i]))
+    if (kind === 's') return nodeIdsInSet(Number(args[i])).map(nodeName).join(', ') || 'none'
+    return kind === 'r' ? requestName(Number(args[i])) : String(args[i] ?? 0)
+  })
+
+/**
+ * @param {Event} e
+ * @returns {string[]} a description of each way in which a changed rule made the node deviate from standard Raft in
+ *   this event
+ */
+export const deviationTexts = e =>
+  (e.why ?? [])
+    .filter(([name]) => NOTES[name]?.deviates)
+    .map(note => formatNote(note, []) || 'the node deviates from Raft')
+
+/**
+ * @param {Event} e
+ * @returns {boolean} whether the node started an election because it was told to, rather than because its timer expired
+ */
+export const isForcedElection = e => e.why?.some(([name]) => NOTES[name]?.forced) ?? false
+
+/** @param {Event} e @returns {boolean} whether the event changed its node's term or role */
+export const changesTermOrRole = e => changedValue(e, 'term') !== undefined || changedValue(e, 'role') !== undefined
+
+/** @param {Event} e @returns {boolean} whether the node ignored the message or timer, and kept its term and role */
+export const hadNoEffect = e => !changesTermOrRole(e) && (e.why?.some(([name]) => NOTES[name]?.noEffect) ?? false)
+
+/** @param {number} ms @returns {string} */
+export const formatTime = ms => `${ms} ms`
+
+/** The command line's JavaScript engine has no Intl. @param {number} ms @returns {string} a clock reading such as "1,663 ms" */
+export const formatClock = ms => formatTime(ms).replace(/\B(?=(\d{3})+ )/g, ',')
+
+/** @param {{t?: number}} e  an event @returns {string} a phrase such as " at 1,200 ms", or '' if no time has passed yet */
+export const formatEventTime = ({ t }) => (t ? ` at ${formatClock(t)}` : '')
+
+/**
+ * Capitalizes a text, such as a server error message, and ends it with a period unless it already ends in
+ * punctuation. A file name at the start keeps its case.
+ * @param {string} text
+ * @returns {string}
+ */
+export function toSentence(text) {
+  const startsWithFileName = /^[\w./-]+\.[a-z]{2,}\b/.test(text)
+  return text && (startsWithFileName ? text : capitalize(text)) + (/[.!?…]”?$/.test(text) ? '' : '.')
+}
+
+/** @param {string} text @returns {string} the text with its first letter in uppercase */
+export const capitalize = text => text.charAt(0).toUpperCase() + text.slice(1)
+
+/**
+ * Returns the text to display for why a client sent a request or ignored a response. It translates the fixed phrases
+ * stored in the journal (see raft/sim/clients.go), such as "sent again" to "retry".
+ * @param {{text?: string}} e  an event that sends a client request or loses a response
+ * @returns {string} the reason, or '' if the event has none
+ */
+export function formatClientReason(e) {
+  return (e.text ?? '')
+    .replace(/^sent again$/, 'retry')
+    .replace(/^goes where it was sent$/, 'following a redirect')
+    .replace(/^no answer for /, 'no response for ')
+    .replace(/^opens a session first, to ask /, 'opening a session before sending ')
+    .replace(/^nobody waits for it any more$/, 'the client abandoned the request')
+}
+
+/**
+ * The concept that a setting is about, keyed by a word in its text.
+ * @type {Record<string, import('../teaching/hidden.js').Concept>}
+ */
+const SETTING_CONCEPTS = { election: 'roles', leader: 'roles', vote: 'roles', term: 'terms', commit: 'commits' }
+
+/** @param {string} setting  a title and a value, such as "election timeout 300 ms" */
+const isHiddenSetting = setting =>
+  Object.entries(SETTING_CONCEPTS).some(([word, concept]) => isHidden(concept) && setting.toLowerCase().includes(word))
+
+/** The display text for each setting's name. See setting-titles.js. @type {Map<string, string>} */
+const settingTitles = new Map()
+
+/** @param {[name: string, title: string][]} titles */
+export function registerSettingTitles(titles) {
+  for (const [name, title] of titles) settingTitles.set(name, title)
+}
+
+/**
+ * Returns the display text for a node's overrides, except those that are about a hidden concept. The journal stores
+ * the clock speed in parts per thousand, but the page shows it as a percentage. A setting whose title is not registered
+ * keeps its name.
+ * @param {string} overrides  the node's overrides, as the journal stores them
+ */
+export function formatOverrides(overrides) {
+  const settings = overrides.split(', ').map(setting => setting.replace(/\w+/, name => settingTitles.get(name) ?? name))
+  const shown = settings.filter(setting => !isHiddenSetting(setting))
+  return shown.join(', ').replace(/clock at (\d+) ‰/, (_, perMille) => `clock speed ${Number(perMille) / 10}%`)
+}

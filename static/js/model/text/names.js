@@ -1,0 +1,27 @@
+// Formats the names of nodes, clients, requests and lists of nodes.
+
+import { CLIENT } from '../journal/types.js'
+
+/** @param {number} id @returns {string} */
+export const nodeName = id =>
+  id > CLIENT ? `C-${id - CLIENT + 1}` : id === CLIENT ? 'client' : id > 0 ? `N-${id}` : 'none'
+
+/**
+ * @param {number} serial a request ID, with the client's index in the top 8 bits
+ * @returns {string} the request's name: "3" for the first client, or "C-2/3" for another client
+ */
+export function requestName(serial) {
+  const client = serial >>> 24
+  const number = `${serial & 0xffffff}`
+  return client ? `${nodeName(CLIENT + client)}/${number}` : number
+}
+
+/** @param {number[]} ids @returns {string} a list such as "N-1", "N-1 and N-2" or "N-1, N-2 and N-3" */
+export const nodeNames = ids => formatList(ids.map(nodeName))
+
+/** @param {string[]} items @returns {string} the items as an English list, such as "a, b and c" */
+export const formatList = items =>
+  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items[items.length - 1]}`
+
+/** @param {number} set a set of nodes, as a bitset in which bit i represents node i @returns {number[]} */
+export const nodeIdsInSet = set => Array.from({ length: 15 }, (_, i) => i + 1).filter(id => set & (1 << id))

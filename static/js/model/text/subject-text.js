@@ -1,0 +1,67 @@
+// Describes a node or a message in a few words, for the inspector and the action popover.
+
+import { commandOf, formatEntry } from '../journal/entries.js'
+import { capitalize, messageLabels, nodeRoleName, roleName } from './format.js'
+import { nonVoterStatus } from '../quorum/membership.js'
+import { findMessageFormat, formatMessageTemplate, isUnknownField } from '../messages/message-format.js'
+import { nodeName } from './names.js'
+import { formatTerm } from '../journal/reported-state.js'
+import { CLIENT, LEADER, isClient } from '../journal/types.js'
+import { isHidden, unlessHidden } from '../teaching/hidden.js'
+
+/** @import { Message } from '../schema/schema.js' */
+
+/**
+ * @param {import('../journal/journal.js').Journal} journal
+ * @param {import('../journal/types.js').State} state
+ * @param {number} id
+ * @returns {string} a phrase such as "Leader of term 2" or "Follower in term 1, paused"
+ */
+export function describeRole(journal, state, id) {
+  const node = state.nodes[id]
+  const role = node.up ? nonVoterStatus(journal, state, node) || nodeRoleName(node) : 'down'
+  const preposition = role === roleName(LEADER) ? ' of' : role === roleName(node.role) ? ' in' : ','
+  const term = isHidden('terms') ? '' : `${preposition} term ${formatTerm(node)}`
+  return `${capitalize(role)}${term}${node.paused ? ', paused' : ''}`
+}
+
+/** @param {number} id */
+export const nameInSentence = id => (id === CLIENT ? 'the client' : nodeName(id))
+
+/** The maximum length of the label in a message's title, in characters. */
+const MAX_TITLE_LABEL = 30
+
+/** The labels that state an outcome without naming the message. */
+const OUTCOME_LABELS = new Set(['Success', 'Rejected', 'Accepted'])
+
+/**
+ * @param {Message} m
+ * @returns {string} a title such as "Vote granted from N-2 to N-3". It repeats the label of the message's arrow, unless
+ *   that label is only an outcome, a command or a result, which the message's description states.
+ */
+export function messageTitle(m) {
+  const route = `from ${nameInSentence(m.f)} to ${nameInSentence(m.o)}`
+  if (m.y === 'cq' || m.y === 'ca') return `${m.y === 'cq' ? 'Request' : 'Response'} ${route}`
+  const words = messageLabels(m).map(({ word }) => word)
+  const word = words.find(({ length }) => length <= MAX_TITLE_LABEL) ?? words[0]
+  // Phrases such as "N-4 wants to join" need quotation marks to read as the message's name.
+  const isName = !isClient(m.f) && !isClient(m.o) && !/\d/.test(word)
+  if (!isName) return `“${word}” ${route}`
+  return `${OUTCOME_LABELS.has(word) ? findMessageFormat(m).spokenName : word} ${route}`
+}
+
+/** @param {Message} m @returns {string} one sentence about the message, such as "It carries entries 3–5.", or '' if it would be about a hidden concept */
+export function describeMessageContents(m) {
+  if (m.y !== 'ae' || !m.e?.length || isUnknownField(m, 'pi'))
+    return formatMessageTemplate(findMessageFormat(m).sentence, m)
+  const first = (m.pi ?? 0) + 1
+  if (m.e.length > 1) return `It carries entries ${first}–${first + m.e.length - 1}.`
+  const [entry] = m.e
+  const noOp =
+    entry[0] === m.t
+      ? unlessHidden('roles', 'the leader’s no-op', 'a no-op')
+      : `a no-op${unlessHidden('terms', ` from term ${entry[0]}`)}`
+  const text =
+    entry.length === 1 ? noOp : commandOf(entry) ? `the command “${commandOf(entry)}”` : `“${formatEntry(entry)}”`
+  return `It carries entry ${first}, ${text}.`
+}

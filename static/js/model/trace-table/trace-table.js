@@ -1,0 +1,198 @@
+/**
+ * Builds a trace table for each section of a run. A trace table has one row per event and shows each node's role and
+ * state changes, in the format that the raftengine library's documentation uses. It mirrors raft/trace/table.go.
+ *
+ * @typedef {object} TraceRow  One row of a trace table, which describes an event at one node.
+ * @property {number} event
+ * @property {number} node
+ * @property {string} op
+ * @property {string[]} roles  the role of each node after the event, starting with N-1
+ * @property {string[]} deltas  each node's changes since the previous row
+ *
+ * @typedef {{title: string, first: number, nodes: number, omitted: boolean, rows: TraceRow[]}} TraceTable  The trace
+ *   table of one section. `nodes` is the number of nodes that have columns. An omitted table has no rows.
+ * @typedef {{term: number, lastTerm: number, last: number, commit: number, unknown: number, inferred: number}} NodeSummary
+ */
+import { findMinorityNodes } from '../quorum/minorities.js'
+import { markValue } from '../journal/reported-state.js'
+import { isClient } from '../journal/types.js'
+import { applyEvent, cloneState, linkStatus } from '../journal/state.js'
+import { EVENTS, ROLES } from '../schema/schema.js'
+import { formatMessageTemplate, findMessageFormat } from '../messages/message-format.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+/** @import { Event } from '../journal/types.js' */
+
+/** Builds the trace tables of a journal incrementally as the journal grows. */
+export class TraceTableBuilder {
+  /** @param {Journal} journal */
+  constructor(journal) {
+    this.journal = journal
+    this.state = cloneState(journal.at(0))
+    /**
+     * The network's link states as the table last showed them. Events that are hidden from the table do not update
+     * them.
+     */
+    this.recorded = cloneState(this.state)
+    /** For each node, whether the table currently shows it as partitioned from a majority. @type {boolean[]} */
+    this.minority = this.state.nodes.map(() => false)
+    /** Each node's role label. @type {string[]} */
+    this.roles = this.state.nodes.map(() => '')
+    /** @type {TraceTable[]} */
+    this.tables = []
+    /**
+     * @type {NodeSummary[] | null} each node's term and log position in the previous row, or null at the start of a section
+     */
+    this.previous = null
+  }
+
+  /** The tables built so far, one per section. An empty, untitled table before the first section is omitted. */
+  get sections() {
+    const [before, ...sections] = this.tables
+    return sections.length && !before.rows.length && !before.title ? sections : this.tables
+  }
+
+  /**
+   * Adds rows for the journal's events that have not been processed yet.
+   * @param {number} [upTo] the last event to process
+   */
+  read(upTo = this.journal.length) {
+    while (this.state.n < upTo) this.addEvent(this.journal.event(this.state.n + 1))
+  }
+
+  /** @param {Event} e */
+  addEvent(e) {
+    if (e.k === 'section' || !this.tables.length) {
+      const omitted = e.k === 'section' && Boolean(e.q)
+      this.tables.push({ title: e.text ?? '', first: e.n, nodes: this.state.nodes.length - 1, omitted, rows: [] })
+      this.previous = null
+    }
+    if (e.k === 'arrive') this.addNodeColumns()
+    const node = e.at ?? 0
+    const before = this.roles[node]
+    applyEvent(this.state, e)
+    this.state.nodes.forEach((n, id) => {
+      if (e.k !== 'crash' || id !== node) this.roles[id] = markValue(n, 'role', ROLES[n.role].table) // A CRASH row shows the role before the crash.
+    })
+    if (e.q) return
+    if (e.k === 'network') this.addNetworkRows(e)
+    const [at, op] = this.describeOperation(e)
+    if (op) this.addRow(e, at, op)
+    const role = this.roles[node]
+    const manual = !e.v // A role change caused by a timer gets no row of its own, and appears in the next row instead.
+    const isManualTimeout = manual && e.k === 'timeout'
+    const isManualStepDown = manual && e.k === 'stepdown'
+    const showsRoleChange = e.k === 'handle' || isManualTimeout || isManualStepDown
+    const switched = role !== before && showsRoleChange
+    if (switched || (isManualTimeout && role === 'CNDI')) this.addRow(e, node, 'NEW ROLE')
+  }
+
+  /** Adds columns for a new node, which are empty in the existing rows of every table. */
+  addNodeColumns() {
+    this.minority.push(false)
+    this.roles.push('')
+    applyEvent(this.recorded, { n: this.recorded.n + 1, k: 'arrive', at: this.recorded.nodes.length })
+    this.previous?.push({ term: 0, lastTerm: 0, last: 0, commit: 0, unknown: 0, inferred: 0 })
+    for (const table of this.tables) {
+      table.nodes++
+      for (const row of table.rows) {
+        row.roles.push('')
+        row.deltas.push('')
+      }
+    }
+  }
+
+  /**
+   * Adds a NETSPLIT or NETJOIN row for each node that leaves or rejoins the majority. All nodes that leave are
+   * marked as partitioned from the first of these rows, but a node that rejoins stays marked until its own row.
+   * @param {Event} e
+   */
+  addNetworkRows(e) {
+    for (const [from, to, state] of e.net ?? []) this.recorded.links[16 * from + to] = state
+    this.recorded.nodes.forEach((node, id) => {
+      const { voters, oldVoters } = this.state.nodes[id]
+      Object.assign(node, { voters, oldVoters })
+    })
+    const split = this.minority
+    const now = findMinorityNodes(this.recorded)
+    this.minority = now.map((minority, id) => minority || split[id])
+    now.forEach((minority, id) => {
+      if (minority === split[id]) return
+      this.minority[id] = minority
+      this.addRow(e, id, minority ? 'NETSPLIT' : 'NETJOIN')
+    })
+  }
+
+  /**
+   * @param {Event} e
+   * @returns {[number, string]} the node and the operation text of the event's row; the text is '' if the event has no row
+   */
+  describeOperation(e) {
+    const at = e.at ?? 0
+    if (e.k !== 'send' && e.k !== 'handle') return [at, EVENTS[e.k].row]
+    const { message } = this.journal.message(e.m ?? 0)
+    const { sent, handled, atSender } = findMessageFormat(message).row
+    if (e.k === 'send' && !isClient(message.o) && linkStatus(this.recorded, message.f, message.o)) return [at, ''] // a message sent on a cut link gets no row
+    if (e.k === 'send') return [at, formatMessageTemplate(sent, message)]
+    return [atSender ? message.f : at, formatMessageTemplate(handled, message)]
+  }
+
+  /** @param {Event} e @param {number} node @param {string} op */
+  addRow(e, node, op) {
+    const table = this.tables[this.tables.length - 1]
+    if (table.omitted) return
+    const now = this.state.nodes.map(n => ({
+      term: n.term,
+      // The table ignores entries that a snapshot covers.
+      lastTerm: n.log.at(n.log.lastIndex)?.[0] ?? 0,
+      last: n.log.at(n.log.lastIndex) ? n.log.lastIndex : 0,
+      commit: n.commit,
+      unknown: n.unknown,
+      inferred: n.inferred,
+    }))
+    const { previous: seen } = this
+    table.rows.push({
+      event: e.n,
+      node,
+      op,
+      roles: this.roles.slice(1),
+      deltas: now
+        .map((after, id) =>
+          [seen ? formatDelta(seen[id], after) : '', this.partitionMarker(e, id, node, op)].join(' ').trim(),
+        )
+        .slice(1),
+    })
+    this.previous = now
+  }
+
+  /**
+   * Returns the text that marks a node's network partition in a row. A node in the minority shows "n=2", except in
+   * the first row of a section and in the row of its own crash. A node shows "n=1" in the row in which it rejoins
+   * the majority.
+   * @param {Event} e
+   * @param {number} id
+   * @param {number} node
+   * @param {string} op
+   */
+  partitionMarker(e, id, node, op) {
+    if (op === 'NETJOIN' && node === id) return 'n=1'
+    return this.minority[id] && this.previous && !(e.k === 'crash' && e.at === id) ? 'n=2' : ''
+  }
+}
+
+/**
+ * The abbreviation, source field and part of the state of each value that the table tracks.
+ * @type {[short: string, field: keyof NodeSummary, part: import('../journal/reported-state.js').StatePart][]}
+ */
+const DELTA_FIELDS = [
+  ['t', 'term', 'term'],
+  ['lt', 'lastTerm', 'log'],
+  ['li', 'last', 'log'],
+  ['ci', 'commit', 'commit'],
+]
+
+/** @param {NodeSummary} before @param {NodeSummary} after */
+const formatDelta = (before, after) =>
+  DELTA_FIELDS.flatMap(([short, of, part]) =>
+    before[of] === after[of] ? [] : `${short}-${markValue(after, part, after[of])}`,
+  ).join(' ')

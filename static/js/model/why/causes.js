@@ -1,0 +1,303 @@
+/**
+ * Answers "Why?" questions about a commit, vote, role, term, log entry or event. An answer consists of a short
+ * summary and the causal chain of events.
+ *
+ * @typedef {{commit: number, index: number} | {vote: number} | {role: number} | {term: number} | {entry: number, index: number} |
+ *   {event: number}} WhyTarget  The fact that a "Why?" question asks about. For example, {commit: 2, index: 5} asks
+ *   why node 2 committed entry 5, and {event: 9} asks why event 9 happened. An `entry` target may name an entry
+ *   that the node has deleted or has never had.
+ * @typedef {{reason: string, events: number[], steps: {seq: number, text: string}[]}} Explanation
+ */
+import { stopsNode } from '../journal/event-kinds.js'
+import { isForeignRun } from '../journal/reported-state.js'
+import { FOLLOWER, LEADER } from '../journal/types.js'
+import { buildCaption, captionSentence, findPrimaryNote } from '../captions/captions.js'
+import { summarizeCause } from './why-summary.js'
+import { changedValue } from '../journal/state.js'
+import { findCommitEvent, findLastEvent, findThresholdEvent, findWipeBeforeFault } from '../history/backtrack.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+/** @import { Field } from '../schema/schema.js' */
+
+/**
+ * Explains why a fact such as a commit, a vote or a role change happened, by tracing the events that caused it.
+ * @param {Journal} journal
+ * @param {WhyTarget} target
+ * @param {{upTo?: number}} [options] `upTo` is the last event to consider; it defaults to the end of the journal
+ * @returns {Explanation} a summary and the causing events in order; both are empty if no event caused the target
+ */
+export function explainCause(journal, target, { upTo = journal.length } = {}) {
+  const { reason, causes } = traceCause(journal, target, upTo)
+  const events = [...causes].sort((a, b) => a - b)
+  const shown = events.filter(seq => journal.event(seq).k !== 'send')
+  return { reason, events, steps: shown.map(seq => ({ seq, text: describeCauseStep(journal, seq) })) }
+}
+
+/**
+ * Is like explainCause, but does not describe the causing events.
+ * @internal
+ * @param {Journal} journal
+ * @param {WhyTarget} target
+ * @param {number} upTo  the last event to consider
+ * @returns {{reason: string, seq: number, causes: Set<number>}} the summary, the event that it is about (or 0 if
+ *   there is none), and the causing events
+ */
+export function traceCause(journal, target, upTo) {
+  const tracer = new CauseTracer(journal)
+  const resolved = 'event' in target ? targetForEvent(journal, target.event) : target
+  const seq = tracer.traceTarget(resolved, 'event' in target ? target.event : upTo)
+  if ('event' in target) {
+    tracer.addWithCauses(target.event)
+    tracer.addWithCauses(findWipeBeforeFault(journal, journal.event(target.event)))
+  }
+  return { reason: seq ? summarizeCause(journal, resolved, seq) : '', seq, causes: tracer.events }
+}
+
+/**
+ * @param {Journal} journal
+ * @param {number} seq
+ * @returns {string} the event's caption text, even for an event that is too routine to show a caption
+ */
+function describeCauseStep(journal, seq) {
+  const e = journal.event(seq)
+  return buildCaption(e, journal)?.text ?? captionSentence(e, journal)
+}
+
+/**
+ * @param {Journal} journal
+ * @param {number} seq
+ * @returns {WhyTarget} the event's most important state change, such as an election win or a commit, or the event
+ *   itself if it changed nothing
+ */
+function targetForEvent(journal, seq) {
+  const e = journal.event(seq)
+  const { at = 0 } = e
+  const role = changedValue(e, 'role')
+  const commit = changedValue(e, 'commit')
+  if (!journal.at(seq).nodes[at] || /^(crash|fault|wipe|compact)$/.test(e.k)) return { event: seq }
+  if (role === LEADER) return { role: at }
+  if (e.why?.some(([name]) => name === 'election-started')) return { event: seq }
+  if (changedValue(e, 'vote')) return { vote: at }
+  if (e.why?.some(([name]) => /^(already-voted|(pre-)?vote-(?!started|won))/.test(name))) return { event: seq }
+  if (changedValue(e, 'last') !== undefined || e.log) {
+    const { lastIndex, snapshotIndex } = journal.at(seq).nodes[at].log
+    for (let index = lastIndex; index > snapshotIndex; index--)
+      if (wroteEntry(journal, e, index)) return { entry: at, index }
+    if (journal.at(seq - 1).nodes[at].log.lastIndex > lastIndex) return { entry: at, index: lastIndex + 1 }
+  }
+  if (findPrimaryNote(e)?.[0] === 'read-lease') return { event: seq }
+  if (commit) return { commit: at, index: commit }
+  if (role === FOLLOWER && e.k === 'handle') return { role: at }
+  return { event: seq }
+}
+
+/**
+ * @param {Journal} journal
+ * @param {import('../journal/types.js').Event} e
+ * @param {number} index
+ * @returns {boolean} whether the event changed the entry at `index` in its node's log
+ */
+function wroteEntry(journal, e, index) {
+  const [before, after] = [e.n - 1, e.n].map(seq => JSON.stringify(journal.at(seq).nodes[e.at ?? 0].log.at(index)))
+  return before !== after
+}
+
+/** Collects the events that caused a target by following the journal's causal links backward. */
+class CauseTracer {
+  /** @param {Journal} journal */
+  constructor(journal) {
+    this.journal = journal
+    /** @type {Set<number>} */
+    this.events = new Set()
+  }
+
+  /**
+   * Adds an event to the causal chain, together with all of its direct and indirect causes.
+   * @param {number} seq  the event's sequence number; 0 adds nothing
+   * @returns {number} the `seq` argument, for chaining
+   */
+  addWithCauses(seq) {
+    for (let current = seq; current && !this.events.has(current); current = this.journal.event(current).by ?? 0)
+      this.events.add(current)
+    return seq
+  }
+
+  /**
+   * @param {WhyTarget} target
+   * @param {number} upTo
+   * @returns {number} the sequence number of the event that made `target` true, or 0 if there is none
+   */
+  traceTarget(target, upTo) {
+    if ('event' in target) return this.addWithCauses(target.event)
+    if ('commit' in target) return this.traceCommit(target.commit, target.index, upTo)
+    if ('entry' in target) return this.traceEntry(target.entry, target.index, upTo)
+    if ('role' in target) return this.traceRole(target.role, upTo)
+    const [field, node] =
+      'vote' in target ? /** @type {const} */ (['vote', target.vote]) : /** @type {const} */ (['term', target.term])
+    const seq = this.findLastChange(field, node, upTo)
+    const isExplained = seq && (field === 'vote' || changedValue(this.journal.event(seq), field))
+    return this.addWithCauses(isExplained ? seq : 0)
+  }
+
+  /**
+   * @param {Field} field
+   * @param {number} node
+   * @param {number} upTo
+   * @returns {number} the last event that changed the node's field, or 0 if there is none
+   */
+  findLastChange(field, node, upTo) {
+    return findLastEvent(this.journal, node, upTo, e => e.k !== 'start' && changedValue(e, field) !== undefined)
+  }
+
+  /** @param {number} node @param {number} upTo */
+  traceRole(node, upTo) {
+    // The role of a follower does not change when it goes down.
+    if (!this.journal.at(upTo).nodes[node].up)
+      return this.addWithCauses(findLastEvent(this.journal, node, upTo, stopsNode))
+    const seq = this.findLastChange('role', node, upTo)
+    if (seq && changedValue(this.journal.event(seq), 'role') === LEADER) this.traceElection(node, seq)
+    else this.addWithCauses(seq)
+    return seq
+  }
+
+  /**
+   * Adds the event in which a node won its election, and the votes that it counted, to the causal chain.
+   * @param {number} node
+   * @param {number} elected the event in which the node became leader
+   */
+  traceElection(node, elected) {
+    this.addWithCauses(elected)
+    const isForeign = isForeignRun(this.journal)
+    for (let seq = elected - 1; seq > 0; seq--) {
+      const e = this.journal.event(seq)
+      if (e.at !== node) continue
+      const reply = e.k === 'handle' ? this.findEventMessage(seq)?.message : undefined
+      // Another implementation does not report which votes it counted, so include those that it received.
+      if (isForeign ? reply?.y === 'rvr' && reply.ok : changedValue(e, 'granted')) this.addWithCauses(seq)
+      const startsElection = e.k === 'timeout' || this.findEventMessage(seq)?.message.y === 'tn'
+      if (startsElection || (isForeign && changedValue(e, 'term'))) break
+    }
+  }
+
+  /**
+   * Adds the node's election to the causal chain if the node is the leader after event `upTo`.
+   * @param {number} node
+   * @param {number} upTo
+   */
+  traceLeadership(node, upTo) {
+    const elected = this.findLastChange('role', node, upTo)
+    if (elected && changedValue(this.journal.event(elected), 'role') === LEADER) this.traceElection(node, elected)
+  }
+
+  /**
+   * @param {number} seq
+   * @returns {import('../journal/journal.js').MessageLifecycle|undefined} the lifecycle of the message that the event concerns, if any
+   */
+  findEventMessage(seq) {
+    const { m } = this.journal.event(seq)
+    return m ? this.journal.message(m) : undefined
+  }
+
+  /**
+   * @param {number} node
+   * @param {number} index
+   * @param {number} upTo
+   * @returns {number} the event that added the entry to the node's log or removed it, or 0 if there is none
+   */
+  traceEntry(node, index, upTo) {
+    const { log } = this.journal.at(upTo).nodes[node]
+    if (index <= log.snapshotIndex) return this.traceSnapshot(node, index, upTo)
+    if (index > log.lastIndex) return this.addWithCauses(this.findRemoval(node, index, upTo))
+    const entryJSON = JSON.stringify(log.at(index))
+    const seq = findLastEvent(this.journal, node, upTo, e =>
+      Boolean(e.log?.some(appended => JSON.stringify(appended) === entryJSON) && wroteEntry(this.journal, e, index)),
+    )
+    if (!seq) return 0
+    this.addWithCauses(seq)
+    const m = this.findEventMessage(seq)
+    if (m?.message.y === 'ae') this.traceEntry(m.message.f, index, m.created)
+    else this.traceLeadership(node, seq)
+    return seq
+  }
+
+  /**
+   * @param {number} node
+   * @param {number} index
+   * @param {number} upTo
+   * @returns {number} the event that removed the entry from the node's log, or 0 if the node never had it
+   */
+  findRemoval(node, index, upTo) {
+    const hadEntry = () => this.journal.at(seq - 1).nodes[node].log.lastIndex >= index
+    let seq = upTo + 1
+    do
+      seq = findLastEvent(
+        this.journal,
+        node,
+        seq - 1,
+        e => changedValue(e, 'last') !== undefined || changedValue(e, 'snapshot') !== undefined,
+      )
+    while (seq && !hadEntry())
+    return seq
+  }
+
+  /**
+   * Traces the origin of a compacted entry. The entry came either from the node's own log or from the leader that
+   * sent the snapshot.
+   * @param {number} node
+   * @param {number} index
+   * @param {number} upTo
+   * @returns {number}
+   */
+  traceSnapshot(node, index, upTo) {
+    const seq = findThresholdEvent(this.journal, node, upTo, e => changedValue(e, 'snapshot'), index)
+    if (!seq) return 0
+    const { log } = this.journal.at(seq - 1).nodes[node]
+    this.addWithCauses(seq)
+    const m = this.findEventMessage(seq)
+    const installed = m?.message.y === 'is' && log.term(m.message.li ?? 0) !== m.message.lt
+    if (installed) this.traceEntry(m.message.f, index, m.created)
+    else this.traceEntry(node, index, seq - 1)
+    return seq
+  }
+
+  /**
+   * @param {number} node
+   * @param {number} index
+   * @param {number} upTo
+   * @returns {number} the event in which the node committed the entry, or 0 if it has not
+   */
+  traceCommit(node, index, upTo) {
+    const seq = findCommitEvent(this.journal, node, index, upTo)
+    if (!seq) return 0
+    this.addWithCauses(seq)
+    const m = this.findEventMessage(seq)
+    if (m?.message.y === 'ae' || m?.message.y === 'is') {
+      this.traceCommit(m.message.f, index, m.created)
+      return seq
+    }
+    const state = this.journal.at(seq).nodes[node]
+    for (let peer = 1; peer < state.match.length; peer++) {
+      if (state.match[peer] >= state.commit) this.addWithCauses(this.findAcknowledgment(node, peer, state.commit, seq))
+    }
+    this.traceEntry(node, index, seq)
+    this.traceLeadership(node, seq)
+    return seq
+  }
+
+  /**
+   * @param {number} leader
+   * @param {number} peer
+   * @param {number} index
+   * @param {number} upTo
+   * @returns {number} the event in which the leader learned that the peer had stored the entry
+   */
+  findAcknowledgment(leader, peer, index, upTo) {
+    return findThresholdEvent(
+      this.journal,
+      leader,
+      upTo,
+      e => e.c?.find(c => c[0] === 'match' && c[2] === peer)?.[1],
+      index,
+    )
+  }
+}

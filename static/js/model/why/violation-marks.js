@@ -1,0 +1,110 @@
+/**
+ * Finds what a picture marks for the invariant violations that the checker has reported. A mark appears with its
+ * violation, and lasts only as long as the picture still shows the evidence.
+ *
+ * @typedef {object} Violation  What the checker reports about the first violation of an invariant.
+ * @property {string} invariant
+ * @property {number} event
+ * @property {number[]} [nodes]  The node that violates the invariant, followed by any node that it contradicts.
+ * @property {{index: number, term: number}[]} [entries]  The log entries that `text` cites.
+ * @property {string} [text]
+ *
+ * @typedef {object} ViolationMarks
+ * @property {number[]} nodes  The nodes and clients that get a halo.
+ * @property {number[]} names  The nodes whose names are outlined, because their violation is not about a log entry.
+ * @property {{node: number, index: number}[]} cells  The log cells that are outlined. A node may have no entry there.
+ */
+import { LEADER } from '../journal/types.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+/** @import { Log } from '../journal/log.js' */
+/** @import { State } from '../journal/types.js' */
+
+/** @typedef {(journal: Journal, state: State) => Partial<ViolationMarks>} Marker  Returns one violation's marks in a state. */
+
+/** Building a marker replays the journal, which is too slow for every frame. @type {WeakMap<Violation, Marker>} */
+const markers = new WeakMap()
+
+/**
+ * @param {{journal: Journal, cursor: number, violations?: Violation[], conceals?: boolean}} model  With `conceals`, a
+ *   question is open, and nothing is marked.
+ * @returns {ViolationMarks}
+ */
+export function findViolationMarks({ journal, cursor, violations = [], conceals }) {
+  const reached = conceals ? [] : violations.filter(({ event }) => event <= cursor)
+  const marks = reached.map(violation => {
+    const marker = markers.get(violation) ?? buildMarker(journal, violation)
+    markers.set(violation, marker)
+    return marker(journal, journal.at(cursor))
+  })
+  return {
+    nodes: [...new Set(marks.flatMap(({ nodes = [] }) => nodes))],
+    names: marks.flatMap(({ names = [] }) => names),
+    cells: marks.flatMap(({ cells = [] }) => cells),
+  }
+}
+
+/** @param {Journal} journal @param {Violation} violation @returns {Marker} */
+function buildMarker(journal, violation) {
+  const { invariant, event, nodes = [], entries = [] } = violation
+  if (nodes.length === 0) return () => ({})
+  const before = journal.at(event)
+  if (entries.length > 0) return buildCellMarker(before, violation)
+  if (invariant === 'Election Safety') {
+    const { term } = before.nodes[nodes[0]]
+    return (_, state) => {
+      const winner = state.nodes[nodes[0]]
+      const stillLeads = winner.up && winner.role === LEADER && winner.term === term
+      return stillLeads ? { nodes, names: nodes } : {}
+    }
+  }
+  // The other violations are about one change or response, which only the action that caused it shows.
+  const { a: action, at = 0 } = journal.event(event)
+  const marks = invariant === 'Linearizability' ? { nodes: [...nodes, at] } : { nodes, names: nodes }
+  return (current, state) => (current.event(state.n).a === action ? marks : {})
+}
+
+/** Returns a text that identifies what a log has at an index, or '' if it has nothing. @param {Log} log @param {number} index */
+function identifyEntry(log, index) {
+  if (index <= log.snapshotIndex) return 'snapshot'
+  return log.at(index)?.join() ?? ''
+}
+
+/**
+ * Returns the index at which the logs show a violation.
+ * @param {State} state  The state after the violation. @param {Violation} violation
+ */
+function findDisputedIndex({ nodes: states }, { invariant, nodes = [], entries = [] }) {
+  const [cited, earlier] = entries
+  if (invariant === 'Log Matching') return earlier.index
+  if (invariant !== 'Leader Completeness') return cited.index
+  const [own, other = own] = nodes.map(id => states[id].log)
+  if (own.at(cited.index)?.[0] !== cited.term)
+    // If every log has lost several committed entries, the table has a column only for the first of them.
+    return Math.min(cited.index, Math.max(...states.map(({ log }) => log.lastIndex)) + 1)
+  // The leader has the last committed entry, so it lacks an earlier one.
+  for (let index = cited.index; index > Math.max(own.snapshotIndex, other.snapshotIndex); index--)
+    if (identifyEntry(own, index) !== identifyEntry(other, index)) return index
+  return cited.index
+}
+
+/** @param {State} before  The state after the violation. @param {Violation} violation @returns {Marker} */
+function buildCellMarker(before, violation) {
+  const { nodes = [] } = violation
+  const index = findDisputedIndex(before, violation)
+  /** @param {State} state @param {number} node */
+  const entryOf = (state, node) => identifyEntry(state.nodes[node].log, index)
+  const [offender, ...others] = nodes
+  const wrongEntry = entryOf(before, offender)
+  // The other node may have lost its entry before the checker could see the violation.
+  const witnesses = others
+    .map(node => ({ node, entry: entryOf(before, node) }))
+    .filter(({ entry }) => entry !== '' && entry !== wrongEntry)
+  const cells = [offender, ...witnesses.map(({ node }) => node)].map(node => ({ node, index }))
+  return (_, state) => {
+    const own = entryOf(state, offender)
+    if (witnesses.length === 0) return own === wrongEntry ? { nodes, cells } : {}
+    const stillDiffers = witnesses.every(({ node, entry }) => entryOf(state, node) === entry && own !== entry)
+    return stillDiffers && (own === wrongEntry || wrongEntry === '') ? { nodes, cells } : {}
+  }
+}

@@ -1,0 +1,528 @@
+/**
+ * Writes the summary that answers a "Why?" question. The summary names the Raft rule behind a decision and the facts
+ * that triggered it. Every fact is computed from the journal, and tests/claims checks each sentence against the state.
+ */
+import { findCommitEvent, findLastEvent } from '../history/backtrack.js'
+import { reportsOwnLog } from '../captions/caption-templates.js'
+import { buildCaption, captionSentence, describeSenderTerm, findPrimaryNote } from '../captions/captions.js'
+import { commandOf } from '../journal/entries.js'
+import { capitalize, changesTermOrRole, deviationTexts, hadNoEffect, isReply } from '../text/format.js'
+import { isForeignStep } from '../captions/foreign-captions.js'
+import {
+  commitTallies,
+  electionTallies,
+  hasEntry,
+  isSoleVoter,
+  listSupporters,
+  listVoters,
+  replicationTallies,
+} from '../quorum/majorities.js'
+import { isForcedConfiguration } from '../quorum/membership.js'
+import { formatList, nodeName, nodeNames } from '../text/names.js'
+import { NOTES } from '../schema/schema.js'
+import { changedValue, linkStatus } from '../journal/state.js'
+import { CANDIDATE, FOLLOWER, LEADER, isClient } from '../journal/types.js'
+import { explainLeaseRead, wasFiredEarly } from './why-leases.js'
+
+/** @import { WhyTarget } from './causes.js' */
+/** @import { Journal } from '../journal/journal.js' */
+/** @import { QuorumTally } from '../quorum/majorities.js' */
+/** @import { Event } from '../journal/types.js' */
+
+/**
+ * @param {Journal} journal
+ * @param {WhyTarget} target
+ * @param {number} seq  the sequence number of the event that made `target` true
+ * @returns {string} a summary such as "Because N-1 and N-3 (2 of 3) voted for it in term 1 (§5.2)."
+ */
+export function summarizeCause(journal, target, seq) {
+  const e = journal.event(seq)
+  if (isForeignStep(e, journal) && e.k !== 'crash')
+    return `${captionSentence(e, journal)} This implementation does not report its reasons, but the inspector shows any debug output of ${nodeName(e.at ?? 0)}.`
+  const reason =
+    explainTarget(journal, target, seq) || ('event' in target || 'role' in target ? findEventRationale(e, journal) : '')
+  const [deviation] =
+    'term' in target || ('role' in target && changedValue(e, 'role') === FOLLOWER) ? [] : deviationTexts(e)
+  if (reason) return `Because ${reason}.${deviation ? ` However, ${deviation}.` : ''}`
+  return deviation ? `Because ${deviation}.` : (buildCaption(e, journal)?.text ?? captionSentence(e, journal))
+}
+
+/**
+ * @param {Journal} journal
+ * @param {WhyTarget} target
+ * @param {number} seq
+ * @returns {string} the reason for `target` as a clause that follows "Because", or '' if no specific reason is
+ *   known
+ */
+function explainTarget(journal, target, seq) {
+  if ('commit' in target) return explainCommit(journal, target.index, seq)
+  if ('entry' in target) return explainEntry(journal, target.entry, target.index, seq)
+  if ('vote' in target) return explainVote(journal, seq)
+  if ('role' in target) return explainRole(journal, seq)
+  if ('term' in target) return explainTerm(journal, seq)
+  return journal.event(seq).why?.some(([name]) => name === 'vote-granted')
+    ? explainVote(journal, seq)
+    : explainVoteRejection(journal, seq)
+}
+
+/**
+ * Returns the details needed to explain event `seq`: the event, its message, the names of its node and the sender,
+ * and a function that looks up its notes.
+ * @param {Journal} journal
+ * @param {number} seq
+ */
+function getEventContext(journal, seq) {
+  const e = journal.event(seq)
+  const m = e.m ? journal.message(e.m).message : undefined
+  /** @param {string} name @returns {any[]|undefined} */
+  const note = name => e.why?.find(candidate => candidate[0] === name)?.slice(1)
+  return { e, m, note, at: nodeName(e.at ?? 0), from: nodeName(m?.f ?? 0) }
+}
+
+/** @param {QuorumTally[]} tallies @returns {string} the nodes that agreed, such as "N-1 and N-3 (2 of 3)" */
+const formatSupporters = tallies =>
+  formatList(
+    tallies.map(tally => {
+      const { voters, count, group } = tally
+      return `${nodeNames(listSupporters([tally])) || 'no node'} (${count} of ${voters.length}${group && ` ${group}`})`
+    }),
+  )
+
+/**
+ * @param {QuorumTally[]} tallies
+ * @param {import('../journal/types.js').NodeState} node  the candidate or leader that counted
+ * @returns {string} a sentence, preceded by a period, that names the voters if `node` is not one of them, or ''
+ */
+function remarkOnOutsider(tallies, { id, learners }) {
+  const voters = listVoters(tallies)
+  if (voters.includes(id) || !voters.length) return ''
+  const counted = `${nodeNames(voters)} ${voters.length > 1 ? 'count' : 'counts'}`
+  return `. ${nodeName(id)} is ${learners & (1 << id) ? 'a learner' : 'not in the configuration'}, so only ${counted} toward a majority (diss. §4.2.2)`
+}
+
+/**
+ * @param {Event} e
+ * @returns {string} the reason for a change that came from outside the protocol, or '' if `e` is not such an event
+ */
+function explainIntervention(e) {
+  const at = nodeName(e.at ?? 0)
+  if (isForcedConfiguration(e)) return `a new configuration was forced on ${at}, outside the protocol`
+  if (e.k === 'edit') return `${at} was edited manually`
+  if (e.k === 'wipe') return `${at}’s disk was wiped`
+  return e.k === 'crash' ? `${at} crashed and kept only the state on its disk (Figure 2)` : ''
+}
+
+/** @param {Journal} journal @param {number} index @param {number} seq @returns {string} */
+function explainCommit(journal, index, seq) {
+  const { e, m, from } = getEventContext(journal, seq)
+  if (m?.y === 'ae' || m?.y === 'is') {
+    const source =
+      m.y === 'is'
+        ? `the snapshot from ${from} covers the entry`
+        : `${from}, the leader of term ${m.t ?? 0}, reported the entry as committed`
+    const counted = findLeaderCommit(journal, index, seq)
+    const reason = counted && explainLeaderCommit(journal, index, counted)
+    return reason ? `${source}. ${capitalize(reason)}` : source
+  }
+  return explainIntervention(e) || explainLeaderCommit(journal, index, seq)
+}
+
+/**
+ * Follows a commit index back through the messages that carried it.
+ * @param {Journal} journal
+ * @param {number} index
+ * @param {number} seq
+ * @returns {number} the event in which a leader committed the entry by counting acknowledgments, or 0 if it is unknown
+ */
+function findLeaderCommit(journal, index, seq) {
+  const { m = 0 } = journal.event(seq)
+  const { message, created } = journal.message(m) ?? {}
+  if (message?.y !== 'ae' && message?.y !== 'is') return seq
+  const before = findCommitEvent(journal, message.f, index, created)
+  return before && findLeaderCommit(journal, index, before)
+}
+
+/**
+ * @param {Journal} journal
+ * @param {number} index
+ * @param {number} seq
+ * @returns {string} a clause that names the majority that stored the entry, or '' if event `seq` is not a leader's
+ *   commit
+ */
+function explainLeaderCommit(journal, index, seq) {
+  const { e, at } = getEventContext(journal, seq)
+  const decision = e.why?.find(([name, last]) => name.startsWith('committed') && Number(last) >= index)
+  if (!decision) return ''
+  const commitIndex = Number(decision[1])
+  const tallies = commitTallies(journal, e, decision)
+  const { nodes } = journal.at(seq)
+  const { id, term } = nodes[e.at ?? 0]
+  const supporters = listSupporters(tallies)
+  const entry = commitIndex > index ? `entry ${commitIndex}` : 'the entry'
+  if (decision[0] === 'committed-without-quorum')
+    return `${at} committed ${entry} after counting ${formatSupporters(tallies)}, which is less than Raft requires`
+  if (decision[0] === 'committed-old-term')
+    return `${at} committed ${entry} after counting ${formatSupporters(tallies)}, although it is from term ${decision[2]}, not the current term`
+  const belief = supporters.every(peer => hasEntry(nodes[peer], commitIndex, term)) ? '' : `${at} believes that `
+  const stores = isSoleVoter(tallies, id)
+    ? `${at}, which is a majority on its own, has stored`
+    : `${belief}${formatSupporters(tallies)} ${supporters.length > 1 ? 'have' : 'has'} stored`
+  const rule =
+    commitIndex > index
+      ? ' from the leader’s current term, and committing it also commits all earlier entries'
+      : ', and it is from the leader’s current term'
+  return `${stores} ${entry}${rule} (§5.4.2)${remarkOnOutsider(tallies, nodes[id])}`
+}
+
+/** Reports whether a message carries a snapshot that covers an entry. @param {import('../schema/schema.js').Message|undefined} m @param {number} index */
+const carriesSnapshotOf = (m, index) => m?.y === 'is' && (m.li ?? 0) >= index
+
+/**
+ * @param {Journal} journal
+ * @param {number} node
+ * @param {number} index
+ * @param {number} seq  the event that added the entry to the node's log or removed it
+ * @returns {string}
+ */
+function explainEntry(journal, node, index, seq) {
+  const { e, m, at, from, note } = getEventContext(journal, seq)
+  const leader = `${from}, the leader of term ${m?.t ?? 0},`
+  const log = journal.at(seq).nodes[node].log
+  const entry = log.at(index)
+  const intervention = explainIntervention(e)
+  if (intervention) return intervention
+  if (log.snapshotIndex >= index) {
+    const tookSnapshot = note('compacted') || note('compacted-retaining')
+    return !tookSnapshot && carriesSnapshotOf(m, index)
+      ? `the snapshot sent by ${leader} covers the entry (§7)`
+      : `${at} applied the entry and then compacted it into a snapshot (§7)`
+  }
+  const [conflict = Infinity] = note('conflict') ?? []
+  if (conflict <= index)
+    return `${leader} has a different entry at ${conflict < index ? `index ${conflict}` : 'that index'}, and a follower deletes entries that conflict with the leader’s log (§5.3)`
+  if (!entry)
+    return note('snapshot-log-discarded')
+      ? `${at} replaced its entire log with the snapshot from ${from} (Figure 13)`
+      : ''
+  if (m?.y === 'ae') return `${leader} replicated the entry to ${at} (§5.3)`
+  if (entry.length === 1) return `${at} was elected, and a new leader begins its term by appending a no-op entry (§8)`
+  if (!commandOf(entry))
+    return `${at} is leading a membership change, and configurations are stored as log entries (§6)`
+  return `a client sent the command to ${at}, the leader of term ${entry[0]} (§5.3)`
+}
+
+/** @param {Journal} journal @param {number} seq @returns {string} */
+function explainVote(journal, seq) {
+  const { e, m, at, from, note } = getEventContext(journal, seq)
+  if (changedValue(e, 'vote') === 0) return explainClearedVote(journal, seq)
+  if (m?.y !== 'rv')
+    return explainIntervention(e) || `${at} started an election, and a candidate always votes for itself (§5.2)`
+  const [index, term, ownIndex, ownTerm] = note('vote-granted') ?? []
+  const behind = term === ownTerm ? index < ownIndex : term < ownTerm
+  const ends =
+    index === ownIndex && term === ownTerm
+      ? index > 0
+        ? `both end at index ${index}, term ${term}`
+        : 'both are empty'
+      : `${from}’s log ends at index ${index}, term ${term}, and ${at}’s log ends at index ${ownIndex}, term ${ownTerm}`
+  if (term === undefined || behind || deviationTexts(e).length) return `${from} requested its vote in term ${m.t ?? 0}`
+  const rival = findLastEvent(journal, e.at ?? 0, seq - 1, other => {
+    const request = other.k === 'handle' ? journal.message(other.m ?? 0).message : undefined
+    return request?.y === 'rv' && request.t === m.t && request.f !== m.f
+  })
+  const request = `${from} ${rival ? 'requested its vote' : 'asked first'} in term ${m.t ?? 0}`
+  const source = reportsOwnLog(journal, e) ? '' : ', according to the request,'
+  return `${request}, and${source} its log is at least as up to date as ${at}’s: ${ends} (§5.4.1)`
+}
+
+/** @param {Journal} journal @param {number} seq @returns {string} why the event left its node without a vote */
+function explainClearedVote(journal, seq) {
+  const { e, note } = getEventContext(journal, seq)
+  if (!note('higher-term')) return explainIntervention(e)
+  return `${describeSenderTerm(e, journal)}, and a node that adopts a higher term has no vote until it grants a RequestVote or starts an election (Figure 2)`
+}
+
+/** @param {Journal} journal @param {number} seq @returns {string} */
+function explainVoteRejection(journal, seq) {
+  const e = journal.event(seq)
+  const [name] = e.why?.find(([noteName]) =>
+    /^(already-voted|(pre-)?vote-(?!granted|counted|late|old|started|won))/.test(noteName),
+  ) ?? ['']
+  const [, reason] =
+    (name && captionSentence(e, journal).match(/(?:not vote for|RequestVote from) \S+ because,? (.*)\.$/)) || []
+  if (!reason) return ''
+  return NOTES[name].section ? `${reason} (${NOTES[name].section})` : reason
+}
+
+/** @param {Journal} journal @param {number} seq @returns {string} */
+function explainRole(journal, seq) {
+  const { e, m, from, note } = getEventContext(journal, seq)
+  const newRole = changedValue(e, 'role')
+  if (newRole === LEADER) return explainElection(journal, seq)
+  if (e.k === 'crash') return 'it crashed'
+  if (e.k === 'edit') return explainIntervention(e)
+  if (newRole === CANDIDATE && note('election-started')) return 'it started an election that it has not yet won (§5.2)'
+  if (newRole !== FOLLOWER) return ''
+  if (note('higher-term'))
+    return `${describeSenderTerm(e, journal)}, and any node that sees a higher term than its own becomes a follower (§5.1)`
+  return note('leader-recognized')
+    ? `${from} has won term ${m?.t ?? 0}, and a candidate that hears from a leader becomes a follower (§5.2)`
+    : ''
+}
+
+/** @param {Journal} journal @param {number} seq  the event in which a node became leader @returns {string} */
+function explainElection(journal, seq) {
+  const { e, at, note } = getEventContext(journal, seq)
+  const { id, term } = journal.at(seq).nodes[e.at ?? 0]
+  const tallies = electionTallies(journal, seq)
+  const remark = remarkOnOutsider(tallies, journal.at(seq).nodes[id])
+  if (note('elected-without-quorum'))
+    return `it became leader with the votes of ${formatSupporters(tallies)}, which is less than Raft requires${remark}`
+  if (isSoleVoter(tallies, id)) return `${at}’s own vote is a majority (§5.2)`
+  /** @param {number} voter */
+  const votedInTerm = voter =>
+    findLastEvent(journal, id, seq, other => {
+      const reply = other.k === 'handle' ? journal.message(other.m ?? 0).message : undefined
+      if (reply?.y !== 'rvr' || !reply.ok) return false
+      return reply.f === voter && reply.t === term
+    })
+  const stale = listSupporters(tallies).filter(voter => voter !== id && !votedInTerm(voter))
+  return stale.length
+    ? `it counted the votes of ${formatSupporters(tallies)}, although ${nodeNames(stale)} voted in a different term${remark}`
+    : `${formatSupporters(tallies)} voted for it in term ${term} (§5.2)${remark}`
+}
+
+/** @param {Journal} journal @param {number} seq @returns {string} */
+function explainTerm(journal, seq) {
+  const e = journal.event(seq)
+  const adopted = e.why?.some(
+    ([name, term]) => /^(higher-term|stays-leader)$/.test(name) && term === changedValue(e, 'term'),
+  )
+  if (adopted) return `${describeSenderTerm(e, journal)}, and a node adopts any higher term that it sees (§5.1)`
+  return explainIntervention(e) || 'it started an election, and every election begins a new term (§5.2)'
+}
+
+/**
+ * @param {Event} e  an event in which an election timer fired
+ * @param {Journal} journal
+ * @returns {string}
+ */
+const explainTimeout = (e, journal) =>
+  wasFiredEarly(journal, e)
+    ? 'its election timer was fired manually, before its election timeout had elapsed'
+    : 'its election timer expired before a message from a leader reset it'
+
+/** @param {Event} e @param {Journal} journal @param {any[]} args  the target of the transfer @returns {string} */
+function explainTimeoutNow(e, journal, [target]) {
+  const { match, log } = journal.at(e.n).nodes[e.at ?? 0]
+  return match[target] >= log.lastIndex
+    ? '{at} is transferring leadership, and it has recorded that the target’s log is up to date (diss. §3.10)'
+    : '{at} is transferring leadership without waiting for the target to acknowledge its whole log'
+}
+
+/** @param {Event} e @param {Journal} journal @param {any[]} args  the ends of both logs @returns {string} */
+function explainPreVote(e, journal, [index, term, ownIndex, ownTerm]) {
+  if (term === ownTerm ? index < ownIndex : term < ownTerm) return '{from} requested a pre-vote'
+  const source = reportsOwnLog(journal, e) ? '' : 'the request says that '
+  return `${source}{from}’s log is at least as up to date as {at}’s (diss. §9.6)`
+}
+
+/**
+ * @param {import('../journal/types.js').NodeState} leader
+ * @param {number} index
+ * @returns {string} a clause that says that the leader counts too few copies of the entry, or '' if it counts enough
+ */
+function explainMissingMajority(leader, index) {
+  const tallies = replicationTallies(leader, index)
+  if (tallies.every(({ count, voters }) => 2 * count > voters.length)) return ''
+  const needed = tallies.length > 1 ? 'both majorities (§6)' : 'a majority (§5.3)'
+  return `{at} counts ${formatSupporters(tallies)} for entry ${index}, and committing it requires ${needed}`
+}
+
+/**
+ * @param {string} fallback  the reason for a reply in which the leader's commit rule is not what decides
+ * @returns {(e: Event, journal: Journal) => string} the reason why a follower's acknowledgment commits nothing
+ */
+const explainAcknowledgment = fallback => (e, journal) => {
+  const leader = journal.at(e.n).nodes[e.at ?? 0]
+  const { role, commit, log, match } = leader
+  if (role !== LEADER || changedValue(e, 'commit') !== undefined) return fallback
+  const acknowledged = match[journal.message(e.m ?? 0).message.f]
+  if (acknowledged > log.lastIndex) return fallback
+  if (acknowledged > commit) return explainMissingMajority(leader, acknowledged) || fallback
+  const reason = `the reply acknowledges no entry beyond {at}’s commitIndex of ${commit}`
+  const obstacle = log.lastIndex > commit && explainMissingMajority(leader, commit + 1)
+  return obstacle ? `${reason}. ${obstacle}` : `${reason} (§5.3)`
+}
+
+/** @param {string} remark @returns {(e: Event, journal: Journal) => string} the reason for turning a client away */
+const explainRedirect = remark => (e, journal) => {
+  const { m, note } = getEventContext(journal, e.n)
+  if (note('deposed')) return explainRole(journal, e.n) // The waiting clients are turned away only as a consequence.
+  return m?.y === 'rir'
+    ? '{from} did not provide the read index that {at} needs to serve the read (diss. §6.4)'
+    : `only the leader accepts commands${remark} (§8)`
+}
+
+/**
+ * Maps each note name to the reason why Raft behaves that way, as a clause that follows "Because". Only the note
+ * that supplies the caption counts, because the others may be mere consequences. {at} is the node's name and {from}
+ * is the sender's name. A string may state only a rule of Raft or a fact that the note implies. Any other reason is a
+ * function that computes it from the journal and the note's arguments.
+ * @internal
+ * @type {Record<string, string | ((e: Event, journal: Journal, args: any[]) => string)>}
+ */
+export const NOTE_RATIONALES = {
+  'read-lease': (e, journal, [, , until]) => explainLeaseRead(journal, e, until),
+  'forced-step-down': 'it was told to step down, outside the protocol',
+  'leader-removed': 'a leader steps down once it has committed a configuration that excludes it (diss. §4.2.2)',
+  'transfer-aborted':
+    'a leader accepts no commands during a transfer, so the transfer must not last indefinitely (diss. §3.10)',
+  'timeout-now': explainTimeoutNow,
+  'target-behind': 'the target of a leadership transfer needs an up-to-date log to win the election (diss. §3.10)',
+  transferring: 'the log must stop growing so that the target of the transfer can catch up (diss. §3.10)',
+  'forced-election': 'it was told to start an election without waiting for its election timeout',
+  'forced-pre-vote': 'it was told to start an election without waiting for its election timeout',
+  'election-started': (e, journal) => `${explainTimeout(e, journal)}, so it assumes that there is no leader (§5.2)`,
+  'pre-vote-started': (e, journal) =>
+    `${explainTimeout(e, journal)}, and a pre-vote avoids disrupting the cluster with an election that it cannot win (diss. §9.6)`,
+  'pre-vote-won': 'a node starts the real election once it has won the pre-vote (diss. §9.6)',
+  'not-a-voter': 'a node that is not a voter campaigns only while its removal may be uncommitted (diss. §4.2.2)',
+  'already-leader': 'only a node that has lost contact with the leader needs to start an election (§5.2)',
+  'quorum-lost': 'a leader that cannot reach a majority cannot commit any entries (diss. §6.2)',
+  'quorum-held': 'a leader that can reach a majority can still commit entries (diss. §6.2)',
+  'joint-quorum-lost': 'a leader that cannot reach both majorities cannot commit any entries (§6, diss. §6.2)',
+  'joint-quorum-held': 'a leader that can reach both majorities can still commit entries (§6, diss. §6.2)',
+  'pre-vote-granted': explainPreVote,
+  'pre-vote-old-term': 'that pre-vote is already over',
+  'pre-vote-late': 'that pre-vote is already over',
+  'vote-late': 'the election that the reply belongs to is already over',
+  'vote-counted': '{from} has replied, and a candidate counts replies until it has votes from a majority (§5.2)',
+  'joint-votes': 'during joint consensus a candidate needs a majority of both the old and the new voters (§6)',
+  'match-assumed': '{at} takes matchIndex from its own log instead of from the request that {from} acknowledged',
+  'commit-old-term':
+    'an entry from an earlier term can still be overwritten, even if a majority has stored it (§5.4.2)',
+  'lost-entries': 'an acknowledgment counts only if the follower keeps the entries in stable storage (Figure 2)',
+  'log-diverged': 'an acknowledgment counts only if the follower keeps the entries in stable storage (Figure 2)',
+  'retained-entries-sent': 'a few entries are cheaper than a whole snapshot for a follower that lags slightly (§7)',
+  'snapshot-needed':
+    'the leader has discarded the next entries for the follower, and only its snapshot covers them (§7)',
+  'snapshot-old': 'the snapshot covers only entries that the node has already committed (§7)',
+  'timeout-now-old': 'a node ignores any request from an earlier term than its own (§5.1)',
+  'change-in-progress': 'overlapping membership changes could create two disjoint majorities (diss. §4.1)',
+  'one-node-at-a-time': 'changing several voters in one step could create two disjoint majorities (diss. §4.1)',
+  'chunk-received': 'a snapshot can be too large for one message, so it is sent in chunks (§7)',
+  'snapshot-restarted':
+    'a node keeps only its latest snapshot, and chunks of different snapshots do not fit together (§7)',
+  'chunk-out-of-order': 'snapshot chunks must be assembled in order (§7)',
+  'chunk-stored': 'a snapshot can be too large for one message, so it is sent in chunks (§7)',
+  'catch-up-started': 'a new node could stall commits if it became a voter before catching up (diss. §4.2.1)',
+  'catch-up-round': 'a new node could stall commits if it became a voter before catching up (diss. §4.2.1)',
+  'catch-up-failed': 'a new node could stall commits if it became a voter before catching up (diss. §4.2.1)',
+  'read-confirmed':
+    'a majority has acknowledged {at} since the read arrived, which is how a leader checks that it has not been replaced (§8)',
+  'read-index-sent':
+    'a follower can serve a read once it has applied the log through the leader’s commit index (diss. §6.4)',
+  'read-index': 'a read must reflect every entry that was committed before the read arrived (diss. §6.4)',
+  'read-follower': '{at} has applied its log through the read index that it received (diss. §6.4)',
+  'read-round': 'a newer leader may have been elected, in which case {at}’s data could be stale (§8)',
+  'read-next-round':
+    'only heartbeats sent after the read arrived can prove that {at} was still the leader at that time (§8)',
+  'read-deferred': 'a new leader does not know which entries are committed until it commits one from its own term (§8)',
+  'read-index-requested': 'only the leader knows the latest commit index (diss. §6.4)',
+  'duplicate-request': 'a client retries when it gets no response, but its command must take effect only once (§8)',
+  'no-leader': explainRedirect(', and {at} does not know which node that is'),
+  redirected: explainRedirect(''),
+  'prev-missing': 'accepting the entries would leave a gap in the log (§5.3)',
+  'prev-conflict': 'a follower accepts entries only if its log matches the leader’s at the preceding entry (§5.3)',
+  'append-stale-term': 'a node rejects any request from an earlier term than its own (§5.1)',
+  'next-index-lowered': 'the leader must find the last entry on which the two logs agree (§5.3)',
+  'append-retried': 'the leader must find the last entry on which the two logs agree (§5.3)',
+  'nothing-committed-yet':
+    'uncommitted membership changes from different leaders could create two disjoint majorities (diss. §4.1)',
+  'learner-does-not-campaign':
+    'a learner only receives the log, and must be promoted before it can lead (diss. §4.2.1)',
+  'removed-by-snapshot': 'a node treats the configuration in its snapshot as committed (§7)',
+  'leader-demoted': 'a leader that is no longer a voter leads only until that change is committed (diss. §4.2.2)',
+  'last-voter': 'a cluster needs at least one voter to make decisions (§6)',
+  matched: explainAcknowledgment(
+    '{from} has replied, and the leader tracks acknowledgments to decide when an entry is committed (§5.3)',
+  ),
+  'already-matched': explainAcknowledgment('the reply does not raise the matchIndex that {at} has recorded for {from}'),
+  'reply-late': 'only a leader processes acknowledgments',
+  'already-stored': '{at} already has all the entries in the message',
+  'heartbeat-received': 'a heartbeat carries no entries and only shows that the leader is alive (§5.2)',
+  heartbeat: 'followers start an election if they do not hear from the leader in time (§5.2)',
+  'heartbeat-to': 'followers start an election if they do not hear from the leader in time (§5.2)',
+  'duplicate-append': 'the raftengine profile takes a request for a duplicate if it has the first entry',
+  'entry-retried': 'the leader must find the last entry on which the two logs agree (§5.3)',
+  'match-index-lowered': 'the raftengine profile takes matchIndex from each reply, even an outdated one',
+  'vote-not-follower': 'only followers vote in the raftengine profile',
+  stops: 'a node in the raftengine profile stops when it leaves the cluster or is not allowed to join',
+  'ignored-after-shutdown': 'a node that has shut down takes no part in the protocol',
+  compacted: 'the log would otherwise grow without bound (§7)',
+  'compacted-retaining': 'a few entries are cheaper than a whole snapshot for a follower that lags slightly (§7)',
+}
+
+/**
+ * Matches the event kinds that come from outside the protocol: from the user, a client, the network or the hardware.
+ */
+const EXTERNAL_EVENT_KINDS =
+  /^(forget|drop|duplicate|delay|release|reorder|crash|restart|wipe|network|clock|pause|resume|edit|configure|configure-link|arrive|flush|stepdown|transfer|petition)$/
+
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {string} the rationale for the event's notes, which can contain {at} and {from}, or '' if there is none
+ */
+function findNoteRationale(e, journal) {
+  const [name = '', ...args] = findPrimaryNote(e) ?? []
+  // A node can adopt the term of a message and then ignore the rest of it. The new term is what needs a reason.
+  const isConsequence = NOTES[name]?.noEffect && changesTermOrRole(e)
+  const rationale = isConsequence ? '' : NOTE_RATIONALES[name]
+  if (rationale) return typeof rationale === 'string' ? rationale : rationale(e, journal, args)
+  const adoptsTerm = e.why?.some(([other]) => other === 'higher-term')
+  return adoptsTerm ? explainRole(journal, e.n) || explainTerm(journal, e.n) : ''
+}
+
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {string} the general Raft rationale for the event, as a clause that follows "Because", or '' if there is none
+ */
+function findEventRationale(e, journal) {
+  const message = journal.message(e.m ?? 0)?.message
+  const at = nodeName(e.at ?? 0)
+  const reason = findNoteRationale(e, journal)
+  if (reason) return reason.replaceAll('{at}', at).replaceAll('{from}', nodeName(message?.f ?? 0))
+  if (message && isReply(message) && hadNoEffect(e))
+    return `the reply requires no action from ${at} in its current state`
+  if (e.k === 'start') return 'every node starts as a follower (§5.2)'
+  if (e.k === 'lose' || e.k === 'park') return explainUndelivered(e, journal)
+  if (e.k === 'handle' && isClient(e.at ?? 0)) return explainResponse(e, journal)
+  if (e.k === 'ask') return 'clients can send requests at any time'
+  return EXTERNAL_EVENT_KINDS.test(e.k) ? 'it was an external event, which Raft does not control' : ''
+}
+
+/** @param {Event} e  an event that loses or holds a message @param {Journal} journal @returns {string} */
+function explainUndelivered(e, journal) {
+  const { message, sent } = journal.message(e.m ?? 0)
+  const [from, to] = [nodeName(message.f), nodeName(message.o)]
+  if (!sent) return `${from} crashed before it sent the message`
+  if (isClient(message.o)) return 'the client has abandoned the request'
+  const state = journal.at(e.n)
+  if (!isClient(message.f) && linkStatus(state, message.f, message.o)) return `the link from ${from} to ${to} is cut`
+  if (!state.nodes[message.o].up) return `${to} is down`
+  const isLostAsSent = e.n === sent + 1 && journal.event(sent).k === 'send'
+  const isLostInTransit = !isClient(message.f) && (isLostAsSent || journal.event(e.by ?? e.n).net)
+  if (e.k === 'lose' && !isLostInTransit) return `${to} has shut down`
+  return 'the network can lose messages, and Raft is designed to tolerate that'
+}
+
+/** @param {Event} e  an event in which a client receives a response @param {Journal} journal @returns {string} */
+function explainResponse(e, journal) {
+  const { message, created } = journal.message(e.m ?? 0)
+  const served = journal.event(created)
+  const lease = served.why?.find(([name, request]) => name === 'read-lease' && request === message.s)
+  return lease ? explainLeaseRead(journal, served, Number(lease[3])) : `${nodeName(message.f)} has replied`
+}
