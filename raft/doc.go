@@ -27,7 +27,7 @@
 //  3. If the rule has a CorrectAction, demonstrate the bug in scenarios/bugs/NAME.yaml. The scenario
 //     must violate no invariant when the rule is set correctly. Write its trace table with
 //     go run ./cmd/raftplay verify --update scenarios/bugs/NAME.yaml. Then find a shortest trace with
-//     the explore command, and record its length in shortestTraces in explore/bugs_test.go. If the
+//     the explore command, and record its length in shortestTraces in modelcheck/bugs_test.go. If the
 //     scenario of a safety rule needs other settings, list them in scenarios/bugsettings.
 //  4. Run go generate ./... to update the front end's schema, the scenario schema, the table in
 //     scenarios/bugs/README.md and the list of numbers in raft/trace/testdata.

@@ -535,9 +535,10 @@ func TestRecordingThatCopiesItsLogInEveryStepIsRejected(t *testing.T) {
 	for range 100 {
 		timeouts = append(timeouts, at(1, sim.Timeout))
 	}
-	recording, err := external.Play(recordRun(newRun(t, newImplementation(t, externaltest.Options{Intercept: on(nodeproto.ElectionTimeout, func(r *nodeproto.Reply) {
-		r.State.Log.Entries = append(make([]nodeproto.Entry, 2000), nodeproto.Entry{Term: *r.State.Term})
-	})}), timeouts...)))
+	recording, err := external.Play(recordRun(newRun(t, newImplementation(t,
+		externaltest.Options{Intercept: on(nodeproto.ElectionTimeout, func(r *nodeproto.Reply) {
+			r.State.Log.Entries = append(make([]nodeproto.Entry, 2000), nodeproto.Entry{Term: *r.State.Term})
+		})}), timeouts...)))
 	if err != nil {
 		t.Fatal(err)
 	}

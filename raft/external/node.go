@@ -188,7 +188,12 @@ func combineReplies(first, second *nodeproto.Reply) *nodeproto.Reply {
 }
 
 // faultNames maps each kind of fault to its text in journals.
-var faultNames = map[nodeproto.FaultKind]string{nodeproto.Panic: "panic", nodeproto.Exit: "exit", nodeproto.Deadlock: "deadlock", nodeproto.BusyLoop: "busy loop"}
+var faultNames = map[nodeproto.FaultKind]string{
+	nodeproto.Panic:    "panic",
+	nodeproto.Exit:     "exit",
+	nodeproto.Deadlock: "deadlock",
+	nodeproto.BusyLoop: "busy loop",
+}
 
 func (n *node) addDiagnostics(r *nodeproto.Reply) {
 	if len(r.Debug) == 0 && r.Fault == nil {

@@ -97,7 +97,8 @@ func TestEtcdMembershipChangesViolateNoInvariant(t *testing.T) {
 }
 
 func TestModelCheckerIgnoresWrongGuesses(t *testing.T) {
-	result, err := modelcheck.Search(t.Context(), modelcheck.Options{Start: hidingRun(t, externaltest.Options{}), Goals: modelcheck.ViolationGoals(invariant.Invariants[:]...),
+	result, err := modelcheck.Search(t.Context(), modelcheck.Options{Start: hidingRun(t, externaltest.Options{}),
+		Goals:  modelcheck.ViolationGoals(invariant.Invariants[:]...),
 		Budget: modelcheck.Budget{Timeouts: 1, Crashes: 1, Commands: []string{"set x 1"}}, Bounds: modelcheck.Bounds{Depth: 8}})
 	if err != nil || len(result.Counterexamples) > 0 || result.States < 100 {
 		t.Errorf("got %d states, the counterexamples %v and the error %v", result.States, result.Counterexamples, err)
@@ -219,7 +220,8 @@ func TestScenarioSelectsOnlyRegisteredImplementations(t *testing.T) {
 
 func TestModelCheckerUsesNoReductionsAndReportsHostFailures(t *testing.T) {
 	search := func(o externaltest.Options, noReductions bool) (modelcheck.Result, error) {
-		return modelcheck.Search(t.Context(), modelcheck.Options{Start: newRunOf(t, externaltest.Factory(o)), Goals: modelcheck.ViolationGoals(invariant.ElectionSafety),
+		return modelcheck.Search(t.Context(), modelcheck.Options{Start: newRunOf(t, externaltest.Factory(o)),
+			Goals:  modelcheck.ViolationGoals(invariant.ElectionSafety),
 			Budget: modelcheck.Budget{Timeouts: 1}, Bounds: modelcheck.Bounds{Depth: 7}, NoReductions: noReductions})
 	}
 	got, err := search(externaltest.Options{}, false)

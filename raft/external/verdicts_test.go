@@ -116,10 +116,11 @@ steps: [timeout: N-1, drain, isolate: N-3, request: {node: N-1, command: set x 1
 			change: applying(3, func(a []nodeproto.Applied) []nodeproto.Applied {
 				return append(a, nodeproto.Applied{Index: 1, Snapshot: a[0].Snapshot})
 			})},
-		"wrong index":    {failure: "had accepted it at index 2", change: on(nodeproto.Propose, func(r *nodeproto.Reply) { r.Accepted.Index++ })},
-		"lower term":     {failure: "Terms Never Go Back", change: on(nodeproto.TakeSnapshot, func(r *nodeproto.Reply) { r.State.Term = new(uint64) })},
-		"forgotten term": {warning: []invariant.Lemma{invariant.SentTermIsStored}, change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.State.Term = new(uint64) })},
-		"two leaders":    {failure: "Election Safety", change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.State.Role = "leader" })},
+		"wrong index": {failure: "had accepted it at index 2", change: on(nodeproto.Propose, func(r *nodeproto.Reply) { r.Accepted.Index++ })},
+		"lower term":  {failure: "Terms Never Go Back", change: on(nodeproto.TakeSnapshot, func(r *nodeproto.Reply) { r.State.Term = new(uint64) })},
+		"forgotten term": {warning: []invariant.Lemma{invariant.SentTermIsStored},
+			change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.State.Term = new(uint64) })},
+		"two leaders": {failure: "Election Safety", change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.State.Role = "leader" })},
 		"panic": {failure: "N-2 panicked",
 			change: on(nodeproto.Restart, func(r *nodeproto.Reply) { r.Fault = &nodeproto.Fault{Kind: nodeproto.Panic} })},
 		"short busy loop": {warning: []invariant.Lemma{invariant.BecomesIdle},

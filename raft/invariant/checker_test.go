@@ -321,7 +321,8 @@ func TestJournalChecksAllEvents(t *testing.T) {
 	for i, value := range []uint64{3, 2} {
 		j.Append(&trace.Event{Seq: i + 1, Kind: trace.Timeout, Node: 1, Changes: set(term, value)})
 	}
-	if violations := invariant.CheckJournal(j).Violations(); len(violations) != 1 || violations[0].Invariant != invariant.TermsNeverGoBack || violations[0].Event != 2 {
+	violations := invariant.CheckJournal(j).Violations()
+	if len(violations) != 1 || violations[0].Invariant != invariant.TermsNeverGoBack || violations[0].Event != 2 {
 		t.Errorf("violations = %v, want Terms Never Go Back at event 2", violations)
 	}
 }

@@ -43,7 +43,8 @@ func TestFindingsListNodesAndEntries(t *testing.T) {
 			s.handle(1, set(term, 1, role, leader, commit, 1), a)
 			s.addEvent(trace.Wipe, 1, set(role, follower, last, 0, commit, 0))
 			s.handle(1, set(term, 2, role, leader))
-		}, []raft.NodeID{1}, []invariant.EntryID{{Index: 1, Term: 1}}, "N-1, leader of term 2, is missing entry 1 from term 1, which N-1 committed in term 1 at event 1"},
+		}, []raft.NodeID{1}, []invariant.EntryID{{Index: 1, Term: 1}},
+			"N-1, leader of term 2, is missing entry 1 from term 1, which N-1 committed in term 1 at event 1"},
 		"leader has a different entry at the index": {func(s *fixture) {
 			s.handle(1, set(term, 2, role, leader, commit, 2), a, b)
 			s.handle(2, set(term, 3, role, leader), a, entry(1, "x"))

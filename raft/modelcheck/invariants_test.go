@@ -97,7 +97,8 @@ func TestInvariantChecksAgreeWithSimulator(t *testing.T) {
 			}
 			want := checkNewEvents()
 			if got := stepViolations &^ violations; got != want {
-				t.Fatalf("seed %d: the model checker reports violations %b, but package invariant reports %b: %v %v", seed, got, want, checker.Violations(), checker.Warnings())
+				t.Fatalf("seed %d: the model checker reports violations %b, but package invariant reports %b: %v %v",
+					seed, got, want, checker.Violations(), checker.Warnings())
 			}
 			violations |= stepViolations
 			encoded = successor

@@ -63,7 +63,7 @@ type BranchInfo struct {
 	Last          bool                      `json:"last"`                    // Last is true for the branch that received the most recent action.
 	Divergence    *sim.Divergence           `json:"divergence,omitempty"`    // where a replay diverged from the recording, if it did
 	Config        *sim.Settings             `json:"config,omitempty"`        // set only if the branch's rules or implementation differ from the session's
-	StopReason    string                    `json:"stopReason,omitempty"`    // StopReason explains why a rerun could not replay all of the parent branch's actions.
+	StopReason    string                    `json:"stopReason,omitempty"`    // StopReason explains why a rerun stopped before the parent branch's last action.
 	// ChangedRules holds the rules whose values differ from those of the closest profile.
 	ChangedRules map[string]bool `json:"changedRules,omitempty"`
 	// Shifts aligns the actions of a rerun with those of its parent.

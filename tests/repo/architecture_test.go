@@ -75,7 +75,8 @@ func TestPackagesDoNotImportFromHigherFolders(t *testing.T) {
 		}
 		for path := range p.Imports {
 			other, ours := strings.CutPrefix(path, module)
-			if ours && folderRank(other) > folderRank(dir) {
+			isTestSupport := strings.HasSuffix(dir, "test") && other == "tests/testenv"
+			if ours && !isTestSupport && folderRank(other) > folderRank(dir) {
 				t.Errorf("%s imports %s, which is in a higher folder", dir, other)
 			}
 		}

@@ -20,8 +20,9 @@ var workerPackages = []string{"server/replay", "server/player", "server/session"
 
 // simulationPackages parse or simulate. The front may use their types, but may call only their functions in allowedInFront.
 var simulationPackages = []string{
-	"raft/engine", "raft/experiment", "raft/why/violation", "raft/modelcheck", "raft/why/checklist", "raft/puzzle", "raft/sim", "raft/why/stall", "raft/sim/startpoint",
-	"scenarios/lang/edit", "scenarios/lang", "scenarios/lang/yaml", "server/link", "server/search",
+	"raft/engine", "raft/experiment", "raft/modelcheck", "raft/puzzle", "raft/sim", "raft/sim/startpoint",
+	"raft/why/checklist", "raft/why/stall", "raft/why/violation",
+	"scenarios/lang", "scenarios/lang/edit", "scenarios/lang/yaml", "server/link", "server/search",
 }
 
 // allowedInFront maps a package and a function that it calls to the reason why a client cannot make that call expensive.

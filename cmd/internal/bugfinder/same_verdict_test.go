@@ -96,7 +96,8 @@ func TestReportedLogsAreChecked(t *testing.T) {
 	if i < 0 || result.Findings[0].Severity != Warning || len(result.Findings[i].Steps) > 15 {
 		t.Fatalf("want a short warning about Log Matching, and no violation:\n%s", describe(result))
 	}
-	if violations := invariant.CheckJournal(result.Findings[i].Run.Journal()).Violations(); len(violations) == 0 || violations[0].Invariant != invariant.LogMatching {
+	violations := invariant.CheckJournal(result.Findings[i].Run.Journal()).Violations()
+	if len(violations) == 0 || violations[0].Invariant != invariant.LogMatching {
 		t.Errorf("the finding's run has the violations %v", violations)
 	}
 }

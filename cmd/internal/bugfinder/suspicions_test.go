@@ -267,7 +267,7 @@ func TestVisibleMistakesKeepTheirRulesFromPassing(t *testing.T) {
 				eachView(func(v *nodeproto.View) { v.LastLogIndex, v.LastLogTerm = new(endOf(log)), &log.Entries[0].Term })(reply)
 			}
 		}), sendsSnapshots, WrongLastTerm},
-		"acknowledges a request that begins in its snapshot": {designed(labNode(), func(n *designedNode, request *nodeproto.Request, m *raft.Message) *nodeproto.Reply {
+		"acknowledges a request from inside its snapshot": {designed(labNode(), func(n *designedNode, request *nodeproto.Request, m *raft.Message) *nodeproto.Reply {
 			count, base := len(n.history), n.last.Inferred.Log.Snapshot.Index
 			reply := n.pass(request)
 			if m.Type == raft.AppendEntries && uint64(m.PrevLogIndex) < base {

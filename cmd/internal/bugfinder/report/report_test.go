@@ -88,10 +88,12 @@ func TestOutcomeAndJUnitAgree(t *testing.T) {
 		want             Outcome
 		failures, errors int
 	}{
-		"nothing found":             {Run{}, bugfinder.Result{Passed: passed}, NoViolation, 0, 0},
-		"a warning":                 {Run{}, bugfinder.Result{Passed: passed, Findings: []bugfinder.Finding{newFinding("a", bugfinder.Warning, "]]>")}}, NoViolation, 0, 0},
-		"nondeterminism":            {Run{}, bugfinder.Result{Passed: passed, Nondeterminism: []string{"N-1"}}, NoViolation, 0, 0},
-		"a violation":               {Run{Interrupted: true}, bugfinder.Result{Findings: []bugfinder.Finding{newFinding("a", bugfinder.Violation, "]]>")}}, Violated, 1, 0},
+		"nothing found": {Run{}, bugfinder.Result{Passed: passed}, NoViolation, 0, 0},
+		"a warning": {Run{},
+			bugfinder.Result{Passed: passed, Findings: []bugfinder.Finding{newFinding("a", bugfinder.Warning, "]]>")}}, NoViolation, 0, 0},
+		"nondeterminism": {Run{}, bugfinder.Result{Passed: passed, Nondeterminism: []string{"N-1"}}, NoViolation, 0, 0},
+		"a violation": {Run{Interrupted: true},
+			bugfinder.Result{Findings: []bugfinder.Finding{newFinding("a", bugfinder.Violation, "]]>")}}, Violated, 1, 0},
 		"nothing passed":            {Run{}, bugfinder.Result{HostFailures: []string{"N-1"}}, Incomplete, 0, 1},
 		"abandoned":                 {Run{}, bugfinder.Result{Passed: passed, Abandoned: true}, Incomplete, 0, 1},
 		"a required part":           {required, bugfinder.Result{Passed: passed, NotChecked: omit(findPart("reads"))}, Incomplete, 1, 1},
@@ -275,7 +277,8 @@ func TestEveryKindAndCauseIsExplained(t *testing.T) {
 }
 
 func TestRuleForAClearedVoteAppliesToFollowers(t *testing.T) {
-	if _, rule, _ := explainRule(&bugfinder.Finding{Kind: bugfinder.TwoLeaders, Cause: "keepsVoteOnStepDown"}); !strings.HasPrefix(rule.Text, "A node keeps its vote") {
+	_, rule, _ := explainRule(&bugfinder.Finding{Kind: bugfinder.TwoLeaders, Cause: "keepsVoteOnStepDown"})
+	if !strings.HasPrefix(rule.Text, "A node keeps its vote") {
 		t.Errorf("got %q", rule.Text)
 	}
 }

@@ -77,7 +77,8 @@ var symptoms = map[bugfinder.Kind]explanation{
 	bugfinder.SlowProgress: {"The cluster recovers, but too slowly.",
 		Rule{"§5.6", "Heartbeats must be much more frequent than election timeouts, " +
 			"and election timeouts must be short enough for several elections to fit in the time limit."}, "split-vote"},
-	bugfinder.SuspectedMistake: {"No guarantee failed in this run. Raftplay inferred the mistake from the node's messages and variables, and may have misread them.",
+	bugfinder.SuspectedMistake: {
+		"No guarantee failed in this run. Raftplay inferred the mistake from the node's messages and variables, and may have misread them.",
 		Rule{"Figure 2", "A node follows the rules for its role in every step."}, ""},
 }
 

@@ -70,7 +70,8 @@ func TestATableWithoutChangesSaysWhyItMatters(t *testing.T) {
 		return newReply("rf.me=0", "rf.heartbeatTimeout=50ms", "rf.nextIndex="+next)
 	}
 	heartbeat := &nodeproto.Request{Op: nodeproto.HeartbeatTimeout}
-	steps := []bugfinder.Step{{Node: 1, Before: state("[1 1]"), After: state("[1 9]")}, {Node: 1, Request: heartbeat, Before: state("[1 9]"), After: state("[1 9]")}}
+	steps := []bugfinder.Step{{Node: 1, Before: state("[1 1]"), After: state("[1 9]")},
+		{Node: 1, Request: heartbeat, Before: state("[1 9]"), After: state("[1 9]")}}
 	minor := []string{"rf.me", "rf.heartbeatTimeout", "*"}
 	assertReport(t, steps, []string{"rf.nextIndex [1 9] same"}, []string{"since step"}) // Steps between the two are missing.
 	steps[1].Before = steps[0].After

@@ -836,5 +836,6 @@ func TestPlaceholderMayKeepACommandThatWasNeverApplied(t *testing.T) {
 	}
 	n := start(t, 1, glue)
 	n.propose()
-	wantJSON(t, n.do(nodeproto.Request{Op: nodeproto.Propose, Command: "y"}).Inferred.Log, `{"snapshot":{"index":1,"term":1},"entries":[{"term":1,"command":"y"}]}`)
+	wantJSON(t, n.do(nodeproto.Request{Op: nodeproto.Propose, Command: "y"}).Inferred.Log,
+		`{"snapshot":{"index":1,"term":1},"entries":[{"term":1,"command":"y"}]}`)
 }
