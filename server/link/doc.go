@@ -7,7 +7,7 @@
 // the run. [Run.Play] ignores that branch, and [Run.PlayComparison] plays both.
 //
 // A payload refers to a built-in scenario by name, and holds the source of any other scenario that
-// may be shared. The source has at most [raftplay/lang.MaxSize] bytes and no name, so it cannot
+// may be shared. The source has at most [raftplay/scenarios/lang.MaxSize] bytes and no name, so it cannot
 // pose as a built-in scenario.
 //
 // If the nodes ran another program, the payload also holds their replies, so that it plays on a

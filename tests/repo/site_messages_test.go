@@ -69,7 +69,7 @@ func listSiteSources(t *testing.T) (files []string) {
 		t.Fatal(err)
 	}
 	for _, file := range strings.Fields(string(out)) {
-		if file, ok := strings.CutPrefix(file, "raftplay/"); ok && !strings.HasPrefix(file, "raft/") {
+		if file, ok := strings.CutPrefix(file, module); ok && !strings.HasPrefix(file, "raft/") {
 			files = append(files, file)
 		}
 	}

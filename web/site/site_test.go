@@ -241,7 +241,7 @@ func TestFindCheckoutRequiresMatchingSources(t *testing.T) {
 		}))
 		return dir
 	}
-	current, changed, other := create("raftplay", "current"), create("raftplay", "changed"), create("other", "current")
+	current, changed, other := create(modulePath, "current"), create(modulePath, "changed"), create("other", "current")
 	if got, err := findCheckout(frontEnd, "raftplay/web/site", other, changed, filepath.Join(current, "web", "site")); got != current {
 		t.Errorf("found %q, %v; want %s", got, err, current)
 	}

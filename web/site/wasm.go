@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"reflect"
 	"runtime"
 	"strings"
 
@@ -69,9 +70,12 @@ func findCheckout(frontEnd fs.FS, dirs ...string) (string, error) {
 	return "", err
 }
 
+// modulePath is the path of Raftplay's Go module.
+var modulePath = strings.TrimSuffix(reflect.TypeFor[Options]().PkgPath(), "/web/site")
+
 func isCheckout(dir string) bool {
 	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
-	return err == nil && modfile.ModulePath(text) == "raftplay"
+	return err == nil && modfile.ModulePath(text) == modulePath
 }
 
 // containsFiles reports whether every file of want is in got with the same content.
