@@ -132,6 +132,21 @@ func TestWalkthroughNamesExistingFunctions(t *testing.T) {
 	}
 }
 
+// functionLink matches a link in docs/reading-raft.md whose text is a function and whose target is the function's file.
+var functionLink = regexp.MustCompile("\\[`(\\w+)`\\]\\(\\.\\./([^)]+)\\)")
+
+func TestReadingGuideNamesExistingFunctions(t *testing.T) {
+	links := functionLink.FindAllStringSubmatch(readFile(t, "docs/reading-raft.md"), -1)
+	if len(links) < 15 {
+		t.Fatalf("only %d functions were found", len(links))
+	}
+	for _, link := range links {
+		if function, file := link[1], link[2]; !declaresFunction(file, readFile(t, file), function) {
+			t.Errorf("%s does not declare %s", file, function)
+		}
+	}
+}
+
 // declaresFunction reports whether code, the contents of a Go or JavaScript file, declares a
 // function or method called name.
 func declaresFunction(file, code, name string) bool {
