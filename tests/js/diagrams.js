@@ -10,7 +10,7 @@ import { estimateTextWidth } from '../../static/js/export/text-width.js'
 import { CLIENT } from '../../static/js/model/journal/types.js'
 
 /** @import { DiagramModel } from '../../static/js/diagram/diagram.js' */
-/** @import { View } from '../../static/js/diagram/layout.js' */
+/** @import { View } from '../../static/js/diagram/coordinates.js' */
 /** @import { Box, PlacedFold, Scene } from '../../static/js/diagram/scene.js' */
 /** @typedef {{m: View['m'], view: View, scene: Scene}} Layout */
 

@@ -1,4 +1,4 @@
-// Checks the layering of the front end's directories, and that module names are unique.
+// Checks the layering of the front end's directories, that no imports form a cycle, and that module names are unique.
 
 import assert from 'node:assert/strict'
 import { readFileSync, readdirSync } from 'node:fs'
@@ -57,6 +57,41 @@ function importsOf(module) {
   )
 }
 
+/**
+ * Returns the modules that must be evaluated before `module`. It leaves out the imports of types, which are comments,
+ * and dynamic imports, which run later.
+ * @param {string} module
+ * @returns {string[]}
+ */
+function staticImportsOf(module) {
+  const text = readFileSync(join(ROOT, module), 'utf8')
+  return [...text.matchAll(/^(?:import|(?:import|export) [\w\s{},*$]+ from) '(\.[^']+)'/gm)].map(([, path]) =>
+    normalize(join(dirname(module), path)),
+  )
+}
+
+/**
+ * Returns a cycle such as "a.js → b.js → a.js" for each import that closes one.
+ * @param {Map<string, string[]>} graph  The imports of each module.
+ */
+function findCycles(graph) {
+  /** @type {string[]} */
+  const cycles = []
+  const finished = new Set()
+  /** @param {string} module @param {string[]} importers */
+  const visit = (module, importers) => {
+    if (finished.has(module)) return
+    if (importers.includes(module)) {
+      cycles.push([...importers.slice(importers.indexOf(module)), module].join(' → '))
+      return
+    }
+    for (const imported of graph.get(module) ?? []) visit(imported, [...importers, module])
+    finished.add(module)
+  }
+  for (const module of graph.keys()) visit(module, [])
+  return cycles
+}
+
 /** Returns the top-level directory of a module, or "." for an entry point. @param {string} module */
 const layerOf = module => dirname(module).split('/')[0]
 
@@ -77,6 +112,12 @@ test('no module imports from a higher layer', () => {
       .map(({ from, to }) => `${from} imports ${to}`),
     [],
   )
+})
+
+test('no modules import each other in a cycle at run time', () => {
+  const graph = new Map(modules.map(module => [module, staticImportsOf(module)]))
+  assert.ok([...graph.values()].flat().length > 500, 'expected to find more than 500 imports')
+  assert.deepEqual(findCycles(graph), [])
 })
 
 test('module file names are unique', () => {

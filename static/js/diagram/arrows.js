@@ -7,11 +7,11 @@ import { messageOutcome } from '../model/messages/message-notation.js'
 import { listPendingMessages } from '../model/messages/pending.js'
 import { isClient } from '../model/journal/types.js'
 import { MARK_HEIGHTS } from './heights.js'
-import { NOW_GAP, toPixels } from './layout.js'
+import { NOW_GAP, toPixels } from './coordinates.js'
 import { findMarkBox } from './mark-layout.js'
 import { findStop } from './marks.js'
 
-/** @import { View } from './layout.js' */
+/** @import { View } from './coordinates.js' */
 /** @import { Arrow, Box, Point, Scene } from './scene.js' */
 
 /** Adds the arrows of the messages that have ended and that cross the events `from` through `to`.

@@ -71,7 +71,8 @@ import { FoldState } from './fold-state.js'
 import { AutoScroller } from './autoscroll.js'
 import { pendingHeight, planPendingTargets } from './pending-targets.js'
 import { PendingSlots, countReservedRows } from './pending-slots.js'
-import { findEventRange, layoutDiagram, nowLineY, toHeight } from './layout.js'
+import { findEventRange, nowLineY, toHeight } from './coordinates.js'
+import { layoutDiagram } from './layout.js'
 import { Overlay } from './overlay.js'
 import { HistoryCursor } from './history-cursor.js'
 import { pickShape } from './picking.js'
@@ -81,7 +82,7 @@ import { hiddenKey } from '../model/teaching/hidden.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { FilterBar } from './filter-bar.js' */
-/** @import { View } from './layout.js' */
+/** @import { View } from './coordinates.js' */
 /** @import { Scene } from './scene.js' */
 
 const NOTHING_RENDERED = { top: 0, bottom: -1 }

@@ -5,11 +5,11 @@ import { clamp } from '../model/clamp.js'
 import { describeRepeats } from './fold-labels.js'
 import { STRIP_HEIGHT } from './heights.js'
 import { summarizeEvents } from './key-events.js'
-import { toPixels } from './layout.js'
+import { toPixels } from './coordinates.js'
 import { FOLD_TEXT_INDENT, splitFoldText } from './scene.js'
 
 /** @import { FoldRange } from './heights.js' */
-/** @import { View } from './layout.js' */
+/** @import { View } from './coordinates.js' */
 /** @import { Metrics } from './metrics.js' */
 /** @import { PlacedFold, Scene } from './scene.js' */
 

@@ -5,7 +5,7 @@ import { describePendingMessage, messageFamily } from '../model/text/format.js'
 import { describeNotation } from '../model/messages/message-notation.js'
 import { isHighlighted } from '../model/teaching/highlights.js'
 import { html, setText } from './elements.js'
-import { toPixels } from './layout.js'
+import { toPixels } from './coordinates.js'
 
 /** @import { PendingMessage } from '../model/messages/pending.js' */
 /** @import { Handle } from './scene.js' */
@@ -56,7 +56,7 @@ export class MessageHandles {
   /**
    * Animates the handles of the messages that have just ended. A delivered message moves to its receiver, and a lost
    * message fades. The animated copies are decorative, so the next update can remove the handles at once.
-   * @param {import('./layout.js').View} view
+   * @param {import('./coordinates.js').View} view
    */
   animateEnded(view) {
     const { heights, cursor, m } = view

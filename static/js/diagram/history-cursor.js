@@ -5,7 +5,7 @@ import { eventSentence } from '../model/text/event-text.js'
 import { hasModifier } from '../model/keyboard/modifier-keys.js'
 import { emit, html, setText } from './elements.js'
 
-/** @import { View } from './layout.js' */
+/** @import { View } from './coordinates.js' */
 
 /** @type {Record<string, -1 | 1 | undefined>} */
 const STEPS = { ArrowUp: -1, ArrowDown: 1 }

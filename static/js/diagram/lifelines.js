@@ -5,9 +5,9 @@
 import { findLastInRange, getRepeatIndex } from '../model/history/repeats.js'
 import { isUnknown } from '../model/journal/reported-state.js'
 import { changedValue } from '../model/journal/state.js'
-import { toPixels } from './layout.js'
+import { toPixels } from './coordinates.js'
 
-/** @import { View } from './layout.js' */
+/** @import { View } from './coordinates.js' */
 /** @import { Scene } from './scene.js' */
 
 /**

@@ -7,14 +7,14 @@ import { describeMessage, formatClock } from '../model/text/format.js'
 import { nodeName } from '../model/text/names.js'
 import { isClient } from '../model/journal/types.js'
 import { LABEL_HEIGHT, LABEL_LIFT, MARK_HEIGHTS, liftsLabels } from './heights.js'
-import { toPixels } from './layout.js'
+import { toPixels } from './coordinates.js'
 import { describeMark } from './marks.js'
 import { keyBandColor } from './shape-styles.js'
 import { truncateText } from './text-fit.js'
 
 /** @import { Event } from '../model/journal/types.js' */
 /** @import { PlacedEvent } from './heights.js' */
-/** @import { View } from './layout.js' */
+/** @import { View } from './coordinates.js' */
 /** @import { Label, Mark } from './marks.js' */
 /** @import { Metrics } from './metrics.js' */
 /** @import { Box, PlacedMark, Scene } from './scene.js' */

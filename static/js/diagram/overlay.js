@@ -4,11 +4,11 @@
  */
 import { createDeliverAllButton } from './deliver-all.js'
 import { emit, html, setText } from './elements.js'
-import { findEventRange, toPixels } from './layout.js'
+import { findEventRange, toPixels } from './coordinates.js'
 import { formatNowLabel } from './pending-targets.js'
 import { pluralize } from '../model/text/format.js'
 
-/** @import { View } from './layout.js' */
+/** @import { View } from './coordinates.js' */
 /** @import { Scene } from './scene.js' */
 
 export class Overlay {

@@ -23,7 +23,7 @@ import { labelMessage, toChoices } from './marks.js'
 import { PendingSlots } from './pending-slots.js'
 
 /** @import { PendingMessage } from '../model/messages/pending.js' */
-/** @import { View } from './layout.js' */
+/** @import { View } from './coordinates.js' */
 /** @import { Metrics } from './metrics.js' */
 /** @import { Slot } from './pending-slots.js' */
 /** @import { Handle, Point, Scene } from './scene.js' */

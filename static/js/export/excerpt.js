@@ -6,7 +6,7 @@
  */
 import { EventIndex } from '../diagram/event-index.js'
 import { FoldState } from '../diagram/fold-state.js'
-import { nowLineY, toPixels } from '../diagram/layout.js'
+import { nowLineY, toPixels } from '../diagram/coordinates.js'
 import { computeMetrics } from '../diagram/metrics.js'
 import { pendingHeight, planPendingTargets } from '../diagram/pending-targets.js'
 import { clamp } from '../model/clamp.js'

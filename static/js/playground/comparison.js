@@ -7,7 +7,7 @@ import { Component, defineComponent, stateKeys } from '../components/component.j
 import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
 import { alignHeights } from '../diagram/aligned-heights.js'
-import { nowLineY } from '../diagram/layout.js'
+import { nowLineY } from '../diagram/coordinates.js'
 import { compareOutcomes } from '../model/comparison/outcome.js'
 import { renderStoryStrip } from '../story/story-strip.js'
 import { renderComparedLogs, renderFirstDifference } from './compared-logs.js'
