@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"raftplay/raft/sim"
+	"raftplay/raft/why/subset"
 )
 
 // These durations are multiples of the election timeout. See [timeUnit].
@@ -86,7 +87,7 @@ func (s *search) hasBudget() bool { return s.events < s.MaxEvents }
 // findCause completes d if some set of suspects reaches the goal.
 func (s *search) findCause(d *Diagnosis) {
 	suspects := listSuspects(s.start, s.Extra)
-	changes := s.findSmallest(suspects, s.reachesGoal)
+	changes := s.findSmallest(suspects)
 	if changes == nil {
 		return
 	}
@@ -110,59 +111,35 @@ func (s *search) reachesGoal(changes []Change) bool {
 	return s.runTrial(changes, trialTimeouts, 0).isReached && s.runTrial(changes, trialTimeouts, 1).isReached
 }
 
-// findSmallest returns the smallest subset of suspects that works, or nil if it finds none. Among equally small sets,
-// it prefers earlier suspects. If the budget runs out, it returns the smallest set so far.
-func (s *search) findSmallest(suspects []Change, works func([]Change) bool) []Change {
-	if found := s.findSubset(nil, suspects, 1, works); found != nil {
-		return found
+// findSmallest returns the smallest subset of suspects that reaches the goal, or nil if it finds none. Among equally small
+// sets, it prefers earlier suspects. If the budget runs out, it returns the smallest set so far.
+func (s *search) findSmallest(suspects []Change) []Change {
+	sets := subset.Search[[]Change, Change]{IsSufficient: s.reachesGoal, HasBudget: s.hasBudget}
+	if single := sets.FindOfSize(suspects, 1); single != nil {
+		return single
 	}
-	// Removing suspects one at a time quickly gives an upper bound. Optional changes can do harm, so add as few as possible.
-	faults := slices.DeleteFunc(slices.Clone(suspects), func(c Change) bool { return c.isOptional })
-	best := shrink(faults, works)
-	for _, c := range suspects {
-		if best == nil && c.isOptional {
-			best = shrink(append(slices.Clip(faults), c), works)
-		}
+	if known := s.findSufficient(suspects); known != nil {
+		return sets.FindSmallest(suspects, known, len(suspects))
 	}
-	largest := 2
-	if best != nil {
-		largest = len(best) - 1
-	}
-	for size := 2; size <= largest; size++ {
-		if found := s.findSubset(nil, suspects, size, works); found != nil {
-			return found
-		}
-	}
-	return best
+	return sets.FindOfSize(suspects, 2)
 }
 
-// findSubset returns the first set that works and consists of chosen and size more suspects, or nil.
-func (s *search) findSubset(chosen, suspects []Change, size int, works func([]Change) bool) []Change {
-	if size == 0 {
-		if works(chosen) {
-			return chosen
+// findSufficient returns a set of several suspects that reaches the goal, or nil. It tries all faults together.
+// Optional changes can do harm, so it adds at most one of them.
+func (s *search) findSufficient(suspects []Change) []Change {
+	faults := slices.DeleteFunc(slices.Clone(suspects), func(c Change) bool { return c.isOptional })
+	sets := [][]Change{faults}
+	for _, c := range suspects {
+		if c.isOptional {
+			sets = append(sets, append(slices.Clip(faults), c))
 		}
-		return nil
 	}
-	for i := 0; i+size <= len(suspects) && s.hasBudget(); i++ {
-		if found := s.findSubset(append(slices.Clip(chosen), suspects[i]), suspects[i+1:], size-1, works); found != nil {
-			return found
+	for _, set := range sets {
+		if len(set) > 1 && s.reachesGoal(set) {
+			return set
 		}
 	}
 	return nil
-}
-
-// shrink returns changes without those that are not needed, or nil if all of them together do not work.
-func shrink(changes []Change, works func([]Change) bool) []Change {
-	if len(changes) < 2 || !works(changes) {
-		return nil
-	}
-	for i := len(changes) - 1; i >= 0 && len(changes) > 1; i-- {
-		if rest := slices.Concat(changes[:i], changes[i+1:]); works(rest) {
-			changes = rest
-		}
-	}
-	return changes
 }
 
 // narrow replaces each change with one of its parts if that is enough, such as one link instead of the whole network.

@@ -7,6 +7,7 @@ import (
 	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
+	"raftplay/raft/why/subset"
 )
 
 // These constants limit the total weight of the events that the replays for one run may produce.
@@ -73,7 +74,7 @@ func (s *search) findChanges() (changeSet, divergence) {
 	if changes == nil {
 		return nil, divergence{}
 	}
-	core := minimize(changes, prevents)
+	core := s.newSubsetSearch(prevents).Minimize(changes)
 	if s.prevents(s.start, core, soon) {
 		last = soon
 	}
@@ -85,39 +86,24 @@ func (s *search) findChanges() (changeSet, divergence) {
 // higher rank only if those of the lower ranks are not sufficient. No member of the set is redundant. The set
 // has more than two members only if no single suspect or pair from the ranks used is sufficient.
 func (s *search) smallest(suspects changeSet, isSufficient func(changeSet) bool) changeSet {
-	for i := range suspects {
-		if s.replayBudget <= 0 {
-			break
+	sets := s.newSubsetSearch(isSufficient)
+	for start, end := 0, 0; start < len(suspects) && sets.HasBudget(); start = end {
+		for end < len(suspects) && suspects[end].rank == suspects[start].rank {
+			end++
 		}
-		if isSufficient(suspects[i : i+1]) {
-			return suspects[i : i+1]
+		if single := sets.FindOfSize(suspects[start:end], 1); single != nil {
+			return single
 		}
-		pool := suspects[:i+1]
-		isLastOfRank := i+1 == len(suspects) || suspects[i+1].rank != suspects[i].rank
-		if i == 0 || !isLastOfRank || !isSufficient(pool) {
-			continue
+		if pool := suspects[:end]; len(pool) > 1 && isSufficient(pool) {
+			return sets.FindSmallest(pool, pool, 2) // Trying larger sets could spend the budget that findDecision needs.
 		}
-		set := minimize(pool, isSufficient)
-		for j := 0; j < len(pool) && len(set) > 2; j++ {
-			for k := 0; k < j && s.replayBudget > 0; k++ {
-				if pair := (changeSet{pool[k], pool[j]}); isSufficient(pair) {
-					return pair
-				}
-			}
-		}
-		return set
 	}
 	return nil
 }
 
-// minimize removes the members that a sufficient set does not need, least plausible first.
-func minimize(set changeSet, isSufficient func(changeSet) bool) changeSet {
-	for i := len(set) - 1; i >= 0 && len(set) > 1; i-- {
-		if rest := slices.Concat(set[:i], set[i+1:]); isSufficient(rest) {
-			set = rest
-		}
-	}
-	return set
+// newSubsetSearch returns a search for sets that satisfy isSufficient, within the replay budget.
+func (s *search) newSubsetSearch(isSufficient func(changeSet) bool) subset.Search[changeSet, *suspect] {
+	return subset.Search[changeSet, *suspect]{IsSufficient: isSufficient, HasBudget: func() bool { return s.replayBudget > 0 }}
 }
 
 // findDecision returns the event of the root cause and the member of set that removes it. set must
