@@ -5,10 +5,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"raftplay/raft"
+	"raftplay/raft/sentence"
 	"raftplay/raft/trace"
 )
 
@@ -53,7 +52,7 @@ func eventSentence(j *trace.Journal, e *trace.Event) string {
 	if e.Node.IsClient() {
 		values[1] = endpointName(e.Node)
 	}
-	return capitalize(strings.NewReplacer(append(values, "{to}", endpointName(to))...).Replace(template))
+	return sentence.Capitalize(strings.NewReplacer(append(values, "{to}", endpointName(to))...).Replace(template))
 }
 
 // messageOf returns the ID of the message that e concerns, or 0 if there is none.
@@ -72,24 +71,12 @@ func endpointName(id raft.NodeID) string {
 	return id.String()
 }
 
-func capitalize(s string) string {
-	first, size := utf8.DecodeRuneInString(s)
-	return string(unicode.ToUpper(first)) + s[size:]
-}
-
-// capitalizeWord is like capitalize, but it leaves an identifier such as nextIndex as it is.
+// capitalizeWord is like [sentence.Capitalize], but it leaves an identifier such as nextIndex as it is.
 func capitalizeWord(s string) string {
 	if word, _, _ := strings.Cut(s, " "); word != strings.ToLower(word) {
 		return s
 	}
-	return capitalize(s)
-}
-
-func pluralize(n int, singular, plural string) string {
-	if n == 1 {
-		return "1 " + singular
-	}
-	return fmt.Sprintf("%d %s", n, plural)
+	return sentence.Capitalize(s)
 }
 
 // describeLinks describes changes to network links, as in "cut for N-1 ⇄ N-2, N-1 → N-3".

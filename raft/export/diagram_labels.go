@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/sentence"
 	"raftplay/raft/trace"
 )
 
@@ -31,7 +32,7 @@ func labelState(n *trace.NodeState) string {
 	if role == raft.UnknownText {
 		role = "role unknown"
 	}
-	return capitalize(role) + ", term " + n.Format(raft.TermPart, fmt.Sprint(n.CurrentTerm)) + "\n" + labelLog(n) + "\n" + labelCommit(n)
+	return sentence.Capitalize(role) + ", term " + n.Format(raft.TermPart, fmt.Sprint(n.CurrentTerm)) + "\n" + labelLog(n) + "\n" + labelCommit(n)
 }
 
 // labelChanges describes how e changed its node's role, term, vote, log and commit index. It omits unknown values.

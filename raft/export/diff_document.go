@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/aymanbagabas/go-udiff/lcs"
+	"github.com/dustin/go-humanize/english"
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
@@ -36,10 +37,10 @@ func (r *ReferenceDocument) Compare(j *trace.Journal) (report []string, equal bo
 	}
 	total := len(r.sections)
 	if report == nil {
-		return []string{fmt.Sprintf("%s, %s: all equal", pluralize(total, "section", "sections"), pluralize(rows, "row", "rows"))}, true
+		return []string{fmt.Sprintf("%s, %s: all equal", english.Plural(total, "section", "sections"), english.Plural(rows, "row", "rows"))}, true
 	}
 	return append(report, fmt.Sprintf("%d of the document's %s equal (- marks a row of the document, + a row of the run)",
-		same, pluralize(total, "section is", "sections are"))), false
+		same, english.Plural(total, "section is", "sections are"))), false
 }
 
 // expectedSections returns the sections of the run in j that the document should have.
@@ -149,11 +150,11 @@ func (r *ReferenceDocument) compareSection(pair sectionPair, nodes int) []string
 func (r *ReferenceDocument) describeChange(section *referenceSection, rows []referenceRow, got [][]string, change lcs.Diff) string {
 	name, k := quoteTitle(section.title), change.Start
 	if k == len(section.rows) {
-		return fmt.Sprintf("%s:%d: %s has %s, but the run has more", r.file, section.line, name, pluralize(k, "row", "rows"))
+		return fmt.Sprintf("%s:%d: %s has %s, but the run has more", r.file, section.line, name, english.Plural(k, "row", "rows"))
 	}
 	position := fmt.Sprintf("%s:%d: %s, row %d of %d: ", r.file, section.rows[k].line, name, k+1, len(section.rows))
 	if change.Start == change.End {
-		return position + "the run has " + pluralize(change.ReplEnd-change.ReplStart, "extra row", "extra rows") + " before this one"
+		return position + "the run has " + english.Plural(change.ReplEnd-change.ReplStart, "extra row", "extra rows") + " before this one"
 	}
 	if change.ReplStart < change.ReplEnd {
 		for c, want := range rows[k].cells {

@@ -2,9 +2,9 @@ package invariant
 
 import (
 	"fmt"
-	"strings"
 
 	"raftplay/raft/monitor"
+	"raftplay/raft/sentence"
 	"raftplay/raft/trace"
 )
 
@@ -43,7 +43,7 @@ func (c *Checker) Fault() *Fault { return c.fault }
 func (c *Checker) reportProblems(e *trace.Event) {
 	for _, p := range e.Problems {
 		describe := func(f *Finding) {
-			f.Symptom, f.Text = p.Kind, toClause(p.Text)
+			f.Symptom, f.Text = p.Kind, sentence.ToClause(p.Text)
 			if p.Related.Step == 0 {
 				return
 			}
@@ -61,13 +61,4 @@ func (c *Checker) reportProblems(e *trace.Event) {
 			c.fault = &Fault{newFinding(e, describe)}
 		}
 	}
-}
-
-// toClause turns a sentence into the form of [Finding.Text].
-func toClause(sentence string) string {
-	sentence = strings.TrimSuffix(sentence, ".")
-	if strings.HasPrefix(sentence, "N-") {
-		return sentence
-	}
-	return strings.ToLower(sentence[:1]) + sentence[1:]
 }

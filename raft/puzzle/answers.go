@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/raft"
 )
 
@@ -29,7 +31,7 @@ func Solve(p Puzzle, yield func()) Answers {
 	a := Answers{Puzzle: p.String(), Election: solveElection(p), Safety: solveSafety(p, yield), Occurrence: CanOccur(p, yield)}
 	a.Election.CanShow = p.validateNodeStates() == nil
 	a.Commitment, a.Discard = solveCommitment(p, a.Occurrence.Verdict, yield), solveDiscard(p, yield)
-	a.Cluster = fmt.Sprintf("The answers assume a cluster of %d %s.", len(p.Logs), inflect(len(p.Logs), "node", "nodes"))
+	a.Cluster = fmt.Sprintf("The answers assume a cluster of %s.", english.Plural(len(p.Logs), "node", ""))
 	if len(p.Logs) < MaxNodes {
 		a.Cluster += " If it has more, write _ for each log that is not given."
 	}
@@ -155,12 +157,4 @@ func nameEntries(first, last int) string {
 		return fmt.Sprintf("entry %d", first)
 	}
 	return fmt.Sprintf("entries %d–%d", first, last)
-}
-
-// inflect returns singular if n is 1, and plural otherwise.
-func inflect(n int, singular, plural string) string {
-	if n == 1 {
-		return singular
-	}
-	return plural
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/raft"
 	"raftplay/raft/sim"
 )
@@ -160,7 +162,7 @@ func showLoss(p Puzzle, node raft.NodeID, index raft.Index, yield func()) (Run, 
 	}
 	s := setUp(p, p.assumedTerms(), maxEntries)
 	if p.Crashed != 0 {
-		s.section("%s %s", nameNodes(p.Crashed), inflect(p.Crashed.Len(), "restarts", "restart"))
+		s.section("%s %s", nameNodes(p.Crashed), english.PluralWord(p.Crashed.Len(), "restarts", "restart"))
 		s.restartNodes(p.Crashed)
 	}
 	state, elected := planner.start, raft.None

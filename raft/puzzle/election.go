@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/raft"
 )
 
@@ -115,17 +117,17 @@ func solveElection(p Puzzle) Election {
 		if e.Answer = "Possibly " + nameNodes(possible); winners != 0 {
 			e.Answer = nameNodes(winners) + "; possibly " + nameNodes(possible)
 		}
-		e.Reason = fmt.Sprintf("A candidate needs %d %s, and the logs that are not given decide some of them.", e.Quorum, inflect(e.Quorum, "vote", "votes"))
+		e.Reason = fmt.Sprintf("A candidate needs %s, and the logs that are not given decide some of them.", english.Plural(e.Quorum, "vote", ""))
 	case winners == 0: // The most up-to-date running node gets the votes of all running nodes.
 		e.Answer = "None"
-		e.Reason = fmt.Sprintf("A candidate needs %d %s, but %s %s crashed.", e.Quorum, inflect(e.Quorum, "vote", "votes"),
-			nameNodes(p.Crashed), inflect(p.Crashed.Len(), "has", "have"))
+		e.Reason = fmt.Sprintf("A candidate needs %s, but %s %s crashed.", english.Plural(e.Quorum, "vote", ""),
+			nameNodes(p.Crashed), english.PluralWord(p.Crashed.Len(), "has", "have"))
 	case len(p.Logs) == 1:
 		e.Answer, e.Reason = nameNodes(winners), "Its own vote is a majority."
 	default:
 		e.Answer = nameNodes(winners)
 		e.Reason = fmt.Sprintf("%s can get at least %d votes. A node votes only for a candidate whose log is at least as up-to-date as its own.",
-			inflect(winners.Len(), "It", "Each"), e.Quorum)
+			english.PluralWord(winners.Len(), "It", "Each"), e.Quorum)
 		if p.Crashed != 0 {
 			e.Reason += " Crashed nodes neither run nor vote."
 		}
@@ -168,10 +170,11 @@ func (p Puzzle) explainCandidacy(id raft.NodeID) string {
 		if own.index == 0 {
 			ending = "Its log is empty"
 		}
-		text += fmt.Sprintf(" %s, so %s %s.", ending, nameNodes(refusers), inflect(refusers.Len(), "has a more up-to-date log", "have more up-to-date logs"))
+		text += fmt.Sprintf(" %s, so %s %s.", ending, nameNodes(refusers),
+			english.PluralWord(refusers.Len(), "has a more up-to-date log", "have more up-to-date logs"))
 	}
 	if p.Crashed != 0 {
-		text += fmt.Sprintf(" %s %s crashed and cannot vote.", nameNodes(p.Crashed), inflect(p.Crashed.Len(), "has", "have"))
+		text += fmt.Sprintf(" %s %s crashed and cannot vote.", nameNodes(p.Crashed), english.PluralWord(p.Crashed.Len(), "has", "have"))
 	}
 	return text
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/raft"
 )
 
@@ -196,7 +198,7 @@ func solveDiscard(p Puzzle, yield func()) EntryAnswers {
 		holders := p.holders(prefix)
 		best := slices.MaxFunc(holders.IDs(), func(a, b raft.NodeID) int { return tipOf(p.Logs[a-1]).compare(tipOf(p.Logs[b-1])) })
 		return Yes, fmt.Sprintf("will be discarded. It is only on %s. %s would reject %s in an election, and no later election changes that outcome.",
-			nameNodes(holders), nameNodes(raft.FirstNodes(len(p.Logs))&^supporters(p.Logs, best)), inflect(holders.Len(), "that node", "those nodes"))
+			nameNodes(holders), nameNodes(raft.FirstNodes(len(p.Logs))&^supporters(p.Logs, best)), english.PluralWord(holders.Len(), "that node", "those nodes"))
 	})
 }
 

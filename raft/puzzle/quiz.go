@@ -8,7 +8,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/raft"
+	"raftplay/raft/sentence"
 )
 
 // These constants are the standard wording of the questions about a puzzle.
@@ -151,7 +154,10 @@ func askElection(p Puzzle) Quiz {
 	for _, set := range slices.Insert(sets, p.pickPosition(len(sets)+1), winners) {
 		c := Choice{Text: "None", Correct: set == winners, Explanation: solveElection(p).Reason}
 		if set != 0 {
-			c.Text = inflect(set.Len(), "Only ", "") + nameNodes(set)
+			c.Text = nameNodes(set)
+		}
+		if set.Len() == 1 {
+			c.Text = "Only " + c.Text
 		}
 		if !c.Correct {
 			c.Explanation = p.explainCandidacy(cmp.Or(set&^winners, winners&^set).Next(raft.None))
@@ -209,7 +215,7 @@ func askSafePrefix(p Puzzle, yield func()) (Quiz, error) {
 	for length := first; length < first+count; length++ {
 		c := Choice{Text: "No entries", Correct: length == safe, Explanation: loss}
 		if length > 0 {
-			c.Text = inflect(length, "Only e", "E") + nameEntries(1, length)[1:]
+			c.Text = sentence.Capitalize(english.PluralWord(length, "only entry 1", nameEntries(1, length)))
 		}
 		switch {
 		case length < safe:

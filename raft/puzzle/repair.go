@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/raft"
 )
 
@@ -96,12 +98,13 @@ func solveRepair(p Puzzle, leader raft.NodeID) *Repair {
 		r.Answer, r.Reason = "Nothing to repair", fmt.Sprintf("%s has no followers.", leader)
 	case ahead != 0:
 		r.Answer = fmt.Sprintf("%s steps down when it hears from a later term", leader)
-		r.Reason = fmt.Sprintf("%s %s moved past term %d. Until then, %s", nameNodes(ahead), inflect(ahead.Len(), "has", "have"), terms[leader-1], r.Reason)
+		r.Reason = fmt.Sprintf("%s %s moved past term %d. Until then, %s",
+			nameNodes(ahead), english.PluralWord(ahead.Len(), "has", "have"), terms[leader-1], r.Reason)
 	case changed == 0:
 		r.Answer = "Nothing to repair"
 		r.Reason = fmt.Sprintf("Every follower whose log is given accepts the first request from %s, which has no entries.", leader)
 	default:
-		r.Answer = fmt.Sprintf("%s repairs %s in %s%d rounds", leader, nameNodes(changed), inflect(changed.Len(), "", "at most "), rounds)
+		r.Answer = fmt.Sprintf("%s repairs %s in %s%d rounds", leader, nameNodes(changed), english.PluralWord(changed.Len(), "", "at most "), rounds)
 	}
 	if !p.isLeading(leader) && !p.winners().Has(leader) && !p.mayWin(leader) {
 		r.Reason = fmt.Sprintf("%s cannot win the next election, so this is hypothetical. %s", leader, r.Reason)
@@ -124,7 +127,7 @@ func repairFollower(leader, follower []raft.Term, id raft.NodeID) FollowerRepair
 	if f.Appended = len(leader) - prev; f.Appended > 0 {
 		f.Deleted = len(follower) - prev
 		rejected := len(f.Rounds) - 1
-		f.Reason = fmt.Sprintf("%s rejects %d %s and accepts the one with nextIndex %d. It ", id, rejected, inflect(rejected, "request", "requests"), prev+1)
+		f.Reason = fmt.Sprintf("%s rejects %s and accepts the one with nextIndex %d. It ", id, english.Plural(rejected, "request", ""), prev+1)
 		if f.Deleted > 0 {
 			f.Reason += fmt.Sprintf("deletes its %s and ", nameEntries(prev+1, len(follower)))
 		}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/raft"
 )
 
@@ -61,7 +63,8 @@ func solveSafety(p Puzzle, yield func()) Safety {
 		s.Answer, s.Reason = "None", "A future leader can overwrite any of the entries."
 	default:
 		s.Answer = fmt.Sprintf("E%s in %s's log", nameEntries(1, length)[1:], p.holders(best[:length]).Next(raft.None))
-		s.Reason = fmt.Sprintf("Every node that can win, now or later, has %[1]s, so no future leader will overwrite %[1]s.", inflect(length, "it", "them"))
+		s.Reason = fmt.Sprintf("Every node that can win, now or later, has %[1]s, so no future leader will overwrite %[1]s.",
+			english.PluralWord(length, "it", "them"))
 	}
 	if example != nil {
 		s.Reason += " " + planner.explainLoss(s.Example.Node, example)
@@ -117,7 +120,7 @@ func (l *lossPlanner) describeMoves(plan lossPlan) (text string) {
 	case len(plan.moves) == 0 && p.Crashed == raft.SetOf(plan.winner):
 		text = " after it restarts"
 	case len(plan.moves) == 0 && !p.winners().Has(plan.winner):
-		text = fmt.Sprintf(" after %s %s", nameNodes(p.Crashed), inflect(p.Crashed.Len(), "restarts", "restart"))
+		text = fmt.Sprintf(" after %s %s", nameNodes(p.Crashed), english.PluralWord(p.Crashed.Len(), "restarts", "restart"))
 	case len(plan.moves) == 1 && plan.moves[0].follower == raft.None:
 		text = fmt.Sprintf(" after it appends an entry as the leader of term %d", l.leaderTerm)
 	case len(plan.moves) > 0:

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/raft"
 	"raftplay/raft/sim"
 )
@@ -135,7 +137,7 @@ func (s *historySearch) describeDefeat(plan termPlan, log []raft.Term, refusals 
 	}
 	text := fmt.Sprintf("%s runs in term %d %s and gets only %d of the %d votes it needs, because %s %s it (§5.4.1).",
 		plan.leader, plan.term, ending, plan.voters.Len(), s.quorum, joinPhrases(refusals),
-		inflect(len(refusals), "makes that node reject", "make those nodes reject"))
+		english.PluralWord(len(refusals), "makes that node reject", "make those nodes reject"))
 	if plan.voters.Len()+len(refusals) < len(s.puzzle.Logs) {
 		text += " The other nodes stay in earlier terms."
 	}

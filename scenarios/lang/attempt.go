@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
@@ -51,18 +53,11 @@ type Evaluation struct {
 func (j *Evaluation) String() string {
 	switch {
 	case j.SolvedAt > 0:
-		return fmt.Sprintf("the challenge is solved at event %d, with %s: %d of 3 stars", j.SolvedAt, formatActionCount(j.ActionCount), j.Stars)
+		return fmt.Sprintf("the challenge is solved at event %d, with %s: %d of 3 stars", j.SolvedAt, english.Plural(j.ActionCount, "move", ""), j.Stars)
 	case j.DisallowedAt > 0:
 		return fmt.Sprintf("the challenge is not solved: %s (event %d)", j.DisallowedReason, j.DisallowedAt)
 	}
-	return fmt.Sprintf("the challenge is not solved after %s", formatActionCount(j.ActionCount))
-}
-
-func formatActionCount(n int) string {
-	if n == 1 {
-		return "1 move"
-	}
-	return fmt.Sprintf("%d moves", n)
+	return fmt.Sprintf("the challenge is not solved after %s", english.Plural(j.ActionCount, "move", ""))
 }
 
 // UserAction is an action that counts toward the score of a challenge.

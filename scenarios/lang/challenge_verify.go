@@ -3,6 +3,8 @@ package lang
 import (
 	"slices"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang/yaml"
 )
@@ -33,7 +35,7 @@ func (s *Scenario) verifyChallenge(bound func(*sim.Run) (goOn func() bool)) []st
 	}
 	if n := len(solution.actions); n != s.Challenge.Stars[0] {
 		return []string{s.formatError(s.Challenge.at, "the solution takes %s, but the three-star limit is %d: the two must be equal",
-			formatActionCount(n), s.Challenge.Stars[0])}
+			english.Plural(n, "move", ""), s.Challenge.Stars[0])}
 	}
 	if s.Challenge.WrongSolution == nil {
 		return nil

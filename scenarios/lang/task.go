@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios/lang/yaml"
@@ -120,7 +122,7 @@ func (p *Player) endTask() {
 		p.addFailure(at, "%s", problem)
 	} else if actions > maxTaskActions || t.End-t.Event > MaxTaskEvents {
 		p.addFailure(t.at, "the solution has %s and %d events (maximum %d and %d): move steps before or after the task",
-			formatActionCount(actions), t.End-t.Event, maxTaskActions, MaxTaskEvents)
+			english.Plural(actions, "move", ""), t.End-t.Event, maxTaskActions, MaxTaskEvents)
 	}
 	p.solution = nil
 }

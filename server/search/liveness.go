@@ -25,7 +25,7 @@ func DescribeLiveness(result modelcheck.Result) *Liveness {
 	if result.Liveness == nil {
 		return nil
 	}
-	l, checked, unknown := &Liveness{Verdict: result.LivenessVerdict()}, pluralize(result.Liveness.Checked, "state"), result.Liveness.Unknown
+	l, checked, unknown := &Liveness{Verdict: result.LivenessVerdict()}, english.Plural(result.Liveness.Checked, "state", ""), result.Liveness.Unknown
 	switch l.Verdict {
 	case modelcheck.Holds:
 		l.Heading = "Liveness holds within these bounds"
@@ -43,18 +43,18 @@ func DescribeLiveness(result modelcheck.Result) *Liveness {
 		l.Detail = fmt.Sprintf("The check simulated recoveries for up to %d election timeouts, and none committed a command that was sent after the first %d. "+
 			"This does not prove that the cluster can never recover. %s", modelcheck.RecoveryTimeouts, modelcheck.WarmUpTimeouts, result.Liveness.Reason)
 		if steps := result.Counterexamples[0].Steps; steps > 0 {
-			l.Heading = "Liveness is violated after " + pluralize(steps, "step")
+			l.Heading = "Liveness is violated after " + english.Plural(steps, "step", "")
 			if unknown == 0 {
 				l.Detail += fmt.Sprintf(" No shorter trace exists (%s checked).", checked)
 			} else {
-				l.Detail += fmt.Sprintf(" A shorter trace may exist, because the check could not decide %s.", pluralize(unknown, "state"))
+				l.Detail += fmt.Sprintf(" A shorter trace may exist, because the check could not decide %s.", english.Plural(unknown, "state", ""))
 			}
 		}
 	case modelcheck.Unknown:
 		l.Heading, l.Detail = "Liveness is unknown", "The search stopped before it had checked every reachable state."
 		if unknown > 0 {
 			undecided := fmt.Sprintf("For %s (%s checked), a recovery committed no command, but the check could not confirm that the cluster is stuck.",
-				pluralize(unknown, "state"), checked)
+				english.Plural(unknown, "state", ""), checked)
 			if result.StopReason == "" {
 				l.Detail = undecided
 			} else {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/dustin/go-humanize"
 	"github.com/dustin/go-humanize/english"
 
 	"raftplay/raft/modelcheck"
@@ -113,16 +112,16 @@ func summarizeResult(opts modelcheck.Options, result modelcheck.Result, resp Res
 	} else if len(result.Counterexamples) > 0 {
 		goal += " (" + describeGoal(result.Counterexamples[0].Goal) + ")"
 	}
-	question, states, depth := fmt.Sprintf("Is it possible that %s?", goal), pluralize(result.States, "state"), pluralize(result.Depth, "step")
+	question, states, depth := fmt.Sprintf("Is it possible that %s?", goal), english.Plural(result.States, "state", ""), english.Plural(result.Depth, "step", "")
 	switch {
 	case resp.Obstacle != nil:
 		return question + " " + DescribeObstacle(resp.Obstacle)
 	case len(result.Counterexamples) > 0 && result.Counterexamples[0].Steps == 0:
 		return question + " Yes, in 0 steps, because it is already true."
 	case len(result.Counterexamples) > 0 && MayHaveShorterTrace(result, result.Counterexamples[0]):
-		return fmt.Sprintf("%s Yes, in %s. %s", question, pluralize(result.Counterexamples[0].Steps, "step"), DescribeShorterTraces(result))
+		return fmt.Sprintf("%s Yes, in %s. %s", question, english.Plural(result.Counterexamples[0].Steps, "step", ""), DescribeShorterTraces(result))
 	case len(result.Counterexamples) > 0:
-		return fmt.Sprintf("%s Yes, in %s. No shorter trace exists within these bounds.", question, pluralize(result.Counterexamples[0].Steps, "step"))
+		return fmt.Sprintf("%s Yes, in %s. No shorter trace exists within these bounds.", question, english.Plural(result.Counterexamples[0].Steps, "step", ""))
 	case result.StopReason == "":
 		return fmt.Sprintf("%s Not within these bounds. All %s were checked, %s.", question, states, DescribeDepth(result))
 	case resp.Scope != nil && resp.Scope.Exhausted != "":
@@ -151,7 +150,7 @@ func DescribeDepth(result modelcheck.Result) string {
 	if result.Pooled {
 		return "covering traces of any length"
 	}
-	return "up to " + pluralize(result.Depth, "step")
+	return "up to " + english.Plural(result.Depth, "step", "")
 }
 
 // DescribeObstacle says that a goal is out of reach, why, and how to fix that if it can be fixed.
@@ -160,9 +159,4 @@ func DescribeObstacle(o *modelcheck.Obstacle) string {
 		return "The goal is impossible with any budget. " + o.Reason
 	}
 	return cmp.Or(o.Heading, "Not possible with these settings") + ". " + o.Reason + " " + o.Fix
-}
-
-// pluralize formats a count with its noun, such as "31,175 states".
-func pluralize(n int, noun string) string {
-	return humanize.Comma(int64(n)) + " " + english.PluralWord(n, noun, "")
 }

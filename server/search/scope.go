@@ -71,7 +71,7 @@ func describeBudget(b modelcheck.Budget) (parts []string) {
 		}
 	}
 	if len(b.Commands) > 0 {
-		parts = append(parts, fmt.Sprintf("%s (%s)", pluralize(len(b.Commands), "client request"), strings.Join(b.Commands, "; ")))
+		parts = append(parts, fmt.Sprintf("%s (%s)", english.Plural(len(b.Commands), "client request", ""), strings.Join(b.Commands, "; ")))
 	}
 	return parts
 }
@@ -79,16 +79,16 @@ func describeBudget(b modelcheck.Budget) (parts []string) {
 // describeBounds lists the budget and bounds. The term and log bounds are given as absolute values.
 func describeBounds(opts modelcheck.Options) string {
 	initial := opts.Start.Journal().Last()
-	parts := append([]string{pluralize(len(initial.Nodes)-1, "node")}, describeBudget(opts.Budget)...)
+	parts := append([]string{english.Plural(len(initial.Nodes)-1, "node", "")}, describeBudget(opts.Budget)...)
 	term, log := modelcheck.MaxTermAndIndex(initial)
 	if opts.Bounds.Terms > 0 {
 		parts = append(parts, fmt.Sprintf("terms up to %d", term+opts.Bounds.Terms))
 	}
 	if opts.Bounds.Log > 0 {
-		parts = append(parts, "logs of up to "+pluralize(min(log+opts.Bounds.Log, modelcheck.MaxLogLength), "entry"))
+		parts = append(parts, "logs of up to "+english.Plural(min(log+opts.Bounds.Log, modelcheck.MaxLogLength), "entry", ""))
 	}
 	if opts.Bounds.Depth > 0 {
-		parts = append(parts, "traces of up to "+pluralize(opts.Bounds.Depth, "step"))
+		parts = append(parts, "traces of up to "+english.Plural(opts.Bounds.Depth, "step", ""))
 	}
 	start := "from the beginning"
 	if opts.Start.ActionCount() > 0 {

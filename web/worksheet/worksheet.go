@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/raft"
 	"raftplay/raft/puzzle"
 )
@@ -113,12 +115,7 @@ func listKeyAnswers(a puzzle.Answers) []answer {
 	return answers
 }
 
-func formatPoints(points int) string {
-	if points == 1 {
-		return "(1 point)"
-	}
-	return fmt.Sprintf("(%d points)", points)
-}
+func formatPoints(points int) string { return "(" + english.Plural(points, "point", "") + ")" }
 
 func newProblem(p puzzle.Puzzle) problem {
 	out := problem{Text: p.String(), Facts: p.DescribeSettings(), Indexes: []int{1}}

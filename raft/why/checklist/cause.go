@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftplay/raft"
+	"raftplay/raft/sentence"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/raft/why/stall"
@@ -171,7 +172,7 @@ func (a *advisor) finishByHand(t target) bool {
 
 // newRemedy returns the hint that carries out a confirmed diagnosis.
 func newRemedy(d stall.Diagnosis) Hint {
-	instruction := capitalize(d.Instruction())
+	instruction := sentence.Capitalize(d.Instruction())
 	h := Hint{Text: instruction + ", then press Play.", Fix: &Fix{instruction, d.Repairs}, Actions: slices.Concat(d.Repairs, d.Wait)}
 	if len(d.Changes) > 1 {
 		h.Fix.Label = fmt.Sprintf("Make these %d changes", len(d.Changes))

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftplay/raft"
+	"raftplay/raft/sentence"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
@@ -25,7 +26,7 @@ func (p preparation) sentence(last string) string {
 	if p.phrase != "" {
 		text = p.phrase + ", then " + last
 	}
-	return capitalize(text) + "."
+	return sentence.Capitalize(text) + "."
 }
 
 // electLeader suggests how to get a leader that a quorum follows, without repairing any fault.

@@ -234,5 +234,3 @@ func listNodes(set raft.NodeSet) string {
 func clickAndChoose(id raft.NodeID, item string) string {
 	return fmt.Sprintf("Click %s and choose %s", id, item)
 }
-
-func capitalize(text string) string { return strings.ToUpper(text[:1]) + text[1:] }

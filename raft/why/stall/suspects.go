@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftplay/raft"
+	"raftplay/raft/sentence"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
@@ -85,7 +86,8 @@ func suspectRules(c *sim.Cluster) (basic, extensions []Change) {
 			where = " on " + off.String()
 		}
 		// The command line prints this sentence too, and its flags need the rule's name.
-		change.Fact = fmt.Sprintf("The rule “%s” (%s) is off%s. When it is on, %s (%s).", rule.Title, rule.Name, where, toClause(rule.Summary), rule.Section)
+		change.Fact = fmt.Sprintf("The rule “%s” (%s) is off%s. When it is on, %s (%s).",
+			rule.Title, rule.Name, where, sentence.ToClause(rule.Summary), rule.Section)
 		switch {
 		case off == 0:
 		case change.isOptional:

@@ -50,11 +50,6 @@ func joinFacts(changes []Change) string {
 	return strings.Join(facts, " ")
 }
 
-// toClause removes the initial capital and the final period of a sentence.
-func toClause(sentence string) string {
-	return strings.ToLower(sentence[:1]) + strings.TrimSuffix(sentence[1:], ".")
-}
-
 func formatRange(low, high int64) string {
 	if low == high {
 		return fmt.Sprintf("%d ms", low)

@@ -5,6 +5,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/invariant"
+	"raftplay/raft/sentence"
 	"raftplay/raft/trace"
 )
 
@@ -72,7 +73,8 @@ func (a *analysis) lastWrite(log *entry, key string) *entry {
 }
 
 func (a *analysis) describeResponse(o operation) Statement {
-	return a.say(o.response.handled, "%s receives %q from %s in response to %q.", capitalize(name(o.response.To)), o.response.Text, o.response.From, o.command)
+	return a.say(o.response.handled, "%s receives %q from %s in response to %q.",
+		sentence.Capitalize(name(o.response.To)), o.response.Text, o.response.From, o.command)
 }
 
 func (a *analysis) analyzeLinearizability(v invariant.Violation) diagnosis {
@@ -172,7 +174,7 @@ func (a *analysis) analyzeMissedWrite(o operation, earlier []operation) (diagnos
 		found := diagnosis{
 			evidence: []Statement{a.describeResponse(before), invocation,
 				a.say(o.response.handled, "%s receives %q from %s, which has not applied %s.",
-					capitalize(name(o.response.To)), o.response.Text, o.response.From, write.withContent())},
+					sentence.Capitalize(name(o.response.To)), o.response.Text, o.response.From, write.withContent())},
 			events: []Statement{a.describeResponse(o), a.describeResponse(before),
 				a.say(o.response.created, "%s answers %q without having applied %s.", o.responder.node, o.command, write.withContent())},
 		}
@@ -219,7 +221,7 @@ func (a *analysis) analyzeRepeatedWrite(o operation) (diagnosis, bool) {
 	return diagnosis{
 		evidence: []Statement{
 			a.say(repeated.origin, "%s issued %q once, but the log holds that request as both %s and %s.",
-				capitalize(name(repeated.Serial.Client())), repeated.Command, original, repeated),
+				sentence.Capitalize(name(repeated.Serial.Client())), repeated.Command, original, repeated),
 			a.say(o.response.handled, "%s With each request applied once, the result would be %q.", a.describeResponse(o).Text, resultOnce)},
 		logs:   []LogExcerpt{excerpt(o.responder, repeated.index)},
 		events: []Statement{a.describeResponse(o), a.describeCreation(original), appended, again},

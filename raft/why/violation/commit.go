@@ -3,6 +3,7 @@ package violation
 import (
 	"raftplay/raft"
 	"raftplay/raft/invariant"
+	"raftplay/raft/sentence"
 )
 
 // commit describes how an entry came to count as committed.
@@ -54,7 +55,7 @@ func (a *analysis) describeCommit(c *commit) Statement {
 	if c.explicit {
 		return a.say(c.seq, "%s, the leader of term %d, commits %s.", c.leader.node, c.leader.term, c.entry.inTerm(c.leader.term))
 	}
-	return a.say(c.seq, "%s reaches a majority (%s), which commits it.", capitalize(c.entry.withContent()), list(a.holders(c)))
+	return a.say(c.seq, "%s reaches a majority (%s), which commits it.", sentence.Capitalize(c.entry.withContent()), list(a.holders(c)))
 }
 
 // holders returns the replicas whose logs contain the entry at the time of the commit.
@@ -105,7 +106,7 @@ func (a *analysis) analyzeLeaderCompleteness(v invariant.Violation) diagnosis {
 func (a *analysis) describeSuccess(x *entry, last int) Statement {
 	for m := range a.deliveriesBackward(raft.Client, raft.ClientReply, x.origin, last) {
 		if m.Serial == x.Serial && m.Status == raft.Result {
-			return a.say(m.handled, "%s receives the result %q.", capitalize(name(m.To)), m.Text)
+			return a.say(m.handled, "%s receives the result %q.", sentence.Capitalize(name(m.To)), m.Text)
 		}
 	}
 	return Statement{}

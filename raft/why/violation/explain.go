@@ -15,6 +15,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/invariant"
+	"raftplay/raft/sentence"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
@@ -114,7 +115,7 @@ func (a *analysis) explain(v invariant.Violation) Explanation {
 	cause, decision := a.findCause(v)
 	found.evidence = slices.DeleteFunc(found.evidence, func(s Statement) bool { return s.Event == 0 })
 	if len(found.evidence) == 0 {
-		found.evidence = []Statement{a.say(v.Event, "%s.", capitalize(v.Text))}
+		found.evidence = []Statement{a.say(v.Event, "%s.", sentence.Capitalize(v.Text))}
 	}
 	return Explanation{
 		Invariant: v.Invariant.String(), Section: v.Invariant.Section(), Definition: v.Invariant.Statement(), Event: v.Event,
@@ -159,7 +160,7 @@ func (a *analysis) analyze(v invariant.Violation) diagnosis {
 
 // analyzeBehavior analyzes a violation that package monitor found, which rests on at most two events and on no log.
 func (a *analysis) analyzeBehavior(v invariant.Violation) diagnosis {
-	evidence := []Statement{a.say(v.Event, "%s.", capitalize(v.Text))}
+	evidence := []Statement{a.say(v.Event, "%s.", sentence.Capitalize(v.Text))}
 	if v.Invariant == invariant.ElectionSafety { // The text of every other problem names the node that shows it.
 		evidence[0] = a.say(v.Event, "%s also became leader, so %s.", v.Nodes[0], v.Text)
 	}

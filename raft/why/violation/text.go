@@ -7,6 +7,7 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"raftplay/raft"
+	"raftplay/raft/sentence"
 	"raftplay/raft/trace"
 )
 
@@ -24,7 +25,7 @@ func (h *history) trigger(seq int) string {
 		return ""
 	}
 	e := h.journal.Event(seq)
-	subject := capitalize(name(e.Node))
+	subject := sentence.Capitalize(name(e.Node))
 	if m, ok := h.deliveryOf(e); ok {
 		return fmt.Sprintf("%s receives %s from %s", subject, m.TypeName(), name(m.From))
 	}
@@ -36,14 +37,14 @@ func (h *history) trigger(seq int) string {
 	}
 	if e.Kind == trace.Request && len(e.Created) > 0 {
 		m := e.Created[0]
-		return fmt.Sprintf("%s sends %q to %s", capitalize(name(m.From)), m.Text, m.To)
+		return fmt.Sprintf("%s sends %q to %s", sentence.Capitalize(name(m.From)), m.Text, m.To)
 	}
 	if e.Kind == trace.Send {
 		m := h.journal.Message(e.Message)
 		return fmt.Sprintf("%s sends %s to %s", subject, m.TypeName(), name(m.To))
 	}
 	if e.Node == raft.None {
-		return capitalize(e.Kind.Info().Description)
+		return sentence.Capitalize(e.Kind.Info().Description)
 	}
 	return fmt.Sprintf("At %s, %s", name(e.Node), e.Kind.Info().Description)
 }
@@ -170,11 +171,4 @@ func describeRange(log *entry, first raft.Index) string {
 		return log.withContent()
 	}
 	return fmt.Sprintf("entries %d to %d", first, log.index)
-}
-
-func capitalize(text string) string {
-	if text == "" || text[0] < 'a' || text[0] > 'z' {
-		return text
-	}
-	return strings.ToUpper(text[:1]) + text[1:]
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/cmd/internal/bugfinder"
 	"raftplay/raft/nodeproto"
 )
@@ -45,7 +47,7 @@ func describeMessages(steps []bugfinder.Step) (lines []string) {
 		lines = append(lines, fmt.Sprintf("To %s: %s", strings.ReplaceAll(formatNodes(receivers[text]...), " ", ", "), text))
 	}
 	if len(sent) > maxSent {
-		lines = append(lines, fmt.Sprintf("Omitted: %s", pluralize(len(sent)-maxSent, "more message")))
+		lines = append(lines, fmt.Sprintf("Omitted: %s", english.Plural(len(sent)-maxSent, "more message", "")))
 	}
 	return cleanLines(lines)
 }

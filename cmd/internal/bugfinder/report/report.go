@@ -15,6 +15,8 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/cmd/internal/bugfinder"
 	"raftplay/raft"
 	"raftplay/raft/nodeproto"
@@ -214,7 +216,7 @@ func summarizeOmissions(omissions []bugfinder.Omission) []string {
 	summarized := slices.Clone(omissions)
 	for i, omission := range summarized {
 		if count := rulesByReason[omission.Reason]; omission.IsRule && count > maxNamedRules {
-			summarized[i].What = pluralize(count, "rule")
+			summarized[i].What = english.Plural(count, "rule", "")
 		}
 	}
 	return listOmissions(summarized)

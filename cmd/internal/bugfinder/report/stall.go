@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/cmd/internal/bugfinder"
 	"raftplay/raft"
 	"raftplay/raft/nodeproto"
@@ -41,7 +43,7 @@ func explainFinalState(final bugfinder.FinalState) FinalState {
 		if w.DurationMs > 0 {
 			text += " that lasts " + formatMs(w.DurationMs)
 		}
-		text += fmt.Sprintf(" (%s, %s so far)", pluralize(max(1, w.Goroutines), "goroutine"), formatMs(w.WaitedMs))
+		text += fmt.Sprintf(" (%s, %s so far)", english.Plural(max(1, w.Goroutines), "goroutine", ""), formatMs(w.WaitedMs))
 		if w.HoldsLock {
 			text += ", holding a lock"
 		}

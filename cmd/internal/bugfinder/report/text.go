@@ -6,6 +6,8 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"github.com/dustin/go-humanize/english"
+
 	"raftplay/cmd/internal/bugfinder"
 )
 
@@ -94,8 +96,8 @@ func (r *Report) Text(site Site, isVerbose bool) string {
 	w.list(Headings.Required, unmet)
 	bugs := slices.DeleteFunc(slices.Clone(r.Findings), func(f Finding) bool { return f.SameCauseAs != "" })
 	violations := len(slices.DeleteFunc(slices.Clone(bugs), func(f Finding) bool { return f.Severity != bugfinder.Violation }))
-	fmt.Fprintf(&w, "\nFound %s and %s in %.0fs. %s passed.\n%s\n", pluralize(violations, "violation"), pluralize(len(bugs)-violations, "warning"),
-		r.Seconds, pluralize(len(r.Passed), "check"), r.caveat())
+	fmt.Fprintf(&w, "\nFound %s and %s in %.0fs. %s passed.\n%s\n", english.Plural(violations, "violation", ""),
+		english.Plural(len(bugs)-violations, "warning", ""), r.Seconds, english.Plural(len(r.Passed), "check", ""), r.caveat())
 	if !isVerbose {
 		fmt.Fprintln(&w, r.moreDetail(site))
 	}
@@ -163,7 +165,7 @@ func (f *Finding) text(site Site, isVerbose bool) string {
 	if f.OriginalSteps > len(f.Steps) {
 		reduced = fmt.Sprintf("reduced from %d steps and ", f.OriginalSteps)
 	}
-	fmt.Fprintf(&w, "  This run was %sreproduced %s on fresh nodes.\n\n", reduced, pluralize(f.Replays, "time"))
+	fmt.Fprintf(&w, "  This run was %sreproduced %s on fresh nodes.\n\n", reduced, english.Plural(f.Replays, "time", ""))
 	for i, step := range f.Steps {
 		marker := ' '
 		if f.Cause != nil && !f.Cause.Unknown && f.Cause.Step == i+1 {
@@ -207,7 +209,7 @@ func (w *textWriter) excerpt(heading string, lines []string) {
 		}
 	}
 	if omitted := len(lines) - maxDebugLines; omitted > 0 {
-		fmt.Fprintf(w, "    (%s omitted; the JSON report and the browser show more)\n", pluralize(omitted, "line"))
+		fmt.Fprintf(w, "    (%s omitted; the JSON report and the browser show more)\n", english.Plural(omitted, "line", ""))
 	}
 }
 
@@ -238,11 +240,4 @@ func (w *textWriter) stepDetails(number int, s *Step) {
 		_ = table.Flush() // Writing to a strings.Builder cannot fail.
 	}
 	w.excerpt(fmt.Sprintf("%s's debug output in step %d", s.Node, number), s.Debug)
-}
-
-func pluralize(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }
