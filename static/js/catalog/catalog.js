@@ -27,7 +27,7 @@ import { SUMMARY } from '../model/teaching/course.js'
 import { renderSummaryPage } from './summary-page.js'
 import { starRating } from './stars.js'
 import { renderThumbnail } from './thumbnail.js'
-import { pluralize } from '../model/text/format.js'
+import { pluralize, pluralWord } from '../model/text/names.js'
 
 /** @import { ScenarioCard } from '../net/wire.js' */
 /** @import { CardGroup, CatalogTab } from './catalog-groups.js' */
@@ -263,7 +263,7 @@ class Catalog extends Component {
             'p',
             { class: 'catalog-count muted' },
             `${done} of ${cards.length} ${tab.doneLabel}`,
-            stars > 0 && `, ${stars}\u00a0${stars === 1 ? 'star' : 'stars'}`,
+            stars > 0 && `, ${stars}\u00a0${pluralWord(stars, 'star')}`,
           ),
         ),
         h(

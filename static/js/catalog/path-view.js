@@ -2,7 +2,7 @@
 
 import { icon } from '../components/icons.js'
 import { h } from '../components/vdom.js'
-import { pluralize } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { Progress } from '../app/teaching/progress.js' */
 /** @import { Child } from '../components/vdom.js' */

@@ -3,7 +3,7 @@
 import { defineComponent } from '../components/component.js'
 import { labeledField } from '../components/labeled-field.js'
 import { h } from '../components/vdom.js'
-import { pluralize } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 import { ClassDialog } from './class-dialogs.js'
 import { formatDeadline, joinDeadline, splitDeadline } from './deadline.js'
 import { getAdjustment } from './gradebook-model.js'

@@ -14,6 +14,7 @@ import { renderMemoryWarning } from './grades-page.js'
 import { renderInvitation } from './invitation.js'
 import { studentButton } from './student-button.js'
 import { clusterThumbnail } from './cluster-thumbnail.js'
+import { pluralWord } from '../model/text/names.js'
 
 /** @import { StudentGroup as Group } from './student-status.js' */
 
@@ -79,7 +80,7 @@ class ClassDashboard extends ClassComponent {
     const summary = [
       [frame?.online ?? 0, 'online'],
       [counts.waiting, 'waiting to join'],
-      [counts.hand, counts.hand === 1 ? 'hand raised' : 'hands raised'],
+      [counts.hand, `${pluralWord(counts.hand, 'hand')} raised`],
       [counts.idle, 'idle'],
       [counts.done, 'done'],
       [classroom.students.size - students.length, 'not joined'],

@@ -7,6 +7,7 @@ import { h } from '../components/vdom.js'
 import { listPendingMessages } from '../model/messages/pending.js'
 import { isClient } from '../model/journal/types.js'
 import { buildAnswerRows, explainAnswer } from './class-questions.js'
+import { pluralWord } from '../model/text/names.js'
 
 /** @import { Store } from '../app/store.js' */
 /** @import { ClassQuestion } from '../net/classes.js' */
@@ -123,7 +124,7 @@ function renderResult(question, row) {
         'strong',
         { class: 'tabular-nums' },
         row.count,
-        h('span', { class: 'visually-hidden' }, row.count === 1 ? ' vote' : ' votes'),
+        h('span', { class: 'visually-hidden' }, ` ${pluralWord(row.count, 'vote')}`),
       ),
   )
 }

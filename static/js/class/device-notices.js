@@ -4,7 +4,7 @@ import { deleteClassKeys } from '../app/teaching/class-keys.js'
 import { defineComponent } from '../components/component.js'
 import { openDialog } from '../components/lazy.js'
 import { h } from '../components/vdom.js'
-import { pluralize } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 import { ClassComponent } from './class-component.js'
 import { listDeviceRequests } from './device-requests.js'
 

@@ -1,6 +1,6 @@
 // Searches, sorts and describes the gradebook. The server computes every score.
 
-import { pluralize } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 import { formatDeadline, formatMoment } from './deadline.js'
 
 /** @import { Gradebook, GradebookColumn, GradebookRow, Score } from '../net/classes.js' */

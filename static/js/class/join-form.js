@@ -12,6 +12,7 @@ import { deleteClassKeys, saveClassKeys } from '../app/teaching/class-keys.js'
 import { describeRetention } from '../app/sharing/retention.js'
 import { parseClassRoute, parseClassCode, parsePastedLink, formatClassCode } from './class-code.js'
 import { renderTeacherSignIn } from './teacher-link.js'
+import { pluralize } from '../model/text/names.js'
 
 /** The localStorage key for the nickname that was entered last. */
 const NICKNAME_STORAGE_KEY = 'raftplay.name'
@@ -83,7 +84,7 @@ class JoinForm extends Component {
       h(
         'p',
         { class: 'small muted' },
-        `Class ${formatClassCode(classInfo.class)} · ${classInfo.students === 1 ? '1 student' : `${classInfo.students} students`}`,
+        `Class ${formatClassCode(classInfo.class)} · ${pluralize(classInfo.students, 'student')}`,
       ),
       h('h2', null, classInfo.title),
       classInfo.joinPolicy === 'closed' && !classInfo.requireSchoolId // With an ID, a student can still add a device.

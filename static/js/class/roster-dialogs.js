@@ -3,11 +3,12 @@
 import { defineComponent } from '../components/component.js'
 import { labeledField } from '../components/labeled-field.js'
 import { h } from '../components/vdom.js'
-import { pluralize, toSentence } from '../model/text/format.js'
+import { toSentence } from '../model/text/format.js'
 import { errorMessage } from '../net/api.js'
 import { importRoster } from '../net/classes.js'
 import { ClassDialog } from './class-dialogs.js'
 import { describeChanges, describeExportRemedy } from './roster-model.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { RosterChanges } from '../net/classes.js' */
 

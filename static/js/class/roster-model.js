@@ -1,6 +1,6 @@
 // Describes what importing a roster changes, and which students an export leaves out.
 
-import { pluralize } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { Gradebook, RosterChanges } from '../net/classes.js' */
 

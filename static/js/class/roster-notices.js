@@ -2,7 +2,7 @@
 
 import { openDialog } from '../components/lazy.js'
 import { h } from '../components/vdom.js'
-import { pluralize } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 import { errorMessage } from '../net/api.js'
 import { fetchGradebook } from '../net/classes.js'
 import {

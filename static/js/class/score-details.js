@@ -7,11 +7,12 @@ import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { findArrow, placeMenu } from '../components/placement.js'
 import { h } from '../components/vdom.js'
-import { pluralize, toSentence } from '../model/text/format.js'
+import { toSentence } from '../model/text/format.js'
 import { errorMessage } from '../net/api.js'
 import { fetchGradebook } from '../net/classes.js'
 import { currentClassroom } from './class-component.js'
 import { describeScore, getAdjustment, stripMarkup, summarizeScore } from './gradebook-model.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { Child } from '../components/vdom.js' */
 /** @import { Gradebook, GradebookColumn, GradebookRow, Score } from '../net/classes.js' */

@@ -3,7 +3,7 @@
 import { deleteClassKeys } from '../app/teaching/class-keys.js'
 import { defineComponent } from '../components/component.js'
 import { h } from '../components/vdom.js'
-import { pluralize } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 import { ClassDialog } from './class-dialogs.js'
 import { formatPoints, stripMarkup } from './gradebook-model.js'
 import { renderPersonalLink } from './personal-link.js'

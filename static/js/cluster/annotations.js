@@ -6,9 +6,9 @@
  *   such as "down". `tone` names a theme color.
  * @typedef {NodeRemark & Box & {font: number}} Annotation  The text displayed beside a node.
  */
-import { capitalize, nodeRoleName, pluralize } from '../model/text/format.js'
+import { capitalize, nodeRoleName } from '../model/text/format.js'
 import { nonVoterStatus } from '../model/quorum/membership.js'
-import { nodeName, nodeNames } from '../model/text/names.js'
+import { nodeName, nodeNames, pluralize } from '../model/text/names.js'
 import { CANDIDATE, CLOCK_FROZEN, PRE_CANDIDATE, isClient } from '../model/journal/types.js'
 import { findBarrierCrossing } from './barriers.js'
 import { distanceFromBox } from './occupancy.js'

@@ -8,7 +8,7 @@
 import { html, setText, svg } from '../diagram/elements.js'
 import { describePendingMessage, messageFamily } from '../model/text/format.js'
 import { listMessageChoices } from '../model/messages/message-choices.js'
-import { nodeNames } from '../model/text/names.js'
+import { nodeNames, pluralize } from '../model/text/names.js'
 import { arrowPaths, drawArrows, drawPill } from './draw-pills.js'
 import { isHighlighted } from '../model/teaching/highlights.js'
 
@@ -76,7 +76,7 @@ export class PillButtons {
     this.#overflowButton.classList.toggle('at-top', overflowBox.y < ring.height / 2)
     setText(this.#overflowButton, `+${count}`)
     setText(this.#overflowButton, this.#isReadOnly ? describeChoices(this.#unplaced) : '', 'title')
-    setText(this.#overflowButton, `+${count} more ${count > 1 ? 'messages' : 'message'}`, 'aria-label')
+    setText(this.#overflowButton, `+${pluralize(count, 'more message')}`, 'aria-label')
     linkMessages(this.#overflowButton, this.#unplaced, true)
     if (hadFocus && !this.root.contains(document.activeElement)) {
       // During playback, the focus would hop from message to message.

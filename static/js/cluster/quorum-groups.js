@@ -12,11 +12,10 @@
  * @property {number} [candidate]  The node whose votes the group counts.
  * @property {{text: string, nodes: number[]}} [chip]  The mark on each member that counts, if the members are a set of voters.
  */
-import { pluralize } from '../model/text/format.js'
 import { unlessHidden } from '../model/teaching/hidden.js'
 import { tallyQuorums } from '../model/quorum/majorities.js'
 import { countNodes } from '../model/quorum/membership.js'
-import { nodeIdsInSet, nodeName, nodeNames } from '../model/text/names.js'
+import { nodeIdsInSet, nodeName, nodeNames, pluralize } from '../model/text/names.js'
 
 /** @import { Support } from './quorum-support.js' */
 

@@ -2,8 +2,7 @@
  * Writes the labels of folds. Each function returns alternative labels, from longest to shortest. A label may have a
  * title, which is its first sentence.
  */
-import { pluralize } from '../model/text/format.js'
-import { formatList, nodeNames } from '../model/text/names.js'
+import { formatList, nodeNames, pluralize } from '../model/text/names.js'
 import { countInRange, findLastInRange, getRepeatIndex } from '../model/history/repeats.js'
 import { changedValue } from '../model/journal/state.js'
 import { isHidden } from '../model/teaching/hidden.js'

@@ -6,7 +6,7 @@ import { createDeliverAllButton } from './deliver-all.js'
 import { emit, html, setText } from './elements.js'
 import { findEventRange, toPixels } from './coordinates.js'
 import { formatNowLabel } from './pending-targets.js'
-import { pluralize } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { View } from './coordinates.js' */
 /** @import { Scene } from './scene.js' */

@@ -11,7 +11,7 @@
  */
 import { isReply } from '../model/text/format.js'
 import { termToShow } from '../model/messages/message-notation.js'
-import { nodeName } from '../model/text/names.js'
+import { nodeName, pluralWord } from '../model/text/names.js'
 import { flightProgress, listPendingMessages } from '../model/messages/pending.js'
 import { getRepeatIndex } from '../model/history/repeats.js'
 import { matchesMessage } from '../model/journal/run-filter.js'
@@ -98,7 +98,7 @@ export function layoutPendingTargets(scene, view) {
 }
 
 /** @param {number} count */
-const countMessages = count => `${count || 'No'} ${count === 1 ? 'message' : 'messages'}`
+const countMessages = count => `${count || 'No'} ${pluralWord(count, 'message')}`
 
 /**
  * @param {number} count  The number of pending messages.

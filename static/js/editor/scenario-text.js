@@ -8,7 +8,7 @@ import { isTransientError } from '../net/api.js'
 import { EditQueue } from './edit-queue.js'
 import { LARGEST } from '../model/schema/schema-steps.js'
 import { tooLargeMessage } from './scenario-file.js'
-import { pluralize } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { EditResult, Outline, ParseError, PlayedRun } from '../net/wire.js' */
 
@@ -267,7 +267,7 @@ export function statusText({ checkError, errors, warnings, preview, failures, pr
   else if (!previewIsPartial && results.length > 0) parts.push(describePassed(results.length))
   if (failures.some(failure => failure.includes(NO_STEP_EXPECTS))) parts.push('unexpected invariant violation')
   const others = otherFailures(preview.played).length
-  if (others > 0) parts.push(others === 1 ? '1 other check failed' : `${others} other checks failed`)
+  if (others > 0) parts.push(`${pluralize(others, 'other check')} failed`)
   if (warnings.length > 0) parts.push(pluralize(warnings.length, 'warning'))
   return parts.join('; ')
 }

@@ -2,10 +2,11 @@
 // its mistakes or its stars.
 
 import { h } from '../components/vdom.js'
-import { capitalize, pluralize } from '../model/text/format.js'
+import { capitalize } from '../model/text/format.js'
 import { getActionKind, listOf, setSolution } from './document.js'
 import { draftExpectation, finishExpectation, renderExpectationFields } from './expectation-form.js'
 import { TIMINGS, describeGoalCondition, describeStep, spellOut } from './sentences.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { ScenarioFields } from './scenario-fields.js' */
 

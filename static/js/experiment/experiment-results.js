@@ -7,6 +7,7 @@ import { errorMessage, isTransientError } from '../net/api.js'
 import { drawBars } from './experiment-bars.js'
 import { drawChart, drawSample, drawText } from './experiment-chart.js'
 import { ABORTED, formatCount, summarizeRuns, toPercent } from './experiment-statistics.js'
+import { pluralWord } from '../model/text/names.js'
 
 /** @import { Experiment, RunResult, Setting } from '../net/experiments.js' */
 
@@ -114,7 +115,7 @@ export class ExperimentResults {
 
   /** Says how many runs the results cover. */
   describeProgress() {
-    const total = `${formatCount(this.total)} ${this.total === 1 ? 'run' : 'runs'}`
+    const total = `${formatCount(this.total)} ${pluralWord(this.total, 'run')}`
     if (this.state === 'finished') return `Finished ${total}.`
     const start = this.state === 'running' ? 'Played' : 'Partial results: stopped after'
     return this.count ? `${start} ${formatCount(this.count)} of ${total}.` : 'No results yet.'

@@ -2,7 +2,7 @@
 // aria-activedescendant names the highlighted option.
 
 import { listCommands, searchCommands } from '../app/commands/commands.js'
-import { capitalize, pluralize } from '../model/text/format.js'
+import { capitalize } from '../model/text/format.js'
 import { fetchScenarios } from '../net/api.js'
 import { h } from '../components/vdom.js'
 import { defineComponent, stateKeys } from '../components/component.js'
@@ -10,6 +10,7 @@ import { Dialog } from '../components/dialog.js'
 import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { highlightMatches } from '../components/setting-row.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { Command, CommandGroup } from '../app/commands/commands.js' */
 

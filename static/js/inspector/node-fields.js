@@ -6,9 +6,9 @@ import { noWrapNames } from '../components/nowrap.js'
 import { h } from '../components/vdom.js'
 import { whyButton } from './why.js'
 import { getVoterSets } from '../model/quorum/membership.js'
-import { nodeName, nodeIdsInSet } from '../model/text/names.js'
+import { nodeName, nodeIdsInSet, pluralize } from '../model/text/names.js'
 import { LEADER } from '../model/journal/types.js'
-import { nodeRoleName, pluralize } from '../model/text/format.js'
+import { nodeRoleName } from '../model/text/format.js'
 import { formatTerm, isInferred, qualifyValue } from '../model/journal/reported-state.js'
 
 /** @import { App } from '../app/app.js' */

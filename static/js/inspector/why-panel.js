@@ -9,7 +9,8 @@ import { findPseudocode, renderPseudocode } from './event-reasons.js'
 import { renderNodeQuestions } from './node-questions.js'
 import { whyNotButton } from './why.js'
 import { captionSentence } from '../model/captions/captions.js'
-import { deviationTexts, formatEventTime, pluralize } from '../model/text/format.js'
+import { deviationTexts, formatEventTime } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { Explanation } from '../app/store.js' */
 /** @import { Journal } from '../model/journal/journal.js' */

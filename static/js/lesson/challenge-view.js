@@ -5,8 +5,9 @@ import { openDialog } from '../components/lazy.js'
 import { renderInline } from '../components/markdown.js'
 import { starRating } from '../catalog/stars.js'
 import { computeStars } from '../app/teaching/goal-status.js'
-import { capitalize, pluralize } from '../model/text/format.js'
+import { capitalize } from '../model/text/format.js'
 import { listClusterActions, renderConditions } from './goal-view.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { ChallengeStatus } from '../app/teaching/goal-status.js' */

@@ -2,11 +2,11 @@
 
 import { leaderStepsDown } from '../model/captions/captions.js'
 import { endpointName } from '../model/text/event-text.js'
-import { capitalize, pluralize } from '../model/text/format.js'
+import { capitalize } from '../model/text/format.js'
 import { isHidden } from '../model/teaching/hidden.js'
 import { labelEvent } from '../model/key-moments/key-moment-text.js'
 import { isFault, listKeyMoments } from '../model/key-moments/key-moments.js'
-import { nodeName } from '../model/text/names.js'
+import { nodeName, pluralize } from '../model/text/names.js'
 import { getChip } from '../story/chips.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */

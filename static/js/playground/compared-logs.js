@@ -4,8 +4,8 @@ import '../cluster/log-grid.js'
 import { icon } from '../components/icons.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { h } from '../components/vdom.js'
-import { capitalize, pluralize } from '../model/text/format.js'
-import { nodeName } from '../model/text/names.js'
+import { capitalize } from '../model/text/format.js'
+import { nodeName, pluralize } from '../model/text/names.js'
 
 /** @import { ShownResponse, SideVerdict } from './compared-results.js' */
 

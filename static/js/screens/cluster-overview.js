@@ -8,9 +8,10 @@ import { getDisabledReason, getMembershipCommands } from '../app/commands/comman
 import { findProblem } from '../app/diagnosis/finding.js'
 import { sendToLeaderCommand } from '../app/commands/menu-commands.js'
 import { listViolationsThrough } from '../app/diagnosis/violations.js'
-import { toSentence, pluralize } from '../model/text/format.js'
+import { toSentence } from '../model/text/format.js'
 import { describeNetwork, linkOverridesLabel, networkLabel } from '../model/text/network-text.js'
 import { isForeignRun } from '../model/journal/reported-state.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { MenuCommand } from '../app/commands/menu-commands.js' */

@@ -3,7 +3,7 @@
 
 import { commandOf } from '../model/journal/entries.js'
 import { replicationTallies, tallyQuorums } from '../model/quorum/majorities.js'
-import { nodeName } from '../model/text/names.js'
+import { nodeName, pluralWord } from '../model/text/names.js'
 import { listPendingMessages } from '../model/messages/pending.js'
 import { CANDIDATE, LEADER } from '../model/journal/types.js'
 
@@ -72,7 +72,7 @@ export function sampleFrames(frames, elapsedMs) {
 const NUMBER_WORDS = ['no', 'one', 'two']
 
 /** Formats a count such as "one more vote". @param {number} n @param {string} one @param {string} many */
-const formatMissing = (n, one, many) => `${NUMBER_WORDS[n] ?? n} more ${n === 1 ? one : many}`
+const formatMissing = (n, one, many) => `${NUMBER_WORDS[n] ?? n} more ${pluralWord(n, one, many)}`
 
 /** Returns the value of x, which is the recording's only key. @param {State['nodes'][number]} node */
 const valueOf = node => node.kv[0]?.[1]

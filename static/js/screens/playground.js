@@ -20,7 +20,7 @@ import { renderChangedRules, renderDisabledRules } from '../settings/disabled-ru
 import { findProblem } from '../app/diagnosis/finding.js'
 import { isEmptyRun } from '../app/diagnosis/hints.js'
 import { listViolationsThrough } from '../app/diagnosis/violations.js'
-import { pluralize } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 import { renderImplementationName, showsSharedComparison } from './playground-header.js'
 import { renderHeadingStrip, renderNote } from './run-heading.js'
 import { renderClusterActions, renderInvariantSummary } from './cluster-overview.js'

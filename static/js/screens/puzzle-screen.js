@@ -6,7 +6,7 @@ import { Component, defineComponent } from '../components/component.js'
 import { openDialog } from '../components/lazy.js'
 import { renderSiteHeader } from '../components/site-header.js'
 import { parseRoute } from '../app/navigation/route.js'
-import { pluralize, toSentence } from '../model/text/format.js'
+import { toSentence } from '../model/text/format.js'
 import { formatPuzzle, parsePuzzle } from '../model/teaching/puzzle-text.js'
 import { PUZZLE_LIMITS, PUZZLE_PRESETS } from '../model/schema/schema-puzzle.js'
 import { ApiError, errorMessage } from '../net/api.js'
@@ -25,6 +25,7 @@ import {
 } from '../puzzle/puzzle-edits.js'
 import { describeUnsafe, mayOccur, renderLogGrid, renderNodeState } from '../puzzle/puzzle-grid.js'
 import { PuzzleQuiz, QUIZ_KEYS } from '../lesson/puzzle-quiz.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { Puzzle } from '../model/teaching/puzzle-text.js' */
 /** @import { PuzzleAnswers } from '../net/puzzles.js' */

@@ -7,7 +7,7 @@ import { AUTO_SIZE, GOALS } from '../model/schema/schema-search.js'
 import { errorMessage } from '../net/api.js'
 import { streamSearch } from '../net/search.js'
 import { getPresetBudgets, isViolationGoal } from './search-text.js'
-import { pluralize } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { SearchProgress, SearchResult } from '../net/search.js' */

@@ -2,8 +2,7 @@
 
 import { GOALS, SIZES } from '../model/schema/schema-search.js'
 import { BLANKS } from '../model/schema/schema-steps.js'
-import { nodeName } from '../model/text/names.js'
-import { pluralize } from '../model/text/format.js'
+import { nodeName, pluralize, pluralWord } from '../model/text/names.js'
 
 /** @import { Goal } from '../model/schema/schema-search.js' */
 /** @import { State } from '../model/journal/types.js' */
@@ -65,7 +64,7 @@ export const parseCommands = text =>
     .filter(Boolean)
 
 /** Formats a count such as "7,000 states". @param {number} n @param {string} noun */
-const formatLargeCount = (n, noun) => `${n.toLocaleString('en')} ${noun}${n === 1 ? '' : 's'}`
+const formatLargeCount = (n, noun) => `${n.toLocaleString('en')} ${pluralWord(n, noun)}`
 
 /**
  * Returns the search statistics as a list of labels. During the first 100 ms, the states-per-second label is

@@ -8,7 +8,7 @@ import {
   getNodeBounds,
 } from '../app/settings/new-cluster.js'
 import { buildConfig, hasRules, listImplementations } from '../app/settings/settings.js'
-import { pluralize } from '../model/text/format.js'
+import { pluralize } from '../model/text/names.js'
 import { STARTING_POINTS } from '../model/schema/schema-start.js'
 import { h } from '../components/vdom.js'
 import { defineComponent } from '../components/component.js'

@@ -18,7 +18,7 @@ import {
 import { meetNeeds } from '../app/settings/bug-settings.js'
 import { applyPlaygroundProfile, createClusterDraft, explainTooFewNodes } from '../app/settings/new-cluster.js'
 import { findFirstDifference } from '../model/comparison/divergence.js'
-import { toSentence, pluralize } from '../model/text/format.js'
+import { toSentence } from '../model/text/format.js'
 import { describeNetwork } from '../model/text/network-text.js'
 import { PROFILES, RULES, SIZES } from '../model/schema/schema-rules.js'
 import { STARTING_POINTS } from '../model/schema/schema-start.js'
@@ -34,6 +34,7 @@ import { renderTabList } from '../components/tab-list.js'
 import { authorization, postJSON } from '../net/api.js'
 import { renderNodeOverridesSection } from './node-config-form.js'
 import { percentInput } from './percent.js'
+import { pluralize } from '../model/text/names.js'
 
 /** @import { ConfigSetting, Draft, SettingValue, SettingsTab } from '../app/settings/settings.js' */
 /** @import { Child } from '../components/vdom.js' */

@@ -9,6 +9,7 @@ import { WIDTH_LIMITS, drawPicture, defaultWidth } from '../export/picture.js'
 import { convertToPng, choosePngScale, parseSvgSize } from '../export/png.js'
 import { SLIDE_WIDTH, drawSlide } from '../export/slide.js'
 import { errorMessage } from '../net/api.js'
+import { capitalize } from '../model/text/format.js'
 
 /** @import { Branch } from '../app/session/branches.js' */
 /** @import { PictureOptions } from '../export/picture.js' */
@@ -88,7 +89,7 @@ class ImageExportDialog extends Dialog {
       })
     } catch (error) {
       if (!(error instanceof RangeError)) throw error
-      this.#cachedImage.why = error.message[0].toUpperCase() + error.message.slice(1)
+      this.#cachedImage.why = capitalize(error.message)
     }
     return this.#cachedImage
   }

@@ -4,8 +4,7 @@
 // shortcut, menu-commands.js for the actions on nodes, clients and messages, settings.js for settings, and the
 // generated schema for rules and model checker goals. Add any other command to the list for its group below.
 
-import { pluralize } from '../../model/text/format.js'
-import { nodeName } from '../../model/text/names.js'
+import { nodeName, pluralize } from '../../model/text/names.js'
 import { REQUEST_TYPES, describeFilter } from '../../model/journal/run-filter.js'
 import { MESSAGES } from '../../model/schema/schema.js'
 import { GOALS } from '../../model/schema/schema-search.js'

@@ -1,6 +1,6 @@
 // Defines the defaults of a new playground cluster, and the sentences that describe its choices.
 
-import { pluralize } from '../../model/text/format.js'
+import { pluralize } from '../../model/text/names.js'
 import { BATCH_SIZE } from '../../model/schema/schema-start.js'
 import { CONFIG_SETTINGS, OWN_IMPLEMENTATION, applyProfile, createDraft, getBounds } from './settings.js'
 

@@ -24,12 +24,12 @@
  *   agree, provided that they still do.
  */
 import { commandOf } from '../journal/entries.js'
-import { formatNoteTemplate, messageName, pluralize } from '../text/format.js'
+import { formatNoteTemplate, messageName } from '../text/format.js'
 import { unlessHidden } from '../teaching/hidden.js'
 import { isUpToDate } from '../quorum/majorities.js'
 import { isUnknownField } from './message-format.js'
 import { formatIndexRange, messageOutcome } from './message-notation.js'
-import { formatList, nodeName } from '../text/names.js'
+import { formatList, nodeName, pluralize } from '../text/names.js'
 import { isInferred, isUnknown } from '../journal/reported-state.js'
 
 /** @import { Journal } from '../journal/journal.js' */

@@ -1,7 +1,7 @@
 /**
  * Formats messages and their fields by filling in the schema's templates. It mirrors raft/message_format.go.
  */
-import { nodeIdsInSet, nodeName, requestName } from '../text/names.js'
+import { nodeIdsInSet, nodeName, requestName, pluralize } from '../text/names.js'
 import { UNKNOWN_SYMBOL } from '../journal/reported-state.js'
 import { MESSAGES, MESSAGE_FIELDS, MESSAGE_FIELD_NUMBERS } from '../schema/schema.js'
 import { selectWording } from '../teaching/hidden.js'
@@ -94,7 +94,7 @@ function formatField(m, key, format = '') {
     return MESSAGE_FIELDS[key] === 'entries' && second !== undefined ? `${UNKNOWN_SYMBOL} ${second}` : UNKNOWN_SYMBOL
   switch (MESSAGE_FIELDS[key]) {
     case 'entries':
-      return formatCount(value?.length ?? 0, first, second)
+      return second === undefined ? `${value?.length ?? 0}` : pluralize(value?.length ?? 0, first, second)
     case 'text':
       return format ? truncate(value ?? '', Number(format)) : (value ?? '')
     case 'node':
@@ -113,12 +113,6 @@ function formatField(m, key, format = '') {
       if (second !== undefined) return value ? first : second
       return `${value ?? 0}`
   }
-}
-
-/** @param {number} count @param {string} singular @param {string} [plural]  If it is omitted, so is the noun. */
-function formatCount(count, singular, plural) {
-  if (plural === undefined) return `${count}`
-  return `${count} ${count === 1 ? singular : plural}`
 }
 
 /** @param {string} text @param {number} width  The most characters to keep, including the ellipsis. @returns {string} */

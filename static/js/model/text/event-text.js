@@ -6,7 +6,7 @@ import { CLIENT, CLOCK_FROZEN, HOLDING, isClient } from '../journal/types.js'
 import { parseFault } from '../journal/event-kinds.js'
 import { EVENTS } from '../schema/schema.js'
 import { changedValue } from '../journal/state.js'
-import { nodeName, nodeIdsInSet } from './names.js'
+import { nodeName, nodeIdsInSet, pluralize } from './names.js'
 import { findReportedParts, isUnknown } from '../journal/reported-state.js'
 import { describeNetwork } from './network-text.js'
 import {
@@ -189,6 +189,6 @@ export function describeChanges(e, journal) {
     else if (field === 'commit') add(field, `commitIndex ${value}`)
     else if (field === 'next' && !changesRole) add('progress', `nextIndex ${value} for ${nodeName(peer ?? 0)}`)
   }
-  if (e.log) add('log', `${e.log.length === 1 ? '1 entry' : `${e.log.length} entries`} appended`)
+  if (e.log) add('log', `${pluralize(e.log.length, 'entry', 'entries')} appended`)
   return out
 }

@@ -1,7 +1,7 @@
 /**
  * Formats node states, message labels and notes for display.
  */
-import { nodeName, nodeIdsInSet, requestName } from './names.js'
+import { nodeName, nodeIdsInSet, requestName, pluralize } from './names.js'
 import { MESSAGES, NOTES, ROLES } from '../schema/schema.js'
 import { formatMessageTemplate, findMessageFormat, isUnknownField } from '../messages/message-format.js'
 import { formatTerm, isUnknown } from '../journal/reported-state.js'
@@ -41,14 +41,6 @@ export function describeNodeState(n, nonVoterStatus) {
   const term = isHidden('terms') ? [] : [`term ${formatTerm(n)}`]
   return [n.up ? nonVoterStatus || nodeRoleName(n) : 'down', ...term, ...details].join(', ')
 }
-
-/**
- * @param {number} count
- * @param {string} word
- * @param {string} [plural]
- * @returns {string} the count and the noun, such as "1 write" or "2 writes"
- */
-export const pluralize = (count, word, plural = `${word}s`) => `${count} ${count === 1 ? word : plural}`
 
 /** @param {Message} m @returns {string} the message's RPC name, such as "RequestVote" */
 export const messageName = m => m.fn ?? MESSAGES[m.y].name

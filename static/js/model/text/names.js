@@ -1,4 +1,4 @@
-// Formats the names of nodes, clients, requests and lists of nodes.
+// Formats the names of nodes, clients and requests, and lists and counts of things.
 
 import { CLIENT } from '../journal/types.js'
 
@@ -25,3 +25,14 @@ export const formatList = items =>
 
 /** @param {number} set a set of nodes, as a bitset in which bit i represents node i @returns {number[]} */
 export const nodeIdsInSet = set => Array.from({ length: 15 }, (_, i) => i + 1).filter(id => set & (1 << id))
+
+/** Returns the form of a word that agrees with a count. @param {number} count @param {string} word @param {string} [plural] */
+export const pluralWord = (count, word, plural = `${word}s`) => (count === 1 ? word : plural)
+
+/**
+ * @param {number} count
+ * @param {string} word
+ * @param {string} [plural]
+ * @returns {string} the count and the noun, such as "1 write" or "2 writes"
+ */
+export const pluralize = (count, word, plural) => `${count} ${pluralWord(count, word, plural)}`

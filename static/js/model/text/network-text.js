@@ -5,7 +5,7 @@
  * @typedef {[from: number, to: number]} Link
  */
 import { linkStatus } from '../journal/state.js'
-import { formatList, nodeName, nodeNames } from './names.js'
+import { formatList, nodeName, nodeNames, pluralize } from './names.js'
 import { CUT, HOLDING } from '../journal/types.js'
 
 /** @import { State } from '../journal/types.js' */
@@ -104,7 +104,7 @@ export function networkLabel(state) {
   if (fullLabel.length <= MAX_LABEL_LENGTH) return fullLabel
   const counted = [
     groups.length > 1 && `${groups.length} groups`,
-    within.length > 0 && `${within.length} ${within.length > 1 ? 'links' : 'link'} cut`,
+    within.length > 0 && `${pluralize(within.length, 'link')} cut`,
   ]
   return `${formatList(counted.filter(part => part !== false))} · ${handling}`
 }
