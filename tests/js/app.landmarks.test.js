@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Landmarks, findLastRoleChange } from '../../static/js/app/playback/landmarks.js'
+import { Landmarks } from '../../static/js/app/playback/landmarks.js'
 import { Journal } from '../../static/js/model/journal/journal.js'
 
 /** @type {import('../../static/js/model/journal/types.js').Event[]} */
@@ -61,12 +61,4 @@ test('landmarks record the events of crashes and sections', () => {
     landmarks.sections.map(section => section.title),
     ['An election', 'A crash'],
   )
-})
-
-test('findLastRoleChange returns the most recent role change up to the cursor', () => {
-  const { journal } = indexedJournal()
-  assert.equal(findLastRoleChange(journal, 1, 5), 3)
-  assert.equal(findLastRoleChange(journal, 1, 7), 6)
-  assert.equal(findLastRoleChange(journal, 1, 8), 8)
-  assert.equal(findLastRoleChange(journal, 1, 2), 0)
 })

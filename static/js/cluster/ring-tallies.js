@@ -9,7 +9,7 @@
  * @typedef {RingTally & import('./occupancy.js').Box} PlacedTally
  */
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
-import { findElection } from '../model/history/election-history.js'
+import { findWin } from '../model/history/election-history.js'
 import { electionTallies } from '../model/quorum/majorities.js'
 import { FOLLOWER, LEADER } from '../model/journal/types.js'
 import { placeBox } from './annotations.js'
@@ -26,24 +26,13 @@ import { candidateTallies } from './tallies.js'
 const [FONT_SIZE, PIP_SPACING] = [11.5, 15]
 
 /**
- * The votes that won each past election, keyed by the winning event, because finding them replays part of the journal.
- * @type {WeakMap<object, VoterResponse[][]>}
- */
-const elections = new WeakMap()
-
-/**
  * Returns the votes with which a leader won its term. There are no rows if it did not win that term, which can follow
  * from a manual edit or a disabled rule.
  * @param {Journal} journal @param {State} state @param {NodeState} node @returns {VoterResponse[][]}
  */
 function listWinningVotes(journal, state, node) {
-  const { won } = findElection(journal, state.n, { candidate: node.id, term: node.term }) ?? {}
-  if (!won) return []
-  const event = journal.event(won)
-  const rows =
-    elections.get(event) ?? electionTallies(journal, won).map(({ voters }) => voters.map(({ status }) => status))
-  elections.set(event, rows)
-  return rows
+  const won = findWin(journal, state.n, node)
+  return won ? electionTallies(journal, won).map(({ voters }) => voters.map(({ status }) => status)) : []
 }
 
 /** @param {VoterResponse[][]} rows @returns {string} text such as "3 of 5", or "2 of 3 and 3 of 4" during joint consensus */

@@ -23,12 +23,12 @@ import { capitalize } from '../model/text/format.js'
 import { electionTallies, hasEntry, replicationTallies, tallyQuorums } from '../model/quorum/majorities.js'
 import { nodeName, nodeNames } from '../model/text/names.js'
 import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/journal/types.js'
-import { changedValue } from '../model/journal/state.js'
+import { findWin } from '../model/history/election-history.js'
 import { isHidden } from '../model/teaching/hidden.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { QuorumTally } from '../model/quorum/majorities.js' */
-/** @import { NodeState, State } from '../model/journal/types.js' */
+/** @import { Event, NodeState, State } from '../model/journal/types.js' */
 
 /** @type {VoterResponse[]} */
 const RESPONSE_ORDER = ['yes', 'yesInFlight', 'pending', 'noInFlight', 'no']
@@ -80,7 +80,7 @@ function leaderTallies(journal, state, node) {
   const inFlight = new Map()
   const stored = replicationTallies(node, lastIndex)
   if (!node.foreign && stored.every(({ count }) => count < 2)) {
-    const elected = findRecentElection(journal, state, node)
+    const elected = findRecentWin(journal, state, node)
     if (elected) {
       for (const m of pendingReplies(state, node, 'rvr'))
         if (m.t === node.term) inFlight.set(m.f, m.ok ? 'yesInFlight' : 'noInFlight')
@@ -110,15 +110,12 @@ const RECENT_ELECTION_EVENTS = 100
  * @returns {number} the event that elected the node, or 0 if the election is not recent or the node has since
  *   appended an entry or received a reply to one
  */
-function findRecentElection(journal, { n }, { id }) {
-  for (let seq = n; seq > Math.max(0, n - RECENT_ELECTION_EVENTS); seq--) {
-    const event = journal.event(seq)
-    if (event.at !== id) continue
-    if (changedValue(event, 'role') === LEADER) return event.k === 'handle' ? seq : 0
-    if (event.log) return 0
-    if (event.k === 'handle' && event.m && journal.message(event.m).message.y === 'aer') return 0
-  }
-  return 0
+function findRecentWin(journal, { n }, node) {
+  const won = findWin(journal, n, node)
+  if (n - won >= RECENT_ELECTION_EVENTS || journal.event(won)?.k !== 'handle') return 0
+  /** @param {Event} e */
+  const isReplicating = e => e.log || (e.k === 'handle' && journal.message(e.m ?? 0).message.y === 'aer')
+  return journal.events(won, n).some(e => e.at === node.id && isReplicating(e)) ? 0 : won
 }
 
 /**

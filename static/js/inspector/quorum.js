@@ -3,7 +3,7 @@
 
 import { h } from '../components/vdom.js'
 import { linkGlossaryTerms } from '../help/glossary-links.js'
-import { findLastRoleChange } from '../app/playback/landmarks.js'
+import { findWin } from '../model/history/election-history.js'
 import { electionTallies, tallyQuorums, replicationTallies } from '../model/quorum/majorities.js'
 import { nodeName } from '../model/text/names.js'
 import { knowsReplication } from '../model/journal/reported-state.js'
@@ -26,7 +26,7 @@ export function renderQuorum(app, node) {
     })
   }
   const isCommitted = branch.journal.commitsAt(view.cursor)(node.log, lastIndex)
-  const elected = findLastRoleChange(branch.journal, node.id, view.cursor)
+  const elected = findWin(branch.journal, view.cursor, node)
   return [
     lastIndex > node.commit &&
       knowsReplication(node) &&

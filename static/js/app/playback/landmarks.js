@@ -2,7 +2,6 @@
 // timeline slider and the step buttons use it for navigation.
 
 import { stopsNode } from '../../model/journal/event-kinds.js'
-import { changedValue } from '../../model/journal/state.js'
 import { upperBound } from '../../model/binary-search.js'
 import { getCaptionIndex } from '../../model/captions/captions.js'
 
@@ -122,22 +121,4 @@ export class Landmarks {
   previousStepBoundary(seq) {
     return this.stops[upperBound(this.stops, seq - 1) - 1] ?? this.start
   }
-}
-
-/** The maximum number of events that findLastRoleChange searches backward. */
-const MAX_LOOKBACK_EVENTS = 20000
-
-/**
- * Returns the last event up to `cursor` at which a node changed role, crashed or restarted, or 0 if none is found.
- * @param {Journal} journal
- * @param {number} node
- * @param {number} cursor
- */
-export function findLastRoleChange(journal, node, cursor) {
-  for (let seq = cursor; seq > Math.max(0, cursor - MAX_LOOKBACK_EVENTS); seq--) {
-    const event = journal.event(seq)
-    if (event.at !== node || event.k === 'start') continue
-    if (changedValue(event, 'role') !== undefined || stopsNode(event) || event.k === 'restart') return seq
-  }
-  return 0
 }

@@ -124,6 +124,13 @@ export function findElection(journal, seq, filter = {}) {
 }
 
 /**
+ * Returns the event in which a node won its current term, or 0. A leader may not have won its term after a manual
+ * edit, or with a safety rule off.
+ * @param {Journal} journal @param {number} seq @param {{id: number, term: number}} node  The node after event `seq`.
+ */
+export const findWin = (journal, seq, { id, term }) => findElection(journal, seq, { candidate: id, term })?.won ?? 0
+
+/**
  * Returns the latest proposal through event `seq` whose term is at least `minTerm`.
  * @param {Journal} journal @param {number} seq @param {number} [minTerm]
  * @returns {Proposal | undefined}

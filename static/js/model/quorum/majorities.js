@@ -53,15 +53,28 @@ export function isUpToDate(lastIndex, lastTerm, { log, commit }, rules = {}) {
 }
 
 /**
- * Returns the vote tallies with which a node won its election.
+ * The tallies of each past election, keyed by the winning event, because computing them replays part of the journal.
+ * @type {WeakMap<import('../journal/types.js').Event, QuorumTally[]>}
+ */
+const electionCache = new WeakMap()
+
+/**
+ * Returns the vote tallies with which a node won its election. The caller must not modify them.
  * @param {Journal} journal
  * @param {number} elected  the event in which the node became leader
  * @returns {QuorumTally[]}
  */
 export function electionTallies(journal, elected) {
   const e = journal.event(elected)
+  const tallies = electionCache.get(e) ?? tallyWinningVotes(journal, e)
+  electionCache.set(e, tallies)
+  return tallies
+}
+
+/** @param {Journal} journal @param {import('../journal/types.js').Event} e  the event in which a node became leader */
+function tallyWinningVotes(journal, e) {
   const { at = 0, m } = e
-  const before = journal.at(elected - 1).nodes[at]
+  const before = journal.at(e.n - 1).nodes[at]
   if (changedValue(e, 'term')) return tallyQuorums(before, 1 << at) // The node won as soon as it became a candidate.
   const last = m ? journal.message(m).message : undefined
   return tallyQuorums(before, before.granted | (1 << at) | (last?.ok ? 1 << last.f : 0), before.refused)
