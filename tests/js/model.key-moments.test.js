@@ -3,6 +3,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Landmarks } from '../../static/js/app/playback/landmarks.js'
 import { planMessageAnimations } from '../../static/js/cluster/moves.js'
+import { EventIndex } from '../../static/js/diagram/event-index.js'
+import { layoutMilestones } from '../../static/js/diagram/milestones.js'
 import { drawPicture } from '../../static/js/export/picture.js'
 import { isSameSolution } from '../../static/js/lesson/solutions.js'
 import { captionStop, listStops } from '../../static/js/lesson/stops.js'
@@ -170,4 +172,19 @@ test('two solutions are the same if their key moments and commands, or their pic
   const commit = (/** @type {string} */ command) => `{request: {node: N-1, command: ${command}}}, drain`
   assert.ok(!(await compare(commit('set x 2'), commit('set x 7'))))
   assert.ok(!(await compare('{deliver: {to: N-2}}', '{deliver: {to: N-3}}')))
+})
+
+test('a zoomed-out diagram labels the key moments in its range, and prefers a win to a commit that it overlaps', async () => {
+  const journal = await play(`${ELECT}, ${WRITE}, drain, {partition: [N-1]}, {timeout: N-2}, drain, heal, {crash: N-1}`)
+  /** @param {number} from @param {number} minSpacing */
+  const layout = (from, minSpacing) =>
+    layoutMilestones(new EventIndex(journal), { from, to: journal.length }, seq => seq, minSpacing)
+  const all = layout(1, 1)
+  assert.deepEqual(
+    all.map(({ text }) => text),
+    ['♛ N-1', '✓ 2', '≠ partition', '♛ N-2', '= healed', '✕ N-1'],
+  )
+  assert.equal(all[3].term, 2)
+  assert.deepEqual(layout(all[1].seq, 1), all.slice(1))
+  assert.deepEqual(layout(all[1].seq, journal.length), [all[3]])
 })

@@ -148,7 +148,7 @@ function drawStamp(make, { y, number, time, isCurrent }, m) {
  * @param {ElementFactory<T>} make @param {Scene['milestones'][number]} s @param {Metrics} m @returns {T}
  */
 function drawMilestone(make, s, m) {
-  const fill = s.kind === 'leader' ? termColorVar(s.term) : s.kind === 'commit' ? '--success' : '--warn'
+  const fill = s.kind === 'win' ? termColorVar(s.term) : s.kind === 'commit' ? '--success' : '--warn'
   return drawText(make, s.text, 6, s.y, m.smallFontSize, { 'data-seq': s.seq, fill, 'font-weight': 600 })
 }
 

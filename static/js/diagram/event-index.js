@@ -18,7 +18,6 @@ import { messageOutcome, termToShow } from '../model/messages/message-notation.j
 import { matchesEvent } from '../model/journal/run-filter.js'
 import { changedValue } from '../model/journal/state.js'
 import { CANDIDATE, isClient } from '../model/journal/types.js'
-import { MilestoneIndex } from './milestones.js'
 import { PartitionIndex } from './partitions.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
@@ -60,7 +59,6 @@ export class EventIndex {
   #sections = []
   /** @type {Map<number, number>} The first event that delayed or held each message, by ID. */
   #delays = new Map()
-  milestones = new MilestoneIndex()
 
   /** @param {Journal} journal @param {import('../model/journal/run-filter.js').RunFilter | null} [filter] @param {boolean} [hidesSections] */
   constructor(journal, filter = null, hidesSections = false) {
@@ -86,7 +84,6 @@ export class EventIndex {
     const holdsMessage = e.k === 'delay' || e.k === 'park'
     if (holdsMessage && !this.#delays.has(e.m ?? 0)) this.#delays.set(e.m ?? 0, e.n)
     this.partitions.add(e)
-    this.milestones.add(e)
   }
 
   /** @param {number} [id] */

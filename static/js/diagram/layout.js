@@ -7,6 +7,7 @@ import { findEventRange, nowLineY, toPixels } from './coordinates.js'
 import { layoutFolds } from './fold-layout.js'
 import { layoutLifelines } from './lifelines.js'
 import { layoutMark } from './mark-layout.js'
+import { layoutMilestones } from './milestones.js'
 import { layoutPendingTargets } from './pending-targets.js'
 import { emptyScene } from './scene.js'
 
@@ -48,7 +49,7 @@ function layoutOverview(scene, view, from, to) {
   const { heights, m } = view
   /** @param {number} seq */
   const yOf = seq => toPixels(view, heights.yOf(seq))
-  scene.milestones = heights.index.milestones.findInRange(from, to, yOf, m.smallFontSize * 1.5)
+  scene.milestones = layoutMilestones(heights.index, { from, to }, yOf, m.smallFontSize * 1.5)
   for (const [seq, tags] of heights.options.findings) {
     const isViolation = tags.some(({ style }) => style === 'violation')
     if (isViolation && from <= seq && seq <= to) scene.rules.push({ y: yOf(seq), color: '--warn' })

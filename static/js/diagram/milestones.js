@@ -1,78 +1,50 @@
 /**
- * Indexes the milestones of a run: elections, crashes, network changes and commits. The diagram shows them in the
- * margin at zoom levels that have no other text.
+ * Lays out the milestones, which are the labels of key moments that the diagram shows in its margin at zoom levels
+ * that have no other text.
  *
- * @typedef {{seq: number, kind: 'leader'|'crash'|'network'|'commit', text: string, term: number}} Milestone
+ * @typedef {{seq: number, kind: KeyMoment['kind'], text: string, term: number, y: number}} Milestone
  */
-import { resetsState } from '../model/history/commits.js'
-import { stopsNode } from '../model/journal/event-kinds.js'
-import { changedValue } from '../model/journal/state.js'
+import { listMomentsEndingIn } from '../model/key-moments/key-moments.js'
 import { nodeName } from '../model/text/names.js'
-import { LEADER } from '../model/journal/types.js'
 import { isHidden } from '../model/teaching/hidden.js'
 
-/** @import { Event } from '../model/journal/types.js' */
+/** @import { KeyMoment } from '../model/key-moments/key-moments.js' */
+/** @import { EventIndex } from './event-index.js' */
 
-/** The priority of each kind of milestone when two would overlap. The higher number wins. */
-const MILESTONE_PRIORITY = { leader: 3, crash: 2, network: 2, commit: 1 }
+/**
+ * The kinds of key moment that have a milestone. If two would overlap, the one with the higher priority is shown.
+ * @type {Partial<Record<KeyMoment['kind'], {priority: number, label: (moment: KeyMoment) => string}>>}
+ */
+const MILESTONE_KINDS = {
+  win: { priority: 3, label: ({ node }) => `♛ ${nodeName(node)}` },
+  crash: { priority: 2, label: ({ node }) => `✕ ${nodeName(node)}` },
+  partition: { priority: 2, label: () => '≠ partition' },
+  heal: { priority: 2, label: () => '= healed' },
+  commit: { priority: 1, label: ({ entries }) => `✓ ${entries?.[1]}` },
+}
 
-export class MilestoneIndex {
+/** @param {Milestone} milestone */
+const priorityOf = ({ kind }) => MILESTONE_KINDS[kind]?.priority ?? 0
+
+/**
+ * @param {EventIndex} index
+ * @param {{from: number, to: number}} range  The first and the last event.
+ * @param {(seq: number) => number} yOf
+ * @param {number} minSpacing  The minimum vertical distance between milestones, in pixels.
+ * @returns {Milestone[]} the milestones in the range, omitting those that would overlap a more important one
+ */
+export function layoutMilestones(index, { from, to }, yOf, minSpacing) {
   /** @type {Milestone[]} */
-  #milestones = []
-  /** The current term of each node, indexed by node ID. @type {number[]} */
-  #terms = []
-  #maxCommit = 0
-
-  /** @param {Event} e */
-  add(e) {
-    const at = e.at ?? 0
-    this.#terms[at] = changedValue(e, 'term') ?? this.#terms[at] ?? 0
-    const term = this.#terms[at]
-    const commit = changedValue(e, 'commit') ?? 0
-    /** @param {Milestone['kind']} kind @param {string} text */
-    const addMilestone = (kind, text) => this.#milestones.push({ seq: e.n, kind, text, term })
-    if (changedValue(e, 'role') === LEADER && !isHidden('roles')) addMilestone('leader', `♛ ${nodeName(at)}`)
-    else if (stopsNode(e)) addMilestone('crash', `✕ ${nodeName(at)}`)
-    else if (e.net) addMilestone('network', e.net.some(link => link[2]) ? '≠ partition' : '= healed')
-    else if (commit > this.#maxCommit && !resetsState(e)) addMilestone('commit', `✓ ${commit}`)
-    this.#maxCommit = Math.max(this.#maxCommit, commit)
+  const shown = []
+  for (const moment of listMomentsEndingIn(index.journal, from, to)) {
+    const { seq, kind } = moment
+    const text = MILESTONE_KINDS[kind]?.label(moment)
+    if (!text || (kind === 'win' && isHidden('roles'))) continue
+    const milestone = { seq, kind, text, term: index.nodeAt(seq).term, y: yOf(seq) }
+    const last = shown.at(-1)
+    const fitsInPlaceOfLast = milestone.y - (shown.at(-2)?.y ?? -minSpacing) >= minSpacing
+    if (!last || milestone.y - last.y >= minSpacing) shown.push(milestone)
+    else if (priorityOf(milestone) > priorityOf(last) && fitsInPlaceOfLast) shown.splice(-1, 1, milestone)
   }
-
-  /**
-   * @param {number} from
-   *   The first event of the range.
-   * @param {number} to
-   *   The last event of the range.
-   * @param {(seq: number) => number} yOf
-   * @param {number} minSpacing
-   *   The minimum vertical distance between milestones, in pixels.
-   * @returns {(Milestone & {y: number})[]} the milestones in the range, omitting those that would overlap a more
-   *   important one
-   */
-  findInRange(from, to, yOf, minSpacing) {
-    /** @type {(Milestone & {y: number})[]} */
-    const shown = []
-    for (let i = this.#findIndexAfter(from - 1); i < this.#milestones.length && this.#milestones[i].seq <= to; i++) {
-      const milestone = { ...this.#milestones[i], y: yOf(this.#milestones[i].seq) }
-      const last = shown.at(-1)
-      if (!last || milestone.y - last.y >= minSpacing) shown.push(milestone)
-      else if (
-        MILESTONE_PRIORITY[milestone.kind] > MILESTONE_PRIORITY[last.kind] &&
-        milestone.y - (shown.at(-2)?.y ?? -minSpacing) >= minSpacing
-      )
-        shown.splice(-1, 1, milestone)
-    }
-    return shown
-  }
-
-  /** @param {number} seq @returns {number} the index of the first milestone after the event */
-  #findIndexAfter(seq) {
-    let [low, high] = [0, this.#milestones.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (this.#milestones[middle].seq > seq) high = middle
-      else low = middle + 1
-    }
-    return low
-  }
+  return shown
 }

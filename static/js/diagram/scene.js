@@ -61,7 +61,7 @@
  * @property {(import('./partitions.js').Wall & {from: number, to: number})[]} walls
  * @property {PlacedFold[]} folds
  * @property {{seq: number, captions: import('./key-events.js').KeyBand['captions'], top: number, h: number}[]} keyBands
- * @property {(import('./milestones.js').Milestone & {y: number})[]} milestones  The margin labels that are shown at
+ * @property {import('./milestones.js').Milestone[]} milestones  The margin labels that are shown at
  *   zoom levels without text.
  * @property {Lifeline[]} lifelines
  * @property {{node: number, from: number, to: number}[]} highlights  The highlighted lifeline segments that connect

@@ -4,8 +4,7 @@
 import { captionAt, captionOf, getCaptionIndex } from '../model/captions/captions.js'
 import { outdatesCaption, reachesQuorum } from '../model/captions/caption-validity.js'
 import { upperBound } from '../model/binary-search.js'
-import { changedValue } from '../model/journal/state.js'
-import { LEADER } from '../model/journal/types.js'
+import { listMomentsEndingIn } from '../model/key-moments/key-moments.js'
 
 /** @import { Caption } from '../model/captions/captions.js' */
 /** @import { Journal } from '../model/journal/journal.js' */
@@ -22,6 +21,9 @@ const ORDINARY = 0
 const KEY_EVENT = 1
 const COMMIT_OR_ACTION = 2
 const NEW_LEADER_OR_FAULT = 3
+
+/** The kinds of key moment whose captions have the highest importance. */
+const URGENT_MOMENTS = new Set(['win', 'crash', 'restart', 'partition', 'heal'])
 
 export class CaptionThrottle {
   /** @type {Journal|null} */
@@ -110,15 +112,12 @@ const includes = (ascending, seq) => ascending[upperBound(ascending, seq) - 1] =
 
 /** @param {Event} event  an event that has a caption @param {Journal} journal */
 function rateImportance(event, journal) {
-  const isFault = /^(crash|fault|restart|pause|network)$/.test(event.k)
-  if (isFault || changedValue(event, 'role') === LEADER) return NEW_LEADER_OR_FAULT
-  const isKeyEvent = includes(getCaptionIndex(journal).keyEvents, event.n)
-  if (reachesQuorum(event)) return COMMIT_OR_ACTION
-  // Other implementations record no notes, but a change of their commit index is a key event only at the leader.
-  const isCommitWithoutNotes = isKeyEvent && !event.why && changedValue(event, 'commit')
-  if (isCommitWithoutNotes) return COMMIT_OR_ACTION
+  const kinds = listMomentsEndingIn(journal, event.n, event.n).map(({ kind }) => kind)
+  if (kinds.some(kind => URGENT_MOMENTS.has(kind))) return NEW_LEADER_OR_FAULT
+  // The commit of a new leader's no-op is not a key moment.
+  if (kinds.includes('commit') || reachesQuorum(event)) return COMMIT_OR_ACTION
   // While the timers are stopped, every event is an action, so none of them stands out.
   const isAction = !event.v && journal.at(event.n).run
   if (isAction) return COMMIT_OR_ACTION
-  return isKeyEvent ? KEY_EVENT : ORDINARY
+  return includes(getCaptionIndex(journal).keyEvents, event.n) ? KEY_EVENT : ORDINARY
 }

@@ -100,6 +100,11 @@ class KeyMomentIndex {
     return this.#moments[upperBound(this.#seqs, seq) - 1]
   }
 
+  /** @param {number} from @param {number} to */
+  endingIn(from, to) {
+    return this.#moments.slice(upperBound(this.#seqs, from - 1), upperBound(this.#seqs, to))
+  }
+
   /**
    * Adds a moment, which absorbs the preceding ones for as long as they satisfy `absorbs`.
    * @param {KeyMoment['kind']} kind @param {Event} e @param {number} node
@@ -278,6 +283,13 @@ export function listKeyMoments(journal, to, { after = 0, limit = Infinity } = {}
     if (!ELECTION_KINDS.has(moment.kind) || !isHidden('roles')) moments.push(moment)
   return moments.reverse()
 }
+
+/**
+ * Lists the key moments that the events `from` through `to` complete, oldest first. Unlike `listKeyMoments`, it includes
+ * the moments that later ones absorb, and elections even if the roles are hidden.
+ * @param {Journal} journal @param {number} from @param {number} to
+ */
+export const listMomentsEndingIn = (journal, from, to) => getIndex(journal).endingIn(from, to)
 
 /**
  * Returns the last event before a run's first fault or second election, or Infinity if it has neither. The player may skip
