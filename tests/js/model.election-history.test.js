@@ -1,4 +1,4 @@
-// Tests the index of elections, from which the ring, the majority counter and the inspector take a leader's win.
+// Tests the index of elections, from which the ring and the inspector take a leader's win.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findWin } from '../../static/js/model/history/election-history.js'

@@ -23,7 +23,7 @@ import { capitalize } from '../model/text/format.js'
 import { electionTallies, hasEntry, replicationTallies, tallyQuorums } from '../model/quorum/majorities.js'
 import { nodeName, nodeNames } from '../model/text/names.js'
 import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/journal/types.js'
-import { findWin } from '../model/history/election-history.js'
+import { listMomentsEndingIn } from '../model/key-moments/key-moments.js'
 import { isHidden } from '../model/teaching/hidden.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
@@ -111,8 +111,9 @@ const RECENT_ELECTION_EVENTS = 100
  *   appended an entry or received a reply to one
  */
 function findRecentWin(journal, { n }, node) {
-  const won = findWin(journal, n, node)
-  if (n - won >= RECENT_ELECTION_EVENTS || journal.event(won)?.k !== 'handle') return 0
+  const recent = listMomentsEndingIn(journal, n - RECENT_ELECTION_EVENTS + 1, n)
+  const won = recent.findLast(moment => moment.kind === 'win' && moment.node === node.id)?.seq ?? 0
+  if (journal.event(won)?.k !== 'handle') return 0
   /** @param {Event} e */
   const isReplicating = e => e.log || (e.k === 'handle' && journal.message(e.m ?? 0).message.y === 'aer')
   return journal.events(won, n).some(e => e.at === node.id && isReplicating(e)) ? 0 : won
