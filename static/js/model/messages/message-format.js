@@ -94,7 +94,7 @@ function formatField(m, key, format = '') {
     return MESSAGE_FIELDS[key] === 'entries' && second !== undefined ? `${UNKNOWN_SYMBOL} ${second}` : UNKNOWN_SYMBOL
   switch (MESSAGE_FIELDS[key]) {
     case 'entries':
-      return second === undefined ? `${value?.length ?? 0}` : pluralize(value?.length ?? 0, first, second)
+      return formatEntryCount(value, first, second)
     case 'text':
       return format ? truncate(value ?? '', Number(format)) : (value ?? '')
     case 'node':
@@ -113,6 +113,12 @@ function formatField(m, key, format = '') {
       if (second !== undefined) return value ? first : second
       return `${value ?? 0}`
   }
+}
+
+/** @param {unknown[]|undefined} entries @param {string} singular @param {string} [plural]  If it is omitted, so is the noun. */
+function formatEntryCount(entries, singular, plural) {
+  const count = entries?.length ?? 0
+  return plural === undefined ? `${count}` : pluralize(count, singular, plural)
 }
 
 /** @param {string} text @param {number} width  The most characters to keep, including the ellipsis. @returns {string} */
