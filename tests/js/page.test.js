@@ -86,8 +86,9 @@ test('every disabled style sheet belongs to a lazily loaded chunk', () => {
 
 test('an embed does not import session, dialog, menu, export or editor code', () => {
   const modules = [...staticImports('js/embed.js')]
+  const branches = 'js/app/session/branches.js' // A recording has branches too.
   assert.deepEqual(
-    modules.filter(module => /net\/live|session|dialog|menu|export|editor/.test(module)),
+    modules.filter(module => module !== branches && /net\/live|session|dialog|menu|export|editor/.test(module)),
     [],
   )
 })
