@@ -248,6 +248,8 @@ function reportErrors(user) {
     if (host !== user.host && protocol !== 'blob:' && protocol !== 'data:') user.report(`a request to ${request.url()}`)
   })
   context.on('console', message => {
+    // The idle page is plain text, for which a full browser requests a default icon that does not exist.
+    if (user.idlePage && message.page() === user.idlePage) return
     if (message.type() === 'error' || message.type() === 'warning') user.report(`${message.type()}: ${message.text()}`)
   })
   context.on('weberror', error => user.report(`error: ${error.error().stack}`))
