@@ -134,6 +134,9 @@ func (s *State) leaderDigest(h uint64) uint64 {
 	if s.Removed != 0 {
 		h = Mix(h, uint64(s.Removed))
 	}
+	if s.FirstIncarnation != 0 {
+		h = Mix(h, uint64(s.FirstIncarnation)<<32)
+	}
 	for id := range s.Replication { // The number also matters for nodes that are no longer peers.
 		if incarnation := s.Replication[id].Incarnation; incarnation != 0 {
 			h = Mix(h, uint64(id)<<16|uint64(incarnation))

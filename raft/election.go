@@ -281,6 +281,7 @@ func (n *Node) becomeLeader() {
 	quorum := n.Configuration.IsQuorum(n.Granted)
 	n.resetRoleState()
 	n.Role, n.Leader = Leader, n.ID
+	n.FirstIncarnation = n.chooseFirstIncarnation()
 	n.Active = SetOf(n.ID)
 	n.out.Heartbeat, n.out.Election = Restart, Stop
 	if n.Rules.CheckQuorum {

@@ -50,27 +50,19 @@ func (n *Node) mayBeNeeded() bool {
 // wipes of its own disk.
 const incarnationsPerWipe = 1000
 
-// firstIncarnation returns the number with which the leader starts to count the incarnations of its
-// followers. A wiped node can be elected again in a term that it has already led. It then uses a new
-// range of numbers, because replies to its earlier requests describe a log that it no longer has.
-func (n *Node) firstIncarnation() uint16 {
+// chooseFirstIncarnation returns [State.FirstIncarnation] for a node that has just won an election.
+// A wiped node can be elected again in a term that it has already led. It then uses a new range of
+// numbers, because replies to its earlier requests describe a log that it no longer has.
+func (n *Node) chooseFirstIncarnation() uint16 {
 	if n.CurrentTerm > n.wipedTerm {
 		return 0
 	}
 	return n.wipes * incarnationsPerWipe
 }
 
-// keepIncarnationRange keeps firstIncarnation unchanged for a leader that is about to move to term t
-// without stepping down. Otherwise, it would take its followers for later incarnations.
-func (n *Node) keepIncarnationRange(t Term) {
-	if n.CurrentTerm <= n.wipedTerm {
-		n.wipedTerm = max(n.wipedTerm, t)
-	}
-}
-
 // incarnationOf returns the incarnation number that the leader sends to the follower id.
 func (n *Node) incarnationOf(id NodeID) uint16 {
-	return n.firstIncarnation() + n.Replication[id].Incarnation
+	return n.FirstIncarnation + n.Replication[id].Incarnation
 }
 
 // sendToFollower fills in the fields that tell a follower about its membership, and sends the

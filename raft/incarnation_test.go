@@ -175,11 +175,21 @@ func TestNodeWithOutdatedConfigurationRespondsToReads(t *testing.T) {
 	expect(t, "has NoteReadExpired", hasNote(n, NoteReadExpired), true)
 }
 
-// A wiped leader that breaks the rule stepsDown still recognizes the replies to its own requests.
+// A wiped leader recognizes the replies to its own requests, even if its term changes during its leadership.
 func TestIncarnationsSurviveTermChangeOfLeader(t *testing.T) {
-	n := leaderOf(withRule(t, "stepsDown", false), 2)
-	n.wipes, n.wipedTerm = 1, 2
-	deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 4, Stale: true, Incarnation: n.incarnationOf(2)})
-	expect(t, "has NoteStaysLeader", hasNote(n, NoteStaysLeader), true)
-	expect(t, "has NoteReplyFromEarlierIncarnation", hasNote(n, NoteReplyFromEarlierIncarnation), false)
+	const wipedTerm = 3
+	for name, c := range map[string]struct{ elected, edited, replied Term }{
+		"a reply raises the term above the wiped term": {elected: 2, edited: 2, replied: 5},
+		"an edit raises the term above the wiped term": {elected: 2, edited: 5, replied: 5},
+		"an edit lowers the term to the wiped term":    {elected: 5, edited: 3, replied: 3},
+		"a reply undoes an edit that lowered the term": {elected: 5, edited: 2, replied: 5},
+		"the term stays below the wiped term":          {elected: 1, edited: 1, replied: 2},
+	} {
+		n := candidateOf(withRule(t, "stepsDown", false), c.elected)
+		n.wipes, n.wipedTerm = 1, wipedTerm
+		request := deliver(n, Message{Type: RequestVoteReply, From: 2, Term: c.elected, OK: true, Incarnation: n.wipes})[0]
+		n.ApplyEdit(Edit{Term: &c.edited})
+		deliver(n, Message{Type: AppendEntriesReply, From: request.To, Term: c.replied, OK: true, Incarnation: request.Incarnation})
+		expect(t, name+": the reply counts", n.Active.Has(request.To), true)
+	}
 }

@@ -57,6 +57,9 @@ type State struct {
 	Change      PendingMembershipChange // membership change that is waiting for learners to catch up
 	Leaving     NodeSet                 // removed nodes that the leader still has to notify
 	Removed     NodeSet                 // nodes that the leader has removed in this term and has not added again
+	// FirstIncarnation is the number from which the leader counts the incarnations of its followers.
+	// It is fixed at the election, so that a leader whose term changes still recognizes its replies.
+	FirstIncarnation uint16
 	// Inherited is the request that started the joint configuration of an earlier leader. This leader
 	// completes the change, but owes no response. It is 0 once the client sends the request here too.
 	Inherited      RequestID
@@ -150,8 +153,7 @@ type Node struct {
 	// wipes counts how often the node's disk has been wiped. It stands for the random ID that a real
 	// node would write to a new disk.
 	wipes uint16
-	// wipedTerm is the highest term that a wipe has erased from the node's disk, or a later term
-	// that keepIncarnationRange has set.
+	// wipedTerm is the highest term that a wipe has erased from the node's disk.
 	wipedTerm Term
 
 	membershipRequestState
@@ -403,7 +405,6 @@ func (n *Node) maybeStepDown(m *Message) {
 	}
 	if n.Role == Leader && !n.Rules.StepsDown {
 		n.recordNote(NoteStaysLeader, uint64(m.Term), uint64(n.CurrentTerm))
-		n.keepIncarnationRange(m.Term)
 		n.CurrentTerm, n.VotedFor = m.Term, None
 		return
 	}
@@ -467,6 +468,7 @@ func (n *Node) resetRoleState() {
 		n.raftengineEndLeadership()
 		n.Leader, n.Active, n.Progress, n.Replication = None, 0, [MaxNodes + 1]Progress{}, [MaxNodes + 1]ReplicationState{}
 		n.Change, n.Joining, n.Leaving, n.Removed, n.Inherited = PendingMembershipChange{}, 0, 0, 0, 0
+		n.FirstIncarnation = 0
 		n.TransferTarget, n.TimeoutNowSent, n.LeaseRevoked = None, false, false
 		n.ReadRound, n.ConfirmedRound, n.ReadRoundStart, n.FirstLeaseRound, n.LeaseUntil = 0, 0, 0, 0, 0
 	}

@@ -114,7 +114,7 @@ func (n *Node) acceptReply(m *Message) bool {
 		// (§5.3).
 		n.recordNote(NoteReplyOldTerm, uint64(m.Term), uint64(n.CurrentTerm))
 		return false
-	case m.Incarnation < n.firstIncarnation() && !m.Stale:
+	case m.Incarnation < n.FirstIncarnation && !m.Stale:
 		n.recordNote(NoteReplyBeforeWipe, uint64(m.From))
 		return false
 	case m.Incarnation != n.incarnationOf(m.From):
