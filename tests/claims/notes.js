@@ -71,6 +71,14 @@ const guardsLease = (f, [until]) =>
 const earliestCreation = sender =>
   sender.e.k === 'flush' ? (sender.findLastHere(g => g !== sender && !g.after.writes)?.e.n ?? 0) : sender.e.n
 
+/**
+ * Returns the event in which a peer handled the request that the reply in `f` answers. The peer's disk can delay the
+ * reply, so that need not be the event that sent it.
+ * @param {Facts} f @param {(request: Facts['m']) => boolean} isEchoed  whether the reply echoes the request's fields
+ */
+const findRequest = (f, isEchoed) =>
+  f.origin.findLastHere(g => g.handles(f.m.y.slice(0, -1)) && g.m.f === f.id && isEchoed(g.m))
+
 /** @type {Claim} */
 const countsVotes = (f, counts) => f.handles('rvr', 'pvr') && isTally(f.before, f.votes, counts)
 
@@ -214,10 +222,12 @@ export const NOTE_CLAIMS = {
     f.findLast(g => g.after.commit >= index),
   'configuration-unknown': f =>
     f.findLastHere(g => g.e.k === 'wipe' || g.has('stored', 'heartbeat-received'))?.e.k === 'wipe',
-  'reply-before-wipe': (f, [voter]) =>
-    f.m.f === voter &&
-    f.after.granted === f.before.granted &&
-    f.findLastHere(g => g.e.k === 'wipe' && g.e.n > f.origin.origin.e.n),
+  'reply-before-wipe': (f, [peer]) => {
+    const request = findRequest(f, m => m.in === f.m.in)
+    const wipe = f.findLastHere(g => g.e.k === 'wipe')
+    const isIgnored = f.m.f === peer && f.after.granted === f.before.granted
+    return isIgnored && request && wipe && wipe.e.n > request.origin.e.n
+  },
   'pre-vote-old-configuration': (f, [voter]) =>
     f.m.f === voter &&
     f.findLast(g => g.has('membership-changed', 'learners', 'joint', 'membership-unchanged')) &&
@@ -300,8 +310,7 @@ export const NOTE_CLAIMS = {
   'lost-entries': (f, args) => resetsMatchIndex(f, args) && f.m.li === args[2] && args[2] < args[1],
   'log-diverged': resetsMatchIndex,
   'accepted-before-loss': (f, [peer]) => {
-    // The follower's disk can delay the reply, so the event that sent it need not be the one that handled the request.
-    const request = f.origin.findLastHere(g => g.handles('ae', 'is') && g.m.f === f.id && g.m.rd === f.m.rd)
+    const request = findRequest(f, m => m.rd === f.m.rd)
     const reset = f.findLastHere(g => (g.note('lost-entries') ?? g.note('log-diverged'))?.[0] === peer)
     const isIgnored = f.m.f === peer && f.after.match[peer] === f.before.match[peer]
     return isIgnored && request && reset && reset.e.n > earliestCreation(request.origin)

@@ -1,0 +1,15 @@
+# The vote waits for the voter's disk, so the event that sends it is not the one that handled the request.
+title: A voter flushes its vote after the candidate was wiped
+nodes: 3
+disk: {mode: buffered}
+steps:
+  - timeout: N-1
+  - flush: N-1
+  - deliver: {from: N-1, to: N-2}
+  - crash: N-1
+  - wipe: N-1
+  - restart: N-1
+  - timeout: N-1
+  - flush: N-2
+  - deliver: {from: N-2, to: N-1}
+  - expect: {notes: {N-1: reply-before-wipe}}
