@@ -175,6 +175,7 @@ const CAPTION_CLAIMS = {
   [`{at} would vote for {from}${COMPARISON}`]: (f, args) => f.has('pre-vote-granted') && describesVote(f, args, []),
   '{at} does not get {from}’s (?:pre-)?vote and still has {text}': (f, [tally]) =>
     !f.m.ok && isTally(f.after, f.after.granted, parseCounts(tally)),
+  '{at} does not get {from}’s (?:pre-)?vote': f => !f.m.ok && !allVoters(f.after),
   '{at} does not count {from}’s (?:pre-)?vote because {from} is not a voter in its configuration': f =>
     f.m.ok && !includes(allVoters(f.before), f.m.f),
   '{at} has already counted {from}’s (?:pre-)?vote and still has {text}': (f, [tally]) =>

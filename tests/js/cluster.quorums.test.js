@@ -389,6 +389,14 @@ test('the outlines of an event do not depend on later events', () => {
   }
 })
 
+test('a candidate that has lost its configuration gets no outline', async () => {
+  const steps = `${ELECT}, request: {node: N-1, command: join N-4}, drain, timeout: N-4, edit: {node: N-4, truncate: 1}`
+  assert.deepEqual(
+    await describeEnd('nodes: 3', steps, { quorumSelection: { node: 4, entry: null } }),
+    await describeEnd('nodes: 3', ''),
+  )
+})
+
 test('a run shows the outlines by default unless it is a lesson, whose values they hide until the text needs them', () => {
   /** @param {object} section @param {string[]} [scenarioShow] */
   const display = (section, scenarioShow) => {

@@ -32,8 +32,10 @@ export function findVotes(journal, state, candidate, term) {
   const node = state.nodes[candidate]
   if (!election || node.foreign) return undefined
   const isOpen = isContender(node) && node.role === CANDIDATE && node.term === term
+  const configuration = isOpen ? node : election
+  if (!configuration.voters) return undefined
   return {
-    configuration: isOpen ? node : election,
+    configuration,
     nodes: election.votes,
     unconfirmed: isOpen ? election.votes & ~node.granted : 0,
     election: { ...election, isOpen },

@@ -404,7 +404,11 @@ function describeVoteReply({ e, journal, m, at, from }) {
   const node = journal.at(e.n).nodes[e.at ?? 0]
   const tallies = tallyQuorums(node, node.granted)
   const vote = m?.y === 'pvr' ? 'pre-vote' : 'vote'
-  if (!m?.ok) return `${at} does not get ${from}’s ${vote} and still has ${formatTallies(tallies)}.`
+  if (!m?.ok) {
+    // A candidate has no voters to count if its only configuration has been deleted from its log.
+    const count = tallies.length > 0 ? ` and still has ${formatTallies(tallies)}` : ''
+    return `${at} does not get ${from}’s ${vote}${count}.`
+  }
   if (!listVoters(tallies).includes(m.f))
     return `${at} does not count ${from}’s ${vote} because ${from} is not a voter in its configuration.`
   if (changedValue(e, 'granted') === undefined)

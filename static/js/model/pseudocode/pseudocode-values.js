@@ -1,7 +1,7 @@
 // The variables of the pseudocode in pseudocode-handlers.js. A condition and the values shown beside it read the same
 // properties, so they cannot contradict each other.
 
-import { countNodes, getVoterSets, majoritySize } from '../quorum/membership.js'
+import { countNodes, majoritySize } from '../quorum/membership.js'
 import { nodeIdsInSet } from '../text/names.js'
 import { parseNodeOverrides } from '../rules/node-config.js'
 
@@ -60,7 +60,8 @@ export class Variables {
 
   /** The groups of voters that must each provide a majority. */
   get voterSets() {
-    return this.rules.needsBothMajorities ? getVoterSets(this.before) : [this.before.voters]
+    const { oldVoters, voters } = this.before
+    return oldVoters && this.rules.needsBothMajorities ? [oldVoters, voters] : [voters]
   }
 
   /** @param {number} set @returns {[count: number, of: number][]} how many voters of each group are in `set` */

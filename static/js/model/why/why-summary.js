@@ -86,7 +86,7 @@ const formatSupporters = tallies =>
       const { voters, count, group } = tally
       return `${nodeNames(listSupporters([tally])) || 'no node'} (${count} of ${voters.length}${group && ` ${group}`})`
     }),
-  )
+  ) || 'no node (0 of 0)' // A node has no voters if its only configuration has been deleted from its log.
 
 /**
  * @param {QuorumTally[]} tallies
