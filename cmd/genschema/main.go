@@ -22,6 +22,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/raft/sim/startpoint"
 	"raftplay/raft/trace"
+	"raftplay/raft/why"
 	"raftplay/scenarios"
 	"raftplay/scenarios/bugsettings"
 	"raftplay/scenarios/lang"
@@ -169,6 +170,7 @@ func generateJournalSchema() []byte {
 	m.writeMessageTables()
 	m.writeJournalTables()
 	m.writeFindingTitles()
+	m.writeConstant("The warning that precedes an explanation after a manual edit.", "EDIT_WARNING", why.EditWarning)
 	return m.Bytes()
 }
 

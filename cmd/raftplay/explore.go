@@ -368,7 +368,7 @@ func printGoalViolation(w io.Writer, run *sim.Run, found modelcheck.Counterexamp
 		return
 	}
 	fmt.Fprintln(w)
-	printViolations(w, violation.Explain(violation.RunOf(run), violations[:i+1], nil)[i:])
+	printViolations(w, run.Journal(), violation.Explain(violation.RunOf(run), violations[:i+1], nil)[i:])
 	fmt.Fprintln(w)
 }
 

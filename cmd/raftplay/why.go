@@ -1,9 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"regexp"
 	"slices"
 	"strconv"
@@ -13,6 +15,8 @@ import (
 
 	"raftplay/cmd/internal/render/jsvm"
 	"raftplay/raft/invariant"
+	"raftplay/raft/trace"
+	"raftplay/raft/why"
 	"raftplay/raft/why/checklist"
 	"raftplay/raft/why/violation"
 	"raftplay/scenarios"
@@ -96,7 +100,7 @@ func explainTarget(cmd *cli.Command, result runResult) error {
 	}
 	if len(selected) > 0 {
 		explanations := violation.Explain(violation.RunOf(result.run), violations, nil)
-		printViolations(cmd.Writer, slices.DeleteFunc(explanations, func(e violation.Explanation) bool {
+		printViolations(cmd.Writer, journal, slices.DeleteFunc(explanations, func(e violation.Explanation) bool {
 			return !slices.ContainsFunc(selected, func(v invariant.Violation) bool { return v.Invariant.String() == e.Invariant })
 		}))
 		return nil
@@ -128,6 +132,7 @@ func explainTarget(cmd *cli.Command, result runResult) error {
 			return err
 		}
 	}
+	printEditWarning(cmd.Writer, journal, cmp.Or(target["event"], event))
 	if len(whyNot.Conditions) > 0 || whyNot.Fact != "" && len(answer.Steps) == 0 {
 		printChecklist(cmd.Writer, whyNot)
 		if len(answer.Steps) == 0 {
@@ -144,6 +149,13 @@ func explainTarget(cmd *cli.Command, result runResult) error {
 		fmt.Fprintf(cmd.Writer, "%6d  %s\n", step.Seq, step.Text)
 	}
 	return nil
+}
+
+// printEditWarning prints a warning if a node was edited manually in event seq or earlier.
+func printEditWarning(w io.Writer, journal *trace.Journal, seq int) {
+	if why.IsEdited(journal, seq) {
+		fmt.Fprintf(w, "%s\n\n", why.EditWarning)
+	}
 }
 
 // nodeIndexPattern matches a node name with an optional log index, such as N-2/3.

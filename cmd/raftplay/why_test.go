@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftplay/raft/why"
 	"raftplay/tests/testenv"
 )
 
@@ -26,6 +27,38 @@ func TestWhyPrintsReasonAndCausalChain(t *testing.T) {
 		lines := strings.Split(strings.TrimSpace(out), "\n")
 		if status != exitOK || stderr != "" || lines[0] != c.reason || !strings.Contains(lines[len(lines)-1], c.last) {
 			t.Errorf("%s: status %d, stderr %q\n%s", c.target, status, stderr, out)
+		}
+	}
+}
+
+// Every kind of explanation starts with one warning if, and only if, a manual edit precedes what it explains.
+func TestExplanationsWarnAfterManualEdit(t *testing.T) {
+	const (
+		elected = "title: T\nsteps: [timeout: N-1, drain, "
+		edited  = elected + "edit: {node: N-1, term: 0}, edit: {node: N-2, vote: N-3}]"
+		// In this run, N-2 becomes a second leader of term 1 when it times out.
+		unsafe   = "title: T\nrules: {electionNeedsMajority: false}\nsteps: [timeout: N-1, "
+		edit     = "edit: {node: N-3, term: 5}, "
+		violated = "expect: {violations: Election Safety}]"
+	)
+	for _, c := range []struct {
+		source, args string
+		warns        bool
+	}{
+		{edited, "why - vote N-2", true},
+		{edited, "why - role N-3", true},
+		{edited, "why - entry N-3/2", true},
+		{unsafe + edit + "timeout: N-2, " + violated, "why - violation", true},
+		{edited, "why --at 12 - role N-3", false},
+		{edited, "why - 5", false},
+		{unsafe + "timeout: N-2, " + edit + violated, "why - violation", false},
+		{elected + "crash: N-2, wipe: N-2, restart: N-2]", "why - role N-2", false},
+		{elected + "forceConfiguration: [N-2]]", "why - role N-2", false},
+	} {
+		out, stderr, status := raftplay(c.source, strings.Fields(c.args)...)
+		rest, warns := strings.CutPrefix(out, why.EditWarning+"\n")
+		if status != exitOK || warns != c.warns || strings.Contains(rest, why.EditWarning) {
+			t.Errorf("%s: status %d, stderr %q, want a warning: %t\n%s\n%s", c.args, status, stderr, c.warns, c.source, out)
 		}
 	}
 }

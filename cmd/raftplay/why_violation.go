@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftplay/raft/invariant"
+	"raftplay/raft/trace"
 	"raftplay/raft/why/violation"
 )
 
@@ -49,12 +50,13 @@ func selectViolations(violations []invariant.Violation, args []string, upTo int)
 	return all[number-1 : number], nil
 }
 
-// printViolations prints explanations of invariant violations, separated by blank lines.
-func printViolations(w io.Writer, explanations []violation.Explanation) {
+// printViolations prints explanations of invariant violations in journal, separated by blank lines.
+func printViolations(w io.Writer, journal *trace.Journal, explanations []violation.Explanation) {
 	for i, e := range explanations {
 		if i > 0 {
 			fmt.Fprintln(w)
 		}
+		printEditWarning(w, journal, e.Event)
 		fmt.Fprintf(w, "%s (%s) is violated at event %d.\n%s\n\nEvidence:\n", e.Invariant, e.Section, e.Event, e.Definition)
 		for _, s := range e.Evidence {
 			fmt.Fprintf(w, "%6d  %s\n", s.Event, s.Text)

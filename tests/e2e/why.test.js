@@ -102,6 +102,43 @@ chromiumTest(
   },
 )
 
+chromiumTest(
+  'a reason, a checklist and a violation warn of a manual edit that precedes them',
+  async (openPage, server) => {
+    const steps = 'timeout: N-1, drain, edit: {node: N-2, term: 0}, edit: {node: N-3, term: 0}'
+    const app = await openPage(
+      {},
+      await createSession(server, scenario(steps, 'rules: {electionNeedsMajority: false}')),
+    )
+    const warning = app.page.getByText('This explanation may not hold, because a node was edited manually.')
+    await app.skipAll()
+    await app.button('Why did this happen?').click()
+    await warning.waitFor()
+    await assertAccessible(app, 'an answer after an edit')
+    await app.button('Close the explanation').click()
+
+    await app.page.getByRole('gridcell', { name: 'N-3, no entry 2' }).click()
+    await heading(app, 'Why doesn’t N-3 have entry 2?').waitFor()
+    await warning.waitFor()
+    await app.button('Close the explanation').click()
+
+    await app.button('Step back').click()
+    await app.button('Step back').click()
+    await app.button('Why did this happen?').click()
+    await answer(app).getByRole('heading').first().waitFor()
+    assert.equal(await warning.count(), 0)
+    await app.button('Close the explanation').click()
+
+    await app.skipAll()
+    await app.chooseNodeAction(2, 'Time out')
+    await app.page
+      .getByRole('article', { name: 'Election Safety is violated' })
+      .getByRole('heading', { name: 'Root cause' })
+      .waitFor()
+    await warning.waitFor()
+  },
+)
+
 chromiumTest('in a stuck cluster, the only "Why?" opens the checklist', async (openPage, server) => {
   const app = await openPage({}, await createSession(server, scenario('timeout: N-1, drain, crash: N-1, crash: N-2')))
   await app.skipAll()

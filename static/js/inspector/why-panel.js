@@ -4,6 +4,7 @@
 import { icon } from '../components/icons.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
+import { renderEditWarning } from '../components/edit-warning.js'
 import { h } from '../components/vdom.js'
 import { findPseudocode, renderPseudocode } from './event-reasons.js'
 import { renderNodeQuestions } from './node-questions.js'
@@ -35,6 +36,8 @@ class WhyPanel extends Component {
     )
     const event = target && 'event' in target ? journal.event(target.event) : undefined
     const hasReason = !question || steps.length > 0
+    // The checklist follows the cursor, but the reason stays as it was when the user asked.
+    const explainedUpTo = Math.max(event?.n ?? explanation.askedAt ?? 0, question ? this.state.cursor : 0)
     return [
       h(
         'article',
@@ -44,6 +47,7 @@ class WhyPanel extends Component {
           'div',
           { class: 'finding-body why-answer', tabindex: '0' },
           close,
+          renderEditWarning(journal, explainedUpTo),
           question && h('rp-why-not'),
           hasReason &&
             (event ? this.#renderEvent(explanation, event, journal) : this.#renderFact(explanation, journal)),

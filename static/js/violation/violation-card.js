@@ -3,6 +3,7 @@
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
+import { renderEditWarning } from '../components/edit-warning.js'
 import { icon } from '../components/icons.js'
 import { renderMarkdown } from '../components/markdown.js'
 import { noWrapNames } from '../components/nowrap.js'
@@ -74,6 +75,7 @@ class ViolationCard extends Component {
     const keyEvents = isFinding ? [] : (getShownKeyEvents(this.app.store) ?? [])
     const journal = this.app.store.branch?.journal
     const shownEvidence = [
+      journal && renderEditWarning(journal, event),
       h('h3', null, isFinding ? `Evidence that ${invariant} is violated` : 'Evidence', renderNumber(keyEvents, event)),
       h('p', null, noWrapNames(evidence.map(statement => statement.text).join(' '))),
       logs && journal && renderLogEvidence(logs, journal, event),

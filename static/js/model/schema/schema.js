@@ -313,3 +313,6 @@ export const WARNING_TITLES = {
   "Commit Index Grows": "a commit index decreases",
   "Becomes Idle": "a node never becomes idle",
 }
+
+/** The warning that precedes an explanation after a manual edit. */
+export const EDIT_WARNING = "This explanation may not hold, because a node was edited manually."

@@ -1,0 +1,14 @@
+// The line that precedes an explanation of a run in which a node was edited manually.
+
+import { h } from './vdom.js'
+import { EDIT_WARNING } from '../model/schema/schema.js'
+
+/**
+ * Renders the warning if a node was edited manually in event `seq` or earlier. It mirrors IsEdited in raft/why/edit.go.
+ * @param {import('../model/journal/journal.js').Journal} journal
+ * @param {number} seq  the last event that the explanation depends on
+ */
+export function renderEditWarning(journal, seq) {
+  const isEdited = journal.events(0, seq).some(e => e.k === 'edit' && e.why?.some(([name]) => name === 'edited'))
+  return isEdited && h('p', { class: 'edit-warning', key: 'edit-warning' }, EDIT_WARNING)
+}
