@@ -32,7 +32,8 @@ var explainedRuns = flag.Int("explained-runs", defaultExplainedRuns, "number of 
 
 // Every note, caption, "Why?" summary and line of pseudocode is true in the state that it describes,
 // and none lacks a claim. The claims are in tests/claims. They are checked in the library's scenarios,
-// the regression scenarios and random runs that also break the assumptions of Raft. Unless it is shortened
+// the regression scenarios and random runs that also break the assumptions of Raft. Only the scenarios
+// edit nodes, because an arbitrary edit can falsify any reason, and explanations warn of that. Unless it is shortened
 // or given another seed, the test also fails for each sentence that no run reaches. For a longer run, use:
 //
 //	go test ./tests/faults -run TestEveryExplanationIsTrue -timeout 0 -explained-runs 100000 -v
@@ -72,7 +73,7 @@ func TestEveryExplanationIsTrue(t *testing.T) {
 	seen := map[notePair]bool{}
 	for i := range played {
 		seed := *firstSeed + uint64(i)
-		if run := playUnrestrictedSchedule(seed); addNotePairs(run, seen) || i < count {
+		if run := playUnrestrictedSchedule(seed, (*generator).breakAssumption); addNotePairs(run, seen) || i < count {
 			writeRun(t, out, fmt.Sprintf("go test ./tests/faults -run %s -seed %d -explained-runs 1", t.Name(), seed), run)
 		}
 	}
@@ -144,9 +145,9 @@ func writeRun(t *testing.T, w io.Writer, name string, run *sim.Run) {
 }
 
 // playUnrestrictedSchedule plays a random schedule that may break any assumption of Raft. It uses
-// all profiles, turns off safety rules, interferes with leases, and edits and wipes nodes. It
-// continues after a violation, because explanations matter most from then on.
-func playUnrestrictedSchedule(seed uint64) *sim.Run {
+// all profiles, turns off safety rules, interferes with leases, and calls interfere at about
+// one step in 20. It continues after a violation, because explanations matter most from then on.
+func playUnrestrictedSchedule(seed uint64, interfere func(*generator)) *sim.Run {
 	r := rand.New(rand.NewPCG(seed, 1))
 	g := generator{Rand: r, harness: newHarness(unrestrictedConfig(r))}
 	if g.chance(25) {
@@ -160,7 +161,7 @@ func playUnrestrictedSchedule(seed uint64) *sim.Run {
 	for range 40 + r.IntN(80) {
 		switch k := r.IntN(100); {
 		case k < 5:
-			g.breakAssumption()
+			interfere(&g)
 		case k < 12:
 			g.do(g.adminAction())
 		case k < 20:
@@ -193,30 +194,16 @@ func unrestrictedConfig(r *rand.Rand) sim.Config {
 	return c
 }
 
-// breakAssumption wipes or edits a node, forces a configuration, or makes a node request its own
+// breakAssumption wipes a node, forces a configuration, or makes a node request its own
 // membership change.
 func (g *generator) breakAssumption() {
 	id := g.node()
-	n := &g.state.Nodes[id]
-	term, vote := n.CurrentTerm+raft.Term(g.IntN(3)), raft.NodeID(g.IntN(g.size()+1))
-	edits := []raft.Edit{
-		{Term: &term},
-		{Term: new(n.CurrentTerm / 2)},
-		{Vote: &vote},
-		{TruncateFrom: raft.Index(1 + g.IntN(int(n.Log.LastIndex())+1))},
-		{Term: &term, Append: []raft.EditedEntry{{Term: term}, {Term: term, Command: "set k0 9"}}},
-		{Commit: n.Log.LastIndex()},
-	}
-	switch k := g.IntN(10); {
+	switch k := g.IntN(8); {
 	case k < 2:
-		for _, verb := range []sim.Verb{sim.Crash, sim.Wipe, sim.Restart} {
-			g.do(sim.Action{Do: verb, Node: id})
-		}
+		g.wipe(id)
 	case k < 3:
 		g.do(sim.Action{Do: sim.ForceConfiguration, Nodes: g.nodeSubset()})
-	case g.rules.NodesRequestMembership && k < 8:
+	case g.rules.NodesRequestMembership:
 		g.do(sim.Action{Do: []sim.Verb{sim.Join, sim.Leave}[g.IntN(2)], Node: id + raft.NodeID(g.IntN(2)), To: g.likelyLeader()})
-	default:
-		g.do(sim.Action{Do: sim.EditNode, Node: id, Edit: &edits[g.IntN(len(edits))]})
 	}
 }

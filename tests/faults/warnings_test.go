@@ -1,7 +1,11 @@
 package faults
 
 import (
+	"bytes"
+	"errors"
+	"fmt"
 	"math/rand/v2"
+	"runtime/debug"
 	"slices"
 	"testing"
 
@@ -12,23 +16,61 @@ import (
 	"raftplay/tests/testenv"
 )
 
-// intervene returns steps that act outside the protocol, by wiping a node's disk or editing its
-// state.
-func (g *generator) intervene() []step {
+// intervene acts outside the protocol, by wiping a node's disk or editing its state.
+func (g *generator) intervene() {
 	id := g.node()
-	term, vote := raft.Term(g.IntN(6)), raft.NodeID(g.IntN(g.size()+1))
-	edit := &raft.Edit{}
-	switch g.IntN(4) {
-	case 0:
-		edit.Term = &term
-	case 1:
-		edit.Vote = &vote
-	case 2:
-		edit.TruncateFrom = raft.Index(1 + g.IntN(4))
-	default:
-		return []step{{Action: sim.Action{Do: sim.Crash, Node: id}}, {Action: sim.Action{Do: sim.Wipe, Node: id}}, {Action: sim.Action{Do: sim.Restart, Node: id}}}
+	if g.chance(25) {
+		g.wipe(id)
+		return
 	}
-	return []step{{Action: sim.Action{Do: sim.EditNode, Node: id, Edit: edit}}}
+	n := &g.state.Nodes[id]
+	term, vote := n.CurrentTerm+raft.Term(g.IntN(3)), raft.NodeID(g.IntN(g.size()+1))
+	edits := []raft.Edit{
+		{Term: &term},
+		{Term: new(n.CurrentTerm / 2)},
+		{Vote: &vote},
+		{TruncateFrom: raft.Index(1 + g.IntN(int(n.Log.LastIndex())+1))},
+		{Term: &term, Append: []raft.EditedEntry{{Term: term}, {Term: term, Command: "set k0 9"}}},
+		{Commit: n.Log.LastIndex()},
+	}
+	g.do(sim.Action{Do: sim.EditNode, Node: id, Edit: &edits[g.IntN(len(edits))]})
+}
+
+// wipe crashes the node id, erases its disk and restarts it.
+func (g *generator) wipe(id raft.NodeID) {
+	for _, verb := range []sim.Verb{sim.Crash, sim.Wipe, sim.Restart} {
+		g.do(sim.Action{Do: verb, Node: id})
+	}
+}
+
+// Whatever the rules are, no edit makes a node or the invariant checker panic, and the run's actions
+// replay to the same events.
+func TestEditedRunsReplay(t *testing.T) {
+	for i := range max(1, scheduleCount(5000, 1000)/10) {
+		seed := *firstSeed + uint64(i)
+		replayCommand := fmt.Sprintf("go test ./tests/faults -run %s -seed %d -schedules 1", t.Name(), seed)
+		if err := checkEditedRun(seed); err != nil {
+			t.Fatalf("%v\nreplay it with: %s", err, replayCommand)
+		}
+	}
+}
+
+// checkEditedRun plays a random schedule with edits twice. It returns an error for a panic or a difference.
+func checkEditedRun(seed uint64) (err error) {
+	defer func() {
+		if r := recover(); r != nil {
+			err = fmt.Errorf("panic: %v\n%s", r, debug.Stack())
+		}
+	}()
+	run := playUnrestrictedSchedule(seed, (*generator).intervene)
+	replay := newHarness(run.Config())
+	for _, a := range run.Actions() {
+		replay.do(a)
+	}
+	if !bytes.Equal(journalJSON(run, false), journalJSON(replay.run, false)) {
+		return errors.New("the replay has different events")
+	}
+	return nil
 }
 
 // replayWithoutInterventions replays the schedule of run without its wipes and edits, and returns
@@ -63,9 +105,7 @@ func TestOnlyInterventionsCauseWarnings(t *testing.T) {
 		g := generator{Rand: r, harness: newHarness(config)}
 		for range 80 {
 			if g.chance(4) {
-				for _, s := range g.intervene() {
-					g.apply(s)
-				}
+				g.intervene()
 			}
 			g.apply(g.next())
 		}
