@@ -449,7 +449,7 @@ export const NOTE_CLAIMS = {
     (f.has('log-truncated') ||
       (f.configurations.some(c => c.oldVoters && c.voters === voters) && f.configurationIndex <= f.after.commit)),
   'removal-sent': (f, [peer]) => !includes(allVoters(f.after) | f.after.learners, peer) && f.replicatesTo(peer),
-  'demotion-sent': (f, [peer]) => includes(f.after.learners, peer) && f.replicatesTo(peer),
+  'demotion-sent': (f, [peer]) => f.configurations.some(c => includes(c.learners, peer)) && f.replicatesTo(peer),
   'leader-removed': (f, args) => leavesOffice(f, args) && !includes(f.after.learners, f.id),
   'removed-by-snapshot': (f, args) =>
     stepsDownAsNonvoter(f, args) &&
