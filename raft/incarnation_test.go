@@ -193,3 +193,17 @@ func TestIncarnationsSurviveTermChangeOfLeader(t *testing.T) {
 		expect(t, name+": the reply counts", n.Active.Has(request.To), true)
 	}
 }
+
+// A leader needs a new range of incarnation numbers in every term that any of its wipes has erased, and in no other.
+func TestIncarnationRangeCoversEveryErasedTerm(t *testing.T) {
+	for term, want := range map[Term]uint16{3: 2 * incarnationsPerWipe, 4: 0} {
+		n := follower(3)
+		wipe(n, false)
+		wipe(n, false)
+		for range term {
+			n.ElectionTimeout(0)
+		}
+		out := deliver(n, Message{Type: RequestVoteReply, From: 2, Term: term, OK: true, Incarnation: n.wipes})
+		expect(t, "incarnation in the first request", out[0].Incarnation, want)
+	}
+}
