@@ -81,6 +81,7 @@ func (d *decision) addLostEntries() {
 	old, m := d.old, d.handled
 	kept := commonPrefix(old.log, d.new.log)
 	if kept == old.log {
+		d.addRestoredEntries()
 		return
 	}
 	conflict, _ := d.findConflict(old.log)
@@ -102,6 +103,17 @@ func (d *decision) addLostEntries() {
 	case m.Type == raft.AppendEntries:
 		e.objectIf(true, "it does not accept the AppendEntries from %s", m.From)
 	}
+}
+
+// addRestoredEntries adds the entries that a follower deletes and stores again in the same event. The log does not
+// show the deletion, but it can still be a cause, for example because it postpones a snapshot.
+func (d *decision) addRestoredEntries() {
+	truncation, isTruncated := findNote(d.event, raft.NoteLogTruncated)
+	if !isTruncated || !d.acceptsEntries() {
+		return
+	}
+	e := d.add(logAspect, "deletes %s before it stores an identical copy", describeRange(d.old.log, raft.Index(truncation.Args[0])))
+	e.objectIf(true, "no entry in the AppendEntries from %s conflicts with its log", d.handled.From)
 }
 
 // addKeptEntries adds the entries that remain in the log despite a conflict. Its effects come first among those on the

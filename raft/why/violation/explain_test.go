@@ -251,6 +251,7 @@ func TestCausesOutsideTheSafetyRules(t *testing.T) {
 		{"testdata/overlapping-promotion", "oneChangeAtATime", trace.Handle, 1, "would have waited until the previous change was committed"},
 		{"testdata/repaired-wipe", "wipe", trace.Wipe, 2, "leave out the wipe of N-2 at event 58"},
 		{"testdata/delayed-acknowledgment", "keepsMatchingEntries", trace.Handle, 2, "deletes entry 2 from term 1"},
+		{"testdata/deleted-and-stored-again", "keepsMatchingEntries", trace.Handle, 4, "deletes entry 9 from term 8 (no-op) before it stores"},
 		{"testdata/vote-awaits-flush", "votesOncePerTerm", trace.Handle, 3, "N-3 votes for N-2 in term 1, although it already voted for N-1 in that term. A node"},
 		{"testdata/mutual-votes", "votesOncePerTerm", trace.Handle, 1, "already voted for N-1 in that term. A node that votes twice in a term can give " +
 			"two candidates a majority each. The rule votesOncePerTerm (§5.2) is off."},
