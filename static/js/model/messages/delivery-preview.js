@@ -37,6 +37,7 @@ const ASSUMED_RULES = {
     stepsDown: true,
     truncatesBeforeRejecting: false,
     ignoresDuplicateAppend: false,
+    onlyFollowersSnapshot: false,
     receivesAfterShutdown: false,
     stopsBeforeHandling: false,
   },
