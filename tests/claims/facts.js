@@ -147,8 +147,9 @@ export class Facts {
     // TimeoutNow can make a stale leader step down and campaign in the same event.
     const hasCampaigned = this.handles('tn') && this.after.term > Math.max(this.before.term, this.m.t)
     const wasChallenger = this.before.role !== LEADER || hasCampaigned
-    // The winner can step down again while its requests still wait for the disk.
-    const appends = this.handles('rvr') && Boolean(this.e.log)
+    // The winner can step down again before it has sent a request. In these events, only a winner appends an entry.
+    const isElectionEvent = this.handles('rvr', 'pvr', 'tn') || this.e.k === 'timeout' || this.e.k === 'flush'
+    const appends = isElectionEvent && Boolean(this.e.log)
     return wasChallenger && Boolean(this.after.role === LEADER || namesItself || replicates || appends)
   }
 
@@ -167,9 +168,13 @@ export class Facts {
   /** The configurations that the node may have used during the event. @returns {Configuration[]} */
   get configurations() {
     const { log, snapshotVoters: voters, snapshotOldVoters: oldVoters, snapshotLearners: learners } = this.before
-    const earlier = this.has('log-truncated')
-      ? [{ voters, oldVoters, learners }, ...log.slice().flatMap(configurationsIn)]
-      : []
+    // An override of this rule takes effect in the node's next event that considers its configuration.
+    const override = this.findLastHere(
+      g => g.e.k === 'configure' && (g.before.own + g.after.own).includes('appliesConfigOnAppend'),
+    )
+    const mayGoBack = this.has('log-truncated') || override
+    const first = log.snapshotIndex > 0 ? { voters, oldVoters, learners } : this.run[0].after
+    const earlier = mayGoBack ? [first, ...log.slice().flatMap(configurationsIn)] : []
     const applied = this.rule('appliesConfigOnAppend')
       ? []
       : log.slice(this.before.applied + 1, this.after.applied).flatMap(configurationsIn)
