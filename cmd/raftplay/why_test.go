@@ -63,6 +63,20 @@ func TestExplanationsWarnAfterManualEdit(t *testing.T) {
 	}
 }
 
+func TestVerifyWarnsOfManualEditBeforeRootCause(t *testing.T) {
+	const start = "title: T\nrules: {electionNeedsMajority: false}\nsteps: [timeout: N-1, "
+	for steps, want := range map[string]bool{
+		"edit: {node: N-3, term: 5}, timeout: N-2]": true,
+		"timeout: N-2, edit: {node: N-3, term: 5}]": false,
+	} {
+		out, stderr, _ := raftplay(start+steps, "verify", "-")
+		_, cause, found := strings.Cut(out+stderr, "Root cause at event")
+		if !found || strings.Contains(cause, why.EditWarning) != want {
+			t.Errorf("%s: want a root cause, and a warning: %t\n%s%s", steps, want, out, stderr)
+		}
+	}
+}
+
 func TestWhyFailsForFactThatDoesNotHold(t *testing.T) {
 	out, _, status := raftplay(lesson, "why", "--at", "4", "-", "vote", "N-2")
 	if status != exitFailure || !strings.HasPrefix(out, "No cause found up to event 4") {

@@ -9,6 +9,7 @@ import (
 
 	"raftplay/raft/invariant"
 	"raftplay/raft/trace"
+	"raftplay/raft/why"
 	"raftplay/raft/why/violation"
 )
 
@@ -84,8 +85,12 @@ func (r *runResult) addRootCauses() {
 	violations := r.scenario.UnexpectedViolations(invariant.CheckJournal(r.run.Journal()).Violations())
 	for i, e := range violation.Explain(violation.RunOf(r.run), violations, nil) {
 		at := slices.IndexFunc(r.failures, func(failure string) bool { return strings.HasSuffix(failure, violations[i].String()) })
-		if at >= 0 && e.Cause.Kind != violation.Unknown {
-			r.failures[at] += fmt.Sprintf(". Root cause at event %d: %s", e.Cause.Event, e.Cause.Text)
+		if at < 0 || e.Cause.Kind == violation.Unknown {
+			continue
+		}
+		r.failures[at] += fmt.Sprintf(". Root cause at event %d: %s", e.Cause.Event, e.Cause.Text)
+		if why.IsEdited(r.run.Journal(), e.Event) {
+			r.failures[at] += " " + why.EditWarning
 		}
 	}
 }

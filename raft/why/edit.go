@@ -7,7 +7,7 @@ import (
 	"raftplay/raft/trace"
 )
 
-// EditWarning precedes an explanation of a run in which a node was edited manually. Explanations assume
+// EditWarning accompanies an explanation of a run in which a node was edited manually. Explanations assume
 // that each node reached its state by following its rules, and an edit can break that in any way.
 const EditWarning = "This explanation may not hold, because a node was edited manually."
 
