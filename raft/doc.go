@@ -32,7 +32,8 @@
 //  4. Run go generate ./... to update the front end's schema, the scenario schema, the table in
 //     scenarios/bugs/README.md and the list of numbers in raft/trace/testdata.
 //
-// Package violation finds root causes by replay, so it needs no code for a rule that has a CorrectAction.
+// Package violation finds root causes by replay, so it needs no code to blame a rule that has a CorrectAction.
+// It gives the rule's WhyUnsafe only for an effect that its decision_*.go files mark as breaking the rule.
 // Some random tests draw rules from [RuleList], so a new rule also changes their runs.
 //
 // Earlier behavior versions inherit the new rule's defaults. That is correct if the defaults

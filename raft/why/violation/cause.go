@@ -1,7 +1,6 @@
 package violation
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -90,16 +89,28 @@ func (h *history) interventionAt(seq int) CauseKind {
 // isIntervention reports whether event seq changed a node from outside the protocol.
 func (h *history) isIntervention(seq int) bool { return h.interventionAt(seq) != "" }
 
-// progressOnly stands in for the reason of a rule that has none because Raft is safe without it.
-const progressOnly = "This decision is safe by itself, but the violation in this run depends on it."
+// These sentences stand in for the reason of a rule.
+const (
+	// progressOnly is for a rule that has no reason, because Raft is safe without it.
+	progressOnly = "This decision is safe by itself, but the violation in this run depends on it."
+	// indirectCause is for a decision that the rule alters, but that is not known to be unsafe for the rule's reason.
+	indirectCause = "The violation in this run depends on what the node does in this event."
+)
 
-// describeRoot describes the decision that root alters, and says in one sentence why it is unsafe.
+// describeRoot describes the decision that root alters, and says in one sentence why it matters.
 func (a *analysis) describeRoot(root *suspect, at divergence) (what Statement, why string) {
 	d := a.newDecision(at)
 	if root.Rule == nil {
 		return d.describeAll(), assumptions[root.Kind]
 	}
-	return d.describeChanged(at), cmp.Or(root.rule.WhyUnsafe, progressOnly)
+	what, breaksRule := d.describeChanged(at, root.rule.ID)
+	switch {
+	case root.rule.WhyUnsafe == "":
+		return what, progressOnly
+	case !breaksRule:
+		return what, indirectCause
+	}
+	return what, root.rule.WhyUnsafe
 }
 
 // findCause determines the root cause of v by replaying the run. It also returns the description of the cause's

@@ -50,6 +50,24 @@ func (m moment) granted(voter, candidate raft.NodeID, t int) bool {
 	return false
 }
 
+// isMajority reports whether nodes is a quorum of some node's configuration, or of the last configuration of a
+// leader of term t, which that node may since have lost.
+func (m moment) isMajority(nodes raft.NodeSet, t int) bool {
+	if slices.ContainsFunc(m.after.Nodes[1:], func(n trace.NodeState) bool { return n.Configuration.IsQuorum(nodes) }) {
+		return true
+	}
+	var configs [raft.MaxNodes + 1]raft.Configuration
+	for state := trace.NewState(m.journal.Nodes()); state.Seq < m.event.Seq; {
+		state.Apply(m.journal.Event(state.Seq + 1))
+		for _, n := range state.Nodes[1:] {
+			if n.Role == raft.Leader && int(n.CurrentTerm) == t {
+				configs[n.ID] = n.Configuration
+			}
+		}
+	}
+	return slices.ContainsFunc(configs[:], func(c raft.Configuration) bool { return c.Voters != 0 && c.IsQuorum(nodes) })
+}
+
 func nodesIn(text string) (nodes raft.NodeSet) {
 	for _, name := range regexp.MustCompile(`N-\d+`).FindAllString(text, -1) {
 		id, _ := raft.ParseNodeID(name)
@@ -88,8 +106,7 @@ var claims = compileClaims(map[string]func(m moment) bool{
 	},
 	`^Entry & .* reaches a majority \((.*)\)`: func(m moment) bool {
 		nodes := nodesIn(m.groups[3])
-		return slices.ContainsFunc(m.after.Nodes[1:], func(n trace.NodeState) bool { return n.Configuration.IsQuorum(nodes) }) &&
-			!slices.ContainsFunc(nodes.IDs(), func(id raft.NodeID) bool { return !m.has(&m.after.Nodes[id], 1, true) })
+		return m.isMajority(nodes, m.number(2)) && !slices.ContainsFunc(nodes.IDs(), func(id raft.NodeID) bool { return !m.has(&m.after.Nodes[id], 1, true) })
 	},
 	`^@ stores entry &`: func(m moment) bool { return m.has(m.node(1), 2, true) },
 	`^@ applies entry &`: func(m moment) bool {
@@ -166,7 +183,7 @@ func verify(j *trace.Journal, v invariant.Violation, e violation.Explanation) (p
 	if c.Event != 0 {
 		statements = append(statements, violation.Statement{Event: c.Event, Node: c.Node, Text: c.Summary})
 	}
-	if problem := checkDecision(j, c); problem != "" {
+	if problem := checkDecision(c); problem != "" {
 		fail("%s", problem)
 	}
 	for _, s := range statements {

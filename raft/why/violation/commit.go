@@ -22,6 +22,9 @@ func (a *analysis) commitBy(s state) *commit {
 
 // commitByReplication returns the commit of x, which reached a majority in event seq.
 func (a *analysis) commitByReplication(x *entry, leader raft.NodeID, seq int) *commit {
+	if a.isLeaderCreated(x) { // If the term has several leaders, the checker names the first one.
+		leader = x.creator
+	}
 	s := a.lastChange(leader, seq, func(_, s state) bool { return s.leads(x.Term) })
 	return a.findReplicas(&commit{entry: x, seq: seq, leader: s})
 }
@@ -55,7 +58,20 @@ func (a *analysis) describeCommit(c *commit) Statement {
 	if c.explicit {
 		return a.say(c.seq, "%s, the leader of term %d, commits %s.", c.leader.node, c.leader.term, c.entry.inTerm(c.leader.term))
 	}
-	return a.say(c.seq, "%s reaches a majority (%s), which commits it.", sentence.Capitalize(c.entry.withContent()), list(a.holders(c)))
+	subject, holders := sentence.Capitalize(c.entry.withContent()), a.holders(c)
+	if !c.isMajority(holders) {
+		return a.say(c.seq, "%s counts as committed.", subject)
+	}
+	return a.say(c.seq, "%s reaches a majority (%s), which commits it.", subject, list(holders))
+}
+
+// isMajority reports whether nodes is a quorum of the leader's configuration. A leader that deviates from Raft can
+// append a configuration and step down in one event. That configuration then counts, although no state shows the leader with it.
+func (c *commit) isMajority(nodes raft.NodeSet) bool {
+	if latest := c.entry.lastConfig; latest != nil && !c.leader.log.contains(latest) {
+		return raft.ConfigurationOf(latest.Entry).IsQuorum(nodes)
+	}
+	return c.leader.config.IsQuorum(nodes)
 }
 
 // holders returns the replicas whose logs contain the entry at the time of the commit.

@@ -25,12 +25,24 @@ type effect struct {
 	// objections lists the facts that speak against the effect, as clauses that can follow "although".
 	// They compare the effect with the state of the run, and do not depend on the rule settings.
 	objections []string
+	// broken lists the rules whose [raft.Rule.WhyUnsafe] is about this effect and its objections. A rule can also change
+	// an effect that does not break it, such as the rejection of a vote, and its reason then does not apply.
+	broken []raft.RuleID
 }
 
-// objectIf adds an objection if the fact holds.
-func (e *effect) objectIf(holds bool, format string, args ...any) {
-	if holds {
-		e.objections = append(e.objections, fmt.Sprintf(format, args...))
+// objectIf adds an objection and returns e if the fact holds. Otherwise it returns nil.
+func (e *effect) objectIf(holds bool, format string, args ...any) *effect {
+	if !holds {
+		return nil
+	}
+	e.objections = append(e.objections, fmt.Sprintf(format, args...))
+	return e
+}
+
+// breaks records that the effect breaks the rules. It does nothing if e is nil, so that it can follow objectIf.
+func (e *effect) breaks(rules ...raft.RuleID) {
+	if e != nil {
+		e.broken = append(e.broken, rules...)
 	}
 }
 
@@ -100,24 +112,32 @@ func (d *decision) describeAll() Statement {
 	return d.say(d.event.Seq, "%s.", english.WordSeries(clauses, "and"))
 }
 
-// describeChanged describes the effects that the corrected replay does not have. If the facts speak against one of
-// them, it describes only that one, together with those facts.
-func (d *decision) describeChanged(at divergence) Statement {
+// describeChanged describes the effects that the corrected replay does not have. If some of them break the rule, it
+// describes only those, together with the facts that speak against them.
+func (d *decision) describeChanged(at divergence, rule raft.RuleID) (what Statement, breaksRule bool) {
 	recorded := outcomeOf(d.event, at.held)
 	changed := slices.DeleteFunc(slices.Clone(d.effects), func(e *effect) bool { return recorded[e.aspect] == at.corrected[e.aspect] })
 	if len(changed) == 0 { // The difference is in state that the journal does not show, such as a pending read.
 		changed = d.effects
 	}
 	if len(changed) == 0 {
-		return d.describeAll()
+		return d.describeAll(), false
 	}
-	objections := ""
-	if i := slices.IndexFunc(changed, func(e *effect) bool { return len(e.objections) > 0 }); i >= 0 {
-		changed, objections = changed[i:i+1], ", although "+strings.Join(changed[i].objections, ", and ")
+	breaking := slices.DeleteFunc(slices.Clone(changed), func(e *effect) bool { return !slices.Contains(e.broken, rule) })
+	if len(breaking) == 0 {
+		return d.describeEffects(changed, ""), false
 	}
+	if i := slices.IndexFunc(breaking, func(e *effect) bool { return len(e.objections) > 0 }); i >= 0 {
+		return d.describeEffects(breaking[i:i+1], ", although "+strings.Join(breaking[i].objections, ", and ")), true
+	}
+	return d.describeEffects(breaking, ""), true
+}
+
+// describeEffects describes some effects of the event in a sentence that ends with objections.
+func (d *decision) describeEffects(effects []*effect, objections string) Statement {
 	occasion := ""
 	if d.event.Kind == trace.Crash || d.event.Kind == trace.Restart {
 		occasion = " when it " + triggerPhrases[d.event.Kind]
 	}
-	return d.say(d.event.Seq, "%s %s%s%s.", d.event.Node, english.WordSeries(listTexts(changed, maxChangedEffects), "and"), occasion, objections)
+	return d.say(d.event.Seq, "%s %s%s%s.", d.event.Node, english.WordSeries(listTexts(effects, maxChangedEffects), "and"), occasion, objections)
 }

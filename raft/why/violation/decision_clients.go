@@ -24,10 +24,10 @@ func (d *decision) addApplication() {
 		return // Applying committed entries goes without saying.
 	}
 	e := d.add(applyAspect, "applies %s", x.withContent())
-	e.objectIf(x.index > s.commit, "its commit index is %d", s.commit)
+	e.objectIf(x.index > s.commit, "its commit index is %d", s.commit).breaks(raft.RuleAppliesCommittedOnly)
 	objectToRepetition(e, original)
 	if isUncommitted && x.index <= s.commit {
-		d.add(applyAspect, "applies %s", last.withContent()).objectIf(true, "its commit index is %d", s.commit)
+		d.add(applyAspect, "applies %s", last.withContent()).objectIf(true, "its commit index is %d", s.commit).breaks(raft.RuleAppliesCommittedOnly)
 	}
 }
 
@@ -52,7 +52,7 @@ func (d *decision) findRepeatedRequest(log *entry, after raft.Index) (repeat, or
 // objectToRepetition adds an objection that names the entry original, unless it is nil.
 func objectToRepetition(e *effect, original *entry) {
 	if original != nil {
-		e.objectIf(true, "entry %d holds the same request", original.index)
+		e.objectIf(true, "entry %d holds the same request", original.index).breaks(raft.RuleExactlyOnce)
 	}
 }
 
@@ -65,6 +65,7 @@ func (d *decision) addLease(corrected uint64) {
 	e := d.add(leaseAspect, "extends its lease until %d ms", until)
 	if corrected != 0 && corrected != until {
 		e.text += fmt.Sprintf(" instead of %d ms", corrected)
+		e.breaks(raft.RuleLeaseAllowsForDrift)
 	}
 }
 
@@ -87,7 +88,7 @@ func (d *decision) addResponses() {
 	bypassesLog := d.new.role == raft.Leader && d.new.log == d.old.log
 	isWaiting := isAnswered || hasNote(d.event, raft.NoteReadDeferred) || hasNote(d.event, raft.NoteReadIndexDuplicate)
 	if isRead && bypassesLog && !isWaiting {
-		objectToUncommittedTerm(d.add(responseAspect, "starts a read at its commit index %d", d.new.commit), d.new)
+		objectToUncommittedTerm(d.add(responseAspect, "starts a read at its commit index %d", d.new.commit), d.new).breaks(raft.RuleReadsAfterTermCommit)
 	}
 }
 
@@ -105,18 +106,18 @@ func (d *decision) servesRead(request raft.RequestID) bool {
 // objectToRead adds the facts that speak against a leader's answer to a read.
 func (d *decision) objectToRead(e *effect) {
 	s := d.new
-	objectToUncommittedTerm(e, s)
+	objectToUncommittedTerm(e, s).breaks(raft.RuleReadsAfterTermCommit)
 	if d.handled.Type != raft.ClientRequest && d.handled.Type != raft.ReadIndex {
 		return // The read has waited, so a heartbeat round may have confirmed it.
 	}
 	if d.visibleAt(s.node, d.event.Seq).LeaseUntil <= d.event.Time {
-		e.objectIf(!s.config.IsQuorum(raft.SetOf(s.node)), "no majority has confirmed that it is still the leader")
+		e.objectIf(!s.config.IsQuorum(raft.SetOf(s.node)), "no majority has confirmed that it is still the leader").breaks(raft.RuleConfirmsReads)
 		return
 	}
 	for earlier := range d.eventsBackward(s.node, d.lastChange(s.node, d.event.Seq, becomesLeader).seq, d.event.Seq) {
 		if note, found := findNote(earlier, raft.NoteTransferStarted); found {
 			e.text += " under its lease"
-			e.objectIf(true, "it has started to transfer leadership to %s", raft.NodeID(note.Args[0]))
+			e.objectIf(true, "it has started to transfer leadership to %s", raft.NodeID(note.Args[0])).breaks(raft.RuleLeaseEndsWithTransfer)
 			return
 		}
 	}

@@ -37,15 +37,16 @@ func (d *decision) addAcceptance() {
 	isStale := isFromLeader && m.Term < d.old.term
 	if !d.acceptsEntries() {
 		if isStale && !hasNote(d.event, raft.NoteAppendStaleTerm) {
-			d.add(acknowledgmentAspect, "treats %s from %s as current", m.TypeName(), m.From).objectIf(true, staleTerm, m.Term, d.old.term)
+			d.add(acknowledgmentAspect, "treats %s from %s as current", m.TypeName(), m.From).objectIf(true, staleTerm, m.Term, d.old.term).
+				breaks(raft.RuleRejectsStaleLeaders)
 		}
 		return
 	}
 	e, previous := d.add(acceptanceAspect, "accepts AppendEntries from %s", m.From), d.old.log.prefix(m.PrevLogIndex)
-	e.objectIf(isStale, staleTerm, m.Term, d.old.term)
+	e.objectIf(isStale, staleTerm, m.Term, d.old.term).breaks(raft.RuleRejectsStaleLeaders)
 	if previous.index < m.PrevLogIndex || previous.Term != m.PrevLogTerm {
 		expected := &entry{Entry: raft.Entry{Term: m.PrevLogTerm}, index: m.PrevLogIndex}
-		e.objectIf(true, "that message must follow %s and its own log %s", expected, describeAbsence(d.old.log, expected))
+		e.objectIf(true, "that message must follow %s and its own log %s", expected, describeAbsence(d.old.log, expected)).breaks(raft.RuleChecksPrevLog)
 	}
 }
 
@@ -56,11 +57,12 @@ func (d *decision) addMatchIndexes() {
 			continue
 		}
 		e := d.add(matchAspect, "records that %s has replicated the log through index %d", c.Peer, c.Value)
-		if m.Type == raft.AppendEntriesReply && m.From == c.Peer {
-			e.objectIf(m.Term < d.old.term, "the acknowledgment is from term %d and its own term is %d", m.Term, d.old.term)
-			e.objectIf(uint64(m.MatchIndex) < c.Value, "the acknowledgment reaches only index %d", m.MatchIndex)
+		if messageAspects[m.Type] == acknowledgmentAspect && m.From == c.Peer {
+			e.objectIf(m.Term < d.old.term, "the acknowledgment is from term %d and its own term is %d", m.Term, d.old.term).
+				breaks(raft.RuleCountsCurrentAcksOnly)
+			e.objectIf(uint64(m.MatchIndex) < c.Value, "the acknowledgment reaches only index %d", m.MatchIndex).breaks(raft.RuleMatchIndexFromRequest)
 		}
-		e.objectIf(becomesLeader(d.old, d.new), "%s has not acknowledged anything in term %d", c.Peer, d.new.term)
+		e.objectIf(becomesLeader(d.old, d.new), "%s has not acknowledged anything in term %d", c.Peer, d.new.term).breaks(raft.RuleKeepsProgress)
 	}
 }
 
@@ -73,7 +75,7 @@ func (d *decision) installsSnapshot() bool {
 func (d *decision) addSnapshot() {
 	if last := d.handled.LastLogIndex; d.installsSnapshot() {
 		e := d.add(applyAspect, "replaces its state machine with a snapshot through index %d", last)
-		e.objectIf(last <= d.old.commit, "its commit index is already %d", d.old.commit)
+		e.objectIf(last <= d.old.commit, "its commit index is already %d", d.old.commit).breaks(raft.RuleIgnoresOldSnapshots)
 	}
 }
 
@@ -90,18 +92,22 @@ func (d *decision) addLostEntries() {
 		verb = "deletes"
 	}
 	e := d.add(logAspect, "%s %s", verb, describeRange(old.log, kept.index+1))
+	d.blameCrash(e, raft.RulePersistsLog)
 	switch {
 	case d.new.role == raft.Leader:
-		e.objectIf(true, "it is the leader of term %d", d.new.term)
+		e.objectIf(true, "it is the leader of term %d", d.new.term).breaks(raft.RuleLeaderAppendOnly)
 	case d.installsSnapshot():
-		e.objectIf(kept.index >= m.LastLogIndex, "the snapshot from %s matches its log and ends at index %d", m.From, m.LastLogIndex)
+		e.objectIf(kept.index >= m.LastLogIndex, "the snapshot from %s matches its log and ends at index %d", m.From, m.LastLogIndex).
+			breaks(raft.RuleSnapshotKeepsSuffix)
 	case d.acceptsEntries():
-		e.objectIf(conflict == nil, "no entry in the AppendEntries from %s conflicts with its log", m.From)
+		e.objectIf(conflict == nil, "no entry in the AppendEntries from %s conflicts with its log", m.From).
+			breaks(raft.RuleKeepsMatchingEntries, raft.RuleTruncatesBeforeRejecting)
 		if conflict != nil {
-			e.objectIf(conflict.index > kept.index+1, "the first conflict with the AppendEntries from %s is at index %d", m.From, conflict.index)
+			e.objectIf(conflict.index > kept.index+1, "the first conflict with the AppendEntries from %s is at index %d", m.From, conflict.index).
+				breaks(raft.RuleKeepsMatchingEntries, raft.RuleTruncatesBeforeRejecting)
 		}
 	case m.Type == raft.AppendEntries:
-		e.objectIf(true, "it does not accept the AppendEntries from %s", m.From)
+		e.objectIf(true, "it does not accept the AppendEntries from %s", m.From).breaks(raft.RuleTruncatesBeforeRejecting)
 	}
 }
 
@@ -113,7 +119,8 @@ func (d *decision) addRestoredEntries() {
 		return
 	}
 	e := d.add(logAspect, "deletes %s before it stores an identical copy", describeRange(d.old.log, raft.Index(truncation.Args[0])))
-	e.objectIf(true, "no entry in the AppendEntries from %s conflicts with its log", d.handled.From)
+	e.objectIf(true, "no entry in the AppendEntries from %s conflicts with its log", d.handled.From).
+		breaks(raft.RuleKeepsMatchingEntries, raft.RuleTruncatesBeforeRejecting)
 }
 
 // addKeptEntries adds the entries that remain in the log despite a conflict. Its effects come first among those on the
@@ -124,12 +131,13 @@ func (d *decision) addKeptEntries() {
 	}
 	m, log := d.handled, d.new.log
 	if x, sent := d.findConflict(log); x != nil {
-		d.add(logAspect, "keeps %s", x.withContent()).objectIf(true, "%s sent an entry from term %d for that index", m.From, sent)
+		d.add(logAspect, "keeps %s", x.withContent()).objectIf(true, "%s sent an entry from term %d for that index", m.From, sent).
+			breaks(raft.RuleTruncatesConflicts)
 		return
 	}
 	if x, _ := d.findConflict(d.old.log); x != nil && log.index > lastCovered(m.Message) {
 		e := d.add(logAspect, "keeps %s", describeRange(log, lastCovered(m.Message)+1))
-		e.objectIf(true, "the earlier %s conflicts with the log of %s", x, m.From)
+		e.objectIf(true, "the earlier %s conflicts with the log of %s", x, m.From).breaks(raft.RuleTruncatesTail)
 	}
 }
 
@@ -158,22 +166,23 @@ func (d *decision) addStoredEntries() {
 // objectToMembershipChange adds the facts that speak against a leader's new membership change.
 func (d *decision) objectToMembershipChange(e *effect) {
 	old := d.old
-	if d.handled.Type == raft.AppendEntriesReply { // The acknowledgment may have committed entries first.
+	if d.handled.Type != raft.ClientRequest { // An acknowledgment or a flush may have committed entries first.
 		old.commit = min(d.new.commit, old.log.index)
 	}
 	if previous := old.log.lastConfig; previous != nil {
-		e.objectIf(previous.index > old.commit, "it has not yet committed the previous change, in entry %d", previous.index)
+		e.objectIf(previous.index > old.commit, "it has not yet committed the previous change, in entry %d", previous.index).breaks(raft.RuleOneChangeAtATime)
 	}
 	if d.handled.Type == raft.ClientRequest {
 		joining := d.visibleAt(old.node, d.event.Seq-1).Joining
-		e.objectIf(joining != 0, "it is still adding %s", list(joining))
+		e.objectIf(joining != 0, "it is still adding %s", list(joining)).breaks(raft.RuleOneChangeAtATime)
 	}
-	objectToUncommittedTerm(e, old)
+	objectToUncommittedTerm(e, old).breaks(raft.RuleCommitsBeforeConfigChange)
 }
 
-// objectToUncommittedTerm adds an objection if the leader in state s has not committed an entry from its term.
-func objectToUncommittedTerm(e *effect, s state) {
-	e.objectIf(s.log.prefix(s.commit).Term != s.term, "it has not yet committed an entry from its own term %d", s.term)
+// objectToUncommittedTerm adds an objection if the leader in state s has not committed an entry from its term. Its result
+// is that of objectIf.
+func objectToUncommittedTerm(e *effect, s state) *effect {
+	return e.objectIf(s.log.prefix(s.commit).Term != s.term, "it has not yet committed an entry from its own term %d", s.term)
 }
 
 func (d *decision) addCommit() {
@@ -185,7 +194,8 @@ func (d *decision) addCommit() {
 	isLeader := s.role == raft.Leader || old.leads(s.term)
 	if !isLeader || d.event.Kind == trace.Edit {
 		e, checked := d.add(commitAspect, "considers %s committed", x.withContent()), lastCovered(m.Message)
-		e.objectIf(m.Type == raft.AppendEntries && checked < x.index, "the AppendEntries from %s checks its log only through index %d", m.From, checked)
+		e.objectIf(m.Type == raft.AppendEntries && checked < x.index, "the AppendEntries from %s checks its log only through index %d", m.From, checked).
+			breaks(raft.RuleClampsCommit)
 		return
 	}
 	config := s.config
@@ -196,17 +206,20 @@ func (d *decision) addCommit() {
 	}
 	var replicas raft.NodeSet
 	for id := raft.NodeID(1); id <= raft.MaxNodes; id++ {
-		if d.stateAt(id, d.event.Seq).log.contains(x) {
+		// After Log Matching is violated, a node can have the entry without the entries before it.
+		if stored := d.stateAt(id, d.event.Seq).log.prefix(x.index); stored.index == x.index && stored.Entry == x.Entry {
 			replicas = replicas.With(id)
 		}
 	}
 	e := d.add(commitAspect, "commits %s", x.withContent())
 	if last := s.log.prefix(s.commit); last.Term != s.term {
 		e.text += " by counting replicas"
-		e.objectIf(true, "its own term is %d", s.term)
+		e.objectIf(true, "its own term is %d", s.term).breaks(raft.RuleCommitsOwnTermOnly)
 	}
-	objectToMinority(e, "that entry is only on "+list(replicas), replicas, config)
-	e.objectIf(config.IsQuorum(replicas) && hasNote(d.event, raft.NoteCommittedWithoutQuorum), "no majority has acknowledged that entry")
+	objectToMinority(e, "that entry is only on "+list(replicas), replicas, config).
+		breaks(raft.RuleCommitNeedsMajority, raft.RuleNeedsBothMajorities, raft.RuleMatchIndexFromRequest)
+	e.objectIf(config.IsQuorum(replicas) && hasNote(d.event, raft.NoteCommittedWithoutQuorum), "no majority has acknowledged that entry").
+		breaks(raft.RuleCommitNeedsMajority)
 }
 
 func (d *decision) addConfiguration() {
@@ -219,7 +232,8 @@ func (d *decision) addConfiguration() {
 	if s.config != old.config {
 		verb = "switches to"
 	}
-	d.add(configurationAspect, "%s the configuration {%s}", verb, s.config).objectIf(true, "its log has %s", latest.withContent())
+	d.add(configurationAspect, "%s the configuration {%s}", verb, s.config).objectIf(true, "its log has %s", latest.withContent()).
+		breaks(raft.RuleAppliesConfigOnAppend)
 }
 
 func (d *decision) addAcknowledgments() {
@@ -236,8 +250,9 @@ func (d *decision) addAcknowledgments() {
 			e.text = fmt.Sprintf("decides to acknowledge the log of %s through index %d after its next flush", m.To, index)
 		}
 		checked := lastCovered(d.handled.Message)
-		e.objectIf(d.handled.Type == raft.AppendEntries && checked < index, "the AppendEntries checks its log only through index %d", checked)
+		e.objectIf(d.handled.Type == raft.AppendEntries && checked < index, "the AppendEntries checks its log only through index %d", checked).
+			breaks(raft.RuleReportsMatchedOnly)
 		isUnflushed := d.new.durable < min(index, d.new.log.index)
-		e.objectIf(isUnflushed && !m.isHeld, "entry %d is not yet on its disk", d.new.durable+1)
+		e.objectIf(isUnflushed && !m.isHeld, "entry %d is not yet on its disk", d.new.durable+1).breaks(raft.RuleAcksAfterFlush, raft.RuleAcksInOrder)
 	}
 }

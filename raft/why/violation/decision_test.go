@@ -20,8 +20,8 @@ const (
 	servesRead          = `(answers a read|gives .* the read index|starts a read) .*`
 )
 
-// decisions maps each rule to a pattern for the decisions that it changes. Package violation has no such table, so it
-// is an independent check.
+// decisions maps each rule to a pattern for the decisions that it changes. It is an independent check of the rules that
+// package violation says an effect breaks.
 var decisions = map[string]string{
 	"votesOncePerTerm":          `votes for .*already voted for`,
 	"voteComparesLogs":          votesForOutdatedLog,
@@ -69,9 +69,14 @@ var decisions = map[string]string{
 	"acksInOrder":               sentBeforeFlush,
 }
 
-// checkDecision returns a problem unless a cause that is a rule starts with the decision that the rule changes,
-// followed by the rule's reason.
-func checkDecision(j *trace.Journal, c violation.Cause) string {
+// isIndirect reports whether c names a rule without claiming that the decision is unsafe for the rule's reason.
+func isIndirect(c violation.Cause) bool {
+	return strings.Contains(c.Summary, ". The violation in this run depends on what the node does in this event.")
+}
+
+// checkDecision returns a problem if a cause gives a rule's reason for a decision that the reason is not about, or
+// if it objects to a decision without giving the reason.
+func checkDecision(c violation.Cause) string {
 	if c.Rule == nil {
 		return ""
 	}
@@ -80,13 +85,16 @@ func checkDecision(j *trace.Journal, c violation.Cause) string {
 		return ""
 	}
 	decision, _, hasReason := strings.Cut(c.Summary, ". "+rule.WhyUnsafe)
+	if isIndirect(c) {
+		if hasReason || strings.Contains(c.Summary, ", although") {
+			return "the indirect cause objects to the decision"
+		}
+		return ""
+	}
 	if !hasReason || strings.Contains(decision, ". ") {
 		return "the second sentence of the cause is not the rule's reason"
 	}
 	pattern := decisions[rule.Name]
-	if !madeDifference(j, c) { // Another rule would have allowed the event too.
-		pattern = `.*although`
-	}
 	if !regexp.MustCompile(fmt.Sprintf(`^%s (%s)`, c.Node, pattern)).MatchString(decision) {
 		return fmt.Sprintf("the cause does not start with the decision %q", pattern)
 	}
@@ -116,20 +124,40 @@ var decisionClaims = compileClaims(map[string]func(m moment) bool{
 	`^@ records that @ has replicated the log through index #`: func(m moment) bool {
 		return int(m.node(1).Progress[m.number(2)].MatchIndex) == m.number(3)
 	},
-	`^@ commits entry & [^.]*that entry is only on (.*?), which`: func(m moment) bool {
-		for _, id := range (raft.FirstNodes(len(m.after.Nodes)-1) &^ nodesIn(m.groups[4])).IDs() {
-			if m.has(&m.after.Nodes[id], 2, false) {
+	`^@ commits entry & \((.*?)\)[^.]*that entry is only on (.*?), which`: func(m moment) bool {
+		for _, id := range (raft.FirstNodes(len(m.after.Nodes)-1) &^ nodesIn(m.groups[5])).IDs() {
+			// A second leader of the term, or a forced configuration, can create another entry with the same index and term.
+			if n := &m.after.Nodes[id]; m.has(n, 2, false) && contentOf(n.Log.EntriesFrom(raft.Index(m.number(2)))[0]) == m.groups[4] {
 				return false
 			}
 		}
 		return true
 	},
+	`^@ [^.]*previous change, in entry #`: func(m moment) bool {
+		// A leader appends a client's change before it commits anything in that event.
+		isRequest := m.event.Kind == trace.Handle && m.journal.Message(m.event.Message).Type == raft.ClientRequest
+		return int(m.node(1).CommitIndex) < m.number(2) || isRequest && int(m.old(1).CommitIndex) < m.number(2)
+	},
+	`^@ [^.]*acknowledgment reaches only index #`: func(m moment) bool {
+		return int(m.journal.Message(m.event.Message).MatchIndex) == m.number(2)
+	},
 	`^@ keeps entry &`:                     func(m moment) bool { return m.has(m.old(1), 2, true) && m.has(m.node(1), 2, true) },
 	`^@ [^.]*its commit index is #`:        func(m moment) bool { return int(m.node(1).CommitIndex) == m.number(2) },
 	`^@ [^.]*not yet on its disk`:          func(m moment) bool { return m.node(1).Disk.Writes > 0 },
-	`^@ [^.]*previous change, in entry #`:  func(m moment) bool { return int(m.old(1).CommitIndex) < m.number(2) },
 	`^@ [^.]*does not record its vote for`: func(m moment) bool { return m.node(1).VotedFor != m.node(1).ID },
 })
+
+// contentOf returns the words with which an explanation describes the content of x.
+func contentOf(x raft.Entry) string {
+	switch x.Kind {
+	case raft.CommandEntry:
+		return x.Command
+	case raft.ConfigurationEntry:
+		return "configuration " + x.Command
+	default:
+		return x.Kind.Info().Label
+	}
+}
 
 func TestEveryRuleThatAnInvariantDependsOnSaysWhy(t *testing.T) {
 	for _, rule := range raft.RuleList {

@@ -1,12 +1,12 @@
 // Package violation explains the invariant violations that package invariant finds. An [Explanation]
 // states the invariant, the evidence, the root cause and the few events that matter.
 //
-// The root cause comes from replays, so the package has no code for individual rules. It replays the
+// The root cause comes from replays, so finding it takes no code for individual rules. The package replays the
 // run with suspects removed, such as a disabled rule or a disk wipe, and finds a smallest set of changes
 // that prevents the violation. It then finds the latest step from which those changes still prevent it.
 // The decision that they alter in that step is the root cause. Its description names the effects that the
-// corrected replay lacks, and the reason comes from [raft.Rule.WhyUnsafe]. The evidence comes from the journal
-// alone. Runs of other implementations are not replayed, so their explanations have no root cause.
+// corrected replay lacks, and adds [raft.Rule.WhyUnsafe] if one of them breaks the rule. The evidence comes from
+// the journal alone. Runs of other implementations are not replayed, so their explanations have no root cause.
 package violation
 
 import (

@@ -101,6 +101,9 @@ func TestBugScenarioIsTracedToItsRule(t *testing.T) {
 			if !madeDifference(run.Journal(), e.Cause) {
 				t.Errorf("the rule made no difference in event %d", e.Cause.Event)
 			}
+			if isIndirect(e.Cause) {
+				t.Error("the cause lacks the rule's reason, because no effect in decision_*.go breaks the rule")
+			}
 		}
 	})
 }
@@ -265,11 +268,34 @@ func TestCausesOutsideTheSafetyRules(t *testing.T) {
 			}
 			e := explanations[0]
 			t.Log(format(e))
-			if causeName(e) != c.cause || !strings.Contains(e.Cause.Text, c.text) {
-				t.Fatalf("want the cause %s with the text %q", c.cause, c.text)
+			if causeName(e) != c.cause || !strings.Contains(e.Cause.Text, c.text) || isIndirect(e.Cause) {
+				t.Fatalf("want the direct cause %s with the text %q", c.cause, c.text)
 			}
 			if at := run.Journal().Event(e.Cause.Event); at.Kind != c.kind || at.Node != c.node {
 				t.Errorf("the cause is a %s event at %s, want a %s event at %s", at.Kind, at.Node, c.kind, c.node)
+			}
+		})
+	}
+}
+
+// In these runs, which random tests found, the usual sentence would be false.
+func TestRareRunsAreExplainedTruthfully(t *testing.T) {
+	for file, want := range map[string]string{
+		"rejected-vote":            "N-2 replies to RequestVote from N-1 for term 1. The violation in this run depends on",
+		"stale-vote":               "N-3 votes for N-2 in term 2. The violation in this run depends on",
+		"same-index-and-term":      "N-1 commits entry 2 from term 1 (get x), although that entry is only on N-1,",
+		"same-entry-other-history": "N-2 commits entry 2 from term 2 (no-op), although no majority has acknowledged that entry.",
+		"second-leader":            "Entry 3 from term 1 (add x 1) reaches a majority (N-3, N-4 and N-5)",
+		"self-removal":             "Entry 2 from term 1 (configuration N-1 N-2 N-3 + N-1 N-2) counts as committed.",
+		"snapshot-acknowledgment":  "N-2 has replicated the log through index 4, although the acknowledgment reaches only index 3.",
+	} {
+		t.Run(file, func(t *testing.T) {
+			var got strings.Builder
+			for _, e := range explainRun(t, violation.RunOf(playFile(t, "testdata/"+file))) {
+				got.WriteString(format(e))
+			}
+			if !strings.Contains(got.String(), want) {
+				t.Errorf("want %q in:\n%s", want, &got)
 			}
 		})
 	}

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
+	"raftplay/raft/why"
 	"raftplay/raft/why/violation"
 	"raftplay/scenarios/lang"
 	"raftplay/tests/randomrun"
@@ -21,10 +23,19 @@ var (
 	firstSeed = flag.Uint64("seed", 1, "seed of the first random run")
 )
 
+// hazards selects what can cause a violation in a random run.
+type hazards int
+
+const (
+	unsafeRules  hazards = iota // one or two unsafe rules
+	allButEdits                 // up to three unsafe rules, and sometimes leases, wipes and forced configurations
+	editsAndRest                // manual edits, and everything in allButEdits
+)
+
 // randomRun plays a run with random faults. It returns the causes that an explanation may name, which
-// are up to three unsafe rules and the interventions that occurred. If onlyRules is true, one or
-// two unsafe rules are the only possible causes.
-func randomRun(t testing.TB, seed uint64, onlyRules bool) (run *sim.Run, possible []string) {
+// are the unsafe rules and the interventions that occurred.
+func randomRun(t testing.TB, seed uint64, allowed hazards) (run *sim.Run, possible []string) {
+	onlyRules := allowed == unsafeRules
 	rng := rand.New(rand.NewPCG(seed, 0))
 	config := sim.DefaultConfig()
 	config.Nodes, config.Seed, config.Clients.Count = []int{2, 3, 3, 3, 4, 5}[rng.IntN(6)], seed, 2
@@ -61,6 +72,9 @@ func randomRun(t testing.TB, seed uint64, onlyRules bool) (run *sim.Run, possibl
 	if rng.IntN(4) == 0 && !onlyRules {
 		actions.Mix = actions.Mix.Moves(4, interventions.Pick)
 	}
+	if allowed == editsAndRest {
+		actions.Mix = actions.Mix.Moves(2, edit)
+	}
 	for range 60 {
 		action := actions.Next(run.Journal().Last())
 		if kind, intervention := interventionKinds[action.Do]; run.Apply(action) == nil && intervention { // An impossible action has no effect.
@@ -76,14 +90,15 @@ var faults = randomrun.Mix{}.Verbs(3, sim.Restart).Verbs(1, sim.Crash, sim.Timeo
 	Moves(1, randomrun.Verb(sim.Transfer).AtLeader(), randomrun.Plain(sim.Retry).AtLeader(), request("get x")).
 	Moves(3, request("add x 1", "add x 1", "get x").AtLeader())
 
-var interventions = randomrun.Mix{}.Verbs(8, sim.Wipe).Verbs(1, sim.ForceConfiguration).
-	Moves(8, randomrun.Plain(sim.EditNode).With(func(d *randomrun.Draw, a *sim.Action) {
-		term, index := 1+d.Term%4, raft.Index(1+d.IntN(8))
-		if a.Edit = (&raft.Edit{TruncateFrom: index}); d.Flag {
-			a.Edit = randomrun.OneOf(d, &raft.Edit{Term: &term}, &raft.Edit{Vote: new(d.Leader())}, &raft.Edit{Commit: index},
-				&raft.Edit{Append: []raft.EditedEntry{{Term: term, Command: "set x 7"}}})
-		}
-	}))
+var interventions = randomrun.Mix{}.Verbs(8, sim.Wipe).Verbs(1, sim.ForceConfiguration)
+
+var edit = randomrun.Plain(sim.EditNode).With(func(d *randomrun.Draw, a *sim.Action) {
+	term, index := 1+d.Term%4, raft.Index(1+d.IntN(8))
+	if a.Edit = (&raft.Edit{TruncateFrom: index}); d.Flag {
+		a.Edit = randomrun.OneOf(d, &raft.Edit{Term: &term}, &raft.Edit{Vote: new(d.Leader())}, &raft.Edit{Commit: index},
+			&raft.Edit{Append: []raft.EditedEntry{{Term: term, Command: "set x 7"}}})
+	}
+})
 
 // request returns a move in which either of the two clients sends one of the commands.
 func request(commands ...string) randomrun.Move {
@@ -104,9 +119,11 @@ func logScenario(t *testing.T, run *sim.Run) {
 		t.Logf("the run cannot be written as a scenario: %v", err)
 		return
 	}
-	t.Logf("to keep the run as a regression, shorten this scenario, save it in testdata and list it in TestCausesOutsideTheSafetyRules:\n%s", text)
+	t.Logf("to keep the run as a regression, shorten this scenario, save it in testdata and list it in TestRareRunsAreExplainedTruthfully:\n%s", text)
 }
 
+// The runs have no manual edits, because an arbitrary edit can falsify any reason. The scenarios of
+// TestCausesOutsideTheSafetyRules cover the sentences about edits.
 func TestExplanationsOfRandomRunsAgreeWithTheJournal(t *testing.T) {
 	runs := *runCount
 	if testing.Short() {
@@ -115,7 +132,7 @@ func TestExplanationsOfRandomRunsAgreeWithTheJournal(t *testing.T) {
 	var first, later tally
 	unconfirmed := 0
 	for seed := *firstSeed; seed < *firstSeed+uint64(runs) && !t.Failed(); seed++ {
-		run, possible := randomRun(t, seed, false)
+		run, possible := randomRun(t, seed, allButEdits)
 		for i, e := range explainRun(t, violation.RunOf(run)) {
 			if i == 0 {
 				first.add(e)
@@ -137,9 +154,51 @@ func TestExplanationsOfRandomRunsAgreeWithTheJournal(t *testing.T) {
 		}
 	}
 	t.Logf("first violations: %s; later violations: %s; unconfirmed rules: %d", first, later, unconfirmed)
-	if runs >= 200 && !t.Failed() && (first.total < runs/5 || first.unknown+unconfirmed > first.total/20) {
+	if runs >= 200 && !t.Failed() && (first.total < runs/5 || first.unknown+first.indirect+unconfirmed > first.total/20) {
 		t.Errorf("too few runs have a violation with a known cause")
 	}
+}
+
+// An explanation that follows an edit need not be true, but it must be complete and get the warning.
+func TestEditedRandomRunsAreExplainedWithAWarning(t *testing.T) {
+	runs := max(1, *runCount/4)
+	if testing.Short() {
+		runs = min(runs, 15)
+	}
+	warned := 0
+	for seed := *firstSeed; seed < *firstSeed+uint64(runs) && !t.Failed(); seed++ {
+		warned += checkEditedRun(t, seed)
+	}
+	if runs >= 50 && !t.Failed() && warned < runs/5 {
+		t.Errorf("only %d violations in %d runs follow an edit", warned, runs)
+	}
+}
+
+// checkEditedRun explains a random run with edits, and returns the number of explanations that follow an edit.
+func checkEditedRun(t *testing.T, seed uint64) (warned int) {
+	defer func() {
+		if r := recover(); r != nil {
+			t.Errorf("panic: %v\n%s", r, debug.Stack())
+		}
+		if t.Failed() {
+			t.Logf("replay with: go test ./raft/why/violation -run %s -runs 1 -seed %d", t.Name(), seed)
+		}
+	}()
+	run, _ := randomRun(t, seed, editsAndRest)
+	j := run.Journal()
+	for _, e := range violation.Explain(violation.RunOf(run), invariant.CheckJournal(j).Violations(), nil) {
+		followsEdit := slices.ContainsFunc(run.Actions()[:j.Event(e.Event).Action], func(a sim.Action) bool { return a.Do == sim.EditNode })
+		if followsEdit {
+			warned++
+		}
+		if why.IsEdited(j, e.Event) != followsEdit {
+			t.Errorf("want a warning: %t\n%s", followsEdit, format(e))
+		}
+		if len(e.Evidence) == 0 || len(e.KeyEvents) == 0 || e.Cause.Text == "" {
+			t.Errorf("the explanation is incomplete:\n%s", format(e))
+		}
+	}
+	return warned
 }
 
 func TestBlamedRulesPreventTheViolationInRandomRuns(t *testing.T) {
@@ -149,7 +208,7 @@ func TestBlamedRulesPreventTheViolationInRandomRuns(t *testing.T) {
 	}
 	var causes tally
 	for seed := *firstSeed; seed < *firstSeed+uint64(runs); seed++ {
-		run, _ := randomRun(t, seed, true)
+		run, _ := randomRun(t, seed, unsafeRules)
 		for _, e := range explainRun(t, violation.RunOf(run)) {
 			if causes.add(e); e.Cause.Kind == violation.Unknown {
 				t.Logf("seed %d: %s", seed, format(e))
@@ -170,6 +229,7 @@ func TestBlamedRulesPreventTheViolationInRandomRuns(t *testing.T) {
 			}
 		}
 		if t.Failed() {
+			t.Logf("replay with: go test ./raft/why/violation -run %s -runs 1 -seed %d", t.Name(), seed)
 			logScenario(t, run)
 			return
 		}
@@ -181,16 +241,21 @@ func TestBlamedRulesPreventTheViolationInRandomRuns(t *testing.T) {
 }
 
 // tally counts explanations.
-type tally struct{ total, unknown int }
+type tally struct{ total, unknown, indirect int }
 
 func (c *tally) add(e violation.Explanation) {
 	c.total++
 	if e.Cause.Kind == violation.Unknown {
 		c.unknown++
 	}
+	if isIndirect(e.Cause) {
+		c.indirect++
+	}
 }
 
-func (c tally) String() string { return fmt.Sprintf("%d of %d causes are unknown", c.unknown, c.total) }
+func (c tally) String() string {
+	return fmt.Sprintf("of %d causes, %d are unknown and %d are indirect", c.total, c.unknown, c.indirect)
+}
 
 // The number of calls to yield measures the work, because the analysis calls it for every event or
 // state that it visits or replays.
