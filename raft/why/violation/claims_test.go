@@ -102,7 +102,9 @@ var claims = compileClaims(map[string]func(m moment) bool{
 	},
 	`^@, the leader of term #, appends entry #`: func(m moment) bool {
 		m.groups = append(m.groups, m.groups[2])
-		return int(m.node(1).CurrentTerm) == m.number(2) && m.has(m.node(1), 3, true) && !m.has(m.old(1), 3, false)
+		// The entry can replace one with the same index and term, so the old log does not show whether it is new.
+		isWritten := m.number(3) > int(m.node(1).Log.LastIndex())-len(m.event.Entries)
+		return int(m.node(1).CurrentTerm) == m.number(2) && m.has(m.node(1), 3, true) && (isWritten || !m.has(m.old(1), 3, false))
 	},
 	`^Entry & .* reaches a majority \((.*)\)`: func(m moment) bool {
 		nodes := nodesIn(m.groups[3])

@@ -285,6 +285,7 @@ func TestRareRunsAreExplainedTruthfully(t *testing.T) {
 		"stale-vote":               "N-3 votes for N-2 in term 2. The violation in this run depends on",
 		"same-index-and-term":      "N-1 commits entry 2 from term 1 (get x), although that entry is only on N-1,",
 		"same-entry-other-history": "N-2 commits entry 2 from term 2 (no-op), although no majority has acknowledged that entry.",
+		"replaced-in-same-term":    "N-2, the leader of term 1, appends entry",
 		"second-leader":            "Entry 3 from term 1 (add x 1) reaches a majority (N-3, N-4 and N-5)",
 		"self-removal":             "Entry 2 from term 1 (configuration N-1 N-2 N-3 + N-1 N-2) counts as committed.",
 		"snapshot-acknowledgment":  "N-2 has replicated the log through index 4, although the acknowledgment reaches only index 3.",
