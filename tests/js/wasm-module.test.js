@@ -91,8 +91,8 @@ test('merging the data segments leaves the initial memory unchanged', async () =
   })
   const readMemory = async (/** @type {Uint8Array<ArrayBuffer>} */ wasm) =>
     Buffer.from(/** @type {WebAssembly.Memory} */ ((await instantiate(wasm)).instance.exports.mem).buffer)
-  for (const name of Object.keys(MAX_GZIPPED_BYTES)) {
-    const [linked, merged] = [readFileSync(`${directory}/${name}`), gunzipSync(readGzipped(name))]
+  for (const [name, program] of Object.entries({ worker: 'wasm', etcd: 'etcd' })) {
+    const [linked, merged] = [readFileSync(`${directory}/${program}`), gunzipSync(readGzipped(name))]
     assert.ok(!merged.equals(linked) && (await readMemory(merged)).equals(await readMemory(linked)), name)
   }
 })

@@ -125,7 +125,7 @@ func compileWasm(ctx context.Context, checkout string) (Wasm, error) {
 	if _, err := runGo("build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", scratch, "./cmd/wasm/..."); err != nil {
 		return Wasm{}, err
 	}
-	module, moduleErr := compressModule(filepath.Join(scratch, "worker"))
+	module, moduleErr := compressModule(filepath.Join(scratch, "wasm"))
 	etcd, etcdErr := compressModule(filepath.Join(scratch, "etcd"))
 	return Wasm{module, etcd, script}, errors.Join(moduleErr, etcdErr)
 }
