@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"bytes"
@@ -7,6 +7,7 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"net/http/httptest"
 	"reflect"
 	"slices"
 	"strings"
@@ -26,13 +27,18 @@ import (
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/search"
+	"raftplay/server/session"
+	"raftplay/server/storage/kv"
 	"raftplay/tests/testenv"
+	"raftplay/web/library"
+	"raftplay/web/standalone"
+	"raftplay/web/webtest"
 )
 
 // openapi.yaml must list exactly the routes that the router serves.
 func TestOpenAPIHasEveryRoute(t *testing.T) {
-	s := newTestServer(t, nil)
-	status, text := s.request(http.MethodGet, "/api/openapi.yaml", "", nil)
+	s := webtest.NewServer(t, nil)
+	status, text := s.Request(http.MethodGet, "/api/openapi.yaml", "", nil)
 	var document struct {
 		Paths map[string]map[string]any
 	}
@@ -48,7 +54,7 @@ func TestOpenAPIHasEveryRoute(t *testing.T) {
 			documented = append(documented, strings.ToUpper(method)+" "+path)
 		}
 	}
-	err := chi.Walk(s.router, func(method, route string, _ http.Handler, _ ...func(http.Handler) http.Handler) error {
+	err := chi.Walk(s.Router(), func(method, route string, _ http.Handler, _ ...func(http.Handler) http.Handler) error {
 		served = append(served, method+" "+strings.Replace(route, "/*", "/{file}", 1))
 		return nil
 	})
@@ -64,9 +70,9 @@ func TestOpenAPIHasEveryRoute(t *testing.T) {
 
 // Readers copy the examples in openapi.yaml, so each example must succeed.
 func TestOpenAPIExamplesSucceed(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys, teacher := s.start("{}"), s.createClass(`{"title":"Week 5"}`)
-	_, text := s.request(http.MethodGet, "/api/openapi.yaml", "", nil)
+	s := webtest.NewServer(t, nil)
+	keys, teacher := s.Start("{}"), s.CreateClass(`{"title":"Week 5"}`)
+	_, text := s.Request(http.MethodGet, "/api/openapi.yaml", "", nil)
 	var document struct {
 		Paths map[string]struct {
 			Get struct {
@@ -89,7 +95,7 @@ func TestOpenAPIExamplesSucceed(t *testing.T) {
 			key = teacher.Key
 		}
 		if body, posts := operations.Post.RequestBody.Content["application/json"]; posts {
-			if status, resp := s.request(http.MethodPost, at, key, body.Example); body.Example == nil || status >= http.StatusBadRequest {
+			if status, resp := s.Request(http.MethodPost, at, key, body.Example); body.Example == nil || status >= http.StatusBadRequest {
 				t.Errorf("POST %s %v: status %d, %s", path, body.Example, status, resp)
 			}
 		}
@@ -97,7 +103,7 @@ func TestOpenAPIExamplesSucceed(t *testing.T) {
 			if p.In != "path" || p.Name != "name" {
 				continue
 			}
-			if status, resp := s.request(http.MethodGet, strings.Replace(at, "{name}", p.Example, 1), "", nil); p.Example == "" || status != http.StatusOK {
+			if status, resp := s.Request(http.MethodGet, strings.Replace(at, "{name}", p.Example, 1), "", nil); p.Example == "" || status != http.StatusOK {
 				t.Errorf("GET %s of %q: status %d, %.200s", path, p.Example, status, resp)
 			}
 		}
@@ -107,7 +113,7 @@ func TestOpenAPIExamplesSucceed(t *testing.T) {
 // The schemas set additionalProperties to false, so a validating client would reject any field that
 // the server sends but openapi.yaml omits.
 func TestOpenAPIHasEveryField(t *testing.T) {
-	_, text := newTestServer(t, nil).request(http.MethodGet, "/api/openapi.yaml", "", nil)
+	_, text := webtest.NewServer(t, nil).Request(http.MethodGet, "/api/openapi.yaml", "", nil)
 	type schema struct {
 		Properties map[string]struct{ Properties map[string]any }
 	}
@@ -163,15 +169,15 @@ func jsonFieldNames(t reflect.Type) (names []string) {
 }
 
 func TestVocabularyIsComplete(t *testing.T) {
-	s := newTestServer(t, nil)
-	_, text := s.request(http.MethodGet, "/api/vocabulary", "", nil)
+	s := webtest.NewServer(t, nil)
+	_, text := s.Request(http.MethodGet, "/api/vocabulary", "", nil)
 	var v vocabulary
 	if err := json.Unmarshal([]byte(text), &v); err != nil {
 		t.Fatal(err)
 	}
 	if len(v.Notes) != len(raft.NoteKinds) || len(v.Rules) != len(raft.RuleList) || len(v.Profiles) != len(raft.Profiles) ||
 		len(v.Messages) != len(raft.MessageKinds) || len(v.Invariants) != len(invariant.Invariants) ||
-		len(v.Lemmas) != len(invariant.Lemmas) || v.BehaviorVersion != sim.LatestVersion().Version || v.Limits.Nodes != s.config.Limits.Nodes {
+		len(v.Lemmas) != len(invariant.Lemmas) || v.BehaviorVersion != sim.LatestVersion().Version || v.Limits.Nodes != s.Config.Limits.Nodes {
 		t.Errorf("%d notes, %d rules, %d profiles, %d messages", len(v.Notes), len(v.Rules), len(v.Profiles), len(v.Messages))
 	}
 	for _, p := range v.Profiles {
@@ -185,9 +191,9 @@ func TestVocabularyIsComplete(t *testing.T) {
 // session.
 func TestEveryBuiltinScenarioIsServed(t *testing.T) {
 	testenv.SkipIfShort(t)
-	s := newTestServer(t, nil)
-	var entries []catalogEntry
-	_, text := s.request(http.MethodGet, "/api/scenarios", "", nil)
+	s := webtest.NewServer(t, nil)
+	var entries []webtest.CatalogEntry
+	_, text := s.Request(http.MethodGet, "/api/scenarios", "", nil)
 	if err := json.Unmarshal([]byte(text), &entries); err != nil {
 		t.Fatal(err)
 	}
@@ -195,7 +201,7 @@ func TestEveryBuiltinScenarioIsServed(t *testing.T) {
 		t.Fatalf("the catalog lists %d scenarios, want %d", len(entries), len(scenarios.List()))
 	}
 	for _, entry := range entries {
-		_, text := s.request(http.MethodGet, "/api/scenarios/"+entry.Name, "", nil)
+		_, text := s.Request(http.MethodGet, "/api/scenarios/"+entry.Name, "", nil)
 		var scenario api.Scenario
 		if err := json.Unmarshal([]byte(text), &scenario); err != nil || scenario.Title != entry.Title || len(scenario.Sections) != len(entry.Sections) {
 			t.Errorf("%s: %v, %+v", entry.Name, err, scenario)
@@ -203,26 +209,26 @@ func TestEveryBuiltinScenarioIsServed(t *testing.T) {
 		if _, err := lang.Parse(entry.Name, []byte(scenario.Source)); err != nil {
 			t.Errorf("%s: parsing the source: %v", entry.Name, err)
 		}
-		s.start(`{"scenario":"` + entry.Name + `"}`)
+		s.Start(`{"scenario":"` + entry.Name + `"}`)
 	}
-	if status, text := s.request(http.MethodGet, "/api/scenarios/nothing", "", nil); status != http.StatusNotFound || !strings.Contains(text, "the library has") {
+	if status, text := s.Request(http.MethodGet, "/api/scenarios/nothing", "", nil); status != http.StatusNotFound || !strings.Contains(text, "the library has") {
 		t.Errorf("status %d, %s", status, text)
 	}
-	s.expectCreateError(`{"scenario":"../secret"}`, "unknown scenario", http.StatusNotFound)
+	s.ExpectCreateError(`{"scenario":"../secret"}`, "unknown scenario", http.StatusNotFound)
 }
 
 // A challenge's solution link opens at the end of the setup steps and earns three stars when it is
 // replayed.
 func TestSolutionLinkSolvesChallenge(t *testing.T) {
-	s := newTestServer(t, nil)
-	var solution linkResponse
-	s.requestJSON(http.StatusOK, http.MethodGet, "/api/scenarios/two-leaders/solution", "", nil, &solution)
-	played := s.play(map[string]string{"link": solution.Link})
+	s := webtest.NewServer(t, nil)
+	var solution webtest.LinkResponse
+	s.MustDecode(http.MethodGet, "/api/scenarios/two-leaders/solution", "", nil, http.StatusOK, &solution)
+	played := s.Play(map[string]string{"link": solution.Link})
 	if a := played.Attempt; a == nil || a.Stars != 3 || played.Cursor != a.Start || played.Scenario.Challenge.Difficulty != 2 {
 		t.Errorf("cursor %d, attempt %+v", played.Cursor, a)
 	}
 	for _, name := range []string{"first-election", "nothing"} {
-		if status, text := s.request(http.MethodGet, "/api/scenarios/"+name+"/solution", "", nil); status != http.StatusNotFound {
+		if status, text := s.Request(http.MethodGet, "/api/scenarios/"+name+"/solution", "", nil); status != http.StatusNotFound {
 			t.Errorf("%s: status %d, %s", name, status, text)
 		}
 	}
@@ -230,12 +236,12 @@ func TestSolutionLinkSolvesChallenge(t *testing.T) {
 
 // A session reports the requested configuration with all defaults filled in.
 func TestSessionReportsCompleteConfig(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{"config":{"nodes":5,"profile":"production","rules":{"preVote":false},"maxEntries":3,"timers":{"mode":"running","electionTimeout":[100,200],"heartbeatInterval":20},
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{"config":{"nodes":5,"profile":"production","rules":{"preVote":false},"maxEntries":3,"timers":{"mode":"running","electionTimeout":[100,200],"heartbeatInterval":20},
 		"network":{"latency":[1,2],"lossPercent":1,"duplicatePercent":2,"reorder":true},"clients":{"count":2,"timeout":90},
 		"overrides":{"N-3":{"rules":{"preVote":true},"clockSpeed":0.5}},"sendMode":"manual","seed":7}}`)
 	var info api.SessionInfo
-	s.requestJSON(http.StatusOK, http.MethodGet, "/api/sessions/"+keys.Session, keys.ViewKey, nil, &info)
+	s.MustDecode(http.MethodGet, "/api/sessions/"+keys.Session, keys.ViewKey, nil, http.StatusOK, &info)
 	rules, _ := raft.ProfileByName("production")
 	rules.Rules.PreVote, rules.Rules.MaxEntries = false, 3
 	want := sim.Config{
@@ -260,7 +266,7 @@ func TestSessionReportsCompleteConfig(t *testing.T) {
 
 // An invalid request body gets an error that explains the problem, and no session is created.
 func TestInvalidSessionRequestsAreRejected(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	const bad, impossible = http.StatusBadRequest, http.StatusUnprocessableEntity
 	for _, c := range []struct {
 		body, message string
@@ -282,13 +288,13 @@ func TestInvalidSessionRequestsAreRejected(t *testing.T) {
 		{`{"config":{"network":{"lossPercent":200}}}`, "network.lossPercent", impossible},
 		{`{"source":"title: x\nsteps:\n  - fly: N-1\n"}`, `"at":{"file":"scenario.yaml","line":3,"column":`, impossible},
 	} {
-		s.expectCreateError(c.body, c.message, c.status)
+		s.ExpectCreateError(c.body, c.message, c.status)
 	}
-	status, text := s.request(http.MethodPost, "/api/sessions", "", `{}`, "Content-Type", "text/plain")
+	status, text := s.Request(http.MethodPost, "/api/sessions", "", `{}`, "Content-Type", "text/plain")
 	if status != bad || !strings.Contains(text, "application/json") {
 		t.Errorf("text/plain body: status %d, %s", status, text)
 	}
-	_, metrics := s.request(http.MethodGet, "/metrics", "", nil)
+	_, metrics := s.Request(http.MethodGet, "/metrics", "", nil)
 	if !strings.Contains(metrics, "raftplay_sessions 0") {
 		t.Error("an invalid body created a session")
 	}
@@ -297,13 +303,13 @@ func TestInvalidSessionRequestsAreRejected(t *testing.T) {
 // The export route supports every format of package export and accepts the view key.
 func TestExportSupportsEveryFormat(t *testing.T) {
 	testenv.SkipIfShort(t)
-	s := newTestServer(t, nil)
-	keys := s.start(`{"scenario":"first-election"}`)
-	p := s.open(keys.Session, keys.Key, nil)
-	p.requireDone(p.call(map[string]any{"do": "script", "branch": 1, "to": "end"}))
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{"scenario":"first-election"}`)
+	p := s.Open(keys.Session, keys.Key, nil)
+	p.RequireDone(p.Call(map[string]any{"do": "script", "branch": 1, "to": "end"}))
 	path := "/api/sessions/" + keys.Session + "/export?format="
 	for _, format := range export.Formats {
-		status, text := s.request(http.MethodGet, path+format+"&branch=1&section=0", keys.ViewKey, nil)
+		status, text := s.Request(http.MethodGet, path+format+"&branch=1&section=0", keys.ViewKey, nil)
 		if status != http.StatusOK || len(text) < 100 || export.Extensions[format] == "" {
 			t.Errorf("%s: status %d, %.100s", format, status, text)
 		}
@@ -313,22 +319,22 @@ func TestExportSupportsEveryFormat(t *testing.T) {
 		"rst&branch=2": http.StatusNotFound, "rst&branch=x": http.StatusBadRequest, "rst&section=-1": http.StatusBadRequest,
 		"html&section=2": http.StatusBadRequest, "html&cursor=99": http.StatusConflict, "html&branch=2": http.StatusNotFound,
 	} {
-		if got, text := s.request(http.MethodGet, path+query, keys.Key, nil); got != status {
+		if got, text := s.Request(http.MethodGet, path+query, keys.Key, nil); got != status {
 			t.Errorf("%s: status %d, %s", query, got, text)
 		}
 	}
-	if status, _ := s.request(http.MethodGet, path+"rst", "x", nil); status != http.StatusForbidden {
+	if status, _ := s.Request(http.MethodGet, path+"rst", "x", nil); status != http.StatusForbidden {
 		t.Errorf("invalid key: status %d", status)
 	}
-	if status, _ := s.request(http.MethodGet, path+"rst", "", nil); status != http.StatusForbidden {
+	if status, _ := s.Request(http.MethodGet, path+"rst", "", nil); status != http.StatusForbidden {
 		t.Errorf("no key: status %d", status)
 	}
 }
 
 // Every response has the right Content-Type, regardless of the operating system's MIME table.
 func TestResponsesHaveCorrectContentType(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
 	export := "/api/sessions/" + keys.Session + "/export?format="
 	for path, want := range map[string]string{
 		"/healthz":                                 "application/json",
@@ -346,7 +352,7 @@ func TestResponsesHaveCorrectContentType(t *testing.T) {
 		export + "scenario":                        "application/yaml",
 		export + "rst":                             "text/plain; charset=utf-8",
 	} {
-		header, _ := s.fetch(path, keys.Key, "identity")
+		header, _ := fetch(s, path, keys.Key, "identity")
 		if got := header.Get("Content-Type"); got != want {
 			t.Errorf("%s is %q, want %q", path, got, want)
 		}
@@ -355,7 +361,7 @@ func TestResponsesHaveCorrectContentType(t *testing.T) {
 		}
 	}
 	for _, path := range []string{"/api/play", "/api/edit"} {
-		if resp := s.requestFrom("127.0.0.1:1", "", http.MethodPost, path, `{"source":"title: T"}`); resp.Header().Get("Content-Type") != "application/json" {
+		if resp := s.RequestFrom("127.0.0.1:1", "", http.MethodPost, path, `{"source":"title: T"}`); resp.Header().Get("Content-Type") != "application/json" {
 			t.Errorf("%s: %v, %s", path, resp.Header(), resp.Body)
 		}
 	}
@@ -364,12 +370,12 @@ func TestResponsesHaveCorrectContentType(t *testing.T) {
 // An export covers all of branch 1 unless the query selects a branch or section.
 func TestExportDefaultsToWholeFirstBranch(t *testing.T) {
 	testenv.SkipIfShort(t)
-	s := newTestServer(t, nil)
-	keys := s.start(`{"source":"title: T\nsections:\n  - title: One\n    steps: [campaign: N-1]\n  - title: Two\n    steps: [crash: N-2]\n"}`)
-	p := s.open(keys.Session, keys.Key, nil)
-	p.requireDone(p.call(map[string]any{"do": "script", "branch": 1, "to": "end"}))
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{"source":"title: T\nsections:\n  - title: One\n    steps: [campaign: N-1]\n  - title: Two\n    steps: [crash: N-2]\n"}`)
+	p := s.Open(keys.Session, keys.Key, nil)
+	p.RequireDone(p.Call(map[string]any{"do": "script", "branch": 1, "to": "end"}))
 	get := func(query string) string {
-		_, text := s.fetch("/api/sessions/"+keys.Session+"/export?format=markdown"+query, keys.Key, "identity")
+		_, text := fetch(s, "/api/sessions/"+keys.Session+"/export?format=markdown"+query, keys.Key, "identity")
 		return string(text)
 	}
 	whole, second := get(""), get("&section=2")
@@ -382,10 +388,10 @@ func TestExportDefaultsToWholeFirstBranch(t *testing.T) {
 // Front-end files are compressed and cacheable. Documents are revalidated by ETag, and bundles are
 // immutable.
 func TestAssetsAreCompressedAndCached(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	get := func(path string, header ...string) *http.Response {
 		t.Helper()
-		r, _ := http.NewRequest(http.MethodGet, s.http.URL+path, nil)
+		r, _ := http.NewRequest(http.MethodGet, s.HTTP.URL+path, nil)
 		for i := 0; i < len(header); i += 2 {
 			r.Header.Set(header[i], header[i+1])
 		}
@@ -442,12 +448,12 @@ func TestAssetsAreCompressedAndCached(t *testing.T) {
 
 // Potentially large responses are compressed for clients that accept gzip.
 func TestLargeResponsesAreCompressed(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{"scenario":"first-election"}`)
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{"scenario":"first-election"}`)
 	for _, path := range []string{"/api/vocabulary", "/api/scenarios", "/api/scenarios/first-election", "/api/openapi.yaml",
 		"/api/scenario-format.md", "/api/scenario-format.json", "/api/qr.svg?text=http://raft.example.org", "/api/sessions/" + keys.Session + "/export?format=json"} {
-		plain, long := s.fetch(path, keys.Key, "identity")
-		gzipResp, short := s.fetch(path, keys.Key, "gzip")
+		plain, long := fetch(s, path, keys.Key, "identity")
+		gzipResp, short := fetch(s, path, keys.Key, "gzip")
 		if plain.Get("Content-Encoding") != "" || gzipResp.Get("Content-Encoding") != "gzip" || len(short) >= len(long) ||
 			!strings.Contains(gzipResp.Get("Vary"), "Accept-Encoding") {
 			t.Errorf("%s: %d bytes, compressed %d: %v", path, len(long), len(short), gzipResp)
@@ -464,32 +470,60 @@ func TestLargeResponsesAreCompressed(t *testing.T) {
 }
 
 // fetch sends a GET request and returns the response header and the body without decompressing it.
-func (s *testServer) fetch(path, key, encoding string) (http.Header, []byte) {
-	s.t.Helper()
-	r, err := http.NewRequest(http.MethodGet, s.http.URL+path, nil)
+func fetch(s *webtest.Server, path, key, encoding string) (http.Header, []byte) {
+	s.T.Helper()
+	r, err := http.NewRequest(http.MethodGet, s.HTTP.URL+path, nil)
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	r.Header.Set("Accept-Encoding", encoding)
 	r.Header.Set("Authorization", "Bearer "+key)
 	resp, err := http.DefaultTransport.RoundTrip(r)
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	defer resp.Body.Close()
 	text, err := io.ReadAll(resp.Body)
 	if err != nil || resp.StatusCode != http.StatusOK {
-		s.t.Fatalf("%s: status %d, %v", path, resp.StatusCode, err)
+		s.T.Fatalf("%s: status %d, %v", path, resp.StatusCode, err)
 	}
 	return resp.Header, text
 }
 
 // The test type must match the response, or the document would be compared with the wrong fields.
 func TestVocabularyHasExactlyTheDocumentedFields(t *testing.T) {
-	var sent object
-	newTestServer(t, nil).requestJSON(http.StatusOK, http.MethodGet, "/api/vocabulary", "", nil, &sent)
+	var sent map[string]any
+	webtest.NewServer(t, nil).MustDecode(http.MethodGet, "/api/vocabulary", "", nil, http.StatusOK, &sent)
 	got, want := slices.Sorted(maps.Keys(sent)), slices.Sorted(slices.Values(jsonFieldNames(reflect.TypeFor[vocabulary]())))
 	if !slices.Equal(got, want) {
 		t.Errorf("the server sends %v, want %v", got, want)
+	}
+}
+
+// A route that is added only to the network server would be missing from static sites.
+func TestStandaloneHasEveryRouteThatNeedsNoServer(t *testing.T) {
+	store := kv.NewMemory(1 << 20)
+	hub := session.NewHub(session.Options{Limits: api.DefaultLimits(), Log: webtest.DiscardLog, Store: store})
+	t.Cleanup(hub.Close)
+	site, err := standalone.New(standalone.Options{Hub: hub, Store: store, Library: library.New(library.Options{Limits: hub.Limits}), Log: webtest.DiscardLog})
+	if err != nil {
+		t.Fatal(err)
+	}
+	serverOnly := []string{"GET /api/", "GET /api/openapi.yaml", "GET /api/sessions/{id}/live", "POST /api/report/rerun",
+		"POST /api/qr.svg", "GET /api/operator/classes", "DELETE /api/operator/classes/{code}", "POST /api/operator/classes/{code}/teacher-link"}
+	err = chi.Walk(webtest.NewServer(t, nil).Router(), func(method, path string, _ http.Handler, _ ...func(http.Handler) http.Handler) error {
+		if !strings.HasPrefix(path, "/api/") || strings.HasPrefix(path, "/api/classes") {
+			return nil
+		}
+		resp := httptest.NewRecorder()
+		site.ServeHTTP(resp, httptest.NewRequest(method, strings.NewReplacer("{", "", "}", "").Replace(path), nil))
+		isMissing := resp.Code == http.StatusMethodNotAllowed || strings.Contains(resp.Body.String(), "unknown API route")
+		if isMissing != slices.Contains(serverOnly, method+" "+path) {
+			t.Errorf("%s %s must be either in package standalone or listed as server-only", method, path)
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 }

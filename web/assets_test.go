@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"io/fs"
@@ -7,13 +7,15 @@ import (
 	"sync"
 	"testing"
 	"testing/fstest"
+
+	"raftplay/web/webtest"
 )
 
 // newServerWithAssets returns a test server whose front end consists of files and is not bundled yet.
-func newServerWithAssets(t *testing.T, files fs.FS) *testServer {
+func newServerWithAssets(t *testing.T, files fs.FS) *webtest.Server {
 	t.Helper()
-	s := newTestServer(t, nil)
-	s.restart(func(c *testConfig) { c.Assets = files })
+	s := webtest.NewServer(t, nil)
+	s.Restart(func(c *webtest.Config) { c.Assets = files })
 	return s
 }
 
@@ -42,9 +44,9 @@ func TestOnlyFrontEndRequestsWaitForBundling(t *testing.T) {
 	bundled, page := make(chan error), make(chan int)
 	go func() { bundled <- s.BundleFrontEnd() }()
 	<-started
-	go func() { page <- s.requestFrom("127.0.0.1:1", "", http.MethodGet, "/", "").Code }()
+	go func() { page <- s.RequestFrom("127.0.0.1:1", "", http.MethodGet, "/", "").Code }()
 	for _, path := range []string{"/healthz", "/api/vocabulary"} {
-		if resp := s.requestFrom("127.0.0.1:1", "", http.MethodGet, path, ""); resp.Code != http.StatusOK {
+		if resp := s.RequestFrom("127.0.0.1:1", "", http.MethodGet, path, ""); resp.Code != http.StatusOK {
 			t.Errorf("GET %s during bundling: status %d", path, resp.Code)
 		}
 	}
@@ -61,7 +63,7 @@ func TestBundlingErrorIncludesPosition(t *testing.T) {
 	if err := s.BundleFrontEnd(); err == nil || !strings.Contains(err.Error(), position) {
 		t.Errorf("got error %v", err)
 	}
-	resp := s.requestFrom("127.0.0.1:1", "", http.MethodGet, "/", "")
+	resp := s.RequestFrom("127.0.0.1:1", "", http.MethodGet, "/", "")
 	if resp.Code != http.StatusInternalServerError || !strings.Contains(resp.Body.String(), position) {
 		t.Errorf("status %d, %s", resp.Code, resp.Body)
 	}

@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"net/http"
@@ -6,10 +6,12 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+
+	"raftplay/web/webtest"
 )
 
 // serveGet passes a GET request for path directly to s.
-func serveGet(s *testServer, path string) *httptest.ResponseRecorder {
+func serveGet(s *webtest.Server, path string) *httptest.ResponseRecorder {
 	w := httptest.NewRecorder()
 	s.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "https://raft.example.org"+path, nil))
 	return w
@@ -17,9 +19,9 @@ func serveGet(s *testServer, path string) *httptest.ResponseRecorder {
 
 // A redirect stays under the base path, whether or not the proxy forwards that path.
 func TestRedirectsKeepBasePath(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	for _, base := range []string{"", "/raft", "/class/cs101"} {
-		s.restart(func(c *testConfig) { c.BasePath = base })
+		s.Restart(func(c *webtest.Config) { c.BasePath = base })
 		for path, want := range map[string]string{
 			"/s/ABC?view=cluster": "/#/k/abc?view=cluster",
 			"/c":                  "/#/c",
@@ -42,8 +44,8 @@ func TestRedirectsKeepBasePath(t *testing.T) {
 }
 
 func TestBasePathMatchesWholeSegments(t *testing.T) {
-	s := newTestServer(t, nil)
-	s.restart(func(c *testConfig) { c.BasePath = "/health" })
+	s := webtest.NewServer(t, nil)
+	s.Restart(func(c *webtest.Config) { c.BasePath = "/health" })
 	for path, want := range map[string]int{
 		"/health":         http.StatusFound,
 		"/health/":        http.StatusOK,
@@ -59,8 +61,8 @@ func TestBasePathMatchesWholeSegments(t *testing.T) {
 
 // A proxy that blocks /raft/metrics and removes /raft turns /raft/raft/metrics into /raft/metrics.
 func TestMetricsAreNotServedUnderBasePath(t *testing.T) {
-	s := newTestServer(t, nil)
-	s.restart(func(c *testConfig) { c.BasePath = "/raft" })
+	s := webtest.NewServer(t, nil)
+	s.Restart(func(c *webtest.Config) { c.BasePath = "/raft" })
 	for _, path := range []string{"/raft/metrics", "/raft/metric%73", "/%72aft/metrics", "/raft//metrics", "/raft/metrics/"} {
 		if got := serveGet(s, path).Code; got != http.StatusNotFound {
 			t.Errorf("%s: status %d, want 404", path, got)
@@ -72,8 +74,8 @@ func TestMetricsAreNotServedUnderBasePath(t *testing.T) {
 }
 
 func TestQRCodeAcceptsOnlyLinksUnderPublicURL(t *testing.T) {
-	s := newTestServer(t, nil)
-	s.restart(func(c *testConfig) { c.PublicURL = "https://example.edu/raft/" })
+	s := webtest.NewServer(t, nil)
+	s.Restart(func(c *webtest.Config) { c.PublicURL = "https://example.edu/raft/" })
 	for _, text := range []string{"https://example.edu/raft/#/r/1abc", "https://example.edu/other/", "https://example.edu.evil/raft/"} {
 		if status := serveGet(s, "/api/qr.svg?text="+url.QueryEscape(text)).Code; (status == http.StatusOK) != strings.HasSuffix(text, "1abc") {
 			t.Errorf("%s: status %d", text, status)

@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"fmt"
@@ -7,10 +7,11 @@ import (
 	"testing"
 
 	"raftplay/raft/experiment"
+	"raftplay/web/webtest"
 )
 
 func TestExperimentRoutesMeasureAndLinkRuns(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	plan, err := experiment.NewPlan("failover", map[string]string{"timeout": "150-300"})
 	if err != nil {
 		t.Fatal(err)
@@ -22,19 +23,19 @@ func TestExperimentRoutesMeasureAndLinkRuns(t *testing.T) {
 	const request = `{"experiment":"failover","settings":{"timeout":"150-300,150"},"seed":3,"count":2,"value":%d}`
 	const batch = `{"results":[{"time":%v,"details":{"leader_deposed":0}},{"time":%v,"details":{"leader_deposed":0}}]}`
 	for value, want := range []string{fmt.Sprintf(batch, results[0].Time, results[1].Time), fmt.Sprintf(batch, "null", "null")} {
-		if status, got := s.request(http.MethodPost, "/api/experiments/runs", "", fmt.Sprintf(request, value)); strings.TrimSpace(got) != want {
+		if status, got := s.Request(http.MethodPost, "/api/experiments/runs", "", fmt.Sprintf(request, value)); strings.TrimSpace(got) != want {
 			t.Errorf("value %d: status %d, got %s, want %s", value, status, got, want)
 		}
-		var shared linkResponse
+		var shared webtest.LinkResponse
 		var played struct{}
-		s.mustDecode(http.MethodPost, "/api/experiments/link", "", fmt.Sprintf(request, value), http.StatusOK, &shared)
-		s.mustDecode(http.MethodPost, "/api/play", "", `{"link":"`+shared.Link+`"}`, http.StatusOK, &played)
+		s.MustDecode(http.MethodPost, "/api/experiments/link", "", fmt.Sprintf(request, value), http.StatusOK, &shared)
+		s.MustDecode(http.MethodPost, "/api/play", "", `{"link":"`+shared.Link+`"}`, http.StatusOK, &played)
 	}
 	for _, path := range []string{"/api/experiments/runs", "/api/experiments/link"} {
 		for body, want := range map[string]string{
 			fmt.Sprintf(request, 2): "no such run", `{"experiment":"latency","settings":{"nodes":"99"}}`: "nodes: ", `{}`: "are failover, ",
 		} {
-			if status, got := s.request(http.MethodPost, path, "", body); status != http.StatusBadRequest || !strings.Contains(got, want) {
+			if status, got := s.Request(http.MethodPost, path, "", body); status != http.StatusBadRequest || !strings.Contains(got, want) {
 				t.Errorf("%s with %s: status %d, got %s, want %q", path, body, status, got, want)
 			}
 		}

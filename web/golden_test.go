@@ -1,7 +1,6 @@
-package web
+package web_test
 
 import (
-	"errors"
 	"flag"
 	"net/http"
 	"os"
@@ -13,10 +12,9 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/raft/sim/simtest"
-	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/link"
-	"raftplay/server/storage"
+	"raftplay/web/webtest"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files of server frames")
@@ -87,9 +85,9 @@ func (s goldenConn) skip(n int) {
 }
 
 func TestGoldenFramesForSession(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
-	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
+	f := goldenConn{t, s.Dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
 	f.send("page-hello", keys.Key)
 	f.expect("welcome", "events-start")
 	f.send("page-act", "")
@@ -102,22 +100,22 @@ func TestGoldenFramesForSession(t *testing.T) {
 	f.expect("events-policy", "branch-last-again", "branch-not-last", "done-policy")
 	f.send("page-name", "")
 	f.expect("branch-named", "done-name")
-	other := goldenConn{t, s.dial(keys.Session), f.redact}
+	other := goldenConn{t, s.Dial(keys.Session), f.redact}
 	other.send("page-hello-again", keys.ViewKey)
 	other.expect("welcome-watch", "events-resumed")
 	f.expect("viewers")
-	s.request(http.MethodDelete, "/api/sessions/"+keys.Session, keys.Key, nil)
+	s.Request(http.MethodDelete, "/api/sessions/"+keys.Session, keys.Key, nil)
 	f.expect("goodbye")
 	other.expect("goodbye")
 }
 
 func TestGoldenFramesForScript(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{"source":"title: A first election\n` +
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{"source":"title: A first election\n` +
 		`description: N-1 is elected.\n` +
 		`tags: [election]\nsections:\n  - title: The election\n    text: It needs a *majority*.\n    uses: [leader election]\n    tests: [majority]\n` +
 		`    steps:\n      - campaign: N-1\n      - drain\n      - expect: {roles: {N-1: leader}}\n      - expect: {roles: {N-2: leader}}\n"}`)
-	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
+	f := goldenConn{t, s.Dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
 	f.send("page-hello", keys.Key)
 	f.expect("welcome-scenario", "events-start")
 	f.send("page-script", "")
@@ -127,8 +125,8 @@ func TestGoldenFramesForScript(t *testing.T) {
 // With "ask" set, the script stops at each question so that the client can show it before the next
 // step reveals the answer.
 func TestGoldenFramesForQuestions(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{"source":` + jsonString(`title: Granting a vote
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{"source":` + jsonString(`title: Granting a vote
 steps:
   - timeout: N-1
   - question:
@@ -144,7 +142,7 @@ steps:
       incorrect: {N-3: That message is a RequestVote., others: No.}
   - drain
 `) + `}`)
-	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
+	f := goldenConn{t, s.Dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
 	f.send("page-hello", keys.Key)
 	f.expect("welcome-question")
 	f.skip(1) // events
@@ -159,8 +157,8 @@ steps:
 
 // A challenge attempt is evaluated after every action. Here the second action reaches the goal.
 func TestGoldenFramesForChallenge(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{"source":` + jsonString(`title: A leader
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{"source":` + jsonString(`title: A leader
 steps: [drain]
 challenge:
   difficulty: 1
@@ -174,7 +172,7 @@ challenge:
   successMessage: Two of three voted for it.
   solution: [timeout: N-1, drain]
 `) + `}`)
-	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
+	f := goldenConn{t, s.Dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
 	f.send("page-hello", keys.Key)
 	f.expect("welcome-challenge")
 	f.skip(1) // events
@@ -194,10 +192,10 @@ func jsonString(text string) string { return string(api.Encode(text)) }
 // In this run, N-3 votes for two candidates in one term. When the run is replayed with
 // votesOncePerTerm enabled, N-2 is not elected, so the new branch stops at N-2's heartbeat.
 func TestGoldenFramesForReplayWithOtherRules(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{"source":"title: Two votes\nrules: {votesOncePerTerm: false}\nsteps:\n  - timeout: N-1\n` +
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{"source":"title: Two votes\nrules: {votesOncePerTerm: false}\nsteps:\n  - timeout: N-1\n` +
 		`  - timeout: N-2\n  - handle: N-3\n  - handle: N-3\n  - deliver: {from: N-3, to: N-2}\n  - heartbeat: N-2\n"}`)
-	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
+	f := goldenConn{t, s.Dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
 	f.send("page-hello", keys.Key)
 	f.skip(2) // welcome, events
 	f.send("page-script", "")
@@ -209,7 +207,7 @@ func TestGoldenFramesForReplayWithOtherRules(t *testing.T) {
 
 // The welcome frame reports a shared run whose replay diverges at the fourth event.
 func TestGoldenFramesForDivergedLink(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	run, err := sim.NewRun(sim.DefaultConfig())
 	if err != nil {
 		t.Fatal(err)
@@ -224,30 +222,19 @@ func TestGoldenFramesForDivergedLink(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	keys := s.start(`{"link":"` + payload + `"}`)
-	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
+	keys := s.Start(`{"link":"` + payload + `"}`)
+	f := goldenConn{t, s.Dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
 	f.send("page-hello", keys.Key)
 	f.expect("welcome-divergence")
 }
 
-// corruptedStore simulates a store that has lost the last two changes of every session and cannot
-// read any short link.
-type corruptedStore struct{ storage.Store }
-
-func (d corruptedStore) Read(id string, from *storage.Position) ([]byte, [][]byte, error) {
-	head, changes, err := d.Store.Read(id, from)
-	return head, changes, errors.Join(err, &storage.CorruptionError{LostEntries: 2})
-}
-
-func (corruptedStore) Get(string) ([]byte, error) { return nil, &storage.CorruptionError{} }
-
 func TestGoldenFramesForCorruptedSession(t *testing.T) {
-	s := newTestServer(t, nil)
-	s.restart(func(c *testConfig) { c.Store, c.Log = corruptedStore{c.Store}, discardLog })
-	if err := s.config.Store.Create("SESSION", "", []byte(`{"version":3,"behaviorVersion":"1.0","key":"KEY","viewKey":"VIEW-KEY","config":{}}`)); err != nil {
+	s := webtest.NewServer(t, nil)
+	s.Restart(func(c *webtest.Config) { c.Store, c.Log = webtest.CorruptedStore{c.Store}, webtest.DiscardLog })
+	if err := s.Config.Store.Create("SESSION", "", []byte(`{"version":3,"behaviorVersion":"1.0","key":"KEY","viewKey":"VIEW-KEY","config":{}}`)); err != nil {
 		t.Fatal(err)
 	}
-	f := goldenConn{t, s.dial("SESSION"), strings.NewReplacer()}
+	f := goldenConn{t, s.Dial("SESSION"), strings.NewReplacer()}
 	f.send("page-hello", "KEY")
 	f.expect("welcome-damaged")
 }
@@ -255,72 +242,54 @@ func TestGoldenFramesForCorruptedSession(t *testing.T) {
 // This test compares the class protocol's frames with the golden files. The student Lynx joins,
 // answers a question and submits a solution, and the student Kiwi then waits for approval.
 func TestGoldenFramesForClass(t *testing.T) {
-	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
-		keys := s.createClassWithAssignment(`{"title":"Distributed systems, week 5","scenario":"leader-crash"}`, "two-leaders")
-		lynx := s.joinClassAs(keys.Class, "Lynx")
-		stage, own := s.start(`{}`), s.start(`{}`)
+	webtest.InSimulatedTime(t, nil, func(t *testing.T, s *webtest.Server) {
+		keys := s.CreateClassWithAssignment(`{"title":"Distributed systems, week 5","scenario":"leader-crash"}`, "two-leaders")
+		lynx := s.JoinClassAs(keys.Class, "Lynx")
+		stage, own := s.Start(`{}`), s.Start(`{}`)
 		f := goldenConn{t: t, redact: strings.NewReplacer(keys.Class, "KQMRWF", keys.Key, "KEY",
 			stage.Session, "SESSION", stage.ViewKey, "VIEW-KEY", own.Session, "OWN-SESSION", own.ViewKey, "OWN-VIEW-KEY")}
 		// exchange sends a sample request and compares the response with a golden file, if one is
 		// named.
-		exchange := func(m *classClient, request, resp string) {
+		exchange := func(m *webtest.ClassClient, request, resp string) {
 			t.Helper()
 			text, err := os.ReadFile(f.file(request))
 			if err != nil {
 				t.Fatal(err)
 			}
 			fill := strings.NewReplacer("OWN-SESSION", own.Session, "OWN-VIEW-KEY", own.ViewKey,
-				"SESSION", stage.Session, "VIEW-KEY", stage.ViewKey, "PAYLOAD", solutionPayload(t, "two-leaders"))
-			m.call(fill.Replace(string(text)))
+				"SESSION", stage.Session, "VIEW-KEY", stage.ViewKey, "PAYLOAD", webtest.SolutionPayload(t, "two-leaders"))
+			m.Call(fill.Replace(string(text)))
 			if resp != "" {
-				f.match(resp, m.lastFrame["done"]+m.lastFrame["rejected"])
+				f.match(resp, m.LastFrame["done"]+m.LastFrame["rejected"])
 			}
 		}
-		teacher, student := s.connectToClass(keys.Class, keys.Key), s.connectToClass(keys.Class, lynx.Key)
-		student.readUntil(func() bool { return student.stage.Type != "" })
-		f.match("class-teacher-view-empty", student.lastFrame["teacher-view"])
+		teacher, student := s.ConnectToClass(keys.Class, keys.Key), s.ConnectToClass(keys.Class, lynx.Key)
+		student.ReadUntil(func() bool { return student.Stage.Type != "" })
+		f.match("class-teacher-view-empty", student.LastFrame["teacher-view"])
 		exchange(teacher, "page-class-teacher-view", "class-done")
-		student.readUntil(func() bool { return student.stage.Session != "" })
-		f.match("class-teacher-view", student.lastFrame["teacher-view"])
-		student.readUntil(func() bool { return student.class.Online == 1 })
-		f.match("class-student", student.lastFrame["class"])
+		student.ReadUntil(func() bool { return student.Stage.Session != "" })
+		f.match("class-teacher-view", student.LastFrame["teacher-view"])
+		student.ReadUntil(func() bool { return student.Class.Online == 1 })
+		f.match("class-student", student.LastFrame["class"])
 		exchange(teacher, "page-class-ask", "class-done-ask")
-		student.readUntil(func() bool { return student.class.question().ID == 1 })
-		f.match("class-question", student.lastFrame["class"])
+		student.ReadUntil(func() bool { return student.Class.CurrentQuestion().ID == 1 })
+		f.match("class-question", student.LastFrame["class"])
 		exchange(student, "page-class-answer", "")
 		exchange(student, "page-class-own-run", "")
 		exchange(student, "page-class-hand", "")
 		exchange(student, "page-class-submit", "class-done-submit")
-		teacher.readUntil(func() bool {
-			return teacher.class.question().Answered == 1 && len(teacher.students[1].Submissions) == 1
+		teacher.ReadUntil(func() bool {
+			return teacher.Class.CurrentQuestion().Answered == 1 && len(teacher.Students[1].Submissions) == 1
 		})
-		f.match("class-teacher", teacher.lastFrame["class"])
-		f.match("class-students", teacher.lastFrame["students"])
+		f.match("class-teacher", teacher.LastFrame["class"])
+		f.match("class-students", teacher.LastFrame["students"])
 		exchange(teacher, "page-class-reveal", "")
-		student.readUntil(func() bool { return student.class.question().Revealed })
-		f.match("class-revealed", student.lastFrame["class"])
-		delete(student.lastFrame, "done")
+		student.ReadUntil(func() bool { return student.Class.CurrentQuestion().Revealed })
+		f.match("class-revealed", student.LastFrame["class"])
+		delete(student.LastFrame, "done")
 		exchange(student, "page-class-answer", "class-rejected")
-		teacher.mustCall(`{"do":"join-policy","joinPolicy":"approval"}`)
-		kiwi := s.connectToClass(keys.Class, s.joinClassAs(keys.Class, "Kiwi").Key)
-		f.match("class-waiting", kiwi.lastFrame["class"])
+		teacher.MustCall(`{"do":"join-policy","joinPolicy":"approval"}`)
+		kiwi := s.ConnectToClass(keys.Class, s.JoinClassAs(keys.Class, "Kiwi").Key)
+		f.match("class-waiting", kiwi.LastFrame["class"])
 	})
-}
-
-// solutionPayload returns the link payload of a challenge's reference solution.
-func solutionPayload(t testing.TB, name string) string {
-	t.Helper()
-	challenge, err := lang.Load(name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	run, _, err := challenge.PlaySolution()
-	if err != nil {
-		t.Fatal(err)
-	}
-	payload, err := link.FromRun(run, run.Journal().Len()).Pack()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return payload
 }

@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"fmt"
@@ -10,13 +10,14 @@ import (
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/class"
+	"raftplay/web/webtest"
 )
 
 // The server counts the questions and tasks of every built-in lesson as the player does.
 func TestAssignedLessonsAreCompleteAfterTheirLastExercise(t *testing.T) {
-	s := newTestServer(t, nil)
-	var catalog []catalogEntry
-	s.requestJSON(http.StatusOK, http.MethodGet, "/api/scenarios", "", nil, &catalog)
+	s := webtest.NewServer(t, nil)
+	var catalog []webtest.CatalogEntry
+	s.MustDecode(http.MethodGet, "/api/scenarios", "", nil, http.StatusOK, &catalog)
 	for _, entry := range catalog {
 		if scenarios.LessonPosition(entry.Name) == 0 {
 			continue
@@ -30,12 +31,12 @@ func TestAssignedLessonsAreCompleteAfterTheirLastExercise(t *testing.T) {
 				}
 			}
 		}
-		keys := s.createClass(`{"title":"Week 5"}`)
-		teacher, student := s.connectToClass(keys.Class, keys.Key), s.connectToClass(keys.Class, s.joinClassAs(keys.Class, "Lynx").Key)
-		teacher.mustCall(`{"do":"assign","name":"` + entry.Name + `"}`)
+		keys := s.CreateClass(`{"title":"Week 5"}`)
+		teacher, student := s.ConnectToClass(keys.Class, keys.Key), s.ConnectToClass(keys.Class, s.JoinClassAs(keys.Class, "Lynx").Key)
+		teacher.MustCall(`{"do":"assign","name":"` + entry.Name + `"}`)
 		for position := 1; position <= n; position++ {
-			student.mustCall(string(api.Encode(object{"do": "lesson-progress", "name": entry.Name, "exercises": []int{position}})))
-			if g := s.fetchGradebook(keys.Class, keys.Key, ""); (g.Rows[0].Points == 3) != (position == n) {
+			student.MustCall(string(api.Encode(map[string]any{"do": "lesson-progress", "name": entry.Name, "exercises": []int{position}})))
+			if g := s.FetchGradebook(keys.Class, keys.Key, ""); (g.Rows[0].Points == 3) != (position == n) {
 				t.Errorf("%s: after %d of %d exercises, the gradebook is %+v", entry.Name, position, n, g)
 			}
 		}
@@ -54,67 +55,67 @@ func lessonFile(prompts ...string) map[string]string {
 }
 
 func TestScoresOutliveTheLessonFile(t *testing.T) {
-	s := newTestServer(t, nil)
-	s.addLocalScenarios(lessonFile("A"))
-	keys := s.createClass(`{"title":"Week 5"}`)
-	teacher, student := s.connectToClass(keys.Class, keys.Key), s.connectToClass(keys.Class, s.joinClassAs(keys.Class, "Lynx").Key)
-	teacher.mustCall(`{"do":"assign","name":"quiz"}`)
-	student.mustCall(`{"do":"lesson-progress","name":"quiz","exercises":[1]}`)
-	s.addLocalScenarios(lessonFile("B", "A", "C"))
-	student.mustCall(`{"do":"lesson-progress","name":"quiz","exercises":[3]}`)
-	s.addLocalScenarios(lessonFile())
-	if f := s.connectToClass(keys.Class, keys.Key).call(`{"do":"assign","name":"nothing"}`); f.Code != api.NotFound {
+	s := webtest.NewServer(t, nil)
+	s.AddLocalScenarios(lessonFile("A"))
+	keys := s.CreateClass(`{"title":"Week 5"}`)
+	teacher, student := s.ConnectToClass(keys.Class, keys.Key), s.ConnectToClass(keys.Class, s.JoinClassAs(keys.Class, "Lynx").Key)
+	teacher.MustCall(`{"do":"assign","name":"quiz"}`)
+	student.MustCall(`{"do":"lesson-progress","name":"quiz","exercises":[1]}`)
+	s.AddLocalScenarios(lessonFile("B", "A", "C"))
+	student.MustCall(`{"do":"lesson-progress","name":"quiz","exercises":[3]}`)
+	s.AddLocalScenarios(lessonFile())
+	if f := s.ConnectToClass(keys.Class, keys.Key).Call(`{"do":"assign","name":"nothing"}`); f.Code != api.NotFound {
 		t.Errorf("assigning a missing file: %+v", f)
 	}
-	s.addLocalScenarios(map[string]string{"empty.yaml": lessonFile()["quiz.yaml"]})
-	if f := teacher.call(`{"do":"assign","name":"empty"}`); !strings.Contains(f.Message, "no question, task or challenge") {
+	s.AddLocalScenarios(map[string]string{"empty.yaml": lessonFile()["quiz.yaml"]})
+	if f := teacher.Call(`{"do":"assign","name":"empty"}`); !strings.Contains(f.Message, "no question, task or challenge") {
 		t.Errorf("assigning a file without questions: %+v", f)
 	}
-	teacher.mustCall(`{"do":"assign","name":"quiz","deadline":"2100-01-01T00:00:00+02:00"}`)
-	if g := s.fetchGradebook(keys.Class, keys.Key, ""); g.MaxPoints != 3 || g.Rows[0].Points != 3 || g.Columns[0].Title != "Quiz" {
+	teacher.MustCall(`{"do":"assign","name":"quiz","deadline":"2100-01-01T00:00:00+02:00"}`)
+	if g := s.FetchGradebook(keys.Class, keys.Key, ""); g.MaxPoints != 3 || g.Rows[0].Points != 3 || g.Columns[0].Title != "Quiz" {
 		t.Errorf("want 3 of 3 points, got %+v", g)
 	}
 }
 
 func TestStudentSeesNoAnswersAndNoOtherStudent(t *testing.T) {
-	s := newTestServer(t, nil)
-	s.addLocalScenarios(lessonFile("A"))
-	keys := s.createClass(`{"title":"Week 5","requireSchoolId":true}`)
-	path, teacher := "/api/classes/"+keys.Class, s.connectToClass(keys.Class, keys.Key)
+	s := webtest.NewServer(t, nil)
+	s.AddLocalScenarios(lessonFile("A"))
+	keys := s.CreateClass(`{"title":"Week 5","requireSchoolId":true}`)
+	path, teacher := "/api/classes/"+keys.Class, s.ConnectToClass(keys.Class, keys.Key)
 	var lynx, kiwi, waiting class.JoinResult
-	s.mustDecode(http.MethodPost, path+"/students", "", `{"name":"Lynx","schoolId":"id-lynx"}`, http.StatusCreated, &lynx)
-	s.mustDecode(http.MethodPost, path+"/students", "", `{"name":"Kiwi","schoolId":"id-kiwi"}`, http.StatusCreated, &kiwi)
-	teacher.mustCall(`{"do":"join-policy","joinPolicy":"approval"}`)
-	s.mustDecode(http.MethodPost, path+"/students", "", `{"name":"Yak","schoolId":"id-yak"}`, http.StatusCreated, &waiting)
-	teacher.mustCall(`{"do":"assign","name":"quiz"}`)
-	teacher.mustCall(`{"do":"ask","prompt":"Who?","node":3}`)
-	student := s.connectToClass(keys.Class, lynx.Key)
-	student.mustCall(`{"do":"answer","question":1,"answer":3}`)
+	s.MustDecode(http.MethodPost, path+"/students", "", `{"name":"Lynx","schoolId":"id-lynx"}`, http.StatusCreated, &lynx)
+	s.MustDecode(http.MethodPost, path+"/students", "", `{"name":"Kiwi","schoolId":"id-kiwi"}`, http.StatusCreated, &kiwi)
+	teacher.MustCall(`{"do":"join-policy","joinPolicy":"approval"}`)
+	s.MustDecode(http.MethodPost, path+"/students", "", `{"name":"Yak","schoolId":"id-yak"}`, http.StatusCreated, &waiting)
+	teacher.MustCall(`{"do":"assign","name":"quiz"}`)
+	teacher.MustCall(`{"do":"ask","prompt":"Who?","node":3}`)
+	student := s.ConnectToClass(keys.Class, lynx.Key)
+	student.MustCall(`{"do":"answer","question":1,"answer":3}`)
 	for _, forged := range []string{
 		`{"do":"lesson-progress","name":"quiz","exercises":[1],"completed":true}`,
 		`{"do":"lesson-progress","name":"quiz","exercises":[1],"time":"2001-01-01T00:00:00Z"}`,
 		`{"do":"lesson-progress","name":"quiz","exercises":[1],"studentId":2}`,
-		`{"do":"submit","challenge":"quiz","link":"` + solutionPayload(t, "two-leaders") + `"}`,
+		`{"do":"submit","challenge":"quiz","link":"` + webtest.SolutionPayload(t, "two-leaders") + `"}`,
 		`{"do":"assign","name":"quiz"}`, `{"do":"set-school-id","studentId":1,"schoolId":"id-kiwi"}`, `{"do":"student-key","studentId":2}`,
 	} {
-		if f := student.call(forged); f.Type != "rejected" {
+		if f := student.Call(forged); f.Type != "rejected" {
 			t.Errorf("%.100s was accepted", forged)
 		}
 	}
-	_, own := s.request(http.MethodGet, path+"/gradebook", lynx.Key, nil)
-	_, public := s.request(http.MethodGet, path, "", nil)
-	seen := own + public + fmt.Sprint(student.lastFrame)
+	_, own := s.Request(http.MethodGet, path+"/gradebook", lynx.Key, nil)
+	_, public := s.Request(http.MethodGet, path, "", nil)
+	seen := own + public + fmt.Sprint(student.LastFrame)
 	for _, secret := range []string{"kiwi", "Kiwi", kiwi.Key, keys.Key, "Option 1", "correct", "N-3", `"points":1`} {
 		if strings.Contains(seen, secret) || !strings.Contains(own, "id-lynx") {
 			t.Errorf("the student sees %q, or not their own ID: %s", secret, seen)
 		}
 	}
 	for route, key := range map[string]string{"/gradebook?studentId=2": lynx.Key, "/gradebook.csv": lynx.Key, "/gradebook": waiting.Key} {
-		if status, text := s.request(http.MethodGet, path+route, key, nil); status != http.StatusForbidden {
+		if status, text := s.Request(http.MethodGet, path+route, key, nil); status != http.StatusForbidden {
 			t.Errorf("%s: status %d, %s", route, status, text)
 		}
 	}
-	if key := teacher.mustCall(`{"do":"student-key","studentId":2}`).Key; key != kiwi.Key {
+	if key := teacher.MustCall(`{"do":"student-key","studentId":2}`).Key; key != kiwi.Key {
 		t.Errorf("the teacher got the key %q, want %q", key, kiwi.Key)
 	}
 }

@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"encoding/json"
@@ -12,29 +12,21 @@ import (
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/link"
+	"raftplay/web/webtest"
 )
 
 // openLinkScenario opens a link and returns the scenario that the page receives, or nil.
-func (s *testServer) openLinkScenario(payload string) *api.Scenario {
-	s.t.Helper()
-	opened := s.start(`{"link":"` + payload + `"}`)
-	return s.open(opened.Session, opened.Key, nil).welcome.Scenario
+func openLinkScenario(s *webtest.Server, payload string) *api.Scenario {
+	s.T.Helper()
+	opened := s.Start(`{"link":"` + payload + `"}`)
+	return s.Open(opened.Session, opened.Key, nil).Welcome.Scenario
 }
 
 // shareStart starts a session and returns a link to its start.
-func (s *testServer) shareStart(request map[string]string) linkResponse {
-	s.t.Helper()
-	keys := s.start(string(api.Encode(request)))
-	return s.share(keys, keys.Key, 1, 0, false)
-}
-
-func readLibrarySource(t *testing.T, name string) string {
-	t.Helper()
-	source, err := scenarios.Source(name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(source)
+func shareStart(s *webtest.Server, request map[string]string) webtest.LinkResponse {
+	s.T.Helper()
+	keys := s.Start(string(api.Encode(request)))
+	return s.Share(keys, keys.Key, 1, 0, false)
 }
 
 // packSource returns a link that carries source, as anyone could write it without a server.
@@ -56,32 +48,33 @@ func packSource(t *testing.T, source string) string {
 // The file has the name and nearly the text of a built-in lesson, but on another server it gets neither
 // that lesson's name, under which progress is saved, nor its number.
 func TestLinkCarriesOwnLessonToAnotherServer(t *testing.T) {
-	author, other := newTestServer(t, nil), newTestServer(t, nil)
-	source := readLibrarySource(t, "first-election") + "# revised\n"
-	author.addLocalScenarios(map[string]string{"first-election.yaml": source})
-	builtIn := other.shareStart(map[string]string{"scenario": "first-election"}).Link
+	author, other := webtest.NewServer(t, nil), webtest.NewServer(t, nil)
+	source := webtest.ReadLibrarySource(t, "first-election") + "# revised\n"
+	author.AddLocalScenarios(map[string]string{"first-election.yaml": source})
+	builtIn := shareStart(other, map[string]string{"scenario": "first-election"}).Link
 	if len(builtIn) > 100 {
 		t.Errorf("a link to a built-in lesson has %d characters", len(builtIn))
 	}
-	want := other.openLinkScenario(builtIn)
+	want := openLinkScenario(other, builtIn)
 	want.Name, want.LessonNumber, want.Custom, want.ContentHash = "scenario", 0, true, api.HashContent(source)
 	for _, request := range []map[string]string{{"scenario": "first-election"}, {"source": source}} {
-		shared := author.shareStart(request)
-		if got := other.openLinkScenario(shared.Link); shared.LocalFile != "" || !reflect.DeepEqual(got, want) {
+		shared := shareStart(author, request)
+		if got := openLinkScenario(other, shared.Link); shared.LocalFile != "" || !reflect.DeepEqual(got, want) {
 			t.Errorf("the link omits %q, and the other server shows %+v", shared.LocalFile, got)
 		}
-		if got := author.openLinkScenario(shared.Link); got.Name != "first-election" {
+		if got := openLinkScenario(author, shared.Link); got.Name != "first-election" {
 			t.Errorf("the server that has the file calls it %q", got.Name)
 		}
 	}
 }
 
 func TestLinkOnlyNamesPrivateAndOversizedFiles(t *testing.T) {
-	author, other := newTestServer(t, nil), newTestServer(t, nil)
-	author.addLocalScenarios(map[string]string{"task.yaml": localChallenge, "large.yaml": localLesson + strings.Repeat("# padding\n", lang.MaxSize/10)})
+	author, other := webtest.NewServer(t, nil), webtest.NewServer(t, nil)
+	large := webtest.LocalLesson + strings.Repeat("# padding\n", lang.MaxSize/10)
+	author.AddLocalScenarios(map[string]string{"task.yaml": webtest.LocalChallenge, "large.yaml": large})
 	for _, name := range []string{"task", "large"} {
-		shared := author.shareStart(map[string]string{"scenario": name})
-		here, there := author.openLinkScenario(shared.Link), other.openLinkScenario(shared.Link)
+		shared := shareStart(author, map[string]string{"scenario": name})
+		here, there := openLinkScenario(author, shared.Link), openLinkScenario(other, shared.Link)
 		if shared.LocalFile != name+".yaml" || here == nil || here.Name != name || there != nil {
 			t.Errorf("%s: the link omits %q, and it opens with %+v here and %+v elsewhere", name, shared.LocalFile, here, there)
 		}
@@ -89,16 +82,16 @@ func TestLinkOnlyNamesPrivateAndOversizedFiles(t *testing.T) {
 }
 
 func TestLinkCarriesOnlyPublishedSolution(t *testing.T) {
-	author, other := newTestServer(t, nil), newTestServer(t, nil)
-	secret := strings.Replace(localChallenge, "[timeout: N-2, drain]",
+	author, other := webtest.NewServer(t, nil), webtest.NewServer(t, nil)
+	secret := strings.Replace(webtest.LocalChallenge, "[timeout: N-2, drain]",
 		"[timeout: N-2, drain, expect: {log: [1 set SECRET 1]}], wrongSolution: [expect: {log: [1 set SECRET 2]}]", 1) + "# SECRET\n"
 	for option, isPublished := range map[string]bool{"": false, "publishSolution: true, ": true} {
-		payload := author.shareStart(map[string]string{"source": strings.Replace(secret, "difficulty:", option+"difficulty:", 1)}).Link
+		payload := shareStart(author, map[string]string{"source": strings.Replace(secret, "difficulty:", option+"difficulty:", 1)}).Link
 		run, err := link.Unpack(payload)
 		if err != nil || strings.Contains(run.Source, "SECRET") != isPublished {
 			t.Errorf("with %q, the link holds %q (error: %v)", option, run.Source, err)
 		}
-		if got := other.openLinkScenario(payload); got == nil || got.Challenge == nil || got.Challenge.Goal != "N-2 leads" {
+		if got := openLinkScenario(other, payload); got == nil || got.Challenge == nil || got.Challenge.Goal != "N-2 leads" {
 			t.Errorf("with %q, the other server shows %+v", option, got)
 		}
 	}
@@ -106,7 +99,7 @@ func TestLinkCarriesOnlyPublishedSolution(t *testing.T) {
 
 func TestTextInLinkIsSanitized(t *testing.T) {
 	const override = "\u202e" // reverses the text that follows it
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	source := strings.ReplaceAll(`title: "T@"
 description: "D@"
 steps:
@@ -114,15 +107,15 @@ steps:
 challenge: {difficulty: 1, goal: "G@", conditions: [{description: "C@", expect: {leaders: N-2}}], hints: ["H@"],
   allowed: {timeout: any}, stars: [2, 3, 4], successMessage: "S@", solution: []}
 `, "@", `\u202e`)
-	if shown, err := json.Marshal(s.openLinkScenario(packSource(t, source))); err != nil || strings.Contains(string(shown), override) {
+	if shown, err := json.Marshal(openLinkScenario(s, packSource(t, source))); err != nil || strings.Contains(string(shown), override) {
 		t.Errorf("the page receives %+q (error: %v)", shown, err)
 	}
 	for problem, source := range map[string]string{
 		"invisible characters": `{title: T, sections: [{title: "One\u202e", steps: [drain]}]}`,
-		"the limit is":         localLesson + strings.Repeat("#", lang.MaxSize),
+		"the limit is":         webtest.LocalLesson + strings.Repeat("#", lang.MaxSize),
 	} {
 		for _, path := range []string{"/api/sessions", "/api/play"} {
-			status, text := s.request(http.MethodPost, path, "", `{"link":"`+packSource(t, source)+`"}`)
+			status, text := s.Request(http.MethodPost, path, "", `{"link":"`+packSource(t, source)+`"}`)
 			if status != http.StatusUnprocessableEntity || !strings.Contains(text, problem) {
 				t.Errorf("%s: status %d, %.200s; want an error with %q", path, status, text, problem)
 			}
@@ -136,7 +129,7 @@ func TestSharedChallengeLosesOnlySolution(t *testing.T) {
 		if scenarios.ChallengePosition(name) == 0 {
 			continue
 		}
-		own, err := lang.Parse("own.yaml", []byte(readLibrarySource(t, name)))
+		own, err := lang.Parse("own.yaml", []byte(webtest.ReadLibrarySource(t, name)))
 		if err != nil {
 			t.Fatal(err)
 		}

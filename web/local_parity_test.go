@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"net/http"
@@ -8,6 +8,7 @@ import (
 
 	"raftplay/raft/export"
 	"raftplay/scenarios"
+	"raftplay/web/webtest"
 )
 
 // pathKeys are the JSON keys that tell where a scenario comes from, or give its place on the learning path.
@@ -24,34 +25,34 @@ func withoutKeys(object map[string]any, keys []string) map[string]any {
 }
 
 // fetchViews returns the data from which each view of the named scenario is drawn, without the ignored JSON keys.
-func (s *testServer) fetchViews(catalog []map[string]any, name string, ignored []string) map[string]any {
-	s.t.Helper()
+func fetchViews(s *webtest.Server, catalog []map[string]any, name string, ignored []string) map[string]any {
+	s.T.Helper()
 	fetch := func(method, path string, body any) map[string]any {
 		var object map[string]any
-		s.requestJSON(http.StatusOK, method, path, "", body, &object)
+		s.MustDecode(method, path, "", body, http.StatusOK, &object)
 		return withoutKeys(object, ignored)
 	}
-	fresh := s.start(`{"scenario":"` + name + `"}`)
-	played := s.start(`{"scenario":"` + name + `","section":99}`)
+	fresh := s.Start(`{"scenario":"` + name + `"}`)
+	played := s.Start(`{"scenario":"` + name + `","section":99}`)
 	views := map[string]any{
 		"card":              withoutKeys(catalog[slices.IndexFunc(catalog, func(card map[string]any) bool { return card["name"] == name })], ignored),
 		"lesson":            fetch(http.MethodGet, "/api/scenarios/"+name, nil),
 		"static site":       fetch(http.MethodGet, "/api/scenarios/"+name+"/run", nil),
-		"embed, unplayed":   fetch(http.MethodPost, "/api/play", map[string]string{"link": s.share(fresh, fresh.Key, 1, 0, false).Link}),
-		"embed and handout": fetch(http.MethodPost, "/api/play", map[string]string{"link": s.share(played, played.Key, 1, 0, false).Link}),
+		"embed, unplayed":   fetch(http.MethodPost, "/api/play", map[string]string{"link": s.Share(fresh, fresh.Key, 1, 0, false).Link}),
+		"embed and handout": fetch(http.MethodPost, "/api/play", map[string]string{"link": s.Share(played, played.Key, 1, 0, false).Link}),
 	}
 	if !reflect.DeepEqual(views["embed, unplayed"], views["embed and handout"]) {
-		s.t.Errorf("%s: the embed of the unplayed scenario does not play all of it", name)
+		s.T.Errorf("%s: the embed of the unplayed scenario does not play all of it", name)
 	}
 	hasOnlyEvents := func(format string) bool { return format == "json" || format == "csv" }
 	for _, format := range slices.DeleteFunc(slices.Clone(export.Formats), hasOnlyEvents) {
-		status, text := s.request(http.MethodGet, "/api/sessions/"+played.Session+"/export?format="+format, played.Key, nil)
+		status, text := s.Request(http.MethodGet, "/api/sessions/"+played.Session+"/export?format="+format, played.Key, nil)
 		if views[format] = text; status != http.StatusOK {
-			s.t.Fatalf("%s as %s: status %d, %s", name, format, status, text)
+			s.T.Fatalf("%s as %s: status %d, %s", name, format, status, text)
 		}
 	}
-	for _, keys := range []sessionKeys{fresh, played} {
-		s.request(http.MethodDelete, "/api/sessions/"+keys.Session, keys.Key, nil)
+	for _, keys := range []webtest.SessionKeys{fresh, played} {
+		s.Request(http.MethodDelete, "/api/sessions/"+keys.Session, keys.Key, nil)
 	}
 	return views
 }
@@ -59,17 +60,17 @@ func (s *testServer) fetchViews(catalog []map[string]any, name string, ignored [
 // compareLocalCopies serves each named built-in scenario as a local file under another name, with suffix
 // appended. It returns the views of each copy that differ from the original's.
 func compareLocalCopies(t *testing.T, names []string, suffix string, ignored []string) (differences []string) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	files := map[string]string{}
 	for _, name := range names {
-		files["my-"+name+".yaml"] = readLibrarySource(t, name) + suffix
+		files["my-"+name+".yaml"] = webtest.ReadLibrarySource(t, name) + suffix
 	}
-	s.addLocalScenarios(files)
+	s.AddLocalScenarios(files)
 	var catalog []map[string]any
-	s.requestJSON(http.StatusOK, http.MethodGet, "/api/scenarios", "", nil, &catalog)
+	s.MustDecode(http.MethodGet, "/api/scenarios", "", nil, http.StatusOK, &catalog)
 	for _, name := range names {
-		local := s.fetchViews(catalog, "my-"+name, ignored)
-		for view, builtIn := range s.fetchViews(catalog, name, ignored) {
+		local := fetchViews(s, catalog, "my-"+name, ignored)
+		for view, builtIn := range fetchViews(s, catalog, name, ignored) {
 			if !reflect.DeepEqual(local[view], builtIn) {
 				differences = append(differences, name+": "+view)
 			}

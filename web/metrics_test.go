@@ -1,27 +1,29 @@
-package web
+package web_test
 
 import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"raftplay/web/webtest"
 )
 
 // The Prometheus metrics count sessions, viewers, events, actions and rejections.
 func TestMetricsReflectActivity(t *testing.T) {
-	if *useWorkers {
+	if *webtest.UseWorkers {
 		t.Skip("workers report their metrics periodically, which package dispatch tests with a fake clock")
 	}
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
-	s.start(`{}`)
-	p := s.open(keys.Session, keys.Key, nil)
-	s.open(keys.Session, keys.ViewKey, nil)
-	p.waitForEvents(1, 3)
-	p.requireDone(p.act(1, campaign(1)))
-	if f := p.act(1, heartbeat(1)); f.Type != "rejected" {
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
+	s.Start(`{}`)
+	p := s.Open(keys.Session, keys.Key, nil)
+	s.Open(keys.Session, keys.ViewKey, nil)
+	p.WaitForEvents(1, 3)
+	p.RequireDone(p.Act(1, webtest.Campaign(1)))
+	if f := p.Act(1, webtest.Heartbeat(1)); f.Type != "rejected" {
 		t.Fatalf("%+v", f)
 	}
-	_, text := s.request(http.MethodGet, "/metrics", "", nil)
+	_, text := s.Request(http.MethodGet, "/metrics", "", nil)
 	for _, line := range []string{
 		"raftplay_sessions 2", "raftplay_viewers 2", "raftplay_events_kept 9", "raftplay_sessions_started_total 2", "raftplay_events_total 3",
 		`raftplay_actions_total{do="campaign"} 1`, `raftplay_rejections_total{code="refused"} 1`, "raftplay_slow_readers_total 0",
@@ -34,8 +36,8 @@ func TestMetricsReflectActivity(t *testing.T) {
 }
 
 func TestHealthCheckReportsOK(t *testing.T) {
-	s := newTestServer(t, nil)
-	if status, text := s.request(http.MethodGet, "/healthz", "", nil); status != http.StatusOK || text != "{\"status\":\"ok\"}\n" {
+	s := webtest.NewServer(t, nil)
+	if status, text := s.Request(http.MethodGet, "/healthz", "", nil); status != http.StatusOK || text != "{\"status\":\"ok\"}\n" {
 		t.Errorf("status %d, %s", status, text)
 	}
 }

@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"cmp"
@@ -13,10 +13,8 @@ import (
 	"time"
 
 	"raftplay/web/guard"
+	"raftplay/web/webtest"
 )
-
-// testSecret has a period, so that it looks like the token of a class member.
-const testSecret = "secret.of-the-operator"
 
 // origin describes how a request reaches a server that listens on port 8080 of all its addresses.
 type origin struct {
@@ -32,9 +30,9 @@ var (
 )
 
 // serveOnLAN configures s like a teacher's laptop, and returns its log.
-func (s *testServer) serveOnLAN() *strings.Builder {
+func serveOnLAN(s *webtest.Server) *strings.Builder {
 	log := new(strings.Builder)
-	s.restart(func(c *testConfig) {
+	s.Restart(func(c *webtest.Config) {
 		c.Hosts = guard.NewHosts(&net.TCPAddr{IP: net.IPv6zero, Port: 8080}, []string{"192.168.1.5:8080", "127.0.0.1:*", "raft.example.org"})
 		c.Log = slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	})
@@ -42,9 +40,9 @@ func (s *testServer) serveOnLAN() *strings.Builder {
 }
 
 // statusFrom sends a request with the given bearer token and returns the status of the response.
-func (s *testServer) statusFrom(from origin, method, path, token string) int {
+func statusFrom(s *webtest.Server, from origin, method, path, token string) int {
 	socket := net.TCPAddrFromAddrPort(netip.AddrPortFrom(netip.MustParseAddr(from.socket), 8080))
-	ctx := context.WithValue(s.t.Context(), http.LocalAddrContextKey, socket)
+	ctx := context.WithValue(s.T.Context(), http.LocalAddrContextKey, socket)
 	r := httptest.NewRequestWithContext(ctx, method, path, strings.NewReader(`{"title":"Week 5"}`))
 	r.RemoteAddr, r.Host = net.JoinHostPort(from.peer, "50000"), from.host
 	r.Header.Set("Content-Type", "application/json")
@@ -59,8 +57,8 @@ func (s *testServer) statusFrom(from origin, method, path, token string) int {
 }
 
 func TestOnlyLaptopsOwnUserCreatesClassesWithoutSecret(t *testing.T) {
-	s := newTestServer(t, nil)
-	s.serveOnLAN()
+	s := webtest.NewServer(t, nil)
+	serveOnLAN(s)
 	withHeader := func(name string) origin {
 		from := fromLoopback
 		from.header = name
@@ -87,62 +85,63 @@ func TestOnlyLaptopsOwnUserCreatesClassesWithoutSecret(t *testing.T) {
 		"Via":                         {withHeader("Via"), http.StatusForbidden},
 		"DNS rebinding":               {origin{peer: "127.0.0.1", socket: "127.0.0.1", host: "attacker.example:8080"}, http.StatusMisdirectedRequest},
 	} {
-		if got := s.statusFrom(c.from, http.MethodPost, "/api/classes", ""); got != c.want {
+		if got := statusFrom(s, c.from, http.MethodPost, "/api/classes", ""); got != c.want {
 			t.Errorf("%s: status %d, want %d", name, got, c.want)
 		}
 	}
-	s.restart(func(c *testConfig) { c.TrustOwnMachine = false })
-	if got := s.statusFrom(fromLoopback, http.MethodPost, "/api/classes", ""); got != http.StatusForbidden {
+	s.Restart(func(c *webtest.Config) { c.TrustOwnMachine = false })
+	if got := statusFrom(s, fromLoopback, http.MethodPost, "/api/classes", ""); got != http.StatusForbidden {
 		t.Errorf("a hosted server without a secret: status %d, want 403", got)
 	}
 }
 
 func TestEveryClientNeedsSecretIfServerHasOne(t *testing.T) {
-	s := newTestServer(t, nil)
-	log := s.serveOnLAN()
-	s.restart(func(c *testConfig) { c.OperatorSecret = testSecret })
+	s := webtest.NewServer(t, nil)
+	log := serveOnLAN(s)
+	s.Restart(func(c *webtest.Config) { c.OperatorSecret = webtest.OperatorSecret })
 	for _, from := range []origin{fromLoopback, fromLAN} {
 		for token, want := range map[string]int{
-			"": http.StatusForbidden, testSecret[1:]: http.StatusForbidden, testSecret + "x": http.StatusForbidden, testSecret: http.StatusCreated,
+			"": http.StatusForbidden, webtest.OperatorSecret[1:]: http.StatusForbidden, webtest.OperatorSecret + "x": http.StatusForbidden,
+			webtest.OperatorSecret: http.StatusCreated,
 		} {
-			if got := s.statusFrom(from, http.MethodPost, "/api/classes", token); got != want {
+			if got := statusFrom(s, from, http.MethodPost, "/api/classes", token); got != want {
 				t.Errorf("%q from %s: status %d, want %d", token, from.peer, got, want)
 			}
 		}
 	}
-	if strings.Contains(log.String(), testSecret[1:]) {
+	if strings.Contains(log.String(), webtest.OperatorSecret[1:]) {
 		t.Errorf("the log contains the secret:\n%s", log)
 	}
 }
 
 func TestGuessingSecretIsRateLimited(t *testing.T) {
-	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
-		s.serveOnLAN()
+	webtest.InSimulatedTime(t, nil, func(t *testing.T, s *webtest.Server) {
+		serveOnLAN(s)
 		expect := func(from origin, token string, want int) {
 			t.Helper()
-			if got := s.statusFrom(from, http.MethodPost, "/api/classes", token); got != want {
+			if got := statusFrom(s, from, http.MethodPost, "/api/classes", token); got != want {
 				t.Errorf("%q from %s: status %d, want %d", token, from.peer, got, want)
 			}
 		}
 		for _, from := range []origin{fromLAN, fromLoopback} { // The first client's guesses must not affect the second.
-			for range secretGuessBurst {
-				expect(from, testSecret, http.StatusCreated)
+			for range webtest.SecretGuessBurst {
+				expect(from, webtest.OperatorSecret, http.StatusCreated)
 				expect(from, "guess", http.StatusForbidden)
 			}
 			expect(from, "guess", http.StatusTooManyRequests)
-			expect(from, testSecret, http.StatusTooManyRequests)
+			expect(from, webtest.OperatorSecret, http.StatusTooManyRequests)
 		}
-		time.Sleep(time.Second / secretGuessesPerSecond)
-		expect(fromLAN, testSecret, http.StatusCreated)
+		time.Sleep(time.Second / webtest.SecretGuessesPerSecond)
+		expect(fromLAN, webtest.OperatorSecret, http.StatusCreated)
 	})
 }
 
 // Teachers know the secret, so it must not let them see or delete each other's classes.
 func TestListingAndDeletingNeedSecretAndServersMachine(t *testing.T) {
-	s := newTestServer(t, nil)
-	code := s.createClass(`{"title":"Week 5"}`).Class
-	s.serveOnLAN()
-	s.restart(func(c *testConfig) { c.OperatorSecret = testSecret })
+	s := webtest.NewServer(t, nil)
+	code := s.CreateClass(`{"title":"Week 5"}`).Class
+	serveOnLAN(s)
+	s.Restart(func(c *webtest.Config) { c.OperatorSecret = webtest.OperatorSecret })
 	throughProxy := fromLoopback
 	throughProxy.header = "X-Forwarded-For"
 	for _, c := range []struct {
@@ -150,14 +149,14 @@ func TestListingAndDeletingNeedSecretAndServersMachine(t *testing.T) {
 		token                  string
 		wantList, wantDeletion int
 	}{
-		{fromLAN, testSecret, http.StatusForbidden, http.StatusForbidden},
-		{throughProxy, testSecret, http.StatusForbidden, http.StatusForbidden},
+		{fromLAN, webtest.OperatorSecret, http.StatusForbidden, http.StatusForbidden},
+		{throughProxy, webtest.OperatorSecret, http.StatusForbidden, http.StatusForbidden},
 		{fromLoopback, "", http.StatusForbidden, http.StatusForbidden},
-		{fromLoopback, testSecret, http.StatusOK, http.StatusNoContent},
-		{fromLoopback, testSecret, http.StatusOK, http.StatusNotFound},
+		{fromLoopback, webtest.OperatorSecret, http.StatusOK, http.StatusNoContent},
+		{fromLoopback, webtest.OperatorSecret, http.StatusOK, http.StatusNotFound},
 	} {
-		list := s.statusFrom(c.from, http.MethodGet, "/api/operator/classes", c.token)
-		deletion := s.statusFrom(c.from, http.MethodDelete, "/api/operator/classes/"+code, c.token)
+		list := statusFrom(s, c.from, http.MethodGet, "/api/operator/classes", c.token)
+		deletion := statusFrom(s, c.from, http.MethodDelete, "/api/operator/classes/"+code, c.token)
 		if list != c.wantList || deletion != c.wantDeletion {
 			t.Errorf("%+v: got statuses %d and %d", c, list, deletion)
 		}

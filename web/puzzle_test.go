@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"net/http"
@@ -10,11 +10,12 @@ import (
 	"raftplay/server/api"
 	"raftplay/server/budget"
 	"raftplay/server/link"
+	"raftplay/web/webtest"
 )
 
 func TestPuzzleAnswersUseTheRequestedRepairLeader(t *testing.T) {
-	s := newTestServer(t, nil)
-	status, body := s.request(http.MethodPost, "/api/puzzle", "", `{"puzzle":"1,2/1/-","repairLeader":2}`)
+	s := webtest.NewServer(t, nil)
+	status, body := s.Request(http.MethodPost, "/api/puzzle", "", `{"puzzle":"1,2/1/-","repairLeader":2}`)
 	for _, want := range []string{`"puzzle":"1,2 1 -"`, `"voters":[1,2,3]`, `"safe":[1,1,0]`, `"example":{"node":1,"index":2}`, `"verdict":"yes"`, `"leader":2`} {
 		if status != http.StatusOK || !strings.Contains(body, want) {
 			t.Errorf("the response %d %s lacks %s", status, body, want)
@@ -23,9 +24,9 @@ func TestPuzzleAnswersUseTheRequestedRepairLeader(t *testing.T) {
 }
 
 func TestPuzzleLinkOpensAfterTheSetupAndReplays(t *testing.T) {
-	s := newTestServer(t, nil)
-	var resp linkResponse
-	s.requestJSON(http.StatusOK, http.MethodPost, "/api/puzzle/run", "", `{"puzzle":"1,2 1 1 commits=2,_,_","show":"loss","node":1,"index":2}`, &resp)
+	s := webtest.NewServer(t, nil)
+	var resp webtest.LinkResponse
+	s.MustDecode(http.MethodPost, "/api/puzzle/run", "", `{"puzzle":"1,2 1 1 commits=2,_,_","show":"loss","node":1,"index":2}`, http.StatusOK, &resp)
 	shared, err := link.Unpack(resp.Link)
 	if err != nil {
 		t.Fatal(err)
@@ -44,7 +45,7 @@ func TestPuzzleLinkOpensAfterTheSetupAndReplays(t *testing.T) {
 }
 
 func TestPuzzleErrorsGiveTheReason(t *testing.T) {
-	s := newTestServer(t, func(l *api.Limits) { l.Events = 100 })
+	s := webtest.NewServer(t, func(l *api.Limits) { l.Events = 100 })
 	for _, c := range []struct {
 		path, body string
 		status     int
@@ -55,7 +56,7 @@ func TestPuzzleErrorsGiveTheReason(t *testing.T) {
 		{"/api/puzzle/run", `{"puzzle":"1 1","show":"loss","node":1,"index":1}`, http.StatusUnprocessableEntity, "is safe"},
 		{"/api/puzzle/run", `{"puzzle":"1 1 terms=1,99","show":"win","node":1}`, http.StatusUnprocessableEntity, "more than 100 events"},
 	} {
-		if status, body := s.request(http.MethodPost, c.path, "", c.body); status != c.status || !strings.Contains(body, c.want) {
+		if status, body := s.Request(http.MethodPost, c.path, "", c.body); status != c.status || !strings.Contains(body, c.want) {
 			t.Errorf("%s: the response is %d %s, want %d and %q", c.body, status, body, c.status, c.want)
 		}
 	}

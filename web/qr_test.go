@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"encoding/xml"
@@ -11,18 +11,20 @@ import (
 	"testing"
 
 	"github.com/boombuler/barcode/qr"
+
+	"raftplay/web/webtest"
 )
 
 // The SVG contains exactly the dark modules of the QR code, surrounded by a quiet zone.
 func TestQRCodeSVGMatchesModules(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	for _, text := range []string{
-		s.http.URL + "/s/k7fzqdsbsm5onhrc",
+		s.HTTP.URL + "/s/k7fzqdsbsm5onhrc",
 		"https://raft.example.org/s/k7fzqdsbsm5onhrc",
 		"https://raft.example.org/#/r/" + strings.Repeat("Az09_-", 40),
 	} {
-		status, svg := s.request(http.MethodGet, "/api/qr.svg?text="+url.QueryEscape(text), "", nil)
-		if _, posted := s.request(http.MethodPost, "/api/qr.svg", "", map[string]string{"text": text}); posted != svg {
+		status, svg := s.Request(http.MethodGet, "/api/qr.svg?text="+url.QueryEscape(text), "", nil)
+		if _, posted := s.Request(http.MethodPost, "/api/qr.svg", "", map[string]string{"text": text}); posted != svg {
 			t.Errorf("%s: POST and GET give different pictures", text)
 		}
 		var picture struct {
@@ -73,7 +75,7 @@ func TestQRCodeSVGMatchesModules(t *testing.T) {
 
 // The server generates QR codes only for its own URLs.
 func TestQRCodeRejectsForeignURLs(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	for text, message := range map[string]string{
 		"":                               "a URL on this server",
 		"hello":                          "a URL on this server",
@@ -85,16 +87,16 @@ func TestQRCodeRejectsForeignURLs(t *testing.T) {
 		"https://raft.example.org.evil/": "a URL on this server",
 		"https://raft.example.org/" + strings.Repeat("a", 1000): "use a short link",
 	} {
-		status, text := s.request(http.MethodGet, "/api/qr.svg?text="+url.QueryEscape(text), "", nil)
+		status, text := s.Request(http.MethodGet, "/api/qr.svg?text="+url.QueryEscape(text), "", nil)
 		if status != http.StatusBadRequest || !strings.Contains(text, message) {
 			t.Errorf("%.60s: status %d, %s", text, status, text)
 		}
 	}
-	longest := s.http.URL + "/" + strings.Repeat("a", 999-len(s.http.URL))
-	if status, text := s.request(http.MethodGet, "/api/qr.svg?text="+longest, "", nil); status != http.StatusOK {
+	longest := s.HTTP.URL + "/" + strings.Repeat("a", 999-len(s.HTTP.URL))
+	if status, text := s.Request(http.MethodGet, "/api/qr.svg?text="+longest, "", nil); status != http.StatusOK {
 		t.Errorf("1000-byte URL: %s", text)
 	}
-	_, text := s.request(http.MethodGet, "/api/qr.svg?text="+longest+"a", "", nil)
+	_, text := s.Request(http.MethodGet, "/api/qr.svg?text="+longest+"a", "", nil)
 	if !strings.Contains(text, "has 1001 bytes, but a QR code can hold at most 1000") {
 		t.Errorf("1001-byte URL: %.200s", text)
 	}

@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"fmt"
@@ -13,50 +13,45 @@ import (
 	"github.com/gorilla/websocket"
 
 	"raftplay/server/api"
+	"raftplay/web"
 	"raftplay/web/guard"
+	"raftplay/web/webtest"
 )
-
-// measure returns how long do takes to run.
-func measure(do func()) time.Duration {
-	start := time.Now()
-	do()
-	return time.Since(start)
-}
 
 // A client that creates sessions or gets rejected in rapid succession is delayed. Other IP
 // addresses and loopback clients are not.
 func TestRapidCreationsAndRetriesAreDelayed(t *testing.T) {
-	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
+	webtest.InSimulatedTime(t, nil, func(t *testing.T, s *webtest.Server) {
 		create := func(addr string, status int) func() {
 			return func() {
-				if got := s.requestFrom(addr, "", http.MethodPost, "/api/sessions", `{}`); got.Code != status {
+				if got := s.RequestFrom(addr, "", http.MethodPost, "/api/sessions", `{}`); got.Code != status {
 					t.Errorf("%s: %d, %s", addr, got.Code, got.Body)
 				}
 			}
 		}
 		const greedy, other, loopback = "192.0.2.7:1", "192.0.2.8:1", "127.0.0.1:1"
-		if d := measure(create(greedy, http.StatusCreated)); d > 0 {
+		if d := webtest.Measure(create(greedy, http.StatusCreated)); d > 0 {
 			t.Errorf("the first session was delayed by %v", d)
 		}
-		if err := s.creationRate.Wait(t.Context(), "192.0.2.7", creationBurst-1); err != nil {
+		if err := s.CreationRate().Wait(t.Context(), "192.0.2.7", web.CreationBurst-1); err != nil {
 			t.Fatal(err)
 		}
-		if d := measure(create(greedy, http.StatusCreated)); d < time.Second/creationsPerSecond/2 {
+		if d := webtest.Measure(create(greedy, http.StatusCreated)); d < time.Second/web.CreationsPerSecond/2 {
 			t.Errorf("a session beyond the burst was delayed by only %v", d)
 		}
 		for _, addr := range []string{other, loopback} {
-			if d := measure(create(addr, http.StatusCreated)); d > 0 {
+			if d := webtest.Measure(create(addr, http.StatusCreated)); d > 0 {
 				t.Errorf("%s was delayed by %v", addr, d)
 			}
 		}
-		s.guard.Bodies.Add("192.0.2.7", s.guard.Bodies.Capacity()) // exhaust the quota so that the next large request is rejected
+		s.Guard().Bodies.Add("192.0.2.7", s.Guard().Bodies.Capacity()) // exhaust the quota so that the next large request is rejected
 		large := make([]byte, 2*guard.SmallBodyBytes)
 		refused := func() {
-			if got := s.requestFrom(greedy, "", http.MethodPost, "/api/play", string(large)); got.Code != http.StatusServiceUnavailable {
+			if got := s.RequestFrom(greedy, "", http.MethodPost, "/api/play", string(large)); got.Code != http.StatusServiceUnavailable {
 				t.Errorf("%d: %s", got.Code, got.Body)
 			}
 		}
-		if d := measure(refused) + measure(refused); d < 2*time.Second/creationsPerSecond-time.Millisecond {
+		if d := webtest.Measure(refused) + webtest.Measure(refused); d < 2*time.Second/web.CreationsPerSecond-time.Millisecond {
 			t.Errorf("two rejections took only %v", d)
 		}
 	})
@@ -64,29 +59,29 @@ func TestRapidCreationsAndRetriesAreDelayed(t *testing.T) {
 
 // WebSocket requests and pings beyond their rate limits are delayed.
 func TestRequestsAndPingsAreRateLimited(t *testing.T) {
-	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
-		keys := s.start(`{}`)
+	webtest.InSimulatedTime(t, nil, func(t *testing.T, s *webtest.Server) {
+		keys := s.Start(`{}`)
 		const perConnection, excess = 700, 100 // One connection stays within its own burst.
-		var p *sessionClient
-		if d := measure(func() {
-			for i := range socketRequestBurst + excess {
+		var p *webtest.SessionClient
+		if d := webtest.Measure(func() {
+			for i := range webtest.SocketRequestBurst + excess {
 				if i%perConnection == 0 {
-					p = s.open(keys.Session, keys.Key, nil)
+					p = s.Open(keys.Session, keys.Key, nil)
 					defer p.Close()
 				}
-				p.call(object{"do": "name", "branch": 7, "name": "missing"})
+				p.Call(map[string]any{"do": "name", "branch": 7, "name": "missing"})
 			}
-		}); d < excess*time.Second/socketRequestsPerSecond/2 {
+		}); d < excess*time.Second/webtest.SocketRequestsPerSecond/2 {
 			t.Errorf("%d requests beyond the burst took only %v", excess, d)
 		}
-		p = s.open(keys.Session, keys.Key, nil)
+		p = s.Open(keys.Session, keys.Key, nil)
 		go func() {
 			for err := error(nil); err == nil; {
 				_, _, err = p.ReadMessage()
 			}
 		}()
-		const pings = 4 * framesPerSecond
-		if d := measure(func() {
+		const pings = 4 * webtest.FramesPerSecond
+		if d := webtest.Measure(func() {
 			for range pings {
 				if err := p.WriteControl(websocket.PingMessage, nil, time.Now().Add(time.Minute)); err != nil {
 					t.Fatal(err)
@@ -101,11 +96,11 @@ func TestRequestsAndPingsAreRateLimited(t *testing.T) {
 // One IP address can hold at most half of the concurrent requests, so its stalled requests cannot
 // lock out other clients.
 func TestConcurrentRequestsAreLimitedPerIP(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	get := func(addr string) *httptest.ResponseRecorder {
-		return s.requestFrom(addr, "", http.MethodGet, "/healthz", "")
+		return s.RequestFrom(addr, "", http.MethodGet, "/healthz", "")
 	}
-	s.guard.Requests.Add("192.0.2.7", s.guard.Requests.Capacity()/2)
+	s.Guard().Requests.Add("192.0.2.7", s.Guard().Requests.Capacity()/2)
 	if resp := get("192.0.2.7:1"); resp.Code != http.StatusServiceUnavailable || resp.Header().Get("Connection") != "close" {
 		t.Errorf("request over the quota: %d, %v", resp.Code, resp.Header())
 	}
@@ -114,17 +109,17 @@ func TestConcurrentRequestsAreLimitedPerIP(t *testing.T) {
 			t.Errorf("%s: %d, %s", addr, resp.Code, resp.Body)
 		}
 	}
-	if all, _ := s.guard.Requests.Used(""); all != s.guard.Requests.Capacity()/2 {
-		t.Errorf("%d finished requests are still counted", all-s.guard.Requests.Capacity()/2)
+	if all, _ := s.Guard().Requests.Used(""); all != s.Guard().Requests.Capacity()/2 {
+		t.Errorf("%d finished requests are still counted", all-s.Guard().Requests.Capacity()/2)
 	}
-	s.guard.Requests.Add("192.0.2.7", s.guard.Requests.Capacity()/2)
-	conn, err := net.Dial("tcp", s.http.Listener.Addr().String())
+	s.Guard().Requests.Add("192.0.2.7", s.Guard().Requests.Capacity()/2)
+	conn, err := net.Dial("tcp", s.HTTP.Listener.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer conn.Close()
-	_ = conn.SetDeadline(time.Now().Add(testTimeout)) // if this fails, so does the next read
-	fmt.Fprintf(conn, "POST /api/sessions HTTP/1.1\r\nHost: %s\r\nContent-Length: 9\r\n\r\n{", s.http.Listener.Addr())
+	_ = conn.SetDeadline(time.Now().Add(webtest.Timeout)) // if this fails, so does the next read
+	fmt.Fprintf(conn, "POST /api/sessions HTTP/1.1\r\nHost: %s\r\nContent-Length: 9\r\n\r\n{", s.HTTP.Listener.Addr())
 	if resp, err := io.ReadAll(conn); err != nil || !strings.Contains(string(resp), "503 Service Unavailable") {
 		t.Errorf("the server waited for the body of a rejected request: %s: %v", resp, err)
 	}
@@ -133,14 +128,25 @@ func TestConcurrentRequestsAreLimitedPerIP(t *testing.T) {
 // A client IP's WebSocket connections do not use up its HTTP connections.
 func TestWebSocketsLeaveAdmissionControl(t *testing.T) {
 	const sockets = 1100 // more than the HTTP connections of one client IP
-	inSimulatedTime(t, func(l *api.Limits) { l.Connections, l.HelloTimeout = 4*sockets, time.Hour }, func(t *testing.T, s *testServer) {
-		keys := s.start(`{}`)
-		s.http.Client().CloseIdleConnections()
+	webtest.InSimulatedTime(t, func(l *api.Limits) { l.Connections, l.HelloTimeout = 4*sockets, time.Hour }, func(t *testing.T, s *webtest.Server) {
+		keys := s.Start(`{}`)
+		s.HTTP.Client().CloseIdleConnections()
 		for range sockets {
-			s.dial(keys.Session)
+			s.Dial(keys.Session)
 		}
-		if status, text := s.request(http.MethodGet, "/healthz", "", nil); status != http.StatusOK {
+		if status, text := s.Request(http.MethodGet, "/healthz", "", nil); status != http.StatusOK {
 			t.Errorf("status %d, %s", status, text)
 		}
 	})
+}
+
+func TestLargeResponseIsChargedToItsClient(t *testing.T) {
+	s := webtest.NewServer(t, nil)
+	s.Guard().Bodies.Add("192.0.2.7", s.Guard().Bodies.Capacity()/2)
+	body := string(api.Encode(map[string]any{"source": "title: T\nsteps: [" + strings.Repeat("campaign: N-1, drain, campaign: N-2, drain, ", 60) + "drain]"}))
+	for addr, want := range map[string]int{"192.0.2.7:1": http.StatusServiceUnavailable, "192.0.2.8:1": http.StatusOK} {
+		if resp := s.RequestFrom(addr, "", http.MethodPost, "/api/play", body); resp.Code != want {
+			t.Errorf("%s: status %d with %d bytes: %.200s", addr, resp.Code, resp.Body.Len(), resp.Body)
+		}
+	}
 }

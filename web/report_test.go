@@ -1,10 +1,12 @@
-package web
+package web_test
 
 import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
+
+	"raftplay/web/webtest"
 )
 
 // countingChecker counts its re-runs and reports the count as its status.
@@ -14,11 +16,11 @@ func (c *countingChecker) Status() any { return map[string]int{"reruns": c.rerun
 func (c *countingChecker) Rerun()      { c.reruns++ }
 
 func TestOnlyTheServersOwnPagesCanRerunTheCheck(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	send := func(method, url string, header http.Header) *httptest.ResponseRecorder {
 		request, response := httptest.NewRequest(method, url, nil), httptest.NewRecorder()
 		request.Header = header
-		s.router.ServeHTTP(response, request)
+		s.Router().ServeHTTP(response, request)
 		return response
 	}
 	const report = "http://raft.example.org/api/report"
@@ -29,7 +31,7 @@ func TestOnlyTheServersOwnPagesCanRerunTheCheck(t *testing.T) {
 		t.Errorf("without a checker, a re-run has status %d", got)
 	}
 	checker := &countingChecker{}
-	s.restart(func(c *testConfig) { c.Checker = checker })
+	s.Restart(func(c *webtest.Config) { c.Checker = checker })
 	send(http.MethodGet, report+"/rerun", http.Header{})
 	send(http.MethodPost, "http://evil.example/api/report/rerun", http.Header{})
 	for _, header := range []http.Header{

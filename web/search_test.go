@@ -1,44 +1,21 @@
-package web
+package web_test
 
 import (
 	"context"
-	"encoding/json"
 	"net/http"
-	"strings"
 	"testing"
 
 	"raftplay/server/api"
 	"raftplay/web/backend"
+	"raftplay/web/webtest"
 )
-
-// startSearch starts a search and returns a decoder for the streamed lines and a function that
-// closes the response.
-func (s *testServer) startSearch(ctx context.Context, keys sessionKeys, body string) (*json.Decoder, func()) {
-	s.t.Helper()
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, s.http.URL+"/api/sessions/"+keys.Session+"/search", strings.NewReader(body))
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	r.Header.Set("Content-Type", "application/json")
-	r.Header.Set("Authorization", "Bearer "+keys.ViewKey)
-	resp, err := s.http.Client().Do(r)
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	if kind := resp.Header.Get("Content-Type"); resp.StatusCode != http.StatusOK || kind != "application/x-ndjson" {
-		s.t.Errorf("status %d, %s", resp.StatusCode, kind)
-	}
-	return json.NewDecoder(resp.Body), func() { _ = resp.Body.Close() }
-}
-
-const endlessSearch = `{"branch":1,"budget":{"timeouts":9,"crashes":9,"heartbeats":9},"goal":"Log Matching"}`
 
 // A view key can start a search, and progress lines arrive before the result.
 func TestSearchStreamsProgress(t *testing.T) {
-	s := newTestServer(t, func(l *api.Limits) { l.SearchStates = 20_000 })
-	keys := s.start(`{"config":{"rules":{"votesOncePerTerm":false}}}`)
+	s := webtest.NewServer(t, func(l *api.Limits) { l.SearchStates = 20_000 })
+	keys := s.Start(`{"config":{"rules":{"votesOncePerTerm":false}}}`)
 	progressLines := 0
-	lines, end := s.startSearch(t.Context(), keys, endlessSearch)
+	lines, end := s.StartSearch(t.Context(), keys, webtest.EndlessSearch)
 	defer end()
 	for {
 		var line backend.SearchLine
@@ -61,7 +38,7 @@ func TestSearchStreamsProgress(t *testing.T) {
 		`{"branch":1,"at":99}`:                http.StatusConflict,
 		`{"color":1}`:                         http.StatusBadRequest,
 	} {
-		if got, text := s.request(http.MethodPost, "/api/sessions/"+keys.Session+"/search", keys.ViewKey, body); got != status {
+		if got, text := s.Request(http.MethodPost, "/api/sessions/"+keys.Session+"/search", keys.ViewKey, body); got != status {
 			t.Errorf("%s: status %d, %s", body, got, text)
 		}
 	}
@@ -70,14 +47,14 @@ func TestSearchStreamsProgress(t *testing.T) {
 // A search must stop when its client disconnects, because it would otherwise block the client's
 // next search.
 func TestSearchStopsWhenClientDisconnects(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
 	ctx, cancel := context.WithCancel(t.Context())
-	lines, end := s.startSearch(ctx, keys, endlessSearch)
+	lines, end := s.StartSearch(ctx, keys, webtest.EndlessSearch)
 	defer end()
 	if err := lines.Decode(&backend.SearchLine{}); err != nil {
 		t.Fatal(err)
 	}
 	cancel()
-	s.http.Close() // blocks until all requests have finished
+	s.HTTP.Close() // blocks until all requests have finished
 }

@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"fmt"
@@ -9,13 +9,15 @@ import (
 	"testing"
 
 	"github.com/gorilla/websocket"
+
+	"raftplay/web/webtest"
 )
 
 // Requests with an unknown Host or a foreign Origin are rejected, over both HTTP and WebSocket.
 func TestUnknownHostsAndOriginsAreRejected(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
-	at := strings.TrimPrefix(s.http.URL, "http://")
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
+	at := strings.TrimPrefix(s.HTTP.URL, "http://")
 	_, port, _ := strings.Cut(at, ":")
 	for _, c := range []struct {
 		host, origin string
@@ -48,12 +50,12 @@ func TestUnknownHostsAndOriginsAreRejected(t *testing.T) {
 			upgrade.Set("Origin", c.origin)
 		}
 		for _, path := range []string{"/", "/healthz", "/metrics", "/api/vocabulary"} {
-			status, text := s.request(http.MethodGet, path, "", nil, header...)
+			status, text := s.Request(http.MethodGet, path, "", nil, header...)
 			if (status == http.StatusOK) != c.allowed {
 				t.Errorf("GET %s with Host %q and Origin %q: status %d, %.80s", path, c.host, c.origin, status, text)
 			}
 		}
-		if status, _ := s.request(http.MethodPost, "/api/sessions", "", `{}`, header...); (status == http.StatusCreated) != c.allowed {
+		if status, _ := s.Request(http.MethodPost, "/api/sessions", "", `{}`, header...); (status == http.StatusCreated) != c.allowed {
 			t.Errorf("creating a session with Host %q and Origin %q: status %d", c.host, c.origin, status)
 		}
 		conn, _, err := websocket.DefaultDialer.Dial("ws://"+at+"/api/sessions/"+keys.Session+"/live", upgrade)
@@ -68,20 +70,20 @@ func TestUnknownHostsAndOriginsAreRejected(t *testing.T) {
 
 // An unknown Host gets status 421, and a foreign Origin gets status 403.
 func TestHostAndOriginRejectionsHaveDistinctStatuses(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	for _, c := range []struct {
 		name, value string
 		status      int
 	}{{"Host", "evil.example", http.StatusMisdirectedRequest}, {"Origin", "http://evil.example", http.StatusForbidden}} {
-		if status, text := s.request(http.MethodGet, "/healthz", "", nil, c.name, c.value); status != c.status || !strings.Contains(text, `"code":"forbidden"`) {
+		if status, text := s.Request(http.MethodGet, "/healthz", "", nil, c.name, c.value); status != c.status || !strings.Contains(text, `"code":"forbidden"`) {
 			t.Errorf("%s: status %d, %s", c.name, status, text)
 		}
 	}
 }
 
 func TestUnknownHostIsExplainedInPlainTextToABrowser(t *testing.T) {
-	s := newTestServer(t, nil)
-	status, text := s.request(http.MethodGet, "/", "", nil, "Host", "10.1.2.3:8080", "Accept", "text/html,*/*")
+	s := webtest.NewServer(t, nil)
+	status, text := s.Request(http.MethodGet, "/", "", nil, "Host", "10.1.2.3:8080", "Accept", "text/html,*/*")
 	if status != http.StatusMisdirectedRequest || !strings.HasPrefix(text, "Raftplay is running") || !strings.Contains(text, "--host 10.1.2.3:8080") {
 		t.Errorf("status %d, %s", status, text)
 	}
@@ -90,20 +92,20 @@ func TestUnknownHostIsExplainedInPlainTextToABrowser(t *testing.T) {
 // Every response, including errors, has the common security headers. Only HTML documents also have
 // the document policies.
 func TestResponsesHaveSecurityHeaders(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	documentHeaders := map[string]string{"Referrer-Policy": "no-referrer", "Cross-Origin-Opener-Policy": "same-origin"}
 	for path, isDocument := range map[string]bool{
 		"/": true, "/index.html": true, "/nothing": false,
 		"/api/vocabulary": false, "/api/nothing": false, "/healthz": false,
 	} {
-		resp, err := s.http.Client().Get(s.http.URL + path)
+		resp, err := s.HTTP.Client().Get(s.HTTP.URL + path)
 		if err != nil {
 			t.Fatal(err)
 		}
 		resp.Body.Close()
 		policy := resp.Header.Get("Content-Security-Policy")
 		for _, part := range []string{"default-src 'none'", "script-src 'self'", "style-src 'self'", "frame-ancestors 'none'",
-			"base-uri 'none'", "form-action 'none'", "connect-src 'self' ws://" + strings.TrimPrefix(s.http.URL, "http://")} {
+			"base-uri 'none'", "form-action 'none'", "connect-src 'self' ws://" + strings.TrimPrefix(s.HTTP.URL, "http://")} {
 			if strings.Contains(policy, part) != isDocument {
 				t.Errorf("%s: policy %q has the wrong setting for %q", path, policy, part)
 			}
@@ -132,9 +134,9 @@ func checkCommonHeaders(t *testing.T, label string, h http.Header) {
 
 // Error responses have the common security headers no matter which layer rejects the request.
 func TestErrorResponsesHaveSecurityHeaders(t *testing.T) {
-	s := newTestServer(t, nil)
-	s.restart(func(c *testConfig) { c.Log = slog.New(slog.DiscardHandler) })
-	s.router.Get("/breaks", func(http.ResponseWriter, *http.Request) { panic("test panic") })
+	s := webtest.NewServer(t, nil)
+	s.Restart(func(c *webtest.Config) { c.Log = slog.New(slog.DiscardHandler) })
+	s.Router().Get("/breaks", func(http.ResponseWriter, *http.Request) { panic("test panic") })
 	for _, c := range []struct {
 		method, path, host, origin string
 		status                     int
@@ -148,7 +150,7 @@ func TestErrorResponsesHaveSecurityHeaders(t *testing.T) {
 		{"GET", "/api/sessions/x/live", "", "", http.StatusBadRequest},
 		{"POST", "/api/play", "", "", http.StatusBadRequest},
 	} {
-		r := httptest.NewRequest(c.method, s.http.URL+c.path, nil)
+		r := httptest.NewRequest(c.method, s.HTTP.URL+c.path, nil)
 		r.RemoteAddr = "192.0.2.1:1"
 		r.Header.Set("Origin", c.origin)
 		if c.host != "" {
@@ -166,9 +168,9 @@ func TestErrorResponsesHaveSecurityHeaders(t *testing.T) {
 // Any page may frame /embed, including cross-origin isolated pages and local files. Its other
 // security headers match those of the main page.
 func TestEmbedMayBeFramed(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	get := func(path string) http.Header {
-		resp, err := s.http.Client().Get(s.http.URL + path)
+		resp, err := s.HTTP.Client().Get(s.HTTP.URL + path)
 		if err != nil {
 			t.Fatal(err)
 		}

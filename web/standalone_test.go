@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"context"
@@ -8,11 +8,9 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
-	"slices"
 	"strings"
 	"testing"
 
-	"github.com/go-chi/chi/v5"
 	"github.com/gorilla/websocket"
 
 	"raftplay/scenarios/watch"
@@ -21,6 +19,7 @@ import (
 	"raftplay/server/storage/kv"
 	"raftplay/web/library"
 	"raftplay/web/standalone"
+	"raftplay/web/webtest"
 )
 
 // testStandalone is a standalone server with one local scenario, which is named "mine".
@@ -30,7 +29,7 @@ type testStandalone struct {
 }
 
 func newTestStandalone(t *testing.T, loadHandout func() ([]byte, error)) testStandalone {
-	log := slog.New(slog.NewTextHandler(failingLogWriter{t}, &slog.HandlerOptions{Level: slog.LevelError}))
+	log := slog.New(slog.NewTextHandler(webtest.FailingLogWriter{T: t}, &slog.HandlerOptions{Level: slog.LevelError}))
 	store := kv.NewMemory(1 << 20)
 	hub := session.NewHub(session.Options{Limits: api.DefaultLimits(), Log: log, Store: store})
 	t.Cleanup(hub.Close)
@@ -53,34 +52,13 @@ func (w testStandalone) request(method, path, key, body string) (int, string) {
 	return resp.Code, resp.Body.String()
 }
 
-func (w testStandalone) start(body string) (keys sessionKeys) {
+func (w testStandalone) start(body string) (keys webtest.SessionKeys) {
 	w.t.Helper()
 	status, text := w.request(http.MethodPost, "/api/sessions", "", body)
 	if status != http.StatusCreated || json.Unmarshal([]byte(text), &keys) != nil {
 		w.t.Fatalf("status %d: %s", status, text)
 	}
 	return keys
-}
-
-// A route that is added only to the network server would be missing from static sites.
-func TestStandaloneHasEveryRouteThatNeedsNoServer(t *testing.T) {
-	w := newTestStandalone(t, nil)
-	serverOnly := []string{"GET /api/", "GET /api/openapi.yaml", "GET /api/sessions/{id}/live", "POST /api/report/rerun",
-		"POST /api/qr.svg", "GET /api/operator/classes", "DELETE /api/operator/classes/{code}", "POST /api/operator/classes/{code}/teacher-link"}
-	err := chi.Walk(newTestServer(t, nil).router, func(method, path string, _ http.Handler, _ ...func(http.Handler) http.Handler) error {
-		if !strings.HasPrefix(path, "/api/") || strings.HasPrefix(path, "/api/classes") {
-			return nil
-		}
-		status, text := w.request(method, strings.NewReplacer("{", "", "}", "").Replace(path), "", "")
-		isMissing := status == http.StatusMethodNotAllowed || strings.Contains(text, "unknown API route")
-		if isMissing != slices.Contains(serverOnly, method+" "+path) {
-			t.Errorf("%s %s must be either in package standalone or listed as server-only", method, path)
-		}
-		return nil
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 func TestStandaloneServesFixedScenariosAndQRCodesForAnySite(t *testing.T) {
@@ -125,7 +103,7 @@ func TestStandaloneConnectionsUseTheServersFramesAndCloseCodes(t *testing.T) {
 		{"wrong key", keys.Session, "wrong", `"type":"goodbye"`, api.CloseNotAllowed},
 		{"unknown session", "UNKNOWN", keys.Key, `"type":"goodbye"`, api.CloseNotFound},
 	} {
-		ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
+		ctx, cancel := context.WithTimeout(t.Context(), webtest.Timeout)
 		incoming := make(chan []byte, 2)
 		incoming <- []byte(`{"do":"hello","version":1,"key":"` + test.key + `"}`)
 		incoming <- []byte(`{"do":"name","id":1,"branch":1,"name":"first"}`)

@@ -1,4 +1,4 @@
-package web
+package web_test
 
 import (
 	"net/http"
@@ -9,6 +9,7 @@ import (
 	"raftplay/server/api"
 	"raftplay/server/class"
 	"raftplay/server/link"
+	"raftplay/web/webtest"
 )
 
 // ownLesson has a question and a private challenge. The word "hush" occurs only in its solution.
@@ -33,17 +34,17 @@ challenge:
 
 // lessonClass is a class with one student, in which the teacher has assigned ownLesson.
 type lessonClass struct {
-	*testServer
-	classKeys
+	*webtest.Server
+	webtest.ClassKeys
 	name                  string // name of the lesson
 	studentKey, asStudent string // the student's key, and the token that identifies the student
 	asTeacher             string
 }
 
-func newLessonClass(s *testServer) lessonClass {
-	s.t.Helper()
-	c := lessonClass{testServer: s, classKeys: s.createClass(`{"title":"Week 5"}`)}
-	c.studentKey = s.joinClassAs(c.Class, "Lynx").Key
+func newLessonClass(s *webtest.Server) lessonClass {
+	s.T.Helper()
+	c := lessonClass{Server: s, ClassKeys: s.CreateClass(`{"title":"Week 5"}`)}
+	c.studentKey = s.JoinClassAs(c.Class, "Lynx").Key
 	c.asStudent, c.asTeacher = c.Class+"."+c.studentKey, c.Class+"."+c.Key
 	c.name = c.mustUpload(class.LessonUpload{Source: ownLesson})
 	return c
@@ -52,55 +53,55 @@ func newLessonClass(s *testServer) lessonClass {
 func (c lessonClass) lessonsPath() string { return "/api/classes/" + c.Class + "/lessons" }
 
 func (c lessonClass) mustUpload(upload class.LessonUpload) (name string) {
-	c.t.Helper()
+	c.T.Helper()
 	var resp struct{ Name string }
-	c.mustDecode(http.MethodPost, c.lessonsPath(), c.Key, upload, http.StatusOK, &resp)
+	c.MustDecode(http.MethodPost, c.lessonsPath(), c.Key, upload, http.StatusOK, &resp)
 	return resp.Name
 }
 
 func (c lessonClass) listLessons() (lessons []class.Lesson) {
-	c.t.Helper()
-	c.mustDecode(http.MethodGet, c.lessonsPath(), c.Key, nil, http.StatusOK, &lessons)
+	c.T.Helper()
+	c.MustDecode(http.MethodGet, c.lessonsPath(), c.Key, nil, http.StatusOK, &lessons)
 	return lessons
 }
 
-func (c lessonClass) startLesson(token string) (keys sessionKeys) {
-	c.t.Helper()
-	c.mustDecode(http.MethodPost, "/api/sessions", token, object{"scenario": c.name}, http.StatusCreated, &keys)
+func (c lessonClass) startLesson(token string) (keys webtest.SessionKeys) {
+	c.T.Helper()
+	c.MustDecode(http.MethodPost, "/api/sessions", token, map[string]any{"scenario": c.name}, http.StatusCreated, &keys)
 	return keys
 }
 
 // linkTo returns the payload of a link to a session.
-func (c lessonClass) linkTo(keys sessionKeys) string {
-	c.t.Helper()
+func (c lessonClass) linkTo(keys webtest.SessionKeys) string {
+	c.T.Helper()
 	var resp struct{ Link string }
-	c.mustDecode(http.MethodPost, "/api/sessions/"+keys.Session+"/link", keys.Key, object{"branch": 1}, http.StatusOK, &resp)
+	c.MustDecode(http.MethodPost, "/api/sessions/"+keys.Session+"/link", keys.Key, map[string]any{"branch": 1}, http.StatusOK, &resp)
 	return resp.Link
 }
 
 // solve submits a run that solves the challenge of ownLesson, and returns its link.
 func (c lessonClass) solve() string {
-	c.t.Helper()
+	c.T.Helper()
 	_, solution, _ := strings.Cut(strings.Split(ownLesson, "  stars")[0], "solution:\n")
-	var keys sessionKeys
-	c.mustDecode(http.MethodPost, "/api/sessions", "", object{"source": "title: T\nnodes: 3\nsteps:\n    - crash: N-1\n" + solution, "section": 2},
+	var keys webtest.SessionKeys
+	c.MustDecode(http.MethodPost, "/api/sessions", "", map[string]any{"source": "title: T\nnodes: 3\nsteps:\n    - crash: N-1\n" + solution, "section": 2},
 		http.StatusCreated, &keys)
 	payload := c.linkTo(keys)
-	verdict := c.connectToClass(c.Class, c.studentKey).mustCall(string(api.Encode(object{"do": "submit", "challenge": c.name, "link": payload})))
+	verdict := c.ConnectToClass(c.Class, c.studentKey).MustCall(string(api.Encode(map[string]any{"do": "submit", "challenge": c.name, "link": payload})))
 	if verdict.Stars != 3 {
-		c.t.Fatalf("the solution earned %+v", verdict)
+		c.T.Fatalf("the solution earned %+v", verdict)
 	}
 	return payload
 }
 
 func TestStoredLessonIsGradedAfterARestartAndKeepsScoresWhenReplaced(t *testing.T) {
-	c := newLessonClass(newTestServer(t, nil))
+	c := newLessonClass(webtest.NewServer(t, nil))
 	started := c.startLesson(c.asStudent)
-	c.restart(func(*testConfig) {})
-	if f := c.open(started.Session, c.asStudent+"."+started.Key, nil).welcome; f.Scenario.Name != c.name {
+	c.Restart(func(*webtest.Config) {})
+	if f := c.Open(started.Session, c.asStudent+"."+started.Key, nil).Welcome; f.Scenario.Name != c.name {
 		t.Errorf("after the restart, the student's session has the scenario %+v", f.Scenario)
 	}
-	c.connectToClass(c.Class, c.studentKey).mustCall(`{"do":"lesson-progress","name":"` + c.name + `","exercises":[1]}`)
+	c.ConnectToClass(c.Class, c.studentKey).MustCall(`{"do":"lesson-progress","name":"` + c.name + `","exercises":[1]}`)
 	submitted := c.solve()
 
 	edited := strings.NewReplacer("Second leader", "Renamed", "crash: N-1", "timeout: N-1\n  - crash: N-1").Replace(ownLesson)
@@ -111,14 +112,14 @@ func TestStoredLessonIsGradedAfterARestartAndKeepsScoresWhenReplaced(t *testing.
 	if got := c.listLessons(); len(got) != 1 || got[0].Title != "Renamed" || !got[0].Deadline.Equal(deadline) {
 		t.Errorf("the lessons are %+v", got)
 	}
-	c.connectToClass(c.Class, c.Key).mustCall(`{"do":"assign","name":"` + c.name + `"}`) // A new deadline must keep the text.
-	c.restart(func(*testConfig) {})
+	c.ConnectToClass(c.Class, c.Key).MustCall(`{"do":"assign","name":"` + c.name + `"}`) // A new deadline must keep the text.
+	c.Restart(func(*webtest.Config) {})
 	var stored struct{ Source string }
-	c.mustDecode(http.MethodGet, c.lessonsPath()+"/"+c.name, c.Key, nil, http.StatusOK, &stored)
+	c.MustDecode(http.MethodGet, c.lessonsPath()+"/"+c.name, c.Key, nil, http.StatusOK, &stored)
 	if stored.Source != edited {
 		t.Errorf("the stored text is %q", stored.Source)
 	}
-	if g := c.fetchGradebook(c.Class, c.Key, ""); g.Rows[0].Points != 6 {
+	if g := c.FetchGradebook(c.Class, c.Key, ""); g.Rows[0].Points != 6 {
 		t.Errorf("want 6 points, got %+v", g)
 	}
 
@@ -126,23 +127,23 @@ func TestStoredLessonIsGradedAfterARestartAndKeepsScoresWhenReplaced(t *testing.
 	run, _ := link.Unpack(submitted)
 	run.SetLocalScenario(c.name)
 	payload, _ := run.Pack()
-	var opened sessionKeys
-	c.mustDecode(http.MethodPost, "/api/sessions", c.asTeacher, object{"link": payload}, http.StatusCreated, &opened)
+	var opened webtest.SessionKeys
+	c.MustDecode(http.MethodPost, "/api/sessions", c.asTeacher, map[string]any{"link": payload}, http.StatusCreated, &opened)
 	if reopened, _ := link.Unpack(c.linkTo(opened)); len(reopened.Actions) != len(run.Actions) || reopened.Scenario != c.name {
 		t.Errorf("the submission opens as %+v", reopened)
 	}
 }
 
 func TestOnlyMembersOpenAStoredLesson(t *testing.T) {
-	s := newTestServer(t, nil)
+	s := webtest.NewServer(t, nil)
 	c, other := newLessonClass(s), newLessonClass(s)
 	payload := c.linkTo(c.startLesson(c.asStudent))
 	requireAccess := func(who, token string, want bool) {
 		t.Helper()
-		if status, text := s.request(http.MethodPost, "/api/sessions", token, object{"scenario": c.name}); (status == http.StatusCreated) != want {
+		if status, text := s.Request(http.MethodPost, "/api/sessions", token, map[string]any{"scenario": c.name}); (status == http.StatusCreated) != want {
 			t.Errorf("%s starts the lesson: %d %s", who, status, text)
 		}
-		status, text := s.request(http.MethodPost, "/api/play", token, object{"link": payload})
+		status, text := s.Request(http.MethodPost, "/api/play", token, map[string]any{"link": payload})
 		if status != http.StatusOK || strings.Contains(text, "Who starts") != want {
 			t.Errorf("%s opens a link: %d %.300s", who, status, text)
 		}
@@ -152,53 +153,53 @@ func TestOnlyMembersOpenAStoredLesson(t *testing.T) {
 	requireAccess("a student of another class", other.asStudent, false)
 	requireAccess("the teacher of another class", other.asTeacher, false)
 
-	teacher := s.connectToClass(c.Class, c.Key)
-	teacher.mustCall(`{"do":"unassign","name":"` + c.name + `"}`)
+	teacher := s.ConnectToClass(c.Class, c.Key)
+	teacher.MustCall(`{"do":"unassign","name":"` + c.name + `"}`)
 	requireAccess("the student, after unassigning,", c.asStudent, false)
 	requireAccess("the teacher, after unassigning,", c.asTeacher, true)
-	teacher.mustCall(`{"do":"assign","name":"` + c.name + `"}`)
+	teacher.MustCall(`{"do":"assign","name":"` + c.name + `"}`)
 	requireAccess("the student, after assigning again,", c.asStudent, true)
 
 	for _, key := range []string{"", c.studentKey, other.Key} {
 		for _, route := range [][2]string{{http.MethodGet, ""}, {http.MethodGet, "/" + c.name}, {http.MethodPost, ""}} {
-			if status, text := s.request(route[0], c.lessonsPath()+route[1], key, class.LessonUpload{Source: ownLesson}); status != http.StatusForbidden {
+			if status, text := s.Request(route[0], c.lessonsPath()+route[1], key, class.LessonUpload{Source: ownLesson}); status != http.StatusForbidden {
 				t.Errorf("%v with the key %q: %d %s", route, key, status, text)
 			}
 		}
 	}
-	s.request(http.MethodDelete, "/api/classes/"+c.Class, c.Key, nil)
-	if status, text := s.request(http.MethodGet, c.lessonsPath()+"/"+c.name, c.Key, nil); status != http.StatusNotFound {
+	s.Request(http.MethodDelete, "/api/classes/"+c.Class, c.Key, nil)
+	if status, text := s.Request(http.MethodGet, c.lessonsPath()+"/"+c.name, c.Key, nil); status != http.StatusNotFound {
 		t.Errorf("the lesson of a deleted class: %d %s", status, text)
 	}
 }
 
 func TestStudentsNeverReceiveTheSolutionOfAStoredLesson(t *testing.T) {
-	c := newLessonClass(newTestServer(t, nil))
+	c := newLessonClass(webtest.NewServer(t, nil))
 	keys := c.startLesson(c.asStudent)
 	path, token, payload := "/api/sessions/"+keys.Session, c.asStudent+"."+keys.Key, c.linkTo(keys)
 	run, _ := link.Unpack(payload)
 	received := map[string]string{"link": run.Source}
-	received["frame"] = string(api.Encode(c.open(keys.Session, token, nil).welcome.Scenario))
-	_, received["play"] = c.request(http.MethodPost, "/api/play", c.asStudent, object{"link": payload})
+	received["frame"] = string(api.Encode(c.Open(keys.Session, token, nil).Welcome.Scenario))
+	_, received["play"] = c.Request(http.MethodPost, "/api/play", c.asStudent, map[string]any{"link": payload})
 	for _, route := range []string{
 		path, path + "/export?format=scenario", path + "/export?format=markdown", path + "/export?format=json",
 		"/api/scenarios/" + c.name, "/api/scenarios/" + c.name + "/run", "/api/scenarios/" + c.name + "/solution",
 	} {
-		_, received[route] = c.request(http.MethodGet, route, token, nil)
+		_, received[route] = c.Request(http.MethodGet, route, token, nil)
 	}
 	for route, text := range received {
 		if strings.Contains(text, "hush") {
 			t.Errorf("%s reveals the solution: %.300s", route, text)
 		}
 	}
-	search := object{"branch": 1, "at": 0, "goal": "the challenge is solved"}
-	if _, text := c.request(http.MethodPost, path+"/search", token, search); !strings.Contains(text, "private") {
+	search := map[string]any{"branch": 1, "at": 0, "goal": "the challenge is solved"}
+	if _, text := c.Request(http.MethodPost, path+"/search", token, search); !strings.Contains(text, "private") {
 		t.Errorf("the model checker answers %.300s", text)
 	}
 }
 
 func TestInvalidLessonsAreNotStored(t *testing.T) {
-	c := newLessonClass(newTestServer(t, func(l *api.Limits) { l.SessionBytes = 1 << 20 }))
+	c := newLessonClass(webtest.NewServer(t, func(l *api.Limits) { l.SessionBytes = 1 << 20 }))
 	edit := func(old, new string) string {
 		return strings.NewReplacer("Second leader", "Another", old, new).Replace(ownLesson)
 	}
@@ -213,7 +214,7 @@ func TestInvalidLessonsAreNotStored(t *testing.T) {
 		"has no lesson named":            {Source: edit("hush", "y"), Name: "elect-n2"},
 		"would exceed 128 KB":            {Source: padding(70), Name: large},
 	} {
-		if status, text := c.request(http.MethodPost, c.lessonsPath(), c.Key, upload); status == http.StatusOK || !strings.Contains(text, want) {
+		if status, text := c.Request(http.MethodPost, c.lessonsPath(), c.Key, upload); status == http.StatusOK || !strings.Contains(text, want) {
 			t.Errorf("want an error with %q, got %d %s", want, status, text)
 		}
 	}
@@ -223,12 +224,12 @@ func TestInvalidLessonsAreNotStored(t *testing.T) {
 }
 
 func TestRemovingPartOfAStoredLessonKeepsItsScores(t *testing.T) {
-	c := newLessonClass(newTestServer(t, nil))
+	c := newLessonClass(webtest.NewServer(t, nil))
 	c.solve()
 	withoutChallenge, _, _ := strings.Cut(ownLesson, "challenge:")
 	c.mustUpload(class.LessonUpload{Name: c.name, Source: withoutChallenge})
-	c.connectToClass(c.Class, c.studentKey).mustCall(`{"do":"lesson-progress","name":"` + c.name + `","exercises":[1]}`)
-	if g := c.fetchGradebook(c.Class, c.Key, ""); g.Rows[0].Points != 6 {
+	c.ConnectToClass(c.Class, c.studentKey).MustCall(`{"do":"lesson-progress","name":"` + c.name + `","exercises":[1]}`)
+	if g := c.FetchGradebook(c.Class, c.Key, ""); g.Rows[0].Points != 6 {
 		t.Errorf("want 6 points, got %+v", g)
 	}
 }

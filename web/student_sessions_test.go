@@ -1,30 +1,32 @@
-package web
+package web_test
 
 import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"raftplay/web/webtest"
 )
 
 func TestStudentWorksOnAssignmentWhileLocked(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.createClass(`{"title":"Week 5"}`)
-	teacher, joined := s.connectToClass(keys.Class, keys.Key), s.joinClassAs(keys.Class, "Lynx")
-	student := s.connectToClass(keys.Class, joined.Key)
-	teacher.mustCall(`{"do":"assign","name":"first-election"}`)
-	teacher.mustCall(`{"do":"lock","on":true}`)
+	s := webtest.NewServer(t, nil)
+	keys := s.CreateClass(`{"title":"Week 5"}`)
+	teacher, joined := s.ConnectToClass(keys.Class, keys.Key), s.JoinClassAs(keys.Class, "Lynx")
+	student := s.ConnectToClass(keys.Class, joined.Key)
+	teacher.MustCall(`{"do":"assign","name":"first-election"}`)
+	teacher.MustCall(`{"do":"lock","on":true}`)
 
-	own := s.startInClass(keys.Class, joined.Key, `{"scenario":"first-election"}`)
+	own := s.StartInClass(keys.Class, joined.Key, `{"scenario":"first-election"}`)
 	ownRun := `{"do":"own-run","session":"` + own.Session + `","viewKey":"` + own.ViewKey + `","scenario":`
-	student.mustCall(ownRun + `"first-election"}`)
-	p := s.open(own.Session, own.Key, nil)
-	p.waitForEvents(1, p.branches[1].Length)
-	p.requireDone(p.call(map[string]any{"do": "script", "branch": 1, "to": "end"})) // This passes the lesson's questions.
+	student.MustCall(ownRun + `"first-election"}`)
+	p := s.Open(own.Session, own.Key, nil)
+	p.WaitForEvents(1, p.Branches[1].Length)
+	p.RequireDone(p.Call(map[string]any{"do": "script", "branch": 1, "to": "end"})) // This passes the lesson's questions.
 
-	if f := student.call(ownRun + `"split-vote"}`); !strings.Contains(f.Message, "locked") {
+	if f := student.Call(ownRun + `"split-vote"}`); !strings.Contains(f.Message, "locked") {
 		t.Errorf("own-run for a lesson that is not assigned: %+v", f)
 	}
-	_, text := s.request(http.MethodPost, "/api/sessions", keys.Class+"."+joined.Key, `{"scenario":"split-vote"}`)
+	_, text := s.Request(http.MethodPost, "/api/sessions", keys.Class+"."+joined.Key, `{"scenario":"split-vote"}`)
 	if !strings.Contains(text, "locked") {
 		t.Errorf("a session of a lesson that is not assigned: %s", text)
 	}

@@ -1,13 +1,9 @@
-package web
+package web_test
 
 import (
-	"context"
 	"io"
-	"net"
 	"net/http"
-	"net/http/httptest"
 	"strings"
-	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -15,55 +11,8 @@ import (
 	"github.com/gorilla/websocket"
 
 	"raftplay/server/api"
+	"raftplay/web/webtest"
 )
-
-// pipeListener is an in-memory network for tests in simulated time. Writes block until the peer
-// reads, so a test controls exactly how slow a reader is.
-type pipeListener struct {
-	incoming chan net.Conn
-	closed   chan struct{}
-	close    func()
-}
-
-func newPipeListener() pipeListener {
-	closed := make(chan struct{})
-	return pipeListener{make(chan net.Conn), closed, sync.OnceFunc(func() { close(closed) })}
-}
-
-func (p pipeListener) Accept() (net.Conn, error) {
-	select {
-	case conn := <-p.incoming:
-		return conn, nil
-	case <-p.closed:
-		return nil, net.ErrClosed
-	}
-}
-
-func (p pipeListener) Close() error { p.close(); return nil }
-
-func (pipeListener) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 80} }
-
-func (p pipeListener) dial(context.Context, string, string) (net.Conn, error) {
-	clientEnd, serverEnd := net.Pipe()
-	p.incoming <- serverEnd
-	return clientEnd, nil
-}
-
-// inSimulatedTime runs test against a server inside a synctest bubble, where time advances only
-// when all goroutines are blocked.
-func inSimulatedTime(t *testing.T, limit func(*api.Limits), test func(*testing.T, *testServer)) {
-	t.Helper()
-	if *useWorkers {
-		t.Skip("smux shares a pool of channels with the other tests, so it cannot run in a bubble")
-	}
-	synctest.Test(t, func(t *testing.T) {
-		t.Cleanup(func() { time.Sleep(time.Second) }) // let the precompression goroutine finish its last sleep
-		p := newPipeListener()
-		s := newTestServerOn(t, &httptest.Server{Listener: p, Config: &http.Server{}}, testSecret, limit) // A pipe has no address, so the client needs the secret.
-		s.http.Client().Transport.(*http.Transport).DialContext = p.dial
-		test(t, s)
-	})
-}
 
 // A client may take up to half of the write timeout to read a frame. A slower client is told to
 // reconnect, and one that exceeds the full timeout is dropped without a close code.
@@ -78,16 +27,16 @@ func TestSlowReadsCloseConnectionByWriteTimeout(t *testing.T) {
 		{wait - 1, api.CloseSlow},
 		{wait + 1, websocket.CloseAbnormalClosure},
 	} {
-		inSimulatedTime(t, func(l *api.Limits) { l.WriteTimeout, l.PingInterval = wait, time.Hour }, func(t *testing.T, s *testServer) {
-			keys := s.start(`{}`)
-			p := s.open(keys.Session, keys.Key, nil)
+		webtest.InSimulatedTime(t, func(l *api.Limits) { l.WriteTimeout, l.PingInterval = wait, time.Hour }, func(t *testing.T, s *webtest.Server) {
+			keys := s.Start(`{}`)
+			p := s.Open(keys.Session, keys.Key, nil)
 			time.Sleep(c.delay) // the server is blocked writing the first events
 			if c.code == 0 {
-				p.waitForEvents(1, 3)
-				p.requireDone(p.act(1, campaign(1)))
+				p.WaitForEvents(1, 3)
+				p.RequireDone(p.Act(1, webtest.Campaign(1)))
 				return
 			}
-			if _, code := p.waitClosed(); code != c.code {
+			if _, code := p.WaitClosed(); code != c.code {
 				t.Errorf("read delay %v: closed with %d, want %d", c.delay, code, c.code)
 			}
 		})
@@ -97,10 +46,10 @@ func TestSlowReadsCloseConnectionByWriteTimeout(t *testing.T) {
 // The server pings an idle connection regularly and leaves it open as long as the client responds.
 func TestIdleConnectionStaysOpen(t *testing.T) {
 	const every = 25 * time.Second
-	inSimulatedTime(t, func(l *api.Limits) { l.PingInterval = every }, func(t *testing.T, s *testServer) {
-		keys := s.start(`{}`)
-		p := s.open(keys.Session, keys.Key, nil)
-		p.waitForEvents(1, 3)
+	webtest.InSimulatedTime(t, func(l *api.Limits) { l.PingInterval = every }, func(t *testing.T, s *webtest.Server) {
+		keys := s.Start(`{}`)
+		p := s.Open(keys.Session, keys.Key, nil)
+		p.WaitForEvents(1, 3)
 		pings := 0
 		reply := p.PingHandler()
 		p.SetPingHandler(func(text string) error { pings++; return reply(text) })
@@ -119,10 +68,10 @@ func TestIdleConnectionStaysOpen(t *testing.T) {
 // The server closes a connection that misses two pings.
 func TestUnresponsiveConnectionIsClosed(t *testing.T) {
 	const every, wait = 25 * time.Second, 10 * time.Second
-	inSimulatedTime(t, func(l *api.Limits) { l.PingInterval, l.WriteTimeout = every, wait }, func(t *testing.T, s *testServer) {
-		keys := s.start(`{}`)
-		p := s.open(keys.Session, keys.Key, nil)
-		p.waitForEvents(1, 3)
+	webtest.InSimulatedTime(t, func(l *api.Limits) { l.PingInterval, l.WriteTimeout = every, wait }, func(t *testing.T, s *webtest.Server) {
+		keys := s.Start(`{}`)
+		p := s.Open(keys.Session, keys.Key, nil)
+		p.WaitForEvents(1, 3)
 		p.SetPingHandler(func(string) error { return nil })
 		start := time.Now()
 		if err := p.SetReadDeadline(start.Add(10 * every)); err != nil {
@@ -137,7 +86,7 @@ func TestUnresponsiveConnectionIsClosed(t *testing.T) {
 
 // timeUntilEOF discards input until the server closes the connection, and returns how long that
 // took.
-func (p *sessionClient) timeUntilEOF() time.Duration {
+func timeUntilEOF(p *webtest.SessionClient) time.Duration {
 	start := time.Now()
 	_, _ = io.Copy(io.Discard, p.NetConn())
 	return time.Since(start)
@@ -146,17 +95,17 @@ func (p *sessionClient) timeUntilEOF() time.Duration {
 // The server closes the connection after lingerTimeout if the client never acknowledges the close
 // message.
 func TestUnacknowledgedCloseTimesOut(t *testing.T) {
-	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
-		keys := s.start(`{}`)
-		p := s.open(keys.Session, keys.Key, nil)
-		p.waitForEvents(1, 3)
+	webtest.InSimulatedTime(t, nil, func(t *testing.T, s *webtest.Server) {
+		keys := s.Start(`{}`)
+		p := s.Open(keys.Session, keys.Key, nil)
+		p.WaitForEvents(1, 3)
 		p.SetCloseHandler(func(int, string) error { return nil })
-		s.request(http.MethodDelete, "/api/sessions/"+keys.Session, keys.Key, nil)
-		if _, code := p.waitClosed(); code != api.CloseEnded {
+		s.Request(http.MethodDelete, "/api/sessions/"+keys.Session, keys.Key, nil)
+		if _, code := p.WaitClosed(); code != api.CloseEnded {
 			t.Errorf("closed with %d", code)
 		}
-		setReadTimeout(p.Conn)
-		if elapsed := p.timeUntilEOF(); elapsed != lingerTimeout {
+		webtest.SetReadTimeout(p.Conn)
+		if elapsed := timeUntilEOF(p); elapsed != webtest.LingerTimeout {
 			t.Errorf("the connection closed after %v", elapsed)
 		}
 	})
@@ -165,13 +114,13 @@ func TestUnacknowledgedCloseTimesOut(t *testing.T) {
 // A client that disconnects is removed immediately, and the disconnect does not count as a rejected
 // request.
 func TestDisconnectedClientIsRemovedImmediately(t *testing.T) {
-	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
-		keys := s.start(`{}`)
-		p := s.open(keys.Session, keys.Key, nil)
-		p.waitForEvents(1, 3)
+	webtest.InSimulatedTime(t, nil, func(t *testing.T, s *webtest.Server) {
+		keys := s.Start(`{}`)
+		p := s.Open(keys.Session, keys.Key, nil)
+		p.WaitForEvents(1, 3)
 		p.Close()
 		synctest.Wait()
-		_, metrics := s.request(http.MethodGet, "/metrics", "", nil)
+		_, metrics := s.Request(http.MethodGet, "/metrics", "", nil)
 		if !strings.Contains(metrics, "raftplay_viewers 0\n") || strings.Contains(metrics, "raftplay_rejections_total{") {
 			t.Errorf("%s", filterMetrics(metrics, "raftplay_"))
 		}
@@ -182,18 +131,18 @@ func TestDisconnectedClientIsRemovedImmediately(t *testing.T) {
 // expires.
 func TestClientThatReadsNothingIsDropped(t *testing.T) {
 	const every, wait = 25 * time.Second, 10 * time.Second
-	inSimulatedTime(t, func(l *api.Limits) { l.PingInterval, l.WriteTimeout = every, wait }, func(t *testing.T, s *testServer) {
-		keys := s.start(`{}`)
-		s.open(keys.Session, keys.Key, nil).waitForEvents(1, 3)
+	webtest.InSimulatedTime(t, func(l *api.Limits) { l.PingInterval, l.WriteTimeout = every, wait }, func(t *testing.T, s *webtest.Server) {
+		keys := s.Start(`{}`)
+		s.Open(keys.Session, keys.Key, nil).WaitForEvents(1, 3)
 		connected := func() bool {
 			synctest.Wait()
-			_, metrics := s.request(http.MethodGet, "/metrics", "", nil)
+			_, metrics := s.Request(http.MethodGet, "/metrics", "", nil)
 			return strings.Contains(metrics, "raftplay_viewers 1\n")
 		}
 		if !connected() {
 			t.Error("the viewer is not counted after connecting")
 		}
-		time.Sleep(every + wait + lingerTimeout)
+		time.Sleep(every + wait + webtest.LingerTimeout)
 		if connected() {
 			t.Error("the viewer is still counted after an unread ping")
 		}
@@ -202,15 +151,15 @@ func TestClientThatReadsNothingIsDropped(t *testing.T) {
 
 // Delivery latency is measured only for clients that were connected when the events happened.
 func TestDeliveryLatencyExcludesBacklog(t *testing.T) {
-	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
-		keys := s.start(`{}`)
-		p := s.open(keys.Session, keys.Key, nil)
-		p.waitForEvents(1, 3)
-		p.requireDone(p.act(1, campaign(1)))
-		late := s.open(keys.Session, keys.ViewKey, nil)
-		late.waitForEvents(1, 6)
+	webtest.InSimulatedTime(t, nil, func(t *testing.T, s *webtest.Server) {
+		keys := s.Start(`{}`)
+		p := s.Open(keys.Session, keys.Key, nil)
+		p.WaitForEvents(1, 3)
+		p.RequireDone(p.Act(1, webtest.Campaign(1)))
+		late := s.Open(keys.Session, keys.ViewKey, nil)
+		late.WaitForEvents(1, 6)
 		synctest.Wait()
-		if _, metrics := s.request(http.MethodGet, "/metrics", "", nil); !strings.Contains(metrics, "raftplay_delivery_seconds_count 1\n") {
+		if _, metrics := s.Request(http.MethodGet, "/metrics", "", nil); !strings.Contains(metrics, "raftplay_delivery_seconds_count 1\n") {
 			t.Errorf("want one latency sample, got: %s", filterMetrics(metrics, "delivery"))
 		}
 	})

@@ -1,7 +1,8 @@
-package web
+package web_test
 
 import (
 	"net/http"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -9,33 +10,28 @@ import (
 
 	"raftplay/server/api"
 	"raftplay/server/storage"
-)
-
-var (
-	campaign  = func(node int) map[string]any { return map[string]any{"do": "campaign", "node": node} }
-	heartbeat = func(node int) map[string]any { return map[string]any{"do": "heartbeat", "node": node} }
-	drain     = map[string]any{"do": "run", "policy": "drain"}
+	"raftplay/web/webtest"
 )
 
 // During a manually driven election, all events arrive in order and before the done frame.
 func TestEventsArriveBeforeDoneFrame(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
-	p := s.open(keys.Session, keys.Key, nil)
-	if p.welcome.Permission != api.MayAct || len(p.welcome.Branches) != 1 || p.welcome.Branches[0].Length != 3 {
-		t.Fatalf("welcome: %+v", p.welcome)
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
+	p := s.Open(keys.Session, keys.Key, nil)
+	if p.Welcome.Permission != api.MayAct || len(p.Welcome.Branches) != 1 || p.Welcome.Branches[0].Length != 3 {
+		t.Fatalf("welcome: %+v", p.Welcome)
 	}
-	p.waitForEvents(1, 3)
-	p.requireDone(p.act(1, campaign(1)))
-	done := p.requireDone(p.act(1, drain))
-	if len(p.journal[1]) != done.Length || done.branch() != 1 {
-		t.Fatalf("the done frame reports branch %d with %d events, but the client has %d", done.branch(), done.Length, len(p.journal[1]))
+	p.WaitForEvents(1, 3)
+	p.RequireDone(p.Act(1, webtest.Campaign(1)))
+	done := p.RequireDone(p.Act(1, webtest.Drain))
+	if len(p.Journal[1]) != done.Length || done.BranchID() != 1 {
+		t.Fatalf("the done frame reports branch %d with %d events, but the client has %d", done.BranchID(), done.Length, len(p.Journal[1]))
 	}
-	if last := strings.Join(p.journal[1], ""); !strings.Contains(last, `"elected"`) {
+	if last := strings.Join(p.Journal[1], ""); !strings.Contains(last, `"elected"`) {
 		t.Fatalf("no node was elected: %s", last)
 	}
-	for i, event := range p.journal[1] {
-		if seq := `{"n":` + itoa(i+1) + `,`; !strings.HasPrefix(event, seq) {
+	for i, event := range p.Journal[1] {
+		if seq := `{"n":` + strconv.Itoa(i+1) + `,`; !strings.HasPrefix(event, seq) {
 			t.Fatalf("event %d is %s", i+1, event)
 		}
 	}
@@ -43,33 +39,33 @@ func TestEventsArriveBeforeDoneFrame(t *testing.T) {
 
 // An action that the cluster cannot perform is rejected with a reason and changes nothing.
 func TestImpossibleActionIsRejected(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
-	p := s.open(keys.Session, keys.Key, nil)
-	p.waitForEvents(1, 3)
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
+	p := s.Open(keys.Session, keys.Key, nil)
+	p.WaitForEvents(1, 3)
 	for name, action := range map[string]map[string]any{
-		"is not a leader":        heartbeat(2),
-		"there is no node 9":     campaign(9),
-		"no messages to deliver": drain,
+		"is not a leader":        webtest.Heartbeat(2),
+		"there is no node 9":     webtest.Campaign(9),
+		"no messages to deliver": webtest.Drain,
 		"unknown action":         {"do": "explode"},
 		"title is missing":       {"do": "section"},
 	} {
-		f := p.act(1, action)
+		f := p.Act(1, action)
 		if f.Type != "rejected" || f.Code != api.Refused || !strings.Contains(f.Message, name) {
 			t.Errorf("%v: %+v", action, f)
 		}
 	}
-	if f := p.requireDone(p.act(1, campaign(1))); f.Length != 6 {
+	if f := p.RequireDone(p.Act(1, webtest.Campaign(1))); f.Length != 6 {
 		t.Errorf("the run has %d events", f.Length)
 	}
 }
 
 // An invalid frame is rejected without closing the connection.
 func TestInvalidFramesAreRejected(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
-	p := s.open(keys.Session, keys.Key, nil)
-	p.waitForEvents(1, 3)
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
+	p := s.Open(keys.Session, keys.Key, nil)
+	p.WaitForEvents(1, 3)
 	for text, message := range map[string]string{
 		`{`:                                 "invalid frame",
 		`[]`:                                "invalid frame",
@@ -88,32 +84,32 @@ func TestInvalidFramesAreRejected(t *testing.T) {
 		if err := p.WriteMessage(websocket.TextMessage, []byte(text)); err != nil {
 			t.Fatal(err)
 		}
-		if f := p.readUntil("rejected"); !strings.Contains(f.Message, message) {
+		if f := p.ReadUntil("rejected"); !strings.Contains(f.Message, message) {
 			t.Errorf("%s: %s", text, f.Message)
 		}
 	}
 	if err := p.WriteMessage(websocket.BinaryMessage, []byte("{}")); err != nil {
 		t.Fatal(err)
 	}
-	if f := p.readUntil("rejected"); f.Code != api.Malformed {
+	if f := p.ReadUntil("rejected"); f.Code != api.Malformed {
 		t.Errorf("binary: %+v", f)
 	}
-	p.requireDone(p.act(1, campaign(1)))
+	p.RequireDone(p.Act(1, webtest.Campaign(1)))
 }
 
 // A text message with invalid UTF-8 closes the connection, both before and after the handshake.
 func TestInvalidUTF8ClosesConnection(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
-	for name, p := range map[string]*sessionClient{
-		"before hello": {Conn: s.dial(keys.Session), t: t},
-		"owner":        s.open(keys.Session, keys.Key, nil),
-		"viewer":       s.open(keys.Session, keys.ViewKey, nil),
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
+	for name, p := range map[string]*webtest.SessionClient{
+		"before hello": {Conn: s.Dial(keys.Session), T: t},
+		"owner":        s.Open(keys.Session, keys.Key, nil),
+		"viewer":       s.Open(keys.Session, keys.ViewKey, nil),
 	} {
 		if err := p.WriteMessage(websocket.TextMessage, []byte("{\"do\":\"hello\",\"version\":1,\"key\":\"\xff\"}")); err != nil {
 			t.Fatal(err)
 		}
-		if message, code := p.waitClosed(); code != websocket.CloseInvalidFramePayloadData || message != "the frame is not valid UTF-8" {
+		if message, code := p.WaitClosed(); code != websocket.CloseInvalidFramePayloadData || message != "the frame is not valid UTF-8" {
 			t.Errorf("%s: closed with %d, %q", name, code, message)
 		}
 	}
@@ -121,17 +117,17 @@ func TestInvalidUTF8ClosesConnection(t *testing.T) {
 
 // A client that keeps sending invalid or unauthorized frames is disconnected.
 func TestRepeatedInvalidFramesCloseConnection(t *testing.T) {
-	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
-		keys := s.start(`{}`)
+	webtest.InSimulatedTime(t, nil, func(t *testing.T, s *webtest.Server) {
+		keys := s.Start(`{}`)
 		for key, request := range map[string]map[string]any{keys.Key: {"do": "fly"}, keys.ViewKey: {"do": "name", "branch": 1, "name": "mine"}} {
-			p := s.open(keys.Session, key, nil)
-			for range invalidFrameBurst {
-				if f := p.call(request); f.Type != "rejected" {
+			p := s.Open(keys.Session, key, nil)
+			for range webtest.InvalidFrameBurst {
+				if f := p.Call(request); f.Type != "rejected" {
 					t.Fatalf("%+v", f)
 				}
 			}
-			p.write(request)
-			if message, code := p.waitClosed(); code != websocket.ClosePolicyViolation || !strings.Contains(message, "too many invalid or unauthorized frames") {
+			p.Write(request)
+			if message, code := p.WaitClosed(); code != websocket.ClosePolicyViolation || !strings.Contains(message, "too many invalid or unauthorized frames") {
 				t.Errorf("%v: closed with %d, %q", request, code, message)
 			}
 		}
@@ -140,15 +136,15 @@ func TestRepeatedInvalidFramesCloseConnection(t *testing.T) {
 
 // Acting at an earlier event starts a new branch there and leaves the original branch unchanged.
 func TestActingInThePastForks(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
-	p := s.open(keys.Session, keys.Key, nil)
-	viewer := s.open(keys.Session, keys.ViewKey, nil)
-	p.waitForEvents(1, 3)
-	p.requireDone(p.act(1, campaign(1)))
-	length := p.requireDone(p.act(1, drain)).Length
-	at := func(n int, fork bool) frame {
-		return p.call(map[string]any{"do": "act", "branch": 1, "at": n, "fork": fork, "action": campaign(2)})
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
+	p := s.Open(keys.Session, keys.Key, nil)
+	viewer := s.Open(keys.Session, keys.ViewKey, nil)
+	p.WaitForEvents(1, 3)
+	p.RequireDone(p.Act(1, webtest.Campaign(1)))
+	length := p.RequireDone(p.Act(1, webtest.Drain)).Length
+	at := func(n int, fork bool) webtest.Frame {
+		return p.Call(map[string]any{"do": "act", "branch": 1, "at": n, "fork": fork, "action": webtest.Campaign(2)})
 	}
 	if f := at(8, false); f.Code != api.Stale || !strings.Contains(f.Message, "advanced to event") {
 		t.Fatalf("acting in the past without fork: %+v", f)
@@ -156,56 +152,56 @@ func TestActingInThePastForks(t *testing.T) {
 	if f := at(length+1, true); f.Code != api.Stale {
 		t.Fatalf("acting in the future: %+v", f)
 	}
-	if f := at(3, true); f.branch() != 2 || f.Type != "done" {
+	if f := at(3, true); f.BranchID() != 2 || f.Type != "done" {
 		t.Fatalf("fork: %+v", f)
 	}
-	if b := p.branches[2]; b.Parent != 1 || b.ForkPoint != 3 || !b.Last || p.branches[1].Last {
-		t.Fatalf("the branches are %+v", p.branches)
+	if b := p.Branches[2]; b.Parent != 1 || b.ForkPoint != 3 || !b.Last || p.Branches[1].Last {
+		t.Fatalf("the branches are %+v", p.Branches)
 	}
-	if len(p.journal[1]) != length || p.journal[1][3] == p.journal[2][3] {
+	if len(p.Journal[1]) != length || p.Journal[1][3] == p.Journal[2][3] {
 		t.Fatal("the branches did not diverge")
 	}
 	// Forking a branch before its own fork point attaches the new branch to the parent.
-	if f := p.call(map[string]any{"do": "act", "branch": 2, "at": 2, "fork": true, "action": campaign(3)}); f.Type != "done" || p.branches[3].Parent != 1 {
-		t.Fatalf("%+v, branch %+v", f, p.branches[3])
+	if f := p.Call(map[string]any{"do": "act", "branch": 2, "at": 2, "fork": true, "action": webtest.Campaign(3)}); f.Type != "done" || p.Branches[3].Parent != 1 {
+		t.Fatalf("%+v, branch %+v", f, p.Branches[3])
 	}
-	p.requireDone(p.call(map[string]any{"do": "name", "branch": 2, "name": " what if N-2 hears? "}))
-	for viewer.branches[2].Name != "what if N-2 hears?" {
-		viewer.read()
+	p.RequireDone(p.Call(map[string]any{"do": "name", "branch": 2, "name": " what if N-2 hears? "}))
+	for viewer.Branches[2].Name != "what if N-2 hears?" {
+		viewer.Read()
 	}
 	for branch := 1; branch <= 3; branch++ {
-		viewer.waitForEvents(branch, len(p.journal[branch]))
-		viewer.requireSameEvents(p, branch)
+		viewer.WaitForEvents(branch, len(p.Journal[branch]))
+		viewer.RequireSameEvents(p, branch)
 	}
 }
 
 // A view key gives read-only access, and any other key is rejected.
 func TestViewKeyIsReadOnly(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys, other := s.start(`{}`), s.start(`{}`)
-	viewer := s.open(keys.Session, keys.ViewKey, nil)
-	if viewer.welcome.Permission != api.MayWatch {
-		t.Fatalf("welcome: %+v", viewer.welcome)
+	s := webtest.NewServer(t, nil)
+	keys, other := s.Start(`{}`), s.Start(`{}`)
+	viewer := s.Open(keys.Session, keys.ViewKey, nil)
+	if viewer.Welcome.Permission != api.MayWatch {
+		t.Fatalf("welcome: %+v", viewer.Welcome)
 	}
-	viewer.waitForEvents(1, 3)
+	viewer.WaitForEvents(1, 3)
 	for _, request := range []map[string]any{
-		{"do": "act", "branch": 1, "at": 3, "action": campaign(1)},
+		{"do": "act", "branch": 1, "at": 3, "action": webtest.Campaign(1)},
 		{"do": "name", "branch": 1, "name": "mine"},
 		{"do": "script", "branch": 1, "to": "end"},
 	} {
-		if f := viewer.call(request); f.Type != "rejected" || f.Code != api.Forbidden {
+		if f := viewer.Call(request); f.Type != "rejected" || f.Code != api.Forbidden {
 			t.Errorf("%v: %+v", request, f)
 		}
 	}
 	for _, key := range []string{"", "x", other.Key, other.ViewKey, keys.Session, keys.Key[:25]} {
-		p := &sessionClient{Conn: s.dial(keys.Session), t: t}
-		p.write(map[string]any{"do": "hello", "version": 1, "key": key})
-		if message, code := p.waitClosed(); code != api.CloseNotAllowed || message == "" {
+		p := &webtest.SessionClient{Conn: s.Dial(keys.Session), T: t}
+		p.Write(map[string]any{"do": "hello", "version": 1, "key": key})
+		if message, code := p.WaitClosed(); code != api.CloseNotAllowed || message == "" {
 			t.Errorf("key %q: closed with %d, %q", key, code, message)
 		}
 	}
-	p := &sessionClient{Conn: s.dial("no-such-session"), t: t}
-	if message, code := p.waitClosed(); code != api.CloseNotFound || !strings.Contains(message, "session not found") {
+	p := &webtest.SessionClient{Conn: s.Dial("no-such-session"), T: t}
+	if message, code := p.WaitClosed(); code != api.CloseNotFound || !strings.Contains(message, "session not found") {
 		t.Errorf("closed with %d, %q", code, message)
 	}
 }
@@ -229,115 +225,115 @@ func (f flakyStore) Read(id string, from *storage.Position) ([]byte, [][]byte, e
 
 // When a session cannot be opened, the close code tells the client whether to retry.
 func TestCloseCodeIndicatesWhetherToRetry(t *testing.T) {
-	s := newTestServer(t, nil)
-	s.restart(func(c *testConfig) { c.Store, c.Log = flakyStore{c.Store}, discardLog })
+	s := webtest.NewServer(t, nil)
+	s.Restart(func(c *webtest.Config) { c.Store, c.Log = flakyStore{c.Store}, webtest.DiscardLog })
 	for id, config := range map[string]string{"no-changes": `{}`, "invalid": `{"nodes":99}`} {
-		if err := s.config.Store.Create(id, "", []byte(`{"version":3,"behaviorVersion":"1.0","key":"k","viewKey":"w","config":`+config+`}`)); err != nil {
+		if err := s.Config.Store.Create(id, "", []byte(`{"version":3,"behaviorVersion":"1.0","key":"k","viewKey":"w","config":`+config+`}`)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for id, want := range map[string]int{
 		"no-head": websocket.CloseTryAgainLater, "no-changes": websocket.CloseTryAgainLater, "nothing": api.CloseNotFound, "invalid": api.CloseNotFound,
 	} {
-		p := &sessionClient{Conn: s.dial(id), t: t}
-		p.write(object{"do": "hello", "version": 1, "key": "k"})
-		if message, code := p.waitClosed(); code != want {
+		p := &webtest.SessionClient{Conn: s.Dial(id), T: t}
+		p.Write(map[string]any{"do": "hello", "version": 1, "key": "k"})
+		if message, code := p.WaitClosed(); code != want {
 			t.Errorf("%s: closed with %d, %q", id, code, message)
 		}
 	}
-	if status, text := s.request(http.MethodGet, "/api/sessions/invalid/live", "", nil); status != http.StatusBadRequest || text != "Bad Request\n" {
+	if status, text := s.Request(http.MethodGet, "/api/sessions/invalid/live", "", nil); status != http.StatusBadRequest || text != "Bad Request\n" {
 		t.Errorf("without an upgrade: status %d, %s", status, text)
 	}
 }
 
 // A client that reconnects resumes where it left off, with no missing or duplicate events.
 func TestReconnectResumesWithoutGaps(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
-	p := s.open(keys.Session, keys.Key, nil)
-	p.waitForEvents(1, 3)
-	p.requireDone(p.act(1, campaign(1)))
-	p.requireDone(p.act(1, drain))
-	lost := s.open(keys.Session, keys.ViewKey, nil)
-	lost.waitForEvents(1, 6) // the client may have received more than six events
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
+	p := s.Open(keys.Session, keys.Key, nil)
+	p.WaitForEvents(1, 3)
+	p.RequireDone(p.Act(1, webtest.Campaign(1)))
+	p.RequireDone(p.Act(1, webtest.Drain))
+	lost := s.Open(keys.Session, keys.ViewKey, nil)
+	lost.WaitForEvents(1, 6) // the client may have received more than six events
 	lost.Close()
-	p.requireDone(p.call(map[string]any{"do": "act", "branch": 1, "at": 5, "fork": true, "action": campaign(2)}))
-	p.requireDone(p.act(2, drain))
-	p.requireDone(p.act(1, heartbeat(1)))
-	again := s.open(keys.Session, keys.ViewKey, lost)
-	again.waitForEvents(1, len(p.journal[1]))
-	again.waitForEvents(2, len(p.journal[2]))
-	again.requireSameEvents(p, 1)
-	again.requireSameEvents(p, 2)
+	p.RequireDone(p.Call(map[string]any{"do": "act", "branch": 1, "at": 5, "fork": true, "action": webtest.Campaign(2)}))
+	p.RequireDone(p.Act(2, webtest.Drain))
+	p.RequireDone(p.Act(1, webtest.Heartbeat(1)))
+	again := s.Open(keys.Session, keys.ViewKey, lost)
+	again.WaitForEvents(1, len(p.Journal[1]))
+	again.WaitForEvents(2, len(p.Journal[2]))
+	again.RequireSameEvents(p, 1)
+	again.RequireSameEvents(p, 2)
 }
 
 // A viewer repeatedly disconnects and resumes while the owner acts. Every round produces new
 // events, so the viewer always has at least one to wait for.
 func TestResumeWhileEventsFlow(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{"config":{"timers":{"mode":"running"}}}`)
-	p := s.open(keys.Session, keys.Key, nil)
-	p.waitForEvents(1, 3)
-	var viewer *sessionClient
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{"config":{"timers":{"mode":"running"}}}`)
+	p := s.Open(keys.Session, keys.Key, nil)
+	p.WaitForEvents(1, 3)
+	var viewer *webtest.SessionClient
 	for range 30 {
 		acted := make(chan struct{})
 		go func() {
 			defer close(acted)
 			for range 8 {
-				if f := p.act(1, map[string]any{"do": "run", "policy": "timed", "count": 7}); f.Type != "done" {
+				if f := p.Act(1, map[string]any{"do": "run", "policy": "timed", "count": 7}); f.Type != "done" {
 					t.Errorf("rejected: %s", f.Message)
 				}
 			}
 		}()
-		viewer = s.open(keys.Session, keys.ViewKey, viewer)
-		viewer.waitForEvents(1, len(viewer.journal[1])+1)
+		viewer = s.Open(keys.Session, keys.ViewKey, viewer)
+		viewer.WaitForEvents(1, len(viewer.Journal[1])+1)
 		viewer.Close()
 		<-acted
 	}
-	viewer = s.open(keys.Session, keys.ViewKey, viewer)
-	viewer.waitForEvents(1, len(p.journal[1]))
-	viewer.requireSameEvents(p, 1)
+	viewer = s.Open(keys.Session, keys.ViewKey, viewer)
+	viewer.WaitForEvents(1, len(p.Journal[1]))
+	viewer.RequireSameEvents(p, 1)
 }
 
 // A client that claims more events than exist receives the branch from the beginning.
 func TestOverstatedEventCountResendsBranch(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
-	p := &sessionClient{Conn: s.dial(keys.Session), t: t, branches: map[int]api.BranchInfo{}, journal: map[int][]string{}}
-	p.write(map[string]any{"do": "hello", "version": 1, "key": keys.Key, "have": map[string]int{"1": 99, "5": 3, "0": -7}})
-	p.readUntil("welcome")
-	p.waitForEvents(1, 3)
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
+	p := &webtest.SessionClient{Conn: s.Dial(keys.Session), T: t, Branches: map[int]api.BranchInfo{}, Journal: map[int][]string{}}
+	p.Write(map[string]any{"do": "hello", "version": 1, "key": keys.Key, "have": map[string]int{"1": 99, "5": 3, "0": -7}})
+	p.ReadUntil("welcome")
+	p.WaitForEvents(1, 3)
 }
 
 // Clients are notified when the number of viewers changes.
 func TestViewersAreCounted(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{}`)
-	p := s.open(keys.Session, keys.Key, nil)
-	other := s.open(keys.Session, keys.ViewKey, nil)
-	p.waitForViewers(2)
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{}`)
+	p := s.Open(keys.Session, keys.Key, nil)
+	other := s.Open(keys.Session, keys.ViewKey, nil)
+	p.WaitForViewers(2)
 	other.Close()
-	p.waitForViewers(1)
+	p.WaitForViewers(1)
 }
 
 // A scenario can be played step by step, and the branch reports the result of each expectation.
 func TestScriptPlaysStepByStep(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{"source":"title: T\nsections:\n  - title: One\n    steps:\n      - campaign: N-1\n      - drain\n` +
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{"source":"title: T\nsections:\n  - title: One\n    steps:\n      - campaign: N-1\n      - drain\n` +
 		`      - expect: {roles: {N-1: leader}}\n  - title: Two\n    steps:\n      - heartbeat: N-1\n      - drain\n"}`)
-	p := s.open(keys.Session, keys.Key, nil)
-	if p.welcome.Scenario == nil || p.welcome.Scenario.Title != "T" || len(p.welcome.Scenario.Sections) != 2 {
-		t.Fatalf("welcome: %+v", p.welcome.Scenario)
+	p := s.Open(keys.Session, keys.Key, nil)
+	if p.Welcome.Scenario == nil || p.Welcome.Scenario.Title != "T" || len(p.Welcome.Scenario.Sections) != 2 {
+		t.Fatalf("welcome: %+v", p.Welcome.Scenario)
 	}
 	at := func(section, step int, done bool) {
 		t.Helper()
-		if got := p.branches[1].Script; got == nil || got.Section != section || got.Step != step || got.Done != done {
+		if got := p.Branches[1].Script; got == nil || got.Section != section || got.Step != step || got.Done != done {
 			t.Fatalf("the script is at %+v, want section %d, step %d", got, section, step)
 		}
 	}
 	play := func(to string) {
 		t.Helper()
-		p.requireDone(p.call(map[string]any{"do": "script", "branch": 1, "to": to}))
+		p.RequireDone(p.Call(map[string]any{"do": "script", "branch": 1, "to": to}))
 	}
 	at(0, 0, false)
 	play("step")
@@ -346,22 +342,22 @@ func TestScriptPlaysStepByStep(t *testing.T) {
 	at(1, 1, false)
 	play("section")
 	at(1, 3, false)
-	if r := p.branches[1].Script.Results; len(r) != 1 || !r[0].Passed || r[0].Section != 1 || r[0].Step != 3 || r[0].Event != len(p.journal[1]) {
+	if r := p.Branches[1].Script.Results; len(r) != 1 || !r[0].Passed || r[0].Section != 1 || r[0].Step != 3 || r[0].Event != len(p.Journal[1]) {
 		t.Fatalf("results: %+v", r)
 	}
 	// An unscripted action forks a new branch, so the script can still continue on the original
 	// one.
-	p.requireDone(p.act(1, map[string]any{"do": "crash", "node": 3}))
-	if b := p.branches[2]; b.Script != nil || b.ForkPoint != len(p.journal[1]) {
+	p.RequireDone(p.Act(1, map[string]any{"do": "crash", "node": 3}))
+	if b := p.Branches[2]; b.Script != nil || b.ForkPoint != len(p.Journal[1]) {
 		t.Fatalf("the branch is %+v", b)
 	}
 	play("end")
 	at(2, 2, true)
-	if f := p.call(map[string]any{"do": "script", "branch": 1, "to": "step"}); f.Type != "rejected" || !strings.Contains(f.Message, "already finished") {
+	if f := p.Call(map[string]any{"do": "script", "branch": 1, "to": "step"}); f.Type != "rejected" || !strings.Contains(f.Message, "already finished") {
 		t.Fatalf("%+v", f)
 	}
-	p.requireDone(p.act(1, heartbeat(1)))
-	if len(p.branches) != 2 {
+	p.RequireDone(p.Act(1, webtest.Heartbeat(1)))
+	if len(p.Branches) != 2 {
 		t.Fatal("acting after the end of the script should not fork a branch")
 	}
 }
@@ -369,15 +365,15 @@ func TestScriptPlaysStepByStep(t *testing.T) {
 // A failing script step is rejected with its source position, and the steps before it remain
 // played.
 func TestFailingScriptStepReportsPosition(t *testing.T) {
-	s := newTestServer(t, nil)
-	keys := s.start(`{"source":"title: T\nsteps:\n  - campaign: N-1\n  - restart: N-2\n"}`)
-	p := s.open(keys.Session, keys.Key, nil)
-	p.waitForEvents(1, 3)
-	f := p.call(map[string]any{"do": "script", "branch": 1, "to": "end"})
+	s := webtest.NewServer(t, nil)
+	keys := s.Start(`{"source":"title: T\nsteps:\n  - campaign: N-1\n  - restart: N-2\n"}`)
+	p := s.Open(keys.Session, keys.Key, nil)
+	p.WaitForEvents(1, 3)
+	f := p.Call(map[string]any{"do": "script", "branch": 1, "to": "end"})
 	if f.Type != "rejected" || !strings.Contains(f.Message, "scenario.yaml:4:") || !strings.Contains(f.Message, "already running") {
 		t.Fatalf("%+v", f)
 	}
-	if script := p.branches[1].Script; script.Step != 1 || script.Done || len(p.journal[1]) != 6 {
-		t.Fatalf("the script is at %+v after %d events", script, len(p.journal[1]))
+	if script := p.Branches[1].Script; script.Step != 1 || script.Done || len(p.Journal[1]) != 6 {
+		t.Fatalf("the script is at %+v after %d events", script, len(p.Journal[1]))
 	}
 }

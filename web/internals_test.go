@@ -1,0 +1,21 @@
+package web
+
+import (
+	"github.com/go-chi/chi/v5"
+
+	"raftplay/server/fairshare"
+	"raftplay/web/guard"
+)
+
+// This file exposes internals to the tests. They are in package web_test, because package webtest imports this one.
+
+const (
+	CreationsPerSecond = creationsPerSecond
+	CreationBurst      = creationBurst
+)
+
+var OpenAPI = openAPI
+
+func (s *Server) Router() chi.Router                   { return s.router }
+func (s *Server) Guard() *guard.Guard                  { return s.guard }
+func (s *Server) CreationRate() *fairshare.RateLimiter { return s.creationRate }
