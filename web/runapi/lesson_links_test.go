@@ -1,4 +1,4 @@
-package web_test
+package runapi_test
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package web_test
+package runapi_test
 
 import (
 	"encoding/json"
@@ -256,7 +256,7 @@ func TestCorruptedShortLinkIsReported(t *testing.T) {
 }
 
 func TestLinkFromADevelopmentBuildIsRejected(t *testing.T) {
-	payloads, err := os.ReadFile("../tests/compat/testdata/development-links.txt")
+	payloads, err := os.ReadFile("../../tests/compat/testdata/development-links.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package web_test
+package library_test
 
 import (
 	"net/http"

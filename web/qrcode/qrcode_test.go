@@ -1,4 +1,4 @@
-package web_test
+package qrcode_test
 
 import (
 	"encoding/xml"
