@@ -270,6 +270,9 @@ func nilIfDefault[T comparable](defaultValue, value T) *T {
 
 // diffRules returns the state of each rule in r that differs from other, or nil if none differs.
 func diffRules(r, other raft.Rules) map[string]bool {
+	if r == other {
+		return nil // This is the usual case, and the loop copies both sets for every rule.
+	}
 	var rules map[string]bool
 	for _, rule := range raft.RuleList {
 		if on := rule.IsEnabled(r); on != rule.IsEnabled(other) {
