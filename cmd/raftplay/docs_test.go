@@ -3,6 +3,7 @@ package main
 import (
 	"bufio"
 	"bytes"
+	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -41,6 +42,8 @@ var (
 	commandLinePattern = regexp.MustCompile(`^\s*(?:\$ )?((?:.*<\()?)(?:go run \./cmd/raftplay|\./raftplay|raftplay)(| .*)$`)
 	// placeholderPattern matches the placeholders that mark a line as a synopsis.
 	placeholderPattern = regexp.MustCompile(`^[^#]*\b(COMMAND|DIR|FILE|LINK|NAME|SCENARIO)\b`)
+	// commentPattern matches a comment at the end of a command line.
+	commentPattern = regexp.MustCompile(` +# .*`)
 	// continuationPattern matches a backslash that continues a shell command.
 	continuationPattern = regexp.MustCompile(`\s*\\\n\s*`)
 )
@@ -87,8 +90,10 @@ func documentedCommandLines(t *testing.T) map[string]string {
 func TestDocumentedCommandLinesWork(t *testing.T) {
 	testenv.SkipIfShort(t)
 	testenv.RequireTool(t, "bash", "bash")
-	testenv.RequireTool(t, "python3", "python3")
 	program := executable(t)
+	if err := os.Symlink(testenv.Python(t), filepath.Join(filepath.Dir(program), "python3")); err != nil {
+		t.Fatal(err)
+	}
 	document, _, _ := raftplay(lesson, "run", "--format", "rst", "-")
 	preVoteDocument, _, _ := raftplay("", "export", "step-down", "--rules", "preVote=true", "--format", "markdown")
 	staticDir, err := filepath.Abs("../../static")
@@ -100,7 +105,7 @@ func TestDocumentedCommandLinesWork(t *testing.T) {
 		t.Fatal(err)
 	}
 	skipped := map[string]bool{}
-	ran := 0
+	ran := map[string]bool{}
 lines:
 	for line, location := range documentedCommandLines(t) {
 		for _, skip := range skippedCommandLines {
@@ -109,6 +114,17 @@ lines:
 				continue lines
 			}
 		}
+		match := commandLinePattern.FindStringSubmatch(line)
+		cmd := exec.Command("bash", "-c", match[1]+"raftplay"+match[2])
+		if args := sandboxedServeArgs(match[2]); args != nil {
+			cmd = exec.Command(program, args...)
+		}
+		mustFail := strings.HasSuffix(line, "# cannot occur")
+		key := fmt.Sprint(mustFail, commentPattern.ReplaceAllString(cmd.String(), ""))
+		if ran[key] {
+			continue // Several documents show the same command.
+		}
+		ran[key] = true
 		dir := t.TempDir()
 		if !strings.Contains(line, "raftplay new ") { // "new" refuses to overwrite a sample file.
 			writeFiles(t, dir, map[string]string{
@@ -120,28 +136,22 @@ lines:
 		if err := os.Symlink(staticDir, filepath.Join(dir, "static")); err != nil {
 			t.Fatal(err)
 		}
-		match := commandLinePattern.FindStringSubmatch(line)
-		cmd := exec.Command("bash", "-c", match[1]+"raftplay"+match[2])
-		if args := sandboxedServeArgs(match[2]); args != nil {
-			cmd = exec.Command(program, args...)
-		}
 		cmd.Dir = dir
 		cmd.Env = append(os.Environ(), "PATH="+filepath.Dir(program)+":"+os.Getenv("PATH"))
 		out, err := runUntilExitOrServing(cmd)
 		if strings.Contains(line, "raftplay explore") && cmd.ProcessState.ExitCode() == exitFailure {
 			err = nil // The model checker found the trace that the example is about.
 		}
-		if strings.HasSuffix(line, "# cannot occur") {
+		if mustFail {
 			if status := cmd.ProcessState.ExitCode(); status != exitFailure {
 				t.Errorf("%s: %s: exit status %d, want %d\n%s", location, line, status, exitFailure, out)
 			}
 		} else if err != nil {
 			t.Errorf("%s: %s: %v\n%s", location, line, err, out)
 		}
-		ran++
 	}
-	if ran < 30 {
-		t.Errorf("ran %d command lines, want at least 30", ran)
+	if len(ran) < 30 {
+		t.Errorf("ran %d command lines, want at least 30", len(ran))
 	}
 	for _, skip := range skippedCommandLines {
 		if !skipped[skip.substring] {

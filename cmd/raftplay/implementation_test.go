@@ -27,8 +27,7 @@ import (
 
 // pythonNode returns the value of --exec for the documented example.
 func pythonNode(t *testing.T) string {
-	testenv.RequireTool(t, "python3", "python3")
-	return "python3 -S ../../docs/examples/node.py"
+	return shellquote.Join(testenv.Python(t), "-S", "../../docs/examples/node.py")
 }
 
 // runProgram is like raftplay, but uses a new process, because --exec registers an implementation

@@ -5,6 +5,7 @@ package testenv
 import (
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
 )
 
@@ -48,4 +49,16 @@ func RequireTool(t testing.TB, program, debianPackage string) {
 	if _, err := exec.LookPath(program); err != nil {
 		MissingTool(t, program, debianPackage)
 	}
+}
+
+// Python returns the path of the Python interpreter, or calls [MissingTool]. It bypasses the wrapper
+// script of a version manager such as pyenv, which takes several times as long to start as Python itself.
+func Python(t testing.TB) string {
+	t.Helper()
+	RequireTool(t, "python3", "python3")
+	path, err := exec.Command("python3", "-c", "import sys; print(sys.executable)").Output()
+	if err != nil {
+		t.Fatalf("python3: %v", err)
+	}
+	return strings.TrimSpace(string(path))
 }

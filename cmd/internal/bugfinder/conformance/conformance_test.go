@@ -76,8 +76,7 @@ func TestLongElectionTimeoutPassesTheTimerCheck(t *testing.T) {
 
 func TestPythonExamplePasses(t *testing.T) {
 	testenv.SkipIfShort(t)
-	testenv.RequireTool(t, "python3", "python3")
-	command := process.Command{Path: "python3", Args: []string{"-S", "../../../../docs/examples/node.py"}, Strict: true}
+	command := process.Command{Path: testenv.Python(t), Args: []string{"-S", "../../../../docs/examples/node.py"}, Strict: true}
 	expectPasses(t, runChecks(t, func() (nodeproto.Node, error) { return process.Start(command) }), 6)
 }
 
