@@ -58,6 +58,30 @@ func build(t *testing.T, o Options) Files {
 	return files
 }
 
+// built holds the output for testOptions. The tests share it, because bundling the front end takes a second.
+var built struct {
+	site       Files
+	singleFile []byte
+}
+
+func defaultSite(t *testing.T) Files {
+	t.Helper()
+	if built.site == nil {
+		built.site = build(t, testOptions(t))
+	}
+	return built.site
+}
+
+func defaultSingleFile(t *testing.T) []byte {
+	t.Helper()
+	if built.singleFile == nil {
+		page, err := BuildSingleFile(testOptions(t))
+		must(t, err)
+		built.singleFile = page
+	}
+	return built.singleFile
+}
+
 // submatches returns the first group of each match of pattern, and fails the test if there is none.
 func submatches(t *testing.T, pattern string, text []byte) (found []string) {
 	t.Helper()
@@ -103,7 +127,7 @@ func parseDeployment(t *testing.T, files Files) (d deployment) {
 }
 
 func TestSiteCachesEveryFileThatItRefersTo(t *testing.T) {
-	files := build(t, testOptions(t))
+	files := defaultSite(t)
 	d := parseDeployment(t, files)
 	cached := Files{}
 	for name := range d.Files {
@@ -128,10 +152,7 @@ func TestSiteCachesEveryFileThatItRefersTo(t *testing.T) {
 }
 
 func TestSiteAndSingleFileIncludeLicenseNotices(t *testing.T) {
-	o := testOptions(t)
-	page, err := BuildSingleFile(o)
-	must(t, err)
-	for what, text := range map[string][]byte{"site": build(t, o)[noticesFile], "single file": page} {
+	for what, text := range map[string][]byte{"site": defaultSite(t)[noticesFile], "single file": defaultSingleFile(t)} {
 		if !bytes.Contains(text, []byte("wasm_exec.js (LICENSE)")) {
 			t.Errorf("the %s lacks the license of the Go runtime", what)
 		}
@@ -159,15 +180,14 @@ func TestSiteHasTheSchemaThatSavedScenariosName(t *testing.T) {
 	script, err := fs.ReadFile(static.Files, "js/editor/files.js")
 	must(t, err)
 	name := submatches(t, `pageUrl\('(.*?)'\)`, script)[0]
-	if !bytes.Equal(build(t, testOptions(t))[name], lang.Schema()) {
+	if !bytes.Equal(defaultSite(t)[name], lang.Schema()) {
 		t.Errorf("the site lacks %s", name)
 	}
 }
 
 func TestLoadingHintsSuitTheDeployment(t *testing.T) {
-	files := build(t, testOptions(t))
-	page, err := BuildSingleFile(testOptions(t))
-	must(t, err)
+	files := defaultSite(t)
+	page := defaultSingleFile(t)
 	for _, c := range []struct {
 		document []byte
 		want     string
@@ -179,7 +199,7 @@ func TestLoadingHintsSuitTheDeployment(t *testing.T) {
 }
 
 func TestOutputDependsOnlyOnOptions(t *testing.T) {
-	first, second := build(t, testOptions(t)), build(t, testOptions(t)) // The scenarios are in different directories.
+	first, second := defaultSite(t), build(t, testOptions(t)) // The scenarios are in different directories.
 	if !maps.EqualFunc(first, second, bytes.Equal) {
 		t.Error("two builds differ")
 	}
@@ -203,13 +223,13 @@ func TestOutputDependsOnlyOnOptions(t *testing.T) {
 }
 
 func TestSingleFileContainsEverything(t *testing.T) {
-	page, err := BuildSingleFile(testOptions(t))
-	must(t, err)
+	page := defaultSingleFile(t)
 	files := Files{}
 	for _, element := range submatches(t, `<script type="application/octet-stream" data-file="(.*?)</script>`, page) {
 		name, encoded, _ := strings.Cut(element, `">`)
-		files[name], err = base64.StdEncoding.DecodeString(encoded)
+		decoded, err := base64.StdEncoding.DecodeString(encoded)
 		must(t, err)
+		files[name] = decoded
 	}
 	checkWorkerFiles(t, page, files)
 	policy := submatches(t, `"Content-Security-Policy" content="(.*?)"`, page)[0]
