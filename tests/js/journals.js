@@ -40,6 +40,16 @@ export async function randomRuns(...flags) {
   return all
 }
 
+/** The simulator's output by source. Many test files play the whole library. @type {Map<string, Promise<string>>} */
+const playedScenarios = new Map()
+
+/** Returns the JSON output of `raftplay run`. @param {string} source */
+function runSimulator(source) {
+  const go = spawn(binaryPath('raftplay'), ['run', '--format', 'json', '-'], { stdio: ['pipe', 'pipe', 'inherit'] })
+  go.stdin.end(source)
+  return text(go.stdout)
+}
+
 /**
  * Plays a scenario and returns its journal, its configuration and the checker's violations.
  * @param {string} source the scenario's YAML
@@ -47,9 +57,9 @@ export async function randomRuns(...flags) {
  *   violations: import('../../static/js/net/wire.js').Violation[]}>}
  */
 export async function playScenario(source) {
-  const go = spawn(binaryPath('raftplay'), ['run', '--format', 'json', '-'], { stdio: ['pipe', 'pipe', 'inherit'] })
-  go.stdin.end(source)
-  const { config, events, violations } = JSON.parse(await text(go.stdout))
+  const output = playedScenarios.get(source) ?? runSimulator(source)
+  playedScenarios.set(source, output)
+  const { config, events, violations } = JSON.parse(await output)
   const journal = new Journal(config.nodes)
   journal.append(events)
   return { journal, config, violations }
