@@ -27,13 +27,13 @@ var loadPackages = sync.OnceValues(func() (map[string]*packages.Package, error) 
 
 // loadBrowserPackages is like loadPackages for the packages that have code only for WebAssembly.
 var loadBrowserPackages = sync.OnceValues(func() (map[string]*packages.Package, error) {
-	// The WebAssembly module is built with -trimpath, so the flag lets both share the build cache.
-	config := packages.Config{Env: append(os.Environ(), "GOOS=js", "GOARCH=wasm"), BuildFlags: []string{"-trimpath"}}
+	// NeedDeps parses the dependencies, which is much faster than compiling all of them for a second platform.
+	config := packages.Config{Mode: packages.NeedDeps, Env: append(os.Environ(), "GOOS=js", "GOARCH=wasm")}
 	return loadMatching(config, "./cmd/wasm/...", "./server/storage/indexeddb")
 })
 
 func loadMatching(config packages.Config, patterns ...string) (map[string]*packages.Package, error) {
-	config.Mode = packages.NeedName | packages.NeedFiles | packages.NeedImports | packages.NeedTypes | packages.NeedTypesInfo | packages.NeedSyntax
+	config.Mode |= packages.NeedName | packages.NeedFiles | packages.NeedImports | packages.NeedTypes | packages.NeedTypesInfo | packages.NeedSyntax
 	all, err := packages.Load(&config, patterns...)
 	if err != nil {
 		return nil, err
