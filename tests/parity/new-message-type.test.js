@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { after, test } from 'node:test'
-import { stateJSON } from './statejson.js'
-import { streamParityRuns } from './journals.js'
+import { stateJSON } from '../js/statejson.js'
+import { streamParityRuns } from '../js/journals.js'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const PAGE = mkdtempSync(join(tmpdir(), 'raftplay-page-'))
