@@ -25,7 +25,7 @@ func Course(t testing.TB) map[string]string {
 	return files
 }
 
-// Adapter returns a new lab directory whose Raft package runapi Raftplay's own implementation with the named rules
+// Adapter returns a new lab directory whose Raft package runs Raftplay's own implementation with the named rules
 // turned off. The test's working directory must be inside Raftplay's module.
 func Adapter(t testing.TB, off ...string) string {
 	t.Helper()
