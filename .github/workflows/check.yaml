@@ -9,6 +9,11 @@ permissions:
 
 jobs:
   check:
+    name: ${{ matrix.job }}
+    strategy:
+      fail-fast: false
+      matrix:
+        job: [lint, go, race, js, builds, e2e, site]
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # ./check -all installs its tools only as root on Debian. Ubuntu's browsers are snaps, which the tests cannot use.
@@ -33,8 +38,9 @@ jobs:
           path: |
             ${{ env.GOCACHE }}
             /go/pkg/mod
-          key: go-${{ hashFiles('**/go.sum') }}-${{ github.sha }}
+          # Each job compiles with its own flags, so it has its own cache.
+          key: go-${{ matrix.job }}-${{ hashFiles('**/go.sum') }}-${{ github.sha }}
           restore-keys: |
-            go-${{ hashFiles('**/go.sum') }}-
-            go-
-      - run: ./check -all
+            go-${{ matrix.job }}-${{ hashFiles('**/go.sum') }}-
+            go-${{ matrix.job }}-
+      - run: ./check -all ${{ matrix.job }}

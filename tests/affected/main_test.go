@@ -26,17 +26,16 @@ var repository = map[string]string{
 	"static/css/a.css":       "",
 	"tests/repo/doc_test.go": `package repo; const root = "../.."`,
 
-	"static/js/model.js":      `import { a } from './util/text.js'`,
-	"static/js/util/text.js":  `/** @typedef {import('../view.js').View} View */`,
-	"static/js/view.js":       `import './model.js'`,
-	"static/js/caption.js":    "",
-	"static/js/lazy.js":       "",
-	"tests/claims/main.js":    `import '../../static/js/caption.js'`,
-	"tests/js/helper.js":      "import '../../static/js/model.js'\nread(`lessons/${name}.yaml`)",
-	"tests/js/model.test.js":  `import './helper.js'`,
-	"tests/js/text.test.js":   `import '../../static/js/util/text.js'; await import('../../static/js/lazy.js'); import './deleted.js'`,
-	"tests/e2e/page.test.js":  `import '../../static/js/view.js'`,
-	"tests/js/module.test.js": `build('./wasm/...')`,
+	"static/js/model.js":     `import { a } from './util/text.js'`,
+	"static/js/util/text.js": `/** @typedef {import('../view.js').View} View */`,
+	"static/js/view.js":      `import './model.js'`,
+	"static/js/caption.js":   "",
+	"static/js/lazy.js":      "",
+	"tests/claims/main.js":   `import '../../static/js/caption.js'`,
+	"tests/js/helper.js":     "import '../../static/js/model.js'\nread(`lessons/${name}.yaml`)",
+	"tests/js/model.test.js": `import './helper.js'`,
+	"tests/js/text.test.js":  `import '../../static/js/util/text.js'; await import('../../static/js/lazy.js'); import './deleted.js'`,
+	"tests/e2e/page.test.js": `import '../../static/js/view.js'`,
 }
 
 // runOn returns the output and the warnings for a change to files.
@@ -77,8 +76,7 @@ func TestDependentsAreSelectedNearestFirst(t *testing.T) {
 		{"deleted module", "tests/js/deleted.js", "js tests/js/text.test.js"},
 		{"unit test", "tests/js/model.test.js", "js tests/js/model.test.js"},
 		{"folder that a helper reads", "lessons/first.yaml", "js tests/js/model.test.js"},
-		{"packages that a unit test builds", "wasm/etcd/main.go", "js tests/js/module.test.js"},
-		{"npm dependency", "package-lock.json", "js tests/js/module.test.js tests/js/text.test.js tests/js/model.test.js"},
+		{"npm dependency", "package-lock.json", "js tests/js/text.test.js tests/js/model.test.js"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			want := strings.ReplaceAll(c.want, "; ", "\n") + "\ngo ./tests/repo\n"

@@ -148,10 +148,10 @@ func newModule(file string, source []byte) node {
 	return n
 }
 
-// findPaths returns the relative paths in the string literals of source. It reduces a pattern of Go packages to its folder.
+// findPaths returns the relative paths in the string literals of source.
 func findPaths(source []byte) (paths []string) {
 	for _, match := range pathLiteral.FindAllSubmatch(source, -1) {
-		paths = append(paths, strings.TrimSuffix(string(match[1]), "..."))
+		paths = append(paths, string(match[1]))
 	}
 	return paths
 }

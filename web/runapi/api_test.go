@@ -197,7 +197,7 @@ func FuzzFrames(f *testing.F) {
 	a := newTestAPI(f, nil)
 	other := start(f, a)
 	before := describe(a, other)
-	samples, err := filepath.Glob(filepath.Join("..", "testdata", "frames", "page-*.json"))
+	samples, err := filepath.Glob("../testdata/frames/page-*.json")
 	if err != nil || len(samples) == 0 {
 		f.Fatal("no sample frames")
 	}
