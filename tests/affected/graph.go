@@ -6,7 +6,6 @@ import (
 	"math"
 	"path"
 	"slices"
-	"strings"
 )
 
 // repositoryTests is the package whose tests check every file. It runs after all other tests.
@@ -15,10 +14,11 @@ const repositoryTests = "tests/repo"
 // maxBatchSize limits the wait after a failure, because a test runner finishes building its batch before it exits.
 const maxBatchSize = 8
 
-// These constants name the languages in the output.
+// These constants name the test runners in the output.
 const (
-	goLanguage = "go"
-	jsLanguage = "js"
+	goRunner      = "go"
+	jsRunner      = "js"
+	browserRunner = "e2e"
 )
 
 // A node is a Go package, the tests of a Go package, or a JavaScript module.
@@ -28,8 +28,8 @@ type node struct {
 	inputs []string
 	// imports are the keys of the nodes that this node uses. Unknown keys are ignored.
 	imports []string
-	// language and argument tell the test runner how to run the node. They are empty unless it is a test.
-	language, argument string
+	// runner and argument say how to run the node. They are empty unless it is a test.
+	runner, argument string
 }
 
 // A graph holds nodes by key. The key of a JavaScript module is its path. See also [packageKey] and [testKey].
@@ -48,12 +48,16 @@ type selectedTest struct {
 func (g graph) selectTests(changed []string) []selectedTest {
 	var tests []selectedTest
 	for key, distance := range g.measureDependents(changed) {
-		if g[key].language != "" {
+		if g[key].runner != "" {
 			tests = append(tests, selectedTest{g[key], distance, len(g.dependencies(key))})
 		}
 	}
+	for _, file := range g.selectBrowserTests(changed) {
+		// The distance places the test after all importers and before all readers.
+		tests = append(tests, selectedTest{node: node{runner: browserRunner, argument: file}, distance: len(g) - 1})
+	}
 	slices.SortFunc(tests, func(a, b selectedTest) int {
-		return cmp.Or(a.distance-b.distance, cmp.Compare(a.language, b.language), a.size-b.size, cmp.Compare(a.argument, b.argument))
+		return cmp.Or(a.distance-b.distance, cmp.Compare(a.runner, b.runner), a.size-b.size, cmp.Compare(a.argument, b.argument))
 	})
 	return tests
 }
@@ -114,21 +118,6 @@ func (g graph) dependencies(keys ...string) []string {
 	})
 }
 
-// untestedModules returns the changed modules of the front end that no test imports.
-func (g graph) untestedModules(changed []string) []string {
-	var tests []string
-	for key, n := range g {
-		if n.language != "" {
-			tests = append(tests, key)
-		}
-	}
-	tested := g.dependencies(tests...)
-	return slices.DeleteFunc(slices.Clone(changed), func(file string) bool {
-		_, isModule := g[file]
-		return !isModule || !strings.HasPrefix(file, frontEndFolder) || slices.Contains(tested, file)
-	})
-}
-
 // measureDistances does a breadth-first search and returns the number of edges from start to each key that it reaches.
 func measureDistances(start []string, neighbors func(string) []string) map[string]int {
 	distances := map[string]int{}
@@ -145,11 +134,11 @@ func measureDistances(start []string, neighbors func(string) []string) map[strin
 	return distances
 }
 
-// splitIntoBatches groups consecutive tests that have the same language and distance.
+// splitIntoBatches groups consecutive tests that have the same runner and distance.
 func splitIntoBatches(tests []selectedTest) (batches [][]selectedTest) {
 	for len(tests) > 0 {
 		first, count := tests[0], 1
-		for count < min(len(tests), maxBatchSize) && tests[count].language == first.language && tests[count].distance == first.distance {
+		for count < min(len(tests), maxBatchSize) && tests[count].runner == first.runner && tests[count].distance == first.distance {
 			count++
 		}
 		batches, tests = append(batches, tests[:count]), tests[count:]

@@ -26,20 +26,24 @@ var repository = map[string]string{
 	"static/css/a.css":       "",
 	"tests/repo/doc_test.go": `package repo; const root = "../.."`,
 
-	"static/js/model.js":     `import { a } from './util/text.js'`,
-	"static/js/util/text.js": `/** @typedef {import('../view.js').View} View */`,
-	"static/js/view.js":      `import './model.js'`,
-	"static/js/caption.js":   "",
-	"static/js/lazy.js":      "",
-	"tests/claims/main.js":   `import '../../static/js/caption.js'`,
-	"tests/js/helper.js":     "import '../../static/js/model.js'\nread(`lessons/${name}.yaml`)",
-	"tests/js/model.test.js": `import './helper.js'`,
-	"tests/js/text.test.js":  `import '../../static/js/util/text.js'; await import('../../static/js/lazy.js'); import './deleted.js'`,
-	"tests/e2e/page.test.js": `import '../../static/js/view.js'`,
+	"static/js/model.js":            `import { a } from './util/text.js'`,
+	"static/js/util/text.js":        `/** @typedef {import('../view.js').View} View */`,
+	"static/js/view.js":             `import './model.js'`,
+	"static/js/caption.js":          "",
+	"static/js/lazy.js":             "",
+	"static/js/share/dialog.js":     "",
+	"static/js/util/page.js":        "",
+	"tests/e2e/share.test.js":       "",
+	"tests/e2e/shared-view.test.js": "",
+	"tests/claims/main.js":          `import '../../static/js/caption.js'`,
+	"tests/js/helper.js":            "import '../../static/js/model.js'\nread(`lessons/${name}.yaml`)",
+	"tests/js/model.test.js":        `import './helper.js'`,
+	"tests/js/text.test.js":         `import '../../static/js/util/text.js'; await import('../../static/js/lazy.js'); import './deleted.js'`,
+	"tests/e2e/page.test.js":        `import '../../static/js/view.js'`,
 }
 
-// runOn returns the output and the warnings for a change to files.
-func runOn(t *testing.T, files map[string]string, changed string) (batches, warnings string) {
+// runOn returns the output for a change to files.
+func runOn(t *testing.T, files map[string]string, changed string) string {
 	t.Helper()
 	root, tree := t.TempDir(), fstest.MapFS{}
 	for name, text := range files {
@@ -48,11 +52,11 @@ func runOn(t *testing.T, files map[string]string, changed string) (batches, warn
 	if err := os.CopyFS(root, tree); err != nil {
 		t.Fatal(err)
 	}
-	var out, warned strings.Builder
-	if err := run(root, strings.NewReader(changed), &out, &warned); err != nil {
+	var out strings.Builder
+	if err := run(root, strings.NewReader(changed), &out); err != nil {
 		t.Fatal(err)
 	}
-	return out.String(), warned.String()
+	return out.String()
 }
 
 func TestDependentsAreSelectedNearestFirst(t *testing.T) {
@@ -72,7 +76,10 @@ func TestDependentsAreSelectedNearestFirst(t *testing.T) {
 		{"imported module", "static/js/util/text.js", "go ./static; js tests/js/text.test.js; js tests/js/model.test.js"},
 		{"importers before readers", "static/index.html\ntests/js/helper.js", "go ./static; js tests/js/model.test.js; go ./web; go ./cmd"},
 		{"dynamic import", "static/js/lazy.js", "go ./static; js tests/js/text.test.js"},
-		{"import of a type", "static/js/view.js", "go ./static"},
+		{"import of a type", "static/js/view.js", "go ./static; e2e tests/browsers/chromium.test.js"},
+		{"view in a folder with browser tests", "static/js/share/dialog.js", "go ./static; e2e tests/e2e/share.test.js tests/e2e/shared-view.test.js"},
+		{"view with a browser test", "static/js/util/page.js", "go ./static; e2e tests/e2e/page.test.js"},
+		{"browser test", "tests/e2e/page.test.js\ntests/e2e/deleted.test.js", "e2e tests/e2e/page.test.js"},
 		{"deleted module", "tests/js/deleted.js", "js tests/js/text.test.js"},
 		{"unit test", "tests/js/model.test.js", "js tests/js/model.test.js"},
 		{"folder that a helper reads", "lessons/first.yaml", "js tests/js/model.test.js"},
@@ -80,7 +87,7 @@ func TestDependentsAreSelectedNearestFirst(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			want := strings.ReplaceAll(c.want, "; ", "\n") + "\ngo ./tests/repo\n"
-			if got, _ := runOn(t, repository, c.changed); got != want {
+			if got := runOn(t, repository, c.changed); got != want {
 				t.Errorf("got:\n%swant:\n%s", got, want)
 			}
 		})
@@ -88,7 +95,7 @@ func TestDependentsAreSelectedNearestFirst(t *testing.T) {
 }
 
 func TestNoChangeSelectsNothing(t *testing.T) {
-	if got, _ := runOn(t, repository, "\n"); got != "" {
+	if got := runOn(t, repository, "\n"); got != "" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -99,15 +106,7 @@ func TestNewGoDependencySelectsEveryPackageInSmallBatches(t *testing.T) {
 		files[fmt.Sprintf("p%d/p.go", i)] = "package p"
 	}
 	const want = "go ./p0 ./p1 ./p2 ./p3 ./p4 ./p5 ./p6 ./p7\ngo ./p8\n"
-	if got, _ := runOn(t, files, "go.sum"); got != want {
+	if got := runOn(t, files, "go.sum"); got != want {
 		t.Errorf("got:\n%swant:\n%s", got, want)
-	}
-}
-
-func TestModuleThatNoTestImportsIsReported(t *testing.T) {
-	const want = "No unit test imports static/js/view.js, so only the browser tests can run it.\n"
-	changed := "static/js/view.js\nstatic/js/model.js\nstatic/js/caption.js\nstatic/js/deleted.js\ntests/e2e/page.test.js"
-	if _, got := runOn(t, repository, changed); got != want {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }

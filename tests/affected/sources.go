@@ -93,8 +93,8 @@ func (g graph) addGoPackage(files fs.FS, p listedPackage) error {
 	g[testKey(dir)] = node{
 		inputs: slices.Concat(inputs, mentioned),
 		// A mentioned file can be a JavaScript program that the test runs.
-		imports:  append(keysOf(slices.Concat(p.Imports, p.TestImports, p.XTestImports)), mentioned...),
-		language: goLanguage, argument: "./" + dir,
+		imports: append(keysOf(slices.Concat(p.Imports, p.TestImports, p.XTestImports)), mentioned...),
+		runner:  goRunner, argument: "./" + dir,
 	}
 	return nil
 }
@@ -143,7 +143,7 @@ func newModule(file string, source []byte) node {
 	n.inputs = slices.DeleteFunc(slices.Concat(n.imports, resolve(".", paths)), func(p string) bool { return path.Ext(p) == ".js" })
 	if isTest, _ := path.Match(unitTestPattern, file); isTest { // The pattern is valid.
 		n.inputs = append(n.inputs, jsSettings...)
-		n.language, n.argument = jsLanguage, file
+		n.runner, n.argument = jsRunner, file
 	}
 	return n
 }
