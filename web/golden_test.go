@@ -230,7 +230,7 @@ func TestGoldenFramesForDivergedLink(t *testing.T) {
 
 func TestGoldenFramesForCorruptedSession(t *testing.T) {
 	s := webtest.NewServer(t, nil)
-	s.Restart(func(c *webtest.Config) { c.Store, c.Log = webtest.CorruptedStore{c.Store}, webtest.DiscardLog })
+	s.Restart(func(c *webtest.Config) { c.Store, c.Log = webtest.CorruptedStore{Store: c.Store}, webtest.DiscardLog })
 	if err := s.Config.Store.Create("SESSION", "", []byte(`{"version":3,"behaviorVersion":"1.0","key":"KEY","viewKey":"VIEW-KEY","config":{}}`)); err != nil {
 		t.Fatal(err)
 	}

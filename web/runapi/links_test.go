@@ -251,7 +251,7 @@ func TestDivergedLinkOpensAndReportsDivergence(t *testing.T) {
 // unavailable.
 func TestCorruptedShortLinkIsReported(t *testing.T) {
 	s := webtest.NewServer(t, nil)
-	s.Restart(func(c *webtest.Config) { c.Store, c.Log = webtest.CorruptedStore{c.Store}, webtest.DiscardLog })
+	s.Restart(func(c *webtest.Config) { c.Store, c.Log = webtest.CorruptedStore{Store: c.Store}, webtest.DiscardLog })
 	s.ExpectCreateError(`{"run":"k7fzqdsbsm5onhrc"}`, "this short link is corrupted: ask its author", http.StatusInternalServerError)
 }
 
