@@ -726,6 +726,23 @@ func TestStaleLeaderIsToldOfTheEntryThatReplacesItsOwn(t *testing.T) {
 	}
 }
 
+func TestSnapshotDoesNotCountAsACopyOfAStaleLeadersEntry(t *testing.T) {
+	const replaced = elected + ", isolate: N-1, request: {node: N-1, command: set x 1}, timeout: N-2, drain"
+	run := play(t, "", replaced+", compact: N-2, crash: N-2")
+	answer, err := checklist.Checklist(run, run.Journal().Len(), checklist.Question{Topic: checklist.Entry, Node: 2, Index: 2})
+	if err != nil || strings.Contains(fmt.Sprint(answer), "N-2 has stored entry 2") {
+		t.Errorf("got %+v and error %v, want no copy on N-2", answer, err)
+	}
+}
+
+func TestRandomLossIsNotBlamedOnALinkThatHoldsMessages(t *testing.T) {
+	run := play(t, "nodes: 2\nnetwork: {lossPercent: 100}", "isolate: {node: N-1, mode: hold}, timeout: N-1, drain")
+	answer, err := checklist.Checklist(run, run.Journal().Len(), checklist.Question{Topic: checklist.Win, Node: 1})
+	if want := "was lost on a lossy link"; err != nil || !strings.Contains(fmt.Sprint(answer), want) {
+		t.Errorf("got %+v and error %v, want %q", answer, err, want)
+	}
+}
+
 func TestStallNoticeNamesTheFailingConditionAndOffersAFix(t *testing.T) {
 	const defaultLatency = "Set the latency of the network to 5–15 ms"
 	const bridge = elected + ", heartbeat: N-1, drain, isolate: N-5, cut: {from: N-1, to: N-3}, cut: {from: N-3, to: N-1}, cut: {from: N-1, to: N-4}, " +

@@ -190,7 +190,7 @@ var messageClaims = map[string]func(w *world) bool{
 	"%s from %s to %s was lost on a lossy link.": func(w *world) bool {
 		return w.run.Cluster().HasUnreliableLinks() &&
 			w.wasDiscarded(trace.Lose, func(m trace.Message, _ *trace.Event, then *trace.State) bool {
-				return then.Links[m.From][m.To] == trace.Open
+				return then.Links[m.From][m.To] != trace.Cut
 			})
 	},
 	"%s from %s to %s was lost because its receiver had left the cluster.": func(w *world) bool {

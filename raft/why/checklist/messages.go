@@ -137,7 +137,7 @@ func (a *advisor) describeLoss(subject string, m *raft.Message, e *trace.Event) 
 	if e.Cause != 0 { // A replay repeats a random loss without a cause.
 		cause = a.event(e.Cause)
 	}
-	isCut := !m.From.IsClient() && then.Links[m.From][m.To] != trace.Open
+	isCut := !m.From.IsClient() && then.Links[m.From][m.To] == trace.Cut
 	isLostAtOnce := cause.Seq >= e.Seq-1 && cause.Action == e.Action && cause.Move == e.Move
 	switch {
 	case isCut || cause.Kind == trace.Network:

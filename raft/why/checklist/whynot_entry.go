@@ -193,7 +193,7 @@ func (c *checklist) requireAcknowledgments(metText, unmetText string, leader *tr
 		return leader.Progress[n.ID].MatchIndex >= index
 	})
 	summary := c.describeStanding(leader)
-	for _, id := range c.selectNodes(^leader.Configuration.Members(), func(n *trace.NodeState) bool { return storesEntry(&n.Log, &leader.Log, index) }).IDs() {
+	for _, id := range c.selectNodes(^leader.Configuration.Members(), func(n *trace.NodeState) bool { return storesEntry(n, leader, index) }).IDs() {
 		summary = append(summary, say("%s is not a voter in the leader’s latest configuration, so its copy does not count (§6).", id))
 	}
 	return c.requireQuorum(metText, unmetText, c.quorumConfig(leader), confirmed, summary, func(id raft.NodeID) []string {

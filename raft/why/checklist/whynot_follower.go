@@ -74,7 +74,7 @@ func (a *advisor) describeAppends(leader *trace.NodeState, id raft.NodeID, x exc
 func (a *advisor) describeReplication(leader *trace.NodeState, id raft.NodeID, index raft.Index) []string {
 	n, progress := a.node(id), leader.Progress[id]
 	details := a.describeLostEntry(n, index)
-	switch isStored := storesEntry(&n.Log, &leader.Log, index); {
+	switch isStored := storesEntry(n, leader, index); {
 	case isStored:
 		details = append(details, say("%s has stored entry %d, but that copy counts only once %s receives its acknowledgment.", id, index, leader.ID))
 	case progress.MatchIndex >= index:
@@ -92,10 +92,15 @@ func (a *advisor) describeReplication(leader *trace.NodeState, id raft.NodeID, i
 	return append(details, a.describeAppends(leader, id, x)...)
 }
 
-// storesEntry reports whether log is known to have the entry that the leader's log has at index.
-func storesEntry(log, leader *trace.Log, index raft.Index) bool {
-	term := termAt(leader, index)
-	return index <= log.SnapshotIndex || term != 0 && termAt(log, index) == term
+// storesEntry reports whether n is known to have the entry that the leader has at index.
+func storesEntry(n, leader *trace.NodeState, index raft.Index) bool {
+	if index <= min(n.Log.SnapshotIndex, leader.CommitIndex) {
+		return true
+	}
+	// A snapshot keeps only its last term, but logs that agree there also agree before it (§5.3).
+	index = max(index, n.Log.SnapshotIndex)
+	term := termAt(&leader.Log, index)
+	return term != 0 && termAt(&n.Log, index) == term
 }
 
 func (a *advisor) describeUnsentEntry(leader *trace.NodeState, id raft.NodeID, index raft.Index) []string {

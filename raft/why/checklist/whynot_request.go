@@ -225,7 +225,7 @@ func (c *checklist) requireReadIndexApplied(n *trace.NodeState, index raft.Index
 	switch {
 	case leader.CommitIndex < index:
 		c.addDetails(say("%s does not know that entry %d is committed, so it must commit the entry again.", leader.ID, index))
-	case storesEntry(&n.Log, &leader.Log, index):
+	case storesEntry(n, leader, index):
 		c.addDetails(c.describeCommitNotice(leader, n.ID, index)...)
 	default:
 		c.addDetails(c.describeReplication(leader, n.ID, index)...)
