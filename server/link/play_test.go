@@ -266,10 +266,3 @@ func TestLoadScenarioUsesNameOrSource(t *testing.T) {
 		t.Error("LoadScenario accepted invalid YAML")
 	}
 }
-
-// Short links are stored under their ID, so the ID of a payload must never change.
-func TestIDIsStable(t *testing.T) {
-	if got := ID("1abc"); got != "k7fzqdsbsm5onhrc" {
-		t.Errorf("ID = %q, want k7fzqdsbsm5onhrc", got)
-	}
-}

@@ -2,8 +2,6 @@ package link
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"encoding/base32"
 	"slices"
 	"strings"
 
@@ -72,13 +70,6 @@ func recordReplies(run *sim.Run) string {
 		nodes[i] = run.Cluster().CloneNode(raft.NodeID(i + 1))
 	}
 	return external.Record(nodes)
-}
-
-// ID returns the short link ID of a payload. It is the first 80 bits of the payload's SHA-256,
-// written as 16 lowercase base32 characters.
-func ID(payload string) string {
-	sum := sha256.Sum256([]byte(payload))
-	return strings.ToLower(base32.StdEncoding.EncodeToString(sum[:10]))
 }
 
 // LoadScenario returns the scenario that describes the run. It returns nil if the run has none or

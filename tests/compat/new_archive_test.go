@@ -17,6 +17,7 @@ import (
 	"raftplay/raft/sim/simtest"
 	"raftplay/scenarios"
 	"raftplay/server/link"
+	"raftplay/server/link/shortlink"
 	"raftplay/server/session"
 	"raftplay/server/storage"
 )
@@ -149,10 +150,10 @@ func (a archive) addStore(t *testing.T, shortLinks []sampleLink) {
 		}
 	}
 	for _, l := range shortLinks {
-		if err := h.Store.(storage.Store).Put(link.ID(l.payload), []byte(l.payload)); err != nil {
+		if err := h.Store.(storage.Store).Put(shortlink.ID(l.payload), []byte(l.payload)); err != nil {
 			t.Fatal(err)
 		}
-		a.appendLine(shortLinksFile, link.ID(l.payload))
+		a.appendLine(shortLinksFile, shortlink.ID(l.payload))
 	}
 	closeHub(h)
 	a.files[storeFile] = must[[]byte](t)(os.ReadFile(filepath.Join(dir, storeFile)))

@@ -18,6 +18,7 @@ import (
 	"raftplay/scenarios/lang"
 	"raftplay/server/budget"
 	"raftplay/server/link"
+	"raftplay/server/link/shortlink"
 	"raftplay/server/storage"
 )
 
@@ -143,8 +144,8 @@ func (a archive) replaySessions(t *testing.T, journals map[string][]recordedJour
 	}
 	for id := range strings.FieldsSeq(string(a.files[shortLinksFile])) {
 		payload := string(must[[]byte](t)(h.Store.(storage.Store).Get(id)))
-		if _, err := link.Unpack(payload); err != nil || link.ID(payload) != id {
-			t.Errorf("short link %s: the stored payload has the ID %s and the error %v", id, link.ID(payload), err)
+		if _, err := link.Unpack(payload); err != nil || shortlink.ID(payload) != id {
+			t.Errorf("short link %s: the stored payload has the ID %s and the error %v", id, shortlink.ID(payload), err)
 		}
 		outcomes["short link "+id] = same
 	}

@@ -27,7 +27,6 @@ var simulationPackages = []string{
 
 // allowedInFront maps a package and a function that it calls to the reason why a client cannot make that call expensive.
 var allowedInFront = map[string]string{
-	"server/link/shortlink calls server/link.ID":         "it hashes the payload without decoding it",
 	"web/httpio calls (scenarios/lang.ParseError).Error": "it formats an error",
 
 	"server/class calls raft/puzzle.Parse":           "it reads a teacher's lists of terms from one frame, and solves nothing",

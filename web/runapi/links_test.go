@@ -12,6 +12,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/server/api"
 	"raftplay/server/link"
+	"raftplay/server/link/shortlink"
 	"raftplay/server/replay"
 	"raftplay/server/storage"
 	"raftplay/web/webtest"
@@ -47,7 +48,7 @@ func TestShortLinkIsStableAndOpensRun(t *testing.T) {
 	s := webtest.NewServer(t, nil)
 	keys, p := s.StartForkedSession()
 	first := s.Share(keys, keys.ViewKey, 2, 11, true)
-	if again := s.Share(keys, keys.Key, 2, 11, true); again != first || first.Run != link.ID(first.Link) || len(first.Run) != 16 {
+	if again := s.Share(keys, keys.Key, 2, 11, true); again != first || first.Run != shortlink.ID(first.Link) || len(first.Run) != 16 {
 		t.Errorf("%+v, and then %+v", first, again)
 	}
 	opened := s.Start(`{"run":"` + first.Run + `"}`)

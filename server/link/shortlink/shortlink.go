@@ -2,14 +2,16 @@
 package shortlink
 
 import (
+	"crypto/sha256"
+	"encoding/base32"
 	"errors"
 	"log/slog"
+	"strings"
 
 	"golang.org/x/sync/singleflight"
 
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
-	"raftplay/server/link"
 	"raftplay/server/storage"
 )
 
@@ -55,6 +57,13 @@ func (l *Links) Load(id string) (payload string, err error) {
 	return string(stored), nil
 }
 
+// ID returns the short link ID of a payload. It is the first 80 bits of the payload's SHA-256,
+// written as 16 lowercase base32 characters.
+func ID(payload string) string {
+	sum := sha256.Sum256([]byte(payload))
+	return strings.ToLower(base32.StdEncoding.EncodeToString(sum[:10]))
+}
+
 // Save stores a link payload and returns the ID of its short link. The error has the code
 // [api.RateLimited] if client has reached its hourly limit, and [api.LimitReached] if the write fails or
 // the client's links would use more storage than remains free for other clients.
@@ -62,7 +71,7 @@ func (l *Links) Save(client fairshare.Owner, payload string) (id string, err err
 	if kilobytes := 1 + len(payload)>>10; !l.rate.Allow(client, kilobytes<<10) {
 		return "", api.Errorf(api.RateLimited, "the hourly limit for short links has been reached: share the full link instead")
 	}
-	id = link.ID(payload)
+	id = ID(payload)
 	_, err, _ = l.writes.Do(string(client)+" "+id, func() (any, error) { return nil, l.write(client, id, payload) })
 	return id, err
 }

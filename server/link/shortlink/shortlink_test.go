@@ -80,3 +80,10 @@ func TestOneClientCannotFillLinkStorage(t *testing.T) {
 		}
 	}
 }
+
+// Short links are stored under their ID, so the ID of a payload must never change.
+func TestIDIsStable(t *testing.T) {
+	if got := ID("1abc"); got != "k7fzqdsbsm5onhrc" {
+		t.Errorf("ID = %q, want k7fzqdsbsm5onhrc", got)
+	}
+}
