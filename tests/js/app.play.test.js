@@ -10,7 +10,7 @@ import {
 } from '../../static/js/app/commands/menu-commands.js'
 import { Playback, nextTick, nextTimerAction } from '../../static/js/app/playback/playback.js'
 import { countDeliverable } from '../../static/js/app/store.js'
-import { NODE_KEYS } from '../../static/js/model/keyboard/action-keys.js'
+import { NODE_KEYS } from '../../static/js/model/input/action-keys.js'
 import { newState } from '../../static/js/model/journal/state.js'
 import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { makeLog } from './states.js'

@@ -3,7 +3,7 @@
 
 import { defineComponent, stateKeys } from '../components/component.js'
 import { h } from '../components/vdom.js'
-import { hasModifier } from '../model/keyboard/modifier-keys.js'
+import { hasModifier } from '../model/input/modifier-keys.js'
 import { ClassComponent } from './class-component.js'
 import { listAnswers, renderStudentQuestion, sendAnswer } from './class-question.js'
 import { renderOwnRunBar } from './student-controls.js'

@@ -22,7 +22,7 @@ import { NodeButtons } from './node-buttons.js'
 import { PillButtons } from './pill-buttons.js'
 import { advancePills, placePills } from './pill-layout.js'
 import { describeQuorums } from './quorums.js'
-import { hasModifier } from '../model/keyboard/modifier-keys.js'
+import { hasModifier } from '../model/input/modifier-keys.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
 /** @import { ClusterScene } from './cluster-scene.js' */

@@ -17,7 +17,7 @@ import { describeNodeState, termColor } from '../model/text/format.js'
 import { sharesOutline } from './log-layout.js'
 import { abbreviateFact } from './node-facts.js'
 import { hiddenKey, isHidden } from '../model/teaching/hidden.js'
-import { hasModifier } from '../model/keyboard/modifier-keys.js'
+import { hasModifier } from '../model/input/modifier-keys.js'
 
 /** @import { NodeState } from '../model/journal/types.js' */
 /** @import { Fact } from './node-facts.js' */

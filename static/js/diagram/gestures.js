@@ -7,10 +7,10 @@
  *   ID.
  */
 
-import { MESSAGE_KEYS } from '../model/keyboard/action-keys.js'
+import { MESSAGE_KEYS } from '../model/input/action-keys.js'
 import { HELD } from '../model/journal/types.js'
 import { emit, html } from './elements.js'
-import { hasModifier } from '../model/keyboard/modifier-keys.js'
+import { hasModifier } from '../model/input/modifier-keys.js'
 
 /** @import { PendingMessage } from '../model/messages/pending.js' */
 

@@ -2,7 +2,7 @@
  * Lets the keyboard move through the diagram's past events in journal order, and select one or its message.
  */
 import { eventSentence } from '../model/text/event-text.js'
-import { hasModifier } from '../model/keyboard/modifier-keys.js'
+import { hasModifier } from '../model/input/modifier-keys.js'
 import { emit, html, setText } from './elements.js'
 
 /** @import { View } from './coordinates.js' */

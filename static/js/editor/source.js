@@ -6,7 +6,7 @@
  * It dispatches rp-input with {text} and rp-caret-move with the 1-based {line}.
  */
 import { h, patch } from '../components/vdom.js'
-import { hasModifier } from '../model/keyboard/modifier-keys.js'
+import { hasModifier } from '../model/input/modifier-keys.js'
 import { mapToParsedLines } from './outline.js'
 
 /** @import { ParseError } from '../net/wire.js' */

@@ -7,7 +7,7 @@ import { openDialog } from '../components/lazy.js'
 import { renderTabList } from '../components/tab-list.js'
 import { fullLegend } from './legend-list.js'
 import { listShortcuts } from '../app/commands/shortcuts.js'
-import { CLIENT_KEYS, MENU_KEY, MESSAGE_KEYS, NODE_KEYS } from '../model/keyboard/action-keys.js'
+import { CLIENT_KEYS, MENU_KEY, MESSAGE_KEYS, NODE_KEYS } from '../model/input/action-keys.js'
 import { capitalize } from '../model/text/format.js'
 import { GLOSSARY } from '../model/text/glossary.js'
 

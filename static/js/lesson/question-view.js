@@ -8,7 +8,7 @@ import { renderPuzzleLogs } from '../components/puzzle-logs.js'
 import { checkAnswer, findCorrectAnswer, isAnswerable, isRuledOut } from '../app/teaching/questions.js'
 import { formatMessageLabel, messageLabels } from '../model/text/format.js'
 import { nodeName } from '../model/text/names.js'
-import { hasModifier } from '../model/keyboard/modifier-keys.js'
+import { hasModifier } from '../model/input/modifier-keys.js'
 
 /** @import { Answer, OpenQuestion } from '../app/teaching/questions.js' */
 /** @import { Store } from '../app/store.js' */

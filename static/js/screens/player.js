@@ -34,7 +34,7 @@ import { isActivatedBySpace } from '../app/commands/shortcuts.js'
 import { captionAt } from '../model/captions/captions.js'
 import { FINAL_TEST, INCIDENTS } from '../model/teaching/course.js'
 import { labelKeyMoment } from '../model/key-moments/key-moment-text.js'
-import { hasModifier } from '../model/keyboard/modifier-keys.js'
+import { hasModifier } from '../model/input/modifier-keys.js'
 import { renderPuzzleLogs } from '../components/puzzle-logs.js'
 
 /** @import { IconName } from '../components/icons.js' */

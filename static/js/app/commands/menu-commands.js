@@ -6,7 +6,7 @@ import { lastCompactableIndex } from '../../model/journal/reported-state.js'
 import { linkStatus } from '../../model/journal/state.js'
 import { nodeName, nodeIdsInSet, requestName } from '../../model/text/names.js'
 import { getVoterSets, newestLeader } from '../../model/quorum/membership.js'
-import { CLIENT_KEYS, MESSAGE_KEYS, NODE_KEYS } from '../../model/keyboard/action-keys.js'
+import { CLIENT_KEYS, MESSAGE_KEYS, NODE_KEYS } from '../../model/input/action-keys.js'
 
 /** @import { PendingMessage } from '../../model/messages/pending.js' */
 /** @import { ClientRequest } from '../../model/history/requests.js' */
