@@ -17,7 +17,7 @@ func (n *Node) appendToLeaderLog(e Entry) Index {
 	return at
 }
 
-// broadcastAppend sends the new entry at index at to each node in to that is ready to receive it.
+// broadcastAppend sends the new entry at the given index to each recipient that is ready for it.
 func (n *Node) broadcastAppend(at Index, to NodeSet) {
 	for id := to.Next(None); id != None; id = to.Next(id) {
 		p, s := &n.Progress[id], &n.Replication[id]

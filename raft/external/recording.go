@@ -18,7 +18,7 @@ const recordingName = "recording"
 var ErrNotRecorded = errors.New("this run is a recording of another implementation, so it can only repeat the recorded steps; " +
 	"to try other steps, open it in a Raftplay that was started with that implementation's program")
 
-// recording is the JSON form of the replies of one run. Links hold it, so it must remain readable.
+// recording is the JSON form of the replies of one run. Share links embed it, so it must stay backward compatible.
 type recording struct {
 	Capabilities []nodeproto.Capability `json:"capabilities"`
 	Nodes        [][]recordedStep       `json:"nodes"` // Nodes[i] is the history of the node with ID i+1.

@@ -21,7 +21,7 @@ const LABEL_HEIGHT = 16
 const COLORS = [4, 2, 3, 1, 5, 6, 7, 8]
 const DASHES = ['2 4', '9 3 2 3', '7 4', 'none', '14 4', '4 2', '9 3 2 3 2 3', '2 2 2 8']
 
-/** The shares of runs at which a label may point to its curve, in order of preference. */
+/** The fractions of runs at which a label can be anchored to its curve, in order of preference. */
 const LABEL_SHARES = [0.64, 0.8, 0.4, 0.88, 0.72, 0.32, 0.56, 0.2, 0.12, 0.04, 0.94]
 
 /** Returns the nearest-rank percentile, or undefined if it falls on an unfinished run. @param {Omit<Curve, 'label'>} curve @param {number} percent */

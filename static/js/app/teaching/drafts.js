@@ -147,7 +147,7 @@ async function fetchAndOpenInEditor(app, fetchSource) {
   }
 }
 
-/** Reports whether the open scenario is in the catalog, and the user is free to leave it for the editor. @param {App} app */
+/** Reports whether the open scenario is in the catalog, and the user can switch to the editor. @param {App} app */
 export function canEditScenarioCopy({ store: { view }, playerHost }) {
   if (!view.scenario || playerHost) return false
   return isInCatalog(view) && !isStoredLesson(view.scenario.name)
