@@ -12,10 +12,10 @@ import (
 
 // These constants define the trials of [Cluster.CheckTiming]. Durations are multiples of the median voter's longest election timeout.
 const (
-	timingTrials    = 16   // timingTrials is the number of seeds. The trials end earlier if they find a problem.
+	timingTrials    = 32   // timingTrials is the number of seeds. The trials end earlier if they find a problem.
 	timingDuration  = 20   // timingDuration is the length of one trial.
 	timingMaxMoves  = 1500 // timingMaxMoves ends a trial early, so that the cost is bounded for all settings.
-	timingMaxLosses = 5    // timingMaxLosses is the number of lost leaders that is tolerated in all trials together.
+	timingMaxLosses = 8    // timingMaxLosses is the number of lost leaders that is tolerated in all trials together.
 	timingMaxWait   = 3    // timingMaxWait is the average wait for the first leader that is tolerated.
 )
 
