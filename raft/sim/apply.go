@@ -307,7 +307,8 @@ func (c *Cluster) crash(a Action) error {
 	id, writes := a.Node, int(c.nodes[a.Node].Observe().Disk.Writes)
 	switch {
 	case a.Count < 0:
-		a.Count = c.rand.intN(writes + 1)
+		r := c.random.forDisk(c.now, id)
+		a.Count = r.intN(writes + 1)
 	case a.Count > writes:
 		return RejectNoWrite.Errorf("cannot keep %d unflushed writes: %s has %d", a.Count, id, writes)
 	}

@@ -236,7 +236,7 @@ func (c *Cluster) sendRequest(r pendingRequest, held bool, reason string) {
 	}
 	p := packet{id: c.lastMessageID, from: from, due: c.now, cause: c.seq + 1, msg: m}
 	if c.timersRunning {
-		p.due = c.pickArrivalTime(from, r.target)
+		p.due = c.pickFate(from, r.target).due
 		if c.config.Clients.Timeout > 0 {
 			r.deadline = c.now + c.config.Clients.Timeout
 		}

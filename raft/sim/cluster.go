@@ -33,7 +33,7 @@ type Cluster struct {
 	reliable      bool           // reliable turns off random loss and duplication. See [Replay].
 	now           int64
 	timersRunning bool
-	rand          rng
+	random        randomSource
 	lastMessageID trace.MessageID
 	clients       clientState
 	// interceptedRequest, if not nil, receives the clients' request in place of the network. See [DetachedClients].
@@ -115,7 +115,7 @@ func newCluster(config Config, journal *trace.Journal) (*Cluster, error) {
 		size:          config.Nodes,
 		network:       config.Network,
 		timersRunning: config.Timers.Running,
-		rand:          newRNG(config.Seed),
+		random:        randomSource{root: newRNG(config.Seed)},
 		ownsSuccessor: ^uint32(0),
 	}
 	c.attachJournal(journal)
@@ -214,7 +214,7 @@ func (c *Cluster) cloneForCheckpoint() *Cluster {
 }
 
 // Fingerprint returns a hash of the state that determines the cluster's future behavior, excluding
-// the random number generator, virtual time, and message and request IDs. Two clusters with the
+// the source of random choices, virtual time, and message and request IDs. Two clusters with the
 // same configuration and fingerprint respond identically to the same actions. The cost is linear in
 // the number of nodes, pending messages and pending requests.
 func (c *Cluster) Fingerprint() uint64 {

@@ -36,7 +36,7 @@ func (c *Cluster) scheduleFlush(id raft.NodeID) {
 	case !pending:
 		c.diskDue[id] = 0
 	case c.diskDue[id] == 0:
-		latency := c.nodeConfigs[id].DiskLatency
-		c.diskDue[id] = max(1, c.now+c.rand.between(latency[0], latency[1]))
+		latency, r := c.nodeConfigs[id].DiskLatency, c.random.forDisk(c.now, id)
+		c.diskDue[id] = max(1, c.now+r.between(latency[0], latency[1]))
 	}
 }

@@ -127,12 +127,12 @@ func TestRejectedActionChangesNothing(t *testing.T) {
 		r := newRNG(seed + 1)
 		for range 100 {
 			a := randomAction(run.Cluster(), &r)
-			before, chance, fingerprint := run.Cluster().State().AppendJSON(nil), run.cluster.rand, run.Cluster().Fingerprint()
+			before, chance, fingerprint := run.Cluster().State().AppendJSON(nil), run.cluster.random, run.Cluster().Fingerprint()
 			if err := run.Apply(a); err == nil {
 				continue
 			}
 			rejected++
-			if after := run.Cluster().State().AppendJSON(nil); !bytes.Equal(before, after) || chance != run.cluster.rand || fingerprint != run.Cluster().Fingerprint() {
+			if after := run.Cluster().State().AppendJSON(nil); !bytes.Equal(before, after) || chance != run.cluster.random || fingerprint != run.Cluster().Fingerprint() {
 				t.Fatalf("seed %d: %+v was rejected but changed the cluster:\nbefore %s\nafter  %s", seed, a, before, after)
 			}
 		}

@@ -120,19 +120,20 @@ func (c *Cluster) send(from raft.NodeID, i int) {
 	if p.msg.Type == c.awaitedType {
 		c.outcome.sent = c.outcome.sent.With(from)
 	}
-	cause, link := p.cause, c.linkSettings(from, to)
-	p.hold, p.due, p.cause = trace.NotHeld, c.pickArrivalTime(from, to), c.seq+1
-	pos := c.enqueue(to, p, !link.Reorder)
+	cause := p.cause
+	fate := c.pickFate(from, to)
+	p.hold, p.due, p.cause = trace.NotHeld, fate.due, c.seq+1
+	pos := c.enqueue(to, p, !c.linkSettings(from, to).Reorder)
 	c.recordEvent(event{kind: trace.Send, node: from, message: p.id, cause: cause, change: trace.Change{Field: trace.Due, Value: uint64(p.due)}})
 	if to.IsClient() {
 		return
 	}
 	switch {
-	case c.linkStates[from][to] == trace.Cut, !c.reliable && c.rand.chance(link.Loss):
+	case c.linkStates[from][to] == trace.Cut, !c.reliable && fate.isLost:
 		c.discardMessage(pos, trace.Lose, p.cause)
 	case c.linkStates[from][to] == trace.Holding:
 		c.holdAtLink(pos, p.cause)
-	case !c.reliable && c.rand.chance(link.Duplicate):
+	case !c.reliable && fate.isDuplicated:
 		c.duplicateMessage(pos, p.cause)
 	}
 }
@@ -151,14 +152,25 @@ func (c *Cluster) enqueue(to raft.NodeID, p packet, inOrder bool) queuePos {
 	return queuePos{to, false, q.Len() - 1}
 }
 
-// pickArrivalTime returns a random arrival time for a message sent now. Unless reordering is
-// enabled, the message does not overtake earlier messages on the same link.
-func (c *Cluster) pickArrivalTime(from, to raft.NodeID) int64 {
-	link := c.linkSettings(from, to)
-	due := c.now + c.rand.between(link.LatencyMin, link.LatencyMax)
-	if link.Reorder {
-		return due
+// messageFate holds the random choices that a link makes for one message.
+type messageFate struct {
+	due                  int64 // due is the arrival time.
+	isLost, isDuplicated bool
+}
+
+// pickFate makes the random choices for a message sent now. It makes all of them whatever the link's settings
+// are, so that a change to one setting leaves the other choices as they were.
+func (c *Cluster) pickFate(from, to raft.NodeID) messageFate {
+	link, r := c.linkSettings(from, to), c.random.forLink(c.now, from, to)
+	fate := messageFate{c.now + r.between(link.LatencyMin, link.LatencyMax), r.chance(link.Loss), r.chance(link.Duplicate)}
+	if !link.Reorder {
+		fate.due = c.keepOrder(from, to, fate.due)
 	}
+	return fate
+}
+
+// keepOrder returns the earliest time from due on at which a new message overtakes no earlier message on its link.
+func (c *Cluster) keepOrder(from, to raft.NodeID, due int64) int64 {
 	before := c.inbox[inboxIndex(to)].All()
 	for i := len(before) - 1; i >= 0; i-- {
 		if p := &before[i]; p.from == from && p.msg.To == to && p.hold == trace.NotHeld {
@@ -264,7 +276,7 @@ func (c *Cluster) duplicateMessage(pos queuePos, cause int) {
 	if pos.outbox {
 		c.mutableOutbox(pos.node).Push(copied)
 	} else {
-		copied.due = c.pickArrivalTime(p.from, p.msg.To)
+		copied.due = c.pickFate(p.from, p.msg.To).due
 		e.change = trace.Change{Field: trace.Due, Value: uint64(copied.due)}
 		c.enqueue(pos.node, copied, !c.linkSettings(p.from, p.msg.To).Reorder)
 	}
@@ -282,8 +294,8 @@ func (c *Cluster) updateTimers(id raft.NodeID, election, heartbeat raft.TimerOp)
 	}
 	switch election {
 	case raft.Restart:
-		nodeConfig := c.nodeConfigs[id]
-		c.electionDue[id] = c.now + nodeConfig.ToClusterTime(c.rand.between(nodeConfig.ElectionMin, nodeConfig.ElectionMax))
+		nodeConfig, r := c.nodeConfigs[id], c.random.forElectionTimer(c.now, id)
+		c.electionDue[id] = c.now + nodeConfig.ToClusterTime(r.between(nodeConfig.ElectionMin, nodeConfig.ElectionMax))
 	case raft.RestartMax:
 		c.electionDue[id] = c.now + c.nodeConfigs[id].ToClusterTime(c.nodeConfigs[id].ElectionMax)
 	case raft.Stop:

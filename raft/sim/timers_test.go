@@ -15,6 +15,7 @@ func TestSection5_2_ElectionTimeoutsAreRandom(t *testing.T) {
 	}, Action{Do: Timeout, Node: 1})
 	picked := map[raft.NodeID]map[int64]bool{1: {}, 2: {}} // N-1 is always the candidate, and N-2 votes for it.
 	for range 300 {
+		c.now++ // A node picks the same timeout throughout one millisecond.
 		mustApply(t, c, Action{Do: Timeout, Node: 1})
 		for c.State().Nodes[2].Inbox.Len() > 0 {
 			mustApply(t, c, Action{Do: Deliver, Message: c.State().Nodes[2].Inbox.At(0).ID})

@@ -6,7 +6,7 @@ import "raftplay/raft"
 
 // Reseed makes the cluster draw different timeouts, latencies and losses from now on. It is not an
 // action, so it must not be called on the cluster of a [Run].
-func (c *Cluster) Reseed(seed uint64) { c.rand = newRNG(seed) }
+func (c *Cluster) Reseed(seed uint64) { c.random.root = newRNG(seed) }
 
 // OnResponse makes the cluster call watch with each response that a client receives. Clones do not
 // inherit the function.

@@ -8,7 +8,7 @@ tags: [basics, election]
 nodes: 5
 timers: {mode: running, electionTimeout: 300-600, heartbeatInterval: 240}
 network: {latency: 12-30}
-seed: 108
+seed: 135
 sections:
   - title: N-3 times out first, so it starts an election.
     text: |

@@ -103,7 +103,7 @@ func basicActionsRun(t testing.TB) *sim.Run {
 	mustApply(t, run, sim.Action{Do: sim.Deliver, Message: request},
 		sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Nodes: raft.SetOf(1, 2), Unrecorded: true},
 		sim.Action{Do: sim.RunPolicy, Policy: sim.Random, Until: &sim.StopCondition{When: sim.Committed, AllNodes: true, Index: 2}, Count: 3},
-		sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Until: &sim.StopCondition{When: sim.Applied, Node: 3, Index: 1}},
+		sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Until: &sim.StopCondition{When: sim.Applied, Node: 5, Index: 1}},
 		sim.Action{Do: sim.Heartbeat, Node: 1},
 		sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Sent, Type: raft.AppendEntriesReply}},
 		sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Handled, Node: 1, Type: raft.AppendEntriesReply}},
