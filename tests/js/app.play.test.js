@@ -90,7 +90,14 @@ test('with reduced motion, the time on screen changes twice a second and at each
     realTime = 0
     Object.assign(globalThis, {
       matchMedia: () => ({ matches: reducedMotion }),
-      requestAnimationFrame: (/** @type {() => void} */ draw) => setImmediate(() => ((realTime += 100), draw())),
+      /** @param {() => void} callback */
+      requestAnimationFrame(callback) {
+        const frameTime = realTime + 100
+        setImmediate(() => {
+          realTime = frameTime
+          callback()
+        })
+      },
     })
     const store = fakeStore({ ...cluster(), n: 5, t: 0, run: 1 }, { atEnd: false, isRecording: true })
     store.branch.journal.event = (/** @type {number} */ n) => ({ n, k: 'timeout', t: 60 })
@@ -102,6 +109,7 @@ test('with reduced motion, the time on screen changes twice a second and at each
     }
     await new Promise(seek => new Playback(store, { seek, script: fail, act: fail }).play())
     store.view.playing = false
+    await new Promise(resolve => setImmediate(resolve)) // The last frame ends.
     return shown
   }
   assert.deepEqual(await listShownTimes(true), [25, 50, 60])

@@ -1,5 +1,6 @@
 /** DOM helpers for the diagram and cluster views. Strings are always inserted as text, never parsed as markup. */
 
+import { requestDraw } from '../components/frames.js'
 import { isLiteral } from '../model/text/literals.js'
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'
@@ -118,18 +119,15 @@ export function emit(from, type, detail) {
 }
 
 /**
- * Returns a function that schedules `draw` for the next animation frame. Repeated calls are coalesced, and the draw
+ * Returns a function that schedules `draw` with `requestDraw`. Repeated calls are coalesced, and the draw
  * is skipped if `view` has left the document.
  * @param {Element} view @param {() => void} draw @returns {() => void}
  */
 export function createFrameScheduler(view, draw) {
-  let frame = 0
-  return () => {
-    frame ||= requestAnimationFrame(() => {
-      frame = 0
-      if (view.isConnected) draw()
-    })
+  const drawIfConnected = () => {
+    if (view.isConnected) draw()
   }
+  return () => requestDraw(drawIfConnected)
 }
 
 /**

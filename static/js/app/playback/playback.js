@@ -1,6 +1,7 @@
 // Implements the Play button. Playback replays the recorded events, and at the end of the run it lets time pass. In a
 // challenge or a lesson with manual timers, it delivers one message at a time instead.
 
+import { waitForFrame } from '../../components/frames.js'
 import { getTaskStatus } from '../teaching/goal-status.js'
 import { getQuestionAtCursor } from '../teaching/questions.js'
 import { getRepeatIndex } from '../../model/history/repeats.js'
@@ -351,7 +352,7 @@ export class Playback {
   /** Waits for the next frame, and returns the real time since the previous one, in seconds. */
   async #nextFrame() {
     const previous = this.#frameTime
-    await new Promise(resolve => requestAnimationFrame(resolve))
+    await waitForFrame()
     this.#frameTime = performance.now()
     return Math.min(this.#frameTime - previous, MAX_FRAME_MS) / 1000
   }
