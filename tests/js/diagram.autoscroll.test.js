@@ -36,6 +36,7 @@ function createDiagram() {
       autoScroller.holdEvent(seq, seq * ROW_HEIGHT - viewport.top)
     },
     resume: () => autoScroller.resume(),
+    getOffset: () => autoScroller.offset,
   }
 }
 
@@ -121,6 +122,14 @@ test('the now line stays in place while the playground plays, however many messa
   const top = diagram.draw(100, { playing: true, isWorkbench: true })
   assert.equal(diagram.draw(101, { height: 500 }), top + ROW_HEIGHT)
   assert.equal(diagram.draw(102, { height: 0 }), top + 2 * ROW_HEIGHT)
+})
+
+test('a short history scrolls during playback, and loses the extra space above it at the next step', () => {
+  const diagram = createDiagram()
+  assert.equal(diagram.draw(2, { playing: true, isWorkbench: true }), 0)
+  const offset = diagram.getOffset()
+  assert.deepEqual([diagram.draw(5), diagram.getOffset()], [3 * ROW_HEIGHT, offset])
+  assert.deepEqual([diagram.draw(6, { playing: false }), diagram.getOffset()], [0, offset - 4 * ROW_HEIGHT])
 })
 
 test('the now line stays in place if a caption wraps, but follows a larger resize', () => {

@@ -93,8 +93,10 @@ export class AutoScroller {
     const { followsCursor, nowY, shift, reveal } = request
     if (followsCursor) {
       const top = Math.round(nowY - this.#placeNowLine(rowsHeight, model, request))
-      this.offset = isSteady(model) ? Math.max(0, -top) : 0
-      viewport.top = this.#targetTop = Math.max(0, top)
+      // Playback scrolls instead of reducing the offset, because that would move every shape.
+      const minOffset = model.playing ? this.offset : 0
+      this.offset = isSteady(model) ? Math.max(minOffset, -top) : 0
+      viewport.top = this.#targetTop = Math.max(0, top + this.offset)
       this.#scrolledAway = false
     } else if (shift) viewport.top = Math.max(0, viewport.top + shift)
     if (reveal) {

@@ -29,6 +29,10 @@ const JUMP_SCREENS = 2
  */
 export function chooseRenderRange({ top, rowsHeight }, rendered) {
   const bottom = top + rowsHeight
+  // While the range stays the same, the browser can keep the shapes that have not changed.
+  const coversViewport = rendered.top <= top && bottom <= rendered.bottom
+  const isOversized = rendered.bottom - rendered.top > rowsHeight + 2 * OVERSCAN
+  if (coversViewport && !isOversized) return { top: rendered.top, bottom: rendered.bottom }
   const distance = Math.max(rendered.top - bottom, top - rendered.bottom)
   const overscan = distance > JUMP_SCREENS * rowsHeight ? JUMP_OVERSCAN : OVERSCAN
   return { top: Math.max(0, top - overscan), bottom: bottom + overscan }
