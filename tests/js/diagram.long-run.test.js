@@ -39,7 +39,7 @@ function countReads(run, start) {
     const view = { heights: foldState.update({ cursor, playing: true }, METRICS), cursor, m: METRICS }
     const y = nowLineY(view)
     const pending = planPendingTargets(foldState.index, cursor, METRICS, {})
-    layoutDiagram({ ...view, pending, top: Math.max(0, y - 400), bottom: y + 200, now: journal.at(cursor).t })
+    layoutDiagram({ ...view, pending, top: Math.max(0, y - 400), bottom: y + 200 })
     new TimelineLayout(journal, 5, cursor).listPeriods()
     computeTimers(journal, journal.at(cursor))
     captionAt(journal, cursor)

@@ -22,7 +22,7 @@ import { CLIENT } from '../../static/js/model/journal/types.js'
  * @returns {Layout}
  */
 export function layoutModel(model, width, toggled = []) {
-  const { journal, cursor, config, keyEvents, filter, explanation, virtualNow: now } = model
+  const { journal, cursor, config, keyEvents, filter, explanation } = model
   const m = computeMetrics({
     width,
     nodes: journal.nodes,
@@ -38,7 +38,7 @@ export function layoutModel(model, width, toggled = []) {
   const heights = foldState.update(model, m)
   const { index, keyBands, showsSummarized } = foldState
   const pending = planPendingTargets(index, cursor, m, { limit: Infinity, showsSummarized })
-  const view = { heights, cursor, m, keyBands, pending, explanation, now, top: 0, bottom: 1e7 }
+  const view = { heights, cursor, m, keyBands, pending, explanation, top: 0, bottom: 1e7 }
   return { m, view, scene: layoutDiagram(view) }
 }
 

@@ -178,6 +178,9 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
   limitNotice: '',
 })
 
+/** Reports whether only the time on screen has changed. @param {Set<string>} changed  Keys of the view. */
+export const isOnlyTime = changed => [...changed].every(key => key === 'virtualNow' || key === 'clock')
+
 export class Store {
   /** @type {View} */
   view = {

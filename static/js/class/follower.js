@@ -10,7 +10,7 @@ import { renderDisabledRules } from '../settings/disabled-rules-slot.js'
 import { handleStageEvents } from '../playground/stage-events.js'
 import { h } from '../components/vdom.js'
 import { renderInferredNotice } from '../components/inferred-notice.js'
-import { VIEW_MODEL_KEYS, buildViewModel } from '../playground/view-model.js'
+import { VIEW_MODEL_KEYS, buildViewModel, passTimeToViews } from '../playground/view-model.js'
 import { getTaskStatus } from '../app/teaching/goal-status.js'
 import { isAtQuestion } from '../app/teaching/questions.js'
 import { currentSection, getSectionStatuses } from '../app/teaching/scenario-progress.js'
@@ -50,6 +50,11 @@ class Follower extends ClassComponent {
     if (!question || !answer) return
     event.stopPropagation()
     sendAnswer(this.classroom, question, answer)
+  }
+
+  /** @param {Set<keyof import('../app/store.js').View>} changed */
+  updateInPlace(changed) {
+    return passTimeToViews(this, changed)
   }
 
   render() {

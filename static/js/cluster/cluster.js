@@ -42,6 +42,7 @@ export class ClusterView extends HTMLElement {
   #sceneInputs = []
   #ringKey = ''
   #scheduleDraw = createFrameScheduler(this, () => this.#draw())
+  #scheduleTimeDraw = createFrameScheduler(this, () => this.#drawTime())
   #resizeObserver = new ResizeObserver(this.#scheduleDraw)
   #backdrop = svg('svg', { class: 'cluster-backdrop', 'aria-hidden': 'true' })
   #paths = svg('svg', { class: 'cluster-trails', 'aria-hidden': 'true' })
@@ -89,6 +90,30 @@ export class ClusterView extends HTMLElement {
     return this.#model
   }
 
+  /** Changes only the model's time, which is cheaper than setting `model`. @param {Pick<DiagramModel, 'virtualNow' | 'clock'>} time */
+  showTime(time) {
+    if (!this.#model) return
+    this.#model = { ...this.#model, ...time }
+    this.#scheduleTimeDraw()
+  }
+
+  /** Moves the timers and the messages. Unlike `#draw`, it does not make the browser measure the page. */
+  #drawTime() {
+    const [model, scene] = [this.#model, this.#scene]
+    if (!model || !scene) return
+    const now = model.virtualNow ?? scene.state.t
+    if (this.#displayedScene) this.#nodes.updateTimers(this.#displayedScene, now)
+    const shown = this.#pills.views.map(view => view.pill)
+    const options = { now, reducedMotion: this.#reducedMotion.matches }
+    this.#pills.updatePositions(advancePills(shown, scene, options), scene.ring)
+    this.#drawClock(scene, model)
+  }
+
+  /** @param {ClusterScene} scene @param {DiagramModel} model */
+  #drawClock({ timePosition, state }, { clock }) {
+    setText(this.#timeDisplay, timePosition ? formatClock(Math.round(clock ?? state.t)) : '')
+  }
+
   #draw() {
     const model = this.#model
     const { clientWidth: width, clientHeight: height } = this
@@ -117,19 +142,16 @@ export class ClusterView extends HTMLElement {
     ]
     const changed = sceneInputs.some((part, i) => part !== this.#sceneInputs[i])
     const scene = changed || !this.#scene ? layoutCluster(model, ring, measureText) : this.#scene
-    const now = model.virtualNow ?? scene.state.t
     this.#deliverAllButton.hidden = this.hasAttribute('compact') || !offersDeliverAll(model, scene.state)
-    const options = { now, reducedMotion: this.#reducedMotion.matches }
-    if (changed) {
-      const previous = this.#sceneInputs
-      this.#sceneInputs = sceneInputs
-      this.#showScene(scene, model, previous, options)
-    } else {
-      if (this.#displayedScene) this.#nodes.updateTimers(this.#displayedScene, now)
-      const shown = this.#pills.views.map(view => view.pill)
-      this.#pills.updatePositions(advancePills(shown, scene, options), ring)
+    if (!changed) {
+      this.#drawTime()
+      return
     }
-    setText(this.#timeDisplay, scene.timePosition ? formatClock(Math.round(model.clock ?? scene.state.t)) : '')
+    const previous = this.#sceneInputs
+    this.#sceneInputs = sceneInputs
+    const options = { now: model.virtualNow ?? scene.state.t, reducedMotion: this.#reducedMotion.matches }
+    this.#showScene(scene, model, previous, options)
+    this.#drawClock(scene, model)
   }
 
   /**

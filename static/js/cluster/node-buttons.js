@@ -2,6 +2,7 @@
  * Renders each node and client of the cluster view as a button that contains its SVG drawing.
  */
 import { listHighlightedNodes } from '../model/teaching/highlights.js'
+import { roundToTenth } from '../diagram/draw-shapes.js'
 import { html, svg } from '../diagram/elements.js'
 import { captionAt } from '../model/captions/captions.js'
 import { nodeName } from '../model/text/names.js'
@@ -13,13 +14,9 @@ import { drawClient, drawNode } from './draw-nodes.js'
 /** @import { DiagramModel } from '../diagram/diagram.js' */
 /** @import { ClusterScene } from './cluster-scene.js' */
 
-/** The minimum interval between updates of the timer rings, in milliseconds. */
-const TIMER_UPDATE_MS = 33
-
 export class NodeButtons {
   /** @type {Map<number, HTMLButtonElement>} */
   #buttons = new Map()
-  #lastTimerUpdate = 0
 
   /** @param {HTMLElement} root */
   constructor(root) {
@@ -88,13 +85,10 @@ export class NodeButtons {
    * @param {number} now
    */
   updateTimers({ timers }, now) {
-    const time = performance.now()
-    if (time - this.#lastTimerUpdate < TIMER_UPDATE_MS) return
-    this.#lastTimerUpdate = time
     timers.forEach((timer, id) => {
       if (!timer) return
       const arc = this.#buttons.get(id)?.querySelector('.timer-remaining')
-      arc?.setAttribute('stroke-dasharray', `${remainingTime(timer, now).toFixed(1)} ${timer.ringDuration}`)
+      arc?.setAttribute('stroke-dasharray', `${roundToTenth(remainingTime(timer, now))} ${timer.ringDuration}`)
     })
   }
 }

@@ -72,7 +72,7 @@ export class Component extends HTMLElement {
     this.#unsubscribe = this.app.store.subscribe(changed => {
       for (const key of changed) {
         if (watched.has(key)) {
-          this.refresh()
+          if (!this.updateInPlace(changed)) this.refresh()
           return
         }
       }
@@ -99,6 +99,14 @@ export class Component extends HTMLElement {
     } finally {
       this.#isRendering = false
     }
+  }
+
+  /**
+   * Lets a subclass handle a change of the store more cheaply than by rendering.
+   * @param {Set<keyof View>} _changed @returns {boolean} whether it has handled the change
+   */
+  updateInPlace(_changed) {
+    return false
   }
 
   /** Returns the component's children as virtual DOM nodes. Subclasses override it. @returns {Child[]} */

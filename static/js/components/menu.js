@@ -1,6 +1,7 @@
 // The popup menu. It supports submenus and keyboard navigation, closes on Escape or an outside click, and then
 // returns focus to its opener. An open menu follows the app's state, and closes when its subject is gone.
 
+import { isOnlyTime } from '../app/store.js'
 import { h, patch } from './vdom.js'
 import { getApp } from './component.js'
 import { placeMenu } from './placement.js'
@@ -62,7 +63,7 @@ export class Menu extends HTMLElement {
     /** @type {{subscribe: (listener: (changed?: Set<string>) => void) => () => void}} */
     const source = request.source ?? getApp().store
     this.#unsubscribe = source.subscribe(changed => {
-      const onlyTimePassed = changed && [...changed].every(key => key === 'virtualNow' || key === 'clock')
+      const onlyTimePassed = changed && isOnlyTime(changed)
       if (!onlyTimePassed) this.#refresh()
     })
     this.#showSubmenu([])

@@ -13,7 +13,6 @@
  * @property {{from: number, to: number}} [events]  The events to draw, if not all in the range are wanted.
  * @property {Set<number> | null} [explanation]  The events to highlight because they caused the outcome that the user
  *   asked "Why?" about.
- * @property {number | null} [now]  The virtual time in milliseconds while timed playback is running.
  * @property {boolean} [reducedMotion]  Whether the user prefers reduced motion.
  * @property {boolean} [marksCursor]  Whether to point out the current event.
  * @property {import('./key-events.js').KeyBand[]} [keyBands]  The key events, if the diagram is collapsed to them.

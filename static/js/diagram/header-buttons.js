@@ -4,7 +4,7 @@
  * @typedef {object} HeaderContext  The data that a header needs in addition to the node's state. `memberStatuses` holds
  *   each node's non-voter status, or '' for a voter.
  * @property {number[]} highlighted  The nodes that the section's text mentions.
- * @property {number[]} timers  The fraction of each node's election timer bar that is filled.
+ * @property {(import('../model/history/election-timers.js').NodeTimer | null)[]} timers  The election timers, by node ID.
  * @property {number} selected
  * @property {number[]} partitioned
  * @property {number[]} held
@@ -45,6 +45,11 @@ export class HeaderButtons {
   #buttons = []
   /** @type {HTMLButtonElement[]} */
   #clients = []
+  /** @type {HeaderContext['timers']} */
+  #timers = []
+  /** The virtual time of the current event, in milliseconds. */
+  #eventTime = 0
+
   /** @param {HTMLElement} root */
   constructor(root) {
     this.root = root
@@ -55,6 +60,7 @@ export class HeaderButtons {
   }
 
   /**
+   * Renders the headers. Call `showTime` afterward to fill their timer bars.
    * @param {State} state
    * @param {Metrics} m
    * @param {HeaderContext} context
@@ -89,8 +95,16 @@ export class HeaderButtons {
         button.dataset.key = key
         renderHeader(button, n, width / m.scale, size, context)
       }
+    })
+    this.#timers = context.timers
+    this.#eventTime = state.t
+  }
+
+  /** Fills the timer bars. @param {number | null} now  The virtual time in milliseconds, or null for the time of the current event. */
+  showTime(now) {
+    this.#buttons.forEach((button, i) => {
       const bar = /** @type {HTMLElement} */ (button.querySelector('.timer'))
-      bar.style.transform = `scaleX(${context.timers[n.id].toFixed(3)})`
+      bar.style.transform = `scaleX(${remainingFraction(this.#timers[i + 1], now ?? this.#eventTime).toFixed(3)})`
     })
   }
 
@@ -141,19 +155,12 @@ export class HeaderButtons {
  * @param {import('./diagram.js').DiagramModel} model
  * @param {State} state
  * @param {import('./partitions.js').PartitionIndex} partitions
- * @param {boolean} reducedMotion  Whether the timer bars must move only when an event happens.
  * @returns {HeaderContext}
  */
-export function buildHeaderContext(
-  { journal, cursor, config, selection, virtualNow, highlights = [] },
-  state,
-  partitions,
-  reducedMotion,
-) {
+export function buildHeaderContext({ journal, cursor, config, selection, highlights = [] }, state, partitions) {
   const partition = partitions.at(cursor)
-  const now = reducedMotion ? state.t : (virtualNow ?? state.t)
   return {
-    timers: computeTimers(journal, state, config).map(timer => remainingFraction(timer, now)),
+    timers: computeTimers(journal, state, config),
     selected: selection?.kind === 'node' ? selection.id : 0,
     partitioned: partition.nodes,
     held: partition.held,

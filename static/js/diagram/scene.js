@@ -14,7 +14,10 @@
  * @property {boolean} [isRejection]
  * @property {boolean} [isDelayed]  Whether the message was delayed or held on its way.
  * @property {boolean} [highlighted]  Whether the arrow is part of the answer to the user's "Why?" question.
- * @property {Point} [progress]  The position of a message in flight while time passes.
+ * @property {Travel} [travel]  It is set if the message moves along the arrow while time passes.
+ *
+ * @typedef {{from: Point, to: Point, sent: number, due: number}} Travel  A message is at `from` at the virtual time `sent`,
+ *   and at `to` at the time `due`.
  *
  * @typedef {object} MarkFields
  * @property {'dot'|'pill'|'cross'|'pause'|'deviation'} shape

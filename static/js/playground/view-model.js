@@ -3,6 +3,7 @@
 import '../diagram/diagram.js'
 import { findFirstPartitionedGroup } from '../app/teaching/scenario-progress.js'
 import { isLesson } from '../app/teaching/scenario-kind.js'
+import { isOnlyTime } from '../app/store.js'
 import { getDisplay } from '../app/teaching/display.js'
 
 /** @import { App } from '../app/app.js' */
@@ -35,6 +36,23 @@ export const VIEW_MODEL_KEYS = [
   'config',
   'captions',
 ]
+
+/**
+ * Passes the time on screen to the diagrams and rings in `screen`, if nothing else has changed. That is the case in most
+ * frames of playback, and it costs much less than a new view model. A screen calls it from `updateInPlace`.
+ * @param {import('../components/component.js').Component} screen
+ * @param {Set<keyof import('../app/store.js').View>} changed
+ * @returns {boolean} whether the views are up to date
+ */
+export function passTimeToViews(screen, changed) {
+  const { virtualNow, clock, comparedBranch } = screen.state
+  // In a comparison, the time also moves the other branch's cursor.
+  if (comparedBranch || !isOnlyTime(changed)) return false
+  /** @type {NodeListOf<import('../diagram/diagram.js').Diagram | import('../cluster/cluster.js').ClusterView>} */
+  const views = screen.querySelectorAll('rp-diagram:defined, rp-cluster:defined')
+  for (const view of views) view.showTime({ virtualNow, clock })
+  return true
+}
 
 /** @param {import('../app/store.js').Store} store @param {boolean} isCurrent @returns {'act'|'watch'|'look'} */
 function getAccessLevel(store, isCurrent) {

@@ -11,7 +11,7 @@ import { renderInline } from '../components/inline-markdown.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { segmentedControl } from '../components/segmented-control.js'
 import { renderPanel } from '../components/side-panel.js'
-import { VIEW_MODEL_KEYS, buildViewModel } from '../playground/view-model.js'
+import { VIEW_MODEL_KEYS, buildViewModel, passTimeToViews } from '../playground/view-model.js'
 import { currentSection, getGoalAtCursor, getSectionStatuses } from '../app/teaching/scenario-progress.js'
 import { toSentence } from '../model/text/format.js'
 import '../cluster/tally-view.js'
@@ -33,6 +33,11 @@ class RecordedRun extends Component {
   disconnectedCallback() {
     super.disconnectedCallback()
     this.#throttle.stop()
+  }
+
+  /** @param {Set<keyof import('../app/store.js').View>} changed */
+  updateInPlace(changed) {
+    return passTimeToViews(this, changed)
   }
 
   render() {

@@ -11,7 +11,7 @@ import { renderScenarioErrorNotice } from '../components/scenario-errors.js'
 import { renderPanel } from '../components/side-panel.js'
 import { MESSAGE_FAULTS, handleStageEvents } from '../playground/stage-events.js'
 import '../playground/comparison.js'
-import { VIEW_MODEL_KEYS, buildViewModel } from '../playground/view-model.js'
+import { VIEW_MODEL_KEYS, buildViewModel, passTimeToViews } from '../playground/view-model.js'
 import { modelCheckerBranches } from '../app/session/branches.js'
 import { getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
 import { isInCatalog, recordSolution } from '../app/teaching/progress.js'
@@ -243,6 +243,11 @@ class Player extends Component {
       if (run) run()
     } else if (controller.nextStop) controller.playNextStop()
     event.preventDefault()
+  }
+
+  /** @param {Set<keyof import('../app/store.js').View>} changed */
+  updateInPlace(changed) {
+    return passTimeToViews(this, changed)
   }
 
   render() {

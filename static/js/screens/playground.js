@@ -15,7 +15,7 @@ import { renderScenarioErrorNotice } from '../components/scenario-errors.js'
 import { getVisiblePanel, renderPanel } from '../components/side-panel.js'
 import { handleStageEvents } from '../playground/stage-events.js'
 import { findTabForKey } from '../components/tab-list.js'
-import { VIEW_MODEL_KEYS, buildViewModel } from '../playground/view-model.js'
+import { VIEW_MODEL_KEYS, buildViewModel, passTimeToViews } from '../playground/view-model.js'
 import { renderChangedRules, renderDisabledRules } from '../settings/disabled-rules-slot.js'
 import { findProblem } from '../app/diagnosis/finding.js'
 import { isEmptyRun } from '../app/diagnosis/hints.js'
@@ -85,6 +85,11 @@ class Playground extends Component {
     if (activeElement && activeElement !== document.body && !activeElement.closest('[hidden]')) return
     const target = panel === 'cluster' ? this.#panelOpener : this.querySelector('#panel')
     if (target instanceof HTMLElement) target.focus({ preventScroll: true })
+  }
+
+  /** @param {Set<keyof import('../app/store.js').View>} changed */
+  updateInPlace(changed) {
+    return passTimeToViews(this, changed)
   }
 
   render() {

@@ -8,7 +8,7 @@ import { CaptionThrottle } from '../playground/caption-throttle.js'
 import { renderInline, renderMarkdown } from '../components/markdown.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { handleStageEvents } from '../playground/stage-events.js'
-import { VIEW_MODEL_KEYS, buildViewModel } from '../playground/view-model.js'
+import { VIEW_MODEL_KEYS, buildViewModel, passTimeToViews } from '../playground/view-model.js'
 import { getTaskStatus } from '../app/teaching/goal-status.js'
 import { getPresentedView, isScenarioFinished } from '../app/playback/presentation.js'
 import { findQuestionAtCursor, isAtQuestion, selectionFromAnswer } from '../app/teaching/questions.js'
@@ -44,6 +44,11 @@ class Presentation extends Component {
   disconnectedCallback() {
     super.disconnectedCallback()
     this.#captions.stop()
+  }
+
+  /** @param {Set<keyof import('../app/store.js').View>} changed */
+  updateInPlace(changed) {
+    return passTimeToViews(this, changed)
   }
 
   render() {

@@ -1,0 +1,47 @@
+/**
+ * Shows how far each message in flight has traveled along its arrow. The dots are not part of the SVG drawing, because
+ * the browser would lay out and paint all of it whenever one of them moves.
+ */
+import { flightProgress } from '../model/messages/pending.js'
+import { html } from './elements.js'
+import { messageColor } from './shape-styles.js'
+
+/** @import { Arrow, Travel } from './scene.js' */
+
+export class FlightDots {
+  root = html('div', { class: 'diagram-dots', 'aria-hidden': 'true' })
+  /** @type {{dot: HTMLElement, travel: Travel}[]} */
+  #dots = []
+
+  /**
+   * Gives a dot to each arrow whose message is traveling. Call `showTime` afterward to place the dots.
+   * @param {Arrow[]} arrows
+   * @param {{selected: number, dims: boolean, dimsArrows: boolean}} options  The options with which the arrows were drawn.
+   */
+  update(arrows, { selected, dims, dimsArrows }) {
+    const unused = this.#dots
+    this.#dots = []
+    this.root.classList.toggle('dimmed', dims || dimsArrows)
+    for (const { id, travel, family, isRejection, highlighted } of arrows) {
+      if (!travel) continue
+      const dot = unused.shift()?.dot ?? this.root.appendChild(html('i'))
+      dot.classList.toggle('highlighted', Boolean(highlighted) || id === selected)
+      dot.style.color = `var(${messageColor(family, isRejection)})`
+      this.#dots.push({ dot, travel })
+    }
+    for (const { dot } of unused) dot.remove()
+  }
+
+  /** @param {number | null} now  The virtual time in milliseconds, or null to hide the dots. */
+  showTime(now) {
+    this.root.toggleAttribute('hidden', now === null)
+    if (now === null) return
+    for (const { dot, travel } of this.#dots) {
+      const { from, to } = travel
+      const progress = flightProgress(travel, now)
+      const x = from.x + (to.x - from.x) * progress
+      const y = from.y + (to.y - from.y) * progress
+      dot.style.transform = `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
+    }
+  }
+}
