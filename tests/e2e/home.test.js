@@ -44,6 +44,27 @@ chromiumTest(
   FRESH,
 )
 
+chromiumTest(
+  'the home cluster stops while it is out of view, and then continues',
+  async openPage => {
+    const options = /** @type {const} */ ({ reducedMotion: 'no-preference', viewport: { width: 393, height: 200 } })
+    const app = await openPage(options)
+    const ring = app.page.locator('.home-ring rp-cluster')
+    const movesWithinFiveFrames = () =>
+      ring.evaluate(async (/** @type {import('../../static/js/cluster/cluster.js').ClusterView} */ view) => {
+        const { model } = view
+        for (let i = 0; i < 5; i++) await new Promise(requestAnimationFrame)
+        return view.model !== model
+      })
+    for (const isInView of [true, false, true]) {
+      const target = isInView ? ring : app.page.locator('rp-home a').last()
+      await target.evaluate(element => element.scrollIntoView())
+      await app.eventually(async () => assert.equal(await movesWithinFiveFrames(), isInView))
+    }
+  },
+  FRESH,
+)
+
 for (const viewport of [
   { width: 1366, height: 657 },
   { width: 390, height: 844 },

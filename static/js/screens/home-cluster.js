@@ -2,6 +2,7 @@
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent } from '../components/component.js'
+import { waitForFrame } from '../components/frames.js'
 import { icon } from '../components/icons.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { Journal } from '../model/journal/journal.js'
@@ -19,17 +20,24 @@ class HomeCluster extends Component {
   #failed = false
   /** The position in the loop, in real milliseconds. */
   #elapsedMs = 0
-  /** The ID of the pending animation frame, or 0 while the cluster is paused. */
-  #animation = 0
+  /** Whether the user wants the cluster to play. It advances only while it is also in view. */
+  #isPlaying = !matchMedia('(prefers-reduced-motion: reduce)').matches
+  #isInView = true
+  #isAnimating = false
+  #viewObserver = new IntersectionObserver(entries => {
+    this.#isInView = entries[entries.length - 1].isIntersecting
+    void this.#animate()
+  })
 
   connectedCallback() {
     super.connectedCallback()
+    this.#viewObserver.observe(this)
     void this.#load()
   }
 
   disconnectedCallback() {
     super.disconnectedCallback()
-    this.#pause()
+    this.#viewObserver.disconnect()
   }
 
   async #load() {
@@ -39,35 +47,42 @@ class HomeCluster extends Component {
       journal.append(events)
       const frames = planPlayback(journal)
       this.#recording = { journal, config, frames }
-      if (matchMedia('(prefers-reduced-motion: reduce)').matches)
-        this.#elapsedMs = frames.find(frame => frame.isReplicated)?.startMs ?? 0
-      else if (this.isConnected) this.#play()
+      if (!this.#isPlaying) this.#elapsedMs = frames.find(frame => frame.isReplicated)?.startMs ?? 0
+      void this.#animate()
     } catch {
       this.#failed = true
     }
     this.refresh()
   }
 
-  #play() {
+  /** Advances the recording in every frame, until it is paused or out of view. It does nothing if it is already running. */
+  async #animate() {
+    if (this.#isAnimating || !this.#recording) return
+    this.#isAnimating = true
     let previous = performance.now()
-    const advance = () => {
+    await waitForFrame()
+    while (this.#isPlaying && this.#isInView && this.isConnected) {
       const now = performance.now()
-      this.#elapsedMs += Math.min(now - previous, MAX_FRAME_MS)
+      this.#advance(this.#recording.frames, Math.min(now - previous, MAX_FRAME_MS))
       previous = now
-      this.#animation = requestAnimationFrame(advance)
-      this.refresh()
+      await waitForFrame()
     }
-    this.#animation = requestAnimationFrame(advance)
+    this.#isAnimating = false
   }
 
-  #pause() {
-    cancelAnimationFrame(this.#animation)
-    this.#animation = 0
+  /** @param {import('./home-playback.js').Frame[]} frames @param {number} ms  The real time that has passed. */
+  #advance(frames, ms) {
+    const shown = sampleFrames(frames, this.#elapsedMs).frame
+    this.#elapsedMs += ms
+    const { frame, virtualNow } = sampleFrames(frames, this.#elapsedMs)
+    const ring = /** @type {import('../cluster/cluster.js').ClusterView} */ (this.querySelector('rp-cluster'))
+    if (frame === shown) ring.showTime({ virtualNow })
+    else this.refresh()
   }
 
   #togglePlay() {
-    if (this.#animation) this.#pause()
-    else this.#play()
+    this.#isPlaying = !this.#isPlaying
+    void this.#animate()
     this.refresh()
   }
 
@@ -78,7 +93,7 @@ class HomeCluster extends Component {
     const { frame, virtualNow } = sampleFrames(frames, this.#elapsedMs)
     /** @type {import('../diagram/diagram.js').DiagramModel} */
     const model = { journal, config, cursor: frame.cursor, virtualNow, access: 'look' }
-    const playing = this.#animation !== 0
+    const playing = this.#isPlaying
     return [
       h(
         'div',
