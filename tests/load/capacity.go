@@ -47,10 +47,16 @@ func (c capacityConfig) measure(ctx context.Context) (h capacityResult, err erro
 		return h, fmt.Errorf("cannot read the server's metrics (is it running?): %w", err)
 	}
 	start := time.Now()
-	v := c.newClient("127.0.0.1") // Loopback clients are exempt from per-IP limits.
+	// Each viewer has its own address, because the server runs only a few requests of one client at a time.
+	clients := make([]*apiClient, c.sessions*c.viewers)
+	for i := range clients {
+		clients[i] = c.newClient(fmt.Sprintf("10.1.%d.%d", i/256, i%256))
+	}
 	shared := make([]*sharedSession, c.sessions)
 	if err := forEachParallel(c.sessions, func(i int) (err error) {
-		shared[i], err = newSharedSession(ctx, v)
+		owner := clients[i*c.viewers]
+		defer owner.httpClient.CloseIdleConnections() // An idle connection would count toward the memory per session.
+		shared[i], err = newSharedSession(ctx, owner)
 		return err
 	}); err != nil {
 		return h, err
@@ -58,8 +64,8 @@ func (c capacityConfig) measure(ctx context.Context) (h capacityResult, err erro
 	if h.memoryWithSessions, err = c.residentMemory(); err != nil {
 		return h, err
 	}
-	if err := forEachParallel(c.sessions*c.viewers, func(i int) error {
-		return shared[i/c.viewers].join(ctx, v, i%c.viewers == 0, h.deliveries)
+	if err := forEachParallel(len(clients), func(i int) error {
+		return shared[i/c.viewers].join(ctx, clients[i], i%c.viewers == 0, h.deliveries)
 	}); err != nil {
 		return h, err
 	}

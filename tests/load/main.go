@@ -4,9 +4,9 @@
 // time at which it was sent.
 //
 // By default, it measures the capacity of a running server by keeping many sessions, or many
-// viewers of one session, busy:
+// viewers of one session, busy. The server needs --behind-proxy to see each viewer's own address:
 //
-//	raftplay serve --addr 127.0.0.1:8080 &
+//	raftplay serve --addr 127.0.0.1:8080 --behind-proxy &
 //	go run ./tests/load -sessions 2000 -viewers 1
 //	go run ./tests/load -sessions 1 -viewers 1000
 //
@@ -173,7 +173,11 @@ func run(ctx context.Context) error {
 		})
 	case o.pairs > 0:
 		return o.monitor(ctx, o.target, o.duration, os.Stdout)
-	case o.students > 0:
+	}
+	if err := o.waitUntilIdle(ctx); err != nil {
+		return err
+	}
+	if o.students > 0 {
 		return classConfig{o.target, o.students, o.duration}.measure(ctx, printRow)
 	}
 	h, err := o.measure(ctx)

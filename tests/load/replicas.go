@@ -146,6 +146,9 @@ type reportRow struct{ label, value string }
 func (o options) measureAt(ctx context.Context, dest target, divisor int) (rows []reportRow, err error) {
 	emit := func(label, value string) { rows = append(rows, reportRow{label, value}) }
 	o.target = dest
+	if err := dest.waitUntilIdle(ctx); err != nil {
+		return nil, err
+	}
 	if o.students > 0 {
 		return rows, classConfig{o.target, o.students / divisor, o.duration}.measure(ctx, emit)
 	}

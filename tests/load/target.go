@@ -3,11 +3,15 @@ package main
 import (
 	"bufio"
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
+	"math"
 	"net/http"
 	"net/url"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // target is the server, or the set of replicas, that a measurement sends its traffic to.
@@ -35,6 +39,27 @@ func (p target) residentMemory() (float64, error) {
 	}
 	workers, err := p.metric(workerBytesMetric)
 	return front + workers, err
+}
+
+// waitUntilIdle waits until the server uses almost no CPU time. A new server first compresses its front end, which would
+// distort a measurement.
+func (p target) waitUntilIdle(ctx context.Context) error {
+	const interval, idleCPUSeconds, maxWait = 2 * time.Second, 0.1, 3 * time.Minute
+	ctx, cancel := context.WithTimeoutCause(ctx, maxWait, errors.New("the server is still busy after three minutes; stop its other clients"))
+	defer cancel()
+	previous := math.Inf(-1)
+	for ctx.Err() == nil {
+		seconds, err := p.metric("process_cpu_seconds_total")
+		if err != nil {
+			return fmt.Errorf("cannot read the server's metrics (is it running?): %w", err)
+		}
+		if seconds-previous < idleCPUSeconds {
+			return nil
+		}
+		previous = seconds
+		sleep(ctx, interval)
+	}
+	return context.Cause(ctx)
 }
 
 // appendStats returns the number of changes that the server has persisted and the total time that
