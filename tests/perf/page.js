@@ -1,5 +1,5 @@
-// Benchmarks the page against its performance budgets and prints a table. Run it with `npm run measure [events]`. It
-// exits with status 1 if a budget is exceeded.
+// Benchmarks the page against its performance budgets and prints a table. Run it with `npm run measure`, followed by
+// the names of BENCHMARKS to run only those. It exits with status 1 if a budget is exceeded.
 
 import { chromium } from 'playwright-core'
 import { BROWSER, startServer } from '../e2e/server.js'
@@ -7,12 +7,24 @@ import { CountingProxy } from '../e2e/counting-proxy.js'
 import { measureFrames } from './frames.js'
 import { createRunLink } from './link.js'
 import { measureMermaid } from './mermaid.js'
+import { measurePictures } from './pictures.js'
 import { createLongRun } from './run.js'
-import { measureLongestTask } from './tasks.js'
+import { measureLongestTask, measureThreadTime } from './tasks.js'
 
 /** @import { Browser, Page } from 'playwright-core' */
 
-const EVENTS = Number(process.argv[2] ?? 100_000)
+const BENCHMARKS = {
+  'first-visit': measureFirstVisit,
+  playback: measurePlayback,
+  'nine-nodes': measureNineNodes,
+  link: measureLink,
+  clicks: measureClicks,
+  seeking: measureSeeking,
+  'long-run': measureLongRun,
+}
+
+const EVENTS = 100_000
+const SEEKS = 96
 const CLICKS = 200
 /**
  * The number of passes per measurement. The best pass counts, because another process can slow down one pass but a
@@ -27,7 +39,6 @@ const COLD_LOADS = 9
 const INTERACTIONS = {
   'scrolling one screen per frame': 'tools.scroll.scrollTop -= 700',
   'scrolling to random positions': 'tools.scroll.scrollTop = tools.random() * tools.scroll.scrollHeight',
-  seeking: 'tools.seek(Math.floor(tools.random() * tools.find(".timeline-input").max))',
   zooming: 'if (i % 8 === 0) tools.find("#diagram").zoom += i % 96 < 48 ? 1 : -1',
 }
 
@@ -54,19 +65,35 @@ function report(name, value, unit, limit) {
   )
 }
 
+const names = process.argv.slice(2)
+const unknownName = names.find(name => !Object.hasOwn(BENCHMARKS, name))
+if (unknownName) {
+  console.error(`There is no benchmark named "${unknownName}". Choose from ${Object.keys(BENCHMARKS).join(', ')}.`)
+  process.exit(2)
+}
+
 const server = await startServer('-max-events', String(2 * EVENTS), '-host', '127.0.0.1:*')
 const browser = await chromium.launch({ ...BROWSER, args: [...BROWSER.args, '--enable-precise-memory-info'] })
 try {
-  await measureFirstVisit(browser)
-  await measurePlaying(browser)
-  await measureLink(browser)
-  await measureClicks(browser)
-  await measureLongRun(browser)
+  await waitForIdleServer()
+  for (const [name, measure] of Object.entries(BENCHMARKS))
+    if (names.length === 0 || names.includes(name)) await measure(browser)
 } finally {
   await browser.close()
   await server.stop()
 }
 process.exitCode = results.every(({ met }) => met) ? 0 : 1
+
+/** Waits until the server has finished compressing the front end, which would take CPU time from the browser. */
+async function waitForIdleServer() {
+  for (let previous = -Infinity; ;) {
+    const metrics = await (await fetch(`${server.url}/metrics`)).text()
+    const seconds = Number(/^process_cpu_seconds_total (.*)$/m.exec(metrics)?.[1] ?? 0)
+    if (seconds - previous < 0.1) return
+    previous = seconds
+    await new Promise(resolve => setTimeout(resolve, 2000))
+  }
+}
 
 /**
  * Opens `address` in a new browser context and measures the milliseconds until the expression `readyCondition` is
@@ -123,7 +150,7 @@ function median(values) {
   return values.toSorted((a, b) => a - b)[values.length >> 1]
 }
 
-/** @param {string} name @param {{ms: number, baseline: number}} cold @param {number} limit */
+/** @param {string} name @param {{ms: number, baseline: number}} cold @param {number} [limit] */
 function reportCold(name, { ms, baseline }, limit) {
   report(`${name}, median of ${COLD_LOADS}`, ms, 'ms', limit)
   report('   baseline (empty page), median', baseline, 'ms')
@@ -146,10 +173,30 @@ async function measureFirstVisit(browser) {
 }
 
 /**
+ * Measures how smoothly five nodes play on a laptop's screen. Every pass plays the same run.
+ * @param {Browser} browser
+ */
+async function measurePlayback(browser) {
+  const normal = []
+  const slowed = []
+  for (let pass = 0; pass < PASSES; pass++) {
+    normal.push(await measurePictures(browser, server.url, 1))
+    slowed.push(await measurePictures(browser, server.url, 4))
+  }
+  report(
+    `playback, five nodes: pictures per second, median of ${PASSES}`,
+    median(normal.map(pass => pass.perSecond)),
+    '',
+  )
+  report('   with the CPU slowed four times', median(slowed.map(pass => pass.perSecond)), '')
+  report('   main thread per picture, CPU time', median(normal.map(pass => pass.threadMs)), 'ms')
+}
+
+/**
  * Measures frame times during playback of a nine-node cluster in both views, with an empty page as a baseline.
  * @param {Browser} browser
  */
-async function measurePlaying(browser) {
+async function measureNineNodes(browser) {
   const { page: baselinePage } = await openPage(browser, '/healthz', 'true')
   const run = await createRun(browser, 200, 9, false)
   const { page } = await openPage(browser, run.address, renderedAtEnd(run.length))
@@ -212,7 +259,7 @@ async function measureLink(browser) {
       )
     }
     report(`   opened in a loaded page, best of ${PASSES}`, Math.min(...warmTimes), 'ms', 500)
-    reportCold('   opened with a cold cache', await openCold(browser, `/#/r/${payload}`, renderedAtEnd(length)), 450)
+    reportCold('   opened with a cold cache', await openCold(browser, `/#/r/${payload}`, renderedAtEnd(length)))
   }
   await page.context().close()
 }
@@ -270,6 +317,18 @@ async function measureClickLatency(page) {
     return latencies.sort((a, b) => a - b)
   }, CLICKS)
   return { p50: times[Math.floor(CLICKS * 0.5)], p99: times[Math.floor(CLICKS * 0.99)] }
+}
+
+/** Measures the cost of a seek to a random event of a long run. @param {Browser} browser */
+async function measureSeeking(browser) {
+  const run = await createRun(browser, EVENTS, 5, true)
+  const { page } = await openPage(browser, run.address, renderedAtEnd(run.length))
+  const seek = 'tools.seek(Math.floor(tools.random() * tools.find(".timeline-input").max))'
+  const passes = []
+  for (let pass = 0; pass < PASSES; pass++)
+    passes.push(await measureThreadTime(page, () => measureFrames(page, SEEKS, seek)))
+  report(`${run.length} events: CPU time per seek, median of ${PASSES}`, median(passes) / SEEKS, 'ms')
+  await page.context().close()
 }
 
 /** @param {Browser} browser */

@@ -1,4 +1,4 @@
-// Measures the browser's longest task in CPU time, which is not affected by other processes on the machine.
+// Measures the browser's work in CPU time, which is hardly affected by other processes on the machine.
 
 /** @import { Browser, Page } from 'playwright-core' */
 
@@ -25,4 +25,22 @@ export async function measureLongestTask(browser, page, ms) {
   const [rendererPid] = [...frames].sort((a, b) => b[1] - a[1])[0]
   const tasks = traceEvents.filter(({ name, pid }) => name === 'RunTask' && pid === rendererPid)
   return Math.max(...tasks.map(({ tdur = 0 }) => tdur)) / 1000
+}
+
+/**
+ * @param {Page} page @param {() => Promise<unknown>} task
+ * @returns {Promise<number>} the CPU time that the page's main thread uses while `task` runs, in milliseconds
+ */
+export async function measureThreadTime(page, task) {
+  const devTools = await page.context().newCDPSession(page)
+  await devTools.send('Performance.enable')
+  const readSeconds = async () => {
+    const { metrics } = await devTools.send('Performance.getMetrics')
+    return metrics.find(({ name }) => name === 'ThreadTime')?.value ?? NaN
+  }
+  const start = await readSeconds()
+  await task()
+  const end = await readSeconds()
+  await devTools.detach()
+  return (end - start) * 1000
 }
