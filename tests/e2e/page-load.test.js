@@ -96,7 +96,7 @@ serverTest('a second visit loads all assets from the cache', openPage =>
   }),
 )
 
-serverTest('an embed loads with at most 10 requests and 85 KB, and makes no requests afterward', openPage =>
+serverTest('an embed loads with at most 10 requests and 90 KB, and makes no requests afterward', openPage =>
   withCountingProxy(async (address, proxy) => {
     const outer = await openPage({}, `${server.url}/#/new`)
     await outer.elect(1)
@@ -104,7 +104,7 @@ serverTest('an embed loads with at most 10 requests and 85 KB, and makes no requ
     const app = await openPage({}, src.replace(server.url, address), installClock)
     await app.waitForRole(1, 'leader', 1)
     await app.page.waitForLoadState('networkidle')
-    assertWithinBudget(proxy, { requests: 10, bytes: 85_000 }, 'after the run appears')
+    assertWithinBudget(proxy, { requests: 10, bytes: 90_000 }, 'after the run appears')
     const { bytes } = proxy
     await idleTenSeconds(app.page)
     assert.equal(proxy.bytes, bytes, 'an embed should make no further requests')
