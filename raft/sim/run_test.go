@@ -132,7 +132,8 @@ func TestRejectedActionChangesNothing(t *testing.T) {
 				continue
 			}
 			rejected++
-			if after := run.Cluster().State().AppendJSON(nil); !bytes.Equal(before, after) || chance != run.cluster.random || fingerprint != run.Cluster().Fingerprint() {
+			after := run.Cluster().State().AppendJSON(nil)
+			if !bytes.Equal(before, after) || chance != run.cluster.random || fingerprint != run.Cluster().Fingerprint() {
 				t.Fatalf("seed %d: %+v was rejected but changed the cluster:\nbefore %s\nafter  %s", seed, a, before, after)
 			}
 		}

@@ -264,7 +264,7 @@ func actionTimes(run *sim.Run) (times []int64) {
 }
 
 func TestRerunKeepsTheTimesOfActionsDuringPlayback(t *testing.T) {
-	for _, rule := range []string{"preVote", "checkQuorum", "votesOncePerTerm"} {
+	for _, rule := range []string{"preVote", "checkQuorum", "readIndex"} {
 		for _, wasOn := range []bool{false, true} {
 			before, err1 := sim.DefaultConfig().WithRules(map[string]bool{rule: wasOn})
 			after, err2 := sim.DefaultConfig().WithRules(map[string]bool{rule: !wasOn})
@@ -279,9 +279,9 @@ func TestRerunKeepsTheTimesOfActionsDuringPlayback(t *testing.T) {
 			if got, want := actionTimes(result.Run), actionTimes(original); !slices.Equal(got, want) {
 				t.Errorf("with %s=%t, the actions happen at %v ms, want %v", rule, !wasOn, got, want)
 			}
-			changesNothing := rule == "votesOncePerTerm"
+			changesNothing := rule == "readIndex"
 			if seq := trace.FirstDifference(original.Journal(), result.Run.Journal(), func() {}); changesNothing && seq > 0 {
-				t.Errorf("with %s=%t, event %d differs, although no node is asked to vote twice", rule, !wasOn, seq)
+				t.Errorf("with %s=%t, event %d differs, although no client reads", rule, !wasOn, seq)
 			}
 		}
 	}

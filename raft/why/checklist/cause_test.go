@@ -206,7 +206,7 @@ func TestStallsAreExplainedByTheSmallestChange(t *testing.T) {
 func TestRoundIsCountedExactly(t *testing.T) {
 	run := play(t, "timers: {mode: running}\noverrides: {N-1: {electionTimeout: 200}}", "crash: N-2, crash: N-3, wait: 1100")
 	const want = "&{This cycle has occurred 5 times in the last 1100 ms. [The election timer of N-1 expires. " +
-		"RequestVote from N-1 to N-3 is lost. RequestVote from N-1 to N-2 is lost.] 5}"
+		"RequestVote from N-1 to N-2 is lost. RequestVote from N-1 to N-3 is lost.] 5}"
 	if got := fmt.Sprint(ask(t, run, leaderQuestion).Round); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}

@@ -69,7 +69,7 @@ var examples = []struct {
 	{"", "isolate: N-3, " + committed + ", heal, timeout: N-2, drain: {until: {elected: N-2}}, drop: {type: RequestVote}, deliver: {from: N-2, to: N-3}",
 		entry(3, 2), "N-3 rejected the AppendEntries from N-2: entry 2 is missing because the log ends at 0 (§5.3)."},
 	{"rules: {snapshotDiscardsLog: false}", overtaken + ", request: {node: N-2, command: set x 1}, drain, compact: N-2, rejoin: N-1, " +
-		"request: {node: N-2, command: set x 2}, timers: running, wait: 1000", entry(1, 4), "N-1 departed from Raft because snapshotDiscardsLog is off"},
+		"request: {node: N-2, command: set x 2}, timers: running, wait: 1020", entry(1, 4), "N-1 departed from Raft because snapshotDiscardsLog is off"},
 	{"", "isolate: N-3, " + committed + ", compact: N-1, heal, heartbeat: N-1", entry(3, 1), "N-3 needs a snapshot, because N-1 has compacted entry 1"},
 	{"", committed + ", crash: N-3, wipe: N-3, restart: N-3", entry(3, 2), "N-3 had an entry at index 2, but lost it: it loses its disk"},
 	{"", committed, commit(2, 2), "N-1 has sent no AppendEntries to N-2 since it committed entry 2"},

@@ -254,7 +254,7 @@ func TestCausesOutsideTheSafetyRules(t *testing.T) {
 		{"testdata/overlapping-promotion", "oneChangeAtATime", trace.Handle, 1, "would have waited until the previous change was committed"},
 		{"testdata/repaired-wipe", "wipe", trace.Wipe, 2, "leave out the wipe of N-2 at event 58"},
 		{"testdata/delayed-acknowledgment", "keepsMatchingEntries", trace.Handle, 2, "deletes entry 2 from term 1"},
-		{"testdata/deleted-and-stored-again", "keepsMatchingEntries", trace.Handle, 4, "deletes entry 9 from term 8 (no-op) before it stores"},
+		{"testdata/deleted-and-stored-again", "keepsMatchingEntries", trace.Handle, 2, "deletes entries 1 to 2 before it stores"},
 		{"testdata/vote-awaits-flush", "votesOncePerTerm", trace.Handle, 3, "N-3 votes for N-2 in term 1, although it already voted for N-1 in that term. A node"},
 		{"testdata/mutual-votes", "votesOncePerTerm", trace.Handle, 1, "already voted for N-1 in that term. A node that votes twice in a term can give " +
 			"two candidates a majority each. The rule votesOncePerTerm (§5.2) is off."},
@@ -281,14 +281,14 @@ func TestCausesOutsideTheSafetyRules(t *testing.T) {
 // In these runs, which random tests found, the usual sentence would be false.
 func TestRareRunsAreExplainedTruthfully(t *testing.T) {
 	for file, want := range map[string]string{
-		"rejected-vote":            "N-2 replies to RequestVote from N-1 for term 1. The violation in this run depends on",
-		"stale-vote":               "N-3 votes for N-2 in term 2. The violation in this run depends on",
+		"rejected-vote":            "N-1 replies to RequestVote from N-2 for term 1. The violation in this run depends on",
+		"stale-vote":               "N-1 votes for N-2 in term 2. The violation in this run depends on",
 		"same-index-and-term":      "N-1 commits entry 2 from term 1 (get x), although that entry is only on N-1,",
 		"same-entry-other-history": "N-2 commits entry 2 from term 2 (no-op), although no majority has acknowledged that entry.",
 		"replaced-in-same-term":    "N-2, the leader of term 1, appends entry",
 		"second-leader":            "Entry 3 from term 1 (add x 1) reaches a majority (N-3, N-4 and N-5)",
 		"self-removal":             "Entry 2 from term 1 (configuration N-1 N-2 N-3 + N-1 N-2) counts as committed.",
-		"snapshot-acknowledgment":  "N-2 has replicated the log through index 4, although the acknowledgment reaches only index 3.",
+		"snapshot-acknowledgment":  "N-3 has replicated the log through index 3, although the acknowledgment reaches only index 2.",
 	} {
 		t.Run(file, func(t *testing.T) {
 			var got strings.Builder

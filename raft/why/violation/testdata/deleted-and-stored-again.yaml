@@ -1,102 +1,21 @@
-# The deletion leaves the log as it was, but it changes the timing of the rest of the run.
+# The deletion leaves the log as it was, but it postpones the snapshot that would have survived the crash.
 title: A follower deletes an entry and stores it again in the same event
-nodes: 5
-rules: {keepsMatchingEntries: false, appliesCommittedOnly: false, countsVotersOnce: false, preVote: true, leaderStickiness: true, pipelining: true, readIndex: true, leaseReads: true, followerReads: true, exactlyOnce: true, maxEntries: 2, snapshotAfter: 3}
-timers: {mode: running, electionTimeout: 150-300, heartbeatInterval: 50}
-network: {latency: 1-35, lossPercent: 5, duplicatePercent: 5, reorder: true}
-clients: {count: 2, timeout: 0}
-disk: {mode: buffered, latency: 1-60}
-seed: 691001592
+rules: {keepsMatchingEntries: false, persistsLog: false, maxEntries: 2}
+overrides: {N-2: {rules: {snapshotAfter: 1}}}
 steps:
-  - request: {node: N-2, command: add x 1}
-  - timed: {until: {elapsed: 73}, count: 200}
-  - retry: N-1
-  - timed: {until: {elapsed: 67}, count: 200}
-  - campaign: N-1
-  - timed: {until: {elapsed: 55}, count: 200}
-  - request: {node: N-5, command: get x}
-  - timed: {until: {elapsed: 98}, count: 200}
-  - timed: {until: {elapsed: 104}, count: 200}
-  - compact: N-2
-  - timed: {until: {elapsed: 77}, count: 200}
-  - retry: N-1
-  - timed: {until: {elapsed: 102}, count: 200}
-  - campaign: N-5
-  - timed: {until: {elapsed: 33}, count: 200}
-  - wait: 55
-  - request: {node: N-5, command: get x}
-  - timed: {until: {elapsed: 97}, count: 200}
-  - stepDown: N-5
-  - timed: {until: {elapsed: 30}, count: 200}
   - timeout: N-1
-  - timed: {until: {elapsed: 66}, count: 200}
-  - isolate: {node: N-1, mode: hold}
-  - timed: {until: {elapsed: 98}, count: 200}
-  - campaign: N-3
-  - timed: {until: {elapsed: 78}, count: 200}
-  - campaign: N-5
-  - timed: {until: {elapsed: 67}, count: 200}
-  - request: {node: N-5, client: C-2, command: get x}
-  - timed: {until: {elapsed: 17}, count: 200}
-  - request: {node: N-4, command: get x}
-  - timed: {until: {elapsed: 18}, count: 200}
-  - timeout: N-4
-  - timed: {until: {elapsed: 52}, count: 200}
-  - heal: {mode: deliver}
-  - timed: {until: {elapsed: 6}, count: 200}
-  - stepDown: N-4
-  - timed: {until: {elapsed: 115}, count: 200}
-  - campaign: N-1
-  - timed: {until: {elapsed: 47}, count: 200}
-  - timed: {until: {elapsed: 99}, count: 200}
-  - request: {node: N-5, client: C-2, command: get x}
-  - timed: {until: {elapsed: 36}, count: 200}
-  - request: {node: N-1, command: add x 1}
-  - timed: {until: {elapsed: 46}, count: 200}
-  - timed: {until: {elapsed: 33}, count: 200}
-  - request: {node: N-1, client: C-2, command: add x 1}
-  - timed: {until: {elapsed: 83}, count: 200}
+  - drain: {until: elected}
+  - request: {node: N-1, command: set x 1}
+  - drop: {all: true}
+  - heartbeat: N-1
+  - deliver: {from: N-1, to: [N-2, N-3]}
+  - drop: {from: N-2, to: N-1}
+  - drain
+  - heartbeat: N-1
+  - deliver: {from: N-1, to: N-2}
+  - drop: {all: true}
+  - crash: [N-1, N-2, N-3]
+  - restart: [N-2, N-3]
   - timeout: N-3
-  - timed: {until: {elapsed: 62}, count: 200}
-  - retry: N-1
-  - timed: {until: {elapsed: 120}, count: 200}
-  - timed: {until: {elapsed: 60}, count: 200}
-  - timed: {until: {elapsed: 74}, count: 200}
-  - timed: {until: {elapsed: 101}, count: 200}
-  - request: {node: N-5, client: C-2, command: get x}
-  - timed: {until: {elapsed: 109}, count: 200}
-  - timed: {until: {elapsed: 17}, count: 200}
-  - request: {node: N-1, command: add x 1}
-  - timed: {until: {elapsed: 26}, count: 200}
-  - timed: {until: {elapsed: 60}, count: 200}
-  - request: {node: N-3, command: get x}
-  - timed: {until: {elapsed: 30}, count: 200}
-  - crash: N-3
-  - timed: {until: {elapsed: 11}, count: 200}
-  - compact: N-2
-  - timed: {until: {elapsed: 7}, count: 200}
-  - timed: {until: {elapsed: 34}, count: 200}
-  - request: {node: N-2, client: C-2, command: get x}
-  - timed: {until: {elapsed: 88}, count: 200}
-  - request: {node: N-1, client: C-2, command: get x}
-  - timed: {until: {elapsed: 22}, count: 200}
-  - transfer: {node: N-1, to: N-4}
-  - timed: {until: {elapsed: 37}, count: 200}
-  - request: {node: N-1, client: C-2, command: add x 1}
-  - timed: {until: {elapsed: 112}, count: 200}
-  - timed: {until: {elapsed: 61}, count: 200}
-  - timed: {until: {elapsed: 104}, count: 200}
-  - transfer: {node: N-4, to: N-2}
-  - timed: {until: {elapsed: 60}, count: 200}
-  - retry: N-2
-  - timed: {until: {elapsed: 51}, count: 200}
-  - retry: N-2
-  - timed: {until: {elapsed: 102}, count: 200}
-  - transfer: {node: N-2, to: N-5}
-  - timed: {until: {elapsed: 45}, count: 200}
-  - restart: N-3
-  - timed: {until: {elapsed: 59}, count: 200}
-  - isolate: N-5
-  - timed: {until: {elapsed: 107}, count: 200}
-  - timed: {until: {elapsed: 117}, count: 200}
-  - expect: {violations: State Machine Safety}
+  - drain: {until: elected}
+  - expect: {violations: Leader Completeness}

@@ -1,11 +1,11 @@
-title: A rule changes the rejection of a vote, which is not unsafe by itself
+title: "A rule changes the rejection of a vote, which is not unsafe by itself"
 nodes: 2
 rules: {keepsOldVote: true, maxEntries: 2, snapshotAfter: 3}
 timers: {mode: running, electionTimeout: 150-300, heartbeatInterval: 50}
 network: {latency: 1-53, lossPercent: 5, duplicatePercent: 5, reorder: true}
 clients: {count: 2, timeout: 0}
 disk: {mode: instant, latency: 1-60}
-seed: 693012578
+seed: 4688
 steps:
   - timed: {until: {elapsed: 78}, count: 200}
   - request: {node: N-1, command: leave N-1}

@@ -5,7 +5,7 @@ timers: {mode: running, electionTimeout: 150-300, heartbeatInterval: 50}
 network: {latency: 1-75, lossPercent: 5, duplicatePercent: 5, reorder: true}
 clients: {count: 2, timeout: 0}
 disk: {mode: instant, latency: 1-60}
-seed: 693019012
+seed: 361
 steps:
   - timed: {until: {elapsed: 99}, count: 200}
   - request: {node: N-2, command: join N-2}

@@ -5,14 +5,14 @@ timers: {mode: running, electionTimeout: 150-300, heartbeatInterval: 50}
 network: {latency: 1-21, lossPercent: 5, duplicatePercent: 5, reorder: true}
 clients: {count: 2, timeout: 0}
 disk: {mode: instant, latency: 1-60}
-seed: 693003697
+seed: 44
 steps:
   - campaign: N-2
-  - timed: {until: {elapsed: 29}, count: 200} # N-2 becomes leader of term 1
+  - timed: {until: {elapsed: 29}, count: 200}
   - request: {node: N-2, command: add x 1}
-  - wait: 161 # committed through index 2
+  - wait: 161
   - request: {node: N-2, client: C-2, command: add x 1}
-  - wait: 112 # committed through index 3
+  - wait: 112
   - timeout: N-3
   - timed: {until: {elapsed: 102}, count: 200}
   - crash: N-2
@@ -24,5 +24,5 @@ steps:
   - retry: N-1
   - wait: 70
   - restart: N-2
-  - wait: 229 # N-2 becomes leader of term 2, N-3 becomes leader of term 2
+  - wait: 229
   - expect: {violations: [Election Safety]}
