@@ -12,7 +12,7 @@ import { changedValue } from '../../static/js/model/journal/state.js'
 import { assertLifelinesMatchState, assertReadable, layoutModel, listTexts } from './diagrams.js'
 import { playScenario, randomRuns } from './journals.js'
 
-/** @import { Arrow, Scene } from '../../static/js/diagram/scene.js' */
+/** @import { Arrow, Box, Scene } from '../../static/js/diagram/scene.js' */
 
 /** The width of the diagram in the playground on a laptop, and on a phone. */
 const [LAPTOP, PHONE] = [836, 390]
@@ -81,6 +81,89 @@ test('each arrow starts on its sender’s lifeline at the event that sent it, an
     }
   }
   assert.ok(outlivingSender > 50, `only ${outlivingSender} messages outlived their senders`)
+})
+
+/** Reports whether an arrow runs behind a box, away from the box's edge. @param {Arrow} arrow @param {Box} box */
+function runsBehind({ points }, { x, y, w, h }) {
+  return points.slice(1).some((b, i) => {
+    const a = points[i]
+    if (b.y < y - h / 2 || a.y > y + h / 2) return false
+    const samples = Array.from({ length: 200 }, (_, k) => ({
+      x: a.x + ((b.x - a.x) * k) / 200,
+      y: a.y + ((b.y - a.y) * k) / 200,
+    }))
+    return samples.some(point => Math.abs(point.x - x) < w / 2 - 2 && Math.abs(point.y - y) < h / 2 - 1)
+  })
+}
+
+/** Lists the arrows that run behind the tag of a node that neither sends nor receives them. @param {Journal} journal @param {Scene} scene */
+const listRelayed = (journal, { arrows, marks }) =>
+  arrows.filter(arrow => {
+    const { f, o } = journal.message(arrow.id).message
+    return marks.some(mark => {
+      if (mark.shape !== 'pill' || mark.y + mark.h < arrow.points[0].y) return false
+      const { at = 0, k } = journal.event(mark.seq ?? 0)
+      const isThirdNode = k !== 'network' && at !== f && at !== o
+      return isThirdNode && runsBehind(arrow, mark)
+    })
+  })
+
+test('arrows pass the tags of other nodes instead of running behind them', async t => {
+  for (let seed = 1; seed <= 10; seed++) {
+    const { journal } = await playScenario(
+      `title: A first visit\nnodes: 5\nseed: ${seed}\ntimers: {mode: running}\nsteps: [{wait: 500}]`,
+    )
+    const { scene } = layoutModel({ journal, cursor: journal.length }, LAPTOP)
+    assert.deepEqual(listRelayed(journal, scene), [], `seed ${seed}`)
+  }
+  // An arrow that is very long, or that has no way around, stays straight.
+  for (const [width, limit] of [
+    [LAPTOP, 0.01],
+    [PHONE, 0.03],
+  ]) {
+    const scenes = runs.map(({ journal, model }) => ({ journal, scene: layoutModel(model, width).scene }))
+    const share =
+      scenes.flatMap(({ journal, scene }) => listRelayed(journal, scene)).length /
+      scenes.flatMap(({ scene }) => scene.arrows).length
+    t.diagnostic(`${(100 * share).toFixed(1)}% at width ${width}`)
+    assert.ok(share < limit, `${share} at width ${width}`)
+  }
+})
+
+test('arrows leave visibly before the crash of their sender', async () => {
+  for (const width of [PHONE, LAPTOP])
+    for (const node of ['N-1', 'N-3', 'N-5'])
+      for (const rest of ['', ', drain']) {
+        const steps = `{timeout: ${node}}, {crash: ${node}}${rest}`
+        const { journal } = await playScenario(`title: A crash\nnodes: 5\nsteps: [${steps}]`)
+        const { scene } = layoutModel({ journal, cursor: journal.length }, width)
+        const crash = scene.marks.find(({ text }) => text === 'Crashes') ?? assert.fail()
+        const requests = scene.arrows.filter(({ stroke }) => stroke === 'sent')
+        assert.equal(requests.length, 4)
+        for (const arrow of requests) {
+          assert.ok(arrow.points[0].y < crash.y - crash.h / 2 - 10, steps)
+          assert.ok(!runsBehind(arrow, crash), `${steps} at width ${width}`)
+        }
+      }
+})
+
+test('a silence ends in a follower’s own timeout, and no leader’s request arrives during it', () => {
+  let count = 0
+  for (const { name, journal, model } of runs) {
+    const { scene } = layoutModel(model, LAPTOP)
+    const labels = scene.labels.filter(({ text }) => text.startsWith('No heartbeat'))
+    assert.equal(scene.silences.length, labels.length, name)
+    for (const { seq, text } of labels) {
+      const { k, at = 0, t = 0 } = journal.event(seq)
+      const { role, electionDue } = journal.at(seq - 1).nodes[at]
+      assert.ok(k === 'timeout' && role === 0 && electionDue <= t, `${name}, event ${seq}`)
+      const start = t - Number(text.replace(/\D/g, ''))
+      const received = journal.events(0, seq).filter(e => e.k === 'handle' && e.at === at && (e.t ?? 0) > start)
+      assert.ok(!received.some(({ m = 0 }) => /^(ae|is)$/.test(journal.message(m).message.y)), `${name}, event ${seq}`)
+      count++
+    }
+  }
+  assert.ok(count > 20, `only ${count} silences`)
 })
 
 test('lifelines show the actual roles', () => {

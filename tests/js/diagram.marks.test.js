@@ -1,6 +1,8 @@
 // Tests the marks, labels and arrows that the diagram draws for each kind of event.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { drawScene } from '../../static/js/diagram/draw-scene.js'
+import { createShape } from '../../static/js/diagram/elements.js'
 import { layoutModel, listTexts } from './diagrams.js'
 import { playScenario } from './journals.js'
 
@@ -30,6 +32,43 @@ test('a broadcast has one label, and only its first receiver spells out the outc
     ...['set x 1', '#2', 'AppendEntries #2', 'Stores #2', '#2', 'Commits #2', 'x = 1'],
   ])
   assert.equal(scene.marks.filter(({ tag }) => tag?.style === 'vote').length, 2)
+})
+
+test('a leader that brings a follower up to date does not name each request again', async () => {
+  const missed = [COMMAND, 'drain', COMMAND, 'drain']
+  const { texts } = await draw([...ELECT, 'crash: N-3', ...missed, 'restart: N-3', 'timeout: N-2', 'drain'])
+  assert.ok(texts.some(text => text.startsWith('nextIndex')))
+  assert.deepEqual(
+    texts.filter(text => text.startsWith('Sends')),
+    ['Sends AppendEntries #1', 'Sends AppendEntries #4'],
+  )
+})
+
+test('the silence before an election is marked from the last heartbeat, unless the user fires the timer', async () => {
+  const keys = 'timers: {mode: running}'
+  const { journal, scene, texts, view } = await draw(['timeout: N-1', 'wait: 120', 'crash: N-1', 'wait: 300'], { keys })
+  const timeout = journal.events().find(e => e.k === 'timeout' && e.at !== 1) ?? assert.fail()
+  const heard = journal.events(0, timeout.n).findLast(e => e.k === 'handle' && e.at === timeout.at) ?? assert.fail()
+  assert.equal(
+    texts.find(text => text.startsWith('No heartbeat')),
+    `No heartbeat for ${(timeout.t ?? 0) - (heard.t ?? 0)} ms`,
+  )
+  assert.equal(scene.silences[0].from, view.heights.yOf(heard.n))
+  assert.deepEqual((await draw(['wait: 100', 'timeout: N-1'], { keys })).scene.silences, [])
+})
+
+test('only an arrow that passes a partition is faint within it', async () => {
+  const { journal, scene, m } = await draw(['isolate: N-2', ...ELECT])
+  const arrows = drawScene(createShape, scene, m)
+    .flatMap(layer => layer.children)
+    .filter(shape => typeof shape !== 'string')
+    .filter(({ attributes }) => attributes['data-message'])
+  assert.equal(arrows.length, 6)
+  for (const { attributes, children } of arrows) {
+    const { o } = journal.message(Number(attributes['data-message'])).message
+    const isFaint = children.some(part => typeof part !== 'string' && Number(part.attributes['stroke-opacity']) < 0.3)
+    assert.equal(isFaint, o !== 2)
+  }
 })
 
 test('a second vote for the same candidate is tagged', async () => {

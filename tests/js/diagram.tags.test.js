@@ -18,6 +18,7 @@ const CONTEXT = {
   showsTerm: false,
   isRepairing: false,
   isContested: false,
+  repeatsRequests: false,
   commitTerm: 0,
 }
 

@@ -64,7 +64,10 @@ export const LEGEND_TEXT = {
     'cut link',
     'Messages cannot travel in the direction of the arrow. In the playground’s ring, click a link to cut or restore it.',
   ],
-  band: ['partitioned', 'The node could not reach a majority during this period.'],
+  band: [
+    'partitioned',
+    'The node could not reach a majority during this period. Arrows between other nodes are faint where they pass it.',
+  ],
 
   'vote yes': ['granted', ''],
   'vote yesInFlight': ['granted, reply in flight', ''],

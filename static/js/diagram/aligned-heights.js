@@ -116,6 +116,11 @@ class PaddedHeights {
     return this.#heights.listDrawn(from, to)
   }
 
+  /** @param {number} from @param {number} to @param {number} count */
+  listDrawnNearEnds(from, to, count) {
+    return this.#heights.listDrawnNearEnds(from, to, count)
+  }
+
   /** @param {number} seq @param {-1 | 1} step */
   findDrawnNeighbor(seq, step) {
     return this.#heights.findDrawnNeighbor(seq, step)

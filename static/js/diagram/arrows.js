@@ -10,16 +10,23 @@ import { MARK_HEIGHTS } from './heights.js'
 import { NOW_GAP, toPixels } from './coordinates.js'
 import { findMarkBox } from './mark-layout.js'
 import { findStop } from './marks.js'
+import { routeAround } from './routing.js'
 
 /** @import { View } from './coordinates.js' */
-/** @import { Arrow, Box, Point, Scene } from './scene.js' */
+/** @import { Arrow, Box, PlacedMark, Point, Scene } from './scene.js' */
+
+/** The number of marks at each end of an arrow that it bends around. The limit keeps the work for a long arrow constant. */
+const MAX_PASSED_MARKS = 24
+
+/** The boxes of the marks that a scene's arrows pass, by event. @type {WeakMap<Scene, Map<number, PlacedMark>>} */
+const passedMarks = new WeakMap()
 
 /** Adds the arrows of the messages that have ended and that cross the events `from` through `to`.
  * @param {Scene} scene @param {View} view @param {number} from @param {number} to */
 export function layoutArrows(scene, view, from, to) {
   const { heights, cursor, m } = view
   const { journal } = heights.index
-  const boxes = new Map(scene.marks.filter(({ shape }) => shape !== 'deviation').map(mark => [mark.seq, mark]))
+  const boxes = indexMarks(scene)
   const endingHere = heights.listDrawn(from, to).map(seq => ({ seq, id: journal.event(seq).m ?? 0 }))
   const inFlight = to < cursor ? listPendingMessages(journal.at(to)) : []
   const endingLater = inFlight.map(({ m: { id } }) => ({ seq: journal.message(id).ended, id }))
@@ -58,11 +65,35 @@ function layoutEndedArrow(scene, view, id, box) {
   const explainsStart = explanation?.has(sent) || explanation?.has(created)
   scene.arrows.push({
     ...describeArrow(view, id, ended),
-    points: [...points, end],
+    points: avoidTags(scene, view, [...points, end], heights.index.findOrigin(id, ended), ended - 1),
     status: isReceived ? 'received' : 'lost',
     highlighted: Boolean(explainsStart && explanation?.has(ended)),
   })
 }
+
+/**
+ * Bends a line that starts at the event `origin` around the tags through event `last`. Later tags stay clear of the line instead (see
+ * relay-guard.js), so that an arrow never moves once it has ended.
+ * @param {Scene} scene @param {View} view @param {Point[]} points @param {number} origin @param {number} last
+ */
+export function avoidTags(scene, view, points, origin, last) {
+  const { heights, m } = view
+  if (!m.showsText) return points
+  const boxes = passedMarks.get(scene) ?? indexMarks(scene)
+  passedMarks.set(scene, boxes)
+  // The marks just before the origin can be at the same height.
+  const first = heights.findEventAt(heights.yOf(origin) - MARK_HEIGHTS.tag) + 1
+  const tags = heights.listDrawnNearEnds(first, last, MAX_PASSED_MARKS).flatMap(seq => {
+    const box = boxes.get(seq) ?? findMarkBox(view, seq)
+    boxes.set(seq, box)
+    return box.shape === 'pill' && seq !== origin ? [box] : []
+  })
+  return routeAround(points, tags, m.scale)
+}
+
+/** @param {Scene} scene @returns {Map<number, PlacedMark>} the mark of each event */
+const indexMarks = ({ marks }) =>
+  new Map(marks.filter(({ shape }) => shape !== 'deviation').map(mark => [mark.seq ?? 0, mark]))
 
 /** @param {View} view @param {number} id @param {number} seq @returns {Omit<Arrow, 'points' | 'status'>} */
 export function describeArrow({ heights: { index } }, id, seq) {

@@ -10,6 +10,8 @@
  * @property {boolean} showsTerm  Whether the term of the event's message differs from the receiver's.
  * @property {boolean} isRepairing  Whether the event's node is a leader that is repairing the sender's log.
  * @property {boolean} isContested  Whether a node other than the sender is a candidate in the message's term.
+ * @property {boolean} repeatsRequests  Whether the event reacts to a message only with kinds of request that its node has
+ *   already sent in such a reaction, in its current role and term.
  * @property {number} commitTerm  The term of the entry at the node's commit index after the event, or 0 if it is unknown.
  */
 
@@ -17,7 +19,8 @@ import { upperBound } from '../model/binary-search.js'
 import { messageOutcome, termToShow } from '../model/messages/message-notation.js'
 import { matchesEvent } from '../model/journal/run-filter.js'
 import { changedValue } from '../model/journal/state.js'
-import { CANDIDATE, isClient } from '../model/journal/types.js'
+import { isReply } from '../model/text/format.js'
+import { CANDIDATE, FOLLOWER, isClient } from '../model/journal/types.js'
 import { PartitionIndex } from './partitions.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
@@ -59,6 +62,12 @@ export class EventIndex {
   #sections = []
   /** @type {Map<number, number>} The first event that delayed or held each message, by ID. */
   #delays = new Map()
+  /** @type {Set<string>[]} For each node, the kinds of request with which it has reacted to messages in its role and term. */
+  #reactions = []
+  /** @type {number[]} For each node, the latest event that set its election timer or brought it a leader's request. */
+  #lastHeard = []
+  /** @type {Map<number, number>} The first event of the silence that ends in each follower's timeout. */
+  #silences = new Map()
 
   /** @param {Journal} journal @param {import('../model/journal/run-filter.js').RunFilter | null} [filter] @param {boolean} [hidesSections] */
   constructor(journal, filter = null, hidesSections = false) {
@@ -76,6 +85,7 @@ export class EventIndex {
 
   /** @param {Event} e */
   #add(e) {
+    this.#trackSilence(e)
     this.#trackContext(e)
     this.#trackNode(e)
     this.#isHidden.push(!this.#passesFilter(e))
@@ -107,9 +117,31 @@ export class EventIndex {
     const m = e.m ? this.journal.message(e.m).message : undefined
     const showsTerm = m ? termToShow(m, this.#getNode(m.o)) >= 0 : false
     const isContested = m?.y === 'rv' && this.#hasRival(m)
-    const flags = Number(showsTerm) | (Number(this.#trackRepair(e, m)) << 1) | (Number(isContested) << 2)
+    const conditions = [showsTerm, this.#trackRepair(e, m), isContested, this.#trackReaction(e, m)]
+    const flags = conditions.reduce((bits, holds, i) => bits | (Number(holds) << i), 0)
     this.#oldCommits.push(node.commit)
     this.#contextBits.push(node.role | (node.unknown << 8) | (flags << 16))
+  }
+
+  /** It must be called before the event is applied to its node. @param {Event} e */
+  #trackSilence(e) {
+    const id = e.at ?? 0
+    const expires = e.k === 'timeout' && e.v !== undefined
+    const startsElection = expires && this.#getNode(id).role === FOLLOWER && changedValue(e, 'role') !== undefined
+    if (startsElection && this.#lastHeard[id]) this.#silences.set(e.n, this.#lastHeard[id])
+    const type = e.k === 'handle' ? this.journal.message(e.m ?? 0).message.y : ''
+    if (type === 'ae' || type === 'is' || changedValue(e, 'electionDue')) this.#lastHeard[id] = e.n
+  }
+
+  /** Reports whether the event repeats an earlier reaction. @param {Event} e @param {Message | undefined} m */
+  #trackReaction(e, m) {
+    const id = e.at ?? 0
+    if (changedValue(e, 'role') !== undefined || changedValue(e, 'term') !== undefined) this.#reactions[id]?.clear()
+    if (e.k !== 'handle' || !e.new || isClient(m?.f ?? 0)) return false
+    const seen = (this.#reactions[id] ??= new Set())
+    const known = seen.size
+    for (const sent of e.new) if (!isReply(sent)) seen.add(sent.e ? `${sent.y} with entries` : sent.y)
+    return seen.size === known
   }
 
   /** Reports whether a node other than the sender is a candidate in the request's term. @param {Message} request */
@@ -191,6 +223,18 @@ export class EventIndex {
     }
   }
 
+  /**
+   * @param {number} seq
+   * @returns {{since: number, ms: number} | undefined} the event since which a follower has received no request from a leader,
+   *   and the time since then, if its election timer expires in event `seq`
+   */
+  findSilence(seq) {
+    const since = this.#silences.get(seq)
+    if (!since) return undefined
+    const ms = (this.journal.event(seq).t ?? 0) - (this.journal.event(since).t ?? 0)
+    return ms > 0 ? { since, ms } : undefined
+  }
+
   /** Reports whether a message was delayed or held at or before the event `seq`. @param {number} id @param {number} seq */
   wasDelayed(id, seq) {
     return (this.#delays.get(id) ?? Infinity) <= seq
@@ -223,6 +267,7 @@ export class EventIndex {
       showsTerm: Boolean(flags & 1),
       isRepairing: Boolean(flags & 2),
       isContested: Boolean(flags & 4),
+      repeatsRequests: Boolean(flags & 8),
       commitTerm: this.#commitTerms[seq],
     }
   }

@@ -4,6 +4,7 @@
  */
 import { flightProgress } from '../model/messages/pending.js'
 import { html } from './elements.js'
+import { findPointAlong } from './routing.js'
 import { messageColor } from './shape-styles.js'
 
 /** @import { Arrow, Travel } from './scene.js' */
@@ -37,10 +38,7 @@ export class FlightDots {
     this.root.toggleAttribute('hidden', now === null)
     if (now === null) return
     for (const { dot, travel } of this.#dots) {
-      const { from, to } = travel
-      const progress = flightProgress(travel, now)
-      const x = from.x + (to.x - from.x) * progress
-      const y = from.y + (to.y - from.y) * progress
+      const { x, y } = findPointAlong(travel.points, flightProgress(travel, now))
       dot.style.transform = `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
     }
   }

@@ -30,10 +30,12 @@ export class RelayGuard {
   /**
    * Records a mark and its arrow.
    * @param {Mark} mark @param {number} highest  The highest possible center of the mark. @param {IncomingArrow} [arrow]
-   * @returns {number} the nearest height at which neither the mark nor its arrow is in the way, or else `highest`
+   * @returns {number} the nearest height at which neither the mark nor its arrow is in the way. If there is none, only
+   *   the mark is clear, and the arrow has to bend (see routing.js).
    */
   place(mark, highest, arrow) {
-    const size = HALF_SIZES[mark.shape]
+    const hasWords = mark.shape === 'chip' && mark.tag.texts.length > 0
+    const size = HALF_SIZES[hasWords ? 'tag' : mark.shape]
     if (!size) return highest
     const x = laneOf(mark.column)
     /** @param {number} y @returns {Box} */
@@ -43,11 +45,22 @@ export class RelayGuard {
     const limit = highest + (arrow && !arrow.isReply ? MAX_SHIFT.request : MAX_SHIFT.reply)
     let y = highest
     while (y <= limit && !this.#isClear(boxAt(y), lineTo(y))) y += SHIFT_STEP
-    if (y > limit) y = highest
+    if (y > limit) y = this.#makeRoomForDetour(highest, lineTo(highest))
+    while (!this.#isClear(boxAt(y), undefined)) y += SHIFT_STEP
     remember(this.#boxes, boxAt(y))
     const line = lineTo(y)
     if (line) remember(this.#lines, line)
     return y
+  }
+
+  /**
+   * An arrow cannot run upward, so it can pass below a mark only if it ends below that mark.
+   * @param {number} highest @param {Line | undefined} line
+   */
+  #makeRoomForDetour(highest, line) {
+    if (!line) return highest
+    const blocking = this.#boxes.filter(box => passesUnder(line, box) && box.y - box.halfHeight - SHIFT_STEP < line.y1)
+    return Math.max(highest, ...blocking.map(box => box.y + box.halfHeight + SHIFT_STEP))
   }
 
   /** @param {Box} box @param {Line | undefined} line */

@@ -7,7 +7,7 @@
  *
  * @typedef {object} Arrow
  * @property {number} id  The message ID.
- * @property {Point[]} points  The start, the corners along a partition that held the message, and the end.
+ * @property {Point[]} points  The start, the corners along a partition that held the message and around tags, and the end.
  * @property {'vote'|'append'|'client'} family
  * @property {'sent'|'reply'|'copy'} stroke
  * @property {'received'|'lost'|'pending'} status  Only the arrow of a received message has an arrowhead.
@@ -16,8 +16,8 @@
  * @property {boolean} [highlighted]  Whether the arrow is part of the answer to the user's "Why?" question.
  * @property {Travel} [travel]  It is set if the message moves along the arrow while time passes.
  *
- * @typedef {{from: Point, to: Point, sent: number, due: number}} Travel  A message is at `from` at the virtual time `sent`,
- *   and at `to` at the time `due`.
+ * @typedef {{points: Point[], sent: number, due: number}} Travel  A message is at the first point at the virtual time `sent`,
+ *   and at the last one at the time `due`.
  *
  * @typedef {object} MarkFields
  * @property {'dot'|'pill'|'cross'|'pause'|'deviation'} shape
@@ -69,6 +69,8 @@
  * @property {Lifeline[]} lifelines
  * @property {{node: number, from: number, to: number}[]} highlights  The highlighted lifeline segments that connect
  *   the events in the answer to a "Why?" question.
+ * @property {{x: number, from: number, to: number}[]} silences  The brackets that span the time in which a follower waited
+ *   for a heartbeat, until it started an election.
  * @property {Arrow[]} arrows
  * @property {Point[]} origins  The starts of the arrows whose sending events have no mark.
  * @property {PlacedMark[]} marks
@@ -99,6 +101,7 @@ export function emptyScene() {
     milestones: [],
     lifelines: [],
     highlights: [],
+    silences: [],
     arrows: [],
     origins: [],
     marks: [],
