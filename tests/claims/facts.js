@@ -259,6 +259,27 @@ export class Facts {
     return false
   }
 
+  /**
+   * Reports whether all running voters have voted in a term, for different candidates, and nobody has a majority of all the
+   * votes that were ever cast in it.
+   * @param {number} term
+   */
+  isSplitVote(term) {
+    const steps = this.run.slice(0, this.e.n).filter(({ after }) => after.id && after.term === term)
+    if (steps.some(({ after }) => after.role === LEADER)) return false
+    const candidates = [...new Set(steps.map(({ after }) => after.vote))].filter(Boolean).map(id => {
+      const ballots = steps.filter(({ after }) => after.vote === id)
+      return { configuration: ballots[0].nodes[id], votes: ballots.reduce((set, f) => set | (1 << f.id), 0) }
+    })
+    if (candidates.some(({ configuration, votes }) => isQuorum(configuration, votes))) return false
+    const running = this.nodes.filter(
+      ({ id, up }) => up && candidates.some(c => includes(allVoters(c.configuration), id)),
+    )
+    return (
+      running.every(node => node.term === term && node.vote) && running.some(({ vote }) => vote !== running[0].vote)
+    )
+  }
+
   /** Whether the user fired the election timer although its timeout had demonstrably not elapsed. */
   get firedEarly() {
     const { electionDue, contact } = this.before

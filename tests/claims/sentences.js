@@ -173,6 +173,8 @@ const CAPTION_CLAIMS = {
   [`{at} (?:does|would) not vote for {from}${COMPARISON}`]: (f, args) =>
     f.has('vote-log-behind', 'pre-vote-log-behind') && describesVote(f, args, []),
   [`{at} would vote for {from}${COMPARISON}`]: (f, args) => f.has('pre-vote-granted') && describesVote(f, args, []),
+  'Split vote in term {n}: all running voters have voted, and nobody has a majority': (f, [term]) =>
+    f.isSplitVote(term),
   '{at} does not get {from}’s (?:pre-)?vote and still has {text}': (f, [tally]) =>
     !f.m.ok && isTally(f.after, f.after.granted, parseCounts(tally)),
   '{at} does not get {from}’s (?:pre-)?vote': f => !f.m.ok && !allVoters(f.after),

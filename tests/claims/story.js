@@ -10,6 +10,7 @@ import { captionOf } from '../../static/js/model/captions/captions.js'
 import { captionKeyMoment } from '../../static/js/model/key-moments/key-moment-captions.js'
 import { labelKeyMoment } from '../../static/js/model/key-moments/key-moment-text.js'
 import { listKeyMoments } from '../../static/js/model/key-moments/key-moments.js'
+import { listStoryMoments } from '../../static/js/model/key-moments/story.js'
 import { describeNetwork } from '../../static/js/model/text/network-text.js'
 import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/journal/types.js'
 import { listMoveChips } from '../../static/js/lesson/move-chips.js'
@@ -113,6 +114,68 @@ const leaderCommits = (f, index) => f.leads && f.commits(index) && !f.handles('a
 /** @param {Subject} s */
 const countArrivals = ({ span }) => span.filter(f => f.e.k === 'handle').length
 
+/** Reports whether a node starts a pre-vote, or an election that does not follow from its pre-vote. @param {Facts} f */
+function startsCampaign(f) {
+  const { e, before, after } = f
+  if (!campaigns(after)) return false
+  const asksForVotes = e.new?.some(m => /^[rp]v$/.test(m.y))
+  if (e.k === 'timeout') return asksForVotes || after.term > before.term || after.role !== before.role
+  return after.role !== before.role && !f.handles('pvr')
+}
+
+/** Returns the terms whose vote is split after an event that changes a vote or stops a node. @param {Facts} f */
+function listSplitTerms(f) {
+  const { before, after, nodes } = f
+  const mayComplete = after.vote !== before.vote || after.term !== before.term || after.up !== before.up
+  if (!mayComplete) return []
+  const terms = new Set(nodes.filter(node => node.up && node.vote).map(({ term }) => term))
+  const isContested = (/** @type {number} */ term) =>
+    new Set(nodes.filter(node => node.term === term && node.vote).map(({ vote }) => vote)).size > 1
+  return [...terms].filter(term => isContested(term) && f.isSplitVote(term))
+}
+
+/** @param {Facts} f */
+const installsSnapshot = f =>
+  f.handles('is') && f.after.log.snapshotIndex !== f.before.log.snapshotIndex && !f.has('snapshot-skipped')
+
+/**
+ * Returns the indexes of the entries that the event's node had and no longer has. A new snapshot has an entry if a leader has
+ * committed that entry.
+ * @param {Facts} f
+ */
+function listLostIndexes(f) {
+  const [{ log: old }, { log }] = [f.before, f.after]
+  /** @param {Facts['after']} node @param {number} index */
+  const has = (node, index) => String(node.log.at(index)) === String(old.at(index))
+  const decides = (/** @type {Facts} */ g) => (g.leads && !g.handles('ae', 'is')) || g.e.k === 'edit'
+  /** @param {number} index */
+  const isKept = index => {
+    if (index > log.snapshotIndex) return has(f.after, index)
+    return (
+      f.after.foreign ||
+      f.findLast(g => decides(g) && g.after.commit >= index && (has(g.after, index) || has(g.before, index)))
+    )
+  }
+  return old
+    .slice()
+    .map((_, i) => old.firstIndex + i)
+    .filter(index => !isKept(index))
+}
+
+/** Returns the commands that are in the lost entries and cannot be anywhere else in the node's log. @param {Facts} f */
+const listLostCommands = f =>
+  listLostIndexes(f)
+    .filter(index => index > f.after.log.snapshotIndex)
+    .map(index => f.before.log.at(index) ?? [0])
+    .filter(entry => entry.length === 3 && !f.after.log.slice().some(other => other[1] === entry[1]))
+    .map(entry => entry[2])
+
+/** Returns a claim about an event of the named node. @param {(f: Facts, args: any[]) => unknown} claim @returns {StoryClaim} */
+const atNode =
+  claim =>
+  ({ span }, [id, ...args]) =>
+    span.some(f => f.id === id && claim(f, args))
+
 /** @type {Record<string, StoryClaim>} */
 const STORY_CLAIMS = {
   '@ crashes': happens('crash'),
@@ -131,6 +194,9 @@ const STORY_CLAIMS = {
   '@ fails': happens('fault'),
   'A message is delayed': happens('delay'),
   'A message is duplicated': happens('duplicate'),
+  '% messages are delayed': ({ span }, [count]) =>
+    span.filter(f => f.e.k === 'delay' && f.m.y !== 'cq').length === count,
+  '% messages are duplicated': ({ span }, [count]) => span.filter(f => f.e.k === 'duplicate').length === count,
   'A message is released': happens('release'),
   '@ steps down': ({ span }, [id]) =>
     span.some(f => f.id === id && f.before.role !== FOLLOWER && f.after.role === FOLLOWER),
@@ -140,13 +206,15 @@ const STORY_CLAIMS = {
 
   '@ loses (term \\d+|its pre-vote)': (s, args) => givesUp(s, args) || isRefused(s, args),
   '@ loses (term \\d+|its pre-vote) and becomes a follower\\.': givesUp,
-  '@ ties in term %': ({ span }, [id, term]) =>
-    span.some(({ nodes }) => {
-      const voters = nodes.filter(node => node.id && node.term === term && node.vote)
-      const counts = nodes.map(candidate => voters.filter(({ vote }) => vote === candidate.id).length)
-      const [first, second] = counts.toSorted((a, b) => b - a)
-      return voters.length === nodes.length - 1 && counts[id] === first && first === second
-    }),
+  'Split vote in term %': ({ span }, [term]) => span.some(f => f.isSplitVote(term)),
+  'Split vote in term %: all running voters have voted, and nobody has a majority\\.': ({ f }, [term]) =>
+    f.isSplitVote(term),
+  '% split votes': ({ span }, [count]) => new Set(span.flatMap(listSplitTerms)).size === count,
+  '(N-\\d+|N-\\d+ and N-\\d+|\\d+ nodes) campaigns? % times': ({ span }, [names, count]) => {
+    const starts = span.filter(startsCampaign)
+    const set = starts.reduce((ids, { id }) => ids | (1 << id), 0)
+    return starts.length === count && (parseNodes(names) === set || parseInt(names) === size(set))
+  },
   '@ has not won (term \\d+|its pre-vote)': whenStalled((node, [contest]) => runsIn(node, contest)),
   '@ gets (\\d+ of \\d+ (?:pre-)?votes)': whenStalled((node, [votes]) => hasVotes(node, votes)),
   '@ has (\\d[^.]+?|no (?:pre-)?votes)(?: in term %)?\\.(?: ([^.]+) rejected it\\.)?(?: Its requests? to ([^.]+) (?:was|were) lost\\.)?':
@@ -159,6 +227,14 @@ const STORY_CLAIMS = {
       const countsVotes = votes.startsWith('no ') ? allVoters(node) === 0 : hasVotes(node, votes)
       return [isStalled, countsVotes, namesRefusers, lostRequests(s.f, id, parseNodes(unreached))].every(Boolean)
     },
+
+  '@ loses “(.*)”': atNode((f, [command]) => String(listLostCommands(f)) === command),
+  '@ loses % commands': atNode((f, [count]) => listLostCommands(f).length === count),
+  '@ loses entry %': atNode((f, [index]) => String(listLostIndexes(f)) === String(index)),
+  '@ loses % entries': atNode((f, [count]) => listLostIndexes(f).length === count),
+  '@ installs a snapshot': atNode(installsSnapshot),
+  '@ installs % snapshots': ({ span }, [id, count]) =>
+    span.filter(f => f.id === id && installsSnapshot(f)).length === count,
 
   'Entry % commits': ({ span }, [index]) => span.some(f => leaderCommits(f, index) && f.after.commit === index),
   'Entries %–% commit': ({ span }, [first, last]) =>
@@ -212,6 +288,7 @@ function needsMoment(f) {
   if (e.k === 'crash' || e.k === 'restart' || e.net?.length) return true
   if (e.k === 'drop') return nodes[m.o]?.up !== 0
   if (after.foreign || e.k === 'edit') return false
+  if (f.has('conflict', 'snapshot-log-kept', 'snapshot-log-discarded')) return true
   if (before.role !== LEADER) return after.role === LEADER
   return f.handles('aer') && after.commit > before.commit && after.log.at(after.commit)?.length === 3
 }
@@ -232,6 +309,7 @@ export function checkStory(run, journal, record) {
     record(key, found?.claim({ f, span: run.slice(first - 1, f.e.n) }, args), f, () => `“${text}” from event ${first}`)
   }
   let actionStart = 1
+  const splitTerms = new Set()
   for (const f of run) {
     const { n, a } = f.e
     const moments = listKeyMoments(journal, n, { after: n - 1 })
@@ -244,6 +322,18 @@ export function checkStory(run, journal, record) {
         `The network is ${describeNetwork(journal.at(n)) || 'healed'}.`,
       ]
       if (!checkedElsewhere.includes(caption)) check(caption, moment.first, f)
+    }
+    const [latest] = moments.length > 0 ? listStoryMoments(journal, n, { limit: 1 }) : []
+    if (latest) check(labelKeyMoment(journal, latest), latest.first, f)
+    for (const term of f.after.foreign ? [] : listSplitTerms(f)) {
+      if (!splitTerms.has(term))
+        record(
+          'a split vote is a key moment',
+          moments.some(({ kind }) => kind === 'split'),
+          f,
+          () => 'no moment',
+        )
+      splitTerms.add(term)
     }
     if (run[n]?.e.a === a) continue
     const action = { event: actionStart, do: run.slice(actionStart - 1, n).some(({ e }) => e.v) ? 'run' : '' }

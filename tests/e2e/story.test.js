@@ -193,6 +193,28 @@ chromiumTest('the stage passes through a key moment’s deliveries in under a se
   assert.equal(await app.page.locator('.player-stage').getAttribute('aria-busy'), 'false')
 })
 
+chromiumTest('a narrow strip leaves out its oldest chips, and never a part of a label', async (openPage, server) => {
+  const app = await openPage(
+    { viewport: { width: 1200, height: 657 } },
+    await createSession(server, { source: SOURCE }),
+  )
+  await app.skipAll()
+  const listVisible = () =>
+    app.page.locator('.story-strip ol').evaluate(list => {
+      const { top, bottom } = list.getBoundingClientRect()
+      const spans = [...list.querySelectorAll('.story-chip > span')]
+      const visible = spans.filter(
+        span => span.getBoundingClientRect().top < bottom && span.getBoundingClientRect().bottom > top,
+      )
+      return visible.map(span => (span.scrollWidth > span.clientWidth ? 'truncated' : span.textContent))
+    })
+  await app.eventually(async () => {
+    const visible = await listVisible()
+    assert.ok(visible.length > 0 && visible.length < 5, visible.join())
+    assert.deepEqual(visible, ['N-1 crashes', 'N-2 crashes', 'N-1 restarts', 'N-3 wins term 3'].slice(-visible.length))
+  })
+})
+
 chromiumTest('the playground and a presentation have the strip, and a phone does not', async (openPage, server) => {
   const app = await openPage({}, await createSession(server, { source: SOURCE }))
   await app.skipAll()

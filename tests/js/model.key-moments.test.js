@@ -9,6 +9,7 @@ import { drawPicture } from '../../static/js/export/picture.js'
 import { isSameSolution } from '../../static/js/lesson/solutions.js'
 import { captionStop, listStops } from '../../static/js/lesson/stops.js'
 import { listWaves } from '../../static/js/lesson/wave-animation.js'
+import { captionAt } from '../../static/js/model/captions/captions.js'
 import { setHiddenConcepts } from '../../static/js/model/teaching/hidden.js'
 import { findRoutineEnd, listKeyMoments } from '../../static/js/model/key-moments/key-moments.js'
 import { listMomentChips } from '../../static/js/story/chips.js'
@@ -152,11 +153,55 @@ test('an exported image shows the latest key moments that fit', async () => {
   assert.deepEqual(listChips(480), ['…', ...listLabels(journal).slice(3)])
 })
 
-test('an election in which two candidates share all votes equally is a tie', async () => {
-  const race = '{timeout: N-1}, {timeout: N-3}, {deliver: {from: N-3, to: N-4}}'
-  const { journal } = await playScenario(`title: A tie\nnodes: 4\nsteps: [${race}, drain]`)
-  assert.match(listLabels(journal).at(-1) ?? '', /^N-[13] ties in term 1$/)
-  assert.doesNotMatch(listLabels(await play(`${race}, drain`)).join(), /ties/)
+test('a split vote has one chip, and a caption until a node that has not voted restarts', async () => {
+  const race = '{timeout: N-1}, {timeout: N-5}, {deliver: {from: N-1, to: N-2}}, {deliver: {from: N-5, to: N-4}}'
+  const journal = await play(`{crash: N-3}, ${race}, drain`)
+  assert.deepEqual(listLabels(journal), ['N-3 crashes', 'Split vote in term 1'])
+  assert.match(captionAt(journal, journal.length)?.text ?? '', /Split vote in term 1/)
+  const restarted = await play(`{crash: N-3}, ${race}, {restart: N-3}, {deliver: {from: N-2, to: N-1}}`)
+  assert.doesNotMatch(captionAt(restarted, restarted.length)?.text ?? '', /Split/)
+  assert.equal(listLabels(await play(`${race}, {crash: N-3}`)).at(-1), 'Split vote in term 1')
+  assert.deepEqual(listLabels(await play(`{crash: N-3}, ${race}, drain, ${race}, drain`)), [
+    'N-3 crashes',
+    '2 split votes',
+  ])
+  const decided = `${race}, {deliver: {from: N-1, to: N-3}}, {crash: N-3}`
+  assert.doesNotMatch(listLabels(await play(decided)).join(), /Split/, 'the vote of a crashed node counts')
+})
+
+test('a lost command and an installed snapshot have chips', async () => {
+  const replaced = `${ELECT}, {isolate: N-1}, ${WRITE}, drain, {timeout: N-2}, drain`
+  const repair = 'heal, {heartbeat: N-2}, drain'
+  assert.deepEqual(listLabels(await play(`${replaced}, ${repair}`)).slice(-2), [
+    'The network heals',
+    'N-1 loses “set x 1”',
+  ])
+  assert.deepEqual(listLabels(await play(`${replaced}, {compact: N-2}, ${repair}`)).slice(-2), [
+    'N-1 loses entry 2',
+    'N-1 installs a snapshot',
+  ])
+  const behind = `${ELECT}, {isolate: N-5}, ${WRITE}, drain, {compact: N-1}, heal, {heartbeat: N-1}, drain`
+  assert.deepEqual(listLabels(await play(behind)).slice(-2), ['The network heals', 'N-5 installs a snapshot'])
+})
+
+test('repeated moments share a chip, even if they alternate', async () => {
+  /** @param {string} steps */
+  const listRest = async steps => listLabels(await play(`${ELECT}, ${steps}`)).slice(1)
+  const round = `{timeout: N-5}, ${WRITE}, drain`
+  assert.deepEqual(await listRest(`{isolate: N-5}, ${round}, ${round}, ${round}`), [
+    'N-5 is cut off',
+    'N-5 campaigns 3 times',
+    'Entries 2–4 commit',
+  ])
+  const both = '{timeout: N-4}, drain, {timeout: N-5}, drain'
+  assert.deepEqual(await listRest(`{partition: [N-4, N-5]}, ${both}, ${both}`), [
+    'N-4 and N-5 are cut off',
+    'N-4 and N-5 campaign 4 times',
+  ])
+  assert.deepEqual(await listRest(`${WRITE}, {delay: {to: N-2}}, {delay: {to: N-3}}`), ['2 messages are delayed'])
+  assert.deepEqual(await listRest(`${WRITE}, {drop: {to: N-2}}, {deliver: {to: N-3}}, {drop: {to: N-4}}`), [
+    '2 messages are lost',
+  ])
 })
 
 test('two solutions are the same if their key moments and commands, or their pictures, are', async () => {

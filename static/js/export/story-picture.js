@@ -1,8 +1,9 @@
 // Draws the story strip of an exported image.
 
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { VISIBLE_MOMENTS, isFault } from '../model/key-moments/key-moments.js'
 import { labelKeyMoment } from '../model/key-moments/key-moment-text.js'
-import { VISIBLE_MOMENTS, isFault, listKeyMoments } from '../model/key-moments/key-moments.js'
+import { listStoryMoments } from '../model/key-moments/story.js'
 import { element as make } from './markup.js'
 import { estimateTextWidth } from './text-width.js'
 
@@ -25,7 +26,7 @@ const measureChip = label => estimateTextWidth(label, FONT_SIZE) + 2 * PADDING
  * @returns {{elements: import('./markup.js').SvgNode[], height: number}}
  */
 export function drawStoryStrip(journal, to, { width }, top) {
-  const moments = listKeyMoments(journal, to, { limit: VISIBLE_MOMENTS + 1 })
+  const moments = listStoryMoments(journal, to, { limit: VISIBLE_MOMENTS + 1 })
   if (moments.length === 0) return { elements: [], height: 0 }
   const chips = moments
     .slice(-VISIBLE_MOMENTS)

@@ -1,7 +1,7 @@
 // Divides the events of a player's step into stops, each of which takes one press of Next.
 
 import { CAPTION_TEMPLATES } from '../model/captions/caption-templates.js'
-import { outdatesCaption } from '../model/captions/caption-validity.js'
+import { endsSplitVote, outdatesCaption } from '../model/captions/caption-validity.js'
 import {
   buildCaption,
   captionAt,
@@ -130,6 +130,7 @@ function finishAction({ journal }, stop, next, to) {
 function outdatesStop(later, { moments, event }, journal) {
   if (moments.length === 0) return outdatesCaption(later, journal.event(event), journal)
   return moments.some(({ kind, node, seq }) => {
+    if (kind === 'split') return endsSplitVote(later, journal.event(seq), journal)
     if (kind === 'defeat') return later.at === node && later.c !== undefined
     return kind !== 'loss' && outdatesCaption(later, journal.event(seq), journal)
   })
@@ -160,7 +161,9 @@ export function captionStop(journal, { seq, moments, event }) {
   const captions = moments.map(
     moment => captionKeyMoment(journal, moment) + describeExtraVotes(journal, moment.seq, seq),
   )
-  if (captions.length > 0) return [...new Set(captions)].join(' ')
+  // The caption of a crash that completes a split vote already includes the caption of the split vote.
+  const distinct = captions.filter((text, i) => !captions.slice(0, i).some(earlier => earlier.includes(text)))
+  if (distinct.length > 0) return distinct.join(' ')
   return event ? (captionOf(journal, event)?.text ?? '') : findPlayerCaption(journal, seq)
 }
 

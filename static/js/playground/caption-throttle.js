@@ -23,7 +23,7 @@ const COMMIT_OR_ACTION = 2
 const NEW_LEADER_OR_FAULT = 3
 
 /** The kinds of key moment whose captions have the highest importance. */
-const URGENT_MOMENTS = new Set(['win', 'crash', 'restart', 'partition', 'heal'])
+const URGENT_MOMENTS = new Set(['win', 'split', 'crash', 'restart', 'partition', 'heal'])
 
 export class CaptionThrottle {
   /** @type {Journal|null} */

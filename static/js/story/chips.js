@@ -9,7 +9,7 @@
  */
 import { hiddenKey } from '../model/teaching/hidden.js'
 import { labelKeyMoment } from '../model/key-moments/key-moment-text.js'
-import { listKeyMoments } from '../model/key-moments/key-moments.js'
+import { listStoryMoments } from '../model/key-moments/story.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { KeyMoment } from '../model/key-moments/key-moments.js' */
@@ -30,10 +30,12 @@ export function getChip(journal, moment) {
 }
 
 /**
- * Returns a chip for each key moment through event `to`, oldest first.
+ * Returns the chips of the story through event `to`, oldest first. Of adjacent chips that say the same, only the last is listed.
  * @param {Journal} journal
  * @param {number} to
- * @param {Parameters<typeof listKeyMoments>[2]} [options]
+ * @param {Parameters<typeof listStoryMoments>[2]} [options]
  */
 export const listMomentChips = (journal, to, options) =>
-  listKeyMoments(journal, to, options).map(moment => getChip(journal, moment))
+  listStoryMoments(journal, to, options)
+    .map(moment => getChip(journal, moment))
+    .filter((chip, i, chips) => chip.label !== chips[i + 1]?.label)

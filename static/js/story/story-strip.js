@@ -8,6 +8,7 @@ import { listMomentChips } from './chips.js'
 
 /** @import { Chip } from './chips.js' */
 
+const DIAMOND = 'M8 3l5 5-5 5-5-5z'
 const CROSS = 'M4 4l8 8M12 4l-8 8'
 
 /** @type {Record<Exclude<Chip['kind'], ''>, string>} */
@@ -20,7 +21,11 @@ const ICON_PATHS = {
   interference: 'M9 1.8 3.5 9H8l-1 5.2L12.5 7H8z',
   timeout: 'M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zM8 4.8V8l2.2 1.4',
   win: 'M3 12V5l2.8 3L8 4l2.2 4L13 5v7z',
-  defeat: 'M8 3l5 5-5 5-5-5z',
+  defeat: DIAMOND,
+  campaigns: DIAMOND,
+  split: 'M6.5 3.5 2 8l4.5 4.5zM9.5 3.5 14 8l-4.5 4.5z',
+  deletion: 'M3 4.5h10M6.5 2.5h3M4.5 4.5l.6 9h5.8l.6-9',
+  snapshot: 'M8 2v7.5M5 6.8l3 3 3-3M3 11v2.5h10V11',
   commit: 'M3.2 8.4l3.2 3.2 6.4-7',
   fork: 'M2 8h5c2 0 1.5-4 6-4M7 8c2 0 1.5 4 6 4',
   violation: 'M8 2.2 14.2 13.2H1.8zM8 6.5v3M8 11.3v.1',
@@ -37,11 +42,11 @@ const ICON_PATHS = {
 export function renderStoryStrip({ title, chips, current = chips.length - 1, onSelect }) {
   const last = Math.min(Math.max(current + 1, VISIBLE_MOMENTS - 1), chips.length - 1)
   const first = Math.max(0, last + 1 - VISIBLE_MOMENTS)
+  // The chips that do not fit are left out at the end that is farther from the current one.
+  const keepsLatest = current - first >= last - current
   /** @param {Chip} chip @param {number} index */
   const renderChip = (chip, index) => {
     const { seq, kind, label, term = 0 } = chip
-    // If the strip is too narrow, the chips that are farthest from the current one lose their labels first.
-    const shrink = 1000 ** Math.min(Math.abs(index - current), VISIBLE_MOMENTS - 1)
     return h(
       'li',
       {
@@ -49,7 +54,7 @@ export function renderStoryStrip({ title, chips, current = chips.length - 1, onS
         key: `${seq} ${kind}`,
         title: label,
         'aria-current': index === current && 'step',
-        style: { '--shrink': String(shrink), '--term': `var(--term-${termColor(term)})` },
+        style: { '--age': String(last - index), '--term': `var(--term-${termColor(term)})` },
         onclick: onSelect && (() => onSelect(chip)),
       },
       kind && drawIcon(`story-${kind}`, ICON_PATHS[kind]),
@@ -61,7 +66,7 @@ export function renderStoryStrip({ title, chips, current = chips.length - 1, onS
     h(
       'li',
       {
-        class: 'story-fold',
+        class: index < first ? 'story-fold earlier' : 'story-fold',
         key: index < first ? 'earlier' : 'later',
         onclick: onSelect && (() => onSelect(chips[index])),
       },
@@ -74,7 +79,7 @@ export function renderStoryStrip({ title, chips, current = chips.length - 1, onS
       h('p', { 'aria-hidden': 'true' }, title),
       h(
         'ol',
-        { 'aria-label': title },
+        { 'aria-label': title, class: keepsLatest ? 'keeps-latest' : null },
         first > 0 && renderFold(first - 1),
         chips.slice(first, last + 1).map((chip, i) => renderChip(chip, first + i)),
         last < chips.length - 1 && renderFold(last + 1),

@@ -1,6 +1,7 @@
 // Decides when a caption stops describing the picture. A caption is written in the present tense, so a later event can
 // make it false: a candidate that "now has 2 of 5" votes may have won, and a new leader may have crashed.
 
+import { findOwnSplitVote, findSplitVote } from '../history/split-votes.js'
 import { changedValue } from '../journal/state.js'
 import { isClient } from '../journal/types.js'
 
@@ -32,6 +33,7 @@ export const reachesQuorum = e => Boolean(e.why?.some(([name]) => /^(elected|com
  */
 export function outdatesCaption(later, captioned, journal) {
   if (captioned.k === 'section') return false
+  if (endsSplitVote(later, captioned, journal)) return true
   if (captioned.k === 'network') return Boolean(later.net)
   if (captioned.k === 'start') return later.k !== 'start' && changesAny(later, STATUS_FIELDS)
   if (captioned.k === 'delay' || captioned.k === 'park') return later.m === captioned.m
@@ -39,6 +41,12 @@ export function outdatesCaption(later, captioned, journal) {
   if (later.at === captioned.at) return outdatesOwnCaption(later, captioned)
   const isAtSender = captioned.k === 'handle' && later.at === journal.message(captioned.m ?? 0).message.f
   return isAtSender && !reachesQuorum(captioned) && changesAny(later, STATUS_FIELDS)
+}
+
+/** Reports whether the split vote that a caption mentions is over. @param {Event} later @param {Event} captioned @param {Journal} journal */
+export function endsSplitVote(later, captioned, journal) {
+  const split = later.c && findOwnSplitVote(captioned, journal)
+  return Boolean(split) && findSplitVote(journal, later.n) !== split
 }
 
 /** Like `outdatesCaption`, for two events at the same node. @param {Event} later @param {Event} captioned */

@@ -12,6 +12,7 @@
 import { CAPTION_TEMPLATES } from './caption-templates.js'
 import { outdatesCaption } from './caption-validity.js'
 import { upperBound } from '../binary-search.js'
+import { findOwnSplitVote, findSplitVote } from '../history/split-votes.js'
 import { changedValue } from '../journal/state.js'
 import { nodeName, nodeNames, nodeIdsInSet } from '../text/names.js'
 import { NOTES } from '../schema/schema.js'
@@ -116,6 +117,7 @@ function isFirstLeaderContact(e, journal) {
 
 /** @param {Event} e @param {Journal} journal @returns {number} */
 function getCaptionPriority(e, journal) {
+  if (findSplitVote(journal, e.n)?.seq === e.n) return KEY_EVENT
   if (isForeignStep(e, journal)) return [e.v ? HIDDEN : NORMAL, NORMAL, KEY_EVENT][weighForeignStep(e, journal)]
   if (findDeviation(e) || leaderStepsDown(e, journal) || isFirstLeaderContact(e, journal)) return KEY_EVENT
   const note = findPrimaryNote(e)
@@ -151,7 +153,8 @@ function composeCaption(e, journal, priority) {
     ? unlessHidden('roles', ' Its own vote does not count, because it is not a voter.')
     : ''
   const deviationRemark = deviation ? describeStandardBehavior(deviation) : ''
-  const text = captionSentence(e, journal) + outsiderRemark + flushRemark + deviationRemark
+  const splitRemark = ` ${describeSplitVote(e, journal)}`.trimEnd()
+  const text = captionSentence(e, journal) + outsiderRemark + flushRemark + deviationRemark + splitRemark
   return {
     seq: e.n,
     text,
@@ -161,6 +164,14 @@ function composeCaption(e, journal, priority) {
     section,
     weight: priority === KEY_EVENT ? 2 : 1,
   }
+}
+
+/** Returns a sentence about the split vote that an event is part of, or ''. @param {Event} e @param {Journal} journal */
+export function describeSplitVote(e, journal) {
+  const split = findOwnSplitVote(e, journal)
+  if (!split) return ''
+  const inTerm = unlessHidden('terms', ` in term ${split.term}`)
+  return unlessHidden('roles', `Split vote${inTerm}: all running voters have voted, and nobody has a majority.`)
 }
 
 /**

@@ -1,6 +1,6 @@
 // Describes a key moment with a caption. Only the player needs captions, so the home page does not load this module.
 
-import { captionOf } from '../captions/captions.js'
+import { captionOf, describeSplitVote } from '../captions/captions.js'
 import { endpointName, messageNoun } from '../text/event-text.js'
 import { unlessHidden } from '../teaching/hidden.js'
 import { analyzeDefeat, listDropped } from './key-moment-text.js'
@@ -21,6 +21,7 @@ export function captionKeyMoment(journal, moment) {
   const { kind, first, seq } = moment
   const changesSeveralLinks = (kind === 'partition' || kind === 'heal') && first < seq
   if (changesSeveralLinks) return `The network is ${describeNetwork(journal.at(seq)) || 'healed'}.`
+  if (kind === 'split') return describeSplitVote(journal.event(seq), journal)
   if (kind === 'loss') return captionLoss(journal, moment)
   if (kind === 'defeat') return captionDefeat(journal, moment)
   return captionOf(journal, seq)?.text ?? ''

@@ -8,7 +8,9 @@ import { tallyQuorums } from '../quorum/majorities.js'
 import { nodeName, nodeNames } from '../text/names.js'
 import { partitionGroups } from '../text/network-text.js'
 import { changedValue, linkStatus } from '../journal/state.js'
-import { CANDIDATE, FOLLOWER, PRE_CANDIDATE } from '../journal/types.js'
+import { FOLLOWER, PRE_CANDIDATE } from '../journal/types.js'
+import { findLostEntries } from '../history/lost-entries.js'
+import { findSplitVote } from '../history/split-votes.js'
 
 /** @import { Journal } from '../journal/journal.js' */
 /** @import { KeyMoment } from './key-moments.js' */
@@ -38,6 +40,9 @@ const EVENT_LABELS = {
   arrive: '{at} starts',
 }
 
+/** The longest command that a label quotes, in characters. */
+const MAX_COMMAND_LENGTH = 20
+
 /** Returns a label for an event, or undefined if its kind has none. @param {Event} e */
 export const labelEvent = e => EVENT_LABELS[e.k]?.replace('{at}', nodeName(e.at ?? 0))
 
@@ -47,12 +52,13 @@ export const labelEvent = e => EVENT_LABELS[e.k]?.replace('{at}', nodeName(e.at 
  * @returns {string}
  */
 export function labelKeyMoment(journal, moment) {
-  const { kind, node, seq } = moment
+  const { kind, node, seq, count } = moment
   const e = journal.event(seq)
   switch (kind) {
     case 'crash':
     case 'restart':
     case 'interference':
+      if (count > 1) return `${count} messages are ${e.k === 'delay' ? 'delayed' : 'duplicated'}`
       return labelEvent(e) ?? describeEvent(e, journal)
     case 'timeout':
       return `${nodeName(node)} ${e.k === 'timeout' ? 'times out' : 'starts an election'}`
@@ -72,7 +78,30 @@ export function labelKeyMoment(journal, moment) {
       return labelDefeat(journal, moment)
     case 'commit':
       return labelCommit(journal, moment)
+    case 'campaigns':
+      return labelCampaigns(moment)
+    case 'split':
+      if (count > 1) return `${count} split votes`
+      return `Split vote${unlessHidden('terms', ` in term ${findSplitVote(journal, seq)?.term}`)}`
+    case 'deletion':
+      return `${nodeName(node)} loses ${nameLostEntries(e, journal)}`
+    case 'snapshot':
+      return `${nodeName(node)} installs ${count > 1 ? `${count} snapshots` : 'a snapshot'}`
   }
+}
+
+/** @param {KeyMoment} moment */
+function labelCampaigns({ candidates, count }) {
+  const names = candidates.length > 2 ? `${candidates.length} nodes` : nodeNames(candidates.toSorted((a, b) => a - b))
+  return `${names} ${candidates.length > 1 ? 'campaign' : 'campaigns'} ${count} times`
+}
+
+/** @param {Event} e @param {Journal} journal */
+function nameLostEntries(e, journal) {
+  const { indexes, commands } = findLostEntries(e, journal)
+  if (commands.length > 1) return `${commands.length} commands`
+  if (commands[0]?.length <= MAX_COMMAND_LENGTH) return `“${commands[0]}”`
+  return indexes.length > 1 ? `${indexes.length} entries` : `entry ${indexes[0]}`
 }
 
 /** @param {State} state @returns {number[][]} the sender and the receiver of each link that is cut */
@@ -114,19 +143,10 @@ export function analyzeDefeat(journal, { node, seq }) {
   return { givesUp, isRefused, isPreVote, tallies, contest, votes: isPreVote ? 'pre-votes' : 'votes' }
 }
 
-/** Reports whether every node has voted in a candidate's term, and its strongest rival has as many votes. @param {State} state @param {number} id */
-function isTied({ nodes }, id) {
-  const votes = nodes.slice(1).map(({ term, vote }) => (term === nodes[id].term ? vote : 0))
-  if (nodes[id].role !== CANDIDATE || votes.includes(0)) return false
-  const count = (/** @type {number} */ candidate) => votes.filter(vote => vote === candidate).length
-  return count(id) === Math.max(...votes.filter(vote => vote !== id).map(count))
-}
-
 /** @param {Journal} journal @param {KeyMoment} defeat */
 function labelDefeat(journal, defeat) {
   const name = nodeName(defeat.node)
   const { givesUp, isRefused, tallies, contest, votes } = analyzeDefeat(journal, defeat)
-  if (isRefused && isTied(journal.at(defeat.seq), defeat.node)) return `${name} ties in ${contest}`
   if (givesUp || isRefused) return `${name} loses ${contest}`
   if (tallies.length !== 1) return `${name} has not won ${contest}`
   return `${name} gets ${tallies[0].count} of ${tallies[0].voters.length} ${votes}`

@@ -1,6 +1,6 @@
 /**
  * Finds the key moments of a run. A key moment is one fault, such as a crash or a partition, or one outcome: an election
- * that is won or lost, or a commit.
+ * that is won or lost, a split vote, a commit, a node's loss of entries, or an installed snapshot.
  *
  * A moment can absorb the one before it. For example, an election's timeout is a moment until its outcome follows. Each
  * moment therefore links to the latest one that it does not absorb, and a list depends only on the events up to its end.
@@ -8,16 +8,22 @@
  * @typedef {'crash'|'restart'|'partition'|'heal'|'loss'|'interference'} FaultKind  An 'interference' is any other manual
  *   change, such as a wiped disk, a paused node or a delayed message.
  * @typedef {object} KeyMoment
- * @property {FaultKind|'timeout'|'win'|'defeat'|'commit'} kind  A 'defeat' is an election that has ended without a win, or
- *   that has no more messages in flight.
+ * @property {FaultKind|'timeout'|'win'|'defeat'|'campaigns'|'split'|'commit'|'deletion'|'snapshot'} kind  A 'defeat' is an election that
+ *   has ended without a win, or that has no more messages in flight. The elections of a split vote have no defeats.
+ *   Only a story has 'campaigns', which are repeated elections without a winner (see story.js).
  * @property {number} first  The moment's first event.
  * @property {number} seq  The event that completes the moment.
  * @property {number} node  The node that the moment is about, or 0.
+ * @property {number} count  How often the moment happens. For elections, it is the number of elections that start
+ *   in the moment, which can be 0.
+ * @property {number[]} candidates  The nodes that start those elections, or the candidates of a split vote.
  * @property {[first: number, last: number]} [entries]  The log indexes of a commit.
  * @property {KeyMoment} [previous]
  */
 import { upperBound } from '../binary-search.js'
 import { classifyCommit, resetsState } from '../history/commits.js'
+import { findLostEntries } from '../history/lost-entries.js'
+import { findSplitVote } from '../history/split-votes.js'
 import { isHidden } from '../teaching/hidden.js'
 import { STATE_PARTS } from '../journal/reported-state.js'
 import { changedValue } from '../journal/state.js'
@@ -44,7 +50,10 @@ const SIMPLE_FAULTS = {
   duplicate: 'interference',
 }
 
-const ELECTION_KINDS = new Set(['timeout', 'win', 'defeat'])
+const ELECTION_KINDS = new Set(['timeout', 'win', 'defeat', 'campaigns', 'split'])
+
+/** The kinds of moment in which a node's log is replaced in part or in full. */
+const REPAIR_KINDS = new Set(['deletion', 'snapshot'])
 
 /** The kinds of events with which the network reacts to a changed link. */
 const LINK_EFFECTS = new Set(['network', 'lose', 'park', 'release', 'loss-report'])
@@ -53,7 +62,10 @@ const LINK_EFFECTS = new Set(['network', 'lose', 'park', 'release', 'loss-report
 const newTrackedNode = () => ({ role: FOLLOWER, commit: 0, up: 0, writes: 0, foreign: 0, unknown: 0, inferred: 0 })
 
 /** @param {KeyMoment} moment */
-export const isFault = ({ kind }) => !ELECTION_KINDS.has(kind) && kind !== 'commit'
+export const isFault = ({ kind }) => !ELECTION_KINDS.has(kind) && !REPAIR_KINDS.has(kind) && kind !== 'commit'
+
+/** Reports whether a moment may be shown. Elections may not if the scenario hides the roles. @param {KeyMoment} moment */
+export const isShown = ({ kind }) => !ELECTION_KINDS.has(kind) || !isHidden('roles')
 
 /** Reports whether an event delays a client's request, which a script does to show it in flight. @param {Event} e @param {Journal} journal */
 export const holdsRequest = (e, journal) => e.k === 'delay' && journal.message(e.m ?? 0).message.y === 'cq'
@@ -62,6 +74,13 @@ export const holdsRequest = (e, journal) => e.k === 'delay' && journal.message(e
 export function findCandidate({ y, f, o }) {
   if (y === 'rv' || y === 'pv') return f
   return y === 'rvr' || y === 'pvr' ? o : 0
+}
+
+/** @param {Event} e @param {{foreign: number, commit: number}} before  The event's node before the event. @param {Journal} journal */
+function installsSnapshot(e, before, journal) {
+  if (!before.foreign) return Boolean(e.why?.some(([name]) => name.startsWith('snapshot-log')))
+  const receivesSnapshot = e.k === 'handle' && journal.message(e.m ?? 0).message.y === 'is'
+  return receivesSnapshot && (changedValue(e, 'snapshot') ?? 0) > before.commit
 }
 
 class KeyMomentIndex {
@@ -90,8 +109,10 @@ class KeyMomentIndex {
     for (; this.#length < journal.length; this.#length++) {
       const e = journal.event(this.#length + 1)
       this.#findFault(e, journal)
+      if (e.c) this.#findRepair(e, journal)
       if (e.c) this.#findOutcome(e, journal)
       this.#countBallots(e, journal)
+      if (e.c) this.#findSplit(e, journal)
     }
   }
 
@@ -112,11 +133,15 @@ class KeyMomentIndex {
    */
   #add(kind, e, node, absorbs = () => false) {
     /** @type {KeyMoment} */
-    const moment = { kind, first: e.n, seq: e.n, node, previous: this.#moments.at(-1) }
+    const moment = { kind, first: e.n, seq: e.n, node, count: 1, candidates: [], previous: this.#moments.at(-1) }
+    const isCampaign = kind === 'timeout' || kind === 'defeat'
+    if (kind === 'defeat') moment.count = 0
     while (moment.previous && absorbs(moment.previous)) {
+      if (isCampaign && moment.previous.kind !== 'loss') moment.count += moment.previous.count
       moment.first = moment.previous.first
       moment.previous = moment.previous.previous
     }
+    if (isCampaign && moment.count > 0) moment.candidates = [node]
     this.#moments.push(moment)
     this.#seqs.push(e.n)
     if (isFault(moment)) this.#endRoutine(e)
@@ -151,6 +176,26 @@ class KeyMomentIndex {
     if (isForCrashedNode && !(latest && continuesLoss(latest))) return
     const loss = this.#add('loss', e, 0, continuesLoss)
     loss.first = Math.max(this.#firstDrop, (loss.previous?.seq ?? 0) + 1)
+  }
+
+  /** It must be called before the event is applied to its node. @param {Event} e @param {Journal} journal */
+  #findRepair(e, journal) {
+    const id = e.at ?? 0
+    const node = this.#nodes[id]
+    // These faults already say that the log changes.
+    if (!node || e.k === 'wipe' || e.k === 'edit') return
+    const installs = installsSnapshot(e, node, journal)
+    const mayLoseEntries = installs || changedValue(e, 'last') !== undefined
+    if (mayLoseEntries && findLostEntries(e, journal).indexes.length > 0) this.#add('deletion', e, id)
+    if (installs) this.#add('snapshot', e, id)
+  }
+
+  /** @param {Event} e @param {Journal} journal */
+  #findSplit(e, journal) {
+    const split = findSplitVote(journal, e.n)
+    if (split?.seq !== e.n) return
+    for (const id of split.candidates) if (this.#nodes[id]?.role === CANDIDATE) this.#campaigning.delete(id)
+    this.#add('split', e, 0).candidates = split.candidates
   }
 
   /** @param {Event} e @param {Journal} journal */
@@ -209,7 +254,9 @@ class KeyMomentIndex {
     const first = Math.max(oldCommit, Math.min(this.#highestCommit, last - 1)) + 1
     const latest = this.#moments.at(-1)
     const followsOwn = latest?.node === id
-    const mayBeNoOp = followsOwn && latest.kind === 'win' && first === last
+    // The no-op of a new leader can overwrite the entries of its followers before it commits.
+    const outcome = this.#moments.findLast(({ kind }) => !REPAIR_KINDS.has(kind))
+    const mayBeNoOp = outcome?.kind === 'win' && outcome.node === id && first === last
     if (mayBeNoOp && journal.at(e.n).nodes[id].log.at(last)?.length === 1) return
     const continued = followsOwn && journal.event(latest.seq).a === e.a ? latest.entries : undefined
     const commit = this.#add('commit', e, id, earlier => earlier === latest && continued !== undefined)
@@ -268,6 +315,9 @@ function getIndex(journal) {
   return index
 }
 
+/** Returns the last key moment through event `to`, which links to the earlier ones. @param {Journal} journal @param {number} to */
+export const findLatestMoment = (journal, to) => getIndex(journal).latestAt(to)
+
 /**
  * Lists the key moments through event `to`, oldest first. Later events do not affect the result. Elections are left
  * out if the scenario hides the roles.
@@ -278,9 +328,9 @@ function getIndex(journal) {
  */
 export function listKeyMoments(journal, to, { after = 0, limit = Infinity } = {}) {
   const moments = []
-  let moment = getIndex(journal).latestAt(to)
+  let moment = findLatestMoment(journal, to)
   for (; moment && moment.seq > after && moments.length < limit; moment = moment.previous)
-    if (!ELECTION_KINDS.has(moment.kind) || !isHidden('roles')) moments.push(moment)
+    if (isShown(moment)) moments.push(moment)
   return moments.reverse()
 }
 
