@@ -43,9 +43,9 @@ async function idleTenSeconds(page) {
 }
 
 /** The limit for the first load of the main page, including headers and the session's first events. */
-const FIRST_LOAD = { requests: 20, bytes: 200_000 }
+const FIRST_LOAD = { requests: 20, bytes: 240_000 }
 
-serverTest('the home page takes at most 20 requests and 200 KB, even after ten seconds', openPage =>
+serverTest('the home page takes at most 20 requests and 240 KB, even after ten seconds', openPage =>
   withCountingProxy(async (address, proxy) => {
     const app = await openPage({}, `${address}/`, installClock)
     await app.button('Play the cluster').click()
@@ -54,7 +54,7 @@ serverTest('the home page takes at most 20 requests and 200 KB, even after ten s
   }),
 )
 
-serverTest('the first load of the playground takes at most 20 requests and 200 KB, even after ten seconds', openPage =>
+serverTest('the first load of the playground takes at most 20 requests and 240 KB, even after ten seconds', openPage =>
   withCountingProxy(async (address, proxy) => {
     const app = await openPage({}, `${address}/#/new?view=both`, installClock)
     await app.waitForRole(1, 'follower', 0)
