@@ -170,8 +170,8 @@ func (w *diagramBuilder) addEvent(e *trace.Event) {
 		w.addNote(faultNote, e.Node, w.timedSentence(e))
 	case trace.Restart:
 		w.addNote(faultNote, e.Node, w.timedSentence(e)+"\n"+labelTerm(&w.state.Nodes[e.Node])+"\n"+labelLog(&w.state.Nodes[e.Node]))
-	case trace.Network, trace.Clock:
-		if _, changed := e.Value(trace.Timers); changed || e.Kind == trace.Network {
+	case trace.Network, trace.ConfigureNetwork, trace.Clock:
+		if _, changed := e.Value(trace.Timers); changed || e.Kind != trace.Clock {
 			last := raft.NodeID(w.journal.TotalNodes())
 			w.elements = append(w.elements, diagramElement{category: networkNote, first: 1, last: last, text: w.timedSentence(e)})
 		}

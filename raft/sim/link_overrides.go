@@ -55,9 +55,29 @@ func (c *Cluster) setNetwork(a Action) error {
 	if err := a.Network.validate(); err != nil {
 		return err
 	}
+	before := c.network
 	c.network = c.config.Network.With(a.Network)
-	c.recordEvent(event{kind: trace.Clock})
+	changes := []trace.Change{
+		{Field: trace.LatencyMin, Value: uint64(c.network.LatencyMin)},
+		{Field: trace.LatencyMax, Value: uint64(c.network.LatencyMax)},
+		{Field: trace.LossRate, Value: uint64(c.network.Loss)},
+		{Field: trace.DuplicationRate, Value: uint64(c.network.Duplicate)},
+		{Field: trace.Reordering, Value: boolToUint(c.network.Reorder)},
+	}
+	c.recordEvent(event{kind: trace.ConfigureNetwork, extra: &eventExtra{changes: changes, text: describeNetworkChange(before, c.network)}})
 	return nil
+}
+
+// describeNetworkChange describes the settings in which after differs from before, or all settings if none differs.
+func describeNetworkChange(before, after Network) string {
+	old, settings := before.Settings(), after.Settings()
+	changed := NetworkSettings{
+		Latency:          nilIfDefault(*old.Latency, *settings.Latency),
+		LossPercent:      nilIfDefault(*old.LossPercent, *settings.LossPercent),
+		DuplicatePercent: nilIfDefault(*old.DuplicatePercent, *settings.DuplicatePercent),
+		Reorder:          nilIfDefault(*old.Reorder, *settings.Reorder),
+	}
+	return cmp.Or(changed.describe(), settings.describe())
 }
 
 // overrideLink replaces the overrides of the link from a.Node to a.To with a.Network.

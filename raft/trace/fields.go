@@ -52,6 +52,11 @@ const (
 	Unknown             Field = 49 // Unknown holds the [raft.StateParts] that the node did not report.
 	Inferred            Field = 50 // Inferred holds the [raft.StateParts] whose values are guesses.
 	Foreign             Field = 51 // Foreign is 1 if the node runs another implementation.
+	LatencyMin          Field = 52 // LatencyMin is the network's minimum latency in ms.
+	LatencyMax          Field = 53 // LatencyMax is the network's maximum latency in ms.
+	LossRate            Field = 54 // LossRate is the share of messages that the network loses, in thousandths.
+	DuplicationRate     Field = 55 // DuplicationRate is the share of messages that the network duplicates, in thousandths.
+	Reordering          Field = 56 // Reordering is 1 if the network can reorder the messages on a link.
 )
 
 // Scope is the part of the state that a [Field] belongs to.
@@ -144,6 +149,11 @@ var Fields = []FieldInfo{
 		func(n *NodeState) uint64 { return uint64(n.Paused) }},
 	{ResponsesEmptied, "answersEmptied", LogScope, raft.UnitFlag, "the response cache is cleared", nil},
 	{Timers, "timers", ClusterScope, raft.UnitFlag, "whether timers are running", nil},
+	{LatencyMin, "latencyMin", ClusterScope, raft.UnitNumber, "the network's minimum latency in ms", nil},
+	{LatencyMax, "latencyMax", ClusterScope, raft.UnitNumber, "the network's maximum latency in ms", nil},
+	{LossRate, "lossRate", ClusterScope, raft.UnitNumber, "the share of messages that the network loses, in thousandths", nil},
+	{DuplicationRate, "duplicationRate", ClusterScope, raft.UnitNumber, "the share of messages that the network duplicates, in thousandths", nil},
+	{Reordering, "reordering", ClusterScope, raft.UnitFlag, "whether the network can reorder the messages on a link", nil},
 	{Due, "due", MessageScope, raft.UnitTime, "the arrival time of the message", nil},
 	{After, "after", MessageScope, raft.UnitMessage, "the message that the reordered message moves behind", nil},
 	{LinkTo, "linkTo", LinkScope, raft.UnitNode, "the receiver of the link whose overrides change", nil},

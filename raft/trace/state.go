@@ -216,7 +216,7 @@ func (s *State) updateQueues(e *Event) {
 			q.Push(Packet{Message: m, Due: changedValue(e, Due), Hold: q.At(i).Hold})
 		}
 	case Start, Section, Timeout, Heartbeat, Crash, Restart, Wipe, Network, Edit, Clock,
-		StepDown, Abandon, Pause, Resume, Configure, ConfigureLink, AddNode, Compact, Transfer, Flush, MembershipRequest,
+		StepDown, Abandon, Pause, Resume, Configure, ConfigureLink, ConfigureNetwork, AddNode, Compact, Transfer, Flush, MembershipRequest,
 		Tick, LossReport, Fault: // These events do not affect pending messages.
 	default:
 		panic(fmt.Sprintf("trace: event %d has unknown kind %d", e.Seq, e.Kind))
@@ -313,7 +313,8 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.Disk.LastIndex = raft.Index(c.Value)
 		case LinkTo:
 			n.setLinkOverride(LinkOverride{raft.NodeID(c.Value), e.Text})
-		case Timers, Due, After: // These fields belong to the cluster or to a message, not to a node.
+		case Timers, LatencyMin, LatencyMax, LossRate, DuplicationRate, Reordering, Due, After:
+			// These fields belong to the cluster or to a message, not to a node.
 		default:
 			panic(fmt.Sprintf("trace: event %d changes unknown field %d", e.Seq, c.Field))
 		}

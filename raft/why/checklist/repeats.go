@@ -23,7 +23,7 @@ const (
 
 // interferences are the kinds of event that change the conditions under which the nodes run.
 var interferences = []trace.Kind{trace.Network, trace.Crash, trace.Fault, trace.Restart, trace.Wipe, trace.Edit, trace.Pause, trace.Resume,
-	trace.Configure, trace.ConfigureLink, trace.AddNode}
+	trace.Configure, trace.ConfigureLink, trace.ConfigureNetwork, trace.AddNode}
 
 // significance ranks the steps of a round. A round is built around its most significant step that repeats.
 type significance int

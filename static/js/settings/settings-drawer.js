@@ -1,10 +1,11 @@
-// The Settings drawer, which also continues the New popover. Changing the configuration never alters the current run:
-// other rules or another implementation are replayed on a new branch, and any other change starts a new run.
+// The Settings drawer, which also continues the New popover. New network settings apply to the current run from the
+// cursor on. Other rules or another implementation are replayed on a new branch, and any other change starts a new run.
 
 import {
   CONFIG_SETTINGS,
   SETTINGS_TABS,
   buildConfig,
+  changesOnlyNetwork,
   createDraft,
   diffRules,
   findProfile,
@@ -18,6 +19,8 @@ import {
 import { meetNeeds } from '../app/settings/bug-settings.js'
 import { applyPlaygroundProfile, createClusterDraft, explainTooFewNodes } from '../app/settings/new-cluster.js'
 import { findFirstDifference } from '../model/comparison/divergence.js'
+import { findNetworkSettings } from '../model/history/network-settings.js'
+import { getDisabledReason } from '../app/commands/command-availability.js'
 import { toSentence } from '../model/text/format.js'
 import { describeNetwork } from '../model/text/network-text.js'
 import { PROFILES, RULES, SIZES } from '../model/schema/schema-rules.js'
@@ -49,6 +52,12 @@ const OWN_FEATURES = {
   disk: 'disks with latency',
 }
 
+/** Returns the run's configuration with the network settings that apply at the cursor. @param {import('../app/store.js').Store} store */
+function getConfigAtCursor({ branch, config, view }) {
+  const network = branch && findNetworkSettings(branch.journal, view.cursor)
+  return network ? { ...config, network } : config
+}
+
 /**
  * The drawer takes these optional arguments: `tab` selects a tab, `query` fills in the search field, and
  * `restoreSafetyRules` proposes to turn every safety rule back on. `proposal` is a draft with changes that the user
@@ -64,7 +73,7 @@ class SettingsDrawer extends Dialog {
   #selectedNode = ''
   #session = this.state.session
   #branch = this.state.branch
-  #original = createDraft(this.app.store.shownSession ? this.app.store.config : {})
+  #original = createDraft(this.app.store.shownSession ? getConfigAtCursor(this.app.store) : {})
   #draft = this.#original
   #submitting = false
   #timingWarning = ''
@@ -373,6 +382,23 @@ class SettingsDrawer extends Dialog {
     )
   }
 
+  /** The action that gives the run the draft's network settings. @returns {import('../model/journal/types.js').Action} */
+  get #networkAction() {
+    return { do: 'network', network: buildConfig(this.#draft).network }
+  }
+
+  /** Whether the user has changed only the network settings, and may change them in the current run. */
+  get #canApplyNetwork() {
+    const { store } = this.app
+    if (!this.editsRun || store.isWatching || store.isComparing) return false
+    if (!changesOnlyNetwork(this.#original, this.#draft)) return false
+    return !getDisabledReason(this.app, { label: '', key: '', disabledReason: '', action: this.#networkAction })
+  }
+
+  async #applyNetwork() {
+    return (await this.app.act(this.#networkAction)) !== null
+  }
+
   #renderFooter() {
     const count = Object.keys(this.#changedRules).length
     const newRun = !this.editsRun || needsNewRun(this.#original, this.#draft)
@@ -394,7 +420,8 @@ class SettingsDrawer extends Dialog {
     const startRun = () => this.#startRun()
     const changes = pluralize(count, 'change')
     const canReplay = !newRun && !this.app.store.sessionDisabledReason
-    const offersOnlyNewRun = this.editsRun && edited && !canReplay
+    const canApply = this.#canApplyNetwork
+    const offersOnlyNewRun = this.editsRun && edited && !(canReplay || canApply)
     return h(
       'div',
       { class: 'drawer-footer' },
@@ -411,6 +438,10 @@ class SettingsDrawer extends Dialog {
             this.#replay(),
           ),
         ],
+      canApply && [
+        button('New run', 'ghost', startRun),
+        button('Apply to this run', 'primary', () => this.#applyNetwork()),
+      ],
       offersOnlyNewRun && button('Start a new run', 'primary', startRun),
       !this.editsRun && button('Start', 'primary', startRun),
     )
@@ -428,6 +459,7 @@ class SettingsDrawer extends Dialog {
   #describeOutcome(edited, canReplay) {
     if (!this.editsRun) return `${this.#point.title}: ${this.#point.description}`
     if (!edited) return 'Your current run is kept, whatever you change here.'
+    if (this.#canApplyNetwork) return 'The change applies to messages that are sent from now on.'
     const name = this.state.branches?.get(this.#branch)?.info.name
     return canReplay
       ? `Your current run stays on its own branch (${name}).`

@@ -233,6 +233,18 @@ export function needsNewRun(original, draft) {
 }
 
 /**
+ * Reports whether two drafts differ in their network settings and in nothing else. Such a change can apply to a run
+ * that is in progress.
+ * @param {Draft} original
+ * @param {Draft} draft
+ */
+export function changesOnlyNetwork(original, draft) {
+  const [before, after] = [original, draft].map(buildConfig)
+  if (JSON.stringify(before) === JSON.stringify(after)) return false
+  return JSON.stringify({ ...before, network: after.network }) === JSON.stringify(after)
+}
+
+/**
  * Returns a setting's bounds, reduced to what the server allows.
  * @param {ConfigSetting} setting
  * @param {Record<string, number>} limits  The server's limits.

@@ -51,6 +51,7 @@ const KIND_PRIORITIES = new Map([
   ['lose', LOW],
   ['park', LOW],
   ['network', KEY_EVENT],
+  ['configure-network', KEY_EVENT],
   ['pause', KEY_EVENT],
   ['arrive', KEY_EVENT],
 ])

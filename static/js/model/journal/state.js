@@ -139,6 +139,7 @@ function moveMessage(s, e) {
     case 'resume':
     case 'configure':
     case 'configure-link':
+    case 'configure-network':
     case 'arrive':
     case 'compact':
     case 'transfer':
@@ -197,6 +198,11 @@ function applyNodeChanges(n, e) {
       case 'due':
       case 'after':
       case 'timers':
+      case 'latencyMin':
+      case 'latencyMax':
+      case 'lossRate':
+      case 'duplicationRate':
+      case 'reordering':
         break // these fields belong to a message or to the cluster, not to the node
       default:
         if (FIELDS[field] !== 'node') throw new Error(`event ${e.n} changes unknown field ${field}`)

@@ -110,7 +110,7 @@ const MAX_LISTED_COMMANDS = 2
 
 /** Matches the kinds of event that only move a message or write to disk, and so leave a comparison in place. */
 const PASSIVE_KINDS =
-  /^(ask|send|lose|drop|duplicate|delay|release|reorder|park|flush|section|clock|network|configure-link)$/
+  /^(ask|send|lose|drop|duplicate|delay|release|reorder|park|flush|section|clock|network|configure-link|configure-network)$/
 
 /** Reports whether an event is a step of the node at which it happened. @param {Event} e */
 export const isNodeStep = e => !PASSIVE_KINDS.test(e.k)

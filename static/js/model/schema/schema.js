@@ -5,9 +5,9 @@
 
 /** @typedef {'pv' | 'pvr' | 'rv' | 'rvr' | 'ae' | 'aer' | 'is' | 'isr' | 'tn' | 'tnr' | 'cs' | 'csr' | 'ri' | 'rir' | 'om' | 'cq' | 'ca'} MessageType */
 
-/** @typedef {'start' | 'section' | 'timeout' | 'heartbeat' | 'ask' | 'send' | 'handle' | 'lose' | 'drop' | 'duplicate' | 'delay' | 'release' | 'reorder' | 'park' | 'crash' | 'restart' | 'wipe' | 'network' | 'edit' | 'clock' | 'stepdown' | 'forget' | 'pause' | 'resume' | 'configure' | 'arrive' | 'compact' | 'transfer' | 'flush' | 'petition' | 'configure-link' | 'tick' | 'loss-report' | 'fault'} Kind */
+/** @typedef {'start' | 'section' | 'timeout' | 'heartbeat' | 'ask' | 'send' | 'handle' | 'lose' | 'drop' | 'duplicate' | 'delay' | 'release' | 'reorder' | 'park' | 'crash' | 'restart' | 'wipe' | 'network' | 'edit' | 'clock' | 'stepdown' | 'forget' | 'pause' | 'resume' | 'configure' | 'arrive' | 'compact' | 'transfer' | 'flush' | 'petition' | 'configure-link' | 'configure-network' | 'tick' | 'loss-report' | 'fault'} Kind */
 
-/** @typedef {'role' | 'term' | 'vote' | 'leader' | 'commit' | 'applied' | 'contact' | 'granted' | 'refused' | 'active' | 'voters' | 'oldVoters' | 'learners' | 'joining' | 'target' | 'lease' | 'writes' | 'diskTerm' | 'diskVote' | 'diskLast' | 'diskDue' | 'retained' | 'snapshotVoters' | 'snapshotOldVoters' | 'snapshotLearners' | 'unknown' | 'inferred' | 'foreign' | 'next' | 'match' | 'last' | 'snapshot' | 'snapshotTerm' | 'snapshotDigest' | 'emptied' | 'up' | 'electionDue' | 'heartbeatDue' | 'paused' | 'answersEmptied' | 'timers' | 'due' | 'after' | 'linkTo'} Field */
+/** @typedef {'role' | 'term' | 'vote' | 'leader' | 'commit' | 'applied' | 'contact' | 'granted' | 'refused' | 'active' | 'voters' | 'oldVoters' | 'learners' | 'joining' | 'target' | 'lease' | 'writes' | 'diskTerm' | 'diskVote' | 'diskLast' | 'diskDue' | 'retained' | 'snapshotVoters' | 'snapshotOldVoters' | 'snapshotLearners' | 'unknown' | 'inferred' | 'foreign' | 'next' | 'match' | 'last' | 'snapshot' | 'snapshotTerm' | 'snapshotDigest' | 'emptied' | 'up' | 'electionDue' | 'heartbeatDue' | 'paused' | 'answersEmptied' | 'timers' | 'latencyMin' | 'latencyMax' | 'lossRate' | 'duplicationRate' | 'reordering' | 'due' | 'after' | 'linkTo'} Field */
 
 /**
  * @typedef {object} Message  A message as the journal encodes it. Optional properties are omitted when they are zero.
@@ -233,6 +233,7 @@ export const EVENTS = {
   "flush": {"row":"","sentence":"{at} flushes a write to disk"},
   "petition": {"row":"","sentence":"{at} is told to request its own membership change"},
   "configure-link": {"row":"","sentence":"The link from {at} to {to} now has custom settings: {text}"},
+  "configure-network": {"row":"","sentence":"The network is set to {text}"},
   "tick": {"row":"","sentence":"{at}’s own clock advances by {text}"},
   "loss-report": {"row":"","sentence":"{at} learns that {message} was lost"},
   "fault": {"row":"FAULT","sentence":"{at} stops because its code {text}"},
@@ -281,6 +282,11 @@ export const FIELDS = {
   "paused": "node",
   "answersEmptied": "log",
   "timers": "cluster",
+  "latencyMin": "cluster",
+  "latencyMax": "cluster",
+  "lossRate": "cluster",
+  "duplicationRate": "cluster",
+  "reordering": "cluster",
   "due": "message",
   "after": "message",
   "linkTo": "link",

@@ -468,7 +468,7 @@ export const NOTE_RATIONALES = {
  * Matches the event kinds that come from outside the protocol: from the user, a client, the network or the hardware.
  */
 const EXTERNAL_EVENT_KINDS =
-  /^(forget|drop|duplicate|delay|release|reorder|crash|restart|wipe|network|clock|pause|resume|edit|configure|configure-link|arrive|flush|stepdown|transfer|petition)$/
+  /^(forget|drop|duplicate|delay|release|reorder|crash|restart|wipe|network|clock|pause|resume|edit|configure|configure-link|configure-network|arrive|flush|stepdown|transfer|petition)$/
 
 /**
  * @param {Event} e
