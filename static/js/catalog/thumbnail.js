@@ -3,6 +3,7 @@
 import { termColor } from '../model/text/format.js'
 import { MESSAGES, ROLES } from '../model/schema/schema.js'
 import { h } from '../components/vdom.js'
+import { termName } from '../model/text/names.js'
 
 /** @import { Thumbnail } from '../net/wire.js' */
 
@@ -110,7 +111,7 @@ function drawLogs({ nodes }) {
         'g',
         { class: `entry-${kind}`, style: termStyle(term ?? 0) },
         h('rect', { x, y: y - height / 2, width: 23.5, height, rx: height / 5 }),
-        Boolean(term) && height > 14 && h('text', { x: x + 11.75, y: y + 4 }, term),
+        Boolean(term) && height > 14 && h('text', { x: x + 11.75, y: y + 4 }, termName(term ?? 0)),
       )
     })
     return [drawNode(node, { x: left - 14, y }, Math.min(0.95, rowHeight / 16)), cells]

@@ -21,7 +21,7 @@ import { messageFamily, messageName } from '../model/text/format.js'
 import { isHidden } from '../model/teaching/hidden.js'
 import { asksForVote } from '../model/messages/log-comparison.js'
 import { OUTCOME_ICONS } from '../model/messages/message-notation.js'
-import { nodeName } from '../model/text/names.js'
+import { nodeName, termName } from '../model/text/names.js'
 
 /** @import { LogComparison, Verdict } from '../model/messages/log-comparison.js' */
 /** @template T @typedef {import('../diagram/draw-shapes.js').ElementFactory<T>} ElementFactory */
@@ -99,7 +99,7 @@ function layoutMessageCells({ message: m, named }, frame) {
 /** @template T @param {ElementFactory<T>} make @param {MessageCell} cell @param {ComparisonFrame} frame @returns {T[]} */
 function drawMessageCell(make, cell, { measure }) {
   const box = { left: cell.left + 1.5, right: cell.right - 1.5 }
-  const term = cell.term && !isHidden('terms') ? `${cell.term}` : ''
+  const term = cell.term && !isHidden('terms') ? termName(cell.term) : ''
   const termWidth = term ? measure(term, 13, 700) + 4 : 0
   const room = box.right - box.left - 9 - termWidth
   const label = cell.labels.find(text => measure(text, SMALL_FONT_SIZE) <= room) ?? ''

@@ -11,7 +11,8 @@ import { COMPARISON_FONT_SIZE, listComparedCells, measureVerdictColumn } from '.
 import { findViolationMarks } from '../model/why/violation-marks.js'
 import { buildCommitView } from './log-cell.js'
 import { listProgress } from './log-progress.js'
-import { renderLogLegend, renderLogTable, watchTableKeys } from './log-table.js'
+import { listTableKey } from './log-key.js'
+import { renderLogKey, renderLogTable, watchTableKeys } from './log-table.js'
 import { computeLogChange, findDecisiveEntries, findExplanationEntries } from './log-events.js'
 import { fitLogTable } from './log-layout.js'
 import { listNodeFacts, showsFacts } from './node-facts.js'
@@ -51,13 +52,7 @@ export class LogGrid extends HTMLElement {
   /** The lanes for which the view has reserved space. It is read when `model` is set. @type {import('./comparison-lanes.js').LaneLayout} */
   reservedLanes = ''
   #heading = html('b', { class: 'log-heading', 'aria-hidden': 'true' }, 'Logs')
-  #progressLegend = html(
-    'p',
-    { class: 'log-progress-legend' },
-    html('span', {}, html('i', { class: 'log-match' }), 'matchIndex'),
-    html('span', {}, html('i', { class: 'log-next' }), 'nextIndex'),
-  )
-  #legend = html('p', { class: 'log-legend' })
+  #key = html('p', { class: 'log-legend' })
   #table = html('table', { role: 'grid', 'aria-label': 'Logs' })
   #body = html('div', { class: 'log-body' }, this.#table)
   #resizeObserver = new ResizeObserver(() => {
@@ -76,7 +71,7 @@ export class LogGrid extends HTMLElement {
       this.model = model
     }
     if (!this.#table.isConnected) {
-      this.append(this.#heading, this.#progressLegend, this.#body, this.#legend)
+      this.append(this.#heading, this.#key, this.#body)
       watchTableKeys(this.#table)
       this.#table.addEventListener('click', e => this.#onActivate(e))
       for (const name of ['pointerover', 'focusin']) this.#table.addEventListener(name, e => this.#pointAt(e.target))
@@ -167,8 +162,8 @@ export class LogGrid extends HTMLElement {
     const { shared } = findQuorums(model)
     const context = { nodes, memberStatuses, selected, groupStarts, facts, shared, hasLanes: lanes.layout !== '' }
     renderLogTable(this.#table, table, context, lines => insertLanes(lines, lanes, table, this.#size))
-    renderLogLegend(this.#legend, table, { nodes, isPartial: commits.isPartial })
-    this.#progressLegend.classList.toggle('shown', progress.length > 0)
+    const outlineText = model.highlights?.some(({ index }) => index) ? 'Highlighted' : undefined
+    renderLogKey(this.#key, listTableKey(table, { nodes, isPartial: commits.isPartial, outlineText }))
     emit(this, 'rp-logs-render', {})
   }
 

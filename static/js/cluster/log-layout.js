@@ -49,7 +49,7 @@
 
 import { clamp } from '../model/clamp.js'
 import { isUnknown } from '../model/journal/reported-state.js'
-import { nodeName } from '../model/text/names.js'
+import { indexName, nodeName, termName } from '../model/text/names.js'
 import { describeLogCell, buildLogCell, snapshotLabels } from './log-cell.js'
 import { HIDDEN_COLUMN_RATIO, hasConflict, selectColumns } from './log-columns.js'
 import { isHidden, unlessHidden } from '../model/teaching/hidden.js'
@@ -215,8 +215,8 @@ export function fitLogTable(view, { width, em, measure, memberStatuses }) {
   const statusLabels = memberStatuses.map((status, i) =>
     isUnknown(nodes[i], 'log') ? 'log unknown' : (width > MIN_WIDTH_FOR_STATUS * em && STATUS_LABELS[status]) || '',
   )
-  /** @param {string|number} text */
-  const measureBold = text => measure(`${text}`, BOLD_FONT_SCALE * em, 700)
+  /** @param {string} text */
+  const measureBold = text => measure(text, BOLD_FONT_SCALE * em, 700)
   const nameWidths = nodes.map(
     ({ id }, i) => measureBold(nodeName(id)) + (statusLabels[i] ? measure(statusLabels[i], em) + em / 2 : 0),
   )
@@ -224,19 +224,22 @@ export function fitLogTable(view, { width, em, measure, memberStatuses }) {
   const last = Math.max(...logs.map(log => log.lastIndex))
   const missingWidth = measure(MISSING_LABELS[0], TEXT_FONT_SCALE * em) + CELL_PADDING * em
   // An extra column after the longest log holds a nextIndex, or the mark of a missing entry, at that index.
-  const nextWidth = progress.some(({ next }) => next > last) ? measure(`${last + 1}`, em) + 0.9 * em : 0
+  const nextWidth = progress.some(({ next }) => next > last) ? measure(indexName(last + 1), em) + 0.5 * em : 0
   const endWidth = violatedIndexes.includes(last + 1) ? missingWidth : nextWidth
   const available = width - headerWidth - endWidth
   /** @param {number} term @returns {number} the width of a cell without its text */
-  const cellFrame = term => CELL_PADDING * em + (term && measureBold(term) + TERM_GAP * em)
-  const narrow = Math.max(cellFrame(Math.max(1, ...logs.map(log => log.lastTerm))), measure(`${last}`, em) + 0.6 * em)
+  const cellFrame = term => CELL_PADDING * em + (term && measureBold(termName(term)) + TERM_GAP * em)
+  const narrow = Math.max(
+    cellFrame(Math.max(1, ...logs.map(log => log.lastTerm))),
+    measure(indexName(last), em) + 0.4 * em,
+  )
   const pinned = [...violatedIndexes, ...decisive.map(({ index }) => index), ...progress.map(({ next }) => next)]
   const columns = selectColumns(logs, available / narrow, { startIndex: view.from, members, pinned })
 
   /** @param {Column} column @param {0|-1} label  Selects the longest or the shortest label. */
   const textWidth = ({ from, to, hidden }, label) => {
     if (hidden) return HIDDEN_COLUMN_RATIO * narrow
-    if (from < to) return Math.max(narrow, measure(`${from}–${to}`, em) + em)
+    if (from < to) return Math.max(narrow, measure(indexName(from, to), em) + em)
     const cells = nodes.filter(({ log }) => log.at(to)).map(node => buildLogCell(node, to, commits))
     const needed = cells.map(
       ({ term, labels }) => cellFrame(term) + measure(labels.at(label) ?? '', TEXT_FONT_SCALE * em),

@@ -12,11 +12,11 @@ import { isUnknown } from '../model/journal/reported-state.js'
 import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
 import { ROLE_ICONS, displayRole, nodeIconName } from '../diagram/node-header.js'
 import { html, setText, svg } from '../diagram/elements.js'
-import { nodeName } from '../model/text/names.js'
+import { indexName, nodeName, termName } from '../model/text/names.js'
 import { describeNodeState, termColor } from '../model/text/format.js'
 import { sharesOutline } from './log-layout.js'
 import { abbreviateFact } from './node-facts.js'
-import { hiddenKey, isHidden } from '../model/teaching/hidden.js'
+import { isHidden } from '../model/teaching/hidden.js'
 import { hasModifier } from '../model/input/modifier-keys.js'
 
 /** @import { NodeState } from '../model/journal/types.js' */
@@ -74,29 +74,22 @@ export function renderLogTable(
 }
 
 /**
- * Renders the legend that explains the symbols in the log table.
- * @param {HTMLElement} element
- * @param {LogTable} table
- * @param {{nodes: NodeState[], isPartial: boolean}} context  `isPartial` is true if dashed entries may be committed.
+ * Renders the key to the fills and marks in the log table.
+ * @param {HTMLElement} element @param {import('./log-key.js').KeyItem[]} items
  */
-export function renderLogLegend(element, { rows }, { nodes, isPartial }) {
-  const hasUnflushed = rows.some(({ cells }) => cells.some(cell => cell.unflushed))
-  const hidesCommit = nodes.some(node => node.up && isUnknown(node, 'commit'))
-  const key = [hasUnflushed, hidesCommit, isPartial, hiddenKey()].join()
+export function renderLogKey(element, items) {
+  const key = items.map(({ text }) => text).join()
   if (element.dataset.key === key) return
   element.dataset.key = key
-  const statuses = isHidden('commits')
-    ? { applied: 'Applied', uncommitted: 'Not applied' }
-    : {
-        known: 'Committed',
-        unaware: hidesCommit ? 'Committed, not applied' : 'Committed, node unaware',
-        uncommitted: isPartial ? 'Not known to be committed' : 'Not committed',
-      }
   element.replaceChildren(
-    ...Object.entries(statuses).map(([status, text]) => html('span', { class: `log-key-${status}` }, text)),
-    ...(hasUnflushed ? [html('span', {}, `${UNFLUSHED_SYMBOL} Not on disk`)] : []),
-    ...(isHidden('terms') ? [] : [html('span', { class: 'log-key-term' }, 'The bold number is the entry’s term.')]),
+    ...items.map(({ symbol, text }) => html('span', { class: `log-key-${symbol}` }, renderKeySymbol(symbol), text)),
   )
+}
+
+/** Returns a symbol that the style sheet does not draw by itself, or ''. @param {import('./log-key.js').KeySymbol} symbol */
+function renderKeySymbol(symbol) {
+  if (symbol === 'match' || symbol === 'next') return html('i', { class: `log-${symbol}` })
+  return symbol === 'unflushed' ? `${UNFLUSHED_SYMBOL} ` : ''
 }
 
 /**
@@ -131,7 +124,7 @@ function renderRow(row, cells) {
 
 /** @param {Column} column @returns {CellSpec} */
 function buildColumnHeader({ from, to, hidden }) {
-  const range = from === to ? `${from}` : `${from}–${to}`
+  const range = indexName(from, to)
   if (!hidden) return { key: range, class: '', createChildren: () => [range] }
   const name = `Show hidden entries: ${range}`
   return { key: name, class: 'log-more', name, createChildren: () => [html('span', {}, '‹›')] }
@@ -226,7 +219,7 @@ function buildEntryCell(c, extraClasses) {
       html(
         'span',
         { class: 'log-box' },
-        ...(c.kind !== 'snapshot' && c.term ? [html('b', {}, `${c.term}`)] : []),
+        ...(c.kind !== 'snapshot' && c.term ? [html('b', {}, termName(c.term))] : []),
         html('span', {}, c.text),
       ),
     ],

@@ -2,7 +2,7 @@
 
 import { h } from './vdom.js'
 import { termColor } from '../model/text/format.js'
-import { nodeName } from '../model/text/names.js'
+import { indexName, nodeName, termName } from '../model/text/names.js'
 import { describeNodeState, parsePuzzle } from '../model/teaching/puzzle-text.js'
 
 /** Returns the style that gives an entry the color of its term. @param {number} term */
@@ -26,7 +26,7 @@ export function renderPuzzleLogs(text) {
         'tr',
         null,
         h('th', { scope: 'col' }, 'Index'),
-        indexes.map(index => h('th', { scope: 'col' }, index)),
+        indexes.map(index => h('th', { scope: 'col' }, indexName(index))),
       ),
       puzzle.logs.map((log, row) =>
         h(
@@ -40,9 +40,7 @@ export function renderPuzzleLogs(text) {
             h('span', null, describeNodeState(puzzle, row)),
           ),
           log.map(term =>
-            term
-              ? h('td', { style: termStyle(term) }, h('span', { class: 'visually-hidden' }, 'term '), term)
-              : h('td', { class: 'muted' }, 'gap'),
+            term ? h('td', { style: termStyle(term) }, termName(term)) : h('td', { class: 'muted' }, 'gap'),
           ),
           log.length === 0 &&
             h('td', { class: 'muted', colspan: indexes.length }, puzzle.unspecified[row] ? 'not given' : 'empty'),

@@ -10,6 +10,7 @@ import { drawArrows, drawPill } from '../cluster/draw-pills.js'
 import { drawQuorumChips } from '../cluster/draw-quorums.js'
 import { drawMatchLine, drawNextTriangle } from '../cluster/draw-progress.js'
 import { buildCommitView } from '../cluster/log-cell.js'
+import { listTableKey } from '../cluster/log-key.js'
 import { listProgress } from '../cluster/log-progress.js'
 import { TEXT_FONT_SCALE, fitLogTable } from '../cluster/log-layout.js'
 import { placePills } from '../cluster/pill-layout.js'
@@ -20,9 +21,10 @@ import { termColorVar } from '../diagram/shape-styles.js'
 import { truncateText } from '../diagram/text-fit.js'
 import { findLatestComparison } from '../model/messages/comparison-choice.js'
 import { isHidden } from '../model/teaching/hidden.js'
-import { nodeName } from '../model/text/names.js'
+import { indexName, nodeName, termName } from '../model/text/names.js'
 import { drawComparisonBelowLogs, measureComparison, outlineComparedCell } from './comparison-picture.js'
 import { element as make } from './markup.js'
+import { drawLogKey } from './draw-log-key.js'
 import { drawViolationMarks } from './draw-violation-marks.js'
 
 /** @import { ClusterScene } from '../cluster/cluster-scene.js' */
@@ -99,7 +101,7 @@ export class ClusterPicture {
       translate(
         ring.width + MARGIN,
         (this.#height - this.#logsHeight) / 2,
-        drawLogs(journal, scene, sideWidth, this.#rowHeight, this.#conceals),
+        drawLogs(journal, scene, sideWidth, this.#rowHeight, { conceals: this.#conceals }),
       ),
     )
   }
@@ -156,21 +158,29 @@ function clipToRing(points, { width, height }, isClosed) {
 
 /**
  * @param {Journal} journal @param {ClusterScene} scene @param {number} width @param {number} rowHeight
- * @param {boolean} [conceals]  Whether to leave out the commits that no node knows of, which could answer a question.
+ * @param {{conceals?: boolean, hasKey?: boolean}} options  `conceals` leaves out the commits that no node knows of, which
+ *   could answer a question. `hasKey` is for a picture that has no legend of its own.
  * @returns {SvgNode[]}
  */
-export function drawLogs(journal, { state, memberStatuses, quorums, violated, measure }, width, rowHeight, conceals) {
+export function drawLogs(
+  journal,
+  { state, memberStatuses, quorums, violated, measure },
+  width,
+  rowHeight,
+  { conceals, hasKey },
+) {
   const nodes = state.nodes.slice(1)
   const comparison = findLatestComparison(journal, state.n)
   const decisive = listComparedCells(comparison ? [comparison] : [])
   const tableWidth = width - (comparison ? measureVerdictColumn(width) : 0)
+  const commits = buildCommitView(journal, state.n, conceals)
   const table = fitLogTable(
     {
       nodes,
       decisive,
       violated,
       from: 0,
-      commits: buildCommitView(journal, state.n, conceals),
+      commits,
       progress: listProgress(journal, state.n),
     },
     { width: tableWidth, em: FONT_SIZE, measure, memberStatuses: memberStatuses.slice(1) },
@@ -179,7 +189,7 @@ export function drawLogs(journal, { state, memberStatuses, quorums, violated, me
   const edges = widths.reduce((all, columnWidth, i) => [...all, all[i] + columnWidth], [headerWidth])
   const nameX = isNarrow ? 0 : 1.6 * FONT_SIZE
   const indexes = columns.map(({ from, to, hidden }, i) => {
-    const text = hidden ? '…' : from === to ? `${to}` : `${from}–${to}`
+    const text = hidden ? '…' : indexName(from, to)
     return drawText(make, text, edges[i] + widths[i] / 2, HEADING_HEIGHT - 11, FONT_SIZE, {
       ...(table.violatedColumns.includes(i) ? { ...BOLD, fill: '--warn' } : { fill: '--muted' }),
       ...CENTERED,
@@ -223,7 +233,8 @@ export function drawLogs(journal, { state, memberStatuses, quorums, violated, me
   const note = needsNote
     ? [drawText(make, CONCEALED_NOTE, width, 12, FONT_SIZE, { fill: '--muted', 'text-anchor': 'end' })]
     : []
-  return [drawText(make, 'Logs', 0, 12, 13, BOLD), ...note, ...tints, ...indexes, ...logs, ...outlines]
+  const key = hasKey ? drawLogKey(listTableKey(table, { nodes, isPartial: commits.isPartial }), width, measure) : []
+  return [drawText(make, 'Logs', 0, 12, 13, BOLD), ...note, ...key, ...tints, ...indexes, ...logs, ...outlines]
 }
 
 /**
@@ -262,11 +273,11 @@ export function drawLogCell({ kind, term, text, status }, { x, y, w, h }, measur
     ]
   }
   const termStyle = { fill: status === 'uncommitted' ? color : textStyle.fill, 'font-weight': 700 }
-  if (!text) return [box, drawText(make, `${term}`, middle, y, 13, { ...termStyle, ...CENTERED })]
-  const label = truncateText(text, w - 10 - measure(`${term}`, 13, 700), CELL_FONT_SIZE, measure)
+  if (!text) return [box, drawText(make, termName(term), middle, y, 13, { ...termStyle, ...CENTERED })]
+  const label = truncateText(text, w - 10 - measure(termName(term), 13, 700), CELL_FONT_SIZE, measure)
   return [
     box,
-    drawText(make, `${term}`, x + 4.5, y, 13, termStyle),
+    drawText(make, termName(term), x + 4.5, y, 13, termStyle),
     drawText(make, label, x + w - 4.5, y, CELL_FONT_SIZE, { ...textStyle, 'text-anchor': 'end' }),
   ]
 }

@@ -65,7 +65,7 @@ function drawLogsPart(journal, options) {
   const padding = HEADING_HEIGHT + 2 * margin + measureComparison(comparison)
   const width = Math.max(clamp(90 + 70 * columns, 400, 720), (padding + 29 * logs.length) * ASPECT_RATIO)
   const rowHeight = Math.min((width / ASPECT_RATIO - padding) / logs.length, comparison ? 34 : 56)
-  const table = drawLogs(journal, scene, width - 2 * margin, rowHeight)
+  const table = drawLogs(journal, scene, width - 2 * margin, rowHeight, { hasKey: true })
   const elements = [make('g', { transform: `translate(${margin} ${margin})` }, ...table)]
   return {
     elements,

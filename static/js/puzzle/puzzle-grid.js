@@ -3,7 +3,7 @@
 import { h } from '../components/vdom.js'
 import { termStyle } from '../components/puzzle-logs.js'
 import { clamp } from '../model/clamp.js'
-import { nodeName } from '../model/text/names.js'
+import { indexName, nodeName } from '../model/text/names.js'
 import { PUZZLE_LIMITS } from '../model/schema/schema-puzzle.js'
 import { appendEntry, placeCursor, pressKey, setNodeStatus, typeCharacter } from './puzzle-edits.js'
 
@@ -61,7 +61,7 @@ export function renderLogGrid(draft, selectedRow, answers, handlers) {
         h(
           'th',
           { scope: 'col' },
-          column < PUZZLE_LIMITS.entries ? column + 1 : h('span', { class: 'visually-hidden' }, 'End'),
+          column < PUZZLE_LIMITS.entries ? indexName(column + 1) : h('span', { class: 'visually-hidden' }, 'End'),
         ),
       ),
     ),

@@ -3,7 +3,7 @@
 import { h } from '../components/vdom.js'
 import { buildCommitView, buildLogCell } from '../cluster/log-cell.js'
 import { termColor } from '../model/text/format.js'
-import { nodeName } from '../model/text/names.js'
+import { indexName, nodeName, termName } from '../model/text/names.js'
 
 /** @import { LogExcerpt } from '../net/wire.js' */
 
@@ -42,7 +42,9 @@ export function renderLogEvidence(logs, journal, violation) {
       'tr',
       null,
       h('th', { scope: 'col' }, 'Index'),
-      indexes.map(index => h('th', { scope: 'col', class: index === conflict ? 'log-tinted' : null }, index)),
+      indexes.map(index =>
+        h('th', { scope: 'col', class: index === conflict ? 'log-tinted' : null }, indexName(index)),
+      ),
     ),
     logs.map(({ node, event, entries }, row) =>
       h(
@@ -80,7 +82,7 @@ function renderCell(entry, mark, cell) {
     h(
       'div',
       { class: 'log-box' },
-      h('b', null, h('span', { class: 'visually-hidden' }, 'term '), entry.term),
+      h('b', null, termName(entry.term)),
       ' ',
       h('span', null, entry.text),
       h('span', { class: 'visually-hidden' }, status, mark && ', part of a violation'),

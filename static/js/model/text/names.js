@@ -36,3 +36,9 @@ export const pluralWord = (count, word, plural = `${word}s`) => (count === 1 ? w
  * @returns {string} the count and the noun, such as "1 write" or "2 writes"
  */
 export const pluralize = (count, word, plural) => `${count} ${pluralWord(count, word, plural)}`
+
+/** @param {number} term @returns {string} a term as the logs write it, such as "t2" */
+export const termName = term => `t${term}`
+
+/** @param {number} from @param {number} [to] @returns {string} a log index or a range of them, such as "#3" or "#1–3" */
+export const indexName = (from, to = from) => (from === to ? `#${from}` : `#${from}–${to}`)

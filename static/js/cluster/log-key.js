@@ -1,0 +1,49 @@
+/**
+ * Lists the fills and marks that a picture of the logs uses, so that its key explains those and no others.
+ *
+ * @typedef {'known'|'applied'|'unaware'|'uncommitted'|'snapshot'|'unflushed'|'match'|'next'|'removed'|'violated'|'decisive'|'changed'} KeySymbol
+ * @typedef {{symbol: KeySymbol, text: string}} KeyItem
+ * @typedef {Pick<GridCell, 'kind'> & Partial<GridCell>} KeyedCell
+ *
+ * @typedef {object} KeyContext
+ * @property {import('../model/journal/types.js').NodeState[]} nodes
+ * @property {boolean} isPartial  Whether dashed entries may be committed.
+ * @property {boolean} [hasProgress]  Whether the picture marks matchIndex and nextIndex.
+ * @property {string} [outlineText]  What the yellow outline means, if it does not mark the entry that decided an event.
+ */
+import { isUnknown } from '../model/journal/reported-state.js'
+import { isHidden } from '../model/teaching/hidden.js'
+
+/** @import { GridCell } from './log-layout.js' */
+
+/** @param {KeyedCell[]} cells  The cells on screen. @param {KeyContext} context @returns {KeyItem[]} */
+export function listLogKey(cells, { nodes, isPartial, hasProgress = false, outlineText = 'Deciding entry' }) {
+  /** @param {GridCell['status']} status */
+  const hasStatus = status => cells.some(cell => cell.kind === 'entry' && cell.status === status)
+  const showsApplied = isHidden('commits')
+  const hidesCommitIndex = nodes.some(node => node.up && isUnknown(node, 'commit'))
+  const uncommittedText = isPartial ? 'Not known to be committed' : 'Not committed'
+  /** @type {[isDrawn: boolean, symbol: KeySymbol, text: string][]} */
+  const candidates = [
+    [hasStatus('known'), showsApplied ? 'applied' : 'known', showsApplied ? 'Applied' : 'Committed'],
+    [hasStatus('unaware'), 'unaware', hidesCommitIndex ? 'Committed, not applied' : 'Committed, node unaware'],
+    [hasStatus('uncommitted'), 'uncommitted', showsApplied ? 'Not applied' : uncommittedText],
+    [cells.some(cell => cell.kind === 'snapshot'), 'snapshot', 'Snapshot'],
+    [cells.some(cell => cell.unflushed), 'unflushed', 'Not on disk'],
+    [hasProgress, 'match', 'matchIndex'],
+    [hasProgress, 'next', 'nextIndex'],
+    [cells.some(cell => cell.change === 'gone'), 'removed', 'Removed'],
+    [cells.some(cell => cell.isViolated), 'violated', 'Violation'],
+    [cells.some(cell => cell.decided && !cell.isViolated), 'decisive', outlineText],
+    // The other outlines replace this one.
+    [cells.some(cell => cell.change && !cell.decided && !cell.isViolated), 'changed', 'Just changed'],
+  ]
+  return candidates.filter(([isDrawn]) => isDrawn).map(([, symbol, text]) => ({ symbol, text }))
+}
+
+/** @param {import('./log-layout.js').LogTable} table @param {Omit<KeyContext, 'hasProgress'>} context */
+export const listTableKey = ({ rows }, context) =>
+  listLogKey(
+    rows.flatMap(({ cells }) => cells),
+    { ...context, hasProgress: rows.some(({ marks }) => marks) },
+  )

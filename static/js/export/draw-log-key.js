@@ -1,0 +1,52 @@
+// Draws the key to the logs in a picture that has no legend, to the right of their heading.
+
+import { drawMatchLine, drawNextTriangle } from '../cluster/draw-progress.js'
+import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
+import { element as make } from './markup.js'
+
+/** @import { KeyItem, KeySymbol } from '../cluster/log-key.js' */
+
+/** The sizes of the key, in pixels. */
+const [FONT_SIZE, LINE_HEIGHT, SYMBOL_WIDTH, ITEM_GAP] = [10, 13, 18, 9]
+/** The space that the heading of the logs needs, and the middle of the key's last line, in pixels. */
+const [HEADING_WIDTH, LAST_LINE_Y] = [40, 15]
+
+const OUTLINE = { fill: 'none', stroke: '--muted', 'stroke-width': 1.2 }
+/** The style of each symbol that is a box. @type {Record<Exclude<KeySymbol, 'match'|'next'|'unflushed'>, Record<string, string|number>>} */
+const BOX_STYLES = {
+  known: { fill: '--muted' },
+  applied: { fill: '--muted' },
+  snapshot: { fill: '--muted' },
+  unaware: { ...OUTLINE, fill: '--muted', 'fill-opacity': 0.24 },
+  uncommitted: { ...OUTLINE, 'stroke-dasharray': '3 2' },
+  removed: { ...OUTLINE, stroke: '--warn', 'stroke-dasharray': '1 2' },
+  violated: { ...OUTLINE, stroke: '--warn', 'stroke-width': 2 },
+  decisive: { ...OUTLINE, stroke: '--highlight', 'stroke-width': 2 },
+  changed: { ...OUTLINE, stroke: '--accent' },
+}
+
+/** @param {KeySymbol} symbol @param {number} x  The left edge. @param {number} y  The vertical center. */
+function drawSymbol(symbol, x, y) {
+  if (symbol === 'match') return drawMatchLine(make, x, x + 11, y)
+  if (symbol === 'next') return [drawNextTriangle(make, x + 8, y - 3)]
+  if (symbol === 'unflushed') return [drawText(make, UNFLUSHED_SYMBOL, x + 3, y, FONT_SIZE, { fill: '--text' })]
+  const box = make('rect', { x, y: y - 4.5, width: 14, height: 9, rx: 2.5, ...BOX_STYLES[symbol] })
+  if (symbol !== 'snapshot') return [box]
+  return [box, make('path', { d: `M${roundToTenth(x + 2)} ${y + 6.5}h10`, ...OUTLINE })]
+}
+
+/**
+ * Draws the items in right-aligned lines. The key grows upward, so that it never covers the indexes.
+ * @param {KeyItem[]} items @param {number} width @param {import('../diagram/metrics.js').TextMeasurer} measure
+ */
+export function drawLogKey(items, width, measure) {
+  let [right, y] = [width, LAST_LINE_Y]
+  return items.toReversed().flatMap(({ symbol, text }) => {
+    const itemWidth = SYMBOL_WIDTH + measure(text, FONT_SIZE)
+    if (right - itemWidth < HEADING_WIDTH) [right, y] = [width, y - LINE_HEIGHT]
+    const x = Math.round(right - itemWidth)
+    right = x - ITEM_GAP
+    return [...drawSymbol(symbol, x, y), drawText(make, text, x + SYMBOL_WIDTH, y, FONT_SIZE, { fill: '--muted' })]
+  })
+}
