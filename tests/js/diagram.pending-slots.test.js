@@ -14,17 +14,17 @@ test('a pending message keeps its row until the slots are reset', () => {
   const slots = new PendingSlots()
   /** @param {number[]} ids */
   const rowsOf = ids => assign(slots, ids).map(({ row }) => row)
-  assert.deepEqual(rowsOf([1, 2, 3]), [0, 1, 2])
-  assert.deepEqual(rowsOf([3]), [2])
-  assert.deepEqual(rowsOf([3, 4]), [2, 0])
+  assert.deepEqual(rowsOf([2, 3]), [0, 1])
+  assert.deepEqual(rowsOf([3]), [1])
+  assert.deepEqual(rowsOf([3, 4]), [1, 0])
   slots.reset()
   assert.deepEqual(rowsOf([3, 4]), [0, 1])
 })
 
 test('a message below the rows in view moves up as soon as one of them is free', () => {
   const slots = new PendingSlots()
-  assert.equal(assign(slots, [1, 2, 3, 4])[3].row, countReservedRows(METRICS))
-  assert.equal(assign(slots, [2, 3, 4])[2].row, 0)
+  assert.equal(assign(slots, [1, 2, 3])[2].row, countReservedRows(METRICS))
+  assert.equal(assign(slots, [2, 3])[1].row, 0)
 })
 
 test('two replies share a row', () => {

@@ -15,8 +15,8 @@ import { findDirection } from './marks.js'
 const SLOT_GAP = 4
 const MIN_CLIENT_WIDTH = 96
 
-/** Returns the number of rows that stay in view while a run plays, which is usually enough for the replies to a broadcast. @param {Metrics} m */
-export const countReservedRows = m => clamp(Math.ceil((m.nodes - 1) / (m.pairsReplies ? 2 : 1)), 3, 5)
+/** Returns the number of rows that stay in view while a run plays, which on a laptop is enough for the replies to a broadcast. @param {Metrics} m */
+export const countReservedRows = m => clamp(Math.ceil((m.nodes - 1) / 2), 2, 4)
 
 export class PendingSlots {
   /** The slot of each message, by ID. A message has a negative ID while it is in its sender's outbox. @type {Map<number, Slot>} */
