@@ -105,7 +105,7 @@ chromiumTest(
     await app.button('Partition').click()
     await app.dialog.getByRole('button', { name: 'Partition', exact: true }).click()
     await app.dialog.waitFor({ state: 'detached' })
-    await app.button(/^Network: /).click()
+    await app.button('Edit network').click()
     await app.button('Cut or slow down individual links…').click()
     await app.page.getByRole('dialog', { name: 'Individual links' }).waitFor()
     const partition = 'Partitioned into {N-1, N-2, N-3} and {N-4, N-5}'
@@ -118,9 +118,8 @@ chromiumTest(
     await linkButton(app, 1, 2, 'held').click()
     await linkButton(app, 1, 2, 'up').waitFor()
     await app.page.keyboard.press('Escape')
-    const summary = app.page.getByText('Network: N-1, N-2, N-3 | N-4, N-5 · held', { exact: true })
     assert.equal(
-      await summary.getAttribute('title'),
+      await app.button('Edit network').getAttribute('title'),
       `${partition}; messages on cut links are held.`,
       'the tooltip should have the full description',
     )

@@ -67,7 +67,7 @@ chromiumTest('a partition holds blocked messages, and healing it releases them',
     'AppendEntries from N-1 to N-3, held on a cut link',
   )
 
-  await app.button(/^Network: /).click()
+  await app.button('Edit network').click()
   await app.dialog.getByText('Partitioned into {N-1} and {N-2, N-3}; messages on cut links are held.').waitFor()
   await assertAccessible(app, 'partition dialog with faults')
   await app.dialog.getByRole('button', { name: 'Heal', exact: true }).click()

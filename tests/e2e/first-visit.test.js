@@ -141,17 +141,17 @@ chromiumTest(
   async openPage => {
     const app = await openPage(LAPTOP)
     const { keyboard } = app.page
-    const summary = app.button(/^Network: /)
+    const summary = app.button('Edit network')
     await app.elect(1)
     await clickLink(app, 1, 2)
-    await app.button(/^Network: N-1 → N-2 · /).waitFor()
+    await summary.and(app.page.getByTitle('Cut from N-1 to N-2;')).waitFor()
     await clickLink(app, 1, 2)
     await summary.waitFor({ state: 'detached' })
 
     await app.nodeHeader(3).press('l')
     await app.menuItem('N-1').waitFor()
     await keyboard.press('Enter')
-    await app.button(/^Network: N-3 → N-1 · /).waitFor()
+    await summary.and(app.page.getByTitle('Cut from N-3 to N-1;')).waitFor()
     await assertAccessible(app, 'a cut link')
     await app.nodeHeader(3).press('u')
     await app.menuItem('N-1').press('Enter')
@@ -165,7 +165,7 @@ chromiumTest(
 )
 
 chromiumTest(
-  'the ring counts a candidate’s votes, and keeps the tally beside the winner',
+  'the ring counts a candidate’s votes, and keeps the tally beside the winner until it commits',
   async (openPage, { url }) => {
     const app = await openPage(LAPTOP, `${url}/#/playground`)
     const tally = app.page.locator('.ring-tally')
@@ -174,11 +174,11 @@ chromiumTest(
     await app.messageHandle('RequestVote from N-1 to N-2, pending').click()
     await app.messageHandle('RequestVote reply from N-2 to N-1, pending').click()
     await tally.getByText('2 of 5 votes').waitFor()
-    await app.button('Deliver all').click()
-    await app.waitForPending()
+    await app.messageHandle('RequestVote from N-1 to N-3, pending').click()
+    await app.messageHandle('RequestVote reply from N-3 to N-1, pending').click()
     await tally.getByText('Won with 3 of 5').waitFor()
     await ringNode(app, /^N-1, leader, term 1, won with 3 of 5/).waitFor()
-    await app.chooseNodeAction(1, 'Crash')
+    await app.button('Deliver all').click()
     await tally.waitFor({ state: 'detached' })
   },
 )

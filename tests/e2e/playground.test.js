@@ -120,7 +120,7 @@ chromiumTest('the logs of nine partitioned nodes fit on a laptop', async openPag
   await app.button('More nodes').click({ clickCount: 6 })
   await app.page.getByRole('radio', { name: 'Isolated leader' }).click()
   await app.page.getByRole('button', { name: 'Start', exact: true }).click()
-  await app.page.locator('.network-summary').waitFor()
+  await app.button('Edit network').waitFor()
   const lastRow = app.page.locator('.side-column rp-logs tr', { hasText: 'N-9' })
   await lastRow.waitFor()
   await assertAbove(lastRow, app.page.locator('.playback-bar'))

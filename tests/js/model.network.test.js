@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { newState } from '../../static/js/model/journal/state.js'
 import { Journal } from '../../static/js/model/journal/journal.js'
-import { networkLabel, describeNetwork } from '../../static/js/model/text/network-text.js'
+import { describeNetwork } from '../../static/js/model/text/network-text.js'
 import { eventSentence } from '../../static/js/model/text/event-text.js'
 import { CUT, HOLDING } from '../../static/js/model/journal/types.js'
 
@@ -32,12 +32,10 @@ const tuple = (from, to, link) => [from, to, link]
 
 test('a fully connected network has an empty description', () => {
   assert.equal(describeNetwork(network(3)), '')
-  assert.equal(networkLabel(network(3)), '')
 })
 
 test('a partition is described by its groups', () => {
   const state = network(5, ...linksBetween(HOLDING, [1, 2], [3, 4, 5]))
-  assert.equal(networkLabel(state), 'N-1, N-2 | N-3, N-4, N-5 · held')
   assert.equal(
     describeNetwork(state),
     'partitioned into {N-1, N-2} and {N-3, N-4, N-5}; messages on cut links are held',
@@ -51,27 +49,15 @@ test('links cut inside a group are listed after the groups', () => {
     ...linksBetween(CUT, [1], [3]),
     ...linksBetween(CUT, [1], [4]),
   )
-  assert.equal(networkLabel(state), '2 groups and 4 links cut · dropped')
   assert.equal(
     describeNetwork(state),
     'partitioned into {N-1, N-2, N-3, N-4} and {N-5}; cut between N-1 and N-3, between N-1 and N-4; messages on cut links are dropped',
   )
 })
 
-test('the label lists the groups and links if they fit', () => {
-  const state = network(3, [1, 2, CUT], ...linksBetween(CUT, [3], [1, 2]))
-  assert.equal(networkLabel(state), 'N-1, N-2 | N-3 + N-1 → N-2 · dropped')
-})
-
 test('individual links are described with their direction', () => {
   const state = network(3, [1, 2, CUT], [2, 3, CUT], [3, 2, CUT])
-  assert.equal(networkLabel(state), 'N-1 → N-2, N-2 ⇄ N-3 · dropped')
   assert.equal(describeNetwork(state), 'cut from N-1 to N-2, between N-2 and N-3; messages on cut links are dropped')
-})
-
-test('the label counts the links if there are too many to list', () => {
-  const state = network(5, [1, 2, CUT], [2, 3, CUT], [3, 4, CUT], [4, 5, CUT])
-  assert.equal(networkLabel(state), '4 links cut · dropped')
 })
 
 test('a group’s nodes are listed in order, however they are connected', () => {
@@ -85,7 +71,6 @@ test('a single cut link is described', () => {
 
 test('the description says which links hold messages and which drop them', () => {
   const state = network(3, [1, 2, HOLDING], ...linksBetween(CUT, [3], [1, 2]))
-  assert.equal(networkLabel(state), '2 groups and 1 link cut · held, dropped')
   assert.match(describeNetwork(state), /; messages are held from N-1 to N-2 and dropped on the other cut links$/)
 })
 

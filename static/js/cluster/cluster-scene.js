@@ -41,15 +41,7 @@ import { formatNodeValues } from './node-values.js'
 import { boxesOverlap, distanceFromBox } from './occupancy.js'
 import { layoutQuorums } from './quorum-layout.js'
 import { findQuorums } from './quorums.js'
-import {
-  LINE_HEIGHT,
-  clientBox,
-  findPosition,
-  linkHintBox,
-  mapOccupancy,
-  networkSummaryBox,
-  timerLegendBox,
-} from './ring-layout.js'
+import { LINE_HEIGHT, clientBox, findPosition, linkHintBox, mapOccupancy, timerLegendBox } from './ring-layout.js'
 import { listRingTallies, placeTally } from './ring-tallies.js'
 import { computeTallies } from './tallies.js'
 import { computeTimers } from '../model/history/election-timers.js'
@@ -94,8 +86,6 @@ export function layoutCluster(model, ring, measure) {
   const clients = activity.filter(({ isActive }) => isActive || ring.nodes.length === 1).map(({ client }) => client)
   const occupied = mapOccupancy(ring)
   for (const client of clients) occupied.add(clientBox(client, ring))
-  const hasNetworkSummary = state.links.some(Boolean) || state.nodes.some(node => node.linkOverrides.length > 0)
-  if (hasNetworkSummary && ring.corners.length > 0) occupied.add(networkSummaryBox(ring))
   const sides = analyzePartition(state)
   const barriers = layoutBarriers(ring, sides)
   const elections = computeTallies(journal, state).filter(tally => tally.family === 'vote')
@@ -149,7 +139,8 @@ export function layoutCluster(model, ring, measure) {
   ]
   const offersLinks = ring.isPlayground && access === 'act' && ring.nodes.length > 1
   const hasRoomForHint = ring.corners.length > 0 || occupied.isFree(linkHintBox(ring), 0)
-  const hasLinkHint = offersLinks && hasRoomForHint && !state.links.some(Boolean)
+  const hasChangedLinks = state.links.some(Boolean) || state.nodes.some(node => node.linkOverrides.length > 0)
+  const hasLinkHint = offersLinks && hasRoomForHint && !hasChangedLinks
   return {
     state,
     ring,

@@ -18,7 +18,7 @@ const [MAX_LABEL_KEYS, MAX_DESCRIBED_KEYS] = [3, 8]
 
 /**
  * Lists the keys in use. Recently written keys that some node stores come first, then the other stored keys, and then
- * recently written keys that no node stores. All nodes show the same keys, so that their values can be compared.
+ * recently written keys that no node stores. All nodes use this order, so that their values can be compared.
  * @param {NodeState[]} nodes
  */
 function listKeys(nodes) {
@@ -34,15 +34,17 @@ function listKeys(nodes) {
 
 /**
  * @param {NodeState[]} nodes
- * @param {string} [defaultKey]  The key to show if the run has used no key yet.
- * @returns {(NodeValue | null)[]} the value of each node, or null if the node is down or the run uses no keys
+ * @param {string} [lessonKey]  The key that a lesson is about. Only a lesson says that a key is unset, because its text
+ *   compares the nodes that have applied a command with those that have not.
+ * @returns {(NodeValue | null)[]} the value of each node, or null if the node is down or has nothing to show
  */
-export function formatNodeValues(nodes, defaultKey = '') {
-  const keys = listKeys(nodes)
-  if (defaultKey && !keys.length) keys.push(defaultKey)
+export function formatNodeValues(nodes, lessonKey = '') {
+  const usedKeys = listKeys(nodes)
+  if (lessonKey && !usedKeys.length) usedKeys.push(lessonKey)
   return nodes.map(({ up, kv }) => {
-    if (!up || !keys.length) return null
     const values = new Map(kv)
+    const keys = lessonKey ? usedKeys : usedKeys.filter(key => values.has(key))
+    if (!up || !keys.length) return null
     /** @param {number} count  The number of keys. @param {number} length  The longest key or value. @param {string} equals */
     const format = (count, length, equals) => {
       const pairs = keys

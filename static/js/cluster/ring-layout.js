@@ -103,7 +103,7 @@ function makeRoomForQuorums(ring, options) {
 
 /**
  * Returns the areas of the playground's buttons: Send, Partition, "Add node", and the button that enlarges the view with
- * the hint about links beside it.
+ * the hint about links or the "Edit network" button beside it.
  * @param {number} width @param {number} height @param {number} scale @returns {Box[]}
  */
 function listCornerBoxes(width, height, scale) {
@@ -197,14 +197,6 @@ export const linkHintBox = ({ width, height, scale, corners }) => ({
   y: height - (corners.length > 0 ? 20 : 10) * scale,
   w: 116 * scale,
   h: LINE_HEIGHT * scale,
-})
-
-/** @param {Ring} ring @returns {Box} the area for the playground's summary of the network, at the bottom of the view */
-export const networkSummaryBox = ({ width, height, scale }) => ({
-  x: width / 2,
-  y: height - 14 * scale,
-  w: 320 * scale,
-  h: 28 * scale,
 })
 
 /**

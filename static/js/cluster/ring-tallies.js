@@ -40,13 +40,14 @@ const formatCounts = rows =>
   rows.map(row => `${row.filter(vote => vote === 'yes').length} of ${row.length}`).join(' and ')
 
 /**
- * Returns the tallies of the nodes that are collecting votes or have won them. Another implementation has none, because
- * it does not report which votes it has counted.
+ * Returns the tallies of the nodes that are collecting votes, or have won them and not yet committed an entry. Another
+ * implementation has none, because it does not report which votes it has counted.
  * @param {Journal} journal @param {State} state @returns {RingTally[]}
  */
 export function listRingTallies(journal, state) {
   return state.nodes
     .filter(node => node.up && node.role !== FOLLOWER && !node.foreign)
+    .filter(node => node.role !== LEADER || node.log.term(node.commit) !== node.term)
     .map(node => {
       if (node.role === LEADER) {
         const rows = listWinningVotes(journal, state, node)

@@ -9,7 +9,7 @@ import { findProblem } from '../app/diagnosis/finding.js'
 import { sendToLeaderCommand } from '../app/commands/menu-commands.js'
 import { listViolationsThrough } from '../app/diagnosis/violations.js'
 import { toSentence } from '../model/text/format.js'
-import { describeNetwork, linkOverridesLabel, networkLabel } from '../model/text/network-text.js'
+import { describeNetwork, listLinkOverrides } from '../model/text/network-text.js'
 import { isForeignRun } from '../model/journal/reported-state.js'
 import { pluralize } from '../model/text/names.js'
 
@@ -72,32 +72,20 @@ const openNetworkDialog = () => openDialog('rp-network-dialog')
 const HEAL_COMMAND = { label: 'Heal', key: '', disabledReason: '', action: { do: 'heal', keep: true } }
 
 /**
- * Renders Send, Partition or Heal, and "Add node". If any link is cut or customized, it adds a summary that opens
- * the network dialog.
+ * Renders Send, Partition or Heal, and "Add node". If any link is cut or customized, it adds a button that opens
+ * the dialog for those links.
  * @param {App} app
  */
 export function renderClusterActions(app) {
   const { state, branch } = app.store
   if (!state || !branch) return null
-  const cuts = networkLabel(state)
-  const network = cuts || linkOverridesLabel(state)
+  const cuts = describeNetwork(state)
+  const faults = [cuts, ...listLinkOverrides(state).map(({ text }) => text)].filter(Boolean)
   const command = branch.landmarks.suggestCommand(state.n)
   const [addNode] = getMembershipCommands(app)
   return h(
     'div',
     { class: 'cluster-actions', key: 'actions' },
-    network &&
-      h(
-        'button',
-        {
-          class: 'network-summary small',
-          'aria-haspopup': 'dialog',
-          onclick: openNetworkDialog,
-          key: 'summary',
-          title: toSentence(describeNetwork(state)),
-        },
-        `Network: ${network}`,
-      ),
     renderClusterCommand(
       app,
       'send-button primary',
@@ -115,6 +103,19 @@ export function renderClusterActions(app) {
           'Partition',
         ),
     renderClusterCommand(app, 'add-node-button', 'plus', { ...addNode, label: 'Add node' }),
+    faults.length > 0 &&
+      h(
+        'button',
+        {
+          class: 'btn edit-network-button',
+          key: 'edit-network',
+          'aria-haspopup': 'dialog',
+          title: faults.map(toSentence).join(' '),
+          onclick: () => openDialog(cuts ? 'rp-network-dialog' : 'rp-links-dialog'),
+        },
+        icon('network'),
+        h('span', null, 'Edit network'),
+      ),
   )
 }
 

@@ -5,13 +5,10 @@
  * @typedef {[from: number, to: number]} Link
  */
 import { linkStatus } from '../journal/state.js'
-import { formatList, nodeName, nodeNames, pluralize } from './names.js'
+import { formatList, nodeName, nodeNames } from './names.js'
 import { CUT, HOLDING } from '../journal/types.js'
 
 /** @import { State } from '../journal/types.js' */
-
-/** The maximum length, in characters, of the summary of cut links that is shown on a button. */
-const MAX_LABEL_LENGTH = 37
 
 /**
  * @param {State} state
@@ -45,29 +42,15 @@ export function partitionGroups(state) {
 
 /**
  * @param {Link[]} links
- * @param {(a: number, b: number, both: boolean) => string} format
- * @returns {string[]} one description per pair of nodes, even if the pair is cut in both directions
+ * @returns {string} a list such as "between N-1 and N-2, from N-1 to N-3", which names each pair of nodes once
  */
-function formatPairs(links, format) {
-  /** @param {Link} link */
-  const hasReverse = ([from, to]) => links.some(([a, b]) => a === to && b === from)
+function formatLinks(links) {
+  /** @param {number} from @param {number} to */
+  const hasReverse = (from, to) => links.some(([a, b]) => a === to && b === from)
   return links
-    .filter(directed => directed[0] < directed[1] || !hasReverse(directed))
-    .map(directed => format(...directed, hasReverse(directed)))
-}
-
-/** @param {Link[]} links @returns {string} a list such as "between N-1 and N-2, from N-1 to N-3" */
-const formatLinks = links =>
-  formatPairs(links, (a, b, both) =>
-    both ? `between ${nodeNames([a, b])}` : `from ${nodeName(a)} to ${nodeName(b)}`,
-  ).join(', ')
-
-/** @param {State} state */
-function analyzeCuts(state) {
-  const [lost, held] = [linksInState(state, CUT), linksInState(state, HOLDING)]
-  const groups = partitionGroups(state)
-  const within = [...lost, ...held].filter(([a, b]) => groups.some(group => group.includes(a) && group.includes(b)))
-  return { lost, held, groups, within }
+    .filter(([a, b]) => a < b || !hasReverse(a, b))
+    .map(([a, b]) => (hasReverse(a, b) ? `between ${nodeNames([a, b])}` : `from ${nodeName(a)} to ${nodeName(b)}`))
+    .join(', ')
 }
 
 /**
@@ -77,8 +60,10 @@ function analyzeCuts(state) {
  *   every link is open
  */
 export function describeNetwork(state) {
-  const { lost, held, groups, within } = analyzeCuts(state)
+  const [lost, held] = [linksInState(state, CUT), linksInState(state, HOLDING)]
   if (lost.length + held.length === 0) return ''
+  const groups = partitionGroups(state)
+  const within = [...lost, ...held].filter(([a, b]) => groups.some(group => group.includes(a) && group.includes(b)))
   const parts = []
   if (groups.length > 1)
     parts.push(`partitioned into ${formatList(groups.map(group => `{${group.map(nodeName).join(', ')}}`))}`)
@@ -90,26 +75,6 @@ export function describeNetwork(state) {
 }
 
 /**
- * Returns a summary of the partitions and cut links that is short enough for a button.
- * @param {State} state
- * @returns {string} text such as "N-1 | N-2, N-3 · held", or '' if every link is open
- */
-export function networkLabel(state) {
-  const { lost, held, groups, within } = analyzeCuts(state)
-  if (lost.length + held.length === 0) return ''
-  const handling = held.length === 0 ? 'dropped' : lost.length === 0 ? 'held' : 'held, dropped'
-  const partition = groups.length > 1 ? [groups.map(group => group.map(nodeName).join(', ')).join(' | ')] : []
-  const single = formatPairs(within, (a, b, both) => `${nodeName(a)} ${both ? '⇄' : '→'} ${nodeName(b)}`)
-  const fullLabel = `${[...partition, single.join(', ')].filter(Boolean).join(' + ')} · ${handling}`
-  if (fullLabel.length <= MAX_LABEL_LENGTH) return fullLabel
-  const counted = [
-    groups.length > 1 && `${groups.length} groups`,
-    within.length > 0 && `${pluralize(within.length, 'link')} cut`,
-  ]
-  return `${formatList(counted.filter(part => part !== false))} · ${handling}`
-}
-
-/**
  * @param {State} state
  * @returns {{from: number, to: number, text: string}[]} the links that have their own settings, each with a
  *   description such as "N-1 → N-3: latency 100 ms"
@@ -118,14 +83,3 @@ export const listLinkOverrides = state =>
   state.nodes.flatMap(({ id: from, linkOverrides }) =>
     linkOverrides.map(([to, settings]) => ({ from, to, text: `${nodeName(from)} → ${nodeName(to)}: ${settings}` })),
   )
-
-/**
- * Returns a summary of the links that have their own settings that is short enough for a button.
- * @param {State} state
- * @returns {string} text such as "N-1 → N-3: latency 100 ms" or "2 custom links", or '' if there are none
- */
-export function linkOverridesLabel(state) {
-  const links = listLinkOverrides(state)
-  if (links.length === 1) return links[0].text.length <= MAX_LABEL_LENGTH ? links[0].text : '1 custom link'
-  return links.length > 0 ? `${links.length} custom links` : ''
-}
