@@ -160,7 +160,7 @@ chromiumTest('after a pause, Deliver all finishes the exchange and no timer fire
   await app.button('Play').click()
   const leader = await waitForLeader(app)
   await app.button('Pause').click()
-  await app.waitForText('Nothing happens until you act or press Play.')
+  await app.waitForText('Paused. What if a message were lost?')
   await app.sendCommand(leader, 'set x 1')
   const [clock, { of }] = [await readClock(app), await app.position()]
   await app.button('Deliver all').click()

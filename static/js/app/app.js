@@ -9,6 +9,8 @@ import { findOpeningCursor, getComparedBranches, getComparedCursors } from './se
 import { findRecorder } from './teaching/drafts.js'
 import { getGoalRestriction, getTaskStatus } from './teaching/goal-status.js'
 import { chooseHint } from './diagnosis/hints.js'
+import { recordAction } from './diagnosis/suggestions.js'
+import { markTried } from './settings/prefs.js'
 import { getSkipCommand, getSkipRestriction } from './commands/shortcuts.js'
 import { findPosition, loadLastRun, rememberRun } from './navigation/last-run.js'
 import { getResumeAction } from './playback/playback.js'
@@ -452,7 +454,11 @@ export class App extends Viewer {
    */
   act(action, isUndoable = true) {
     this.store.set({ keyEvents: null }) // The collapsed diagram would hide the action's result.
-    return this.playback.interrupt(() => this.#queueAction(action, isUndoable))
+    return this.playback.interrupt(async () => {
+      const done = await this.#queueAction(action, isUndoable)
+      if (done) recordAction(this.store, action.do)
+      return done
+    })
   }
 
   /**
@@ -634,7 +640,9 @@ export class App extends Viewer {
     const session = this.#session
     const saving = this.playback.save()
     if (saving) await saving
-    return session?.request(frame) ?? null
+    const done = (await session?.request(frame)) ?? null
+    if (done && frame.instead) markTried(this.store, 'message')
+    return done
   }
 
   /** Pauses the run at event `seq` and opens the inspector on that event. @param {number} seq */

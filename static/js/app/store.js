@@ -114,6 +114,7 @@
  * @property {Breakpoint} breakpoint
  * @property {'auto'|'light'|'dark'} theme
  * @property {boolean} hints
+ * @property {string[]} tried  The activities that the user has tried in any visit, which hints no longer suggest.
  * @property {Toast[]} toasts
  */
 
@@ -204,6 +205,7 @@ export class Store {
     breakpoint: 'wide',
     theme: 'auto',
     hints: true,
+    tried: [],
     toasts: [],
   }
   /** @type {Set<(changed: Set<keyof View>) => void>} */

@@ -18,22 +18,31 @@ class HintLine extends Component {
     'connection',
     'playing',
     'hints',
+    'tried',
+    'viewMode',
     'captions',
     'scenario',
     'openedFromLink',
   )
 
+  #coarsePointer = matchMedia('(pointer: coarse)')
+
   render() {
     const { app } = this
-    const hint = chooseHint(app.store)
+    const hint = chooseHint(app.store, this.#coarsePointer.matches)
     if (!hint) return []
-    const { prefix, text, isStall, isOptional, quickFix, rule } = hint
+    const { prefix, text, isStall, isOptional, suggestion, quickFix, rule } = hint
     const needsWhy = this.state.captions === 'off' && isStalled(app.store) // Otherwise the caption has the button.
     return [
       h(
         'div',
-        { class: isStall ? 'hint-body stall' : 'hint-body', 'data-optional': isOptional ? '' : null },
+        {
+          class: isStall ? 'hint-body stall' : 'hint-body',
+          'data-optional': isOptional ? '' : null,
+          'data-suggestion': suggestion,
+        },
         isStall && icon('deviation'),
+        suggestion === 'banner' && icon('bulb'),
         h(
           'p',
           { class: 'grow' },

@@ -1,5 +1,6 @@
 // Chooses the one line of advice that the playground shows below the caption.
 
+import { chooseSuggestion, isIdle } from './suggestions.js'
 import { getSectionStatuses } from '../teaching/scenario-progress.js'
 
 /** @import { Store } from '../store.js' */
@@ -9,6 +10,7 @@ import { getSectionStatuses } from '../teaching/scenario-progress.js'
  * @property {string} text
  * @property {string} [prefix]  The words that introduce the text.
  * @property {boolean} [isOptional]  Whether the hint may be left out if the caption needs its space.
+ * @property {'line'|'banner'} [suggestion]  How to show a suggestion of something new. A banner replaces the caption.
  * @property {boolean} [isStall]  Whether the text explains why the cluster cannot make progress.
  * @property {import('../../net/wire.js').ServerHint['fix']} [quickFix]  The actions that end the stall.
  * @property {string} [rule]  A rule that would have prevented the stall.
@@ -17,9 +19,10 @@ import { getSectionStatuses } from '../teaching/scenario-progress.js'
 /**
  * Returns the hint for the cursor, or null if there is none. A stall is explained even if hints are turned off.
  * @param {Store} store
+ * @param {boolean} [isTouch]  Whether the primary pointer is a touch screen.
  * @returns {Hint|null}
  */
-export function chooseHint(store) {
+export function chooseHint(store, isTouch = false) {
   const { view, atEnd } = store
   const stall = explainStall(store)
   if (stall) return stall
@@ -39,7 +42,26 @@ export function chooseHint(store) {
         ? 'This is your own copy, so you can continue from here.'
         : 'This is your own copy. Step forward, or try something else from here.',
     }
-  return view.hints ? suggestNextAction(store) : null
+  if (!view.hints) return null
+  return suggestSomethingNew(store, isTouch) ?? suggestNextAction(store)
+}
+
+/**
+ * Returns a hint about something that the user has never tried. It replaces the caption while an idle cluster plays,
+ * because the caption then has nothing new to say.
+ * @param {Store} store @param {boolean} isTouch
+ * @returns {Hint|null}
+ */
+function suggestSomethingNew(store, isTouch) {
+  const { playing } = store.view
+  // While the timers are manual, the server's hint leads through an election and a command.
+  const hasManualHint = !store.state?.run && Boolean(store.branch?.info.hint?.text)
+  if (!playing && (!store.atEnd || hasManualHint)) return null
+  const suggestion = chooseSuggestion(store, isTouch)
+  if (!suggestion) return null
+  const { question, instruction } = suggestion
+  if (!playing) return { prefix: 'Paused.', text: `${question} ${instruction}`, isOptional: true }
+  return { prefix: question, text: instruction, suggestion: isIdle(store) ? 'banner' : 'line', isOptional: true }
 }
 
 /** Reports whether nothing has happened in a run that the user can act on. @param {Store} store */

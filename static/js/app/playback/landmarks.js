@@ -2,6 +2,7 @@
 // timeline slider and the step buttons use it for navigation.
 
 import { stopsNode } from '../../model/journal/event-kinds.js'
+import { isClient } from '../../model/journal/types.js'
 import { upperBound } from '../../model/binary-search.js'
 import { getCaptionIndex } from '../../model/captions/captions.js'
 
@@ -16,6 +17,8 @@ export class Landmarks {
   start = 0
   /** The last event of each step, in ascending order. The step buttons move between these events. @type {number[]} */
   stops = []
+  /** The first event in which one node receives a message from another, or Infinity. */
+  firstDelivery = Infinity
   /** The events at which a node crashed. @type {number[]} */
   crashes = []
   /** @type {SectionMark[]} */
@@ -53,6 +56,7 @@ export class Landmarks {
     if (event.k === 'handle' && event.m) {
       const { message } = journal.message(event.m)
       if (message.y === 'ca' && message.st === 'result') this.responseCount++
+      if (!isClient(message.f) && !isClient(message.o)) this.firstDelivery = Math.min(this.firstDelivery, seq)
     }
   }
 

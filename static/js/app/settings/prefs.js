@@ -1,4 +1,4 @@
-// Persists user preferences (theme, captions and hints) in localStorage.
+// Persists user preferences (theme, captions and hints) and what the user has tried in localStorage.
 
 /** @import { Store } from '../store.js' */
 
@@ -6,6 +6,7 @@
 
 const THEME_KEY = 'raftplay.theme'
 const HINTS_KEY = 'raftplay.hints'
+const TRIED_KEY = 'raftplay.tried'
 const CAPTIONS_KEY = 'raftplay.captions'
 
 /** @param {unknown} name @returns {Theme} */
@@ -20,7 +21,20 @@ export const CAPTION_LEVELS = /** @type {const} */ (['short', 'full', 'off'])
 export function loadPrefs(store) {
   applyTheme(store, parseTheme(loadItem(THEME_KEY)))
   const captions = CAPTION_LEVELS.find(level => level === loadItem(CAPTIONS_KEY)) ?? 'short'
-  store.set({ captions, hints: loadItem(HINTS_KEY) !== 'off' })
+  store.set({ captions, hints: loadItem(HINTS_KEY) !== 'off', tried: loadTried() })
+}
+
+const loadTried = () => loadItem(TRIED_KEY)?.split(' ') ?? []
+
+/**
+ * Remembers that the user has tried something, so that the playground stops suggesting it.
+ * @param {Store} store @param {import('../diagnosis/suggestions.js').Activity} activity
+ */
+export function markTried(store, activity) {
+  if (store.view.tried.includes(activity)) return
+  const tried = [...new Set([...store.view.tried, ...loadTried(), activity])] // Another tab may have saved more.
+  saveItem(TRIED_KEY, tried.join(' '))
+  store.set({ tried })
 }
 
 /** Saves and applies the caption level. @param {Store} store @param {import('../store.js').Captions} captions */

@@ -1,0 +1,98 @@
+// Suggests one thing that the user has never tried in the playground, and remembers what they have tried.
+
+import { changesState } from '../../model/history/changes.js'
+import { newestLeader } from '../../model/quorum/membership.js'
+import { nodeName } from '../../model/text/names.js'
+import { markTried } from '../settings/prefs.js'
+
+/** @import { State } from '../../model/journal/types.js' */
+/** @import { Store } from '../store.js' */
+
+/** @typedef {'message'|'command'|'crash'|'restart'|'partition'} Activity */
+/** @typedef {{question: string, instruction: string}} Suggestion */
+
+/** The activity that each verb counts as. @type {Record<string, Activity|undefined>} */
+const ACTIVITIES = {
+  deliver: 'message',
+  drop: 'message',
+  delay: 'message',
+  release: 'message',
+  duplicate: 'message',
+  reorder: 'message',
+  request: 'command',
+  crash: 'crash',
+  restart: 'restart',
+  partition: 'partition',
+  isolate: 'partition',
+  cut: 'partition',
+}
+
+/**
+ * The number of heartbeat intervals without a change after which a cluster is idle. It is more than one, because the
+ * followers learn of a commit only from the next heartbeat.
+ */
+const IDLE_HEARTBEATS = 1.5
+const DEFAULT_HEARTBEAT_MS = 50
+
+/** Remembers that the user has performed an action with the given verb. @param {Store} store @param {string} verb */
+export function recordAction(store, verb) {
+  const activity = ACTIVITIES[verb]
+  if (activity) markTried(store, activity)
+}
+
+/** Reports whether time has passed, up to the cursor, in which the user did nothing and no node changed. @param {Store} store */
+export function isIdle({ branch, state, config }) {
+  if (!branch || !state?.run) return false
+  const since = state.t - IDLE_HEARTBEATS * (config.timers?.heartbeatInterval ?? DEFAULT_HEARTBEAT_MS)
+  for (let seq = state.n; seq > 0; seq--) {
+    const event = branch.journal.event(seq)
+    if ((event.t ?? 0) <= since) return true
+    const isUserAction = !event.v
+    if (isUserAction || changesState(event)) return false
+  }
+  return false
+}
+
+/** Reports whether the user is in the playground and can do anything there. @param {Store} store */
+function isFreeToAct({ view, disabledReason, challenge, followsScript }) {
+  if (view.sessionScreen !== 'playground' || view.presenting) return false
+  if (challenge || view.openTask) return false
+  return !disabledReason && !followsScript
+}
+
+/**
+ * Returns the invitation to act on a message, until the user has done so. After that, an idle cluster has other suggestions.
+ * @param {Store} store
+ * @param {boolean} isTouch  Whether the primary pointer is a touch screen.
+ * @returns {Suggestion|null}
+ */
+export function chooseSuggestion(store, isTouch) {
+  const { branch, state, view } = store
+  if (!branch || !state || !isFreeToAct(store)) return null
+  const click = isTouch ? 'Tap' : 'Click'
+  const hasArrow = branch.landmarks.firstDelivery <= view.cursor
+  if (hasArrow && !view.tried.includes('message')) {
+    const place = view.viewMode === 'cluster' ? ' in the diagram' : ''
+    return { question: 'What if a message were lost?', instruction: `${click} any arrow${place}.` }
+  }
+  if (!isIdle(store)) return null
+  const untried = listSuggestions(state, click).find(([activity]) => !view.tried.includes(activity))
+  return untried?.[1] ?? null
+}
+
+/** Lists what is possible in a state, in the order in which to suggest it. @param {State} state @param {string} click */
+function listSuggestions(state, click) {
+  const nodes = state.nodes.slice(1)
+  const leader = newestLeader(state)
+  const crashed = nodes.find(node => !node.up)
+  /** @type {[Activity, Suggestion][]} */
+  const list = []
+  /** @param {Activity} activity @param {string} question @param {string} instruction */
+  const add = (activity, question, instruction) => list.push([activity, { question, instruction }])
+  if (leader) add('command', 'What happens to a command?', 'Choose Send.')
+  if (crashed) add('restart', 'What if a node came back?', `${click} ${nodeName(crashed.id)} and choose Restart.`)
+  if (leader) add('crash', 'What if the leader crashed?', `${click} ${nodeName(leader.id)} and choose Crash.`)
+  const canPartition = nodes.length > 1 && !state.links.some(Boolean)
+  if (canPartition) add('partition', 'What if the network split?', 'Choose Partition.')
+  return list
+}
