@@ -9,7 +9,7 @@ import { chromiumTest, createSession } from './harness.js'
 
 const DEVICES = {
   laptop: { viewport: { width: 1366, height: 657 } },
-  phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
+  phone: { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true },
 }
 
 for (const [device, options] of Object.entries(DEVICES)) {

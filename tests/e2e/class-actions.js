@@ -9,7 +9,7 @@ import { BINARY } from './server.js'
 /** @import { AppPage } from './app-page.js' */
 
 /** The page options of a student's phone. */
-export const PHONE = { viewport: { width: 390, height: 844 } }
+export const PHONE = { viewport: { width: 393, height: 659 } }
 
 /** Submits the open form for a new class, and returns the class code. @param {AppPage} teacher */
 export async function createClass(teacher, { asksForId = false } = {}) {

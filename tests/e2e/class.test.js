@@ -7,7 +7,7 @@ import { chromiumTest, crossBrowserServerTest, serverTest } from './harness.js'
 
 /** @import { AppPage } from './app-page.js' */
 
-const PHONE = { viewport: { width: 390, height: 844 } }
+const PHONE = { viewport: { width: 393, height: 659 } }
 
 /** @typedef {Parameters<Parameters<typeof chromiumTest>[1]>[0]} OpenPage */
 

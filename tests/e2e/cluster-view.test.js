@@ -6,7 +6,7 @@ import { chromiumTest, createSession } from './harness.js'
 
 for (const viewport of [
   { width: 1366, height: 657 },
-  { width: 390, height: 844 },
+  { width: 393, height: 659 },
 ])
   chromiumTest(`one partition line crosses the ring and the logs at ${viewport.width} px`, async (openPage, server) => {
     const app = await openPage({ viewport }, `${server.url}/#/scenario/stale-leader`)

@@ -79,7 +79,7 @@ steps: [{timeout: N-1}, {timeout: N-2}, {handle: N-3}, {handle: N-3}, {drain: {n
   await app.waitForText('No violation found')
   const card = app.page.getByRole('article', { name: /^Election Safety is violated/ })
 
-  await app.page.setViewportSize({ width: 390, height: 844 })
+  await app.page.setViewportSize({ width: 393, height: 659 })
   await app.waitForRole(2, 'follower', 1)
   await app.button('Rule off: Vote once per term').last().click()
   await app.waitForRole(2, 'leader', 1)

@@ -121,7 +121,7 @@ chromiumTest('the inspector shows a log only if no log table is on screen', asyn
   assert.equal(await app.inspector.getByRole('grid').count(), 0)
   assert.equal(await entry.count(), 1)
 
-  await app.page.setViewportSize({ width: 390, height: 844 })
+  await app.page.setViewportSize({ width: 393, height: 659 })
   await app.inspector.getByRole('grid').waitFor()
   assert.equal(await app.inspector.getByRole('gridcell', { name: /^N-[13], / }).count(), 0)
   await assertAccessible(app, 'the inspector with a log')

@@ -14,7 +14,7 @@ const locateChip = app => app.page.locator('rp-disabled-rules')
 
 for (const [device, viewport, colorScheme] of /** @type {const} */ ([
   ['a laptop', { width: 1366, height: 657 }, 'light'],
-  ['a phone', { width: 390, height: 844 }, 'dark'],
+  ['a phone', { width: 393, height: 659 }, 'dark'],
 ]))
   chromiumTest(`the chip names a disabled rule and turns it back on, on ${device}`, async (openPage, server) => {
     const app = await openPage({ viewport, colorScheme }, await createSession(server, ONE_RULE))

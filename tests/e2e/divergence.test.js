@@ -75,7 +75,7 @@ chromiumTest(
     const [address, payload] = (await app.share()).split('#/r/')
     for (const viewport of [
       { width: 1280, height: 800 },
-      { width: 390, height: 844 },
+      { width: 393, height: 659 },
     ]) {
       const other = await openPage({ viewport }, `${address}#/r/${corruptEventCheck(payload, 7)}`)
       await other.waitForText(/^The replay differs from the recorded run, starting/)

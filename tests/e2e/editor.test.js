@@ -205,7 +205,7 @@ chromiumTest('the editor is accessible', async (openPage, server) => {
 
 chromiumTest('on a phone, the outline, YAML and preview are separate views', async (openPage, server) => {
   const app = await openPage(
-    { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
+    { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true },
     `${server.url}/#/write`,
   )
   const editor = await openEditor(app)

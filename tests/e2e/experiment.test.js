@@ -10,7 +10,7 @@ import { BINARY } from './server.js'
 /** @import { AppPage } from './app-page.js' */
 
 const LAPTOP = { viewport: { width: 1366, height: 657 } }
-const PHONE = { viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true }
+const PHONE = { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true }
 
 /** Settings with which the first range never elects a leader. */
 const WITH_UNFINISHED = 'failover?timeout=1000-1000,150-300&latency=7&runs=6'

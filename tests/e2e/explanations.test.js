@@ -19,7 +19,7 @@ const linkButton = (app, from, to, state) =>
 
 for (const [device, viewport] of Object.entries({
   'a wide screen': { width: 1440, height: 900 },
-  'a phone': { width: 390, height: 844 },
+  'a phone': { width: 393, height: 659 },
 })) {
   chromiumTest(
     `after the leader crashes, the page explains that time must pass before an election, on ${device}`,
@@ -128,7 +128,7 @@ chromiumTest(
 )
 
 chromiumTest('a glossary term opens its definition in place and keeps the focus', async openPage => {
-  const app = await openPage({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  const app = await openPage({ viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true })
   await app.waitForRole(1, 'follower', 0)
   await app.inspectNode(1)
   const term = app.button('commitIndex')
@@ -147,7 +147,7 @@ chromiumTest('a glossary term opens its definition in place and keeps the focus'
 })
 
 chromiumTest('on a phone, an explanation leaves the highlighted causes visible', async openPage => {
-  const app = await openPage({ viewport: { width: 390, height: 844 } })
+  const app = await openPage({ viewport: { width: 393, height: 659 } })
   await app.elect(1)
   await app.inspectNode(1)
   const whyButton = app.button('Why is entry 1 committed on N-1?')

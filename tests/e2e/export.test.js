@@ -203,7 +203,7 @@ chromiumTest('an invalid image width shows an error and disables the download', 
 
 for (const [device, options] of Object.entries({
   desktop: {},
-  phone: { viewport: { width: 390, height: 844 }, hasTouch: true },
+  phone: { viewport: { width: 393, height: 659 }, hasTouch: true },
   dark: { colorScheme: 'dark' },
 })) {
   chromiumTest(`the image dialog is accessible, ${device}`, async openPage => {

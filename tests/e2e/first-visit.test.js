@@ -8,7 +8,7 @@ import { chromiumTest } from './harness.js'
 /** @import { AppPage } from './app-page.js' */
 
 const LAPTOP = { viewport: { width: 1366, height: 657 } }
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+const PHONE = { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true }
 const MOVING = /** @type {const} */ ({ reducedMotion: 'no-preference' })
 
 /** @param {AppPage} app @param {RegExp} name */

@@ -17,7 +17,7 @@ const folder = mkdtempSync(join(tmpdir(), 'handout-'))
 after(() => rmSync(folder, { recursive: true }))
 
 const offline = { offline: true }
-const phone = { ...offline, viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+const phone = { ...offline, viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true }
 
 /**
  * Exports `run` as a handout with `raftplay export` and returns the URL of the file.
@@ -100,7 +100,7 @@ chromiumTest('on a phone, a handout shows the whole run, the player and a challe
   await app.waitForCursor(of)
   await app.button('Diagram').tap()
   await app.nodeHeader(1).waitFor()
-  assert.equal(await app.page.evaluate(() => document.documentElement.scrollWidth), 390)
+  assert.equal(await app.page.evaluate(() => document.documentElement.scrollWidth), 393)
   const titleWidth = await app.page.locator('.handout-title').evaluate(title => title.clientWidth)
   assert.ok(titleWidth > 340, `the title is ${titleWidth} pixels wide`)
   await assertAccessible(app, 'a handout on a phone')
@@ -118,7 +118,7 @@ chromiumTest('a handout’s playback controls stay in one row at every window si
     [1440, 900],
     [1000, 800],
     [740, 420],
-    [390, 844],
+    [393, 659],
   ]) {
     await app.page.setViewportSize({ width, height })
     const middles = await app.page

@@ -171,7 +171,7 @@ chromiumTest('the palette, a dialog and a menu hold time while they are open', a
 })
 
 chromiumTest('on a phone, a tap opens a sheet below the message, and closing it resumes', async (openPage, server) => {
-  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+  const phone = { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true }
   const app = await openPage(phone, await createSession(server, SLOW_CLUSTER))
   await playElection(app)
   await app.page.touchscreen.tap(...(await findPointAhead(app)))

@@ -67,7 +67,7 @@ chromiumTest(
 
 for (const viewport of [
   { width: 1366, height: 657 },
-  { width: 390, height: 844 },
+  { width: 393, height: 659 },
 ])
   chromiumTest(
     `with reduced motion, the home page is paused and fits in ${viewport.width} by ${viewport.height}`,

@@ -61,7 +61,7 @@ chromiumTest(
 chromiumTest(
   'a phone shows the runs of a fix as two tabs, and outlines a wrong response',
   async (openPage, { url }) => {
-    const app = await openPage({ viewport: { width: 390, height: 844 } }, `${url}/#/scenario/redis-empty-read-2020`)
+    const app = await openPage({ viewport: { width: 393, height: 659 } }, `${url}/#/scenario/redis-empty-read-2020`)
     await advanceToFix(app)
     await findSide(app, 'Without the fix').locator('.violated', { hasText: 'Confirmed: x is not set' }).waitFor()
     await app.button('With the fix').click()

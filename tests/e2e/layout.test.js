@@ -6,7 +6,7 @@ import { createSession, chromiumTest } from './harness.js'
 
 /** @import { AppPage } from './app-page.js' */
 
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 }
+const PHONE = { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 }
 /** A 1280 by 800 window at 200% zoom, which halves its size in CSS pixels and doubles the pixel density. */
 const ZOOMED = { viewport: { width: 640, height: 400 }, deviceScaleFactor: 2 }
 
@@ -165,7 +165,7 @@ chromiumTest('long titles do not clip or displace the top bar’s controls', asy
   const source = `title: ${long}\nsections:\n  - title: ${long}\n    text: ${long}\n    steps:\n      - timeout: N-1\n`
   const app = await openPage({}, await createSession(server, { source }))
   await app.skipAll()
-  for (const width of [1440, 1100, 1099, 760, 390]) {
+  for (const width of [1440, 1100, 1099, 760, 393]) {
     await app.page.setViewportSize({ width, height: 900 })
     await app.eventually(async () => {
       await assertFitsWindow(app)

@@ -153,10 +153,10 @@ chromiumTest('progress is exported and merged into another browser', async (open
 
 for (const [width, colorScheme] of /** @type {const} */ ([
   [1366, 'light'],
-  [390, 'dark'],
+  [393, 'dark'],
 ]))
   chromiumTest(`the catalog is accessible and fits a width of ${width}, ${colorScheme}`, async (openPage, server) => {
-    const app = await openPage({ viewport: { width, height: 844 }, colorScheme }, `${server.url}/#/learn`)
+    const app = await openPage({ viewport: { width, height: 659 }, colorScheme }, `${server.url}/#/learn`)
     for (const [address, text] of [
       ['learn', 'One node, one value'],
       ['learn/bugs', 'Mistakes with votes and terms.'],

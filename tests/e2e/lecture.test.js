@@ -20,7 +20,7 @@ async function startLecture(openPage, url, lesson) {
   await teacher.button('Create class').click()
   await teacher.button(/^Class code /).waitFor()
   // The student opens the address that the teacher's browser shows, which does not change on joining.
-  const student = await openPage({ viewport: { width: 390, height: 844 } }, teacher.page.url())
+  const student = await openPage({ viewport: { width: 393, height: 659 } }, teacher.page.url())
   await student.page.getByLabel('Your nickname').fill(NAME)
   await student.button('Join').click()
   await student.waitForText('Following the teacher')

@@ -6,7 +6,7 @@ import { chromiumTest, createSession } from './harness.js'
 
 /** @import { AppPage } from './app-page.js' */
 
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+const PHONE = { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true }
 
 /** N-3 has missed entry 2, and N-2 has just asked for its vote. */
 const SETUP = `title: A new leader

@@ -183,7 +183,7 @@ chromiumTest('the actions follow their message in the tab order, and close when 
 })
 
 chromiumTest('a tap shows the actions instead of delivering', async openPage => {
-  const app = await openPage({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  const app = await openPage({ viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true })
   await startElection(app)
   await app.messageHandle(TO_2).tap()
   await app.popover.getByText('RequestVote from N-1 to N-2').waitFor()
@@ -247,7 +247,7 @@ chromiumTest('dragging a message below another reorders them', async openPage =>
 })
 
 chromiumTest('dragging by touch also reorders messages', async openPage => {
-  const app = await openPage({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  const app = await openPage({ viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true })
   const { handles, inOrder } = await queueTwoHeartbeats(app)
   const [first, second] = await inOrder()
   const from = await handles.nth(0).boundingBox()

@@ -67,7 +67,7 @@ serverTest('a read-only viewer on a phone can find the counterexample of a bug s
     body: JSON.stringify({ scenario: 'votesOncePerTerm' }),
   })
   const { session, viewKey } = await response.json()
-  const app = await openPage({ viewport: { width: 390, height: 844 } }, `${server.url}/#/s/${session}/${viewKey}`)
+  const app = await openPage({ viewport: { width: 393, height: 659 } }, `${server.url}/#/s/${session}/${viewKey}`)
   await app.runCommand('Find a counterexample')
   await app.waitForText('Election Safety is violated in 6 steps')
   await app.button(/^Next trace \(1 of \d\)$/).waitFor()

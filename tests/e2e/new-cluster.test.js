@@ -6,7 +6,7 @@ import { chromiumTest, serverTest } from './harness.js'
 
 /** @import { AppPage } from './app-page.js' */
 
-const PHONE = { viewport: { width: 390, height: 844 } }
+const PHONE = { viewport: { width: 393, height: 659 } }
 
 /** @param {AppPage} app @param {string} name */
 const startingPoint = (app, name) => app.dialog.getByRole('radio', { name, exact: true })

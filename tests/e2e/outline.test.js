@@ -265,7 +265,7 @@ for (const colorScheme of /** @type {const} */ (['light', 'dark']))
   chromiumTest(
     `on a phone, a step is chosen from the menu and its fields are filled in, ${colorScheme}`,
     async (openPage, server) => {
-      const phone = { colorScheme, viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+      const phone = { colorScheme, viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true }
       const app = await openPage(phone, `${server.url}/#/write`)
       const editor = new ScenarioEditor(app)
       await editor.waitForStatus('34 events; all 3 expectations passed')

@@ -118,7 +118,7 @@ serverTest(
     for (const name of /** @type {const} */ (['table', 'search'])) {
       let release = () => {}
       const held = new Promise(resolve => (release = () => resolve(null)))
-      const app = await openPage({ viewport: { width: 390, height: 844 } }, address, async page => {
+      const app = await openPage({ viewport: { width: 393, height: 659 } }, address, async page => {
         await page.route(/\/v\/tools-.*\.js/, route => held.then(() => route.continue()))
       })
       const panel = app.page.locator('#panel')

@@ -85,7 +85,7 @@ crossBrowserTest('one search finds rules and other settings, and a new run keeps
 })
 
 chromiumTest('a phone starts a cluster with a profile and a per-node rule', async openPage => {
-  const app = await openPage({ viewport: { width: 390, height: 844 } })
+  const app = await openPage({ viewport: { width: 393, height: 659 } })
   await app.button('Menu').click()
   await app.menuItem('Search actions and settings').click()
   await app.dialog.getByRole('combobox').fill('new cluster')

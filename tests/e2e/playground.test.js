@@ -8,7 +8,7 @@ import { chromiumTest, crossBrowserTest } from './harness.js'
 /** @import { AppPage } from './app-page.js' */
 
 const LAPTOP = { viewport: { width: 1366, height: 657 } }
-const PHONE = { viewport: { width: 390, height: 844 } }
+const PHONE = { viewport: { width: 393, height: 659 } }
 
 /** Asserts that at most `limit` controls are visible, not counting nodes, messages and log cells. @param {AppPage} app @param {number} limit */
 async function assertControlCount(app, limit) {

@@ -16,7 +16,7 @@ const heading = (app, name) => app.inspector.getByRole('heading', { name })
 
 for (const [device, viewport] of Object.entries({
   'a laptop': { width: 1366, height: 657 },
-  'a phone': { width: 390, height: 844 },
+  'a phone': { width: 393, height: 659 },
 })) {
   chromiumTest(`clicking an event shows its pseudocode in full, on ${device}`, async (openPage, server) => {
     const app = await openPage({ viewport }, await createSession(server, REJECTION))

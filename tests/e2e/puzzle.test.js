@@ -8,7 +8,7 @@ import { chromiumTest, crossBrowserTest, serverTest } from './harness.js'
 /** @import { AppPage } from './app-page.js' */
 
 const LAPTOP = { viewport: { width: 1366, height: 657 } }
-const PHONE = { viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true }
+const PHONE = { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true }
 
 /** The largest puzzle: nine nodes with twenty entries each. */
 const LARGEST = Array(9)

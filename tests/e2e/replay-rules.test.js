@@ -10,7 +10,7 @@ const PRE_VOTE = 'Hold a pre-vote before an election'
 
 /** @param {AppPage} app */
 async function openBranchMenu(app) {
-  const phone = app.page.viewportSize()?.width === 390
+  const phone = app.page.viewportSize()?.width === 393
   await app.button(phone ? 'Menu' : /^branch /).press('Enter')
   if (phone) await app.menuItem('Branches').press('Enter')
 }
@@ -37,7 +37,7 @@ async function assertRule(app, rule, state) {
 
 for (const [device, viewport, colorScheme] of /** @type {const} */ ([
   ['on a desktop', { width: 1440, height: 900 }, 'light'],
-  ['on a phone', { width: 390, height: 844 }, 'dark'],
+  ['on a phone', { width: 393, height: 659 }, 'dark'],
 ]))
   chromiumTest(`a run is replayed with pre-vote enabled, ${device}`, async openPage => {
     const app = await openPage({ viewport, colorScheme })

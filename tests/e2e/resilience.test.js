@@ -175,7 +175,7 @@ const SCENARIOS = {
 }
 
 chromiumTest('the player reaches the end of scenarios of unusual shapes on a phone', async (openPage, server) => {
-  const app = await openPage({ viewport: { width: 390, height: 844 } }, `${server.url}/#/learn`)
+  const app = await openPage({ viewport: { width: 393, height: 659 } }, `${server.url}/#/learn`)
   for (const [name, scenario] of Object.entries(SCENARIOS)) {
     const source = JSON.stringify({ title: name, ...scenario })
     await app.page.goto(await app.createSession({ source }))
@@ -185,7 +185,7 @@ chromiumTest('the player reaches the end of scenarios of unusual shapes on a pho
       await app.waitForStep()
       label = await app.primaryButton.innerText()
       const box = await app.primaryButton.boundingBox()
-      assert.ok(box && box.x + box.width <= 390 && box.y + box.height <= 844, `${name}: “${label}” should be in view`)
+      assert.ok(box && box.x + box.width <= 393 && box.y + box.height <= 659, `${name}: “${label}” should be in view`)
       if (label === 'Check answer') await app.page.getByRole('radio').first().check()
       await app.primaryButton.click()
     }

@@ -230,7 +230,7 @@ serverTest(
     assert.match(await app.dialog.getByRole('textbox', { name: 'Embed' }).inputValue(), /height="400"/)
     await assertAccessible(app, 'embed options')
 
-    const phone = await openPage({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+    const phone = await openPage({ viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true })
     await phone.waitForRole(1, 'follower', 0)
     await phone.button('Menu').tap()
     await phone.menuItem('Share').tap()
@@ -238,7 +238,7 @@ serverTest(
     await phone.dialog.getByRole('img', { name: /^QR code/ }).waitFor()
     await assertAccessible(phone, 'share on a phone')
     const pageWidth = await phone.page.evaluate(() => document.documentElement.scrollWidth)
-    assert.equal(pageWidth, 390, 'the page should not scroll horizontally')
+    assert.equal(pageWidth, 393, 'the page should not scroll horizontally')
   },
   { fullBrowser: true },
 )

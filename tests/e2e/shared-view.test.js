@@ -182,7 +182,7 @@ chromiumTest(
       await app.eventually(async () => assert.deepEqual(await readView(app), expected))
     }
 
-    const phone = await openPage({ viewport: { width: 390, height: 844 } }, await recipient.share())
+    const phone = await openPage({ viewport: { width: 393, height: 659 } }, await recipient.share())
     for (const text of [title, note, `Rule on: ${PRE_VOTE}`])
       await phone.page.getByRole('main').getByText(text).waitFor()
     await assertAccessible(phone, 'a shared run on a phone')

@@ -226,7 +226,7 @@ chromiumTest('the playground and a presentation have the strip, and a phone does
   await app.page.locator('rp-presentation').waitFor()
   await waitForChips(app, 'So far', [...ROUTINE, 'N-1 crashes', '[N-2 wins term 2]'])
 
-  const phone = await openPage({ viewport: { width: 390, height: 844 } }, `${server.url}/#/scenario/stale-leader`)
+  const phone = await openPage({ viewport: { width: 393, height: 659 } }, `${server.url}/#/scenario/stale-leader`)
   await phone.waitForStep()
   assert.equal(await phone.page.locator('.story-strip').count(), 0)
 })

@@ -176,7 +176,7 @@ chromiumTest('the dialogs of a task follow its solution without giving it away',
     await app.waitForStep()
   }
   await goToTask(app)
-  await app.page.setViewportSize({ width: 390, height: 844 })
+  await app.page.setViewportSize({ width: 393, height: 659 })
   await app.waitForText('Tap a node, then time it out or send it a command.')
   assert.equal(await app.button('Deliver all').isDisabled(), true)
 
@@ -232,7 +232,7 @@ chromiumTest('a node’s actions do not cover the text of a challenge', async (o
 })
 
 chromiumTest('a phone shows every command in the log of the first lesson', async (openPage, server) => {
-  const app = await openPage({ viewport: { width: 390, height: 844 } }, `${server.url}/#/scenario/one-node`)
+  const app = await openPage({ viewport: { width: 393, height: 659 } }, `${server.url}/#/scenario/one-node`)
   const heading = app.page.getByRole('heading', { name: 'The node restarts' })
   for (await app.waitForStep(); !(await heading.isVisible());) await app.leaveStep()
   for (const command of ['set x 1', 'add x 2', 'set x 5', 'add x 10'])

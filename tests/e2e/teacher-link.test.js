@@ -8,7 +8,7 @@ import { serverTest } from './harness.js'
 /** Asserts that no parts of the class bar overlap, from a phone to a laptop. @param {import('./app-page.js').AppPage} teacher */
 async function assertBarFits(teacher) {
   const parts = teacher.page.locator('.class-bar :is(.brand, .tabs, .class-bar-end > *)')
-  for (const width of [390, 600, 759, 760, 800, 899, 900, 1000, 1100, 1366]) {
+  for (const width of [393, 600, 759, 760, 800, 899, 900, 1000, 1100, 1366]) {
     await teacher.page.setViewportSize({ width, height: 657 })
     await teacher.eventually(async () => {
       const boxes = await parts.evaluateAll(all => all.map(part => part.getBoundingClientRect().toJSON()))

@@ -6,7 +6,7 @@ import { chromiumTest, crossBrowserTest } from './harness.js'
 import { ScenarioEditor } from './scenario-editor.js'
 
 crossBrowserTest('a student on a phone solves a challenge, and the catalog records it', async (openPage, server) => {
-  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+  const phone = { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true }
   const app = await openPage(phone, `${server.url}/#/scenario/two-leaders?view=cluster`)
   const ring = app.page.locator('rp-cluster')
   /** @param {string|RegExp} name */
@@ -30,7 +30,7 @@ crossBrowserTest('a student on a phone solves a challenge, and the catalog recor
 chromiumTest(
   'a student on a phone reads each section’s text and moves on to the next lesson',
   async (openPage, server) => {
-    const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+    const phone = { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true }
     const app = await openPage({ ...phone, reducedMotion: 'reduce' }, `${server.url}/#/scenario/first-election`)
     await app.waitForText('A new cluster has no leader')
     for (await app.waitForStep(); (await app.primaryButton.textContent()) !== 'Next lesson'; await app.waitForStep()) {

@@ -118,7 +118,7 @@ chromiumTest('both diagrams keep rendering when the selected branch changes duri
   await app.page.keyboard.press('Home')
   await app.waitForRole(1, 'follower', 0)
 
-  await app.page.setViewportSize({ width: 390, height: 844 })
+  await app.page.setViewportSize({ width: 393, height: 659 })
   await app.button('Menu').click()
   const tabs = app.page.getByRole('tablist', { name: 'Views' })
   assert.equal(await tabs.count(), 0, 'the tabs should be hidden during a comparison')

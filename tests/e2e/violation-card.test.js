@@ -63,7 +63,7 @@ crossBrowserTest(
   },
 )
 
-for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width: 390, height: 844 } }))
+for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width: 393, height: 659 } }))
   chromiumTest(`a shared violation shows its logs and key events on a ${device}`, async (openPage, server) => {
     const app = await openPage({ viewport }, await linkToScenario(server, 'commitsOwnTermOnly'))
     const card = cardOf(app, 'Leader Completeness')
@@ -160,7 +160,7 @@ async function assertCardBesideEvents(app, screen) {
     [1366, 657],
     [900, 700],
     [560, 600],
-    [390, 844],
+    [393, 659],
   ]) {
     await app.page.setViewportSize({ width, height })
     await app.eventually(async () => {

@@ -33,7 +33,7 @@ const assertShowsPresent = app =>
 
 for (const [device, options] of Object.entries({
   'a laptop': { viewport: { width: 1366, height: 657 } },
-  'a phone': { viewport: { width: 390, height: 844 }, hasTouch: true },
+  'a phone': { viewport: { width: 393, height: 659 }, hasTouch: true },
 })) {
   chromiumTest(
     `the caption opens its event’s pseudocode and stays in the present, on ${device}`,

@@ -200,7 +200,7 @@ test('a broadcast gets one label per message if they fit, and otherwise one labe
     )
   }
   assert.deepEqual(await labels(5, { width: 540, height: 556 }), Array(4).fill('RequestVote: 1'))
-  assert.deepEqual(await labels(9, { width: 390, height: 340 }), ['RequestVote ×8: 8'])
+  assert.deepEqual(await labels(9, { width: 393, height: 340 }), ['RequestVote ×8: 8'])
 })
 
 /**

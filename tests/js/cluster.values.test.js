@@ -39,7 +39,7 @@ test('shorter labels keep the key that was written last, and abbreviate long val
 
 const VIEWS = [
   { width: 399, height: 244, compact: true },
-  { width: 390, height: 300 },
+  { width: 393, height: 300 },
   { width: 540, height: 556 },
 ]
 

@@ -63,7 +63,7 @@ test('at any width, every key event has its number and its whole text, and the r
       { seq: last, text: LONG_TEXT, kind: 'step' },
       { seq: last, text: 'A second caption for the same event.', kind: 'violation' },
     ]
-    for (const width of [390, 720, 936, 1500]) {
+    for (const width of [393, 720, 936, 1500]) {
       const result = layoutModel({ journal: run, cursor: last, keyEvents: keys }, width)
       const { m, scene } = result
       assert.deepEqual(
@@ -84,7 +84,7 @@ test('at any width, every key event has its number and its whole text, and the r
 
 test('on a phone, the background of a caption does not cover a label', () => {
   const keys = journal.events().flatMap(({ k, n }) => (k === 'handle' ? [{ ...keyEvents[0], seq: n }] : []))
-  const { m, scene } = layoutModel({ ...model, keyEvents: keys }, 390)
+  const { m, scene } = layoutModel({ ...model, keyEvents: keys }, 393)
   const covers = scene.keyBands.map(({ captions, top }) => ({ top, bottom: top + captionsHeight(captions, m) }))
   assert.equal(covers.length, keys.length)
   assert.ok(scene.labels.length > 0)

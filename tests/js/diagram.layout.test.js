@@ -15,7 +15,7 @@ import { playScenario, randomRuns } from './journals.js'
 /** @import { Arrow, Box, Scene } from '../../static/js/diagram/scene.js' */
 
 /** The width of the diagram in the playground on a laptop, and on a phone. */
-const [LAPTOP, PHONE] = [836, 390]
+const [LAPTOP, PHONE] = [836, 393]
 const RANDOM_RUNS = 84
 
 // The first runs are the library's scenarios.

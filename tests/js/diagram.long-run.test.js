@@ -56,7 +56,7 @@ for (const pattern of ['a crashed follower', 'a paused follower', 'a minority wi
   })
 
 test('the lanes stay in place when time starts to pass and when the event numbers grow', () => {
-  for (const width of [390, 520, 683, 966])
+  for (const width of [393, 520, 683, 966])
     for (const nodes of [3, 5, 9]) {
       const lanes = [{ events: 3 }, { events: 1200 }, { events: 60000, timed: true }].map(options => {
         const m = computeMetrics({ width, nodes, ...options })

@@ -126,7 +126,7 @@ test('a message that a partition holds waits at its edge until the network heals
 
 test('a rejection has a red arrow, and gives its reason at the last node of a phone', async () => {
   const steps = ['timeout: N-1', 'timeout: N-3', 'deliver: {from: N-1, to: N-3}']
-  const { scene, texts, m } = await draw(steps, { width: 390, keys: 'nodes: 3' })
+  const { scene, texts, m } = await draw(steps, { width: 393, keys: 'nodes: 3' })
   assert.match(texts.at(-1) ?? '', /Rejects: already voted/)
   assert.equal(scene.arrows.filter(({ isRejection }) => isRejection).length, 1)
   assert.equal(scene.marks.at(-1)?.anchorX, m.x(3), 'a tag that covers another lifeline points at its own')
@@ -196,7 +196,7 @@ test('a node that stores an entry and applies it shows its new value', async () 
 
 test('a tag that the edge of a phone pushes toward another lifeline names its node', async () => {
   const steps = ['timeout: N-1', 'timeout: N-5', 'deliver: {from: N-1, to: N-5}']
-  const { texts } = await draw(steps, { width: 390, keys: 'nodes: 5' })
+  const { texts } = await draw(steps, { width: 393, keys: 'nodes: 5' })
   assert.match(texts.at(-1) ?? '', /^N-5 · Rejects: already voted/)
 })
 

@@ -84,7 +84,7 @@ steps:
 
 test('the labels of folds fit, and the lifelines below a fold show the current roles', () => {
   for (const { name, journal } of shortRuns)
-    for (const width of [390, WIDTH]) {
+    for (const width of [393, WIDTH]) {
       const layout = layoutModel({ journal, cursor: journal.length }, width)
       assertReadable(layout, name)
       assertLifelinesMatchState(journal, layout)

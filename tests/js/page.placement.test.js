@@ -16,8 +16,8 @@ const POPOVER = { width: 322, height: 104 }
 test('a menu stays in the window and never covers its anchor', () => {
   for (const [width, height] of [
     [1366, 657],
-    [390, 844],
-    [844, 390],
+    [393, 659],
+    [659, 393],
   ])
     for (const menuHeight of [80, 350, height - 16])
       for (let x = 0; x < width - 60; x += 37)
@@ -66,11 +66,11 @@ test('a docked popover sits at the bottom unless a message is there', () => {
   const place = (...messages) =>
     placePopover(
       messages[0],
-      { width: 390, height: 120 },
-      box(0, 50, 390, 730),
+      { width: 393, height: 120 },
+      box(0, 50, 393, 730),
       messages.map(message => ({ box: message, cost: KEEP_VISIBLE })),
       true,
     )
-  assert.deepEqual(place(box(100, 300, 30, 30)), box(0, 660, 390, 120))
+  assert.deepEqual(place(box(100, 300, 30, 30)), box(0, 660, 393, 120))
   assert.equal(place(box(100, 300, 30, 30), box(200, 700, 30, 30)).bottom, 697)
 })

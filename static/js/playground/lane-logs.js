@@ -2,14 +2,17 @@
 
 import { buildCommitView, buildLogCell, describeLogCell } from '../cluster/log-cell.js'
 import { hasConflict } from '../cluster/log-columns.js'
+import { listLogKey } from '../cluster/log-key.js'
 import { h } from '../components/vdom.js'
 import { termColor } from '../model/text/format.js'
-import { nodeName } from '../model/text/names.js'
+import { indexName, nodeName, termName } from '../model/text/names.js'
 import { isUnknown } from '../model/journal/reported-state.js'
 import { findViolationMarks } from '../model/why/violation-marks.js'
 
 /** @import { CommitView } from '../cluster/log-cell.js' */
 /** @import { NodeState } from '../model/journal/types.js' */
+
+/** @typedef {import('../cluster/log-key.js').KeyedCell} LaneCell */
 
 const SHOWN_ENTRIES = 3
 /** The number of indexes at the end of the logs that are searched for a conflict. */
@@ -43,39 +46,61 @@ export function renderLaneLogs(model, markedIndex) {
     markedIndex ?? cells[0]?.index,
   )
   const commits = buildCommitView(journal, cursor)
-  const range = indexes.length > 1 ? `#${indexes[0]}–${indexes.at(-1)}` : indexes.map(index => `#${index}`)
+  const rows = nodes.map(node =>
+    listCells(node, indexes, commits, markedIndex, cells.find(cell => cell.node === node.id)?.index),
+  )
+  const key = listLogKey(rows.flat(), { nodes, isPartial: commits.isPartial, outlineText: 'Difference' })
   return h(
     'div',
-    { class: 'lane-logs', role: 'group', 'aria-label': 'Logs' },
-    h('p', null, h('b', null, 'Logs'), ' ', h('span', null, range)),
-    nodes.map(node =>
+    { class: 'lane-logs', key: 'lane-logs', role: 'group', 'aria-label': 'Logs' },
+    h(
+      'p',
+      null,
+      h('b', null, 'Logs'),
+      ' ',
+      indexes.length > 0 && h('span', null, indexName(indexes[0], indexes.at(-1))),
+      h(
+        'span',
+        { class: 'log-legend', 'aria-hidden': 'true' },
+        key.map(({ symbol, text }) => h('span', { class: `log-key-${symbol}` }, text)),
+      ),
+    ),
+    nodes.map((node, i) =>
       h(
         'ul',
-        { 'aria-label': `Log of ${nodeName(node.id)}`, style: { '--lane': String(node.id - 1) } },
-        renderEntries(node, indexes, commits, markedIndex, cells.find(cell => cell.node === node.id)?.index),
+        { 'aria-label': `Log of ${nodeName(node.id)}`, style: { '--lane': String(i) } },
+        rows[i].length > 0 ? rows[i].map(renderCell) : h('li', { class: 'muted' }, describeMissingEntries(node)),
       ),
     ),
   )
 }
 
 /**
+ * Aligns the logs in a diagram's parent with the diagram's lifelines.
+ * @param {CustomEvent} event  The diagram's rp-view event.
+ */
+export function alignLaneLogs({ target, detail: { m } }) {
+  const { parentElement } = /** @type {Element} */ (target)
+  parentElement?.style.setProperty('--first-lane', `${m.x(1)}px`)
+  parentElement?.style.setProperty('--lane-gap', `${m.laneGap}px`)
+}
+
+/**
  * @param {NodeState} node @param {number[]} indexes @param {CommitView} commits @param {number} [markedIndex]
  * @param {number} [violatedIndex]  The index at which this log is evidence of a violation.
+ * @returns {LaneCell[]}
  */
-function renderEntries(node, indexes, commits, markedIndex, violatedIndex) {
+function listCells(node, indexes, commits, markedIndex, violatedIndex) {
   const { log } = node
   const shown = indexes.filter(index => index <= log.lastIndex || index === violatedIndex)
-  if (shown.length === 0) return h('li', { class: 'muted' }, describeMissingEntries(node))
   return shown.map(index => {
-    if (index > log.lastIndex) return renderCell('log-empty log-violated', `entry ${index} is missing`, 'missing')
-    if (index <= log.snapshotIndex) {
-      const text = `entry ${index}, in the snapshot`
-      return renderCell(`log-snapshot t${termColor(log.snapshotTerm)}`, text, [])
-    }
+    if (index > log.lastIndex) return { kind: 'empty', name: `entry ${index} is missing`, isViolated: true }
+    if (index <= log.snapshotIndex)
+      return { kind: 'snapshot', name: `entry ${index}, in the snapshot`, term: log.snapshotTerm }
     const cell = buildLogCell(node, index, commits)
-    const marks = [index === markedIndex && 'log-decisive', index === violatedIndex && 'log-violated']
-    const classes = ['log-entry', `log-${cell.status}`, `t${termColor(cell.term)}`, ...marks.filter(Boolean)].join(' ')
-    return renderCell(classes, describeLogCell(cell), [h('b', null, cell.term || ''), h('span', null, cell.labels[0])])
+    const { term, status, labels } = cell
+    const marks = { decided: index === markedIndex, isViolated: index === violatedIndex }
+    return { kind: 'entry', name: describeLogCell(cell), term, status, text: labels[0], ...marks }
   })
 }
 
@@ -85,11 +110,20 @@ function describeMissingEntries(node) {
   return node.log.lastIndex ? `Ends at #${node.log.lastIndex}` : 'Empty'
 }
 
-/** @param {string} classes @param {string} description @param {import('../components/vdom.js').Child} content */
-const renderCell = (classes, description, content) =>
-  h(
+/** @param {LaneCell} cell */
+function renderCell({ kind, name, term = 0, status, text, decided, isViolated }) {
+  const classes = [kind, status, decided && 'decisive', isViolated && 'violated']
+    .filter(Boolean)
+    .map(part => `log-${part}`)
+  return h(
     'li',
-    { class: classes, title: description },
-    h('span', { class: 'visually-hidden' }, description),
-    h('div', { class: 'log-box', 'aria-hidden': 'true' }, content),
+    { class: [...classes, `t${termColor(term)}`].join(' '), title: name },
+    h('span', { class: 'visually-hidden' }, name),
+    h(
+      'div',
+      { class: 'log-box', 'aria-hidden': 'true' },
+      kind === 'empty' && 'missing',
+      kind === 'entry' && [h('b', null, term ? termName(term) : ''), h('span', null, text)],
+    ),
   )
+}

@@ -13,6 +13,7 @@ import { icon } from '../components/icons.js'
 import { loadComponent } from '../components/lazy.js'
 import { renderScenarioErrorNotice } from '../components/scenario-errors.js'
 import { getVisiblePanel, renderPanel } from '../components/side-panel.js'
+import { alignLaneLogs, renderLaneLogs } from '../playground/lane-logs.js'
 import { handleStageEvents } from '../playground/stage-events.js'
 import { findTabForKey } from '../components/tab-list.js'
 import { VIEW_MODEL_KEYS, buildViewModel, passTimeToViews } from '../playground/view-model.js'
@@ -59,6 +60,7 @@ class Playground extends Component {
   constructor() {
     super()
     handleStageEvents(this, this.app)
+    this.addEventListener('rp-view', event => alignLaneLogs(/** @type {CustomEvent} */ (event)))
   }
 
   /** The view that fills the stage. @returns {Tab} */
@@ -149,6 +151,7 @@ class Playground extends Component {
         },
         this.#tab === 'diagram' && h('rp-key-events-switch', { key: 'switch' }),
         this.#renderView(model, hasTabs),
+        hasTabs && this.#tab === 'diagram' && renderLaneLogs(model),
         isEmpty && this.#renderFirstAction(),
       ),
       hasTabs && renderClusterActions(this.app),
