@@ -281,7 +281,8 @@ func (m *moduleWriter) writeJournalTables() {
 	for _, f := range trace.Fields {
 		keys, rows = append(keys, f.Name), append(rows, f.Scope)
 	}
-	m.writeTable("The scope of each state field that an event can change.", "FIELDS", "Record<Field, 'node'|'peer'|'log'|'cluster'|'message'|'link'>", keys, rows)
+	m.writeTable("The scope of each state field that an event can change.", "FIELDS",
+		"Record<Field, 'node'|'peer'|'log'|'cluster'|'network'|'message'|'link'>", keys, rows)
 }
 
 // writeFindingTitles writes the text that introduces a violation or a warning.

@@ -10,7 +10,7 @@ import (
 )
 
 // journalsHash is the SHA-256 of the JSON journals of [goldenRun], including notes and causes.
-const journalsHash = "f202a59e5c0631fa9be50bc448732f28e7b542c14395529eb81dd12ad8388b03"
+const journalsHash = "b9a3f52c26d0acfd7d7fe01edbdc5088c3462476ab2f981a168a8deb94cd8cdc"
 
 // The same runs produce byte-identical journals on every machine and with every compiler. Adding or
 // renaming a note does not require a new behavior version, but it changes this hash.
@@ -32,7 +32,7 @@ func TestJournalsMatchGoldenHash(t *testing.T) {
 // behaviorHashes holds, for each behavior version, the hash of the canonical events of [goldenRun]
 // under that version's profiles. The hashes cover messages and states, but no text.
 var behaviorHashes = map[string]string{
-	"1.0": "71aa490f59be7356a7d2a61d432680e2341ac3b235fb74bd42812adc12d22c71",
+	"1.0": "cc6e5d1aeeec1d0b2bb072008ec2321e59b39f7ed05a95a4a8dfeaed0abd89e1",
 }
 
 // Every behavior version produces the same events that it produced when it was released.

@@ -73,3 +73,36 @@ func TestInvalidLinkAndDiskOverridesAreRejected(t *testing.T) {
 		}
 	}
 }
+
+// The event for new network settings holds all of them, and its text names those that changed.
+func TestNetworkChangeIsRecorded(t *testing.T) {
+	lossy := DefaultConfig().Network
+	lossy.Loss = 300
+	slow := lossy
+	slow.LatencyMax = 40
+	run, err := NewRun(DefaultConfig())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, test := range []struct {
+		network Network
+		text    string
+	}{
+		{lossy, "loss 30%"},
+		{slow, "latency 5 to 40 ms"},
+		{slow, "latency 5 to 40 ms, loss 30%, duplication 0%, reordering off"},
+	} {
+		if err := run.Apply(Action{Do: SetNetwork, Network: test.network.Settings()}); err != nil {
+			t.Fatal(err)
+		}
+		e := run.Journal().Event(run.Journal().Len())
+		loss, _ := e.Value(trace.LossRate)
+		latency, _ := e.Value(trace.LatencyMax)
+		if e.Kind != trace.ConfigureNetwork || e.Text != test.text {
+			t.Errorf("the event is %v with the text %q, want %v with %q", e.Kind, e.Text, trace.ConfigureNetwork, test.text)
+		}
+		if loss != 300 || int64(latency) != test.network.LatencyMax {
+			t.Errorf("%s: the event has loss %d and maximum latency %d", test.text, loss, latency)
+		}
+	}
+}

@@ -95,7 +95,7 @@ var Kinds = []KindInfo{
 		"{at} is told to request its own membership change"},
 	{ConfigureLink, "configure-link", "", "the setting overrides of one link are changed or removed",
 		"The link from {at} to {to} now has custom settings: {text}"},
-	{ConfigureNetwork, "configure-network", "", "the latency, loss, duplication or reordering of the whole network changes", "The network is set to {text}"},
+	{ConfigureNetwork, "configure-network", "", "the latency, loss, duplication or reordering of the whole network changes", "The network now has new settings: {text}"},
 	{Tick, "tick", "", "time passes on one node's own clock", "{at}’s own clock advances by {text}"},
 	{LossReport, "loss-report", "", "a node learns that its request, or the reply to it, was lost", "{at} learns that {message} was lost"},
 	{Fault, "fault", "FAULT", "a node stops because its code panicked, exited, deadlocked or never became idle", "{at} stops because its code {text}"},

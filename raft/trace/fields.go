@@ -68,6 +68,7 @@ const (
 	PeerScope    Scope = "peer"    // PeerScope fields have one value for each peer of the event's node.
 	LogScope     Scope = "log"     // LogScope fields modify the node's log or state machine.
 	ClusterScope Scope = "cluster" // ClusterScope fields apply to the whole cluster.
+	NetworkScope Scope = "network" // NetworkScope fields are settings of the network, which a [State] does not hold.
 	MessageScope Scope = "message" // MessageScope fields apply to the event's message.
 	LinkScope    Scope = "link"    // LinkScope fields identify a link from the event's node.
 )
@@ -149,11 +150,11 @@ var Fields = []FieldInfo{
 		func(n *NodeState) uint64 { return uint64(n.Paused) }},
 	{ResponsesEmptied, "answersEmptied", LogScope, raft.UnitFlag, "the response cache is cleared", nil},
 	{Timers, "timers", ClusterScope, raft.UnitFlag, "whether timers are running", nil},
-	{LatencyMin, "latencyMin", ClusterScope, raft.UnitNumber, "the network's minimum latency in ms", nil},
-	{LatencyMax, "latencyMax", ClusterScope, raft.UnitNumber, "the network's maximum latency in ms", nil},
-	{LossRate, "lossRate", ClusterScope, raft.UnitNumber, "the share of messages that the network loses, in thousandths", nil},
-	{DuplicationRate, "duplicationRate", ClusterScope, raft.UnitNumber, "the share of messages that the network duplicates, in thousandths", nil},
-	{Reordering, "reordering", ClusterScope, raft.UnitFlag, "whether the network can reorder the messages on a link", nil},
+	{LatencyMin, "latencyMin", NetworkScope, raft.UnitNumber, "the network's minimum latency in ms", nil},
+	{LatencyMax, "latencyMax", NetworkScope, raft.UnitNumber, "the network's maximum latency in ms", nil},
+	{LossRate, "lossRate", NetworkScope, raft.UnitNumber, "the share of messages that the network loses, in thousandths", nil},
+	{DuplicationRate, "duplicationRate", NetworkScope, raft.UnitNumber, "the share of messages that the network duplicates, in thousandths", nil},
+	{Reordering, "reordering", NetworkScope, raft.UnitFlag, "whether the network can reorder the messages on a link", nil},
 	{Due, "due", MessageScope, raft.UnitTime, "the arrival time of the message", nil},
 	{After, "after", MessageScope, raft.UnitMessage, "the message that the reordered message moves behind", nil},
 	{LinkTo, "linkTo", LinkScope, raft.UnitNode, "the receiver of the link whose overrides change", nil},

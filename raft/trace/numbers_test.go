@@ -137,7 +137,8 @@ func TestEventKindsAndFieldsAreFullyDefined(t *testing.T) {
 		}
 		s.Apply(&Event{Seq: 1, Kind: Clock, Node: 1, Text: "loss 5%", Changes: []Change{change}})
 		s.Seq = 0
-		if after := string(s.AppendJSON(nil)); (after == before) != (f.Scope == MessageScope) {
+		leavesState := f.Scope == MessageScope || f.Scope == NetworkScope
+		if after := string(s.AppendJSON(nil)); (after == before) != leavesState {
 			t.Errorf("unexpected state after changing %q (scope %s): %s", f.Name, f.Scope, after)
 		}
 		if f.get != nil && f.get(n) != 1 {

@@ -233,13 +233,13 @@ export const EVENTS = {
   "flush": {"row":"","sentence":"{at} flushes a write to disk"},
   "petition": {"row":"","sentence":"{at} is told to request its own membership change"},
   "configure-link": {"row":"","sentence":"The link from {at} to {to} now has custom settings: {text}"},
-  "configure-network": {"row":"","sentence":"The network is set to {text}"},
+  "configure-network": {"row":"","sentence":"The network now has new settings: {text}"},
   "tick": {"row":"","sentence":"{at}’s own clock advances by {text}"},
   "loss-report": {"row":"","sentence":"{at} learns that {message} was lost"},
   "fault": {"row":"FAULT","sentence":"{at} stops because its code {text}"},
 }
 
-/** The scope of each state field that an event can change. @type {Record<Field, 'node'|'peer'|'log'|'cluster'|'message'|'link'>} */
+/** The scope of each state field that an event can change. @type {Record<Field, 'node'|'peer'|'log'|'cluster'|'network'|'message'|'link'>} */
 export const FIELDS = {
   "role": "node",
   "term": "node",
@@ -282,11 +282,11 @@ export const FIELDS = {
   "paused": "node",
   "answersEmptied": "log",
   "timers": "cluster",
-  "latencyMin": "cluster",
-  "latencyMax": "cluster",
-  "lossRate": "cluster",
-  "duplicationRate": "cluster",
-  "reordering": "cluster",
+  "latencyMin": "network",
+  "latencyMax": "network",
+  "lossRate": "network",
+  "duplicationRate": "network",
+  "reordering": "network",
   "due": "message",
   "after": "message",
   "linkTo": "link",
