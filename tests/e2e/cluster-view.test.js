@@ -105,7 +105,7 @@ chromiumTest('the logs stay in place below the inspector, and show what each nod
     'N-1, entry 3, term 1, set x 2, not committed',
   ])
     await logs.getByRole('gridcell', { name: new RegExp(`^${name}(, new)?$`) }).waitFor()
-  for (const name of [/^N-1, leader, .*x = 1$/, /^N-2, follower, .*x unset$/])
+  for (const name of [/^N-1, leader, .*x = 1$/, /^N-2, follower, (?!.*x (=|unset))/])
     await app.page.locator('rp-cluster').getByRole('button', { name }).waitFor()
   const rowTops = () => logs.getByRole('row').evaluateAll(rows => rows.map(row => row.getBoundingClientRect().top))
   const before = await rowTops()

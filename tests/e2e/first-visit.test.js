@@ -202,3 +202,59 @@ chromiumTest('Help opens the legend', async openPage => {
   await app.button('Help').click()
   await app.dialog.getByText('Cut link.', { exact: true }).waitFor()
 })
+
+chromiumTest(
+  'the invitation lasts until the user acts on a message, also on a later visit',
+  async (openPage, { url }) => {
+    const app = await openPage(LAPTOP, `${url}/#/playground`)
+    await app.button('Play').click()
+    await app.page.locator('[data-suggestion="banner"]').getByText('What if a message were lost?').waitFor()
+    await app.button('Pause').click()
+    await assertAccessible(app, 'the invitation')
+    await app.chooseNodeAction(1, 'Time out')
+    await app.chooseMessageAction('RequestVote from N-1 to N-2, pending', 'Drop')
+    await app.waitForText('Nothing happens until you act or press Play.')
+    await app.page.reload()
+    await app.button('Play').click()
+    await app.page.locator('[data-suggestion="banner"]').getByText('Choose Send.').waitFor()
+  },
+)
+
+for (const [device, options, labels] of /** @type {const} */ ([
+  ['laptop', LAPTOP, /^Vote for N-[15]( in t2)?\?$/],
+  ['phone', PHONE, /^N-[15]\?$/],
+]))
+  chromiumTest(
+    `on a ${device}, the logs have a key and pending requests name their senders`,
+    async (openPage, { url }) => {
+      const app = await openPage(options, `${url}/#/playground`)
+      await app.elect(3)
+      const key = app.page.locator('.log-legend')
+      await key.getByText('Committed, node unaware').waitFor()
+      assert.equal(await key.getByText('Not committed').count(), 0)
+      const entry = await measure(app.page.locator('.log-box').getByText('t1').nth(2))
+      if (device === 'phone') {
+        const header = await measure(app.nodeHeader(3))
+        assert.ok(header.x < entry.x && entry.x < header.x + header.width, 'a log should be below its lifeline')
+      }
+      for (const node of [1, 5]) await app.chooseNodeAction(node, 'Time out')
+      await app.eventually(async () => assert.equal(await app.diagram.locator('text').getByText(labels).count(), 8))
+    },
+  )
+
+chromiumTest('Settings applies a new message loss to the current run', async openPage => {
+  const app = await openPage(LAPTOP)
+  await app.elect(1)
+  const session = await app.session()
+  for (const [settings, text] of /** @type {[Record<string, number|[number, number]>, string][]} */ ([
+    [{ 'Message loss': 30 }, 'loss 30%'],
+    [{ Latency: [10, 40] }, 'latency 10 to 40 ms'], // The loss stays, so the caption does not mention it.
+    [{ 'Message loss': 0 }, 'loss 0%'],
+  ])) {
+    await app.openSettings('Network')
+    await app.changeSettings(settings)
+    await app.button('Apply to this run').click()
+    await app.page.locator('rp-caption').getByText(`The network now has new settings: ${text}.`).waitFor()
+  }
+  assert.deepEqual(await app.session(), session)
+})

@@ -163,10 +163,10 @@ test('a narrower table drops empty columns, then commands, and then collapses co
     return rows[0].cells.map(({ term, text }) => (term ? `${term} ${text}`.trim() : text || '_')).join(' | ')
   }
   assert.equal(cellTexts(500), '12 no-op | 12 set y 7 | 12 add z -4 | 12 delete y | _')
-  assert.equal(cellTexts(350), '12 no-op | 12 set y 7 | 12 add z -4 | 12 delete y')
-  assert.equal(cellTexts(185), '12 | 12 y=7 | 12 z-4 | 12 −y')
-  assert.equal(cellTexts(140), '12 | 12 | 12 | 12')
-  assert.equal(cellTexts(100), '… | 12 | 12')
+  assert.equal(cellTexts(370), '12 no-op | 12 set y 7 | 12 add z -4 | 12 delete y')
+  assert.equal(cellTexts(220), '12 | 12 y=7 | 12 z-4 | 12 −y')
+  assert.equal(cellTexts(160), '12 | 12 | 12 | 12')
+  assert.equal(cellTexts(120), '… | 12 | 12')
 })
 
 const { journal } = await playScenario(`

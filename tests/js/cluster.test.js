@@ -166,7 +166,7 @@ sections:
     drops.map(({ curve }) => Math.round(curve[2][1])),
     Array(3).fill(Math.round(barriers[0].line[0][1])),
   )
-  assert.deepEqual([waits.length, annotations.map(({ text }) => text)], [1, [...Array(5).fill('x unset'), 'Waiting']])
+  assert.deepEqual([waits.length, annotations.map(({ text }) => text)], [1, ['Waiting']])
   const answered = sceneAfter('Answered')
   assert.deepEqual([answered.drops, answered.waits, answered.clients], [[], [], []])
 })

@@ -16,10 +16,10 @@ const labelsOf = overrides =>
     .slice(1)
     .map(value => value?.labels)
 
-test('a run without keys shows no values, and a key is unset on the nodes that have not applied it', () => {
+test('a run without keys shows no values, and a node shows only the keys that it has applied', () => {
   assert.deepEqual(labelsOf({}), [undefined, undefined, undefined])
-  assert.deepEqual(labelsOf({ 1: { kv: [['x', '2']] }, 3: { up: 0 } }), [['x = 2', 'x=2'], ['x unset'], undefined])
-  assert.deepEqual(labelsOf({ 1: { log: new Log([[1, 1, 'set y 1']]) } })[0], ['y unset'])
+  assert.deepEqual(labelsOf({ 1: { kv: [['x', '2']] }, 3: { up: 0 } }), [['x = 2', 'x=2'], undefined, undefined])
+  assert.deepEqual(labelsOf({ 1: { log: new Log([[1, 1, 'set y 1']]) } })[0], undefined)
 })
 
 test('shorter labels keep the key that was written last, and abbreviate long values', () => {
@@ -45,7 +45,8 @@ const VIEWS = [
 
 test('every node has its value or "Down" beside it, with 3, 5 and 9 nodes', async () => {
   for (const nodes of [3, 5, 9]) {
-    const steps = 'timeout: N-1, drain, crash: N-3, request: {node: N-1, command: set x 1}, drain: {nodes: [N-1, N-2]}'
+    const steps =
+      'timeout: N-1, drain, crash: N-3, request: {node: N-1, command: set x 1}, drain, heartbeat: N-1, drain'
     const { journal } = await playScenario(`title: Values\nnodes: ${nodes}\nsteps: [${steps}]\n`)
     for (const view of VIEWS) {
       const ring = layoutRing({ ...view, nodes })

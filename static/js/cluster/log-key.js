@@ -9,24 +9,30 @@
  * @property {import('../model/journal/types.js').NodeState[]} nodes
  * @property {boolean} isPartial  Whether dashed entries may be committed.
  * @property {boolean} [hasProgress]  Whether the picture marks matchIndex and nextIndex.
+ * @property {boolean} [isShort]  Whether the key must fit in one short line.
  * @property {string} [outlineText]  What the yellow outline means, if it does not mark the entry that decided an event.
  */
 import { isUnknown } from '../model/journal/reported-state.js'
+import { capitalize } from '../model/text/format.js'
 import { isHidden } from '../model/teaching/hidden.js'
 
 /** @import { GridCell } from './log-layout.js' */
 
 /** @param {KeyedCell[]} cells  The cells on screen. @param {KeyContext} context @returns {KeyItem[]} */
-export function listLogKey(cells, { nodes, isPartial, hasProgress = false, outlineText = 'Deciding entry' }) {
+export function listLogKey(
+  cells,
+  { nodes, isPartial, hasProgress = false, isShort = false, outlineText = 'Deciding entry' },
+) {
   /** @param {GridCell['status']} status */
   const hasStatus = status => cells.some(cell => cell.kind === 'entry' && cell.status === status)
   const showsApplied = isHidden('commits')
   const hidesCommitIndex = nodes.some(node => node.up && isUnknown(node, 'commit'))
+  const unawareText = hidesCommitIndex ? 'not applied' : 'node unaware'
   const uncommittedText = isPartial ? 'Not known to be committed' : 'Not committed'
   /** @type {[isDrawn: boolean, symbol: KeySymbol, text: string][]} */
   const candidates = [
     [hasStatus('known'), showsApplied ? 'applied' : 'known', showsApplied ? 'Applied' : 'Committed'],
-    [hasStatus('unaware'), 'unaware', hidesCommitIndex ? 'Committed, not applied' : 'Committed, node unaware'],
+    [hasStatus('unaware'), 'unaware', isShort ? capitalize(unawareText) : `Committed, ${unawareText}`],
     [hasStatus('uncommitted'), 'uncommitted', showsApplied ? 'Not applied' : uncommittedText],
     [cells.some(cell => cell.kind === 'snapshot'), 'snapshot', 'Snapshot'],
     [cells.some(cell => cell.unflushed), 'unflushed', 'Not on disk'],

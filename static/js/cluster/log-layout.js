@@ -194,7 +194,7 @@ export const TEXT_FONT_SCALE = 0.92
 const [CELL_PADDING, TERM_GAP, ICON_WIDTH] = [1.15, 0.25, 1.6]
 
 /** The preferred width of a column, and the maximum width of a column with a long command, in em. */
-const [COLUMN_WIDTH, MAX_COLUMN_WIDTH] = [7.2, 9]
+const [COLUMN_WIDTH, MAX_COLUMN_WIDTH] = [7.2, 9.7]
 
 /** The number of columns, including empty ones, that the table shows if they fit. */
 const INITIAL_COLUMNS = 8

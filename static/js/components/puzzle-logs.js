@@ -40,7 +40,9 @@ export function renderPuzzleLogs(text) {
             h('span', null, describeNodeState(puzzle, row)),
           ),
           log.map(term =>
-            term ? h('td', { style: termStyle(term) }, termName(term)) : h('td', { class: 'muted' }, 'gap'),
+            term
+              ? h('td', { style: termStyle(term), 'aria-label': `term ${term}` }, termName(term))
+              : h('td', { class: 'muted' }, 'gap'),
           ),
           log.length === 0 &&
             h('td', { class: 'muted', colspan: indexes.length }, puzzle.unspecified[row] ? 'not given' : 'empty'),

@@ -49,7 +49,7 @@ export function renderLaneLogs(model, markedIndex) {
   const rows = nodes.map(node =>
     listCells(node, indexes, commits, markedIndex, cells.find(cell => cell.node === node.id)?.index),
   )
-  const key = listLogKey(rows.flat(), { nodes, isPartial: commits.isPartial, outlineText: 'Difference' })
+  const key = listLogKey(rows.flat(), { nodes, isPartial: commits.isPartial, isShort: true, outlineText: 'Difference' })
   return h(
     'div',
     { class: 'lane-logs', key: 'lane-logs', role: 'group', 'aria-label': 'Logs' },

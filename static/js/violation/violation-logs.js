@@ -82,7 +82,8 @@ function renderCell(entry, mark, cell) {
     h(
       'div',
       { class: 'log-box' },
-      h('b', null, termName(entry.term)),
+      h('span', { class: 'visually-hidden' }, `term ${entry.term}`),
+      h('b', { 'aria-hidden': 'true' }, termName(entry.term)),
       ' ',
       h('span', null, entry.text),
       h('span', { class: 'visually-hidden' }, status, mark && ', part of a violation'),
