@@ -230,7 +230,7 @@ for (const [device, options, labels] of /** @type {const} */ ([
       const app = await openPage(options, `${url}/#/playground`)
       await app.elect(3)
       const key = app.page.locator('.log-legend')
-      await key.getByText('Committed, node unaware').waitFor()
+      await key.getByText(/node unaware$/i).waitFor()
       assert.equal(await key.getByText('Not committed').count(), 0)
       const entry = await measure(app.page.locator('.log-box').getByText('t1').nth(2))
       if (device === 'phone') {

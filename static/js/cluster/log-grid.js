@@ -24,6 +24,9 @@ import { findQuorums } from './quorums.js'
 /** @param {DiagramModel} model */
 const concealsCommits = ({ conceals, narratesCommits }) => conceals && !narratesCommits
 
+/** Says what the yellow outline means if a scenario has chosen the entries. @param {DiagramModel} model */
+const describeOutline = ({ highlights }) => (highlights?.some(({ index }) => index) ? 'Highlighted' : undefined)
+
 export class LogGrid extends HTMLElement {
   /** @type {DiagramModel | null} */
   #model = null
@@ -162,7 +165,7 @@ export class LogGrid extends HTMLElement {
     const { shared } = findQuorums(model)
     const context = { nodes, memberStatuses, selected, groupStarts, facts, shared, hasLanes: lanes.layout !== '' }
     renderLogTable(this.#table, table, context, lines => insertLanes(lines, lanes, table, this.#size))
-    const outlineText = model.highlights?.some(({ index }) => index) ? 'Highlighted' : undefined
+    const outlineText = describeOutline(model)
     renderLogKey(this.#key, listTableKey(table, { nodes, isPartial: commits.isPartial, outlineText }))
     emit(this, 'rp-logs-render', {})
   }
