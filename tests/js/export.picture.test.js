@@ -172,7 +172,7 @@ test('the legend lists only the symbols that appear in the image', () => {
   const end = texts(journal.length)
   assert.ok(end.includes('committed') && !end.includes('not committed'))
   const cell = parseAndValidate(drawPicture(journal)).findLast(
-    e => e.text === '1' && e.attributes['font-weight'] === '700',
+    e => e.text === 't1' && e.attributes['font-weight'] === '700',
   )
   assert.equal(cell?.attributes.fill, THEMES.light['--on-term'], 'a committed entry is drawn on its term’s color')
 })
