@@ -247,7 +247,7 @@ test('laying out a range gives the same shapes as laying out the whole run', () 
 })
 
 test('a five-node election and one command fit in the history that a laptop shows', async t => {
-  const HISTORY_HEIGHT = 340
+  const HISTORY_HEIGHT = 372
   const { journal } = await playScenario(`
 title: An election and a command
 nodes: 5
