@@ -17,11 +17,18 @@ import (
 // oldest match in one run, the result refers to the nth oldest in the other. TranslateAction
 // returns an error if no such message is pending.
 func TranslateAction(a sim.Action, from, to *trace.State) (sim.Action, error) {
+	return TranslateAfterFork(a, from, to, 0)
+}
+
+// TranslateAfterFork is like [TranslateAction] for two runs that share their messages through the ID lastShared.
+// Such a message matches only itself.
+func TranslateAfterFork(a sim.Action, from, to *trace.State, lastShared trace.MessageID) (sim.Action, error) {
 	for _, id := range []*trace.MessageID{&a.Message, &a.After} {
 		if *id == 0 {
 			continue
 		}
-		translated := translateMessageID(*id, pendingMessages(from), pendingMessages(to))
+		cannotMatch := func(m pendingMessage) bool { return m.ID != *id && min(m.ID, *id) <= lastShared }
+		translated := translateMessageID(*id, slices.DeleteFunc(pendingMessages(from), cannotMatch), slices.DeleteFunc(pendingMessages(to), cannotMatch))
 		if translated == 0 {
 			return a, fmt.Errorf("no equivalent message is pending (%s)", describePending(to))
 		}

@@ -1,0 +1,199 @@
+package player
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+	"raftplay/server/budget"
+	"raftplay/tests/randomrun"
+)
+
+// playRandomRun returns a run of five nodes in which a user sends commands and causes faults.
+func playRandomRun(t *testing.T, seed uint64, isTimed bool) (*sim.Run, randomrun.Generator) {
+	t.Helper()
+	config := sim.DefaultConfig()
+	config.Nodes, config.Seed, config.Timers.Running = 5, seed, isTimed
+	run, err := sim.NewRun(config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	generator := randomrun.New(seed, randomrun.PlaygroundMix(isTimed))
+	generator.Try(run, 50)
+	return run, generator
+}
+
+// listOutcomes describes every change of a role, term or commit index through the given time, in simulated ms.
+// It also lists the user's crashes and commands, and the requests that nodes answer other than the message ignored, so that
+// their order within one millisecond is compared too.
+func listOutcomes(journal *trace.Journal, end int64, ignored trace.MessageID) (outcomes []string) {
+	for e := range journal.Events(0) {
+		isAnswered := e.Kind == trace.Handle && len(e.Created) > 0 && e.Message != ignored
+		isByUser := e.Kind == trace.Crash || e.Kind == trace.Request
+		if (isAnswered || isByUser) && e.Time < end {
+			outcomes = append(outcomes, fmt.Sprint(e.Time, e.Node, e.Kind))
+		}
+		for _, c := range e.Changes {
+			isOutcome := c.Field == trace.Role || c.Field == trace.CurrentTerm || c.Field == trace.CommitIndex
+			if isOutcome && e.Time < end {
+				outcomes = append(outcomes, fmt.Sprint(e.Time, e.Node, c))
+			}
+		}
+	}
+	return outcomes
+}
+
+// findHarmlessHeartbeats returns the heartbeats that only reset a timer. The next heartbeat on the same link resets it
+// again before it would have expired, and neither the heartbeat nor its reply changes anything else.
+func findHarmlessHeartbeats(journal *trace.Journal) (harmless []trace.MessageID) {
+	type delivery struct {
+		id, reply trace.MessageID
+		deadline  int64 // when the receiver's timer would have expired without the heartbeat
+	}
+	latest := map[raft.NodeID]delivery{}
+	isIdle := map[trace.MessageID]bool{}
+	state := trace.NewState(journal.Nodes())
+	for e := range journal.Events(0) {
+		var deadline int64
+		if !e.Node.IsClient() {
+			deadline = state.Nodes[e.Node].ElectionDue
+		}
+		state.Apply(e)
+		changesState := slices.ContainsFunc(e.Changes, func(c trace.Change) bool { return c.Field != trace.ElectionDue && c.Field != trace.ContactUntil })
+		if e.Kind != trace.Handle || changesState || len(e.Entries) > 0 {
+			if e.Kind != trace.Send && e.Kind != trace.Heartbeat {
+				clear(latest)
+			}
+			continue
+		}
+		isIdle[e.Message] = len(e.Created) == 0
+		if len(e.Created) != 1 || e.Created[0].Type != raft.AppendEntriesReply {
+			continue
+		}
+		if previous, ok := latest[e.Node]; ok && isIdle[previous.reply] && e.Time < previous.deadline {
+			harmless = append(harmless, previous.id)
+		}
+		latest[e.Node] = delivery{e.Message, e.Created[0].ID, deadline}
+	}
+	return harmless
+}
+
+func TestDroppingHarmlessMessageChangesNoLeaderTermOrCommit(t *testing.T) {
+	cases := 0
+	for seed := range uint64(60) {
+		run, generator := playRandomRun(t, seed, true)
+		harmless := findHarmlessHeartbeats(run.Journal())
+		generator.Rand.Shuffle(len(harmless), func(i, j int) { harmless[i], harmless[j] = harmless[j], harmless[i] })
+		harmless = harmless[:min(6, len(harmless))]
+		cases += len(harmless)
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
+			for _, id := range harmless {
+				result, err := WhatIf(run, []sim.Action{{Do: sim.Drop, Message: id}}, budget.DefaultLimits())
+				if err != nil || result.StopReason != "" {
+					t.Fatalf("dropping m%d: error %v, stop reason %q", id, err, result.StopReason)
+				}
+				end := run.Journal().Last().Time
+				if got, want := listOutcomes(result.Run.Journal(), end, id), listOutcomes(run.Journal(), end, id); !slices.Equal(got, want) {
+					t.Errorf("dropping m%d changed the outcomes. Replay: go test ./server/player -run '%s$'\n got %v\nwant %v", id, t.Name(), got, want)
+				}
+			}
+		})
+	}
+	if cases < 150 {
+		t.Errorf("only %d heartbeats were harmless, want at least 150", cases)
+	}
+}
+
+// listFaults describes the crashes, restarts and changes of links in a journal, with their times.
+func listFaults(journal *trace.Journal) (faults []string) {
+	for e := range journal.Events(0) {
+		if e.Kind == trace.Crash || e.Kind == trace.Restart || e.Kind == trace.Network {
+			faults = append(faults, fmt.Sprint(e.Time, e.Kind, e.Node))
+		}
+	}
+	return faults
+}
+
+func TestWhatIfRepeatsLaterActionsAtTheirTimes(t *testing.T) {
+	for seed := range uint64(40) {
+		run, generator := playRandomRun(t, seed, true)
+		changes := generator.WhatIf(run.Journal())
+		result, err := WhatIf(run, changes, budget.DefaultLimits())
+		if err != nil {
+			t.Fatalf("seed %d, %+v: %v", seed, changes, err)
+		}
+		got, want := listFaults(result.Run.Journal()), listFaults(run.Journal())
+		if result.StopReason != "" {
+			want = want[:len(got)]
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("seed %d, %+v: the faults are %v, want %v", seed, changes, got, want)
+		}
+	}
+}
+
+// electByHand returns a run without timers in which N-1 wins with the vote of N-2, whose RequestVote is m1. The
+// RequestVote for N-3, m2, is dropped.
+func electByHand(t *testing.T, later ...sim.Action) *sim.Run {
+	t.Helper()
+	run, err := sim.NewRun(sim.DefaultConfig())
+	if err != nil {
+		t.Fatal(err)
+	}
+	election := []sim.Action{{Do: sim.Timeout, Node: 1}, {Do: sim.Drop, Message: 2}, {Do: sim.Deliver, Message: 1}, {Do: sim.Deliver, Message: 3}}
+	for _, a := range append(election, later...) {
+		if err := run.Apply(a); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return run
+}
+
+func TestWhatIfSkipsMissingMessagesAndStopsAtImpossibleAction(t *testing.T) {
+	run := electByHand(t, sim.Action{Do: sim.Crash, Node: 3}, sim.Action{Do: sim.Heartbeat, Node: 1})
+	result, err := WhatIf(run, []sim.Action{{Do: sim.Drop, Message: 1}}, budget.DefaultLimits())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(result.Actions) != 2 || result.Actions[1].Do != sim.Crash || !slices.Equal(result.Shifts, [][2]int{{4, 3}}) {
+		t.Errorf("got actions %+v and shifts %v, want the drop and the crash, which is shifted by one", result.Actions, result.Shifts)
+	}
+	if want := "“heartbeat: N-1”: N-1 is not a leader"; !strings.Contains(result.StopReason, want) {
+		t.Errorf("stop reason = %q, want it to contain %q", result.StopReason, want)
+	}
+}
+
+func TestWhatIfStopsAtEventLimit(t *testing.T) {
+	run, generator := playRandomRun(t, 1, true)
+	limits := budget.DefaultLimits()
+	limits.Events = 1
+	result, err := WhatIf(run, generator.WhatIf(run.Journal()), limits)
+	if err != nil || !strings.Contains(result.StopReason, "too long") || result.Run.Journal().Len() > result.ForkPoint+maxChanges {
+		t.Errorf("got error %v and stop reason %q, want a run that stops after the change", err, result.StopReason)
+	}
+}
+
+func TestInvalidWhatIfIsRejected(t *testing.T) {
+	run := electByHand(t, sim.Action{Do: sim.Request, Node: 2, Command: "get x"})
+	drop := sim.Action{Do: sim.Drop, Message: 1}
+	for want, changes := range map[string][]sim.Action{
+		"instead has 0 actions":                    {},
+		"instead has 16 actions":                   slices.Repeat([]sim.Action{drop}, 16),
+		`action 2 of instead: the verb is "crash"`: {drop, {Do: sim.Crash, Node: 1, Message: 3}},
+		"m1 is listed twice":                       {drop, drop},
+		"m4 was neither delivered nor dropped":     {{Do: sim.Drop, Message: 4}},
+		"m1 was not dropped, so":                   {{Do: sim.Deliver, Message: 1}},
+		"m2 was dropped, so":                       {{Do: sim.Delay, Message: 2}},
+		"the delay is -1 ms":                       {{Do: sim.Delay, Message: 1, Ms: -1}},
+		"there is no message m3":                   {drop, {Do: sim.Drop, Message: 3}},
+		"hold it when you send the command":        {{Do: sim.Drop, Message: 6}},
+	} {
+		if _, err := WhatIf(run, changes, budget.DefaultLimits()); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%+v: error = %v, want %q", changes, err, want)
+		}
+	}
+}
