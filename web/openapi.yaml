@@ -2087,9 +2087,11 @@ components:
         length: {type: integer, description: "The number of events, including the shared ones."}
         last: {type: boolean, description: True for the most recently changed branch.}
         config: {$ref: "#/components/schemas/Config", description: The branch's configuration. Omitted unless its rules or implementation differ from the session's.}
-        stopReason: {type: string, description: "For a replay under other rules, the action that could not be performed and the reason. For a corrupted session, a description of the lost data. Omitted otherwise."}
+        stopReason: {type: string, description: "For a replay or a what-if, the action that could not be performed and the reason. For a corrupted session, a description of the lost data. Omitted otherwise."}
         changedRules: {type: object, additionalProperties: {type: boolean}, description: "The rules whose values differ from those of the closest profile. Omitted if there are none."}
-        shifts: {type: array, items: {type: array, items: {type: integer}}, description: "For a replay on another implementation, the numbers of actions in the parent and in this branch at each point where their difference changes."}
+        shifts: {type: array, items: {type: array, items: {type: integer}}, description: "For a replay or a what-if, the numbers of actions in the parent and in this branch at each point where their difference changes."}
+        whatIf: {type: boolean, description: True for a what-if on the parent branch that has not been kept. Omitted otherwise.}
+        discarded: {type: boolean, description: "True in the `branch` frame that announces that a what-if no longer exists. Omitted otherwise."}
         unsupported: {type: object, additionalProperties: {type: string}, description: "The reason for each kind of action that the implementation cannot perform, keyed by verb, `heartbeat-to`, `membership` or `freeze`. A recording has only the key `all`. Omitted for Raftplay's own implementation."}
         script:
           type: object

@@ -31,6 +31,8 @@ type Comparison struct {
 	Shifts [][2]int `json:"shifts,omitempty"`
 	// StoppedEarly is true if the newer branch is a replay that ended at an action that was not possible.
 	StoppedEarly bool `json:"stoppedEarly,omitempty"`
+	// IsWhatIf is true if the newer branch is a what-if on the older one, and has not been kept.
+	IsWhatIf bool `json:"isWhatIf,omitempty"`
 }
 
 // Branches returns the runs of the two branches that r compares, each without a comparison. r must have one.
@@ -108,6 +110,7 @@ func writeComparison(w *fieldWriter, c *Comparison) error {
 		})
 	}
 	w.writeBool(9, c.StoppedEarly)
+	w.writeBool(10, c.IsWhatIf)
 	return errors.Join(validateOverrides(c.Config.Overrides), listErr, digestErr)
 }
 
@@ -136,6 +139,8 @@ func readComparison(f *fieldReader, c *Comparison) {
 		c.Shifts = append(c.Shifts, readShift(f))
 	case 9:
 		c.StoppedEarly = f.readBool()
+	case 10:
+		c.IsWhatIf = f.readBool()
 	}
 }
 

@@ -26,7 +26,7 @@ func compare(run, other *sim.Run) Run {
 func runWithComparison() Run {
 	r := runWithAllFields()
 	r.Heading, r.View = Heading{"Why <voters> compare logs", "Watch N-2 ✓"}, `{"panel":"table"}`
-	r.Comparison = &Comparison{r.Config, r.Actions, *r.Digest, "replies", true, "main", "on etcd", [][2]int{{0, 1}, {4, 2}}, true}
+	r.Comparison = &Comparison{r.Config, r.Actions, *r.Digest, "replies", true, "main", "on etcd", [][2]int{{0, 1}, {4, 2}}, true, true}
 	return r
 }
 

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -66,6 +67,11 @@ func (r *changeReplayer) applyChange(entry []byte) error {
 	case c.Run != nil:
 		r.applyRerun(r.byStoredID[c.Branch-1], c)
 		return nil
+	case c.WhatIf != nil:
+		r.applyWhatIf(r.byStoredID[c.Branch-1], c)
+		return nil
+	case c.Discard:
+		return r.session.discardWhatIfsAfter(cmp.Or(r.byStoredID[c.Branch-1], r.session.branches[0]))
 	case c.Action == nil && c.Steps < 1 && c.Name == "":
 		return errors.New("the change has no action, steps or name")
 	case c.Fork != nil && *c.Fork < 0:
@@ -139,6 +145,7 @@ func (r *changeReplayer) applyRerun(parent *branch, c storedChange) {
 	b.divergence = played.Divergence
 	s.branches, r.byStoredID = append(s.branches, b), append(r.byStoredID, b)
 	s.setLastBranch(b)
+	s.keepWhatIfs(b, c)
 	r.storedID[b], r.divergedAtStart[b] = len(r.byStoredID), b.divergence != nil
 }
 
@@ -146,6 +153,7 @@ func (r *changeReplayer) applyRerun(parent *branch, c storedChange) {
 // divergence, it splits the branch.
 func (r *changeReplayer) applyToBranch(b *branch, c storedChange) {
 	b.revision++
+	r.session.keepWhatIfs(b, c)
 	if c.Name != "" {
 		b.name = c.Name
 		return
@@ -249,9 +257,10 @@ func (r *changeReplayer) prepareRenumbering() {
 func (b *branch) replayChange(job *Job, c storedChange) (description string, err error) {
 	defer job.yieldDuringSteps(b.run)()
 	if c.Action != nil {
-		cost, steps := budget.Limits{Events: math.MaxInt, Continue: job.Continue}.NewBudget(b.run), 0
-		err = b.run.ApplyWhile(*c.Action, func() bool { steps++; return steps != maxPolicySteps && cost.HasRemaining() })
-		return string(c.Action.Do), err
+		return b.replayActions(job, *c.Action)
+	}
+	if c.WhatIf != nil {
+		return b.replayActions(job, c.WhatIf.Actions...)
 	}
 	description = "a scenario step"
 	if b.script != nil {
@@ -270,6 +279,18 @@ func (b *branch) replayChange(job *Job, c storedChange) (description string, err
 		}
 	}
 	return description, nil
+}
+
+// replayActions applies stored actions to the branch's run. If one fails, it returns its verb and the error.
+func (b *branch) replayActions(job *Job, actions ...sim.Action) (description string, err error) {
+	cost := budget.Limits{Events: math.MaxInt, Continue: job.Continue}.NewBudget(b.run)
+	for _, a := range actions {
+		steps := 0
+		if err := b.run.ApplyWhile(a, func() bool { steps++; return steps != maxPolicySteps && cost.HasRemaining() }); err != nil {
+			return string(a.Do), err
+		}
+	}
+	return "", nil
 }
 
 // findDivergence compares the events that b gained after its first before events with the outcome

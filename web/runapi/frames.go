@@ -132,10 +132,12 @@ func decodeRequest(do string, text []byte) (any, error) {
 		return httpio.DecodeFrame[session.PlayScript](text)
 	case "replay":
 		return httpio.DecodeFrame[session.Rerun](text)
+	case "discard":
+		return httpio.DecodeFrame[session.DiscardWhatIf](text)
 	case "name":
 		return httpio.DecodeFrame[session.RenameBranch](text)
 	case "hello":
 		return nil, httpio.BadRequest("hello was already sent on this connection: open a new connection to send it again")
 	}
-	return nil, httpio.BadRequest("unknown request %q: expected act, task, lookahead, script, replay, name or explain", do)
+	return nil, httpio.BadRequest("unknown request %q: expected act, task, lookahead, script, replay, discard, name or explain", do)
 }
