@@ -32,9 +32,16 @@ func main() {
 	runs := flag.Uint64("runs", 200, "number of random runs")
 	actions := flag.Int("actions", 120, "number of actions to attempt in each random run")
 	foreign := flag.Bool("foreign", false, "print only random runs of other implementations")
+	whatIfs := flag.Bool("what-ifs", false, "print only pairs of a random run and a what-if on it")
 	flag.Parse()
 	out := bufio.NewWriter(os.Stdout)
 	defer out.Flush()
+	if *whatIfs {
+		for seed := range *runs {
+			writeWhatIfs(out, seed)
+		}
+		return
+	}
 	if *foreign {
 		for seed := range *runs {
 			run := playForeignRun(seed, *actions)

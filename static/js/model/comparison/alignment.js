@@ -33,7 +33,25 @@ const findOriginalAction = ({ journal, shifts }, seq) =>
 /** @param {ComparedRun} run @param {number} seq  An event from 1 to the run's length. @returns {Moment} */
 export function momentOf(run, seq) {
   const { t = 0, v = 0 } = run.journal.event(seq)
-  return [run.ignoresTime ? 0 : t, findOriginalAction(run, seq), v]
+  const action = findOriginalAction(run, seq)
+  if (!run.ignoresTime) return [t, action, v]
+  // A what-if splits the action in which it forks, so the moves of the later parts continue those of the first.
+  const previous = run.shifts.some(counts => counts.length > 0) ? findEndOfPreviousAction(run.journal, seq) : 0
+  const isContinued = previous > 0 && findOriginalAction(run, previous) === action
+  const earlierMoves = isContinued ? momentOf(run, previous)[2] : 0
+  return [0, action, earlierMoves ? earlierMoves + (v || 1) : v]
+}
+
+/** Returns the last event before the action that produced event `seq`, or 0. @param {Journal} journal @param {number} seq */
+function findEndOfPreviousAction(journal, seq) {
+  const { a: action = 0 } = journal.event(seq)
+  let [low, high] = [0, seq - 1]
+  while (low < high) {
+    const middle = (low + high + 1) >> 1
+    if ((journal.event(middle).a ?? 0) < action) low = middle
+    else high = middle - 1
+  }
+  return low
 }
 
 /** For each journal, the last event that is known to precede the start of the timers. @type {WeakMap<Journal, number>} */
