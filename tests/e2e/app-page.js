@@ -162,6 +162,15 @@ export class AppPage {
     await this.page.getByRole('alert').getByText(text).waitFor()
   }
 
+  /** Lets `ms` milliseconds of simulated time pass in a paused run whose timers are running. @param {number} ms */
+  async passTime(ms) {
+    await this.nodeHeader(1).waitFor()
+    const action = { do: 'run', policy: 'timed', until: { when: 'elapsed', ms } }
+    await this.page
+      .locator('rp-screen')
+      .evaluate((screen, action) => /** @type {any} */ (screen).app.act(action), action)
+  }
+
   /** Makes `node` the leader by timing it out and delivering all messages. @param {number} node */
   async elect(node) {
     await this.chooseNodeAction(node, 'Time out')

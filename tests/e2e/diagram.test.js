@@ -11,30 +11,25 @@ chromiumTest('a past message is selected by clicking its arrow, or by keyboard',
   await app.stableSnapshot()
   const box = (await app.diagram.locator('.arrow[data-message="2"] .line').boundingBox()) ?? assert.fail()
   await app.page.mouse.click(box.x + 0.8 * box.width, box.y + 0.8 * box.height)
+  await app.button('Details').click()
   await app.inspector.getByRole('heading', { name: 'RequestVote from N-1 to N-3' }).waitFor()
 
   await app.button('Past events').focus()
   await app.page.keyboard.press('ArrowUp')
   await app.diagram.getByText(/^Event \d+\. N-1 handles the AppendEntries reply/).waitFor({ state: 'attached' })
   await app.page.keyboard.press('Enter')
+  await app.button('Details').press('Enter')
   await app.inspector.getByRole('heading', { name: /^AppendEntries ?reply from N-\d to N-1/i }).waitFor()
 })
 
 chromiumTest('a five-node election and one command fit on a laptop', async (openPage, server) => {
   const config = { nodes: 5, seed: 3, timers: { mode: /** @type {const} */ ('running') } }
   const app = await openPage(LAPTOP, await createSession(server, { config }))
-  /** @param {number} ms */
-  const wait = ms =>
-    app.page.locator('rp-screen').evaluate((screen, action) => /** @type {any} */ (screen).app.act(action), {
-      do: 'run',
-      policy: 'timed',
-      until: { when: 'elapsed', ms },
-    })
   await app.waitForRole(3, 'follower', 0)
-  await wait(196)
+  await app.passTime(196)
   await app.button('Send set x 1').click()
   await app.diagram.locator('.label', { hasText: 'set x 1' }).waitFor()
-  await wait(45)
+  await app.passTime(45)
   await app.diagram.locator('.label', { hasText: 'x = 1' }).waitFor()
   await app.stableSnapshot()
   /** @param {import('playwright-core').Locator} locator */

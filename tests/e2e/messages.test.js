@@ -279,7 +279,7 @@ chromiumTest('a disabled message action shows its reason and has no effect', asy
   const app = await openPage()
   await app.elect(1)
   await app.chooseNodeAction(2, 'Send a command…')
-  await app.dialog.getByLabel('Hold for manual delivery').selectOption('Response')
+  await app.dialog.getByLabel('Wait for me to deliver').selectOption('The response')
   await app.dialog.getByRole('button', { name: 'Send', exact: true }).click()
   const response = app.diagram.getByRole('button', { name: /^client response from N-2 to client/ })
   await response.waitFor()

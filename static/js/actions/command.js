@@ -1,4 +1,4 @@
-// The dialog for sending a client command to a node, optionally holding the request or response for manual delivery.
+// The dialog for sending a client command to a node, optionally holding the request or response until the user delivers it.
 
 import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
@@ -10,7 +10,7 @@ import { nodeName } from '../model/text/names.js'
 import { CLIENT, clientIds } from '../model/journal/types.js'
 
 const EXAMPLE_COMMANDS = ['set x 1', 'add x 1', 'get x', 'delete x']
-const HOLD_LABELS = { '': 'Nothing', request: 'Request', response: 'Response', both: 'Both' }
+const HOLD_LABELS = { '': 'Nothing', request: 'The request', response: 'The response', both: 'Both' }
 
 /**
  * CommandDialog takes the optional arguments `node` (the target node) and `client` (the sending client). In a task, it
@@ -111,7 +111,7 @@ class CommandDialog extends Dialog {
             this.#target,
             nodes.map(id => [id, id === leader ? `${nodeName(id)} (leader)` : nodeName(id)]),
           ),
-          !task && this.#renderSelect('hold', 'Hold for manual delivery', this.hold, Object.entries(HOLD_LABELS)),
+          !task && this.#renderSelect('hold', 'Wait for me to deliver', this.hold, Object.entries(HOLD_LABELS)),
         ),
     ]
   }

@@ -16,7 +16,7 @@ export class HistoryCursor {
     type: 'button',
     'aria-label': 'Past events',
     'aria-description':
-      'Up and Down move through the events. Enter selects an event’s message, and Shift+Enter goes to the event.',
+      'Up and Down move through the events. Enter opens an event’s message, to change or inspect it, and Shift+Enter goes to the event.',
   })
   #status = html('div', { class: 'visually-hidden', 'aria-live': 'polite' })
   /** @type {View | null} */
@@ -24,8 +24,16 @@ export class HistoryCursor {
   /** The event that the keyboard is at, or 0 while the focus is elsewhere. */
   seq = 0
 
-  /** @param {HTMLElement} root @param {(seq: number) => void} onMove  Called with the new value of `seq`. */
-  constructor(root, onMove) {
+  /** The event to start at when the button next gets the focus, or 0 for the last one. */
+  #resumeAt = 0
+  #onChoose
+
+  /**
+   * @param {HTMLElement} root @param {(seq: number) => void} onMove  Called with the new value of `seq`.
+   * @param {(message: number, restoreFocus: () => void) => void} onChoose  Called when the user chooses a message.
+   */
+  constructor(root, onMove, onChoose) {
+    this.#onChoose = onChoose
     root.append(this.#button, this.#status)
     this.#button.hidden = true
     /** @param {number} seq */
@@ -34,7 +42,7 @@ export class HistoryCursor {
       setText(this.#status, '')
       onMove(seq)
     }
-    this.#button.addEventListener('focus', () => moveTo(this.#findLastEvent()))
+    this.#button.addEventListener('focus', () => moveTo(this.#resumeAt || this.#findLastEvent()))
     this.#button.addEventListener('blur', () => moveTo(0))
     this.#button.addEventListener('click', () => this.#select(false))
     this.#button.addEventListener('keydown', e => {
@@ -63,8 +71,16 @@ export class HistoryCursor {
 
   /** @param {boolean} goesToEvent */
   #select(goesToEvent) {
-    if (this.message && !goesToEvent) emit(this.#button, 'rp-select', { kind: 'message', id: this.message })
-    else if (this.seq) emit(this.#button, 'rp-seek', { seq: this.seq, isRow: true })
+    const { seq, message } = this
+    if (message && !goesToEvent) this.#onChoose(message, () => this.#focusAt(seq))
+    else if (seq) emit(this.#button, 'rp-seek', { seq, isRow: true })
+  }
+
+  /** @param {number} seq */
+  #focusAt(seq) {
+    this.#resumeAt = seq
+    this.#button.focus({ preventScroll: true })
+    this.#resumeAt = 0
   }
 
   /** Moves the button onto its event's mark. @param {View} view @param {import('./scene.js').Scene} scene */

@@ -11,19 +11,24 @@ import { clamp } from '../model/clamp.js'
 /** The greatest distance at which the pointer picks an arrow, and the margin around a mark, in pixels at scale 1. */
 const ARROW_REACH = 12
 const MARK_MARGIN = 2
+/** The same distance for a finger. It makes every arrow a target that is 48 pixels wide. */
+const TOUCH_REACH = 24
 
 /** The distance from an arrow, in pixels, within which a point is on the arrow. */
 const ARROW_WIDTH = 2
 
-/** @param {Scene} scene @param {Point} point @param {number} scale @returns {Pick | undefined} */
-export function pickShape(scene, point, scale) {
+/** @param {Scene} scene @param {Point} point @param {number} scale @param {boolean} [isTouch] @returns {Pick | undefined} */
+export function pickShape(scene, point, scale, isTouch = false) {
   /** @param {number} margin */
   const findMark = margin => scene.marks.findLast(box => contains(box, point, margin))
   // An arrow can run entirely within the margins of wide tags, so the margins must not hide it.
   const isOnArrow = findArrow(scene, point, ARROW_WIDTH * scale) !== undefined
   const mark = findMark(0) ?? (isOnArrow ? undefined : findMark(MARK_MARGIN * scale))
   if (mark) return mark
-  return scene.labels.find(box => contains(box, point, 0)) ?? findArrow(scene, point, ARROW_REACH * scale)
+  return (
+    scene.labels.find(box => contains(box, point, 0)) ??
+    findArrow(scene, point, (isTouch ? TOUCH_REACH : ARROW_REACH) * scale)
+  )
 }
 
 /** Returns the message of the nearest arrow within `reach` pixels. @param {Scene} scene @param {Point} point @param {number} reach */

@@ -214,6 +214,8 @@
  * @property {number} [uncheckedFrom]  the first event at which the server could no longer decide whether the client
  *   history is linearizable
  * @property {boolean} [last]
+ * @property {boolean} [whatIf]  whether the branch is a what-if on its parent that has not been kept
+ * @property {boolean} [discarded]  whether the branch no longer exists
  * @property {ServerHint} [hint]  the hint for the end of the branch
  * @property {ReplayDivergence} [divergence]
  * @property {Config} [config] the branch's configuration, if it was replayed under different rules

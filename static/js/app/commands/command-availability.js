@@ -26,9 +26,9 @@ const DIALOG_ACTIONS = {
  * @param {MenuCommand} command
  * @returns {string}
  */
-function getVerb({ action, dialog, submenu }) {
+function getVerb({ action, instead, dialog, submenu }) {
   if (submenu?.length) return getVerb(submenu[0])
-  return dialog ? (DIALOG_ACTIONS[dialog] ?? dialog) : (action?.do ?? '')
+  return dialog ? (DIALOG_ACTIONS[dialog] ?? dialog) : ((action ?? instead?.[0])?.do ?? '')
 }
 
 /**

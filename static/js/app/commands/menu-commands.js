@@ -21,6 +21,7 @@ import { CLIENT_KEYS, MESSAGE_KEYS, NODE_KEYS } from '../../model/input/action-k
  * @property {string} key  The keyboard shortcut while the node or message has focus, or '' if there is none.
  * @property {string} disabledReason  The reason why the command is unavailable, or '' if it is available.
  * @property {Action} [action]
+ * @property {Action[]} [instead]  The other outcomes of past messages to try, instead of performing an action.
  * @property {DialogName} [dialog]  The dialog to open instead of performing an action.
  * @property {'inspect'|'why'} [opens]  The panel to open instead of performing an action.
  * @property {import('../../model/journal/run-filter.js').RunFilter} [filter]  The change of the diagram's filter to make instead of performing an action.

@@ -97,6 +97,12 @@ export class Branches {
     return Object.fromEntries([...this.#loadedBranches].map(([id, branch]) => [String(id), branch.storedLength]))
   }
 
+  /** Forgets the branches that satisfy a test. @param {(id: number) => boolean} isGone */
+  remove(isGone) {
+    for (const branches of [this.#loadedBranches, this.#bufferedBranches])
+      for (const id of branches.keys()) if (isGone(id)) branches.delete(id)
+  }
+
   /** Adds a branch or updates its metadata. @param {BranchInfo} info */
   update(info) {
     const branch = this.#loadedBranches.get(info.id)

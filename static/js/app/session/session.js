@@ -79,7 +79,8 @@ export class Session {
     else if (frame.type === 'scenario') this.#store.set({ scenario: frame.scenario })
     else if (frame.type === 'viewers') this.#store.set({ viewers: frame.count })
     else if (frame.type === 'branch') {
-      view.branches?.update(frame.branch)
+      if (frame.branch.discarded) this.#removeBranches(id => id === frame.branch.id)
+      else view.branches?.update(frame.branch)
       this.#updateStore()
     } else if (frame.type === 'events') {
       const before = view.branches?.get(frame.branch)
@@ -88,6 +89,18 @@ export class Session {
       if (before && branch !== before) this.#store.set({ cursor: Math.min(view.cursor, this.#store.length) }) // Unsaved events were replaced.
       this.#updateStoreThrottled(branch)
     }
+  }
+
+  /** Forgets discarded what-ifs, and leaves them if they are on screen. @param {(id: number) => boolean} isGone */
+  #removeBranches(isGone) {
+    const { branches, branch, comparedBranch } = this.#store.view
+    let shown = branch
+    // The first branch is never discarded. It also stands in for a parent that is already forgotten.
+    while (shown > 1 && (isGone(shown) || !branches?.info(shown))) shown = branches?.info(shown)?.parent ?? 1
+    branches?.remove(isGone)
+    if (isGone(branch))
+      this.#store.set({ branch: shown, followEnd: true, selection: null, explanation: null, keyEvents: null })
+    if (isGone(branch) || isGone(comparedBranch)) this.#store.set({ comparedBranch: 0 })
   }
 
   /** @param {WelcomeFrame} welcome */
@@ -109,6 +122,7 @@ export class Session {
       })
     }
     const existing = this.#store.view.branches
+    if (existing) this.#removeBranches(id => !welcome.branches.some(info => info.id === id))
     const isOtherVersion = this.#behaviorVersion !== welcome.behaviorVersion && !this.#store.view.preview
     const isStale =
       existing && (isOtherVersion || welcome.branches.some(({ id, length }) => existing.eventCounts()[id] > length))

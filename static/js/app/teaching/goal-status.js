@@ -54,7 +54,7 @@ function computeGoalStatus({ goal, conditions, allowed }, attempt, cursor) {
 }
 
 /** Returns the task that starts after event `seq`, if the script has reached one. @param {Store['view']} view @param {number} [seq] */
-const findTaskAt = ({ branches }, seq) =>
+export const findTaskAt = ({ branches }, seq) =>
   branches?.info(SCRIPT_BRANCH)?.script?.tasks?.find(({ event }) => event === seq)
 
 /** @param {Store} store @returns {ChallengeStatus|null} */

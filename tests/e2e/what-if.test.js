@@ -1,0 +1,181 @@
+// Tests what-ifs: changing the outcome of a past message, reading the verdict, and going back or keeping the change.
+
+import assert from 'node:assert/strict'
+import { assertAccessible } from './axe.js'
+import { chromiumTest, createSession, crossBrowserTest, serverTest } from './harness.js'
+
+/** @import { AppPage } from './app-page.js' */
+
+const LAPTOP = { viewport: { width: 1366, height: 657 } }
+const PHONE = { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true }
+/** The cluster of a first visit, in which N-3 wins with the RequestVote messages 1 to 4. */
+const FIRST_CLUSTER = { nodes: 5, seed: 3, timers: { mode: /** @type {const} */ ('running') } }
+
+/** Returns a point on a message's arrow that no mark covers. @param {AppPage} app @param {number} id @returns {Promise<[number, number]>} */
+async function findArrow(app, id) {
+  await app.stableSnapshot()
+  return app.diagram.locator(`.arrow[data-message="${id}"] .line`).evaluate(element => {
+    const line = /** @type {SVGGeometryElement} */ (element)
+    const marks = [...document.querySelectorAll('#diagram :is(.mark, .label)')].map(mark =>
+      mark.getBoundingClientRect(),
+    )
+    const points = [0.85, 0.75, 0.65, 0.5, 0.35].map(fraction =>
+      line.getPointAtLength(fraction * line.getTotalLength()).matrixTransform(line.getScreenCTM() ?? undefined),
+    )
+    /** @param {DOMPoint} point */
+    const isFree = ({ x, y }) =>
+      marks.every(box => x < box.left - 2 || x > box.right + 2 || y < box.top - 2 || y > box.bottom + 2)
+    const { x, y } = points.find(isFree) ?? points[0]
+    return /** @type {[number, number]} */ ([x, y])
+  })
+}
+
+/** @param {AppPage} app @param {number} id @param {string} label */
+async function chooseWhatIf(app, id, label) {
+  await app.page.mouse.click(...(await findArrow(app, id)))
+  await app.button(label).click()
+}
+
+/** Waits for a what-if's result, and returns it. @param {AppPage} app @param {string|RegExp} question @param {string|RegExp} verdict */
+async function waitForVerdict(app, question, verdict) {
+  const result = app.page.getByRole('region', { name: question })
+  await result.getByText(verdict).waitFor()
+  return result
+}
+
+/** Waits until no comparison is open, and the session has the branches with these names. @param {AppPage} app @param {string[]} names */
+async function waitForBranches(app, ...names) {
+  await app.page.locator('rp-comparison').waitFor({ state: 'detached' })
+  /** @param {any} screen @returns {string[]|undefined} */
+  const listNames = screen => screen.state.branches?.list().map((/** @type {any} */ { info }) => info.name)
+  await app.eventually(async () => assert.deepEqual(await app.page.locator('rp-screen').evaluate(listNames), names))
+}
+
+const LOST_BROADCAST = 'What if all 4 RequestVote messages from N-3 are dropped?'
+const OTHER_WINNER = /^N-3 does not win term 1\. N-\d wins term \d instead\./
+
+crossBrowserTest(
+  'two clicks show a lost broadcast, which a reload keeps and going back removes',
+  async (openPage, server) => {
+    const app = await openPage(LAPTOP, await createSession(server, { config: FIRST_CLUSTER }))
+    await app.passTime(220)
+    const events = await app.events()
+    const [x, y] = await findArrow(app, 1)
+    await app.page.mouse.move(x, y - 8)
+    await app.diagram.locator('.diagram-arrow-name', { hasText: 'RequestVote from N-3 to N-1' }).waitFor()
+    const position = await app.position()
+    await app.page.mouse.click(x, y - 70)
+    await chooseWhatIf(app, 1, 'Drop all 4')
+    await waitForVerdict(app, LOST_BROADCAST, OTHER_WINNER)
+    await assertAccessible(app, 'a what-if')
+    await app.button('Back to my run').click()
+    await waitForBranches(app, 'main')
+    assert.deepEqual(await app.position(), position, 'the click on empty space should not have moved the cursor')
+
+    await chooseWhatIf(app, 1, 'Drop all 4')
+    await waitForVerdict(app, LOST_BROADCAST, OTHER_WINNER)
+    await app.page.reload()
+    await waitForVerdict(app, LOST_BROADCAST, OTHER_WINNER)
+    await app.button('Back to my run').click()
+    await waitForBranches(app, 'main')
+    assert.deepEqual(await app.events(), events)
+  },
+)
+
+chromiumTest(
+  'what-ifs stack, a link carries the result, and going back removes all of them',
+  async (openPage, server) => {
+    const app = await openPage(LAPTOP, await createSession(server, { config: FIRST_CLUSTER }))
+    await app.passTime(220)
+    await chooseWhatIf(app, 1, 'Drop instead')
+    await waitForVerdict(app, 'What if the RequestVote from N-3 to N-1 is dropped?', /\.$/)
+    await chooseWhatIf(app, 4, 'Delay instead')
+    const question = 'What if the RequestVote from N-3 to N-5 is delayed by 300 ms?'
+    await waitForVerdict(app, question, /^Later messages on the same link wait behind it\./)
+    await app.button('With the previous change').waitFor()
+    const reader = await openPage(LAPTOP, await app.share())
+    await waitForVerdict(reader, question, (await app.page.locator('#what-if-verdict').textContent()) ?? assert.fail())
+    await reader.button('Keep this change').click()
+    await waitForBranches(reader, 'what if', 'RequestVote from N-3 to N-5 delayed by 300 ms')
+    await app.button('Back to my run').click()
+    await waitForBranches(app, 'main')
+  },
+)
+
+chromiumTest(
+  'without timers, the keyboard drops a past message, keeps the change and delivers it again',
+  async openPage => {
+    const app = await openPage(LAPTOP)
+    await app.elect(1)
+    const history = app.diagram.getByRole('button', { name: 'Past events' })
+    /** @param {RegExp} event */
+    const openMessage = async event => {
+      await app.stableSnapshot()
+      await history.focus()
+      const status = app.diagram.getByText(event)
+      for (let i = 0; i < 30 && !(await status.count()); i++) await app.page.keyboard.press('ArrowUp')
+      await app.page.keyboard.press('Enter')
+      await app.popover.getByText('RequestVote from N-1 to N-2').waitFor()
+    }
+    await openMessage(/^Event \d+\. N-2 handles the RequestVote/)
+    await app.page.keyboard.press('Escape')
+    assert.ok(await app.isFocused(history), 'the focus should return to the past events')
+    await app.page.keyboard.press('Enter')
+    await app.page.keyboard.press('x')
+    const result = await waitForVerdict(app, /N-2 is dropped\?$/, 'Leaders and commits do not change.')
+    assert.ok(await app.isFocused(result), 'the verdict should get the focus')
+    await app.tabTo(app.button('Keep this change'))
+    await app.page.keyboard.press('Enter')
+    await waitForBranches(app, 'main', 'RequestVote from N-1 to N-2 dropped')
+
+    await openMessage(/^Event \d+\. .*dropped/)
+    await app.button('Deliver instead').press('Enter')
+    await waitForVerdict(app, /N-2 is not dropped\?$/, 'Leaders and commits do not change.')
+    await app.button('Back to my run').click()
+    await waitForBranches(app, 'main', 'RequestVote from N-1 to N-2 dropped')
+  },
+)
+
+chromiumTest(
+  'on a phone, a tap near an arrow opens its what-ifs, and a distant result leaves the change in view',
+  async (openPage, server) => {
+    const app = await openPage(PHONE, await createSession(server, { config: FIRST_CLUSTER }))
+    await app.passTime(200)
+    const [x, y] = await findArrow(app, 1)
+    await app.page.touchscreen.tap(x, y - 18)
+    await app.button('Delay all 4').tap()
+    await waitForVerdict(app, /^What if all 4 RequestVote/, /N-3 does not win term 1/)
+    const { change, visible } = await app.diagram.evaluate((/** @type {any} */ diagram) => ({
+      change: diagram.model.comparison.divergence,
+      visible: diagram.visibleEvents,
+    }))
+    assert.ok(
+      visible.from <= change && change <= visible.to,
+      `event ${change} should be among ${JSON.stringify(visible)}`,
+    )
+  },
+)
+
+chromiumTest('a what-if works on etcd', async (openPage, server) => {
+  const app = await openPage(LAPTOP, await createSession(server, { config: { implementation: 'etcd' } }))
+  await app.elect(1)
+  await chooseWhatIf(app, 1, 'Drop both')
+  await waitForVerdict(app, /^What if both .* from N-1 are dropped\?$/, 'N-1 does not win term 1 before the run ends.')
+})
+
+serverTest('a viewer can only inspect an arrow, and loses a what-if when it is discarded', async openPage => {
+  const app = await openPage(LAPTOP)
+  await app.elect(1)
+  const viewKey = await app.page.locator('rp-screen').evaluate((/** @type {any} */ screen) => screen.state.viewKey)
+  const { key } = await app.session()
+  await chooseWhatIf(app, 1, 'Drop both')
+  await waitForVerdict(app, /^What if both/, /does not win/)
+  const viewer = await openPage(LAPTOP, app.page.url().replace(key, viewKey))
+  await waitForVerdict(viewer, /^What if both/, /does not win/)
+  assert.equal(await viewer.button('Keep this change').count(), 0)
+  await app.button('Back to my run').click()
+  await waitForBranches(viewer, 'main')
+  await viewer.page.mouse.click(...(await findArrow(viewer, 1)))
+  await viewer.inspector.getByRole('heading', { name: 'RequestVote from N-1 to N-2' }).waitFor()
+  assert.equal(await viewer.button('Drop instead').count(), 0)
+})
