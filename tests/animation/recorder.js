@@ -85,13 +85,10 @@ export class Recorder {
   async click(target) {
     await this.moveTo(target)
     await this.record(FRAME_MS)
-    await this.press()
-  }
-
-  /** Clicks where the pointer is. */
-  async press() {
     this.#isPressed = true
     await this.record(2 * FRAME_MS)
+    this.#pointer = await findCenter(target) // A playing run may have moved it.
+    await this.#page.mouse.move(this.#pointer.x, this.#pointer.y)
     await this.#page.mouse.down()
     await this.#page.mouse.up()
     this.#isPressed = false
