@@ -99,7 +99,7 @@ test('a comparison with pre-vote opens at the disruption, not at the first diffe
 test('a committed command that one run replaces is the outcome', async () => {
   const source = `title: Why voters compare logs
 timers: {mode: running}
-seed: 20
+seed: 19
 steps:
   - timeout: N-1
   - wait: 76

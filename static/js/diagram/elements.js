@@ -1,6 +1,6 @@
 /** DOM helpers for the diagram and cluster views. Strings are always inserted as text, never parsed as markup. */
 
-import { requestDraw } from '../components/frames.js'
+import { requestDraw } from './frames.js'
 import { isLiteral } from '../model/text/literals.js'
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'

@@ -7,6 +7,14 @@ import '../cluster/log-grid.js'
 class NodeLog extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'breakpoint', 'viewMode', 'comparedBranch')
 
+  constructor() {
+    super()
+    this.addEventListener('rp-explain', event => {
+      event.stopPropagation()
+      this.app.explain(/** @type {CustomEvent} */ (event).detail.target)
+    })
+  }
+
   /** Waits for the rest of the screen, which may add or remove its log table in the same update. */
   refresh() {
     queueMicrotask(() => this.isConnected && super.refresh())
@@ -18,13 +26,8 @@ class NodeLog extends Component {
     const tables = [...document.querySelectorAll('rp-logs')]
     const isOnScreen = tables.some(table => !this.contains(table) && table.checkVisibility())
     if (isOnScreen || !branch || !state?.nodes[id]) return []
-    /** @param {CustomEvent} event */
-    const explain = event => {
-      event.stopPropagation()
-      this.app.explain(event.detail.target)
-    }
     const model = { journal: branch.journal, cursor: state.n, config, violations: branch.info.violations }
-    return [h('rp-logs', { '.onlyNode': id, '.model': model, 'onrp-explain': explain })]
+    return [h('rp-logs', { '.onlyNode': id, '.model': model })]
   }
 }
 defineComponent('rp-node-log', NodeLog)

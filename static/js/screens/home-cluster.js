@@ -2,7 +2,7 @@
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent } from '../components/component.js'
-import { waitForFrame } from '../components/frames.js'
+import { waitForFrame } from '../diagram/frames.js'
 import { icon } from '../components/icons.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { Journal } from '../model/journal/journal.js'

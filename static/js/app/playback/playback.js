@@ -1,7 +1,7 @@
 // Implements the Play button. Playback replays the recorded events, and at the end of the run it lets time pass. In a
 // challenge or a lesson with manual timers, it delivers one message at a time instead.
 
-import { waitForFrame } from '../../components/frames.js'
+import { waitForFrame } from '../../diagram/frames.js'
 import { getTaskStatus } from '../teaching/goal-status.js'
 import { getQuestionAtCursor } from '../teaching/questions.js'
 import { getRepeatIndex } from '../../model/history/repeats.js'
