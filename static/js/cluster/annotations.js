@@ -65,6 +65,8 @@ export function buildRemarks(journal, state, { groups, inMinority }, candidates)
 
 /** The distance between the lines of an annotation, as a multiple of its font size. */
 export const ANNOTATION_LINE_SPACING = 1.2
+/** The preferred distance between an annotation and the path of a message, in unscaled pixels. */
+const LABEL_ROOM = 20
 /** The widest label of a value, in pixels at scale 1. */
 const MAX_VALUE_WIDTH = 110
 /** In a narrower view, the messages need all the space inside the ring. It is in pixels at scale 1. */
@@ -162,7 +164,10 @@ export function placeAnnotation(remarks, node, surroundings, line) {
     const { outside, inside } = listSpots(node, measure(text, font, 500), LINE_HEIGHT * ring.scale, ring)
     const spots = isClient(node.id) ? [...inside, ...outside] : text === 'Down' ? [...outside, ...inside] : outside
     const free = spots.filter(spot => canPlace(spot, node, surroundings))
-    const box = free.find(spot => line.every(([x, y]) => distanceFromBox(spot, x, y) > 2)) ?? free[0]
+    /** @param {number} gap */
+    const findClearSpot = gap => free.find(spot => line.every(([x, y]) => distanceFromBox(spot, x, y) > gap))
+    // A message's label needs room beside its line. Without that room, its arrow bends, possibly through the text.
+    const box = findClearSpot(LABEL_ROOM * ring.scale) ?? findClearSpot(2) ?? free[0]
     if (!box) continue
     occupied.add(box)
     return [{ ...box, text, tone: shown[0].tone, font }]
