@@ -153,7 +153,7 @@ const CLAIMS = [
   [/^Leaders and commits do not change(?: in the first (.+))?\.$/, (c, limit) => agree(c, /./, limit)],
   [/^The responses to clients do not change(?: in the first (.+))?\.$/, (c, limit) => agree(c, /response/, limit)],
   [
-    /^(N-\d+) wins (term \d+) after the original run ends\.$/,
+    /^With this change, (N-\d+) wins (term \d+)\. The original run ends too soon to compare\.$/,
     (c, who, term) => findOnlyIn(c.changed, c.original, `${who} win ${term}`, c)[0]?.time > endOf(c.original),
   ],
   [
@@ -161,12 +161,18 @@ const CLAIMS = [
     c => !agree(c, / win /) && listTimeouts(c.original).some((due, i) => due[1] !== listTimeouts(c.changed)[i]?.[1]),
   ],
   [
-    /^The (crash|isolation|command) (?:of|“.+” to) N-(\d+) no longer reaches a leader\.$/,
+    /^At the time of the (crash|isolation|command) (?:of|“.+” to) N-(\d+), that node is no longer the leader\.$/,
     ({ original, changed }, action, node) => {
       const kind = { isolation: 'network', command: 'ask' }[action] ?? action
       const [old, other] = [original, changed].map(journal => listHits(journal, kind, Number(node)))
       return old.some((hit, i) => hit && other[i] === false)
     },
+  ],
+  [
+    /^(\d+) delayed messages? (?:is|are) then lost\.$/,
+    ({ changed, instead }, count) =>
+      changed.events().filter(({ k, m }) => k === 'lose' && instead.some(({ message }) => message === m)).length ===
+      Number(count),
   ],
   [
     /^Later messages on the same link wait behind it\.$|^Later messages on the same links wait behind them\.$/,
@@ -179,6 +185,7 @@ const CLAIMS = [
           .flatMap(event => event.new ?? [])
           .filter(({ f, o }) => f === message.f && o === message.o)
           .map(other => changed.message(other.id))
+        if (changed.message(id).outcome === 'lose') return false
         return later.length > 0 && later.every(other => other.outcome !== 'handle' || other.ended > (ended || Infinity))
       }),
   ],
