@@ -41,6 +41,7 @@ chromiumTest('one of two clients retries with the new leader after a crash', asy
   await app.waitForPending()
   assert.match(await inspectRequests(app, 'client'), /set x 1\s+x = 1/)
 
+  await app.chooseNodeAction(1, 'Isolate') // A follower that received the command could deny N-2 its vote.
   await app.chooseNodeAction(1, 'Send a command…')
   await app.dialog.getByRole('combobox', { name: 'From' }).selectOption('C-2')
   await app.dialog.getByLabel('Command', { exact: true }).fill('add x 4')

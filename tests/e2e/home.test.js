@@ -47,7 +47,7 @@ chromiumTest(
 chromiumTest(
   'the home cluster stops while it is out of view, and then continues',
   async openPage => {
-    const options = /** @type {const} */ ({ reducedMotion: 'no-preference', viewport: { width: 393, height: 200 } })
+    const options = /** @type {const} */ ({ reducedMotion: 'no-preference', viewport: { width: 393, height: 120 } })
     const app = await openPage(options)
     const ring = app.page.locator('.home-ring rp-cluster')
     const movesWithinFiveFrames = () =>

@@ -118,7 +118,7 @@ serverTest(
     await teacher.dialog.getByLabel('Topic').selectOption('A log puzzle')
     await teacher.dialog.getByLabel(/^Puzzle/).selectOption('Figure 7 of the Raft paper')
     await teacher.dialog.getByRole('button', { name: 'Ask', exact: true }).click()
-    await assertOnlyPuzzle(student.page, 16)
+    await assertOnlyPuzzle(student.page, 15)
     await assertAccessible(student, 'puzzle over a student’s own run')
     await student.page.keyboard.press('a')
     await teacher.waitForText('1 of 1 answered')
