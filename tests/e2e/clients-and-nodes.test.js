@@ -41,12 +41,13 @@ chromiumTest('one of two clients retries with the new leader after a crash', asy
   await app.waitForPending()
   assert.match(await inspectRequests(app, 'client'), /set x 1\s+x = 1/)
 
-  await app.chooseNodeAction(1, 'Isolate') // A follower that received the command could deny N-2 its vote.
   await app.chooseNodeAction(1, 'Send a command…')
   await app.dialog.getByRole('combobox', { name: 'From' }).selectOption('C-2')
   await app.dialog.getByLabel('Command', { exact: true }).fill('add x 4')
   await app.dialog.getByRole('button', { name: 'Send', exact: true }).click()
   await app.dialog.waitFor({ state: 'detached' })
+  // With the command in its log, N-3 could deny N-2 its vote.
+  await app.chooseMessageAction('AppendEntries from N-1 to N-3, pending', 'Drop')
   await app.chooseNodeAction(1, 'Crash')
   await app.elect(2)
   assert.match(await inspectRequests(app, 'C-2'), /add x 4\s+waiting for N-1/)

@@ -26,10 +26,10 @@ chromiumTest('a five-node election and one command fit on a laptop', async (open
   const config = { nodes: 5, seed: 3, timers: { mode: /** @type {const} */ ('running') } }
   const app = await openPage(LAPTOP, await createSession(server, { config }))
   await app.waitForRole(3, 'follower', 0)
-  await app.passTime(196)
+  await app.passTime(191) // The response then arrives before the first heartbeat, which would need more room.
   await app.button('Send set x 1').click()
   await app.diagram.locator('.label', { hasText: 'set x 1' }).waitFor()
-  await app.passTime(45)
+  await app.passTime(30)
   await app.diagram.locator('.label', { hasText: 'x = 1' }).waitFor()
   await app.stableSnapshot()
   /** @param {import('playwright-core').Locator} locator */
