@@ -552,7 +552,7 @@ paths:
                   students: {type: integer, description: The number of students.}
                   retention: {type: integer, description: "The retention period in seconds after the last use, or 0 if the class is lost when the server stops."}
                   requireSchoolId: {type: boolean, description: True if students must enter their school's student ID.}
-                  hasRoster: {type: boolean, description: "True if only the students on a roster can join, and they enter no name."}
+                  hasRoster: {type: boolean, description: "True if only the students on a roster can join."}
                   idColumn: {type: string, description: The heading of the roster's column that students enter as their ID.}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
@@ -576,6 +576,7 @@ paths:
         the `schoolId`, ignoring case, the key is that of a pending device, which waits for approval to use that student's row.
         This works even if the class is full or closed. docs/api.md describes pending devices.
         In a class with a roster, the student claims the row that has the `schoolId`, and the status is 422 if there is none.
+        The key is that of a pending device unless `name` matches the roster.
       requestBody:
         required: true
         content:
@@ -585,7 +586,7 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                name: {type: string, maxLength: 80, description: "Required unless the class has a roster, which supplies the name."}
+                name: {type: string, maxLength: 80, description: "A nickname, or the student's full name if the class has a roster."}
                 schoolId: {type: string, maxLength: 64, description: "The ID that the student's school has given them, which the web app calls the student ID. It consists of letters, digits and the characters `._-@+/`. It grants no access, and only the teacher and that student see it. It is ignored unless the class requires it."}
       responses:
         "201":
@@ -597,8 +598,8 @@ paths:
                 required: [key, studentId, name, waiting]
                 properties:
                   key: {type: string, description: "The student's key, which is needed to connect and reconnect."}
-                  studentId: {type: integer, description: The student's number within the class.}
-                  name: {type: string, description: "The student's name, with a number appended if the name was taken."}
+                  studentId: {type: integer, description: "The student's number within the class, or 0 for a pending device."}
+                  name: {type: string, description: "The student's name, with a number appended if the name was taken. It is empty for a pending device."}
                   waiting: {type: boolean, description: "True if the student must wait for the teacher's approval, which is also the case if their IP address has its full share of the seats."}
         "400": {$ref: "#/components/responses/Problem"}
         "403": {$ref: "#/components/responses/Problem"}

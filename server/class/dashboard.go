@@ -111,10 +111,10 @@ func (c *Class) updateDashboard(s *State, online map[int]bool) bool {
 }
 
 // encodeStudentStatus returns the dashboard row for a student as JSON, or nil if the student has
-// left or is a pending device.
+// left.
 func (c *Class) encodeStudentStatus(s *State, studentID int, online bool) []byte {
 	p := s.Student(studentID)
-	if p == nil || p.request != nil {
+	if p == nil {
 		return nil
 	}
 	out := studentStatus{
@@ -125,7 +125,7 @@ func (c *Class) encodeStudentStatus(s *State, studentID int, online bool) []byte
 		Location:       "teacher-view",
 		Submissions:    submissionResults(p),
 		schoolIdentity: p.schoolIdentity,
-		PendingDevices: s.listDevicesForTeacher(p),
+		PendingDevices: s.listDevicesForTeacher(studentID),
 	}
 	if given, ok := s.activeAnswer(studentID); ok {
 		out.Answer = &given.value

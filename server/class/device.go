@@ -2,65 +2,112 @@ package class
 
 import (
 	"crypto/sha256"
+	"crypto/subtle"
 	"encoding/binary"
 	"fmt"
 	"slices"
+	"time"
 
 	"raftplay/server/api"
 )
 
-// A client that joins with a school ID that has a row becomes a pending device of that row. It is a
-// waiting member without a name, a school ID or a seat, so it can see nothing of the row. Approving
-// it merges it into the row, and the teacher rejects it by removing it.
+// A client that asks for a row and cannot have it at once becomes a pending device. Its request is
+// a small record and not a member, so it can see nothing of the row. An approval gives the row
+// another key. A request that has ended is erased from the store.
+//
+// No request displaces another, and a device that withdraws keeps its place until the request expires.
+// Strangers can therefore neither evict the owner's request nor make the class store more than
+// maxPendingDevices requests for a row in each requestLifetime.
 
 const (
-	// maxPendingDevices is the number of devices that can wait for one row.
-	maxPendingDevices = 3
-	// maxRejectedDevices is the number of requests that a student rejects before only the teacher sees
-	// further ones. It keeps a stranger who knows the student's ID from interrupting them indefinitely.
-	maxRejectedDevices = 3
-	// maxRequestsPerOrigin is the number of requests that one origin can make for one row while the class
-	// is loaded. It keeps a stranger who knows an ID from using up the lifetime joins of a closed class.
-	maxRequestsPerOrigin = 30
+	requestLifetime = 24 * time.Hour
+	// maxPendingDevices is the number of requests that one row can have.
+	maxPendingDevices = 5
+	// maxDeviceKeys is the number of approved devices beyond which only the teacher can approve another.
+	maxDeviceKeys = 20
 )
 
-// deviceRequest is a pending device's request to use a row. It is immutable.
+// deviceRequest is a pending device's request to use a row.
 type deviceRequest struct {
-	row  int    // student ID of the row
-	name string // name that the applicant entered
+	id      int // identifies the device in place of a member ID; see [State.nextDeviceID]
+	key     string
+	row     int    // student ID of the row
+	name    string // name that the applicant entered
+	expires time.Time
+	bytes   int64 // stored size
+
+	isMismatch  bool // whether name differs from the name on the roster
+	isWithdrawn bool
 	// isRejected is true if one of the row's devices has rejected the request. The request remains,
 	// because that device may be an impostor's, and the teacher must be able to overrule it.
 	isRejected bool
 }
 
-// requestSource is an origin together with a row that it asks for.
-type requestSource struct {
-	origin string
-	row    int
+// nextDeviceID returns the ID for a request that is made at the given time. It is at least the Unix
+// time, so that it differs from all student IDs and from the IDs of requests that have been erased.
+func (s *State) nextDeviceID(now time.Time) int { return max(s.lastDeviceID+1, int(now.Unix())) }
+
+// findRequest returns the request of the pending device with the given ID, or nil. The caller must not modify it.
+func (s *State) findRequest(id int) *deviceRequest {
+	for i := range s.requests {
+		if r := &s.requests[i]; r.id == id && !r.isWithdrawn {
+			return r
+		}
+	}
+	return nil
+}
+
+// findPendingDevice returns the ID of the pending device that has key, or 0.
+func (s *State) findPendingDevice(key string) int {
+	for _, r := range s.requests {
+		if !r.isWithdrawn && isSameKey(key, r.key) {
+			return r.id
+		}
+	}
+	return 0
+}
+
+// isSameKey compares a client's key with a stored one in constant time. An empty key matches nothing.
+func isSameKey(key, stored string) bool {
+	return stored != "" && subtle.ConstantTimeCompare([]byte(key), []byte(stored)) == 1
+}
+
+// requestsFor returns the requests for a row, oldest first, including the withdrawn ones.
+func (s *State) requestsFor(row int) (requests []deviceRequest) {
+	for i := range s.requests {
+		if s.requests[i].row == row {
+			requests = append(requests, s.requests[i])
+		}
+	}
+	return requests
 }
 
 // deviceView is the wire format of a pending device.
 type deviceView struct {
-	Device   int    `json:"device"` // the device's member ID
-	Code     string `json:"code"`
-	Name     string `json:"name,omitempty"` // sent only to the teacher, so that a stranger cannot send text to a student
-	Rejected bool   `json:"rejected,omitempty"`
+	Device    int    `json:"device"`
+	Code      string `json:"code"`
+	Name      string `json:"name,omitempty"` // sent only to the teacher, so that a stranger cannot send text to a student
+	Rejected  bool   `json:"rejected,omitempty"`
+	Mismatch  bool   `json:"mismatch,omitempty"`
+	Contested bool   `json:"contested,omitempty"` // sent only to the teacher
+	Unclaimed bool   `json:"unclaimed,omitempty"` // sent only to the device; true if the row has no device that could approve it
 }
 
-// describeDevice returns the wire format of the pending device with the given ID, without its name.
-func (s *State) describeDevice(id int) deviceView {
-	p := s.Student(id)
-	hash := sha256.Sum256([]byte(p.Key))
+// describe returns the part of the request that all parties may see.
+func (r *deviceRequest) describe() deviceView {
+	hash := sha256.Sum256([]byte(r.key))
 	code := binary.BigEndian.Uint64(hash[:]) % 1_000_000
-	return deviceView{Device: id, Code: fmt.Sprintf("%03d %03d", code/1000, code%1000), Rejected: p.request.isRejected}
+	return deviceView{Device: r.id, Code: fmt.Sprintf("%03d %03d", code/1000, code%1000), Rejected: r.isRejected, Mismatch: r.isMismatch}
 }
 
-// listDevicesForTeacher returns all devices that wait for the row p.
-func (s *State) listDevicesForTeacher(p *Student) (views []deviceView) {
-	for _, id := range p.pendingDevices {
-		view := s.describeDevice(id)
-		view.Name = s.Student(id).request.name
-		views = append(views, view)
+// listDevicesForTeacher returns all devices that wait for a row.
+func (s *State) listDevicesForTeacher(row int) (views []deviceView) {
+	for _, r := range s.requestsFor(row) {
+		if !r.isWithdrawn {
+			view := r.describe()
+			view.Name, view.Contested = r.name, s.Student(row).isContested
+			views = append(views, view)
+		}
 	}
 	return views
 }
@@ -73,92 +120,157 @@ type deviceStatus struct {
 
 // deviceStatusFor returns the requests that the student or pending device with the given ID may see.
 func (s *State) deviceStatusFor(id int) (status deviceStatus) {
-	p := s.Student(id)
-	if p.request != nil {
-		return deviceStatus{OwnRequest: new(s.describeDevice(id))}
+	if r := s.findRequest(id); r != nil {
+		view := r.describe()
+		view.Unclaimed = s.Student(r.row).Unclaimed
+		return deviceStatus{OwnRequest: &view}
 	}
-	if p.Waiting || p.rejectedDevices >= maxRejectedDevices {
-		return status
-	}
-	for _, device := range p.pendingDevices {
-		if view := s.describeDevice(device); !view.Rejected {
-			status.PendingDevices = append(status.PendingDevices, view)
+	for _, r := range s.requestsFor(id) {
+		if r.isOpenToStudent() && !s.Student(id).Waiting {
+			status.PendingDevices = append(status.PendingDevices, r.describe())
 		}
 	}
 	return status
 }
 
-// buildDeviceEntry returns the entry that makes the applicant a pending device of a row. If too many
-// devices are waiting, the request replaces one instead of failing, so that a stranger's requests
-// cannot lock out the row's owner.
-func (r joinRequest) buildDeviceEntry(s *State, row int, name string) (Entry, error) {
-	if err := r.seating.checkJoinsLeft(s, r.origin, r.maxStudents); err != nil {
-		return Entry{}, err
-	}
-	if r.seating.deviceRequests[requestSource{r.origin, row}] >= maxRequestsPerOrigin {
+// isOpenToStudent reports whether the row's student may decide the request.
+func (r *deviceRequest) isOpenToStudent() bool {
+	return !r.isWithdrawn && !r.isRejected && !r.isMismatch
+}
+
+// buildDeviceEntry returns the entry that makes the applicant a pending device of a row.
+func (r joinRequest) buildDeviceEntry(s *State, row int, name string, isMismatch bool) (Entry, error) {
+	others := len(s.requestsFor(row))
+	if others >= maxPendingDevices {
 		return Entry{}, api.Errorf(api.LimitReached,
-			"too many devices on this network have asked for this ID; try another network, or ask the teacher for your personal link")
+			"too many devices have asked for this ID in the last 24 hours; check your ID and name, or ask the teacher for your personal link")
 	}
-	e := Entry{Do: entryJoin, StudentID: len(s.Students) + 1, Key: r.key, Name: name, On: true, Origin: r.origin, Into: row}
-	var all []int
-	for i := range s.Students {
-		if s.Students[i].request != nil {
-			all = append(all, i+1)
-		}
-	}
-	if forRow := s.Student(row).pendingDevices; len(forRow) >= maxPendingDevices {
-		e.removes = []int{s.findDeviceToReplace(forRow, r.origin)}
-	} else if len(all) >= r.maxStudents {
-		e.removes = []int{s.findDeviceToReplace(all, r.origin)}
+	now := currentTime()
+	e := Entry{Do: entryRequestDevice, Device: s.nextDeviceID(now), Key: r.key, Name: name, On: isMismatch, Into: row, Time: now}
+	if others > 0 && !s.Student(row).isContested {
+		e.prelude = []Entry{{Do: entryContest, StudentID: row, On: true}}
 	}
 	return e, nil
 }
 
-// findDeviceToReplace returns the oldest of devices from the origin that has the most of them,
-// counting a new one from newOrigin.
-func (s *State) findDeviceToReplace(devices []int, newOrigin string) int {
-	counts := map[string]int{newOrigin: 1}
-	for _, id := range devices {
-		counts[s.Student(id).origin]++
+// applyRequestEntry applies an entry that makes, changes or ends a request.
+func (s *State) applyRequestEntry(e *Entry) {
+	size := int64(len(api.Encode(e)))
+	if e.Do == entryRequestDevice {
+		if s.Student(e.Into) != nil {
+			request := deviceRequest{id: e.Device, key: e.Key, row: e.Into, name: e.Name, expires: e.Time.Add(requestLifetime), bytes: size, isMismatch: e.On}
+			s.requests, s.lastDeviceID = append(s.requests, request), e.Device
+			s.updateStudents(e.Into, func(*Student) {})
+		}
+		return
 	}
-	return slices.MaxFunc(devices, func(a, b int) int { return counts[s.Student(a).origin] - counts[s.Student(b).origin] })
-}
-
-// addPendingDevice applies the join entry of a pending device, which is already in s.Students.
-func (s *State) addPendingDevice(e *Entry) {
-	id := len(s.Students)
-	device := &s.Students[id-1]
-	device.Name, device.skeletons = "", [2]string{}
-	s.attachPendingDevice(id, deviceRequest{row: e.Into, name: e.Name})
-}
-
-// attachPendingDevice makes a pending device wait for the row of its request.
-func (s *State) attachPendingDevice(id int, request deviceRequest) {
-	s.Student(id).request = &request
-	s.updateStudents(request.row, func(p *Student) { p.pendingDevices = append(slices.Clone(p.pendingDevices), id) })
-}
-
-// detachPendingDevice withdraws the request of the member with the given ID, if it is a pending device.
-func (s *State) detachPendingDevice(id int) {
-	if device := s.Student(id); device != nil && device.request != nil {
-		s.updateStudents(device.request.row, func(p *Student) {
-			p.pendingDevices = slices.DeleteFunc(slices.Clone(p.pendingDevices), func(other int) bool { return other == id })
-		})
+	i := slices.IndexFunc(s.requests, func(r deviceRequest) bool { return r.id == e.Device })
+	if i < 0 {
+		return
+	}
+	r := &s.requests[i]
+	s.updateStudents(r.row, func(*Student) {})
+	r.bytes += size
+	r.isRejected = r.isRejected || e.Do == entryRejectDevice
+	r.isWithdrawn = r.isWithdrawn || e.Do == entryWithdrawRequest
+	if e.Do == entryEndRequest {
+		s.unerasedBytes += r.bytes
+		s.requests = slices.Delete(s.requests, i, i+1)
 	}
 }
 
-// findDeviceRequest returns the request of a pending device, provided that the member senderID may decide it.
-func (s *State) findDeviceRequest(device, senderID int) (*deviceRequest, error) {
+// eraseEndedRequests removes the requests that have ended from journal, and reports whether it found any.
+func eraseEndedRequests(journal [][]Entry) bool {
+	ended := map[int]bool{}
+	for _, entries := range journal {
+		for i := range entries {
+			if entries[i].Do == entryEndRequest {
+				ended[entries[i].Device] = true
+			}
+		}
+	}
+	for n, entries := range journal {
+		journal[n] = slices.DeleteFunc(entries, func(e Entry) bool { return ended[e.Device] })
+	}
+	return len(ended) > 0
+}
+
+// chainEntries returns an entry that stores all of entries in order. It is empty if there are none.
+func chainEntries(entries []Entry) Entry {
+	if len(entries) == 0 {
+		return Entry{}
+	}
+	last := entries[len(entries)-1]
+	last.prelude = entries[:len(entries)-1]
+	return last
+}
+
+// expireRequests is the class's own request to end the device requests that have expired at the time now.
+type expireRequests struct {
+	teacherOnly
+	now time.Time
+}
+
+func (r expireRequests) buildEntry(s *State, _ int) (Entry, error) {
+	var ends []Entry
+	for _, request := range s.requests {
+		if !r.now.Before(request.expires) {
+			ends = append(ends, Entry{Do: entryEndRequest, Device: request.id})
+		}
+	}
+	return chainEntries(ends), nil
+}
+
+// endExpiredRequests must be called from the class's goroutine.
+func (c *Class) endExpiredRequests() {
+	r := expireRequests{now: time.Now()}
+	if e, _ := r.buildEntry(c.state.Load(), teacherID); e.Do != entryNone && c.corruption == "" {
+		c.handleBatch([]*pendingRequest{{Request: r, senderID: teacherID, done: make(chan struct{})}})
+	}
+}
+
+// findRequestToDecide returns the request of a pending device, provided that the member senderID may decide it.
+func (s *State) findRequestToDecide(device, senderID int) (*deviceRequest, error) {
 	errGone := api.Errorf(api.NotFound, "that device is no longer waiting for approval")
-	p := s.Student(device)
-	if p == nil || p.request == nil {
+	r := s.findRequest(device)
+	if r == nil {
 		return nil, errGone
 	}
-	isOwnRequest := p.request.row == senderID && !p.request.isRejected
+	isOwnRequest := r.row == senderID && r.isOpenToStudent()
 	if senderID != teacherID && !isOwnRequest {
 		return nil, errGone
 	}
-	return p.request, nil
+	return r, nil
+}
+
+// buildDecisionEntries returns the entries that end a request that the member senderID has decided. The
+// teacher's decision on the last device that waits for a row also clears the row's mark and its withdrawn requests.
+func (s *State) buildDecisionEntries(r *deviceRequest, senderID int) []Entry {
+	entries := []Entry{{Do: entryEndRequest, Device: r.id}}
+	if senderID != teacherID || len(s.listDevicesForTeacher(r.row)) > 1 {
+		return entries
+	}
+	for _, other := range s.requestsFor(r.row) {
+		if other.isWithdrawn {
+			entries = append(entries, Entry{Do: entryEndRequest, Device: other.id})
+		}
+	}
+	if s.Student(r.row).isContested {
+		entries = append(entries, Entry{Do: entryContest, StudentID: r.row})
+	}
+	return entries
+}
+
+// buildApprovalEntries returns the entries that give a pending device's key to its row.
+func (s *State) buildApprovalEntries(r *deviceRequest, senderID int) []Entry {
+	entries, p := s.buildDecisionEntries(r, senderID), s.Student(r.row)
+	if !p.Unclaimed {
+		return append(entries, Entry{Do: entryAddDevice, StudentID: r.row, Key: r.key})
+	}
+	if !p.NamedByTeacher { // The roster has no name for this student.
+		entries = append(entries, Entry{Do: entryRename, StudentID: r.row, Name: s.uniqueName(r.name, r.row)})
+	}
+	return append(entries, Entry{Do: entryClaim, StudentID: r.row, Key: r.key})
 }
 
 // ApproveDevice is the request of the teacher or of a row's student to let a pending device use the row.
@@ -168,11 +280,14 @@ type ApproveDevice struct {
 }
 
 func (r ApproveDevice) buildEntry(s *State, senderID int) (Entry, error) {
-	request, err := s.findDeviceRequest(r.Device, senderID)
+	request, err := s.findRequestToDecide(r.Device, senderID)
 	if err != nil {
 		return Entry{}, err
 	}
-	return Entry{Do: entryMerge, StudentID: r.Device, Into: request.row}, nil
+	if senderID != teacherID && len(s.Student(senderID).deviceKeys) >= maxDeviceKeys {
+		return Entry{}, api.Errorf(api.LimitReached, "you have approved %d devices; open your personal link on the new one, or ask the teacher", maxDeviceKeys)
+	}
+	return chainEntries(s.buildApprovalEntries(request, senderID)), nil
 }
 
 // RejectDevice is the request of the teacher or of a row's student to reject a pending device. Only
@@ -183,27 +298,18 @@ type RejectDevice struct {
 }
 
 func (r RejectDevice) buildEntry(s *State, senderID int) (Entry, error) {
-	if _, err := s.findDeviceRequest(r.Device, senderID); err != nil {
+	request, err := s.findRequestToDecide(r.Device, senderID)
+	if err != nil {
 		return Entry{}, err
 	}
 	if senderID == teacherID {
-		return Entry{Do: entryRemove, StudentID: r.Device}, nil
+		return chainEntries(s.buildDecisionEntries(request, senderID)), nil
 	}
-	return Entry{Do: entryRejectDevice, StudentID: senderID, Number: r.Device}, nil
+	return Entry{Do: entryRejectDevice, StudentID: senderID, Device: r.Device}, nil
 }
 
-// applyRejection records that a student has rejected a pending device.
-func (s *State) applyRejection(e *Entry) {
-	s.updateStudents(e.StudentID, func(p *Student) { p.rejectedDevices++ })
-	s.updateStudents(e.Number, func(p *Student) {
-		if p.request != nil {
-			p.request = &deviceRequest{row: p.request.row, name: p.request.name, isRejected: true}
-		}
-	})
-}
-
-// ApproveUncontested is the teacher's request to approve several pending devices. It skips a device
-// if its row is online, has another pending device, or has rejected it.
+// ApproveUncontested is the teacher's request to approve several pending devices. It skips a device if its
+// name does not match the roster, or if its row is online, has rejected it or has been asked for by another device.
 type ApproveUncontested struct {
 	teacherOnly
 	Devices []int `json:"devices"`
@@ -214,20 +320,13 @@ type ApproveUncontested struct {
 func (r ApproveUncontested) buildEntry(s *State, _ int) (Entry, error) {
 	var approvals []Entry
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(r.Devices))) {
-		p := s.Student(id)
-		if p == nil || p.request == nil {
+		request := s.findRequest(id)
+		if request == nil || request.isRejected || request.isMismatch {
 			continue
 		}
-		row := p.request.row
-		isContested := p.request.isRejected || r.online[row] || len(s.Student(row).pendingDevices) > 1
-		if !isContested {
-			approvals = append(approvals, Entry{Do: entryMerge, StudentID: id, Into: row})
+		if !r.online[request.row] && !s.Student(request.row).isContested {
+			approvals = append(approvals, s.buildApprovalEntries(request, teacherID)...)
 		}
 	}
-	if len(approvals) == 0 {
-		return Entry{}, nil
-	}
-	e := approvals[0]
-	e.prelude = approvals[1:]
-	return e, nil
+	return chainEntries(approvals), nil
 }

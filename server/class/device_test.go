@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -8,9 +9,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"raftplay/server/access"
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 )
 
 // newClassWithIDs returns a class that asks for IDs, and the student Ada, whose ID is "ab12".
@@ -27,7 +31,8 @@ func joinWithIDRequest(name, schoolID, origin string) joinRequest {
 
 func (tc *testClass) joinWithID(name, schoolID string) int {
 	tc.t.Helper()
-	return tc.mustDo(teacherID, joinWithIDRequest(name, schoolID, "")).StudentID
+	e := tc.mustDo(teacherID, joinWithIDRequest(name, schoolID, ""))
+	return cmp.Or(e.Device, e.StudentID)
 }
 
 // expectKeyOwner checks which member the key of name stands for. A want of 0 means nobody.
@@ -43,7 +48,7 @@ func (tc *testClass) expectKeyOwner(name string, want int) {
 func (tc *testClass) eraseAndReplay() string {
 	tc.t.Helper()
 	journal := [][]Entry{slices.Clone(tc.entries)}
-	eraseFormerStudents(journal)
+	eraseJournal(journal)
 	text := api.Encode(journal[0])
 	var entries []Entry
 	if err := json.Unmarshal(text, &entries); err != nil {
@@ -57,7 +62,7 @@ func (tc *testClass) eraseAndReplay() string {
 		text := written(tc.t, newGradebook(s, true, 0).WriteJSON)
 		for i := range s.Students {
 			if p := s.Student(i + 1); p != nil {
-				text += fmt.Sprintln(i+1, s.findKeyHolder(p.Key), p.Waiting, p.rejectedDevices, s.listDevicesForTeacher(p))
+				text += fmt.Sprintln(i+1, s.findKeyHolder(p.Key), p.Waiting, p.isContested, s.listDevicesForTeacher(i+1))
 			}
 		}
 		return text
@@ -84,7 +89,7 @@ func TestSchoolIDBelongsToOneRow(t *testing.T) {
 	tc.mustDo(teacherID, SetSchoolID{StudentID: ada, SchoolID: "AB12"})
 	tc.mustDo(early, SupplySchoolID{SchoolID: "AB13"})
 	tc.mustDo(teacherID, AdmitStudent{})
-	if tc.CountAdmitted() != 2 || !tc.Student(laptop).Waiting {
+	if tc.CountAdmitted() != 2 || tc.findRequest(laptop) == nil {
 		t.Errorf("admitting all students has admitted a device: %s", api.Encode(tc.Students))
 	}
 }
@@ -120,47 +125,78 @@ func TestOnlyTheRowOrTheTeacherApprovesADevice(t *testing.T) {
 	tc.eraseAndReplay()
 }
 
-func TestStrangerCannotCrowdOutOrKeepInterruptingTheOwner(t *testing.T) {
+func TestClassmateCannotEvictTheOwnerOrWinThroughApproveAll(t *testing.T) {
 	tc, ada := newClassWithIDs(t)
-	owner := tc.mustDo(teacherID, joinWithIDRequest("Laptop", "ab12", "home")).StudentID
-	interruptions := 0
-	for n := range 20 {
-		device := tc.mustDo(teacherID, joinWithIDRequest(fmt.Sprint("Stranger", n), "ab12", "elsewhere")).StudentID
-		if len(tc.deviceStatusFor(ada).PendingDevices) > 0 {
-			interruptions++
-			tc.mustDo(ada, RejectDevice{Device: device})
-		}
+	owner := tc.joinWithID("Owner", "ab12")
+	var classmate []int
+	for n := range maxPendingDevices - 1 {
+		classmate = append(classmate, tc.joinWithID(fmt.Sprint("Classmate", n), "ab12"))
 	}
-	if pending := tc.Student(ada).pendingDevices; len(pending) != maxPendingDevices || pending[0] != owner || interruptions != maxRejectedDevices {
-		t.Errorf("devices %v are waiting after %d interruptions", pending, interruptions)
+	for _, extra := range classmate[1:] {
+		tc.mustDo(extra, Leave{})
 	}
-	for n := range 9 { // Pending devices hold none of the ten seats, and at most ten of them wait.
-		tc.joinWithID(fmt.Sprint("Student", n), fmt.Sprint(n))
-		tc.mustDo(teacherID, joinWithIDRequest(fmt.Sprint("Device", n), fmt.Sprint(n), "elsewhere"))
+	tc.expectRejected(teacherID, joinWithIDRequest("Another", "ab12", "elsewhere"), api.LimitReached, "personal link")
+	if tc.findRequest(owner) == nil {
+		t.Fatal("the owner's request was evicted")
 	}
-	waiting := slices.DeleteFunc(slices.Clone(tc.Students), func(p Student) bool { return p.request == nil })
-	if len(waiting) != 10 || tc.CountAdmitted() != 10 || tc.Student(owner) == nil {
-		t.Errorf("%d devices are waiting: %s", len(waiting), api.Encode(tc.Students))
-	}
+	tc.mustDo(owner, Leave{})
+	tc.mustDo(teacherID, ApproveUncontested{Devices: classmate})
+	tc.expectKeyOwner("Classmate0", 0)
+
+	// The mark outlasts all requests, and only the teacher's decision clears it.
+	tc.mustDo(teacherID, expireRequests{now: time.Now().Add(requestLifetime)})
 	tc.eraseAndReplay()
+	late := tc.joinWithID("Late", "ab12")
+	tc.mustDo(teacherID, ApproveUncontested{Devices: []int{late}})
+	tc.mustDo(teacherID, RejectDevice{Device: late})
+	tc.mustDo(teacherID, ApproveUncontested{Devices: []int{tc.joinWithID("Laptop", "ab12")}})
+	tc.expectKeyOwner("Laptop", ada)
 }
 
-func TestOneAddressCannotAskForARowIndefinitely(t *testing.T) {
-	registries, _ := newRegistries(t, 1)
-	c := openClass(t, registries[0], routerIP)
-	mustExecute(t, c, teacherID, RequireSchoolID{On: true})
-	applicant := Applicant{Name: "Ada", SchoolID: "ab12"}
-	for n := range 1 + maxRequestsPerOrigin {
-		if _, err := c.Join(attackerIP, applicant); err != nil {
-			t.Fatalf("join %d: %v", n, err)
+func TestFloodOfRequestsLeavesNothingBehind(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		registries, _ := newRegistries(t, 1)
+		c := openClass(t, registries[0], routerIP)
+		mustExecute(t, c, teacherID, RequireSchoolID{On: true})
+		applicant := Applicant{Name: "Ada", SchoolID: "ab12"}
+		if _, err := c.Join(routerIP, applicant); err != nil {
+			t.Fatal(err)
 		}
+		mustExecute(t, c, teacherID, SetJoinPolicy{JoinPolicy: JoinClosed})
+		for n := range 4880 {
+			joined, err := c.Join(fairshare.Owner(fmt.Sprintf("2001:db8:0:%x::/64", n%256)), Applicant{Name: "Flood", SchoolID: "ab12"})
+			if err == nil && n%2 == 0 {
+				mustExecute(t, c, c.state.Load().findPendingDevice(joined.Key), Leave{})
+			}
+		}
+		time.Sleep(requestLifetime + time.Minute)
+		stored, err := c.registry.readClass(c.Code)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if s, text := c.state.Load(), fmt.Sprintf("%s", stored.records); len(s.Students) != 1 || len(stored.records) > 30 || strings.Contains(text, "Flood") {
+			t.Fatalf("the class has %d members and the records %s", len(s.Students), text)
+		}
+		laptop, err := c.Join(routerIP, applicant)
+		if err != nil {
+			t.Fatal(err)
+		}
+		mustExecute(t, c, 1, ApproveDevice{Device: c.state.Load().findPendingDevice(laptop.Key)})
+		if _, err := c.ImportRoster(c.state.Load().Key, RosterImport{File: []byte("ab12 Ada\ncd34 Ben")}); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
+func TestStudentApprovesALimitedNumberOfDevices(t *testing.T) {
+	tc, ada := newClassWithIDs(t)
+	for n := range maxDeviceKeys {
+		tc.mustDo(ada, ApproveDevice{Device: tc.joinWithID(fmt.Sprint("Device", n), "ab12")})
 	}
-	if _, err := c.Join(attackerIP, applicant); api.CodeOf(err) != api.LimitReached {
-		t.Errorf("a request beyond the limit got the error %v", err)
-	}
-	if _, err := c.Join(routerIP, applicant); err != nil {
-		t.Errorf("another address cannot ask: %v", err)
-	}
+	last := ApproveDevice{Device: tc.joinWithID("Last", "ab12")}
+	tc.expectRejected(ada, last, api.LimitReached, "personal link")
+	tc.mustDo(teacherID, last)
+	tc.expectKeyOwner("Last", ada)
 }
 
 func TestApprovingAllSkipsContestedRows(t *testing.T) {
@@ -175,7 +211,7 @@ func TestApprovingAllSkipsContestedRows(t *testing.T) {
 	}
 	tc.mustDo(rejecting, RejectDevice{Device: devices[0]})
 	tc.mustDo(teacherID, ApproveUncontested{Devices: append(devices, online, 0, 99), online: map[int]bool{online: true}})
-	for n, want := range append(devices[:4:4], tc.findBySchoolID("free1"), tc.findBySchoolID("free2")) {
+	for n, want := range []int{0, 0, 0, 0, tc.findBySchoolID("free1"), tc.findBySchoolID("free2")} {
 		tc.expectKeyOwner(fmt.Sprint("Device", n), want)
 	}
 }
@@ -199,18 +235,18 @@ func TestMovingARowOverrulesTheImpostor(t *testing.T) {
 		tc.mustDo(impostor, RejectDevice{Device: owner})
 		tc.mustDo(impostor, RejectDevice{Device: bystander})
 		tc.expectRejected(teacherID, MoveStudent{StudentID: impostor, Device: impostor}, api.NotFound, "not waiting")
-		tc.mustDo(teacherID, MoveStudent{StudentID: impostor, Device: owner, DiscardWork: discard})
+		owner = tc.mustDo(teacherID, MoveStudent{StudentID: impostor, Device: owner, DiscardWork: discard}).Into
 		tc.expectKeyOwner("Ada", 0)
 		tc.expectKeyOwner("Accomplice", 0)
 		tc.expectKeyOwner("Owner", owner)
 		p := tc.Student(owner)
-		if tc.findBySchoolID("ab12") != owner || p.Waiting || !slices.Equal(p.pendingDevices, []int{bystander}) {
+		if tc.findBySchoolID("ab12") != owner || p.Waiting || tc.findRequest(bystander).row != owner {
 			t.Errorf("discard=%v: the owner's row is %+v", discard, p)
 		}
 		_, hasAnswer := tc.activeAnswer(owner)
 		stored := tc.eraseAndReplay()
 		kept := []bool{hasAnswer, len(p.Submissions) > 0, p.Name == "Ada", strings.Contains(stored, "first-link"), strings.Contains(stored, `"Ada"`)}
-		if slices.Contains(kept, discard) || (tc.unerasedBytes > 0) != discard {
+		if slices.Contains(kept, discard) || tc.unerasedBytes == 0 {
 			t.Errorf("discard=%v: kept %v, with %d bytes to erase", discard, kept, tc.unerasedBytes)
 		}
 		tc.mustDo(teacherID, MoveStudent{StudentID: owner})

@@ -73,14 +73,20 @@ const (
 	entryCorrectAnswer   entryKind = "correct-answer" // sets a question's correct answer, or removes it if On is false
 	entryRequireSchoolID entryKind = "require-school-id"
 	entrySchoolID        entryKind = "school-id"
-	entryTeacherKey      entryKind = "teacher-key"   // replaces the teacher's key
-	entryLinkSaved       entryKind = "link-saved"    // records that the teacher has saved the teacher link
-	entryMerge           entryKind = "merge"         // merges a row or a pending device into the row Into
-	entryMove            entryKind = "move"          // gives a row to the member Into; On discards its work
-	entryRejectDevice    entryKind = "reject-device" // records that a student rejects the pending device Number
-	entryRoster          entryKind = "roster"        // sets the columns of the roster, or removes the roster if Roster is nil
-	entryRosterLine      entryKind = "roster-line"   // sets or clears a student's Line; On marks a new row, which is unclaimed
-	entryClaim           entryKind = "claim"         // gives an unclaimed row the key of its first device
+	entryTeacherKey      entryKind = "teacher-key"      // replaces the teacher's key
+	entryLinkSaved       entryKind = "link-saved"       // records that the teacher has saved the teacher link
+	entryMerge           entryKind = "merge"            // merges a row into the row Into
+	entryMove            entryKind = "move"             // gives a row to the member Into; On discards its work
+	entryRequestDevice   entryKind = "request-device"   // asks for the row Into; On means that Name does not match the roster
+	entryRejectDevice    entryKind = "reject-device"    // records that a student rejects a pending device
+	entryWithdrawRequest entryKind = "withdraw-request" // records that a pending device has stopped waiting
+	entryEndRequest      entryKind = "end-request"      // deletes a request that was decided or has expired
+	entryContest         entryKind = "contest"          // marks a row that several devices have asked for, or clears the mark
+	entryAddDevice       entryKind = "add-device"       // gives a row the key of an approved device
+	entryRelease         entryKind = "release"          // makes a row unclaimed again, with a Key that nobody knows
+	entryRoster          entryKind = "roster"           // sets the columns of the roster, or removes the roster if Roster is nil
+	entryRosterLine      entryKind = "roster-line"      // sets or clears a student's Line; On marks a new row, which is unclaimed
+	entryClaim           entryKind = "claim"            // gives an unclaimed row the key of its first device
 	entryQuestion        entryKind = "ask"
 	entryAnswer          entryKind = "answer"
 	entryReveal          entryKind = "reveal"
@@ -107,12 +113,13 @@ type Entry struct {
 	Submission *Submission `json:"submission,omitempty"`
 	Origin     string      `json:"origin,omitempty"` // pseudonym for the client IP of a student who joins
 	SchoolID   string      `json:"schoolId,omitempty"`
-	Into       int         `json:"into,omitempty"` // member that takes over a row; in a join entry, the row that a pending device asks for
+	Into       int         `json:"into,omitempty"`   // member that takes over a row, or the row that a pending device asks for
+	Device     int         `json:"device,omitempty"` // pending device that the change affects
 	Roster     *Roster     `json:"roster,omitempty"`
 	Line       *rosterLine `json:"line,omitempty"`
 	Assignment *Assignment `json:"assignment,omitempty"`
 	Source     string      `json:"source,omitempty"`    // new text of the assignment, if it is a stored lesson
-	Time       time.Time   `json:"time,omitzero"`       // when the exercises were recorded or the question was asked
+	Time       time.Time   `json:"time,omitzero"`       // when the exercises were recorded, the question was asked or the device asked
 	Exercises  []int       `json:"exercises,omitempty"` // see [RecordExercises]
 
 	removes []int   // IDs of students whose removal is stored as separate entries before this entry

@@ -73,6 +73,7 @@ type ownStatus struct {
 	schoolIdentity
 	deviceStatus
 	MustStay       bool `json:"mustStay,omitempty"`
+	Preview        bool `json:"preview,omitempty"`
 	HasFixedName   bool `json:"hasFixedName,omitempty"`
 	GradesRevision int  `json:"gradesRevision"`
 
@@ -164,6 +165,10 @@ func (c *Class) encodeClassFrame(s *State, memberID int, n *attendanceCounts) []
 		RequireSchoolID: s.RequireSchoolID,
 		HasRoster:       s.Roster != nil,
 	}
+	if s.findRequest(memberID) != nil {
+		self := &ownStatus{Waiting: true, Submissions: []submissionResult{}, deviceStatus: s.deviceStatusFor(memberID)}
+		return api.Encode(waitingFrame{f.Type, f.Class, f.Title, f.JoinPolicy, f.Retention, f.Role, self, f.RequireSchoolID})
+	}
 	if p := s.Student(memberID); p != nil {
 		f.Self = &ownStatus{
 			studentBadge:   newBadge(memberID, p),
@@ -174,6 +179,7 @@ func (c *Class) encodeClassFrame(s *State, memberID int, n *attendanceCounts) []
 			schoolIdentity: p.schoolIdentity,
 			deviceStatus:   s.deviceStatusFor(memberID),
 			MustStay:       s.mustStay(p),
+			Preview:        p.isPreview,
 			HasFixedName:   p.NamedByTeacher,
 			GradesRevision: s.revision + p.revision,
 			Lessons:        s.lessonViews(p),
@@ -263,7 +269,7 @@ func newTeacherView(run *RunRef) *teacherView {
 }
 
 // Done is the response to a successful request. Question is set for a new question, Key for
-// [GetStudentKey] and [MoveStudent], and Verdict for a submission.
+// [GetStudentKey], [StartPreview] and [MoveStudent], and Verdict for a submission.
 type Done struct {
 	Type     string `json:"type"`
 	ID       int64  `json:"id"`

@@ -39,7 +39,9 @@ type gradebookRow struct {
 // teacher gets the row of the student with the given ID, or all rows if studentID is 0.
 func (c *Class) Gradebook(key string, studentID int) (*Gradebook, error) {
 	s := c.state.Load()
-	switch id, known := s.authenticate(key); {
+	id, known := s.authenticate(key)
+	s, id = c.stateFor(s, id)
+	switch {
 	case !known || !s.canSeeScores(id, studentID):
 		return nil, api.Errorf(api.Forbidden, "only the teacher and the student can see a student's scores; send the header Authorization: Bearer KEY")
 	case id != teacherID:

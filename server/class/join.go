@@ -32,15 +32,15 @@ func (c *Class) PublicInfo() PublicInfo {
 
 // Applicant describes a student who wants to join a class.
 type Applicant struct {
-	Name     string `json:"name"`     // ignored if the class has a roster
+	Name     string `json:"name"`
 	SchoolID string `json:"schoolId"` // ignored unless the class requires it
 }
 
 // JoinResult is the response to a student who joins a class.
 type JoinResult struct {
-	Key       string `json:"key"` // the student's secret key
-	StudentID int    `json:"studentId"`
-	Name      string `json:"name"` // nickname, with a number appended if it was already taken
+	Key       string `json:"key"`       // the student's secret key
+	StudentID int    `json:"studentId"` // 0 for a pending device
+	Name      string `json:"name"`      // nickname, with a number appended if it was already taken
 	Waiting   bool   `json:"waiting"`
 }
 
@@ -54,6 +54,9 @@ func (c *Class) Join(client fairshare.Owner, applicant Applicant) (JoinResult, e
 		origin = c.registry.Pseudonyms.Of(client + fairshare.Owner(" "+c.Code))
 	}
 	e, err := c.executeRequest(teacherID, joinRequest{applicant, rand.Text(), c.registry.Limits.Students, origin, &c.seating})
+	if e.Do == entryRequestDevice {
+		return JoinResult{Key: e.Key, Waiting: true}, err
+	}
 	if p := c.state.Load().Student(e.StudentID); p != nil && e.Do == entryClaim {
 		e.Name = p.Name
 	}
@@ -72,11 +75,13 @@ func (c *Class) setQuotaOwner(client fairshare.Owner) {
 }
 
 // MemberOwner returns the owner that is charged for the member who has key. ok is false unless key
-// belongs to the teacher or to an admitted student.
+// belongs to the teacher, the preview or an admitted student.
 func (c *Class) MemberOwner(key string) (owner fairshare.Owner, ok bool) {
 	s := c.state.Load()
 	memberID, known := s.authenticate(key)
-	return c.Owner().Member(memberID), known && (memberID == teacherID || !s.Students[memberID-1].Waiting)
+	p := s.Student(memberID)
+	isWaiting := p != nil && p.Waiting
+	return c.Owner().Member(memberID), known && !isWaiting
 }
 
 // AssignedScenarios returns the names of the lessons and challenges that students can submit.

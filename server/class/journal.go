@@ -29,10 +29,7 @@ func (c *Class) handleBatch(batch []*pendingRequest) {
 			r.err = err
 		}
 		if r.err == nil && r.entry.Origin != "" {
-			c.seating.recordJoin(&r.entry)
-		}
-		if join, isJoin := r.Request.(joinRequest); isJoin && errors.Is(r.err, errNotOnRoster) {
-			c.seating.recordWrongID(join.origin, maxJoins(join.maxStudents))
+			c.seating.joins[r.entry.Origin]++
 		}
 		close(r.done)
 	}
@@ -90,13 +87,14 @@ func (c *Class) applyBatch(state *State, batch []*pendingRequest) (entries []Ent
 }
 
 // applyWithPrelude applies e after the entries that it depends on, and returns them all in order.
-// Removing a student first removes the devices that wait for their row.
+// Removing a student first ends the requests for their row.
 func (s *State) applyWithPrelude(e Entry) (applied []Entry) {
-	removes := e.removes
-	if p := s.Student(e.StudentID); p != nil && e.Do == entryRemove {
-		removes = slices.Concat(removes, p.pendingDevices)
+	if e.Do == entryRemove {
+		for _, r := range s.requestsFor(e.StudentID) {
+			applied = append(applied, s.applyWithPrelude(Entry{Do: entryEndRequest, Device: r.id})...)
+		}
 	}
-	for _, id := range removes {
+	for _, id := range e.removes {
 		applied = append(applied, s.applyWithPrelude(Entry{Do: entryRemove, StudentID: id})...)
 	}
 	for _, earlier := range e.prelude {
@@ -114,7 +112,7 @@ func (c *Class) checkWritable(s *State, r *pendingRequest) error {
 		return nil
 	case c.corruption != "":
 		return api.Errorf(api.Internal, "%s", c.corruption)
-	case r.entry.Do == entryRemove:
+	case r.entry.Do == entryRemove || r.entry.Do == entryEndRequest || r.entry.Do == entryWithdrawRequest:
 		return nil
 	case r.entry.Do == entryTeacherKey || r.entry.Do == entryLinkSaved: // The teacher of a full class must be able to reach its grades.
 		return nil

@@ -16,13 +16,15 @@ import (
 // Refresh, Next, CloseReason and Published must be called only from the goroutine that writes to
 // the connection.
 type Member struct {
-	class *Class
-	ref   *classRef
-	id    int
-	key   string
-	wake  chan struct{}
+	class        *Class
+	ref          *classRef
+	id           int // ID of the member or the pending device
+	key          string
+	pendingOwner *fairshare.Owner // the client that is charged if this is a pending device; otherwise nil
+	wake         chan struct{}
 
 	state       *State
+	idInState   int // differs from id only for the preview
 	teacherView *teacherView
 	counts      *attendanceCounts
 	dashboard   *dashboard
@@ -46,7 +48,7 @@ type welcomeFrame struct {
 }
 
 // Connect adds a connection to the class with the given code and returns it with its encoded
-// welcome frame. key must be the teacher's key or a student's key. The class stays in memory until
+// welcome frame. key must be the teacher's key, or that of a student, a pending device or the preview. The class stays in memory until
 // [Member.Leave] is called.
 func (reg *Registry) Connect(owner fairshare.Owner, code, key string) (*Member, []byte, error) {
 	ref, err := reg.acquireClass(owner, code)
@@ -55,6 +57,10 @@ func (reg *Registry) Connect(owner fairshare.Owner, code, key string) (*Member, 
 	}
 	c := ref.Class
 	memberID, known := c.state.Load().authenticate(key)
+	var pendingOwner *fairshare.Owner
+	if device := c.state.Load().findPendingDevice(key); device != 0 {
+		memberID, known, pendingOwner = device, true, &owner
+	}
 	if !known {
 		reg.releaseClass(ref)
 		if c.state.Load().isFormerTeacherKey(key) {
@@ -63,13 +69,14 @@ func (reg *Registry) Connect(owner fairshare.Owner, code, key string) (*Member, 
 		if s := c.state.Load(); s.wasMoved(s.findKeyHolder(key)) {
 			return nil, nil, errMoved
 		}
-		return nil, nil, api.Errorf(api.Forbidden, "this key is not valid for the class; you may have been removed, so join again with the class code")
+		return nil, nil, api.Errorf(api.Forbidden,
+			"this key is not valid for the class; you may have been removed, or your request may have expired, so join again with the class code")
 	}
 	if memberID == teacherID { // From now on, the teacher's location decides whether the class is the local user's.
 		c.setQuotaOwner(owner)
 		c.refreshAssignments(c.state.Load().Assignments...)
 	}
-	m := &Member{class: c, ref: ref, id: memberID, key: key, wake: make(chan struct{}, 1)}
+	m := &Member{class: c, ref: ref, id: memberID, key: key, pendingOwner: pendingOwner, wake: make(chan struct{}, 1)}
 	c.mu.Lock()
 	c.members[m] = struct{}{}
 	c.mu.Unlock()
@@ -94,7 +101,12 @@ func (m *Member) Leave() {
 }
 
 // Owner returns the owner that is charged for the member.
-func (m *Member) Owner() fairshare.Owner { return m.class.Owner().Member(m.id) }
+func (m *Member) Owner() fairshare.Owner {
+	if m.pendingOwner != nil { // A stranger gets no part of the class's share.
+		return *m.pendingOwner
+	}
+	return m.class.Owner().Member(m.id)
+}
 
 // MayAct always returns true, because every member can send requests.
 func (m *Member) MayAct() bool { return true }
@@ -117,17 +129,34 @@ func (m *Member) Refresh() {
 	m.published = time.Time{}
 	m.state, m.teacherView, m.counts, m.dashboard = c.state.Load(), c.teacherView.Load(), c.counts.Load(), c.dashboard.Load()
 	m.accessErr = m.checkKey(m.state)
+	m.state, m.idInState = c.stateFor(m.state, m.id)
 }
 
 // checkKey returns an error if the key with which the member connected is no longer valid in s.
 func (m *Member) checkKey(s *State) error {
-	if m.id == teacherID && m.key != s.Key {
-		return errTeacherKeyReplaced
+	if m.pendingOwner != nil {
+		return m.checkRequest(s)
 	}
 	if s.followMerges(m.id) != m.id {
 		return errMerged
 	}
+	if s.countKeyChanges(m.id) > 0 {
+		if _, known := s.authenticate(m.key); !known {
+			return keyChangeError(m.id)
+		}
+	}
 	return s.checkAccess(m.id)
+}
+
+// checkRequest returns an error if the pending device is no longer waiting in s.
+func (m *Member) checkRequest(s *State) error {
+	if s.findRequest(m.id) != nil {
+		return nil
+	}
+	if _, isApproved := s.authenticate(m.key); isApproved {
+		return errMerged
+	}
+	return api.Errorf(api.Forbidden, "this device's request was rejected or withdrawn, or it has expired")
 }
 
 // Next returns the next frame that the member has not received, or nil if the member has caught up
@@ -144,7 +173,10 @@ func (m *Member) Next() []byte {
 }
 
 func (m *Member) buildNextFrame() []byte {
-	p := m.state.Student(m.id)
+	p, request := m.state.Student(m.idInState), m.state.findRequest(m.id)
+	if request != nil {
+		p = m.state.Student(request.row) // The row's revision covers its requests.
+	}
 	if m.accessErr != nil {
 		return nil // CloseReason reports the error.
 	}
@@ -152,12 +184,12 @@ func (m *Member) buildNextFrame() []byte {
 	if p != nil {
 		studentRevision = p.revision
 	}
-	waiting := p != nil && p.Waiting
+	waiting := request != nil || p != nil && p.Waiting
 	hasNewState := m.sentRevision != m.state.revision || m.sentStudentRevision != studentRevision
 	hasNewCounts := m.sentCounts != m.counts && !waiting
 	if !m.sentClassFrame || hasNewState || hasNewCounts {
 		m.sentClassFrame, m.sentRevision, m.sentStudentRevision, m.sentCounts = true, m.state.revision, studentRevision, m.counts
-		return m.class.encodeClassFrame(m.state, m.id, m.counts)
+		return m.class.encodeClassFrame(m.state, m.idInState, m.counts)
 	}
 	if waiting {
 		return nil
@@ -189,7 +221,8 @@ func (m *Member) Published() time.Time { return m.published }
 
 // ValidateRequest returns the error that r would cause in the current state, without executing r.
 func (m *Member) ValidateRequest(r Request) error {
-	_, err := buildAuthorizedEntry(m.class.state.Load(), m.id, r)
+	s, id := m.class.stateFor(m.class.state.Load(), m.id)
+	_, err := buildAuthorizedEntry(s, id, r)
 	return err
 }
 
@@ -208,7 +241,14 @@ func (m *Member) ExecuteRequest(ctx context.Context, r Request) (done Done, err 
 		c.wakeMembers(func(*Member) bool { return true })
 		return Done{Type: "done"}, nil
 	}
+	if m.id == previewID {
+		return Done{Type: "done"}, c.executeInPreview(r)
+	}
 	switch req := r.(type) {
+	case StartPreview:
+		if m.id == teacherID {
+			c.updatePreview(func([]Entry) []Entry { return nil })
+		}
 	case RecordExercises:
 		c.refreshAssignments(c.state.Load().assignment(req.Name))
 	case ApproveUncontested:
@@ -228,7 +268,11 @@ func (m *Member) ExecuteRequest(ctx context.Context, r Request) (done Done, err 
 		r = req
 	}
 	entry, err := c.executeRequest(m.id, r)
-	done.Type, done.Key = "done", entry.Key
+	done.Type = "done"
+	switch r.(type) {
+	case GetStudentKey, MoveStudent, StartPreview: // Other entries hold keys that the sender must not learn.
+		done.Key = entry.Key
+	}
 	if entry.Do == entryQuestion {
 		done.Question = entry.Number
 	}

@@ -52,7 +52,11 @@ func (r MergeStudents) buildEntry(s *State, _ int) (Entry, error) {
 	if s.Student(r.StudentID).OnRoster && s.Student(r.Into).OnRoster {
 		return Entry{}, api.Errorf(api.Refused, "the roster lists both students, so each needs a row; choose another student, or import a corrected roster")
 	}
-	return Entry{Do: entryMerge, StudentID: r.StudentID, Into: r.Into}, nil
+	e := Entry{Do: entryMerge, StudentID: r.StudentID, Into: r.Into}
+	if len(s.requestsFor(r.StudentID)) > 0 && len(s.requestsFor(r.Into)) > 0 {
+		e.prelude = []Entry{{Do: entryContest, StudentID: r.Into, On: true}}
+	}
+	return e, nil
 }
 
 // MoveStudent is the teacher's request to give a row to one of its pending devices or, if Device is
@@ -70,18 +74,20 @@ func (r MoveStudent) buildEntry(s *State, _ int) (Entry, error) {
 		return Entry{}, err
 	}
 	// The entry repeats the name and the school ID, because discarding the work erases the entries that first recorded them.
-	e := Entry{Do: entryMove, StudentID: r.StudentID, Into: r.Device, Name: p.Name, SchoolID: p.SchoolID, On: r.DiscardWork}
-	if r.Device == 0 {
-		e.Into, e.Key = len(s.Students)+1, rand.Text()
-		e.prelude = []Entry{{Do: entryJoin, StudentID: e.Into, Key: e.Key, On: true}}
+	e := Entry{Do: entryMove, StudentID: r.StudentID, Name: p.Name, SchoolID: p.SchoolID, On: r.DiscardWork}
+	e.Into, e.Key = len(s.Students)+1, rand.Text()
+	if r.Device != 0 {
+		request := s.findRequest(r.Device)
+		if request == nil || request.row != r.StudentID {
+			return Entry{}, api.Errorf(api.NotFound, "that device is not waiting for this student's approval")
+		}
+		if r.DiscardWork && !p.NamedByTeacher { // An impostor chose the current name.
+			e.Name = s.uniqueName(request.name, r.StudentID)
+		}
+		e.Key, e.prelude = "", append(s.buildDecisionEntries(request, teacherID), Entry{Do: entryJoin, StudentID: e.Into, Key: request.key, On: true})
 		return e, nil
 	}
-	if !slices.Contains(p.pendingDevices, r.Device) {
-		return Entry{}, api.Errorf(api.NotFound, "that device is not waiting for this student's approval")
-	}
-	if r.DiscardWork && !p.NamedByTeacher { // An impostor chose the current name.
-		e.Name = s.uniqueName(cmp.Or(s.Student(r.Device).request.name, placeholderName(r.Device)), r.StudentID)
-	}
+	e.prelude = []Entry{{Do: entryJoin, StudentID: e.Into, Key: e.Key, On: true}}
 	return e, nil
 }
 
@@ -91,12 +97,10 @@ func (s *State) applySuccession(e *Entry) {
 	if from == nil || into == nil || from == into {
 		return
 	}
-	s.detachPendingDevice(e.StudentID)
-	former := Student{Removed: true, Key: from.Key, revision: from.revision + 1}
+	former := Student{Removed: true, Key: from.Key, deviceKeys: from.deviceKeys, revision: from.revision + 1}
 	if e.Do == entryMove {
-		s.detachPendingDevice(e.Into)
 		into.Name, into.skeletons, into.NamedByTeacher = e.Name, nameSkeletons(e.Name), from.NamedByTeacher
-		into.SchoolID, into.Waiting, into.request = e.SchoolID, false, nil
+		into.SchoolID, into.Waiting = e.SchoolID, false
 		into.active = true // The seat must remain until the owner opens the link.
 		former.isMoved = true
 	} else {
@@ -104,12 +108,7 @@ func (s *State) applySuccession(e *Entry) {
 		former.mergedInto = e.Into
 	}
 	into.absorbRosterLine(from)
-	for _, device := range from.pendingDevices {
-		request := *s.Student(device).request
-		request.row = e.Into
-		request.isRejected = request.isRejected && !e.discardsWork() // An impostor's rejections are erased with the work.
-		s.attachPendingDevice(device, request)
-	}
+	s.redirectRequests(e)
 	into.absorbAdjustments(from) // They concern the person, so they outlast an impostor's work.
 	if e.discardsWork() {
 		s.unerasedBytes += from.stored.total()
@@ -120,6 +119,18 @@ func (s *State) applySuccession(e *Entry) {
 	}
 	into.revision++
 	*from = former
+}
+
+// redirectRequests makes the devices that wait for the row that e merges or moves wait for its successor.
+func (s *State) redirectRequests(e *Entry) {
+	into := s.Student(e.Into)
+	into.isContested = into.isContested || s.Student(e.StudentID).isContested
+	for i := range s.requests {
+		if r := &s.requests[i]; r.row == e.StudentID {
+			r.row = e.Into
+			r.isRejected = r.isRejected && !e.discardsWork() // An impostor's rejections are erased with the work.
+		}
+	}
 }
 
 // discardsWork reports whether e moves a row without its work.
@@ -247,5 +258,6 @@ func eraseDiscardedWork(journal [][]Entry, discarded map[int]bool) (erased bool)
 // outlastsDiscardedWork reports whether e still affects a row after its student's work was discarded.
 func (e *Entry) outlastsDiscardedWork() bool {
 	isTeachersName := e.Do == entryRename && e.On
-	return slices.Contains([]entryKind{entryAdjust, entryRosterLine, entryClaim}, e.Do) || e.isSuccession() || isTeachersName
+	kinds := []entryKind{entryAdjust, entryRosterLine, entryClaim, entryRelease, entryAddDevice, entryContest}
+	return slices.Contains(kinds, e.Do) || e.isSuccession() || isTeachersName
 }

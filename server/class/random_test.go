@@ -27,7 +27,7 @@ func (rc *randomClass) pickSchoolID() string {
 	return fmt.Sprintf("%c%d", "aAb"[rc.IntN(3)], rc.IntN(4))
 }
 
-// pickMember returns the ID of a student or a pending device, or an unused ID if there is none.
+// pickMember returns the ID of a student, or an unused ID if there is none.
 func (rc *randomClass) pickMember() int {
 	for _, i := range rc.Perm(len(rc.Students)) {
 		if !rc.Students[i].Removed {
@@ -56,12 +56,19 @@ func (rc *randomClass) pickRoster() Request {
 // pickRequest returns a request and its sender.
 func (rc *randomClass) pickRequest(step int) (int, Request) {
 	one, other, device, question := rc.pickMember(), rc.pickMember(), 0, len(rc.Questions)
-	if p := rc.Student(one); p != nil && len(p.pendingDevices) > 0 {
-		device = p.pendingDevices[rc.IntN(len(p.pendingDevices))]
+	if requests := rc.requestsFor(one); len(requests) > 0 {
+		device = requests[rc.IntN(len(requests))].id
 	}
 	switch rc.IntN(5) {
 	case 0:
-		return teacherID, joinWithIDRequest(fmt.Sprint("Device ", step), rc.pickSchoolID(), fmt.Sprint(rc.IntN(2)))
+		if device != 0 && rc.IntN(4) == 0 {
+			return device, Leave{}
+		}
+		request := joinWithIDRequest(fmt.Sprint("Device ", step), rc.pickSchoolID(), fmt.Sprint(rc.IntN(2)))
+		if rc.pickFlag() {
+			request.Name = "Person " + request.SchoolID[1:]
+		}
+		return teacherID, request
 	case 1, 2:
 		submission := solution(1+rc.IntN(3), rc.IntN(5))
 		submission.Time = time.Unix(int64(step), 0).UTC()
@@ -94,7 +101,7 @@ func (rc *randomClass) describeClass(s *State) string {
 	for i := range s.Students {
 		if p := s.Student(i + 1); p != nil {
 			text += fmt.Sprintln(i+1, p.Name, p.schoolIdentity, p.Waiting, p.NamedByTeacher, p.hasOtherEntries && p.Unclaimed,
-				s.mustStay(p), p.rejectedDevices, s.listDevicesForTeacher(p))
+				s.mustStay(p), p.isContested, s.listDevicesForTeacher(i+1))
 		}
 	}
 	for _, key := range rc.keys {
@@ -109,7 +116,7 @@ func (rc *randomClass) reload() {
 	if err := json.Unmarshal(api.Encode(rc.entries), &journal[0]); err != nil {
 		rc.t.Fatal(err)
 	}
-	eraseFormerStudents(journal)
+	eraseJournal(journal)
 	replayed := newState(newTestClass(rc.t).Header)
 	for i := range journal[0] {
 		replayed.apply(&journal[0][i])
@@ -132,7 +139,7 @@ func (rc *randomClass) checkIdentities() {
 		if known && rc.ousted[key] {
 			rc.t.Fatalf("%q has regained access after %s", key, api.Encode(rc.entries))
 		}
-		rc.ousted[key] = !known
+		rc.ousted[key] = !known && rc.findPendingDevice(key) == 0
 	}
 	if _, err := csv.NewReader(strings.NewReader(rc.exportCSV())).ReadAll(); err != nil {
 		rc.t.Fatal(err)

@@ -26,6 +26,12 @@ func (teacherOnly) requiresTeacher() {}
 
 // buildAuthorizedEntry checks that the sender is allowed to send r, and returns the entry to store.
 func buildAuthorizedEntry(s *State, senderID int, r Request) (Entry, error) {
+	if s.findRequest(senderID) != nil {
+		if _, isLeaving := r.(Leave); isLeaving {
+			return Entry{Do: entryWithdrawRequest, Device: senderID}, nil
+		}
+		return Entry{}, api.Errorf(api.Forbidden, "this device is still waiting for approval")
+	}
 	sender := s.Student(senderID)
 	switch r.(type) {
 	case joinRequest, syncRequest: // These internal requests have no sender.
@@ -35,11 +41,7 @@ func buildAuthorizedEntry(s *State, senderID int, r Request) (Entry, error) {
 			return Entry{}, api.Errorf(api.Forbidden, "only the teacher can do that")
 		}
 		return r.buildEntry(s, senderID)
-	case Leave: // Students and pending devices may leave before they are admitted.
-	case SetNickname, SupplySchoolID: // Students may identify themselves before they are admitted.
-		if sender != nil && sender.request != nil {
-			return Entry{}, api.Errorf(api.Forbidden, "this device is still waiting for approval")
-		}
+	case Leave, SetNickname, SupplySchoolID: // Students may leave or identify themselves before they are admitted.
 	default:
 		if sender != nil && sender.Waiting {
 			return Entry{}, api.Errorf(api.Forbidden, "you are still waiting for the teacher to admit you")
@@ -77,7 +79,7 @@ func normalizeLine(field, text string, maxLen int) (string, error) {
 // findStudent returns the student with the given ID, or an error if the class has no such student.
 func findStudent(s *State, studentID int) (*Student, error) {
 	p := s.Student(studentID)
-	if p == nil || p.request != nil {
+	if p == nil {
 		return nil, api.Errorf(api.NotFound, "student %d is not in the class; they may have been removed", studentID)
 	}
 	return p, nil
@@ -114,7 +116,7 @@ func (r joinRequest) buildEntry(s *State, _ int) (Entry, error) {
 		}
 	}
 	if row := s.findBySchoolID(schoolID); row != 0 {
-		return r.buildDeviceEntry(s, row, name)
+		return r.buildDeviceEntry(s, row, name, false)
 	}
 	if s.JoinPolicy == JoinClosed {
 		return Entry{}, errClosed
@@ -158,12 +160,13 @@ func buildRenameEntry(s *State, name string, e Entry) (Entry, error) {
 	return e, err
 }
 
-// Leave is a student's request to leave the class and have their data erased.
+// Leave is a student's request to leave the class and have their data erased. A student on the roster
+// gives back the row instead, and a pending device withdraws its request.
 type Leave struct{ api.FrameHead }
 
 func (Leave) buildEntry(s *State, senderID int) (Entry, error) {
 	if s.Student(senderID).OnRoster {
-		return Entry{}, api.Errorf(api.Forbidden, "you are on the class's roster, so only the teacher can remove you and your scores")
+		return s.buildReleaseEntry(senderID)
 	}
 	if s.mustStay(s.Student(senderID)) {
 		return Entry{}, api.Errorf(api.Forbidden, "you have a graded answer or an adjusted score, so only the teacher can remove you and your scores")
@@ -173,8 +176,12 @@ func (Leave) buildEntry(s *State, senderID int) (Entry, error) {
 
 // mustStay reports whether p cannot leave. In a class with school IDs, a student could otherwise answer
 // the teacher's questions under several identities and delete the ones that were wrong, or escape an
-// override by joining again.
+// override by joining again. A row of the roster can be given back only while it has no work.
 func (s *State) mustStay(p *Student) bool {
+	if p.OnRoster {
+		hasWork := p.stored.firstAnswers > 0 || len(p.Submissions) > 0 || len(p.lessons) > 0
+		return hasWork || p.releases >= maxReleases
+	}
 	return s.RequireSchoolID && (p.stored.firstAnswers > 0 || len(p.adjustments) > 0)
 }
 

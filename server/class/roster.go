@@ -14,8 +14,8 @@ import (
 // Each line of a roster is a student, so that the teacher can grade it before anyone has claimed it,
 // and so that removing the student erases the line. Until it is claimed, nobody knows its key.
 //
-// A school ID is not a secret. The only way to learn a name from an ID is to claim the row, which
-// the teacher sees, and a student on the roster cannot leave to hide the claim.
+// A school ID is not a secret, so a claim also needs the student's name. A client learns the name on the
+// roster only after it has entered a matching one, or after an approval.
 
 // Roster describes the columns of a class's roster. It is immutable. The JSON keys are a stored
 // format, so they must not change.
@@ -56,10 +56,8 @@ func (p *Student) setRosterLine(line *rosterLine) {
 	}
 }
 
-// maxWrongIDs is the number of unknown IDs that one origin can try while the class is loaded. Its later
-// claims need approval, so that guessing reveals no more names and takes no more rows. They are not
-// rejected, because a whole lecture hall can share the origin.
-const maxWrongIDs = 200
+// maxReleases is the number of times that a row can be given back, each of which the class stores for good.
+const maxReleases = 5
 
 var errNotOnRoster = api.Errorf(api.Refused, "this ID is not on the class's roster; check it, including any leading zeros, or ask the teacher to add you")
 
@@ -70,18 +68,47 @@ func (r joinRequest) buildClaimEntry(s *State) (Entry, error) {
 	if err != nil {
 		return Entry{}, err
 	}
+	name, err := normalizeLine("your name", r.Name, maxNameLength)
+	if err != nil {
+		return Entry{}, err
+	}
 	row := s.findBySchoolID(schoolID)
-	switch p := s.Student(row); {
+	p := s.Student(row)
+	isListedByName := p != nil && p.OnRoster && p.line.Name != ""
+	isMatch := isListedByName && matchesRosterName(name, p.line.Name)
+	switch {
 	case p != nil && !p.Unclaimed:
-		return r.buildDeviceEntry(s, row, "")
 	case s.JoinPolicy == JoinClosed:
 		return Entry{}, errClosed
 	case p == nil || !p.OnRoster:
 		return Entry{}, errNotOnRoster
-	case s.JoinPolicy == JoinWithApproval || r.seating.wrongIDs[r.origin] >= maxWrongIDs:
-		return r.buildDeviceEntry(s, row, "")
+	case isMatch && s.JoinPolicy == JoinOpen:
+		return Entry{Do: entryClaim, StudentID: row, Key: r.key}, nil
 	}
-	return Entry{Do: entryClaim, StudentID: row, Key: r.key}, nil
+	return r.buildDeviceEntry(s, row, name, isListedByName && !isMatch)
+}
+
+var errReleased = api.Errorf(api.Forbidden, "this row of the roster has been given back; join again with your own ID and name")
+
+// buildReleaseEntry returns the entry with which a student on the roster gives back their row.
+func (s *State) buildReleaseEntry(row int) (Entry, error) {
+	if s.mustStay(s.Student(row)) {
+		return Entry{}, api.Errorf(api.Forbidden, "this row of the roster has work, or was given back too often; ask the teacher to move it to its owner")
+	}
+	return Entry{Do: entryRelease, StudentID: row, Key: rand.Text()}, nil
+}
+
+// applyRelease makes a row unclaimed, and invalidates all keys that stood for it.
+func (s *State) applyRelease(e *Entry) {
+	for i := range s.Students {
+		if s.followMerges(i+1) == e.StudentID {
+			s.Students[i].Key, s.Students[i].deviceKeys = "", nil
+		}
+	}
+	s.updateStudents(e.StudentID, func(p *Student) {
+		p.Key, p.Unclaimed, p.HandRaised, p.OwnRun = e.Key, true, false, nil
+		p.releases++
+	})
 }
 
 // applyRosterEntry applies an entry that adds p to the roster, removes p from it, or records that p's student has joined.
@@ -328,7 +355,7 @@ func countRows(rows []int) (n int) {
 func (s *State) unlistOtherRows(e *Entry, rows []int, schoolIDs []string, changes *RosterChanges) {
 	for i := range s.Students {
 		p := &s.Students[i]
-		if p.Removed || p.request != nil || slices.Contains(rows, i+1) {
+		if p.Removed || slices.Contains(rows, i+1) {
 			continue
 		}
 		if p.Waiting || p.Unclaimed && !p.hasOtherEntries {

@@ -1,12 +1,12 @@
 package class
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"raftplay/server/api"
-	"raftplay/server/fairshare"
 )
 
 func (tc *testClass) importRoster(text, idColumn string) (changes RosterChanges) {
@@ -38,27 +38,28 @@ func (tc *testClass) expectExport(starts ...string) {
 	}
 }
 
-func TestStudentsClaimTheirRosterLineByID(t *testing.T) {
+func TestStudentsClaimTheirRosterLineByIDAndName(t *testing.T) {
 	tc := newTestClass(t)
 	tc.importRoster("a1 Ada Byron\nb2", "")
 	if n := tc.CountAdmitted(); n != 0 {
 		t.Errorf("%d unclaimed rows count as admitted", n)
 	}
 	tc.expectRejected(teacherID, claimRequest("Eve", "c3"), api.Refused, "not on the class's roster")
-	ada := tc.mustDo(teacherID, claimRequest("Eve", " A1 ")).StudentID
-	if id, _ := tc.authenticate("key of Eve A1 "); id != ada || tc.Student(ada).Name != "Ada Byron" || tc.CountAdmitted() != 1 {
+	ada := tc.mustDo(teacherID, claimRequest("byron ada", " A1 ")).StudentID
+	if id, _ := tc.authenticate("key of byron ada A1 "); id != ada || tc.Student(ada).Name != "Ada Byron" || tc.CountAdmitted() != 1 {
 		t.Errorf("the claim gives member %d in %s", id, api.Encode(tc.State))
 	}
-	if second := tc.mustDo(teacherID, claimRequest("", "a1")); !second.On || second.Name != "" {
-		t.Errorf("a second claim does not wait, or learns the name: %+v", second)
+	if second := tc.mustDo(teacherID, claimRequest("Ada Byron", "a1")); second.Do != entryRequestDevice {
+		t.Errorf("a second claim does not wait: %+v", second)
 	}
 	tc.expectRejected(ada, SetNickname{Name: "Eve"}, api.Forbidden, "ask the teacher")
-	tc.expectRejected(ada, Leave{}, api.Forbidden, "roster")
+	tc.mustDo(ada, solution(1, 9))
+	tc.expectRejected(ada, Leave{}, api.Forbidden, "has work")
 	tc.expectRejected(ada, RemoveRoster{}, api.Forbidden, "only the teacher")
 	tc.expectRejected(teacherID, SetSchoolID{StudentID: ada, SchoolID: "z9"}, api.Refused, "roster")
 	tc.expectRejected(teacherID, RequireSchoolID{}, api.Refused, "roster")
 	tc.mustDo(teacherID, SetJoinPolicy{JoinPolicy: JoinClosed})
-	tc.expectRejected(teacherID, claimRequest("", "b2"), api.Forbidden, "not accepting")
+	tc.expectRejected(teacherID, claimRequest("Ben", "b2"), api.Forbidden, "not accepting")
 
 	tc.mustDo(teacherID, GetStudentKey{StudentID: 2}) // A personal link works even in a closed class.
 	tc.mustDo(2, SetNickname{Name: "Ben"})            // The roster has no name for this student.
@@ -72,15 +73,15 @@ func TestClaimsWaitIfTheClassRequiresApproval(t *testing.T) {
 	tc := newTestClass(t)
 	tc.importRoster("1 Ada\n2 Ben\n3 Cleo", "")
 	tc.mustDo(teacherID, SetJoinPolicy{JoinPolicy: JoinWithApproval})
-	tc.mustDo(teacherID, RejectDevice{Device: tc.mustDo(teacherID, claimRequest("", "1")).StudentID})
+	tc.mustDo(teacherID, RejectDevice{Device: tc.mustDo(teacherID, claimRequest("Ada", "1")).Device})
 	var e Entry
-	for i, id := range []string{"1", "3", "2"} {
-		if e = tc.mustDo(teacherID, claimRequest(strings.Repeat("x", i), id)); !e.On || tc.CountAdmitted() != 0 {
+	for i, name := range []string{"Ada", "Ben"} {
+		if e = tc.mustDo(teacherID, claimRequest(name, fmt.Sprint(i+1))); e.Device == 0 || tc.CountAdmitted() != 0 {
 			t.Fatalf("the claim does not wait: %+v", e)
 		}
 	}
-	tc.mustDo(teacherID, ApproveDevice{Device: e.StudentID})
-	if id, _ := tc.authenticate("key of xx2"); id != 2 || tc.CountAdmitted() != 1 || !tc.Student(3).Unclaimed {
+	tc.mustDo(teacherID, ApproveDevice{Device: e.Device})
+	if id, _ := tc.authenticate("key of Ben2"); id != 2 || tc.CountAdmitted() != 1 || !tc.Student(1).Unclaimed {
 		t.Errorf("only the approved claim must get its row: %s", api.Encode(tc.State))
 	}
 }
@@ -155,7 +156,7 @@ func TestImportingARosterAgainKeepsAllWork(t *testing.T) {
 func TestARosterLineMovesWithItsRowAndIsErasedWithIt(t *testing.T) {
 	tc := newTestClass(t)
 	tc.importRoster(canvasRoster, "")
-	impostor := tc.mustDo(teacherID, claimRequest("", "020001")).StudentID
+	impostor := tc.mustDo(teacherID, claimRequest("Ada Byron", "020001")).StudentID
 	tc.mustDo(impostor, solution(3, 4))
 	owner := tc.mustDo(teacherID, MoveStudent{StudentID: impostor, DiscardWork: true}).Into
 	tc.expectExport("Student,", `"Byron, Ada",71,020001,abyron,A and B,`, `"Ng, Ben",72,`)
@@ -184,7 +185,7 @@ func TestOnlyTheTeacherImportsARosterAndAPreviewChangesNothing(t *testing.T) {
 		}
 	})
 	withClass(t, registries[1], code, func(c *Class) {
-		if joined, err := c.Join("", Applicant{SchoolID: "1"}); err != nil || joined.Name != "Ada" || joined.Waiting {
+		if joined, err := c.Join("", Applicant{Name: "Ada", SchoolID: "1"}); err != nil || joined.Name != "Ada" || joined.Waiting {
 			t.Errorf("joining on another replica: %+v, %v", joined, err)
 		}
 	})
@@ -202,7 +203,7 @@ func TestImportKeepsAnOverrideAndAdmitsNobody(t *testing.T) {
 	}
 	tc.mustDo(teacherID, AdjustScore{StudentID: ada, Column: "assignment:two-leaders", Adjustment: Adjustment{Points: new(1.5)}})
 	tc.importRoster("2 Ben", "")
-	tc.expectRejected(teacherID, claimRequest("", "1"), api.Refused, "not on the class's roster")
+	tc.expectRejected(teacherID, claimRequest("Ada", "1"), api.Refused, "not on the class's roster")
 	tc.importRoster("1 Ada\n2 Ben", "")
 	tc.expectExport("Student,", "Ada (1),,1,1,,1.5", "Ben (2),")
 }
@@ -217,7 +218,7 @@ func TestStudentsKeepTheirRowsWhenTheRosterChangesItsColumns(t *testing.T) {
 	} {
 		tc := newTestClass(t)
 		tc.importRoster(files[0], "")
-		ada := tc.mustDo(teacherID, claimRequest("", "20001")).StudentID
+		ada := tc.mustDo(teacherID, claimRequest("Ada", "20001")).StudentID
 		changes := tc.importRoster(files[1], "")
 		if p := tc.Student(ada); changes.Matched != 2 || !p.OnRoster || p.Name != "Ada" {
 			t.Errorf("%s: %+v", name, changes)
@@ -225,28 +226,56 @@ func TestStudentsKeepTheirRowsWhenTheRosterChangesItsColumns(t *testing.T) {
 	}
 }
 
-func TestClaimsWaitAfterAnAddressHasGuessedManyIDs(t *testing.T) {
+func TestGuessingIDsTakesNoRowAndRevealsNoName(t *testing.T) {
 	registries, _ := newRegistries(t, 1)
 	c := openClass(t, registries[0], routerIP)
-	if _, err := c.ImportRoster(c.state.Load().Key, RosterImport{File: []byte("1 Ada\n2 Ben\n3 Cleo")}); err != nil {
+	var roster []byte
+	for n := range 300 {
+		roster = fmt.Appendf(roster, "%d Secret %c%c\n", 30001+n, 'A'+n/26, 'a'+n%26)
+	}
+	if _, err := c.ImportRoster(c.state.Load().Key, RosterImport{File: roster}); err != nil {
 		t.Fatal(err)
 	}
-	expectClaim := func(client fairshare.Owner, schoolID, wantName string) {
-		t.Helper()
-		if joined, err := c.Join(client, Applicant{SchoolID: schoolID}); err != nil || joined.Name != wantName || joined.Waiting != (wantName == "") {
-			t.Errorf("claiming %s gives %+v, %v", schoolID, joined, err)
+	var devices []int
+	for n := range 400 {
+		joined, err := c.Join(attackerIP, Applicant{Name: []string{"a", "Secret", "Eve Stone", "S A"}[n%4], SchoolID: fmt.Sprint(30001 + n)})
+		seen := fmt.Sprint(joined, err)
+		if device := c.state.Load().findPendingDevice(joined.Key); device != 0 {
+			devices = append(devices, device)
+			seen += string(c.encodeClassFrame(c.state.Load(), device, &attendanceCounts{}))
+		}
+		if strings.Contains(seen, "Secret") {
+			t.Fatalf("guess %d reveals %s", n, seen)
 		}
 	}
-	for n := range maxWrongIDs {
-		if n == maxWrongIDs-1 {
-			expectClaim(attackerIP, "1", "Ada")
+	mustExecute(t, c, teacherID, ApproveUncontested{Devices: devices})
+	if n := c.PublicInfo().Students; n != 0 || len(devices) != 300 {
+		t.Errorf("the guesses have taken %d rows, and %d of them wait", n, len(devices))
+	}
+	if joined, err := c.Join(attackerIP, Applicant{Name: "Secret Aa", SchoolID: "30001"}); err != nil || joined.Waiting {
+		t.Errorf("the owner gets %+v, %v", joined, err)
+	}
+}
+
+func TestGivingBackARowEndsItsKeysAndConnections(t *testing.T) {
+	registries, _ := newRegistries(t, 1)
+	c := openClass(t, registries[0], routerIP)
+	if _, err := c.ImportRoster(c.state.Load().Key, RosterImport{File: []byte("1 Ada Byron")}); err != nil {
+		t.Fatal(err)
+	}
+	for n := range maxReleases + 1 {
+		joined, err := c.Join(routerIP, Applicant{Name: "Ada Byron", SchoolID: "1"})
+		if err != nil || joined.Waiting {
+			t.Fatalf("claim %d gives %+v, %v", n, joined, err)
 		}
-		if _, err := c.Join(attackerIP, Applicant{SchoolID: "wrong"}); api.CodeOf(err) != api.Refused {
-			t.Fatal(err)
+		m := connectMember(t, c, joined.Key)
+		done, err := m.ExecuteRequest(t.Context(), Leave{})
+		m.Refresh()
+		_, known := c.state.Load().authenticate(joined.Key)
+		if outcomes := []bool{err == nil, !known, m.CloseReason() != nil}; slices.Contains(outcomes, n == maxReleases) || done.Key != "" {
+			t.Errorf("leaving after claim %d gives %+v, %v, %v", n, done, err, outcomes)
 		}
 	}
-	expectClaim(attackerIP, "2", "")
-	expectClaim(routerIP, "3", "Cleo")
 }
 
 func TestExportLeavesOutRowsThatShareAnID(t *testing.T) {

@@ -32,25 +32,6 @@ func maxJoins(maxStudents int) int { return joinsPerSeat * max(maxStudents, 2*mi
 type seating struct {
 	lastSeen map[int]attendance // by student ID
 	joins    map[string]int     // number of joins by origin since the class was loaded
-
-	deviceRequests map[requestSource]int // number of those joins that asked for an existing row
-	wrongIDs       map[string]int        // number of attempts by origin to claim an ID that is not on the roster
-}
-
-// recordWrongID counts an attempt to claim an unknown ID. It tracks at most maxOrigins origins.
-func (t *seating) recordWrongID(origin string, maxOrigins int) {
-	isTracked := t.wrongIDs[origin] > 0 || len(t.wrongIDs) < maxOrigins
-	if origin != "" && isTracked {
-		t.wrongIDs[origin]++
-	}
-}
-
-// recordJoin counts a stored join entry.
-func (t *seating) recordJoin(e *Entry) {
-	t.joins[e.Origin]++
-	if e.Into != 0 {
-		t.deviceRequests[requestSource{e.Origin, e.Into}]++
-	}
 }
 
 // attendance records when a student was last online. If online is false, the student has never been
@@ -99,7 +80,7 @@ func (t *seating) findSeat(s *State, origin string, maxStudents int) (reclaimed 
 	}
 	seats, enrolled, admitted := map[string]int{}, 0, 0
 	for i := range s.Students {
-		if p := &s.Students[i]; !p.Removed && p.request == nil {
+		if p := &s.Students[i]; !p.Removed {
 			seats[p.origin]++
 			enrolled++
 			if p.origin == origin && !p.Waiting {
@@ -137,8 +118,7 @@ func (t *seating) findUnusedSeat(s *State, seats map[string]int, eligible func(p
 	now, bestSeats, bestUnseen := time.Now(), 0, 0
 	for i := range s.Students {
 		p := &s.Students[i]
-		holdsSeat := !p.Removed && p.request == nil
-		if !holdsSeat || p.active || !eligible(p, t.isAbsent(i+1, now)) {
+		if p.Removed || p.active || !eligible(p, t.isAbsent(i+1, now)) {
 			continue
 		}
 		unseen := 1

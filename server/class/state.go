@@ -1,7 +1,6 @@
 package class
 
 import (
-	"crypto/subtle"
 	"maps"
 	"slices"
 
@@ -24,6 +23,9 @@ type State struct {
 	lectures          []lectureRule // indexed by lecture number minus 1
 	latestLectureRule lectureRule   // the teacher's latest choice, which new lectures follow
 	Roster            *Roster       // nil unless only the students on a roster can join
+
+	requests     []deviceRequest // oldest first
+	lastDeviceID int
 
 	asked   askedSteps
 	lessons storedLessons
@@ -55,11 +57,12 @@ type Student struct {
 	active      bool                       // whether the student has answered, submitted, raised a hand or used their own run
 	stored      storageUsage
 
-	request         *deviceRequest // non-nil if this member is a pending device rather than a student
-	pendingDevices  []int          // IDs of the devices that wait for this row, oldest first
-	rejectedDevices int            // number of pending devices that the student has rejected
-	mergedInto      int            // ID of the member that this former member was merged into, or 0
-	isMoved         bool           // whether the teacher has moved this former member's row to another device
+	deviceKeys  []string // keys of the approved devices, in addition to Key
+	isContested bool     // whether several devices have asked for this row since the teacher last decided
+	releases    int      // number of times that the row was given back
+	isPreview   bool     // whether this is the student of the teacher's preview
+	mergedInto  int      // ID of the member that this former member was merged into, or 0
+	isMoved     bool     // whether the teacher has moved this former member's row to another device
 
 	line            *rosterLine // nil unless OnRoster is true
 	hasOtherEntries bool        // whether the row holds more than a roster line, such as an extension
@@ -100,7 +103,7 @@ func newState(header Header) *State {
 // grow share their arrays with s, which never reads beyond its own lengths.
 func (s *State) clone() *State {
 	c := *s
-	c.Students = slices.Clone(s.Students)
+	c.Students, c.requests = slices.Clone(s.Students), slices.Clone(s.requests)
 	if s.ActiveQuestion != nil {
 		question := *s.ActiveQuestion
 		question.Answers = maps.Clone(question.Answers)
@@ -123,8 +126,11 @@ const teacherID = fairshare.TeacherID
 
 // authenticate returns the ID of the member that has key. known is false if no member has it.
 func (s *State) authenticate(key string) (id int, known bool) {
-	if subtle.ConstantTimeCompare([]byte(key), []byte(s.Key)) == 1 {
+	if isSameKey(key, s.Key) {
 		return teacherID, true
+	}
+	if isSameKey(key, s.previewKey()) {
+		return previewID, true
 	}
 	id = s.findKeyHolder(key)
 	if s.Student(id) == nil {
@@ -135,8 +141,9 @@ func (s *State) authenticate(key string) (id int, known bool) {
 
 // findKeyHolder returns the ID of the current or former student that key stands for, or 0.
 func (s *State) findKeyHolder(key string) int {
+	isKey := func(stored string) bool { return isSameKey(key, stored) }
 	for i := range s.Students {
-		if own := s.Students[i].Key; own != "" && subtle.ConstantTimeCompare([]byte(key), []byte(own)) == 1 {
+		if p := &s.Students[i]; isKey(p.Key) || slices.ContainsFunc(p.deviceKeys, isKey) {
 			return s.followMerges(i + 1)
 		}
 	}
@@ -173,14 +180,14 @@ func (s *State) apply(e *Entry) {
 
 			schoolIdentity: schoolIdentity{SchoolID: e.SchoolID},
 		})
-		if e.Into != 0 {
-			s.addPendingDevice(e)
-		}
 	case entryMerge, entryMove:
 		s.applySuccession(e)
 		return
-	case entryRejectDevice:
-		s.applyRejection(e)
+	case entryRequestDevice, entryRejectDevice, entryWithdrawRequest, entryEndRequest:
+		s.applyRequestEntry(e)
+		return
+	case entryRelease:
+		s.applyRelease(e)
 		return
 	case entryTeacherView:
 		s.TeacherView = e.Run
@@ -224,7 +231,6 @@ func (s *State) apply(e *Entry) {
 		s.applyQuestionEntry(e)
 	default:
 		if e.Do == entryRemove {
-			s.detachPendingDevice(e.StudentID)
 			s.eraseStudent(e.StudentID)
 		}
 		s.updateStudents(e.StudentID, func(p *Student) { p.apply(e) })
@@ -305,7 +311,11 @@ func (p *Student) apply(e *Entry) {
 	case entryRename:
 		p.Name, p.NamedByTeacher, p.skeletons = e.Name, e.On, nameSkeletons(e.Name)
 	case entryAdmit:
-		p.Waiting = p.request != nil // Admitting all students approves no device.
+		p.Waiting = false
+	case entryContest:
+		p.isContested = e.On
+	case entryAddDevice:
+		p.deviceKeys = append(slices.Clip(p.deviceKeys), e.Key)
 	case entryRemove:
 		*p = Student{Removed: true, revision: p.revision}
 	case entryHand:

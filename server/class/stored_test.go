@@ -52,12 +52,12 @@ Points Possible,,,,,1,1,3,3
 	if got, want := summarizeScores(state), "Okafor, Ben 1 0 0 3(0) 2 = 6"; !strings.Contains(got, want) {
 		t.Errorf("the scores are %q, want them to contain %q", got, want)
 	}
-	for key, want := range map[string]int{"teacher": teacherID, "phone": 1, "laptop": 1, "typo": 1, "owner": 6, "new phone": 7} {
+	for key, want := range map[string]int{"teacher": teacherID, "phone": 1, "laptop": 1, "typo": 1, "owner": 5, "new phone": 6} {
 		if got, known := state.authenticate(key); !known || got != want {
 			t.Errorf("the key %q belongs to member %d (known: %t), want %d", key, got, known, want)
 		}
 	}
-	for _, key := range []string{"lost", "impostor", "lost phone"} {
+	for _, key := range []string{"lost", "impostor", "lost phone", "given back", "withdrawn"} {
 		if _, known := state.authenticate(key); known {
 			t.Errorf("the replaced key %q still works", key)
 		}

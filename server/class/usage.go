@@ -1,6 +1,10 @@
 package class
 
-import "raftplay/server/api"
+import (
+	"slices"
+
+	"raftplay/server/api"
+)
 
 // This file accounts for the storage that a class uses.
 
@@ -78,14 +82,14 @@ func (s *State) checkStudentStorage(plan storagePlan, p *Student, e *Entry) erro
 func (s *State) recordUsage(e *Entry) {
 	p := s.Student(e.StudentID)
 	switch {
-	case p == nil:
+	case p == nil || e.Do == entryContest: // Strangers cause a contest.
 	case e.Do == entryRemove:
 		if p.Key != "" { // The join entry of an erased student has no key.
 			s.unerasedBytes += p.stored.total()
 		}
 	default:
 		p.stored = p.stored.with(s, e)
-		p.hasOtherEntries = p.hasOtherEntries || e.Do != entryRosterLine
+		p.hasOtherEntries = p.hasOtherEntries || !slices.Contains([]entryKind{entryRosterLine, entryClaim, entryRelease}, e.Do)
 		raisesHand := e.Do == entryHand && e.On
 		showsWork := p.stored.firstAnswers+p.stored.lessons > 0 || e.Do == entrySubmission || e.Do == entryOwnRun
 		showsWork = showsWork || e.Do == entryAdjust

@@ -143,12 +143,32 @@ serverTest(
   { expected: /status of 403|ERR_CONNECTION|ERR_EMPTY_RESPONSE|ERR_SOCKET|WebSocket/ },
 )
 
-/** Enters a student ID in a new browser. @param {Week} week @param {string} id */
+/** The names that students enter, by ID. @type {Record<string, string>} */
+const NAMES = { 1001: 'Ada Lovelace', 1002: 'Ben Okafor', '007': 'chloe chen' }
+
+/** Enters a student ID and its name in a new browser. @param {Week} week @param {string} id */
 async function joinWithId({ openPage, url, code }, id, options = {}) {
   const device = await openPage(options, `${url}/c/${code}`)
+  await submitJoinForm(device, NAMES[id], id)
+  return device
+}
+
+/** @param {AppPage} device @param {string} name @param {string} id */
+async function submitJoinForm(device, name, id) {
+  await device.page.getByLabel('Your full name').fill(name)
   await device.page.getByLabel('Student ID').fill(id)
   await device.button('Join').press('Enter')
-  return device
+}
+
+/** Ben first types Dana's ID, which gives him neither her row nor her name. @param {Week} week */
+async function joinAfterMistypingId({ openPage, url, code }) {
+  const ben = await openPage({}, `${url}/c/${code}`)
+  await submitJoinForm(ben, 'Ben Okafor', '1004')
+  await ben.waitForText('The ID and the name do not match')
+  assert.doesNotMatch(await ben.page.content(), /Diaz/)
+  await ben.button('Change ID or name').click()
+  await submitJoinForm(ben, 'Ben Okafor', '1002')
+  return ben
 }
 
 /** Locates a score in the gradebook. @param {AppPage} teacher @param {string} name @param {string} column */
@@ -175,11 +195,11 @@ async function setUpClassOnSunday(week) {
   await teacher.waitForText('4 students, 4 not joined')
 }
 
-/** Ada, Ben and an impostor with Chloé's ID take a quiz, and the teacher assigns homework. @param {Week} week */
+/** Ada, Ben and an impostor with Chloé's ID and name take a quiz, and the teacher assigns homework. @param {Week} week */
 async function lectureOnMonday(week) {
   const { teacher } = week
   const ada = (week.ada = await joinWithId(week, '1001', PHONE))
-  const ben = (week.ben = await joinWithId(week, '1002'))
+  const ben = (week.ben = await joinAfterMistypingId(week))
   const impostor = (week.impostor = await joinWithId(week, '007'))
   await teacher.waitForText('4 students, 1 not joined')
   await openTab(teacher, 'Live')

@@ -1,8 +1,8 @@
-// Tests importing a roster, joining by ID, and exporting the roster's columns.
+// Tests importing a roster, joining by name and ID, previewing the class, and exporting the roster's columns.
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
-import { PHONE, createClass, download } from './class-actions.js'
+import { PHONE, createClass, download, waitForStudent } from './class-actions.js'
 import { serverTest } from './harness.js'
 
 /** A Canvas gradebook after Excel has saved it in Windows-1252. */
@@ -46,12 +46,39 @@ serverTest(
 
     const ada = await openPage(PHONE, `${url}/c/${code}`)
     await ada.page.getByLabel('Student ID').fill('020001')
-    assert.equal(await ada.page.getByLabel('Your full name').count(), 0)
+    await ada.page.getByLabel('Your full name').fill('Ada Byron')
     await ada.button('Join').press('Enter')
     await ada.waitForAlert(/^This ID is not on the class's roster/)
     await ada.page.getByLabel('Student ID').fill('ABYRON')
     await ada.button('Join').press('Enter')
     await ada.waitForText('You joined as “Byron, Ada”.')
+    await teacher.waitForText('3 students, 1 not joined')
+
+    // Ada gives back her row, which has no work, and claims it again.
+    await ada.button('Class menu').click()
+    await ada.menuItem('Leave class…').click()
+    await ada.button('Give back this ID').click()
+    await teacher.waitForText('3 students, 2 not joined')
+    await ada.page.goto(`${url}/c/${code}`)
+    await ada.page.getByLabel('Your full name').fill('Ada Byron')
+    await ada.page.getByLabel('Student ID').fill('abyron')
+    await ada.button('Join').press('Enter')
+    await waitForStudent(ada, 'Byron, Ada')
+
+    // The preview shares the teacher's browser, but takes neither a row nor the teacher's key.
+    await teacher.button('Class menu').click()
+    await teacher.menuItem('Preview as a student…').click()
+    const [preview] = await Promise.all([
+      teacher.page.context().waitForEvent('page'),
+      teacher.page.getByRole('link', { name: 'Open the preview in a new tab' }).click(),
+    ])
+    await preview.getByRole('heading', { name: /^Student preview/ }).waitFor()
+    await preview.reload()
+    await preview.getByText('Following the teacher').waitFor()
+    await preview.getByRole('button', { name: 'My work' }).click()
+    await preview.getByText('Nothing is graded yet.').waitFor()
+    await preview.close()
+    await teacher.page.reload()
     await teacher.waitForText('3 students, 1 not joined')
     await teacher.page.getByRole('gridcell', { name: 'not joined cchen' }).waitFor()
     await teacher.page.getByRole('gridcell', { name: 'not on roster 999' }).waitFor()

@@ -3,6 +3,7 @@ package classapi_test
 import (
 	"fmt"
 	"net/http"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -32,8 +33,9 @@ func TestPendingDeviceSeesNothingUntilItIsApproved(t *testing.T) {
 	if status, text := s.Request(http.MethodGet, "/api/classes/"+keys.Class+"/gradebook", pending.Key, nil); status != http.StatusForbidden {
 		t.Errorf("the pending device got the gradebook: status %d, %s", status, text)
 	}
-	teacher.MustCall(`{"do":"approve-devices","devices":[2]}`) // This skips the row, because the phone is online.
-	phone.MustCall(`{"do":"approve-device","device":2}`)
+	device := regexp.MustCompile(`"device":(\d+)`).FindStringSubmatch(phone.LastFrame["class"])[1]
+	teacher.MustCall(`{"do":"approve-devices","devices":[` + device + `]}`) // This skips the row, because the phone is online.
+	phone.MustCall(`{"do":"approve-device","device":` + device + `}`)
 	if why, code := laptop.WaitClosed(); code != api.CloseRestart {
 		t.Errorf("the approved device was not told to reconnect: close code %d, %s", code, why)
 	}

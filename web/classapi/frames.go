@@ -57,6 +57,7 @@ var classRequestDecoders = map[string]func(text []byte) (class.Request, error){
 	"set-school-id":     decodeClassFrame[class.SetSchoolID],
 	"remove-roster":     decodeClassFrame[class.RemoveRoster],
 	"student-key":       decodeClassFrame[class.GetStudentKey],
+	"preview":           decodeClassFrame[class.StartPreview],
 	"link-saved":        decodeClassFrame[class.ConfirmLinkSaved],
 	"approve-device":    decodeClassFrame[class.ApproveDevice],
 	"approve-devices":   decodeClassFrame[class.ApproveUncontested],

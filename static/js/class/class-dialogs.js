@@ -1,5 +1,6 @@
 // Class dialogs for showing the class code and links, renaming a class, editing a student, and presenting another run.
 
+import { pageUrl } from '../app/sharing/share-urls.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent } from '../components/component.js'
 import { openDialog } from '../components/lazy.js'
@@ -32,6 +33,35 @@ class ClassCodeDialog extends ClassDialog {
   }
 }
 defineComponent('rp-class-code-dialog', ClassCodeDialog)
+
+/** PreviewDialog gives the teacher a link that opens the class as a student who has no row. */
+class PreviewDialog extends ClassDialog {
+  #key = ''
+
+  get heading() {
+    return 'Preview as a student'
+  }
+
+  async connectedCallback() {
+    super.connectedCallback()
+    this.#key = (await this.classroom.request({ do: 'preview' }))?.key ?? ''
+    this.refresh()
+  }
+
+  renderBody() {
+    const href = pageUrl(`?preview#/class/${this.classroom.code}/${this.#key}`)
+    const link = { class: 'btn primary', href, target: '_blank', rel: 'noopener', onclick: () => this.close() }
+    return [
+      h(
+        'p',
+        null,
+        'The preview shows the class as a student sees it. You can answer questions and do assignments there. None of that counts, and the preview has no row in the gradebook.',
+      ),
+      this.#key && h('p', null, h('a', link, 'Open the preview in a new tab')),
+    ]
+  }
+}
+defineComponent('rp-class-preview-dialog', PreviewDialog)
 
 /**
  * NameDialog edits the name and student ID of the student `args.who`. If no student is given, a teacher uses it to rename the class,

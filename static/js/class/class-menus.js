@@ -75,6 +75,7 @@ function listTeacherMenu(classroom, opener) {
       disabledReason: frame?.hasRoster ? 'Students need an ID to join a class with a roster' : '',
       run: () => void classroom.request({ do: 'require-school-id', on: !frame?.requireSchoolId }),
     },
+    { label: 'Preview as a student…', run: () => openDialog('rp-class-preview-dialog') },
     { label: 'Teacher link…', run: () => openDialog('rp-teacher-link-dialog') },
     { label: 'Rename class…', run: () => openDialog('rp-class-name-dialog') },
     { label: 'Lower all hands', run: () => void classroom.request({ do: 'lower-hand' }) },
@@ -87,6 +88,7 @@ function listTeacherMenu(classroom, opener) {
 /** @param {Classroom} classroom @param {HTMLElement} opener @returns {Item[]} */
 function listStudentMenu(classroom, opener) {
   const { app, frame, assignments, runs } = classroom
+  const previewReason = frame?.self?.preview ? 'This is a preview. Close its tab to end it' : ''
   const lockReason = frame?.locked ? 'Your teacher has locked student controls' : ''
   return [
     { label: 'My work…', note: 'assignments and scores', run: () => openDialog('rp-my-work-dialog') },
@@ -99,7 +101,12 @@ function listStudentMenu(classroom, opener) {
     ...(assignments.current && getChallengeStatus(app.store)
       ? [{ label: 'Submit this attempt', note: 'even if it is not solved', run: () => assignments.submitCurrent() }]
       : []),
-    { label: 'Continue on another device…', separatorBefore: true, run: () => openDialog('rp-other-device-dialog') },
+    {
+      label: 'Continue on another device…',
+      separatorBefore: true,
+      disabledReason: previewReason,
+      run: () => openDialog('rp-other-device-dialog'),
+    },
     {
       label: 'Change my name…',
       disabledReason: frame?.self?.hasFixedName ? 'Only your teacher can change your name' : '',
@@ -107,8 +114,13 @@ function listStudentMenu(classroom, opener) {
     },
     { label: 'Theme', separatorBefore: true, run: () => openThemeMenu(app, opener) },
     { label: 'Help and shortcuts', run: () => openDialog('rp-help-dialog') },
-    { label: 'Sign out on this device…', separatorBefore: true, run: () => openDialog('rp-sign-out-dialog') },
-    { label: 'Leave class…', run: () => openDialog('rp-leave-class-dialog') },
+    {
+      label: 'Sign out on this device…',
+      separatorBefore: true,
+      disabledReason: previewReason,
+      run: () => openDialog('rp-sign-out-dialog'),
+    },
+    { label: 'Leave class…', disabledReason: previewReason, run: () => openDialog('rp-leave-class-dialog') },
   ]
 }
 

@@ -25,36 +25,55 @@ export const renderDecisionButtons = (classroom, { device, code }) =>
     ),
   )
 
+/** Returns the heading and the advice for a device that waits. @param {PendingDevice} request */
+function describeOwnRequest({ rejected, mismatch, unclaimed }) {
+  if (mismatch)
+    return [
+      'The ID and the name do not match',
+      'Check your student ID, and enter your first and last name as your school has them. If both are right, show this code to your teacher.',
+    ]
+  if (rejected)
+    return [
+      'The other device rejected this request',
+      'If the student ID is yours, someone else may be using it. Show this code to your teacher, who can move the ID to this device.',
+    ]
+  if (unclaimed)
+    return ['Waiting for approval', 'Your teacher needs to approve this device, and may ask for this code.']
+  return [
+    'Approve this device',
+    'Another device has joined with this student ID. If it is yours, open the class there and approve this code. If it is not yours, or the class no longer opens there, show this code to your teacher.',
+  ]
+}
+
 /** Renders the waiting screen of a pending device. @param {Classroom} classroom @param {PendingDevice} request */
-export function renderOwnRequest(classroom, { code, rejected }) {
+export function renderOwnRequest(classroom, request) {
+  const [heading, advice] = describeOwnRequest(request)
   const cancel = async () => {
     if (!(await classroom.request({ do: 'leave' })) && classroom.connection !== 'ended') return
     deleteClassKeys(classroom.code)
     location.hash = `#/c/${classroom.code}`
   }
   return [
-    h('h2', null, rejected ? 'The other device rejected this request' : 'Approve this device'),
-    h(
-      'p',
-      null,
-      rejected
-        ? 'If the student ID is yours, someone else may be using it. Show this code to your teacher, who can move the ID to this device.'
-        : 'Another device has joined with this student ID. If it is yours, open the class there and approve this code. If it is not yours, or the class no longer opens there, show this code to your teacher.',
-    ),
-    renderDeviceCode(code),
+    h('h2', null, heading),
+    h('p', null, advice),
+    renderDeviceCode(request.code),
     h(
       'p',
       { class: 'muted' },
-      'You can close this page and come back. The class opens here once the device is approved.',
+      'You can close this page and come back. The class opens here once the device is approved. The request expires after 24 hours.',
     ),
-    h('button', { class: 'btn', onclick: cancel }, 'Use a different ID'),
+    h('button', { class: request.mismatch ? 'btn primary' : 'btn', onclick: cancel }, 'Change ID or name'),
   ]
 }
 
 /** Renders the screen of a pending device whose request has ended. @param {string} classCode */
 export const renderEndedRequest = classCode => [
   h('h2', null, 'This device was not approved'),
-  h('p', null, 'If the student ID is yours, try again, or ask your teacher for your personal link.'),
+  h(
+    'p',
+    null,
+    'The request was rejected or has expired. If the student ID is yours, try again, or ask your teacher for your personal link.',
+  ),
   h('a', { class: 'btn', href: `#/c/${classCode}`, onclick: () => deleteClassKeys(classCode) }, 'Try again'),
 ]
 

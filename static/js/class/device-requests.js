@@ -8,9 +8,10 @@
  */
 
 /** @param {Student} student @param {PendingDevice} device */
-function describeConflict({ online, pendingDevices = [] }, { rejected }) {
+function describeConflict({ online }, { rejected, mismatch, contested }) {
+  if (mismatch) return 'The name does not match the roster, so the ID may be mistyped.'
   if (rejected) return 'A device that is signed in with this ID rejected the request.'
-  if (pendingDevices.length > 1) return 'Several devices are asking for this ID.'
+  if (contested) return 'Several devices have asked for this ID.'
   return online ? 'Another device is online with this ID.' : ''
 }
 

@@ -120,7 +120,7 @@ class JoinForm extends Component {
   /** @param {import('../net/classes.js').ClassInfo} sign */
   #renderForm({ joinPolicy, requireSchoolId, hasRoster, idColumn }) {
     const idNote = hasRoster
-      ? `Enter the ID that your school lists as “${idColumn}”. Your name comes from your teacher’s roster.`
+      ? `Enter your name as your school has it, and the ID that it lists as “${idColumn}”.`
       : 'Use the name and ID that your school has.'
     return h(
       'form',
@@ -132,19 +132,18 @@ class JoinForm extends Component {
           this.refresh()
         },
       },
-      !hasRoster &&
-        labeledField(
-          requireSchoolId ? 'Your full name' : 'Your nickname',
-          h('input', {
-            type: 'text',
-            name: 'name',
-            required: true,
-            maxlength: 80,
-            autocomplete: requireSchoolId ? 'name' : 'off',
-            'aria-describedby': 'name-note',
-            value: (!requireSchoolId && loadItem(NICKNAME_STORAGE_KEY)) || '',
-          }),
-        ),
+      labeledField(
+        requireSchoolId ? 'Your full name' : 'Your nickname',
+        h('input', {
+          type: 'text',
+          name: 'name',
+          required: true,
+          maxlength: 80,
+          autocomplete: requireSchoolId ? 'name' : 'off',
+          'aria-describedby': 'name-note',
+          value: (!requireSchoolId && loadItem(NICKNAME_STORAGE_KEY)) || '',
+        }),
+      ),
       requireSchoolId && schoolIdField('Student ID'),
       h(
         'p',
@@ -176,7 +175,7 @@ class JoinForm extends Component {
     const form = new FormData(/** @type {HTMLFormElement} */ (event.target))
     const [name, schoolId] = ['name', 'schoolId'].map(field => String(form.get(field) ?? '').trim())
     if (this.#busy) return
-    if (form.has('name') && !name) {
+    if (!name) {
       this.#errorMessage = 'Enter a name.'
       this.refresh()
       return

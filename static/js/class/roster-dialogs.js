@@ -64,7 +64,7 @@ class RosterDialog extends ClassDialog {
       h(
         'p',
         null,
-        'With a roster, students join with only their ID, and nobody else can join. Grades in the file are not stored.',
+        'With a roster, students join with their name and ID, and nobody else can join. Grades in the file are not stored.',
       ),
       labeledField(
         'Upload the gradebook CSV from Canvas or Moodle',

@@ -130,22 +130,25 @@ class LeaveClassDialog extends SignOutDialog {
 
   get submitLabel() {
     const { mustStay, onRoster } = this.classroom.frame?.self ?? {}
-    return mustStay || onRoster ? '' : 'Leave'
+    if (mustStay) return ''
+    return onRoster ? 'Give back this ID' : 'Leave'
+  }
+
+  get #explanation() {
+    const { mustStay, onRoster, name, schoolId } = this.classroom.frame?.self ?? {}
+    if (onRoster && mustStay)
+      return 'You can no longer give back this ID, because it has work or was given back too often. If it is not yours, tell your teacher.'
+    if (onRoster)
+      return `You are signed in as ${name} (${schoolId}). Giving back this ID signs out all of its devices. It stays on the roster, so its owner can join with it.`
+    return mustStay
+      ? 'You have a graded answer or an adjusted score, so only your teacher can remove you. That deletes your scores.'
+      : 'Your name, student ID, answers and scores will be deleted, including those in your teacher’s gradebook. This cannot be undone.'
   }
 
   renderBody() {
-    const reason = this.classroom.frame?.self?.onRoster
-      ? 'You are on the roster'
-      : 'You have a graded answer or an adjusted score'
     return [
-      h(
-        'p',
-        null,
-        this.submitLabel
-          ? 'Your name, student ID, answers and scores will be deleted, including those in your teacher’s gradebook. This cannot be undone.'
-          : `${reason}, so only your teacher can remove you. That deletes your scores.`,
-      ),
-      h('p', { class: 'muted' }, 'To keep your scores, just close this page. This browser remembers you.'),
+      h('p', null, this.#explanation),
+      h('p', { class: 'muted' }, 'To keep your scores, save your personal link and close this page.'),
     ]
   }
 

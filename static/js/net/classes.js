@@ -45,8 +45,11 @@ import { apiFetch, postJSON } from './api.js'
 /** @typedef {{session: string, viewKey: string}} StudentSession */
 /**
  * A device that waits for approval to use a student's row. It shows `code` on its screen. Only teachers receive the `name`
- * that it entered. `rejected` means that one of the student's devices has rejected it.
- * @typedef {{device: number, code: string, name?: string, rejected?: boolean}} PendingDevice
+ * that it entered. `rejected` means that one of the student's devices has rejected it, `mismatch` that the name differs
+ * from the roster's, `contested` that several devices have asked for the row, and `unclaimed` that the row has no device.
+ * @typedef {{
+ *   device: number, code: string, name?: string, rejected?: boolean, mismatch?: boolean, contested?: boolean, unclaimed?: boolean
+ * }} PendingDevice
  */
 /**
  * The student who is using this page. `studentId` is the student's ID, and `icon` and `color` select an avatar.
@@ -56,7 +59,7 @@ import { apiFetch, postJSON } from './api.js'
  * @typedef {{
  *   studentId: number, name: string, icon: number, color: number, handRaised?: boolean, waiting?: boolean,
  *   ownRun?: StudentSession, submissions?: Submission[], schoolId?: string, onRoster?: boolean, hasFixedName?: boolean, mustStay?: boolean, gradesRevision?: number,
- *   ownRequest?: PendingDevice, pendingDevices?: PendingDevice[],
+ *   ownRequest?: PendingDevice, pendingDevices?: PendingDevice[], preview?: boolean,
  *   lessons?: {name: string, completed?: boolean, recorded?: number[]}[]
  * }} CurrentStudent
  */

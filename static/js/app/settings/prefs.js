@@ -68,10 +68,16 @@ export function setHints(store, hints) {
 /** Holds values that could not be written to localStorage, until the page is closed. @type {Map<string, string>} */
 const fallbackStorage = new Map()
 
+/**
+ * Returns the storage of this tab. A teacher's preview of a class has its own, so that it starts like a student's
+ * browser and cannot replace the teacher's key.
+ */
+const getStorage = () => (globalThis.location?.search === '?preview' ? sessionStorage : localStorage)
+
 /** Returns the value saved under `name`, or null if there is none. @param {string} name @returns {string|null} */
 export function loadItem(name) {
   try {
-    return fallbackStorage.get(name) ?? localStorage.getItem(name)
+    return fallbackStorage.get(name) ?? getStorage().getItem(name)
   } catch {
     return null
   }
@@ -93,7 +99,7 @@ export function loadJSON(name) {
  */
 export function saveItem(name, value) {
   try {
-    localStorage.setItem(name, value)
+    getStorage().setItem(name, value)
     fallbackStorage.delete(name)
   } catch {
     fallbackStorage.set(name, value)
