@@ -30,6 +30,12 @@ export class ClassConnection {
   #socket
   #showWarning
   #reconnect = () => this.#socket.reconnectNow()
+  /** A locked phone loses its connections without any event, so a student's page replaces them when it is shown again. */
+  #catchUp = () => {
+    if (document.hidden || this.frame?.role === 'teacher') return
+    this.#reconnect()
+    this.onWake()
+  }
 
   /** @param {string} code @param {string} key @param {(text: string) => void} warn */
   constructor(code, key, warn) {
@@ -53,10 +59,12 @@ export class ClassConnection {
   start() {
     this.#socket.start()
     addEventListener('online', this.#reconnect)
+    document.addEventListener('visibilitychange', this.#catchUp)
   }
 
   stop() {
     removeEventListener('online', this.#reconnect)
+    document.removeEventListener('visibilitychange', this.#catchUp)
     this.#socket.stop()
     this.#listeners.clear()
   }
@@ -108,6 +116,9 @@ export class ClassConnection {
 
   /** Subclass hook that is called when the class has been deleted or this member has been removed. */
   onEnded() {}
+
+  /** Subclass hook that is called when a student's page is shown again, and its other connections may be dead. */
+  onWake() {}
 
   /**
    * Subclass hook that is called when the class state changes.

@@ -181,6 +181,13 @@ export class Classroom extends ClassConnection {
     void this.presentNewRun(begins)
   }
 
+  onWake() {
+    // Reconnecting would interrupt the student's own playback, request or search.
+    const { playing, pendingRequests, panel } = this.app.store.view
+    const isBusy = playing || pendingRequests > 0 || panel === 'search'
+    if (!this.inOwnRun || !isBusy) this.app.reconnect()
+  }
+
   onEnded() {
     setClassMember(null)
     if (loadClassKeys(this.code)) this.saveKeys({ unfinished: [] })
