@@ -43,7 +43,7 @@ class ClassPage extends ClassComponent {
     if (route.to === 'new' || route.to === 'code') leaveClass(this.app)
     else {
       const { to, code, key } = route
-      if (key && !this.#offeredKey) saveClassKeys(code, { key })
+      if (key && !this.#offeredKey) saveClassKeys(code, { key, knowsLink: true })
       const query = new URLSearchParams(location.hash.split('?')[1])
       if (query.has('run')) return this.#openSubmittedRun(code, String(query.get('run')))
       const assignment = query.get('open')
@@ -83,7 +83,7 @@ class ClassPage extends ClassComponent {
   /** @param {string} code */
   #switchToOfferedKey(code) {
     deleteClassKeys(code) // The runs and the unsent work belong to the previous user.
-    saveClassKeys(code, { key: this.#offeredKey })
+    saveClassKeys(code, { key: this.#offeredKey, knowsLink: true })
     this.#applyRoute()
   }
 

@@ -111,7 +111,8 @@ class JoinForm extends Component {
           `The data is stored ${describeRetention(classInfo.retention)}. Your teacher can export it. `,
           'It is deleted if your teacher removes you or deletes the class',
           classInfo.hasRoster ? '. ' : ', or if you leave before you have a graded answer or an adjusted score. ',
-          'Runs are anonymous and are stored like any other run on this server. This browser remembers you.',
+          'Runs are anonymous and are stored like any other run on this server. ',
+          'A browser can forget you, as Safari does after seven days without a visit, so save your personal link after you join.',
         ),
       ),
     ]

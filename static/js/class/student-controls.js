@@ -2,6 +2,7 @@
 // student's own run.
 
 import { icon } from '../components/icons.js'
+import { openDialog } from '../components/lazy.js'
 import { renderInline } from '../components/markdown.js'
 import { h } from '../components/vdom.js'
 import { describeStatus, listRemainingWork } from './assignment-status.js'
@@ -105,6 +106,27 @@ function renderSchoolIdForm(classroom) {
     { class: 'assignments school-id-form', key: 'id', onsubmit },
     schoolIdField('Your teacher needs your student ID'),
     h('button', { class: 'btn primary', type: 'submit' }, 'Save'),
+  )
+}
+
+/** Offers the personal link until the student opens or declines it. It yields to a question. @param {Classroom} classroom */
+export function renderLinkOffer(classroom) {
+  const { keys, frame } = classroom
+  if (keys.knowsLink || frame?.self?.waiting || frame?.question) return null
+  const dismiss = () => {
+    classroom.saveKeys({ knowsLink: true })
+    classroom.notify()
+  }
+  const save = () => {
+    dismiss()
+    void openDialog('rp-other-device-dialog')
+  }
+  return h(
+    'div',
+    { class: 'class-prompt class-notice', key: 'link-offer' },
+    h('p', { class: 'grow small' }, 'This browser may forget you.'),
+    h('button', { class: 'btn', onclick: save }, 'Save my link…'),
+    h('button', { class: 'btn ghost icon', 'aria-label': 'Do not save my link', onclick: dismiss }, icon('close')),
   )
 }
 

@@ -83,13 +83,22 @@ defineComponent('rp-my-work-dialog', MyWorkDialog)
 
 class OtherDeviceDialog extends ClassDialog {
   get heading() {
-    return 'Continue on another device'
+    return 'Your personal link'
   }
 
   renderBody() {
     return [
-      h('p', null, 'Scan this code or open the link on the other device. Both devices stay signed in.'),
+      h(
+        'p',
+        null,
+        'To continue on another device, scan this code or open the link there. Both devices stay signed in.',
+      ),
       renderPersonalLink(this.classroom.code, this.classroom.keys.key),
+      h(
+        'p',
+        null,
+        'Also save the link outside this browser, such as in a note. It signs you back in if the browser forgets you, as Safari does after seven days without a visit.',
+      ),
       h('p', { class: 'muted' }, 'Keep the link private, because anyone who has it can answer in your name.'),
     ]
   }

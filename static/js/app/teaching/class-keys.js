@@ -1,6 +1,7 @@
 // Stores the user's class keys and recent runs in localStorage, so that entering a class code again restores their
 // access.
 
+import { site } from '../../net/site.js'
 import { saveItem, loadJSON } from '../settings/prefs.js'
 
 /**
@@ -21,6 +22,7 @@ import { saveItem, loadJSON } from '../settings/prefs.js'
  *   created class. The teacher's page sends it after connecting.
  * @property {RunKey|null} [stage]  The run that the teacher is presenting.
  * @property {RunKey[]} [runs]  The user's own runs, most recent first.
+ * @property {boolean} [knowsLink]  Whether the student has used, seen or declined their personal link in this browser.
  * @property {string[]} [announced]  The assignments that the student has been told about.
  * @property {string[]} [unfinished]  The assignments that the student has not finished, which open in the class.
  * @property {(Attempt|DoneExercise)[]} [outbox]  The attempts and exercises that the server has not confirmed yet.
@@ -36,6 +38,10 @@ export function loadAllClassKeys() {
   const all = loadJSON(STORAGE_KEY)
   return all && typeof all === 'object' ? all : {}
 }
+
+/** Lists the code and the keys of each class that the user has joined as a student, oldest first. A static site has none. */
+export const listStudentClasses = () =>
+  site.static ? [] : Object.entries(loadAllClassKeys()).filter(([, keys]) => !keys.leads)
 
 /** @param {string} code @returns {ClassKeys|undefined} */
 export const loadClassKeys = code => loadAllClassKeys()[code]
