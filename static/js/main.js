@@ -2,11 +2,12 @@
 
 import { App } from './app/app.js'
 import { keepBranchesInAddress } from './app/navigation/branch-address.js'
-import { loadAllClassKeys } from './app/teaching/class-keys.js'
+import { listStudentClasses } from './app/teaching/class-keys.js'
 import { moveFocusTo, watchFocus } from './app/focus.js'
 import { listShortcuts, listenForKeys } from './app/commands/shortcuts.js'
 import { holdTimeForOverlays } from './app/playback/overlay-hold.js'
 import { findPosition, isReload, keepPositionsAcrossReload } from './app/navigation/last-run.js'
+import { readHistoryPosition } from './app/navigation/player-history.js'
 import { loadPrefs } from './app/settings/prefs.js'
 import { setPresenting } from './app/playback/presentation.js'
 import { currentHash, parseBranchQuery, parseRoute, parseViewMode } from './app/navigation/route.js'
@@ -15,7 +16,7 @@ import { Store } from './app/store.js'
 import { watchViolations } from './app/diagnosis/violations.js'
 import { watchBreakpoint } from './app/breakpoints.js'
 import { setApp } from './components/component.js'
-import { openDialog, registerChunk } from './components/lazy.js'
+import { loadComponent, openDialog, registerChunk } from './components/lazy.js'
 import { renderDownloadError } from './screens/link-status.js'
 import { patch } from './components/vdom.js'
 import { site } from './net/site.js'
@@ -62,6 +63,11 @@ registerChunk(['rp-assign-draft-dialog', 'rp-class-page', 'rp-follower', 'rp-sit
   label: 'the class page',
   load: () => import('./chunks/class.js'),
 })
+registerChunk(['rp-home-classes', 'rp-submission-status'], {
+  name: 'homework',
+  label: 'your homework',
+  load: () => import('./chunks/homework.js'),
+})
 registerChunk(['rp-editor'], {
   name: 'scenario-editor',
   label: 'the scenario editor',
@@ -99,6 +105,7 @@ else {
   showFirstScreen()
   keepBranchesInAddress(store)
   void watchLocalScenarios(app)
+  if (listStudentClasses().length > 0) void loadComponent('rp-submission-status') // It submits work from any screen.
 }
 
 /** @param {import('./net/site.js').StaticSite} files */
@@ -155,9 +162,9 @@ function applyRoute() {
 
 /** Opens a scenario, in its class if it is an unfinished assignment. @param {string} name */
 function openScenario(name) {
-  // Outside its class, an assignment would earn no points.
-  const [code] = Object.entries(loadAllClassKeys()).findLast(([, keys]) => keys.unfinished?.includes(name)) ?? []
-  if (code && !site.static) location.replace(`#/class/${code}?open=${encodeURIComponent(name)}`)
+  // Only the class knows where the student should continue, and has the lessons that the teacher stored with it.
+  const [code] = listStudentClasses().findLast(([, keys]) => keys.unfinished?.includes(name)) ?? []
+  if (code && !readHistoryPosition()) location.replace(`#/class/${code}?open=${encodeURIComponent(name)}`)
   else app.openScenario(name)
 }
 

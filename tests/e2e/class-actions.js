@@ -81,6 +81,12 @@ export async function openAssignDialog(app, text) {
   await app.button('Assign to my class…').click()
 }
 
+/** Goes through the rest of a lesson, up to its takeaway. @param {AppPage} student */
+export async function finishLesson(student) {
+  await student.waitForStep()
+  while (!(await student.page.locator('.end-step').isVisible())) await student.leaveStep()
+}
+
 /** Returns the code that a pending device shows. @param {AppPage} device */
 export const readDeviceCode = device => device.page.locator('.class-card .device-code').innerText()
 

@@ -13,6 +13,7 @@ import {
   createClass,
   download,
   findLink,
+  finishLesson,
   issueTeacherLink,
   openAssignDialog,
   openTab,
@@ -69,12 +70,12 @@ const CANVAS_FILE = `Student,ID,SIS User ID,SIS Login ID,Section,Midterm (41)
  * The file at the end of the week. The lesson is not due yet, so it is blank for those who have not finished it.
  * Ben's 1.5 points are an override. Chloé's moved row keeps its place, and has neither the impostor's answers nor his stars.
  */
-const GRADES = `\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Raftplay: Lecture 1,Raftplay: Votes,Raftplay: Elect N-2
-Points Possible,,,,,2,3,3
-"Chen, Chloé",73,007,cchen,B,0,,2
-"Diaz, Dana",74,1004,ddiaz,B,0,,0
-"Lovelace, Ada",71,1001,alovelace,A,2,3,3
-"Okafor, Ben",72,1002,bokafor,A,1,3,1.5
+const GRADES = `\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Raftplay: Lecture 1,Raftplay: Votes,Raftplay: Elect N-2,"Raftplay: One node, one value"
+Points Possible,,,,,2,3,3,3
+"Chen, Chloé",73,007,cchen,B,0,,2,3
+"Diaz, Dana",74,1004,ddiaz,B,0,,0,
+"Lovelace, Ada",71,1001,alovelace,A,2,3,3,
+"Okafor, Ben",72,1002,bokafor,A,1,3,1.5,
 `
 
 /** Moves through a lesson until it asks the question `prompt`. @param {AppPage} student @param {string} prompt */
@@ -133,6 +134,7 @@ serverTest(
       await workOnTwoDevicesOnWednesday(week)
       await workOfflineOnThursday(week)
       await changeHostOnFriday(week)
+      await loseStorageOnFridayNight(week)
       await replaceLinkAndCorrectGradesOnSaturday(week)
       assert.equal(await download(week.teacher, 'Export CSV'), GRADES)
     } finally {
@@ -371,15 +373,38 @@ async function changeHostOnFriday(week) {
   await answerInLesson(ben, choice(ben, 'N-1 and N-2'))
   await ben.waitForText('Submitted. The lesson is complete.')
 
-  // Chloé opens the challenge from outside the class, is taken to the class, and wastes a move.
+  // Chloé opens the challenge from the home page, is taken to the class, and wastes a move.
   await chloe.waitForText(/^Was due Jan 1, 2001/)
-  await chloe.page.goto(`${week.url}/#/learn`)
-  await chloe.page.goto(`${week.url}/#/scenario/elect-n2`)
+  await chloe.page.goto(`${week.url}/#/`)
+  await chloe.page.getByRole('link', { name: 'Open Elect N-2' }).click()
   await chloe.waitForText('Solve it to submit it automatically.')
   await chloe.waitForStep()
   await chloe.chooseNodeAction(2, 'Time out')
   for (const name of ['from N-2 to N-3', 'from N-2 to N-1', 'from N-1 to N-2']) await message(chloe, name).click()
   await chloe.waitForText('Submitted late. Your best is 2 of 3 stars.')
+}
+
+/**
+ * Chloé's browser deletes its storage, and her personal link brings her back. She then does the first lesson from the
+ * home page, although her browser has not heard that it is assigned.
+ * @param {Week} week
+ */
+async function loseStorageOnFridayNight({ teacher, chloe, url }) {
+  await chloe.button('Back to class').click()
+  await chloe.button('Save my link…').click()
+  const link = await chloe.page.getByLabel('Personal link', { exact: true }).inputValue()
+  await chloe.page.goto(`${url}/#/learn`)
+  await chloe.page.evaluate(() => localStorage.clear())
+  await chloe.page.goto('about:blank')
+  await chloe.page.goto(link)
+  await waitForStudent(chloe, 'Chen, Chloé')
+  await chloe.page.goto(`${url}/#/`)
+  await chloe.waitForText(/^Due Jan 1, 2999.*: Votes$/)
+
+  await assignFromCatalog(teacher, 'one-node', '2999-01-01')
+  await chloe.page.getByRole('link', { name: 'Start the first lesson' }).click()
+  await finishLesson(chloe)
+  await chloe.waitForText('Submitted to “Week 5”.')
 }
 
 /** The teacher has lost the link, gets a new one, regrades the quiz and overrides Ben's score. @param {Week} week */

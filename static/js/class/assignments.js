@@ -1,31 +1,28 @@
 // A student's assignments and scores. New assignments are announced, and finished exercises and solutions are sent
 // automatically. Each waits in localStorage until the server confirms it, so it survives a lost connection and a reload.
 
-import { ApiError, createShareLink, errorMessage, isTransientError } from '../net/api.js'
+import { errorMessage } from '../net/api.js'
 import { fetchGradebook } from '../net/classes.js'
-import { RequestRejectedError } from '../net/live.js'
 import { modelCheckerBranches } from '../app/session/branches.js'
-import { loadClassKeys } from '../app/teaching/class-keys.js'
 import { getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
 import { toSentence } from '../model/text/format.js'
 import { computeStatus, isFinished, listDoneExercises } from './assignment-status.js'
 import { getLifetime } from './gradebook-model.js'
+import {
+  RETRY_DELAY_MS,
+  buildSubmission,
+  getAssignmentName,
+  isTemporary,
+  loadOutbox,
+  loadOutboxWithout,
+} from './outbox.js'
 
 /** @import { Attempt, DoneExercise } from '../app/teaching/class-keys.js' */
 /** @import { Assignment } from '../net/classes.js' */
 /** @import { Step } from '../app/teaching/scenario-kind.js' */
 
-/** The delay, in milliseconds, before a submission that failed for a temporary reason is sent again. */
-const RETRY_DELAY_MS = 3000
 /** The number of solved branches that are remembered, so that reopening a run does not submit them again. */
 const MAX_SEEN_SOLUTIONS = 100
-
-/** Reports whether a failed request may succeed later. @param {unknown} error */
-const isTemporary = error =>
-  error instanceof ApiError
-    ? isTransientError(error)
-    : error instanceof RequestRejectedError &&
-      ['offline', 'rate-limited', 'internal', 'limit-reached'].includes(error.code)
 
 export class Assignments {
   #classroom
@@ -77,7 +74,7 @@ export class Assignments {
 
   /** The work that the server has not confirmed. It is read from localStorage, because all tabs share it. */
   get outbox() {
-    return loadClassKeys(this.#classroom.code)?.outbox ?? []
+    return loadOutbox(this.#classroom.code)
   }
 
   /** The columns that count, each with the student's score. */
@@ -233,22 +230,18 @@ export class Assignments {
     if (!item || this.#isSending) return
     this.#isSending = true
     try {
-      if ('challenge' in item) {
-        const { challenge, session, key, branch, cursor } = item
-        const { link } = await createShareLink(session, key, { branch, cursor, short: false })
-        await classroom.send({ do: 'submit', challenge, link })
-      } else await classroom.send({ do: 'lesson-progress', name: item.name, exercises: [item.exercise] })
+      await classroom.send(await buildSubmission(item))
       this.#gradesVersion = '' // The item stays in the outbox until the scores include it, so that it never looks open.
       await this.loadGrades()
     } catch (error) {
       if (this.#isStopped) return
       if (isTemporary(error)) return this.#retryLater()
-      const name = 'challenge' in item ? item.challenge : item.name
+      const name = getAssignmentName(item)
       const title = this.find(name)?.title ?? name
       classroom.app.showToast(`Your work on “${title}” was not submitted. ${toSentence(errorMessage(error))}`, 'warn')
     } finally {
       this.#isSending = false
     }
-    if (!this.#isStopped) this.#saveOutbox(this.outbox.filter(other => JSON.stringify(other) !== JSON.stringify(item)))
+    if (!this.#isStopped) this.#saveOutbox(loadOutboxWithout(classroom.code, item))
   }
 }

@@ -185,14 +185,16 @@ function renderAttempt(app, { scenario, plan, index }, status) {
   const { store } = app
   const prose =
     scenario.sections[plan.steps[index].section - 1]?.text || (isPlainChallenge(scenario) ? scenario.description : '')
+  const byModelChecker = Boolean(store.branch && modelCheckerBranches.has(store.branch))
   return [
     !status.solvedAt && renderProse(prose, scenario, 1),
     h(
       'div',
       { key: 'updates', 'aria-live': 'polite' },
       status.solvedAt
-        ? renderSolved(status, scenario, Boolean(store.branch && modelCheckerBranches.has(store.branch)))
+        ? renderSolved(status, scenario, byModelChecker)
         : renderHints(status, scenario, store.view.revealedHints),
+      status.solvedAt > 0 && !byModelChecker && h('rp-submission-status', { key: 'submission' }),
     ),
     renderViolationLink(app),
   ]
@@ -216,6 +218,7 @@ function renderEnd(app, context) {
   const missed = listFirstAnswers(app, context).flatMap(({ question, isCorrect }) => (isCorrect ? [] : question))
   return [
     scenario.takeaway && h('p', { class: 'player-takeaway' }, renderInline(scenario.takeaway, scenario)),
+    isLesson(scenario) && !app.store.isRecording && h('rp-submission-status', { key: 'submission', role: 'status' }),
     !app.store.isRecording && renderReviewLinks(scenario, missed),
     branch?.info.config &&
       !branch.info.violations?.length &&

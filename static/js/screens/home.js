@@ -3,8 +3,9 @@
 import { h } from '../components/vdom.js'
 import { Component, defineComponent } from '../components/component.js'
 import { icon } from '../components/icons.js'
-import { openDialog } from '../components/lazy.js'
+import { loadComponent, openDialog } from '../components/lazy.js'
 import { renderBrand } from '../components/site-header.js'
+import { listStudentClasses } from '../app/teaching/class-keys.js'
 import { readProgress } from '../app/teaching/progress.js'
 import { formatRoute } from '../app/navigation/route.js'
 import { FINAL_TEST, LESSONS } from '../model/teaching/course.js'
@@ -55,6 +56,8 @@ class Home extends Component {
   render() {
     const { label, href, note } = chooseNextStep()
     const joinHref = serverHref('#/class')
+    const hasClass = listStudentClasses().length > 0
+    if (hasClass) void loadComponent('rp-home-classes')
     return [
       h(
         'header',
@@ -81,6 +84,7 @@ class Home extends Component {
           { class: 'home-start' },
           h('a', { class: 'btn primary large', href }, label, icon('arrowRight')),
           h('span', { class: 'muted' }, note),
+          hasClass && h('rp-home-classes', { role: 'region', 'aria-label': 'Your classes' }),
         ),
         h('rp-home-cluster'),
         h('nav', { class: 'home-entries', 'aria-label': 'Site' }, ENTRIES.map(renderEntry)),

@@ -1,0 +1,70 @@
+// Describes what a student owes a class and what the class has recorded, from the student's own gradebook.
+
+import { formatDeadline } from './deadline.js'
+
+/** @import { Gradebook, Score } from '../net/classes.js' */
+
+/** @typedef {{name: string, title: string, deadline?: string, score: Score|null}} Homework  `deadline` includes any extension. */
+/**
+ * What the page knows about a class that it has not entered.
+ * @typedef {object} ClassReport
+ * @property {'checking'|'current'|'unreachable'|'refused'} state  With 'refused', the class is gone or rejects the key.
+ * @property {Homework[]} homework  The assignments as of the last successful request.
+ */
+
+/** Lists the assignments that accept work. @param {Gradebook} grades @returns {Homework[]} */
+export const listHomework = ({ columns, rows }) =>
+  columns.flatMap(({ name, title, deadline, unassigned }, i) => {
+    const score = rows[0]?.scores[i] ?? null
+    return name && !unassigned ? [{ name, title, deadline: score?.extension ?? deadline, score }] : []
+  })
+
+/** Returns a deadline in Unix milliseconds. Work without a deadline sorts last. @param {Homework} [homework] */
+export const getDueTime = homework => (homework?.deadline ? Date.parse(homework.deadline) : Number.MAX_SAFE_INTEGER)
+
+/** Lists the assignments that are neither finished nor excused, earliest deadline first. @param {Homework[]} homework */
+export const listOwed = homework =>
+  homework
+    .filter(({ score }) => !score?.finished && score?.status !== 'excused')
+    .sort((a, b) => getDueTime(a) - getDueTime(b))
+
+/** Says what is due next in a class. @param {ClassReport} report @param {number} now  in Unix milliseconds */
+export function describeDueWork({ state, homework }, now) {
+  if (state === 'checking') return 'Checking what is due…'
+  if (state === 'unreachable') return 'Could not check what is due.'
+  if (state === 'refused') return 'You have no access to this class now.'
+  const [next] = listOwed(homework)
+  if (!next) return 'Nothing is due.'
+  if (!next.deadline) return `To do: ${next.title}`
+  return `${getDueTime(next) < now ? 'Was due' : 'Due'} ${formatDeadline(next.deadline)}: ${next.title}`
+}
+
+/**
+ * Says whether a class has recorded the work on a scenario, and what to do if it has not.
+ * @param {ClassReport} report
+ * @param {{name: string, classTitle: string, isPending: boolean, rejection?: string}} work  `isPending` says that some
+ *   of it is in the outbox, and `rejection` is the class's reason for rejecting some of it.
+ * @returns {{text: string, isSubmitted?: boolean, link?: string}} `link` labels a link to the assignment in the class.
+ */
+export function describeSubmission({ state, homework }, { name, classTitle, isPending, rejection }) {
+  const title = `“${classTitle}”`
+  if (state === 'checking') return { text: `Checking with ${title}…` }
+  if (state === 'refused')
+    return { text: `Not submitted, because you have no access to ${title} now.`, link: 'Open the class' }
+  if (isPending)
+    return { text: `Not submitted to ${title} yet. It is saved on this device, and will be sent when you are online.` }
+  if (state === 'unreachable')
+    return { text: `Cannot reach ${title}. If this is homework, keep this page open until it is submitted.` }
+  const assigned = homework.find(other => other.name === name)
+  if (!assigned) return { text: `Not submitted, because ${title} has no graded assignment for it.` }
+  if (rejection) return { text: `${title} rejected this work. ${rejection}`, link: 'Do it in the class' }
+  const { finished, late, lesson, submission } = assigned.score ?? {}
+  if (finished) {
+    const best = submission ? ` Your best is ${submission.stars ?? 0} of 3 stars.` : ''
+    return { text: `Submitted ${late ? 'late ' : ''}to ${title}.${best}`, isSubmitted: true }
+  }
+  if (lesson?.completed)
+    return { text: `${title} has recorded the lesson. Solve the challenge to finish the assignment.` }
+  const recorded = lesson ? ` Questions and tasks recorded: ${lesson.recorded} of ${lesson.exercises}.` : ''
+  return { text: `Your assignment in ${title} is not finished.${recorded}`, link: 'Finish it in the class' }
+}
