@@ -15,6 +15,14 @@ async function join(student, url, code) {
   await student.waitForText('Following the teacher')
 }
 
+/** @param {AppPage} student */
+async function electN2(student) {
+  await student.waitForStep()
+  await student.chooseNodeAction(2, 'Time out')
+  for (const name of ['from N-2 to N-1', 'from N-1 to N-2'])
+    await student.page.locator('rp-cluster').getByRole('button', { name }).click()
+}
+
 /** @param {AppPage} app */
 const showPage = ({ page }) => page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
 
@@ -31,10 +39,7 @@ serverTest('a challenge that is assigned after it was solved counts in each clas
   assert.ok(await student.page.locator('.home').evaluate(home => home.scrollHeight <= innerHeight))
 
   await student.page.goto(`${url}/#/scenario/elect-n2`)
-  await student.waitForStep()
-  await student.chooseNodeAction(2, 'Time out')
-  for (const name of ['from N-2 to N-1', 'from N-1 to N-2'])
-    await student.page.locator('rp-cluster').getByRole('button', { name }).click()
+  await electN2(student)
   await student.page.getByText('has no graded assignment').nth(1).waitFor()
   for (const teacher of teachers) await assignFromCatalog(teacher, 'elect-n2', '2999-01-01')
   await showPage(student)
@@ -87,3 +92,22 @@ serverTest(
     await student.page.locator('rp-cluster').getByRole('button', { name: 'N-1, candidate' }).waitFor()
   },
 )
+
+serverTest('opening a classmate’s solution does not submit it', async (openPage, { url }) => {
+  const classmate = await openPage({ permissions: ['clipboard-read', 'clipboard-write'] }, `${url}/#/scenario/elect-n2`)
+  await electN2(classmate)
+  await classmate.button('Copy my solution').click()
+  await classmate.dialog.getByText('Link copied.').waitFor()
+  const link = await classmate.page.evaluate(() => navigator.clipboard.readText())
+  const teacher = await openPage({}, `${url}/#/class/new`)
+  const student = await openPage({}, `${url}/#/learn`)
+  await join(student, url, await createClass(teacher))
+  await assignFromCatalog(teacher, 'elect-n2', '2999-01-01')
+  const assignment = student.page.getByRole('link', { name: 'Open Elect N-2' })
+  await student.page.goto(`${url}/#/`)
+  await assignment.waitFor()
+  await student.page.goto(link)
+  await student.page.locator('rp-cluster').getByRole('button', { name: 'N-2, leader' }).waitFor()
+  await student.page.goto(`${url}/#/`)
+  await assignment.waitFor()
+})

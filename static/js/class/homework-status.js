@@ -1,6 +1,6 @@
 // Describes what a student owes a class and what the class has recorded, from the student's own gradebook.
 
-import { formatDeadline } from './deadline.js'
+import { formatMoment } from './deadline.js'
 
 /** @import { Gradebook, Score } from '../net/classes.js' */
 
@@ -36,7 +36,7 @@ export function describeDueWork({ state, homework }, now) {
   const [next] = listOwed(homework)
   if (!next) return 'Nothing is due.'
   if (!next.deadline) return `To do: ${next.title}`
-  return `${getDueTime(next) < now ? 'Was due' : 'Due'} ${formatDeadline(next.deadline)}: ${next.title}`
+  return `${getDueTime(next) < now ? 'Was due' : 'Due'} ${formatMoment(next.deadline)}: ${next.title}`
 }
 
 /**

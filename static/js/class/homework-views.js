@@ -66,6 +66,14 @@ class HomeClasses extends HomeworkComponent {
 defineComponent('rp-home-classes', HomeClasses)
 
 class SubmissionStatus extends HomeworkComponent {
+  refresh() {
+    const before = this.textContent
+    super.refresh()
+    // On a phone, a long text can push the status out of view.
+    const hasNews = this.textContent !== before && getHomeworkReporter().classes.length > 0
+    if (hasNews) this.scrollIntoView({ block: 'nearest' })
+  }
+
   render() {
     const name = this.state.scenario?.name
     if (!name || site.static || !isInCatalog(this.state)) return []
