@@ -6,7 +6,7 @@ import { h } from '../components/vdom.js'
 import { hasModifier } from '../model/input/modifier-keys.js'
 import { ClassComponent } from './class-component.js'
 import { listAnswers, renderStudentQuestion, sendAnswer } from './class-question.js'
-import { renderLinkOffer, renderOwnRunBar } from './student-controls.js'
+import { renderOwnRunBar } from './student-controls.js'
 import {
   renderPresentedRunNotice,
   renderQuestionResults,
@@ -75,8 +75,7 @@ class ClassActivity extends ClassComponent {
     const { frame, inOwnRun, viewedStudent, connection } = classroom
     if (!frame || connection === 'ended') return []
     if (inOwnRun) return renderOwnRunBar(classroom)
-    if (frame.role !== 'teacher' && !classroom.projector)
-      return [renderLinkOffer(classroom), this.#renderStudentQuestion()]
+    if (frame.role !== 'teacher' && !classroom.projector) return this.#renderStudentQuestion()
     if (viewedStudent) return [renderPrivateViewNotice(classroom)]
     const results = frame.question && !frame.question.puzzle && renderQuestionResults(classroom, frame.question)
     if (!classroom.projector && !this.state.presenting)

@@ -12,7 +12,7 @@ import { ClassComponent, currentClassroom } from './class-component.js'
 import { renderEndedRequest, renderOwnRequest } from './device-notices.js'
 import { enterClass, leaveClass } from './lifecycle.js'
 import { renderInvitation } from './invitation.js'
-import { renderAssignments } from './student-controls.js'
+import { renderAssignments, renderLinkOffer } from './student-controls.js'
 import { renderTeachPage } from './teach-page.js'
 import { hasRejectedTeacherKey, renderTeacherSignIn } from './teacher-link.js'
 import './join-form.js'
@@ -157,6 +157,7 @@ class ClassPage extends ClassComponent {
         : [
             h('p', null, 'You have joined. Your teacher’s run will appear here automatically.'),
             renderAssignments(this.classroom),
+            renderLinkOffer(this.classroom),
           ],
     ]
   }

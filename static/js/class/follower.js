@@ -17,7 +17,7 @@ import { currentSection, getSectionStatuses } from '../app/teaching/scenario-pro
 import { renderWatchedTask } from '../lesson/task-card.js'
 import { ClassComponent, currentClassroom } from './class-component.js'
 import { renderStudentQuestion, sendAnswer } from './class-question.js'
-import { renderAssignments, renderHandButton } from './student-controls.js'
+import { renderAssignments, renderHandButton, renderLinkOffer } from './student-controls.js'
 
 class Follower extends ClassComponent {
   static watchedKeys = stateKeys(...VIEW_MODEL_KEYS, 'breakpoint', 'panel', 'scenario', 'viewMode')
@@ -123,7 +123,7 @@ class Follower extends ClassComponent {
         question && !classroom.puzzleQuestion && renderStudentQuestion(classroom, question),
       ),
       !question && task && renderWatchedTask(this.app, task),
-      !question && renderAssignments(classroom),
+      !question && [renderAssignments(classroom), renderLinkOffer(classroom)],
     )
   }
 

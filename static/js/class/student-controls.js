@@ -109,10 +109,9 @@ function renderSchoolIdForm(classroom) {
   )
 }
 
-/** Offers the personal link until the student opens or declines it. It yields to a question. @param {Classroom} classroom */
+/** Offers the personal link until the student opens or declines it. @param {Classroom} classroom */
 export function renderLinkOffer(classroom) {
-  const { keys, frame } = classroom
-  if (keys.knowsLink || frame?.self?.waiting || frame?.question) return null
+  if (classroom.keys.knowsLink) return null
   const dismiss = () => {
     classroom.saveKeys({ knowsLink: true })
     classroom.notify()
@@ -123,7 +122,7 @@ export function renderLinkOffer(classroom) {
   }
   return h(
     'div',
-    { class: 'class-prompt class-notice', key: 'link-offer' },
+    { class: 'assignments link-offer', key: 'link-offer' },
     h('p', { class: 'grow small' }, 'This browser may forget you.'),
     h('button', { class: 'btn', onclick: save }, 'Save my link…'),
     h('button', { class: 'btn ghost icon', 'aria-label': 'Do not save my link', onclick: dismiss }, icon('close')),
