@@ -30,7 +30,7 @@ func (s *Server) routes() chi.Router {
 	o, members := s.options, auth.NewMembers(s.classes)
 	r := chi.NewRouter()
 	r.Use(guard.CommonHeaders, guard.LimitKeepAlive, logRequests(o.Log), httpio.RecoverPanics(o.Log))
-	r.Use(guard.ResolveClientIP(o.BehindProxy, o.Log), o.Hosts.CheckOrigin, middleware.GetHead, members.Identify, s.guard.LimitRequests)
+	r.Use(guard.ResolveClientIP(o.BehindProxy, o.Log), o.Hosts.CheckOrigin, middleware.GetHead, members.Identify, s.guard.LimitRequests, s.guard.LimitBody)
 	if o.Token != "" {
 		r.Use(guard.RequireToken(o.Token))
 	}
@@ -63,13 +63,13 @@ func (s *Server) addAPIRoutes(r chi.Router, members *auth.Members) {
 	}).AddRoutes(r)
 	classapi.New(classapi.Options{
 		Classes: s.classes, Members: members, Sockets: s.sockets, Guard: s.guard, Log: o.Log,
-		CreationRate: s.creationRate, BodyBytes: o.Limits.BodyBytes, LoadScenario: o.Library.Load, Grade: o.Backend.Grade, CheckLesson: o.Backend.CheckLesson,
+		CreationRate: s.creationRate, LoadScenario: o.Library.Load, Grade: o.Backend.Grade, CheckLesson: o.Backend.CheckLesson,
 		OperatorSecret: o.OperatorSecret, TrustOwnMachine: o.TrustOwnMachine, SiteURL: o.SiteURL,
 	}).AddRoutes(r)
 	report := reportHandler{o.Checker}
 	r.Get("/report", report.getReport)
 	r.Post("/report/rerun", report.rerunCheck)
-	qrCodes := qrcode.New(o.Hosts, o.PublicURL, o.Limits.BodyBytes)
+	qrCodes := qrcode.New(o.Hosts, o.PublicURL)
 	r.With(compressResponse).Method(http.MethodGet, "/qr.svg", qrCodes)
 	r.Method(http.MethodPost, "/qr.svg", qrCodes)
 }

@@ -29,8 +29,6 @@ type Options struct {
 	Log     *slog.Logger
 	// CreationRate limits how fast each client creates classes.
 	CreationRate *fairshare.RateLimiter
-	// BodyBytes is the size limit of a request body.
-	BodyBytes int64
 	// LoadScenario returns one of the server's own scenarios.
 	LoadScenario func(name string) (*lang.Scenario, error)
 	// Grade is [backend.Backend.Grade].
@@ -68,7 +66,7 @@ func (a *API) AddRoutes(r chi.Router) {
 	r.Get("/classes/{code}", a.getClassInfo)
 	r.Delete("/classes/{code}", a.deleteClass)
 	r.Post("/classes/{code}/students", a.joinClass)
-	r.Post("/classes/{code}/roster", a.importRoster)
+	r.With(a.Guard.AllowLargeBody).Post("/classes/{code}/roster", a.importRoster)
 	r.Get("/classes/{code}/live", a.connect)
 	downloads := r.With(a.Guard.ReserveResponseBody)
 	downloads.Get("/classes/{code}/gradebook", a.serveGradebook("application/json", (*class.Gradebook).WriteJSON))
@@ -76,7 +74,7 @@ func (a *API) AddRoutes(r chi.Router) {
 	downloads.Get("/classes/{code}/gradebook-details.csv", a.serveGradebook("text/csv; charset=utf-8", (*class.Gradebook).WriteDetailedCSV))
 	downloads.Get("/classes/{code}/lessons", a.serveLessons(listLessons))
 	downloads.Get("/classes/{code}/lessons/{lesson}", a.serveLessons(a.getLesson))
-	r.With(a.Guard.ReserveRequestBody).Post("/classes/{code}/lessons", a.serveLessons(a.assignLesson))
+	r.With(a.Guard.AllowLargeBody).Post("/classes/{code}/lessons", a.serveLessons(a.assignLesson))
 	r.Get("/operator/classes", a.listClasses)
 	r.Delete("/operator/classes/{code}", a.deleteClassAsOperator)
 	r.Post("/operator/classes/{code}/teacher-link", a.replaceTeacherLink)
@@ -103,7 +101,7 @@ func (a *API) createClass(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	var req createClassRequest
-	if err := httpio.ReadJSON(w, r, a.BodyBytes, &req); err != nil {
+	if err := httpio.ReadJSON(r, &req); err != nil {
 		httpio.WriteError(w, err)
 		return
 	}
@@ -144,7 +142,7 @@ func (a *API) getClassInfo(w http.ResponseWriter, r *http.Request) {
 
 func (a *API) joinClass(w http.ResponseWriter, r *http.Request) {
 	var req class.Applicant
-	if err := httpio.ReadJSON(w, r, a.BodyBytes, &req); err != nil {
+	if err := httpio.ReadJSON(r, &req); err != nil {
 		httpio.WriteError(w, err)
 		return
 	}

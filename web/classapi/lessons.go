@@ -29,7 +29,7 @@ type lessonSource struct {
 }
 
 // A lessonHandler returns the body of the response to a request from the teacher of c.
-type lessonHandler func(w http.ResponseWriter, r *http.Request, c *class.Class, teacher fairshare.Owner) (any, error)
+type lessonHandler func(r *http.Request, c *class.Class, teacher fairshare.Owner) (any, error)
 
 // serveLessons returns a handler that calls handle if the request has the teacher's key.
 func (a *API) serveLessons(handle lessonHandler) http.HandlerFunc {
@@ -43,7 +43,7 @@ func (a *API) serveLessons(handle lessonHandler) http.HandlerFunc {
 			if a.lessonRate.Wait(r.Context(), member, 1) != nil {
 				return api.Errorf(api.RateLimited, "you are sending too many requests for lessons: try again in a moment")
 			}
-			body, err = handle(w, r, c, member)
+			body, err = handle(r, c, member)
 			return err
 		})
 		if err != nil {
@@ -55,18 +55,18 @@ func (a *API) serveLessons(handle lessonHandler) http.HandlerFunc {
 	}
 }
 
-func listLessons(_ http.ResponseWriter, _ *http.Request, c *class.Class, _ fairshare.Owner) (any, error) {
+func listLessons(_ *http.Request, c *class.Class, _ fairshare.Owner) (any, error) {
 	return c.Lessons(), nil
 }
 
-func (a *API) getLesson(_ http.ResponseWriter, r *http.Request, _ *class.Class, teacher fairshare.Owner) (any, error) {
+func (a *API) getLesson(r *http.Request, _ *class.Class, teacher fairshare.Owner) (any, error) {
 	source, err := a.Classes.LoadLesson(teacher, chi.URLParam(r, "lesson"))
 	return lessonSource{source}, err
 }
 
-func (a *API) assignLesson(w http.ResponseWriter, r *http.Request, c *class.Class, teacher fairshare.Owner) (any, error) {
+func (a *API) assignLesson(r *http.Request, c *class.Class, teacher fairshare.Owner) (any, error) {
 	var upload class.LessonUpload
-	if err := httpio.ReadJSON(w, r, a.BodyBytes, &upload); err != nil {
+	if err := httpio.ReadJSON(r, &upload); err != nil {
 		return nil, err
 	}
 	summary, err := a.CheckLesson(r.Context(), teacher, upload.Source)

@@ -15,7 +15,7 @@ import (
 // itself parses the file.
 func (a *API) importRoster(w http.ResponseWriter, r *http.Request) {
 	var req class.RosterImport
-	if err := httpio.ReadJSON(w, r, a.BodyBytes, &req); err != nil {
+	if err := httpio.ReadJSON(r, &req); err != nil {
 		httpio.WriteError(w, err)
 		return
 	}

@@ -1,6 +1,8 @@
 package guard
 
 import (
+	"context"
+	"io"
 	"net/http"
 	"strconv"
 
@@ -11,24 +13,84 @@ import (
 // maxBufferedBytes limits the total size of the request and response bodies in memory.
 const maxBufferedBytes = 256 << 20
 
-// SmallBodyBytes is the size of the largest body that is accepted even if its owner's quota is exhausted. Such a body still counts toward the quota.
+// SmallBodyBytes is the size of the largest response that is sent even if its owner's quota is exhausted. It still counts toward the quota.
 const SmallBodyBytes = 64 << 10
 
-// ReserveRequestBody is middleware that reserves memory for the request body until the handler
-// returns.
-func (g *Guard) ReserveRequestBody(next http.Handler) http.Handler {
+// DefaultBodyBytes is the size limit of a request body on a route without [Guard.AllowLargeBody]. A body
+// of this size is accepted even if its owner's quota is exhausted, and still counts toward the quota.
+const DefaultBodyBytes = 8 << 10
+
+// bodyContextKey is the context key for a request's *limitedBody.
+type bodyContextKey struct{}
+
+// LimitBody is middleware for all routes. It limits the request body to [DefaultBodyBytes], and reserves
+// memory for the body from the first read until the handler returns. A read fails with an
+// [http.MaxBytesError] if the body is too large, and with an [api.Error] if the owner's quota is exhausted.
+func (g *Guard) LimitBody(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		size := min(r.ContentLength, g.maxBodyBytes)
-		if size < 0 { // the length is unknown, so assume the maximum
-			size = g.maxBodyBytes
+		body := &limitedBody{
+			ReadCloser: r.Body, response: w, quota: g.Bodies, owner: Owner(r.Context()),
+			length: r.ContentLength, limit: min(DefaultBodyBytes, g.maxBodyBytes),
 		}
-		owner := Owner(r.Context())
-		if !g.reserveBody(w, owner, size) {
-			return
-		}
-		defer g.Bodies.Add(owner, -size)
+		defer func() { g.Bodies.Add(body.owner, -body.reservedBytes) }()
+		r = r.WithContext(context.WithValue(r.Context(), bodyContextKey{}, body))
+		r.Body = body
 		next.ServeHTTP(w, r)
 	})
+}
+
+// AllowLargeBody is middleware that raises the limit of [Guard.LimitBody] to [api.Limits.BodyBytes] for one route.
+func (g *Guard) AllowLargeBody(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r.Context().Value(bodyContextKey{}).(*limitedBody).limit = g.maxBodyBytes
+		next.ServeHTTP(w, r)
+	})
+}
+
+// limitedBody is a request body that checks its size and reserves memory before the first read.
+type limitedBody struct {
+	io.ReadCloser
+	response http.ResponseWriter
+	quota    *fairshare.Quota
+	owner    fairshare.Owner
+	length   int64 // declared length, or -1 if it is unknown
+	limit    int64
+
+	isAdmitted    bool
+	reservedBytes int64
+}
+
+func (b *limitedBody) Read(to []byte) (int, error) {
+	if !b.isAdmitted {
+		if err := b.admit(); err != nil {
+			return 0, err
+		}
+	}
+	return b.ReadCloser.Read(to)
+}
+
+// admit reserves memory for the whole body, and makes reads stop at the limit.
+func (b *limitedBody) admit() error {
+	size := b.length
+	if size > b.limit {
+		return &http.MaxBytesError{Limit: b.limit}
+	}
+	if size < 0 {
+		size = b.limit
+	}
+	if size <= DefaultBodyBytes {
+		b.quota.Add(b.owner, size)
+	} else if b.quota.Acquire(b.owner, size) != nil {
+		closeAfterResponse(b.response)
+		return transferQuotaError(b.owner)
+	}
+	b.isAdmitted, b.reservedBytes = true, size
+	b.ReadCloser = http.MaxBytesReader(b.response, b.ReadCloser, b.limit)
+	return nil
+}
+
+func transferQuotaError(owner fairshare.Owner) error {
+	return api.Errorf(api.LimitReached, "%s share of memory for large transfers: let them finish or try again in a minute", owner.UsingFull())
 }
 
 // ReserveResponseBody is middleware that charges the Content-Length of the response to the request's
@@ -58,7 +120,7 @@ func (w *reservingWriter) WriteHeader(status int) {
 	}
 	w.wroteHeader = true
 	size, _ := strconv.ParseInt(w.Header().Get("Content-Length"), 10, 64) // A stream has no length, and is not held in memory.
-	if !w.guard.reserveBody(w.ResponseWriter, w.owner, size) {
+	if !w.guard.reserveResponse(w.ResponseWriter, w.owner, size) {
 		w.isRejected = true
 		return
 	}
@@ -76,9 +138,9 @@ func (w *reservingWriter) Write(text []byte) (int, error) {
 
 func (w *reservingWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// reserveBody charges size bytes to owner. If the owner's quota is exhausted, it responds with status
+// reserveResponse charges size bytes to owner. If the owner's quota is exhausted, it responds with status
 // 503 and returns false.
-func (g *Guard) reserveBody(w http.ResponseWriter, owner fairshare.Owner, size int64) bool {
+func (g *Guard) reserveResponse(w http.ResponseWriter, owner fairshare.Owner, size int64) bool {
 	if size <= SmallBodyBytes {
 		g.Bodies.Add(owner, size)
 		return true
@@ -90,7 +152,6 @@ func (g *Guard) reserveBody(w http.ResponseWriter, owner fairshare.Owner, size i
 		w.Header().Del(name)
 	}
 	closeAfterResponse(w)
-	err := api.Errorf(api.LimitReached, "%s share of memory for large transfers: let them finish or try again in a minute", owner.UsingFull())
-	writeError(w, http.StatusServiceUnavailable, err)
+	writeError(w, http.StatusServiceUnavailable, transferQuotaError(owner))
 	return false
 }

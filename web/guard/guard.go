@@ -9,7 +9,8 @@
 //  3. [Hosts.CheckOrigin] rejects unknown hosts and cross-origin requests.
 //  4. The server may call [WithOwner] to charge the request to a class member instead.
 //  5. [Guard.LimitRequests] enforces the owner's limits.
-//  6. [Guard.ReserveRequestBody] and [Guard.ReserveResponseBody] reserve memory, on the routes with large bodies.
+//  6. [Guard.LimitBody] limits the request body to a few kilobytes, and reserves memory for it.
+//  7. Only the routes with large bodies add [Guard.AllowLargeBody] or [Guard.ReserveResponseBody].
 //
 // The WebAssembly module has no network. It uses only the limits on frames, so
 // the code for connections, proxies and origins has the build constraint !js.

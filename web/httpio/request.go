@@ -17,16 +17,19 @@ func BadRequest(format string, args ...any) error {
 	return api.Errorf(api.Malformed, format, args...)
 }
 
-// ReadBody returns the request body. It requires the media type of JSON and a size of at most limit bytes.
-func ReadBody(w http.ResponseWriter, r *http.Request, limit int64) ([]byte, error) {
+// ReadBody returns the request body, which must have the media type of JSON. It relies on the server's
+// middleware to limit the size of the body.
+func ReadBody(r *http.Request) ([]byte, error) {
 	if kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err != nil || kind != "application/json" {
 		return nil, BadRequest("the request body must be JSON: set Content-Type to application/json")
 	}
-	text, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
+	text, err := io.ReadAll(r.Body)
 	var tooLarge *http.MaxBytesError
 	switch {
 	case errors.As(err, &tooLarge):
-		return nil, BadRequest("the request body is too large: the limit is %d bytes", limit)
+		return nil, BadRequest("the request body is too large: the limit is %d bytes", tooLarge.Limit)
+	case errors.As(err, new(*api.Error)):
+		return nil, err
 	case err != nil:
 		return nil, BadRequest("cannot read the request body: %v", err)
 	}
@@ -34,8 +37,8 @@ func ReadBody(w http.ResponseWriter, r *http.Request, limit int64) ([]byte, erro
 }
 
 // ReadJSON decodes the result of [ReadBody] into to, and rejects unknown keys.
-func ReadJSON(w http.ResponseWriter, r *http.Request, limit int64, to any) error {
-	text, err := ReadBody(w, r, limit)
+func ReadJSON(r *http.Request, to any) error {
+	text, err := ReadBody(r)
 	if err != nil {
 		return err
 	}

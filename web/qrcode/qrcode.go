@@ -33,19 +33,17 @@ const (
 type Handler struct {
 	hosts     guard.Hosts
 	publicURL string
-	bodyBytes int64
 	rate      *fairshare.RateLimiter
 }
 
 // New returns a Handler for the URLs that belong to hosts or start with publicURL, which may be empty.
-// bodyBytes is the size limit of a request body.
-func New(hosts guard.Hosts, publicURL string, bodyBytes int64) *Handler {
-	return &Handler{hosts, publicURL, bodyBytes, fairshare.NewRateLimiter(codesPerSecond, codeBurst, guard.MaxHTTPDelay)}
+func New(hosts guard.Hosts, publicURL string) *Handler {
+	return &Handler{hosts, publicURL, fairshare.NewRateLimiter(codesPerSecond, codeBurst, guard.MaxHTTPDelay)}
 }
 
 // ServeHTTP implements [http.Handler].
 func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	svg, err := h.encode(w, r)
+	svg, err := h.encode(r)
 	if err != nil {
 		httpio.WriteError(w, err)
 		return
@@ -55,12 +53,12 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 // encode returns the QR code that r asks for.
-func (h *Handler) encode(w http.ResponseWriter, r *http.Request) (svg string, err error) {
+func (h *Handler) encode(r *http.Request) (svg string, err error) {
 	req := struct {
 		Text string `json:"text"`
 	}{r.URL.Query().Get("text")}
 	if r.Method == http.MethodPost {
-		if err := httpio.ReadJSON(w, r, h.bodyBytes, &req); err != nil {
+		if err := httpio.ReadJSON(r, &req); err != nil {
 			return "", err
 		}
 	}

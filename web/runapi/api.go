@@ -130,7 +130,8 @@ func (a *API) recoverPanic(operation string, err *error) {
 
 // readJSON decodes the body of r into to.
 func (a *API) readJSON(w http.ResponseWriter, r *http.Request, to any) error {
-	return httpio.ReadJSON(w, r, a.hub.Limits.BodyBytes, to)
+	r.Body = http.MaxBytesReader(w, r.Body, a.hub.Limits.BodyBytes) // The WebAssembly module has no front that limits the body.
+	return httpio.ReadJSON(r, to)
 }
 
 // inJob returns the result of do, which it runs as a job that stops when ctx ends.

@@ -62,7 +62,7 @@ func (a *API) AddRoutes(r chi.Router) {
 	for _, route := range backend.Routes {
 		serve := a.serveWith(a.handlerFor(route))
 		if route.Method == http.MethodPost {
-			serve = a.Guard.ReserveRequestBody(serve)
+			serve = a.Guard.AllowLargeBody(serve)
 		}
 		r.Method(route.Method, route.Pattern, serve)
 	}
@@ -88,7 +88,7 @@ func (a *API) handlerFor(route backend.Route) handler {
 // serveWith returns an HTTP handler that reads the request's body and then calls handle.
 func (a *API) serveWith(handle handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		r, err := a.bufferBody(w, r)
+		r, err := bufferBody(r)
 		if err != nil {
 			httpio.WriteError(w, err)
 			return
@@ -101,13 +101,13 @@ func (a *API) serveWith(handle handler) http.Handler {
 
 // bufferBody returns a copy of r whose body is in memory, so that the backend never waits for a slow client.
 // Only a POST request keeps its body.
-func (a *API) bufferBody(w http.ResponseWriter, r *http.Request) (*http.Request, error) {
+func bufferBody(r *http.Request) (*http.Request, error) {
 	buffered := r.WithContext(r.Context())
 	buffered.Body, buffered.ContentLength, buffered.TransferEncoding = http.NoBody, 0, nil
 	if r.Method != http.MethodPost {
 		return buffered, nil
 	}
-	body, err := httpio.ReadBody(w, r, a.Limits.BodyBytes)
+	body, err := httpio.ReadBody(r)
 	if err != nil {
 		return nil, err
 	}

@@ -63,7 +63,7 @@ func New(o Options) (*Server, error) {
 		for _, route := range backend.Routes {
 			r.MethodFunc(route.Method, route.Pattern, s.serveRuns)
 		}
-		r.Method(http.MethodGet, "/qr.svg", qrcode.New(guard.AllHosts(), "", limits.BodyBytes))
+		r.Method(http.MethodGet, "/qr.svg", qrcode.New(guard.AllHosts(), ""))
 		r.Get("/report", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
 	})
 	s.router.Get("/schema/scenario.json", library.ServeSchema)
