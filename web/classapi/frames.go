@@ -79,11 +79,18 @@ func decodeClassFrame[R class.Request](text []byte) (class.Request, error) {
 	return httpio.DecodeFrame[R](text)
 }
 
+// maxStudentFrameBytes limits every request of a student other than a submission. It also bounds what the
+// request can add to the stored class, even if nothing else checks the length of a field.
+const maxStudentFrameBytes = 4 << 10
+
 // decodeRequest decodes a class request, whose kind is given by the frame's "do" value. For a
 // submission, it also grades the run and returns the verdict.
 func (p participant) decodeRequest(do string, text []byte) (req class.Request, verdict *class.Verdict, err error) {
 	if do == "submit" {
 		return p.decodeSubmission(text)
+	}
+	if len(text) > maxStudentFrameBytes && !p.Owner().IsTeacher() {
+		return nil, nil, httpio.BadRequest("the request has %d bytes, but the limit for a student is %d", len(text), maxStudentFrameBytes)
 	}
 	decode, known := classRequestDecoders[do]
 	if !known {

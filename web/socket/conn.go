@@ -162,7 +162,7 @@ func (c *Conn) Refuse(err error) {
 
 // Serve waits for the hello frame, calls join, and runs the connection until it closes.
 func (c *Conn) Serve(join JoinFunc) {
-	c.transport.SetReadLimit(c.server.limits.FrameBytes)
+	c.transport.SetReadLimit(maxHelloBytes(c.server.limits))
 	if !c.handshake(join) {
 		c.linger()
 		return
@@ -263,7 +263,9 @@ var errBinaryFrame = httpio.BadRequest("frames must be JSON text messages, not b
 // full, which applies backpressure to a client that does not read.
 func (c *Conn) readLoop() {
 	frameLimiter, invalidLimiter := rate.NewLimiter(framesPerSecond, 2*framesPerSecond), rate.NewLimiter(invalidFramesPerSecond, invalidFrameBurst)
-	if !c.participant.MayAct() {
+	if c.participant.MayAct() {
+		c.transport.SetReadLimit(c.server.limits.FrameBytes)
+	} else {
 		c.transport.SetReadLimit(maxReadOnlyFrameBytes)
 	}
 	readTimeout := 2*c.server.limits.PingInterval + c.server.limits.WriteTimeout

@@ -15,6 +15,12 @@ type helloFrame struct {
 	Have    map[string]int `json:"have"` // number of events that the client already has, by branch ID
 }
 
+// maxHelloBytes returns the size limit of a frame from a client that has not shown a key yet.
+func maxHelloBytes(limits api.Limits) int64 {
+	const fixedBytes, bytesPerBranch = 4 << 10, 32
+	return min(fixedBytes+bytesPerBranch*int64(limits.Branches), limits.FrameBytes)
+}
+
 // decodeHello decodes and validates a hello frame. kind is the opcode of its message.
 func decodeHello(kind int, text []byte) (key string, have map[int]int, err error) {
 	if kind != textMessage {
