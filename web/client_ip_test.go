@@ -20,8 +20,9 @@ func TestProxyClientsAreIdentifiedByLastAddress(t *testing.T) {
 	for _, sameClient := range [][]string{
 		{"192.0.2.1", "127.0.0.1, 192.0.2.1", "127.0.0.1:80, 192.0.2.1:4711"}, // a forged loopback address and a port are ignored
 		{"192.0.2.2"},
-		{"[2001:db8::1]:4711", "2001:db8::2"}, // same /64 prefix
-		{"", "nonsense"},                      // clients without an address share one limit
+		{"[2001:db8::1]:4711", "2001:db8::2", "2001:db8:0:ff::1"}, // same /56 prefix
+		{"2001:db8:0:100::1"},
+		{"", "nonsense"}, // clients without an address share one limit
 	} {
 		var first fairshare.Owner
 		for i, forwarded := range sameClient {

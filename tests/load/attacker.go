@@ -128,10 +128,10 @@ func (a *attacker) createLongSession(ctx context.Context, events int) *liveSessi
 }
 
 // newAddress returns a client with an IP address that the attacker has not used before. Each one is in a
-// /64 prefix of its own.
+// /56 prefix of its own.
 func (a *attacker) newAddress() *apiClient {
 	n := a.addresses.Add(1)
-	return newAPIClient(a.base, fmt.Sprintf("2001:db8:%x:%x::1", n>>16, n&0xffff))
+	return newAPIClient(a.base, fmt.Sprintf("2001:db8:%x:%x00::1", n>>8, n&0xff))
 }
 
 // enrollStudents joins a.class n times, and returns a client for each student. It retries until it succeeds. The

@@ -42,8 +42,13 @@ func parseForwardedFor(header []byte) netip.Addr {
 // forwardedForHeader is the header in which a reverse proxy reports the client IP.
 const forwardedForHeader = "X-Forwarded-For"
 
+// clientPrefixBits is the length of the IPv6 prefix that counts as one client. Providers commonly give a
+// household a /56, which holds 256 networks. A campus usually has a /48, and so still counts as many
+// clients. Members of a class are charged individually, whatever their prefix.
+const clientPrefixBits = 56
+
 // ownerForIP returns the owner for an IP address. Loopback addresses are the local user, who is
-// exempt from limits, and IPv6 addresses are grouped by their /64 prefix.
+// exempt from limits, and IPv6 addresses are grouped by their prefix.
 func ownerForIP(address netip.Addr) fairshare.Owner {
 	switch {
 	case !address.IsValid():
@@ -53,7 +58,7 @@ func ownerForIP(address netip.Addr) fairshare.Owner {
 	case address.Unmap().Is4():
 		return fairshare.Owner(address.Unmap().String())
 	}
-	return fairshare.Owner(netip.PrefixFrom(address, 64).Masked().Addr().String())
+	return fairshare.Owner(netip.PrefixFrom(address, clientPrefixBits).Masked().Addr().String())
 }
 
 // IPOwner returns the owner for the client IP of a request that has passed through [ResolveClientIP],
