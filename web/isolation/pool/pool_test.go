@@ -11,6 +11,7 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -30,10 +31,19 @@ var testGroup = Group{Kind: "students", ID: "SECRET", Seats: 3, MaxWorkers: 3, P
 // fakeProcess is a worker that accepts streams and reports the usage that a test sets.
 type fakeProcess struct {
 	net.Conn
-	priority Priority
+	priority  Priority
+	isStopped atomic.Bool // whether the output is discarded
 
 	mu    sync.Mutex
 	usage Usage
+}
+
+func (f *fakeProcess) Read(to []byte) (int, error) {
+	for {
+		if n, err := f.Conn.Read(to); err != nil || !f.isStopped.Load() {
+			return n, err
+		}
+	}
 }
 
 func (f *fakeProcess) Measure() (Usage, error) {
@@ -301,6 +311,20 @@ func TestCrashIsBlamedOnTheRequestInProgress(t *testing.T) {
 		f.wantKills("crash")
 		if !f.isQuarantined("attacker") || f.isQuarantined("bystander") {
 			t.Error("only the attacker should be in quarantine")
+		}
+	})
+}
+
+func TestSilentWorkerIsReplacedWithinTwentySeconds(t *testing.T) {
+	testPool(t, func(t *testing.T, f *fixture) {
+		idle := f.connect("user")
+		time.Sleep(time.Minute)
+		f.wantKills()
+		processOf(idle).isStopped.Store(true)
+		time.Sleep(20*time.Second + time.Millisecond)
+		f.wantKills("crash")
+		if f.connect("user").home.worker == idle.home.worker {
+			t.Error("the user still has the silent worker")
 		}
 	})
 }

@@ -96,14 +96,17 @@ func Connect(conn io.ReadWriteCloser) *smux.Session {
 	return mux
 }
 
-// unresponsiveTime is how long a worker may be silent before it counts as crashed.
-// It is long, because a busy machine gives little time to a worker with a low priority.
-const unresponsiveTime = time.Minute
+// Each end of a connection sends a heartbeat every heartbeatInterval. A worker counts as crashed after a whole
+// period of unresponsiveTime without any data, so it is replaced at most twice that long after it stops.
+const (
+	heartbeatInterval = time.Second
+	unresponsiveTime  = 10 * time.Second
+)
 
 func muxConfig() *smux.Config {
 	config := smux.DefaultConfig()
 	config.Version = 2 // Version 1 has no flow control for individual streams.
-	config.KeepAliveTimeout = unresponsiveTime
+	config.KeepAliveInterval, config.KeepAliveTimeout = heartbeatInterval, unresponsiveTime
 	config.MaxFrameSize, config.MaxStreamBuffer = 1<<16-1, 256<<10
 	config.MaxReceiveBuffer = math.MaxInt32 // Streams that nobody reads must not block the others.
 	return config
