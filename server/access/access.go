@@ -42,6 +42,15 @@ func (s Session) Authorize(key string) (api.Permission, error) {
 	return "", api.Errorf(api.Forbidden, "this key is not valid for the session; ask for the link again")
 }
 
+// AuthorizeDeletion returns an error unless key is the edit key.
+func (s Session) AuthorizeDeletion(key string) error {
+	permission, err := s.Authorize(key)
+	if err == nil && permission != api.MayAct {
+		return api.Errorf(api.Forbidden, "this link is view-only and cannot delete the session")
+	}
+	return err
+}
+
 // IsRestricted reports whether the class's lock applies to the session and its answers are withheld.
 // That is the case if a student created it in a class, unless it is for an assignment.
 func (s Session) IsRestricted() bool {
@@ -57,6 +66,11 @@ func Read(store storage.Store, id string) (Session, error) {
 	if err != nil {
 		return Session{}, ReadError(err)
 	}
+	return Decode(id, head)
+}
+
+// Decode returns the session with the given ID and stored head. Its errors are of type [api.Error].
+func Decode(id string, head []byte) (Session, error) {
 	var s Session
 	if err := record.Decode(head, HeaderVersion, &s); err != nil {
 		return Session{}, DecodeError("the session's stored header", err)

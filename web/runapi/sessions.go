@@ -243,9 +243,8 @@ func (a *API) explainViolations(w http.ResponseWriter, r *http.Request, call bac
 	return nil
 }
 
-func (a *API) deleteSession(w http.ResponseWriter, r *http.Request, call backend.Call) error {
-	err := a.withSession(r.Context(), call, func(sess *session.Session) error { return sess.Delete(call.Key) })
-	if err != nil {
+func (a *API) deleteSession(w http.ResponseWriter, _ *http.Request, call backend.Call) error {
+	if err := a.hub.Delete(call.Session.ID, call.Key); err != nil {
 		return err
 	}
 	w.WriteHeader(http.StatusNoContent)

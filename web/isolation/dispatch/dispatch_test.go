@@ -489,3 +489,24 @@ func TestAnswerForAViewerFollowsTheEventsThatItDescribes(t *testing.T) {
 		<-answered
 	})
 }
+
+// A session whose replay kills its worker could otherwise never be deleted.
+func TestDeletingSessionDoesNotLoadIt(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		store := newStore()
+		call := newFixture(t, store).create(alice)
+		f, path := newFixture(t, store), "/sessions/"+call.Session.ID
+		if got := f.serve(asViewer(call, bob), http.MethodDelete, path, ""); got.Code != http.StatusForbidden {
+			t.Errorf("a viewer got status %d", got.Code)
+		}
+		if loaded := f.total(metrics.Sessions); loaded != 0 {
+			t.Errorf("%v sessions were loaded", loaded)
+		}
+		if got := f.serve(call, http.MethodDelete, path, ""); got.Code != http.StatusNoContent {
+			t.Errorf("the owner got status %d: %s", got.Code, got.Body)
+		}
+		if _, err := store.ReadHead(call.Session.ID); err != storage.ErrNotFound {
+			t.Errorf("reading the deleted session: %v", err)
+		}
+	})
+}
