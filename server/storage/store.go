@@ -21,9 +21,10 @@ import (
 // nil is durable even if the process crashes afterward. A method that returns an error other than
 // ErrAmbiguousCommit has changed nothing, except that it may have evicted sessions.
 //
-// A store never exceeds its capacity in bytes. When a write needs space, the store evicts the least
-// recently used session. If some owner uses more than 1/16 of the capacity, the store evicts the
-// sessions of the largest owner first. It never evicts a pinned session; see [PinnedPrefix].
+// A store never exceeds its capacity in bytes. When a write needs space, the store evicts ordinary
+// sessions, and only if none is left, preferred ones; see [PreferredPrefix]. Within each kind, it evicts
+// the least recently used session, starting with those of the largest owner that uses more than 1/16
+// of the capacity. It never evicts a pinned session; see [PinnedPrefix].
 type Store interface {
 	// Create stores a new session and charges its size to owner, a short opaque ID. It returns
 	// ErrExists if id is in use, and ErrFull if evicting other sessions cannot free enough space.
@@ -55,13 +56,17 @@ type Store interface {
 	// files, the store overwrites the data shortly afterward.
 	Delete(id string) error
 
-	// Put stores a blob permanently. Storing the same blob again succeeds. Put returns ErrExists if
+	// Put stores a blob, which never expires. Storing the same blob again succeeds. Put returns ErrExists if
 	// id belongs to a different blob, ErrTooLarge if the blob exceeds MaxBlobBytes, and ErrFull if
 	// blobs would exceed their share of the capacity.
 	Put(id string, blob []byte) error
 	// Get returns the blob with the given ID. It returns ErrNotFound if there is no such blob, and
 	// a [CorruptionError] if the blob fails its checksum.
 	Get(id string) ([]byte, error)
+	// DeleteBlob removes a blob, and does nothing if the blob does not exist.
+	DeleteBlob(id string) error
+	// ListBlobs describes at most limit blobs, starting with the largest.
+	ListBlobs(limit int) ([]BlobSize, error)
 
 	// Prune removes the sessions that have been unused for longer than maxIdle. Idle time
 	// accumulates only while the store is open, so neither downtime nor a change of the system
@@ -103,6 +108,12 @@ const PinnedPrefix = "+"
 // IsPinned reports whether the sessions of owner are pinned.
 func IsPinned(owner string) bool { return strings.HasPrefix(owner, PinnedPrefix) }
 
+// PreferredPrefix starts the ID of an owner whose sessions are evicted only after all ordinary ones.
+const PreferredPrefix = "!"
+
+// IsPreferred reports whether the sessions of owner are preferred.
+func IsPreferred(owner string) bool { return strings.HasPrefix(owner, PreferredPrefix) }
+
 // PinnedSession describes a pinned session.
 type PinnedSession struct {
 	ID    string
@@ -137,11 +148,18 @@ const PresenceTTL = 5 * time.Second
 // MaxBlobBytes is the maximum size of a blob. It is large enough for the longest share link.
 const MaxBlobBytes = 1088 << 10
 
+// BlobSize is the ID and the length of a blob.
+type BlobSize struct {
+	ID    string `json:"id"`
+	Bytes int64  `json:"bytes"`
+}
+
 // Stats describes a store's current usage.
 type Stats struct {
 	Sessions      int
 	Blobs         int
 	Bytes         int64 // total size of all heads, entries and blobs, including per-item overhead
+	BlobBytes     int64 // part of Bytes that blobs use
 	FreeBlobBytes int64 // capacity that remains for new blobs
 	InMemory      bool  // true if the data is lost when the process exits
 }

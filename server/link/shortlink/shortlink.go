@@ -24,8 +24,11 @@ type Links struct {
 	store  storage.Store
 	log    *slog.Logger
 	rate   *fairshare.RateLimiter // limits the bytes that each client stores per hour
-	quota  *fairshare.Quota       // limits the bytes that each client has stored since startup
 	writes singleflight.Group     // deduplicates concurrent writes of one link by one client
+
+	// These quotas limit the bytes that each client has stored since startup.
+	classQuota  *fairshare.Quota // for members of classes and the local user
+	publicQuota *fairshare.Quota // for all other clients
 }
 
 // New returns the short links in store. It returns an error if the store cannot be read.
@@ -35,11 +38,18 @@ func New(store storage.Store, log *slog.Logger) (*Links, error) {
 		return nil, err
 	}
 	return &Links{
-		store: store,
-		log:   log,
-		rate:  fairshare.NewRateLimiter(bytesPerHour/3600, bytesPerHour, 0),
-		quota: fairshare.NewQuota(stats.FreeBlobBytes),
+		store:       store,
+		log:         log,
+		rate:        fairshare.NewRateLimiter(bytesPerHour/3600, bytesPerHour, 0),
+		classQuota:  fairshare.NewQuota(stats.FreeBlobBytes),
+		publicQuota: fairshare.NewQuota(freePublicBytes(stats)),
 	}, nil
+}
+
+// freePublicBytes returns the space that remains for the links of clients outside a class. They must leave half
+// of the space for links free, so that no number of strangers can keep a teacher from making a link.
+func freePublicBytes(stats storage.Stats) int64 {
+	return max(0, (stats.FreeBlobBytes-stats.BlobBytes)/2)
 }
 
 // Load returns the link payload stored under id.
@@ -81,14 +91,19 @@ func (l *Links) write(client fairshare.Owner, id, payload string) error {
 		return nil
 	}
 	if store, err := l.store.Stats(); err == nil { // refresh the free space, because other replicas store links too
-		l.quota.SetAvailable(store.FreeBlobBytes)
+		l.classQuota.SetAvailable(store.FreeBlobBytes)
+		l.publicQuota.SetAvailable(freePublicBytes(store))
+	}
+	quota := l.publicQuota
+	if client.ClassCode() != "" || client.IsLocal() {
+		quota = l.classQuota
 	}
 	size := int64(len(payload))
-	if l.quota.Acquire(client, size) != nil {
+	if quota.Acquire(client, size) != nil {
 		return api.Errorf(api.LimitReached, "%s storage quota for short links: share the full link instead", client.UsingFull())
 	}
 	if err := l.store.Put(id, []byte(payload)); err != nil {
-		l.quota.Add(client, -size)
+		quota.Add(client, -size)
 		l.log.Warn("failed to store short link", "cause", err)
 		return api.Errorf(api.LimitReached, "the server could not store the short link: share the full link instead")
 	}

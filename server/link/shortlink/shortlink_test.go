@@ -43,22 +43,22 @@ func TestShortLinksAreRateLimited(t *testing.T) {
 // smallStore is a store that reports only a few bytes of free space for links.
 type smallStore struct {
 	storage.Store
-	freeBytes int64
+	capacity, usedBytes int64
 }
 
 func (n *smallStore) Put(id string, blob []byte) error {
-	n.freeBytes -= int64(len(blob))
+	n.usedBytes += int64(len(blob))
 	return n.Store.Put(id, blob)
 }
 
 func (n *smallStore) Stats() (storage.Stats, error) {
-	return storage.Stats{FreeBlobBytes: n.freeBytes}, nil
+	return storage.Stats{BlobBytes: n.usedBytes, FreeBlobBytes: n.capacity - n.usedBytes}, nil
 }
 
-// A client's links never take more space than remains free, including space used through other
-// replicas. Storing the same link again is free.
+// A client's links never take more space than remains free in the public half, including space used
+// through other replicas. Storing the same link again is free.
 func TestOneClientCannotFillLinkStorage(t *testing.T) {
-	store := &smallStore{kv.NewMemory(1 << 20), 110}
+	store := &smallStore{Store: kv.NewMemory(1 << 20), capacity: 220}
 	links := newLinks(t, store)
 	if err := store.Put("elsewhere", []byte("ten bytes.")); err != nil {
 		t.Fatal(err)
@@ -85,5 +85,22 @@ func TestOneClientCannotFillLinkStorage(t *testing.T) {
 func TestIDIsStable(t *testing.T) {
 	if got := ID("1abc"); got != "k7fzqdsbsm5onhrc" {
 		t.Errorf("ID = %q, want k7fzqdsbsm5onhrc", got)
+	}
+}
+
+func TestStrangersLeaveRoomForTeachersLinks(t *testing.T) {
+	links, err := New(kv.NewMemory(1<<20), slog.New(slog.DiscardHandler))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := range 1000 {
+		_, err = links.Save(fairshare.Owner(fmt.Sprint("stranger", i)), fmt.Sprintf("%1000d", i))
+	}
+	if err == nil {
+		t.Fatal("the strangers did not reach the limit")
+	}
+	teacher := fairshare.Owner("192.0.2.1").Class("KQMRWF").Member(fairshare.TeacherID)
+	if _, err := links.Save(teacher, fmt.Sprintf("%20000d", 0)); err != nil {
+		t.Error(err)
 	}
 }

@@ -2,6 +2,10 @@ package kv
 
 import (
 	"bytes"
+	"cmp"
+	"encoding/hex"
+	"slices"
+	"strings"
 
 	"raftplay/server/storage"
 )
@@ -59,4 +63,33 @@ func (s *store) Get(id string) ([]byte, error) {
 		return nil, err
 	}
 	return v.data, nil
+}
+
+// DeleteBlob implements [storage.Store].
+func (s *store) DeleteBlob(id string) error {
+	return s.transact(func(tx *transaction) error {
+		stored, err := tx.loadBlob(id)
+		if err == storage.ErrNotFound {
+			return nil
+		}
+		tx.delete(key(blobTable, id))
+		tx.totals.Blobs--
+		tx.totals.BlobBytes -= stored.size()
+		tx.putTotals()
+		return nil
+	})
+}
+
+// ListBlobs implements [storage.Store].
+func (s *store) ListBlobs(limit int) (blobs []storage.BlobSize, err error) {
+	err = s.transact(func(tx *transaction) error {
+		blobs = nil
+		for _, item := range tx.scan(blobTable) {
+			id, _ := hex.DecodeString(strings.TrimPrefix(item.Key, blobTable)) // The store has encoded the ID itself.
+			blobs = append(blobs, storage.BlobSize{ID: string(id), Bytes: int64(len(decodeValue(item).data))})
+		}
+		return nil
+	})
+	slices.SortStableFunc(blobs, func(a, b storage.BlobSize) int { return cmp.Compare(b.Bytes, a.Bytes) })
+	return blobs[:min(limit, len(blobs))], err
 }

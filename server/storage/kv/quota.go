@@ -55,11 +55,19 @@ func (s *store) ListPinned() (pinned []storage.PinnedSession, err error) {
 	return pinned, err
 }
 
+// rank orders unpinned sessions for eviction, which starts with the lowest rank.
+func (r record) rank() int {
+	if storage.IsPreferred(string(r.Owner)) {
+		return 1
+	}
+	return 0
+}
+
 // evictUntilFits evicts candidates under the policy described at [storage.Store], and reports
 // whether the totals then fit the capacity. keep, if not nil, counts toward its owner's share.
 func (tx *transaction) evictUntilFits(candidates []record, keep *record) bool {
 	candidates = slices.DeleteFunc(candidates, func(r record) bool { return storage.IsPinned(string(r.Owner)) })
-	slices.SortStableFunc(candidates, func(a, b record) int { return cmp.Compare(a.Used, b.Used) })
+	slices.SortStableFunc(candidates, func(a, b record) int { return cmp.Or(cmp.Compare(a.rank(), b.rank()), cmp.Compare(a.Used, b.Used)) })
 	ownerBytes := map[string]int64{}
 	if keep != nil {
 		ownerBytes[string(keep.Owner)] = keep.Bytes
@@ -70,7 +78,7 @@ func (tx *transaction) evictUntilFits(candidates []record, keep *record) bool {
 	for tx.totals.bytes() > tx.maxBytes && len(candidates) > 0 {
 		next, largest := 0, tx.maxBytes/fairShareDivisor
 		for i, r := range candidates {
-			if bytes := ownerBytes[string(r.Owner)]; bytes > largest {
+			if bytes := ownerBytes[string(r.Owner)]; bytes > largest && r.rank() == candidates[0].rank() {
 				next, largest = i, bytes
 			}
 		}

@@ -121,7 +121,8 @@ func (s *store) switchToBackup() {
 func (s *store) Stats() (stats storage.Stats, err error) {
 	err = s.transact(func(tx *transaction) error {
 		t := tx.totals
-		stats = storage.Stats{Sessions: t.Sessions, Blobs: t.Blobs, Bytes: t.bytes(), FreeBlobBytes: tx.freeBlobBytes(), InMemory: s.backup == nil}
+		stats = storage.Stats{Sessions: t.Sessions, Blobs: t.Blobs, Bytes: t.bytes(), BlobBytes: tx.totals.BlobBytes,
+			FreeBlobBytes: tx.freeBlobBytes(), InMemory: s.backup == nil}
 		return nil
 	})
 	return stats, err

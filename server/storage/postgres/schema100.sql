@@ -74,6 +74,12 @@ LANGUAGE sql IMMUTABLE PARALLEL SAFE AS $$ SELECT owner_id >= '+'::bytea AND own
 
 CREATE INDEX sessions_unpinned ON raftplay.sessions (last_used) WHERE NOT raftplay.is_pinned(owner);
 
+-- is_ordinary reports whether an owner's ID starts with neither storage.PinnedPrefix nor storage.PreferredPrefix.
+CREATE FUNCTION raftplay.is_ordinary(owner_id bytea) RETURNS boolean
+LANGUAGE sql IMMUTABLE PARALLEL SAFE AS $$ SELECT substring(owner_id FROM 1 FOR 1) NOT IN ('+'::bytea, '!'::bytea) $$;
+
+CREATE INDEX sessions_ordinary ON raftplay.sessions (last_used) WHERE raftplay.is_ordinary(owner);
+
 -- chain_checksum returns the checksum of an entry, given the checksum of the preceding entry, or '' for a head or
 -- blob. The checksum covers the entry's position and all earlier entries, so it detects altered and missing
 -- rows.
@@ -141,14 +147,17 @@ BEGIN
 	RETURN raftplay.pinned_bytes() + 2 * coalesce((SELECT bytes FROM raftplay.owners WHERE owner = owner_id), 0) + 3 * extra_bytes > capacity / 8 * 3;
 END $$;
 
--- next_victim returns the session to evict next, which is the least recently used session. If some owner uses more
--- than 1/16 of the capacity, it prefers the sessions of the largest owner. It returns NULL if there is no
+-- next_victim returns the session to evict next under the policy of storage.Store. It returns NULL if there is no
 -- unpinned session other than keep_id.
 CREATE FUNCTION raftplay.next_victim(capacity bigint, keep_id bytea) RETURNS bytea
 LANGUAGE sql AS $$
 	SELECT coalesce(
 		(SELECT id FROM raftplay.sessions WHERE id IS DISTINCT FROM keep_id AND owner =
-			(SELECT owner FROM raftplay.owners WHERE bytes > capacity / 16 AND NOT raftplay.is_pinned(owner) ORDER BY bytes DESC LIMIT 1) ORDER BY last_used LIMIT 1),
+			(SELECT owner FROM raftplay.owners WHERE bytes > capacity / 16 AND raftplay.is_ordinary(owner) ORDER BY bytes DESC LIMIT 1) ORDER BY last_used LIMIT 1),
+		(SELECT id FROM raftplay.sessions WHERE id IS DISTINCT FROM keep_id AND raftplay.is_ordinary(owner) ORDER BY last_used LIMIT 1),
+		(SELECT id FROM raftplay.sessions WHERE id IS DISTINCT FROM keep_id AND owner =
+			(SELECT owner FROM raftplay.owners WHERE bytes > capacity / 16 AND NOT raftplay.is_pinned(owner) AND NOT raftplay.is_ordinary(owner)
+				ORDER BY bytes DESC LIMIT 1) ORDER BY last_used LIMIT 1),
 		(SELECT id FROM raftplay.sessions WHERE id IS DISTINCT FROM keep_id AND NOT raftplay.is_pinned(owner) ORDER BY last_used LIMIT 1))
 $$;
 
@@ -274,6 +283,19 @@ BEGIN
 	END IF;
 	INSERT INTO raftplay.blobs VALUES (blob_id, raftplay.chain_checksum('', blob_id, 0, content), content);
 	UPDATE raftplay.store SET blobs = blobs + 1, blob_bytes = blob_bytes + extra_bytes;
+	RETURN '';
+END $$;
+
+CREATE FUNCTION raftplay.delete_blob(blob_id bytea) RETURNS text
+LANGUAGE plpgsql AS $$
+DECLARE
+	freed_bytes bigint;
+BEGIN
+	PERFORM raftplay.tick();
+	DELETE FROM raftplay.blobs WHERE id = blob_id RETURNING raftplay.charged_bytes(blob) INTO freed_bytes;
+	IF FOUND THEN
+		UPDATE raftplay.store SET blobs = blobs - 1, blob_bytes = blob_bytes - freed_bytes;
+	END IF;
 	RETURN '';
 END $$;
 

@@ -89,6 +89,23 @@ func (s *store) Get(id string) (blob []byte, err error) {
 	return blob, translateError(err)
 }
 
+// DeleteBlob implements [storage.Store].
+func (s *store) DeleteBlob(id string) error {
+	return s.callWriteFunction("delete_blob($1)", []byte(id))
+}
+
+// ListBlobs implements [storage.Store].
+func (s *store) ListBlobs(limit int) (blobs []storage.BlobSize, err error) {
+	err = s.runRead(func(ctx context.Context) error {
+		rows, err := s.pool.Query(ctx, "SELECT encode(id, 'escape'), length(blob)::bigint FROM raftplay.blobs ORDER BY length(blob) DESC, id LIMIT $1", limit)
+		if err == nil {
+			blobs, err = pgx.CollectRows(rows, pgx.RowToStructByPos[storage.BlobSize])
+		}
+		return err
+	})
+	return blobs, translateError(err)
+}
+
 // Prune implements [storage.Store]. It also evicts sessions if the capacity has been lowered, and
 // deletes expired presence records.
 func (s *store) Prune(maxIdle time.Duration) (int, error) {
@@ -115,6 +132,6 @@ func (s *store) Stats() (stats storage.Stats, err error) {
 		return s.pool.QueryRow(ctx, "SELECT sessions, blobs, session_bytes + blob_bytes, blob_bytes FROM raftplay.store").
 			Scan(&stats.Sessions, &stats.Blobs, &stats.Bytes, &blobs)
 	})
-	stats.FreeBlobBytes = s.maxBytes/2 - blobs
+	stats.BlobBytes, stats.FreeBlobBytes = blobs, s.maxBytes/2-blobs
 	return stats, translateError(err)
 }

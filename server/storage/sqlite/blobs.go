@@ -42,6 +42,39 @@ func (s *store) Put(id string, blob []byte) error {
 	})
 }
 
+// DeleteBlob implements [storage.Store].
+func (s *store) DeleteBlob(id string) error {
+	return s.submitJob(func() error {
+		if err := s.deleteBlob(id); err != nil && err != storage.ErrNotFound {
+			return err
+		}
+		s.guard.recordWrite(id, markBlobRemoved)
+		s.needsScrub = true
+		return nil
+	})
+}
+
+// ListBlobs implements [storage.Store].
+func (s *store) ListBlobs(limit int) (blobs []storage.BlobSize, err error) {
+	err = s.submitJob(func() error {
+		blobs = nil
+		rows, err := s.query("SELECT id, length(blob) FROM blobs ORDER BY length(blob) DESC, id LIMIT ?", limit)
+		if err != nil {
+			return err
+		}
+		defer rows.Close()
+		for rows.Next() {
+			var b storage.BlobSize
+			if err := rows.Scan(&b.ID, &b.Bytes); err != nil {
+				return wrapScanError(err)
+			}
+			blobs = append(blobs, b)
+		}
+		return rows.Err()
+	})
+	return blobs, translateCorruption(err)
+}
+
 func (s *store) deleteBlob(id string) error {
 	var bytes int64
 	err := s.scanRow("DELETE FROM blobs WHERE id = ? RETURNING length(blob)", []any{id}, &bytes)

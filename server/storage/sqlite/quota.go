@@ -38,10 +38,13 @@ func (s *ownerLedger) add(owner string, bytes int64) {
 	}
 }
 
-// largestOverShare returns the owner that stores the most bytes. found is false if no owner exceeds
-// its fair share.
-func (s *ownerLedger) largestOverShare() (owner string, found bool) {
+// largestOverShare returns the preferred or the ordinary owner that stores the most bytes. found is false
+// if no owner of that kind exceeds its fair share.
+func (s *ownerLedger) largestOverShare(isPreferred bool) (owner string, found bool) {
 	for h := range s.overShare {
+		if storage.IsPreferred(h) != isPreferred {
+			continue
+		}
 		bytes, largest := s.bytesByOwner[h], s.bytesByOwner[owner]
 		winsTie := bytes == largest && h < owner // The result must not depend on the order of the map.
 		if !found || bytes > largest || winsTie {
@@ -96,13 +99,25 @@ func (s *store) ensureCapacity(bytes int64, exceptID string) error {
 // nextSessionToEvict returns the session to evict next under the policy described at
 // [storage.Store]. It returns ErrNotFound if there is no unpinned session other than exceptID.
 func (s *store) nextSessionToEvict(exceptID string) (id string, err error) {
-	if owner, large := s.ledger.largestOverShare(); large {
+	if id, err = s.nextSessionOfKind(false, exceptID); err != storage.ErrNotFound {
+		return id, err
+	}
+	return s.nextSessionOfKind(true, exceptID)
+}
+
+// nextSessionOfKind returns the preferred or the ordinary session to evict next, or ErrNotFound.
+func (s *store) nextSessionOfKind(isPreferred bool, exceptID string) (id string, err error) {
+	if owner, large := s.ledger.largestOverShare(isPreferred); large {
 		err = s.scanRow("SELECT id FROM sessions WHERE owner = ? AND id <> ? ORDER BY last_used LIMIT 1", []any{owner, exceptID}, &id)
 		if err != storage.ErrNotFound {
 			return id, err
 		}
 	}
-	err = s.scanRow("SELECT id FROM sessions WHERE id <> ? AND owner NOT GLOB '+*' ORDER BY last_used LIMIT 1", []any{exceptID}, &id)
+	kind := "owner NOT GLOB '[+!]*'" // Each condition matches a partial index.
+	if isPreferred {
+		kind = "owner NOT GLOB '+*'" // No ordinary session is left.
+	}
+	err = s.scanRow("SELECT id FROM sessions WHERE id <> ? AND "+kind+" ORDER BY last_used LIMIT 1", []any{exceptID}, &id)
 	return id, err
 }
 

@@ -28,6 +28,7 @@ CREATE TABLE sessions (
 CREATE INDEX sessions_last_used ON sessions (last_used);
 CREATE INDEX sessions_owner ON sessions (owner, last_used);
 CREATE INDEX sessions_unpinned ON sessions (last_used) WHERE owner NOT GLOB '+*'; -- lets eviction skip pinned sessions
+CREATE INDEX sessions_ordinary ON sessions (last_used) WHERE owner NOT GLOB '[+!]*'; -- and preferred sessions too
 CREATE TABLE entries ( -- entries are indexed from 0, and the head has index -1
 	session     TEXT NOT NULL,
 	entry_index INTEGER NOT NULL,

@@ -29,11 +29,12 @@ type walGuard struct {
 	size    int64
 }
 
-// The guard file uses these values in place of an entry count to mark a removed session and a
-// stored blob.
+// The guard file uses these values in place of an entry count to mark a removed session, a
+// stored blob and a removed blob.
 const (
-	markRemoved = -1
-	markBlob    = -2
+	markRemoved     = -1
+	markBlob        = -2
+	markBlobRemoved = -3
 )
 
 func openWALGuard(dir string) (*walGuard, error) {
@@ -48,8 +49,8 @@ func openWALGuard(dir string) (*walGuard, error) {
 	return &walGuard{file: file, size: info.Size()}, nil
 }
 
-// recordWrite buffers a line for the guard file with the new entry count of id, or with markRemoved
-// or markBlob.
+// recordWrite buffers a line for the guard file with the new entry count of id, or with one of
+// the marks.
 func (r *walGuard) recordWrite(id string, entries int) {
 	if r != nil {
 		r.pending = fmt.Appendf(r.pending, "%q %d %d\n", id, entries, storage.ChainChecksum(0, id, entries, nil))
@@ -94,7 +95,7 @@ func (r *walGuard) readLatestWrites() (map[guardKey]int, error) {
 		var entries int
 		var sum int64
 		if _, err := fmt.Sscanf(string(line), "%q %d %d", &id, &entries, &sum); err == nil && sum == storage.ChainChecksum(0, id, entries, nil) {
-			last[guardKey{id, entries == markBlob}] = entries
+			last[guardKey{id, entries == markBlob || entries == markBlobRemoved}] = entries
 		}
 	}
 	return last, err
@@ -128,6 +129,12 @@ func (s *store) reconcileWithGuard() error {
 // entries is its last value in the guard file. A lost removal is repeated. Any other lost write
 // gets a row with an invalid checksum, so that reads report corruption.
 func (s *store) reconcileItem(key guardKey, entries int) error {
+	if entries == markBlobRemoved {
+		if err := s.deleteBlob(key.id); err != storage.ErrNotFound {
+			return err
+		}
+		return nil
+	}
 	if key.blob {
 		added, err := s.execCached("INSERT INTO blobs (id, sum, blob) VALUES (?, 0, x'') ON CONFLICT DO NOTHING", key.id)
 		s.usage.blobs += int(added)

@@ -290,6 +290,7 @@ func (s *store) Stats() (stats storage.Stats, err error) {
 			Sessions:      s.usage.sessions,
 			Blobs:         s.usage.blobs,
 			Bytes:         s.usage.bytes(),
+			BlobBytes:     s.usage.blobBytes,
 			FreeBlobBytes: s.ledger.maxBytes/2 - s.usage.blobBytes,
 			InMemory:      s.lock == nil,
 		}

@@ -55,7 +55,7 @@ type Case struct {
 // Run runs every conformance case as a subtest. newBackend must return an empty backend on each
 // call.
 func Run(t *testing.T, newBackend func(t *testing.T) Backend) {
-	for _, c := range slices.Concat(Cases, historyCases, replicaCases) {
+	for _, c := range slices.Concat(Cases, spaceCases, historyCases, replicaCases) {
 		t.Run(strings.ReplaceAll(c.Name, " ", "_"), func(t *testing.T) {
 			b := newBackend(t)
 			if !c.AppliesTo(b) {
