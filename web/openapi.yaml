@@ -22,9 +22,9 @@ paths:
       responses:
         "200":
           description: >
-            The server is running. The status is `store unavailable` while the database is unavailable; sessions that are
-            already in memory can still be viewed.
-          content: {application/json: {schema: {type: object, required: [status], properties: {status: {enum: [ok, store unavailable]}}}}}
+            The server is running. The status is `store unavailable` while the database is unavailable, and `writes failing`
+            after a write has failed, as on a full disk. Sessions that are already in memory can still be viewed.
+          content: {application/json: {schema: {type: object, required: [status], properties: {status: {enum: [ok, store unavailable, writes failing]}}}}}
   /metrics:
     get:
       summary: Get the Prometheus metrics

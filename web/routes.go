@@ -2,6 +2,7 @@ package web
 
 import (
 	_ "embed"
+	"errors"
 	"log/slog"
 	"net/http"
 	"time"
@@ -74,13 +75,15 @@ func (s *Server) addAPIRoutes(r chi.Router, members *auth.Members) {
 	r.Method(http.MethodPost, "/qr.svg", qrCodes)
 }
 
-// serveHealth returns a handler that responds with status 200 while the server runs. An unavailable store
+// serveHealth returns a handler that responds with status 200 while the server runs. A store that is unavailable or cannot write
 // is reported in the body but does not fail the check, because the server can still serve loaded sessions
 // and another replica would have the same problem.
 func serveHealth(store storage.Store) http.HandlerFunc {
 	return func(w http.ResponseWriter, _ *http.Request) {
 		status := "ok"
-		if store.Health() != nil {
+		if err := store.Health(); errors.Is(err, storage.ErrWritesFailing) {
+			status = "writes failing"
+		} else if err != nil {
 			status = "store unavailable"
 		}
 		httpio.WriteJSON(w, http.StatusOK, map[string]string{"status": status})

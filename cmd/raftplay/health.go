@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -17,7 +18,7 @@ func newHealthCommand() *cli.Command {
 		Usage:     "Check whether a server is healthy",
 		ArgsUsage: "[URL]",
 		Description: "Requests /healthz from the server at URL (default http://127.0.0.1:8080). " +
-			"Use it as the health check of a container.",
+			"It fails if the server does not respond, cannot reach its database or cannot write. Use it as the health check of a container.",
 		Metadata: exampleMetadata("raftplay health", "raftplay health http://127.0.0.1:9000"),
 		Action:   runHealthCheck,
 	}
@@ -51,7 +52,7 @@ func validateServerURL(baseURL string) error {
 }
 
 // checkHealth returns an error unless the server at baseURL responds to /healthz
-// with status 200 within three seconds.
+// with the status "ok" within three seconds.
 func checkHealth(baseURL string) error {
 	client := http.Client{Timeout: 3 * time.Second}
 	response, err := client.Get(baseURL + "/healthz")
@@ -61,6 +62,13 @@ func checkHealth(baseURL string) error {
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s/healthz returned %s", baseURL, response.Status)
+	}
+	var health struct{ Status string }
+	if err := json.NewDecoder(response.Body).Decode(&health); err != nil {
+		return fmt.Errorf("%s/healthz did not return a status: %w", baseURL, err)
+	}
+	if health.Status != "ok" {
+		return fmt.Errorf("%s/healthz reports %q; see the server's log", baseURL, health.Status)
 	}
 	return nil
 }

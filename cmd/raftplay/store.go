@@ -91,9 +91,10 @@ func (o *storeOptions) open() (storage.Store, error) {
 	return store, nil
 }
 
-// newStoreHealthGauge returns a metric that is 1 while store is reachable.
+// newStoreHealthGauge returns a metric that is 1 while store is reachable and its writes succeed.
 func newStoreHealthGauge(store storage.Store) prometheus.Collector {
-	return prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "raftplay_store_reachable", Help: "1 if the store is reachable, 0 otherwise."}, func() float64 {
+	options := prometheus.GaugeOpts{Name: "raftplay_store_healthy", Help: "1 if the store is reachable and its writes succeed, 0 otherwise."}
+	return prometheus.NewGaugeFunc(options, func() float64 {
 		if store.Health() != nil {
 			return 0
 		}
