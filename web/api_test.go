@@ -510,7 +510,8 @@ func TestStandaloneHasEveryRouteThatNeedsNoServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	serverOnly := []string{"GET /api/", "GET /api/openapi.yaml", "GET /api/sessions/{id}/live", "POST /api/report/rerun",
-		"POST /api/qr.svg", "GET /api/operator/classes", "DELETE /api/operator/classes/{code}", "POST /api/operator/classes/{code}/teacher-link"}
+		"POST /api/qr.svg", "GET /api/operator/classes", "DELETE /api/operator/classes/{code}", "POST /api/operator/classes/{code}/teacher-link",
+		"GET /api/operator/links", "DELETE /api/operator/links/{id}"}
 	err = chi.Walk(webtest.NewServer(t, nil).Router(), func(method, path string, _ http.Handler, _ ...func(http.Handler) http.Handler) error {
 		if !strings.HasPrefix(path, "/api/") || strings.HasPrefix(path, "/api/classes") {
 			return nil

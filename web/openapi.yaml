@@ -479,8 +479,8 @@ paths:
   /api/operator/classes:
     get:
       summary: List all classes
-      description: The request must come directly from the server's machine, and it needs the operator's secret if the server has one.
-      security: [{operatorSecret: []}, {}]
+      description: The request must come directly from the server's machine, and it needs the operator's secret or token.
+      security: [{operatorSecret: []}, {operatorToken: []}]
       responses:
         "200":
           description: The stored classes, starting with the largest.
@@ -506,7 +506,7 @@ paths:
     delete:
       summary: Delete any class
       description: The request has the same requirements as listing the classes. All data of the class is erased.
-      security: [{operatorSecret: []}, {}]
+      security: [{operatorSecret: []}, {operatorToken: []}]
       responses:
         "204": {description: The class was deleted.}
         "403": {$ref: "#/components/responses/Problem"}
@@ -518,7 +518,7 @@ paths:
     post:
       summary: Replace the teacher link of any class
       description: The request has the same requirements as listing the classes. The previous teacher's key stops working.
-      security: [{operatorSecret: []}, {}]
+      security: [{operatorSecret: []}, {operatorToken: []}]
       responses:
         "200":
           description: The new teacher link.
@@ -529,6 +529,34 @@ paths:
                 required: [link]
                 properties:
                   link: {type: string, description: "The server's address, followed by /#/class/CODE/KEY."}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /api/operator/links:
+    get:
+      summary: List the largest short links
+      description: The request has the same requirements as listing the classes.
+      security: [{operatorSecret: []}, {operatorToken: []}]
+      responses:
+        "200":
+          description: At most 1,000 short links, starting with the largest.
+          content:
+            application/json:
+              schema:
+                type: array
+                items: {type: object, required: [id, bytes], properties: {id: {type: string}, bytes: {type: integer}}}
+        "403": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /api/operator/links/{id}:
+    parameters: [{name: id, in: path, required: true, schema: {type: string}}]
+    delete:
+      summary: Delete a short link
+      description: The request has the same requirements as listing the classes.
+      security: [{operatorSecret: []}, {operatorToken: []}]
+      responses:
+        "204": {description: The short link was deleted.}
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
@@ -1160,6 +1188,10 @@ components:
       type: http
       scheme: bearer
       description: "Send the header `Authorization: Bearer SECRET`, where SECRET is the server's value of RAFTPLAY_OPERATOR_SECRET."
+    operatorToken:
+      type: http
+      scheme: bearer
+      description: "Send the header `Authorization: Bearer TOKEN`, where TOKEN is the content of the file operator-token in the server's data directory."
     key:
       type: http
       scheme: bearer

@@ -62,11 +62,15 @@ func (s *Server) addAPIRoutes(r chi.Router, members *auth.Members) {
 		Backend: o.Backend, Store: o.Store, Classes: s.classes, Members: members, Sockets: s.sockets, Guard: s.guard,
 		Limits: o.Limits, Metrics: o.Metrics, Log: o.Log, CreationRate: s.creationRate,
 	}).AddRoutes(r)
-	classapi.New(classapi.Options{
+	classes := classapi.New(classapi.Options{
 		Classes: s.classes, Members: members, Sockets: s.sockets, Guard: s.guard, Log: o.Log,
 		CreationRate: s.creationRate, LoadScenario: o.Library.Load, Grade: o.Backend.Grade, CheckLesson: o.Backend.CheckLesson,
-		OperatorSecret: o.OperatorSecret, TrustOwnMachine: o.TrustOwnMachine, SiteURL: o.SiteURL,
-	}).AddRoutes(r)
+		OperatorSecret: o.OperatorSecret, OperatorToken: o.OperatorToken, TrustOwnMachine: o.TrustOwnMachine, SiteURL: o.SiteURL,
+	})
+	classes.AddRoutes(r)
+	operator := r.With(classes.RequireOperator)
+	operator.Get("/operator/links", s.listShortLinks)
+	operator.Delete("/operator/links/{id}", s.deleteShortLink)
 	report := reportHandler{o.Checker}
 	r.Get("/report", report.getReport)
 	r.Post("/report/rerun", report.rerunCheck)

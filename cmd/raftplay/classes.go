@@ -3,20 +3,14 @@ package main
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
-	"os"
-	"strings"
 	"text/tabwriter"
-	"time"
 
 	"github.com/urfave/cli/v3"
 
 	"raftplay/server/class"
-	"raftplay/web"
-	"raftplay/web/guard"
 )
 
 func newClassesCommand() *cli.Command {
@@ -28,25 +22,21 @@ func newClassesCommand() *cli.Command {
 			"Connected members are told that their class has been deleted.\n\n" +
 			`If a teacher link is lost or stolen, "new-link" prints a new one. The old link stops working at once, ` +
 			"and students keep their access and grades.\n\n" +
-			"Run this command on the server's machine or in its container. " +
-			"If the server has the environment variable " + web.OperatorSecretVariable + ", this command needs it too.",
+			operatorHelp,
 		Metadata: exampleMetadata(
-			"raftplay classes list",
+			"raftplay classes list --data ~/raftplay",
 			"raftplay classes new-link KQMRWF",
 			"raftplay classes delete KQMRWF",
 			"raftplay classes list --server http://127.0.0.1:9000",
 		),
-		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "server", Value: "http://" + defaultAddress, Validator: validateServerURL,
-				Usage: "connect to the server at `URL`, which must not lead through a proxy"},
-		},
+		Flags:  operatorFlags(),
 		Action: runClasses,
 	}
 }
 
 func runClasses(ctx context.Context, cmd *cli.Command) error {
-	client := operatorClient{strings.TrimSuffix(cmd.String("server"), "/"), os.Getenv(web.OperatorSecretVariable)}
-	if err := validateOperatorSecret(client.secret); err != nil {
+	client, err := newOperatorClient(cmd)
+	if err != nil {
 		return err
 	}
 	switch action, codes := cmd.Args().First(), cmd.Args().Tail(); {
@@ -59,10 +49,6 @@ func runClasses(ctx context.Context, cmd *cli.Command) error {
 	}
 	return usageErrorf(cmd, `expected "list", "new-link" and one class code, or "delete" and at least one class code`)
 }
-
-// operatorClient sends the operator's requests to a running server. Only the server can change its
-// store safely, and only it can notify the members of a class.
-type operatorClient struct{ baseURL, secret string }
 
 func (c operatorClient) listClasses(ctx context.Context, w io.Writer) error {
 	body, err := c.send(ctx, http.MethodGet, "classes")
@@ -126,34 +112,4 @@ func (c operatorClient) deleteClasses(ctx context.Context, w io.Writer, typedCod
 		fmt.Fprintf(w, "Deleted class %s.\n", code)
 	}
 	return nil
-}
-
-// send sends a request to one of the operator's routes and returns the body of the response.
-func (c operatorClient) send(ctx context.Context, method, route string) ([]byte, error) {
-	request, err := http.NewRequestWithContext(ctx, method, c.baseURL+guard.OperatorPath+route, nil)
-	if err != nil {
-		return nil, err
-	}
-	if c.secret != "" {
-		request.Header.Set("Authorization", "Bearer "+c.secret)
-	}
-	// Unlike the default transport, this one ignores HTTP_PROXY, so no proxy sees the secret.
-	client := http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: 2 * time.Minute}
-	response, err := client.Do(request)
-	if err != nil {
-		return nil, fmt.Errorf("cannot reach the server; start it, or pass its address to --server: %w", err)
-	}
-	defer response.Body.Close()
-	body, err := io.ReadAll(response.Body)
-	if err != nil || response.StatusCode < http.StatusBadRequest {
-		return body, err
-	}
-	var problem struct{ Error struct{ Message string } }
-	switch {
-	case json.Unmarshal(body, &problem) != nil || problem.Error.Message == "":
-		return nil, fmt.Errorf("%s returned %s", c.baseURL, response.Status)
-	case response.StatusCode == http.StatusForbidden && c.secret == "":
-		return nil, fmt.Errorf("%s (%s is not set for this command)", problem.Error.Message, web.OperatorSecretVariable)
-	}
-	return nil, errors.New(problem.Error.Message)
 }

@@ -35,8 +35,9 @@ type Options struct {
 	Grade func(context.Context, fairshare.Owner, backend.Attempt) (backend.Grade, error)
 	// CheckLesson is [backend.Backend.CheckLesson].
 	CheckLesson func(ctx context.Context, owner fairshare.Owner, source string) (api.LessonSummary, error)
-	// OperatorSecret and TrustOwnMachine decide who may create, list and delete classes, as package web describes.
+	// OperatorSecret, OperatorToken and TrustOwnMachine decide who may create, list and delete classes, as package web describes.
 	OperatorSecret  string
+	OperatorToken   string
 	TrustOwnMachine bool
 	// SiteURL starts the teacher links that the operator gets. It has no trailing slash.
 	SiteURL string
@@ -75,9 +76,10 @@ func (a *API) AddRoutes(r chi.Router) {
 	downloads.Get("/classes/{code}/lessons", a.serveLessons(listLessons))
 	downloads.Get("/classes/{code}/lessons/{lesson}", a.serveLessons(a.getLesson))
 	r.With(a.Guard.AllowLargeBody).Post("/classes/{code}/lessons", a.serveLessons(a.assignLesson))
-	r.Get("/operator/classes", a.listClasses)
-	r.Delete("/operator/classes/{code}", a.deleteClassAsOperator)
-	r.Post("/operator/classes/{code}/teacher-link", a.replaceTeacherLink)
+	operator := r.With(a.RequireOperator)
+	operator.Get("/operator/classes", a.listClasses)
+	operator.Delete("/operator/classes/{code}", a.deleteClassAsOperator)
+	operator.Post("/operator/classes/{code}/teacher-link", a.replaceTeacherLink)
 }
 
 // createClassRequest is the body of POST /api/classes.

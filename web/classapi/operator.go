@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"crypto/subtle"
 	"net/http"
+	"slices"
 
 	"github.com/go-chi/chi/v5"
 
@@ -27,7 +28,7 @@ const (
 func (a *API) checkMayCreateClass(r *http.Request) error {
 	switch {
 	case a.OperatorSecret != "":
-		return a.checkOperatorSecret(r)
+		return a.checkCredential(r, a.OperatorSecret)
 	case !a.TrustOwnMachine:
 		return api.Errorf(api.Forbidden, "classes are turned off on this server until its operator sets %s", OperatorSecretVariable)
 	case !guard.IsFromOwnMachine(r):
@@ -37,15 +38,18 @@ func (a *API) checkMayCreateClass(r *http.Request) error {
 	return nil
 }
 
-// checkOperatorSecret returns an error unless the bearer token of r is the operator's secret. A client
-// that has guessed too often does not learn whether its token is correct.
-func (a *API) checkOperatorSecret(r *http.Request) error {
+// checkCredential returns an error unless the bearer token of r is one of accepted, whose empty elements match
+// nothing. A client that has guessed too often does not learn whether its token is correct.
+func (a *API) checkCredential(r *http.Request, accepted ...string) error {
 	token := httpio.BearerToken(r)
 	if token == "" {
 		return api.Errorf(api.Forbidden, "this request needs the operator's secret; ask the person who runs this server for it")
 	}
-	got, want := sha256.Sum256([]byte(token)), sha256.Sum256([]byte(a.OperatorSecret)) // Comparing hashes also hides the secret's length.
-	isCorrect, err := a.secretGuessRate.Attempt(guard.IPOwner(r.Context()), func() bool { return subtle.ConstantTimeCompare(got[:], want[:]) == 1 })
+	matches := func(credential string) bool {
+		got, want := sha256.Sum256([]byte(token)), sha256.Sum256([]byte(credential)) // Comparing hashes also hides the credential's length.
+		return subtle.ConstantTimeCompare(got[:], want[:]) == 1
+	}
+	isCorrect, err := a.secretGuessRate.Attempt(guard.IPOwner(r.Context()), func() bool { return slices.ContainsFunc(accepted, matches) })
 	switch {
 	case err != nil:
 		return api.Errorf(api.RateLimited, "too many wrong secrets have been tried from your IP address: try again in a moment")
@@ -55,23 +59,34 @@ func (a *API) checkOperatorSecret(r *http.Request) error {
 	return nil
 }
 
-// checkIsOperator returns an error unless r may manage all classes. The secret is not
-// sufficient, because the operator gives it to teachers.
+// RequireOperator is middleware that admits only the server's operator.
+func (a *API) RequireOperator(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if err := a.checkIsOperator(r); err != nil {
+			httpio.WriteError(w, err)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+// checkIsOperator returns an error unless r has the operator's secret or token, and comes from the server's
+// machine. The secret alone is not sufficient, because the operator gives it to teachers.
 func (a *API) checkIsOperator(r *http.Request) error {
-	if !guard.IsFromOwnMachine(r) {
-		return api.Errorf(api.Forbidden, "classes can be managed only from the server's machine or container, and not through a proxy")
+	switch {
+	case !guard.IsFromOwnMachine(r):
+		return api.Errorf(api.Forbidden, "the server can be managed only from its own machine or container, and not through a proxy")
+	case r.Header.Get("Origin") != "": // An allowed origin is not enough, because an old --host address may now belong to another machine.
+		return api.Errorf(api.Forbidden, `web pages cannot manage the server; run "raftplay classes" or "raftplay links"`)
+	case a.OperatorSecret == "" && a.OperatorToken == "":
+		return api.Errorf(api.Forbidden, "this server cannot be managed, because it was started with neither --data nor %s", OperatorSecretVariable)
+	case httpio.BearerToken(r) == "":
+		return api.Errorf(api.Forbidden, "this request needs the operator's secret, or the token in the server's data directory")
 	}
-	if r.Header.Get("Origin") != "" { // An allowed origin is not enough, because an old --host address may now belong to another machine.
-		return api.Errorf(api.Forbidden, `web pages cannot manage classes; run "raftplay classes"`)
-	}
-	return a.checkMayCreateClass(r)
+	return a.checkCredential(r, a.OperatorSecret, a.OperatorToken)
 }
 
 func (a *API) listClasses(w http.ResponseWriter, r *http.Request) {
-	if err := a.checkIsOperator(r); err != nil {
-		httpio.WriteError(w, err)
-		return
-	}
 	summaries, err := a.Classes.List(r.Context())
 	if err != nil {
 		httpio.WriteError(w, err)
@@ -86,10 +101,6 @@ type teacherLink struct {
 }
 
 func (a *API) replaceTeacherLink(w http.ResponseWriter, r *http.Request) {
-	if err := a.checkIsOperator(r); err != nil {
-		httpio.WriteError(w, err)
-		return
-	}
 	code := class.NormalizeCode(chi.URLParam(r, "code"))
 	key, err := a.Classes.ReplaceTeacherKey(guard.Owner(r.Context()), code)
 	if err != nil {
@@ -101,10 +112,6 @@ func (a *API) replaceTeacherLink(w http.ResponseWriter, r *http.Request) {
 }
 
 func (a *API) deleteClassAsOperator(w http.ResponseWriter, r *http.Request) {
-	if err := a.checkIsOperator(r); err != nil {
-		httpio.WriteError(w, err)
-		return
-	}
 	if err := a.Classes.Delete(class.NormalizeCode(chi.URLParam(r, "code"))); err != nil {
 		httpio.WriteError(w, err)
 		return

@@ -14,7 +14,7 @@ import (
 func replaceTeacherKey(s *webtest.Server, code string) string {
 	s.T.Helper()
 	var response struct{ Link string }
-	s.MustDecode(http.MethodPost, "/api/operator/classes/"+code+"/teacher-link", s.Config.OperatorSecret, nil, http.StatusOK, &response)
+	s.MustDecode(http.MethodPost, "/api/operator/classes/"+code+"/teacher-link", webtest.OperatorToken, nil, http.StatusOK, &response)
 	_, key, _ := strings.Cut(response.Link, "/#/class/"+code+"/")
 	return key
 }
@@ -105,7 +105,7 @@ func TestOnlyOperatorReplacesTeacherLink(t *testing.T) {
 	keys := s.CreateClass(`{"title":"Week 5"}`)
 	path := "/api/operator/classes/" + keys.Class + "/teacher-link"
 	for _, page := range []string{"https://attacker.example", s.HTTP.URL} {
-		if got, _ := s.Request(http.MethodPost, path, "", nil, "Origin", page); got != http.StatusForbidden {
+		if got, _ := s.Request(http.MethodPost, path, webtest.OperatorToken, nil, "Origin", page); got != http.StatusForbidden {
 			t.Errorf("a page at %s: status %d, want 403", page, got)
 		}
 	}
@@ -119,11 +119,13 @@ func TestOnlyOperatorReplacesTeacherLink(t *testing.T) {
 	throughProxy, rebound := fromLoopback, fromLoopback
 	throughProxy.header, rebound.host = "X-Forwarded-For", "attacker.example:8080"
 	expect("another machine with the teacher's key", fromLAN, keys.Key, http.StatusForbidden)
-	expect("a proxy", throughProxy, "", http.StatusForbidden)
+	expect("a proxy", throughProxy, webtest.OperatorToken, http.StatusForbidden)
 	expect("DNS rebinding", rebound, "", http.StatusMisdirectedRequest)
-	expect("the laptop's user", fromLoopback, "", http.StatusOK)
-	s.Restart(func(c *webtest.Config) { c.TrustOwnMachine = false })
-	expect("a hosted server without a secret", fromLoopback, "", http.StatusForbidden)
+	expect("a tunnel, which looks local", fromLoopback, "", http.StatusForbidden)
+	expect("a tunnel with a guess", fromLoopback, "guess", http.StatusForbidden)
+	expect("the laptop's user with the token", fromLoopback, webtest.OperatorToken, http.StatusOK)
+	s.Restart(func(c *webtest.Config) { c.OperatorToken = "" })
+	expect("a server without a secret or a token", fromLoopback, "", http.StatusForbidden)
 	s.Restart(func(c *webtest.Config) { c.OperatorSecret = webtest.OperatorSecret })
 	expect("another teacher with the secret", fromLAN, webtest.OperatorSecret, http.StatusForbidden)
 	expect("a local user without the secret", fromLoopback, "", http.StatusForbidden)

@@ -109,6 +109,7 @@ func newServerOn(t testing.TB, httpServer *httptest.Server, secret string, limit
 		Log:        slog.New(slog.NewTextHandler(FailingLogWriter{t}, &slog.HandlerOptions{Level: slog.LevelError})),
 
 		OperatorSecret:  secret,
+		OperatorToken:   OperatorToken,
 		TrustOwnMachine: true,
 	}}}
 	s.build()
@@ -240,3 +241,6 @@ func (s *Server) RequestFrom(addr, forwarded, method, path, body string) *httpte
 
 // OperatorSecret has a period, so that it looks like the token of a class member.
 const OperatorSecret = "secret.of-the-operator"
+
+// OperatorToken stands in for the token in the data directory.
+const OperatorToken = "token-of-the-operator"
