@@ -89,6 +89,16 @@ func (p *watchedProcess) Read(to []byte) (int, error) {
 	return n, err
 }
 
+// Close is called when the worker has missed its heartbeats or has been stopped. It replaces the worker before it
+// waits for the process to exit, so that a client's retry reaches the new worker. Silence is nobody's fault.
+func (p *watchedProcess) Close() error {
+	pool := p.worker.pool
+	pool.mu.Lock()
+	pool.kill(p.worker, reasonCrashed, nil)
+	pool.mu.Unlock()
+	return p.Process.Close()
+}
+
 // Connect returns a worker's end of the connection conn to its pool. The worker accepts the streams
 // that [Pool.Open] opens, and can open streams for [Worker.Accept].
 func Connect(conn io.ReadWriteCloser) *smux.Session {
