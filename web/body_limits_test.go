@@ -78,3 +78,13 @@ func TestNewRouteAcceptsOnlySmallBodies(t *testing.T) {
 		}
 	}
 }
+
+// The header would otherwise stay in memory for as long as the client withholds the body.
+func TestRequestWithManyHeaderFieldsIsRejected(t *testing.T) {
+	s := webtest.NewServer(t, nil)
+	r, w := httptest.NewRequest(http.MethodPost, s.HTTP.URL+"/api/qr.svg", nil), httptest.NewRecorder()
+	r.Header["Padding"] = make([]string, 101)
+	if s.ServeHTTP(w, r); w.Code != http.StatusRequestHeaderFieldsTooLarge {
+		t.Errorf("got status %d: %s", w.Code, w.Body)
+	}
+}

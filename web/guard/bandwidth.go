@@ -15,10 +15,28 @@ import (
 	"raftplay/server/fairshare"
 )
 
+// maxHeaderFields limits the fields of a request's header, because many short fields take ten times their
+// size in memory. Browsers and proxies send about 30.
+const maxHeaderFields = 100
+
+func countFields(header http.Header) (fields int) {
+	for _, values := range header {
+		fields += len(values)
+	}
+	return fields
+}
+
 // LimitRequests is middleware that enforces the limits of a request's [Owner] on concurrent requests
 // and bandwidth. It delays a request for at most [MaxHTTPDelay], and rejects it with status 429 or 503.
+// A request with too many header fields gets status 431.
 func (g *Guard) LimitRequests(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if fields := countFields(r.Header); fields > maxHeaderFields {
+			closeAfterResponse(w)
+			writeError(w, http.StatusRequestHeaderFieldsTooLarge,
+				api.Errorf(api.Malformed, "the request has %d header fields, but the limit is %d", fields, maxHeaderFields))
+			return
+		}
 		client, cost := Owner(r.Context()), requestCostBytes
 		if g.Requests.Acquire(client, 1) != nil {
 			closeAfterResponse(w)
