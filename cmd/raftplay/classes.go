@@ -16,17 +16,20 @@ import (
 func newClassesCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "classes",
-		Usage:     "List or delete a server's classes, or replace a teacher link",
-		ArgsUsage: "list | new-link CODE | delete CODE...",
+		Usage:     "Manage a server's classes, teacher links and short links",
+		ArgsUsage: "list | new-link CODE | delete CODE... | list-short | delete-short LINK...",
 		Description: "Lists the classes of a running server, starting with the largest, or permanently deletes classes together with their grades. " +
 			"Connected members are told that their class has been deleted.\n\n" +
 			`If a teacher link is lost or stolen, "new-link" prints a new one. The old link stops working at once, ` +
 			"and students keep their access and grades.\n\n" +
+			`"list-short" lists the 1,000 largest short links, and "delete-short" permanently deletes short links. ` +
+			"LINK is a short link or the ID at its end.\n\n" +
 			operatorHelp,
 		Metadata: exampleMetadata(
 			"raftplay classes list --data ~/raftplay",
 			"raftplay classes new-link KQMRWF",
 			"raftplay classes delete KQMRWF",
+			"raftplay classes delete-short https://raft.example.org/s/mfrggzdfmztwq2lk",
 			"raftplay classes list --server http://127.0.0.1:9000",
 		),
 		Flags:  operatorFlags(),
@@ -39,15 +42,19 @@ func runClasses(ctx context.Context, cmd *cli.Command) error {
 	if err != nil {
 		return err
 	}
-	switch action, codes := cmd.Args().First(), cmd.Args().Tail(); {
-	case action == "list" && len(codes) == 0:
+	switch action, args := cmd.Args().First(), cmd.Args().Tail(); {
+	case action == "list" && len(args) == 0:
 		return client.listClasses(ctx, cmd.Writer)
-	case action == "new-link" && len(codes) == 1:
-		return client.replaceTeacherLink(ctx, cmd.Writer, codes[0])
-	case action == "delete" && len(codes) > 0:
-		return client.deleteClasses(ctx, cmd.Writer, codes)
+	case action == "new-link" && len(args) == 1:
+		return client.replaceTeacherLink(ctx, cmd.Writer, args[0])
+	case action == "delete" && len(args) > 0:
+		return client.deleteClasses(ctx, cmd.Writer, args)
+	case action == "list-short" && len(args) == 0:
+		return client.listLinks(ctx, cmd.Writer)
+	case action == "delete-short" && len(args) > 0:
+		return client.deleteLinks(ctx, cmd.Writer, args)
 	}
-	return usageErrorf(cmd, `expected "list", "new-link" and one class code, or "delete" and at least one class code`)
+	return usageErrorf(cmd, `expected "list", "new-link CODE", "delete CODE...", "list-short" or "delete-short LINK..."`)
 }
 
 func (c operatorClient) listClasses(ctx context.Context, w io.Writer) error {

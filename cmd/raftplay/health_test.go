@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -8,15 +9,20 @@ import (
 )
 
 func TestHealthSucceedsOnlyForHealthyServer(t *testing.T) {
-	status := http.StatusOK
+	status, health := http.StatusOK, "ok"
 	site := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != "/healthz" {
 			t.Errorf("requested %s, want /healthz", r.URL.Path)
 		}
 		w.WriteHeader(status)
+		fmt.Fprintf(w, `{"status":%q}`, health)
 	}))
 	if out, stderr, exit := raftplay("", "health", site.URL+"/"); exit != exitOK || out+stderr != "" {
 		t.Errorf("healthy server: status %d, output %s%s", exit, out, stderr)
+	}
+	health = "writes failing"
+	if _, stderr, exit := raftplay("", "health", site.URL); exit != exitFailure || !strings.Contains(stderr, health) {
+		t.Errorf("server with a full disk: status %d, stderr %s", exit, stderr)
 	}
 	status = http.StatusServiceUnavailable
 	if _, stderr, exit := raftplay("", "health", site.URL); exit != exitFailure || !strings.Contains(stderr, "503") {

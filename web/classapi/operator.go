@@ -77,7 +77,7 @@ func (a *API) checkIsOperator(r *http.Request) error {
 	case !guard.IsFromOwnMachine(r):
 		return api.Errorf(api.Forbidden, "the server can be managed only from its own machine or container, and not through a proxy")
 	case r.Header.Get("Origin") != "": // An allowed origin is not enough, because an old --host address may now belong to another machine.
-		return api.Errorf(api.Forbidden, `web pages cannot manage the server; run "raftplay classes" or "raftplay links"`)
+		return api.Errorf(api.Forbidden, `web pages cannot manage the server; run "raftplay classes"`)
 	case a.OperatorSecret == "" && a.OperatorToken == "":
 		return api.Errorf(api.Forbidden, "this server cannot be managed, because it was started with neither --data nor %s", OperatorSecretVariable)
 	case httpio.BearerToken(r) == "":

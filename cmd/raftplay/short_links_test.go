@@ -24,14 +24,14 @@ func TestOperatorDeletesShortLinkWithTokenFile(t *testing.T) {
 	}
 	server := startServer(t, executable(t), "--data", dir)
 	defer server.kill(t)
-	if _, stderr, exit := raftplay("", "links", "delete", id, "--server", server.address); exit == exitOK || !strings.Contains(stderr, "--data") {
+	if _, stderr, exit := raftplay("", "classes", "delete-short", id, "--server", server.address); exit == exitOK || !strings.Contains(stderr, "--data") {
 		t.Errorf("without the token: exit status %d, %s", exit, stderr)
 	}
-	if out, stderr, _ := raftplay("", "links", "list", "--server", server.address, "--data", dir); !strings.Contains(out, id+"  1 KB") {
+	if out, stderr, _ := raftplay("", "classes", "list-short", "--server", server.address, "--data", dir); !strings.Contains(out, id+"  1 KB") {
 		t.Errorf("the list does not have the link: %s%s", out, stderr)
 	}
 	for _, want := range []string{"Deleted short link " + id, "no short link"} {
-		out, stderr, _ := raftplay("", "links", "delete", server.address+"/s/"+id, "--server", server.address, "--data", dir)
+		out, stderr, _ := raftplay("", "classes", "delete-short", server.address+"/s/"+id, "--server", server.address, "--data", dir)
 		if !strings.Contains(out+stderr, want) {
 			t.Errorf("got %s%s, want %q", out, stderr, want)
 		}
