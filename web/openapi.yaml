@@ -691,7 +691,7 @@ paths:
       description: >
         The teacher's key returns a row for every admitted student. A student's key returns only that student's row, with
         details, but without the columns that do not count. docs/teaching.md explains how points
-        are earned.
+        are earned. A student or device that waits for approval gets 422.
       security: [{key: []}]
       parameters:
         - {name: studentId, in: query, schema: {type: integer}, description: "Lists only this student, with the details of each score."}
@@ -702,6 +702,7 @@ paths:
         "400": {$ref: "#/components/responses/Problem"}
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
         "503": {$ref: "#/components/responses/Problem"}
   /api/classes/{code}/gradebook.csv:
@@ -721,6 +722,7 @@ paths:
         "200": {description: The CSV file. Cells are escaped so that spreadsheets do not evaluate them as formulas., content: {text/csv: {schema: {type: string}}}}
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
         "503": {$ref: "#/components/responses/Problem"}
   /api/classes/{code}/gradebook-details.csv:
@@ -736,6 +738,7 @@ paths:
         "200": {description: The CSV file., content: {text/csv: {schema: {type: string}}}}
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
         "503": {$ref: "#/components/responses/Problem"}
   /api/classes/{code}/lessons:

@@ -17,11 +17,12 @@ import (
 //
 // No request displaces another, and a device that withdraws keeps its place until the request expires.
 // Strangers can therefore neither evict the owner's request nor make the class store more than
-// maxPendingDevices requests for a row in each requestLifetime.
+// maxPendingDevices requests of each kind for a row in each requestLifetime.
 
 const (
 	requestLifetime = 24 * time.Hour
-	// maxPendingDevices is the number of requests that one row can have.
+	// maxPendingDevices is the number of requests that one row can have with its name, and again with other names.
+	// The two are counted apart, so that a stranger who knows only the ID cannot use up the owner's places.
 	maxPendingDevices = 5
 	// maxDeviceKeys is the number of approved devices beyond which only the teacher can approve another.
 	maxDeviceKeys = 20
@@ -82,6 +83,12 @@ func (s *State) requestsFor(row int) (requests []deviceRequest) {
 	return requests
 }
 
+// isRowFull reports whether a row has no place for another request with a matching name, or with one that does not match.
+func (s *State) isRowFull(row int, isMismatch bool) bool {
+	sameKind := slices.DeleteFunc(s.requestsFor(row), func(r deviceRequest) bool { return r.isMismatch != isMismatch })
+	return len(sameKind) >= maxPendingDevices
+}
+
 // deviceView is the wire format of a pending device.
 type deviceView struct {
 	Device    int    `json:"device"`
@@ -140,14 +147,13 @@ func (r *deviceRequest) isOpenToStudent() bool {
 
 // buildDeviceEntry returns the entry that makes the applicant a pending device of a row.
 func (r joinRequest) buildDeviceEntry(s *State, row int, name string, isMismatch bool) (Entry, error) {
-	others := len(s.requestsFor(row))
-	if others >= maxPendingDevices {
+	if s.isRowFull(row, isMismatch) {
 		return Entry{}, api.Errorf(api.LimitReached,
 			"too many devices have asked for this ID in the last 24 hours; check your ID and name, or ask the teacher for your personal link")
 	}
 	now := currentTime()
 	e := Entry{Do: entryRequestDevice, Device: s.nextDeviceID(now), Key: r.key, Name: name, On: isMismatch, Into: row, Time: now}
-	if others > 0 && !s.Student(row).isContested {
+	if len(s.requestsFor(row)) > 0 && !s.Student(row).isContested {
 		e.prelude = []Entry{{Do: entryContest, StudentID: row, On: true}}
 	}
 	return e, nil

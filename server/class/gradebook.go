@@ -41,8 +41,11 @@ func (c *Class) Gradebook(key string, studentID int) (*Gradebook, error) {
 	s := c.state.Load()
 	id, known := s.authenticate(key)
 	s, id = c.stateFor(s, id)
+	isWaitingStudent := known && id != teacherID && s.Student(id).Waiting
 	switch {
-	case !known || !s.canSeeScores(id, studentID):
+	case isWaitingStudent || s.findPendingDevice(key) != 0:
+		return nil, api.Errorf(api.Refused, "you are still waiting for approval; try again when the teacher has admitted you")
+	case !known || !canSeeScores(id, studentID):
 		return nil, api.Errorf(api.Forbidden, "only the teacher and the student can see a student's scores; send the header Authorization: Bearer KEY")
 	case id != teacherID:
 		return newGradebook(s, false, id), nil
@@ -57,12 +60,11 @@ func (c *Class) Gradebook(key string, studentID int) (*Gradebook, error) {
 
 // canSeeScores reports whether a member may ask for the scores of the student with the given ID. If
 // studentID is 0, a student asks for their own scores.
-func (s *State) canSeeScores(memberID, studentID int) bool {
+func canSeeScores(memberID, studentID int) bool {
 	if memberID == teacherID {
 		return true
 	}
-	asksForOwnScores := studentID == 0 || studentID == memberID
-	return asksForOwnScores && !s.Student(memberID).Waiting
+	return studentID == 0 || studentID == memberID
 }
 
 func newGradebook(s *State, forTeacher bool, studentID int) *Gradebook {

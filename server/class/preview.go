@@ -27,6 +27,8 @@ func (s *State) previewKey() string {
 // StartPreview is the teacher's request for the key of the preview. It discards the work of earlier previews.
 type StartPreview struct{ teacherOnly }
 
+var _ Request = StartPreview{}
+
 func (StartPreview) buildEntry(s *State, _ int) (Entry, error) {
 	return Entry{Key: s.previewKey()}, nil
 }

@@ -76,13 +76,14 @@ func (r joinRequest) buildClaimEntry(s *State) (Entry, error) {
 	p := s.Student(row)
 	isListedByName := p != nil && p.OnRoster && p.line.Name != ""
 	isMatch := isListedByName && matchesRosterName(name, p.line.Name)
+	mayBeGuessed := s.isRowFull(row, true) // Further wrong names are not recorded, so this one may follow any number of them.
 	switch {
 	case p != nil && !p.Unclaimed:
 	case s.JoinPolicy == JoinClosed:
 		return Entry{}, errClosed
 	case p == nil || !p.OnRoster:
 		return Entry{}, errNotOnRoster
-	case isMatch && s.JoinPolicy == JoinOpen:
+	case isMatch && s.JoinPolicy == JoinOpen && !mayBeGuessed:
 		return Entry{Do: entryClaim, StudentID: row, Key: r.key}, nil
 	}
 	return r.buildDeviceEntry(s, row, name, isListedByName && !isMatch)

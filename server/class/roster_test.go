@@ -257,6 +257,27 @@ func TestGuessingIDsTakesNoRowAndRevealsNoName(t *testing.T) {
 	}
 }
 
+func TestWrongNamesNeitherLockOutTheOwnerNorLetAGuessTakeTheRow(t *testing.T) {
+	registries, _ := newRegistries(t, 1)
+	c := openClass(t, registries[0], routerIP)
+	if _, err := c.ImportRoster(c.state.Load().Key, RosterImport{File: []byte("1 Ada Byron")}); err != nil {
+		t.Fatal(err)
+	}
+	for n := range maxPendingDevices + 1 {
+		_, err := c.Join(attackerIP, Applicant{Name: "Eve Stone", SchoolID: "1"})
+		if isFull := n == maxPendingDevices; (err != nil) != isFull {
+			t.Fatalf("guess %d gives the error %v", n, err)
+		}
+	}
+	joined, err := c.Join(routerIP, Applicant{Name: "Ada Byron", SchoolID: "1"})
+	if err != nil || !joined.Waiting {
+		t.Fatalf("the right name gives %+v and the error %v, want a request that waits", joined, err)
+	}
+	if _, err := c.Gradebook(joined.Key, 0); api.CodeOf(err) != api.Refused {
+		t.Errorf("the waiting device gets the error %v for its scores, want one that says that it waits", err)
+	}
+}
+
 func TestGivingBackARowEndsItsKeysAndConnections(t *testing.T) {
 	registries, _ := newRegistries(t, 1)
 	c := openClass(t, registries[0], routerIP)

@@ -30,7 +30,7 @@ func TestPendingDeviceSeesNothingUntilItIsApproved(t *testing.T) {
 	if seen := fmt.Sprint(pending, laptop.LastFrame); strings.Contains(seen, "Ada") || strings.Contains(phone.LastFrame["class"], "Stranger") {
 		t.Errorf("a name has leaked to the device (%s) or to the student (%s)", seen, phone.LastFrame["class"])
 	}
-	if status, text := s.Request(http.MethodGet, "/api/classes/"+keys.Class+"/gradebook", pending.Key, nil); status != http.StatusForbidden {
+	if status, text := s.Request(http.MethodGet, "/api/classes/"+keys.Class+"/gradebook", pending.Key, nil); status != http.StatusUnprocessableEntity {
 		t.Errorf("the pending device got the gradebook: status %d, %s", status, text)
 	}
 	device := regexp.MustCompile(`"device":(\d+)`).FindStringSubmatch(phone.LastFrame["class"])[1]

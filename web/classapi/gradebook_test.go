@@ -110,10 +110,13 @@ func TestStudentSeesNoAnswersAndNoOtherStudent(t *testing.T) {
 			t.Errorf("the student sees %q, or not their own ID: %s", secret, seen)
 		}
 	}
-	for route, key := range map[string]string{"/gradebook?studentId=2": lynx.Key, "/gradebook.csv": lynx.Key, "/gradebook": waiting.Key} {
+	for route, key := range map[string]string{"/gradebook?studentId=2": lynx.Key, "/gradebook.csv": lynx.Key} {
 		if status, text := s.Request(http.MethodGet, path+route, key, nil); status != http.StatusForbidden {
 			t.Errorf("%s: status %d, %s", route, status, text)
 		}
+	}
+	if status, text := s.Request(http.MethodGet, path+"/gradebook", waiting.Key, nil); status != http.StatusUnprocessableEntity {
+		t.Errorf("the waiting student got the gradebook: status %d, %s", status, text)
 	}
 	if key := teacher.MustCall(`{"do":"student-key","studentId":2}`).Key; key != kiwi.Key {
 		t.Errorf("the teacher got the key %q, want %q", key, kiwi.Key)
