@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
-import { PHONE, askAboutMajority, assignFromCatalog, createClass, finishLesson } from './class-actions.js'
+import { PHONE, askAboutMajority, assignFromCatalog, createClass, finishLesson, openTab } from './class-actions.js'
 import { serverTest } from './harness.js'
 
 /** @import { AppPage } from './app-page.js' */
@@ -45,6 +45,42 @@ serverTest('a challenge that is assigned after it was solved counts in each clas
   await showPage(student)
   await student.page.getByText('Submitted to “Week 5”. Your best is 3 of 3 stars.').nth(1).waitFor()
 })
+
+serverTest(
+  'a lesson that was finished while waiting for approval counts on the next visit',
+  async (openPage, { url }) => {
+    const teacher = await openPage({}, `${url}/#/class/new`)
+    await teacher.page.locator('.class-form summary').click()
+    await teacher.page.locator('[name=joinPolicy][value=approval]').check()
+    const code = await createClass(teacher)
+    await assignFromCatalog(teacher, 'one-node', '2999-01-01')
+    const student = await openPage(PHONE, `${url}/#/c/${code}`)
+    await student.page.getByLabel('Your nickname').fill('Ada')
+    await student.page.getByLabel('Your nickname').press('Enter')
+    await openTab(teacher, 'Live')
+    await teacher
+      .button(/^Admit/)
+      .first()
+      .waitFor()
+    await student.page.goto(`${url}/#/`)
+    await student.waitForText('Waiting for approval.')
+    await student.page.getByRole('link', { name: 'Start the first lesson' }).click()
+    await finishLesson(student)
+    await student.waitForText(/has not approved you/)
+    await student.page.goto('about:blank')
+    await teacher
+      .button(/^Admit/)
+      .first()
+      .click()
+    await teacher
+      .button(/^Admit/)
+      .first()
+      .waitFor({ state: 'detached' })
+    await student.page.goto(`${url}/#/`)
+    await student.waitForText('Nothing is due.')
+  },
+  { expected: /status of 422/ },
+)
 
 serverTest(
   'a lesson that was finished without a class counts after joining and going back',

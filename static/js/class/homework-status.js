@@ -8,7 +8,8 @@ import { formatMoment } from './deadline.js'
 /**
  * What the page knows about a class that it has not entered.
  * @typedef {object} ClassReport
- * @property {'checking'|'current'|'unreachable'|'refused'} state  With 'refused', the class is gone or rejects the key.
+ * @property {'checking'|'current'|'unreachable'|'waiting'|'refused'} state  With 'waiting', the teacher has yet to admit
+ *   this device. With 'refused', the class is gone or rejects the key.
  * @property {Homework[]} homework  The assignments as of the last successful request.
  */
 
@@ -32,6 +33,7 @@ export const listOwed = homework =>
 export function describeDueWork({ state, homework }, now) {
   if (state === 'checking') return 'Checking what is due…'
   if (state === 'unreachable') return 'Could not check what is due.'
+  if (state === 'waiting') return 'Waiting for approval.'
   if (state === 'refused') return 'You have no access to this class now.'
   const [next] = listOwed(homework)
   if (!next) return 'Nothing is due.'
@@ -51,6 +53,10 @@ export function describeSubmission({ state, homework }, { name, classTitle, isPe
   if (state === 'checking') return { text: `Checking with ${title}…` }
   if (state === 'refused')
     return { text: `Not submitted, because you have no access to ${title} now.`, link: 'Open the class' }
+  if (state === 'waiting')
+    return {
+      text: `Not submitted yet, because ${title} has not approved you. Your work is saved on this device. Open Raftplay here again after the approval.`,
+    }
   if (isPending)
     return { text: `Not submitted to ${title} yet. It is saved on this device, and will be sent when you are online.` }
   if (state === 'unreachable')

@@ -92,7 +92,7 @@ class SubmissionStatus extends HomeworkComponent {
     )
     // The bar of the entered class has its own status, and unrelated classes would only distract from it.
     const isExplained = concerned.length > 0 || currentClassroom()
-    const mayAssign = classes.filter(({ report }) => report.state === 'checking' || report.state === 'unreachable')
+    const mayAssign = classes.filter(({ report }) => ['checking', 'unreachable', 'waiting'].includes(report.state))
     const shown = new Set([...concerned, ...mayAssign, ...(isExplained ? [] : classes.slice(-MAX_HOME_CLASSES))])
     return [...shown].map(({ code, keys, report, rejections }) => {
       const isPending = loadOutbox(code).some(item => getAssignmentName(item) === name)

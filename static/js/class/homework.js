@@ -9,7 +9,7 @@ import { getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.j
 import { isInCatalog } from '../app/teaching/progress.js'
 import { getApp } from '../components/component.js'
 import { toSentence } from '../model/text/format.js'
-import { errorMessage } from '../net/api.js'
+import { ApiError, errorMessage } from '../net/api.js'
 import { fetchGradebook } from '../net/classes.js'
 import { LiveConnection, RequestRejectedError } from '../net/live.js'
 import { listDoneExercises } from './assignment-status.js'
@@ -49,6 +49,9 @@ function sendToClass(code, key, request) {
   })
 }
 
+/** Reports whether a request for the gradebook failed because the teacher has yet to admit this device. @param {unknown} error */
+const awaitsApproval = error => error instanceof ApiError && error.status === 422
+
 /** One of the student's classes. */
 class RemoteClass {
   /** @type {ClassReport} */
@@ -79,7 +82,8 @@ class RemoteClass {
   /** Fetches the assignments, and submits the outbox and the assigned part of `work`. @param {(Attempt|DoneExercise)[]} work */
   sync(work) {
     const { unfinished = [] } = this.keys ?? {}
-    this.#queue(work, unfinished) // The student may close the page before the class responds.
+    const mayBeAssigned = this.report.state === 'waiting' ? work.map(getAssignmentName) : unfinished
+    this.#queue(work, mayBeAssigned) // The student may close the page before the class responds.
     this.report = { ...this.report, state: 'checking' }
     const syncing = this.#syncing.then(async () => {
       const state = await this.#exchange(work)
@@ -105,7 +109,10 @@ class RemoteClass {
       if (outbox.length > 0) await this.#loadHomework()
       return 'current'
     } catch (error) {
-      return isTemporary(error) ? 'unreachable' : 'refused'
+      if (isTemporary(error)) return 'unreachable'
+      if (!awaitsApproval(error)) return 'refused'
+      this.#queue(work, work.map(getAssignmentName)) // The class does not yet say which of the work it has assigned.
+      return 'waiting'
     }
   }
 

@@ -121,7 +121,7 @@ class JoinForm extends Component {
   /** @param {import('../net/classes.js').ClassInfo} sign */
   #renderForm({ joinPolicy, requireSchoolId, hasRoster, idColumn }) {
     const idNote = hasRoster
-      ? `Enter your name as your school has it, and the ID that it lists as “${idColumn}”.`
+      ? `Enter your name and ID as your school has them. The roster’s ID column is “${idColumn}”.`
       : 'Use the name and ID that your school has.'
     return h(
       'form',

@@ -1,5 +1,6 @@
 // The form for creating a class, and the selector for the run that the teacher presents.
 
+import { isPreviewTab } from '../app/settings/prefs.js'
 import { ApiError, fetchScenarios, errorMessage } from '../net/api.js'
 import { createClass } from '../net/classes.js'
 import { site } from '../net/site.js'
@@ -99,6 +100,8 @@ class NewClassForm extends Component {
 
   connectedCallback() {
     super.connectedCallback()
+    // A preview's storage ends with its tab, and would take the new class's key with it.
+    if (isPreviewTab()) location.replace(location.pathname + location.hash)
     void this.#loadScenarios()
   }
 

@@ -157,7 +157,7 @@ class LeaveClassDialog extends SignOutDialog {
   renderBody() {
     return [
       h('p', null, this.#explanation),
-      h('p', { class: 'muted' }, 'To keep your scores, save your personal link and close this page.'),
+      h('p', { class: 'muted' }, 'To stay in the class, save your personal link and close this page.'),
     ]
   }
 

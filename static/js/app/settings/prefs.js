@@ -68,11 +68,14 @@ export function setHints(store, hints) {
 /** Holds values that could not be written to localStorage, until the page is closed. @type {Map<string, string>} */
 const fallbackStorage = new Map()
 
+/** Reports whether this tab shows a teacher the student's view of a class. */
+export const isPreviewTab = () => globalThis.location?.search === '?preview'
+
 /**
  * Returns the storage of this tab. A teacher's preview of a class has its own, so that it starts like a student's
  * browser and cannot replace the teacher's key.
  */
-const getStorage = () => (globalThis.location?.search === '?preview' ? sessionStorage : localStorage)
+const getStorage = () => (isPreviewTab() ? sessionStorage : localStorage)
 
 /** Returns the value saved under `name`, or null if there is none. @param {string} name @returns {string|null} */
 export function loadItem(name) {
