@@ -1,4 +1,4 @@
-// Shows a student's classes outside of them: what is due on the home page, and whether finished work was submitted.
+// Shows homework outside the class's pages: what is due on the home page, and whether finished work was submitted.
 
 import { isInCatalog } from '../app/teaching/progress.js'
 import { Component, defineComponent } from '../components/component.js'

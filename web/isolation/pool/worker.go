@@ -90,7 +90,7 @@ func (p *watchedProcess) Read(to []byte) (int, error) {
 }
 
 // Close is called when the worker has missed its heartbeats or has been stopped. It replaces the worker before it
-// waits for the process to exit, so that a client's retry reaches the new worker. Silence is nobody's fault.
+// waits for the process to exit, so that a client's retry reaches the new worker. No client is blamed for the silence.
 func (p *watchedProcess) Close() error {
 	pool := p.worker.pool
 	pool.mu.Lock()
