@@ -17,12 +17,13 @@ func newClassesCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "classes",
 		Usage:     "Manage a server's classes, teacher links and short links",
-		ArgsUsage: "list | new-link CODE | delete CODE... | list-short | delete-short LINK...",
-		Description: "Lists the classes of a running server, starting with the largest, or permanently deletes classes together with their grades. " +
+		ArgsUsage: "ACTION [CODE|LINK]...",
+		Description: `The action "list" lists the classes of a running server, starting with the largest. ` +
+			`"delete CODE..." permanently deletes classes together with their grades. ` +
 			"Connected members are told that their class has been deleted.\n\n" +
-			`If a teacher link is lost or stolen, "new-link" prints a new one. The old link stops working at once, ` +
+			`If a teacher link is lost or stolen, "new-link CODE" prints a new one. The old link stops working at once, ` +
 			"and students keep their access and grades.\n\n" +
-			`"list-short" lists the 1,000 largest short links, and "delete-short" permanently deletes short links. ` +
+			`"list-short" lists the 1,000 largest short links, and "delete-short LINK..." permanently deletes short links. ` +
 			"LINK is a short link or the ID at its end.\n\n" +
 			operatorHelp,
 		Metadata: exampleMetadata(
