@@ -160,6 +160,7 @@ func (p *Player) warnIfNoEffect(step *Step, before effectProbe) {
 	effective := j.Len() > before.events
 	if j.Len() == before.events+1 && !step.alwaysHasEffect() {
 		changes := slices.ContainsFunc(last.Changes, func(c trace.Change) bool { return c.Field != trace.Timers })
+		changes = changes && last.Kind != trace.ConfigureNetwork // That event lists all settings, even unchanged ones.
 		effective = changes || len(last.Links) > 0 || p.run.Cluster().Fingerprint() != before.fingerprint
 	}
 	switch {
