@@ -204,7 +204,7 @@ func TestFaultSchedulesFindMissingRules(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			const schedules, few, readable = 3000, 4, 24
+			const schedules, few, readable = 10_000, 8, 24
 			var short schedule
 			found := 0
 			for seed := uint64(1); seed <= schedules && found < few && (found == 0 || len(short.steps) > readable); seed++ {

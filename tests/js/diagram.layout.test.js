@@ -16,7 +16,7 @@ import { playScenario, randomRuns } from './journals.js'
 
 /** The width of the diagram in the playground on a laptop, and on a phone. */
 const [LAPTOP, PHONE] = [836, 393]
-const RANDOM_RUNS = 90
+const RANDOM_RUNS = 100
 
 // The first runs are the library's scenarios.
 const runs = [
