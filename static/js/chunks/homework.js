@@ -2,6 +2,6 @@
 
 import './first-screen.js'
 import '../class/homework-views.js'
-import { getHomeworkReporter } from '../class/homework.js'
+import { getHomeworkReporter } from '../class/homework-reporter.js'
 
 getHomeworkReporter()

@@ -7,7 +7,7 @@ import { h } from '../components/vdom.js'
 import { site } from '../net/site.js'
 import { currentClassroom } from './class-component.js'
 import { describeDueWork, describeSubmission, getDueTime, listOwed } from './homework-status.js'
-import { getHomeworkReporter } from './homework.js'
+import { getHomeworkReporter } from './homework-reporter.js'
 import { getAssignmentName, loadOutbox } from './outbox.js'
 
 /** The number of classes that fit on a phone's home page. The Learn page links to more. */
