@@ -218,9 +218,9 @@ chromiumTest('a narrow strip leaves out its oldest chips, and never a part of a 
 chromiumTest('the playground and a presentation have the strip, and a phone does not', async (openPage, server) => {
   const app = await openPage({}, await createSession(server, { source: SOURCE }))
   await app.skipAll()
-  const latest = ['Earlier', 'N-1 restarts', 'N-1 crashes', 'N-2 crashes', 'N-1 restarts', '[N-3 wins term 3]']
+  const latest = ['More', 'N-1 restarts', 'N-1 crashes', 'N-2 crashes', 'N-1 restarts', '[N-3 wins term 3]']
   await waitForChips(app, 'So far', latest)
-  await clickChip(app, 'Earlier')
+  await clickChip(app, 'More')
   await waitForChips(app, 'So far', [...ROUTINE, 'N-1 crashes', '[N-2 wins term 2]'])
   await app.runCommand('Present')
   await app.page.locator('rp-presentation').waitFor()

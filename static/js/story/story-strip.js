@@ -70,7 +70,7 @@ export function renderStoryStrip({ title, chips, current = chips.length - 1, onS
         key: index < first ? 'earlier' : 'later',
         onclick: onSelect && (() => onSelect(chips[index])),
       },
-      index < first ? 'Earlier' : 'Later',
+      'More',
     )
   return h(
     'div',
