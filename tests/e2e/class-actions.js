@@ -35,10 +35,11 @@ export const findLink = text => /http\S+/.exec(text)?.[0] ?? ''
  * Runs the operator's command that a saved teacher link recommends, and returns the new link.
  * @param {string} savedText  the downloaded file with the old link
  * @param {string} serverUrl
+ * @param {string} dataDir  the server's data directory
  */
-export async function issueTeacherLink(savedText, serverUrl) {
-  const command = /raftplay (classes new-link \w+)/.exec(savedText)?.[1].split(' ') ?? []
-  const { stdout } = await promisify(execFile)(BINARY, [...command, '--server', serverUrl])
+export async function issueTeacherLink(savedText, serverUrl, dataDir) {
+  const command = /raftplay (classes new-link \w+ --data) DIR/.exec(savedText)?.[1].split(' ') ?? []
+  const { stdout } = await promisify(execFile)(BINARY, [...command, dataDir, '--server', serverUrl])
   return findLink(stdout)
 }
 

@@ -409,7 +409,7 @@ async function loseStorageOnFridayNight({ teacher, chloe, url }) {
 
 /** The teacher has lost the link, gets a new one, regrades the quiz and overrides Ben's score. @param {Week} week */
 async function replaceLinkAndCorrectGradesOnSaturday(week) {
-  const newLink = await issueTeacherLink(week.savedLink, week.url)
+  const newLink = await issueTeacherLink(week.savedLink, week.url, week.dataDir)
   await week.teacher.waitForText('This teacher link no longer works')
   const teacher = (week.teacher = await week.openPage({}, newLink))
   await teacher.button('Save teacher link').waitFor()

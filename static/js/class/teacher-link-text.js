@@ -17,7 +17,7 @@ export const listLinkAdvice = ({ code, retention }) => [
   ],
   [
     'If the link is lost or stolen,',
-    `run “raftplay classes new-link ${code}” on the server’s computer while the server is running, or ask the server’s operator to run it. If the port is not 8080, add --server and the server’s URL.`,
+    `run “raftplay classes new-link ${code} --data DIR” on the server’s computer while the server is running, or ask the server’s operator to run it. DIR is the server’s data directory. If the port is not 8080, add --server and the server’s URL.`,
   ],
   [
     'Export the gradebook before a break.',

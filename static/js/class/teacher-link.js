@@ -151,10 +151,10 @@ class TeacherLinkForm extends Component {
         'p',
         { class: 'small muted' },
         'A link with an old address works here too. If the link is lost, run ',
-        h('code', null, 'raftplay classes list'),
+        h('code', null, 'raftplay classes list --data DIR'),
         ' and ',
-        h('code', null, 'raftplay classes new-link CODE'),
-        ' on the server’s computer, or ask its operator to.',
+        h('code', null, 'raftplay classes new-link CODE --data DIR'),
+        ' on the server’s computer, or ask its operator to. DIR is the server’s data directory.',
       ),
     ]
   }
