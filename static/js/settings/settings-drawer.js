@@ -421,7 +421,8 @@ class SettingsDrawer extends Dialog {
     const changes = pluralize(count, 'change')
     const canReplay = !newRun && !this.app.store.sessionDisabledReason
     const canApply = this.#canApplyNetwork
-    const offersOnlyNewRun = this.editsRun && edited && !(canReplay || canApply)
+    const canKeepRun = canReplay || canApply
+    const offersOnlyNewRun = this.editsRun && edited && !canKeepRun
     return h(
       'div',
       { class: 'drawer-footer' },
