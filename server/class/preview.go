@@ -27,7 +27,7 @@ func (s *State) previewKey() string {
 // StartPreview is the teacher's request for the key of the preview. It discards the work of earlier previews.
 type StartPreview struct{ teacherOnly }
 
-var _ Request = StartPreview{}
+var _ Request = StartPreview{} // The interface is why buildEntry returns an error that is always nil.
 
 func (StartPreview) buildEntry(s *State, _ int) (Entry, error) {
 	return Entry{Key: s.previewKey()}, nil

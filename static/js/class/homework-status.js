@@ -1,4 +1,4 @@
-// Describes what a student owes a class and what the class has recorded, from the student's own gradebook.
+// Describes a student's unfinished assignments and submitted work, based on the student's own gradebook.
 
 import { formatMoment } from './deadline.js'
 
