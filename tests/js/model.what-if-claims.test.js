@@ -153,7 +153,7 @@ const CLAIMS = [
   [/^Leaders and commits do not change(?: in the first (.+))?\.$/, (c, limit) => agree(c, /./, limit)],
   [/^The responses to clients do not change(?: in the first (.+))?\.$/, (c, limit) => agree(c, /response/, limit)],
   [
-    /^With this change, (N-\d+) wins (term \d+)\. The original run ends too soon to compare\.$/,
+    /^With this change, (N-\d+) wins (term \d+)\. The original run ends before that time\.$/,
     (c, who, term) => findOnlyIn(c.changed, c.original, `${who} win ${term}`, c)[0]?.time > endOf(c.original),
   ],
   [
