@@ -30,7 +30,7 @@ type Checker struct {
 	progress      [raft.MaxNodes + 1][raft.MaxNodes + 1]raft.Progress // progress[l][f] is leader l's nextIndex and matchIndex for follower f.
 	maxID         raft.NodeID                                         // maxID is the highest node ID in the cluster.
 	initialConfig raft.Configuration                                  // initialConfig is the configuration that the cluster was created with.
-	appendTerms   []appendTermRange                                   // appendTerms records the term of every AppendEntries message, sorted by message ID.
+	appendTerms   []appendTermRange                                   // appendTerms has the term and sender of each AppendEntries, by message ID.
 	leaders       []leaderRecord                                      // leaders lists every elected leader, sorted by term and then by time of election.
 	// commits lists the committed log prefixes, sorted by term. Each prefix is longer than the one before.
 	commits []commitRecord
@@ -218,10 +218,8 @@ func (c *Checker) trackReplication(e *trace.Event, n *node, stored raft.Index) {
 	if replicated == 0 || !c.knows(raft.ConfigurationPart) {
 		return
 	}
-	t := n.log.at(int(replicated) - 1).term
-	if l := c.leaderOf(t); l != nil {
-		c.recordCommit(e, commitRecord{term: t, log: n.log.prefix(int(replicated)), node: l.node, event: e.Seq, byReplication: true})
-	}
+	last := n.log.at(int(replicated) - 1)
+	c.recordCommit(e, commitRecord{term: last.term, log: n.log.prefix(int(replicated)), node: last.originalLeader, event: e.Seq, byReplication: true})
 }
 
 // trackCommitIndex records and checks the commit if the event has raised the node's commit index.
@@ -292,15 +290,18 @@ func (c *Checker) appendEntries(e *trace.Event, old entryLog, n *node) {
 	if n.log.len > 0 {
 		chain = n.log.at(n.log.len - 1).prefixDigest
 	}
-	source := c.sourceTerm(e, n)
+	source, sourceTerm := c.sourceLeader(e, n)
 	for i := range e.Entries {
 		s := logEntry{term: e.Entries[i].Term, digest: e.Entries[i].Digest()}
 		chain = e.Entries[i].DigestAfter(chain)
 		at := n.log.len
-		s.prefixDigest, s.fromOriginalLeader = chain, s.term == source
+		s.prefixDigest = chain
+		if s.term == sourceTerm {
+			s.originalLeader = source
+		}
 		// An entry that is truncated and appended again still counts as coming from its original leader.
-		if !s.fromOriginalLeader && at < old.len && old.at(at).prefixDigest == chain {
-			s.fromOriginalLeader = old.at(at).fromOriginalLeader
+		if s.originalLeader == 0 && at < old.len && old.at(at).prefixDigest == chain {
+			s.originalLeader = old.at(at).originalLeader
 		}
 		n.log = n.log.with(s)
 		if e.Entries[i].Kind == raft.ConfigurationEntry {
@@ -349,7 +350,7 @@ func (c *Checker) majorityStoredIndex(n *node, after raft.Index) (last raft.Inde
 	for i := n.durableIndex(); i > after; i-- {
 		s := n.log.at(int(i) - 1)
 		l := c.leaderOf(s.term)
-		if !s.fromOriginalLeader || l == nil {
+		if s.originalLeader == 0 || l == nil {
 			continue
 		}
 		var replicas raft.NodeSet
@@ -358,7 +359,7 @@ func (c *Checker) majorityStoredIndex(n *node, after raft.Index) (last raft.Inde
 			if i > other.durableIndex() || i <= other.installedUpTo {
 				continue
 			}
-			if stored := other.log.at(int(i) - 1); stored.fromOriginalLeader && stored.prefixDigest == s.prefixDigest {
+			if stored := other.log.at(int(i) - 1); stored.originalLeader != 0 && stored.prefixDigest == s.prefixDigest {
 				replicas = replicas.With(id)
 			}
 		}

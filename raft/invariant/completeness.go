@@ -25,45 +25,49 @@ type leaderRecord struct {
 type commitRecord struct {
 	term          raft.Term
 	log           entryLog    // log ends with the last committed entry.
-	node          raft.NodeID // node is the leader of the term.
+	node          raft.NodeID // node is the leader of the term that committed or replicated the entry.
 	event         int
 	byReplication bool // byReplication is true if the entry counts as committed because a majority stored it, before the leader advanced its commitIndex.
 	byEdit        bool // byEdit is true if an edit set the commitIndex of node, which then need not be a leader.
 }
 
-// appendTermRange gives the term of a range of AppendEntries messages. The range starts at the message
+// appendTermRange gives the term and sender of a range of AppendEntries messages. The range starts at the message
 // ID in from and ends where the next appendTermRange starts.
 type appendTermRange struct {
-	from trace.MessageID
-	term raft.Term
+	from   trace.MessageID
+	term   raft.Term
+	sender raft.NodeID
 }
 
-// recordAppendTerms records the terms of the AppendEntries messages that the event created or
+// recordAppendTerms records the terms and senders of the AppendEntries messages that the event created or
 // duplicated.
 func (c *Checker) recordAppendTerms(e *trace.Event) {
 	for i := range e.Created {
 		m, last := &e.Created[i], len(c.appendTerms)-1
-		if m.Type == raft.AppendEntries && (last < 0 || c.appendTerms[last].term != m.Term) {
-			c.appendTerms = append(c.appendTerms, appendTermRange{m.ID, m.Term})
+		if m.Type != raft.AppendEntries {
+			continue
+		}
+		if last < 0 || c.appendTerms[last].term != m.Term || c.appendTerms[last].sender != m.From {
+			c.appendTerms = append(c.appendTerms, appendTermRange{m.ID, m.Term, m.From})
 		}
 	}
 }
 
-// sourceTerm returns the term of the leader that supplied the event's entries. That leader is
-// either the node itself or the sender of the AppendEntries being handled. It returns 0 if the
+// sourceLeader returns the leader that supplied the event's entries, and its term. That leader is
+// either the node itself or the sender of the AppendEntries being handled. It returns zeros if the
 // entries did not come from a leader.
-func (c *Checker) sourceTerm(e *trace.Event, n *node) raft.Term {
+func (c *Checker) sourceLeader(e *trace.Event, n *node) (raft.NodeID, raft.Term) {
 	switch {
 	case e.Kind == trace.Edit:
-		return 0
+		return 0, 0
 	case n.role == raft.Leader:
-		return n.term
+		return e.Node, n.term
 	}
 	after := sort.Search(len(c.appendTerms), func(i int) bool { return c.appendTerms[i].from > e.Message })
 	if after == 0 {
-		return 0
+		return 0, 0
 	}
-	return c.appendTerms[after-1].term
+	return c.appendTerms[after-1].sender, c.appendTerms[after-1].term
 }
 
 // checkNewLeader records that the event's node became leader. It checks that no other node has led

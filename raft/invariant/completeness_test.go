@@ -14,9 +14,9 @@ func (s *fixture) send(leader raft.NodeID, t raft.Term) trace.MessageID {
 	return s.createMessage(trace.Heartbeat, leader, 0, raft.Message{Type: raft.AppendEntries, From: leader, Term: t})
 }
 
-// duplicate creates a copy of an AppendEntries message of term t in the inbox of the node at.
+// duplicate creates a copy of an AppendEntries message that N-1 sent in term t, in the inbox of the node at.
 func (s *fixture) duplicate(at raft.NodeID, t raft.Term) trace.MessageID {
-	return s.createMessage(trace.Duplicate, at, 0, raft.Message{Type: raft.AppendEntries, To: at, Term: t})
+	return s.createMessage(trace.Duplicate, at, 0, raft.Message{Type: raft.AppendEntries, From: 1, To: at, Term: t})
 }
 
 // createMessage checks an event that creates the message m, and returns the message's ID.
@@ -206,5 +206,23 @@ func TestLateCommitAppliesToIntermediateLeaders(t *testing.T) {
 	s.wantViolations(t, invariant.LeaderCompleteness)
 	if text := s.Violations()[0].Text; !strings.HasPrefix(text, "N-3, leader of term 2, is missing entry 2 from term 1, which N-1 committed in term 1") {
 		t.Error(text)
+	}
+}
+
+// If a term has two leaders, the violation names the one that replicated the entry.
+func TestLeaderCompletenessNamesLeaderThatReplicated(t *testing.T) {
+	for _, sender := range []raft.NodeID{1, 2} {
+		s := newFixture()
+		s.handle(1, set(term, 1, role, leader), entry(1, "N-1"))
+		s.handle(2, set(term, 1, role, leader), entry(1, "N-2"))
+		messages := map[raft.NodeID]trace.MessageID{1: s.send(1, 1), 2: s.send(2, 1)}
+		s.store(3, messages[sender], entry(1, sender.String()))
+		s.store(4, messages[sender], entry(1, sender.String()))
+		s.handle(5, set(term, 2, role, leader))
+		s.wantViolations(t, invariant.LogMatching, invariant.ElectionSafety, invariant.LeaderCompleteness)
+		v := s.Violations()[2]
+		if !strings.Contains(v.Text, "which "+sender.String()+" replicated") || v.Nodes[1] != sender {
+			t.Errorf("%s replicated the entry, but the violation has the nodes %v and says: %s", sender, v.Nodes, v.Text)
+		}
 	}
 }

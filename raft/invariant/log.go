@@ -4,10 +4,10 @@ import "raftplay/raft"
 
 // logEntry is the checker's summary of one log entry. It is immutable.
 type logEntry struct {
-	term               raft.Term
-	digest             uint64 // digest is the hash of this entry alone.
-	prefixDigest       uint64 // prefixDigest is the hash of the log up to and including this entry.
-	fromOriginalLeader bool   // fromOriginalLeader is true if the node got the entry from the leader of the entry's term.
+	term           raft.Term
+	digest         uint64      // digest is the hash of this entry alone.
+	prefixDigest   uint64      // prefixDigest is the hash of the log up to and including this entry.
+	originalLeader raft.NodeID // originalLeader is the leader of the entry's term if the node got the entry from it, and otherwise 0.
 
 	position   int32     // position is the entry's index minus 1.
 	prev, jump *logEntry // prev is the preceding entry, and jump is that entry or an earlier one. Both are nil if no earlier entry is known.
