@@ -15,7 +15,9 @@ import (
 // writeJSON writes the run and its events first through last as one JSON object, with each action,
 // event and violation on its own line:
 //
-// {"raftplay":"journal","behaviorVersion":…,"config":…,"actions":[…],"events":[…],"violations":[…]}
+// {"raftplay":"journal","behaviorVersion":…,"description":…,"config":…,"actions":[…],"events":[…],"violations":[…]}
+//
+// The description is Markdown, and is omitted if it is empty.
 func writeJSON(w *chunkWriter, d Document, first, last int, parts []runSection) error {
 	config, err := json.Marshal(d.Config)
 	if err != nil {
@@ -33,7 +35,15 @@ func writeJSON(w *chunkWriter, d Document, first, last int, parts []runSection) 
 	if err != nil {
 		return fmt.Errorf("cannot encode the behavior version as JSON: %w", err)
 	}
-	fmt.Fprintf(w, "{\"raftplay\":\"journal\",\"behaviorVersion\":%s,\n\"config\":%s,\n\"actions\":[", version, config)
+	fmt.Fprintf(w, "{\"raftplay\":\"journal\",\"behaviorVersion\":%s,\n", version)
+	if d.About != "" {
+		description, err := json.Marshal(d.About)
+		if err != nil {
+			return fmt.Errorf("cannot encode the description as JSON: %w", err)
+		}
+		fmt.Fprintf(w, "\"description\":%s,\n", description)
+	}
+	fmt.Fprintf(w, "\"config\":%s,\n\"actions\":[", config)
 	for i, a := range actions {
 		w.buf = append(appendSeparator(w.buf, i), a...)
 		w.flushIfFull()

@@ -109,6 +109,7 @@ func decodeExport(t *testing.T, data []byte) any {
 	v := decodeJSON(t, data)
 	removeText(v)
 	delete(v.(map[string]any), "behaviorVersion")
+	delete(v.(map[string]any), "description") // The text of a library scenario may change.
 	return v
 }
 

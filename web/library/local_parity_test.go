@@ -44,7 +44,7 @@ func fetchViews(s *webtest.Server, catalog []map[string]any, name string, ignore
 	if !reflect.DeepEqual(views["embed, unplayed"], views["embed and handout"]) {
 		s.T.Errorf("%s: the embed of the unplayed scenario does not play all of it", name)
 	}
-	hasOnlyEvents := func(format string) bool { return format == "json" || format == "csv" }
+	hasOnlyEvents := func(format string) bool { return format == "csv" }
 	for _, format := range slices.DeleteFunc(slices.Clone(export.Formats), hasOnlyEvents) {
 		status, text := s.Request(http.MethodGet, "/api/sessions/"+played.Session+"/export?format="+format, played.Key, nil)
 		if views[format] = text; status != http.StatusOK {
