@@ -143,21 +143,27 @@ func TestServeIsDefaultCommand(t *testing.T) {
 	}
 }
 
-func TestListShowsLibraryByCategory(t *testing.T) {
+func TestListFollowsTheCourse(t *testing.T) {
 	out, stderr, status := raftplay("", "list")
 	if status != exitOK {
 		t.Fatal(stderr)
 	}
-	categories := regexp.MustCompile(`(?m)^\w+:$`).FindAllString(out, -1)
-	if want := []string{"lessons:", "incidents:", "examples:", "reference:", "bugs:", "challenges:"}; !slices.Equal(categories, want) {
-		t.Errorf("categories are %q, want %q", categories, want)
+	var lessons []string
+	for _, match := range regexp.MustCompile(`(?m)^  (\S+) +lesson `).FindAllStringSubmatch(out, -1) {
+		lessons = append(lessons, match[1])
+	}
+	if !slices.Equal(lessons, scenarios.Lessons()) || !strings.HasPrefix(out, "Unit 1, Replication:\n") {
+		t.Errorf("the list does not follow the course:\n%s", out)
+	}
+	if rows := strings.Count(out, "\n  "); rows != len(scenarios.List()) {
+		t.Errorf("the list has %d rows for %d scenarios", rows, len(scenarios.List()))
 	}
 	for _, name := range scenarios.List() {
 		scenario, err := lang.Load(name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !regexp.MustCompile(`(?m)^  ` + name + ` +` + regexp.QuoteMeta(scenario.Title) + `$`).MatchString(out) {
+		if !regexp.MustCompile(`(?m)^  ` + name + ` +(\w+ +)?` + regexp.QuoteMeta(scenario.Title) + `$`).MatchString(out) {
 			t.Errorf("%s is not listed with its title", name)
 		}
 	}
