@@ -8,14 +8,15 @@ import (
 	"net/url"
 	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"text/tabwriter"
 
+	"github.com/dustin/go-humanize/english"
 	"github.com/urfave/cli/v3"
 
 	"raftplay/raft/experiment"
-	"raftplay/server/link"
 )
 
 // experimentFormats lists the formats that the experiment command can write.
@@ -25,8 +26,9 @@ func newExperimentCommand() *cli.Command {
 	var names []string
 	var output outputOptions
 	description := "Plays the seeds 1 to --runs for each value of one setting, on all cores, and prints the distribution of the measured time " +
-		"with a link to each worst run. It warns about timing that cannot work. Times are simulated, so the same settings always give the same results. " +
-		"The csv format has one row for each run instead. " +
+		"and one link to the same experiment in the browser, where you can open the worst runs. " +
+		"It warns about timing that cannot work. Times are simulated, so the same settings always give the same results. " +
+		"The csv format has one row for each run instead, and its warnings go to standard error. " +
 		"Ctrl+C stops early and prints the results so far. LINK is the share link of an experiment, and flags override its settings. NAME is one of these:"
 	for _, e := range experiment.List {
 		names = append(names, e.Name)
@@ -78,9 +80,9 @@ func describeDefaults(name string) (text string) {
 	return strings.TrimPrefix(text, "; ")
 }
 
-// parsePlan combines the command's argument and flags. If the argument is a link, it also returns the link's site.
-func parsePlan(cmd *cli.Command) (_ *experiment.Plan, site string, _ error) {
-	name, settings := cmd.Args().First(), map[string]string{}
+// parsePlan combines the command's argument and flags. It also returns the share link of the experiment.
+func parsePlan(cmd *cli.Command) (_ *experiment.Plan, shareLink string, _ error) {
+	name, site, settings := cmd.Args().First(), "", map[string]string{}
 	if cmd.NArg() != 1 {
 		return nil, "", fmt.Errorf("expected one experiment or link, got %d arguments", cmd.NArg())
 	} else if base, route, isLink := strings.Cut(name, "#/experiment/"); isLink {
@@ -99,14 +101,24 @@ func parsePlan(cmd *cli.Command) (_ *experiment.Plan, site string, _ error) {
 		}
 	}
 	plan, err := experiment.NewPlan(name, settings)
-	return plan, site, err
+	site = cmp.Or(cmd.Value("public-url").(string), site, "http://"+defaultAddress+"/")
+	return plan, formatExperimentLink(site, name, settings), err
+}
+
+// formatExperimentLink returns the URL of the page on site that runs the named experiment with the given settings.
+func formatExperimentLink(site, name string, settings map[string]string) string {
+	query := url.Values{}
+	for key, value := range settings {
+		query.Set(key, value)
+	}
+	return strings.TrimSuffix(site+"#/experiment/"+name+"?"+query.Encode(), "?")
 }
 
 func runExperiment(ctx context.Context, cmd *cli.Command, output outputOptions) error {
 	if err := output.chooseFormat(experimentFormats); err != nil {
 		return err
 	}
-	plan, site, err := parsePlan(cmd)
+	plan, shareLink, err := parsePlan(cmd)
 	if err != nil {
 		return usageErrorf(cmd, "%v", err)
 	}
@@ -120,22 +132,40 @@ func runExperiment(ctx context.Context, cmd *cli.Command, output outputOptions) 
 	if err != nil {
 		return err
 	}
+	warnings, status := formatTimingWarnings(plan), exitOK
+	if played, total := len(slices.Concat(results...)), plan.Runs*len(results); played < total {
+		warnings += fmt.Sprintf("\nInterrupted: the results cover only %d of %d runs.\n", played, total)
+		status = exitIncomplete
+	}
 	if output.format == "csv" {
 		err = writeOutput(output.file, cmd.Writer, formatResultsAsCSV(plan, results))
+		fmt.Fprint(cmd.ErrWriter, warnings)
 	} else {
-		site = cmp.Or(cmd.Value("public-url").(string), site, "http://"+defaultAddress+"/")
-		err = output.redirect(cmd.Writer, func(w io.Writer) error { return printDistribution(w, plan, results, site) })
+		text := fmt.Appendf(nil, "%s%s\nTo open the worst runs, run this experiment in the browser:\n%s\n", formatDistribution(plan, results), warnings, shareLink)
+		err = writeOutput(output.file, cmd.Writer, text)
 	}
+	return cmp.Or(err, exitWith(status))
+}
+
+// formatTimingWarnings returns a paragraph for each distinct warning about the plan's timing, which names the values that it applies to.
+func formatTimingWarnings(plan *experiment.Plan) string {
+	var warnings []string
+	labels := map[string][]string{}
 	for i, value := range plan.Values {
-		if warning := plan.CheckTiming(i); warning != "" {
-			fmt.Fprintf(cmd.ErrWriter, "\nWarning for %q: %s\n", value.Label, warning)
+		warning := plan.CheckTiming(i)
+		if warning == "" {
+			continue
 		}
+		if labels[warning] == nil {
+			warnings = append(warnings, warning)
+		}
+		labels[warning] = append(labels[warning], strconv.Quote(value.Label))
 	}
-	if played, total := len(slices.Concat(results...)), plan.Runs*len(results); played < total && err == nil {
-		fmt.Fprintf(cmd.ErrWriter, "Interrupted: the results cover only %d of %d runs.\n", played, total)
-		return exitWith(exitIncomplete)
+	var text strings.Builder
+	for _, warning := range warnings {
+		fmt.Fprintf(&text, "\nWarning for %s: %s\n", english.WordSeries(labels[warning], "and"), warning)
 	}
-	return err
+	return text.String()
 }
 
 // measureAll plays the plan's runs on the given number of goroutines, and returns the results by value and
@@ -173,11 +203,11 @@ func measureAll(ctx context.Context, plan *experiment.Plan, workers int, progres
 	return results, cmp.Or(errs...)
 }
 
-// printDistribution prints a table with a row for each value, and links to the worst runs on site.
-func printDistribution(w io.Writer, plan *experiment.Plan, results [][]experiment.Result, site string) error {
-	var links strings.Builder
-	fmt.Fprintf(w, "%s (simulated time)\n\n", plan.Measure)
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+// formatDistribution returns a table with a row for each value, followed by notes on how to read it.
+func formatDistribution(plan *experiment.Plan, results [][]experiment.Result) string {
+	var text, notes strings.Builder
+	fmt.Fprintf(&text, "%s (simulated time)\n\n", plan.Measure)
+	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
 	headings := append([]string{plan.Settings[0].Label, "Runs"}, plan.Headings()...)
 	unfinishedHeading := plan.Unfinished
 	if countRuns(slices.Concat(results...), experiment.Aborted) > 0 {
@@ -198,26 +228,15 @@ func printDistribution(w io.Writer, plan *experiment.Plan, results [][]experimen
 			cells = append(cells, fmt.Sprint(aborted+countRuns(runs, experiment.Unfinished)))
 		}
 		fmt.Fprintln(table, strings.Join(cells, "\t"))
-
-		seed := findWorstSeed(runs)
-		run, fault, err := plan.Record(i, seed, nil)
-		if err != nil {
-			return err
-		}
-		payload, err := link.FromRun(run, fault).Pack()
-		if err != nil {
-			return err
-		}
 		if aborted > 0 {
-			fmt.Fprintf(&links, "\n%d of %d runs for %q reached the event limit. The time of such a run is unknown.\n", aborted, len(runs), value.Label)
+			fmt.Fprintf(&notes, "\n%d of %d runs for %q reached the event limit. The time of such a run is unknown.\n", aborted, len(runs), value.Label)
 		}
-		fmt.Fprintf(&links, "\nWorst run for %q (seed %d):\n%s#/r/%s\n", value.Label, seed, site, payload)
 	}
 	if plan.Definition != "" {
 		fmt.Fprintf(table, "\n%s\n", plan.Definition)
 	}
-	fmt.Fprint(table, &links)
-	return table.Flush()
+	table.Flush()
+	return text.String() + notes.String()
 }
 
 // countRuns returns the number of runs that have the time t.
@@ -228,17 +247,6 @@ func countRuns(runs []experiment.Result, t experiment.Time) (count int) {
 		}
 	}
 	return count
-}
-
-// findWorstSeed returns the lowest seed among the runs with the longest time. The runs start at seed 1.
-func findWorstSeed(runs []experiment.Result) int {
-	worst := 0
-	for i, r := range runs {
-		if r.Time > runs[worst].Time {
-			worst = i
-		}
-	}
-	return worst + 1
 }
 
 // formatResultsAsCSV returns one row for each run, in the same format as the page's export. No field needs quotes.

@@ -75,59 +75,71 @@ func measureJournal(name string, journal *trace.Journal, fault int) (ms int64, f
 	return 0, false
 }
 
-func TestWorstRunLinksReplayToTheReportedTime(t *testing.T) {
-	cells := regexp.MustCompile(`  +`)
-	for _, args := range []string{"failover --runs 20 --timeout 150-155,150-300,150,20-40", "latency --runs 20"} {
-		name := strings.Fields(args)[0]
-		out, stderr, status := raftplay("", strings.Fields("experiment "+args)...)
-		links := regexp.MustCompile(`#/r/(\S+)`).FindAllStringSubmatch(out, -1)
-		if status != exitOK || len(links) < 4 {
-			t.Fatalf("%s: status %d and %d links: %s%s", args, status, len(links), out, stderr)
+// replayWorstRun records the worst run of a value and replays it from a share link, as the page does. It returns the
+// journal and the event at which the link opens.
+func replayWorstRun(t *testing.T, plan *experiment.Plan, value int, runs []experiment.Result) (*trace.Journal, int) {
+	t.Helper()
+	worst := 0
+	for i, r := range runs {
+		if r.Time > runs[worst].Time {
+			worst = i
 		}
-		for i, row := range strings.Split(out, "\n")[3 : 3+len(links)] {
-			shared, err := link.Unpack(links[i][1])
-			if err != nil {
-				t.Fatal(err)
-			}
-			replay, err := shared.Play(budget.DefaultLimits())
-			if err != nil || replay.Divergence != nil {
-				t.Fatalf("%s: %s: error %v, divergence %v", args, row, err, replay.Divergence)
-			}
-			journal := replay.Run.Journal()
-			fault := journal.Event(replay.Cursor)
+	}
+	run, fault, err := plan.Record(value, worst+1, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	shared := link.FromRun(run, fault)
+	replay, err := shared.Play(budget.DefaultLimits())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if replay.Divergence != nil {
+		t.Fatalf("the replay of value %d diverges: %v", value, replay.Divergence)
+	}
+	return replay.Run.Journal(), replay.Cursor
+}
+
+// measureRows plays the plan, and returns its results and their rows in the table.
+func measureRows(t *testing.T, plan *experiment.Plan) ([][]experiment.Result, []string) {
+	t.Helper()
+	results, err := measureAll(t.Context(), plan, 2, io.Discard)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return results, strings.Split(formatDistribution(plan, results), "\n")[3 : 3+len(plan.Values)]
+}
+
+func TestWorstRunsReplayToTheReportedTime(t *testing.T) {
+	cells := regexp.MustCompile(`  +`)
+	for name, settings := range map[string]map[string]string{"failover": {"runs": "20", "timeout": "150-155,150-300,150,20-40"}, "latency": {"runs": "20"}} {
+		plan := newPlan(t, name, settings)
+		results, rows := measureRows(t, plan)
+		for i, row := range rows {
+			journal, cursor := replayWorstRun(t, plan, i, results[i])
+			fault := journal.Event(cursor)
 			if name == "failover" && fault.Kind != trace.Crash {
-				t.Errorf("%s: %s: the link opens at a %v event", args, row, fault.Kind)
+				t.Errorf("%s: %s: the link opens at a %v event", name, row, fault.Kind)
 			}
-			ms, finished := measureJournal(name, journal, replay.Cursor)
+			ms, finished := measureJournal(name, journal, cursor)
 			if !finished {
 				ms = journal.Event(journal.Len()).Time - fault.Time
 			}
 			worst, isBound := strings.CutPrefix(cells.Split(row, -1)[5], "more than ")
 			reported, _ := strconv.ParseInt(strings.NewReplacer(",", "", " ms", "").Replace(worst), 10, 64)
 			if isBound && ms <= reported || !isBound && (!finished || ms != reported) {
-				t.Errorf("%s: %s: the journal shows %d ms (finished: %t)", args, row, ms, finished)
+				t.Errorf("%s: %s: the journal shows %d ms (finished: %t)", name, row, ms, finished)
 			}
 		}
 	}
 }
 
-func TestAvailabilityLinksReplayToTheReportedShare(t *testing.T) {
-	out, stderr, status := raftplay("", strings.Fields("experiment availability --runs 3 --receiver leader --loss 95")...)
-	links := regexp.MustCompile(`#/r/(\S+)`).FindAllStringSubmatch(out, -1)
-	if status != exitOK || len(links) != 4 {
-		t.Fatalf("status %d and %d links: %s%s", status, len(links), out, stderr)
-	}
-	for i, row := range strings.Split(out, "\n")[3:7] {
-		shared, err := link.Unpack(links[i][1])
-		if err != nil {
-			t.Fatal(err)
-		}
-		replay, err := shared.Play(budget.DefaultLimits())
-		if err != nil || replay.Divergence != nil {
-			t.Fatalf("%s: error %v, divergence %v", row, err, replay.Divergence)
-		}
-		journal := replay.Run.Journal()
-		if kind := journal.Event(replay.Cursor).Kind; kind != trace.ConfigureLink {
+func TestWorstRunsReplayToTheReportedShare(t *testing.T) {
+	plan := newPlan(t, "availability", map[string]string{"runs": "3", "receiver": "leader", "loss": "95"})
+	results, rows := measureRows(t, plan)
+	for i, row := range rows {
+		journal, cursor := replayWorstRun(t, plan, i, results[i])
+		if kind := journal.Event(cursor).Kind; kind != trace.ConfigureLink {
 			t.Errorf("%s: the link opens at a %v event", row, kind)
 		}
 		// Each of the 100 intervals has at most one write.
@@ -157,11 +169,7 @@ func countPromptResults(journal *trace.Journal) (count int) {
 func TestAvailabilityReportsSharesAndLeaderChanges(t *testing.T) {
 	plan := newPlan(t, "availability", map[string]string{"options": "neither", "runs": "2"})
 	results := [][]experiment.Result{{{Time: 1850, Details: map[string]int64{"leader_changes": 9, "longest_outage_ms": 400}}, {}}}
-	var out bytes.Buffer
-	if err := printDistribution(&out, plan, results, ""); err != nil {
-		t.Fatal(err)
-	}
-	got := strings.Join(strings.Fields(out.String()), " ") + string(formatResultsAsCSV(plan, results))
+	got := strings.Join(strings.Fields(formatDistribution(plan, results)), " ") + string(formatResultsAsCSV(plan, results))
 	for _, want := range []string{
 		"Worst Leader changes per run Longest outage Neither option 2 18.5% 0% 37% 37% 4.5 400 ms A client sends a write",
 		"options,seed,finished,milliseconds,percent,leader_changes,longest_outage_ms\nneither,1,true,1850,37,9,400\n",
@@ -183,14 +191,9 @@ func toResults(times ...experiment.Time) (results []experiment.Result) {
 func TestExperimentTableCountsUnfinishedRuns(t *testing.T) {
 	plan := newPlan(t, "failover", map[string]string{"timeout": "150-300,150-200", "runs": "4"})
 	results := [][]experiment.Result{toResults(30, experiment.Unfinished, 1200, experiment.Unfinished), toResults(7, 9, 9, 5)}
-	var out bytes.Buffer
-	if err := printDistribution(&out, plan, results, ""); err != nil {
-		t.Fatal(err)
-	}
-	got := strings.Join(strings.Fields(out.String()), " ") + string(formatResultsAsCSV(plan, results))
+	got := strings.Join(strings.Fields(formatDistribution(plan, results)), " ") + string(formatResultsAsCSV(plan, results))
 	for _, want := range []string{
 		"150–300 ms 4 more than 10,308 ms 1,200 ms more than 20,000 ms more than 20,000 ms 0 of 4 2 150–200 ms 4 8 ms 7 ms 9 ms 9 ms 0 of 4 0",
-		`"150–300 ms" (seed 2)`, `"150–200 ms" (seed 2)`,
 		"timeout,seed,finished,milliseconds,leader_deposed\n150-300,1,true,30,0\n150-300,2,false,,\n",
 	} {
 		if !strings.Contains(got, want) {
@@ -202,17 +205,16 @@ func TestExperimentTableCountsUnfinishedRuns(t *testing.T) {
 func TestExperimentCountsRunsWithTooManyEvents(t *testing.T) {
 	plan := newPlan(t, "failover", map[string]string{"timeout": "1000-3000", "runs": "4"})
 	results := [][]experiment.Result{toResults(experiment.Aborted, 1200, experiment.Aborted, 7)}
-	var table strings.Builder
 	want := regexp.MustCompile(`Unfinished\n1,000–3,000 ms +4 +at least 302 ms +unknown( +at least 1,200 ms){2} +at least 0 of 4 +2\n` +
-		`\n2 of 4 runs.*\n\n.*\(seed 2\)`)
-	if err := printDistribution(&table, plan, results, ""); err != nil || !want.MatchString(table.String()) {
-		t.Errorf("got the error %v and the table\n%s", err, &table)
+		`\n2 of 4 runs`)
+	if table := formatDistribution(plan, results); !want.MatchString(table) {
+		t.Errorf("got the table\n%s", table)
 	}
 	if csv := string(formatResultsAsCSV(plan, results)); !strings.Contains(csv, "\n1000-3000,1,false,,\n") {
 		t.Errorf("got the CSV file\n%s", csv)
 	}
 	if out, stderr, status := raftplay("", "experiment", "failover", "--timeout", "10", "--nodes", "9", "--runs", "1"); status != exitOK ||
-		!strings.Contains(out, "unknown") || !strings.Contains(out, "#/r/") {
+		!strings.Contains(out, "unknown") {
 		t.Errorf("status %d, output:\n%s%s", status, out, stderr)
 	}
 }
@@ -223,12 +225,19 @@ func TestExperimentWarnsAboutEachValueWhoseTimingCannotWork(t *testing.T) {
 		"failover --timeout 150-300,150-155 --logs different --format csv": `"150–155 ms": The range`,
 		"failover --timeout 150-300 --disk 200":                            `"150–300 ms": The round trip with two disk flushes`,
 		"availability --options neither --heartbeat 400":                   `"Neither option": The heartbeat interval`,
+		"availability --options pre-vote,both --heartbeat 400":             `"PreVote" and "Both options": The heartbeat interval`,
 		"availability --receiver leader":                                   "",
 		"latency --latency 200 --disk 200 --delay 1000":                    "",
 	} {
-		_, stderr, status := raftplay("", strings.Fields("experiment --runs 1 "+args)...)
-		if status != exitOK || !strings.Contains(stderr, want) || strings.Count(stderr, "Warning") != min(len(want), 1) {
-			t.Errorf("%s: status %d, got %q, want %q", args, status, stderr, want)
+		text, other, status := raftplay("", strings.Fields("experiment --runs 1 "+args)...)
+		if strings.HasSuffix(args, "csv") {
+			text, other = other, text // A CSV file has no place for a warning.
+		}
+		if strings.Contains(other, "Warning") {
+			t.Errorf("%s: the warning is in the wrong stream: %s", args, other)
+		}
+		if status != exitOK || !strings.Contains(text, want) || strings.Count(text, "Warning") != min(len(want), 1) {
+			t.Errorf("%s: status %d, got %q, want %q", args, status, text, want)
 		}
 	}
 }
@@ -244,7 +253,11 @@ func TestExperimentHelpNamesExperimentsOnlyIfTheirDefaultsDiffer(t *testing.T) {
 func TestExperimentAcceptsAShareLink(t *testing.T) {
 	const shared = "https://example.edu/raft/#/experiment/failover?timeout=100-200%2C150-300&nodes=3&runs=900"
 	want, _, _ := raftplay("", strings.Fields("experiment failover --timeout 100-200,150-300 --nodes 3 --runs 5 --public-url https://example.edu/raft")...)
-	if got, stderr, _ := raftplay("", "experiment", shared, "--runs", "5"); got != want || !strings.Contains(got, "\nhttps://example.edu/raft/#/r/") {
+	const printed = "\nhttps://example.edu/raft/#/experiment/failover?nodes=3&runs=5&timeout=100-200%2C150-300\n"
+	if !strings.HasSuffix(want, printed) || strings.Count(want, "https://") != 1 {
+		t.Errorf("want only the link %s, got:\n%s", printed, want)
+	}
+	if got, stderr, _ := raftplay("", "experiment", shared, "--runs", "5"); got != want {
 		t.Errorf("got:\n%s%s\nwant:\n%s", got, stderr, want)
 	}
 	if got, _, _ := raftplay("", "experiment", shared, "--runs", "5", "--format", "csv"); strings.Count(got, "\n") != 11 {
@@ -277,9 +290,9 @@ func TestInterruptedExperimentKeepsItsLowestSeeds(t *testing.T) {
 			t.Errorf("value %d: got %v, want %v (error: %v)", value, got, want, err)
 		}
 	}
-	var stderr bytes.Buffer
-	if status := runCLI(ctx, []string{"experiment", "failover"}, nil, io.Discard, &stderr); status != exitIncomplete ||
-		!strings.Contains(stderr.String(), "Interrupted: the results cover only 0 of 4000 runs") {
-		t.Errorf("status %d, stderr %q", status, &stderr)
+	var out bytes.Buffer
+	if status := runCLI(ctx, []string{"experiment", "failover"}, nil, &out, io.Discard); status != exitIncomplete ||
+		!strings.Contains(out.String(), "Interrupted: the results cover only 0 of 4000 runs") {
+		t.Errorf("status %d, output %q", status, &out)
 	}
 }

@@ -64,12 +64,10 @@ chromiumTest('an experiment is shared and exported, and opens its worst run', as
   assert.match(warnings.join('\n'), /^1,000–1,000 ms: The range of the election timeout .* is too narrow.*$/)
 
   const table = await readTable(app)
-  const [, payload] = /150–300 ms" \(seed \d+\):\n.*#\/r\/(.*)/.exec(runCommand(link)) ?? []
-  const opened = app.page.evaluate(
-    () => new Promise(resolve => addEventListener('hashchange', event => resolve(event.newURL), { once: true })),
-  )
+  const runs = [...runCommand(link, '--format', 'csv').matchAll(/^150-300,(\d+),true,(\d+)/gm)]
+  const [, worstSeed] = runs.reduce((worst, run) => (Number(run[2]) > Number(worst[2]) ? run : worst))
   await app.button('Open the worst run: 150–300 ms').click()
-  assert.equal(String(await opened).split('#/r/')[1], payload)
+  await app.waitForText(`Worst run for “150–300 ms” (seed ${worstSeed}).`)
   await app.waitForText(`Time without a leader: ${table[1][4]}.`)
   await app.page.locator('rp-playground .caption', { hasText: /crash/ }).waitFor()
   await app.page.goBack()
