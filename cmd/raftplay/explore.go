@@ -15,11 +15,8 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/engine"
-	"raftplay/raft/invariant"
 	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
-	"raftplay/raft/trace"
-	"raftplay/raft/why/violation"
 	"raftplay/scenarios"
 	"raftplay/scenarios/lang"
 	"raftplay/server/search"
@@ -49,7 +46,10 @@ func newExploreCommand() *cli.Command {
 			"If it reaches a time or state limit, it switches to random search and shrinks any trace that it finds.\n\n" +
 			"Messages can be delivered in any order, or never. --budget limits all other kinds of step. " +
 			"Without it, the search widens the budget until it finds a trace or reaches a limit. " +
-			"--profile and --rules also apply to a new cluster. The trace goes to standard output, and the summary to standard error.\n\n" + scenarioArgumentHelp,
+			"--profile and --rules also apply to a new cluster.\n\n" +
+			"The output starts with the verdict and its bounds. In a scenario, document, web page or JSON file, they are the description, " +
+			"and if there is no trace, the file holds only the starting run. " +
+			"The other formats have no place for a description, so it goes to standard error.\n\n" + scenarioArgumentHelp,
 		Metadata: exampleMetadata(
 			"# Check every invariant on a new three-node cluster.",
 			"raftplay explore --budget timeouts=2,crashes=1",
@@ -136,16 +136,34 @@ func (o *exploreOptions) runModelChecker(ctx context.Context, cmd *cli.Command) 
 	if o.allRules {
 		return o.checkAllRules(cmd, query)
 	}
-	query = withDefaults(cmd, query)
-	if obstacle := search.FindObstacle(query, !cmd.IsSet("budget")); obstacle != nil {
-		fmt.Fprintf(cmd.ErrWriter, "%s\n%s\n", search.DescribeObstacle(obstacle), search.DescribeScope(query))
-		if obstacle.Fix == "" {
-			return nil
-		}
-		return exitWith(exitIncomplete)
+	answer, err := o.answerQuery(cmd, withDefaults(cmd, query))
+	if err != nil {
+		return err
 	}
-	if notice := search.DescribeNotice(query); notice != "" {
-		fmt.Fprintln(cmd.ErrWriter, notice)
+	if answer.found != nil && cmd.NArg() == 0 {
+		scenario.Title = describeGoal(answer.found.Goal)
+	}
+	if err := o.writeAnswer(cmd, answer, run, scenario); err != nil {
+		return err
+	}
+	return exitWith(answer.status)
+}
+
+// exploreAnswer is the result of the explore command.
+type exploreAnswer struct {
+	summary string                     // The verdict and its scope, as lines of plain text.
+	found   *modelcheck.Counterexample // The trace, or nil if none was found.
+	status  int                        // The exit status.
+}
+
+// answerQuery runs the search, unless the goal is known to be out of its reach.
+func (o *exploreOptions) answerQuery(cmd *cli.Command, query modelcheck.Options) (exploreAnswer, error) {
+	if obstacle := search.FindObstacle(query, !cmd.IsSet("budget")); obstacle != nil {
+		answer := exploreAnswer{summary: fmt.Sprintf("%s\n%s\n", search.DescribeObstacle(obstacle), search.DescribeScope(query))}
+		if obstacle.Fix != "" {
+			answer.status = exitIncomplete
+		}
+		return answer, nil
 	}
 	var widening *modelcheck.Widening
 	if !cmd.IsSet("budget") && !o.liveness {
@@ -153,47 +171,33 @@ func (o *exploreOptions) runModelChecker(ctx context.Context, cmd *cli.Command) 
 	}
 	result, err := o.search(query, widening, cmd.ErrWriter)
 	if err != nil {
-		return err
+		return exploreAnswer{}, err
 	}
-	fmt.Fprintln(cmd.ErrWriter, result)
-	found := result.counterexample()
-	if caveat := search.DescribeCaveat(query); found == nil && caveat != "" {
-		fmt.Fprintln(cmd.ErrWriter, caveat)
+	answer := exploreAnswer{found: result.counterexample()}
+	var summary strings.Builder
+	fmt.Fprintln(&summary, result)
+	isLivenessUnknown := o.liveness && result.exhaustive.LivenessVerdict() == modelcheck.Unknown
+	switch {
+	case answer.found != nil:
+		answer.status = exitFailure
+	case widening != nil, result.exhaustive.StopReason != "", isLivenessUnknown:
+		answer.status = exitIncomplete
+	case !cmd.IsSet("budget"):
+		fmt.Fprintln(&summary, "Only the default budget was checked, and a larger one might violate liveness. Choose a budget with --budget.")
+		answer.status = exitIncomplete
 	}
-	fmt.Fprintln(cmd.ErrWriter, result.scope)
+	if notice := search.DescribeNotice(query); notice != "" {
+		fmt.Fprintln(&summary, notice)
+	}
+	if caveat := search.DescribeCaveat(query); answer.found == nil && caveat != "" {
+		fmt.Fprintln(&summary, caveat)
+	}
+	fmt.Fprintln(&summary, result.scope)
 	if o.coverage {
-		result.printCoverage(run.Config().Rules, cmd.ErrWriter)
+		result.printCoverage(query.Start.Config().Rules, &summary)
 	}
-	if found == nil {
-		return o.exitWithoutCounterexample(cmd, result, widening != nil)
-	}
-	if cmd.NArg() == 0 {
-		scenario.Title = describeGoal(found.Goal)
-	}
-	extended, err := applyCounterexample(run, scenario, *found, cmd.ErrWriter)
-	if err != nil {
-		return err
-	}
-	if err := o.output.saveRun(extended, cmd.Writer, cmd.ErrWriter); err != nil {
-		return err
-	}
-	return exitWith(exitFailure)
-}
-
-// exitWithoutCounterexample returns the exit status of a search that found nothing. It returns nil only
-// if the search exhausted a budget that the user chose.
-func (o *exploreOptions) exitWithoutCounterexample(cmd *cli.Command, result searchResult, wasWidened bool) error {
-	if wasWidened || result.exhaustive.StopReason != "" {
-		return exitWith(exitIncomplete)
-	}
-	if o.liveness && result.exhaustive.LivenessVerdict() == modelcheck.Unknown {
-		return exitWith(exitIncomplete)
-	}
-	if !cmd.IsSet("budget") {
-		fmt.Fprintln(cmd.ErrWriter, "Only the default budget was checked, and a larger one might violate liveness. Choose a budget with --budget.")
-		return exitWith(exitIncomplete)
-	}
-	return nil
+	answer.summary = summary.String()
+	return answer, nil
 }
 
 // validate returns an error for invalid or conflicting flags.
@@ -317,75 +321,4 @@ func parseCounts(flag, value string, targets map[string]*int) error {
 		*target = n
 	}
 	return nil
-}
-
-// applyCounterexample appends the steps of found to run, with one section for
-// each phase of the trace. It prints the phases and the reasons for their steps to w,
-// followed by the explanation of the violation, if the goal is one.
-func applyCounterexample(run *sim.Run, scenario *lang.Scenario, found modelcheck.Counterexample, w io.Writer) (runResult, error) {
-	explained, err := modelcheck.Explain(run, found)
-	if err != nil {
-		return runResult{}, err
-	}
-	extended, start := *scenario, run.Journal().Len()
-	extended.Sections = startedSections(run.Journal(), scenario)
-	for _, action := range explained.ActionsWithSections(found) {
-		if err := run.Apply(action); err != nil {
-			return runResult{}, err
-		}
-	}
-	step := 0
-	for i, phase := range explained.Phases {
-		steps := fmt.Sprintf("step %d", step+1)
-		if phase.Steps > 1 {
-			steps = fmt.Sprintf("steps %d to %d", step+1, step+phase.Steps)
-		}
-		fmt.Fprintf(w, "%d. %s (%s)\n", i+1, phase.Title, steps)
-		var text strings.Builder
-		for _, reason := range explained.Reasons[step : step+phase.Steps] {
-			if step++; reason == "" {
-				continue
-			}
-			fmt.Fprintf(w, "   Step %d. %s\n", step, reason)
-			fmt.Fprintf(&text, "- Step %d. %s\n", step, reason)
-		}
-		extended.Sections = append(extended.Sections, lang.Section{Title: phase.Title, Text: text.String()})
-	}
-	printGoalViolation(w, run, found, start)
-	return runResult{run: run, scenario: &extended}, nil
-}
-
-// printGoalViolation explains the violation that a counterexample reaches, as the page's violation
-// card does. The trace begins after event start of run. Nothing is printed for other goals, or if
-// the trace repeats an earlier violation, because only the first one can be explained.
-func printGoalViolation(w io.Writer, run *sim.Run, found modelcheck.Counterexample, start int) {
-	if found.Goal.Holds != nil || found.Goal.Transition != nil {
-		return
-	}
-	violations := invariant.CheckJournal(run.Journal()).Violations()
-	i := slices.IndexFunc(violations, func(v invariant.Violation) bool { return v.Invariant == found.Goal.Invariant })
-	if i < 0 || found.Steps > 0 && violations[i].Event <= start {
-		return
-	}
-	fmt.Fprintln(w)
-	printViolations(w, run.Journal(), violation.Explain(violation.RunOf(run), violations[:i+1], nil)[i:])
-	fmt.Fprintln(w)
-}
-
-// startedSections returns one Section for each section that has begun in journal. Titles and text
-// come from the scenario's titled sections, in order. Any further sections get only the title
-// recorded in the journal.
-func startedSections(journal *trace.Journal, scenario *lang.Scenario) (sections []lang.Section) {
-	titled := slices.DeleteFunc(slices.Clone(scenario.Sections), func(s lang.Section) bool { return s.Title == "" })
-	for e := range journal.Events(0) {
-		if e.Kind != trace.Section {
-			continue
-		}
-		section := lang.Section{Title: e.Text}
-		if n := len(sections); n < len(titled) {
-			section = titled[n]
-		}
-		sections = append(sections, section)
-	}
-	return sections
 }

@@ -42,7 +42,7 @@ func TestExploreVerdicts(t *testing.T) {
 		{[]string{"--rules", "countsVotersOnce=false", "--max-depth", "1"}, exitIncomplete, "countsVotersOnce uses 5 nodes, so this search may not find"},
 		{[]string{"--nodes", "4", "--goal", "{leaders: at least 2, term: 1}"}, exitOK, "two leaders in one term, which Election Safety forbids"},
 		{[]string{"--goal", "{leaders: at least 2, term: 1}", "--budget", "timeouts=2"}, exitOK, "Election Safety forbids"},
-		{[]string{"--profile", "production", "--goal", "{leaders: at least 2}", "--budget", "timeouts=2"}, exitFailure, "(steps 6 to 10)"},
+		{[]string{"--profile", "production", "--goal", "{leaders: at least 2}", "--budget", "timeouts=2"}, exitFailure, "is reached after 10 steps"},
 		{[]string{"--max-depth", "3"}, exitIncomplete, "traces of up to 3 steps"},
 
 		{[]string{"--goal", "{log: {N-1: [1,1,3,2,2]}}"}, exitOK, "impossible with any budget. Entry 4 has term 2 and follows an entry of term 3"},
@@ -73,9 +73,9 @@ func TestExploreVerdicts(t *testing.T) {
 		{[]string{"--goal", "{some: [A,B], stateMachine: {A: different from B}}"}, exitFailure, "2 election timeouts, 1 client request (set x 1), terms"},
 		{[]string{"--rules", "persistsVote=false"}, exitFailure, "Election Safety is violated"},
 	} {
-		_, stderr, status := raftplay("", append([]string{"explore", "--max-time", "10m"}, c.args...)...)
-		if status != c.status || !strings.Contains(stderr, c.want) || !strings.Contains(stderr, "\nBounds: ") || !strings.Contains(stderr, "\nAssumptions: ") {
-			t.Errorf("%q: status %d\n%s", c.args, status, stderr)
+		out, _, status := raftplay("", append([]string{"explore", "--max-time", "10m"}, c.args...)...)
+		if status != c.status || !strings.Contains(out, c.want) || !strings.Contains(out, "\nBounds: ") || !strings.Contains(out, "\nAssumptions: ") {
+			t.Errorf("%q: status %d\n%s", c.args, status, out)
 		}
 	}
 }

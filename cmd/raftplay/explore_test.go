@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -10,11 +11,15 @@ import (
 	"raftplay/tests/testenv"
 )
 
-// In every format, a counterexample has one section per phase, and a violation has a root cause.
+// In every format, a counterexample has one section per phase. The verdict and the root cause are in the
+// output if the format has a place for them.
 func TestExploreExplainsCounterexample(t *testing.T) {
 	testenv.SkipIfShort(t)
 	for format, heading := range map[string]string{
 		"html":     `"title":"N-3 is elected in the same term as N-1"`,
+		"text":     "Section 2: N-3 is elected in the same term as N-1",
+		"rst":      "N-3 is elected in the same term as N-1",
+		"json":     "N-3 is elected in the same term as N-1",
 		"table":    "Section 2: N-3 is elected in the same term as N-1",
 		"markdown": "## Section 2: N-3 is elected in the same term as N-1",
 		"scenario": "  - title: N-3 is elected in the same term as N-1",
@@ -23,16 +28,43 @@ func TestExploreExplainsCounterexample(t *testing.T) {
 		if status != exitFailure || !strings.Contains(out, heading) {
 			t.Errorf("%s: status %d\n%s", format, status, out)
 		}
-		for _, want := range []string{
-			"Election Safety is violated after 6 steps. No shorter trace exists",
-			"\n2. N-3 is elected in the same term as N-1 (steps 4 to 6)\n   Step 6. This step violates Election Safety: At most one leader",
-			"\nEvidence:\n",
-			"\nRoot cause:\n",
-		} {
-			if !strings.Contains(stderr, want) {
-				t.Errorf("%s: stderr lacks %q:\n%s", format, want, stderr)
+		text, other := out, stderr
+		if format == "table" {
+			text, other = stderr, out
+		}
+		for _, want := range []string{"Election Safety is violated after 6 steps.", "Bounds: 3 nodes", "Root cause at event 17: N-2 votes for N-3"} {
+			if !strings.Contains(text, want) || strings.Contains(other, want) {
+				t.Errorf("%s: %q is missing or in the wrong stream:\n%.2000s\n%s", format, want, out, stderr)
 			}
 		}
+	}
+}
+
+func TestExploreTellsEachEventOnce(t *testing.T) {
+	out, stderr, _ := raftplay("", "explore", "--rules", "votesOncePerTerm=false")
+	for _, text := range []string{"N-2 votes for N-1", "N-1 is elected without", "N-1 has 2 of 3 votes", "is violated at event"} {
+		if count := strings.Count(out+stderr, text); count != 1 {
+			t.Errorf("%q occurs %d times:\n%s%s", text, count, out, stderr)
+		}
+	}
+}
+
+func TestExploreSavesVerdictWithoutTrace(t *testing.T) {
+	enterDirectory(t, nil)
+	for _, file := range []string{"out.txt", "out.yaml", "out.md", "out.json", "out.html"} {
+		for want, args := range map[string][]string{
+			"No trace exists within these bounds": {"--budget", "timeouts=1"},
+			"Election Safety forbids":             {"failover", "--from", "30", "--goal", "{leaders: at least 2, term: 1}"},
+		} {
+			out, stderr, status := raftplay("", append([]string{"explore", "-o", file}, args...)...)
+			saved, _ := os.ReadFile(file)
+			if status != exitOK || !strings.Contains(string(saved), want) || strings.Contains(out+stderr, want) {
+				t.Errorf("%s %q: status %d\n%s%s%.2000s", file, args, status, out, stderr, saved)
+			}
+		}
+	}
+	if _, stderr, status := raftplay("", "run", "out.yaml"); status != exitOK {
+		t.Errorf("the saved scenario fails: %s", stderr)
 	}
 }
 
@@ -94,9 +126,9 @@ func TestExploreChecksLiveness(t *testing.T) {
 			"election timeouts, and none committed a command that was sent after the first 5. This does not prove that the cluster can never recover."},
 		{"preVote=false", exitOK, "Liveness holds within these bounds, but only because crashed nodes are assumed to restart."},
 	} {
-		_, stderr, status := raftplay("", "explore", "--liveness", "--nodes", "2", "--budget", "timeouts=3,crashes=1", "--bounds", "terms=3", "--rules", c.rules)
-		if status != c.status || !strings.Contains(stderr, c.want) {
-			t.Errorf("%s: status %d\n%s", c.rules, status, stderr)
+		out, _, status := raftplay("", "explore", "--liveness", "--nodes", "2", "--budget", "timeouts=3,crashes=1", "--bounds", "terms=3", "--rules", c.rules)
+		if status != c.status || !strings.Contains(out, c.want) {
+			t.Errorf("%s: status %d\n%s", c.rules, status, out)
 		}
 	}
 }
@@ -104,10 +136,10 @@ func TestExploreChecksLiveness(t *testing.T) {
 // Random search finds and shrinks a trace that is too deep for the breadth-first search.
 func TestExploreFallsBackToRandomSearch(t *testing.T) {
 	testenv.SkipIfShort(t)
-	_, stderr, status := raftplay("", "explore", "--rules", "commitsOwnTermOnly=false", "--goal", "Leader Completeness",
+	out, _, status := raftplay("", "explore", "--rules", "commitsOwnTermOnly=false", "--goal", "Leader Completeness",
 		"--budget", "timeouts=4,heartbeats=1", "--bounds", "terms=4", "--max-states", "150000")
-	if status != exitFailure || !strings.Contains(stderr, "Leader Completeness is violated after ") || !strings.Contains(stderr, "none of which can be removed") {
-		t.Errorf("status %d\n%s", status, stderr)
+	if status != exitFailure || !strings.Contains(out, "Leader Completeness is violated after ") || !strings.Contains(out, "none of which can be removed") {
+		t.Errorf("status %d\n%s", status, out)
 	}
 }
 
@@ -138,10 +170,10 @@ func TestExploreAllRulesCoversEverySafetyRule(t *testing.T) {
 
 func TestExploreReportsCoverage(t *testing.T) {
 	testenv.SkipIfShort(t)
-	_, stderr, _ := raftplay("", "explore", "--coverage", "--budget", "timeouts=1")
-	if !regexp.MustCompile(`Reached \(number of distinct transitions\): .*\belected \(\d+\)`).MatchString(stderr) ||
-		!regexp.MustCompile(`Not reached: .*\bjoint\b`).MatchString(stderr) {
-		t.Error(stderr)
+	out, _, _ := raftplay("", "explore", "--coverage", "--budget", "timeouts=1")
+	if !regexp.MustCompile(`Reached \(number of distinct transitions\): .*\belected \(\d+\)`).MatchString(out) ||
+		!regexp.MustCompile(`Not reached: .*\bjoint\b`).MatchString(out) {
+		t.Error(out)
 	}
 }
 
@@ -178,15 +210,15 @@ func TestExploreSummarizesResult(t *testing.T) {
 		"One Vote Per Term no longer holds after 3 steps":             {exitFailure, []string{"--goal", "One Vote Per Term", "--rules", "votesOncePerTerm=false"}},
 		"States with higher terms or longer logs were not checked.":   {exitOK, []string{"--bounds", "terms=1", "--budget", "timeouts=2"}},
 	} {
-		if _, stderr, status := raftplay("", append([]string{"explore"}, c.args...)...); status != c.status || !strings.Contains(stderr, want) {
-			t.Errorf("%s: status %d, %s", c.args, status, stderr)
+		if out, _, status := raftplay("", append([]string{"explore"}, c.args...)...); status != c.status || !strings.Contains(out, want) {
+			t.Errorf("%s: status %d, %s", c.args, status, out)
 		}
 	}
 }
 
 func TestExploreNamesStateLimit(t *testing.T) {
-	_, stderr, status := raftplay("", "explore", "--max-states", "10", "--random-time", "0")
-	if status != exitIncomplete || !strings.Contains(stderr, "state limit (--max-states)") {
-		t.Errorf("status %d: %s", status, stderr)
+	out, _, status := raftplay("", "explore", "--max-states", "10", "--random-time", "0")
+	if status != exitIncomplete || !strings.Contains(out, "state limit (--max-states)") {
+		t.Errorf("status %d: %s", status, out)
 	}
 }

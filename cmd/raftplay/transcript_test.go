@@ -56,7 +56,7 @@ func TestPrintedNumbersSelectTheSameEventsInOtherCommands(t *testing.T) {
 		if strings.HasPrefix(why, "Because N-1 and N-2 (2 of 3) voted") != isLeader {
 			t.Errorf("why --at %s: N-1 is the leader: %t, but the output is\n%s", event, isLeader, why)
 		}
-		_, summary, _ := raftplay(lesson, "explore", "-", "--from", event, "--goal", "{leaders: N-1}")
+		summary, _, _ := raftplay(lesson, "explore", "-", "--from", event, "--goal", "{leaders: N-1}")
 		if strings.Contains(summary, "in the initial state") != isLeader {
 			t.Errorf("explore --from %s: N-1 is the leader: %t, but the summary is\n%s", event, isLeader, summary)
 		}

@@ -51,7 +51,7 @@ func (h Heading) ApplyTo(s *lang.Scenario) *lang.Scenario {
 	titled := *s
 	titled.Title = cmp.Or(h.Title, s.Title)
 	if h.Note != "" {
-		titled.Description = strings.TrimSpace(escapeMarkdown(h.Note) + "\n\n" + s.Description)
+		titled.Description = strings.TrimSpace(EscapeMarkdown(h.Note) + "\n\n" + s.Description)
 	}
 	return &titled
 }
@@ -61,7 +61,7 @@ var (
 	listMarker   = regexp.MustCompile(`^(\d*)([-+.)])`)
 )
 
-// escapeMarkdown returns the Markdown that displays one line of plain text.
-func escapeMarkdown(line string) string {
+// EscapeMarkdown returns the Markdown that displays one line of plain text.
+func EscapeMarkdown(line string) string {
 	return listMarker.ReplaceAllString(inlineMarkup.ReplaceAllString(strings.TrimSpace(line), `\$0`), `$1\$2`)
 }
