@@ -30,7 +30,7 @@ func newWhyCommand() *cli.Command {
 		ArgsUsage: "SCENARIO TARGET",
 		Description: `Runs a scenario and explains one fact about it, like "Why?" in the playground. ` +
 			"It prints the reason in one sentence, followed by the events that led to it. " +
-			"If the fact does not hold, it prints a checklist whose last condition is the one that fails.\n\n" +
+			"If the fact does not hold, it prints the obstacle, its reasons and a remedy.\n\n" +
 			scenarioArgumentHelp + " TARGET is one of the following:\n\n" +
 			"    violation [N]      the first or Nth invariant violation and its root cause\n" +
 			"    EVENT              the decision or violation in the event with this number\n" +
@@ -133,7 +133,7 @@ func explainTarget(cmd *cli.Command, result runResult) error {
 		}
 	}
 	printEditWarning(cmd.Writer, journal, cmp.Or(target["event"], event))
-	if len(whyNot.Conditions) > 0 || whyNot.Fact != "" && len(answer.Steps) == 0 {
+	if whyNot.Obstacle != "" || whyNot.Fact != "" && len(answer.Steps) == 0 {
 		printChecklist(cmd.Writer, whyNot)
 		if len(answer.Steps) == 0 {
 			return nil

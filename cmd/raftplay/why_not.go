@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -46,12 +47,9 @@ func printChecklist(w io.Writer, answer checklist.Answer) {
 		fmt.Fprintln(w, answer.Fact)
 		return
 	}
-	fmt.Fprintf(w, "%s\n\n", answer.Title)
-	for _, c := range answer.Conditions {
-		fmt.Fprintf(w, "  %-3s  %s\n", map[bool]string{true: "yes", false: "NO"}[c.Met], c.Text)
-		for _, sentence := range c.Details {
-			fmt.Fprintf(w, "       %s\n", sentence)
-		}
+	fmt.Fprintf(w, "%s\n\n%s.\n", answer.Title, answer.Obstacle)
+	for _, sentence := range slices.Concat(answer.Cause, answer.Reasons) {
+		fmt.Fprintln(w, sentence)
 	}
 	if round := answer.Round; round != nil {
 		fmt.Fprintf(w, "\n%s\n", round.Summary)
@@ -59,8 +57,7 @@ func printChecklist(w io.Writer, answer checklist.Answer) {
 			fmt.Fprintf(w, "  %d. %s\n", i+1, step)
 		}
 	}
-	fmt.Fprintf(w, "\n%s\n", strings.Join(answer.Cause, "\n"))
 	if answer.Remedy.Text != "" {
-		fmt.Fprintf(w, "\nIn the playground: %s\n", answer.Remedy.Text)
+		fmt.Fprintf(w, "\n%s\n", answer.Remedy.Text)
 	}
 }

@@ -89,16 +89,16 @@ func TestWhyPrintsChecklistForWhatDidNotHappen(t *testing.T) {
 steps: [timeout: N-1, drain, crash: N-3, request: {node: N-1, command: set x 1}, drain, crash: N-1, restart: N-3, timeout: N-3, drain,
   request: {node: N-1, command: set x 2}]`
 	for target, want := range map[string][]string{
-		"role N-3": {"Why isn’t N-3 the leader?", "  NO   It has not received the votes of a majority",
+		"role N-3": {"Why isn’t N-3 the leader?", "N-3 has not received the votes of a majority.",
 			"N-2 rejected the request because its log was more up to date",
 			"Why is N-3 in this state?\nBecause it started an election"},
-		"commit N-2/2":  {"  yes  The entry is committed", "N-1 crashed before N-2 learned of the commit.", "In the playground: Click N-2 and choose Time out"},
+		"commit N-2/2":  {"N-1 committed the entry, but crashed before N-2 learned of the commit.", "\n\nClick N-2 and choose Time out"},
 		"apply N-2/2":   {"Why hasn’t N-2 applied entry 2?"},
 		"apply N-2/1":   {"N-2 has applied entry 1."},
-		"entry N-3/2":   {"Why doesn’t N-3 have entry 2?", "  NO   No leader is running"},
-		"vote N-2 N-3":  {"  yes  The request has reached N-2\n  NO   N-2 has not granted its vote"},
-		"leader":        {"Why is there no leader?", "  yes  A majority is running"},
-		"request C-1/2": {"The ClientRequest from", "N-1 is down."},
+		"entry N-3/2":   {"Why doesn’t N-3 have entry 2?", "\n\nNo leader is running.\n"},
+		"vote N-2 N-3":  {"N-2 has not granted its vote.\nN-2 rejected"},
+		"leader":        {"Why is there no leader?", "N-3 has not received the votes of a majority."},
+		"request C-1/2": {"The request has not reached N-1.\nN-1 is down."},
 	} {
 		out, stderr, status := raftplay(source, append([]string{"why", "-"}, strings.Fields(target)...)...)
 		if status != exitOK || slices.ContainsFunc(want, func(part string) bool { return !strings.Contains(out, part) }) {

@@ -56,7 +56,7 @@ func TestForgedSnapshotsCauseNoPanic(t *testing.T) {
 			})
 			randomrun.New(seed, faults).Try(run, 30)
 			violation.Explain(violation.RunOf(run), invariant.CheckJournal(run.Journal()).Violations(), nil)
-			checklist.Suggest(run)
+			checklist.Suggest(run, invariant.CheckJournal(run.Journal()))
 			for _, format := range export.Formats {
 				if _, err := export.Export(format, export.Document{Journal: run.Journal()}, 0); err != nil {
 					t.Errorf("%s: %v", format, err)

@@ -73,7 +73,7 @@ func TestWrongGuessesCauseNoFindingOrHint(t *testing.T) {
 		if c := invariant.CheckJournal(run.Journal()); len(c.Violations())+len(c.Warnings()) > 0 {
 			t.Errorf("seed %d: %v %v", seed, c.Violations(), c.Warnings())
 		}
-		if h := checklist.Suggest(run); h.Text != "" {
+		if h := checklist.Suggest(run, invariant.CheckJournal(run.Journal())); h.Text != "" {
 			t.Errorf("seed %d: hint %q", seed, h.Text)
 		}
 	}

@@ -167,7 +167,10 @@ func (c *livenessChecker) confirm(s *search, stuck Counterexample) bool {
 		c.Unknown++
 		return false
 	}
-	c.stuck, c.Reason = &stuck, strings.Join(d.Describe(stall.StableLeaderClause), " ")
+	c.stuck, c.Reason = &stuck, "The cause is unknown."
+	if d.Outcome == stall.Confirmed {
+		c.Reason = strings.TrimSpace(d.Facts() + " The cluster recovers if you " + d.Instruction() + ".")
+	}
 	return true
 }
 

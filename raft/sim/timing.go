@@ -50,7 +50,7 @@ func (c *Cluster) newLinkTiming(from, to raft.NodeID, isUniform bool) linkTiming
 		low: receiver.ToClusterTime(receiver.ElectionMin), high: receiver.ToClusterTime(receiver.ElectionMax),
 	}
 	if !isUniform {
-		t.ofSender, t.ofReceiver, t.path = " of "+from.String(), " of "+to.String(), " to "+from.String()
+		t.ofSender, t.ofReceiver, t.path = " of "+from.String(), " of "+to.String(), fmt.Sprintf(" between %s and %s", min(from, to), max(from, to))
 		t.direction = fmt.Sprintf(" from %s to %s", from, to)
 	}
 	if c.config.Disk.Buffered { // A candidate and its voter each flush a vote.
@@ -109,6 +109,41 @@ func (t linkTiming) considerRoundTrip(roundTrip, narrow *timingSuspect) {
 		formatText("Use a range of timeouts such as %v–%v ms.", t.receiver.ElectionMin, t.receiver.toOwnTime(t.low+max(t.low, 5*t.trip))))
 }
 
+// timingSuspects holds the worst instance of each kind of suspicious setting.
+type timingSuspects struct{ heartbeat, roundTrip, narrow timingSuspect }
+
+func (c *Cluster) findTimingSuspects(voters []raft.NodeID) (s timingSuspects) {
+	isUniform := len(c.linkOverrides) == 0 && !slices.ContainsFunc(voters, func(id raft.NodeID) bool { return c.NodeConfig(id) != c.NodeConfig(voters[0]) })
+	for _, to := range voters {
+		for _, from := range raft.SetOf(voters...).Without(to).IDs() {
+			link := c.newLinkTiming(from, to, isUniform)
+			link.considerHeartbeatGap(&s.heartbeat)
+			link.considerRoundTrip(&s.roundTrip, &s.narrow)
+		}
+	}
+	return s
+}
+
+// findCulprit returns the suspect that best explains slow elections if isSlow is true, and otherwise lost leaders. It can be zero.
+func (s timingSuspects) findCulprit(isSlow bool) timingSuspect {
+	tripTimeouts := s.roundTrip.ratio / 1.5
+	if !isSlow && s.heartbeat.ratio > 0 && s.heartbeat.ratio >= tripTimeouts {
+		return s.heartbeat
+	}
+	blamesRange := isSlow && s.narrow.ratio != 0 // Split votes explain slow elections, unless the round trip exceeds the timeout.
+	if tripTimeouts >= 1 || tripTimeouts > 0 && !blamesRange {
+		return s.roundTrip
+	}
+	return s.narrow
+}
+
+// DescribeTiming returns a sentence that names the worst setting among the given voters, or "" if none is suspicious. Unlike
+// [Cluster.CheckTiming], it runs no trials, so the caller must know that the timing is at fault. isSlow is true if
+// elections fail, and false if leaders are lost.
+func (c *Cluster) DescribeTiming(voters raft.NodeSet, isSlow bool) string {
+	return c.findTimingSuspects(voters.IDs()).findCulprit(isSlow).cause
+}
+
 // CheckTiming returns a warning with the cause, the consequence and the fix if the voters' current timers, latencies and disks keep them from
 // electing a leader promptly and keeping it (§5.6). Otherwise, and for another implementation, it returns "". Arithmetic selects suspicious settings, and
 // deterministic trials without faults decide whether they are a problem. The cause's durations are in cluster time, so they reflect clock speeds.
@@ -117,28 +152,16 @@ func (c *Cluster) CheckTiming() string {
 	voters := slices.DeleteFunc((raft.FirstNodes(c.size) &^ c.removed).IDs(), func(id raft.NodeID) bool {
 		return c.config.Implementation != nil || !c.Observe(id).Configuration.AllVoters().Has(id)
 	})
-	isUniform := len(c.linkOverrides) == 0 && !slices.ContainsFunc(voters, func(id raft.NodeID) bool { return c.NodeConfig(id) != c.NodeConfig(voters[0]) })
-	var heartbeat, roundTrip, narrow timingSuspect
-	timeouts := make([]int64, len(voters))
-	for i, to := range voters {
-		timeouts[i] = c.nodeConfigs[to].ToClusterTime(c.nodeConfigs[to].ElectionMax)
-		for _, from := range raft.SetOf(voters...).Without(to).IDs() {
-			link := c.newLinkTiming(from, to, isUniform)
-			link.considerHeartbeatGap(&heartbeat)
-			link.considerRoundTrip(&roundTrip, &narrow)
-		}
-	}
-	if heartbeat.ratio+roundTrip.ratio+narrow.ratio == 0 {
+	suspects := c.findTimingSuspects(voters)
+	if suspects == (timingSuspects{}) {
 		return ""
 	}
-	effect, isSlow := c.runTimingTrials(voters, slices.Sorted(slices.Values(timeouts))[len(voters)/2])
-	culprit, tripTimeouts := narrow, roundTrip.ratio/1.5
-	blamesRange := isSlow && narrow.ratio != 0 // Split votes explain slow elections, unless the round trip exceeds the timeout.
-	if !isSlow && heartbeat.ratio > 0 && heartbeat.ratio >= tripTimeouts {
-		culprit = heartbeat
-	} else if tripTimeouts >= 1 || tripTimeouts > 0 && !blamesRange {
-		culprit = roundTrip
+	timeouts := make([]int64, len(voters))
+	for i, id := range voters {
+		timeouts[i] = c.nodeConfigs[id].ToClusterTime(c.nodeConfigs[id].ElectionMax)
 	}
+	effect, isSlow := c.runTimingTrials(voters, slices.Sorted(slices.Values(timeouts))[len(voters)/2])
+	culprit := suspects.findCulprit(isSlow)
 	if effect == "" || culprit.ratio == 0 {
 		return ""
 	}

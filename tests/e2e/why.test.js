@@ -144,8 +144,7 @@ chromiumTest('in a stuck cluster, the only "Why?" opens the checklist', async (o
   await app.skipAll()
   await app.page.locator('.hint-body.stall').waitFor()
   await app.page.locator('.caption-bar').getByText('Why?', { exact: true }).click()
-  await answer(app).locator('.checklist > .unmet').waitFor()
-  await heading(app, 'Cause').waitFor()
+  await answer(app).locator('.obstacle').waitFor()
   await assertShowsPresent(app)
   await answer(app)
     .getByRole('button', { name: /^Restart N-\d/ })
@@ -153,11 +152,32 @@ chromiumTest('in a stuck cluster, the only "Why?" opens the checklist', async (o
   await answer(app).getByText('No majority is running').waitFor({ state: 'detached' })
 })
 
+chromiumTest('a retry that would repeat a command gets a warning and the safe form', async (openPage, server) => {
+  const steps =
+    'timeout: N-1, drain, request: {node: N-1, command: add x 5}, deliver: {to: N-2}, crash: N-1, timeout: N-2, drain'
+  const app = await openPage({}, await createSession(server, scenario(steps)))
+  await app.skipAll()
+  await app.page
+    .getByRole('button', { name: /^Client/ })
+    .first()
+    .press('i')
+  await app.page.getByText('A retry can apply “add x 5” twice').waitFor()
+  await app.page.getByText('Why no result?').click()
+  await answer(app).getByText('“add x 5” has already been applied').waitFor()
+  await answer(app).getByRole('button', { name: 'Replay with the rule on' }).waitFor()
+  assert.equal(
+    await answer(app)
+      .getByRole('button', { name: /^Retry/ })
+      .count(),
+    0,
+  )
+})
+
 chromiumTest('the checklist of a livelock shows one round and offers the missing rule', async (openPage, { url }) => {
   const app = await openPage({}, `${url}/#/scenario/termInPreVoteReply`)
   await app.skipAll()
   await app.button('Why is there no progress?').click()
-  await heading(app, 'What repeats').waitFor()
+  await answer(app).getByText('What repeats').click()
   assert.ok((await answer(app).locator('.repeated-round > li').count()) > 1)
   await answer(app)
     .getByText(/^Turn on “Include the term in pre-vote rejections”/)

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import assert from 'node:assert/strict'
 import { Journal } from '../../static/js/model/journal/journal.js'
 import { parseNodeOverrides } from '../../static/js/model/rules/node-config.js'
-import { listClientRequests } from '../../static/js/model/history/requests.js'
+import { describeRetryRisk, listClientRequests } from '../../static/js/model/history/requests.js'
 import { clientCommands } from '../../static/js/app/commands/menu-commands.js'
 
 /** @import { Event } from '../../static/js/model/journal/types.js' */
@@ -85,12 +85,39 @@ test('a request is shown as not applied only if no other attempt can have been a
 test('a client’s menu acts on its latest request', () => {
   const journal = journalWithRequests()
   /** @param {number} upTo @param {number} client */
-  const menu = (upTo, client) => clientCommands(journal.at(upTo), listClientRequests(journal, upTo, client, false))
+  const menu = (upTo, client) => clientCommands(journal.at(upTo), listClientRequests(journal, upTo, client, false), {})
   const [, again, giveUp] = menu(7, 17)
   assert.deepEqual(again.submenu?.[1].action, { do: 'retry', node: 2, client: 17, request: 1 })
   assert.deepEqual([giveUp.disabledReason, giveUp.action], ['', { do: 'abandon', client: 17, request: 1 }])
   assert.match(menu(8, 17)[2].disabledReason, /not awaiting a response/)
   assert.match(menu(6, 17)[1].disabledReason, /no request sent yet/)
+})
+
+test('every retry of a write that may have been applied has a warning, unless the nodes detect duplicates', () => {
+  const state = journalWithRequests().at(7)
+  const request = {
+    serial: 1,
+    command: 'add x 5',
+    node: 1,
+    sent: [1],
+    ended: 0,
+    response: '',
+    succeeded: false,
+    mayBeApplied: true,
+  }
+  /** @param {Partial<typeof request>} changes @param {Record<string, boolean>} rules */
+  const notes = (changes, rules) => {
+    const retry = clientCommands(state, [{ ...request, ...changes }], rules)[1]
+    return [retry, ...(retry.submenu ?? [])].map(({ note }) => note?.includes('can apply “add x 5” twice'))
+  }
+  assert.ok(notes({}, {}).every(Boolean))
+  for (const safe of [
+    notes({}, { exactlyOnce: true }),
+    notes({}, { sessions: true }),
+    notes({ mayBeApplied: false }, {}),
+  ])
+    assert.ok(!safe.some(Boolean))
+  assert.equal(describeRetryRisk({ ...request, command: 'get x' }, {}, state), '')
 })
 
 test('per-node overrides are parsed from their text form', () => {

@@ -2,6 +2,7 @@ package checklist_test
 
 import (
 	"cmp"
+	"errors"
 	"flag"
 	"fmt"
 	"go/ast"
@@ -18,9 +19,11 @@ import (
 	"testing"
 
 	"raftplay/raft"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/raft/why/checklist"
+	"raftplay/raft/why/stall"
 	"raftplay/tests/randomrun"
 )
 
@@ -49,7 +52,7 @@ func findSentences(t *testing.T) (sentences []sentence) {
 					}
 					return true
 				})
-				pattern := strings.NewReplacer("%s", "(.+)", "%d", `(\d+)`).Replace(regexp.QuoteMeta(format))
+				pattern := strings.NewReplacer("%s", "(.+)", "%d", `(\d+)`).Replace(regexp.QuoteMeta(strings.TrimSuffix(format, ".")))
 				sentences = append(sentences, sentence{format, regexp.MustCompile("^" + pattern + "$")})
 			}
 			return true
@@ -305,38 +308,69 @@ func requires(c raft.Configuration) string {
 	return fmt.Sprintf("a majority requires %d of %d nodes", c.Voters.Len()/2+1, c.Voters.Len())
 }
 
+func hasCrashedSinceArrival(w *world) bool {
+	return w.last(func(e *trace.Event) bool {
+		up, changed := e.Value(trace.Up)
+		return e.Seq > w.arrival().Seq && e.Node == w.node(0).ID && changed && up == 0
+	}) != nil
+}
+
+// conflictsWithCommit reports whether n has an entry whose index has been committed with an entry from another term.
+func conflictsWithCommit(w *world, n *trace.NodeState) bool {
+	state := trace.NewState(w.run.Config().Nodes)
+	for _, e := range w.events {
+		state.Apply(e)
+		for i := range state.Nodes {
+			other := &state.Nodes[i]
+			for index := other.Log.FirstIndex() - 1; index <= min(other.CommitIndex, n.Log.LastIndex()); index++ {
+				if own, theirs := termOf(n, index), termOf(other, index); own != theirs && min(own, theirs) != 0 {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
+// isOverwritten reports whether no node commits n's entry at index after all faults have ended.
+func isOverwritten(run *sim.Run, n *trace.NodeState, index raft.Index) bool {
+	c := run.Cluster().Clone()
+	for _, id := range raft.FirstNodes(c.Size()).IDs() {
+		_ = errors.Join(c.Apply(sim.Action{Do: sim.Restart, Node: id}), c.Apply(sim.Action{Do: sim.Resume, Node: id})) // Most nodes need neither.
+	}
+	_ = errors.Join(c.Apply(sim.Action{Do: sim.Heal}), c.Apply(sim.Action{Do: sim.SetTimers, Running: true}), c.Apply(stall.WaitAction(2000)))
+	return !slices.ContainsFunc(c.State().Nodes, func(other trace.NodeState) bool {
+		return other.CommitIndex >= index && termOf(&other, index) == termOf(n, index)
+	})
+}
+
 // opposites maps the text of an unmet condition to the text whose claim it negates.
 var opposites = map[string]string{
-	"%s is not running":                                       "%s is running",
-	"No leader is running":                                    "A leader is running",
-	"The leader does not have the entry":                      "The leader has the entry",
-	"No majority has confirmed entry %d":                      "A majority has confirmed entry %d",
-	"No majority has confirmed entry %d, from term %d":        "A majority has confirmed entry %d, from term %d",
-	"%s is not in the leader’s configuration":                 "%s is in the leader’s configuration",
-	"%s has not sent TimeoutNow":                              "%s has sent TimeoutNow",
-	"The link from the leader to %s is cut":                   "The link from the leader to %s is connected",
-	"%s rejects the leader’s term":                            "%s accepts the leader’s term",
-	"%s has not started an election":                          "%s has started an election",
-	"%s is not a voter in that election":                      "%s is a voter in that election",
-	"The request has not reached %s":                          "The request has reached %s",
-	"%s has not granted its vote":                             "%s has granted its vote",
-	"The vote has not reached %s":                             "The vote has reached %s",
-	"%s is not a voter in its configuration":                  "%s is a voter in its configuration",
-	"It has not received the votes of a majority":             "It has received the votes of a majority",
-	"The client has stopped waiting":                          "The client is still waiting",
-	"%s has restarted since it received the request":          "%s has not restarted since it received the request",
-	"%s is no longer the leader that received the request":    "%s is still the leader",
-	"No running node is a candidate":                          "A running node is a candidate",
-	"No majority is running":                                  "A majority is running",
-	"No node can exchange messages with a majority":           "A node can exchange messages with a majority",
-	"No such node has a log that is up to date enough to win": "Such a node has a log that is up to date enough to win",
-	"%s has not responded":                                    "%s has responded",
+	"The leader does not have the entry":                                           "The leader has the entry",
+	"No majority has confirmed entry %d":                                           "A majority has confirmed entry %d",
+	"No majority has confirmed entry %d, from term %d":                             "A majority has confirmed entry %d, from term %d",
+	"%s is not in the leader’s configuration":                                      "%s is in the leader’s configuration",
+	"%s has not sent TimeoutNow":                                                   "%s has sent TimeoutNow",
+	"%s has not started an election":                                               "%s has started an election",
+	"%s is not a voter in that election":                                           "%s is a voter in that election",
+	"The request has not reached %s":                                               "The request has reached %s",
+	"%s has not granted its vote":                                                  "%s has granted its vote",
+	"The vote has not reached %s":                                                  "The vote has reached %s",
+	"%s is not a voter in its configuration":                                       "%s is a voter in its configuration",
+	"%s has not received the votes of a majority":                                  "It has received the votes of a majority",
+	"%s is no longer the leader that received the request":                         "%s is still the leader",
+	"No running node is a candidate":                                               "A running node is a candidate",
+	"No majority is running":                                                       "A majority is running",
+	"No node can reach a majority":                                                 "A node can reach a majority",
+	"No node that can reach a majority has a log that is up to date enough to win": "Such a node has a log that is up to date enough to win",
+	"%s has not responded":                                                         "%s has responded",
 }
 
 // claims says when each sentence is true.
 var claims = map[string]func(w *world) bool{
 	"%s is running":               func(w *world) bool { return runs(w.node(0)) },
 	"%s is down.":                 func(w *world) bool { return !w.node(0).Up },
+	"%s are down.":                func(w *world) bool { return w.set(0)&w.where(func(n *trace.NodeState) bool { return n.Up }) == 0 },
 	"%s is paused.":               func(w *world) bool { return w.node(0).Paused != trace.NotPaused },
 	"%s is waiting for its disk.": func(w *world) bool { return w.node(0).Disk.Writes > 0 },
 	"%s is a %s in term %d.": func(w *world) bool {
@@ -350,6 +384,9 @@ var claims = map[string]func(w *world) bool{
 	},
 	"%s is a learner, so it does not count.": func(w *world) bool { return w.config.IsLearner(w.node(0).ID) },
 	"The link from %s to %s is cut.":         func(w *world) bool { return w.Links[w.node(0).ID][w.node(1).ID] != trace.Open },
+	"The links from %s to %s are cut.": func(w *world) bool {
+		return w.set(1)&w.where(func(n *trace.NodeState) bool { return w.Links[w.node(0).ID][n.ID] == trace.Open }) == 0
+	},
 	"%s is in a later term than %s, so it rejects that leader.": func(w *world) bool {
 		return w.node(0).CurrentTerm > w.node(1).CurrentTerm && leads(w.node(1))
 	},
@@ -366,7 +403,7 @@ var claims = map[string]func(w *world) bool{
 	"%s has entry %d.":                 func(w *world) bool { return w.node(0).Log.LastIndex() >= w.index(1) },
 	"%s has applied entry %d.":         func(w *world) bool { return w.node(0).LastApplied >= w.index(1) },
 	"%s considers entry %d committed.": func(w *world) bool { return w.node(0).CommitIndex >= w.index(1) },
-	"A leader is running":              func(w *world) bool { return w.where(leads) != 0 },
+	"No leader is running":             func(w *world) bool { return w.where(leads) == 0 },
 	"The leader has the entry": func(w *world) bool {
 		n := &w.Nodes[w.q.Node]
 		if w.q.Topic == checklist.Entry || n.Log.LastIndex() < w.q.Index {
@@ -380,24 +417,24 @@ var claims = map[string]func(w *world) bool{
 	"Entry %d is from term %d, and a leader commits older entries only along with one from its own term (§5.4.2, Figure 8).": func(w *world) bool {
 		return termOf(w.leader, w.index(0)) == w.term(1) && w.term(1) < w.leader.CurrentTerm && w.rules(w.leader).CommitsOwnTermOnly
 	},
-	"Another entry is committed at index %d": func(w *world) bool {
-		return w.where(func(n *trace.NodeState) bool { return n.CommitIndex >= w.index(0) && !agree(n, w.leader, w.index(0)) }) != 0
+	"Entry %d of %s can never be committed, and will be overwritten": func(w *world) bool {
+		return conflictsWithCommit(w, w.node(1)) && len(invariant.CheckJournal(w.run.Journal()).Violations()) == 0 && isOverwritten(w.run, w.node(1), w.index(0))
 	},
-	"The leader has no later entry from term %d":            func(w *world) bool { return w.leader.Log.LastTerm() != w.term(0) },
-	"The leader has not advanced its commitIndex to %d":     func(w *world) bool { return w.leader.CommitIndex < w.index(0) },
-	"The entry is committed":                                func(w *world) bool { return w.knowers(w.Seq) != 0 },
-	"%s once knew this, but commitIndex is not persistent.": func(w *world) bool { return w.knowers(w.Seq)&w.set(0) != 0 },
-	"%s crashed before %s learned of the commit.": func(w *world) bool {
+	"The log of %s conflicts with a committed entry":                               func(w *world) bool { return conflictsWithCommit(w, w.node(0)) },
+	"%s has committed a different entry at index %d (§5.3).":                       func(w *world) bool { return w.node(0).CommitIndex >= w.index(1) },
+	"The leader has no later entry from term %d":                                   func(w *world) bool { return w.leader.Log.LastTerm() != w.term(0) },
+	"The leader has not advanced its commitIndex to %d":                            func(w *world) bool { return w.leader.CommitIndex < w.index(0) },
+	"%s has committed the entry":                                                   func(w *world) bool { return w.knowers(w.Seq)&w.set(0) != 0 },
+	"%s once knew that the entry is committed, but commitIndex is not persistent.": func(w *world) bool { return w.knowers(w.Seq)&w.set(0) != 0 },
+	"%s committed the entry, but crashed before %s learned of the commit.": func(w *world) bool {
 		return !w.node(0).Up && w.knowers(w.Seq)&(w.set(0)|w.set(1)) == w.set(0)
 	},
 	"%s has not accepted a leaderCommit of at least %d": func(w *world) bool { return w.node(0).CommitIndex < w.index(1) },
 	"%s has not accepted entry %d from the leader":      func(w *world) bool { return !agree(w.node(0), w.leader, w.index(1)) },
 	"%s is in the leader’s configuration":               func(w *world) bool { return (w.leader.Configuration.Members()|w.leader.Joining)&w.set(0) != 0 },
-	"The link from the leader to %s is connected":       func(w *world) bool { return w.Links[w.leader.ID][w.node(0).ID] == trace.Open },
-	"%s accepts the leader’s term":                      func(w *world) bool { return w.node(0).CurrentTerm <= w.leader.CurrentTerm },
 
-	"The client is still waiting": func(w *world) bool {
-		return w.run.Cluster().Clone().Apply(sim.Action{Do: sim.Abandon, Client: w.q.Request.Client(), Request: w.q.Request.Number()}) == nil
+	"The client has stopped waiting": func(w *world) bool {
+		return w.run.Cluster().Clone().Apply(sim.Action{Do: sim.Abandon, Client: w.q.Request.Client(), Request: w.q.Request.Number()}) != nil
 	},
 	"%s has responded": func(w *world) bool {
 		return w.last(func(e *trace.Event) bool {
@@ -412,21 +449,17 @@ var claims = map[string]func(w *world) bool{
 		}
 		return w.ballot(w.node(0).ID) != nil
 	},
-	"%s has not restarted since it received the request": func(w *world) bool {
-		return w.last(func(e *trace.Event) bool {
-			up, changed := e.Value(trace.Up)
-			return e.Seq > w.arrival().Seq && e.Node == w.node(0).ID && changed && up == 0
-		}) == nil
+	"%s will never respond": hasCrashedSinceArrival,
+	"%s crashed before it responded, and a crash makes a node forget its waiting clients (§8).": hasCrashedSinceArrival,
+	"The client has received an error": func(w *world) bool {
+		return w.handled(w.attempt().Seq, func(m trace.Message) bool { return w.isResponse(m) && m.Status != raft.Result }) != nil
 	},
-	"%s is not the leader, so it must get a read index from the leader and apply the log up to it (diss. §6.4).": func(w *world) bool {
-		return w.isRead() && !leads(w.node(0)) && w.rules(w.node(0)).FollowerReads
+	"“%s” has already been applied, and only the result has not reached the client": func(w *world) bool {
+		return w.args[0] == w.attempt().Created[0].Text && len(findExecutions(w.run)[w.q.Request]) > 0
 	},
 	"%s is still the leader": func(w *world) bool {
 		return leads(w.node(0)) && (w.isRead() && w.rules(w.node(0)).ReadIndex ||
 			w.run.Journal().StateAt(w.arrival().Seq).Nodes[w.node(0).ID].CurrentTerm == w.node(0).CurrentTerm)
-	},
-	"%s must first confirm with a round of heartbeats that it is still the leader (diss. §6.4).": func(w *world) bool {
-		return w.isRead() && leads(w.node(0)) && w.rules(w.node(0)).ConfirmsReads
 	},
 	"%s must catch up before it becomes a voter (diss. §4.2.1).": func(w *world) bool { return w.leader.Joining&w.set(0) != 0 },
 
@@ -435,11 +468,11 @@ var claims = map[string]func(w *world) bool{
 		start, _, _ := w.election()
 		return start != nil
 	},
-	"Its latest election is the pre-vote for term %d.": func(w *world) bool {
+	"Its latest election is the pre-vote for term %d": func(w *world) bool {
 		_, term, request := w.election()
 		return term == w.term(0) && request == raft.PreVote
 	},
-	"Its latest election is for term %d.": func(w *world) bool {
+	"Its latest election is for term %d": func(w *world) bool {
 		start, _, request := w.election()
 		return w.run.Journal().StateAt(start.Seq).Nodes[w.candidate].CurrentTerm == w.term(0) && request == raft.RequestVote
 	},
@@ -477,8 +510,7 @@ var claims = map[string]func(w *world) bool{
 			return w.set(0) == c.AllVoters()&w.where(runs) && w.args[1] == requires(c) && !c.IsQuorum(w.set(0))
 		}) != 0
 	},
-	"A node can exchange messages with a majority": func(w *world) bool { return w.connected() != 0 },
-	"No node can reach a majority.":                func(w *world) bool { return w.connected() == 0 },
+	"A node can reach a majority": func(w *world) bool { return w.connected() != 0 },
 	"The leader, %s, exchanges messages with %s, but %s.": func(w *world) bool {
 		n := w.node(0)
 		return leads(n) && w.set(1) == w.peers(n).Without(n.ID)&n.Configuration.AllVoters() && w.args[2] == requires(n.Configuration)
@@ -510,7 +542,7 @@ func (a *auditor) check(w *world, text string) error {
 		if claim == nil {
 			claim, want = claims[opposites[s.format]], false
 		}
-		if match := s.pattern.FindStringSubmatch(text); match != nil && claim != nil {
+		if match := s.pattern.FindStringSubmatch(strings.TrimSuffix(text, ".")); match != nil && claim != nil {
 			a.reached[cmp.Or(opposites[s.format], s.format)]++
 			if w.args = match[1:]; claim(w) != want {
 				return fmt.Errorf("%q is false", text)
@@ -525,22 +557,14 @@ func (a *auditor) checkAnswer(w world, answer checklist.Answer) error {
 	if answer.Fact != "" {
 		return a.check(&w, answer.Fact)
 	}
-	if i := slices.IndexFunc(answer.Conditions, func(c checklist.Condition) bool { return !c.Met }); i < 0 || i != len(answer.Conditions)-1 {
-		return fmt.Errorf("the checklist does not end with its only failing condition")
-	}
 	if strings.HasPrefix(answer.Title, "Why isn’t entry") && w.where(func(n *trace.NodeState) bool {
 		return n.CommitIndex >= w.q.Index && termOf(n, w.q.Index) == termOf(&w.Nodes[w.q.Node], w.q.Index)
 	}) != 0 {
 		return fmt.Errorf("the entry is committed")
 	}
-	for _, c := range answer.Conditions {
-		if err := a.check(&w, c.Text); err != nil {
+	for _, text := range slices.Concat(answer.Met, []string{answer.Obstacle}, answer.Reasons) {
+		if err := a.check(&w, text); err != nil {
 			return err
-		}
-		for _, text := range c.Details {
-			if err := a.check(&w, text); err != nil {
-				return err
-			}
 		}
 	}
 	return checkRemedy(w.run, w.q, answer.Remedy)
@@ -641,7 +665,7 @@ func TestEverySentenceIsReachedAndTrueInRandomRuns(t *testing.T) {
 					t.Errorf("at event %d, %+v: %v\n%+v\nreplay: go test ./raft/why/checklist -run %s -seed %d", w.Seq, w.q, err, what, t.Name(), n)
 				}
 			}
-			h := checklist.Suggest(run)
+			h := suggest(run)
 			report(h, audit.checkStall(w, h))
 			for _, w.q = range listQuestions(run, actions.Rand.IntN) {
 				answer, err := checklist.Checklist(run, w.Seq, w.q)
@@ -683,13 +707,13 @@ func TestEveryQuestionHasAnAnswerAfterEditsAndWithRulesOff(t *testing.T) {
 			actions.Try(run, 15)
 			for _, q := range listQuestions(run, actions.Rand.IntN) {
 				answer, err := checklist.Checklist(run, run.Journal().Len(), q)
-				if err != nil || answer.Fact == "" && answer.Conditions[len(answer.Conditions)-1].Met {
+				if err != nil || (answer.Fact == "") == (answer.Obstacle == "") {
 					t.Fatalf("seed %d, %+v: %v %+v", n, q, err, answer)
 				}
 				if answer.Fact != "" {
 					continue
 				}
-				if err := checkReason(answer.Conditions[len(answer.Conditions)-1]); err != nil {
+				if err := checkReason(answer); err != nil {
 					t.Errorf("seed %d, %+v: %v\n%s", n, q, err, flatten(answer))
 				}
 			}
@@ -714,7 +738,7 @@ func TestAnswerForAnEarlierEventIgnoresLaterOnes(t *testing.T) {
 
 func TestStaleLeaderIsToldOfTheEntryThatReplacesItsOwn(t *testing.T) {
 	run := play(t, "", elected+", isolate: N-1, request: {node: N-1, command: set x 1}, timeout: N-2, drain")
-	const rival = "Entry 2 of N-1 is from term 1. Entry 2 of N-2 is from term 2. N-2 considers entry 2 committed."
+	const rival = "Entry 2 of N-1 can never be committed, and will be overwritten"
 	for q, want := range map[checklist.Question]string{
 		{Topic: checklist.Commit, Node: 1, Index: 2}:                           rival,
 		{Topic: checklist.Request, Request: raft.NewRequestID(raft.Client, 1)}: rival,
@@ -736,7 +760,7 @@ func TestSnapshotDoesNotCountAsACopyOfAStaleLeadersEntry(t *testing.T) {
 }
 
 func TestRandomLossIsNotBlamedOnALinkThatHoldsMessages(t *testing.T) {
-	run := play(t, "nodes: 2\nnetwork: {lossPercent: 100}", "isolate: {node: N-1, mode: hold}, timeout: N-1, drain")
+	run := play(t, "nodes: 2\nnetwork: {lossPercent: 100}", "isolate: {node: N-1, mode: hold}, timeout: N-1, drain, heal")
 	answer, err := checklist.Checklist(run, run.Journal().Len(), checklist.Question{Topic: checklist.Win, Node: 1})
 	if want := "was lost on a lossy link"; err != nil || !strings.Contains(fmt.Sprint(answer), want) {
 		t.Errorf("got %+v and error %v, want %q", answer, err, want)
@@ -757,12 +781,12 @@ func TestStallNoticeNamesTheFailingConditionAndOffersAFix(t *testing.T) {
 		{"nodes: 5", "partition: [[N-1, N-2], [N-3, N-4]]", "No node can reach a majority.", "Reconnect N-1 and N-5"},
 		{"nodes: 5", elected + ", partition: [[N-1, N-2], [N-3, N-4]]", "The leader, N-1, exchanges messages with N-2, but", "Reconnect N-1 and N-5"},
 		{"", elected + ", isolate: N-1, isolate: N-2", "The leader, N-1, exchanges messages with no other voter", "Reconnect N-1 and N-2"},
-		{starts[10][0], starts[10][1], "Only N-3 can reach a majority", "Restart N-1"},
-		{"nodes: 5\nrules: {preVote: true}", bridge, "no stable leader committed", "Reconnect N-1 and N-3"},
+		{starts[10][0], starts[10][1], "Only N-3 can reach a majority", "Reconnect the link from N-2 to N-4"},
+		{"nodes: 5\nrules: {preVote: true}", bridge, "has lost its majority", "Reconnect N-1 and N-3"},
 		{"nodes: 5\nprofile: production", bridge, "", ""},
-		{starts[9][0], starts[9][1], "no stable leader committed", "Reconnect the link from N-2 to N-1"},
+		{starts[9][0], starts[9][1], "The leader, N-1, has lost its majority, but no other node replaces it", "Reconnect the link from N-2 to N-1"},
 		{"profile: production", elected + ", crash: N-1, timeout: N-2, drain", "N-3 recently heard from a leader", "Advance 150 ms"},
-		{starts[11][0], starts[11][1], "Use a range of timeouts such as 200–400 ms.", "Set every node’s election timeout to 150–300 ms"},
+		{starts[11][0], starts[11][1], "is too narrow", "Set every node’s election timeout to 150–300 ms"},
 		{starts[12][0], starts[12][1], "No node can reach a majority.", "Stop the message loss on the network"},
 		{"timers: {heartbeatInterval: 400}", "override: {node: N-2, heartbeatInterval: 50}, " + elected + ", timeout: N-2, drain, " +
 			"timers: running, wait: 7000", "", ""},
@@ -771,7 +795,7 @@ func TestStallNoticeNamesTheFailingConditionAndOffersAFix(t *testing.T) {
 		{"timers: {mode: running}", "wait: 1000, network: {latency: 400}, wait: 2000", "The round trip (up to 800 ms)", defaultLatency},
 		{"nodes: 2\ntimers: {mode: running}", "wait: 4000", "", ""},
 	} {
-		h := checklist.Suggest(play(t, c.settings, c.steps))
+		h := suggest(play(t, c.settings, c.steps))
 		stall, fix := strings.Join(h.Stall, " "), ""
 		if h.Fix != nil && stall != "" {
 			fix = h.Fix.Label
@@ -792,7 +816,7 @@ func TestBadTimingIsExplainedWithAndWithoutALeader(t *testing.T) {
 		answer, err := checklist.WhyNot(run, run.Journal().Len(), checklist.Question{Topic: checklist.Leader}, nil)
 		titles[answer.Title] = true
 		const want = "The heartbeat interval (400 ms) is too long"
-		if stall := checklist.Suggest(run).Text; err != nil || !strings.Contains(fmt.Sprint(answer), want) || !strings.Contains(fmt.Sprint(stall), want) {
+		if stall := suggest(run).Text; err != nil || !strings.Contains(fmt.Sprint(answer), want) || !strings.Contains(fmt.Sprint(stall), want) {
 			t.Fatalf("got %+v, the stall %q and error %v, want %q in both", answer, stall, err, want)
 		}
 	}

@@ -1,6 +1,7 @@
 package checklist_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,19 +12,23 @@ import (
 )
 
 const (
-	setX      = ", request: {node: N-1, command: set x 1}"
-	proposed  = elected + setX
-	informed  = committed + ", heartbeat: N-1, drain"
-	readAtN1  = ", request: {node: N-1, command: get x}"
-	readAtN2  = ", request: {node: N-2, command: get x}"
-	reads     = "rules: {readIndex: true, followerReads: true}"
-	toN2      = ", deliver: {from: N-1, to: N-2}"
-	fromN2    = ", deliver: {from: N-2, to: N-1}"
-	transfer  = ", transfer: {node: N-1, to: N-2}"
+	setX          = ", request: {node: N-1, command: set x 1}"
+	proposed      = elected + setX
+	informed      = committed + ", heartbeat: N-1, drain"
+	readAtN1      = ", request: {node: N-1, command: get x}"
+	readAtN2      = ", request: {node: N-2, command: get x}"
+	reads         = "rules: {readIndex: true, followerReads: true}"
+	toN2          = ", deliver: {from: N-1, to: N-2}"
+	fromN2        = ", deliver: {from: N-2, to: N-1}"
+	transfer      = ", transfer: {node: N-1, to: N-2}"
+	slowElections = "rules: {preVote: true}\ntimers: {electionTimeout: 1000-1500, heartbeatInterval: 100}"
+	// N-1 takes snapshots faster than it can send one to N-3.
+	restartingSnapshots = elected + ", crash: N-3, request: {node: N-1, command: set a 1}, request: {node: N-1, command: set b 1}, " +
+		"request: {node: N-1, command: set c 1}, request: {node: N-1, command: set d 1}, request: {node: N-1, command: set e 1}, drain, " +
+		"network: {from: N-1, to: N-3, latency: 40}, network: {from: N-3, to: N-1, latency: 40}, restart: N-3, timers: running, " +
+		"repeat: {count: 40, steps: [request: {node: N-1, command: add a 1}, wait: 50]}"
 	overtaken = elected + ", isolate: N-1" + setX + setX + ", timeout: N-2, drain"
 )
-
-func heartbeatFrom(id raft.NodeID) sim.Action { return sim.Action{Do: sim.Heartbeat, Node: id} }
 
 func entry(id raft.NodeID, index raft.Index) checklist.Question {
 	return checklist.Question{Topic: checklist.Entry, Node: id, Index: index}
@@ -49,11 +54,12 @@ var examples = []struct {
 }{
 	// These examples show the fates of a message.
 	{"", proposed + ", drop: {from: N-1, to: N-3}" + toN2 + ", delay: {from: N-2, to: N-1}", commit(1, 2),
-		"N-2 has stored entry 2, but that copy counts only once N-1 receives its acknowledgment. The AppendEntriesReply from N-2 to N-1 is being held. " +
+		"The AppendEntriesReply from N-2 to N-1 is being held. N-2 has stored entry 2, but that copy counts only once N-1 receives its acknowledgment. " +
 			"The AppendEntries from N-1 to N-3 was dropped."},
 	{"", elected + ", network: {lossPercent: 100}" + setX, entry(3, 2), "The AppendEntries from N-1 to N-3 was lost on a lossy link."},
-	{"", elected + ", isolate: N-3" + setX + ", heal", entry(3, 2), "was lost on a cut link. N-1 will send to N-3 again at its next heartbeat."},
-	{"", elected + ", isolate: {node: N-3, mode: hold}" + setX, entry(3, 2), "The AppendEntries from N-1 to N-3 is held on a cut link."},
+	{"", elected + ", isolate: N-3" + setX + ", heal", entry(3, 2), "was lost on a cut link."},
+	{"", elected + ", isolate: {node: N-3, mode: hold}" + setX, entry(3, 2), "from the leader. The link from N-1 to N-3 is cut."},
+	{"", elected + ", isolate: {node: N-2, mode: hold}" + transfer, win(2), "The TimeoutNow from N-1 to N-2 is held on a cut link."},
 	{"", elected + ", crash: N-3" + setX + ", drain, restart: N-3", entry(3, 2), "was lost while its receiver was down."},
 	{"", proposed + ", drop: {all: true}, heartbeat: N-1", entry(3, 2), "was dropped. Another AppendEntries from N-1 to N-3 is in flight."},
 	{"network: {latency: 40}", elected + ", timers: running" + setX + ", wait: 45", entry(3, 2), "is in flight and is due in"},
@@ -76,17 +82,17 @@ var examples = []struct {
 	{"", committed + ", heartbeat: N-1, drop: {to: N-2}", checklist.Question{Topic: checklist.Apply, Node: 2, Index: 2},
 		"The AppendEntries from N-1 to N-2 was dropped."},
 	{"", elected + ", isolate: N-1" + setX + ", timeout: N-2, drain: {until: {elected: N-2}}", commit(1, 2),
-		"N-1 is a stale leader, because N-2 has been elected in the later term 2. N-1 is cut off from a majority."},
+		"N-1 is a stale leader, because N-2 has been elected in the later term 2. The links from N-1 to N-2 and N-3 are cut."},
 	{"rules: {jointConsensus: false}", elected + ", request: {node: N-1, command: leave N-1}", request(1),
 		"N-1 is not a voter in the leader’s latest configuration, so its copy does not count"},
 	{"rules: {maxEntries: 1, pipelining: true}", proposed + setX + toN2 + toN2 + ", drop: {from: N-2, all: true}, drain, heartbeat: N-1" + toN2, commit(2, 3),
 		"The last request that N-2 handled reached only index 2"},
 	{"", overtaken + ", heal, override: {node: N-1, rules: {truncatesConflicts: false}}, heartbeat: N-2, deliver: {from: N-2, to: N-1}", entry(1, 2),
 		"N-1 handled the AppendEntries from N-2: it keeps entry 2 although its term 1 conflicts"},
-	{"", elected + ", crash: N-3" + setX + ", drain", entry(3, 2), "N-3 is down. The AppendEntries from N-1 to N-3 was lost while its receiver was down."},
+	{"", elected + ", crash: N-3" + setX + ", drain", entry(3, 2), "N-3 is down."},
 
 	// These examples are about empty cells.
-	{"", "", entry(1, 1), "No node has an entry at index 1 Every log is empty."},
+	{"", "", entry(1, 1), "No node has an entry at index 1. No node has won an election yet."},
 	{"", committed, commit(2, 1000000), "The longest log ends at index 2."},
 	{"", elected + ", request: {node: N-2, command: set x 1}", entry(2, 2), "it is not the leader and redirects the client to N-1"},
 	{"", overtaken + ", heal, heartbeat: N-2, drain", entry(1, 3), "N-1 had an entry at index 3, but deleted it when it handled the AppendEntries from N-2."},
@@ -97,7 +103,7 @@ var examples = []struct {
 		"The AppendEntriesReply from N-2 to N-1 is being held. The AppendEntries from N-1 to N-3 was dropped."},
 	{reads, "timeout: N-1, drain: {until: {elected: N-1}}" + readAtN1, request(1), "N-1 serves no reads until it has committed an entry from term 1"},
 	{reads, informed + readAtN2 + ", drop: {from: N-2}", request(2), "The ReadIndex from N-2 to N-1 was dropped."},
-	{reads, informed + readAtN2 + fromN2, request(2), "No majority has answered the leader’s latest heartbeat round"},
+	{reads, informed + readAtN2 + fromN2, request(2), "No majority has confirmed that N-1 is still the leader"},
 	{reads, committed + readAtN2 + fromN2 + ", drop: {to: N-2}, drain", request(2), "N-2 has not applied the log through read index 2"},
 	{"rules: {learnerCatchUp: true}", elected + ", request: {node: N-1, command: join N-4}, drop: {to: N-4}", request(1),
 		"The AppendEntries from N-1 to N-4 was dropped."},
@@ -109,29 +115,52 @@ var examples = []struct {
 	{"nodes: 2\nrules: {readIndex: true, jointConsensus: false}", elected + readAtN1 + ", request: {node: N-1, command: leave N-2}", request(1),
 		"N-1 counts the answers again only when"},
 	{"", proposed + ", edit: {node: N-1, truncate: 2}", request(1), "The leader has no uncommitted entry for the request"},
-	{"", proposed + ", crash: N-1", request(1), "N-1 is down. A node forgets its waiting clients"},
+	{"", proposed + ", crash: N-1", request(1), "N-1 will never respond. N-1 crashed before it responded"},
+
+	// These examples are about things that can never happen or have already happened.
+	{"disk: buffered", proposed + ", crash: N-1, restart: N-1", entry(1, 2), "Entry 2 is lost for good. N-1 crashed before it had flushed entry 2"},
+	{"", overtaken, commit(1, 2), "Entry 2 of N-1 can never be committed, and will be overwritten. N-1 is a stale leader"},
+	{"", overtaken, commit(1, 3), "Entry 3 of N-1 can never be committed"},
+	{"", overtaken + ", compact: N-2, crash: N-2", commit(1, 2), "Entry 2 of N-1 can never be committed"},
+	{"rules: {voteComparesLogs: false}", overtaken, commit(1, 2), "The log of N-1 conflicts with a committed entry."},
+	{"", proposed + toN2 + ", isolate: N-1, timeout: N-2, drain", request(1), "only the result has not reached the client. N-1 is a stale leader"},
+	{"", proposed + toN2 + ", drop: {all: true}, timeout: N-2, drain", request(1), "has not reached the client. The client received a"},
+	{"nodes: 1\nrules: {snapshotAfter: 1}", elected + ", request: {node: N-1, command: set x 1, hold: response}", request(1), "has already been applied"},
+
+	// These examples are about what a node does not know, and the faults that depose a leader.
+	{"", overtaken, win(1), "N-1 does not know that N-2 has been elected in the later term 2. The link from N-2 to N-1 is cut."},
+	{"", overtaken + ", heal, heartbeat: N-2, drain", win(1), "N-2 started an election for term 2 while the link from N-1 was cut."},
+	{"", elected + ", pause: N-1, timeout: N-2, drain, resume: N-1, drain", win(1), "N-2 started an election for term 2 while N-1 was paused."},
+	{"", elected + ", crash: N-1", win(2), "N-2 does not know that its leader, N-1, can no longer reach it."},
+
+	// These examples are about leaders that do not last, and runs under load.
+	{"timers: {heartbeatInterval: 400}", elected, leaderQuestion, "N-1 will not remain a working leader while the timers run. The heartbeat interval (400 ms)"},
+	{"timers: {mode: running, heartbeatInterval: 400}", "wait: 3000", leaderQuestion, "Leaders keep changing. The heartbeat interval (400 ms)"},
+	{slowElections, elected + ", network: {from: N-3, to: N-2, latency: 1600}, crash: N-1, timers: running, wait: 20000", leaderQuestion,
+		"Without N-1, the other nodes fail to elect a leader. The round trip between N-2 and N-3 (up to 1,615 ms) is too long for the election timeout"},
+	{slowElections + "\ndisk: buffered", elected + ", override: {node: N-3, disk: {latency: 4000}}, isolate: N-1, crash: N-1, timers: running, wait: 20000",
+		leaderQuestion, "The disk latency of N-3 is 4000 ms."},
+	{"rules: {chunkedSnapshots: true, chunkSize: 1, snapshotAfter: 3, preVote: true}", restartingSnapshots, entry(3, 2),
+		"N-1 keeps taking new snapshots, and each restarts the transfer to N-3"},
+	{"nodes: 2\ntimers: {mode: running, heartbeatInterval: 5, electionTimeout: 12-14}\nnetwork: {latency: 200-400}", "wait: 500", leaderQuestion, ""},
 
 	// These examples are about elections and leadership transfers.
 	{"nodes: 4", "timeout: N-1, timeout: N-2, deliver: {from: N-1, to: N-3}, deliver: {from: N-2, to: N-4}, drain", win(1),
 		"Term 1 has a split vote, which only an election in a later term can resolve (§5.2): N-1 and N-3 voted for N-1; N-2 and N-4 voted for N-2."},
 	{"rules: {leaderStickiness: true}", elected + ", timeout: N-2, deliver: {from: N-2, to: N-3}", win(2), "N-3 ignored the RequestVote from N-2: leader N-1"},
-	{"", elected + ", timeout: N-2, deliver: {from: N-2, to: N-3}, crash: N-2, restart: N-2", win(2), "N-2 crashed in term 2."},
+	{"", elected + ", timeout: N-2, deliver: {from: N-2, to: N-3}, crash: N-2, restart: N-2", win(2), "N-2 crashed while it was a candidate in term 2."},
 	{"", elected + ", request: {node: N-1, command: learner N-4}, drain", win(4), "N-4 is a learner, which receives entries"},
 	{"", "timeout: N-1, timeout: N-2, drain", win(2), "N-1 won the election for term 1."},
 	{"", elected + ", request: {node: N-1, command: leave N-3}, drain", win(3), "N-3 is not in the configuration of the leader, N-1"},
-	{"", elected + ", timers: running, wait: 100", win(2), "Each heartbeat from the leader, N-1, resets that timer"},
+	{"", elected + ", timers: running, wait: 100", win(2), "N-2 follows N-1, whose heartbeats reset its election timer"},
 	{"", elected + transfer + ", drop: {to: N-2}", win(2), "The TimeoutNow from N-1 to N-2 was dropped."},
-	{"", proposed + transfer + ", drop: {all: true}", win(2), "acknowledged its whole log (diss. §3.10). The AppendEntries from N-1 to N-2 was dropped."},
+	{"", proposed + transfer + ", drop: {all: true}", win(2), "N-1 has not sent TimeoutNow. The AppendEntries from N-1 to N-2 was dropped."},
 	{"", elected + transfer + ", drop: {to: N-2}, timeout: N-1", win(2), "The transfer has ended: N-1 aborts the leadership transfer"},
 }
 
 // flatten returns the sentences of an answer as one string.
 func flatten(answer checklist.Answer) string {
-	sentences := []string{answer.Fact}
-	for _, c := range answer.Conditions {
-		sentences = append(append(sentences, c.Text), c.Details...)
-	}
-	return strings.Join(sentences, " ")
+	return strings.Join(slices.Concat([]string{answer.Fact + answer.Obstacle + "."}, answer.Cause, answer.Reasons), " ")
 }
 
 // checkExamples checks that the answer to each example has the expected sentences, and that all of its sentences are true.

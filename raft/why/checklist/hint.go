@@ -1,7 +1,7 @@
 // Package checklist explains why something has not happened in a run, and suggests the user's next action.
-// [WhyNot] answers a question with a checklist of facts, and [Suggest] reports a stalled cluster. Both get
-// the cause and the remedy from package stall. Each suggestion is tried on a copy of the cluster, and is offered
-// only if it has the effect that its text promises.
+// [WhyNot] answers a question with the first condition that fails, and [Suggest] reports a stalled cluster. Both get
+// the remedy from package stall. Each suggestion is tried on a copy of the cluster, and is offered only if it has the
+// effect that its text promises. A remedy must also violate no invariant there, and apply no command twice.
 package checklist
 
 import (
@@ -14,6 +14,7 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"raftplay/raft"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/raft/why/stall"
@@ -33,7 +34,7 @@ type Hint struct {
 	// Stall holds sentences that say why the cluster cannot make progress until the user acts. They describe the
 	// symptom, and Text gives the cause and the remedy.
 	Stall []string `json:"stall,omitempty"`
-	// Rule is the name of the rule that Fix turns on, if that is the whole remedy.
+	// Rule is the name of a rule with which the page offers to replay the run, because it is the whole remedy or makes the remedy safe.
 	Rule string `json:"rule,omitempty"`
 	// Fix is the part of the suggestion that ends a stall or lets time pass. The page offers a button for it.
 	Fix *Fix `json:"fix,omitempty"`
@@ -49,10 +50,10 @@ type Fix struct {
 
 // Suggest returns a hint for the end of run, which it does not modify. It returns the zero Hint if
 // no suggestion works or if the nodes hide their state. If the cluster is too large to copy cheaply,
-// it reports only stalls. Its trials call the cluster's yield function.
-func Suggest(run *sim.Run) Hint {
-	a := newAdvisor(run, run.Journal().Last())
-	a.yield = run.Cluster().Yield
+// it reports only stalls. Its trials call the cluster's yield function. checker must have checked all of run, and is not modified.
+func Suggest(run *sim.Run, checker *invariant.Checker) Hint {
+	a := newAdvisor(run, run.Journal().Last(), run.Cluster().Yield)
+	a.checker = checker
 	if a.selectNodes(^raft.NodeSet(0), func(n *trace.NodeState) bool { return !n.Knows(^(raft.VotePart | raft.ProgressPart)) }) != 0 {
 		return Hint{}
 	}
@@ -82,22 +83,24 @@ const maxHistoryBytes = 1 << 20
 
 // advisor holds the state of one call to [Suggest] or [WhyNot].
 type advisor struct {
-	run         *sim.Run
-	cluster     *sim.Cluster
-	state       *trace.State
-	members     raft.NodeSet     // members is the configuration of the node with the most up-to-date log.
-	running     raft.NodeSet     // running holds the nodes that are neither crashed nor paused.
-	leader      *trace.NodeState // leader is the running leader with the highest term, or nil.
-	deliverable []*trace.Packet  // deliverable lists the messages that running nodes can send or handle.
-	trialEvents int              // trialEvents is the number of events in all trials so far.
-	isTooLarge  bool             // isTooLarge is true if the cluster is too expensive to copy.
-	hint        Hint
-	yield       func() // yield lets the caller cancel the work. It may be nil.
+	run          *sim.Run
+	cluster      *sim.Cluster
+	state        *trace.State
+	members      raft.NodeSet     // members is the configuration of the node with the most up-to-date log.
+	running      raft.NodeSet     // running holds the nodes that are neither crashed nor paused.
+	leader       *trace.NodeState // leader is the running leader with the highest term, or nil.
+	deliverable  []*trace.Packet  // deliverable lists the messages that running nodes can send or handle.
+	trialEvents  int              // trialEvents is the number of events in all trials so far.
+	isTooLarge   bool             // isTooLarge is true if the cluster is too expensive to copy.
+	hint         Hint
+	checker      *invariant.Checker // checker has checked the run. It is nil until a remedy needs it.
+	applications applications       // applications caches the result of listApplications.
+	yield        func()             // yield lets the caller cancel the work. It may be nil.
 }
 
 // newAdvisor returns an advisor for a state of run. If the cluster is too large for trials, they all fail.
-func newAdvisor(run *sim.Run, state *trace.State) *advisor {
-	a := &advisor{run: run, cluster: run.Cluster(), state: state}
+func newAdvisor(run *sim.Run, state *trace.State, yield func()) *advisor {
+	a := &advisor{run: run, cluster: run.Cluster(), state: state, yield: yield}
 	pending := a.state.Client.Len()
 	for _, n := range a.nodesByLog() {
 		pending += n.Inbox.Len() + n.Outbox.Len()

@@ -11,6 +11,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/external"
 	"raftplay/raft/external/externaltest"
+	"raftplay/raft/invariant"
 	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
@@ -44,6 +45,10 @@ func play(t testing.TB, settings, steps string) *sim.Run {
 	return p.Run()
 }
 
+func suggest(run *sim.Run) checklist.Hint {
+	return checklist.Suggest(run, invariant.CheckJournal(run.Journal()))
+}
+
 func TestHintFitsTheState(t *testing.T) {
 	for _, c := range []struct{ settings, steps, want string }{
 		{"", "", "Click N-1 and choose Time out, or press Play."},
@@ -65,7 +70,7 @@ func TestHintFitsTheState(t *testing.T) {
 		{"", committed + ", pause: N-1", "Click N-2 and choose Time out to hold an election without N-1."},
 		{"", committed + ", isolate: N-1", "N-1 cannot commit. Click N-2 and choose Time out to replace it."},
 		{"", committed + ", crash: N-1, crash: N-2", "Restart N-1, then press Play."},
-		{"", committed + ", crash: N-1, isolate: N-2", "Restart N-1, then press Play."},
+		{"", committed + ", crash: N-1, isolate: N-2", "Reconnect N-2 and N-3, then press Play."},
 		{"", "isolate: N-1, isolate: N-2", "Reconnect N-1 and N-2, then press Play."},
 		// N-2 misses the command, so only N-3 can win after the leader crashes.
 		{"", "isolate: N-2, " + committed + ", heal, crash: N-1", "Click N-3 and choose Time out to hold an election without N-1."},
@@ -83,7 +88,7 @@ func TestHintFitsTheState(t *testing.T) {
 		{"rules: {leaderStickiness: true}", disrupted + ", drain", "Send a command to N-1."},
 		{"", disrupted + ", drop: {all: true}, isolate: N-3", "Send a command to N-1."},
 	} {
-		got := checklist.Suggest(play(t, c.settings, c.steps))
+		got := suggest(play(t, c.settings, c.steps))
 		if !strings.Contains(fmt.Sprint(got.Stall, got.Text), c.want) || (got.Rule == "leaderStickiness") != strings.Contains(c.want, "removed") {
 			t.Errorf("settings %q, steps [%s]:\n got %q with rule %q\nwant %q", c.settings, c.steps, got.Text, got.Rule, c.want)
 		}
@@ -97,7 +102,7 @@ func TestLargeClusterStateGetsNoHint(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got := checklist.Suggest(run); got.Text != "" {
+	if got := suggest(run); got.Text != "" {
 		t.Errorf("with 300 messages pending, got the hint %q", got.Text)
 	}
 }
@@ -119,7 +124,7 @@ func TestLongRunOfAnotherImplementationGetsNoHint(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if got := checklist.Suggest(run); (got.Text == "") != (steps > 0) {
+		if got := suggest(run); (got.Text == "") != (steps > 0) {
 			t.Errorf("after %d steps, got the hint %q", steps, got.Text)
 		}
 	}
@@ -146,7 +151,7 @@ func TestTrialsReplayALimitedNumberOfRequests(t *testing.T) {
 		t.Fatal(err)
 	}
 	requests = 0
-	checklist.Suggest(run)
+	suggest(run)
 	if requests == 0 || requests > 4000 {
 		t.Errorf("the trials sent %d requests", requests)
 	}
@@ -173,7 +178,7 @@ func TestHintsWorkInRandomRuns(t *testing.T) {
 		for range 40 {
 			actions.Try(run, 1)
 			before := run.Cluster().Fingerprint()
-			h := checklist.Suggest(run)
+			h := suggest(run)
 			problem := checkHint(run, h)
 			if run.Cluster().Fingerprint() != before {
 				problem = errors.New("Suggest changed the cluster")

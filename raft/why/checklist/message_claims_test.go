@@ -109,6 +109,23 @@ func (w *world) lastElected() *trace.Event {
 	return w.lastNote(raft.NoteElected, func(*trace.Event, raft.Note) bool { return true })
 }
 
+func (w *world) hasWon(id raft.NodeID, term raft.Term) bool {
+	return w.lastNote(raft.NoteElected, func(e *trace.Event, n raft.Note) bool { return e.Node == id && n.Args[0] == uint64(term) }) != nil
+}
+
+// campaign returns the state in which the node in argument 0 first became a candidate for the term in argument 1, or nil.
+func (w *world) campaign() *trace.State {
+	for _, e := range w.events {
+		if term, _ := e.Value(trace.CurrentTerm); e.Node != w.node(0).ID || raft.Term(term) != w.term(1) {
+			continue
+		}
+		if then := w.run.Journal().StateAt(e.Seq); then.Nodes[e.Node].VotedFor == e.Node {
+			return then
+		}
+	}
+	return nil
+}
+
 func (w *world) transfer() *trace.Event {
 	return w.lastNote(raft.NoteTransferStarted, func(_ *trace.Event, n raft.Note) bool { return n.Args[0] == uint64(w.q.Node) })
 }
@@ -218,15 +235,6 @@ var messageClaims = map[string]func(w *world) bool{
 	},
 
 	"%s has made %d attempts with %s.": func(w *world) bool { return len(w.appends(w.node(0), w.node(2))) >= w.number(1) },
-	"%s will send to %s again at its next heartbeat.": func(w *world) bool {
-		after, err := applyAsOnPage(w.run, heartbeatFrom(w.node(0).ID))
-		if err != nil {
-			return false
-		}
-		return slices.ContainsFunc(slices.Concat(after.Nodes[w.node(0).ID].Outbox.All(), after.Nodes[w.node(1).ID].Inbox.All()), func(p trace.Packet) bool {
-			return p.From == w.node(0).ID && p.To == w.node(1).ID
-		}) || w.run.Cluster().HasUnreliableLinks() || after.Nodes[w.node(0).ID].Disk.Writes > 0 || after.Nodes[w.node(0).ID].Joining != w.node(0).Joining
-	},
 	"%s has stored entry %d, but that copy counts only once %s receives its acknowledgment.": func(w *world) bool {
 		return agree(w.node(0), w.node(2), w.index(1)) && w.node(2).Progress[w.node(0).ID].MatchIndex < w.index(1)
 	},
@@ -259,12 +267,25 @@ var messageClaims = map[string]func(w *world) bool{
 		}) != nil
 	},
 	"%s is a stale leader, because %s has been elected in the later term %d.": func(w *world) bool {
-		return leads(w.node(0)) && leads(w.node(1)) && w.node(1).CurrentTerm == w.term(2) && w.node(0).CurrentTerm < w.term(2)
+		return w.node(0).Role == raft.Leader && leads(w.node(1)) && w.node(1).CurrentTerm == w.term(2) && w.node(0).CurrentTerm < w.term(2)
 	},
-	"Too few voters are running to form a majority.": func(w *world) bool {
-		return w.where(func(n *trace.NodeState) bool { return leads(n) && !n.Configuration.IsQuorum(w.where(runs)) }) != 0
+	"%s keeps taking new snapshots, and each restarts the transfer to %s, which has happened %d times.": func(w *world) bool {
+		snapshots := map[raft.Index]bool{}
+		for _, m := range w.appends(w.node(0), w.node(1)) {
+			snapshots[m.LastLogIndex] = true
+		}
+		delete(snapshots, 0)
+		return len(snapshots) > w.number(2) && w.node(1).Log.SnapshotIndex < w.node(0).Log.SnapshotIndex
 	},
-	"%s is cut off from a majority.": func(w *world) bool { return w.connected()&w.set(0) == 0 },
+	"This has gone on for %d ms, while clients sent %d new requests.": func(w *world) bool {
+		recent := map[raft.RequestID]bool{}
+		for _, e := range w.events {
+			if e.Kind == trace.Request && e.Time >= w.Time-int64(w.number(0)) {
+				recent[e.Created[0].Serial] = true
+			}
+		}
+		return len(recent) >= w.number(1)
+	},
 
 	"A leader replicates and commits only the entries in its own log, and overwrites entries that conflict with them (§5.3).": func(w *world) bool {
 		return !agree(w.leader, &w.Nodes[w.q.Node], w.q.Index)
@@ -279,15 +300,23 @@ var messageClaims = map[string]func(w *world) bool{
 	"%s counts its own copy of entry %d only once that copy is on its disk (diss. §10.2.1).": func(w *world) bool {
 		return w.node(0).Disk.Writes > 0 && w.node(0).Disk.LastIndex < w.index(1)
 	},
-	"%s was the first to commit it.": func(w *world) bool {
-		first, _ := slices.BinarySearchFunc(w.events, 0, func(e *trace.Event, _ int) int { return min(w.knowers(e.Seq).Len(), 1) - 1 })
-		return w.knowers(first+1) == w.set(0)
-	},
 	"%s does not know that entry %d is committed, so it must commit the entry again.": func(w *world) bool {
 		return leads(w.node(0)) && w.node(0).CommitIndex < w.index(1)
 	},
-	"No node has an entry at index %d":  func(w *world) bool { return w.longestLog() < w.index(0) },
-	"Every log is empty.":               func(w *world) bool { return w.longestLog() == 0 },
+	"No node has an entry at index %d": func(w *world) bool { return w.longestLog() < w.index(0) },
+	"Entry %d is lost for good": func(w *world) bool {
+		return w.longestLog() < w.index(0) && !w.pending(func(p trace.Packet) bool { return len(p.Entries) > 0 && reach(p.Message) >= w.index(0) })
+	},
+	"No node has a copy, so only another entry can take index %d.": func(w *world) bool { return w.longestLog() < w.index(0) },
+	"%s crashed before it had flushed entry %d to its disk.": func(w *world) bool {
+		return w.last(func(e *trace.Event) bool {
+			if e.Kind != trace.Crash || e.Node != w.node(0).ID {
+				return false
+			}
+			n := &w.before(e).Nodes[e.Node]
+			return n.Log.LastIndex() >= w.index(1) && n.Disk.LastIndex < w.index(1)
+		}) != nil
+	},
 	"The longest log ends at index %d.": func(w *world) bool { return w.longestLog() == w.index(0) },
 	"Only a leader creates entries, usually one for each command that a client sends (§5.3).": func(w *world) bool { return w.longestLog() < w.q.Index },
 	"Only the log of %s reaches index %d, and entries flow only from the leader to its followers (§5.3).": func(w *world) bool {
@@ -299,15 +328,10 @@ var messageClaims = map[string]func(w *world) bool{
 
 	"The client received a result from %s.":                func(w *world) bool { return w.hasResponse("result", 0) },
 	"The client received a %s response from %s, which %s.": func(w *world) bool { return w.hasResponse(w.args[0], 1) && w.noted(1, 2) },
-	"The client abandoned the request, so it ignores any response. The command may still take effect.": func(w *world) bool {
+	"The client abandoned the request, so it ignores any response.": func(w *world) bool {
 		return w.last(func(e *trace.Event) bool { return e.Kind == trace.Abandon && e.Seq > w.attempt().Seq }) != nil
 	},
-	"A node forgets its waiting clients when it crashes, so the client must send the request again (§8).": func(w *world) bool {
-		return w.last(func(e *trace.Event) bool {
-			return e.Kind == trace.Crash && e.Seq > w.arrival().Seq && e.Node == w.arrival().Node
-		}) != nil
-	},
-	"A leader responds only to the commands of its current term, so the client must send the request again (§8).": func(w *world) bool {
+	"A leader responds only to the commands of its current term (§8).": func(w *world) bool {
 		return !leads(w.leader) || w.leader.CurrentTerm > w.before(w.arrival()).Nodes[w.leader.ID].CurrentTerm
 	},
 	"The leader has appended the request as entry %d": func(w *world) bool { return w.leader.Log.EntriesFrom(w.index(0))[0].Serial == w.q.Request },
@@ -325,15 +349,15 @@ var messageClaims = map[string]func(w *world) bool{
 	"%s serves no reads until it has committed an entry from term %d, because its commit index may be out of date (diss. §6.4).": func(w *world) bool {
 		return w.isRead() && w.node(0).CurrentTerm == w.term(1) && termOf(w.node(0), w.node(0).CommitIndex) != w.term(1)
 	},
-	"The leader has no uncommitted entry from term %d":                                func(w *world) bool { return !w.hasOwnEntry() },
-	"A majority has answered the leader’s latest heartbeat round":                     (*world).answeredRound,
-	"No majority has answered the leader’s latest heartbeat round":                    func(w *world) bool { return !w.answeredRound() },
-	"%s counts the answers again only when it receives a reply or sends a heartbeat.": func(w *world) bool { return leads(w.node(0)) },
+	"The leader has no uncommitted entry from term %d":                                          func(w *world) bool { return !w.hasOwnEntry() },
+	"A majority has confirmed that %s is still the leader":                                      (*world).answeredRound,
+	"No majority has confirmed that %s is still the leader, which a read requires (diss. §6.4)": func(w *world) bool { return w.isRead() && !w.answeredRound() },
+	"%s counts the answers again only when it receives a reply or sends a heartbeat.":           func(w *world) bool { return leads(w.node(0)) },
 	"%s has received a read index": func(w *world) bool {
 		w.leader = nil // The checklist goes on to name the leader.
 		return w.hasReadIndex()
 	},
-	"%s has not received a read index": func(w *world) bool { return !w.hasReadIndex() },
+	"%s has not received a read index from the leader (diss. §6.4)": func(w *world) bool { return !w.hasReadIndex() },
 	"The ReadIndex has reached the leader, %s": func(w *world) bool {
 		w.leader = w.node(0)
 		return leads(w.leader) && w.handled(w.arrival().Seq, func(m trace.Message) bool {
@@ -357,10 +381,28 @@ var messageClaims = map[string]func(w *world) bool{
 	"The election timer of %s expires in %d ms.": func(w *world) bool {
 		return w.Running && max(w.node(0).ElectionDue-w.Time, 0) == int64(w.number(1))
 	},
-	"Each heartbeat from the leader, %s, resets that timer (§5.2).": func(w *world) bool { return leads(w.node(0)) },
-	"%s crashed in term %d.": func(w *world) bool {
+	"%s follows %s, whose heartbeats reset its election timer (§5.2).": func(w *world) bool {
+		return leads(w.node(1)) && w.node(0).Leader == w.node(1).ID && w.node(0).CurrentTerm <= w.node(1).CurrentTerm && w.Links[w.node(1).ID][w.node(0).ID] == trace.Open
+	},
+	"%s does not know that its leader, %s, can no longer reach it.": func(w *world) bool {
+		return w.node(0).Leader == w.node(1).ID && (!runs(w.node(1)) || w.Links[w.node(1).ID][w.node(0).ID] != trace.Open)
+	},
+	"%s does not know that %s has been elected in the later term %d": func(w *world) bool {
+		return w.node(0).CurrentTerm < w.term(2) && w.hasWon(w.node(1).ID, w.term(2))
+	},
+	"A leader learns of a later term only from a message (§5.1).": func(w *world) bool { return w.Nodes[w.q.Node].Role == raft.Leader },
+	"%s started an election for term %d.":                         func(w *world) bool { return w.campaign() != nil },
+	"%s started an election for term %d while %s was paused.":     func(w *world) bool { return w.campaign().Nodes[w.node(2).ID].Paused != trace.NotPaused },
+	"%s started an election for term %d while the link from %s was cut.": func(w *world) bool {
+		return w.campaign().Links[w.node(2).ID][w.node(0).ID] != trace.Open
+	},
+	"%s crashed while it was a %s in term %d.": func(w *world) bool {
 		return w.last(func(e *trace.Event) bool {
-			return e.Kind == trace.Crash && e.Node == w.node(0).ID && w.before(e).Nodes[e.Node].CurrentTerm == w.term(1)
+			if e.Kind != trace.Crash || e.Node != w.node(0).ID {
+				return false
+			}
+			n := &w.before(e).Nodes[e.Node]
+			return n.Role.String() == w.args[1] && n.CurrentTerm == w.term(2)
 		}) != nil
 	},
 	"%s stepped down when the %s from %s showed it the later term %d (§5.1).": func(w *world) bool {
@@ -369,14 +411,9 @@ var messageClaims = map[string]func(w *world) bool{
 			return n.Role != raft.Follower && n.CurrentTerm < w.term(3) && w.run.Journal().Message(e.Message).Term == w.term(3)
 		}) != nil
 	},
-	"%s became a follower: it %s.":          func(w *world) bool { return w.noted(0, 1) },
-	"No node has won an election yet.":      func(w *world) bool { return w.lastElected() == nil },
-	"The last leader to be elected was %s.": func(w *world) bool { return w.lastElected().Node == w.node(0).ID },
-	"%s won the election for term %d.": func(w *world) bool {
-		return w.lastNote(raft.NoteElected, func(e *trace.Event, n raft.Note) bool {
-			return e.Node == w.node(0).ID && n.Args[0] == uint64(w.term(1))
-		}) != nil
-	},
+	"%s became a follower: it %s.":     func(w *world) bool { return w.noted(0, 1) },
+	"No node has won an election yet.": func(w *world) bool { return w.lastElected() == nil },
+	"%s won the election for term %d.": func(w *world) bool { return w.hasWon(w.node(0).ID, w.term(1)) },
 	"Term %d has a split vote, which only an election in a later term can resolve (§5.2): %s.": isSplit,
 
 	"%s has begun to transfer leadership to %s": func(w *world) bool { return w.transfer().Node == w.node(0).ID },

@@ -84,14 +84,18 @@ func (a *advisor) describeDelivery(d delivery) []string {
 		return nil
 	}
 	m := d.message
-	details := a.describeFate("The", d)
+	var obstacle []string
 	switch {
 	case m.To.IsClient():
-		return details
 	case m.From.IsClient():
-		return append(details, a.describeLink(m.To, m.To)...)
+		obstacle = a.describeLink(m.To, m.To)
+	default:
+		obstacle = a.describeLink(m.From, m.To)
 	}
-	return append(details, a.describeLink(m.From, m.To)...)
+	if obstacle != nil {
+		return obstacle // A message would not arrive now, whatever became of this one.
+	}
+	return a.describeFate("The", d)
 }
 
 // describeFate says what became of a message. article is "The" or "Another". It returns nil if the receiver

@@ -19,12 +19,21 @@ var (
 	onlyStatus = regexp.MustCompile(`^(N-\d+ is a \S+ in term \d+|The log of N-\d+ ends at index \d+)\.$`)
 )
 
-// checkReason returns an error unless the details of the failing condition c say more than a tally or a node's role
-// does. If c is about a majority, they must mention every voter that is missing.
-func checkReason(c checklist.Condition) error {
+// selfExplanatory matches the obstacles that need no reason, and the reasons that make the other voters irrelevant.
+var (
+	selfExplanatory = regexp.MustCompile(`^N-\d+ (is down|is paused|will not remain .*)$|fail to elect a leader$`)
+	unreachable     = regexp.MustCompile(`(down|paused|cut)\.$`)
+)
+
+// checkReason returns an error unless the reasons of an answer say more than a tally or a node's role does. If the
+// obstacle is about a majority, they must mention every voter that is missing, unless some are unreachable.
+func checkReason(c checklist.Answer) error {
+	if selfExplanatory.MatchString(c.Obstacle) {
+		return nil
+	}
 	var reasons, counted []string
 	voters := 0
-	for _, text := range c.Details {
+	for _, text := range c.Reasons {
 		if match := tally.FindStringSubmatch(text); match != nil {
 			counted = nodeName.FindAllString(match[1], -1)
 			voters, _ = strconv.Atoi(match[2]) // A joint configuration has no single total.
@@ -33,11 +42,11 @@ func checkReason(c checklist.Condition) error {
 		}
 	}
 	if len(reasons) == 0 {
-		return fmt.Errorf("%q has no reason", c.Text)
+		return fmt.Errorf("%q has no reason", c.Obstacle)
 	}
 	mentioned := append(counted, nodeName.FindAllString(strings.Join(reasons, " "), -1)...)
-	if slices.Sort(mentioned); len(slices.Compact(mentioned)) < voters {
-		return fmt.Errorf("%q does not account for every voter", c.Text)
+	if slices.Sort(mentioned); len(slices.Compact(mentioned)) < voters && !slices.ContainsFunc(reasons, unreachable.MatchString) {
+		return fmt.Errorf("%q does not account for every voter", c.Obstacle)
 	}
 	return nil
 }
@@ -59,7 +68,7 @@ func TestEveryFailingConditionHasAReason(t *testing.T) {
 				answer, err := checklist.Checklist(run, run.Journal().Len(), q)
 				if err == nil && answer.Fact == "" {
 					checklists[q.Topic]++
-					err = checkReason(answer.Conditions[len(answer.Conditions)-1])
+					err = checkReason(answer)
 				}
 				if err == nil {
 					continue

@@ -30,7 +30,6 @@ type significance int
 
 const (
 	consequence significance = iota // A consequence appears only in a round that is built around another step.
-	lostMessage
 	rejection
 	snapshot
 	newElection
@@ -104,7 +103,7 @@ func updateLeaders(leaders raft.NodeSet, e *trace.Event) raft.NodeSet {
 // describeStep returns the step for e, or the zero step if e is routine. before and after are the leaders around e.
 func (a *advisor) describeStep(e *trace.Event, before, after raft.NodeSet) step {
 	m, nodes := &raft.Message{}, raft.NodeSet(0)
-	if e.Kind == trace.Handle || e.Kind == trace.Lose {
+	if e.Kind == trace.Handle {
 		m = a.run.Journal().Message(e.Message).Message
 	}
 	for _, id := range []raft.NodeID{e.Node, m.From, m.To} {
@@ -125,8 +124,6 @@ func (a *advisor) describeStep(e *trace.Event, before, after raft.NodeSet) step 
 		return describe(consequence, "%s becomes leader.", e.Node)
 	case e.Kind == trace.Timeout && !before.Has(e.Node) && len(e.Changes)+len(e.Created) > 0:
 		return describe(newElection, "The election timer of %s expires.", e.Node)
-	case e.Kind == trace.Lose:
-		return describe(lostMessage, "%s from %s to %s is lost.", m.Type, m.From, m.To)
 	case isReply && !m.OK:
 		return describe(rejection, "%s receives a rejection from %s (%s).", m.To, m.From, m.Type)
 	case m.Type == raft.InstallSnapshot:
@@ -153,7 +150,9 @@ func (a *advisor) findRound(q Question) *Round {
 			count++
 		}
 	}
-	if count < minRounds {
+	// A single step is no cycle, and nodes that only time out say nothing about the reason.
+	isInformative := func(s step) bool { return s.significance != newElection && slices.Contains(steps, s.text) }
+	if count < minRounds || len(steps) < 2 || !slices.ContainsFunc(h.steps, isInformative) {
 		return nil
 	}
 	summary := fmt.Sprintf("This cycle has occurred %d times in the last %d ms.", count, h.ms)

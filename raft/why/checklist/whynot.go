@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftplay/raft"
 	"raftplay/raft/sim"
@@ -34,22 +35,20 @@ type Question struct {
 	Request   raft.RequestID `json:"request,omitempty"`
 }
 
-// Answer is a checklist of the conditions for something to happen.
+// Answer says which condition keeps something from happening, and why.
 type Answer struct {
-	Title      string      `json:"title"`           // Title is the question in words.
-	Fact       string      `json:"fact,omitempty"`  // Fact says that the thing has happened. If it is set, there are no conditions.
-	Conditions []Condition `json:"conditions"`      // Conditions ends with the first condition that is not met.
-	Round      *Round      `json:"round,omitempty"` // Round is a pattern that the run keeps repeating instead, or nil.
-	// Cause holds sentences that give the cause and the trials that confirm it, or that say that no cause is confirmed. It is empty if Fact is set.
-	Cause  []string `json:"cause,omitempty"`
-	Remedy Hint     `json:"remedy,omitzero"` // Remedy is a way forward that worked on a copy of the cluster, if one was found.
-}
-
-// Condition is one item of a checklist.
-type Condition struct {
-	Text    string   `json:"text"` // Text is a true statement. If the condition is not met, it says what is the case instead.
-	Met     bool     `json:"met"`
-	Details []string `json:"details,omitempty"` // Details are sentences that give the evidence.
+	Title string `json:"title"`          // Title is the question in words.
+	Fact  string `json:"fact,omitempty"` // Fact says that the thing has happened. If it is set, the fields below are empty.
+	// Obstacle states the first condition that is not met, as a sentence without a final period.
+	Obstacle string `json:"obstacle,omitempty"`
+	// Cause holds sentences that name a rule, a setting or a link whose correction is the remedy. They are meant to precede Reasons.
+	Cause []string `json:"cause,omitempty"`
+	// Reasons are sentences that explain Obstacle, starting with the most important.
+	Reasons []string `json:"reasons,omitempty"`
+	Met     []string `json:"met,omitempty"`   // Met states the conditions that precede Obstacle, in the same form.
+	Round   *Round   `json:"round,omitempty"` // Round is a pattern that the run keeps repeating instead, or nil.
+	// Remedy is a way forward that worked on a copy of the cluster. If the only one does harm, Remedy says so and has no actions.
+	Remedy Hint `json:"remedy,omitzero"`
 }
 
 // ErrOtherImplementation is the error of [WhyNot] for nodes whose decisions Raftplay cannot see.
@@ -86,8 +85,7 @@ func answerQuestion(run *sim.Run, seq int, q Question, yield func(), maxEvents i
 	case needsIndex && q.Index == 0:
 		return Answer{}, errors.New("invalid log index 0; indexes start at 1")
 	}
-	c := &checklist{advisor: newAdvisor(run, state), Answer: Answer{Conditions: []Condition{}}}
-	c.yield = yield
+	c := &checklist{advisor: newAdvisor(run, state, yield)}
 	var diagnosis stall.Diagnosis
 	switch q.Topic {
 	case Entry, Commit, Apply:
@@ -107,13 +105,16 @@ func answerQuestion(run *sim.Run, seq int, q Question, yield func(), maxEvents i
 		return Answer{}, fmt.Errorf("unknown topic %q: use entry, commit, apply, win, vote, leader or request", q.Topic)
 	}
 	if c.Fact != "" {
+		return Answer{Title: c.Title, Fact: c.Fact}, nil
+	}
+	if c.isFinal {
 		return c.Answer, nil
 	}
 	target := c.findTarget(q)
 	if q.Topic != Leader {
 		diagnosis = c.diagnose(target, maxEvents)
 	}
-	c.addCause(q, target, diagnosis)
+	c.addRemedy(q, target, diagnosis)
 	return c.Answer, nil
 }
 
@@ -122,7 +123,8 @@ func answerQuestion(run *sim.Run, seq int, q Question, yield func(), maxEvents i
 type checklist struct {
 	*advisor
 	Answer
-	stallLead []string // stallLead restates the unmet condition for a hint, which shows only that condition's details.
+	isFinal    bool // isFinal is true if there is nothing to remedy, for example because the thing can never happen.
+	isUnstable bool // isUnstable is true if the obstacle is only the symptom that no leader lasts.
 }
 
 // say formats a sentence of a checklist. The tests find each call to say in the source. They require that each
@@ -131,57 +133,74 @@ type checklist struct {
 var say = fmt.Sprintf
 
 // require adds a condition and returns met. The condition reads metText if it is met. Otherwise it reads unmetText
-// and has the details.
-func (c *checklist) require(met bool, metText, unmetText string, details ...string) bool {
+// and has the reasons.
+func (c *checklist) require(met bool, metText, unmetText string, reasons ...string) bool {
 	if !met {
-		return c.fail(unmetText, details...)
+		return c.fail(unmetText, reasons...)
 	}
 	c.pass(metText)
 	return true
 }
 
 // pass adds a condition that is met.
-func (c *checklist) pass(fact string) {
-	c.Conditions = append(c.Conditions, Condition{Text: fact, Met: true})
-}
+func (c *checklist) pass(fact string) { c.Met = append(c.Met, fact) }
 
-// fail adds a condition that is not met, and returns false. fact says what is the case instead, and details say why.
-func (c *checklist) fail(fact string, details ...string) bool {
-	c.Conditions = append(c.Conditions, Condition{Text: fact})
-	c.addDetails(details...)
+// fail sets the obstacle, and returns false. fact says what is the case instead of the condition.
+func (c *checklist) fail(fact string, reasons ...string) bool {
+	c.Obstacle = fact
+	c.addReasons(reasons...)
 	return false
 }
 
-// addDetails adds sentences to the latest condition, except those that it already has.
-func (c *checklist) addDetails(details ...string) {
-	last := &c.Conditions[len(c.Conditions)-1]
-	for _, text := range details {
-		if !slices.Contains(last.Details, text) {
-			last.Details = append(last.Details, text)
+// addReasons adds sentences that explain the obstacle, except those that the answer already has.
+func (c *checklist) addReasons(reasons ...string) {
+	for _, text := range reasons {
+		if !slices.Contains(c.Reasons, text) && text != c.Obstacle+"." {
+			c.Reasons = append(c.Reasons, text)
 		}
 	}
 }
 
 func (c *checklist) requireRunning(id raft.NodeID) bool {
-	return c.require(c.running.Has(id), say("%s is running", id), say("%s is not running", id), c.describeRole(id))
+	return c.require(c.running.Has(id), say("%s is running", id), strings.TrimSuffix(c.describeRole(id), "."))
 }
 
-// requireQuorum requires that set is a quorum of config. If it is not, it shows the sentences in summary and, for each voter
-// that is missing, the sentences that obstacle returns.
-func (c *checklist) requireQuorum(metText, unmetText string, config raft.Configuration, set raft.NodeSet, summary []string,
-	obstacle func(raft.NodeID) []string) bool {
-	met := c.require(config.IsQuorum(set), metText, unmetText)
-	c.addDetails(say("So far: %s (%s).", listNodes(set&config.AllVoters()), describeQuorum(config)))
-	if met {
+// tally is a node's count of the votes or acknowledgments that it needs.
+type tally struct {
+	counter raft.NodeID
+	config  raft.Configuration
+	counted raft.NodeSet
+	summary []string                   // summary holds the sentences that come first if counted is not a quorum.
+	explain func(raft.NodeID) []string // explain says why a voter has not been counted.
+}
+
+// requireQuorum requires that t has counted a quorum. Raft tolerates the loss of a minority, so the reasons start with the
+// unreachable voters only if no quorum is possible without them.
+func (c *checklist) requireQuorum(metText, unmetText string, t tally) bool {
+	if c.require(t.config.IsQuorum(t.counted), metText, unmetText, t.summary...) {
 		return true
 	}
-	c.addDetails(summary...)
-	for _, id := range (set & config.Learners &^ config.Old).IDs() {
-		c.addDetails(say("%s is a learner, so it does not count.", id))
+	var unreachable raft.NodeSet
+	var others []string
+	for _, id := range c.selectNodes(t.config.AllVoters()&^t.counted, anyNode).IDs() {
+		switch reasons := t.explain(id); {
+		case len(reasons) == 0:
+		case slices.Equal(reasons, c.describeLinks(t.counter, id)):
+			unreachable = unreachable.With(id)
+		case len(others) == 0:
+			others = reasons
+		default:
+			others = append(others, reasons[0]) // The remaining sentences are usually like those about the first voter.
+		}
 	}
-	for _, id := range c.selectNodes(config.AllVoters()&^set, anyNode).IDs() {
-		c.addDetails(obstacle(id)...)
+	if t.config.IsQuorum(t.config.AllVoters() &^ unreachable) {
+		c.addReasons(others...)
 	}
+	c.addReasons(c.describeUnreachable(t.counter, unreachable)...)
+	for _, id := range (t.counted & t.config.Learners &^ t.config.Old).IDs() {
+		c.addReasons(say("%s is a learner, so it does not count.", id))
+	}
+	c.addReasons(say("So far: %s (%s).", listNodes(t.counted&t.config.AllVoters()), describeQuorum(t.config)))
 	return false
 }
 
@@ -216,23 +235,36 @@ func (a *advisor) describeLink(from, to raft.NodeID) []string {
 	return nil
 }
 
+// describeLinks returns the reason why from cannot send a message to the node to and get a reply, or nil if it can.
+func (a *advisor) describeLinks(from, to raft.NodeID) []string {
+	if reason := a.describeLink(from, to); reason != nil || !a.running.Has(from) {
+		return reason
+	}
+	return a.describeLink(to, from)
+}
+
+// describeUnreachable is like describeLinks for several nodes. It uses one sentence for those that are down, and one for those that are cut off.
+func (a *advisor) describeUnreachable(from raft.NodeID, nodes raft.NodeSet) (reasons []string) {
+	down := a.selectNodes(nodes, func(n *trace.NodeState) bool { return !n.Up })
+	if down.Len() > 1 {
+		reasons, nodes = append(reasons, say("%s are down.", listNodes(down))), nodes&^down
+	}
+	cut := a.selectNodes(nodes&a.running, func(n *trace.NodeState) bool { return a.state.Links[from][n.ID] != trace.Open })
+	if cut.Len() > 1 {
+		reasons, nodes = append(reasons, say("The links from %s to %s are cut.", from, listNodes(cut))), nodes&^cut
+	}
+	for _, id := range slices.Concat(a.selectNodes(nodes&a.running, anyNode).IDs(), a.selectNodes(nodes&^a.running, anyNode).IDs()) {
+		reasons = append(reasons, a.describeLinks(from, id)...)
+	}
+	return reasons
+}
+
 // describeDisk says that the node has unflushed writes, if it does.
 func (a *advisor) describeDisk(id raft.NodeID) []string {
 	if a.node(id).Disk.Writes == 0 {
 		return nil
 	}
 	return []string{say("%s is waiting for its disk.", id)}
-}
-
-// describeFollower returns the reason why the node id cannot promptly acknowledge a message from leader, if there is one.
-func (a *advisor) describeFollower(leader *trace.NodeState, id raft.NodeID) []string {
-	if reason := slices.Concat(a.describeLink(leader.ID, id), a.describeLink(id, leader.ID)); reason != nil {
-		return reason[:1]
-	}
-	if a.node(id).CurrentTerm > leader.CurrentTerm {
-		return []string{say("%s is in a later term than %s, so it rejects that leader.", id, leader.ID)}
-	}
-	return a.describeDisk(id)
 }
 
 // eventsPerYield is the number of events that a scan of the journal reads between two calls of yield.
@@ -243,6 +275,16 @@ func (a *advisor) event(seq int) *trace.Event {
 		a.yield()
 	}
 	return a.run.Journal().Event(seq)
+}
+
+// countEvents returns the number of events after event seq that satisfy matches.
+func (a *advisor) countEvents(seq int, matches func(*trace.Event) bool) (count int) {
+	for seq++; seq <= a.state.Seq; seq++ {
+		if matches(a.event(seq)) {
+			count++
+		}
+	}
+	return count
 }
 
 // findLastEvent returns the latest event that satisfies matches, or nil.

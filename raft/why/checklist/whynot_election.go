@@ -42,14 +42,14 @@ func (c *checklist) findCampaign(id raft.NodeID) *election {
 func (c *checklist) requireElection(id raft.NodeID) *election {
 	found := c.findCampaign(id)
 	if !c.require(found != nil, say("%s has started an election", id), say("%s has not started an election", id)) {
-		c.addDetails(c.describeTimer(id)...)
+		c.addReasons(c.describeTimer(id)...)
 		return nil
 	}
 	found.config = c.quorumConfig(&c.run.Journal().StateAt(found.start).Nodes[id])
 	if found.request == raft.PreVote {
-		c.addDetails(say("Its latest election is the pre-vote for term %d.", found.term))
+		c.pass(say("Its latest election is the pre-vote for term %d", found.term))
 	} else {
-		c.addDetails(say("Its latest election is for term %d.", found.term))
+		c.pass(say("Its latest election is for term %d", found.term))
 	}
 	return found
 }
@@ -68,10 +68,10 @@ func (c *checklist) requireVote(e *election, voter raft.NodeID) bool {
 	})
 	if !c.require(request.handled != 0, say("The request has reached %s", voter), say("The request has not reached %s", voter)) {
 		if request.message == nil {
-			c.addDetails(c.describeUnsent(e.request, e.candidate, voter)...)
-			c.addDetails(c.describeStepDown(e.candidate, e.start)...)
+			c.addReasons(c.describeUnsent(e.request, e.candidate, voter)...)
+			c.addReasons(c.describeStepDown(e.candidate, e.start)...)
 		} else {
-			c.addDetails(c.describeDelivery(request)...)
+			c.addReasons(c.describeDelivery(request)...)
 		}
 		return false
 	}
@@ -87,10 +87,10 @@ func (c *checklist) requireVote(e *election, voter raft.NodeID) bool {
 		return true
 	}
 	if reply.message == nil {
-		c.addDetails(c.describeUnsent(e.reply, voter, e.candidate)...)
-		c.addDetails(c.describeUnflushedReply(request, nil)...)
+		c.addReasons(c.describeUnsent(e.reply, voter, e.candidate)...)
+		c.addReasons(c.describeUnflushedReply(request, nil)...)
 	} else {
-		c.addDetails(c.describeDelivery(reply)...)
+		c.addReasons(c.describeDelivery(reply)...)
 	}
 	return false
 }
@@ -102,14 +102,13 @@ func (a *advisor) describeUnsent(kind raft.MessageType, from, to raft.NodeID) []
 func (c *checklist) explainVote(voter, candidate raft.NodeID) {
 	c.Title = fmt.Sprintf("Why doesn’t %s have the vote of %s?", candidate, voter)
 	if e := c.requireElection(candidate); e != nil && c.requireVote(e, voter) {
-		c.Answer = Answer{Title: fmt.Sprintf("Did %s vote for %s?", voter, candidate), Conditions: []Condition{},
-			Fact: say("%s received the vote of %s in its latest election.", candidate, voter)}
+		c.Title, c.Fact = fmt.Sprintf("Did %s vote for %s?", voter, candidate), say("%s received the vote of %s in its latest election.", candidate, voter)
 	}
 }
 
 func (c *checklist) explainWin(n *trace.NodeState) {
 	if n.Up && n.Role == raft.Leader {
-		c.Title, c.Fact = fmt.Sprintf("Is %s the leader?", n.ID), c.describeRole(n.ID)
+		c.explainLeadership(n)
 		return
 	}
 	c.Title = fmt.Sprintf("Why isn’t %s the leader?", n.ID)
@@ -118,16 +117,17 @@ func (c *checklist) explainWin(n *trace.NodeState) {
 	}
 	// A node that is being removed may still campaign (diss. §4.2.2).
 	if n.Role == raft.Follower && !c.require(n.Configuration.AllVoters().Has(n.ID), say("%s is a voter in its configuration", n.ID),
-		say("%s is not a voter in its configuration", n.ID), describeVoters(n.ID, n.Configuration)) {
+		say("%s is not a voter in its configuration", n.ID)) {
 		if n.Configuration.IsLearner(n.ID) {
-			c.addDetails(say("%s is a learner, which receives entries but cannot campaign until it is promoted (diss. §4.2.1).", n.ID))
+			c.addReasons(say("%s is a learner, which receives entries but cannot campaign until it is promoted (diss. §4.2.1).", n.ID))
 		}
+		c.addReasons(describeVoters(n.ID, n.Configuration))
 		return
 	}
+	c.addReasons(c.describeRemoval(n)...)
 	if c.requireTransfer(n) {
 		c.requireVictory(n)
 	}
-	c.addDetails(c.describeRemoval(n)...)
 }
 
 // describeRemoval says that n considers itself a voter although the leader's configuration omits it, if that is the case.
@@ -155,11 +155,11 @@ func (c *checklist) requireTransfer(n *trace.NodeState) bool {
 	if c.require(len(requests) > 0, say("%s has sent TimeoutNow", leader.ID), say("%s has not sent TimeoutNow", leader.ID)) {
 		return c.fail(say("TimeoutNow has not made %s start an election", n.ID), append(c.describeExchange(exchange{requests: requests}), end...)...)
 	}
-	c.addDetails(say("A leader sends TimeoutNow only to a voter that has acknowledged its whole log (diss. §3.10)."))
+	c.addReasons(end...)
 	if last := leader.Log.LastIndex(); end == nil && leader.Progress[n.ID].MatchIndex < last {
-		c.addDetails(c.describeReplication(leader, n.ID, last)...)
+		c.addReasons(c.describeReplication(leader, n.ID, last)...)
 	}
-	c.addDetails(end...)
+	c.addReasons(say("A leader sends TimeoutNow only to a voter that has acknowledged its whole log (diss. §3.10)."))
 	return false
 }
 
@@ -187,19 +187,17 @@ func (c *checklist) requireVictory(n *trace.NodeState) {
 	votes := c.selectNodes(e.config.AllVoters(), func(voter *trace.NodeState) bool {
 		ballot := checklist{advisor: c.advisor}
 		received := ballot.requireVote(e, voter.ID)
-		obstacles[voter.ID] = ballot.Conditions[len(ballot.Conditions)-1].Details
+		obstacles[voter.ID] = ballot.Reasons
 		return received
 	})
-	obstacle := func(id raft.NodeID) []string { return obstacles[id] }
-	if !c.cluster.NodeConfig(n.ID).Rules.ElectionNeedsMajority || c.requireQuorum(say("It has received the votes of a majority"),
-		say("It has not received the votes of a majority"), e.config, votes, c.describeRivals(e), obstacle) {
-		c.fail(say("%s is not the leader now", n.ID), c.describeRole(n.ID))
-		c.addDetails(c.describeUncountedVotes(n, e)...)
+	count := tally{n.ID, e.config, votes, c.describeRivals(e), func(id raft.NodeID) []string { return obstacles[id] }}
+	needsMajority := c.cluster.NodeConfig(n.ID).Rules.ElectionNeedsMajority
+	if needsMajority && !c.requireQuorum(say("It has received the votes of a majority"), say("%s has not received the votes of a majority", n.ID), count) {
+		c.addReasons(c.describeStepDown(n.ID, e.start)...)
+		return
 	}
-	c.addDetails(c.describeStepDown(n.ID, e.start)...)
-	if n.Role == raft.Follower {
-		c.addDetails(c.describeTimer(n.ID)...)
-	}
+	c.fail(say("%s is not the leader now", n.ID), c.describeUncountedVotes(n, e)...)
+	c.addReasons(c.describeStepDown(n.ID, e.start)...)
 }
 
 // describeUncountedVotes says why n is still a candidate in the election e, although it has received enough votes.
@@ -236,7 +234,7 @@ func (a *advisor) describeRivals(e *election) []string {
 		switch {
 		case becomesLeader(event) && event.Node != e.candidate:
 			return []string{say("%s won the election for term %d.", event.Node, e.term)}
-		case hasNote(event, withCode(raft.NoteElectionStarted, raft.NoteForcedElection, raft.NotePreVoteWon)):
+		case hasNote(event, startsElection):
 			ballots[event.Node], decided = ballots[event.Node].With(event.Node), decided.With(event.Node)
 		case hasNote(event, withCode(raft.NoteVoteGranted)):
 			candidate := a.run.Journal().Message(event.Message).From

@@ -3,6 +3,7 @@ package checklist
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
@@ -64,12 +65,23 @@ func (c *checklist) explainEntry(topic Topic, n *trace.NodeState, index raft.Ind
 		if commits := c.findCommits(index, term); len(commits) > 0 {
 			c.Title = fmt.Sprintf("Why doesn’t %s know that entry %d is committed?", n.ID, index)
 			c.explainUnknownCommit(leader, n, index, commits)
-		} else if c.Title = fmt.Sprintf("Why isn’t entry %d committed?", index); c.requireLeader(leader) && c.requireSameEntry(leader, n, index) {
-			c.requireCommit(leader, index)
+		} else {
+			c.Title = fmt.Sprintf("Why isn’t entry %d committed?", index)
+			c.explainUncommitted(leader, n, index)
 		}
 		if topic == Apply {
 			c.Title = fmt.Sprintf("Why hasn’t %s applied entry %d?", n.ID, index)
 		}
+	}
+}
+
+// explainUncommitted explains why no node has committed the entry that n has at index.
+func (c *checklist) explainUncommitted(leader, n *trace.NodeState, index raft.Index) {
+	if c.isFinal = !c.requireNoRivalEntry(n, index); c.isFinal {
+		return
+	}
+	if c.requireLeader(leader) && c.requireSameEntry(leader, n, index) {
+		c.requireCommit(leader, index)
 	}
 }
 
@@ -101,40 +113,41 @@ func (a *advisor) findCommits(index raft.Index, term raft.Term) (commits []*trac
 }
 
 func (c *checklist) requireLeader(leader *trace.NodeState) bool {
-	if !c.require(leader != nil, say("A leader is running"), say("No leader is running")) {
-		c.addDetails(c.describeMissingLeader()...)
-		return false
+	if leader == nil {
+		return c.fail(say("No leader is running"), c.describeMissingLeader()...)
 	}
-	c.addDetails(c.describeRole(leader.ID))
+	c.pass(strings.TrimSuffix(c.describeRole(leader.ID), "."))
 	return true
 }
 
 // requireSameEntry requires that leader has the entry that n has at index.
 func (c *checklist) requireSameEntry(leader, n *trace.NodeState, index raft.Index) bool {
-	if leader.CommitIndex >= index && termAt(&leader.Log, index) == 0 {
-		return c.fail(say("The leader does not have the entry"), say("%s has replaced index %d with a snapshot.", leader.ID, index))
-	}
-	if c.require(hasEntry(&leader.Log, index, termAt(&n.Log, index)), say("The leader has the entry"), say("The leader does not have the entry")) {
-		return true
-	}
-	c.addDetails(describeEntry(n, index), describeEntry(leader, index),
-		say("A leader replicates and commits only the entries in its own log, and overwrites entries that conflict with them (§5.3)."))
-	return false
+	return c.require(hasEntry(&leader.Log, index, termAt(&n.Log, index)), say("The leader has the entry"), say("The leader does not have the entry"),
+		say("A leader replicates and commits only the entries in its own log, and overwrites entries that conflict with them (§5.3)."),
+		describeEntry(n, index), describeEntry(leader, index))
 }
 
-// requireNoRivalEntry adds an unmet condition if a node in a later term has committed an entry at index that
-// differs from the leader's entry. The leader is then stale, so it would be misleading to report missing
-// acknowledgments.
-func (c *checklist) requireNoRivalEntry(leader *trace.NodeState, index raft.Index) bool {
-	rival := c.selectNodes(^raft.NodeSet(0), func(n *trace.NodeState) bool {
-		if n.CommitIndex < index || n.CurrentTerm <= leader.CurrentTerm {
-			return false
+// requireNoRivalEntry adds an unmet condition if the log of n conflicts with a committed entry at index or before it.
+func (c *checklist) requireNoRivalEntry(n *trace.NodeState, index raft.Index) bool {
+	for _, rival := range c.nodesByLog() {
+		at := min(index, rival.CommitIndex)
+		own := termAt(&n.Log, at)
+		if rival == n || own == 0 || termAt(&rival.Log, at) == own {
+			continue
 		}
-		term := termAt(&n.Log, index)
-		return term != 0 && !hasEntry(&leader.Log, index, term)
-	}).Next(raft.None)
-	return rival == raft.None || c.fail(say("Another entry is committed at index %d", index), describeEntry(leader, index),
-		describeEntry(c.node(rival), index), say("%s considers entry %d committed.", rival, index))
+		if len(c.findCommits(at, own)) > 0 { // The rival may have compacted this very entry.
+			continue
+		}
+		if c.followsRaft() {
+			c.fail(say("Entry %d of %s can never be committed, and will be overwritten", index, n.ID))
+		} else {
+			c.fail(say("The log of %s conflicts with a committed entry", n.ID))
+		}
+		c.addReasons(c.describeStaleness(n)...)
+		c.addReasons(say("%s has committed a different entry at index %d (§5.3).", rival.ID, at))
+		return false
+	}
+	return true
 }
 
 // requireCommit adds the conditions of the commit rule (§5.4.2) for an entry that leader has but has not committed.
@@ -150,12 +163,12 @@ func (c *checklist) requireCommit(leader *trace.NodeState, index raft.Index) {
 		own := findOwnEntry(leader, index)
 		if own == 0 {
 			c.fail(say("The leader has no later entry from term %d", leader.CurrentTerm), reason)
-			c.addDetails(c.describeMissingNoOp(leader)...)
+			c.addReasons(c.describeMissingNoOp(leader)...)
 			return
 		}
-		c.addDetails(reason)
 		if !c.requireAcknowledgments(say("A majority has confirmed entry %d, from term %d", own, leader.CurrentTerm),
 			say("No majority has confirmed entry %d, from term %d", own, leader.CurrentTerm), leader, own) {
+			c.Reasons = slices.Insert(c.Reasons, 0, reason)
 			return
 		}
 	}
@@ -192,35 +205,34 @@ func (c *checklist) requireAcknowledgments(metText, unmetText string, leader *tr
 		}
 		return leader.Progress[n.ID].MatchIndex >= index
 	})
-	summary := c.describeStanding(leader)
+	summary := c.describeStaleness(leader)
 	for _, id := range c.selectNodes(^leader.Configuration.Members(), func(n *trace.NodeState) bool { return storesEntry(n, leader, index) }).IDs() {
 		summary = append(summary, say("%s is not a voter in the leader’s latest configuration, so its copy does not count (§6).", id))
 	}
-	return c.requireQuorum(metText, unmetText, c.quorumConfig(leader), confirmed, summary, func(id raft.NodeID) []string {
+	return c.requireQuorum(metText, unmetText, tally{leader.ID, c.quorumConfig(leader), confirmed, summary, func(id raft.NodeID) []string {
 		if id == leader.ID {
 			return []string{say("%s counts its own copy of entry %d only once that copy is on its disk (diss. §10.2.1).", id, index)}
 		}
 		return c.describeReplication(leader, id, index)
-	})
+	}})
 }
 
 // explainUnknownCommit explains why n does not know that the entry is committed. commits is the result of findCommits.
 func (c *checklist) explainUnknownCommit(leader, n *trace.NodeState, index raft.Index, commits []*trace.Event) {
 	committer := commits[0].Node
-	c.pass(say("The entry is committed"))
-	c.addDetails(say("%s was the first to commit it.", committer))
-	knew := slices.ContainsFunc(commits, func(e *trace.Event) bool { return e.Node == n.ID })
-	if knew {
-		c.addDetails(say("%s once knew this, but commitIndex is not persistent.", n.ID))
+	c.pass(say("%s has committed the entry", committer))
+	if !c.requireRunning(n.ID) {
+		return
+	}
+	if slices.ContainsFunc(commits, func(e *trace.Event) bool { return e.Node == n.ID }) {
+		c.addReasons(say("%s once knew that the entry is committed, but commitIndex is not persistent.", n.ID))
+	} else if !c.node(committer).Up {
+		c.addReasons(say("%s committed the entry, but crashed before %s learned of the commit.", committer, n.ID))
 	}
 	switch {
-	case !c.requireRunning(n.ID):
 	case !c.requireLeader(leader):
-		if !knew && !c.node(committer).Up {
-			c.addDetails(say("%s crashed before %s learned of the commit.", committer, n.ID))
-		}
 	case leader.CommitIndex < index:
-		c.addDetails(say("%s does not know that entry %d is committed, so it must commit the entry again.", leader.ID, index))
+		c.addReasons(say("%s does not know that entry %d is committed, so it must commit the entry again.", leader.ID, index))
 		if c.requireSameEntry(leader, n, index) {
 			c.requireCommit(leader, index)
 		}
@@ -238,20 +250,31 @@ func (c *checklist) requireAnyEntry(index raft.Index) bool {
 	if index <= longest {
 		return true
 	}
-	if longest == 0 {
-		c.fail(say("No node has an entry at index %d", index), say("Every log is empty."))
-	} else {
-		c.fail(say("No node has an entry at index %d", index), say("The longest log ends at index %d.", longest))
-	}
+	var losses []string
 	for _, n := range c.nodesByLog() {
-		c.addDetails(c.describeLostEntry(n, index)...)
+		losses = append(losses, c.describeLostEntry(n, index)...)
 	}
-	c.addDetails(say("Only a leader creates entries, usually one for each command that a client sends (§5.3)."))
+	if c.isFinal = len(losses) > 0 && !c.canReappear(index); c.isFinal {
+		return c.fail(say("Entry %d is lost for good", index), losses[0], say("No node has a copy, so only another entry can take index %d.", index))
+	}
+	c.fail(say("No node has an entry at index %d", index), append(losses, c.describeUnappendedRequest()...)...)
 	if c.leader == nil {
-		c.addDetails(c.describeMissingLeader()...)
+		c.addReasons(c.describeMissingLeader()...)
 	}
-	c.addDetails(c.describeUnappendedRequest()...)
+	c.addReasons(say("Only a leader creates entries, usually one for each command that a client sends (§5.3)."))
+	if longest > 0 {
+		c.addReasons(say("The longest log ends at index %d.", longest))
+	}
 	return false
+}
+
+// canReappear reports whether an entry at index, which no log reaches, is still in a pending message or on a disk.
+func (a *advisor) canReappear(index raft.Index) bool {
+	carriesEntry := func(p trace.Packet) bool {
+		return (p.Type == raft.AppendEntries || p.Type == raft.InstallSnapshot) && lastIndexIn(p.Message.Message) >= index
+	}
+	isOnDisk := func(n *trace.NodeState) bool { return n.Disk.Writes > 0 && n.Disk.LastIndex >= index }
+	return slices.ContainsFunc(a.listPending(), carriesEntry) || a.selectNodes(^raft.NodeSet(0), isOnDisk) != 0
 }
 
 // describeUnappendedRequest says what became of the latest client request, unless it produced an entry.
@@ -275,36 +298,29 @@ func (c *checklist) explainMissingEntry(n *trace.NodeState, index raft.Index) {
 	if !c.requireAnyEntry(index) || !c.requireLeader(leader) {
 		return
 	}
-	if !c.require(leader.Log.LastIndex() >= index, say("The leader has the entry"), say("The leader does not have the entry"), describeEntry(leader, index)) {
+	if !c.require(leader.Log.LastIndex() >= index, say("The leader has the entry"), say("The leader does not have the entry")) {
 		holders := c.selectNodes(^raft.NodeSet(0), func(n *trace.NodeState) bool { return n.Log.LastIndex() >= index })
-		c.addDetails(c.describeLostEntry(n, index)...)
-		c.addDetails(say("Only the log of %s reaches index %d, and entries flow only from the leader to its followers (§5.3).", listNodes(holders), index))
+		c.addReasons(c.describeLostEntry(n, index)...)
+		c.addReasons(say("Only the log of %s reaches index %d, and entries flow only from the leader to its followers (§5.3).", listNodes(holders), index))
+		c.addReasons(describeEntry(leader, index))
 		return
 	}
 	if !c.requireRunning(n.ID) {
-		c.addDetails(c.describeReplication(leader, n.ID, index)...)
 		return
 	}
-	var details []string
+	details := c.describeReplication(leader, n.ID, index)
 	if index <= n.Log.LastIndex() {
-		details = []string{describeEntry(n, index), describeEntry(leader, index)}
+		details = append(details, describeEntry(n, index), describeEntry(leader, index))
 	}
-	c.requireAppend(leader, n, say("%s has not accepted entry %d from the leader", n.ID, index), append(details, c.describeReplication(leader, n.ID, index)...))
+	c.requireAppend(leader, n, say("%s has not accepted entry %d from the leader", n.ID, index), details)
 }
 
 // requireAppend adds the conditions for n to accept an AppendEntries from leader, which it has not done yet. fact
 // is the last condition, and details say what became of the messages.
 func (c *checklist) requireAppend(leader, n *trace.NodeState, fact string, details []string) {
 	isMember := (leader.Configuration.Members() | leader.Joining).Has(n.ID)
-	switch {
-	case !c.require(isMember, say("%s is in the leader’s configuration", n.ID), say("%s is not in the leader’s configuration", n.ID),
-		say("%s replicates its log only to the members of its configuration, which are %s (§6).", leader.ID, listNodes(leader.Configuration.Members()))):
-	case !c.require(c.describeLink(leader.ID, n.ID) == nil, say("The link from the leader to %s is connected", n.ID),
-		say("The link from the leader to %s is cut", n.ID), details...):
-	case !c.require(n.CurrentTerm <= leader.CurrentTerm, say("%s accepts the leader’s term", n.ID), say("%s rejects the leader’s term", n.ID)):
-		c.addDetails(c.describeRole(n.ID))
-		c.addDetails(details...)
-	default:
+	if c.require(isMember, say("%s is in the leader’s configuration", n.ID), say("%s is not in the leader’s configuration", n.ID),
+		say("%s replicates its log only to the members of its configuration, which are %s (§6).", leader.ID, listNodes(leader.Configuration.Members()))) {
 		c.fail(fact, details...)
 	}
 }

@@ -54,42 +54,62 @@ func (a *advisor) trackAppends(leader *trace.NodeState, id raft.NodeID, isReques
 // manyAttempts is the smallest number of requests for which a checklist reports how often the leader has tried.
 const manyAttempts = 3
 
-// describeAppends says what became of the messages in x, and what keeps leader and the follower id from completing the exchange.
+// describeAppends says what keeps leader and the follower id from completing the exchange x.
 func (a *advisor) describeAppends(leader *trace.NodeState, id raft.NodeID, x exchange) []string {
-	details := a.describeExchange(x)
-	if obstacle := a.describeFollower(leader, id); obstacle != nil {
-		return append(details, obstacle...)
+	if obstacle := a.describeLinks(leader.ID, id); obstacle != nil {
+		return obstacle
 	}
+	if a.node(id).CurrentTerm > leader.CurrentTerm {
+		return []string{say("%s is in a later term than %s, so it rejects that leader.", id, leader.ID)}
+	}
+	details := append(a.describeDisk(id), a.describeExchange(x)...)
 	if len(x.requests) >= manyAttempts {
 		details = append(details, say("%s has made %d attempts with %s.", leader.ID, len(x.requests), id))
-	}
-	isTarget := (leader.Configuration.Members() | leader.Joining).Has(id)
-	if x.findPending().message == nil && isTarget {
-		details = append(details, say("%s will send to %s again at its next heartbeat.", leader.ID, id))
 	}
 	return details
 }
 
 // describeReplication says why the follower id has not stored or not acknowledged the leader's entry at index.
 func (a *advisor) describeReplication(leader *trace.NodeState, id raft.NodeID, index raft.Index) []string {
-	n, progress := a.node(id), leader.Progress[id]
-	details := a.describeLostEntry(n, index)
-	switch isStored := storesEntry(n, leader, index); {
-	case isStored:
-		details = append(details, say("%s has stored entry %d, but that copy counts only once %s receives its acknowledgment.", id, index, leader.ID))
-	case progress.MatchIndex >= index:
-		details = append(details, say("%s believes that %s has the entry, because its matchIndex is %d.", leader.ID, id, progress.MatchIndex))
-	case progress.NextIndex > 0 && progress.NextIndex+raft.Index(leader.Log.Retained) <= leader.Log.SnapshotIndex:
-		details = append(details, say("%s needs a snapshot, because %s has compacted entry %d (§7).", id, leader.ID, progress.NextIndex))
+	if obstacle := a.describeLinks(leader.ID, id); obstacle != nil {
+		return obstacle
 	}
+	n, progress := a.node(id), leader.Progress[id]
 	acknowledged := min(progress.MatchIndex, index-1)
 	x := a.trackAppends(leader, id,
 		func(m *raft.Message) bool { return lastIndexIn(m) > acknowledged },
 		func(m *raft.Message) bool { return !m.OK || m.MatchIndex > acknowledged })
+	exchange := a.describeAppends(leader, id, x)
+	if storesEntry(n, leader, index) {
+		return append(exchange, say("%s has stored entry %d, but that copy counts only once %s receives its acknowledgment.", id, index, leader.ID))
+	}
+	details := a.describeLostEntry(n, index)
+	switch {
+	case progress.MatchIndex >= index:
+		details = append(details, say("%s believes that %s has the entry, because its matchIndex is %d.", leader.ID, id, progress.MatchIndex))
+	case progress.NextIndex > 0 && progress.NextIndex+raft.Index(leader.Log.Retained) <= leader.Log.SnapshotIndex:
+		need := say("%s needs a snapshot, because %s has compacted entry %d (§7).", id, leader.ID, progress.NextIndex)
+		if restarts := a.countSnapshotRestarts(leader, id); restarts >= minRounds {
+			return []string{say("%s keeps taking new snapshots, and each restarts the transfer to %s, which has happened %d times.", leader.ID, id, restarts), need}
+		}
+		details = append(details, need)
+	}
 	if !slices.ContainsFunc(x.requests, func(d delivery) bool { return lastIndexIn(d.message) >= index }) {
 		details = append(details, a.describeUnsentEntry(leader, id, index)...)
 	}
-	return append(details, a.describeAppends(leader, id, x)...)
+	return append(details, exchange...)
+}
+
+// countSnapshotRestarts returns the number of times that leader has begun to send a newer snapshot to the follower id,
+// since its election and since the follower last installed one.
+func (a *advisor) countSnapshotRestarts(leader *trace.NodeState, id raft.NodeID) int {
+	snapshots := map[raft.Index]bool{}
+	for _, d := range a.trackMessages(a.findElection(leader), func(m *raft.Message) bool { return m.Type == raft.InstallSnapshot && isAppend(m, leader) }) {
+		if d.message.To == id && d.message.LastLogIndex > a.node(id).Log.SnapshotIndex && d.lost == 0 {
+			snapshots[d.message.LastLogIndex] = true
+		}
+	}
+	return len(snapshots) - 1
 }
 
 // storesEntry reports whether n is known to have the entry that the leader has at index.
@@ -110,24 +130,31 @@ func (a *advisor) describeUnsentEntry(leader *trace.NodeState, id raft.NodeID, i
 	return append([]string{say("%s has not sent entry %d to %s in this term.", leader.ID, index, id)}, a.describeDisk(leader.ID)...)
 }
 
-// describeLostEntry says how n lost the entry that it once had at index, if its log is now shorter than that.
-func (a *advisor) describeLostEntry(n *trace.NodeState, index raft.Index) []string {
+// findLoss returns the latest event in which n lost an entry at index, or nil if there is none or if its log reaches index now.
+func (a *advisor) findLoss(n *trace.NodeState, index raft.Index) *trace.Event {
 	if n.Log.LastIndex() >= index {
 		return nil
 	}
-	journal := a.run.Journal()
-	e := a.findLastEvent(func(e *trace.Event) bool {
+	return a.findLastEvent(func(e *trace.Event) bool {
 		last, isTruncated := e.Value(trace.LastLogIndex)
 		if e.Node != n.ID || !isTruncated || raft.Index(last) >= index {
 			return false
 		}
-		return journal.StateAt(e.Seq - 1).Nodes[n.ID].Log.LastIndex() >= index
+		return a.run.Journal().StateAt(e.Seq - 1).Nodes[n.ID].Log.LastIndex() >= index
 	})
+}
+
+// describeLostEntry says how n lost the entry that it once had at index, if its log is now shorter than that.
+func (a *advisor) describeLostEntry(n *trace.NodeState, index raft.Index) []string {
+	e := a.findLoss(n, index)
 	if e == nil {
 		return nil
 	}
+	if e.Kind == trace.Crash && a.run.Journal().StateAt(e.Seq - 1).Nodes[n.ID].Disk.Writes > 0 {
+		return []string{say("%s crashed before it had flushed entry %d to its disk.", n.ID, index)}
+	}
 	if e.Kind == trace.Handle {
-		m := journal.Message(e.Message)
+		m := a.run.Journal().Message(e.Message)
 		return []string{say("%s had an entry at index %d, but deleted it when it handled the %s from %s.", n.ID, index, m.Type, m.From)}
 	}
 	if note := findKeyNote(e); note.Code != 0 {
@@ -142,8 +169,8 @@ func (a *advisor) describeCommitNotice(leader *trace.NodeState, id raft.NodeID, 
 		func(m *raft.Message) bool { return max(m.LeaderCommit, m.LastLogIndex) >= index },
 		func(m *raft.Message) bool { return !m.OK })
 	if len(x.requests) == 0 {
-		return append([]string{say("%s has sent no AppendEntries to %s since it committed entry %d, and only that message carries the commit index (§5.3).",
-			leader.ID, id, index)}, a.describeAppends(leader, id, x)...)
+		return append(a.describeAppends(leader, id, x),
+			say("%s has sent no AppendEntries to %s since it committed entry %d, and only that message carries the commit index (§5.3).", leader.ID, id, index))
 	}
 	if last := findLastSettled(x.requests); last.handled != 0 && lastIndexIn(last.message) < index {
 		details = append(details, say("The last request that %s handled reached only index %d, and a follower commits no further than that (Figure 2).",
@@ -152,16 +179,10 @@ func (a *advisor) describeCommitNotice(leader *trace.NodeState, id raft.NodeID, 
 	return append(details, a.describeAppends(leader, id, x)...)
 }
 
-// describeStanding names the situation of a leader that cannot hear from a majority, if it is a familiar one.
-func (a *advisor) describeStanding(leader *trace.NodeState) (details []string) {
-	if newest := a.leader; newest != nil && newest.CurrentTerm > leader.CurrentTerm {
-		details = append(details, say("%s is a stale leader, because %s has been elected in the later term %d.", leader.ID, newest.ID, newest.CurrentTerm))
+// describeStaleness says that leader is stale, if a running node leads a later term.
+func (a *advisor) describeStaleness(leader *trace.NodeState) []string {
+	if newest := a.leader; leader.Role == raft.Leader && newest != nil && newest.CurrentTerm > leader.CurrentTerm {
+		return []string{say("%s is a stale leader, because %s has been elected in the later term %d.", leader.ID, newest.ID, newest.CurrentTerm)}
 	}
-	switch config := a.quorumConfig(leader); {
-	case !config.IsQuorum(a.running):
-		details = append(details, say("Too few voters are running to form a majority."))
-	case !config.IsQuorum(a.reachable(leader)):
-		details = append(details, say("%s is cut off from a majority.", leader.ID))
-	}
-	return details
+	return nil
 }

@@ -33,18 +33,67 @@ func (c *checklist) explainLeader(d stall.Diagnosis) {
 		return
 	}
 	if d.MissesGoal() {
-		c.fail(say("No leader is stable enough to commit commands"), c.describeInstability(d)...)
+		c.explainInstability()
 		return
 	}
 	if !c.requireExpiredContact() {
 		return
 	}
-	if candidates := c.selectNodes(c.running, isCandidate); c.require(candidates != 0, say("A running node is a candidate"),
-		say("No running node is a candidate")) {
+	candidates := c.selectNodes(c.running, isCandidate)
+	switch {
+	case c.require(candidates != 0, say("A running node is a candidate"), say("No running node is a candidate")):
 		c.requireVictory(c.node(candidates.Next(raft.None)))
-		return
+	case c.leader == nil:
+		c.addReasons(c.describeMissingLeader()...)
+	default:
+		c.addReasons(append(c.describeIsolation(c.leader), c.describeNextTimeout()...)...)
 	}
-	c.addDetails(c.describeNextTimeout()...)
+}
+
+// describeIsolation says which voters n cannot exchange messages with.
+func (a *advisor) describeIsolation(n *trace.NodeState) []string {
+	return a.describeUnreachable(n.ID, n.Configuration.AllVoters().Without(n.ID))
+}
+
+// explainInstability describes a cluster in which an election could succeed, but whose copy gets no stable leader.
+func (c *checklist) explainInstability() {
+	h, stopped := c.readHistory(), c.members&^c.running
+	c.isUnstable = true
+	switch {
+	case h.losses > 1:
+		c.fail(say("Leaders keep changing"))
+	case c.leader != nil && c.findWorkingLeader() == raft.None:
+		c.fail(say("The leader, %s, has lost its majority, but no other node replaces it", c.leader.ID), c.describeIsolation(c.leader)...)
+		c.addReasons(c.describeNextTimeout()...)
+		c.isUnstable = len(c.Reasons) == 0
+	case c.leader != nil:
+		c.fail(say("%s will not remain a working leader while the timers run", c.leader.ID))
+	case stopped != 0:
+		c.fail(say("Without %s, the other nodes fail to elect a leader", listNodes(stopped)))
+	default:
+		c.fail(say("The nodes fail to elect a leader"))
+	}
+	c.addReasons(c.describeSymptoms(h)...)
+}
+
+// describeSymptoms returns the signs of unstable leadership that the run itself shows.
+func (a *advisor) describeSymptoms(h history) (sentences []string) {
+	for _, id := range a.selectNodes(a.running&^a.members&^a.cluster.Stopped(), isUnawareOfRemoval).IDs() {
+		sentences = append(sentences, say("%s has been removed but does not know it.", id))
+	}
+	switch {
+	case a.state.Time == 0:
+	case h.losses > 1:
+		sentences = append(sentences, say("A leader has stepped down %d times in the last %d ms.", h.losses, h.ms))
+	case h.leaderlessMs > 0:
+		sentences = append(sentences, say("There has been no leader for %d ms.", h.leaderlessMs))
+	}
+	return sentences
+}
+
+// isUnawareOfRemoval reports whether n, which is not a member, considers itself a voter and follows no leader.
+func isUnawareOfRemoval(n *trace.NodeState) bool {
+	return n.Configuration.AllVoters().Has(n.ID) && n.Leader == raft.None
 }
 
 func isCandidate(n *trace.NodeState) bool {
@@ -98,24 +147,23 @@ func (c *checklist) requireRunningMajority() bool {
 }
 
 func (c *checklist) requireConnectedMajority() bool {
-	if c.require(c.selectWinners(c.reachable) != 0, say("A node can exchange messages with a majority"),
-		say("No node can exchange messages with a majority")) {
+	if c.require(c.selectWinners(c.reachable) != 0, say("A node can reach a majority"), say("No node can reach a majority")) {
 		return true
 	}
-	c.stallLead = []string{say("No node can reach a majority.")}
 	n := c.leader
 	if n == nil {
 		n = c.findBestConnected()
 	}
+	c.addReasons(c.describeIsolation(n)...)
 	config := c.quorumConfig(n)
 	reached := "no other voter"
 	if peers := c.reachable(n).Without(n.ID) & config.AllVoters(); peers != 0 {
 		reached = listNodes(peers)
 	}
 	if c.leader != nil {
-		c.addDetails(say("The leader, %s, exchanges messages with %s, but %s.", n.ID, reached, describeQuorum(config)))
+		c.addReasons(say("The leader, %s, exchanges messages with %s, but %s.", n.ID, reached, describeQuorum(config)))
 	} else {
-		c.addDetails(say("For example, %s exchanges messages with %s, but %s.", n.ID, reached, describeQuorum(config)))
+		c.addReasons(say("For example, %s exchanges messages with %s, but %s.", n.ID, reached, describeQuorum(config)))
 	}
 	return false
 }
@@ -128,7 +176,7 @@ func (a *advisor) findBestConnected() *trace.NodeState {
 
 func (c *checklist) requireElectableLog() bool {
 	return c.require(c.selectWinners(c.supporters) != 0, say("Such a node has a log that is up to date enough to win"),
-		say("No such node has a log that is up to date enough to win"),
+		say("No node that can reach a majority has a log that is up to date enough to win"),
 		say("Only %s can reach a majority, but that majority needs a node whose log is more up to date (§5.4.1).", listNodes(c.selectWinners(c.reachable))))
 }
 

@@ -27,36 +27,47 @@ func (c *checklist) explainRequest(id raft.RequestID) bool {
 		}
 		return e.Seq == sent.Seq
 	})
-	n, request, response := c.node(sent.Node), c.trackMessage(sent.Seq, isRequest), c.trackMessage(sent.Seq, isResponse)
 	switch {
-	case end.Kind == trace.Handle:
-		c.Title, c.Fact = fmt.Sprintf("Has request %s been answered?", id), c.describeResponse(c.run.Journal().Message(end.Message))
-	case !c.require(end.Kind != trace.Abandon, say("The client is still waiting"), say("The client has stopped waiting"),
-		say("The client abandoned the request, so it ignores any response. The command may still take effect.")):
-	case response.message != nil:
-		c.pass(say("%s has responded", response.message.From))
-		c.fail(say("The response has not reached the client"), c.describeDelivery(response)...)
-	case !c.require(request.handled != 0, say("The request has reached %s", n.ID), say("The request has not reached %s", n.ID)):
-		c.addDetails(c.describeDelivery(request)...)
-	case !c.requireRunning(n.ID):
-		if !n.Up {
-			c.addDetails(describeForgottenClient())
-		}
+	case end.Kind == trace.Abandon:
+		c.fail(say("The client has stopped waiting"), say("The client abandoned the request, so it ignores any response."))
+		c.isFinal = true
+	case end.Kind != trace.Handle:
+		c.explainAttempt(c.node(sent.Node), c.trackMessage(sent.Seq, isRequest), c.trackMessage(sent.Seq, isResponse))
+	case c.run.Journal().Message(end.Message).Status == raft.Result:
+		c.Title, c.Fact = fmt.Sprintf("Has request %s been answered?", id), say("The client received a result from %s.", c.run.Journal().Message(end.Message).From)
+		return true
 	default:
-		c.explainProcessing(n, request)
+		c.Title = fmt.Sprintf("Why hasn’t request %s succeeded?", id)
+		c.fail(say("The client has received an error"), c.describeResponse(c.run.Journal().Message(end.Message)))
+	}
+	if applied := c.listApplications()[id]; len(applied) > 0 && applied[0].seq <= c.state.Seq {
+		c.Reasons = append(c.Reasons, c.Obstacle+".")[:1] // What happened to the entry no longer matters.
+		c.Obstacle = say("“%s” has already been applied, and only the result has not reached the client", applied[0].command)
 	}
 	return true
 }
 
-func describeForgottenClient() string {
-	return say("A node forgets its waiting clients when it crashes, so the client must send the request again (§8).")
+// explainAttempt explains why the client has received no response to the latest attempt, which it sent to n.
+func (c *checklist) explainAttempt(n *trace.NodeState, request, response delivery) {
+	if response.message != nil {
+		c.pass(say("%s has responded", response.message.From))
+		c.fail(say("The response has not reached the client"), c.describeDelivery(response)...)
+		return
+	}
+	if !c.require(request.handled != 0, say("The request has reached %s", n.ID), say("The request has not reached %s", n.ID), c.describeDelivery(request)...) {
+		return
+	}
+	if c.findFirstEvent(request.handled, func(e *trace.Event) bool { return e.Node == n.ID && isCrash(e) }) != nil {
+		c.fail(say("%s will never respond", n.ID), say("%s crashed before it responded, and a crash makes a node forget its waiting clients (§8).", n.ID))
+		return
+	}
+	if c.requireRunning(n.ID) {
+		c.explainProcessing(n, request)
+	}
 }
 
-// describeResponse says which response the client received and, unless it is a result, why the node sent it.
+// describeResponse says which error the client received, and why the node sent it.
 func (a *advisor) describeResponse(m trace.Message) string {
-	if m.Status == raft.Result {
-		return say("The client received a result from %s.", m.From)
-	}
 	for m.Parent != 0 {
 		m = a.run.Journal().Message(m.Parent)
 	}
@@ -74,17 +85,14 @@ func (a *advisor) describeResponse(m trace.Message) string {
 // explainProcessing explains why n has not responded to a request that it received.
 func (c *checklist) explainProcessing(n *trace.NodeState, request delivery) {
 	arrival := &c.run.Journal().StateAt(request.handled).Nodes[n.ID]
-	restart := c.findFirstEvent(request.handled, func(e *trace.Event) bool { return e.Node == n.ID && e.Kind == trace.Restart })
 	isRead := c.cluster.NodeConfig(n.ID).Rules.ReadIndex && raft.IsRead(request.message.Text)
 	isSameLeader := n.Role == raft.Leader && (n.CurrentTerm == arrival.CurrentTerm || isRead)
 	switch {
-	case !c.require(restart == nil, say("%s has not restarted since it received the request", n.ID), say("%s has restarted since it received the request", n.ID),
-		describeForgottenClient()):
 	case isRead && arrival.Role != raft.Leader && n.Role != raft.Leader:
 		c.explainFollowerRead(n, request)
 	case !c.require(isSameLeader, say("%s is still the leader", n.ID), say("%s is no longer the leader that received the request", n.ID)):
-		c.addDetails(c.describeStepDown(n.ID, request.handled)...)
-		c.addDetails(say("A leader responds only to the commands of its current term, so the client must send the request again (§8)."))
+		c.addReasons(c.describeStepDown(n.ID, request.handled)...)
+		c.addReasons(say("A leader responds only to the commands of its current term (§8)."))
 	case isRead:
 		c.requireReadIndex(n)
 	default:
@@ -98,11 +106,11 @@ func (c *checklist) explainCommand(leader *trace.NodeState, request delivery) {
 	if at := slices.IndexFunc(leader.Log.EntriesFrom(first), func(e raft.Entry) bool { return e.Serial == request.message.Serial }); at >= 0 {
 		index := first + raft.Index(at)
 		c.pass(say("The leader has appended the request as entry %d", index))
+		c.requireCommit(leader, index)
 		if leader.Configuration.Old != 0 {
-			c.addDetails(say("The cluster is in joint consensus, so an entry needs majorities of both the old voters, %s, and the new voters, %s (§6).",
+			c.addReasons(say("The cluster is in joint consensus, so an entry needs majorities of both the old voters, %s, and the new voters, %s (§6).",
 				listNodes(leader.Configuration.Old), listNodes(leader.Configuration.Voters)))
 		}
-		c.requireCommit(leader, index)
 		return
 	}
 	switch {
@@ -112,10 +120,10 @@ func (c *checklist) explainCommand(leader *trace.NodeState, request delivery) {
 	case leader.Joining != 0:
 		c.fail(say("The new nodes have not caught up"))
 		for _, id := range c.selectNodes(leader.Joining, anyNode).IDs() {
-			c.addDetails(say("%s must catch up before it becomes a voter (diss. §4.2.1).", id))
 			if last := leader.Log.LastIndex(); leader.Progress[id].MatchIndex < last {
-				c.addDetails(c.describeReplication(leader, id, last)...)
+				c.addReasons(c.describeReplication(leader, id, last)...)
 			}
+			c.addReasons(say("%s must catch up before it becomes a voter (diss. §4.2.1).", id))
 		}
 	default:
 		c.fail(say("The leader has no uncommitted entry for the request"), c.describeHandling(c.event(request.handled))...)
@@ -133,10 +141,10 @@ func (c *checklist) requireReadIndex(leader *trace.NodeState) {
 	own := findOwnEntry(leader, leader.CommitIndex+1)
 	if own == 0 {
 		c.fail(say("The leader has no uncommitted entry from term %d", leader.CurrentTerm), reason)
-		c.addDetails(c.describeMissingNoOp(leader)...)
+		c.addReasons(c.describeMissingNoOp(leader)...)
 		return
 	}
-	c.addDetails(reason)
+	c.addReasons(reason)
 	c.requireCommit(leader, own)
 }
 
@@ -154,12 +162,11 @@ func (c *checklist) requireReadRound(leader *trace.NodeState) {
 			confirmed = confirmed.With(d.message.From)
 		}
 	}
-	summary := append([]string{say("%s must first confirm with a round of heartbeats that it is still the leader (diss. §6.4).", leader.ID)},
-		c.describeStanding(leader)...)
-	if c.requireQuorum(say("A majority has answered the leader’s latest heartbeat round"), say("No majority has answered the leader’s latest heartbeat round"),
-		c.quorumConfig(leader), confirmed, summary, func(id raft.NodeID) []string {
-			return c.describeAppends(leader, id, c.trackAppends(leader, id, confirms, confirms))
-		}) {
+	count := tally{leader.ID, c.quorumConfig(leader), confirmed, c.describeStaleness(leader), func(id raft.NodeID) []string {
+		return c.describeAppends(leader, id, c.trackAppends(leader, id, confirms, confirms))
+	}}
+	if c.requireQuorum(say("A majority has confirmed that %s is still the leader", leader.ID),
+		say("No majority has confirmed that %s is still the leader, which a read requires (diss. §6.4)", leader.ID), count) {
 		c.fail(say("%s has not responded", leader.ID), say("%s counts the answers again only when it receives a reply or sends a heartbeat.", leader.ID))
 	}
 }
@@ -168,11 +175,11 @@ func (c *checklist) requireReadRound(leader *trace.NodeState) {
 var isDiscardedReply = withCode(raft.NoteReplyBeforeWipe, raft.NoteReplyFromEarlierIncarnation, raft.NoteAcceptedBeforeLoss, raft.NoteAcceptedBeforeWipe,
 	raft.NoteRejectedForTerm)
 
-// explainFollowerRead explains why n, which is not the leader, has not served a read (diss. §6.4).
+// explainFollowerRead explains why n, which is not the leader, has not served a read. It must get a read index from the
+// leader and apply the log up to it (diss. §6.4).
 func (c *checklist) explainFollowerRead(n *trace.NodeState, request delivery) {
 	id := request.message.Serial
 	isReadIndex := withSubject(raft.NoteReadIndex, uint64(id))
-	c.addDetails(say("%s is not the leader, so it must get a read index from the leader and apply the log up to it (diss. §6.4).", n.ID))
 	if e := c.findFirstEvent(request.handled, func(e *trace.Event) bool { return e.Node == n.ID && hasNote(e, isReadIndex) }); e != nil {
 		c.pass(say("%s has received a read index", n.ID))
 		c.requireReadIndexApplied(n, raft.Index(findNote(e, isReadIndex).Args[1]))
@@ -186,16 +193,16 @@ func (c *checklist) explainFollowerRead(n *trace.NodeState, request delivery) {
 		c.requireReadIndex(leader)
 		return
 	}
-	c.fail(say("%s has not received a read index", n.ID), c.describeExchange(x)...)
+	c.fail(say("%s has not received a read index from the leader (diss. §6.4)", n.ID), c.describeExchange(x)...)
 	if len(x.requests) == 0 {
-		c.addDetails(c.describeHandling(c.event(request.handled))...)
+		c.addReasons(c.describeHandling(c.event(request.handled))...)
 		return
 	}
 	last := x.requests[len(x.requests)-1]
 	if last.handled != 0 {
-		c.addDetails(c.describeStepDown(last.message.To, last.handled)...)
+		c.addReasons(c.describeStepDown(last.message.To, last.handled)...)
 	}
-	c.addDetails(c.describeLink(n.ID, last.message.To)...)
+	c.addReasons(c.describeLink(n.ID, last.message.To)...)
 }
 
 // findConfirmingLeader returns the running leader that has received a ReadIndex in x and has not replied to it, or nil.
@@ -224,10 +231,10 @@ func (c *checklist) requireReadIndexApplied(n *trace.NodeState, index raft.Index
 	c.fail(say("%s has not applied the log through read index %d", n.ID, index))
 	switch {
 	case leader.CommitIndex < index:
-		c.addDetails(say("%s does not know that entry %d is committed, so it must commit the entry again.", leader.ID, index))
+		c.addReasons(say("%s does not know that entry %d is committed, so it must commit the entry again.", leader.ID, index))
 	case storesEntry(n, leader, index):
-		c.addDetails(c.describeCommitNotice(leader, n.ID, index)...)
+		c.addReasons(c.describeCommitNotice(leader, n.ID, index)...)
 	default:
-		c.addDetails(c.describeReplication(leader, n.ID, index)...)
+		c.addReasons(c.describeReplication(leader, n.ID, index)...)
 	}
 }

@@ -1,13 +1,30 @@
 package checklist
 
 import (
+	"fmt"
 	"strings"
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
 )
 
-// This file explains why a node has stopped leading or has not started to campaign.
+// This file explains why a node has stopped leading, has not stopped, or has not started to campaign.
+
+// explainLeadership says that n is the leader, or why it does not know that another node has been elected in a later term.
+func (c *checklist) explainLeadership(n *trace.NodeState) {
+	termOf := func(e *trace.Event) raft.Term { return c.run.Journal().StateAt(e.Seq).Nodes[e.Node].CurrentTerm }
+	e := c.findLastEvent(func(e *trace.Event) bool { return becomesLeader(e) && e.Node != n.ID && termOf(e) > n.CurrentTerm })
+	if e == nil {
+		c.Title, c.Fact = fmt.Sprintf("Is %s the leader?", n.ID), c.describeRole(n.ID)
+		return
+	}
+	c.Title, c.isFinal = fmt.Sprintf("Why does %s still act as the leader?", n.ID), true
+	c.fail(say("%s does not know that %s has been elected in the later term %d", n.ID, e.Node, termOf(e)), c.describeLinks(e.Node, n.ID)...)
+	if !c.running.Has(e.Node) {
+		c.addReasons(c.describeRole(e.Node))
+	}
+	c.addReasons(say("A leader learns of a later term only from a message (§5.1)."))
+}
 
 // describeVoters says which nodes the node id, whose configuration is config, lets take part in elections.
 func describeVoters(id raft.NodeID, config raft.Configuration) string {
@@ -29,20 +46,21 @@ func (a *advisor) describeTimer(id raft.NodeID) (details []string) {
 			details = append(details, say("%s has timed out, but it %s.", id, quoteNote(refusal)))
 		}
 	}
-	if a.leader != nil {
-		details = append(details, a.describeRole(a.leader.ID))
-	}
-	switch {
-	case !n.Configuration.AllVoters().Has(id):
+	if !n.Configuration.AllVoters().Has(id) {
 		return append(details, describeVoters(id, n.Configuration))
-	case !a.state.Running:
-		return append(details, say("The timers are stopped, so %s does not time out by itself.", id))
-	case n.ElectionDue == 0:
-		return details
 	}
-	details = append(details, say("The election timer of %s expires in %d ms.", id, max(n.ElectionDue-a.state.Time, 0)))
-	if leader := a.leader; leader != nil && n.Leader == leader.ID && a.describeLink(leader.ID, id) == nil {
-		details = append(details, say("Each heartbeat from the leader, %s, resets that timer (§5.2).", leader.ID))
+	hasLeader := n.Leader != raft.None && n.Leader != id
+	isReached := hasLeader && a.running.Has(n.Leader) && a.describeLink(n.Leader, id) == nil
+	if isReached && a.node(n.Leader).Role == raft.Leader {
+		return append(details, say("%s follows %s, whose heartbeats reset its election timer (§5.2).", id, n.Leader))
+	}
+	if !a.state.Running {
+		details = append(details, say("The timers are stopped, so %s does not time out by itself.", id))
+	} else if n.ElectionDue != 0 {
+		details = append(details, say("The election timer of %s expires in %d ms.", id, max(n.ElectionDue-a.state.Time, 0)))
+	}
+	if hasLeader && !isReached {
+		details = append(details, say("%s does not know that its leader, %s, can no longer reach it.", id, n.Leader))
 	}
 	return details
 }
@@ -57,12 +75,13 @@ func (a *advisor) describeStepDown(id raft.NodeID, seq int) []string {
 	if e == nil {
 		return nil
 	}
+	before := &a.run.Journal().StateAt(e.Seq - 1).Nodes[id]
 	if isCrash(e) {
-		return []string{say("%s crashed in term %d.", id, a.run.Journal().StateAt(e.Seq - 1).Nodes[id].CurrentTerm)}
+		return []string{say("%s crashed while it was a %s in term %d.", id, before.Role, before.CurrentTerm)}
 	}
 	if term, changed := e.Value(trace.CurrentTerm); changed && e.Kind == trace.Handle {
 		m := a.run.Journal().Message(e.Message)
-		return []string{say("%s stepped down when the %s from %s showed it the later term %d (§5.1).", id, m.Type, m.From, term)}
+		return append(a.describeChallenge(before, seq), say("%s stepped down when the %s from %s showed it the later term %d (§5.1).", id, m.Type, m.From, term))
 	}
 	note := findNote(e, func(note raft.Note) bool {
 		return note.Code == raft.NoteLeaderRecognized || strings.Contains(note.Code.Kind().Text, " down")
@@ -76,31 +95,55 @@ func (a *advisor) describeStepDown(id raft.NodeID, seq int) []string {
 	return []string{say("%s became a follower: it %s.", id, quoteNote(note))}
 }
 
-// describeMissingLeader says what became of the last leader, and who is trying to replace it. No leader may be running.
-func (a *advisor) describeMissingLeader() (details []string) {
-	if e := a.findLastEvent(becomesLeader); e == nil {
-		details = append(details, say("No node has won an election yet."))
-	} else {
-		details = append(details, say("The last leader to be elected was %s.", e.Node))
-		if stepDown := a.describeStepDown(e.Node, e.Seq); stepDown != nil {
-			details = append(details, stepDown...)
-		} else {
-			details = append(details, a.describeRole(e.Node))
-		}
+// describeChallenge says under which fault another node started the first election for a later term than that of leader, after event seq.
+// It returns nil if leader is not a leader, or if there was no such election.
+func (a *advisor) describeChallenge(leader *trace.NodeState, seq int) []string {
+	if leader.Role != raft.Leader {
+		return nil
 	}
-	for _, id := range a.selectNodes(a.running, isCandidate).IDs() {
+	e := a.findFirstEvent(seq, func(e *trace.Event) bool {
+		term, _ := e.Value(trace.CurrentTerm)
+		return raft.Term(term) > leader.CurrentTerm && hasNote(e, startsElection)
+	})
+	if e == nil || e.Node == leader.ID {
+		return nil
+	}
+	then := a.run.Journal().StateAt(e.Seq)
+	switch term := then.Nodes[e.Node].CurrentTerm; {
+	case then.Nodes[leader.ID].Paused != trace.NotPaused:
+		return []string{say("%s started an election for term %d while %s was paused.", e.Node, term, leader.ID)}
+	case then.Links[leader.ID][e.Node] != trace.Open:
+		return []string{say("%s started an election for term %d while the link from %s was cut.", e.Node, term, leader.ID)}
+	default:
+		return []string{say("%s started an election for term %d.", e.Node, term)}
+	}
+}
+
+// startsElection matches the notes with which a node becomes a candidate.
+var startsElection = withCode(raft.NoteElectionStarted, raft.NoteForcedElection, raft.NotePreVoteWon)
+
+// describeMissingLeader says why no leader is running: either no election can succeed, or the last leader is gone and has not been replaced yet.
+func (a *advisor) describeMissingLeader() (details []string) {
+	if election := (checklist{advisor: a}); !election.requireElectionPrerequisites() {
+		return election.Reasons
+	}
+	if e := a.findLastEvent(becomesLeader); e == nil {
+		details = []string{say("No node has won an election yet.")}
+	} else if details = a.describeStepDown(e.Node, e.Seq); details == nil {
+		details = []string{a.describeRole(e.Node)}
+	}
+	candidates := a.selectNodes(a.running, isCandidate)
+	if candidates == 0 {
+		return append(details, a.describeNextTimeout()...)
+	}
+	for _, id := range candidates.IDs() {
 		details = append(details, a.describeRole(id))
 	}
 	return details
 }
 
 // describeNextTimeout says why no election is under way, using the follower whose election timer expires first.
-func (a *advisor) describeNextTimeout() (details []string) {
-	if a.leader == nil {
-		details = a.describeMissingLeader()
-	} else {
-		details = a.describeStanding(a.leader)
-	}
+func (a *advisor) describeNextTimeout() []string {
 	var next *trace.NodeState
 	for _, n := range a.nodesByLog() {
 		canCampaign := a.running.Has(n.ID) && n.Role == raft.Follower && n.Configuration.AllVoters().Has(n.ID)
@@ -109,7 +152,7 @@ func (a *advisor) describeNextTimeout() (details []string) {
 		}
 	}
 	if next == nil {
-		return details
+		return nil
 	}
-	return append(details, a.describeTimer(next.ID)...)
+	return a.describeTimer(next.ID)
 }

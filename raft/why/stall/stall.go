@@ -1,7 +1,7 @@
-// Package stall finds out why a cluster does not reach a goal, by experiment. It continues the run on
+// Package stall finds a remedy for a cluster that does not reach a goal, by experiment. It continues the run on
 // copies of the cluster with the timers running, first unchanged and then with suspects removed, and
-// reports the smallest change after which the goal is reached. That change is both the cause and the
-// remedy. Every trial is bounded, so a result says what happened within some time, never what is impossible.
+// reports the smallest change after which the goal is reached. Every trial is bounded, so a result says what
+// happened within some time, never what is impossible.
 package stall
 
 import (
@@ -33,8 +33,8 @@ type Options struct {
 	Goal Goal
 	// Extra holds further changes to try, such as a client's retry. The faults of the cluster take precedence.
 	Extra []Change
-	// SkipsAlternatives saves the trials for [Diagnosis.Alternatives].
-	SkipsAlternatives bool
+	// IsSafe, if not nil, reports whether the actions of a trial do no harm. If they do, the search prefers a larger set of changes.
+	IsSafe func([]sim.Action) bool
 	// MaxEvents limits the number of events in all trials together.
 	MaxEvents int
 	// Yield, if not nil, is called before each step of a node.
@@ -43,35 +43,40 @@ type Options struct {
 
 // Diagnosis is the result of [Diagnose]. Its durations are in milliseconds from the cluster's current time.
 type Diagnosis struct {
-	Outcome   Outcome
-	ControlMs int64 // ControlMs is how long the unchanged copy ran.
+	Outcome Outcome
 	// Changes is the smallest set that was found to reach the goal. It is empty unless the outcome is Confirmed.
 	Changes []Change
-	// Alternatives holds other changes that each reach the goal alone. It is empty unless Changes has one element.
-	Alternatives []Change
-	Repairs      []sim.Action // Repairs are the actions that make Changes.
+	Repairs []sim.Action // Repairs are the actions that make Changes.
 	// Wait holds the actions that follow Repairs. They start the timers and let ReachedMs pass, after which the goal holds.
 	Wait      []sim.Action
 	ReachedMs int64
-	Events    int // Events is the number of events in all trials.
 }
 
 // MissesGoal reports whether the unchanged copy ran for its full time without reaching the goal.
 func (d Diagnosis) MissesGoal() bool { return d.Outcome == Confirmed || d.Outcome == Unexplained }
 
-// Diagnose explains why c does not reach the goal. It does not modify c, and its result depends only on its arguments.
+// Diagnose looks for changes after which c reaches the goal. It does not modify c, and its result depends only on its arguments.
 func Diagnose(c *sim.Cluster, opts Options) Diagnosis {
 	s := &search{start: c, Options: opts}
 	control := s.runTrial(nil, controlTimeouts, 0)
-	d := Diagnosis{ControlMs: control.elapsedMs}
 	switch {
 	case control.isReached:
-		d.Outcome, d.Wait, d.ReachedMs = Reached, control.wait, control.elapsedMs
-	case !control.isCutShort:
-		d.Outcome = Unexplained
-		s.findCause(&d)
+		return Diagnosis{Outcome: Reached, Wait: control.wait, ReachedMs: control.elapsedMs}
+	case control.isCutShort:
+		return Diagnosis{Outcome: Unchecked}
 	}
-	d.Events = s.events
+	d := s.findRemedy()
+	if d.Outcome != Confirmed || s.IsSafe == nil {
+		return d
+	}
+	// A check for harm costs more than a trial, and the first remedy is usually safe.
+	if s.IsSafe(slices.Concat(d.Repairs, d.Wait)) {
+		return d
+	}
+	s.requiresSafety = true
+	if safe := s.findRemedy(); safe.Outcome == Confirmed {
+		return safe
+	}
 	return d
 }
 
@@ -80,35 +85,32 @@ type search struct {
 	Options
 	start  *sim.Cluster
 	events int
+	// requiresSafety is true if a trial that does harm counts as a failure.
+	requiresSafety bool
 }
 
 func (s *search) hasBudget() bool { return s.events < s.MaxEvents }
 
-// findCause completes d if some set of suspects reaches the goal.
-func (s *search) findCause(d *Diagnosis) {
-	suspects := listSuspects(s.start, s.Extra)
-	changes := s.findSmallest(suspects)
+// findRemedy returns the smallest set of changes that reaches the goal, if there is one.
+func (s *search) findRemedy() Diagnosis {
+	changes := s.findSmallest(listSuspects(s.start, s.Extra))
 	if changes == nil {
-		return
+		return Diagnosis{Outcome: Unexplained}
 	}
-	first := slices.IndexFunc(suspects, func(c Change) bool { return c.Instruction == changes[0].Instruction })
 	changes = s.narrow(changes)
-	if len(changes) == 1 && !s.SkipsAlternatives {
-		for _, other := range suspects[first+1:] {
-			if s.reachesGoal([]Change{other}) {
-				d.Alternatives = append(d.Alternatives, other)
-			}
-		}
-	}
-	s.MaxEvents += s.events // The final trial repeats one that has finished within the budget.
-	t := s.runTrial(changes, trialTimeouts, 0)
-	d.Outcome, d.Changes, d.Repairs, d.Wait, d.ReachedMs = Confirmed, changes, t.repairs, t.wait, t.elapsedMs
+	final := &search{Options: s.Options, start: s.start} // The final trial repeats one that has finished within the budget.
+	t := final.runTrial(changes, trialTimeouts, 0)
+	return Diagnosis{Outcome: Confirmed, Changes: changes, Repairs: t.repairs, Wait: t.wait, ReachedMs: t.elapsedMs}
 }
 
 // reachesGoal reports whether the goal is reached after changes. Any change alters the random timeouts
 // that follow it, so the goal must also be reached with another seed before the change gets the credit.
 func (s *search) reachesGoal(changes []Change) bool {
-	return s.runTrial(changes, trialTimeouts, 0).isReached && s.runTrial(changes, trialTimeouts, 1).isReached
+	t := s.runTrial(changes, trialTimeouts, 0)
+	if !t.isReached || !s.runTrial(changes, trialTimeouts, 1).isReached {
+		return false
+	}
+	return !s.requiresSafety || s.IsSafe(slices.Concat(t.repairs, t.wait))
 }
 
 // findSmallest returns the smallest subset of suspects that reaches the goal, or nil if it finds none. Among equally small

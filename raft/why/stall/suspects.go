@@ -17,7 +17,8 @@ type Kind int
 const (
 	RuleChange    Kind = iota // A liveness rule is turned on.
 	TimingChange              // Timers, clocks or latencies return to their defaults.
-	LinkChange                // Links are reconnected, or stop losing messages.
+	LossChange                // Links stop losing messages.
+	CutChange                 // Links are reconnected.
 	NodeChange                // A node is restarted or resumed.
 	MessageChange             // Held messages are released.
 	InputChange               // The cluster receives an input that the goal needs. See [Input].
@@ -25,31 +26,40 @@ const (
 
 // Change removes one suspect.
 type Change struct {
-	Kind        Kind
-	Fact        string // Fact states the suspect as a sentence, such as "N-2 is down."
+	Kind Kind
+	// Fact states the setting or the state of the links that the change corrects, as a sentence. It is empty for other changes.
+	Fact        string
+	IsLocal     bool   // IsLocal is true if Fact is about one node or link, and not about the whole cluster.
 	Instruction string // Instruction is an imperative phrase, such as "restart N-2".
 	Rule        string // Rule is the name of the rule that a RuleChange turns on.
 
 	actions    func(*sim.Cluster) []sim.Action // actions depends on the cluster, because several changes can edit the same settings.
+	then       func(*sim.Cluster) []sim.Action // then, if not nil, gives further actions, which depend on the effect of the first.
 	parts      []Change                        // parts are narrower changes that may be enough.
 	isOptional bool                            // isOptional is true if the change adds something instead of ending a fault.
 }
 
 // Input returns a change that performs actions, for [Options.Extra].
-func Input(fact, instruction string, actions ...sim.Action) Change {
-	return Change{Kind: InputChange, Fact: fact, Instruction: instruction, actions: always(actions...), isOptional: true}
+func Input(instruction string, actions ...sim.Action) Change {
+	return Change{Kind: InputChange, Instruction: instruction, actions: always(actions...), isOptional: true}
+}
+
+// Then returns c followed by the actions that next returns for the cluster that results from c.
+func (c Change) Then(next func(*sim.Cluster) []sim.Action) Change {
+	c.then = next
+	return c
 }
 
 func always(actions ...sim.Action) func(*sim.Cluster) []sim.Action {
 	return func(*sim.Cluster) []sim.Action { return actions }
 }
 
-// listSuspects returns the changes to try, starting with the most telling. Raft must tolerate faults, so a
-// disabled rule of the basic protocol comes before them. An extension that could mask a fault comes after them.
+// listSuspects returns the changes to try, starting with the most telling. Raft must tolerate the loss of a minority, so
+// whatever is wrong with the remaining nodes comes before cut links and crashes. An extension that could mask a fault comes after them.
 func listSuspects(c *sim.Cluster, extra []Change) []Change {
 	state := c.State()
 	basic, extensions := suspectRules(c)
-	return slices.Concat(basic, suspectNodes(state), suspectCuts(state), suspectLoss(c), suspectMessages(c, state), suspectTiming(c), extensions, extra)
+	return slices.Concat(basic, suspectTiming(c), suspectLoss(c), suspectMessages(c, state), suspectCuts(state), suspectNodes(state), extensions, extra)
 }
 
 // editNodes returns the actions that apply edit to the settings of every node that it changes.
@@ -81,18 +91,12 @@ func suspectRules(c *sim.Cluster) (basic, extensions []Change) {
 		for _, action := range change.actions(c) {
 			off = off.With(action.Node)
 		}
-		where := ""
-		if off.Len() < c.Size() {
-			where = " on " + off.String()
-		}
-		// The command line prints this sentence too, and its flags need the rule's name.
-		change.Fact = fmt.Sprintf("The rule “%s” (%s) is off%s. When it is on, %s (%s).",
-			rule.Title, rule.Name, where, sentence.ToClause(rule.Summary), rule.Section)
 		switch {
 		case off == 0:
 		case change.isOptional:
 			extensions = append(extensions, change)
 		default:
+			change.Fact = describeDisabledRule(rule, off, c.Size())
 			basic = append(basic, change)
 		}
 	}
@@ -104,16 +108,24 @@ func suspectRules(c *sim.Cluster) (basic, extensions []Change) {
 	return basic, extensions
 }
 
+// describeDisabledRule says that rule is off on some of the cluster's size nodes. It includes the rule's name, which the command line's flags need.
+func describeDisabledRule(rule raft.Rule, off raft.NodeSet, size int) string {
+	where := ""
+	if off.Len() < size {
+		where = " on " + off.String()
+	}
+	return fmt.Sprintf("The rule “%s” (%s) is off%s. When it is on, %s (%s).", rule.Title, rule.Name, where, sentence.ToClause(rule.Summary), rule.Section)
+}
+
 func suspectNodes(state *trace.State) (changes []Change) {
 	for _, n := range state.Nodes[1:] {
-		add := func(condition string, verb sim.Verb) {
-			changes = append(changes, Change{Kind: NodeChange, Fact: fmt.Sprintf("%s is %s.", n.ID, condition),
-				Instruction: fmt.Sprintf("%s %s", verb, n.ID), actions: always(sim.Action{Do: verb, Node: n.ID})})
+		add := func(verb sim.Verb) {
+			changes = append(changes, Change{Kind: NodeChange, Instruction: fmt.Sprintf("%s %s", verb, n.ID), actions: always(sim.Action{Do: verb, Node: n.ID})})
 		}
 		if !n.Up {
-			add("down", sim.Restart)
+			add(sim.Restart)
 		} else if n.Paused != trace.NotPaused {
-			add("paused", sim.Resume)
+			add(sim.Resume)
 		}
 	}
 	return changes
@@ -136,15 +148,15 @@ func suspectCuts(state *trace.State) []Change {
 	reconnect := func(from, to raft.NodeID) sim.Action {
 		return sim.Action{Do: sim.ReconnectLink, Node: from, To: to, Keep: true}
 	}
-	heal := Change{Kind: LinkChange, Fact: "Several links are cut.", Instruction: "heal the network", actions: always(sim.Action{Do: sim.Heal, Keep: true})}
+	heal := Change{Kind: CutChange, Fact: "Several links are cut.", Instruction: "heal the network", actions: always(sim.Action{Do: sim.Heal, Keep: true})}
 	for _, l := range listLinks(len(state.Nodes) - 1) {
 		switch {
 		case state.Links[l.from][l.to] == trace.Open:
 		case state.Links[l.to][l.from] == trace.Open:
-			heal.parts = append(heal.parts, Change{Kind: LinkChange, Fact: fmt.Sprintf("The link from %s to %s is cut.", l.from, l.to),
+			heal.parts = append(heal.parts, Change{Kind: CutChange, Fact: fmt.Sprintf("The link from %s to %s is cut.", l.from, l.to),
 				Instruction: fmt.Sprintf("reconnect the link from %s to %s", l.from, l.to), actions: always(reconnect(l.from, l.to))})
 		case l.from < l.to:
-			heal.parts = append(heal.parts, Change{Kind: LinkChange, Fact: fmt.Sprintf("The links between %s and %s are cut.", l.from, l.to),
+			heal.parts = append(heal.parts, Change{Kind: CutChange, Fact: fmt.Sprintf("The links between %s and %s are cut.", l.from, l.to),
 				Instruction: fmt.Sprintf("reconnect %s and %s", l.from, l.to), actions: always(reconnect(l.from, l.to), reconnect(l.to, l.from))})
 		}
 	}
@@ -184,10 +196,11 @@ func suspectLinks(c *sim.Cluster, kind Kind, instruction string, describe func(s
 			continue
 		}
 		faulty = append(faulty, l)
-		whole.parts = append(whole.parts, Change{Kind: kind, Fact: fmt.Sprintf("The %s %s.", name, fault), Instruction: fmt.Sprintf(instruction, "the "+name),
-			actions: func(c *sim.Cluster) []sim.Action { return []sim.Action{editLink(c, l, edit)} }})
+		whole.parts = append(whole.parts, Change{Kind: kind, Fact: fmt.Sprintf("The %s %s.", name, fault), IsLocal: l != link{},
+			Instruction: fmt.Sprintf(instruction, "the "+name),
+			actions:     func(c *sim.Cluster) []sim.Action { return []sim.Action{editLink(c, l, edit)} }})
 	}
-	whole.Fact = joinFacts(whole.parts)
+	whole.Fact, whole.IsLocal = joinFacts(whole.parts), true
 	whole.actions = func(c *sim.Cluster) (actions []sim.Action) {
 		for _, l := range faulty {
 			actions = append(actions, editLink(c, l, edit))
@@ -204,7 +217,7 @@ func suspectLoss(c *sim.Cluster) []Change {
 		}
 		return fmt.Sprintf("loses %g%% of its messages", *s.LossPercent)
 	}
-	return suspectLinks(c, LinkChange, "stop the message loss on %s", describe, func(s *sim.NetworkSettings) { s.LossPercent = new(sim.Percent(0)) })
+	return suspectLinks(c, LossChange, "stop the message loss on %s", describe, func(s *sim.NetworkSettings) { s.LossPercent = new(sim.Percent(0)) })
 }
 
 // suspectMessages returns a change that releases the messages that the user has held, or has delayed beyond the end of a trial.
@@ -213,7 +226,7 @@ func suspectMessages(c *sim.Cluster, state *trace.State) []Change {
 	for _, n := range state.Nodes[1:] {
 		packets = append(packets, n.Inbox.All()...)
 	}
-	all := Change{Kind: MessageChange, Fact: "Several messages are being held.", Instruction: "release the held messages"}
+	all := Change{Kind: MessageChange, Instruction: "release the held messages"}
 	var actions []sim.Action
 	end := state.Time + trialTimeouts*timeUnit(c)
 	for _, p := range packets {
@@ -223,8 +236,7 @@ func suspectMessages(c *sim.Cluster, state *trace.State) []Change {
 		}
 		name, release := fmt.Sprintf("%s from %s to %s", p.Type, p.From, p.To), sim.Action{Do: sim.Release, Message: p.ID}
 		actions = append(actions, release)
-		all.parts = append(all.parts, Change{Kind: MessageChange, Fact: "The " + name + " is being held.",
-			Instruction: "release the " + name, actions: always(release)})
+		all.parts = append(all.parts, Change{Kind: MessageChange, Instruction: "release the " + name, actions: always(release)})
 	}
 	all.actions = always(actions...)
 	return group(all)
@@ -258,10 +270,11 @@ func suspectTiming(c *sim.Cluster) (changes []Change) {
 		setting.reset(&corrected)
 		value, subject := setting.format(c.NodeConfig(id)), id.String()
 		hasOtherValue := func(other raft.NodeID) bool { return setting.format(c.NodeConfig(other)) != value }
-		if !slices.ContainsFunc(raft.FirstNodes(c.Size()).IDs(), hasOtherValue) {
+		isLocal := slices.ContainsFunc(raft.FirstNodes(c.Size()).IDs(), hasOtherValue)
+		if !isLocal {
 			subject = "every node"
 		}
-		changes = append(changes, Change{Kind: TimingChange, actions: actions,
+		changes = append(changes, Change{Kind: TimingChange, actions: actions, IsLocal: isLocal,
 			Fact:        fmt.Sprintf("The %s of %s is %s.", setting.name, subject, value),
 			Instruction: fmt.Sprintf("set every node’s %s to %s", setting.name, setting.format(corrected))})
 	}

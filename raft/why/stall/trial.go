@@ -65,9 +65,9 @@ func (s *search) runTrial(changes []Change, timeouts int64, seed uint64) *Trial 
 	holds := s.Goal(t)
 	// A node must have its new settings before it restarts, and its links before it sends.
 	for _, change := range slices.SortedStableFunc(slices.Values(changes), func(x, y Change) int { return int(x.Kind - y.Kind) }) {
-		for _, action := range change.actions(t.Cluster) {
-			t.repairs = append(t.repairs, action)
-			t.apply(action)
+		t.repair(change.actions(t.Cluster))
+		if change.then != nil {
+			t.repair(change.then(t.Cluster))
 		}
 	}
 	if start := (sim.Action{Do: sim.SetTimers, Running: true}); t.Cluster.Apply(start) == nil { // It fails if they are already running.
@@ -77,6 +77,13 @@ func (s *search) runTrial(changes []Change, timeouts int64, seed uint64) *Trial 
 	t.runUntil(holds, timeouts)
 	t.wait = append(t.wait, WaitAction(t.elapsedMs))
 	return t
+}
+
+func (t *Trial) repair(actions []sim.Action) {
+	for _, action := range actions {
+		t.repairs = append(t.repairs, action)
+		t.apply(action)
+	}
 }
 
 // WaitAction returns the action that lets ms milliseconds pass.
@@ -111,9 +118,6 @@ const (
 	tenureTimeouts = 4 // tenureTimeouts is how long a leader must remain leader.
 	commitTimeouts = 4 // commitTimeouts is how long it may then take to commit a command.
 )
-
-// StableLeaderClause describes [StableLeader] for [Diagnosis.Describe].
-const StableLeaderClause = "a stable leader can commit commands"
 
 // StableLeader is the goal that a node stays leader for several election timeouts, and can then commit a command.
 func StableLeader(t *Trial) func() bool {

@@ -7,6 +7,7 @@ import { renderClientHistory } from './client-history.js'
 import { activateCommand, clientRequests } from '../actions/context-menus.js'
 import { whyButton, whyNotButton } from './why.js'
 import { requestCommands } from '../app/commands/menu-commands.js'
+import { describeRetryRisk } from '../model/history/requests.js'
 import { formatClientReason, formatEventTime } from '../model/text/format.js'
 import { nodeName, requestName } from '../model/text/names.js'
 import { CLIENT, isClient } from '../model/journal/types.js'
@@ -59,6 +60,8 @@ class ClientDetails extends Component {
   #renderRequest(client, request) {
     const { serial, command, node, sent, ended, response: answer, succeeded: done } = request
     const { state } = this.app.store
+    const { rules } = this.state.config
+    const risk = state && !done && describeRetryRisk(request, rules, state)
     const status = answer || (ended ? 'abandoned' : `waiting for ${nodeName(node)}`)
     return h(
       'li',
@@ -74,13 +77,13 @@ class ClientDetails extends Component {
           ' ',
           whyButton(this.app, { event: ended }, `Why did request ${requestName(serial)} end this way?`),
         ],
-        !ended && [
+        !done && [
           ' ',
           whyNotButton(
             this.app,
             { topic: 'request', request: serial },
             `Request ${requestName(serial)}`,
-            'Why no answer?',
+            'Why no result?',
           ),
         ],
         h(
@@ -89,11 +92,12 @@ class ClientDetails extends Component {
           'sent ',
           sent.map((seq, i) => [i > 0 && ', ', this.#renderAttempt(seq)]),
         ),
+        risk && h('p', { class: 'small warn' }, risk),
         h(
           'div',
           { class: 'row' },
           state &&
-            requestCommands(state, request).map(command =>
+            requestCommands(state, request, rules).map(command =>
               renderCommandButton(this.app, command, opener =>
                 activateCommand(this.app, () => command, { client }, opener),
               ),

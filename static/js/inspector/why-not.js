@@ -5,9 +5,10 @@ import { Component, defineComponent, stateKeys } from '../components/component.j
 import { icon } from '../components/icons.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { renderRemedyButtons } from '../actions/remedy-buttons.js'
+import { pluralize } from '../model/text/names.js'
 import { errorMessage } from '../net/api.js'
 
-/** @import { WhyNotAnswer, WhyNotCondition } from '../net/wire.js' */
+/** @import { WhyNotAnswer } from '../net/wire.js' */
 
 class WhyNotChecklist extends Component {
   static watchedKeys = stateKeys('explanation', 'cursor', 'branch', 'playing', 'connection')
@@ -21,7 +22,7 @@ class WhyNotChecklist extends Component {
   render() {
     const { explanation, playing } = this.state
     if (!explanation?.question) return []
-    if (playing) return [h('p', { class: 'muted' }, 'Pause to see the checklist.')]
+    if (playing) return [h('p', { class: 'muted' }, 'Pause to see the answer.')]
     void this.#load()
     const answer = this.#answer
     const content = !answer || typeof answer === 'string' ? h('p', null, answer ?? 'Checking…') : renderAnswer(answer)
@@ -31,6 +32,7 @@ class WhyNotChecklist extends Component {
     return [
       h('div', { role: 'status', 'aria-busy': String(this.#isLoading) }, content),
       remedy && h('div', { class: 'row remedy-buttons' }, renderRemedyButtons(this.app, remedy)),
+      typeof answer === 'object' && answer && renderEvidence(answer),
     ]
   }
 
@@ -49,34 +51,42 @@ class WhyNotChecklist extends Component {
 defineComponent('rp-why-not', WhyNotChecklist)
 
 /** @param {WhyNotAnswer} answer */
-const renderAnswer = ({ title, fact, conditions, round, cause, remedy }) => [
+const renderAnswer = ({ title, fact, obstacle, cause = [], reasons = [], remedy }) => [
   h('h2', null, noWrapNames(title)),
-  fact ? h('p', null, noWrapNames(fact)) : h('ol', { class: 'checklist' }, conditions.map(renderCondition)),
-  round && [
-    h('h3', null, 'What repeats'),
-    h('p', null, noWrapNames(round.summary)),
+  fact && h('p', null, noWrapNames(fact)),
+  obstacle &&
     h(
-      'ol',
-      { class: 'repeated-round small' },
-      round.steps.map(step => h('li', null, noWrapNames(step))),
+      'p',
+      { class: 'obstacle' },
+      h('strong', null, noWrapNames(`${obstacle}.`)),
+      noWrapNames(['', ...cause, ...reasons].join(' ')),
     ),
-  ],
-  cause && [h('h3', null, 'Cause'), h('p', null, noWrapNames(cause.join(' ')))],
-  remedy?.text && [h('h3', null, 'Remedy'), h('p', null, noWrapNames(remedy.text))],
+  remedy?.text && h('p', null, noWrapNames(remedy.text)),
 ]
 
-/** @param {WhyNotCondition} condition */
-const renderCondition = ({ text, met, details }) =>
-  h(
-    'li',
-    { class: met ? 'met' : 'unmet' },
-    icon(met ? 'check' : 'close'),
+/** Renders the parts of an answer that start folded. @param {WhyNotAnswer} answer */
+const renderEvidence = ({ met, round }) => [
+  round &&
     h(
-      'div',
-      null,
-      // The text of an unmet condition states the fact, so its prefix must not negate it.
-      h('span', { class: 'visually-hidden' }, met ? 'Met: ' : 'Obstacle: '),
-      h(met ? 'span' : 'strong', null, noWrapNames(text)),
-      details && h('p', { class: 'small' }, noWrapNames(details.join(' '))),
+      'details',
+      { key: 'round' },
+      h('summary', null, 'What repeats'),
+      h('p', null, noWrapNames(round.summary)),
+      h(
+        'ol',
+        { class: 'repeated-round small' },
+        round.steps.map(step => h('li', null, noWrapNames(step))),
+      ),
     ),
-  )
+  met &&
+    h(
+      'details',
+      { key: 'met' },
+      h('summary', null, `${pluralize(met.length, 'condition')} met`),
+      h(
+        'ol',
+        { class: 'checklist' },
+        met.map(text => h('li', null, icon('check'), h('span', null, noWrapNames(text)))),
+      ),
+    ),
+]

@@ -239,9 +239,8 @@
 /**
  * @typedef {{topic: 'entry'|'commit'|'apply'|'win'|'vote'|'leader'|'request', node?: number, index?: number,
  *   candidate?: number, request?: number}} WhyNotQuestion
- * @typedef {{text: string, met: boolean, details?: string[]}} WhyNotCondition
- * @typedef {{title: string, fact?: string, conditions: WhyNotCondition[], remedy?: ServerHint, cause?: string[],
- *   round?: {summary: string, steps: string[], count: number}}} WhyNotAnswer
+ * @typedef {{title: string, fact?: string, obstacle?: string, cause?: string[], reasons?: string[], met?: string[],
+ *   remedy?: ServerHint, round?: {summary: string, steps: string[], count: number}}} WhyNotAnswer
  */
 
 /**

@@ -103,7 +103,7 @@ export function listActionCommands(app, openDialog) {
   const clientCount = config.clients?.count ?? 1
   const clientActions = Array.from({ length: clientCount }, (_, i) => CLIENT + i).flatMap(client => {
     const requests = listClientRequests(branch.journal, state.n, client, Boolean(config.clients?.timeout))
-    return flattenMenu(clientCommands(state, requests)).map(command => ({
+    return flattenMenu(clientCommands(state, requests, config.rules)).map(command => ({
       ...convert('Actions', command, { client }),
       label: `${client === CLIENT ? 'Client' : nodeName(client)}: ${command.label}`,
       searchOnly: command.dialog !== 'command',

@@ -1,5 +1,6 @@
 // Lists the commands for nodes, clients, pending messages and the cluster's membership, in menu order.
 
+import { describeRetryRisk } from '../../model/history/requests.js'
 import { formatOverrides } from '../../model/text/format.js'
 import { FOLLOWER, HELD, LEADER, CLIENT } from '../../model/journal/types.js'
 import { lastCompactableIndex } from '../../model/journal/reported-state.js'
@@ -440,15 +441,16 @@ export function messageCommands(waiting, all) {
 /**
  * @param {State} state
  * @param {ClientRequest[]} requests  The requests that this client has sent.
+ * @param {Record<string, boolean>} rules  The rules in the run's configuration.
  * @returns {MenuCommand[]}
  */
-export function clientCommands(state, requests) {
+export function clientCommands(state, requests, rules) {
   const last = requests[requests.length - 1]
   /** @type {MenuCommand[]} */
   const lastRequestCommands = last
-    ? requestCommands(state, last).map(command => ({
+    ? requestCommands(state, last, rules).map(command => ({
         ...command,
-        note: `${requestName(last.serial)}: ${last.command}`,
+        note: command.note || `${requestName(last.serial)}: ${last.command}`,
       }))
     : ['Retry', 'Abandon'].map(label => ({ label, key: '', disabledReason: 'no request sent yet' }))
   return [
@@ -462,19 +464,22 @@ export function clientCommands(state, requests) {
  * Returns the commands that retry or abandon a client request.
  * @param {State} state
  * @param {ClientRequest} request
+ * @param {Record<string, boolean>} rules  The rules in the run's configuration.
  * @returns {MenuCommand[]}
  */
-export function requestCommands(state, { serial, node: lastTarget, ended }) {
+export function requestCommands(state, request, rules) {
+  const { serial, node: lastTarget, ended } = request
+  const risk = describeRetryRisk(request, rules, state)
   const requestId = { client: CLIENT + (serial >>> 24), request: serial & 0xffffff }
   const retries = state.nodes.slice(1).map(({ id }) => ({
     label: `to ${nodeName(id)}`,
     key: '',
     disabledReason: '',
-    note: id === lastTarget ? 'target of the last attempt' : '',
+    note: [risk, id === lastTarget && 'Target of the last attempt.'].filter(Boolean).join(' '),
     action: { do: 'retry', node: id, ...requestId },
   }))
   return [
-    { label: 'Retry', key: CLIENT_KEYS.retry.key, disabledReason: '', submenu: retries, rank: 2 },
+    { label: 'Retry', key: CLIENT_KEYS.retry.key, disabledReason: '', submenu: retries, rank: 2, note: risk },
     {
       label: 'Abandon',
       key: CLIENT_KEYS.abandon.key,

@@ -10,8 +10,9 @@ import { LEADER } from '../../model/journal/types.js'
  */
 export function findChecklistQuestion({ nodes }, target) {
   if ('role' in target) {
-    const { id, up, role } = nodes[target.role]
-    return up && role !== LEADER ? { topic: 'win', node: id } : undefined
+    const { id, up, role, term } = nodes[target.role]
+    const mayBeStale = nodes.slice(1).some(other => other.term > term)
+    return up && (role !== LEADER || mayBeStale) ? { topic: 'win', node: id } : undefined
   }
   if (!('entry' in target)) return undefined
   const { entry: node, index } = target

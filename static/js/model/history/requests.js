@@ -10,9 +10,11 @@
  *   it is still waiting
  * @property {string} response  the text of the response, or '' if there is none. Unless the response is a result, the
  *   text says whether the request was not applied or its outcome is unknown.
+ * @property {boolean} mayBeApplied  whether the command may have been applied, or may be later, as far as the client knows
  * @property {boolean} succeeded  whether the response is a result, as opposed to a redirect, retry or rejection
  */
 import { isClient } from '../journal/types.js'
+import { parseNodeOverrides } from '../rules/node-config.js'
 import { messageText } from '../text/format.js'
 
 /** @import { Journal } from '../journal/journal.js' */
@@ -38,7 +40,12 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
     // A late response to an earlier attempt says nothing about a retry that the client has sent since.
     const resent = message(journal.event(request.sent[request.sent.length - 1]).m).rs
     const text = messageText(resent ? { ...response, na: undefined } : response)
-    Object.assign(request, { ended: seq, response: text, succeeded: response.st === 'result' })
+    Object.assign(request, {
+      ended: seq,
+      response: text,
+      succeeded: response.st === 'result',
+      mayBeApplied: Boolean(resent) || !response.na,
+    })
   }
   for (let seq = 1; seq <= upTo; seq++) {
     const e = journal.event(seq)
@@ -47,7 +54,16 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
       const before = all.get(s)
       const sent = [...(before?.sent ?? []), seq]
       if (!client || f === client)
-        all.set(s, { serial: s, command: x, node: o, sent, ended: 0, response: '', succeeded: false })
+        all.set(s, {
+          serial: s,
+          command: x,
+          node: o,
+          sent,
+          ended: 0,
+          response: '',
+          succeeded: false,
+          mayBeApplied: true,
+        })
     } else if (e.k === 'forget') {
       const request = all.get(message(journal.event(e.by ?? 0).m).s ?? 0)
       if (request) request.ended = seq
@@ -56,4 +72,22 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
     }
   }
   return [...all.values()]
+}
+
+/** Matches the commands that change the state machine. */
+const WRITE_COMMAND = /^(set|add|delete) /
+
+/**
+ * Warns that a retry can repeat a write, unless it is known not to have been applied or every node detects duplicates.
+ * @param {ClientRequest} request
+ * @param {Record<string, boolean>} clusterRules
+ * @param {import('../journal/types.js').State} state
+ * @returns {string} a sentence, or '' if a retry is safe
+ */
+export function describeRetryRisk({ command, mayBeApplied }, clusterRules, state) {
+  if (!mayBeApplied || !WRITE_COMMAND.test(command)) return ''
+  const overridden = state.nodes.slice(1).map(({ own }) => ({ ...clusterRules, ...parseNodeOverrides(own).rules }))
+  // A rule that was turned on during the run knows nothing of the earlier requests.
+  const detectsDuplicates = [clusterRules, ...overridden].every(rules => rules.exactlyOnce || rules.sessions)
+  return detectsDuplicates ? '' : `A retry can apply “${command}” twice, because exactlyOnce is off.`
 }

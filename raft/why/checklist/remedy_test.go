@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
+	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/raft/why/checklist"
@@ -23,16 +24,27 @@ var stuckRuns = flag.Int("stuck-runs", 200, "the number of random stuck runs who
 const (
 	preVoteDeadlock = "timeout: N-3, drain, isolate: N-1, request: {node: N-3, command: set y 5}, drain, campaign: N-1, campaign: N-1, " +
 		"crash: N-3, rejoin: N-1, timers: running, wait: 8000"
+	appliedBySuccessor = elected + ", request: {node: N-1, command: add x 5}" + toN2 + ", crash: N-1, timeout: N-2, drain"
 	withoutTermInReply = "rules: {preVote: true, termInPreVoteReply: false}"
 )
 
 var leaderQuestion = checklist.Question{Topic: checklist.Leader}
 
 func init() {
-	for _, format := range []string{"No leader is stable enough to commit commands",
-		"On a copy of the cluster that ran for %d ms, no stable leader committed a command."} {
+	for _, format := range []string{"%s will not remain a working leader while the timers run", "The cause is unknown."} {
 		claims[format] = func(w *world) bool { return !getsStableLeader(w.run) }
 	}
+	claims["Leaders keep changing"] = func(w *world) bool {
+		return len(slices.DeleteFunc(slices.Clone(w.events), func(e *trace.Event) bool {
+			role, changed := e.Value(trace.Role)
+			return !changed || raft.Role(role) != raft.Leader
+		})) > 1 && !getsStableLeader(w.run)
+	}
+	claims["The nodes fail to elect a leader"] = func(w *world) bool { return w.where(leads) == 0 && !getsStableLeader(w.run) }
+	claims["Without %s, the other nodes fail to elect a leader"] = func(w *world) bool {
+		return w.set(0)&w.where(runs) == 0 && w.where(leads) == 0 && !getsStableLeader(w.run)
+	}
+	claims["The leader, %s, has lost its majority, but no other node replaces it"] = func(w *world) bool { return leads(w.node(0)) && !getsStableLeader(w.run) }
 	claims["There has been no leader for %d ms."] = func(w *world) bool {
 		ms := int64(w.number(0))
 		return w.isLeaderlessFor(ms) && !w.isLeaderlessFor(ms+1)
@@ -90,9 +102,52 @@ func commitsCommand(start *sim.Cluster, id raft.NodeID) bool {
 	return false
 }
 
-// checkRemedy carries out a remedy on a fork of run, and returns an error unless the thing that q asks about has then happened.
+// findExecutions returns the indexes of the committed entries of each request to write. It counts at most one if the rules detect duplicates.
+func findExecutions(run *sim.Run) map[raft.RequestID]map[raft.Index]bool {
+	executions := map[raft.RequestID]map[raft.Index]bool{}
+	state, rules := trace.NewState(run.Config().Nodes), run.Config().Rules
+	for e := range run.Journal().Events(0) {
+		if e.Node == raft.None || int(e.Node) >= len(state.Nodes) {
+			state.Apply(e)
+			continue
+		}
+		log := state.Nodes[e.Node].Log
+		first, entries := log.FirstIndex(), slices.Concat(log.EntriesFrom(log.FirstIndex()), e.Entries)
+		if state.Apply(e); state.Nodes[e.Node].Role != raft.Leader {
+			continue
+		}
+		for i, entry := range entries[:min(len(entries), max(int(state.Nodes[e.Node].LastApplied+1)-int(first), 0))] {
+			isDetected := len(executions[entry.Serial]) > 0 && (rules.ExactlyOnce || rules.Sessions)
+			if isWrite := entry.Kind == raft.CommandEntry && !raft.IsRead(entry.Command); !isWrite || isDetected {
+				continue
+			}
+			if executions[entry.Serial] == nil {
+				executions[entry.Serial] = map[raft.Index]bool{}
+			}
+			executions[entry.Serial][first+raft.Index(i)] = true
+		}
+	}
+	return executions
+}
+
+// checkHarm returns an error if after, which continues run, violates another invariant or applies a command once more.
+func checkHarm(run, after *sim.Run) error {
+	known := len(invariant.CheckJournal(run.Journal()).Violations())
+	if violations := invariant.CheckJournal(after.Journal()).Violations(); len(violations) > known {
+		return fmt.Errorf("the remedy causes a violation: %v", violations[known])
+	}
+	earlier := findExecutions(run)
+	for id, indexes := range findExecutions(after) {
+		if len(indexes) > max(len(earlier[id]), 1) {
+			return fmt.Errorf("the remedy applies request %s twice", id)
+		}
+	}
+	return nil
+}
+
+// checkRemedy carries out a remedy on a fork of run. It returns an error if that does harm, or unless the very thing that q asks about has then happened.
 func checkRemedy(run *sim.Run, q checklist.Question, remedy checklist.Hint) error {
-	if remedy.Text == "" {
+	if len(remedy.Actions) == 0 {
 		return nil
 	}
 	fork, err := run.Fork(run.Journal().Len())
@@ -106,13 +161,18 @@ func checkRemedy(run *sim.Run, q checklist.Question, remedy checklist.Hint) erro
 	}
 	w := world{State: fork.Journal().Last(), run: fork}
 	n, works := &w.Nodes[q.Node], false
+	old := &run.Journal().Last().Nodes[q.Node]
+	keepsEntry := old.Log.LastIndex() < q.Index || agree(old, n, q.Index)
 	switch q.Topic {
 	case checklist.Entry:
-		works = n.Log.LastIndex() >= q.Index
+		// The entry is the leader's, or one that some log has or had.
+		was := world{State: run.Journal().Last()}
+		exists := was.where(func(old *trace.NodeState) bool { return old.Log.LastIndex() >= q.Index }) != 0
+		works = n.Log.LastIndex() >= q.Index && (!exists || was.where(func(old *trace.NodeState) bool { return agree(old, n, q.Index) }) != 0)
 	case checklist.Commit:
-		works = n.CommitIndex >= q.Index
+		works = n.CommitIndex >= q.Index && keepsEntry
 	case checklist.Apply:
-		works = n.LastApplied >= q.Index
+		works = n.LastApplied >= q.Index && keepsEntry
 	case checklist.Win:
 		works = n.Role == raft.Leader
 	case checklist.Vote:
@@ -123,14 +183,15 @@ func checkRemedy(run *sim.Run, q checklist.Question, remedy checklist.Hint) erro
 	case checklist.Request:
 		for seq := run.Journal().Len() + 1; seq <= w.Seq && !works; seq++ {
 			if e := fork.Journal().Event(seq); e.Kind == trace.Handle && e.Node.IsClient() {
-				works = fork.Journal().Message(e.Message).Serial == q.Request
+				m := fork.Journal().Message(e.Message)
+				works = m.Serial == q.Request && m.Status == raft.Result
 			}
 		}
 	}
 	if !works {
 		return fmt.Errorf("the remedy %q does not work", remedy.Text)
 	}
-	return nil
+	return checkHarm(run, fork)
 }
 
 // ask returns the answer to q at the end of run, after checking its remedy.
@@ -155,36 +216,48 @@ func TestStallsAreExplainedByTheSmallestChange(t *testing.T) {
 	}{
 		"disabled rule": {withoutTermInReply, preVoteDeadlock, leaderQuestion, "Turn on “Include the term in pre-vote rejections”", []string{
 			"There has been no leader for 8000 ms.", "The rule “Include the term in pre-vote rejections” (termInPreVoteReply) is off.",
-			"The copy also reaches it if you restart N-3.", "times in the last 8000 ms.", "(PreVoteReply)"}},
+			"times in the last 8000 ms.", "(PreVoteReply)"}},
 		"removed node": {"timers: {mode: running}\nrules: {notifyRemoved: false}\noverrides: {N-1: {electionTimeout: 140}}",
 			"wait: 200, isolate: N-3, request: {node: N-1, command: leave N-3}, wait: 100, heal, wait: 3000", leaderQuestion,
 			"Turn on “Stick with an active leader”",
 			[]string{"N-3 has been removed but does not know it.", "N-1 receives RequestVote from N-3 and steps down.", "N-1 becomes leader."}},
 		"stale leader": {"", elected + ", isolate: N-1, timeout: N-2, drain, crash: N-2, reconnect: {from: N-1, to: N-3}, timers: running, wait: 1000",
-			leaderQuestion, "Restart N-2", []string{"The leader, N-1, exchanges messages with no other voter"}},
+			leaderQuestion, "Reconnect the link from N-3 to N-1", []string{"The leader, N-1, exchanges messages with no other voter"}},
 		"running learner": {"", elected + ", request: {node: N-1, command: learner N-4}, drain, crash: N-2, crash: N-3", leaderQuestion, "Restart N-2",
-			[]string{"N-1 is the only running voter", "The copy also reaches it if you restart N-3."}},
+			[]string{"N-1 is the only running voter"}},
 		"snapshot over a stale log": {"rules: {snapshotDiscardsLog: false}", staleLog, checklist.Question{Topic: checklist.Entry, Node: 1, Index: 4},
 			"Turn on “Discard a log that conflicts with a snapshot”", []string{"N-1 receives InstallSnapshot from N-2.", "N-2 receives a rejection from N-1"}},
 		"total loss": {"", elected + ", network: {lossPercent: 100}, request: {node: N-1, command: set x 1}", leaderQuestion,
 			"Stop the message loss on the network", []string{"The network loses 100% of its messages."}},
 		"loss on one link": {"", elected + ", crash: N-2, network: {from: N-1, to: N-3, lossPercent: 100}, request: {node: N-1, command: set x 1}",
-			checklist.Question{Topic: checklist.Entry, Node: 3, Index: 2}, "Restart N-2",
-			[]string{"also reaches it if you stop the message loss on the link from N-1 to N-3"}},
+			checklist.Question{Topic: checklist.Entry, Node: 3, Index: 2}, "Stop the message loss on the link from N-1 to N-3", nil},
 		"two of three crashed nodes": {"nodes: 5", elected + ", crash: [N-2, N-3, N-4, N-5]", leaderQuestion, "Restart N-2 and restart N-3", nil},
 		"node and link": {"", elected + ", isolate: N-3, pause: N-3, request: {node: N-1, command: set x 1}, drain",
-			checklist.Question{Topic: checklist.Apply, Node: 3, Index: 2}, "Resume N-3 and reconnect N-1 and N-3", nil},
+			checklist.Question{Topic: checklist.Apply, Node: 3, Index: 2}, "Reconnect N-1 and N-3 and resume N-3", nil},
 		"held request": {"", elected + ", request: {node: N-1, command: set x 1, hold: request}", request, "Release the ClientRequest from client to N-1", nil},
 		"deposed leader’s client": {"rules: {failPendingOnStepDown: false}", elected + ", request: {node: N-1, command: set x 1}, drop: {all: true}, " +
 			"timeout: N-2, drain", request, "Retry request 1 at N-2", nil},
 		"slow heartbeats": {"timers: {mode: running, heartbeatInterval: 400}", "wait: 3000", leaderQuestion, "Set every node’s heartbeat interval to 50 ms",
-			[]string{"A leader has stepped down", "The heartbeat interval (400 ms) is too long", "The heartbeat interval of every node is 400 ms."}},
-		"removed candidate": {"", elected + ", request: {node: N-1, command: leave N-3}, drain", checklist.Question{Topic: checklist.Win, Node: 3}, "",
+			[]string{"A leader has stepped down", "The heartbeat interval (400 ms) is too long"}},
+		"removed candidate": {"", elected + ", request: {node: N-1, command: leave N-3}, drain", checklist.Question{Topic: checklist.Win, Node: 3}, "No remedy was found.",
 			[]string{"N-3 is not in the configuration of the leader, N-1, but its own configuration still lists it as a voter (§6)."}},
 		"no change": {"", committed,
-			checklist.Question{Topic: checklist.Commit, Node: 2, Index: 2}, "Send a heartbeat from N-1", []string{"No change is needed."}},
+			checklist.Question{Topic: checklist.Commit, Node: 2, Index: 2}, "Send a heartbeat from N-1", nil},
 		"new election":    {"", committed + ", crash: N-1", checklist.Question{Topic: checklist.Commit, Node: 2, Index: 2}, "Click N-2 and choose Time out", nil},
-		"no known change": {"", committed, checklist.Question{Topic: checklist.Entry, Node: 2, Index: 9}, "", []string{"No cause is confirmed"}},
+		"no known change": {"", committed, checklist.Question{Topic: checklist.Entry, Node: 2, Index: 9}, "No remedy was found.", nil},
+		"lost response": {"", elected + ", request: {node: N-1, command: add x 1, hold: response}, drain, drop: {from: N-1, to: C-1}", request,
+			"No safe remedy was found. If you retry request 1 at N-1, “add x 1” is applied twice.", []string{"has already been applied", "(exactlyOnce)"}},
+		"applied by the successor":         {"", appliedBySuccessor, request, "No safe remedy was found.", []string{"“add x 5” has already been applied", "(exactlyOnce)"}},
+		"not yet applied by the successor": {"", proposed + toN2 + ", crash: N-1", request, "No safe remedy was found.", []string{"“set x 1” is applied twice"}},
+		"applied exactly once":             {"rules: {exactlyOnce: true}", appliedBySuccessor, request, "Retry request 1 at N-2", nil},
+		"never replicated":                 {"", proposed + ", drop: {all: true}, crash: N-1", request, "Retry request 1 at the leader after 1500 ms", nil},
+		"error is no result":               {"", elected + ", crash: N-2, crash: N-3" + setX + ", drain", request, "Restart N-2", []string{"N-2 and N-3 are down."}},
+		"no-op is another entry":           {"disk: buffered", proposed + ", crash: N-1, restart: N-1", entry(1, 2), "", []string{"lost for good"}},
+		"unsafe restart":                   {"", "isolate: N-3, " + committed + ", crash: N-1, crash: N-2, wipe: N-1, heal", leaderQuestion, "Restart N-2", nil},
+		"only an unsafe remedy": {"rules: {voteComparesLogs: false}", "isolate: N-3, " + committed + ", crash: N-1, heal, timeout: N-3, drop: {all: true}, timeout: N-3", win(3),
+			"No safe remedy was found.", []string{"the run violates Leader Completeness"}},
+		"load": {"rules: {chunkedSnapshots: true, chunkSize: 1, snapshotAfter: 3, preVote: true}", restartingSnapshots, entry(3, 2),
+			"Stop sending commands", []string{"while clients sent 40 new requests"}},
 	} {
 		run := play(t, c.settings, c.steps)
 		answer := ask(t, run, c.q)
@@ -197,19 +270,29 @@ func TestStallsAreExplainedByTheSmallestChange(t *testing.T) {
 				t.Errorf("%s: got %s\nwant %q", name, text, want)
 			}
 		}
-		if notice := checklist.Suggest(run); c.q == leaderQuestion && !strings.HasSuffix(notice.Text, answer.Remedy.Text) {
+		if notice := suggest(run); c.q == leaderQuestion && !strings.HasSuffix(notice.Text, answer.Remedy.Text) {
 			t.Errorf("%s: got the notice %+v, want the remedy %q", name, notice, answer.Remedy.Text)
 		}
 	}
 }
 
-func TestRoundIsCountedExactly(t *testing.T) {
-	run := play(t, "timers: {mode: running}\noverrides: {N-1: {electionTimeout: 200}}", "crash: N-2, crash: N-3, wait: 1100")
+func TestRoundIsCountedExactlyAndIsMoreThanTimeouts(t *testing.T) {
+	const settings = "timers: {mode: running}\noverrides: {N-1: {electionTimeout: 200}, N-2: {electionTimeout: 60000}}"
+	if round := ask(t, play(t, settings, "crash: N-2, crash: N-3, wait: 1100"), leaderQuestion).Round; round != nil {
+		t.Errorf("got the round %v for a node that only times out", round)
+	}
+	run := play(t, settings, "crash: N-1, timeout: N-2, drain: {until: {elected: N-2}}, wait: 40, crash: N-2, crash: N-3, restart: N-2, restart: N-1, wait: 1100")
 	const want = "&{This cycle has occurred 5 times in the last 1100 ms. [The election timer of N-1 expires. " +
-		"RequestVote from N-1 to N-2 is lost. RequestVote from N-1 to N-3 is lost.] 5}"
-	if got := fmt.Sprint(ask(t, run, leaderQuestion).Round); got != want {
+		"N-1 receives a rejection from N-2 (RequestVoteReply).] 5}"
+	if got := fmt.Sprint(ask(t, run, win(1)).Round); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
+}
+
+// needsNoChange reports whether the remedy only lets the run continue.
+func needsNoChange(answer checklist.Answer) bool {
+	fix := answer.Remedy.Fix
+	return len(answer.Remedy.Actions) > 0 && (fix == nil || fix.Actions[0].Do == sim.RunPolicy)
 }
 
 func TestEveryLivenessBugInTheLibraryHasARemedyOrEndsByItself(t *testing.T) {
@@ -221,7 +304,7 @@ func TestEveryLivenessBugInTheLibraryHasARemedyOrEndsByItself(t *testing.T) {
 		"strictTimerReset":    {leaderQuestion, "Turn on “Reset the election timer sparingly”"},
 		"termInPreVoteReply":  {leaderQuestion, "Turn on “Include the term in pre-vote rejections”"},
 		"snapshotDiscardsLog": {checklist.Question{Topic: checklist.Entry, Node: 3, Index: 4}, "Turn on “Discard a log that conflicts with a snapshot”"},
-		"learnerCatchUp":      {leaderQuestion, "Restart N-3"}, // The rule can no longer help, because N-4 is already a voter.
+		"learnerCatchUp":      {leaderQuestion, "Reconnect N-1 and N-4"}, // The rule can no longer help, because N-4 is already a voter.
 	}
 	for _, rule := range raft.RuleList {
 		scenario, err := lang.Load(rule.Name)
@@ -235,7 +318,7 @@ func TestEveryLivenessBugInTheLibraryHasARemedyOrEndsByItself(t *testing.T) {
 		want, isStuck := stalls[rule.Name]
 		delete(stalls, rule.Name)
 		if !isStuck {
-			if answer := ask(t, player.Run(), leaderQuestion); answer.Fact == "" && !strings.HasPrefix(answer.Cause[0], "No change is needed.") {
+			if answer := ask(t, player.Run(), leaderQuestion); answer.Fact == "" && !needsNoChange(answer) {
 				t.Errorf("%s: got %+v, want no stall", rule.Name, answer)
 			}
 		} else if answer := ask(t, player.Run(), want.q); !strings.HasPrefix(answer.Remedy.Text, want.remedy) {
@@ -277,8 +360,12 @@ func newFaultyRun(t *testing.T, seed uint64) (*sim.Run, checklist.Question) {
 	questions := slices.DeleteFunc(listQuestions(run, g.Rand.IntN), func(q checklist.Question) bool {
 		return w.where(func(n *trace.NodeState) bool { return n.Log.LastIndex() >= q.Index }) == 0
 	})
-	if seed%2 == 0 {
+	requests := slices.DeleteFunc(slices.Clone(questions), func(q checklist.Question) bool { return q.Topic != checklist.Request })
+	if seed%3 == 0 {
 		return run, leaderQuestion
+	}
+	if seed%3 == 1 && len(requests) > 0 {
+		questions = requests
 	}
 	return run, questions[g.Rand.IntN(len(questions))]
 }
@@ -290,18 +377,15 @@ func TestRemediesReachTheGoalInRandomStuckRuns(t *testing.T) {
 		before := run.Cluster().Fingerprint()
 		answer, err := checklist.WhyNot(run, run.Journal().Len(), q, nil)
 		err = errors.Join(err, checkRemedy(run, q, answer.Remedy))
-		if answer.Fact != "" || strings.Contains(fmt.Sprint(answer.Cause), "No change is needed.") && err == nil {
+		if answer.Fact != "" || needsNoChange(answer) && err == nil {
 			continue
 		}
 		stuck[q.Topic]++
 		total++
-		if answer.Remedy.Fix == nil {
+		if answer.Remedy.Text == "No remedy was found." {
 			unconfirmed[q.Topic]++
 			totalUnconfirmed++
-			t.Logf("seed %d: %s %s", n, answer.Title, answer.Cause)
-		}
-		if (answer.Remedy.Fix == nil) != strings.Contains(fmt.Sprint(answer.Cause), "No cause is confirmed") {
-			err = errors.Join(err, errors.New("the cause and the remedy disagree"))
+			t.Logf("seed %d: %s %s", n, answer.Title, flatten(answer))
 		}
 		if run.Cluster().Fingerprint() != before {
 			err = errors.Join(err, errors.New("the trials changed the cluster"))
@@ -310,9 +394,9 @@ func TestRemediesReachTheGoalInRandomStuckRuns(t *testing.T) {
 			t.Errorf("%+v: %v\n%+v\nreplay: go test ./raft/why/checklist -run %s -seed %d", q, err, answer, t.Name(), n)
 		}
 	}
-	t.Logf("no cause is confirmed in %d of %d stuck runs: %v of %v", totalUnconfirmed, total, unconfirmed, stuck)
+	t.Logf("no remedy was found in %d of %d stuck runs: %v of %v", totalUnconfirmed, total, unconfirmed, stuck)
 	if *seed == 0 && totalUnconfirmed > total/10 {
-		t.Errorf("no cause is confirmed in %d of %d stuck runs", totalUnconfirmed, total)
+		t.Errorf("no remedy was found in %d of %d stuck runs", totalUnconfirmed, total)
 	}
 }
 
@@ -327,8 +411,9 @@ func BenchmarkSuggest(b *testing.B) {
 	} {
 		b.Run(c[0], func(b *testing.B) {
 			run := play(b, c[1], c[2])
+			checker := invariant.CheckJournal(run.Journal())
 			for b.Loop() {
-				checklist.Suggest(run)
+				checklist.Suggest(run, checker)
 			}
 		})
 	}
@@ -338,11 +423,11 @@ func TestStallNoticeIsBoundedDeterministicAndYields(t *testing.T) {
 	run := play(t, "nodes: 9\nnetwork: {lossPercent: 90}\ntimers: {mode: running}", "crash: [N-1, N-2, N-3, N-4, N-5, N-6, N-7], wait: 1000")
 	steps := 0 // The simulator yields before each step of a node.
 	run.Cluster().SetYield(func() { steps++ })
-	first := checklist.Suggest(run)
+	first := suggest(run)
 	if steps < 1000 || steps > 45_000 {
 		t.Errorf("the trials yielded %d times", steps)
 	}
-	if second := checklist.Suggest(run); !reflect.DeepEqual(first, second) {
+	if second := suggest(run); !reflect.DeepEqual(first, second) {
 		t.Errorf("got %+v and then %+v", first, second)
 	}
 }
