@@ -90,7 +90,7 @@ chromiumTest(
     const app = await openPage({}, await createSession(server, playedScenario(steps)))
     await app.skipAll()
     await app.waitForRole(1, 'follower', 2)
-    await app.waitForText(/^N-3 has been removed but does not know it\./)
+    await app.waitForText(/N-3 has been removed but does not know it\./)
     const replay = app.button('Replay with the rule on')
     await replay.click()
     await app.waitForRole(1, 'leader', 1)

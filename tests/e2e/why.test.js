@@ -64,7 +64,7 @@ for (const [device, options] of Object.entries({
     await app.page.getByRole('gridcell', { name: 'N-3, no entry 2' })[press]()
     await heading(app, 'Why doesn’t N-3 have entry 2?').waitFor()
     await answer(app)
-      .locator('.unmet')
+      .locator('.obstacle')
       .getByText(/dropped/)
       .first()
       .waitFor()
@@ -157,10 +157,7 @@ chromiumTest('a retry that would repeat a command gets a warning and the safe fo
     'timeout: N-1, drain, request: {node: N-1, command: add x 5}, deliver: {to: N-2}, crash: N-1, timeout: N-2, drain'
   const app = await openPage({}, await createSession(server, scenario(steps)))
   await app.skipAll()
-  await app.page
-    .getByRole('button', { name: /^Client/ })
-    .first()
-    .press('i')
+  await app.clientHeader('client').click()
   await app.page.getByText('A retry can apply “add x 5” twice').waitFor()
   await app.page.getByText('Why no result?').click()
   await answer(app).getByText('“add x 5” has already been applied').waitFor()

@@ -62,6 +62,7 @@ test('retries count as one request, and each client has its own requests', () =>
     ended: 12,
     response: 'x = 1',
     succeeded: true,
+    mayBeApplied: true,
   })
   const [other] = listClientRequests(journal, journal.length, 17, false)
   assert.deepEqual([other.node, other.ended, other.response], [1, 8, ''], 'C-2 should have abandoned its request')

@@ -373,6 +373,9 @@ var claims = map[string]func(w *world) bool{
 	"%s are down.":                func(w *world) bool { return w.set(0)&w.where(func(n *trace.NodeState) bool { return n.Up }) == 0 },
 	"%s is paused.":               func(w *world) bool { return w.node(0).Paused != trace.NotPaused },
 	"%s is waiting for its disk.": func(w *world) bool { return w.node(0).Disk.Writes > 0 },
+	"%s is waiting for its disk, which takes up to %d ms.": func(w *world) bool {
+		return w.node(0).Disk.Writes > 0 && w.run.Cluster().NodeConfig(w.node(0).ID).DiskLatency[1] == int64(w.number(1))
+	},
 	"%s is a %s in term %d.": func(w *world) bool {
 		if w.leader == nil && leads(w.node(0)) {
 			w.leader = w.node(0)
@@ -429,9 +432,11 @@ var claims = map[string]func(w *world) bool{
 	"%s committed the entry, but crashed before %s learned of the commit.": func(w *world) bool {
 		return !w.node(0).Up && w.knowers(w.Seq)&(w.set(0)|w.set(1)) == w.set(0)
 	},
-	"%s has not accepted a leaderCommit of at least %d": func(w *world) bool { return w.node(0).CommitIndex < w.index(1) },
-	"%s has not accepted entry %d from the leader":      func(w *world) bool { return !agree(w.node(0), w.leader, w.index(1)) },
-	"%s is in the leader’s configuration":               func(w *world) bool { return (w.leader.Configuration.Members()|w.leader.Joining)&w.set(0) != 0 },
+	"%s has not learned from the leader that entry %d is committed": func(w *world) bool { return w.node(0).CommitIndex < w.index(1) },
+	"%s has not accepted entry %d from the leader":                  func(w *world) bool { return !agree(w.node(0), w.leader, w.index(1)) },
+	"%s is in the leader’s configuration": func(w *world) bool {
+		return (w.leader.Configuration.Members()|w.leader.Joining)&w.set(0) != 0
+	},
 
 	"The client has stopped waiting": func(w *world) bool {
 		return w.run.Cluster().Clone().Apply(sim.Action{Do: sim.Abandon, Client: w.q.Request.Client(), Request: w.q.Request.Number()}) != nil
@@ -451,7 +456,7 @@ var claims = map[string]func(w *world) bool{
 	},
 	"%s will never respond": hasCrashedSinceArrival,
 	"%s crashed before it responded, and a crash makes a node forget its waiting clients (§8).": hasCrashedSinceArrival,
-	"The client has received an error": func(w *world) bool {
+	"The response is not a result": func(w *world) bool {
 		return w.handled(w.attempt().Seq, func(m trace.Message) bool { return w.isResponse(m) && m.Status != raft.Result }) != nil
 	},
 	"“%s” has already been applied, and only the result has not reached the client": func(w *world) bool {
@@ -536,7 +541,13 @@ type auditor struct {
 	reached   map[string]int
 }
 
+// faultList matches a sentence that joins several faults.
+var faultList = regexp.MustCompile(`^(.*? (?:down|paused|cut)), and (.*)$`)
+
 func (a *auditor) check(w *world, text string) error {
+	if parts := faultList.FindStringSubmatch(text); parts != nil {
+		return errors.Join(a.check(w, parts[1]), a.check(w, strings.ToUpper(parts[2][:1])+parts[2][1:]))
+	}
 	for _, s := range a.sentences {
 		claim, want := claims[s.format], true
 		if claim == nil {

@@ -224,6 +224,26 @@ var messageClaims = map[string]func(w *world) bool{
 	"%s from %s to %s is in flight and is due in %d ms.": func(w *world) bool {
 		return w.isQueued(trace.NotHeld, func(p trace.Packet) bool { return p.Due == w.Time+int64(w.number(3)) })
 	},
+	"%s from %s to %s is in flight on a link whose latency is up to %d ms.": func(w *world) bool {
+		return w.isQueued(trace.NotHeld, anyPacket) && w.run.Cluster().Link(w.node(1).ID, w.node(2).ID).LatencyMax == int64(w.number(3))
+	},
+	"A pending %s from %s to %s still reaches that index.": func(w *world) bool {
+		return w.pending(func(p trace.Packet) bool {
+			return p.From == w.node(1).ID && p.To == w.node(2).ID && reach(p.Message) >= w.q.Index
+		})
+	},
+	"%s has a backlog of %d entries for %s, and maxEntries limits each message to %d.": func(w *world) bool {
+		return w.node(0).Log.LastIndex()-w.node(0).Progress[w.node(2).ID].MatchIndex >= w.index(1) && w.rules(w.node(0)).MaxEntries == w.number(3)
+	},
+	"%s lost entry %d when its disk was wiped.": func(w *world) bool {
+		return w.last(func(e *trace.Event) bool {
+			return e.Kind == trace.Wipe && e.Node == w.node(0).ID && w.before(e).Nodes[e.Node].Log.LastIndex() >= w.index(1)
+		}) != nil
+	},
+	"%s started an election for term %d: its timer can expire after %d ms, and %s sends heartbeats only every %d ms at clock speed %s.": func(w *world) bool {
+		leader := w.run.Cluster().NodeConfig(w.node(3).ID)
+		return w.campaign().Running && w.number(2) <= w.number(4) && leader.Heartbeat*1000/int64(leader.ClockPerMille) == int64(w.number(4))
+	},
 	"%s rejected the %s from %s: %s.":   handledWith("rejected: "),
 	"%s ignored the %s from %s: %s.":    handledWith("ignored: "),
 	"%s handled the %s from %s: it %s.": handledWith(""),
@@ -326,7 +346,10 @@ var messageClaims = map[string]func(w *world) bool{
 		return w.set(1) == w.node(0).Configuration.Members()
 	},
 
-	"The client received a result from %s.":                func(w *world) bool { return w.hasResponse("result", 0) },
+	"The client received the result of “%s”.": func(w *world) bool {
+		isResult := func(m trace.Message) bool { return w.isResponse(m) && m.Status == raft.Result }
+		return w.attempt().Created[0].Text == w.args[0] && w.handled(w.attempt().Seq, isResult) != nil
+	},
 	"The client received a %s response from %s, which %s.": func(w *world) bool { return w.hasResponse(w.args[0], 1) && w.noted(1, 2) },
 	"The client abandoned the request, so it ignores any response.": func(w *world) bool {
 		return w.last(func(e *trace.Event) bool { return e.Kind == trace.Abandon && e.Seq > w.attempt().Seq }) != nil
@@ -382,9 +405,10 @@ var messageClaims = map[string]func(w *world) bool{
 		return w.Running && max(w.node(0).ElectionDue-w.Time, 0) == int64(w.number(1))
 	},
 	"%s follows %s, whose heartbeats reset its election timer (§5.2).": func(w *world) bool {
-		return leads(w.node(1)) && w.node(0).Leader == w.node(1).ID && w.node(0).CurrentTerm <= w.node(1).CurrentTerm && w.Links[w.node(1).ID][w.node(0).ID] == trace.Open
+		return leads(w.node(1)) && w.node(0).Leader == w.node(1).ID && w.node(0).CurrentTerm <= w.node(1).CurrentTerm &&
+			w.Links[w.node(1).ID][w.node(0).ID] == trace.Open
 	},
-	"%s does not know that its leader, %s, can no longer reach it.": func(w *world) bool {
+	"%s does not know that it has lost contact with its leader, %s.": func(w *world) bool {
 		return w.node(0).Leader == w.node(1).ID && (!runs(w.node(1)) || w.Links[w.node(1).ID][w.node(0).ID] != trace.Open)
 	},
 	"%s does not know that %s has been elected in the later term %d": func(w *world) bool {

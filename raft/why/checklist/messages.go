@@ -123,6 +123,8 @@ func (a *advisor) describePending(subject string, p *trace.Packet) string {
 		return say("%s from %s to %s is being held.", subject, p.From, p.To)
 	case !p.From.IsClient() && slices.ContainsFunc(a.node(p.From).Outbox.All(), isThis):
 		return say("%s from %s to %s is still in the outbox.", subject, p.From, p.To)
+	case !p.From.IsClient() && !p.To.IsClient() && a.isSlow(a.cluster.MaxLatency(p.From, p.To)):
+		return say("%s from %s to %s is in flight on a link whose latency is up to %d ms.", subject, p.From, p.To, a.cluster.MaxLatency(p.From, p.To))
 	case a.state.Running && p.Due > a.state.Time:
 		return say("%s from %s to %s is in flight and is due in %d ms.", subject, p.From, p.To, p.Due-a.state.Time)
 	}
@@ -217,6 +219,9 @@ const recentRequests = 8
 
 // describeExchange says how the latest attempt ended, and which message is still on its way.
 func (a *advisor) describeExchange(x exchange) (details []string) {
+	if d := x.findPending(); d.pending != nil && d.pending.Hold != trace.NotHeld {
+		return a.describeFate("The", d)
+	}
 	request, reply := findLastSettled(x.requests), findLastSettled(x.replies)
 	isSuperseded := reply.handled != 0 && reply.created <= request.created
 	if isSuperseded {

@@ -37,7 +37,10 @@ func (c *checklist) addRemedy(q Question, t target, d stall.Diagnosis) {
 	case stall.Reached:
 		c.addWait(q, t, d)
 	case stall.Confirmed:
-		c.Cause, c.Round, c.Remedy = c.describeCause(d), c.findRound(q), c.newRemedy(d)
+		c.Cause, c.Remedy = c.describeCause(d), c.newRemedy(d)
+		if !slices.ContainsFunc(d.Changes, isTimingChange) { // Bad timing makes the order of the steps random.
+			c.Round = c.findRound(q)
+		}
 	case stall.Unexplained:
 		c.Round, c.Remedy = c.findRound(q), Hint{Text: noRemedy}
 	}
@@ -87,23 +90,22 @@ func isTimingChange(c stall.Change) bool { return c.Kind == stall.TimingChange }
 // describeCause states the rules and settings that the remedy in d corrects, unless it also needs a change of another kind. The
 // checklist itself reports crashes, held messages and cut links, except for links that only make leaders unstable.
 func (c *checklist) describeCause(d stall.Diagnosis) (cause []string) {
+	needsTiming, h := slices.ContainsFunc(d.Changes, isTimingChange), c.readHistory()
+	if hasTimeouts := c.isUnstable || h.losses > 1 || h.leaderlessMs > 0; needsTiming && !hasTimeouts {
+		return nil // Faster links also help a cluster whose timeouts do no harm, for example by clearing a backlog.
+	}
 	timing := ""
-	if slices.ContainsFunc(d.Changes, isTimingChange) {
-		timing = c.cluster.DescribeTiming(c.running&c.members, c.leader == nil && c.readHistory().losses < 2)
+	if needsTiming {
+		timing = c.cluster.DescribeTiming(c.running&c.members, c.leader == nil && h.losses < 2)
 	}
 	if timing != "" {
 		cause = append(cause, timing)
 	}
 	for _, change := range d.Changes {
-		switch {
-		case change.Fact == "" || change.Kind == stall.CutChange:
-			if !c.isUnstable {
-				return nil
-			}
-		case isTimingChange(change) && timing != "" && !change.IsLocal:
-			continue
+		if isReported := change.Fact == "" || change.Kind == stall.CutChange; isReported && !c.isUnstable {
+			return nil
 		}
-		if change.Fact != "" {
+		if isCovered := isTimingChange(change) && timing != "" && !change.IsLocal; change.Fact != "" && !isCovered {
 			cause = append(cause, change.Fact)
 		}
 	}

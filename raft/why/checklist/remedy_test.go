@@ -31,7 +31,7 @@ const (
 var leaderQuestion = checklist.Question{Topic: checklist.Leader}
 
 func init() {
-	for _, format := range []string{"%s will not remain a working leader while the timers run", "The cause is unknown."} {
+	for _, format := range []string{"The cluster will not keep a leader while the timers run", "The cause is unknown."} {
 		claims[format] = func(w *world) bool { return !getsStableLeader(w.run) }
 	}
 	claims["Leaders keep changing"] = func(w *world) bool {
@@ -239,7 +239,7 @@ func TestStallsAreExplainedByTheSmallestChange(t *testing.T) {
 			"timeout: N-2, drain", request, "Retry request 1 at N-2", nil},
 		"slow heartbeats": {"timers: {mode: running, heartbeatInterval: 400}", "wait: 3000", leaderQuestion, "Set every node’s heartbeat interval to 50 ms",
 			[]string{"A leader has stepped down", "The heartbeat interval (400 ms) is too long"}},
-		"removed candidate": {"", elected + ", request: {node: N-1, command: leave N-3}, drain", checklist.Question{Topic: checklist.Win, Node: 3}, "No remedy was found.",
+		"removed candidate": {"", elected + ", request: {node: N-1, command: leave N-3}, drain", win(3), "No remedy was found.",
 			[]string{"N-3 is not in the configuration of the leader, N-1, but its own configuration still lists it as a voter (§6)."}},
 		"no change": {"", committed,
 			checklist.Question{Topic: checklist.Commit, Node: 2, Index: 2}, "Send a heartbeat from N-1", nil},
@@ -247,14 +247,16 @@ func TestStallsAreExplainedByTheSmallestChange(t *testing.T) {
 		"no known change": {"", committed, checklist.Question{Topic: checklist.Entry, Node: 2, Index: 9}, "No remedy was found.", nil},
 		"lost response": {"", elected + ", request: {node: N-1, command: add x 1, hold: response}, drain, drop: {from: N-1, to: C-1}", request,
 			"No safe remedy was found. If you retry request 1 at N-1, “add x 1” is applied twice.", []string{"has already been applied", "(exactlyOnce)"}},
-		"applied by the successor":         {"", appliedBySuccessor, request, "No safe remedy was found.", []string{"“add x 5” has already been applied", "(exactlyOnce)"}},
+		"applied by the successor": {"", appliedBySuccessor, request, "No safe remedy was found.",
+			[]string{"“add x 5” has already been applied", "(exactlyOnce)"}},
 		"not yet applied by the successor": {"", proposed + toN2 + ", crash: N-1", request, "No safe remedy was found.", []string{"“set x 1” is applied twice"}},
 		"applied exactly once":             {"rules: {exactlyOnce: true}", appliedBySuccessor, request, "Retry request 1 at N-2", nil},
-		"never replicated":                 {"", proposed + ", drop: {all: true}, crash: N-1", request, "Retry request 1 at the leader after 1500 ms", nil},
-		"error is no result":               {"", elected + ", crash: N-2, crash: N-3" + setX + ", drain", request, "Restart N-2", []string{"N-2 and N-3 are down."}},
-		"no-op is another entry":           {"disk: buffered", proposed + ", crash: N-1, restart: N-1", entry(1, 2), "", []string{"lost for good"}},
-		"unsafe restart":                   {"", "isolate: N-3, " + committed + ", crash: N-1, crash: N-2, wipe: N-1, heal", leaderQuestion, "Restart N-2", nil},
-		"only an unsafe remedy": {"rules: {voteComparesLogs: false}", "isolate: N-3, " + committed + ", crash: N-1, heal, timeout: N-3, drop: {all: true}, timeout: N-3", win(3),
+		"never replicated": {"", proposed + ", drop: {all: true}, crash: N-1", request,
+			"Let the timers run for 1500 ms and retry request 1 at the leader", nil},
+		"error is no result":     {"", elected + ", crash: N-2, crash: N-3" + setX + ", drain", request, "Restart N-2", []string{"N-2 and N-3 are down."}},
+		"no-op is another entry": {"disk: buffered", proposed + ", crash: N-1, restart: N-1", entry(1, 2), "", []string{"lost for good"}},
+		"unsafe restart":         {"", "isolate: N-3, " + committed + ", crash: N-1, crash: N-2, wipe: N-1, heal", leaderQuestion, "Restart N-2", nil},
+		"only an unsafe remedy": {"rules: {voteComparesLogs: false}", "isolate: N-3, " + committed + ", crash: N-1, heal", win(3),
 			"No safe remedy was found.", []string{"the run violates Leader Completeness"}},
 		"load": {"rules: {chunkedSnapshots: true, chunkSize: 1, snapshotAfter: 3, preVote: true}", restartingSnapshots, entry(3, 2),
 			"Stop sending commands", []string{"while clients sent 40 new requests"}},

@@ -90,8 +90,8 @@ func (a *advisor) findEntryTarget(q Question) (t target) {
 	}
 	t.holds = func(c *sim.Cluster) bool {
 		n := c.Observe(q.Node)
-		own := termAt(&n.Log, q.Index)
-		return hasReached(n) && (own == term || isSettled && hasEntry(&n.Log, q.Index, term))
+		isSameEntry := termAt(&n.Log, q.Index) == term || isSettled && hasEntry(&n.Log, q.Index, term)
+		return hasReached(n) && isSameEntry
 	}
 	t.goal = func(trial *stall.Trial) func() bool {
 		// A snapshot hides which entry was committed, so the goal watches the first node that commits one.
@@ -104,7 +104,8 @@ func (a *advisor) findEntryTarget(q Question) (t target) {
 		})
 		return func() bool {
 			n := trial.Cluster.Observe(q.Node)
-			return t.holds(trial.Cluster) || committed == term && hasReached(n) && n.Log.SnapshotIndex >= q.Index
+			isInSnapshot := committed == term && n.Log.SnapshotIndex >= q.Index
+			return t.holds(trial.Cluster) || isInSnapshot && hasReached(n)
 		}
 	}
 	return t
@@ -126,10 +127,12 @@ func (a *advisor) settle() (actions []sim.Action, ms int64) {
 func (a *advisor) listElectionInputs(id raft.NodeID) []stall.Change {
 	inputs := []stall.Change{stall.Input("time out "+id.String(), sim.Action{Do: sim.Timeout, Node: id})}
 	if a.leader != nil && a.leader.ID != id {
-		inputs = append(inputs, stall.Input(fmt.Sprintf("transfer leadership from %s to %s", a.leader.ID, id), sim.Action{Do: sim.Transfer, Node: a.leader.ID, To: id}))
+		transfer := sim.Action{Do: sim.Transfer, Node: a.leader.ID, To: id}
+		inputs = append(inputs, stall.Input(fmt.Sprintf("transfer leadership from %s to %s", a.leader.ID, id), transfer))
 	}
 	wait, ms := a.settle()
-	return append(inputs, stall.Input(fmt.Sprintf("force an election at %s after %d ms", id, ms), append(wait, sim.Action{Do: sim.Campaign, Node: id})...))
+	instruction := fmt.Sprintf("let the timers run for %d ms and force an election at %s", ms, id)
+	return append(inputs, stall.Input(instruction, append(wait, sim.Action{Do: sim.Campaign, Node: id})...))
 }
 
 // findRequestTarget returns the target of a successful response to the request id.
@@ -147,7 +150,7 @@ func (a *advisor) findRequestTarget(id raft.RequestID) (t target) {
 		t.inputs = append(t.inputs, stall.Input(fmt.Sprintf("retry request %s at %s", id, a.leader.ID), retryAt(a.leader.ID)))
 	}
 	wait, ms := a.settle()
-	later := stall.Input(fmt.Sprintf("retry request %s at the leader after %d ms", id, ms), wait...).Then(func(c *sim.Cluster) []sim.Action {
+	later := stall.Input(fmt.Sprintf("let the timers run for %d ms and retry request %s at the leader", ms, id), wait...).Then(func(c *sim.Cluster) []sim.Action {
 		leaders := slices.DeleteFunc(c.State().Nodes[1:], func(n trace.NodeState) bool { return !n.Up || n.Role != raft.Leader })
 		if len(leaders) == 0 {
 			return nil

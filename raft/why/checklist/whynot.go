@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/sentence"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/raft/why/stall"
@@ -243,7 +244,7 @@ func (a *advisor) describeLinks(from, to raft.NodeID) []string {
 	return a.describeLink(to, from)
 }
 
-// describeUnreachable is like describeLinks for several nodes. It uses one sentence for those that are down, and one for those that are cut off.
+// describeUnreachable is like describeLinks for several nodes. It returns at most one sentence, because a cluster may tolerate each fault alone.
 func (a *advisor) describeUnreachable(from raft.NodeID, nodes raft.NodeSet) (reasons []string) {
 	down := a.selectNodes(nodes, func(n *trace.NodeState) bool { return !n.Up })
 	if down.Len() > 1 {
@@ -256,13 +257,27 @@ func (a *advisor) describeUnreachable(from raft.NodeID, nodes raft.NodeSet) (rea
 	for _, id := range slices.Concat(a.selectNodes(nodes&a.running, anyNode).IDs(), a.selectNodes(nodes&^a.running, anyNode).IDs()) {
 		reasons = append(reasons, a.describeLinks(from, id)...)
 	}
-	return reasons
+	if len(reasons) == 0 {
+		return nil
+	}
+	for i, reason := range reasons {
+		reasons[i] = sentence.ToClause(reason)
+	}
+	return []string{sentence.Capitalize(strings.Join(reasons, ", and ")) + "."}
+}
+
+// isSlow reports whether a latency of ms milliseconds is worth mentioning.
+func (a *advisor) isSlow(ms int64) bool {
+	return a.state.Running && ms > a.cluster.Config().Timers.Heartbeat
 }
 
 // describeDisk says that the node has unflushed writes, if it does.
 func (a *advisor) describeDisk(id raft.NodeID) []string {
 	if a.node(id).Disk.Writes == 0 {
 		return nil
+	}
+	if ms := a.cluster.NodeConfig(id).DiskLatency[1]; a.isSlow(ms) {
+		return []string{say("%s is waiting for its disk, which takes up to %d ms.", id, ms)}
 	}
 	return []string{say("%s is waiting for its disk.", id)}
 }

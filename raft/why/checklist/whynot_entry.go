@@ -237,7 +237,7 @@ func (c *checklist) explainUnknownCommit(leader, n *trace.NodeState, index raft.
 			c.requireCommit(leader, index)
 		}
 	default:
-		c.requireAppend(leader, n, say("%s has not accepted a leaderCommit of at least %d", n.ID, index), c.describeCommitNotice(leader, n.ID, index))
+		c.requireAppend(leader, n, say("%s has not learned from the leader that entry %d is committed", n.ID, index), c.describeCommitNotice(leader, n.ID, index))
 	}
 }
 
@@ -254,10 +254,13 @@ func (c *checklist) requireAnyEntry(index raft.Index) bool {
 	for _, n := range c.nodesByLog() {
 		losses = append(losses, c.describeLostEntry(n, index)...)
 	}
-	if c.isFinal = len(losses) > 0 && !c.canReappear(index); c.isFinal {
+	if copies := c.describeCopies(index); copies != nil {
+		return c.fail(say("No node has an entry at index %d", index), append(copies, losses...)...)
+	}
+	if c.isFinal = len(losses) > 0; c.isFinal {
 		return c.fail(say("Entry %d is lost for good", index), losses[0], say("No node has a copy, so only another entry can take index %d.", index))
 	}
-	c.fail(say("No node has an entry at index %d", index), append(losses, c.describeUnappendedRequest()...)...)
+	c.fail(say("No node has an entry at index %d", index), c.describeUnappendedRequest()...)
 	if c.leader == nil {
 		c.addReasons(c.describeMissingLeader()...)
 	}
@@ -268,13 +271,18 @@ func (c *checklist) requireAnyEntry(index raft.Index) bool {
 	return false
 }
 
-// canReappear reports whether an entry at index, which no log reaches, is still in a pending message or on a disk.
-func (a *advisor) canReappear(index raft.Index) bool {
-	carriesEntry := func(p trace.Packet) bool {
-		return (p.Type == raft.AppendEntries || p.Type == raft.InstallSnapshot) && lastIndexIn(p.Message.Message) >= index
+// describeCopies names a pending message or a disk that still has an entry at index, which no log reaches. It returns nil if there is none.
+func (a *advisor) describeCopies(index raft.Index) []string {
+	for _, p := range a.listPending() {
+		if isReplication := p.Type == raft.AppendEntries || p.Type == raft.InstallSnapshot; isReplication && lastIndexIn(p.Message.Message) >= index {
+			return []string{say("A pending %s from %s to %s still reaches that index.", p.Type, p.From, p.To)}
+		}
 	}
 	isOnDisk := func(n *trace.NodeState) bool { return n.Disk.Writes > 0 && n.Disk.LastIndex >= index }
-	return slices.ContainsFunc(a.listPending(), carriesEntry) || a.selectNodes(^raft.NodeSet(0), isOnDisk) != 0
+	if id := a.selectNodes(^raft.NodeSet(0), isOnDisk).Next(raft.None); id != raft.None {
+		return a.describeDisk(id)
+	}
+	return nil
 }
 
 // describeUnappendedRequest says what became of the latest client request, unless it produced an entry.

@@ -92,7 +92,7 @@ func (a *advisor) describeReplication(leader *trace.NodeState, id raft.NodeID, i
 		if restarts := a.countSnapshotRestarts(leader, id); restarts >= minRounds {
 			return []string{say("%s keeps taking new snapshots, and each restarts the transfer to %s, which has happened %d times.", leader.ID, id, restarts), need}
 		}
-		details = append(details, need)
+		return slices.Concat(details, exchange, []string{need})
 	}
 	if !slices.ContainsFunc(x.requests, func(d delivery) bool { return lastIndexIn(d.message) >= index }) {
 		details = append(details, a.describeUnsentEntry(leader, id, index)...)
@@ -125,6 +125,9 @@ func storesEntry(n, leader *trace.NodeState, index raft.Index) bool {
 
 func (a *advisor) describeUnsentEntry(leader *trace.NodeState, id raft.NodeID, index raft.Index) []string {
 	if next := leader.Progress[id].NextIndex; next > 0 && next < index {
+		if limit := a.cluster.NodeConfig(leader.ID).Rules.MaxEntries; limit > 0 && int(index-next) > limit {
+			return []string{say("%s has a backlog of %d entries for %s, and maxEntries limits each message to %d.", leader.ID, index-next+1, id, limit)}
+		}
 		return []string{say("%s has not sent entry %d to %s, which has yet to acknowledge entry %d.", leader.ID, index, id, next)}
 	}
 	return append([]string{say("%s has not sent entry %d to %s in this term.", leader.ID, index, id)}, a.describeDisk(leader.ID)...)
@@ -152,6 +155,9 @@ func (a *advisor) describeLostEntry(n *trace.NodeState, index raft.Index) []stri
 	}
 	if e.Kind == trace.Crash && a.run.Journal().StateAt(e.Seq - 1).Nodes[n.ID].Disk.Writes > 0 {
 		return []string{say("%s crashed before it had flushed entry %d to its disk.", n.ID, index)}
+	}
+	if e.Kind == trace.Wipe {
+		return []string{say("%s lost entry %d when its disk was wiped.", n.ID, index)}
 	}
 	if e.Kind == trace.Handle {
 		m := a.run.Journal().Message(e.Message)

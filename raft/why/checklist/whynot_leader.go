@@ -16,6 +16,13 @@ func (c *checklist) requireElectionPrerequisites() bool {
 	return c.requireRunningMajority() && c.requireConnectedMajority() && c.requireElectableLog()
 }
 
+// describeLostMajority says why no election can succeed, or returns nil if one can.
+func (a *advisor) describeLostMajority() []string {
+	election := checklist{advisor: a}
+	election.requireElectionPrerequisites()
+	return election.Reasons
+}
+
 // explainLeader answers the topic [Leader], given the diagnosis for the goal of a stable leader.
 func (c *checklist) explainLeader(d stall.Diagnosis) {
 	switch id := c.findWorkingLeader(); {
@@ -66,8 +73,8 @@ func (c *checklist) explainInstability() {
 		c.fail(say("The leader, %s, has lost its majority, but no other node replaces it", c.leader.ID), c.describeIsolation(c.leader)...)
 		c.addReasons(c.describeNextTimeout()...)
 		c.isUnstable = len(c.Reasons) == 0
-	case c.leader != nil:
-		c.fail(say("%s will not remain a working leader while the timers run", c.leader.ID))
+	case h.leaderlessMs < 2*c.cluster.Config().Timers.ElectionMax:
+		c.fail(say("The cluster will not keep a leader while the timers run"))
 	case stopped != 0:
 		c.fail(say("Without %s, the other nodes fail to elect a leader", listNodes(stopped)))
 	default:

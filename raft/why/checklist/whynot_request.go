@@ -27,6 +27,7 @@ func (c *checklist) explainRequest(id raft.RequestID) bool {
 		}
 		return e.Seq == sent.Seq
 	})
+	command := sent.Created[0].Text
 	switch {
 	case end.Kind == trace.Abandon:
 		c.fail(say("The client has stopped waiting"), say("The client abandoned the request, so it ignores any response."))
@@ -34,15 +35,20 @@ func (c *checklist) explainRequest(id raft.RequestID) bool {
 	case end.Kind != trace.Handle:
 		c.explainAttempt(c.node(sent.Node), c.trackMessage(sent.Seq, isRequest), c.trackMessage(sent.Seq, isResponse))
 	case c.run.Journal().Message(end.Message).Status == raft.Result:
-		c.Title, c.Fact = fmt.Sprintf("Has request %s been answered?", id), say("The client received a result from %s.", c.run.Journal().Message(end.Message).From)
+		c.Title, c.Fact = fmt.Sprintf("Has request %s been answered?", id), say("The client received the result of “%s”.", command)
 		return true
 	default:
 		c.Title = fmt.Sprintf("Why hasn’t request %s succeeded?", id)
-		c.fail(say("The client has received an error"), c.describeResponse(c.run.Journal().Message(end.Message)))
+		response := c.run.Journal().Message(end.Message)
+		c.fail(say("The response is not a result"), c.describeLostMajority()...)
+		if c.run.Journal().StateAt(sent.Seq).Nodes[response.From].Role == raft.Leader {
+			c.addReasons(c.describeStepDown(response.From, sent.Seq)...)
+		}
+		c.addReasons(c.describeResponse(response))
 	}
 	if applied := c.listApplications()[id]; len(applied) > 0 && applied[0].seq <= c.state.Seq {
 		c.Reasons = append(c.Reasons, c.Obstacle+".")[:1] // What happened to the entry no longer matters.
-		c.Obstacle = say("“%s” has already been applied, and only the result has not reached the client", applied[0].command)
+		c.Obstacle = say("“%s” has already been applied, and only the result has not reached the client", command)
 	}
 	return true
 }
@@ -55,6 +61,9 @@ func (c *checklist) explainAttempt(n *trace.NodeState, request, response deliver
 		return
 	}
 	if !c.require(request.handled != 0, say("The request has reached %s", n.ID), say("The request has not reached %s", n.ID), c.describeDelivery(request)...) {
+		if c.cluster.Config().Clients.Timeout > 0 { // The client tries one node after another, so this attempt is not the point.
+			c.Reasons = append(c.describeLostMajority(), c.Reasons...)
+		}
 		return
 	}
 	if c.findFirstEvent(request.handled, func(e *trace.Event) bool { return e.Node == n.ID && isCrash(e) }) != nil {

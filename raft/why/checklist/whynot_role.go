@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
 
@@ -60,7 +61,7 @@ func (a *advisor) describeTimer(id raft.NodeID) (details []string) {
 		details = append(details, say("The election timer of %s expires in %d ms.", id, max(n.ElectionDue-a.state.Time, 0)))
 	}
 	if hasLeader && !isReached {
-		details = append(details, say("%s does not know that its leader, %s, can no longer reach it.", id, n.Leader))
+		details = append(details, say("%s does not know that it has lost contact with its leader, %s.", id, n.Leader))
 	}
 	return details
 }
@@ -108,12 +109,17 @@ func (a *advisor) describeChallenge(leader *trace.NodeState, seq int) []string {
 	if e == nil || e.Node == leader.ID {
 		return nil
 	}
-	then := a.run.Journal().StateAt(e.Seq)
+	then, sender, rival := a.run.Journal().StateAt(e.Seq), a.cluster.NodeConfig(leader.ID), a.cluster.NodeConfig(e.Node)
+	interval, timeout := sender.ToClusterTime(sender.Heartbeat), rival.ToClusterTime(rival.ElectionMin)
+	isReconfiguration := func(later *trace.Event) bool { return later.Kind == trace.Configure }
 	switch term := then.Nodes[e.Node].CurrentTerm; {
 	case then.Nodes[leader.ID].Paused != trace.NotPaused:
 		return []string{say("%s started an election for term %d while %s was paused.", e.Node, term, leader.ID)}
 	case then.Links[leader.ID][e.Node] != trace.Open:
 		return []string{say("%s started an election for term %d while the link from %s was cut.", e.Node, term, leader.ID)}
+	case then.Running && interval >= timeout && a.findFirstEvent(e.Seq, isReconfiguration) == nil:
+		return []string{say("%s started an election for term %d: its timer can expire after %d ms, and %s sends heartbeats only every %d ms at clock speed %s.",
+			e.Node, term, timeout, leader.ID, interval, fmt.Sprint(sim.ClockSpeedOf(sender.ClockPerMille)))}
 	default:
 		return []string{say("%s started an election for term %d.", e.Node, term)}
 	}
@@ -124,8 +130,8 @@ var startsElection = withCode(raft.NoteElectionStarted, raft.NoteForcedElection,
 
 // describeMissingLeader says why no leader is running: either no election can succeed, or the last leader is gone and has not been replaced yet.
 func (a *advisor) describeMissingLeader() (details []string) {
-	if election := (checklist{advisor: a}); !election.requireElectionPrerequisites() {
-		return election.Reasons
+	if reasons := a.describeLostMajority(); reasons != nil {
+		return reasons
 	}
 	if e := a.findLastEvent(becomesLeader); e == nil {
 		details = []string{say("No node has won an election yet.")}

@@ -145,11 +145,11 @@ func StableLeader(t *Trial) func() bool {
 	}
 }
 
-// canCommit reports whether the leader commits a command that it receives now. It uses another copy, so that
-// the trial remains what the user would see.
+// canCommit reports whether the leader commits a command that it receives now, or one from its backlog. It uses another
+// copy, so that the trial remains what the user would see.
 func (t *Trial) canCommit(leader raft.NodeID) bool {
 	probe, before := t.search.copyCluster(t.Cluster), t.Cluster.Observe(leader)
-	term, index := before.CurrentTerm, before.Log.LastIndex()+1
+	term, index := before.CurrentTerm, max(before.CommitIndex, before.LastApplied)+1
 	// While the timers are stopped, a request arrives immediately and cannot be lost.
 	probe.apply(sim.Action{Do: sim.SetTimers})
 	probe.apply(sim.Action{Do: sim.Request, Node: leader, Command: "set x 1"})

@@ -441,7 +441,7 @@ export function messageCommands(waiting, all) {
 /**
  * @param {State} state
  * @param {ClientRequest[]} requests  The requests that this client has sent.
- * @param {Record<string, boolean>} rules  The rules in the run's configuration.
+ * @param {Record<string, boolean>|undefined} rules  The rules in the run's configuration.
  * @returns {MenuCommand[]}
  */
 export function clientCommands(state, requests, rules) {
@@ -464,7 +464,7 @@ export function clientCommands(state, requests, rules) {
  * Returns the commands that retry or abandon a client request.
  * @param {State} state
  * @param {ClientRequest} request
- * @param {Record<string, boolean>} rules  The rules in the run's configuration.
+ * @param {Record<string, boolean>|undefined} rules  The rules in the run's configuration.
  * @returns {MenuCommand[]}
  */
 export function requestCommands(state, request, rules) {

@@ -80,7 +80,7 @@ const WRITE_COMMAND = /^(set|add|delete) /
 /**
  * Warns that a retry can repeat a write, unless it is known not to have been applied or every node detects duplicates.
  * @param {ClientRequest} request
- * @param {Record<string, boolean>} clusterRules
+ * @param {Record<string, boolean>|undefined} clusterRules
  * @param {import('../journal/types.js').State} state
  * @returns {string} a sentence, or '' if a retry is safe
  */
@@ -88,6 +88,6 @@ export function describeRetryRisk({ command, mayBeApplied }, clusterRules, state
   if (!mayBeApplied || !WRITE_COMMAND.test(command)) return ''
   const overridden = state.nodes.slice(1).map(({ own }) => ({ ...clusterRules, ...parseNodeOverrides(own).rules }))
   // A rule that was turned on during the run knows nothing of the earlier requests.
-  const detectsDuplicates = [clusterRules, ...overridden].every(rules => rules.exactlyOnce || rules.sessions)
+  const detectsDuplicates = [clusterRules, ...overridden].every(rules => rules?.exactlyOnce || rules?.sessions)
   return detectsDuplicates ? '' : `A retry can apply “${command}” twice, because exactlyOnce is off.`
 }
