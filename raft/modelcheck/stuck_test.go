@@ -80,7 +80,7 @@ func TestLivenessVerdictsGiveReasons(t *testing.T) {
 	at := func(verb sim.Verb, id raft.NodeID) sim.Action { return sim.Action{Do: verb, Node: id} }
 	request := func(command string) sim.Action { return sim.Action{Do: sim.Request, Node: 1, Command: command} }
 	drain, deaf := sim.Action{Do: sim.RunPolicy, Policy: sim.Drain}, actions{cut(2, 1), cut(3, 1)}
-	const blocked = "if you reconnect the link from N-2 to N-1,"
+	const blocked = "if you reconnect the link from N-2 to N-1."
 	for name, c := range map[string]struct {
 		nodes   int
 		rules   string  // the rules to turn on

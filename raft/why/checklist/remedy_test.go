@@ -256,7 +256,8 @@ func TestStallsAreExplainedByTheSmallestChange(t *testing.T) {
 		"error is no result":     {"", elected + ", crash: N-2, crash: N-3" + setX + ", drain", request, "Restart N-2", []string{"N-2 and N-3 are down."}},
 		"no-op is another entry": {"disk: buffered", proposed + ", crash: N-1, restart: N-1", entry(1, 2), "", []string{"lost for good"}},
 		"unsafe restart":         {"", "isolate: N-3, " + committed + ", crash: N-1, crash: N-2, wipe: N-1, heal", leaderQuestion, "Restart N-2", nil},
-		"only an unsafe remedy": {"rules: {voteComparesLogs: false}", "isolate: N-3, " + committed + ", crash: N-1, heal", win(3),
+		"only an unsafe remedy": {"rules: {voteComparesLogs: false}", "isolate: N-3, " + committed +
+			", crash: N-1, heal, timeout: N-3, drop: {all: true}, timeout: N-3", win(3),
 			"No safe remedy was found.", []string{"the run violates Leader Completeness"}},
 		"load": {"rules: {chunkedSnapshots: true, chunkSize: 1, snapshotAfter: 3, preVote: true}", restartingSnapshots, entry(3, 2),
 			"Stop sending commands", []string{"while clients sent 40 new requests"}},
@@ -347,11 +348,14 @@ func newFaultyRun(t *testing.T, seed uint64) (*sim.Run, checklist.Question) {
 	case 1:
 		config.Network.LatencyMin, config.Network.LatencyMax = 200, 400
 	}
+	config.Rules.VoteComparesLogs = g.Rand.IntN(5) != 0 // Without the rule, a remedy can lose committed entries.
 	run, err := sim.NewRun(config)
 	if err != nil {
 		t.Fatal(err)
 	}
 	g.Try(run, 10+g.Rand.IntN(40))
+	g.Mix = randomrun.Mix{}.Moves(2, randomrun.Request("add x 1").AtLeader()).Verbs(3, sim.Deliver).Verbs(1, sim.Drop)
+	g.Try(run, g.Rand.IntN(8)) // A write that is under way tempts a remedy to retry it.
 	loss := sim.Action{Do: sim.SetNetwork, Network: &sim.NetworkSettings{LossPercent: new(sim.Percent(70 + g.Rand.IntN(31)))}}
 	g.Mix = randomrun.Mix{}.Verbs(4, sim.CutLink).Verbs(2, sim.Crash, sim.Pause, sim.Isolate, sim.Delay).Moves(1, randomrun.Always(loss))
 	g.Try(run, g.Rand.IntN(5))
