@@ -137,8 +137,10 @@ var examples = []struct {
 	{"", proposed + toN2 + ", isolate: N-1, timeout: N-2, drain", request(1), "only the result has not reached the client. N-1 is a stale leader"},
 	{"", proposed + toN2 + ", drop: {all: true}, timeout: N-2, drain", request(1), "has not reached the client. N-2 started an election for term 2."},
 	{"nodes: 1\nrules: {snapshotAfter: 1}", elected + ", request: {node: N-1, command: set x 1, hold: response}", request(1), "has already been applied"},
+	{"", elected + ", pause: N-1" + setX + ", timeout: N-2, drain, retry: N-2, drain, resume: N-1, drain", request(1), "received the result of “set x 1”"},
 
 	// These examples are about what a node does not know, and the faults that depose a leader.
+	{"", elected + ", cut: {from: N-1, to: N-2}, cut: {from: N-3, to: N-2}, timeout: N-2, drain", win(2), "The link from N-1 to N-2 is cut, and"},
 	{"", overtaken, win(1), "N-1 does not know that N-2 has been elected in the later term 2. The link from N-2 to N-1 is cut."},
 	{"", overtaken + ", heal, heartbeat: N-2, drain", win(1), "N-2 started an election for term 2 while the link from N-1 was cut."},
 	{"", elected + ", pause: N-1, timeout: N-2, drain, resume: N-1, drain", win(1), "N-2 started an election for term 2 while N-1 was paused."},

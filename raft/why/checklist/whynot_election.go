@@ -187,7 +187,9 @@ func (c *checklist) requireVictory(n *trace.NodeState) {
 	votes := c.selectNodes(e.config.AllVoters(), func(voter *trace.NodeState) bool {
 		ballot := checklist{advisor: c.advisor}
 		received := ballot.requireVote(e, voter.ID)
-		obstacles[voter.ID] = ballot.Reasons
+		if obstacles[voter.ID] = ballot.Reasons; c.running.Has(voter.ID) && c.describeLink(voter.ID, n.ID) != nil {
+			obstacles[voter.ID] = c.describeLinks(n.ID, voter.ID) // The voter's decision cannot reach the candidate.
+		}
 		return received
 	})
 	count := tally{n.ID, e.config, votes, c.describeRivals(e), func(id raft.NodeID) []string { return obstacles[id] }}

@@ -18,6 +18,14 @@ func (c *checklist) explainRequest(id raft.RequestID) bool {
 		return false
 	}
 	c.Title = fmt.Sprintf("Why hasn’t request %s been answered?", id)
+	command := sent.Created[0].Text
+	// An error that answers an earlier attempt can arrive after the result.
+	isResult := func(m *raft.Message) bool { return isResponse(m) && m.Status == raft.Result }
+	receivesResult := func(e *trace.Event) bool { return e.Kind == trace.Handle && isResult(c.run.Journal().Message(e.Message).Message) }
+	if c.findFirstEvent(sent.Seq, receivesResult) != nil {
+		c.Title, c.Fact = fmt.Sprintf("Has request %s been answered?", id), say("The client received the result of “%s”.", command)
+		return true
+	}
 	end := c.findLastEvent(func(e *trace.Event) bool {
 		switch e.Kind {
 		case trace.Abandon:
@@ -27,16 +35,12 @@ func (c *checklist) explainRequest(id raft.RequestID) bool {
 		}
 		return e.Seq == sent.Seq
 	})
-	command := sent.Created[0].Text
 	switch {
 	case end.Kind == trace.Abandon:
 		c.fail(say("The client has stopped waiting"), say("The client abandoned the request, so it ignores any response."))
 		c.isFinal = true
 	case end.Kind != trace.Handle:
 		c.explainAttempt(c.node(sent.Node), c.trackMessage(sent.Seq, isRequest), c.trackMessage(sent.Seq, isResponse))
-	case c.run.Journal().Message(end.Message).Status == raft.Result:
-		c.Title, c.Fact = fmt.Sprintf("Has request %s been answered?", id), say("The client received the result of “%s”.", command)
-		return true
 	default:
 		c.Title = fmt.Sprintf("Why hasn’t request %s succeeded?", id)
 		response := c.run.Journal().Message(end.Message)
