@@ -74,7 +74,7 @@ var MessageFields = []MessageField{
 		func(m *Message) uint64 { return uint64(m.Offset) }),
 	numberField(23, "dn", UnitFlag, "this is the last chunk", func(m *Message) uint64 { return bit(m.Done) }),
 	numberField(25, "cf", UnitNumber, "the heartbeat round that confirms leadership for reads", func(m *Message) uint64 { return uint64(m.Confirm) }),
-	numberField(29, "na", UnitFlag, "the request was not applied and is safe to retry; without this flag or a result, the outcome is unknown",
+	numberField(29, "na", UnitFlag, "this attempt was not applied, although a later one may be; without this flag or a result, the outcome is unknown",
 		func(m *Message) uint64 { return bit(m.NotApplied) }),
 	numberField(30, "rs", UnitFlag, "an earlier attempt of the request may have been applied", func(m *Message) uint64 { return bit(m.Resent) }),
 	numberField(31, "ak", UnitNumber, "the lowest request number for which the client still needs a response", func(m *Message) uint64 { return uint64(m.Ack) }),

@@ -451,7 +451,7 @@ var MessageKinds = []MessageKind{
 }
 
 // responseOutcome is the template that tells the client what a response without a result means.
-const responseOutcome = "{na not applied, safe to retry|outcome unknown}"
+const responseOutcome = "{na this attempt not applied|outcome unknown}"
 
 // Fields and rows that several message forms share.
 var (

@@ -79,7 +79,7 @@ test('a request is shown as not applied only if no other attempt can have been a
   /** @param {boolean} resent */
   const response = resent =>
     listClientRequests(journalWithRequests({ st: 'retry', na: 1 }, resent), 6, 16, false)[0].response
-  assert.equal(response(false), 'retry later · not applied, safe to retry')
+  assert.equal(response(false), 'retry later · this attempt not applied')
   assert.equal(response(true), 'retry later · outcome unknown')
 })
 

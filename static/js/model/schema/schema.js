@@ -38,7 +38,7 @@
  * @property {number} [os]  the position of a snapshot chunk, counted in keys; in the reply, the number of keys received
  * @property {number} [dn]  this is the last chunk
  * @property {number} [cf]  the heartbeat round that confirms leadership for reads
- * @property {number} [na]  the request was not applied and is safe to retry; without this flag or a result, the outcome is unknown
+ * @property {number} [na]  this attempt was not applied, although a later one may be; without this flag or a result, the outcome is unknown
  * @property {number} [rs]  an earlier attempt of the request may have been applied
  * @property {number} [ak]  the lowest request number for which the client still needs a response
  * @property {number} [in]  how many times the leader has started over with the follower in this term, plus 1000 per wipe if the leader reuses a term; in an election, how many times the candidate has been wiped
