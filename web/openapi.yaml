@@ -2088,6 +2088,11 @@ components:
                     properties:
                       rules: {type: object, additionalProperties: {type: boolean}}
                       text: {type: string}
+                      show: {type: array, items: {type: string}, description: "If present, replaces the section's list."}
+                      highlights:
+                        type: array
+                        description: If present, replaces the section's list.
+                        items: {type: object, properties: {node: {type: integer}, index: {type: integer}, from: {type: integer}, to: {type: integer}}}
                   highlights:
                     type: array
                     description: The nodes, log entries and pending messages to mark.

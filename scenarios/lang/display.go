@@ -29,7 +29,7 @@ func (s *scenarioReader) displayKeys(d *Display) (hide, show keySpec) {
 		}}
 	}
 	return key("hide", &d.Hide, "terms", "roles", "timers", "commits"),
-		key("show", &d.Show, "commitIndex", "timers", "progress", "disk", "winners", "sessions", "snapshot", "quorums", "logComparison")
+		key("show", &d.Show, "commitIndex", "timers", "progress", "disk", "winners", "sessions", "snapshot", "quorums", "logComparison", "clientHistory")
 }
 
 // Highlight is a part of the picture that the player marks because a section's text mentions it. Node

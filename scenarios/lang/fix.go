@@ -13,6 +13,9 @@ import (
 type Fix struct {
 	Rules map[string]bool // the new value of each rule that the fix changes
 	Text  string          // explanation of the fix and its replay, in Markdown
+	// Show and Highlights select what the player draws in both runs. A nil list stands for the section's list.
+	Show       []string
+	Highlights []Highlight
 
 	at     yaml.Position
 	expect lateParser[[]Expectation] // holds at the end of the replay, but not at the end of the section in the original run
@@ -30,11 +33,16 @@ func (s *scenarioReader) parseFix(v yaml.Value) *Fix {
 	for _, rule := range raft.RuleList {
 		rules = append(rules, keySpec{rule.Name, func(v yaml.Value) { f.Rules[rule.Name] = s.parseBool(v) }})
 	}
+	var display Display
+	_, show := s.displayKeys(&display)
 	before := len(s.errs)
 	s.parseMapping(v, "fix",
 		keySpec{"rules", func(v yaml.Value) { s.parseMapping(v, fixRules, rules...) }},
 		keySpec{"text", func(v yaml.Value) { f.Text = s.parseText(s.recordText(v, blockMarkdown), maxMarkdownBytes) }},
-		keySpec{"expect", func(v yaml.Value) { f.expect = s.parseRunCondition(v, "expect") }})
+		keySpec{"expect", func(v yaml.Value) { f.expect = s.parseRunCondition(v, "expect") }},
+		show,
+		keySpec{"highlight", func(v yaml.Value) { f.Highlights = append([]Highlight{}, s.parseHighlights(v)...) }})
+	f.Show = display.Show
 	markRequired(v, "rules", "text", "expect")
 	isComplete := len(f.Rules) > 0 && f.Text != "" && f.expect != nil
 	if len(s.errs) == before && !isComplete {

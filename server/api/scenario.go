@@ -47,6 +47,9 @@ type Scenario struct {
 type Fix struct {
 	Rules map[string]bool `json:"rules"`
 	Text  string          `json:"text"`
+	// Show and Highlights replace those of the fix's section, unless they are absent.
+	Show       []string         `json:"show,omitzero"`
+	Highlights []lang.Highlight `json:"highlights,omitzero"`
 }
 
 // SuggestedSearch holds model checker settings that find the problem a scenario demonstrates,
@@ -125,7 +128,7 @@ func NewScenario(s *lang.Scenario) *Scenario {
 		to := Section{sanitize.Clean(from.Title), sanitize.Clean(from.Text), from.Stage, cleanTexts(from.Uses), cleanTexts(from.Tests), []Step{},
 			from.Display, from.Highlights, nil}
 		if from.Fix != nil {
-			to.Fix = &Fix{from.Fix.Rules, sanitize.Clean(from.Fix.Text)}
+			to.Fix = &Fix{from.Fix.Rules, sanitize.Clean(from.Fix.Text), from.Fix.Show, from.Fix.Highlights}
 		}
 		for _, step := range from.Steps {
 			to.Steps = append(to.Steps, Step{sanitize.Clean(step.Text), step.Expect != nil, newQuestion(step.Question), newTask(step.Task)})

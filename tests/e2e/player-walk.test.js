@@ -20,8 +20,8 @@ const SCENARIO_TIMEOUT_MS = 180_000
 
 const DEVICES = {
   laptop: { viewport: { width: 1366, height: 657 } },
-  // This is a phone's whole screen. Many steps do not fit yet in the 659 pixels that its browser leaves for a page.
-  phone: { viewport: { width: 393, height: 844 }, hasTouch: true, isMobile: true },
+  // This is the part of a phone's screen that its browser leaves for a page.
+  phone: { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true },
 }
 
 /** @param {string} source  A scenario's name or a link. @returns {{actions: Action[], events: {a?: number}[]}} */
@@ -100,8 +100,9 @@ function startWalk({ name, title, solution }) {
       return isVisible ? [] : [`“${element.textContent?.slice(0, 30)}” is not fully visible`]
     })
 
-  function findOverlaps() {
-    /** @type {{node: Node, text: string, box: DOMRect, scrolls: boolean}[]} */
+  /** Lists each line of visible text. Its `size` is the font size on the screen, in pixels. */
+  function listLabels() {
+    /** @type {{node: Node, text: string, box: DOMRect, scrolls: boolean, size: number}[]} */
     const labels = []
     const walker = document.createTreeWalker(all('rp-player')[0], NodeFilter.SHOW_TEXT)
     const range = document.createRange()
@@ -111,9 +112,41 @@ function startWalk({ name, title, solution }) {
       if (element.closest('.visually-hidden') || getComputedStyle(element).clipPath !== 'none') continue
       range.selectNodeContents(walker.currentNode)
       const scrolls = Boolean(element.closest('.diagram-svg, .diagram-handles'))
+      const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null
+      const size = parseFloat(getComputedStyle(element).fontSize) * (matrix ? Math.hypot(matrix.a, matrix.b) : 1)
       for (const box of range.getClientRects())
-        labels.push({ node: walker.currentNode, text, box: clip(box, element), scrolls })
+        labels.push({ node: walker.currentNode, text, box: clip(box, element), scrolls, size })
     }
+    return labels
+  }
+
+  const [MIN_FONT_SIZE, MIN_TARGET_SIZE] = [11, 24]
+
+  /** @param {ReturnType<typeof listLabels>} labels */
+  const findSmallLabels = labels =>
+    labels
+      .filter(({ size }) => size < MIN_FONT_SIZE - 0.05)
+      .map(({ text, size }) => `“${text}” is only ${size.toFixed(1)} px tall`)
+
+  /** Finds the controls that a tap misses if it is within half of the minimum size from their center. */
+  function findSmallTargets() {
+    const reach = MIN_TARGET_SIZE / 2 - 1
+    const onStage = all('.task-help, .challenge-limits, .answer.prompt')[0]
+      ? ', .cluster-node, .cluster-pill, .cluster-more, .diagram-handle'
+      : ''
+    return all(`.answer:has(> input), .task .btn, .player-actions .btn${onStage}`)
+      .filter(target => target.checkVisibility({ visibilityProperty: true }))
+      .flatMap(target => {
+        const { x, y, width, height } = target.getBoundingClientRect()
+        const hits = (/** @type {number} */ dx, /** @type {number} */ dy) =>
+          target.contains(document.elementFromPoint(x + width / 2 + dx, y + height / 2 + dy))
+        const isTappable = [-reach, 0, reach].every(offset => hits(offset, 0) && hits(0, offset))
+        return isTappable ? [] : [`“${(target.ariaLabel ?? target.textContent)?.slice(0, 40)}” is hard to tap`]
+      })
+  }
+
+  /** @param {ReturnType<typeof listLabels>} labels */
+  function findOverlaps(labels) {
     // A text box is taller than its letters, and the diagram's rows scroll beneath its opaque headers.
     return labels.flatMap((a, i) =>
       labels.slice(0, i).flatMap(b => {
@@ -158,6 +191,7 @@ function startWalk({ name, title, solution }) {
     screens++
     const isAsking = /^(Check answer|Try again)/.test(all('.player-actions .primary')[0].textContent ?? '')
     const isPaging = all('.player-actions .primary')[0].textContent === 'Next'
+    const labels = isPaging ? [] : listLabels() // This is slow, so it runs only at a step's last caption.
     const controls = countControls()
     const nodes = all('rp-cluster [data-node]').filter(node => Number(node.dataset.node) > 0)
     const ids = nodes.map(node => node.dataset.node)
@@ -168,7 +202,9 @@ function startWalk({ name, title, solution }) {
       ...all('.paged > p').flatMap(caption =>
         caption.scrollHeight > caption.clientHeight + 2 ? [`“${caption.textContent}” is cut off`] : [],
       ),
-      ...(isPaging ? [] : findOverlaps()), // This check is slow, so it runs only at a step's last caption.
+      ...findOverlaps(labels),
+      ...findSmallLabels(labels),
+      ...findSmallTargets(),
       ...(solution.length === 0 && all('.cluster-more').some(more => more.checkVisibility())
         ? ['some messages have no label']
         : []),

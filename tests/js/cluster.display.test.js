@@ -107,7 +107,7 @@ steps:
   }
   /** @param {number} id @param {string} item */
   const facts = (id, item) =>
-    listNodeFacts(context.state.nodes[id], [item], context)
+    listNodeFacts([context.state.nodes[id]], { show: [item] }, context)[0]
       .map(({ text }) => text)
       .join('; ')
   assert.equal(facts(2, 'commitIndex'), 'commit index 3')

@@ -91,7 +91,7 @@ export function layoutCluster(model, ring, measure) {
   const elections = computeTallies(journal, state).filter(tally => tally.family === 'vote')
   const remarks = buildRemarks(journal, state, sides, new Set(elections.map(tally => tally.node)))
   const timers = computeTimers(journal, state, config)
-  const values = formatNodeValues(state.nodes, lessonKey)
+  const values = formatNodeValues(state.nodes, model.hidesUnset ? '' : lessonKey)
   const surroundings = { ring, barriers, occupied, measure }
   // A waiting client's line would cover the line of its dropped message.
   const waits = activity.flatMap(({ client, waitsFor, hasDropped }) =>

@@ -126,6 +126,7 @@ export class ClusterView extends HTMLElement {
       model.quorumSelection,
       model.conceals,
       model.hidesValues,
+      model.hidesUnset,
       model.violations?.length,
     ])
     const sceneInputs = [

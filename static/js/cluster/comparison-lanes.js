@@ -10,6 +10,7 @@ import { measureText, svg } from '../diagram/elements.js'
 import { clamp } from '../model/clamp.js'
 import { listComparisons } from '../model/messages/comparison-choice.js'
 import { compareMessage, describeComparison } from '../model/messages/log-comparison.js'
+import { focusOnMessages } from '../model/teaching/highlights.js'
 import {
   COMPARISON_FONT_SIZE,
   LANE_HEIGHT,
@@ -60,12 +61,19 @@ export function chooseLanes({ journal, cursor, focusedMessage = 0, explanation, 
       ? { layout: 'pair', comparisons: [comparison] }
       : { layout: '', comparisons: [] }
   }
-  const comparisons = listComparisons(journal, cursor, { focused: focusedMessage, prefersPending: isAsking })
-  if (reserved === 'every-row') return { layout: reserved, comparisons }
-  const preferred =
-    comparisons.find(({ message }) => message.id === focusedMessage) ??
-    comparisons.find(({ message }) => highlights.some(({ node }) => node === message.o))
-  return { layout: reserved, comparisons: preferred ? [preferred] : comparisons.slice(0, 1) }
+  const comparisons = listComparisons(journal, cursor, {
+    focused: focusedMessage,
+    prefersPending: isAsking,
+    highlights,
+  })
+  // Another receiver could answer the question in the opposite way. The frames that lead to the question narrate any node.
+  const showsOnlySubjects = isAsking && highlights.length > 0 && cursor === journal.length
+  const ranked = new Set([
+    ...comparisons.filter(({ message }) => message.id === focusedMessage),
+    ...focusOnMessages(comparisons, highlights),
+    ...(showsOnlySubjects ? [] : comparisons),
+  ])
+  return { layout: reserved, comparisons: [...ranked].slice(0, reserved === 'every-row' ? undefined : 1) }
 }
 
 /**

@@ -6,6 +6,7 @@
  */
 import { createFrameScheduler, emit, html, measureText } from '../diagram/elements.js'
 import { nonVoterStatus } from '../model/quorum/membership.js'
+import { focusOnNodes } from '../model/teaching/highlights.js'
 import { chooseLanes, insertLanes } from './comparison-lanes.js'
 import { COMPARISON_FONT_SIZE, listComparedCells, measureVerdictColumn } from './draw-comparison.js'
 import { findViolationMarks } from '../model/why/violation-marks.js'
@@ -139,7 +140,8 @@ export class LogGrid extends HTMLElement {
     const addsProgress = show.includes('progress')
     const hasOtherSubject = lanes.layout || model.comparison
     const hidesProgress = model.conceals || model.lessonKey || hasOtherSubject
-    const progress = hidesProgress && !addsProgress ? [] : listProgress(journal, cursor, showsProgress || addsProgress)
+    const followers = hidesProgress && !addsProgress ? [] : listProgress(journal, cursor, showsProgress || addsProgress)
+    const progress = focusOnNodes(followers, model.highlights ?? [], ({ node }) => node)
     const view = {
       nodes,
       commits,
@@ -156,9 +158,9 @@ export class LogGrid extends HTMLElement {
     this.#layout = table
     const groupStarts = lanes.layout ? [] : this.groups.slice(1).map(group => group[0])
     const reservesFacts = this.reservedLanes && showsFacts(show)
-    const facts = nodes
-      .map(node => listNodeFacts(node, show, { journal, state, config, progress }))
-      .map(list => (list.length > 0 || reservesFacts ? list : null))
+    const facts = listNodeFacts(nodes, model, { journal, state, config, progress }).map(list =>
+      list.length > 0 || reservesFacts ? list : null,
+    )
     if (!this.dataset.lanes && lanes.layout === 'pair')
       this.style.setProperty('--logs-height', `${this.offsetHeight}px`)
     this.dataset.lanes = lanes.layout

@@ -7,6 +7,7 @@
 import { computeTimers, remainingTime } from '../model/history/election-timers.js'
 import { formatTime } from '../model/text/format.js'
 import { isHidden } from '../model/teaching/hidden.js'
+import { focusOnNodes } from '../model/teaching/highlights.js'
 import { isUpToDate, tallyQuorums } from '../model/quorum/majorities.js'
 import { toNodeSet } from '../model/quorum/membership.js'
 import { truncate } from '../model/messages/message-format.js'
@@ -125,9 +126,15 @@ function findSnapshotState(journal, seq, { id, log }) {
 export const showsFacts = show => show.some(item => item in FACTS)
 
 /**
- * Returns the facts about a node that `show` asks for.
- * @param {NodeState} node @param {string[]} show @param {FactContext} context
- * @returns {Fact[]} no facts for another implementation, whose state may be unknown or guessed
+ * Returns the facts that `show` asks for, about the nodes that the highlights select.
+ * @param {NodeState[]} nodes @param {Pick<DiagramModel, 'show'|'highlights'>} display @param {FactContext} context
+ * @returns {Fact[][]} the facts of each node. Another implementation has none, because its state may be unknown or guessed.
  */
-export const listNodeFacts = (node, show, context) =>
-  node.foreign ? [] : show.flatMap(item => FACTS[item]?.(node, context) ?? [])
+export function listNodeFacts(nodes, { show = [], highlights = [] }, context) {
+  const known = nodes.filter(node => !node.foreign)
+  const facts = show.flatMap(item => {
+    const all = known.flatMap(node => FACTS[item]?.(node, context).map(fact => ({ id: node.id, fact })) ?? [])
+    return focusOnNodes(all, highlights, ({ id }) => id)
+  })
+  return nodes.map(node => facts.filter(({ id }) => id === node.id).map(({ fact }) => fact))
+}

@@ -60,7 +60,12 @@ export function layoutQuorums(quorums, surroundings) {
   const chips = placeChips(quorums.groups, surroundings)
   const warning = quorums.areDisjoint ? placeDisjointTag(surroundings) : []
   const labels = placeLabels(outlines, surroundings)
-  return { outlines, labels, chips, tags: [...warning, ...placeSharedTag(quorums.shared, surroundings)] }
+  return {
+    outlines,
+    labels,
+    chips,
+    tags: [...warning, ...placeSharedTag(quorums.tagged ?? quorums.shared, surroundings)],
+  }
 }
 
 /** Math.hypot is several times slower, and a layout measures thousands of distances. @param {Point} a @param {Point} b */

@@ -4,12 +4,15 @@
  * @typedef {object} Quorums
  * @property {(QuorumGroup & {color: string})[]} groups  At most two groups. The first has the inner outline.
  * @property {number[]} shared  The IDs of the nodes in both groups.
+ * @property {number[]} [tagged]  The shared nodes at which the tag "In both" may point. The default is all of them.
  * @property {boolean} areDisjoint  Whether the groups are two majorities that share no node.
  *
  * @typedef {[blue: QuorumGroup | undefined, purple: QuorumGroup | undefined]} GroupPair
  */
 import { capitalize } from '../model/text/format.js'
 import { isHidden } from '../model/teaching/hidden.js'
+import { focusOnNodes, listHighlightedNodes } from '../model/teaching/highlights.js'
+import { findProposal } from '../model/history/election-history.js'
 import { hasEntry } from '../model/quorum/majorities.js'
 import { countNodes, getVoterSets, toNodeSet } from '../model/quorum/membership.js'
 import { nodeName, nodeNames } from '../model/text/names.js'
@@ -49,10 +52,34 @@ export function findQuorums({ journal, cursor, show = [], highlights = [], conce
     ({ node = 0, index = 0 }) => findCopies(journal, state, state.nodes[node], index) ?? [],
   )
   const voterGroups = findVoterGroups(journal, state, highlighted, conceals)
-  if (voterGroups) return compareGroups(voterGroups, conceals)
-  const [votes, rivalVotes] = listLatestVotes(journal, state)
-  if (rivalVotes) return compareGroups(buildPair(rivalVotes, votes, conceals), conceals)
-  return compareGroups(buildPair(highlighted ?? findLatestCopies(journal, state), votes, conceals), conceals)
+  const marked = listHighlightedNodes(highlights)
+  const pair = voterGroups ?? buildPair(...chooseDecisions(journal, state, highlighted, marked), conceals)
+  const quorums = compareGroups(pair, conceals)
+  // A highlighted entry is named by one of its holders, which need not be the node that the text is about.
+  const nodeHighlights = marked.map(node => ({ node }))
+  return { ...quorums, tagged: focusOnNodes(quorums.shared, nodeHighlights, id => id) }
+}
+
+/**
+ * Chooses the decisions to outline while all running nodes use the same voters.
+ * @param {Journal} journal @param {State} state
+ * @param {Support | undefined} copies  The copies of the highlighted entry.
+ * @param {number[]} marked  The highlighted nodes.
+ * @returns {[blue: Support | undefined, purple: Support | undefined]}
+ */
+function chooseDecisions(journal, state, copies, marked) {
+  const latest = listLatestVotes(journal, state)
+  const markedVotes = marked
+    .flatMap(id => state.nodes[id] ?? [])
+    .filter(node => isContender(node) && !findProposal(journal, state.n, node.term)) // See listLatestVotes.
+    .sort((a, b) => b.term - a.term)
+    .flatMap(({ id, term }) => findVotes(journal, state, id, term) ?? [])
+  if (copies && markedVotes.length > 0) return [copies, markedVotes[0]]
+  const hasMarkedVotes = markedVotes.every(({ election }) =>
+    latest.some(any => any.election?.started === election?.started),
+  )
+  const [votes, rivalVotes] = hasMarkedVotes ? latest : markedVotes
+  return rivalVotes ? [rivalVotes, votes] : [copies ?? findLatestCopies(journal, state), votes]
 }
 
 /**

@@ -125,7 +125,8 @@ function listCornerBoxes(width, height, scale) {
  */
 function placeNodes(options, corners, maxDiameter) {
   const { width, height, nodes: count, compact = false, isPlayground = false, topNodes = [] } = options
-  const size = Math.min(width, height)
+  // A single node and its clients are in one row, so they need little height.
+  const size = Math.min(width, count === 1 ? 2.4 * height : height)
   const scale = Math.min(options.scale ?? 1, size / MIN_DIAMETER)
   const spare = size - MIN_DIAMETER * scale
   const margin = compact ? Math.min(spare, 12 * scale) : Math.min(spare, 10 * scale + 0.25 * spare)
@@ -142,8 +143,9 @@ function placeNodes(options, corners, maxDiameter) {
   /** @param {-1|1} side @returns {number} how far the ring extends above or below its center */
   const extent = side => Math.max(radius, ...angles.map(angle => side * radius * Math.sin(angle) + r))
   const slack = height - extent(-1) - extent(1)
+  const topBias = compact ? 0 : clamp(0.26 * slack, 0, 24 * scale)
   // The clients are at the top, so most of the spare height goes there.
-  const [x, y] = [width / 2, extent(-1) + slack / 2 + (compact ? 0 : Math.min(0.26 * slack, 24 * scale))]
+  const [x, y] = [width / 2, extent(-1) + slack / 2 + topBias]
   const nodes = angles.map((angle, i) => ({
     id: i + 1,
     x: x + radius * Math.cos(angle),

@@ -46,7 +46,7 @@ export class Stage extends HTMLElement {
   /** @param {DiagramModel | null} model */
   set model(model) {
     this.toggleAttribute('data-compares', Boolean(model?.show?.includes('logComparison')))
-    this.toggleAttribute('data-needs-ring', Boolean(model?.needsRing))
+    this.toggleAttribute('data-needs-ring', Boolean(model?.needsRing || model?.show?.includes('quorums')))
     this.toggleAttribute('data-single-node', model?.journal.at(model.cursor).nodes.length === 2)
     if (model) this.#updateLogsAtOnce(model)
     this.#cluster.model = model

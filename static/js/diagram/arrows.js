@@ -2,6 +2,7 @@
  * Lays out the lines of messages. Each line starts on the sender's lifeline at the event that sent the message, even if
  * that event is folded, hidden by the filter or out of view.
  */
+import { isHighlighted, listHighlightedNodes } from '../model/teaching/highlights.js'
 import { isReply, messageFamily } from '../model/text/format.js'
 import { messageOutcome } from '../model/messages/message-notation.js'
 import { listPendingMessages } from '../model/messages/pending.js'
@@ -67,7 +68,7 @@ function layoutEndedArrow(scene, view, id, box) {
     ...describeArrow(view, id, ended),
     points: avoidTags(scene, view, [...points, end], heights.index.findOrigin(id, ended), ended - 1),
     status: isReceived ? 'received' : 'lost',
-    highlighted: Boolean(explainsStart && explanation?.has(ended)),
+    highlighted: Boolean(explainsStart && explanation?.has(ended)) || isSubject(view, id),
   })
 }
 
@@ -94,6 +95,15 @@ export function avoidTags(scene, view, points, origin, last) {
 /** @param {Scene} scene @returns {Map<number, PlacedMark>} the mark of each event */
 const indexMarks = ({ marks }) =>
   new Map(marks.filter(({ shape }) => shape !== 'deviation').map(mark => [mark.seq ?? 0, mark]))
+
+/** Reports whether the section's highlights mark a message, its sender or its receiver. @param {View} view @param {number} id */
+export function isSubject({ heights, highlights = [] }, id) {
+  const { message } = heights.index.journal.message(id)
+  return (
+    isHighlighted(message, highlights) ||
+    listHighlightedNodes(highlights).some(node => node === message.f || node === message.o)
+  )
+}
 
 /** @param {View} view @param {number} id @param {number} seq @returns {Omit<Arrow, 'points' | 'status'>} */
 export function describeArrow({ heights: { index } }, id, seq) {

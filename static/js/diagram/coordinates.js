@@ -13,6 +13,7 @@
  * @property {{from: number, to: number}} [events]  The events to draw, if not all in the range are wanted.
  * @property {Set<number> | null} [explanation]  The events to highlight because they caused the outcome that the user
  *   asked "Why?" about.
+ * @property {import('../net/wire.js').Highlight[]} [highlights]  What the current section's text mentions.
  * @property {boolean} [reducedMotion]  Whether the user prefers reduced motion.
  * @property {boolean} [marksCursor]  Whether to point out the current event.
  * @property {import('./key-events.js').KeyBand[]} [keyBands]  The key events, if the diagram is collapsed to them.

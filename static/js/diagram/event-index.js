@@ -187,6 +187,7 @@ export class EventIndex {
   /** The filter never hides a section heading. @param {Event} e */
   #passesFilter(e) {
     if (e.k === 'section') return !this.#hidesSections
+    if (e.k === 'configure' && this.#hidesSections) return false
     return !this.filter || matchesEvent(this.filter, e, this.journal, this.#terms[e.n])
   }
 

@@ -13,7 +13,7 @@
  * @property {'received'|'lost'|'pending'} status  Only the arrow of a received message has an arrowhead.
  * @property {boolean} [isRejection]
  * @property {boolean} [isDelayed]  Whether the message was delayed or held on its way.
- * @property {boolean} [highlighted]  Whether the arrow is part of the answer to the user's "Why?" question.
+ * @property {boolean} [highlighted]  Whether the arrow is part of the answer to the user's "Why?" question, or a section's subject.
  * @property {Travel} [travel]  It is set if the message moves along the arrow while time passes.
  *
  * @typedef {{points: Point[], sent: number, due: number}} Travel  A message is at the first point at the virtual time `sent`,

@@ -5,6 +5,7 @@
  * @property {{name: string, value: string}[]} rules
  * @property {string} text
  * @property {import('./expectation-form.js').ExpectationDraft} expect
+ * @property {object} display  The keys `show` and `highlight`, which the form keeps as they are.
  */
 import { h } from '../components/vdom.js'
 import { RULES } from '../model/schema/schema-rules.js'
@@ -18,14 +19,16 @@ const SETTINGS = { true: 'On', false: 'Off' }
 /** Converts a section's fix, which may be absent or malformed, for the form. @param {any} fix @returns {FixDraft} */
 export function draftFix(fix) {
   const rules = Object.entries(fix?.rules ?? { '': 'true' }).map(([name, value]) => ({ name, value: String(value) }))
-  return { rules, text: fix?.text ?? '', expect: draftExpectation(fix?.expect) }
+  const display = Object.fromEntries(Object.entries(fix ?? {}).filter(([key]) => key === 'show' || key === 'highlight'))
+  return { rules, text: fix?.text ?? '', expect: draftExpectation(fix?.expect), display }
 }
 
 /** Converts a draft to the value of a section's `fix`. @param {FixDraft} draft */
-export const finishFix = ({ rules, text, expect }) => ({
+export const finishFix = ({ rules, text, expect, display }) => ({
   rules: Object.fromEntries(rules.map(({ name, value }) => [name, value])),
   text,
   expect: finishExpectation(expect),
+  ...display,
 })
 
 /** @param {ScenarioFields} fields @param {FixDraft} draft */

@@ -6,7 +6,8 @@ import { layoutHistory } from '../model/history/operation-history.js'
 import { nodeName } from '../model/text/names.js'
 
 /** @import { App } from '../app/app.js' */
-/** @import { Operation } from '../model/history/operation-history.js' */
+/** @import { Journal } from '../model/journal/journal.js' */
+/** @import { ClientHistory, Operation } from '../model/history/operation-history.js' */
 
 /** @param {App} app @param {number} clients  The number of clients. @param {boolean} retriesOnTimeout */
 export function renderClientHistory(app, clients, retriesOnTimeout) {
@@ -15,13 +16,14 @@ export function renderClientHistory(app, clients, retriesOnTimeout) {
   const linearizabilityViolation = branch.info.violations?.find(
     violation => violation.invariant === 'Linearizability' && violation.event <= view.cursor,
   )
-  const {
-    lines,
-    operations,
-    rows,
-    omitted: omittedCount,
-  } = layoutHistory(branch.journal, view.cursor, clients, retriesOnTimeout, linearizabilityViolation?.requests ?? [])
-  if (operations.length === 0) return null
+  const history = layoutHistory(
+    branch.journal,
+    view.cursor,
+    clients,
+    retriesOnTimeout,
+    linearizabilityViolation?.requests ?? [],
+  )
+  if (history.operations.length === 0) return null
   const { uncheckedFrom = 0 } = branch.info
   return [
     h('h3', null, 'Client history'),
@@ -41,7 +43,30 @@ export function renderClientHistory(app, clients, retriesOnTimeout) {
         h('button', { class: 'link', onclick: () => app.seek(uncheckedFrom) }, 'this point'),
         ' on, because there are too many concurrent operations to check.',
       ),
-    omittedCount > 0 && h('p', { class: 'small muted' }, `Earlier operations not shown: ${omittedCount}.`),
+    renderIntervals(history, branch.journal, seq => app.seek(seq)),
+  ]
+}
+
+/** Renders the history as the player's stage, where it is only a picture. @param {import('../diagram/diagram.js').DiagramModel} model */
+export function renderHistoryStage({ journal, cursor, config, violations = [] }) {
+  const violation = violations.find(({ invariant, event }) => invariant === 'Linearizability' && event <= cursor)
+  const { count = 1, timeout = 0 } = /** @type {{count?: number, timeout?: number}} */ (config?.clients ?? {})
+  const history = layoutHistory(journal, cursor, count, timeout > 0, violation?.requests ?? [])
+  return h(
+    'div',
+    { class: 'history-stage', key: 'history', role: 'group', 'aria-label': 'Client history', tabindex: 0 },
+    h('p', { class: 'small muted' }, 'Time runs downward. Each box lasts from a request to its response.'),
+    renderIntervals(history, journal),
+  )
+}
+
+/**
+ * @param {ClientHistory} history @param {Journal} journal
+ * @param {(seq: number) => void} [seek]  If it is set, each operation is a button that moves to its last event.
+ */
+function renderIntervals({ lines, operations, rows, omitted }, journal, seek) {
+  return [
+    omitted > 0 && h('p', { class: 'small muted' }, `Earlier operations not shown: ${omitted}.`),
     h(
       'div',
       { class: 'history' },
@@ -49,28 +74,29 @@ export function renderClientHistory(app, clients, retriesOnTimeout) {
         h('span', { class: 'history-client small', style: gridArea(0, 1, column, columns) }, nodeName(client)),
         h('span', { class: 'history-line', style: gridArea(1, rows, column, columns) }),
       ]),
-      operations.map(operation => renderOperation(app, operation)),
+      operations.map(operation => renderOperation(operation, journal, seek)),
     ),
   ]
 }
 
-/** @param {App} app @param {Operation} operation */
+/** @param {Operation} operation @param {Journal} journal @param {(seq: number) => void} [seek] */
 function renderOperation(
-  app,
   { client, command, response: answer, succeeded: done, sent, ended, column, top, bottom, violating: isViolating },
+  journal,
+  seek,
 ) {
   const status = answer || (ended ? 'abandoned' : 'pending')
-  const [start, end] = [sent[0], ended].map(seq => app.store.branch?.journal.event(seq)?.t ?? 0)
+  const [start, end] = [sent[0], ended].map(seq => journal.event(seq)?.t ?? 0)
   const period = start + end > 0 && `${start}–${ended ? end : ''} ms`
   /** @param {string} text  Text for screen readers only. */
   const screenReaderText = text => h('span', { class: 'visually-hidden' }, text)
   return h(
-    'button',
+    seek ? 'button' : 'div',
     {
       key: sent[0],
       class: `operation ${ended ? '' : 'pending'} ${isViolating ? 'violated' : ''}`,
       style: gridArea(1 + top, bottom - top + 1, column, 1),
-      onclick: () => app.seek(ended || sent[0]),
+      onclick: seek && (() => seek(ended || sent[0])),
     },
     h('samp', null, isViolating && '✗ ', screenReaderText(`${nodeName(client)}: `), command),
     period && h('span', { class: 'tabular-nums muted' }, screenReaderText(', '), period),

@@ -71,11 +71,16 @@ export function listFixStops(runs) {
   return [...new Set(cursors)].map(seq => ({ seq, moments: [], event: 0 }))
 }
 
-/** Returns the caption below both runs, which says which of them it describes. @param {ComparedBranch[]} runs @param {number} cursor */
-export function describeFixMoment(runs, cursor) {
+/**
+ * Returns the caption below the runs, which says which of them it describes.
+ * @param {ComparedBranch[]} runs @param {number} cursor
+ * @param {boolean} describesFixed  Whether to describe the run with the fix, because a phone shows only that one at first.
+ */
+export function describeFixMoment(runs, cursor, describesFixed) {
   const own = Math.min(cursor, runs[0].journal.length)
   const cursors = findMomentAt(getComparedStory(runs), own)?.cursors ?? [own, alignCursor(runs[0], own, runs[1])]
   const [without, withFix] = runs.map(({ journal }, side) => findPlayerCaption(journal, cursors[side]))
   if (!without) return ''
-  return `${without === withFix ? 'In both runs' : 'Without the fix'}: ${without}`
+  if (without === withFix) return `In both runs: ${without}`
+  return describesFixed ? withFix && `With the fix: ${withFix}` : `Without the fix: ${without}`
 }

@@ -111,7 +111,8 @@
  * @typedef {import('../model/teaching/highlights.js').Highlight} Highlight
  * @typedef {{
  *   title: string, text?: string, stage?: 'cluster'|'diagram', hide?: string[], show?: string[], highlights?: Highlight[],
- *   uses?: string[], tests?: string[], steps: ScenarioStep[], fix?: {rules: Record<string, boolean>, text: string}
+ *   uses?: string[], tests?: string[], steps: ScenarioStep[],
+ *   fix?: {rules: Record<string, boolean>, text: string, show?: string[], highlights?: Highlight[]}
  * }} ScenarioSection
  */
 /**

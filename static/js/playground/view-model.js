@@ -84,7 +84,8 @@ function getQuorumSelection({ selection, pointedEntry, explanation }) {
 export function buildViewModel(app, branch, cursor, isCurrent) {
   const { store } = app
   const { selection, playing, virtualNow } = store.view
-  const { show, highlights, lessonKey, needsRing, hidesValues, usesQuorums, narratesCommits } = getDisplay(store)
+  const { show, highlights, lessonKey, needsRing, hidesValues, hidesUnset, usesQuorums, narratesCommits } =
+    getDisplay(store)
   // The player's rows must stay in place, so it compares a message only where it has reserved the space.
   const mayCompare = store.view.sessionScreen !== 'player' || store.view.presenting || show.includes('logComparison')
   const showsPlayground = store.view.sessionScreen === 'playground' && !store.view.presenting
@@ -101,6 +102,7 @@ export function buildViewModel(app, branch, cursor, isCurrent) {
     highlights,
     lessonKey,
     hidesValues,
+    hidesUnset,
     usesQuorums,
     narratesCommits,
     quorumSelection: isCurrent && isPlayground ? getQuorumSelection(store.view) : undefined,

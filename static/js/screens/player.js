@@ -18,6 +18,7 @@ import { isInCatalog, recordSolution } from '../app/teaching/progress.js'
 import { answerFromClick, selectionFromAnswer } from '../app/teaching/questions.js'
 import { parseViewMode } from '../app/navigation/route.js'
 import { getNextAction } from '../catalog/next-action.js'
+import { renderHistoryStage } from '../inspector/client-history.js'
 import { countSolutionMoves } from '../lesson/challenge-view.js'
 import { findUndoTarget, listClusterActions } from '../lesson/goal-view.js'
 import { findStagePuzzle, isLesson, isPlainChallenge, isReference } from '../app/teaching/scenario-kind.js'
@@ -45,6 +46,9 @@ import { renderPuzzleLogs } from '../components/puzzle-logs.js'
  *   Without `run`, it is disabled. `key` is its keyboard shortcut. */
 
 const STAGE_EVENTS = ['rp-action', 'rp-select', 'rp-open-menu', 'rp-seek', 'rp-explain']
+
+/** The values of `data-dense` to try in order while the text overflows. With the last one, a phone hides the title. */
+const DENSITIES = ['compact', 'untitled']
 
 /** @param {Control} control @param {string} classes */
 const renderControl = ({ label, icon: name, run }, classes) =>
@@ -175,11 +179,15 @@ class Player extends Component {
   #fitText() {
     const text = this.querySelector('.player-text')
     if (!text?.parentElement) return
-    const overflows = () => text.scrollHeight > text.clientHeight + 1
+    // On a phone, the prose scrolls by itself, so that the question or task below it stays in view.
+    const scrollers = [text, ...text.querySelectorAll('.player-prose')]
+    const overflows = (/** @type {Element} */ element) => element.scrollHeight > element.clientHeight + 1
     text.parentElement.removeAttribute('data-dense')
-    text.parentElement.toggleAttribute('data-dense', overflows())
-    if (overflows()) text.setAttribute('tabindex', '0')
-    else text.removeAttribute('tabindex')
+    for (const density of DENSITIES) if (scrollers.some(overflows)) text.parentElement.dataset.dense = density
+    for (const element of scrollers) {
+      if (overflows(element)) element.setAttribute('tabindex', '0')
+      else element.removeAttribute('tabindex')
+    }
     text
       .querySelector('.challenge-hint:last-of-type, .answer.explained, .task-feedback > p')
       ?.scrollIntoView({ block: 'nearest' })
@@ -554,6 +562,7 @@ class Player extends Component {
     const fixedUntil = plan.findFixedFailureEnd(this.#controller.index)
     const model = { ...wholeModel, violations: wholeModel.violations?.filter(({ event }) => event > fixedUntil) }
     if (this.#getStage(plan) === 'diagram') return h('rp-diagram', { id: 'diagram', key: 'diagram', '.model': model })
+    if (model.show?.includes('clientHistory') && !model.needsRing) return renderHistoryStage(model)
     const conceals = model.conceals || plan.previewsQuestion(this.#controller.index)
     return h('rp-stage', { id: 'stage', key: 'cluster', '.model': { ...model, conceals } })
   }
@@ -614,7 +623,11 @@ class Player extends Component {
       h(
         'p',
         { class: this.#isAtAttemptStart(plan) ? 'instruction' : null, key: 'text', role: 'status' },
-        noWrapNames(fixRuns ? describeFixMoment(fixRuns, this.state.cursor) : this.#getCaption(plan, branch)),
+        noWrapNames(
+          fixRuns
+            ? describeFixMoment(fixRuns, this.state.cursor, this.state.breakpoint === 'phone')
+            : this.#getCaption(plan, branch),
+        ),
       ),
       this.state.breakpoint !== 'phone' && this.#renderTools(plan, scenario, 'btn ghost muted'),
     )

@@ -1,7 +1,7 @@
 /**
  * Determines what a scenario's `hide`, `show` and `highlight` keys ask for at the cursor.
  *
- * @typedef {Required<Pick<DiagramModel, 'show'|'highlights'|'lessonKey'|'needsRing'|'hidesValues'|'usesQuorums'|'narratesCommits'>> & {hide: string[]}} Display
+ * @typedef {Required<Pick<DiagramModel, 'show'|'highlights'|'lessonKey'|'needsRing'|'hidesValues'|'hidesUnset'|'usesQuorums'|'narratesCommits'>> & {hide: string[]}} Display
  */
 
 import { isLesson } from './scenario-kind.js'
@@ -20,7 +20,12 @@ const isAnsweredOnRing = ({ task, question }) => (question ? !question.choices &
  * @param {import('../../net/wire.js').Scenario['sections'][number] | undefined} section @param {string} key
  */
 function mentionsKey(section, key) {
-  const prompts = section?.steps.map(({ question, task }) => question?.prompt ?? task?.goal) ?? []
+  const prompts =
+    section?.steps.flatMap(({ question, task }) => [
+      question?.prompt,
+      task?.goal,
+      ...(question?.choices ?? []).map(({ text }) => text),
+    ]) ?? []
   return new RegExp(`(?<!\\b(set|add|delete) )\\b${key}\\b`).test([section?.text, ...prompts].join(' '))
 }
 
@@ -42,6 +47,7 @@ const PLAIN_DISPLAY = {
   lessonKey: '',
   needsRing: false,
   hidesValues: false,
+  hidesUnset: false,
   usesQuorums: false,
   narratesCommits: false,
 }
@@ -59,14 +65,30 @@ export function getDisplay({ view, branch, isRecording }) {
   /** @param {typeof current} any */
   const listShown = any => any?.show ?? scenario.show ?? (lessonKey ? [] : DEFAULT_SHOW)
   const show = listShown(section)
+  const ignoresKey = lessonKey !== '' && !mentionsKey(section, lessonKey)
   return {
     hide: section?.hide ?? scenario.hide ?? [],
     show,
     highlights: current?.highlights ?? [],
     needsRing: Boolean(scenario.challenge) || (section?.steps.some(isAnsweredOnRing) ?? false),
     lessonKey,
-    hidesValues: lessonKey !== '' && show.includes('quorums') && !mentionsKey(section, lessonKey),
+    hidesValues: ignoresKey && show.includes('quorums'),
+    hidesUnset: ignoresKey,
     usesQuorums: [section, ...scenario.sections].some(any => listShown(any).includes('quorums')),
     narratesCommits: lessonKey !== '' && !leadsToPuzzle(scenario.sections, scenario.sections.indexOf(section)),
+  }
+}
+
+/**
+ * Returns what both runs of a scenario's fix add to their logs. They have no ring, so they leave out its outlines.
+ * @param {import('../../net/wire.js').Scenario | null} scenario
+ * @returns {Pick<Display, 'show'|'highlights'>}
+ */
+export function getFixDisplay(scenario) {
+  const section = scenario?.sections.find(({ fix }) => fix)
+  const show = section?.fix?.show ?? section?.show ?? scenario?.show ?? []
+  return {
+    show: show.filter(item => item !== 'quorums'),
+    highlights: section?.fix?.highlights ?? section?.highlights ?? [],
   }
 }

@@ -8,9 +8,11 @@
  * @property {number} interest  One of the values in INTEREST.
  */
 import { compareMessage, isComparable, isNodeStep, readDecision } from './log-comparison.js'
+import { isHighlighted } from '../teaching/highlights.js'
 import { changedValue } from '../journal/state.js'
 import { FREE } from '../journal/types.js'
 
+/** @import { Highlight } from '../teaching/highlights.js' */
 /** @import { Journal } from '../journal/journal.js' */
 /** @import { LogComparison } from './log-comparison.js' */
 /** @import { Event, NodeState } from '../journal/types.js' */
@@ -69,9 +71,14 @@ function chooseDelivery(journal, steps, current) {
   return shown.sort((a, b) => b.interest - a.interest)[0]
 }
 
-/** @param {Journal} journal @param {NodeState} node @returns {Candidate | undefined} the request that would arrive next */
-function choosePending(journal, node) {
-  const packets = node.in.filter(({ m }) => isComparable(m))
+/**
+ * @param {Journal} journal @param {NodeState} node @param {Highlight[]} highlights
+ * @returns {Candidate | undefined} the request that would arrive next, of the highlighted ones if there are any
+ */
+function choosePending(journal, node, highlights) {
+  const requests = node.in.filter(({ m }) => isComparable(m))
+  const highlighted = requests.filter(({ m }) => isHighlighted(m, highlights))
+  const packets = highlighted.length > 0 ? highlighted : requests
   const packet = packets.find(({ hold }) => hold === FREE) ?? packets[0]
   if (!packet) return undefined
   const { created } = journal.message(packet.m.id)
@@ -84,11 +91,11 @@ function choosePending(journal, node) {
  * is summarized by its rejections and deletions, because its last messages are routine.
  * @param {Journal} journal
  * @param {number} cursor
- * @param {{focused?: number, prefersPending?: boolean}} [options]  `focused` is the ID of a message that takes
- *   precedence. `prefersPending` makes any pending request replace an earlier verdict, as a question about it needs.
+ * @param {{focused?: number, prefersPending?: boolean, highlights?: Highlight[]}} [options]  `focused` is the ID of a message
+ *   that takes precedence. `prefersPending` makes any pending request replace an earlier verdict, as a question about it needs.
  * @returns {LogComparison[]}
  */
-export function listComparisons(journal, cursor, { focused = 0, prefersPending = false } = {}) {
+export function listComparisons(journal, cursor, { focused = 0, prefersPending = false, highlights = [] } = {}) {
   const events = listRecentEvents(journal, cursor)
   const steps = events.filter(isNodeStep)
   const [latest] = steps
@@ -98,7 +105,7 @@ export function listComparisons(journal, cursor, { focused = 0, prefersPending =
   const candidates = journal.at(cursor).nodes.flatMap(node => {
     const own = steps.filter(({ at }) => at === node.id)
     const delivery = chooseDelivery(journal, own, current)
-    const pending = choosePending(journal, node)
+    const pending = choosePending(journal, node, highlights)
     if (!delivery || hasNewerRequest(events, node.id, delivery)) return pending ?? []
     if (!pending) return delivery
     return prefersPending || pending.seq > delivery.seq ? pending : delivery

@@ -1,4 +1,4 @@
-// Finds the nodes and messages that a section's `highlight` key marks.
+// Finds the nodes and messages that a section's `highlight` key marks, from which each view chooses its subject.
 
 /** @typedef {{node?: number, index?: number, from?: number, to?: number}} Highlight  A node, an entry of a node's log, or pending messages. */
 
@@ -8,3 +8,35 @@ export const listHighlightedNodes = highlights => highlights.flatMap(({ node, in
 /** Reports whether a message is marked. @param {import('../schema/schema.js').Message} m @param {Highlight[]} highlights */
 export const isHighlighted = ({ f, o }, highlights) =>
   highlights.some(({ node, from = f, to = o }) => !node && from === f && to === o)
+
+/**
+ * Returns the items that concern the nodes that a section is about, or all items if none does. Entries alone do not narrow
+ * a section to their nodes, because an entry stands for all of its copies.
+ * @template T
+ * @param {T[]} items @param {Highlight[]} highlights @param {(item: T) => number} nodeOf
+ */
+export function focusOnNodes(items, highlights, nodeOf) {
+  if (highlights.every(({ index }) => index)) return items
+  const named = highlights.flatMap(({ node, from, to }) => [node, from, to])
+  const focused = items.filter(item => named.includes(nodeOf(item)))
+  return focused.length > 0 ? focused : items
+}
+
+/**
+ * Returns the items whose messages a section is about. These are the marked messages, or else those for a node that the
+ * section names, or else those from one. The result follows the order of the highlights, and may be empty.
+ * @template {{message: import('../schema/schema.js').Message}} T
+ * @param {T[]} items @param {Highlight[]} highlights
+ * @returns {T[]}
+ */
+export function focusOnMessages(items, highlights) {
+  /** @type {((message: T['message'], highlight: Highlight) => boolean)[]} */
+  const criteria = [
+    (message, highlight) => isHighlighted(message, [highlight]),
+    ({ o }, { node, index }) => o === node && !index,
+    ({ o }, { node, to }) => o === (node ?? to),
+    ({ f }, { node }) => f === node,
+  ]
+  const matches = criteria.map(meets => highlights.flatMap(any => items.filter(({ message }) => meets(message, any))))
+  return [...new Set(matches.find(found => found.length > 0))]
+}
