@@ -17,48 +17,58 @@ func TestLessonsConfirmTheirAnswers(t *testing.T) {
 	kinds := map[string]int{}
 	for _, name := range scenarios.Lessons() {
 		t.Run(name, func(t *testing.T) {
-			s := load(t, name)
-			p, err := s.NewPlayer()
-			if err != nil {
-				t.Fatal(err)
-			}
-			var open *openQuestion
-			for !p.Done() {
-				step, _ := p.Next()
-				if step.Question != nil {
-					open.check(t, p)
-					open = &openQuestion{line: step.Line, results: len(p.Results()), asked: len(p.AskedQuestions())}
-				}
-				if _, err := p.Step(); err != nil {
-					t.Fatal(err)
+			count := 0
+			for _, run := range load(t, name).Runs() {
+				for _, q := range playConfirmingAnswers(t, run) {
+					count++
+					switch {
+					case q.Choices != nil:
+						kinds["choices"]++
+					case q.AsksForMessage():
+						kinds["a message"]++
+					default:
+						kinds["a node"]++
+					}
 				}
 			}
-			open.check(t, p)
-			asked := p.AskedQuestions()
-			if n := len(asked); n < 3 || n > 5 {
-				t.Errorf("the lesson has %d questions, want 3 to 5", n)
-			}
-			if asked[len(asked)-1].Event == p.Run().Journal().Len() {
-				t.Error("nothing happens after the last question")
-			}
-			for i, q := range asked {
-				if i > 0 && q.Event == asked[i-1].Event {
-					t.Errorf("two questions are at event %d, but the browser can show only one", q.Event)
-				}
-				switch {
-				case q.Choices != nil:
-					kinds["choices"]++
-				case q.AsksForMessage():
-					kinds["a message"]++
-				default:
-					kinds["a node"]++
-				}
+			if count < 3 || count > 5 {
+				t.Errorf("the lesson has %d questions, want 3 to 5", count)
 			}
 		})
 	}
 	if len(kinds) != 3 {
 		t.Errorf("the lessons use the question kinds %v, want choices, nodes and messages", kinds)
 	}
+}
+
+// playConfirmingAnswers plays one run of a lesson, checks that it confirms each answer, and returns its questions.
+func playConfirmingAnswers(t *testing.T, run *lang.Scenario) []lang.AskedQuestion {
+	p, err := run.NewPlayer()
+	if err != nil {
+		t.Fatal(err)
+	}
+	var open *openQuestion
+	for !p.Done() {
+		step, _ := p.Next()
+		if step.Question != nil {
+			open.check(t, p)
+			open = &openQuestion{line: step.Line, results: len(p.Results()), asked: len(p.AskedQuestions())}
+		}
+		if _, err := p.Step(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	open.check(t, p)
+	asked := p.AskedQuestions()
+	for i, q := range asked {
+		if q.Event == p.Run().Journal().Len() {
+			t.Errorf("nothing happens after the question %q", q.Prompt)
+		}
+		if i > 0 && q.Event == asked[i-1].Event {
+			t.Errorf("two questions are at event %d, but the browser can show only one", q.Event)
+		}
+	}
+	return asked
 }
 
 // openQuestion is a question whose answer the run has not yet confirmed.
@@ -96,7 +106,11 @@ func (q *openQuestion) check(t *testing.T, p *lang.Player) {
 // Every answer has its own feedback, and all texts are short enough for a phone screen.
 func TestLessonsExplainEveryAnswer(t *testing.T) {
 	for _, name := range append(scenarios.Lessons(), incidents()...) {
-		for _, q := range play(t, load(t, name)).AskedQuestions() {
+		var asked []lang.AskedQuestion
+		for _, run := range load(t, name).Runs() {
+			asked = append(asked, play(t, run).AskedQuestions()...)
+		}
+		for _, q := range asked {
 			feedback := []string{q.Explanation}
 			for _, c := range q.Choices {
 				feedback = append(feedback, c.Explanation)

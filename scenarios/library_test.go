@@ -36,17 +36,19 @@ func play(t *testing.T, s *lang.Scenario) *lang.Player {
 func TestLibraryScenariosVerify(t *testing.T) {
 	for _, name := range scenarios.List() {
 		t.Run(name, func(t *testing.T) {
-			s := load(t, name)
-			p := play(t, s)
-			for _, failure := range slices.Concat(p.Failures(), s.VerifyAttempts(nil), s.VerifyFix(nil)) {
-				t.Error(failure)
+			var tables []string
+			for _, s := range load(t, name).Runs() {
+				p := play(t, s)
+				for _, failure := range slices.Concat(p.Failures(), s.VerifyAttempts(nil), s.VerifyFix(nil)) {
+					t.Error(failure)
+				}
+				tables = append(tables, export.FormatTables(trace.Tables(p.Run().Journal())))
 			}
 			want, err := scenarios.ExpectedTable(name)
 			if err != nil {
 				t.Fatal(err)
 			}
-			got := export.FormatTables(trace.Tables(p.Run().Journal()))
-			for _, line := range lang.CompareTables(string(want), got) {
+			for _, line := range lang.CompareTables(string(want), strings.Join(tables, "\n")) {
 				t.Error(line)
 			}
 		})

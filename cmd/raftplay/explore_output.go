@@ -24,8 +24,7 @@ var describedFormats = []string{"scenario", "markdown", "rst", "html", "json"}
 // writeAnswer appends the answer's trace, if any, to run, and writes the result in the selected format.
 // The scenario supplies the title and the text of the sections that run already has.
 func (o *exploreOptions) writeAnswer(cmd *cli.Command, answer exploreAnswer, run *sim.Run, scenario *lang.Scenario) error {
-	extended, rootCause := *scenario, ""
-	extended.Sections = startedSections(run.Journal(), scenario)
+	extended, rootCause := *scenario.WithSections(startedSections(run.Journal(), scenario)), ""
 	if answer.found != nil {
 		start := run.Journal().Len()
 		sections, err := applyCounterexample(run, *answer.found)
@@ -123,7 +122,7 @@ func describeRootCause(run *sim.Run, found modelcheck.Counterexample, start int)
 // come from the scenario's titled sections, in order. Any further sections get only the title
 // recorded in the journal.
 func startedSections(journal *trace.Journal, scenario *lang.Scenario) (sections []lang.Section) {
-	titled := slices.DeleteFunc(slices.Clone(scenario.Sections), func(s lang.Section) bool { return s.Title == "" })
+	titled := slices.DeleteFunc(slices.Clone(scenario.OwnSections()), func(s lang.Section) bool { return s.Title == "" })
 	for e := range journal.Events(0) {
 		if e.Kind != trace.Section {
 			continue

@@ -156,9 +156,13 @@ func (o *exportOptions) validate(cmd *cli.Command) error {
 // It writes warnings to stderr.
 func (o *exportOptions) saveRun(result runResult, stdout, stderr io.Writer) error {
 	if o.format == textFormat {
-		return o.redirect(stdout, func(w io.Writer) error { return writeTranscript(w, result.run.Journal(), o.image.Section) })
+		return o.redirect(stdout, func(w io.Writer) error {
+			return writeRuns(w, stderr, result, o.format, o.image.Section, func(_ int, run runResult) error {
+				return writeTranscript(w, run.run.Journal(), o.image.Section)
+			})
+		})
 	}
-	data, err := o.encodeRun(result, stderr)
+	data, err := o.encodeAllRuns(result, stderr)
 	if err != nil {
 		return err
 	}
@@ -170,7 +174,21 @@ func (o *exportOptions) saveRun(result runResult, stdout, stderr io.Writer) erro
 	return writeOutput(o.file, stdout, data)
 }
 
-// encodeRun returns a run encoded in the selected export format, and writes warnings to stderr.
+// encodeAllRuns is like encodeRun, but includes the later runs if the format can hold them.
+func (o *exportOptions) encodeAllRuns(result runResult, stderr io.Writer) ([]byte, error) {
+	if o.format == "html" {
+		return renderHandout(result, o.startAt)
+	}
+	var all bytes.Buffer
+	err := writeRuns(&all, stderr, result, o.format, o.image.Section, func(_ int, run runResult) error {
+		data, err := o.encodeRun(run, stderr)
+		all.Write(data)
+		return err
+	})
+	return all.Bytes(), err
+}
+
+// encodeRun returns a run encoded in the selected export format, unless that is html, and writes warnings to stderr.
 func (o *exportOptions) encodeRun(result runResult, stderr io.Writer) ([]byte, error) {
 	switch o.format {
 	case "scenario":
@@ -178,8 +196,6 @@ func (o *exportOptions) encodeRun(result runResult, stderr io.Writer) ([]byte, e
 		scenario := result.heading.ApplyTo(result.scenario)
 		scenario.Config = result.run.Config()
 		return lang.Encode(scenario, result.run.Actions())
-	case "html":
-		return renderHandout(result, o.startAt)
 	case "link":
 		return o.encodeLink(result)
 	case "svg":
@@ -210,17 +226,16 @@ func (o *exportOptions) drawSVG(d export.Document, stderr io.Writer) ([]byte, er
 // renderHandout returns a run as a self-contained HTML page. The page opens at
 // startAt, which is "start", "end" or an event number.
 func renderHandout(result runResult, startAt string) ([]byte, error) {
-	public := result.run
-	if shared := link.FromRun(public, 0); shared.Recording != "" { // A recording omits a program's private debug output.
-		played, err := shared.Play(budget.DefaultLimits())
+	run, err := replayPublicly(result)
+	if err != nil {
+		return nil, err
+	}
+	for _, later := range result.laterRuns {
+		played, err := replayPublicly(later)
 		if err != nil {
 			return nil, err
 		}
-		public = played.Run
-	}
-	run, err := replay.FromRun(public, result.scenario)
-	if err != nil {
-		return nil, err
+		run.AddRun(played)
 	}
 	run.Heading = result.heading
 	if run.Cursor, err = parseEvent("at", cmp.Or(startAt, "start"), run.Events.Len()); err != nil {
@@ -233,4 +248,17 @@ func renderHandout(result runResult, startAt string) ([]byte, error) {
 	var page bytes.Buffer
 	err = writer.Write(&page, run)
 	return page.Bytes(), err
+}
+
+// replayPublicly returns the replay of a run without the private debug output of another implementation.
+func replayPublicly(result runResult) (replay.Replay, error) {
+	public := result.run
+	if shared := link.FromRun(public, 0); shared.Recording != "" {
+		played, err := shared.Play(budget.DefaultLimits())
+		if err != nil {
+			return replay.Replay{}, err
+		}
+		public = played.Run
+	}
+	return replay.FromRun(public, result.scenario)
 }

@@ -85,7 +85,11 @@ func (o *runOptions) printRun(ctx context.Context, cmd *cli.Command) error {
 		return err
 	}
 	return o.scenario.play(ctx, cmd, func(original, result runResult) error {
-		return o.output.redirect(cmd.Writer, func(w io.Writer) error { return o.writeRun(w, original, result) })
+		return o.output.redirect(cmd.Writer, func(w io.Writer) error {
+			return writeRuns(w, cmd.ErrWriter, result, o.output.format, o.section, func(i int, run runResult) error {
+				return o.writeRun(w, original.allRuns()[i], run)
+			})
+		})
 	})
 }
 

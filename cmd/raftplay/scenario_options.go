@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -17,6 +19,7 @@ import (
 // scenario has all of them, so the same flags always give the same events with the same numbers.
 type scenarioOptions struct {
 	profile, rules string
+	run            int
 	implementation implementationOptions
 }
 
@@ -26,6 +29,8 @@ func (o *scenarioOptions) flags() []cli.Flag {
 			Usage: "replay the scenario's actions with the rules of this `PROFILE`: " + strings.Join(profileNames(), ", ")},
 		&cli.StringFlag{Name: "rules", Destination: &o.rules,
 			Usage: "replay the scenario's actions with these `RULES` changed, such as voteComparesLogs=true,preVote=false"},
+		&cli.IntFlag{Name: "run", Destination: &o.run, HideDefault: true,
+			Usage: "use only run `N` of a scenario whose sections start over; sections and events are numbered within their run"},
 	}, o.implementation.flags()...)
 }
 
@@ -62,12 +67,68 @@ func (o *scenarioOptions) playSilently(ctx context.Context, cmd *cli.Command, us
 	if err != nil {
 		return err
 	}
+	if original, err = o.selectRun(original); err != nil {
+		return err
+	}
 	o.implementation.announce(cmd.ErrWriter, original.run.Config().Implementation)
 	result, err := o.replay(original)
 	if err != nil {
 		return err
 	}
+	result.laterRuns = nil
+	for _, later := range original.laterRuns {
+		if later, err = o.replay(later); err != nil {
+			return err
+		}
+		result.laterRuns = append(result.laterRuns, later)
+	}
 	return use(original, result)
+}
+
+// selectRun returns the run that --run selects, or result with all of its runs if the flag is not given.
+func (o *scenarioOptions) selectRun(result runResult) (runResult, error) {
+	runs := result.allRuns()
+	switch {
+	case o.run == 0:
+		return result, nil
+	case o.run < 0 || o.run > len(runs):
+		return runResult{}, fmt.Errorf("--run: there is no run %d: the last is run %d", o.run, len(runs))
+	}
+	selected := runs[o.run-1]
+	selected.laterRuns, selected.shadowingFile = nil, result.shadowingFile
+	return selected, nil
+}
+
+// sequentialFormats are the formats in which the output for one run can follow that for another.
+var sequentialFormats = []string{textFormat, "table", "rst", "markdown", "puml"}
+
+// writeRuns calls write for each run of result, with its index. If a section is selected or the format can
+// hold only one run, it writes only the first run.
+func writeRuns(w, stderr io.Writer, result runResult, format string, section int, write func(int, runResult) error) error {
+	if section != 0 || !slices.Contains(sequentialFormats, format) {
+		result.warnAboutLaterRuns(stderr)
+		return write(0, result)
+	}
+	for i, run := range result.allRuns() {
+		if i > 0 {
+			fmt.Fprintln(w)
+			run.heading.Title = fmt.Sprintf("%s (run %d)", cmp.Or(result.heading.Title, result.scenario.Title), i+1)
+		}
+		if i > 0 && (format == textFormat || format == "table") {
+			fmt.Fprintf(w, "Run %d starts over with a new cluster.\n\n", i+1)
+		}
+		if err := write(i, run); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// warnAboutLaterRuns tells the user that a command uses only the first run, if there are others.
+func (r runResult) warnAboutLaterRuns(stderr io.Writer) {
+	if len(r.laterRuns) > 0 {
+		fmt.Fprintf(stderr, "warning: this is only the first of the scenario's %d runs; select another with --run\n", len(r.allRuns()))
+	}
 }
 
 // describeChanges returns the values of --profile and --rules, or "" if neither is given.

@@ -123,7 +123,9 @@ func (o *siteOptions) checkScenarios(all []*watch.Scenario) error {
 		if err != nil {
 			problems = append(problems, err.Error())
 		}
-		problems = append(problems, result.failures...)
+		for _, run := range result.allRuns() {
+			problems = append(problems, run.failures...)
+		}
 		if s.Parsed.Private && !o.publishSolutions {
 			problems = append(problems, s.File+": the challenge's solution is private, but anyone can read the files of a static site; "+
 				`leave the file out, add "publishSolution: true" to the challenge, or pass --publish-solutions`)

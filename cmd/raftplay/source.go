@@ -52,18 +52,31 @@ type runResult struct {
 
 	link    *link.Run    // The share link that was played, if any.
 	heading link.Heading // The title and the note that exports show.
+
+	laterRuns []runResult // The runs of the scenario's sections that start over. A share link has none.
 }
+
+// allRuns returns r and its later runs.
+func (r runResult) allRuns() []runResult { return append([]runResult{r}, r.laterRuns...) }
 
 // exportDocument returns the run together with its scenario's text, ready for export.
 func (r runResult) exportDocument() export.Document {
-	return r.heading.ApplyTo(r.scenario).ExportDocument(r.run)
+	d := r.heading.ApplyTo(r.scenario).ExportDocument(r.run)
+	if r.scenario.RunNumber() > 1 && r.link == nil {
+		d.About = "This run starts over with a new cluster."
+	}
+	return d
 }
 
 // reportFailures prints the run's failures and notices to stderr. If there are failures, it returns
 // an error that sets the exit status to exitFailure.
 func (r runResult) reportFailures(stderr io.Writer) error {
-	for _, line := range slices.Concat(r.warnings, r.failures) {
-		fmt.Fprintln(stderr, line)
+	hasFailed := false
+	for _, run := range r.allRuns() {
+		for _, line := range slices.Concat(run.warnings, run.failures) {
+			fmt.Fprintln(stderr, line)
+		}
+		hasFailed = hasFailed || len(run.failures) > 0
 	}
 	if r.shadowingFile != "" {
 		fmt.Fprintf(stderr, "using %s in the current directory instead of the library scenario of that name\n", r.shadowingFile)
@@ -74,7 +87,7 @@ func (r runResult) reportFailures(stderr io.Writer) error {
 	if r.verdict != "" {
 		fmt.Fprintf(stderr, "%s\nthe link specifies that challenge; to check homework against your own copy, run \"raftplay grade CHALLENGE LINK\"\n", r.verdict)
 	}
-	if len(r.failures) > 0 {
+	if hasFailed {
 		return exitWith(exitFailure)
 	}
 	return nil
@@ -206,9 +219,23 @@ func (s scenarioSource) play() (runResult, error) {
 	if err != nil {
 		return runResult{}, err
 	}
-	if scenario.Config, err = withImplementation(scenario.Config, s.implementation); err != nil {
-		return runResult{}, fmt.Errorf("%s: %w", s.file, err)
+	var results []runResult
+	for _, run := range scenario.Runs() {
+		if run.Config, err = withImplementation(run.Config, s.implementation); err != nil {
+			return runResult{}, fmt.Errorf("%s: %w", s.file, err)
+		}
+		result, err := playRun(run)
+		if err != nil {
+			return runResult{}, err
+		}
+		results = append(results, result)
 	}
+	results[0].laterRuns = results[1:]
+	return results[0], nil
+}
+
+// playRun plays and verifies one of the runs of a scenario.
+func playRun(scenario *lang.Scenario) (runResult, error) {
 	player, err := scenario.Play()
 	var stepErr lang.ErrorList
 	if err != nil && !errors.As(err, &stepErr) {
@@ -259,7 +286,7 @@ func playLink(payload string) (runResult, error) {
 	if scenario == nil {
 		scenario = lang.Untitled(played.Run.Config())
 	}
-	result := runResult{run: played.Run, scenario: scenario, missingFile: missingFile, link: &unchanged, heading: linked.Heading}
+	result := runResult{run: played.Run, scenario: scenario.FindRun(played.Run), missingFile: missingFile, link: &unchanged, heading: linked.Heading}
 	if scenario.Challenge != nil {
 		if g, err := player.GradeLink(scenario, payload, budget.DefaultLimits()); err == nil && !g.StartDiffers && g.ActionCount > 0 {
 			result.verdict = fmt.Sprintf("judged by %s: %s", origin, g.Explanation)

@@ -193,7 +193,9 @@ func (o *verifyOptions) verifyOne(target verifyTarget, stdin io.Reader, implemen
 	}
 	failures, err := verifyResult(src, result, o.update)
 	v := newVerdict(name, failures)
-	v.Warnings = result.warnings
+	for _, run := range result.allRuns() {
+		v.Warnings = append(v.Warnings, run.warnings...)
+	}
 	return v, err
 }
 
@@ -245,8 +247,14 @@ func findScenarioFiles(dir string) ([]string, error) {
 // update is true and there are no failures, it writes the trace table instead of
 // comparing with it. It returns an error if the table cannot be written.
 func verifyResult(src scenarioSource, result runResult, update bool) ([]string, error) {
-	failures := append(result.failures, result.eventsBeforeFailure()...)
-	got := export.FormatTables(trace.Tables(result.run.Journal()))
+	var failures, tables []string
+	endsEarly := false
+	for _, r := range result.allRuns() {
+		failures = slices.Concat(failures, r.failures, r.eventsBeforeFailure())
+		tables = append(tables, export.FormatTables(trace.Tables(r.run.Journal())))
+		endsEarly = endsEarly || r.earlyEnd != ""
+	}
+	got := strings.Join(tables, "\n")
 	switch {
 	case update && len(failures) > 0:
 		failures = append(failures, "the trace table was not updated because the scenario failed")
@@ -257,7 +265,7 @@ func verifyResult(src scenarioSource, result runResult, update bool) ([]string, 
 			return []string{fmt.Sprintf("the trace table was not updated because %s is not a regular file; remove it first", table)}, nil
 		}
 		return nil, os.WriteFile(table, []byte(got), 0o644)
-	case result.earlyEnd != "": // Comparing a truncated trace would only list the missing rows.
+	case endsEarly: // Comparing a truncated trace would only list the missing rows.
 	case src.inLibrary && src.implementation != nil && src.implementation != (engine.Raftplay{}):
 	case src.hasTable:
 		differences := lang.CompareTables(string(src.table), got)

@@ -31,6 +31,7 @@ func (o *verifyOptions) verifyAgainstDocument(ctx context.Context, cmd *cli.Comm
 	}
 	name := resolveShadowing(cmd.Args().First())
 	return o.scenario.playSilently(ctx, cmd, func(original, result runResult) error {
+		result.warnAboutLaterRuns(cmd.ErrWriter)
 		report, equal := document.Compare(result.run.Journal())
 		v := newVerdict(name+": "+report[0], nil)
 		if !equal {

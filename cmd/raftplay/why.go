@@ -60,7 +60,10 @@ func newWhyCommand() *cli.Command {
 			if cmd.NArg() < 2 {
 				return usageErrorf(cmd, "expected a scenario and a target to explain")
 			}
-			return scenario.play(ctx, cmd, func(_, result runResult) error { return explainTarget(cmd, result) })
+			return scenario.play(ctx, cmd, func(_, result runResult) error {
+				result.warnAboutLaterRuns(cmd.ErrWriter)
+				return explainTarget(cmd, result)
+			})
 		},
 	}
 }

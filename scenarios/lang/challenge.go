@@ -26,15 +26,14 @@ type Challenge struct {
 
 // teachesBeforeChallenge reports whether s has parts that the screen of a challenge has no place for.
 func (s *Scenario) teachesBeforeChallenge() bool {
-	if s.Takeaway != "" || s.fixSection() >= 0 {
+	if s.Takeaway != "" || s.fixSection() >= 0 || !s.IsLastRun() {
 		return true
 	}
 	titled := slices.DeleteFunc(slices.Clone(s.Sections), func(section Section) bool { return section.Title == "" })
 	if len(titled) > 1 && !slices.Contains(s.Tags, "challenge") {
 		return true
 	}
-	steps, _ := s.Steps()
-	return slices.ContainsFunc(steps, func(step Step) bool { return step.Question != nil || step.Task != nil })
+	return slices.ContainsFunc(s.stepsOfAllRuns(), func(step Step) bool { return step.Question != nil || step.Task != nil })
 }
 
 // HasUnpublishedSolution reports whether the scenario has a challenge whose solution is neither in

@@ -9,7 +9,7 @@ import (
 	"raftplay/scenarios/lang/yaml"
 )
 
-// VerifyAttempts checks the sample attempts that playing the scenario does not cover: the mistakes of its
+// VerifyAttempts checks the sample attempts that playing the run does not cover: the mistakes of its
 // tasks, and the solution and the wrong solution of its challenge. It returns an error message with a file
 // position for each problem. It skips an attempt if an expectation fails in the steps before it,
 // because [Player.Failures] already reports that failure.
@@ -23,7 +23,7 @@ func (s *Scenario) VerifyAttempts(bound func(*sim.Run) (goOn func() bool)) []str
 // verifyChallenge checks that the challenge's solution reaches the goal in exactly the number of
 // actions allowed for three stars, and that its optional wrong solution does not reach the goal.
 func (s *Scenario) verifyChallenge(bound func(*sim.Run) (goOn func() bool)) []string {
-	if s.Challenge == nil {
+	if s.Challenge == nil || !s.IsLastRun() {
 		return nil
 	}
 	solution := s.trySolution(s.Challenge.Solution, bound)
@@ -113,7 +113,7 @@ func (s *Scenario) playSetup(steps []Step, bound func(*sim.Run) (goOn func() boo
 // PlaySolution plays the challenge's setup and its solution. It returns the run and the last event
 // of the setup. The scenario must have a challenge.
 func (s *Scenario) PlaySolution() (run *sim.Run, start int, err error) {
-	p, err := s.playSetup(s.Challenge.Solution, nil)
+	p, err := s.RunOfSection(len(s.Sections)).playSetup(s.Challenge.Solution, nil)
 	if err != nil {
 		return nil, 0, err
 	}

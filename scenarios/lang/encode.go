@@ -81,9 +81,10 @@ func Encode(s *Scenario, actions []sim.Action) ([]byte, error) {
 }
 
 func (s *Scenario) titledSections() []Section {
-	for i := range s.Sections {
-		if s.Sections[i].Title != "" {
-			return s.Sections[i:]
+	own := s.OwnSections()
+	for i := range own {
+		if own[i].Title != "" {
+			return own[i:]
 		}
 	}
 	return nil

@@ -14,23 +14,16 @@ import (
 // logs it lists only terms.
 const maxDetailedLog = 8
 
-// PlayThrough plays the scenario up to and including the given step of the given section, both
+// PlayThrough plays the run up to and including the given step of the given section, both
 // 0-based. It returns an error if that step does not exist or if [Player.Step] fails.
 func (p *Player) PlayThrough(section, step int) error {
 	parts := p.scenario.Sections
-	hasSection := section >= 0 && section < len(parts)
+	hasSection := section >= p.scenario.firstSection && section < p.scenario.endSection()
 	if !hasSection || step < 0 || step >= len(parts[section].Steps) {
 		return fmt.Errorf("there is no step %d in section %d", step, section)
 	}
-	last := step
-	for i, part := range parts[:section+1] {
-		if part.Title != "" {
-			last++ // the player counts the start of a titled section as one step
-		}
-		if i < section {
-			last += len(part.Steps)
-		}
-	}
+	end, _ := slices.BinarySearch(p.sections, section+1)
+	last := end - len(parts[section].Steps) + step
 	for p.next <= last {
 		if err := p.stepIfAllowed(); err != nil {
 			return err

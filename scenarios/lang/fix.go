@@ -9,7 +9,7 @@ import (
 )
 
 // Fix is a change of rules that prevents the failure that a scenario shows. The player replays the
-// steps up to the end of the fix's section with it. Later sections continue the original run.
+// steps of its run up to the end of the fix's section with it. Later sections continue the original run.
 type Fix struct {
 	Rules map[string]bool // the new value of each rule that the fix changes
 	Text  string          // explanation of the fix and its replay, in Markdown
@@ -68,11 +68,11 @@ func (s *Scenario) fixSection() int {
 
 // VerifyFix checks that the fix's expectations do not hold at the end of its section, and that they
 // do hold, without any invariant violation, after the same steps with the fix's rules. It returns an
-// error message with a file position for the first problem, or nil if there is none or the scenario
+// error message with a file position for the first problem, or nil if there is none or the run
 // has no fix. The bound argument is as for [Scenario.VerifyAttempts].
 func (s *Scenario) VerifyFix(bound func(*sim.Run) (goOn func() bool)) []string {
 	section := s.fixSection()
-	if section < 0 {
+	if section < s.firstSection || section >= s.endSection() {
 		return nil
 	}
 	fix := s.Sections[section].Fix

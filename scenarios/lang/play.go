@@ -68,7 +68,7 @@ func (s *Scenario) NewPlayer() (*Player, error) {
 	return p, nil
 }
 
-// Play plays the whole scenario. It returns an error if a step cannot be performed. Failed
+// Play plays all steps of the run. It returns an error if a step cannot be performed. Failed
 // expectations are not errors; use [Player.Failures] to get them.
 func (s *Scenario) Play() (*Player, error) {
 	p, err := s.NewPlayer()
@@ -455,7 +455,7 @@ func (s *Scenario) ExpectedViolations() (expected []invariant.Invariant) {
 // UnexpectedViolations returns the violations that neither a step nor the challenge's goal expects.
 func (s *Scenario) UnexpectedViolations(violations []invariant.Violation) []invariant.Violation {
 	expected := s.ExpectedViolations()
-	if s.Challenge != nil {
+	if s.Challenge != nil && s.IsLastRun() {
 		expected = append(expected, s.Challenge.invariantsToViolate()...)
 	}
 	return slices.DeleteFunc(slices.Clone(violations), func(v invariant.Violation) bool { return slices.Contains(expected, v.Invariant) })
@@ -474,7 +474,7 @@ func (s *Scenario) ExportDocument(run *sim.Run) export.Document {
 	d := export.Document{Title: s.Title, About: s.Description, BehaviorVersion: sim.LatestVersion().Version,
 		Config: sim.SettingsOf(run.Config()), Actions: run.Actions(), Journal: run.Journal(),
 		Setup: DescribeSetup(run.Config()), EndsWithSetup: s.hasExercise()}
-	for _, part := range s.Sections {
+	for _, part := range s.OwnSections() {
 		if part.Title != "" {
 			section := export.Section{Title: part.Title, Prose: part.Text, Uses: part.Uses, Tests: part.Tests}
 			if part.Fix != nil {

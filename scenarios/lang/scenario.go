@@ -27,7 +27,7 @@ const (
 )
 
 // Scenario is a parsed scenario file: a cluster configuration, the steps to play, the expected
-// outcome, and text for the reader.
+// outcome, and text for the reader. If a section starts over, the scenario has several [Scenario.Runs].
 type Scenario struct {
 	File            string   // file name used in error messages
 	Text            string   // the complete YAML source, without a byte order mark
@@ -54,6 +54,9 @@ type Scenario struct {
 	texts      []readerText
 	unusedKeys []ParseError
 	timingAt   yaml.Position // the position for a warning about the initial timing
+
+	firstRun     *Scenario // nil in the first run; see [Scenario.Runs]
+	firstSection int       // index of the run's first section
 }
 
 // Section is a titled group of steps. The top-level steps of a file form a first section without a
@@ -66,6 +69,8 @@ type Section struct {
 	Tests []string // Raft features that the section demonstrates
 	Steps []Step
 	Fix   *Fix // an optional change of rules that prevents the failure of the steps so far, or nil
+
+	StartOver *StartOver // the position from which the section begins a new run, or nil if it continues the previous section
 
 	Display    Display
 	Highlights []Highlight
@@ -92,6 +97,7 @@ type scenarioReader struct {
 	puzzleWork     int    // work that the solver has done for those questions; see maxPuzzleWork
 
 	clientCount int
+	topLevel    *clusterSettings // the defaults of a section that starts over; a pointer, because steps copy the reader
 
 	expectations  int           // number of expectations parsed so far that steps does not include
 	resolveNode   nodeResolver  // resolves node selectors; nil where they are not allowed
@@ -139,7 +145,8 @@ func parseSource(name string, src []byte, o parseOptions) (*Scenario, error) {
 
 func (s *scenarioReader) parseScenario(v yaml.Value) *Scenario {
 	version := s.parseBehaviorVersion(v)
-	c := version.Defaults
+	s.topLevel = &clusterSettings{config: version.Defaults}
+	c := &s.topLevel.config
 	out := &Scenario{BehaviorVersion: version.Version, Profile: version.Profiles[0].Name}
 	if len(s.errs) > 0 {
 		return out
@@ -162,40 +169,32 @@ func (s *scenarioReader) parseScenario(v yaml.Value) *Scenario {
 		c.Rules = p.Rules
 	}
 	var steps, sections, challenge yaml.Value
-	var overrides map[string]*sim.NodeSettings
 	readSection := func(v yaml.Value) { out.Sections = append(out.Sections, s.parseSection(v)) }
 	hide, show := s.displayKeys(&out.Display)
-	s.parseMapping(v, "a scenario",
-		keySpec{"title", func(v yaml.Value) { out.Title = s.parseLine(s.recordText(v, plainText)) }},
-		keySpec{"summary", func(v yaml.Value) { out.Summary = s.parseLine(s.recordText(v, plainText)) }},
-		keySpec{"description", func(v yaml.Value) { out.Description = s.parseText(s.recordText(v, blockMarkdown), maxMarkdownBytes) }},
-		keySpec{"intro", func(v yaml.Value) { out.SkipIntro = !s.parseBool(v) }},
-		keySpec{"takeaway", func(v yaml.Value) { out.Takeaway = s.parseLine(s.recordText(v, inlineMarkdown)) }},
-		keySpec{"tags", func(v yaml.Value) { out.Tags = s.parseLines(v) }},
-		keySpec{"finding", func(v yaml.Value) { out.Finding = s.parseFinding(v) }},
+	keys := slices.Concat([]keySpec{
+		{"title", func(v yaml.Value) { out.Title = s.parseLine(s.recordText(v, plainText)) }},
+		{"summary", func(v yaml.Value) { out.Summary = s.parseLine(s.recordText(v, plainText)) }},
+		{"description", func(v yaml.Value) { out.Description = s.parseText(s.recordText(v, blockMarkdown), maxMarkdownBytes) }},
+		{"intro", func(v yaml.Value) { out.SkipIntro = !s.parseBool(v) }},
+		{"takeaway", func(v yaml.Value) { out.Takeaway = s.parseLine(s.recordText(v, inlineMarkdown)) }},
+		{"tags", func(v yaml.Value) { out.Tags = s.parseLines(v) }},
+		{"finding", func(v yaml.Value) { out.Finding = s.parseFinding(v) }},
 		hide, show,
-		keySpec{"behaviorVersion", parseForSchemaOnly(func(v yaml.Value) { reportSchema(v, enumSchema(versionNames()...)) })},
-		keySpec{"nodes", parseForSchemaOnly(func(v yaml.Value) { s.parseUint(v, 1, raft.MaxNodes) })},
-		keySpec{"profile", parseForSchemaOnly(func(v yaml.Value) { s.parseKeyword(v, profileNames(version)...) })},
-		keySpec{"implementation", func(v yaml.Value) { s.parseImplementation(v, &c) }},
-		keySpec{"rules", func(v yaml.Value) { s.parseRules(v, &c.Rules) }},
-		keySpec{"timers", func(v yaml.Value) { s.parseTimerSettings(v, &c.Timers) }},
-		keySpec{"network", func(v yaml.Value) { s.parseNetwork(v, &c.Network) }},
-		keySpec{"overrides", func(v yaml.Value) { s.parseOverrides(v, &overrides) }},
-		keySpec{"clients", func(v yaml.Value) { s.parseClients(v, &c.Clients) }},
-		keySpec{"disk", func(v yaml.Value) { s.parseDisk(v, &c.Disk) }},
-		keySpec{"sendMode", func(v yaml.Value) { c.ManualSend = s.parseKeyword(v, "immediate", "manual") == "manual" }},
-		keySpec{"seed", func(v yaml.Value) { c.Seed = s.parseUint(v, 0, math.MaxUint64) }},
-		keySpec{"steps", deferParse(&steps, func(v yaml.Value) { s.parseSteps(v) })},
-		keySpec{"sections", deferParse(&sections, func(v yaml.Value) { s.forEachItem(v, readSection) })},
-		keySpec{"challenge", deferParse(&challenge, func(v yaml.Value) { s.parseChallenge(v) })},
-	)
+		{"behaviorVersion", parseForSchemaOnly(func(v yaml.Value) { reportSchema(v, enumSchema(versionNames()...)) })},
+		{"profile", parseForSchemaOnly(func(v yaml.Value) { s.parseKeyword(v, profileNames(version)...) })},
+		{"implementation", func(v yaml.Value) { s.parseImplementation(v, c) }},
+	}, s.settingKeys(s.topLevel), []keySpec{
+		{"steps", deferParse(&steps, func(v yaml.Value) { s.parseSteps(v) })},
+		{"sections", deferParse(&sections, func(v yaml.Value) { s.forEachItem(v, readSection) })},
+		{"challenge", deferParse(&challenge, func(v yaml.Value) { s.parseChallenge(v) })},
+	})
+	s.parseMapping(v, "a scenario", keys...)
 	markRequired(v, "title")
 	s.clientCount = c.Clients.Count
-	if err := c.SetOverrides(overrides); err != nil && len(s.errs) == 0 {
+	out.Config, out.timingAt = *c, v.At
+	if err := out.Config.SetOverrides(s.topLevel.overrides); err != nil && len(s.errs) == 0 {
 		s.addError(v.At, "%s", err)
 	}
-	out.Config, out.timingAt = c, v.At
 	if f := cmp.Or(v.FindField("timers"), v.FindField("network"), v.FindField("overrides"), v.FindField("disk")); f != nil {
 		out.timingAt = f.Value.At
 	}
@@ -216,6 +215,7 @@ func (s *scenarioReader) parseScenario(v yaml.Value) *Scenario {
 	}
 	s.validateTasks(out)
 	s.validateFixes(out)
+	s.validateRuns(out)
 	if out.Challenge != nil {
 		out.Challenge.FollowsLesson = out.teachesBeforeChallenge()
 	}
@@ -223,10 +223,27 @@ func (s *scenarioReader) parseScenario(v yaml.Value) *Scenario {
 	if s.steps > MaxSteps {
 		s.addError(v.At, "the scenario has %d steps (maximum %d)", s.steps, MaxSteps)
 	}
-	if err := c.Validate(); err != nil && len(s.errs) == 0 {
+	if err := out.Config.Validate(); err != nil && len(s.errs) == 0 {
 		s.addError(v.At, "%s", err)
 	}
 	return out
+}
+
+// settingKeys returns the keys that both the top level and "startOver" accept, which store their values in settings.
+// The caller must parse "nodes" first, because other keys depend on it.
+func (s *scenarioReader) settingKeys(settings *clusterSettings) []keySpec {
+	c := &settings.config
+	return []keySpec{
+		{"nodes", parseForSchemaOnly(func(v yaml.Value) { s.parseUint(v, 1, raft.MaxNodes) })},
+		{"rules", func(v yaml.Value) { s.parseRules(v, &c.Rules) }},
+		{"timers", func(v yaml.Value) { s.parseTimerSettings(v, &c.Timers) }},
+		{"network", func(v yaml.Value) { s.parseNetwork(v, &c.Network) }},
+		{"overrides", func(v yaml.Value) { s.parseOverrides(v, &settings.overrides) }},
+		{"clients", func(v yaml.Value) { s.parseClients(v, &c.Clients) }},
+		{"disk", func(v yaml.Value) { s.parseDisk(v, &c.Disk) }},
+		{"sendMode", func(v yaml.Value) { c.ManualSend = s.parseKeyword(v, "immediate", "manual") == "manual" }},
+		{"seed", func(v yaml.Value) { c.Seed = s.parseUint(v, 0, math.MaxUint64) }},
+	}
 }
 
 // reportMissingSteps adds an error for the scenario v, whose "steps" and "sections" are empty or absent.
@@ -244,6 +261,9 @@ func (s *scenarioReader) reportMissingSteps(v yaml.Value) {
 func (s *scenarioReader) parseSection(v yaml.Value) Section {
 	var out Section
 	var highlights, fix yaml.Value // parsed last, because the steps can add nodes
+	if f := v.FindField("startOver"); f != nil {
+		out.StartOver = s.parseStartOver(f.Value)
+	}
 	hide, show := s.displayKeys(&out.Display)
 	s.parseMapping(v, "a section",
 		keySpec{"title", func(v yaml.Value) { out.Title = s.parseLine(s.recordText(v, plainText)) }},
@@ -254,6 +274,7 @@ func (s *scenarioReader) parseSection(v yaml.Value) Section {
 		keySpec{"uses", func(v yaml.Value) { out.Uses = s.parseLines(v) }},
 		keySpec{"tests", func(v yaml.Value) { out.Tests = s.parseLines(v) }},
 		keySpec{"table", func(v yaml.Value) { out.OmitTable = !s.parseBool(v) }},
+		keySpec{"startOver", parseForSchemaOnly(func(v yaml.Value) { s.parseStartOver(v) })},
 		keySpec{"steps", func(v yaml.Value) { out.Steps = s.parseSteps(s.requireList("steps", v)) }},
 		keySpec{"fix", deferParse(&fix, func(v yaml.Value) { s.parseFix(v) })},
 	)
@@ -369,10 +390,15 @@ func profileNames(version sim.BehaviorVersion) []string {
 	return out
 }
 
-// Steps returns all steps in playing order, with the section index of each. The start of a titled
-// section is included as a step.
+// Steps returns the run's steps in playing order, with the section index of each. The start of a titled
+// section is included as a step, and follows the setup of a section that starts over.
 func (s *Scenario) Steps() (steps []Step, section []int) {
-	for i, part := range s.Sections {
+	for k, part := range s.OwnSections() {
+		i := s.firstSection + k
+		if part.StartOver != nil {
+			steps = append(steps, part.StartOver.Steps...)
+			section = slices.Repeat([]int{i}, len(steps))
+		}
 		if part.Title != "" {
 			steps = append(steps, Step{Text: "section: " + yaml.QuoteIfNeeded(part.Title),
 				action: sim.Action{Do: sim.BeginSection, Title: part.Title, Unrecorded: part.OmitTable}})
@@ -386,12 +412,22 @@ func (s *Scenario) Steps() (steps []Step, section []int) {
 	return steps, section
 }
 
-// Actions returns every action in the scenario, so that a server can check all of them against its limits.
+// stepsOfAllRuns returns the [Scenario.Steps] of every run.
+func (s *Scenario) stepsOfAllRuns() []Step {
+	runs := s.Runs()
+	all, _ := runs[0].Steps()
+	for _, run := range runs[1:] {
+		steps, _ := run.Steps()
+		all = append(all, steps...)
+	}
+	return all
+}
+
+// Actions returns every action in all runs of the scenario, so that a server can check them against its limits.
 // It extends [Scenario.ActionsWithoutMistakes] with the steps of the tasks' mistakes.
 func (s *Scenario) Actions() []sim.Action {
 	actions := s.ActionsWithoutMistakes()
-	steps, _ := s.Steps()
-	for _, step := range steps {
+	for _, step := range s.stepsOfAllRuns() {
 		if step.Task == nil {
 			continue
 		}
@@ -405,7 +441,7 @@ func (s *Scenario) Actions() []sim.Action {
 // ActionsWithoutMistakes returns the action of each step, followed by those of the challenge's solution and wrong
 // solution. Selectors are not resolved and a repeated step occurs only once, so the actions cannot be played.
 func (s *Scenario) ActionsWithoutMistakes() []sim.Action {
-	steps, _ := s.Steps()
+	steps := s.stepsOfAllRuns()
 	if s.Challenge != nil {
 		steps = slices.Concat(steps, s.Challenge.Solution, s.Challenge.WrongSolution)
 	}

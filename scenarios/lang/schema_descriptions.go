@@ -47,6 +47,7 @@ var keyTables = map[string][]string{
 	"override":         {"Per-node overrides"},
 	"a goal condition": {"Goal conditions"},
 	"a section":        {"Sections"},
+	"startOver":        {"Starting over", "Top-level keys"},
 	"a highlight":      {"What the player draws"},
 	"a step":           {"step"},
 	"until":            {"condition"},

@@ -7,7 +7,7 @@ import (
 	"raftplay/scenarios/lang/yaml"
 )
 
-// QuestionSteps returns the indexes in [Scenario.Steps] of a lesson's questions.
+// QuestionSteps returns the indexes in [Scenario.Steps] of the run's questions.
 func (s *Scenario) QuestionSteps() (indexes []int) {
 	steps, _ := s.Steps()
 	for i := range steps {
@@ -31,6 +31,9 @@ func (s *Scenario) WithoutAnswers(passed int) *Scenario {
 		section := &out.Sections[i]
 		if hidden {
 			*section = Section{Title: fmt.Sprintf("Section %d", i+1), Steps: section.Steps}
+			if s.Sections[i].StartOver != nil {
+				section.StartOver = &StartOver{}
+			}
 		}
 		section.Steps = slices.Clone(section.Steps)
 		for j, step := range section.Steps {

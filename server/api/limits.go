@@ -99,6 +99,17 @@ func (l Limits) ValidateConfig(c sim.Config, actions ...sim.Action) error {
 	return nil
 }
 
+// ValidateScenario is like [Limits.ValidateConfig] for every run of s.
+func (l Limits) ValidateScenario(s *lang.Scenario) error {
+	actions := s.Actions()
+	for _, run := range s.Runs() {
+		if err := l.ValidateConfig(run.Config, actions...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // Validate returns an error that names the first required limit that is not positive.
 func (l Limits) Validate() error {
 	for _, limit := range []struct {

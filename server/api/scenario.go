@@ -88,6 +88,23 @@ type Section struct {
 	lang.Display
 	Highlights []lang.Highlight `json:"highlights,omitempty"`
 	Fix        *Fix             `json:"fix,omitempty"`
+	StartOver  *StartOver       `json:"startOver,omitempty"`
+}
+
+// StartOver marks a section that begins a new run. In a session, run number n is the branch with the ID n.
+type StartOver struct {
+	Steps []string `json:"steps"` // the text of each step of the setup
+}
+
+func newStartOver(from *lang.StartOver) *StartOver {
+	if from == nil {
+		return nil
+	}
+	out := &StartOver{Steps: []string{}}
+	for _, step := range from.Steps {
+		out.Steps = append(out.Steps, sanitize.Clean(step.Text))
+	}
+	return out
 }
 
 // Step is one step of a section: an action, an expectation, a question, a task or a repetition.
@@ -126,7 +143,7 @@ func NewScenario(s *lang.Scenario) *Scenario {
 	}
 	for _, from := range s.Sections {
 		to := Section{sanitize.Clean(from.Title), sanitize.Clean(from.Text), from.Stage, cleanTexts(from.Uses), cleanTexts(from.Tests), []Step{},
-			from.Display, from.Highlights, nil}
+			from.Display, from.Highlights, nil, newStartOver(from.StartOver)}
 		if from.Fix != nil {
 			to.Fix = &Fix{from.Fix.Rules, sanitize.Clean(from.Fix.Text), from.Fix.Show, from.Fix.Highlights}
 		}

@@ -33,6 +33,7 @@ func GradeLink(scenario *lang.Scenario, payload string, limits budget.Limits) (G
 	if err != nil {
 		return Grade{}, api.Errorf(api.Refused, "%v", err)
 	}
+	scenario = scenario.RunOfSection(len(scenario.Sections))
 	setup, err := playSetup(scenario, limits)
 	if err != nil {
 		return Grade{}, err
@@ -94,6 +95,7 @@ func cutOwnSetup(linked link.Run, limits budget.Limits) []sim.Action {
 	if err != nil || own == nil || own.Challenge == nil {
 		return nil
 	}
+	own = own.RunOfSection(len(own.Sections))
 	if limits.ValidateConfig(own.Config, own.Actions()...) != nil {
 		return nil
 	}

@@ -17,7 +17,7 @@ import (
 	"raftplay/server/sanitize"
 )
 
-// Script is a scenario that is being played. It is not safe for concurrent use.
+// Script is one of the [lang.Scenario.Runs] of a scenario that is being played. It is not safe for concurrent use.
 type Script struct {
 	Progress api.Progress // Progress is updated by each step.
 
@@ -85,6 +85,9 @@ func (s *Script) PlayStep() error {
 		s.cost.Limits.Continue() // A step without events also takes time, so the caller must be able to yield.
 	}
 	_, section := s.player.Next()
+	if s.player.InSetup() {
+		return s.playSetupStep(section)
+	}
 	completed := s.player.Completed()
 	if s.player.AtSectionStart() {
 		s.sectionStarts = append(s.sectionStarts, s.Run().Journal().Len()+1)
@@ -121,11 +124,25 @@ func (s *Script) PlayStep() error {
 		p.Tasks = slices.Clone(p.Tasks) // Earlier copies of Progress share the array.
 		p.Tasks[last].End, p.Tasks[last].Solved = tasks[last].End, tasks[last].Solved
 	}
-	for _, r := range results {
-		p.Results = append(p.Results, api.ExpectationResult{Section: p.Section, Step: step, Event: r.Event, Text: r.Text, Passed: r.Held, Actual: r.Got})
-	}
+	s.recordResults(p.Section, step, results)
 	p.Done, p.Events = s.player.Done(), s.Run().Journal().Len()
 	return nil
+}
+
+// playSetupStep plays a step that precedes the start of the section with the given index. Its results belong to that start.
+func (s *Script) playSetupStep(section int) error {
+	results, err := s.player.Step()
+	s.recordResults(section+1, 0, results)
+	s.Progress.Events = s.Run().Journal().Len()
+	s.describeRepeatedStep()
+	return err
+}
+
+func (s *Script) recordResults(section, step int, results []lang.Result) {
+	for _, r := range results {
+		result := api.ExpectationResult{Section: section, Step: step, Event: r.Event, Text: r.Text, Passed: r.Held, Actual: r.Got}
+		s.Progress.Results = append(s.Progress.Results, result)
+	}
 }
 
 // describeRepeatedStep updates Progress.Repeated for the next step.
@@ -157,7 +174,7 @@ func (s *Script) StartTask(run *sim.Run) *lang.Attempt {
 // StartAttempt starts an attempt at the scenario's challenge. It returns nil if the scenario has no
 // challenge or if its setup steps are not finished.
 func (s *Script) StartAttempt() *lang.Attempt {
-	if s.scenario.Challenge == nil || !s.Progress.Done {
+	if s.scenario.Challenge == nil || !s.Progress.Done || !s.scenario.IsLastRun() {
 		return nil
 	}
 	return s.scenario.Challenge.NewAttempt(s.Run())
@@ -180,5 +197,5 @@ func (s *Script) AtSectionEnd() bool {
 		return true
 	}
 	_, next := s.player.Next()
-	return next+1 != s.Progress.Section
+	return s.Progress.Section > 0 && next+1 != s.Progress.Section
 }

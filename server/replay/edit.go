@@ -50,7 +50,7 @@ func EditScenario(ctx context.Context, source string, change *edit.Edit, limits 
 // fillExpectation plays the scenario up to the position of e and returns e with an expectation that
 // describes the state there.
 func fillExpectation(ctx context.Context, source string, e edit.Edit, limits api.Limits) (edit.Edit, error) {
-	player, err := newPlayer(ctx, source, limits)
+	player, err := newPlayer(ctx, source, e.Section, limits)
 	if err != nil {
 		return e, err
 	}
@@ -60,17 +60,17 @@ func fillExpectation(ctx context.Context, source string, e edit.Edit, limits api
 	return e.WithCurrentState(player), nil
 }
 
-// newPlayer parses source and returns a player that stops when it exceeds limits
+// newPlayer parses source and returns a player for the run of the given section. It stops when it exceeds limits
 // or ctx is done.
-func newPlayer(ctx context.Context, source string, limits api.Limits) (*lang.Player, error) {
+func newPlayer(ctx context.Context, source string, section int, limits api.Limits) (*lang.Player, error) {
 	scenario, err := lang.Parse("scenario.yaml", []byte(source))
 	if err == nil {
-		err = limits.ValidateConfig(scenario.Config, scenario.Actions()...)
+		err = limits.ValidateScenario(scenario)
 	}
 	if err != nil {
 		return nil, err
 	}
-	player, err := scenario.NewPlayer()
+	player, err := scenario.RunOfSection(section).NewPlayer()
 	if err != nil {
 		return nil, err
 	}

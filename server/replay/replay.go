@@ -48,6 +48,39 @@ type Replay struct {
 	SourceWarnings []SourceError             `json:"sourceWarnings,omitempty"` // likely mistakes in the source that do not fail the scenario
 	// Link is a share link to the end of the run, without the lesson text. Only built-in scenarios have one.
 	Link string `json:"link,omitempty"`
+
+	// Run is the number of the scenario's run that the other fields describe. It is 0 for the first run. See [lang.Scenario.Runs].
+	Run int `json:"run,omitempty"`
+	// OtherRuns holds further runs of the scenario. They have no Scenario, and their problems are in this replay's lists.
+	OtherRuns []Replay `json:"otherRuns,omitempty"`
+}
+
+// AddRun adds the replay of another run of the same scenario.
+func (p *Replay) AddRun(other Replay) {
+	p.Failures, p.Errors = append(p.Failures, other.Failures...), append(p.Errors, other.Errors...)
+	p.SourceWarnings = append(p.SourceWarnings, other.SourceWarnings...)
+	other.Scenario, other.Failures, other.Errors, other.SourceWarnings = nil, nil, nil, nil
+	p.OtherRuns = append(p.OtherRuns, other.withDefaults())
+}
+
+// playOtherRuns plays runs to their ends and adds them to p.
+func (p *Replay) playOtherRuns(ctx context.Context, runs []*lang.Scenario, limits api.Limits) error {
+	for _, run := range runs {
+		other, _, err := playRun(ctx, run, limits)
+		if err != nil {
+			return err
+		}
+		p.AddRun(other)
+	}
+	return nil
+}
+
+// setScenario records which run of a scenario p describes.
+func (p *Replay) setScenario(scenario *lang.Scenario) {
+	p.Scenario = api.NewScenario(scenario)
+	if n := scenario.RunNumber(); n > 1 {
+		p.Run = n
+	}
 }
 
 // Step is a scenario step that was played. Step 0 is the start of a section.
@@ -82,15 +115,25 @@ func FromLink(r link.Run, limits api.Limits) (Replay, error) {
 	if err != nil {
 		return Replay{}, api.Errorf(api.Refused, "%v", err)
 	}
-	p, err := fromRun(cmp.Or(playUnplayed(played.Run, scenario, limits), played.Run), scenario, limits)
+	if scenario != nil {
+		scenario = scenario.FindRun(played.Run)
+	}
+	whole := playUnplayed(played.Run, scenario, limits)
+	p, err := fromRun(cmp.Or(whole, played.Run), scenario, limits)
 	p.Cursor, p.Divergence, p.Heading = played.Cursor, played.Divergence, r.Heading
+	if err == nil && whole != nil {
+		err = p.playOtherRuns(context.Background(), scenario.Runs()[1:], limits)
+	}
 	return p, err
 }
 
 // playUnplayed plays scenario to its end or to the limits, if run holds no more than the screen with which
 // the player opens. That screen is the introduction, or else the first section. Otherwise, it returns nil.
 func playUnplayed(run *sim.Run, scenario *lang.Scenario, limits api.Limits) *sim.Run {
-	if scenario == nil || scenario.Config != run.Config() || limits.ValidateConfig(scenario.Config, scenario.Actions()...) != nil {
+	if scenario == nil || scenario.RunNumber() > 1 {
+		return nil
+	}
+	if scenario.Config != run.Config() || limits.ValidateScenario(scenario) != nil {
 		return nil
 	}
 	sections := slices.DeleteFunc(slices.Clone(run.Actions()), func(a sim.Action) bool { return a.Do != sim.BeginSection })
@@ -124,7 +167,7 @@ func fromRun(run *sim.Run, scenario *lang.Scenario, limits api.Limits) (Replay, 
 	if scenario == nil {
 		return p, nil
 	}
-	p.Scenario = api.NewScenario(scenario)
+	p.setScenario(scenario)
 	s, err := player.New(scenario)
 	if err != nil {
 		return Replay{}, err
@@ -166,11 +209,20 @@ func FromFile(ctx context.Context, scenario *lang.Scenario, limits api.Limits) (
 	return p, err
 }
 
-// playScenario plays scenario, and also returns the run.
-func playScenario(ctx context.Context, scenario *lang.Scenario, limits api.Limits) (p Replay, run *sim.Run, err error) {
-	if err := limits.ValidateConfig(scenario.Config, scenario.Actions()...); err != nil {
+// playScenario plays every run of scenario, and also returns the first run.
+func playScenario(ctx context.Context, scenario *lang.Scenario, limits api.Limits) (Replay, *sim.Run, error) {
+	if err := limits.ValidateScenario(scenario); err != nil {
 		return Replay{}, nil, err
 	}
+	p, run, err := playRun(ctx, scenario, limits)
+	if err == nil {
+		err = p.playOtherRuns(ctx, scenario.Runs()[1:], limits)
+	}
+	return p, run, err
+}
+
+// playRun plays one of the runs of a scenario.
+func playRun(ctx context.Context, scenario *lang.Scenario, limits api.Limits) (p Replay, run *sim.Run, err error) {
 	s, err := player.New(scenario)
 	if err != nil {
 		return Replay{}, nil, err
@@ -195,7 +247,8 @@ func playScenario(ctx context.Context, scenario *lang.Scenario, limits api.Limit
 		}
 	}
 	p = newReplay(run, limits)
-	p.Scenario, p.Cursor, p.Steps = api.NewScenario(scenario), run.Journal().Len(), steps
+	p.setScenario(scenario)
+	p.Cursor, p.Steps = run.Journal().Len(), steps
 	p.Results, p.Questions, p.Tasks, p.Failures = s.Progress.Results, s.Progress.Questions, s.Progress.Tasks, s.Failures()
 	for _, w := range s.Warnings() {
 		p.SourceWarnings = append(p.SourceWarnings, SourceError{w.Line, w.Column, w.Text})

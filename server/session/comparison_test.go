@@ -49,7 +49,7 @@ func TestSharedComparisonOpensWithBothBranchesAndSurvivesARestart(t *testing.T) 
 		if err != nil || cursor != r.Cursor {
 			t.Fatalf("branches %v open at event %d instead of %d, with error %v", pair, cursor, r.Cursor, err)
 		}
-		branch, compared := SharedBranchIDs(r)
+		branch, compared := opened.SharedBranchIDs(r)
 		assertSameBranch(t, opened.branches[branch-1], s.branches[pair[0]-1])
 		assertSameBranch(t, opened.branches[compared-1], s.branches[pair[1]-1])
 

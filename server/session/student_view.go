@@ -30,16 +30,25 @@ func (s *Session) hidesAnswers(key string) bool {
 // past.
 func (s *Session) countPassedQuestions() (passed int) {
 	for _, b := range s.branches {
-		if b.script == nil {
+		if b.script == nil || b.script.Completed() == 0 {
 			continue
 		}
-		n, _ := slices.BinarySearch(s.questionSteps, b.script.Completed())
+		run := s.rootOf(b).id - 1
+		n, _ := slices.BinarySearch(s.questionSteps[run], b.script.Completed())
 		if b.script.AtQuestion() {
 			n--
 		}
-		passed = max(passed, n)
+		passed = max(passed, s.countQuestions(run)+n)
 	}
 	return passed
+}
+
+// countQuestions returns the number of questions in the given number of the scenario's first runs.
+func (s *Session) countQuestions(runs int) (count int) {
+	for _, steps := range s.questionSteps[:runs] {
+		count += len(steps)
+	}
+	return count
 }
 
 // studentScenario is the student's view of a session's scenario at one point of the lesson.

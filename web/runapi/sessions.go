@@ -104,9 +104,12 @@ func (a *API) start(job *session.Job, req sessionRequest, isAssigned bool) (*ses
 
 // startRun starts a session that continues run.
 func (a *API) startRun(job *session.Job, run link.Run) (*session.Session, startPosition, error) {
-	branch, compared := session.SharedBranchIDs(run)
 	started, cursor, err := a.hub.StartRun(job, run)
-	return started, startPosition{Branch: branch, ComparedBranch: compared, Cursor: &cursor, View: run.View}, err
+	if err != nil {
+		return nil, startPosition{}, err
+	}
+	branch, compared := started.SharedBranchIDs(run)
+	return started, startPosition{Branch: branch, ComparedBranch: compared, Cursor: &cursor, View: run.View}, nil
 }
 
 // startScenario is [API.start] for a request that names a scenario or holds its source.
@@ -145,10 +148,10 @@ func (a *API) loadScenario(owner fairshare.Owner, req sessionRequest) (*lang.Sce
 // playToStep returns the run of scenario up to the given section and step. Playing stops early if a
 // step fails or the scenario ends.
 func playToStep(job *session.Job, scenario *lang.Scenario, section, step int) (run link.Run, err error) {
-	if err := job.Limits().ValidateConfig(scenario.Config, scenario.Actions()...); err != nil {
+	if err := job.Limits().ValidateScenario(scenario); err != nil {
 		return run, err
 	}
-	playing, err := player.New(scenario)
+	playing, err := player.New(chooseRun(job.Owner(), scenario, section))
 	if err != nil {
 		return run, err
 	}
@@ -168,6 +171,18 @@ func playToStep(job *session.Job, scenario *lang.Scenario, section, step int) (r
 	run = link.FromRunYielding(playing.Run(), playing.Run().Journal().Len(), job.Yield)
 	run.SetSource(scenario)
 	return run, nil
+}
+
+// chooseRun returns the run of scenario that contains a section, counting from 1. A student cannot get past a question,
+// so an earlier run with a question takes precedence for a student.
+func chooseRun(owner fairshare.Owner, scenario *lang.Scenario, section int) *lang.Scenario {
+	chosen := scenario.RunOfSection(section - 1)
+	for _, earlier := range scenario.Runs()[:chosen.RunNumber()-1] {
+		if owner.IsStudent() && len(earlier.QuestionSteps()) > 0 {
+			return earlier
+		}
+	}
+	return chosen
 }
 
 // startFromConfig starts a session with a new cluster. If startingPoint is not empty, the cluster
