@@ -186,6 +186,8 @@ function startWalk({ name, title, solution }) {
   }
 
   let screens = 0
+  /** The presses of the primary button outside tasks and challenges, by its label. @type {string[]} */
+  const presses = []
   /** @param {string} text  Selects the text that must be fully visible. */
   function inspect(text) {
     screens++
@@ -304,18 +306,19 @@ function startWalk({ name, title, solution }) {
           await inspectStep()
         } else if (!/^(Start$|Continue|Hint|Try again|Next$)/.test(primary.textContent ?? '')) break
         if (primary.ariaDisabled) throw new Error(`${name}: “${primary.textContent}” is disabled`)
+        presses.push(primary.textContent ?? '')
         ;(all('.answer .link')[0] ?? primary).click()
       }
       if (solution.length > 0) await solveChallenge()
       else if (all('.end-step, rp-violation').length === 0) problems.push(`${name}: the walk did not reach the end`)
       return undefined
     },
-    report: () => ({ problems, screens }),
+    report: () => ({ problems, screens, presses }),
   }
 }
 
 /**
- * Completes a scenario and returns the problems on its screens.
+ * Completes a scenario and returns the problems on its screens, and the labels of the buttons that it pressed outside tasks.
  * @param {import('./app-page.js').AppPage} app
  * @param {ScenarioCard} card
  * @param {boolean} touch
@@ -341,9 +344,9 @@ async function walkScenario(app, card, touch) {
       turn = await walk.evaluate((walk, cursor) => walk.inspectAction(cursor), cursor)
     }
   }
-  const { problems, screens } = await walk.evaluate(walk => walk.report())
+  const { problems, screens, presses } = await walk.evaluate(walk => walk.report())
   assert.ok(screens > card.sections.length, `${card.name} should have a screen for each section`)
-  return new Set(problems)
+  return { problems: new Set(problems), presses }
 }
 
 /** Selects the scenarios of each kind. @type {Record<string, (card: ScenarioCard) => unknown>} */
@@ -368,7 +371,12 @@ for (const [device, options] of Object.entries(DEVICES))
           const app = await openPage(options, `${url}/#/learn`)
           await app.page.locator('rp-catalog').waitFor()
           const found = []
-          for (const card of batch) found.push(...(await walkScenario(app, card, 'hasTouch' in options)))
+          for (const card of batch) {
+            const { problems, presses } = await walkScenario(app, card, 'hasTouch' in options)
+            found.push(...problems)
+            const nextCount = presses.filter(label => label === 'Next').length
+            console.log(`# ${card.name}, ${device}: ${presses.length} clicks outside tasks, ${nextCount} on Next`)
+          }
           assert.ok(found.length === 0, found.join('\n'))
         },
         { timeout: batch.length * SCENARIO_TIMEOUT_MS },
