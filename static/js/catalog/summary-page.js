@@ -11,14 +11,39 @@ import { SUMMARY_RULES } from './summary-rules.js'
 const CONSENSUS = ` is the problem of getting several nodes to agree, even though some crash and messages are lost, delayed or reordered. Raft’s
   nodes agree on a log of commands. Each applies the same commands in the same order, so together they act like one reliable machine.`
 
-const MECHANISM = `In each term, a majority elects at most one leader, which copies its log to the others. Any two majorities share a node, and that
-  node carries what one majority decided to the next. Safety never depends on timing. Progress needs a majority whose messages arrive in time.`
+const MECHANISM = `In each term, a majority elects at most one leader, which copies its log to the others. Any two majorities of the same voters
+  share a node, and that node carries what one majority decided to the next.`
+
+const STATE = `Each node saves currentTerm, votedFor and its log on disk. In memory, commitIndex is the last entry that it knows to be committed, and
+  lastApplied is the last one that it has applied. A leader also keeps nextIndex and matchIndex for each follower.`
+
+const SAFETY =
+  ' means that nothing bad ever happens. The rules below provide it whatever the timing, as long as disks keep what was saved.'
+
+const LIVENESS =
+  ' means that commands eventually commit. It needs a majority whose messages arrive in time, in both directions. See '
 
 const BEYOND = [
-  ['Clients', 'A retry carries its request ID, so that its command is applied once.', 'client-asks-again'],
-  ['Reads', 'A leader confirms with a majority that it still leads before it answers.', 'reads'],
-  ['Snapshots', 'A node replaces only entries that it has applied.', 'compaction'],
-  ['Membership', 'Change one voter at a time, or require majorities of both the old and the new voters.', 'new-node'],
+  [
+    'Clients',
+    'A retry carries the same request ID. The state machine remembers each ID with its result, and applies the command once.',
+    'client-asks-again',
+  ],
+  [
+    'Reads',
+    'A leader first commits an entry of its own term. For each read, it notes commitIndex, then confirms with a majority that it still leads, and answers once it has applied that index.',
+    'reads',
+  ],
+  [
+    'Snapshots',
+    'A snapshot replaces only applied entries. It keeps their last index and term, the configuration and the clients’ results.',
+    'compaction',
+  ],
+  [
+    'Membership',
+    'A leader first commits an entry of its own term, and any earlier change. It then adds or removes one voter, or uses joint consensus, which needs majorities of both the old and the new voters. A node uses the latest configuration in its log.',
+    'new-node',
+  ],
 ]
 
 /** @param {ScenarioCard[]} cards  the catalog, which has the titles of the linked scenarios */
@@ -56,6 +81,18 @@ export function renderSummaryPage(cards) {
           'In Search of an Understandable Consensus Algorithm',
         ),
         '. Its Figure 2 states the core protocol on one page, and its Figure 3 lists the five properties below.',
+      ),
+      h('p', null, h('strong', null, 'State. '), STATE),
+      h('p', null, h('strong', null, 'Safety'), SAFETY),
+      h(
+        'p',
+        null,
+        h('strong', null, 'Liveness'),
+        LIVENESS,
+        h('a', { href: '#/experiment/availability' }, 'what a one-way link does'),
+        ' and ',
+        h('a', { href: '#/experiment/failover' }, 'how to choose timeouts'),
+        '.',
       ),
     ),
     h('h2', null, 'Six rules, and what each protects'),

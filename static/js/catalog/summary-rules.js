@@ -13,7 +13,7 @@
 /** @type {SummaryRule[]} */
 export const SUMMARY_RULES = [
   {
-    rule: 'Vote once per term, and win with a majority.',
+    rule: 'Vote once per term, and win with votes from a majority in that term.',
     section: '§5.2',
     property: 'Election Safety',
     meaning: 'A term has at most one leader.',
@@ -21,7 +21,7 @@ export const SUMMARY_RULES = [
     bug: 'votesOncePerTerm',
   },
   {
-    rule: 'Step down on seeing a higher term. A leader only appends.',
+    rule: 'Adopt a higher term and step down. Reject or ignore a lower term. A leader only appends.',
     section: '§5.1, §5.3',
     property: 'Leader Append-Only',
     meaning: 'A leader never overwrites or deletes its own entries.',
@@ -29,7 +29,7 @@ export const SUMMARY_RULES = [
     bug: 'leaderAppendOnly',
   },
   {
-    rule: 'Accept entries only after a matching one. Truncate only at a conflict.',
+    rule: 'Accept entries only after a matching one. Truncate only at a conflict. Follow the leader’s commitIndex only as far as the logs match.',
     section: '§5.3',
     property: 'Log Matching',
     meaning: 'Logs with the same term at an index are equal up to that index.',
@@ -37,7 +37,7 @@ export const SUMMARY_RULES = [
     bug: 'checksPrevLog',
   },
   {
-    rule: 'Vote only for a log that is at least as up to date as yours.',
+    rule: 'Vote only for a log that is at least as up to date as yours: compare last terms, then lengths.',
     section: '§5.4.1',
     property: 'Leader Completeness',
     meaning: 'Every leader of a later term has every committed entry.',
@@ -45,7 +45,7 @@ export const SUMMARY_RULES = [
     bug: 'voteComparesLogs',
   },
   {
-    rule: 'Count copies only for entries of your own term. Apply only committed entries.',
+    rule: 'Commit an entry of your own term once a majority stores it. Earlier entries commit only with it. Apply only committed entries, in order.',
     section: '§5.4.2',
     property: 'State Machine Safety',
     meaning: 'No two nodes apply different entries at the same index.',
@@ -53,7 +53,7 @@ export const SUMMARY_RULES = [
     bug: 'appliesCommittedOnly',
   },
   {
-    rule: 'Save the term, the vote and the log before replying.',
+    rule: 'Save currentTerm, votedFor and the log before you reply, or count your own vote or copy.',
     section: 'Figure 2',
     property: '',
     meaning: 'A reply is a promise that must survive a crash.',

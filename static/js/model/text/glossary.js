@@ -12,7 +12,7 @@
 export const GLOSSARY = [
   {
     name: 'term',
-    aliases: ['terms', 'currentTerm'],
+    aliases: ['terms'],
     definition:
       'A numbered period of time that begins with an election and has at most one leader. Terms act as a logical clock: a node adopts any higher term that it sees and rejects requests from lower terms.',
     section: '§5.1',
@@ -21,7 +21,7 @@ export const GLOSSARY = [
     name: 'majority',
     aliases: ['majorities', 'quorum'],
     definition:
-      'More than half of the voting nodes, such as 2 of 3 or 3 of 5. Any two majorities share at least one node, so they cannot make conflicting decisions.',
+      'More than half of the voting nodes, such as 2 of 3 or 3 of 5. Any two majorities of the same voters share at least one node, so they cannot make conflicting decisions.',
     section: '§5.2',
   },
   {
@@ -47,7 +47,7 @@ export const GLOSSARY = [
   },
   {
     name: 'vote',
-    aliases: ['votes', 'votedFor', 'voted'],
+    aliases: ['votes', 'voted'],
     definition:
       'A node votes at most once per term, for the first candidate whose log is at least as up to date as its own. It saves the vote to disk so that it cannot vote twice after a crash.',
     section: '§5.2',
@@ -78,6 +78,18 @@ export const GLOSSARY = [
     definition:
       'An entry is committed once the leader that created it has replicated it on a majority in the same term. This also commits all earlier entries. A committed entry is never lost, so it is safe to apply.',
     section: '§5.4.2',
+  },
+  {
+    name: 'currentTerm',
+    definition:
+      'The highest term that a node has seen. The node saves it to disk before it replies, so that its term never goes back after a crash.',
+    section: 'Figure 2',
+  },
+  {
+    name: 'votedFor',
+    definition:
+      'The candidate that a node has voted for in its current term, or none. The node saves it to disk before it replies, and clears it only when its term increases.',
+    section: 'Figure 2',
   },
   {
     name: 'commitIndex',
@@ -116,6 +128,18 @@ export const GLOSSARY = [
     definition:
       'An AppendEntries request with no entries, which the leader sends at regular intervals. It shows that the leader is alive and resets the followers’ election timers.',
     section: '§5.2',
+  },
+  {
+    name: 'safety',
+    definition:
+      'The guarantee that nothing bad ever happens, such as two leaders in one term or the loss of a committed entry. Raft’s safety does not depend on timing.',
+    section: '§5.4',
+  },
+  {
+    name: 'liveness',
+    definition:
+      'The guarantee that something good eventually happens, such as an election or a commit. It needs a majority of nodes that can exchange messages in much less than an election timeout.',
+    section: '§5.6',
   },
   {
     name: 'pre-vote',
