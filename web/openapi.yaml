@@ -119,6 +119,24 @@ paths:
         "200":
           description: The vocabulary.
           content: {application/json: {schema: {$ref: "#/components/schemas/Vocabulary"}}}
+  /api/lesson-texts:
+    get:
+      summary: List the searchable text of the lessons
+      responses:
+        "200":
+          description: The parts of the local lessons, followed by those of the built-in lessons and incidents. The text has no answers or hints.
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  type: object
+                  required: [scenario, part, title, text]
+                  properties:
+                    scenario: {type: string, description: The name of the scenario.}
+                    part: {type: string, description: "The part's number, counted from 1, or `intro`, `fix` or `end`."}
+                    title: {type: string}
+                    text: {type: string, description: "The part's text, prompts and goal, without markup."}
   /api/scenarios:
     get:
       summary: List the scenario catalog

@@ -81,6 +81,7 @@ func (l *Library) AddRoutes(r chi.Router) {
 	r.Get("/vocabulary", serveLazily(func() *httpio.Asset { return httpio.JSONAsset(newVocabulary(l.options.Limits)) }))
 	r.Get("/experiments", serveLazily(func() *httpio.Asset { return httpio.JSONAsset(experiment.List) }))
 	r.Get("/scenarios", l.listScenarios)
+	r.Get("/lesson-texts", l.listLessonTexts)
 	r.Get("/local-scenarios", l.listLocalScenarios)
 	r.Get("/scenarios/{name}", l.serveScenario(l.details))
 	r.Get("/scenarios/{name}/run", l.serveScenario(l.run))

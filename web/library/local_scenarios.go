@@ -24,6 +24,7 @@ type localFiles struct {
 	revision        int
 	files           []*localFile
 	catalog, status func() *httpio.Asset
+	texts           func() *httpio.Asset
 }
 
 // localFile is one version of a local scenario, with the results that are cached for that version.
@@ -58,6 +59,7 @@ func (l *Library) currentFiles() *localFiles {
 	}
 	current.catalog = sync.OnceValue(func() *httpio.Asset { return l.encodeCatalog(current) })
 	current.status = sync.OnceValue(func() *httpio.Asset { return l.encodeStatus(current) })
+	current.texts = sync.OnceValue(func() *httpio.Asset { return l.encodeTexts(current) })
 	l.files = current
 	return current
 }

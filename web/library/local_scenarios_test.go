@@ -1,6 +1,7 @@
 package library_test
 
 import (
+	"fmt"
 	"net/http"
 	"net/url"
 	"os"
@@ -39,6 +40,27 @@ func TestLocalScenariosAppearInCatalog(t *testing.T) {
 	}
 	if status, text := s.Request(http.MethodGet, "/api/scenarios/own/run", "", nil); status != http.StatusOK || !strings.Contains(text, `"title":"Own"`) {
 		t.Errorf("playing the local scenario: status %d, %.200s", status, text)
+	}
+}
+
+// The searchable text numbers the parts as the player does, and has neither markup nor answers.
+func TestLessonTextsNameTheirParts(t *testing.T) {
+	s := webtest.NewServer(t, nil)
+	s.AddLocalScenarios(map[string]string{"wrong.yaml": "title: [", "own.yaml": `
+title: Own
+takeaway: Vote *once*.
+steps: [timeout: N-1]
+sections:
+  - title: Votes
+    text: "- **One** vote\n- per term"
+    steps:
+      - question: {prompt: "Who?", node: N-1, explanation: A secret., incorrect: Another secret.}
+`})
+	s.Restart(func(c *webtest.Config) { c.NoLibrary = true })
+	var texts []struct{ Scenario, Part, Title, Text string }
+	s.MustDecode(http.MethodGet, "/api/lesson-texts", "", nil, http.StatusOK, &texts)
+	if got, want := fmt.Sprint(texts), "[{own 1 Votes One vote per term Who?} {own end The takeaway Vote once.}]"; got != want {
+		t.Errorf("the texts are %s, want %s", got, want)
 	}
 }
 

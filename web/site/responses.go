@@ -19,8 +19,9 @@ import (
 var firstScreenURLs = []string{"api/scenarios", runURL("opening")}
 
 // lessonURLs returns the requests with which the page previews each lesson and challenge,
-// and each of the site's own scenarios.
-func lessonURLs(o Options) (urls []string) {
+// and each of the site's own scenarios, and the request with which it searches their text.
+func lessonURLs(o Options) []string {
+	urls := []string{"api/lesson-texts"}
 	if !o.NoLibrary {
 		for _, name := range scenarios.List() {
 			if slices.Contains(scenarios.Lessons(), name) || scenarios.ChallengePosition(name) > 0 {
