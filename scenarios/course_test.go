@@ -6,6 +6,7 @@ import (
 
 	"raftplay/raft/puzzle"
 	"raftplay/scenarios"
+	"raftplay/scenarios/lang"
 )
 
 // The course names only scenarios that exist, each once, and it omits no lesson, challenge or incident.
@@ -54,12 +55,15 @@ func TestEveryPuzzleTopicHasALesson(t *testing.T) {
 
 // Only a question about whether logs can occur may show logs that cannot.
 func TestFinalTestAsksAboutPossibleLogs(t *testing.T) {
-	asked := play(t, load(t, "final-test")).AskedQuestions()
-	if len(asked) != 10 {
-		t.Errorf("the final test has %d questions, want 10", len(asked))
+	var asked []lang.AskedQuestion
+	for _, run := range load(t, "final-test").Runs() {
+		asked = append(asked, play(t, run).AskedQuestions()...)
+	}
+	if len(asked) != 16 {
+		t.Errorf("the final test has %d questions, but its description and its pass mark assume 16", len(asked))
 	}
 	for _, q := range asked {
-		if q.Topic != "occurrence" && puzzle.CanOccur(*q.Puzzle, nil).Verdict != puzzle.Yes {
+		if q.Puzzle != nil && q.Topic != "occurrence" && puzzle.CanOccur(*q.Puzzle, nil).Verdict != puzzle.Yes {
 			t.Errorf("the logs %q cannot occur", q.Puzzle)
 		}
 	}
