@@ -10,7 +10,7 @@ import { findPosition, isReload, keepPositionsAcrossReload } from './app/navigat
 import { readHistoryPosition } from './app/navigation/player-history.js'
 import { loadPrefs } from './app/settings/prefs.js'
 import { setPresenting } from './app/playback/presentation.js'
-import { currentHash, parseBranchQuery, parseRoute, parseViewMode } from './app/navigation/route.js'
+import { currentHash, parseBranchQuery, parsePart, parseRoute, parseViewMode } from './app/navigation/route.js'
 import { watchLocalScenarios } from './app/teaching/local-scenarios.js'
 import { Store } from './app/store.js'
 import { watchViolations } from './app/diagnosis/violations.js'
@@ -160,11 +160,12 @@ function applyRoute() {
   }
 }
 
-/** Opens a scenario, in its class if it is an unfinished assignment. @param {string} name */
+/** Opens a scenario, in its class if it is an unfinished assignment and the address names no part. @param {string} name */
 function openScenario(name) {
   // Only the class knows where the student should continue, and has the lessons that the teacher stored with it.
   const [code] = listStudentClasses().findLast(([, keys]) => keys.unfinished?.includes(name)) ?? []
-  if (code && !readHistoryPosition()) location.replace(`#/class/${code}?open=${encodeURIComponent(name)}`)
+  const hasPosition = readHistoryPosition() || parsePart(location.hash)
+  if (code && !hasPosition) location.replace(`#/class/${code}?open=${encodeURIComponent(name)}`)
   else app.openScenario(name)
 }
 

@@ -70,26 +70,36 @@ chromiumTest('the summary prints on one page, and counts as progress', async (op
   await app.waitForText('1 of 22 completed')
 })
 
-chromiumTest('the final test ends with a score, the lessons to review and the playground', async (openPage, server) => {
-  const app = await openPage({}, `${server.url}/#/learn/summary`)
+chromiumTest('the final test has a pass mark, and links each wrong answer to its part', async (openPage, server) => {
+  const app = await openPage({ reducedMotion: 'reduce' }, `${server.url}/#/learn/summary`)
   const { sections } = await fetchFromServer('api/scenarios/final-test')
-  await app.button('Final test').click()
-  await app.button('Start').click()
-  for (const [i, { title, steps }] of sections.slice(0, -1).entries()) {
-    await app.page.getByRole('heading', { name: title }).waitFor()
-    await app.page.locator('.player-stage .puzzle-logs').waitFor()
-    await app.waitForStep()
-    const isMissed = i === 5 // a question about an election
-    const choice = steps[0].question.choices.findIndex((/** @type {any} */ { correct }) => correct !== isMissed)
-    await app.page.getByRole('radio').nth(choice).check()
-    await app.button('Check answer').click()
-    if (isMissed) await app.button('Show the answer and full explanation').click()
-    await app.button('Continue').click()
+  const isDone = () => app.page.evaluate(() => JSON.parse(localStorage['raftplay.progress'])['final-test'].done)
+  /** @param {number} wrongCount */
+  const takeTest = async wrongCount => {
+    await app.button('Start').press('Enter')
+    for (const [i, { title, steps }] of sections.slice(0, -1).entries()) {
+      await app.page.getByRole('heading', { name: title }).waitFor()
+      await app.skipCaptions()
+      const isMissed = i < wrongCount
+      const choice = steps[0].question.choices.findIndex((/** @type {any} */ { correct }) => correct !== isMissed)
+      await app.page.getByRole('radio').nth(choice).check()
+      await app.button('Check answer').press('Enter')
+      if (isMissed) await app.button('Show the answer and full explanation').click()
+      await app.skipCaptions()
+      await app.button('Continue').press('Enter')
+    }
+    await app.page.getByRole('heading', { name: 'One rule is missing' }).waitFor()
+    await app.leaveStep()
   }
-  await app.page.getByRole('heading', { name: 'One rule is missing' }).waitFor()
-  await app.leaveStep()
-  await app.waitForText('Test complete · 9 of 10 first answers correct')
-  assert.deepEqual(await app.page.locator('.player-text a').allTextContents(), ['lesson 8'])
+  await app.button('Final test').click()
+  await takeTest(5)
+  await app.waitForText('Test not passed · 11 of 16 first answers correct')
+  assert.equal(await isDone(), false)
+  assert.equal(await app.page.locator('.player-text a[href*="?part="]').count(), 5)
+  await app.button('Take the test again').click()
+  await takeTest(4)
+  await app.waitForText('Test passed · 12 of 16 first answers correct')
+  assert.equal(await isDone(), true)
   await app.button('Open playground').click()
   await app.page.locator('rp-playground').waitFor()
 })

@@ -163,7 +163,9 @@ function startWalk({ name, title, solution }) {
     all('rp-player :is(a[href], button, input, select, summary)').filter(
       control =>
         control.checkVisibility({ visibilityProperty: true }) &&
-        !control.closest('[data-node], [data-pending-message], .cluster-pill, .diagram-history, rp-logs'),
+        !control.closest(
+          '[data-node], [data-pending-message], .cluster-pill, .diagram-history, rp-logs, .player-progress',
+        ),
     )
 
   /** @type {string[]} */

@@ -248,7 +248,7 @@ chromiumTest(
   async (openPage, server) => {
     const app = await openPage({}, `${server.url}/#/scenario/commit-rule`)
     await app.waitForStep()
-    assert.match(app.page.url(), /#\/scenario\/commit-rule$/, 'the player should keep the scenario’s URL')
+    assert.match(app.page.url(), /#\/scenario\/commit-rule(\?part=\w+)?$/, 'the player should keep the scenario’s URL')
     assert.equal(await app.page.getByText('Shared with you.').count(), 0)
     const other = await openPage({}, `${server.url}/#/scenario/comit-rule`)
     await other.waitForText('Could not open this link')

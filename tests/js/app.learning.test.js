@@ -7,6 +7,8 @@ import {
   exportProgress,
   importProgress,
   recordAnswer,
+  recordCompletion,
+  recordExercises,
   readProgress,
   recordSolution,
   recordStep,
@@ -65,7 +67,7 @@ const lessonStore = (cursor, view) => ({
 test('a question is open at its event until it is answered', () => {
   for (const cursor of [3, 5]) assert.equal(getQuestionAtCursor(lessonStore(cursor)), null)
   const open = getQuestionAtCursor(lessonStore(4))
-  assert.deepEqual([open?.key, open?.number, open?.total, open?.question], ['1.2', 1, 2, CHOICE_QUESTION])
+  assert.deepEqual([open?.key, open?.number, open?.question], ['1.2', 1, CHOICE_QUESTION])
   assert.equal(getQuestionAtCursor(lessonStore(9))?.key, '2.1')
   assert.equal(getQuestionAtCursor(lessonStore(4, { answers: new Map([['1.2', false]]) })), null)
 })
@@ -175,8 +177,8 @@ test('a challenge rejects disallowed actions and enforces action limits', () => 
 })
 
 test('progress keeps the first answer to a question and the best solution to a challenge', () => {
-  recordAnswer('first-election', 1, false, 2)
-  recordAnswer('first-election', 1, true, 2)
+  recordAnswer('first-election', 1, false)
+  recordAnswer('first-election', 1, true)
   for (const [stars, actions] of [
     [2, 5],
     [3, 4],
@@ -187,11 +189,18 @@ test('progress keeps the first answer to a question and the best solution to a c
     recordSolution('two-leaders', stars, actions)
   assert.deepEqual(readProgress(), {
     progress: {
-      'first-election': { answers: { 1: false }, done: false },
-      'two-leaders': { done: true, stars: 3, actions: 3 },
+      'first-election': { answers: { 1: false } },
+      'two-leaders': { stars: 3, actions: 3 },
     },
     corrupted: false,
   })
+})
+
+test('a lesson is complete once all of its exercises are done, in any order and on any visit', () => {
+  assert.ok(!recordStep('skipped', 9, 9).skipped.done)
+  assert.equal(recordExercises('skipped', [3, 1], 3).skipped.done, false)
+  assert.equal(recordExercises('skipped', [3], 3).skipped.done, false)
+  assert.equal(recordExercises('skipped', [2], 3).skipped.done, true)
 })
 
 test('corrupted progress is reset and reported once', () => {
@@ -208,23 +217,31 @@ const storeProgress = progress => saveItem('raftplay.progress', JSON.stringify(p
 test('importing a file merges it with the saved progress', () => {
   storeProgress({ best: { done: true, stars: 3, actions: 2 }, worse: { done: true, stars: 1, actions: 9 } })
   recordStep('finished', 5, 5, 100)
+  recordCompletion('finished')
+  recordExercises('started', [1, 2], 4)
   recordStep('started', 4, 6, 300)
-  recordAnswer('started', 1, true, 3)
-  recordAnswer('started', 2, true, 3)
+  recordAnswer('started', 1, true)
+  recordAnswer('started', 2, true)
   const file = exportProgress()
 
   storeProgress({ best: { done: true, stars: 3, actions: 4 }, worse: { done: true, stars: 2, actions: 5 } })
   recordStep('finished', 2, 5, 200)
   recordStep('started', 2, 6, 200)
-  recordAnswer('started', 1, false, 3)
+  recordAnswer('started', 1, false)
+  recordExercises('started', [1, 3], 4)
   recordStep('only-here', 1, 2, 200)
   assert.equal(importProgress(file), 3)
   assert.deepEqual(readProgress().progress, {
     best: { answers: {}, done: true, stars: 3, actions: 2 },
     worse: { done: true, stars: 2, actions: 5 },
     finished: { answers: {}, done: true, position: { step: 2, total: 5, time: 200 } },
-    started: { answers: { 1: false, 2: true }, done: false, position: { step: 4, total: 6, time: 300 } },
-    'only-here': { done: false, position: { step: 1, total: 2, time: 200 } },
+    started: {
+      answers: { 1: false, 2: true },
+      done: false,
+      exercises: [1, 3, 2],
+      position: { step: 4, total: 6, time: 300 },
+    },
+    'only-here': { position: { step: 1, total: 2, time: 200 } },
   })
   assert.equal(importProgress(file), 0)
 })

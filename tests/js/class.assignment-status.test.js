@@ -1,11 +1,11 @@
 // Tests what counts as work on an assignment, and what the student is told about it.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { listDoneExercises } from '../../static/js/app/teaching/exercises.js'
 import {
   computeStatus,
   describeStatus,
   isFinished,
-  listDoneExercises,
   listRemainingWork,
 } from '../../static/js/class/assignment-status.js'
 

@@ -61,14 +61,14 @@ test('the join form states how long data is stored', () => {
 
 test('questions built from lessons and messages point at the right node or message', () => {
   const question = { prompt: 'Who wins?', node: 3, explanation: 'It asked first.', incorrect: { 1: 'It is down.' } }
-  const asked = questionFromLesson({ key: '2.4', question, message: 0, number: 1, total: 1 })
+  const asked = questionFromLesson({ key: '2.4', question, message: 0, number: 1 })
   assert.deepEqual(asked.lesson, { section: 2, step: 4 })
   assert.equal(asked.node, 3)
 
   const choices = [{ text: 'Yes', correct: true, explanation: '' }]
   /** @param {string} words */
   const targetOf = words =>
-    questionFromLesson({ key: '1.1', question: { prompt: words, choices }, message: 0, number: 1, total: 1 }).at
+    questionFromLesson({ key: '1.1', question: { prompt: words, choices }, message: 0, number: 1 }).at
   assert.deepEqual(targetOf('N-3 asks N-2 for its vote. How will N-2 respond?'), { node: 2 })
   assert.deepEqual(targetOf('N-1 has voted for itself. How many others have to?'), { node: 1 })
   assert.equal(targetOf('Who wins?'), undefined)

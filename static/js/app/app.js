@@ -42,7 +42,7 @@ import { Viewer } from './viewer.js'
  * @property {PlayerAction} [back]  Replaces the link to the catalog.
  * @property {(scenario: Scenario) => PlayerAction} [next]  Replaces "Next challenge" and "Next lesson".
  * @property {(steps: Step[]) => number|undefined} [findStartStep]  Selects the step at which a lesson opens.
- * @property {() => string} [describeCompletion]  Says whether an assigned lesson is complete, or returns ''.
+ * @property {() => boolean[]|undefined} [checkExercises]  Reports for each exercise of an assigned lesson whether the class has it.
  */
 
 /** The most actions that one "Deliver all" performs. Nodes can redirect a client to each other forever. */

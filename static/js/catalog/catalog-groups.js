@@ -188,6 +188,13 @@ const STOP_WORDS = /^(an?|the|is|are|was|were|nodes?|servers?|messages?)$/
 /** Strips common suffixes from query words, so that "crashes" also matches "crashed". @param {string[]} queryWords */
 const stemWords = queryWords => queryWords.map(word => word.replace(/(?<=.{4})(es|ed|ing|s)$/, ''))
 
+/** Returns the stems of a query's significant words, in lowercase. @param {string} query */
+export function parseQuery(query) {
+  const queryWords = query.trim().toLowerCase().split(/\s+/)
+  const significant = queryWords.filter(word => !STOP_WORDS.test(word))
+  return stemWords(significant.length > 0 ? significant : queryWords)
+}
+
 /**
  * Returns the scenarios that match a search query. All query words must occur in the scenario's description or in a
  * single one of its events, so that "vote rejected" does not match a granted vote plus a rejected entry. If no
@@ -195,9 +202,7 @@ const stemWords = queryWords => queryWords.map(word => word.replace(/(?<=.{4})(e
  * @param {ScenarioCard[]} cards @param {string} query @returns {ScenarioCard[]}
  */
 export function searchCatalog(cards, query) {
-  const queryWords = query.toLowerCase().split(/\s+/)
-  const significant = queryWords.filter(word => !STOP_WORDS.test(word))
-  const stemmed = stemWords(significant.length > 0 ? significant : queryWords)
+  const stemmed = parseQuery(query)
   /** @param {string} text */
   const matches = text => stemmed.every(word => text.toLowerCase().includes(word))
   const texts = cards.map(({ name, title, summary, description, profile, tags = [], sections, eventNames }) => [

@@ -8,7 +8,7 @@ import {
   exportProgress,
   importProgress,
   readProgress,
-  recordStep,
+  recordCompletion,
 } from '../app/teaching/progress.js'
 import { formatRoute } from '../app/navigation/route.js'
 import * as api from '../net/api.js'
@@ -23,9 +23,10 @@ import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
 import { renderErrorList } from '../components/scenario-errors.js'
 import { renderSiteHeader } from '../components/site-header.js'
-import { SUMMARY } from '../model/teaching/course.js'
+import { FINAL_TEST, SUMMARY } from '../model/teaching/course.js'
 import { renderSummaryPage } from './summary-page.js'
 import { starRating } from './stars.js'
+import { renderTextResults } from './part-search.js'
 import { renderThumbnail } from './thumbnail.js'
 import { pluralize, pluralWord } from '../model/text/names.js'
 
@@ -52,11 +53,21 @@ const catalogUrl = (tab, query) => `#/learn${tab && `/${tab}`}${query ? `?${new 
 const getLocalKind = ({ questions, followsLesson, difficulty }) =>
   questions || followsLesson ? 'lesson' : difficulty ? 'challenge' : undefined
 
+/** @param {string} label */
+const renderDoneMark = label =>
+  h('span', { class: 'card-done', role: 'img', 'aria-label': label, title: label }, icon('check'))
+
 class Catalog extends Component {
   /** @type {ScenarioCard[]|null} */
   #cards = null
   #loadError = ''
   #query = ''
+  /** The URL fragment that the page shows. */
+  #hash = ''
+  /** The text of the lessons, which the first search loads. @type {import('../net/wire.js').PartText[]} */
+  #texts = []
+  /** @type {'unloaded'|'loading'|'loaded'|'failed'} */
+  #textState = 'unloaded'
   /** @type {import('../app/teaching/progress.js').Progress} */
   #progress = {}
   /** The card that the student should open next. @type {Card|undefined} */
@@ -78,8 +89,9 @@ class Catalog extends Component {
     if (corrupted) this.app.showToast('Your saved progress was corrupted and has been reset.', 'warn')
     this.#progress = progress
     const hasJustOpenedSummary = readLocation().tab === SUMMARY && !this.#progress[SUMMARY]?.done
-    if (hasJustOpenedSummary) this.#progress = recordStep(SUMMARY, 1, 1)
+    if (hasJustOpenedSummary) this.#progress = recordCompletion(SUMMARY)
     this.#query = readLocation().query
+    this.#hash = location.hash
     this.refresh()
   }
 
@@ -99,6 +111,7 @@ class Catalog extends Component {
 
   async #loadScenarios() {
     this.#localRevision = this.state.localScenarios?.revision ?? 0
+    if (this.#textState !== 'loading') this.#textState = 'unloaded'
     try {
       this.#cards = await api.fetchScenarios()
       this.#loadError = ''
@@ -108,7 +121,26 @@ class Catalog extends Component {
     this.refresh()
   }
 
+  async #loadTexts() {
+    this.#textState = 'loading'
+    try {
+      this.#texts = await api.fetchLessonTexts()
+      this.#textState = 'loaded'
+    } catch {
+      this.#textState = 'failed' // The status line says so.
+    }
+    this.refresh()
+  }
+
+  /** Writes the query to the address, unless the user has navigated. Leaving the page also ends the field's edit. */
+  #saveQuery() {
+    if (location.hash !== this.#hash) return
+    history.replaceState(history.state, '', catalogUrl(readLocation().tab, this.#query))
+    this.#hash = location.hash
+  }
+
   refresh() {
+    if (this.#query.trim() && this.#textState === 'unloaded') void this.#loadTexts()
     super.refresh()
     const { localScenarios } = this.state
     if (localScenarios && localScenarios.revision !== this.#localRevision) void this.#loadScenarios()
@@ -127,6 +159,7 @@ class Catalog extends Component {
     const { tab: tabId } = readLocation()
     const current = libraryTabs.find(({ id }) => id === tabId)
     const found = this.#query.trim() ? searchCatalog(cards, this.#query) : null
+    const inText = found && renderTextResults(this.#texts, cards, this.#query)
     const units = buildPath(cards)
     const pathCards = units.flatMap(unit => unit.cards)
     this.#next = findNextCard(pathCards, this.#progress)
@@ -163,7 +196,8 @@ class Catalog extends Component {
             section === 'Path' && this.#renderProgress(pathCards),
             this.#renderSearch(),
           ),
-          this.#renderStatus(found),
+          this.#renderStatus(found && this.#describeResults(found.length, inText?.count ?? 0)),
+          inText?.section,
           content,
           this.#cards && tabId !== PAXOS_TAB && this.#renderFooter(),
         ),
@@ -219,16 +253,24 @@ class Catalog extends Component {
           this.refresh()
         },
         // Browsers limit the rate of history updates, so the URL does not follow every keystroke.
-        onchange: () => history.replaceState(history.state, '', catalogUrl(readLocation().tab, this.#query)),
+        onchange: () => this.#saveQuery(),
       }),
     )
   }
 
-  /** @param {ScenarioCard[]|null} found  the search results, or null without a search */
-  #renderStatus(found) {
-    const matches = found?.length
-      ? `${found.length} of ${this.#cards?.length} scenarios`
-      : found && `No scenario matches “${this.#query.trim()}”. Try a topic such as “election” or “snapshot”.`
+  /** @param {number} cardCount @param {number} textCount  the numbers of matching scenarios and of matches in the text */
+  #describeResults(cardCount, textCount) {
+    const scenarios = `${cardCount} of ${this.#cards?.length} scenarios`
+    if (this.#textState === 'failed')
+      return `${scenarios}. The text of the lessons could not be loaded, so it was not searched.`
+    if (textCount > 0) return `${scenarios}, and ${pluralize(textCount, 'passage')} in the text`
+    if (cardCount > 0) return scenarios
+    if (this.#textState === 'loading') return 'Searching…'
+    return `No scenario matches “${this.#query.trim()}”. Try a topic such as “election” or “snapshot”.`
+  }
+
+  /** @param {string|null} matches  describes the search results, or is null without a search */
+  #renderStatus(matches) {
     return h(
       'p',
       { class: 'catalog-status muted', role: 'status', key: 'status' },
@@ -321,12 +363,12 @@ class Catalog extends Component {
       const label = isStarted(card, this.#progress) ? 'Continue' : card === this.#next && 'Start'
       return label && h('span', { class: 'card-action' }, label)
     }
+    if (card.name === FINAL_TEST) return renderDoneMark('Passed') // The saved answers are those of the first attempt.
     // An earlier release of the lesson may have had more questions.
     const correct = Object.keys(answers).filter(
       number => answers[number] && Number(number) <= (card.questions ?? 0),
     ).length
-    const label = card.questions ? `Completed, ${correct} of ${card.questions} correct` : 'Completed'
-    return h('span', { class: 'card-done', role: 'img', 'aria-label': label, title: label }, icon('check'))
+    return renderDoneMark(card.questions ? `Completed, ${correct} of ${card.questions} correct` : 'Completed')
   }
 
   /** Renders the errors that prevent a local scenario from running. @param {Card} card */

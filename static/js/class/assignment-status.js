@@ -1,6 +1,8 @@
 // Computes and describes a student's progress in an assignment, from the class's record and the work that is not sent
 // yet. A lesson's questions and tasks are its exercises.
 
+import { PASS_MARK } from '../model/teaching/course.js'
+
 /** @import { Attempt, DoneExercise } from '../app/teaching/class-keys.js' */
 /** @import { Assignment, CurrentStudent } from '../net/classes.js' */
 
@@ -12,24 +14,6 @@
  * @property {boolean} hasPendingAttempt  Whether an attempt at the challenge is waiting to be sent.
  * @property {boolean} isPending  Whether any work is waiting to be sent.
  */
-
-/**
- * Returns the positions of the exercises that the reader has done in the open run, starting at 1. A question needs an
- * answer, which may be wrong, so revealing or skipping it is not enough.
- * @param {import('../net/wire.js').Scenario} scenario
- * @param {Pick<import('../app/store.js').View, 'answers'|'wrongAnswers'>} view
- * @param {string} solvedTask  The key of a task that the reader has solved but not left yet, or ''.
- */
-export function listDoneExercises({ sections }, { answers, wrongAnswers }, solvedTask) {
-  const isDone = sections.flatMap(({ steps }, section) =>
-    steps.flatMap(({ question, task }, step) => {
-      const key = `${section + 1}.${step + 1}`
-      if (question) return [Boolean(answers.get(key) ?? wrongAnswers.get(key)?.length)]
-      return task ? [answers.has(key) || key === solvedTask] : []
-    }),
-  )
-  return isDone.flatMap((done, i) => (done ? [i + 1] : []))
-}
 
 /**
  * @param {Assignment} assignment
@@ -76,13 +60,15 @@ export function listRemainingWork(status) {
 /**
  * Returns the text of the bar below an assignment. `isSubmitted` is true only if the class has recorded every part.
  * @param {AssignmentStatus} status
- * @param {{isOnline: boolean, isLate: boolean}} context
+ * @param {{isOnline: boolean, isLate: boolean, isTest?: boolean}} context
  * @returns {{text: string, isSubmitted?: boolean}}
  */
-export function describeStatus(status, { isOnline, isLate }) {
+export function describeStatus(status, { isOnline, isLate, isTest }) {
   const { exercises, challenge, stars, isPending } = status
   if (isPending && !isOnline) return { text: 'Saved on this device. It will be sent when you are back online.' }
   if (exercises.includes('open')) {
+    if (isTest)
+      return { text: `The test is submitted when you finish it with at least ${PASS_MARK} correct first answers.` }
     const recorded = exercises.filter(state => state === 'recorded').length
     const note = challenge === 'solved' ? 'The challenge is solved.' : 'Wrong answers count too.'
     return { text: `Questions and tasks recorded: ${recorded} of ${exercises.length}. ${note}` }

@@ -4,9 +4,10 @@
 import { errorMessage } from '../net/api.js'
 import { fetchGradebook } from '../net/classes.js'
 import { modelCheckerBranches } from '../app/session/branches.js'
+import { listDoneExercises } from '../app/teaching/exercises.js'
 import { getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
 import { toSentence } from '../model/text/format.js'
-import { computeStatus, isFinished, listDoneExercises } from './assignment-status.js'
+import { computeStatus, isFinished } from './assignment-status.js'
 import { getLifetime } from './gradebook-model.js'
 import {
   RETRY_DELAY_MS,
@@ -121,10 +122,10 @@ export class Assignments {
     return steps.flatMap((step, i) => (step.key ? [i + 1] : []))[open - 1] ?? 0
   }
 
-  /** Returns the small heading of an assigned lesson's end, or '' if no assigned lesson is open. */
-  describeCompletion() {
-    if (!this.current?.exercises) return ''
-    return this.hasOpenExercises ? 'Lesson not complete yet' : 'Lesson complete'
+  /** Reports for each exercise whether it is recorded or on its way. It returns undefined if no assigned lesson is open. */
+  checkExercises() {
+    if (!this.current?.exercises) return undefined
+    return this.getStatus(this.current).exercises.map(state => state !== 'open')
   }
 
   /** Announces new assignments and sends waiting work. Call it whenever the class or its connection changes. */

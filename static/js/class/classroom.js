@@ -65,7 +65,7 @@ export class Classroom extends ClassConnection {
       back: { label: 'Back to class', run: () => this.#leavePlayer() },
       next: scenario => this.getNextAction(scenario) ?? { label: 'Back to class', run: () => this.#leavePlayer() },
       findStartStep: steps => this.assignments.findStartStep(steps),
-      describeCompletion: () => this.assignments.describeCompletion(),
+      checkExercises: () => this.assignments.checkExercises(),
     }
   }
 

@@ -5,6 +5,7 @@ import { icon } from '../components/icons.js'
 import { openDialog } from '../components/lazy.js'
 import { renderInline } from '../components/markdown.js'
 import { h } from '../components/vdom.js'
+import { FINAL_TEST } from '../model/teaching/course.js'
 import { describeStatus, listRemainingWork } from './assignment-status.js'
 import { handIcon } from './badge.js'
 import { renderMenuButton } from './class-menus.js'
@@ -170,6 +171,10 @@ function describeOwnRun({ assignments, connection, app, keys }) {
   }
   const isLate = assignments.scores.some(({ column, score }) => column.name === current.name && score?.late)
   const isOnline = connection === 'open'
-  const { text, isSubmitted } = describeStatus(assignments.getStatus(current), { isOnline, isLate })
+  const { text, isSubmitted } = describeStatus(assignments.getStatus(current), {
+    isOnline,
+    isLate,
+    isTest: current.name === FINAL_TEST,
+  })
   return isSubmitted ? h('span', { class: 'success' }, icon('check'), ` ${text}`) : text
 }

@@ -1,15 +1,18 @@
 // Moves the player from step to step. The server plays the scenario only as far as the current step needs, so that the
 // run holds no events that could reveal an answer.
 
-import { SCRIPT_BRANCH, getChallengeStatus } from '../app/teaching/goal-status.js'
+import { SCRIPT_BRANCH, getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
 import { clearPlayerPosition, loadPlayerPosition, savePlayerPosition } from '../app/navigation/player-history.js'
-import { isInCatalog, readProgress, recordStep } from '../app/teaching/progress.js'
+import { checkExercises, listDoneExercises } from '../app/teaching/exercises.js'
+import { isInCatalog, readProgress, recordCompletion, recordExercises, recordStep } from '../app/teaching/progress.js'
 import { getQuestion, submitAnswer } from '../app/teaching/questions.js'
-import { parseRoute } from '../app/navigation/route.js'
+import { formatPartUrl, parsePart, parseRoute } from '../app/navigation/route.js'
 import { findFix, isLesson, isPlainChallenge } from '../app/teaching/scenario-kind.js'
 import { findRoutineEnd } from '../model/key-moments/key-moments.js'
+import { FINAL_TEST } from '../model/teaching/course.js'
 import { findFixReplay, getFixRuns, listFixStops } from './fix-runs.js'
 import { LessonPlan } from './lesson-steps.js'
+import { findPart, findPartOfStep, listParts } from './parts.js'
 import { isSameSolution, listStopsAfterGoal } from './solutions.js'
 import { listStops } from './stops.js'
 import { WaveAnimation } from './wave-animation.js'
@@ -32,13 +35,14 @@ import { WaveAnimation } from './wave-animation.js'
 
 /**
  * Returns the index of the step at which the student left an unfinished lesson on an earlier visit, or 0. A lesson whose
- * challenge is unsolved is unfinished.
+ * challenge is unsolved is unfinished. The final test is scored in one sitting, so it always starts again.
  * @param {import('../app/store.js').View} view
  * @param {LessonPlan} plan
  */
 function findUnfinishedStep(view, { steps }) {
   const { scenario } = view
   if (!scenario || !isLesson(scenario) || !isInCatalog(view)) return 0
+  if (scenario.name === FINAL_TEST) return 0
   const { position, stars } = readProgress().progress[scenario.name] ?? {}
   if (position?.total !== steps.length) return 0
   return position.step < position.total || (scenario.challenge && stars === undefined)
@@ -127,13 +131,43 @@ export class PlayerController {
     return this.#app.store.view.branch === SCRIPT_BRANCH
   }
 
+  /** The parts of the scenario, which have addresses. */
+  get parts() {
+    const { scenario } = this.#app.store.view
+    return scenario && this.plan ? listParts(scenario, this.plan.steps) : []
+  }
+
+  /** The parts with a question or a task that the reader must still do to complete the lesson. Each `index` is that of the first such step. */
+  get missingParts() {
+    const { parts, plan } = this
+    const isDone = this.#checkExercises()
+    const exerciseSteps = plan?.steps.flatMap(({ key }, index) => (key ? [index] : [])) ?? []
+    const missingSteps = exerciseSteps.filter((_, i) => !isDone[i])
+    return parts.flatMap(part => {
+      const index = missingSteps.find(step => findPartOfStep(parts, step) === part)
+      return index === undefined ? [] : { ...part, index }
+    })
+  }
+
+  /** Reports for each exercise whether it is done, in the open run or according to the class or to the saved progress. */
+  #checkExercises() {
+    const { view } = this.#app.store
+    if (!view.scenario) return []
+    const inRun = checkExercises(view.scenario, view)
+    if (view.scenario.name === FINAL_TEST) return inRun
+    const inClass = this.#app.playerHost?.checkExercises?.()
+    if (inClass) return inClass
+    const { done, exercises = [] } = readProgress().progress[view.scenario.name] ?? {}
+    return inRun.map((isDone, i) => isDone || done || exercises.includes(i + 1))
+  }
+
   /** The current step's question, once the server has reached it. */
   get question() {
     const key = this.plan?.steps[this.index].key
     return key ? getQuestion(this.#app.store.view.scenario, this.#scriptBranch?.info.script, key) : null
   }
 
-  /** Shows the step that the reader last saw, or else the step at the cursor. `plan` must be available. */
+  /** Shows the step that the reader last saw, or else the part in the address or the step at the cursor. `plan` must be available. */
   resume() {
     const { store } = this.#app
     const { playerStep, scenario, preview } = store.view
@@ -160,12 +194,23 @@ export class PlayerController {
    */
   #chooseFirstStep(plan, isNew) {
     const { view } = this.#app.store
+    const linked = this.#findLinkedPart()
+    if (linked) return linked.index
     const assigned = this.#app.playerHost?.findStartStep?.(plan.steps)
     if (assigned !== undefined) return assigned
     if (isNew) return findUnfinishedStep(view, plan)
     const { start = Infinity, userActions = [] } = this.#scriptBranch?.info.attempt ?? {}
     const hasAttempt = view.scenario?.challenge && userActions.length > 0 && view.cursor >= start
     return hasAttempt ? plan.steps.length - 1 : plan.findStepAt(view.cursor)
+  }
+
+  /** Returns the part that the address names. If there is no such part, it tells the reader. */
+  #findLinkedPart() {
+    const name = parsePart(location.hash)
+    const part = findPart(this.parts, name)
+    if (name && !part)
+      this.#app.showToast(`There is no part “${name.slice(0, 60)}” here. The link may be out of date.`, 'warn')
+    return part
   }
 
   /** Returns to a saved branch and event if they belong to this session. @param {NonNullable<ReturnType<typeof loadPlayerPosition>>} saved */
@@ -184,11 +229,24 @@ export class PlayerController {
     this.#app.store.set({ openTask: '' })
   }
 
-  /** Records the position in the browser's history entry. */
+  /** Records the position in the browser's history entry, and the part in its address. */
   save() {
     // The address changes before the router replaces the player, and another scenario must not get this position.
     const isLeaving = location.hash !== this.#hash && parseRoute(location.hash).page === 'scenario'
-    if (this.plan && !isLeaving) savePlayerPosition(this.#app.store)
+    if (!this.plan || isLeaving) return
+    const isOwnEntry = location.hash === this.#hash
+    savePlayerPosition(this.#app.store, this.#formatAddress())
+    if (isOwnEntry) this.#hash = location.hash
+  }
+
+  /** Returns the URL fragment of the current part. It returns the current fragment if that is not a catalog scenario's. */
+  #formatAddress() {
+    const route = parseRoute(location.hash)
+    const part = findPartOfStep(this.parts, this.index)
+    if (route.page !== 'scenario' || !part) return location.hash
+    // An address without a part continues where the reader left off, so it stays until the reader moves.
+    if (part.id === 'intro' && !parsePart(location.hash)) return location.hash
+    return formatPartUrl(route.name, part.id, location.hash.split('?')[1])
   }
 
   /** Finishes loading the current step when a lost connection is back, or when a session takes over from a preview. */
@@ -203,6 +261,19 @@ export class PlayerController {
 
   next() {
     void this.#show(this.index + 1, 'start')
+  }
+
+  /** Moves to any step. The questions and tasks on the way stay open. @param {number} index */
+  goTo(index) {
+    if (getTaskStatus(this.#app.store)?.solvedAt) this.#setTaskFinished(true)
+    this.#sequel = ''
+    void this.#show(index, 'start')
+  }
+
+  /** Forgets all answers and returns to the first step. */
+  startAgain() {
+    this.#app.store.set({ answers: new Map(), wrongAnswers: new Map() })
+    this.goTo(0)
   }
 
   back() {
@@ -439,12 +510,17 @@ export class PlayerController {
     return true
   }
 
-  /** Saves that the reader has reached a step of a scenario in the catalog. @param {number} index */
+  /** Saves the reader's step and finished exercises, if the scenario is in the catalog. @param {number} index */
   #recordProgress(index) {
     const { view } = this.#app.store
     if (!view.scenario || isPlainChallenge(view.scenario)) return
-    if (view.access === 'act' && isInCatalog(view))
-      recordStep(view.scenario.name, index + 1, this.plan?.steps.length ?? 0)
+    if (view.access !== 'act' || !isInCatalog(view)) return
+    const { name } = view.scenario
+    const steps = this.plan?.steps ?? []
+    recordStep(name, index + 1, steps.length)
+    const exerciseCount = steps.filter(({ key }) => key).length
+    if (exerciseCount > 0) recordExercises(name, listDoneExercises(view.scenario, view), exerciseCount)
+    else if (index === steps.length - 1) recordCompletion(name)
   }
 
   /** Whether the last step explains a violation or another finding. A lesson explains those in its own text. */

@@ -25,7 +25,10 @@ import { renderReviewLinks } from '../catalog/review-links.js'
 import { listClusterActions } from './goal-view.js'
 import { renderQuestion } from './question-view.js'
 import { renderFinishedTask, renderTask, renderTaskGoal } from './task-card.js'
-import { FINAL_TEST } from '../model/teaching/course.js'
+import { findDecidingReply } from './what-if-invitation.js'
+import { startWhatIf } from '../actions/what-if.js'
+import { meetsPassMark } from '../app/teaching/exercises.js'
+import { FINAL_TEST, PASS_MARK } from '../model/teaching/course.js'
 import { VIOLATION_QUESTIONS } from '../model/schema/schema.js'
 
 /** @import { App } from '../app/app.js' */
@@ -41,6 +44,9 @@ import { VIOLATION_QUESTIONS } from '../model/schema/schema.js'
  * @property {import('./player-controller.js').Sequel} sequel
  * @property {() => void} reveal  Shows the answer to the step's question.
  * @property {() => void} restartTask
+ * @property {import('./parts.js').Part[]} missingParts  The parts whose question or task the reader has yet to do.
+ * @property {(index: number) => void} goTo
+ * @property {() => void} startAgain
  */
 
 /** A step has at most this many choices, task buttons, glossary links and folds of the diagram, which keeps the screen to ten controls. */
@@ -215,8 +221,9 @@ const renderFix = ({ store }, { scenario, plan, index }) => [
 function renderEnd(app, context) {
   const { scenario } = context
   const { branch } = app.store
-  const missed = listFirstAnswers(app, context).flatMap(({ question, isCorrect }) => (isCorrect ? [] : question))
+  const missed = listFirstAnswers(app, context).filter(({ isCorrect }) => !isCorrect)
   return [
+    renderRemainingWork(app, context),
     scenario.takeaway && h('p', { class: 'player-takeaway' }, renderInline(scenario.takeaway, scenario)),
     isLesson(scenario) && !app.store.isRecording && h('rp-submission-status', { key: 'submission', role: 'status' }),
     !app.store.isRecording && renderReviewLinks(scenario, missed),
@@ -232,9 +239,45 @@ function renderEnd(app, context) {
     scenario.name === 'split-vote' &&
       h('p', null, h('a', { href: '#/experiment/failover' }, 'Measure how the election timeout affects failover time')),
     !app.store.isRecording &&
-      h('p', { class: 'muted' }, 'To continue this run on your own, open it in the playground.'),
+      (renderWhatIf(app, context) ||
+        h('p', { class: 'muted' }, 'To continue this run on your own, open it in the playground.')),
     scenario.search && h('p', { class: 'row' }, counterexampleButton(app)),
   ]
+}
+
+/** Says what the reader must still do to complete a lesson or to pass the test. @param {App} app @param {StepContext} context */
+function renderRemainingWork({ store }, { scenario, missingParts, goTo, startAgain }) {
+  /** @param {string} text @param {string} label @param {() => void} onclick */
+  const renderNote = (text, label, onclick) =>
+    h('p', { class: 'note remaining-work' }, `${text} `, h('button', { class: 'link', type: 'button', onclick }, label))
+  const [first] = missingParts
+  if (first) {
+    const numbers = new Intl.ListFormat('en').format(missingParts.map(({ id }) => id))
+    const text = `You still need to do the question or task in ${missingParts.length > 1 ? 'parts' : 'part'} ${numbers}.`
+    return renderNote(text, `Go to part ${first.id}`, () => goTo(first.index))
+  }
+  if (meetsPassMark(scenario, store.view)) return null
+  return renderNote(`You need ${PASS_MARK} correct first answers to pass.`, 'Take the test again', startAgain)
+}
+
+/**
+ * Renders a button that replays a lesson's run in the playground without its last deciding reply. The playground draws
+ * terms and roles, so a lesson that hides them has no such button.
+ * @param {App} app @param {StepContext} context
+ */
+function renderWhatIf(app, { scenario, plan, index }) {
+  const { branch, view, disabledReason } = app.store
+  const hidden = scenario.sections.at(-1)?.hide ?? scenario.hide ?? []
+  const hidesElections = hidden.includes('terms') || hidden.includes('roles')
+  if (!isLesson(scenario) || hidesElections || scenario.challenge) return null
+  if (!branch || disabledReason || view.branch !== SCRIPT_BRANCH) return null
+  const reply = scenario.name !== FINAL_TEST && findDecidingReply(branch.journal, plan.range(index)?.to ?? 0)
+  if (!reply) return null
+  const onclick = () => {
+    app.showSessionScreen('playground')
+    void startWhatIf(app, [{ do: 'drop', message: reply.message }])
+  }
+  return h('p', null, h('button', { class: 'btn what-if-invitation', type: 'button', onclick }, reply.question))
 }
 
 /** Renders a button that opens the violation card, if the run has violated an invariant. @param {App} app */
@@ -257,24 +300,25 @@ function renderViolationLink(app) {
 
 /** Lists the questions that the student has answered, with the result of the first answer. @param {App} app @param {StepContext} context */
 const listFirstAnswers = ({ store }, { scenario, plan }) =>
-  plan.steps.flatMap(({ key }) => {
+  plan.steps.flatMap(({ key, section }) => {
     const open = getQuestion(scenario, store.branch?.info.script, key)
     const answer = store.view.wrongAnswers.get(key)?.[0] ?? store.view.answers.get(key)
-    return open && answer ? [{ question: open.question, isCorrect: checkAnswer(open, answer).right }] : []
+    const { title = '' } = scenario.sections[section - 1] ?? {}
+    return open && answer ? [{ title, question: open.question, isCorrect: checkAnswer(open, answer).right }] : []
   })
 
-/** @param {StepContext['scenario']} scenario */
-function labelCompletion(scenario) {
-  if (scenario.name === FINAL_TEST) return 'Test complete'
+/** @param {App} app @param {StepContext} context */
+function labelCompletion({ store }, { scenario, missingParts }) {
+  const isTest = scenario.name === FINAL_TEST
+  if (missingParts.length > 0) return `${isTest ? 'Test' : 'Lesson'} not complete yet`
+  if (isTest) return meetsPassMark(scenario, store.view) ? 'Test passed' : 'Test not passed'
   return isLesson(scenario) ? 'Lesson complete' : 'Scenario complete'
 }
 
 /** Returns a summary of the student's first answers for the last step. @param {App} app @param {StepContext} context */
 function describeScore(app, context) {
-  const completion = app.playerHost?.describeCompletion?.()
-  if (completion) return completion
   const results = listFirstAnswers(app, context).map(({ isCorrect }) => isCorrect)
-  const label = labelCompletion(context.scenario)
+  const label = labelCompletion(app, context)
   return results.length > 0
     ? `${label} · ${results.filter(Boolean).length} of ${results.length} first answers correct`
     : label

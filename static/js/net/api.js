@@ -73,6 +73,9 @@ export async function fetchScenarios() {
   return (await apiFetch('api/scenarios')).json()
 }
 
+/** @returns {Promise<import('./wire.js').PartText[]>} */
+export const fetchLessonTexts = async () => (await apiFetch('api/lesson-texts')).json()
+
 /**
  * Fetches the scenarios that the server reads from local files, or null if it watches no files. If `knownEdition` is
  * given, the request blocks until the list's version differs from it (long polling).

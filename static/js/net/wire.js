@@ -270,6 +270,7 @@
  */
 /** @typedef {{type: 'rejected', id: number, message: string, code: string}} RejectedFrame */
 /** @typedef {{type: 'viewers', count: number}} ViewersFrame */
+/** @typedef {{scenario: string, part: string, title: string, text: string}} PartText  The searchable text of a part of a lesson. */
 /** @typedef {{type: 'scenario', scenario: Scenario}} ScenarioFrame */
 /** @typedef {{type: 'goodbye', message: string}} GoodbyeFrame */
 /** @typedef {{type: 'history', history: string}} HistoryFrame */

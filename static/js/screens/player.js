@@ -14,7 +14,7 @@ import '../playground/comparison.js'
 import { VIEW_MODEL_KEYS, buildViewModel, passTimeToViews } from '../playground/view-model.js'
 import { modelCheckerBranches } from '../app/session/branches.js'
 import { getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
-import { isInCatalog, recordSolution } from '../app/teaching/progress.js'
+import { isInCatalog, recordCompletion, recordSolution } from '../app/teaching/progress.js'
 import { answerFromClick, selectionFromAnswer } from '../app/teaching/questions.js'
 import { parseViewMode } from '../app/navigation/route.js'
 import { getNextAction } from '../catalog/next-action.js'
@@ -25,6 +25,7 @@ import { findStagePuzzle, isLesson, isPlainChallenge, isReference } from '../app
 import { describeFixMoment } from '../lesson/fix-runs.js'
 import { PlayerController } from '../lesson/player-controller.js'
 import { renderCaptionList, renderPlayerStrip } from '../lesson/player-story.js'
+import { renderProgressBar } from '../lesson/progress-bar.js'
 import { buildQuestionCaption } from '../lesson/question-caption.js'
 import { getAnswerAction, pickChoiceByLetter } from '../lesson/question-view.js'
 import { renderStepText } from '../lesson/step-text.js'
@@ -204,6 +205,7 @@ class Player extends Component {
     this.#knownSolutions.add(id)
     if (modelCheckerBranches.has(branch) || status.solvedAt <= branch.info.forkPoint || !isInCatalog(this.state)) return
     recordSolution(scenario.name, status.stars, countSolutionMoves(status))
+    if (this.#controller.missingParts.length === 0) recordCompletion(scenario.name)
   }
 
   /**
@@ -296,6 +298,9 @@ class Player extends Component {
                 captions: renderCaptionList(this.#controller, branch, this.state.cursor),
                 sequel: this.#controller.sequel,
                 reveal: () => this.#controller.submitAnswer(null),
+                missingParts: this.#controller.missingParts,
+                goTo: index => this.#controller.goTo(index),
+                startAgain: () => this.#controller.startAgain(),
                 restartTask: () => this.#controller.restartTask(),
               }),
           this.state.breakpoint === 'phone' && !replacesText && this.#renderCaption(plan, scenario, branch),
@@ -346,7 +351,6 @@ class Player extends Component {
 
   /** @param {LessonPlan} plan @param {Scenario} scenario */
   #renderHeader(plan, scenario) {
-    const progress = plan.sectionProgress(this.#controller.index)
     const { isRecording } = this.app.store
     const [openLabel, shortOpenLabel] = isRecording
       ? ['Show the whole run', 'Whole run']
@@ -365,12 +369,7 @@ class Player extends Component {
         kind && h('span', { class: 'muted' }, `${kind} `),
         h('strong', null, scenario.title),
       ),
-      !isPlainChallenge(scenario) &&
-        h(
-          'div',
-          { class: 'player-progress', 'aria-hidden': 'true' },
-          progress.map(fraction => h('span', { style: { '--done': `${fraction * 100}%` } })),
-        ),
+      !isPlainChallenge(scenario) && renderProgressBar(this.#controller, plan),
       h(
         'button',
         {

@@ -1,5 +1,5 @@
 // Keeps the player's position in the browser's history entry, so that a reload or the Back and Forward buttons return
-// to the same step of the same session while the address stays #/scenario/NAME.
+// to the same step of the same session. The address, #/scenario/NAME?part=5, names only the part.
 
 import { site } from '../../net/site.js'
 import { currentLocalScenario } from '../teaching/local-scenarios.js'
@@ -34,8 +34,8 @@ const findScenarioHash = name => Object.entries(site.static?.scenarioHashes ?? {
  */
 export const canResumeSession = saved => Boolean(saved.key) && saved.scenarioHash === findScenarioHash(saved.scenario)
 
-/** @param {import('../store.js').Store} store */
-export function savePlayerPosition(store) {
+/** @param {import('../store.js').Store} store @param {string} hash  The entry's new URL fragment. */
+export function savePlayerPosition(store, hash) {
   const { session, key, scenario, playerStep, answers, wrongAnswers, revealedHints, branch, cursor } = store.view
   if (!scenario || playerStep === null) return
   const isAttempt = store.challenge || store.branch?.info.attempt
@@ -54,7 +54,12 @@ export function savePlayerPosition(store) {
     cursor: isAttempt ? cursor : 0,
   }
   // Browsers limit the rate of history updates, so skip those that change nothing.
-  if (serialize(player) !== serialize(readHistoryPosition())) history.replaceState({ ...history.state, player }, '')
+  if (hash === location.hash && serialize(player) === serialize(readHistoryPosition())) return
+  try {
+    history.replaceState({ ...history.state, player }, '', hash === location.hash ? undefined : hash)
+  } catch {
+    // Safari throws if a page exceeds that limit. The next update repairs the entry.
+  }
 }
 
 export function clearPlayerPosition() {

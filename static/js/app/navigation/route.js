@@ -3,7 +3,7 @@
 //     #/s/<session>/<key>      a live session
 //     #/r/<payload>, #/k/<id>  a shared run
 //     #/class/…, #/c/<code>    a class
-//     #/scenario/<name>        a catalog scenario, from its start
+//     #/scenario/<name>        a catalog scenario, which ?part=5 opens at that part (see lesson/parts.js)
 //     #/learn, #/write         the catalog and the scenario editor
 //     #/debug                  the report of "raftplay check", or instructions for it
 //     #/puzzle/<word>/…        a log puzzle (see puzzle/puzzle-address.js)
@@ -40,6 +40,19 @@ export const parseViewMode = url => queryParam(url, 'view', /** @type {const} */
 
 /** Returns the caption level that a URL selects, if any. @param {string} url */
 export const parseCaptions = url => queryParam(url, 'captions', CAPTION_LEVELS)
+
+/** Returns the part of a scenario that a URL names, or ''. @param {string} url */
+export const parsePart = url => new URLSearchParams(url.split('?')[1]).get('part') ?? ''
+
+/**
+ * Returns the URL fragment of a part of a catalog scenario.
+ * @param {string} name @param {string} part  The part's ID or title. @param {string} [query]  A query whose other parameters are kept.
+ */
+export function formatPartUrl(name, part, query) {
+  const params = new URLSearchParams(query)
+  params.set('part', part)
+  return `${formatRoute({ page: 'scenario', name })}?${params}`
+}
 
 /** @typedef {{branch: number, comparedBranch: number}} ShownBranches */
 

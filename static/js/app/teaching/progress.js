@@ -9,6 +9,7 @@ const STORAGE_KEY = 'raftplay.progress'
  * @typedef {object} ScenarioProgress
  * @property {Record<string, boolean>} [answers]  whether the first answer to each question was correct, by the
  *   question's 1-based number
+ * @property {number[]} [exercises]  the 1-based positions of the questions and tasks that the student has done
  * @property {boolean} [done]
  * @property {number} [stars]  the stars of the best solution to a challenge
  * @property {number} [actions]  the number of actions in that solution
@@ -60,6 +61,8 @@ function isScenarioProgress(value) {
   /** @param {any} n */
   const isCount = n => Number.isInteger(n) && n >= 0
   if (!isRecord(answers) || !isRecord(position)) return false
+  const { exercises = [] } = value
+  if (!Array.isArray(exercises) || !exercises.every(isCount)) return false
   if (![done, ...Object.values(answers)].every(flag => typeof flag === 'boolean')) return false
   return [0, 1, 2, 3].includes(stars) && [actions, position.step, position.total, position.time].every(isCount)
 }
@@ -78,38 +81,51 @@ function updateProgress(name, change) {
 }
 
 /**
- * Records the answer to a question unless it was answered before. The scenario is complete once all `total`
- * questions are answered.
+ * Records the answer to a question unless it was answered before.
  * @param {string} name
  * @param {number} number  the question's position among the scenario's questions, starting at 1
  * @param {boolean} correct
- * @param {number} total
  */
-export const recordAnswer = (name, number, correct, total) =>
-  updateProgress(name, ({ answers = {}, done = false }) => {
-    const all = { [number]: correct, ...answers }
-    return { answers: all, done: done || Object.keys(all).length >= total }
-  })
+export const recordAnswer = (name, number, correct) =>
+  updateProgress(name, ({ answers }) => ({ answers: { [number]: correct, ...answers } }))
+
+/** @param {number[]} [a] @param {number[]} [b] */
+const mergeExercises = (a = [], b = []) => [...new Set([...a, ...b])]
 
 /**
- * Records the step of a lesson or walkthrough that the student is viewing, for "Continue" on the Learn page. The
- * scenario is complete once the student reaches its last step. Do not call it for a challenge.
+ * Adds to the exercises that the student has done in a lesson. The lesson is complete once all `total` are done.
+ * @param {string} name
+ * @param {number[]} positions
+ * @param {number} total
+ */
+export const recordExercises = (name, positions, total) =>
+  updateProgress(name, before => {
+    const exercises = mergeExercises(before.exercises, positions).filter(position => position <= total)
+    return { exercises, done: before.done || exercises.length === total }
+  })
+
+/** Marks a scenario that has no exercises, or the summary, as complete. @param {string} name */
+export const recordCompletion = name => updateProgress(name, () => ({ done: true }))
+
+/**
+ * Records the step of a lesson or walkthrough that the student is viewing, for "Continue" on the Learn page. Do not
+ * call it for a challenge.
  * @param {string} name
  * @param {number} step  from 1 to `total`
  * @param {number} total
  * @param {number} [time]  in milliseconds since the Unix epoch
  */
 export const recordStep = (name, step, total, time = Date.now()) =>
-  updateProgress(name, ({ done = false }) => ({ position: { step, total, time }, done: done || step >= total }))
+  updateProgress(name, () => ({ position: { step, total, time } }))
 
 /**
- * Marks a challenge as solved, and records the score if it is the best so far.
+ * Records the score for a challenge if it is the best so far.
  * @param {string} name
  * @param {number} stars
  * @param {number} actions
  */
 export const recordSolution = (name, stars, actions) =>
-  updateProgress(name, before => ({ done: true, ...bestScore(before, { stars, actions }) }))
+  updateProgress(name, before => bestScore(before, { stars, actions }))
 
 /**
  * Returns the score with more stars, or with fewer actions if the stars are equal.
@@ -176,9 +192,11 @@ function parseProgressFile(text) {
 /** @param {ScenarioProgress} saved @param {ScenarioProgress} imported @returns {ScenarioProgress} */
 function mergeScenarioProgress(saved, imported) {
   const latest = (imported.position?.time ?? -1) > (saved.position?.time ?? -1) ? imported.position : saved.position
+  const exercises = mergeExercises(saved.exercises, imported.exercises)
   return {
     answers: { ...imported.answers, ...saved.answers },
     done: Boolean(saved.done || imported.done),
+    ...(exercises.length > 0 && { exercises }),
     ...bestScore(saved, imported),
     ...(latest && { position: { step: latest.step, total: latest.total, time: latest.time } }),
   }

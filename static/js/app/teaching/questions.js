@@ -15,7 +15,6 @@ import { isInCatalog, recordAnswer } from './progress.js'
  * @property {number} message  The id of the correct message, or 0 if the question does not ask for a message.
  * @property {number} seq  The event after which the question is asked.
  * @property {number} number  The question's position among the scenario's questions, starting at 1.
- * @property {number} total  The number of questions in the scenario.
  */
 /**
  * @typedef {{right: boolean, text: string, explanation: string}} Verdict  The result of checking an answer. `text` describes the answer that was given.
@@ -58,7 +57,6 @@ export function getQuestion(scenario, script, key) {
     seq: asked.event,
     message: asked.message ?? 0,
     number: all.indexOf(key) + 1,
-    total: all.length,
   }
 }
 
@@ -119,7 +117,7 @@ export function submitAnswer(store, open, answer) {
   const { key } = open
   const isNew = answer && !isRuledOut(store.view, key, answer)
   const right = Boolean(isNew && checkAnswer(open, answer).right)
-  if (isNew && scenario && isInCatalog(store.view)) recordAnswer(scenario.name, open.number, right, open.total)
+  if (isNew && scenario && isInCatalog(store.view)) recordAnswer(scenario.name, open.number, right)
   if (isNew && !right)
     store.set({ wrongAnswers: new Map([...wrongAnswers, [key, [...(wrongAnswers.get(key) ?? []), answer]]]) })
   else store.set({ answers: new Map([...answers, [key, right ? answer : null]]), pickedAnswer: null })

@@ -25,6 +25,9 @@ export const [SUMMARY] = listNames('summary')
 /** The scenario name of the final test. */
 export const [FINAL_TEST] = listNames('test')
 
+/** The number of correct first answers that passes the final test. */
+export const PASS_MARK = 12
+
 /** @param {CourseItem[]} items @param {string} name */
 const findSuccessor = (items, name) => items.find((_, i) => items[i - 1]?.name === name)
 

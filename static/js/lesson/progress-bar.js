@@ -1,0 +1,39 @@
+// The player's progress bar, which also moves between parts. A mouse clicks its segments. They are too narrow for a
+// finger, so a transparent list covers the bar on a touch screen. Keyboards and screen readers use the same list.
+
+import { h } from '../components/vdom.js'
+import { findPartOfStep } from './parts.js'
+
+/** @param {import('./player-controller.js').PlayerController} controller @param {import('./lesson-steps.js').LessonPlan} plan */
+export function renderProgressBar(controller, plan) {
+  const { parts, index, missingParts } = controller
+  const current = findPartOfStep(parts, index)
+  const fractions = plan.sectionProgress(index)
+  /** @param {import('./parts.js').Part} part */
+  const isSkipped = part => part.index < (current?.index ?? 0) && missingParts.some(({ id }) => id === part.id)
+  /** @param {import('./parts.js').Part} part */
+  const describe = part => (isSkipped(part) ? `${part.label} (skipped)` : part.label)
+  const segments = parts
+    .filter(part => plan.steps[part.index].kind === 'section')
+    .map((part, i) =>
+      h('span', {
+        'aria-hidden': 'true',
+        title: describe(part),
+        style: { '--done': `${isSkipped(part) ? 0 : fractions[i] * 100}%` },
+        onclick: () => controller.goTo(part.index),
+      }),
+    )
+  return h(
+    'div',
+    { class: 'player-progress' },
+    segments,
+    h(
+      'select',
+      {
+        'aria-label': 'Go to part',
+        onchange: (/** @type {any} */ event) => controller.goTo(Number(event.currentTarget.value)),
+      },
+      parts.map(part => h('option', { value: part.index, label: describe(part), '.selected': part === current })),
+    ),
+  )
+}
