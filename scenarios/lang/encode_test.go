@@ -40,29 +40,41 @@ func sameEvents(a, b *sim.Run) bool {
 // Encoding the run of a library scenario preserves its texts and replays to an identical journal.
 func TestEncodedRunReplays(t *testing.T) {
 	for _, name := range scenarios.List() {
-		s := load(t, name)
-		run := play(t, s).Run()
-		src, err := lang.Encode(s, run.Actions())
-		if err != nil {
-			t.Fatal(err)
+		for _, s := range load(t, name).Runs() {
+			checkEncodedRun(t, name, s)
 		}
-		again, err := lang.Parse(name+".yaml", src)
-		if err != nil {
-			t.Fatalf("%s: the encoded scenario does not parse: %v\n%s", name, err, src)
-		}
-		if !sameEvents(run, play(t, again).Run()) {
-			t.Errorf("%s: the journals differ; the encoded scenario was\n%s", name, src)
-		}
-		if again.Title != s.Title || again.Summary != s.Summary || again.Description != s.Description ||
-			again.SkipIntro != s.SkipIntro || again.Takeaway != s.Takeaway || !reflect.DeepEqual(again.Tags, s.Tags) ||
-			!reflect.DeepEqual(again.Config, s.Config) || len(again.Sections) != len(s.Sections) {
-			t.Errorf("%s: the title, description, tags or configuration changed:\n%s", name, src)
-		}
-		for i := range s.Sections {
-			a, b := s.Sections[i], again.Sections[i]
-			if a.Title != b.Title || a.Text != b.Text || a.Stage != b.Stage || !reflect.DeepEqual(a.Uses, b.Uses) || !reflect.DeepEqual(a.Tests, b.Tests) {
-				t.Errorf("%s: section %d changed:\n%s", name, i+1, src)
-			}
+	}
+}
+
+func checkEncodedRun(t *testing.T, name string, s *lang.Scenario) {
+	run := play(t, s).Run()
+	src, err := lang.Encode(s, run.Actions())
+	if err != nil {
+		t.Fatal(err)
+	}
+	again, err := lang.Parse(name+".yaml", src)
+	if err != nil {
+		t.Fatalf("%s: the encoded scenario does not parse: %v\n%s", name, err, src)
+	}
+	if !sameEvents(run, play(t, again).Run()) {
+		t.Errorf("%s: the journals differ; the encoded scenario was\n%s", name, src)
+	}
+	if again.Title != s.Title || again.Summary != s.Summary || again.Description != s.Description ||
+		again.SkipIntro != s.SkipIntro || again.Takeaway != s.Takeaway || !reflect.DeepEqual(again.Tags, s.Tags) ||
+		!reflect.DeepEqual(again.Config, s.Config) {
+		t.Errorf("%s: the title, description, tags or configuration changed:\n%s", name, src)
+	}
+	want := s.OwnSections()
+	if s.RunNumber() > 1 && len(want[0].StartOver.Steps) > 0 { // The encoded setup is an untitled section.
+		want = append([]lang.Section{{}}, want...)
+	}
+	if len(again.Sections) != len(want) {
+		t.Fatalf("%s: got %d sections, want %d:\n%s", name, len(again.Sections), len(want), src)
+	}
+	for i, a := range want {
+		b := again.Sections[i]
+		if a.Title != b.Title || a.Text != b.Text || a.Stage != b.Stage || !reflect.DeepEqual(a.Uses, b.Uses) || !reflect.DeepEqual(a.Tests, b.Tests) {
+			t.Errorf("%s: section %d changed:\n%s", name, i+1, src)
 		}
 	}
 }

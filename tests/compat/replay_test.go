@@ -171,13 +171,12 @@ func (a archive) replayScenarios(t *testing.T, outcomes map[string]string) {
 			t.Errorf("%s: %v", fixture, err)
 			continue
 		}
-		player, err := s.Play()
+		table, failures, err := playAllRuns(s)
 		if err != nil {
 			t.Errorf("%s: %v", fixture, err)
 			continue
 		}
-		mismatches := lang.CompareTables(string(a.files[base+".table"]), export.FormatTables(trace.Tables(player.Run().Journal())))
-		failures := player.Failures()
+		mismatches := lang.CompareTables(string(a.files[base+".table"]), table)
 		switch {
 		case len(failures) > 0 && len(mismatches) > 0:
 			outcomes[fixture] = "different table, and an expectation fails"
@@ -194,6 +193,20 @@ func (a archive) replayScenarios(t *testing.T, outcomes map[string]string) {
 			t.Logf("%s: %s", fixture, strings.Join(failures, "; "))
 		}
 	}
+}
+
+// playAllRuns returns the trace tables of every run of s, as a .table file holds them, and the failed expectations.
+func playAllRuns(s *lang.Scenario) (table string, failures []string, err error) {
+	var tables []string
+	for _, run := range s.Runs() {
+		player, err := run.Play()
+		if err != nil {
+			return "", nil, err
+		}
+		tables = append(tables, export.FormatTables(trace.Tables(player.Run().Journal())))
+		failures = append(failures, player.Failures()...)
+	}
+	return strings.Join(tables, "\n"), failures, nil
 }
 
 // This test simulates a future behavior version that changes the protocol. Every link and session

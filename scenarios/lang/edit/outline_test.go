@@ -209,7 +209,7 @@ func TestGeneratedExpectationsHold(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		p, err := s.NewPlayer()
+		p, err := s.RunOfSection(section).NewPlayer()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -252,7 +252,7 @@ func TestGeneratedExpectationsHold(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v\n%s", name, err, text)
 		}
-		if failures := play(t, s).Failures(); len(failures) > 0 {
+		if failures := play(t, s.RunOfSection(last)).Failures(); len(failures) > 0 {
 			t.Errorf("%s: %q\n%s", name, failures, text)
 		}
 	}
