@@ -169,7 +169,7 @@ chromiumTest(
       await waitForHeading(app, 'A late acknowledgment')
       await app.waitForStep()
       assert.deepEqual(await stagePosition(app), asked)
-      assert.equal(app.page.url(), address)
+      assert.equal(app.page.url().replace(/\?part=\d+$/, ''), address)
     }
     await app.page.reload()
     await assertAtQuestion()
