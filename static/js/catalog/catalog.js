@@ -159,7 +159,9 @@ class Catalog extends Component {
     const { tab: tabId } = readLocation()
     const current = libraryTabs.find(({ id }) => id === tabId)
     const found = this.#query.trim() ? searchCatalog(cards, this.#query) : null
-    const inText = found && renderTextResults(this.#texts, cards, this.#query)
+    const inText = found && this.#cards ? renderTextResults(this.#texts, cards, this.#query) : null
+    // A scenario that has the query in its title is the best result. Otherwise, the many cards would bury the passages.
+    const hasTitleMatch = found?.some(({ title }) => title.toLowerCase().includes(this.#query.trim().toLowerCase()))
     const units = buildPath(cards)
     const pathCards = units.flatMap(unit => unit.cards)
     this.#next = findNextCard(pathCards, this.#progress)
@@ -197,8 +199,7 @@ class Catalog extends Component {
             this.#renderSearch(),
           ),
           this.#renderStatus(found && this.#describeResults(found.length, inText?.count ?? 0)),
-          inText?.section,
-          content,
+          hasTitleMatch ? [content, inText?.section] : [inText?.section, content],
           this.#cards && tabId !== PAXOS_TAB && this.#renderFooter(),
         ),
       ),

@@ -29,7 +29,7 @@ export const SUMMARY_RULES = [
     bug: 'leaderAppendOnly',
   },
   {
-    rule: 'Accept entries only after a matching one. Truncate only at a conflict. Follow the leader’s commitIndex only as far as the logs match.',
+    rule: 'Accept entries only after a matching one. Truncate only at a conflict. Raise commitIndex only as far as the request proves a match.',
     section: '§5.3',
     property: 'Log Matching',
     meaning: 'Logs with the same term at an index are equal up to that index.',
