@@ -222,9 +222,11 @@ function renderEnd(app, context) {
   const { scenario } = context
   const { branch } = app.store
   const missed = listFirstAnswers(app, context).filter(({ isCorrect }) => !isCorrect)
+  const whatIf = !app.store.isRecording && renderWhatIf(app, context)
   return [
     renderRemainingWork(app, context),
     scenario.takeaway && h('p', { class: 'player-takeaway' }, renderInline(scenario.takeaway, scenario)),
+    whatIf,
     isLesson(scenario) && !app.store.isRecording && h('rp-submission-status', { key: 'submission', role: 'status' }),
     !app.store.isRecording && renderReviewLinks(scenario, missed),
     branch?.info.config &&
@@ -239,8 +241,8 @@ function renderEnd(app, context) {
     scenario.name === 'split-vote' &&
       h('p', null, h('a', { href: '#/experiment/failover' }, 'Measure how the election timeout affects failover time')),
     !app.store.isRecording &&
-      (renderWhatIf(app, context) ||
-        h('p', { class: 'muted' }, 'To continue this run on your own, open it in the playground.')),
+      !whatIf &&
+      h('p', { class: 'muted' }, 'To continue this run on your own, open it in the playground.'),
     scenario.search && h('p', { class: 'row' }, counterexampleButton(app)),
   ]
 }
