@@ -170,7 +170,8 @@ function movePill(view, pill, scale) {
   view.button.style.transform = pillTransform(pill)
   const paths = arrowPaths(pill, scale)
   paths.forEach((d, i) => view.path.children[i].setAttribute('d', d))
-  view.track.setAttribute('d', paths.join(''))
+  const underPill = `M${(pill.x - pill.label.w / 2).toFixed(1)} ${pill.y.toFixed(1)}h${pill.label.w.toFixed(1)}`
+  view.track.setAttribute('d', paths.join('') + underPill)
 }
 
 /** @param {Pick<Pill, 'label'|'x'|'y'>} pill @returns {string} the CSS transform that centers a pill on its position */

@@ -67,6 +67,9 @@ const LARGE_BROADCAST = 6
 /** The number of labels that remain easy to follow while they move. With more, broadcasts share a pill. */
 const MAX_MOVING_LABELS = 4
 
+/** The gap between two pills, and the height that a pill and its gap need to be easy to tap, in pixels. */
+const [PILL_GAP, MIN_TARGET_SIZE] = [3, 24]
+
 /** The most pills that a view shows. More would be unreadable, and too slow to place on every event. */
 const MAX_PILLS = 16
 
@@ -259,8 +262,9 @@ class Route {
     const [x, y] = slot.at ?? pointOnCurve(curve, slot.t)
     const box = pillBox({ x, y, label })
     if (!occupied.isFree(box, 1)) return null
+    const gap = ring.compact ? PILL_GAP : Math.max(PILL_GAP, MIN_TARGET_SIZE - label.h)
     for (const other of others)
-      if (boxesOverlap(box, pillBox(other), 3) || other.heads.some(head => boxesOverlap(box, head, 0))) return null
+      if (boxesOverlap(box, pillBox(other), gap) || other.heads.some(head => boxesOverlap(box, head, 0))) return null
     const center = { x, y, r: 0 }
     const followsCurve = !this.flight.isBundle && !slot.at
     /** @param {import('./occupancy.js').Disc} a @param {import('./occupancy.js').Disc} b */
@@ -324,7 +328,7 @@ class Route {
     for (let x = step; x < ring.width; x += step)
       for (let y = step; y < ring.height; y += step) {
         const box = pillBox({ x, y, label: this.#labels[labelIndex] })
-        if (!occupied.isFree(box, 1) || others.some(other => boxesOverlap(box, pillBox(other), 3))) continue
+        if (!occupied.isFree(box, 1) || others.some(other => boxesOverlap(box, pillBox(other), PILL_GAP))) continue
         spots.push({ at: [x, y], length: ends.reduce((sum, end) => sum + Math.hypot(end.x - x, end.y - y), 0) })
       }
     for (const { at } of spots.sort((a, b) => a.length - b.length).slice(0, MAX_DETOUR_ATTEMPTS)) {

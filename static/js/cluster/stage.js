@@ -15,7 +15,7 @@ import { showsFacts } from './node-facts.js'
 /** @import { DiagramModel } from '../diagram/diagram.js' */
 
 /** The values of `data-density` to try in order. Each one drops more detail than the one before. */
-const DENSITIES = ['full', 'no-heading', 'dense']
+const DENSITIES = ['full', 'no-heading', 'dense', 'no-key']
 
 export class Stage extends HTMLElement {
   #cluster = new ClusterView()

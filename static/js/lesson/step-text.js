@@ -58,6 +58,7 @@ export function renderStepText(app, context) {
   const { kind } = plan.steps[index]
   const status = getChallengeStatus(app.store)
   const [eyebrow, title] = getHeadings(app, context)
+  const yieldsToSuccess = Boolean(status?.solvedAt) && app.store.view.breakpoint === 'phone' // It has no room for both.
   return [
     h(
       'div',
@@ -84,7 +85,7 @@ export function renderStepText(app, context) {
           `${status.ruleViolation} Undo it and try something else.`,
         ),
       renderGoal(status, scenario),
-      !app.store.isRecording && renderLimits(app, status),
+      !app.store.isRecording && !yieldsToSuccess && renderLimits(app, status),
     ],
   ]
 }

@@ -13,6 +13,7 @@ import { MESSAGE_FAULTS, handleStageEvents } from '../playground/stage-events.js
 import '../playground/comparison.js'
 import { VIEW_MODEL_KEYS, buildViewModel, passTimeToViews } from '../playground/view-model.js'
 import { modelCheckerBranches } from '../app/session/branches.js'
+import { getDisplay } from '../app/teaching/display.js'
 import { getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
 import { isInCatalog, recordCompletion, recordSolution } from '../app/teaching/progress.js'
 import { answerFromClick, selectionFromAnswer } from '../app/teaching/questions.js'
@@ -61,7 +62,7 @@ const renderControl = ({ label, icon: name, run }, classes) =>
   )
 
 /**
- * Returns the caption beside an open question. It names the key moments that lead to the question by their labels, which
+ * Returns the caption beside an open question, or at the start of a task. It names the key moments that lead there by their labels, which
  * give no reason that could reveal the answer.
  * @param {import('../model/journal/journal.js').Journal} journal
  * @param {number} cursor
@@ -154,6 +155,7 @@ class Player extends Component {
     if (!this.state.playing && this.state.sessionScreen === 'player') this.#controller.save()
     const parts = this.querySelectorAll('.player-column > :not(.player-caption, .player-actions)')
     const content = [
+      Boolean(this.#controller.fixRuns), // On a phone, the runs of a fix take some of the text's height.
       this.querySelector('.player-column > .paged')?.textContent,
       ...Array.from(parts, part => part.textContent),
     ].join()
@@ -276,7 +278,7 @@ class Player extends Component {
       renderInferredNotice(branch.journal),
       h(
         'main',
-        { class: isPlainChallenge(scenario) ? 'player-main with-challenge' : 'player-main', key: 'main' },
+        { class: `player-main ${this.#getLayoutClass(scenario)}`, key: 'main' },
         h(
           'form',
           {
@@ -381,6 +383,12 @@ class Player extends Component {
         !isRecording && icon('external'),
       ),
     )
+  }
+
+  /** Returns the class by which a phone divides its height between the stage and the text. @param {Scenario} scenario */
+  #getLayoutClass(scenario) {
+    if (isPlainChallenge(scenario)) return 'with-challenge'
+    return getDisplay(this.app.store).usesQuorums ? 'with-quorums' : ''
   }
 
   /** Renders the control that leaves the player for its host or for the catalog. @param {Scenario} scenario */
@@ -667,7 +675,8 @@ class Player extends Component {
     const stop = this.#controller.stops.find(({ seq }) => seq === cursor)
     if (plan.isAsking(index) && !this.#controller.isInSetup)
       return range ? captionQuestion(journal, cursor, plan.steps[index].question, stop) : ''
-    if (!stop && cursor === getTaskStatus(this.app.store)?.start) return '' // The last event of an instant set-up is routine.
+    const isAtTaskStart = cursor === getTaskStatus(this.app.store)?.start
+    if (isAtTaskStart) return stop ? captionQuestion(journal, cursor, undefined, stop) : '' // The last event of an instant set-up is routine.
     return stop ? captionStop(journal, stop) : findPlayerCaption(journal, cursor, this.state.openTask !== '')
   }
 }

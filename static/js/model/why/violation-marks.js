@@ -7,6 +7,7 @@
  * @property {number} event
  * @property {number[]} [nodes]  The node that violates the invariant, followed by any node that it contradicts.
  * @property {{index: number, term: number}[]} [entries]  The log entries that `text` cites.
+ * @property {number[]} [requests]  The events at which the requests of a linearizability violation were sent.
  * @property {string} [text]
  *
  * @typedef {object} ViolationMarks
