@@ -47,7 +47,12 @@ try {
   Object.assign(NOTES, definitions.notes)
   // Clear the question positions, because embeds do not ask lesson questions.
   store.set({
-    branches: branchesFromRecording({ ...recording, questions: [] }),
+    branches: branchesFromRecording({
+      ...recording,
+      questions: [],
+      otherRuns: recording.otherRuns?.map(run => ({ ...run, questions: [] })),
+    }),
+    branch: recording.run ?? 1,
     config,
     scenario,
     heading: { title, note },

@@ -42,6 +42,7 @@ store.set({
   page: 'handout',
   hints: false,
   branches: branchesFromRecording(recording),
+  branch: recording.run ?? 1,
   config,
   scenario,
   heading: { title, note },

@@ -1,9 +1,10 @@
 // Offers another outcome for a past message, and starts and ends the comparison that shows the result.
 
-import { SCRIPT_BRANCH, findTaskAt } from '../app/teaching/goal-status.js'
+import { findTaskAt } from '../app/teaching/goal-status.js'
 import { loadComponent } from '../components/lazy.js'
 import { MESSAGE_KEYS } from '../model/input/action-keys.js'
 import { listBroadcast, quantifyAll, startsStep } from '../model/messages/broadcasts.js'
+import { isOnScriptBranch } from '../app/teaching/script-branches.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { MenuCommand } from '../app/commands/menu-commands.js' */
@@ -23,7 +24,7 @@ let origin = null
 /** Reports whether the user may change past messages. A task or a challenge counts actions, so it allows none. @param {Store} store */
 function offersWhatIfs({ view, challenge, branch, disabledReason }) {
   const isPlayground = view.sessionScreen === 'playground' && !view.presenting
-  const isTaskAttempt = findTaskAt(view, branch?.info.attempt?.start) && view.branch !== SCRIPT_BRANCH
+  const isTaskAttempt = findTaskAt(view, branch?.info.attempt?.start) && !isOnScriptBranch(view)
   if (challenge || isTaskAttempt) return false
   return isPlayground && !disabledReason
 }

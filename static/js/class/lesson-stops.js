@@ -1,23 +1,32 @@
 // Finds the next question or task of the lesson that a teacher presents, and moves the run there.
 
-import { SCRIPT_BRANCH } from '../app/teaching/goal-status.js'
 import { isAskedInClass } from '../app/teaching/questions.js'
+import { findScriptBranch, findSectionBranch, listScriptBranches } from '../app/teaching/script-branches.js'
 
 /** @import { Store } from '../app/store.js' */
 
 /**
  * A question or a task. `key` is "section.step", and `event` is Infinity until the script has reached the step.
- * @typedef {import('../net/wire.js').ScenarioStep & {key: string, event: number}} Stop
+ * @typedef {import('../net/wire.js').ScenarioStep & {key: string, branch: number, event: number}} Stop
  */
 
 /** Returns the lesson's questions and tasks, in order. @param {Store} store @returns {Stop[]} */
 export function listStops({ view }) {
-  const script = view.branches?.info(SCRIPT_BRANCH)?.script
-  if (!script || !view.scenario) return []
-  const reached = [...(script.questions ?? []), ...(script.tasks ?? [])]
+  const { scenario } = view
+  if (!scenario || !view.branches?.info(findScriptBranch(view))?.script) return []
+  const reached = listScriptBranches(view).flatMap(({ info: { script } }) => [
+    ...(script?.questions ?? []),
+    ...(script?.tasks ?? []),
+  ])
   const events = new Map(reached.map(({ section, step, event }) => [`${section}.${step}`, event]))
-  return view.scenario.sections
-    .flatMap(({ steps }, section) => steps.map((step, i) => ({ ...step, key: `${section + 1}.${i + 1}` })))
+  return scenario.sections
+    .flatMap(({ steps }, section) =>
+      steps.map((step, i) => ({
+        ...step,
+        key: `${section + 1}.${i + 1}`,
+        branch: findSectionBranch(scenario, section + 1),
+      })),
+    )
     .filter(({ question, task }) => question || task)
     .map(step => ({ ...step, event: events.get(step.key) ?? Infinity }))
 }
@@ -30,15 +39,18 @@ export function listStops({ view }) {
 export function listUpcomingStops(store) {
   const { branches, branch } = store.view
   let { cursor } = store.view
-  for (let info = branches?.info(branch); info && info.id !== SCRIPT_BRANCH; info = branches?.info(info.parent))
+  for (let info = branches?.info(branch); info?.parent; info = branches?.info(info.parent))
     cursor = Math.min(cursor, info.forkPoint)
-  return listStops(store).filter(({ key, task, event }) =>
-    task ? event > cursor : event >= cursor && !isAskedInClass(store.view, key),
-  )
+  const current = findScriptBranch(store.view)
+  return listStops(store).filter(stop => {
+    const distance = stop.branch - current || stop.event - cursor
+    return stop.task ? distance > 0 : distance >= 0 && !isAskedInClass(store.view, stop.key)
+  })
 }
 
 /** Reports whether playback is paused at the stop's event. @param {Store} store @param {Stop} stop */
-export const isAtStop = ({ view }, { event }) => !view.playing && view.branch === SCRIPT_BRANCH && view.cursor === event
+export const isAtStop = ({ view }, { branch, event }) =>
+  !view.playing && view.branch === branch && view.cursor === event
 
 /**
  * Moves to a stop, or to the end of the lesson if `key` is ''. The server plays no further than that, because students
@@ -51,18 +63,19 @@ export async function skipToStop(app, key) {
   const { store } = app
   const { view } = store
   const { session } = view
+  const branch = view.scenario ? findSectionBranch(view.scenario, key ? parseInt(key) : Infinity) : 1
   const findEvent = () => listStops(store).find(stop => stop.key === key)?.event ?? Infinity
   app.playback.pause()
   // Wait for playback's pending requests. One of them may reach the stop, and a further request would then go past it.
   while (view.pendingRequests > 0) await waitForChange(store)
   store.set({ followEnd: false })
-  while (view.session === session && findEvent() === Infinity && !view.branches?.info(SCRIPT_BRANCH)?.script?.done)
-    if (!(await app.request({ do: 'script', branch: SCRIPT_BRANCH, to: 'end', stopAtQuestions: true }))) return false
+  while (view.session === session && findEvent() === Infinity && !view.branches?.info(branch)?.script?.done)
+    if (!(await app.request({ do: 'script', branch, to: 'end', stopAtQuestions: true }))) return false
   if (view.session !== session) return false
-  const event = Math.min(findEvent(), view.branches?.info(SCRIPT_BRANCH)?.script?.events ?? Infinity)
+  const event = Math.min(findEvent(), view.branches?.info(branch)?.script?.events ?? Infinity)
   app.compareWith(0)
   app.showPanel('cluster')
-  app.switchBranch(SCRIPT_BRANCH)
+  app.switchBranch(branch)
   app.seek(event)
   store.set({ followEnd: false })
   return true

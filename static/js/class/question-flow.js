@@ -1,9 +1,9 @@
 // Moves a class through its questions: it asks a lesson's next question, reveals the answer and ends the question.
 
-import { SCRIPT_BRANCH } from '../app/teaching/goal-status.js'
 import { getQuestion } from '../app/teaching/questions.js'
 import { questionFromLesson } from './class-questions.js'
 import { isAtStop, listStops, listUpcomingStops, skipToStop } from './lesson-stops.js'
+import { findNextRun, findScriptOfStep, showRun } from '../app/teaching/script-branches.js'
 
 /** @import { Classroom } from './classroom.js' */
 
@@ -34,7 +34,10 @@ export class QuestionFlow {
     if (frame?.role !== 'teacher' || viewedStudent) return null
     if (store.view.access !== 'act' || !store.branch) return null
     const stop = listUpcomingStops(store).find(({ question }) => question)
-    const isFinished = store.atEnd && store.branch.info.script?.done
+    const nextRun = findNextRun(store)
+    const isAsking = frame.question || (stop && isAtStop(store, stop))
+    if (nextRun && !isAsking) return { label: 'Next part', run: () => void showRun(app, nextRun) }
+    const isFinished = store.atEnd && store.branch.info.script?.done && !nextRun
     if (!stop && (isFinished || !listStops(store).some(({ question }) => question))) return null
     return {
       label: !stop ? 'Skip to the end' : isAtStop(store, stop) && !frame.question ? 'Ask the class' : 'Next question',
@@ -55,7 +58,7 @@ export class QuestionFlow {
     try {
       // The question must stop accepting answers before the run shows what happens.
       if (!(await this.#endQuestion()) || !(await skipToStop(classroom.app, key))) return
-      const open = getQuestion(view.scenario, view.branches?.info(SCRIPT_BRANCH)?.script, key)
+      const open = getQuestion(view.scenario, findScriptOfStep(view, key), key)
       if (open) await classroom.request({ do: 'ask', ...questionFromLesson(open) })
       clearTimeout(this.#doublePressTimer)
       this.#doublePressTimer = window.setTimeout(() => {

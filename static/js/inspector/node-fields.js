@@ -151,7 +151,7 @@ export function renderNodeFields(app, node, before) {
   const { branch, state, view } = app.store
   if (!branch || !state) return []
   const now = view.clock ?? state.t
-  const { rules } = view.config
+  const { rules } = view.branches?.info(view.branch)?.config ?? view.config
   const usesLeaderContact = node.role !== LEADER && (rules?.preVote || rules?.leaderStickiness)
   /** @param {string} label @param {number} due */
   const timer = (label, due) => {

@@ -1,11 +1,11 @@
 // Finds the two runs that the step of a fix shows side by side: the script's run and its replay with the fix.
 
 import { getComparedBranches } from '../app/session/compared-runs.js'
-import { SCRIPT_BRANCH } from '../app/teaching/goal-status.js'
 import { findFix } from '../app/teaching/scenario-kind.js'
 import { alignCursor } from '../model/comparison/alignment.js'
 import { findMomentAt, getComparedStory } from '../playground/compared-story.js'
 import { findPlayerCaption } from './stops.js'
+import { findSectionBranch } from '../app/teaching/script-branches.js'
 
 /** @import { ComparedBranch } from '../app/session/compared-runs.js' */
 /** @import { Journal } from '../model/journal/journal.js' */
@@ -21,16 +21,21 @@ function reachesAction({ info, journal }, action) {
   return (journal.event(journal.length).a ?? 0) + original - replayed >= action
 }
 
+/** Returns the ID of the script's branch that the fix replays. @param {import('../net/wire.js').Scenario|null} scenario */
+const findFixedBranch = scenario =>
+  scenario ? findSectionBranch(scenario, scenario.sections.findIndex(({ fix }) => fix) + 1) : 1
+
 /**
  * Returns the branch that replays the script with the fix, if the session has one.
  * @param {import('../app/store.js').View} view @param {number} end  The last event of the fix's section.
  */
 export function findFixReplay({ scenario, branches }, end) {
-  const action = branches?.get(SCRIPT_BRANCH)?.journal.event(end)?.a ?? 0
+  const script = findFixedBranch(scenario)
+  const action = branches?.get(script)?.journal.event(end)?.a ?? 0
   const rules = Object.entries(findFix(scenario)?.rules ?? {})
   const hasFixRules = (/** @type {import('../net/wire.js').BranchInfo} */ { config }) =>
     rules.every(([name, on]) => config?.rules?.[name] === on)
-  const replays = branches?.list().filter(({ info }) => info.parent === SCRIPT_BRANCH && hasFixRules(info))
+  const replays = branches?.list().filter(({ info }) => info.parent === script && hasFixRules(info))
   return replays?.find(replay => reachesAction(replay, action))
 }
 
@@ -54,7 +59,11 @@ function cutRun(run, end) {
  */
 export function getFixRuns(store, end) {
   const runs = getComparedBranches(store)
-  if (!runs || runs[0].branch.info.id !== SCRIPT_BRANCH || runs[1].branch !== findFixReplay(store.view, end))
+  if (
+    !runs ||
+    runs[0].branch.info.id !== findFixedBranch(store.view.scenario) ||
+    runs[1].branch !== findFixReplay(store.view, end)
+  )
     return null
   const [original, replay] = runs
   return [cutRun(original, end), cutRun(replay, alignCursor(original, end, replay))]

@@ -3,12 +3,13 @@
 
 import { isAnswerable } from '../app/teaching/questions.js'
 import { countSetupSections, getDefaultStage, isPlainChallenge } from '../app/teaching/scenario-kind.js'
+import { findSectionBranch, listBranchSections } from '../app/teaching/script-branches.js'
 
 /** @import { Step } from '../app/teaching/scenario-kind.js' */
 /** @import { Scenario, ScriptProgress } from '../net/wire.js' */
 
 /**
- * The part of a scenario that the server has played.
+ * The part of one of a scenario's runs that the server has played.
  * @typedef {object} PlayedScript
  * @property {ScriptProgress} script
  * @property {number} start  The last event of the cluster's startup.
@@ -57,22 +58,51 @@ export function listSteps(scenario) {
   ]
 }
 
-/** Maps a scenario's steps to the events of its run. */
+/** Maps a scenario's steps to the events of its runs. */
 export class LessonPlan {
   #scenario
-  #played
+  #runs
   #answers
 
   /**
    * @param {Scenario} scenario
-   * @param {PlayedScript} played
+   * @param {PlayedScript} played  The first run.
    * @param {ReadonlyMap<string, unknown>} answers  The answers so far, by question key.
+   * @param {PlayedScript[]} [laterRuns]  The runs of the sections that start over, as far as the page has them.
    */
-  constructor(scenario, played, answers) {
+  constructor(scenario, played, answers, laterRuns = []) {
     this.#scenario = scenario
-    this.#played = played
+    this.#runs = [played, ...laterRuns]
     this.#answers = answers
     this.steps = listSteps(scenario)
+  }
+
+  /** Returns the ID of the script's branch that has a step's events. @param {number} index */
+  findBranch(index) {
+    return findSectionBranch(this.#scenario, this.#findSection(this.steps[index]))
+  }
+
+  /** Returns the event at which a step's run comes into view after starting over, or 0 in the first run. @param {number} index */
+  findRunStart(index) {
+    return this.#findRunStart(this.#findSection(this.steps[index]))
+  }
+
+  /** @param {number} section */
+  #findRunStart(section) {
+    const first = this.#scenario.sections.slice(0, section).findLastIndex(({ startOver }) => startOver) + 1
+    return first && (this.#findSectionStart(first) ?? 0)
+  }
+
+  /** Returns the section that a step shows or follows, or 0 for the introduction. @param {Step} step */
+  #findSection({ kind, section }) {
+    const { sections } = this.#scenario
+    if (section || kind === 'intro') return section
+    return kind === 'fix' ? sections.findIndex(({ fix }) => fix) + 1 : sections.length
+  }
+
+  /** @param {number} section @returns {PlayedScript|undefined} */
+  #findRun(section) {
+    return this.#runs[findSectionBranch(this.#scenario, section) - 1]
   }
 
   /** Reports whether a step has a question or a task that the reader has not finished. @param {number} index */
@@ -94,12 +124,12 @@ export class LessonPlan {
   findFixedFailureEnd(index) {
     const fix = this.steps.findIndex(({ kind }) => kind === 'fix')
     const followsFix = fix >= 0 && this.steps.slice(fix, index + 1).some(({ kind }) => kind === 'section')
-    return followsFix ? (this.range(fix)?.to ?? 0) : 0
+    return followsFix && this.findBranch(fix) === this.findBranch(index) ? (this.range(fix)?.to ?? 0) : 0
   }
 
   /** Returns the position of a step's task in the run, once the script has reached it. @param {Step} step */
-  findTask({ key }) {
-    return this.#played.script.tasks?.find(({ section, step }) => `${section}.${step}` === key)
+  findTask({ key, section }) {
+    return this.#findRun(section)?.script.tasks?.find(task => `${task.section}.${task.step}` === key)
   }
 
   /**
@@ -155,9 +185,9 @@ export class LessonPlan {
 
   /** The first section also plays the top-level steps from their first fault or second election on. @param {number} section */
   #findSetupStart(section) {
-    const { start, routineEnd = Infinity } = this.#played
+    const { start, routineEnd = Infinity } = this.#runs[0]
     const sectionStart = this.#findSectionStart(section) ?? start
-    const followsSetup = section === 2 && countSetupSections(this.#scenario) > 0
+    const followsSetup = section === 2 && countSetupSections(this.#scenario) > 0 && !this.#findRunStart(section)
     return followsSetup ? Math.min(sectionStart, routineEnd) : sectionStart
   }
 
@@ -171,19 +201,24 @@ export class LessonPlan {
     if (task) return false // The reader needs the whole picture to work on a task.
     if (key && this.#hasOutcome(this.steps[index])) return false
     const next = this.#scenario.sections
-      .slice(section)
+      .filter((_, i) => i >= section && findSectionBranch(this.#scenario, i + 1) === this.findBranch(index))
       .flatMap(({ steps }) => steps)
       .find(step => !step.expect)
     const asking = this.steps.findIndex((step, i) => i > index && step.question)
     return Boolean(next?.question) && asking >= 0 && this.isAsking(asking)
   }
 
-  /** Returns the index of the first step that shows event `cursor`. @param {number} cursor */
-  findStepAt(cursor) {
-    const index = this.steps.findIndex((_, i) => cursor <= (this.range(i)?.to ?? Infinity))
-    if (index < 0) return this.steps.length - 1
+  /** Returns the index of the first step that shows event `cursor` of a script's branch. @param {number} cursor */
+  findStepAt(cursor, branch = 1) {
+    const isOnBranch = (/** @type {number} */ i) => this.findBranch(i) === branch
+    const index = this.steps.findIndex((_, i) => isOnBranch(i) && cursor <= (this.range(i)?.to ?? Infinity))
+    if (index < 0)
+      return Math.max(
+        0,
+        this.steps.findLastIndex((_, i) => isOnBranch(i)),
+      )
     // The events between an open question or task and the end of its section belong to its step.
-    const previous = this.steps[index - 1]
+    const previous = index > 0 && isOnBranch(index - 1) ? this.steps[index - 1] : undefined
     return previous?.key && cursor <= (this.#findSectionEnd(previous.section) ?? Infinity) && this.isOpen(index - 1)
       ? index - 1
       : index
@@ -217,9 +252,9 @@ export class LessonPlan {
     const range = this.range(index)
     if (!range || range.beforeQuestion) return []
     const firstShown = countSetupSections(this.#scenario) + 1
-    return (this.#played.script.results ?? []).filter(
-      result => !result.passed && (kind === 'end' || Math.max(result.section, firstShown) === section),
-    )
+    return this.#runs
+      .flatMap(({ script }) => script.results ?? [])
+      .filter(result => !result.passed && (kind === 'end' || Math.max(result.section, firstShown) === section))
   }
 
   /** Reports whether an action follows a step's question in the same section. @param {Step} step */
@@ -241,34 +276,37 @@ export class LessonPlan {
 
   /** Returns the `from` of a step's range. The final step replays the whole run. @param {Step} step */
   #findStart(step) {
-    if (!step.section) return this.#played.start
+    if (!step.section) return this.#findRunStart(this.#findSection(step)) || this.#runs[0].start
     return step.key ? this.#findPause(step) : this.#findSectionStart(step.section)
   }
 
   /** Returns the event at which a step first waits for the reader. @param {Step} step */
   #findPause(step) {
     const { kind, key, section } = step
-    const { script, start } = this.#played
-    if (kind === 'intro') return start
+    if (kind === 'intro') return this.#runs[0].start
     if (step.task) return this.findTask(step)?.event
-    if (key) return script.questions?.find(asked => `${asked.section}.${asked.step}` === key)?.event
-    if (kind === 'fix') return this.#findSectionEnd(this.#scenario.sections.findIndex(({ fix }) => fix) + 1)
-    return this.#findSectionEnd(kind === 'section' ? section : this.#scenario.sections.length)
+    if (key)
+      return this.#findRun(section)?.script.questions?.find(asked => `${asked.section}.${asked.step}` === key)?.event
+    return this.#findSectionEnd(this.#findSection(step))
   }
 
   /** @param {number} section @returns {number|undefined} */
   #findSectionStart(section) {
-    const before = this.#scenario.sections.slice(0, section)
-    if (!before[section - 1]?.title) return section === 1 ? this.#played.start : undefined
-    const { script, sections } = this.#played
-    const index = before.filter(({ title }) => title).length - 1
-    return script.sectionStarts ? script.sectionStarts[index] : sections[index]?.seq
+    const own = this.#scenario.sections[section - 1]
+    if (!own?.title) return section === 1 ? this.#runs[0].start : undefined
+    const run = this.#findRun(section)
+    const inRun = listBranchSections(this.#scenario, findSectionBranch(this.#scenario, section))
+    const index = inRun.filter(({ title }) => title).indexOf(own)
+    return run?.script.sectionStarts ? run.script.sectionStarts[index] : run?.sections[index]?.seq
   }
 
   /** @param {number} section @returns {number|undefined} */
   #findSectionEnd(section) {
-    const { script, start } = this.#played
-    const nextStart = section < this.#scenario.sections.length ? this.#findSectionStart(section + 1) : undefined
+    const run = this.#findRun(section)
+    if (!run) return undefined
+    const { script, start } = run
+    const next = this.#scenario.sections[section]
+    const nextStart = next && !next.startOver ? this.#findSectionStart(section + 1) : undefined
     if (nextStart !== undefined) return nextStart - 1
     const finished =
       script.done || (script.section === section && script.step >= this.#scenario.sections[section - 1].steps.length)

@@ -1,7 +1,7 @@
 // Moves the player from step to step. The server plays the scenario only as far as the current step needs, so that the
 // run holds no events that could reveal an answer.
 
-import { SCRIPT_BRANCH, getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
+import { getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
 import { clearPlayerPosition, loadPlayerPosition, savePlayerPosition } from '../app/navigation/player-history.js'
 import { checkExercises, listDoneExercises } from '../app/teaching/exercises.js'
 import { isInCatalog, readProgress, recordCompletion, recordExercises, recordStep } from '../app/teaching/progress.js'
@@ -14,8 +14,9 @@ import { findFixReplay, getFixRuns, listFixStops } from './fix-runs.js'
 import { LessonPlan } from './lesson-steps.js'
 import { findPart, findPartOfStep, listParts } from './parts.js'
 import { isSameSolution, listStopsAfterGoal } from './solutions.js'
-import { listStops } from './stops.js'
+import { listStops, mergeRoutineStops } from './stops.js'
 import { WaveAnimation } from './wave-animation.js'
+import { findScriptBranch, listScriptBranches } from '../app/teaching/script-branches.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { Journal } from '../model/journal/journal.js' */
@@ -50,6 +51,12 @@ function findUnfinishedStep(view, { steps }) {
     : 0
 }
 
+/** @param {import('../app/session/branches.js').Branch} branch @returns {import('./lesson-steps.js').PlayedScript} */
+function describeRun({ info, journal, landmarks: { start, sections } }) {
+  // A shared run that diverged from the script has no position in it, so treat the script as done at the end of the run.
+  return { script: info.script ?? { section: 0, step: 0, done: true, events: journal.length }, start, sections }
+}
+
 export class PlayerController {
   #app
   #session
@@ -72,7 +79,7 @@ export class PlayerController {
   #prefix = /** @type {Journal|null} */ (null)
   /** The journal that `#prefix` was cut from. */
   #prefixSource = /** @type {Journal|null} */ (null)
-  /** The result of `stops`, with the values that it was computed from. @type {{key: string, stops: import('./stops.js').Stop[]}} */
+  /** The result of `frames`, with the values that it was computed from. @type {{key: string, stops: import('./stops.js').Stop[]}} */
   #cachedStops = { key: '', stops: [] }
   #furthestEvent = 0
   /** @type {Sequel} */
@@ -86,8 +93,19 @@ export class PlayerController {
     this.#session = app.store.view.session
   }
 
+  /** The ID of the script's branch that has the current step's events. */
+  get #scriptBranchId() {
+    const { plan, index } = this
+    return plan?.steps[index] ? plan.findBranch(index) : 1
+  }
+
   get #scriptBranch() {
-    return this.#app.store.view.branches?.get(SCRIPT_BRANCH)
+    return this.#app.store.view.branches?.get(this.#scriptBranchId)
+  }
+
+  /** Whether the stage still shows another of the scenario's runs than the current step's. */
+  get #isOnOtherRun() {
+    return findScriptBranch(this.#app.store.view) !== this.#scriptBranchId
   }
 
   /** The runs that the step of a fix shows side by side. It is null in other steps, and until both runs have loaded. */
@@ -99,16 +117,14 @@ export class PlayerController {
 
   /** The scenario's steps, or null while the session is loading or after another session has replaced it. */
   get plan() {
-    const { scenario, answers, session } = this.#app.store.view
-    const branch = this.#scriptBranch
+    const { view } = this.#app.store
+    const { scenario, answers, session } = view
+    const branches = listScriptBranches(view)
     this.#session ||= session // On a static site, a lesson can start before its session exists.
-    if (!scenario || !branch || session !== this.#session) return null
-    if (branch.journal.length < branch.info.length) return null
-    // A shared run that diverged from the script has no position in it, so treat the script as done at the end of the
-    // run.
-    const script = branch.info.script ?? { section: 0, step: 0, done: true, events: branch.journal.length }
-    const { start, sections } = branch.landmarks
-    return new LessonPlan(scenario, { script, start, sections, routineEnd: findRoutineEnd(branch.journal) }, answers)
+    if (!scenario || branches[0]?.info.id !== 1 || session !== this.#session) return null
+    if (branches.some(({ journal, info }) => journal.length < info.length)) return null
+    const [first, ...later] = branches.map(describeRun)
+    return new LessonPlan(scenario, { ...first, routineEnd: findRoutineEnd(branches[0].journal) }, answers, later)
   }
 
   /** Whether the current step is waiting for the server. */
@@ -128,7 +144,7 @@ export class PlayerController {
 
   /** Whether the stage shows the scenario's own run, rather than a branch that the user created. */
   get isOnScript() {
-    return this.#app.store.view.branch === SCRIPT_BRANCH
+    return this.#app.store.view.branch === this.#scriptBranchId
   }
 
   /** The parts of the scenario, which have addresses. */
@@ -178,7 +194,7 @@ export class PlayerController {
     }
     const { plan } = this
     if (!plan) return
-    const isUnplayed = preview !== '' || this.#scriptBranch?.info.script?.section === 0
+    const isUnplayed = preview !== '' || listScriptBranches(store.view).every(({ info }) => info.script?.section === 0)
     const isNew = !saved && playerStep === null && isUnplayed
     const index = Math.min(playerStep ?? saved?.step ?? this.#chooseFirstStep(plan, isNew), plan.steps.length - 1)
     if (saved) this.#restoreCursor(saved)
@@ -199,9 +215,10 @@ export class PlayerController {
     const assigned = this.#app.playerHost?.findStartStep?.(plan.steps)
     if (assigned !== undefined) return assigned
     if (isNew) return findUnfinishedStep(view, plan)
-    const { start = Infinity, userActions = [] } = this.#scriptBranch?.info.attempt ?? {}
+    const branch = findScriptBranch(view)
+    const { start = Infinity, userActions = [] } = view.branches?.info(branch)?.attempt ?? {}
     const hasAttempt = view.scenario?.challenge && userActions.length > 0 && view.cursor >= start
-    return hasAttempt ? plan.steps.length - 1 : plan.findStepAt(view.cursor)
+    return hasAttempt ? plan.steps.length - 1 : plan.findStepAt(view.cursor, branch)
   }
 
   /** Returns the part that the address names. If there is no such part, it tells the reader. */
@@ -280,10 +297,16 @@ export class PlayerController {
     void this.#show(this.index - 1, 'end')
   }
 
-  /** The stops of the current step, each of which takes one press of Next. A run of the reader's own has none. */
+  /** The stops of the current step at which the player waits for a press of Next. */
   get stops() {
+    return this.plan?.steps[this.index].kind === 'fix' ? this.frames : mergeRoutineStops(this.frames)
+  }
+
+  /** All stops of the current step, including the routine ones that it plays through. A run of the reader's own has none. */
+  get frames() {
     const { plan, index } = this
-    if (plan?.steps[index].kind === 'fix') return listFixStops(this.fixRuns)
+    if (plan?.steps[index].kind === 'fix')
+      return listFixStops(this.fixRuns).filter(({ seq }) => seq >= plan.findRunStart(index))
     const branch = this.isOnScript && this.#scriptBranch
     if (!plan || !branch) return []
     const range = plan.narratedRange(index)
@@ -317,8 +340,9 @@ export class PlayerController {
   /** Whether the current step has yet to reach its question or task. */
   get isInSetup() {
     const { plan, index } = this
-    if (!plan?.isOpen(index) || !this.isOnScript) return false
-    const range = plan.range(index)
+    if (!plan?.isOpen(index)) return false
+    if (!this.isOnScript && !this.#isOnOtherRun) return false
+    const range = this.isOnScript && plan.range(index)
     if (range) return this.stops.length > 0 && this.furthestEvent < range.to
     // The text must not flash while the setup loads, but it is better than nothing if the setup cannot load.
     const { disabledReason, view } = this.#app.store
@@ -349,12 +373,15 @@ export class PlayerController {
   #play(from, to) {
     const { branch } = this.#app.store
     this.#app.seek(to)
-    if (branch) this.animation.start(branch.journal, from, to)
+    const passed = this.frames.map(({ seq }) => seq).filter(seq => seq > from && seq < to)
+    if (branch) this.animation.start(branch.journal, from, to, passed)
   }
 
-  /** Moves the cursor to event `seq`, but not past the end of the current step. @param {number} seq */
+  /** Moves the cursor to event `seq`, but not past the end of the current step or into the setup of its run. @param {number} seq */
   seekWithinStep(seq) {
-    this.#app.seek(this.isOnScript ? Math.min(seq, this.plan?.range(this.index)?.to ?? 0) : seq)
+    const { plan, index } = this
+    const event = Math.max(seq, plan?.findRunStart(index) ?? 0)
+    this.#app.seek(this.isOnScript ? Math.min(event, plan?.range(index)?.to ?? 0) : event)
   }
 
   /** Makes the next `resume` continue from the cursor. */
@@ -468,7 +495,7 @@ export class PlayerController {
 
   /** @param {number} seq */
   #seek(seq) {
-    if (!this.isOnScript) this.#app.switchBranch(SCRIPT_BRANCH)
+    if (!this.isOnScript) this.#app.switchBranch(this.#scriptBranchId)
     this.#app.seek(seq)
   }
 
@@ -544,7 +571,8 @@ export class PlayerController {
   #seekInStep(step, end, entry, hasOpenTask) {
     const { store } = this.#app
     const { start, disallowedAt } = store.branch?.info.attempt ?? {}
-    const isOnAttempt = start === end && !disallowedAt && store.view.cursor >= start
+    const startsHere = start === end && !this.#isOnOtherRun
+    const isOnAttempt = startsHere && !disallowedAt && store.view.cursor >= start
     if (hasOpenTask && entry === 'end' && isOnAttempt) return
     this.#seek(end)
     if (entry === 'replay' || (entry === 'start' && step.kind !== 'end')) this.#playFirstStop()
@@ -569,7 +597,7 @@ export class PlayerController {
     this.#seek(end)
     if (!findFixReplay(app.store.view, end)) {
       const rules = findFix(app.store.view.scenario)?.rules
-      if (!app.store.disabledReason) await app.request({ do: 'replay', branch: SCRIPT_BRANCH, rules })
+      if (!app.store.disabledReason) await app.request({ do: 'replay', branch: this.#scriptBranchId, rules })
     }
     const replay = findFixReplay(app.store.view, end)
     if (move !== this.#moveCount) return
@@ -589,10 +617,12 @@ export class PlayerController {
     const { store } = this.#app
     while (move === this.#moveCount && this.plan) {
       const range = this.plan.range(index)
-      if (!range && this.#app.advancePreview()) continue
+      if (!range && this.#scriptBranchId === 1 && this.#app.advancePreview()) continue
       if (range || store.disabledReason || this.#scriptBranch?.info.script?.done !== false) return range
       store.set({ followEnd: false })
-      if (!(await this.#app.request({ do: 'script', branch: SCRIPT_BRANCH, to: 'section', stopAtQuestions: true })))
+      if (
+        !(await this.#app.request({ do: 'script', branch: this.#scriptBranchId, to: 'section', stopAtQuestions: true }))
+      )
         break
     }
     return null

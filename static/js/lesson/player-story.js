@@ -31,17 +31,19 @@ export function renderPlayerStrip(app, controller, { journal, landmarks }) {
     const chips = listMoveChips(journal, attempt, cursor)
     return renderStoryStrip({ title: 'Your moves', chips, onSelect: ({ seq }) => app.seek(seq) })
   }
-  if (attempt) return renderStoryStrip({ title: 'So far', chips: listMomentChips(journal, cursor) })
-  const { plan, index, sequel, stops } = controller
+  const { plan, index, sequel, frames } = controller
+  const runStart = plan?.findRunStart(index)
+  if (attempt)
+    return renderStoryStrip({ title: 'So far', chips: listMomentChips(journal, cursor, { after: runStart }) })
   const replayedTask = sequel === 'solution' ? plan?.findTask(plan.steps[index]) : undefined
   const end = controller.isOnScript ? controller.furthestEvent : cursor
-  const chips = listMomentChips(journal, end, { after: replayedTask?.event })
+  const chips = listMomentChips(journal, end, { after: replayedTask?.event ?? runStart })
   return renderStoryStrip({
     title: replayedTask ? 'The lesson’s solution' : 'So far',
     chips,
     current: chips.findLastIndex(({ seq }) => seq <= cursor),
     onSelect: ({ seq }) => {
-      const stop = stops.find(({ moments }) => moments.some(moment => moment.seq === seq))
+      const stop = frames.find(({ moments }) => moments.some(moment => moment.seq === seq))
       controller.seekWithinStep(stop?.seq ?? landmarks.nextStepBoundary(seq - 1))
     },
   })
@@ -51,10 +53,10 @@ export function renderPlayerStrip(app, controller, { journal, landmarks }) {
  * Renders the latest captions up to the cursor under a heading, if the step is in its setup or past the goal of its task.
  * @param {PlayerController} controller @param {Branch} branch @param {number} cursor
  */
-export function renderCaptionList({ index, isInSetup, sequel, stops }, { journal }, cursor) {
+export function renderCaptionList({ index, isInSetup, sequel, frames }, { journal }, cursor) {
   if (!isInSetup && sequel !== 'outcome') return false
   const setupLimit = MAX_SETUP_CAPTIONS - Number(index === 0) // The first step also has the scenario's premise.
-  const seen = stops.filter(({ seq }) => seq <= cursor).slice(-(isInSetup ? setupLimit : MAX_OUTCOME_CAPTIONS))
+  const seen = frames.filter(({ seq }) => seq <= cursor).slice(-(isInSetup ? setupLimit : MAX_OUTCOME_CAPTIONS))
   return h(
     'div',
     { class: 'player-captions', key: 'captions' },

@@ -7,7 +7,7 @@ import { createGlossaryLinker } from '../help/glossary-links.js'
 import { renderInline, renderMarkdown } from '../components/markdown.js'
 import { renderSectionDetails } from './scenario-sections.js'
 import { modelCheckerBranches } from '../app/session/branches.js'
-import { SCRIPT_BRANCH, getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
+import { getChallengeStatus, getTaskStatus } from '../app/teaching/goal-status.js'
 import { canEditScenarioCopy, editScenarioCopy } from '../app/teaching/drafts.js'
 import { checkAnswer, getQuestion } from '../app/teaching/questions.js'
 import { getSectionStatuses } from '../app/teaching/scenario-progress.js'
@@ -30,6 +30,7 @@ import { startWhatIf } from '../actions/what-if.js'
 import { meetsPassMark } from '../app/teaching/exercises.js'
 import { FINAL_TEST, PASS_MARK } from '../model/teaching/course.js'
 import { VIOLATION_QUESTIONS } from '../model/schema/schema.js'
+import { findScriptOfStep, isOnScriptBranch } from '../app/teaching/script-branches.js'
 
 /** @import { App } from '../app/app.js' */
 
@@ -107,6 +108,7 @@ function getHeadings(app, context) {
       ? `Part ${section - setup} of ${sections.length - setup}`
       : challenge && `Difficulty: ${difficultyLabel(challenge.difficulty)}`
   if (isPlainChallenge(scenario)) return [eyebrow, scenario.title]
+  if (sections[section - 1]?.startOver) return [`${eyebrow} · A new run`, sections[section - 1].title]
   return [eyebrow, section ? sections[section - 1].title || scenario.title : 'Challenge']
 }
 
@@ -180,7 +182,7 @@ function renderStepTask(app, task, { plan, index, sequel, restartTask }) {
   if (status && !store.isRecording) return renderTask(app, status, isPhone ? restartTask : undefined)
   if (sequel) return renderFinishedTask(app, task, sequel === 'solution')
   // The reader's solved attempt stays on screen until the script's solution has arrived.
-  const attempt = store.view.branch === SCRIPT_BRANCH ? undefined : store.branch?.info.attempt
+  const attempt = isOnScriptBranch(store.view) ? undefined : store.branch?.info.attempt
   const { solved = Infinity } = plan.findTask(plan.steps[index]) ?? {}
   if (attempt?.solvedAt || store.view.cursor >= solved) return renderTaskGoal(app, task, true)
   const isRevisited = !plan.isOpen(index) && !store.disabledReason
@@ -231,6 +233,7 @@ function renderEnd(app, context) {
     isLesson(scenario) && !app.store.isRecording && h('rp-submission-status', { key: 'submission', role: 'status' }),
     !app.store.isRecording && renderReviewLinks(scenario, missed),
     branch?.info.config &&
+      !isOnScriptBranch(app.store.view) &&
       !branch.info.violations?.length &&
       h(
         'p',
@@ -304,7 +307,7 @@ function renderViolationLink(app) {
 /** Lists the questions that the student has answered, with the result of the first answer. @param {App} app @param {StepContext} context */
 const listFirstAnswers = ({ store }, { scenario, plan }) =>
   plan.steps.flatMap(({ key, section }) => {
-    const open = getQuestion(scenario, store.branch?.info.script, key)
+    const open = getQuestion(scenario, findScriptOfStep(store.view, key), key)
     const answer = store.view.wrongAnswers.get(key)?.[0] ?? store.view.answers.get(key)
     const { title = '' } = scenario.sections[section - 1] ?? {}
     return open && answer ? [{ title, question: open.question, isCorrect: checkAnswer(open, answer).right }] : []

@@ -1,4 +1,5 @@
-// Divides the events of a player's step into stops, each of which takes one press of Next.
+// Divides the events of a player's step into stops. One press of Next plays through the routine stops, and waits at the next
+// one that shows an idea.
 
 import { CAPTION_TEMPLATES } from '../model/captions/caption-templates.js'
 import { endsSplitVote, outdatesCaption } from '../model/captions/caption-validity.js'
@@ -28,11 +29,16 @@ import { isClient } from '../model/journal/types.js'
  * @property {number} seq  The event at which the cursor rests.
  * @property {KeyMoment[]} moments  The key moments that the stop shows.
  * @property {number} event  The event that the caption describes if there are no moments, or 0 for the latest caption.
+ * @property {boolean} [isIdea]  Whether the player waits at the stop even if others follow.
+ * @property {Stop[]} [passed]  The routine stops that the player passes on its way to this one.
  */
 /** @typedef {Pick<import('../app/session/branches.js').Branch, 'journal'|'landmarks'>} Run */
 
 /** Matches the notes of the decisions that an election or a commit consists of. */
 const ROUTINE_NOTES = /^(election-started|forced-election|forced-pre-vote|pre-vote-|vote-|already-voted|committed)/
+
+/** The kinds of key moments that do not happen when all goes well, and that no step of the script announces. */
+const SURPRISES = new Set(['defeat', 'split', 'deletion', 'snapshot'])
 
 /** The kinds of events that only move or remove a message. */
 const TRANSPORT_KINDS = new Set(['send', 'lose', 'drop', 'park'])
@@ -65,7 +71,19 @@ export function listStops(run, { from, to, followsQuestion = false }) {
   const rest = journal.events(last?.seq ?? from, to).filter(e => e.k !== 'section')
   if (rest.some(e => !last || needsOwnStop(e, last, journal))) stops.push({ seq: to, moments: [], event: 0 })
   else if (last) last.seq = to
+  for (const stop of stops) stop.isIdea ||= stop.moments.some(({ kind }) => SURPRISES.has(kind))
   return stops
+}
+
+/** Returns the stops at which the player waits, which are the ideas and the last stop. @param {Stop[]} stops @returns {Stop[]} */
+export function mergeRoutineStops(stops) {
+  let start = 0
+  return stops.flatMap((stop, i) => {
+    if (!stop.isIdea && i < stops.length - 1) return []
+    const passed = stops.slice(start, i)
+    start = i + 1
+    return { ...stop, passed }
+  })
 }
 
 /**
@@ -98,14 +116,16 @@ function listAnchors({ journal, landmarks }, from, to, followsQuestion) {
     .map(seq => journal.event(seq))
   const decisions = keyEvents.filter(e => isNotableDecision(e, journal))
   const texts = decisions.map(e => captionOf(journal, e.n)?.text)
-  for (const [i, e] of decisions.entries()) if (texts[i] !== texts[i - 1]) addStop(e.n)
+  for (const [i, e] of decisions.entries()) if (texts[i] !== texts[i - 1]) addStop(e.n).isIdea = true
   for (const response of keyEvents.filter(e => isClient(e.at ?? 0))) {
     const followsStop = [...stops.keys()].some(seq => seq < response.n && journal.event(seq).a === response.a)
-    if (!followsStop) addStop(response.n)
+    if (!followsStop) addStop(response.n).isIdea ||= followsQuestion
   }
   if (followsQuestion || !moments.some(isFault))
     for (const e of journal.events(from, to)) if (isSingleDelivery(e, journal)) addStop(e.n)
-  return [...stops.values()].sort((a, b) => a.seq - b.seq)
+  const sorted = [...stops.values()].sort((a, b) => a.seq - b.seq)
+  if (followsQuestion && sorted[0]?.moments.length === 0) sorted[0].isIdea = true // The first decision answers the question.
+  return sorted
 }
 
 /** Reports whether an action does nothing but deliver a message. @param {Event} e @param {Journal} journal */

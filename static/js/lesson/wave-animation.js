@@ -3,8 +3,10 @@
 
 /** @import { Journal } from '../model/journal/journal.js' */
 
-/** The duration of the whole animation, in milliseconds. */
-const TOTAL_MS = 900
+/** The duration of the animation from one stop to the next, in milliseconds. */
+const STOP_MS = 900
+/** The longest duration of an animation that passes through several stops, in milliseconds. */
+const MAX_TOTAL_MS = 4500
 /** The longest duration of one wave, in milliseconds. */
 const MAX_WAVE_MS = 450
 const MAX_WAVES = 6
@@ -47,12 +49,14 @@ export class WaveAnimation {
   /**
    * Starts to animate the events after `from` through `to`, unless the user prefers reduced motion.
    * @param {Journal} journal @param {number} from @param {number} to
+   * @param {number[]} [passed]  The events of the stops in between, each of which ends a wave.
    */
-  start(journal, from, to) {
+  start(journal, from, to, passed = []) {
     this.stop()
     if (from >= to || matchMedia('(prefers-reduced-motion: reduce)').matches) return
-    const waves = listWaves(journal, from, to)
-    this.#waveMs = Math.min(MAX_WAVE_MS, TOTAL_MS / waves.length)
+    const waves = [...passed, to].flatMap((end, i) => listWaves(journal, passed[i - 1] ?? from, end))
+    const totalMs = Math.min(MAX_TOTAL_MS, STOP_MS * (passed.length + 1))
+    this.#waveMs = Math.min(MAX_WAVE_MS, totalMs / waves.length)
     // The stage first needs to draw the messages at `from`, in order to move them.
     this.#frames = [from, ...waves]
     this.#schedule(20)

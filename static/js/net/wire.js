@@ -112,7 +112,8 @@
  * @typedef {{
  *   title: string, text?: string, stage?: 'cluster'|'diagram', hide?: string[], show?: string[], highlights?: Highlight[],
  *   uses?: string[], tests?: string[], steps: ScenarioStep[],
- *   fix?: {rules: Record<string, boolean>, text: string, show?: string[], highlights?: Highlight[]}
+ *   fix?: {rules: Record<string, boolean>, text: string, show?: string[], highlights?: Highlight[]},
+ *   startOver?: {steps: string[]}
  * }} ScenarioSection
  */
 /**
@@ -323,6 +324,8 @@
  * @property {ParseError[]} errors  the errors in the scenario's source; if there are any, only the steps before
  *   the first error were played
  * @property {ParseError[]} [sourceWarnings]  likely mistakes in the source that do not fail the scenario
+ * @property {number} [run]  the number of the scenario's run that the other properties describe, unless it is the first
+ * @property {PlayedRun[]} [otherRuns]  further runs of the scenario; their failures and errors are in this one's lists
  * @property {string} [link]  a link that continues from the end of a catalog scenario
  */
 

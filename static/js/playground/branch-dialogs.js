@@ -6,6 +6,7 @@ import { Dialog } from '../components/dialog.js'
 import { defineComponent } from '../components/component.js'
 import { describeMoment } from '../model/captions/captions.js'
 import { findFirstDifference } from '../model/comparison/divergence.js'
+import { listComparableBranches } from '../app/teaching/script-branches.js'
 
 class RenameDialog extends Dialog {
   name = ''
@@ -57,7 +58,7 @@ class CompareDialog extends Dialog {
 
   renderBody() {
     const { branch } = this.app.store
-    const others = (this.state.branches?.list() ?? []).filter(other => other !== branch)
+    const others = listComparableBranches(this.state)
     return [
       h(
         'ul',

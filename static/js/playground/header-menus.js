@@ -4,6 +4,7 @@ import { openMenu } from '../components/menu.js'
 import { openDialog } from '../components/lazy.js'
 import { setTheme } from '../app/settings/prefs.js'
 import { describeMoment } from '../model/captions/captions.js'
+import { listComparableBranches } from '../app/teaching/script-branches.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { BranchInfo } from '../net/wire.js' */
@@ -43,9 +44,9 @@ function listBranchItems(app) {
     note: describeBranch(info, journal, branches?.get(info.parent)?.info.name),
     run: () => app.switchBranch(info.id),
   }))
-  const others = (branches?.list() ?? []).filter(({ info }) => info.id !== branch)
+  const others = listComparableBranches(app.store.view)
   const singleBranchReason =
-    items.length < 2 ? 'There is only one branch. Step back and take an action to create another.' : ''
+    others.length === 0 ? 'There is only one branch. Step back and take an action to create another.' : ''
   items.push({
     label: 'Rename this branch…',
     separatorBefore: true,

@@ -5,6 +5,7 @@ import { findFirstPartitionedGroup } from '../app/teaching/scenario-progress.js'
 import { isLesson } from '../app/teaching/scenario-kind.js'
 import { isOnlyTime } from '../app/store.js'
 import { getDisplay } from '../app/teaching/display.js'
+import { findScriptBranch } from '../app/teaching/script-branches.js'
 
 /** @import { App } from '../app/app.js' */
 /** @import { Branch } from '../app/session/branches.js' */
@@ -111,7 +112,9 @@ export function buildViewModel(app, branch, cursor, isCurrent) {
     showsProgress: store.view.panel === 'inspector',
     describesRoutine: store.describesRoutine,
     topNodes:
-      store.view.scenario && isLesson(store.view.scenario) ? findFirstPartitionedGroup(store.view.scenario) : [],
+      store.view.scenario && isLesson(store.view.scenario)
+        ? findFirstPartitionedGroup(store.view.scenario, findScriptBranch(store.view))
+        : [],
     config: branch.info.config ?? store.view.config,
     filter: store.view.sessionScreen === 'playground' && !store.isRecording ? store.view.filter : undefined,
     access: getAccessLevel(store, isCurrent),

@@ -8,9 +8,11 @@ import { getSectionStatuses } from '../app/teaching/scenario-progress.js'
 import { drawPages, printWidth } from '../export/pagination.js'
 import { renderPuzzleLogs } from '../components/puzzle-logs.js'
 import { describeAnswer, planHandout } from './print-plan.js'
+import { listScriptBranches } from '../app/teaching/script-branches.js'
 
 /** @import { MarkdownSource } from '../components/markdown.js' */
 /** @import { Exercise, Part } from './print-plan.js' */
+/** @typedef {Part & {branch: import('../app/session/branches.js').Branch}} RunPart  A part, with the run that it shows. */
 
 /** The printable area that fits on both A4 and Letter paper, in CSS pixels. */
 const PAGE_SIZE = { width: 710, height: 935 }
@@ -60,19 +62,27 @@ class PrintView extends Component {
     if (pagesLeft <= 0) this.append('The rest of this run is too long to print. Open the HTML file to see it.')
   }
 
-  /** Plans the sections that have started, or the whole run as one part if it has no sections. */
+  /** Plans the sections that have started in each run. A run without sections is one part. */
   #plan() {
-    const { store } = this.app
-    const { scenario } = store.view
-    const begun = getSectionStatuses(store).filter(({ first }) => first > 0)
-    if (!scenario || begun.length === 0) return { pages: [{ first: 1, last: store.length }], answers: [] }
-    return planHandout(scenario, store.branch?.info.script, begun)
+    const { view } = this.app.store
+    /** @type {{pages: RunPart[], answers: RunPart[]}} */
+    const all = { pages: [], answers: [] }
+    for (const branch of listScriptBranches(view)) {
+      const begun = getSectionStatuses({ branch, view }).filter(({ first }) => first > 0)
+      const { pages, answers } =
+        view.scenario && begun.length > 0
+          ? planHandout(view.scenario, branch.info.script, begun)
+          : { pages: [{ first: 1, last: branch.journal.length }], answers: [] }
+      all.pages.push(...pages.map(page => ({ ...page, branch })))
+      all.answers.push(...answers.map(answer => ({ ...answer, branch })))
+    }
+    return all
   }
 
-  /** Renders the text of an entry in the answer key. @param {Part} part @param {boolean} isFirst */
-  #renderAnswer({ exercise, fix, first, last }, isFirst) {
-    const { branch, view } = this.app.store
-    const answer = exercise && branch && describeAnswer(exercise, branch.journal)
+  /** Renders the text of an entry in the answer key. @param {RunPart} part @param {boolean} isFirst */
+  #renderAnswer({ exercise, fix, first, last, branch }, isFirst) {
+    const { view } = this.app.store
+    const answer = exercise && describeAnswer(exercise, branch.journal)
     const hasSolution = exercise?.task && first <= last
     const note = hasSolution ? 'The diagram shows one solution.' : 'This handout does not include the answer.'
     return h(
@@ -86,14 +96,14 @@ class PrintView extends Component {
   }
 
   /**
-   * @param {Part} part
+   * @param {RunPart} part
    * @param {number} textHeight  The height that the text takes on the first page, in CSS pixels.
    * @param {number} maxPages
    * @returns {Node[]}
    */
-  #renderDiagramPages({ first: from, last: to, conceals }, textHeight, maxPages) {
-    const { branch, config } = this.app.store
-    if (!branch || from > to) return []
+  #renderDiagramPages({ first: from, last: to, conceals, branch }, textHeight, maxPages) {
+    const config = branch.info.config ?? this.state.config
+    if (from > to) return []
     // A diagram also marks what its events lead to, such as a message that is lost later.
     const journal = conceals ? branch.journal.prefix(to) : branch.journal
     const hasHappened = (/** @type {{event: number}} */ { event }) => event <= journal.length

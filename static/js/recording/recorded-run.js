@@ -14,6 +14,7 @@ import { renderPanel } from '../components/side-panel.js'
 import { VIEW_MODEL_KEYS, buildViewModel, passTimeToViews } from '../playground/view-model.js'
 import { currentSection, getGoalAtCursor, getSectionStatuses } from '../app/teaching/scenario-progress.js'
 import { toSentence } from '../model/text/format.js'
+import { listScriptBranches, showRun } from '../app/teaching/script-branches.js'
 import '../cluster/tally-view.js'
 
 /** @import { Branch } from '../app/session/branches.js' */
@@ -60,6 +61,7 @@ class RecordedRun extends Component {
       renderAuthorNotice(this.app.store),
       renderInferredNotice(branch.journal),
       renderDivergenceNotice(this.app, branch),
+      this.#renderRunSwitch(),
       this.#renderViews(model),
       // The key events have their own captions.
       !keyEvents &&
@@ -70,6 +72,16 @@ class RecordedRun extends Component {
           viewMode === 'diagram' && h('rp-tally', { key: 'tally', '.model': model }),
         ),
     ]
+  }
+
+  /** Renders a button for each run of a scenario that starts over. */
+  #renderRunSwitch() {
+    const runs = listScriptBranches(this.state).map(({ info }) => [String(info.id), `Run ${info.id}`])
+    const select = (/** @type {string} */ id) => void showRun(this.app, Number(id))
+    return (
+      runs.length > 1 &&
+      h('div', { key: 'runs' }, segmentedControl('Run', Object.fromEntries(runs), String(this.state.branch), select))
+    )
   }
 
   /** @param {import('../diagram/diagram.js').DiagramModel} model */

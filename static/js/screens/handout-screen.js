@@ -7,6 +7,7 @@ import { renderViewSwitch } from '../recording/recorded-run.js'
 import { setPresenting } from '../app/playback/presentation.js'
 import { answerFromClick, getQuestionAtCursor } from '../app/teaching/questions.js'
 import { PlayerController } from '../lesson/player-controller.js'
+import { listScriptBranches } from '../app/teaching/script-branches.js'
 import '../inspector/inspector.js'
 import '../playground/caption.js'
 import '../violation/key-events-switch.js'
@@ -25,7 +26,8 @@ export function canUsePlayer(app) {
   const { branch, challenge, view } = app.store
   if (!plan || !branch || challenge) return false
   const titled = view.scenario?.sections.filter(({ title }) => title) ?? []
-  return branch.landmarks.sections.length >= titled.length && plan.steps.every((_, index) => plan.range(index))
+  const begun = listScriptBranches(view).flatMap(({ landmarks }) => landmarks.sections)
+  return begun.length >= titled.length && plan.steps.every((_, index) => plan.range(index))
 }
 
 class HandoutScreen extends Component {

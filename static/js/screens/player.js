@@ -61,6 +61,13 @@ const renderControl = ({ label, icon: name, run }, classes) =>
     h('span', { class: 'control-label' }, label),
   )
 
+/** The number of characters that fit in the caption on a phone. */
+const MAX_CAPTION_LENGTH = 100
+
+/** Names the key moments of stops. @param {import('../model/journal/journal.js').Journal} journal @param {import('../lesson/stops.js').Stop[]} stops */
+const labelStops = (journal, stops) =>
+  stops.flatMap(({ moments }) => moments.map(moment => `${labelKeyMoment(journal, moment)}. `)).join('')
+
 /**
  * Returns the caption beside an open question, or at the start of a task. It names the key moments that lead there by their labels, which
  * give no reason that could reveal the answer.
@@ -70,8 +77,10 @@ const renderControl = ({ label, icon: name, run }, classes) =>
  * @param {import('../lesson/stops.js').Stop} [stop]  The stop at the cursor.
  */
 function captionQuestion(journal, cursor, question, stop) {
-  const labels = stop?.moments.map(moment => `${labelKeyMoment(journal, moment)}. `) ?? []
-  return labels.join('') + buildQuestionCaption(journal, cursor, !question?.choices && !question?.node)
+  return (
+    labelStops(journal, stop ? [stop] : []) +
+    buildQuestionCaption(journal, cursor, !question?.choices && !question?.node)
+  )
 }
 
 class Player extends Component {
@@ -508,7 +517,7 @@ class Player extends Component {
       this.#chosenStage = other
       this.refresh()
     }
-    const firstStop = controller.stops[0]?.seq ?? Infinity
+    const firstStop = controller.frames[0]?.seq ?? Infinity
     const canReplay = controller.isOnScript ? firstStop < this.state.cursor : range !== null
     /** @param {number|undefined} start @param {() => void} restart @returns {Control} */
     const startOver = (start, restart) => ({
@@ -530,7 +539,7 @@ class Player extends Component {
             : { label: 'Replay', icon: 'replay', run: canReplay && (() => controller.replay()) },
     ]
     // If an open question has no setup to replay, the last tool is hidden, but on a phone its space keeps the primary button in place.
-    const unused = plan.isAsking(controller.index) && controller.stops.length < 2 && tools.at(-1)
+    const unused = plan.isAsking(controller.index) && controller.frames.length < 2 && tools.at(-1)
     return tools.map(tool => tool && renderControl(tool, tool === unused ? `${classes} unused` : classes))
   }
 
@@ -611,7 +620,9 @@ class Player extends Component {
    * @param {import('../model/journal/journal.js').Journal} journal @param {number} cursor
    */
   #captionsEarlierEvent(journal, cursor) {
-    const stop = this.#controller.stops.find(({ seq }) => seq === cursor)
+    const { frames, plan, index } = this.#controller
+    if (cursor === plan?.findRunStart(index)) return true
+    const stop = frames.find(({ seq }) => seq === cursor)
     return Boolean(stop?.event) && stop?.event !== captionAt(journal, cursor)?.seq
   }
 
@@ -630,11 +641,9 @@ class Player extends Component {
       h(
         'p',
         { class: this.#isAtAttemptStart(plan) ? 'instruction' : null, key: 'text', role: 'status' },
-        noWrapNames(
-          fixRuns
-            ? describeFixMoment(fixRuns, this.state.cursor, this.state.breakpoint === 'phone')
-            : this.#getCaption(plan, branch),
-        ),
+        fixRuns
+          ? noWrapNames(describeFixMoment(fixRuns, this.state.cursor, this.state.breakpoint === 'phone'))
+          : this.#renderCaptionText(plan, branch),
       ),
       this.state.breakpoint !== 'phone' && this.#renderTools(plan, scenario, 'btn ghost muted'),
     )
@@ -672,12 +681,28 @@ class Player extends Component {
     const { journal, cursor } = this.#controller.visibleRun(branch)
     if (this.app.store.isRecording && this.state.openTask && cursor === range?.from)
       return 'This page is a recording. Decide what you would do, and then choose Show me.'
-    const stop = this.#controller.stops.find(({ seq }) => seq === cursor)
+    const stop = this.#controller.frames.find(({ seq }) => seq === cursor)
     if (plan.isAsking(index) && !this.#controller.isInSetup)
       return range ? captionQuestion(journal, cursor, plan.steps[index].question, stop) : ''
     const isAtTaskStart = cursor === getTaskStatus(this.app.store)?.start
     if (isAtTaskStart) return stop ? captionQuestion(journal, cursor, undefined, stop) : '' // The last event of an instant set-up is routine.
+    if (cursor === plan.findRunStart(index)) return 'This part starts over with a new cluster.'
     return stop ? captionStop(journal, stop) : findPlayerCaption(journal, cursor, this.state.openTask !== '')
+  }
+
+  /**
+   * Renders the caption, after the labels of the routine key moments that led to it. If they do not fit, only screen readers
+   * get them, because other readers have seen them play.
+   * @param {LessonPlan} plan @param {import('../app/session/branches.js').Branch} branch
+   */
+  #renderCaptionText(plan, branch) {
+    const caption = this.#getCaption(plan, branch)
+    const { stops, isMoving } = this.#controller
+    const stop = isMoving ? undefined : stops.find(({ seq }) => seq === this.state.cursor)
+    const labels = labelStops(branch.journal, stop?.passed ?? [])
+    const fits = !this.#isAtAttemptStart(plan) && labels.length + caption.length <= MAX_CAPTION_LENGTH
+    if (fits || !labels) return noWrapNames(labels + caption)
+    return [h('span', { class: 'visually-hidden' }, labels), noWrapNames(caption)]
   }
 }
 defineComponent('rp-player', Player)

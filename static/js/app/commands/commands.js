@@ -20,6 +20,7 @@ import { canEmbed, canShareLive } from '../sharing/share-urls.js'
 import { site } from '../../net/site.js'
 import { CONFIG_SETTINGS, listOfferedRules, listPreferences, resolveRules } from '../settings/settings.js'
 import { DEFAULT_SPEED, SPEED_FACTORS } from '../store.js'
+import { listComparableBranches } from '../teaching/script-branches.js'
 
 /** @import { ScenarioCard } from '../../net/wire.js' */
 /** @import { App } from '../app.js' */
@@ -290,7 +291,7 @@ function listBranchCommands(app, openDialog) {
         label: `Compare with “${name}”`,
         id: String(id),
         keywords: 'side by side',
-        hidden: id === view.comparedBranch,
+        hidden: id === view.comparedBranch || !listComparableBranches(view).some(({ info }) => info.id === id),
         run: () => app.compareWith(id),
       },
     ]),

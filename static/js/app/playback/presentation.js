@@ -1,11 +1,12 @@
 // Presentation mode shows only the run, in large type, and lets a presentation remote advance from one key event to
 // the next.
 
-import { SCRIPT_BRANCH, getTaskStatus } from '../teaching/goal-status.js'
+import { getTaskStatus } from '../teaching/goal-status.js'
 import { getQuestionAtCursor, submitAnswer } from '../teaching/questions.js'
 import { getDefaultStage } from '../teaching/scenario-kind.js'
 import { currentSection, getSectionStatuses } from '../teaching/scenario-progress.js'
 import { countDeliverable } from '../store.js'
+import { findNextRun, findScriptBranch, isOnScriptBranch, showRun } from '../teaching/script-branches.js'
 
 /** @import { App } from '../app.js' */
 /** @import { Store, ViewMode } from '../store.js' */
@@ -63,7 +64,7 @@ export function switchPresentedView(store) {
 export function isScenarioFinished(store) {
   const { atEnd, branch, state } = store
   if (!atEnd || !state || !branch?.info.script?.done) return false
-  return !countDeliverable(state) && !getQuestionAtCursor(store)
+  return !findNextRun(store) && !countDeliverable(state) && !getQuestionAtCursor(store)
 }
 
 /**
@@ -80,8 +81,9 @@ export function advancePresentation(app) {
   const question = playing ? null : getQuestionAtCursor(store)
   const task = getTaskStatus(store)
   if (question) submitAnswer(store, question, pickedAnswer)
-  else if (task && store.view.branch !== SCRIPT_BRANCH) {
-    store.set({ branch: SCRIPT_BRANCH })
+  else if (findNextRun(store)) void showRun(app, findNextRun(store))
+  else if (task && !isOnScriptBranch(store.view)) {
+    store.set({ branch: findScriptBranch(store.view) })
     app.seek(task.start)
     app.togglePlay()
   } else if (playing && store.branch && !store.atEnd) {

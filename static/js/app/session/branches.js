@@ -14,26 +14,29 @@ import { Landmarks } from '../playback/landmarks.js'
  */
 
 /**
- * Builds the single branch of a recorded run, such as an embed or a handout.
+ * Builds a branch for each run of a recording, such as an embed or a handout.
  * @param {import('../../net/wire.js').PlayedRun} played
  * @returns {Branches}
  */
-export function branchesFromRecording({
-  config,
+export function branchesFromRecording(played) {
+  const branches = new Branches(played.config.nodes ?? 3)
+  for (const run of [played, ...(played.otherRuns ?? [])]) addRecordedRun(branches, run, played.scenario)
+  return branches
+}
+
+/**
+ * @param {Branches} branches
+ * @param {import('../../net/wire.js').PlayedRun} played
+ * @param {import('../../net/wire.js').Scenario|null} scenario
+ */
+function addRecordedRun(
+  branches,
+  { run: id = 1, config, events, violations, explanations, warnings, divergence, results, questions, tasks, attempt },
   scenario,
-  events,
-  violations,
-  explanations,
-  warnings,
-  divergence,
-  results,
-  questions,
-  tasks,
-  attempt,
-}) {
-  const branches = new Branches(config.nodes ?? 3)
+) {
   branches.update({
-    id: 1,
+    id,
+    ...(id > 1 && { config }),
     name: '',
     parent: 0,
     forkPoint: 0,
@@ -55,8 +58,7 @@ export function branchesFromRecording({
         }
       : undefined,
   })
-  branches.append(1, 0, events)
-  return branches
+  branches.append(id, 0, events)
 }
 
 export class Branches {
@@ -166,7 +168,7 @@ export class Branches {
       for (const [id, { info, events }] of this.#bufferedBranches) {
         const parent = this.#loadedBranches.get(info.parent)
         if (info.parent !== 0 && (!parent || parent.storedLength < info.forkPoint)) continue
-        const journal = parent ? parent.journal.prefix(info.forkPoint) : new Journal(this.#nodes)
+        const journal = parent ? parent.journal.prefix(info.forkPoint) : new Journal(info.config?.nodes ?? this.#nodes)
         journal.append(events)
         this.#loadBranch(info, journal)
         this.#bufferedBranches.delete(id)

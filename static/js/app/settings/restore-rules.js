@@ -4,8 +4,8 @@ import { listDisabledRules } from '../../model/rules/disabled-rules.js'
 import { nodeName } from '../../model/text/names.js'
 import { parseNodeOverrides } from '../../model/rules/node-config.js'
 import { RULES } from '../../model/schema/schema-rules.js'
-import { SCRIPT_BRANCH } from '../teaching/goal-status.js'
 import { hasOpenQuestion } from '../teaching/questions.js'
+import { findScriptBranch } from '../teaching/script-branches.js'
 
 /** @import { ChangedRule } from '../../model/rules/disabled-rules.js' */
 /** @import { Action, State } from '../../model/journal/types.js' */
@@ -38,11 +38,11 @@ export function summarizeRules(rules, nodeCount) {
  */
 export function couldRevealAnswer(rules, view) {
   const { branches } = view
-  const script = branches?.get(SCRIPT_BRANCH)
+  const script = branches?.get(findScriptBranch(view))
   if (!script) return false
   if (!hasOpenQuestion(view)) return false
   const scriptEnd = Math.min(script.info.script?.events ?? 0, script.journal.length)
-  const scripted = listDisabledRules(view.config.rules ?? {}, script.journal.at(scriptEnd))
+  const scripted = listDisabledRules((script.info.config ?? view.config).rules ?? {}, script.journal.at(scriptEnd))
   return rules.some(({ name }) => scripted.some(rule => rule.name === name))
 }
 

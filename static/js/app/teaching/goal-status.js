@@ -1,5 +1,7 @@
 // Computes the status of a challenge or a lesson's task at the cursor from the server's evaluation of the branch.
 
+import { findScriptBranch, isOnScriptBranch } from './script-branches.js'
+
 /** @import { Attempt, Challenge, GoalCondition, Task } from '../../net/wire.js' */
 /** @import { Store } from '../store.js' */
 
@@ -28,9 +30,6 @@
  * @typedef {GoalStatus & {task: Task, isStuck: boolean}} TaskStatus
  */
 
-/** The ID of the branch that follows the scenario's script. */
-export const SCRIPT_BRANCH = 1
-
 /** @param {Task} task @param {Partial<Attempt>} attempt @param {number} cursor @returns {GoalStatus} */
 function computeGoalStatus({ goal, conditions, allowed }, attempt, cursor) {
   const { start = 0, userActions = [], solvedAt = 0, deadEndAt = Infinity } = attempt
@@ -54,8 +53,8 @@ function computeGoalStatus({ goal, conditions, allowed }, attempt, cursor) {
 }
 
 /** Returns the task that starts after event `seq`, if the script has reached one. @param {Store['view']} view @param {number} [seq] */
-export const findTaskAt = ({ branches }, seq) =>
-  branches?.info(SCRIPT_BRANCH)?.script?.tasks?.find(({ event }) => event === seq)
+export const findTaskAt = (view, seq) =>
+  view.branches?.info(findScriptBranch(view))?.script?.tasks?.find(({ event }) => event === seq)
 
 /** @param {Store} store @returns {ChallengeStatus|null} */
 export function getChallengeStatus({ branch, challenge, view }) {
@@ -83,8 +82,8 @@ export function getTaskStatus({ branch, view }) {
   const { scenario, cursor, openTask } = view
   const showsTask = openTask || view.presenting || view.sessionScreen === 'follower'
   if (!scenario || !branch || !showsTask) return null
-  const attempt = view.branch === SCRIPT_BRANCH ? undefined : branch.info.attempt // The script's attempt is at the challenge.
-  const start = attempt?.start ?? (view.branch === SCRIPT_BRANCH ? cursor : -1)
+  const attempt = isOnScriptBranch(view) ? undefined : branch.info.attempt // The script's attempt is at the challenge.
+  const start = attempt?.start ?? (isOnScriptBranch(view) ? cursor : -1)
   const reached = findTaskAt(view, start)
   if (!reached || cursor < start) return null
   if (openTask && openTask !== `${reached.section}.${reached.step}`) return null

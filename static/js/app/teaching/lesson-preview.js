@@ -3,6 +3,7 @@
 // change.
 
 import { branchesFromRecording } from '../session/branches.js'
+import { listBranchSections } from './script-branches.js'
 
 /** @import { PlayedRun } from '../../net/wire.js' */
 
@@ -10,6 +11,7 @@ import { branchesFromRecording } from '../session/branches.js'
 
 /**
  * A lesson that has no session yet. As in a session, its run holds only the events that the player has asked for.
+ * It covers only the first run, so a section that starts over waits for the session.
  * @typedef {object} LessonPreview
  * @property {Pick<import('../store.js').View, 'branches'|'config'|'scenario'|'cursor'>} view
  * @property {Position} position  How far the session must play the scenario to catch up.
@@ -29,7 +31,7 @@ const findTaskStart = task => ({ ...task, step: task.step - 1 })
  */
 function listPauses({ scenario, steps: played = [], questions = [], tasks = [] }, events) {
   const pauses = [{ section: 0, step: 0, events }]
-  for (const [i, { title, steps }] of (scenario?.sections ?? []).entries()) {
+  for (const [i, { title, steps }] of (scenario ? listBranchSections(scenario, 1) : []).entries()) {
     const section = i + 1
     const stops = [...questions, ...tasks.map(findTaskStart)].filter(stop => stop.section === section)
     for (const { step, event } of stops.sort((a, b) => a.step - b.step))
@@ -52,7 +54,7 @@ export function buildLessonPreview(recording, { name, lessonNumber, local }) {
   if (!scenario || !complete || recording.errors.length > 0) return null
   const { start } = complete.landmarks
   const pauses = listPauses(recording, start)
-  const branches = branchesFromRecording({ ...recording, events: [] })
+  const branches = branchesFromRecording({ ...recording, events: [], otherRuns: [] })
   const position = { section: 0, step: 0 }
   const advance = () => {
     const pause = pauses.shift()

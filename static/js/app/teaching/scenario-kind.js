@@ -45,7 +45,16 @@ export function countSetupSections({ sections: [first, second] }) {
  * @param {Pick<Step, 'section'|'question'>} step
  */
 export function findStagePuzzle({ sections }, { section, question }) {
-  const isIdle = sections.slice(0, section).every(({ steps }) => steps.every(step => step.question || step.expect))
+  const begun = sections.slice(0, section)
+  const inRun = begun.slice(
+    Math.max(
+      0,
+      begun.findLastIndex(({ startOver }) => startOver),
+    ),
+  )
+  const isIdle = inRun.every(
+    ({ steps, startOver }) => !startOver?.steps.length && steps.every(step => step.question || step.expect),
+  )
   return isIdle ? (question?.puzzle ?? '') : ''
 }
 
