@@ -1,9 +1,10 @@
-// Checks that the editor's forms can write the conditions, mistakes and fixes of every built-in lesson.
+// Checks that the editor's forms can write the conditions, mistakes, fresh positions and fixes of every built-in lesson.
 
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { draftExpectation, joinParts } from '../../static/js/editor/expectation-form.js'
 import { fillBlanks, findTemplate } from '../../static/js/editor/sentences.js'
+import { draftStartOver, finishStartOver } from '../../static/js/editor/start-over-form.js'
 import { FINAL_TEST } from '../../static/js/model/teaching/course.js'
 import { CONDITIONS } from '../../static/js/model/schema/schema-steps.js'
 import { startServer } from './server.js'
@@ -42,12 +43,17 @@ function rewrite(expect) {
 const cards = await fetchJson('/api/scenarios')
 
 for (const { name } of cards.filter(card => card.lessonNumber || card.name === FINAL_TEST))
-  test(`the forms can write the tasks and the fix of ${name}`, async () => {
+  test(`the forms can write the tasks, the fresh positions and the fix of ${name}`, async () => {
     const { source } = await fetchJson(`/api/scenarios/${name}`)
-    /** @type {{steps: any[], fix?: any}[]} */
+    /** @type {{steps: any[], fix?: any, startOver?: any}[]} */
     const sections = (await fetchJson('/api/edit', { source })).outline.document.sections
     const tasks = sections.flatMap(({ steps }) => steps.flatMap(step => step.task ?? []))
     assert.ok(tasks.length > 0)
+    for (const start of sections.flatMap(({ startOver }) => startOver ?? [])) {
+      const draft = draftStartOver(start)
+      assert.deepEqual(draft.other, { rules: {} }, 'the form has no field for these settings')
+      assert.deepEqual(finishStartOver(draft), start)
+    }
     const items = {
       task: tasks,
       condition: tasks.flatMap(task => task.conditions),

@@ -7,6 +7,7 @@ import { test } from 'node:test'
 import { chromiumTest, fetchFromServer } from './harness.js'
 import { BINARY } from './server.js'
 import { performByPointer } from './task-pointer.js'
+import { findSectionBranch } from '../../static/js/app/teaching/script-branches.js'
 import { FINAL_TEST, INCIDENTS } from '../../static/js/model/teaching/course.js'
 
 /** @import { Action } from '../../static/js/model/journal/types.js' */
@@ -24,10 +25,10 @@ const DEVICES = {
   phone: { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true },
 }
 
-/** @param {string} source  A scenario's name or a link. @returns {{actions: Action[], events: {a?: number}[]}} */
-const exportRun = source =>
+/** @param {string} source  A scenario's name or a link. @param {number} [run] @returns {{actions: Action[], events: {a?: number}[]}} */
+const exportRun = (source, run = 1) =>
   JSON.parse(
-    execFileSync(BINARY, ['export', '--format', 'json', source], {
+    execFileSync(BINARY, ['export', '--format', 'json', '--run', String(run), source], {
       encoding: 'utf8',
       stdio: 'pipe',
       maxBuffer: 1 << 26,
@@ -37,7 +38,8 @@ const exportRun = source =>
 /** Returns the actions that solve a challenge. @param {string} name @returns {Promise<Action[]>} */
 async function fetchSolution(name) {
   const { link } = await fetchFromServer(`api/scenarios/${name}/solution`)
-  return exportRun(link).actions.slice(exportRun(name).actions.length)
+  const { scenario } = await fetchFromServer(`api/scenarios/${name}/run`)
+  return exportRun(link).actions.slice(exportRun(name, findSectionBranch(scenario, Infinity)).actions.length)
 }
 
 /**
@@ -274,7 +276,7 @@ function startWalk({ name, title, solution }) {
     const task = all('.task-help')[0] && store.view.scenario?.sections[section - 1].steps[step - 1].task
     if (task && all('.task-mistake')[0])
       problems.push(`${name}: the solution gets “${all('.task-mistake')[0].textContent}”`)
-    return task && { task, cursor: store.view.cursor }
+    return task && { task, section, cursor: store.view.cursor }
   }
 
   /** Reveals and checks every hint of the open task. @param {import('../../static/js/net/wire.js').Task} task */
@@ -329,10 +331,10 @@ async function walkScenario(app, card, touch) {
   const solution = card.difficulty ? await fetchSolution(card.name) : []
   assert.equal(solution.length > 0, Boolean(card.difficulty))
   const walk = await app.page.evaluateHandle(startWalk, { ...card, solution })
-  let run
+  const { scenario } = await fetchFromServer(`api/scenarios/${card.name}/run`)
   for (let turn; (turn = await walk.evaluate(walk => walk.advance()));) {
     // An attempt that follows the solution has the same events, and so the same message IDs, as the script.
-    run ??= exportRun(card.name)
+    const run = exportRun(card.name, findSectionBranch(scenario, turn.section))
     const clickDelivers = !turn.task.allowed.some(({ do: verb }) =>
       /^(drop|delay|release|duplicate|reorder)$/.test(verb),
     )

@@ -160,7 +160,8 @@ test('the status text summarizes events, expectations and violations', () => {
   /** @param {Partial<PlayedRun>} overrides */
   const status = overrides => {
     const { scenarioText } = setUpScenarioText()
-    scenarioText.preview = { played: runResponse(overrides), journal: /** @type {any} */ (null), text: '' }
+    const run = { played: runResponse(overrides), journal: /** @type {any} */ (null) }
+    scenarioText.preview = { ...run, runs: [run], text: '' }
     return statusText(scenarioText)
   }
   assert.equal(status({ results: [held, held] }), '2 events; all 2 expectations passed')

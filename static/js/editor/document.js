@@ -37,17 +37,34 @@ export function findNeighbor(doc, { section, step }, direction) {
 const RECORDED_SECTION = 'Recording'
 
 /**
- * Returns the source of a scenario that plays the actions before `position`, or all actions if it is null.
+ * Returns the source of a scenario that plays the actions of a run before `position`, or all of the last run if it is null.
  * @param {any} doc @param {StepPosition|null} position
  */
 export function buildRecordingSource(doc, position) {
   const { section = Infinity, step = 0 } = position ?? {}
-  const steps = listSections(doc)
-    .flatMap((holder, i) => listOf(holder?.steps).slice(0, i < section ? Infinity : i === section ? step : 0))
+  const begun = listSections(doc).slice(0, section + 1)
+  const first = Math.max(
+    0,
+    begun.findLastIndex(holder => holder?.startOver),
+  )
+  const { steps: setup, ...changes } = begun[first]?.startOver ?? {}
+  const played = begun.flatMap((holder, i) =>
+    i < first ? [] : listOf(holder?.steps).slice(0, i < section ? Infinity : step),
+  )
+  const steps = [...listOf(setup), ...played]
     .flatMap(item => (item?.task ? listOf(item.task.solution) : [item]))
     .filter(item => !item?.question && !item?.expect)
   const settings = { ...doc, challenge: undefined, title: 'Recording' }
+  for (const [key, value] of Object.entries(changes)) settings[key] = mergeSetting(key, doc[key], value)
   return JSON.stringify({ ...settings, steps, sections: [{ title: RECORDED_SECTION, steps: [] }] })
+}
+
+/** Returns a setting of a run that starts over. @param {string} key @param {any} topLevel @param {any} own */
+function mergeSetting(key, topLevel, own) {
+  if (key === 'overrides' || topLevel === undefined) return own
+  const shortKey = { disk: 'mode', clients: 'count' }[key]
+  const expand = (/** @type {any} */ value) => (shortKey && typeof value === 'string' ? { [shortKey]: value } : value)
+  return typeof expand(own) === 'object' ? { ...expand(topLevel), ...expand(own) } : own
 }
 
 /** Returns the steps that a run of `buildRecordingSource` has added, given the document of that run. @param {any} doc */

@@ -68,6 +68,8 @@ export class Editor extends Component {
    * @type {import('../components/vdom.js').Child[]}
    */
   formatReference = []
+  /** The index of the section whose run the preview shows. Without one, it shows the last run. @type {number|undefined} */
+  previewedSection = undefined
   /** The most recently displayed preview, saved to detect when a new preview arrives. @type {unknown} */
   #lastPreview = null
   /**
@@ -128,7 +130,9 @@ export class Editor extends Component {
     const { preview, outline, parsedText } = this.scenarioText
     if (preview !== this.#lastPreview && preview) {
       this.#lastPreview = preview
-      this.cursor = (this.selectedStep && this.scenarioText.eventAt(this.selectedStep)) || preview.journal.length
+      this.previewedSection = (this.form ? this.form.position : this.selectedStep)?.section
+      const { journal } = this.scenarioText.findRun(this.previewedSection) ?? preview
+      this.cursor = (this.selectedStep && this.scenarioText.eventAt(this.selectedStep)) || journal.length
       if (this.form) this.cursor = this.scenarioText.eventBefore(this.form.position)
     }
     this.problems = listProblems(this.scenarioText)
@@ -149,7 +153,7 @@ export class Editor extends Component {
   selectStep(position) {
     this.selectedStep = position
     const seq = position ? this.scenarioText.eventAt(position) : 0
-    if (seq) this.cursor = seq
+    if (seq) Object.assign(this, { cursor: seq, previewedSection: position?.section })
     this.refresh()
   }
 
@@ -159,8 +163,9 @@ export class Editor extends Component {
     this.refresh()
   }
 
-  /** Switches the preview to the diagram and seeks to event `seq`. @param {number} seq */
-  showEvent(seq) {
+  /** Switches the preview to the diagram and seeks to event `seq` of a section's run. @param {number} seq @param {number} section */
+  showEvent(seq, section) {
+    this.previewedSection = section
     this.cursor = seq
     this.showView('diagram')
   }
@@ -214,6 +219,7 @@ export class Editor extends Component {
   /** Opens a form, and previews the state before its item. @param {import('./item-form.js').ItemForm} form */
   showForm(form, focusSelector = '.item-form :is(textarea, select)') {
     this.form = form
+    this.previewedSection = form.position?.section
     this.seek(this.scenarioText.eventBefore(form.position))
     this.focusElement(focusSelector)
   }
@@ -223,6 +229,7 @@ export class Editor extends Component {
     this.form = null
     this.refresh()
     if (kind === 'fix') this.focusElement(`.outline-fix[data-section="${position?.section}"] .btn`)
+    else if (position && kind === 'startOver') this.focusTitle(position.section)
     else if (position) this.focusStep(position)
     else this.focusElement('.outline-challenge .btn')
   }

@@ -33,24 +33,36 @@ export const finishFix = ({ rules, text, expect, display }) => ({
 
 /** @param {ScenarioFields} fields @param {FixDraft} draft */
 export function renderFixFields(fields, draft) {
-  const { rules } = draft
   return [
     h('p', { class: 'small muted' }, 'Students see the steps so far beside a replay with these rules.'),
+    renderRuleChanges(fields, draft.rules, 'Setting in the replay', 1),
+    fields.text('What the fix changes', draft, 'text'),
+    renderExpectationFields(fields, 'What holds only with the fix', draft.expect),
+  ]
+}
+
+/**
+ * Renders a list of rules, each with the value that it changes to.
+ * @param {ScenarioFields} fields @param {FixDraft['rules']} rules @param {string} label  The label of each value.
+ * @param {number} minCount  The number of changes that cannot be removed.
+ */
+export function renderRuleChanges(fields, rules, label, minCount) {
+  return [
     rules.map((rule, i) =>
       fields.group(
         `Change ${i + 1}`,
         rules.findIndex(({ name }) => name === rule.name) < i && 'Another change already sets this rule.',
         fields.select('Rule', RULE_TITLES, rule.name, name => (rule.name = name)),
-        fields.select('Setting in the replay', SETTINGS, rule.value, value => (rule.value = value)),
-        rules.length > 1 && fields.button('Remove', () => rules.splice(i, 1), `Remove change ${i + 1}`),
+        fields.select(label, SETTINGS, rule.value, value => (rule.value = value)),
+        rules.length > minCount && fields.button('Remove', () => rules.splice(i, 1), `Remove change ${i + 1}`),
       ),
     ),
     h(
       'div',
       { key: 'add rule' },
-      fields.button('Change another rule', () => rules.push({ name: '', value: 'true' })),
+      fields.button(rules.length > 0 ? 'Change another rule' : 'Change a rule', () =>
+        rules.push({ name: '', value: 'true' }),
+      ),
     ),
-    fields.text('What the fix changes', draft, 'text'),
-    renderExpectationFields(fields, 'What holds only with the fix', draft.expect),
   ]
 }

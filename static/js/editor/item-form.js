@@ -1,4 +1,4 @@
-// The form that adds or changes one item of a scenario: a step, a question, a task, the fix or the challenge.
+// The form that adds or changes one item of a scenario: a step, a question, a task, a fresh position, the fix or the challenge.
 // It takes the place of the outline, and saves the item only if the item works in the run.
 
 import { h } from '../components/vdom.js'
@@ -10,6 +10,7 @@ import { finishQuestion, renderQuestionFields } from './question-form.js'
 import { recordSteps } from './record-steps.js'
 import { ScenarioFields } from './scenario-fields.js'
 import { STEP_TEMPLATES, describeStep } from './sentences.js'
+import { draftStartOver, finishStartOver, renderStartOverFields } from './start-over-form.js'
 import { finishTask, prepareTask, renderTaskFields } from './task-form.js'
 
 /** @import { Editor } from './editor.js' */
@@ -21,13 +22,20 @@ import { finishTask, prepareTask, renderTaskFields } from './task-form.js'
  * @property {keyof typeof NAMES} kind
  * @property {StepPosition|null} position  The item's position, or null for the challenge. A fix follows its section's last step.
  * @property {boolean} isNew
- * @property {any} value  The question, task, challenge or draft of a fix, or the step itself.
+ * @property {any} value  The question, task, challenge or draft of a fix or a fresh position, or the step itself.
  * @property {number} [recordedMistake]  The index of the task's mistake whose steps were recorded last. It is unset for the solution.
  * @property {boolean} [showsErrors]
  * @property {string} [problem]  Why the item could not be saved.
  */
 
-const NAMES = { step: 'step', question: 'question', task: 'task', fix: 'fix', challenge: 'challenge' }
+const NAMES = {
+  step: 'step',
+  question: 'question',
+  task: 'task',
+  startOver: 'fresh position',
+  fix: 'fix',
+  challenge: 'challenge',
+}
 
 const NEW_VALUES = {
   step: null,
@@ -56,13 +64,27 @@ export function editFix(editor, position) {
   editor.showForm({ kind: 'fix', position, isNew: fix === undefined, value: draftFix(structuredClone(fix)) })
 }
 
+/** Opens the form for the position from which a section starts over. @param {Editor} editor @param {number} section */
+export function editStartOver(editor, section) {
+  const { startOver } = getSection(editor.scenarioText.outline?.document, section)
+  const value = draftStartOver(structuredClone(startOver))
+  editor.showForm({ kind: 'startOver', position: { section, step: 0 }, isNew: startOver === undefined, value })
+}
+
+/** Returns the number of nodes that a form offers. @param {Editor} editor @param {ItemForm} form @param {import('../model/journal/types.js').State} [state] */
+function countNodes({ scenarioText }, { kind, position, value }, state) {
+  if (kind === 'startOver') return Number(value.nodes) || (scenarioText.preview?.journal.nodes ?? 3)
+  if (kind !== 'task' && state) return state.nodes.length - 1
+  return scenarioText.findRun(position?.section)?.journal.nodes ?? 3
+}
+
 /** @param {Editor} editor @param {ItemForm} form */
 export function renderItemForm(editor, form) {
   const { kind, position, value, problem = '' } = form
   const { scenarioText } = editor
-  const journal = scenarioText.preview?.journal
+  const journal = scenarioText.findRun(position?.section)?.journal
   const state = journal?.at(scenarioText.eventBefore(position))
-  const nodes = (kind === 'task' || !state ? journal?.nodes : state.nodes.length - 1) ?? 3
+  const nodes = countNodes(editor, form, state)
   const fields = new ScenarioFields(() => editor.refresh(), Boolean(form.showsErrors), nodes)
   const isTask = kind === 'task' || kind === 'challenge'
   const solutionProblem = isTask && problem.includes('solution') ? problem : ''
@@ -81,6 +103,7 @@ export function renderItemForm(editor, form) {
     kind === 'step' &&
       fields.sentence('What happens', STEP_TEMPLATES, form, 'value', describeStep, ['leader', 'follower', 'down']),
     kind === 'question' && renderQuestionFields(fields, value, state),
+    kind === 'startOver' && renderStartOverFields(fields, value, () => record(undefined)),
     kind === 'fix' && renderFixFields(fields, value),
     isTask && renderTaskFields(fields, value, kind === 'challenge', record, solutionProblem),
     h(
@@ -97,15 +120,21 @@ export function renderItemForm(editor, form) {
 function writeItem(doc, { kind, position, isNew, value }) {
   if (!position) doc.challenge = finishTask(value)
   else if (kind === 'fix') getSection(doc, position.section).fix = finishFix(value)
+  else if (kind === 'startOver') getSection(doc, position.section).startOver = finishStartOver(value)
   else {
     const finish = kind === 'question' ? finishQuestion : finishTask
     spliceSteps(doc, position, isNew ? 0 : 1, [kind === 'step' ? value : { [kind]: finish(value) }])
   }
 }
 
+/** Returns the place of the problems that concern a form's item. @param {ItemForm} form */
+function findPlace({ kind, position }) {
+  if (!position || kind === 'fix') return kind
+  return kind === 'startOver' ? `startOver ${position.section}` : stepKey(position)
+}
+
 /** @param {Editor} editor @param {ItemForm} form */
 async function saveItem(editor, form) {
-  const { kind, position } = form
   const { scenarioText } = editor
   if (editor.isSaving) return
   const showProblem = (problem = '') => {
@@ -117,7 +146,7 @@ async function saveItem(editor, form) {
     return Boolean(invalid || problem)
   }
   if (showProblem()) return
-  const place = position && kind !== 'fix' ? stepKey(position) : kind
+  const place = findPlace(form)
   const listMistakes = () => listProblems(scenarioText).filter(problem => problem.place === place && !problem.isWarning)
   const before = scenarioText.text
   editor.isSaving = true

@@ -6,7 +6,7 @@ import { labeledField } from '../components/labeled-field.js'
 import { icon } from '../components/icons.js'
 import { openMenu } from '../components/menu.js'
 import { findNeighbor, getSection, getStep, listOf, spliceSteps } from './document.js'
-import { addItem, editFix, editItem } from './item-form.js'
+import { addItem, editFix, editItem, editStartOver } from './item-form.js'
 import { recordSteps } from './record-steps.js'
 import { describeStep, spellOut } from './sentences.js'
 import { stepKey } from './outline.js'
@@ -220,10 +220,38 @@ function renderSectionCard(editor, outline, section, number) {
             `What the reader should watch for. ${MARKDOWN_HINT}`,
           ),
         ],
+    renderStartOver(editor, outline.document, number),
     h('p', { class: 'small muted', 'aria-hidden': 'true' }, 'Steps'),
     rows.length > 0 && h('ol', { class: 'outline-steps', 'aria-label': 'Steps', key: 'steps' }, rows),
     !addsAtEnd && renderAddButtons(editor, { section: number, step: last + 1 }, `at the end of “${name}”`),
     !section.topLevel && renderFix(editor, outline.document, { section: number, step: last + 1 }, name),
+  )
+}
+
+/** Renders the position from which a section starts over, if it does. @param {Editor} editor @param {any} doc @param {number} section */
+function renderStartOver(editor, doc, section) {
+  const { startOver } = getSection(doc, section) ?? {}
+  if (startOver === undefined) return null
+  const remove = async () =>
+    (await editor.changeDocument(changed => delete getSection(changed, section).startOver)) &&
+    editor.focusTitle(section)
+  const steps = listOf(startOver?.steps).length
+  return h(
+    'div',
+    { class: 'outline-fix outline-start', key: 'start' },
+    h(
+      'p',
+      null,
+      h('b', null, 'Starts over '),
+      steps > 0 ? 'from a position that is set up out of view.' : 'with a new cluster.',
+    ),
+    renderProblems(editor, `startOver ${section}`),
+    h(
+      'div',
+      { class: 'row' },
+      renderButton('Edit the position', () => editStartOver(editor, section)),
+      renderButton('Continue the previous run', remove),
+    ),
   )
 }
 
@@ -294,8 +322,13 @@ function renderSectionMenu(editor, outline, number) {
       run: () => move(1),
     },
     {
+      label: 'Start over from a fresh position…',
+      disabledReason: number === 0 ? 'It is the first section' : '',
+      run: () => editStartOver(editor, number),
+    },
+    {
       label: 'Merge with previous section',
-      note: 'Keeps the steps, but not the title, text and fix',
+      note: 'Keeps the steps, but not the title, text, fresh position and fix',
       disabledReason: index === 0 ? 'It is the first section' : '',
       run: () => follow(editor.applyEdit({ do: 'merge', section: number }), -1),
     },

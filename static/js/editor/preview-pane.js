@@ -42,11 +42,12 @@ function renderPreviewContent(editor) {
     )
   const { preview } = editor.scenarioText
   if (!preview) return h('p', { class: 'note', key: 'none' }, 'The preview appears once the scenario can run.')
-  if (editor.view === 'diagram') return renderDiagramPreview(editor, preview)
+  if (editor.view === 'diagram')
+    return renderDiagramPreview(editor, editor.scenarioText.findRun(editor.previewedSection) ?? preview)
   return h('div', { class: 'editor-scroll', key: 'expected', tabindex: '0' }, renderExpectationResults(editor, preview))
 }
 
-/** @param {Editor} editor @param {Preview} preview */
+/** @param {Editor} editor @param {import('./scenario-text.js').PreviewRun} run */
 function renderDiagramPreview(editor, { journal, played }) {
   const cursor = Math.min(editor.cursor, journal.length)
   return [
@@ -80,9 +81,13 @@ function renderDiagramPreview(editor, { journal, played }) {
 }
 
 /** @param {Editor} editor @param {Preview} preview */
-function renderExpectationResults(editor, { played }) {
-  const { results, violations, failures } = played
+function renderExpectationResults(editor, { played, runs }) {
+  const { results, failures } = played
   const sections = played.scenario?.sections ?? []
+  const firstSections = sections.flatMap(({ startOver }, i) => (startOver || i === 0 ? i : []))
+  const violations = runs.flatMap((run, i) =>
+    run.played.violations.map(violation => ({ ...violation, section: firstSections[i] })),
+  )
   const others = otherFailures(played)
   const unexpected = failures.filter(failure => failure.includes(NO_STEP_EXPECTS))
   return [
@@ -114,7 +119,7 @@ function renderExpectationResults(editor, { played }) {
                   ' ',
                   h(
                     'button',
-                    { class: 'link small', onclick: () => editor.showEvent(result.event) },
+                    { class: 'link small', onclick: () => editor.showEvent(result.event, i) },
                     'Go to the event',
                   ),
                 ),
@@ -132,7 +137,11 @@ function renderExpectationResults(editor, { played }) {
         'p',
         { class: unexpected.some(failure => failure.includes(violation.invariant)) ? 'warn' : null },
         `${violation.invariant}: ${violation.text} `,
-        h('button', { class: 'link small', onclick: () => editor.showEvent(violation.event) }, 'Go to the event'),
+        h(
+          'button',
+          { class: 'link small', onclick: () => editor.showEvent(violation.event, violation.section) },
+          'Go to the event',
+        ),
       ),
     ),
     unexpected.length > 0 &&

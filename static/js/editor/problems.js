@@ -1,6 +1,7 @@
 // Restates the server's errors, failures and warnings for the outline. The server's messages quote keys and steps, which
 // an author who uses only the forms has never seen.
 
+import { getSection } from './document.js'
 import { toSentence } from '../model/text/format.js'
 import { stepAtLine, stepKey } from './outline.js'
 
@@ -8,7 +9,7 @@ import { stepAtLine, stepKey } from './outline.js'
 
 /**
  * @typedef {{text: string, place: string, position: StepPosition|null, isWarning: boolean}} Problem
- *   `place` is the stepKey of a step, 'fix', 'challenge', or '' for the rest of the scenario.
+ *   `place` is the stepKey of a step, 'fix', 'challenge', 'startOver' with its section's index, or '' for the rest of the scenario.
  */
 
 /** Messages and their replacements. The first match applies. @type {[RegExp, string][]} */
@@ -68,12 +69,26 @@ export function rewordProblem(message) {
   return /[{}[\]]|"[a-z]\w*"/.test(clause) ? 'This is not valid. The YAML tab has the details.' : toSentence(clause)
 }
 
-/** Reports whether a 1-based line belongs to a `fix` key. @param {string[]} lines @param {number} line */
-function isInFix(lines, line) {
-  const start = lines.slice(0, line).findLastIndex(source => /^[ -]*fix:/.test(source))
+/** Reports whether a 1-based line belongs to a key of a section. @param {string} key @param {string[]} lines @param {number} line */
+function isInKey(key, lines, line) {
+  const start = lines.slice(0, line).findLastIndex(source => source.replace(/^[ -]*/, '').startsWith(`${key}:`))
   if (start < 0) return false
-  const indent = lines[start].indexOf('fix:')
+  const indent = lines[start].indexOf(`${key}:`)
   return lines.slice(start + 1, line).every(source => source.trim() === '' || source.search(/\S/) > indent)
+}
+
+/**
+ * Returns the place of a line that belongs to a section's `fix` or `startOver`, or else ''.
+ * @param {import('../net/wire.js').Outline|null} outline @param {string[]} lines @param {number} line
+ */
+function findSectionKey(outline, lines, line) {
+  if (isInKey('fix', lines, line)) return 'fix'
+  if (!isInKey('startOver', lines, line)) return ''
+  const count = lines.slice(0, line).filter(source => /^[ -]*startOver:/.test(source)).length
+  const starting = outline?.sections.flatMap((_, i) =>
+    getSection(outline.document, i)?.startOver === undefined ? [] : i,
+  )
+  return `startOver ${starting?.[count - 1]}`
 }
 
 /** @param {import('./scenario-text.js').ScenarioText} scenarioText @returns {Problem[]} */
@@ -90,7 +105,7 @@ export function listProblems({ errors, warnings, preview, text, outline, outline
       .slice(0, line)
       .findLast(source => /^\w/.test(source))
       ?.startsWith('challenge:')
-    const otherPlace = inChallenge ? 'challenge' : isInFix(lines, line) ? 'fix' : ''
+    const otherPlace = inChallenge ? 'challenge' : findSectionKey(outline, lines, line)
     const place = position ? stepKey(position) : otherPlace
     return { text: rewordProblem(text), place, position, isWarning: i >= errors.length + failures.length }
   })

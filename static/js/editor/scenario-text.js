@@ -1,6 +1,7 @@
 // The editor's model: the scenario's YAML text, its outline, its undo history and its preview run. The server parses
 // and runs the text after each pause in typing.
 
+import { findSectionBranch } from '../app/teaching/script-branches.js'
 import { NO_STEP_EXPECTS } from '../model/schema/schema-steps.js'
 import { Journal } from '../model/journal/journal.js'
 import { saveDraft } from '../app/teaching/drafts.js'
@@ -13,7 +14,9 @@ import { pluralize } from '../model/text/names.js'
 /** @import { EditResult, Outline, ParseError, PlayedRun } from '../net/wire.js' */
 
 /**
- * @typedef {{played: PlayedRun, journal: Journal, text: string}} Preview  A run of the scenario that the editor displays. `text` is the YAML that produced the run.
+ * @typedef {{played: PlayedRun, journal: Journal}} PreviewRun
+ * @typedef {PreviewRun & {runs: PreviewRun[], text: string}} Preview  The scenario as the editor displays it. `played` has the results of all
+ *   `runs`, and otherwise describes the first. `text` is the YAML that produced the run.
  */
 /**
  * @typedef {object} Dependencies
@@ -215,9 +218,19 @@ export class ScenarioText {
 
   /** @param {PlayedRun} played */
   #setPreview(played) {
-    const journal = new Journal(played.config.nodes ?? 3)
-    journal.append(played.events)
-    this.preview = { played, journal, text: this.text }
+    const runs = [played, ...(played.otherRuns ?? [])].map(run => {
+      const journal = new Journal(run.config.nodes ?? 3)
+      journal.append(run.events)
+      return { played: run, journal }
+    })
+    const results = runs.flatMap(run => run.played.results)
+    this.preview = { played: { ...played, results }, journal: runs[0].journal, runs, text: this.text }
+  }
+
+  /** Returns the preview of the run that contains a section, by default the last. @param {number} [section]  The section's index. */
+  findRun(section = Infinity) {
+    const scenario = this.preview?.played.scenario
+    return this.preview?.runs[scenario ? findSectionBranch(scenario, section + 1) - 1 : 0]
   }
 
   /**
@@ -226,25 +239,25 @@ export class ScenarioText {
    * @param {import('./outline.js').StepPosition} position
    */
   eventAt({ section, step }) {
-    const steps = this.preview?.text === this.text ? (this.preview.played.steps ?? []) : []
+    const steps = this.preview?.text === this.text ? (this.findRun(section)?.played.steps ?? []) : []
     return steps.find(candidate => candidate.section === section + 1 && candidate.step === step + 1)?.events ?? 0
   }
 
   /** Returns the last event before a step of the preview run, or its end if `position` is null. @param {import('./outline.js').StepPosition|null} position */
   eventBefore(position) {
     const { section = Infinity, step = 0 } = position ?? {}
-    const steps = this.preview?.played.steps ?? []
+    const steps = this.findRun(section)?.played.steps ?? []
     return steps.findLast(at => at.section <= section || (at.section === section + 1 && at.step <= step))?.events ?? 1
   }
 }
 
 /**
  * Returns the failures that are neither failed expectations nor invariant violations, such as an answer that
- * contradicts the run. The server lists the failed expectations first.
+ * contradicts the run.
  * @param {PlayedRun} played
  */
-export function otherFailures({ results, failures }) {
-  return failures.slice(results.filter(result => !result.passed).length).filter(text => !text.includes(NO_STEP_EXPECTS))
+export function otherFailures({ failures }) {
+  return failures.filter(text => !/^\S+ expected after event \d+/.test(text) && !text.includes(NO_STEP_EXPECTS))
 }
 
 /** @param {number} count */
@@ -260,9 +273,10 @@ export function statusText({ checkError, errors, warnings, preview, failures, pr
   const errorSummary = pluralize(errors.length, 'error')
   if (errors.length > 0 && !previewIsPartial) return errorSummary
   if (!preview) return 'Checking…'
-  const { results, events } = preview.played
+  const { results } = preview.played
+  const eventCount = preview.runs.reduce((sum, { played }) => sum + played.events.length, 0)
   const failed = results.filter(result => !result.passed).length
-  const parts = previewIsPartial ? [errorSummary] : failed > 0 ? [] : [`${events.length} events`]
+  const parts = previewIsPartial ? [errorSummary] : failed > 0 ? [] : [`${eventCount} events`]
   if (failed > 0) parts.push(`${failed} of ${results.length} expectations failed`)
   else if (!previewIsPartial && results.length > 0) parts.push(describePassed(results.length))
   if (failures.some(failure => failure.includes(NO_STEP_EXPECTS))) parts.push('unexpected invariant violation')

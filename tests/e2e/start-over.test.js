@@ -1,0 +1,72 @@
+// Checks a lesson whose second part starts over, in the player and in the other screens that show a lesson.
+
+import assert from 'node:assert/strict'
+import { createSession, serverTest } from './harness.js'
+
+/** @import { AppPage } from './app-page.js' */
+
+const source = `title: Two runs
+sections:
+  - title: Three nodes
+    text: N-1 is elected, commits a command and crashes.
+    steps:
+      - timeout: N-1
+      - drain
+      - request: {node: N-1, command: set x 1}
+      - drain
+      - crash: N-1
+  - title: Five nodes
+    text: N-5 leads.
+    startOver:
+      nodes: 5
+      rules: {commitNeedsMajority: false}
+      steps:
+        - timeout: N-5
+        - drain
+    steps:
+      - question:
+          prompt: Does N-5 commit alone?
+          choices: [{correct: It does, explanation: The rule is off.}, {incorrect: It waits, explanation: The rule is off.}]
+      - request: {node: N-5, command: set x 2}
+    fix:
+      rules: {commitNeedsMajority: true}
+      text: N-5 waits for a majority.
+      expect: {commit: {N-5: 1}}
+`
+
+/** @param {AppPage} app @param {number} count */
+const waitForNodes = (app, count) =>
+  app.eventually(async () => assert.equal(await app.page.locator('rp-logs .log-node').count(), count))
+
+serverTest('routine moments play on one press, and the next part shows only its own run', async (openPage, server) => {
+  const app = await openPage({ viewport: { width: 1366, height: 657 } }, await createSession(server, { source }))
+  await app.waitForStep()
+  const strip = app.page.locator('.player-stage .story-strip')
+  assert.equal(await app.primaryButton.textContent(), 'Continue')
+  assert.match(String(await strip.textContent()), /N-1 wins.*commits.*N-1 crashes/)
+  await app.primaryButton.click()
+  await app.waitForText('Does N-5 commit alone?')
+  await waitForNodes(app, 5)
+  assert.doesNotMatch(String(await app.page.locator('.player-stage').textContent()), /wins|crashes/)
+  await app.page.screenshot({ path: '/tmp/s/whatif/a.png' })
+
+  await app.button('Back').click()
+  await waitForNodes(app, 3)
+  await app.page.screenshot({ path: '/tmp/s/whatif/b.png' })
+  await app.primaryButton.click()
+  await app.page.getByLabel('It does').click()
+  await app.primaryButton.click()
+  await app.leaveStep()
+  await app.page.locator('rp-comparison').waitFor()
+  await app.page.screenshot({ path: '/tmp/s/whatif/c.png' })
+})
+
+serverTest('a presentation continues with the next run', async (openPage, server) => {
+  const app = await openPage({ viewport: { width: 1366, height: 657 } }, await createSession(server, { source }))
+  await app.waitForStep()
+  await app.openInPlayground()
+  await app.runCommand('Present')
+  await app.page.locator('rp-presentation-bar').getByRole('button', { name: 'Next' }).click()
+  await app.waitForText('Part 2 of 2 · Five nodes')
+  await app.waitForText('Does N-5 commit alone?')
+})
