@@ -40,6 +40,7 @@ const waitForNodes = (app, count) =>
 
 serverTest('routine moments play on one press, and the next part shows only its own run', async (openPage, server) => {
   const app = await openPage({ viewport: { width: 1366, height: 657 } }, await createSession(server, { source }))
+  await app.button('Back to the lesson').click()
   await app.waitForStep()
   const strip = app.page.locator('.player-stage .story-strip')
   assert.equal(await app.primaryButton.textContent(), 'Continue')
@@ -48,25 +49,24 @@ serverTest('routine moments play on one press, and the next part shows only its 
   await app.waitForText('Does N-5 commit alone?')
   await waitForNodes(app, 5)
   assert.doesNotMatch(String(await app.page.locator('.player-stage').textContent()), /wins|crashes/)
-  await app.page.screenshot({ path: '/tmp/s/whatif/a.png' })
 
   await app.button('Back').click()
   await waitForNodes(app, 3)
-  await app.page.screenshot({ path: '/tmp/s/whatif/b.png' })
   await app.primaryButton.click()
   await app.page.getByLabel('It does').click()
   await app.primaryButton.click()
   await app.leaveStep()
   await app.page.locator('rp-comparison').waitFor()
-  await app.page.screenshot({ path: '/tmp/s/whatif/c.png' })
 })
 
 serverTest('a presentation continues with the next run', async (openPage, server) => {
   const app = await openPage({ viewport: { width: 1366, height: 657 } }, await createSession(server, { source }))
+  await app.button('Back to the lesson').click()
   await app.waitForStep()
   await app.openInPlayground()
   await app.runCommand('Present')
   await app.page.locator('rp-presentation-bar').getByRole('button', { name: 'Next' }).click()
   await app.waitForText('Part 2 of 2 · Five nodes')
+  await app.page.keyboard.press('ArrowRight')
   await app.waitForText('Does N-5 commit alone?')
 })

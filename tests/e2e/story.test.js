@@ -57,28 +57,34 @@ async function enterPlayer(app) {
 
 const ROUTINE = ['N-1 wins term 1', 'Entry 2 commits']
 
-chromiumTest('each press of Next plays one key moment, and the question follows the last', async (openPage, server) => {
-  const app = await openPage({}, await createSession(server, { source: SOURCE }))
+chromiumTest('a setup waits at a notable decision, and hides its question until then', async (openPage, server) => {
+  const source = SOURCE.replace('- {restart: N-1}\n', '- {compact: N-2}\n      - {restart: N-1}\n')
+  const app = await openPage({}, await createSession(server, { source }))
   await enterPlayer(app)
   const text = app.page.locator('.player-text')
-  await waitForChips(app, 'So far', [...ROUTINE, '[N-1 crashes]'])
   assert.doesNotMatch(await text.innerText(), /taken over|Who leads|will win/)
-  assert.match(await text.innerText(), /Leaders come and go\.\s+What happens first/)
+  assert.match(await text.innerText(), /Leaders come and go\.\s+What happens first[^]*N-2 has 3 of 5 votes/)
+  assert.match(
+    String(await app.page.locator('.player-caption').textContent()),
+    /^1 of 2N-1 crashes\. N-2 wins term 2\./,
+  )
   await app.page.keyboard.press('a')
   await assertAccessible(app, 'a setup')
   await app.button('Next').click()
-  await waitForChips(app, 'So far', [...ROUTINE, 'N-1 crashes', '[N-2 wins term 2]'])
-  assert.match(await app.page.locator('.player-caption').innerText(), /2 of 3\s+N-2 has 3 of 5 votes/)
-
-  await clickChip(app, 'N-1 crashes')
-  await waitForChips(app, 'So far', [...ROUTINE, '[N-1 crashes]', 'N-2 wins term 2'])
-  await app.skipCaptions()
-  assert.match(await text.innerText(), /taken over[^]*Who leads/)
+  await app.waitForText('Who leads')
   assert.equal(
     await app.page.getByRole('radio', { checked: true }).count(),
     0,
     'a key should not answer a hidden question',
   )
+})
+
+chromiumTest('routine moments play through to the question, and keep their chips', async (openPage, server) => {
+  const app = await openPage({}, await createSession(server, { source: SOURCE }))
+  await enterPlayer(app)
+  const text = app.page.locator('.player-text')
+  await waitForChips(app, 'So far', [...ROUTINE, 'N-1 crashes', 'N-2 wins term 2', '[N-1 restarts]'])
+  assert.match(await text.innerText(), /taken over[^]*Who leads/)
   await clickChip(app, 'N-1 wins term 1')
   await waitForChips(app, 'So far', [
     '[N-1 wins term 1]',
@@ -97,8 +103,6 @@ chromiumTest(
     await enterPlayer(app)
     await app.leaveStep()
     const card = app.page.getByRole('region', { name: 'Task' })
-    assert.equal(await card.count(), 0, 'the task should wait for its setup')
-    await app.button('Next').click()
     await card.waitFor()
     await app.chooseNodeAction(4, 'Time out')
     await app.chooseNodeAction(5, 'Time out')
@@ -108,9 +112,7 @@ chromiumTest(
     await waitForChips(app, 'Your moves', ['Start', 'N-4 times out', '[N-4 wins term 3]'])
 
     await app.button('Continue').click()
-    await waitForChips(app, 'The lesson’s solution', ['[N-1 restarts]'])
     assert.match(await card.innerText(), /^Done[^]*This is the lesson’s solution/)
-    await app.button('Next').click()
     await waitForChips(app, 'The lesson’s solution', ['N-1 restarts', '[N-3 wins term 3]'])
     await app.button('Start over').click()
     await app.chooseNodeAction(3, 'Time out')
@@ -140,11 +142,11 @@ async function elect(app, node) {
   await app.button('Continue').click()
 }
 
-chromiumTest('one press skips the lesson’s solution', async (openPage, server) => {
+chromiumTest('one press leaves the lesson’s solution', async (openPage, server) => {
   const app = await openPage({}, await createSession(server, { source: SOURCE }))
   await elect(app, 4)
   await app.waitForText('This is the lesson’s solution')
-  await app.button('Skip').click()
+  await app.button('Continue').click()
   await app.page.getByRole('heading', { name: 'The end' }).waitFor()
 })
 
@@ -153,7 +155,7 @@ chromiumTest('what follows a goal is counted from one, and the task stays done',
   const app = await openPage({}, await createSession(server, { source }))
   await elect(app, 3)
   await app.waitForText('What happens next')
-  assert.match(await app.page.locator('.player-caption').innerText(), /^1 of 2\s+N-4 crashes/)
+  assert.match(await app.page.locator('.player-caption').innerText(), /^N-4 crashes\.\s+N-5 crashes/)
   assert.match(await app.page.getByRole('region', { name: 'Task' }).innerText(), /^Done\s+Elect a leader\.\s*$/)
 })
 
@@ -175,7 +177,7 @@ chromiumTest('a choice takes a click in each of its corners', async (openPage, s
   }
 })
 
-chromiumTest('the stage passes through a key moment’s deliveries in under a second', async (openPage, server) => {
+chromiumTest('the stage passes through routine moments in under a second each', async (openPage, server) => {
   const app = await openPage({ reducedMotion: 'no-preference' }, await createSession(server, { source: SOURCE }))
   await enterPlayer(app)
   await app.waitForStep()
@@ -183,13 +185,17 @@ chromiumTest('the stage passes through a key moment’s deliveries in under a se
   await app.page.clock.pauseAt(Date.now() + 60_000)
   const stage = app.page.locator('rp-stage')
   const readCursor = () => stage.evaluate(stage => /** @type {any} */ (stage).model.cursor)
-  await app.primaryButton.dispatchEvent('click')
+  await app.button('Replay').dispatchEvent('click')
   const cursors = new Set()
-  for (let ms = 0; ms < 1000; ms += 100) {
+  for (let ms = 0; ms < 3000; ms += 100) {
     cursors.add(await readCursor())
     await app.page.clock.runFor(100)
   }
-  assert.equal(cursors.size, 6, 'the start, the timeout, and two rounds of requests and replies')
+  assert.equal(
+    cursors.size,
+    8,
+    'the start, the crash, the timeout, two rounds of requests and replies, and the restart',
+  )
   assert.equal(await app.page.locator('.player-stage').getAttribute('aria-busy'), 'false')
 })
 

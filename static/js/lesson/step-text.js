@@ -276,9 +276,9 @@ function renderWhatIf(app, { scenario, plan, index }) {
   const hidden = scenario.sections.at(-1)?.hide ?? scenario.hide ?? []
   const hidesElections = hidden.includes('terms') || hidden.includes('roles')
   if (!isLesson(scenario) || hidesElections || scenario.challenge) return null
-  if (!branch || disabledReason || view.branch !== SCRIPT_BRANCH) return null
+  if (!branch || disabledReason || !isOnScriptBranch(view)) return null
   const reply = scenario.name !== FINAL_TEST && findDecidingReply(branch.journal, plan.range(index)?.to ?? 0)
-  if (!reply) return null
+  if (!reply || branch.journal.message(reply.message).created < plan.findRunStart(index)) return null // The reader did not see a setup.
   const onclick = () => {
     app.showSessionScreen('playground')
     void startWhatIf(app, [{ do: 'drop', message: reply.message }])

@@ -71,7 +71,11 @@ export function listStops(run, { from, to, followsQuestion = false }) {
   const rest = journal.events(last?.seq ?? from, to).filter(e => e.k !== 'section')
   if (rest.some(e => !last || needsOwnStop(e, last, journal))) stops.push({ seq: to, moments: [], event: 0 })
   else if (last) last.seq = to
-  for (const stop of stops) stop.isIdea ||= stop.moments.some(({ kind }) => SURPRISES.has(kind))
+  for (const [i, stop] of stops.entries()) {
+    // If the same happens at several nodes in a row, one look after the last of them is enough.
+    const repeats = (/** @type {string} */ kind) => stops[i + 1]?.moments.some(next => next.kind === kind)
+    stop.isIdea ||= stop.moments.some(({ kind }) => SURPRISES.has(kind) && !repeats(kind))
+  }
   return stops
 }
 
@@ -116,7 +120,14 @@ function listAnchors({ journal, landmarks }, from, to, followsQuestion) {
     .map(seq => journal.event(seq))
   const decisions = keyEvents.filter(e => isNotableDecision(e, journal))
   const texts = decisions.map(e => captionOf(journal, e.n)?.text)
-  for (const [i, e] of decisions.entries()) if (texts[i] !== texts[i - 1]) addStop(e.n).isIdea = true
+  for (const e of decisions.filter((_, i) => texts[i] !== texts[i - 1])) {
+    const stop = addStop(e.n)
+    // A leader that steps down during a successful election, or that crashes, does only what the key moment implies.
+    const yieldsToWinner =
+      leaderStepsDown(e, journal) && moments.some(({ kind, first, seq }) => kind === 'win' && first < e.n && e.n < seq)
+    const isRoutine = stop.moments.length > 0 || yieldsToWinner
+    stop.isIdea ||= !isRoutine || deviationTexts(e).length > 0
+  }
   for (const response of keyEvents.filter(e => isClient(e.at ?? 0))) {
     const followsStop = [...stops.keys()].some(seq => seq < response.n && journal.event(seq).a === response.a)
     if (!followsStop) addStop(response.n).isIdea ||= followsQuestion
