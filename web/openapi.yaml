@@ -1745,6 +1745,11 @@ components:
         results: {type: array, items: {$ref: "#/components/schemas/ExpectationResult"}, description: "The results of the scenario's expectations, if the run follows the scenario's steps."}
         questions: {type: array, items: {$ref: "#/components/schemas/AskedQuestion"}, description: "The scenario's questions that were reached, if the run follows the scenario's steps."}
         tasks: {type: array, items: {$ref: "#/components/schemas/ReachedTask"}, description: "The scenario's tasks that were reached. Omitted if there are none."}
+        run: {type: integer, description: "The number of the scenario's run that this object describes. Omitted for the first run."}
+        otherRuns:
+          type: array
+          description: The runs of the sections that start over, in the form of this object. They have no scenario, and their failures and errors are in this object's lists.
+          items: {type: object}
         attempt:
           description: The attempt at the scenario's challenge, or null if the run does not continue from the challenge's setup.
           oneOf: [{$ref: "#/components/schemas/Attempt"}, {type: "null"}]
@@ -2099,6 +2104,12 @@ components:
                   stage: {type: string, enum: [cluster, diagram], description: The view to show beside the text. Omitted if the author did not choose one.}
                   hide: {type: array, items: {type: string}, description: "If present, replaces the scenario's list."}
                   show: {type: array, items: {type: string}, description: "If present, replaces the scenario's list."}
+                  startOver:
+                    type: object
+                    description: Present if the section begins a new run. In a session, run number n is the branch with the ID n, which has no parent.
+                    required: [steps]
+                    properties:
+                      steps: {type: array, items: {type: string}, description: The text of each step that sets up the position.}
                   fix:
                     type: object
                     description: A change of rules that prevents the failure of the steps so far, with an explanation in Markdown. Omitted if the section has none.

@@ -17,6 +17,7 @@ sections:
       - crash: N-1
   - title: Five nodes
     text: N-5 leads.
+    hide: [terms]
     startOver:
       nodes: 5
       rules: {commitNeedsMajority: false}
@@ -48,7 +49,7 @@ serverTest('routine moments play on one press, and the next part shows only its 
   await app.primaryButton.click()
   await app.waitForText('Does N-5 commit alone?')
   await waitForNodes(app, 5)
-  assert.doesNotMatch(String(await app.page.locator('.player-stage').textContent()), /wins|crashes/)
+  assert.doesNotMatch(String(await app.page.locator('.player-stage').textContent()), /wins|crashes|term 1/)
 
   await app.button('Back').click()
   await waitForNodes(app, 3)
@@ -57,6 +58,8 @@ serverTest('routine moments play on one press, and the next part shows only its 
   await app.primaryButton.click()
   await app.leaveStep()
   await app.page.locator('rp-comparison').waitFor()
+  await app.leaveStep()
+  await app.waitForText('1 of 1 first answers correct')
 })
 
 serverTest('a presentation continues with the next run', async (openPage, server) => {

@@ -5,6 +5,7 @@
  */
 
 import { isLesson } from './scenario-kind.js'
+import { findScriptBranch, listBranchSections } from './script-branches.js'
 
 /** @import { DiagramModel } from '../../diagram/diagram.js' */
 
@@ -59,8 +60,9 @@ export function getDisplay({ view, branch, isRecording }) {
   if (isPlayground) return PLAIN_DISPLAY
   if (!scenario) return { ...PLAIN_DISPLAY, show: DEFAULT_SHOW, usesQuorums: true }
   const reached = branch?.landmarks.sections.findLastIndex(({ seq }) => seq <= view.cursor) ?? -1
-  const current = scenario.sections.filter(({ title }) => title)[reached]
-  const section = current ?? scenario.sections[0]
+  const inRun = listBranchSections(scenario, findScriptBranch(view))
+  const current = inRun.filter(({ title }) => title)[reached]
+  const section = current ?? inRun[0]
   const lessonKey = isLesson(scenario) ? findFirstKey(scenario) : ''
   /** @param {typeof current} any */
   const listShown = any => any?.show ?? scenario.show ?? (lessonKey ? [] : DEFAULT_SHOW)
