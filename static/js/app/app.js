@@ -22,7 +22,15 @@ import { phraseWhyQuestion } from '../model/why/why-question.js'
 import { Session, isSessionMissing } from './session/session.js'
 import { AUTHOR_NOTICE, SESSION_DEFAULTS, countDeliverable } from './store.js'
 import { canResumeSession, readHistoryPosition } from './navigation/player-history.js'
-import { currentHash, formatRoute, navigate, parseRoute, parseViewMode, selectsPlayer } from './navigation/route.js'
+import {
+  currentHash,
+  formatRoute,
+  navigate,
+  omitPart,
+  parseRoute,
+  parseViewMode,
+  selectsPlayer,
+} from './navigation/route.js'
 import { getViewMode, parseView, restoreView } from './sharing/shared-view.js'
 import { Viewer } from './viewer.js'
 
@@ -288,10 +296,10 @@ export class App extends Viewer {
   #beginOpening(page) {
     this.closeSession()
     this.store.set({ ...SESSION_DEFAULTS, page, session: '', key: '' })
-    const originalHash = location.hash
+    const originalHash = omitPart(location.hash)
     const count = ++this.#openingCount
     // The user may have left and come back, in which case a later request opens the same address.
-    return () => location.hash === originalHash && this.#openingCount === count
+    return () => omitPart(location.hash) === originalHash && this.#openingCount === count
   }
 
   /**

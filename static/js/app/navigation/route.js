@@ -85,13 +85,17 @@ export const selectsPlayer = url => Boolean(queryParam(url, 'view', ['player']))
 
 /**
  * Returns the URL fragment that identifies the current page. It is `location.hash`, except that it names the session
- * while a static site shows a link in its place (see address-bar.js), and that it omits a session's query.
+ * while a static site shows a link in its place (see address-bar.js), and that it omits the query of a session
+ * or a scenario.
  */
 export function currentHash() {
   const { session, key } = history.state?.run ?? {}
   if (session) return formatRoute({ page: 'session', session, key })
-  return location.hash.startsWith('#/s/') ? location.hash.split('?')[0] : location.hash
+  return location.hash.startsWith('#/s/') ? location.hash.split('?')[0] : omitPart(location.hash)
 }
+
+/** Returns a URL fragment without a scenario's query, which changes whenever the reader moves to another part. @param {string} hash */
+export const omitPart = hash => (hash.startsWith('#/scenario/') ? hash.split('?')[0] : hash)
 
 /** @param {string} hash @returns {Route} */
 export function parseRoute(hash) {
