@@ -1,7 +1,10 @@
 // Checks a lesson whose second part starts over, in the player and in the other screens that show a lesson.
 
 import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
 import { createSession, serverTest } from './harness.js'
+import { ScenarioEditor } from './scenario-editor.js'
+import { BINARY } from './server.js'
 
 /** @import { AppPage } from './app-page.js' */
 
@@ -72,4 +75,43 @@ serverTest('a presentation continues with the next run', async (openPage, server
   await app.waitForText('Part 2 of 2 · Five nodes')
   await app.page.keyboard.press('ArrowRight')
   await app.waitForText('Does N-5 commit alone?')
+})
+
+serverTest('a handout steps into the next run, and prints both', async (openPage, server) => {
+  const body = execFileSync(BINARY, ['export', '--format', 'html', '-'], {
+    input: source,
+    encoding: 'utf8',
+    stdio: 'pipe',
+  })
+  const app = await openPage({}, `${server.url}/#/learn`)
+  await app.page.route('**/handout.html', route => route.fulfill({ contentType: 'text/html', body }))
+  await app.page.goto(`${server.url}/handout.html`)
+  await app.leaveStep()
+  await app.waitForText('Does N-5 commit alone?')
+  await waitForNodes(app, 5)
+  await app.page.evaluate(() => dispatchEvent(new Event('beforeprint')))
+  assert.match(String(await app.page.locator('rp-print-view').textContent()), /Three nodes[^]*Five nodes[^]*Answer key/)
+  await app.button('Show the whole run').click()
+  await app.button('Run 1').click()
+  await waitForNodes(app, 3)
+})
+
+serverTest('the editor’s form writes a fresh position, and previews its run', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/write`)
+  const editor = new ScenarioEditor(app)
+  await editor.showYaml()
+  await editor.textarea.fill(
+    'title: T\nsections:\n  - title: A\n    steps: [{crash: N-1}]\n  - title: B\n    steps: []\n',
+  )
+  await editor.waitForStatus('6 events')
+  await editor.showOutline()
+  await app.button('Actions for section 2').click()
+  await app.menuItem('Start over from a fresh position…').click()
+  await editor.menu('Number of nodes').selectOption('5')
+  await app.button('Add a step from a list').click()
+  await editor.menu('What happens').selectOption('… crashes')
+  await app.page.locator('.step-sentence select').first().selectOption('N-5')
+  await editor.saveForm()
+  assert.match(await editor.text(), /startOver:[^]*nodes: 5[^]*crash: .*N-5/)
+  await app.waitForText(/^event \d+ of 7$/)
 })

@@ -165,14 +165,20 @@ test('the status text summarizes events, expectations and violations', () => {
     return statusText(scenarioText)
   }
   assert.equal(status({ results: [held, held] }), '2 events; all 2 expectations passed')
-  assert.equal(status({ results: [held, failed], failures: ['a'] }), '1 of 2 expectations failed')
+  assert.equal(
+    status({ results: [held, failed], failures: ['f:1:2: expected after event 2: a'] }),
+    '1 of 2 expectations failed',
+  )
   assert.equal(
     status({ failures: ['f: unexpected invariant violation: b'] }),
     '2 events; unexpected invariant violation',
   )
   assert.equal(status({ failures: ['f:3:5: the answer A is marked as correct'] }), '2 events; 1 other check failed')
   assert.equal(
-    status({ results: [failed], failures: ['a', 'f: unexpected invariant violation: b'] }),
+    status({
+      results: [failed],
+      failures: ['f:1:2: expected after event 2: a', 'f: unexpected invariant violation: b'],
+    }),
     '1 of 1 expectations failed; unexpected invariant violation',
   )
 })
@@ -182,7 +188,7 @@ test('an error in a step does not hide an earlier failed expectation', async () 
   const result = { section: 1, step: 1, event: 1, text: '' }
   const mistakes = [{ line: 9, column: 5, text: 'N-2 is not the leader' }]
   for (const [results, failures, status] of /** @type {const} */ ([
-    [[false, true], ['a'], '1 error; 1 of 2 expectations failed'],
+    [[false, true], ['f:1:2: expected after event 2: a'], '1 error; 1 of 2 expectations failed'],
     [[true], [], '1 error'],
   ])) {
     scenarioText.setText(status)

@@ -615,28 +615,10 @@ export class App extends Viewer {
     )
   }
 
-  /**
-   * Shows another branch at its last event. Switching to the compared branch closes the comparison.
-   * @param {number} id
-   */
+  /** Also closes a comparison with that branch. @override @param {number} id */
   switchBranch(id) {
-    this.playback.pause()
-    this.navigationCount++
     if (id === this.store.view.comparedBranch) this.compareWith(0)
-    this.store.set({
-      branch: id,
-      followEnd: true,
-      explanation: null,
-      keyEvents: null,
-      selection: this.#getSelectionForBranchSwitch(),
-    })
-    this.store.set({ cursor: this.store.length })
-  }
-
-  /** Returns the selection if it is a node. A selected message or event may not exist on another branch. */
-  #getSelectionForBranchSwitch() {
-    const { selection } = this.store.view
-    return selection?.kind === 'node' ? selection : null
+    super.switchBranch(id)
   }
 
   /**

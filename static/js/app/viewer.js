@@ -48,6 +48,29 @@ export class Viewer {
     this.store.set({ cursor, followEnd: cursor >= this.store.length, undoneEvent: null })
   }
 
+  /**
+   * Shows another branch at its last event. Switching to the compared branch closes the comparison.
+   * @param {number} id
+   */
+  switchBranch(id) {
+    this.playback.pause()
+    this.navigationCount++
+    this.store.set({
+      branch: id,
+      followEnd: true,
+      explanation: null,
+      keyEvents: null,
+      selection: this.#getSelectionForBranchSwitch(),
+    })
+    this.store.set({ cursor: this.store.length })
+  }
+
+  /** Returns the selection if it is a node. A selected message or event may not exist on another branch. */
+  #getSelectionForBranchSwitch() {
+    const { selection } = this.store.view
+    return selection?.kind === 'node' ? selection : null
+  }
+
   /** Moves the cursor to the end of the run. */
   async skipToEnd() {
     this.seek(this.store.length)

@@ -32,7 +32,7 @@ const NAMES = {
   step: 'step',
   question: 'question',
   task: 'task',
-  startOver: 'fresh position',
+  startOver: 'starting position',
   fix: 'fix',
   challenge: 'challenge',
 }

@@ -80,7 +80,11 @@ class RecordedRun extends Component {
     const select = (/** @type {string} */ id) => void showRun(this.app, Number(id))
     return (
       runs.length > 1 &&
-      h('div', { key: 'runs' }, segmentedControl('Run', Object.fromEntries(runs), String(this.state.branch), select))
+      h(
+        'div',
+        { class: 'recorded-runs', key: 'runs' },
+        segmentedControl('Run', Object.fromEntries(runs), String(this.state.branch), select),
+      )
     )
   }
 

@@ -55,6 +55,7 @@ export async function showRun(app, id) {
     const editor = /** @type {import('../app.js').App} */ (app) // Only a session has an unplayed run.
     if (!(await editor.request({ do: 'script', branch: id, to: 'step' })) || store.view.session !== session) return
   }
-  store.set({ branch: id, comparedBranch: 0, selection: null, explanation: null, keyEvents: null })
+  store.set({ comparedBranch: 0, selection: null })
+  app.switchBranch(id)
   app.seek(id > 1 ? (store.branch?.landmarks.sections[0]?.seq ?? 0) : 0)
 }
