@@ -53,6 +53,12 @@ import { findScriptOfStep, isOnScriptBranch } from '../app/teaching/script-branc
 /** A step has at most this many choices, task buttons, glossary links and folds of the diagram, which keeps the screen to ten controls. */
 const MAX_TEXT_CONTROLS = 5
 
+/** The experiment that a built-in lesson's last screen links to, by the lesson's name. */
+const FOLLOW_UP_EXPERIMENTS = new Map([
+  ['split-vote', { name: 'failover', label: 'Measure how the election timeout affects failover time' }],
+  ['stale-leader', { name: 'availability', label: 'Measure the outages that one-way links cause' }],
+])
+
 /** @param {App} app @param {StepContext} context */
 export function renderStepText(app, context) {
   const { scenario, plan, index } = context
@@ -226,6 +232,7 @@ function renderEnd(app, context) {
   const { branch } = app.store
   const missed = listFirstAnswers(app, context).filter(({ isCorrect }) => !isCorrect)
   const whatIf = !app.store.isRecording && renderWhatIf(app, context)
+  const experiment = FOLLOW_UP_EXPERIMENTS.get(scenario.name)
   return [
     renderRemainingWork(app, context),
     scenario.takeaway && h('p', { class: 'player-takeaway' }, renderInline(scenario.takeaway, scenario)),
@@ -242,8 +249,7 @@ function renderEnd(app, context) {
         branch.info.stopReason,
       ),
     renderViolationLink(app),
-    scenario.name === 'split-vote' &&
-      h('p', null, h('a', { href: '#/experiment/failover' }, 'Measure how the election timeout affects failover time')),
+    experiment && h('p', null, h('a', { href: `#/experiment/${experiment.name}` }, experiment.label)),
     !app.store.isRecording &&
       !whatIf &&
       h('p', { class: 'muted' }, 'To continue this run on your own, open it in the playground.'),
