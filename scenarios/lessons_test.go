@@ -103,14 +103,19 @@ func (q *openQuestion) check(t *testing.T, p *lang.Player) {
 	}
 }
 
+// listAskedQuestions plays every run of the named scenario and returns its questions.
+func listAskedQuestions(t *testing.T, name string) (asked []lang.AskedQuestion) {
+	t.Helper()
+	for _, run := range load(t, name).Runs() {
+		asked = append(asked, play(t, run).AskedQuestions()...)
+	}
+	return asked
+}
+
 // Every answer has its own feedback, and all texts are short enough for a phone screen.
 func TestLessonsExplainEveryAnswer(t *testing.T) {
 	for _, name := range append(scenarios.Lessons(), incidents()...) {
-		var asked []lang.AskedQuestion
-		for _, run := range load(t, name).Runs() {
-			asked = append(asked, play(t, run).AskedQuestions()...)
-		}
-		for _, q := range asked {
+		for _, q := range listAskedQuestions(t, name) {
 			feedback := []string{q.Explanation}
 			for _, c := range q.Choices {
 				feedback = append(feedback, c.Explanation)

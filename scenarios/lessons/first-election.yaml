@@ -12,8 +12,8 @@ sections:
   - title: All nodes start as followers
     stage: cluster
     text: |
-      A new cluster has no leader, so the nodes must hold an *election*. Each election begins a new, numbered
-      *term*. Every node starts as a follower in term 0. It waits to hear from a leader, but only until its *election
+      A new cluster has no leader, so the nodes must hold an *election*. Each election begins a new, numbered *term*. A
+      node's *currentTerm* starts at 0 and never falls. A follower waits to hear from a leader, but only until its *election
       timeout*.
     steps:
       - expect:
@@ -27,6 +27,7 @@ sections:
       N-1 times out first. It moves to term 1, becomes a *candidate* and *votes* for itself. It then asks the other two
       nodes for their votes, in *RequestVote* messages. Every message carries its sender's term, here t1, and a node that
       sees a higher term adopts it.
+    highlight: [N-1]
     tests: [election timeout, leader election]
     steps:
       - timeout: N-1
@@ -35,19 +36,11 @@ sections:
           term: {N-1: 1, N-2: 0, N-3: 0}
           vote: {N-1: N-1}
           pending: 2
-  - title: Reading a sequence diagram
-    stage: diagram
-    text: |
-      This is the same moment as a *sequence diagram*. Each node has a vertical line, time runs downward, and each arrow
-      is a message. The horizontal blue line marks the present. N-1's two requests are below it, still
-      in flight. The numbers on the left count events.
-    steps:
-      - expect: {pending: 2}
   - title: A race for votes
     stage: cluster
     text: |
-      Each node is a *voter*, with one vote per term. A candidate counts a vote when the reply reaches it, and wins with a majority. But
-      any follower can time out, and the network can delay or lose messages.
+      Each node is a *voter* with one vote per term, which it records in *votedFor*. A candidate wins when replies bring it
+      a majority. But any follower can time out, and messages can be late.
     tests: [leader election, majority]
     steps:
       - task:
@@ -59,7 +52,7 @@ sections:
             - description: N-1 gets no other vote in term 1
               expect: {some: [A, B], vote: {A: N-1, B: N-1}, term: {A: 1, B: 1}}
               when: never
-          allowed: {timeout: 1, deliver: any, drop: any, delay: any, drain: any}
+          allowed: {timeout: 1, deliver: any, drop: any, delay: any, heartbeat: any, drain: any}
           solution:
             - timeout: N-3
             - deliver: {from: N-3, to: N-2}
@@ -110,7 +103,7 @@ sections:
             - incorrect: Yes, N-2 can vote a second time
               explanation: Then term 1 would have two leaders, which could put different commands at the same index.
               outcome: {leaders: [N-1, N-3]}
-            - incorrect: Yes, N-2 can move its vote back to N-1
+            - incorrect: Yes, N-2 can move its vote to N-1
               explanation: N-3 has already counted that vote and is acting as the leader.
               outcome: {vote: {N-2: N-1}}
             - correct: No, any majority includes a used vote
@@ -123,20 +116,18 @@ sections:
   - title: Replacing the leader
     stage: cluster
     text: |
-      A leader's heartbeats tell the followers who leads, and keep them from timing out. But N-3 has crashed, so N-1 has
-      timed out and started term 2. Its request is on the way to N-2, which voted for N-3.
+      A leader's heartbeats keep its followers from timing out. But N-3 has crashed, so N-1 has timed out and started term
+      2. Its request is on the way to N-2, which voted for N-3.
     highlight: [{from: N-1, to: N-2}]
     tests: [terms]
     steps:
-      - heartbeat: N-3
-      - drain
       - crash: N-3
       - timeout: N-1
       - question:
           prompt: Will N-2 vote for N-1?
           choices:
             - incorrect: No, it has already used its vote
-              explanation: That vote was for term 1. If a vote lasted forever, the cluster could never replace a crashed leader.
+              explanation: That vote was for term 1, and does not carry over. If a vote lasted forever, the cluster could never replace a crashed leader.
               outcome: {vote: {N-2: N-3}}
             - incorrect: Not until it knows that N-3 is down
               explanation: N-2 can never know that, because a crashed node and a slow one look alike.
@@ -149,8 +140,8 @@ sections:
   - title: Two messages in flight
     stage: diagram
     text: |
-      N-2 has moved to term 2 and handled the request. Two messages are now in flight, and a network can deliver them in
-      either order.
+      This is the same run as a *sequence diagram*. Each node has a vertical line, time runs downward, and each arrow is a
+      message. The horizontal blue line marks the present. Two messages are still in flight.
     tests: [leader election, majority]
     steps:
       - question:
@@ -160,31 +151,4 @@ sections:
           explanation: This reply carries N-2's vote. With its own, N-1 has two of three, so it does not need the crashed node.
           incorrect: That message only asks N-3 for its vote, and N-3 is down. A vote counts only when it reaches the candidate.
       - deliver: {from: N-2, to: N-1}
-      - expect: {leaders: N-1, log: {N-1: [1 no-op, 2 no-op]}}
-  - title: Another term
-    stage: cluster
-    text: |
-      N-1 won term 2 with N-2's vote. Then N-1 crashed too, and restarted as a follower, as every node does. It is about
-      to time out and start term 3.
-    steps:
-      - drain
-      - crash: N-1
-      - restart: N-1
-      - expect: {roles: {N-1: follower}, vote: {N-2: N-1}, term: {N-2: 2, N-1: 2}}
-      - question:
-          prompt: Does N-1 have to ask N-2 again?
-          checkAfter: 1
-          choices:
-            - incorrect: No, N-2's vote carries over
-              explanation: N-2 may give its vote in term 3 to another candidate. If the old vote counted too, both could win.
-              outcome: {elected: N-1}
-            - correct: Yes, a vote is for one term only
-              explanation: Each term is a separate election, so N-1 needs a new majority. A node's term only ever rises, even across a restart.
-              outcome: {roles: {N-1: candidate}, term: {N-1: 3}}
-            - incorrect: No, a former leader needs no votes
-              explanation: Another node could have been elected while N-1 was down.
-              outcome: {leaders: N-1}
-      - timeout: N-1
-      - deliver: {from: N-1, to: N-2}
-      - deliver: {from: N-2, to: N-1}
-      - expect: {leaders: N-1, term: {N-2: 3, N-1: 3}, violations: none}
+      - expect: {leaders: N-1, log: {N-1: [1 no-op, 2 no-op]}, violations: none}

@@ -5,7 +5,7 @@ description: |
   Two successive leaders write different entries at the same indexes. This lesson shows how the AppendEntries
   consistency check finds the conflict, when a follower truncates its log, and how log replication copes with a delayed
   message (§5.3).
-takeaway: A follower truncates its log only at an entry that conflicts with the leader's, and advances its commit index only over entries that it has checked.
+takeaway: A follower checks the preceding entry, truncates its log only at a conflict, appends what is new, and advances its commitIndex only over entries that it has checked.
 intro: false
 tags: [replication, recovery]
 rules: {leaderNoOp: false, maxEntries: 10}
@@ -72,47 +72,60 @@ sections:
               text: N-1 is the leader again. A leader never deletes its own entries, and it copies them to its followers.
               steps: [{drop: {from: N-1, all: true}}, {crash: N-1}, {restart: N-1}, {timeout: N-1}, drain]
       - expect: {leaders: N-2, log: [1 set x 1, 2 set x 3]}
-  - title: A longer conflict
-    stage: cluster
-    text: |
-      Watch N-2 get cut off and append three commands in term 2. Meanwhile, N-3 wins term 3 and commits two other commands
-      at indexes 3 and 4.
-    show: []
-    steps:
-      - heartbeat: N-2
-      - drain
-      - isolate: N-2
-      - request: {node: N-2, client: C-2, command: set x 4}
-      - request: {node: N-2, client: C-2, command: set x 5}
-      - request: {node: N-2, client: C-2, command: set x 6}
-      - timeout: N-3
-      - drain
-      - request: {node: N-3, command: set x 7}
-      - drain
-      - request: {node: N-3, command: set x 8}
-      - drain
-      - heartbeat: N-3
-      - drain
-      - expect: {commit: {N-1: 4, N-2: 2, N-3: 4}}
   - title: Safe entries
-    stage: diagram # The cluster's logs mark the committed entries, which would answer the question.
+    stage: cluster
+    startOver:
+      steps: # Edits leave every commitIndex at 0, because the marks on committed entries would answer the question.
+        - edit: {node: N-1, term: 3, append: [1 set x 1, 2 set x 3, 3 set x 7, 3 set x 8]}
+        - edit: {node: N-2, term: 2, append: [1 set x 1, 2 set x 3, 2 set x 4, 2 set x 5, 2 set x 6]}
+        - edit: {node: N-3, term: 3, append: [1 set x 1, 2 set x 3, 3 set x 7, 3 set x 8]}
+        - crash: N-3
     text: |
-      N-3 has crashed, and N-2 is reachable again. An entry is *safe* if every node that can win an election, now or later,
-      has it.
-    show: []
+      No future leader can lack a *safe* entry.
     steps:
-      - crash: N-3
-      - rejoin: N-2
-      - question: {puzzle: "1,2,3,3 1,2,2,2,2 1,2,3,3 crashed=3", ask: safety}
+      - question:
+          prompt: Which entries in N-2's log are safe?
+          puzzle: 1,2,3,3 1,2,2,2,2 1,2,3,3 crashed=3
+          ask: safety
       - timeout: N-1
       - drain: {until: elected}
-      - drain: {nodes: [N-3]}
-      - expect: {leaders: N-1, log: {N-2: [1, 2, 2 set x 4, 2 set x 5, 2 set x 6]}}
+      - expect: {leaders: N-1}
   - title: Same index, different term
     stage: cluster
+    startOver:
+      steps:
+        - timeout: N-1
+        - drain
+        - request: {node: N-1, command: set x 1}
+        - drain
+        - timeout: N-2
+        - drain
+        - request: {node: N-2, command: set x 3}
+        - drain
+        - heartbeat: N-2
+        - drain
+        - isolate: N-2
+        - request: {node: N-2, client: C-2, command: set x 4}
+        - request: {node: N-2, client: C-2, command: set x 5}
+        - request: {node: N-2, client: C-2, command: set x 6}
+        - timeout: N-3
+        - drain
+        - request: {node: N-3, command: set x 7}
+        - request: {node: N-3, command: set x 8}
+        - drain
+        - heartbeat: N-3
+        - drain
+        - crash: N-3
+        - rejoin: N-2
+        - timeout: N-1
+        - drain: {until: elected}
+        - drain: {nodes: [N-3]}
     text: |
-      N-1 has won term 4. Its first heartbeat names N-1's last entry: prevLogIndex is 4, and prevLogTerm is 3.
-    tests: [consistency check]
+      N-1 leads term 4. Its first heartbeat names its last entry: prevLogIndex is 4, and prevLogTerm is 3. It also carries
+      N-1's commitIndex, which is 4. N-2's commitIndex is 2.
+    show: [logComparison, commitIndex]
+    highlight: [{from: N-1, to: N-2}]
+    tests: [consistency check, follower commit index]
     steps:
       - question:
           prompt: What will N-2 do?
@@ -120,85 +133,63 @@ sections:
             - incorrect: Accept, because it has an entry 4
               explanation: N-1 would take that as proof that the logs match, and would append to a log that differs from its own.
               outcome: {notes: {N-2: heartbeat-received}}
-            - correct: Reject, as its entry 4 differs
-              explanation: The check compares the term as well as the index. N-1 will lower nextIndex and try one entry earlier.
-              outcome: {notes: {N-2: prev-conflict}}
-            - incorrect: Make N-1 adopt N-2's older entries
-              explanation: Entries flow only from the leader. A leader never deletes or overwrites its own entries, which is *Leader Append-Only*.
-              outcome: {log: {N-1: [1, 2, 2, 2, 2]}}
-      - deliver: {from: N-1, to: N-2}
-      - expect: {log: {N-2: [1, 2, 2, 2, 2]}}
-  - title: Entries that are not checked yet
-    stage: cluster
-    text: |
-      N-1's second attempt names entry 3 from term 3, so it will fail the check too. Like every AppendEntries, it carries
-      the leader's commit index, which is 4. N-2's commit index is 2.
-    show: [logComparison, commitIndex]
-    tests: [follower commit index]
-    steps:
-      - deliver: {from: N-2, to: N-1}
-      - question:
-          prompt: What will N-2's commit index be afterward?
-          choices:
-            - incorrect: 4, copied from the leader
+            - correct: Reject, and keep its commitIndex at 2
+              explanation: The check compares terms too. A follower adopts the leader's commitIndex only as far as the message proves that the logs match.
+              outcome: {notes: {N-2: prev-conflict}, commit: {N-2: 2}}
+            - incorrect: Reject, but raise commitIndex to 4
               explanation: N-2 would apply its own entries 3 and 4 and set x to 5, while the committed entries set x to 8.
               outcome: {commit: {N-2: 4}}
-            - incorrect: 3, the index that the message names
-              explanation: N-2's entry 3 is `set x 4`, which was never committed.
-              outcome: {commit: {N-2: 3}}
-            - correct: 2, as before
-              explanation: The commit index refers to the leader's log. A follower adopts it only as far as the message proves that the logs match.
-              outcome: {commit: {N-2: 2}}
       - deliver: {from: N-1, to: N-2}
-      - expect: {commit: {N-2: 2}, stateMachine: {N-2: {x: 3}}, notes: {N-2: prev-conflict}}
+      - expect: {log: {N-2: [1, 2, 2, 2, 2]}, stateMachine: {N-2: {x: 3}}}
   - title: The logs meet
     stage: cluster
     text: |
-      The third attempt names entry 2, and passes. N-2 *truncates* its log at the first conflict, deleting that entry and
-      all later ones. It stores the leader's entries, and only then raises its commit index. (To get here sooner, many
-      systems back up a whole term per rejection.)
+      N-1 backs up until the check passes, at entry 2. (Many systems back up a whole term at a time.) N-2 *truncates* its
+      log at the first conflict, stores N-1's entries, and only then raises its commitIndex. A leader never changes its own
+      entries, which is *Leader Append-Only*.
     show: [logComparison, commitIndex]
+    highlight: [N-2, {node: N-2, index: 3}]
     tests: [log repair]
     steps:
+      - drain: {nodes: [N-1]}
+      - deliver: {from: N-1, to: N-2}
       - drain: {nodes: [N-1]}
       - deliver: {from: N-1, to: N-2}
       - expect: {log: {N-2: [1, 2, 3 set x 7, 3 set x 8]}, commit: {N-2: 4}, stateMachine: {N-2: {x: 8}}}
   - title: A late copy
     stage: cluster
+    startOver:
+      steps:
+        - timeout: N-1
+        - drain
+        - request: {node: N-1, command: set x 1}
+        - drain
+        - request: {node: N-1, command: set x 2}
+        - delay: {from: N-1, to: N-2}
+        - heartbeat: {node: N-1, to: N-2}
+        - drain
+        - request: {node: N-1, command: set x 3}
+        - drop: {from: N-1, to: N-3}
+        - drain
+        - release: {from: N-1, to: N-2}
     text: |
-      N-1 sent entries 3 and 4 a second time, and the network delayed that copy. Since then, N-1 has committed entry 5 with
-      N-2's acknowledgment. The old copy, with prevLogIndex 2, is now arriving.
-    highlight: [{from: N-1, to: N-2}, {node: N-2, index: 5}]
+      Entry 3 is committed, and only N-1 and N-2 store it. Now an old, delayed AppendEntries reaches N-2. It has
+      prevLogIndex 1 and carries only entry 2.
+    highlight: [{from: N-1, to: N-2}, {node: N-2, index: 3}]
     tests: [delayed AppendEntries]
     steps:
-      - heartbeat: {node: N-1, to: N-2}
-      - delay: {from: N-1, to: N-2}
-      - drain
-      - request: {node: N-1, command: set x 9}
-      - drain
-      - release: {from: N-1, to: N-2}
-      - expect: {commit: {N-1: 5}, log: {N-2: [1, 2, 3, 3, 4 set x 9]}}
+      - expect: {commit: {N-1: 3}, log: {N-2: [1, 1, 1], N-3: [1, 1]}}
       - question:
           prompt: What will N-2 do with its log?
           choices:
             - incorrect: Replace everything after prevLogIndex
-              explanation: That would delete entry 5, which is committed. Only N-1 would still have it, so the other two could elect a leader without it.
-              outcome: {log: {N-2: [1, 2, 3, 3]}}
-            - incorrect: Append the two entries at the end
-              explanation: An entry has the same index in every log. Appending these again would apply both commands twice.
-              outcome: {log: {N-2: [1, 2, 3, 3, 4, 3, 3]}}
+              explanation: That would delete entry 3, which is committed. Only N-1 would still have it, so the other two could elect a leader without it.
+              outcome: {log: {N-2: [1, 1]}}
+            - incorrect: Append the entry at the end
+              explanation: An entry has the same index in every log. Appending this one again would apply its command twice.
+              outcome: {log: {N-2: [1, 1, 1, 1]}}
             - correct: Leave it unchanged
-              explanation: N-2 already has these entries. Nothing conflicts, so it deletes nothing, and it acknowledges them again.
-              outcome: {log: {N-2: [1, 2, 3, 3, 4]}, notes: {N-2: already-stored}}
-      - deliver: {from: N-1, to: N-2}
-      - expect: {log: {N-2: same as N-1}}
-  - title: Repeating a message is harmless
-    stage: cluster
-    text: |
-      The late reply acknowledges only entry 4, so N-1 keeps matchIndex at 5. One procedure handles missing, conflicting
-      and repeated entries: check the preceding entry, truncate only at a conflict, and append what is new. It never deletes
-      a committed entry, because the leader has them all.
-    show: [progress]
-    steps:
-      - deliver: {from: N-2, to: N-1}
-      - expect: {matchIndex: {N-1: {N-2: 5}}, violations: none}
+              explanation: Nothing conflicts, so N-2 deletes nothing. It acknowledges entry 2 again, and N-1 keeps its matchIndex for N-2 at 3.
+              outcome: {log: {N-2: [1, 1, 1]}, notes: {N-2: already-stored}}
+      - drain
+      - expect: {log: {N-2: same as N-1}, matchIndex: {N-1: {N-2: 3}}, violations: none}

@@ -22,10 +22,10 @@ sections:
     stage: cluster
     show: []
     text: |
-      x is 1 on all three nodes. The client has sent `set x 2`. N-1 has appended it as entry 2 and has sent it to both
-      followers. The entry is dashed, because N-1 has not applied it yet.
+      x is 1 on all three nodes. N-1 has appended `set x 2` as entry 2 and has sent it to both followers. The entry is
+      dashed, because N-1 has not applied it yet.
     hide: [terms, timers, commits]
-    highlight: [{node: N-1, index: 2}]
+    highlight: [{node: N-1, index: 2}, {from: N-1, to: N-2}]
     tests: [log replication]
     steps:
       - request: {node: N-1, command: set x 2}
@@ -33,7 +33,7 @@ sections:
       - question:
           prompt: What will N-2 do with the entry?
           choices:
-            - incorrect: Store it and set x to 2 right away
+            - incorrect: Store it and set x to 2
               explanation: The message does not say that entry 2 is permanent. Such an entry can still be replaced, but applying cannot be undone.
               outcome: {stateMachine: {N-2: {x: 2}}}
             - correct: Store it, but leave x at 1
@@ -49,7 +49,8 @@ sections:
     show: [quorums]
     hide: [terms, timers, commits]
     text: |
-      N-2 has stored entry 2 and replied “Success”. You are the network again, and this time you can also lose messages.
+      N-2 has stored entry 2 and replied “Success”. You are the network, which may delay, reorder, duplicate or lose
+      messages. A *heartbeat* makes N-1 send again.
     highlight: [{node: N-1, index: 2}]
     tests: [commit rule]
     steps:
@@ -62,7 +63,7 @@ sections:
             - description: No node applies the entry
               expect: {commit: {N-1: 2}}
               when: never
-          allowed: {deliver: any, drop: any, drain: any}
+          allowed: {deliver: any, drop: any, heartbeat: any, drain: any}
           solution:
             - deliver: {from: N-1, to: N-3}
             - drop: {from: N-2}
@@ -79,7 +80,7 @@ sections:
                 - drop: {from: N-3}
                 - drain
             - expect: {log: {N-3: [1]}, pending: {N-3: 0}}
-              text: The only message that carried the entry to N-3 is lost, so N-3's log still lacks it.
+              text: The message that carried the entry to N-3 is lost, so N-3's log still lacks it.
               steps:
                 - drop: {from: N-1, to: N-3}
       - expect: {commit: 1, log: [1, 1]}
@@ -98,8 +99,8 @@ sections:
   - title: Spreading the news
     stage: cluster
     text: |
-      A node applies entries up to its *commit index*, the last index that it knows is committed. No more commands are
-      coming, but even an idle leader regularly sends AppendEntries, called *heartbeats*. Here, you decide when.
+      A node's *commitIndex* is the last entry that it knows is committed. It applies entries until *lastApplied* catches
+      up. Even an idle leader regularly sends AppendEntries, called *heartbeats*. Here, you decide when.
     tests: [follower commit index]
     steps:
       - task:
@@ -147,35 +148,37 @@ sections:
             - incorrect: No, a majority is enough
               explanation: If N-3 stayed behind, it could not help to commit anything when N-2 fails, or take over with the same value of x.
               outcome: {log: {N-3: [1, 1]}}
-            - correct: Yes, N-1 sends it again
+            - correct: Yes, N-1 will send it again
               explanation: The leader resends an entry until the follower acknowledges it, even after it has responded to the client.
               outcome: {log: {N-3: [1, 1, 1 set x 3]}}
             - incorrect: Only if N-3 asks for it
               explanation: N-3 does not know that entry 3 exists, so it has nothing to ask for.
               outcome: none
       - heartbeat: N-1
-      - deliver: {from: N-1, to: N-3}
-      - deliver: {from: N-1, to: N-2}
+      - drain
       - expect: {log: [1, 1, 1 set x 3], stateMachine: {all: {x: 3}}}
   - title: The leader crashes first
     stage: cluster
+    startOver:
+      steps:
+        - timeout: N-1
+        - drain
+        - request: {node: N-1, command: set x 4}
+        - drain
     text: |
-      N-1 has committed `set x 4` and responded, but the followers' commit index is still 3. Before its next heartbeat,
-      N-1 will crash. N-2 will take over as leader, and the client will send it `add x 10`.
-    highlight: [{node: N-2, index: 4}, {node: N-3, index: 4}]
+      N-1 has committed `set x 4` and responded, but the followers' commitIndex is still 0. Suppose that N-1 crashes before
+      its next heartbeat. N-2 takes over as leader, and the client sends it `add x 10`.
+    highlight: [{node: N-2, index: 1}, {node: N-3, index: 1}]
     steps:
-      - drain
-      - request: {node: N-1, command: set x 4}
-      - drain
-      - expect: {responses: result x = 4, commit: {N-1: 4, N-2: 3, N-3: 3}}
+      - expect: {commit: {N-1: 1, N-2: 0, N-3: 0}}
       - question:
           prompt: Which result will the client get?
           choices:
-            - incorrect: 13, since no follower heard of the commit
-              explanation: The client was told that x is 4. What protects an entry is where it is stored, not which nodes have heard about that.
-              outcome: {responses: result x = 13}
-            - correct: 14, since entry 4 is still in the logs
-              explanation: A commit index covers all earlier entries. When N-2 commits entry 5, it applies entry 4 first.
+            - incorrect: 10, since no follower knew of the commit
+              explanation: The client was told that x is 4. A committed entry survives even if no other node has heard of the commit.
+              outcome: {responses: result x = 10}
+            - correct: 14, since entry 1 is still in the logs
+              explanation: A commitIndex covers all earlier entries. When N-2 commits entry 2, it applies entry 1 first.
               outcome: {responses: result x = 14}
             - incorrect: None, until N-1 restarts
               explanation: N-2 and N-3 are a majority, so they do not need N-1.
@@ -185,4 +188,4 @@ sections:
       - drain
       - request: {node: N-2, command: add x 10}
       - drain
-      - expect: {commit: {N-2: 5}, stateMachine: {N-2: {x: 14}}, violations: none}
+      - expect: {commit: {N-2: 2}, stateMachine: {N-2: {x: 14}}, violations: none}

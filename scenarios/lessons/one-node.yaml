@@ -4,7 +4,7 @@ summary: Commands in a log determine a value.
 description: |
   Raft keeps a service running when computers fail. This lesson starts with a single computer, and introduces the log
   that Raft copies to the others (§2).
-takeaway: The same commands in the same order always produce the same value, so computers that agree on a log agree on the data.
+takeaway: The same commands in the same order produce the same value, so any node with a copy of the log can take over, and Raft keeps those copies identical.
 intro: false
 tags: [basics]
 nodes: 1
@@ -27,7 +27,7 @@ sections:
     stage: cluster
     text: |
       N-1 recorded the command as an *entry* in its *log*, at position 1, the entry's *index*. Then it *applied* the
-      command, which set x to 1. The next command, `add x 2`, is paused on its way.
+      command, which set x to 1. The next command, `add x 2`, is on its way.
     highlight: [{node: N-1, index: 1}]
     steps:
       - request: {node: N-1, command: add x 2, hold: request}
@@ -40,7 +40,7 @@ sections:
             - incorrect: Only the result, x = 3
               explanation: The node keeps the value of x separately. The log records how x got that value.
               outcome: {log: [1 set x 3]}
-            - correct: Both commands, in order
+            - correct: Both commands, oldest first
               explanation: A new entry goes at the end of the log, at the next index. The log is the history of x.
               outcome: {log: [1 set x 1, 1 add x 2]}
       - deliver: {from: C-1}
@@ -48,8 +48,8 @@ sections:
   - title: Two commands at once
     stage: cluster
     text: |
-      x is now 3. The first client has sent `add x 10`, and then the second, C-2, has sent `set x 5`. You are the network,
-      so nothing arrives until you deliver it.
+      x is now 3. One client has sent `add x 10`, and then the other has sent `set x 5`. You are the network, so nothing
+      arrives until you deliver it.
     steps:
       - request: {node: N-1, client: C-1, command: add x 10, hold: request}
       - request: {node: N-1, client: C-2, command: set x 5, hold: request}
@@ -83,6 +83,7 @@ sections:
     text: |
       N-1 has *crashed*: it has stopped, as in a power failure. A client has just sent the command `get x`, which asks
       for the value of x.
+    highlight: [N-1]
     steps:
       - crash: N-1
       - request: {node: N-1, command: get x, hold: request}
@@ -103,8 +104,8 @@ sections:
   - title: The node restarts
     stage: cluster
     text: |
-      N-1 has *restarted*. Its log survived, because N-1 had saved it to disk. But x was only in memory, so it is gone,
-      and no entry counts as applied. The client has sent `get x` again.
+      N-1 has *restarted*. Its log survived on disk. But its *state machine*, the part that applies commands, kept x only in
+      memory, so x is gone. The client has sent `get x` again.
     steps:
       - abandon: C-1
       - restart: N-1
@@ -114,22 +115,14 @@ sections:
       - question:
           prompt: What will the client learn this time?
           choices:
-            - incorrect: x is lost for good
+            - incorrect: x has been lost for good
               explanation: The value is gone, but the log still says how it came about.
               outcome: {stateMachine: {N-1: {}}}
-            - correct: x is 15, as before the crash
-              explanation: Before it responds, N-1 applies its entries again in index order. The same commands in the same order give the same value.
+            - correct: x is still 15
+              explanation: N-1 applies its log again. A state machine must be *deterministic*, with no clocks or random numbers, so it reaches the same value.
               outcome: {responses: result x = 15}
             - incorrect: x is 5 or 15, depending on the order
               explanation: The order was open only while the commands were in the network. Each of them now has a fixed index.
               outcome: {responses: result x = 5}
       - deliver: {from: C-1}
       - expect: {stateMachine: {N-1: {x: 15}}, applied: 5}
-  - title: Same log, same value
-    stage: cluster
-    text: |
-      The part of a node that applies commands is its *state machine*. It must be deterministic, with no clocks or random
-      numbers. Then any computer with a copy of this log reaches x = 15 and could stand in for N-1. Raft's job is to keep
-      such copies identical.
-    steps:
-      - expect: {stateMachine: {N-1: {x: 15}}, violations: none}

@@ -83,129 +83,113 @@ sections:
     text: |
       N-1 was a *stale leader*: it had been replaced but did not know it. A node rejects every request from an earlier
       term, so N-3, N-4 and N-5 rejected its heartbeat. Their replies carried term 2, and N-1 *stepped down* to follower.
+    highlight: [N-1]
     tests: [rejecting a stale leader, stepping down]
     steps:
       - expect: {roles: {N-1: follower, N-3: leader}}
-  - title: The network splits
+  - title: A stale leader with a majority
     stage: cluster
+    startOver:
+      steps:
+        - timeout: N-1
+        - drain
+        - heartbeat: N-1
+        - drain
+        - partition: [[N-1, N-2], [N-3, N-4, N-5]]
+        - timeout: N-3
+        - drain
+        - partition: [[N-1, N-2, N-5], [N-3, N-4]]
+        - request: {node: N-1, command: set x 1}
+        - drain: {nodes: [N-2]}
+        - drain: {nodes: [N-1]}
     show: [quorums]
     text: |
-      Only N-2 had acknowledged entry 3, `set x 1`, when a new partition cut off N-3 and N-4. Unaware, N-3 has appended entry 4,
-      `set x 2`, from a second client. It is sending both entries to N-4.
-    highlight: [{node: N-3, index: 4}]
-    tests: [network partition]
+      N-3 leads term 2, with the votes of N-4 and N-5. The stale leader, N-1, can reach N-2 and N-5, so its side has three
+      of the five nodes. It has sent them `set x 1`.
+    highlight: [{node: N-1, index: 2}, N-3, N-5, {from: N-1, to: N-5}]
+    tests: [network partition, majority, rejecting a stale leader]
     steps:
-      - heartbeat: N-3
-      - drain
-      - request: {node: N-3, command: set x 1}
-      - deliver: {from: N-3, to: N-2}
-      - deliver: {from: N-2, to: N-3}
-      - drop: {from: N-3, to: [N-1, N-4, N-5]}
-      - partition: [[N-1, N-2, N-5], [N-3, N-4]]
-      - request: {node: N-3, client: C-2, command: set x 2}
-      - heartbeat: N-3
+      - expect: {leaders: [N-1, N-3], log: {N-2: [1, 1 set x 1]}}
       - question:
-          prompt: Can N-3 commit entry 4 during the partition?
-          checkAfter: 7
+          prompt: Can N-1 commit `set x 1`?
           choices:
-            - incorrect: Yes, as soon as N-4 stores it
-              explanation: If the reachable nodes were enough, each side could commit a different command at index 4.
-              outcome: {commit: {N-3: 4}}
-            - correct: No, two nodes are not enough
-              explanation: A majority of five is three. While the partition lasts, the entry can reach only N-3 and N-4.
-              outcome: {commit: {N-3: at most 3}}
-            - incorrect: Yes, N-3 is still the leader
-              explanation: Winning an election lets a node propose entries. It does not let the node commit them on its own.
-              outcome: {commit: {N-3: 4}}
-      - deliver: {from: N-3, to: N-4}
-      - delay: {from: N-4, to: N-3}
-      - expect:
-          log: {N-3: [1, 2, 2 set x 1, 2 set x 2], N-4: [1, 2, 2, 2]}
-          responses: none
-  - title: The other side
-    stage: cluster
-    show: [quorums]
-    text: |
-      The other three nodes cannot tell whether N-3 has crashed or is only unreachable. Watch them elect N-2 in term 3.
-      N-2's voters and the nodes that store entry 3 are both majorities, so they must share a node.
-    highlight: [{node: N-2, index: 3}]
-    tests: [majority, terms]
-    steps:
-      - timeout: N-2
-      - drain: {until: {elected: N-2}}
-      - expect: {leaders: [N-2, N-3], term: {N-2: 3, N-3: 2}}
+            - incorrect: Yes, N-2's copy is enough
+              explanation: A majority of five is three. If two nodes were enough, each side could commit a different command at index 2.
+              outcome: {commit: {N-1: 2}, log: {N-5: [1, 2]}}
+            - correct: No, N-5 will reject it
+              explanation: Any majority includes one of N-3's voters, which rejects term 1. N-1 will step down, unable to tell its client the outcome.
+              outcome: {commit: {N-1: 1}, notes: {N-5: append-stale-term}}
+            - incorrect: Yes, N-5 will store the third copy
+              explanation: Two majorities always share a node. Consider which term that node is in, now that it has voted for N-3.
+              outcome: {log: {N-5: [1, 1]}}
+      - deliver: {from: N-1, to: N-5}
+      - expect: {log: {N-5: [1, 2]}, responses: none}
   - title: A late acknowledgment
     stage: cluster
+    startOver:
+      steps:
+        - timeout: N-1
+        - drain
+        - request: {node: N-1, command: set x 1}
+        - drain: {nodes: [N-1, N-3]}
+        - drop: {from: N-1, all: true}
+        - partition: [[N-1, N-2], [N-3, N-4, N-5]]
+        - request: {node: N-1, client: C-2, command: set x 2}
+        - heartbeat: N-1
+        - drain: {nodes: [N-2]}
     text: |
-      N-2 has committed its own log through index 4. Only now does N-4's delayed acknowledgment of entries 3 and 4, from
-      term 2, reach the stale leader, N-3.
-    highlight: [{from: N-4, to: N-3}]
+      N-3 has won term 2, but N-1 still leads term 1. N-1 knows that N-3 stores entry 2. Only now does N-2's acknowledgment
+      of entries 2 and 3 reach N-1.
+    highlight: [{from: N-2, to: N-1}]
     steps:
-      - drain
-      - release: {from: N-4, to: N-3}
-      - expect: {leaders: [N-2, N-3], commit: {N-2: 4, N-3: 2}}
+      - timeout: N-3
+      - drain: {nodes: [N-3, N-4, N-5]}
+      - expect: {leaders: [N-1, N-3], commit: {N-1: 1, N-3: 3}, matchIndex: {N-1: {N-3: 2}}, pending: 1}
       - question:
-          prompt: What will N-3 commit?
+          prompt: What will N-1 commit?
           choices:
             - incorrect: Nothing, because it is stale
-              explanation: N-3 acts only on what it knows, and this message from term 2 says nothing about term 3.
-              outcome: {commit: {N-3: 2}}
-            - correct: Only its entry 3
-              explanation: That is safe. A majority stored this entry before the election, and the new leader has it too.
-              outcome: {commit: {N-3: 3}, responses: result x = 1}
-            - incorrect: Its entries 3 and 4
-              explanation: Only two of the five nodes have ever stored N-3's entry 4, `set x 2`.
-              outcome: {commit: {N-3: 4}}
-      - deliver: {from: N-4, to: N-3}
-      - expect: {commit: {N-3: 3}, log: {N-2: [1, 2, 2 set x 1, 3]}}
-  - title: Back to one leader
-    stage: cluster
-    text: |
-      The partition heals, and N-3 steps down when it sees term 3. At that moment, it cannot tell the second client whether
-      `set x 2` will survive. That entry was never committed, so N-2's no-op replaces it at index 4.
-    highlight: [{node: N-3, index: 4}, {node: N-4, index: 4}]
-    tests: [stepping down]
-    steps:
-      - heal
-      - heartbeat: N-2
-      - drain
-      - expect: {leaders: N-2, log: [1, 2, 2 set x 1, 3 no-op], responses: {C-2: redirect N-2 (outcome unknown)}}
+              explanation: N-1 acts only on what it knows, and this message from term 1 says nothing about term 2.
+              outcome: {commit: {N-1: 1}}
+            - correct: Its entry 2, but not its entry 3
+              explanation: That is safe. A majority stored entry 2 in term 1, before the election, and the new leader has it too.
+              outcome: {commit: {N-1: 2}, responses: result x = 1}
+            - incorrect: Its entries 2 and 3
+              explanation: Only two of the five nodes store `set x 2`. Once the partition heals, N-3's no-op will replace it.
+              outcome: {commit: {N-1: 3}}
+      - deliver: {from: N-2, to: N-1}
+      - expect: {commit: {N-1: 2}, log: {N-3: [1, 1 set x 1, 2]}, violations: none}
   - title: A follower comes back
     stage: cluster
+    startOver:
+      nodes: 3
+      steps:
+        - timeout: N-1
+        - drain
+        - heartbeat: N-1
+        - drain
+        - isolate: N-3
     text: |
-      N-5 was cut off, timed out twice, and has reconnected in term 5. The other four nodes stayed connected throughout.
-      N-2's heartbeat is about to reach N-5.
-    highlight: [N-5]
+      N-3 was cut off, timed out, and has reconnected in term 2. N-1 and N-2 are a healthy majority in term 1. N-1's
+      heartbeat is about to reach N-3.
+    highlight: [{from: N-1, to: N-3}]
     tests: [disruption by a higher term]
     steps:
-      - isolate: N-5
-      - timeout: N-5
-      - timeout: N-5
-      - rejoin: N-5
-      - heartbeat: N-2
-      - drain: {nodes: [N-1, N-3, N-4]}
-      - drain: {nodes: [N-2]}
-      - expect: {leaders: N-2, term: {N-2: 3, N-5: 5}}
+      - timeout: N-3
+      - rejoin: N-3
+      - heartbeat: {node: N-1, to: N-3}
+      - expect: {leaders: N-1, term: {N-1: 1, N-3: 2}}
       - question:
-          prompt: Will N-2 lose its leadership?
+          prompt: Will N-1 lose its leadership?
           choices:
-            - incorrect: No, a majority still follows it
-              explanation: N-5's reply will carry term 5, and N-2 cannot tell whether that term already has a leader.
-              outcome: {leaders: N-2}
-            - incorrect: Yes, N-5 takes over with its higher term
-              explanation: A high term is not a win. N-5 has only its own vote.
-              outcome: {leaders: N-5}
+            - incorrect: No, it has a majority
+              explanation: N-3's reply will carry term 2, and N-1 cannot tell whether that term already has a leader.
+              outcome: {leaders: N-1}
+            - incorrect: Yes, N-3 takes over with its higher term
+              explanation: A high term is not a win. N-3 has only its own vote.
+              outcome: {leaders: N-3}
             - correct: Yes, and no node will lead
-              explanation: A leader steps down to follower on seeing any higher term, even if a majority still follows it.
+              explanation: Any higher term deposes a leader, so clients wait for an election. With *pre-vote*, N-3 would first have asked whether it could win.
               outcome: {leaders: none}
-      - deliver: {from: N-2, to: N-5}
-      - deliver: {from: N-5, to: N-2}
-      - expect: {leaders: none, term: {N-2: 5}}
-  - title: An unnecessary election
-    stage: diagram
-    text: |
-      Nothing committed was lost, but clients must wait for another election. So a connected majority does not guarantee a
-      stable leader. Many systems add *pre-vote*: a node first asks whether it could win, and raises its term only if a
-      majority agrees.
-    steps:
-      - expect: {leaders: none, stateMachine: {all: {x: 1}}, violations: none}
+      - drain
+      - expect: {leaders: none, term: {N-1: 2}, violations: none}

@@ -43,7 +43,7 @@ sections:
             - description: No other node wins first
               expect: &otherLeader {some: A, roles: {A: leader, N-4: follower}, term: {A: at least 2}}
               when: never
-          allowed: {drop: any, timeout: any, drain: any}
+          allowed: {drop: any, timeout: any, heartbeat: any, drain: any}
           solution:
             - drop: {to: N-3}
             - drop: {to: N-4}
@@ -80,7 +80,7 @@ sections:
           prompt: Does that break a promise to the client?
           outcome: none
           choices:
-            - incorrect: Yes, N-1 had accepted the command
+            - incorrect: Yes, N-1 had accepted it
               explanation: Appending a command promises nothing. Consider what the client has been told.
             - correct: No, it was never committed
               explanation: No majority stored it, so the client was never told that it succeeded. Raft protects only committed entries.
@@ -91,113 +91,109 @@ sections:
       - expect: {commit: 2, stateMachine: {all: {}}, violations: none}
   - title: This time, a majority
     stage: cluster
+    startOver:
+      steps:
+        - timeout: N-1
+        - drain
+        - request: {node: N-1, command: set x 1}
+        - drop: {from: N-1, to: [N-4, N-5]}
+        - drain
+        - request: {node: N-1, command: set x 2}
+        - drop: {from: N-1, to: N-3}
+        - drain
+        - crash: N-1
+        - timeout: N-5
+        - drain: {nodes: [N-1, N-4, N-5]}
     text: |
-      N-4 committed `set x 2` with N-3 and N-5, appended two more commands, and crashed. N-1's RequestVote describes its
-      last entry: index 2, term 2. N-5 has not voted in term 3, and does not know that entry 3 is committed.
-    show: [logComparison]
-    highlight: [{from: N-1, to: N-5}]
+      Entry 2 is committed, but N-3 does not know that. N-5 lacks the entry and needs one more vote in term 2. Its
+      RequestVote describes its last entry: index 1, term 1.
+    show: [quorums, logComparison]
+    highlight: [{node: N-3, index: 2}, N-5, {from: N-5, to: N-3}]
     tests: [election restriction]
     steps:
-      - request: {node: N-4, command: set x 2}
-      - drop: {from: N-4, to: [N-1, N-2]}
-      - drain
-      - request: {node: N-4, command: set x 3}
-      - request: {node: N-4, command: set x 4}
-      - drop: {from: N-4, all: true}
-      - crash: N-4
-      - timeout: N-1
-      - drain: {nodes: [N-4]}
-      - expect: {commit: {N-5: 2}, responses: result x = 2}
+      - expect: {commit: {N-3: 1}, vote: {N-4: N-5}}
       - question:
-          prompt: Will N-5 vote for N-1?
+          prompt: Will N-3 vote for N-5?
           choices:
-            - incorrect: Yes, because term 3 is higher
-              explanation: A higher term makes N-5 adopt that term. It says nothing about what is in the candidate's log.
-              outcome: {vote: {N-5: N-1}}
-            - incorrect: Yes, as N-5 never heard of the commit
+            - incorrect: Yes, term 2 is higher
+              explanation: A higher term makes N-3 adopt that term. It says nothing about what is in the candidate's log.
+              outcome: {vote: {N-3: N-5}}
+            - incorrect: Yes, N-3 never heard of the commit
               explanation: The client has its response, so the entry must survive whether or not any follower has heard of the commit.
-              outcome: {vote: {N-5: N-1}}
-            - correct: No, because N-1's log is behind
-              explanation: Voters compare logs, not commit indexes. For all that N-5 knows, its entry 3 is committed.
-              outcome: {notes: {N-5: vote-log-behind}}
-      - deliver: {from: N-1, to: N-5}
-      - expect: {vote: {N-5: none}, term: {N-5: 3}}
+              outcome: {vote: {N-3: N-5}}
+            - correct: No, N-5's log is behind
+              explanation: This is the *election restriction*. A node votes only for a candidate whose log is at least as *up to date* as its own.
+              outcome: {notes: {N-3: vote-log-behind}}
+      - deliver: {from: N-5, to: N-3}
+      - expect: {vote: {N-3: none}, term: {N-3: 2}}
+  - title: Leader Completeness
+    stage: cluster
+    text: |
+      A majority stored entry 2 *in the term that created it*, so every majority of voters includes a node like N-3, which
+      rejects any candidate without it. This gives *Leader Completeness*: every later leader has every committed entry.
+      (Lesson 11 shows why the term matters.)
+    highlight: [{node: N-3, index: 2}, N-5, N-3]
+    steps:
+      - expect: {leaders: none}
   - title: Who can win?
     stage: cluster
     text: |
-      N-1 got only two votes. This is the *election restriction*: a node votes only for a candidate whose log is at least
-      as *up to date* as its own. A crashed node cannot vote.
-    highlight: [{node: N-3, index: 3}]
+      N-1 is down and cannot vote. Of the running nodes, only N-2 has entry 3, which is not committed.
+    show: []
+    highlight: [{node: N-2, index: 3}]
     steps:
-      - drain
-      - expect: {leaders: none, vote: {N-1: N-1, N-2: N-1, N-3: none, N-5: none}}
       - question:
-          prompt: Which running nodes can win the next election?
+          prompt: Which running nodes could win an election?
           choices:
-            - correct: N-3 and N-5
-              explanation: No running node has a log that is ahead of theirs. A winner does not need the best log, only one that a majority accepts.
+            - correct: N-2 or N-3, though their logs differ
+              explanation: A winner needs a log that a majority accepts, not the best one. N-4 and N-5 accept either, so watch N-3 win.
               outcome: {elected: N-3}
-            - incorrect: None, because N-4 has the best log
-              explanation: N-4 would reject all the others, but a candidate needs only three of the five votes.
+            - incorrect: None, until N-1 restarts
+              explanation: A candidate needs only three of the five votes, and four nodes are running.
               outcome: {never: {elected: N-3}}
-            - incorrect: Any node, if its term is high enough
-              explanation: A higher term does not change a log. N-1 and N-2 would get only each other's votes, in every term.
-              outcome: none
+            - incorrect: Only N-2, whose log is longer
+              explanation: N-2 would reject N-3, but no voter has a veto. Entry 3 is not committed, so a leader may lack it.
+              outcome: {never: {elected: N-3}}
       - timeout: N-3
-      - drain: {nodes: [N-1, N-2, N-3, N-4], until: elected}
-      - drop: {from: N-3, all: true}
-      - expect: {leaders: N-3, vote: {N-1: N-3, N-2: N-3, N-5: none}}
-  - title: Two majorities always overlap
-    stage: cluster
-    text: |
-      A majority stores entry 3, and a winner needs a majority of the votes. Some node is always in both, here N-3, and
-      it rejects any candidate whose log is behind its own. The result is *Leader Completeness*: every later leader has every
-      committed entry.
-    highlight: [{node: N-3, index: 3}]
-    steps:
-      - expect: {log: {N-3: [1, 2, 2 set x 2, 4 no-op]}}
+      - drain: {until: elected}
+      - expect: {leaders: N-3, vote: {N-2: none, N-4: N-3, N-5: N-3}}
   - title: Logs that end in different terms
     stage: cluster
+    startOver:
+      nodes: 3
+      steps:
+        - timeout: N-1
+        - drain
+        - request: {node: N-1, command: set x 1}
+        - request: {node: N-1, command: set x 2}
+        - request: {node: N-1, command: set x 3}
+        - isolate: N-1
+        - timeout: N-2
+        - drain
+        - crash: N-2
+        - rejoin: N-1
+        - crash: N-1
+        - restart: N-1
+        - timeout: N-3
+        - drain: {nodes: [N-2]}
     text: |
-      N-3 copied its no-op from term 4 to a majority, and crashed. N-4 has restarted, and N-5 is a candidate in term 5. Compare the
-      last entries of N-4 and N-5.
+      N-3 is a candidate in term 3 and needs N-1's vote. N-1's log is longer and ends in term 1, while N-3's ends in term 2.
     show: [logComparison]
-    highlight: [{from: N-5, to: N-4}]
+    highlight: [{from: N-3, to: N-1}]
     tests: [last log term]
     steps:
-      - heartbeat: N-3
-      - drain
-      - expect: {commit: {N-3: 4}}
-      - crash: N-3
-      - restart: N-4
-      - timeout: N-5
-      - drain: {nodes: [N-3]}
-      - expect: {log: {N-4: [1, 2, 2, 2, 2], N-5: [1, 2, 2, 4]}}
+      - expect: {log: {N-1: [1, 1, 1, 1], N-3: [1, 2]}}
       - question:
-          prompt: Will N-4 vote for N-5?
+          prompt: Will N-1 vote for N-3?
           choices:
             - incorrect: No, the longest log wins
-              explanation: A leader can append any number of entries that it never commits. N-4's log is longer, yet it lacks the committed no-op.
-              outcome: {notes: {N-4: vote-log-behind}}
-            - correct: Yes, N-5's log ends in a higher term
-              explanation: The log whose last entry has the higher term is more up to date, however short it is.
-              outcome: {vote: {N-4: N-5}}
-            - incorrect: No, the two logs differ at index 4
+              explanation: A leader can append any number of entries that it never commits. N-1's log is longer, yet it lacks the committed no-op.
+              outcome: {notes: {N-1: vote-log-behind}}
+            - correct: Yes, the last term counts first
+              explanation: The log whose last entry has the higher term is more up to date. Only if those terms are equal does the longer log win.
+              outcome: {vote: {N-1: N-3}}
+            - incorrect: No, the two logs differ at index 2
               explanation: A RequestVote describes only the candidate's last entry. Logs do not have to agree, because the winner will repair them.
-              outcome: {vote: {N-4: none}}
-      - deliver: {from: N-5, to: N-4}
-      - expect: {vote: {N-4: N-5}}
-  - title: What “up to date” means
-    stage: cluster
-    text: |
-      A voter compares the terms of the two last entries. Only if they are equal does the longer log win. So N-5 leads,
-      and N-4 loses two commands that were never committed. The committed entry 3 survives in every log.
-    show: []
-    highlight: [{node: N-4, index: 3}]
-    steps:
-      - drain
-      - expect:
-          leaders: N-5
-          log: {N-4: [1 no-op, 2 no-op, 2 set x 2, 4 no-op, 5 no-op]}
-          stateMachine: {N-5: {x: 2}}
-          violations: none
+              outcome: {vote: {N-1: none}}
+      - deliver: {from: N-3, to: N-1}
+      - expect: {vote: {N-1: N-3}, violations: none}

@@ -19,6 +19,7 @@ sections:
     text: |
       These five nodes form a *cluster*. N-1, with the crown, is the *leader*, and the others are *followers*. Unit 2
       explains how the leader is chosen. A client has sent `set x 1` to N-2, a follower.
+    highlight: [N-2]
     tests: [redirect]
     steps:
       - request: {node: N-2, command: set x 1, hold: request}
@@ -39,7 +40,6 @@ sections:
       - expect: {responses: redirect N-1, log: []}
   - title: How many crashes?
     stage: cluster
-    show: [quorums]
     text: |
       The client has asked N-1 instead. N-1 has sent entry #1 to its followers in *AppendEntries* messages. Each will
       store the entry and *acknowledge* it.
@@ -86,14 +86,14 @@ sections:
     stage: cluster
     show: [quorums]
     text: |
-      A leader reports success once a *majority* stores the entry, so that losing one node cannot erase it. Now N-3 has
-      crashed too. The client has sent `set x 2`, and only N-1 and N-2 can store it.
+      A leader reports success only after a *majority* stores the entry, so that losing one node cannot erase it. Now N-3
+      has crashed too, and only N-1 and N-2 store `set x 2`.
     highlight: [{node: N-1, index: 2}]
     tests: [majority]
     steps:
       - crash: N-3
       - request: {node: N-1, command: set x 2}
-      - deliver: {from: N-1, to: N-2}
+      - drain: {nodes: [N-2, N-3, N-4, N-5]}
       - question:
           prompt: What will N-1 tell the client?
           choices:
@@ -112,8 +112,8 @@ sections:
     stage: cluster
     show: [quorums]
     text: |
-      Without a majority, Raft waits rather than risk a wrong answer. Suppose that the three crashed nodes share a data
-      center, which has lost power. N-1 and N-2 are in a second one.
+      Without a majority, Raft keeps its *safety* (no wrong answers) but loses its *liveness* (progress). Suppose that the
+      three crashed nodes share a data center, and N-1 and N-2 share another.
     highlight: [{node: N-1, index: 2}, N-3, N-4, N-5]
     tests: [majority]
     steps:
@@ -125,44 +125,35 @@ sections:
               explanation: That is this layout. Wherever the leader is, losing the larger data center leaves two of five.
             - incorrect: Two centers, with 3 nodes in each
               explanation: Losing either data center would leave three of six nodes, and half is not a majority.
-            - correct: Three centers, with 2, 2 and 1
+            - correct: Three centers, with 2, 2 and 1 nodes
               explanation: One of two centers has at least half of the nodes, so its loss stops the cluster. N-3 would have survived in a third center.
       - restart: N-3
-      - deliver: {from: N-1, to: N-3}
-      - deliver: {from: N-3, to: N-1}
+      - heartbeat: N-1
+      - drain
       - expect: {responses: result x = 2, roles: {N-4: down, N-5: down}}
   - title: How many nodes to run
     stage: cluster
+    startOver:
+      steps:
+        - timeout: N-1
+        - drain
+        - request: {node: N-1, command: set x 1}
     show: [quorums]
     text: |
-      Five nodes tolerate two crashes, three tolerate one, and 2f + 1 tolerate f. N-4 and N-5 are back, and N-1 has sent
-      `set x 3` to all four followers. It needs two acknowledgments.
-    highlight: [{node: N-1, index: 3}]
+      Five nodes tolerate two crashes, and 2f + 1 tolerate f. Raft assumes that nodes never lie (no *Byzantine* faults).
+      Here, N-1 has sent an entry to four followers, and needs two acknowledgments.
+    highlight: [{node: N-1, index: 1}]
+    tests: [majority]
     steps:
-      - restart: [N-4, N-5]
-      - heartbeat: N-1
-      - drain
-      - request: {node: N-1, command: set x 3}
-      - expect: {pending: 4, log: {N-4: [1, 1], N-5: [1, 1]}}
       - question:
-          prompt: Would seven nodes handle commands faster?
+          prompt: What would a sixth node add?
           outcome: none
           choices:
-            - incorrect: Yes, they would share the commands
+            - incorrect: Tolerance for a third crash
+              explanation: A majority of six is four, so six nodes also tolerate only two crashes. That is why clusters usually have three or five.
+            - incorrect: Speed, as the nodes share the work
               explanation: Every command goes through the one leader, and every node stores every entry.
-            - incorrect: Yes, two replies would arrive sooner
-              explanation: Two would no longer be enough. A majority of seven is four, so N-1 would need three acknowledgments.
-            - correct: No, N-1 would have more to do
-              explanation: N-1 would send six messages and wait for three replies. More nodes tolerate more crashes, but they are not faster.
-      - deliver: {from: N-1, to: [N-2, N-3]}
-      - deliver: {from: [N-2, N-3], to: N-1}
-      - expect: {responses: result x = 3}
-  - title: What Raft assumes
-    stage: cluster
-    text: |
-      N-1 believed both acknowledgments, because Raft assumes that nodes never lie (no *Byzantine* faults). Nodes may
-      crash and restart, and messages may be lost, delayed, duplicated or reordered. N-2 has the last entry but has not
-      applied it yet. The next lesson explains why.
-    highlight: [{node: N-2, index: 3}]
-    steps:
-      - expect: {log: {N-2: [1, 1, 1 set x 3]}, stateMachine: {N-1: {x: 3}, N-2: {x: 2}}, violations: none}
+            - correct: Only more work for the leader
+              explanation: N-1 would send five messages and wait for three replies. More nodes are not faster, and an even number tolerates no extra crash.
+      - drain
+      - expect: {responses: result x = 1, violations: none}

@@ -49,7 +49,7 @@ for (const [device, options] of Object.entries(DEVICES)) {
       await check(app, 'the start of a lesson')
       await app.advanceToChoices()
       await check(app, 'a question')
-      await page.getByRole('radio', { name: 'Yes, N-3 is still the leader' }).click()
+      await page.getByRole('radio', { name: 'Yes, N-5 will store the third copy' }).click()
       await app.primaryButton.click()
       await app.waitForText('Not quite.')
       await app.waitForStep()

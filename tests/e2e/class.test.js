@@ -137,11 +137,6 @@ serverTest(
     await other.page.getByRole('heading', { name: /^Lynx 2/ }).waitFor()
 
     // Playback pauses after each section, so keep pressing Play until the lesson reaches a question.
-    while (!(await teacher.page.getByText('This is the same moment as a').first().isVisible())) {
-      await teacher.button('Play').click()
-      await teacher.button('Play').waitFor()
-    }
-    await lynx.diagram.waitFor() // The section's text describes the sequence diagram.
     while (!(await teacher.button('Ask the class').isVisible())) {
       await teacher.button('Play').click()
       await teacher.button('Play').waitFor()
@@ -206,6 +201,8 @@ serverTest(
     await other.menuItem('My runs').getByText('Your teacher has locked').waitFor() // The open menu follows the class.
     await lynx.waitForText('Your teacher has locked student controls.')
     await lynx.waitForText('Following the teacher')
+    await teacher.skipAll()
+    await lynx.diagram.waitFor() // The last section's text describes the sequence diagram.
   },
   { expected: /closed before the connection/ },
 )

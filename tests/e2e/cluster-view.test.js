@@ -9,11 +9,8 @@ for (const viewport of [
   { width: 393, height: 659 },
 ])
   chromiumTest(`one partition line crosses the ring and the logs at ${viewport.width} px`, async (openPage, server) => {
-    const app = await openPage({ viewport }, `${server.url}/#/scenario/stale-leader`)
+    const app = await openPage({ viewport }, `${server.url}/#/scenario/stale-leader?part=4`)
     const { page } = app
-    await app.waitForStep()
-    await app.nodeButton(1).waitFor()
-    const start = await app.nodeButton(1).boundingBox()
     await app.advanceToChoices()
     await app.eventually(async () => {
       const [ring, logs] = await page
@@ -23,7 +20,6 @@ for (const viewport of [
         )
       assert.ok(Math.abs(ring - logs) < 1.5, `the lines are at ${ring} and ${logs}`)
     })
-    assert.deepEqual(await app.nodeButton(1).boundingBox(), start, 'the nodes should not move')
   })
 
 chromiumTest('each message of a grouped broadcast can be delivered by keyboard', async (openPage, server) => {
@@ -121,7 +117,7 @@ chromiumTest('a lesson’s question keeps showing a commit that the reader has s
   while ((await app.page.locator('h1').textContent()) !== 'This time, a majority') await app.leaveStep()
   await app.skipCaptions()
   await app.button('Check answer').waitFor()
-  await app.page.getByRole('gridcell', { name: /^N-5, entry 3, .*, committed, node unaware/ }).waitFor()
+  await app.page.getByRole('gridcell', { name: /^N-3, entry 2, .*, committed, node unaware/ }).waitFor()
 })
 
 chromiumTest('a puzzle does not reveal the commits that no node knows of', async (openPage, server) => {

@@ -45,7 +45,7 @@ async function continueToQuestion(app, heading) {
 chromiumTest('an offline lesson opens in the player, and can be answered with the keyboard', async openPage => {
   const app = await openPage({ ...offline, reducedMotion: 'reduce' }, exportHandout('first-election'))
   const { keyboard } = app.page
-  await app.waitForText('Part 1 of 8')
+  await app.waitForText('Part 1 of 6')
   assert.equal(await app.page.locator('a[href^="#"]').count(), 0, 'no link should lead to a page of the server')
   await assertAccessible(app, 'a handout at its start')
 
@@ -65,7 +65,7 @@ chromiumTest('an offline lesson opens in the player, and can be answered with th
 
   await app.button('Show the whole run').click()
   await keyboard.press('End')
-  await app.waitForRole(1, 'leader', 3)
+  await app.waitForRole(1, 'leader', 2)
   await app.button(/^Why /).click()
   await app.waitForText(/^Because .*N-2.* voted for/)
   await assertAccessible(app, 'a handout with an explanation')
@@ -76,7 +76,7 @@ chromiumTest('an offline lesson opens in the player, and can be answered with th
   await app.button(/^Exit/).click()
   await keyboard.press('Home')
   await app.button('Step by step').click()
-  await app.page.getByText('Part 1 of 8').waitFor()
+  await app.page.getByText('Part 1 of 6').waitFor()
 })
 
 chromiumTest('a handout’s player does not draw the events of later steps', async openPage => {
@@ -158,7 +158,7 @@ chromiumTest(
       const pdf = (await page.pdf({ format })).toString('latin1')
       assert.equal(
         pdf.match(/\/Type \/Page\b/g)?.length,
-        8 + 5,
+        6 + 4,
         `${format} should have a page per section and per answer`,
       )
     }
@@ -168,12 +168,12 @@ chromiumTest(
     for (const expected of [
       'Leader election',
       'Three nodes start without a leader.',
-      '8 · Another term',
+      '6 · Two messages in flight',
       'Yes, this is a new term',
       'leader',
     ])
       assert.ok(text.includes(expected), expected)
-    assert.equal(await page.locator('.print-view > section > svg').count(), 8)
+    assert.equal(await page.locator('.print-view > section > svg').count(), 6)
     const [worksheet, key] = text.split('Answer key')
     for (const answer of ['Answer: No, any majority', 'This reply carries', 'The diagram shows one solution.']) {
       assert.ok(key.includes(answer), answer)

@@ -107,10 +107,10 @@ crossBrowserTest('a lesson is read aloud and can be completed by keyboard', asyn
   }
   const heard = await announcements()
   assert.match(heard.join('\n'), /Two messages in flight.{40,}\?/, 'a step’s title, text and question should be read')
-  for (const text of ['But N-1 is still a candidate', 'N-2 has moved to term 2'])
+  for (const text of ['But N-1 is still a candidate', 'The horizontal blue line'])
     assert.equal(heard.filter(announcement => announcement.includes(text)).length, 1, `“${text}” should be read once`)
   assert.ok(!heard.join().includes('has stored entry 1 as well'), 'a loading step should not caption the previous one')
-  assert.equal(heard.filter(text => /Correct\.|Not quite\./.test(text)).length, 4, 'each verdict should be read once')
+  assert.equal(heard.filter(text => /Correct\.|Not quite\./.test(text)).length, 3, 'each verdict should be read once')
   assert.deepEqual(
     heard.filter(text => /^Event \d+\./.test(text)),
     [],

@@ -78,7 +78,7 @@ serverTest(
     })
     await next.waitFor()
     assert.match(await waitForQuestion(1), /^Which entries/)
-    await teacher.waitForText(/^N-3 has crashed, and N-2 is reachable again/)
+    await teacher.waitForText(/^No future leader can lack/)
     await assertOnlyPuzzle(projector, 40)
     await assertAccessible(teacher, 'lesson puzzle')
 
@@ -94,13 +94,11 @@ serverTest(
       .waitFor()
     await teacher.page.reload()
     await next.click()
-    assert.equal(await waitForQuestion(3), "What will N-2's commit index be afterward?")
+    assert.equal(await waitForQuestion(3), 'What will N-2 do with its log?')
     await student
       .button(/^N-1, leader/)
       .first()
       .waitFor()
-    await next.click()
-    assert.equal(await waitForQuestion(4), 'What will N-2 do with its log?')
     await teacher.button('Skip to the end').click()
     await teacher.button('Next lesson').waitFor()
     await student.page.locator('.class-question').waitFor({ state: 'detached' })

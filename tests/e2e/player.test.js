@@ -140,7 +140,7 @@ chromiumTest(
     await advanceTo(app, 'The takeaway')
     const { answers, done } = await readProgress(app, 'first-election')
     assert.deepEqual([answers[3], done], [true, true])
-    await app.waitForText(`${Object.values(answers).filter(Boolean).length} of 4 first answers correct`)
+    await app.waitForText(`${Object.values(answers).filter(Boolean).length} of 3 first answers correct`)
     await app.runCommand('Open the model checker')
     await app.page.locator('rp-search form').waitFor()
     await app.button('Back to the lesson').click()
@@ -159,8 +159,8 @@ chromiumTest(
   async (openPage, { url }) => {
     const address = `${url}/#/scenario/stale-leader`
     const app = await openPage({}, address)
-    await advanceTo(app, 'The network splits')
-    await app.pressChoiceLetter('Yes, N-3 is still the leader')
+    await advanceTo(app, 'A stale leader with a majority')
+    await app.pressChoiceLetter('Yes, N-5 will store the third copy')
     await app.button('Check answer').click()
     await app.button('Show the answer and full explanation').click()
     await advanceTo(app, 'A late acknowledgment')
@@ -193,8 +193,7 @@ chromiumTest(
     await app.page.reload()
     await assertAtQuestion()
     await app.button('Back').click()
-    await waitForHeading(app, 'The other side')
-    await app.button('Back').click()
+    await waitForHeading(app, 'A stale leader with a majority')
     await app.page.locator('.answer.incorrect').waitFor()
   },
 )
@@ -202,9 +201,9 @@ chromiumTest(
 chromiumTest(
   'a link to a session opens the playground, and its lesson continues at the cursor',
   async (openPage, server) => {
-    const app = await openPage({}, await createSession(server, { scenario: 'stale-leader', section: 4, step: 7 }))
+    const app = await openPage({}, await createSession(server, { scenario: 'stale-leader', section: 4, step: 2 }))
     await app.button('Back to the lesson').click()
-    await waitForHeading(app, 'The network splits')
+    await waitForHeading(app, 'A stale leader with a majority')
     await app.page.reload()
     await app.button('Check answer').waitFor()
   },

@@ -83,7 +83,7 @@ chromiumTest(
     await page.locator('.cluster-drop').first().waitFor()
     await page.locator('.quorum-outline.none').waitFor()
     assert.equal(await app.quorumVerdicts.count(), 0, 'a verdict on the majority would give away the answer')
-    await app.pressChoiceLetter('Yes, N-3 is still the leader')
+    await app.pressChoiceLetter('Yes, N-5 will store the third copy')
     await app.button('Next').click()
     await app.waitForText('Not quite.')
     assert.equal(await page.locator('.answer.correct').count(), 0)

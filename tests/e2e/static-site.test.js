@@ -99,7 +99,7 @@ chromiumTest(
     await waitUntilCached(first).finally(site.stop)
 
     const app = await openTab(first, `${site.url}/?from=course#/scenario/first-election`)
-    await app.waitForText('Part 1 of 8')
+    await app.waitForText('Part 1 of 6')
     await startElection(app)
     await app.page.reload()
     await app.waitForRole(1, 'candidate', 1)
@@ -133,7 +133,7 @@ chromiumTest(
     await app.page.reload()
     await waitUntilCached(app)
     await host.stop()
-    await (await openTab(app, `${host.url}/#/scenario/first-election`)).waitForText('Part 1 of 8')
+    await (await openTab(app, `${host.url}/#/scenario/first-election`)).waitForText('Part 1 of 6')
   },
   { expected: /integrity|Failed to fetch|fetching the script/ },
 )

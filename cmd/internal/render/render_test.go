@@ -69,7 +69,7 @@ func TestSVGRejectsInvalidOptionsAndLongRuns(t *testing.T) {
 		o    Options
 		want string
 	}{
-		{Options{Section: 9}, "there is no section 9: the run has 8 (use 0 for the whole run)"},
+		{Options{Section: 9}, "there is no section 9: the run has 6 (use 0 for the whole run)"},
 		{Options{Theme: "blue"}, `unknown theme "blue" (expected light or dark)`},
 		{Options{Width: 479}, "the image width must be 480 to 2400 pixels, not 479"},
 	} {
