@@ -183,6 +183,13 @@ function startWalk({ name, title, solution }) {
     return before === position ? [] : [`${what} moved from ${before} to ${position}`]
   }
 
+  /** Returns the number of the run on the stage. Each run turns the ring to suit its own partitions. */
+  function findRun() {
+    let id = store.view.branch
+    for (let parent; (parent = store.view.branches?.info(id)?.parent);) id = parent
+    return id
+  }
+
   /** A section with log comparisons has a smaller ring, which a phone hides unless the section needs it. */
   function describeStageLayout() {
     if (!all('rp-stage[data-compares]')[0]) return ''
@@ -201,6 +208,7 @@ function startWalk({ name, title, solution }) {
     const controls = countControls()
     const nodes = all('rp-cluster [data-node]').filter(node => Number(node.dataset.node) > 0)
     const ids = nodes.map(node => node.dataset.node)
+    const layout = `run ${findRun()}${describeStageLayout()}`
     const found = [
       ...findHidden(
         `${text}, .question h2, .answer, .challenge-goal, .task-feedback > p, .challenge-limits, .paged > *, .player-actions .btn:not(.unused)`,
@@ -218,7 +226,7 @@ function startWalk({ name, title, solution }) {
         ? [`too many controls: ${controls.map(control => control.textContent || control.ariaLabel)}`]
         : []),
       ...checkUnmoved('the primary button', all('.player-actions .primary')[0]),
-      ...nodes.flatMap(node => checkUnmoved(`node ${node.dataset.node} of ${ids}${describeStageLayout()}`, node)),
+      ...nodes.flatMap(node => checkUnmoved(`node ${node.dataset.node} of ${ids} in ${layout}`, node)),
       ...all('[data-lanes="every-row"] .log-lane + tr .log-node').flatMap((header, i) =>
         checkUnmoved(`log ${i + 1} of ${ids} in “${all('.player-text > h1')[0]?.textContent}”`, header),
       ),
