@@ -30,7 +30,7 @@ chromiumTest('the player hides, shows and highlights what a scenario asks for', 
   await page.locator('.cluster-node.highlighted[data-node="2"]').waitFor()
   await page.locator('.cluster-pill.highlighted', { hasText: 'to N-3' }).waitFor()
   await page.locator('.log-decisive[title^="N-1, entry 1,"]').waitFor()
-  assert.equal(await page.locator('.log-facts', { hasText: 'commit index' }).count(), 3)
+  assert.equal(await page.locator('.log-facts', { hasText: 'commit index' }).count(), 3) // The highlights name every node.
   assert.equal(await mentionsTerm(), false)
   await advanceTo('Diagram')
   await page.locator('.diagram-announcer li').first().waitFor({ state: 'attached' })
@@ -38,4 +38,60 @@ chromiumTest('the player hides, shows and highlights what a scenario asks for', 
   await advanceTo('Revealed')
   await page.locator('.diagram-header .chip').first().waitFor()
   assert.equal(await mentionsTerm(), true)
+})
+
+const subjects = `title: Subjects
+intro: false
+rules: {readIndex: true, confirmsReads: false}
+steps: [{timeout: N-1}, drain]
+sections:
+  - title: Arrows
+    stage: diagram
+    highlight: [N-3]
+    steps: [{override: {node: N-2, rules: {preVote: false}}}, {request: {node: N-1, command: set x 1}}]
+  - title: History
+    show: [clientHistory]
+    steps:
+      - drain
+      - partition: [[N-1], [N-2, N-3]]
+      - timeout: N-2
+      - drain
+      - request: {node: N-2, command: set x 2}
+      - drain
+      - request: {node: N-1, command: get x}
+    fix: {rules: {confirmsReads: true}, text: N-1 waits., expect: {violations: none}, show: [commitIndex], highlight: [N-1]}
+`
+
+chromiumTest('the diagram, the client history and a fix show their subject on a phone', async (openPage, server) => {
+  const app = await openPage(
+    { viewport: { width: 393, height: 659 } },
+    await createSession(server, { source: subjects }),
+  )
+  const { page } = app
+  await page
+    .getByRole('button', { name: /^Back to the/ })
+    .first()
+    .click()
+  await app.waitForStep()
+  await app.skipCaptions()
+  await page.locator('.dimmed > .arrow.highlighted').first().waitFor({ state: 'attached' })
+  assert.ok((await page.locator('.dimmed > .arrow:not(.highlighted)').count()) > 0)
+  assert.equal(
+    await page
+      .locator('.diagram-svg')
+      .getByText(/Overrides|pre-?vote/i)
+      .count(),
+    0,
+  )
+
+  await app.leaveStep()
+  await app.skipCaptions()
+  await page.getByRole('group', { name: 'Client history' }).getByText('get x').waitFor()
+  assert.equal(await page.locator('.history-stage .operation').count(), 3)
+
+  await app.leaveStep()
+  const fixed = page.getByRole('region', { name: 'With the fix', exact: true })
+  await fixed.getByText('commit index').waitFor()
+  assert.equal(await fixed.locator('.log-facts').count(), 1)
+  assert.equal(await fixed.locator('.compare-fork').count(), 0)
 })

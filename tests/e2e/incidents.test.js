@@ -59,13 +59,13 @@ chromiumTest(
 )
 
 chromiumTest(
-  'a phone shows the runs of a fix as two tabs, and outlines a wrong response',
+  'a phone shows the runs of a fix as two tabs, opens the fixed one, and outlines a wrong response',
   async (openPage, { url }) => {
     const app = await openPage({ viewport: { width: 393, height: 659 } }, `${url}/#/scenario/redis-empty-read-2020`)
     await advanceToFix(app)
-    await findSide(app, 'Without the fix').locator('.violated', { hasText: 'Confirmed: x is not set' }).waitFor()
-    await app.button('With the fix').click()
     await findSide(app, 'With the fix').getByText('Confirmed: x = 1').waitFor()
+    await app.button('Without the fix').click()
+    await findSide(app, 'Without the fix').locator('.violated', { hasText: 'Confirmed: x is not set' }).waitFor()
     assert.equal(await app.page.locator('.compare-pane').count(), 1)
     await assertAccessible(app, 'a fix on a phone')
   },

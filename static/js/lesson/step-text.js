@@ -65,7 +65,7 @@ export function renderStepText(app, context) {
   const { kind } = plan.steps[index]
   const status = getChallengeStatus(app.store)
   const [eyebrow, title] = getHeadings(app, context)
-  const yieldsToSuccess = Boolean(status?.solvedAt) && app.store.view.breakpoint === 'phone' // It has no room for both.
+  const yieldsToSuccess = Boolean(status?.solvedAt) && app.store.view.breakpoint === 'phone' // A phone has no room for the goal beside the success message.
   return [
     h(
       'div',
@@ -84,16 +84,17 @@ export function renderStepText(app, context) {
           h('p', { class: 'note warn' }, h('strong', null, 'An expectation failed: '), text, actual && ` (${actual})`),
         ),
     ),
-    status && [
-      status.ruleViolation &&
-        h(
-          'p',
-          { class: 'note warn', key: 'rule', role: 'alert' },
-          `${status.ruleViolation} Undo it and try something else.`,
-        ),
-      renderGoal(status, scenario),
-      !app.store.isRecording && !yieldsToSuccess && renderLimits(app, status),
-    ],
+    status &&
+      !yieldsToSuccess && [
+        status.ruleViolation &&
+          h(
+            'p',
+            { class: 'note warn', key: 'rule', role: 'alert' },
+            `${status.ruleViolation} Undo it and try something else.`,
+          ),
+        renderGoal(status, scenario),
+        !app.store.isRecording && renderLimits(app, status),
+      ],
   ]
 }
 

@@ -60,11 +60,11 @@ export const renderComparedLogs = (model, { responses, verdict, stopReason, expl
   ),
 ]
 
-/** @param {import('./compared-story.js').ComparedStory['differences']} differences @param {number} side */
-export const renderFirstDifference = (differences, side) =>
+/** @param {import('./compared-story.js').ComparedStory['differences']} differences @param {number} side @param {string} label */
+export const renderFirstDifference = (differences, side, label) =>
   differences.length > 0 &&
   h(
     'div',
-    { class: 'compare-fork', key: 'fork', 'data-other': `First difference: ${differences[1 - side].text}` },
-    h('p', null, 'First difference: ', noWrapNames(differences[side].text)),
+    { class: 'compare-fork', key: 'fork', 'data-other': `${label}: ${differences[1 - side].text}` },
+    h('p', null, `${label}: `, noWrapNames(differences[side].text)),
   )

@@ -7,8 +7,8 @@ import { describeDivergence } from '../model/comparison/divergence.js'
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { Event } from '../model/journal/types.js' */
 
-/** The kinds of events that only carry out what a node has decided. @type {Set<Event['k']>} */
-const MECHANICAL_KINDS = new Set(['send', 'clock', 'park', 'lose', 'flush'])
+/** The kinds of events that only carry out what a node has decided, or start a section. @type {Set<Event['k']>} */
+const MECHANICAL_KINDS = new Set(['send', 'clock', 'park', 'lose', 'flush', 'section'])
 /** The kinds of events that happen to a node. Their captions can differ in the state that it keeps. @type {Set<Event['k']>} */
 const PASSIVE_KINDS = new Set(['crash', 'restart'])
 /** The number of events after the divergence that are searched. */
