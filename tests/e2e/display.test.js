@@ -63,16 +63,13 @@ sections:
 `
 
 chromiumTest('the diagram, the client history and a fix show their subject on a phone', async (openPage, server) => {
-  const app = await openPage(
-    { viewport: { width: 393, height: 659 } },
-    await createSession(server, { source: subjects }),
-  )
+  const app = await openPage({}, await createSession(server, { source: subjects }))
   const { page } = app
   await page
     .getByRole('button', { name: /^Back to the/ })
     .first()
     .click()
-  await app.waitForStep()
+  await page.setViewportSize({ width: 393, height: 659 })
   await app.skipCaptions()
   await page.locator('.dimmed > .arrow.highlighted').first().waitFor({ state: 'attached' })
   assert.ok((await page.locator('.dimmed > .arrow:not(.highlighted)').count()) > 0)
