@@ -41,14 +41,13 @@ chromiumTest('the player hides, shows and highlights what a scenario asks for', 
 })
 
 const subjects = `title: Subjects
-intro: false
 rules: {readIndex: true, confirmsReads: false}
 steps: [{timeout: N-1}, drain]
 sections:
   - title: Arrows
     stage: diagram
     highlight: [N-3]
-    steps: [{override: {node: N-2, rules: {preVote: false}}}, {request: {node: N-1, command: set x 1}}]
+    steps: [{override: {node: N-3, rules: {preVote: true}}}, {request: {node: N-1, command: set x 1}}]
   - title: History
     show: [clientHistory]
     steps:
@@ -59,6 +58,7 @@ sections:
       - request: {node: N-2, command: set x 2}
       - drain
       - request: {node: N-1, command: get x}
+      - expect: {violations: Linearizability}
     fix: {rules: {confirmsReads: true}, text: N-1 waits., expect: {violations: none}, show: [commitIndex], highlight: [N-1]}
 `
 
