@@ -10,7 +10,7 @@ type Unit struct {
 	Items []Item `json:"items"`
 	// Practice holds the optional items that the unit lists under "More practice".
 	Practice []Item `json:"practice,omitempty"`
-	// Covered holds the challenges whose goals the tasks on the path already cover. Only the Library lists them.
+	// Covered holds the challenges and incidents that repeat a task on the path. Only the Library lists them.
 	Covered []Item `json:"covered,omitempty"`
 }
 
@@ -51,9 +51,9 @@ var Course = []Unit{
 	{
 		Title:    "Safety",
 		Summary:  "Why a committed entry is never lost",
-		Items:    []Item{lesson("leader-crash"), lesson("commit-rule"), lesson("old-entries"), incident("nats-figure-8-2025")},
+		Items:    []Item{lesson("leader-crash"), lesson("commit-rule"), lesson("old-entries")},
 		Practice: []Item{incident("nats-fsync-2025"), challenge("figure-8-by-hand"), challenge("longer-log-votes")},
-		Covered:  []Item{challenge("two-leaders-one-term"), challenge("committed-at-last")},
+		Covered:  []Item{challenge("two-leaders-one-term"), challenge("committed-at-last"), incident("nats-figure-8-2025")},
 	},
 	{
 		Title:   "Running a service",

@@ -54,7 +54,7 @@ chromiumTest('more practice is collapsed, and does not count toward progress', a
   assert.equal(await completed.isVisible(), false)
   await app.page.getByText('More practice (2)').click()
   await completed.waitFor()
-  await app.waitForText('0 of 22 completed')
+  await app.waitForText('0 of 21 completed')
 })
 
 chromiumTest('the summary prints on one page, and counts as progress', async (openPage, server) => {
@@ -67,7 +67,7 @@ chromiumTest('the summary prints on one page, and counts as progress', async (op
     assert.equal(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)?.length, 1, format)
   }
   await app.page.goBack()
-  await app.waitForText('1 of 22 completed')
+  await app.waitForText('1 of 21 completed')
 })
 
 chromiumTest('the final test has a pass mark, and links each wrong answer to its part', async (openPage, server) => {
@@ -145,16 +145,16 @@ chromiumTest('progress is exported and merged into another browser', async (open
     localStorage.setItem('raftplay.progress', '{"split-vote": {"answers": {"1": true}, "done": true}}'),
   )
   await first.page.reload()
-  await first.waitForText('1 of 22 completed')
+  await first.waitForText('1 of 21 completed')
   const [file] = await Promise.all([first.page.waitForEvent('download'), first.button('Export progress').click()])
   assert.equal(file.suggestedFilename(), 'raftplay-progress.json')
 
   const second = await openPage({}, `${server.url}/#/learn`)
   await importFile(second, 'title: A scenario')
   await second.waitForAlert('Could not import mine.json. The file is not valid JSON.')
-  await second.waitForText('0 of 22 completed')
+  await second.waitForText('0 of 21 completed')
   await importFile(second, await readFile(await file.path(), 'utf8'))
-  await second.waitForText('1 of 22 completed')
+  await second.waitForText('1 of 21 completed')
   await second.button('Elections').click()
   await card(second, 'Split votes')
     .getByRole('img', { name: /^Completed, 1 of \d correct/ })

@@ -25,7 +25,7 @@ test('the path has a card for every item of the course, unless the site has no b
     cards.map(({ kind, name }) => ({ kind, name })),
     items,
   )
-  assert.equal(cards.length, 22)
+  assert.equal(cards.length, 21)
   assert.deepEqual(
     buildPath(catalog)[1].practice.map(card => card.name),
     ['pre-vote', 'cockroach-pre-vote-2017'],

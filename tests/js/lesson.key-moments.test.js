@@ -63,7 +63,7 @@ function listMustSee(journal, hidesElections) {
   return [...faults, ...wins.slice(1)]
 }
 
-test('the path has its lessons, its incidents and the final test', () => assert.equal(names.length, 21))
+test('the path has its lessons, its incidents and the final test', () => assert.equal(names.length, 20))
 
 for (const name of names) {
   test(`${name} has at most five key moments before a question or task, and in a part without one`, async () => {
