@@ -14,12 +14,16 @@ import (
 // pathKeys are the JSON keys that tell where a scenario comes from, or give its place on the learning path.
 var pathKeys = []string{"name", "lessonNumber", "challengeNumber", "local", "private", "custom", "contentHash", "source", "link"}
 
-// withoutKeys removes keys from a decoded JSON object and from its scenario.
+// withoutKeys removes keys from a decoded JSON object, from its scenario and from its other runs.
 func withoutKeys(object map[string]any, keys []string) map[string]any {
 	scenario, _ := object["scenario"].(map[string]any)
 	for _, key := range keys {
 		delete(object, key)
 		delete(scenario, key)
+	}
+	otherRuns, _ := object["otherRuns"].([]any)
+	for _, run := range otherRuns {
+		withoutKeys(run.(map[string]any), keys)
 	}
 	return object
 }
