@@ -23,6 +23,7 @@ sections:
     text: |
       This story is Figure 8 of the Raft paper, which leaves out no-ops. N-2 led term 1. Watch N-1 replace it in term 2 and append
       `add x 10`. The entry reaches only N-2, so it is not committed.
+    highlight: [{node: N-1, index: 2}, {node: N-2, index: 2}]
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
@@ -36,7 +37,7 @@ sections:
     text: |
       N-1 has crashed. N-5, which lacks `add x 10`, is a candidate in term 3.
     show: [quorums]
-    highlight: [{node: N-2, index: 2}]
+    highlight: [{node: N-2, index: 2}, N-5]
     steps:
       - crash: N-1
       - timeout: N-5
@@ -44,10 +45,10 @@ sections:
       - question:
           prompt: Can N-5 be elected?
           choices:
-            - incorrect: No, a leader must have every entry
+            - incorrect: No, a leader needs every entry
               explanation: A leader must have every *committed* entry. This one is on only two of the five nodes.
               outcome: {never: {elected: N-5}}
-            - correct: Yes, with N-3 and N-4
+            - correct: Yes, N-3 and N-4 will vote for it
               explanation: N-5's log is as up to date as theirs. With their votes and its own, it has three of five.
               outcome: {elected: N-5}
             - incorrect: No, N-2 will reject it
@@ -59,7 +60,7 @@ sections:
     stage: cluster
     text: |
       N-1 has restarted. N-5 appended `add x 2` at index 2, but every message with that entry was lost. N-1 timed out, and is a candidate in term 4.
-    show: [logComparison]
+    highlight: [{node: N-1, index: 2}, {from: N-1}]
     tests: [election restriction]
     steps:
       - restart: N-1
@@ -81,8 +82,7 @@ sections:
   - title: (c, d) A tempting shortcut
     stage: cluster
     text: |
-      N-1 leads term 4. Its heartbeats will find the followers that lack `add x 10`, and repair them. These leaders take a shortcut: they commit *any*
-      entry that a majority stores, whatever its term.
+      N-1 leads term 4 and will spread `add x 10`. As a shortcut, it commits *any* entry on a majority, even from a previous term.
     highlight: [{node: N-1, index: 2}]
     tests: [commit rule]
     steps:
@@ -131,44 +131,23 @@ sections:
           leaders: N-5
           log: {N-1: [1, 2], N-2: [1, 3], N-3: [1, 3], N-4: [1, 3], N-5: [1, 3]}
           violations: [Leader Completeness, State Machine Safety]
-  - title: The last copy
+  - title: A committed command is lost
     stage: cluster
     text: |
-      N-5 has put `add x 2` at index 2 in three more logs. N-1 committed `add x 10` there before its crash, and has now restarted. N-5 is about to repair
-      N-1's log.
+      N-1 had applied `add x 10`, and could have told a client so. Followers trust their leader to have every committed entry, so N-1 replaced it.
+      That violates *State Machine Safety*: all nodes apply the same command at each index.
     highlight: [{node: N-1, index: 2}, {node: N-5, index: 2}]
     tests: [log repair]
     steps:
       - restart: N-1
       - heartbeat: {node: N-5, to: N-1}
-      - drain: {until: {handled: AppendEntriesReply}}
-      - question:
-          prompt: What will N-1 do with `add x 10`?
-          choices:
-            - incorrect: Keep it, since it was committed
-              explanation: A follower does not check that. It relies on Leader Completeness, by which the leader has every committed entry.
-              outcome: {never: {notes: conflict}}
-            - correct: Replace it with `add x 2`
-              explanation: The terms at index 2 conflict, so N-1 truncates its log and takes the leader's entry.
-              outcome: {log: {N-1: [1, 3 add x 2]}}
-            - incorrect: Send it to N-5
-              explanation: Entries flow only from the leader to its followers.
-              outcome: {notes: {N-5: stored}}
-      - deliver: {from: N-5, to: N-1}
-      - expect: {log: [1 set x 1, 3 add x 2]}
-  - title: A committed command is lost
-    stage: cluster
-    text: |
-      N-1 had computed x = 11, and could have told a client so. Now its x is 3. That violates *State Machine Safety*: all nodes must apply the same
-      command at each index.
-    highlight: [{node: N-1, index: 2}]
-    steps:
-      - expect: {stateMachine: {N-1: {x: 3}, N-5: {x: 3}}}
+      - drain
+      - expect: {log: [1 set x 1, 3 add x 2], stateMachine: {N-1: {x: 3}, N-5: {x: 3}}}
       - question:
           prompt: Which decision was the mistake?
           outcome: none
           choices:
-            - incorrect: N-3 voted for N-5 in term 5
+            - incorrect: N-3 voted for N-5
               explanation: N-5's log was more up to date, and N-3 could not know what N-1 had committed.
             - incorrect: The followers truncated their logs
               explanation: Followers must give up conflicting entries, or the logs could never agree again.
@@ -180,6 +159,8 @@ sections:
     fix:
       rules: {commitsOwnTermOnly: true}
       text: |
-        Raft's leaders never commit an entry from an earlier term by counting its copies. N-5 still wins, and will overwrite `add x 10`. But N-1 never
-        committed that entry, so no promise is broken. The next lesson shows how such an entry does get committed.
+        Raft never commits an entry from a previous term by counting its copies. N-5 still wins, but N-1's commitIndex never reached `add x 10`,
+        so overwriting it breaks no promise. The next lesson gets such an entry committed.
+      show: [commitIndex]
+      highlight: [{node: N-1, index: 2}]
       expect: {notes: {N-1: commit-old-term}}

@@ -17,8 +17,9 @@ sections:
   - title: The log keeps growing
     stage: cluster
     text: |
-      A log that only grows fills the disk and slows every restart. So a node can save its state machine in a *snapshot*, and discard the entries that
-      produced it. The snapshot stands in for them, whichever node needs them. N-1 has sent `set x 6` to both followers.
+      A growing log fills the disk and slows every restart. So a node can save its state machine in a *snapshot*, and discard the entries that
+      produced it. N-1 has sent out `set x 6`.
+    highlight: [{node: N-1, index: 2}]
     uses: [leader election, log replication]
     tests: [InstallSnapshot]
     steps:
@@ -58,119 +59,134 @@ sections:
       - expect: {log: {N-1: [snapshot 2/t1], N-2: [1, 1], N-3: [snapshot 2/t1]}, stateMachine: {all: {x: 6}}}
   - title: What a snapshot covers
     stage: cluster
+    startOver:
+      steps:
+        - timeout: N-1
+        - drain
+        - crash: N-3
+        - request: {node: N-1, command: set x 10}
+        - drain
+        - request: {node: N-1, command: add x 5}
+        - deliver: {from: N-1, to: N-2}
+        - expect: {commit: {N-1: 2, N-2: 2}, log: {N-2: [1, 1, 1], N-3: [1]}}
     text: |
-      N-3 has crashed, and N-1 has replicated three more commands to N-2, as entries 3 to 5. Now N-2, a follower, is about to take its first snapshot.
+      In this cluster, N-3 is down and has only entry 1. N-2, a follower with three entries, is about to take its first snapshot.
     show: [commitIndex, snapshot]
     highlight: [N-2]
     tests: [a snapshot covers committed entries only]
     steps:
-      - crash: N-3
-      - request: {node: N-1, command: add x 1}
-      - drain
-      - request: {node: N-1, command: add x 3}
-      - drain
-      - request: {node: N-1, command: add x 5}
-      - deliver: {from: N-1, to: N-2}
-      - expect: {commit: {N-1: 4, N-2: 4}, log: {N-2: [1, 1, 1, 1, 1], N-3: [snapshot 2]}}
       - question:
           prompt: Which entries will the snapshot replace?
           choices:
-            - incorrect: Entries 1 and 2, which every node has
+            - incorrect: Entry 1, which every node has
               explanation: If a node waited for every other node, one crash could make its disk fill up.
-              outcome: {log: {N-2: [snapshot 2, 1, 1, 1]}}
-            - correct: Entries 1 to 4, which it has applied
-              explanation: Applied entries are committed, so they never change. N-2 does not have to ask the leader.
-              outcome: {log: {N-2: [snapshot 4, 1]}}
-            - incorrect: All five entries in its log
-              explanation: For all N-2 knows, entry 5 could still be overwritten, and a snapshot cannot be undone.
-              outcome: {log: {N-2: [snapshot 5]}}
+              outcome: {log: {N-2: [snapshot 1, 1, 1]}}
+            - correct: Entries 1 and 2, which it has applied
+              explanation: Entries up to lastApplied are committed, so they never change. N-2 does not have to ask the leader.
+              outcome: {log: {N-2: [snapshot 2, 1]}}
+            - incorrect: All three entries in its log
+              explanation: For all N-2 knows, entry 3 could still be overwritten, and a snapshot cannot be undone.
+              outcome: {log: {N-2: [snapshot 3]}}
       - compact: N-2
-      - expect: {log: {N-2: [snapshot 4/t1, 1 add x 5]}, stateMachine: {N-2: {x: 10}}}
+      - expect: {log: {N-2: [snapshot 2/t1, 1 add x 5]}, stateMachine: {N-2: {x: 10}}}
   - title: Restarting from a snapshot
     stage: cluster
     text: |
-      A snapshot holds x, the sessions, the cluster's members, and the index and term of its last entry. N-1 has taken a new snapshot too. Then N-1 and N-2
-      applied entry 5, so x is 15.
+      A snapshot holds x, the sessions, the cluster's members, and the index and term of its last entry. Since taking its snapshot, N-2 has applied entry 3,
+      so x is 15.
     highlight: [N-2]
     tests: [restart from a snapshot]
     steps:
-      - compact: N-1
       - drain
-      - heartbeat: N-1
+      - heartbeat: {node: N-1, to: N-2}
       - drain
-      - expect: {log: {N-2: [snapshot 4/t1, 1 add x 5]}, stateMachine: {N-2: {x: 15}}}
+      - expect: {log: {N-2: [snapshot 2/t1, 1 add x 5]}, stateMachine: {N-2: {x: 15}}}
       - question:
           prompt: What will x be on N-2 right after a crash and restart?
           choices:
-            - incorrect: Empty, until it hears from N-1
+            - incorrect: Unset, until it hears from N-1
               explanation: The snapshot is on disk, and everything in it is known to be committed.
               outcome: {stateMachine: {N-2: {}}}
-            - correct: 10, the value in the snapshot
-              explanation: N-2 loads the snapshot. It applies entry 5 again once the leader tells it that the entry is committed.
+            - correct: 10, as in the snapshot
+              explanation: N-2 loads the snapshot and sets lastApplied to 2. It applies entry 3 again once the leader says that it is committed.
               outcome: {stateMachine: {N-2: {x: 10}}}
             - incorrect: 15, as before the crash
-              explanation: The commit index is volatile, so N-2 no longer knows that entry 5 is committed.
+              explanation: commitIndex is volatile, so N-2 no longer knows that entry 3 is committed.
               outcome: {stateMachine: {N-2: {x: 15}}}
       - crash: N-2
       - restart: N-2
-      - expect: {applied: {N-2: 4}, stateMachine: {N-2: {x: 10}}}
-  - title: A follower needs discarded entries
-    stage: cluster
-    text: |
-      N-3 restarts and needs entry 3 next, but no node has that entry anymore. Watch N-1 send InstallSnapshot, which replaces N-3's log and state machine.
-      A large snapshot would travel in several chunks.
-    show: [logComparison]
-    tests: [InstallSnapshot]
-    steps:
-      - restart: N-3
-      - heartbeat: {node: N-1, to: N-3}
-      - deliver: {from: N-1, to: N-3}
-      - expect: {log: {N-3: [snapshot 4/t1]}, stateMachine: {N-3: {x: 10}}}
+      - expect: {applied: {N-2: 2}, stateMachine: {N-2: {x: 10}}}
   - title: The consistency check after a snapshot
     stage: cluster
+    startOver:
+      steps:
+        - timeout: N-1
+        - drain
+        - request: {node: N-1, command: set x 10}
+        - drop: {to: N-3}
+        - drain
+        - compact: N-1
+        - heartbeat: N-1
+        - drain
+        - request: {node: N-1, command: add x 5}
+        - expect: {log: {N-3: [snapshot 2/t1]}}
     text: |
-      N-1 continues with entry 5. Its AppendEntries has prevLogIndex 4 and prevLogTerm 1, but N-3's log holds no entries at all, only the snapshot. The network is
-      delaying a second copy of that snapshot.
+      InstallSnapshot, which travels in chunks if it is large, can replace a follower's whole log and state machine. So N-3 has a snapshot but no entries.
+      N-1's AppendEntries with entry 3 has prevLogIndex 2 and prevLogTerm 1.
     show: [logComparison]
+    highlight: [{from: N-1, to: N-3}]
     steps:
-      - heartbeat: {node: N-1, to: N-3}
-      - delay: {from: N-1, to: N-3, type: InstallSnapshot}
-      - deliver: {from: N-3, to: N-1}
       - question:
-          prompt: Will N-3 accept entry 5?
+          prompt: Will N-3 accept entry 3?
           choices:
-            - incorrect: No, entry 4 is no longer in its log
-              explanation: Then no follower could ever continue after a snapshot. The check needs only two facts about entry 4.
+            - incorrect: No, entry 2 is no longer in its log
+              explanation: Then no follower could ever continue after a snapshot. The check needs only two facts about entry 2.
               outcome: {notes: {N-3: prev-missing}}
             - incorrect: Yes, it skips the check
               explanation: Every AppendEntries is checked, or Log Matching would not hold.
               outcome: none
             - correct: Yes, its snapshot passes the check
               explanation: A snapshot records the index and term of its last entry for this check, and for comparing logs in elections.
-              outcome: {log: {N-3: [snapshot 4/t1, 1 add x 5]}}
-      - deliver: {from: N-1, to: N-3, type: AppendEntries}
-      - deliver: {from: N-3, to: N-1}
-      - expect: {matchIndex: {N-1: {N-3: 5}}, stateMachine: {N-3: {x: 15}}}
+              outcome: {log: {N-3: [snapshot 2/t1, 1 add x 5]}}
+      - deliver: {from: N-1, to: N-3}
+      - expect: {log: {N-3: [snapshot 2/t1, 1 add x 5]}}
   - title: A late snapshot
     stage: cluster
+    startOver:
+      steps:
+        - timeout: N-1
+        - drain
+        - request: {node: N-1, command: set x 10}
+        - drop: {to: N-3}
+        - drain
+        - compact: N-1
+        - heartbeat: {node: N-1, to: N-3}
+        - delay: {type: InstallSnapshot}
+        - heartbeat: N-1
+        - drain
+        - request: {node: N-1, command: add x 5}
+        - drain
+        - heartbeat: N-1
+        - drain
+        - release: {type: InstallSnapshot}
+        - expect: {matchIndex: {N-1: {N-3: 3}}, stateMachine: {N-3: {x: 15}}}
     text: |
-      The delayed copy of the snapshot is finally arriving. It covers entries 1 to 4. N-3 has meanwhile acknowledged and applied entry 5.
+      Now N-3 has acknowledged and applied entry 3, so x is 15. But a network can delay any message, and a copy of the snapshot through entry 2 is still on its way.
     show: [logComparison]
+    highlight: [{from: N-1, to: N-3}, {node: N-3, index: 3}]
     tests: [entries after a snapshot are kept]
     steps:
-      - release: {type: InstallSnapshot}
       - question:
           prompt: What will N-3 do when the copy arrives?
           choices:
-            - incorrect: Replace its whole log, as before
-              explanation: N-1 has counted N-3's copy of entry 5. An acknowledgment is a promise.
-              outcome: {log: {N-3: [snapshot 4]}}
-            - incorrect: Keep entry 5, but reset x to 10
+            - incorrect: Replace its whole log with it
+              explanation: N-1 has counted N-3's copy of entry 3. An acknowledgment is a promise.
+              outcome: {log: {N-3: [snapshot 2]}}
+            - incorrect: Keep entry 3, but reset x to 10
               explanation: A running state machine must never go back to an earlier state.
               outcome: {stateMachine: {N-3: {x: 10}}}
-            - correct: Keep entry 5 and x = 15
+            - correct: Keep entry 3 and x = 15
               explanation: This snapshot has nothing new. A follower discards its whole log only if that log lacks the snapshot's last entry.
-              outcome: {log: {N-3: [snapshot 4, 1]}, stateMachine: {N-3: {x: 15}}}
+              outcome: {log: {N-3: [snapshot 2, 1]}, stateMachine: {N-3: {x: 15}}}
       - deliver: {type: InstallSnapshot}
-      - deliver: {from: N-3, to: N-1}
       - expect: {stateMachine: {N-3: {x: 15}}, violations: none}

@@ -14,44 +14,34 @@ steps:
   - drain
   - request: {node: N-1, command: set x 1}
   - drain
+  - request: {node: N-1, command: members N-3 N-4 N-5}
+  - drain: {nodes: [N-4, N-5]}
+  - deliver: {from: N-4, to: N-1}
+  - deliver: {from: N-5, to: N-1}
 sections:
-  - title: Replacing two voters
-    stage: cluster
-    text: |
-      A client asks N-1 to change the voters from N-1, N-2 and N-3 to N-3, N-4 and N-5. One voter at a time, that would take four changes. Watch N-4 and
-      N-5 first catch up as learners.
-    show: []
-    uses: [leader election, learners catch up before they vote]
-    steps:
-      - request: {node: N-1, command: members N-3 N-4 N-5}
-      - drain: {nodes: [N-4, N-5]}
-      - deliver: {from: N-4, to: N-1}
-      - expect: {members: {N-1: [N-1, N-2, N-3]}, log: {N-4: same as N-1, N-5: same as N-1}}
   - title: Switching in one step
     stage: cluster
     text: |
-      When N-5's acknowledgment arrives, N-1 will start the change. Suppose that each node switched from the old voters (N-1, N-2, N-3) straight to the
-      new ones (N-3, N-4, N-5) when it heard of it.
-    show: []
-    highlight: [{from: N-5, to: N-1}]
+      N-4 and N-5 have caught up as learners, and will replace N-1 and N-2. One voter at a time, that takes four changes. Suppose instead that each node switched
+      straight to the new voters when it heard of them.
+    uses: [leader election, learners catch up before they vote]
     steps:
+      - expect: {members: {N-1: {old: [N-1, N-2, N-3], new: [N-3, N-4, N-5]}}}
       - question:
           prompt: What could go wrong?
           outcome: none
           choices:
-            - incorrect: Nothing, since N-3 is in both
+            - incorrect: Nothing, as N-3 is in both
               explanation: The two configurations share N-3, but a majority of either one does not have to include it.
             - correct: One term could have two leaders
               explanation: N-1 and N-2 are an old majority, and N-4 and N-5 a new one. Each pair could elect a leader without the other.
-            - incorrect: N-3 could vote twice in a single term
+            - incorrect: N-3 could vote twice in one term
               explanation: A node has one vote per term, however many configurations list it.
-      - deliver: {from: N-5, to: N-1}
-      - expect: {members: {N-1: {old: [N-1, N-2, N-3], new: [N-3, N-4, N-5]}}}
   - title: Two groups of voters
     stage: cluster
     text: |
-      N-1 is replacing itself and N-2 with N-4 and N-5. Raft does not switch straight to the new voters. The change starts with a *joint configuration*,
-      entry 3, which lists both groups. N-1 has just sent it out.
+      So Raft does not switch straight to the new voters. The change starts with a *joint configuration*, entry 3, which lists both groups. N-1 has just sent
+      it out.
     highlight: [{node: N-1, index: 3}]
     tests: [joint consensus needs both majorities]
     steps:
@@ -65,7 +55,7 @@ sections:
               expect: {notes: joint-committed}
               when: once
               successMessage: Under *joint consensus*, every commit and every election needs a majority of the old voters and a majority of the new ones.
-          allowed: {crash: 2, timeout: any, deliver: any, drain: any}
+          allowed: {crash: 2, timeout: any, heartbeat: any, deliver: any, drain: any}
           solution:
             - crash: N-2
             - crash: N-5
@@ -101,51 +91,22 @@ sections:
               text: An election has deposed N-1, but no candidate has won. Only a leader commits entries.
               steps: [{crash: N-2}, {crash: N-4}, {timeout: N-3}, drain]
       - expect: {commit: {N-1: 3}, members: {N-1: [N-3, N-4, N-5]}}
-  - title: Stepping down too early
-    stage: cluster
-    text: |
-      With entry 3 committed, the old voters can never again decide alone. So N-1 appended entry 4, which lists only the new voters. As an experiment,
-      N-1 stepped down at once, and then timed out. N-3 and N-4 lack entry 4, so they still use both groups.
-    highlight: [{node: N-1, index: 4}]
-    steps:
-      - drop: {from: N-1, all: true}
-      - stepDown: N-1
-      - timeout: N-1
-      - drop: {to: N-5}
-      - expect: {roles: {N-1: candidate}, log: {N-3: [1, 1, 1], N-4: [1, 1, 1]}}
-      - question:
-          prompt: Can N-1 win?
-          choices:
-            - correct: Yes, with the votes of N-3 and N-4
-              explanation: Its log is the most up to date. If it stepped down at once after every win, the cluster might never get anything done.
-              outcome: {leaders: N-1}
-            - incorrect: No, N-3 and N-4 know that it has left
-              explanation: They lack entry 4. In any case, a voter compares terms and logs, and does not consult its configuration.
-              outcome: {vote: {N-3: none}}
-            - incorrect: No, only a voter can become the leader
-              explanation: Until the new configuration is committed, a leaving node may be the only one with a log that can win.
-              outcome: {never: {roles: {N-1: leader}}}
-      - drain: {until: {elected: N-1}}
-      - expect: {leaders: N-1, term: {N-1: 2}}
   - title: Leading to the end
     stage: cluster
     text: |
-      Stepping down early cost an extra election, and each leaving node that won could cost another. So a removed leader stays until the new configuration
-      is committed, and keeps serving clients. N-3 has now stored entry 4 and the no-op, entry 5.
-    highlight: [{node: N-1, index: 5}, {node: N-3, index: 5}]
+      With entry 3 committed, the old voters cannot decide alone. So N-1 appended entry 4, with only the new voters. Until that commits, a leaving node could win
+      an election anyway, so N-1 keeps leading. N-3 has stored the entry.
+    highlight: [{node: N-3, index: 4}, {from: N-3, to: N-1}]
     tests: [a leader does not count itself]
     steps:
-      - drop: {to: N-5}
       - drain: {nodes: [N-3]}
-      - deliver: {from: N-3, to: N-1}
-      - deliver: {from: N-1, to: N-3}
       - expect: {log: {N-3: same as N-1}, members: {N-1: [N-3, N-4, N-5], N-3: [N-3, N-4, N-5]}}
       - question:
-          prompt: Will N-3's acknowledgment commit them?
+          prompt: Will N-3's acknowledgment commit entry 4?
           choices:
             - incorrect: Yes, N-1 and N-3 are two of three
               explanation: They are two of the three old voters. A node always uses the latest configuration in its log.
-              outcome: {commit: {N-1: 5}}
+              outcome: {commit: {N-1: 4}}
             - correct: No, N-1 does not count itself
               explanation: N-1 still leads, but it is not a voter in its own configuration. N-3 is only one of three.
               outcome: {commit: {N-1: 3}, leaders: N-1}
@@ -153,16 +114,14 @@ sections:
               explanation: The new configuration needs only a majority, like any other. Otherwise N-5's crash would block the change.
               outcome: none
       - deliver: {from: N-3, to: N-1}
-      - expect: {commit: {N-1: 3}, matchIndex: {N-1: {N-3: 5}}}
+      - expect: {commit: {N-1: 3}, matchIndex: {N-1: {N-3: 4}}}
   - title: The removed leader
     stage: cluster
     text: |
-      N-4 has stored both entries too. Its acknowledgment will make two of the three new voters, and commit the new configuration.
-    highlight: [{from: N-4, to: N-1}]
+      N-4 has stored entry 4 too. Its acknowledgment will make two of the three new voters, and commit the new configuration.
+    highlight: [{node: N-4, index: 4}, {from: N-4, to: N-1}]
     tests: [a removed leader steps down]
     steps:
-      - drain: {nodes: [N-4]}
-      - drain: {nodes: [N-1]}
       - drain: {nodes: [N-4]}
       - question:
           prompt: What will N-1 do then?
@@ -170,19 +129,20 @@ sections:
             - incorrect: Keep leading until it crashes
               explanation: The purpose of the change was to let N-1 and N-2 be shut down.
               outcome: {leaders: N-1}
-            - incorrect: Appoint N-3 as the leader of term 2
+            - incorrect: Appoint N-3 to lead term 2
               explanation: A term has at most one leader, and only an election can choose it.
               outcome: {leaders: N-3}
-            - correct: Step down and leave no leader
+            - correct: Step down, leaving no leader at all
               explanation: From now on, every possible winner has the new configuration, so the new voters can manage without N-1.
               outcome: {leaders: none, notes: {N-1: leader-removed}}
       - deliver: {from: N-4, to: N-1}
-      - expect: {commit: {N-1: 5}, leaders: none}
+      - expect: {commit: {N-1: 4}, leaders: none}
   - title: The new voters take over
     stage: cluster
     text: |
-      N-4 times out and wins with the new voters alone. N-1 can be shut down. N-2 never learned of its removal, so after a restart it could keep disturbing
-      the cluster with higher terms. To prevent that, nodes can ignore RequestVote while they are hearing from a leader.
+      N-4 wins with the new voters alone. N-2 never learned of its removal, and nodes handle RequestVote even from non-members. After a restart, N-2 could keep
+      deposing leaders, which threatens liveness but not safety. To prevent that, nodes can ignore RequestVote while they are hearing from a leader.
+    show: []
     highlight: [N-2]
     steps:
       - timeout: N-4

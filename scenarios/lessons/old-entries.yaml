@@ -23,6 +23,7 @@ sections:
     text: |
       Here is the story again, still without no-ops. N-2 led term 1. Watch N-1 replace it in term 2 and get `add x 10` only as far as N-2.
       Then N-5 wins term 3, and its `add x 2` reaches nobody.
+    highlight: [{node: N-1, index: 2}, {node: N-5, index: 2}]
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
@@ -57,7 +58,7 @@ sections:
             - incorrect: Yes, four copies are enough
               explanation: All four of those logs end in term 2. Consider how those nodes would vote if N-5 asked.
               outcome: {commit: {N-1: at least 2}}
-            - correct: No, it is from an earlier term
+            - correct: No, it is from a previous term
               explanation: "This is the *commit rule*: a leader counts copies only for entries from its current term."
               outcome: {commit: {N-1: 1}, notes: {N-1: commit-old-term}}
             - incorrect: Yes, after changing the entry's term to 4
@@ -70,7 +71,7 @@ sections:
     text: |
       An entry is *safe* if every node that can win an election, now or later, has it. Entry 1 is safe. Entry 2 is not, although four of the five nodes
       store it.
-    highlight: [{node: N-1, index: 2}]
+    highlight: [{node: N-1, index: 2}, {node: N-2, index: 2}, {node: N-3, index: 2}, {node: N-4, index: 2}]
     steps:
       - question:
           prompt: Why is entry 2 not safe?
@@ -78,9 +79,9 @@ sections:
           choices:
             - correct: N-5 could restart and win without it
               explanation: Voters compare only the last entries, and term 3 beats term 2. As the leader, N-5 would overwrite entry 2.
-            - incorrect: N-1 has not advanced its commit index
+            - incorrect: N-1's commitIndex is still 1
               explanation: Voters ignore commit indexes. An entry can be safe before any node knows that it is committed.
-            - incorrect: It is safe only once every node stores it
+            - incorrect: Not every node stores it yet
               explanation: A node that lacks an entry is harmless as long as that node cannot win an election.
       - heartbeat: {node: N-1, to: N-5}
       - drain
@@ -90,6 +91,7 @@ sections:
     text: |
       N-5's log ends in term 3, so it would beat all four logs that end in term 2. But N-1 still leads term 4, and has time to prepare.
     show: [logComparison]
+    highlight: [{node: N-5, index: 2}]
     tests: [election restriction]
     steps:
       - task:
@@ -151,8 +153,8 @@ sections:
   - title: Why the rule works
     stage: cluster
     text: |
-      Before crashing, N-1 committed its own entry 3, and with it all earlier entries. No other node knows that. But every majority includes a node
-      that stores entry 3, so every future leader must have entry 3.
+      Before crashing, N-1 committed its own entry 3, and with it entry 2 from a previous term. No other node knows that. But every majority includes a node
+      with entry 3, so every future leader must have entry 3.
     show: [quorums]
     highlight: [{node: N-3, index: 3}]
     steps:
@@ -166,37 +168,38 @@ sections:
               explanation: That is Log Matching. Any log that has entry 3 also has all the entries that N-1 had before it, so all three are safe.
             - incorrect: The winner fetches it from its voters first
               explanation: A leader never takes entries from other nodes.
-      - override: {node: N-3, rules: {leaderNoOp: true}}
       - timeout: N-3
       - drain: {until: elected}
-      - expect: {leaders: N-3, log: {N-3: [1, 2 add x 10, 4, 6 no-op]}}
+      - expect: {leaders: N-3, log: {N-3: [1, 2 add x 10, 4]}, violations: none}
   - title: The purpose of the no-op
     stage: cluster
+    startOver:
+      nodes: 3
+      rules: {leaderNoOp: true}
+      steps:
+        - timeout: N-1
+        - drain
+        - request: {node: N-1, command: set x 1}
+        - drain
+        - crash: N-1
+        - timeout: N-2
+        - drain: {until: elected}
+        - expect: {commit: {N-2: 1}, stateMachine: {N-2: {}}, log: {N-2: [1, 1 set x 1, 2 no-op], N-3: [1, 1]}}
     text: |
-      N-3 leads term 6. It has entries 2 and 3, but never heard of their commit, so its commit index and its x are still 1. No-ops are back, and N-3 has
-      appended one.
+      Here, no-ops are back. N-2 has just won term 2 and appended one. Every log has `set x 1` from term 1, but N-2's commitIndex stops short of it, so its
+      x is still unset.
     show: [commitIndex]
-    highlight: [{node: N-3, index: 4}]
+    highlight: [{node: N-2, index: 3}]
     steps:
-      - expect: {commit: {N-3: 1}, stateMachine: {N-3: {x: 1}}}
       - question:
           prompt: What would happen without the no-op?
           outcome: none
           choices:
-            - incorrect: "`add x 10` could still be overwritten"
-              explanation: The entry is already safe, because no node that lacks it can win an election.
-            - correct: x would stay 1 until the next command
-              explanation: Only an entry from term 6 can advance N-3's commit index. The no-op provides one without waiting for a client.
-            - incorrect: The followers would not recognize N-3
+            - incorrect: "`set x 1` could still be overwritten"
+              explanation: The entry is already safe, because every node that can win an election has it.
+            - correct: x would stay unset until the next command
+              explanation: Only an entry from term 2 can advance N-2's commitIndex. The no-op provides one at once, and commits `set x 1` with it.
+            - incorrect: The followers would not recognize N-2
               explanation: A heartbeat announces a new leader without using a log entry.
       - drain
-      - expect: {commit: {N-3: 4}, stateMachine: {N-3: {x: 16}}}
-  - title: Committed for good
-    stage: cluster
-    text: |
-      N-3 committed nothing until a majority had acknowledged its own no-op. That committed the earlier entries too, so its x is 16. Entry 2 has
-      outlived its leader and replaced N-5's rival entry, and it still carries term 2.
-    show: [commitIndex]
-    highlight: [{node: N-3, index: 2}, {node: N-5, index: 2}]
-    steps:
-      - expect: {log: {N-3: [1 set x 1, 2 add x 10, 4 add x 5, 6 no-op], N-5: same as N-3}, violations: none}
+      - expect: {commit: {N-2: 3}, stateMachine: {N-2: {x: 1}}}

@@ -60,11 +60,19 @@ test('commit captions cover several entries at once and both majorities of joint
   assert.ok(
     reported.includes('The joint configuration is committed, so N-1 moves on to the new one: N-3, N-4 and N-5.'),
   )
-  const retries = await playScenario(
-    readFileSync(new URL('../../scenarios/lessons/client-asks-again.yaml', import.meta.url), 'utf8'),
-  )
-  const several = 'N-2 commits entries 6 and 7 because 2 of 3 nodes, a majority, have stored entry 7.'
-  assert.ok(retries.journal.events().some(e => buildCaption(e, retries.journal)?.text === several))
+  const failover = await playScenario(`
+title: A new leader commits an inherited entry with its no-op
+steps:
+  - timeout: N-1
+  - drain
+  - request: {node: N-1, command: set x 1}
+  - drain
+  - crash: N-1
+  - timeout: N-2
+  - drain
+`)
+  const several = 'N-2 commits entries 2 and 3 because 2 of 3 nodes, a majority, have stored entry 3.'
+  assert.ok(failover.journal.events().some(e => buildCaption(e, failover.journal)?.text === several))
 })
 
 /**

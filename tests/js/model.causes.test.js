@@ -280,7 +280,21 @@ test('the summary states the facts and cites the rule', async () => {
 })
 
 test('asking about an event explains the decision that it made', async () => {
-  const run = await playLesson('old-entries')
+  const { journal: run } = await playScenario(`
+title: A no-op commits the entries of an earlier term
+nodes: 5
+steps:
+  - timeout: N-1
+  - drain
+  - request: {node: N-1, command: set x 1}
+  - request: {node: N-1, command: set x 2}
+  - drain
+  - crash: N-3
+  - restart: N-3
+  - crash: [N-1, N-5]
+  - timeout: N-3
+  - drain
+`)
   const at = run.events().findLast(e => e.why?.some(([name]) => name === 'committed'))?.n ?? 0
   const event = explainCause(run, { event: at })
   assert.deepEqual(event.events, explainCause(run, { commit: 3, index: 4 }, { upTo: at }).events)
