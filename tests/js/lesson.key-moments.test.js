@@ -25,28 +25,42 @@ const names = COURSE.flatMap(({ items }) => items.filter(({ kind }) => kind !== 
 async function listScreens(name) {
   /** @type {import('../../static/js/net/wire.js').PlayedRun} */
   const run = await (await fetch(`${server.url}/api/scenarios/${name}/run`)).json()
-  const branch = branchesFromRecording(run).get(1)
-  const script = branch?.info.script
-  assert.ok(branch && script && run.scenario)
-  const { journal, landmarks } = branch
+  const branches = branchesFromRecording(run).list()
+  assert.ok(run.scenario)
   const { sections, hide = [] } = run.scenario
   setHiddenConcepts(hide)
   const answers = new Map()
-  const played = { script, start: landmarks.start, sections: landmarks.sections, routineEnd: findRoutineEnd(journal) }
-  const plan = new LessonPlan(run.scenario, played, answers)
+  const [first, ...later] = branches.map(({ info: { script }, landmarks: { start, sections } }) => {
+    assert.ok(script)
+    return { script, start, sections }
+  })
+  const plan = new LessonPlan(
+    run.scenario,
+    { ...first, routineEnd: findRoutineEnd(branches[0].journal) },
+    answers,
+    later,
+  )
   const screens = plan.steps.flatMap(({ kind, key, section }, index) => {
     if (kind !== 'section') return []
+    const branch = branches[plan.findBranch(index) - 1]
     const play = (/** @type {boolean} */ isOutcome) => {
       const range = plan.narratedRange(index)
       assert.ok(range)
-      return { title: sections[section - 1].title, isOutcome, stops: listStops(branch, range) }
+      const { title } = sections[section - 1]
+      return {
+        title,
+        isOutcome,
+        journal: branch.journal,
+        start: plan.findRunStart(index),
+        stops: listStops(branch, range),
+      }
     }
     const setup = play(false)
     if (!key) return [setup]
     answers.set(key, null)
     return [setup, play(true)]
   })
-  return { journal, screens, hidesElections: hide.includes('roles') }
+  return { screens, hidesElections: hide.includes('roles') }
 }
 
 /**
@@ -67,8 +81,8 @@ test('the path has its lessons, its incidents and the final test', () => assert.
 
 for (const name of names) {
   test(`${name} has at most five key moments before a question or task, and in a part without one`, async () => {
-    const { journal, screens } = await listScreens(name)
-    const tooLong = screens.flatMap(({ title, isOutcome, stops }) => {
+    const { screens } = await listScreens(name)
+    const tooLong = screens.flatMap(({ title, isOutcome, journal, stops }) => {
       const labels = stops.flatMap(({ moments }) => moments.map(moment => labelKeyMoment(journal, moment)))
       return !isOutcome && labels.length > MAX_MOMENTS ? [`${title}: ${labels.join(', ')}`] : []
     })
@@ -76,11 +90,19 @@ for (const name of names) {
   })
 
   test(`${name} stops at every fault and at every election after the first`, async () => {
-    const { journal, screens, hidesElections } = await listScreens(name)
-    const shown = screens.flatMap(({ stops }) => stops.flatMap(({ moments }) => moments))
-    const unseen = listMustSee(journal, hidesElections).filter(({ n, k }) =>
-      shown.every(({ first, seq }) => (k === 'drop' || k === 'network' ? n < first || n > seq : n !== seq)),
-    )
-    assert.deepEqual(unseen, [])
+    const { screens, hidesElections } = await listScreens(name)
+    // The setup of a run that starts over is never played in view.
+    for (const [journal, start] of new Map(screens.map(screen => [screen.journal, screen.start]))) {
+      const shown = screens
+        .filter(screen => screen.journal === journal)
+        .flatMap(({ stops }) => stops.flatMap(({ moments }) => moments))
+      const unseen = listMustSee(journal, hidesElections).filter(({ n, k }) =>
+        shown.every(({ first, seq }) => (k === 'drop' || k === 'network' ? n < first || n > seq : n !== seq)),
+      )
+      assert.deepEqual(
+        unseen.filter(({ n }) => n > start),
+        [],
+      )
+    }
   })
 }
