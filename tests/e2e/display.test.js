@@ -88,7 +88,7 @@ chromiumTest('the diagram, the client history and a fix show their subject on a 
 
   await app.leaveStep()
   const fixed = page.getByRole('region', { name: 'With the fix', exact: true })
-  await fixed.getByText('commit index').waitFor()
+  await fixed.getByText('N-1: commit index').waitFor({ state: 'attached' })
   assert.equal(await fixed.locator('.log-facts').count(), 1)
   assert.equal(await fixed.locator('.compare-fork').count(), 0)
 })
