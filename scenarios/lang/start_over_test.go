@@ -46,13 +46,14 @@ func TestSectionThatStartsOverHasItsOwnCluster(t *testing.T) {
 }
 
 func TestStartOverErrorsHavePositions(t *testing.T) {
+	const question = "{question: {prompt: Who, node: N-1, explanation: So., incorrect: No.}}"
 	for source, want := range map[string]string{
-		"title: T\nsections:\n  - {title: A, startOver: {}}":                                                      "3:27: the first section has no earlier run",
-		firstRun + "  - {title: A, startOver: {}}":                                                                `6:27: an earlier run also begins with a section titled "A"`,
-		firstRun + "  - {title: B, startOver: {nodes: 2}, steps: [{crash: N-3}]}":                                 "6:55: ",
-		firstRun + "  - {title: B, startOver: {nodes: 99}}":                                                       "6:35: ",
-		firstRun + "  - {title: B, startOver: yes}":                                                               "6:27: ",
-		firstRun + "  - {title: B, startOver: {steps: [{question: {prompt: Who, node: N-1, explanation: So., incorrect: No.}}]}}": "the reader does not see the steps",
+		"title: T\nsections:\n  - {title: A, startOver: {}}":                      "3:27: the first section has no earlier run",
+		firstRun + "  - {title: A, startOver: {}}":                                `6:27: an earlier run also begins with a section titled "A"`,
+		firstRun + "  - {title: B, startOver: {nodes: 2}, steps: [{crash: N-3}]}": "6:55: ",
+		firstRun + "  - {title: B, startOver: {nodes: 99}}":                       "6:35: ",
+		firstRun + "  - {title: B, startOver: yes}":                               "6:27: ",
+		firstRun + "  - {title: B, startOver: {steps: [" + question + "]}}":       "the reader does not see the steps",
 	} {
 		if _, err := lang.Parse("t.yaml", []byte(source)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s\ngot error %v, want %q", source, err, want)

@@ -230,7 +230,8 @@ const renderFix = ({ store }, { scenario, plan, index }) => [
 /** @param {App} app @param {StepContext} context */
 function renderEnd(app, context) {
   const { scenario } = context
-  const { branch } = app.store
+  const { branch, view } = app.store
+  const hasChangedRules = branch?.info.config && !isOnScriptBranch(view)
   const missed = listFirstAnswers(app, context).filter(({ isCorrect }) => !isCorrect)
   const whatIf = !app.store.isRecording && renderWhatIf(app, context)
   const experiment = FOLLOW_UP_EXPERIMENTS.get(scenario.name)
@@ -240,14 +241,13 @@ function renderEnd(app, context) {
     whatIf,
     isLesson(scenario) && !app.store.isRecording && h('rp-submission-status', { key: 'submission', role: 'status' }),
     !app.store.isRecording && renderReviewLinks(scenario, missed),
-    branch?.info.config &&
-      !isOnScriptBranch(app.store.view) &&
-      !branch.info.violations?.length &&
+    hasChangedRules &&
+      !branch?.info.violations?.length &&
       h(
         'p',
         { role: 'status' },
         'With the changed rule, the same actions violate no invariant. ',
-        branch.info.stopReason,
+        branch?.info.stopReason,
       ),
     renderViolationLink(app),
     experiment && h('p', null, h('a', { href: `#/experiment/${experiment.name}` }, experiment.label)),
