@@ -94,7 +94,7 @@ sections:
             - description: A leader commits `add x 10`
               expect: {some: A, commit: {A: 2}, log: {A: [1, 2]}}
               when: once
-              successMessage: A majority stores `add x 10`, so the leader has committed and applied it. x is 11 there. The client still waits, because N-1 forgot it in the earlier crash.
+              successMessage: A majority stores `add x 10`, so the leader has committed and applied it. x is 11 there.
             - description: A later leader lacks it
               expect: {violations: Leader Completeness}
               successMessage: N-5 won, because its last entry is from term 3. Even nodes that stored `add x 10` voted for it, and no voter broke a rule.
