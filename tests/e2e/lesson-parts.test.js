@@ -1,9 +1,14 @@
 // Tests the addresses of a lesson's parts, the progress bar, the search in the lessons' text, and the end of a lesson.
 
 import assert from 'node:assert/strict'
+import { test } from 'node:test'
 import { assertAccessible } from './axe.js'
 import { PHONE, assignFromCatalog, createClass } from './class-actions.js'
 import { chromiumTest, fetchFromServer, serverTest } from './harness.js'
+import { TEST_REVIEWS } from '../../static/js/catalog/test-reviews.js'
+import { FINAL_TEST } from '../../static/js/model/teaching/course.js'
+import { COURSE } from '../../static/js/model/schema/schema-course.js'
+import { searchParts } from '../../static/js/catalog/part-search.js'
 
 /** @import { AppPage } from './app-page.js' */
 
@@ -104,4 +109,29 @@ chromiumTest('a search links to a part, and its field leaves other addresses alo
   await field.pressSequentially('x')
   await app.page.evaluate(lesson => (location.hash = `#/scenario/${lesson}?part=3`), LESSON)
   await waitForPart(app, '3')
+})
+
+test('each question of the final test links to a part that exists, and the links cover every unit', async () => {
+  /** @type {import('../../static/js/net/wire.js').Scenario} */
+  const { sections } = await fetchFromServer(`api/scenarios/${FINAL_TEST}`)
+  const asking = sections.filter(({ steps }) => steps.some(step => step.question)).map(({ title }) => title)
+  assert.deepEqual(Object.keys(TEST_REVIEWS).sort(), asking.sort())
+  const reviews = Object.values(TEST_REVIEWS)
+  for (const [lesson, part] of reviews)
+    assert.equal(
+      texts.filter(({ scenario, title }) => scenario === lesson && title === part).length,
+      1,
+      `${lesson}: ${part}`,
+    )
+  for (const { title, items } of COURSE.slice(0, -1))
+    assert.ok(
+      items.some(({ name }) => reviews.some(([lesson]) => lesson === name)),
+      title,
+    )
+})
+
+test('the lessons use the words that a reader of the paper searches for', () => {
+  for (const query of ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'safety', 'liveness'])
+    assert.ok(searchParts(texts, query).length > 0, query)
+  assert.ok(searchParts(texts, 'previous term').some(({ scenario }) => scenario === 'old-entries'))
 })
