@@ -81,7 +81,8 @@ chromiumTest('the final test has a pass mark, and links each wrong answer to its
       await app.page.getByRole('heading', { name: title }).waitFor()
       await app.skipCaptions()
       const isMissed = i < wrongCount
-      const choice = steps[0].question.choices.findIndex((/** @type {any} */ { correct }) => correct !== isMissed)
+      const { question } = steps.find((/** @type {any} */ step) => step.question)
+      const choice = question.choices.findIndex((/** @type {any} */ { correct }) => correct !== isMissed)
       await app.page.getByRole('radio').nth(choice).check()
       await app.button('Check answer').press('Enter')
       if (isMissed) await app.button('Show the answer and full explanation').click()
