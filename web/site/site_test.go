@@ -162,7 +162,7 @@ func TestSiteAndSingleFileIncludeLicenseNotices(t *testing.T) {
 // The page creates a lesson's session from the name in the precomputed run.
 func TestPrecomputedRunsNameTheirLessons(t *testing.T) {
 	o := testOptions(t)
-	if got, want := lessonURLs(o), []string{"api/scenarios/week%201/run"}; !slices.Equal(got, want) {
+	if got, want := lessonURLs(o), []string{"api/lesson-texts", "api/scenarios/week%201/run"}; !slices.Equal(got, want) {
 		t.Errorf("got the URLs %q, want %q", got, want)
 	}
 	responses, err := precomputeResponses(o, []string{runURL("week 1"), runURL("first-election")})
