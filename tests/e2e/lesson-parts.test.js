@@ -63,13 +63,14 @@ chromiumTest('the address follows the part, and skipping ahead completes nothing
 chromiumTest(
   'on a phone, the progress bar is one large target, and the end offers a what-if',
   async (openPage, { url }) => {
-    const app = await openPage({ ...PHONE, hasTouch: true }, `${url}/#/scenario/${LESSON}?part=end`)
-    await waitForPart(app, 'end')
+    const app = await openPage({ ...PHONE, hasTouch: true }, `${url}/#/scenario/${LESSON}?part=1`)
+    await waitForPart(app, '1')
+    while (!(await app.page.locator('.end-step').isVisible())) await app.leaveStep()
     const list = app.page.getByRole('combobox', { name: 'Go to part' })
     await list.tap({ trial: true })
     const { width, height } = (await list.boundingBox()) ?? assert.fail()
     assert.ok(width >= 44 && height >= 44, `${width} by ${height}`)
-    await app.button(/^What if the .* had been lost\?$/).tap()
+    await app.button(/What if the .* had been lost\?$/).tap()
     await app.page.locator('#what-if-verdict').waitFor()
     await app.page.goBack()
     await waitForPart(app, 'end')

@@ -30,7 +30,7 @@ import { startWhatIf } from '../actions/what-if.js'
 import { meetsPassMark } from '../app/teaching/exercises.js'
 import { FINAL_TEST, PASS_MARK } from '../model/teaching/course.js'
 import { VIOLATION_QUESTIONS } from '../model/schema/schema.js'
-import { findScriptOfStep, isOnScriptBranch } from '../app/teaching/script-branches.js'
+import { findSectionBranch, findScriptOfStep, isOnScriptBranch } from '../app/teaching/script-branches.js'
 
 /** @import { App } from '../app/app.js' */
 
@@ -278,19 +278,37 @@ function renderRemainingWork({ store }, { scenario, missingParts, goTo, startAga
  * terms and roles, so a lesson that hides them has no such button.
  * @param {App} app @param {StepContext} context
  */
-function renderWhatIf(app, { scenario, plan, index }) {
+function renderWhatIf(app, context) {
+  const { scenario } = context
   const { branch, view, disabledReason } = app.store
   const hidden = scenario.sections.at(-1)?.hide ?? scenario.hide ?? []
   const hidesElections = hidden.includes('terms') || hidden.includes('roles')
   if (!isLesson(scenario) || hidesElections || scenario.challenge) return null
   if (!branch || disabledReason || !isOnScriptBranch(view)) return null
-  const reply = scenario.name !== FINAL_TEST && findDecidingReply(branch.journal, plan.range(index)?.to ?? 0)
-  if (!reply || branch.journal.message(reply.message).created < plan.findRunStart(index)) return null // The reader did not see a setup.
+  const reply = scenario.name !== FINAL_TEST && findSeenReply(view, context)
+  if (!reply) return null
+  const question = reply.branch === view.branch ? reply.question : `Earlier in this lesson: ${reply.question}`
   const onclick = () => {
     app.showSessionScreen('playground')
+    app.switchBranch(reply.branch)
     void startWhatIf(app, [{ do: 'drop', message: reply.message }])
   }
-  return h('p', null, h('button', { class: 'btn what-if-invitation', type: 'button', onclick }, reply.question))
+  return h('p', null, h('button', { class: 'btn what-if-invitation', type: 'button', onclick }, question))
+}
+
+/**
+ * Returns the last deciding reply that the lesson has played in view, with the branch of its run.
+ * @param {import('../app/store.js').View} view @param {StepContext} context
+ */
+function findSeenReply({ branches }, { scenario, plan }) {
+  for (const [index, { section }] of [...plan.steps.entries()].reverse()) {
+    const branch = section > 0 ? branches?.get(findSectionBranch(scenario, section)) : undefined
+    const reply = branch && findDecidingReply(branch.journal, plan.range(index)?.to ?? 0)
+    if (!branch || !reply) continue
+    const isInSetup = branch.journal.message(reply.message).created < plan.findRunStart(index)
+    if (!isInSetup) return { ...reply, branch: branch.info.id }
+  }
+  return null
 }
 
 /** Renders a button that opens the violation card, if the run has violated an invariant. @param {App} app */
