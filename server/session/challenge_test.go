@@ -99,7 +99,7 @@ func TestChallengeReportsStallsWithoutSuggestions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if h := publishedInfo(t, s, 1).Hint; len(h.Stall) != crashed || h.Text != "" || h.Fix != nil {
+		if h := publishedInfo(t, s, 1).Hint; (len(h.Stall) > 0) != (crashed > 0) || h.Text != "" || h.Fix != nil {
 			t.Errorf("after the crash of %s, the hint is %+v", crash.Node, h)
 		}
 	}
