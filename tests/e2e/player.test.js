@@ -201,9 +201,9 @@ chromiumTest(
 chromiumTest(
   'a link to a session opens the playground, and its lesson continues at the cursor',
   async (openPage, server) => {
-    const app = await openPage({}, await createSession(server, { scenario: 'stale-leader', section: 4, step: 2 }))
+    const app = await openPage({}, await createSession(server, { scenario: 'first-election', section: 4, step: 1 }))
     await app.button('Back to the lesson').click()
-    await waitForHeading(app, 'A stale leader with a majority')
+    await waitForHeading(app, 'A rival in the same term')
     await app.page.reload()
     await app.button('Check answer').waitFor()
   },

@@ -178,14 +178,14 @@ test('the legend lists only the symbols that appear in the image', () => {
 })
 
 test('the cluster shows every node in the ring and in the logs, and a partition stays inside its box', () => {
-  const { journal, config } = loadScenarioRun('stale-leader')
-  const elements = parseAndValidate(drawPicture(journal, { config, section: 3 }))
+  const { journal, config } = loadScenarioRun('stale-leader', 2)
+  const elements = parseAndValidate(drawPicture(journal, { config, section: 1 }))
   const logs = elements.find(e => e.text === 'Logs') ?? assert.fail()
   const cluster = elements.filter(e => e.ancestors.includes(logs.ancestors[1]))
   const nameCounts = [1, 2, 3, 4, 5].map(id => cluster.filter(e => e.text === `N-${id}`).length)
-  assert.deepEqual(nameCounts, [2, 2, 2, 3, 2], 'N-4 should also appear in the comparison with its last request')
-  assert.ok(cluster.some(e => e.text === 'set x 2'))
-  for (const text of ['Stores entry 4', 'needs 1 more'])
+  assert.deepEqual(nameCounts, [2, 2, 2, 2, 3], 'N-5 should also appear in the comparison with its last request')
+  assert.ok(cluster.some(e => e.text === 'set x 1'))
+  for (const text of ['Stores entry 2 from term 1', 'needs 1 more'])
     assert.ok(
       cluster.some(e => e.text === text),
       text,

@@ -16,9 +16,9 @@ export const root = fileURLToPath(new URL('../..', import.meta.url))
 export const runRaftplay = (...args) =>
   execFileSync(binaryPath('raftplay'), args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 })
 
-/** @param {string} scenario */
-export function loadScenarioRun(scenario) {
-  const { config, events } = JSON.parse(runRaftplay('export', '--format', 'json', scenario))
+/** @param {string} scenario @param {number} [run] */
+export function loadScenarioRun(scenario, run = 1) {
+  const { config, events } = JSON.parse(runRaftplay('export', '--format', 'json', '--run', String(run), scenario))
   const journal = new Journal(config.nodes ?? 3)
   journal.append(events)
   return { config, journal }
