@@ -81,7 +81,7 @@ sections:
         - edit: {node: N-3, term: 3, append: [1 set x 1, 2 set x 3, 3 set x 7, 3 set x 8]}
         - crash: N-3
     text: |
-      No future leader can lack a *safe* entry.
+      An entry is *safe* if no future leader can lack it.
     steps:
       - question:
           prompt: Which entries in N-2's log are safe?

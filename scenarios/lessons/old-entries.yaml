@@ -90,7 +90,6 @@ sections:
     stage: cluster
     text: |
       N-5's log ends in term 3, so it would beat all four logs that end in term 2. But N-1 still leads term 4, and has time to prepare.
-    show: [logComparison]
     highlight: [{node: N-5, index: 2}]
     tests: [election restriction]
     steps:

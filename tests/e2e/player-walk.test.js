@@ -166,7 +166,7 @@ function startWalk({ name, title, solution }) {
       control =>
         control.checkVisibility({ visibilityProperty: true }) &&
         !control.closest(
-          '[data-node], [data-pending-message], .cluster-pill, .diagram-history, rp-logs, .player-progress',
+          '[data-node], [data-pending-message], .cluster-pill, .diagram-history, rp-logs, .player-progress, .bullet-list',
         ),
     )
 

@@ -28,6 +28,20 @@ const concealsCommits = ({ conceals, narratesCommits }) => conceals && !narrates
 /** Says what the yellow outline means if a scenario has chosen the entries. @param {DiagramModel} model */
 const describeOutline = ({ highlights }) => (highlights?.some(({ index }) => index) ? 'Highlighted' : undefined)
 
+/**
+ * Returns the leader's matchIndex and nextIndex for the followers whose rows show them.
+ * @param {DiagramModel} model
+ * @param {import('./comparison-lanes.js').Lanes} lanes
+ */
+function listShownProgress(model, lanes) {
+  const addsProgress = Boolean(model.show?.includes('progress'))
+  const hasOtherSubject = lanes.layout || model.comparison
+  const hidesProgress = model.conceals || model.lessonKey || hasOtherSubject
+  if (hidesProgress && !addsProgress) return []
+  const followers = listProgress(model.journal, model.cursor, model.showsProgress || addsProgress)
+  return focusOnNodes(followers, model.highlights ?? [], ({ node }) => node)
+}
+
 export class LogGrid extends HTMLElement {
   /** @type {DiagramModel | null} */
   #model = null
@@ -137,11 +151,7 @@ export class LogGrid extends HTMLElement {
     const nodes = this.#listShownNodes(state, lanes)
     const memberStatuses = nodes.map(n => nonVoterStatus(journal, state, n))
     const commits = buildCommitView(journal, cursor, concealsCommits(model))
-    const addsProgress = show.includes('progress')
-    const hasOtherSubject = lanes.layout || model.comparison
-    const hidesProgress = model.conceals || model.lessonKey || hasOtherSubject
-    const followers = hidesProgress && !addsProgress ? [] : listProgress(journal, cursor, showsProgress || addsProgress)
-    const progress = focusOnNodes(followers, model.highlights ?? [], ({ node }) => node)
+    const progress = listShownProgress(model, lanes)
     const view = {
       nodes,
       commits,
