@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"strconv"
@@ -124,7 +123,7 @@ func (o *exploreOptions) runModelChecker(ctx context.Context, cmd *cli.Command) 
 		return err
 	}
 	defer closeImplementation()
-	run, scenario, err := o.initialRun(cmd.Args().First(), cmd.Reader, implementation)
+	run, scenario, err := o.initialRun(cmd, implementation)
 	if err != nil {
 		return err
 	}
@@ -214,6 +213,8 @@ func (o *exploreOptions) validate(cmd *cli.Command) error {
 		return errors.New("--nodes cannot be combined with a scenario, which sets its own cluster size")
 	case !hasScenario && cmd.IsSet("from"):
 		return errors.New("--from requires a scenario")
+	case !hasScenario && cmd.IsSet("run"):
+		return errors.New("--run requires a scenario")
 	case o.liveness && o.goal != "":
 		return errors.New("--liveness cannot be combined with --goal")
 	case o.liveness && o.allRules:
@@ -225,8 +226,8 @@ func (o *exploreOptions) validate(cmd *cli.Command) error {
 }
 
 // initialRun returns the run that the search starts from, and its scenario. If
-// name is empty, the run is a new cluster. The implementation may be nil.
-func (o *exploreOptions) initialRun(name string, stdin io.Reader, implementation engine.Implementation) (*sim.Run, *lang.Scenario, error) {
+// cmd has no argument, the run is a new cluster. The implementation may be nil.
+func (o *exploreOptions) initialRun(cmd *cli.Command, implementation engine.Implementation) (*sim.Run, *lang.Scenario, error) {
 	config, err := withImplementation(sim.DefaultConfig(), implementation)
 	if err != nil {
 		return nil, nil, err
@@ -234,8 +235,8 @@ func (o *exploreOptions) initialRun(name string, stdin io.Reader, implementation
 	config.Nodes = o.nodes
 	run, err := sim.NewRun(config)
 	scenario := lang.Untitled(config)
-	if name != "" {
-		run, scenario, err = o.playUpToStart(name, stdin, implementation)
+	if cmd.Args().First() != "" {
+		run, scenario, err = o.playUpToStart(cmd, implementation)
 	}
 	if err != nil || o.scenario.describeChanges() == "" {
 		return run, scenario, err
@@ -251,12 +252,16 @@ func (o *exploreOptions) initialRun(name string, stdin io.Reader, implementation
 	return replay.run, replay.scenario, nil
 }
 
-// playUpToStart returns the named scenario, and its run up to the event that --from selects.
-func (o *exploreOptions) playUpToStart(name string, stdin io.Reader, implementation engine.Implementation) (*sim.Run, *lang.Scenario, error) {
-	played, err := loadAndPlay(name, stdin, implementation)
+// playUpToStart returns the scenario that is the argument of cmd, and the run that --run selects, up to the event that --from selects.
+func (o *exploreOptions) playUpToStart(cmd *cli.Command, implementation engine.Implementation) (*sim.Run, *lang.Scenario, error) {
+	played, err := loadAndPlay(cmd.Args().First(), cmd.Reader, implementation)
 	if err != nil {
 		return nil, nil, err
 	}
+	if played, err = o.scenario.selectRun(played); err != nil {
+		return nil, nil, err
+	}
+	played.warnAboutLaterRuns(cmd.ErrWriter)
 	events := played.run.Journal().Len()
 	from, err := parseEvent("from", o.from, events)
 	needsLaterEvents := o.from == "end" || err != nil

@@ -68,6 +68,27 @@ func TestExploreSavesVerdictWithoutTrace(t *testing.T) {
 	}
 }
 
+func TestExploreSelectsRun(t *testing.T) {
+	const source = "title: T\nsections:\n  - {title: A, steps: [{crash: N-1}]}\n" +
+		"  - {title: B, startOver: {nodes: 5, steps: [{timeout: N-5}]}, steps: [{crash: N-2}]}\n"
+	const warning = "only the first of the scenario's 2 runs"
+	if _, stderr, status := raftplay(source, "explore", "--budget", "timeouts=0", "-"); status != exitOK || !strings.Contains(stderr, warning) {
+		t.Errorf("without --run: status %d, stderr %q", status, stderr)
+	}
+	saved, stderr, _ := raftplay(source, "explore", "--run", "2", "--goal", "{leaders: N-5}", "--format", "scenario", "-")
+	if strings.Contains(stderr, warning) {
+		t.Errorf("with --run: stderr %q", stderr)
+	}
+	if out, stderr, status := raftplay(saved, "run", "-"); status != exitOK || !strings.Contains(out, "N-5") || strings.Contains(out, "Run 2") {
+		t.Errorf("the saved trace should be the second run alone: status %d\n%s%s%s", status, stderr, out, saved)
+	}
+	for want, args := range map[string][]string{"there is no run 3": {"--run", "3", "-"}, "--run requires a scenario": {"--run", "2"}} {
+		if _, stderr, _ := raftplay(source, append([]string{"explore"}, args...)...); !strings.Contains(stderr, want) {
+			t.Errorf("%q: stderr %q, want %q", args, stderr, want)
+		}
+	}
+}
+
 // --profile and --rules apply to a new cluster and to a scenario, and a saved trace keeps them.
 func TestExploreChangesRules(t *testing.T) {
 	testenv.SkipIfShort(t)
