@@ -20,6 +20,16 @@ const TRANSIENT_CODES = ['stale', 'offline']
 /** Reports whether a connection ended because its session does not exist. @param {string} connectionError */
 export const isSessionMissing = connectionError => connectionError.startsWith('session not found')
 
+/**
+ * Returns the ID of the first of a scenario's runs that has begun, or 1. A session that starts in a later run leaves the
+ * earlier ones empty.
+ * @param {import('../../net/wire.js').BranchInfo[]} branches
+ */
+function findFirstPlayedRun(branches) {
+  const hasOwnBranch = branches.some(({ parent }) => parent === 1)
+  return hasOwnBranch ? 1 : (branches.find(({ parent, script }) => !parent && script?.section !== 0)?.id ?? 1)
+}
+
 export class Session {
   #store
   #showToast
@@ -144,6 +154,7 @@ export class Session {
     })
     // Fall back to main if the branch in the URL or the saved position does not exist.
     if (!branches.info(this.#store.view.branch)) this.#store.set({ branch: 1 })
+    if (!existing && this.#store.view.branch === 1) this.#store.set({ branch: findFirstPlayedRun(welcome.branches) })
     const { branch, comparedBranch } = this.#store.view
     if (!branches.info(comparedBranch) || comparedBranch === branch) this.#store.set({ comparedBranch: 0 })
     if (!welcome.scenario && this.#store.view.sessionScreen === 'player')
