@@ -25,12 +25,12 @@ import { renderReviewLinks } from '../catalog/review-links.js'
 import { listClusterActions } from './goal-view.js'
 import { renderQuestion } from './question-view.js'
 import { renderFinishedTask, renderTask, renderTaskGoal } from './task-card.js'
-import { findDecidingReply } from './what-if-invitation.js'
+import { findDecidingLoss } from './what-if-invitation.js'
 import { startWhatIf } from '../actions/what-if.js'
 import { meetsPassMark } from '../app/teaching/exercises.js'
 import { FINAL_TEST, PASS_MARK } from '../model/teaching/course.js'
 import { VIOLATION_QUESTIONS } from '../model/schema/schema.js'
-import { findSectionBranch, findScriptOfStep, isOnScriptBranch } from '../app/teaching/script-branches.js'
+import { findScriptOfStep, isOnScriptBranch, listScriptBranches } from '../app/teaching/script-branches.js'
 
 /** @import { App } from '../app/app.js' */
 
@@ -274,8 +274,8 @@ function renderRemainingWork({ store }, { scenario, missingParts, goTo, startAga
 }
 
 /**
- * Renders a button that replays a lesson's run in the playground without its last deciding reply. The playground draws
- * terms and roles, so a lesson that hides them has no such button.
+ * Renders a button that replays a lesson's run in the playground without the messages that decided an election or a
+ * commit. The playground draws terms and roles, so a lesson that hides them has no such button.
  * @param {App} app @param {StepContext} context
  */
 function renderWhatIf(app, context) {
@@ -285,30 +285,27 @@ function renderWhatIf(app, context) {
   const hidesElections = hidden.includes('terms') || hidden.includes('roles')
   if (!isLesson(scenario) || hidesElections || scenario.challenge) return null
   if (!branch || disabledReason || !isOnScriptBranch(view)) return null
-  const reply = scenario.name !== FINAL_TEST && findSeenReply(view, context)
-  if (!reply) return null
-  const question = reply.branch === view.branch ? reply.question : `Earlier in this lesson: ${reply.question}`
+  const loss = scenario.name !== FINAL_TEST && findInvitedLoss(view, context)
+  if (!loss) return null
+  const question = loss.branch === view.branch ? loss.question : `Earlier in this lesson: ${loss.question}`
   const onclick = () => {
     app.showSessionScreen('playground')
-    app.switchBranch(reply.branch)
-    void startWhatIf(app, [{ do: 'drop', message: reply.message }])
+    app.switchBranch(loss.branch)
+    void startWhatIf(
+      app,
+      loss.messages.map(message => ({ do: 'drop', message })),
+    )
   }
   return h('p', null, h('button', { class: 'btn what-if-invitation', type: 'button', onclick }, question))
 }
 
-/**
- * Returns the last deciding reply that the lesson has played in view, with the branch of its run.
- * @param {import('../app/store.js').View} view @param {StepContext} context
- */
-function findSeenReply({ branches }, { scenario, plan }) {
-  for (const [index, { section }] of [...plan.steps.entries()].reverse()) {
-    const branch = section > 0 ? branches?.get(findSectionBranch(scenario, section)) : undefined
-    const reply = branch && findDecidingReply(branch.journal, plan.range(index)?.to ?? 0)
-    if (!branch || !reply) continue
-    const isInSetup = branch.journal.message(reply.message).created < plan.findRunStart(index)
-    if (!isInSetup) return { ...reply, branch: branch.info.id }
-  }
-  return null
+/** Returns the loss to ask about, among the messages that the lesson plays in view. @param {import('../app/store.js').View} view @param {StepContext} context */
+function findInvitedLoss(view, { plan }) {
+  const runs = listScriptBranches(view).map(({ info: { id }, journal }) => {
+    const firstStep = plan.steps.findIndex((_, i) => plan.findBranch(i) === id)
+    return { branch: id, journal, start: firstStep < 0 ? Infinity : plan.findRunStart(firstStep) }
+  })
+  return findDecidingLoss(runs)
 }
 
 /** Renders a button that opens the violation card, if the run has violated an invariant. @param {App} app */
