@@ -156,6 +156,6 @@ sections:
   const app = await openPage({}, await createSession(server, { source }))
   await app.button('Back to the lesson').click()
   await app.page.getByRole('combobox', { name: 'Go to part' }).selectOption({ label: 'The end' })
-  await app.button('What if the vote requests of N-2 in term 1 had been lost?').click()
+  await app.button('What if the RequestVote messages of N-2 in term 1 had been lost?').click()
   await app.waitForText('N-2 does not win term 1 before the run ends.')
 })

@@ -71,6 +71,6 @@ function findLostRequests(journal, winner, vote) {
   if (k !== 'handle' || !request) return undefined
   const canArrive = (/** @type {number} */ id) => journal.message(id).outcome === 'handle' || !journal.message(id).ended
   const messages = listBroadcast(journal, request).filter(canArrive)
-  const question = `What if the vote requests of ${nodeName(winner)} in term ${message.t} had been lost?`
+  const question = `What if the RequestVote messages of ${nodeName(winner)} in term ${message.t} had been lost?`
   return { messages, question }
 }

@@ -21,13 +21,13 @@ const TRANSIENT_CODES = ['stale', 'offline']
 export const isSessionMissing = connectionError => connectionError.startsWith('session not found')
 
 /**
- * Returns the ID of the first of a scenario's runs that has begun, or 1. A session that starts in a later run leaves the
- * earlier ones empty.
- * @param {import('../../net/wire.js').BranchInfo[]} branches
+ * Returns the branch to show first. A session that starts in a later run of a scenario leaves the earlier ones empty, so
+ * the default branch gives way to the first run that has begun.
+ * @param {number} branch @param {import('../../net/wire.js').BranchInfo[]} branches
  */
-function findFirstPlayedRun(branches) {
-  const hasOwnBranch = branches.some(({ parent }) => parent === 1)
-  return hasOwnBranch ? 1 : (branches.find(({ parent, script }) => !parent && script?.section !== 0)?.id ?? 1)
+function skipEmptyRuns(branch, branches) {
+  if (branch !== 1 || branches.some(({ parent }) => parent === 1)) return branch
+  return branches.find(({ parent, script }) => !parent && script?.section !== 0)?.id ?? 1
 }
 
 export class Session {
@@ -152,15 +152,21 @@ export class Session {
       scenario: welcome.scenario ?? null,
       heading: this.#store.view.heading ?? { title: welcome.title, note: welcome.note },
     })
-    // Fall back to main if the branch in the URL or the saved position does not exist.
-    if (!branches.info(this.#store.view.branch)) this.#store.set({ branch: 1 })
-    if (!existing && this.#store.view.branch === 1) this.#store.set({ branch: findFirstPlayedRun(welcome.branches) })
-    const { branch, comparedBranch } = this.#store.view
-    if (!branches.info(comparedBranch) || comparedBranch === branch) this.#store.set({ comparedBranch: 0 })
+    this.#chooseBranches(welcome.branches, !existing)
     if (!welcome.scenario && this.#store.view.sessionScreen === 'player')
       this.#store.set({ sessionScreen: 'playground' })
     this.#updateStore()
     if (isStale) this.live.resync() // The local events may be stale, so request all of them again.
+  }
+
+  /** Makes the store refer only to branches that the session has. @param {import('../../net/wire.js').BranchInfo[]} infos @param {boolean} isFirstWelcome */
+  #chooseBranches(infos, isFirstWelcome) {
+    const has = (/** @type {number} */ id) => infos.some(info => info.id === id)
+    // Fall back to main if the branch in the URL or the saved position does not exist.
+    if (!has(this.#store.view.branch)) this.#store.set({ branch: 1 })
+    if (isFirstWelcome) this.#store.set({ branch: skipEmptyRuns(this.#store.view.branch, infos) })
+    const { branch, comparedBranch } = this.#store.view
+    if (!has(comparedBranch) || comparedBranch === branch) this.#store.set({ comparedBranch: 0 })
   }
 
   /**
