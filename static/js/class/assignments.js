@@ -14,6 +14,7 @@ import {
   buildSubmission,
   getAssignmentName,
   isTemporary,
+  listCompanions,
   loadOutbox,
   loadOutboxWithout,
 } from './outbox.js'
@@ -227,11 +228,12 @@ export class Assignments {
 
   async #send() {
     const classroom = this.#classroom
-    const [item] = this.outbox
+    const [item, ...others] = this.outbox
     if (!item || this.#isSending) return
+    const companions = listCompanions(item, others) // The final test reports all of its exercises at once.
     this.#isSending = true
     try {
-      await classroom.send(await buildSubmission(item))
+      await classroom.send(await buildSubmission(item, companions))
       this.#gradesVersion = '' // The item stays in the outbox until the scores include it, so that it never looks open.
       await this.loadGrades()
     } catch (error) {
@@ -243,6 +245,6 @@ export class Assignments {
     } finally {
       this.#isSending = false
     }
-    if (!this.#isStopped) this.#saveOutbox(loadOutboxWithout(classroom.code, item))
+    if (!this.#isStopped) this.#saveOutbox(loadOutboxWithout(classroom.code, item, ...companions))
   }
 }
