@@ -166,12 +166,12 @@ chromiumTest('a lesson keeps its address until it opens in the playground', asyn
   const app = await openPage({}, lesson)
   await app.button('Continue').click()
   await app.waitForStep()
-  assert.equal(app.page.url(), lesson)
+  assert.equal(app.page.url(), `${lesson}?part=2`)
   await app.openInPlayground()
   await waitForAddress(app)
   await app.button('Back to the lesson').click()
   await app.page.locator('rp-player').waitFor()
-  assert.equal(app.page.url(), lesson)
+  assert.equal(app.page.url(), `${lesson}?part=2`)
 })
 
 serverTest('links are interchangeable between the site and a server', async (openPage, server) => {
