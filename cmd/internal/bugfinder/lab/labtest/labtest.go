@@ -1,5 +1,5 @@
 // Package labtest creates directories that look like a student's lab. They contain stand-ins for the
-// course's packages and an adapter over Raftplay's own implementation, which is not a solution to the lab.
+// course's packages and an adapter over Raftplay's own implementation, or a small node with mistakes that can be switched on.
 package labtest
 
 import (
@@ -52,6 +52,15 @@ func Adapter(t testing.TB, off ...string) string {
 // build serves many tests. Its value is the JSON encoding of a raft.Rules.
 const RulesVariable = "LABTEST_RULES"
 
+// Patterns returns a new lab directory with a small Raft that needs no other module. [SwitchesVariable] selects its mistakes.
+func Patterns(t testing.TB) string {
+	t.Helper()
+	files := Course(t)
+	files["go.mod"] = "module course\n\ngo 1.22\n"
+	files["raft/raft.go"] = read(t, "patterns/raft.go")
+	return Write(t, files)
+}
+
 // TinyKV returns a new directory with a small Raft that has the API of TinyKV and needs no other module.
 func TinyKV(t testing.TB) string {
 	t.Helper()
@@ -63,7 +72,7 @@ func TinyKV(t testing.TB) string {
 }
 
 // SwitchesVariable names an environment variable that lists, separated by spaces, the mistakes and
-// unusual designs that a built [Adapter] or [TinyKV] has. Their sources in testdata describe the switches.
+// unusual designs that a built [Adapter], [Patterns] or [TinyKV] has. Their sources in testdata describe the switches.
 const SwitchesVariable = "LABTEST_SWITCHES"
 
 // Write writes files to the src directory of a new temporary directory, and returns the latter.
