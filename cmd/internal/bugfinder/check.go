@@ -183,6 +183,7 @@ type search struct {
 
 	examined     map[string]bool // examined holds the signatures of the problems that have been shrunk.
 	shrunk       map[Kind]int    // shrunk counts those problems.
+	confirmed    []Saved         // confirmed holds every finding so far, including those that a clearer one stands for.
 	stalls       []*problem      // stalls holds one example of each stall that has occurred, unless it failed to recur.
 	defersStalls bool            // defersStalls makes stalls wait in deferred, because examining one costs as much as all targeted schedules.
 	deferred     []func()

@@ -157,10 +157,16 @@ func (s *search) replayOnFreshNodes(schedule Schedule) (*run, *sim.Run) {
 }
 
 func newFinding(r *run, recorded *sim.Run, p *problem) *Finding {
+	f := r.describeProblem(p)
+	f.Config, f.Actions, f.Run = recorded.Config(), recorded.Actions(), recorded
+	return f
+}
+
+// describeProblem returns the finding for p, without the recording of its run.
+func (r *run) describeProblem(p *problem) *Finding {
 	d := r.blameMissingPersist(r.blamePause(p, diagnose(r.stepsBefore(p), r.all, p)))
 	f := &Finding{
-		ID: r.search.identify(r, p, d), Kind: p.kind, Severity: p.severity, Title: p.title, isRace: r.needsPause(p),
-		Config: recorded.Config(), Actions: recorded.Actions(), Run: recorded, Steps: r.describeSteps(p),
+		ID: r.search.identify(r, p, d), Kind: p.kind, Severity: p.severity, Title: p.title, isRace: r.needsPause(p), Steps: r.describeSteps(p),
 		Cause: d.cause, CauseText: d.text, Fault: p.fault, Final: r.finalStates(p), BeyondCourse: r.conditionsBeyondCourse(p), site: p.site(),
 	}
 	if invariant, found := invariant.InvariantOf(monitor.Kind(p.kind)); found {
@@ -178,7 +184,7 @@ func newFinding(r *run, recorded *sim.Run, p *problem) *Finding {
 		f.CauseText += fmt.Sprintf(" %s sent that message in step %d.", d.sender.node, number(d.sender.ID))
 	}
 	f.otherRules = r.rulesBrokenBefore(p)
-	f.Saved.Title = f.Headline()
+	f.Saved.Title, f.Saved.Signature, f.Saved.Function = f.Headline(), f.ID, f.identifyFunction()
 	return f
 }
 
@@ -193,6 +199,7 @@ func isClearer(a, b *Finding) bool {
 // addFinding adds f to the result, and reports whether f shows a new bug or a known one more clearly.
 func (s *search) addFinding(f *Finding) bool {
 	s.implicateRulesOf(f)
+	s.confirmed = append(s.confirmed, f.Saved)
 	findings := &s.result.Findings
 	i := slices.IndexFunc(*findings, func(g Finding) bool { return g.ID == f.ID })
 	if i < 0 {

@@ -58,7 +58,8 @@ func TestAReplacedFindingRemainsAsASymptom(t *testing.T) {
 
 func TestFixedIsRetractedAsSoonAsTheSearchFindsTheBugAgain(t *testing.T) {
 	var outcomes []Retried
-	harmless := Saved{ID: "votesOncePerTerm", Kind: TwoLeaders, Schedule: Schedule{Nodes: 3}}
+	harmless := mustCheck(t, Options{NewNode: externaltest.Factory(labNode("votesOncePerTerm")), Steps: 300}).Findings[0].Saved
+	harmless.Schedule, harmless.FaultyMove = Schedule{Nodes: 3}, 0
 	result := mustCheck(t, Options{NewNode: externaltest.Factory(labNode("votesOncePerTerm")), Steps: 300, Saved: []Saved{harmless},
 		OnProgress: func(p Progress) {
 			if p.Retried != nil {

@@ -38,8 +38,39 @@ func areRelated(a, b Cause) bool {
 // the compiler gives to function literals.
 var (
 	valuePattern   = regexp.MustCompile(`(?s)\[-|0x[[:xdigit:]]+|\d+|\{.*`)
-	literalPattern = regexp.MustCompile(`\.(func|gowrap)\d[\d.]*`)
+	literalPattern = regexp.MustCompile(`\.(func|gowrap|deferwrap)\d[\d.]*|-range\d+`)
 )
+
+var namePattern = regexp.MustCompile(`[\pL\d_]+`)
+
+// functionName returns the name of the declared function at a position such as "raft.go:312 (*Raft).Start.func1", without
+// its receiver. It returns "" if the position names no function.
+func functionName(position string) string {
+	_, function, _ := strings.Cut(position, " ")
+	names := namePattern.FindAllString(literalPattern.ReplaceAllString(function, ""), -1)
+	if len(names) == 0 {
+		return ""
+	}
+	return names[len(names)-1]
+}
+
+func hashFunction(name string) string { return fmt.Sprintf("%08x", uint32(raft.MixString(0, name))) }
+
+// identifyFunction returns the value of [Saved.Function] for f. If the node reports no source positions, the type of the
+// faulty step's input stands for the function that handles it.
+func (f *Finding) identifyFunction() string {
+	if name := functionName(f.Handler()); name != "" {
+		return hashFunction(name)
+	}
+	if f.FaultyStep == 0 {
+		return ""
+	}
+	step := f.Steps[f.FaultyStep-1]
+	if step.Received != nil {
+		return hashFunction(view(step.Received).Type)
+	}
+	return hashFunction(string(valueOf(step.Request).Op))
+}
 
 // site identifies the statement at which the node panicked within one check. It is empty for any other problem.
 func (p *problem) site() string {
@@ -71,6 +102,7 @@ func (s *search) identify(r *run, p *problem, d diagnosis) string {
 		_, function, _ = strings.Cut(position, " ")
 		statement += s.sourceLine(position)
 	}
+	statement = strings.ReplaceAll(statement, functionName(" "+function)+"(", "(") // The caller's line changes if the function is renamed.
 	statement = cmp.Or(statement, r.steps[p.step-1].received().Type)
 	hash := func(text string) uint16 { return uint16(raft.MixString(0, text)) }
 	return fmt.Sprintf("%s-%04x-%04x.%04x", p.kind, hash(literalPattern.ReplaceAllString(function, "")), hash(p.faultShape()), hash(statement))
@@ -88,14 +120,7 @@ func (d diagnosis) precedes(p *problem) bool {
 // sourceLine returns the text at a position such as "raft.go:312 (*Raft).Start" without its spaces and its comment, or ""
 // if the source is not available.
 func (s *search) sourceLine(position string) string {
-	position, _, _ = strings.Cut(position, " ")
-	name, number, _ := strings.Cut(position, ":")
-	n, err := strconv.Atoi(number)
-	if err != nil || s.opts.ReadSource == nil {
-		return ""
-	}
-	text, _ := s.opts.ReadSource(name) // A missing file has no lines.
-	lines := strings.Split(string(text), "\n")
+	lines, n := s.readSource(position)
 	if n < 1 || n > len(lines) {
 		return ""
 	}
@@ -103,53 +128,21 @@ func (s *search) sourceLine(position string) string {
 	return strings.Join(strings.Fields(line), "")
 }
 
-// shows reports whether p, a problem in the replay of the saved finding's own schedule, is the same failure.
-func (r *run) shows(saved Saved, p *problem) bool {
-	id := r.search.identify(r, p, r.blamePause(p, diagnose(r.stepsBefore(p), r.all, p)))
-	return saved.isAbout(id) || saved.resembles(p.kind, id)
-}
-
-// resembles reports whether a finding has the saved bug's symptom and a compatible ID. The IDs need not be equal, because
-// the cause of either bug may be unknown, and because an unsuccessful fix changes the text of the line that panics.
-func (saved Saved) resembles(kind Kind, id string) bool {
-	prefix, _, _ := strings.Cut(saved.ID, ".")
-	if kind != saved.Kind {
-		return false
+// readSource returns the lines of the file that a position names, and the number of its line. It returns no lines if the source is not available.
+func (s *search) readSource(position string) (lines []string, n int) {
+	position, _, _ = strings.Cut(position, " ")
+	name, number, _ := strings.Cut(position, ":")
+	n, err := strconv.Atoi(number)
+	if err != nil || s.opts.ReadSource == nil {
+		return nil, 0
 	}
-	hasUnknownCause := id == string(kind) || saved.ID == string(kind)
-	return hasUnknownCause || strings.HasPrefix(id, prefix)
-}
-
-// assignSavedIDs gives each finding that shows a saved bug the saved ID, and marks that bug as still failing.
-func (s *search) assignSavedIDs() {
-	findings, retried := s.result.Findings, s.result.Retried
-	for i := range retried {
-		old := &retried[i]
-		if j := s.findRecurrence(old); j >= 0 {
-			*old, findings[j].ID, findings[j].Saved.ID = Retried{Saved: old.Saved, StillFailing: true, FoundAgain: old.FoundAgain}, old.ID, old.ID
-		}
-	}
-}
-
-// findRecurrence returns the index of the finding that shows the saved bug old, or -1.
-func (s *search) findRecurrence(old *Retried) int {
-	if i := slices.IndexFunc(s.result.Findings, func(f Finding) bool { return f.ID == old.ID }); i >= 0 {
-		return i
-	}
-	return slices.IndexFunc(s.result.Findings, func(f Finding) bool {
-		if slices.ContainsFunc(s.result.Retried, func(other Retried) bool { return other.ID == f.ID }) {
-			return false // The finding belongs to another saved bug.
-		}
-		if old.isAbout(f.ID) {
-			return true
-		}
-		return old.StillFailing && old.resembles(f.Kind, f.ID)
-	})
+	text, _ := s.opts.ReadSource(name) // A missing file has no lines.
+	return strings.Split(string(text), "\n"), n
 }
 
 // isAbout reports whether the finding with the given ID shows the bug that was saved.
 func (saved Saved) isAbout(id string) bool {
-	return saved.ID == id || areRelated(Cause(saved.ID), Cause(id))
+	return saved.signature() == id || areRelated(Cause(saved.signature()), Cause(id))
 }
 
 // isSafetyViolation reports whether k is one of the symptoms that almost any broken rule can lead to.

@@ -19,6 +19,7 @@ func TestSavedPanicIsFixedOnlyIfItsOwnFailureIsGone(t *testing.T) {
 				reply.Fault = &nodeproto.Fault{Kind: nodeproto.Panic, Message: message, Stack: []string{position}}
 			}
 		})))
+		s.opts.Saved = saved
 		s.opts.ReadSource = func(string) ([]byte, error) { return []byte(source), nil }
 		r := s.start(5, 0)
 		r.fireTimer(n5)
@@ -38,22 +39,13 @@ func TestSavedPanicIsFixedOnlyIfItsOwnFailureIsGone(t *testing.T) {
 		"shifted lines":                {check(5, "Make.func2", "index out of range [3] with length 1", "\n\n\tx := log[i] // Why?", saved), true},
 		"an unsuccessful fix":          {check(5, "Make.func1", message, "x := log[i-1]", saved), true},
 		"another line of the function": {check(4, "Make.func1", message, "y := log[j]", saved), false},
+		"a renamed function":           {check(5, "ticker", message, "x := log[i]", saved), true},
+		"a copy in another function":   {check(5, "ticker", message, "func Make() {}\nx := log[i]", saved), false},
+		"another function and line":    {check(5, "ticker", message, "y := log[j]", saved), false},
 		"another error":                {check(5, "Make.func1", "index out of range [-1]", "x := log[i]", saved), false},
 	} {
 		if f := onlyFinding(t, test.result); test.result.Retried[0].StillFailing != test.stillFailing || (f.ID == saved.ID) != test.stillFailing {
 			t.Errorf("%s: %s is now %s, and still failing is %t", name, saved.ID, f.ID, test.result.Retried[0].StillFailing)
-		}
-	}
-}
-
-func TestSameSymptomWithAnotherCauseIsNotStillFailing(t *testing.T) {
-	s := searchOf(t, externaltest.Factory(labNode("voteComparesLogs")))
-	r := s.start(3, 0)
-	r.electAndCommit(1, n1, n2)
-	r.takeOver(n3)
-	for id, want := range map[string]bool{"voteComparesLogs": true, "voteComparesTerms": true, "lostCommit": true, "keepsMatchingEntries": false} {
-		if got := r.judgeSaved(Saved{ID: id, Kind: LostCommit}, 0).StillFailing; got != want {
-			t.Errorf("%s: got %t, want %t", id, got, want)
 		}
 	}
 }

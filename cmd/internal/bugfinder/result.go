@@ -203,16 +203,21 @@ type Saved struct {
 	Schedule Schedule `json:"schedule"`
 	// FaultyMove is the ID of the move that most likely went wrong, or 0 if it is unknown.
 	FaultyMove int `json:"faultyMove,omitempty"`
+	// Signature is the cause of the bug, or its kind if the cause is unknown, or hashes of an unexplained panic. If it is
+	// empty, ID has that value.
+	Signature string `json:"signature,omitempty"`
+	// Function is a hash of the name of the function that ran in the faulty step, or empty if that is unknown.
+	Function string `json:"function,omitempty"`
 }
 
 // Retried is the outcome of retrying a saved finding.
 type Retried struct {
 	Saved
-	// StillFailing is true if the schedule, or the search that followed, showed the problem again.
+	// StillFailing is true if the schedule, or the search that followed, showed the same cause in the same function.
 	StillFailing bool
 	FoundAgain   bool // FoundAgain is true if the schedule passed, but another run showed the problem.
 	// Doubt is a clause that says why a finding that did not recur may not be fixed. It is empty if the
 	// finding is fixed or still failing.
 	Doubt      string
-	IsObsolete bool // IsObsolete is true if the schedule no longer leads to the faulty step, so it is not worth keeping.
+	IsObsolete bool // IsObsolete is true if the schedule no longer leads to the faulty step, or if another saved finding has the same bug.
 }

@@ -38,28 +38,55 @@ func (s *search) retrySaved() {
 	}
 }
 
-// retractFixed reports each saved finding whose schedule has passed, but that the search has since found again.
+// retractFixed reports each saved finding that its schedule did not show, but that the search has since found again.
 func (s *search) retractFixed() {
 	for i := range s.result.Retried {
 		old := &s.result.Retried[i]
-		wasCalledFixed := !old.StillFailing && old.Doubt == "" && !old.FoundAgain
-		if wasCalledFixed && s.findRecurrence(old) >= 0 {
-			old.FoundAgain = true
-			s.report(Progress{Phase: Retrying, Retried: &Retried{Saved: old.Saved, StillFailing: true, FoundAgain: true}})
+		if !old.StillFailing && slices.ContainsFunc(s.confirmed, old.isSameAs) {
+			s.revise(old, Retried{Saved: old.Saved, StillFailing: true, FoundAgain: old.Doubt == ""})
 		}
 	}
+}
+
+// revise replaces an outcome that has been reported, and reports the new one.
+func (s *search) revise(old *Retried, outcome Retried) {
+	*old = outcome
+	s.report(Progress{Phase: Retrying, Retried: &outcome})
+}
+
+// describeReplay returns a finding for each problem of r, which has replayed saved. It includes the problems that the oracle
+// does not detect only if saved is of their kind.
+func (r *run) describeReplay(saved Saved) (findings []*Finding) {
+	for _, p := range slices.Clone(r.oracle.problems) {
+		if !p.isLiveness() || r.search.recurs(r.schedule(&p), &p) {
+			findings = append(findings, r.describeProblem(&p))
+		}
+	}
+	if saved.Kind == ConflictingLogs {
+		if p := r.findLogConflict(); p != nil {
+			findings = append(findings, r.describeProblem(p))
+		}
+	}
+	if saved.Kind != SuspectedMistake {
+		return findings
+	}
+	for _, d := range r.suspicions() {
+		p := r.suspectedProblem(d.cause)
+		if p != nil && saved.isAbout(string(d.cause)) && r.search.outlastsWaiting(r.schedule(p), d.cause) {
+			findings = append(findings, r.describeProblem(p))
+		}
+	}
+	return findings
 }
 
 // judgeSaved returns the outcome of r, which has replayed saved. impossible is the result of [run.replay].
 func (r *run) judgeSaved(saved Saved, impossible int) Retried {
 	retried := Retried{Saved: saved}
-	problems := slices.DeleteFunc(slices.Clone(r.oracle.problems), func(p problem) bool { return p.isLiveness() && !r.search.recurs(r.schedule(&p), &p) })
-	retried.StillFailing = slices.ContainsFunc(problems, func(p problem) bool { return r.shows(saved, &p) })
-	if saved.Kind == SuspectedMistake && !retried.StillFailing {
-		retried.StillFailing = slices.ContainsFunc(r.suspicions(), func(d diagnosis) bool {
-			p := r.suspectedProblem(d.cause)
-			return p != nil && r.shows(saved, p) && r.search.outlastsWaiting(r.schedule(p), d.cause)
-		})
+	findings := r.describeReplay(saved)
+	if i := slices.IndexFunc(findings, func(f *Finding) bool { return r.search.recursInOwnSchedule(saved, f) }); i >= 0 {
+		// The search must recognize the bug in the code as it is now.
+		retried.StillFailing, retried.Signature, retried.Function = true, findings[i].Saved.Signature, findings[i].Saved.Function
+		return retried
 	}
 	var missing Part
 	for _, m := range saved.Schedule.Moves {
@@ -73,10 +100,11 @@ func (r *run) judgeSaved(saved Saved, impossible int) Retried {
 		}
 	}
 	switch {
-	case retried.StillFailing:
 	case r.err != nil:
 		retried.Doubt = "the host failed"
-	case slices.ContainsFunc(problems, func(p problem) bool { return p.severity == Violation }):
+	case slices.ContainsFunc(findings, func(f *Finding) bool { return saved.mayBeSameAs(f.Saved) }):
+		retried.Doubt = "its schedule fails, but possibly for another reason"
+	case slices.ContainsFunc(findings, func(f *Finding) bool { return f.Severity == Violation }):
 		retried.Doubt = "its schedule now ends in another finding"
 	case missing != 0:
 		retried.Doubt = fmt.Sprintf("its schedule needs %s, which could not be checked", missing.mostAdvanced())

@@ -251,7 +251,16 @@ class DebugScreen extends Component {
   }
 
   /** Renders the list of findings, and the lists of what passed and what was not checked. @param {CheckReport} report */
-  #renderSummary({ findings, fixed, inconclusive = [], required = [], passed, notChecked, problems }) {
+  #renderSummary({
+    findings,
+    fixed,
+    stillFailing = [],
+    inconclusive = [],
+    required = [],
+    passed,
+    notChecked,
+    problems,
+  }) {
     const unmet = required.filter(({ checked }) => !checked).map(({ part, reason }) => `${part}: ${reason}`)
     return h(
       'section',
@@ -261,6 +270,7 @@ class DebugScreen extends Component {
         findings.map(finding => this.#renderFindingButton(finding)),
       ],
       renderList(HEADINGS.fixed, fixed, 'check'),
+      renderList(HEADINGS.stillFailing, stillFailing, 'deviation'),
       renderList(HEADINGS.inconclusive, inconclusive, 'minus'),
       renderList(HEADINGS.required, unmet, 'bolt'),
       renderList(HEADINGS.problems, problems, 'bolt'),

@@ -9,6 +9,7 @@ var Headings = struct {
 	OtherSymptom   string `json:"otherSymptom"`
 	FoundAgain     string `json:"foundAgain"`
 	Fixed          string `json:"fixed"`
+	StillFailing   string `json:"stillFailing"`
 	Inconclusive   string `json:"inconclusive"`
 	Problems       string `json:"problems"`
 	Passed         string `json:"passed"`
@@ -29,6 +30,7 @@ var Headings = struct {
 	OtherSymptom:   "Probably the same cause",
 	FoundAgain:     "Not fixed after all, because another schedule still fails",
 	Fixed:          "Fixed since the last check",
+	StillFailing:   "Also still failing since the last check",
 	Inconclusive:   "Not reproduced, but not shown to be fixed",
 	Problems:       "Problems with the check (not counted as bugs)",
 	Passed:         "Passed in the schedules that were tried",

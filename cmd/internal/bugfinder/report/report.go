@@ -35,6 +35,8 @@ type Report struct {
 	Fixed      []string  `json:"fixed"`    // Fixed holds the titles of the saved findings that no longer occur.
 	Passed     []string  `json:"passed"`
 	NotChecked []string  `json:"notChecked"`
+	// StillFailing holds the titles of the saved findings that recurred, but that no element of Findings shows.
+	StillFailing []string `json:"stillFailing,omitempty"`
 	// Inconclusive describes the saved findings that did not recur, but that may not be fixed.
 	Inconclusive []string `json:"inconclusive,omitempty"`
 	// Required has one element for each part that the check was required to cover.
@@ -187,6 +189,8 @@ func New(run Run, result *bugfinder.Result) *Report {
 			r.Fixed = append(r.Fixed, cleanLine(old.Title))
 		} else if old.Doubt != "" {
 			r.Inconclusive = append(r.Inconclusive, fmt.Sprintf("%s (%s)", cleanLine(old.Title), old.Doubt))
+		} else if !old.IsObsolete && !hasFinding(old.ID, result) {
+			r.StillFailing = append(r.StillFailing, cleanLine(old.Title))
 		}
 	}
 	return r
@@ -231,9 +235,13 @@ func checkRequirement(part bugfinder.Part, run Run, result *bugfinder.Result) Re
 	return Requirement{Part: part.String(), Checked: len(reasons) == 0, Reason: strings.Join(reasons, "; ")}
 }
 
+func hasFinding(id string, result *bugfinder.Result) bool {
+	return slices.ContainsFunc(result.Findings, func(f bugfinder.Finding) bool { return f.ID == id })
+}
+
 // isFixed reports whether the saved finding with the given ID was retried and did not occur again.
 func isFixed(id string, result *bugfinder.Result) bool {
-	if slices.ContainsFunc(result.Findings, func(f bugfinder.Finding) bool { return f.ID == id }) {
+	if hasFinding(id, result) {
 		return false
 	}
 	return slices.ContainsFunc(result.Retried, func(old bugfinder.Retried) bool { return old.ID == id && !old.StillFailing && old.Doubt == "" })

@@ -187,6 +187,16 @@ func TestHistoryKeepsFindingsUntilTheyAreFixed(t *testing.T) {
 	}
 }
 
+func TestASavedFindingThatStillFailsIsListedIfNoFindingShowsIt(t *testing.T) {
+	r := New(Run{}, &bugfinder.Result{Retried: []bugfinder.Retried{
+		{Saved: bugfinder.Saved{ID: "a", Title: "A"}, StillFailing: true},
+		{Saved: bugfinder.Saved{ID: "a-2", Title: "A duplicate"}, StillFailing: true, IsObsolete: true},
+	}})
+	if text := r.Text(Site{}, false); !slices.Equal(r.StillFailing, []string{"A"}) || !strings.Contains(text, Headings.StillFailing) {
+		t.Errorf("got %q:\n%s", r.StillFailing, text)
+	}
+}
+
 func TestAnInconclusiveRetryIsNeverCalledFixed(t *testing.T) {
 	h := mustOpenHistory(t, t.TempDir(), "lab")
 	h.Saved = []bugfinder.Saved{{ID: "a", Title: "A"}, {ID: "b", Title: "B"}}

@@ -85,6 +85,7 @@ func (r *Report) Text(site Site, isVerbose bool) string {
 		fixed = append(fixed, "FIXED  "+title)
 	}
 	w.list(Headings.Fixed, fixed)
+	w.list(Headings.StillFailing, r.StillFailing)
 	w.list(Headings.Inconclusive, r.Inconclusive)
 	w.list(Headings.Problems, r.Problems)
 	var unmet []string
