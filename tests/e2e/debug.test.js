@@ -47,6 +47,17 @@ serverTest(
     await diagram.getByText('The last step.').first().waitFor()
     await page.getByRole('row', { name: 'rf.votedFor 2 -1' }).waitFor()
     await app.waitForText('private output')
+    const leaders = diagram.getByRole('button', { name: /^N-\d, leader/ })
+    await diagram
+      .getByRole('button', { name: /^N-\d, candidate/ })
+      .first()
+      .waitFor()
+    assert.equal(await leaders.count(), 0, 'the headers show the selected step, although later steps are drawn')
+    await page.getByText('What happened, in 2 steps').press('Enter')
+    await app.button('2 The last step.').press('Enter')
+    await leaders.first().waitFor()
+    await app.button('1 The first step.').press('Enter')
+    await leaders.first().waitFor({ state: 'detached' })
     await page.getByRole('heading', { name: 'raft.go:212, RequestVote' }).waitFor()
     await app.waitForText('Consequence: Two leaders were elected.')
     await page.getByText('The check has 1 finding.').waitFor({ state: 'attached' })
@@ -89,6 +100,38 @@ serverTest(
   },
 )
 
+serverTest('a finding opens at its cause, below the steps that led to it', async (openPage, server) => {
+  const { link, events } = await fetchFromServer('api/scenarios/commitsOwnTermOnly/run')
+  const steps = events.filter(({ k }) => k === 'handle').map(({ n }, i) => ({ event: n, text: `Delivery ${i + 1}.` }))
+  const cause = { step: 12, label: 'Likely cause', text: 'A mistake.' }
+  const finding = {
+    id: 'a',
+    severity: 'violation',
+    title: 'A bug.',
+    steps,
+    cause,
+    rule: { source: '§5', text: '' },
+    link,
+  }
+  const report = {
+    checkedAt: '2026-01-01T10:00:00Z',
+    findings: [finding],
+    fixed: [],
+    passed: [],
+    notChecked: [],
+    problems: [],
+  }
+  const app = await openPage({}, `${server.url}/`)
+  await app.page.route('**/api/report', route => route.fulfill({ json: { report, running: false } }))
+  await app.page.getByRole('link', { name: 'Debug your Raft' }).click()
+  await app.page.locator('.key-band.selected').waitFor()
+  await app.page.waitForFunction(() => {
+    const measure = selector => document.querySelector(selector).getBoundingClientRect()
+    const [band, view] = [measure('.key-band.selected'), measure('.diagram-scroll')]
+    return band.top > view.top + view.height / 2 && band.bottom <= view.bottom
+  })
+})
+
 serverTest('the playground shows a shared finding with its step numbers', async (openPage, server) => {
   const finding = {
     cause: 1,
@@ -106,6 +149,9 @@ serverTest('the playground shows a shared finding with its step numbers', async 
   const reader = await openPage({}, await author.share())
   await reader.page.locator('rp-violation').getByText('It waits.').waitFor()
   await reader.page.locator('rp-diagram').getByText('The faulty step.').first().waitFor()
+  await reader.page.getByText('What happened, in 2 steps').press('Enter')
+  await reader.button('1 The faulty step.').press('Enter')
+  await reader.page.locator('rp-diagram').getByRole('button', { name: 'N-2, follower, term 0' }).waitFor()
   await assertAccessible(reader, 'a shared finding')
   await reader.button('Rewind to before the cause').click()
   await reader.button('Violation in step 2').waitFor()

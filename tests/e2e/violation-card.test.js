@@ -85,7 +85,7 @@ for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: { width
     assert.equal(await keyEventCount(), 5)
 
     await card.getByText('What happened, in 5 key events').click()
-    await card.getByRole('button', { name: /key event 3 N-1, the leader of term 3, commits/ }).click()
+    await card.getByRole('button', { name: /^3 N-1, the leader of term 3, commits/ }).click()
     await app.waitForRole(1, 'leader', 3)
     await app.button('Close the violation card').click()
     await app.button('Key events').waitFor({ state: 'detached' })

@@ -14,7 +14,7 @@ import { HEADINGS } from '../model/schema/schema-report.js'
 import { errorMessage, playRun } from '../net/api.js'
 import { fetchCheckStatus, rerunCheck } from '../net/check-report.js'
 import { renderInstructions } from './debug-instructions.js'
-import { renderFindingDetails } from './finding-details.js'
+import { renderFindingDetails, renderFindingSteps } from './finding-details.js'
 import '../share/share-finding.js'
 import '../diagram/diagram.js'
 
@@ -46,7 +46,7 @@ class DebugScreen extends Component {
    * @type {{journal: import('../model/journal/journal.js').Journal, config: import('../net/wire.js').PlayedRun['config']}|undefined}
    */
   #run
-  /** The number of the step that the side panel describes. */
+  /** The number of the step that the side panel and the node headers describe. */
   #selectedStep = 0
   /** The number of steps that the diagram shows. It can include steps after the selected one. */
   #shownSteps = 0
@@ -56,8 +56,10 @@ class DebugScreen extends Component {
   constructor() {
     super()
     /** @param {number} seq */
-    const selectEvent = seq =>
+    const selectEvent = seq => {
       this.#selectStep((this.#finding?.steps.findIndex(step => step.event >= seq) ?? 0) + 1 || Infinity)
+      this.#revealStep(seq)
+    }
     this.addEventListener('rp-seek', event => selectEvent(/** @type {CustomEvent} */ (event).detail.seq))
     this.addEventListener('rp-select', event => {
       const { kind, id } = /** @type {CustomEvent} */ (event).detail ?? {}
@@ -121,19 +123,25 @@ class DebugScreen extends Component {
     this.#selectedStep = Math.max(1, Math.min(number, this.#finding?.steps.length ?? 0))
     this.#shownSteps = Math.max(this.#shownSteps, this.#selectedStep)
     this.refresh()
+  }
+
+  /** Selects a step, and scrolls to it. @param {number} number */
+  #goToStep(number) {
+    this.#selectStep(number)
     this.#revealStep()
   }
 
-  #revealStep() {
+  /** Scrolls to the selected step, and shows as many of the events before it as fit, back to the event `from`. */
+  #revealStep(from = 1) {
     const event = this.#finding?.steps[this.#selectedStep - 1]?.event
     const diagram = /** @type {import('../diagram/diagram.js').Diagram|null} */ (this.querySelector('rp-diagram'))
-    if (event && this.#run) diagram?.reveal(event, event)
+    if (event && this.#run) diagram?.reveal(Math.min(from, event), event)
   }
 
   /** Stops playback, shows the first `count` steps and selects the last of them. @param {number} count */
   #seek(count) {
     this.#shownSteps = 0
-    this.#selectStep(count)
+    this.#goToStep(count)
   }
 
   #pause() {
@@ -165,7 +173,7 @@ class DebugScreen extends Component {
           finding
             ? [
                 this.#renderFinding(finding),
-                renderFindingDetails(finding, this.#selectedStep, Boolean(report.lab), step => this.#selectStep(step)),
+                renderFindingDetails(finding, this.#selectedStep, Boolean(report.lab), step => this.#goToStep(step)),
               ]
             : renderNoFindings(report),
         ],
@@ -299,9 +307,9 @@ class DebugScreen extends Component {
       link
         ? h('rp-diagram', { key: 'diagram', '.model': this.#buildDiagramModel(finding) })
         : h(
-            'ol',
-            { class: 'debug-steps', key: 'steps', tabindex: 0 },
-            steps.map(step => h('li', null, step.text)),
+            'div',
+            { class: 'debug-steps', key: 'steps' },
+            renderFindingSteps(finding, shown, step => this.#goToStep(step)),
           ),
       renderInferredNotice(this.#run?.journal),
       link &&
@@ -347,6 +355,7 @@ class DebugScreen extends Component {
     return {
       ...this.#run,
       cursor: next ? steps[this.#shownSteps - 1].event : this.#run.journal.length,
+      headerEvent: steps[this.#selectedStep - 1]?.event,
       access: 'look',
       isSilent: true,
       keyEvents: numberSteps(this.#run.journal, steps, cause?.step)

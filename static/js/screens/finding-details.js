@@ -2,8 +2,9 @@
 
 import { h } from '../components/vdom.js'
 import { icon } from '../components/icons.js'
+import { renderStepList } from '../components/step-list.js'
 import { formatRoute } from '../app/navigation/route.js'
-import { nodeName } from '../model/text/names.js'
+import { nodeName, pluralize } from '../model/text/names.js'
 import { HEADINGS } from '../model/schema/schema-report.js'
 
 /** @import { FinalState, Finding, FindingStep, Variable } from '../net/check-report.js' */
@@ -32,6 +33,13 @@ export function renderFindingDetails(finding, selected, isLab, select) {
       h('h3', null, HEADINGS.fault),
       h('pre', { class: 'debug-box' }, [fault.message ?? [], fault.stack ?? []].flat().join('\n')),
     ],
+    finding.link &&
+      h(
+        'details',
+        { class: 'debug-all-steps', key: 'steps' },
+        h('summary', null, `What happened, in ${pluralize(finding.steps.length, 'step')}`),
+        renderFindingSteps(finding, selected, select),
+      ),
     renderStep(finding.steps[selected - 1], selected, isLab, source),
     renderExchange(finding.steps, select),
     final && [h('h3', null, HEADINGS.final), final.map(renderFinalState)],
@@ -48,6 +56,17 @@ export function renderFindingDetails(finding, selected, isLab, select) {
       ),
   )
 }
+
+/** Renders a button for each step. @param {Finding} finding @param {number} selected @param {(step: number) => void} select */
+export const renderFindingSteps = ({ steps }, selected, select) =>
+  renderStepList(
+    steps.map(({ text }, i) => ({
+      text,
+      isViolation: i + 1 === steps.length,
+      isCurrent: i + 1 === selected,
+      select: () => select(i + 1),
+    })),
+  )
 
 /**
  * Renders the messages, variables and output of a step.

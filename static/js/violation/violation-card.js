@@ -7,13 +7,14 @@ import { renderEditWarning } from '../components/edit-warning.js'
 import { icon } from '../components/icons.js'
 import { renderMarkdown } from '../components/markdown.js'
 import { noWrapNames } from '../components/nowrap.js'
+import { renderStepList } from '../components/step-list.js'
 import { replayWithRules } from '../actions/replay-button.js'
 import { renderLogEvidence } from './violation-logs.js'
 import { modelCheckerBranches } from '../app/session/branches.js'
 import { formatRoute } from '../app/navigation/route.js'
 import { getShownFinding, getShownKeyEvents, listViolationsThrough } from '../app/diagnosis/violations.js'
 import { toSentence } from '../model/text/format.js'
-import { nodeName } from '../model/text/names.js'
+import { nodeName, pluralize } from '../model/text/names.js'
 import { LESSONS } from '../model/teaching/course.js'
 import { INVARIANTS, RULES } from '../model/schema/schema-rules.js'
 import { findLessonForViolation } from '../model/teaching/violation-lessons.js'
@@ -62,6 +63,7 @@ class ViolationCard extends Component {
           explanation
             ? this.#renderExplanation(explanation, Boolean(finding))
             : !finding && this.#renderUnexplained(violation),
+          finding && this.#renderFindingSteps(scenario?.finding?.steps ?? []),
           this.#renderOtherViolations(invariant),
         ),
         this.#renderActions(violation),
@@ -96,24 +98,35 @@ class ViolationCard extends Component {
         'details',
         { key: 'key-events' },
         h('summary', null, `What happened, in ${keyEvents.length} key events`),
-        h(
-          'ol',
-          { class: 'violation-steps' },
-          explanation.keyEvents.map(({ event: seq, text }) =>
-            h(
-              'li',
-              null,
-              h(
-                'button',
-                { 'aria-current': seq === this.state.cursor ? 'true' : null, onclick: () => this.app.seek(seq) },
-                renderNumber(keyEvents, seq),
-                h('span', null, noWrapNames(text)),
-              ),
-            ),
-          ),
+        renderStepList(
+          explanation.keyEvents.map(({ event: seq, text }, i) => ({
+            text,
+            isViolation: keyEvents[i]?.kind === 'violation',
+            isCurrent: seq === this.state.cursor,
+            select: () => this.app.seek(seq),
+          })),
         ),
       ),
     ]
+  }
+
+  /** Renders the steps of a finding. Selecting one moves the cursor to its end. @param {{event: number, text: string}[]} steps */
+  #renderFindingSteps(steps) {
+    if (!steps.length) return null
+    const current = steps.findLastIndex(({ event }) => event === this.state.cursor)
+    return h(
+      'details',
+      { key: 'steps' },
+      h('summary', null, `What happened, in ${pluralize(steps.length, 'step')}`),
+      renderStepList(
+        steps.map(({ event, text }, i) => ({
+          text,
+          isViolation: i + 1 === steps.length,
+          isCurrent: i === current,
+          select: () => this.app.seek(event),
+        })),
+      ),
+    )
   }
 
   /** Renders what the invariant checker reported, until the explanation arrives. @param {ShownViolation} violation */
