@@ -1,8 +1,8 @@
 // Package bugfinder searches for bugs in another Raft implementation by running it in the simulator.
 //
 // [Check] first calibrates, to learn which parts of Raft the implementation has. It then runs
-// targeted schedules, schedules that pause goroutines, variations and random schedules. It shrinks each
-// problem that it finds, and replays it on fresh nodes before it reports it.
+// targeted schedules, probes that attack the promises in those runs, schedules that pause goroutines, and
+// random schedules. It shrinks each problem that it finds, and replays it on fresh nodes before it reports it.
 //
 // Verdicts depend only on externally visible behavior, which consists of the state that a node
 // reports, the commands that it accepts and applies, its messages and its faults. They never depend
@@ -53,8 +53,8 @@ type Options struct {
 
 	// Time is the wall-clock budget of the search, and Steps is its budget of simulator actions. Zero
 	// means no limit, but if both are zero, Time is [DefaultTime]. A check without a time limit is
-	// deterministic. A check can exceed its budget, because [Targeted], [Pauses] and [FiveNodes] get their
-	// shares of it however much shrinking has cost.
+	// deterministic. A check can exceed its budget, because [Targeted], [Probes], [Pauses] and [FiveNodes] get
+	// their shares of it however much shrinking has cost.
 	Time  time.Duration
 	Steps int
 	Seed  uint64 // Seed selects the random schedules.
@@ -82,9 +82,10 @@ const (
 	Calibrating Phase = "Calibration"
 	Retrying    Phase = "Saved findings"
 	Targeted    Phase = "Targeted schedules"
+	Probes      Phase = "Probes"
+	Endings     Phase = "Takeovers and recovery"
 	Pauses      Phase = "Paused goroutines"
 	FiveNodes   Phase = "Five nodes"
-	Variations  Phase = "Variations"
 	Random      Phase = "Random schedules"
 	Shrinking   Phase = "Shrinking"
 	Replaying   Phase = "Replaying"
@@ -134,7 +135,6 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 		examine()
 	}
 	if s.result.Features = features; features.Elections {
-		s.runVariations()
 		s.runRandom()
 	}
 	s.finish()
@@ -142,10 +142,6 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 }
 
 const (
-	// fiveNodesShare is the fraction of the budget that is reserved for playing the schedules for three nodes on five.
-	fiveNodesShare = 0.15
-	// variationShare is the fraction that variations get of the budget that they share with random schedules.
-	variationShare = 0.6
 	// overdueShare is the fraction of the time budget after which even shrinking and unfinished
 	// schedules stop.
 	overdueShare = 1.5
@@ -188,7 +184,6 @@ type search struct {
 	defersStalls bool            // defersStalls makes stalls wait in deferred, because examining one costs as much as all targeted schedules.
 	deferred     []func()
 	hostFailures int
-	effects      map[effect]int      // effects counts the steps of the targeted schedules by their effect.
 	evidence     []*evidence         // evidence has one element for each rule that has an applicable targeted schedule.
 	implicated   map[string]bool     // implicated holds the names of the rules that a problem may break, even one that another finding stands for.
 	suspects     map[Cause][]suspect // suspects holds runs with suspicious steps, by the cause that they suggest.
@@ -196,6 +191,7 @@ type search struct {
 
 	phase          *phase  // phase is nil unless the current phase runs until a share of the budget is spent.
 	spentExamining float64 // spentExamining is the fraction of the budget that shrinking and replaying have used.
+	spentProbing   float64 // spentProbing is the fraction that the probes have used, which the targeted schedules do not lose.
 }
 
 // phase is a stage of the search that ends when a share of the budget is spent.
@@ -208,7 +204,7 @@ type phase struct {
 
 // newSearch starts a node to learn its capabilities. The caller must close the search's implementation.
 func newSearch(ctx context.Context, opts Options) (*search, error) {
-	s := &search{ctx: ctx, opts: opts, began: time.Now(), examined: map[string]bool{}, shrunk: map[Kind]int{}, effects: map[effect]int{}}
+	s := &search{ctx: ctx, opts: opts, began: time.Now(), examined: map[string]bool{}, shrunk: map[Kind]int{}}
 	impl, err := s.open()
 	if err != nil {
 		return nil, err
@@ -290,7 +286,7 @@ func (s *search) spentSearching() float64 { return s.spent() - s.spentExamining 
 func (s *search) hasBudget() bool {
 	p := s.phase
 	if p == nil {
-		return s.spentSearching() < 1 && !s.isOverdue()
+		return s.spentSearching()-s.spentProbing < 1 && !s.isOverdue()
 	}
 	s.report(Progress{Phase: p.name, Fraction: min(0.99, max(0, (p.spent()-p.from)/max(0.01, p.to-p.from))), Detail: p.detail()})
 	return p.spent() < p.to && !s.isOverdue()
@@ -302,12 +298,6 @@ func (s *search) isOverdue() bool {
 		return true
 	}
 	return s.opts.Time > 0 && float64(time.Since(s.began)) > overdueShare*float64(s.opts.Time)
-}
-
-// beginPhase begins a phase that gets a share of the budget that is left, including the cost of examining its problems.
-func (s *search) beginPhase(name Phase, share float64, detail func() string) {
-	from := s.spent()
-	s.phase = &phase{name, s.spent, from, from + share*(1-from), detail}
 }
 
 // beginReservedPhase begins a phase that gets a share of the whole budget for its own schedules, even if no budget is left.
@@ -330,6 +320,12 @@ func (s *search) report(p Progress) {
 // reportCount reports the progress of a phase that has a fixed number of schedules.
 func (s *search) reportCount(name Phase, done, total int) {
 	s.report(Progress{Phase: name, Fraction: float64(done) / float64(max(total, 1)), Detail: fmt.Sprintf("%d of %d", done, total)})
+}
+
+// countSchedules returns a function that says how many schedules have been played since this call.
+func (s *search) countSchedules() func() string {
+	first := s.result.Schedules
+	return func() string { return fmt.Sprintf("%d schedules", s.result.Schedules-first) }
 }
 
 // implementedParts returns the parts that a schedule may need.
@@ -376,34 +372,78 @@ func (s *search) applicableSchedules() []targetedSchedule {
 	return slices.Concat(rounds...)
 }
 
-// runTargeted plays each targeted schedule once.
+// playedSchedule is a targeted schedule whose endings have yet to be played.
+type playedSchedule struct {
+	targetedSchedule
+	seed uint64
+	run  *run // run is nil if the schedule has not begun.
+}
+
+// runTargeted plays each targeted schedule once, probes the runs, and then plays their endings. The endings come last because
+// they cost the most, and so do the schedules that have long logs or need several attempts.
 func (s *search) runTargeted() {
-	schedules, played := s.applicableSchedules(), 0
-	for i, t := range schedules {
-		s.reportCount(Targeted, played, len(schedules))
-		if e := s.evidenceFor(t); !s.hasBudget() {
+	var cheap, expensive []playedSchedule
+	for i, t := range s.applicableSchedules() {
+		if p := (playedSchedule{targetedSchedule: t, seed: s.opts.Seed + uint64(i)}); t.needs&(longLogs|delays) == 0 {
+			cheap = append(cheap, p)
+		} else {
+			expensive = append(expensive, p)
+		}
+	}
+	var bases []playedSchedule
+	s.forEachSchedule(Targeted, cheap, func(p playedSchedule) {
+		if p.run = s.begin(p); p.run != nil {
+			bases = append(bases, p)
+		}
+	})
+	s.runProbes(bases)
+	s.forEachSchedule(Endings, slices.Concat(bases, expensive), s.complete)
+}
+
+// forEachSchedule calls play for each schedule, as the given phase. The rules of the schedules for which no budget is left cannot pass.
+func (s *search) forEachSchedule(name Phase, schedules []playedSchedule, play func(playedSchedule)) {
+	played := 0
+	for _, p := range schedules {
+		s.reportCount(name, played, len(schedules))
+		if e := s.evidenceFor(p.targetedSchedule); !s.hasBudget() {
 			e.doubt = cmp.Or(e.doubt, endedEarly)
 			continue
 		}
-		if s.playTargeted(t, s.opts.Seed+uint64(i)); !s.isOverdue() {
+		if play(p); !s.isOverdue() {
 			played++
 		}
 	}
-	s.report(Progress{Phase: Targeted, Fraction: 1, Detail: fmt.Sprintf("%d of %d", played, len(schedules))})
+	s.report(Progress{Phase: name, Fraction: 1, Detail: fmt.Sprintf("%d of %d", played, len(schedules))})
 }
 
-// playTargeted plays a schedule that was written to expose one bug, and continues it in several ways.
-func (s *search) playTargeted(t targetedSchedule, seed uint64) {
-	if t.needs&delays != 0 {
-		s.playWithDelays(t, seed)
-	} else if r := s.start(t.nodes, seed); r != nil {
-		s.result.Schedules++
-		if s.play(t, r); t.needs&longLogs == 0 && r.isActive() {
-			s.addVariations(t, r)
-		}
-		for _, ending := range r.endings(t) {
-			s.conclude(t, ending)
-		}
+// begin plays a schedule without its endings. It returns nil if the run cannot continue, after it has collected the findings.
+func (s *search) begin(p playedSchedule) *run {
+	r := s.start(p.nodes, p.seed)
+	if r == nil {
+		return nil
+	}
+	s.result.Schedules++
+	if s.play(p.targetedSchedule, r); !r.isActive() {
+		s.conclude(p.targetedSchedule, r)
+		return nil
+	}
+	return r
+}
+
+// complete plays what is left of a schedule, and continues it in several ways.
+func (s *search) complete(p playedSchedule) {
+	if p.needs&delays != 0 {
+		s.playWithDelays(p.targetedSchedule, p.seed)
+		return
+	}
+	if p.run == nil {
+		p.run = s.begin(p)
+	}
+	if p.run == nil {
+		return
+	}
+	for _, ending := range p.run.endings(p.targetedSchedule) {
+		s.conclude(p.targetedSchedule, ending)
 	}
 }
 
@@ -458,7 +498,8 @@ func (s *search) playWithDelays(t targetedSchedule, seed uint64) bool {
 // runRandom plays random schedules, some of which continue a targeted schedule.
 func (s *search) runRandom() {
 	first := s.result.Steps
-	s.beginPhase(Random, 1, func() string { return fmt.Sprintf("%d steps", s.result.Steps-first) })
+	// This phase gets the budget that is left, which includes the cost of examining its problems.
+	s.phase = &phase{Random, s.spent, s.spent(), 1, func() string { return fmt.Sprintf("%d steps", s.result.Steps-first) }}
 	defer s.endPhase()
 	openings := slices.DeleteFunc(s.applicableSchedules(), func(t targetedSchedule) bool { return t.needs&longLogs != 0 })
 	for i := uint64(0); s.hasBudget(); i++ {

@@ -174,7 +174,7 @@ func forgetsToPersist(forgets func(request *nodeproto.Request, m *raft.Message, 
 	}
 }
 
-// mutants lists mistakes that matter only in rare situations, most of which only a variation reaches.
+// mutants lists mistakes that matter only in rare situations.
 var mutants = []struct {
 	name    string
 	isQuick bool

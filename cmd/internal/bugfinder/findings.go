@@ -176,6 +176,8 @@ func (r *run) describeProblem(p *problem) *Finding {
 	f.Saved = Saved{ID: f.ID, Kind: f.Kind, Severity: f.Severity, Schedule: r.schedule(p)}
 	if d.step > 0 {
 		f.FaultyStep = number(d.step)
+	} else if attack := findAttack(r.stepsBefore(p)); attack > 0 && d.text == "" && p.fault == nil {
+		f.FaultyStep = number(attack)
 	}
 	if f.FaultyStep > 0 {
 		f.Saved.FaultyMove = f.Steps[f.FaultyStep-1].Action

@@ -122,8 +122,7 @@ func (r *run) heal(move Move) bool {
 	if absent := move.unreachable(); absent != 0 && !r.canDoWithout(absent) {
 		return false
 	}
-	clear(r.snapshotIntervals[:]) // A schedule records the whole check as one move, which takes no snapshots and has no insertions.
-	r.insert = nil
+	clear(r.snapshotIntervals[:]) // A schedule records the whole check as one move, which takes no snapshots.
 	move.ID, move.Do = len(r.steps)+1, doHeal
 	c := &livenessCheck{run: r, move: move, connected: r.all &^ move.unreachable(),
 		rng:        rand.New(rand.NewPCG(r.cluster.Config().Seed, uint64(move.Amount))),

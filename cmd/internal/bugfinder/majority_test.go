@@ -140,7 +140,7 @@ func TestShrinkingLeavesTheReservedPhasesTheirBudget(t *testing.T) {
 		finished[p.Phase] = p.Detail
 	}})
 	isEmpty := func(p Phase) bool { return finished[p] == "" || strings.HasPrefix(finished[p], "0 ") }
-	if len(result.Findings) == 0 || isEmpty(FiveNodes) || !isEmpty(Variations) {
+	if len(result.Findings) == 0 || isEmpty(FiveNodes) || isEmpty(Probes) {
 		t.Error(finished, describe(result))
 	}
 }

@@ -15,7 +15,7 @@ type Result struct {
 	Retried  []Retried // Retried has one element for each of [Options.Saved] that was retried.
 
 	Features   Features
-	Passed     []string   // Passed lists the rules that were tested and that no finding may break, such as "Elects a leader".
+	Passed     []string   // Passed lists the rules whose schedules and probes ran and that no finding may break, such as "Elects a leader".
 	NotChecked []Omission // NotChecked lists what was skipped and why.
 	// HostFailures describes the requests to which a node gave no valid reply, and Nondeterminism
 	// describes the cases in which it answered the same inputs differently. Neither is a Raft bug.
@@ -135,7 +135,9 @@ type Finding struct {
 	Run     *sim.Run
 	Steps   []Step
 
-	FaultyStep int    // FaultyStep is the number of the step that most likely went wrong, or 0 if unknown.
+	// FaultyStep is the number of the step that most likely went wrong, or 0 if unknown. If CauseText is empty, no mistake was
+	// identified, and FaultyStep is the step with which a probe attacked a node.
+	FaultyStep int
 	Cause      Cause  // Cause is the likely mistake in that step.
 	CauseText  string // CauseText says what the node did in that step, such as "N-3 voted twice in term 1."
 	// Fault is set for a Panic, StorageGap, Deadlock or BusyLoop. Its message and stack are private to the author.

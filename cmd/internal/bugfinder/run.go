@@ -35,6 +35,8 @@ type Move struct {
 	Message MessageRef  `json:"message,omitzero"`
 	To      raft.NodeID `json:"to,omitempty"`      // To is the target of a leadership transfer, or a second unreachable node.
 	Command string      `json:"command,omitempty"` // Command is a membership change, such as "leave N-3".
+	// IsAttack marks a restart or a late message with which a probe attacked a node. It does not affect the run.
+	IsAttack bool `json:"isAttack,omitempty"`
 }
 
 // unreachable returns the nodes that take no part in the liveness check m.
@@ -121,10 +123,7 @@ type run struct {
 	err      error  // err is the failure of a host that ended the run.
 	missed   string // missed is the first reason that the run did not go as its schedule expected.
 
-	// A variation calls insert after insertAfter steps. hasAllies is true if it runs a schedule for three nodes on five.
-	insert      func(*run)
-	insertAfter int
-	hasAllies   bool
+	hasAllies bool // hasAllies is true if the run plays a schedule for three nodes on five.
 
 	impatience        int  // impatience, if not zero, divides the time after which a liveness check gives up.
 	endsEarly         bool // endsEarly lets a liveness check give up as soon as it recognizes a stall, such as one of knownStalls.
@@ -286,7 +285,6 @@ func (r *run) execute(s step) {
 	if interval > 0 && len(s.after.Applied) > 0 && node.Applied >= node.Snapshot+interval {
 		r.snapshot(s.node)
 	}
-	r.insertIfDue()
 }
 
 // collectMessages adds the messages that s created to the messages in flight.
@@ -358,6 +356,7 @@ func (r *run) replay(moves []Move, substitute bool) (impossible int) {
 			impossible = move.ID
 		}
 		for len(moveIDs) <= len(r.steps) {
+			r.steps[len(moveIDs)-1].IsAttack = move.IsAttack
 			moveIDs = append(moveIDs, move.ID)
 		}
 	}

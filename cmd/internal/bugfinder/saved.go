@@ -101,7 +101,7 @@ func (r *run) judgeSaved(saved Saved, impossible int) Retried {
 	}
 	switch {
 	case r.err != nil:
-		retried.Doubt = "the host failed"
+		retried.Doubt = hostFailed
 	case slices.ContainsFunc(findings, func(f *Finding) bool { return saved.mayBeSameAs(f.Saved) }):
 		retried.Doubt = "its schedule fails, but possibly for another reason"
 	case slices.ContainsFunc(findings, func(f *Finding) bool { return f.Severity == Violation }):

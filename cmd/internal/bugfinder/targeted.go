@@ -8,7 +8,8 @@ import (
 
 // targetedSchedule sets up the situation in which one rule matters. The search then lets each node
 // try to take over, and checks liveness. The compound moves confirm that they had their intended outcome,
-// and a schedule confirms anything else that it depends on with [run.expect].
+// and a schedule confirms anything else that it depends on with [run.expect]. Do not add a schedule that only restarts a node
+// or delivers a message again after an existing one, because the probes derive those runs.
 type targetedSchedule struct {
 	name  string // name states what a correct node does, and appears in [Result.Passed].
 	nodes int
@@ -245,13 +246,8 @@ var targetedSchedules = []targetedSchedule{
 		r.release(n1, n3)
 		r.exchange(n1, n3)
 	}},
-	{repairsLog, 3, replication, func(r *run) { // The entry before the new ones conflicts.
-		r.electAndCommit(1, n1, n2, n3)
-		r.propose(n1, 3)
-		r.electAndCommit(2, n2, n3)
-		r.elect(n3, n2)
-		r.commit(1, n3, n1)
-	}},
+	{repairsLog, 3, replication, func(r *run) { repairConflictAfter(r, 1) }},
+	{repairsLog, 3, replication | longLogs, func(r *run) { repairConflictAfter(r, batchEntries) }},
 	{repairsLog, 3, replication, func(r *run) { // A heartbeat carries a commit index beyond the matching entries.
 		r.electAndCommit(1, n1, n2, n3)
 		r.propose(n1, 3)
@@ -416,6 +412,15 @@ func reelectWithAck(r *run, isDelayed bool) {
 	r.propose(n1, 1)
 	r.release(n2, n1)
 	r.sendEntries(n1, n4)
+}
+
+// repairConflictAfter makes the entry before a new leader's entries conflict with the log of N-1, after count common entries.
+func repairConflictAfter(r *run, count int) {
+	r.electAndCommit(count, n1, n2, n3)
+	r.propose(n1, 3)
+	r.electAndCommit(2, n2, n3)
+	r.elect(n3, n2)
+	r.commit(1, n3, n1)
 }
 
 // backUpTooFar lets N-1, which has stale entries, miss the first requests of the new leader N-2 and

@@ -205,6 +205,12 @@ var snapshotSchedules = []targetedSchedule{
 		r.electAndCommit(1, n2, n3)
 		r.snapshot(n2, n3)
 	}},
+	{comparesLogs, 3, snapshots, func(r *run) { // A node that lacks a committed entry takes a snapshot in a later term.
+		r.electAndCommit(1, n1, n2, n3)
+		r.commit(1, n1, n2)
+		r.elect(n2, n3)
+		r.snapshot(n3)
+	}},
 	{sendsSnapshots, 5, snapshots, func(r *run) { // A node passes on a snapshot that it has installed.
 		r.electAndCommit(2, n1, n2, n3)
 		r.snapshot(n1)

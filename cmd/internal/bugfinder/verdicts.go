@@ -142,9 +142,7 @@ type evidence struct {
 	isReached bool   // isReached is true if a schedule reached its situation.
 	missed    string // missed is the first reason that a schedule did not.
 	doubt     string // doubt is the first reason that the rule cannot pass, however many schedules reached their situations.
-
-	variations []variation // variations holds the variations that have not been played.
-	steps      int         // steps is the number of steps that the others took.
+	unprobed  string // unprobed is the reason that a kind of probe that the rule needs never reached its situation.
 }
 
 // expect confirms that a schedule is on the way to its situation. If holds is false, the run goes on, but it
@@ -187,7 +185,7 @@ func (s *search) conclude(t targetedSchedule, r *run) bool {
 	}
 	switch e := s.evidenceFor(t); {
 	case r.err != nil && s.ctx.Err() == nil:
-		e.doubt, s.result.Abandoned = cmp.Or(e.doubt, "the host failed"), true
+		e.doubt, s.result.Abandoned = cmp.Or(e.doubt, hostFailed), true
 	case slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.severity == Violation || p.fault != nil }):
 		e.doubt = cmp.Or(e.doubt, "a schedule showed a problem, possibly because of another bug")
 	case r.isInterrupted():
@@ -198,7 +196,12 @@ func (s *search) conclude(t targetedSchedule, r *run) bool {
 	return false
 }
 
-const endedEarly, mayBeInvolved = "the check ended early", "possibly involved in a finding"
+// These are reasons that a rule was not checked.
+const (
+	endedEarly    = "the check ended early"
+	hostFailed    = "the host failed"
+	mayBeInvolved = "possibly involved in a finding"
+)
 
 // mayStemFrom reports whether f may be the result of breaking the rule of e, although the cause of f does not name that rule. That is
 // the case if the run needs the rule's parts of Raft, and the cause does not explain why.
@@ -226,7 +229,7 @@ var partOfMove = map[string]Part{doPropose: replication, doHeal: replication, do
 	doReconfigure: membership, doTransfer: transfers, "InstallSnapshot": snapshots}
 
 // judgeRules lists each rule as passed or as not checked, unless the cause of a finding shows that it is broken. No rule that a
-// finding may break passes. Only a gap in the rule's own schedules counts against a required part, because the rules of a finding
+// finding may break passes. Only a gap in the rule's own schedules or probes counts against a required part, because the rules of a finding
 // depend on its cause, which may be inferred.
 func (s *search) judgeRules() {
 	findings := s.result.Findings
@@ -249,6 +252,8 @@ func (s *search) judgeRules() {
 			s.skipRule(NoPart, e.name, "TinyKV's server may enforce this rule, so Raftplay never proposes a second change")
 		case !e.isReached:
 			s.skipRule(e.needs.mostAdvanced(), e.name, "no schedule reached the situation to test, because "+cmp.Or(e.missed, "a run ended early"))
+		case e.unprobed != "":
+			s.skipRule(e.needs.mostAdvanced(), e.name, e.unprobed)
 		case isBrokenIn(Warning):
 		case s.implicated[e.name] || slices.ContainsFunc(findings, func(f Finding) bool { return s.mayStemFrom(&f, e) }):
 			s.skipRule(NoPart, e.name, mayBeInvolved)

@@ -33,7 +33,7 @@ func TestTextExplainsOneFindingAndEndsWithWhatToFixFirst(t *testing.T) {
 	})
 	const ending = `
 Found 4 violations and 1 warning in 0s. 1 check passed.
-One bug can hide another, and not everything was checked, so re-run the check after each fix.
+Passing is not a proof, and one bug can hide another, so re-run the check after each fix.
 To see the steps of every finding and what was checked, add --verbose, or --open for a browser.
 
 What to fix first

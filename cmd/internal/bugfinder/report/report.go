@@ -125,9 +125,14 @@ type Cause struct {
 	Node  raft.NodeID `json:"node,omitempty"`
 	Text  string      `json:"text"`
 	Label string      `json:"label"` // Label is the heading of Text, which says how certain it is.
-	// Unknown is true if no mistake was identified. The other fields then describe the last step.
+	// Unknown is true if no mistake was identified. The other fields then describe the last step, unless IsAttack is true.
 	Unknown bool `json:"unknown,omitempty"`
+	// IsAttack is true if the cause is unknown, and the step is the restart or the late message with which a probe attacked the node.
+	IsAttack bool `json:"isAttack,omitempty"`
 }
+
+// isMarked reports whether the list of steps points out the step of c.
+func (c *Cause) isMarked() bool { return !c.Unknown || c.IsAttack }
 
 // Run describes the circumstances of a check.
 type Run struct {
@@ -301,6 +306,9 @@ func explainFinding(found *bugfinder.Finding, hasCourse bool) Finding {
 		}
 		if found.FaultyStep == 0 {
 			f.Cause.Text = cleanLine(cmp.Or(found.CauseText, "The problem becomes visible in this step, but the mistake can be in an earlier one."))
+		} else if found.CauseText == "" {
+			f.Cause.IsAttack = true
+			f.Cause.Text += " Raftplay added this step to test whether the node can cope with it. The mistake can be in another step."
 		}
 	}
 	for _, final := range found.Final {

@@ -112,9 +112,9 @@ func (r *Report) caveat() string {
 	case r.Outcome == Incomplete:
 		return "The check is incomplete, so it may have missed bugs that it can find."
 	case len(r.Findings) > 0:
-		return "One bug can hide another, and not everything was checked, so re-run the check after each fix."
+		return "Passing is not a proof, and one bug can hide another, so re-run the check after each fix."
 	}
-	return "This does not prove that the code is correct. To search for longer, raise --max-time or --max-steps."
+	return "Passing is not a proof that the code is correct. To search for longer, raise --max-time or --max-steps."
 }
 
 // moreDetail returns the line that says how to see what a short report omits.
@@ -169,7 +169,7 @@ func (f *Finding) text(site Site, isVerbose bool) string {
 	fmt.Fprintf(&w, "  This run was %sreproduced %s on fresh nodes.\n\n", reduced, english.Plural(f.Replays, "time", ""))
 	for i, step := range f.Steps {
 		marker := ' '
-		if f.Cause != nil && !f.Cause.Unknown && f.Cause.Step == i+1 {
+		if c := f.Cause; c != nil && c.Step == i+1 && c.isMarked() {
 			marker = '>'
 		}
 		w.paragraph(fmt.Sprintf("  %c %*d. ", marker, len(fmt.Sprint(len(f.Steps))), i+1), step.Text)

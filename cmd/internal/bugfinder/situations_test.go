@@ -12,7 +12,7 @@ import (
 func newCalibratedSearch(t *testing.T, newNode func() (nodeproto.Node, error)) *search {
 	t.Helper()
 	s := &search{ctx: t.Context(), opts: Options{Name: "test", NewNode: newNode}, canTick: true,
-		examined: map[string]bool{}, shrunk: map[Kind]int{}, effects: map[effect]int{}}
+		examined: map[string]bool{}, shrunk: map[Kind]int{}}
 	var err error
 	if s.impl, err = s.open(); err != nil {
 		t.Fatal(err)
@@ -22,6 +22,11 @@ func newCalibratedSearch(t *testing.T, newNode func() (nodeproto.Node, error)) *
 		t.Fatal(err)
 	}
 	return s
+}
+
+// playTargeted plays one schedule and its endings, without probes.
+func (s *search) playTargeted(t targetedSchedule, seed uint64) {
+	s.complete(playedSchedule{targetedSchedule: t, seed: seed})
 }
 
 func TestUnusualDesignsReachEverySituation(t *testing.T) {
@@ -95,41 +100,11 @@ func TestSchedulesForThreeNodesReachTheirSituationsOnFive(t *testing.T) {
 	}
 }
 
-func TestVariationsShareTheBudgetEvenly(t *testing.T) {
-	s := newCalibratedSearch(t, externaltest.Factory(labNode()))
-	s.opts.Steps = 2 * quickSteps
-	s.runTargeted()
-	s.runVariations()
-	for _, e := range s.evidence {
-		if least := s.result.Steps / 10 / len(s.evidence); len(e.variations) > 0 && e.steps < least {
-			t.Errorf("%s got %d steps, want at least %d", e.name, e.steps, least)
-		}
-	}
-}
-
-// A schedule names the nodes that it adds even if they never join, and its variations insert moves before they do.
+// A schedule names the nodes that it adds even if they never join.
 func TestSchedulesMayNameNodesThatHaveNotJoined(t *testing.T) {
 	s := newCalibratedSearch(t, fullNode("jointConsensus"))
 	r := s.start(3, 0)
 	if r.electAndCommit(1, n5, n1, n2, n4); r.missed == "" {
 		t.Error("N-5 committed a command without joining")
-	}
-	for _, schedule := range s.applicableSchedules() {
-		base := s.start(schedule.nodes, 0)
-		if schedule.play(base); base.all.Len() == schedule.nodes {
-			continue
-		}
-		rule := s.evidenceFor(schedule)
-		rule.variations = nil
-		s.addVariations(schedule, base)
-		for _, v := range rule.variations {
-			if v.after > 0 || v.insert == nil {
-				continue
-			}
-			r := s.start(schedule.nodes, 0)
-			if v.insert(r); r.missed != "" {
-				t.Errorf("a variation of %q missed its history: %s", schedule.name, r.missed)
-			}
-		}
 	}
 }
