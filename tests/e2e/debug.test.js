@@ -102,7 +102,9 @@ serverTest(
 
 serverTest('a finding opens at its cause, below the steps that led to it', async (openPage, server) => {
   const { link, events } = await fetchFromServer('api/scenarios/commitsOwnTermOnly/run')
-  const steps = events.filter(({ k }) => k === 'handle').map(({ n }, i) => ({ event: n, text: `Delivery ${i + 1}.` }))
+  const steps = /** @type {{k: string, n: number}[]} */ (events)
+    .filter(({ k }) => k === 'handle')
+    .map(({ n }, i) => ({ event: n, text: `Delivery ${i + 1}.` }))
   const cause = { step: 12, label: 'Likely cause', text: 'A mistake.' }
   const finding = {
     id: 'a',
@@ -126,8 +128,9 @@ serverTest('a finding opens at its cause, below the steps that led to it', async
   await app.page.getByRole('link', { name: 'Debug your Raft' }).click()
   await app.page.locator('.key-band.selected').waitFor()
   await app.page.waitForFunction(() => {
-    const measure = selector => document.querySelector(selector).getBoundingClientRect()
-    const [band, view] = [measure('.key-band.selected'), measure('.diagram-scroll')]
+    const band = document.querySelector('.key-band.selected')?.getBoundingClientRect()
+    const view = document.querySelector('.diagram-scroll')?.getBoundingClientRect()
+    if (!band || !view) return false
     return band.top > view.top + view.height / 2 && band.bottom <= view.bottom
   })
 })
