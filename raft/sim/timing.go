@@ -124,7 +124,8 @@ func (c *Cluster) findTimingSuspects(voters []raft.NodeID) (s timingSuspects) {
 	return s
 }
 
-// findCulprit returns the suspect that best explains slow elections if isSlow is true, and otherwise lost leaders. It can be zero.
+// findCulprit returns the suspect that best explains slow elections (if isSlow is true) or lost leaders (otherwise).
+// It returns the zero value if there is no suspect.
 func (s timingSuspects) findCulprit(isSlow bool) timingSuspect {
 	tripTimeouts := s.roundTrip.ratio / 1.5
 	if !isSlow && s.heartbeat.ratio > 0 && s.heartbeat.ratio >= tripTimeouts {

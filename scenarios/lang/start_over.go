@@ -105,7 +105,8 @@ func (s *Scenario) RunNumber() int {
 // IsLastRun reports whether no later section starts over. A challenge continues the last run.
 func (s *Scenario) IsLastRun() bool { return s.endSection() == len(s.Sections) }
 
-// RunOfSection returns the run that contains the section with the given index, or else the nearest run.
+// RunOfSection returns the run that contains the section with the given index.
+// If the index is out of range, it returns the first or the last run.
 func (s *Scenario) RunOfSection(index int) *Scenario {
 	runs := s.Runs()
 	for _, run := range runs {
@@ -116,8 +117,8 @@ func (s *Scenario) RunOfSection(index int) *Scenario {
 	return runs[len(runs)-1]
 }
 
-// FindRun returns the run of the scenario from which played derives. It goes by the title of the first
-// section that played has begun, and then by the configuration. If neither matches, it returns the first run.
+// FindRun returns the run of the scenario from which played derives. It compares the title of the first
+// section that played has begun, and then the configuration. If neither matches, it returns the first run.
 func (s *Scenario) FindRun(played *sim.Run) *Scenario {
 	runs := s.Runs()
 	if len(runs) == 1 {

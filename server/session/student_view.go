@@ -43,7 +43,7 @@ func (s *Session) countPassedQuestions() (passed int) {
 	return passed
 }
 
-// countQuestions returns the number of questions in the given number of the scenario's first runs.
+// countQuestions returns the number of questions in the scenario's runs numbered 1 through runs.
 func (s *Session) countQuestions(runs int) (count int) {
 	for _, steps := range s.questionSteps[:runs] {
 		count += len(steps)

@@ -78,7 +78,7 @@ func (a *advisor) listApplications() applications {
 	return a.applications
 }
 
-// harm is the price of a remedy. The zero value means that there is none.
+// harm describes the damage that following a remedy does. The zero value means that the remedy is safe.
 type harm struct {
 	repeated string // repeated is a command that the remedy applies a second time.
 	violated string // violated is the name of an invariant that the remedy violates.

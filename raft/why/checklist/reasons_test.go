@@ -25,8 +25,8 @@ var (
 	unreachable     = regexp.MustCompile(`(down|paused|cut)\.$`)
 )
 
-// checkReason returns an error unless the reasons of an answer say more than a tally or a node's role does. If the
-// obstacle is about a majority, they must mention every voter that is missing, unless some are unreachable.
+// checkReason returns an error if the reasons of an answer only restate a vote count or a node's role. If the obstacle is
+// a missing majority and all voters are reachable, the reasons must mention every missing voter.
 func checkReason(c checklist.Answer) error {
 	if selfExplanatory.MatchString(c.Obstacle) {
 		return nil

@@ -64,8 +64,8 @@ func (c *checklist) addWait(q Question, t target, d stall.Diagnosis) {
 	c.Remedy = c.unlessHarmful("press Play", Hint{Text: "Press Play.", Actions: d.Wait})
 }
 
-// describeLoad says for how long the run has missed t while clients kept sending requests, if that is much longer than a copy needs. A
-// copy gets no new requests, so it can recover where the run does not.
+// describeLoad says how long the run has failed to reach t while clients kept sending requests, if a copy of the cluster reaches t
+// much sooner. A copy gets no new requests, so it can recover where the run does not.
 func (a *advisor) describeLoad(t target, d stall.Diagnosis) []string {
 	if t.since == 0 {
 		return nil
@@ -112,7 +112,7 @@ func (c *checklist) describeCause(d stall.Diagnosis) (cause []string) {
 	return cause
 }
 
-// finishByHand suggests a way to reach t without starting the timers, if they are stopped and there is a simple one.
+// finishByHand suggests simple manual actions that reach t while the timers are stopped. It reports whether it found any.
 func (a *advisor) finishByHand(t target) bool {
 	if a.state.Running || t.holds == nil {
 		return false

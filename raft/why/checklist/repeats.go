@@ -150,7 +150,7 @@ func (a *advisor) findRound(q Question) *Round {
 			count++
 		}
 	}
-	// A single step is no cycle, and nodes that only time out say nothing about the reason.
+	// A cycle needs at least two steps. A cycle that consists only of election timeouts does not explain the stall.
 	isInformative := func(s step) bool { return s.significance != newElection && slices.Contains(steps, s.text) }
 	if count < minRounds || len(steps) < 2 || !slices.ContainsFunc(h.steps, isInformative) {
 		return nil

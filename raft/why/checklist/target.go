@@ -12,7 +12,7 @@ import (
 	"raftplay/raft/why/stall"
 )
 
-// target is the thing that a question is about, as the goal of an experiment.
+// target is the outcome that a "Why not?" question asks about, expressed as the goal of a trial.
 type target struct {
 	goal   stall.Goal
 	holds  goal           // holds is the same goal as a condition on a state, or nil if it is not one.

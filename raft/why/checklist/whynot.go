@@ -146,7 +146,7 @@ func (c *checklist) require(met bool, metText, unmetText string, reasons ...stri
 // pass adds a condition that is met.
 func (c *checklist) pass(fact string) { c.Met = append(c.Met, fact) }
 
-// fail sets the obstacle, and returns false. fact says what is the case instead of the condition.
+// fail records fact, which describes an unmet condition, as the obstacle. It always returns false.
 func (c *checklist) fail(fact string, reasons ...string) bool {
 	c.Obstacle = fact
 	c.addReasons(reasons...)

@@ -62,7 +62,7 @@ func (a *advisor) describeIsolation(n *trace.NodeState) []string {
 	return a.describeUnreachable(n.ID, n.Configuration.AllVoters().Without(n.ID))
 }
 
-// explainInstability describes a cluster in which an election could succeed, but whose copy gets no stable leader.
+// explainInstability explains why a trial on a copy of the cluster elects no stable leader, although an election could succeed.
 func (c *checklist) explainInstability() {
 	h, stopped := c.readHistory(), c.members&^c.running
 	c.isUnstable = true

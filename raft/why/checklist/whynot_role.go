@@ -96,8 +96,8 @@ func (a *advisor) describeStepDown(id raft.NodeID, seq int) []string {
 	return []string{say("%s became a follower: it %s.", id, quoteNote(note))}
 }
 
-// describeChallenge says under which fault another node started the first election for a later term than that of leader, after event seq.
-// It returns nil if leader is not a leader, or if there was no such election.
+// describeChallenge describes the first election after event seq whose term is higher than that of leader, and the fault that
+// led to it, if any. It returns nil if leader is not a leader, or if there was no such election.
 func (a *advisor) describeChallenge(leader *trace.NodeState, seq int) []string {
 	if leader.Role != raft.Leader {
 		return nil

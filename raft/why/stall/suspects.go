@@ -54,7 +54,7 @@ func always(actions ...sim.Action) func(*sim.Cluster) []sim.Action {
 	return func(*sim.Cluster) []sim.Action { return actions }
 }
 
-// listSuspects returns the changes to try, starting with the most telling. Raft must tolerate the loss of a minority, so
+// listSuspects returns the changes to try, starting with the most informative. Raft must tolerate the loss of a minority, so
 // whatever is wrong with the remaining nodes comes before cut links and crashes. An extension that could mask a fault comes after them.
 func listSuspects(c *sim.Cluster, extra []Change) []Change {
 	state := c.State()

@@ -123,7 +123,7 @@ export class Assignments {
     return steps.flatMap((step, i) => (step.key ? [i + 1] : []))[open - 1] ?? 0
   }
 
-  /** Reports for each exercise whether it is recorded or on its way. It returns undefined if no assigned lesson is open. */
+  /** Reports for each exercise whether the class has recorded it or its submission is pending. Returns undefined if no assigned lesson is open. */
   checkExercises() {
     if (!this.current?.exercises) return undefined
     return this.getStatus(this.current).exercises.map(state => state !== 'open')

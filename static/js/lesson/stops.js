@@ -37,7 +37,7 @@ import { isClient } from '../model/journal/types.js'
 /** Matches the notes of the decisions that an election or a commit consists of. */
 const ROUTINE_NOTES = /^(election-started|forced-election|forced-pre-vote|pre-vote-|vote-|already-voted|committed)/
 
-/** The kinds of key moments that do not happen when all goes well, and that no step of the script announces. */
+/** The kinds of key moments at which the player waits, because they are unusual and the script does not cause them directly. */
 const SURPRISES = new Set(['defeat', 'split', 'deletion', 'snapshot'])
 
 /** The kinds of events that only move or remove a message. */
@@ -72,7 +72,7 @@ export function listStops(run, { from, to, followsQuestion = false }) {
   if (rest.some(e => !last || needsOwnStop(e, last, journal))) stops.push({ seq: to, moments: [], event: 0 })
   else if (last) last.seq = to
   for (const [i, stop] of stops.entries()) {
-    // If the same happens at several nodes in a row, one look after the last of them is enough.
+    // If consecutive stops have the same kind of key moment, the player waits only at the last of them.
     const repeats = (/** @type {string} */ kind) => stops[i + 1]?.moments.some(next => next.kind === kind)
     stop.isIdea ||= stop.moments.some(({ kind }) => SURPRISES.has(kind) && !repeats(kind))
   }

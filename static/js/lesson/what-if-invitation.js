@@ -13,8 +13,8 @@ import { nodeName } from '../model/text/names.js'
  */
 
 /**
- * Returns the loss that undoes the latest possible election or commit of a lesson, with the branch of its run. It prefers
- * the loss of a single message, and returns undefined if there is none at all.
+ * Returns messages whose loss would prevent an election or a commit, with the branch of their run. It prefers the loss of a
+ * single message, and then the latest election or commit of the lesson. It returns undefined if no loss has such an effect.
  * @param {{branch: number, journal: Journal, start: number}[]} runs  In order. The events before `start` are not played in view.
  * @returns {Loss & {branch: number}|undefined}
  */

@@ -55,7 +55,7 @@ import { site } from './site.js'
  * @property {'noViolation'|'violation'|'incomplete'} outcome
  * @property {Finding[]} findings
  * @property {string[]} fixed
- * @property {string[]} [stillFailing]  The saved findings that recurred, but that no element of `findings` shows.
+ * @property {string[]} [stillFailing]  The saved findings that recurred but are not listed in `findings`.
  * @property {string[]} [inconclusive]  The saved findings that did not recur, but that may not be fixed.
  * @property {{part: string, checked: boolean, reason?: string}[]} [required]
  * @property {string[]} passed

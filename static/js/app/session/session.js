@@ -22,7 +22,7 @@ export const isSessionMissing = connectionError => connectionError.startsWith('s
 
 /**
  * Returns the branch to show first. A session that starts in a later run of a scenario leaves the earlier ones empty, so
- * the default branch gives way to the first run that has begun.
+ * the first run that has begun replaces an empty default branch.
  * @param {number} branch @param {import('../../net/wire.js').BranchInfo[]} branches
  */
 function skipEmptyRuns(branch, branches) {

@@ -87,7 +87,7 @@ const WRITE_COMMAND = /^(set|add|delete) /
 export function describeRetryRisk({ command, mayBeApplied }, clusterRules, state) {
   if (!mayBeApplied || !WRITE_COMMAND.test(command)) return ''
   const overridden = state.nodes.slice(1).map(({ own }) => ({ ...clusterRules, ...parseNodeOverrides(own).rules }))
-  // A rule that was turned on during the run knows nothing of the earlier requests.
+  // Use the rules from the start of the run, because a rule that is turned on later has no record of earlier requests.
   const detectsDuplicates = [clusterRules, ...overridden].every(rules => rules?.exactlyOnce || rules?.sessions)
   return detectsDuplicates ? '' : `A retry can apply “${command}” twice, because exactlyOnce is off.`
 }
