@@ -45,7 +45,7 @@ sections:
             - Drop the message to N-3, and let N-1 commit with N-2. Then have N-1 take a snapshot and send heartbeats.
           mistakes:
             - expect: {notes: {N-3: stored}}
-              text: An AppendEntries has brought `set x 6` to N-3. A leader keeps sending an entry for as long as that entry is in its log.
+              text: An AppendEntries has brought `set x 6` to N-3. A leader resends an unacknowledged entry while it is in its log.
               steps: [drain]
             - expect: {log: {N-1: [snapshot 1, 1]}}
               text: N-1 had not applied `set x 6` yet, so its snapshot covers only entry 1. The command is still in its log.
@@ -171,7 +171,7 @@ sections:
         - release: {type: InstallSnapshot}
         - expect: {matchIndex: {N-1: {N-3: 3}}, stateMachine: {N-3: {x: 15}}}
     text: |
-      Now N-3 has acknowledged and applied entry 3, so x is 15. But a network can delay any message, and a copy of the snapshot through entry 2 is still on its way.
+      N-3 has entry 3, and its x is 15. But a network can delay any message, and a copy of the snapshot through entry 2 is still on its way.
     show: [logComparison]
     highlight: [{from: N-1, to: N-3}, {node: N-3, index: 3}]
     tests: [entries after a snapshot are kept]

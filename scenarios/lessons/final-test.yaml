@@ -180,7 +180,7 @@ sections:
               explanation: N-3 rejects the heartbeat, and its reply tells N-1 about term 2.
               outcome: {roles: {N-1: leader}}
             - incorrect: N-1 campaigns for term 3
-              explanation: A node campaigns only when its election timer expires.
+              explanation: N-1 campaigns only when its election timer expires.
               outcome: {term: {N-1: 3}}
       - drain
       - expect: {leaders: N-2}

@@ -56,7 +56,7 @@ sections:
           hints:
             - N-1 will not delete the entry while it leads. Which node could win without the entry?
             - Keep the entry from both followers, so that one of them can become the leader.
-            - A follower deletes an entry only to make room for another at the same index. The new leader needs a command of its own.
+            - A follower deletes entries only where they conflict with the leader's. The new leader needs a command of its own.
           mistakes:
             - expect: *stored
               text: Two of three nodes have stored the entry in the term that created it, so every future leader will have it.

@@ -28,7 +28,7 @@ sections:
           conditions:
             - description: A read misses a write that has already succeeded
               expect: {violations: Linearizability}
-              successMessage: A stale leader answered the read. A write would have exposed it, because a write needs a majority, or *quorum*.
+              successMessage: A stale leader answered the read. It could not have committed a write, because a write needs a majority, or *quorum*.
           allowed: {partition: any, timeout: any, request: any, heartbeat: any, drain: any}
           solution:
             - partition: [[N-1], [N-2, N-3]]

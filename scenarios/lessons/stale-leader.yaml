@@ -34,7 +34,7 @@ sections:
               successMessage: Two leaders, in different terms. Winning takes a majority, but staying leader does not. Now get back to one.
             - description: Only one node leads
               expect: {leaders: one}
-              successMessage: A leader gives up only when a message shows it a higher term.
+              successMessage: The old leader gave up once a message showed it a higher term.
           allowed: {partition: any, heal: any, timeout: any, heartbeat: any, drain: any}
           solution:
             - partition: [[N-1, N-2], [N-3, N-4, N-5]]

@@ -456,7 +456,7 @@ var claims = map[string]func(w *world) bool{
 	},
 	"%s will never respond": hasCrashedSinceArrival,
 	"%s crashed before it responded, and a crash makes a node forget its waiting clients (§8).": hasCrashedSinceArrival,
-	"The response is not a result": func(w *world) bool {
+	"The response is an error": func(w *world) bool {
 		return w.handled(w.attempt().Seq, func(m trace.Message) bool { return w.isResponse(m) && m.Status != raft.Result }) != nil
 	},
 	"“%s” has already been applied, and only the result has not reached the client": func(w *world) bool {

@@ -44,7 +44,7 @@ func (c *checklist) explainRequest(id raft.RequestID) bool {
 	default:
 		c.Title = fmt.Sprintf("Why hasn’t request %s succeeded?", id)
 		response := c.run.Journal().Message(end.Message)
-		c.fail(say("The response is not a result"), c.describeLostMajority()...)
+		c.fail(say("The response is an error"), c.describeLostMajority()...)
 		if c.run.Journal().StateAt(sent.Seq).Nodes[response.From].Role == raft.Leader {
 			c.addReasons(c.describeStepDown(response.From, sent.Seq)...)
 		}
