@@ -83,7 +83,7 @@ const (
 	Retrying    Phase = "Saved findings"
 	Targeted    Phase = "Targeted schedules"
 	Probes      Phase = "Probes"
-	Endings     Phase = "Takeovers and recovery"
+	Endings     Phase = "Takeovers"
 	Pauses      Phase = "Paused goroutines"
 	FiveNodes   Phase = "Five nodes"
 	Random      Phase = "Random schedules"
@@ -127,18 +127,26 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 	features := s.result.Features
 	if features.Elections {
 		s.runTargeted()
+		s.examineDeferred() // The later phases could leave no time for shrinking.
 		s.runPauses()
 		s.runOnFiveNodes()
 	}
-	s.defersStalls = false
-	for _, examine := range s.deferred {
-		examine()
-	}
-	if s.result.Features = features; features.Elections {
+	s.examineDeferred()
+	if s.defersStalls = false; features.Elections {
 		s.runRandom()
 	}
 	s.finish()
 	return &s.result, nil
+}
+
+// examineDeferred collects the findings of the runs whose stalls have waited.
+func (s *search) examineDeferred() {
+	features := s.result.Features
+	s.defersStalls = false
+	for _, examine := range s.deferred {
+		examine()
+	}
+	s.result.Features, s.defersStalls, s.deferred = features, true, nil
 }
 
 const (
@@ -191,7 +199,7 @@ type search struct {
 
 	phase          *phase  // phase is nil unless the current phase runs until a share of the budget is spent.
 	spentExamining float64 // spentExamining is the fraction of the budget that shrinking and replaying have used.
-	spentProbing   float64 // spentProbing is the fraction that the probes have used, which the targeted schedules do not lose.
+	spentProbing   float64 // spentProbing is the fraction that the targeted schedules get back from what the probes have used.
 }
 
 // phase is a stage of the search that ends when a share of the budget is spent.

@@ -15,6 +15,8 @@ import (
 const (
 	// probesShare is the fraction of the budget that is reserved for the probes.
 	probesShare = 0.6
+	// maxProbesOvertime is the fraction of a time budget by which the probes may delay the end of the targeted schedules.
+	maxProbesOvertime = 0.2
 	// maxProbeAttempts is the number of runs in which the search tries to make the cluster depend on one situation.
 	maxProbeAttempts = 6
 )
@@ -120,7 +122,9 @@ func (s *search) runProbes(bases []playedSchedule) {
 		}
 	}
 	s.endPhase()
-	s.spentProbing = s.spentSearching() - began
+	if s.spentProbing = s.spentSearching() - began; s.opts.Time > 0 {
+		s.spentProbing = min(s.spentProbing, maxProbesOvertime)
+	}
 	for kind, k := range probeKinds {
 		for _, e := range s.evidence {
 			if !slices.Contains(k.rules, e.name) {

@@ -1,6 +1,7 @@
 package bugfinder
 
 import (
+	"context"
 	"slices"
 	"testing"
 
@@ -132,15 +133,21 @@ func TestBugsNearTheTargetedSchedulesAreFound(t *testing.T) {
 		{"SNAPTERM", raft.RuleSnapshotKeepsSuffix, func(s *search) { probeOnly(s, repairsLog) }},
 		{"BATCH", raft.RuleClampsCommit, func(s *search) {
 			i := slices.IndexFunc(targetedSchedules, func(t targetedSchedule) bool { return t.name == repairsLog && t.needs&longLogs != 0 })
-			s.shrunk[DivergentApply] = maxShrunkPerKind // Shrinking the long run would take most of the test's time.
 			s.playTargeted(targetedSchedules[i], 0)
 		}},
 		{"PREVOTE NOOP FORGETVOTE", raft.RulePersistsVote, func(s *search) { probeOnly(s, votesOnce) }},
 	} {
 		t.Run(test.switches, func(t *testing.T) {
 			s := newProbingSearch(t, options(test.switches).NewNode)
+			ctx, cancel := context.WithCancel(t.Context())
+			defer cancel()
+			s.ctx, s.opts.OnProgress = ctx, func(p Progress) {
+				if p.Finding != nil && p.Finding.Severity == Violation {
+					cancel()
+				}
+			}
 			test.play(s)
-			if !s.implicated[ruleBrokenBy(ruleCause(test.cause))] {
+			if f := onlyFinding(t, &s.result); f.Severity != Violation || f.Cause != ruleCause(test.cause) {
 				t.Error(describe(&s.result))
 			}
 		})

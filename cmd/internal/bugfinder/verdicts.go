@@ -196,7 +196,10 @@ func (s *search) conclude(t targetedSchedule, r *run) bool {
 	return false
 }
 
-// These are reasons that a rule was not checked.
+// OutOfBudget is the [Omission.Reason] of a rule that a check with a larger budget would cover.
+const OutOfBudget = "the budget ran out"
+
+// These are other reasons that a rule was not checked.
 const (
 	endedEarly    = "the check ended early"
 	hostFailed    = "the host failed"
@@ -268,5 +271,5 @@ func (s *search) explainEarlyEnd() string {
 	if s.ctx.Err() != nil || s.hostFailures >= maxHostFailures {
 		return endedEarly
 	}
-	return "the budget ran out"
+	return OutOfBudget
 }

@@ -49,7 +49,8 @@ type Report struct {
 	Schedules int      `json:"schedules"`
 	Steps     int      `json:"steps"`
 
-	briefNotChecked []string // briefNotChecked is the summary of NotChecked that a short text report prints.
+	briefNotChecked  []string // briefNotChecked is the summary of NotChecked that a short text report prints.
+	rulesOutOfBudget int      // rulesOutOfBudget counts the rules that were not checked because the budget ran out.
 }
 
 // Requirement says whether a required part was checked.
@@ -157,7 +158,7 @@ func New(run Run, result *bugfinder.Result) *Report {
 		Schedules: result.Schedules, Steps: result.Steps,
 	}
 	r.NotChecked = append(listOmissions(result.NotChecked), neverChecked)
-	r.briefNotChecked = summarizeOmissions(result.NotChecked)
+	r.briefNotChecked, r.rulesOutOfBudget = summarizeOmissions(result.NotChecked), countOutOfBudget(result.NotChecked)
 	for _, text := range result.HostFailures {
 		r.Problems = append(r.Problems, "Raftplay could not drive a node: "+cleanLine(text))
 	}
@@ -209,6 +210,16 @@ func listOmissions(omissions []bugfinder.Omission) (texts []string) {
 		}
 	}
 	return texts
+}
+
+// countOutOfBudget returns the number of rules that a larger budget would cover.
+func countOutOfBudget(omissions []bugfinder.Omission) (rules int) {
+	for _, omission := range omissions {
+		if omission.IsRule && omission.Reason == bugfinder.OutOfBudget {
+			rules++
+		}
+	}
+	return rules
 }
 
 // maxNamedRules is the largest number of rules with one reason that a summary names.

@@ -99,6 +99,9 @@ func (r *Report) Text(site Site, isVerbose bool) string {
 	violations := len(slices.DeleteFunc(slices.Clone(bugs), func(f Finding) bool { return f.Severity != bugfinder.Violation }))
 	fmt.Fprintf(&w, "\nFound %s and %s in %.0fs. %s passed.\n%s\n", english.Plural(violations, "violation", ""),
 		english.Plural(len(bugs)-violations, "warning", ""), r.Seconds, english.Plural(len(r.Passed), "check", ""), r.caveat())
+	if r.rulesOutOfBudget > 0 && len(r.Findings) > 0 { // A report without findings has listed them.
+		fmt.Fprintf(&w, "The budget ran out with %s left to check. Raise --max-time or --max-steps.\n", english.Plural(r.rulesOutOfBudget, "rule", ""))
+	}
 	if !isVerbose {
 		fmt.Fprintln(&w, r.moreDetail(site))
 	}

@@ -1,0 +1,34 @@
+package report
+
+import (
+	"strings"
+	"testing"
+
+	"raftplay/cmd/internal/bugfinder"
+)
+
+func TestAttackIsMarkedWithoutBeingCalledTheCause(t *testing.T) {
+	r := New(Run{}, &bugfinder.Result{Findings: []bugfinder.Finding{{
+		Kind: bugfinder.LostCommit, Severity: bugfinder.Violation, Title: "A command was lost.", FaultyStep: 1,
+		Steps: []bugfinder.Step{{Text: "N-2 restarts."}, {Text: "N-3 accepts a command."}},
+	}}})
+	text := r.Text(Site{}, false)
+	for _, want := range []string{"A command was lost (cause unknown).", "> 1. N-2 restarts.", "Cause unknown (step 1)", "Raftplay added this step"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("want %q in:\n%s", want, text)
+		}
+	}
+}
+
+func TestSummarySaysThatTheBudgetRanOut(t *testing.T) {
+	r := New(Run{}, &bugfinder.Result{
+		Findings: []bugfinder.Finding{{Kind: bugfinder.LostCommit, Severity: bugfinder.Violation}},
+		NotChecked: []bugfinder.Omission{
+			{What: "First rule", Reason: bugfinder.OutOfBudget, IsRule: true},
+			{What: "Second rule", Reason: "the host failed", IsRule: true},
+		},
+	})
+	if text := r.Text(Site{}, false); !strings.Contains(text, "The budget ran out with 1 rule left to check.") {
+		t.Error(text)
+	}
+}
