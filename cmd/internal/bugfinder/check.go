@@ -83,8 +83,8 @@ const (
 	Retrying    Phase = "Saved findings"
 	Targeted    Phase = "Targeted schedules"
 	Probes      Phase = "Probes"
-	Endings     Phase = "Takeovers"
 	Pauses      Phase = "Paused goroutines"
+	Endings     Phase = "Takeovers"
 	FiveNodes   Phase = "Five nodes"
 	Random      Phase = "Random schedules"
 	Shrinking   Phase = "Shrinking"
@@ -127,8 +127,7 @@ func Check(ctx context.Context, opts Options) (*Result, error) {
 	features := s.result.Features
 	if features.Elections {
 		s.runTargeted()
-		s.examineDeferred() // The later phases could leave no time for shrinking.
-		s.runPauses()
+		s.examineDeferred() // The next phase could leave no time for shrinking.
 		s.runOnFiveNodes()
 	}
 	s.examineDeferred()
@@ -150,6 +149,8 @@ func (s *search) examineDeferred() {
 }
 
 const (
+	// maxOvertime is the fraction of a time budget by which the probes and the pauses may delay the end of the targeted schedules.
+	maxOvertime = 0.3
 	// overdueShare is the fraction of the time budget after which even shrinking and unfinished
 	// schedules stop.
 	overdueShare = 1.5
@@ -199,7 +200,7 @@ type search struct {
 
 	phase          *phase  // phase is nil unless the current phase runs until a share of the budget is spent.
 	spentExamining float64 // spentExamining is the fraction of the budget that shrinking and replaying have used.
-	spentProbing   float64 // spentProbing is the fraction that the targeted schedules get back from what the probes have used.
+	overtime       float64 // overtime is the fraction that the endings get back from what the probes and the pauses have used.
 }
 
 // phase is a stage of the search that ends when a share of the budget is spent.
@@ -294,7 +295,7 @@ func (s *search) spentSearching() float64 { return s.spent() - s.spentExamining 
 func (s *search) hasBudget() bool {
 	p := s.phase
 	if p == nil {
-		return s.spentSearching()-s.spentProbing < 1 && !s.isOverdue()
+		return s.spentSearching()-s.overtime < 1 && !s.isOverdue()
 	}
 	s.report(Progress{Phase: p.name, Fraction: min(0.99, max(0, (p.spent()-p.from)/max(0.01, p.to-p.from))), Detail: p.detail()})
 	return p.spent() < p.to && !s.isOverdue()
@@ -387,15 +388,18 @@ type playedSchedule struct {
 	run  *run // run is nil if the schedule has not begun.
 }
 
-// runTargeted plays each targeted schedule once, probes the runs, and then plays their endings. The endings come last because
-// they cost the most, and so do the schedules that have long logs or need several attempts.
+// runTargeted plays each targeted schedule once, probes the runs, pauses goroutines, and then plays the endings of the runs. The
+// endings come last because they cost the most, and so do the schedules that need several attempts or have long logs.
 func (s *search) runTargeted() {
-	var cheap, expensive []playedSchedule
+	var cheap, races, longRuns []playedSchedule
 	for i, t := range s.applicableSchedules() {
-		if p := (playedSchedule{targetedSchedule: t, seed: s.opts.Seed + uint64(i)}); t.needs&(longLogs|delays) == 0 {
+		switch p := (playedSchedule{targetedSchedule: t, seed: s.opts.Seed + uint64(i)}); {
+		case t.needs&delays != 0:
+			races = append(races, p)
+		case t.needs&longLogs != 0:
+			longRuns = append(longRuns, p)
+		default:
 			cheap = append(cheap, p)
-		} else {
-			expensive = append(expensive, p)
 		}
 	}
 	var bases []playedSchedule
@@ -404,8 +408,13 @@ func (s *search) runTargeted() {
 			bases = append(bases, p)
 		}
 	})
+	began := s.spentSearching()
 	s.runProbes(bases)
-	s.forEachSchedule(Endings, slices.Concat(bases, expensive), s.complete)
+	s.runPauses()
+	if s.overtime = s.spentSearching() - began; s.opts.Time > 0 {
+		s.overtime = min(s.overtime, maxOvertime)
+	}
+	s.forEachSchedule(Endings, slices.Concat(races, bases, longRuns), s.complete)
 }
 
 // forEachSchedule calls play for each schedule, as the given phase. The rules of the schedules for which no budget is left cannot pass.

@@ -15,8 +15,6 @@ import (
 const (
 	// probesShare is the fraction of the budget that is reserved for the probes.
 	probesShare = 0.6
-	// maxProbesOvertime is the fraction of a time budget by which the probes may delay the end of the targeted schedules.
-	maxProbesOvertime = 0.2
 	// maxProbeAttempts is the number of runs in which the search tries to make the cluster depend on one situation.
 	maxProbeAttempts = 6
 )
@@ -113,7 +111,6 @@ type probe struct {
 
 // runProbes probes the runs of the targeted schedules, and keeps a rule from passing if its probes did not run.
 func (s *search) runProbes(bases []playedSchedule) {
-	began := s.spentSearching()
 	s.beginReservedPhase(Probes, probesShare, s.countSchedules())
 	p := &prober{search: s, attemptsLeft: map[situation]int{}, attacks: map[attack]bool{}, compactions: map[compaction]bool{}}
 	for _, base := range bases {
@@ -122,9 +119,6 @@ func (s *search) runProbes(bases []playedSchedule) {
 		}
 	}
 	s.endPhase()
-	if s.spentProbing = s.spentSearching() - began; s.opts.Time > 0 {
-		s.spentProbing = min(s.spentProbing, maxProbesOvertime)
-	}
 	for kind, k := range probeKinds {
 		for _, e := range s.evidence {
 			if !slices.Contains(k.rules, e.name) {
