@@ -108,7 +108,7 @@ type Diagnostics struct {
 
 // Fault is a failure of another implementation's Raft code.
 type Fault struct {
-	Kind   string   // Kind is "panic", "exit", "deadlock" or "busy loop".
+	Kind   string   // Kind is "panic", "exit", "deadlock", "busy loop" or "blocked call".
 	Detail []string // Detail holds the error message and the source positions, as lines of debug output.
 	// PublicMessage is the error message if shared runs may show it, and otherwise "". The messages of a
 	// user's own program are private.

@@ -106,7 +106,8 @@ func TestCheckReportsABugUntilItIsFixed(t *testing.T) {
 	if again := check("votesOncePerTerm", exitFailure); !again.Findings[0].StillFailing || len(again.Fixed) > 0 {
 		t.Errorf("the second report is %+v", again)
 	}
-	if fixed := check("", exitOK); len(fixed.Fixed) == 0 || len(fixed.Findings) > 0 {
+	// The budget is too small to check the main parts, so the check is incomplete.
+	if fixed := check("", exitUsage); len(fixed.Fixed) == 0 || len(fixed.Findings) > 0 {
 		t.Errorf("the report after the fix is %+v", fixed)
 	}
 }

@@ -193,6 +193,7 @@ var faultNames = map[nodeproto.FaultKind]string{
 	nodeproto.Exit:     "exit",
 	nodeproto.Deadlock: "deadlock",
 	nodeproto.BusyLoop: "busy loop",
+	nodeproto.Blocked:  "blocked call",
 }
 
 func (n *node) addDiagnostics(r *nodeproto.Reply) {

@@ -79,7 +79,7 @@ func (s *step) setReply(reply *nodeproto.Reply, t *tree) error {
 	}
 	r.Paused = slices.Clone(r.Paused[:min(len(r.Paused), maxLines)])
 	for i, p := range r.Paused {
-		r.Paused[i] = nodeproto.Pause{Goroutine: cleanText(p.Goroutine), Where: cleanText(p.Where)}
+		r.Paused[i] = nodeproto.Pause{Goroutine: cleanText(p.Goroutine), Where: cleanText(p.Where), Since: cleanText(p.Since)}
 		s.bytes += elementBytes + len(p.Goroutine) + len(p.Where)
 	}
 	s.bytes += len(r.Name) + len(r.Hash) + elementBytes*(len(r.Capabilities)+len(r.Reads)+len(r.Applied)+len(r.State.Progress))

@@ -25,7 +25,7 @@ func (n *node) validateReply(r *nodeproto.Reply) error {
 		}
 	}
 	if r.Fault != nil && faultNames[r.Fault.Kind] == "" {
-		return fmt.Errorf("fault.kind is %.20q: it must be panic, exit, deadlock or busyLoop", r.Fault.Kind)
+		return fmt.Errorf("fault.kind is %.20q: it must be panic, exit, deadlock, busyLoop or blocked", r.Fault.Kind)
 	}
 	if r.ElapsedMs < 0 || r.ElapsedMs > maxNumber {
 		return fmt.Errorf("elapsedMs is %d: it must be from 0 to %d", r.ElapsedMs, maxNumber)

@@ -34,6 +34,7 @@ const (
 	StorageGap         Kind = "storageGap"         // A node's host stopped it, because its stored log would have had a gap.
 	Deadlock           Kind = "deadlock"           // A node waits for a lock forever.
 	BusyLoop           Kind = "busyLoop"           // A node never becomes idle.
+	BlockedCall        Kind = "blockedCall"        // A node does not return from a call that must return at once.
 )
 
 // Problem is a violation or a warning. Its texts contain nothing that is private to the implementation's author.
@@ -303,6 +304,8 @@ func (c *stepCheck) checkFault(fault *nodeproto.Fault) {
 		}
 	case nodeproto.Deadlock:
 		c.report(violation(Deadlock), "%s deadlocked.", c.Node)
+	case nodeproto.Blocked:
+		c.report(violation(BlockedCall), "%s blocked the service that called it.", c.Node)
 	case nodeproto.BusyLoop:
 		const unresponsiveMs = 20_000
 		// With a real clock, the loop might end. It is a violation only if the node stayed unresponsive while its clock advanced.

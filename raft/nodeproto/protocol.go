@@ -151,6 +151,9 @@ const (
 type Pause struct {
 	Goroutine string `json:"goroutine"` // Goroutine is a noun phrase, such as "the goroutine in (*Raft).ticker".
 	Where     string `json:"where"`     // Where is a clause, such as "before it takes a lock at raft.go:12".
+	// Since is the position at which the goroutine has just released a lock or been started, in the form of an element of
+	// [Fault.Stack]. It is empty if the goroutine has done neither.
+	Since string `json:"since,omitempty"`
 }
 
 // Wait describes the goroutines that are blocked at one position.
@@ -271,6 +274,7 @@ const (
 	Exit     FaultKind = "exit"     // The code tried to end the process, or returned an error that its caller must treat as fatal.
 	Deadlock FaultKind = "deadlock" // The code waits for a lock that will never be released.
 	BusyLoop FaultKind = "busyLoop" // The code runs without ever becoming idle.
+	Blocked  FaultKind = "blocked"  // A call that must return at once does not. The message begins with the name of the method.
 )
 
 // Fault describes a failure of the Raft code. Message and Stack are private to the node's author.

@@ -36,6 +36,7 @@ func (s *search) calibrate() error {
 			r.forgetStall()
 		}
 		s.collectFindings(r)
+		s.result.Unchecked = elections
 		s.skip(AllParts, "Elections, replication, persistence and snapshots", reason)
 		return nil
 	}
@@ -51,6 +52,7 @@ func (s *search) calibrate() error {
 	if features.Replication {
 		s.calibrateMembership(r)
 		s.calibrateReads()
+		s.findDelays()
 	}
 	if !s.canTick {
 		s.skip(NoPart, "Time limits", "the nodes have no clocks of their own")
@@ -96,16 +98,34 @@ func (r *run) forgetStall() {
 	}
 }
 
+// skipFailed is like [search.skip] for a main part that a failure has kept from being checked.
+func (s *search) skipFailed(part Part, what, reason string) {
+	s.result.Unchecked |= part
+	s.skip(part, what, reason)
+}
+
+// findUncheckedParts adds each main part to [Result.Unchecked] if it has schedules, but none of its rules was tested in full.
+func (s *search) findUncheckedParts() {
+	var scheduled, tested Part
+	for _, e := range s.evidence {
+		scheduled |= e.needs.mostAdvanced()
+		if e.isReached && e.doubt == "" && e.unprobed == "" {
+			tested |= e.needs.mostAdvanced()
+		}
+	}
+	s.result.Unchecked |= scheduled &^ tested & (elections | replication | persistence | snapshots)
+}
+
 // skipMissing reports the problems of the run r, in which the part of Raft named what did not work, and
 // lists that part as not checked. Unless the run has a violation or a fault, the part is assumed to be unimplemented.
 func (s *search) skipMissing(r *run, part Part, what string) {
 	switch s.collectFindings(r); {
 	case r.err != nil:
-		s.skip(part, what, "the host failed")
+		s.skipFailed(part, what, "the host failed")
 	case r.hasFault():
-		s.skip(part, what, "a node failed during calibration")
+		s.skipFailed(part, what, "a node failed during calibration")
 	case r.findStall() != nil || slices.ContainsFunc(r.oracle.problems, func(p problem) bool { return p.severity == Violation }):
-		s.skip(part, what, "a simple run has already failed")
+		s.skipFailed(part, what, "a simple run has already failed")
 	default:
 		s.skip(part, what, "not implemented")
 	}
@@ -152,7 +172,7 @@ func (s *search) calibratePersistence() {
 	}
 	r := s.start(3, s.opts.Seed)
 	if r == nil {
-		s.skip(persistence, "Crashes", "the host failed")
+		s.skipFailed(persistence, "Crashes", "the host failed")
 		return
 	}
 	if r.checkLiveness(raft.None); !r.isActive() {
@@ -208,7 +228,7 @@ func (s *search) calibrateSnapshots() {
 	}
 	r := s.start(3, s.opts.Seed)
 	if r == nil {
-		s.skip(snapshots, "Snapshots", "the host failed")
+		s.skipFailed(snapshots, "Snapshots", "the host failed")
 		return
 	}
 	r.checkLiveness(n3)
@@ -242,7 +262,7 @@ func (s *search) calibrateSnapshots() {
 		features.Snapshots = false
 	case !caughtUp:
 		if s.collectFindings(r); s.opts.Course != MIT || slices.ContainsFunc(r.steps, showsSnapshot) { // Only the lab shows what a node stores.
-			s.skip(snapshots, "Other uses of snapshots", "the simplest one has already failed")
+			s.skipFailed(snapshots, "Other uses of snapshots", "the simplest one has already failed")
 		} else {
 			s.skip(snapshots, "Snapshots", "no node showed a sign of compacting its log, so they seem not to be implemented")
 		}

@@ -182,6 +182,7 @@ type search struct {
 	isSticky          bool  // isSticky is true if a node refuses votes or pre-votes while it knows a leader.
 	restoresSnapshots bool  // restoresSnapshots is true if a restarting node reports its stored snapshot.
 	firstElectionMs   int64 // firstElectionMs is the duration of the first election in calibration.
+	electionTimeoutMs int64 // electionTimeoutMs is the time that a follower took to time out in calibration, or 0.
 
 	misread    misreadings
 	logSuspect *suspect // logSuspect is the first run whose reported logs contradict an invariant, or nil.
@@ -196,7 +197,7 @@ type search struct {
 	evidence     []*evidence         // evidence has one element for each rule that has an applicable targeted schedule.
 	implicated   map[string]bool     // implicated holds the names of the rules that a problem may break, even one that another finding stands for.
 	suspects     map[Cause][]suspect // suspects holds runs with suspicious steps, by the cause that they suggest.
-	pursuitSteps int                 // pursuitSteps counts the steps that continued such runs, which the budget does not include.
+	pursuitSteps int                 // pursuitSteps counts the steps that continued such runs or looked for delays, which the budget does not include.
 
 	phase          *phase  // phase is nil unless the current phase runs until a share of the budget is spent.
 	spentExamining float64 // spentExamining is the fraction of the budget that shrinking and replaying have used.
@@ -562,6 +563,7 @@ func (s *search) finish() {
 	s.assignSavedIDs()
 	distinguishSavedTitles(result.Findings)
 	s.skipMissingParts()
+	s.findUncheckedParts()
 	if s.hostFailures >= maxHostFailures {
 		result.Abandoned = true
 		s.skip(AllParts, "The remaining schedules", "the host failed too often")

@@ -18,6 +18,8 @@ type diagnosis struct {
 	text  string
 	// sender is the step that sent the message from which the faulty step took a bad value, or nil.
 	sender *step
+	// position is the place at which a paused goroutine left its critical section, if that place is to blame instead of the step's handler.
+	position string
 }
 
 // blame diagnoses that the node broke a rule in step s.
@@ -277,7 +279,7 @@ func (s *step) followsTornWrite() bool { return s.Do == doRestart && len(s.befor
 
 // diagnose returns the likely mistake in the steps that lead to p.
 func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
-	if p.kind == SuspectedMistake {
+	if p.kind == SuspectedMistake || p.kind == NeedlessDelay {
 		return p.suspicion
 	}
 	if p.stall != nil && p.stall.hasLostEntry && p.stall.cause == AcceptsMatchingLog {
@@ -322,7 +324,9 @@ func diagnose(steps []step, nodes raft.NodeSet, p *problem) diagnosis {
 		if i := slices.IndexFunc(valueOf(last.after).Waiting, func(w nodeproto.Wait) bool { return w.HoldsLock }); i >= 0 && !p.isLiveness() {
 			return blameCause(last, BlocksWithLock, "holds a lock while it waits for %s, which blocks every goroutine that needs the lock.", last.after.Waiting[i].On)
 		}
-	case BusyLoop, SlowProgress, NoLeader, WrongConfiguration, DisruptiveTransfer, SuspectedMistake:
+	case BlockedCall:
+		return blameBlockedCall(last)
+	case BusyLoop, SlowProgress, NoLeader, WrongConfiguration, DisruptiveTransfer, SuspectedMistake, NeedlessDelay:
 	}
 	return diagnosis{}
 }

@@ -409,7 +409,8 @@ func (m *logModel) checkRequests(s *step) {
 		if v.Type != "AppendEntries" || v.Term == nil || !hasIndex {
 			continue
 		}
-		if s.after.State.Role == "" {
+		hasNoLeader := m.leaders[*v.Term] == raft.None && *v.Term == termOf(s.after)
+		if s.after.State.Role == "" || hasNoLeader && m.mayLead(s) {
 			m.leaders[*v.Term], m.leaderLogs[*v.Term] = s.node, m.logs[s.node]
 		} else if m.leaders[*v.Term] != s.node {
 			m.conclude(blameCause(s, OnlyLeaderReplicates, "sent AppendEntries for term %d, although it is not the leader of that term.", *v.Term))

@@ -80,6 +80,7 @@ func (s *search) examine(r *run, p *problem, signature string) {
 		s.skip(NoPart, "A run that stalled or was slow", "it did not recur in other orders of messages and timers")
 	} else if s.ctx.Err() == nil {
 		addText(&s.result.Nondeterminism, "a run showed a problem that did not recur on fresh nodes, so it is not reported")
+		s.result.Abandoned = s.result.Abandoned || p.severity == Violation
 	}
 	s.report(Progress{Phase: Replaying, Fraction: 1, Detail: describeReplays(f), Finding: f})
 	s.retractFixed()
@@ -168,6 +169,7 @@ func (r *run) describeProblem(p *problem) *Finding {
 	f := &Finding{
 		ID: r.search.identify(r, p, d), Kind: p.kind, Severity: p.severity, Title: p.title, isRace: r.needsPause(p), Steps: r.describeSteps(p),
 		Cause: d.cause, CauseText: d.text, Fault: p.fault, Final: r.finalStates(p), BeyondCourse: r.conditionsBeyondCourse(p), site: p.site(),
+		releasedAt: d.position,
 	}
 	if invariant, found := invariant.InvariantOf(monitor.Kind(p.kind)); found {
 		f.Invariant = invariant.String()

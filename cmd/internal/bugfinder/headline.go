@@ -54,8 +54,14 @@ func (f *Finding) Consequence() string {
 
 // Handler returns the source position of the code that ran in the faulty step, such as
 // "raft.go:212 (*Raft).RequestVote", or of the fault if that step failed or is unknown. It returns "" if the
-// node reported neither. The position is private to the author.
+// node reported neither. For a race, it is the place at which the paused goroutine released its lock. The position is private to the author.
 func (f *Finding) Handler() string {
+	if f.releasedAt != "" {
+		return f.releasedAt
+	}
+	if stack := valueOf(f.Fault).Stack; f.Kind == BlockedCall && len(stack) > 0 {
+		return stack[len(stack)-1] // The outermost function is the method that must not wait.
+	}
 	isLastStep := f.FaultyStep == 0 || f.FaultyStep == len(f.Steps)
 	if stack := valueOf(f.Fault).Stack; isLastStep && len(stack) > 0 {
 		return stack[0]

@@ -151,10 +151,14 @@ func (k Kind) isSafetyViolation() bool {
 }
 
 // isSameBug reports whether two findings probably have one cause. Two safety violations count as one
-// bug if the cause of either is unknown, and so do two panics at one statement. This avoids reporting one bug twice, at the cost of
+// bug if the cause of either is unknown, and so do two panics or races at one statement.
+// This avoids reporting one bug twice, at the cost of
 // sometimes hiding a second bug until the first is fixed. A race needs a different fix from a bug that shows without a pause.
 func isSameBug(a, b *Finding) bool {
 	if a.site != "" && a.site == b.site {
+		return true
+	}
+	if a.releasedAt != "" && a.releasedAt == b.releasedAt {
 		return true
 	}
 	if a.isRace != b.isRace {

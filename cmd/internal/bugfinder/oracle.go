@@ -21,7 +21,7 @@ type problem struct {
 	underLease   bool      // underLease is true if a deposed leader served that read under its lease.
 	livenessMove Move      // livenessMove is the doHeal move that failed, if any. Its ID is the number of its first step.
 	stall        *stall    // stall, if not nil, explains that failure.
-	suspicion    diagnosis // suspicion is the mistake that a SuspectedMistake seems to show.
+	suspicion    diagnosis // suspicion is the mistake that a SuspectedMistake or a NeedlessDelay shows.
 }
 
 func (p *problem) isLiveness() bool { return p.livenessMove.Do == doHeal }

@@ -175,10 +175,55 @@ func (s *search) resumeAfter(c change, r *run) {
 	c.expose(r)
 }
 
-// blamePause diagnoses a problem p that does not recur without the pause. It blames the step in which a goroutine resumed in
-// another term or role, or the write that a crash interrupted. It returns d instead if the pause is not to blame, or if d
-// already gives a cause for the step in which the goroutine resumed.
+// blamePause corrects the diagnosis d if the problem p does not recur without a pause.
 func (r *run) blamePause(p *problem, d diagnosis) diagnosis {
+	return r.blameRelease(p, r.blameResumption(p, d))
+}
+
+// blameRelease moves the blame to the place at which a goroutine released its lock, if d blames a step of the same node during the
+// goroutine's pause. It keeps a mistake of another node or at another time, for which the pause has only delayed a message.
+func (r *run) blameRelease(p *problem, d diagnosis) diagnosis {
+	steps := r.stepsBefore(p)
+	isHang := p.isLiveness() || slices.Contains([]Kind{Deadlock, BusyLoop, BlockedCall}, p.kind)
+	if isHang || len(steps) == 0 {
+		return d
+	}
+	blamed := &steps[cmp.Or(d.step, len(steps))-1]
+	if _, end, found := findPause(steps); found && d.step == 0 {
+		blamed = &steps[end]
+	}
+	pause, found := blamed.onlyPause()
+	if !found || !r.needsPause(p) {
+		return d
+	}
+	isPaused := func(reply *nodeproto.Reply) bool { return slices.Contains(reply.Paused, pause) }
+	ranOtherCode := isPaused(blamed.before) && isPaused(blamed.after)
+	if ranOtherCode || d.step == 0 {
+		began := newHistory(steps, r.all).writer(blamed, isPaused)
+		d = blameCause(cmp.Or(began, blamed), UpdatesAtomically, "left work unfinished outside its lock, and other code ran before the goroutine continued. "+
+			"The same steps show no problem if the goroutine is not paused.")
+	}
+	d.position = pause.Since
+	return d
+}
+
+// onlyPause returns the pause that is under way before s, or else the one that begins in s. It ignores a goroutine that has neither
+// released a lock nor just been started. found is false unless there is exactly one such pause.
+func (s *step) onlyPause() (pause nodeproto.Pause, found bool) {
+	if s.after == nil || s.Do == doCrash || s.Do == doRestart {
+		return pause, false
+	}
+	for _, reply := range []*nodeproto.Reply{s.before, s.after} {
+		if located := slices.DeleteFunc(slices.Clone(reply.Paused), func(p nodeproto.Pause) bool { return p.Since == "" }); len(located) > 0 {
+			return located[0], len(located) == 1
+		}
+	}
+	return pause, false
+}
+
+// blameResumption blames the step in which a goroutine resumed in another term or role, or the write that a crash interrupted. It
+// returns d instead if the pause is not to blame, or if d already gives a cause for the step in which the goroutine resumed.
+func (r *run) blameResumption(p *problem, d diagnosis) diagnosis {
 	steps, schedule := r.stepsBefore(p), r.schedule(p)
 	first, end, found := findPause(steps)
 	point := schedule.Seed >> external.PauseSeedShift

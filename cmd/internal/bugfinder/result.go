@@ -22,6 +22,8 @@ type Result struct {
 	HostFailures   []string
 	Nondeterminism []string
 	Abandoned      bool // Abandoned is true if host failures or nondeterminism stopped the search or kept it from checking a rule.
+	// Unchecked holds the main parts that could not be checked at all, although they do not seem to be missing from the implementation.
+	Unchecked Part
 
 	// Sample is a reply of a leader that has committed commands. It shows which variables the host reads.
 	Sample *nodeproto.Reply
@@ -64,6 +66,7 @@ const (
 	StorageGap         = Kind(monitor.StorageGap)
 	Deadlock           = Kind(monitor.Deadlock)
 	BusyLoop           = Kind(monitor.BusyLoop)
+	BlockedCall        = Kind(monitor.BlockedCall)
 )
 
 // These are the other kinds of finding.
@@ -75,6 +78,7 @@ const (
 	NoLeader           Kind = "noLeader"           // A connected majority elects no leader.
 	NoCommit           Kind = "noCommit"           // A connected majority does not apply a new command.
 	SlowProgress       Kind = "slowProgress"       // An election or a commit exceeds its time limit.
+	NeedlessDelay      Kind = "needlessDelay"      // A node delays a caller, a command or an election for no reason. It is always a warning.
 	SuspectedMistake   Kind = "suspectedMistake"   // A step seems to break a rule, judging by state that may be inferred. It is always a warning.
 )
 
@@ -86,6 +90,7 @@ type Cause string
 // These are the causes that have no rule in [raft.RuleList].
 const (
 	RechecksState     Cause = "rechecksState"     // A goroutine acted on a term or role that had changed since it last held the lock.
+	UpdatesAtomically Cause = "updatesAtomically" // Other code ran while a goroutine had left its work unfinished outside the lock.
 	SnapshotIndexing  Cause = "snapshotIndexing"  // An index that a snapshot covers was used as a position in the log.
 	AppliesInOrder    Cause = "appliesInOrder"    // Commands and snapshots reached the state machine out of order.
 	SerializesApplies Cause = "serializesApplies" // A goroutine was overtaken while it held a command or snapshot for the state machine.
@@ -94,6 +99,8 @@ const (
 	SendsSnapshot    Cause = "sendsSnapshot"    // A leader does not send its snapshot to a follower that needs it.
 	AppliesCommitted Cause = "appliesCommitted" // A node does not commit or apply an entry that a majority stores.
 	BlocksWithLock   Cause = "blocksWithLock"   // A goroutine is blocked while it holds a lock.
+	ReturnsAtOnce    Cause = "returnsAtOnce"    // A method that the service calls waits instead of returning.
+	SendsAtOnce      Cause = "sendsAtOnce"      // A leader keeps a new command until its next heartbeat.
 	LongTimeout      Cause = "longTimeout"      // A timer is set to minutes or more.
 	AbortsTransfer   Cause = "abortsTransfer"   // A leader waits forever for a leadership transfer to complete.
 
@@ -140,7 +147,7 @@ type Finding struct {
 	FaultyStep int
 	Cause      Cause  // Cause is the likely mistake in that step.
 	CauseText  string // CauseText says what the node did in that step, such as "N-3 voted twice in term 1."
-	// Fault is set for a Panic, StorageGap, Deadlock or BusyLoop. Its message and stack are private to the author.
+	// Fault is set for a Panic, StorageGap, Deadlock, BusyLoop or BlockedCall. Its message and stack are private to the author.
 	Fault *nodeproto.Fault
 	// Final describes each connected node at the end of a NoLeader or NoCommit run, or the node in a Deadlock.
 	// It is private to the author.
@@ -158,6 +165,7 @@ type Finding struct {
 	Saved         Saved // Saved is the form in which a later check can retry the finding.
 
 	site       string   // site identifies the statement that panicked, if any.
+	releasedAt string   // releasedAt is the position at which the paused goroutine of a race left its critical section, if that is to blame.
 	isRace     bool     // isRace is true if the run needs a paused goroutine.
 	otherRules []string // otherRules names the rules that any step of the run breaks or seems to break.
 	// asLateMessage is the mistake that a race shows if its message arrives late and no goroutine is paused. It is zero if there is none.

@@ -37,7 +37,12 @@ type Move struct {
 	Command string      `json:"command,omitempty"` // Command is a membership change, such as "leave N-3".
 	// IsAttack marks a restart or a late message with which a probe attacked a node. It does not affect the run.
 	IsAttack bool `json:"isAttack,omitempty"`
+	// Checks is the cause of the [NeedlessDelay] that the move looks for, if any. With [ReturnsAtOnce], a command can go to any node.
+	Checks Cause `json:"checks,omitempty"`
 }
+
+// mayPropose reports whether the node of m may receive a command.
+func (r *run) mayPropose(m Move) bool { return r.isLeader(m.Node) || m.Checks == ReturnsAtOnce }
 
 // unreachable returns the nodes that take no part in the liveness check m.
 func (m Move) unreachable() raft.NodeSet { return raft.SetOf(m.Node, m.To).Without(raft.None) }
@@ -198,7 +203,7 @@ func (r *run) perform(m Move) {
 		a.Do = sim.Timeout
 	case m.Do == doTick:
 		a.Do, a.Ms = sim.Tick, m.Amount
-	case m.Do == doPropose && features.Replication && r.isLeader(m.Node):
+	case m.Do == doPropose && features.Replication && r.mayPropose(m):
 		// Each command writes its own key, so that no command hides the loss of another.
 		r.commands++
 		a.Do, a.Command = sim.Request, fmt.Sprintf("set k%d %[1]d", r.commands)
@@ -278,6 +283,7 @@ func (r *run) execute(s step) {
 		r.oracle.observe(&s)
 		r.checkTransfer(&s)
 		r.checkRules(&s)
+		r.checkDelay(&s)
 	}
 	r.steps = append(r.steps, s)
 	r.collectMessages(&s)

@@ -17,7 +17,7 @@ import (
 )
 
 // searchKinds lists the kinds of finding that need the search's own experiments, so that a single run cannot show them.
-var searchKinds = []Kind{NoLeader, NoCommit, SlowProgress, IgnoredTerm, WrongLastTerm, DisruptiveTransfer, SuspectedMistake, ConflictingLogs}
+var searchKinds = []Kind{NoLeader, NoCommit, SlowProgress, IgnoredTerm, WrongLastTerm, DisruptiveTransfer, SuspectedMistake, ConflictingLogs, NeedlessDelay}
 
 // requireSameVerdicts replays each finding as "raftplay run" and a shared link do, and requires the same problem in the same
 // step. The functions that run a check call it, so it covers every node in this package's tests.

@@ -39,8 +39,9 @@ func (s *search) shrink(r *run, p *problem) (shrunk, fallback Schedule) {
 		k.replaceTicks() // Unlike ticks, timers lead to the same situation with other seeds.
 	}
 	fallback = k.best
-	// A run that is barely too slow cannot be shortened, and each attempt would be expensive.
-	if p.kind != SlowProgress {
+	// A run that is barely too slow cannot be shortened, and each attempt would be expensive. A delay is needless only in the
+	// situation that its schedule has prepared.
+	if p.kind != SlowProgress && p.kind != NeedlessDelay {
 		for size := k.initial + 1; len(k.best.Moves) < size; {
 			size = len(k.best.Moves)
 			k.removeGroups()

@@ -172,12 +172,28 @@ func (h *history) findFalseLeader() diagnosis {
 		isHeartbeat := func(m nodeproto.Message) bool {
 			return view(&m).Type == "AppendEntries" && valueOf(view(&m).Term) == term
 		}
-		if s.after.State.Role != "" && slices.ContainsFunc(s.after.Messages, isHeartbeat) &&
-			h.latest(s, func(e *step) bool { return isLeader(e.after) && termOf(e.after) == term }) == nil {
+		if s.after.State.Role != "" && slices.ContainsFunc(s.after.Messages, isHeartbeat) && !h.mayLead(s) {
 			return blameCause(s, OnlyLeaderReplicates, "sent AppendEntries for term %d, although it is not the leader of that term.", term)
 		}
 	}
 	return diagnosis{}
+}
+
+// mayLead reports whether the node of s has claimed to lead its term or has the votes to do so. A leader may keep its role from
+// the service until it has committed an entry (§8).
+func (h *history) mayLead(s *step) bool {
+	term, voters := termOf(s.after), raft.SetOf(s.node)
+	if h.latest(s, func(e *step) bool { return isLeader(e.after) && termOf(e.after) == term }) != nil {
+		return true
+	}
+	for e := range h.inputs {
+		isVote := e.received().Type == "RequestVoteReply" && valueOf(e.received().OK)
+		isReceived := e.node == s.node && e.ID <= s.ID
+		if isVote && isReceived && h.termOfExchange(e) == term {
+			voters = voters.With(e.Message.From)
+		}
+	}
+	return 2*voters.Len() > h.nodes.Len()
 }
 
 // suspicions returns the steps of r that seem to break a rule.

@@ -48,6 +48,7 @@ var rulesOfCause = map[Cause][]string{
 	OnlyLeaderReplicates:                      {stepsDown, rechecksState},
 	AppliesCommitted:                          {commitsCommand},
 	ReturnsNewIndex:                           {commitsCommand},
+	UpdatesAtomically:                         {rechecksState},
 	RechecksState:                             {rechecksState},
 
 	ruleCause(raft.RulePersistsTerm): {keepsVote},
@@ -214,7 +215,8 @@ func (s *search) mayStemFrom(f *Finding, e *evidence) bool {
 	for _, m := range f.Saved.Schedule.Moves {
 		used |= partOfMove[m.Do] | partOfMove[m.Message.Type] // Some leaders send a snapshot without being asked to take one.
 	}
-	if f.Kind == SlowProgress || e.needs&^(used|delays|longLogs) != 0 {
+	isAboutTime := f.Kind == SlowProgress || f.Kind == NeedlessDelay
+	if isAboutTime || e.needs&^(used|delays|longLogs) != 0 {
 		return false
 	}
 	unexplained := used &^ (elections | replication)

@@ -67,7 +67,7 @@ type Outcome string
 const (
 	NoViolation Outcome = "noViolation" // The check found no violation, which does not show that there is none.
 	Violated    Outcome = "violation"   // The check found a violation.
-	Incomplete  Outcome = "incomplete"  // The check found no violation, but it stopped early, omitted a required part, failed conformance or passed nothing.
+	Incomplete  Outcome = "incomplete"  // No violation was found, but the check ended early, omitted a main or required part, or failed conformance.
 )
 
 // Finding is one explained bug. Only Source, OtherSymptoms, Fault, Final and the steps can reveal the implementation's
@@ -190,6 +190,7 @@ func New(run Run, result *bugfinder.Result) *Report {
 			r.Outcome = Violated
 		}
 	}
+	r.noteUnchecked(result.Unchecked)
 	for _, old := range result.Retried {
 		if isFixed(old.ID, result) {
 			r.Fixed = append(r.Fixed, cleanLine(old.Title))
@@ -200,6 +201,24 @@ func New(run Run, result *bugfinder.Result) *Report {
 		}
 	}
 	return r
+}
+
+// noteUnchecked makes r incomplete if there are unchecked parts, unless it has a violation, which usually explains them.
+func (r *Report) noteUnchecked(unchecked bugfinder.Part) {
+	if unchecked == bugfinder.NoPart || r.Outcome == Violated {
+		return
+	}
+	var names []string
+	for _, part := range bugfinder.Parts {
+		if unchecked&part != 0 {
+			names = append(names, part.String())
+		}
+	}
+	text := "Raftplay could not check " + english.WordSeries(names, "or") + "."
+	if r.rulesOutOfBudget > 0 && len(r.Findings) == 0 { // A report with findings says so in its summary.
+		text += " The budget ran out, so raise --max-time or --max-steps."
+	}
+	r.Outcome, r.Problems = Incomplete, append(r.Problems, text)
 }
 
 // listOmissions returns the text of each omission, without duplicates.

@@ -96,6 +96,7 @@ func TestOutcomeAndJUnitAgree(t *testing.T) {
 			bugfinder.Result{Findings: []bugfinder.Finding{newFinding("a", bugfinder.Violation, "]]>")}}, Violated, 1, 0},
 		"nothing passed":            {Run{}, bugfinder.Result{HostFailures: []string{"N-1"}}, Incomplete, 0, 1},
 		"abandoned":                 {Run{}, bugfinder.Result{Passed: passed, Abandoned: true}, Incomplete, 0, 1},
+		"an unchecked main part":    {Run{}, bugfinder.Result{Passed: passed, Unchecked: findPart("replication")}, Incomplete, 0, 1},
 		"a required part":           {required, bugfinder.Result{Passed: passed, NotChecked: omit(findPart("reads"))}, Incomplete, 1, 1},
 		"another part":              {required, bugfinder.Result{Passed: passed, NotChecked: omit(findPart("snapshots"))}, NoViolation, 0, 0},
 		"every part":                {required, bugfinder.Result{Passed: passed, NotChecked: omit(bugfinder.AllParts)}, Incomplete, 2, 1},

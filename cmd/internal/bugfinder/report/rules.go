@@ -29,6 +29,9 @@ type explanation struct {
 	lesson  string
 }
 
+var returnsAtOnce = Rule{"Figure 2, §5.3", "A leader appends a command to its log and replicates it in the background. The service learns of the commit " +
+	"when the command is applied, so none of its calls waits for other nodes, which may be unreachable."}
+
 // symptoms explains each kind of finding. Its rule and lesson apply if the cause is unknown.
 var symptoms = map[bugfinder.Kind]explanation{
 	bugfinder.TwoLeaders: {"At most one leader can be elected in a term.",
@@ -70,6 +73,9 @@ var symptoms = map[bugfinder.Kind]explanation{
 		Rule{"§2", "A cluster stays available while a majority is running, so a node must keep responding while it waits for a peer or for the state machine."}, ""},
 	bugfinder.BusyLoop: {"The node keeps running without waiting for a message or a timer.",
 		Rule{"Figure 2", "A node acts in response to an RPC, a timeout or a command, and is idle in between."}, ""},
+	bugfinder.BlockedCall: {"The service cannot continue while it waits for the call, and the course's tests hang in the same way.", returnsAtOnce, ""},
+	bugfinder.NeedlessDelay: {"No guarantee failed in this run, but the delay makes a service on top of Raft slow or unavailable.",
+		Rule{"§5.6", "A cluster is available only if it replicates commands and elects leaders in time."}, ""},
 	bugfinder.NoLeader: {"A majority of nodes that can communicate must eventually elect a leader.",
 		Rule{"§5.2", "A node starts an election after a randomized timeout in which it neither hears from the current leader nor grants a vote."}, "split-vote"},
 	bugfinder.NoCommit: {"A majority of nodes that can communicate must eventually commit and apply a new command.",
@@ -117,6 +123,13 @@ var causes = map[bugfinder.Cause]explanation{
 	bugfinder.AppliesCommitted: {lesson: "log-replication",
 		rule: Rule{"Figure 2", "A leader commits an entry from its own term once a majority stores it, a follower takes its commit index " +
 			"from leaderCommit, and every node applies the entries up to its commit index."}},
+	bugfinder.ReturnsAtOnce: {rule: returnsAtOnce, lesson: "log-replication"},
+	bugfinder.SendsAtOnce: {lesson: "log-replication",
+		rule: Rule{"Figure 2, §5.3", "A leader sends AppendEntries when its log has an entry that a follower lacks, and heartbeats only fill idle periods. " +
+			"Otherwise a client that waits for each result completes only one command per heartbeat."}},
+	bugfinder.UpdatesAtomically: {rule: Rule{"Figure 2",
+		"Each rule is one atomic step. Other goroutines can read and change the state whenever a goroutine does not hold the lock, " +
+			"so they must not be able to overtake the rest of its work."}},
 	bugfinder.BlocksWithLock: {rule: symptoms[bugfinder.Deadlock].rule},
 	bugfinder.LongTimeout:    {rule: symptoms[bugfinder.SlowProgress].rule, lesson: "split-vote"},
 	bugfinder.AbortsTransfer: {rule: Rule{"diss. §3.10", "A leader aborts an unfinished transfer after about an election timeout, and accepts commands again."}},

@@ -113,7 +113,13 @@ function fillSentence(e, m, overrides) {
 }
 
 /** Completes "its code …" for each kind of fault. @type {Record<string, string>} */
-const FAULT_PHRASES = { panic: 'panics', exit: 'exits', deadlock: 'deadlocks', 'busy loop': 'never becomes idle' }
+const FAULT_PHRASES = {
+  panic: 'panics',
+  exit: 'exits',
+  deadlock: 'deadlocks',
+  'busy loop': 'never becomes idle',
+  'blocked call': 'blocks its caller',
+}
 
 /** @param {number} id @returns {string} the name of a node or client as it is written inside a sentence */
 export const endpointName = id => (id === CLIENT ? 'the client' : nodeName(id))

@@ -27,8 +27,16 @@ type delay struct {
 	point
 	task    *task
 	release chan struct{}
+	since   callStack // since locates [nodeproto.Pause.Since], or is zero.
 	isPause bool
 	due     bool // due means that the delay ends with the current request.
+}
+
+// release records where and when a task released a lock.
+type release struct {
+	stack   callStack
+	request int // request is the value of scheduler.requests at that time.
+	at      time.Time
 }
 
 // point is a place at which a task can be held back.
@@ -61,7 +69,11 @@ func (t *task) maybeDelay(when string, odds int) {
 	}
 	d := &delay{point: point{when: when}, task: t, release: make(chan struct{})}
 	if runtime.Callers(3, d.pcs[:]); t.creator != 0 {
-		d.pcs = [len(d.pcs)]uintptr{t.creator}
+		d.pcs, d.since = [len(d.pcs)]uintptr{t.creator}, callStack{t.creator}
+	}
+	// A task that has since slept or waited for a message must expect changes, so its release does not explain a race.
+	if r := t.released; !t.pause.atWrite && r.request == t.requests && r.at.Equal(time.Now()) {
+		d.since = r.stack
 	}
 	if p := &t.pause; p.isArmed {
 		if !slices.Contains(p.reached, d.point) {
@@ -146,6 +158,9 @@ func (s *instance) reportDelays() (paused []nodeproto.Pause) {
 			if name, _, isLiteral := strings.Cut(function, ".func"); isLiteral || d.task.creator != 0 {
 				p.Goroutine = "the goroutine started in " + name
 			}
+		}
+		if since := d.since.positions(); len(since) > 0 {
+			p.Since = since[0]
 		}
 		if !slices.Contains(paused, p) {
 			paused = append(paused, p)

@@ -262,7 +262,6 @@ func TestUnsupportedCodeIsAnErrorAndNotAFault(t *testing.T) {
 	for want, code := range map[string]func(*toy){
 		"proposes strings": func(r *toy) { _ = r.log[1].Command.(int) },
 		"does not support": nil,
-		"return at once":   func(*toy) { <-make(chan int) },
 	} {
 		glue := newGlue(code)
 		if code == nil {

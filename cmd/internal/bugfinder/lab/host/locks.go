@@ -4,6 +4,7 @@ import (
 	"runtime"
 	"slices"
 	"sync"
+	"time"
 
 	"raftplay/raft/nodeproto"
 )
@@ -101,9 +102,17 @@ func (l *lock) wait(t *task, exclusive bool) {
 
 // unlock releases the lock, after which the task can be paused.
 func (l *lock) unlock(exclusive bool) {
-	if t := l.release(exclusive); t != nil && !t.awaitsCond {
-		t.maybeDelay("after it releases a lock", 0)
+	t := l.release(exclusive)
+	if t == nil {
+		return
 	}
+	if t.released = (release{}); t.awaitsCond {
+		return
+	}
+	if t.allowDelays || t.pause.isArmed {
+		t.released = release{currentStack(), t.requests, time.Now()}
+	}
+	t.maybeDelay("after it releases a lock", 0)
 }
 
 // release releases the lock and returns the calling task.

@@ -22,6 +22,9 @@ const (
 	callLimit = time.Second
 )
 
+// failureRounds is the number of times that the host fails a node's RPCs while it waits for Start.
+const failureRounds = 10
+
 // NewNode returns a node that runs the solution in the calling process, in bubbles that belong to t.
 func NewNode(t *testing.T, glue Glue) nodeproto.Node { return &host{t: t, glue: glue} }
 
@@ -223,6 +226,9 @@ type instance struct {
 	proposed   string      // proposed is the command of the last call of Start.
 	// query is a call of GetState that has not returned.
 	query *task
+	// watched holds the last calls of GetState and Snapshot, which the host does not wait for.
+	watched struct{ getState, snapshot *watchedCall }
+	answers int // answers counts the replies that the node has sent or received.
 }
 
 // boot calls Make.
@@ -296,7 +302,7 @@ func (s *instance) handle(request *nodeproto.Request) error {
 		s.updatePause(request)
 		s.advance(time.Duration(request.Ms)*time.Millisecond, func() bool { return false })
 	case nodeproto.Propose:
-		return s.propose(request.Command)
+		s.propose(request.Command)
 	case nodeproto.TakeSnapshot:
 		if request.Snapshot == nil {
 			return errors.New("the snapshot request has no snapshot")
@@ -312,9 +318,9 @@ func (s *instance) handle(request *nodeproto.Request) error {
 	return nil
 }
 
-// propose calls Start. It returns an error if Start waits for the network, because the reply could
-// then not say whether the node has accepted the command. A call that waits behind GetState stays pending.
-func (s *instance) propose(command string) error {
+// propose calls Start, and records a fault if it does not return even after the node's RPCs have failed. A call that waits
+// behind GetState, or for a lock that is held during an RPC, stays pending.
+func (s *instance) propose(command string) {
 	if s.isQueryBlocked() {
 		s.endDelays((*delay).isDue)
 	}
@@ -331,23 +337,27 @@ func (s *instance) propose(command string) error {
 		}
 	})
 	returned := func() bool { return t.exited || s.isPaused() } // The outcome of a paused call is never reported.
-	if !s.advance(callLimit, returned) {
-		if s.isQueryBlocked() {
-			return nil
-		}
-		s.failCalls() // Start may be waiting for a goroutine that is in an RPC.
-		s.advance(callLimit, returned)
+	if s.advance(callLimit, returned) || s.isQueryBlocked() {
+		return
+	}
+	for i := 0; i < failureRounds && !returned(); i++ {
+		s.failCalls() // Start may be waiting for a goroutine that calls one peer after another.
+		s.advance(callLimit/failureRounds, returned)
 	}
 	if t.spinsWithLock() && !s.advance(deadlockLimit, returned) {
 		s.reportDeadlock(t, "Start does not return")
 	}
 	if returned() {
-		return nil
+		return
 	}
-	if s.readState(); t.exited || s.fault != nil {
-		return nil
+	if s.readState(); returned() {
+		return
 	}
-	return errors.New("the method Start does not return without replies from other nodes, but the lab requires it to return at once")
+	if t.blockedOn != nil {
+		s.detectDeadlock(t)
+		return
+	}
+	s.reportBlocked(t, "Start")
 }
 
 // finish lets the node become idle and returns the reply to the current request.
@@ -355,6 +365,8 @@ func (s *instance) finish(began time.Time) *nodeproto.Reply {
 	s.runUntilIdle()
 	s.endDelays((*delay).isDue)
 	s.readState()
+	s.detectBlockedCall(s.watched.getState)
+	s.detectBlockedCall(s.watched.snapshot)
 	reply := s.reply
 	reply.Paused, reply.Handler = s.reportDelays(), s.takeHandler()
 	s.reply = &nodeproto.Reply{}
@@ -401,6 +413,7 @@ func (s *instance) readState() {
 			}
 		})
 		s.query.isObserver = true
+		s.watched.getState = s.watchCall(s.query, "GetState")
 		s.runUntilIdle()
 		// In some solutions, GetState asks a goroutine that polls, so every call has to wait.
 		if attempt == 2 && s.isQueryBlocked() && s.query.blockedOn == nil {

@@ -88,6 +88,7 @@ func (s *instance) call(to int, method string, args, reply any) bool {
 	if answer == nil {
 		return false
 	}
+	s.answers++
 	s.noteHandler(handler{stack: currentStack(), receiver: t})
 	// As in labrpc, the reply is decoded into the caller's value. That matters because gob does not
 	// overwrite a field with a zero value, which is a common source of bugs.
@@ -158,6 +159,7 @@ func (s *instance) deliver(from int, e envelope) {
 		handler.Call([]reflect.Value{args.Elem(), reply})
 		waitForTurn()
 		e.reply = true
+		s.answers++
 		s.send(from, e, reply.Interface(), args)
 	}).isHandler = true
 }

@@ -72,6 +72,7 @@ type task struct {
 	isObserver bool    // isObserver means that the goroutine only reads the node's state for the host.
 	creator    uintptr // creator locates the go statement until the task begins, if the pause is armed.
 	origin     origin
+	released   release // released is the task's last release of a lock, if the task could be held back then.
 	exited     bool
 	resumedAt  time.Time     // resumedAt is the time at which the task last ran.
 	timeout    time.Duration // timeout is the argument of the task's call of Sleep or After since then, or 0.

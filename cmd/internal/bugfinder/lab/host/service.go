@@ -179,10 +179,13 @@ func (s *instance) callSnapshot(snapshot nodeproto.Snapshot) {
 	}
 	s.service.snapshotIndex = snapshot.Index
 	s.noteMethod("Snapshot")
+	s.watched.snapshot = s.watchCall(s.service.reader, "Snapshot")
 	s.snapshot.Call([]reflect.Value{
 		reflect.ValueOf(snapshot.Index).Convert(s.snapshot.Type().In(0)),
 		reflect.ValueOf(data.Bytes()),
 	})
+	waitForTurn()
+	s.watched.snapshot = nil
 }
 
 // decodeSnapshot finds the snapshot that callSnapshot encoded in data.

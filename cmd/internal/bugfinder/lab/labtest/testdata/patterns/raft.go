@@ -52,7 +52,7 @@ type Raft struct {
 	nextIndex, matchIndex                       []int
 	queued                                      *ApplyMsg
 	dead                                        int32
-	deadline, contact                           time.Time
+	deadline, contact, acked                    time.Time
 }
 type RequestVoteArgs struct{ Term, CandidateId, LastLogIndex, LastLogTerm, Type int } // Type 1 is a pre-vote.
 type RequestVoteReply struct {
@@ -80,9 +80,19 @@ func (rf *Raft) Kill()            { atomic.StoreInt32(&rf.dead, 1) }
 func (rf *Raft) resetTimer() {
 	rf.deadline = time.Now().Add(time.Duration(300+rand.Intn(300)) * time.Millisecond)
 }
+
+// waitWhile sleeps without the lock for as long as holds is true. The caller must hold the lock.
+func (rf *Raft) waitWhile(holds func() bool) {
+	for holds() {
+		rf.mu.Unlock()
+		time.Sleep(10 * time.Millisecond)
+		rf.mu.Lock()
+	}
+}
 func (rf *Raft) GetState() (int, bool) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
+	rf.waitWhile(func() bool { return has("BLOCKSTATE") && rf.role == Leader }) // BLOCKSTATE: GetState does not return on a leader.
 	return rf.currentTerm, rf.role == Leader && (!has("NOOP") || rf.termAt(rf.commitIndex) == rf.currentTerm)
 }
 func (rf *Raft) persist() {
@@ -113,6 +123,12 @@ func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 		}
 	}
 	if has("TIMER") && args.Term > rf.currentTerm { // TIMER: a refused vote also resets the election timer.
+		rf.resetTimer()
+	}
+	if has("SAMETERM") && args.Term == rf.currentTerm { // SAMETERM: only a refusal in the current term resets it.
+		rf.resetTimer()
+	}
+	if has("STEPDOWN") && args.Term > rf.currentTerm && rf.role != Follower { // STEPDOWN (not a bug): a node that steps down starts a new timer.
 		rf.resetTimer()
 	}
 	rf.observe(args.Term)
@@ -206,6 +222,9 @@ func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapsho
 	rf.cond.Signal()
 }
 func (rf *Raft) Snapshot(index int, snapshot []byte) {
+	if has("BLOCKSNAP") { // BLOCKSNAP: Snapshot sends on a channel that no goroutine reads.
+		make(chan int) <- index
+	}
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
 	if index > rf.lastIncludedIndex {
@@ -215,23 +234,40 @@ func (rf *Raft) Snapshot(index int, snapshot []byte) {
 	}
 }
 func (rf *Raft) Start(command interface{}) (int, int, bool) {
+	if has("BLOCKCHAN") { // BLOCKCHAN: Start sends on a channel that no goroutine reads.
+		make(chan interface{}) <- command
+	}
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
+	rf.waitWhile(func() bool { return has("BLOCKFOLLOWER") && rf.role != Leader }) // BLOCKFOLLOWER: Start waits until the node leads.
+	// BLOCKMINORITY: Start waits for a follower's reply if there has been none for a second.
+	rf.waitWhile(func() bool {
+		return has("BLOCKMINORITY") && rf.role == Leader && !rf.acked.IsZero() && time.Since(rf.acked) > time.Second
+	})
 	if rf.role != Leader {
 		return -1, rf.currentTerm, false
 	}
 	rf.log = append(rf.log, Entry{rf.currentTerm, command})
 	rf.matchIndex[rf.me] = rf.last()
 	rf.persist()
-	if !has("NOPUSH") { // NOPUSH: a command waits for the next heartbeat.
+	if has("LINGER") { // LINGER (not a bug): a command waits 30 ms for others.
+		term := rf.currentTerm
+		time.AfterFunc(30*time.Millisecond, func() {
+			rf.mu.Lock()
+			defer rf.mu.Unlock()
+			if rf.currentTerm == term {
+				rf.broadcast()
+			}
+		})
+	} else if !has("NOPUSH") { // NOPUSH: a command waits for the next heartbeat.
 		rf.broadcast()
 	}
 	index, term := rf.last(), rf.currentTerm
-	for has("BLOCK") && rf.commitIndex < index && rf.currentTerm == term { // BLOCK: Start waits for the commit.
-		rf.mu.Unlock()
-		time.Sleep(10 * time.Millisecond)
-		rf.mu.Lock()
-	}
+	began := time.Now()
+	rf.waitWhile(func() bool { // BLOCK: Start waits for the commit. BLOCKBRIEFLY: it gives up after 500 ms.
+		waits := has("BLOCK") || has("BLOCKBRIEFLY") && time.Since(began) < 500*time.Millisecond
+		return waits && rf.commitIndex < index && rf.currentTerm == term
+	})
 	return index, term, true
 }
 func (rf *Raft) broadcast() {
@@ -279,6 +315,7 @@ func (rf *Raft) sendEntries(p int, args *AppendEntriesArgs) {
 	}
 }
 func (rf *Raft) matched(p, n int) {
+	rf.acked = time.Now()
 	if n > rf.matchIndex[p] {
 		rf.matchIndex[p] = n
 	}
