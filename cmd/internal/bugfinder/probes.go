@@ -2,6 +2,7 @@ package bugfinder
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 
 	"raftplay/raft"
@@ -87,6 +88,7 @@ type situation struct {
 	isRejected      bool
 	senderHasLog    bool // senderHasLog is true if a candidate's log is not empty.
 	senderCompacted bool // senderCompacted is true if the leader has a snapshot.
+	rewritesLog     bool // rewritesLog is true if the request changes the follower's log without making it longer.
 	canCompact      bool // canCompact is true if the leader has applied entries that the request carries.
 	compactsOldTerm bool // compactsOldTerm is true if the last of those entries is from an earlier term.
 }
@@ -179,7 +181,7 @@ func (p *prober) situationsOf(base *run, s *step, sender, receiver nodeSummary) 
 		return nil
 	}
 	if isDecisive {
-		promise.kind = entryProbe
+		promise.kind, promise.rewritesLog = entryProbe, s.rewritesLog()
 		promise.canCompact = request.Type == "AppendEntries" && valueOf(request.PrevLogIndex) < sender.applied
 		promise.compactsOldTerm = promise.canCompact && base.oracle.Proposal(base.oracle.Applied(sender.applied).Command).Term < s.message.term
 		situations = append(situations, promise)
@@ -191,6 +193,15 @@ func (p *prober) situationsOf(base *run, s *step, sender, receiver nodeSummary) 
 		})
 	}
 	return situations
+}
+
+// rewritesLog reports whether the node seems to change its entries in s without making its log longer.
+func (s *step) rewritesLog() bool {
+	before, after := visibleState(s.before).Log, visibleState(s.after).Log
+	if before == nil || after == nil {
+		return false
+	}
+	return endOf(after) <= endOf(before) && !reflect.DeepEqual(before.Entries, after.Entries)
 }
 
 // probeStep begins a probe at the step s of base, unless the situation c has been probed or has been tried too often.

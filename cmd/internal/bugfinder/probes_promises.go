@@ -79,6 +79,7 @@ func (p probe) attackEntries(r *run) bool {
 	if !r.isLeader(leader) {
 		return false
 	}
+	p.attackAcknowledgment(r.clone())
 	lost := r.clone()
 	lost.dropSentDuring(func() { lost.deliver(leader, follower) })
 	if lost.letApply(follower); lost.compact(follower) { // The leader's next request overlaps the follower's snapshot.
@@ -96,6 +97,21 @@ func (p probe) attackEntries(r *run) bool {
 	})
 	r.exchange(leader, follower)
 	return p.attackCommit(r)
+}
+
+// attackAcknowledgment restarts the follower if its answer commits entries. It adds no command, because saving that command would
+// also save what the follower has failed to save for this request.
+func (p probe) attackAcknowledgment(r *run) {
+	leader, follower := p.sender, p.receiver
+	applied := r.oracle.Nodes[leader].Applied
+	r.deliver(leader, follower)
+	r.deliver(follower, leader)
+	if r.letApply(leader); r.oracle.Nodes[leader].Applied > applied && p.result.Features.Persistence {
+		p.result.Schedules++
+		r.markAttack(func() { r.reboot(follower) })
+		p.takeOverWithoutSender(r)
+	}
+	p.collect(r)
 }
 
 // compact makes a node take a snapshot, and reports whether it had anything to take one of.

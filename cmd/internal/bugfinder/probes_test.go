@@ -72,6 +72,15 @@ func TestProbesAttackWhatALeaderBelieves(t *testing.T) {
 	}
 }
 
+func TestProbesRestartAFollowerBeforeItsNextWrite(t *testing.T) {
+	savesOnlyNewLengths := forgetsToPersist(func(_ *nodeproto.Request, m *raft.Message, before, after *nodeproto.State) bool {
+		return m.Type == raft.AppendEntries && len(before.Log.Entries) == len(after.Log.Entries)
+	})
+	if result := probeOnly(newProbingSearch(t, designed(labNode(), savesOnlyNewLengths)), keepsLog); !hasViolation(result) {
+		t.Error(describe(result))
+	}
+}
+
 // newProbingSearch returns a calibrated search that has found nothing yet.
 func newProbingSearch(t *testing.T, newNode func() (nodeproto.Node, error)) *search {
 	t.Helper()
