@@ -557,8 +557,7 @@ func (m *logModel) blameMatchIndex(s *step, follower raft.NodeID, index uint64) 
 				"acknowledged index %d, although it did not have the leader's entry there.", index))
 		}
 		rule := raft.RuleMatchIndexFromRequest
-		// If the leader's own last index explains its matchIndex, nothing suggests that the follower reported too much.
-		if m.logs[follower].lastIndex() >= index && p.MatchIndex+m.shift != m.logs[s.node].lastIndex() {
+		if m.logs[follower].lastIndex() >= index {
 			rule = raft.RuleReportsMatchedOnly
 		}
 		d = blame(s, rule, "counted %s as a replica of index %d, which the acknowledged request did not carry.", follower, index)

@@ -271,6 +271,7 @@ var targetedSchedules = []targetedSchedule{
 		r.propose(n1, 1)
 		r.deliver(n2, n1)
 		r.letApply(n1)
+		r.electAndCommit(1, n2, n3) // Unlike the next schedule, this one shows that the leader is at fault, so it must fail first.
 	}},
 	{countsReplicas, 3, replication, func(r *run) { // A follower with stale entries answers a heartbeat.
 		r.elect(n1, n2)
