@@ -16,6 +16,7 @@ var interludes = []func(p probe, r *run) bool{
 	probe.overtakeReplies,
 	probe.compactWithoutFollower,
 	probe.reelect,
+	probe.fallBehindFollower,
 	func(p probe, r *run) bool { return p.replaceEntries(r, true) },
 	func(p probe, r *run) bool { return r.all.Len() > 3 && p.replaceEntries(r, false) },
 }
@@ -87,6 +88,18 @@ func (p probe) reelect(r *run) bool {
 	return true
 }
 
+// fallBehindFollower reelects the leader, and then takes the follower to an even later term. The follower's answer to the delayed
+// request then involves three different terms. Three nodes are enough to show that.
+func (p probe) fallBehindFollower(r *run) bool {
+	if r.all.Len() > 3 {
+		return false
+	}
+	p.reelect(r)
+	r.dropBetween(p.sender, p.receiver)
+	r.dropSentDuring(func() { r.fireTimer(p.receiver) })
+	return r.term(p.receiver) > r.term(p.sender)
+}
+
 // replaceEntries makes the leader send the follower new entries, lose them to a rival, and win a later term with a shorter log. Among
 // five nodes, the follower acknowledges the entries, and isLate delays that reply. Among three, it must not receive them in time,
 // because they would be committed.
@@ -153,7 +166,7 @@ func (p probe) attackBelief(r *run) bool {
 // checkNextIndex lets the leader repair the follower's log. A wrong nextIndex shows as a panic, a wrong command or a stall. The
 // liveness check is expensive, so it runs only if the follower does not catch up at once, and only until the search knows a stall.
 func (p probe) checkNextIndex(r *run) {
-	if len(p.stalls) > 0 {
+	if len(p.stalls) > 0 || !r.isLeader(p.sender) {
 		return
 	}
 	hasCaughtUp := func() bool { return r.oracle.Nodes[p.receiver].Applied >= r.oracle.LastAccepted }
