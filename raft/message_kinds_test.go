@@ -198,9 +198,9 @@ func TestMessageSummaries(t *testing.T) {
 			ConflictIndex: 2,
 			ConflictTerm:  1,
 		},
-		"redirect to N-2 · outcome unknown":  {Type: ClientReply, Status: Redirect, Leader: 2},
-		"retry · this attempt not applied": {Type: ClientReply, Status: Retry, NotApplied: true},
-		"result: {x} = 1":                    {Type: ClientReply, Status: Result, Text: "{x} = 1"},
+		"redirect to N-2 · outcome unknown": {Type: ClientReply, Status: Redirect, Leader: 2},
+		"retry · this attempt not applied":  {Type: ClientReply, Status: Retry, NotApplied: true},
+		"result: {x} = 1":                   {Type: ClientReply, Status: Result, Text: "{x} = 1"},
 	} {
 		expect(t, "message", m.Render(m.Form().Summary), want)
 	}

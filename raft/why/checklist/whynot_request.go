@@ -21,7 +21,9 @@ func (c *checklist) explainRequest(id raft.RequestID) bool {
 	command := sent.Created[0].Text
 	// An error that answers an earlier attempt can arrive after the result.
 	isResult := func(m *raft.Message) bool { return isResponse(m) && m.Status == raft.Result }
-	receivesResult := func(e *trace.Event) bool { return e.Kind == trace.Handle && isResult(c.run.Journal().Message(e.Message).Message) }
+	receivesResult := func(e *trace.Event) bool {
+		return e.Kind == trace.Handle && isResult(c.run.Journal().Message(e.Message).Message)
+	}
 	if c.findFirstEvent(sent.Seq, receivesResult) != nil {
 		c.Title, c.Fact = fmt.Sprintf("Has request %s been answered?", id), say("The client received the result of “%s”.", command)
 		return true
