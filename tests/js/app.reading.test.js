@@ -38,7 +38,7 @@ function sectionsAtCursor(cursor, titles = ['One', 'Two', 'Three']) {
     /** @type {any} */ ({
       view: { cursor, scenario: { sections } },
       branch: {
-        info: { script },
+        info: { id: 1, script },
         landmarks: {
           sections: [
             { seq: 2, title: 'One' },

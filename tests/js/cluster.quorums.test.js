@@ -401,7 +401,7 @@ test('a run shows the outlines by default unless it is a lesson, whose values th
   /** @param {object} section @param {string[]} [scenarioShow] */
   const display = (section, scenarioShow) => {
     const scenario = { show: scenarioShow, sections: [{ title: 'A', steps: [], ...section }] }
-    return getDisplay(/** @type {any} */ ({ view: { sessionScreen: 'player', scenario } }))
+    return getDisplay(/** @type {any} */ ({ view: { sessionScreen: 'player', branch: 1, scenario } }))
   }
   /** @param {string} goal */
   const steps = goal => [{ text: 'task', task: { goal } }]

@@ -43,9 +43,11 @@ export async function randomRuns(...flags) {
 /** The simulator's output by source. Many test files play the whole library. @type {Map<string, Promise<string>>} */
 const playedScenarios = new Map()
 
-/** Returns the JSON output of `raftplay run`. @param {string} source */
-function runSimulator(source) {
-  const go = spawn(binaryPath('raftplay'), ['run', '--format', 'json', '-'], { stdio: ['pipe', 'pipe', 'inherit'] })
+/** Returns the JSON output of `raftplay run`. @param {string} source @param {string[]} flags */
+function runSimulator(source, ...flags) {
+  const go = spawn(binaryPath('raftplay'), ['run', '--format', 'json', ...flags, '-'], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+  })
   go.stdin.end(source)
   return text(go.stdout)
 }
@@ -59,7 +61,20 @@ function runSimulator(source) {
 export async function playScenario(source) {
   const output = playedScenarios.get(source) ?? runSimulator(source)
   playedScenarios.set(source, output)
-  const { config, events, violations } = JSON.parse(await output)
+  return parseRun(await output)
+}
+
+/** Plays a scenario and returns all of its runs: the first, and one for each section that starts over. @param {string} source */
+export async function playRuns(source) {
+  const count = 1 + (source.match(/^ +startOver:/gm)?.length ?? 0)
+  const runs = []
+  for (let run = 1; run <= count; run++) runs.push(parseRun(await runSimulator(source, '--run', String(run))))
+  return runs
+}
+
+/** @param {string} output  The JSON output of `raftplay run`. @returns {Awaited<ReturnType<typeof playScenario>>} */
+function parseRun(output) {
+  const { config, events, violations } = JSON.parse(output)
   const journal = new Journal(config.nodes)
   journal.append(events)
   return { journal, config, violations }

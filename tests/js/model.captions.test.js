@@ -7,7 +7,7 @@ import { CAPTION_TEMPLATES } from '../../static/js/model/captions/caption-templa
 import { Journal } from '../../static/js/model/journal/journal.js'
 import { NOTES } from '../../static/js/model/schema/schema.js'
 import { CLIENT } from '../../static/js/model/journal/types.js'
-import { randomRuns, playScenario } from './journals.js'
+import { randomRuns, playRuns, playScenario } from './journals.js'
 
 /** Plays a scenario and returns its captions in order. @param {string} source the scenario's YAML */
 async function playCaptions(source) {
@@ -35,7 +35,8 @@ test('a caption mentions the entry that a node adds in the same step as a more n
   /** @param {string} lesson */
   const narrate = async lesson => {
     const source = readFileSync(new URL(`../../scenarios/lessons/${lesson}.yaml`, import.meta.url), 'utf8')
-    return (await playCaptions(source)).map(({ text }) => text).join('\n')
+    const runs = await playRuns(source)
+    return runs.flatMap(({ journal }) => journal.events().flatMap(e => buildCaption(e, journal)?.text ?? [])).join('\n')
   }
   assert.match(await narrate('final-test'), /^N-2 deletes entries 2 and 3 [^.]+\. It then stores entry 2 from/m)
   assert.match(await narrate('old-entries'), /^N-1 appends entry 3\. A majority has stored entry 2, but/m)

@@ -12,7 +12,7 @@ import { describeMessage, deviationTexts, messageText } from '../../static/js/mo
 import { selectWording, setHiddenConcepts } from '../../static/js/model/teaching/hidden.js'
 import { MESSAGES, NOTES, VIOLATION_QUESTIONS, WARNING_TITLES } from '../../static/js/model/schema/schema.js'
 import { describeMessageContents } from '../../static/js/model/text/subject-text.js'
-import { playScenario } from './journals.js'
+import { playRuns, playScenario } from './journals.js'
 
 /** @import { Event } from '../../static/js/model/journal/types.js' */
 
@@ -118,14 +118,16 @@ test('no event of the library’s scenarios mentions a hidden concept or loses i
   for (const group of ['lessons', 'examples', 'bugs', 'incidents', 'challenges']) {
     const directory = new URL(`../../scenarios/${group}/`, import.meta.url)
     for (const file of readdirSync(directory).filter(name => name.endsWith('.yaml'))) {
-      const run = await playScenario(readFileSync(new URL(file, directory), 'utf8'))
-      const index = new EventIndex(run.journal)
-      // The author chooses the words of a section's title.
-      for (const e of run.journal.events().filter(({ k }) => k !== 'section')) {
-        const key = JSON.stringify(listEventTexts(e, run, index)).replace(/\d+/g, '')
-        if (checked.has(key)) continue
-        checked.add(key)
-        assertHidesConcepts(() => listEventTexts(e, run, index), `${group}/${file}, event ${e.n}`)
+      const runs = await playRuns(readFileSync(new URL(file, directory), 'utf8'))
+      for (const [i, run] of runs.entries()) {
+        const index = new EventIndex(run.journal)
+        // The author chooses the words of a section's title.
+        for (const e of run.journal.events().filter(({ k }) => k !== 'section')) {
+          const key = JSON.stringify(listEventTexts(e, run, index)).replace(/\d+/g, '')
+          if (checked.has(key)) continue
+          checked.add(key)
+          assertHidesConcepts(() => listEventTexts(e, run, index), `${group}/${file}, run ${i + 1}, event ${e.n}`)
+        }
       }
     }
   }

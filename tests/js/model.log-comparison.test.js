@@ -221,6 +221,9 @@ rules: {chunkedSnapshots: true, chunkSize: 1}
 steps: [{timeout: N-1}, drain, {crash: N-3}, {request: {node: N-1, command: set x 1}}, drain,
   {request: {node: N-1, command: set y 1}}, drain, {compact: N-1}, {restart: N-3}, {heartbeat: {node: N-1, to: N-3}},
   {deliver: {to: N-3}}, {crash: N-3}, {restart: N-3}, drain]`,
+  `title: A snapshot arrives twice
+steps: [{timeout: N-1}, drain, {crash: N-3}, {request: {node: N-1, command: set x 1}}, drain, {compact: N-1}, {restart: N-3},
+  {heartbeat: {node: N-1, to: N-3}}, {heartbeat: {node: N-1, to: N-3}}, drain]`,
   `title: A candidate rejects a snapshot
 rules: {probesAfterSnapshot: true}
 steps: [{timeout: N-1}, drain, {crash: N-3}, {request: {node: N-1, command: set x 1}}, drain, {compact: N-1}, {restart: N-3},

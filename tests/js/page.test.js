@@ -26,8 +26,8 @@ const sheets = files.filter(file => file.endsWith('.css')).sort()
 function staticImports(file, found = new Set()) {
   if (found.has(file)) return found
   found.add(file)
-  for (const [, , path] of read(file).matchAll(/^(import|export) [^;'"]*?'(\.[^']+)'|^import '(\.[^']+)'/gm)) {
-    if (path) staticImports(normalize(join(dirname(file), path)), found)
+  for (const [, path] of read(file).matchAll(/^(?:import|(?:import|export) [^;'"]*?\bfrom) '(\.[^']+)'/gm)) {
+    staticImports(normalize(join(dirname(file), path)), found)
   }
   return found
 }
