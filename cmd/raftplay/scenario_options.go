@@ -12,6 +12,7 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"raftplay/raft"
+	"raftplay/raft/export"
 	"raftplay/raft/sim"
 )
 
@@ -112,7 +113,7 @@ func writeRuns(w, stderr io.Writer, result runResult, format string, section int
 	for i, run := range result.allRuns() {
 		if i > 0 {
 			fmt.Fprintln(w)
-			run.heading.Title = fmt.Sprintf("%s (run %d)", cmp.Or(result.heading.Title, result.scenario.Title), i+1)
+			run.heading.Title = export.LaterRunTitle(cmp.Or(result.heading.Title, result.scenario.Title), i+1)
 		}
 		if i > 0 && (format == textFormat || format == "table") {
 			fmt.Fprintf(w, "Run %d starts over with a new cluster.\n\n", i+1)

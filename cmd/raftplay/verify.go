@@ -45,7 +45,7 @@ func newVerifyCommand() *cli.Command {
 			"Without arguments, verify checks the whole library.\n\n" +
 			"With another implementation, verify checks the same expectations, " +
 			"but it skips the comparison with the library's stored trace tables, because those describe runs of Raftplay's own implementation.\n\n" +
-			"With --against, verify plays one scenario or share link as export does, so pass the argument and the --profile, --rules and --impl flags " +
+			"With --against, verify plays one scenario or share link as export does, so pass the argument and the --profile, --rules, --impl and --run flags " +
 			"with which the document was exported. Only the trace tables determine the exit status, and the run's own failures are warnings.",
 		Metadata: exampleMetadata(
 			"raftplay verify first-election lesson.yaml",
@@ -62,7 +62,7 @@ func newVerifyCommand() *cli.Command {
 			&cli.BoolFlag{Name: "update", Destination: &o.update,
 				Usage: "write each file's trace table instead of comparing with it"},
 			&cli.StringFlag{Name: "against", Destination: &o.referenceFile,
-				Usage: "compare one run, row by row, with the trace tables in the reStructuredText or Markdown `FILE`, and show all differences"},
+				Usage: "compare each run, row by row, with the trace tables in the reStructuredText or Markdown `FILE`, and show all differences"},
 		}, o.output.flags(reportFormats), o.scenario.flags()),
 		ShellComplete: newCompleter(scenarios.List(), withScenarioCompletions(map[string][]string{"format": reportFormats})),
 		Action:        o.verifyAll,

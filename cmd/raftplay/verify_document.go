@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize/english"
 	"github.com/urfave/cli/v3"
 
 	"raftplay/raft/engine"
@@ -18,8 +19,8 @@ import (
 	"raftplay/scenarios/lang/yaml"
 )
 
-// verifyAgainstDocument compares the run that cmd's argument names with the trace tables of the document
-// in --against. The run's own failures are only warnings, because export also writes a run that has failures.
+// verifyAgainstDocument compares the runs that cmd's argument names with the trace tables of the document
+// in --against. The runs' own failures are only warnings, because export also writes a run that has failures.
 func (o *verifyOptions) verifyAgainstDocument(ctx context.Context, cmd *cli.Command) error {
 	text, err := os.ReadFile(o.referenceFile)
 	if err != nil {
@@ -31,14 +32,16 @@ func (o *verifyOptions) verifyAgainstDocument(ctx context.Context, cmd *cli.Comm
 	}
 	name := resolveShadowing(cmd.Args().First())
 	return o.scenario.playSilently(ctx, cmd, func(original, result runResult) error {
-		result.warnAboutLaterRuns(cmd.ErrWriter)
-		report, equal := document.Compare(result.run.Journal())
-		v := newVerdict(name+": "+report[0], nil)
-		if !equal {
-			v = newVerdict(name, append(report, explainOtherSetup(document.Setup, original.run.Config(), result.run.Config())...))
+		runs := result.allRuns()
+		if document.IsExcerpt() { // With --section, export writes only the first run.
+			result.warnAboutLaterRuns(cmd.ErrWriter)
+			runs = runs[:1]
 		}
-		for _, failure := range result.failures {
-			v.Warnings = append(v.Warnings, "warning: "+failure)
+		v := compareRuns(name, o.selectParts(document), original.allRuns(), runs)
+		for _, run := range runs {
+			for _, failure := range run.failures {
+				v.Warnings = append(v.Warnings, "warning: "+failure)
+			}
 		}
 		return o.output.redirect(cmd.Writer, func(w io.Writer) error {
 			if err := v.print(w); err != nil {
@@ -47,6 +50,39 @@ func (o *verifyOptions) verifyAgainstDocument(ctx context.Context, cmd *cli.Comm
 			return exitWith(v.exitStatus())
 		})
 	})
+}
+
+// selectParts returns the part of document for each run, or only the part that --run selects if there are several.
+func (o *verifyOptions) selectParts(document *export.ReferenceDocument) []*export.ReferenceDocument {
+	parts := append([]*export.ReferenceDocument{document}, document.LaterRuns...)
+	if n := o.scenario.run; n > 0 && n <= len(parts) {
+		return parts[n-1 : n]
+	}
+	return parts
+}
+
+// compareRuns compares each run with its part of a document. The originals are the runs before --profile and --rules.
+func compareRuns(name string, parts []*export.ReferenceDocument, originals, runs []runResult) verdict {
+	if len(parts) != len(runs) {
+		return newVerdict(name, []string{fmt.Sprintf("the document has %s, but verify played %d; to compare one run of a scenario, select it with --run",
+			english.Plural(len(parts), "run", "runs"), len(runs))})
+	}
+	var summaries, differences []string
+	for i, part := range parts {
+		report, equal := part.Compare(runs[i].run.Journal())
+		if len(parts) > 1 {
+			report[0] = fmt.Sprintf("run %d: %s", i+1, report[0])
+		}
+		if equal {
+			summaries = append(summaries, report[0])
+			continue
+		}
+		differences = slices.Concat(differences, report, explainOtherSetup(part.Setup, originals[i].run.Config(), runs[i].run.Config()))
+	}
+	if len(differences) > 0 {
+		return newVerdict(name, differences)
+	}
+	return newVerdict(name+": "+strings.Join(summaries, "; "), nil)
 }
 
 // explainOtherSetup returns advice for each way in which the setup that a document states differs from that of

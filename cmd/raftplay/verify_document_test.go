@@ -106,3 +106,38 @@ func TestDocumentWithQuestionsStatesItsRulesAfterTheRun(t *testing.T) {
 		t.Errorf("the end does not state the disabled rule:\n%s", end)
 	}
 }
+
+func TestVerifyComparesEveryRunWithItsPartOfTheDocument(t *testing.T) {
+	enterDirectory(t, map[string]string{"runs.yaml": `title: Section 4 (run 2)
+sections:
+  - {title: One, steps: [timeout: N-1, drain]}
+  - {title: More, steps: [timeout: N-2, drain]}
+  - {title: Two, startOver: {nodes: 5}, steps: [timeout: N-5, drain]}
+  - {title: Three, startOver: {nodes: 2}, steps: [timeout: N-2, drain]}
+`})
+	for _, file := range []string{"d.md", "d.rst"} {
+		for _, c := range []struct {
+			exported, changed, verified, want string
+			status                            int
+		}{
+			{want: "; run 3: 1 section, ", status: exitOK},
+			{changed: "poll+N-4 t-1", want: "run 2: " + file + ":", status: exitFailure},
+			{changed: "poll+N-4 t-1", verified: "--run 2", want: "want “poll+N-4 t-7", status: exitFailure},
+			{changed: "poll+N-4 t-1", verified: "--run 3", want: "all equal", status: exitOK},
+			{exported: "--run 2", verified: "--run 2", want: "all equal", status: exitOK},
+			{exported: "--section 1", want: "all equal", status: exitOK},
+			{exported: "--run 1", want: "the document has 1 run, but verify played 3", status: exitFailure},
+		} {
+			text := exportDocument(t, file, strings.Fields("runs.yaml "+c.exported)...)
+			text = strings.ReplaceAll(text, c.changed, strings.Replace(c.changed, "t-1", "t-7", 1))
+			if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+				t.Fatal(err)
+			}
+			out, stderr, status := raftplay("", strings.Fields("verify runs.yaml --against "+file+" "+c.verified)...)
+			warns := strings.Contains(stderr, "only the first")
+			if status != c.status || !strings.Contains(out, c.want) || warns != (c.exported == "--section 1") {
+				t.Errorf("%+v, %s: status %d\n%s%s", c, file, status, out, stderr)
+			}
+		}
+	}
+}

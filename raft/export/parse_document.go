@@ -17,12 +17,21 @@ import (
 type ReferenceDocument struct {
 	Setup Setup // Setup is the zero value unless [Export] wrote the document. It has no overrides.
 
+	// LaterRuns holds the parts of the document for runs 2 and up. All other fields and the methods cover only the first run.
+	LaterRuns []*ReferenceDocument
+
 	file     string
 	nodes    int  // nodes is 0 if the document states that it has no events.
 	numbered bool // numbered is true if the section titles have the form "Section 1".
 	excerpt  int  // excerpt is the number of the only section that the document claims to have, or 0 for a whole run.
 	sections []referenceSection
 }
+
+// IsExcerpt reports whether the document states that it has only one section of a run.
+func (r *ReferenceDocument) IsExcerpt() bool { return r.excerpt != 0 }
+
+// LaterRunTitle returns the title that starts the part of a document for the run with the given number, which is at least 2.
+func LaterRunTitle(title string, number int) string { return fmt.Sprintf("%s (run %d)", title, number) }
 
 type referenceSection struct {
 	line   int // line is the line number of the title.
@@ -41,7 +50,8 @@ type referenceRow struct {
 // has the columns Role, Op and Delta for each node. In reStructuredText, it is a grid table of any
 // width and indentation. In Markdown, it is inside a details element, as [Export] writes it. Sections
 // start at titles such as "Section 1: …" or, if there are no such titles, at any title that is
-// followed by a trace table. All other content is ignored.
+// followed by a trace table. A top-level title from [LaterRunTitle] starts the next run. All other
+// content is ignored.
 //
 // The document is Markdown if the file name ends in .md or the text starts with "# ". ParseDocument
 // returns an error if a table is malformed or if the document has no trace table, unless [Export]
@@ -58,28 +68,50 @@ func ParseDocument(file, text string) (*ReferenceDocument, error) {
 			return nil, err
 		}
 	}
-	if r.nodes == 0 && !r.isEmptyRun {
+	r.endRun()
+	hasTable := slices.ContainsFunc(r.runs, func(run *ReferenceDocument) bool { return run.nodes > 0 })
+	if !hasTable && !r.isEmptyRun {
 		return nil, fmt.Errorf("%s: no trace table found: expected a table with the columns Role, Op and Delta for each node, "+
 			"as \"raftplay export\" writes in the rst and markdown formats", file)
 	}
-	r.sections = slices.DeleteFunc(r.sections, func(s referenceSection) bool { return len(s.rows) == 0 && s.number == 0 })
-	return &r.ReferenceDocument, nil
+	r.runs[0].LaterRuns = r.runs[1:]
+	return r.runs[0], nil
 }
 
 type documentParser struct {
-	ReferenceDocument
+	ReferenceDocument // ReferenceDocument is the run that is being parsed.
+
+	runs       []*ReferenceDocument // runs holds the runs that have ended.
 	lines      []string
 	pos        int
 	isEmptyRun bool // isEmptyRun is true if the document states that it has no events.
 	inDetails  bool // inDetails is true inside a details element of a Markdown document.
 }
 
+// endRun adds the current run to r.runs and starts an empty one.
+func (r *documentParser) endRun() {
+	run := r.ReferenceDocument
+	run.sections = slices.DeleteFunc(run.sections, func(s referenceSection) bool { return len(s.rows) == 0 && s.number == 0 })
+	r.runs, r.ReferenceDocument = append(r.runs, &run), ReferenceDocument{file: r.file}
+}
+
+// startsNextRun reports whether the top-level title on the current line is that of the next run.
+func (r *documentParser) startsNextRun(title string) bool {
+	isFirstTitle := r.pos <= 1
+	return !isFirstTitle && strings.HasSuffix(sanitizeLine(unescape(title)), LaterRunTitle("", len(r.runs)+2))
+}
+
 // parseRSTBlock consumes a title, a block of code, a table or one line of anything else.
 func (r *documentParser) parseRSTBlock() error {
 	switch line := r.lines[r.pos]; {
 	case r.pos+1 < len(r.lines) && isTitle(line, r.lines[r.pos+1]):
-		isDocumentTitle := r.pos == 1 && r.lines[0] == r.lines[2]
-		r.startSection(line, isDocumentTitle)
+		hasOverline := r.pos > 0 && r.lines[r.pos-1] == r.lines[r.pos+1]
+		isDocumentTitle := hasOverline && r.pos == 1
+		isRunTitle := hasOverline && r.startsNextRun(line)
+		if isRunTitle {
+			r.endRun()
+		}
+		r.startSection(line, isDocumentTitle || isRunTitle)
 		r.pos += 2
 	case startsLiteralBlock(line):
 		r.skipIndented()
@@ -94,6 +126,9 @@ func (r *documentParser) parseRSTBlock() error {
 // parseMarkdownBlock consumes a heading, a block of code, a trace table or one line of anything else.
 func (r *documentParser) parseMarkdownBlock() error {
 	switch line := r.lines[r.pos]; {
+	case strings.HasPrefix(line, "# ") && r.startsNextRun(line):
+		r.endRun()
+		r.pos++
 	case strings.HasPrefix(line, "## "):
 		r.startSection(line[len("## "):], false)
 		r.pos++
