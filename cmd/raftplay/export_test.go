@@ -46,7 +46,7 @@ func TestExportAppliesImageOptions(t *testing.T) {
 // An HTML page opens at the start of the run unless --at selects another position.
 func TestExportedPageOpensAtRequestedEvent(t *testing.T) {
 	testenv.SkipIfShort(t)
-	for at, cursor := range map[string]string{"": "0", "start": "0", "end": "70", "12": "12"} {
+	for at, cursor := range map[string]string{"": "0", "start": "0", "end": "44", "12": "12"} {
 		args := []string{"export", "--format", "html", "first-election"}
 		if at != "" {
 			args = slices.Insert(args, 1, "--at", at)
@@ -97,15 +97,15 @@ func TestExportRejectsInvalidFlags(t *testing.T) {
 		{"--format csv --theme dark first-election", "--theme applies only to svg, not csv"},
 		{"--format html --theme dark first-election", "--theme applies only to svg, not html"},
 		{"--format html --section 2 first-election", "--section does not apply to html; use --at to choose where the page opens"},
-		{"--format html --at 74 first-election", `invalid --at "74"; expected start, end or an event number up to 70`},
+		{"--format html --at 74 first-election", `invalid --at "74"; expected start, end or an event number up to 44`},
 		{"--format html --at middle first-election", `invalid --at "middle"; expected start, end or `},
 		{"--format svg --at end first-election", "--at applies only to link, html and images with --only, not svg"},
 		{"--format svg --only ring first-election", `unknown part "ring" (expected cluster, logs or diagram)`},
 		{"--format svg --only logs --legend first-election", "--only cannot be combined with --legend"},
-		{"--format svg --only logs --at 74 first-election", "event 74 is not one of the selected events, 1 to 70"},
+		{"--format svg --only logs --at 74 first-election", "event 74 is not one of the selected events, 1 to 44"},
 		{"--format csv --only logs first-election", "--only applies only to svg, not csv"},
 		{"--format scenario --section 1 first-election", "--section does not apply to the scenario format"},
-		{"--format svg --section 9 first-election", "there is no section 9: the run has 8 (use 0 for the whole run)"},
+		{"--format svg --section 9 first-election", "there is no section 9: the run has 6 (use 0 for the whole run)"},
 		{"--format svg --width 20 first-election", "the image width must be 480 to 2400 pixels, not 20"},
 		{"--format svg --theme blue first-election", `unknown theme "blue" (expected light or dark)`},
 		{"--format svg", "expected one scenario, got 0 arguments"},

@@ -178,7 +178,9 @@ func TestCorrectNodesAreNotAccusedInRandomRuns(t *testing.T) {
 			if c := invariant.CheckJournal(run.Journal()); len(c.Violations())+len(c.Warnings()) > 0 || c.Fault() != nil {
 				t.Errorf("%s, seed %d: %v %v %v", name, seed, c.Violations(), c.Warnings(), c.Fault())
 			}
-			applied += new(run.Cluster().Monitor()).AppliedCount()
+			for range new(run.Cluster().Monitor()).AppliedEntries() {
+				applied++
+			}
 		}
 		if applied < 50 {
 			t.Errorf("%s: the runs applied only %d entries", name, applied)

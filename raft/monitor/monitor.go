@@ -150,9 +150,6 @@ func (m *Monitor) AppliedEntries() iter.Seq2[uint64, AppliedEntry] { return m.ap
 // ProposalCount returns the number of commands that a node has accepted or may yet accept.
 func (m *Monitor) ProposalCount() int { return m.proposals.len }
 
-// AppliedCount returns the number of indexes that a node has applied.
-func (m *Monitor) AppliedCount() int { return m.applied.len }
-
 // ReadCount returns the number of reads that have begun, not counting retries.
 func (m *Monitor) ReadCount() int { return m.reads.len }
 

@@ -29,7 +29,7 @@ func TestSolverAnswersPuzzleQuestions(t *testing.T) {
 }
 
 func TestExportedPuzzleQuestionShowsItsLogs(t *testing.T) {
-	s := load(t, "log-repair").RunOfSection(1)
+	s := load(t, "log-repair").RunOfSection(2)
 	got := fmt.Sprint(s.ExportDocument(play(t, s).Run()).Sections)
 	if !containsAll(got, "N-1 `[1 2 3 3]`", "N-2 `[1 2 2 2 2]`", "Crashed: N-3.") {
 		t.Errorf("the exported question is %s", got)

@@ -4,7 +4,7 @@ summary: Commands in a log determine a value.
 description: |
   Raft keeps a service running when computers fail. This lesson starts with a single computer, and introduces the log
   that Raft copies to the others (§2).
-takeaway: The same commands in the same order produce the same value, so another node with the whole log can take over. Raft keeps the logs identical.
+takeaway: The same commands in the same order produce the same value, so a node with the whole log can take over, and Raft keeps the logs identical.
 intro: false
 tags: [basics]
 nodes: 1

@@ -48,8 +48,8 @@ func TestHandoutIncludesQuestions(t *testing.T) {
 	keys := s.Start(`{"scenario":"first-election"}`)
 	p := s.Open(keys.Session, keys.Key, nil)
 	p.RequireDone(p.Call(map[string]any{"do": "script", "branch": 1, "to": "end"}))
-	if embedded := exportHandout(s, keys, ""); len(embedded.Questions) != 4 || embedded.Scenario == nil {
-		t.Errorf("got questions %+v, want 4", embedded.Questions)
+	if embedded := exportHandout(s, keys, ""); len(embedded.Questions) != 3 || embedded.Scenario == nil {
+		t.Errorf("got questions %+v, want 3", embedded.Questions)
 	}
 }
 

@@ -202,7 +202,7 @@ func (r *run) checkCommandIsSent(s *step) {
 func (r *run) checkTimerIsKept(s *step) {
 	var waitedMs int64
 	var lastRequest *step
-	hasRefused := false
+	hasRejected := false
 	for _, e := range slices.Backward(append(slices.Clip(r.steps), *s)) {
 		if e.node != s.node {
 			continue
@@ -214,15 +214,15 @@ func (r *run) checkTimerIsKept(s *step) {
 		if isRequest && lastRequest == nil {
 			lastRequest = &e
 		}
-		waitedMs, hasRefused = waitedMs+e.Amount, hasRefused || e.sendsMessages()
+		waitedMs, hasRejected = waitedMs+e.Amount, hasRejected || e.sendsMessages()
 	}
 	timeoutMs := r.search.electionTimeoutMs
 	isSuppressed := timeoutMs > 0 && waitedMs >= suppressedTimeouts*timeoutMs
-	if !isSuppressed || !hasRefused || lastRequest == nil {
+	if !isSuppressed || !hasRejected || lastRequest == nil {
 		return
 	}
 	d := blame(lastRequest, raft.RuleStrictTimerReset,
-		"reset its election timer although it refused the vote. It was already a follower, so it did not step down.")
+		"reset its election timer although it rejected the request. It was already a follower, so it did not step down.")
 	r.oracle.add(needlessDelay(s, d), "A candidate that could not win kept %s from starting an election for %d ms. Left alone, %[1]s times out within %[3]d ms.",
 		s.node, waitedMs, timeoutMs)
 }
