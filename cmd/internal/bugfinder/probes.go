@@ -239,7 +239,8 @@ func (p *prober) returnTo(base *run, s *step, keepsCopies bool) *run {
 	for i, m := range schedule.Moves {
 		sent := base.steps[i].message.Message
 		isRequest := sent != nil && !sent.Reply && m.Node == s.node
-		if isWanted := keepsCopies && isRequest; isWanted && (!isCopied[sent.Payload] || m.ID == s.ID) {
+		needsCopy := isRequest && (!isCopied[sent.Payload] || m.ID == s.ID)
+		if keepsCopies && needsCopy {
 			isCopied[sent.Payload] = true
 			moves = append(moves, Move{ID: -m.ID, Do: doDuplicate, Node: m.Node, Message: m.Message})
 		}

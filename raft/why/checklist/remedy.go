@@ -91,7 +91,8 @@ func isTimingChange(c stall.Change) bool { return c.Kind == stall.TimingChange }
 // checklist itself reports crashes, held messages and cut links, except for links that only make leaders unstable.
 func (c *checklist) describeCause(d stall.Diagnosis) (cause []string) {
 	needsTiming, h := slices.ContainsFunc(d.Changes, isTimingChange), c.readHistory()
-	if hasTimeouts := c.isUnstable || h.losses > 1 || h.leaderlessMs > 0; needsTiming && !hasTimeouts {
+	hasTimeouts := c.isUnstable || h.losses > 1 || h.leaderlessMs > 0
+	if needsTiming && !hasTimeouts {
 		return nil // Faster links also help a cluster whose timeouts do no harm, for example by clearing a backlog.
 	}
 	timing := ""
@@ -105,7 +106,8 @@ func (c *checklist) describeCause(d stall.Diagnosis) (cause []string) {
 		if isReported := change.Fact == "" || change.Kind == stall.CutChange; isReported && !c.isUnstable {
 			return nil
 		}
-		if isCovered := isTimingChange(change) && timing != "" && !change.IsLocal; change.Fact != "" && !isCovered {
+		repeatsTiming := isTimingChange(change) && timing != "" && !change.IsLocal
+		if change.Fact != "" && !repeatsTiming {
 			cause = append(cause, change.Fact)
 		}
 	}
