@@ -17,7 +17,7 @@ type target struct {
 	goal   stall.Goal
 	holds  goal           // holds is the same goal as a condition on a state, or nil if it is not one.
 	inputs []stall.Change // inputs are the actions that it may be waiting for.
-	since  int            // since is the event from which on it could have happened, or 0 if there is no such event.
+	since  int            // since is the event that created the entry or the request, or 0 for other targets.
 }
 
 var stableLeader = target{goal: stall.StableLeader}
