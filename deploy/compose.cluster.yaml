@@ -2,7 +2,7 @@
 #   RAFTPLAY_HOST=raft.example.org RAFTPLAY_PASSWORD=… docker compose -f deploy/compose.cluster.yaml up -d --build
 # You can also set the variables in deploy/.env, which is also the place for RAFTPLAY_OPERATOR_SECRET.
 # Requires Docker Compose 2.23.1 or later.
-# Most sites need only the single server in compose.yaml. See docs/self-hosting.md.
+# Most sites need only the single server in compose.yaml. See docs/server-reference.md.
 
 # Volume names start with the project name, so changing it detaches the existing data.
 name: raftplay-cluster

@@ -708,7 +708,7 @@ paths:
       summary: Get the scores of a class
       description: >
         The teacher's key returns a row for every admitted student. A student's key returns only that student's row, with
-        details, but without the columns that do not count. docs/teaching.md explains how points
+        details, but without the columns that do not count. docs/grading.md explains how points
         are earned. A student or device that waits for approval gets 422.
       security: [{key: []}]
       parameters:
@@ -1223,7 +1223,7 @@ components:
         A teacher or an admitted student can put the class code and their member key in front of a session's key, as in
         `CODE.MEMBERKEY.SESSIONKEY`. For POST /api/sessions, /api/play and /api/edit, which need no session key, they
         send `CODE.MEMBERKEY`. The request then counts against the member's own share of the server instead of that of
-        their IP address (see docs/self-hosting.md).
+        their IP address (see docs/server-reference.md).
   responses:
     CheckStatus:
       description: The latest report, and the progress of a running check.

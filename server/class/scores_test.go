@@ -16,7 +16,7 @@ import (
 )
 
 // course is a paper record of what happened in a class with one assignment, from which the rules in
-// docs/teaching.md give every grade. It shares no code with the gradebook.
+// docs/grading.md give every grade. It shares no code with the gradebook.
 type course struct {
 	tc  *testClass
 	rng *rand.Rand

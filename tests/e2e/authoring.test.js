@@ -1,4 +1,4 @@
-// Tests writing a lesson with the editor's forms alone, as "Write your own lessons" in docs/teaching.md describes.
+// Tests writing a lesson with the editor's forms alone, as docs/writing-lessons.md describes.
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
