@@ -69,7 +69,7 @@ test('a lesson says that a key is unset only in a section that mentions the key'
       { text: 'task', task: { goal: 'Commit `set x 1`.' } },
       { text: 'question', question: { prompt: 'What now?', choices: [{ text: choice }] } },
     ]
-    const view = { sessionScreen: 'player', scenario: { sections: [{ title: 'A', steps }] } }
+    const view = { sessionScreen: 'player', branch: 1, scenario: { sections: [{ title: 'A', steps }] } }
     return getDisplay(/** @type {any} */ ({ view })).hidesUnset
   }
   assert.deepEqual(['N-1 wins', 'x is 1'].map(hidesUnset), [true, false])
