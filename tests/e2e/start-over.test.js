@@ -159,3 +159,13 @@ sections:
   await app.button('What if the RequestVote messages of N-2 in term 1 had been lost?').click()
   await app.waitForText('N-2 does not win term 1 before the run ends.')
 })
+
+serverTest('a shared copy of a changed run leads back to the lesson itself', async (openPage, server) => {
+  const sender = await openPage({}, await createSession(server, { scenario: 'first-election' }))
+  await sender.chooseNodeAction(3, 'Crash')
+  await sender.waitForText(/^N-3 crashes/)
+  const reader = await openPage({}, await sender.share())
+  await reader.button('Back to the lesson').click()
+  await reader.page.waitForURL(/#\/scenario\/first-election/)
+  await reader.waitForStep()
+})

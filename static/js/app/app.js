@@ -7,6 +7,7 @@ import { ActionQueue } from './session/action-queue.js'
 import { findChecklistQuestion } from './diagnosis/checklist-question.js'
 import { findOpeningCursor, getComparedBranches, getComparedCursors } from './session/compared-runs.js'
 import { findRecorder } from './teaching/drafts.js'
+import { findDepartedScenario } from './teaching/script-branches.js'
 import { getGoalRestriction, getTaskStatus } from './teaching/goal-status.js'
 import { chooseHint } from './diagnosis/hints.js'
 import { recordAction } from './diagnosis/suggestions.js'
@@ -681,6 +682,8 @@ export class App extends Viewer {
     if (this.store.view.preview) return this.afterPreview(() => this.showSessionScreen(sessionScreen))
     const { session, key } = this.store.view
     if (sessionScreen === 'player' && history.state?.openedFromPlayer) return history.back()
+    const lesson = sessionScreen === 'player' && findDepartedScenario(this.store.view)
+    if (lesson) return navigate({ page: 'scenario', name: lesson })
     if (sessionScreen === 'playground' && parseRoute(location.hash).page === 'scenario')
       history.pushState({ openedFromPlayer: true }, '', formatRoute({ page: 'session', session, key }))
     else history.replaceState({ ...history.state, sessionScreen }, '')

@@ -14,6 +14,17 @@ export function findScriptBranch({ branches, branch }) {
 /** Reports whether the current branch is one of the script's own. @param {Pick<View, 'branches'|'branch'>} view */
 export const isOnScriptBranch = view => findScriptBranch(view) === view.branch
 
+/**
+ * Returns the name of the catalog scenario that the open run came from, if the run cannot continue its script, and
+ * otherwise ''. This is the case if a link holds a run that its sender changed.
+ * @param {View} view
+ */
+export function findDepartedScenario(view) {
+  const info = view.branches?.info(findScriptBranch(view))
+  if (!info || info.script) return ''
+  return view.scenario && !view.scenario.custom ? view.scenario.name : ''
+}
+
 /** Returns the ID of the branch that plays a section. @param {Scenario} scenario @param {number} section  Starts at 1. */
 export const findSectionBranch = ({ sections }, section) =>
   1 + sections.slice(0, section).filter(({ startOver }) => startOver).length
