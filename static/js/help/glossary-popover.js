@@ -22,6 +22,17 @@ popover.addEventListener('keydown', event => {
 })
 document.body.append(popover)
 
+// Safari on iOS does not close a popover when the user taps outside it, before version 18.3.
+document.addEventListener(
+  'pointerdown',
+  ({ target }) => {
+    const ownElements = `#${GLOSSARY_POPOVER_ID}, [popovertarget="${GLOSSARY_POPOVER_ID}"]`
+    const isOwn = target instanceof Element && target.closest(ownElements)
+    if (!isOwn && popover.matches(':popover-open')) popover.hidePopover()
+  },
+  true,
+)
+
 /**
  * Fills the popover with a term's definition, and positions it once the browser has opened it.
  * @param {import('../model/text/glossary.js').GlossaryEntry} term

@@ -24,7 +24,8 @@ class NodeLog extends Component {
     const { branch, config, state } = this.app.store
     const id = Number(this.getAttribute('node'))
     const tables = [...document.querySelectorAll('rp-logs')]
-    const isOnScreen = tables.some(table => !this.contains(table) && table.checkVisibility())
+    // Safari has no checkVisibility before version 17.4. An element that is not displayed has no boxes.
+    const isOnScreen = tables.some(table => !this.contains(table) && table.getClientRects().length > 0)
     if (isOnScreen || !branch || !state?.nodes[id]) return []
     const model = { journal: branch.journal, cursor: state.n, config, violations: branch.info.violations }
     return [h('rp-logs', { '.onlyNode': id, '.model': model })]
