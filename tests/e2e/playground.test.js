@@ -94,6 +94,48 @@ chromiumTest('neither a notification nor the explanation of a stall covers the r
   }
 })
 
+/**
+ * Shows a toast, and returns the controls that it covers and whether the page moved down for it. It measures in the same
+ * task, because the toast disappears after a few seconds.
+ * @param {AppPage} app
+ * @param {string} text
+ */
+const showToast = (app, text) =>
+  app.page.locator('rp-screen').evaluate((screen, text) => {
+    const { app } = /** @type {import('../../static/js/components/component.js').Component} */ (screen)
+    app.showToast(text)
+    app.store.flush()
+    const toast = /** @type {Element} */ (document.querySelector('.toast.transient')).getBoundingClientRect()
+    const controls = (document.querySelector('dialog:modal') ?? screen).querySelectorAll(
+      'header :is(a, button, .story-chip[aria-current]), .dialog-header button',
+    )
+    const covered = [...controls].filter(control => {
+      const { left, top, right } = control.getBoundingClientRect()
+      return top < toast.bottom && Math.max(left, toast.left) < Math.min(right, toast.right)
+    })
+    const hasMoved = screen.getBoundingClientRect().top > 0
+    app.store.set({ toasts: [] })
+    app.store.flush()
+    return { covered: covered.map(control => control.outerHTML), hasMoved }
+  }, text)
+
+chromiumTest('a toast covers no control, and moves the page only if it must', async openPage => {
+  const long = 'This notification is long enough to need more than one line on any screen. '.repeat(2)
+  const laptop = await openPage(LAPTOP)
+  await laptop.elect(1)
+  for (const node of [2, 3]) await laptop.chooseNodeAction(node, 'Crash')
+  await laptop.button('Restart N-2').waitFor()
+  assert.deepEqual(await showToast(laptop, 'Done'), { covered: [], hasMoved: false })
+  assert.deepEqual((await showToast(laptop, long)).covered, [])
+
+  const phone = await openPage(PHONE)
+  await phone.waitForRole(1, 'follower', 0)
+  assert.deepEqual(await showToast(phone, 'Done'), { covered: [], hasMoved: true })
+  assert.equal((await phone.page.locator('rp-screen').boundingBox())?.y, 0, 'the page should move back')
+  await phone.openSettings('Rules')
+  assert.deepEqual(await showToast(phone, long), { covered: [], hasMoved: true })
+})
+
 chromiumTest('the focus moves into a panel that replaces the overview, and returns when it closes', async openPage => {
   const app = await openPage()
   await app.button('Add node').focus()

@@ -116,6 +116,26 @@ chromiumTest(
   { expected: /ERR_FAILED/ },
 )
 
+chromiumTest(
+  'a side panel says that it is loading, and then that it could not load',
+  async openPage => {
+    /** @type {import('playwright-core').Route[]} */
+    const held = []
+    const app = await openPage({ serviceWorkers: 'block' }, undefined, async page => {
+      await page.route(/\/tools-.*\.js/, route => void held.push(route))
+    })
+    await app.chooseNodeAction(1, 'Inspect')
+    const readLabel = () =>
+      app.page.locator('rp-inspector').evaluate(panel => getComputedStyle(panel, '::before').content)
+    assert.equal(await readLabel(), '"Loading…"')
+    await app.eventually(async () => assert.equal(held.length, 1))
+    await held[0].abort()
+    await app.waitForAlert(/^Could not load/)
+    assert.match(await readLabel(), /^"Could not load/)
+  },
+  { expected: /ERR_FAILED|Service Worker/ },
+)
+
 chromiumTest('lessons work if the browser blocks storage', async (openPage, { url }) => {
   const app = await openPage({}, `${url}/${LESSON}`, async page => {
     await page.addInitScript(() => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { KEEP_VISIBLE, findArrow, placeMenu, placePopover } from '../../static/js/components/placement.js'
+import { KEEP_VISIBLE, findArrow, placeMenu, placePopover, placeToast } from '../../static/js/components/placement.js'
 
 /** @import { Box } from '../../static/js/components/placement.js' */
 
@@ -73,4 +73,15 @@ test('a docked popover sits at the bottom unless a message is there', () => {
     )
   assert.deepEqual(place(box(100, 300, 30, 30)), box(0, 660, 393, 120))
   assert.equal(place(box(100, 300, 30, 30), box(200, 700, 30, 30)).bottom, 697)
+})
+
+test('a toast takes the gap that is nearest to the middle of the top bar', () => {
+  const ends = [
+    { left: 0, right: 100 },
+    { left: 950, right: 1000 },
+  ]
+  assert.equal(placeToast(200, 1000, ends), 400)
+  assert.equal(placeToast(200, 1000, [...ends, { left: 350, right: 550 }]), 556)
+  assert.equal(placeToast(200, 1000, [...ends, { left: 450, right: 800 }]), 244)
+  assert.equal(placeToast(200, 1000, [...ends, { left: 250, right: 800 }]), undefined)
 })

@@ -1,7 +1,7 @@
 // Offers another outcome for a past message, and starts and ends the comparison that shows the result.
 
 import { findTaskAt } from '../app/teaching/goal-status.js'
-import { loadComponent } from '../components/lazy.js'
+import { loadComponent, showLoading } from '../components/lazy.js'
 import { MESSAGE_KEYS } from '../model/input/action-keys.js'
 import { listBroadcast, quantifyAll, startsStep } from '../model/messages/broadcasts.js'
 import { isOnScriptBranch } from '../app/teaching/script-branches.js'
@@ -79,7 +79,8 @@ export async function startWhatIf(app, instead) {
   if (!store.isComparing) origin = { session, branch, cursor: store.atEnd ? Infinity : cursor, playing }
   app.playback.pause()
   const { navigationCount } = app
-  const [response] = await Promise.all([app.request({ do: 'replay', branch, instead }), loadComponent('rp-comparison')])
+  const replay = showLoading(app.request({ do: 'replay', branch, instead }))
+  const [response] = await Promise.all([replay, loadComponent('rp-comparison')])
   const hasMovedOn = store.view.session !== session || app.navigationCount !== navigationCount
   if (!response?.branch || hasMovedOn) return
   app.switchBranch(response.branch)

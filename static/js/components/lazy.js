@@ -32,6 +32,24 @@ const enableStyleSheets = ({ name }) =>
     }),
   )
 
+/** The number of tasks for which the page shows that it is loading. */
+let loadingCount = 0
+
+/**
+ * Shows that the page is loading until `task` settles. The style sheets draw a bar at the top of the window, and label
+ * the panels whose code has not arrived.
+ * @template T @param {Promise<T>} task @returns {Promise<T>} the result of `task`
+ */
+export async function showLoading(task) {
+  const root = document.documentElement
+  root.toggleAttribute('data-loading', ++loadingCount > 0)
+  try {
+    return await task
+  } finally {
+    root.toggleAttribute('data-loading', --loadingCount > 0)
+  }
+}
+
 /** The download of each requested chunk, so that every caller waits for its style sheets. @type {Map<Chunk, Promise<unknown>>} */
 const downloads = new Map()
 
@@ -44,7 +62,7 @@ export async function loadComponent(element) {
   const chunk = chunks.get(element)
   if (!chunk) return true
   try {
-    if (!downloads.has(chunk)) downloads.set(chunk, enableStyleSheets(chunk).then(chunk.load))
+    if (!downloads.has(chunk)) downloads.set(chunk, showLoading(enableStyleSheets(chunk).then(chunk.load)))
     await downloads.get(chunk)
     return true
   } catch {

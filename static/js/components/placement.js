@@ -7,7 +7,7 @@ import { clamp } from '../model/clamp.js'
 
 /** The minimum distance between an overlay and the edge of the available area, in pixels. */
 const MARGIN = 8
-/** The distance between a menu and its anchor, in pixels. */
+/** The distance between a menu and its anchor, or a toast and a control, in pixels. */
 const MENU_GAP = 6
 /** The distance between a popover and its anchor, which leaves room for the popover's arrow, in pixels. */
 const POPOVER_GAP = 14
@@ -36,6 +36,22 @@ export function placeMenu(anchor, { width, height }, windowWidth, windowHeight) 
   return below >= above
     ? { left, top: anchor.bottom + MENU_GAP, maxHeight: below }
     : { left, top: MARGIN, maxHeight: above }
+}
+
+/**
+ * Places a toast in a bar that spans the window, as close to the middle as the bar's controls allow.
+ * @param {number} width
+ * @param {number} windowWidth
+ * @param {{left: number, right: number}[]} controls
+ * @returns {number|undefined} the toast's left edge, or undefined if no gap is wide enough
+ */
+export function placeToast(width, windowWidth, controls) {
+  const centered = (windowWidth - width) / 2
+  const besideControls = controls.flatMap(({ left, right }) => [left - MENU_GAP - width, right + MENU_GAP])
+  return [centered, ...besideControls]
+    .filter(left => left >= 0 && left + width <= windowWidth)
+    .filter(left => controls.every(control => control.right <= left || control.left >= left + width))
+    .sort((a, b) => Math.abs(a - centered) - Math.abs(b - centered))[0]
 }
 
 /**

@@ -4,11 +4,33 @@ import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { icon } from './icons.js'
 import { openDialog } from './lazy.js'
+import { placeToast } from './placement.js'
 import { toSentence } from '../model/text/format.js'
 import { site } from '../net/site.js'
 
+/** Matches the standard controls. A header also has clickable shapes, which only their cursor identifies. */
+const CONTROLS = 'a[href], button, input, label, select, summary, textarea, [tabindex="0"]'
+
+/** Returns the boxes of the controls that the user can click at the height of a toast. @param {HTMLElement} toast */
+function listControlsBeside(toast) {
+  const top = toast.offsetTop
+  const bottom = top + toast.offsetHeight
+  return [...document.querySelectorAll(`${CONTROLS}, header *`)].flatMap(element => {
+    const box = element.getBoundingClientRect()
+    const isBeside = box.top < bottom && box.bottom > top
+    if (!isBeside || toast.contains(element)) return []
+    if (!element.matches(CONTROLS) && getComputedStyle(element).cursor !== 'pointer') return []
+    // A control that is scrolled out of its container, or is behind a modal dialog, is not at this point.
+    const y = (Math.max(box.top, top) + Math.min(box.bottom, bottom)) / 2
+    return document.elementsFromPoint((box.left + box.right) / 2, y).includes(element) ? box : []
+  })
+}
+
 class Toasts extends Component {
   static watchedKeys = stateKeys('toasts', 'connection', 'connectionError', 'limitNotice', 'page')
+
+  /** The ID of the animation frame that will look for covered controls again. */
+  #frame = 0
 
   connectedCallback() {
     this.setAttribute('role', 'alert')
@@ -21,9 +43,27 @@ class Toasts extends Component {
     // A modal dialog is in the browser's top layer, so the toasts must become a popover to appear above it.
     const aboveDialog = this.childElementCount > 0 && document.querySelector('dialog:modal') !== null
     this.popover = null
-    if (!aboveDialog) return
-    this.popover = 'manual'
-    this.showPopover()
+    if (aboveDialog) {
+      this.popover = 'manual'
+      this.showPopover()
+    }
+    this.#keepControlsClear()
+  }
+
+  /**
+   * Places a transient toast between the controls of the top bar, or moves the page down if there is no room. It checks
+   * in every frame, because the screen can change. The page stays down until the toast is gone, so that it moves only twice.
+   */
+  #keepControlsClear() {
+    cancelAnimationFrame(this.#frame)
+    const { style } = document.documentElement
+    const toast = /** @type {HTMLElement|null} */ (this.querySelector('.transient'))
+    if (!toast) return void style.removeProperty('--toast-row')
+    const hasRow = style.getPropertyValue('--toast-row') !== ''
+    const left = hasRow ? undefined : placeToast(toast.offsetWidth, innerWidth, listControlsBeside(toast))
+    toast.style.left = `${left ?? (innerWidth - toast.offsetWidth) / 2}px`
+    if (left === undefined) style.setProperty('--toast-row', `${toast.offsetHeight + 2 * toast.offsetTop}px`)
+    else this.#frame = requestAnimationFrame(() => this.#keepControlsClear())
   }
 
   render() {
