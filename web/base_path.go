@@ -17,7 +17,7 @@ var (
 	basePathPattern = regexp.MustCompile(`^(/[\w.~-]+)*$`)
 	// ownPathPattern matches the paths that the server uses. As a base path, such a path would be
 	// ambiguous, because the server accepts requests both with and without the base path.
-	ownPathPattern = regexp.MustCompile(`^/(api|c|s|v|js|css|schema)(/|$)|^/(class|class/new|embed|healthz|metrics|.*\.html)$`)
+	ownPathPattern = regexp.MustCompile(`^/(api|c|s|v|js|css|docs|schema)(/|$)|^/(class|class/new|embed|healthz|metrics|.*\.html)$`)
 )
 
 // NormalizeBasePath validates a value for [Options.BasePath] and removes its trailing slash.

@@ -30,6 +30,7 @@ func TestRedirectsKeepBasePath(t *testing.T) {
 			"/c/bcdfgh/":          "/#/c/BCDFGH",
 			"/class":              "/#/class/new",
 			"/class/new":          "/#/class/new",
+			"/docs":               "/docs/",
 			"/api":                "/api/openapi.yaml",
 			"/api/":               "/api/openapi.yaml",
 		} {

@@ -68,6 +68,10 @@ paths:
     get:
       summary: Open the form for creating a class
       responses: {"302": {description: "A redirect to /#/class/new."}}
+  /docs:
+    get:
+      summary: Open the guides
+      responses: {"302": {description: "A redirect to /docs/."}}
   /embed:
     get:
       summary: Get the embeddable player
@@ -89,7 +93,7 @@ paths:
         "200": {description: The player's HTML page.}
   /{file}:
     get:
-      summary: Get a file of the web app
+      summary: Get a file of the web app, or of the guides under /docs/
       parameters:
         - {name: file, in: path, required: true, schema: {type: string}, description: The file's path. An empty path means index.html.}
       responses:

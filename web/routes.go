@@ -15,6 +15,7 @@ import (
 	"raftplay/web/auth"
 	"raftplay/web/classapi"
 	"raftplay/web/guard"
+	"raftplay/web/guides"
 	"raftplay/web/httpio"
 	"raftplay/web/library"
 	"raftplay/web/qrcode"
@@ -45,6 +46,7 @@ func (s *Server) routes() chi.Router {
 	for from, to := range map[string]string{"/c": "#/c", "/c/": "#/c", "/class": "#/class/new", "/class/new": "#/class/new"} {
 		r.Get(from, redirectTo(to))
 	}
+	r.Get("/docs", redirectTo(guides.Prefix))
 	r.Get("/embed", s.assets.ServeEmbed)
 	r.Get("/embed.html", s.assets.ServeEmbed) // the name that a static site also has
 	r.Get("/*", s.assets.ServeHTTP)

@@ -19,6 +19,9 @@ jobs:
     needs: check
     runs-on: ubuntu-latest
     timeout-minutes: 30
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
@@ -27,8 +30,14 @@ jobs:
         with:
           go-version: "1.26"
           check-latest: true
-      - run: go run ./cmd/raftplay site -o dist/site
-      - run: go run ./cmd/gendocs -o dist/site/docs -source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_SHA"
+      # Link previews need the site's address, and the guides link to the source code of this commit.
+      - name: Build the site
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          site_url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)
+          source_url="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_SHA"
+          go run -ldflags "-X $(go list -m)/web/guides.sourceURL=$source_url" ./cmd/raftplay site -o dist/site --public-url "$site_url"
       - uses: actions/upload-pages-artifact@7b1f4a764d45c48632c6b24a0339c27f5614fb0b # v4.0.0
         with:
           path: dist/site

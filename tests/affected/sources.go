@@ -70,10 +70,14 @@ func (g graph) addGoPackages(root string) error {
 }
 
 func (g graph) addGoPackage(files fs.FS, p listedPackage) error {
-	dir := strings.TrimPrefix(p.ImportPath, p.Module.Path+"/")
+	dirOf := func(importPath string) (dir string, isOurs bool) {
+		dir, isOurs = strings.CutPrefix(importPath+"/", p.Module.Path+"/")
+		return path.Clean(dir), isOurs
+	}
+	dir, _ := dirOf(p.ImportPath)
 	keysOf := func(importPaths []string) (keys []string) {
 		for _, importPath := range importPaths {
-			if dir, isOurs := strings.CutPrefix(importPath, p.Module.Path+"/"); isOurs {
+			if dir, isOurs := dirOf(importPath); isOurs {
 				keys = append(keys, packageKey(dir))
 			}
 		}

@@ -260,6 +260,12 @@ chromiumTest(
     await app.waitForText('This link points to a file on your computer')
     assert.deepEqual(await listShareTabs(app), ['Link', 'Export'])
 
+    // The file has no guides, so it must not link to them.
+    await app.page.keyboard.press('Escape')
+    await app.page.goto(`${pathToFileURL(file)}#/debug`)
+    await app.waitForText('Write a node that speaks Raftplay’s JSON protocol')
+    assert.equal(await app.page.locator('a[href*="docs/"]').count(), 0)
+
     // A learning management system serves the file over HTTP, without an embed page.
     const host = await serveDirectory(directory)
     cleanups.push(host.stop)

@@ -5,6 +5,7 @@ import (
 	"go/types"
 	"maps"
 	"os"
+	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -14,8 +15,9 @@ import (
 )
 
 // importOrder lists the top-level folders from the lowest to the highest. A package may import only from its own
-// folder or a lower one. Besides the five folders of Go code, it has the front end's files and the tests.
-var importOrder = []string{"raft", "scenarios", "server", "static", "web", "cmd", "tests"}
+// folder or a lower one. Besides the five folders of Go code, it has the root, which
+// embeds the documentation, the front end's files and the tests.
+var importOrder = []string{".", "raft", "scenarios", "server", "static", "web", "cmd", "tests"}
 
 const module = "raftplay/"
 
@@ -44,7 +46,7 @@ func loadMatching(config packages.Config, patterns ...string) (map[string]*packa
 			return nil, p.Errors[0]
 		}
 		if len(p.GoFiles) > 0 {
-			loaded[strings.TrimPrefix(p.PkgPath, module)] = p
+			loaded[path.Clean(strings.TrimPrefix(p.PkgPath+"/", module))] = p
 		}
 	}
 	return loaded, nil

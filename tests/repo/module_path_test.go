@@ -42,7 +42,8 @@ func TestSetModulePathLeavesNoUseOfTheOldPath(t *testing.T) {
 	}
 	for _, path := range listGoFiles(t) {
 		source := readFile(t, filepath.Join(dir, path))
-		if strings.Contains(source, `"`+module) || strings.Contains(source, "["+module) {
+		importsRoot := strings.Contains(source, "\t\""+strings.TrimSuffix(module, "/")+"\"\n")
+		if importsRoot || strings.Contains(source, `"`+module) || strings.Contains(source, "["+module) {
 			t.Errorf("%s still uses the old path", path)
 		}
 	}

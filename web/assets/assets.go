@@ -1,4 +1,4 @@
-// Package assets serves the front end's files.
+// Package assets serves the front end's files and the guides.
 package assets
 
 import (
@@ -18,7 +18,9 @@ import (
 
 	"raftplay/server/api"
 	"raftplay/web/bundle"
+	"raftplay/web/guides"
 	"raftplay/web/httpio"
+	"raftplay/web/opengraph"
 )
 
 // Server serves the front end. Browsers revalidate HTML documents on every visit. The
@@ -28,17 +30,25 @@ type Server struct {
 	sources fs.FS // unbundled source files, reread on every request; nil when serving bundles
 	// bundled returns the bundled files by name. The first call bundles them, and concurrent calls wait.
 	bundled func() (map[string]*httpio.Asset, error)
+	// guides is like bundled for the guides, which are rendered only when a client first asks for one.
+	guides  func() (map[string]*httpio.Asset, error)
 	site    api.Site
+	siteURL string
 }
 
 // New returns a server that bundles the front end from the given file system on first
 // use. If reload is true, it serves the source files unbundled instead. If localOnly is true, it
 // skips Brotli compression.
-func New(from fs.FS, reload, localOnly bool, site api.Site) *Server {
+//
+// siteURL is the address of the main page with a trailing slash, which link previews need. It must not come from
+// a request, because all clients share the same documents.
+func New(from fs.FS, reload, localOnly bool, site api.Site, siteURL string) *Server {
+	a := &Server{site: site, siteURL: siteURL}
+	a.guides = sync.OnceValues(a.buildGuides)
 	if reload {
-		return &Server{sources: from, site: site}
+		a.sources = from
+		return a
 	}
-	a := &Server{site: site}
 	a.bundled = sync.OnceValues(func() (map[string]*httpio.Asset, error) { return a.buildFiles(from, localOnly) })
 	return a
 }
@@ -63,6 +73,18 @@ func (a *Server) buildFiles(from fs.FS, localOnly bool) (map[string]*httpio.Asse
 	return files, nil
 }
 
+func (a *Server) buildGuides() (map[string]*httpio.Asset, error) {
+	rendered, err := guides.Build(a.siteURL)
+	if err != nil {
+		return nil, err
+	}
+	files := map[string]*httpio.Asset{}
+	for name, content := range rendered {
+		files[name] = httpio.NewAsset(contentTypeOf(name), content)
+	}
+	return files, nil
+}
+
 // Bundle bundles the front end unless that has already happened, and returns any error with its position
 // in the source.
 func (a *Server) Bundle() error {
@@ -79,6 +101,7 @@ func (a *Server) insertSite(name string, content []byte) []byte {
 	if name != "index.html" {
 		return content
 	}
+	content = opengraph.InsertInto(content, a.siteURL)
 	return bytes.Replace(a.site.InsertInto(content), []byte("<title>"), []byte("<script>"+TrailingSlashScript+"</script>\n<title>"), 1)
 }
 
@@ -125,6 +148,12 @@ func contentTypeOf(name string) string {
 		return "text/css; charset=utf-8"
 	case ".svg":
 		return "image/svg+xml"
+	case ".png":
+		return "image/png"
+	case ".webp":
+		return "image/webp"
+	case ".py", ".yaml": // A browser shows these examples instead of saving them.
+		return "text/plain; charset=utf-8"
 	case ".map":
 		return "application/json"
 	}
@@ -134,10 +163,13 @@ func contentTypeOf(name string) string {
 	return "application/octet-stream"
 }
 
-// bundlingError distinguishes a failure to bundle the front end from a failure to find one file.
+// bundlingError distinguishes a failure to bundle the front end or to render the guides from a failure to find one file.
 type bundlingError struct{ error }
 
 func (a *Server) lookup(name string) (*httpio.Asset, error) {
+	if strings.HasPrefix(name, guides.Prefix) {
+		return lookupBuilt(a.guides, name)
+	}
 	if a.sources != nil {
 		text, err := fs.ReadFile(a.sources, name)
 		if err != nil {
@@ -145,7 +177,12 @@ func (a *Server) lookup(name string) (*httpio.Asset, error) {
 		}
 		return httpio.NewAsset(contentTypeOf(name), a.insertSite(name, text)), nil
 	}
-	files, err := a.bundled()
+	return lookupBuilt(a.bundled, name)
+}
+
+// lookupBuilt returns the named file among those that build returns.
+func lookupBuilt(build func() (map[string]*httpio.Asset, error), name string) (*httpio.Asset, error) {
+	files, err := build()
 	if err != nil {
 		return nil, bundlingError{err}
 	}
@@ -158,8 +195,11 @@ func (a *Server) lookup(name string) (*httpio.Asset, error) {
 // ServeHTTP serves the file that the path of r names.
 func (a *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	name := strings.TrimPrefix(path.Clean(r.URL.Path), "/")
-	if name == "" {
-		name = "index.html"
+	if name == "" || name+"/" == guides.Prefix {
+		name = path.Join(name, "index.html")
+	}
+	if name == opengraph.ImagePath { // Some chat programs let the reader's browser load the image.
+		w.Header().Set("Cross-Origin-Resource-Policy", "cross-origin")
 	}
 	if path.Ext(name) == ".html" {
 		setDocumentHeaders(w, r, false)

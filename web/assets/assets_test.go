@@ -24,7 +24,7 @@ func TestContentTypeFollowsExtension(t *testing.T) {
 // In reload mode, every request reads the file again.
 func TestReloadModeRereadsAssets(t *testing.T) {
 	files := fstest.MapFS{"index.html": {Data: []byte("one")}}
-	a := New(files, true, false, api.Site{})
+	a := New(files, true, false, api.Site{}, "")
 	for _, text := range []string{"one", "two"} {
 		files["index.html"] = &fstest.MapFile{Data: []byte(text)}
 		resp := httptest.NewRecorder()
@@ -38,7 +38,7 @@ func TestReloadModeRereadsAssets(t *testing.T) {
 func TestLocalOnlyServerSkipsBrotli(t *testing.T) {
 	page := fstest.MapFS{"index.html": {Data: []byte("<!doctype html>" + strings.Repeat("<p>the same</p>", 100))}}
 	for _, localOnly := range []bool{false, true} {
-		a := New(page, false, localOnly, api.Site{})
+		a := New(page, false, localOnly, api.Site{}, "")
 		r := httptest.NewRequest(http.MethodGet, "/", nil)
 		r.Header.Set("Accept-Encoding", "gzip, br")
 		w := httptest.NewRecorder()

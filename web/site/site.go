@@ -28,7 +28,9 @@ import (
 	"raftplay/server/api"
 	"raftplay/web/assets"
 	"raftplay/web/bundle"
+	"raftplay/web/guides"
 	"raftplay/web/handout"
+	"raftplay/web/opengraph"
 )
 
 // Options describes a site.
@@ -82,11 +84,17 @@ func Build(o Options) (Files, error) {
 		files[name] = config.InsertInto(insertPolicy(replaceLoadingHint(files[name], siteLoadingHint), contentPolicy))
 	}
 	files[indexFile] = insertBefore(files[indexFile], "<title>", "<script>"+assets.TrailingSlashScript+"</script>\n")
+	files[indexFile] = opengraph.InsertInto(files[indexFile], o.PublicURL)
 	if err := addServiceWorker(files, o.Assets, config.Static.Etcd); err != nil {
 		return nil, err
 	}
 	// The page never loads these files, so the service worker omits them.
 	files[noticesFile], files[schemaFile] = []byte(notices), lang.Schema()
+	guideFiles, err := guides.Build(o.PublicURL)
+	if err != nil {
+		return nil, err
+	}
+	maps.Copy(files, guideFiles)
 	return files, nil
 }
 

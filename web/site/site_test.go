@@ -151,6 +151,24 @@ func TestSiteCachesEveryFileThatItRefersTo(t *testing.T) {
 	}
 }
 
+func TestOnlyTheSiteHasGuidesAndALinkPreview(t *testing.T) {
+	files := defaultSite(t)
+	for _, name := range []string{indexFile, "docs/index.html", "docs/teaching.html"} {
+		image := submatches(t, `"og:image" content="https://example.edu/raft/(.*?)"`, files[name])[0]
+		if files[image] == nil {
+			t.Errorf("the site lacks %s, which is the preview of %s", image, name)
+		}
+	}
+	for name := range parseDeployment(t, files).Files {
+		if strings.HasPrefix(name, "docs/") {
+			t.Errorf("every visitor downloads %s for the offline copy", name)
+		}
+	}
+	if bytes.Contains(defaultSingleFile(t), []byte("og:image")) {
+		t.Error("the single file names a preview image")
+	}
+}
+
 func TestSiteAndSingleFileIncludeLicenseNotices(t *testing.T) {
 	for what, text := range map[string][]byte{"site": defaultSite(t)[noticesFile], "single file": defaultSingleFile(t)} {
 		if !bytes.Contains(text, []byte("wasm_exec.js (LICENSE)")) {

@@ -2,6 +2,7 @@
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent } from '../components/component.js'
+import { renderGuideLink, renderGuideLinks } from '../components/guide-links.js'
 import { loadAllClassKeys } from '../app/teaching/class-keys.js'
 import { listDrafts, openInEditor, recordNewScenario, saveDraft } from '../app/teaching/drafts.js'
 import { serverHref, site } from '../net/site.js'
@@ -85,6 +86,12 @@ export function renderTeachPage() {
         null,
         'Students follow your cluster on their phones, answer questions and solve challenges. No accounts are needed.',
       ),
+      renderGuideLinks({
+        firstClass: 'Your first class',
+        grading: 'Grading',
+        writingLessons: 'Writing lessons',
+        selfHosting: 'Self-hosting',
+      }),
     ),
     h('rp-new-class', { class: 'surface-card' }),
     h(
@@ -124,6 +131,11 @@ class SiteTeachPage extends Component {
           null,
           h('h2', null, 'Teach Raft live'),
           h('p', null, 'Present a lesson on a projector, and let your students predict what happens next.'),
+          renderGuideLinks({
+            teaching: 'Teaching',
+            writingLessons: 'Writing lessons',
+            staticSite: 'Publishing a static site',
+          }),
         ),
         renderPresentCard('Present a lesson'),
         renderDraftsCard(),
@@ -138,7 +150,13 @@ class SiteTeachPage extends Component {
           ),
           href
             ? h('p', null, h('a', { class: 'btn', href }, `Create a class on ${new URL(href).host}`))
-            : h('p', { class: 'muted' }, 'Classes need a server. To teach one, install Raftplay on your computer.'),
+            : h(
+                'p',
+                { class: 'muted' },
+                'Classes need a server. To teach one, ',
+                renderGuideLink('install', 'install Raftplay'),
+                ' on your computer.',
+              ),
         ),
       ),
     ]

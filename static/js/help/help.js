@@ -3,6 +3,7 @@
 import { h } from '../components/vdom.js'
 import { Dialog } from '../components/dialog.js'
 import { defineComponent } from '../components/component.js'
+import { renderGuideLinks } from '../components/guide-links.js'
 import { openDialog } from '../components/lazy.js'
 import { renderTabList } from '../components/tab-list.js'
 import { fullLegend } from './legend-list.js'
@@ -60,6 +61,7 @@ class HelpDialog extends Dialog {
     const tab = this.args.tab ?? 'legend'
     const render = { legend: renderLegend, shortcuts: () => renderShortcuts(this.app), glossary: renderGlossary }[tab]
     return [
+      renderGuideLinks({ gettingStarted: 'Getting started', index: 'All guides' }),
       renderTabList('Help topics', TABS, tab, selected => {
         this.args.tab = selected
         this.refresh()

@@ -1,9 +1,10 @@
 // The instructions that the "Debug your Raft" screen shows when the server has no report.
 
 import { h } from '../components/vdom.js'
+import { renderGuideLink, renderGuideLinks } from '../components/guide-links.js'
 import { renderSiteHeader } from '../components/site-header.js'
 
-/** @param {string} title @param {string} text @param {string} command */
+/** @param {string} title @param {import('../components/vdom.js').Child} text @param {string} command */
 const renderCommand = (title, text, command) => [h('h2', null, title), h('p', null, text), h('pre', null, command)]
 
 export const renderInstructions = () => [
@@ -18,8 +19,11 @@ export const renderInstructions = () => [
       h(
         'p',
         { class: 'muted' },
-        'Raftplay runs your own Raft code under message loss, partitions and crashes. It reduces each failure to a few steps that you can replay, names the likely mistake and the function that ran, and says what to fix first. Install Raftplay on your computer, and run one of these commands.',
+        'Raftplay runs your own Raft code under message loss, partitions and crashes. It reduces each failure to a few steps that you can replay, names the likely mistake and the function that ran, and says what to fix first. ',
+        renderGuideLink('install', 'Install Raftplay'),
+        ' on your computer, and run one of these commands.',
       ),
+      renderGuideLinks({ debugging: 'Debug your Raft', nodeProtocol: 'The node protocol' }),
       renderCommand(
         'The MIT 6.5840 (6.824) lab, or TinyKV',
         'Pass the directory of your solution. Raftplay builds a copy with your Go toolchain and does not modify your files.',
@@ -27,7 +31,11 @@ export const renderInstructions = () => [
       ),
       renderCommand(
         'Any other language',
-        'Write a node that speaks the JSON protocol in docs/node-protocol.md, and pass the command that starts it.',
+        [
+          'Write a node that speaks ',
+          renderGuideLink('nodeProtocol', 'Raftplay’s JSON protocol'),
+          ', and pass the command that starts it.',
+        ],
         "raftplay check --open --exec 'python3 node.py'",
       ),
       h('h2', null, 'Before you start'),

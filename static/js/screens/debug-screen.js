@@ -2,6 +2,7 @@
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent } from '../components/component.js'
+import { renderGuideLinks } from '../components/guide-links.js'
 import { icon } from '../components/icons.js'
 import { renderInferredNotice } from '../components/inferred-notice.js'
 import { openDialog } from '../components/lazy.js'
@@ -289,6 +290,7 @@ class DebugScreen extends Component {
         { class: 'small muted' },
         'One bug can hide another, so re-run the check after each fix. Your code never leaves your computer.',
       ),
+      renderGuideLinks({ debugging: 'Debug your Raft' }),
     )
   }
 

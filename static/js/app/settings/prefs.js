@@ -14,12 +14,18 @@ export function parseTheme(name) {
   return name === 'light' || name === 'dark' ? name : 'auto'
 }
 
+/** Returns the saved theme. */
+export const loadTheme = () => parseTheme(loadItem(THEME_KEY))
+
+/** The media query under which each theme uses the dark colors. */
+export const DARK_MEDIA = { auto: '(prefers-color-scheme: dark)', light: 'not all', dark: 'all' }
+
 /** The levels of detail of the caption. */
 export const CAPTION_LEVELS = /** @type {const} */ (['short', 'full', 'off'])
 
 /** Loads the saved preferences and applies them to the store and the document. @param {Store} store */
 export function loadPrefs(store) {
-  applyTheme(store, parseTheme(loadItem(THEME_KEY)))
+  applyTheme(store, loadTheme())
   const captions = CAPTION_LEVELS.find(level => level === loadItem(CAPTIONS_KEY)) ?? 'short'
   store.set({ captions, hints: loadItem(HINTS_KEY) !== 'off', tried: loadTried() })
 }
@@ -55,7 +61,7 @@ export function applyTheme(store, theme) {
   if (theme === 'auto') delete root.dataset.theme
   else root.dataset.theme = theme
   const sheet = /** @type {HTMLLinkElement} */ (document.getElementById('dark'))
-  sheet.media = { auto: '(prefers-color-scheme: dark)', light: 'not all', dark: 'all' }[theme]
+  sheet.media = DARK_MEDIA[theme]
   store.set({ theme })
 }
 
