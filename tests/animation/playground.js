@@ -34,8 +34,13 @@ const placeCallouts = app =>
     findPoint(app.page.getByRole('slider'), [0.5, 0.5]),
   ])
 
-/** @param {Browser} browser @param {AppPage} app */
-async function saveLinkPreview(browser, app) {
+/** Shows the first election and the replication of a command, which fill the diagram. @param {Browser} browser @param {string} serverUrl */
+async function saveLinkPreview(browser, serverUrl) {
+  const app = await openFirstCluster(await browser.newPage({ ...PAGE_OPTIONS, viewport: VIEWPORT }), serverUrl, 200)
+  await app.button(/^Send/).click()
+  await app.page.mouse.move(0, 0)
+  await app.passTime(20) // The next heartbeat would double the messages in flight.
+  await app.stableSnapshot()
   const screenshot = await capture(app.page, await measure(app.page.getByRole('main')))
   const height = Math.round((screenshot.height * PREVIEW.width) / screenshot.width)
   const logo = `data:image/svg+xml;base64,${readFileSync('static/favicon.svg', 'base64')}`
@@ -46,7 +51,7 @@ async function saveLinkPreview(browser, app) {
       <span style="flex: 1; font-size: 62px">Raftplay</span>
       <span style="font-size: 36px; font-weight: 400">Learn Raft consensus by breaking it</span>
     </div>
-    ${renderImage(screenshot, height)}`
+    <img src="${screenshot.url}" width="${PREVIEW.width}" height="${height}">`
   await savePNG(browser, html, 'docs/images/social-preview.png', 1)
 }
 
@@ -55,11 +60,12 @@ export async function photographPlayground() {
   const server = await startServer()
   const browser = await chromium.launch(BROWSER)
   try {
+    await saveLinkPreview(browser, server.url)
+
     const page = await browser.newPage({ ...PAGE_OPTIONS, viewport: VIEWPORT })
     const app = await openFirstCluster(page, server.url, MOMENT_MS)
     await app.diagram.locator('.diagram-handle').first().waitFor()
     await app.stableSnapshot()
-    await saveLinkPreview(browser, app)
 
     const screenshot = await capture(page)
     await saveFigure(browser, 'playground', renderImage(screenshot) + renderCallouts(await placeCallouts(app)))
