@@ -9,7 +9,7 @@ import (
 	"io"
 	"os"
 	"slices"
-	"strconv"
+	"strings"
 
 	"github.com/urfave/cli/v3"
 
@@ -34,9 +34,10 @@ var errPNG = errors.New("the command line cannot write PNG images; use the svg f
 type exportOptions struct {
 	outputOptions
 	scenario  scenarioOptions
-	startAt   string // Where a link or an HTML page opens or a slide ends: "start", "end", an event number, or "" for the default.
+	startAt   string // Where a link or an HTML page opens or an image ends: "start", "end", an event number, or "" for the default.
 	only      string // The part of an image that a slide shows.
-	image     render.Options
+	section   int
+	style     render.Style
 	heading   link.Heading
 	publicURL string
 }
@@ -53,23 +54,26 @@ func newExportCommand() *cli.Command {
 			"a trace table and a sequence diagram, and verify --against reads its tables. " +
 			"The html format is a single file that replays the run in a browser, offline and with the lesson's questions. " +
 			"Print it for a handout. " +
-			"Only the link and scenario formats can be loaded back into Raftplay; the json format is for other programs. " +
-			"Images are SVG files. For a PNG file, open the run in the browser and choose Share, Export and Image.",
+			"Only the link and scenario formats can be loaded back into Raftplay; the json format is for other programs.\n\n" +
+			"An image has the title, the note, and any changed rule or setting. The image of a share link shows the view that the link opens, " +
+			"including both sides of a comparison or what-if. Images are SVG files. For a PNG file, open the run in the browser and choose Share, Export and Image.",
 		Metadata: exampleMetadata(
 			"raftplay export failover -o lesson.html",
 			"raftplay export first-election -o first-election.md",
-			"raftplay export test_command_2_leaders_2 --legend -o two-leaders.svg",
+			"raftplay export test_command_2_leaders_2 -o two-leaders.svg",
 			"raftplay export lesson.yaml --section 2 --theme dark -o lesson.svg",
 			"raftplay export failover --section 3 --only logs -o slide.svg",
 			"# Print a link that opens at event 30.",
 			"raftplay export lesson.yaml --format link --at 30 --title 'A stale leader'",
+			"# Draw the view that a share link opens.",
+			"raftplay export 'https://raft.example.org/#/r/3…' -o view.svg",
 			"# Turn a share link into a scenario file.",
 			"raftplay export 'https://raft.example.org/#/r/3…' -o my-run.yaml",
 		),
 		Flags: slices.Concat(o.flags(exportFormats), []cli.Flag{
-			sectionFlag(&o.image.Section),
-			&cli.StringFlag{Name: "at", Destination: &o.startAt, DefaultText: "start for html, otherwise end",
-				Usage: "open a link or an HTML page, or draw an image with --only, at this `EVENT`: " + eventSyntax},
+			sectionFlag(&o.section),
+			&cli.StringFlag{Name: "at", Destination: &o.startAt, DefaultText: "start for html, otherwise the event of a share link, or end",
+				Usage: "open a link or an HTML page, or end an image, at this `EVENT`: " + eventSyntax},
 			&cli.StringFlag{Name: "title", Destination: &o.heading.Title, DefaultText: "the title of the link or the scenario",
 				Usage: "give the run this `TITLE`"},
 			&cli.StringFlag{Name: "note", Destination: &o.heading.Note,
@@ -77,15 +81,13 @@ func newExportCommand() *cli.Command {
 			publicURLFlag(&o.publicURL),
 			&cli.StringFlag{Name: "only", Destination: &o.only,
 				Usage: "draw only this `PART`, as a 16:9 image for a slide: cluster, logs or diagram"},
-			&cli.StringFlag{Name: "theme", Value: "light", Destination: &o.image.Theme,
+			&cli.StringFlag{Name: "theme", Value: "light", Destination: &o.style.Theme,
 				Usage: "draw an image in this `THEME`: light or dark"},
-			&cli.IntFlag{Name: "width", Destination: &o.image.Width, DefaultText: "fit the nodes, or 1280 with --only",
+			&cli.IntFlag{Name: "width", Destination: &o.style.Width, DefaultText: "fit the nodes, or 1280 with --only",
 				Usage: "make an image `N` pixels wide, from 480 to 2400"},
-			&cli.BoolFlag{Name: "legend", Destination: &o.image.Legend,
-				Usage: "add a legend below an image"},
-			&cli.BoolFlag{Name: "all-heartbeats", Destination: &o.image.AllHeartbeats,
+			&cli.BoolFlag{Name: "all-heartbeats", Destination: &o.style.AllHeartbeats,
 				Usage: "include heartbeats that change nothing, which images normally collapse"},
-			&cli.BoolFlag{Name: "name-messages", Destination: &o.image.NameMessages,
+			&cli.BoolFlag{Name: "name-messages", Destination: &o.style.NameMessages,
 				Usage: "name every message and number every event in an image"},
 		}, o.scenario.flags()),
 		ShellComplete: newCompleter(scenarios.List(), withScenarioCompletions(map[string][]string{
@@ -123,6 +125,22 @@ func rejectOverwritingScenario(cmd *cli.Command, file string) error {
 	return nil
 }
 
+// formatFlags lists the flags that apply only to some formats.
+var formatFlags = []struct {
+	name    string
+	formats []string
+}{
+	{"at", []string{"svg", "html", "link"}},
+	{"title", []string{"rst", "puml", "mermaid", "markdown", "scenario", "svg", "html", "link"}},
+	{"note", []string{"rst", "json", "markdown", "scenario", "svg", "html", "link"}},
+	{"public-url", []string{"link"}},
+	{"only", []string{"svg"}},
+	{"theme", []string{"svg"}},
+	{"width", []string{"svg"}},
+	{"all-heartbeats", []string{"svg"}},
+	{"name-messages", []string{"svg"}},
+}
+
 // validate fills in the default format, and returns an error for flags that do not apply to
 // the format. It also rejects an output file that would overwrite the command's input.
 func (o *exportOptions) validate(cmd *cli.Command) error {
@@ -133,21 +151,19 @@ func (o *exportOptions) validate(cmd *cli.Command) error {
 		return errPNG
 	case err != nil:
 		return err
-	case o.format == "scenario" && o.image.Section != 0:
+	case o.format == "scenario" && o.section != 0:
 		return errors.New("--section does not apply to the scenario format, which always holds the whole run")
-	case opensAtEvent && o.image.Section != 0:
+	case opensAtEvent && o.section != 0:
 		return fmt.Errorf("--section does not apply to %s; use --at to choose where the page opens", o.format)
-	case !opensAtEvent && o.only == "" && cmd.IsSet("at"):
-		return fmt.Errorf("--at applies only to link, html and images with --only, not %s", o.format)
-	case o.format != "link" && o.publicURL != "":
-		return fmt.Errorf("--public-url applies only to link, not %s", o.format)
-	case o.only != "" && o.image.Legend:
-		return errors.New("--only cannot be combined with --legend")
 	}
-	for _, name := range []string{"theme", "width", "legend", "all-heartbeats", "name-messages", "only"} {
-		if cmd.IsSet(name) && o.format != "svg" {
-			return fmt.Errorf("--%s applies only to svg, not %s", name, o.format)
+	for _, flag := range formatFlags {
+		if cmd.IsSet(flag.name) && !slices.Contains(flag.formats, o.format) {
+			return fmt.Errorf("--%s applies only to %s, not %s", flag.name, strings.Join(flag.formats, ", "), o.format)
 		}
+	}
+	lacksDiagram := o.only == "cluster" || o.only == "logs"
+	if lacksDiagram && (o.style.AllHeartbeats || o.style.NameMessages) {
+		return fmt.Errorf("--all-heartbeats and --name-messages change the diagram, which --only %s leaves out", o.only)
 	}
 	return o.heading.Validate()
 }
@@ -157,8 +173,8 @@ func (o *exportOptions) validate(cmd *cli.Command) error {
 func (o *exportOptions) saveRun(result runResult, stdout, stderr io.Writer) error {
 	if o.format == textFormat {
 		return o.redirect(stdout, func(w io.Writer) error {
-			return writeRuns(w, stderr, result, o.format, o.image.Section, func(_ int, run runResult) error {
-				return writeTranscript(w, run.run.Journal(), o.image.Section)
+			return writeRuns(w, stderr, result, o.format, o.section, func(_ int, run runResult) error {
+				return writeTranscript(w, run.run.Journal(), o.section)
 			})
 		})
 	}
@@ -180,7 +196,7 @@ func (o *exportOptions) encodeAllRuns(result runResult, stderr io.Writer) ([]byt
 		return renderHandout(result, o.startAt)
 	}
 	var all bytes.Buffer
-	err := writeRuns(&all, stderr, result, o.format, o.image.Section, func(_ int, run runResult) error {
+	err := writeRuns(&all, stderr, result, o.format, o.section, func(_ int, run runResult) error {
 		data, err := o.encodeRun(run, stderr)
 		all.Write(data)
 		return err
@@ -199,28 +215,9 @@ func (o *exportOptions) encodeRun(result runResult, stderr io.Writer) ([]byte, e
 	case "link":
 		return o.encodeLink(result)
 	case "svg":
-		return o.drawSVG(result.exportDocument(), stderr)
+		return o.drawSVG(result, stderr)
 	}
-	return export.Export(o.format, result.exportDocument(), o.image.Section)
-}
-
-// drawSVG draws an image or a slide, and writes a warning to stderr if the slide leaves out events.
-func (o *exportOptions) drawSVG(d export.Document, stderr io.Writer) ([]byte, error) {
-	if o.only == "" {
-		return render.SVG(d, o.image)
-	}
-	at, err := strconv.Atoi(o.startAt)
-	isEvent := err == nil && at >= 1
-	isEnd := o.startAt == "" || o.startAt == "end"
-	if !isEvent && !isEnd {
-		return nil, fmt.Errorf("invalid --at %q; with --only, expected end or an event number from 1", o.startAt)
-	}
-	svg, omittedTo, err := render.Slide(d, o.only, at, o.image)
-	if omittedTo > 0 {
-		fmt.Fprintf(stderr, "warning: the diagram is too long for one slide, so it starts at event %d; export the previous slide with --at %d\n",
-			omittedTo+1, omittedTo)
-	}
-	return svg, err
+	return export.Export(o.format, result.exportDocument(), o.section)
 }
 
 // renderHandout returns a run as a self-contained HTML page. The page opens at

@@ -79,7 +79,7 @@ func TestExportedLinkKeepsTheViewAndComparisonOfItsInput(t *testing.T) {
 func TestExportRejectsInvalidLinkFlags(t *testing.T) {
 	for want, args := range map[string][]string{
 		"the title has 101 characters":      {"--format", "link", "--title", strings.Repeat("a", 101)},
-		"the note must be one line":         {"--format", "csv", "--note", "a\nb"},
+		"the note must be one line":         {"--format", "markdown", "--note", "a\nb"},
 		"invalid --at":                      {"--format", "link", "--at", "9999"},
 		"--section does not apply to link":  {"--format", "link", "--section", "1"},
 		"--public-url applies only to link": {"--format", "csv", "--public-url", "https://example.edu/"},

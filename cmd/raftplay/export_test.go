@@ -37,9 +37,38 @@ func TestExportInfersFormatFromExtension(t *testing.T) {
 
 func TestExportAppliesImageOptions(t *testing.T) {
 	testenv.SkipIfShort(t)
-	svg, stderr, status := raftplay(lesson, "export", "--format", "svg", "--section", "2", "--theme", "dark", "--width", "600", "--legend", "-")
+	svg, stderr, status := raftplay(lesson, "export", "--format", "svg", "--section", "2", "--theme", "dark", "--width", "600", "-")
 	if status != exitOK || !strings.HasPrefix(svg, `<svg xmlns="http://www.w3.org/2000/svg" width="600"`) || !strings.Contains(svg, "2 · A command") {
 		t.Errorf("status %d, stderr %q, %.200s", status, stderr, svg)
+	}
+}
+
+func TestExportAppliesOrRejectsTitleAndNote(t *testing.T) {
+	testenv.SkipIfShort(t)
+	variants := [][]string{{"--format", "svg", "--only", "logs"}}
+	for _, format := range exportFormats {
+		variants = append(variants, []string{"--format", format}, []string{"--format", format, "--section", "2"})
+	}
+	for _, variant := range variants {
+		args := slices.Concat([]string{"export", "-"}, variant)
+		plain, _, _ := raftplay(lesson, args...)
+		for _, flag := range []string{"--title", "--note"} {
+			out, stderr, status := raftplay(lesson, append(args, flag, "Look closely")...)
+			isRejected := status == exitUsage && strings.Contains(stderr, " appl")
+			if !isRejected && (status != exitOK || out == plain) {
+				t.Errorf("%v ignores %s: status %d, stderr %q", variant, flag, status, stderr)
+			}
+		}
+	}
+}
+
+func TestExportedImageNamesNoteAndChangedRules(t *testing.T) {
+	const source = "title: Mine\nrules: {checksPrevLog: false}\ntimers: {heartbeatInterval: 20}\nsteps: [{timeout: N-1}, drain]"
+	svg, stderr, _ := raftplay(source, "export", "--format", "svg", "--note", "Watch N-2.", "--rules", "preVote=true", "-")
+	for _, want := range []string{">Mine</text>", ">Watch N-2.</text>", ">Rule off: ", ">Rule on: Hold a pre-vote", ">Heartbeat interval: 20 ms</text>"} {
+		if !strings.Contains(svg, want) {
+			t.Errorf("the image lacks %q; stderr %q", want, stderr)
+		}
 	}
 }
 
@@ -99,10 +128,11 @@ func TestExportRejectsInvalidFlags(t *testing.T) {
 		{"--format html --section 2 first-election", "--section does not apply to html; use --at to choose where the page opens"},
 		{"--format html --at 74 first-election", `invalid --at "74"; expected start, end or an event number up to 44`},
 		{"--format html --at middle first-election", `invalid --at "middle"; expected start, end or `},
-		{"--format svg --at end first-election", "--at applies only to link, html and images with --only, not svg"},
+		{"--format csv --at end first-election", "--at applies only to svg, html, link, not csv"},
 		{"--format svg --only ring first-election", `unknown part "ring" (expected cluster, logs or diagram)`},
-		{"--format svg --only logs --legend first-election", "--only cannot be combined with --legend"},
-		{"--format svg --only logs --at 74 first-election", "event 74 is not one of the selected events, 1 to 44"},
+		{"--format svg --only logs --name-messages first-election", "change the diagram, which --only logs leaves out"},
+		{"--format svg --only logs --at 74 first-election", `invalid --at "74"; expected start, end or an event number up to 44`},
+		{"--format svg --section 3 --at 80 failover", "event 80 is not one of the selected events, 51 to 72"},
 		{"--format csv --only logs first-election", "--only applies only to svg, not csv"},
 		{"--format scenario --section 1 first-election", "--section does not apply to the scenario format"},
 		{"--format svg --section 9 first-election", "there is no section 9: the run has 6 (use 0 for the whole run)"},

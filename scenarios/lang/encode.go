@@ -116,7 +116,7 @@ func (w *scenarioEncoder) writeOptionalLine(indent, key, value string) {
 }
 
 func (w *scenarioEncoder) writeHeader(s *Scenario) {
-	title := cmp.Or(s.Title, defaultTitle)
+	title := cmp.Or(s.Title, DefaultTitle)
 	w.writeLine("title: %s", yaml.QuoteIfNeeded(title))
 	w.writeOptionalLine("", "summary", s.Summary)
 	w.writeText("", "description", s.Description)

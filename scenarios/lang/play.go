@@ -463,11 +463,11 @@ func (s *Scenario) UnexpectedViolations(violations []invariant.Violation) []inva
 
 // Untitled returns a placeholder scenario for a run that was not started from a scenario.
 func Untitled(config sim.Config) *Scenario {
-	return &Scenario{Title: defaultTitle, Config: config, Profile: sim.SettingsOf(config).Profile}
+	return &Scenario{Title: DefaultTitle, Config: config, Profile: sim.SettingsOf(config).Profile}
 }
 
-// defaultTitle is the title of a run that has no scenario.
-const defaultTitle = "A Raft run"
+// DefaultTitle is the title of a run that has no scenario.
+const DefaultTitle = "A Raft run"
 
 // ExportDocument combines run with the scenario's title, description and section texts for export.
 func (s *Scenario) ExportDocument(run *sim.Run) export.Document {

@@ -35,6 +35,15 @@ type Comparison struct {
 	IsWhatIf bool `json:"isWhatIf,omitempty"`
 }
 
+// StopReason says why the newer branch ends early, or returns "" if it does not. A link does not hold the
+// original reason, because its text could claim anything.
+func (c *Comparison) StopReason() string {
+	if !c.StoppedEarly {
+		return ""
+	}
+	return "The replay stopped early, at an action of the original run that was no longer possible."
+}
+
 // Branches returns the runs of the two branches that r compares, each without a comparison. r must have one.
 func (r Run) Branches() (older, newer Run) {
 	c := r.Comparison

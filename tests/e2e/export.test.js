@@ -1,12 +1,13 @@
 // Tests exporting a run as an image or a document, and checks that exported images render correctly.
 
 import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import { after } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { assertDialogAccessible } from './axe.js'
-import { startServer } from './server.js'
-import { chromiumTest, crossBrowserTest } from './harness.js'
+import { BINARY, startServer } from './server.js'
+import { chromiumTest, createSession, crossBrowserTest } from './harness.js'
 
 /** @import { AppPage } from './app-page.js' */
 /** @import { TestServer } from './harness.js' */
@@ -29,6 +30,24 @@ const downloadImage = app =>
 async function openImageDialog(app) {
   await app.runCommand('Export an image…')
   await app.dialog.getByRole('img').waitFor()
+}
+
+/** Exports an SVG image, and returns it with its file name. @param {AppPage} app @param {Record<string, string>} [choices] */
+async function exportSvg(app, choices = {}) {
+  await openImageDialog(app)
+  for (const [label, value] of Object.entries({ Format: 'svg', ...choices }))
+    await app.dialog.getByRole('combobox', { name: label }).selectOption(value)
+  const { name, content } = await downloadImage(app)
+  await app.dialog.waitFor({ state: 'detached' })
+  return { name, svg: content.toString() }
+}
+
+/** Asserts that the command line describes the image of the page's link as the page describes `svg`. @param {AppPage} app @param {string} svg */
+async function assertLinkHasSameImage(app, svg) {
+  const fromLink = execFileSync(BINARY, ['export', '--format', 'svg', await app.share()], { encoding: 'utf8' })
+  // A link does not say how tall its sender's screen is.
+  const [got, want] = [fromLink, svg].map(text => /<title>[^]*?<\/desc>/.exec(text)?.[0].replace(/events \d+ to/, ''))
+  assert.equal(got, want ?? assert.fail())
 }
 
 /**
@@ -77,49 +96,82 @@ function countPixels(app, png, color) {
 
 crossBrowserTest('a whole run is exported as SVG in both themes', async (openPage, server) => {
   const app = await openFinishedScenario(openPage, server, 'first-election')
-  await openImageDialog(app)
-  const light = await downloadImage(app)
-  assert.equal(light.name, 'first-election.svg')
-  const text = light.content.toString()
-  assert.match(text, /^<svg /)
-  for (const label of ['Leader election', '1 · All nodes start as followers', 'Candidate, term 1', '#fbfaf8'])
-    assert.ok(text.includes(label), label)
-  await app.dialog.waitFor({ state: 'detached' })
-
-  await openImageDialog(app)
-  await app.dialog.getByLabel('Theme').selectOption('dark')
-  await app.dialog.getByLabel('Legend').uncheck()
-  const dark = (await downloadImage(app)).content.toString()
+  const { name, svg } = await exportSvg(app, { Range: 'whole' })
+  assert.equal(name, 'first-election.svg')
+  assert.match(svg, /^<svg /)
+  for (const label of [
+    'Leader election',
+    '1 · All nodes start as followers',
+    'Candidate, term 1',
+    '>reply<',
+    '#fbfaf8',
+  ])
+    assert.ok(svg.includes(label), label)
+  const { svg: dark } = await exportSvg(app, { Theme: 'dark' })
   assert.ok(dark.includes('#14161a') && !dark.includes('#fbfaf8'))
-  assert.ok(
-    text.includes('>reply</text>') && !dark.includes('>reply</text>'),
-    'the legend should appear only when it is enabled',
-  )
 })
 
-chromiumTest('an image can be limited to one section or to the visible events', async (openPage, server) => {
+chromiumTest('by default, an image has the visible events and the marks at the cursor', async (openPage, server) => {
   const app = await openFinishedScenario(openPage, server, 'test_command_2_leaders_2')
-  await openImageDialog(app)
-  await app.dialog
-    .getByLabel('Range')
-    .selectOption({ label: '3 · Simulating network/speed problems for leader and starting election at node 2' })
-  const section = await downloadImage(app)
-  assert.equal(section.name, 'test_command_2_leaders_2-3.svg')
-  assert.match(section.content.toString(), /events 49 to 87 of 129/)
+  await app.page.keyboard.press('ArrowLeft')
+  await app.inspectNode(1)
+  const { at } = await app.position()
+  const { svg } = await exportSvg(app)
+  const [, from, to] = /events (\d+) to (\d+) of 129/.exec(svg) ?? assert.fail('the image should state its event range')
+  assert.ok(at < 129 && Number(from) > 60, `from ${from}, at ${at}`)
+  assert.equal(Number(to), at)
+  assert.ok(svg.includes('>nextIndex<'))
+  await assertLinkHasSameImage(app, svg)
+})
 
-  await openImageDialog(app)
-  await app.dialog.getByLabel('Range').selectOption('sight')
-  const [, from, to] =
-    /events (\d+) to (\d+) of 129/.exec((await downloadImage(app)).content.toString()) ??
-    assert.fail('the image should state its event range')
-  assert.equal(Number(to), 129, 'the last event should be visible')
-  assert.ok(Number(from) > 60 && Number(from) < 129, `from ${from}`)
+chromiumTest('an image has both sides of a comparison, even on a phone', async (openPage, server) => {
+  const source = `title: A node rejoins
+nodes: 5
+seed: 3
+timers: {mode: running}
+steps: [{wait: 700}, {isolate: N-1}, {wait: 1500}, heal, {wait: 200}]`
+  const app = await openPage({}, await createSession(server, { source }))
+  const rule = 'Hold a pre-vote before an election'
+  await app.skipAll()
+  await app.runCommand(rule)
+  await app.dialog.getByRole('switch', { name: rule }).click()
+  await app.button('Replay with 1 change').click()
+  await app.waitForText('N-3 stays leader in term 1')
+  const { svg } = await exportSvg(app)
+  await assertLinkHasSameImage(app, svg)
+  await app.page.setViewportSize({ width: 393, height: 659 })
+  await app.page.locator('#compared-diagram').waitFor({ state: 'detached' })
+  for (const image of [svg, (await exportSvg(app)).svg])
+    for (const text of ['Standard Raft', 'Leader, term 8', `Rule on: ${rule}`, 'N-3 stays leader in term 1'])
+      assert.ok(image.includes(`>${text}</text>`), text)
+})
+
+chromiumTest('an image has the violation card’s root cause and key events', async (openPage, server) => {
+  const app = await openFinishedScenario(openPage, server, 'commitsOwnTermOnly')
+  await app.diagram.locator('.key-captions').first().waitFor({ state: 'attached' })
+  const { svg } = await exportSvg(app)
+  for (const text of [
+    'Rule off: Commit only',
+    'Leader Completeness is violated',
+    'Root cause: N-1 commits',
+    'N-3 votes for N-5',
+  ])
+    assert.ok(svg.includes(`>${text}`), text)
+  await assertLinkHasSameImage(app, svg)
+})
+
+chromiumTest('an image of a lesson’s fix has both runs and their verdicts', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/#/scenario/redis-empty-read-2020`)
+  await app.waitForStep()
+  while ((await app.page.locator('.fix-step').count()) === 0) await app.leaveStep()
+  await app.page.getByRole('heading', { name: 'No violation', exact: true }).waitFor()
+  const { svg } = await exportSvg(app)
+  assert.match(svg, /Left: Without the fix\. Rule off: .* is violated\..* Right: With the fix\. No violation\./)
 })
 
 chromiumTest('a PNG has twice the size of the SVG and uses the term colors', async (openPage, server) => {
   const app = await openFinishedScenario(openPage, server, 'failover')
   await openImageDialog(app)
-  await app.dialog.getByLabel('Format').selectOption('png')
   const { width, height } = await app.dialog.getByRole('img').evaluate(image => ({
     width: /** @type {HTMLImageElement} */ (image).naturalWidth,
     height: /** @type {HTMLImageElement} */ (image).naturalHeight,
@@ -184,23 +236,6 @@ chromiumTest('text in an image is no wider than its estimated width in a real fo
   assert.deepEqual(overflows, [])
 })
 
-chromiumTest('an invalid image width shows an error and disables the download', async openPage => {
-  const app = await openPage()
-  await app.elect(1)
-  await openImageDialog(app)
-  const width = app.dialog.getByLabel('Width (pixels)')
-  await width.fill('200')
-  await app.page.keyboard.press('Tab')
-  await app.waitForText('The image width must be 480 to 2400 pixels, not 200')
-  assert.equal(
-    await app.dialog.getByRole('button', { name: 'Download', exact: true }).getAttribute('aria-disabled'),
-    'true',
-  )
-  await width.fill('2000')
-  await app.page.keyboard.press('Tab')
-  await app.waitForText(/^2000 × \d+ pixels$/)
-})
-
 for (const [device, options] of Object.entries({
   desktop: {},
   phone: { viewport: { width: 393, height: 659 }, hasTouch: true },
@@ -221,19 +256,6 @@ for (const [device, options] of Object.entries({
     })
   })
 }
-
-chromiumTest('the image dialog exports one part as a 16:9 slide', async (openPage, server) => {
-  const app = await openFinishedScenario(openPage, server, 'first-election')
-  await openImageDialog(app)
-  await app.dialog.getByLabel('Format').selectOption('png')
-  for (const only of ['cluster', 'logs', 'diagram']) {
-    await app.dialog.getByRole('combobox', { name: 'Show' }).selectOption(only)
-    await app.dialog.getByRole('img', { name: new RegExp(`^Preview: (The|A sequence) ${only}`) }).waitFor()
-  }
-  await app.dialog.getByText('too long for one slide').waitFor()
-  const { name, content } = await downloadImage(app)
-  assert.deepEqual([name, pngSize(content)], ['first-election-diagram.png', { width: 2560, height: 1440 }])
-})
 
 /**
  * The expected file extension and content for each download on the Export tab.

@@ -85,6 +85,7 @@ async function assertExportsWork(app) {
   }
   await app.runCommand('Export an image…')
   await app.dialog.getByRole('img').waitFor()
+  await app.dialog.getByLabel('Format').selectOption('svg')
   assert.match(await download(/^Download$/), /<svg/)
   await app.button('Share').click()
   await app.dialog.getByRole('tab', { name: 'Export' }).click()

@@ -10,6 +10,7 @@ import { choosePngScale, parseSvgSize } from '../../static/js/export/png.js'
 import { printWidth } from '../../static/js/export/pagination.js'
 import { drawSlide } from '../../static/js/export/slide.js'
 import { FONT, THEMES } from '../../static/js/export/themes.js'
+import { drawRequestedImage } from '../../static/js/share/command-line-picture.js'
 import { truncateText } from '../../static/js/diagram/text-fit.js'
 import { estimateTextWidth } from '../../static/js/export/text-width.js'
 import { playScenario, randomJournals } from './journals.js'
@@ -157,7 +158,7 @@ test('the legend does not call an entry uncommitted if the nodes do not report t
   const texts = parseAndValidate(drawPicture(journal, { legend: true })).map(({ text }) => text)
   assert.deepEqual(
     texts.filter(text => text.includes('committed')),
-    ['not known to be committed'],
+    ['Not known to be committed'],
   )
 })
 
@@ -168,9 +169,9 @@ test('the legend lists only the symbols that appear in the image', () => {
   const texts = (/** @type {number} */ to) =>
     parseAndValidate(drawPicture(journal, { to, cursor: to, legend: true })).map(e => e.text)
   const before = texts(first - 1)
-  assert.ok(before.includes('not committed') && !before.includes('committed'))
+  assert.ok(before.includes('Not committed') && !before.includes('Committed'))
   const end = texts(journal.length)
-  assert.ok(end.includes('committed') && !end.includes('not committed'))
+  assert.ok(end.includes('Committed') && !end.includes('Not committed'))
   const cell = parseAndValidate(drawPicture(journal)).findLast(
     e => e.text === 't1' && e.attributes['font-weight'] === '700',
   )
@@ -181,7 +182,7 @@ test('the cluster shows every node in the ring and in the logs, and a partition 
   const { journal, config } = loadScenarioRun('stale-leader', 2)
   const elements = parseAndValidate(drawPicture(journal, { config, section: 1 }))
   const logs = elements.find(e => e.text === 'Logs') ?? assert.fail()
-  const cluster = elements.filter(e => e.ancestors.includes(logs.ancestors[1]))
+  const cluster = elements.filter(e => e.ancestors.includes(logs.ancestors[logs.ancestors.length - 2]))
   const nameCounts = [1, 2, 3, 4, 5].map(id => cluster.filter(e => e.text === `N-${id}`).length)
   assert.deepEqual(nameCounts, [2, 2, 2, 2, 3], 'N-5 should also appear in the comparison with its last request')
   assert.ok(cluster.some(e => e.text === 'set x 1'))
@@ -216,7 +217,7 @@ test('an oversized image or an invalid option is rejected with a helpful error',
   for (let n = 1; n <= MAX_MARKS + 1; n++) journal.append([{ n, k: 'section', text: 'one' }])
   assert.throws(() => drawPicture(journal), {
     name: 'RangeError',
-    message: 'the image would show 2001 events, but the limit is 2000; choose a section or a shorter range',
+    message: 'the image would show 2001 events, but the limit is 2000; export only a part of the run',
   })
   parseAndValidate(drawPicture(journal, { from: 2 }))
   assert.throws(() => drawPicture(journal, { from: 5, width: 100 }), /width must be 480 to 2400 pixels, not 100/)
@@ -227,13 +228,34 @@ test('an oversized image or an invalid option is rejected with a helpful error',
 test('the Go command line produces byte-identical images', () => {
   for (const name of ['first-election', 'stale-leader', 'split-vote']) {
     const { config, journal } = loadScenarioRun(name)
-    const title = /^# (.*)/.exec(runRaftplay('export', '--format', 'markdown', name))?.[1]
+    const defaultTitle = /^# (.*)/.exec(runRaftplay('export', '--format', 'markdown', name))?.[1]
+    const branches = [/** @type {any} */ ({ id: 1, config })]
     assert.equal(
-      runRaftplay('export', '--format', 'svg', '--legend', '--theme', 'dark', name),
-      drawPicture(journal, { config, title, legend: true, theme: 'dark' }),
+      runRaftplay('export', '--format', 'svg', '--theme', 'dark', name),
+      drawRequestedImage(journal, { branches, defaultTitle, style: { theme: 'dark' } }).svg,
       name,
     )
   }
+})
+
+test('a long title, note and answer are wrapped without losing any text', () => {
+  const [title, note] = ['A long title '.repeat(7).trim(), '长'.repeat(300)]
+  const answer = { title: 'Why?', sentences: ['Because of this. '.repeat(20).trim()] }
+  const elements = parseAndValidate(drawPicture(randomRuns[0], { title, note, answer, to: 10, width: 480 }))
+  assertNoOverlaps(elements, 'a long heading')
+  const drawn = textBoxes(elements)
+    .map(({ text }) => text.replaceAll(' ', ''))
+    .join('')
+  assert.ok(drawn.includes([title, note, answer.title, ...answer.sentences].join('').replaceAll(' ', '')))
+})
+
+test('every item of the logs’ key has a symbol', async () => {
+  const { journal } = await playScenario(
+    'title: A run\nsteps: [{timeout: N-1}, drain, {request: {node: N-1, command: set x 1}}]',
+  )
+  const elements = parseAndValidate(drawPicture(journal, { legend: true }))
+  const symbol = elements[elements.findIndex(({ text }) => text === 'Not committed') - 1]
+  assert.deepEqual([symbol.name, symbol.attributes['stroke-dasharray']], ['rect', '3 2'])
 })
 
 test('the theme colors and font match the style sheets', () => {

@@ -121,7 +121,7 @@ test('exported images have the halos and the outlines', () => {
     const { journal, config, violation, label } = run
     const { nodes, names, cells } = findMarks(run)
     /** @param {'cluster'|'logs'} only @param {typeof run.violations} violations */
-    const draw = (only, violations) => drawSlide(journal, { only, at: violation.event, config, violations }).svg
+    const draw = (only, violations) => drawSlide(journal, { only, cursor: violation.event, config, violations }).svg
     /** @param {'cluster'|'logs'} only @param {RegExp} shape */
     const countAdded = (only, shape) => draw(only, [violation]).split(shape).length - draw(only, []).split(shape).length
     assert.equal(countAdded('cluster', /<circle/), nodes.length, label)

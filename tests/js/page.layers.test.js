@@ -25,8 +25,8 @@ const LAYERS = [
   'actions', // The menus, buttons and dialogs that act on nodes, clients, messages and the network.
   'inspector', // The side panels: the inspector, the trace table and the "Why?" explanations.
   'violation', // The violation card and the buttons that investigate a violation.
-  'share', // The dialogs that share a run or export an image of it.
   'playground', // The controls around the stage, such as the caption, the playback bar and the branch menu.
+  'share', // The dialogs that share a run or export an image of it.
   'recording', // The views of a recorded run in embeds and handouts.
   'catalog', // The catalog of scenarios.
   'puzzle', // The parts of the log puzzle screen.

@@ -4,12 +4,11 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/raft/export"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
 )
 
-func playScenario(t *testing.T, name string) export.Document {
+func playScenario(t *testing.T, name string) View {
 	t.Helper()
 	s, err := lang.Load(name)
 	if err != nil {
@@ -19,12 +18,12 @@ func playScenario(t *testing.T, name string) export.Document {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return s.ExportDocument(p.Run())
+	return View{Run: p.Run(), DefaultTitle: s.Title}
 }
 
-func mustSVG(t *testing.T, d export.Document, o Options) string {
+func mustSVG(t *testing.T, v View, style Style) string {
 	t.Helper()
-	svg, err := SVG(d, o)
+	svg, _, err := SVG(v, style)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -32,14 +31,15 @@ func mustSVG(t *testing.T, d export.Document, o Options) string {
 }
 
 func TestSVGRespectsOptions(t *testing.T) {
-	d := playScenario(t, "failover")
-	whole := mustSVG(t, d, Options{Width: 900})
+	v := playScenario(t, "failover")
+	whole := mustSVG(t, v, Style{Width: 900})
 	for _, want := range []string{`width="900"`, "A leader crash", "4 · N-2 has taken over", "#fbfaf8"} {
 		if !strings.Contains(whole, want) {
 			t.Errorf("the SVG does not contain %q", want)
 		}
 	}
-	part := mustSVG(t, d, Options{Section: 3, Theme: "dark", Legend: true})
+	v.Section = 3
+	part := mustSVG(t, v, Style{Theme: "dark"})
 	for _, want := range []string{"3 · Two commands at risk", "events 51 to 72 of 97", "#14161a", "lost or dropped"} {
 		if !strings.Contains(part, want) {
 			t.Errorf("the SVG of section 3 does not contain %q", want)
@@ -57,24 +57,26 @@ func TestSVGMarksViolations(t *testing.T) {
 		"persistsTerm":     "Terms Never Go Back",
 		"clampsCommit":     "State Machine Safety",
 	} {
-		if svg := mustSVG(t, playScenario(t, name), Options{}); !strings.Contains(svg, "Violates "+invariant) {
+		if svg := mustSVG(t, playScenario(t, name), Style{}); !strings.Contains(svg, "Violates "+invariant) {
 			t.Errorf("%s: %s is not marked", name, invariant)
 		}
 	}
 }
 
 func TestSVGRejectsInvalidOptionsAndLongRuns(t *testing.T) {
-	d := playScenario(t, "first-election")
+	v := playScenario(t, "first-election")
 	for _, c := range []struct {
-		o    Options
-		want string
+		section int
+		style   Style
+		want    string
 	}{
-		{Options{Section: 9}, "there is no section 9: the run has 6 (use 0 for the whole run)"},
-		{Options{Theme: "blue"}, `unknown theme "blue" (expected light or dark)`},
-		{Options{Width: 479}, "the image width must be 480 to 2400 pixels, not 479"},
+		{9, Style{}, "there is no section 9: the run has 6 (use 0 for the whole run)"},
+		{0, Style{Theme: "blue"}, `unknown theme "blue" (expected light or dark)`},
+		{0, Style{Width: 479}, "the image width must be 480 to 2400 pixels, not 479"},
 	} {
-		if _, err := SVG(d, c.o); err == nil || err.Error() != c.want {
-			t.Errorf("%+v: %v, want %s", c.o, err, c.want)
+		v.Section = c.section
+		if _, _, err := SVG(v, c.style); err == nil || err.Error() != c.want {
+			t.Errorf("%+v: %v, want %s", c, err, c.want)
 		}
 	}
 	run, err := sim.NewRun(sim.DefaultConfig())
@@ -89,7 +91,7 @@ func TestSVGRejectsInvalidOptionsAndLongRuns(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if _, err := SVG(export.Document{Journal: run.Journal()}, Options{}); err == nil || !strings.Contains(err.Error(), "the limit is 2000; choose a section") {
+	if _, _, err := SVG(View{Run: run}, Style{}); err == nil || !strings.Contains(err.Error(), "the limit is 2000; export only a part") {
 		t.Errorf("run with thousands of rows: %v", err)
 	}
 }

@@ -1,84 +1,129 @@
-// Package render draws a run as a sequence diagram for the export command. [SVG] runs the front
-// end's drawing code, so the image matches the browser's.
+// Package render draws images for the export command. [SVG] runs the front end's drawing code, so
+// the image of a share link matches the one that the browser exports.
 package render
 
 import (
+	"encoding/json"
+
 	"raftplay/cmd/internal/render/jsvm"
-	"raftplay/raft/export"
 	"raftplay/raft/invariant"
+	"raftplay/raft/sim"
+	"raftplay/raft/why/checklist"
+	"raftplay/raft/why/violation"
+	"raftplay/server/api"
+	"raftplay/server/link"
 )
 
-// Options controls the content and appearance of a diagram.
-type Options struct {
-	Theme   string `json:"theme,omitempty"`   // "light" (the default) or "dark"
-	Section int    `json:"section,omitempty"` // section to draw, starting at 1; 0 draws the whole run
-	Width   int    `json:"width,omitempty"`   // width in pixels, from 480 to 2400; 0 fits the nodes
-	Legend  bool   `json:"legend,omitempty"`
+// Style controls the appearance of an image.
+type Style struct {
+	Theme string `json:"theme,omitempty"` // "light" (the default) or "dark"
+	Width int    `json:"width,omitempty"` // width in pixels, from 480 to 2400; 0 fits the nodes
 	// AllHeartbeats draws every idle heartbeat round and other repeating pattern instead of collapsing them.
 	AllHeartbeats bool `json:"allHeartbeats,omitempty"`
 	// NameMessages labels every message where it ends, and numbers every event.
 	NameMessages bool `json:"nameMessages,omitempty"`
 }
 
+// View is what an image shows.
+type View struct {
+	link.Heading
+
+	Run          *sim.Run `json:"-"`
+	DefaultTitle string   `json:"defaultTitle,omitempty"` // the title of an image that is not a slide, if the heading has none
+	Section      int      `json:"section,omitempty"`      // section to draw, starting at 1; 0 draws the whole run
+	At           *int     `json:"at,omitempty"`           // last event to draw; nil is the end of the section or run
+	// Only selects the "cluster", the "logs" or the "diagram" for a 16:9 slide. A slide cannot show a comparison.
+	Only string `json:"only,omitempty"`
+	// Page is the value of [link.Run.View]. If it is set, the diagram has only the last screen of events.
+	Page string `json:"view,omitempty"`
+
+	// Comparison describes Compared, the run beside Run. Both are nil for an image of one run.
+	Comparison *link.Comparison `json:"-"`
+	Compared   *sim.Run         `json:"-"`
+}
+
 // drawRequest is the argument passed to the JavaScript drawing function.
 type drawRequest struct {
-	Options
-	Only       string                    `json:"only,omitempty"`
-	At         int                       `json:"at,omitempty"`
-	Title      string                    `json:"title,omitempty"`
-	Config     any                       `json:"config,omitempty"`
-	Violations []invariant.ViolationJSON `json:"violations,omitempty"`
-	Warnings   []warning                 `json:"warnings,omitempty"`
+	View
+	Style          Style                   `json:"style"`
+	Branches       []api.BranchInfo        `json:"branches"`
+	ComparedEvents []json.RawMessage       `json:"comparedEvents,omitempty"`
+	Explanations   []violation.Explanation `json:"explanations,omitempty"`
+	Checklist      *checklist.Answer       `json:"checklist,omitempty"`
 }
 
-// warning names a lemma and the event that violated it.
-type warning struct {
-	Lemma string `json:"lemma"`
-	Event int    `json:"event"`
+// drawImage is the front end's function that draws an image as SVG.
+var drawImage = jsvm.Function{
+	Module: "js/share/command-line-picture.js",
+	Call:   "(journal, request, { drawRequestedImage }) => drawRequestedImage(journal, request)",
 }
 
-// drawSVG is the front end's function that draws a diagram as SVG.
-var drawSVG = jsvm.Function{
-	Module: "js/export/picture.js",
-	Call:   "(journal, options, { drawPicture }) => drawPicture(journal, options)",
-}
-
-// SVG draws a run, or one of its sections, as a standalone SVG document. It returns an error if the
-// theme or section is unknown, the width is out of range, or the run is too long to draw.
-func SVG(d export.Document, o Options) ([]byte, error) {
-	violations, warnings := checkRun(d)
-	var svg string
-	err := drawSVG.Invoke(d.Journal, drawRequest{o, "", 0, d.Title, d.Config, violations, warnings}, &svg)
-	return []byte(svg), err
-}
-
-// drawSlide is the front end's function that draws one part of a run for a slide.
-var drawSlide = jsvm.Function{
-	Module: "js/export/slide.js",
-	Call:   "(journal, options, { drawSlide }) => drawSlide(journal, options)",
-}
-
-// Slide is like [SVG], but draws only the "cluster", the "logs" or the "diagram", at 16:9 and as of event at, which is the
-// end of the section or run if it is 0. Options.Legend must be false. A diagram that is too long for
-// a slide leaves out the events up to omittedTo, which is otherwise 0.
-func Slide(d export.Document, only string, at int, o Options) (svg []byte, omittedTo int, err error) {
-	violations, warnings := checkRun(d)
+// SVG draws a view as a standalone SVG document. A diagram that is too long for a slide leaves out the
+// events up to omittedTo, which is otherwise 0. SVG returns an error if the theme, part, section or
+// event does not exist, the width is out of range, or the run is too long to draw.
+func SVG(v View, style Style) (svg []byte, omittedTo int, err error) {
+	request := drawRequest{View: v, Style: style, Branches: v.describeBranches()}
+	if v.Compared == nil {
+		request.addAnswer()
+	} else {
+		journal := v.Compared.Journal()
+		for n := 1; n <= journal.Len(); n++ {
+			request.ComparedEvents = append(request.ComparedEvents, journal.Event(n).AppendJSON(nil))
+		}
+	}
 	var result struct {
 		SVG       string
 		OmittedTo int
 	}
-	err = drawSlide.Invoke(d.Journal, drawRequest{o, only, at, d.Title, d.Config, violations, warnings}, &result)
+	err = drawImage.Invoke(v.Run.Journal(), request, &result)
 	return []byte(result.SVG), result.OmittedTo, err
 }
 
-// checkRun returns the run's invariant violations and lemma warnings.
-func checkRun(d export.Document) (violations []invariant.ViolationJSON, warnings []warning) {
-	checker := invariant.CheckJournal(d.Journal)
-	for _, v := range checker.Violations() {
-		violations = append(violations, v.ToJSON())
+// addAnswer adds what the page would ask its server for to fill the view's open panel. Like the page,
+// it ignores a view or a question that is invalid.
+func (r *drawRequest) addAnswer() {
+	var page struct {
+		Invariant string
+		WhyNot    *checklist.Question
 	}
-	for _, w := range checker.Warnings() {
-		warnings = append(warnings, warning{w.Lemma.String(), w.Event})
+	if json.Unmarshal([]byte(r.Page), &page) != nil {
+		return
 	}
-	return violations, warnings
+	if page.Invariant != "" {
+		r.Explanations = violation.Explain(violation.RunOf(r.Run), invariant.CheckJournal(r.Run.Journal()).Violations(), nil)
+	}
+	if page.WhyNot == nil || r.At == nil {
+		return
+	}
+	if answer, err := checklist.WhyNot(r.Run, *r.At, *page.WhyNot, nil); err == nil {
+		r.Checklist = &answer
+	}
+}
+
+// describeBranches returns the branches that a session would have for v, starting with that of v.Run.
+func (v View) describeBranches() []api.BranchInfo {
+	c := v.Comparison
+	if c == nil {
+		return []api.BranchInfo{describeBranch(v.Run)}
+	}
+	branches := []api.BranchInfo{describeBranch(v.Run), describeBranch(v.Compared)}
+	older, newer := &branches[0], &branches[1]
+	if c.IsOlder {
+		older, newer = newer, older
+	}
+	older.Name = c.OlderName
+	newer.ID, newer.Parent, newer.Name = older.ID+1, older.ID, c.NewerName
+	newer.Shifts, newer.StopReason = c.Shifts, c.StopReason()
+	newer.WhatIf = c.IsWhatIf && v.Run.Config() == v.Compared.Config()
+	return branches
+}
+
+// describeBranch returns a run as the first branch of a session.
+func describeBranch(run *sim.Run) api.BranchInfo {
+	checker, settings := invariant.CheckJournal(run.Journal()), sim.SettingsOf(run.Config())
+	info := api.BranchInfo{ID: 1, Length: run.Journal().Len(), Config: &settings, Violations: api.ViolationsOf(checker), Warnings: api.WarningsOf(checker)}
+	if run.Config().Implementation == nil {
+		info.ChangedRules = sim.MinimalSettings(run.Config()).Rules
+	}
+	return info
 }

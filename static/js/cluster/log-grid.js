@@ -6,41 +6,18 @@
  */
 import { createFrameScheduler, emit, html, measureText } from '../diagram/elements.js'
 import { nonVoterStatus } from '../model/quorum/membership.js'
-import { focusOnNodes } from '../model/teaching/highlights.js'
 import { chooseLanes, insertLanes } from './comparison-lanes.js'
 import { COMPARISON_FONT_SIZE, listComparedCells, measureVerdictColumn } from './draw-comparison.js'
 import { findViolationMarks } from '../model/why/violation-marks.js'
-import { buildCommitView } from './log-cell.js'
-import { listProgress } from './log-progress.js'
+import { describeOutline, getShownCommits, listOutlinedEntries, listShownProgress } from './log-marks.js'
 import { listTableKey } from './log-key.js'
 import { renderLogKey, renderLogTable, watchTableKeys } from './log-table.js'
-import { computeLogChange, findDecisiveEntries, findExplanationEntries } from './log-events.js'
+import { computeLogChange } from './log-events.js'
 import { fitLogTable } from './log-layout.js'
 import { listNodeFacts, showsFacts } from './node-facts.js'
 import { findQuorums } from './quorums.js'
 
 /** @import { DiagramModel } from '../diagram/diagram.js' */
-/** @import { LogChange, LogPosition } from './log-events.js' */
-
-/** @param {DiagramModel} model */
-const concealsCommits = ({ conceals, narratesCommits }) => conceals && !narratesCommits
-
-/** Says what the yellow outline means if a scenario has chosen the entries. @param {DiagramModel} model */
-const describeOutline = ({ highlights }) => (highlights?.some(({ index }) => index) ? 'Highlighted' : undefined)
-
-/**
- * Returns the leader's matchIndex and nextIndex for the followers whose rows show them.
- * @param {DiagramModel} model
- * @param {import('./comparison-lanes.js').Lanes} lanes
- */
-function listShownProgress(model, lanes) {
-  const addsProgress = Boolean(model.show?.includes('progress'))
-  const hasOtherSubject = lanes.layout || model.comparison
-  const hidesProgress = model.conceals || model.lessonKey || hasOtherSubject
-  if (hidesProgress && !addsProgress) return []
-  const followers = listProgress(model.journal, model.cursor, model.showsProgress || addsProgress)
-  return focusOnNodes(followers, model.highlights ?? [], ({ node }) => node)
-}
 
 export class LogGrid extends HTMLElement {
   /** @type {DiagramModel | null} */
@@ -49,16 +26,6 @@ export class LogGrid extends HTMLElement {
   /** The first index that the user asked to see, or 0 to show the most important columns. */
   #startIndex = 0
   #size = { width: 0, em: 0 }
-  /**
-   * @type {{seq: number, change: LogChange | null, decisive: LogPosition[]}} A cache of the log entries that event
-   *   `seq` changed and the entries that determined its outcome.
-   */
-  #eventEffects = { seq: -1, change: null, decisive: [] }
-  /**
-   * @type {{events?: Set<number>, positions: (LogPosition & {seq: number})[]}} A cache of the log positions to
-   *   highlight in the answer to the current "Why?" question.
-   */
-  #explanationCache = { positions: [] }
   /** @type {import('./log-layout.js').LogTable | null} */
   #layout = null
   /** The inputs of the latest draw, which let the grid skip animation frames. @type {unknown[]} */
@@ -110,10 +77,7 @@ export class LogGrid extends HTMLElement {
 
   /** @param {DiagramModel | null} model */
   set model(model) {
-    if (model?.journal !== this.#model?.journal) {
-      this.#startIndex = 0
-      this.#eventEffects.seq = -1
-    }
+    if (model?.journal !== this.#model?.journal) this.#startIndex = 0
     this.#model = model
     this.#scheduleDraw()
   }
@@ -150,17 +114,17 @@ export class LogGrid extends HTMLElement {
     const lanes = chooseLanes(this.onlyNode ? { journal, cursor } : model, this.reservedLanes, Boolean(model.conceals))
     const nodes = this.#listShownNodes(state, lanes)
     const memberStatuses = nodes.map(n => nonVoterStatus(journal, state, n))
-    const commits = buildCommitView(journal, cursor, concealsCommits(model))
-    const progress = listShownProgress(model, lanes)
+    const commits = getShownCommits(model)
+    const progress = listShownProgress(model, Boolean(lanes.layout || model.comparison))
     const view = {
       nodes,
       commits,
       progress,
       violated: findViolationMarks(model),
       from: this.#startIndex,
-      ...this.#getHighlights(model, lanes.layout !== ''),
+      change: cursor > 0 ? computeLogChange(journal.event(cursor), journal) : null,
+      decisive: [...listComparedCells(lanes.comparisons), ...listOutlinedEntries(model, lanes.layout !== '')],
     }
-    view.decisive = [...listComparedCells(lanes.comparisons), ...view.decisive]
     const { em } = this.#size
     const scale = em / COMPARISON_FONT_SIZE
     const width = this.#size.width - (lanes.layout ? scale * measureVerdictColumn(this.#size.width / scale) : 0)
@@ -194,37 +158,6 @@ export class LogGrid extends HTMLElement {
     /** @param {{id: number}} node */
     const groupOf = ({ id }) => this.groups.findIndex(group => group.includes(id))
     return nodes.slice(1).sort((a, b) => groupOf(a) - groupOf(b))
-  }
-
-  /**
-   * Returns the latest log change and the entries to highlight. Unless the model names them, these are the entries that
-   * determined the outcome of the current event or, if a "Why?" answer is open, of its events.
-   * @param {DiagramModel} model
-   * @param {boolean} hasLanes  Whether log comparisons already mark the entries that decided the event.
-   */
-  #getHighlights({ journal, cursor, explanation, highlightedEntries, highlights = [] }, hasLanes) {
-    if (this.#eventEffects.seq !== cursor) {
-      const event = cursor > 0 ? journal.event(cursor) : null
-      this.#eventEffects = {
-        seq: cursor,
-        change: event && computeLogChange(event, journal),
-        decisive: event ? findDecisiveEntries(event, journal) : [],
-      }
-    }
-    const { change, decisive } = this.#eventEffects
-    if (highlightedEntries) return { change, decisive: highlightedEntries }
-    const { nodes } = journal.at(cursor)
-    const marked = highlights.flatMap(({ node = 0, index }) =>
-      index && nodes[node]?.log.at(index) ? { node, index } : [],
-    )
-    if (!explanation && (marked.length > 0 || hasLanes)) return { change, decisive: marked }
-    if (!explanation) return { change, decisive }
-    if (this.#explanationCache.events !== explanation)
-      this.#explanationCache = { events: explanation, positions: findExplanationEntries(explanation, journal) }
-    return {
-      change,
-      decisive: this.#explanationCache.positions.filter(({ seq }) => seq <= cursor),
-    }
   }
 
   /** @param {EventTarget | null} target  The part of the table that has the pointer or the focus. */

@@ -29,6 +29,11 @@ export class FoldState {
     this.index = index
   }
 
+  /** The folds that the user has expanded. */
+  get expanded() {
+    return this.#expanded
+  }
+
   /** Expands a collapsed fold or collapses an expanded one. @param {{range: FoldRange | null, open: boolean}} fold */
   toggle({ range, open }) {
     if (!range) this.showsSummarized = !open

@@ -1,9 +1,9 @@
-// Draws the log comparison of an exported image's last event below the logs.
+// Draws the log comparison of an exported image below its logs.
 
 import { LANE_HEIGHT, RECEIVER_ROW_HEIGHT, drawComparison } from '../cluster/draw-comparison.js'
 import { roundToTenth } from '../diagram/draw-shapes.js'
 import { findLatestComparison } from '../model/messages/comparison-choice.js'
-import { describeComparison } from '../model/messages/log-comparison.js'
+import { compareMessage, describeComparison } from '../model/messages/log-comparison.js'
 import { element as make } from './markup.js'
 
 /** @import { LogComparison } from '../model/messages/log-comparison.js' */
@@ -16,12 +16,20 @@ const FOOTER_HEIGHT = 54
 export const measureComparison = comparison => (comparison ? LANE_HEIGHT + RECEIVER_ROW_HEIGHT + FOOTER_HEIGHT : 0)
 
 /**
- * @param {import('../model/journal/journal.js').Journal} journal @param {number} seq
- * @returns {string} the sentences that the comparison adds to an image's description, with a leading space, or ''
+ * Returns the comparison of the selected message or else of the latest step, unless the logs have another subject.
+ * @param {import('./logs-picture.js').LogsModel} model @returns {LogComparison | null}
  */
-export function describeLatestComparison(journal, seq) {
-  const comparison = findLatestComparison(journal, seq)
-  return comparison ? ` ${describeComparison(comparison)}` : ''
+export function chooseComparison({ journal, cursor, focusedMessage = 0, explanation, selection, divergence }) {
+  if (explanation || divergence !== undefined) return null
+  const focused = compareMessage(journal, cursor, focusedMessage)
+  if (focused && !focused.isPast) return focused
+  return selection?.kind === 'node' ? null : findLatestComparison(journal, cursor)
+}
+
+/** Describes the chosen comparison for a screen reader, or returns ''. @param {import('./logs-picture.js').LogsModel} model */
+export function describeChosenComparison(model) {
+  const comparison = chooseComparison(model)
+  return comparison ? describeComparison(comparison) : ''
 }
 
 /**

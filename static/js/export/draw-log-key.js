@@ -1,4 +1,4 @@
-// Draws the key to the logs in a picture that has no legend, to the right of their heading.
+// Draws the key to the logs in an exported image, to the right of their heading.
 
 import { drawMatchLine, drawNextTriangle } from '../cluster/draw-progress.js'
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
@@ -8,11 +8,12 @@ import { element as make } from './markup.js'
 /** @import { KeyItem, KeySymbol } from '../cluster/log-key.js' */
 
 /** The sizes of the key, in pixels. */
-const [FONT_SIZE, LINE_HEIGHT, SYMBOL_WIDTH, ITEM_GAP] = [10, 13, 18, 9]
-/** The space that the heading of the logs needs, and the middle of the key's last line, in pixels. */
-const [HEADING_WIDTH, LAST_LINE_Y] = [40, 15]
+const [FONT_SIZE, LINE_HEIGHT, SYMBOL_WIDTH, ITEM_GAP] = [11, 15, 18, 10]
+/** The space that the heading of the logs needs, and the middle of the key's first line, in pixels. */
+const [HEADING_WIDTH, FIRST_LINE_Y] = [38, 12]
 
-const OUTLINE = { fill: 'none', stroke: '--muted', 'stroke-width': 1.2 }
+/** An image omits rectangles without a fill. */
+const OUTLINE = { fill: '--bg', stroke: '--muted', 'stroke-width': 1.2 }
 /** The style of each symbol that is a box. @type {Record<Exclude<KeySymbol, 'match'|'next'|'unflushed'>, Record<string, string|number>>} */
 const BOX_STYLES = {
   known: { fill: '--muted' },
@@ -37,16 +38,26 @@ function drawSymbol(symbol, x, y) {
 }
 
 /**
- * Draws the items in right-aligned lines. The key grows upward, so that it never covers the indexes.
+ * Draws the items in right-aligned lines, and returns them with the height of the lines after the first.
  * @param {KeyItem[]} items @param {number} width @param {import('../diagram/metrics.js').TextMeasurer} measure
+ * @returns {import('./blocks.js').Block}
  */
 export function drawLogKey(items, width, measure) {
-  let [right, y] = [width, LAST_LINE_Y]
-  return items.toReversed().flatMap(({ symbol, text }) => {
-    const itemWidth = SYMBOL_WIDTH + measure(text, FONT_SIZE)
-    if (right - itemWidth < HEADING_WIDTH) [right, y] = [width, y - LINE_HEIGHT]
-    const x = Math.round(right - itemWidth)
-    right = x - ITEM_GAP
-    return [...drawSymbol(symbol, x, y), drawText(make, text, x + SYMBOL_WIDTH, y, FONT_SIZE, { fill: '--muted' })]
-  })
+  /** @param {KeyItem[]} line */
+  const measureLine = line =>
+    line.reduce((sum, { text }) => sum + SYMBOL_WIDTH + measure(text, FONT_SIZE) + ITEM_GAP, 0)
+  /** @type {KeyItem[][]} */
+  const lines = []
+  for (const item of items) {
+    const line = lines.at(-1)
+    if (line && measureLine([...line, item]) <= width - HEADING_WIDTH) line.push(item)
+    else lines.push([item])
+  }
+  const elements = lines.flatMap((line, row) =>
+    line.flatMap(({ symbol, text }, i) => {
+      const [x, y] = [Math.floor(width + ITEM_GAP - measureLine(line.slice(i))), FIRST_LINE_Y + row * LINE_HEIGHT]
+      return [...drawSymbol(symbol, x, y), drawText(make, text, x + SYMBOL_WIDTH, y, FONT_SIZE, { fill: '--muted' })]
+    }),
+  )
+  return { elements, height: Math.max(0, lines.length - 1) * LINE_HEIGHT }
 }

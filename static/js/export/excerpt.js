@@ -1,15 +1,20 @@
 /**
  * Selects the excerpt of a run that an exported image shows, and computes its geometry.
  *
- * @typedef {ReturnType<typeof selectExcerpt>} Excerpt  The part of a run that an image shows. `startState` and `state`
+ * @typedef {ReturnType<typeof cutExcerpt>} Excerpt  The part of a run that an image shows. `startState` and `state`
  *   are the cluster states before and after it, and `showsPending` is true if it ends with pending messages.
+ * @typedef {Pick<import('../diagram/coordinates.js').View, 'heights'|'cursor'|'m'|'keyBands'|'minNowY'> & {journal: Journal}} PlacedEvents
  */
+import { alignHeights } from '../diagram/aligned-heights.js'
 import { EventIndex } from '../diagram/event-index.js'
 import { FoldState } from '../diagram/fold-state.js'
-import { nowLineY, toPixels } from '../diagram/coordinates.js'
+import { nowLineY, toHeight, toPixels } from '../diagram/coordinates.js'
 import { computeMetrics } from '../diagram/metrics.js'
 import { pendingHeight, planPendingTargets } from '../diagram/pending-targets.js'
 import { clamp } from '../model/clamp.js'
+import { describeFilter } from '../model/journal/run-filter.js'
+import { hiddenKey } from '../model/teaching/hidden.js'
+import { estimateTextWidth } from './text-width.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { PictureOptions } from './picture.js' */
@@ -20,7 +25,12 @@ export const MAX_MARKS = 2000
 /** The distance that lifelines and arrows extend above and below the exported events, in pixels at scale 1. */
 const LINE_OVERHANG = 10
 
-/** The latest layout of each journal, because pages and slides try many excerpts of it. @type {WeakMap<Journal, FoldState>} */
+/** The number of pending messages that each of two diagrams lists. */
+const MAX_COMPARED_PENDING = 8
+/** The distance by which an excerpt of two runs grows at either end to include a what-if's change and result, in pixels. */
+const MAX_GROWTH = 700
+
+/** The latest layout of each journal, because pages and slides try many excerpts of it. @type {WeakMap<Journal, {key: string, foldState: FoldState}>} */
 const foldStates = new WeakMap()
 
 /**
@@ -38,52 +48,141 @@ export function resolveEventRange(journal, { section, from, to, cursor }) {
   return { from: starts[section - 1], to: end, cursor: end }
 }
 
-/**
- * @param {Journal} journal @param {PictureOptions} options @param {number} width @param {import('../diagram/metrics.js').TextMeasurer} measure
- * @param {number} [maxPending]  The number of pending messages to list, if it is not the usual one.
- */
-export function selectExcerpt(journal, options, width, measure, maxPending) {
-  const range = resolveEventRange(journal, options)
-  const cursor = clamp(range.cursor ?? journal.length, 0, journal.length)
-  const to = clamp(range.to ?? cursor, Math.min(1, cursor), cursor)
-  const from = clamp(range.from ?? 1, Math.min(1, to), to)
+/** @param {Journal} journal @param {PictureOptions} options */
+function getFoldState(journal, { keyEvents, filter: requested, hidesSections, expandedFolds = [] }) {
+  const filter = keyEvents?.length ? null : (requested ?? null)
+  const key = JSON.stringify([filter, hidesSections, expandedFolds, hiddenKey()])
+  const cached = foldStates.get(journal)
+  if (cached?.key === key) return cached.foldState
+  const foldState = new FoldState(new EventIndex(journal, filter, hidesSections))
+  for (const range of expandedFolds) foldState.toggle({ range, open: false })
+  foldStates.set(journal, { key, foldState })
+  return foldState
+}
+
+/** Gives each event through the cursor its height. @param {Journal} journal @param {PictureOptions} options @param {number} width */
+function placeEvents(journal, options, width) {
+  const cursor = clamp(resolveEventRange(journal, options).cursor ?? journal.length, 0, journal.length)
   const m = computeMetrics({
     width,
     nodes: journal.nodes,
     clients: options.config?.clients?.count,
-    scale: clamp(width / 1500, 1, 1.6),
+    scale: imageScale(width),
     timed: Boolean(journal.length && journal.event(journal.length).t),
-    numbered: true, // The title refers to events by number.
+    numbered: options.divergence === undefined, // The title of a single run refers to events by number.
+    keyEvents: Boolean(options.keyEvents?.length),
     events: cursor,
-    measure,
+    measure: estimateTextWidth,
   })
-  const { violations, warnings, nameMessages, allHeartbeats, conceals } = options
-  const foldState = foldStates.get(journal) ?? new FoldState(new EventIndex(journal))
-  foldStates.set(journal, foldState)
-  const model = { cursor, violations, warnings, conceals, namesMessages: nameMessages, unfoldsRepeats: allHeartbeats }
-  const heights = foldState.update(model, m)
-  const pending = planPendingTargets(heights.index, cursor, m, { limit: maxPending, showsSummarized: allHeartbeats })
-  const showsPending = to === cursor && pending.count > 0
+  const { violations, warnings, conceals, selection, explanation, keyEvents, divergence = 0 } = options
+  const foldState = getFoldState(journal, options)
+  const model = {
+    cursor,
+    violations,
+    warnings,
+    conceals,
+    selection,
+    explanation,
+    keyEvents,
+    comparison: { divergence, isCurrent: true, align: () => undefined },
+    isAlone: options.parts === 'diagram',
+    namesMessages: options.nameMessages,
+    unfoldsRepeats: options.allHeartbeats,
+  }
+  return { journal, heights: foldState.update(model, m), keyBands: foldState.keyBands, cursor, m }
+}
+
+/** @param {number} width @returns {number} the factor by which an image of that width magnifies its text */
+const imageScale = width => clamp(width / 1500, 1, 1.6)
+
+/** @param {PlacedEvents} placed @param {number} y @returns {number} the first event that is not above `y` */
+function findFirstEventBelow({ heights, m, cursor }, y) {
+  return Math.min(cursor, heights.findEventAt(toHeight({ m }, y) - 1) + 1)
+}
+
+/**
+ * @param {PlacedEvents} placed @param {PictureOptions} options
+ * @param {number} [maxPending]  The number of pending messages to list, if it is not the usual one.
+ */
+function cutExcerpt(placed, options, maxPending) {
+  const { journal, heights, cursor, m } = placed
+  const range = resolveEventRange(journal, options)
+  const to = clamp(range.to ?? cursor, Math.min(1, cursor), cursor)
+  const end = toPixels({ m }, heights.bottomOf(to) + LINE_OVERHANG)
+  const first = options.maxHeight ? findFirstEventBelow(placed, end - options.maxHeight) : range.from
+  const from = clamp(first ?? 1, Math.min(1, to), to)
+  const pending = planPendingTargets(heights.index, cursor, m, {
+    limit: maxPending,
+    showsSummarized: options.allHeartbeats,
+  })
+  // As on the page, the key events need the space more than the pending messages do.
+  const listsPending = to === cursor && !placed.keyBands?.length
+  const showsPending = listsPending && pending.count > 0
   // Events that share a row can be in either order, and the first one may have no mark.
   const firstTops = [from, ...heights.listDrawn(from, Math.min(to, from + 4 * journal.nodes))].map(seq =>
     heights.topOf(seq),
   )
-  const top = from > 1 ? toPixels({ m }, Math.min(...firstTops) - LINE_OVERHANG) : 0
-  const bottom = showsPending
-    ? nowLineY({ heights, cursor, m }) + pendingHeight(pending, m)
-    : toPixels({ m }, heights.bottomOf(to) + LINE_OVERHANG)
   return {
-    journal,
-    heights,
-    cursor,
-    top,
-    bottom,
-    m,
+    ...placed,
+    top: from > 1 ? toPixels({ m }, Math.min(...firstTops) - LINE_OVERHANG) : 0,
+    bottom: showsPending ? nowLineY(placed) + pendingHeight(pending, m) : end,
     pending: showsPending ? pending : { ...pending, targets: [], summary: null },
     events: { from, to },
     startState: journal.at(Math.max(from - 1, findLastStart(journal, to))),
     state: journal.at(to),
     showsPending,
+  }
+}
+
+/**
+ * @param {Journal} journal @param {PictureOptions} options @param {number} width
+ * @param {number} [maxPending]  The number of pending messages to list, if it is not the usual one.
+ */
+export const selectExcerpt = (journal, options, width, maxPending) =>
+  cutExcerpt(placeEvents(journal, options, width), options, maxPending)
+
+/**
+ * Selects the same span of two runs' common time axis. It has the events that either side asks for. A side that has only
+ * a `maxHeight` follows the other.
+ * @param {import('./side-by-side-picture.js').Side[]} sides @param {number} width  The width of each diagram.
+ * @returns {Excerpt[]}
+ */
+export function selectAlignedExcerpts(sides, width) {
+  const own = sides.map(({ run, options }) => placeEvents(run.journal, options, width))
+  const heights = alignHeights(
+    sides.map(({ run }) => run),
+    own.map(placed => placed.heights),
+  )
+  const aligned = own.map((placed, i) => ({ ...placed, heights: heights[i] }))
+  const minNowY = Math.max(...aligned.map(nowLineY))
+  const span = findCommonSpan(aligned, sides, minNowY)
+  const excerpts = aligned.map(placed => {
+    const from = findFirstEventBelow(placed, span.top)
+    const to = span.reachesCursor ? placed.cursor : placed.heights.findEventAt(toHeight(placed, span.bottom))
+    const excerpt = cutExcerpt({ ...placed, minNowY }, { from, to }, MAX_COMPARED_PENDING)
+    // A side in which nothing happens during the span has its last event far above it.
+    const isIdle = toPixels(placed, placed.heights.yOf(from)) < span.top
+    return isIdle ? { ...excerpt, top: span.top, startState: excerpt.state } : excerpt
+  })
+  const top = Math.min(span.top, ...excerpts.map(excerpt => excerpt.top))
+  const hasPending = excerpts.some(({ showsPending }) => showsPending)
+  const bottom = Math.max(...excerpts.map(excerpt => excerpt.bottom))
+  return excerpts.map(excerpt => ({ ...excerpt, top, bottom, showsPending: hasPending && span.reachesCursor }))
+}
+
+/** @param {PlacedEvents[]} aligned @param {{options: PictureOptions}[]} sides @param {number} nowY */
+function findCommonSpan(aligned, sides, nowY) {
+  const asked = aligned.flatMap((placed, i) => (sides[i].options.maxHeight ? [] : cutExcerpt(placed, sides[i].options)))
+  const { maxHeight = 0, changedAt = 0 } = sides[0].options
+  const top = asked.length > 0 ? Math.min(...asked.map(excerpt => excerpt.top)) : Math.max(0, nowY - maxHeight)
+  const bottom = Math.max(...asked.map(({ heights, m, events }) => toPixels({ m }, heights.bottomOf(events.to))))
+  const reachesCursor = asked.every(({ events, cursor }) => events.to === cursor)
+  if (!changedAt) return { top, bottom, reachesCursor }
+  const changeTop = cutExcerpt(aligned[0], { from: changedAt }).top
+  return {
+    top: top - changeTop <= MAX_GROWTH ? Math.min(top, changeTop) : top,
+    bottom,
+    reachesCursor: reachesCursor || nowY - bottom <= MAX_GROWTH,
   }
 }
 
@@ -99,15 +198,16 @@ export function validateExcerpt({ heights, events }) {
   const { length } = heights.listDrawn(events.from, events.to)
   if (length <= MAX_MARKS) return
   throw new RangeError(
-    `the image would show ${length} events, but the limit is ${MAX_MARKS}; choose a section or a shorter range`,
+    `the image would show ${length} events, but the limit is ${MAX_MARKS}; export only a part of the run`,
   )
 }
 
-/** Describes the excerpt's section and event range, or returns '' if it is the whole run. @param {Excerpt} excerpt */
+/** Describes the excerpt's section, event range and filter, or returns '' if it is the whole run. @param {Excerpt} excerpt */
 export function describeExcerpt({ journal, heights, events: { from, to } }) {
   const section = heights.index.sectionAt(from)
   const parts =
     section && section.seq < from ? [`Section ${section.number}: ${journal.event(section.seq).text ?? ''}`] : []
   if (from > 1 || to < journal.length) parts.push(`events ${from} to ${to} of ${journal.length}`)
+  if (heights.index.filter) parts.push(`filter: ${describeFilter(heights.index.filter)}`)
   return parts.join(' · ')
 }

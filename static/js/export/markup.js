@@ -2,7 +2,7 @@
  * Builds a plain element tree and serializes it as standalone SVG. All text is escaped, so user input can never
  * become markup.
  *
- * @typedef {{name: string, attributes: Record<string, string | number>, children: (SvgNode | string)[]}} SvgNode
+ * @typedef {{name: string, classes?: string[], attributes: Record<string, string | number>, children: (SvgNode | string)[]}} SvgNode
  */
 
 /**
@@ -14,6 +14,7 @@ const isExportedAttribute = key => key !== 'class' && !key.startsWith('data-')
 /** @type {import('../diagram/draw-shapes.js').ElementFactory<SvgNode>} */
 export const element = (name, attributes = {}, ...children) => ({
   name,
+  classes: String(attributes.class ?? '').split(' '),
   attributes: Object.fromEntries(Object.entries(attributes).filter(([key]) => isExportedAttribute(key))),
   children,
 })

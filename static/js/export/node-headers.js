@@ -103,15 +103,15 @@ function drawTimerBar(fraction, width) {
 export const headersHeight = m => (HEADER_HEIGHTS[headerSize(headerWidth(m) / m.scale)] + 15) * m.scale
 
 /**
- * @param {State} state @param {Metrics} m @param {number} top
+ * @param {State} state @param {Metrics} m
  * @param {{partitioned: number[], memberStatuses: string[], timers: number[]}} context  The partitioned nodes, and each
  *   node's non-voter status and the filled part of its timer bar.
  * @returns {SvgNode[]}
  */
-export function drawHeaders(state, m, top, context) {
+export function drawHeaders(state, m, context) {
   const width = headerWidth(m)
   const headers = state.nodes.slice(1).map(n => {
-    const at = `translate(${roundToTenth(m.x(n.id) - width / 2)} ${roundToTenth(top + 7 * m.scale)})${m.scale === 1 ? '' : ` scale(${m.scale})`}`
+    const at = `translate(${roundToTenth(m.x(n.id) - width / 2)} ${roundToTenth(7 * m.scale)})${m.scale === 1 ? '' : ` scale(${m.scale})`}`
     return make(
       'g',
       { transform: at },
@@ -122,7 +122,7 @@ export function drawHeaders(state, m, top, context) {
   const clients = m.clients.flatMap(id => {
     const style = { fill: '--client', 'text-anchor': 'middle' }
     const label = clientLabel(m, id)
-    return label ? [drawText(make, label, m.x(id), top + headersHeight(m) - 22 * m.scale, 11.5 * m.scale, style)] : []
+    return label ? [drawText(make, label, m.x(id), headersHeight(m) - 22 * m.scale, 11.5 * m.scale, style)] : []
   })
   return [...clients, ...headers]
 }
@@ -131,7 +131,7 @@ export function drawHeaders(state, m, top, context) {
  * @param {NodeState} n
  * @param {number} width  The header's width at scale 1, in pixels.
  * @param {Metrics} m
- * @param {Parameters<typeof drawHeaders>[3]} context
+ * @param {Parameters<typeof drawHeaders>[2]} context
  * @returns {SvgNode[]}
  */
 function drawHeader(n, width, m, { partitioned, memberStatuses }) {

@@ -3,7 +3,6 @@ import { clamp } from '../model/clamp.js'
 import { selectExcerpt } from './excerpt.js'
 import { drawPicture } from './picture.js'
 import { parseSvgSize } from './png.js'
-import { estimateTextWidth } from './text-width.js'
 
 /** The minimum height of events that is worth starting on a partly filled page, in image pixels. */
 const MIN_EVENTS_HEIGHT = 120
@@ -24,12 +23,12 @@ export const printWidth = nodes => Math.max(720, 140 + 115 * nodes)
  */
 export function drawPages(journal, options, pageHeight, firstPageHeight, maxPages) {
   const { to, width } = options
-  const { heights, m } = selectExcerpt(journal, options, width, estimateTextWidth)
+  const { heights, m } = selectExcerpt(journal, options, width)
   /** @param {number} from @param {number} end */
   const drawRange = (from, end) => drawPicture(journal, { ...options, from, to: end, cursor: to })
   /** @param {number} from @param {number} end */
   const measureRange = (from, end) => {
-    const { top, bottom } = selectExcerpt(journal, { ...options, from, to: end, cursor: to }, width, estimateTextWidth)
+    const { top, bottom } = selectExcerpt(journal, { ...options, from, to: end, cursor: to }, width)
     return bottom - top
   }
   /** @type {{svg: string, availableHeight: number}[]} */

@@ -2,47 +2,56 @@
  * Exports a run, or part of one, as a standalone SVG image. The code does not use the DOM, so the browser and the Go
  * command line produce identical output.
  *
- * @typedef {object} PictureOptions
- * @property {import('../diagram/metrics.js').RunConfig} [config]  The run's initial configuration.
- * @property {string} [title]  The title of the scenario or run.
+ * @typedef {import('./heading.js').Heading & Partial<Omit<import('../diagram/diagram.js').DiagramModel, 'journal'>> & ImageOptions} PictureOptions
+ *   The marks are those of the page's model. Its `cursor` defaults to the last event.
+ *
+ * @typedef {object} ImageOptions
  * @property {import('./themes.js').Theme} [theme]
  * @property {number} [section]  The 1-based section to draw. It overrides `cursor`, `from` and `to`.
- * @property {number} [cursor]  The current event; later events are not drawn. It defaults to the last event.
  * @property {number} [from]  The first event to draw.
+ * @property {number} [maxHeight]  The height of the events to draw, in pixels. It overrides `from`.
  * @property {number} [to]  The last event to draw. Pending messages are drawn only if this equals the cursor.
+ * @property {number} [moment]  The event after which the cluster is drawn. The default is the last drawn event.
+ * @property {number} [divergence]  If the run is one of two, the first event at which they differ, or 0.
+ * @property {number} [changedAt]  If the run is a side of a what-if, the event that sends the changed message.
+ * @property {import('../diagram/heights.js').FoldRange[]} [expandedFolds]
+ * @property {'both'|'cluster'|'diagram'} [parts]
+ * @property {string} [caption]  The sentence below the diagram.
  * @property {number} [width]  The width, from 480 to 2400 pixels. The default depends on the number of nodes.
- * @property {boolean} [legend]
+ * @property {boolean} [legend]  Whether to explain the symbols, which a printed page has no room for.
  * @property {boolean} [allHeartbeats]  Whether to show repeating patterns, such as idle heartbeat rounds, in full instead of folding them.
  * @property {boolean} [nameMessages]  Whether to name every message and number every event.
- * @property {boolean} [conceals]  Whether a question follows the last event, so that verdicts must not give away its answer.
- * @property {import('../model/why/violation-marks.js').Violation[]} [violations]
- * @property {{lemma: string, event: number}[]} [warnings]
- * @property {import('../diagram/metrics.js').TextMeasurer} [measure]
+ *
+ * @typedef {ReturnType<typeof drawDiagram>} DrawnDiagram
  */
 import { drawScene } from '../diagram/draw-scene.js'
-import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { roundToTenth } from '../diagram/draw-shapes.js'
 import { layoutDiagram } from '../diagram/layout.js'
-import { truncateText } from '../diagram/text-fit.js'
 import { computeTimers, remainingFraction } from '../model/history/election-timers.js'
 import { pluralize } from '../model/text/names.js'
 import { nonVoterStatus } from '../model/quorum/membership.js'
-import { ClusterPicture } from './cluster-picture.js'
-import { describeLatestComparison } from './comparison-picture.js'
+import { MARGIN, drawParagraph, emptyBlock, padBlock, scaleBlock, stackBlocks, translate } from './blocks.js'
+import { drawCluster } from './cluster-picture.js'
+import { describeChosenComparison } from './comparison-picture.js'
+import { applyEmphasis } from './emphasis.js'
 import { drawHeaders, headersHeight } from './node-headers.js'
 import { describeExcerpt, selectExcerpt, validateExcerpt } from './excerpt.js'
+import { describeHeading, drawHeading, joinSentences } from './heading.js'
 import { drawLegend } from './legend.js'
+import { drawLogs } from './logs-picture.js'
 import { element as make, serializeSvg } from './markup.js'
 import { drawStoryStrip } from './story-picture.js'
 import { FONT, THEMES } from './themes.js'
-import { estimateTextWidth } from './text-width.js'
 import { drawPendingCount } from './pending-count.js'
 
 /** @import { Journal } from '../model/journal/journal.js' */
+/** @import { Block } from './blocks.js' */
+/** @import { Excerpt } from './excerpt.js' */
 /** @import { SvgNode } from './markup.js' */
 
 export const WIDTH_LIMITS = { min: 480, max: 2400 }
 
-/** @param {number} nodes @returns {number} the default image width, in pixels, which leaves space for labels */
+/** @internal @param {number} nodes @returns {number} the default image width, in pixels, which leaves space for labels */
 export const defaultWidth = nodes => Math.min(WIDTH_LIMITS.max, 340 + 190 * nodes)
 
 /**
@@ -52,13 +61,63 @@ export const defaultWidth = nodes => Math.min(WIDTH_LIMITS.max, 340 + 190 * node
  *   large.
  */
 export function drawPicture(journal, options = {}) {
-  const { width = defaultWidth(journal.nodes), measure = estimateTextWidth } = options
-  validateOptions(width, options)
-  const view = selectExcerpt(journal, options, Math.round(width), measure)
-  validateExcerpt(view)
-  const { elements, height } = drawExcerpt(view, options, new ClusterPicture(journal, options, view.m, view.events.to))
-  const description = `${describeDiagram(view)} The cluster and its logs are below the diagram.${describeLatestComparison(journal, view.events.to)}`
-  return serializePicture(elements, { width: view.m.width, height, description }, options)
+  const { width: requestedWidth = defaultWidth(journal.nodes), parts = 'both', caption = '' } = options
+  validateOptions(requestedWidth, options)
+  const excerpt = selectExcerpt(journal, options, Math.round(requestedWidth))
+  const { width, scale } = excerpt.m
+  const model = { ...options, journal, cursor: options.moment ?? excerpt.events.to }
+  const [hasDiagram, hasCluster] = [parts !== 'cluster', parts !== 'diagram']
+  if (hasDiagram) validateExcerpt(excerpt)
+  const diagrams = hasDiagram ? [drawDiagram(excerpt, options)] : []
+  const room = width / scale
+  const subject = describeSubject(excerpt, model)
+  const heading = drawHeading(options, room, listRemarks(subject, model))
+  const below = stackBlocks([
+    padBlock(drawParagraph({ text: caption }, room - 2 * MARGIN), 8),
+    hasCluster ? drawState(model, room) : emptyBlock(),
+  ])
+  const legend = options.legend && hasDiagram ? drawLegend(diagrams, width) : emptyBlock()
+  const footer = stackBlocks([scaleBlock(below, scale), legend])
+  const { elements, height } = arrangeDiagrams(scaleBlock(heading, scale), diagrams, footer, width)
+  const description = joinSentences([
+    ...describeHeading(options),
+    hasDiagram ? describeDiagram(excerpt) : '',
+    caption,
+    ...(hasCluster ? [`The nodes and their logs after event ${model.cursor}`, describeChosenComparison(model)] : []),
+  ])
+  return serializePicture(elements, { width, height, description }, options)
+}
+
+/**
+ * Draws the story so far, the ring and the logs. The key events of a violation tell the story themselves, so only the
+ * logs follow them, as on the page.
+ * @param {PictureOptions & {journal: Journal, cursor: number}} model @param {number} width @returns {Block}
+ */
+function drawState(model, width) {
+  const key = model.legend ? 'key' : 'note'
+  const followsKeyEvents = model.keyEvents?.length && model.parts !== 'cluster'
+  if (followsKeyEvents) return padBlock(drawLogs(model, width - 2 * MARGIN, 36, key), 14)
+  return stackBlocks([drawStoryStrip(model.journal, model.cursor, width), drawCluster(model, width, key)])
+}
+
+/** Says which events and which moment an image shows. @param {Excerpt} excerpt @param {PictureOptions & {cursor: number}} options */
+function describeSubject(excerpt, { parts, cursor }) {
+  if (parts === 'cluster') return `after event ${cursor} of ${excerpt.journal.length}`
+  const isClusterLater = parts !== 'diagram' && cursor > excerpt.events.to
+  return describeExcerpt(excerpt) + (isClusterLater ? ` · logs after event ${cursor}` : '')
+}
+
+/**
+ * Lists the subject of an image and the violations up to its cursor, because the diagram may be too narrow for an
+ * invariant's name. It leaves out a violation that the answer is about.
+ * @param {string} subject @param {PictureOptions & {cursor: number}} options @returns {import('./blocks.js').Paragraph[]}
+ */
+export function listRemarks(subject, { violations = [], cursor, answer }) {
+  const listed = violations.filter(({ event, invariant }) => event <= cursor && !answer?.title?.startsWith(invariant))
+  return [
+    { text: subject },
+    ...listed.map(({ invariant, event }) => ({ text: `${invariant} is violated at event ${event}`, color: '--warn' })),
+  ]
 }
 
 /** Throws a RangeError if the width or the theme is invalid. @param {number} width @param {PictureOptions} options */
@@ -72,43 +131,50 @@ export function validateOptions(width, { theme = 'light' }) {
 export const describeDiagram = ({ journal, events: { from, to } }) =>
   `A sequence diagram of ${pluralize(journal.nodes, 'node')}, events ${from} to ${to}. Time flows from top to bottom.`
 
-/** Returns the height of the title and the node headers. @param {import('./excerpt.js').Excerpt} view @param {PictureOptions} options */
-export const measureHeading = (view, options) => drawTitle(view, options).height + headersHeight(view.m)
+/** Draws the events and the node headers of an excerpt. @param {Excerpt} excerpt @param {PictureOptions} options */
+export function drawDiagram(excerpt, { config, selection, explanation, highlights }) {
+  const { journal, m, startState } = excerpt
+  const isExplained = Boolean(explanation?.size) && !excerpt.keyBands?.length
+  const scene = layoutDiagram({ ...excerpt, ...(isExplained ? { explanation } : { highlights }) })
+  const layers = drawScene(make, scene, m, {
+    selected: selection?.kind === 'message' ? selection.id : 0,
+    dims: isExplained,
+    dimsArrows: Boolean(highlights?.length) && scene.arrows.some(arrow => arrow.highlighted),
+  })
+  applyEmphasis(layers)
+  const headers = drawHeaders(startState, m, {
+    timers: computeTimers(journal, startState, config).map(timer => remainingFraction(timer, startState.t)),
+    partitioned: excerpt.heights.index.partitions.at(startState.n).nodes,
+    memberStatuses: startState.nodes.map(n => nonVoterStatus(journal, startState, n)),
+  })
+  return {
+    excerpt,
+    scene,
+    headers,
+    rows: [...layers, ...(excerpt.showsPending ? drawPendingCount(scene, excerpt) : [])],
+  }
+}
 
 /**
- * Draws the title, the diagram, the cluster with its story strip, and the legend, and returns them with their total height in pixels.
- * @param {import('./excerpt.js').Excerpt} view @param {PictureOptions} options @param {ClusterPicture} [cluster]
+ * Puts diagrams of the same size side by side between two blocks.
+ * @param {Block} above @param {DrawnDiagram[]} diagrams @param {Block} below @param {number} width @returns {Block}
  */
-export function drawExcerpt(view, options, cluster) {
-  const { journal, m, showsPending } = view
-  const scene = layoutDiagram(view)
-  const header = drawTitle(view, options)
-  const top = header.height + headersHeight(m)
-  const bottom = top + view.bottom - view.top
-  const story = cluster ? drawStoryStrip(journal, view.events.to, m, bottom) : { elements: [], height: 0 }
-  const clusterBottom = bottom + story.height + (cluster?.height ?? 0)
-  const legend = options.legend ? drawLegend(scene, journal, view.state, m, clusterBottom) : { elements: [], height: 0 }
-  const height = Math.ceil(clusterBottom + legend.height)
-  const { startState } = view
-  const headerContext = {
-    timers: computeTimers(journal, startState, options.config).map(timer => remainingFraction(timer, startState.t)),
-    partitioned: view.heights.index.partitions.at(startState.n).nodes,
-    memberStatuses: startState.nodes.map(n => nonVoterStatus(journal, startState, n)),
+export function arrangeDiagrams(above, diagrams, below, width) {
+  if (diagrams.length === 0) {
+    const { elements, height } = stackBlocks([above, below])
+    return { elements, height: Math.ceil(height) }
   }
+  const [{ excerpt }] = diagrams
+  const top = above.height + headersHeight(excerpt.m)
+  const bottom = top + excerpt.bottom - excerpt.top
+  const height = Math.ceil(bottom + below.height)
   const elements = [
-    make(
-      'g',
-      { transform: `translate(0 ${roundToTenth(top - view.top)})` },
-      ...drawScene(make, scene, m),
-      ...(showsPending ? drawPendingCount(scene, view) : []),
-    ),
-    drawBackgroundRect(0, header.height + headersHeight(m), m),
-    drawBackgroundRect(bottom, height - bottom, m),
-    ...story.elements,
-    ...(cluster ? [cluster.draw(bottom + story.height)] : []),
-    ...header.elements,
-    ...drawHeaders(view.startState, m, header.height, headerContext),
-    ...legend.elements,
+    ...diagrams.map(({ rows }, i) => translate(i * excerpt.m.width, top - excerpt.top, rows)),
+    drawBackgroundRect(0, top, { width }),
+    drawBackgroundRect(bottom, height - bottom, { width }),
+    ...above.elements,
+    ...diagrams.map(({ headers }, i) => translate(i * excerpt.m.width, above.height, headers)),
+    translate(0, bottom, below.elements),
   ]
   return { elements, height }
 }
@@ -142,40 +208,5 @@ export function serializePicture(elements, { width, height, description }, { tit
  * @param {number} height
  * @param {{width: number}} m
  */
-const drawBackgroundRect = (y, height, m) =>
+export const drawBackgroundRect = (y, height, m) =>
   make('rect', { x: 0, y: roundToTenth(y), width: m.width, height: roundToTenth(height), fill: '--bg' })
-
-/**
- * Draws the title, the subtitle and a list of invariant violations. The list is needed because the diagram may be too
- * narrow for an invariant's name.
- * @param {import('./excerpt.js').Excerpt} view @param {PictureOptions} options
- */
-function drawTitle(view, { title = '', violations: all = [] }) {
-  const { m, events } = view
-  const subtitle = describeExcerpt(view)
-  const violations = all.filter(({ event }) => event >= events.from && event <= events.to)
-  const maxWidth = m.width - 28
-  const [large, small] = [16 * m.scale, 12 * m.scale]
-  /** @type {SvgNode[]} */
-  const elements = []
-  let height = title || subtitle || violations.length ? 8 * m.scale : 0
-  if (title) {
-    elements.push(
-      drawText(make, truncateText(title, maxWidth, large, estimateTextWidth, 600), 14, height + large * 0.8, large, {
-        fill: '--text',
-        'font-weight': 600,
-      }),
-    )
-    height += large * 1.6
-  }
-  const lines = subtitle ? [{ text: subtitle, fill: '--muted' }] : []
-  for (const { invariant, event } of violations)
-    lines.push({ text: `${invariant} is violated at event ${event}`, fill: '--warn' })
-  for (const { text, fill } of lines) {
-    elements.push(
-      drawText(make, truncateText(text, maxWidth, small, estimateTextWidth), 14, height + small * 0.7, small, { fill }),
-    )
-    height += small * 1.6
-  }
-  return { elements, height }
-}

@@ -39,11 +39,7 @@ export async function convertToPng(svg, scale) {
       canvas.toBlob(blob =>
         blob
           ? resolve(blob)
-          : reject(
-              new Error(
-                'The browser could not create this PNG. Choose a shorter part of the run, or export SVG instead.',
-              ),
-            ),
+          : reject(new Error('The browser could not create this PNG. Export what is on screen, or use SVG.')),
       ),
     )
   } finally {

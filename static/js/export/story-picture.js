@@ -4,6 +4,7 @@ import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { VISIBLE_MOMENTS, isFault } from '../model/key-moments/key-moments.js'
 import { labelKeyMoment } from '../model/key-moments/key-moment-text.js'
 import { listStoryMoments } from '../model/key-moments/story.js'
+import { MARGIN } from './blocks.js'
 import { element as make } from './markup.js'
 import { estimateTextWidth } from './text-width.js'
 
@@ -12,7 +13,6 @@ const FONT_SIZE = 12
 const CHIP_HEIGHT = 24
 const PADDING = 10
 const GAP = 6
-const MARGIN = 14
 
 /** @param {string} label */
 const measureChip = label => estimateTextWidth(label, FONT_SIZE) + 2 * PADDING
@@ -21,11 +21,10 @@ const measureChip = label => estimateTextWidth(label, FONT_SIZE) + 2 * PADDING
  * Draws the latest key moments through event `to` that fit. The result is empty if there are none.
  * @param {import('../model/journal/journal.js').Journal} journal
  * @param {number} to
- * @param {{width: number}} m
- * @param {number} top
- * @returns {{elements: import('./markup.js').SvgNode[], height: number}}
+ * @param {number} width
+ * @returns {import('./blocks.js').Block}
  */
-export function drawStoryStrip(journal, to, { width }, top) {
+export function drawStoryStrip(journal, to, width) {
   const moments = listStoryMoments(journal, to, { limit: VISIBLE_MOMENTS + 1 })
   if (moments.length === 0) return { elements: [], height: 0 }
   const chips = moments
@@ -35,7 +34,7 @@ export function drawStoryStrip(journal, to, { width }, top) {
   const room = width - MARGIN - x - measureChip('…')
   while (chips.length > 1 && chips.reduce((sum, { label }) => sum + GAP + measureChip(label), 0) > room) chips.shift()
   if (chips.length < moments.length) chips.unshift({ label: '…', color: '--muted' })
-  const y = roundToTenth(top + GAP)
+  const y = GAP
   const middle = y + CHIP_HEIGHT / 2
   const elements = [drawText(make, TITLE, MARGIN, middle, FONT_SIZE, { fill: '--muted' })]
   for (const { label, color } of chips) {

@@ -10,7 +10,7 @@ import { errorMessage } from '../net/api.js'
 
 /** @import { WhyNotAnswer } from '../net/wire.js' */
 
-class WhyNotChecklist extends Component {
+export class WhyNotChecklist extends Component {
   static watchedKeys = stateKeys('explanation', 'cursor', 'branch', 'playing', 'connection')
 
   /** Identifies the question and the state of the latest request. */
@@ -18,6 +18,12 @@ class WhyNotChecklist extends Component {
   /** The answer, or an error message. It is null until the first response arrives. @type {WhyNotAnswer|string|null} */
   #answer = null
   #isLoading = false
+
+  /** The answer for the state at the cursor, if it has arrived. */
+  get answer() {
+    const isCurrent = !this.#isLoading && !this.state.playing
+    return isCurrent && typeof this.#answer === 'object' ? (this.#answer ?? undefined) : undefined
+  }
 
   render() {
     const { explanation, playing } = this.state

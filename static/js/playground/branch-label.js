@@ -8,6 +8,9 @@ import { h } from '../components/vdom.js'
 
 /** @import { ComparedBranch } from '../app/session/compared-runs.js' */
 
+/** The names of the runs of a fix. */
+export const FIX_NAMES = ['Without the fix', 'With the fix']
+
 /**
  * @param {ComparedBranch} run @param {ComparedBranch} other
  * @returns {{name: string, summary: string, rules: string}} `summary`, such as "Rule off", and `rules` describe the rules

@@ -6,11 +6,9 @@ import { noWrapNames } from '../components/nowrap.js'
 import { h } from '../components/vdom.js'
 import { capitalize } from '../model/text/format.js'
 import { nodeName, pluralize } from '../model/text/names.js'
+import { limitResponses } from './compared-results.js'
 
 /** @import { ShownResponse, SideVerdict } from './compared-results.js' */
-
-/** The number of responses that a side lists. These are the latest ones, and any that violates Linearizability. */
-const MAX_RESPONSES = 4
 
 /** @param {ShownResponse} shown */
 const renderResponse = ({ client, command, response, isViolated }) =>
@@ -27,8 +25,7 @@ const renderResponse = ({ client, command, response, isViolated }) =>
 
 /** @param {ShownResponse[]} responses */
 function renderResponses(responses) {
-  const shown = responses.filter(({ isViolated }, i) => isViolated || i >= responses.length - MAX_RESPONSES)
-  const omitted = responses.length - shown.length
+  const { shown, omitted } = limitResponses(responses)
   return h(
     'ul',
     { class: 'compare-responses', key: 'responses', 'aria-label': 'Responses' },

@@ -13,6 +13,9 @@ import { listClientRequests } from '../model/history/requests.js'
 /** @import { Journal } from '../model/journal/journal.js' */
 /** @import { ClientRequest } from '../model/history/requests.js' */
 
+/** The number of responses that a side lists. These are the latest ones, and any that violates Linearizability. */
+const MAX_RESPONSES = 4
+
 /** @param {ClientRequest|undefined} request */
 function describeResponse(request) {
   if (!request) return 'Not sent'
@@ -45,6 +48,12 @@ export function compareResponses(runs, cursors) {
   })
   const shown = rows.filter(([a, b]) => a.response !== b.response || a.isViolated || b.isViolated)
   return runs.map((_, side) => shown.map(row => row[side]))
+}
+
+/** Returns the responses that a side lists, and the number of the others. @param {ShownResponse[]} responses */
+export function limitResponses(responses) {
+  const shown = responses.filter(({ isViolated }, i) => isViolated || i >= responses.length - MAX_RESPONSES)
+  return { shown, omitted: responses.length - shown.length }
 }
 
 /**

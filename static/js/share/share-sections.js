@@ -317,7 +317,7 @@ function listExports(dialog) {
     {
       format: 'image',
       label: 'Image (SVG, PNG)…',
-      note: 'the whole run, a section or a 16:9 slide',
+      note: 'this view or the whole run',
       run: closeAnd(() => void openDialog('rp-image-export-dialog')),
     },
     ...EXPORT_FORMATS.map(entry => ({

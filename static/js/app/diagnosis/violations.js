@@ -24,7 +24,7 @@ const shortenStatement = text =>
   OPTIONAL_CLAUSES.reduce((text, clause) => (text.length > MAX_BAND_LENGTH ? text.replace(clause, '') : text), text)
 
 /**
- * Returns the key events of a violation in the form that the diagram draws. @internal
+ * Returns the key events of a violation in the form that the diagram draws.
  * @param {import('../../net/wire.js').ViolationExplanation} explanation
  * @returns {import('../store.js').KeyEvent[]}
  */

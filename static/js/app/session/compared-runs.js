@@ -23,19 +23,20 @@ export function getComparedBranches({ view, branch }) {
   if ([branch, other].some(({ info, journal }) => journal.length < info.length)) return null
   const ignoresTime = !runsTimers(branch.journal) && !runsTimers(other.journal)
   return [branch, other].map(side => {
-    const { info, journal } = side
     const shifts = []
-    for (let b = view.branches?.get(info.id); b; b = view.branches?.get(b.info.parent)) shifts.push(b.info.shifts ?? [])
-    return {
-      branch: side,
-      journal,
-      shifts,
-      ignoresTime,
-      violations: info.violations ?? [],
-      config: info.config ?? view.config,
-      stopReason: info.stopReason,
-    }
+    for (let b = view.branches?.get(side.info.id); b; b = view.branches?.get(b.info.parent))
+      shifts.push(b.info.shifts ?? [])
+    return { ...toComparedBranch(side, view.config), shifts, ignoresTime }
   })
+}
+
+/**
+ * Returns a branch in the form that comparisons use, without the values that align it with another one.
+ * @param {Branch} branch @param {ComparedBranch['config']} sessionConfig @returns {ComparedBranch}
+ */
+export function toComparedBranch(branch, sessionConfig) {
+  const { violations = [], config = sessionConfig, stopReason } = branch.info
+  return { branch, journal: branch.journal, shifts: [], violations, config, stopReason }
 }
 
 /** Returns the cursors of both branches. @param {Store} store @param {ComparedBranch[]} runs */

@@ -42,8 +42,10 @@ export const SHARED_VIEW_KEYS = [
 const WHY_NOT_TOPICS = ['entry', 'commit', 'apply', 'win', 'vote', 'leader', 'request']
 
 /** Returns the view of the playground, or null if another screen is open. @param {Store} store @returns {SharedView|null} */
-export function captureView({ view, state }) {
-  if (view.sessionScreen !== 'playground') return null
+export const captureView = store => (store.view.sessionScreen === 'playground' ? describeView(store) : null)
+
+/** Returns the view of any screen. @param {Store} store @returns {SharedView} */
+export function describeView({ view, state }) {
   const { viewMode, explanation, violation, clock } = view
   const isBetweenEvents = !view.playing && (clock ?? 0) > (state?.t ?? 0)
   return {
@@ -97,10 +99,7 @@ export function restoreView(app, shared) {
   const { cursor, followEnd } = store.view
   if (!store.branch) return
   const { journal } = store.branch
-  const ids = [
-    ...Array.from({ length: journal.at(journal.length).nodes.length - 1 }, (_, i) => i + 1),
-    ...clientIds(store.config.clients?.count ?? 1),
-  ]
+  const ids = listRunIds(journal, store.config)
   store.set({ filter: readFilter(shared, ids), selection: readSelection(shared, ids, journal) })
   restorePanel(app, shared, journal)
   store.set({ cursor, followEnd }) // Opening a panel can move the cursor.
@@ -111,8 +110,14 @@ export function restoreView(app, shared) {
   if (isBetweenEvents) queueMicrotask(() => store.set({ virtualNow: time, clock: time }))
 }
 
+/** Returns the IDs of a run's nodes and clients. @param {Journal} journal @param {View['config']} config */
+export const listRunIds = (journal, config) => [
+  ...Array.from({ length: journal.at(journal.length).nodes.length - 1 }, (_, i) => i + 1),
+  ...clientIds(config.clients?.count ?? 1),
+]
+
 /** @param {SharedView} shared @param {number[]} ids  The run's nodes and clients. @returns {View['filter']} */
-function readFilter({ filter }, ids) {
+export function readFilter({ filter }, ids) {
   const { node, type, term } = filter ?? {}
   const valid = {
     ...(ids.some(id => id === node) && { node }),
@@ -123,7 +128,7 @@ function readFilter({ filter }, ids) {
 }
 
 /** @param {SharedView} shared @param {number[]} ids @param {Journal} journal @returns {View['selection']} */
-function readSelection({ selection }, ids, journal) {
+export function readSelection({ selection }, ids, journal) {
   const { kind, id } = selection ?? {}
   if (!isBetween(id, 1)) return null
   if (kind === 'node') return ids.includes(id) ? { kind, id } : null
@@ -172,7 +177,7 @@ function readQuestion(question) {
  * @param {any} why @param {Journal} journal @param {number} seq
  * @returns {WhyTarget|null}
  */
-function readTarget(why, journal, seq) {
+export function readTarget(why, journal, seq) {
   const { event, commit, entry, vote, term, role, index } = why ?? {}
   if (isBetween(event, 1, journal.length)) return { event }
   const { nodes } = journal.at(seq)

@@ -1,0 +1,106 @@
+/**
+ * Exports two runs side by side, with either their diagrams on one time axis or only their logs.
+ *
+ * @typedef {object} Side
+ * @property {import('../model/comparison/alignment.js').ComparedRun} run
+ * @property {PictureOptions & {cursor: number}} options  The side's title and changed rules are its label, and its
+ *   answer follows its logs.
+ * @property {import('./blocks.js').Paragraph[]} aboveRun  The text between the label and the run.
+ * @property {import('./blocks.js').Paragraph[]} belowRun
+ */
+import { roundToTenth } from '../diagram/draw-shapes.js'
+import { clamp } from '../model/clamp.js'
+import {
+  MARGIN,
+  drawCallout,
+  drawChips,
+  drawParagraph,
+  emptyBlock,
+  padBlock,
+  stackBlocks,
+  translate,
+} from './blocks.js'
+import { selectAlignedExcerpts, validateExcerpt } from './excerpt.js'
+import { describeHeading, drawHeading, joinSentences } from './heading.js'
+import { drawLegend } from './legend.js'
+import { drawLogs } from './logs-picture.js'
+import { element as make } from './markup.js'
+import { WIDTH_LIMITS, arrangeDiagrams, drawDiagram, serializePicture, validateOptions } from './picture.js'
+
+/** @import { Block } from './blocks.js' */
+/** @import { PictureOptions } from './picture.js' */
+
+/** @param {Block[]} blocks @param {number} width  The width of each one. @returns {Block} */
+const placeSideBySide = (blocks, width) => ({
+  elements: blocks.map(({ elements }, i) => translate(i * width, 0, elements)),
+  height: Math.max(...blocks.map(({ height }) => height)),
+})
+
+/** @param {Side} side @param {number} width @returns {Block} */
+function drawLabel({ options: { title = '', changes = [] } }, width) {
+  return stackBlocks([drawParagraph({ text: title, size: 16, isBold: true }, width), drawChips(changes, width)], 4)
+}
+
+/** @param {import('./blocks.js').Paragraph[]} paragraphs @param {number} width */
+const drawParagraphs = (paragraphs, width) => stackBlocks(paragraphs.map(paragraph => drawParagraph(paragraph, width)))
+
+/** @param {Side} side */
+function describeSide({ options, aboveRun, belowRun }) {
+  return [options.title ?? '', ...describeHeading(options), ...[...aboveRun, ...belowRun].map(({ text }) => text)]
+}
+
+/**
+ * @param {Side[]} sides  The left and the right side.
+ * @param {PictureOptions} options  The heading, the theme and the total width. If `parts` is 'cluster', the image has no diagrams.
+ * @returns {string} the SVG document. It throws a RangeError if an option is invalid or the image would be too large.
+ */
+export function drawSideBySide(sides, options) {
+  const hasDiagrams = options.parts !== 'cluster'
+  const { nodes } = sides[0].run.journal
+  const { width = 2 * (hasDiagrams ? clamp(220 + 110 * nodes, 660, WIDTH_LIMITS.max / 2) : 560) } = options
+  validateOptions(width, options)
+  if (width < 2 * WIDTH_LIMITS.min)
+    throw new RangeError(`an image of two runs must be at least ${2 * WIDTH_LIMITS.min} pixels wide, not ${width}`)
+  const sideWidth = Math.floor(width / 2)
+  /** Draws one row of both sides. @param {(side: Side, width: number) => Block} draw @param {number} space */
+  const drawRow = (draw, space) =>
+    placeSideBySide(
+      sides.map(side => padBlock(draw(side, sideWidth - 2 * MARGIN), space)),
+      sideWidth,
+    )
+  const excerpts = hasDiagrams ? selectAlignedExcerpts(sides, sideWidth) : []
+  excerpts.forEach(validateExcerpt)
+  const diagrams = excerpts.map((excerpt, i) => drawDiagram(excerpt, sides[i].options))
+  const endsEarly = excerpts.some(({ events, cursor }) => events.to < cursor)
+  const heading = drawHeading(
+    options,
+    width,
+    endsEarly ? [{ text: 'The logs are from a later moment than the diagrams.' }] : [],
+  )
+  const above = stackBlocks([
+    heading,
+    emptyBlock(6),
+    drawRow(drawLabel, 3),
+    drawRow(({ aboveRun }, room) => drawParagraphs(aboveRun, room), 3),
+  ])
+  const rowHeight = hasDiagrams ? 28 : 36
+  const results = stackBlocks([
+    drawRow(({ run, options }, room) => drawLogs({ ...options, journal: run.journal }, room, rowHeight, 'key'), 10),
+    drawRow(({ belowRun }, room) => drawParagraphs(belowRun, room), 4),
+    drawRow(({ options }, room) => drawCallout(options.answer, room), 10),
+  ])
+  const legend = hasDiagrams ? drawLegend(diagrams, width) : emptyBlock()
+  const { elements, height } = arrangeDiagrams(above, diagrams, stackBlocks([results, legend]), width)
+  const [top, bottom] = [heading.height, height - legend.height].map(roundToTenth)
+  const lines = make('path', {
+    d: `M0 ${top}H${width}M${sideWidth} ${top}V${bottom}`,
+    fill: 'none',
+    stroke: '--border',
+  })
+  const description = joinSentences([
+    ...describeHeading(options),
+    `The ${hasDiagrams ? 'sequence diagrams and logs' : 'logs'} of two runs, side by side`,
+    ...sides.map((side, i) => `${i ? 'Right' : 'Left'}: ${joinSentences(describeSide(side))}`),
+  ])
+  return serializePicture([...elements, lines], { width, height, description }, options)
+}

@@ -1,0 +1,58 @@
+// Lists the rules and settings of a run that a reader of its image would not expect.
+
+import { getRuleTitle, summarizeRules } from '../app/settings/restore-rules.js'
+import { CONFIG_SETTINGS, createDraft, findProfile } from '../app/settings/settings.js'
+import { findNetworkSettings } from '../model/history/network-settings.js'
+import { listChangedRules, listDisabledRules } from '../model/rules/disabled-rules.js'
+
+/** @import { ComparedBranch } from '../app/session/compared-runs.js' */
+/** @import { ConfigSetting, SettingValue } from '../app/settings/settings.js' */
+/** @import { Chip } from '../export/blocks.js' */
+
+/** The settings that an image shows anyway, or that do not change how Raft behaves. */
+const OMITTED_SETTINGS = ['nodes', 'clients.count', 'seed', 'sendMode']
+
+/**
+ * Returns a chip for each rule that is changed after event `seq`.
+ * @param {ComparedBranch} run @param {number} seq
+ * @param {{disabled: boolean, changed: boolean}} [concealed]  Whether to leave out the names of the safety rules that are
+ *   off, and the other changed rules, because they could answer a lesson's question.
+ * @returns {Chip[]}
+ */
+export function listRuleChips({ branch, journal, config }, seq, concealed) {
+  const state = journal.at(seq)
+  /** @param {import('../model/rules/disabled-rules.js').ChangedRule} rule */
+  const describe = rule => `${summarizeRules([rule], state.nodes.length - 1)}: ${getRuleTitle(rule.name)}`
+  const disabled = listDisabledRules(config.rules ?? {}, state).map(describe)
+  const changed = listChangedRules(config.rules ?? {}, branch.info.changedRules ?? {}, state).map(describe)
+  const warnings = concealed?.disabled && disabled.length > 0 ? ['A safety rule is off'] : disabled
+  return [
+    ...warnings.map(text => ({ text, isWarning: true })),
+    ...(concealed?.changed ? [] : changed.map(text => ({ text }))),
+  ]
+}
+
+/** @param {ConfigSetting} setting @param {SettingValue} value */
+function formatValue({ choices, switchValues, unit, scale = 100 }, value) {
+  if (choices) return choices[String(value)] ?? value
+  if (switchValues) return value === switchValues[1] ? 'on' : 'off'
+  if (typeof value === 'boolean') return value ? 'on' : 'off'
+  if (unit === '%') return `${(Number(value) * 100) / scale}%`
+  const text = Array.isArray(value) ? [...new Set(value)].join('–') : value
+  return unit ? `${text} ${unit}` : text
+}
+
+/**
+ * Returns a chip for the profile and for each setting that does not have its default value after event `seq`.
+ * @param {ComparedBranch} run @param {number} seq @returns {Chip[]}
+ */
+export function listSettingChips({ journal, config }, seq) {
+  const { profile, values } = createDraft({ ...config, network: findNetworkSettings(journal, seq) ?? config.network })
+  const defaults = createDraft({ profile }).values
+  const settings = CONFIG_SETTINGS.filter(({ path }) => !OMITTED_SETTINGS.includes(path))
+    .filter(({ path }) => String(values[path]) !== String(defaults[path]))
+    .map(setting => ({ text: `${setting.title}: ${formatValue(setting, values[setting.path])}` }))
+  const hasRules = values.implementation === defaults.implementation
+  const hasOtherProfile = hasRules && profile !== findProfile().name
+  return hasOtherProfile ? [{ text: `Profile: ${profile}` }, ...settings] : settings
+}

@@ -1,0 +1,85 @@
+// Describes what the page shows, for an image of it.
+
+import { getComparedBranches, toComparedBranch } from '../app/session/compared-runs.js'
+import { couldRevealAnswer } from '../app/settings/restore-rules.js'
+import { describeView } from '../app/sharing/shared-view.js'
+import { getFixDisplay } from '../app/teaching/display.js'
+import { hasOpenQuestion } from '../app/teaching/questions.js'
+import { listDisabledRules } from '../model/rules/disabled-rules.js'
+
+/** @import { Store } from '../app/store.js' */
+/** @import { Diagram } from '../diagram/diagram.js' */
+/** @import { ShownView } from './view-picture.js' */
+
+/** @param {string} id @returns {import('./view-picture.js').Pane|undefined} */
+function readPane(id) {
+  const diagram = /** @type {Diagram|null} */ (document.getElementById(id))
+  return diagram ? { ...diagram.visibleEvents, expandedFolds: diagram.expandedFolds } : undefined
+}
+
+/**
+ * Returns the run as far as the player or a presentation shows it, so that an image gives away no answer.
+ * @param {ShownView} shown @returns {ShownView}
+ */
+function limitToStage(shown) {
+  const model = /** @type {Diagram|null} */ (document.querySelector('#diagram, #stage, #cluster'))?.model
+  const [run] = shown.runs
+  const viewMode = shown.panes?.[0] ? 'both' : 'cluster'
+  if (!model) return { ...shown, view: { viewMode }, runs: [{ ...run, journal: run.journal.prefix(shown.cursor) }] }
+  const { journal, cursor, violations = [], show, highlights, lessonKey, conceals, narratesCommits } = model
+  const { hidesSections, hidesValues, hidesUnset } = model
+  const warnings = model.warnings?.filter(({ event }) => event <= journal.length)
+  return {
+    ...shown,
+    runs: [{ ...run, journal, violations: violations.filter(({ event }) => event <= journal.length) }],
+    cursor,
+    view: { ...shown.view, viewMode, filter: undefined },
+    hasCaption: shown.hasCaption && !conceals,
+    lesson: {
+      show,
+      highlights,
+      lessonKey,
+      conceals,
+      narratesCommits,
+      hidesSections,
+      hidesValues,
+      hidesUnset,
+      warnings,
+    },
+  }
+}
+
+/** @param {Store} store @returns {ShownView|null} the view, or null until the run has loaded */
+export function readShownView(store) {
+  const { view, branch, state, config } = store
+  if (!branch || !state) return null
+  /** @type {ShownView} */
+  const shown = {
+    runs: [toComparedBranch(branch, view.config)],
+    cursor: Math.min(view.cursor, store.length),
+    view: describeView(store),
+    title: store.title,
+    note: view.heading?.note,
+    panes: ['diagram', 'compared-diagram'].map(readPane),
+    explanations: view.violation?.explanation ? [view.violation.explanation] : [],
+    checklist: /** @type {import('../inspector/why-not.js').WhyNotChecklist|null} */ (
+      document.querySelector('rp-why-not')
+    )?.answer,
+    keyEvents: view.keyEvents,
+    hasCaption: view.captions !== 'off',
+    concealedRules: {
+      disabled: couldRevealAnswer(listDisabledRules(config.rules ?? {}, state), view),
+      changed: !branch.info.config && hasOpenQuestion(view),
+    },
+  }
+  const comparison = /** @type {import('../playground/comparison.js').Comparison|null} */ (
+    document.querySelector('rp-comparison')
+  )
+  const moment = comparison?.shownMoment
+  // A comparison names its rules even while a question is open.
+  if (store.isComparing) return getComparedBranches(store) && { ...shown, ...moment, concealedRules: undefined }
+  if (moment)
+    return { ...shown, ...moment, isFix: true, view: { comparesLogs: true }, lesson: getFixDisplay(view.scenario) }
+  const isPlayground = view.sessionScreen === 'playground' && !view.presenting
+  return isPlayground ? shown : limitToStage(shown)
+}

@@ -1,0 +1,73 @@
+// Finds what an image of one run marks and answers, from the view that a link would share.
+
+import { listKeyEvents } from '../app/diagnosis/violations.js'
+import { readFilter, readSelection, readTarget, listRunIds } from '../app/sharing/shared-view.js'
+import { captionAt } from '../model/captions/captions.js'
+import { INVARIANTS } from '../model/schema/schema-rules.js'
+import { explainCause } from '../model/why/causes.js'
+import { phraseWhyQuestion } from '../model/why/why-question.js'
+
+/** @import { Callout } from '../export/blocks.js' */
+/** @import { PictureOptions } from '../export/picture.js' */
+/** @import { ShownView } from './view-picture.js' */
+
+/** Returns the filter and the selection. @param {ShownView} shown @returns {PictureOptions} */
+export function readMarks({ runs: [{ journal, config }], view, lesson }) {
+  const ids = listRunIds(journal, config)
+  const selection = readSelection(view, ids, journal)
+  const inspects = view.panel === 'inspector'
+  // The playground's ring outlines only the quorums of the selected node. An answer needs those that decide it.
+  const isPlainPlayground = view.panel && view.panel !== 'why' && !lesson
+  const node = selection?.kind === 'node' ? selection.id : 0
+  return {
+    quorumSelection: isPlainPlayground ? { node, entry: null } : undefined,
+    filter: readFilter(view, ids),
+    selection,
+    showsProgress: inspects,
+    focusedMessage: inspects && selection?.kind === 'message' ? selection.id : 0,
+  }
+}
+
+/** @param {ShownView} shown @returns {PictureOptions} */
+function readViolation({ view, explanations = [], keyEvents }) {
+  const explanation = explanations.find(({ invariant }) => invariant === view.invariant)
+  if (!explanation) return { keyEvents }
+  const { invariant, evidence, cause } = explanation
+  const sentences = [
+    INVARIANTS.find(({ name }) => name === invariant)?.statement ?? '',
+    `Evidence: ${evidence.map(({ text }) => text).join(' ')}`,
+    `${cause.kind === 'unknown' ? 'Root cause unknown' : 'Root cause'}: ${cause.summary}`,
+  ]
+  return {
+    answer: { title: `${invariant} is violated`, sentences, tone: 'bad' },
+    keyEvents: view.showsAllEvents ? null : (keyEvents ?? listKeyEvents(explanation)),
+  }
+}
+
+/** @param {import('../net/wire.js').WhyNotAnswer} checklist @returns {Callout} */
+function summarizeChecklist({ title, fact = '', obstacle, cause = [], reasons = [] }) {
+  return { title, sentences: [obstacle ? [`${obstacle}.`, ...cause, ...reasons].join(' ') : fact] }
+}
+
+/** @param {ShownView} shown @returns {PictureOptions} */
+function readQuestion({ runs: [{ journal }], view: { why, askedAt = 0 }, checklist }) {
+  // Highlighting the causes would dim the events that the checklist is about.
+  if (checklist) return { answer: summarizeChecklist(checklist) }
+  const isInRun = Number.isInteger(askedAt) && askedAt >= 1 && askedAt <= journal.length
+  const target = isInRun && readTarget(why, journal, askedAt)
+  if (!target) return {}
+  const { reason, events } = explainCause(journal, target, { upTo: askedAt })
+  if (!reason) return {}
+  const title = phraseWhyQuestion(journal.at(askedAt), target)
+  return { answer: { title, sentences: [reason] }, explanation: new Set(events) }
+}
+
+/** Returns the answer in the open panel, and the events that it highlights. @param {ShownView} shown @returns {PictureOptions} */
+export function readAnswer(shown) {
+  const { panel } = shown.view
+  if (panel === 'violation') return readViolation(shown)
+  return panel === 'why' ? readQuestion(shown) : {}
+}
+
+/** Returns the sentence about the latest notable event, or ''. @param {ShownView} shown */
+export const readCaption = ({ runs: [{ journal }], cursor }) => captionAt(journal, cursor)?.text ?? ''

@@ -1,0 +1,227 @@
+/**
+ * Draws the image of a view. The image dialog describes the page with the same values that a link holds, so the command
+ * line draws the same image from the link. This module and its imports must not use the DOM.
+ *
+ * @typedef {object} ShownView
+ * @property {ComparedBranch[]} runs  The current branch, followed by the branch beside it, if any.
+ * @property {number} cursor
+ * @property {number[]} [cursors]  The cursors of both branches, if the user has chosen one of their common moments.
+ * @property {import('../app/sharing/shared-view.js').SharedView} view  It is untrusted.
+ * @property {string} [title]
+ * @property {string} [note]
+ * @property {(Pane|undefined)[]} [panes]  What each branch's diagram shows. A link does not say, so by default the image
+ *   has one screen of events that ends at the cursor.
+ * @property {import('../net/wire.js').ViolationExplanation[]} [explanations]  They include that of the view's invariant.
+ * @property {import('../net/wire.js').WhyNotAnswer} [checklist]  The answer to the view's `whyNot`.
+ * @property {PictureOptions['keyEvents']} [keyEvents]  They replace the key events of the violation.
+ * @property {boolean} [hasCaption]
+ * @property {boolean} [isFix]  Whether the runs are those of a lesson's fix.
+ * @property {PictureOptions} [lesson]  What the current step of a lesson shows, highlights and conceals.
+ * @property {Parameters<typeof listRuleChips>[2]} [concealedRules]
+ *
+ * @typedef {Pick<PictureOptions, 'from'|'to'|'expandedFolds'>} Pane
+ * @typedef {Pick<PictureOptions, 'theme'|'width'|'allHeartbeats'|'nameMessages'>} Style
+ */
+import { getViewMode } from '../app/sharing/shared-view.js'
+import { TONE_COLORS } from '../export/blocks.js'
+import { drawPicture } from '../export/picture.js'
+import { drawSideBySide } from '../export/side-by-side-picture.js'
+import { alignCursor } from '../model/comparison/alignment.js'
+import { compareOutcomes } from '../model/comparison/outcome.js'
+import { capitalize } from '../model/text/format.js'
+import { nodeName, pluralize } from '../model/text/names.js'
+import { FIX_NAMES, describeComparedBranch } from '../playground/branch-label.js'
+import { compareResponses, judgeSides, limitResponses } from '../playground/compared-results.js'
+import { findMomentAt, getComparedStory } from '../playground/compared-story.js'
+import { describeWhatIf, findWhatIf, listWhatIfHeadings } from '../playground/shown-what-if.js'
+import { listRuleChips, listSettingChips } from './changed-settings.js'
+import { readAnswer, readCaption, readMarks } from './view-marks.js'
+
+/** @import { ComparedBranch } from '../app/session/compared-runs.js' */
+/** @import { Paragraph } from '../export/blocks.js' */
+/** @import { PictureOptions } from '../export/picture.js' */
+/** @import { Side } from '../export/side-by-side-picture.js' */
+
+/** The height of the events that stand for one screen, in pixels. */
+const SCREEN_HEIGHT = 440
+
+/** Returns the view that has every event of the runs in `shown`. @param {ShownView} shown @returns {ShownView} */
+export function expandToWholeRun(shown) {
+  const { runs, view, panes } = shown
+  const cursors = runs.map(({ journal }) => journal.length)
+  const viewMode = view.viewMode === 'cluster' ? undefined : view.viewMode
+  return {
+    ...shown,
+    cursor: cursors[0],
+    cursors,
+    view: { ...view, viewMode, comparesLogs: false, showsAllEvents: true },
+    panes: cursors.map((to, side) => ({ ...panes?.[side], from: 1, to })),
+    // A checklist is about the state at the cursor.
+    checklist: shown.cursor === cursors[0] ? shown.checklist : undefined,
+    keyEvents: null,
+    hasCaption: false,
+  }
+}
+
+/** @param {ShownView} shown @param {number} side @param {number} cursor @returns {PictureOptions & {cursor: number}} */
+function describeRun({ runs, panes, lesson }, side, cursor) {
+  const { branch, config, violations } = runs[side]
+  const range = panes?.[side] ?? { maxHeight: SCREEN_HEIGHT }
+  return { config, violations, warnings: branch.info.warnings, cursor, moment: cursor, ...range, ...lesson }
+}
+
+/** Returns the options that draw the current branch alone. @param {ShownView} shown @returns {PictureOptions} */
+export function describeSingleRun(shown) {
+  const { runs, cursor, title, note, view, concealedRules } = shown
+  const answer = readAnswer(shown)
+  const hasCaption = shown.hasCaption && !answer.answer
+  return {
+    ...describeRun(shown, 0, cursor),
+    ...readMarks(shown),
+    ...answer,
+    // The key events make sense only together.
+    ...(answer.keyEvents?.length ? { from: 1, to: cursor, maxHeight: undefined } : {}),
+    title,
+    note,
+    changes: [...listRuleChips(runs[0], cursor, concealedRules), ...listSettingChips(runs[0], cursor)],
+    caption: hasCaption ? readCaption(shown) : '',
+    parts: getViewMode(view),
+    legend: true,
+  }
+}
+
+/** @param {ShownView} shown @param {boolean} comparesLogs @returns {number[]} */
+function findCursors({ runs, cursor, cursors, view: { time } }, comparesLogs) {
+  const moment = comparesLogs ? findMomentAt(getComparedStory(runs), cursor) : undefined
+  const now = typeof time === 'number' ? time : 0
+  return cursors ?? moment?.cursors ?? [cursor, alignCursor(runs[0], cursor, runs[1], now)]
+}
+
+/** @param {ComparedBranch[]} runs @param {number} side @returns {Paragraph} */
+function describeFirstDifference(runs, side) {
+  const difference = getComparedStory(runs).differences[side]
+  return { text: difference ? `First difference: ${difference.text}` : '', size: 13, color: '--muted' }
+}
+
+/** @param {import('../model/comparison/outcome.js').Verdict} verdict @returns {Paragraph} */
+function describeVerdict({ command, text, tone }) {
+  return { text: command ? `“${command}” ${text}` : text, size: 15, isBold: true, color: TONE_COLORS[tone ?? ''] }
+}
+
+/** @param {import('../playground/compared-results.js').ShownResponse[]} responses @returns {Paragraph[]} */
+function describeResponses(responses) {
+  const { shown, omitted } = limitResponses(responses)
+  return [
+    { text: omitted ? `Not shown: ${pluralize(omitted, 'earlier request')}` : '', color: '--muted' },
+    ...shown.map(({ client, command, response, isViolated }) => ({
+      text: `${capitalize(nodeName(client))}: ${command} → ${response}`,
+      color: isViolated ? '--warn' : '--text',
+    })),
+  ]
+}
+
+/** Adds the responses and the verdicts of a comparison of logs. @param {Side[]} sides @param {ComparedBranch[]} runs @returns {Side[]} */
+function addLogResults(sides, runs) {
+  const cursors = sides.map(({ options }) => options.cursor)
+  const [responses, verdicts] = [compareResponses(runs, cursors), judgeSides(runs, cursors)]
+  return sides.map((side, i) => {
+    const { title, detail, tone } = verdicts[i]
+    const answer = { title, sentences: [detail, runs[i].stopReason ?? ''], tone }
+    return {
+      ...side,
+      options: { ...side.options, answer },
+      aboveRun: [describeFirstDifference(runs, i)],
+      belowRun: describeResponses(responses[i]),
+    }
+  })
+}
+
+/** Adds the verdicts above the diagrams. @param {Side[]} sides @param {ComparedBranch[]} runs @returns {Side[]} */
+function addVerdicts(sides, runs) {
+  const { verdicts, logIndex } = compareOutcomes(runs)
+  return sides.map((side, i) => {
+    const { nodes } = runs[i].journal.at(side.options.cursor)
+    const highlightedEntries = logIndex ? nodes.slice(1).map(({ id }) => ({ node: id, index: logIndex })) : []
+    return {
+      ...side,
+      options: { ...side.options, highlightedEntries },
+      aboveRun: [
+        describeVerdict(verdicts[i]),
+        describeFirstDifference(runs, i),
+        { text: runs[i].stopReason ?? '', size: 13 },
+      ],
+    }
+  })
+}
+
+/** Names the sides of a what-if, and points out its change. @param {Side[]} sides @param {import('../playground/shown-what-if.js').ShownWhatIf} whatIf */
+function markWhatIf(sides, whatIf) {
+  const headings = listWhatIfHeadings(whatIf)
+  const { changed, messages } = whatIf
+  const selection = messages.length === 1 ? { kind: /** @type {const} */ ('message'), id: messages[0] } : null
+  return sides.map(side => {
+    const title = headings[Number(side.run === changed)]
+    const options = { ...side.options, title, selection: side.options.selection ?? selection }
+    return { ...side, options: { ...options, changedAt: changed.journal.message(messages[0]).created } }
+  })
+}
+
+/** Returns each run with its name and with the changes that the other run lacks. @param {ShownView} shown @param {number[]} cursors */
+function listSides(shown, cursors) {
+  const { runs, isFix, concealedRules } = shown
+  const { filter, selection } = readMarks(shown)
+  const chips = runs.map((run, i) => [
+    ...listRuleChips(run, cursors[i], isFix ? undefined : concealedRules),
+    ...listSettingChips(run, cursors[i]),
+  ])
+  const common = chips[0].filter(({ text }) => chips[1].some(other => other.text === text))
+  /** @type {Side[]} */
+  const sides = runs.map((run, i) => {
+    const changes = chips[i].filter(({ text }) => !common.some(other => other.text === text))
+    const name = isFix ? FIX_NAMES[i] : describeComparedBranch(run, runs[1 - i]).name
+    const options = {
+      ...describeRun(shown, i, cursors[i]),
+      title: name || (changes.length > 0 ? '' : run.branch.info.name),
+      changes,
+      filter,
+      // The same number is another event or message in the other branch.
+      selection: i === 0 ? selection : null,
+      divergence: getComparedStory(runs).differences[i]?.seq ?? 0,
+      highlightedEntries: shown.lesson?.highlights?.some(({ index }) => index) ? null : [],
+    }
+    return { run, options, aboveRun: [], belowRun: [] }
+  })
+  return { sides, common }
+}
+
+/** @param {ShownView} shown @param {Style} style */
+function drawComparison(shown, style) {
+  const { runs, title, note } = shown
+  const comparesLogs = shown.view.comparesLogs === true
+  const whatIf = comparesLogs ? null : findWhatIf(runs)
+  const listed = listSides(shown, findCursors(shown, comparesLogs))
+  let sides = listed.sides.map(side => ({ ...side, options: { ...style, ...side.options } }))
+  // The verdict of a what-if covers everything but a violation or a failure.
+  const showsVerdicts = !whatIf || compareOutcomes(runs).verdicts.some(({ tone }) => tone === 'bad')
+  if (comparesLogs) sides = addLogResults(sides, runs)
+  else if (showsVerdicts) sides = addVerdicts(sides, runs)
+  if (whatIf) sides = markWhatIf(sides, whatIf)
+  const isOlderFirst = runs[0].branch.info.id < runs[1].branch.info.id
+  return drawSideBySide(isOlderFirst ? sides : sides.toReversed(), {
+    ...style,
+    title,
+    note,
+    changes: listed.common,
+    answer: whatIf ? { title: describeWhatIf(whatIf), sentences: [] } : undefined,
+    parts: comparesLogs ? 'cluster' : 'both',
+  })
+}
+
+/**
+ * @param {ShownView} shown @param {Style} style
+ * @returns {string} the SVG document. It throws a RangeError if the style is invalid or the image would be too large.
+ */
+export function drawView(shown, style) {
+  if (shown.runs.length > 1) return drawComparison(shown, style)
+  return drawPicture(shown.runs[0].journal, { ...describeSingleRun(shown), ...style })
+}

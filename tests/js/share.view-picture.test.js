@@ -1,0 +1,88 @@
+// Tests that the image of a view has the view's moment, marks and answer, and both sides of a comparison.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { drawRequestedImage } from '../../static/js/share/command-line-picture.js'
+import { playScenario } from './journals.js'
+import { assertNoOverlaps, parseAndValidate } from './pictures.js'
+
+/** @import { Journal } from '../../static/js/model/journal/journal.js' */
+
+const WRITE = '{timeout: N-1}, drain, {crash: N-3}, {request: {node: N-1, command: set x 1}}, drain'
+const { journal: written } = await playScenario(`title: A write\nsteps: [${WRITE}]`)
+
+/** @param {Journal} journal @param {unknown} view @param {any} [request] */
+function draw(journal, view, request) {
+  const base = { branches: [{ id: 1, config: {} }], view: JSON.stringify(view), style: {} }
+  const elements = parseAndValidate(drawRequestedImage(journal, { ...base, ...request }).svg)
+  assertNoOverlaps(elements, JSON.stringify(view))
+  const texts = elements.filter(({ name }) => name === 'text')
+  return { elements: texts, texts: texts.map(({ text }) => text) }
+}
+
+test('an image shows the logs at the cursor, with matchIndex and nextIndex while a node’s details are open', () => {
+  const at = written.events().find(({ k }) => k === 'crash')?.n
+  const { texts } = draw(written, { panel: 'inspector', selection: { kind: 'node', id: 1 } }, { at })
+  assert.ok(texts.includes('matchIndex') && texts.includes('nextIndex'))
+  assert.ok(!texts.includes('set x 1'))
+  assert.ok(!draw(written, { panel: 'cluster' }, { at }).texts.includes('nextIndex'))
+})
+
+test('an image has the answer to "Why?", and dims the events that are not causes', () => {
+  const { texts, elements } = draw(written, { panel: 'why', why: { commit: 1, index: 2 }, askedAt: written.length })
+  assert.ok(texts.includes('Why is entry 2 committed on N-1?'))
+  /** @param {string} label */
+  const isDimmed = label =>
+    'fill-opacity' in (elements.find(({ text }) => text === label) ?? assert.fail(label)).attributes
+  assert.deepEqual([isDimmed('Crashes'), isDimmed('Commits #2')], [true, false])
+})
+
+test('an image applies the filter and names it', () => {
+  assert.ok(draw(written, {}).texts.includes('Crashes'))
+  const { texts } = draw(written, { filter: { node: 2 } })
+  assert.ok(texts.some(text => text.endsWith('filter: N-2')))
+  assert.ok(!texts.includes('Crashes'))
+})
+
+test('an image has only the enlarged part of the playground', () => {
+  const parts = ['both', 'cluster', 'diagram'].map(viewMode => {
+    const { texts } = draw(written, { viewMode })
+    return [texts.some(text => text.startsWith('Commits #2')), texts.includes('Logs')]
+  })
+  assert.deepEqual(parts, [
+    [true, true],
+    [false, true],
+    [true, false],
+  ])
+})
+
+test('the parts of a view that do not fit the run are ignored', () => {
+  const plain = draw(written, {}).texts
+  for (const view of [7, 'text', [], { selection: { kind: 'message', id: 999 }, filter: { node: 77 } }])
+    assert.deepEqual(draw(written, view).texts, plain)
+  for (const view of [
+    { panel: 'why', why: { vote: 9 }, askedAt: 1e9 },
+    { panel: 'violation', invariant: 'Mine' },
+  ])
+    assert.ok(draw(written, view).texts.includes('Commits #2'))
+})
+
+test('an image of a comparison has each run’s rules and verdict, with the older run on the left', async () => {
+  const rejoin =
+    'nodes: 5\nseed: 3\ntimers: {mode: running}\nsteps: [{wait: 700}, {isolate: N-1}, {wait: 1500}, heal, {wait: 200}]'
+  const rules = { preVote: true }
+  const older = await playScenario(`title: Rejoin\n${rejoin}`)
+  const newer = await playScenario(`title: Rejoin\nrules: ${JSON.stringify(rules)}\n${rejoin}`)
+  const branches = [
+    { id: 2, parent: 1, config: { rules }, changedRules: rules },
+    { id: 1, parent: 0, config: {} },
+  ]
+  for (const comparesLogs of [false, true]) {
+    const { elements } = draw(newer.journal, { comparesLogs }, { branches, comparedEvents: older.journal.events() })
+    /** @param {RegExp} pattern */
+    const findSides = pattern =>
+      elements.filter(({ text }) => pattern.test(text)).map(({ at }) => (at.x < 500 ? 'left' : 'right'))
+    const patterns = [/^Standard Raft/, /elected twice/, /^Rule on: Hold a pre-vote/, /stays leader/, /^Logs$/]
+    assert.deepEqual(patterns.map(findSides), [['left'], ['left'], ['right'], ['right'], ['left', 'right']])
+    assert.deepEqual(findSides(/^Client$/), comparesLogs ? [] : ['left', 'right'])
+  }
+})
