@@ -1,12 +1,13 @@
-// Checks that the editor's forms can write the conditions, mistakes, fresh positions and fixes of every built-in lesson.
+// Checks that the editor's forms can write the conditions, mistakes, fresh positions, pictures and fixes of every built-in lesson.
 
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
+import { draftDisplay, finishDisplay } from '../../static/js/editor/display-form.js'
 import { draftExpectation, joinParts } from '../../static/js/editor/expectation-form.js'
 import { fillBlanks, findTemplate } from '../../static/js/editor/sentences.js'
 import { draftStartOver, finishStartOver } from '../../static/js/editor/start-over-form.js'
 import { FINAL_TEST } from '../../static/js/model/teaching/course.js'
-import { CONDITIONS } from '../../static/js/model/schema/schema-steps.js'
+import { CONDITIONS, HIDE_ITEMS, SHOW_ITEMS } from '../../static/js/model/schema/schema-steps.js'
 import { startServer } from './server.js'
 
 const server = await startServer()
@@ -18,11 +19,26 @@ async function fetchJson(path, body) {
   return (await fetch(server.url + path, body && post)).json()
 }
 
-/** The keys that the form of a task has a field for. */
+/** The keys that the forms have a field for. */
 const FIELDS = {
+  section: ['title', 'text', 'stage', 'show', 'hide', 'highlight', 'startOver', 'steps', 'fix'],
+  fix: ['rules', 'text', 'expect', 'show', 'highlight'],
   task: ['goal', 'conditions', 'allowed', 'solution', 'hints', 'mistakes'],
   condition: ['description', 'expect', 'when', 'successMessage'],
   mistake: ['expect', 'text', 'steps', 'until'],
+}
+
+/** The keys of a section that only exported documents use. No form writes them. */
+const EXPORT_KEYS = ['uses', 'tests']
+
+/** Checks that the form writes the picture of a scenario, a section or a fix from scratch. @param {any} owner @param {typeof SHOW_ITEMS} showItems */
+function assertWritesDisplay(owner, showItems) {
+  const { show, hide, highlight } = owner
+  const draft = draftDisplay(owner)
+  /** @param {string[]|undefined} names @param {typeof SHOW_ITEMS} items */
+  const check = (names, items) => names?.filter(name => items.some(item => item.name === name))
+  const entered = { ...draft, show: check(draft.show, showItems), hide: check(draft.hide, HIDE_ITEMS), original: {} }
+  assert.deepEqual(finishDisplay(entered), { show, hide, highlight })
 }
 
 /** Chooses a sentence for each part of `expect`, fills in its blanks, and returns what the form then writes. @param {any} expect */
@@ -43,10 +59,12 @@ function rewrite(expect) {
 const cards = await fetchJson('/api/scenarios')
 
 for (const { name } of cards.filter(card => card.lessonNumber || card.name === FINAL_TEST))
-  test(`the forms can write the tasks, the fresh positions and the fix of ${name}`, async () => {
+  test(`the forms can write the tasks, the fresh positions, the pictures and the fix of ${name}`, async () => {
     const { source } = await fetchJson(`/api/scenarios/${name}`)
+    const { document } = (await fetchJson('/api/edit', { source })).outline
     /** @type {{steps: any[], fix?: any, startOver?: any}[]} */
-    const sections = (await fetchJson('/api/edit', { source })).outline.document.sections
+    const sections = document.sections
+    const fixes = sections.flatMap(({ fix }) => fix ?? [])
     const tasks = sections.flatMap(({ steps }) => steps.flatMap(step => step.task ?? []))
     assert.ok(tasks.length > 0)
     for (const start of sections.flatMap(({ startOver }) => startOver ?? [])) {
@@ -54,16 +72,21 @@ for (const { name } of cards.filter(card => card.lessonNumber || card.name === F
       assert.deepEqual(draft.other, { rules: {} }, 'the form has no field for these settings')
       assert.deepEqual(finishStartOver(draft), start)
     }
+    for (const owner of [document, ...sections]) assertWritesDisplay(owner, SHOW_ITEMS)
+    const fixItems = SHOW_ITEMS.filter(item => !item.needsRing)
+    for (const fix of fixes) assertWritesDisplay(fix, fixItems)
     const items = {
+      section: sections,
+      fix: fixes,
       task: tasks,
       condition: tasks.flatMap(task => task.conditions),
       mistake: tasks.flatMap(task => task.mistakes ?? []),
     }
-    for (const kind of /** @type {const} */ (['task', 'condition', 'mistake']))
+    for (const kind of /** @type {const} */ (['section', 'fix', 'task', 'condition', 'mistake']))
       assert.deepEqual(
-        items[kind].flatMap(Object.keys).filter(key => !FIELDS[kind].includes(key)),
+        items[kind].flatMap(Object.keys).filter(key => !FIELDS[kind].includes(key) && !EXPORT_KEYS.includes(key)),
         [],
+        `no form writes these keys of a ${kind}`,
       )
-    for (const { expect } of [...items.condition, ...items.mistake, ...sections.flatMap(({ fix }) => fix ?? [])])
-      assert.deepEqual(rewrite(expect), expect)
+    for (const { expect } of [...items.condition, ...items.mistake, ...fixes]) assert.deepEqual(rewrite(expect), expect)
   })

@@ -18,6 +18,7 @@ const makeOutline = (...sections) => ({
   description: null,
   sections: sections.map(steps => ({
     topLevel: false,
+    from: 0,
     title: null,
     text: null,
     steps: steps.map(([from, to]) => ({ text: 'drain', comment: '', from, to })),

@@ -33,6 +33,7 @@ type OutlineText struct {
 // OutlineSection is a section of an [Outline], or the top-level steps before the first section.
 type OutlineSection struct {
 	TopLevel bool          `json:"topLevel"` // true for the top-level steps, which have no title or text
+	From     int           `json:"from"`     // first line, 1-based, or 0 for the top-level steps
 	Title    *OutlineText  `json:"title"`
 	Text     *OutlineText  `json:"text"`
 	Stage    *OutlineText  `json:"stage"`
@@ -64,6 +65,7 @@ func ParseOutline(src []byte) (*Outline, error) {
 		if !p.topLevel {
 			section.Title, section.Text = d.outlineText(p.node.FindField("title")), d.outlineText(p.node.FindField("text"))
 			section.Stage = d.outlineText(p.node.FindField("stage"))
+			section.From = p.node.At.Line
 		}
 		if steps := p.node.FindField("steps"); steps != nil {
 			section.Steps = make([]OutlineStep, 0, len(steps.Value.Items))

@@ -229,9 +229,9 @@ export class Editor extends Component {
     this.form = null
     this.refresh()
     if (kind === 'fix') this.focusElement(`.outline-fix[data-section="${position?.section}"] .btn`)
-    else if (position && kind === 'startOver') this.focusTitle(position.section)
-    else if (position) this.focusStep(position)
-    else this.focusElement('.outline-challenge .btn')
+    else if (!position) this.focusElement(`.outline-${kind ?? 'challenge'} .btn`)
+    else if (kind === 'startOver' || kind === 'display') this.focusTitle(position.section)
+    else this.focusStep(position)
   }
 
   /** Focuses the first element that matches, and reports whether there is one. @param {string} selector */
@@ -271,16 +271,25 @@ export class Editor extends Component {
     return /** @type {SourceEditor|null} */ (this.querySelector('rp-source-editor'))
   }
 
+  /**
+   * Returns the name of a problem's place in the outline, and a function that moves the focus there.
+   * @param {import('../net/wire.js').Outline} outline @param {import('./problems.js').Problem} problem
+   */
+  #locate(outline, { position, section, place }) {
+    if (position) {
+      const name = `${sectionName(outline, position.section)}, step ${position.step + 1}`
+      return { place: name, show: () => this.focusStep(position) }
+    }
+    if (section >= 0) return { place: sectionName(outline, section), show: () => this.focusTitle(section) }
+    const selector = place ? `.outline-${place} .btn` : '[name=title]'
+    return { place: place === 'challenge' ? 'Challenge' : '', show: () => this.focusElement(selector) }
+  }
+
   /** Lists the errors and warnings by line for the YAML tab, and in plain words for the outline. */
   #listErrors() {
     const { errors, warnings, outline } = this.scenarioText
     if (this.tab !== 'text' && outline)
-      return (this.form ? [] : this.problems).map(({ position, place, ...problem }) => ({
-        ...problem,
-        place: position ? `${sectionName(outline, position.section)}, step ${position.step + 1}` : place && 'Challenge',
-        show: () =>
-          position ? this.focusStep(position) : this.focusElement(place ? '.outline-challenge .btn' : '[name=title]'),
-      }))
+      return (this.form ? [] : this.problems).map(problem => ({ ...problem, ...this.#locate(outline, problem) }))
     return [...errors, ...warnings].map(({ line, column, text }, i) => ({
       place: `${line}:${column}`,
       text,

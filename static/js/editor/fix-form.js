@@ -1,14 +1,15 @@
 /**
- * The editor's form for the fix of a section: the rules that it changes, its text, and what holds in its replay.
+ * The editor's form for the fix of a section: the rules that it changes, its text, what holds in its replay, and what its runs draw.
  *
  * @typedef {object} FixDraft  A fix as the form edits it.
  * @property {{name: string, value: string}[]} rules
  * @property {string} text
  * @property {import('./expectation-form.js').ExpectationDraft} expect
- * @property {object} display  The keys `show` and `highlight`, which the form keeps as they are.
+ * @property {import('./display-form.js').DisplayDraft} display
  */
 import { h } from '../components/vdom.js'
 import { RULES } from '../model/schema/schema-rules.js'
+import { draftDisplay, finishDisplay, renderFixDisplayFields } from './display-form.js'
 import { draftExpectation, finishExpectation, renderExpectationFields } from './expectation-form.js'
 
 /** @import { ScenarioFields } from './scenario-fields.js' */
@@ -19,8 +20,12 @@ const SETTINGS = { true: 'On', false: 'Off' }
 /** Converts a section's fix, which may be absent or malformed, for the form. @param {any} fix @returns {FixDraft} */
 export function draftFix(fix) {
   const rules = Object.entries(fix?.rules ?? { '': 'true' }).map(([name, value]) => ({ name, value: String(value) }))
-  const display = Object.fromEntries(Object.entries(fix ?? {}).filter(([key]) => key === 'show' || key === 'highlight'))
-  return { rules, text: fix?.text ?? '', expect: draftExpectation(fix?.expect), display }
+  return {
+    rules,
+    text: fix?.text ?? '',
+    expect: draftExpectation(fix?.expect),
+    display: draftDisplay({ ...fix, hide: undefined }),
+  }
 }
 
 /** Converts a draft to the value of a section's `fix`. @param {FixDraft} draft */
@@ -28,7 +33,7 @@ export const finishFix = ({ rules, text, expect, display }) => ({
   rules: Object.fromEntries(rules.map(({ name, value }) => [name, value])),
   text,
   expect: finishExpectation(expect),
-  ...display,
+  ...finishDisplay(display),
 })
 
 /** @param {ScenarioFields} fields @param {FixDraft} draft */
@@ -38,6 +43,7 @@ export function renderFixFields(fields, draft) {
     renderRuleChanges(fields, draft.rules, 'Setting in the replay', 1),
     fields.text('What the fix changes', draft, 'text'),
     renderExpectationFields(fields, 'What holds only with the fix', draft.expect),
+    renderFixDisplayFields(fields, draft.display),
   ]
 }
 

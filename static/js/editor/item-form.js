@@ -1,8 +1,9 @@
-// The form that adds or changes one item of a scenario: a step, a question, a task, a fresh position, the fix or the challenge.
-// It takes the place of the outline, and saves the item only if the item works in the run.
+// The form that adds or changes one item of a scenario: a step, a question, a task, a fresh position, a picture, the fix or the
+// challenge. It takes the place of the outline, and saves the item only if the item works in the run.
 
 import { h } from '../components/vdom.js'
-import { getSection, getStep, spliceSteps } from './document.js'
+import { draftDisplay, finishDisplay, renderScenarioDisplayFields, renderSectionDisplayFields } from './display-form.js'
+import { getSection, getStep, listOf, spliceSteps } from './document.js'
 import { draftFix, finishFix, renderFixFields } from './fix-form.js'
 import { stepKey } from './outline.js'
 import { listProblems } from './problems.js'
@@ -20,9 +21,9 @@ import { finishTask, prepareTask, renderTaskFields } from './task-form.js'
  * The state of the open form. It is plain data, so that it can be stored while the author records a solution.
  * @typedef {object} ItemForm
  * @property {keyof typeof NAMES} kind
- * @property {StepPosition|null} position  The item's position, or null for the challenge. A fix follows its section's last step.
+ * @property {StepPosition|null} position  The item's position, or null for the challenge and the scenario's picture. A fix follows its section's last step.
  * @property {boolean} isNew
- * @property {any} value  The question, task, challenge or draft of a fix or a fresh position, or the step itself.
+ * @property {any} value  The question, task, challenge or draft of a fix, a fresh position or a picture, or the step itself.
  * @property {number} [recordedMistake]  The index of the task's mistake whose steps were recorded last. It is unset for the solution.
  * @property {boolean} [showsErrors]
  * @property {string} [problem]  Why the item could not be saved.
@@ -33,6 +34,7 @@ const NAMES = {
   question: 'question',
   task: 'task',
   startOver: 'starting position',
+  display: 'picture',
   fix: 'fix',
   challenge: 'challenge',
 }
@@ -71,6 +73,24 @@ export function editStartOver(editor, section) {
   editor.showForm({ kind: 'startOver', position: { section, step: 0 }, isNew: startOver === undefined, value })
 }
 
+/** Opens the form for what the player draws in a section, or in the whole scenario. @param {Editor} editor @param {number} [section] */
+export function editDisplay(editor, section) {
+  const doc = editor.scenarioText.outline?.document
+  const owner = section === undefined ? doc : getSection(doc, section)
+  // The preview shows the first question or task, because the highlights are checked there.
+  const steps = listOf(owner?.steps)
+  const stop = steps.findIndex(step => step?.question || step?.task)
+  const position = section === undefined ? null : { section, step: stop < 0 ? steps.length : stop }
+  editor.showForm({ kind: 'display', position, isNew: false, value: draftDisplay(owner) }, '.item-form input')
+}
+
+/** @param {Editor} editor @param {ScenarioFields} fields @param {ItemForm} form */
+function renderDisplayFields({ scenarioText }, fields, { position, value }) {
+  if (!position) return renderScenarioDisplayFields(fields, value)
+  const clients = scenarioText.findRun(position.section)?.played.config.clients?.count ?? 1
+  return renderSectionDisplayFields(fields, value, scenarioText.outline?.document ?? {}, clients)
+}
+
 /** Returns the number of nodes that a form offers. @param {Editor} editor @param {ItemForm} form @param {import('../model/journal/types.js').State} [state] */
 function countNodes({ scenarioText }, { kind, position, value }, state) {
   if (kind === 'startOver') return Number(value.nodes) || (scenarioText.preview?.journal.nodes ?? 3)
@@ -104,6 +124,7 @@ export function renderItemForm(editor, form) {
       fields.sentence('What happens', STEP_TEMPLATES, form, 'value', describeStep, ['leader', 'follower', 'down']),
     kind === 'question' && renderQuestionFields(fields, value, state),
     kind === 'startOver' && renderStartOverFields(fields, value, () => record(undefined)),
+    kind === 'display' && renderDisplayFields(editor, fields, form),
     kind === 'fix' && renderFixFields(fields, value),
     isTask && renderTaskFields(fields, value, kind === 'challenge', record, solutionProblem),
     h(
@@ -118,7 +139,8 @@ export function renderItemForm(editor, form) {
 
 /** Writes the form's item into a scenario's document. @param {any} doc @param {ItemForm} form */
 function writeItem(doc, { kind, position, isNew, value }) {
-  if (!position) doc.challenge = finishTask(value)
+  if (kind === 'display') Object.assign(position ? getSection(doc, position.section) : doc, finishDisplay(value))
+  else if (!position) doc.challenge = finishTask(value)
   else if (kind === 'fix') getSection(doc, position.section).fix = finishFix(value)
   else if (kind === 'startOver') getSection(doc, position.section).startOver = finishStartOver(value)
   else {
@@ -130,7 +152,7 @@ function writeItem(doc, { kind, position, isNew, value }) {
 /** Returns the place of the problems that concern a form's item. @param {ItemForm} form */
 function findPlace({ kind, position }) {
   if (!position || kind === 'fix') return kind
-  return kind === 'startOver' ? `startOver ${position.section}` : stepKey(position)
+  return kind === 'startOver' || kind === 'display' ? `${kind} ${position.section}` : stepKey(position)
 }
 
 /** @param {Editor} editor @param {ItemForm} form */

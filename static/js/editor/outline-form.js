@@ -6,7 +6,7 @@ import { labeledField } from '../components/labeled-field.js'
 import { icon } from '../components/icons.js'
 import { openMenu } from '../components/menu.js'
 import { findNeighbor, getSection, getStep, listOf, spliceSteps } from './document.js'
-import { addItem, editFix, editItem, editStartOver } from './item-form.js'
+import { addItem, editDisplay, editFix, editItem, editStartOver } from './item-form.js'
 import { recordSteps } from './record-steps.js'
 import { describeStep, spellOut } from './sentences.js'
 import { stepKey } from './outline.js'
@@ -40,6 +40,12 @@ export function renderOutlineForm(editor) {
         `What the scenario demonstrates. ${MARKDOWN_HINT}`,
       ),
       renderTextField(editor, 'takeaway', 'Takeaway', outline.takeaway, { do: 'takeaway' }),
+      h(
+        'div',
+        { class: 'outline-fix outline-display', key: 'display' },
+        renderButton('Choose what every picture shows…', () => editDisplay(editor), { class: 'btn small' }),
+        renderProblems(editor, 'display'),
+      ),
     ),
     outline.sections.length === 0 && renderAddSectionButton(editor, -1),
     outline.sections.map((section, number) => [
@@ -220,6 +226,7 @@ function renderSectionCard(editor, outline, section, number) {
             `What the reader should watch for. ${MARKDOWN_HINT}`,
           ),
         ],
+    renderProblems(editor, `display ${number}`),
     renderStartOver(editor, outline.document, number),
     h('p', { class: 'small muted', 'aria-hidden': 'true' }, 'Steps'),
     rows.length > 0 && h('ol', { class: 'outline-steps', 'aria-label': 'Steps', key: 'steps' }, rows),
@@ -321,6 +328,7 @@ function renderSectionMenu(editor, outline, number) {
       disabledReason: outline.sections[number + 1] ? '' : 'It is the last section',
       run: () => move(1),
     },
+    { label: 'Choose what the picture shows…', run: () => editDisplay(editor, number) },
     {
       label: 'Start over from a fresh position…',
       disabledReason: number === 0 ? 'It is the first section' : '',

@@ -1,20 +1,26 @@
 // Restates the server's errors, failures and warnings for the outline. The server's messages quote keys and steps, which
 // an author who uses only the forms has never seen.
 
-import { getSection } from './document.js'
 import { toSentence } from '../model/text/format.js'
 import { stepAtLine, stepKey } from './outline.js'
 
 /** @import { StepPosition } from './outline.js' */
 
 /**
- * @typedef {{text: string, place: string, position: StepPosition|null, isWarning: boolean}} Problem
- *   `place` is the stepKey of a step, 'fix', 'challenge', 'startOver' with its section's index, or '' for the rest of the scenario.
+ * @typedef {{text: string, place: string, section: number, position: StepPosition|null, isWarning: boolean}} Problem
+ *   `place` is the stepKey of a step, 'fix', 'challenge', 'startOver' or 'display' with its section's index, 'display' alone
+ *   for the scenario's picture, or '' for the rest of the scenario. `section` is -1 outside the sections.
  */
+
+const DISPLAY_KEYS = ['show', 'hide', 'highlight']
 
 /** Messages and their replacements. The first match applies. @type {[RegExp, string][]} */
 const REWORDINGS = [
   [/^(“.*”: [^:]*).*/, '$1.'],
+  [/^nothing to highlight.*?: (the log of .*|\S+ has not been added yet)/, 'A highlight marks nothing, because $1.'],
+  [/^nothing to highlight.*/, 'A highlight marks nothing, because no such message is pending.'],
+  [/.*which the diagram does not show.*/, 'The sequence diagram does not show what this section adds to the picture.'],
+  [/.*because every section replaces it.*/, 'These choices have no effect, because every section has its own.'],
   [/^the solution does not reach the goal: condition (“.*”).*/, 'The solution does not meet the condition $1.'],
   [
     /^the setup already reaches.*/,
@@ -74,21 +80,23 @@ function isInKey(key, lines, line) {
   const start = lines.slice(0, line).findLastIndex(source => source.replace(/^[ -]*/, '').startsWith(`${key}:`))
   if (start < 0) return false
   const indent = lines[start].indexOf(`${key}:`)
-  return lines.slice(start + 1, line).every(source => source.trim() === '' || source.search(/\S/) > indent)
+  // The dashes of a list may be in the column of its key.
+  return lines.slice(start + 1, line).every(source => source.trim() === '' || source.search(/[^ -]/) > indent)
 }
 
 /**
- * Returns the place of a line that belongs to a section's `fix` or `startOver`, or else ''.
+ * Returns the place and the section of a line that does not belong to a step.
  * @param {import('../net/wire.js').Outline|null} outline @param {string[]} lines @param {number} line
  */
-function findSectionKey(outline, lines, line) {
-  if (isInKey('fix', lines, line)) return 'fix'
-  if (!isInKey('startOver', lines, line)) return ''
-  const count = lines.slice(0, line).filter(source => /^[ -]*startOver:/.test(source)).length
-  const starting = outline?.sections.flatMap((_, i) =>
-    getSection(outline.document, i)?.startOver === undefined ? [] : i,
-  )
-  return `startOver ${starting?.[count - 1]}`
+function findPlace(outline, lines, line) {
+  const [topLevelKey] = (lines.slice(0, line).findLast(source => /^\w/.test(source)) ?? '').split(':')
+  if (topLevelKey === 'challenge') return { place: 'challenge', section: -1 }
+  if (DISPLAY_KEYS.includes(topLevelKey)) return { place: 'display', section: -1 }
+  if (topLevelKey !== 'sections' || !outline) return { place: '', section: -1 }
+  const section = outline.sections.findLastIndex(({ topLevel, from }) => !topLevel && from <= line)
+  if (isInKey('fix', lines, line)) return { place: 'fix', section }
+  if (isInKey('startOver', lines, line)) return { place: `startOver ${section}`, section }
+  return { place: DISPLAY_KEYS.some(key => isInKey(key, lines, line)) ? `display ${section}` : '', section }
 }
 
 /** @param {import('./scenario-text.js').ScenarioText} scenarioText @returns {Problem[]} */
@@ -101,12 +109,9 @@ export function listProblems({ errors, warnings, preview, text, outline, outline
   const lines = text.split('\n')
   return [...errors, ...failures, ...warnings].map(({ line, text }, i) => {
     const position = stepAtLine(outline, line)
-    const inChallenge = lines
-      .slice(0, line)
-      .findLast(source => /^\w/.test(source))
-      ?.startsWith('challenge:')
-    const otherPlace = inChallenge ? 'challenge' : findSectionKey(outline, lines, line)
-    const place = position ? stepKey(position) : otherPlace
-    return { text: rewordProblem(text), place, position, isWarning: i >= errors.length + failures.length }
+    const { place, section } = position
+      ? { place: stepKey(position), section: position.section }
+      : findPlace(outline, lines, line)
+    return { text: rewordProblem(text), place, section, position, isWarning: i >= errors.length + failures.length }
   })
 }

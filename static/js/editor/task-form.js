@@ -157,7 +157,7 @@ function renderAllowedActions(fields, allowed) {
         }),
     )
   })
-  return fields.group('Allowed actions', '', h('div', { class: 'allowed-actions' }, rows))
+  return fields.group('Allowed actions', '', h('div', { class: 'check-grid' }, rows))
 }
 
 /** @param {ScenarioFields} fields @param {any} challenge */

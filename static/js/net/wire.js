@@ -340,6 +340,7 @@
 /**
  * @typedef {object} OutlineSection
  * @property {boolean} topLevel  true if this is the untitled group of steps that precedes the first section
+ * @property {number} from  the 1-based first line, or 0 if `topLevel` is true
  * @property {EditableText|null} title
  * @property {EditableText|null} text
  * @property {EditableText|null} [stage]
