@@ -164,7 +164,11 @@ func (w *diagramBuilder) addEvent(e *trace.Event) {
 		w.addIfInFlight(e.Created[0].ID, e)
 	case trace.HoldAtLink:
 		w.addHold(e)
-	case trace.Delay, trace.Release, trace.Reorder, trace.Abandon:
+	case trace.Release:
+		if !w.endsInSection(e.Message) { // Otherwise, the message's arrow shows that it was released.
+			w.addNote(messageNote, e.Node, eventSentence(w.journal, e))
+		}
+	case trace.Delay, trace.Reorder, trace.Abandon:
 		w.addNote(messageNote, e.Node, eventSentence(w.journal, e))
 	case trace.Crash, trace.Wipe, trace.Fault, trace.AddNode, trace.Pause, trace.Resume, trace.ConfigureLink:
 		w.addNote(faultNote, e.Node, w.timedSentence(e))
@@ -238,7 +242,7 @@ func (w *diagramBuilder) addDecisionNote(e *trace.Event, before *trace.NodeState
 // If a later section of the same diagram has the message's arrow, a note stands in for it.
 func (w *diagramBuilder) addIfInFlight(id trace.MessageID, e *trace.Event) {
 	f := w.lifetimes[id]
-	if f.sent == 0 || f.ended != 0 && f.ended <= w.last {
+	if f.sent == 0 || w.endsInSection(id) {
 		return
 	}
 	if f.ended == 0 || !w.joined {
@@ -246,6 +250,12 @@ func (w *diagramBuilder) addIfInFlight(id trace.MessageID, e *trace.Event) {
 	} else if e.Kind != trace.Duplicate {
 		w.addNote(messageNote, w.journal.Message(id).From, eventSentence(w.journal, e))
 	}
+}
+
+// endsInSection reports whether a message is delivered or lost by the end of the current section.
+func (w *diagramBuilder) endsInSection(id trace.MessageID) bool {
+	ended := w.lifetimes[id].ended
+	return ended != 0 && ended <= w.last
 }
 
 // inFlightRemark follows the label of an arrow whose message is still in flight.

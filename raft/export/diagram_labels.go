@@ -74,8 +74,9 @@ func labelReason(n raft.Note) string {
 	case n.Code == raft.NoteAwaitingFlush: // With disk latency, nearly every write has this note.
 		return "Sends after the flush"
 	case kind.Flags&raft.Deviates != 0:
-		setting, _, _ := strings.Cut(n.String(), ":") // For example, "stepsDown is off".
-		return setting
+		// A diagram is often shown without its document, so it cannot use the name of a rule.
+		_, correctAction, _ := strings.Cut(n.String(), ": ") // For example, "Raft would have stepped down".
+		return strings.TrimSuffix(correctAction, ", "+kind.Section)
 	case kind.Section == "":
 		return capitalizeWord(n.String())
 	}

@@ -81,6 +81,24 @@ func TestMessageHeldOnALinkHasARemarkInsteadOfANote(t *testing.T) {
 	}
 }
 
+func TestReleaseHasANoteOnlyIfNoArrowShowsIt(t *testing.T) {
+	d := playDocument(t, sim.DefaultConfig(), sim.Action{Do: sim.Timeout, Node: 1},
+		sim.Action{Do: sim.Delay, Message: 1}, sim.Action{Do: sim.Delay, Message: 2},
+		sim.Action{Do: sim.Release, Message: 1}, sim.Action{Do: sim.Release, Message: 2}, sim.Action{Do: sim.Deliver, Message: 1})
+	got := unwrappedPlantUML(t, d)
+	assertInOrder(t, got, "to N-3 is released", "N1 -> N2 : "+firstRequestVote)
+	if strings.Contains(got, "to N-2 is released") {
+		t.Errorf("a note repeats the arrow:\n%s", got)
+	}
+}
+
+func TestDeviationIsExplainedWithoutTheNameOfItsRule(t *testing.T) {
+	config := sim.DefaultConfig()
+	config.Rules.SendsLastEntryTerm = false
+	got := unwrappedPlantUML(t, playDocument(t, config, sim.Action{Do: sim.Timeout, Node: 1}))
+	assertInOrder(t, got, "Vote: N-1 Raft would have sent the term of its last entry\n")
+}
+
 func TestElectionHasNamedFieldsAndShortNotes(t *testing.T) {
 	d := playDocument(t, sim.DefaultConfig(), sim.Action{Do: sim.Timeout, Node: 1}, drain)
 	got := mustExport(t, "puml", d, 0)
@@ -127,7 +145,6 @@ func TestDiagramShowsMessageFaults(t *testing.T) {
 		"The RequestVote from N-1 to N-2 is duplicated",
 		"The RequestVote from N-1 to N-2 is reordered",
 		"The RequestVote from N-1 to N-3 is delayed\n",
-		"The RequestVote from N-1 to N-3 is released",
 		"The RequestVote from N-1 to N-3 is delayed until",
 		"N1 ->x N3 : "+firstRequestVote+" (dropped)",
 		"note over N2 #FFDDDD : N-2 crashes",
