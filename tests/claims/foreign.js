@@ -47,7 +47,7 @@ const CHANGES = [
       f.after.commit === Number(index) && f.commits(f.after.commit) && [f.before.role, f.after.role].includes(LEADER),
   ],
   [
-    'learn that entry (\\d+) is committed',
+    'learn that its log is committed through entry (\\d+)',
     COMMIT,
     (f, [index]) => f.after.commit === Number(index) && f.commits(f.after.commit) && f.after.role !== LEADER,
   ],

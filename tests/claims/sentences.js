@@ -233,15 +233,15 @@ const CAPTION_CLAIMS = {
   },
   '{at} hears from its leader, {from}, but receives nothing new': f =>
     f.after.leader === f.m.f && f.after.commit === f.before.commit && f.after.log.lastIndex === f.before.log.lastIndex,
-  '{at} (?=recognizes|stores|learns that entry)(?:recognizes {from} as leader of term {n})?(?:, | and )?(?:stores (?:“{text}” as )?(entry \\d+|entries \\d+ \\w+ \\d+))?(?: and )?(?:learns that entry {n} is committed)?(, which (?:is|are) already committed)?':
+  '{at} (?=recognizes|stores|learns that entr)(?:recognizes {from} as leader of term {n})?(?:, | and )?(?:stores (?:“{text}” as )?(entry \\d+|entries \\d+ \\w+ \\d+))?(?: and )?(?:learns that (entry \\d+|entries \\d+ \\w+ \\d+) (?:is|are) committed)?(, which (?:is|are) already committed)?':
     (f, [term, command, range = '', commit, committed]) => {
       const [first, last] = parseRange(range)
       return (
         (!term || (f.after.leader === f.m.f && senderLed(f, term))) &&
         (!range || (f.after.log.lastIndex === last && stores(f.after, first, f.m.e.at(first - last - 1)?.[0] ?? 0))) &&
         (!command || f.m.e.at(-1)?.[2] === command.replace(/^members /, '')) &&
-        (!commit || f.commits(commit)) &&
-        (!committed || f.after.commit >= last)
+        (!commit || parseRange(commit).join() === [f.before.commit + 1, f.after.commit].join()) &&
+        (!committed || (f.after.commit >= last && f.before.commit >= first - 1))
       )
     },
   '{at} ignores {from}’s reply': f => f.e.k === 'handle' && f.unchanged,

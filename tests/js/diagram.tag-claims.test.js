@@ -19,6 +19,8 @@ const decides = ({ e }) => !['crash', 'fault', 'restart', 'wipe', 'edit'].includ
 const handles = ({ e, m }, types) => e.k === 'handle' && types.split(' ').includes(m.y)
 /** Reports whether the node rejects a request, possibly with a reply that waits for its disk. @param {Facts} f */
 const rejects = ({ e, after }) => after.writes > 0 || e.new?.some(m => messageOutcome(m) === 'rejected')
+/** @param {Facts} f @param {number} first @param {number} last */
+const advancesCommit = ({ before, after }, first, last) => before.commit + 1 === first && after.commit === last
 /** @param {Facts} f @param {string} name */
 const noted = ({ e }, name) => e.why?.some(note => note[0] === name)
 
@@ -27,14 +29,13 @@ const noted = ({ e }, name) => e.why?.some(note => note[0] === name)
  * @type {Record<string, (f: Facts, numbers: number[], text: string) => unknown>}
  */
 const CLAIMS = {
-  'Commits #%': (f, [index]) =>
-    f.after.commit === index &&
-    f.before.commit < index &&
+  'Commits #%(?:–%)?': (f, [first, last = first]) =>
+    advancesCommit(f, first, last) &&
     !handles(f, 'ae is') &&
     !['crash', 'restart', 'wipe'].includes(f.e.k) &&
     (f.before.role === LEADER || f.after.role === LEADER || noted(f, 'elected')),
-  'Learns #% is committed': (f, [index]) =>
-    f.after.commit === index && f.before.commit < index && f.after.role !== LEADER && handles(f, 'ae is'),
+  'Learns #%(?: is|–% are) committed': (f, [first, last = first]) =>
+    advancesCommit(f, first, last) && f.after.role !== LEADER && handles(f, 'ae is'),
   '(?:Stores|Appends) #%(?:–%)?(?: ◌)?': (f, [first, last = first], text) =>
     decides(f) &&
     text.startsWith('Stores') === f.after.writes <= f.before.writes &&

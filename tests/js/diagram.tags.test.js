@@ -57,7 +57,7 @@ test('truncations, appends, commits and snapshots are tagged', () => {
   const c = makeChanges({ last: 3, commit: 4 })
   assert.equal(
     tagText({ k: 'handle', c, log: [[1], [2]] }),
-    'Deletes entries after #3 | Stores #4–5 | Learns #4 is committed',
+    'Deletes entries after #3 | Stores #4–5 | Learns #1–4 are committed',
   )
   assert.equal(tagText({ k: 'handle', c: makeChanges({ snapshot: 5 }) }), 'Snapshot up to #5')
   const [added] = tagsOf({ k: 'handle', log: [[1], [3]] })

@@ -341,6 +341,12 @@ function formatShortfall(tallies) {
 const formatEntryRange = (from, to) =>
   from < to ? `entries ${from} ${to - from > 1 ? 'to' : 'and'} ${to}` : `entry ${to}`
 
+/** Says what a follower learns when its commit index advances over the entries `from` through `to`. @param {number} from @param {number} to */
+function describeCommitNews(from, to) {
+  const range = formatEntryRange(from, to)
+  return unlessHidden('commits', `${range} ${from < to ? 'are' : 'is'} committed`, `it may apply ${range}`)
+}
+
 /**
  * @param {import('../journal/types.js').Entry} [entry]
  * @returns {string} the entry's command in quotation marks, or '' for a no-op
@@ -531,18 +537,20 @@ function describeLeaderAppend({ e, journal, at, args: [index] }) {
  * @param {CaptionContext} context
  * @returns {string}
  */
-function describeFollowerAppend({ e, at, from, m }) {
+function describeFollowerAppend({ e, journal, at, from, m }) {
   const [count, last] = findNoteArgs(e, 'stored') ?? []
   const command = e.log?.length === 1 && quoteCommand(e.log[0])
   const newCommit = findNoteArgs(e, 'commit-learned') && changedValue(e, 'commit')
-  const news = unlessHidden('commits', `entry ${newCommit} is committed`, `it may apply entry ${newCommit}`)
+  const firstCommitted = journal.at(e.n - 1).nodes[e.at ?? 0].commit + 1
+  const news = newCommit && describeCommitNews(firstCommitted, newCommit)
+  const isNewsStored = newCommit && newCommit === last && firstCommitted > last - count
   const clauses = [
     changedValue(e, 'leader') === m?.f && !isHidden('roles') && `recognizes ${from} as ${leaderOfTerm(m?.t ?? 0)}`,
     count && `stores ${command ? `${command} as ` : ''}${formatEntryRange(last - count + 1, last)}`,
-    newCommit && newCommit !== last && `learns that ${news}`,
+    news && !isNewsStored && `learns that ${news}`,
   ].filter(clause => typeof clause === 'string')
   const predicate =
     formatList(clauses) || `hears from ${unlessHidden('roles', `its leader, ${from},`, from)} but receives nothing new`
-  const committed = newCommit && newCommit === last ? `, which ${count > 1 ? 'are' : 'is'} already committed` : ''
+  const committed = isNewsStored ? `, which ${count > 1 ? 'are' : 'is'} already committed` : ''
   return `${at} ${predicate}${unlessHidden('commits', committed)}.`
 }

@@ -84,11 +84,12 @@ function listEffects(e, node, commitCause) {
     [changed('last') && !changed('snapshot'), 'log', 'delete', `its entries after index ${changedValue(e, 'last')}`],
     [e.log, 'log', 'append', firstNew < lastIndex ? `entries ${firstNew} to ${lastIndex}` : `entry ${lastIndex}`],
     [commitCause === 'commits', 'commit', 'commit', `through entry ${node.commit}`],
-    [commitCause === 'learns', 'commit', 'learn', `that entry ${node.commit} is committed`],
+    [commitCause === 'learns', 'commit', 'learn', `that its log is committed through entry ${node.commit}`],
   ]
   /** @type {Effect[]} */
   const shown = effects.filter(([applies, part]) => applies && !isHiddenField(part)).map(([, ...effect]) => effect)
-  if (commitCause && isHidden('commits')) shown.push(['commit', 'learn', `that it may apply entry ${node.commit}`])
+  if (commitCause && isHidden('commits'))
+    shown.push(['commit', 'learn', `that it may apply its log through entry ${node.commit}`])
   return shown
 }
 
