@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { layoutDiagram } from '../../static/js/diagram/layout.js'
+import { labelMessage } from '../../static/js/diagram/marks.js'
+import { isReply } from '../../static/js/model/text/format.js'
 import { pickShape } from '../../static/js/diagram/picking.js'
 import { planPendingTargets } from '../../static/js/diagram/pending-targets.js'
 import { EventIndex } from '../../static/js/diagram/event-index.js'
@@ -44,7 +46,8 @@ for (const width of [PHONE, 600, LAPTOP, 1920])
 
 /**
  * Returns the event in which a message, or the original of a duplicate, left its sender. A node that sends at once does
- * so as part of the event that created the message.
+ * so as part of the event that created the message. So does one that sends a reply in the next event, and requests
+ * that leave an outbox directly after each other leave together.
  * @param {Journal} journal @param {number} id @returns {number}
  */
 function findSendingEvent(journal, id) {
@@ -54,7 +57,17 @@ function findSendingEvent(journal, id) {
   const since = journal.events(created, sent)
   const senderOnlySends = since.every(e => e.at !== message.f || ['send', 'lose', 'park'].includes(e.k))
   const isAtOnce = senderOnlySends && since.every(e => e.t === time && e.a === action && e.v === step)
-  return isAtOnce ? created : sent
+  if (isAtOnce) return created
+  if (isReply(message)) return sent === created + 1 && journal.event(sent).t === time ? created : sent
+  /** @param {import('../../static/js/model/journal/types.js').Event} e */
+  const concernsSibling = ({ k, m = 0, t }) => {
+    if (!['send', 'lose', 'park'].includes(k) || t !== journal.event(sent).t) return false
+    const other = journal.message(m)
+    const [name, otherName] = [message, other.message].map(sibling => JSON.stringify(labelMessage(sibling, {})))
+    return other.created === created && name === otherName
+  }
+  const together = since.slice(since.findLastIndex(e => !concernsSibling(e)) + 1)
+  return together.find(e => e.k === 'send')?.n ?? sent
 }
 
 test('each arrow starts on its sender’s lifeline at the event that sent it, and never at a node that is down', () => {
@@ -177,6 +190,12 @@ const listPositions = scene => [
   ...scene.sections.map(({ seq, y }) => JSON.stringify([seq, y])),
 ]
 
+/** Reports whether the event after `seq` belongs to the same step. @param {Journal} journal @param {number} seq */
+function continuesStep(journal, seq) {
+  const [e, next] = [journal.event(seq), journal.event(seq + 1)]
+  return seq < journal.length && next.a === e.a && next.v === e.v
+}
+
 test('a shape that has been drawn never moves or disappears as the run grows', () => {
   for (const { name, journal: whole, model } of runs) {
     const { m, scene: last } = layoutModel(model, LAPTOP)
@@ -184,6 +203,8 @@ test('a shape that has been drawn never moves or disappears as the run grows', (
     const journal = new Journal(whole.initialNodeCount)
     const foldState = new FoldState(new EventIndex(journal))
     for (let cursor = 1; cursor <= whole.length; cursor += 1 + (cursor >> 3)) {
+      // The simulator reports a message together with the event that sends it at once.
+      while (continuesStep(whole, cursor)) cursor++
       journal.append(whole.events(journal.length, cursor))
       const heights = foldState.update({ cursor }, m)
       const pending = planPendingTargets(foldState.index, cursor, m, {})

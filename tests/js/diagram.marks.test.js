@@ -71,6 +71,13 @@ test('only an arrow that passes a partition is faint within it', async () => {
   }
 })
 
+test('the name of a new leader’s requests stays below the reply that elected it', async () => {
+  const { scene } = await draw(ELECT, { width: 700 })
+  const tag = scene.marks.find(({ text }) => text === 'Leader, term 1') ?? assert.fail()
+  const label = scene.labels.find(({ seq }) => seq === tag.seq) ?? assert.fail()
+  assert.ok(label.x > tag.x && label.y - label.h / 2 > tag.y)
+})
+
 test('a second vote for the same candidate is tagged', async () => {
   const deliver = 'deliver: {from: N-1, to: N-2, type: RequestVote}'
   const { texts } = await draw(['timeout: N-1', deliver, 'timeout: N-1', deliver])

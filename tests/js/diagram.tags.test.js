@@ -19,6 +19,7 @@ const CONTEXT = {
   isRepairing: false,
   isContested: false,
   repeatsRequests: false,
+  continuesRound: false,
   commitTerm: 0,
 }
 

@@ -9,7 +9,7 @@ import { listPendingMessages } from '../model/messages/pending.js'
 import { isClient } from '../model/journal/types.js'
 import { MARK_HEIGHTS } from './heights.js'
 import { NOW_GAP, toPixels } from './coordinates.js'
-import { findMarkBox } from './mark-layout.js'
+import { findMarkBox, listTextBoxes } from './mark-layout.js'
 import { findStop } from './marks.js'
 import { routeAround } from './routing.js'
 
@@ -19,8 +19,11 @@ import { routeAround } from './routing.js'
 /** The number of marks at each end of an arrow that it bends around. The limit keeps the work for a long arrow constant. */
 const MAX_PASSED_MARKS = 24
 
-/** The boxes of the marks that a scene's arrows pass, by event. @type {WeakMap<Scene, Map<number, PlacedMark>>} */
-const passedMarks = new WeakMap()
+/** The height within which a message that was held gets from the cut to its receiver, in pixels at scale 1. */
+const RELEASE_DESCENT = 18
+
+/** The tags and labels that a scene's arrows pass, by event. @type {WeakMap<Scene, Map<number, ReturnType<typeof listTextBoxes>>>} */
+const passedTexts = new WeakMap()
 
 /** Adds the arrows of the messages that have ended and that cross the events `from` through `to`.
  * @param {Scene} scene @param {View} view @param {number} from @param {number} to */
@@ -73,23 +76,23 @@ function layoutEndedArrow(scene, view, id, box) {
 }
 
 /**
- * Bends a line that starts at the event `origin` around the tags through event `last`. Later tags stay clear of the line instead (see
+ * Bends a line that starts at the event `origin` around the tags and labels through event `last`. Later tags stay clear of the line instead (see
  * relay-guard.js), so that an arrow never moves once it has ended.
  * @param {Scene} scene @param {View} view @param {Point[]} points @param {number} origin @param {number} last
  */
 export function avoidTags(scene, view, points, origin, last) {
   const { heights, m } = view
   if (!m.showsText) return points
-  const boxes = passedMarks.get(scene) ?? indexMarks(scene)
-  passedMarks.set(scene, boxes)
+  const boxes = passedTexts.get(scene) ?? new Map()
+  passedTexts.set(scene, boxes)
   // The marks just before the origin can be at the same height.
   const first = heights.findEventAt(heights.yOf(origin) - MARK_HEIGHTS.tag) + 1
-  const tags = heights.listDrawnNearEnds(first, last, MAX_PASSED_MARKS).flatMap(seq => {
-    const box = boxes.get(seq) ?? findMarkBox(view, seq)
-    boxes.set(seq, box)
-    return box.shape === 'pill' && seq !== origin ? [box] : []
+  const passed = heights.listDrawnNearEnds(first, last, MAX_PASSED_MARKS).flatMap(seq => {
+    if (!boxes.has(seq)) boxes.set(seq, listTextBoxes(view, seq))
+    return seq === origin ? [] : boxes.get(seq)
   })
-  return routeAround(points, tags, m.scale)
+  const obstacles = { tags: passed.flatMap(({ tags }) => tags), labels: passed.flatMap(({ labels }) => labels) }
+  return routeAround(points, obstacles, m.scale)
 }
 
 /** @param {Scene} scene @returns {Map<number, PlacedMark>} the mark of each event */
@@ -121,7 +124,7 @@ export function describeArrow({ heights: { index } }, id, seq) {
 
 /**
  * Returns the way of a message up to the event `seq`, without its end. A message that a cut link held runs along the
- * cut until its release, because a straight line would cross the partition before it healed. If the origin has no mark,
+ * cut at least until its release, because a straight line would cross the partition before it healed. If the origin has no mark,
  * this function adds a dot to the scene.
  * @param {Scene} scene @param {View} view @param {number} id @param {number} seq @returns {Point[]}
  */
@@ -139,7 +142,9 @@ export function traceLine(scene, view, id, seq) {
   const heldY = Math.max(start.y, toPixels(view, heights.yOf(heldAt)))
   const stillHeldY = ended === seq ? toPixels(view, heights.yOf(seq)) : scene.nowY
   const releaseY = isReleased ? toPixels(view, heights.yOf(releasedAt)) : stillHeldY
-  return [start, { x, y: heldY }, { x, y: Math.max(heldY, releaseY) }]
+  // Messages that are released together leave the cut one by one, or else their lines would cover each other's marks.
+  const leavesY = ended === seq ? stillHeldY - RELEASE_DESCENT * m.stretch : releaseY
+  return [start, { x, y: heldY }, { x, y: Math.max(heldY, releaseY, leavesY) }]
 }
 
 /**

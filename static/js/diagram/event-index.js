@@ -12,6 +12,8 @@
  * @property {boolean} isContested  Whether a node other than the sender is a candidate in the message's term.
  * @property {boolean} repeatsRequests  Whether the event reacts to a message only with kinds of request that its node has
  *   already sent in such a reaction, in its current role and term.
+ * @property {boolean} continuesRound  Whether the event sends a request like the one that its node sent last, of the same
+ *   broadcast and in the same section.
  * @property {number} commitTerm  The term of the entry at the node's commit index after the event, or 0 if it is unknown.
  */
 
@@ -37,6 +39,9 @@ const LIFELINE_FIELDS = new Set(['role', 'term', 'up', 'paused'])
  */
 const UNMARKED_KINDS = new Set(['start', 'clock', 'delay', 'release', 'reorder', 'duplicate'])
 
+/** The kinds of event that can happen to a message as it leaves its sender. @type {Set<Kind>} */
+const DEPARTURE_KINDS = new Set(['send', 'lose', 'park'])
+
 export class EventIndex {
   #hidesSections
   // These arrays are indexed by sequence number. Small values share a number, because a run can have a million events.
@@ -56,6 +61,8 @@ export class EventIndex {
    */
   #nodes = []
   #maxTerm = 0
+  /** Whether a node has been seen to send a request in the step that created it, so that requests do not wait in outboxes. */
+  sendsAtOnce = false
   /** @type {number[]} The sequence numbers of the events that change a lifeline or the network. */
   #changes = []
   /** @type {number[]} The sequence numbers of the events that start sections. */
@@ -64,6 +71,8 @@ export class EventIndex {
   #delays = new Map()
   /** @type {Set<string>[]} For each node, the kinds of request with which it has reacted to messages in its role and term. */
   #reactions = []
+  /** @type {(Message | undefined)[]} The latest request that each node has sent in the current section. */
+  #lastRequests = []
   /** @type {number[]} For each node, the latest event that set its election timer or brought it a leader's request. */
   #lastHeard = []
   /** @type {Map<number, number>} The first event of the silence that ends in each follower's timeout. */
@@ -117,7 +126,13 @@ export class EventIndex {
     const m = e.m ? this.journal.message(e.m).message : undefined
     const showsTerm = m ? termToShow(m, this.#getNode(m.o)) >= 0 : false
     const isContested = m?.y === 'rv' && this.#hasRival(m)
-    const conditions = [showsTerm, this.#trackRepair(e, m), isContested, this.#trackReaction(e, m)]
+    const conditions = [
+      showsTerm,
+      this.#trackRepair(e, m),
+      isContested,
+      this.#trackReaction(e, m),
+      this.#trackRound(e, m),
+    ]
     const flags = conditions.reduce((bits, holds, i) => bits | (Number(holds) << i), 0)
     this.#oldCommits.push(node.commit)
     this.#contextBits.push(node.role | (node.unknown << 8) | (flags << 16))
@@ -142,6 +157,23 @@ export class EventIndex {
     const known = seen.size
     for (const sent of e.new) if (!isReply(sent)) seen.add(sent.e ? `${sent.y} with entries` : sent.y)
     return seen.size === known
+  }
+
+  /** Reports whether the event sends another request of its node's latest round. @param {Event} e @param {Message | undefined} m */
+  #trackRound(e, m) {
+    if (e.k === 'section') this.#lastRequests = []
+    if (e.k !== 'send' || !m || isReply(m)) return false
+    this.sendsAtOnce ||= this.findMarkedEvent(e.n) === this.journal.message(m.id).created && !isClient(m.f)
+    const last = this.#lastRequests[m.f]
+    this.#lastRequests[m.f] = m
+    return last !== undefined && this.#isSameRound(last, m)
+  }
+
+  /** Reports whether two messages are alike and were created together, so that one label names both. @param {Message} a @param {Message} b */
+  #isSameRound(a, b) {
+    if (this.journal.message(a.id).created !== this.journal.message(b.id).created) return false
+    const hasSameEntries = a.e?.length === b.e?.length && (!a.e || a.pi === b.pi)
+    return a.y === b.y && hasSameEntries
   }
 
   /** Reports whether a node other than the sender is a candidate in the request's term. @param {Message} request */
@@ -199,13 +231,25 @@ export class EventIndex {
   /**
    * @param {number} seq
    * @returns {number} the event whose mark stands for the event `seq`. That is the event itself, unless it sends a
-   *   message in the step that created the message.
+   *   message in the step that created the message, a reply directly after that step, or a request directly after
+   *   another one of the same round.
    */
   findMarkedEvent(seq) {
     const e = this.journal.event(seq)
     if (e?.k !== 'send') return seq
-    const creator = this.journal.event(this.journal.message(e.m ?? 0).created)
-    return creator.a === e.a && creator.v === e.v ? creator.n : seq
+    const { message, created } = this.journal.message(e.m ?? 0)
+    const creator = this.journal.event(created)
+    if (creator.a === e.a && creator.v === e.v) return created
+    const followsCreator = created === seq - 1 && creator.t === e.t
+    if (isReply(message)) return followsCreator ? created : seq
+    let first = seq
+    for (let n = seq - 1; n > created; n--) {
+      const { k, m = 0, t } = this.journal.event(n)
+      if (!DEPARTURE_KINDS.has(k) || t !== e.t) break
+      if (!this.#isSameRound(this.journal.message(m).message, message)) break
+      if (k === 'send') first = n
+    }
+    return first
   }
 
   /**
@@ -269,6 +313,7 @@ export class EventIndex {
       isRepairing: Boolean(flags & 2),
       isContested: Boolean(flags & 4),
       repeatsRequests: Boolean(flags & 8),
+      continuesRound: Boolean(flags & 16),
       commitTerm: this.#commitTerms[seq],
     }
   }

@@ -66,9 +66,11 @@ function describeCampaigns(journal, repeats, first, last) {
 function describeSilence(repeats, first, last) {
   /** @param {number[]} events */
   const countOf = events => countInRange(events, first, last)
+  /** With two leaders, one round of each may still be in flight. @param {number[]} rounds  The rounds of one leader. */
+  const isOverdue = rounds => countOf(rounds) >= MIN_UNANSWERED_ROUNDS
   // Two leaders that cannot reach each other are better described by their lost messages.
   const silent = repeats.nodes.flatMap(({ requests, replies, heartbeats }, id) =>
-    countOf(requests) >= MIN_UNANSWERED_ROUNDS && !countOf(replies) && !countOf(heartbeats) ? [id] : [],
+    requests.some(isOverdue) && !countOf(replies) && !countOf(heartbeats) ? [id] : [],
   )
   if (silent.length) return `${nodeNames(silent)} did not respond.`
   const [lost, held] = [repeats.count('lost', first, last), repeats.count('held', first, last)]

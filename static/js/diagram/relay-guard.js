@@ -35,7 +35,8 @@ export class RelayGuard {
    */
   place(mark, highest, arrow) {
     const hasWords = mark.shape === 'chip' && mark.tag.texts.length > 0
-    const size = HALF_SIZES[hasWords ? 'tag' : mark.shape]
+    const hasRange = mark.shape === 'chip' && mark.tag.symbol?.includes('–')
+    const size = HALF_SIZES[hasWords || hasRange ? 'tag' : mark.shape]
     if (!size) return highest
     const x = laneOf(mark.column)
     /** @param {number} y @returns {Box} */

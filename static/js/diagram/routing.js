@@ -108,13 +108,20 @@ function bendLine(a, b, tags, scale) {
 }
 
 /**
- * Bends a line around tags. The line still runs behind a tag if there is no way around it.
- * @param {Point[]} points @param {Box[]} tags @param {number} scale @returns {Point[]}
+ * Bends a line around tags and labels. The line still runs behind a tag if there is no way around it, and behind a label
+ * if the way around that leads behind a tag.
+ * @param {Point[]} points @param {{tags: Box[], labels: Box[]}} obstacles @param {number} scale @returns {Point[]}
  */
-export const routeAround = (points, tags, scale) => [
-  points[0],
-  ...points.slice(1).flatMap((b, i) => bendLine(points[i], b, tags, scale).slice(1)),
-]
+export function routeAround(points, { tags, labels }, scale) {
+  /** @param {Point} a @param {Point} b */
+  const route = (a, b) => {
+    const line = bendLine(a, b, tags, scale)
+    if (!labels.some(label => touches(line, label, scale))) return line
+    const detour = bendLine(a, b, [...tags, ...labels], scale)
+    return tags.some(tag => touches(detour, tag, scale)) ? line : detour
+  }
+  return [points[0], ...points.slice(1).flatMap((b, i) => route(points[i], b).slice(1))]
+}
 
 /**
  * Cuts a line into the pieces that are inside any of the rectangles, and those that are outside all of them.

@@ -38,19 +38,28 @@ export class Transcript {
       const seq = this.#next
       if (this.#stretch.length < MIN_SUMMARIZED_LINES && hasLine(journal.event(seq), journal)) this.#stretch.push(seq)
       if (repeats.has(seq) && repeats.has(seq + 1)) continue
-      lines.push(...this.#describeStretch(seq))
+      lines.push(...this.#describeStretch(seq, repeats.listRevealedRounds(seq + 1)))
       this.#stretch = []
     }
     return lines
   }
 
-  /** @param {number} last  the last event of the stretch, which is its only one unless it is a repeat @returns {Line[]} */
-  #describeStretch(last) {
-    if (this.#stretch.length < MIN_SUMMARIZED_LINES)
-      return this.#stretch.map(seq => ({ seq, text: captionOf(this.#journal, seq)?.text ?? '' }))
-    const [seq] = this.#stretch
-    const [summary] = describeRepeats(this.#journal, seq, last)
-    return [{ seq, text: `Through event ${last}: ${summary}` }]
+  /**
+   * @param {number} last  the last event of the stretch, which is its only one unless it is a repeat
+   * @param {number[]} revealed  the rounds that must not be summarized
+   * @returns {Line[]}
+   */
+  #describeStretch(last, revealed) {
+    const journal = this.#journal
+    const [first = last + 1] = this.#stretch
+    /** @param {number} seq */
+    const toLine = seq => ({ seq, text: captionOf(journal, seq)?.text ?? '' })
+    const end = Math.max(first, Math.min(last + 1, ...revealed)) - 1
+    const summarized = this.#stretch.filter(seq => seq <= end)
+    const listed = journal.events(end, last).flatMap(e => (hasLine(e, journal) ? [toLine(e.n)] : []))
+    if (summarized.length < MIN_SUMMARIZED_LINES) return [...summarized.map(toLine), ...listed]
+    const [summary] = describeRepeats(journal, first, end)
+    return [{ seq: first, text: `Through event ${end}: ${summary}` }, ...listed]
   }
 }
 

@@ -341,6 +341,9 @@ function formatShortfall(tallies) {
 const formatEntryRange = (from, to) =>
   from < to ? `entries ${from} ${to - from > 1 ? 'to' : 'and'} ${to}` : `entry ${to}`
 
+/** @param {CaptionContext['journal']} journal @param {CaptionContext['e']} e @returns {number} the commit index of the event's node before the event */
+const findCommitBefore = (journal, e) => journal.at(e.n - 1).nodes[e.at ?? 0].commit
+
 /** Says what a follower learns when its commit index advances over the entries `from` through `to`. @param {number} from @param {number} to */
 function describeCommitNews(from, to) {
   const range = formatEntryRange(from, to)
@@ -451,7 +454,7 @@ function countReplicas({ e, journal, note, args: [index] }, term) {
 function describeCommit(context) {
   const { e, journal, at } = context
   const [index] = context.args
-  const before = journal.at(e.n - 1).nodes[e.at ?? 0].commit
+  const before = findCommitBefore(journal, e)
   const leader = journal.at(e.n).nodes[e.at ?? 0]
   const { tallies, accurate } = countReplicas(context, leader.term)
   const command = quoteCommand(leader.log.at(index))
@@ -541,7 +544,7 @@ function describeFollowerAppend({ e, journal, at, from, m }) {
   const [count, last] = findNoteArgs(e, 'stored') ?? []
   const command = e.log?.length === 1 && quoteCommand(e.log[0])
   const newCommit = findNoteArgs(e, 'commit-learned') && changedValue(e, 'commit')
-  const firstCommitted = journal.at(e.n - 1).nodes[e.at ?? 0].commit + 1
+  const firstCommitted = findCommitBefore(journal, e) + 1
   const news = newCommit && describeCommitNews(firstCommitted, newCommit)
   const isNewsStored = newCommit && newCommit === last && firstCommitted > last - count
   const clauses = [

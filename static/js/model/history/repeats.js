@@ -4,6 +4,7 @@
  *
  * A pattern is driven by a timer. An event is a *repeat* if it changes nothing and either is the expiry of a timer or
  * concerns a message that a repeat created. The only changes that a repeat may make are those of a failed election.
+ * A *round* is a repeated expiry and the events that it causes. It is identified by the expiry's sequence number.
  *
  * @typedef {'heartbeats'|'elections'|'preVotes'|'retries'|'arrivals'|'lost'|'held'|'changes'} Tally  A kind of repeat.
  *   `arrivals` are the events that handle, lose or hold a message, and `changes` those that change a term, vote or role.
@@ -25,6 +26,12 @@ import { LEADER, isClient } from '../journal/types.js'
  * @type {Set<Kind>}
  */
 const MESSAGE_KINDS = new Set(['send', 'handle', 'lose', 'park', 'loss-report'])
+
+/**
+ * The kinds of event after which a message is no longer on its way.
+ * @type {Set<Kind>}
+ */
+const ARRIVAL_KINDS = new Set(['handle', 'lose', 'park'])
 
 /**
  * The fields that a failed election changes.
@@ -51,9 +58,11 @@ class NodeHistory {
   hasTimedOut = false
   /** The latest event that changed the node's state. */
   lastChange = 0
+  /** Whether the node's state or the network has changed since the node's latest heartbeat round. */
+  hasNews = false
   /** @type {number[]} The heartbeat rounds that the node started. */
   heartbeats = []
-  /** @type {number[]} The heartbeat rounds that created a request for the node. */
+  /** @type {number[][]} The heartbeat rounds that created a request for the node, indexed by the leader's ID. */
   requests = []
   /** @type {number[]} The events in which the node created a reply. */
   replies = []
@@ -67,6 +76,12 @@ export class RepeatIndex {
   #journal
   /** @type {boolean[]} Whether each event is a repeat, indexed by sequence number. */
   #isRepeat = [false]
+  /** @type {number[]} The round of each event, or 0 if it belongs to none. */
+  #rounds = [0]
+  /** @type {Map<number, number[]>} The results of `listRevealedRounds`, by event. */
+  #revealedRounds = new Map()
+  /** @type {{round: number, inFlight: number}[]} Each node's latest round that may well succeed, and the number of its messages in flight. */
+  #openRounds = []
   /** @type {Record<Tally, number[]>} The sequence numbers of the repeats of each kind. */
   #tallies = { heartbeats: [], elections: [], preVotes: [], retries: [], arrivals: [], lost: [], held: [], changes: [] }
   /** @type {Set<string>} The links and message types whose latest reply was a rejection. */
@@ -91,6 +106,20 @@ export class RepeatIndex {
     return this.#isRepeat[seq]
   }
 
+  /** @param {number} seq @returns {number} the round to which the event belongs, or 0 */
+  roundOf(seq) {
+    return this.#rounds[seq]
+  }
+
+  /**
+   * Returns the rounds that a summary of the repeats before an event must leave out. They are the round that succeeds
+   * in the event, and the rounds that the event interrupts and that may well succeed later.
+   * @param {number} seq @returns {number[]}
+   */
+  listRevealedRounds(seq) {
+    return this.#revealedRounds.get(seq) ?? []
+  }
+
   /** @param {Tally} tally @param {number} first @param {number} last @returns {number} the number of such repeats in the inclusive range */
   count(tally, first, last) {
     return countInRange(this.#tallies[tally], first, last)
@@ -107,18 +136,57 @@ export class RepeatIndex {
     const node = this.#node(isClient(e.at ?? 0) ? 0 : (e.at ?? 0))
     // It is no surprise that a request is rejected after a partition has held it.
     const hasNewRejection = this.#trackRejections(e) && !(e.m && this.#journal.message(e.m).heldAt)
-    const isRepeat = !hasNewRejection && this.#continuesPattern(e, node) && this.#changesNothing(e, node)
+    const hasEffect = hasNewRejection || !this.#changesNothing(e, node)
+    const deviates = e.why !== undefined && deviationTexts(e).length > 0
+    const isRepeat = !hasEffect && !deviates && this.#continuesPattern(e, node)
     this.#isRepeat.push(isRepeat)
+    this.#rounds.push(this.#findRound(e, node))
+    this.#trackOpenRound(e, node)
     if (isRepeat) this.#tally(e, node)
+    else this.#revealRounds(e, hasEffect)
+    this.#trackState(e, node)
+  }
+
+  /** @param {Event} e @param {NodeHistory} node */
+  #trackState(e, node) {
     node.term = changedValue(e, 'term') ?? node.term
     node.role = changedValue(e, 'role') ?? node.role
     node.hasTimedOut ||= e.k === 'timeout'
-    if (changesState(e)) node.lastChange = e.n
+    if (e.k === 'heartbeat') node.hasNews = false
+    if (changesState(e)) Object.assign(node, { lastChange: e.n, hasNews: true })
     if (e.k === 'start' || e.k === 'clock') this.#timersRun = Boolean(changedValue(e, 'timers') ?? this.#timersRun)
     const isElected = changedValue(e, 'role') === LEADER
     if (isElected) this.#leaderTerm = node.term
     if (isElected || changesConnectivity(e))
-      for (const other of this.nodes) Object.assign(other, { baseTerm: other.term, hasTimedOut: false })
+      for (const other of this.nodes) Object.assign(other, { baseTerm: other.term, hasTimedOut: false, hasNews: true })
+  }
+
+  /** @param {Event} e @param {NodeHistory} node  The history of the event's node before the event. */
+  #findRound(e, node) {
+    if (startsRound(e)) return this.has(e.n) ? e.n : 0
+    const cause = e.k === 'flush' ? node.lastChange : e.m && this.#journal.message(e.m).created
+    return cause && this.has(cause) ? this.#rounds[cause] : 0
+  }
+
+  /** @param {Event} e @param {NodeHistory} node  The history of the event's node before the event. */
+  #trackOpenRound(e, node) {
+    const round = this.#rounds[e.n]
+    if (!round) return
+    const maySucceed = e.k === 'timeout' || (e.k === 'heartbeat' && node.hasNews)
+    if (maySucceed) this.#openRounds[e.at ?? 0] = { round, inFlight: 0 }
+    const open = this.#openRounds[this.#journal.event(round).at ?? 0]
+    if (open?.round === round) open.inFlight += (e.new?.length ?? 0) - Number(ARRIVAL_KINDS.has(e.k))
+  }
+
+  /** @param {Event} e  An event that is not a repeat. @param {boolean} hasEffect */
+  #revealRounds(e, hasEffect) {
+    // A node with a changed rule can reject a candidate forever, and each of those elections still fails.
+    const rejectsAgain = this.#rounds[e.n] && !hasEffect && e.new?.some(m => isReply(m) && !m.ok)
+    if (rejectsAgain) return
+    const rounds = this.#openRounds.filter(({ inFlight }) => inFlight > 0).map(({ round }) => round)
+    if (hasEffect && this.#rounds[e.n]) rounds.push(this.#rounds[e.n])
+    if (rounds.length) this.#revealedRounds.set(e.n, rounds)
+    this.#openRounds = []
   }
 
   /**
@@ -173,7 +241,6 @@ export class RepeatIndex {
    */
   #changesNothing(e, node) {
     if (e.c?.some(([field]) => ADVANCING_FIELDS.has(field)) || e.new?.some(isResult)) return false
-    if (e.why && deviationTexts(e).length > 0) return false
     if (!changesState(e)) return true
     if (node.role === LEADER || changedValue(e, 'role') === LEADER) return false
     // A pre-candidate that starts an election has made progress.
@@ -188,7 +255,7 @@ export class RepeatIndex {
     if (e.k === 'ask') tallies.retries.push(e.n)
     if (e.k === 'lose') tallies.lost.push(e.n)
     if (e.k === 'park') tallies.held.push(e.n)
-    if (['handle', 'lose', 'park'].includes(e.k)) tallies.arrivals.push(e.n)
+    if (ARRIVAL_KINDS.has(e.k)) tallies.arrivals.push(e.n)
     if (e.k === 'timeout' && changesTerm) {
       tallies.elections.push(e.n)
       node.elections.push(e.n)
@@ -196,12 +263,19 @@ export class RepeatIndex {
     if (changesState(e)) tallies.changes.push(e.n)
     if (changesTerm || changedValue(e, 'role') !== undefined) node.changes.push(e.n)
     if (e.k !== 'duplicate' && e.new?.some(isReply)) node.replies.push(e.n)
-    if (e.k !== 'heartbeat') return
-    tallies.heartbeats.push(e.n)
+    if (e.k === 'heartbeat') this.#tallyHeartbeat(e, node)
+  }
+
+  /** @param {Event} e @param {NodeHistory} node */
+  #tallyHeartbeat(e, node) {
+    this.#tallies.heartbeats.push(e.n)
     node.heartbeats.push(e.n)
-    for (const id of new Set(e.new?.map(m => m.o))) this.#node(id).requests.push(e.n)
+    for (const id of new Set(e.new?.map(m => m.o))) (this.#node(id).requests[e.at ?? 0] ??= []).push(e.n)
   }
 }
+
+/** Reports whether a timer starts the event, so that it can begin a round of repeats. @param {Event} e */
+export const startsRound = e => e.k === 'heartbeat' || e.k === 'timeout' || e.k === 'ask'
 
 /** Reports whether a message gives a client the result of its command. @param {Message} m */
 const isResult = m => m.st === 'result'
