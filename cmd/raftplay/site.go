@@ -33,7 +33,8 @@ func newSiteCommand() *cli.Command {
 		ArgsUsage: "[FILE|DIR]...",
 		Description: "Writes a site that runs Raftplay entirely in the browser. " +
 			"It works on any static host, under any path, and offline after the first visit. Live classes and short links need a server.\n\n" +
-			"The site includes the guides. To get a preview image when a link is pasted into a chat, pass the site's address to --public-url.\n\n" +
+			"The site includes the guides. To get a preview image when a link is pasted into a chat, pass the site's address to --public-url. " +
+			"Without it, the image's address is relative, which most services ignore.\n\n" +
 			"Each FILE, and each .yaml file in a DIR, is added to the catalog. A scenario that has errors or fails its expectations stops the command.\n\n" +
 			"The command replaces the site that it wrote to the output directory before, and never changes any other file there. " +
 			"Unless this program is a release binary, it needs its source code and the Go toolchain, with which it compiles the simulator to WebAssembly.",
