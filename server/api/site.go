@@ -36,6 +36,10 @@ type StaticSite struct {
 	Responses string `json:"responses"`           // Responses is the index of precomputed GET responses.
 	Handout   string `json:"handout"`             // Handout is the template of the HTML export.
 
+	// WasmRawBytes and EtcdRawBytes are the sizes of the modules after decompression. The page receives
+	// that many bytes if the host makes the browser decompress the files.
+	WasmRawBytes int `json:"wasmRawBytes"`
+	EtcdRawBytes int `json:"etcdRawBytes"`
 	// SingleFile is true if the page holds all of these files. Such a site has no embed page.
 	SingleFile bool `json:"singleFile,omitempty"`
 	// ScenarioHashes maps the name of each of the site's own scenarios to a hash of its text.

@@ -94,7 +94,7 @@ holdTimeForOverlays(app)
 watchFocus(/** @type {HTMLElement} */ (document.querySelector('rp-screen')))
 listenForKeys(() => listShortcuts(app, openDialog))
 keepPositionsAcrossReload(() => app.rememberRun())
-addEventListener('online', () => app.reconnect())
+if (!site.static) addEventListener('online', () => app.reconnect()) // The connection to a worker needs no network.
 document.querySelector('.skip-link')?.addEventListener('click', event => {
   event.preventDefault()
   const main = document.querySelector('main')

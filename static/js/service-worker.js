@@ -9,9 +9,9 @@
  * The parts of ServiceWorkerGlobalScope that this file uses, which TypeScript cannot declare together with the DOM.
  * Package site puts the assignment of `raftplayDeployment` in front of this script.
  * @typedef {object} WorkerScope
- * @property {{version: string, documents: Record<string, string>, files: Record<string, string>, lastFile: string}} raftplayDeployment
- *   `files` maps each path to its Subresource Integrity metadata. Few visitors need `lastFile`, so it is
- *   downloaded after the other files.
+ * @property {{version: string, documents: Record<string, string>, files: Record<string, string>, optionalFile: string}} raftplayDeployment
+ *   `files` maps each path to its Subresource Integrity metadata. Few visitors need `optionalFile`, so it is
+ *   cached only after a page has downloaded it.
  * @property {ServiceWorkerRegistration} registration
  * @property {{claim: () => Promise<void>}} clients
  * @property {() => Promise<void>} skipWaiting
@@ -27,7 +27,7 @@
  */
 
 const worker = /** @type {WorkerScope} */ (/** @type {unknown} */ (self))
-const { version, documents, files, lastFile } = worker.raftplayDeployment
+const { version, documents, files, optionalFile } = worker.raftplayDeployment
 const { scope } = worker.registration
 
 /** The prefix of this site's caches. The scope identifies the site, and the space keeps the prefix from matching a longer scope. */
@@ -84,11 +84,15 @@ async function hasIntegrity(response, integrity) {
 
 /** Stores every file of this deployment. If that fails, the browser tries again on the next visit. */
 async function fillCache() {
+  // A page holds this lock until it has downloaded and cached the simulator. See net/offline-copy.js.
+  await navigator.locks.request(`${CACHE_PREFIX}download`, () => {})
   const cache = await caches.open(CACHE_NAME)
-  const store = async (/** @type {string} */ file) =>
-    cache.put(scope + file, (await findCached(file)) ?? (await download(scope + file, files[file])))
-  await Promise.all(Object.keys(files).map(file => file !== lastFile && store(file)))
-  await store(lastFile)
+  const store = async (/** @type {string} */ file) => {
+    const cached = await findCached(file)
+    if (!cached && file === optionalFile) return
+    await cache.put(scope + file, cached ?? (await download(scope + file, files[file])))
+  }
+  await Promise.all(Object.keys(files).map(store))
 }
 
 /**

@@ -466,6 +466,16 @@ export class AppPage {
     })
   }
 
+  /** Waits until the page is connected to its session. */
+  async waitForConnection() {
+    await this.page.waitForFunction(() => {
+      const screen = /** @type {import('../../static/js/components/component.js').Component|null} */ (
+        document.querySelector('rp-screen')
+      )
+      return screen?.app?.store.view.connection === 'open'
+    })
+  }
+
   /** Opens the same session in another tab of the same browser. */
   async openSecondTab() {
     const { session, key } = await this.session()

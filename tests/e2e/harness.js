@@ -138,6 +138,9 @@ export function crossBrowserTest(name, body, { expected, fullBrowser, fresh = fa
           const request = deferredSessions.get(address)
           if (request) await app.page.goto(`${url}/#/learn`)
           await app.page.goto(request ? await app.createSession(request) : address)
+          // A site's playground starts from a recording. static-site-playground.test.js covers that time.
+          const opensSitePlayground = ON_SITE && address.startsWith(url) && /#\/(playground|new)/.test(address)
+          if (opensSitePlayground && !prepare) await app.waitForConnection()
           return app
         },
         await target,

@@ -9,9 +9,18 @@ import { buildLessonPreview } from '../../static/js/app/teaching/lesson-preview.
 import { listSteps } from '../../static/js/lesson/lesson-steps.js'
 import { assertAccessible } from './axe.js'
 import { chromiumTest, createSession, fetchFromServer, serverTest } from './harness.js'
+import {
+  BLOCKED,
+  NO_CACHE,
+  OFFLINE,
+  WASM_URL,
+  failDownload,
+  holdDownload,
+  notice,
+  progressBar,
+} from './module-download.js'
 import { buildSite, serveDirectory, startSite } from './site.js'
 
-/** @import { Page } from 'playwright-core' */
 /** @import { Component } from '../../static/js/components/component.js' */
 /** @import { BranchInfo } from '../../static/js/net/wire.js' */
 /** @import { AppPage } from './app-page.js' */
@@ -21,38 +30,6 @@ const site = await startSite()
 /** Stops the hosts, which must outlive the pages that use them, and removes their files. @type {(() => unknown)[]} */
 const cleanups = [site.stop]
 after(() => Promise.all(cleanups.map(cleanup => cleanup())))
-
-const WASM_URL = /\/worker-.*\.wasm/
-
-/** Requests that a service worker handles cannot be intercepted. */
-const NO_CACHE = /** @type {const} */ ({ serviceWorkers: 'block' })
-const BLOCKED = { expected: /Service Worker registration blocked/ }
-const OFFLINE = { expected: /Service Worker registration blocked|net::ERR_FAILED/ }
-
-/** Returns a function that makes a page's download of a module wait, and a function that lets it continue. */
-function holdDownload(url = WASM_URL) {
-  let release = () => {}
-  const held = new Promise(resolve => (release = () => resolve(null)))
-  const hold = async (/** @type {Page} */ page) => {
-    await page.route(url, route => held.then(() => route.continue()))
-  }
-  return { hold, release }
-}
-
-/** @param {Page} page */
-const failDownload = async page => void (await page.route(WASM_URL, route => route.abort()))
-
-/** @param {AppPage} app */
-const notice = app => app.page.getByRole('status', { name: 'Simulator' })
-
-/** @param {AppPage} app */
-const progressBar = app => notice(app).getByRole('progressbar', { name: 'Downloading the simulator…' })
-
-/** @param {AppPage} app */
-const waitForConnection = app =>
-  app.page.waitForFunction(
-    () => /** @type {Component} */ (document.querySelector('rp-screen')).state.connection === 'open',
-  )
 
 /** Returns the events of the branch that the page shows. @param {AppPage} app */
 const pageEvents = app =>
@@ -91,7 +68,7 @@ chromiumTest(
     assert.notEqual(title, firstTitle)
     assert.equal(await notice(app).textContent(), '', 'the second step is recorded too')
     release()
-    await waitForConnection(app)
+    await app.waitForConnection()
     await app.waitForStep()
     assert.equal(await notice(app).textContent(), '')
     assert.ok(await app.isFocused(app.primaryButton), 'the session should take over without replacing the player')
@@ -181,7 +158,7 @@ chromiumTest(
     const events = await pageEvents(app)
     assert.equal(await notice(app).textContent(), '')
     release()
-    await waitForConnection(app)
+    await app.waitForConnection()
     await app.waitForStep()
     assert.equal(await app.page.locator('.answer.correct').textContent(), verdict)
     assert.deepEqual(await pageEvents(app), events)
@@ -220,7 +197,7 @@ chromiumTest(
     assert.ok(position.playerStep === taskIndex && position.answers.length > 0)
 
     release()
-    await waitForConnection(app)
+    await app.waitForConnection()
     await app.waitForStep()
     assert.equal(await notice(app).textContent(), '')
     assert.deepEqual(await readPosition(), position)
@@ -330,6 +307,7 @@ chromiumTest(
   async openPage => {
     const { hold, release } = holdDownload(/\/etcd-.*\.wasm/)
     const app = await openPage(NO_CACHE, `${site.url}/#/playground`, hold)
+    await app.waitForConnection()
     await app.elect(1)
     const [worker] = app.page.workers()
     await app.openSettings()
@@ -346,7 +324,7 @@ chromiumTest(
 
 serverTest('etcd’s module produces the same events as the server', async (openPage, server) => {
   const app = await openPage({}, `${site.url}/#/playground`)
-  await waitForConnection(app)
+  await app.waitForConnection()
   for (const implementation of ['etcd', 'etcd-prevote']) {
     const steps = [
       'timeout: N-1',
@@ -382,6 +360,7 @@ chromiumTest(
     await assertAccessible(app, 'a failed download')
     await app.page.unroute(WASM_URL)
     await app.button('Retry').click()
+    await app.waitForConnection()
     await app.waitForRole(1, 'follower', 0)
     assert.equal(await notice(app).textContent(), '')
 
@@ -415,7 +394,7 @@ chromiumTest(
       .getByText(/stopped unexpectedly \(panic: .*injected fault.*restarted it\. Your runs are saved/)
       .waitFor()
     await restarted
-    await waitForConnection(app)
+    await app.waitForConnection()
     await assertAccessible(app, 'a crash')
     await app.chooseNodeAction(2, 'Time out')
     await app.waitForRole(2, 'candidate', 2)
@@ -439,6 +418,7 @@ chromiumTest(
     await app.elect(1)
     await notice(app).getByRole('button', { name: 'Dismiss' }).click()
     await app.page.goto(`${site.url}/?again#/playground`)
+    await app.waitForConnection()
     await app.waitForRole(1, 'follower', 0)
     assert.equal(await notice(app).textContent(), '')
   },

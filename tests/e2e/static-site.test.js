@@ -11,6 +11,7 @@ import { after } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { AppPage } from './app-page.js'
 import { chromiumTest, crossBrowserTest } from './harness.js'
+import { WASM_URL, progressBar } from './module-download.js'
 import { BINARY } from './server.js'
 import { buildSite, serveDirectory, sharedSite, startSite } from './site.js'
 
@@ -38,10 +39,12 @@ async function waitUntilCached(app) {
   await app.eventually(async () => {
     const isCached = await app.page.evaluate(async () => {
       const scope = new URL('.', location.href).href
-      const version = document.querySelector('script[data-version]')?.getAttribute('data-version')
+      const script = /** @type {HTMLScriptElement} */ (document.querySelector('script[data-version]'))
+      const cacheName = `raftplay ${scope} ${script.dataset.version}`
+      const isFilled = Boolean(await caches.match(script.src, { cacheName }))
       const registration = await navigator.serviceWorker.getRegistration()
       return (
-        (await caches.has(`raftplay ${scope} ${version}`)) &&
+        isFilled &&
         registration?.scope === scope &&
         !registration.installing &&
         !registration.waiting &&
@@ -69,6 +72,7 @@ const navigate = (app, hash) => app.page.evaluate(to => void (location.hash = to
 async function startElection(app) {
   await navigate(app, '#/playground')
   await app.page.locator('rp-playground main').waitFor()
+  await app.waitForConnection()
   await app.chooseNodeAction(1, 'Time out')
   await app.waitForRole(1, 'candidate', 1)
 }
@@ -110,17 +114,68 @@ chromiumTest(
 )
 
 chromiumTest(
+  'the offline copy starts after the module, downloads no module itself, and keeps etcd’s module after its first use',
+  async openPage => {
+    let release = () => {}
+    const held = new Promise(resolve => (release = () => resolve(null)))
+    let hasEtcd = false
+    const host = await serveDirectory(await sharedSite(), (name, response) => {
+      if (name.includes('etcd-') && !hasEtcd) response.body = Buffer.alloc(0)
+      return WASM_URL.test(`/${name}`) && held
+    })
+    cleanups.push(host.stop)
+    const count = (/** @type {RegExp} */ pattern) => host.requests.filter(path => pattern.test(path)).length
+    const app = await openPage({}, `${host.url}/#/playground`)
+    await progressBar(app).waitFor()
+    await app.page.waitForLoadState('load')
+    await app.button('Help').click()
+    await app.dialog.waitFor()
+    await app.page.keyboard.press('Escape')
+    assert.equal(count(/service-worker/), 0)
+    release()
+    await waitUntilCached(app)
+    assert.deepEqual([count(WASM_URL), count(/etcd-/)], [1, 0])
+
+    const replayOnEtcd = async (/** @type {AppPage} */ tab) => {
+      await startElection(tab)
+      await tab.openSettings()
+      await tab.changeSettings({ Implementation: 'etcd' })
+      await tab.button('Replay on etcd').click()
+    }
+    await replayOnEtcd(app)
+    await app.waitForText('etcd’s Raft library, which works offline only after its first use')
+    hasEtcd = true
+    await app.button('Retry').click()
+    await app.page.getByRole('region', { name: 'Branch on etcd' }).waitFor()
+    await app.eventually(async () => {
+      const paths = await app.page.evaluate(async () =>
+        (await (await caches.open((await caches.keys())[0])).keys()).map(request => request.url),
+      )
+      assert.match(paths.join(), /etcd-/)
+    })
+    await host.stop()
+    const tab = await openTab(app, `${host.url}/`)
+    await replayOnEtcd(tab)
+    await tab.page.getByRole('region', { name: 'Branch on etcd' }).waitFor()
+  },
+  { expected: FAILED_UPDATE },
+)
+
+chromiumTest(
   'files that arrive incomplete are not kept, even if the host marks them as immutable',
   async openPage => {
-    let isUploading = true
+    let incomplete = /\.wasm|lesson-player/
     const host = await serveDirectory(await sharedSite(), (name, response) => {
       if (/^(assets|v)\//.test(name)) response.headers['Cache-Control'] = 'max-age=31536000, immutable'
-      if (isUploading && /\.wasm|lesson-player/.test(name)) response.body = response.body.subarray(0, 1000)
+      if (incomplete.test(name)) response.body = response.body.subarray(0, 1000)
       else if (name.endsWith('.gz')) response.headers['Content-Encoding'] = 'gzip'
     })
     cleanups.push(host.stop)
     const app = await openPage({}, `${host.url}/#/playground`)
     await app.waitForText('Could not download the simulator.')
+    incomplete = /lesson-player/
+    await app.button('Retry').click()
+    await app.waitForConnection()
     await app.eventually(async () => {
       const isInstalling = await app.page.evaluate(
         async () => (await navigator.serviceWorker.getRegistration())?.installing,
@@ -128,9 +183,7 @@ chromiumTest(
       assert.ok(host.requests.some(path => path.includes('lesson-player')) && !isInstalling)
     })
 
-    isUploading = false
-    await app.button('Retry').click()
-    await app.page.locator('rp-playground main').waitFor()
+    incomplete = /^$/
     await app.page.reload()
     await waitUntilCached(app)
     await host.stop()

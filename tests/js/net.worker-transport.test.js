@@ -38,7 +38,7 @@ const settle = () => new Promise(resolve => setImmediate(resolve))
 const encode = text => new TextEncoder().encode(text)
 
 function setUp() {
-  /** @type {Record<string, () => Response>} */
+  /** @type {Record<string, (init: RequestInit) => Response>} */
   const files = {
     'worker.js': () => new Response('script'),
     'worker.wasm.gz': () => new Response('12345678'),
@@ -60,14 +60,16 @@ function setUp() {
       wasmBytes: 8,
       etcd: 'etcd.wasm.gz',
       etcdBytes: 4,
+      wasmRawBytes: 16,
+      etcdRawBytes: 8,
       scenarios: 'scenarios.json',
       responses: 'responses.json',
       handout: 'handout.html',
     },
     database: 'runs',
-    fetchFile: async path => {
+    fetchFile: async (path, init) => {
       fetched.push(path)
-      return files[path]()
+      return files[path](init)
     },
     createWorker: () => workers[workers.push(new FakeWorker()) - 1],
     now: () => clock.now,
@@ -354,4 +356,46 @@ test('etcd’s module is downloaded when the worker asks for it, and a retry kee
   await transport.start()
   assert.deepEqual(worker.received.slice(1), [{ type: 'etcd', id: 7, bytes: encode('1234').buffer }])
   assert.deepEqual([transport.status.phase, transport.status.etcd, workers.length], ['ready', null, 1])
+})
+
+/** Returns a response whose body stays open until the request is aborted, and the body's controller. @param {RequestInit} init */
+function openResponse({ signal }) {
+  /** @type {ReadableStreamDefaultController<Uint8Array>} */
+  let body = /** @type {any} */ (null)
+  const response = new Response(new ReadableStream({ start: controller => void (body = controller) }))
+  signal?.addEventListener('abort', () => body.error(signal.reason))
+  return { response, body }
+}
+
+test('the progress is right if the host makes the browser decompress the module', async () => {
+  const { transport, files, waitFor } = setUp()
+  const { response, body } = openResponse({})
+  files['worker.wasm.gz'] = () => response
+  void transport.start()
+  body.enqueue(encode('\0asm'))
+  await waitFor(({ progress }) => progress > 0)
+  assert.equal(transport.status.progress, 0.25)
+  body.enqueue(encode('12345678'))
+  body.close()
+  await waitFor(({ phase }) => phase !== 'downloading')
+  assert.equal(transport.status.phase, 'failed', 'the file is longer than the compressed one, but incomplete')
+})
+
+test('restarting a stalled download requests the module again, and reports only the complete file', async () => {
+  const { transport, files, waitFor } = setUp()
+  /** @type {[string, number][]} */
+  const downloaded = []
+  transport.onModuleDownloaded = (path, bytes) => downloaded.push([path, bytes.byteLength])
+  const complete = files['worker.wasm.gz']
+  files['worker.wasm.gz'] = init => {
+    const { response, body } = openResponse(init)
+    body.enqueue(encode('12'))
+    return response
+  }
+  void transport.start()
+  await waitFor(({ progress }) => progress > 0)
+  files['worker.wasm.gz'] = complete
+  transport.restartDownload()
+  await waitFor(({ phase }) => phase !== 'downloading')
+  assert.deepEqual([transport.status.phase, downloaded], ['starting', [['worker.wasm.gz', 8]]])
 })

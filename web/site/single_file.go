@@ -12,7 +12,11 @@ import (
 // BuildSingleFile returns one HTML document that contains the front end, the WebAssembly module
 // and the scenarios. Its Content Security Policy blocks all network requests.
 func BuildSingleFile(o Options) ([]byte, error) {
-	files, config, err := buildWorkerFiles(o, firstScreenURLs) // Lessons need no preview, because the module is not downloaded.
+	responses, err := precomputeResponses(o, firstScreenURLs) // Runs need no preview, because the module is not downloaded.
+	if err != nil {
+		return nil, err
+	}
+	files, config, err := buildWorkerFiles(o, responses)
 	if err != nil {
 		return nil, err
 	}

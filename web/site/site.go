@@ -71,7 +71,14 @@ var contentPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval' " 
 // Build returns the files of a site. They refer to each other by relative URLs, so the site works
 // under any path. Errors in the front end include the source position.
 func Build(o Options) (Files, error) {
-	files, config, err := buildWorkerFiles(o, slices.Concat(firstScreenURLs, lessonURLs(o)))
+	responses, err := precomputeResponses(o, slices.Concat(firstScreenURLs, lessonURLs(o)))
+	if err != nil {
+		return nil, err
+	}
+	if responses[firstClusterPath], err = recordFirstCluster(); err != nil {
+		return nil, fmt.Errorf("cannot record the playground's first cluster: %w", err)
+	}
+	files, config, err := buildWorkerFiles(o, responses)
 	if err != nil {
 		return nil, err
 	}
@@ -99,17 +106,13 @@ func Build(o Options) (Files, error) {
 }
 
 // buildWorkerFiles returns the files that the page loads in order to work without a server, and the
-// configuration that names them. They include the responses to GET requests for urls.
-func buildWorkerFiles(o Options, urls []string) (Files, api.Site, error) {
+// configuration that names them. They include the precomputed responses, which are keyed by relative URL.
+func buildWorkerFiles(o Options, responses map[string][]byte) (Files, api.Site, error) {
 	worker, err := bundle.Script(o.Assets, "js/worker.js")
 	if err != nil {
 		return nil, api.Site{}, err
 	}
 	template, err := handout.Template(o.Assets)
-	if err != nil {
-		return nil, api.Site{}, err
-	}
-	responses, err := precomputeResponses(o, urls)
 	if err != nil {
 		return nil, api.Site{}, err
 	}
@@ -119,13 +122,15 @@ func buildWorkerFiles(o Options, urls []string) (Files, api.Site, error) {
 		index[url] = files.addHashed("response", ".json", body)
 	}
 	config := &api.StaticSite{
-		Worker:    files.addHashed("worker", ".js", slices.Concat(o.Wasm.Runtime, []byte("\n;"), worker)),
-		Wasm:      files.addHashed("worker", ".wasm.gz", o.Wasm.Module),
-		WasmBytes: len(o.Wasm.Module),
-		Etcd:      files.addHashed("etcd", ".wasm.gz", o.Wasm.Etcd),
-		EtcdBytes: len(o.Wasm.Etcd),
-		NoLibrary: o.NoLibrary,
-		Responses: files.addHashed("responses", ".json", encodeJSON(index)),
+		Worker:       files.addHashed("worker", ".js", slices.Concat(o.Wasm.Runtime, []byte("\n;"), worker)),
+		Wasm:         files.addHashed("worker", ".wasm.gz", o.Wasm.Module),
+		WasmBytes:    len(o.Wasm.Module),
+		Etcd:         files.addHashed("etcd", ".wasm.gz", o.Wasm.Etcd),
+		EtcdBytes:    len(o.Wasm.Etcd),
+		WasmRawBytes: len(decompress(o.Wasm.Module)),
+		EtcdRawBytes: len(decompress(o.Wasm.Etcd)),
+		NoLibrary:    o.NoLibrary,
+		Responses:    files.addHashed("responses", ".json", encodeJSON(index)),
 		// The extension is not .html, because some hosts redirect such URLs or insert scripts.
 		Handout: files.addHashed("handout", ".txt", template),
 	}
@@ -157,8 +162,8 @@ func (f Files) addHashed(base, extension string, content []byte) string {
 func (f Files) sortedNames() []string { return slices.Sorted(maps.Keys(f)) }
 
 // addServiceWorker adds the service worker, which caches the other files for offline use, and makes
-// the documents load the script that registers it. It downloads lastFile after all the others.
-func addServiceWorker(files Files, sources fs.FS, lastFile string) error {
+// the documents load the script that protects their cache. The worker never downloads optionalFile.
+func addServiceWorker(files Files, sources fs.FS, optionalFile string) error {
 	worker, err := bundle.Script(sources, "js/service-worker.js")
 	if err != nil {
 		return err
@@ -172,11 +177,11 @@ func addServiceWorker(files Files, sources fs.FS, lastFile string) error {
 	// The service worker holds the text of the documents instead of downloading them. A download
 	// could return the documents of another deployment, since their names never change.
 	deployment := struct {
-		Version   string            `json:"version"`
-		Documents map[string]string `json:"documents"`
-		Files     map[string]string `json:"files"` // Files maps each path to its integrity metadata.
-		LastFile  string            `json:"lastFile"`
-	}{LastFile: lastFile, Documents: map[string]string{}, Files: map[string]string{}}
+		Version      string            `json:"version"`
+		Documents    map[string]string `json:"documents"`
+		Files        map[string]string `json:"files"` // Files maps each path to its integrity metadata.
+		OptionalFile string            `json:"optionalFile"`
+	}{OptionalFile: optionalFile, Documents: map[string]string{}, Files: map[string]string{}}
 	checksums := hash(worker)
 	for _, name := range files.sortedNames() {
 		checksums += checksumLine(name, files[name])
@@ -185,9 +190,8 @@ func addServiceWorker(files Files, sources fs.FS, lastFile string) error {
 		}
 	}
 	deployment.Version = hash([]byte(checksums))[:12]
-	// An embed does not register the service worker, because it should not download the whole site.
-	for name, register := range map[string]string{indexFile: serviceWorkerFile, embedFile: ""} {
-		tag := fmt.Sprintf(`<script defer src="%s" data-version="%s" data-register="%s"></script>`, clientFile, deployment.Version, register)
+	tag := fmt.Sprintf(`<script defer src="%s" data-version="%s"></script>`, clientFile, deployment.Version)
+	for _, name := range []string{indexFile, embedFile} {
 		files[name] = insertBefore(files[name], "</head>", tag+"\n")
 		deployment.Documents[name] = string(files[name])
 	}
@@ -200,12 +204,23 @@ func addServiceWorker(files Files, sources fs.FS, lastFile string) error {
 func integrityMetadata(content []byte) string {
 	sum := sha256.Sum256(content)
 	metadata := "sha256-" + base64.StdEncoding.EncodeToString(sum[:])
-	if z, err := gzip.NewReader(bytes.NewReader(content)); err == nil {
-		if decompressed, err := io.ReadAll(z); err == nil {
-			metadata += " " + integrityMetadata(decompressed)
-		}
+	if decompressed := decompress(content); decompressed != nil {
+		metadata += " " + integrityMetadata(decompressed)
 	}
 	return metadata
+}
+
+// decompress returns the content of a gzip file, or nil if file is not one.
+func decompress(file []byte) []byte {
+	z, err := gzip.NewReader(bytes.NewReader(file))
+	if err != nil {
+		return nil
+	}
+	content, err := io.ReadAll(z)
+	if err != nil {
+		return nil
+	}
+	return content
 }
 
 // insertPolicy returns document with the meta tags that replace the server's security headers.

@@ -194,6 +194,26 @@ func TestPrecomputedRunsNameTheirLessons(t *testing.T) {
 	}
 }
 
+// The page plays the recording only if it continues the branch of a new session with an action that starts the timers.
+func TestRecordingOfFirstClusterContinuesANewSession(t *testing.T) {
+	text, err := recordFirstCluster()
+	must(t, err)
+	var recording struct {
+		Branches []struct{ Length int }
+		Events   []struct {
+			N, V int
+			K    string
+		}
+	}
+	must(t, json.Unmarshal(text, &recording))
+	if first := recording.Events[recording.Branches[0].Length]; first.K != "clock" {
+		t.Errorf("the first event after the start is %+v, want one that starts the timers", first)
+	}
+	if last := recording.Events[len(recording.Events)-1]; last.N != len(recording.Events) || last.V != firstClusterMoves {
+		t.Errorf("the last of %d events is %+v, want move %d", len(recording.Events), last, firstClusterMoves)
+	}
+}
+
 func TestSiteHasTheSchemaThatSavedScenariosName(t *testing.T) {
 	script, err := fs.ReadFile(static.Files, "js/editor/files.js")
 	must(t, err)

@@ -81,8 +81,10 @@ export async function startWhatIf(app, instead) {
   const { navigationCount } = app
   const replay = showLoading(app.request({ do: 'replay', branch, instead }))
   const [response] = await Promise.all([replay, loadComponent('rp-comparison')])
-  const hasMovedOn = store.view.session !== session || app.navigationCount !== navigationCount
-  if (!response?.branch || hasMovedOn) return
+  // A preview gets its session while the request waits.
+  const hasLeftSession = session !== '' && store.view.session !== session
+  if (!response?.branch || hasLeftSession || app.navigationCount !== navigationCount) return
+  if (origin) origin.session ||= store.view.session
   app.switchBranch(response.branch)
   app.compareWith(branch)
   store.set({ selection: null })

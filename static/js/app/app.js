@@ -54,11 +54,24 @@ import { Viewer } from './viewer.js'
  * @property {() => boolean[]|undefined} [checkExercises]  Reports for each exercise of an assigned lesson whether the class has it.
  */
 
+/**
+ * The parts of a static site that need no worker. The first two functions return null if there is no recording, or if the
+ * worker is ready.
+ * @typedef {object} Previews
+ * @property {(name: string) => Promise<LessonPreview|null>} loadLesson
+ * @property {() => Promise<import('./playback/cluster-preview.js').ClusterPreview|null>} loadFirstCluster
+ * @property {(link: string) => Promise<Store['view']['heading']>} readHeading  Returns the title and the note of a link.
+ * @property {() => Promise<void>} waitForWorker
+ */
+
 /** The most actions that one "Deliver all" performs. Nodes can redirect a client to each other forever. */
 const MAX_DELIVERY_ACTIONS = 20
 /** The minimum timeout of "Skip to next change", in simulated milliseconds. */
 const MIN_SKIP_MS = 1000
-/** The cluster that the playground opens with. With this seed, the first election has one candidate, in the middle lane. */
+/**
+ * The cluster that the playground opens with. With this seed, the first election has one candidate, in the middle lane.
+ * web/site/first_cluster.go records the same cluster.
+ */
 const FIRST_CLUSTER = { nodes: 5, seed: 3 }
 
 /** Creates the playground's first cluster. A server whose limits refuse its size gets a cluster of the default size. */
@@ -104,18 +117,17 @@ export class App extends Viewer {
   playerHost = null
   /** Returns the shortcuts that a class adds. @type {(() => import('./commands/shortcuts.js').Shortcut[])|null} */
   listClassShortcuts = null
-  /**
-   * Lets a lesson start before the worker has loaded. A static site sets it.
-   * @type {{load: (name: string) => Promise<LessonPreview|null>, waitForWorker: () => Promise<void>}|null}
-   */
-  lessonPreviews = null
+  /** Provides what the page can show before the worker has loaded. A static site sets it. @type {Previews|null} */
+  previews = null
+  /** Settles when the latest call of `startSession` has navigated or failed. @type {Promise<unknown>|null} */
+  #sessionStart = null
   /** The open preview, until its session is requested. @type {LessonPreview|null} */
   #preview = null
 
   /** @param {Store} store */
   constructor(store) {
     super(store, {
-      act: async action => (await this.#queueAction(action)) !== null,
+      act: async action => this.#session?.liveRun.startRecording() || (await this.#queueAction(action)) !== null,
       liveRun: () => this.#session?.liveRun ?? null,
       script: () => this.#playSection(),
       forbids: action => Boolean(getGoalRestriction(store, action.do)),
@@ -174,9 +186,14 @@ export class App extends Viewer {
 
   /** @param {string} session @param {string} key @param {number} [cursor]  The event to show first. */
   #connect(session, key, cursor) {
+    this.#createSession(session, key, cursor).live.start()
+  }
+
+  /** Makes a session the current one, without connecting to it. @param {string} session @param {string} key @param {number} [cursor] */
+  #createSession(session, key, cursor) {
     this.#session = new Session(this.store, session, key, (text, tone) => this.showToast(text, tone), cursor)
     this.#actionQueue = this.#createActionQueue(this.#session)
-    this.#session.live.start()
+    return this.#session
   }
 
   /**
@@ -234,7 +251,12 @@ export class App extends Viewer {
    *   instead of adding one.
    * @returns {Promise<boolean>} False if the server did not create the session.
    */
-  async startSession(request, replace = false) {
+  startSession(request, replace = false) {
+    return (this.#sessionStart = this.#createAndNavigate(request, replace))
+  }
+
+  /** @param {SessionRequest} request @param {boolean} replace */
+  async #createAndNavigate(request, replace) {
     const originalHash = currentHash()
     try {
       const { session, key } = await api.createSession(request)
@@ -322,14 +344,43 @@ export class App extends Viewer {
 
   /** Opens a new cluster, which plays unless the user prefers reduced motion. @param {() => boolean} isCurrent */
   async #openDefaultCluster(isCurrent) {
+    const plays = !matchMedia('(prefers-reduced-motion: reduce)').matches
     try {
+      const preview = this.previews && (await this.previews.loadFirstCluster())
+      if (preview) return await this.#openClusterPreview(preview, plays, isCurrent)
       const { session, key } = await createFirstCluster()
       if (!isCurrent()) return
       navigate({ page: 'session', session, key }, true)
-      if (!matchMedia('(prefers-reduced-motion: reduce)').matches) this.#playWhenLoaded(session, '')
+      if (plays) this.#playWhenLoaded(session, '')
     } catch (error) {
-      if (isCurrent()) this.store.set({ connection: 'ended', connectionError: api.errorMessage(error) })
+      if (!isCurrent()) return
+      this.closeSession()
+      this.store.set({ connection: 'ended', connectionError: api.errorMessage(error) })
     }
+  }
+
+  /**
+   * Shows the recording of the first cluster in the playground, and connects it to a new session once the worker has loaded.
+   * @param {import('./playback/cluster-preview.js').ClusterPreview} preview
+   * @param {boolean} plays
+   * @param {() => boolean} isCurrent  Reports whether the user is still in the playground.
+   */
+  async #openClusterPreview({ view, upcomingEvents }, plays, isCurrent) {
+    if (!isCurrent()) return
+    const { store } = this
+    store.set({ ...view, preview: 'shown', access: 'act', revision: store.view.revision + 1 })
+    const previewed = this.#createSession('', '')
+    previewed.useRecording(upcomingEvents)
+    if (plays && !findRecorder(this)) this.playback.play()
+    await this.previews?.waitForWorker()
+    if (!isCurrent()) return
+    const { session, key } = await createFirstCluster()
+    await this.#sessionStart // A cluster that the user has asked for replaces this one.
+    if (!isCurrent() || previewed !== this.#session) return
+    store.set({ session, key })
+    // Unlike `navigate`, this call fires no hashchange event, which would close an open menu.
+    history.replaceState(null, '', formatRoute({ page: 'session', session, key }))
+    previewed.attach(session, key)
   }
 
   /**
@@ -365,8 +416,9 @@ export class App extends Viewer {
   async openLink(request, savedCursor) {
     const isCurrent = this.#beginOpening('link')
     try {
-      const preview = this.lessonPreviews && 'scenario' in request && (await this.lessonPreviews.load(request.scenario))
-      if (preview) return await this.#openPreview(preview, isCurrent)
+      const preview = this.previews && 'scenario' in request && (await this.previews.loadLesson(request.scenario))
+      if (preview) return await this.#openLessonPreview(preview, isCurrent)
+      if ('link' in request) void this.#showLinkHeading(request.link, isCurrent)
       const { session, key, branch = 1, comparedBranch, cursor = 0, view: viewText } = await api.createSession(request)
       if (!isCurrent()) return
       if ('scenario' in request) return this.openSession(session, key, 'player')
@@ -383,6 +435,12 @@ export class App extends Viewer {
     } catch (error) {
       if (isCurrent()) this.store.set({ page: 'link', preview: '', linkError: api.errorMessage(error) })
     }
+  }
+
+  /** Shows the title and the note of a link that is waiting for the worker. @param {string} link @param {() => boolean} isCurrent */
+  async #showLinkHeading(link, isCurrent) {
+    const heading = await this.previews?.readHeading(link)
+    if (heading && isCurrent() && this.store.view.page === 'link') this.store.set({ heading })
   }
 
   /**
@@ -402,7 +460,7 @@ export class App extends Viewer {
    * @param {LessonPreview} preview
    * @param {() => boolean} isCurrent  Reports whether the user is still on the lesson.
    */
-  async #openPreview(preview, isCurrent) {
+  async #openLessonPreview(preview, isCurrent) {
     if (!isCurrent()) return
     const { store } = this
     const { view, position } = preview
@@ -417,7 +475,7 @@ export class App extends Viewer {
       followEnd: false,
       revision,
     })
-    await this.lessonPreviews?.waitForWorker()
+    await this.previews?.waitForWorker()
     if (!isCurrent()) return
     this.#preview = null // The preview must not get ahead of the session.
     const { session, key } = await api.createSession({ scenario: view.scenario?.name, ...position })
@@ -463,8 +521,9 @@ export class App extends Viewer {
    */
   act(action, isUndoable = true) {
     this.store.set({ keyEvents: null }) // The collapsed diagram would hide the action's result.
+    const position = this.#actionQueue.currentPosition() // The user may look around while the action waits.
     return this.playback.interrupt(async () => {
-      const done = await this.#queueAction(action, isUndoable)
+      const done = await this.#queueAction(action, isUndoable, position)
       if (done) recordAction(this.store, action.do)
       return done
     })
@@ -550,14 +609,17 @@ export class App extends Viewer {
     await live?.save()
   }
 
-  /** Queues an action, unless the current challenge or task forbids it. @param {Action} action @param {boolean} [isUndoable] */
-  async #queueAction(action, isUndoable) {
+  /**
+   * Queues an action, unless the current challenge or task forbids it.
+   * @param {Action} action @param {boolean} [isUndoable] @param {import('./session/action-queue.js').Position} [position]
+   */
+  async #queueAction(action, isUndoable, position) {
     const restriction = getGoalRestriction(this.store, action.do)
     if (restriction) {
       this.showToast(restriction, 'warn')
       return null
     }
-    return this.#actionQueue.act(action, isUndoable)
+    return this.#actionQueue.act(action, isUndoable, position)
   }
 
   /** The playback bar gets this command from here, so that embeds, which have no App, do not load its code. */
@@ -616,6 +678,12 @@ export class App extends Viewer {
     )
   }
 
+  /** The model checker's panel waits for the session. @override @param {import('./store.js').Panel} panel */
+  showPanel(panel) {
+    if (panel === 'search' && this.store.view.preview) this.afterPreview(() => this.showPanel(panel))
+    else super.showPanel(panel)
+  }
+
   /** Also closes a comparison with that branch. @override @param {number} id */
   switchBranch(id) {
     if (id === this.store.view.comparedBranch) this.compareWith(0)
@@ -631,6 +699,7 @@ export class App extends Viewer {
     const session = this.#session
     const saving = this.playback.save()
     if (saving) await saving
+    if (session !== this.#session) return null
     const done = (await session?.request(frame)) ?? null
     if (done && frame.instead) markTried(this.store, 'message')
     return done
@@ -692,10 +761,12 @@ export class App extends Viewer {
   }
 
   /**
-   * Calls `run` when the previewed lesson has a session, unless the user moves on or calls this method again first.
+   * Calls `run` when the preview has a session, unless the user moves on first. A cluster stays at the moment on screen
+   * until then. In a lesson, a later call replaces this one.
    * @param {() => void} run
    */
   afterPreview(run) {
+    if (this.store.previewsCluster) return void this.playback.interrupt(async () => run())
     const { view } = this.store
     this.store.set({ preview: 'blocked' })
     this.#stopAwaitingSession()

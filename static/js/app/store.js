@@ -76,7 +76,7 @@
  * @property {ReadonlyMap<string, import('./teaching/questions.js').Answer[]>} wrongAnswers  Maps the key of a lesson question to
  *   the wrong answers that the user has checked, in order. They leave the question open.
  * @property {import('./teaching/questions.js').Answer|null} pickedAnswer  The answer that the user has picked for the open question.
- * @property {''|'shown'|'blocked'} preview  Whether the player shows a lesson that has no session yet, because a static
+ * @property {''|'shown'|'blocked'} preview  Whether the page shows a lesson or a cluster that has no session yet, because a static
  *   site's worker is loading. 'blocked' means that the user has asked for something that needs the session.
  * @property {number|null} playerStep  The index of the player's step, or null until the player has opened.
  * @property {boolean} atChallenge  Whether the player has reached the challenge at the end of a lesson.
@@ -317,6 +317,11 @@ export class Store {
     return this.view.page === 'embed' || this.view.page === 'handout'
   }
 
+  /** Whether the playground plays a recording until it has a session. Actions are allowed, and wait for the session. */
+  get previewsCluster() {
+    return this.view.preview !== '' && !this.view.scenario
+  }
+
   /** The reason why the user cannot act on the run right now, or '' if they can. */
   get disabledReason() {
     return this.sessionDisabledReason || this.recordingNotice || this.view.holdReason
@@ -337,6 +342,7 @@ export class Store {
     if (this.view.page === 'embed') return 'This is a recording. Open it in Raftplay to interact with it.'
     if (this.view.page === 'handout') return 'This is a recording, so it cannot be changed.'
     if (this.view.connection === 'ended') return this.view.connectionError
+    if (this.previewsCluster) return ''
     if (!this.branch || this.view.preview) return 'The session is still loading.'
     if (this.view.readOnlyReason) return this.view.readOnlyReason
     if (this.view.connection !== 'open') return 'The connection was lost. Reconnecting…'

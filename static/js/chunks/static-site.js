@@ -2,7 +2,10 @@
 
 import './first-screen.js'
 import { writeAddressAhead } from '../app/navigation/address-bar.js'
+import { buildClusterPreview } from '../app/playback/cluster-preview.js'
+import { readLinkHeading } from '../app/sharing/link-heading.js'
 import { buildLessonPreview } from '../app/teaching/lesson-preview.js'
+import { keepOfflineCopy } from '../net/offline-copy.js'
 import { setUpSimulator } from './simulator.js'
 
 export { preserveEntryAcrossReload, syncAddressBar } from '../app/navigation/address-bar.js'
@@ -13,13 +16,13 @@ export { preserveEntryAcrossReload, syncAddressBar } from '../app/navigation/add
  * @param {import('../net/site.js').StaticSite} files
  */
 export function setUpStaticSite(app, files) {
-  const { transport, notice } = setUpSimulator(files, { savesRuns: true })
+  // Browsers often block storage in a frame, where a visitor does not expect the page to keep anything.
+  const { transport, notice } = setUpSimulator(files, { savesRuns: window === window.top })
   transport.saveUnstoredChange = frame => writeAddressAhead(app.store, frame)
-  app.lessonPreviews = {
-    async load(name) {
-      if (transport.status.phase === 'ready') return null
-      const read = async (/** @type {string} */ path) =>
-        (await transport.fetchPrecomputed(path))?.json().catch(() => null)
+  const read = async (/** @type {string} */ path) =>
+    transport.status.phase === 'ready' ? null : (await transport.fetchPrecomputed(path))?.json().catch(() => null)
+  app.previews = {
+    async loadLesson(name) {
       const [recording, cards] = await Promise.all([
         read(`api/scenarios/${encodeURIComponent(name)}/run`),
         read('api/scenarios'),
@@ -27,9 +30,28 @@ export function setUpStaticSite(app, files) {
       const card = cards?.find((/** @type {{name: string}} */ card) => card.name === name)
       return recording && card ? buildLessonPreview(recording, card) : null
     },
+    async loadFirstCluster() {
+      const recording = await read('first-cluster')
+      return recording ? buildClusterPreview(recording) : null
+    },
+    readHeading: readLinkHeading,
     waitForWorker: () => transport.waitUntilReady(),
   }
-  app.store.subscribe(() => notice.setAwaited(app.store.view.preview === 'blocked'))
+  app.store.subscribe(() => notice.setWaiter(findWaiter(app.store)))
+  if (!files.singleFile) keepOfflineCopy(transport)
   addEventListener('online', () => void transport.start())
-  requestAnimationFrame(() => setTimeout(() => void transport.start()))
+  if (document.hidden)
+    void transport.start() // A tab in the background does not paint.
+  else requestAnimationFrame(() => setTimeout(() => void transport.start()))
+}
+
+/**
+ * Returns what is waiting for the worker in a preview. A lesson that plays from its recording needs nothing yet.
+ * @param {import('../app/store.js').Store} store
+ * @returns {import('../screens/simulator-notice.js').Waiter}
+ */
+function findWaiter({ view, previewsCluster }) {
+  const isBlocked = view.preview === 'blocked'
+  if (previewsCluster) return isBlocked ? 'action' : 'page'
+  return isBlocked ? 'page' : null
 }

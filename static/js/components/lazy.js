@@ -92,12 +92,15 @@ export async function openDialog(element, args = {}) {
     event.stopPropagation()
   }
   addEventListener('keydown', capture, true)
-  const { store } = getApp()
+  const app = getApp()
+  const { store } = app
   const session = store.shownSession
   const loaded = await loadComponent(element)
   removeEventListener('keydown', capture, true)
   dialogLoading = false
   if (!loaded || (session && session !== store.shownSession)) return
+  if (element === 'rp-share-dialog' && store.view.preview)
+    return app.afterPreview(() => document.querySelector(element) ?? openDialog(element, args)) // A link needs a session.
   const dialog = /** @type {import('./dialog.js').Dialog} */ (document.createElement(element))
   dialog.args = { typed, ...args }
   document.body.append(dialog)

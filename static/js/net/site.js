@@ -6,8 +6,10 @@
  * @property {string} worker
  * @property {string} wasm
  * @property {number} wasmBytes
+ * @property {number} wasmRawBytes
  * @property {string} etcd
  * @property {number} etcdBytes
+ * @property {number} etcdRawBytes
  * @property {string} [scenarios]
  * @property {Record<string, string>} [scenarioHashes]
  * @property {boolean} [noLibrary]

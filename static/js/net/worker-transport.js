@@ -52,8 +52,14 @@ const ABNORMAL_CLOSE_CODE = 1006
 /** The HTTP statuses for which the Response constructor rejects a body. */
 const STATUSES_WITHOUT_BODY = [204, 205, 304]
 
+/** The first byte of a WebAssembly module, which distinguishes it from a gzip file. */
+const WASM_FIRST_BYTE = 0
+
 const DOWNLOAD_ERROR =
   'Could not download the simulator. Check your connection and retry. If that fails, reload the page.'
+
+const ETCD_DOWNLOAD_ERROR =
+  'Could not download etcd’s Raft library, which works offline only after its first use. Check your connection and retry.'
 
 const OUT_OF_MEMORY_PATTERN = /out of memory|allocat/i
 
@@ -67,7 +73,11 @@ export class WorkerTransport extends EventTarget {
    * @type {(frame: EventsFrame) => Promise<void>}
    */
   saveUnstoredChange = async () => {}
+  /** Receives each completely downloaded module. @type {(path: string, bytes: ArrayBuffer) => void} */
+  onModuleDownloaded = () => {}
   #options
+  /** Aborts the current attempt to download a module. */
+  #moduleDownload = new AbortController()
   /** @type {ReturnType<WorkerTransportOptions['createWorker']>|null} */
   #worker = null
   /** The downloaded files, which are kept so that a restart needs no network. @type {{script: Blob, start: StartMessage}|null} */
@@ -104,6 +114,17 @@ export class WorkerTransport extends EventTarget {
       }
     }
     this.#startWorker()
+  }
+
+  /** Starts the download of a module again, for when it has stalled. */
+  restartDownload() {
+    this.#moduleDownload.abort()
+  }
+
+  /** The compressed size of the module that `status.progress` describes, in bytes. */
+  get downloadSize() {
+    const { wasmBytes, etcdBytes } = this.#options.files
+    return this.status.etcd ? etcdBytes : wasmBytes
   }
 
   /** Resolves when the worker is ready. Unlike a request, it does not set `status.isAwaited`. */
@@ -283,7 +304,7 @@ export class WorkerTransport extends EventTarget {
     // Wait for all three downloads even if one fails, so that a failed attempt cannot report progress during a retry.
     const downloads = /** @type {const} */ ([
       this.#fetchFile(files.worker, init).then(file => file.blob()),
-      this.#downloadModule(files.wasm, files.wasmBytes, init),
+      this.#downloadModule(files.wasm, files.wasmRawBytes, init),
       files.scenarios ? this.#fetchFile(files.scenarios, init).then(file => file.json()) : [],
     ])
     await Promise.allSettled(downloads)
@@ -293,19 +314,41 @@ export class WorkerTransport extends EventTarget {
     return { script, start }
   }
 
-  /** Downloads a WebAssembly module and reports the progress. @param {string} wasm @param {number} wasmBytes @param {RequestInit} init */
-  async #downloadModule(wasm, wasmBytes, init) {
-    const reader = /** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (
-      (await this.#fetchFile(wasm, init)).body
-    ).getReader()
+  /**
+   * Downloads a WebAssembly module and reports the progress.
+   * @param {string} path @param {number} rawBytes  The module's size after decompression. @param {RequestInit} init
+   * @returns {Promise<ArrayBuffer>}
+   */
+  async #downloadModule(path, rawBytes, init) {
+    const { signal } = (this.#moduleDownload = new AbortController())
+    try {
+      const bytes = await this.#readModule(await this.#fetchFile(path, { ...init, signal }), rawBytes)
+      this.onModuleDownloaded(path, bytes)
+      return bytes
+    } catch (error) {
+      if (!signal.aborted) throw error
+      this.#setStatus({ progress: 0 })
+      return this.#downloadModule(path, rawBytes, init)
+    }
+  }
+
+  /**
+   * Reads a module's response. Its headers do not give the size of the body that the page receives, because a host may
+   * omit Content-Length or make the browser decompress the file.
+   * @param {Response} response @param {number} rawBytes
+   */
+  async #readModule(response, rawBytes) {
+    const reader = /** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (response.body).getReader()
     const chunks = []
     let received = 0
+    let total = this.downloadSize
     for (let read = await reader.read(); !read.done; read = await reader.read()) {
+      if (received === 0 && read.value[0] === WASM_FIRST_BYTE) total = rawBytes
       chunks.push(read.value)
       received += read.value.length
-      this.#setStatus({ progress: Math.min(1, received / wasmBytes) })
+      this.#setStatus({ progress: Math.min(1, received / total) })
     }
-    if (received < wasmBytes) throw new Error(`${wasm} is incomplete`)
+    if (received < total) throw new Error('the module is incomplete')
     return new Blob(chunks).arrayBuffer()
   }
 
@@ -354,13 +397,13 @@ export class WorkerTransport extends EventTarget {
   /** Answers the worker's request for etcd's module. After a failure, the worker waits for `start`. @param {number} id @param {RequestInit} [init] */
   async #sendEtcd(id, init = {}) {
     const worker = this.#worker
-    const { etcd, etcdBytes } = this.#options.files
+    const { etcd, etcdRawBytes } = this.#options.files
     this.#etcdRequest = id
     this.#setStatus({ etcd: 'downloading', progress: 0 })
-    const bytes = await this.#downloadModule(etcd, etcdBytes, init).catch(() => null)
+    const bytes = await this.#downloadModule(etcd, etcdRawBytes, init).catch(() => null)
     if (worker !== this.#worker) return
     if (bytes) worker?.postMessage({ type: 'etcd', id, bytes })
-    this.#setStatus(bytes ? { etcd: null } : { etcd: 'failed', error: DOWNLOAD_ERROR })
+    this.#setStatus(bytes ? { etcd: null } : { etcd: 'failed', error: ETCD_DOWNLOAD_ERROR })
   }
 
   /** Replaces a worker that has stopped. The new worker loads sessions from storage. @param {string} detail */

@@ -5,13 +5,29 @@ import { isSessionMissing } from '../app/session/session.js'
 import { toSentence } from '../model/text/format.js'
 import { serverHref, site } from '../net/site.js'
 
+/** @typedef {import('../app/store.js').View['heading']} Heading */
+
+/**
+ * Renders the placeholder of a run that is opening. A static site shows the simulator's progress below it.
+ * @param {string} text
+ * @param {Heading} heading  The sender's title and note, if they are known yet.
+ */
+const renderOpening = (text, heading) =>
+  h(
+    'div',
+    { class: 'empty opening', key: 'empty' },
+    heading?.title && h('h2', { key: 'title' }, heading.title),
+    heading?.note && h('p', { key: 'note' }, heading.note),
+    h('p', { class: 'muted', key: 'status', role: 'status' }, text),
+  )
+
 /**
  * Renders the loading message, or the error with ways to continue.
  * @param {string} error  The server's error message, or '' while the link is loading.
+ * @param {Heading} [heading]
  */
-export function renderLinkStatus(error) {
-  if (!error)
-    return h('div', { class: 'empty', key: 'empty' }, h('p', { class: 'muted', role: 'status' }, 'Opening the link…'))
+export function renderLinkStatus(error, heading = null) {
+  if (!error) return renderOpening('Opening the link…', heading)
   return h(
     'div',
     { class: 'empty', key: 'error' },
@@ -31,9 +47,10 @@ export function renderLinkStatus(error) {
 /**
  * Renders the connecting message, or the error with ways to continue.
  * @param {string} error  The reason why the connection ended, or '' while the page is connecting.
+ * @param {Heading} [heading]
  */
-export function renderConnectionStatus(error) {
-  if (!error) return h('div', { class: 'empty', key: 'empty' }, h('p', { class: 'muted' }, 'Connecting…'))
+export function renderConnectionStatus(error, heading = null) {
+  if (!error) return renderOpening(site.static ? 'Opening the run…' : 'Connecting…', heading)
   if (site.static && isSessionMissing(error))
     return renderServerRequired(
       'This run is not in this browser',

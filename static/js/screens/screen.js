@@ -85,7 +85,9 @@ class Screen extends Component {
         ),
       )
     const saved = currentLocalScenario(this.app.store)
-    const status = saved?.errors.length ? renderScenarioErrorPage(saved) : renderLinkStatus(this.state.linkError)
+    const status = saved?.errors.length
+      ? renderScenarioErrorPage(saved)
+      : renderLinkStatus(this.state.linkError, this.state.heading)
     return this.#renderSitePage('Shared link', status)
   }
 
@@ -95,7 +97,10 @@ class Screen extends Component {
     if (connection === 'ended' && !this.state.session)
       return this.#renderSitePage('Playground', renderStartError(connectionError))
     if (!this.app.store.branch)
-      return this.#renderSitePage('Playground', renderConnectionStatus(connection === 'ended' ? connectionError : ''))
+      return this.#renderSitePage(
+        'Playground',
+        renderConnectionStatus(connection === 'ended' ? connectionError : '', this.state.heading),
+      )
     return this.#renderScreen(presenting ? 'presentation' : sessionScreen, this.app.store.title || 'Playground')
   }
 

@@ -8,6 +8,11 @@ import { h, patch } from '../components/vdom.js'
 /** The sessionStorage key that holds the storage error that the user has dismissed in this tab. */
 const STORAGE_WARNING_KEY = 'raftplay.storageWarningDismissed'
 
+/** A download that receives nothing for this many milliseconds can be restarted. */
+const STALL_MS = 15_000
+
+/** @typedef {'page'|'action'|null} Waiter  What waits for the simulator without having sent it a request. */
+
 export class SimulatorNotice {
   #transport
   #savesRuns
@@ -16,10 +21,14 @@ export class SimulatorNotice {
   /** The crash whose message the user has dismissed. @type {object|null} */
   #dismissedCrash = null
   #dismissedStorageError = ''
-  /** Whether the page is waiting for the simulator without having sent it a request. */
-  #isAwaited = false
+  /** @type {Waiter} */
+  #waiter = null
+  /** The progress when the stall timer started, or null if nothing is being downloaded. @type {number|null} */
+  #watchedProgress = null
+  #stallTimer = 0
+  #isStalled = false
 
-  /** @param {WorkerTransport} transport @param {{savesRuns: boolean}} options  An embed saves no runs. */
+  /** @param {WorkerTransport} transport @param {{savesRuns: boolean}} options  A page in a frame does not promise to save runs. */
   constructor(transport, { savesRuns }) {
     this.#transport = transport
     this.#savesRuns = savesRuns
@@ -33,14 +42,36 @@ export class SimulatorNotice {
     this.#region.setAttribute('role', 'status')
     this.#region.setAttribute('aria-label', 'Simulator')
     document.body.append(this.#region)
-    transport.addEventListener('change', () => this.#render())
+    transport.addEventListener('change', () => {
+      const { phase, etcd, progress } = transport.status
+      const watched = (etcd ?? phase) === 'downloading' ? progress : null
+      if (watched !== this.#watchedProgress) this.#watchForStall(watched)
+      this.#render()
+    })
   }
 
-  /** Shows or hides the simulator's progress when no request is waiting for it. @param {boolean} isAwaited */
-  setAwaited(isAwaited) {
-    if (isAwaited === this.#isAwaited) return
-    this.#isAwaited = isAwaited
+  /** Shows or hides the simulator's progress when no request is waiting for it. @param {Waiter} waiter */
+  setWaiter(waiter) {
+    if (waiter === this.#waiter) return
+    this.#waiter = waiter
     this.#render()
+  }
+
+  /** Restarts the stall timer. @param {number|null} progress  Null stops it. */
+  #watchForStall(progress) {
+    clearTimeout(this.#stallTimer)
+    this.#watchedProgress = progress
+    this.#isStalled = false
+    if (progress === null) return
+    this.#stallTimer = window.setTimeout(() => {
+      this.#isStalled = true
+      this.#render()
+    }, STALL_MS)
+  }
+
+  #restartDownload() {
+    this.#watchForStall(0)
+    this.#transport.restartDownload()
   }
 
   #render() {
@@ -56,13 +87,12 @@ export class SimulatorNotice {
   }
 
   #renderContent() {
-    const { phase, progress, isAwaited, error, etcd, storageError, crash } = this.#transport.status
-    const awaitsSimulator = phase !== 'ready' && (isAwaited || this.#isAwaited)
+    const { phase, isAwaited, error, etcd, storageError, crash } = this.#transport.status
+    const awaitsSimulator = phase !== 'ready' && (isAwaited || this.#waiter)
     if (etcd || awaitsSimulator) {
       if ((etcd ?? phase) === 'failed')
         return renderMessage('failed', error, 'Retry', () => void this.#transport.start())
-      if (etcd || !crash || crash === this.#dismissedCrash)
-        return renderProgress(phase === 'starting' ? null : progress)
+      if (etcd || !crash || crash === this.#dismissedCrash) return this.#renderProgress()
     }
     if (crash && crash !== this.#dismissedCrash && phase !== 'failed') {
       const outcome = storageError
@@ -79,6 +109,35 @@ export class SimulatorNotice {
     return renderMessage('storage', text, 'Dismiss', () => this.#dismissStorageWarning(storageError))
   }
 
+  #renderProgress() {
+    const { status, downloadSize } = this.#transport
+    const isStarting = status.phase === 'starting'
+    const amount = `${formatMegabytes(status.progress * downloadSize)} of ${formatMegabytes(downloadSize)} MB`
+    return h(
+      'div',
+      { class: 'simulator-progress', key: 'progress' },
+      h('p', { id: 'simulator-progress-label' }, isStarting ? 'Starting the simulator…' : 'Downloading the simulator…'),
+      h('progress', {
+        'aria-labelledby': 'simulator-progress-label',
+        'aria-live': 'off',
+        'aria-valuetext': isStarting ? null : amount,
+        max: 100,
+        value: isStarting ? null : Math.round(status.progress * 100),
+      }),
+      // A screen reader gets the amount from the bar, so that the live region does not announce each change.
+      !isStarting && h('span', { class: 'simulator-amount', key: 'amount', 'aria-hidden': 'true' }, amount),
+      this.#waiter === 'action' &&
+        h('p', { class: 'simulator-detail', key: 'action' }, 'Your action will run as soon as it is ready.'),
+      this.#isStalled &&
+        h(
+          'p',
+          { class: 'simulator-detail', key: 'stalled' },
+          'The download has stalled. Check your connection.',
+          h('button', { class: 'btn', onclick: () => this.#restartDownload() }, 'Retry'),
+        ),
+    )
+  }
+
   /** @param {string} storageError */
   #dismissStorageWarning(storageError) {
     this.#dismissedStorageError = storageError
@@ -91,23 +150,8 @@ export class SimulatorNotice {
   }
 }
 
-/** @param {number|null} progress  The downloaded fraction, or null after the download. */
-const renderProgress = progress =>
-  h(
-    'div',
-    { class: 'simulator-progress', key: 'progress' },
-    h(
-      'p',
-      { id: 'simulator-progress-label' },
-      progress === null ? 'Starting the simulator…' : 'Downloading the simulator…',
-    ),
-    h('progress', {
-      'aria-labelledby': 'simulator-progress-label',
-      'aria-live': 'off',
-      max: 100,
-      value: progress === null ? null : Math.round(progress * 100),
-    }),
-  )
+/** @param {number} bytes */
+const formatMegabytes = bytes => (bytes / 1e6).toFixed(1)
 
 /** @param {string} key @param {string} text @param {'Retry'|'Dismiss'} label @param {() => void} onclick */
 const renderMessage = (key, text, label, onclick) =>

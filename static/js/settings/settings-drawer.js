@@ -122,6 +122,7 @@ class SettingsDrawer extends Dialog {
 
   refresh() {
     super.refresh()
+    this.#session ||= this.state.session // A preview gets its session later.
     if (this.state.session !== this.#session) this.close() // The draft describes a run that is no longer open.
   }
 

@@ -116,7 +116,7 @@ const runInPlayground = (app, command) => ({
 })
 
 /**
- * Makes a command wait for the session if the player shows a lesson that does not have one yet.
+ * Makes a command wait for the session if the page shows a preview, which does not have one yet.
  * @param {App} app @param {Command} command @returns {Command}
  */
 const runAfterPreview = (app, command) => ({

@@ -34,6 +34,8 @@ export class LiveRun {
    * @type {{journal: Journal, length: number, moves: Event[][], refillAt: number, isIdle: boolean}|null}
    */
   #lookahead = null
+  /** The argument of `useRecording`. @type {Event[]} */
+  #recording = []
   /** The ID of the branch that may have unsaved moves. */
   #branchId = 0
   /** The number of the last event that a save request covers. Later moves belong to the next action. */
@@ -51,6 +53,36 @@ export class LiveRun {
   constructor(store, send) {
     this.#store = store
     this.#send = send
+  }
+
+  /**
+   * Lets the run play from a recording until the session has connected. The recorded events count as unsaved, and every
+   * request waits for the connection, so the session later continues from the moment on screen.
+   * @param {Event[]} events  The events of two actions: one that starts the timers, and one that lets time pass.
+   * @param {Promise<boolean>} connected  Resolves to false if the user leaves first.
+   */
+  useRecording(events, connected) {
+    this.#recording = events
+    void this.#enqueue(() => connected)
+  }
+
+  /** Starts the timers from the recording, and reports whether it could. */
+  startRecording() {
+    const store = this.#store
+    const { branch, view } = store
+    const events = this.#recording
+    if (!store.previewsCluster || !branch || events[0]?.n !== store.length + 1) return false
+    const request = { do: 'act', branch: view.branch, at: store.length, action: { do: 'timers', running: true } }
+    view.branches?.appendUnsaved(
+      view.branch,
+      events.filter(event => event.a === events[0].a),
+    )
+    this.#branchId = view.branch
+    this.#requestedThrough = store.length
+    this.#setLookahead(branch.journal, events)
+    store.set({ revision: view.revision + 1, cursor: store.length })
+    void this.#enqueue(async () => (await this.#send(request)) !== null)
+    return true
   }
 
   /** Forgets the unsaved moves, because the store is about to describe another session. */
@@ -101,6 +133,7 @@ export class LiveRun {
       move.map(event => ({ ...event, ...numbers })),
     )
     upcoming.length = store.length
+    this.#remainder = null // The run has continued before its pause could be saved.
     store.set({ revision: view.revision + 1, cursor: store.length, followEnd: true, openedFromLink: false })
     const isChange = move.some(changesState)
     this.#hasUnsavedChange ||= isChange
@@ -143,10 +176,7 @@ export class LiveRun {
     const stopsBetweenMoves = stopTime !== null && nextTime !== null
     if (stopsBetweenMoves && state && atEnd) {
       const ms = Math.min(Math.floor(stopTime), nextTime - 1, state.t + MAX_ELAPSED_MS) - state.t
-      if (ms > 0) {
-        this.#remainder = { at: state.n, ms }
-        this.#lookahead = null
-      }
+      if (ms > 0) this.#remainder = { at: state.n, ms }
     }
     return this.#hasUnsavedMoves || this.#remainder ? this.#enqueue(() => this.#saveNow()) : this.#queue
   }
@@ -195,12 +225,17 @@ export class LiveRun {
       // If the run has changed in the meantime, the caller asks again.
       if (this.#branch !== branch || branch.storedLength !== at || this.#remainder) return true
       if (!done?.events) return false
-      const unshown = done.events.filter(event => event.n > journal.length)
-      const moves = [...new Set(unshown.map(event => event.v))].map(v => unshown.filter(event => event.v === v))
-      const isIdle = done.events.length === 0
-      this.#lookahead = { journal, length: journal.length, moves, refillAt: Math.floor(moves.length / 4), isIdle }
+      this.#setLookahead(journal, done.events)
       return true
     })
+  }
+
+  /** @param {Journal} journal @param {Event[]} events  The events of the next moves, of which the journal may have some. */
+  #setLookahead(journal, events) {
+    const unshown = events.filter(event => event.n > journal.length)
+    const moves = [...new Set(unshown.map(event => event.v))].map(v => unshown.filter(event => event.v === v))
+    const isIdle = events.length === 0
+    this.#lookahead = { journal, length: journal.length, moves, refillAt: Math.floor(moves.length / 4), isIdle }
   }
 
   /**
@@ -226,6 +261,7 @@ export class LiveRun {
     const { at, ms } = remainder
     // The run may have stopped after this save began, in which case the next save covers the remainder.
     if (at > end) return true
+    this.#lookahead = null // The saved time will be an event, which changes the numbers of the following ones.
     const isSaved =
       this.#branch?.storedLength !== at || (await this.#runTimed(at, { count: 1, until: { when: 'elapsed', ms } }))
     if (isSaved || store.view.connection === 'open') this.#remainder = null

@@ -41,10 +41,10 @@ export class ActionQueue {
    * still in flight, this action applies to the state that the earlier one produces.
    * @param {Action} [action]  In a task, omitting it lets the server choose the next action toward the goal.
    * @param {boolean} [isUndoable]  Whether the user can undo the action. Letting time pass is not such an action.
+   * @param {Position} [position]  Where the user was when they requested the action, if that was earlier.
    * @returns {Promise<DoneFrame|null>}
    */
-  act(action, isUndoable = false) {
-    const position = this.#currentPosition()
+  act(action, isUndoable = false, position = this.currentPosition()) {
     const isTask = Boolean(getTaskStatus(this.#store))
     const buildFrame = () => {
       const { branch, at, length } = this.#resolveTarget(position)
@@ -69,12 +69,12 @@ export class ActionQueue {
    * @returns {Promise<DoneFrame|null>}
    */
   advanceScript(to) {
-    const position = this.#currentPosition()
+    const position = this.currentPosition()
     return this.#enqueue(position, () => ({ do: 'script', branch: this.#resolveTarget(position).branch, to }))
   }
 
   /** @returns {Position} */
-  #currentPosition() {
+  currentPosition() {
     const { view, atEnd } = this.#store
     return { branch: view.branch, cursor: view.cursor, atEnd, navigationCount: this.#navigationCount() }
   }

@@ -47,6 +47,8 @@ export class Session {
   /** Whether the server lost changes, in which case the next connection replaces all events. */
   #rolledBack = false
   #isStopped = false
+  /** Releases the requests that wait while a recording plays. @type {(isConnected: boolean) => void} */
+  #endPreview = () => {}
 
   /**
    * @param {Store} store @param {string} id @param {string} key
@@ -58,7 +60,27 @@ export class Session {
     this.#showToast = showToast
     this.#initialCursor = startAt
     this.liveRun = new LiveRun(store, frame => this.request(frame, true))
-    this.live = new LiveConnection({
+    this.live = this.#createConnection(id, key)
+  }
+
+  /**
+   * Lets the run in the store play from a recording until `attach` has connected it to a session.
+   * @param {import('../../model/journal/types.js').Event[]} events  The events that follow those in the store.
+   */
+  useRecording(events) {
+    this.liveRun.useRecording(events, new Promise(resolve => (this.#endPreview = resolve)))
+  }
+
+  /** Connects to the session that continues a recording. @param {string} id @param {string} key */
+  attach(id, key) {
+    this.live = this.#createConnection(id, key)
+    this.live.start()
+  }
+
+  /** @param {string} id @param {string} key */
+  #createConnection(id, key) {
+    const store = this.#store
+    return new LiveConnection({
       url: `api/sessions/${encodeURIComponent(id)}/live`,
       key: accessToken(key),
       query: () => `?history=${this.#history}`,
@@ -66,16 +88,20 @@ export class Session {
       onRollback: why => {
         this.#history = ''
         this.#rolledBack = true
-        showToast(why, 'warn')
+        this.#showToast(why, 'warn')
       },
       onFrame: frame => this.receive(frame),
-      onChange: (connection, connectionError) => store.set({ connection, connectionError }),
+      onChange: (connection, connectionError) => {
+        store.set({ connection, connectionError })
+        if (connection === 'open' || connection === 'ended') this.#endPreview(connection === 'open')
+      },
     })
   }
 
   stop() {
     this.#isStopped = true
     this.liveRun.stop()
+    this.#endPreview(false)
     this.#store.set({ pendingRequests: 0 })
     clearTimeout(this.#storeUpdateTimer)
     this.live.stop()
