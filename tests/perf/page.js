@@ -4,17 +4,20 @@
 import { chromium } from 'playwright-core'
 import { BROWSER, startServer } from '../e2e/server.js'
 import { CountingProxy } from '../e2e/counting-proxy.js'
+import { sharedSite } from '../e2e/site.js'
 import { measureFrames } from './frames.js'
 import { createRunLink } from './link.js'
 import { measureMermaid } from './mermaid.js'
 import { measurePictures } from './pictures.js'
 import { createLongRun } from './run.js'
+import { measureSlowVisit } from './slow-network.js'
 import { measureLongestTask, measureThreadTime } from './tasks.js'
 
 /** @import { Browser, Page } from 'playwright-core' */
 
 const BENCHMARKS = {
   'first-visit': measureFirstVisit,
+  'static-site': measureStaticSite,
   playback: measurePlayback,
   'nine-nodes': measureNineNodes,
   link: measureLink,
@@ -170,6 +173,17 @@ async function measureFirstVisit(browser) {
   report('   bytes transferred, including headers', wire.bytes / 1000, 'KB', 200)
   await page.close()
   await wire.close()
+}
+
+/** @param {Browser} browser */
+async function measureStaticSite(browser) {
+  for (const isCompressed of [true, false]) {
+    const { movingMs, bytesUntilMoving, readyMs } = await measureSlowVisit(browser, await sharedSite(), isCompressed)
+    const host = isCompressed ? 'with' : 'without'
+    report(`static site, 1.6 Mbit/s, ${host} gzip: cluster moves`, movingMs, 'ms', 6000)
+    report('   bytes received until then', bytesUntilMoving / 1000, 'KB')
+    report('   simulator ready', readyMs, 'ms')
+  }
 }
 
 /**
