@@ -21,7 +21,7 @@ import { formatClock } from '../model/text/format.js'
 import { FREE } from '../model/journal/types.js'
 import { phraseWhyQuestion } from '../model/why/why-question.js'
 import { Session, isSessionMissing } from './session/session.js'
-import { AUTHOR_NOTICE, SESSION_DEFAULTS, countDeliverable } from './store.js'
+import { AUTHOR_NOTICE, SESSION_DEFAULTS, countDeliverable, previewsCluster } from './store.js'
 import { canResumeSession, readHistoryPosition } from './navigation/player-history.js'
 import {
   currentHash,
@@ -522,7 +522,7 @@ export class App extends Viewer {
   act(action, isUndoable = true) {
     this.store.set({ keyEvents: null }) // The collapsed diagram would hide the action's result.
     const position = this.#actionQueue.currentPosition() // The user may look around while the action waits.
-    return this.playback.interrupt(async () => {
+    return this.#interrupt(async () => {
       const done = await this.#queueAction(action, isUndoable, position)
       if (done) recordAction(this.store, action.do)
       return done
@@ -530,11 +530,28 @@ export class App extends Viewer {
   }
 
   /**
+   * Lets `task` change the run at the moment on screen, as `Playback.interrupt` does.
+   * @template T
+   * @param {() => Promise<T>} task
+   * @returns {Promise<T|null>} Null if the user left the session before the task could start.
+   */
+  #interrupt(task) {
+    const session = this.#session
+    this.#reportWaiting()
+    return this.playback.interrupt(async () => (session === this.#session ? task() : null))
+  }
+
+  /** Makes the page say that a request is waiting, if the cluster has no session yet. */
+  #reportWaiting() {
+    if (previewsCluster(this.store.view)) this.store.set({ preview: 'blocked' })
+  }
+
+  /**
    * Pauses the run at the moment before the user's last action. The action stays in its branch, and playing or acting
    * from there starts a new branch without it.
    */
   undo() {
-    return this.playback.interrupt(async () => {
+    return this.#interrupt(async () => {
       const undoneEvent = await this.#actionQueue.findUndoableEvent()
       if (!undoneEvent) return this.showToast('There is no action to undo.')
       this.seek(undoneEvent.n - 1)
@@ -569,7 +586,7 @@ export class App extends Viewer {
     store.set({ keyEvents: null })
     // While timers run, the timed policy would fire them, and the other policies leave out the responses to clients.
     const deliverToNodes = { do: 'run', policy: policy === 'timed' ? 'drain' : policy }
-    return this.playback.interrupt(async () => {
+    return this.#interrupt(async () => {
       for (let count = 0; count < MAX_DELIVERY_ACTIONS && store.state && countDeliverable(store.state) > 0; count++) {
         const response = store.state.client.find(packet => packet.hold === FREE)
         const action = response ? { do: 'deliver', message: response.m.id } : deliverToNodes
@@ -581,7 +598,7 @@ export class App extends Viewer {
   /** Moves to the next event that changes a role, term, log or commit index. At the end of the run, time passes until one does. */
   skipToNextChange() {
     const { store } = this
-    return this.playback.interrupt(async () => {
+    return this.#interrupt(async () => {
       if (store.isAtUndoneAction && store.state && !(await this.#queueAction(getResumeAction(store.state)))) return
       if (store.atEnd && store.followsScript && !store.disabledReason) await this.#playSection()
       const { branch, length } = store
@@ -697,6 +714,7 @@ export class App extends Viewer {
    */
   async request(frame) {
     const session = this.#session
+    this.#reportWaiting()
     const saving = this.playback.save()
     if (saving) await saving
     if (session !== this.#session) return null
@@ -766,7 +784,7 @@ export class App extends Viewer {
    * @param {() => void} run
    */
   afterPreview(run) {
-    if (this.store.previewsCluster) return void this.playback.interrupt(async () => run())
+    if (previewsCluster(this.store.view)) return void this.#interrupt(async () => run())
     const { view } = this.store
     this.store.set({ preview: 'blocked' })
     this.#stopAwaitingSession()
@@ -807,6 +825,7 @@ export class App extends Viewer {
 
   /** Requests the answer to `question` for the state at the cursor. @param {WhyNotQuestion} question */
   async loadAnswer(question) {
+    this.#reportWaiting()
     await this.playback.save()
     const { branch, view } = this.store
     const frame = await this.#session?.live.request({

@@ -182,6 +182,9 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
 /** Reports whether only the time on screen has changed. @param {Set<string>} changed  Keys of the view. */
 export const isOnlyTime = changed => [...changed].every(key => key === 'virtualNow' || key === 'clock')
 
+/** Reports whether the playground plays a recording until it has a session. Actions then wait for the session. @param {View} view */
+export const previewsCluster = view => view.preview !== '' && !view.scenario
+
 export class Store {
   /** @type {View} */
   view = {
@@ -317,11 +320,6 @@ export class Store {
     return this.view.page === 'embed' || this.view.page === 'handout'
   }
 
-  /** Whether the playground plays a recording until it has a session. Actions are allowed, and wait for the session. */
-  get previewsCluster() {
-    return this.view.preview !== '' && !this.view.scenario
-  }
-
   /** The reason why the user cannot act on the run right now, or '' if they can. */
   get disabledReason() {
     return this.sessionDisabledReason || this.recordingNotice || this.view.holdReason
@@ -342,7 +340,7 @@ export class Store {
     if (this.view.page === 'embed') return 'This is a recording. Open it in Raftplay to interact with it.'
     if (this.view.page === 'handout') return 'This is a recording, so it cannot be changed.'
     if (this.view.connection === 'ended') return this.view.connectionError
-    if (this.previewsCluster) return ''
+    if (previewsCluster(this.view)) return ''
     if (!this.branch || this.view.preview) return 'The session is still loading.'
     if (this.view.readOnlyReason) return this.view.readOnlyReason
     if (this.view.connection !== 'open') return 'The connection was lost. Reconnecting…'

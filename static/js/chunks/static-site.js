@@ -4,6 +4,7 @@ import './first-screen.js'
 import { writeAddressAhead } from '../app/navigation/address-bar.js'
 import { buildClusterPreview } from '../app/playback/cluster-preview.js'
 import { readLinkHeading } from '../app/sharing/link-heading.js'
+import { previewsCluster } from '../app/store.js'
 import { buildLessonPreview } from '../app/teaching/lesson-preview.js'
 import { keepOfflineCopy } from '../net/offline-copy.js'
 import { setUpSimulator } from './simulator.js'
@@ -50,8 +51,8 @@ export function setUpStaticSite(app, files) {
  * @param {import('../app/store.js').Store} store
  * @returns {import('../screens/simulator-notice.js').Waiter}
  */
-function findWaiter({ view, previewsCluster }) {
+function findWaiter({ view }) {
   const isBlocked = view.preview === 'blocked'
-  if (previewsCluster) return isBlocked ? 'action' : 'page'
+  if (previewsCluster(view)) return isBlocked ? 'action' : 'page'
   return isBlocked ? 'page' : null
 }

@@ -17,6 +17,7 @@ export function keepOfflineCopy(transport) {
 async function startAfterDownload(transport) {
   const scope = new URL('.', location.href).href
   const version = document.querySelector('script[data-version]')?.getAttribute('data-version')
+  navigator.serviceWorker.controller?.postMessage('page loaded') // The worker then deletes unused caches.
   let storing = Promise.resolve()
   transport.onModuleDownloaded = (path, bytes) => {
     storing = storeFile(`raftplay ${scope} ${version}`, scope + path, bytes).catch(() => {})
@@ -35,7 +36,6 @@ async function storeFile(cacheName, url, bytes) {
 
 async function registerServiceWorker() {
   const registration = await navigator.serviceWorker.register('service-worker.js', { updateViaCache: 'none' })
-  registration.active?.postMessage('page loaded')
   await registration.update()
   // Chromium can leave a new service worker waiting for minutes if the old one receives a request during the handover.
   // A message makes the new one ask to take over again.

@@ -3,7 +3,7 @@
 // The simulator is deterministic, so the server produces the same events.
 
 import { changesState } from '../../model/history/changes.js'
-import { DEFAULT_SPEED } from '../store.js'
+import { DEFAULT_SPEED, previewsCluster } from '../store.js'
 
 /** @import { Journal } from '../../model/journal/journal.js' */
 /** @import { Event } from '../../model/journal/types.js' */
@@ -71,7 +71,7 @@ export class LiveRun {
     const store = this.#store
     const { branch, view } = store
     const events = this.#recording
-    if (!store.previewsCluster || !branch || events[0]?.n !== store.length + 1) return false
+    if (!previewsCluster(view) || !branch || events[0]?.n !== store.length + 1) return false
     const request = { do: 'act', branch: view.branch, at: store.length, action: { do: 'timers', running: true } }
     view.branches?.appendUnsaved(
       view.branch,

@@ -178,7 +178,6 @@ export class Playback {
    * @returns {Promise<unknown>|null} Null if the server is up to date.
    */
   save() {
-    this.#reportWaiting()
     return this.#controls.liveRun?.()?.save() ?? null
   }
 
@@ -187,24 +186,16 @@ export class Playback {
    * in the meantime.
    * @template T
    * @param {() => Promise<T>} task
-   * @returns {Promise<T|null>} Null if the user left the session before the task could start.
+   * @returns {Promise<T>}
    */
   async interrupt(task) {
-    this.#reportWaiting()
-    const live = this.#controls.liveRun?.()
     const saving = this.#stopLoop()
     const run = this.#generation
-    const runUnlessLeft = () => (live === this.#controls.liveRun?.() ? task() : null)
     try {
-      return await this.#trackAction(() => (saving ? saving.then(runUnlessLeft) : task()))
+      return await this.#trackAction(() => (saving ? saving.then(task) : task()))
     } finally {
       if (this.#isCurrent(run)) void this.#runPlaybackLoop(run, false)
     }
-  }
-
-  /** Tells the page that a request must wait, if the run has no session yet. */
-  #reportWaiting() {
-    if (this.#store.previewsCluster) this.#store.set({ preview: 'blocked' })
   }
 
   /** @template T @param {() => Promise<T>} action @returns {Promise<T>} */
