@@ -30,9 +30,9 @@ export function whyButton(app, target, question = phraseWhyQuestion(app.store.st
 export function whyCaptionButton(app, seq) {
   const asksAboutStall = () => app.answersWhyNot && isStalled(app.store)
   const onclick = async () => {
-    // The server reports a stall only for the part of the run that has been saved.
+    // The server reports a stall only for the part of the run that has been saved. A preview has no server yet.
     app.playback.pause()
-    await app.playback.save()
+    if (!app.store.view.preview) await app.playback.save()
     app.explain({ event: seq }, undefined, asksAboutStall() ? { topic: 'leader' } : undefined)
   }
   const label = asksAboutStall() ? 'Why is there no progress?' : 'Why did this happen?'
