@@ -12,7 +12,7 @@ const { journal: written } = await playScenario(`title: A write\nsteps: [${WRITE
 
 /** @param {Journal} journal @param {unknown} view @param {any} [request] */
 function draw(journal, view, request) {
-  const base = { branches: [{ id: 1, config: {} }], view: JSON.stringify(view), style: {} }
+  const base = { branches: [{ id: 1, config: {} }], page: JSON.stringify(view), style: {} }
   const elements = parseAndValidate(drawRequestedImage(journal, { ...base, ...request }).svg)
   assertNoOverlaps(elements, JSON.stringify(view))
   const texts = elements.filter(({ name }) => name === 'text')

@@ -35,7 +35,7 @@ type View struct {
 	// Only selects the "cluster", the "logs" or the "diagram" for a 16:9 slide. A slide cannot show a comparison.
 	Only string `json:"only,omitempty"`
 	// Page is the value of [link.Run.View]. If it is set, the diagram has only the last screen of events.
-	Page string `json:"view,omitempty"`
+	Page string `json:"page,omitempty"`
 
 	// Comparison describes Compared, the run beside Run. Both are nil for an image of one run.
 	Comparison *link.Comparison `json:"-"`

@@ -6,7 +6,7 @@
  * @property {import('../model/journal/types.js').Event[]} [comparedEvents]
  * @property {number} [section]
  * @property {number} [at]  The cursor. The default is the end of the section or the run.
- * @property {string} [view]  The view of a link.
+ * @property {string} [page]  The view of a link, as JSON.
  * @property {string} [defaultTitle]  The title of the scenario, which a slide leaves out.
  * @property {import('../export/slide.js').SlideOptions['only']} [only]
  */
@@ -40,7 +40,7 @@ export function drawRequestedImage(journal, request) {
   const { at: cursor = end } = request
   const isOutside = cursor < Math.min(from, end) || cursor > end
   if (isOutside) throw new RangeError(`event ${cursor} is not one of the selected events, ${from} to ${end}`)
-  const view = parseView(request.view)
+  const view = parseView(request.page)
   const runs = listRuns(journal, request)
   const panes = view && !only ? undefined : runs.map(() => ({ from }))
   const shown = { runs, cursor, view: view ?? {}, title, note, panes, explanations, checklist }
