@@ -58,8 +58,6 @@ class NodeHistory {
   hasTimedOut = false
   /** The latest event that changed the node's state. */
   lastChange = 0
-  /** Whether the node's state or the network has changed since the node's latest heartbeat round. */
-  hasNews = false
   /** @type {number[]} The heartbeat rounds that the node started. */
   heartbeats = []
   /** @type {number[][]} The heartbeat rounds that created a request for the node, indexed by the leader's ID. */
@@ -80,7 +78,7 @@ export class RepeatIndex {
   #rounds = [0]
   /** @type {Map<number, number[]>} The results of `listRevealedRounds`, by event. */
   #revealedRounds = new Map()
-  /** @type {{round: number, inFlight: number}[]} Each node's latest round that may well succeed, and the number of its messages in flight. */
+  /** @type {{round: number, inFlight: number}[]} Each node's latest round of votes or pre-votes, and the number of its messages in flight. */
   #openRounds = []
   /** @type {Record<Tally, number[]>} The sequence numbers of the repeats of each kind. */
   #tallies = { heartbeats: [], elections: [], preVotes: [], retries: [], arrivals: [], lost: [], held: [], changes: [] }
@@ -113,7 +111,7 @@ export class RepeatIndex {
 
   /**
    * Returns the rounds that a summary of the repeats before an event must leave out. They are the round that succeeds
-   * in the event, and the rounds that the event interrupts and that may well succeed later.
+   * in the event, and the elections that the event interrupts, because those may still be won.
    * @param {number} seq @returns {number[]}
    */
   listRevealedRounds(seq) {
@@ -141,7 +139,7 @@ export class RepeatIndex {
     const isRepeat = !hasEffect && !deviates && this.#continuesPattern(e, node)
     this.#isRepeat.push(isRepeat)
     this.#rounds.push(this.#findRound(e, node))
-    this.#trackOpenRound(e, node)
+    this.#trackOpenRound(e)
     if (isRepeat) this.#tally(e, node)
     else this.#revealRounds(e, hasEffect)
     this.#trackState(e, node)
@@ -152,13 +150,12 @@ export class RepeatIndex {
     node.term = changedValue(e, 'term') ?? node.term
     node.role = changedValue(e, 'role') ?? node.role
     node.hasTimedOut ||= e.k === 'timeout'
-    if (e.k === 'heartbeat') node.hasNews = false
-    if (changesState(e)) Object.assign(node, { lastChange: e.n, hasNews: true })
+    if (changesState(e)) node.lastChange = e.n
     if (e.k === 'start' || e.k === 'clock') this.#timersRun = Boolean(changedValue(e, 'timers') ?? this.#timersRun)
     const isElected = changedValue(e, 'role') === LEADER
     if (isElected) this.#leaderTerm = node.term
     if (isElected || changesConnectivity(e))
-      for (const other of this.nodes) Object.assign(other, { baseTerm: other.term, hasTimedOut: false, hasNews: true })
+      for (const other of this.nodes) Object.assign(other, { baseTerm: other.term, hasTimedOut: false })
   }
 
   /** @param {Event} e @param {NodeHistory} node  The history of the event's node before the event. */
@@ -168,12 +165,11 @@ export class RepeatIndex {
     return cause && this.has(cause) ? this.#rounds[cause] : 0
   }
 
-  /** @param {Event} e @param {NodeHistory} node  The history of the event's node before the event. */
-  #trackOpenRound(e, node) {
+  /** @param {Event} e */
+  #trackOpenRound(e) {
     const round = this.#rounds[e.n]
     if (!round) return
-    const maySucceed = e.k === 'timeout' || (e.k === 'heartbeat' && node.hasNews)
-    if (maySucceed) this.#openRounds[e.at ?? 0] = { round, inFlight: 0 }
+    if (e.k === 'timeout') this.#openRounds[e.at ?? 0] = { round, inFlight: 0 }
     const open = this.#openRounds[this.#journal.event(round).at ?? 0]
     if (open?.round === round) open.inFlight += (e.new?.length ?? 0) - Number(ARRIVAL_KINDS.has(e.k))
   }
