@@ -7,13 +7,14 @@ import { chromiumTest } from './harness.js'
 
 const TOUCH_PHONE = { viewport: { width: 393, height: 659 }, hasTouch: true, isMobile: true }
 
-chromiumTest('the inspector shows a log in a browser without checkVisibility', async openPage => {
-  const app = await openPage(TOUCH_PHONE, undefined, async page => {
+chromiumTest('the inspector finds the logs on screen in a browser without checkVisibility', async openPage => {
+  const app = await openPage({}, undefined, async page => {
     await page.addInitScript(() => Reflect.deleteProperty(Element.prototype, 'checkVisibility'))
   })
   await app.elect(1)
   await app.inspectNode(1)
-  await app.inspector.locator('rp-logs').waitFor()
+  await app.page.locator('.side-column > rp-logs').waitFor()
+  assert.equal(await app.inspector.locator('rp-logs').count(), 0)
 })
 
 chromiumTest('a tap outside closes a definition in a browser without light dismiss', async openPage => {
