@@ -1735,9 +1735,10 @@ components:
         definitions:
           type: object
           description: >-
-            The text templates of the message types and notes that occur in the events. A part such as `[terms,roles:text]` is left out if
+            The text templates of the event kinds, message types and notes that occur in the run. A part such as `[terms,roles:text]` is left out if
             the scenario hides one of those concepts, and a part such as `[!terms:text]` appears only if it does.
           properties:
+            events: {type: object, additionalProperties: {type: object}, description: "The event kinds, keyed by name."}
             messages: {type: object, additionalProperties: {type: object}, description: "The message types, keyed by their code in the journal."}
             notes: {type: object, additionalProperties: {type: object}, description: "The notes, keyed by name."}
         title: {type: string, description: "The title in the link, if any."}

@@ -166,7 +166,7 @@ func generateJournalSchema() []byte {
 			"{string} name", "{string} section", "{'vote'|'append'|'client'} family", "{boolean} [reply]",
 			"{[key: string, name: string, when?: string][]} fields", "{MessageForm[]} forms",
 		})
-	fmt.Fprint(m, "\nexport { MESSAGES, NOTES } from './schema-definitions.js'\n")
+	fmt.Fprint(m, "\nexport { EVENTS, MESSAGES, NOTES } from './schema-definitions.js'\n")
 	m.writeMessageTables()
 	m.writeJournalTables()
 	m.writeFindingTitles()
@@ -175,9 +175,16 @@ func generateJournalSchema() []byte {
 }
 
 func generateDefinitions() []byte {
-	m := newModuleWriter("The message types and notes. In an embed's bundle, these tables start empty and embed.js fills them from the run.")
+	m := newModuleWriter("The event kinds, message types and notes. In an embed's bundle, these tables start empty and embed.js fills them from the run.")
 	var keys []string
 	var rows []any
+	for _, k := range trace.Kinds {
+		keys, rows = append(keys, k.Name), append(rows, api.NewEventDefinition(&k))
+	}
+	m.writeTable("The templates of each event kind: its trace table row, or '' if it has none, and its sentence.", "EVENTS",
+		"Record<import('./schema.js').Kind, {row: string, sentence: string}>", keys, rows)
+
+	keys, rows = nil, nil
 	for _, k := range raft.MessageKinds {
 		keys, rows = append(keys, k.Code), append(rows, api.NewMessageDefinition(&k))
 	}
@@ -246,19 +253,18 @@ func (m *moduleWriter) writeMessageTables() {
 	m.writeTable("The number of each message field, which is its bit in a message's `uk`.", "MESSAGE_FIELD_NUMBERS", "Record<string, number>", keys, rows)
 }
 
-// writeJournalTables writes the tables of entry kinds, roles, event kinds and state fields.
+// writeJournalTables writes the tables of entry kinds, roles and state fields.
 func (m *moduleWriter) writeJournalTables() {
 	var rows []any
 	for _, k := range raft.EntryKinds {
 		rows = append(rows, struct {
-			Name        string         `json:"name"`
-			Label       string         `json:"label"`
-			Form        raft.EntryForm `json:"form"`
-			Description string         `json:"description"`
-		}{k.Name, k.Label, k.Form, k.Description})
+			Name  string         `json:"name"`
+			Label string         `json:"label"`
+			Form  raft.EntryForm `json:"form"`
+		}{k.Name, k.Label, k.Form})
 	}
 	m.writeTable("The kinds of log entry. `form` is the encoding in the journal.", "ENTRIES",
-		"{name: string, label: string, form: string, description: string}[]", nil, rows)
+		"{name: string, label: string, form: string}[]", nil, rows)
 
 	rows = nil
 	for _, r := range raft.RoleKinds {
@@ -271,13 +277,6 @@ func (m *moduleWriter) writeJournalTables() {
 
 	var keys []string
 	rows = nil
-	for _, k := range trace.Kinds {
-		keys, rows = append(keys, k.Name), append(rows, map[string]string{"row": k.Row, "sentence": k.Sentence})
-	}
-	m.writeTable("The templates of each event kind: its trace table row, or '' if it has none, and its sentence.", "EVENTS",
-		"Record<Kind, {row: string, sentence: string}>", keys, rows)
-
-	keys, rows = nil, nil
 	for _, f := range trace.Fields {
 		keys, rows = append(keys, f.Name), append(rows, f.Scope)
 	}

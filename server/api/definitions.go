@@ -5,22 +5,29 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Definitions holds the message types and notes that occur in a run, so that a client can describe
+// Definitions holds the event kinds, message types and notes that occur in a run, so that a client can describe
 // the run without the complete tables.
 type Definitions struct {
+	Events   map[string]EventDefinition   `json:"events,omitempty"`   // keyed by the kind's name
 	Messages map[string]MessageDefinition `json:"messages,omitempty"` // keyed by the type's code in the journal
 	Notes    map[string]NoteDefinition    `json:"notes,omitempty"`    // keyed by the note's name
 }
 
-// Add adds the definitions of the messages that e creates and of its notes.
+// Add adds the definitions of e's kind, of the messages that it creates and of its notes.
 func (d *Definitions) Add(e *trace.Event) {
 	if d.Messages == nil {
-		d.Messages, d.Notes = map[string]MessageDefinition{}, map[string]NoteDefinition{}
+		d.Events, d.Messages, d.Notes = map[string]EventDefinition{}, map[string]MessageDefinition{}, map[string]NoteDefinition{}
 	}
+	info := e.Kind.Info()
+	d.Events[info.Name] = NewEventDefinition(info)
 	for _, m := range e.Created {
 		kind := m.Type.Kind()
 		if _, ok := d.Messages[kind.Code]; !ok {
-			d.Messages[kind.Code] = NewMessageDefinition(kind)
+			definition := NewMessageDefinition(kind)
+			for i := range definition.Forms {
+				definition.Forms[i].Row = nil // An embed has no trace table.
+			}
+			d.Messages[kind.Code] = definition
 		}
 	}
 	for note := range e.Notes.All() {
@@ -28,6 +35,15 @@ func (d *Definitions) Add(e *trace.Event) {
 		d.Notes[kind.Name] = NewNoteDefinition(kind)
 	}
 }
+
+// EventDefinition is the JSON form of a [trace.KindInfo].
+type EventDefinition struct {
+	Row      string `json:"row"`
+	Sentence string `json:"sentence"`
+}
+
+// NewEventDefinition returns the JSON form of k.
+func NewEventDefinition(k *trace.KindInfo) EventDefinition { return EventDefinition{k.Row, k.Sentence} }
 
 // MessageDefinition is the JSON form of a [raft.MessageKind].
 type MessageDefinition struct {
@@ -40,13 +56,13 @@ type MessageDefinition struct {
 }
 
 type messageForm struct {
-	When       string       `json:"when,omitempty"`
-	SpokenName string       `json:"spokenName"`
-	Sentence   string       `json:"sentence"`
-	Summary    string       `json:"summary"`
-	Labels     []string     `json:"labels"`
-	Detail     string       `json:"detail,omitempty"`
-	Row        rowTemplates `json:"row"`
+	When       string        `json:"when,omitempty"`
+	SpokenName string        `json:"spokenName"`
+	Sentence   string        `json:"sentence"`
+	Summary    string        `json:"summary"`
+	Labels     []string      `json:"labels"`
+	Detail     string        `json:"detail,omitempty"`
+	Row        *rowTemplates `json:"row,omitempty"`
 }
 
 type rowTemplates struct {
@@ -72,7 +88,7 @@ func NewMessageDefinition(k *raft.MessageKind) MessageDefinition {
 			Sentence:   messageMarker.Replace(f.Sentence),
 			Summary:    messageMarker.Replace(f.Summary),
 			Detail:     messageMarker.Replace(f.Detail),
-			Row:        rowTemplates(f.Row),
+			Row:        new(rowTemplates(f.Row)),
 		}
 		for _, label := range f.Labels {
 			form.Labels = append(form.Labels, messageMarker.Replace(label))

@@ -31,7 +31,7 @@ type Replay struct {
 	Config          *sim.Settings           `json:"config"`
 	Scenario        *api.Scenario           `json:"scenario"`
 	Events          api.EventBuffer         `json:"events"`
-	Definitions     api.Definitions         `json:"definitions"`     // message types and notes that occur in the events
+	Definitions     api.Definitions         `json:"definitions"`     // event kinds, message types and notes that occur in the events
 	Cursor          int                     `json:"cursor"`          // event at which to place the cursor
 	Divergence      *sim.Divergence         `json:"divergence"`      // how the replay differs from the shared run; nil if it matches
 	Results         []api.ExpectationResult `json:"results"`         // results of the scenario's expectations, if the run follows the scenario

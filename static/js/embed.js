@@ -1,6 +1,6 @@
 // The entry point of the embed page, a read-only view of a shared run for use in an iframe. It creates no session.
 
-import { MESSAGES, NOTES } from './model/schema/schema.js'
+import { EVENTS, MESSAGES, NOTES } from './model/schema/schema.js'
 import * as api from './net/api.js'
 import { site } from './net/site.js'
 import { branchesFromRecording } from './app/session/branches.js'
@@ -41,10 +41,13 @@ addEventListener('hashchange', () => location.reload())
 try {
   if (site.static) (await import('./chunks/embed-simulator.js')).setUpSimulator(site.static, { savesRuns: false })
   const recording = await api.playRun(parseEmbed(location.hash))
-  const { config, scenario, cursor, definitions, title, note } = recording
+  const { config, scenario, cursor, title, note } = recording
   // The bundler leaves these tables empty, because a run uses only a few of their rows.
-  Object.assign(MESSAGES, definitions.messages)
-  Object.assign(NOTES, definitions.notes)
+  for (const { definitions } of [recording, ...(recording.otherRuns ?? [])]) {
+    Object.assign(EVENTS, definitions.events)
+    Object.assign(MESSAGES, definitions.messages)
+    Object.assign(NOTES, definitions.notes)
+  }
   // Clear the question positions, because embeds do not ask lesson questions.
   store.set({
     branches: branchesFromRecording({

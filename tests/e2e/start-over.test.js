@@ -169,3 +169,17 @@ serverTest('a shared copy of a changed run leads back to the lesson itself', asy
   await reader.page.waitForURL(/#\/scenario\/first-election/)
   await reader.waitForStep()
 })
+
+serverTest('an embed describes the messages that only a later run has', async (openPage, server) => {
+  const source = `title: Two runs
+sections:
+  - {title: A crash, steps: [{crash: N-3}]}
+  - {title: An election, startOver: {}, steps: [{timeout: N-2}, drain]}
+`
+  const app = await openPage({}, await createSession(server, { source, section: 1, step: 1 }))
+  const src = /src="([^"]+)"/.exec(await app.share('Embed'))?.[1] ?? ''
+  const embed = await openPage({}, src)
+  await embed.button('Run 2').click()
+  await embed.page.keyboard.press('End')
+  await embed.waitForRole(2, 'leader', 1)
+})

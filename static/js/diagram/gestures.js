@@ -9,13 +9,13 @@
 
 import { MESSAGE_KEYS } from '../model/input/action-keys.js'
 import { HELD } from '../model/journal/types.js'
-import { emit, html } from './elements.js'
+import { emit } from './elements.js'
+import { moveBehindNext, trackDrag } from './reorder.js'
 import { hasModifier } from '../model/input/modifier-keys.js'
 
 /** @import { PendingMessage } from '../model/messages/pending.js' */
 
 const LONG_PRESS_MS = 500
-const DRAG_THRESHOLD_PX = 8
 
 /** @param {HTMLElement} button @returns {{kind: 'node' | 'message', id: number}} */
 const selectionOf = button =>
@@ -136,76 +136,14 @@ function handleKeyDown(e, handles) {
   const letter = e.key.toLowerCase()
   if (button.dataset.mergedMessages && !e.altKey && isMessageShortcut(letter)) openMenu(button)
   else if (e.altKey) {
-    const next = pending && e.key === 'ArrowDown' ? findHandlesQueuedAfter(handles, pending)[0] : undefined
-    if (!pending || !next) return
-    emit(button, 'rp-action', { action: { do: 'reorder', message: pending.m.id, after: selectionOf(next).id } })
+    const hasMoved = pending && e.key === 'ArrowDown' && moveBehindNext(button, handles)
+    if (!hasMoved) return
   } else if (e.key === 'ContextMenu' || (e.key === 'F10' && e.shiftKey)) openMenu(button)
   else if (pending && letter === MESSAGE_KEYS.inspect.key) emit(button, 'rp-select', selectionOf(button))
   else if (pending && SHORTCUT_ACTIONS[letter]) emit(button, 'rp-action', { action: SHORTCUT_ACTIONS[letter](pending) })
   else return
   e.preventDefault()
   e.stopPropagation()
-}
-
-/**
- * @param {Handles} handles
- * @param {PendingMessage} pending
- * @returns {HTMLButtonElement[]} the handles of the messages queued behind `w`, in queue order
- */
-function findHandlesQueuedAfter(handles, pending) {
-  return handles.buttons.filter(b => {
-    const other = handles.pendingMessage(selectionOf(b).id)
-    if (!other) return false
-    return other.at === pending.at && other.outbox === pending.outbox && other.position > pending.position
-  })
-}
-
-/**
- * Tracks a drag of a message handle. If the handle is dropped below other messages in the same queue, its message
- * moves behind the last of them.
- * @param {HTMLElement} button @param {PointerEvent} downEvent @param {Handles} handles @param {() => void} onDragStart
- */
-function trackDrag(button, downEvent, handles, onDragStart) {
-  const moved = handles.pendingMessage(selectionOf(button).id)
-  if (!moved || findHandlesQueuedAfter(handles, moved).length === 0) return
-  let dragging = false
-  const list = /** @type {HTMLElement} */ (button.parentElement)
-  const dropIndicator = html('div', { class: 'diagram-drop-indicator' }, html('span', {}, 'move here'))
-  /** @param {PointerEvent} e */
-  const findDropTarget = e =>
-    findHandlesQueuedAfter(handles, moved)
-      .filter(b => b.getBoundingClientRect().top < e.clientY)
-      .pop()
-  /** @param {PointerEvent} e */
-  const move = e => {
-    if (!dragging && Math.abs(e.clientY - downEvent.clientY) < DRAG_THRESHOLD_PX) return
-    if (!dragging) {
-      onDragStart()
-      button.classList.add('dragged')
-      list.append(dropIndicator)
-    }
-    dragging = true
-    button.style.translate = `0 ${e.clientY - downEvent.clientY}px`
-    const dropTarget = findDropTarget(e)
-    const box = (dropTarget ?? button).getBoundingClientRect()
-    dropIndicator.hidden = !dropTarget
-    dropIndicator.style.transform = `translateY(${box.bottom + 3 - list.getBoundingClientRect().top}px)`
-  }
-  /** @param {PointerEvent} e */
-  const end = e => {
-    document.removeEventListener('pointermove', move)
-    document.removeEventListener('pointerup', end)
-    document.removeEventListener('pointercancel', end)
-    button.style.translate = ''
-    button.classList.remove('dragged')
-    dropIndicator.remove()
-    const dropTarget = dragging && e.type === 'pointerup' ? findDropTarget(e) : undefined
-    if (dropTarget)
-      emit(button, 'rp-action', { action: { do: 'reorder', message: moved.m.id, after: selectionOf(dropTarget).id } })
-  }
-  document.addEventListener('pointermove', move)
-  document.addEventListener('pointerup', end)
-  document.addEventListener('pointercancel', end)
 }
 
 /**

@@ -307,7 +307,7 @@
  * @property {Config} config
  * @property {Scenario|null} scenario
  * @property {Event[]} events
- * @property {{messages?: object, notes?: object}} definitions  the rows of MESSAGES and NOTES that the events use
+ * @property {{events?: object, messages?: object, notes?: object}} definitions  the rows of EVENTS, MESSAGES and NOTES that the events use
  * @property {string} [title]  the title in the link
  * @property {string} [note]  the note in the link
  * @property {number} cursor

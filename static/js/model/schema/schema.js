@@ -107,7 +107,7 @@
  * @property {MessageForm[]} forms
  */
 
-export { MESSAGES, NOTES } from './schema-definitions.js'
+export { EVENTS, MESSAGES, NOTES } from './schema-definitions.js'
 
 /** The unit of each message field, keyed by journal key. @type {Record<string, string>} */
 export const MESSAGE_FIELDS = {
@@ -185,11 +185,11 @@ export const MESSAGE_FIELD_NUMBERS = {
   "uk": 37,
 }
 
-/** The kinds of log entry. `form` is the encoding in the journal. @type {{name: string, label: string, form: string, description: string}[]} */
+/** The kinds of log entry. `form` is the encoding in the journal. @type {{name: string, label: string, form: string}[]} */
 export const ENTRIES = [
-  {"name":"command","label":"command","form":"command","description":"a client command for the state machine"},
-  {"name":"start","label":"no-op","form":"alone","description":"the empty entry that a new leader appends so that it has an entry from its own term to commit"},
-  {"name":"members","label":"members","form":"named","description":"a new cluster configuration; during joint consensus, the old and new members separated by a plus sign; any learners come last"},
+  {"name":"command","label":"command","form":"command"},
+  {"name":"start","label":"no-op","form":"alone"},
+  {"name":"members","label":"members","form":"named"},
 ]
 
 /** The roles, indexed by role number. `table` is the abbreviation in the trace table. @type {{name: string, table: string}[]} */
@@ -199,45 +199,6 @@ export const ROLES = [
   {"name":"candidate","table":"CNDI"},
   {"name":"leader","table":"LEAD"},
 ]
-
-/** The templates of each event kind: its trace table row, or '' if it has none, and its sentence. @type {Record<Kind, {row: string, sentence: string}>} */
-export const EVENTS = {
-  "start": {"row":"","sentence":"{at} starts"},
-  "section": {"row":"","sentence":"Section: {text}"},
-  "timeout": {"row":"","sentence":"{at}’s election timer expires"},
-  "heartbeat": {"row":"","sentence":"{at}’s heartbeat timer fires"},
-  "ask": {"row":"CMD START","sentence":"{from} sends {at} a request: {command}"},
-  "send": {"row":"","sentence":"{at} sends the {noun} to {to}"},
-  "handle": {"row":"","sentence":"{at} handles the {noun} from {from}"},
-  "lose": {"row":"","sentence":"{message} is lost"},
-  "drop": {"row":"","sentence":"{message} is dropped"},
-  "duplicate": {"row":"","sentence":"{message} is duplicated"},
-  "delay": {"row":"","sentence":"{message} is delayed"},
-  "release": {"row":"","sentence":"{message} is released"},
-  "reorder": {"row":"","sentence":"{message} is reordered in its queue"},
-  "park": {"row":"","sentence":"{message} is held on a cut link"},
-  "crash": {"row":"CRASH","sentence":"{at} crashes"},
-  "restart": {"row":"RESTART","sentence":"{at} restarts"},
-  "wipe": {"row":"","sentence":"{at}’s disk is wiped"},
-  "network": {"row":"","sentence":"The network is {text}"},
-  "edit": {"row":"","sentence":"{at} is edited manually"},
-  "clock": {"row":"","sentence":"The clock advances to {text}"},
-  "stepdown": {"row":"","sentence":"{at} is forced to step down"},
-  "forget": {"row":"CMD DONE","sentence":"The client stops waiting for {at} and abandons {text}"},
-  "pause": {"row":"","sentence":"{at} is paused"},
-  "resume": {"row":"","sentence":"{at} resumes"},
-  "configure": {"row":"","sentence":"{at} now has overrides: {text}"},
-  "arrive": {"row":"","sentence":"{at} starts as a new node with an empty log"},
-  "compact": {"row":"","sentence":"{at} is told to take a snapshot"},
-  "transfer": {"row":"","sentence":"{at} is told to transfer leadership"},
-  "flush": {"row":"","sentence":"{at} flushes a write to disk"},
-  "petition": {"row":"","sentence":"{at} is told to request its own membership change"},
-  "configure-link": {"row":"","sentence":"The link from {at} to {to} now has custom settings: {text}"},
-  "configure-network": {"row":"","sentence":"The network now has new settings: {text}"},
-  "tick": {"row":"","sentence":"{at}’s own clock advances by {text}"},
-  "loss-report": {"row":"","sentence":"{at} learns that {message} was lost"},
-  "fault": {"row":"FAULT","sentence":"{at} stops because its code {text}"},
-}
 
 /** The scope of each state field that an event can change. @type {Record<Field, 'node'|'peer'|'log'|'cluster'|'network'|'message'|'link'>} */
 export const FIELDS = {
