@@ -30,8 +30,8 @@ func (o *exportOptions) drawSVG(result runResult, stderr io.Writer) ([]byte, err
 	return svg, err
 }
 
-// showLink gives view the comparison of the link that result came from, if any. Unless --at or --section
-// selects other events, it also gives view the link's cursor and what the link's page showed there.
+// showLink copies a share link's comparison into view, if result came from a link. Unless --at or --section
+// selects other events, it also copies the link's cursor and the state of the sender's page.
 func (o *exportOptions) showLink(view *render.View, result runResult) error {
 	shared := result.link
 	if shared == nil {

@@ -72,7 +72,7 @@ func (o *siteOptions) writeSite(ctx context.Context, cmd *cli.Command) (err erro
 	case !o.singleFile && isFile(o.output):
 		return fmt.Errorf("%s is a file; pass a directory, or add --single-file", o.output)
 	case o.singleFile && isFile(o.output) && !slices.Contains([]string{".html", ".htm"}, strings.ToLower(filepath.Ext(o.output))):
-		// If the user forgets the value of -o, the first scenario takes its place.
+		// If the user omits the value of -o, the first scenario is parsed as that value.
 		return fmt.Errorf("%s exists and is not an HTML file; pass a name such as raftplay.html to --output", o.output)
 	}
 	if cmd.NArg() > 0 {

@@ -36,7 +36,7 @@ type Comparison struct {
 }
 
 // StopReason says why the newer branch ends early, or returns "" if it does not. A link does not hold the
-// original reason, because its text could claim anything.
+// original reason, because the link's author could forge that text.
 func (c *Comparison) StopReason() string {
 	if !c.StoppedEarly {
 		return ""

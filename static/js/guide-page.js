@@ -9,7 +9,7 @@ function followTheme() {
     element.setAttribute('media', DARK_MEDIA[loadTheme()])
 }
 
-/** Opens the list of contents if it is beside the text. */
+/** Opens the table of contents if it is beside the text. */
 function openContents() {
   const list = document.querySelector('.contents details')
   if (list && getComputedStyle(list).position === 'sticky') list.setAttribute('open', '')

@@ -8,7 +8,7 @@ import { encodeWebP } from './stage.js'
 /** @typedef {{x: number, y: number, width: number, height: number}} Box */
 /** @typedef {{url: string, width: number, height: number}} Screenshot  A data URL, and its size in CSS pixels. */
 
-/** The options of every page that is photographed. The extra pixels keep text sharp on dense screens. */
+/** The options of every page that is captured. The extra pixels keep text sharp on dense screens. */
 export const PAGE_OPTIONS = /** @type {const} */ ({
   deviceScaleFactor: 1.5,
   reducedMotion: 'reduce',
@@ -35,7 +35,7 @@ const STYLE = `
 export const measure = async target => (await target.boundingBox()) ?? assert.fail(`${target} should be visible`)
 
 /**
- * Photographs a page, or a part of it, once it has stopped changing.
+ * Takes a screenshot of a page, or of a part of it, once it has stopped changing.
  * @param {Page} page @param {Box} [clip] @returns {Promise<Screenshot>}
  */
 export async function capture(page, clip) {

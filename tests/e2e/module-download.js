@@ -1,4 +1,4 @@
-// Holds or fails the download of a static site's WebAssembly module, and locates the notice about it.
+// Delays or fails the download of a static site's WebAssembly module, and locates the notice about it.
 
 /** @import { Page } from 'playwright-core' */
 /** @import { AppPage } from './app-page.js' */

@@ -1,4 +1,4 @@
-// Tests the page's allowances for Safari 17 and iOS. Chromium imitates each limitation.
+// Tests the page's workarounds for Safari 17 and iOS. Chromium imitates each limitation.
 
 import assert from 'node:assert/strict'
 import { chromiumTest } from './harness.js'

@@ -30,7 +30,7 @@ type Server struct {
 	sources fs.FS // unbundled source files, reread on every request; nil when serving bundles
 	// bundled returns the bundled files by name. The first call bundles them, and concurrent calls wait.
 	bundled func() (map[string]*httpio.Asset, error)
-	// guides is like bundled for the guides, which are rendered only when a client first asks for one.
+	// guides returns the guides' files by name. They are rendered when a client first requests one.
 	guides  func() (map[string]*httpio.Asset, error)
 	site    api.Site
 	siteURL string

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// localServer starts the documentation's links to the screens of a local server. They become links to the same
+// localServer is the prefix of the documentation's links to the screens of a local server. They become links to the same
 // screens of the server or site that publishes the guides.
 const localServer = "http://127.0.0.1:8080/#"
 
@@ -53,8 +53,8 @@ func (r *renderer) rewriteLinks(p *page, n *html.Node) error {
 	return nil
 }
 
-// publish adds a file of the repository to the output if it is part of the documentation. It returns the URL with which
-// the page from refers to the file, or "" if the file has none.
+// publish adds a file of the repository to the output if it is part of the documentation. It returns the file's URL for use
+// in the given page, or "" if the file has none.
 func (r *renderer) publish(from *page, source string) (string, error) {
 	info, err := fs.Stat(r.repo, source)
 	isSourceCode := err != nil || info.IsDir()

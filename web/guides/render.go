@@ -23,7 +23,7 @@ const (
 	menuHeading = "Documentation" // The heading in readmeFile above the table that defines the menu.
 )
 
-// A page gets a list of contents if it has at least this many sections and words.
+// A page gets a table of contents if it has at least this many sections and words.
 const (
 	minContentsSections = 3
 	minContentsWords    = 500
@@ -43,7 +43,7 @@ type page struct {
 // Root returns the relative URL of the directory of the guides, which is empty or ends in a slash.
 func (p *page) Root() string { return strings.Repeat("../", strings.Count(p.Path, "/")) }
 
-// A section is an entry in a page's list of contents.
+// A section is an entry in a page's table of contents.
 type section struct {
 	Title, Anchor string
 	Subsections   []*section

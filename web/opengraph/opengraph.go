@@ -21,10 +21,10 @@ var (
 )
 
 // InsertInto returns a copy of an HTML document with tags that repeat its title and description and name the preview
-// image. It returns the document itself if that lacks a title or a description.
+// image. It returns the document unchanged if it lacks a title or a description.
 //
 // root is the address of the main page, which is empty or ends with a slash. It should be absolute, because most
-// crawlers ignore a relative image. There is no og:url, because a service could put it in the place of the shared
+// crawlers ignore a relative image. There is no og:url, because a service could substitute it for the shared
 // link, whose fragment holds the run.
 func InsertInto(document []byte, root string) []byte {
 	title, description := titlePattern.FindSubmatch(document), descriptionPattern.FindSubmatchIndex(document)

@@ -1,7 +1,7 @@
 // Package sessionapi serves the front's routes for sessions and runs.
 //
 // It checks keys, applies the rules of classes and the server's rate limits, queues searches, and then calls a
-// [backend.Backend]. It never decodes a request body, or any frame but hello.
+// [backend.Backend]. It never decodes a request body, and the only WebSocket frame that it decodes is hello.
 package sessionapi
 
 import (

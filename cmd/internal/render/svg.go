@@ -79,8 +79,8 @@ func SVG(v View, style Style) (svg []byte, omittedTo int, err error) {
 	return []byte(result.SVG), result.OmittedTo, err
 }
 
-// addAnswer adds what the page would ask its server for to fill the view's open panel. Like the page,
-// it ignores a view or a question that is invalid.
+// addAnswer adds the explanations or the checklist that the view's open panel shows, which a page would request
+// from its server. Like the page, it ignores a view or a question that is invalid.
 func (r *drawRequest) addAnswer() {
 	var page struct {
 		Invariant string

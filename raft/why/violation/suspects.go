@@ -171,7 +171,7 @@ func (s *suspect) isNotedIn(e *trace.Event) bool {
 // changeSet is a set of suspects that a replay removes.
 type changeSet []*suspect
 
-// adjust corrects the settings of the node id.
+// adjust removes the suspects in set from n, the configuration of the node with the given ID.
 func (set changeSet) adjust(id raft.NodeID, n *sim.NodeConfig) {
 	for _, s := range set {
 		if s.Rule != nil {

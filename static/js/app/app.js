@@ -55,8 +55,8 @@ import { Viewer } from './viewer.js'
  */
 
 /**
- * The parts of a static site that need no worker. The first two functions return null if there is no recording, or if the
- * worker is ready.
+ * The parts of a static site that need no worker. `loadLesson` and `loadFirstCluster` return null if there is no recording,
+ * or if the worker is ready.
  * @typedef {object} Previews
  * @property {(name: string) => Promise<LessonPreview|null>} loadLesson
  * @property {() => Promise<import('./playback/cluster-preview.js').ClusterPreview|null>} loadFirstCluster

@@ -8,7 +8,7 @@ import { placeToast } from './placement.js'
 import { toSentence } from '../model/text/format.js'
 import { site } from '../net/site.js'
 
-/** Matches the standard controls. A header also has clickable shapes, which only their cursor identifies. */
+/** Matches the standard controls. A header also has clickable shapes, which are recognized by their pointer cursor. */
 const CONTROLS = 'a[href], button, input, label, select, summary, textarea, [tabindex="0"]'
 
 /** Returns the boxes of the controls that the user can click at the height of a toast. @param {HTMLElement} toast */

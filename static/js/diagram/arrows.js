@@ -19,7 +19,7 @@ import { routeAround } from './routing.js'
 /** The number of marks at each end of an arrow that it bends around. The limit keeps the work for a long arrow constant. */
 const MAX_PASSED_MARKS = 24
 
-/** The height within which a message that was held gets from the cut to its receiver, in pixels at scale 1. */
+/** The vertical distance that a released message travels between the cut and its receiver, in pixels at scale 1. */
 const RELEASE_DESCENT = 18
 
 /** The tags and labels that a scene's arrows pass, by event. @type {WeakMap<Scene, Map<number, ReturnType<typeof listTextBoxes>>>} */
@@ -123,7 +123,7 @@ export function describeArrow({ heights: { index } }, id, seq) {
 }
 
 /**
- * Returns the way of a message up to the event `seq`, without its end. A message that a cut link held runs along the
+ * Returns the path of a message up to the event `seq`, without its end. A message that a cut link held runs along the
  * cut at least until its release, because a straight line would cross the partition before it healed. If the origin has no mark,
  * this function adds a dot to the scene.
  * @param {Scene} scene @param {View} view @param {number} id @param {number} seq @returns {Point[]}

@@ -12,8 +12,8 @@
  * @property {boolean} isContested  Whether a node other than the sender is a candidate in the message's term.
  * @property {boolean} repeatsRequests  Whether the event reacts to a message only with kinds of request that its node has
  *   already sent in such a reaction, in its current role and term.
- * @property {boolean} continuesRound  Whether the event sends a request like the one that its node sent last, of the same
- *   broadcast and in the same section.
+ * @property {boolean} continuesRound  Whether the event sends a request of the same broadcast, and in the same section, as
+ *   its node's previous request.
  * @property {number} commitTerm  The term of the entry at the node's commit index after the event, or 0 if it is unknown.
  */
 

@@ -109,7 +109,7 @@ function bendLine(a, b, tags, scale) {
 
 /**
  * Bends a line around tags and labels. The line still runs behind a tag if there is no way around it, and behind a label
- * if the way around that leads behind a tag.
+ * if avoiding the label would take it behind a tag.
  * @param {Point[]} points @param {{tags: Box[], labels: Box[]}} obstacles @param {number} scale @returns {Point[]}
  */
 export function routeAround(points, { tags, labels }, scale) {

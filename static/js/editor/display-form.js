@@ -111,7 +111,7 @@ export function renderFixDisplayFields(fields, draft) {
 /**
  * Renders a checkbox for each item of `show` or `hide`.
  * @param {ScenarioFields} fields @param {DisplayDraft} draft @param {'show'|'hide'} key @param {DisplayItem[]} items
- * @param {string} absentLabel  The label of the checkbox that omits the key, or '' if that is the same as an empty list.
+ * @param {string} absentLabel  The label of the checkbox that omits the key, or '' if omitting it equals an empty list.
  * @param {any} [inherited]  The list that applies without the key. A new list starts as a copy of it.
  */
 function renderItems(fields, draft, key, items, absentLabel, inherited) {

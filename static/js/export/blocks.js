@@ -55,7 +55,7 @@ export const padBlock = (block, space) =>
   block.height ? { elements: [translate(MARGIN, space, block.elements)], height: block.height + 2 * space } : block
 
 /**
- * Wraps text without losing any. A word that is wider than a line, such as a URL or Chinese text, is split.
+ * Wraps text without truncating it. A word that is wider than a line, such as a URL or Chinese text, is split.
  * @param {string} text @param {(line: string) => boolean} fits
  */
 function wrapLines(text, fits) {

@@ -60,7 +60,7 @@ function getFoldState(journal, { keyEvents, filter: requested, hidesSections, ex
   return foldState
 }
 
-/** Gives each event through the cursor its height. @param {Journal} journal @param {PictureOptions} options @param {number} width */
+/** Computes the vertical position of each event through the cursor. @param {Journal} journal @param {PictureOptions} options @param {number} width */
 function placeEvents(journal, options, width) {
   const cursor = clamp(resolveEventRange(journal, options).cursor ?? journal.length, 0, journal.length)
   const m = computeMetrics({
@@ -142,8 +142,8 @@ export const selectExcerpt = (journal, options, width, maxPending) =>
   cutExcerpt(placeEvents(journal, options, width), options, maxPending)
 
 /**
- * Selects the same span of two runs' common time axis. It has the events that either side asks for. A side that has only
- * a `maxHeight` follows the other.
+ * Selects the same span of two runs' common time axis. The span covers the events that either side requests. A side that
+ * sets only `maxHeight` uses the other side's range.
  * @param {import('./side-by-side-picture.js').Side[]} sides @param {number} width  The width of each diagram.
  * @returns {Excerpt[]}
  */

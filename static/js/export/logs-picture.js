@@ -38,7 +38,7 @@ const FONT_SIZE = 12
 /** The height of the heading and the indexes above the logs, in pixels. */
 export const HEADING_HEIGHT = 46
 
-/** Explains the dashed entries of a picture that leaves out the commits that no node knows of. */
+/** Explains the dashed entries in an image that shows an entry as committed only if a node knows that it is. */
 const CONCEALED_NOTE = 'Dashed: not known to be committed'
 
 const CELL_FONT_SIZE = roundToTenth(TEXT_FONT_SCALE * FONT_SIZE)
@@ -122,7 +122,9 @@ function drawRowBand({ shared = [], selection }, id, right, rowHeight) {
   const [y, height, width] = [-rowHeight / 2, rowHeight, right + 6].map(roundToTenth)
   const band = { x: -4, y, width, height, rx: 7 }
   if (shared.includes(id)) return [make('rect', { ...band, fill: '--highlight', 'fill-opacity': 0.42 })]
-  return selection?.kind === 'node' && selection.id === id ? [make('rect', { ...band, fill: '--accent', 'fill-opacity': 0.12 })] : []
+  return selection?.kind === 'node' && selection.id === id
+    ? [make('rect', { ...band, fill: '--accent', 'fill-opacity': 0.12 })]
+    : []
 }
 
 /** @param {import('../model/journal/types.js').NodeState} node @param {string} memberStatus @param {string} statusLabel @param {boolean} isNarrow */

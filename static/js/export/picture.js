@@ -3,7 +3,7 @@
  * command line produce identical output.
  *
  * @typedef {import('./heading.js').Heading & Partial<Omit<import('../diagram/diagram.js').DiagramModel, 'journal'>> & ImageOptions} PictureOptions
- *   The marks are those of the page's model. Its `cursor` defaults to the last event.
+ *   The options from DiagramModel select the same marks as on the page. `cursor` defaults to the last event.
  *
  * @typedef {object} ImageOptions
  * @property {import('./themes.js').Theme} [theme]
@@ -18,7 +18,7 @@
  * @property {'both'|'cluster'|'diagram'} [parts]
  * @property {string} [caption]  The sentence below the diagram.
  * @property {number} [width]  The width, from 480 to 2400 pixels. The default depends on the number of nodes.
- * @property {boolean} [legend]  Whether to explain the symbols, which a printed page has no room for.
+ * @property {boolean} [legend]  Whether to draw the legend. A printed page has no room for one.
  * @property {boolean} [allHeartbeats]  Whether to show repeating patterns, such as idle heartbeat rounds, in full instead of folding them.
  * @property {boolean} [nameMessages]  Whether to name every message and number every event.
  *

@@ -22,7 +22,7 @@ popover.addEventListener('keydown', event => {
 })
 document.body.append(popover)
 
-// Safari on iOS does not close a popover when the user taps outside it, before version 18.3.
+// Before version 18.3, Safari on iOS does not close a popover when the user taps outside it.
 document.addEventListener(
   'pointerdown',
   ({ target }) => {

@@ -1,5 +1,5 @@
 // Starts a static site's offline copy, which service-worker.js completes. The copy would slow down the simulator's
-// download, so it starts only after that, and the page stores the modules so that they are not downloaded again.
+// download, so it starts after that download. The page caches the modules so that they are not downloaded again.
 
 /** @import { WorkerTransport } from './worker-transport.js' */
 

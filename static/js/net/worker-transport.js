@@ -116,7 +116,7 @@ export class WorkerTransport extends EventTarget {
     this.#startWorker()
   }
 
-  /** Starts the download of a module again, for when it has stalled. */
+  /** Restarts the download of a module that has stalled. */
   restartDownload() {
     this.#moduleDownload.abort()
   }

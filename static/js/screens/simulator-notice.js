@@ -77,7 +77,7 @@ export class SimulatorNotice {
   #render() {
     // A modal dialog makes the rest of the page inert, so its request fails instead, and the dialog can send it again.
     const { phase, isAwaited, etcd } = this.#transport.status
-    // The worker cannot give up a request that needs etcd, so the dialog closes, which makes Retry reachable.
+    // The worker cannot cancel a request that needs etcd, so the dialog closes, which makes Retry reachable.
     if (etcd === 'failed') /** @type {HTMLDialogElement|null} */ (document.querySelector('dialog:modal'))?.close()
     const modal = document.querySelector('dialog:modal')
     if (modal && phase === 'failed' && isAwaited) queueMicrotask(() => this.#transport.rejectWaitingRequests())

@@ -1,4 +1,4 @@
-// Finds what an image of one run marks and answers, from the view that a link would share.
+// Derives the marks and the answer in an image of one run from the view that a link would share.
 
 import { listKeyEvents } from '../app/diagnosis/violations.js'
 import { readFilter, readSelection, readTarget, listRunIds } from '../app/sharing/shared-view.js'
@@ -16,7 +16,7 @@ export function readMarks({ runs: [{ journal, config }], view, lesson }) {
   const ids = listRunIds(journal, config)
   const selection = readSelection(view, ids, journal)
   const inspects = view.panel === 'inspector'
-  // The playground's ring outlines only the quorums of the selected node. An answer needs those that decide it.
+  // The playground's ring outlines only the quorums of the selected node. An answer needs the quorums that it depends on.
   const isPlainPlayground = view.panel && view.panel !== 'why' && !lesson
   const node = selection?.kind === 'node' ? selection.id : 0
   return {

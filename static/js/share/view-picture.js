@@ -6,14 +6,14 @@
  * @property {ComparedBranch[]} runs  The current branch, followed by the branch beside it, if any.
  * @property {number} cursor
  * @property {number[]} [cursors]  The cursors of both branches, if the user has chosen one of their common moments.
- * @property {import('../app/sharing/shared-view.js').SharedView} view  It is untrusted.
+ * @property {import('../app/sharing/shared-view.js').SharedView} view  Untrusted, because it can come from a link.
  * @property {string} [title]
  * @property {string} [note]
  * @property {(Pane|undefined)[]} [panes]  What each branch's diagram shows. A link does not say, so by default the image
  *   has one screen of events that ends at the cursor.
- * @property {import('../net/wire.js').ViolationExplanation[]} [explanations]  They include that of the view's invariant.
+ * @property {import('../net/wire.js').ViolationExplanation[]} [explanations]  Includes the explanation of the view's invariant.
  * @property {import('../net/wire.js').WhyNotAnswer} [checklist]  The answer to the view's `whyNot`.
- * @property {PictureOptions['keyEvents']} [keyEvents]  They replace the key events of the violation.
+ * @property {PictureOptions['keyEvents']} [keyEvents]  Replaces the key events of the violation.
  * @property {boolean} [hasCaption]
  * @property {boolean} [isFix]  Whether the runs are those of a lesson's fix.
  * @property {PictureOptions} [lesson]  What the current step of a lesson shows, highlights and conceals.
@@ -42,7 +42,7 @@ import { readAnswer, readCaption, readMarks } from './view-marks.js'
 /** @import { PictureOptions } from '../export/picture.js' */
 /** @import { Side } from '../export/side-by-side-picture.js' */
 
-/** The height of the events that stand for one screen, in pixels. */
+/** The height of one screen of events, in pixels. */
 const SCREEN_HEIGHT = 440
 
 /** Returns the view that has every event of the runs in `shown`. @param {ShownView} shown @returns {ShownView} */
@@ -184,7 +184,7 @@ function listSides(shown, cursors) {
       title: name || (changes.length > 0 ? '' : run.branch.info.name),
       changes,
       filter,
-      // The same number is another event or message in the other branch.
+      // The same ID refers to a different event or message in the other branch.
       selection: i === 0 ? selection : null,
       divergence: getComparedStory(runs).differences[i]?.seq ?? 0,
       highlightedEntries: shown.lesson?.highlights?.some(({ index }) => index) ? null : [],

@@ -84,9 +84,9 @@ export const PLAYER_QUERY = '?view=player'
 export const selectsPlayer = url => Boolean(queryParam(url, 'view', ['player']))
 
 /**
- * Returns the URL fragment that identifies the current page. It is `location.hash`, except that it names the session
- * while a static site shows a link in its place (see address-bar.js), and that it omits the query of a session
- * or a scenario.
+ * Returns the URL fragment that identifies the current page. It differs from `location.hash` in two ways. It names the
+ * session even while a static site shows a share link in the address bar (see address-bar.js), and it omits the query
+ * of a session or a scenario.
  */
 export function currentHash() {
   const { session, key } = history.state?.run ?? {}

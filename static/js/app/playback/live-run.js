@@ -34,7 +34,7 @@ export class LiveRun {
    * @type {{journal: Journal, length: number, moves: Event[][], refillAt: number, isIdle: boolean}|null}
    */
   #lookahead = null
-  /** The argument of `useRecording`. @type {Event[]} */
+  /** The recorded events that play until the session has connected. @type {Event[]} */
   #recording = []
   /** The ID of the branch that may have unsaved moves. */
   #branchId = 0

@@ -15,8 +15,8 @@ export function findScriptBranch({ branches, branch }) {
 export const isOnScriptBranch = view => findScriptBranch(view) === view.branch
 
 /**
- * Returns the name of the catalog scenario that the open run came from, if the run cannot continue its script, and
- * otherwise ''. This is the case if a link holds a run that its sender changed.
+ * Returns the name of the run's catalog scenario if the run cannot continue that scenario's script, or '' otherwise.
+ * For example, a run from a link cannot continue the script if its sender changed the run.
  * @param {View} view
  */
 export function findDepartedScenario(view) {

@@ -28,7 +28,7 @@ import { LEADER, isClient } from '../journal/types.js'
 const MESSAGE_KINDS = new Set(['send', 'handle', 'lose', 'park', 'loss-report'])
 
 /**
- * The kinds of event after which a message is no longer on its way.
+ * The kinds of event after which a message is no longer in flight.
  * @type {Set<Kind>}
  */
 const ARRIVAL_KINDS = new Set(['handle', 'lose', 'park'])

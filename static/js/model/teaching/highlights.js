@@ -10,8 +10,8 @@ export const isHighlighted = ({ f, o }, highlights) =>
   highlights.some(({ node, from = f, to = o }) => !node && from === f && to === o)
 
 /**
- * Returns the items that concern the nodes that a section is about, or all items if none does. Entries alone do not narrow
- * a section to their nodes, because an entry stands for all of its copies.
+ * Returns the items that belong to a section's highlighted nodes, or all items if none does. Highlighting only entries
+ * selects no nodes, because an entry stands for all of its copies.
  * @template T
  * @param {T[]} items @param {Highlight[]} highlights @param {(item: T) => number} nodeOf
  */
