@@ -340,7 +340,7 @@ export class Store {
     if (this.view.page === 'embed') return 'This is a recording. Open it in Raftplay to interact with it.'
     if (this.view.page === 'handout') return 'This is a recording, so it cannot be changed.'
     if (this.view.connection === 'ended') return this.view.connectionError
-    if (this.view.preview && !this.view.scenario) return '' // See previewsCluster.
+    if (previewsCluster(this.view)) return ''
     if (!this.branch || this.view.preview) return 'The session is still loading.'
     if (this.view.readOnlyReason) return this.view.readOnlyReason
     if (this.view.connection !== 'open') return 'The connection was lost. Reconnecting…'

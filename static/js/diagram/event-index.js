@@ -163,7 +163,8 @@ export class EventIndex {
   #trackRound(e, m) {
     if (e.k === 'section') this.#lastRequests = []
     if (e.k !== 'send' || !m || isReply(m)) return false
-    this.sendsAtOnce ||= this.findMarkedEvent(e.n) === this.journal.message(m.id).created && !isClient(m.f)
+    const leavesWhenCreated = this.findMarkedEvent(e.n) === this.journal.message(m.id).created
+    if (leavesWhenCreated && !isClient(m.f)) this.sendsAtOnce = true
     const last = this.#lastRequests[m.f]
     this.#lastRequests[m.f] = m
     return last !== undefined && this.#isSameRound(last, m)

@@ -170,7 +170,7 @@ function renderTarget(fields, item, endpoints) {
   }
   if (item.kind === 'messages') return [menu('From', 'from', ['', ...endpoints]), menu('To', 'to', ['', ...endpoints])]
   const oninput = fields.handle(({ value }) => (item.index = value))
-  const error = !/^[1-9]\d*$/.test(item.index) && 'Enter a number from 1.'
+  const error = !/^[1-9]\d*$/.test(item.index) && 'Enter a positive integer.'
   return [
     menu('Node', 'node', fields.nodeNames),
     item.kind === 'entry' &&

@@ -144,7 +144,8 @@ function drawRowCells({ cells, marks }, edges, rowHeight) {
   const h = 0.72 * rowHeight
   let column = 0
   const shapes = cells.flatMap(cell => {
-    const [left, right] = [edges[column], edges[(column += cell.span)]]
+    const [left, right] = [edges[column], edges[column + cell.span]]
+    column += cell.span
     const box = { x: left + 2, y: 0, w: right - left - 4, h }
     return [...drawLogCell(cell, box), ...(cell.decided ? [outlineComparedCell(box)] : [])]
   })

@@ -129,7 +129,7 @@ export class SimulatorNotice {
       // A screen reader gets the amount from the bar, so that the live region does not announce each change.
       !isStarting && h('span', { class: 'simulator-amount', key: 'amount', 'aria-hidden': 'true' }, amount),
       this.#waiter === 'action' &&
-        h('p', { class: 'simulator-detail', key: 'action' }, 'Your action will run as soon as it is ready.'),
+        h('p', { class: 'simulator-detail', key: 'action' }, 'Your action will run when the simulator is ready.'),
       this.#isStalled &&
         h(
           'p',

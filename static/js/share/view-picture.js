@@ -168,12 +168,9 @@ function markWhatIf(sides, whatIf) {
 
 /** Returns each run with its name and with the changes that the other run lacks. @param {ShownView} shown @param {number[]} cursors */
 function listSides(shown, cursors) {
-  const { runs, isFix, concealedRules } = shown
+  const { runs, isFix } = shown
   const { filter, selection } = readMarks(shown)
-  const chips = runs.map((run, i) => [
-    ...listRuleChips(run, cursors[i], isFix ? undefined : concealedRules),
-    ...listSettingChips(run, cursors[i]),
-  ])
+  const chips = runs.map((run, i) => [...listRuleChips(run, cursors[i]), ...listSettingChips(run, cursors[i])])
   const common = chips[0].filter(({ text }) => chips[1].some(other => other.text === text))
   /** @type {Side[]} */
   const sides = runs.map((run, i) => {

@@ -546,14 +546,14 @@ function describeFollowerAppend({ e, journal, at, from, m }) {
   const newCommit = findNoteArgs(e, 'commit-learned') && changedValue(e, 'commit')
   const firstCommitted = findCommitBefore(journal, e) + 1
   const news = newCommit && describeCommitNews(firstCommitted, newCommit)
-  const isNewsStored = newCommit && newCommit === last && firstCommitted > last - count
+  const commitsWhatItStores = newCommit && newCommit === last && firstCommitted > last - count
   const clauses = [
     changedValue(e, 'leader') === m?.f && !isHidden('roles') && `recognizes ${from} as ${leaderOfTerm(m?.t ?? 0)}`,
     count && `stores ${command ? `${command} as ` : ''}${formatEntryRange(last - count + 1, last)}`,
-    news && !isNewsStored && `learns that ${news}`,
+    news && !commitsWhatItStores && `learns that ${news}`,
   ].filter(clause => typeof clause === 'string')
   const predicate =
     formatList(clauses) || `hears from ${unlessHidden('roles', `its leader, ${from},`, from)} but receives nothing new`
-  const committed = isNewsStored ? `, which ${count > 1 ? 'are' : 'is'} already committed` : ''
+  const committed = commitsWhatItStores ? `, which ${count > 1 ? 'are' : 'is'} already committed` : ''
   return `${at} ${predicate}${unlessHidden('commits', committed)}.`
 }
