@@ -141,7 +141,7 @@ func (c *Checker) Check(e *trace.Event) {
 		c.appendEntries(e, old.log, n)
 	}
 	if n.role == raft.Leader && (old.role != raft.Leader || old.term != n.term) {
-		c.checkNewLeader(e, n)
+		c.checkNewLeader(e, &old, n)
 	} else if n.role == raft.Leader && old.config != n.config {
 		c.updateLeaderConfig(n)
 	}

@@ -73,14 +73,14 @@ func (c *Checker) sourceLeader(e *trace.Event, n *node) (raft.NodeID, raft.Term)
 // checkNewLeader records that the event's node became leader. It checks that no other node has led
 // the same term (Election Safety) and that the new leader has every entry committed in earlier
 // terms (Leader Completeness).
-func (c *Checker) checkNewLeader(e *trace.Event, n *node) {
+func (c *Checker) checkNewLeader(e *trace.Event, old, n *node) {
 	if first := c.leaderOf(n.term); first != nil && first.node != e.Node && !c.foreign {
 		c.reportViolation(ElectionSafety, e, func(f *Finding) {
 			f.Nodes, f.Related = append(f.Nodes, first.node), []int{first.event}
 			f.Text = fmt.Sprintf("%s becomes leader of term %d, but %s already won that term at event %d", e.Node, n.term, first.node, first.event)
 		})
 	}
-	c.checkElection(e, n)
+	c.checkElection(e, old, n)
 	elected := leaderRecord{n.term, e.Node, e.Seq, n.log, n.config}
 	c.leaders = insertCopyOnWrite(c.leaders, sort.Search(len(c.leaders), func(i int) bool { return c.leaders[i].term > n.term }), elected)
 	earlier := sort.Search(len(c.commits), func(i int) bool { return c.commits[i].term >= n.term })

@@ -140,6 +140,12 @@ func (n *node) hasVoted(v vote) bool {
 	return i < len(n.votes) && n.votes[i] == v
 }
 
+// hasVotedIn reports whether the node has voted for any candidate in term.
+func (n *node) hasVotedIn(term raft.Term) bool {
+	i := sort.Search(len(n.votes), func(i int) bool { return n.votes[i].term >= term })
+	return i < len(n.votes) && n.votes[i].term == term
+}
+
 // addVote inserts v after the node's other votes in the same term, and returns its position.
 func (n *node) addVote(v vote) int {
 	at := sort.Search(len(n.votes), func(i int) bool { return n.votes[i].term > v.term })
@@ -148,12 +154,15 @@ func (n *node) addVote(v vote) int {
 }
 
 // checkElection checks the lemma Elected By a Majority for the new leader n.
-func (c *Checker) checkElection(e *trace.Event, n *node) {
+func (c *Checker) checkElection(e *trace.Event, old, n *node) {
 	if !c.knows(raft.VotePart | raft.TermPart | raft.ConfigurationPart) {
 		return
 	}
 	votes := c.nodesWhere(func(voter *node) bool { return voter.hasVoted(vote{n.term, e.Node}) })
-	if n.disk.Writes > 0 || c.foreign {
+	// With the rule KeepsOldVote, a candidate counts its own vote without recording it.
+	campaigned := old.role == raft.Candidate && old.term == n.term
+	hasUnrecordedVote := campaigned && !n.hasVotedIn(n.term)
+	if n.disk.Writes > 0 || c.foreign || hasUnrecordedVote {
 		votes = votes.With(e.Node) // The leader's vote for itself may not be durable yet, or may not be visible.
 	}
 	if !n.config.IsQuorum(votes) {

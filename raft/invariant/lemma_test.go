@@ -86,6 +86,21 @@ func TestSecondVoteAfterWipeIsAWarning(t *testing.T) {
 		"One Vote Per Term (§5.2) does not hold at event 3: N-1 votes for N-3 in term 3, but it already voted for N-2 in that term")
 }
 
+func TestACandidatesUnrecordedVoteCountsUnlessItVotedForAnother(t *testing.T) {
+	s := newFixture()
+	s.addEvent(trace.Timeout, 1, set(role, uint64(raft.Candidate), term, 2))
+	s.vote(2, 1, 2)
+	s.vote(3, 1, 2)
+	s.handle(1, set(role, leader))
+	s.wantWarnings(t)
+	s.addEvent(trace.Timeout, 4, set(role, uint64(raft.Candidate), term, 3))
+	s.vote(2, 4, 3)
+	s.vote(3, 4, 3)
+	s.vote(4, 5, 3)
+	s.handle(4, set(role, leader))
+	s.wantWarnings(t, "Elected By a Majority (§5.2) does not hold at event 9: N-4 becomes leader of term 3 with votes from only 2 of 5 voters")
+}
+
 // Only votes cast for the leader in its own term count toward its majority.
 func TestWarnsOfALeaderWithoutAMajority(t *testing.T) {
 	s := newFixture()

@@ -324,8 +324,11 @@ func (h *history) recordVotes(cast []vote, prev, cur *nodeState) (after history,
 				votes = votes.With(b.voter)
 			}
 		}
-		if cur.observed.Disk.Writes > 0 {
-			votes = votes.With(cur.id) // The leader's own vote may not have been flushed yet.
+		term := cur.observed.CurrentTerm
+		campaigned := prev.observed.Role == raft.Candidate && prev.observed.CurrentTerm == term
+		hasUnrecordedVote := campaigned && !slices.ContainsFunc(after.votes, func(b vote) bool { return b.term == term && b.voter == cur.id })
+		if cur.observed.Disk.Writes > 0 || hasUnrecordedVote {
+			votes = votes.With(cur.id) // The leader's own vote may not have been flushed yet, or, with KeepsOldVote, is never recorded.
 		}
 		if !cur.observed.Configuration.IsQuorum(votes) {
 			outcomes |= electedByMajorityGoal.outcomeBit()
