@@ -57,6 +57,19 @@ test('the silence before an election is marked from the last heartbeat, unless t
   assert.deepEqual((await draw(['wait: 100', 'timeout: N-1'], { keys })).scene.silences, [])
 })
 
+test('a rejected heartbeat from a stale leader does not shorten the silence before an election', async () => {
+  const deposed = ['timeout: N-1', 'wait: 60', 'isolate: N-1', 'timeout: N-2', 'wait: 60', 'crash: N-2', 'wait: 60']
+  const { journal, texts } = await draw([...deposed, 'heal', 'heartbeat: N-1', 'wait: 300'], {
+    keys: 'timers: {mode: running}',
+  })
+  const timeout = journal.events().find(e => e.k === 'timeout' && e.at === 3) ?? assert.fail()
+  const handled = journal.events(0, timeout.n).filter(e => e.k === 'handle' && e.at === 3)
+  const senderOf = (/** @type {(typeof handled)[number]} */ e) => journal.message(e.m ?? 0).message.f
+  assert.equal(senderOf(handled[handled.length - 1]), 1)
+  const heard = handled.findLast(e => senderOf(e) === 2) ?? assert.fail()
+  assert.ok(texts.includes(`No heartbeat for ${(timeout.t ?? 0) - (heard.t ?? 0)} ms`), texts.join(', '))
+})
+
 test('only an arrow that passes a partition is faint within it', async () => {
   const { journal, scene, m } = await draw(['isolate: N-2', ...ELECT])
   const arrows = drawScene(createShape, scene, m)

@@ -144,8 +144,10 @@ export class EventIndex {
     const expires = e.k === 'timeout' && e.v !== undefined
     const startsElection = expires && this.#getNode(id).role === FOLLOWER && changedValue(e, 'role') !== undefined
     if (startsElection && this.#lastHeard[id]) this.#silences.set(e.n, this.#lastHeard[id])
-    const type = e.k === 'handle' ? this.journal.message(e.m ?? 0).message.y : ''
-    if (type === 'ae' || type === 'is' || changedValue(e, 'electionDue')) this.#lastHeard[id] = e.n
+    const m = e.k === 'handle' ? this.journal.message(e.m ?? 0).message : undefined
+    const isRequest = m?.y === 'ae' || m?.y === 'is'
+    const isFromLeader = isRequest && (m.t ?? 0) >= this.#getNode(id).term
+    if (isFromLeader || changedValue(e, 'electionDue')) this.#lastHeard[id] = e.n
   }
 
   /** Reports whether the event repeats an earlier reaction. @param {Event} e @param {Message | undefined} m */
