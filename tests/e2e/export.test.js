@@ -124,6 +124,61 @@ chromiumTest('by default, an image has the visible events and the marks at the c
   await assertLinkHasSameImage(app, svg)
 })
 
+/** Returns the range of events that the image dialog previews. @param {AppPage} app */
+async function readPreviewedRange(app) {
+  const description = await app.dialog.getByRole('img', { name: /^Preview/ }).getAttribute('alt')
+  const [, from, to] =
+    /events (\d+) to (\d+)/.exec(description ?? '') ?? assert.fail('the image should state its range')
+  return { from: Number(from), to: Number(to) }
+}
+
+const BUSY_RUN = `title: Three elections
+steps: [{timeout: N-1}, drain, {timeout: N-2}, drain, {crash: N-1}, {timeout: N-3}, drain]`
+
+chromiumTest('an image has the events that were on screen when the share dialog opened', async (openPage, server) => {
+  const app = await openPage({}, await createSession(server, { source: BUSY_RUN }))
+  await app.skipAll()
+  await openImageDialog(app)
+  const before = await readPreviewedRange(app)
+  await app.page.keyboard.press('Escape')
+  await app.dialog.waitFor({ state: 'detached' })
+  await app.runCommand('Share a link…')
+  await app.dialog.getByLabel('Title (optional)').fill('Who leads?')
+  await app.dialog.getByLabel('Title (optional)').press('Enter')
+  // An on-screen keyboard can shrink the page like this.
+  await app.page.setViewportSize({ width: app.page.viewportSize()?.width ?? 0, height: 420 })
+  await app.eventually(async () => {
+    const { from } = await app.diagram.evaluate(diagram => /** @type {any} */ (diagram).visibleEvents)
+    assert.ok(from > before.from + 2)
+  })
+  await app.dialog.getByRole('tab', { name: 'Export' }).click()
+  await app.button(/^Image/).click()
+  assert.deepEqual(await readPreviewedRange(app), before)
+  await app.dialog.getByRole('img', { name: /^Preview of Who leads/ }).waitFor()
+})
+
+chromiumTest('an image includes a mark that is partly hidden by the node headers', async (openPage, server) => {
+  const app = await openPage(
+    { viewport: { width: 1366, height: 560 } },
+    await createSession(server, { source: BUSY_RUN }),
+  )
+  await app.skipAll()
+  const mark = app.diagram.locator('.mark', { hasText: 'Candidate, term 2' })
+  const seq = Number(await mark.getAttribute('data-seq'))
+  await app.eventually(async () => {
+    const firstCentered = await mark.evaluate(async element => {
+      const diagram = /** @type {any} */ (document.getElementById('diagram'))
+      const edge = diagram.querySelector('.diagram-headers').getBoundingClientRect().bottom
+      diagram.querySelector('.diagram-scroll').scrollTop += element.getBoundingClientRect().bottom - edge - 5
+      await new Promise(requestAnimationFrame)
+      return diagram.visibleEvents.from
+    })
+    assert.ok(firstCentered > seq)
+  })
+  await openImageDialog(app)
+  assert.equal((await readPreviewedRange(app)).from, seq)
+})
+
 chromiumTest('an image has both sides of a comparison, even on a phone', async (openPage, server) => {
   const source = `title: A node rejoins
 nodes: 5

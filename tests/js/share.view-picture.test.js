@@ -1,7 +1,12 @@
 // Tests that the image of a view has the view's moment, marks and answer, and both sides of a comparison.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { createClusterDraft } from '../../static/js/app/settings/new-cluster.js'
+import { buildConfig } from '../../static/js/app/settings/settings.js'
+import { PROFILES } from '../../static/js/model/schema/schema-rules.js'
+import { listSettingChips } from '../../static/js/share/changed-settings.js'
 import { drawRequestedImage } from '../../static/js/share/command-line-picture.js'
+import { drawView, expandToWholeRun } from '../../static/js/share/view-picture.js'
 import { playScenario } from './journals.js'
 import { assertNoOverlaps, parseAndValidate } from './pictures.js'
 
@@ -16,8 +21,56 @@ function draw(journal, view, request) {
   const elements = parseAndValidate(drawRequestedImage(journal, { ...base, ...request }).svg)
   assertNoOverlaps(elements, JSON.stringify(view))
   const texts = elements.filter(({ name }) => name === 'text')
-  return { elements: texts, texts: texts.map(({ text }) => text) }
+  return { elements: texts, texts: texts.map(({ text }) => text), shapes: elements }
 }
+
+/** @param {import('../../static/js/net/wire.js').Config} config @returns {any} a run with the events of `written` */
+const createRun = config => ({ journal: written, config, violations: [], branch: { info: { id: 1 } } })
+
+test('the settings of a new cluster or of a profile are not listed as changes', () => {
+  /** @param {any} config */
+  const listChanges = config =>
+    listSettingChips(createRun(config), 0)
+      .map(({ text }) => text)
+      .filter(text => !text.startsWith('Profile: '))
+  for (const { name: profile } of PROFILES) {
+    const store = { shownSession: 'id', config: { profile }, view: { implementations: [], limits: {} } }
+    assert.deepEqual(listChanges(buildConfig(createClusterDraft(/** @type {any} */ (store)))), [], profile)
+    assert.deepEqual(listChanges({ profile }), [], profile)
+  }
+  assert.deepEqual(listChanges({ maxEntries: 3 }), ['Batch size: 3'])
+})
+
+test('the node headers show the state at the cursor, except above a whole run', () => {
+  /** @param {string} svg */
+  const listHeaderTerms = svg => [...svg.matchAll(/>term (\d)</g)].slice(0, 3).map(([, term]) => term)
+  const shown = { runs: [createRun({})], cursor: written.length, view: {}, panes: [{ from: 1 }] }
+  assert.deepEqual(listHeaderTerms(drawView(shown, {})), ['1', '1', '1'])
+  assert.deepEqual(listHeaderTerms(drawView(expandToWholeRun(shown), {})), ['0', '0', '0'])
+  const scrolledUp = drawView({ ...shown, panes: [{ from: 1, to: 3 }] }, {})
+  assert.deepEqual(listHeaderTerms(scrolledUp), ['1', '1', '1'])
+  assert.ok(scrolledUp.includes(`nodes after event ${written.length}<`))
+  const request = { branches: [createRun({}).branch.info], style: {} }
+  assert.deepEqual(listHeaderTerms(drawRequestedImage(written, request).svg), ['0', '0', '0'])
+})
+
+test('both diagrams of a comparison have a band at the first difference, once they reach it', async () => {
+  const other = await playScenario(`title: A write\nsteps: [${WRITE.replace('crash: N-3', 'crash: N-2')}]`)
+  const branches = [
+    { id: 2, parent: 1, config: {} },
+    { id: 1, parent: 0, config: {} },
+  ]
+  const crash = written.events().find(({ k }) => k === 'crash')?.n ?? assert.fail()
+  const counts = [crash - 1, crash].map(at => {
+    const { shapes, texts } = draw(written, {}, { at, branches, comparedEvents: other.journal.events() })
+    const bands = shapes.filter(({ attributes }) => attributes.fill === '#f4c744' && Number(attributes.width) > 400)
+    return [bands.length, texts.includes('first difference')]
+  })
+  assert.deepEqual(counts, [
+    [0, false],
+    [2, true],
+  ])
+})
 
 test('an image shows the logs at the cursor, with matchIndex and nextIndex while a node’s details are open', () => {
   const at = written.events().find(({ k }) => k === 'crash')?.n

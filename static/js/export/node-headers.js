@@ -1,5 +1,5 @@
 /**
- * Draws the node headers of an exported image, which show each node's initial state above the diagram.
+ * Draws the node headers of an exported image, which show each node's role and term above the diagram.
  */
 
 import { drawText, roundToTenth } from '../diagram/draw-shapes.js'

@@ -3,7 +3,8 @@
  * command line produce identical output.
  *
  * @typedef {import('./heading.js').Heading & Partial<Omit<import('../diagram/diagram.js').DiagramModel, 'journal'>> & ImageOptions} PictureOptions
- *   The options from DiagramModel select the same marks as on the page. `cursor` defaults to the last event.
+ *   The options from DiagramModel select the same marks as on the page. `cursor` defaults to the last event. Without
+ *   `headerEvent`, the node headers show the state at the top of the diagram.
  *
  * @typedef {object} ImageOptions
  * @property {import('./themes.js').Theme} [theme]
@@ -33,6 +34,7 @@ import { nonVoterStatus } from '../model/quorum/membership.js'
 import { MARGIN, drawParagraph, emptyBlock, padBlock, scaleBlock, stackBlocks, translate } from './blocks.js'
 import { drawCluster } from './cluster-picture.js'
 import { describeChosenComparison } from './comparison-picture.js'
+import { drawDifferenceBand, findDifferenceBand } from './difference-band.js'
 import { applyEmphasis } from './emphasis.js'
 import { drawHeaders, headersHeight } from './node-headers.js'
 import { describeExcerpt, selectExcerpt, validateExcerpt } from './excerpt.js'
@@ -103,8 +105,7 @@ function drawState(model, width) {
 /** Says which events and which moment an image shows. @param {Excerpt} excerpt @param {PictureOptions & {cursor: number}} options */
 function describeSubject(excerpt, { parts, cursor }) {
   if (parts === 'cluster') return `after event ${cursor} of ${excerpt.journal.length}`
-  const isClusterLater = parts !== 'diagram' && cursor > excerpt.events.to
-  return describeExcerpt(excerpt) + (isClusterLater ? ` · logs after event ${cursor}` : '')
+  return describeExcerpt(excerpt) + (cursor > excerpt.events.to ? ` · nodes after event ${cursor}` : '')
 }
 
 /**
@@ -132,8 +133,9 @@ export const describeDiagram = ({ journal, events: { from, to } }) =>
   `A sequence diagram of ${pluralize(journal.nodes, 'node')}, events ${from} to ${to}. Time flows from top to bottom.`
 
 /** Draws the events and the node headers of an excerpt. @param {Excerpt} excerpt @param {PictureOptions} options */
-export function drawDiagram(excerpt, { config, selection, explanation, highlights }) {
-  const { journal, m, startState } = excerpt
+export function drawDiagram(excerpt, { config, selection, explanation, highlights, headerEvent, divergence }) {
+  const { journal, m } = excerpt
+  const state = headerEvent === undefined ? excerpt.startState : journal.at(headerEvent)
   const isExplained = Boolean(explanation?.size) && !excerpt.keyBands?.length
   const scene = layoutDiagram({ ...excerpt, ...(isExplained ? { explanation } : { highlights }) })
   const layers = drawScene(make, scene, m, {
@@ -142,16 +144,22 @@ export function drawDiagram(excerpt, { config, selection, explanation, highlight
     dimsArrows: Boolean(highlights?.length) && scene.arrows.some(arrow => arrow.highlighted),
   })
   applyEmphasis(layers)
-  const headers = drawHeaders(startState, m, {
-    timers: computeTimers(journal, startState, config).map(timer => remainingFraction(timer, startState.t)),
-    partitioned: excerpt.heights.index.partitions.at(startState.n).nodes,
-    memberStatuses: startState.nodes.map(n => nonVoterStatus(journal, startState, n)),
+  const headers = drawHeaders(state, m, {
+    timers: computeTimers(journal, state, config).map(timer => remainingFraction(timer, state.t)),
+    partitioned: excerpt.heights.index.partitions.at(state.n).nodes,
+    memberStatuses: state.nodes.map(n => nonVoterStatus(journal, state, n)),
   })
+  const band = findDifferenceBand(excerpt, divergence)
   return {
     excerpt,
     scene,
     headers,
-    rows: [...layers, ...(excerpt.showsPending ? drawPendingCount(scene, excerpt) : [])],
+    hasDifferenceBand: band !== null,
+    rows: [
+      ...(band ? [drawDifferenceBand(band)] : []),
+      ...layers,
+      ...(excerpt.showsPending ? drawPendingCount(scene, excerpt) : []),
+    ],
   }
 }
 

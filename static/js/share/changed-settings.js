@@ -1,5 +1,6 @@
 // Lists the rules and settings of a run that a reader of its image would not expect.
 
+import { applyPlaygroundProfile } from '../app/settings/new-cluster.js'
 import { getRuleTitle, summarizeRules } from '../app/settings/restore-rules.js'
 import { CONFIG_SETTINGS, createDraft, findProfile } from '../app/settings/settings.js'
 import { findNetworkSettings } from '../model/history/network-settings.js'
@@ -43,16 +44,18 @@ function formatValue({ choices, switchValues, unit, scale = 100 }, value) {
 }
 
 /**
- * Returns a chip for the profile and for each setting that does not have its default value after event `seq`.
+ * Returns a chip for the profile and for each setting that is changed after event `seq`. A setting is unchanged if it has
+ * the value that a scenario or a new playground cluster starts with.
  * @param {ComparedBranch} run @param {number} seq @returns {Chip[]}
  */
 export function listSettingChips({ journal, config }, seq) {
   const { profile, values } = createDraft({ ...config, network: findNetworkSettings(journal, seq) ?? config.network })
-  const defaults = createDraft({ profile }).values
+  const scenario = createDraft({ profile })
+  const defaults = [scenario, applyPlaygroundProfile(scenario, profile, {})]
   const settings = CONFIG_SETTINGS.filter(({ path }) => !OMITTED_SETTINGS.includes(path))
-    .filter(({ path }) => String(values[path]) !== String(defaults[path]))
+    .filter(({ path }) => defaults.every(draft => String(values[path]) !== String(draft.values[path])))
     .map(setting => ({ text: `${setting.title}: ${formatValue(setting, values[setting.path])}` }))
-  const hasRules = values.implementation === defaults.implementation
+  const hasRules = values.implementation === scenario.values.implementation
   const hasOtherProfile = hasRules && profile !== findProfile().name
   return hasOtherProfile ? [{ text: `Profile: ${profile}` }, ...settings] : settings
 }

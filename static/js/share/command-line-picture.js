@@ -42,8 +42,9 @@ export function drawRequestedImage(journal, request) {
   if (isOutside) throw new RangeError(`event ${cursor} is not one of the selected events, ${from} to ${end}`)
   const view = parseView(request.page)
   const runs = listRuns(journal, request)
-  const panes = view && !only ? undefined : runs.map(() => ({ from }))
-  const shown = { runs, cursor, view: view ?? {}, title, note, panes, explanations, checklist }
+  const showsScreen = view && !only
+  const range = showsScreen ? {} : { panes: runs.map(() => ({ from })), headersShowStart: true }
+  const shown = { runs, cursor, view: view ?? {}, title, note, explanations, checklist, ...range }
   if (only) return drawSlide(journal, { ...describeSingleRun(shown), ...style, only })
   return { svg: drawView({ ...shown, title: title || request.defaultTitle, hasCaption: Boolean(view) }, style) }
 }

@@ -18,6 +18,7 @@ function readAltText(svg) {
   return Array.from(children, child => child.textContent).join(': ')
 }
 
+/** The optional argument `panes` has the events that count as on screen. See `readPanes`. */
 class ImageExportDialog extends Dialog {
   range = /** @type {'view'|'whole'} */ ('view')
   format = /** @type {'svg'|'png'} */ ('png')
@@ -32,7 +33,7 @@ class ImageExportDialog extends Dialog {
   connectedCallback() {
     this.app.playback.pause() // An image shows one moment.
     this.theme = getComputedStyle(document.documentElement).colorScheme === 'dark' ? 'dark' : 'light'
-    this.#shown = readShownView(this.app.store)
+    this.#shown = readShownView(this.app.store, this.args.panes)
     super.connectedCallback()
   }
 

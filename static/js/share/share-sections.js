@@ -318,7 +318,7 @@ function listExports(dialog) {
       format: 'image',
       label: 'Image (SVG, PNG)…',
       note: 'this view or the whole run',
-      run: closeAnd(() => void openDialog('rp-image-export-dialog')),
+      run: closeAnd(() => void openDialog('rp-image-export-dialog', { panes: dialog.panes })),
     },
     ...EXPORT_FORMATS.map(entry => ({
       ...entry,

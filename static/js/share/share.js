@@ -13,6 +13,7 @@ import { segmentedControl } from '../components/segmented-control.js'
 import { qrCode, shortLinkText } from './short-link.js'
 import { renderTabList } from '../components/tab-list.js'
 import { renderLocalFileNote } from './local-file-note.js'
+import { readPanes } from './shown-view.js'
 import { site } from '../net/site.js'
 import { toSentence } from '../model/text/format.js'
 import {
@@ -68,6 +69,8 @@ export class ShareDialog extends Dialog {
     { start: this.app.store.branch?.landmarks.start ?? 0, end: this.length },
     { page: pageUrl(), share: shareBase() },
   )
+  /** What the diagrams showed when the dialog opened. A new heading or an on-screen keyboard can shrink them later. */
+  panes = readPanes()
   /** The sharing option whose text was copied last. @type {ShareMethod|''} */
   copied = ''
   /**

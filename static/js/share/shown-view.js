@@ -11,11 +11,33 @@ import { listDisabledRules } from '../model/rules/disabled-rules.js'
 /** @import { Diagram } from '../diagram/diagram.js' */
 /** @import { ShownView } from './view-picture.js' */
 
+/** The height that a mark must show at an edge of the diagram to count as visible, in pixels. */
+const MIN_VISIBLE_HEIGHT = 3
+
+/** Lists the events whose marks are visible, even in part. @param {Diagram} diagram */
+function listVisibleMarks(diagram) {
+  const top = diagram.querySelector('.diagram-headers')?.getBoundingClientRect().bottom ?? 0
+  const bottom = diagram.querySelector('.diagram-scroll')?.getBoundingClientRect().bottom ?? 0
+  return [...diagram.querySelectorAll('.mark[data-seq]')].flatMap(mark => {
+    const box = mark.getBoundingClientRect()
+    const visibleHeight = Math.min(box.bottom, bottom) - Math.max(box.top, top)
+    return visibleHeight >= MIN_VISIBLE_HEIGHT ? Number(mark.getAttribute('data-seq')) : []
+  })
+}
+
 /** @param {string} id @returns {import('./view-picture.js').Pane|undefined} */
 function readPane(id) {
   const diagram = /** @type {Diagram|null} */ (document.getElementById(id))
-  return diagram ? { ...diagram.visibleEvents, expandedFolds: diagram.expandedFolds } : undefined
+  if (!diagram) return undefined
+  const { visibleEvents, expandedFolds, model } = diagram
+  const marks = listVisibleMarks(diagram)
+  const to = Math.max(visibleEvents.to, ...marks)
+  // A pane that reaches the cursor has no fixed end, because pausing a run can add an event.
+  return { from: Math.min(visibleEvents.from, ...marks), to: to === model?.cursor ? undefined : to, expandedFolds }
 }
+
+/** Returns what the diagram of each branch shows now. */
+export const readPanes = () => ['diagram', 'compared-diagram'].map(readPane)
 
 /**
  * Returns the run as far as the player or a presentation shows it, so that an image gives away no answer.
@@ -49,8 +71,12 @@ function limitToStage(shown) {
   }
 }
 
-/** @param {Store} store @returns {ShownView|null} the view, or null until the run has loaded */
-export function readShownView(store) {
+/**
+ * @param {Store} store
+ * @param {ShownView['panes']} [panes]  What the diagrams showed earlier, to use in place of what they show now.
+ * @returns {ShownView|null} the view, or null until the run has loaded
+ */
+export function readShownView(store, panes = readPanes()) {
   const { view, branch, state, config } = store
   if (!branch || !state) return null
   /** @type {ShownView} */
@@ -60,7 +86,7 @@ export function readShownView(store) {
     view: describeView(store),
     title: store.title,
     note: view.heading?.note,
-    panes: ['diagram', 'compared-diagram'].map(readPane),
+    panes,
     explanations: view.violation?.explanation ? [view.violation.explanation] : [],
     checklist: /** @type {import('../inspector/why-not.js').WhyNotChecklist|null} */ (
       document.querySelector('rp-why-not')

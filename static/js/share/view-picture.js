@@ -15,6 +15,8 @@
  * @property {import('../net/wire.js').WhyNotAnswer} [checklist]  The answer to the view's `whyNot`.
  * @property {PictureOptions['keyEvents']} [keyEvents]  Replaces the key events of the violation.
  * @property {boolean} [hasCaption]
+ * @property {boolean} [headersShowStart]  Whether the node headers show the state at the top of the diagram. By default they
+ *   show the state at the cursor, as on the page.
  * @property {boolean} [isFix]  Whether the runs are those of a lesson's fix.
  * @property {PictureOptions} [lesson]  What the current step of a lesson shows, highlights and conceals.
  * @property {Parameters<typeof listRuleChips>[2]} [concealedRules]
@@ -60,14 +62,25 @@ export function expandToWholeRun(shown) {
     checklist: shown.cursor === cursors[0] ? shown.checklist : undefined,
     keyEvents: null,
     hasCaption: false,
+    headersShowStart: true,
   }
 }
 
 /** @param {ShownView} shown @param {number} side @param {number} cursor @returns {PictureOptions & {cursor: number}} */
-function describeRun({ runs, panes, lesson }, side, cursor) {
+function describeRun({ runs, panes, lesson, headersShowStart }, side, cursor) {
   const { branch, config, violations } = runs[side]
   const range = panes?.[side] ?? { maxHeight: SCREEN_HEIGHT }
-  return { config, violations, warnings: branch.info.warnings, cursor, moment: cursor, ...range, ...lesson }
+  const headerEvent = headersShowStart ? undefined : cursor
+  return {
+    config,
+    violations,
+    warnings: branch.info.warnings,
+    cursor,
+    moment: cursor,
+    headerEvent,
+    ...range,
+    ...lesson,
+  }
 }
 
 /** Returns the options that draw the current branch alone. @param {ShownView} shown @returns {PictureOptions} */
