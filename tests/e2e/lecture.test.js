@@ -78,7 +78,7 @@ serverTest(
     })
     await next.waitFor()
     assert.match(await waitForQuestion(1), /^Which entries/)
-    await teacher.waitForText(/^No future leader can lack/)
+    await teacher.waitForText(/^An entry is safe if no future leader can lack it/)
     await assertOnlyPuzzle(projector, 40)
     await assertAccessible(teacher, 'lesson puzzle')
 
