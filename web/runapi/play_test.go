@@ -44,8 +44,8 @@ func TestPlayedRunDefinesItsMessagesAndNotes(t *testing.T) {
 	if !slices.Equal(messages, []string{"rv"}) || !slices.Equal(notes, []string{"election-started"}) {
 		t.Errorf("defined messages %v and notes %v, want [rv] and [election-started]", messages, notes)
 	}
-	if events := slices.Sorted(maps.Keys(played.Definitions.Events)); !slices.Equal(events, []string{"start", "timeout"}) {
-		t.Errorf("defined events %v, want [start timeout]", events)
+	if events := slices.Sorted(maps.Keys(played.Definitions.Events)); !slices.Equal(events, []string{"send", "start", "timeout"}) {
+		t.Errorf("defined events %v, want [send start timeout]", events)
 	}
 }
 
