@@ -36,7 +36,7 @@ async function openImageDialog(app) {
 async function exportSvg(app, choices = {}) {
   await openImageDialog(app)
   for (const [label, value] of Object.entries({ Format: 'svg', ...choices }))
-    await app.dialog.getByRole('combobox', { name: label }).selectOption(value)
+    await app.dialog.getByLabel(label).selectOption(value)
   const { name, content } = await downloadImage(app)
   await app.dialog.waitFor({ state: 'detached' })
   return { name, svg: content.toString() }
