@@ -171,8 +171,10 @@ func (m *logModel) checkVote(s *step, v *nodeproto.View) {
 		m.conclude(blame(sender, raft.RuleSendsLastEntryTerm, "claimed that its log ends in term %d, but it is empty.", *v.LastLogTerm))
 	case m.isHidden[s.node] && valueOf(m.latest(s, func(e *step) bool { return e.hasWon() || e.after.Accepted != nil })).Do == doDeliver:
 		m.conclude(diagnosis{}) // The voter has not revealed its log since it won an election, in which it may have lost entries.
+	case len(theirs) >= len(log) && m.kept[s.node].step > 0:
+		m.conclude(diagnosis{}) // Either the voter has kept an outdated entry, or it ignores the terms.
 	case len(theirs) >= len(log):
-		m.conclude(cmp.Or(m.kept[s.node], m.removed[s.node], blame(s, raft.RuleVoteComparesTerms,
+		m.conclude(cmp.Or(m.removed[s.node], blame(s, raft.RuleVoteComparesTerms,
 			"voted for %s, whose log ends in term %d, although its own log ends in term %d.", sender.node, theirs.lastTerm(), log.lastTerm())))
 	default:
 		m.conclude(cmp.Or(m.removed[s.node], blame(s, raft.RuleVoteComparesLogs, "voted for %s, whose log is behind its own.", sender.node)))

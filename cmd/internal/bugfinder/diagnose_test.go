@@ -369,6 +369,24 @@ func TestLogThatGrewIsNotSaidToHaveLostEntries(t *testing.T) {
 	}
 }
 
+func TestHiddenLogIsNotBlamedForAWrongVote(t *testing.T) {
+	node := labNode()
+	node.Rules = without("voteComparesTerms", node.Rules)
+	r := searchOf(t, withConvention(node, "hidden log")).start(5, 0)
+	r.elect(n1, n2, n3)
+	r.propose(n1, 1)
+	r.sendEntries(n1, n2)
+	r.elect(n3, n4, n5)
+	r.commit(1, n3, n1, n4) // N-1 replaces its entry, as it should.
+	r.elect(n2, n1, n5)
+	if !r.isLeader(n2) {
+		t.Fatal("N-1 did not vote for the outdated log of N-2")
+	}
+	if d := newHistory(r.steps, r.all).findLogMistake(); d.step > 0 && !isGuilty(r, d, "voteComparesTerms") {
+		t.Error(narrate(r, d))
+	}
+}
+
 func TestIndexesFromZeroAreDescribedFromOne(t *testing.T) {
 	r := searchOf(t, withConvention(labNode(), "indexes from 0")).start(3, 0)
 	r.electAndCommit(1, n1, n2)
