@@ -36,3 +36,26 @@ test('a cursor at the end is saved as the end, even if events arrive while the l
   })
   assert.deepEqual(run, { session: 'S', key: 'K', branch: 1, comparedBranch: 2, heading: null, cursor: 0, length: 6 })
 })
+
+test('the history entry leaves a discarded what-if without waiting for a link', () => {
+  const branch = { journal: { length: 3 }, info: { length: 3 }, storedLength: 3 }
+  const branchIds = new Set([1, 2])
+  const branches = { info: (/** @type {number} */ id) => branchIds.has(id) }
+  const view = { page: 'session', connection: 'open', session: 'S', key: 'K', branch: 1, comparedBranch: 0, branches }
+  const whatIf = { session: 'S', key: 'K', branch: 2, comparedBranch: 1, cursor: 7, length: 9 }
+  const history = {
+    state: { run: whatIf },
+    replaceState: (/** @type {any} */ state) => void (history.state = state),
+  }
+  Object.assign(globalThis, { location: { hash: '#/r/L' }, history, addEventListener() {} })
+  setTransport(/** @type {any} */ ({ fetch: () => new Promise(() => {}) }))
+  let notify = (/** @type {Set<string>} */ _changed) => {}
+  const subscribe = (/** @type {typeof notify} */ listener) => (notify = listener)
+  syncAddressBar(/** @type {any} */ ({ view, branch, length: 3, subscribe }), () => {})
+
+  notify(new Set(['branch']))
+  assert.deepEqual(history.state.run, whatIf, 'an entry whose branch exists should keep matching its link')
+  branchIds.delete(2)
+  notify(new Set(['revision']))
+  assert.deepEqual(history.state.run, { session: 'S', key: 'K', branch: 1, comparedBranch: 0, cursor: 0, length: 3 })
+})

@@ -93,6 +93,7 @@ export function syncAddressBar(store, applyRoute) {
   }
 
   store.subscribe(changed => {
+    leaveDiscardedBranch(store)
     // A link holds only the stored events, so a playing run needs a new one only after it has saved some.
     const { storedLength = 0 } = store.branch ?? {}
     if (store.view.playing && store.view.cursor > storedLength && storedLength === lastStoredLength) return
@@ -133,6 +134,20 @@ function showsSession(store) {
 function ownsHistoryEntry({ view: { page, connection, session, key } }) {
   if (page !== 'session' || connection !== 'open') return false
   return currentHash() === formatRoute({ page: 'session', session, key })
+}
+
+/**
+ * Moves the history entry to the current branch if its own branch has been discarded. This cannot wait for the next
+ * link, because a reload treats a missing branch as one that the browser failed to store, and abandons the session.
+ * @param {import('../store.js').Store} store
+ */
+function leaveDiscardedBranch(store) {
+  /** @type {SavedRun|undefined} */
+  const run = history.state?.run
+  const { branches, branch, comparedBranch } = store.view
+  if (!run || !store.branch || !ownsHistoryEntry(store)) return
+  if (branches?.info(run.branch)) return
+  replaceEntry({ ...run, branch, comparedBranch, cursor: 0, length: store.branch.storedLength }, location.hash)
 }
 
 /** Counts the addresses that `writeAddressAhead` has written. */
