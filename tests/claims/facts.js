@@ -275,6 +275,8 @@ export class Facts {
     const running = this.nodes.filter(
       ({ id, up }) => up && candidates.some(c => includes(allVoters(c.configuration), id)),
     )
+    const mayShowOldVote = running.some(({ id, role, vote }) => role === CANDIDATE && vote !== id)
+    if (mayShowOldVote) return false
     return (
       running.every(node => node.term === term && node.vote) && running.some(({ vote }) => vote !== running[0].vote)
     )

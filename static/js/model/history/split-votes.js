@@ -8,7 +8,7 @@
  * @property {number} seq  The event after which the term's vote was first split.
  */
 import { STATE_PARTS } from '../journal/reported-state.js'
-import { LEADER } from '../journal/types.js'
+import { CANDIDATE, LEADER } from '../journal/types.js'
 import { tallyQuorums } from '../quorum/majorities.js'
 import { upperBound } from '../binary-search.js'
 
@@ -93,6 +93,8 @@ class SplitVoteIndex {
     if (candidacies.length < 2 || this.#wonTerms.has(term)) return false
     const electorate = candidacies.reduce((set, { voters, oldVoters }) => set | voters | oldVoters, 0)
     const running = [...this.#nodes].filter(([id, { up }]) => up && electorate & (1 << id))
+    // With the rule keepsOldVote, a candidate shows a vote that it cast in an earlier term.
+    if (running.some(([id, { role, vote }]) => role === CANDIDATE && vote !== id)) return false
     const votes = new Set(running.map(([, node]) => (node.term === term ? node.vote : 0)))
     if (votes.has(0) || votes.size < 2) return false
     return !candidacies.some(hasMajority)
