@@ -16,42 +16,15 @@ type Display struct {
 	Show []string `json:"show,omitzero"`
 }
 
-// DisplayItem is a name that a list of a [Display] can contain.
-type DisplayItem struct {
-	Name      string `json:"name"`
-	Label     string `json:"label"`              // the item's name in the editor
-	NeedsRing bool   `json:"needsRing,omitzero"` // true if the runs of a fix, which have no ring, do not draw it
-}
+// hideItems lists what the key "hide" can leave out.
+var hideItems = []string{"terms", "roles", "timers", "commits"}
 
-// HideItems lists what the key "hide" can leave out.
-var HideItems = []DisplayItem{
-	{Name: "terms", Label: "Terms"},
-	{Name: "roles", Label: "Roles and elections"},
-	{Name: "timers", Label: "Timers"},
-	{Name: "commits", Label: "Which entries are committed"},
-}
-
-// ShowItems lists what the key "show" can add.
-var ShowItems = []DisplayItem{
-	{Name: "commitIndex", Label: "Each node’s commit index"},
-	{Name: "timers", Label: "Time left on election timers"},
-	{Name: "progress", Label: "The leader’s view of each follower"},
-	{Name: "disk", Label: "What is on disk"},
-	{Name: "winners", Label: "Who could win an election"},
-	{Name: "sessions", Label: "Request IDs and their results"},
-	{Name: "snapshot", Label: "The contents of snapshots"},
-	{Name: "quorums", Label: "Outlines around quorums", NeedsRing: true},
-	{Name: "logComparison", Label: "Requests compared with logs"},
-	{Name: "clientHistory", Label: "A timeline of client operations"},
-}
+// showItems lists what the key "show" can add.
+var showItems = []string{"commitIndex", "timers", "progress", "disk", "winners", "sessions", "snapshot", "quorums", "logComparison", "clientHistory"}
 
 // displayKeys returns the keys "hide" and "show", which store their values in d.
 func (s *scenarioReader) displayKeys(d *Display) (hide, show keySpec) {
-	key := func(name string, list *[]string, items []DisplayItem) keySpec {
-		names := make([]string, len(items))
-		for i, item := range items {
-			names[i] = item.Name
-		}
+	key := func(name string, list *[]string, names []string) keySpec {
 		return keySpec{name, func(v yaml.Value) {
 			*list = []string{}
 			s.forEachItem(v, func(item yaml.Value) {
@@ -61,7 +34,7 @@ func (s *scenarioReader) displayKeys(d *Display) (hide, show keySpec) {
 			})
 		}}
 	}
-	return key("hide", &d.Hide, HideItems), key("show", &d.Show, ShowItems)
+	return key("hide", &d.Hide, hideItems), key("show", &d.Show, showItems)
 }
 
 // Highlight is a part of the picture that the player marks because a section's text mentions it. Node

@@ -271,59 +271,20 @@ steps:
   await app.waitForRole(2, 'leader', 2)
 })
 
-const PICTURES = `title: Pictures
-show: [disk]
+const WRONG_HIGHLIGHT = `title: Pictures
 sections:
-  - title: Unusual notation
-    hide: terms # one item
-    show: []
-    highlight: [{node: N-1}, {to: N-2, from: N-1}]
+  - title: A timeout
+    highlight: [{node: N-3, index: 9}]
     steps: [{timeout: N-1}]
-  - title: A request
-    steps: [drain, {request: {node: N-1, command: set x 1, hold: request}}]
 `
 
-serverTest('a form chooses what a picture shows, and a highlight must mark something', async (openPage, server) => {
+serverTest('a problem in a key that has no form leads from the outline to its line', async (openPage, server) => {
   const app = await openPage({}, `${server.url}/#/write`)
   const editor = await openEditor(app)
-  const group = (/** @type {string} */ name) => app.page.getByRole('group', { name, exact: true })
-  const openForm = async (/** @type {number} */ section) => {
-    await app.button(`Actions for section ${section}`).click()
-    await app.menuItem('Choose what the picture shows…').click()
-  }
   await editor.showYaml()
-  await editor.textarea.fill(PICTURES)
-  await editor.waitForStatus(/^\d+ events$/)
+  await editor.textarea.fill(WRONG_HIGHLIGHT)
   await editor.showOutline()
-  await openForm(1)
-  await editor.saveForm()
-  assert.equal(await editor.text(), PICTURES)
-
-  await openForm(2)
-  await group('Add to the picture').getByLabel('Same as the whole lesson').uncheck()
-  await editor.field('Each node’s commit index').check()
-  await group('Leave out').getByLabel('Same as the whole lesson').uncheck()
-  await app.button('Add a highlight').click()
-  await editor.menu('What to mark').selectOption('An entry in a node’s log')
-  await editor.field('Index').fill('9')
-  await app.button('Save').click()
-  await app.waitForText('A highlight marks nothing, because the log of N-1 has no entry at index 9.')
-  await assertAccessible(app, 'the form for a picture')
-  await editor.menu('What to mark').selectOption('Pending messages')
-  await editor.menu('From').selectOption('C-1')
-  await editor.saveForm()
-  const added = '    show: [disk, commitIndex]\n    hide: []\n    highlight: [{from: C-1}]\n'
-  assert.equal(await editor.text(), PICTURES + added)
-
-  await app.button('Choose what every picture shows…').click()
-  await editor.field('Use the default').check()
-  await editor.saveForm()
-  assert.equal(await editor.text(), PICTURES.replace('show: [disk]\n', '') + added)
-
-  await editor.showYaml()
-  await editor.textarea.fill(PICTURES + added.replace('from: C-1', 'node: N-3, index: 9'))
-  await editor.showOutline()
-  await app.page.getByRole('region', { name: 'A request' }).getByText('A highlight marks nothing').waitFor()
-  await app.button(/^A request A highlight marks nothing/).click()
-  assert.ok(await app.isFocused(editor.field('Section 2')))
+  await app.button(/^YAML line 4 nothing to highlight/).click()
+  assert.ok(await app.isFocused(editor.textarea))
+  assert.equal(await caretPosition(editor), '4:1')
 })

@@ -96,24 +96,26 @@ serverTest('a handout steps into the next run, and prints both', async (openPage
   await waitForNodes(app, 3)
 })
 
-serverTest('the editor’s form writes a fresh position, and previews its run', async (openPage, server) => {
+serverTest('the editor records from a fresh position, and keeps the rest of the file', async (openPage, server) => {
   const app = await openPage({}, `${server.url}/#/write`)
   const editor = new ScenarioEditor(app)
   await editor.showYaml()
-  await editor.textarea.fill(
-    'title: T\nsections:\n  - title: A\n    steps: [{crash: N-1}]\n  - title: B\n    steps: []\n',
-  )
-  await editor.waitForStatus('6 events')
+  await editor.textarea.fill(source)
   await editor.showOutline()
+  await app.waitForText('This section starts over from a fresh position.')
+  await app.waitForText('This section ends with a fix.')
   await app.button('Actions for section 2').click()
-  await app.menuItem('Start over from a fresh position…').click()
-  await editor.menu('Number of nodes').selectOption('5')
-  await app.button('Add a step from a list').click()
-  await editor.menu('What happens').selectOption('… crashes')
-  await app.page.locator('.step-sentence select').first().selectOption('N-5')
-  await editor.saveForm()
-  assert.match(await editor.text(), /startOver:[^]*nodes: 5[^]*crash: .*N-5/)
-  await app.waitForText(/^event \d+ of 7$/)
+  assert.ok(await app.menuItem('Merge with previous section').isDisabled())
+  await app.page.keyboard.press('Escape')
+
+  await editor.addButton('Record steps', 'at the end of “Five nodes”').click()
+  await app.button('Finish recording').waitFor()
+  await app.waitForRole(5, 'leader', 1)
+  await app.chooseNodeAction(4, 'Time out')
+  await app.waitForRole(4, 'candidate', 2)
+  await app.button('Finish recording').click()
+  await editor.steps.filter({ hasText: 'The election timer of N-4 expires' }).waitFor()
+  assert.equal(await editor.text(), source.replace('    fix:', '      - timeout: N-4\n    fix:'))
 })
 
 serverTest('a session that starts in a later run opens there, and so does its lesson', async (openPage, server) => {

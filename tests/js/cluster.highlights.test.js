@@ -5,7 +5,6 @@ import { getDisplay, getFixDisplay } from '../../static/js/app/teaching/display.
 import { chooseLanes } from '../../static/js/cluster/comparison-lanes.js'
 import { listNodeFacts } from '../../static/js/cluster/node-facts.js'
 import { describeQuorums, findQuorums } from '../../static/js/cluster/quorums.js'
-import { draftFix, finishFix } from '../../static/js/editor/fix-form.js'
 import { playScenario } from './journals.js'
 
 /** @import { Highlight } from '../../static/js/model/teaching/highlights.js' */
@@ -75,13 +74,10 @@ test('a lesson says that a key is unset only in a section that mentions the key'
   assert.deepEqual(['N-1 wins', 'x is 1'].map(hidesUnset), [true, false])
 })
 
-test('a fix draws what its section does, unless it has its own lists, which the editor keeps', () => {
+test('a fix draws what its section does, unless it has its own lists', () => {
   const section = { show: ['quorums', 'disk'], highlights: [{ node: 2 }] }
   /** @param {object} fix */
   const display = fix => getFixDisplay(/** @type {any} */ ({ sections: [{}, { ...section, fix }] }))
   assert.deepEqual(display({}), { show: ['disk'], highlights: [{ node: 2 }] })
   assert.deepEqual(display({ show: ['sessions'], highlights: [] }), { show: ['sessions'], highlights: [] })
-  const own = { show: ['disk'], highlight: ['N-2'] }
-  const saved = finishFix(draftFix({ rules: { persistsVote: 'true' }, text: 'T', expect: { leaders: 'one' }, ...own }))
-  assert.deepEqual(saved, { ...saved, ...own })
 })

@@ -225,13 +225,11 @@ export class Editor extends Component {
   }
 
   closeForm() {
-    const { kind, position } = this.form ?? {}
+    const { position } = this.form ?? {}
     this.form = null
     this.refresh()
-    if (kind === 'fix') this.focusElement(`.outline-fix[data-section="${position?.section}"] .btn`)
-    else if (!position) this.focusElement(`.outline-${kind ?? 'challenge'} .btn`)
-    else if (kind === 'startOver' || kind === 'display') this.focusTitle(position.section)
-    else this.focusStep(position)
+    if (position) this.focusStep(position)
+    else this.focusElement('.outline-challenge .btn')
   }
 
   /** Focuses the first element that matches, and reports whether there is one. @param {string} selector */
@@ -272,17 +270,24 @@ export class Editor extends Component {
   }
 
   /**
-   * Returns the name of a problem's place in the outline, and a function that moves the focus there.
+   * Returns the name of a problem's place, and a function that moves the focus there.
    * @param {import('../net/wire.js').Outline} outline @param {import('./problems.js').Problem} problem
    */
-  #locate(outline, { position, section, place }) {
+  #locate(outline, { position, section, place, line }) {
+    if (place === 'yaml') return { place: `YAML line ${line}`, show: () => this.#showInYaml(line, 1) }
     if (position) {
       const name = `${sectionName(outline, position.section)}, step ${position.step + 1}`
       return { place: name, show: () => this.focusStep(position) }
     }
     if (section >= 0) return { place: sectionName(outline, section), show: () => this.focusTitle(section) }
-    const selector = place ? `.outline-${place} .btn` : '[name=title]'
-    return { place: place === 'challenge' ? 'Challenge' : '', show: () => this.focusElement(selector) }
+    if (place === 'challenge') return { place: 'Challenge', show: () => this.focusElement('.outline-challenge .btn') }
+    return { place: '', show: () => this.focusElement('[name=title]') }
+  }
+
+  /** Opens the YAML tab with the caret at a 1-based position. @param {number} line @param {number} column */
+  #showInYaml(line, column) {
+    this.switchTab('text')
+    this.#source?.goTo(line, column)
   }
 
   /** Lists the errors and warnings by line for the YAML tab, and in plain words for the outline. */
@@ -294,10 +299,7 @@ export class Editor extends Component {
       place: `${line}:${column}`,
       text,
       isWarning: i >= errors.length,
-      show: () => {
-        this.switchTab('text')
-        this.#source?.goTo(line, column)
-      },
+      show: () => this.#showInYaml(line, column),
     }))
   }
 

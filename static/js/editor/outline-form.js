@@ -5,8 +5,8 @@ import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { icon } from '../components/icons.js'
 import { openMenu } from '../components/menu.js'
-import { findNeighbor, getSection, getStep, listOf, spliceSteps } from './document.js'
-import { addItem, editDisplay, editFix, editItem, editStartOver } from './item-form.js'
+import { findNeighbor, getSection, getStep, spliceSteps } from './document.js'
+import { addItem, editItem } from './item-form.js'
 import { recordSteps } from './record-steps.js'
 import { describeStep, spellOut } from './sentences.js'
 import { stepKey } from './outline.js'
@@ -40,12 +40,6 @@ export function renderOutlineForm(editor) {
         `What the scenario demonstrates. ${MARKDOWN_HINT}`,
       ),
       renderTextField(editor, 'takeaway', 'Takeaway', outline.takeaway, { do: 'takeaway' }),
-      h(
-        'div',
-        { class: 'outline-fix outline-display', key: 'display' },
-        renderButton('Choose what every picture shows…', () => editDisplay(editor), { class: 'btn small' }),
-        renderProblems(editor, 'display'),
-      ),
     ),
     outline.sections.length === 0 && renderAddSectionButton(editor, -1),
     outline.sections.map((section, number) => [
@@ -190,6 +184,7 @@ function renderSectionCard(editor, outline, section, number) {
   const titled = sectionNumber(outline, number)
   const name = sectionName(outline, number)
   const rows = section.steps.map((outlineStep, step) => getStepRow(editor, outlineStep, { section: number, step }))
+  const { startOver, fix } = getSection(outline.document, number) ?? {}
   const { selectedStep } = editor
   const last = section.steps.length - 1
   const addsAtEnd = last >= 0 && selectedStep?.section === number && selectedStep.step === last
@@ -226,66 +221,16 @@ function renderSectionCard(editor, outline, section, number) {
             `What the reader should watch for. ${MARKDOWN_HINT}`,
           ),
         ],
-    renderProblems(editor, `display ${number}`),
-    renderStartOver(editor, outline.document, number),
+    startOver !== undefined && renderYamlNote('This section starts over from a fresh position.'),
     h('p', { class: 'small muted', 'aria-hidden': 'true' }, 'Steps'),
     rows.length > 0 && h('ol', { class: 'outline-steps', 'aria-label': 'Steps', key: 'steps' }, rows),
     !addsAtEnd && renderAddButtons(editor, { section: number, step: last + 1 }, `at the end of “${name}”`),
-    !section.topLevel && renderFix(editor, outline.document, { section: number, step: last + 1 }, name),
+    fix !== undefined && renderYamlNote('This section ends with a fix.'),
   )
 }
 
-/** Renders the position from which a section starts over, if it does. @param {Editor} editor @param {any} doc @param {number} section */
-function renderStartOver(editor, doc, section) {
-  const { startOver } = getSection(doc, section) ?? {}
-  if (startOver === undefined) return null
-  const remove = async () =>
-    (await editor.changeDocument(changed => delete getSection(changed, section).startOver)) &&
-    editor.focusTitle(section)
-  const steps = listOf(startOver?.steps).length
-  return h(
-    'div',
-    { class: 'outline-fix outline-start', key: 'start' },
-    h(
-      'p',
-      null,
-      h('b', null, 'Starts over '),
-      steps > 0 ? 'from a position that is set up out of view.' : 'with a new cluster.',
-    ),
-    renderProblems(editor, `startOver ${section}`),
-    h(
-      'div',
-      { class: 'row' },
-      renderButton('Edit the position', () => editStartOver(editor, section)),
-      renderButton('Continue the previous run', remove),
-    ),
-  )
-}
-
-/**
- * Renders a section's fix, or the button that adds one if no section has one.
- * @param {Editor} editor @param {any} doc @param {StepPosition} end  The position after the section's last step. @param {string} name
- */
-function renderFix(editor, doc, end, name) {
-  const { fix } = getSection(doc, end.section) ?? {}
-  const props = { class: 'outline-fix', key: 'fix', 'data-section': end.section }
-  const edit = () => editFix(editor, end)
-  if (fix === undefined) {
-    if (listOf(doc.sections).some(section => section?.fix !== undefined)) return null
-    const label = `Add a fix after “${name}”`
-    return h('div', props, renderButton('+ Fix', edit, { class: 'btn ghost small outline-add', 'aria-label': label }))
-  }
-  const remove = async () =>
-    (await editor.changeDocument(changed => delete getSection(changed, end.section).fix)) &&
-    editor.focusTitle(end.section)
-  return h(
-    'div',
-    props,
-    h('p', null, h('b', null, 'Fix: '), spellOut(fix?.text)),
-    renderProblems(editor, 'fix'),
-    h('div', { class: 'row' }, renderButton('Edit the fix', edit), renderButton('Remove the fix', remove)),
-  )
-}
+/** Renders a note about a part of a section that has no form. @param {string} text */
+const renderYamlNote = text => h('p', { class: 'small muted', key: text }, `${text} Edit it in the YAML tab.`)
 
 const STAGE_LABELS = { '': 'Default', cluster: 'Cluster', diagram: 'Sequence diagram' }
 
@@ -321,6 +266,8 @@ function renderSectionMenu(editor, outline, number) {
       editor.changeDocument(({ sections }) => sections.splice(index + by, 0, ...sections.splice(index, 1))),
       by,
     )
+  const startsOver = getSection(outline.document, number)?.startOver !== undefined
+  const startOverReason = startsOver ? 'It starts over. Change that in the YAML tab first' : ''
   const items = [
     { label: 'Move up', disabledReason: index === 0 ? 'It is the first section' : '', run: () => move(-1) },
     {
@@ -328,16 +275,10 @@ function renderSectionMenu(editor, outline, number) {
       disabledReason: outline.sections[number + 1] ? '' : 'It is the last section',
       run: () => move(1),
     },
-    { label: 'Choose what the picture shows…', run: () => editDisplay(editor, number) },
-    {
-      label: 'Start over from a fresh position…',
-      disabledReason: number === 0 ? 'It is the first section' : '',
-      run: () => editStartOver(editor, number),
-    },
     {
       label: 'Merge with previous section',
-      note: 'Keeps the steps, but not the title, text, fresh position and fix',
-      disabledReason: index === 0 ? 'It is the first section' : '',
+      note: 'Keeps the steps and the fix, but not the title, text and picture',
+      disabledReason: index === 0 ? 'It is the first section' : startOverReason,
       run: () => follow(editor.applyEdit({ do: 'merge', section: number }), -1),
     },
     {

@@ -7,20 +7,17 @@ import { stepAtLine, stepKey } from './outline.js'
 /** @import { StepPosition } from './outline.js' */
 
 /**
- * @typedef {{text: string, place: string, section: number, position: StepPosition|null, isWarning: boolean}} Problem
- *   `place` is the stepKey of a step, 'fix', 'challenge', 'startOver' or 'display' with its section's index, 'display' alone
- *   for the scenario's picture, or '' for the rest of the scenario. `section` is -1 outside the sections.
+ * @typedef {{text: string, line: number, place: string, section: number, position: StepPosition|null, isWarning: boolean}} Problem
+ *   `place` is the stepKey of a step, 'challenge', 'yaml' for a picture, a fix or a fresh position,
+ *   or '' for the rest of the scenario. `section` is -1 outside the sections.
  */
 
-const DISPLAY_KEYS = ['show', 'hide', 'highlight']
+/** Keys that the author edits in the YAML tab. Their problems keep the server's wording. */
+const YAML_ONLY_KEYS = ['show', 'hide', 'highlight', 'startOver', 'fix']
 
 /** Messages and their replacements. The first match applies. @type {[RegExp, string][]} */
 const REWORDINGS = [
   [/^(“.*”: [^:]*).*/, '$1.'],
-  [/^nothing to highlight.*?: (the log of .*|\S+ has not been added yet)/, 'A highlight marks nothing, because $1.'],
-  [/^nothing to highlight.*/, 'A highlight marks nothing, because no such message is pending.'],
-  [/.*which the diagram does not show.*/, 'The sequence diagram does not show what this section adds to the picture.'],
-  [/.*because every section replaces it.*/, 'These choices have no effect, because every section has its own.'],
   [/^the solution does not reach the goal: condition (“.*”).*/, 'The solution does not meet the condition $1.'],
   [
     /^the setup already reaches.*/,
@@ -39,13 +36,6 @@ const REWORDINGS = [
   [/^the mistake reaches the goal.*/, 'The moves of a mistake reach the goal.'],
   [/^the mistake uses a disallowed.*/, 'A mistake uses an action that is not allowed, or uses it too often.'],
   [/.*this is an event, not a state.*/, 'A condition about an event needs “At some point” or “At no point”.'],
-  [
-    /^the expectations of the fix also hold.*/,
-    'The conditions also hold without the fix. Choose one that the failure prevents.',
-  ],
-  [/^the replay with the fix violates an invariant: (.*?) \(.*/, 'The replay still violates $1.'],
-  [/^the replay with the fix ends differently.*/, 'The conditions do not hold at the end of the replay.'],
-  [/^the steps cannot be replayed with the fix.*/, 'A step is not possible with these rules.'],
   [/^expected a number of uses.*/, 'The limit on an allowed action must be a number from 1 to 200.'],
   [/^expected after event.*/, 'This check does not hold here.'],
   [/^the question cannot be asked.*/, 'The node or message marked as correct does not exist here.'],
@@ -91,12 +81,10 @@ function isInKey(key, lines, line) {
 function findPlace(outline, lines, line) {
   const [topLevelKey] = (lines.slice(0, line).findLast(source => /^\w/.test(source)) ?? '').split(':')
   if (topLevelKey === 'challenge') return { place: 'challenge', section: -1 }
-  if (DISPLAY_KEYS.includes(topLevelKey)) return { place: 'display', section: -1 }
+  if (YAML_ONLY_KEYS.includes(topLevelKey)) return { place: 'yaml', section: -1 }
   if (topLevelKey !== 'sections' || !outline) return { place: '', section: -1 }
   const section = outline.sections.findLastIndex(({ topLevel, from }) => !topLevel && from <= line)
-  if (isInKey('fix', lines, line)) return { place: 'fix', section }
-  if (isInKey('startOver', lines, line)) return { place: `startOver ${section}`, section }
-  return { place: DISPLAY_KEYS.some(key => isInKey(key, lines, line)) ? `display ${section}` : '', section }
+  return { place: YAML_ONLY_KEYS.some(key => isInKey(key, lines, line)) ? 'yaml' : '', section }
 }
 
 /** @param {import('./scenario-text.js').ScenarioText} scenarioText @returns {Problem[]} */
@@ -112,6 +100,7 @@ export function listProblems({ errors, warnings, preview, text, outline, outline
     const { place, section } = position
       ? { place: stepKey(position), section: position.section }
       : findPlace(outline, lines, line)
-    return { text: rewordProblem(text), place, section, position, isWarning: i >= errors.length + failures.length }
+    const isWarning = i >= errors.length + failures.length
+    return { text: place === 'yaml' ? text : rewordProblem(text), line, place, section, position, isWarning }
   })
 }

@@ -3,15 +3,7 @@
 import * as api from '../net/api.js'
 import { saveRecorder } from '../app/teaching/drafts.js'
 import { currentHash, parseRoute } from '../app/navigation/route.js'
-import {
-  allowSteps,
-  buildRecordingSource,
-  getSection,
-  listRecordedSteps,
-  setSolution,
-  spliceSteps,
-} from './document.js'
-import { finishStartOver } from './start-over-form.js'
+import { allowSteps, buildRecordingSource, listRecordedSteps, setSolution, spliceSteps } from './document.js'
 
 /** @import { Editor } from './editor.js' */
 /** @import { StepPosition } from './outline.js' */
@@ -20,9 +12,7 @@ import { finishStartOver } from './start-over-form.js'
 export async function recordSteps(editor, position) {
   if (!(await editor.flushEdits())) return
   const { app, form, scenarioText } = editor
-  const doc = structuredClone(scenarioText.outline?.document)
-  if (form?.kind === 'startOver' && position) getSection(doc, position.section).startOver = finishStartOver(form.value)
-  const source = buildRecordingSource(doc, position)
+  const source = buildRecordingSource(scenarioText.outline?.document, position)
   const played = await api.playRun({ source }).catch(error => app.showToast(api.errorMessage(error), 'warn'))
   if (played?.errors.length) app.showToast('Fix the marked steps before you record after them.', 'warn')
   if (!played || played.errors.length > 0 || !(await app.startSession({ source, section: 2 }))) return
@@ -40,10 +30,7 @@ export async function resumeAfterRecording(editor, { session, position, form, ru
   const result = run ? await api.editScenario(run).catch(() => null) : null
   const steps = result?.outline ? listRecordedSteps(result.outline.document) : []
   if (run && steps.length === 0) editor.app.showToast('No new actions were recorded.', 'warn')
-  if (form?.kind === 'startOver') {
-    form.value.steps.push(...steps.map(step => ({ step })))
-    editor.showForm({ ...form, problem: '' })
-  } else if (form) {
+  if (form) {
     const mistake = form.value.mistakes?.[form.recordedMistake ?? -1]
     if (steps.length > 0 && mistake) {
       mistake.steps = steps

@@ -166,35 +166,6 @@ export const BLANKS = [
   {"name":"invariant","kind":"choice","label":"Invariant","default":"Election Safety","choices":["Election Safety","Leader Append-Only","Log Matching","Leader Completeness","State Machine Safety","Terms Never Go Back","Commit Never Goes Back","State Never Goes Back","Linearizability","Configuration Agreement"]},
 ]
 
-/**
- * @typedef {object} DisplayItem  A name in a `show` or `hide` list.
- * @property {string} name
- * @property {string} label
- * @property {boolean} [needsRing]
- */
-
-/** What the player can add to the picture. @type {DisplayItem[]} */
-export const SHOW_ITEMS = [
-  {"name":"commitIndex","label":"Each node’s commit index"},
-  {"name":"timers","label":"Time left on election timers"},
-  {"name":"progress","label":"The leader’s view of each follower"},
-  {"name":"disk","label":"What is on disk"},
-  {"name":"winners","label":"Who could win an election"},
-  {"name":"sessions","label":"Request IDs and their results"},
-  {"name":"snapshot","label":"The contents of snapshots"},
-  {"name":"quorums","label":"Outlines around quorums","needsRing":true},
-  {"name":"logComparison","label":"Requests compared with logs"},
-  {"name":"clientHistory","label":"A timeline of client operations"},
-]
-
-/** What the player can leave out. @type {DisplayItem[]} */
-export const HIDE_ITEMS = [
-  {"name":"terms","label":"Terms"},
-  {"name":"roles","label":"Roles and elections"},
-  {"name":"timers","label":"Timers"},
-  {"name":"commits","label":"Which entries are committed"},
-]
-
 /** The maximum size of a scenario, in bytes. */
 export const LARGEST = 262144
 
