@@ -19,7 +19,6 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/export"
-	"raftplay/raft/invariant"
 	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/raft/why/violation"
@@ -144,7 +143,6 @@ func TestOpenAPIHasEveryField(t *testing.T) {
 		"Task":           {slices.Collect(maps.Keys(schemas["Task"].Properties)), api.Task{}},
 		"Limits":         {slices.Collect(maps.Keys(schemas["Limits"].Properties)), api.Limits{}},
 		"Divergence":     {slices.Collect(maps.Keys(schemas["Divergence"].Properties)), sim.Divergence{}},
-		"Vocabulary":     {slices.Collect(maps.Keys(schemas["Vocabulary"].Properties)), vocabulary{}},
 	} {
 		sent := jsonFieldNames(reflect.TypeOf(c.sent))
 		slices.Sort(c.documented)
@@ -166,25 +164,6 @@ func jsonFieldNames(t reflect.Type) (names []string) {
 		}
 	}
 	return names
-}
-
-func TestVocabularyIsComplete(t *testing.T) {
-	s := webtest.NewServer(t, nil)
-	_, text := s.Request(http.MethodGet, "/api/vocabulary", "", nil)
-	var v vocabulary
-	if err := json.Unmarshal([]byte(text), &v); err != nil {
-		t.Fatal(err)
-	}
-	if len(v.Notes) != len(raft.NoteKinds) || len(v.Rules) != len(raft.RuleList) || len(v.Profiles) != len(raft.Profiles) ||
-		len(v.Messages) != len(raft.MessageKinds) || len(v.Invariants) != len(invariant.Invariants) ||
-		len(v.Lemmas) != len(invariant.Lemmas) || v.BehaviorVersion != sim.LatestVersion().Version || v.Limits.Nodes != s.Config.Limits.Nodes {
-		t.Errorf("%d notes, %d rules, %d profiles, %d messages", len(v.Notes), len(v.Rules), len(v.Profiles), len(v.Messages))
-	}
-	for _, p := range v.Profiles {
-		if len(p.Rules) != len(raft.RuleList) || *p.Params.MaxEntries < 1 {
-			t.Errorf("profile %s: %+v", p.Name, p)
-		}
-	}
 }
 
 // Every built-in scenario appears in the catalog, has a source that parses, and can start a
@@ -338,7 +317,6 @@ func TestResponsesHaveCorrectContentType(t *testing.T) {
 	export := "/api/sessions/" + keys.Session + "/export?format="
 	for path, want := range map[string]string{
 		"/healthz":                                 "application/json",
-		"/api/vocabulary":                          "application/json",
 		"/api/scenarios":                           "application/json",
 		"/api/scenarios/first-election":            "application/json",
 		"/api/openapi.yaml":                        "application/yaml",
@@ -450,7 +428,7 @@ func TestAssetsAreCompressedAndCached(t *testing.T) {
 func TestLargeResponsesAreCompressed(t *testing.T) {
 	s := webtest.NewServer(t, nil)
 	keys := s.Start(`{"scenario":"first-election"}`)
-	for _, path := range []string{"/api/vocabulary", "/api/scenarios", "/api/scenarios/first-election", "/api/openapi.yaml",
+	for _, path := range []string{"/api/scenarios", "/api/scenarios/first-election", "/api/openapi.yaml",
 		"/api/scenario-format.md", "/api/scenario-format.json", "/api/qr.svg?text=http://raft.example.org", "/api/sessions/" + keys.Session + "/export?format=json"} {
 		plain, long := fetch(s, path, keys.Key, "identity")
 		gzipResp, short := fetch(s, path, keys.Key, "gzip")
@@ -488,16 +466,6 @@ func fetch(s *webtest.Server, path, key, encoding string) (http.Header, []byte) 
 		s.T.Fatalf("%s: status %d, %v", path, resp.StatusCode, err)
 	}
 	return resp.Header, text
-}
-
-// The test type must match the response, or the document would be compared with the wrong fields.
-func TestVocabularyHasExactlyTheDocumentedFields(t *testing.T) {
-	var sent map[string]any
-	webtest.NewServer(t, nil).MustDecode(http.MethodGet, "/api/vocabulary", "", nil, http.StatusOK, &sent)
-	got, want := slices.Sorted(maps.Keys(sent)), slices.Sorted(slices.Values(jsonFieldNames(reflect.TypeFor[vocabulary]())))
-	if !slices.Equal(got, want) {
-		t.Errorf("the server sends %v, want %v", got, want)
-	}
 }
 
 // A route that is added only to the network server would be missing from static sites.

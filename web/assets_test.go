@@ -45,7 +45,7 @@ func TestOnlyFrontEndRequestsWaitForBundling(t *testing.T) {
 	go func() { bundled <- s.BundleFrontEnd() }()
 	<-started
 	go func() { page <- s.RequestFrom("127.0.0.1:1", "", http.MethodGet, "/", "").Code }()
-	for _, path := range []string{"/healthz", "/api/vocabulary"} {
+	for _, path := range []string{"/healthz", "/api/experiments"} {
 		if resp := s.RequestFrom("127.0.0.1:1", "", http.MethodGet, path, ""); resp.Code != http.StatusOK {
 			t.Errorf("GET %s during bundling: status %d", path, resp.Code)
 		}

@@ -115,14 +115,6 @@ paths:
       summary: Get this OpenAPI document
       responses:
         "200": {description: The document., content: {application/yaml: {schema: {type: string}}}}
-  /api/vocabulary:
-    get:
-      summary: List the rules, profiles, invariants, message types and limits
-      description: Returns the names and descriptions that a client needs to display events.
-      responses:
-        "200":
-          description: The vocabulary.
-          content: {application/json: {schema: {$ref: "#/components/schemas/Vocabulary"}}}
   /api/lesson-texts:
     get:
       summary: List the searchable text of the lessons
@@ -2204,33 +2196,6 @@ components:
               properties: {label: {type: string}, actions: {type: array, items: {type: object}, description: Actions as in an act request.}}
         uncheckedFrom: {type: integer, description: The event from which linearizability is no longer checked because too many requests were concurrent. Omitted if the whole run was checked.}
         divergence: {$ref: "#/components/schemas/Divergence", description: Where the replay diverges from the run as it was shared or stored. Omitted if it does not.}
-    Vocabulary:
-      type: object
-      required: [behaviorVersion, notes, rules, profiles, invariants, lemmas, messages, limits]
-      properties:
-        behaviorVersion: {type: string, description: The server's behavior version.}
-        notes:
-          type: object
-          additionalProperties: {type: object, properties: {name: {type: string}, text: {type: string}, section: {type: string}}}
-        rules:
-          type: array
-          description: "The protocol rules. `description` describes a rule, and `whenOff` describes the effect of disabling it."
-          items: {type: object, properties: {name: {type: string}, kind: {enum: [safety, liveness, optimization, exactly-once, dialect]}, section: {type: string}, description: {type: string}, whenOff: {type: string}}}
-        profiles:
-          type: array
-          items: {type: object, properties: {name: {type: string}, description: {type: string}, rules: {type: object, additionalProperties: {type: boolean}}, params: {type: object, additionalProperties: {type: integer}, description: "The profile's numeric parameters, keyed by their names in Config."}}}
-        invariants:
-          type: array
-          items: {type: object, properties: {name: {type: string}, section: {type: string}, statement: {type: string}}}
-        lemmas:
-          type: array
-          description: The lemmas that the proof of the invariants relies on.
-          items: {type: object, properties: {name: {type: string}, section: {type: string}, statement: {type: string}}}
-        messages:
-          type: array
-          description: The message types in the order of their numbers, starting at 1.
-          items: {type: object, properties: {code: {type: string}, name: {type: string}}}
-        limits: {$ref: "#/components/schemas/Limits"}
     Limits:
       type: object
       description: The server's limits.

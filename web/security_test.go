@@ -49,7 +49,7 @@ func TestUnknownHostsAndOriginsAreRejected(t *testing.T) {
 			header = append(header, "Origin", c.origin)
 			upgrade.Set("Origin", c.origin)
 		}
-		for _, path := range []string{"/", "/healthz", "/metrics", "/api/vocabulary"} {
+		for _, path := range []string{"/", "/healthz", "/metrics", "/api/experiments"} {
 			status, text := s.Request(http.MethodGet, path, "", nil, header...)
 			if (status == http.StatusOK) != c.allowed {
 				t.Errorf("GET %s with Host %q and Origin %q: status %d, %.80s", path, c.host, c.origin, status, text)
@@ -96,7 +96,7 @@ func TestResponsesHaveSecurityHeaders(t *testing.T) {
 	documentHeaders := map[string]string{"Referrer-Policy": "no-referrer", "Cross-Origin-Opener-Policy": "same-origin"}
 	for path, isDocument := range map[string]bool{
 		"/": true, "/index.html": true, "/nothing": false,
-		"/api/vocabulary": false, "/api/nothing": false, "/healthz": false,
+		"/api/experiments": false, "/api/nothing": false, "/healthz": false,
 	} {
 		resp, err := s.HTTP.Client().Get(s.HTTP.URL + path)
 		if err != nil {

@@ -242,7 +242,7 @@ func testDeployment(t *testing.T, d *deployment) {
 			// Caddy retries requests until it notices the failure. This step sends no body, because
 			// Caddy 2.6, which Debian 12 ships, cannot send a body twice.
 			pollUntil(t, "health checks to fail", func() bool {
-				d.expectStatus(t, http.MethodGet, "/api/vocabulary", http.StatusOK)
+				d.expectStatus(t, http.MethodGet, "/api/experiments", http.StatusOK)
 				return strings.Count(d.readLog(t), failedCheck) > 2
 			})
 			for range 10 {

@@ -78,7 +78,6 @@ func (l *Library) AddRoutes(r chi.Router) {
 		return httpio.NewAsset("text/markdown; charset=utf-8", scenarios.FormatReference)
 	}))
 	r.Get("/scenario-format.json", serveLazily(func() *httpio.Asset { return httpio.JSONAsset(markdown.Parse(string(scenarios.FormatReference))) }))
-	r.Get("/vocabulary", serveLazily(func() *httpio.Asset { return httpio.JSONAsset(newVocabulary(l.options.Limits)) }))
 	r.Get("/experiments", serveLazily(func() *httpio.Asset { return httpio.JSONAsset(experiment.List) }))
 	r.Get("/scenarios", l.listScenarios)
 	r.Get("/lesson-texts", l.listLessonTexts)
