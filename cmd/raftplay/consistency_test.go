@@ -129,7 +129,7 @@ func TestDataFormatsContainNothingElse(t *testing.T) {
 	enterDirectory(t, map[string]string{"bad.yaml": impossibleStep, "links.csv": "Name,Link\nAda,\nBo,\n"})
 	arguments := map[string]string{
 		"run": "bad.yaml", "export": "bad.yaml", "verify": "bad.yaml first-election", "grade": "elect-n2 links.csv",
-		"explore": "--rules votesOncePerTerm=false --coverage", "logs": "1,1 1 1 --save-run run.yaml",
+		"explore": "--rules votesOncePerTerm=false", "logs": "1,1 1 1 --save-run run.yaml",
 		"check": "--impl etcd --no-save --max-steps 50", "experiment": "failover --timeout 150-155 --runs 2",
 	}
 	for _, cmd := range newRootCommand().Commands {

@@ -23,14 +23,14 @@ import (
 
 // exploreOptions holds the flags of the explore command.
 type exploreOptions struct {
-	goal, budget, bounds, from            string
-	nodes, maxStates, maxDepth            int
-	maxTime, randomTime                   time.Duration
-	seed                                  uint64
-	requests                              []string
-	inOrder, allRules, liveness, coverage bool
-	output                                exportOptions
-	scenario                              scenarioOptions
+	goal, budget, bounds, from  string
+	nodes, maxStates, maxDepth  int
+	maxTime, randomTime         time.Duration
+	seed                        uint64
+	requests                    []string
+	inOrder, allRules, liveness bool
+	output                      exportOptions
+	scenario                    scenarioOptions
 }
 
 func newExploreCommand() *cli.Command {
@@ -105,8 +105,6 @@ func (o *exploreOptions) flags() []cli.Flag {
 			Usage: "if the breadth-first search stops early, search randomly for `DURATION`; 0 disables random search"},
 		&cli.Uint64Flag{Name: "seed", Value: 1, Destination: &o.seed,
 			Usage: "seed the random search with `N`"},
-		&cli.BoolFlag{Name: "coverage", Destination: &o.coverage,
-			Usage: "list the node decisions (journal notes) that the search did and did not reach"},
 	}
 }
 
@@ -192,9 +190,6 @@ func (o *exploreOptions) answerQuery(cmd *cli.Command, query modelcheck.Options)
 		fmt.Fprintln(&summary, caveat)
 	}
 	fmt.Fprintln(&summary, result.scope)
-	if o.coverage {
-		result.printCoverage(query.Start.Config().Rules, &summary)
-	}
 	answer.summary = summary.String()
 	return answer, nil
 }
@@ -286,9 +281,6 @@ func (o *exploreOptions) buildQuery(run *sim.Run, scenario *lang.Scenario) (mode
 		query.Goals = nil
 	}
 	query.MaxTraces, query.Bounds = 1, modelcheck.Bounds{States: o.maxStates, Depth: o.maxDepth}
-	if o.coverage {
-		query.DisabledReductions = modelcheck.PooledMessages
-	}
 	bounds := map[string]*int{"terms": &query.Bounds.Terms, "log": &query.Bounds.Log}
 	if err := parseCounts("--bounds", o.bounds, bounds); err != nil {
 		return query, err

@@ -4,13 +4,10 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/dustin/go-humanize/english"
 
-	"raftplay/raft"
 	"raftplay/raft/modelcheck"
 	"raftplay/server/search"
 )
@@ -193,20 +190,4 @@ func describeGoal(goal modelcheck.Goal) string {
 		return fmt.Sprintf("The goal “%s” is reached", goal.Name)
 	}
 	return goal.Name + " is violated"
-}
-
-// printCoverage prints which node decisions (journal notes) the search reached, most frequent
-// first. It then prints the decisions that the given rules allow but that never occurred.
-func (r searchResult) printCoverage(rules raft.Rules, w io.Writer) {
-	counts := r.exhaustive.Coverage
-	if r.random != nil {
-		counts = r.random.Coverage
-	}
-	reached := counts.ReachedNotes()
-	slices.SortStableFunc(reached, func(a, b string) int { return counts[b] - counts[a] })
-	for i, name := range reached {
-		reached[i] = fmt.Sprintf("%s (%d)", name, counts[name])
-	}
-	fmt.Fprintf(w, "Reached (number of distinct transitions): %s.\nNot reached: %s.\n",
-		strings.Join(reached, ", "), strings.Join(counts.UnreachedNotes(rules), ", "))
 }

@@ -189,15 +189,6 @@ func TestExploreAllRulesCoversEverySafetyRule(t *testing.T) {
 	}
 }
 
-func TestExploreReportsCoverage(t *testing.T) {
-	testenv.SkipIfShort(t)
-	out, _, _ := raftplay("", "explore", "--coverage", "--budget", "timeouts=1")
-	if !regexp.MustCompile(`Reached \(number of distinct transitions\): .*\belected \(\d+\)`).MatchString(out) ||
-		!regexp.MustCompile(`Not reached: .*\bjoint\b`).MatchString(out) {
-		t.Error(out)
-	}
-}
-
 func TestExploreRejectsInvalidFlags(t *testing.T) {
 	testenv.SkipIfShort(t)
 	for want, args := range map[string][]string{

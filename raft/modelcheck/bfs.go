@@ -100,9 +100,8 @@ type Result struct {
 	Truncated  bool            // Truncated is true if the search skipped states that exceeded the term or log bound.
 	Liveness   *LivenessReport // Liveness is nil unless the result is from [CheckLiveness].
 	// Pooled is true if [PooledMessages] has shown that the remaining goals have no trace of any length, not only up to Depth.
-	Pooled   bool
-	Coverage Coverage // Coverage is exact only if PooledMessages is disabled.
-	Bytes    int64    // Bytes is the memory that the search holds, or held when it ended.
+	Pooled bool
+	Bytes  int64 // Bytes is the memory that the search holds, or held when it ended.
 }
 
 // Counterexample is a trace that reaches a goal. Applying its actions to the starting run
@@ -196,7 +195,7 @@ func Search(ctx context.Context, opts Options) (Result, error) {
 	for i := range result.Counterexamples {
 		result.Counterexamples[i].isShortest = opts.filterFrontier == nil
 	}
-	result.Coverage, result.Bytes = s.table.coverage, s.used.Load()
+	result.Bytes = s.used.Load()
 	return result, nil
 }
 

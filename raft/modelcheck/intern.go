@@ -32,7 +32,6 @@ type internTable struct {
 	keepsAttemptFlags bool // whether messages keep their Resent and NotApplied flags, which matter only to the clients
 
 	mu              sync.Mutex
-	coverage        Coverage
 	histories       appendOnlyList[history]
 	nodesByHash     map[hash128]*nodeState
 	historiesByHash map[hash128]*history
@@ -131,7 +130,6 @@ func newInternTable(m *monitor, c sim.Config, state *trace.State) *internTable {
 		startTime:       state.Time,
 		waitDuration:    c.Timers.ElectionMin,
 		initial:         state,
-		coverage:        Coverage{},
 		nodesByHash:     map[hash128]*nodeState{},
 		historiesByHash: map[hash128]*history{},
 		messagesByHash:  map[hash128]*message{},
@@ -314,9 +312,7 @@ func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition
 		}
 	}
 	for _, n := range out.Notes {
-		kind := n.Code.Kind()
-		tr.deviates = tr.deviates || kind.Flags&raft.Deviates != 0
-		t.coverage[kind.Name]++
+		tr.deviates = tr.deviates || n.Code.Kind().Flags&raft.Deviates != 0
 	}
 	tr.needsHistoryCheck = needsHistoryCheck(s, tr.next)
 	if next.observed.Reply != nil {

@@ -23,7 +23,7 @@ func Swarm(ctx context.Context, opts Options, seed uint64) (Result, error) {
 			opts.Bounds.Depth += swarmDepthPerEntry * len(log.Terms)
 		}
 	}
-	total := Result{Coverage: Coverage{}}
+	var total Result
 	for n := uint64(0); ; n++ {
 		attempt, random := opts, raft.Mix(seed, n)
 		attempt.Budget = randomSubBudget(opts.Budget, random)
@@ -45,7 +45,6 @@ func Swarm(ctx context.Context, opts Options, seed uint64) (Result, error) {
 		total.States, total.Transitions, total.Depth = total.States+result.States, total.Transitions+result.Transitions, max(total.Depth, result.Depth)
 		total.Counterexamples, total.StopReason = result.Counterexamples, result.StopReason
 		total.Bytes = max(total.Bytes, result.Bytes)
-		total.Coverage.add(result.Coverage)
 		reachedLimit := total.StopReason == "time" || total.StopReason == "memory"
 		if err != nil || len(total.Counterexamples) > 0 || reachedLimit {
 			return total, err
