@@ -1409,7 +1409,7 @@ components:
         A run encoded for use in a URL; /#/r/PAYLOAD opens it. It contains the configuration, the actions, the cursor,
         the behavior version and a digest of the events, and optionally a title, a note, a view and a second branch.
         The first character is the format version, and all released
-        versions remain supported (see server/link/doc.go). Links from development builds before release 1.0 are rejected.
+        versions remain supported (see server/link/doc.go).
     RunID:
       type: string
       description: >

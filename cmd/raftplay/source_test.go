@@ -196,21 +196,6 @@ func TestRunReportsLinkThatReplaysDifferently(t *testing.T) {
 	}
 }
 
-func TestLinkFromADevelopmentBuildIsRejected(t *testing.T) {
-	payloads, err := os.ReadFile("../../tests/compat/testdata/development-links.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for payload := range strings.FieldsSeq(string(payloads)) {
-		for _, argument := range []string{payload, "https://raft.example.org/#/r/" + payload} {
-			_, stderr, status := raftplay("", "run", argument)
-			if status != exitUsage || !strings.Contains(stderr, "comes from a development build of Raftplay before release 1.0") {
-				t.Errorf("run %s: status %d, stderr %q", argument, status, stderr)
-			}
-		}
-	}
-}
-
 // A scenario that pins a behavior version is run, verified and exported with that version.
 func TestScenarioKeepsPinnedBehaviorVersion(t *testing.T) {
 	testenv.SkipIfShort(t)

@@ -41,10 +41,6 @@ type versionDelta struct {
 // when it checks a digest of that version.
 var versionDeltas = []versionDelta{{version: "1.0"}}
 
-// developmentVersions lists the behavior versions of the development builds before release 1.0.
-// Their runs cannot be replayed, so these names must never be used again.
-var developmentVersions = []string{"1", "2", "3", "4", "5", "6"}
-
 // latestDefaults holds the default settings of the latest version, apart from the rules.
 var latestDefaults = Config{
 	Nodes:   3,
@@ -87,10 +83,6 @@ func LatestVersion() BehaviorVersion { return BehaviorVersions[len(BehaviorVersi
 func VersionByName(version string) (BehaviorVersion, error) {
 	if version == "" {
 		return LatestVersion(), nil
-	}
-	if slices.Contains(developmentVersions, version) {
-		return BehaviorVersion{}, fmt.Errorf("behavior version %s comes from a development build of Raftplay before release 1.0: "+
-			"change it to %s, and check that the run still does what you intend", version, LatestVersion().Version)
 	}
 	names := make([]string, len(BehaviorVersions))
 	for i, v := range BehaviorVersions {

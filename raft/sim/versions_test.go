@@ -2,7 +2,6 @@ package sim_test
 
 import (
 	"reflect"
-	"slices"
 	"strings"
 	"testing"
 
@@ -39,17 +38,6 @@ func TestVersionsAreValidAndUnique(t *testing.T) {
 	}
 	if _, err := sim.VersionByName("0"); err == nil || !strings.Contains(err.Error(), `unknown behavior version "0": the supported versions are 1.0`) {
 		t.Errorf("version 0: got error %v", err)
-	}
-}
-
-func TestVersionsOfDevelopmentBuildsAreRejected(t *testing.T) {
-	for _, name := range []string{"1", "2", "3", "4", "5", "6"} {
-		if _, err := sim.VersionByName(name); err == nil || !strings.Contains(err.Error(), "comes from a development build") {
-			t.Errorf("version %s: got error %v", name, err)
-		}
-		if slices.ContainsFunc(sim.BehaviorVersions, func(v sim.BehaviorVersion) bool { return v.Version == name }) {
-			t.Errorf("version %s has the name of a development build's version", name)
-		}
 	}
 }
 

@@ -74,8 +74,6 @@ func TestUnknownBehaviorVersionIsRejected(t *testing.T) {
 	for text, want := range map[string]string{
 		strings.Replace(pinned, "behaviorVersion: 1.0", "behaviorVersion: 9", 1): `s.yaml:3:18: unknown behavior version "9": ` +
 			`the supported versions are 1.0, and later versions need a newer Raftplay`,
-		strings.Replace(pinned, "behaviorVersion: 1.0", "behaviorVersion: 6", 1): "s.yaml:3:18: behavior version 6 comes from a development build " +
-			"of Raftplay before release 1.0: change it to 1.0, and check that the run still does what you intend",
 		strings.Replace(pinned, "behaviorVersion: 1.0", "behaviorVersion: [1]", 1): "s.yaml:3:18: expected a behavior version, got a list",
 		strings.Replace(pinned, "behaviorVersion: 1.0", "behaviorVersion:", 1):     "s.yaml:3:1: missing value: expected a behavior version",
 	} {

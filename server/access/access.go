@@ -109,7 +109,7 @@ func ReadError(err error) error {
 // DecodeError converts an error in one of a session's stored records into an error for the client. name
 // describes the record, such as "change 3 of the session".
 func DecodeError(name string, err error) error {
-	if record.IsUnsupported(err) {
+	if errors.Is(err, record.ErrUnsupportedVersion) {
 		return api.Errorf(api.Refused, "the session cannot be opened because %v: open it with the program that stored it, or start a new session", err)
 	}
 	return api.Errorf(api.Refused, "%s is invalid: %v", name, err)

@@ -49,8 +49,8 @@ func TestReadExplainsEachFailure(t *testing.T) {
 	}{
 		{store, "missing", api.NotFound, "not found"},
 		{store, "+class", api.NotFound, "not found"},
-		{store, "old", api.Refused, "development build"},
-		{store, "new", api.Refused, "newer release"},
+		{store, "old", api.Refused, "unsupported version"},
+		{store, "new", api.Refused, "unsupported version"},
 		{store, "keyless", api.Refused, "keys are missing"},
 		{store, "text", api.Refused, "header is invalid"},
 		{brokenStore{err: &storage.CorruptionError{}}, "a", api.Internal, "corrupted"},

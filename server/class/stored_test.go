@@ -115,9 +115,9 @@ func replayLines(t *testing.T, lines [][]byte) *State {
 
 func TestClassFromAnotherBuildIsRejectedAndLeftAsItIs(t *testing.T) {
 	for head, want := range map[string]string{
-		`{"v":1,"key":"teacher","title":"Week 5","door":"open"}`:             "because it comes from a development build",
-		`{"version":1,"key":"teacher","title":"Week 5","joinPolicy":"open"}`: "because it comes from a development build",
-		`{"version":4,"key":"teacher","title":"Week 5","joinPolicy":"open"}`: "because it comes from a newer release",
+		`{"v":1,"key":"teacher","title":"Week 5","door":"open"}`:             "because it has an unsupported version",
+		`{"version":1,"key":"teacher","title":"Week 5","joinPolicy":"open"}`: "because it has an unsupported version",
+		`{"version":4,"key":"teacher","title":"Week 5","joinPolicy":"open"}`: "because it has an unsupported version",
 	} {
 		registries, store := newRegistries(t, 1)
 		if err := store.Create(storeID("KQMRWF"), "", []byte(head)); err != nil {

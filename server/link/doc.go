@@ -16,8 +16,7 @@
 // # Compatibility
 //
 // A link from a release must open in all later releases. The first character of a payload is its
-// format, which is "3" since release 1.0. Development builds wrote the formats "1" and "2", which
-// [Unpack] rejects with an error that says so. Adding a field does not need a new format.
+// format, which is "3" since release 1.0. Adding a field does not need a new format.
 //
 // The settings in a link are relative to the profiles and defaults of its behavior version;
 // see [raftplay/raft/sim.BehaviorVersions]. If the current version replays the run differently,

@@ -27,7 +27,7 @@ const (
 )
 
 // Format is the link format that [Run.Pack] writes and [Unpack] reads. It is the first character of
-// a payload. Development builds before release 1.0 wrote the formats 1 and 2.
+// a payload.
 const Format = '3'
 
 var base64url = base64.RawURLEncoding.Strict()
@@ -144,12 +144,9 @@ func checkFormat(payload string) error {
 	switch format := payload[0]; {
 	case !isFormat(format):
 		return fmt.Errorf("unknown link format: links start with %c, but this one starts with %c; copy the whole URL again", Format, format)
-	case format < Format:
-		return errors.New("the link comes from a development build of Raftplay before release 1.0, and this program cannot read it: " +
-			"open it with the build that created it, or ask its author for a new link")
-	case format > Format:
-		return fmt.Errorf("the link comes from a newer release of Raftplay (it has link format %c, but this program reads format %c): "+
-			"open it with a newer Raftplay", format, Format)
+	case format != Format:
+		return fmt.Errorf("the link has an unsupported version (format %c, but this program uses format %c): "+
+			"open it with the version of Raftplay that created it", format, Format)
 	}
 	return nil
 }

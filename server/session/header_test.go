@@ -15,10 +15,10 @@ func TestInvalidStoredSessionFailsToLoad(t *testing.T) {
 	skipOnPostgres(t, "decoding does not depend on the store, and each case would need its own database")
 	const head = `{"version":3,"behaviorVersion":"1.0","key":"k","viewKey":"w","config":{}}`
 	for _, c := range []struct{ head, change, wantErr string }{
-		{`{"v":1,"engine":"1","key":"k","viewKey":"w","config":{}}`, `{"v":1,"branch":1,"name":"x"}`, "because it comes from a development build"},
-		{`{"version":1,"behaviorVersion":"6","key":"k","viewKey":"w","config":{}}`, `{}`, "because it comes from a development build"},
-		{`{"version":4,"key":"k","viewKey":"w","config":[]}`, `{}`, "because it comes from a newer release"},
-		{head, `{"version":4,"branch":1,"name":"x"}`, "because it comes from a newer release"},
+		{`{"v":1,"engine":"1","key":"k","viewKey":"w","config":{}}`, `{"v":1,"branch":1,"name":"x"}`, "because it has an unsupported version"},
+		{`{"version":1,"behaviorVersion":"6","key":"k","viewKey":"w","config":{}}`, `{}`, "because it has an unsupported version"},
+		{`{"version":4,"key":"k","viewKey":"w","config":[]}`, `{}`, "because it has an unsupported version"},
+		{head, `{"version":4,"branch":1,"name":"x"}`, "because it has an unsupported version"},
 		{`{"version":3,"config":{}}`, `{}`, "keys are missing"},
 		{`{"version":3,"behaviorVersion":"7.0","key":"k","viewKey":"w"}`, `{}`,
 			"created with behavior version 7.0 and cannot be restored with version 1.0: the configuration is missing"},

@@ -2,12 +2,13 @@ package storage
 
 import "fmt"
 
-// FirstSchemaVersion is the schema version of every store in release 1.0. Development builds counted
-// their versions from 1 and never reached this number. No release opens or modifies their data.
+// FirstSchemaVersion is the schema version of every store in release 1.0. No release opens or modifies
+// a database with a lower version.
 const FirstSchemaVersion = 100
 
-// NewerSchemaError returns the error for a database whose schema version is above the supported one.
-func NewerSchemaError(version, supported int) error {
-	return fmt.Errorf("the database was written by a newer version of Raftplay (schema version %d; this binary supports up to %d); upgrade Raftplay",
-		version, supported)
+// UnsupportedSchemaError returns the error for a database whose schema version is below
+// [FirstSchemaVersion] or above latest.
+func UnsupportedSchemaError(version, latest int) error {
+	return fmt.Errorf("the database has an unsupported version (schema %d, but this program uses schema %d); "+
+		"open it with the version of Raftplay that wrote it, or use a new database", version, latest)
 }

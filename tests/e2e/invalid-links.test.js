@@ -1,15 +1,10 @@
-// Tests share links that are truncated, corrupted, malicious or from another release or a development build.
+// Tests share links that are truncated, corrupted, malicious or from another release.
 
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
 import { assertAccessible } from './axe.js'
 import { chromiumTest } from './harness.js'
 import { encodeField, encodePayload } from './payload.js'
 import { ON_SITE } from './server.js'
-
-const DEVELOPMENT_LINKS = readFileSync(new URL('../compat/testdata/development-links.txt', import.meta.url), 'utf8')
-  .trim()
-  .split('\n')
 
 const INVALID_PAYLOADS = [
   { name: 'empty', payload: '', message: /empty|incomplete/ },
@@ -26,11 +21,6 @@ const INVALID_PAYLOADS = [
     payload: encodePayload([encodeField(1, '99'), encodeField(2, encodeField(2, 'magic'))]), // turns on an unknown rule
     message: /behavior version 99/,
   },
-  ...DEVELOPMENT_LINKS.map(payload => ({
-    name: 'development build',
-    payload,
-    message: /comes from a development build of Raftplay before release 1\.0/,
-  })),
 ]
 
 chromiumTest(
@@ -46,7 +36,7 @@ chromiumTest(
     const cases = [
       { name: 'truncated', payload: validPayload.slice(0, -9), message: /incomplete/ },
       { name: 'altered', payload: altered, message: /corrupted/ },
-      { name: 'newer release', payload: `4${validPayload.slice(1)}`, message: /newer release/ },
+      { name: 'newer release', payload: `4${validPayload.slice(1)}`, message: /unsupported version/ },
       ...INVALID_PAYLOADS,
     ]
 

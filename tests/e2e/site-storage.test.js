@@ -156,7 +156,7 @@ chromiumTest(
 )
 
 crossBrowserTest(
-  'a database from a development build shows a message and is not modified',
+  'a database with an unsupported version shows a message and is not modified',
   async openPage => {
     const name = `raftplay:${new URL(site.url).pathname}/`
     // The browser handles requests to open a database in order, so this one precedes the worker's.
@@ -167,7 +167,7 @@ crossBrowserTest(
         request.onsuccess = () => request.result.close()
       }, name)
     })
-    await app.waitForText(`because the browser’s database “${name}” comes from a development build before release 1.0`)
+    await app.waitForText(`because the browser’s database “${name}” has an unsupported version`)
     await app.button('Dismiss').click()
     await timeOut(app, 1)
     const stored = await app.page.evaluate(async name => {

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
-	"os"
 	"reflect"
 	"strings"
 	"testing"
@@ -180,7 +179,7 @@ func TestInvalidLinksAreRejected(t *testing.T) {
 		{`{"link":"` + good[:30] + `"}`, "the link is incomplete", impossible},
 		{`{"link":"` + good + `AAAA"}`, "corrupted", impossible},
 		{`{"link":"not a link"}`, "invalid link", impossible},
-		{`{"link":"4abc"}`, "comes from a newer release", impossible},
+		{`{"link":"4abc"}`, "has an unsupported version", impossible},
 		{`{"link":"` + with(func(r *link.Run) { r.Config.Nodes = &seven }) + `"}`, "nodes is 7, but the limit is 5", impossible},
 		{`{"link":"` + with(func(r *link.Run) { r.Source = "title: [" }) + `"}`, "", impossible},
 		{`{"run":"k7fzqdsbsm5onhrc"}`, "short link not found", none},
@@ -254,20 +253,4 @@ func TestCorruptedShortLinkIsReported(t *testing.T) {
 	s := webtest.NewServer(t, nil)
 	s.Restart(func(c *webtest.Config) { c.Store, c.Log = webtest.CorruptedStore{Store: c.Store}, webtest.DiscardLog })
 	s.ExpectCreateError(`{"run":"k7fzqdsbsm5onhrc"}`, "this short link is corrupted: ask its author", http.StatusInternalServerError)
-}
-
-func TestLinkFromADevelopmentBuildIsRejected(t *testing.T) {
-	payloads, err := os.ReadFile("../../tests/compat/testdata/development-links.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := webtest.NewServer(t, nil)
-	for payload := range strings.FieldsSeq(string(payloads)) {
-		for _, path := range []string{"/api/sessions", "/api/play"} {
-			status, text := s.Request(http.MethodPost, path, "", `{"link":"`+payload+`"}`)
-			if status != http.StatusUnprocessableEntity || !strings.Contains(text, "comes from a development build of Raftplay before release 1.0") {
-				t.Errorf("%s with %s: %d %s", path, payload, status, text)
-			}
-		}
-	}
 }

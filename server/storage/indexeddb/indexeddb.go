@@ -69,11 +69,11 @@ func openDatabase(name string) (*database, error) {
 	var pending listeners
 	defer pending.removeAll()
 	done := make(chan error, 1)
-	isFromDevelopmentBuild := false
+	isUnsupported := false
 	pending.add(request, "upgradeneeded", func(event js.Value) {
 		oldVersion := event.Get("oldVersion").Int() // The version of a new database is 0.
 		if 0 < oldVersion && oldVersion < storage.FirstSchemaVersion {
-			isFromDevelopmentBuild = true
+			isUnsupported = true
 			request.Get("transaction").Call("abort") // The database keeps its version and its data.
 			return
 		}
@@ -86,8 +86,8 @@ func openDatabase(name string) (*database, error) {
 	})
 	select {
 	case err := <-done:
-		if isFromDevelopmentBuild {
-			return nil, fmt.Errorf("the browser’s database “%s” comes from a development build before release 1.0 "+
+		if isUnsupported {
+			return nil, fmt.Errorf("the browser’s database “%s” has an unsupported version "+
 				"(to start a new one, delete this site’s data in the browser’s settings)", name)
 		}
 		if err != nil {

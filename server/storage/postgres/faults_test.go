@@ -36,7 +36,7 @@ func testOpenErrors(t *testing.T, server *postgrestest.Server) {
 		{server.Address("nothing"), postgrestest.Password, "database does not exist; create it with createdb"},
 		{strings.Replace(good, "raftplay@", "guest@", 1), "guest", "make that user the owner of the database"},
 		{foreign, postgrestest.Password, "give Raftplay its own database"},
-		{newer, postgrestest.Password, "written by a newer version of Raftplay (schema version 999; this binary supports up to 100)"},
+		{newer, postgrestest.Password, "unsupported version (schema 999, but this program uses schema 100)"},
 		{readOnly, postgrestest.Password, "is read-only or a standby"},
 	} {
 		err := openAndClose(c.address, c.password)
@@ -195,14 +195,14 @@ func testConcurrentOpen(t *testing.T, server *postgrestest.Server) {
 	starting.Wait()
 }
 
-// testDevelopmentBuild checks that Open rejects the database of a development build and does not
+// testUnsupportedVersion checks that Open rejects a database with an unsupported version and does not
 // write to it.
-func testDevelopmentBuild(t *testing.T, server *postgrestest.Server) {
+func testUnsupportedVersion(t *testing.T, server *postgrestest.Server) {
 	address := server.CreateDatabase(t)
 	name := address[strings.Index(address, "/test")+1 : strings.Index(address, "?")]
 	server.Exec(t, address, "CREATE SCHEMA raftplay; CREATE TABLE raftplay.store AS SELECT 6 AS version")
 	server.Exec(t, address, "ALTER DATABASE "+name+" SET default_transaction_read_only = on") // Any write now causes a different error.
-	want := fmt.Sprintf("the database %q comes from a development build of Raftplay before release 1.0", name)
+	const want = "the database has an unsupported version (schema 6,"
 	if err := openAndClose(address, postgrestest.Password); err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("Open returned %v, want %q", err, want)
 	}

@@ -88,10 +88,9 @@ func migrate(ctx context.Context, tx pgx.Tx) error {
 // firstPendingVersion returns the number of the first script that the database has not run. It
 // returns an error if this binary cannot use the database.
 func firstPendingVersion(ctx context.Context, tx pgx.Tx) (int, error) {
-	var database string
 	var hasStoreTable, hasSchema bool
-	const findSchema = "SELECT current_database(), to_regclass('raftplay.store') IS NOT NULL, to_regnamespace('raftplay') IS NOT NULL"
-	if err := tx.QueryRow(ctx, findSchema).Scan(&database, &hasStoreTable, &hasSchema); err != nil {
+	const findSchema = "SELECT to_regclass('raftplay.store') IS NOT NULL, to_regnamespace('raftplay') IS NOT NULL"
+	if err := tx.QueryRow(ctx, findSchema).Scan(&hasStoreTable, &hasSchema); err != nil {
 		return 0, err
 	}
 	if !hasSchema {
@@ -104,12 +103,8 @@ func firstPendingVersion(ctx context.Context, tx pgx.Tx) (int, error) {
 	if err := tx.QueryRow(ctx, "SELECT version FROM raftplay.store").Scan(&version); err != nil {
 		return 0, err
 	}
-	switch {
-	case version < storage.FirstSchemaVersion:
-		return 0, fmt.Errorf("the database %q comes from a development build of Raftplay before release 1.0, so this version cannot read it "+
-			"and has not modified it; use a new database, or delete the old data with DROP SCHEMA raftplay CASCADE", database)
-	case version > schemaVersion:
-		return 0, storage.NewerSchemaError(version, schemaVersion)
+	if version < storage.FirstSchemaVersion || version > schemaVersion {
+		return 0, storage.UnsupportedSchemaError(version, schemaVersion)
 	}
 	return version + 1, nil
 }

@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"io"
 	"os"
+
+	"raftplay/server/storage"
 )
 
 // fileHeader holds two fields of a data file's header. See https://sqlite.org/fileformat.html.
@@ -44,9 +46,8 @@ func checkHeader(file string) error {
 		return nil
 	}
 	if header.schemaVersion == 0 && !header.selfContained {
-		// A release creates the schema before it switches to WAL mode. Development builds switched first,
-		// so one that was killed before its first checkpoint has left its version only in the WAL.
-		return errDevelopmentBuild
+		// Open creates the schema before it switches to WAL mode, so it did not write this file.
+		return storage.UnsupportedSchemaError(header.schemaVersion, schemaVersion)
 	}
 	return checkSchemaVersion(header.schemaVersion)
 }

@@ -30,7 +30,7 @@ const (
 
 // Open opens the store in dir, creating the directory if necessary. If dir is empty, the store is
 // in memory. maxBytes is the store's capacity, of which blobs may use at most half. Open fails if
-// another process is using dir. If the data comes from a development build, Open fails without
+// another process is using dir. If the data has an unsupported version, Open fails without
 // changing anything in dir.
 func Open(dir string, maxBytes int64) (storage.Store, error) {
 	if dir == "" {

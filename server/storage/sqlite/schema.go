@@ -63,17 +63,12 @@ SELECT session, entries FROM removed LIMIT 0;
 SELECT id, sum, blob FROM blobs LIMIT 0;
 SELECT clock, sum, owner FROM store LIMIT 0`
 
-var errDevelopmentBuild = errors.New("the file comes from a development build of Raftplay before release 1.0, so this version cannot read it " +
-	"and has not modified it; move the data directory aside, or choose another one with --data")
-
 // checkSchemaVersion returns an error unless this binary can open a file with the given version.
 // Version 0 means that the file has no schema yet.
 func checkSchemaVersion(version int) error {
-	switch {
-	case version > schemaVersion:
-		return storage.NewerSchemaError(version, schemaVersion)
-	case version != 0 && version < storage.FirstSchemaVersion:
-		return errDevelopmentBuild
+	isTooOld := version != 0 && version < storage.FirstSchemaVersion
+	if isTooOld || version > schemaVersion {
+		return storage.UnsupportedSchemaError(version, schemaVersion)
 	}
 	return nil
 }

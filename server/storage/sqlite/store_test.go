@@ -175,7 +175,7 @@ func TestOpenRejectsUnusableDirectories(t *testing.T) {
 		{"missing table", "or is corrupt", alteredStore("DROP TABLE blobs")},
 		{"renamed column", "or is corrupt", alteredStore("ALTER TABLE entries RENAME COLUMN entry TO antry")},
 		{"not a database", "is not a Raftplay data file", file(strings.Repeat("not a database. ", 400))},
-		{"newer schema", "newer version of Raftplay (schema version 999", database("PRAGMA user_version=999")},
+		{"newer schema", "unsupported version (schema 999", database("PRAGMA user_version=999")},
 		{"another program's database", "belongs to another program", database("CREATE TABLE recipes (name TEXT)")},
 		{"the directory is a file", "not a directory", func(t *testing.T, dir string) {
 			if err := os.Remove(dir); err == nil {
@@ -207,8 +207,8 @@ func TestOpenRejectsUnusableDirectories(t *testing.T) {
 	}
 }
 
-// Open rejects the data of a development build, and leaves every byte of its directory unchanged.
-func TestOpenDoesNotModifyDevelopmentData(t *testing.T) {
+// Open rejects data with an unsupported version, and leaves every byte of its directory unchanged.
+func TestOpenDoesNotModifyUnsupportedData(t *testing.T) {
 	const create = "CREATE TABLE sessions (id TEXT); INSERT INTO sessions VALUES ('a');"
 	for _, c := range []struct {
 		name, script string
@@ -216,7 +216,7 @@ func TestOpenDoesNotModifyDevelopmentData(t *testing.T) {
 	}{
 		{"version 1, stopped", create + "PRAGMA user_version=1", false},
 		{"version 2, stopped in WAL mode", "PRAGMA journal_mode=WAL;" + create + "PRAGMA user_version=2", false},
-		{"version 3, stopped", create + "PRAGMA user_version=3", false},
+		{"version 999, stopped", create + "PRAGMA user_version=999", false},
 		{"killed before the first checkpoint", "PRAGMA journal_mode=WAL;" + create + "PRAGMA user_version=3", true},
 		{"killed after a checkpoint", "PRAGMA journal_mode=WAL; PRAGMA user_version=3; PRAGMA wal_checkpoint;" + create, true},
 	} {
@@ -235,7 +235,7 @@ func TestOpenDoesNotModifyDevelopmentData(t *testing.T) {
 				t.Fatal(err)
 			}
 			before := readFiles(t, dir)
-			want := filepath.Join(dir, "raftplay.db") + ": the file comes from a development build of Raftplay before release 1.0"
+			want := filepath.Join(dir, "raftplay.db") + ": the database has an unsupported version"
 			if _, err := sqlite.Open(dir, 1<<20); err == nil || !strings.Contains(err.Error(), want) {
 				t.Errorf("Open returned %v, want %q", err, want)
 			}
@@ -246,7 +246,7 @@ func TestOpenDoesNotModifyDevelopmentData(t *testing.T) {
 	}
 }
 
-// A store that is killed before its first checkpoint is not mistaken for a development build's.
+// A store that is killed before its first checkpoint already has a supported version in its header.
 func TestNewStoreOpensAfterKill(t *testing.T) {
 	dir, killed := t.TempDir(), t.TempDir()
 	s := mustOpen(t, dir)

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -32,17 +31,13 @@ type storedHistory struct {
 
 // OpenHistory reads the history of the implementation that key identifies from the directory dir.
 // A missing or corrupted history is empty, because the search can find the bugs again. OpenHistory
-// returns an error if the history comes from a development build or a newer release, so that the
-// file is not overwritten.
+// returns an error if the history has an unsupported version, so that the file is not overwritten.
 func OpenHistory(dir, key string) (*History, error) {
 	h := &History{file: filepath.Join(dir, fmt.Sprintf("%.12x.json", sha256.Sum256([]byte(key))))}
 	data, _ := os.ReadFile(h.file) // Decode rejects the empty content of a file that cannot be read.
 	var stored storedHistory
 	err := record.Decode(data, historyVersion, &stored)
-	if bytes.HasPrefix(data, []byte("[")) { // Development builds stored only the list of findings.
-		err = record.ErrDevelopmentBuild
-	}
-	if record.IsUnsupported(err) {
+	if errors.Is(err, record.ErrUnsupportedVersion) {
 		return nil, fmt.Errorf("%s cannot be used because %w: delete that file to save findings again", h.file, err)
 	}
 	if err == nil {

@@ -134,8 +134,8 @@ func TestHistoryFromAnotherBuildIsRejected(t *testing.T) {
 	dir := t.TempDir()
 	file := mustOpenHistory(t, dir, "lab").file
 	for content, want := range map[string]string{
-		`[{"id":"a","kind":"panic"}]`: "comes from a development build",
-		`{"version":4,"findings":7}`:  "comes from a newer release",
+		`{"version":2,"findings":7}`: "unsupported version (format 2,",
+		`{"version":4,"findings":7}`: "unsupported version (format 4,",
 	} {
 		if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
