@@ -18,6 +18,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
+	"raftplay/server/api"
 	"raftplay/server/storage/postgres/postgrestest"
 	"raftplay/tests/testenv"
 )
@@ -34,7 +35,7 @@ type serverProcess struct {
 // until it prints its URL.
 func startServer(t *testing.T, program string, flags ...string) *serverProcess {
 	t.Helper()
-	cmd := exec.Command(program, append([]string{"serve", "--addr", "127.0.0.1:0", "--max-request-rate", "100000"}, flags...)...)
+	cmd := exec.Command(program, append([]string{"serve", "--addr", "127.0.0.1:0"}, flags...)...)
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -200,6 +201,10 @@ func TestKilledServerKeepsAcknowledgedChanges(t *testing.T) {
 // it, a test with hundreds of rounds would reach the event limit of a run.
 const maxEventsPerSession = 2000
 
+// requestBurst is the number of requests that a session's rate limit admits at once. A client that
+// has sent that many in one round kills the server early, so that no request is rejected.
+var requestBurst = int(2 * api.DefaultLimits().RequestRate)
+
 // runKillRounds repeatedly starts a server with storeFlags, checks that earlier changes survived,
 // and kills the server while clients are sending requests.
 func runKillRounds(t *testing.T, program string, storeFlags ...string) {
@@ -230,6 +235,7 @@ func runKillRounds(t *testing.T, program string, storeFlags ...string) {
 					return
 				}
 				verified.Wait() // No client may trigger the kill until all clients have verified their sessions.
+				lastAllowed := p.ackedRequests + requestBurst
 				for n := p.ackedRequests; ; n++ {
 					if err := p.sendNthRequest(n); err != nil {
 						if errors.Is(err, errRejected) {
@@ -237,7 +243,7 @@ func runKillRounds(t *testing.T, program string, storeFlags ...string) {
 						}
 						break // The server has been killed.
 					}
-					if acksUntilKill.Add(-1) < 0 {
+					if acksUntilKill.Add(-1) < 0 || p.ackedRequests == lastAllowed {
 						kill()
 					}
 				}

@@ -16,8 +16,8 @@ func TestLimitsMustBePositive(t *testing.T) {
 		t.Error(err)
 	}
 	l := DefaultLimits()
-	l.Branches = 0
-	if err := l.Validate(); err == nil || !strings.Contains(err.Error(), "branches") {
+	l.Viewers = 0
+	if err := l.Validate(); err == nil || !strings.Contains(err.Error(), "--max-viewers") {
 		t.Errorf("%v", err)
 	}
 }
