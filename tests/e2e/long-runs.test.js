@@ -1,4 +1,4 @@
-// Tests long runs: continuing after a limit, and filtering and zooming the diagram.
+// Tests long runs: continuing after a limit, and zooming the diagram.
 
 import assert from 'node:assert/strict'
 import { startServer } from './server.js'
@@ -25,34 +25,6 @@ serverTest('a run that reaches a limit pauses and offers a new run with the same
     await server.stop()
   }
 })
-
-chromiumTest(
-  'the diagram can be filtered with a form or a command, and one click clears the filter',
-  async openPage => {
-    const app = await openPage()
-    await app.elect(1)
-    const diagram = app.page.locator('#diagram')
-    const labels = async () =>
-      [...new Set(await diagram.locator('.label > text:first-of-type').allTextContents())].sort()
-    const all = ['RequestVote', 'Sends AppendEntries']
-    await app.eventually(async () => assert.deepEqual(await labels(), all))
-
-    await app.runCommand('Filter the diagram…')
-    await diagram.getByLabel('Message type').selectOption('RequestVote')
-    await app.page.keyboard.press('Escape')
-    assert.ok(await app.isFocused(app.button('Filter')))
-    await app.eventually(async () => assert.deepEqual(await labels(), ['RequestVote']))
-
-    await app.nodeHeader(1).press('h')
-    await app.button('2 messages in flight outside the filter').click()
-    await app.eventually(async () => assert.equal((await app.pendingMessages()).length, 2))
-
-    await app.runCommand('Filter: N-2')
-    await diagram.getByText('Showing only N-2, RequestVote').waitFor()
-    await app.button('Clear filter').click()
-    await app.eventually(async () => assert.deepEqual(await labels(), [...all, 'Heartbeat'].sort()))
-  },
-)
 
 chromiumTest('the palette zooms the diagram', async openPage => {
   const app = await openPage()

@@ -309,16 +309,3 @@ chromiumTest('the actions repeat the label of the arrow, and leave the past even
     assert.ok(popover && now && popover.y >= now.y + now.height)
   })
 })
-
-chromiumTest('the inspector and the More menu of a message filter the diagram', async openPage => {
-  const app = await openPage()
-  await startElection(app)
-  await app.chooseNodeAction(2, 'Inspect')
-  await app.button('Show only N-2’s events').click()
-  await app.messageHandle(TO_3).waitFor({ state: 'hidden' })
-  await app.chooseMessageAction(TO_2, 'Show only RequestVote messages')
-  await app.waitForText('Showing only N-2, RequestVote')
-  await app.button('Show all nodes').click()
-  await app.waitForText('Showing only RequestVote')
-  await app.messageHandle(TO_3).waitFor()
-})

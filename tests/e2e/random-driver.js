@@ -22,7 +22,7 @@ export async function performRandomActions({ seed, count, selector, routes }) {
   const FIELDS = 'textarea, input:not([type=file], [type=checkbox], [type=radio])'
   const KEYS = [...' gptcvdab12?+-', 'Enter', 'Escape', 'Escape', 'Home', 'End', 'PageUp', 'PageDown', 'Delete']
   KEYS.push('ArrowLeft', 'ArrowRight', 'ArrowRight', 'ArrowUp', 'ArrowDown', 'ContextMenu')
-  const TEXTS = ['', ' ', '0', '1', '2', '9', '-1', '0.5', '1e99', 'x=1', 'set x 1', 'N-2', 'crash', 'vote', 'filter']
+  const TEXTS = ['', ' ', '0', '1', '2', '9', '-1', '0.5', '1e99', 'x=1', 'set x 1', 'N-2', 'crash', 'vote', 'zoom']
   TEXTS.push('__proto__', 'constructor', '<b>&"\'', '([\\', '%', 'ü😀\u202e', 'a: [', '- timeout: N-1', 'w'.repeat(500))
   /** A user cannot enter malformed text in these types of field. @type {Record<string, string[]>} */
   const PICKER_VALUES = { date: ['', '0001-01-01', '2030-02-28', '9999-12-31'], time: ['', '00:00', '23:59'] }

@@ -66,11 +66,14 @@ async function showRandomView(screen, { bytes, side }) {
   } else app.seek(forkPoint + random(store.length - forkPoint + 1))
   if (random(2)) store.set({ comparedBranch: pick([1, 2, 3].filter(id => id !== store.view.branch)) })
 
-  const filter = pick([null, { node: node() }, { type: /** @type {const} */ ('rv'), term: 1 }])
-  store.set({ viewMode: pick(/** @type {const} */ (['both', 'cluster', 'diagram']).slice()), filter })
+  store.set({ viewMode: pick(/** @type {const} */ (['both', 'cluster', 'diagram']).slice()) })
   if (side === 'closed violation') app.showPanel('cluster')
   if (side === 'table') app.showPanel('table')
-  if (side === 'why') app.explain(pick([{ term: node() }, { commit: node(), index: 1 }, { event: forkPoint }]))
+  // The page offers this question only for a committed entry, and a crash resets the commit index.
+  const commits = (store.state?.nodes.slice(1) ?? [])
+    .filter(({ commit }) => commit > 0)
+    .map(({ id }) => ({ commit: id, index: 1 }))
+  if (side === 'why') app.explain(pick([{ term: node() }, ...commits, { event: forkPoint }]))
   if (side === 'why not') app.askWhyNot({ topic: pick(['win', 'entry']), node: node(), index: 5 })
   if (side !== 'inspector') return
   app.select({ kind: pick(['node', 'message', 'event']), id: node() })
@@ -81,7 +84,7 @@ async function showRandomView(screen, { bytes, side }) {
 const readView = app =>
   app.page.locator('rp-screen').evaluate(screen => {
     const { store } = /** @type {Component} */ (screen).app
-    const { branches, branch, comparedBranch, cursor, viewMode, filter, panel, selection, keyEvents } = store.view
+    const { branches, branch, comparedBranch, cursor, viewMode, panel, selection, keyEvents } = store.view
     const shown = [branch, comparedBranch].flatMap(id => branches?.get(id) ?? [])
     /** @param {string} selector */
     const readTexts = selector => [...screen.querySelectorAll(selector)].map(element => element.textContent)
@@ -92,7 +95,7 @@ const readView = app =>
         events: JSON.stringify(journal.events()),
       })),
       showsOlderBranch: branch < comparedBranch,
-      state: { cursor, viewMode, filter, panel, selection, keyEvents },
+      state: { cursor, viewMode, panel, selection, keyEvents },
       heading: readTexts('h1, .run-note'),
       rules: comparedBranch ? [] : readTexts('rp-disabled-rules, rp-changed-rules'),
       nodes: readTexts('main button[data-node] .visually-hidden'),

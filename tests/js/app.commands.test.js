@@ -138,7 +138,6 @@ test('a short query finds the command that the user means', () => {
     ['prevote rule', 'Hold a pre-vote before an election'],
     ['dark', 'Theme: Dark'],
     ['csv', 'Export: CSV'],
-    ['filter term 1', 'Filter: term 1'],
     ['event 7', 'Go to event 7'],
     ['lesson 2', 'Leader election'],
   ])
@@ -168,10 +167,13 @@ test('without a run, only the commands that need none are listed', () => {
 
 test('a lesson offers no actions, and opens the playground for a command that needs it', () => {
   const scenario = /** @type {any} */ ({ sections: [] })
-  const { commands, calls, store } = getCommands({ cursor: electedAt, sessionScreen: 'player', scenario })
+  const { commands, calls } = getCommands({ cursor: electedAt, sessionScreen: 'player', scenario })
   assert.ok(!commands.some(({ group }) => group === 'Actions'))
-  commands.find(({ label }) => label === 'Filter: N-2')?.run()
-  assert.deepEqual([calls, store.view.filter], [[['showSessionScreen', 'playground']], { node: 2 }])
+  commands.find(({ label }) => label === 'Rename this branch…')?.run()
+  assert.deepEqual(calls, [
+    ['showSessionScreen', 'playground'],
+    ['openDialog', 'rp-rename-dialog', { branch: 1 }],
+  ])
 })
 
 test('the preview of a lesson postpones every command that needs a session or the playground', () => {

@@ -67,8 +67,8 @@ test('values that do not fit the run are ignored', async () => {
   const end = journal.length
   const views = [0, -1, 1.5, 1e6 + 0.5, 2 ** 53, 'constructor', '1', null, true, [], {}].flatMap(bad => [
     bad,
-    { viewMode: bad, panel: bad, filter: bad, selection: bad, time: bad },
-    { filter: { node: bad, type: bad, term: bad === 0 ? -1 : bad }, selection: { kind: bad, id: 1 } },
+    { viewMode: bad, panel: bad, selection: bad, time: bad },
+    { selection: { kind: bad, id: 1 } },
     { panel: 'violation', invariant: bad },
     { panel: 'why', why: bad, whyNot: bad },
     { panel: 'why', why: { role: 1 }, askedAt: bad },
@@ -88,7 +88,6 @@ test('values that do not fit the run are ignored', async () => {
       askedAt: end,
     })),
     { panel: 'why', why: { role: 1 }, askedAt: end + 1 },
-    { filter: { node: 4 } },
   )
   const expected = captureView(openAt(end).store)
   for (const view of views) {

@@ -31,9 +31,9 @@ const randomRuns = [
   ...(await randomJournals('-foreign', '-runs', '10', '-actions', '120')),
 ]
 
-/** @param {Journal} journal @param {import('../../static/js/model/journal/run-filter.js').RunFilter | null} [filter] */
-function foldAll(journal, filter = null) {
-  return new FoldState(new EventIndex(journal, filter)).update({ cursor: journal.length }, METRICS)
+/** @param {Journal} journal */
+function foldAll(journal) {
+  return new FoldState(new EventIndex(journal)).update({ cursor: journal.length }, METRICS)
 }
 
 test('once the cluster has reacted to a fault, the rest of two minutes of playback is one strip', () => {
@@ -147,15 +147,14 @@ function checkLabels(journal, first, last, labels) {
   })
 }
 
-test('every sentence in a fold is true, also of a part of the fold and under a filter', () => {
+test('every sentence in a fold is true, also of a part of the fold', () => {
   const checked = new Set()
-  for (const journal of [...shortRuns.map(run => run.journal), ...randomRuns])
-    for (const filter of [null, { node: 1 }]) {
-      for (const [i, { first, last }] of foldAll(journal, filter).listFolds(1, journal.length).entries()) {
-        const middle = Math.min(first + 20 + i, last)
-        for (const claim of checkLabels(journal, first, last, describeRepeats(journal, first, last))) checked.add(claim)
-        checkLabels(journal, first, middle, describeRepeats(journal, first, middle))
-      }
+  for (const journal of [...shortRuns.map(run => run.journal), ...randomRuns]) {
+    for (const [i, { first, last }] of foldAll(journal).listFolds(1, journal.length).entries()) {
+      const middle = Math.min(first + 20 + i, last)
+      for (const claim of checkLabels(journal, first, last, describeRepeats(journal, first, last))) checked.add(claim)
+      checkLabels(journal, first, middle, describeRepeats(journal, first, middle))
     }
+  }
   assert.ok(checked.size >= 11, `only these claims occurred: ${[...checked].join(' ')}`)
 })

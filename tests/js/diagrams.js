@@ -22,7 +22,7 @@ import { CLIENT } from '../../static/js/model/journal/types.js'
  * @returns {Layout}
  */
 export function layoutModel(model, width, toggled = []) {
-  const { journal, cursor, config, keyEvents, filter, explanation } = model
+  const { journal, cursor, config, keyEvents, explanation } = model
   const m = computeMetrics({
     width,
     nodes: journal.nodes,
@@ -33,7 +33,7 @@ export function layoutModel(model, width, toggled = []) {
     keyEvents: Boolean(keyEvents),
     measure: estimateTextWidth,
   })
-  const foldState = new FoldState(new EventIndex(journal, filter))
+  const foldState = new FoldState(new EventIndex(journal))
   for (const fold of toggled) foldState.toggle(fold)
   const heights = foldState.update(model, m)
   const { index, keyBands, showsSummarized } = foldState

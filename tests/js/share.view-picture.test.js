@@ -89,13 +89,6 @@ test('an image has the answer to "Why?", and dims the events that are not causes
   assert.deepEqual([isDimmed('Crashes'), isDimmed('Commits #2')], [true, false])
 })
 
-test('an image applies the filter and names it', () => {
-  assert.ok(draw(written, {}).texts.includes('Crashes'))
-  const { texts } = draw(written, { filter: { node: 2 } })
-  assert.ok(texts.some(text => text.endsWith('filter: N-2')))
-  assert.ok(!texts.includes('Crashes'))
-})
-
 test('an image has only the enlarged part of the playground', () => {
   const parts = ['both', 'cluster', 'diagram'].map(viewMode => {
     const { texts } = draw(written, { viewMode })
@@ -110,7 +103,7 @@ test('an image has only the enlarged part of the playground', () => {
 
 test('the parts of a view that do not fit the run are ignored', () => {
   const plain = draw(written, {}).texts
-  for (const view of [7, 'text', [], { selection: { kind: 'message', id: 999 }, filter: { node: 77 } }])
+  for (const view of [7, 'text', [], { selection: { kind: 'message', id: 999 } }])
     assert.deepEqual(draw(written, view).texts, plain)
   for (const view of [
     { panel: 'why', why: { vote: 9 }, askedAt: 1e9 },

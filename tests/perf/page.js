@@ -45,9 +45,6 @@ const INTERACTIONS = {
   zooming: 'if (i % 8 === 0) tools.find("#diagram").zoom += i % 96 < 48 ? 1 : -1',
 }
 
-/** The filters with which scrolling is measured. They keep many rows, few rows and almost no rows. */
-const FILTERS = { 'one node': { node: 2 }, elections: { type: 'rv' }, 'one term': { term: 2 } }
-
 /** @param {number} length */
 const renderedAtEnd = length =>
   `document.querySelector('.position')?.textContent === 'Event ${length} of ${length}' && document.querySelector('#diagram .diagram-svg text')`
@@ -367,16 +364,6 @@ async function measureLongRun(browser) {
   }
   report('   heap after opening', await heap(), 'MB', 200)
   for (const [name, step] of Object.entries(INTERACTIONS)) await reportFrames(page, name, step)
-  for (const [name, filter] of Object.entries(FILTERS)) {
-    await page
-      .locator('#diagram')
-      .evaluate((/** @type {import('../../static/js/diagram/diagram.js').Diagram} */ diagram, filter) => {
-        diagram.zoom = 0
-        diagram.dispatchEvent(new CustomEvent('rp-filter', { bubbles: true, detail: { filter } }))
-      }, /** @type {object} */ (filter))
-    await page.locator('.timeline-input').press('End')
-    await reportFrames(page, `scrolling, ${name}`, INTERACTIONS['scrolling to random positions'])
-  }
   report('   heap after all interactions', await heap(), 'MB', 200)
   const response = await page.request.get(`${server.url}/api/sessions/${run.session}/export?format=mermaid&branch=1`, {
     headers: { Authorization: `Bearer ${run.key}` },

@@ -38,11 +38,10 @@ var minBrowsers = []api.Engine{
 
 // replacedModules holds, for each document, the sources that replace modules in its bundle. An embed
 // shows one run, which arrives with the few definitions that it needs, so its tables start empty.
-// Its reader cannot act, so it has no goals, questions, filter, reordering or "Deliver all" either.
+// Its reader cannot act, so it has no goals, questions, reordering or "Deliver all" either.
 var replacedModules = map[string]map[string]string{
 	"embed.html": {
 		"/js/model/schema/schema-definitions.js": "export const EVENTS = {}, MESSAGES = {}, NOTES = {}",
-		"/js/model/journal/run-filter.js":        "export const matchesEvent = () => true, matchesMessage = () => true",
 		"/js/diagram/reorder.js":                 "export const moveBehindNext = () => false, trackDrag = () => {}",
 		"/js/diagram/deliver-all.js": "export const offersDeliverAll = () => false, " +
 			"createDeliverAllButton = () => Object.assign(document.createElement('button'), { hidden: true })",

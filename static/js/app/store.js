@@ -69,7 +69,6 @@
  * @property {{node: number, index: number}[]|null} highlightedEntries  The log entries that the pseudocode on screen compared.
  * @property {Explanation|null} explanation
  * @property {ShownViolation|null} violation
- * @property {import('../model/journal/run-filter.js').RunFilter|null} filter  Selects the events that the playground's diagram shows.
  * @property {KeyEvent[]|null} keyEvents  The events that the diagram and the timeline number, or null for none.
  * @property {ReadonlyMap<string, import('./teaching/questions.js').Answer|null>} answers  Maps the key of each closed lesson
  *   question to the user's correct answer, or to null if the correct answer was revealed instead. A finished task maps to null.
@@ -153,7 +152,6 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
   highlightedEntries: null,
   explanation: null,
   violation: null,
-  filter: null,
   keyEvents: null,
   panel: 'cluster',
   sessionScreen: 'playground',

@@ -20,7 +20,6 @@ const ICON_PATHS = {
   download: 'M8 2.5v8M4.8 7.5 8 10.7l3.2-3.2M3 13.5h10',
   enlarge: 'M9.5 2.5h4v4M13.5 2.5 9.3 6.7M6.5 13.5h-4v-4M2.5 13.5l4.2-4.2',
   external: 'M6.5 3.5H3v9.5h9.5V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5',
-  filter: 'M2.5 4h11M4.5 8h7M6.5 12h3',
   first: 'M3.5 3v10M12.5 3.5 7 8l5.5 4.5z',
   flag: 'M3.5 14V2.5h9l-2.2 3 2.2 3h-9',
   forward: 'M2 4v8l5.2-4zM8.8 4v8L14 8z',

@@ -1,6 +1,6 @@
 /**
  * Lays out the lines of messages. Each line starts on the sender's lifeline at the event that sent the message, even if
- * that event is folded, hidden by the filter or out of view.
+ * that event is folded or out of view.
  */
 import { isHighlighted, listHighlightedNodes } from '../model/teaching/highlights.js'
 import { isReply, messageFamily } from '../model/text/format.js'

@@ -19,7 +19,6 @@
 
 import { upperBound } from '../model/binary-search.js'
 import { messageOutcome, termToShow } from '../model/messages/message-notation.js'
-import { matchesEvent } from '../model/journal/run-filter.js'
 import { changedValue } from '../model/journal/state.js'
 import { isReply } from '../model/text/format.js'
 import { CANDIDATE, FOLLOWER, isClient } from '../model/journal/types.js'
@@ -45,7 +44,6 @@ const DEPARTURE_KINDS = new Set(['send', 'lose', 'park'])
 export class EventIndex {
   #hidesSections
   // These arrays are indexed by sequence number. Small values share a number, because a run can have a million events.
-  #isHidden = [false]
   #terms = [0]
   #lastIndexes = [0]
   /** The role, the unknown parts and the inferred parts of each event's node after the event, in one byte each. */
@@ -60,7 +58,6 @@ export class EventIndex {
    * @type {(IndexedNode & {snapshot: number, commit: number, entryTerms: number[], repairs: number[]})[]}
    */
   #nodes = []
-  #maxTerm = 0
   /** Whether a node has been seen to send a request in the step that created it, so that requests do not wait in outboxes. */
   sendsAtOnce = false
   /** @type {number[]} The sequence numbers of the events that change a lifeline or the network. */
@@ -78,10 +75,9 @@ export class EventIndex {
   /** @type {Map<number, number>} The first event of the silence that ends in each follower's timeout. */
   #silences = new Map()
 
-  /** @param {Journal} journal @param {import('../model/journal/run-filter.js').RunFilter | null} [filter] @param {boolean} [hidesSections] */
-  constructor(journal, filter = null, hidesSections = false) {
+  /** @param {Journal} journal @param {boolean} [hidesSections] */
+  constructor(journal, hidesSections = false) {
     this.journal = journal
-    this.filter = filter
     this.#hidesSections = hidesSections
     this.partitions = new PartitionIndex(journal.initialNodeCount)
     this.extend()
@@ -89,7 +85,7 @@ export class EventIndex {
 
   /** Indexes the events that were appended to the journal since the last call. */
   extend() {
-    for (let seq = this.#isHidden.length; seq <= this.journal.length; seq++) this.#add(this.journal.event(seq))
+    for (let seq = this.#terms.length; seq <= this.journal.length; seq++) this.#add(this.journal.event(seq))
   }
 
   /** @param {Event} e */
@@ -97,7 +93,6 @@ export class EventIndex {
     this.#trackSilence(e)
     this.#trackContext(e)
     this.#trackNode(e)
-    this.#isHidden.push(!this.#passesFilter(e))
     if (e.k === 'section' && !this.#hidesSections) this.#sections.push(e.n)
     if (e.net || e.k === 'arrive' || e.c?.some(([field]) => LIFELINE_FIELDS.has(field))) this.#changes.push(e.n)
     const holdsMessage = e.k === 'delay' || e.k === 'park'
@@ -212,23 +207,16 @@ export class EventIndex {
       node.snapshot = value
     }
     for (const [term] of e.log ?? []) node.entryTerms[++node.lastIndex] = term
-    this.#maxTerm = Math.max(this.#maxTerm, node.term)
-    this.#terms.push(e.at && !isClient(e.at) ? node.term : this.#maxTerm)
+    this.#terms.push(node.term)
     this.#lastIndexes.push(node.lastIndex)
     this.#commitTerms.push(node.entryTerms[node.commit] ?? 0)
     this.#nodeBits.push(node.role | (node.unknown << 8) | (node.inferred << 16))
   }
 
-  /** The filter never hides a section heading. @param {Event} e */
-  #passesFilter(e) {
-    if (e.k === 'section') return !this.#hidesSections
-    if (e.k === 'configure' && this.#hidesSections) return false
-    return !this.filter || matchesEvent(this.filter, e, this.journal, this.#terms[e.n])
-  }
-
   /** Reports whether an event has a mark of its own, unless it is folded. @param {Event} e */
   hasMark(e) {
-    return !UNMARKED_KINDS.has(e.k) && !this.#isHidden[e.n] && this.findMarkedEvent(e.n) === e.n
+    if (this.#hidesSections && (e.k === 'section' || e.k === 'configure')) return false
+    return !UNMARKED_KINDS.has(e.k) && this.findMarkedEvent(e.n) === e.n
   }
 
   /**
@@ -290,8 +278,7 @@ export class EventIndex {
 
   /**
    * @param {number} seq
-   * @returns {IndexedNode} the state of the event's node after the event. If the event has no node, `term` is the
-   *   highest term so far.
+   * @returns {IndexedNode} the state of the event's node after the event
    */
   nodeAt(seq) {
     const bits = this.#nodeBits[seq]

@@ -25,7 +25,6 @@ const GROUP_ICONS = {
   Messages: 'arrowRight',
   Network: 'network',
   Playback: 'play',
-  Filter: 'search',
   Presentation: 'present',
   Branches: 'branch',
   View: 'diagram',

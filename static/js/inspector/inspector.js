@@ -4,31 +4,19 @@
 import { h } from '../components/vdom.js'
 import { renderActionBar } from '../actions/action-bar.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
-import { getSubject, runCommand } from '../actions/context-menus.js'
-import { icon } from '../components/icons.js'
+import { getSubject } from '../actions/context-menus.js'
 import { loadComponent } from '../components/lazy.js'
 import { renderMessageDetails } from './message.js'
 import { renderNodeDetails } from './node.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { renderPanelHeading } from '../components/side-panel.js'
-import { canFilter, nodeFilterCommand } from '../app/commands/filter-commands.js'
 import { nodeName } from '../model/text/names.js'
 import { isClient } from '../model/journal/types.js'
 
 /** @import { Selection } from '../app/store.js' */
 
 class Inspector extends Component {
-  static watchedKeys = stateKeys(
-    'cursor',
-    'revision',
-    'branch',
-    'selection',
-    'config',
-    'access',
-    'connection',
-    'clock',
-    'filter',
-  )
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'config', 'access', 'connection', 'clock')
 
   /** Called when the user presses the close button. */
   onClose = () => this.app.showPanel('cluster')
@@ -71,22 +59,9 @@ class Inspector extends Component {
           noWrapNames(description),
         ),
       renderActionBar(this.app, this.#selection, subject),
-      !isMessage && canFilter(this.app.store) && this.#renderFilterButton(id),
       isMessage && this.#renderHandlerButton(id),
       isMessage ? renderMessageDetails(this.app, id) : this.#renderNodeOrClient(id),
     ]
-  }
-
-  /** @param {number} id */
-  #renderFilterButton(id) {
-    const command = nodeFilterCommand(this.app.store, id)
-    const onclick = () => runCommand(this.app, command, {})
-    return h(
-      'button',
-      { class: 'btn ghost muted inspector-filter', key: 'filter', onclick },
-      icon('filter'),
-      command.label,
-    )
   }
 
   /** Renders the link from a delivered message to the event that handled it. @param {number} id */

@@ -24,7 +24,6 @@ export const VIEW_MODEL_KEYS = [
   'panel',
   'explanation',
   'keyEvents',
-  'filter',
   'comparedBranch',
   'access',
   'connection',
@@ -116,7 +115,6 @@ export function buildViewModel(app, branch, cursor, isCurrent) {
         ? findFirstPartitionedGroup(store.view.scenario, findScriptBranch(store.view))
         : [],
     config: branch.info.config ?? store.view.config,
-    filter: store.view.sessionScreen === 'playground' && !store.isRecording ? store.view.filter : undefined,
     access: getAccessLevel(store, isCurrent),
     live: cursor >= branch.journal.length,
     isWorkbench: getAccessLevel(store, isCurrent) === 'act' && showsPlayground,

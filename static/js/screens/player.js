@@ -596,7 +596,6 @@ class Player extends Component {
       ...frame,
       journal,
       name: '',
-      filter: undefined,
       isSilent: true,
       isAlone: true,
       conceals,

@@ -55,7 +55,7 @@ function limitToStage(shown) {
     ...shown,
     runs: [{ ...run, journal, violations: violations.filter(({ event }) => event <= journal.length) }],
     cursor,
-    view: { ...shown.view, viewMode, filter: undefined },
+    view: { ...shown.view, viewMode },
     hasCaption: shown.hasCaption && !conceals,
     lesson: {
       show,

@@ -1,7 +1,7 @@
 // Derives the marks and the answer in an image of one run from the view that a link would share.
 
 import { listKeyEvents } from '../app/diagnosis/violations.js'
-import { readFilter, readSelection, readTarget, listRunIds } from '../app/sharing/shared-view.js'
+import { readSelection, readTarget, listRunIds } from '../app/sharing/shared-view.js'
 import { captionAt } from '../model/captions/captions.js'
 import { INVARIANTS } from '../model/schema/schema-rules.js'
 import { explainCause } from '../model/why/causes.js'
@@ -11,7 +11,7 @@ import { phraseWhyQuestion } from '../model/why/why-question.js'
 /** @import { PictureOptions } from '../export/picture.js' */
 /** @import { ShownView } from './view-picture.js' */
 
-/** Returns the filter and the selection. @param {ShownView} shown @returns {PictureOptions} */
+/** Returns the selection and the marks that depend on it. @param {ShownView} shown @returns {PictureOptions} */
 export function readMarks({ runs: [{ journal, config }], view, lesson }) {
   const ids = listRunIds(journal, config)
   const selection = readSelection(view, ids, journal)
@@ -21,7 +21,6 @@ export function readMarks({ runs: [{ journal, config }], view, lesson }) {
   const node = selection?.kind === 'node' ? selection.id : 0
   return {
     quorumSelection: isPlainPlayground ? { node, entry: null } : undefined,
-    filter: readFilter(view, ids),
     selection,
     showsProgress: inspects,
     focusedMessage: inspects && selection?.kind === 'message' ? selection.id : 0,

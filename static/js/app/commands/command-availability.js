@@ -51,9 +51,9 @@ function getFeature(command) {
  * @returns {string}
  */
 export function getDisabledReason(app, command) {
-  const { opens, filter, submenu, disabledReason } = command
+  const { opens, submenu, disabledReason } = command
   const { store } = app
-  if (opens || filter) return ''
+  if (opens) return ''
   const unsupported = store.branch?.info.unsupported?.[getFeature(command)]
   if (unsupported) return unsupported
   if (submenu && !disabledReason) {

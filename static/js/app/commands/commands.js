@@ -4,15 +4,12 @@
 // shortcut, menu-commands.js for the actions on nodes, clients and messages, settings.js for settings, and the
 // generated schema for rules and model checker goals. Add any other command to the list for its group below.
 
-import { nodeName, pluralize } from '../../model/text/names.js'
-import { REQUEST_TYPES, describeFilter } from '../../model/journal/run-filter.js'
-import { MESSAGES } from '../../model/schema/schema.js'
+import { pluralize } from '../../model/text/names.js'
 import { GOALS } from '../../model/schema/schema-search.js'
 import { scoreMatch, splitWords } from '../../model/text/text-search.js'
 import { listActionCommands } from './action-commands.js'
 import { canEditScenarioCopy, editScenarioCopy, saveAsScenario } from '../teaching/drafts.js'
 import { EXPORT_FORMATS, downloadExport } from '../sharing/exports.js'
-import { applyFilter } from './filter-commands.js'
 import { listShortcuts } from './shortcuts.js'
 import { getNodeBounds } from '../settings/new-cluster.js'
 import { navigate } from '../navigation/route.js'
@@ -49,7 +46,6 @@ const GROUPS = /** @type {const} */ ([
   'Playback',
   'View',
   'Presentation',
-  'Filter',
   'Branches',
   'Model checker',
   'Settings',
@@ -60,7 +56,7 @@ const GROUPS = /** @type {const} */ ([
 ])
 
 /** The groups whose commands need a session, or the playground, which needs one too. @type {CommandGroup[]} */
-const SESSION_GROUPS = ['Filter', 'Branches', 'Model checker', 'Share']
+const SESSION_GROUPS = ['Branches', 'Model checker', 'Share']
 
 /**
  * Lists the commands for the current state.
@@ -77,7 +73,6 @@ export function listCommands(app, openDialog, scenarios = [], query = '') {
         ...(app.store.isGuided ? [] : [...listActionCommands(app, openDialog), ...listPlaybackCommands(app, query)]),
         ...listViewCommands(app),
         ...listZoomCommands(app),
-        ...listFilterCommands(app),
         ...listBranchCommands(app, openDialog),
         ...listModelCheckerCommands(app),
         ...listShareCommands(app, openDialog),
@@ -95,14 +90,14 @@ export function listCommands(app, openDialog, scenarios = [], query = '') {
 }
 
 /**
- * Reports whether the page must switch from the player to the playground before a command runs. Filter and branch
- * commands need the playground because the player has neither feature. Model checker commands need it while the player
+ * Reports whether the page must switch from the player to the playground before a command runs. Branch
+ * commands need the playground because the player has no branches. Model checker commands need it while the player
  * is guiding the user through a scenario, because the user cannot leave the scripted run there.
  * @param {App} app
  * @param {Command} command
  */
 function needsPlayground({ store }, { group }) {
-  if (group === 'Filter' || group === 'Branches') return store.view.sessionScreen === 'player'
+  if (group === 'Branches') return store.view.sessionScreen === 'player'
   return group === 'Model checker' && store.isGuided
 }
 
@@ -233,45 +228,6 @@ function listZoomCommands({ store }) {
     zoom('Zoom in', step => step - 1),
     zoom('Zoom out', step => step + 1),
     zoom('Reset the zoom', () => 0),
-  ])
-}
-
-/** The maximum number of terms that get a filter command. The most recent terms are kept. */
-const MAX_FILTER_TERMS = 50
-
-/** @param {App} app */
-function listFilterCommands({ store }) {
-  const { filter, viewMode, keyEvents } = store.view
-  const nodes = store.state?.nodes.slice(1) ?? []
-  const lastTerm = Math.max(0, ...nodes.map(({ term }) => term))
-  /** @type {(name: string, change: import('../../model/journal/run-filter.js').RunFilter) => Omit<Command, 'group'>} */
-  const filterBy = (name, change) => ({
-    label: `Filter: ${name}`,
-    keywords: `show only ${change.type ? 'message type' : Object.keys(change)}`,
-    searchOnly: true,
-    run: () => applyFilter(store, change),
-  })
-  return inGroup('Filter', [
-    {
-      label: 'Filter the diagram…',
-      keywords: 'show only node message type term',
-      hidden: viewMode === 'cluster' || keyEvents !== null,
-      run: () =>
-        /** @type {import('../../diagram/diagram.js').Diagram|null} */ (
-          document.querySelector('#diagram')
-        )?.openFilter(),
-    },
-    {
-      label: 'Clear the filter',
-      detail: filter ? describeFilter(filter) : '',
-      hidden: !filter,
-      run: () => store.set({ filter: null }),
-    },
-    ...nodes.map(({ id }) => filterBy(nodeName(id), { node: id })),
-    ...REQUEST_TYPES.map(type => filterBy(MESSAGES[type].name, { type })),
-    ...Array.from({ length: Math.min(lastTerm, MAX_FILTER_TERMS) }, (_, i) => lastTerm - i).map(term =>
-      filterBy(`term ${term}`, { term }),
-    ),
   ])
 }
 

@@ -25,7 +25,6 @@ import { CLIENT_KEYS, MESSAGE_KEYS, NODE_KEYS } from '../../model/input/action-k
  * @property {Action[]} [instead]  The other outcomes of past messages to try, instead of performing an action.
  * @property {DialogName} [dialog]  The dialog to open instead of performing an action.
  * @property {'inspect'|'why'} [opens]  The panel to open instead of performing an action.
- * @property {import('../../model/journal/run-filter.js').RunFilter} [filter]  The change of the diagram's filter to make instead of performing an action.
  * @property {MenuCommand[]} [submenu]  The commands of a submenu to open instead of performing an action.
  * @property {string} [note]  Secondary text shown below the label.
  * @property {number} [rank]  If set, the command may be shown as a button. Commands with lower ranks get the buttons

@@ -1,7 +1,6 @@
 // Records what the playground shows, so that a link can open on the same view, and restores that view. The view is
 // untrusted, so any part that does not fit the run is ignored. It holds no text that the page would display.
 
-import { REQUEST_TYPES } from '../../model/journal/run-filter.js'
 import { clientIds } from '../../model/journal/types.js'
 
 /** @import { App } from '../app.js' */
@@ -15,7 +14,6 @@ import { clientIds } from '../../model/journal/types.js'
  * lets the violation card open by itself.
  * @typedef {object} SharedView
  * @property {View['viewMode']} [viewMode]
- * @property {NonNullable<View['filter']>} [filter]
  * @property {boolean} [comparesLogs]  Whether a comparison shows the logs instead of the diagrams.
  * @property {View['panel']} [panel]
  * @property {NonNullable<View['selection']>} [selection]
@@ -30,7 +28,6 @@ import { clientIds } from '../../model/journal/types.js'
 /** The store keys that `captureView` reads, apart from the cursor and the time. @type {(keyof View)[]} */
 export const SHARED_VIEW_KEYS = [
   'viewMode',
-  'filter',
   'comparesLogs',
   'panel',
   'selection',
@@ -50,7 +47,6 @@ export function describeView({ view, state }) {
   const isBetweenEvents = !view.playing && (clock ?? 0) > (state?.t ?? 0)
   return {
     viewMode: viewMode === 'both' ? undefined : viewMode,
-    filter: view.filter ?? undefined,
     comparesLogs: view.comparedBranch && view.comparesLogs ? true : undefined,
     panel: view.panel,
     selection: view.selection ?? undefined,
@@ -100,7 +96,7 @@ export function restoreView(app, shared) {
   if (!store.branch) return
   const { journal } = store.branch
   const ids = listRunIds(journal, store.config)
-  store.set({ filter: readFilter(shared, ids), selection: readSelection(shared, ids, journal) })
+  store.set({ selection: readSelection(shared, ids, journal) })
   restorePanel(app, shared, journal)
   store.set({ cursor, followEnd }) // Opening a panel can move the cursor.
   if (store.view.comparedBranch) store.set({ comparesLogs: shared.comparesLogs === true })
@@ -115,17 +111,6 @@ export const listRunIds = (journal, config) => [
   ...Array.from({ length: journal.at(journal.length).nodes.length - 1 }, (_, i) => i + 1),
   ...clientIds(config.clients?.count ?? 1),
 ]
-
-/** @param {SharedView} shared @param {number[]} ids  The run's nodes and clients. @returns {View['filter']} */
-export function readFilter({ filter }, ids) {
-  const { node, type, term } = filter ?? {}
-  const valid = {
-    ...(ids.some(id => id === node) && { node }),
-    ...(REQUEST_TYPES.some(known => known === type) && { type }),
-    ...(isBetween(term, 0) && { term }),
-  }
-  return Object.keys(valid).length > 0 ? valid : null
-}
 
 /** @param {SharedView} shared @param {number[]} ids @param {Journal} journal @returns {View['selection']} */
 export function readSelection({ selection }, ids, journal) {
