@@ -333,8 +333,7 @@ const EXPORT_FORMATS = {
 
 chromiumTest('each button of the Export tab downloads a file in its format', async (openPage, server) => {
   const app = await openFinishedScenario(openPage, server, 'first-election')
-  await app.button('Share').click()
-  await app.dialog.getByRole('tab', { name: 'Export' }).click()
+  await app.runCommand('Export…')
   for (const [label, { extension, pattern }] of Object.entries(EXPORT_FORMATS)) {
     const { name, content } = await captureDownload(app, async () => {
       await app.dialog.getByRole('button', { name: new RegExp(`^${label.replace(/[()]/g, '\\$&')}`) }).click()

@@ -137,7 +137,7 @@ chromiumTest('a clipboard that is blocked late does not take the focus from the 
   const controls = [
     app.dialog.getByLabel('Title (optional)'),
     app.dialog.getByLabel('Note (optional)'),
-    app.dialog.getByRole('button', { name: /^Markdown/ }),
+    app.dialog.getByRole('button', { name: 'Close' }),
     app.dialog.getByRole('tab', { name: 'Export' }),
   ]
   for (const control of controls) {

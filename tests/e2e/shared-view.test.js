@@ -191,6 +191,7 @@ chromiumTest(
     await assertAccessible(phone, 'a shared run on a phone')
 
     await recipient.button('Share').click()
+    await recipient.dialog.getByRole('tab', { name: 'Export' }).click()
     for (const name of [/^Markdown/, /^Handout/]) {
       const [download] = await Promise.all([recipient.page.waitForEvent('download'), recipient.button(name).click()])
       const text = await readFile(await download.path(), 'utf8')

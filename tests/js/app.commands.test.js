@@ -137,7 +137,9 @@ test('a short query finds the command that the user means', () => {
     ['transfer 3', 'N-1: Transfer leadership to N-3'],
     ['prevote rule', 'Hold a pre-vote before an election'],
     ['dark', 'Theme: Dark'],
-    ['csv', 'Export: CSV'],
+    ['export', 'Export…'],
+    ['csv', 'Export…'],
+    ['handout', 'Export…'],
     ['event 7', 'Go to event 7'],
     ['lesson 2', 'Leader election'],
   ])

@@ -274,20 +274,6 @@ const renderHeadingRow = (name, title, description, control) =>
     control,
   )
 
-/** The formats that are offered below the link. */
-const COMMON_FORMATS = ['image', 'html', 'markdown']
-
-/** Renders the section with the most common exports. @param {ShareDialog} dialog */
-export function renderCommonExports(dialog) {
-  const common = listExports(dialog).filter(({ format }) => COMMON_FORMATS.includes(format))
-  return h(
-    'section',
-    { class: 'share-row common-exports', key: 'exports' },
-    h('h3', { class: 'grow' }, 'Save as'),
-    common.map(({ label, note, run }) => h('button', { class: 'btn', title: capitalize(note), onclick: run }, label)),
-  )
-}
-
 /** Renders a button for each format in which the run can be saved. @param {ShareDialog} dialog */
 export const renderExportFormats = dialog =>
   h(
@@ -304,7 +290,7 @@ export const renderExportFormats = dialog =>
     ),
   )
 
-/** @param {ShareDialog} dialog @returns {{format: string, label: string, note: string, run: () => void}[]} */
+/** @param {ShareDialog} dialog @returns {{label: string, note: string, run: () => void}[]} */
 function listExports(dialog) {
   const { app } = dialog
   /** @param {() => void} next */
@@ -315,7 +301,6 @@ function listExports(dialog) {
   }
   return [
     {
-      format: 'image',
       label: 'Image (SVG, PNG)…',
       note: 'this view or the whole run',
       run: closeAnd(() => void openDialog('rp-image-export-dialog', { panes: dialog.panes })),
@@ -325,7 +310,6 @@ function listExports(dialog) {
       run: () => void downloadExport(app, entry.format, entry.format === 'html' ? dialog.sharing.cursor : undefined),
     })),
     {
-      format: 'draft',
       label: 'Save as a scenario…',
       note: 'add text and expectations in the editor',
       run: closeAnd(() => void saveAsScenario(app)),

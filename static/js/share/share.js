@@ -19,7 +19,6 @@ import { toSentence } from '../model/text/format.js'
 import {
   renderClassSection,
   embedOptions,
-  renderCommonExports,
   renderExportFormats,
   renderLinkSection,
   renderCopySection,
@@ -184,7 +183,6 @@ export class ShareDialog extends Dialog {
       tab === 'link' && renderLocalFileNote(),
       this.#renderLocalhostNote(),
       status,
-      tab === 'link' && renderCommonExports(this),
     ]
   }
 

@@ -9,7 +9,7 @@ import { GOALS } from '../../model/schema/schema-search.js'
 import { scoreMatch, splitWords } from '../../model/text/text-search.js'
 import { listActionCommands } from './action-commands.js'
 import { canEditScenarioCopy, editScenarioCopy, saveAsScenario } from '../teaching/drafts.js'
-import { EXPORT_FORMATS, downloadExport } from '../sharing/exports.js'
+import { EXPORT_FORMATS } from '../sharing/exports.js'
 import { listShortcuts } from './shortcuts.js'
 import { getNodeBounds } from '../settings/new-cluster.js'
 import { navigate } from '../navigation/route.js'
@@ -299,6 +299,7 @@ function listModelCheckerCommands(app) {
 function listShareCommands(app, openDialog) {
   /** @param {string} tab */
   const share = tab => () => openDialog('rp-share-dialog', { tab })
+  const formatNames = EXPORT_FORMATS.flatMap(({ label, extension }) => [label, extension])
   return inGroup('Share', [
     { label: 'Share a link…', keywords: 'copy short url QR code', run: share('link') },
     {
@@ -308,6 +309,7 @@ function listShareCommands(app, openDialog) {
       run: share('live'),
     },
     { label: 'Embed this run…', keywords: 'iframe', hidden: !canEmbed(), run: share('embed') },
+    { label: 'Export…', keywords: `download save ${formatNames.join(' ')}`, run: share('export') },
     {
       label: 'Export an image…',
       keywords: 'SVG PNG picture',
@@ -320,12 +322,6 @@ function listShareCommands(app, openDialog) {
       hidden: !canEditScenarioCopy(app),
       run: () => void editScenarioCopy(app, app.store.view.scenario?.name ?? ''),
     },
-    ...EXPORT_FORMATS.map(({ format, label, extension }) => ({
-      label: `Export: ${label}`,
-      detail: `.${extension}`,
-      keywords: 'download save',
-      run: () => void downloadExport(app, format),
-    })),
   ])
 }
 
