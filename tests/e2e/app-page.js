@@ -74,8 +74,6 @@ export class AppPage {
     await actions.waitFor()
     const inInspector = !(await this.popover.isVisible())
     if (action === 'Inspect' && inInspector) return
-    const details = actions.getByRole('button', { name: 'Details' })
-    if (action === 'Inspect' && (await details.isVisible())) return details.click()
     await this.#chooseAction(actions, action, submenuItems)
     if (!inInspector) return
     if (action.endsWith('…')) await this.dialog.waitFor()

@@ -115,7 +115,7 @@ chromiumTest('the inspector shows a leader’s state and followers, and works by
   await app.messageHandle('AppendEntries from N-1 to N-2, pending').click()
   await app.messageHandle('AppendEntries reply from N-2 to N-1, pending').waitFor()
   await app.nodeHeader(1).press('Enter')
-  await app.button('Details').press('Enter')
+  await app.button('Inspect').press('Enter')
   await app.inspector.getByRole('heading', { name: 'N-1 Leader of term 1' }).waitFor()
   const text = await app.inspector.innerText()
   assert.match(text, /currentTerm\s+1\s+votedFor\s+N-1\s+commitIndex\s+1\s+lastApplied\s+1\s/)

@@ -11,14 +11,14 @@ chromiumTest('a past message is selected by clicking its arrow, or by keyboard',
   await app.stableSnapshot()
   const box = (await app.diagram.locator('.arrow[data-message="2"] .line').boundingBox()) ?? assert.fail()
   await app.page.mouse.click(box.x + 0.8 * box.width, box.y + 0.8 * box.height)
-  await app.button('Details').click()
+  await app.button('Inspect').click()
   await app.inspector.getByRole('heading', { name: 'RequestVote from N-1 to N-3' }).waitFor()
 
   await app.button('Past events').focus()
   await app.page.keyboard.press('ArrowUp')
   await app.diagram.getByText(/^Event \d+\. N-1 handles the AppendEntries reply/).waitFor({ state: 'attached' })
   await app.page.keyboard.press('Enter')
-  await app.button('Details').press('Enter')
+  await app.button('Inspect').press('Enter')
   await app.inspector.getByRole('heading', { name: /^AppendEntries ?reply from N-\d to N-1/i }).waitFor()
 })
 

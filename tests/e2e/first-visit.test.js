@@ -132,7 +132,7 @@ chromiumTest('a node’s actions open in a popover that covers no node of the ri
   }
   await nodes.first().click()
   await assertAccessible(app, 'a node’s actions')
-  await app.button('Details').click()
+  await app.button('Inspect').click()
   await app.inspector.getByRole('heading', { name: /^N-1 / }).waitFor()
 })
 

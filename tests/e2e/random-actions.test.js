@@ -116,7 +116,7 @@ const SCREENS = {
     async visit => {
       await openPlayground(visit)
       await visit.app.nodeButton(1).dispatchEvent('click')
-      await visit.app.button('Details').dispatchEvent('click')
+      await visit.app.button('Inspect').dispatchEvent('click')
     },
   ],
   settings: ['rp-settings dialog', runCommand('Open Settings')],
