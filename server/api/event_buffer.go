@@ -15,20 +15,19 @@ import (
 // The list is stored in pages, because growing a single large slice would require a long copy that
 // stalls other goroutines.
 type EventBuffer struct {
-	pages  [][][]byte // pages holds the full pages, each with eventsPerPage events.
-	last   [][]byte
-	offset int // index of the buffer's first event within the pages
+	pages [][][]byte // pages holds the full pages, each with eventsPerPage events.
+	last  [][]byte
 }
 
 // eventsPerPage is the number of events in a full page of an [EventBuffer].
 const eventsPerPage = 1024
 
 // Len returns the number of events.
-func (t EventBuffer) Len() int { return len(t.pages)*eventsPerPage + len(t.last) - t.offset }
+func (t EventBuffer) Len() int { return len(t.pages)*eventsPerPage + len(t.last) }
 
 // At returns the event at the zero-based index i.
 func (t EventBuffer) At(i int) []byte {
-	if page, i := (t.offset+i)/eventsPerPage, (t.offset+i)%eventsPerPage; page < len(t.pages) {
+	if page, i := i/eventsPerPage, i%eventsPerPage; page < len(t.pages) {
 		return t.pages[page][i]
 	} else {
 		return t.last[i]
@@ -44,19 +43,6 @@ func (t EventBuffer) All() iter.Seq2[int, []byte] {
 			}
 		}
 	}
-}
-
-// Split returns the first n events and the remaining events. Appending to either part does not
-// affect the other part.
-func (t EventBuffer) Split(n int) (first, rest EventBuffer) {
-	page, i := (t.offset+n)/eventsPerPage, (t.offset+n)%eventsPerPage
-	last := t.last
-	if page < len(t.pages) {
-		last = t.pages[page]
-	}
-	first = EventBuffer{t.pages[:page:page], last[:i:i], t.offset}
-	t.offset += n
-	return first, t
 }
 
 func (t *EventBuffer) add(text []byte) {

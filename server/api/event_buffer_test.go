@@ -29,24 +29,15 @@ func expectRange(t *testing.T, name string, got EventBuffer, from, to int) {
 	}
 }
 
-// After a split, both parts can grow without affecting each other or an earlier copy.
-func TestSplitBuffersGrowIndependently(t *testing.T) {
+func TestAppendingDoesNotAffectACopy(t *testing.T) {
 	for _, n := range []int{1, eventsPerPage - 1, eventsPerPage, eventsPerPage + 1, 3*eventsPerPage + 5} {
-		for _, at := range []int{0, 1, n / 2, n} {
-			all := numberBuffer(0, n)
-			copied := all
-			first, others := all.Split(at)
-			for i := range 2 * eventsPerPage {
-				first.add([]byte(fmt.Sprint(at + i)))
-				others.add([]byte(fmt.Sprint(n + i)))
-			}
-			expectRange(t, "first part", first, 0, at+2*eventsPerPage)
-			expectRange(t, "second part", others, at, n+2*eventsPerPage)
-			expectRange(t, "earlier copy", copied, 0, n)
-			head, rest := others.Split(1)
-			expectRange(t, "first part of a second split", head, at, at+1)
-			expectRange(t, "second part of a second split", rest, at+1, n+2*eventsPerPage)
+		all := numberBuffer(0, n)
+		copied := all
+		for i := range 2 * eventsPerPage {
+			all.add([]byte(fmt.Sprint(n + i)))
 		}
+		expectRange(t, "buffer", all, 0, n+2*eventsPerPage)
+		expectRange(t, "earlier copy", copied, 0, n)
 	}
 }
 

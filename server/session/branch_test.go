@@ -89,34 +89,6 @@ func TestForkInheritsDivergence(t *testing.T) {
 	}
 }
 
-func TestSplitDividesEventsAndWeight(t *testing.T) {
-	run, err := sim.NewRun(sim.DefaultConfig())
-	if err != nil {
-		t.Fatal(err)
-	}
-	b := newBranch(nil, 1, run, nil)
-	at := 0
-	for _, a := range []sim.Action{timeout, drain, clientRequest, drain} {
-		at = b.length()
-		if err := run.Apply(a); err != nil {
-			t.Fatal(err)
-		}
-		b.processNewEvents(nil)
-	}
-	b.stopReason = "an action was not possible"
-	length := b.length()
-	old, err := b.split(at, 2, "later")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if old.id != 1 || old.name != "main" || old.stopReason == "" || old.length() != at || old.totalWeight() != at {
-		t.Errorf("earlier part: ID %d, name %q, %d events, weight %d", old.id, old.name, old.length(), old.totalWeight())
-	}
-	if b.id != 2 || b.name != "later" || b.parent != 1 || b.forkPoint != at || b.stopReason != "" || b.length() != length || b.totalWeight() != length {
-		t.Errorf("later part: ID %d, name %q, fork point %d, %d events, weight %d", b.id, b.name, b.forkPoint, b.length(), b.totalWeight())
-	}
-}
-
 // An event with many entries counts as several events, so that the event limit bounds a session's
 // memory.
 func TestLargeEventsCountAsSeveral(t *testing.T) {

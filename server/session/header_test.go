@@ -61,7 +61,7 @@ func FuzzEntry(f *testing.F) {
 		`{"version":3,"branch":1,"fork":0,"action":{"do":"run","policy":"timed","count":-5}}`,
 		`{"version":3,"branch":1,"steps":1000000000}`,
 		`{"version":3,"branch":1,"action":{"do":"campaign","node":1},"length":5,"digest":"Av____________"}`,
-		`{"version":3,"renumbering":[{"oldId":1,"length":3},{"oldId":1,"length":9},{"oldId":-7,"length":-1}]}`,
+		`{"version":3,"branch":1,"whatIf":{"forkPoint":99}}`,
 		`{"version":3,"branch":0,"name":"x"}`, `{"version":3,"branch":1,"name":"x","length":3}`, `{"version":3,"branch":1}`, `null`, ``, `[]`,
 	} {
 		f.Add([]byte(head), []byte(change))
@@ -81,13 +81,11 @@ func FuzzEntry(f *testing.F) {
 		if err != nil {
 			return
 		}
-		recovery := newChangeReplayer(s, nil)
 		for range 2 {
-			if recovery.applyChange(change) != nil {
+			if s.applyChange(nil, change) != nil {
 				return
 			}
 		}
-		recovery.prepareRenumbering()
 		for i, b := range s.branches {
 			if b.id != i+1 || b.length() != b.run.Journal().Len() {
 				t.Fatalf("branch %d has ID %d and %d encoded events, but its journal has %d", i+1, b.id, b.length(), b.run.Journal().Len())

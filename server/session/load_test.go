@@ -166,8 +166,8 @@ func TestReloadedSessionIsIdentical(t *testing.T) {
 			if got := initialFrames(t, reloaded); !slices.Equal(got, want) {
 				t.Fatalf("session %d, round %d: frames after reloading:\n%s\nwant:\n%s", i, round, strings.Join(got, "\n"), strings.Join(want, "\n"))
 			}
-			if reloaded.pendingRenumbering != nil {
-				t.Fatalf("session %d, round %d: an identical replay caused a renumbering: %s", i, round, reloaded.pendingRenumbering)
+			if reloaded.isDiverged {
+				t.Fatalf("session %d, round %d: an identical replay made the session read-only", i, round)
 			}
 			sendRandomRequests(t, reloaded, uint64(100*round+i), 20)
 		}

@@ -8,248 +8,167 @@ import (
 	"slices"
 
 	"raftplay/raft/sim"
-	"raftplay/server/api"
 	"raftplay/server/budget"
 )
 
-// changeReplayer replays a session's stored changes. If a change gives a different result than was
-// recorded, its branch is split: the original branch ends before the change, and a new branch
-// receives the new result and all later changes. The branch IDs in stored changes can therefore
-// differ from the session's current IDs.
-type changeReplayer struct {
-	session         *Session
-	job             *Job
-	byStoredID      []*branch // byStoredID[i] is the branch that stored changes call i+1, or nil if it could not be recreated.
-	storedID        map[*branch]int
-	divergedAtStart map[*branch]bool // branches that differ from their recording before any change was applied
-	diverged        map[*branch]bool // branches that have diverged and are no longer compared with their recording
-	failed          map[*branch]bool // branches on which a change failed, so that later changes are skipped
-}
+// replayOutcome says how the replay of a branch's stored changes compares with their recording.
+type replayOutcome int
 
-// newChangeReplayer returns a changeReplayer that applies changes on top of the current state of s.
-func newChangeReplayer(s *Session, job *Job) *changeReplayer {
-	r := &changeReplayer{session: s, job: job}
-	r.renumberBranches(s.branches)
-	for _, b := range s.branches {
-		r.divergedAtStart[b] = b.divergence != nil
-	}
-	return r
-}
+const (
+	replayMatched  replayOutcome = iota
+	replayDiffered               // A change produced different events.
+	replayStopped                // A change failed, so the later changes were skipped.
+	replayOmitted                // The start of the branch could not be recreated, so all changes were skipped.
+)
 
-// renumberBranches makes branch ID i+1 in later stored changes refer to byStoredID[i]. It also
-// forgets which branches have diverged.
-func (r *changeReplayer) renumberBranches(byStoredID []*branch) {
-	r.byStoredID = slices.Clone(byStoredID)
-	r.storedID, r.divergedAtStart, r.diverged, r.failed = map[*branch]int{}, map[*branch]bool{}, map[*branch]bool{}, map[*branch]bool{}
-	for i, b := range byStoredID {
-		r.storedID[b] = i + 1
-	}
+// matchesHistory reports whether the stored changes gave the results that were recorded for them.
+// Discarded branches do not count.
+func (s *Session) matchesHistory() bool {
+	return !slices.ContainsFunc(s.branches, func(b *branch) bool { return b.replayOutcome != replayMatched })
 }
 
 // applyChange decodes and replays one stored change. It returns an error only if the entry is
 // invalid. Divergence is recorded on the affected branch instead.
-func (r *changeReplayer) applyChange(entry []byte) error {
+func (s *Session) applyChange(job *Job, entry []byte) error {
 	c, err := decodeChange(entry)
 	if err != nil {
 		return err
 	}
-	if c.BehaviorVersion == "" {
-		c.BehaviorVersion = r.session.behaviorVersion
+	c.BehaviorVersion = cmp.Or(c.BehaviorVersion, s.behaviorVersion)
+	s.history.add(entry)
+	s.storedBytes += int64(len(entry))
+	if c.Branch < 1 || c.Branch > len(s.branches) {
+		return fmt.Errorf("branch %d does not exist (the session has %d)", c.Branch, len(s.branches))
 	}
-	r.session.history.add(entry)
-	r.session.storedBytes += int64(len(entry))
+	b := s.branches[c.Branch-1]
 	switch {
-	case c.Renumbering != nil:
-		r.applyRenumbering(c)
-		return nil
-	case c.Branch < 1 || c.Branch > len(r.byStoredID):
-		return fmt.Errorf("branch %d does not exist (the session has %d)", c.Branch, len(r.byStoredID))
 	case c.Run != nil:
-		r.applyRerun(r.byStoredID[c.Branch-1], c)
-		return nil
+		return s.restoreRerun(job, b, c)
 	case c.WhatIf != nil:
-		r.applyWhatIf(r.byStoredID[c.Branch-1], c)
-		return nil
+		return s.restoreWhatIf(job, b, c)
 	case c.Discard:
-		return r.session.discardWhatIfsAfter(cmp.Or(r.byStoredID[c.Branch-1], r.session.branches[0]))
+		return s.discardWhatIfsAfter(b)
 	case c.Action == nil && c.Steps < 1 && c.Name == "":
 		return errors.New("the change has no action, steps or name")
-	case c.Fork != nil && *c.Fork < 0:
-		return fmt.Errorf("cannot branch at event %d, which does not exist", *c.Fork)
+	case c.Fork != nil:
+		return s.restoreFork(job, b, c)
 	}
-	b := r.byStoredID[c.Branch-1]
-	if c.Fork != nil {
-		matchesRecording := b != nil && !r.diverged[b] && !r.divergedAtStart[b]
-		if matchesRecording && *c.Fork > b.length() {
-			return fmt.Errorf("cannot branch at event %d, which does not exist", *c.Fork)
-		}
-		b = r.forkBranch(b, *c.Fork)
-		r.byStoredID = append(r.byStoredID, b)
-		if b != nil {
-			r.storedID[b] = len(r.byStoredID)
-		}
-		if b != nil && c.Task {
-			r.session.startTask(r.job, b)
-		}
-	}
-	if b == nil {
-		return nil
-	}
-	r.applyToBranch(b, c)
-	behavesAsRecorded := b.divergence == nil && c.BehaviorVersion == sim.LatestVersion().Version
-	if b.attempt != nil && behavesAsRecorded {
-		b.markOutlook(c)
-	}
+	s.applyToBranch(job, b, c)
 	return nil
 }
 
-// forkBranch adds a branch that starts at event at of b. It returns nil if b is nil or no longer
-// has that event.
-func (r *changeReplayer) forkBranch(b *branch, at int) *branch {
-	if b == nil || at > b.length() {
-		return nil
+var errParentOmitted = errors.New("its parent branch cannot be replayed")
+
+// restoreFork adds the branch that c forks from parent, and applies c to it.
+func (s *Session) restoreFork(job *Job, parent *branch, c storedChange) error {
+	at := *c.Fork
+	isPastRecording := parent.divergence == nil && at > parent.length()
+	if at < 0 || isPastRecording {
+		return fmt.Errorf("cannot branch at event %d, which does not exist", at)
 	}
-	b = r.session.owningBranch(b, at)
-	if parent := r.session.branches[max(b.parent, 1)-1]; at == b.forkPoint && r.storedID[parent] == r.storedID[b] {
-		b = parent // The branch was split at this event, so fork from its earlier part.
+	if parent.replayOutcome == replayOmitted {
+		return s.addOmittedBranch(parent, c, errParentOmitted)
 	}
-	defer r.job.yieldDuringSteps(b.run)()
-	f, err := b.fork(len(r.session.branches)+1, at)
+	parent = s.owningBranch(parent, at)
+	defer job.yieldDuringSteps(parent.run)()
+	b, err := parent.fork(len(s.branches)+1, at)
 	if err != nil {
-		return nil
+		return s.addOmittedBranch(parent, c, err)
 	}
-	r.session.branches = append(r.session.branches, f)
-	if r.diverged[b] && f.divergence != nil {
-		r.diverged[f] = true
+	s.addBranch(b)
+	if c.Task {
+		s.startTask(job, b)
 	}
-	return f
+	s.applyToBranch(job, b, c)
+	return nil
 }
 
-// applyRerun restores a rerun, which is a branch that repeats the actions of parent with different
-// rules. It plays the run stored in c and adds the result to the session as a new branch. If the
-// run cannot be played, it records a nil placeholder so that later stored branch IDs stay valid.
-func (r *changeReplayer) applyRerun(parent *branch, c storedChange) {
-	s := r.session
-	if parent == nil {
-		parent = s.branches[0] // The parent could not be recreated, so share events with the first branch instead.
+// restoreWhatIf adds the what-if that c starts on parent, and applies its actions.
+func (s *Session) restoreWhatIf(job *Job, parent *branch, c storedChange) error {
+	if parent.replayOutcome == replayOmitted {
+		return s.addOmittedBranch(parent, c, errParentOmitted)
 	}
+	defer job.yieldDuringSteps(parent.run)()
+	b, err := s.addWhatIf(parent, c)
+	if err != nil {
+		return s.addOmittedBranch(parent, c, err)
+	}
+	s.applyToBranch(job, b, c)
+	return nil
+}
+
+// restoreRerun plays the run stored in c, which repeats the actions of parent with different rules,
+// and adds the result to the session as a new branch.
+func (s *Session) restoreRerun(job *Job, parent *branch, c storedChange) error {
 	limits := budget.Unlimited()
-	limits.Continue = r.job.Continue
+	limits.Continue = job.Continue
 	played, err := c.Run.Play(limits)
 	if err != nil {
-		r.byStoredID = append(r.byStoredID, nil)
-		return
+		return s.addOmittedBranch(parent, c, err)
 	}
-	b := parent.newRerunBranch(r.job, len(s.branches)+1, c, played.Run)
-	b.processNewEvents(r.job)
-	b.divergence = played.Divergence
-	s.branches, r.byStoredID = append(s.branches, b), append(r.byStoredID, b)
+	b := parent.newRerunBranch(job, len(s.branches)+1, c, played.Run)
+	b.processNewEvents(job)
+	if played.Divergence != nil {
+		b.divergence, b.replayOutcome = played.Divergence, replayDiffered
+	}
+	s.addBranch(b)
 	s.setLastBranch(b)
 	s.keepWhatIfs(b, c)
-	r.storedID[b], r.divergedAtStart[b] = len(r.byStoredID), b.divergence != nil
+	return nil
 }
 
-// applyToBranch replays change c on b and compares the result with the recording. On the first
-// divergence, it splits the branch.
-func (r *changeReplayer) applyToBranch(b *branch, c storedChange) {
+// addOmittedBranch adds an empty child of parent in place of the branch that c created, so that later
+// branches keep their IDs. cause is the reason why the branch cannot be recreated.
+func (s *Session) addOmittedBranch(parent *branch, c storedChange, cause error) error {
+	b, err := parent.fork(len(s.branches)+1, 0)
+	if err != nil {
+		return err
+	}
+	b.name, b.attempt, b.replayOutcome = cmp.Or(c.Name, b.name), nil, replayOmitted
+	b.divergence = &sim.Divergence{Version: c.BehaviorVersion, Event: b.length() + 1, Last: b.length() + 1,
+		Text: fmt.Sprintf("The start of this branch cannot be replayed, so its events are omitted: %.300v.", cause)}
+	if b.isWhatIf = c.WhatIf != nil; b.isWhatIf {
+		if err := s.discardWhatIfsAfter(parent); err != nil {
+			return err
+		}
+	}
+	s.addBranch(b)
+	s.keepWhatIfs(b, c)
+	return nil
+}
+
+// applyToBranch replays change c on b and compares the result with the recording.
+func (s *Session) applyToBranch(job *Job, b *branch, c storedChange) {
 	b.revision++
-	r.session.keepWhatIfs(b, c)
+	s.keepWhatIfs(b, c)
 	if c.Name != "" {
 		b.name = c.Name
 		return
 	}
-	if r.failed[b] {
+	if b.replayOutcome == replayStopped || b.replayOutcome == replayOmitted {
 		return
 	}
 	before := b.length()
-	description, err := b.replayChange(r.job, c)
-	b.processNewEvents(r.job)
+	description, err := b.replayChange(job, c)
+	b.processNewEvents(job)
 	if b.length() > before {
-		r.session.setLastBranch(b)
-	}
-	if r.diverged[b] {
-		r.failed[b] = err != nil
-		return
+		s.setLastBranch(b)
 	}
 	divergence := c.findDivergence(b, before)
 	if err != nil {
 		divergence = sim.RejectedActionDivergence(divergence, c.BehaviorVersion, b.length(), b.run.ActionCount()+1, description, err)
-		r.failed[b] = true
-	}
-	if divergence == nil {
-		return
-	}
-	r.diverged[b] = true
-	if r.divergedAtStart[b] {
-		return // The branch already reports its earlier divergence.
-	}
-	divergesInsideBranch := b.forkPoint < before && before < b.length()
-	if divergesInsideBranch && b.run.HasHistory() && b.run.Journal().Event(before).Action > 0 {
-		r.splitBranch(b, before)
-	}
-	b.divergence = divergence
-}
-
-// splitBranch ends the original branch at event at, and continues b as a new branch that is named
-// after the current behavior version.
-func (r *changeReplayer) splitBranch(b *branch, at int) {
-	s := r.session
-	name := fmt.Sprintf("%.30s (behavior version %.10s)", b.name, sim.LatestVersion().Version)
-	old, err := b.split(at, len(s.branches)+1, name)
-	if err != nil { // The branch cannot be split here, so it stays in one piece.
-		return
-	}
-	s.branches[old.id-1] = old
-	s.branches = append(s.branches, b)
-	r.storedID[old] = r.storedID[b]
-}
-
-// applyRenumbering switches to the branch IDs listed in c. They were assigned when the session was
-// last loaded and its replay diverged, possibly under another behavior version that split different
-// branches.
-func (r *changeReplayer) applyRenumbering(c storedChange) {
-	taken := map[int]int{}
-	var byStoredID []*branch
-	for _, mapping := range c.Renumbering {
-		var candidates []*branch // branches with that old ID, in order of creation
-		for _, b := range r.session.branches {
-			if r.storedID[b] == mapping.OldID {
-				candidates = append(candidates, b)
-			}
+		b.replayOutcome = replayStopped
+		if b.divergence != nil { // The earlier divergence does not mention this failure.
+			b.stopReason = fmt.Sprintf("The replay stopped at action %d (%.40s): %.300v.", divergence.Action, description, err)
 		}
-		var b *branch
-		if len(candidates) > 0 {
-			b = candidates[min(taken[mapping.OldID], len(candidates)-1)]
-			taken[mapping.OldID]++
-		}
-		byStoredID = append(byStoredID, b)
+	} else if divergence != nil {
+		b.replayOutcome = replayDiffered
 	}
-	r.renumberBranches(byStoredID)
-	for i, mapping := range c.Renumbering {
-		b := byStoredID[i]
-		if b == nil || b.length() == mapping.Length {
-			continue
-		}
-		r.diverged[b] = true
-		if b.divergence == nil {
-			b.divergence = sim.LengthDivergence(c.BehaviorVersion, b.forkPoint, b.length(), mapping.Length)
-		}
+	b.divergence = cmp.Or(b.divergence, divergence)
+	behavesAsRecorded := b.divergence == nil && c.BehaviorVersion == sim.LatestVersion().Version
+	if b.attempt != nil && behavesAsRecorded {
+		b.markOutlook(c)
 	}
-}
-
-// prepareRenumbering builds a record of the new branch IDs if any branch diverged. The session
-// stores the record before its next change.
-func (r *changeReplayer) prepareRenumbering() {
-	s := r.session
-	if len(r.diverged) == 0 && len(r.failed) == 0 && !slices.Contains(r.byStoredID, nil) {
-		return
-	}
-	c := storedChange{Version: changeVersion, BehaviorVersion: s.versionIfChanged()}
-	for _, b := range s.branches {
-		c.Renumbering = append(c.Renumbering, branchMapping{r.storedID[b], b.length()})
-	}
-	s.pendingRenumbering = api.Encode(c)
-	s.hub.Log.Warn("session diverged from its stored history", "session", s.ID[:min(6, len(s.ID))], "behaviorVersion", s.behaviorVersion)
 }
 
 // replayChange executes the action or scenario steps of c on the branch's run. It returns a

@@ -167,9 +167,9 @@ func TestStoredSettingsUseOriginalDefaults(t *testing.T) {
 	}
 }
 
-// If the link from which a session started diverges under a newer version, the branch is not split,
-// and it reports the link's divergence.
-func TestDivergedStartingLinkDoesNotSplitBranch(t *testing.T) {
+// If the link from which a session started diverges under a newer version, the branch
+// reports the link's divergence.
+func TestDivergedStartingLinkIsReported(t *testing.T) {
 	h := newHub(nil)
 	defer closeHub(h)
 	s := startEmptyScenario(t, h)
@@ -190,124 +190,152 @@ func TestDivergedStartingLinkDoesNotSplitBranch(t *testing.T) {
 	if len(all) != 1 || all[0].Divergence == nil || all[0].Divergence.Event > linked || all[0].Length <= linked {
 		t.Errorf("unexpected branches %+v for a link with %d events", all, linked)
 	}
-	mustAct(t, opened, 1, startTimers)
-	original := initialFrames(t, opened)
-	if opened = reopen(t, h, opened); !slices.Equal(initialFrames(t, opened), original) {
-		t.Errorf("the session changed after reloading: %+v", branchInfos(t, opened))
+	expectReadOnly(t, opened)
+}
+
+// expectReadOnly fails the test unless s rejects its owner's changes because it diverged.
+func expectReadOnly(t *testing.T, s *Session) {
+	t.Helper()
+	p := mustJoin(t, s, s.Key, nil)
+	defer p.Leave()
+	for _, r := range []Request{
+		ApplyAction{Branch: 1, At: &branchLengths(t, s)[0], Action: &startTimers},
+		ApplyAction{Branch: 1, At: new(3), Fork: true, Action: &startTimers},
+		RenameBranch{Branch: 1, Name: "renamed"},
+		Rerun{Branch: 1, Rules: map[string]bool{"preVote": true}},
+	} {
+		if _, err := p.ExecuteRequest(r); err == nil || !strings.Contains(err.Error(), "no longer replays as it was recorded") {
+			t.Errorf("request %+v returned %v, want a refusal", r, err)
+		}
+	}
+	if welcome := initialFrames(t, s)[0]; !strings.Contains(welcome, `"diverged":true`) {
+		t.Errorf("the welcome frame does not report the divergence: %s", welcome)
 	}
 }
 
-// When a replay diverges, the original branch ends there and a new branch continues and reports the
-// divergence. Later changes, forks and renames follow the new branch, and the new branch IDs are
-// stable.
-func TestDivergedSessionContinuesOnNewBranch(t *testing.T) {
+// storedRecords returns the header and the changes of s as they are in the store.
+func storedRecords(t *testing.T, s *Session) []string {
+	t.Helper()
+	head, changes, err := s.hub.Store.Read(s.ID, storage.At(0))
+	if err != nil {
+		t.Fatal(err)
+	}
+	records := []string{string(head)}
+	for _, change := range changes {
+		records = append(records, string(change))
+	}
+	return records
+}
+
+// A session that replays differently keeps its branches, and each can continue as a copy. Its records stay
+// byte-identical, so the original behavior version can still continue it.
+func TestDivergedSessionIsReadOnlyAndKeepsItsRecords(t *testing.T) {
 	h := newHub(nil)
 	defer closeHub(h)
 	s := startEmptyScenario(t, h)
 	mustAct(t, s, 1, timeout) // Branch 1 is the same under both versions up to here.
 	before := branchLengths(t, s)[0]
 	mustAct(t, s, 1, drain, clientRequest)                        // From here on, the leader's log differs.
-	mustFork(t, s, 1, before, sim.Action{Do: sim.Crash, Node: 3}) // Branch 2 forks before the divergence.
-	mustFork(t, s, 1, branchLengths(t, s)[0]-1, drain)            // Branch 3 forks after the divergence.
-	p := mustJoin(t, s, s.Key, nil)
-	if _, err := p.ExecuteRequest(RenameBranch{Branch: 1, Name: "mine"}); err != nil {
-		t.Fatal(err)
-	}
-	p.Leave()
-	same, fork := ownEvents(t, s, 1)[:before], ownEvents(t, s, 2)
+	mustFork(t, s, 1, branchLengths(t, s)[0]-1, drain)            // Branch 2 forks after the divergence.
+	mustFork(t, s, 1, before, sim.Action{Do: sim.Crash, Node: 3}) // Branch 3 forks before the divergence.
+	records, frames, unaffected := storedRecords(t, s), initialFrames(t, s), ownEvents(t, s, 3)
 
-	simtest.AddVersionWithFix(t)
-	s = reopen(t, h, s)
-	check := func(when string, branches int) {
-		t.Helper()
-		all := branchInfos(t, s)
-		if len(all) != branches {
-			t.Fatalf("%s: unexpected number of branches (%d): %+v", when, len(all), all)
+	t.Run("newer version", func(t *testing.T) {
+		simtest.AddVersionWithFix(t)
+		s = reopen(t, h, s)
+		all, sent := branchInfos(t, s), countSentEvents(t, s)
+		if len(all) != 3 || all[1].Divergence == nil {
+			t.Fatalf("unexpected branches: %+v", all)
 		}
-		if old := all[0]; old.Name != "main" || old.Length != before || old.Divergence != nil || !slices.Equal(ownEvents(t, s, 1), same) {
-			t.Errorf("%s: unexpected original branch: %+v", when, old)
+		if d := all[0].Divergence; d == nil || d.Event <= before || !strings.Contains(d.Text, simtest.FixText) {
+			t.Errorf("unexpected divergence: %+v", d)
 		}
-		for id, events := range countSentEvents(t, s) {
-			if events != all[id-1].Length-all[id-1].ForkPoint {
-				t.Errorf("%s: received %d events for branch %d, which does not match %+v", when, events, id, all[id-1])
+		if all[2].Divergence != nil || !slices.Equal(ownEvents(t, s, 3), unaffected) {
+			t.Errorf("unexpected fork from before the divergence: %+v", all[2])
+		}
+		expectReadOnly(t, s)
+		for _, b := range all {
+			if sent[b.ID] != b.Length-b.ForkPoint {
+				t.Errorf("received %d events for branch %+v", sent[b.ID], b)
 			}
+			r, err := s.ExportLink(nil, s.Key, b.ID, b.Length)
+			if err != nil {
+				t.Fatal(err)
+			}
+			copied, _, err := h.StartRun(nil, r)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got := branchInfos(t, copied)[0]; got.Length != b.Length || got.Divergence != nil {
+				t.Errorf("unexpected copy of branch %d: %+v", b.ID, got)
+			}
+			mustAct(t, reopen(t, h, copied), 1, startTimers)
 		}
-		current := all[1]
-		if current.Name != "mine" || current.Parent != 1 || current.ForkPoint != before ||
-			current.Divergence == nil || current.Divergence.Event <= before || current.Divergence.Event > current.Length ||
-			!strings.Contains(current.Divergence.Text,
-				"The run was created with behavior version 1.0; the current version is next. Changes since then: "+simtest.FixText) {
-			t.Errorf("%s: unexpected continuation branch: %+v, %+v", when, current, current.Divergence)
-		}
-		if same := all[2]; same.Parent != 1 || same.ForkPoint != before || same.Divergence != nil || !slices.Equal(ownEvents(t, s, 3), fork) {
-			t.Errorf("%s: unexpected fork from before the divergence: %+v", when, same)
-		}
-		if other := all[3]; other.Parent != 2 || !reflect.DeepEqual(other.Divergence, current.Divergence) {
-			t.Errorf("%s: unexpected fork from after the divergence: %+v", when, other)
-		}
+	})
+
+	s = reopen(t, h, s)
+	if got := storedRecords(t, s); !slices.Equal(got, records) {
+		t.Errorf("stored records = %q, want %q", got, records)
 	}
-	check("first load", 4)
-	countChanges := func() int {
-		_, changes, err := h.Store.Read(s.ID, storage.At(0))
-		if err != nil {
+	if !slices.Equal(initialFrames(t, s), frames) {
+		t.Errorf("unexpected branches under the original version: %+v", branchInfos(t, s))
+	}
+	mustAct(t, s, 1, startTimers)
+}
+
+// loadChanges returns a session that was loaded from the given stored changes.
+func loadChanges(t *testing.T, h *Hub, changes ...string) *Session {
+	t.Helper()
+	s := startEmptyScenario(t, h)
+	for i, change := range changes {
+		if err := h.Store.Append(s.ID, storage.At(i), []byte(change)); err != nil {
 			t.Fatal(err)
 		}
-		return len(changes)
 	}
-	if n := countChanges(); n != 6 {
-		t.Errorf("viewing the session wrote to the store: got %d changes, want 6", n)
-	}
-	s = reopen(t, h, s)
-	check("second load", 4)
+	return reopen(t, h, s)
+}
 
-	mustAct(t, s, 2, drain)
-	mustFork(t, s, 4, branchLengths(t, s)[3]-1, sim.Action{Do: sim.Campaign, Node: 3})
-	original := initialFrames(t, s)
-	if n := countChanges(); n != 9 {
-		t.Errorf("after two changes and a renumbering, the store has %d changes, want 9", n)
-	}
-	for range 2 {
-		s = reopen(t, h, s)
-		check("after more changes", 5)
-		if current := initialFrames(t, s); !slices.Equal(current, original) {
-			t.Errorf("frames after reloading:\n%s\nwant:\n%s", strings.Join(current, "\n"), strings.Join(original, "\n"))
+func TestBranchThatCannotBeRecreatedKeepsItsID(t *testing.T) {
+	h := newHub(nil)
+	defer closeHub(h)
+	for _, change := range []string{
+		`{"version":3,"branch":1,"fork":9,"action":{"do":"crash","node":1},"length":10}`,
+		`{"version":3,"branch":1,"whatIf":{"forkPoint":9},"length":10}`,
+		`{"version":3,"branch":1,"name":"rerun","run":{"behaviorVersion":"1.0","config":{"nodes":-1}},"length":10}`,
+	} {
+		all := branchInfos(t, loadChanges(t, h,
+			`{"version":3,"branch":1,"action":{"do":"crash","node":2},"length":9}`,
+			change,
+			`{"version":3,"branch":2,"action":{"do":"crash","node":3},"length":11}`,
+			`{"version":3,"branch":2,"fork":3,"action":{"do":"crash","node":3},"length":4}`,
+			`{"version":3,"branch":1,"fork":3,"action":{"do":"crash","node":3},"length":4}`))
+		if len(all) != 4 || all[3].Length != 4 || all[3].Divergence != nil {
+			t.Fatalf("%s: unexpected branches: %+v", change, all)
 		}
-	}
-	if n := countChanges(); n != 9 {
-		t.Errorf("loading the session wrote to the store: got %d changes, want 9", n)
+		for _, b := range all[1:3] {
+			if b.Length != 3 || b.Divergence == nil || !strings.Contains(b.Divergence.Text, "its events are omitted") {
+				t.Errorf("%s: unexpected branch: %+v", change, b)
+			}
+		}
 	}
 }
 
-// A session that was split and continued under a newer behavior version can be loaded by the
-// original version, which does not split it.
-func TestRenumberedSessionLoadsUnderOriginalVersion(t *testing.T) {
+func TestDivergenceOfDiscardedWhatIfLeavesSessionWritable(t *testing.T) {
 	h := newHub(nil)
 	defer closeHub(h)
-	s := startEmptyScenario(t, h)
-	mustAct(t, s, 1, timeout)
-	before := branchLengths(t, s)[0]
-	mustAct(t, s, 1, drain)
-	original := ownEvents(t, s, 1)
-	t.Run("mended", func(t *testing.T) {
-		simtest.AddVersionWithFix(t)
-		s = reopen(t, h, s)
-		mustAct(t, s, 2, clientRequest, drain)
-		s.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
-		<-s.done
-	})
-	s, err := h.Session(t.Context(), "", s.ID)
-	if err != nil {
-		t.Fatal(err)
-	}
-	all := branchInfos(t, s)
-	if len(all) != 1 || all[0].Divergence == nil || all[0].Divergence.Version != simtest.NextVersion ||
-		!slices.Equal(ownEvents(t, s, 1)[:len(original)], original) || all[0].Length <= len(original) {
-		t.Errorf("unexpected branches under the original version: %+v (%d events precede the divergence)", all, before)
-	}
-	mustAct(t, s, 1, startTimers)
-	current := initialFrames(t, s)
-	if s = reopen(t, h, s); !slices.Equal(initialFrames(t, s), current) {
-		t.Errorf("the session changed after reloading: %+v", branchInfos(t, s))
+	whatIf := `{"version":3,"branch":1,"whatIf":{"forkPoint":3,"actions":[{"do":"crash","node":1}]},"length":9}`
+	expectReadOnly(t, loadChanges(t, h, whatIf))
+	mustAct(t, loadChanges(t, h, whatIf, `{"version":3,"branch":1,"discard":true,"length":3}`), 1, startTimers)
+}
+
+func TestFailureAfterDivergenceIsReported(t *testing.T) {
+	h := newHub(nil)
+	defer closeHub(h)
+	b := branchInfos(t, loadChanges(t, h,
+		`{"version":3,"branch":1,"action":{"do":"crash","node":2},"length":9}`,
+		`{"version":3,"branch":1,"action":{"do":"deliver","message":999},"length":10}`))[0]
+	if b.Divergence == nil || b.Divergence.Event != 4 || !strings.Contains(b.StopReason, "stopped at action 2 (deliver)") {
+		t.Errorf("unexpected branch: %+v", b)
 	}
 }
 
@@ -329,39 +357,15 @@ func TestImpossibleStoredActionEndsBranch(t *testing.T) {
 	}
 	s = reopen(t, h, s)
 	all := branchInfos(t, s)
-	if len(all) != 1 || all[0].Length != last || all[0].Name != "named later" {
-		t.Fatalf("got branches %+v, want one branch with %d events", all, last)
+	if len(all) != 2 || all[0].Length != last || all[0].Name != "named later" {
+		t.Fatalf("got branches %+v, want two, the first with %d events", all, last)
 	}
 	d := all[0].Divergence
 	if d == nil || d.Action != 3 || d.Event != last+1 ||
 		!strings.Contains(d.Text, "Action 3 (deliver) cannot be replayed, so the rest of the run is omitted: there is no message m999") {
 		t.Errorf("unexpected divergence: %+v", d)
 	}
-	mustAct(t, s, 1, startTimers)
-	original := initialFrames(t, s)
-	if s = reopen(t, h, s); !slices.Equal(initialFrames(t, s), original) || branchLengths(t, s)[0] <= last {
-		t.Errorf("unexpected branches after continuing: %+v", branchInfos(t, s))
-	}
-}
-
-// A session that diverges at its first change is not split, because the earlier part would be
-// empty.
-func TestDivergenceAtFirstChangeDoesNotSplitBranch(t *testing.T) {
-	h := newHub(nil)
-	defer closeHub(h)
-	scenario, err := lang.Parse("one.yaml", []byte("title: One\nnodes: 1\nsteps: []\n"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	s, err := h.StartScenario(nil, scenario)
-	if err != nil {
-		t.Fatal(err)
-	}
-	mustAct(t, s, 1, timeout)
-	simtest.AddVersionWithFix(t)
-	if all := branchInfos(t, reopen(t, h, s)); len(all) != 1 || all[0].Divergence == nil || all[0].Divergence.Event < 2 {
-		t.Errorf("unexpected branches: %+v", all)
-	}
+	expectReadOnly(t, s)
 }
 
 // Stored scenario steps are reported as a divergence if the scenario is missing, is too short or
@@ -441,7 +445,7 @@ func TestRerunIsRestoredWithoutItsParent(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if all := branchInfos(t, reopen(t, h, s)); len(all) != 2 || all[1].Name != "with rules" || all[1].Parent != 1 || all[1].Length != 3 {
+	if all := branchInfos(t, reopen(t, h, s)); len(all) != 3 || all[2].Name != "with rules" || all[2].Parent != 2 || all[2].Length != 3 {
 		t.Errorf("unexpected branches: %+v", all)
 	}
 }
@@ -465,8 +469,8 @@ func TestChangeWithoutADigestIsComparedByLength(t *testing.T) {
 	}
 }
 
-// A session started from a link that diverges reports the divergence, also after reloading, and is
-// not split.
+// A session started from a link that diverges reports the divergence, also after reloading, and
+// accepts changes.
 func TestSessionFromDivergedLinkReportsDivergence(t *testing.T) {
 	h := newHub(nil)
 	defer closeHub(h)

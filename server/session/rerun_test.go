@@ -133,8 +133,8 @@ func TestRerunSurvivesReload(t *testing.T) {
 	}
 }
 
-// A rerun that replays differently under a newer behavior version reports the divergence and still
-// accepts actions.
+// A rerun that replays differently under a newer behavior version reports the divergence and makes
+// the session read-only.
 func TestRerunDivergesUnderNewerVersion(t *testing.T) {
 	h := newHub(nil)
 	defer closeHub(h)
@@ -151,56 +151,7 @@ func TestRerunDivergesUnderNewerVersion(t *testing.T) {
 	if rerunBranch.Divergence == nil || rerunBranch.Config == nil || !rerunBranch.Config.Rules["preVote"] {
 		t.Errorf("unexpected rerun branch: %+v", rerunBranch)
 	}
-	mustAct(t, s, rerunBranch.ID, startTimers)
-	original := initialFrames(t, s)
-	if s = reopen(t, h, s); !slices.Equal(initialFrames(t, s), original) {
-		t.Errorf("the session changed after reloading: %+v", branchInfos(t, s))
-	}
-}
-
-// A branch that diverges at a later change is split, whether or not it is a rerun. When the
-// original behavior version loads the session again, later changes still apply to the right
-// branches.
-func TestBranchesAreSplitAtLaterDivergence(t *testing.T) {
-	crash := sim.Action{Do: sim.Crash, Node: 3}
-	for name, createBranch := range map[string]func(s *Session, id int){
-		"with rules": func(s *Session, id int) {
-			if _, err := rerun(t, s, 1, map[string]bool{"persistsVote": false, "persistsTerm": id == 2}); err != nil {
-				t.Fatal(err)
-			}
-			mustAct(t, s, id, crash)
-		},
-		"without": func(s *Session, _ int) { mustFork(t, s, 1, 5, crash) },
-	} {
-		h := newHub(nil)
-		s := startEmptyScenario(t, h)
-		mustAct(t, s, 1, timeout)
-		createBranch(s, 2)
-		createBranch(s, 3)
-		before := branchLengths(t, s)[1]
-		mustAct(t, s, 2, drain)
-		t.Run(name+", mended", func(t *testing.T) {
-			simtest.AddVersionWithFix(t)
-			s = reopen(t, h, s)
-			all := branchInfos(t, s)
-			if len(all) != 4 || all[1].Divergence != nil || all[1].Length != before || all[3].Parent != 2 || all[3].ForkPoint != before || all[3].Divergence == nil {
-				t.Fatalf("unexpected branches: %+v", all)
-			}
-			mustAct(t, s, 4, sim.Action{Do: sim.Crash, Node: 2})
-			s.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
-			<-s.done
-		})
-		s, err := h.Session(t.Context(), "", s.ID)
-		if err != nil {
-			t.Fatal(err)
-		}
-		all := branchInfos(t, s)
-		crashed := ownEvents(t, s, 2)
-		if len(all) != 3 || all[2].Length != before || !strings.Contains(crashed[len(crashed)-1], "crash") {
-			t.Errorf("%s: unexpected branches under the original behavior version: %+v", name, all)
-		}
-		closeHub(h)
-	}
+	expectReadOnly(t, s)
 }
 
 func TestRerunOfLargestClusterSurvivesReload(t *testing.T) {
