@@ -3,6 +3,8 @@
 
 import assert from 'node:assert/strict'
 import { assertAccessible } from './axe.js'
+import { PHONE, assignFromCatalog, createClass } from './class-actions.js'
+import { reloadAsDiverged } from './diverged-session.js'
 import { chromiumTest, serverTest } from './harness.js'
 import { addChecksum, encodeField, encodePayload, LINK_FORMAT } from './payload.js'
 import { EMBED_PAGE } from './server.js'
@@ -121,48 +123,63 @@ chromiumTest('an embedded run also shows the divergence notice', async (openPage
   await notice(embed).waitFor({ state: 'detached' })
 })
 
-serverTest(
-  'a stored session that continues on a new branch shows a notice on both branches',
-  async (openPage, server) => {
-    const app = await openPage({}, `${server.url}/#/scenario/failover`, async page => {
-      // Mark the second branch as divergent, as a server with a newer behavior version would.
-      await page.routeWebSocket(/\/live\b/, socket => {
-        const upstream = socket.connectToServer()
-        upstream.onMessage(message => {
-          const frame = JSON.parse(String(message))
-          for (const branch of [frame.branch, ...(frame.branches ?? [])])
-            if (branch?.id === 2) {
-              const event = branch.forkPoint + 1
-              const text = `The replay differs from the recorded run, starting at event ${event}. The run was created with behavior version 1.0.`
-              branch.divergence = { version: '1.0', event, last: event, text }
-              branch.name = 'fixed (behavior version 1.1)'
-            }
-          socket.send(JSON.stringify(frame))
-        })
-      })
-    })
-    const of = await openUnfinishedScenario(app)
-    await app.chooseNodeAction(3, 'Crash') // leaving the script creates a branch
-    await app.waitForText('Created a new branch')
-    await app.waitForText(/^The replay differs from the recorded run, starting/)
-    await app.page.keyboard.press('Home')
-    await notice(app)
-      .getByRole('button', { name: `event ${of + 1}`, exact: true })
-      .click()
-    await waitForSlider(app, of + 1)
+serverTest('a diverged session shows a notice on every branch and continues as a copy', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/new`)
+  await app.elect(1)
+  await app.page.keyboard.press('Home')
+  await app.chooseNodeAction(3, 'Crash')
+  await app.waitForText('Created a new branch')
+  await reloadAsDiverged(app)
+  await app.waitForText('Another branch differs from its recording. This session is now read-only.')
 
-    await app.button(/^branch /).click()
-    await app.page.getByText('≠ differs from the original').waitFor()
-    await app.page
-      .getByRole('menuitemradio', { name: /^main\b/ })
-      .first()
-      .click()
-    await app.waitForText(/^The stored run ends here/)
-    await assertAccessible(app, 'notice on the original branch')
-    await notice(app).getByRole('button', { name: 'fixed (behavior version 1.1)' }).click()
-    await app.waitForText(/^The replay differs from the recorded run, starting/)
-  },
-)
+  await app.button(/^branch /).click()
+  await app.page.getByText('≠ differs from the original').click()
+  await notice(app).getByRole('button', { name: 'event 6', exact: true }).click()
+  await waitForSlider(app, 6)
+  await assertAccessible(app, 'notice of a diverged session')
+  await app.button('Continue with a copy').press('Enter')
+  await notice(app).waitFor({ state: 'detached' })
+  await app.waitForRole(1, 'leader', 1)
+  await app.chooseNodeAction(1, 'Crash')
+  await app.waitForRole(1, 'down', 1)
+})
+
+serverTest('a lesson whose session diverged continues in a new session', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/scenario/failover`)
+  await app.waitForStep()
+  const { session } = await app.session()
+  await reloadAsDiverged(app)
+  await app.page.waitForFunction(old => history.state?.player && history.state.player.session !== old, session)
+  await app.waitForStep()
+  assert.equal(await notice(app).count(), 0)
+})
+
+serverTest('a class continues after the runs of its teacher and a student diverged', async (openPage, { url }) => {
+  const teacher = await openPage({}, `${url}/#/class/new`)
+  const code = await createClass(teacher)
+  await teacher.waitForConnection()
+  await reloadAsDiverged(teacher)
+  await teacher.waitForText('You are presenting a read-only run.')
+  await notice(teacher).getByRole('button', { name: 'Continue with a copy' }).click()
+  await notice(teacher).waitFor({ state: 'detached' })
+  await teacher.chooseNodeAction(1, 'Crash')
+  await teacher.waitForText(/N-1 crashe/)
+  await assignFromCatalog(teacher, 'elect-n2', '2999-01-01')
+
+  const student = await openPage(PHONE, `${url}/#/c/${code}`)
+  await student.page.getByLabel('Your nickname').fill('Ada')
+  await student.button('Join').press('Enter')
+  await student.waitForText(/N-1 crashe/)
+  await student.button('Start Elect N-2').click()
+  await student.waitForStep()
+  await reloadAsDiverged(student)
+  await student.waitForText('This session is now read-only.')
+  await student.button('Start a new run').click()
+  await notice(student).waitFor({ state: 'detached' })
+  await student.waitForStep()
+  await student.chooseNodeAction(2, 'Time out')
+  await student.waitForText('1 move used')
+})
 
 serverTest(
   'an open page reloads all events after the behavior version of the server changes',

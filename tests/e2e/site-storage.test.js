@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { after } from 'node:test'
 import { pauseAfterUpdate } from '../../static/js/app/navigation/address-bar.js'
 import { AppPage } from './app-page.js'
+import { reloadAsDiverged } from './diverged-session.js'
 import { chromiumTest, crossBrowserTest } from './harness.js'
 import { startSite } from './site.js'
 
@@ -313,6 +314,24 @@ chromiumTest(
     await app.waitForText('because the browser’s storage is full.')
     await app.page.reload()
     await waitForCandidates(app, 1)
+  },
+  OPTIONS,
+)
+
+chromiumTest(
+  'a session whose replay has become shorter keeps its branches and continues as a copy',
+  async openPage => {
+    const app = await openWithLaggingAddress(openPage)
+    await waitForFirstAddress(app)
+    await timeOut(app, 1)
+    await timeOutInNewBranch(app, 2)
+    await app.page.evaluate(() => history.replaceState({ run: { ...history.state.run, length: 1000 } }, ''))
+    await reloadAsDiverged(app)
+    await app.button(/, 2 total$/).waitFor()
+    await app.button('Continue with a copy').click()
+    await app.button('Continue with a copy').waitFor({ state: 'detached' })
+    await timeOut(app, 3)
+    await waitForCandidates(app, 2, 3)
   },
   OPTIONS,
 )

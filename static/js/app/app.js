@@ -222,7 +222,8 @@ export class App extends Viewer {
     // The history entry can lag behind the last action, which may have started a branch.
     this.openSession(saved.session, saved.key, 'playground', findPosition(saved.session) ?? saved)
     this.#afterConnecting(() => {
-      const { branches, connectionError } = this.store.view
+      const { branches, connectionError, isDiverged } = this.store.view
+      if (isDiverged) return // Its replay can be shorter although the browser stored every change.
       const storedLength = branches?.info(saved.branch)?.length ?? -1
       // After any other failure, the history entry keeps the session for the next attempt.
       if (branches ? storedLength >= saved.length : !isSessionMissing(connectionError)) return
@@ -275,6 +276,17 @@ export class App extends Viewer {
   /** Starts a run that replaces the current one. A student's new run stays in the student's class. @param {SessionRequest} request */
   startRun(request) {
     return this.startClassRun ? this.startClassRun(request) : this.startSession(request)
+  }
+
+  /** Continues the current branch in a new run, like `startRun`. */
+  async startCopy() {
+    const { session, key, branch, cursor } = this.store.view
+    try {
+      const { link } = await api.createShareLink(session, key, { branch, cursor, short: false })
+      if (this.store.view.session === session) await this.startRun({ link })
+    } catch (error) {
+      this.showToast(api.errorMessage(error), 'warn')
+    }
   }
 
   /**
@@ -394,7 +406,11 @@ export class App extends Viewer {
     if (this.#session && saved?.session === view.session) return this.store.set({ sessionScreen: 'player' })
     if (!saved || !canResumeSession(saved)) return void this.openLink({ scenario: name })
     this.openSession(saved.session, saved.key, 'player')
-    this.#afterConnecting(() => view.branches || this.openLink({ scenario: name }))
+    this.#afterConnecting(() => {
+      // A lesson continues at the same step in a new session. An attempt stays open, because it holds the user's moves.
+      const isReadOnlyLesson = view.isDiverged && !saved.branch
+      if (!view.branches || isReadOnlyLesson) void this.openLink({ scenario: name })
+    })
   }
 
   /**

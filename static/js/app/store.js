@@ -53,6 +53,7 @@
  * @property {string} viewKey  The session's read-only key, or '' until the page has connected to the session.
  * @property {'act'|'watch'} access
  * @property {string} readOnlyReason  The server's explanation of why the session is read-only, or ''.
+ * @property {boolean} isDiverged  Whether the session is read-only because it no longer replays as it was recorded.
  * @property {number} viewers
  * @property {Config} config
  * @property {Scenario|null} scenario
@@ -134,6 +135,7 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
   viewers: 0,
   access: 'watch',
   readOnlyReason: '',
+  isDiverged: false,
   config: {},
   scenario: null,
   linkError: '',

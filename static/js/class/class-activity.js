@@ -25,6 +25,7 @@ class ClassActivity extends ClassComponent {
     'page',
     'playing',
     'access',
+    'isDiverged',
     'session',
     'sessionScreen',
     'scenario',

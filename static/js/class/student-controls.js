@@ -156,10 +156,21 @@ export function renderOwnRunBar(classroom) {
       classroom.app.store.view.sessionScreen !== 'player' &&
         h('button', { class: 'btn', key: 'back', onclick: back }, icon('arrowLeft'), 'Back to class'),
       h('p', { class: 'grow', key: 'status', role: 'status' }, describeOwnRun(classroom)),
+      renderRestartButton(classroom),
       renderHandButton(classroom, 'btn ghost icon'),
       renderMenuButton(classroom),
     ),
   ]
+}
+
+/**
+ * Offers a new run of an assignment whose run has become read-only. A copy is not enough, because it may lack the scenario.
+ * @param {Classroom} classroom
+ */
+function renderRestartButton({ app, assignments: { current } }) {
+  if (!current || !app.store.view.isDiverged) return null
+  const onclick = () => void app.startRun({ scenario: current.name })
+  return h('button', { class: 'btn primary', key: 'restart', onclick }, 'Start a new run')
 }
 
 /** @param {Classroom} classroom */

@@ -33,16 +33,17 @@ export function renderQuestionResults({ app, frame, projector }, question) {
 }
 
 /**
- * Renders the notice that a student's run is being presented, which the teacher can navigate but not change.
+ * Renders the notice for a presented run that the teacher cannot change, because it is a student's or it has diverged.
  * @param {Classroom} classroom
  */
 export function renderPresentedRunNotice(classroom) {
-  const { access, connection, page } = classroom.app.store.view
+  const { access, connection, page, isDiverged } = classroom.app.store.view
   if (page !== 'session' || access === 'act' || connection !== 'open') return null
+  const owner = classroom.teacherView.state?.owner ?? 'a student'
   return h(
     'div',
     { class: 'class-step class-notice', key: 'notice' },
-    h('p', null, `You are presenting ${classroom.teacherView.state?.owner ?? 'a student'}’s run.`),
+    h('p', null, isDiverged ? 'You are presenting a read-only run.' : `You are presenting ${owner}’s run.`),
     h('button', { class: 'btn', onclick: () => void classroom.presentCopy() }, 'Continue with a copy'),
     classroom.previousTeacherRun &&
       h('button', { class: 'btn primary', onclick: () => void classroom.presentPreviousRun() }, 'Back to my run'),

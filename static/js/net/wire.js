@@ -254,6 +254,7 @@
  * @property {'act'|'watch'} permission
  * @property {string} [viewKey] the read-only key for sharing, which only participants with write access receive
  * @property {string} [readOnlyReason] the reason why this participant has read-only access
+ * @property {boolean} [diverged] whether the session is read-only because it no longer replays as it was recorded
  * @property {Config} config
  * @property {Scenario} [scenario]
  * @property {string} [title]  the title of the link that the session was started from

@@ -10,27 +10,27 @@ import { h } from '../components/vdom.js'
 
 /**
  * Renders the divergence notice for a branch, or returns null if there is none or it was dismissed.
- * @param {Viewer} app @param {Branch} branch @param {(id: number) => void} [switchTo] Switches to another branch.
+ * @param {Viewer} app @param {Branch} branch @param {() => unknown} [startCopy] Continues the branch in a new session.
  */
-export function renderDivergenceNotice(app, branch, switchTo) {
-  const { dismissedNotices, branches } = app.store.view
+export function renderDivergenceNotice(app, branch, startCopy) {
+  const { dismissedNotices, isDiverged } = app.store.view
   const { id, divergence, stopReason } = branch.info
   if (dismissedNotices.includes(id)) return null
-  const next = switchTo && branches?.list().find(other => isContinuationBranch(branch, other))
   /** @type {Child[]} */
-  let content = []
-  if (next)
-    content = [
-      'The stored run ends here. Its remaining actions now replay differently, and continue on ',
-      linkButton(next.info.name, () => switchTo(next.info.id)),
-      '.',
-    ]
-  else if (divergence) content = describeDivergence(divergence, branch.info.length, () => app.seek(divergence.event))
-  else if (stopReason) content = [stopReason]
+  const content = []
+  if (divergence)
+    content.push(
+      describeDivergence(divergence, branch.info.length, () => app.seek(divergence.event)),
+      ' ',
+    )
+  else if (isDiverged) content.push('Another branch differs from its recording. ')
+  if (stopReason) content.push(stopReason, ' ')
+  if (isDiverged && startCopy)
+    content.push('This session is now read-only. ', linkButton('Continue with a copy', startCopy))
   if (content.length === 0) return null
   return h(
     'div',
-    { class: 'notice', key: 'notice', role: 'status' },
+    { class: 'notice divergence-notice', key: 'notice', role: 'status' },
     h('span', { class: 'notice-icon', 'aria-hidden': 'true' }, '≠'),
     h('p', { class: 'grow' }, content),
     h(
@@ -44,16 +44,6 @@ export function renderDivergenceNotice(app, branch, switchTo) {
       '✕',
     ),
   )
-}
-
-/**
- * Reports whether the second branch continues the first. Such a branch starts where a stored run ends and holds the
- * stored actions that now replay differently.
- * @param {Branch} branch
- * @param {Branch} other
- */
-function isContinuationBranch({ info: { id, length } }, { info: { parent, forkPoint: at, divergence } }) {
-  return parent === id && at === length && Boolean(divergence && divergence.event > at)
 }
 
 /**

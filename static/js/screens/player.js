@@ -9,6 +9,7 @@ import { icon } from '../components/icons.js'
 import { noWrapNames } from '../components/nowrap.js'
 import { renderScenarioErrorNotice } from '../components/scenario-errors.js'
 import { renderPanel } from '../components/side-panel.js'
+import { renderDivergenceNotice } from '../playground/divergence-notice.js'
 import { MESSAGE_FAULTS, handleStageEvents } from '../playground/stage-events.js'
 import '../playground/comparison.js'
 import { VIEW_MODEL_KEYS, buildViewModel, passTimeToViews } from '../playground/view-model.js'
@@ -90,6 +91,7 @@ class Player extends Component {
     'atChallenge',
     'breakpoint',
     'dismissedNotices',
+    'isDiverged',
     'localScenarios',
     'openTask',
     'panel',
@@ -285,6 +287,7 @@ class Player extends Component {
       this.#renderHeader(plan, scenario),
       renderAuthorNotice(this.app.store),
       renderInferredNotice(branch.journal),
+      this.state.isDiverged && renderDivergenceNotice(this.app, branch, () => this.app.startCopy()),
       h(
         'main',
         { class: `player-main ${this.#getLayoutClass(scenario)}`, key: 'main' },

@@ -49,6 +49,7 @@ class Playground extends Component {
     'isSharedComparison',
     'localScenarios',
     'dismissedNotices',
+    'isDiverged',
   )
 
   /** @type {import('../app/store.js').Panel} */
@@ -121,7 +122,7 @@ class Playground extends Component {
           hasTabs && [renderDisabledRules(app.store), renderChangedRules(app.store)],
           renderRecorderBar(app) ?? renderAuthorNotice(app.store),
           renderInferredNotice(branch.journal),
-          renderDivergenceNotice(app, branch, id => app.switchBranch(id)),
+          renderDivergenceNotice(app, branch, () => app.startCopy()),
           renderScenarioErrorNotice(app.store),
           comparedBranch
             ? h('rp-comparison', { class: 'comparison', key: 'comparison' })

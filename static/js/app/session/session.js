@@ -173,6 +173,7 @@ export class Session {
       implementations: welcome.implementations,
       access: welcome.permission,
       readOnlyReason: welcome.readOnlyReason ?? '',
+      isDiverged: welcome.diverged ?? false,
       viewKey: welcome.viewKey ?? this.#store.view.key,
       viewers: welcome.viewers,
       scenario: welcome.scenario ?? null,
