@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-const PROGRAMS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
+const PROGRAMS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chromium-headless-shell']
 const MACOS_APPLICATIONS = ['Chromium', 'Google Chrome'].map(name => `/Applications/${name}.app/Contents/MacOS/${name}`)
 
 /**
@@ -16,9 +16,10 @@ const MACOS_APPLICATIONS = ['Chromium', 'Google Chrome'].map(name => `/Applicati
 export function findChromium(...preferred) {
   const directories = (process.env.PATH ?? '').split(delimiter)
   const candidates = [...preferred, ...PROGRAMS].flatMap(name => directories.map(directory => join(directory, name)))
-  const path = process.env.CHROMIUM ?? [...candidates, ...MACOS_APPLICATIONS].find(existsSync)
+  const path = process.env.CHROMIUM || [...candidates, ...MACOS_APPLICATIONS].find(existsSync)
   if (!path)
     throw new Error('Chrome or Chromium was not found. Install one, or set CHROMIUM to the path of its program.')
+  if (!existsSync(path)) throw new Error(`CHROMIUM is ${path}, which does not exist. Correct the variable or unset it.`)
   return path
 }
 

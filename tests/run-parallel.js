@@ -1,13 +1,14 @@
 // Runs test files in parallel worker processes. Usage: node tests/run-parallel.js WORKERS FILE...
 //
 // The files assigned to a worker share one server and one browser, because starting them for each file would take a
-// third of the total time. If WORKERS is 0, the files run in the current process.
+// third of the total time. If WORKERS is 0, the files run in the current process. If RAFTPLAY_JUNIT_DIR is set, each
+// worker also writes a JUnit report there, from which ./check counts the tests.
 
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { stat } from 'node:fs/promises'
-import { basename, dirname, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { test } from 'node:test'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
@@ -52,11 +53,21 @@ async function distributeFiles(files, workerCount) {
   return groups.map(group => group.files).filter(files => files.length > 0)
 }
 
+/** Returns the flags that select a worker's reporters. @param {string[]} files */
+function listReporterFlags(files) {
+  // Unit tests are quick and numerous, so they get a line for each file instead of each test.
+  const areUnitTests = files.every(file => basename(dirname(file)) === 'js')
+  const reporter = areUnitTests ? new URL('file-reporter.js', import.meta.url).href : 'spec'
+  const flags = [`--test-reporter=${reporter}`, '--test-reporter-destination=stdout']
+  const directory = process.env.RAFTPLAY_JUNIT_DIR
+  if (!directory) return flags
+  return [...flags, '--test-reporter=junit', `--test-reporter-destination=${join(directory, basename(files[0]))}.xml`]
+}
+
 /** @param {string[]} files @returns {Promise<number>} the worker's exit code */
 async function runWorker(files) {
-  const worker = spawn(process.execPath, ['--test-reporter=spec', fileURLToPath(import.meta.url), '0', ...files], {
-    stdio: 'inherit',
-  })
+  const args = [...listReporterFlags(files), fileURLToPath(import.meta.url), '0', ...files]
+  const worker = spawn(process.execPath, args, { stdio: 'inherit' })
   const [code] = await once(worker, 'exit')
   if (code !== 0)
     console.error(`run-parallel: tests failed in the worker that ran ${files.map(file => basename(file)).join(', ')}`)

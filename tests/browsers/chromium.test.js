@@ -1,5 +1,4 @@
-// Runs the main end-to-end tests in Chromium. ./check runs them against the server, and ./check -all runs them
-// against the static site.
+// Runs the main end-to-end tests in Chromium. ./check -all runs this file against the static site.
 
 import { declareMainTests } from './main-tests.js'
 

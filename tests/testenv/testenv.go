@@ -9,13 +9,45 @@ import (
 	"testing"
 )
 
-// requireTools names the environment variable that turns a missing tool into a
-// test failure. The check script sets it, so that no test is skipped unnoticed.
-const requireTools = "RAFTPLAY_REQUIRE_TOOLS"
+// runsAllTests reports whether the environment variable RAFTPLAY_ALL_TESTS is set,
+// as it is by ./check -all and ./check -long.
+func runsAllTests() bool { return os.Getenv("RAFTPLAY_ALL_TESTS") != "" }
 
-// SkipIfShort skips a slow test under go test -short. The check script also
-// passes -short to the race detector and to the 32-bit build, so a test that
-// looks for data races must not call SkipIfShort.
+// IsSample reports whether random and exhaustive tests should run only a small, fixed
+// sample. They do under go test -short, except in ./check -all, which passes -short to
+// the race detector and to the 32-bit build.
+func IsSample() bool { return testing.Short() && !runsAllTests() }
+
+// Size returns sample if [IsSample] is true, and otherwise full.
+func Size[T any](sample, full T) T {
+	if IsSample() {
+		return sample
+	}
+	return full
+}
+
+// Sample returns count evenly spaced cases if [IsSample] is true, and otherwise all of them.
+func Sample[T any](count int, cases []T) []T {
+	if !IsSample() || len(cases) <= count {
+		return cases
+	}
+	sample := make([]T, count)
+	for i := range sample {
+		sample[i] = cases[i*len(cases)/count]
+	}
+	return sample
+}
+
+// SkipIfSample skips a slow test if [IsSample] is true. The race detector still runs the test.
+func SkipIfSample(t testing.TB) {
+	t.Helper()
+	if IsSample() {
+		t.Skip("skipping a slow test in -short mode")
+	}
+}
+
+// SkipIfShort skips a slow test under go test -short, and therefore also with the race
+// detector. A test that looks for data races must call [SkipIfSample] instead.
 func SkipIfShort(t testing.TB) {
 	t.Helper()
 	if testing.Short() {
@@ -32,12 +64,12 @@ func SkipUnlessLong(t testing.TB) {
 }
 
 // MissingTool ends a test that needs a program that is not installed. It skips
-// the test, or fails it if RAFTPLAY_REQUIRE_TOOLS is set. debianPackage names
+// the test, or fails it if RAFTPLAY_ALL_TESTS is set. debianPackage names
 // the package that provides the program.
 func MissingTool(t testing.TB, program, debianPackage string) {
 	t.Helper()
 	end := t.Skipf
-	if os.Getenv(requireTools) != "" {
+	if runsAllTests() {
 		end = t.Fatalf
 	}
 	end("this test needs %s (apt-get install %s)", program, debianPackage)

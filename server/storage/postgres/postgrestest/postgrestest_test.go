@@ -30,7 +30,7 @@ func TestStartSkipsWithoutPostgreSQLUnlessToolsAreRequired(t *testing.T) {
 	t.Cleanup(func() { debianBinDirs = original })
 
 	for requireTools, want := range map[string]string{"": "skip: ", "1": "fail: "} {
-		t.Setenv("RAFTPLAY_REQUIRE_TOOLS", requireTools)
+		t.Setenv("RAFTPLAY_ALL_TESTS", requireTools)
 		recorder := &outcomeRecorder{TB: t}
 		done := make(chan struct{})
 		go func() {
@@ -39,7 +39,7 @@ func TestStartSkipsWithoutPostgreSQLUnlessToolsAreRequired(t *testing.T) {
 		}()
 		<-done
 		if got := recorder.outcome; !strings.HasPrefix(got, want) || !strings.Contains(got, "apt-get install postgresql") {
-			t.Errorf("with RAFTPLAY_REQUIRE_TOOLS=%q the outcome is %q, want %q and the package to install", requireTools, got, want)
+			t.Errorf("with RAFTPLAY_ALL_TESTS=%q the outcome is %q, want %q and the package to install", requireTools, got, want)
 		}
 	}
 }
