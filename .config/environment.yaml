@@ -1,4 +1,4 @@
-# Pins the prebuilt tools that ./check and the release workflow use. See docs/releasing.md.
+# Pins the prebuilt tools that ./check -all and the release workflow use. See docs/releasing.md.
 name: raftplay-tools
 channels:
   - conda-forge

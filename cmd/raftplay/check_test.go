@@ -169,6 +169,7 @@ func TestCheckLinksToLessonsAtThePublicURL(t *testing.T) {
 }
 
 func TestTheReportPageSharesLinksAtThePublicURL(t *testing.T) {
+	testenv.SkipIfSample(t)
 	if runtime.GOOS == "windows" {
 		t.Skip("an empty PATH does not keep Windows from opening a browser")
 	}
@@ -200,6 +201,7 @@ func TestTheReportPageSharesLinksAtThePublicURL(t *testing.T) {
 }
 
 func TestTheSummarySaysWhyAProgramExited(t *testing.T) {
+	testenv.SkipIfSample(t)
 	program, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

@@ -50,6 +50,7 @@ func TestExploreTellsEachEventOnce(t *testing.T) {
 }
 
 func TestExploreSavesVerdictWithoutTrace(t *testing.T) {
+	testenv.SkipIfSample(t)
 	enterDirectory(t, nil)
 	for _, file := range []string{"out.txt", "out.yaml", "out.md", "out.json", "out.html"} {
 		for want, args := range map[string][]string{

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftplay/tests/testenv"
 )
 
 var (
@@ -17,6 +19,7 @@ var (
 // settings are those of the last command before its table, followed by the flags in its row's and its column's headings.
 // All cells take half a minute, so by default it measures every fifth row.
 func TestDocumentedResultsAreCurrent(t *testing.T) {
+	testenv.SkipIfSample(t)
 	const path = "../../docs/experiments.md"
 	text, err := os.ReadFile(path)
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/tests/randomrun"
+	"raftplay/tests/testenv"
 )
 
 var livenessStates = flag.Uint64("liveness-states", 150, "number of random states whose liveness verdict is compared with a timed simulation")
@@ -153,7 +154,7 @@ func newRandomState(t *testing.T, seed uint64) *sim.Run {
 // A few states are races, in which the simulation itself can end either way. Only the others must agree.
 func TestLivenessAgreesWithTimedSimulation(t *testing.T) {
 	counts, unknownButCommits, races, disagreements := map[Verdict]uint64{}, 0, 0, 0
-	for seed := *firstSeed; seed < *firstSeed+*livenessStates; seed++ {
+	for seed := *firstSeed; seed < *firstSeed+testenv.SampleSize(*livenessStates); seed++ {
 		run := newRandomState(t, seed)
 		verdict, reason := checkLastState(t, run)
 		counts[verdict]++
@@ -170,7 +171,7 @@ func TestLivenessAgreesWithTimedSimulation(t *testing.T) {
 		}
 	}
 	t.Logf("%v; %d unknown states commit in the simulation; %d races; %d disagreements", counts, unknownButCommits, races, disagreements)
-	if n := *livenessStates; n >= 100 && (counts[Holds] < n/10 || counts[Violated] < n/10 || counts[Unknown] > n/10 || uint64(races) > n/100) {
+	if n := testenv.SampleSize(*livenessStates); n >= 100 && (counts[Holds] < n/10 || counts[Violated] < n/10 || counts[Unknown] > n/10 || uint64(races) > n/100) {
 		t.Errorf("too few states have a definite verdict: %v, %d races", counts, races)
 	}
 }

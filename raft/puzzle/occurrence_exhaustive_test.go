@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
+	"raftplay/tests/testenv"
 )
 
 // This file compares CanOccur with a forward breadth-first search that shares no code with it. That
@@ -208,6 +209,9 @@ func TestCanOccurAgreesWithExhaustiveSearchOnLogs(t *testing.T) {
 			continue
 		}
 		m := c.model
+		if m.nodes > 2 && testenv.IsSample() {
+			continue
+		}
 		t.Run(fmt.Sprintf("%d nodes, %d terms, %d entries", m.nodes, c.terms, c.entries), func(t *testing.T) {
 			reached := m.reach()
 			var choices []modelNode
@@ -254,6 +258,9 @@ func TestCanOccurAgreesWithExhaustiveSearchOnSettings(t *testing.T) {
 			continue
 		}
 		m := c.model
+		if m.nodes > 2 && testenv.IsSample() {
+			continue
+		}
 		t.Run(fmt.Sprintf("%d nodes, %d terms, %d entries", m.nodes, m.terms, m.entries), func(t *testing.T) {
 			// A commit index of 0 means "not given", and it is always reachable by a restart, except
 			// for the leader.

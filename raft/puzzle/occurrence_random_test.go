@@ -10,6 +10,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
+	"raftplay/tests/testenv"
 )
 
 var longOccurrence = flag.Bool("long", false, "compare CanOccur with larger exhaustive searches and more random runs")
@@ -139,6 +140,7 @@ func mutate(rng *rand.Rand, p Puzzle) Puzzle {
 }
 
 func TestExamSizedPuzzlesAreDecided(t *testing.T) {
+	testenv.SkipIfSample(t)
 	counts := map[string]map[Verdict]int{}
 	var yields []int // yields measures the work for each puzzle.
 	try := func(kind string, p Puzzle) {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
+	"raftplay/tests/testenv"
 )
 
 var answerPuzzles = flag.Int("answer-puzzles", 200, "the number of random puzzles in each test of the answers")
@@ -18,7 +19,7 @@ var answerPuzzles = flag.Int("answer-puzzles", 200, "the number of random puzzle
 // other puzzle is chosen to be one in which later elections may matter.
 func forRandomPuzzles(t *testing.T, minNodes, maxNodes, maxTerm int, test func(p Puzzle) error) {
 	t.Helper()
-	for seed := range *answerPuzzles {
+	for seed := range testenv.SampleSize(*answerPuzzles) {
 		rng := rand.New(rand.NewPCG(uint64(seed), 1))
 		nodes := minNodes + rng.IntN(maxNodes-minNodes+1)
 		p := randomTreePuzzle(rng, nodes, maxTerm)

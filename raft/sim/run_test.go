@@ -122,7 +122,7 @@ func TestReplayIsDeterministic(t *testing.T) {
 // A rejected action leaves the state, the fingerprint and the random number generator unchanged.
 func TestRejectedActionChangesNothing(t *testing.T) {
 	rejected := 0
-	for seed := range uint64(100) {
+	for seed := range testenv.SampleSize(uint64(100)) {
 		run := randomRun(t, seed, 60)
 		r := newRNG(seed + 1)
 		for range 100 {
@@ -138,7 +138,7 @@ func TestRejectedActionChangesNothing(t *testing.T) {
 			}
 		}
 	}
-	if rejected < 1000 {
+	if rejected < testenv.SampleSize(1000) {
 		t.Fatalf("only %d actions were rejected, which is too few for a meaningful test", rejected)
 	}
 }

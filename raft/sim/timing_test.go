@@ -9,6 +9,7 @@ import (
 	"raftplay/raft/engine"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
+	"raftplay/tests/testenv"
 )
 
 // clusterBuilder returns a function that builds the cluster that results from a scenario's settings and steps, with a given seed.
@@ -95,6 +96,7 @@ func measureLeadership(t *testing.T, build func(seed uint64) *sim.Cluster, runs 
 
 // Settings near a threshold may or may not get a warning, so the limits for the two outcomes overlap.
 func TestTimingWarningsAgreeWithSimulationOnAGrid(t *testing.T) {
+	testenv.SkipIfSample(t)
 	total, warned := 0, 0
 	for _, cluster := range []string{"nodes: 3", "nodes: 5", "nodes: 3\nrules: {preVote: true, checkQuorum: true}",
 		"nodes: 3\ndisk: {mode: buffered, latency: 10-40}"} {

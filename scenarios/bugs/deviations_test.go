@@ -10,6 +10,7 @@ import (
 	"raftplay/raft/engine"
 	"raftplay/raft/sim"
 	"raftplay/tests/randomrun"
+	"raftplay/tests/testenv"
 )
 
 // Whenever a node behaves differently because of a misconfigured rule, a note of that step names
@@ -26,7 +27,7 @@ func TestEveryDeviationIsReportedInANote(t *testing.T) {
 		if w.named[rule.Name] == 0 {
 			t.Errorf("no step of the scenario %s reports a deviation from its rule", rule.Name)
 		}
-		for seed := range uint64(8) {
+		for seed := range testenv.SampleSize(uint64(8)) {
 			rng := rand.New(rand.NewPCG(seed, uint64(rule.ID)))
 			config := s.Config
 			config.Seed, config.Timers.Running = seed, true
@@ -35,6 +36,9 @@ func TestEveryDeviationIsReportedInANote(t *testing.T) {
 			other.Set(&config.Rules, rng.IntN(2) == 0)
 			playRandomFaults(t, config, rng)
 		}
+	}
+	if testenv.IsSample() {
+		return // A sample is too small to reach every case.
 	}
 	if len(w.named) < len(prescribedRules())-2 || w.steps < 20_000 {
 		t.Errorf("%d steps reported deviations only from %v", w.steps, w.named)

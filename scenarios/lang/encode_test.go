@@ -11,6 +11,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 	"raftplay/scenarios/lang"
+	"raftplay/tests/testenv"
 )
 
 func journalBytes(run *sim.Run) []byte {
@@ -122,6 +123,7 @@ func TestEncodedRunExpectsItsViolations(t *testing.T) {
 
 // Encode fails for impossible actions, invalid configurations and runs that exceed a limit.
 func TestEncodeRejectsUnplayableRuns(t *testing.T) {
+	testenv.SkipIfSample(t)
 	config := sim.DefaultConfig()
 	_, err := lang.Encode(&lang.Scenario{Config: config}, []sim.Action{{Do: sim.Restart, Node: 1}})
 	if err == nil || !strings.Contains(err.Error(), `"restart"`) || !strings.Contains(err.Error(), "already running") {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftplay/scenarios/lang"
+	"raftplay/tests/testenv"
 )
 
 // failedExpectations plays steps with the settings in head and returns the failed expectations as
@@ -188,6 +189,7 @@ func TestRejectedStepsAreExpected(t *testing.T) {
 
 // Repeatedly looking back over a long run fails with an error that suggests a fix.
 func TestLookingBackIsBounded(t *testing.T) {
+	testenv.SkipIfSample(t)
 	steps := []string{"timers: running"}
 	for range 10 {
 		steps = append(steps, "timed: {count: 10000}")

@@ -8,6 +8,7 @@ import (
 
 	"raftplay/scenarios/lang"
 	"raftplay/scenarios/lang/edit"
+	"raftplay/tests/testenv"
 )
 
 // Every short combination of YAML's special characters is parsed without a panic, and yields either
@@ -39,6 +40,7 @@ func TestYAMLLimitsNameThePositionAndTheLimit(t *testing.T) {
 
 // Total allocation stands in for both memory and CPU time. It includes garbage.
 func TestParsingAllocatesInProportionToItsInput(t *testing.T) {
+	testenv.SkipIfSample(t)
 	const size, bytesPerByte, bytesPerValue = 48 << 10, 288, 3840
 	fill := func(unit string) string {
 		var b strings.Builder

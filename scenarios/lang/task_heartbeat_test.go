@@ -11,12 +11,13 @@ import (
 	"raftplay/raft/invariant"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
+	"raftplay/tests/testenv"
 )
 
 // Time stands still in a task, so a leader sends a heartbeat only if the task allows one. Without it, a reader can
 // do everything right and then wait forever for an entry that a real leader would send.
 func TestTasksOfferHeartbeats(t *testing.T) {
-	for _, name := range scenarios.List() {
+	for _, name := range testenv.Sample(scenarios.List()) {
 		s, err := Load(name)
 		if err != nil {
 			t.Fatal(err)

@@ -15,6 +15,7 @@ import (
 	"raftplay/server/access"
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
+	"raftplay/tests/testenv"
 )
 
 // newClassWithIDs returns a class that asks for IDs, and the student Ada, whose ID is "ab12".
@@ -154,6 +155,7 @@ func TestClassmateCannotEvictTheOwnerOrWinThroughApproveAll(t *testing.T) {
 }
 
 func TestFloodOfRequestsLeavesNothingBehind(t *testing.T) {
+	testenv.SkipIfSample(t)
 	synctest.Test(t, func(t *testing.T) {
 		registries, _ := newRegistries(t, 1)
 		c := openClass(t, registries[0], routerIP)

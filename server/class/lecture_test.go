@@ -44,6 +44,7 @@ const (
 // is rejected. Each page is reloaded twice, which needs the whole run: first at a time of its own, and
 // then at the end, together with all other pages.
 func TestLectureWithTimersRunning(t *testing.T) {
+	testenv.SkipIfSample(t)
 	limits, storageBytes := api.DefaultLimits(), int64(256<<20) // A server without --data has the least storage.
 	limits.CachedEvents = lectureCachedEvents
 	students, duration := *lectureStudents, 90*time.Minute

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"raftplay/server/api"
+	"raftplay/tests/testenv"
 )
 
 // randomClass sends random requests to a class. Many of them are rejected.
@@ -161,7 +162,7 @@ func (rc *randomClass) checkRemovingEveryone() {
 }
 
 func TestRandomRequestsKeepIDsUniqueAndSurviveErasure(t *testing.T) {
-	for seed := range uint64(60) {
+	for seed := range testenv.SampleSize(uint64(60)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			rc := &randomClass{newTestClass(t), rand.New(rand.NewPCG(seed, 0)), []string{"teacher"}, map[string]bool{}}
 			rc.mustDo(teacherID, RequireSchoolID{On: true})

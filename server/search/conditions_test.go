@@ -10,6 +10,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
+	"raftplay/tests/testenv"
 )
 
 var conditionSeeds = flag.Uint64("conditions", 80, "number of random conditions in TestReductionsPreserveConditions")
@@ -130,7 +131,7 @@ func randomCondition(rng *rand.Rand) string {
 // reductions. Package modelcheck has the same test for the other kinds of goal.
 func TestReductionsPreserveConditions(t *testing.T) {
 	compared, reached := 0, 0
-	for seed := range *conditionSeeds {
+	for seed := range testenv.SampleSize(*conditionSeeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			rng := rand.New(rand.NewPCG(seed, 3))
 			config := sim.DefaultConfig()

@@ -9,6 +9,7 @@ import (
 	"raftplay/raft/modelcheck"
 	"raftplay/raft/sim"
 	"raftplay/tests/randomrun"
+	"raftplay/tests/testenv"
 )
 
 // Whenever a goal is reported as out of reach, a real search does not reach it either.
@@ -25,7 +26,7 @@ func TestObstaclesAgreeWithSearches(t *testing.T) {
 			fmt.Sprintf("{commit: {N-1: at least %d}}", n), fmt.Sprintf("{term: at most %d, applied: %[1]d}", n))
 	}
 	obstacles, reached := 0, 0
-	for seed := range uint64(400) {
+	for seed := range testenv.SampleSize(uint64(400)) {
 		rng := rand.New(rand.NewPCG(seed, 0))
 		run := randomStart(t, rng)
 		rarely := func() int { return rng.IntN(5) / 4 }
@@ -57,6 +58,9 @@ func TestObstaclesAgreeWithSearches(t *testing.T) {
 			}
 		}
 		obstacles, reached = obstacles+len(blocked), reached+len(result.Counterexamples)
+	}
+	if testenv.IsSample() {
+		return // A sample is too small to reach every case.
 	}
 	if t.Logf("%d obstacles, %d goals reached", obstacles, reached); obstacles < 500 || reached < 500 {
 		t.Error("the test exercises too few cases")

@@ -11,6 +11,7 @@ import (
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/server/storage/storagetest"
+	"raftplay/tests/testenv"
 )
 
 func passTime(ms int64) sim.Action {
@@ -111,6 +112,7 @@ func TestReplicaWithoutHistoryFollowsAFork(t *testing.T) {
 
 // Lessons, challenges and runs with timers off give the same frames if they release their history before every request.
 func TestReleasingHistoryBeforeEveryRequestChangesNoFrame(t *testing.T) {
+	testenv.SkipIfSample(t)
 	skipOnPostgres(t, storeIndependent)
 	const setup = "title: A\nnodes: 3\nsteps:\n- repeat: {count: 300, steps: [pause: N-3, resume: N-3]}\n- timeout: N-1\n"
 	for name, rest := range map[string]string{

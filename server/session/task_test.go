@@ -13,6 +13,7 @@ import (
 	"raftplay/scenarios/lang"
 	"raftplay/server/api"
 	"raftplay/tests/randomrun"
+	"raftplay/tests/testenv"
 )
 
 var (
@@ -256,7 +257,7 @@ func mistakeActions(t *testing.T, scenario *lang.Scenario, n, mistake int) []sim
 // forEachTask runs a subtest for each task of the example and of the built-in scenarios. n counts a scenario's tasks from 1.
 func forEachTask(t *testing.T, test func(t *testing.T, scenario *lang.Scenario, n int, task *lang.Task)) {
 	library := []*lang.Scenario{must[*lang.Scenario](t)(lang.Parse("task.yaml", []byte(taskSource)))}
-	for _, name := range scenarios.List() {
+	for _, name := range testenv.Sample(scenarios.List()) {
 		library = append(library, must[*lang.Scenario](t)(lang.Load(name)))
 	}
 	for _, scenario := range library {

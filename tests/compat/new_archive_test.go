@@ -20,6 +20,7 @@ import (
 	"raftplay/server/link/shortlink"
 	"raftplay/server/session"
 	"raftplay/server/storage"
+	"raftplay/tests/testenv"
 )
 
 var release = flag.String("record", "", "save the archive that TestNewArchiveReplaysTheSame builds as testdata/`RELEASE`.tar.gz")
@@ -27,6 +28,7 @@ var release = flag.String("record", "", "save the archive that TestNewArchiveRep
 // This test always builds and checks an archive of the current release, so that the code for
 // adding one keeps working. It saves the archive only if the -record flag is set.
 func TestNewArchiveReplaysTheSame(t *testing.T) {
+	testenv.SkipIfSample(t)
 	a := buildArchive(t)
 	packed := a.pack(t)
 	unpacked := unpackArchive(t, a.name, packed)
@@ -46,6 +48,7 @@ func TestNewArchiveReplaysTheSame(t *testing.T) {
 // Some archive must cover each behavior version, link format, data format and machine-readable
 // export format that the current release uses.
 func TestEveryVersionHasAnArchive(t *testing.T) {
+	testenv.SkipIfSample(t)
 	var archived []string
 	for _, a := range loadArchives(t) {
 		archived = append(archived, a.versions(t)...)

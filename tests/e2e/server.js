@@ -20,7 +20,10 @@ export const EMBED_PAGE = ON_SITE ? 'embed.html' : 'embed'
  * full Chromium. Background network traffic is disabled.
  */
 export const BROWSER = {
-  executablePath: findChromium('chromium-headless-shell'),
+  // This is a getter, because a unit test that starts a server must not need a browser.
+  get executablePath() {
+    return findChromium('chromium-headless-shell')
+  },
   args: [
     '--disable-gpu',
     '--disable-quic',
@@ -36,7 +39,12 @@ export const BROWSER = {
  * Launch options for full Chromium. Unlike the headless shell, it allows clipboard writes after a click without a
  * permission grant.
  */
-export const FULL_BROWSER = { ...BROWSER, executablePath: findChromium() }
+export const FULL_BROWSER = {
+  get executablePath() {
+    return findChromium()
+  },
+  args: BROWSER.args,
+}
 
 /**
  * @typedef {{url: string, printedURL: string, stop: () => Promise<void>, kill: () => Promise<void>}} TestServer

@@ -8,10 +8,12 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"raftplay/raft"
@@ -41,7 +43,7 @@ func TestEveryExplanationIsTrue(t *testing.T) {
 	testenv.RequireTool(t, "node", "nodejs")
 	count := *explainedRuns
 	if testing.Short() {
-		count = min(count, 100)
+		count = testenv.SampleSize(min(count, 100))
 	}
 	var report bytes.Buffer
 	checker := exec.CommandContext(t.Context(), "node", "../claims/main.js")
@@ -63,8 +65,9 @@ func TestEveryExplanationIsTrue(t *testing.T) {
 	}
 	// A write fails only if the checker has exited, which Wait reports.
 	out := bufio.NewWriter(stdin)
-	for name, s := range loadScenarios(t) {
-		player, err := s.Play()
+	library := loadScenarios(t)
+	for _, name := range testenv.Sample(slices.Sorted(maps.Keys(library))) {
+		player, err := library[name].Play()
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -16,6 +16,7 @@ import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { changedValue } from '../../static/js/model/journal/state.js'
 import { LEADER } from '../../static/js/model/journal/types.js'
 import { playScenario, randomRuns } from './journals.js'
+import { assertCoverage } from './sample.js'
 
 /** @import { Pill } from '../../static/js/cluster/pill-layout.js' */
 /** @import { Ring } from '../../static/js/cluster/ring-layout.js' */
@@ -260,7 +261,7 @@ test('the highlighted node is the one that the caption is about', () => {
       for (const id of highlighted)
         assert.equal(nodeName(id), text.match(/[NC]-\d+/)?.[0], `event ${cursor} of run ${run}: ${text}`)
     }
-  assert.ok(highlights > 1000, `only ${highlights} events had a highlight`)
+  assertCoverage(highlights > 1000, `only ${highlights} events had a highlight`)
 })
 
 test('a winner’s tally is for its current term, and counts only votes that it has received', () => {
@@ -287,7 +288,7 @@ test('a winner’s tally is for its current term, and counts only votes that it 
       }
     }
   })
-  assert.ok(checked > 1000, `only ${checked} tallies were checked`)
+  assertCoverage(checked > 1000, `only ${checked} tallies were checked`)
 })
 
 test('the summary of a partition below the ring covers no label', async () => {

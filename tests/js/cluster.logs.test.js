@@ -14,6 +14,7 @@ import { Log } from '../../static/js/model/journal/log.js'
 import { NOTES } from '../../static/js/model/schema/schema.js'
 import { playScenario, randomJournals } from './journals.js'
 import { makeCluster, makeLog } from './states.js'
+import { assertCoverage } from './sample.js'
 
 /** @import { NodeState } from '../../static/js/model/journal/types.js' */
 
@@ -100,7 +101,7 @@ test('no column where all logs agree is shown while a conflict is hidden', async
         )
       }
     }
-  assert.ok(collapsedConflicts > 5, `only ${collapsedConflicts} tables were too narrow for their conflicts`)
+  assertCoverage(collapsedConflicts > 5, `only ${collapsedConflicts} tables were too narrow for their conflicts`)
 })
 
 test('earlier entries are shown on request', () => {

@@ -9,6 +9,7 @@ import { Transcript } from '../../static/js/export/transcript.js'
 import { getRepeatIndex } from '../../static/js/model/history/repeats.js'
 import { CANDIDATE, LEADER, PRE_CANDIDATE } from '../../static/js/model/journal/types.js'
 import { playScenario, randomJournals } from './journals.js'
+import { IS_SAMPLE, STRIDE } from './sample.js'
 
 /** @import { Journal } from '../../static/js/model/journal/journal.js' */
 /** @import { Event, NodeState } from '../../static/js/model/journal/types.js' */
@@ -28,7 +29,7 @@ const RETURN = ['timers: running', 'isolate: N-2', 'wait: 2000', 'rejoin: N-2', 
 
 /** @type {Journal[]} */
 const timedRuns = []
-for (let seed = 1; seed <= 6; seed++) {
+for (let seed = 1; seed <= 6; seed += STRIDE) {
   timedRuns.push(await play(`seed: ${seed}\nprofile: production`, STEP_DOWN))
   for (const profile of ['paper', 'production'])
     for (const steps of [OUTAGE, RETURN]) timedRuns.push(await play(`seed: ${seed}\nprofile: ${profile}`, steps))
@@ -86,6 +87,7 @@ test('a round that succeeds is drawn, unless that would move a mark that was dra
       assert.ok(i >= timedRuns.length || !kind.startsWith('wins'), `${where}, but event ${folded} is folded`)
     }
   }
+  if (IS_SAMPLE) return
   assert.deepEqual([...kinds].sort(), Object.keys(SUCCESSES).sort())
   t.diagnostic(`${stillFolded} of ${count} successes have a folded cause`)
   assert.ok(stillFolded < 0.1 * count, `${stillFolded} of ${count}`)

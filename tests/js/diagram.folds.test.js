@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { getRepeatIndex } from '../../static/js/model/history/repeats.js'
 import { layoutModel } from './diagrams.js'
 import { randomJournals, playScenario } from './journals.js'
+import { assertCoverage } from './sample.js'
 
 const { journal } = await playScenario(`
 title: An idle leader that is cut off
@@ -74,5 +75,5 @@ test('only repeats are folded in random runs', async () => {
         assert.ok(e.k === 'send' || getRepeatIndex(run).has(e.n), `event ${e.n}, ${e.k}`)
     }
   }
-  assert.ok(folds > 10, `${folds} folds`)
+  assertCoverage(folds > 10, `${folds} folds`)
 })

@@ -13,6 +13,7 @@ import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { changedValue } from '../../static/js/model/journal/state.js'
 import { assertLifelinesMatchState, assertReadable, layoutModel, listTexts } from './diagrams.js'
 import { playScenario, randomRuns } from './journals.js'
+import { assertCoverage } from './sample.js'
 
 /** @import { Arrow, Box, Scene } from '../../static/js/diagram/scene.js' */
 
@@ -29,7 +30,7 @@ const runs = [
   journal,
   model: { journal, cursor: journal.length, config: { clients: { count: clients } } },
 }))
-assert.ok(runs.length > RANDOM_RUNS + 100)
+assertCoverage(runs.length > RANDOM_RUNS + 100)
 
 for (const width of [PHONE, 600, LAPTOP, 1920])
   test(`nothing overlaps or is clipped at width ${width}`, () => {
@@ -93,7 +94,7 @@ test('each arrow starts on its sender’s lifeline at the event that sent it, an
       if (later.some(e => e.at === message.f && changedValue(e, 'up') === 0)) outlivingSender++
     }
   }
-  assert.ok(outlivingSender > 50, `only ${outlivingSender} messages outlived their senders`)
+  assertCoverage(outlivingSender > 50, `only ${outlivingSender} messages outlived their senders`)
 })
 
 /** Reports whether an arrow runs behind a box, away from the box's edge. @param {Arrow} arrow @param {Box} box */
@@ -176,7 +177,7 @@ test('a silence ends in a follower’s own timeout, and no leader’s request ar
       count++
     }
   }
-  assert.ok(count > 20, `only ${count} silences`)
+  assertCoverage(count > 20, `only ${count} silences`)
 })
 
 test('lifelines show the actual roles', () => {

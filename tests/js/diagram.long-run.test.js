@@ -12,6 +12,7 @@ import { computeTimers } from '../../static/js/model/history/election-timers.js'
 import { Journal } from '../../static/js/model/journal/journal.js'
 import { TimelineLayout } from '../../static/js/playground/timeline-layout.js'
 import { playPattern } from './steady-runs.js'
+import { sample } from './sample.js'
 
 const FRAMES = 200
 const METRICS = computeMetrics({ width: 966, nodes: 5, timed: true })
@@ -48,7 +49,7 @@ function countReads(run, start) {
   return journal.reads
 }
 
-for (const pattern of ['a crashed follower', 'a paused follower', 'a minority without a leader'])
+for (const pattern of sample(['a crashed follower', 'a paused follower', 'a minority without a leader']))
   test(`with ${pattern}, a frame after an hour of playback reads about as many events as one after a minute`, async () => {
     const { journal } = await playPattern(pattern, 5, 3600)
     const [early, late] = [Math.round(journal.length / 60), journal.length - FRAMES].map(n => countReads(journal, n))

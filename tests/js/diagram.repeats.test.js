@@ -11,6 +11,7 @@ import { LEADER } from '../../static/js/model/journal/types.js'
 import { assertLifelinesMatchState, assertReadable, layoutModel } from './diagrams.js'
 import { playScenario, randomJournals } from './journals.js'
 import { PATTERNS, playPattern } from './steady-runs.js'
+import { sample } from './sample.js'
 
 /** The size of the diagram’s history in a window of 1366 by 657 pixels. */
 const [WIDTH, SCREEN_HEIGHT] = [836, 340]
@@ -21,7 +22,7 @@ const SETTLING_MS = 1500
 /** @type {{name: string, pattern: string, nodes: number, journal: Journal, start: number}[]} */
 const runs = []
 for (const pattern of Object.keys(PATTERNS))
-  for (const nodes of [3, 5, 9])
+  for (const nodes of sample([5, 3, 9]))
     runs.push({ name: `${pattern}, ${nodes} nodes`, pattern, nodes, ...(await playPattern(pattern, nodes, 120)) })
 /** @type {{name: string, journal: Journal}[]} */
 const shortRuns = []

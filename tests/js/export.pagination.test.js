@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { drawPages, printWidth } from '../../static/js/export/pagination.js'
 import { parseSvgSize } from '../../static/js/export/png.js'
 import { randomJournals } from './journals.js'
+import { assertCoverage } from './sample.js'
 
 const PAGE_HEIGHT = 950
 /** The factor by which the last image may exceed its page before it is shrunk to fit. */
@@ -36,7 +37,7 @@ test('each image fits on its page, and together they cover every event', () => {
     assert.equal(next, journal.length + 1)
     pageBreaks += pages.length - 1
   }
-  assert.ok(pageBreaks > 10, 'the runs should span several pages')
+  assertCoverage(pageBreaks > 10, 'the runs should span several pages')
 })
 
 test('a nearly full first page is skipped, and the page limit is respected', () => {

@@ -15,6 +15,7 @@ import { truncateText } from '../../static/js/diagram/text-fit.js'
 import { estimateTextWidth } from '../../static/js/export/text-width.js'
 import { playScenario, randomJournals } from './journals.js'
 import { textBoxes, assertNoOverlaps, loadScenarioRun, runRaftplay, root, parseAndValidate } from './pictures.js'
+import { assertCoverage } from './sample.js'
 
 const randomRuns = await randomJournals('-runs', '28', '-actions', '90')
 const hostile = loadScenarioRun('tests/diagrams/hostile.yaml')
@@ -61,7 +62,7 @@ test('an image that ends with the delivery of a request compares it with the log
     }
     count++
   }
-  assert.ok(count > 50)
+  assertCoverage(count > 50)
 })
 
 test('an excerpt contains only the events in its range', () => {

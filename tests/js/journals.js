@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { Journal } from '../../static/js/model/journal/journal.js'
+import { STRIDE } from './sample.js'
 
 const root = new URL('../..', import.meta.url)
 
@@ -22,7 +23,10 @@ export async function streamParityRuns(flags, onLine) {
   const probe = flags.indexOf('-tags')
   const [command, ...args] =
     probe < 0 ? [binaryPath('parity')] : ['go', 'run', ...flags.splice(probe, 2), './tests/parity']
-  const go = spawn(command, [...args, ...flags], { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] })
+  const go = spawn(command, [...args, `-stride=${STRIDE}`, ...flags], {
+    cwd: root,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
   const ended = once(go, 'close')
   for await (const line of createInterface({ input: go.stdout })) onLine(JSON.parse(line))
   const [status] = await ended
@@ -44,12 +48,13 @@ export async function randomRuns(...flags) {
 const playedScenarios = new Map()
 
 /** Returns the JSON output of `raftplay run`. @param {string} source @param {string[]} flags */
-function runSimulator(source, ...flags) {
-  const go = spawn(binaryPath('raftplay'), ['run', '--format', 'json', ...flags, '-'], {
-    stdio: ['pipe', 'pipe', 'inherit'],
-  })
+async function runSimulator(source, ...flags) {
+  const go = spawn(binaryPath('raftplay'), ['run', '--format', 'json', ...flags, '-'])
   go.stdin.end(source)
-  return text(go.stdout)
+  // Many tests provoke warnings and violations, which would look like failures in the test's output.
+  const [output, errors] = await Promise.all([text(go.stdout), text(go.stderr)])
+  if (!output) throw new Error(`raftplay run failed: ${errors}`)
+  return output
 }
 
 /**

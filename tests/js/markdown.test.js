@@ -54,6 +54,7 @@ const DEEP_QUOTE = `${'>'.repeat(10_000)} a`
 const texts = [...Object.values(CASES).map(([text]) => text), DEEP_QUOTE]
 const source = `title: Markdown\nsections:\n${texts.map(text => `  - title: S\n    text: ${JSON.stringify(text)}\n    steps: [drain]\n`).join('')}`
 const handout = execFileSync(binaryPath('raftplay'), ['export', '--format', 'html', '-'], {
+  stdio: 'pipe',
   input: source,
   encoding: 'utf8',
   maxBuffer: 1 << 28,

@@ -8,6 +8,7 @@ import { Journal } from '../../static/js/model/journal/journal.js'
 import { NOTES } from '../../static/js/model/schema/schema.js'
 import { CLIENT } from '../../static/js/model/journal/types.js'
 import { randomRuns, playRuns, playScenario } from './journals.js'
+import { assertCoverage } from './sample.js'
 
 /** Plays a scenario and returns its captions in order. @param {string} source the scenario's YAML */
 async function playCaptions(source) {
@@ -169,7 +170,7 @@ test('captions in random runs are complete, agree with the vote counts, and are 
     }
   }
   const long = texts.filter(text => text.length > 90)
-  assert.ok(long.length < texts.length / 20, `${long.length} of ${texts.length} captions exceed 90 characters`)
+  assertCoverage(long.length < texts.length / 20, `${long.length} of ${texts.length} captions exceed 90 characters`)
 })
 
 test('a paused playground describes the routine step at the cursor', () => {

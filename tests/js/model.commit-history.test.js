@@ -5,6 +5,7 @@ import { buildCommitView, buildLogCell } from '../../static/js/cluster/log-cell.
 import { hidesState } from '../../static/js/model/journal/reported-state.js'
 import { LEADER } from '../../static/js/model/journal/types.js'
 import { playScenario, randomJournals } from './journals.js'
+import { assertCoverage } from './sample.js'
 
 /** @import { Journal } from '../../static/js/model/journal/journal.js' */
 
@@ -94,7 +95,7 @@ test('the committed entries are those that a leader or an edit has covered, in e
         }
     }
   }
-  for (const [kind, count] of Object.entries(counts)) assert.ok(count > 0, `no entry was ${kind}`)
+  for (const [kind, count] of Object.entries(counts)) assertCoverage(count > 0, `no entry was ${kind}`)
 })
 
 test('if an implementation hides its state, applied entries are committed and no entry is said not to be', async () => {
@@ -109,5 +110,5 @@ test('if an implementation hides its state, applied entries are committed and no
           assert.doesNotMatch(statusText, /^not committed/)
           cells++
         }
-  assert.ok(cells > 0)
+  assertCoverage(cells > 0)
 })

@@ -16,6 +16,7 @@ import { MESSAGE_FIELD_NUMBERS } from '../../static/js/model/schema/schema.js'
 import { describeInferredParts, isInferred, isUnknown } from '../../static/js/model/journal/reported-state.js'
 import { Checker } from '../claims/checker.js'
 import { playScenario, randomJournals } from './journals.js'
+import { assertCoverage } from './sample.js'
 
 /** @import { Message } from '../../static/js/model/schema/schema.js' */
 
@@ -135,7 +136,7 @@ test('every caption and explanation of another implementation is true', () => {
     [...checker.failures].map(([claim, { example }]) => `${claim}\n${example}`),
     [],
   )
-  assert.ok(checker.statements > 5000, `only ${checker.statements} statements were checked`)
+  assertCoverage(checker.statements > 5000, `only ${checker.statements} statements were checked`)
 })
 
 test('tags and event lists omit unknown values and leave the inferred ones to the run’s notice', () => {
@@ -167,7 +168,7 @@ test('tags and event lists omit unknown values and leave the inferred ones to th
       }
     }
   }
-  assert.ok(marked.size >= 3, `only ${[...marked]} were inferred`)
+  assertCoverage(marked.size >= 3, `only ${[...marked]} were inferred`)
 })
 
 test('the notice names exactly the parts that are inferred somewhere in the run', () => {

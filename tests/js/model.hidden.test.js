@@ -13,6 +13,7 @@ import { selectWording, setHiddenConcepts } from '../../static/js/model/teaching
 import { MESSAGES, NOTES, VIOLATION_QUESTIONS, WARNING_TITLES } from '../../static/js/model/schema/schema.js'
 import { describeMessageContents } from '../../static/js/model/text/subject-text.js'
 import { playRuns, playScenario } from './journals.js'
+import { assertCoverage, sample } from './sample.js'
 
 /** @import { Event } from '../../static/js/model/journal/types.js' */
 
@@ -117,7 +118,7 @@ test('no event of the library’s scenarios mentions a hidden concept or loses i
   const checked = new Set()
   for (const group of ['lessons', 'examples', 'bugs', 'incidents', 'challenges']) {
     const directory = new URL(`../../scenarios/${group}/`, import.meta.url)
-    for (const file of readdirSync(directory).filter(name => name.endsWith('.yaml'))) {
+    for (const file of sample(readdirSync(directory).filter(name => name.endsWith('.yaml')))) {
       const runs = await playRuns(readFileSync(new URL(file, directory), 'utf8'))
       for (const [i, run] of runs.entries()) {
         const index = new EventIndex(run.journal)
@@ -131,5 +132,5 @@ test('no event of the library’s scenarios mentions a hidden concept or loses i
       }
     }
   }
-  assert.ok(checked.size > 500, `only ${checked.size} different events were checked`)
+  assertCoverage(checked.size > 500, `only ${checked.size} different events were checked`)
 })

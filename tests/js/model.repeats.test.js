@@ -5,6 +5,7 @@ import { changesState } from '../../static/js/model/history/changes.js'
 import { getRepeatIndex } from '../../static/js/model/history/repeats.js'
 import { LEADER } from '../../static/js/model/journal/types.js'
 import { randomJournals, playScenario } from './journals.js'
+import { assertCoverage } from './sample.js'
 
 const ELECTED = `
 title: Heartbeats
@@ -77,5 +78,5 @@ test('in random runs, changes are recognized, and a repeat changes at most the t
       before = after
     }
   }
-  assert.ok(repeatCount > 100, `only ${repeatCount} events were repeats`)
+  assertCoverage(repeatCount > 100, `only ${repeatCount} events were repeats`)
 })

@@ -7,6 +7,7 @@ import { judgeWhatIf } from '../../static/js/model/comparison/what-if-verdict.js
 import { Journal } from '../../static/js/model/journal/journal.js'
 import { LEADER } from '../../static/js/model/journal/types.js'
 import { streamParityRuns } from './journals.js'
+import { IS_SAMPLE } from './sample.js'
 
 /** @import { NodeState } from '../../static/js/model/journal/types.js' */
 /** @typedef {{original: Journal, changed: Journal, instead: {do: string, message: number, ms?: number}[], seed: number}} Case */
@@ -223,5 +224,5 @@ test('every sentence of a verdict is true of both journals, and every form of se
     }
   }
   assert.deepEqual(untrue, [])
-  assert.deepEqual([...unused], [])
+  if (!IS_SAMPLE) assert.deepEqual([...unused], [])
 })

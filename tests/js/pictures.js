@@ -14,7 +14,7 @@ import { estimateTextWidth } from '../../static/js/export/text-width.js'
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 /** @param {...string} args  The command-line arguments for raftplay. @returns {string} */
 export const runRaftplay = (...args) =>
-  execFileSync(binaryPath('raftplay'), args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 })
+  execFileSync(binaryPath('raftplay'), args, { cwd: root, encoding: 'utf8', stdio: 'pipe', maxBuffer: 1 << 28 })
 
 /** @param {string} scenario @param {number} [run] */
 export function loadScenarioRun(scenario, run = 1) {

@@ -7,6 +7,7 @@ import { listPendingMessages } from '../../static/js/model/messages/pending.js'
 import { CANDIDATE, FOLLOWER, HELD, LEADER } from '../../static/js/model/journal/types.js'
 import { CaptionThrottle } from '../../static/js/playground/caption-throttle.js'
 import { playScenario, randomJournals } from './journals.js'
+import { IS_SAMPLE } from './sample.js'
 
 /** @import { Journal } from '../../static/js/model/journal/journal.js' */
 /** @import { Event, NodeState, State } from '../../static/js/model/journal/types.js' */
@@ -191,6 +192,7 @@ testWithClock('a caption on screen is never false, whether the run plays or is p
   }
   t.diagnostic(`false captions in all ${count} frames: ${contradictions.size}`)
   assert.deepEqual([...contradictions.values()].slice(0, 10), [])
+  if (IS_SAMPLE) return
   assert.deepEqual(
     PICTURE_CLAIMS.map(([pattern]) => pattern).filter(pattern => !reached.has(pattern)),
     [],

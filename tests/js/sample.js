@@ -1,19 +1,20 @@
 // Lets random and exhaustive tests run a small, fixed sample. They run at their full size if RAFTPLAY_ALL_TESTS is set,
 // as it is by ./check -all. Package testenv does the same for the Go tests.
 
+import assert from 'node:assert/strict'
+
 export const IS_SAMPLE = !process.env.RAFTPLAY_ALL_TESTS
 
-/** The options of a slow test that has no useful sample. */
-export const SKIP_IF_SAMPLE = { skip: IS_SAMPLE && 'set RAFTPLAY_ALL_TESTS=1 to run this slow test' }
+/** The distance between the cases that run. It is prime, because settings often cycle with the seed. */
+export const STRIDE = IS_SAMPLE ? 11 : 1
 
-/** Returns the size at which a test runs. @template T @param {T} sample @param {T} full */
-export const testSize = (sample, full) => (IS_SAMPLE ? sample : full)
+/** Returns the cases to run, which always include the first. @template T @param {T[]} cases */
+export const sample = cases => cases.filter((_, i) => i % STRIDE === 0)
 
 /**
- * Returns `count` evenly spaced cases in a sample, and otherwise all of them.
- * @template T @param {number} count @param {T[]} cases
+ * Asserts that a test has reached enough cases, unless it ran only a sample.
+ * @param {unknown} isEnough @param {string} [message]
  */
-export function sampleCases(count, cases) {
-  if (!IS_SAMPLE || cases.length <= count) return cases
-  return Array.from({ length: count }, (_, i) => cases[Math.floor((i * cases.length) / count)])
+export function assertCoverage(isEnough, message) {
+  if (!IS_SAMPLE) assert.ok(isEnough, message)
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { afterEach, test } from 'node:test'
+import { test } from 'node:test'
 import { INVARIANTS } from '../../static/js/model/schema/schema-rules.js'
 import { GOALS } from '../../static/js/model/schema/schema-search.js'
 import { streamSearch } from '../../static/js/net/search.js'
@@ -15,9 +15,7 @@ import {
   getScenarioBugSearch,
 } from '../../static/js/search/search-text.js'
 import { makeCluster, makeLog } from './states.js'
-
-const originalFetch = globalThis.fetch
-afterEach(() => void (globalThis.fetch = originalFetch))
+import { stubFetch } from './stub-fetch.js'
 
 const progress = {
   depth: 8,
@@ -169,7 +167,7 @@ function stubResponse(...pieces) {
       stream.close()
     },
   })
-  globalThis.fetch = async () => new Response(body)
+  stubFetch(async () => new Response(body))
 }
 
 const { moves: budget, bounds } = getPresetBudgets('small')

@@ -5,11 +5,14 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftplay/tests/testenv"
 )
 
 // Without faults, the pages make progress, both pages of a session show the same events, and no
 // page reconnects.
 func TestPagesStayConnectedWithoutFaults(t *testing.T) {
+	testenv.SkipIfSample(t)
 	var out strings.Builder
 	a := newPageStats()
 	end, err := openPairs(t.Context(), target{base: startTestServer(t)}, a, 3)

@@ -23,6 +23,7 @@ import (
 	"raftplay/server/session"
 	"raftplay/server/storage/sqlite"
 	"raftplay/static"
+	"raftplay/tests/testenv"
 	"raftplay/web"
 	"raftplay/web/guard"
 	"raftplay/web/handout"
@@ -99,6 +100,7 @@ func TestSettingsComeFromComposeFile(t *testing.T) {
 
 // Operations that could not start on time are recorded with their full delay.
 func TestLatencyIsMeasuredFromScheduledTime(t *testing.T) {
+	testenv.SkipIfSample(t)
 	base := startTestServer(t)
 	group, err := newUserGroup(t.Context(), base, 1, time.Second, bystanderIP)
 	if err != nil {
@@ -186,6 +188,7 @@ func TestKillsAreReadFromTheServersMetrics(t *testing.T) {
 
 // Counting events without decoding them gives the same result as decoding them.
 func TestEventRangeMatchesDecodedFrames(t *testing.T) {
+	testenv.SkipIfSample(t)
 	client := newAPIClient(startTestServer(t), bystanderIP(0))
 	owner, err := openOwnPage(t.Context(), client)
 	if err == nil {

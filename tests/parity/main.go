@@ -33,23 +33,27 @@ func main() {
 	actions := flag.Int("actions", 120, "number of actions to attempt in each random run")
 	foreign := flag.Bool("foreign", false, "print only random runs of other implementations")
 	whatIfs := flag.Bool("what-ifs", false, "print only pairs of a random run and a what-if on it")
+	stride := flag.Uint64("stride", 1, "print only every `N`th scenario and random run")
 	flag.Parse()
 	out := bufio.NewWriter(os.Stdout)
 	defer out.Flush()
 	if *whatIfs {
-		for seed := range *runs {
+		for seed := uint64(0); seed < *runs; seed += *stride {
 			writeWhatIfs(out, seed)
 		}
 		return
 	}
 	if *foreign {
-		for seed := range *runs {
+		for seed := uint64(0); seed < *runs; seed += *stride {
 			run := playForeignRun(seed, *actions)
 			writeRun(out, run.Config(), run.Journal())
 		}
 		return
 	}
-	for _, name := range scenarios.List() {
+	for i, name := range scenarios.List() {
+		if uint64(i)%*stride != 0 {
+			continue
+		}
 		s, err := lang.Load(name)
 		if err != nil {
 			log.Fatal(err)
@@ -63,7 +67,7 @@ func main() {
 	for _, journal := range extraJournals {
 		writeRun(out, sim.Config{Clients: sim.Clients{Count: 1}}, journal())
 	}
-	for seed := range *runs {
+	for seed := uint64(0); seed < *runs; seed += *stride {
 		run, err := sim.NewRun(configForSeed(seed))
 		if err != nil {
 			log.Fatal(err)

@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"golang.org/x/tools/go/packages"
+
+	"raftplay/tests/testenv"
 )
 
 // importOrder lists the top-level folders from the lowest to the highest. A package may import only from its own
@@ -61,6 +63,7 @@ func folderRank(dir string) int {
 }
 
 func TestPackagesDoNotImportFromHigherFolders(t *testing.T) {
+	testenv.SkipIfSample(t)
 	loaded, err := loadPackages()
 	if err != nil {
 		t.Fatal(err)

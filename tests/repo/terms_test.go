@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"raftplay/tests/testenv"
 )
 
 // synonyms lists wording that users must not see, each with the term to use instead. The patterns
@@ -56,6 +58,7 @@ func visibleText(t *testing.T, path string) string {
 }
 
 func TestVisibleTextUsesOneTermForEachThing(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for _, root := range []string{"README.md", "cmd", "docs", "raft", "scenarios", "server", "static", "web"} {
 		err := filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
 			isExempt := strings.HasSuffix(path, "_test.go") || strings.Contains(path, "testdata")

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"golang.org/x/tools/go/packages"
+
+	"raftplay/tests/testenv"
 )
 
 // allowedUnused lists declarations that the program never calls directly, each with the reason that
@@ -78,6 +80,7 @@ func interfacesByMethod(loaded map[string]*packages.Package) map[string][]*types
 }
 
 func TestNoDeclarationIsUsedOnlyByTests(t *testing.T) {
+	testenv.SkipIfSample(t)
 	loaded, err := loadPackages()
 	if err != nil {
 		t.Fatal(err)

@@ -9,12 +9,14 @@ import (
 	"raftplay/server/storage"
 	"raftplay/server/storage/postgres"
 	"raftplay/server/storage/postgres/postgrestest"
+	"raftplay/tests/testenv"
 )
 
 var faultCount = flag.Int("faults", 8, "number of faults to inject, alternating between replica kills and PostgreSQL restarts")
 
 // These tests run three replicas that share a real PostgreSQL database.
 func TestOnPostgreSQL(t *testing.T) {
+	testenv.SkipIfSample(t)
 	database := postgrestest.Start(t)
 	t.Run("dashboard shows students on other replicas", func(t *testing.T) { testDashboardAcrossReplicas(t, database.CreateDatabase(t)) })
 	for _, trigger := range []string{"write", "read", "notification"} {

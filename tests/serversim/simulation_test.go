@@ -24,6 +24,7 @@ import (
 	"raftplay/server/storage"
 	"raftplay/server/storage/sqlite"
 	"raftplay/server/storage/storagetest"
+	"raftplay/tests/testenv"
 )
 
 var (
@@ -35,7 +36,7 @@ var (
 // Acknowledged changes must survive, every page must show the same events without gaps or
 // duplicates, and the history of requests must be linearizable.
 func TestHistoryIsLinearizableUnderRandomFaults(t *testing.T) {
-	for seed := *firstSeed; seed < *firstSeed+uint64(*schedules); seed++ {
+	for seed := *firstSeed; seed < *firstSeed+uint64(testenv.SampleSize(*schedules)); seed++ {
 		synctest.Test(t, func(t *testing.T) {
 			defer func() { // This must run inside the bubble, because a failure ends the outer test immediately.
 				if t.Failed() {

@@ -18,22 +18,24 @@ func runsAllTests() bool { return os.Getenv("RAFTPLAY_ALL_TESTS") != "" }
 // the race detector and to the 32-bit build.
 func IsSample() bool { return testing.Short() && !runsAllTests() }
 
-// Size returns sample if [IsSample] is true, and otherwise full.
-func Size[T any](sample, full T) T {
-	if IsSample() {
-		return sample
+// sampleRatio is the number of cases for each one that a sample includes.
+const sampleRatio = 10
+
+// SampleSize returns how many of count cases to run: a tenth, rounded up, if [IsSample] is true, and otherwise all.
+func SampleSize[T int | uint64](count T) T {
+	if !IsSample() {
+		return count
 	}
-	return full
+	return (count + sampleRatio - 1) / sampleRatio
 }
 
-// Sample returns count evenly spaced cases if [IsSample] is true, and otherwise all of them.
-func Sample[T any](count int, cases []T) []T {
-	if !IsSample() || len(cases) <= count {
+// Sample returns every tenth case, starting with the first, if [IsSample] is true, and otherwise all cases.
+func Sample[T any](cases []T) (sample []T) {
+	if !IsSample() {
 		return cases
 	}
-	sample := make([]T, count)
-	for i := range sample {
-		sample[i] = cases[i*len(cases)/count]
+	for i := 0; i < len(cases); i += sampleRatio {
+		sample = append(sample, cases[i])
 	}
 	return sample
 }

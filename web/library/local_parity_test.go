@@ -8,6 +8,7 @@ import (
 
 	"raftplay/raft/export"
 	"raftplay/scenarios"
+	"raftplay/tests/testenv"
 	"raftplay/web/webtest"
 )
 
@@ -87,7 +88,7 @@ func TestLocalCopyHasTheSameViewsAsTheBuiltInScenario(t *testing.T) {
 	names := slices.DeleteFunc(slices.Clone(scenarios.List()), func(name string) bool {
 		return scenarios.LessonPosition(name)+scenarios.ChallengePosition(name) == 0
 	})
-	if differences := compareLocalCopies(t, names, "", pathKeys); len(differences) > 0 {
+	if differences := compareLocalCopies(t, testenv.Sample(names), "", pathKeys); len(differences) > 0 {
 		t.Errorf("these views of a local copy differ: %q", differences)
 	}
 }
@@ -97,7 +98,7 @@ func TestAddingAChallengeRemovesNothingFromALesson(t *testing.T) {
 		"  allowed: {crash: 1}, stars: [1, 2, 3], successMessage: Done., solution: [crash: N-1]}\n"
 	// The run has failures if the lesson ends with N-1 down, and the suggested search gains the solution's crash.
 	added := slices.Concat(pathKeys, []string{"challenge", "difficulty", "followsLesson", "attempt", "failures", "search"})
-	if differences := compareLocalCopies(t, scenarios.Lessons(), challenge, added); len(differences) > 0 {
+	if differences := compareLocalCopies(t, testenv.Sample(scenarios.Lessons()), challenge, added); len(differences) > 0 {
 		t.Errorf("these views change when a challenge is added: %q", differences)
 	}
 }

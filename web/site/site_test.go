@@ -21,6 +21,7 @@ import (
 	"raftplay/scenarios/watch"
 	"raftplay/server/api"
 	"raftplay/static"
+	"raftplay/tests/testenv"
 	"raftplay/web/bundle"
 )
 
@@ -237,6 +238,7 @@ func TestLoadingHintsSuitTheDeployment(t *testing.T) {
 }
 
 func TestOutputDependsOnlyOnOptions(t *testing.T) {
+	testenv.SkipIfSample(t)
 	first, second := defaultSite(t), build(t, testOptions(t)) // The scenarios are in different directories.
 	if !maps.EqualFunc(first, second, bytes.Equal) {
 		t.Error("two builds differ")

@@ -9,6 +9,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/nodeproto"
+	"raftplay/tests/testenv"
 )
 
 // rejectingCovered returns followers that reject a prevLogIndex inside their snapshot, and leaders that repeat the request at once.
@@ -50,6 +51,7 @@ func isOmitted(result *Result, text string) bool {
 }
 
 func TestAStallLeavesTheBudgetToTheTargetedSchedules(t *testing.T) {
+	testenv.SkipIfSample(t)
 	result := mustCheck(t, Options{NewNode: rejectingCovered, Course: MIT, Steps: 25_000})
 	if !slices.ContainsFunc(result.Findings, func(f Finding) bool { return f.Cause == SnapshotIndexing && len(f.Steps) < 25 }) ||
 		isOmitted(result, "the budget ran out") || isOmitted(result, coveredEntries) || slices.Contains(result.Passed, coveredEntries) {
@@ -66,6 +68,7 @@ func TestASpentBudgetDoesNotHideAMissingCapability(t *testing.T) {
 }
 
 func TestAKnownStallIsCheap(t *testing.T) {
+	testenv.SkipIfSample(t)
 	s := newCalibrated(t, retrying(labNode(), true, false))
 	stall := func() (cost int) {
 		r, before := s.start(3, 1), s.result.Steps
@@ -99,6 +102,7 @@ func TestAnElectionAtBootIsNotPersistence(t *testing.T) {
 }
 
 func TestAStallIsNotBlamedOnMissingSnapshots(t *testing.T) {
+	testenv.SkipIfSample(t)
 	result := mustCheck(t, Options{Course: MIT, Steps: 1, NewNode: func() (nodeproto.Node, error) {
 		node, err := rewriting(labNode(), func(m *raft.Message, state *nodeproto.State) bool {
 			return m.Type != raft.AppendEntries || len(state.Log.Entries) > 0 || len(m.Entries)+int(m.PrevLogIndex) < calibrationCommands

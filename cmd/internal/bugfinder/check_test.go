@@ -17,6 +17,7 @@ import (
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/nodeproto"
 	"raftplay/raft/sim"
+	"raftplay/tests/testenv"
 )
 
 var long = flag.Bool("long", false, "check every core rule, and search correct implementations for longer")
@@ -156,6 +157,7 @@ func TestEachCoreRuleIsFoundAndNamed(t *testing.T) {
 }
 
 func TestCorrectImplementationsAreNotAccused(t *testing.T) {
+	testenv.SkipIfSample(t)
 	blind, misleading, tuned := labNode(), intercepted(func(_ int, _ *nodeproto.Request, reply *nodeproto.Reply) {
 		reply.Inferred = &nodeproto.State{Role: "leader", Term: new(uint64), VotedFor: new(int), Log: &nodeproto.Log{}}
 	}), labNode()
@@ -204,6 +206,7 @@ func TestStaleReadIsFound(t *testing.T) {
 }
 
 func TestMisbehaviorIsFound(t *testing.T) {
+	testenv.SkipIfSample(t)
 	installs := func(reply *nodeproto.Reply) bool { return len(reply.Applied) > 0 && reply.Applied[0].Snapshot != nil }
 	failOnInstall := func(kind nodeproto.FaultKind) func(int, *nodeproto.Request, *nodeproto.Reply) {
 		return func(_ int, _ *nodeproto.Request, reply *nodeproto.Reply) {
@@ -268,6 +271,7 @@ func TestSlowElectionIsOnlyAWarning(t *testing.T) {
 }
 
 func TestUnfinishedPartsAreSkipped(t *testing.T) {
+	testenv.SkipIfSample(t)
 	forgetful, unsnapshotted := labNode("persistsTerm", "persistsVote", "persistsLog"), labNode()
 	forgetful.Capabilities = []nodeproto.Capability{nodeproto.CanRestart, nodeproto.CanTick}
 	for want, newNode := range map[Features]func() (nodeproto.Node, error){
@@ -286,6 +290,7 @@ func TestUnfinishedPartsAreSkipped(t *testing.T) {
 }
 
 func TestForgottenTermIsNotMistakenForMissingPersistence(t *testing.T) {
+	testenv.SkipIfSample(t)
 	// Nodes that ignore the first leader make calibration end with another leader in a later term.
 	node := labNode("persistsTerm")
 	node.Intercept = func(_ int, _ *nodeproto.Request, reply *nodeproto.Reply) error {
@@ -366,6 +371,7 @@ func TestSavedFindingIsRetried(t *testing.T) {
 }
 
 func TestOneBugDoesNotHideAnother(t *testing.T) {
+	testenv.SkipIfSample(t)
 	result := mustCheck(t, Options{NewNode: externaltest.Factory(labNode("votesOncePerTerm", "keepsMatchingEntries")), Steps: quickSteps / 3})
 	if len(result.Findings) != 2 {
 		t.Error(describe(result))
@@ -373,6 +379,7 @@ func TestOneBugDoesNotHideAnother(t *testing.T) {
 }
 
 func TestHostFailureIsNotAFinding(t *testing.T) {
+	testenv.SkipIfSample(t)
 	node := labNode()
 	node.Intercept = func(id int, request *nodeproto.Request, _ *nodeproto.Reply) error {
 		if id == 5 && request.Op == nodeproto.Receive {

@@ -11,6 +11,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/nodeproto"
+	"raftplay/tests/testenv"
 )
 
 func TestBlockedCallsAndDelaysAreFoundAtTheirMethods(t *testing.T) {
@@ -64,6 +65,7 @@ func TestBlockedCallsAndDelaysAreFoundAtTheirMethods(t *testing.T) {
 }
 
 func TestOnlyNodesThatResetTheirTimersGetTheWarning(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for seed := range uint64(5) {
 		for _, d := range unusualDesigns {
 			if result := mustCheck(t, Options{NewNode: designed(withRules(d.on), d.design), Course: MIT, Steps: 1, Seed: seed}); len(result.Findings) > 0 {
@@ -104,6 +106,7 @@ func TestARaceIsLocatedWhereTheLockWasReleased(t *testing.T) {
 }
 
 func TestMainPartsThatCouldNotRunAreUnchecked(t *testing.T) {
+	testenv.SkipIfSample(t)
 	failsOn := func(op nodeproto.Op) externaltest.Options {
 		node := labNode()
 		node.Intercept = func(_ int, request *nodeproto.Request, _ *nodeproto.Reply) error {

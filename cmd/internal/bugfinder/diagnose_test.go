@@ -119,6 +119,7 @@ func withConvention(node externaltest.Options, name string) func() (nodeproto.No
 }
 
 func TestNoStepOfACorrectNodeIsBlamed(t *testing.T) {
+	testenv.SkipIfSample(t)
 	blind, tuned := labNode(), labNode()
 	blind.NoInferred, blind.NoViews = true, true
 	tuned.Rules.PreVote, tuned.Rules.Pipelining, tuned.Rules.FastBackup, tuned.Rules.MaxEntries = true, true, true, 2
@@ -154,6 +155,7 @@ func TestNoStepOfACorrectNodeIsBlamed(t *testing.T) {
 // TestBlamedStepRanTheFaultyCode diagnoses runs that have not been shrunk, which are full of irrelevant steps. A node that
 // hides part of its state leaves only the messages to go by, so there the blame has to be right once the run has been shrunk.
 func TestBlamedStepRanTheFaultyCode(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for name := range conventions {
 		rules := coreRules
 		if !*long {

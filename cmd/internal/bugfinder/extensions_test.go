@@ -11,6 +11,7 @@ import (
 	"raftplay/raft/external/etcd"
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/nodeproto"
+	"raftplay/tests/testenv"
 )
 
 // fullNode returns nodes that report all of their state. Each name turns a rule off, or on if it starts with "+".
@@ -166,6 +167,7 @@ func newUncheckedEtcd() (nodeproto.Node, error) {
 }
 
 func TestMistakesInMembershipTransfersAndReadsAreFoundAndNamed(t *testing.T) {
+	testenv.SkipIfSample(t)
 	lease := []string{"+leaseReads", "+leaderStickiness"}
 	for name, test := range map[string]struct {
 		newNode  func() (nodeproto.Node, error)
@@ -222,6 +224,7 @@ var correctDesigns = map[string]func() (nodeproto.Node, error){
 }
 
 func TestCorrectDesignsForMembershipTransfersAndReadsPass(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for name, newNode := range correctDesigns {
 		t.Run(name, func(t *testing.T) {
 			result := checkExtensions(t, newNode)
@@ -244,6 +247,7 @@ func TestCorrectDesignsForMembershipTransfersAndReadsPass(t *testing.T) {
 }
 
 func TestFatalErrorIsAViolationUnlessTheNodeWasRemoved(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for findings, fails := range []func(id int, c raft.Configuration) bool{
 		func(id int, c raft.Configuration) bool { return id <= 3 && !c.Members().Has(raft.NodeID(id)) },
 		func(id int, c raft.Configuration) bool { return id == 2 && c.Learners != 0 },
@@ -292,6 +296,7 @@ func neverAborts(onlyIfLagging bool) func() (nodeproto.Node, error) {
 }
 
 func TestTransferThatIsNeverAbortedIsBlamed(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for _, onlyIfLagging := range []bool{false, true} {
 		result := checkExtensions(t, neverAborts(onlyIfLagging))
 		f := onlyFinding(t, result)

@@ -8,6 +8,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/nodeproto"
+	"raftplay/tests/testenv"
 )
 
 // tally describes the granted votes or the acknowledgments that a node has received, when it decides whether they are enough.
@@ -82,6 +83,7 @@ func firstViolation(s *search, rule string) (Kind, int) {
 }
 
 func TestMiscountedMajoritiesAreFoundOnMoreThanThreeNodes(t *testing.T) {
+	testenv.SkipIfSample(t)
 	const votes, acks = raft.RequestVoteReply, raft.AppendEntriesReply
 	safety := []Kind{DivergentApply, LostCommit}
 	for _, test := range []struct {

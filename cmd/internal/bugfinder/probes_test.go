@@ -8,6 +8,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/nodeproto"
+	"raftplay/tests/testenv"
 )
 
 // probeOnly plays the schedules for the named rules and probes them, without any endings. It discards what the schedules find themselves.
@@ -47,6 +48,7 @@ func overestimating(misleads func(n *designedNode, request *nodeproto.Request, m
 }
 
 func TestProbesAttackWhatALeaderBelieves(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for _, test := range []struct {
 		name, rule string
 		node       externaltest.Options
@@ -92,6 +94,7 @@ func newProbingSearch(t *testing.T, newNode func() (nodeproto.Node, error)) *sea
 }
 
 func TestProbesReachTheirSituationsInUnusualDesigns(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for _, d := range unusualDesigns {
 		t.Run(d.name, func(t *testing.T) {
 			result := probeOnly(newProbingSearch(t, designed(withRules(d.on), d.design)), keepsVote)

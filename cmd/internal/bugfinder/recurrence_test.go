@@ -6,6 +6,7 @@ import (
 
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/nodeproto"
+	"raftplay/tests/testenv"
 )
 
 // recheck checks a node that does not compare logs when it votes. The node handles every input at the given position in source.
@@ -29,6 +30,7 @@ func recheck(t *testing.T, position, source string, saved ...Saved) *Result {
 }
 
 func TestAFindingIsStillFailingOnlyWithTheSavedCauseInTheSavedFunction(t *testing.T) {
+	testenv.SkipIfSample(t)
 	const (
 		position, elsewhere = "raft.go:1 (*Raft).RequestVote", "raft.go:9 (*Raft).handleVote"
 		bothFunctions       = "func (rf *Raft) RequestVote() {}\nfunc (rf *Raft) handleVote() {}"

@@ -6,6 +6,7 @@ import (
 
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/nodeproto"
+	"raftplay/tests/testenv"
 )
 
 func TestASavedFindingIsFixedOnlyIfItsScheduleStillTestsIt(t *testing.T) {
@@ -47,6 +48,7 @@ func TestASavedFindingIsFixedOnlyIfItsScheduleStillTestsIt(t *testing.T) {
 }
 
 func TestARequiredPartIsListedUnlessItWasChecked(t *testing.T) {
+	testenv.SkipIfSample(t)
 	limited := labNode()
 	limited.Capabilities = []nodeproto.Capability{nodeproto.CanTick}
 	for _, c := range []struct {

@@ -6,6 +6,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/nodeproto"
+	"raftplay/tests/testenv"
 )
 
 // newFloodingNode returns a node that applies nothing and, as the leader, answers every message by
@@ -27,6 +28,7 @@ func newFloodingNode() (nodeproto.Node, error) {
 }
 
 func TestAFloodShrinksToAShortRunAtLittleCost(t *testing.T) {
+	testenv.SkipIfSample(t)
 	s := &search{ctx: t.Context(), opts: Options{Name: "flood", NewNode: newFloodingNode}, canTick: true,
 		examined: map[string]bool{}, shrunk: map[Kind]int{}, result: Result{Features: Features{Elections: true, Replication: true}}}
 	var err error

@@ -6,6 +6,7 @@ import (
 
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/nodeproto"
+	"raftplay/tests/testenv"
 )
 
 // newCalibratedSearch returns a search that is ready for the targeted schedules.
@@ -30,6 +31,7 @@ func (s *search) playTargeted(t targetedSchedule, seed uint64) {
 }
 
 func TestUnusualDesignsReachEverySituation(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for _, d := range unusualDesigns {
 		t.Run(d.name, func(t *testing.T) {
 			s := newCalibratedSearch(t, designed(withRules(d.on), d.design))
@@ -50,6 +52,7 @@ func TestUnusualDesignsReachEverySituation(t *testing.T) {
 }
 
 func TestBugsAreFoundInUnusualDesigns(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for _, d := range unusualDesigns[1:] {
 		for rule, name := range map[string]string{"commitsOwnTermOnly": commitsOwnTerm, "voteComparesTerms": comparesLogs, "keepsMatchingEntries": toleratesDelays} {
 			t.Run(d.name+"/"+rule, func(t *testing.T) {
@@ -70,6 +73,7 @@ func TestBugsAreFoundInUnusualDesigns(t *testing.T) {
 }
 
 func TestMutantsAreFound(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for _, m := range mutants {
 		t.Run(m.name, func(t *testing.T) {
 			if !m.isQuick && !*long {

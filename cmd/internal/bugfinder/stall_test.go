@@ -105,6 +105,7 @@ func leaveBehind(r *run) {
 }
 
 func TestStallsAreShortViolationsWithACause(t *testing.T) {
+	testenv.SkipIfSample(t)
 	dropping := func(drop func(*nodeproto.Reply, nodeproto.Message) bool) func() (nodeproto.Node, error) {
 		return externaltest.Factory(intercepted(func(_ int, _ *nodeproto.Request, reply *nodeproto.Reply) {
 			reply.Messages = slices.DeleteFunc(reply.Messages, func(m nodeproto.Message) bool { return drop(reply, m) })
@@ -241,6 +242,7 @@ func TestBackingUpOncePerHeartbeatIsSlowButNotStuck(t *testing.T) {
 }
 
 func TestAStallMustRecurInOtherOrdersAndWithOtherSeeds(t *testing.T) {
+	testenv.SkipIfSample(t)
 	var stuckSeed uint32
 	for name, isStuck := range map[string]func(seed uint32, tick int64) bool{
 		"only with long ticks": func(_ uint32, tick int64) bool { return tick > roundMs/2 },
@@ -365,6 +367,7 @@ func TestAStepIsNotBlamedIfTheStateBeforeItIsUnknown(t *testing.T) {
 }
 
 func TestUnusualTimeoutsAreNotStalls(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for _, timeouts := range [][2]int64{{10, 2}, {150, 100}, {30_000, 1000}, {120_000, 30_000}} {
 		node := labNode()
 		node.ElectionMs, node.HeartbeatMs, node.Rules.PreVote = timeouts[0], timeouts[1], timeouts[0] == 30_000
@@ -376,6 +379,7 @@ func TestUnusualTimeoutsAreNotStalls(t *testing.T) {
 }
 
 func TestBrokenPartsAreNotMistakenForMissingOnes(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for name, test := range map[string]struct {
 		node   externaltest.Options
 		course Course

@@ -91,6 +91,7 @@ func TestReplyToARequestThatMayHaveTimedOutCanBeIgnored(t *testing.T) {
 }
 
 func TestMisleadingFieldDoesNotFailARequiredPart(t *testing.T) {
+	testenv.SkipIfSample(t)
 	result := mustCheck(t, Options{Steps: quickSteps, NewNode: externaltest.Factory(intercepted(func(_ int, _ *nodeproto.Request, reply *nodeproto.Reply) {
 		if reply.Inferred != nil && reply.Inferred.Log != nil { // The field named commitIndex holds the last index of the log.
 			reply.Inferred.CommitIndex = new(endOf(reply.Inferred.Log))
@@ -207,6 +208,7 @@ func TestBusyNodeIsNotSuspected(t *testing.T) {
 }
 
 func TestIgnoredTermKeepsItsRuleFromPassing(t *testing.T) {
+	testenv.SkipIfSample(t)
 	requests := []raft.MessageType{raft.AppendEntries, raft.InstallSnapshot}
 	for role, types := range map[string][]raft.MessageType{
 		"follower":  requests,
@@ -246,6 +248,7 @@ func forgetsVote(cause raft.MessageType) design {
 }
 
 func TestVisibleMistakesKeepTheirRulesFromPassing(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for name, test := range map[string]struct {
 		newNode func() (nodeproto.Node, error)
 		rule    string

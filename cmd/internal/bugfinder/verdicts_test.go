@@ -8,9 +8,11 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/external/externaltest"
 	"raftplay/raft/nodeproto"
+	"raftplay/tests/testenv"
 )
 
 func TestRuleDoesNotPassIfAFindingFromAnyPhaseMayInvolveIt(t *testing.T) {
+	testenv.SkipIfSample(t)
 	s := newCalibratedSearch(t, externaltest.Factory(labNode()))
 	s.runTargeted()
 	calibrated := s.result.Passed
@@ -71,6 +73,7 @@ func TestRuleIsNotCheckedIfItsSituationIsNotReached(t *testing.T) {
 
 // TestNoBrokenRulePasses states which rules each bug breaks without using the tables that the verdicts use.
 func TestNoBrokenRulePasses(t *testing.T) {
+	testenv.SkipIfSample(t)
 	broken := map[string][]string{
 		"votesOncePerTerm": {votesOnce}, "keepsVoteOnStepDown": {votesOnce},
 		"electionNeedsMajority": {countsVotes}, "countsCurrentVotesOnly": {countsVotes}, "countsVotersOnce": {countsVotes},

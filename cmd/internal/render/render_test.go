@@ -6,6 +6,7 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
+	"raftplay/tests/testenv"
 )
 
 func playScenario(t *testing.T, name string) View {
@@ -52,6 +53,7 @@ func TestSVGRespectsOptions(t *testing.T) {
 
 // The diagram marks the event that violates an invariant.
 func TestSVGMarksViolations(t *testing.T) {
+	testenv.SkipIfSample(t)
 	for name, invariant := range map[string]string{
 		"votesOncePerTerm": "Election Safety",
 		"persistsTerm":     "Terms Never Go Back",
@@ -64,6 +66,7 @@ func TestSVGMarksViolations(t *testing.T) {
 }
 
 func TestSVGRejectsInvalidOptionsAndLongRuns(t *testing.T) {
+	testenv.SkipIfSample(t)
 	v := playScenario(t, "first-election")
 	for _, c := range []struct {
 		section int

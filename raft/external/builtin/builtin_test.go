@@ -15,6 +15,7 @@ import (
 	"raftplay/raft/trace"
 	"raftplay/scenarios/lang"
 	"raftplay/tests/randomrun"
+	"raftplay/tests/testenv"
 )
 
 var (
@@ -29,7 +30,7 @@ func TestScenariosPassWithIdenticalJournals(t *testing.T) {
 	if len(files) == 0 {
 		t.Fatal("there are no scenarios in testdata")
 	}
-	for _, file := range files {
+	for _, file := range testenv.Sample(files) {
 		source, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -108,13 +109,13 @@ func TestWipeEmptiesTheDiskInRandomSchedules(t *testing.T) {
 
 func TestRandomSchedulesKeepInvariants(t *testing.T) {
 	sent := map[string]bool{}
-	for seed := *firstSeed; seed < *firstSeed+uint64(*schedules); seed++ {
+	for seed := *firstSeed; seed < *firstSeed+uint64(testenv.SampleSize(*schedules)); seed++ {
 		if err := playRandomSchedule(seed, sent); err != nil {
 			t.Fatalf("%v\nTo replay: go test ./raft/external/builtin -run RandomSchedules -schedules 1 -seed %d", err, seed)
 		}
 	}
 	for _, name := range []string{"MsgPreVote", "MsgApp", "MsgSnap", "MsgTimeoutNow", "configuration"} {
-		if !sent[name] && *schedules >= 40 {
+		if !sent[name] && testenv.SampleSize(*schedules) >= 40 {
 			t.Errorf("no schedule sent a %s", name)
 		}
 	}

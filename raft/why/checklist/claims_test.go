@@ -25,6 +25,7 @@ import (
 	"raftplay/raft/why/checklist"
 	"raftplay/raft/why/stall"
 	"raftplay/tests/randomrun"
+	"raftplay/tests/testenv"
 )
 
 var claimRuns = flag.Uint64("runs", 60, "the number of random runs whose checklists are checked")
@@ -656,7 +657,7 @@ func listQuestions(run *sim.Run, d func(int) int) []checklist.Question {
 
 func TestEverySentenceIsReachedAndTrueInRandomRuns(t *testing.T) {
 	audit := auditor{findSentences(t), map[string]int{}}
-	first, last := uint64(1), *claimRuns
+	first, last := uint64(1), testenv.SampleSize(*claimRuns)
 	if *seed != 0 {
 		first, last = *seed, *seed
 	}
@@ -691,7 +692,7 @@ func TestEverySentenceIsReachedAndTrueInRandomRuns(t *testing.T) {
 	audit.checkExamples(t)
 	unused := maps.Clone(claims)
 	for _, s := range audit.sentences {
-		if delete(unused, s.format); audit.reached[cmp.Or(opposites[s.format], s.format)] == 0 && *seed == 0 {
+		if delete(unused, s.format); audit.reached[cmp.Or(opposites[s.format], s.format)] == 0 && !testenv.IsSample() && *seed == 0 {
 			t.Errorf("no run reaches the sentence %q", s.format)
 		}
 	}
@@ -701,7 +702,7 @@ func TestEverySentenceIsReachedAndTrueInRandomRuns(t *testing.T) {
 }
 
 func TestEveryQuestionHasAnAnswerAfterEditsAndWithRulesOff(t *testing.T) {
-	for n := range *claimRuns {
+	for n := range testenv.SampleSize(*claimRuns) {
 		actions := randomrun.New(n, troubled.Verbs(1, sim.EditNode, sim.Wipe, sim.Override, sim.ForceConfiguration, sim.SetTimers))
 		config := sim.DefaultConfig()
 		config.Rules = raft.Profiles[int(n)%len(raft.Profiles)].Rules

@@ -18,6 +18,7 @@ import (
 	"raftplay/raft/why/checklist"
 	"raftplay/scenarios/lang"
 	"raftplay/tests/randomrun"
+	"raftplay/tests/testenv"
 )
 
 var seed = flag.Uint64("seed", 0, "replay only the random run with this seed")
@@ -162,7 +163,7 @@ var timeoutHint = regexp.MustCompile(`lick (N-\d) and choose Time out(?: to abor
 // In random runs, every hint can be carried out, and a node that a hint says to time out wins the
 // election. Whenever an idle cluster has no leader but could elect one, there is a hint.
 func TestHintsWorkInRandomRuns(t *testing.T) {
-	first, last := uint64(1), uint64(300)
+	first, last := uint64(1), testenv.SampleSize(uint64(300))
 	if *seed != 0 {
 		first, last = *seed, *seed
 	}
@@ -191,7 +192,7 @@ func TestHintsWorkInRandomRuns(t *testing.T) {
 			}
 		}
 	}
-	if *seed == 0 && elections < 1000 {
+	if *seed == 0 && elections < testenv.SampleSize(1000) {
 		t.Errorf("only %d hints suggested an election", elections)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/raft/why/checklist"
 	"raftplay/tests/randomrun"
+	"raftplay/tests/testenv"
 )
 
 var (
@@ -55,7 +56,7 @@ func checkReason(c checklist.Answer) error {
 var hostile = troubled.Verbs(1, sim.Wipe, sim.Transfer, sim.SetTimers)
 
 func TestEveryFailingConditionHasAReason(t *testing.T) {
-	first, last := uint64(1), *claimRuns
+	first, last := uint64(1), testenv.SampleSize(*claimRuns)
 	if *seed != 0 {
 		first, last = *seed, *seed
 	}

@@ -17,6 +17,7 @@ import (
 	"raftplay/raft/why/stall"
 	"raftplay/scenarios/lang"
 	"raftplay/tests/randomrun"
+	"raftplay/tests/testenv"
 )
 
 var stuckRuns = flag.Int("stuck-runs", 200, "the number of random stuck runs whose remedies are carried out")
@@ -378,7 +379,7 @@ func newFaultyRun(t *testing.T, seed uint64) (*sim.Run, checklist.Question) {
 
 func TestRemediesReachTheGoalInRandomStuckRuns(t *testing.T) {
 	stuck, unconfirmed, total, totalUnconfirmed := map[checklist.Topic]int{}, map[checklist.Topic]int{}, 0, 0
-	for n := max(*seed, 1); total < *stuckRuns && (*seed == 0 || n == *seed); n++ {
+	for n := max(*seed, 1); total < testenv.SampleSize(*stuckRuns) && (*seed == 0 || n == *seed); n++ {
 		run, q := newFaultyRun(t, n)
 		before := run.Cluster().Fingerprint()
 		answer, err := checklist.WhyNot(run, run.Journal().Len(), q, nil)
@@ -401,7 +402,7 @@ func TestRemediesReachTheGoalInRandomStuckRuns(t *testing.T) {
 		}
 	}
 	t.Logf("no remedy was found in %d of %d stuck runs: %v of %v", totalUnconfirmed, total, unconfirmed, stuck)
-	if *seed == 0 && totalUnconfirmed > total/10 {
+	if !testenv.IsSample() && *seed == 0 && totalUnconfirmed > total/10 {
 		t.Errorf("no remedy was found in %d of %d stuck runs", totalUnconfirmed, total)
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"raftplay/raft/why/violation"
 	"raftplay/scenarios/lang"
 	"raftplay/tests/randomrun"
+	"raftplay/tests/testenv"
 )
 
 var (
@@ -260,6 +261,7 @@ func (c tally) String() string {
 // The number of calls to yield measures the work, because the analysis calls it for every event or
 // state that it visits or replays.
 func TestWorkIsProportionalToTheRun(t *testing.T) {
+	testenv.SkipIfSample(t)
 	config := sim.DefaultConfig()
 	config.Timers.Running, config.Rules.VoteComparesLogs = true, false
 	run, err := sim.NewRun(config)
@@ -289,6 +291,7 @@ func TestWorkIsProportionalToTheRun(t *testing.T) {
 
 // Each harmless wipe takes a replay to clear, and later wipes are tried first.
 func TestCauseIsUnknownIfReplaysExceedTheirBudget(t *testing.T) {
+	testenv.SkipIfSample(t)
 	run, err := playFile(t, "testdata/repaired-wipe").Fork(58)
 	if err != nil {
 		t.Fatal(err)

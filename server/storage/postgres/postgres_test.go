@@ -7,6 +7,7 @@ import (
 	"raftplay/server/storage/postgres"
 	"raftplay/server/storage/postgres/postgrestest"
 	"raftplay/server/storage/storagetest"
+	"raftplay/tests/testenv"
 )
 
 // corruptionSQL maps each kind of corruption to a statement that causes it.
@@ -24,6 +25,7 @@ var corruptionSQL = map[storagetest.Corruption]string{
 // TestPostgres runs the conformance suite and the fault tests as subtests, so that they share one
 // PostgreSQL server.
 func TestPostgres(t *testing.T) {
+	testenv.SkipIfSample(t)
 	server := postgrestest.Start(t)
 	t.Run("conformance", func(t *testing.T) { testConformance(t, server) })
 	t.Run("open errors", func(t *testing.T) { testOpenErrors(t, server) })

@@ -226,6 +226,7 @@ func applied(t *testing.T, node nodeproto.Node, command string) string {
 }
 
 func TestInstrumentedCodeKeepsItsMeaningAndItsLines(t *testing.T) {
+	testenv.SkipIfSample(t)
 	node := startNode(t, labtest.Write(t, probeFiles(t)))
 	for command, want := range map[string]string{
 		"operands": "1 0.5 true true 2s 7",
@@ -329,6 +330,7 @@ func TestDetectAcceptsAnyEnclosingDirectory(t *testing.T) {
 }
 
 func TestCompileErrorsNameTheStudentsFileAndColumn(t *testing.T) {
+	testenv.SkipIfSample(t)
 	t.Setenv(CacheVariable, t.TempDir())
 	for _, c := range []struct{ code, want string }{
 		{"func f() { for { missing() } }", ":2:18: undefined: missing"},
@@ -354,6 +356,7 @@ func dependentFiles(t *testing.T, replacements ...string) map[string]string {
 }
 
 func TestAFailedDownloadIsNotACompileError(t *testing.T) {
+	testenv.SkipIfSample(t)
 	t.Setenv(CacheVariable, t.TempDir())
 	for _, goMod := range []string{"go 1.15\nrequire example.com/units v1.0.0", "go 1.22\nrequire example.com/units v1.0.0", "go 1.22"} {
 		files := dependentFiles(t)
@@ -388,6 +391,7 @@ func TestVendoredPackagesNeedNoDownload(t *testing.T) {
 }
 
 func TestUnsupportedSolutionsGetASpecificReason(t *testing.T) {
+	testenv.SkipIfSample(t)
 	two := probeFiles(t)
 	two["backup/raft.go"] = probe
 	for want, files := range map[string]map[string]string{
