@@ -1,7 +1,7 @@
 // Finds the Chrome or Chromium that the tests use. When run as a program, it prints the browser's path, or exits with
 // status 1 if there is none.
 
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -20,6 +20,7 @@ export function findChromium(...preferred) {
   if (!path)
     throw new Error('Chrome or Chromium was not found. Install one, or set CHROMIUM to the path of its program.')
   if (!existsSync(path)) throw new Error(`CHROMIUM is ${path}, which does not exist. Correct the variable or unset it.`)
+  if (statSync(path).isDirectory()) throw new Error(`${path} is a directory. Set CHROMIUM to the browser's program.`)
   return path
 }
 

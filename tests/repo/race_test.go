@@ -29,7 +29,7 @@ func isWebAssemblyFile(path string) bool {
 	return included
 }
 
-// ./check runs the race detector on a fixed list of packages. The list must include every tested
+// ./check -all runs the race detector on a fixed list of packages. The list must include every tested
 // package that starts a goroutine.
 func TestRaceDetectorCoversConcurrentPackages(t *testing.T) {
 	list := packagePath.FindAllString(strings.Join(racePackagesLine.FindAllString(readFile(t, "check"), -1), " "), -1)

@@ -13,7 +13,7 @@ import (
 )
 
 // allowedUnused lists declarations that the program never calls directly, each with the reason that
-// it exists. Only tests or unexported library interfaces use them. The deadcode linter in ./check
+// it exists. Only tests or unexported library interfaces use them. The deadcode linter in ./check -all
 // finds code that not even tests use.
 var allowedUnused = map[string]string{
 	"cmd/internal/bugfinder/process.Error.Unwrap": "errors.Is calls it",
