@@ -49,3 +49,15 @@ func TestOnlyTheServersOwnPagesCanRerunTheCheck(t *testing.T) {
 		t.Errorf("the status is %s, want one re-run", got)
 	}
 }
+
+func TestPrivateServerServesReportOnlyWithToken(t *testing.T) {
+	s := webtest.NewServer(t, nil)
+	s.Restart(func(c *webtest.Config) { c.Checker, c.Token = &countingChecker{}, "SECRET" })
+	for query, want := range map[string]int{"": http.StatusForbidden, "?token=SECRET": http.StatusOK} {
+		response := httptest.NewRecorder()
+		s.Router().ServeHTTP(response, httptest.NewRequest(http.MethodGet, "http://raft.example.org/api/report"+query, nil))
+		if response.Code != want {
+			t.Errorf("with the query %q: status %d, want %d", query, response.Code, want)
+		}
+	}
+}

@@ -267,6 +267,23 @@ func TestPausedNodeTimersExpireUnlessFrozen(t *testing.T) {
 	}
 }
 
+func TestFrozenClockPostponesEveryTimerOfLeader(t *testing.T) {
+	c := startCluster(t, func(c *Config) {
+		c.Timers = Timers{Running: true, ElectionMin: 200, ElectionMax: 300, Heartbeat: 50}
+		c.Nodes = 1
+	}, campaign)
+	heartbeat, election := c.heartbeatDue[1]-c.now, c.TimeUntilElectionTimeout(1)
+	mustApply(t, c, Action{Do: Pause, Node: 1, FreezeClock: true})
+	c.now += 500
+	mustApply(t, c, Action{Do: Resume, Node: 1})
+	if got := c.heartbeatDue[1] - c.now; got != heartbeat {
+		t.Errorf("the next heartbeat is due in %d ms, want %d", got, heartbeat)
+	}
+	if got := c.TimeUntilElectionTimeout(1); got != election {
+		t.Errorf("the election timer can expire in %d ms, want %d", got, election)
+	}
+}
+
 // Overriding one node's rules, timers and clock does not affect the other nodes.
 func TestOverridesAffectOnlyOneNode(t *testing.T) {
 	slow, election := int64(500), [2]int64{100, 100}

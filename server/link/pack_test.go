@@ -156,6 +156,22 @@ func TestEveryEnumValueHasACode(t *testing.T) {
 	}
 }
 
+func TestLinkKeepsOverrideOfEveryNode(t *testing.T) {
+	r := runWithAllFields()
+	for id := raft.NodeID(1); id <= raft.MaxNodes; id++ {
+		r.Config.Overrides[id.String()] = &sim.NodeSettings{HeartbeatInterval: new(int64(id))}
+	}
+	got, err := Unpack(mustPack(t, r))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range r.Config.Overrides {
+		if override := got.Config.Overrides[name]; !reflect.DeepEqual(override, want) {
+			t.Errorf("the override for %s is %+v, want %+v", name, override, want)
+		}
+	}
+}
+
 // Pack must reject an override that it cannot encode, because omitting it would produce a link to a
 // different run.
 func TestPackRejectsOverrideForUnknownNode(t *testing.T) {

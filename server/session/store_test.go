@@ -164,6 +164,24 @@ func errorContains(err error, text string) bool {
 	return err != nil && strings.Contains(err.Error(), text)
 }
 
+func TestOnlyEditKeyDeletesUnloadedSession(t *testing.T) {
+	h := newHub(nil)
+	defer closeHub(h)
+	s := startSession(t, h)
+	if err := s.runInEventLoop(func() { s.idleTimer.Reset(0) }); err != nil {
+		t.Fatal(err)
+	}
+	<-s.done
+	for _, key := range []string{"", s.ViewKey, s.Key[:len(s.Key)-1], startSession(t, h).Key} {
+		if err := h.Delete(s.ID, key); err == nil || api.CodeOf(err) != api.Forbidden {
+			t.Fatalf("deleting with the key %q: error = %v, want forbidden", key, err)
+		}
+	}
+	if err := h.Delete(s.ID, s.Key); err != nil {
+		t.Errorf("deleting with the edit key: %v", err)
+	}
+}
+
 // An idle session stays in the store whether or not it was changed. A session that its owner
 // deletes does not.
 func TestOnlyDeletedSessionsLeaveTheStore(t *testing.T) {

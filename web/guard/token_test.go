@@ -14,6 +14,11 @@ func TestPrivateServerAdmitsOnlyItsOwnPagesWithTheToken(t *testing.T) {
 	}{
 		{"/api/sessions?token=SECRET", "same-origin", http.StatusNoContent},
 		{"/api/sessions?token=SECRET", "cross-site", http.StatusForbidden},
+		{"/api/sessions?token=SECRET", "same-site", http.StatusForbidden}, // another port of the same host
+		{"/embed", "cross-site", http.StatusForbidden},
+		{"/api/sessions?token=SECRE", "", http.StatusForbidden},
+		{"/api/sessions?token=SECRETS", "", http.StatusForbidden},
+		{"/%61pi/sessions", "", http.StatusForbidden},
 		{"/api/sessions?token=WRONG", "", http.StatusForbidden},
 		{"/api/sessions", "", http.StatusForbidden},
 		{"/?token=SECRET", "none", http.StatusOK}, // the page that stores the token
