@@ -21,8 +21,8 @@ export default async function* reportFiles(events) {
   /** @type {FileResult|undefined} */
   let result
   for await (const { type, data } of events) {
-    // The runner reports its totals, and errors that occur after a test has ended, as diagnostics.
-    if (type === 'test:diagnostic' && !/^\w+ [\d.]+$/.test(data.message)) yield `${data.message}\n`
+    // An error that occurs after its test has ended is a diagnostic, like the totals and the figures that tests report.
+    if (type === 'test:diagnostic' && /^(Error|Warning):/.test(data.message)) yield `${data.message}\n`
     if (type !== 'test:pass' && type !== 'test:fail') continue
 
     const file = relative('.', data.file ?? '')
