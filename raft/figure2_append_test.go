@@ -162,3 +162,26 @@ func TestFigure2_AppendEntries_2_And_4_CompactedEntriesMatch(t *testing.T) {
 	expect(t, "last index", n.Log.LastIndex(), 5)
 	expect(t, "term of entry 4", n.Log.Entry(4).Term, 2)
 }
+
+// Rules 2 and 5 hold wherever a request starts and ends in the follower's log.
+func TestFigure2_AppendEntries_CommitsOnlyWhatTheRequestMatches(t *testing.T) {
+	log := []Term{2, 2, 2, 2}
+	for prev := Index(1); prev <= 5; prev++ {
+		for prevTerm := Term(1); prevTerm <= 3; prevTerm++ {
+			for count := range 3 {
+				n := follower(4, log...)
+				reply := mustReply(t, n, Message{Type: AppendEntries, From: 2, Term: 4, PrevLogIndex: prev, PrevLogTerm: prevTerm,
+					Entries: entries(slices.Repeat([]Term{prevTerm}, count)...), LeaderCommit: 9})
+				matches := int(prev) <= len(log) && log[prev-1] == prevTerm
+				var wantCommit Index
+				if matches {
+					wantCommit = prev + Index(count)
+				}
+				if reply.OK != matches || n.CommitIndex != wantCommit {
+					t.Errorf("%d entries after index %d of term %d: got success %t and commitIndex %d, want %t and %d",
+						count, prev, prevTerm, reply.OK, n.CommitIndex, matches, wantCommit)
+				}
+			}
+		}
+	}
+}

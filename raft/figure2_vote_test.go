@@ -64,3 +64,24 @@ func TestFigure2_RequestVote_Arguments(t *testing.T) {
 		expect(t, "lastLogTerm", m.LastLogTerm, 3)
 	}
 }
+
+// A forced election overrides leader stickiness, but no rule of Figure 2.
+func TestFigure2_RequestVote_AppliesToForcedElections(t *testing.T) {
+	voted := follower(3, 2)
+	voted.VotedFor = 3
+	for name, c := range map[string]struct {
+		voter *Node
+		want  bool
+	}{
+		"a follower that has not voted":      {follower(3, 2), true},
+		"a follower that has voted":          {voted, false},
+		"a follower in a later term":         {follower(4, 2), false},
+		"a follower with a longer log":       {follower(3, 2, 2), false},
+		"a follower with a later last entry": {follower(3, 3), false},
+		"a candidate":                        {candidate(3, 2), false},
+		"a leader":                           {leader(3, 2), false},
+	} {
+		reply := mustReply(t, c.voter, Message{Type: RequestVote, From: 2, Term: 3, LastLogIndex: 1, LastLogTerm: 2, Forced: true})
+		expect(t, "voteGranted of "+name, reply.OK, c.want)
+	}
+}
