@@ -8,8 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/go-chi/chi/v5"
 	"github.com/gorilla/websocket"
 
+	"raftplay/web/guard"
 	"raftplay/web/webtest"
 )
 
@@ -198,5 +200,35 @@ func TestEmbedMayBeFramed(t *testing.T) {
 	}
 	if file.Get(policy) != embed.Get(policy) || file.Get(resource) != embed.Get(resource) {
 		t.Error("/embed.html and /embed have different policies")
+	}
+}
+
+// The routes come from the router, so that a new one cannot be left unprotected.
+func TestEveryOperatorRouteRejectsOtherClients(t *testing.T) {
+	s := webtest.NewServer(t, nil)
+	routes := 0
+	err := chi.Walk(s.Router(), func(method, path string, _ http.Handler, _ ...func(http.Handler) http.Handler) error {
+		if !strings.HasPrefix(path, guard.OperatorPath) {
+			return nil
+		}
+		routes++
+		for name, c := range map[string]struct {
+			token   string
+			header  []string
+			allowed bool
+		}{
+			"the operator":             {webtest.OperatorToken, nil, true},
+			"a client without a token": {"", nil, false},
+			"a proxy":                  {webtest.OperatorToken, []string{"Via", "1.1 proxy"}, false},
+			"a web page":               {webtest.OperatorToken, []string{"Origin", s.HTTP.URL}, false},
+		} {
+			if status, _ := s.Request(method, path, c.token, nil, c.header...); (status != http.StatusForbidden) != c.allowed {
+				t.Errorf("%s %s from %s: status %d", method, path, name, status)
+			}
+		}
+		return nil
+	})
+	if err != nil || routes == 0 {
+		t.Fatalf("found %d routes, with the error %v", routes, err)
 	}
 }

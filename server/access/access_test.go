@@ -64,8 +64,12 @@ func TestReadExplainsEachFailure(t *testing.T) {
 }
 
 func TestKeyDeterminesPermission(t *testing.T) {
-	s := Session{Key: "k", ViewKey: "w"}
-	for key, want := range map[string]api.Permission{"k": api.MayAct, "w": api.MayWatch, "": "", "kk": ""} {
+	s := Session{Key: "EDIT", ViewKey: "VIEW"}
+	for key, want := range map[string]api.Permission{
+		"EDIT": api.MayAct, "VIEW": api.MayWatch, "": "",
+		"EDI": "", "DIT": "", "EDITS": "", "edit": "",
+		"VIE": "", "IEW": "", "VIEWS": "", "view": "",
+	} {
 		if got, err := s.Authorize(key); got != want || (err != nil) != (want == "") {
 			t.Errorf("key %q gives %q and error %v, want %q", key, got, err, want)
 		}

@@ -118,3 +118,17 @@ func TestLessonMustBelongToTheClientsClass(t *testing.T) {
 		}
 	}
 }
+
+// A move of the cursor is not stored, so it bypasses the checks of the journal and of the preview.
+func TestOnlyTheTeacherMovesTheCursor(t *testing.T) {
+	c := newOpenClass(t)
+	mustJoin(t, c, routerIP)
+	view := SetTeacherView{Session: "SESSION", ViewKey: "VIEW", Branch: 1}
+	mustExecute(t, c, teacherID, view)
+	view.At = new(3)
+	for id, want := range map[int]bool{teacherID: true, 1: false, previewID: false, guestID: false} {
+		if got := c.tryMoveCursor(id, view); got != want {
+			t.Errorf("member %d moved the cursor: got %t, want %t", id, got, want)
+		}
+	}
+}

@@ -95,6 +95,28 @@ func TestSchoolIDBelongsToOneRow(t *testing.T) {
 	}
 }
 
+func TestOnlyAnAdmittedStudentDecidesAnOpenRequest(t *testing.T) {
+	for name, c := range map[string]struct {
+		change  func(*Student, *deviceRequest)
+		allowed bool
+	}{
+		"open request":      {func(*Student, *deviceRequest) {}, true},
+		"waiting student":   {func(p *Student, _ *deviceRequest) { p.Waiting = true }, false},
+		"mismatched name":   {func(_ *Student, r *deviceRequest) { r.isMismatch = true }, false},
+		"rejected request":  {func(_ *Student, r *deviceRequest) { r.isRejected = true }, false},
+		"withdrawn request": {func(_ *Student, r *deviceRequest) { r.isWithdrawn = true }, false},
+	} {
+		tc, ada := newClassWithIDs(t)
+		laptop := tc.joinWithID("Laptop", "ab12")
+		c.change(tc.Student(ada), &tc.requests[0])
+		for _, r := range []Request{ApproveDevice{Device: laptop}, RejectDevice{Device: laptop}} {
+			if _, err := buildAuthorizedEntry(tc.State, ada, r); (err == nil) != c.allowed {
+				t.Errorf("%s: %T got the error %v", name, r, err)
+			}
+		}
+	}
+}
+
 func TestOnlyTheRowOrTheTeacherApprovesADevice(t *testing.T) {
 	tc, ada := newClassWithIDs(t)
 	ben := tc.joinWithID("Ben", "cd34")

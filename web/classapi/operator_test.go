@@ -102,7 +102,7 @@ func TestEveryClientNeedsSecretIfServerHasOne(t *testing.T) {
 	for _, from := range []origin{fromLoopback, fromLAN} {
 		for token, want := range map[string]int{
 			"": http.StatusForbidden, webtest.OperatorSecret[1:]: http.StatusForbidden, webtest.OperatorSecret + "x": http.StatusForbidden,
-			webtest.OperatorSecret: http.StatusCreated,
+			webtest.OperatorToken: http.StatusForbidden, webtest.OperatorSecret: http.StatusCreated,
 		} {
 			if got := statusFrom(s, from, http.MethodPost, "/api/classes", token); got != want {
 				t.Errorf("%q from %s: status %d, want %d", token, from.peer, got, want)

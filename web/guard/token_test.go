@@ -21,6 +21,10 @@ func TestPrivateServerAdmitsOnlyItsOwnPagesWithTheToken(t *testing.T) {
 		{"/%61pi/sessions", "", http.StatusForbidden},
 		{"/api/sessions?token=WRONG", "", http.StatusForbidden},
 		{"/api/sessions", "", http.StatusForbidden},
+		{"/api/qr.svg", "same-origin", http.StatusNoContent}, // the only API route that needs no token
+		{"/api/qr.svg", "cross-site", http.StatusForbidden},
+		{"/api/qr.svg/more", "", http.StatusForbidden},
+		{"/api/sessions/qr.svg", "", http.StatusForbidden},
 		{"/?token=SECRET", "none", http.StatusOK}, // the page that stores the token
 		{"/?token=WRONG", "none", http.StatusNoContent},
 	} {

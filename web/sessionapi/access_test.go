@@ -38,6 +38,18 @@ func TestOnlyTheKeysOfASessionAuthorize(t *testing.T) {
 	}
 }
 
+// A class that cannot be loaded right now may have removed the client.
+func TestUnavailableClassAdmitsNobody(t *testing.T) {
+	a := newAccessAPI(t)
+	a.Classes.Close()
+	sess := access.Session{Key: "EDIT", ViewKey: "VIEW", Class: "KQMRWF"}
+	for _, key := range []string{sess.Key, sess.ViewKey} {
+		if _, err := a.authorize(t.Context(), sess, key); api.CodeOf(err) != api.LimitReached {
+			t.Errorf("the key %q: got the error %v, want the code %s", key, err, api.LimitReached)
+		}
+	}
+}
+
 // Another class could not close the connection when it removes the member, so its keys play no part.
 func TestConnectionIgnoresTheKeyOfAnotherClass(t *testing.T) {
 	sess := access.Session{Key: "EDIT", ViewKey: "VIEW"}
