@@ -1,0 +1,125 @@
+// Says why a run loses a command, an election or a leader. Each function returns undefined if the journal does not show why.
+
+import { findElection } from '../history/election-history.js'
+import { commandOf } from '../journal/entries.js'
+import { changedValue } from '../journal/state.js'
+import { LEADER } from '../journal/types.js'
+import { formatClock } from '../text/format.js'
+import { nodeName } from '../text/names.js'
+import { explainDefeat, explainMissingCommit } from './quorum-reasons.js'
+
+/** @import { ClientRequest } from '../history/requests.js' */
+/** @import { Event } from '../journal/types.js' */
+/** @import { Message } from '../schema/schema.js' */
+/** @import { Comparison, Difference } from './differences.js' */
+/** @import { Leadership, RunSummary } from './run-summary.js' */
+/** @import { Sentence } from './verdict.js' */
+
+/** Reports whether a message is a heartbeat, or carries entries or a snapshot. @param {Message} message */
+export const isFromLeader = ({ y }) => y === 'ae' || y === 'is'
+
+/** Reports whether a node asks for votes or pre-votes in an event. @param {Event} e */
+export const requestsVotes = e => e.k !== 'duplicate' && Boolean(e.new?.some(({ y }) => y === 'rv' || y === 'pv'))
+
+/** Returns the last event before `seq` in which a node hears from a leader, or 0. @param {RunSummary} run @param {number} seq @param {number} id @param {{node: number, term: number}} leader */
+export function findLastContact(run, seq, id, { node, term }) {
+  const contact = run.journal.events(0, seq - 1).findLast(e => {
+    const message = e.at === id && run.handledIn(e)
+    if (!message || !isFromLeader(message)) return false
+    return message.f === node && message.t === term
+  })
+  return contact?.n ?? 0
+}
+
+/**
+ * Says for how long a candidate had not heard from a leader when its election timer first expired.
+ * @param {RunSummary} run @param {Leadership} leader @param {{candidate: number, started: number}} election
+ * @returns {Sentence|undefined}
+ */
+function explainTimeout(run, leader, { candidate, started }) {
+  if (candidate === leader.node) return undefined
+  const contact = findLastContact(run, started, candidate, leader)
+  const timeout = run.journal.events(contact || leader.won, started).find(e => e.at === candidate && requestsVotes(e))
+  // The user or a leadership transfer can also start an election.
+  if (!timeout?.v || timeout.k === 'handle' || !run.isTimed(timeout.n)) return undefined
+  const [name, leaderName] = [candidate, leader.node].map(nodeName)
+  if (!contact) return { text: `${name} had not heard that ${leaderName} won, and started an election.` }
+  const silence = formatClock(run.timeOf(timeout.n) - run.timeOf(contact))
+  return { text: `${name} heard nothing from ${leaderName} for ${silence}, and started an election.` }
+}
+
+/** @param {RunSummary} run @param {Leadership} leader @returns {Sentence|undefined} */
+function explainStepDown(run, leader) {
+  const e = run.journal.event(leader.ended)
+  const name = nodeName(leader.node)
+  if (e.why?.some(([note]) => note.endsWith('quorum-lost'))) return { text: `${name} no longer hears from a majority.` }
+  const [term, message] = [changedValue(e, 'term'), run.handledIn(e)]
+  if (!term || !message) return undefined
+  const election =
+    findElection(run.journal, e.n, { term, candidate: message.f }) ?? findElection(run.journal, e.n, { term })
+  const timeout = election && explainTimeout(run, leader, election)
+  return timeout ?? { text: `${name} learns of the higher term ${term} from ${nodeName(message.f)}.` }
+}
+
+/** Returns the first voter that rejects a candidate because of its log (§5.4.1), or 0. @param {RunSummary} run @param {Leadership} candidate */
+export function findLogRejection(run, { node, term }) {
+  const rejection = run.journal.events().find(e => {
+    const message = e.why?.some(([note]) => note.endsWith('vote-log-behind')) && run.handledIn(e)
+    return message && message.f === node && message.t === term
+  })
+  return rejection?.at ?? 0
+}
+
+/** @param {RunSummary} run @param {RunSummary} other  The run in which the candidate wins. @param {Leadership} candidate @param {number} from @returns {Sentence|undefined} */
+function explainLostElection(run, other, candidate, from) {
+  const { node, term } = candidate
+  const voter = findLogRejection(run, candidate)
+  if (voter && !findLogRejection(other, candidate))
+    return { text: `${nodeName(voter)} refuses to vote for ${nodeName(node)}, whose log is behind.` }
+  const defeat =
+    explainDefeat(run, { node, term, noun: 'vote' }, from) ?? explainDefeat(run, { node, term, noun: 'pre-vote' }, from)
+  if (defeat) return defeat
+  const { journal } = run
+  const rival = findElection(journal, journal.length, { term })
+  if (!rival || findElection(journal, journal.length, { term, candidate: node })) return undefined
+  return { text: `${nodeName(rival.candidate)} starts the election for term ${term} before ${nodeName(node)} can.` }
+}
+
+/** @param {RunSummary} run @param {ClientRequest} request @returns {Sentence|undefined} */
+function explainFailedRequest(run, request) {
+  const { journal } = run
+  const { serial, sent, node } = request
+  const attempt = journal.message(journal.event(sent[sent.length - 1]).m ?? 0)
+  if (attempt.outcome === 'drop' && sent.length === 1)
+    return { text: 'No node ever sees the request, and Raft leaves it to the client to retry.' }
+  const responses = journal
+    .events(attempt.created)
+    .flatMap(e => e.new?.filter(({ y, s }) => y === 'ca' && s === serial) ?? [])
+  const result = responses.find(({ st }) => st === 'result')
+  if (result) {
+    const isDropped = journal.message(result.id).outcome === 'drop'
+    return isDropped ? { text: 'To the client, a lost response looks the same as a lost request.' } : undefined
+  }
+  if (run.hidesState) return undefined
+  const proposal = run.proposals.get(serial)
+  if (proposal) return explainMissingCommit(run, proposal)
+  const isRefused = attempt.outcome === 'handle' && responses.length > 0
+  if (!isRefused || run.nodeAt(attempt.ended, node).role === LEADER) return undefined
+  return { text: `${nodeName(node)} is not the leader when the request arrives.` }
+}
+
+/** Explains a command that a client's retry puts in the log twice. @param {RunSummary} run @param {ClientRequest} request @returns {Sentence|undefined} */
+export function explainRepeatedCommand(run, { serial, sent, command }) {
+  const commits = run.commitsByRequest.get(serial)?.filter(({ entry }) => commandOf(entry))
+  if (run.hidesState || sent.length < 2 || commits?.length !== 2) return undefined
+  return { text: `The client retries, so “${command}” is in the log twice.` }
+}
+
+/** Returns the cause of a difference in the run that fares worse. @param {Comparison} comparison @param {Difference} difference @returns {Sentence|undefined} */
+export function explainDifference({ summaries, from }, { kind, side, request, leadership }) {
+  const run = summaries[side]
+  if (request) return kind === 'result' ? explainRepeatedCommand(run, request) : explainFailedRequest(run, request)
+  if (!leadership) return undefined
+  if (kind === 'stepDown') return explainStepDown(run, leadership)
+  return explainLostElection(run, summaries[1 - side], leadership, from)
+}

@@ -1,0 +1,321 @@
+/**
+ * Says why a dropped message does no harm, and finds the message that makes up for it. Each function returns undefined
+ * if its reason does not apply, or if the journals do not show it.
+ *
+ * @typedef {{label: string, messages: number[]}} NextDrop  A further what-if, on messages of the changed run.
+ * @typedef {{sentences: Sentence[], next?: NextDrop}} Reason  The most important sentence comes first.
+ */
+import { applyEvent, changedValue, cloneState, linkStatus } from '../journal/state.js'
+import { isClient } from '../journal/types.js'
+import { listBroadcast, startsStep } from '../messages/broadcasts.js'
+import { hasEntry } from '../quorum/majorities.js'
+import { formatClock, isReply, messageDisplayName, messageFamily } from '../text/format.js'
+import { nodeName } from '../text/names.js'
+import { nameInSentence } from '../text/subject-text.js'
+import { explainRepeatedCommand, findLastContact, isFromLeader, requestsVotes } from './difference-causes.js'
+import { explainCommit, explainDefeat, explainMissingCommit, explainWin } from './quorum-reasons.js'
+import { findRefusal, hasNote } from './reactions.js'
+import { findCampaign, findCarriedEntry } from './survivors.js'
+
+/** @import { Message } from '../schema/schema.js' */
+/** @import { RunSummary } from './run-summary.js' */
+/** @import { Sentence, WhatIf } from './verdict.js' */
+
+/** @param {string} text @param {number} [seq] @param {NextDrop} [next] @returns {Reason} */
+const toReason = (text, seq, next) => ({ sentences: [{ text, seq }], next })
+
+/** Offers to drop the message that an event handles. @param {WhatIf} whatIf @param {number} seq @param {string} name @returns {NextDrop|undefined} */
+function offerDrop({ changed: { journal } }, seq, name) {
+  return startsStep(journal, seq) ? { label: `Drop ${name} too`, messages: [journal.event(seq).m ?? 0] } : undefined
+}
+
+/** Returns a phrase such as "50 ms later", measured from when the dropped message would have arrived. @param {WhatIf} whatIf @param {number} seq */
+function describeWait({ original, changed, message }, seq) {
+  const { ended } = original.journal.message(message.id)
+  const ms = ended && changed.isTimed(seq) ? changed.timeOf(seq) - original.timeOf(ended) : 0
+  return ms > 0 ? `${formatClock(ms)} later` : 'later'
+}
+
+/** @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByDuplicate(whatIf) {
+  const { changed, message, messages } = whatIf
+  const twin = changed.findArrival(0, message.o, ({ id, of = id }) => of === (message.of ?? message.id))
+  if (!twin || messages.length > 1) return undefined
+  const text = `The message was duplicated, and the other copy reaches ${nameInSentence(message.o)}.`
+  return toReason(text, twin.seq, offerDrop(whatIf, twin.seq, 'the other copy'))
+}
+
+/** @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByVotes(whatIf) {
+  const { changed, summaries, from } = whatIf
+  const campaign = findCampaign(whatIf)
+  const win = campaign && explainWin(changed, campaign, from)
+  if (!campaign || !win) return undefined
+  const isNamedAsSurvivor = summaries.every(run => run.findLeadership(campaign))
+  const text = `${isNamedAsSurvivor ? 'It' : nodeName(campaign.node)} ${win.need}`
+  return toReason(text, win.seq, offerDrop(whatIf, win.seq, `${nodeName(win.voter)}’s ${campaign.noun}`))
+}
+
+/** @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByRefusal({ original, message, messages }) {
+  const refusals = messages.map(id => {
+    const { ended } = original.journal.message(id)
+    return ended ? findRefusal(original, ended) : undefined
+  })
+  const [first] = refusals
+  if (!first || !refusals.every(Boolean)) return undefined
+  const verb = first.isRejected ? 'rejected' : 'ignored'
+  return toReason(`${nodeName(message.o)} would have ${verb} the message anyway, because ${first.reason}.`)
+}
+
+/** Explains a rejection that would have told its receiver of a higher term. @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByOtherMessenger(whatIf) {
+  const { changed, message, from } = whatIf
+  const { o: receiver, t: term = 0 } = message
+  if (changed.hidesState || !isReply(message) || message.ok) return undefined
+  if (isClient(receiver) || changed.nodeAt(from, receiver).term >= term) return undefined
+  const news = changed.findArrival(from, receiver, (other, e) => other.t === term && changedValue(e, 'term') === term)
+  if (!news) return undefined
+  const text = `Other messages carry the term too, so ${nodeName(receiver)} learns of term ${term} from ${nodeName(news.message.f)}.`
+  return toReason(text, news.seq)
+}
+
+/** @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByDefeat(whatIf) {
+  const { original, changed, message, from } = whatIf
+  const campaign = findCampaign(whatIf)
+  if (!campaign || changed.hidesState) return undefined
+  if (isReply(message) && !message.ok)
+    return toReason(
+      `This reply is a rejection, and only granted ${campaign.noun}s count toward ${nodeName(campaign.node)}’s majority.`,
+    )
+  const defeat = explainDefeat(original, campaign, from)
+  if (defeat) return toReason(`Even without this change, ${defeat.text}`)
+  const setback = explainDefeat(changed, campaign, from)
+  if (!setback) return undefined
+  return toReason(changed.findLeadership(campaign) ? `At first, ${setback.text}` : setback.text)
+}
+
+/** Explains an entry that commits without the dropped messages or a retry. @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByCopies(whatIf) {
+  const { changed, message, messages, from } = whatIf
+  const { journal } = changed
+  const entry = findCarriedEntry(whatIf)
+  const commit = entry && explainCommit(changed, entry, from)
+  if (!commit) return undefined
+  const { text, seq, reply } = commit
+  if (!isReply(message) && seq < journal.message(message.id).created) return undefined
+  const followers = isReply(message) ? [message.f] : messages.map(id => journal.message(id).message.o)
+  const request = changed.handledIn(journal.event(journal.message(reply.id).created))
+  const answersRetry = request && journal.message(request.id).created > from
+  if (!answersRetry && !followers.includes(reply.f))
+    return toReason(text, seq, offerDrop(whatIf, seq, `${nodeName(reply.f)}’s reply`))
+  if (!answersRetry || !isReply(message)) return undefined
+  // There is nothing to drop next, because a leader asks for as long as it leads.
+  return toReason(
+    `${nodeName(reply.o)} has no majority at first, but a leader keeps asking, and ${nodeName(reply.f)}’s next reply completes one.`,
+    seq,
+  )
+}
+
+/** Says how a follower gets the entries or the snapshot that it has missed. @param {WhatIf} whatIf @returns {Sentence|undefined} */
+function describeCatchUp(whatIf) {
+  const { changed, message, from } = whatIf
+  const [leader, follower] = [message.f, message.o].map(nodeName)
+  if (message.y === 'is') {
+    const retry = changed.findArrival(from, message.o, ({ y, f }) => y === 'is' && f === message.f)
+    return (
+      retry && {
+        text: `${leader} sends a snapshot again, and ${follower} gets it ${describeWait(whatIf, retry.seq)}.`,
+        seq: retry.seq,
+      }
+    )
+  }
+  const entry = findCarriedEntry(whatIf)
+  if (!entry) return undefined
+  const { index, term } = entry
+  /** @param {number} seq */
+  const isStored = seq => {
+    const node = changed.nodeAt(seq, message.o)
+    return index <= node.log.snapshotIndex ? Boolean(changed.findCommit(index, term)) : hasEntry(node, index, term)
+  }
+  if (isStored(from)) return { text: `${follower} already has entry ${index} from an earlier message.` }
+  const retry = changed.findArrival(from, message.o, ({ y }, e) => (e.log || y === 'is') && isStored(e.n))
+  if (!retry) return undefined
+  const { seq, message: carrier } = retry
+  const wait = describeWait(whatIf, seq)
+  if (carrier.f !== message.f)
+    return { text: `${follower} gets entry ${index} ${wait}, from the new leader ${nodeName(carrier.f)}.`, seq }
+  return { text: `${leader} sends entry ${index} again, and ${follower} gets it ${wait}.`, seq }
+}
+
+/** Offers to drop the leader's next message, or its next broadcast. @param {WhatIf} whatIf @param {{seq: number, message: Message}} contact */
+function offerNextContact(whatIf, { seq, message }) {
+  if (whatIf.messages.length === 1) return offerDrop(whatIf, seq, `the next ${messageDisplayName(message)}`)
+  const { journal } = whatIf.changed
+  const messages = listBroadcast(journal, message.id).filter(id => {
+    const { outcome, ended } = journal.message(id)
+    return outcome === 'handle' && startsStep(journal, ended)
+  })
+  return messages.length > 0 ? { label: 'Drop the next round too', messages } : undefined
+}
+
+/** Says why a follower that misses a message from its leader does not depose that leader. @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByNextContact(whatIf) {
+  const { changed, message, from } = whatIf
+  const { f: node, o: id, t: term = 0 } = message
+  const contact = changed.findArrival(from, id, other => isFromLeader(other) && other.f === node && other.t === term)
+  if (!contact || !changed.isTimed(contact.seq)) return undefined
+  const { seq } = contact
+  const [leader, follower] = [node, id].map(nodeName)
+  const before = changed.nodeAt(seq - 1, id)
+  const meanwhile = changed.journal.events(from, seq).filter(e => e.at === id)
+  if (meanwhile.some(e => e.k === 'crash') || before.term > term) return undefined
+  if (meanwhile.some(requestsVotes)) {
+    if (meanwhile.some(e => e.new?.some(({ y }) => y === 'rv'))) return undefined
+    return toReason(
+      `${follower} times out, but it wins no pre-vote, so it cannot raise the term and depose ${leader}.`,
+      seq,
+    )
+  }
+  const now = changed.timeOf(seq)
+  const previous = findLastContact(changed, seq, id, { node, term })
+  const silence = previous ? ` after ${formatClock(now - changed.timeOf(previous))} of silence,` : ''
+  // Another implementation does not report its election timer.
+  const margin = !before.foreign && before.electionDue > now ? ` ${formatClock(before.electionDue - now)}` : ''
+  return toReason(
+    `${follower} hears from ${leader}${silence}${margin} before it would start an election.`,
+    seq,
+    offerNextContact(whatIf, contact),
+  )
+}
+
+/** @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainLeaderMessage(whatIf) {
+  if (!isFromLeader(whatIf.message)) return undefined
+  const [copies, catchUp, contact] = [explainByCopies(whatIf), describeCatchUp(whatIf), explainByNextContact(whatIf)]
+  const sentences = [...(copies?.sentences ?? []), ...(catchUp ? [catchUp] : []), ...(contact?.sentences ?? [])]
+  if (sentences.length === 0) return undefined
+  return { sentences, next: contact?.next ?? copies?.next }
+}
+
+/** Explains a reply that would have confirmed the leadership for a read (§6.4 of the dissertation). @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByConfirmation({ original, changed, message, from }) {
+  if (message.y !== 'aer' || !hasNote(original.journal.event(from), 'read-confirmed')) return undefined
+  const reply = changed.findArrival(from, message.o, (_, e) => hasNote(e, 'read-confirmed'))
+  if (!reply) return undefined
+  const text = `Any majority can confirm that ${nodeName(message.o)} may serve the read, and a reply from ${nodeName(reply.message.f)} completes one.`
+  return toReason(text, reply.seq)
+}
+
+/** Explains an acknowledgment of what the leader already knows. @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByOldNews({ original, changed, message, from }) {
+  if (!hasNote(original.journal.event(from), 'already-matched') || !message.mi) return undefined
+  const { journal } = changed
+  const [follower, leader] = [message.f, message.o].map(nodeName)
+  const knowledge = `${leader} already knows that ${follower} has entry ${message.mi}`
+  const cause = journal.event(journal.message(message.id).created)
+  const resetsTimer =
+    hasNote(cause, 'heartbeat-received') && changed.isTimed(from) && changedValue(cause, 'electionDue')
+  if (!resetsTimer) return toReason(`${knowledge}, so it does not need this reply.`)
+  return toReason(`The heartbeat has done its job by resetting ${follower}’s election timer, and ${knowledge}.`)
+}
+
+/** @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainClientMessage({ original, changed, message, from }) {
+  if (message.y !== 'cq' && message.y !== 'ca') return undefined
+  const request = changed.requests.find(({ serial }) => serial === message.s)
+  const retry = request?.sent.find(seq => seq > from)
+  if (request && retry)
+    return toReason(explainRepeatedCommand(changed, request)?.text ?? 'The client sends the request again.', retry)
+  if (message.y === 'ca')
+    return message.st === 'result'
+      ? undefined
+      : toReason('This response carries no result, so the client would have to ask again anyway.')
+  const proposal = original.proposals.get(message.s ?? 0)
+  const shortfall = proposal && explainMissingCommit(original, proposal)
+  return shortfall && toReason(`Even without this change, ${shortfall.text}`)
+}
+
+/** Explains any message that its sender repeats. It needs no node's state. @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByRepetition(whatIf) {
+  const { changed, message, from } = whatIf
+  if (isClient(message.f) || isClient(message.o) || message.y === 'om') return undefined
+  const repeat = changed.findArrival(
+    from,
+    message.o,
+    ({ y, f, t }) => y === message.y && f === message.f && t === message.t,
+  )
+  if (!repeat) return undefined
+  const [sender, receiver] = [message.f, message.o].map(nodeName)
+  const wait = describeWait(whatIf, repeat.seq)
+  if (isReply(message))
+    return toReason(`${receiver} keeps asking, and ${sender}’s next reply arrives ${wait}.`, repeat.seq)
+  return toReason(`${sender}’s next ${messageDisplayName(repeat.message)} reaches ${receiver} ${wait}.`, repeat.seq)
+}
+
+/** Explains one of the last messages between a leader and a follower that a fault separates. @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainBySeparation({ summaries, changed, message, from }) {
+  if (messageFamily(message) !== 'append' || !changed.isTimed(from)) return undefined
+  const [leader, follower] = isReply(message) ? [message.o, message.f] : [message.f, message.o]
+  const [old, current] = summaries.map(run => findSeparation(run, from, leader, follower))
+  if (!current || old !== current) return undefined
+  return toReason(`${nodeName(follower)} stops following ${nodeName(leader)} in both runs, because ${current}.`)
+}
+
+/** Returns a clause for what first separates two nodes from an event on, or ''. @param {RunSummary} run @param {number} from @param {number} leader @param {number} follower */
+function findSeparation(run, from, leader, follower) {
+  const state = cloneState(run.journal.at(from - 1))
+  const { term } = state.nodes[leader]
+  const ids = [leader, follower]
+  for (const e of run.journal.events(from - 1)) {
+    applyEvent(state, e)
+    const crashed = ids.find(id => !state.nodes[id].up)
+    if (crashed) return `${nodeName(crashed)} crashes`
+    if (linkStatus(state, leader, follower)) return 'their link is cut'
+    if (!run.hidesState && ids.some(id => state.nodes[id].term > term)) return 'a new term begins'
+  }
+  return ''
+}
+
+/** @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByStoppedTimers({ changed, message, from }) {
+  if (changed.isTimed(from) || !isFromLeader(message)) return undefined
+  return toReason(
+    `Timers are off, so ${nodeName(message.o)} does not time out, and ${nodeName(message.f)} does not retry on its own.`,
+  )
+}
+
+/** Explains a message for an entry that lacks a majority in both runs. @param {WhatIf} whatIf @returns {Reason|undefined} */
+function explainByMissingCopies(whatIf) {
+  const entry = findCarriedEntry(whatIf)
+  const shortfall = entry && explainMissingCommit(whatIf.original, entry)
+  return shortfall && toReason(`Even without this change, ${shortfall.text}`)
+}
+
+/** The possible reasons, from the most instructive to the most general. */
+const EXPLANATIONS = [
+  explainByDuplicate,
+  explainByVotes,
+  explainByRefusal,
+  explainByOtherMessenger,
+  explainByDefeat,
+  explainLeaderMessage,
+  explainByCopies,
+  explainByConfirmation,
+  explainByOldNews,
+  explainClientMessage,
+  explainByRepetition,
+  explainByMissingCopies,
+  explainBySeparation,
+  explainByStoppedTimers,
+]
+
+/** Returns the reason why a drop is harmless. It has no sentences if the reason is unknown. @param {WhatIf} whatIf @returns {Reason} */
+export function explainHarmlessDrop(whatIf) {
+  for (const explain of EXPLANATIONS) {
+    const reason = explain(whatIf)
+    if (reason) return reason
+  }
+  return { sentences: [] }
+}

@@ -1,0 +1,130 @@
+/**
+ * Explains an election or a commit by its majority: which reply completes it, or how many replies are missing.
+ *
+ * @typedef {{node: number, term: number, noun: 'vote'|'pre-vote'}} Campaign  One node's requests for votes in one term.
+ * @typedef {{node: number, index: number, term: number}} LeaderEntry  A leader, and the index and term of an entry in its log.
+ */
+import { STATE_PARTS, knowsReplication } from '../journal/reported-state.js'
+import { changedValue } from '../journal/state.js'
+import { CANDIDATE, LEADER } from '../journal/types.js'
+import { listSupporters, replicationTallies, tallyQuorums } from '../quorum/majorities.js'
+import { changesTermOrRole } from '../text/format.js'
+import { nodeName } from '../text/names.js'
+
+/** @import { NodeState } from '../journal/types.js' */
+/** @import { QuorumTally } from '../quorum/majorities.js' */
+/** @import { RunSummary } from './run-summary.js' */
+/** @import { Sentence } from './verdict.js' */
+
+/** @param {QuorumTally[]} tallies */
+const isQuorum = tallies => tallies.every(({ count, needed }) => count >= needed)
+
+/** @param {NodeState} node */
+const knowsVoters = node => !((node.unknown | node.inferred) & STATE_PARTS.configuration)
+
+/** Returns a phrase such as "only 3 votes, counting its own". @param {QuorumTally[]} tallies @param {number} id @param {string} unit */
+function describeNeed(tallies, id, unit) {
+  const [first, second] = tallies
+  if (second) return `${first.needed} of the old voters and ${second.needed} of the new`
+  return `only ${first.needed} ${unit}${listSupporters(tallies).includes(id) ? ', counting its own' : ''}`
+}
+
+/** Returns a phrase such as "only 2 of the 3 votes that it needs", or '' for a quorum. @param {QuorumTally[]} tallies @param {string} unit */
+function describeShortfall(tallies, unit) {
+  const short = tallies.find(({ count, needed }) => count < needed)
+  if (!short) return ''
+  return `only ${short.count} of the ${short.needed} ${unit} that it needs${short.group && ` from the ${short.group}`}`
+}
+
+/**
+ * Counts the votes that reach a candidate in one round of requests. It counts messages, because other implementations do
+ * not report their tallies. `seq` is the event that ends the round, or 0.
+ * @param {RunSummary} run @param {Campaign} campaign
+ * @param {number} from  A node can ask for the same pre-votes repeatedly. The round is the last one before this event, or else the first.
+ */
+function countVotes(run, { node, term, noun }, from) {
+  const [request, reply] = noun === 'vote' ? ['rv', 'rvr'] : ['pv', 'pvr']
+  const events = run.journal.events().filter(e => e.at === node && e.k !== 'duplicate')
+  const rounds = events.filter(e => e.new?.some(({ y, t }) => y === request && t === term))
+  const start = rounds.findLast(e => e.n < from) ?? rounds[0]
+  if (!start || run.hidesState) return undefined
+  const candidate = run.nodeAt(start.n, node)
+  if (!knowsVoters(candidate)) return undefined
+  let votes = 1 << node
+  for (const e of events.filter(({ n }) => n > start.n)) {
+    const message = run.handledIn(e)
+    const voter = message?.y === reply && message.ok && message.t === term ? message.f : 0
+    if (voter) votes |= 1 << voter
+    const endsRound = changesTermOrRole(e) || rounds.includes(e)
+    if (!endsRound) continue
+    const wins = changedValue(e, 'role') === (noun === 'vote' ? LEADER : CANDIDATE)
+    return { tallies: tallyQuorums(candidate, votes), seq: e.n, decidingVoter: wins ? voter : 0 }
+  }
+  return { tallies: tallyQuorums(candidate, votes), seq: 0, decidingVoter: 0 }
+}
+
+/** @param {number} seq @param {number} from */
+const describeCompletion = (seq, from) => `${seq < from ? 'has already completed' : 'completes'} that majority`
+
+/**
+ * Names the vote that completes a candidate's majority.
+ * @param {RunSummary} run @param {Campaign} campaign @param {number} from  The event at which the what-if begins.
+ * @returns {{need: string, seq: number, voter: number}|undefined} `need` is a sentence without its subject
+ */
+export function explainWin(run, campaign, from) {
+  const round = countVotes(run, campaign, from)
+  if (!round?.decidingVoter || !isQuorum(round.tallies)) return undefined
+  const { tallies, seq, decidingVoter: voter } = round
+  const need = describeNeed(tallies, campaign.node, `${campaign.noun}s`)
+  return {
+    need: `needs ${need}, and ${nodeName(voter)}’s ${campaign.noun} ${describeCompletion(seq, from)}.`,
+    seq,
+    voter,
+  }
+}
+
+/** Says how many votes a candidate lacks. @param {RunSummary} run @param {Campaign} campaign @param {number} from @returns {Sentence|undefined} */
+export function explainDefeat(run, campaign, from) {
+  const round = countVotes(run, campaign, from)
+  const shortfall = round && describeShortfall(round.tallies, `${campaign.noun}s`)
+  if (!round || !shortfall) return undefined
+  const crash = run.journal.event(round.seq)?.k === 'crash' ? ' when it crashes' : ''
+  return { text: `${nodeName(campaign.node)} has ${shortfall}${crash}.` }
+}
+
+/**
+ * Names the acknowledgment that completes the majority for an entry.
+ * @param {RunSummary} run @param {LeaderEntry} entry @param {number} from  The event at which the what-if begins.
+ */
+export function explainCommit(run, { node, index, term }, from) {
+  const seq = run.findCommit(index, term)?.seq ?? 0
+  const reply = seq ? run.handledIn(run.journal.event(seq)) : undefined
+  if (reply?.y !== 'aer' || reply.o !== node) return undefined
+  const leader = run.nodeAt(seq - 1, node)
+  if (!knowsReplication(leader) || !knowsVoters(leader)) return undefined
+  const match = leader.match.map((last, id) => (id === reply.f ? (reply.mi ?? 0) : last))
+  const tallies = replicationTallies({ ...leader, match }, index)
+  if (!isQuorum(tallies) || isQuorum(replicationTallies(leader, index))) return undefined
+  const need = describeNeed(tallies, node, 'copies')
+  return {
+    text: `${nodeName(node)} needs ${need}, and ${nodeName(reply.f)}’s reply ${describeCompletion(seq, from)}.`,
+    seq,
+    reply,
+  }
+}
+
+/**
+ * Says how many copies of an entry its leader lacks when its leadership or the run ends.
+ * @param {RunSummary} run @param {LeaderEntry} entry @returns {Sentence|undefined}
+ */
+export function explainMissingCommit(run, entry) {
+  const leadership = run.findLeadership(entry)
+  if (!leadership || run.hidesState) return undefined
+  const { ended, stepsDown, node } = leadership
+  const leader = run.nodeAt(ended ? ended - 1 : run.journal.length, node)
+  if (!knowsReplication(leader) || !knowsVoters(leader)) return undefined
+  const shortfall = describeShortfall(replicationTallies(leader, entry.index), 'copies')
+  if (!shortfall) return undefined
+  const ending = stepsDown ? ' when it steps down' : ' when it crashes'
+  return { text: `${nodeName(node)} knows of ${shortfall}${ended ? ending : ''}.` }
+}

@@ -1,0 +1,183 @@
+/**
+ * Indexes what a verdict compares in a run: its leaders, its commits and its clients' requests.
+ *
+ * @typedef {object} Leadership  One node's time as the leader of one term.
+ * @property {number} node
+ * @property {number} term
+ * @property {number} won  The event in which the node became the leader.
+ * @property {number} ended  The event in which it crashed or stepped down, or 0.
+ * @property {boolean} stepsDown  Whether it was still running after that event.
+ *
+ * @typedef {{seq: number, index: number, entry: Entry}} Commit  `seq` is the first event after which a node regards the entry as committed.
+ */
+import { resetsState } from '../history/commits.js'
+import { listClientRequests } from '../history/requests.js'
+import { REGISTER_COMMAND, commandOf } from '../journal/entries.js'
+import { STATE_PARTS } from '../journal/reported-state.js'
+import { applyEvent, changedValue, newState } from '../journal/state.js'
+import { LEADER, isClient } from '../journal/types.js'
+
+/** @import { Journal } from '../journal/journal.js' */
+/** @import { Entry, Event, NodeState } from '../journal/types.js' */
+/** @import { Message } from '../schema/schema.js' */
+
+export class RunSummary {
+  /** In the order of their elections. @type {Leadership[]} */
+  leaderships = []
+  /** The commits of each request's entries, by serial number. A retried request can have several. @type {Map<number, Commit[]>} */
+  commitsByRequest = new Map()
+  /** Where each request's entry was first appended, by serial number. @type {Map<number, {node: number, index: number, term: number}>} */
+  proposals = new Map()
+  /** The user's requests, without those that only open a session. @type {import('../history/requests.js').ClientRequest[]} */
+  requests = []
+  /** Whether a running node has hidden its log or commit index, so that only messages can be trusted. */
+  hidesState = false
+  /** The first event at which a node's code fails, or 0. */
+  firstFault = 0
+  /** The first committed command that a node replaces. @type {{seq: number, index: number, command: string} | undefined} */
+  overwrite
+  #state
+  /** Keyed by "index term". @type {Map<string, Commit>} */
+  #commits = new Map()
+  /** For each node, the entry that it last stored at each index. A leader can commit an entry and compact it in one event. @type {Entry[][]} */
+  #stored = []
+  /** The leadership of each node that is a leader. @type {Map<number, Leadership>} */
+  #leaders = new Map()
+
+  /** @param {Journal} journal */
+  constructor(journal) {
+    this.journal = journal
+    this.#state = newState(journal.initialNodeCount)
+  }
+
+  /** Indexes the events that were appended to the journal since the last call. */
+  extend() {
+    const events = this.journal.events(this.#state.n)
+    for (const e of events) this.#track(e)
+    if (!events.some(e => e.k === 'ask' || isClient(e.at ?? 0))) return
+    const requests = listClientRequests(this.journal, this.journal.length, 0, true)
+    this.requests = requests.filter(({ command }) => command !== REGISTER_COMMAND)
+  }
+
+  /** @param {Event} e */
+  #track(e) {
+    const oldCommit = this.#state.nodes[e.at ?? 0]?.commit ?? 0
+    applyEvent(this.#state, e)
+    const node = e.at && this.#state.nodes[e.at]
+    if (!node) return
+    if (e.k === 'fault') this.firstFault ||= e.n
+    this.overwrite ??= findOverwrite(this.journal, e)
+    const unreported = node.up ? node.unknown | node.inferred : 0
+    if (unreported & (STATE_PARTS.log | STATE_PARTS.commit)) this.hidesState = true
+    this.#trackLeadership(e, node)
+    this.#trackEntries(e, node)
+    // A snapshot advances the commit index without confirming the entries that it replaces.
+    if (this.handledIn(e)?.y === 'is' || e.k === 'restart') return
+    for (let index = oldCommit + 1; index <= node.commit; index++)
+      this.#addCommit(e.n, index, this.#stored[node.id][index])
+  }
+
+  /** @param {Event} e @param {NodeState} node */
+  #trackLeadership(e, { id, up, role, term }) {
+    const current = this.#leaders.get(id)
+    const leads = up && role === LEADER
+    if (current && !leads) {
+      current.ended = e.n
+      current.stepsDown = Boolean(up)
+      this.#leaders.delete(id)
+    }
+    if (current || !leads) return
+    const leadership = { node: id, term, won: e.n, ended: 0, stepsDown: false }
+    this.leaderships.push(leadership)
+    this.#leaders.set(id, leadership)
+  }
+
+  /** @param {Event} e @param {NodeState} node */
+  #trackEntries({ log: entries = [] }, node) {
+    const stored = (this.#stored[node.id] ??= [])
+    for (const [i, entry] of entries.entries()) {
+      const index = node.log.lastIndex - entries.length + i + 1
+      const [term, serial] = entry
+      stored[index] = entry
+      if (serial && !this.proposals.has(serial)) this.proposals.set(serial, { node: node.id, index, term })
+    }
+  }
+
+  /** @param {number} seq @param {number} index @param {Entry|undefined} entry */
+  #addCommit(seq, index, entry) {
+    if (!entry || this.findCommit(index, entry[0])) return
+    const [term, serial] = entry
+    const commit = { seq, index, entry }
+    this.#commits.set(`${index} ${term}`, commit)
+    if (serial) this.commitsByRequest.set(serial, [...(this.commitsByRequest.get(serial) ?? []), commit])
+  }
+
+  /** @param {number} index @param {number} term */
+  findCommit(index, term) {
+    return this.#commits.get(`${index} ${term}`)
+  }
+
+  /** @param {{node: number, term: number}} leader */
+  findLeadership({ node, term }) {
+    return this.leaderships.find(other => other.node === node && other.term === term)
+  }
+
+  /** Returns the message that an event handles, if any. @param {Event} e */
+  handledIn(e) {
+    return e.k === 'handle' ? this.journal.message(e.m ?? 0).message : undefined
+  }
+
+  /**
+   * Returns the first matching message that a node handles after an event, and the event in which it does.
+   * @param {number} after @param {number} node @param {(message: Message, e: Event) => unknown} matches
+   */
+  findArrival(after, node, matches) {
+    for (let seq = after + 1; seq <= this.journal.length; seq++) {
+      const e = this.journal.event(seq)
+      const message = e.at === node && this.handledIn(e)
+      if (message && matches(message, e)) return { seq, message }
+    }
+    return undefined
+  }
+
+  /** Returns a node's state after an event. @param {number} seq @param {number} id */
+  nodeAt(seq, id) {
+    return this.journal.at(seq).nodes[id]
+  }
+
+  /** Returns the time of an event, in simulated milliseconds. @param {number} seq */
+  timeOf(seq) {
+    return this.journal.event(seq).t ?? 0
+  }
+
+  /** Reports whether the timers run at an event. Otherwise its time depends only on the order of deliveries. @param {number} seq */
+  isTimed(seq) {
+    return Boolean(this.journal.at(seq).run)
+  }
+}
+
+/** Returns the committed command that the event replaces in its node's log, if there is one. @param {Journal} journal @param {Event} e */
+function findOverwrite(journal, e) {
+  const lastKept = changedValue(e, 'last')
+  if (lastKept === undefined || !e.log || resetsState(e)) return undefined
+  const [before, after] = [e.n - 1, e.n].map(seq => journal.at(seq).nodes[e.at ?? 0].log)
+  const isCommitted = journal.commitsAt(e.n - 1)
+  for (let index = lastKept + 1; index <= before.lastIndex; index++) {
+    const [old, replacement] = [before.at(index), after.at(index)]
+    const command = old ? commandOf(old) : ''
+    const isReplaced = replacement && commandOf(replacement) !== command
+    if (command && isReplaced && isCommitted(before, index)) return { seq: e.n, index, command }
+  }
+  return undefined
+}
+
+/** @type {WeakMap<Journal, RunSummary>} */
+const summaries = new WeakMap()
+
+/** Returns the summary of all the events that a journal has so far. @param {Journal} journal */
+export function summarizeRun(journal) {
+  const summary = summaries.get(journal) ?? new RunSummary(journal)
+  summaries.set(journal, summary)
+  summary.extend()
+  return summary
+}

@@ -1,0 +1,105 @@
+// Names what survives a harmless change: the election, entry or request that the message serves, or else the leader.
+
+import { commandOf } from '../journal/entries.js'
+import { LEADER } from '../journal/types.js'
+import { findCandidate } from '../key-moments/key-moments.js'
+import { isUnknownField } from '../messages/message-format.js'
+import { formatClock } from '../text/format.js'
+import { nodeName, pluralize } from '../text/names.js'
+import { describeTenure, pairRequests } from './differences.js'
+
+/** @import { Comparison } from './differences.js' */
+/** @import { Campaign, LeaderEntry } from './quorum-reasons.js' */
+/** @import { Sentence, WhatIf } from './verdict.js' */
+
+/** Returns the campaign that the changed message belongs to. @param {WhatIf} whatIf @returns {Campaign|undefined} */
+export function findCampaign({ changed, message }) {
+  const node = findCandidate(message)
+  if (!node) return undefined
+  // A rejection carries the voter's term, which can differ from the candidate's.
+  const { journal } = changed
+  const request = node === message.o ? changed.handledIn(journal.event(journal.message(message.id).created)) : message
+  return { node, term: (request ?? message).t ?? 0, noun: message.y.startsWith('pv') ? 'pre-vote' : 'vote' }
+}
+
+/** Returns the last entry that the changed message carries, or newly acknowledges. @param {WhatIf} whatIf @returns {LeaderEntry|undefined} */
+export function findCarriedEntry({ changed, message, from }) {
+  if (changed.hidesState) return undefined
+  const { y, f: sender, o: receiver, pi = 0, mi = 0, e: entries = [] } = message
+  const last = entries.at(-1)
+  if (y === 'ae' && last && !isUnknownField(message, 'pi'))
+    return { node: sender, index: pi + entries.length, term: last[0] }
+  if (y !== 'aer' || !message.ok) return undefined
+  const { role, term, match, log } = changed.nodeAt(from - 1, receiver)
+  const isNews = role === LEADER && term === message.t && mi > match[sender]
+  return isNews ? { node: receiver, index: mi, term: log.term(mi) } : undefined
+}
+
+/**
+ * Completes a sentence about something that happens in both runs, and adds the shift if the changed run is noticeably later.
+ * @param {WhatIf} whatIf @param {string} clause @param {number} originalSeq @param {number} seq @returns {Sentence}
+ */
+function describeShift({ original, changed, minShift }, clause, originalSeq, seq) {
+  const ms = changed.isTimed(seq) ? changed.timeOf(seq) - original.timeOf(originalSeq) : 0
+  return { text: ms >= minShift ? `${clause}, ${formatClock(ms)} later.` : `${clause}.`, seq, originalSeq }
+}
+
+/** @param {WhatIf} whatIf @param {{node: number, term: number}|undefined} candidate @returns {Sentence|undefined} */
+function describeSharedWin(whatIf, candidate) {
+  const [old, current] = whatIf.summaries.map(run => candidate && run.findLeadership(candidate))
+  if (!old || !current) return undefined
+  return describeShift(whatIf, `${nodeName(old.node)} still wins term ${old.term}`, old.won, current.won)
+}
+
+/** Describes the commit of the entry that the changed message serves. @param {WhatIf} whatIf @returns {Sentence|undefined} */
+function describeSharedCommit(whatIf) {
+  const entry = findCarriedEntry(whatIf)
+  const [old, current] = whatIf.summaries.map(run => entry && run.findCommit(entry.index, entry.term))
+  if (!old || !current) return undefined
+  const { message, changed } = whatIf
+  const isCatchUp = message.y === 'ae' && old.seq < changed.journal.message(message.id).created
+  if (isCatchUp) return undefined
+  const command = commandOf(old.entry)
+  return describeShift(whatIf, `${command ? `“${command}”` : `Entry ${old.index}`} still commits`, old.seq, current.seq)
+}
+
+/** @param {WhatIf} whatIf @returns {Sentence|undefined} */
+function describeSharedRequest(whatIf) {
+  const [old, current] = whatIf.summaries.map(run => run.requests.find(({ serial }) => serial === whatIf.message.s))
+  if (!old || !current || old.succeeded !== current.succeeded) return undefined
+  if (!old.succeeded) return { text: `“${old.command}” gets no result in either run.` }
+  return describeShift(whatIf, `“${old.command}” still succeeds`, old.ended, current.ended)
+}
+
+/** Describes the leader at the time of the change, or else the next one. @param {WhatIf} whatIf @returns {Sentence|undefined} */
+function describeSharedLeader(whatIf) {
+  const { changed, summaries, from } = whatIf
+  const leader = changed.leaderships.findLast(({ won, ended }) => won < from && (!ended || ended > from))
+  if (leader?.stepsDown) return { text: `${nodeName(leader.node)} stays leader of term ${leader.term} for now.` }
+  if (leader) return { text: `${describeTenure(leader)}.` }
+  const [old, next] = summaries.map(run => run.leaderships.find(({ won }) => won >= from))
+  return old || next ? describeSharedWin(whatIf, next) : { text: 'Neither run elects a leader after that.' }
+}
+
+/** Counts the commands that succeed in both runs, if there are any. @param {Comparison} comparison @returns {Sentence|undefined} */
+export function describeSharedCommands(comparison) {
+  const shared = pairRequests(comparison).filter(pair => pair.every(({ succeeded }) => succeeded))
+  if (shared.length === 0) return undefined
+  const subject =
+    shared.length > 1 ? `The same ${pluralize(shared.length, 'command')} succeed` : `“${shared[0][0].command}” succeeds`
+  return { text: `${subject} in both runs.` }
+}
+
+/** @param {WhatIf} whatIf @returns {Sentence} */
+export function describeSurvivor(whatIf) {
+  const request = describeSharedRequest(whatIf)
+  if (request) return request
+  const commands = describeSharedCommands(whatIf) ?? { text: 'No command succeeds in both runs.' }
+  if (whatIf.changed.hidesState) return commands
+  return (
+    describeSharedWin(whatIf, findCampaign(whatIf)) ??
+    describeSharedCommit(whatIf) ??
+    describeSharedLeader(whatIf) ??
+    commands
+  )
+}

@@ -1,0 +1,307 @@
+/**
+ * Says in a few sentences how two runs differ, and why. What-ifs, replays with other rules and arbitrary branches all
+ * get their verdict here. Side 0 is the original run, and side 1 is the changed run.
+ *
+ * @typedef {object} ReplayInfo
+ * @property {import('../why/violation-marks.js').Violation[]} violations
+ * @property {{timers?: {heartbeatInterval?: number}}} [config]
+ * @property {string} [stopReason]  Why the replay stopped early.
+ * @property {number} [skipped]  The number of the user's actions that were impossible in the replay.
+ * @property {{event: number, from: number, to: number}[]} [redirects]  The faults that hit another node in the replay.
+ *
+ * @typedef {import('./alignment.js').ComparedRun & ReplayInfo} JudgedRun
+ *
+ * @typedef {object} Sentence
+ * @property {string} text
+ * @property {number} [seq]  The event of the changed run that the sentence is about, if it is about one.
+ * @property {number} [originalSeq]  The same for the original run.
+ *
+ * @typedef {object} Verdict
+ * @property {string} text  The sentences, joined.
+ * @property {Sentence[]} sentences
+ * @property {string[]} notes  Remarks on the replay itself, such as the actions that it skipped.
+ * @property {{side: 0|1, seq: number}} focus  The event on which the picture opens.
+ * @property {'bad'} [tone]  It is set if a run violates an invariant or a node's code fails.
+ * @property {{side: 0|1, invariant: string}} [violation]
+ * @property {number} [logIndex]  The index of a committed command that one run overwrites.
+ * @property {NextDrop} [next]  The messages that made up for a harmless drop.
+ * @property {Change & {question: string, name: string}} [change]  What a what-if changes. `name` is a name for its branch.
+ *
+ * @typedef {Comparison & Change & {original: RunSummary, changed: RunSummary, message: Message}} WhatIf  `message` is
+ *   the first of the changed messages.
+ * @typedef {Sentence & {isOptional?: boolean}} Draft  An optional sentence is left out if the verdict would be too long.
+ * @typedef {{drafts: Draft[], subject?: Sentence, next?: NextDrop, notes?: string[]}} Answer  `subject` is the sentence to focus on.
+ */
+import { isClient } from '../journal/types.js'
+import { listMomentsEndingIn } from '../key-moments/key-moments.js'
+import { capitalize, formatClock } from '../text/format.js'
+import { nodeName, pluralize } from '../text/names.js'
+import { findEventAtMoment } from './alignment.js'
+import { explainDifference, findLogRejection } from './difference-causes.js'
+import { compareTiming, findViolation, listDifferences, pairRequests } from './differences.js'
+import { findFirstDifference } from './divergence.js'
+import { explainHarmlessDrop } from './drop-reasons.js'
+import { explainMissingCommit } from './quorum-reasons.js'
+import { describeArrival } from './reactions.js'
+import { summarizeRun } from './run-summary.js'
+import { describeSharedCommands, describeSurvivor, findCarriedEntry } from './survivors.js'
+import { findChange, nameChange } from './what-if-change.js'
+
+/** @import { Message } from '../schema/schema.js' */
+/** @import { Comparison, Difference } from './differences.js' */
+/** @import { NextDrop } from './drop-reasons.js' */
+/** @import { RunSummary } from './run-summary.js' */
+/** @import { Change } from './what-if-change.js' */
+
+/** The length beyond which a verdict gets no optional sentence. A quotation counts as one word, and so does a duration. */
+const MAX_WORDS = 35
+
+/** The smallest shift that a verdict mentions, as a fraction of the heartbeat interval. */
+const MIN_SHIFT = 0.2
+const DEFAULT_HEARTBEAT_MS = 50
+
+const TIMERS_OFF = 'Timers are off, so no node retries on its own.'
+
+/** @param {Sentence|undefined} sentence @returns {Draft[]} */
+const optional = sentence => (sentence ? [{ ...sentence, isOptional: true }] : [])
+
+/** @param {Sentence} sentence */
+const countWords = ({ text }) => text.replace(/“.*?”| ms\b/g, '_').split(' ').length
+
+/** Keeps the required sentences, and as many of the others as fit. @param {Draft[]} drafts @returns {Sentence[]} */
+function fitSentences(drafts) {
+  let words = drafts.reduce((sum, draft) => sum + (draft.isOptional ? 0 : countWords(draft)), 0)
+  const sentences = []
+  for (const { isOptional, ...sentence } of drafts) {
+    if (isOptional && words + countWords(sentence) > MAX_WORDS) continue
+    if (isOptional) words += countWords(sentence)
+    sentences.push(sentence)
+  }
+  return sentences
+}
+
+/** Says what happens in the changed run. @param {Difference} difference @param {string} [opening] @returns {Sentence} */
+function describeChangedSide({ side, clauses: [old, current] }, opening = side === 0 ? 'Now ' : '') {
+  return { text: `${capitalize(opening + current.text)}.`, seq: current.seq, originalSeq: old.seq }
+}
+
+/**
+ * Returns the time from which a difference may be due to chance: the user's next fault, or the next time that a leader of
+ * the original run steps down. Even a slight shift draws other timeouts, which decide the election that follows.
+ * @param {WhatIf} whatIf
+ */
+function findHorizon({ original, from }) {
+  if (!original.isTimed(from)) return Infinity
+  const moments = listMomentsEndingIn(original.journal, from + 1, original.journal.length)
+  const fault = moments.find(({ kind }) => kind === 'crash' || kind === 'partition' || kind === 'heal')
+  const stepDowns = original.leaderships.filter(({ stepsDown, ended }) => stepsDown && ended > from)
+  return Math.min(
+    fault ? original.timeOf(fault.seq) : Infinity,
+    ...stepDowns.map(({ ended }) => original.timeOf(ended)),
+  )
+}
+
+/** Reports whether a node loses an election because it has missed the changed entries. @param {WhatIf} whatIf @param {Difference} difference */
+function losesForMissedEntry(whatIf, { kind, leadership }) {
+  const { original, changed, message } = whatIf
+  const entry = findCarriedEntry(whatIf)
+  if (kind !== 'election' || leadership?.node !== message.o || !entry) return false
+  if (!findLogRejection(changed, leadership) || findLogRejection(original, leadership)) return false
+  const seq = findEventAtMoment(whatIf.runs[1], [original.timeOf(leadership.won), 0, 0])
+  return changed.nodeAt(seq, message.o).log.lastIndex < entry.index
+}
+
+/** Leaves out the change of leader that merely follows from the other one. @param {Difference[]} differences */
+function omitImpliedLeaderChange(differences) {
+  const [stepDown, election] = ['stepDown', 'election'].map(kind => differences.find(other => other.kind === kind))
+  if (!stepDown?.leadership || !election?.leadership) return differences
+  const electionComesFirst = election.leadership.term <= stepDown.leadership.term
+  if (electionComesFirst && stepDown.side === 1) return [...differences.filter(other => other !== stepDown), stepDown]
+  const implied = electionComesFirst ? stepDown : election
+  return differences.filter(other => other !== implied)
+}
+
+/** Says that nothing recovers because the timers are off, if that is so. @param {WhatIf} whatIf @returns {Draft[]} */
+function describeStoppedTimers({ changed, message, verb, from }) {
+  if (verb !== 'drop' || isClient(message.f) || isClient(message.o)) return []
+  return changed.isTimed(from) || changed.isTimed(changed.journal.length) ? [] : [{ text: TIMERS_OFF }]
+}
+
+/** Describes the effects of a change, and the cause of the earliest one. @param {WhatIf} whatIf @param {Difference[]} effects @returns {Answer} */
+function explainEffects(whatIf, effects) {
+  const sentences = effects.map(effect => describeChangedSide(effect))
+  const losses = effects.filter(({ side }) => side === 1)
+  // A change of leader explains a lost command, unless the client's own message was changed.
+  const leadersFirst = [...losses.filter(loss => loss.leadership), ...losses]
+  const cause = (whatIf.message.s ? losses : leadersFirst).map(loss => explainDifference(whatIf, loss)).find(Boolean)
+  const arrival = whatIf.verb === 'drop' ? undefined : describeArrival(whatIf)
+  const isStuck = losses.some(({ kind }) => kind === 'command' || kind === 'election')
+  const timers = isStuck ? describeStoppedTimers(whatIf) : []
+  const reasons = [cause, arrival, ...timers].flatMap(optional)
+  return { drafts: [...sentences, ...reasons], subject: sentences[0] }
+}
+
+/** Describes an entry, such as a no-op, that only the original run commits. @param {WhatIf} whatIf @returns {Answer|undefined} */
+function explainUncommittedEntry(whatIf) {
+  const entry = findCarriedEntry(whatIf)
+  const [old, current] = whatIf.summaries.map(run => entry && run.findCommit(entry.index, entry.term))
+  if (!entry || !old || current) return undefined
+  const subject = { text: `Entry ${entry.index} of term ${entry.term} never commits.`, originalSeq: old.seq }
+  const arrival = whatIf.verb === 'drop' ? undefined : describeArrival(whatIf)
+  const reasons = [explainMissingCommit(whatIf.changed, entry), arrival, ...describeStoppedTimers(whatIf)]
+  return { drafts: [subject, ...reasons.flatMap(optional)], subject }
+}
+
+/** Says what survives a change, and why. @param {WhatIf} whatIf @param {number} horizon @returns {Answer} */
+function explainSurvival(whatIf, horizon) {
+  const survivor = describeSurvivor(whatIf)
+  const { sentences, next } =
+    whatIf.verb === 'drop' ? explainHarmlessDrop(whatIf) : { sentences: [describeArrival(whatIf)], next: undefined }
+  const drafts = [survivor, ...sentences.flatMap(optional)]
+  // A survivor that is an event states its own shift.
+  const timing = survivor.seq && whatIf.verb !== 'deliver' ? undefined : compareTiming(whatIf)
+  const isExpected = timing?.side === (whatIf.verb === 'deliver' ? 0 : 1)
+  if (isExpected && timing.time <= horizon) drafts.push(...optional(describeChangedSide(timing)))
+  return { drafts, subject: sentences[0], next }
+}
+
+/** @param {WhatIf} whatIf @param {Difference[]} differences @returns {Answer} */
+function answerWhatIf(whatIf, differences) {
+  const horizon = findHorizon(whatIf)
+  const direct = differences.filter(other => other.time <= horizon || losesForMissedEntry(whatIf, other))
+  const effects = omitImpliedLeaderChange(direct)
+  const answer =
+    effects.length > 0
+      ? explainEffects(whatIf, effects)
+      : (explainUncommittedEntry(whatIf) ?? explainSurvival(whatIf, horizon))
+  const later = differences.filter(other => !direct.includes(other))
+  const losses = later.filter(
+    ({ kind, side }) => kind === 'command' || (kind === 'stepDown' && side === 1) || kind === 'result',
+  )
+  answer.drafts.push(
+    ...losses.map((loss, i) => describeChangedSide(loss, i === 0 ? 'Later, perhaps by chance, ' : 'Also, ')),
+  )
+  const hasUnmentionedLeaders =
+    later.some(({ kind }) => kind === 'election') && ![...effects, ...losses].some(other => other.leadership)
+  return { ...answer, notes: hasUnmentionedLeaders ? ['A later election ends differently, perhaps by chance.'] : [] }
+}
+
+/** Describes runs that have the same leaders and results. @param {Comparison} comparison @returns {Sentence[]} */
+function describeAgreement({ summaries }) {
+  if (summaries.some(run => run.hidesState)) return [{ text: 'The responses to clients do not differ.' }]
+  const [first, ...others] = summaries[1].leaderships
+  if (!first) return [{ text: 'Neither run elects a leader.' }]
+  if (others.length > 0) return [{ text: 'Both runs elect the same leaders in the same terms.' }]
+  return [{ text: `${nodeName(first.node)} wins term ${first.term} in both runs.` }]
+}
+
+/** Describes both sides of the gravest difference, and the worse side of the others. @param {Comparison} comparison @param {Difference[]} differences @returns {Answer} */
+function answerComparison(comparison, differences) {
+  const [before, after] = comparison.runs.map(({ config }) => JSON.stringify(config))
+  const openings =
+    before === after ? ['In the first run', 'In the second run'] : ['Without this change', 'With this change']
+  /** @param {Difference} difference @param {number} side @returns {Sentence} */
+  const describeSide = ({ clauses }, side) => ({
+    text: `${openings[side]}, ${clauses[side].text}.`,
+    [side === 0 ? 'originalSeq' : 'seq']: clauses[side].seq,
+  })
+  const [gravest = compareTiming(comparison), ...others] = differences
+  const commands = optional(describeSharedCommands(comparison))
+  if (!gravest) return { drafts: [...describeAgreement(comparison), ...commands] }
+  const { kind, side } = gravest
+  const subject = describeSide(gravest, side)
+  // These clauses for the changed run already say what happens in the original.
+  if (kind === 'timing' || kind === 'result') return { drafts: [describeSide(gravest, 1), ...commands], subject }
+  if (kind === 'election') return { drafts: [describeSide(gravest, 1), ...commands], subject: describeSide(gravest, 1) }
+  const losses = kind === 'command' ? others.filter(other => other.kind === 'stepDown') : []
+  const cause = optional(explainDifference(comparison, gravest))
+  return {
+    drafts: [subject, ...cause, describeSide(gravest, 1 - side), ...losses.map(loss => describeSide(loss, loss.side))],
+    subject,
+  }
+}
+
+/** Summarizes both runs up to the time when the shorter one ends, because the longer one has had more time. @param {JudgedRun[]} runs @param {number} minShift */
+function summarizeCommonTime(runs, minShift) {
+  const ends = runs.map(({ journal }) => journal.at(journal.length))
+  const time = Math.min(...ends.map(({ t }) => t))
+  const isTimed = ends.every(({ run }) => run)
+  return runs.map((run, side) => {
+    const isLonger = isTimed && ends[side].t - time >= minShift
+    return summarizeRun(isLonger ? run.journal.prefix(findEventAtMoment(run, [time, Infinity, 0])) : run.journal)
+  })
+}
+
+/** Lists the ways in which the runs did not get the same actions or the same time. @param {Comparison} comparison */
+function listNotes(comparison) {
+  const { runs, summaries } = comparison
+  const { redirects = [], skipped, stopReason } = runs[1]
+  const notes = []
+  if (redirects.length > 0) {
+    const [{ from, to }] = redirects
+    notes.push(`The runs have different leaders, so a fault that hit ${nodeName(from)} now hits ${nodeName(to)}.`)
+  }
+  if (skipped)
+    notes.push(`The replay skips ${pluralize(skipped, 'action that is', 'actions that are')} no longer possible.`)
+  const paired = new Set(pairRequests(comparison).flat())
+  const [unpaired, ...others] = summaries.flatMap(run => run.requests).filter(request => !paired.has(request))
+  const more = others.length > 0 ? ` and ${pluralize(others.length, 'more command')} are` : ' is'
+  if (unpaired) notes.push(`“${unpaired.command}”${more} sent in only one run.`)
+  if (stopReason) notes.push(stopReason)
+  const longer = summaries.findIndex(({ journal }, side) => journal !== runs[side].journal)
+  const shorter = summaries[1 - longer]
+  if (longer >= 0)
+    notes.push(
+      `The runs are compared up to ${formatClock(shorter.timeOf(shorter.journal.length))}, when the shorter one ends.`,
+    )
+  return notes
+}
+
+/** @param {JudgedRun[]} runs @param {Sentence|undefined} subject @returns {Verdict['focus']} */
+function findFocus([original, changed], subject) {
+  if (subject?.seq) return { side: 1, seq: subject.seq }
+  if (subject?.originalSeq) return { side: 0, seq: subject.originalSeq }
+  return { side: 1, seq: findFirstDifference(original.journal, changed.journal) || changed.journal.length }
+}
+
+/**
+ * Returns the verdict on two runs, each of which has at least one event. It takes time in proportion to their length.
+ * @param {JudgedRun} original @param {JudgedRun} changed
+ * @param {{isWhatIf?: boolean}} [options]  `isWhatIf` says that `changed` gives some messages of `original` another outcome.
+ * @returns {Verdict}
+ */
+export function judgeComparison(original, changed, { isWhatIf = false } = {}) {
+  const runs = [original, changed]
+  const change = isWhatIf ? findChange(original.journal, changed.journal) : null
+  const minShift = MIN_SHIFT * (changed.config?.timers?.heartbeatInterval ?? DEFAULT_HEARTBEAT_MS)
+  const summaries = summarizeCommonTime(runs, minShift)
+  const comparison = { runs, summaries, from: change?.from ?? 1, minShift }
+  const differences = listDifferences(comparison)
+  const {
+    drafts,
+    subject,
+    next,
+    notes = [],
+  } = change ? answerWhatIf(toWhatIf(comparison, change), differences) : answerComparison(comparison, differences)
+  const [oldInvariant, newInvariant] = runs.map(run => findViolation(run)?.invariant)
+  if (newInvariant && newInvariant === oldInvariant) drafts.unshift({ text: `Both runs violate ${newInvariant}.` })
+  const invariant = newInvariant ?? oldInvariant
+  const sentences = fitSentences(drafts)
+  return {
+    text: sentences.map(({ text }) => text).join(' '),
+    sentences,
+    notes: [...notes, ...listNotes(comparison)],
+    focus: findFocus(runs, subject),
+    tone: invariant || differences.some(({ kind }) => kind === 'fault') ? 'bad' : undefined,
+    violation: invariant ? { side: newInvariant ? 1 : 0, invariant } : undefined,
+    logIndex: differences[0]?.logIndex,
+    next,
+    change: change ? { ...change, ...nameChange(changed.journal, change) } : undefined,
+  }
+}
+
+/** @param {Comparison} comparison @param {Change} change @returns {WhatIf} */
+function toWhatIf(comparison, change) {
+  const [original, changed] = comparison.summaries
+  return { ...comparison, ...change, original, changed, message: changed.journal.message(change.messages[0]).message }
+}
