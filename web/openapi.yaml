@@ -2157,6 +2157,22 @@ components:
         stopReason: {type: string, description: "For a replay or a what-if, the action that could not be performed and the reason. For a corrupted session, a description of the lost data. Omitted otherwise."}
         changedRules: {type: object, additionalProperties: {type: boolean}, description: "The rules whose values differ from those of the closest profile. Omitted if there are none."}
         shifts: {type: array, items: {type: array, items: {type: integer}}, description: "For a replay or a what-if, the numbers of actions in the parent and in this branch at each point where their difference changes."}
+        skipped: {type: integer, description: "For a replay or a what-if, the number of the parent's actions that were impossible. Omitted if there were none."}
+        redirects:
+          type: array
+          description: The events of a replay or a what-if at which a fault hit node `to` instead of node `from`, because the runs have different leaders.
+          items:
+            type: object
+            required: [event, from, to]
+            properties: {event: {type: integer}, from: {type: integer}, to: {type: integer}}
+        continuation:
+          type: object
+          description: For a replay or a what-if that ends later than its parent, what would happen in the parent until then. Omitted once either branch has grown.
+          required: [from, events, violations]
+          properties:
+            from: {type: integer, description: The number of events in the parent.}
+            events: {type: array, items: {type: object}}
+            violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: The violations of the parent and of these events.}
         whatIf: {type: boolean, description: True for a what-if on the parent branch that has not been kept. Omitted otherwise.}
         discarded: {type: boolean, description: "True in the `branch` frame that announces that a what-if no longer exists. Omitted otherwise."}
         unsupported: {type: object, additionalProperties: {type: string}, description: "The reason for each kind of action that the implementation cannot perform, keyed by verb, `heartbeat-to`, `membership` or `freeze`. A recording has only the key `all`. Omitted for Raftplay's own implementation."}

@@ -54,5 +54,13 @@ func replayWithConfig(original runResult, config sim.Config) (runResult, error) 
 	if result.earlyEnd = cmp.Or(replay.StopReason, original.earlyEnd); result.earlyEnd != "" {
 		result.failures = []string{result.earlyEnd}
 	}
+	if replay.Skipped > 0 {
+		result.failures = append(result.failures,
+			fmt.Sprintf("The replay skipped each action that is not possible under these rules (%d of %d).", replay.Skipped, original.run.ActionCount()))
+	}
+	for _, r := range replay.Redirects {
+		result.warnings = append(result.warnings,
+			fmt.Sprintf("The fault at event %d hits %s instead of %s, because the replay has another leader.", r.Event, r.To, r.From))
+	}
 	return result, nil
 }

@@ -187,9 +187,11 @@ func (s *TaskSearch) followSolution(from taskState) (plan []sim.Action) {
 // reach the goal, and otherwise nil.
 func (s *TaskSearch) playFrom(from taskState, index int) (plan []sim.Action) {
 	t, err := s.cloneAndApply(from)
+	sameNode := func(id raft.NodeID) raft.NodeID { return id }
 	for i := index; err == nil && i < len(s.solution); i++ {
 		a, pending := s.solution[i].Action, pendingMessages(t.run.Journal().Last())
-		a.Message, a.After = translateMessageID(a.Message, s.solution[i].pending, pending), translateMessageID(a.After, s.solution[i].pending, pending)
+		a.Message = translateMessageID(a.Message, s.solution[i].pending, pending, sameNode)
+		a.After = translateMessageID(a.After, s.solution[i].pending, pending, sameNode)
 		if s.apply(t, a, from.run.Journal().Len()+MaxTaskEvents) == nil {
 			plan = append(plan, t.run.LastAction())
 		}

@@ -2,9 +2,10 @@ package lang
 
 import (
 	"cmp"
-	"fmt"
+	"errors"
 	"slices"
 
+	"raftplay/raft"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
@@ -16,21 +17,21 @@ import (
 // receiver, and by term if a message of that term is pending. If the action refers to the nth
 // oldest match in one run, the result refers to the nth oldest in the other. TranslateAction
 // returns an error if no such message is pending.
-func TranslateAction(a sim.Action, from, to *trace.State) (sim.Action, error) {
-	return TranslateAfterFork(a, from, to, 0)
-}
-
-// TranslateAfterFork is like [TranslateAction] for two runs that share their messages through the ID lastShared.
-// Such a message matches only itself.
-func TranslateAfterFork(a sim.Action, from, to *trace.State, lastShared trace.MessageID) (sim.Action, error) {
+//
+// The runs share their messages through the ID lastShared, and such a message matches only itself. For any other message,
+// mapNode returns the node of the second run that takes the place of its sender or receiver.
+func TranslateAction(a sim.Action, from, to *trace.State, lastShared trace.MessageID, mapNode func(raft.NodeID) raft.NodeID) (sim.Action, error) {
 	for _, id := range []*trace.MessageID{&a.Message, &a.After} {
 		if *id == 0 {
 			continue
 		}
-		cannotMatch := func(m pendingMessage) bool { return m.ID != *id && min(m.ID, *id) <= lastShared }
-		translated := translateMessageID(*id, slices.DeleteFunc(pendingMessages(from), cannotMatch), slices.DeleteFunc(pendingMessages(to), cannotMatch))
+		if *id <= lastShared && to.FindPending(*id) != nil {
+			continue
+		}
+		isShared := func(m pendingMessage) bool { return m.ID <= lastShared }
+		translated := translateMessageID(*id, slices.DeleteFunc(pendingMessages(from), isShared), slices.DeleteFunc(pendingMessages(to), isShared), mapNode)
 		if translated == 0 {
-			return a, fmt.Errorf("no equivalent message is pending (%s)", describePending(to))
+			return a, errors.New("no equivalent message is pending")
 		}
 		*id = translated
 	}
@@ -39,7 +40,7 @@ func TranslateAfterFork(a sim.Action, from, to *trace.State, lastShared trace.Me
 
 // translateMessageID finds message id among the pending messages of one run (from), and returns the
 // ID of the equivalent pending message in another run (to). It returns 0 if there is none.
-func translateMessageID(id trace.MessageID, from, to []pendingMessage) trace.MessageID {
+func translateMessageID(id trace.MessageID, from, to []pendingMessage, mapNode func(raft.NodeID) raft.NodeID) trace.MessageID {
 	i := slices.IndexFunc(from, func(m pendingMessage) bool { return m.ID == id })
 	if i < 0 {
 		return 0
@@ -48,7 +49,12 @@ func translateMessageID(id trace.MessageID, from, to []pendingMessage) trace.Mes
 	p := messageSelector{scope: inAnyQueue, kind: m.Type, from: m.From, to: m.To}
 	ofTerm := p
 	ofTerm.term = m.Term
-	return cmp.Or(ofTerm.nthMatch(to, ofTerm.countMatches(from[:i+1])), p.nthMatch(to, p.countMatches(from[:i+1])))
+	findMatch := func(selector messageSelector) trace.MessageID {
+		position := selector.countMatches(from[:i+1])
+		selector.from, selector.to = mapNode(m.From), mapNode(m.To)
+		return selector.nthMatch(to, position)
+	}
+	return cmp.Or(findMatch(ofTerm), findMatch(p))
 }
 
 // countMatches returns the number of messages that match the selector.

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 
 	"raftplay/raft"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
+	"raftplay/server/api"
 	"raftplay/server/budget"
 )
 
@@ -33,6 +35,35 @@ type Comparison struct {
 	StoppedEarly bool `json:"stoppedEarly,omitempty"`
 	// IsWhatIf is true if the newer branch is a what-if on the older one, and has not been kept.
 	IsWhatIf bool `json:"isWhatIf,omitempty"`
+	// IsReplay is true if the newer branch replays the older one, and neither has grown since. They are then shown with equal durations.
+	IsReplay bool `json:"isReplay,omitempty"`
+	// Skipped is the number of the older branch's actions that were impossible in the newer one.
+	Skipped int `json:"skipped,omitempty"`
+	// Redirects lists the faults that hit other nodes in the newer branch. Read it with [Comparison.RedirectsIn].
+	Redirects []api.Redirect `json:"redirects,omitempty"`
+}
+
+// RedirectsIn returns the redirects that are in order and name a fault of their node in newer, the run of the newer branch.
+// The others were forged, or belong to events that replay differently.
+func (c *Comparison) RedirectsIn(newer *sim.Run) (redirects []api.Redirect) {
+	previous := 0
+	for _, r := range c.Redirects {
+		if r.Event > previous && matchesFault(r, newer.Journal()) {
+			redirects, previous = append(redirects, r), r.Event
+		}
+	}
+	return redirects
+}
+
+func matchesFault(r api.Redirect, journal *trace.Journal) bool {
+	if r.Event > journal.Len() || r.From == r.To || min(r.From, r.To) == raft.None {
+		return false
+	}
+	e := journal.Event(r.Event)
+	if e.Kind == trace.Network {
+		return int(r.To) < len(journal.Last().Nodes)
+	}
+	return e.Node == r.To && slices.Contains([]trace.Kind{trace.Crash, trace.Pause, trace.StepDown}, e.Kind)
 }
 
 // StopReason says why the newer branch ends early, or returns "" if it does not. A link does not hold the
@@ -96,6 +127,9 @@ func (c *Comparison) validate() error {
 	if c.OlderName == "" || c.NewerName == "" {
 		return errors.New("a compared branch has no name")
 	}
+	if n := len(c.Redirects); n > MaxActions {
+		return fmt.Errorf("the comparison has %d redirected faults, but the limit is %d", n, MaxActions)
+	}
 	if c.Digest.Sum == nil {
 		return errors.New("the compared branch has no digest")
 	}
@@ -120,6 +154,15 @@ func writeComparison(w *fieldWriter, c *Comparison) error {
 	}
 	w.writeBool(9, c.StoppedEarly)
 	w.writeBool(10, c.IsWhatIf)
+	w.writeBool(11, c.IsReplay)
+	w.writeUint(12, uint64(c.Skipped))
+	for _, r := range c.Redirects {
+		w.putRecord(13, func(w *fieldWriter) {
+			w.writeUint(1, uint64(r.Event))
+			w.writeUint(2, uint64(r.From))
+			w.writeUint(3, uint64(r.To))
+		})
+	}
 	return errors.Join(validateOverrides(c.Config.Overrides), listErr, digestErr)
 }
 
@@ -150,7 +193,28 @@ func readComparison(f *fieldReader, c *Comparison) {
 		c.StoppedEarly = f.readBool()
 	case 10:
 		c.IsWhatIf = f.readBool()
+	case 11:
+		c.IsReplay = f.readBool()
+	case 12:
+		c.Skipped = int(f.readUintAtMost(MaxActions))
+	case 13:
+		f.repeats = true
+		c.Redirects = append(c.Redirects, readRedirect(f))
 	}
+}
+
+func readRedirect(f *fieldReader) (r api.Redirect) {
+	f.readRecord(func(f *fieldReader) {
+		switch f.number {
+		case 1:
+			r.Event = int(f.readUintAtMost(math.MaxInt32))
+		case 2:
+			r.From = raft.NodeID(f.readUintAtMost(raft.MaxNodes))
+		case 3:
+			r.To = raft.NodeID(f.readUintAtMost(raft.MaxNodes))
+		}
+	})
+	return r
 }
 
 func readShift(f *fieldReader) (shift [2]int) {

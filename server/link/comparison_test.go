@@ -11,6 +11,7 @@ import (
 	"raftplay/raft/export/markdown"
 	"raftplay/raft/sim"
 	"raftplay/scenarios/lang"
+	"raftplay/server/api"
 	"raftplay/server/budget"
 	"raftplay/tests/randomrun"
 )
@@ -26,7 +27,10 @@ func compare(run, other *sim.Run) Run {
 func runWithComparison() Run {
 	r := runWithAllFields()
 	r.Heading, r.View = Heading{"Why <voters> compare logs", "Watch N-2 ✓"}, `{"panel":"table"}`
-	r.Comparison = &Comparison{r.Config, r.Actions, *r.Digest, "replies", true, "main", "on etcd", [][2]int{{0, 1}, {4, 2}}, true, true}
+	r.Comparison = &Comparison{
+		r.Config, r.Actions, *r.Digest, "replies", true, "main", "on etcd", [][2]int{{0, 1}, {4, 2}}, true, true,
+		true, 3, []api.Redirect{{Event: 7, From: 1, To: 2}, {Event: 9, From: 3, To: 1}},
+	}
 	return r
 }
 
@@ -61,6 +65,24 @@ func TestInvalidHeadingViewOrComparisonIsNeitherPackedNorUnpacked(t *testing.T) 
 				t.Errorf("got %v, want %s", err, want)
 			}
 		}
+	}
+}
+
+func TestForgedRedirectsAreIgnored(t *testing.T) {
+	run, err := sim.NewRun(sim.DefaultConfig())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := run.Apply(sim.Action{Do: sim.Crash, Node: 2}); err != nil {
+		t.Fatal(err)
+	}
+	crash := api.Redirect{Event: 4, From: 1, To: 2}
+	c := Comparison{Redirects: []api.Redirect{
+		{From: 1, To: 2}, {Event: 2, From: 1, To: 2}, {Event: 4, From: 1, To: 3}, {Event: 4, From: 2, To: 2}, {Event: 4, To: 2},
+		crash, crash, {Event: 5, From: 1, To: 2},
+	}}
+	if got := c.RedirectsIn(run); !slices.Equal(got, []api.Redirect{crash}) {
+		t.Errorf("redirects = %v, want only %v", got, crash)
 	}
 }
 

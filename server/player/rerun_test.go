@@ -175,10 +175,9 @@ func TestRerunContinuesAfterRunLeavesScenario(t *testing.T) {
 	if last := result.Run.LastAction(); result.StopReason != "" || last.Do != sim.Timeout || last.Node != 2 {
 		t.Errorf("unexpected last action %+v (stop reason: %s)", last, result.StopReason)
 	}
-	if withoutScenario := mustRerun(t, original, lang.Untitled(s.Config), toggleRule(t, s.Config, "preVote")); !strings.HasPrefix(withoutScenario.StopReason,
-		"The replay stopped at action 3 (deliver: {type: PreVote, from: N-1, to: N-2}), "+
-			"which is not possible under these rules: no equivalent message is pending (") {
-		t.Errorf("rerun without the scenario: stop reason = %q", withoutScenario.StopReason)
+	withoutScenario := mustRerun(t, original, lang.Untitled(s.Config), toggleRule(t, s.Config, "preVote"))
+	if result.Skipped != 0 || withoutScenario.Skipped == 0 {
+		t.Errorf("skipped %d actions with the scenario and %d without it, want only the latter to miss the PreVotes", result.Skipped, withoutScenario.Skipped)
 	}
 }
 
@@ -209,7 +208,7 @@ func TestTranslationPrefersMessageOfSameTerm(t *testing.T) {
 		{fewer, all, 3, 3},
 		{all, fewer, 1, 3}, // No message of the same term is pending, so another term matches.
 	} {
-		a, err := lang.TranslateAction(sim.Action{Do: sim.Deliver, Message: c.id}, c.original, c.target)
+		a, err := lang.TranslateAction(sim.Action{Do: sim.Deliver, Message: c.id}, c.original, c.target, 0, new(nodeMapping).mapNode)
 		if err != nil || a.Message != c.want {
 			t.Errorf("m%d was translated to m%d, want m%d (error: %v)", c.id, a.Message, c.want, err)
 		}

@@ -108,34 +108,6 @@ func TestDroppingHarmlessMessageChangesNoLeaderTermOrCommit(t *testing.T) {
 	}
 }
 
-// listFaults describes the crashes, restarts and changes of links in a journal, with their times.
-func listFaults(journal *trace.Journal) (faults []string) {
-	for e := range journal.Events(0) {
-		if e.Kind == trace.Crash || e.Kind == trace.Restart || e.Kind == trace.Network {
-			faults = append(faults, fmt.Sprint(e.Time, e.Kind, e.Node))
-		}
-	}
-	return faults
-}
-
-func TestWhatIfRepeatsLaterActionsAtTheirTimes(t *testing.T) {
-	for seed := range uint64(40) {
-		run, generator := playRandomRun(t, seed, true)
-		changes := generator.WhatIf(run.Journal())
-		result, err := WhatIf(run, changes, budget.DefaultLimits())
-		if err != nil {
-			t.Fatalf("seed %d, %+v: %v", seed, changes, err)
-		}
-		got, want := listFaults(result.Run.Journal()), listFaults(run.Journal())
-		if result.StopReason != "" {
-			want = want[:len(got)]
-		}
-		if !slices.Equal(got, want) {
-			t.Errorf("seed %d, %+v: the faults are %v, want %v", seed, changes, got, want)
-		}
-	}
-}
-
 // electByHand returns a run without timers in which N-1 wins with the vote of N-2, whose RequestVote is m1. The
 // RequestVote for N-3, m2, is dropped.
 func electByHand(t *testing.T, later ...sim.Action) *sim.Run {
@@ -153,17 +125,17 @@ func electByHand(t *testing.T, later ...sim.Action) *sim.Run {
 	return run
 }
 
-func TestWhatIfSkipsMissingMessagesAndStopsAtImpossibleAction(t *testing.T) {
+func TestWhatIfSkipsAndCountsImpossibleActions(t *testing.T) {
 	run := electByHand(t, sim.Action{Do: sim.Crash, Node: 3}, sim.Action{Do: sim.Heartbeat, Node: 1})
 	result, err := WhatIf(run, []sim.Action{{Do: sim.Drop, Message: 1}}, budget.DefaultLimits())
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(result.Actions) != 2 || result.Actions[1].Do != sim.Crash || !slices.Equal(result.Shifts, [][2]int{{4, 3}}) {
+	if len(result.Actions) != 2 || result.Actions[1].Do != sim.Crash || !slices.Equal(result.Shifts, [][2]int{{4, 3}, {6, 4}}) {
 		t.Errorf("got actions %+v and shifts %v, want the drop and the crash, which is shifted by one", result.Actions, result.Shifts)
 	}
-	if want := "“heartbeat: N-1”: N-1 is not a leader"; !strings.Contains(result.StopReason, want) {
-		t.Errorf("stop reason = %q, want it to contain %q", result.StopReason, want)
+	if result.Skipped != 2 || result.StopReason != "" {
+		t.Errorf("skipped %d actions with stop reason %q, want to skip the vote and the heartbeat", result.Skipped, result.StopReason)
 	}
 }
 

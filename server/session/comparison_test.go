@@ -11,7 +11,7 @@ import (
 	"raftplay/server/link"
 )
 
-// startBranches starts a session with an election, a fork of it (branch 2), and a replay with pre-vote that stops early (branch 3).
+// startBranches starts a session with an election, a fork of it (branch 2), and a replay with pre-vote that skips an action (branch 3).
 func startBranches(t *testing.T, h *Hub) *Session {
 	t.Helper()
 	s := must[*Session](t)(h.Start(nil, sim.DefaultConfig()))
@@ -23,9 +23,10 @@ func startBranches(t *testing.T, h *Hub) *Session {
 	execute(actRequest(1, at, sim.Action{Do: sim.Heartbeat, Node: 1}))
 	execute(ApplyAction{Branch: 1, At: &forkPoint, Fork: true, Action: &sim.Action{Do: sim.Crash, Node: 2}})
 	execute(Rerun{Branch: 1, Rules: map[string]bool{"preVote": true}})
-	if s.branches[2].stopReason == "" {
-		t.Fatal("the replay should stop early")
+	if s.branches[2].skipped == 0 {
+		t.Fatal("the replay should skip the heartbeat")
 	}
+	s.branches[2].stopReason = "The replay reached a limit." // A link must carry this state too.
 	return s
 }
 

@@ -94,6 +94,7 @@ func (s *Session) restoreWhatIf(job *Job, parent *branch, c storedChange) error 
 		return s.addOmittedBranch(parent, c, err)
 	}
 	s.applyToBranch(job, b, c)
+	b.markReplayEnd(parent)
 	return nil
 }
 

@@ -39,7 +39,7 @@ func rerun(t testing.TB, s *Session, id int, rules map[string]bool) (api.DoneFra
 	return p.ExecuteRequest(Rerun{Branch: id, Rules: rules})
 }
 
-// Restoring the missing rule creates a branch that diverges at the vote and stops at the first
+// Restoring the missing rule creates a branch that diverges at the vote and skips the
 // action that is no longer possible.
 func TestRerunReplaysActionsUnderOtherRules(t *testing.T) {
 	h := newHub(nil)
@@ -58,9 +58,8 @@ func TestRerunReplaysActionsUnderOtherRules(t *testing.T) {
 	if fixed.Name != name || fixed.Parent != 1 || !fixed.Last || len(fixed.Violations) > 0 || !fixed.Config.Rules["voteComparesLogs"] {
 		t.Errorf("unexpected rerun branch: %+v", fixed)
 	}
-	want := "The replay stopped at action 9 (heartbeat: N-3), which is not possible under these rules: N-3 is not a leader: only a leader can send heartbeats."
-	if fixed.StopReason != want {
-		t.Errorf("stop reason = %q", fixed.StopReason)
+	if fixed.Skipped != 1 || fixed.StopReason != "" {
+		t.Errorf("skipped %d actions with stop reason %q, want to skip only the heartbeat", fixed.Skipped, fixed.StopReason)
 	}
 	original, current := ownEvents(t, s, 1)[fixed.ForkPoint], ownEvents(t, s, 2)[0]
 	if !strings.Contains(original, "vote-granted") || !strings.Contains(current, "vote-log-behind") {

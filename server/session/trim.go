@@ -102,6 +102,7 @@ func (s *Session) updateWeight() {
 	}
 	for _, b := range s.branches {
 		events += b.heldEvents()
+		weight += b.continuationBytes() / bytesPerEvent
 		weight += branchWeight + int((b.run.Cluster().HistoryBytes()-b.sharedHistory)/bytesPerEvent)
 	}
 	s.setWeight(weight+events, events)

@@ -43,7 +43,8 @@ func TestWhatIfsAreDiscardedOrKeptAndSurviveReload(t *testing.T) {
 		want []string
 	}{
 		"renaming another":  {RenameBranch{Branch: 1, Name: "first"}, []string{"first", "what if?", "what if 2?"}},
-		"going back":        {DiscardWhatIf{Branch: 3}, []string{"main"}},
+		"going back":        {DiscardWhatIf{Branch: 2}, []string{"main"}},
+		"taking one back":   {DiscardWhatIf{Branch: 3}, []string{"main", "what if?"}},
 		"keeping":           {RenameBranch{Branch: 3, Name: "kept"}, []string{"main", "what if", "kept"}},
 		"keeping the first": {RenameBranch{Branch: 2, Name: "kept"}, []string{"main", "kept", "what if 2?"}},
 		"replaying": {

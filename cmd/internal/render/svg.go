@@ -12,6 +12,7 @@ import (
 	"raftplay/raft/why/violation"
 	"raftplay/server/api"
 	"raftplay/server/link"
+	"raftplay/server/player"
 )
 
 // Style controls the appearance of an image.
@@ -108,12 +109,18 @@ func (v View) describeBranches() []api.BranchInfo {
 	}
 	branches := []api.BranchInfo{describeBranch(v.Run), describeBranch(v.Compared)}
 	older, newer := &branches[0], &branches[1]
+	olderRun, newerRun := v.Run, v.Compared
 	if c.IsOlder {
+		olderRun, newerRun = newerRun, olderRun
 		older, newer = newer, older
 	}
 	older.Name = c.OlderName
 	newer.ID, newer.Parent, newer.Name = older.ID+1, older.ID, c.NewerName
 	newer.Shifts, newer.StopReason = c.Shifts, c.StopReason()
+	newer.Skipped, newer.Redirects = c.Skipped, c.RedirectsIn(newerRun)
+	if c.IsReplay {
+		newer.Continuation = player.ContinueOriginal(olderRun, newerRun, invariant.CheckJournal(olderRun.Journal()), func() {})
+	}
 	newer.WhatIf = c.IsWhatIf && v.Run.Config() == v.Compared.Config()
 	return branches
 }

@@ -228,6 +228,12 @@
  *   cannot perform. The key "all" marks a recording, which supports no action.
  * @property {[original: number, replayed: number][]} [shifts] if the branch replays its parent,
  *   the numbers of actions in both runs at each point where their difference changes
+ * @property {number} [skipped] if the branch replays its parent, the number of actions that were impossible
+ * @property {{event: number, from: number, to: number}[]} [redirects] the events of a replay at which a fault hit node
+ *   `to` instead of node `from`, because the runs have different leaders
+ * @property {{from: number, events: import('../model/journal/types.js').Event[], violations: Violation[]}} [continuation]
+ *   if the branch is a replay that ends later than its parent, the events that would follow the parent's `from` events
+ *   until then, and all violations of that longer run
  * @property {Attempt} [attempt] the user's progress on the challenge, if the branch starts from a challenge's setup
  */
 

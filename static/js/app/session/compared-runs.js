@@ -3,13 +3,15 @@
 import { findFirstDifference } from '../../model/comparison/divergence.js'
 import { alignCursor, runsTimers } from '../../model/comparison/alignment.js'
 import { compareOutcomes, findCursorAfter } from '../../model/comparison/outcome.js'
+import { Landmarks } from '../playback/landmarks.js'
 
 /** @import { Branch } from './branches.js' */
 /** @import { Store } from '../store.js' */
 
 /**
- * @typedef {import('../../model/comparison/outcome.js').JudgedRun & {branch: Branch, config: import('../../net/wire.js').Config, stopReason?: string}} ComparedBranch
- *   `stopReason` says why a replay stopped early.
+ * @typedef {import('../../model/comparison/outcome.js').JudgedRun & {branch: Branch, config: import('../../net/wire.js').Config, ownLength: number} & Pick<Branch['info'], 'stopReason'|'skipped'|'redirects'>} ComparedBranch
+ *   `stopReason` says why a replay stopped early. Beside a replay that ends later, `journal` and `branch` are a longer
+ *   copy of the original run, of which the user's branch has only the first `ownLength` events.
  */
 
 /**
@@ -23,11 +25,36 @@ export function getComparedBranches({ view, branch }) {
   if ([branch, other].some(({ info, journal }) => journal.length < info.length)) return null
   const ignoresTime = !runsTimers(branch.journal) && !runsTimers(other.journal)
   return [branch, other].map(side => {
+    const opposite = side === branch ? other : branch
     const shifts = []
     for (let b = view.branches?.get(side.info.id); b; b = view.branches?.get(b.info.parent))
       shifts.push(b.info.shifts ?? [])
-    return { ...toComparedBranch(side, view.config), shifts, ignoresTime }
+    const run = toComparedBranch(extendOriginal(side, opposite), view.config)
+    const { skipped = 0, redirects = [] } = side.info.parent === opposite.info.id ? side.info : {}
+    return { ...run, ownLength: side.journal.length, shifts, ignoresTime, skipped, redirects }
   })
+}
+
+/** For each replay, the longer copy of its parent. The views cache their work for each journal. @type {WeakMap<Branch, Branch>} */
+const longerCopies = new WeakMap()
+
+/**
+ * Returns a copy of a branch that lasts as long as its replay. If `replay` is any other branch, or needs no such copy,
+ * it returns the branch itself.
+ * @param {Branch} original @param {Branch} replay @returns {Branch}
+ */
+function extendOriginal(original, replay) {
+  const { parent, continuation } = replay.info
+  if (parent !== original.info.id || continuation?.from !== original.journal.length) return original
+  let copy = longerCopies.get(replay)
+  if (!copy) {
+    copy = { ...original, journal: original.journal.prefix(continuation.from), landmarks: new Landmarks() }
+    copy.journal.append(continuation.events)
+    copy.landmarks.extend(copy.journal)
+    longerCopies.set(replay, copy)
+  }
+  copy.info = { ...original.info, length: copy.journal.length, violations: continuation.violations }
+  return copy
 }
 
 /**
@@ -36,7 +63,7 @@ export function getComparedBranches({ view, branch }) {
  */
 export function toComparedBranch(branch, sessionConfig) {
   const { violations = [], config = sessionConfig, stopReason } = branch.info
-  return { branch, journal: branch.journal, shifts: [], violations, config, stopReason }
+  return { branch, journal: branch.journal, ownLength: branch.journal.length, shifts: [], violations, config, stopReason }
 }
 
 /** Returns the cursors of both branches. @param {Store} store @param {ComparedBranch[]} runs */

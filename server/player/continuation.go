@@ -1,0 +1,43 @@
+package player
+
+import (
+	"raftplay/raft/invariant"
+	"raftplay/raft/sim"
+	"raftplay/server/api"
+)
+
+// MaxContinuationBytes is the size of the encoded events at which a continuation ends early. A typical one has a twentieth of that.
+const MaxContinuationBytes = 1 << 20
+
+// ContinueOriginal returns what would happen in original if time passed until replay ends, so that a comparison can show
+// two runs of equal duration. checker must have checked all of original, which may have released its history. Neither
+// is modified. yield is called after each move.
+//
+// The result is nil if original is long enough, if its timers are manual, or if its nodes cannot continue.
+func ContinueOriginal(original, replay *sim.Run, checker *invariant.Checker, yield func()) *api.Continuation {
+	end := original.Journal().Last()
+	missing := replay.Journal().Last().Time - end.Time
+	if !end.Running || missing <= 0 {
+		return nil
+	}
+	run, checker := original.ForkWithoutHistory(), checker.Clone()
+	var writer api.EventWriter
+	encodeNewEvents := func() {
+		for seq := end.Seq + writer.Buffer.Len() + 1; seq <= run.Journal().Len(); seq++ {
+			e := run.Journal().Event(seq)
+			checker.Check(e)
+			writer.Add(e)
+		}
+		writer.Flush()
+	}
+	err := run.ApplyWhile(passTime(missing), func() bool {
+		yield()
+		encodeNewEvents()
+		return writer.Bytes < MaxContinuationBytes
+	})
+	if err != nil {
+		return nil
+	}
+	encodeNewEvents()
+	return &api.Continuation{From: end.Seq, Events: writer.Buffer, Violations: api.ViolationsOf(checker), Bytes: writer.Bytes}
+}

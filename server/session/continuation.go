@@ -1,0 +1,54 @@
+package session
+
+import (
+	"slices"
+
+	"raftplay/server/api"
+	"raftplay/server/player"
+)
+
+// maxContinuationsBytes is the total size of a session's continuations beyond which its older replays have none.
+const maxContinuationsBytes = 2 * player.MaxContinuationBytes
+
+// replayEnd describes the end of a rerun or a what-if. Its continuation is derived from both runs, so it is never stored.
+type replayEnd struct {
+	length, parentLength int // numbers of events when the replay was made; 0 if the branch is not a replay
+
+	isComputed   bool
+	continuation *api.Continuation // nil if the parent needs none
+}
+
+// markReplayEnd records that b, as it is now, is the replay of parent.
+func (b *branch) markReplayEnd(parent *branch) {
+	b.replayEnd = replayEnd{length: b.run.Journal().Len(), parentLength: parent.length()}
+}
+
+// isUnchangedReplay reports whether b is a replay, and neither b nor its parent has been extended since.
+func (s *Session) isUnchangedReplay(b *branch) bool {
+	return b.parent > 0 && b.replayEnd.length == b.length() && b.replayEnd.parentLength == s.branches[b.parent-1].length()
+}
+
+// updateContinuations computes the continuations of new replays, and frees those that no longer apply.
+func (s *Session) updateContinuations(job *Job) {
+	bytes := 0
+	for _, b := range slices.Backward(s.branches) {
+		end, previous := &b.replayEnd, b.replayEnd.continuation
+		if bytes >= maxContinuationsBytes || !s.isUnchangedReplay(b) {
+			end.continuation, end.isComputed = nil, false
+		} else if !end.isComputed {
+			parent := s.branches[b.parent-1]
+			end.continuation, end.isComputed = player.ContinueOriginal(parent.run, b.run, parent.checker, job.Yield), true
+		}
+		if end.continuation != previous {
+			b.revision++
+		}
+		bytes += b.continuationBytes()
+	}
+}
+
+func (b *branch) continuationBytes() int {
+	if b.replayEnd.continuation == nil {
+		return 0
+	}
+	return b.replayEnd.continuation.Bytes
+}
