@@ -260,6 +260,7 @@ paths:
                   description: >
                     Creates a playground cluster whose run begins with the actions that lead to this state. It can be combined
                     only with `config`. Unless `config` sets `maxEntries`, an AppendEntries can carry at least 8 entries, within the server's limit.
+                    Every starting point except `fresh` starts the timers.
                 link: {$ref: "#/components/schemas/Payload"}
                 run: {$ref: "#/components/schemas/RunID"}
       responses:

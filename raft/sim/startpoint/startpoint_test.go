@@ -86,11 +86,6 @@ func onlyLeader(t *testing.T, run *sim.Run) trace.NodeState {
 // play lets the cluster run for two seconds.
 func play(t *testing.T, run *sim.Run) {
 	t.Helper()
-	if !run.Journal().Last().Running {
-		if err := run.Apply(sim.Action{Do: sim.SetTimers, Running: true}); err != nil {
-			t.Fatal(err)
-		}
-	}
 	if err := run.Apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: 2000}}); err != nil {
 		t.Fatal(err)
 	}
@@ -138,8 +133,10 @@ func TestEveryDescriptionIsTrueOrTheClusterIsTooSmall(t *testing.T) {
 					if err != nil {
 						t.Fatal(err)
 					}
-					if run.Journal().Last().Running != run.Config().Timers.Running {
-						t.Error("the timers differ from the configuration")
+					stopsTimers := func(a sim.Action) bool { return a.Do == sim.SetTimers && !a.Running }
+					keepsTimersRunning := run.Journal().Last().Running && !slices.ContainsFunc(run.Actions(), stopsTimers)
+					if run.ActionCount() > 0 && !keepsTimersRunning {
+						t.Error("the timers do not run throughout")
 					}
 					claims[point.Description](t, run)
 				})
