@@ -61,7 +61,7 @@ chromiumTest('the address follows the part, and skipping ahead completes nothing
 })
 
 chromiumTest(
-  'on a phone, the progress bar is one large target, and the end offers a what-if',
+  'on a phone, the progress bar is one large target, and the end leads to the playground',
   async (openPage, { url }) => {
     const app = await openPage({ ...PHONE, hasTouch: true }, `${url}/#/scenario/${LESSON}?part=1`)
     await waitForPart(app, '1')
@@ -70,8 +70,8 @@ chromiumTest(
     await list.tap({ trial: true })
     const { width, height } = (await list.boundingBox()) ?? assert.fail()
     assert.ok(width >= 44 && height >= 44, `${width} by ${height}`)
-    await app.button(/What if the .* had been lost\?$/).tap()
-    await app.page.locator('#what-if-verdict').waitFor()
+    await app.button('Open in playground').tap()
+    await app.page.getByRole('tab', { name: 'Diagram' }).waitFor()
     await app.page.goBack()
     await waitForPart(app, 'end')
   },

@@ -125,43 +125,6 @@ serverTest('a session that starts in a later run opens there, and so does its le
   await app.waitForText('Does N-5 commit alone?')
 })
 
-serverTest('after a jump to the end, the what-if is one that changes a skipped run', async (openPage, server) => {
-  const source = `title: Three runs
-sections:
-  - title: A bare majority
-    steps: [{crash: N-3}, {timeout: N-1}, drain]
-  - title: A spare acknowledgment
-    startOver: {steps: [{timeout: N-2}, drain]}
-    steps: [{request: {node: N-2, command: set x 1}}, drain]
-  - title: No election
-    startOver: {}
-    steps:
-      - question: {prompt: Who crashes?, node: N-1, explanation: It crashes., incorrect: It stays up.}
-      - crash: N-1
-`
-  const app = await openPage({}, await createSession(server, { source, section: 3, step: 1 }))
-  await app.button('Back to the lesson').click()
-  await app.page.getByRole('combobox', { name: 'Go to part' }).selectOption({ label: 'The end' })
-  await app.button('Earlier in this lesson: What if the vote that elected N-1 had been lost?').click()
-  await app.waitForText('N-1 does not win term 1 before the run ends.')
-})
-
-serverTest('the what-if of an election with a spare vote loses all of its requests', async (openPage, server) => {
-  const source = `title: A spare vote
-sections:
-  - title: An election
-    steps:
-      - question: {prompt: Who wins?, node: N-2, explanation: It times out., incorrect: It waits.}
-      - timeout: N-2
-      - drain
-`
-  const app = await openPage({}, await createSession(server, { source }))
-  await app.button('Back to the lesson').click()
-  await app.page.getByRole('combobox', { name: 'Go to part' }).selectOption({ label: 'The end' })
-  await app.button('What if the RequestVote messages of N-2 in term 1 had been lost?').click()
-  await app.waitForText('N-2 does not win term 1 before the run ends.')
-})
-
 serverTest('a shared copy of a changed run leads back to the lesson itself', async (openPage, server) => {
   const sender = await openPage({}, await createSession(server, { scenario: 'first-election' }))
   await sender.chooseNodeAction(3, 'Crash')

@@ -517,10 +517,7 @@ export class PlayerController {
       app.showPanel('cluster')
       app.store.set({ playerStep: index, pickedAnswer: null, selection: null, keyEvents: null })
     }
-    const load = this.#previousLoad.then(async () => {
-      if (step.kind === 'end') await this.#loadSkippedRuns(move)
-      return this.#load(index, move)
-    })
+    const load = this.#previousLoad.then(() => this.#load(index, move))
     this.#previousLoad = load.catch(() => {}) // The await below reports the error.
     const range = await load
     if (move !== this.#moveCount) return false
@@ -608,17 +605,6 @@ export class PlayerController {
     if (!replay) return
     app.store.set({ comparedBranch: replay.info.id, comparesLogs: true })
     app.seek(this.stops.at(entry === 'replay' ? 0 : -1)?.seq ?? end)
-  }
-
-  /** Asks the server to finish the earlier runs, which the last step refers to even if the reader has skipped them. @param {number} move */
-  async #loadSkippedRuns(move) {
-    const { store } = this.#app
-    while (move === this.#moveCount && !store.disabledReason) {
-      const skipped = listScriptBranches(store.view).find(({ info }) => info.script?.done === false)?.info.id
-      if (!skipped || skipped === this.#scriptBranchId) return
-      store.set({ followEnd: false })
-      if (!(await this.#app.request({ do: 'script', branch: skipped, to: 'end', stopAtQuestions: true }))) return
-    }
   }
 
   /**

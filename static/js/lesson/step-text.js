@@ -25,12 +25,10 @@ import { renderReviewLinks } from '../catalog/review-links.js'
 import { listClusterActions } from './goal-view.js'
 import { renderQuestion } from './question-view.js'
 import { renderFinishedTask, renderTask, renderTaskGoal } from './task-card.js'
-import { findDecidingLoss } from './what-if-invitation.js'
-import { startWhatIf } from '../actions/what-if.js'
 import { meetsPassMark } from '../app/teaching/exercises.js'
 import { FINAL_TEST, PASS_MARK } from '../model/teaching/course.js'
 import { VIOLATION_QUESTIONS } from '../model/schema/schema.js'
-import { findScriptOfStep, isOnScriptBranch, listScriptBranches } from '../app/teaching/script-branches.js'
+import { findScriptOfStep, isOnScriptBranch } from '../app/teaching/script-branches.js'
 
 /** @import { App } from '../app/app.js' */
 
@@ -233,12 +231,10 @@ function renderEnd(app, context) {
   const { branch, view } = app.store
   const hasChangedRules = branch?.info.config && !isOnScriptBranch(view)
   const missed = listFirstAnswers(app, context).filter(({ isCorrect }) => !isCorrect)
-  const whatIf = !app.store.isRecording && renderWhatIf(app, context)
   const experiment = FOLLOW_UP_EXPERIMENTS.get(scenario.name)
   return [
     renderRemainingWork(app, context),
     scenario.takeaway && h('p', { class: 'player-takeaway' }, renderInline(scenario.takeaway, scenario)),
-    whatIf,
     isLesson(scenario) && !app.store.isRecording && h('rp-submission-status', { key: 'submission', role: 'status' }),
     !app.store.isRecording && renderReviewLinks(scenario, missed),
     hasChangedRules &&
@@ -252,7 +248,6 @@ function renderEnd(app, context) {
     renderViolationLink(app),
     experiment && h('p', null, h('a', { href: `#/experiment/${experiment.name}` }, experiment.label)),
     !app.store.isRecording &&
-      !whatIf &&
       h('p', { class: 'muted' }, 'To continue this run on your own, open it in the playground.'),
     scenario.search && h('p', { class: 'row' }, counterexampleButton(app)),
   ]
@@ -271,41 +266,6 @@ function renderRemainingWork({ store }, { scenario, missingParts, goTo, startAga
   }
   if (meetsPassMark(scenario, store.view)) return null
   return renderNote(`You need ${PASS_MARK} correct first answers to pass.`, 'Take the test again', startAgain)
-}
-
-/**
- * Renders a button that replays a lesson's run in the playground without the messages that decided an election or a
- * commit. The playground draws terms and roles, so a lesson that hides them has no such button.
- * @param {App} app @param {StepContext} context
- */
-function renderWhatIf(app, context) {
-  const { scenario } = context
-  const { branch, view, disabledReason } = app.store
-  const hidden = scenario.sections.at(-1)?.hide ?? scenario.hide ?? []
-  const hidesElections = hidden.includes('terms') || hidden.includes('roles')
-  if (!isLesson(scenario) || hidesElections || scenario.challenge) return null
-  if (!branch || disabledReason || !isOnScriptBranch(view)) return null
-  const loss = scenario.name !== FINAL_TEST && findInvitedLoss(view, context)
-  if (!loss) return null
-  const question = loss.branch === view.branch ? loss.question : `Earlier in this lesson: ${loss.question}`
-  const onclick = () => {
-    app.showSessionScreen('playground')
-    app.switchBranch(loss.branch)
-    void startWhatIf(
-      app,
-      loss.messages.map(message => ({ do: 'drop', message })),
-    )
-  }
-  return h('p', null, h('button', { class: 'btn what-if-invitation', type: 'button', onclick }, question))
-}
-
-/** Returns the loss to ask about, among the messages that the lesson plays in view. @param {import('../app/store.js').View} view @param {StepContext} context */
-function findInvitedLoss(view, { plan }) {
-  const runs = listScriptBranches(view).map(({ info: { id }, journal }) => {
-    const firstStep = plan.steps.findIndex((_, i) => plan.findBranch(i) === id)
-    return { branch: id, journal, start: firstStep < 0 ? Infinity : plan.findRunStart(firstStep) }
-  })
-  return findDecidingLoss(runs)
 }
 
 /** Renders a button that opens the violation card, if the run has violated an invariant. @param {App} app */
